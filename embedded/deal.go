@@ -16,7 +16,8 @@ func (c *Client) Propose(
 	return c.service().Propose(ctx, command, until, cosigners)
 }
 
-// ReadDeal returns everything that Cosign would sign. Check the sender and the deadline.
+// ReadDeal returns everything that Cosign would sign, and the deal's state. Check the sender, the
+// deadline and the warnings.
 func (c *Client) ReadDeal(ctx context.Context, file []byte) (api.Deal, error) {
 	return c.service().ReadDeal(ctx, file)
 }
@@ -32,8 +33,8 @@ func (c *Client) SubmitDeal(ctx context.Context, file []byte) (juno.Outcome, err
 	return c.service().SubmitDeal(ctx, file)
 }
 
-// WithdrawDeal uses up the reference of the client's deal. The error is nil only if the deal was
-// not executed, and never will be.
+// WithdrawDeal uses up the reference of the client's deal, or the id of one that it cosigns. The
+// error is nil only if the deal was not executed, and never will be.
 func (c *Client) WithdrawDeal(ctx context.Context, file []byte) (juno.Outcome, error) {
 	return c.service().WithdrawDeal(ctx, file)
 }

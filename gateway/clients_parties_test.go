@@ -48,3 +48,10 @@ func TestClausesOfRules6AreRefusedByName(t *testing.T) {
 		t.Errorf("the log went from entry %d to %d", before, after)
 	}
 }
+
+func TestAdviceOfARefusalHasItsCaution(t *testing.T) {
+	s := signingSite(t)
+	s.expect("POST /v1/commands", `{"text":"transfer(alice->ben, 1 USD)"}`, 200, "owns it")
+	s.wantCell(`no account ben; create it with Open "ben"`,
+		"SELECT result FROM commands ORDER BY log_index DESC LIMIT 1")
+}

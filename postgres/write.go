@@ -219,7 +219,7 @@ func (s *session) warnOfRefused(r *transaction.Result) {
 			if warned++; warned <= warningsMax {
 				refusal := transaction.Refused(row.Outcome)
 				s.notice("WARNING", refusal.State, "row "+strconv.Itoa(row.Number)+
-					" was refused: "+refusal.Message, "")
+					" was refused: "+refusal.Message, refusal.Hint)
 			}
 		}
 	}

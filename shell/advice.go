@@ -1,9 +1,11 @@
 package shell
 
 import (
+	"cmp"
 	"regexp"
 
 	"juno"
+	"juno/internal/query"
 )
 
 // codeNames are the standard terms for the codes of docs/COMMANDS.md.
@@ -75,7 +77,8 @@ var refusalCode = regexp.MustCompile(`E(-[A-Z0-9]+)+`)
 
 // advice returns a further line for the text of a refusal, or "".
 func advice(refusal string) string {
-	if text := advices[juno.Code(refusalCode.FindString(refusal))]; text != "" {
+	code := juno.Code(refusalCode.FindString(refusal))
+	if text := cmp.Or(advices[code], query.Caution(code, refusal)); text != "" {
 		return "\nhint: " + text
 	}
 	return ""

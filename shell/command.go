@@ -50,6 +50,10 @@ func (s *session) call(ctx context.Context, u unit, w *juno.Write) error {
 	}
 	err = s.committed(ctx, &o, s.now().Sub(started))
 	s.hintAtAccount(ctx, &o.Result, w.Texts)
+	if c, invalid := journal.Parse(u.text); err == nil && invalid == nil && c.Withdraws() {
+		s.say("note:", "an empty group ends no deal that another client has proposed; a cosigner "+
+			"uses --withdraw with that client's file")
+	}
 	return err
 }
 

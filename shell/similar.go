@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/internal/command/transaction"
+	"juno/internal/query"
 	"juno/internal/sql/parse"
 )
 
@@ -19,15 +20,24 @@ const (
 )
 
 func (s *session) hintAtAccount(ctx context.Context, r *juno.Result, texts []string) {
-	if hint := s.similarAccount(ctx, r, texts); hint != "" {
+	if hint := s.accountHint(ctx, r, texts); hint != "" {
 		s.say(s.screen.errStyle.hint("hint:"), hint)
 	}
+}
+
+// accountHint returns the hint for a refusal that is about an account, or "".
+func (s *session) accountHint(ctx context.Context, r *juno.Result, texts []string) string {
+	if !s.format.forPeople() {
+		return ""
+	}
+	return strings.TrimSpace(s.similarAccount(ctx, r, texts) + " " +
+		query.Caution(r.Code, r.Message))
 }
 
 // similarAccount returns a hint for commands that were refused for a missing account, such as
 // "instead of Alice, did you mean alice?", or "". It finds only accounts that the client may read.
 func (s *session) similarAccount(ctx context.Context, r *juno.Result, texts []string) string {
-	if r.Code != juno.CodeAccount || !s.format.forPeople() || len(texts) > similarNamesMax {
+	if r.Code != juno.CodeAccount || len(texts) > similarNamesMax {
 		return ""
 	}
 	ctx, cancel := context.WithTimeout(ctx, similarWithin)

@@ -106,8 +106,8 @@ func (s *session) submit(ctx context.Context, w *juno.Write) (*transaction.Resul
 		s.txn.Start(false)
 	}
 	r, err := s.txn.Write(ctx, st)
-	if e, ok := errors.AsType[*transaction.Error](err); ok && e.Refusal != nil && e.Hint == "" {
-		e.Hint = s.similarAccount(ctx, &e.Refusal.Result, w.Texts)
+	if e, ok := errors.AsType[*transaction.Error](err); ok && e.Refusal != nil {
+		e.Hint = cmp.Or(s.accountHint(ctx, &e.Refusal.Result, w.Texts), e.Hint)
 	}
 	return r, err
 }

@@ -17,6 +17,13 @@ type Deal struct {
 	// Until is the deadline. A deal without one has the end of the year 9999.
 	Until time.Time
 	Gas   uint64 // 0 is the ledger's default limit
+	// ID is the first payment id in Text, or empty. All clients together use it once.
+	ID string
+	// Warnings name what Text only implies or lacks, such as the holder of a pending entry.
+	Warnings []string
+	// State is "open", "executed", "paid", "withdrawn", "superseded", "revoked", "expired" or
+	// "unknown", which docs/DEALS.md defines.
+	State string
 }
 
 // Party is a signer of a deal.

@@ -829,6 +829,15 @@ export interface Deal {
 	until: Date;
 	gas: number;
 }
+/** The terms of a deal, and what follows from them. */
+export interface DealReport extends Deal {
+	/** The first payment id, which all clients together use once. */
+	id?: string;
+	/** What the text only implies or lacks, such as the holder of a pending entry. */
+	warnings: string[];
+	state: State;
+}
+type State = "open" | "executed" | "paid" | "withdrawn" | "superseded" | "revoked" | "expired" | "unknown";
 export interface DealOptions {
 	/** Client names or key ids. */
 	cosigners: readonly string[];
@@ -991,6 +1000,7 @@ export declare class Ledger extends Commands<Promise<Outcome>> {
 	/** Signs a command and submits it. It signs again only if that cannot execute the command twice:
 	 * another one provably has its number, or it has a reference. */
 	send(text: string, tries?: number): Promise<Outcome>;
+	private sendText;
 	/** Repeats an attempt, which signs and submits what begins with text, as send describes. */
 	private renumbering;
 	/** Is send for an atomic batch. */
@@ -999,11 +1009,13 @@ export declare class Ledger extends Commands<Promise<Outcome>> {
 	/** Returns the file of a deal: a command with a reference, which others cosign with their own
 	 * keys, and which submit then sends. */
 	propose(command: string | Batch, options: DealOptions): Promise<Uint8Array>;
-	/** Returns everything that cosign would sign. Check the sender and the deadline. */
-	readDeal(file: Uint8Array): Promise<Deal>;
+	/** Returns everything that cosign would sign, and the deal's state. Check the sender, the
+	 * deadline and the warnings. */
+	readDeal(file: Uint8Array): Promise<DealReport>;
 	/** Returns the file with the client's cosignature. Throws Refused for any other text. */
 	cosign(file: Uint8Array, agreed: string | Batch): Promise<Uint8Array>;
-	/** Uses up the reference of the client's deal. If that is applied, the deal never is. */
+	/** Uses up the reference of the client's deal, or the id of one that it cosigns. If that is
+	 * applied, the deal never is. */
 	withdrawDeal(file: Uint8Array): Promise<Outcome>;
 	private submitDeal;
 	/** Is send for a batch of independent commands with keys. It may leave out the last ones. */

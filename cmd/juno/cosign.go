@@ -27,6 +27,7 @@ type terms struct {
 	with     string // go on with the command in this file
 	until    string // the deadline of a deal
 	withdraw string // the file of a deal to withdraw
+	readDeal string // the file of a deal to show
 }
 
 func (t *terms) flags(set *flag.FlagSet) {
@@ -39,7 +40,9 @@ func (t *terms) flags(set *flag.FlagSet) {
 		"sign the command in this `file`, or submit it if it is yours and complete")
 	set.StringVar(&t.until, "until", "",
 		"`deadline` of a deal, such as 2027-01-08T12:00:00Z or '3 days' (default: none)")
-	set.StringVar(&t.withdraw, "withdraw", "", "withdraw your deal in this `file`")
+	set.StringVar(&t.withdraw, "withdraw", "", "withdraw the deal in this `file`")
+	set.StringVar(&t.readDeal, "read-deal", "",
+		"show the terms and the state of the deal in this `file`")
 }
 
 // write signs one command, and writes it to a file for the others.
@@ -88,7 +91,7 @@ func (t *terms) sign(
 	} else if err != nil {
 		return nil, nil, err
 	}
-	return t.Propose(ctx, l, deadline, text)
+	return t.Propose(ctx, l, deadline, text, c.Err)
 }
 
 // deadline parses --until.
@@ -143,6 +146,11 @@ func (t *terms) begin(
 		return false, cli.Usagef("--until: the sender gives the deadline, with --sign-only")
 	case t.withdraw != "" && (signs || len(*texts) > 0):
 		return false, cli.Usagef("--withdraw takes no command and no further signature")
+	case t.readDeal != "" && (signs || len(*texts) > 0 || t.withdraw != ""):
+		return false, cli.Usagef("--read-deal takes no command, and signs nothing")
+	case t.readDeal != "":
+		t.Dir, err = datadir.Open(path)
+		return false, err
 	case t.withdraw == "" && !signs:
 		return false, nil
 	}
@@ -151,7 +159,7 @@ func (t *terms) begin(
 	}
 	switch {
 	case err == nil && t.withdraw != "":
-		return false, t.withdrawal(texts)
+		return false, t.withdrawal(ctx, texts)
 	case err == nil && t.with != "":
 		return t.resume(ctx, c, texts)
 	}
@@ -168,12 +176,12 @@ func (t *terms) noteOpenDeal(c cli.Console) {
 }
 
 // withdrawal makes the withdrawal of a deal the shell's command.
-func (t *terms) withdrawal(texts *texts) error {
+func (t *terms) withdrawal(ctx context.Context, texts *texts) error {
 	file, err := readChange(t.withdraw)
 	if err != nil {
 		return err
 	}
-	text, err := t.Withdrawal(file)
+	text, err := t.Withdrawal(ctx, file)
 	if err != nil {
 		return fmt.Errorf("%s: %w", t.withdraw, err)
 	}

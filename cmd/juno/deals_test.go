@@ -40,6 +40,14 @@ func (b bank) step(pattern string, args ...string) []string {
 	return found
 }
 
+// warns returns the pattern of a step that only warns. The Go client prints nothing.
+func (b bank) warns(pattern string) string {
+	if b.name == "north" {
+		return "^$"
+	}
+	return pattern
+}
+
 // newBanks enrols a bank in each language, with its own directory and gateway.
 func newBanks(t *testing.T) (*village, []bank) {
 	v, root := newVillageOf(t, 4, "bank", "north", "south", "west"), t.TempDir()
@@ -82,11 +90,12 @@ func TestClientsDeal(t *testing.T) {
 	root := t.TempDir()
 	for i, sender := range banks {
 		a, b, file := banks[(i+1)%3], banks[(i+2)%3], filepath.Join(root, sender.name)
-		sender.step("^$", "propose", file, settle, a.name, b.name)
+		sender.step(sender.warns("has no id"), "propose", file, settle, a.name, b.name)
 		a.step("another text", "cosign", file, strings.Replace(settle, "7", "6", 1))
 		a.step("cosigned cycle of "+sender.name+" 2999", "cosign", file, settle)
 		sender.step("not signed yet", "submit", file)
 		checkBadDeals(t, sender, a)
+		checkAgreements(t, sender, a)
 	}
 	banks[0].step("^ok", "pay", filepath.Join(root, "none"), "transfer(north->north, 1 USD)")
 	v.StopAll()
@@ -114,10 +123,13 @@ func checkBadDeals(t *testing.T, sender, cosigner bank) {
 	sender.step("needs a reference", "propose", file, `Post run (f ref "x")`, cosigner.name)
 	text := fmt.Sprintf(`Post ref "a\"b" debit %q 5 USD, credit %q 5 USD`,
 		cosigner.name, sender.name)
-	sender.step("^$", "propose", file, text, cosigner.name)
+	sender.step(sender.warns("has no id"), "propose", file, text, cosigner.name)
 	cosigner.step("cosigned", "cosign", file, text)
 	cosigner.step("the sender of the deal is key", "submit", file)
-	sender.step("applied", "withdraw", file)
+	cosigner.step("not withdrawn", "withdraw", file)
+	sender.step("^applied", "withdraw", file)
+	sender.step("^withdrawn", "read", file)
+	cosigner.step("^unknown", "read", file)
 	sender.step("E-WITHDRAWN", "submit", file)
 	signed, _ := os.ReadFile(file)
 	raise := strings.NewReplacer("5 USD", "9 USD").Replace
@@ -126,4 +138,34 @@ func checkBadDeals(t *testing.T, sender, cosigner bank) {
 	}
 	cosigner.step("altered", "cosign", file, raise(text))
 	sender.step("altered", "submit", file)
+}
+
+// checkAgreements has a pay b 2 USD, once.
+func checkAgreements(t *testing.T, a, b bank) {
+	agree := func(sender, cosigner bank, id string) string {
+		file := filepath.Join(t.TempDir(), "deal")
+		text := fmt.Sprintf(`Post id %q ref %[1]q debit %q 2 USD, credit %q 2 USD`, id+a.name,
+			a.name, b.name)
+		sender.step("^$", "propose", file, text, cosigner.name)
+		cosigner.step("^cosigned", "cosign", file, text)
+		return file
+	}
+	first, second, left := agree(a, b, "both"), agree(b, a, "both"), agree(a, b, "left")
+	b.step(`^open\|both\w+\n`, "read", first)
+	a.step("^applied", "submit", first)
+	b.step("E-ID", "submit", second)
+	b.step("E-ID", "withdraw", first)
+	a.step("^executed", "read", first)
+	b.step("state is paid", "submit", first)
+	b.step(b.step(`^applied \d+`, "withdraw", left)[0], "withdraw", left)
+	a.step("E-ID", "submit", left)
+	b.step("^withdrawn", "read", left)
+	a.step("^superseded", "read", left)
+
+	const legs = ` debit "x" 1 USD, credit "y" 1 USD`
+	a.step(a.warns("will own"), "propose", left, `Group ref "g" { Open "x" tag "owner" "y"; `+
+		`Open "y" owner "bank"; Reverse id "old"; Do id "new" "CreateAccount z"; Post ref "p" `+
+		`pending`+legs+`; Post ref "q" pending holder "bank"`+legs+` }`, b.name)
+	b.step(`^open\|new\|[^|]*account "x"\|[^|]*"CreateAccount z"\|[^|]*holder of "p"[^|]*$`,
+		"read", left)
 }

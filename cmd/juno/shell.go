@@ -43,7 +43,8 @@ COMMIT, they are discarded and the exit code is 1.
 --cosign bob adds bob's signature, for commands that need several. If his key is elsewhere, write
 the command to a file with --sign-only FILE. He signs it with --with FILE and the same text after
 -c, and the original sender submits it with --with FILE. A command with a ref is then a deal: it can
-wait until the deadline of --until, and its sender can --withdraw it. See docs/DEALS.md.
+wait until the deadline of --until, and its sender can --withdraw it. With an id, a cosigner can
+too. See docs/DEALS.md.
 `,
 	Args:  "[DIR]",
 	Setup: setupShell,
@@ -117,6 +118,13 @@ func setupShell(set *flag.FlagSet) cli.Action {
 func (s *shellCall) run(ctx context.Context, c cli.Console, session *backend.Session) error {
 	if s.terms.signOnly != "" {
 		return s.terms.write(ctx, c, session, juno.RequestID(s.request), s.texts)
+	}
+	if s.terms.readDeal != "" {
+		file, err := readChange(s.terms.readDeal)
+		if err != nil {
+			return err
+		}
+		return s.terms.Show(ctx, session, file, juno.KeyID{}, c.Out)
 	}
 	session.Cosign = &s.terms.Sender
 	session.SetRequest(juno.RequestID(s.request))

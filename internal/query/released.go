@@ -134,6 +134,26 @@ func FirstUse(r *juno.Result) (first juno.Index, ok bool) {
 	return first, err == nil
 }
 
+// Caution returns what a party must know before it follows the advice in a refusal, or "". Front
+// ends add it, because receipts and audit packages hold the messages as they were released.
+func Caution(code juno.Code, message string) string {
+	switch {
+	case code == juno.CodeAccount:
+		return "whoever opens an account owns it, so let another party open its own"
+	case code == juno.CodeFunds && strings.Contains(message, "an operator runs SetAccount"):
+		return "floor none lets the account's owner create money, and pay it to anybody"
+	}
+	return ""
+}
+
+// WithCaution returns a message with its Caution, for a front end that has no place for a hint.
+func WithCaution(code juno.Code, message string) string {
+	if caution := Caution(code, message); caution != "" {
+		return message + " (" + caution + ")"
+	}
+	return message
+}
+
 // refusalPrefix begins the message of Refusal: of a query's error only texts cross the network.
 const refusalPrefix = subject + "are refused: "
 

@@ -2,8 +2,10 @@
 // a deal is a command with the deadline in place of the request number (docs/FORMATS.md).
 
 import { batchWrite, fitsGroup, writesOf, type Batch } from "./batches.ts";
-import { hex, join, Refused, sized, unhex, utf8, uvarint, want, whole, type Hex } from "./bytes.ts";
+import { hash, hex, join, Refused, sized, unhex, utf8, uvarint, want, whole } from "./bytes.ts";
+import type { Hex } from "./bytes.ts";
 import { untilText } from "./deadlines.ts";
+import { Problem, Unavailable } from "./errors.ts";
 import { unquote } from "./feed_journal.ts";
 import { cosignedBody, DEAL_TAG, isDealTag } from "./deal_format.ts";
 import { readCommand, type Command, type Genesis } from "./formats.ts";
@@ -13,6 +15,7 @@ import { COMMAND, goodSignature, keyID, sign, toBeSigned, type Key } from "./sig
 import { quote } from "./writes.ts";
 
 export const COSIGNERS_MAX = 63;
+const LATE = "the deal's deadline has passed, but it can execute while deadlines are held";
 
 /** A signer of a deal. */
 export interface Party {
@@ -35,6 +38,18 @@ export interface Deal {
   gas: number;
 }
 
+/** The terms of a deal, and what follows from them. */
+export interface DealReport extends Deal {
+  /** The first payment id, which all clients together use once. */
+  id?: string;
+  /** What the text only implies or lacks, such as the holder of a pending entry. */
+  warnings: string[];
+  state: State;
+}
+
+type State =
+  "open" | "executed" | "paid" | "withdrawn" | "superseded" | "revoked" | "expired" | "unknown";
+
 export interface DealOptions {
   /** Client names or key ids. */
   cosigners: readonly string[];
@@ -51,19 +66,95 @@ export function dealText(command: string | Batch): string {
   return batchWrite(all).text;
 }
 
-/** Returns the first reference of a command, outside its programs. */
-function dealReference(text: string): string {
+/** Returns the keywords of each statement outside its programs, with the text after each. */
+function statementsOf(text: string): Record<string, string>[] {
+  const statements: Record<string, string>[] = [{}];
   const outside = /"(?:[^"\\]|\\.)*"|[A-Za-z]+|[^ \t\r\n]/gs;
   const inside = /"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs;
   for (let at = 0, depth = 0, before = ""; ; ) {
     const tokens = Object.assign(depth ? inside : outside, { lastIndex: at });
     const token = tokens.exec(text)?.[0];
-    if (!token) break;
-    if (before === "ref" && token[0] === '"' && languageOf(text) === 3) return unquote(token);
-    [at, before] = [tokens.lastIndex, token];
+    if (!token) return statements;
+    const last = statements.at(-1)!;
+    const keyword = "Do" in last && before !== "id" ? "Do" : before; // its text follows its id
+    if (!depth && "{;".includes(token)) statements.push({});
+    else if (token[0] !== '"') last[token] ??= "";
+    else if (/^[a-z]/i.test(keyword)) last[keyword] = unquote(token);
+    // Reverse id names another entry.
+    [at, before] = [tokens.lastIndex, before === "Reverse" ? "" : token];
     depth += Number(token === "(") - Number(token === ")");
   }
+}
+
+const firstClause = (text: string, keyword: string) =>
+  statementsOf(text).find((s) => s[keyword])?.[keyword];
+
+function dealReference(text: string): string {
+  const reference = languageOf(text) === 3 && firstClause(text, "ref");
+  if (reference) return reference;
   throw new RangeError('a deal needs a reference: write Post ref "NAME" …, or Group ref "NAME" { … }');
+}
+
+const warn = (text: string) => console.warn(`juno: ${text}`);
+const isLate = (tag: bigint) => tag - DEAL_TAG < Date.now();
+
+/** Yields what a party cannot see in the text of a deal. */
+function* dealWarnings(text: string, tag: bigint): Generator<string> {
+  for (const s of statementsOf(text)) {
+    if (s.Open && !s.owner) yield `the sender will own the account ${quote(s.Open)}`;
+    else if (s.Do?.trimStart().startsWith("CreateAccount")) {
+      yield `the sender will own the account of ${quote(s.Do)}`;
+    } else if ("pending" in s && !s.holder) {
+      yield `the sender will be the holder of ${quote(s.ref ?? "")}, and can capture any part ` +
+        "of it, also after the deal's deadline";
+    }
+  }
+  if (!firstClause(text, "id")) {
+    yield "the deal has no id: no cosigner can withdraw it, and it executes twice if two parties " +
+      "propose it";
+  }
+  if (!isDealTag(tag + 1n)) yield "the deal has no deadline";
+  else if (isLate(tag)) yield LATE;
+}
+
+export function warnOfEmptyGroup(text: string): void {
+  if (!/^\s*Group\s+ref\s*"(?:[^"\\]|\\.)*"\s*\{\s*\}/.test(text)) return;
+  warn("an empty group ends no deal that another client has proposed; a cosigner uses withdrawDeal");
+}
+
+/** Returns the parts of the group that only uses up a payment id. */
+const idWithdrawal = (id = "") => ({
+  reference: `withdrawn:${hash("", utf8(id)).slice(0, 40)}`,
+  body: `{ Do id ${quote(id)} "(do unit)" }`,
+});
+
+/** Reads what ends a deal before what shows its execution, so that one that executes meanwhile is
+ * not reported as ended. */
+async function dealState(gateway: Gateway, d: DealReport): Promise<State> {
+  const cell = async (query: string, ...args: unknown[]) =>
+    (await gateway.run(`SELECT ${query} LIMIT 1`, args)).rows[0]?.[0];
+  const [key, valid] = ["subject FROM keys WHERE key_id = ?", "valid_to_index IS NULL"];
+  const used = "1 FROM entry_references WHERE reference = ?";
+  const held = "1 FROM settings WHERE name = 'deadlines_held_at'";
+  const refusal = "item FROM trial WHERE command = ? AND signers = ? AND what = 'code'";
+  const anybody = `min(subject) FROM keys WHERE role IN ('client', 'operator') AND ${valid}`;
+  const sender = await cell(key, d.sender.key); // hidden from a limited cosigner
+  if (!sender && !d.id) return "unknown";
+  let state: State = d.warnings.includes(LATE) && !(await cell(held)) ? "expired" : "open";
+  for (const party of [d.sender, ...d.cosigners]) {
+    if (await cell(`${key} AND NOT (${valid})`, party.key)) state = "revoked";
+  }
+  const { reference, body } = idWithdrawal(d.id);
+  if (d.id && (await cell(refusal, `Group ${body}`, await cell(anybody))) === "E-ID") {
+    if (await cell("1 FROM transfers WHERE payment_id = ?", d.id)) state = "paid";
+    else if (await cell(used, reference)) state = "withdrawn";
+    else state = sender ? "superseded" : "unknown";
+  }
+  if (!sender || !(await cell(`${used} AND actor = ?`, d.reference, sender))) return state;
+  // Under a used reference, only a replay is not refused.
+  if (!(await cell(refusal, d.text, sender))) return "executed";
+  const other = await cell(refusal, `Group ref ${quote(d.reference)} { }`, sender);
+  return state === "paid" ? state : other ? "superseded" : "withdrawn";
 }
 
 /** Returns the command in the file of a deal, or undefined for any other bytes. */
@@ -135,9 +226,12 @@ export class Dealer {
     return { key: id, client: found?.name, signed: Boolean(signature) };
   }
 
-  private own(file: Uint8Array): Command {
+  private async own(file: Uint8Array): Promise<Command> {
     const [p, { id }] = [wantProposal(file), this.signer];
-    want(p.key === id, `the sender of the deal is key ${p.key}, not ${id}`);
+    if (p.key !== id) {
+      const state = `the deal's state is ${(await this.read(file)).state}`;
+      throw new Refused(`the sender of the deal is key ${p.key}, not ${id}; ${state}`);
+    }
     // Ed25519 is deterministic.
     want(hex(p.signature) === hex(this.sign(proposed(p.cosigned))), this.altered(id));
     return p;
@@ -156,10 +250,22 @@ export class Dealer {
     }
     const signers = join(uvarint(ids.length), unhex(ids.join("")));
     const body = cosignedBody(id, tag, 1n, join(uvarint(3), sized(utf8(text)), uvarint(0), signers));
+    for (const warning of dealWarnings(text, tag)) warn(warning);
     return join(body, this.sign(proposed(body)), new Uint8Array(64 * ids.length));
   }
 
-  async read(file: Uint8Array): Promise<Deal> {
+  async read(file: Uint8Array): Promise<DealReport> {
+    const deal = await this.terms(file);
+    try {
+      deal.state = await dealState(this.gateway, deal);
+    } catch (err) {
+      // A query that the reader may not run leaves the state unknown.
+      if (!(err instanceof Problem) || err instanceof Unavailable) throw err;
+    }
+    return deal;
+  }
+
+  private async terms(file: Uint8Array): Promise<DealReport> {
     const p = wantProposal(file);
     const cosigner = (signature: Uint8Array, i: number): Promise<Party> =>
       this.party(p.cosigners[i]!, p.cosigned, isSigned(signature) ? signature : undefined);
@@ -171,28 +277,40 @@ export class Dealer {
       reference: dealReference(p.text),
       until: new Date(Number(p.request - DEAL_TAG)),
       gas: Number(p.gas),
+      id: firstClause(p.text, "id"),
+      warnings: [...dealWarnings(p.text, p.request)],
+      state: "unknown",
     };
   }
 
   async cosign(file: Uint8Array, agreed: string): Promise<Uint8Array> {
     const [p, { id }] = [wantProposal(file), this.signer];
-    const { text } = await this.read(file);
+    const { text, warnings } = await this.terms(file);
     want(text === agreed, `the deal has another text than the agreed one: ${text}`);
     want(p.cosigners.includes(id), `the sender has not named key ${id} as a cosigner`);
+    warnings.forEach(warn);
     p.cosignatures[p.cosigners.indexOf(id)] = this.sign(p.cosigned);
     return join(p.cosigned, p.signature, ...p.cosignatures);
   }
 
   /** Returns the signed command of the client's own deal. */
-  numbered(file: Uint8Array, request: bigint): Uint8Array {
-    const p = this.own(file);
+  async numbered(file: Uint8Array, request: bigint): Promise<Uint8Array> {
+    const p = await this.own(file);
     const missing = p.cosigners.filter((_, i) => !isSigned(p.cosignatures[i]!));
     want(!missing.length, `the deal is not signed yet by ${missing.join(", ")}`);
+    if (isLate(p.request)) warn(LATE);
     const body = cosignedBody(p.key, request, p.request, p.terms);
     return join(body, this.sign(join(body, ...p.cosignatures)), ...p.cosignatures);
   }
 
-  withdrawal(file: Uint8Array): string {
-    return `Group ref ${quote(dealReference(this.own(file).text))} { }`;
+  async withdrawal(file: Uint8Array): Promise<string> {
+    if (!wantProposal(file).cosigners.includes(this.signer.id)) {
+      return `Group ref ${quote(dealReference((await this.own(file)).text))} { }`;
+    }
+    const { id, sender } = await this.terms(file);
+    const why = "without an id only the sender can withdraw it; ask for that, or rotate your key";
+    want(id, `not withdrawn: the sender of the deal is key ${sender.key}, and ${why}`);
+    const { reference, body } = idWithdrawal(id);
+    return `Group ref ${quote(reference)} ${body}`;
   }
 }

@@ -7,7 +7,7 @@
 export { Batch } from "./batches.ts";
 export { Newer, Refused, visible, whole, type Hex } from "./bytes.ts";
 export type { Argument, Call } from "./calls.ts";
-export type { Deal, DealOptions, Party } from "./deals.ts";
+export type { Deal, DealOptions, DealReport, Party } from "./deals.ts";
 export { verifyExport } from "./export.ts";
 export * as formats from "./formats.ts";
 export { languageOf } from "./language.ts";

@@ -1,6 +1,9 @@
 package journal
 
-import "cmp"
+import (
+	"cmp"
+	"fmt"
+)
 
 // DealNeedsReference explains the refusal of a deal that could be executed more than once.
 const DealNeedsReference = `a deal needs a reference: write Post ref "NAME" …, or ` +
@@ -21,4 +24,20 @@ func Withdrawal(reference string) *Command { return &Command{Group: true, Refere
 // Withdraws reports whether the command is a Withdrawal.
 func (c *Command) Withdraws() bool {
 	return c.Reference != "" && len(c.Statements) == 0 && !c.Conditional()
+}
+
+// FirstID returns the first payment id of the command, or "".
+func (c *Command) FirstID() (id string) {
+	for i := range c.Statements {
+		id = cmp.Or(id, c.Statements[i].Entry.ID)
+	}
+	return id
+}
+
+// IDWithdrawal returns the command that only uses up a payment id. Its reference has a digest,
+// because the id may be as long as a reference can be.
+func IDWithdrawal(id string) *Command {
+	c := Withdrawal(fmt.Sprintf("withdrawn:%x", DigestOf([]byte(id))))
+	c.Statements = []Statement{{Verb: Do, Entry: Entry{ID: id}, Text: "(do unit)"}}
+	return c
 }

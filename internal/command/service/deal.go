@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -16,18 +17,18 @@ import (
 	"juno/internal/keys/signing"
 )
 
-// referenceOf returns the reference of a deal's text, or a *juno.RefusalError.
-func referenceOf(text string) (string, error) {
+// parseDeal returns the command of a deal's text, or a *juno.RefusalError.
+func parseDeal(text string) (*journal.Command, error) {
 	if juno.CommandLanguage(text) == juno.LanguageJournal {
 		parsed, err := journal.Parse(text)
 		if err != nil {
-			return "", &juno.RefusalError{Code: err.Code, Message: err.Error()}
+			return nil, &juno.RefusalError{Code: err.Code, Message: err.Error()}
 		}
-		if lead := parsed.Lead(); lead != "" {
-			return lead, nil
+		if parsed.Lead() != "" {
+			return parsed, nil
 		}
 	}
-	return "", &juno.RefusalError{Code: juno.CodeSyntax, Message: journal.DealNeedsReference}
+	return nil, &juno.RefusalError{Code: juno.CodeSyntax, Message: journal.DealNeedsReference}
 }
 
 // CheckDeal returns a *juno.RefusalError unless a text can be a deal on this ledger.
@@ -35,7 +36,7 @@ func (c Client) CheckDeal(ctx context.Context, text string) error {
 	if err := c.Rules.RequireDeals(ctx, c.Query); err != nil {
 		return err
 	}
-	_, err := referenceOf(text)
+	_, err := parseDeal(text)
 	return err
 }
 
@@ -73,10 +74,13 @@ func (c Client) Propose(
 	return p.Payload(), nil
 }
 
-// ReadDeal returns the terms of a deal, and verifies the signatures of the keys that it finds.
-// Without a Query it works offline.
+// ReadDeal returns the terms and the state of a deal, and verifies the signatures of the keys that
+// it finds. Without a Query it works offline.
 func (c Client) ReadDeal(ctx context.Context, file []byte) (api.Deal, error) {
 	_, terms, err := c.readDeal(ctx, file)
+	if err == nil {
+		terms.State, err = c.dealState(ctx, &terms)
+	}
 	return terms, err
 }
 
@@ -109,7 +113,11 @@ func (c Client) readDeal(ctx context.Context, file []byte) (*deal.Proposal, api.
 		terms.Cosigners = append(terms.Cosigners,
 			api.Party{Key: by.Key, Client: key.Name, Signed: signed})
 	}
-	terms.Reference, err = referenceOf(p.Text)
+	parsed, err := parseDeal(p.Text)
+	if err == nil {
+		terms.Reference, terms.ID = parsed.Lead(), parsed.FirstID()
+		terms.Warnings = dealWarnings(parsed, terms.Until)
+	}
 	return p, terms, err
 }
 
@@ -145,18 +153,24 @@ func AddCosignature(
 	return cmp.Or(err, unnamed)
 }
 
-// ownDeal parses the file of a deal that the client has proposed.
-func (c Client) ownDeal(file []byte) (*deal.Proposal, error) {
+// ownDeal parses the file of a deal that the client has proposed with its present key.
+func (c Client) ownDeal(ctx context.Context, file []byte) (*deal.Proposal, error) {
 	p, err := deal.Parse(file)
 	if err != nil {
 		return nil, err
 	}
-	return p, p.CheckProposed(c.Key.Public(), c.Cluster)
+	err = p.CheckProposed(c.Key.Public(), c.Cluster)
+	if err != nil && c.Query != nil {
+		if terms, unread := c.ReadDeal(ctx, file); unread == nil {
+			err = fmt.Errorf("%w; the deal's state is %s", err, terms.State)
+		}
+	}
+	return p, err
 }
 
 // SubmitDeal numbers, signs and sends a cosigned deal. The error is nil only if it was applied.
 func (c Client) SubmitDeal(ctx context.Context, file []byte) (juno.Outcome, error) {
-	p, err := c.ownDeal(file)
+	p, err := c.ownDeal(ctx, file)
 	if err != nil {
 		return juno.Outcome{Err: err}, err
 	}
@@ -169,19 +183,27 @@ func (c Client) SubmitDeal(ctx context.Context, file []byte) (juno.Outcome, erro
 	}))
 }
 
-// Withdrawal returns the command that withdraws a deal of the client.
-func (c Client) Withdrawal(file []byte) (string, error) {
-	p, err := c.ownDeal(file)
-	if err != nil {
+// Withdrawal returns the command by which the client withdraws a deal: as its sender it uses up
+// the reference, and as a cosigner the id.
+func (c Client) Withdrawal(ctx context.Context, file []byte) (string, error) {
+	_, terms, err := c.readDeal(ctx, file)
+	isOwn := func(p api.Party) bool { return p.Key == c.Key.Public().ID() }
+	switch {
+	case err != nil:
 		return "", err
+	case !slices.ContainsFunc(terms.Cosigners, isOwn):
+		_, err = c.ownDeal(ctx, file)
+		return journal.Withdrawal(terms.Reference).String(), err
+	case terms.ID == "":
+		return "", fmt.Errorf("not withdrawn: the sender of the deal is key %s, and without an id "+
+			"only the sender can withdraw it; ask for that, or rotate your key", terms.Sender.Key)
 	}
-	reference, err := referenceOf(p.Text)
-	return journal.Withdrawal(reference).String(), err
+	return journal.IDWithdrawal(terms.ID).String(), nil
 }
 
 // WithdrawDeal sends the Withdrawal. The error is nil only if the deal will never be executed.
 func (c Client) WithdrawDeal(ctx context.Context, file []byte) (juno.Outcome, error) {
-	text, err := c.Withdrawal(file)
+	text, err := c.Withdrawal(ctx, file)
 	if err != nil {
 		return juno.Outcome{Err: err}, err
 	}

@@ -110,7 +110,7 @@ func (c Client) DryRun(
 	result := query.TrialResult(rows)
 	trial.Value = result.Value
 	if err == nil && result.Code != "" {
-		err = &juno.RefusalError{Code: result.Code, Message: result.Message}
+		err = typed.Refusal(&result)
 	}
 	return trial, err
 }

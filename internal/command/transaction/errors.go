@@ -79,6 +79,7 @@ const (
 func Refused(o juno.Outcome) *Error {
 	e := fail(cmp.Or(refusedStates[o.Result.Code], "23000"), "%s", o.Result.Message)
 	e.Detail, e.Refusal = string(o.Result.Code)+".", &o
+	e.Hint = query.Caution(o.Result.Code, o.Result.Message)
 	if o.Result.Code == codeGas && o.Result.Message == gasUsedUp {
 		e.State, e.Hint = "54000", "Call fewer programs in each transaction."
 	}

@@ -111,7 +111,7 @@ func (b *Batch) Send(
 	}
 	if i := submit.Culprit(outcomes); i >= 0 {
 		r := &outcomes[i].Result
-		return outcomes, AtEntry(i, &juno.RefusalError{Code: r.Code, Message: r.Message})
+		return outcomes, AtEntry(i, Refusal(r))
 	}
 	return outcomes, nil
 }

@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/internal/command"
+	"juno/internal/query"
 )
 
 // Rules remembers the rules version of a ledger, which never falls. The zero value knows nothing
@@ -141,9 +142,14 @@ func (w Write) Send(ctx context.Context, to Submitter, query Query, rules *Rules
 // Verdict adds to an outcome an error that is nil only if the command was applied.
 func Verdict(o juno.Outcome) (juno.Outcome, error) {
 	if o.Err == nil && o.Result.Status != juno.StatusOK {
-		return o, &juno.RefusalError{Code: o.Result.Code, Message: o.Result.Message}
+		return o, Refusal(&o.Result)
 	}
 	return o, o.Err
+}
+
+// Refusal returns the error of a refused command.
+func Refusal(r *juno.Result) *juno.RefusalError {
+	return &juno.RefusalError{Code: r.Code, Message: query.WithCaution(r.Code, r.Message)}
 }
 
 func checkSize(text string) error {

@@ -2,10 +2,8 @@ package cosign
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
-	"time"
 
 	"juno"
 	"juno/client/api"
@@ -30,21 +28,29 @@ func (s *Sender) CheckDeal(ctx context.Context, l Ledger, text string) error {
 	return s.reader(l).CheckDeal(ctx, text)
 }
 
-// Propose is Begin for a deal.
+// Propose is Begin for a deal, and writes its warnings to notes.
 func (s *Sender) Propose(
-	ctx context.Context, l Ledger, deadline juno.Millis, text string,
+	ctx context.Context, l Ledger, deadline juno.Millis, text string, notes io.Writer,
 ) (c *juno.Command, missing []string, err error) {
 	p := deal.New(juno.Command{Language: juno.LanguageJournal, Text: text, Gas: s.Gas}, deadline)
 	missing, err = s.signHere(ctx, l, &p.Command, p.Propose)
+	if err != nil {
+		return nil, nil, err
+	}
+	d, err := s.reader(nil).ReadDeal(ctx, p.Payload())
+	for _, warning := range d.Warnings {
+		fmt.Fprintln(notes, "note:", juno.Clean(warning))
+	}
 	return &p.Command, missing, err
 }
 
-// show writes everything that the cosigner of a deal signs, and nothing for another command.
-func (s *Sender) show(ctx context.Context, file []byte, own juno.KeyID, to io.Writer) error {
-	d, err := s.reader(nil).ReadDeal(ctx, file)
-	if errors.Is(err, deal.ErrNumbered) {
-		return nil
-	} else if err != nil {
+// Show writes everything that the cosigner of a deal signs, and with a ledger the deal's state.
+// own is the reader's key, if it is known.
+func (s *Sender) Show(
+	ctx context.Context, l Ledger, file []byte, own juno.KeyID, to io.Writer,
+) error {
+	d, err := s.reader(l).ReadDeal(ctx, file)
+	if err != nil {
 		return err
 	}
 	text := fmt.Sprintf("ledger    %s\nsender    %s\n", d.Ledger, partyText(d.Sender))
@@ -54,18 +60,22 @@ func (s *Sender) show(ctx context.Context, file []byte, own juno.KeyID, to io.Wr
 		}
 		text += fmt.Sprintf("cosigner  %s\n", partyText(p))
 	}
-	switch until := juno.Millis(d.Until.UnixMilli()); {
-	case until == deal.Never:
+	if until := juno.Millis(d.Until.UnixMilli()); until == deal.Never {
 		text += "deadline  none: the sender can submit it at any time\n"
-	case d.Until.Before(time.Now()):
-		text += fmt.Sprintf("deadline  %s, which has passed\n", journal.FormatTime(until))
-	default:
+	} else {
 		text += fmt.Sprintf("deadline  %s\n", journal.FormatTime(until))
 	}
 	if d.Gas != 0 {
 		text += fmt.Sprintf("gas       %d\n", d.Gas)
 	}
-	_, err = fmt.Fprintf(to, "%scommand   %s\n", text, juno.Clean(d.Text))
+	text += fmt.Sprintf("command   %s\n", juno.Clean(d.Text))
+	for _, warning := range d.Warnings {
+		text += fmt.Sprintf("warning   %s\n", juno.Clean(warning))
+	}
+	if l != nil {
+		text += fmt.Sprintf("state     %s\n", d.State)
+	}
+	_, err = io.WriteString(to, text)
 	return err
 }
 
@@ -80,13 +90,13 @@ func partyText(p api.Party) string {
 	return text
 }
 
-// Withdrawal returns the command that withdraws a deal of the sender.
-func (s *Sender) Withdrawal(file []byte) (_ string, err error) {
+// Withdrawal returns the command that withdraws a deal.
+func (s *Sender) Withdrawal(ctx context.Context, file []byte) (_ string, err error) {
 	c := s.reader(nil)
 	if c.Key, err = s.Dir.ClientKey(s.Name); err != nil {
 		return "", err
 	}
-	return c.Withdrawal(file)
+	return c.Withdrawal(ctx, file)
 }
 
 func (s *Sender) submitDeal(ctx context.Context, a Author) (_ []juno.Outcome, err error) {
@@ -105,7 +115,8 @@ func (s *Sender) submitDeal(ctx context.Context, a Author) (_ []juno.Outcome, er
 func (s *Sender) RefusedDealIsOpen() bool {
 	const forged = "E-SIG" // state.CodeSignature, which a client does not import
 	switch s.refusal {
-	case "", juno.CodeDeadline, juno.CodeWithdrawn, juno.CodeReference, juno.CodeKey, forged:
+	case "", juno.CodeDeadline, juno.CodeWithdrawn, juno.CodeReference, juno.CodeID, juno.CodeKey,
+		forged:
 		return false
 	}
 	return true

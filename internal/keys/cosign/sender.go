@@ -5,7 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
+	"time"
 
 	"juno"
 	"juno/datadir"
@@ -188,10 +190,17 @@ func (s *Sender) Resume(
 		return false, nil, err
 	}
 	if c.Key == public.ID() {
-		return true, nil, s.resumeOwn(ctx, file, c, public)
+		return true, nil, s.resumeOwn(ctx, file, c, public, terms)
 	}
-	if err := s.show(ctx, c.Payload(), public.ID(), terms); err != nil {
+	isOwn := func(by juno.Cosignature) bool { return by.Key == public.ID() }
+	switch err := s.Show(ctx, nil, c.Payload(), public.ID(), terms); {
+	case errors.Is(err, deal.ErrNumbered):
+	case err != nil:
 		return false, nil, fmt.Errorf("%s: %w", file, err)
+	case !slices.ContainsFunc(c.Cosigners, isOwn):
+		return false, nil, fmt.Errorf("%s: the deal does not name key %s of %s; if that has "+
+			"replaced another, --read-deal %[1]s shows whether the deal was executed", file,
+			public.ID(), s.Name)
 	}
 	if len(agreed) == 0 {
 		return false, nil, fmt.Errorf("%s holds, from key %s: %s\nto sign it, give the same "+
@@ -209,7 +218,7 @@ func (s *Sender) Resume(
 
 // resumeOwn prepares Submit for a command or a deal that the sender has begun.
 func (s *Sender) resumeOwn(
-	ctx context.Context, file string, c *juno.Command, public juno.PublicKey,
+	ctx context.Context, file string, c *juno.Command, public juno.PublicKey, notes io.Writer,
 ) (err error) {
 	p, _ := deal.Parse(c.Payload()) // nil for a command with a request number
 	for g := s.Dir.Genesis.Predecessor(); g != nil; g = g.Predecessor() {
@@ -224,6 +233,9 @@ func (s *Sender) resumeOwn(
 		err = fmt.Errorf("not signed yet by %s", strings.Join(missing, ", "))
 	case p != nil:
 		s.deal, err = c.Payload(), p.CheckProposed(public, s.Dir.Genesis.ID())
+		if p.Deadline().Time().Before(time.Now()) {
+			fmt.Fprintln(notes, "warning:", service.DealIsLate)
+		}
 	default:
 		s.signed, err = s.finish(ctx, c)
 	}

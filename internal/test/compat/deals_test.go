@@ -36,3 +36,21 @@ func TestCosigningFilesOfBothReleases(t *testing.T) {
 		}
 	}
 }
+
+func TestDealOfAnEarlierReleaseCompletes(t *testing.T) {
+	old, now, top := release("52fd91d").program(t), current(t), t.TempDir()
+	books, file := filepath.Join(top, "books"), filepath.Join(top, "deal")
+	const text = `Post ref "r" debit "b" 1 USD, credit "a" 1 USD`
+	old.run(t, "init", books, "--clients", "bank,bob")
+	old.run(t, "shell", books, "--as", "bank", "-c",
+		`Group { Do "CreateCurrency USD 2"; Open "a"; Open "b" owner "bob" floor none }`)
+	key, away := filepath.Join(books, "keys", "bob.key"), filepath.Join(top, "bob.key")
+	check(t, os.Rename(key, away))
+	old.run(t, "shell", books, "--cosign", "bob", "--sign-only", file, "-c", text)
+	check(t, os.Rename(away, key))
+	now.run(t, "shell", books, "--as", "bob", "--with", file, "-c", text)
+	now.run(t, "shell", books, "--as", "bank", "--with", file)
+	if got := now.run(t, "shell", books, "--read-deal", file); !strings.Contains(got, "executed") {
+		t.Errorf("after its submission the deal reads:\n%s", got)
+	}
+}

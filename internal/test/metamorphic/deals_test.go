@@ -37,6 +37,8 @@ func (w *world) dealThroughEvents() {
 	executed, withdrawn := w.propose("first"), w.propose("withdrawn")
 	w.settle(executed)
 	w.asSender("ok", "--withdraw", withdrawn)
+	left := w.propose("left")
+	w.asParty("ann", "ok", "--withdraw", left)
 	for i, e := range events {
 		if e.subcommands == "key" || e.name == pointRestore { // these end all deals
 			continue
@@ -45,6 +47,9 @@ func (w *world) dealThroughEvents() {
 		w.happen(&e)
 		w.asSender("ok", "--with", executed)
 		w.asSender("E-WITHDRAWN", "--with", withdrawn)
+		w.asSender("E-ID", "--with", left)
+		w.asParty("ann", "state     executed", "--read-deal", executed)
+		w.asParty("ann", "state     withdrawn", "--read-deal", left)
 		w.settle(waiting)
 	}
 }
@@ -53,7 +58,7 @@ func (w *world) dealThroughEvents() {
 func (w *world) propose(reference string) string {
 	file := w.newPath("deal")
 	w.asSender("signed by", "--cosign", "ann", "--until", "1 day", "--sign-only", file, "-c",
-		fmt.Sprintf(`Post ref %q debit "ann" 1 USD, credit "bob" 1 USD`, reference))
+		fmt.Sprintf(`Post id %q ref %[1]q debit "ann" 1 USD, credit "bob" 1 USD`, reference))
 	return file
 }
 
@@ -64,10 +69,12 @@ func (w *world) settle(file string) {
 	w.checkModel()
 }
 
-func (w *world) asSender(want string, flags ...string) {
+func (w *world) asSender(want string, flags ...string) { w.asParty(limited, want, flags...) }
+
+func (w *world) asParty(client, want string, flags ...string) {
 	w.lost = nil // the script cannot send a deal again
 	run := func() {
-		args := append([]string{"shell", w.target(), "--as", limited}, flags...)
+		args := append([]string{"shell", w.target(), "--as", client}, flags...)
 		if out, err := w.execute(w.program, args...); !strings.Contains(string(out), want) {
 			sameResults.failf("%q: want %s: %s%v", flags, want, out, err)
 		}

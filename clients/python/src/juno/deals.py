@@ -5,14 +5,15 @@ The file of a deal is a command with the deadline in place of the request number
 
 import datetime
 import re
-from collections.abc import Sequence
+import time
+from collections.abc import Iterator, Sequence
 from types import SimpleNamespace as Thing
 from typing import Any, NamedTuple
 
 from .batches import Batch, batch_write, fits_group, writes_of
 from .deadlines import DEADLINE_EPOCH, until_text
-from .encoding import sized, uvarint, whole
-from .errors import Refused, want
+from .encoding import sha256, sized, uvarint, whole
+from .errors import Problem, Refused, Unavailable, want, warn_caller
 from .feed_journal import unquote
 from .formats import DEAL_TAG, cosigned_body, is_deal_tag, read_command
 from .gateway import Gateway
@@ -28,6 +29,8 @@ CLIENT_KEY_SQL = (
     "SELECT subject, public_key FROM keys WHERE role IN ('client', 'operator') AND {} = ? "
     "ORDER BY valid_to_index IS NOT NULL, key_id LIMIT 1"
 )
+DEAL_IS_LATE = "the deal's deadline has passed, but it can execute while deadlines are held"
+EMPTY_GROUP = re.compile(r'\s*Group\s+ref\s*"(?:[^"\\]|\\.)*"\s*\{\s*\}')
 
 
 class Party(NamedTuple):
@@ -39,7 +42,7 @@ class Party(NamedTuple):
     signed: bool
 
 
-class Deal(NamedTuple):
+class DealTerms(NamedTuple):
     """Everything that a cosigner signs. A deal without a deadline lasts until the year 9999."""
 
     ledger: str
@@ -51,6 +54,14 @@ class Deal(NamedTuple):
     gas: int
 
 
+class Deal(DealTerms):
+    """The terms of a deal, and what follows from them. It unpacks as the terms alone."""
+
+    id: str | None = None  # the first payment id, which all clients together use once
+    warnings: Sequence[str] = ()  # what the text only implies or lacks, such as a holder
+    state = "unknown"  # or open, executed, paid, withdrawn, superseded, revoked, expired
+
+
 def deal_text(command: str | Batch) -> str:
     if isinstance(command, str):
         return command
@@ -60,15 +71,107 @@ def deal_text(command: str | Batch) -> str:
     return writes[0].text if len(writes) == 1 else batch_write(writes).text
 
 
-def deal_reference(text: str) -> str:
-    """Returns the first reference of a command, outside its programs."""
+def deal_statements(text: str) -> list[dict[str, str]]:
+    """Returns the keywords of each statement outside its programs, with the text after each."""
+    statements: list[dict[str, str]] = [{}]
     at, depth, before = 0, 0, ""
-    while token := (DEAL_PROGRAM_TOKEN if depth else DEAL_TOKEN).search(text, at):
-        if before == "ref" and token[0].startswith('"') and language_of(text) == 3:
-            return unquote(token[0])
-        at, before = token.end(), token[0]
-        depth += (before == "(") - (before == ")")
+    while found := (DEAL_PROGRAM_TOKEN if depth else DEAL_TOKEN).search(text, at):
+        at, token = found.end(), found[0]
+        if token in ("{", ";") and not depth:
+            statements.append({})
+        elif token.startswith('"'):
+            # The text of a Do follows its id.
+            keyword = "Do" if "Do" in statements[-1] and before != "id" else before
+            if keyword.isalpha():
+                statements[-1][keyword] = unquote(token)
+        else:
+            statements[-1].setdefault(token, "")
+        before = "" if before == "Reverse" else token  # Reverse id names another entry
+        depth += (token == "(") - (token == ")")
+    return statements
+
+
+def first_clause(text: str, keyword: str) -> str | None:
+    return next((s[keyword] for s in deal_statements(text) if s.get(keyword)), None)
+
+
+def deal_reference(text: str) -> str:
+    if language_of(text) == 3 and (reference := first_clause(text, "ref")):
+        return reference
     raise ValueError('a deal needs a reference: write Post ref "NAME" …, or Group ref "NAME" { … }')
+
+
+def deal_warnings(text: str, tag: int) -> Iterator[str]:
+    """Yields what a party cannot see in the text of a deal."""
+    for s in deal_statements(text):
+        if "Open" in s and "owner" not in s:
+            yield f"the sender will own the account {quote(s['Open'])}"
+        elif s.get("Do", "").lstrip().startswith("CreateAccount"):
+            yield f"the sender will own the account of {quote(s['Do'])}"
+        elif "pending" in s and "holder" not in s:
+            yield (
+                f"the sender will be the holder of {quote(s.get('ref', ''))}, and can capture any "
+                "part of it, also after the deal's deadline"
+            )
+    if not first_clause(text, "id"):
+        yield (
+            "the deal has no id: no cosigner can withdraw it, and it executes twice if two parties "
+            "propose it"
+        )
+    if not is_deal_tag(tag + 1):
+        yield "the deal has no deadline"
+    elif is_late(tag):
+        yield DEAL_IS_LATE
+
+
+def is_late(tag: int) -> bool:
+    return tag - DEAL_TAG < time.time() * 1000
+
+
+def warn_of_empty_group(text: str) -> None:
+    if EMPTY_GROUP.match(text):
+        warn_caller(
+            "an empty group ends no deal that another client has proposed; a cosigner uses "
+            "withdraw_deal"
+        )
+
+
+def id_withdrawal(id: str) -> tuple[str, str]:
+    """Returns the reference and the body of the group that only uses up a payment id."""
+    return f"withdrawn:{sha256(id.encode())[:20].hex()}", f'{{ Do id {quote(id)} "(do unit)" }}'
+
+
+def deal_state(gateway: Gateway, d: Deal) -> str:
+    """Reads what ends a deal before what shows its execution, so that one that executes meanwhile
+    is not reported as ended."""
+
+    def cell(query: str, *args: object) -> Any:
+        return next((row[0] for row in gateway.query(f"SELECT {query} LIMIT 1", *args)), None)
+
+    key, used = "subject FROM keys WHERE key_id = ?", "1 FROM entry_references WHERE reference = ?"
+    refusal = "item FROM trial WHERE command = ? AND signers = ? AND what = 'code'"
+    valid, held = "valid_to_index IS NULL", "1 FROM settings WHERE name = 'deadlines_held_at'"
+    anybody = f"min(subject) FROM keys WHERE role IN ('client', 'operator') AND {valid}"
+    state, sender = "open", cell(key, d.sender.key)  # hidden from a limited cosigner
+    if not sender and not d.id:
+        return "unknown"
+    if any(cell(f"{key} AND NOT ({valid})", p.key) for p in (d.sender, *d.cosigners)):
+        state = "revoked"
+    elif DEAL_IS_LATE in d.warnings and not cell(held):
+        state = "expired"
+    withdrawn, body = id_withdrawal(d.id or "")
+    if d.id and cell(refusal, f"Group {body}", cell(anybody)) == "E-ID":
+        state = "superseded" if sender else "unknown"
+        if cell("1 FROM transfers WHERE payment_id = ?", d.id):
+            state = "paid"
+        elif cell(used, withdrawn):
+            state = "withdrawn"
+    if not sender or not cell(f"{used} AND actor = ?", d.reference, sender):
+        return state
+    if not cell(refusal, d.text, sender):  # under a used reference, only a replay is not refused
+        return "executed"
+    other = cell(refusal, f"Group ref {quote(d.reference)} {{ }}", sender)
+    return state if state == "paid" else "superseded" if other else "withdrawn"
 
 
 def read_proposal(file: bytes) -> Thing | None:
@@ -133,7 +236,11 @@ class Dealer:
 
     def _own(self, file: bytes) -> Thing:
         p, id = want_proposal(file), self._signer()[1]
-        want(p.key == id, f"the sender of the deal is key {p.key.hex()}, not {id.hex()}")
+        if p.key != id:
+            raise Refused(
+                f"the sender of the deal is key {p.key.hex()}, not {id.hex()}; the deal's state is "
+                f"{self.read(file).state}"
+            )
         # Ed25519 is deterministic.
         want(p.signature == self._sign(p.cosigned + b"deal"), self._altered(id))
         return p
@@ -152,9 +259,20 @@ class Dealer:
             raise ValueError(f"want 1 to {COSIGNERS_MAX} different cosigners besides the sender")
         terms = b"\3" + sized(text.encode()) + uvarint(0) + uvarint(len(ids)) + b"".join(ids)
         body = cosigned_body(id, tag, 1, terms)
+        for warning in deal_warnings(text, tag):
+            warn_caller(warning)
         return body + self._sign(body + b"deal") + UNSIGNED * len(ids)
 
     def read(self, file: bytes) -> Deal:
+        deal = self._terms(file)
+        try:
+            deal.state = deal_state(self._gateway, deal)
+        except Problem as err:  # a query that the reader may not run leaves the state unknown
+            if isinstance(err, Unavailable):
+                raise
+        return deal
+
+    def _terms(self, file: bytes) -> Deal:
         p = want_proposal(file)
         sender = self._party(p.key, p.cosigned + b"deal", p.signature)
         cosigners = [
@@ -163,13 +281,17 @@ class Dealer:
         ]
         until = DEADLINE_EPOCH + datetime.timedelta(milliseconds=p.request - DEAL_TAG)
         ledger = self._genesis.ledger.hex()
-        return Deal(ledger, sender, cosigners, p.text, deal_reference(p.text), until, p.gas)
+        deal = Deal(ledger, sender, cosigners, p.text, deal_reference(p.text), until, p.gas)
+        deal.id, deal.warnings = first_clause(p.text, "id"), list(deal_warnings(p.text, p.request))
+        return deal
 
     def cosign(self, file: bytes, agreed: str) -> bytes:
         p, id = want_proposal(file), self._signer()[1]
-        same = self.read(file).text == agreed
-        want(same, f"the deal has another text than the agreed one: {p.text!r}")
+        deal = self._terms(file)
+        want(deal.text == agreed, f"the deal has another text than the agreed one: {p.text!r}")
         want(id in p.cosigners, f"the sender has not named key {id.hex()} as a cosigner")
+        for warning in deal.warnings:
+            warn_caller(warning)
         p.cosignatures[p.cosigners.index(id)] = self._sign(p.cosigned)
         return b"".join([p.cosigned, p.signature, *p.cosignatures])
 
@@ -178,8 +300,19 @@ class Dealer:
         p = self._own(file)
         missing = [id.hex() for id, s in zip(p.cosigners, p.cosignatures) if s == UNSIGNED]
         want(not missing, f"the deal is not signed yet by {', '.join(missing)}")
+        if is_late(p.request):
+            warn_caller(DEAL_IS_LATE)
         body, others = cosigned_body(p.key, request, p.request, p.terms), b"".join(p.cosignatures)
         return body + self._sign(body + others) + others
 
     def withdrawal(self, file: bytes) -> str:
-        return f"Group ref {quote(deal_reference(self._own(file).text))} {{ }}"
+        if self._signer()[1] not in want_proposal(file).cosigners:
+            return f"Group ref {quote(deal_reference(self._own(file).text))} {{ }}"
+        deal = self._terms(file)
+        if not deal.id:
+            raise Refused(
+                f"not withdrawn: the sender of the deal is key {deal.sender.key}, and without an "
+                "id only the sender can withdraw it; ask for that, or rotate your key"
+            )
+        reference, body = id_withdrawal(deal.id)
+        return f"Group ref {quote(reference)} {body}"

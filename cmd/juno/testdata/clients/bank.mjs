@@ -12,6 +12,9 @@ try {
     const deal = await bank.readDeal(readFileSync(path));
     writeFileSync(path, await bank.cosign(readFileSync(path), text));
     console.log(`cosigned ${deal.reference} of ${deal.sender.client} ${deal.until.getUTCFullYear()}`);
+  } else if (step === "read") {
+    const { state, id, warnings } = await bank.readDeal(readFileSync(path));
+    console.log([state, id, ...warnings].join("|"));
   } else if (step === "verify") {
     console.log(verify(readFileSync(path, "utf8")).join("\n"));
   } else {

@@ -14,6 +14,9 @@ try:
         deal = bank.read_deal(path.read_bytes())
         path.write_bytes(bank.cosign(path.read_bytes(), rest[0]))
         print("cosigned", deal.reference, "of", deal.sender.client, deal.until.year)
+    elif step == "read":
+        deal = bank.read_deal(path.read_bytes())
+        print(deal.state, deal.id or "", *deal.warnings, sep="|")
     elif step == "verify":
         print(*juno.verify(path.read_bytes(), bank.hash), sep="\n")
     else:

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"strings"
 	"time"
 
 	"juno"
@@ -33,6 +34,9 @@ func main() {
 		deal := must(bank.ReadDeal(ctx, file))
 		file = must(bank.Cosign(ctx, file, api.Text(rest[0])))
 		fmt.Println("cosigned", deal.Reference, "of", deal.Sender.Client, deal.Until.UTC().Year())
+	case "read":
+		deal := must(bank.ReadDeal(ctx, file))
+		fmt.Println(strings.Join(append([]string{deal.State, deal.ID}, deal.Warnings...), "|"))
 	case "submit":
 		fmt.Println("applied", must(bank.SubmitDeal(ctx, file)).Index)
 	case "withdraw":
