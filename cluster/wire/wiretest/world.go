@@ -31,7 +31,8 @@ type delivery struct {
 	frame []byte
 }
 
-// world is endpoints in one process, with the frames and changes that they reported.
+// world is endpoints in one process, with the frames and changes that they reported. It is no
+// testcluster.Cluster, because an endpoint has no directory or log, and two may have one identity.
 type world struct {
 	t     testing.TB
 	tr    Transport

@@ -5,7 +5,6 @@ package chaos
 import (
 	"context"
 	"errors"
-	"fmt"
 	"net"
 	"os/exec"
 	"path/filepath"
@@ -18,6 +17,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/internal/test/testcluster"
+	"juno/internal/test/testcluster/servers"
 )
 
 // binaries are the programs that nodes run.
@@ -116,24 +116,23 @@ func (w *town) honest() []*node {
 
 // settle settles the honest nodes, and returns how much evidence they have, and their last entry.
 func (w *town) settle(ctx context.Context, c *client.Client) (int64, juno.Index, error) {
-	honest, reports, evidence := w.honest(), map[juno.NodeID]juno.NodeReport{}, int64(0)
-	progress := func(ctx context.Context, n *node) (p testcluster.Progress, err error) {
+	var statuses []client.NodeStatus
+	honest, evidence := w.honest(), int64(0)
+	progress := func(ctx context.Context, n *node) (testcluster.Progress, error) {
 		if n == honest[0] { // one request asks all nodes
 			within, cancel := context.WithTimeout(ctx, 5*time.Second)
 			defer cancel()
-			for _, s := range c.Status(within) {
-				reports[s.Node.ID] = s.Report
+			statuses = c.Status(within)
+		}
+		for _, s := range statuses {
+			if s.Node.ID == n.id {
+				evidence = max(evidence, int64(s.Report.Evidence))
 			}
 		}
-		r := reports[n.id]
-		if r.Quarantine != "" {
-			return p, fmt.Errorf("%s is in quarantine: %s", n.id, r.Quarantine)
-		}
-		evidence = max(evidence, int64(r.Evidence))
-		p.Committed = max(r.Committed, 1) // a silent node counts as behind
+		p, err := servers.Reported(statuses, n.id)
 		// A node must write its last certificate when it stops, so that is not awaited.
-		p.Executed.Index, p.Certified, p.State = r.StateAt, r.StateAt, r.State
-		return p, nil
+		p.Certified = p.Executed.Index
+		return p, err
 	}
 	head, err := testcluster.Settle(ctx, honest, progress)
 	return evidence, head, err

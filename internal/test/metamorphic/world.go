@@ -34,7 +34,9 @@ const (
 	checkpointEvery = 200
 )
 
-// world is a running ledger in one configuration, beside its model.
+// world is a running ledger in one configuration, beside its model. Its nodes are not in a
+// testcluster.Cluster, which fails the test and lasts as long: minimizing a script takes many
+// worlds that fail.
 type world struct {
 	config
 	ctx    context.Context
@@ -189,7 +191,8 @@ func (w *world) running() []*node {
 	return slices.DeleteFunc(slices.Clone(w.nodes), func(n *node) bool { return n.Ledger == nil })
 }
 
-// catchUp waits until all running nodes have executed every acknowledged command.
+// catchUp waits until all running nodes have executed every acknowledged command. Unlike certify it
+// makes no node write a certificate, so that events also meet a log with an uncertified end.
 func (w *world) catchUp() (head juno.Index) {
 	for _, n := range w.running() {
 		head = max(head, n.Head().Index)

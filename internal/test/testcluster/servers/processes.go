@@ -2,6 +2,7 @@ package servers
 
 import (
 	"context"
+	"fmt"
 	"os/exec"
 	"testing"
 	"time"
@@ -90,14 +91,25 @@ func (p *Process) progress(ctx context.Context, home string) (at testcluster.Pro
 	defer c.Close()
 	ctx, cancel := context.WithTimeout(ctx, reportWithin)
 	defer cancel()
-	for _, s := range c.Status(ctx) {
-		if r := &s.Report; s.Node.ID == p.id && s.Err == nil {
+	if at, err = Reported(c.Status(ctx), p.id); err != nil || at.Executed.Index < at.Committed {
+		return at, err
+	}
+	at.Certified, err = certified(p.path)
+	return at, err
+}
+
+// Reported returns the progress of a node as a client sees it, which is without its certificate.
+func Reported(all []client.NodeStatus, id juno.NodeID) (at testcluster.Progress, err error) {
+	at.Committed = 1 // a silent node counts as behind
+	for _, s := range all {
+		if r := &s.Report; s.Node.ID == id && s.Err == nil {
+			if r.Quarantine != "" {
+				return at, fmt.Errorf("%s is in quarantine: %s", id, r.Quarantine)
+			}
 			at.Committed, at.Executed.Index, at.State = r.Committed, r.StateAt, r.State
-			at.Certified, err = certified(p.path)
-			return at, err
 		}
 	}
-	return testcluster.Progress{Committed: 1}, nil // a silent node counts as behind
+	return at, nil
 }
 
 // certified returns the newest entry whose certificate is in a directory.
