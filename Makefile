@@ -242,7 +242,7 @@ compat-engines: build-engines-tests
 
 # These tests compile, and build the releases from the Git history; 5d3b088 links libzmq.
 COMPILING = ^Test(API|Execution|GoPrograms|ReleasedPrograms)$$
-COMPAT = CGO_ENABLED=1 .ci/test one ./internal/test/compat -releases
+COMPAT = .ci/test one ./internal/test/compat -releases
 
 compat: compat-source build-libzmq ## test against the releases: data, Go API, and their programs with today's
 	@.ci/setup python
@@ -256,7 +256,7 @@ compat-last: compat-source-last
 	@.ci/setup python
 	$(COMPAT) -last -test.skip '$(COMPILING)'
 
-compat-source-last: setup-cc
+compat-source-last: setup
 	$(COMPAT) -last -test.run '$(COMPILING)'
 
 # The compiler, the linker and the linters need a quarter less time if they collect garbage rarely.

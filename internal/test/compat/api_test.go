@@ -99,7 +99,7 @@ func loadAPI(t *testing.T, dir string) api {
 // loadModule compiles a module and reads the types of its packages.
 func loadModule(t *testing.T, dir string, flags ...string) api {
 	t.Helper()
-	out, err := tool(dir, "go", slices.Concat([]string{"list"}, flags, []string{
+	out, err := goTool(dir, slices.Concat([]string{"list"}, flags, []string{
 		"-buildvcs=false", "-export", "-deps", "-json=ImportPath,Name,Export,DepOnly,GoFiles",
 		"./...",
 	})...)

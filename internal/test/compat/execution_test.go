@@ -113,9 +113,7 @@ func buildExecution(t *testing.T, module string) program {
 	files, err := filepath.Glob(filepath.Join(dir, "*.go"))
 	check(t, err)
 	binary := filepath.Join(t.TempDir(), "execution")
-	args := []string{"build", "-buildvcs=false", "-ldflags=-s -w", "-o", binary}
-	_, err = tool(module, "go", append(args, files...)...)
-	check(t, err)
+	check(t, goBuild(module, binary, files...))
 	return program(binary)
 }
 

@@ -133,14 +133,12 @@ func (r release) extract(dir string) error {
 
 // build creates the program of a release atomically, unless this toolchain has built it before.
 func build(source string) (string, error) {
-	path := fmt.Sprintf("%s-%s-%s-cgo%s", source, runtime.Version(), runtime.GOARCH,
-		os.Getenv("CGO_ENABLED"))
+	path := fmt.Sprintf("%s-%s-%s", source, runtime.Version(), runtime.GOARCH)
 	if _, err := exec.LookPath(path); err == nil {
 		return path, nil
 	}
 	partial := fmt.Sprintf("%s.%d", path, os.Getpid())
-	_, err := tool(source, "go", "build", "-buildvcs=false", "-o", partial, "./cmd/juno")
-	if err != nil {
+	if err := goBuild(source, partial, "./cmd/juno"); err != nil {
 		return "", err
 	}
 	return path, os.Rename(partial, path)
@@ -235,6 +233,23 @@ func tool(dir, name string, args ...string) (string, error) {
 	cmd.Dir = dir
 	r := capture(cmd)
 	return r.stdout, r.err
+}
+
+// goTool runs the go command in a module. Only the first release needs cgo, for libzmq. Without it,
+// the others and the working tree share the build cache of all other tests.
+func goTool(module string, args ...string) (string, error) {
+	cgo := "CGO_ENABLED=0"
+	if filepath.Base(module) == string(releases[0]) {
+		cgo = "CGO_ENABLED=1"
+	}
+	return tool(module, "env", append([]string{cgo, "go"}, args...)...)
+}
+
+// goBuild builds a program with the packages of a module.
+func goBuild(module, binary string, sources ...string) error {
+	args := []string{"build", "-buildvcs=false", "-ldflags=-s -w", "-o", binary}
+	_, err := goTool(module, append(args, sources...)...)
+	return err
 }
 
 func check(t *testing.T, err error) {

@@ -35,9 +35,7 @@ func TestGoPrograms(t *testing.T) {
 func runGo(t *testing.T, module, dir, fixtures string) {
 	t.Helper()
 	binary := filepath.Join(t.TempDir(), "program")
-	_, err := tool(module, "go", "build", "-buildvcs=false", "-o", binary,
-		filepath.Join(dir, "main.go"))
-	check(t, err)
+	check(t, goBuild(module, binary, filepath.Join(dir, "main.go")))
 	var args []string
 	for range 4 {
 		args = append(args, testcluster.Address(t, 1))
