@@ -44,7 +44,8 @@ PREFIX ?= /usr/local
 
 # The commit that `make check` and `check-changed` compare with: the branch's upstream, or else main.
 BASE ?= $(shell git rev-parse --quiet --verify --abbrev-ref '@{upstream}' 2>/dev/null || echo main)
-# The packages of `make test-slow` and `make test-long`, such as ./wal; empty: all.
+# The packages of `make test-slow`, `test-long`, `race-all`, `fuzz` and `vet-darwin`, such as ./wal;
+# empty: all.
 PACKAGES ?=
 
 # How long each fuzz target runs.
@@ -68,6 +69,8 @@ ROWS ?= 100000
 
 # How many faults the validators of `make test-engines` have to survive.
 FAULTS ?= 4
+# A regular expression for the faults of `make planted-faults`; empty: all.
+PLANTED ?=
 
 # The rooms with goroutines in them; the pure rooms may have none (internal/test/tidy), and the
 # simulator is one goroutine by design. `make test-libzmq` covers cluster/zmq.
@@ -113,7 +116,7 @@ ASMGEN = go -C internal/sys/asmgen run ./$${package\#\#*/}
 ASMFILE = $$package/$${package\#\#*/}_amd64.s
 
 # No target with such a name is a file.
-.PHONY: $(shell sed -nE 's/^([a-z-]+):.*/\1/p' Makefile)
+.PHONY: $(shell sed -nE 's/^([a-z][a-z -]*):.*/\1/p' Makefile)
 
 help:
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -145,6 +148,13 @@ test-slow: setup ## run the slower tests that also need only Go and make
 
 test-long: setup-clients ## run the long tests, and the others at their full size: processes, mounts, PostgreSQL
 	.ci/test long $(PACKAGES)
+
+# The parts of test-long, which .ci/test defines. Every `make check` runs the main one.
+test-long-main: setup-clients
+	TEST_PART=main .ci/test long $(PACKAGES)
+
+test-long-cli test-long-storage test-long-chaos test-long-growth: setup-clients
+	TEST_PART=$(@:test-long-%=%) .ci/test long
 
 test-campaigns: FORGERIES = 20000
 test-campaigns: sim forge soundness
@@ -318,7 +328,7 @@ vet: setup
 
 # Compile and vet the code and the tests that macOS selects.
 vet-darwin: setup
-	GOOS=darwin GOARCH=arm64 go vet ./...
+	GOOS=darwin GOARCH=arm64 go vet $(or $(PACKAGES),./...)
 
 lint: setup-cc
 	go tool staticcheck ./...
@@ -357,7 +367,7 @@ RACE_TEST = TEST_MODE=$(RACE_MODE) CGO_ENABLED=1 go test -p $$(($$(getconf _NPRO
 
 # Fuzz every decoder for FUZZTIME each (make fuzz FUZZTIME=10m).
 fuzz: setup
-	.ci/fuzz $(FUZZTIME)
+	.ci/fuzz $(FUZZTIME) $(PACKAGES)
 
 peers: setup
 	go -C bench vet ./...
@@ -384,7 +394,8 @@ metamorphic: build-engines-tests
 
 # Plant faults in the product, and require the whole-product test to find each.
 planted-faults: setup
-	.ci/test one ./internal/test/metamorphic -test.run 'TestPlantedFaults$$' -test.v -test.timeout 0 -metamorphic.faults
+	.ci/test one ./internal/test/metamorphic -test.run 'TestPlantedFaults$$/$(PLANTED)' -test.v \
+		-test.timeout 0 -metamorphic.faults
 
 # Remove every rule of what is proven, and of contracts, and want it noticed.
 rules: setup
