@@ -39,7 +39,7 @@ func (d *decoder) count(bytes int) error {
 
 // countResult counts a stored result of some length.
 func (d *decoder) countResult(bytes int) error {
-	if d.depth == depthOps {
+	if d.depth >= depthOps {
 		bytes *= decodedFactor
 	}
 	return d.count(bytes)
@@ -56,7 +56,7 @@ func (d *decoder) countDecoded(e *decoded) error {
 // rowBytes returns about what the rows of an entry take. They outlive the window that it is in.
 func (e *decoded) rowBytes(d depth) int64 {
 	n := int64(len(e.Payload) + store.ResultBytes(&e.result))
-	if d == depthOps {
+	if d >= depthOps {
 		n *= decodedFactor
 	}
 	return n

@@ -3,6 +3,8 @@ package views
 import (
 	"cmp"
 	"errors"
+	"slices"
+	"strings"
 
 	"juno"
 	"juno/db/internal/books"
@@ -25,11 +27,24 @@ func (v *View) PendingChanges(
 	if err != nil && err != errTooMany {
 		return nil, err
 	}
+	if len(plan.found) == 1 && !v.fromLog {
+		return rowsOfRange(v, plan.r, depthPending, v.pendingChanges), nil
+	}
 	entries, err := v.entriesOf(&plan)
 	if err != nil {
 		return nil, err
 	}
 	return rowsOfEntries(v, entries, r.Descending, v.pendingChanges), nil
+}
+
+// pendingWords are the keywords that change a pending entry. The ledger takes one spelling of them.
+var pendingWords = []string{"pending", "Capture", "Adjust", "Void"}
+
+// mayChangePending searches the text of a command, which costs far less than to parse it.
+func mayChangePending(text string) bool {
+	return slices.ContainsFunc(pendingWords, func(w string) bool {
+		return strings.Contains(text, w)
+	})
 }
 
 // byParty returns the entries that changed a pending entry of an account, or errTooMany.

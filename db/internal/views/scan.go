@@ -28,6 +28,7 @@ const (
 	depthText                 // its text
 	depthCommand              // what it does
 	depthOps                  // its statements, and the money that they moved
+	depthPending              // as depthOps, but only of commands that can change a pending entry
 )
 
 // decoded is an entry with what a table needs of it. Strings are parts of the payload.
@@ -92,7 +93,7 @@ func (d *decoder) stretch(ctx context.Context, from, to juno.Index) ([]decoded, 
 		return nil, err
 	}
 	var m memory
-	if d.depth == depthOps && len(all) > 1 { // most commands make one payment
+	if d.depth >= depthOps && len(all) > 1 { // most commands make one payment
 		m = memory{make([]effects.Entry, 0, len(all)), make([]effects.Payment, 0, len(all))}
 	}
 	for i := range all {
@@ -295,6 +296,9 @@ func (d *decoder) book(e *decoded) (err error) {
 		if isJournal && d.command.Parse(e.command.Text) == nil {
 			d.describe(e)
 		}
+		return nil
+	}
+	if d.depth == depthPending && !mayChangePending(e.command.Text) {
 		return nil
 	}
 	if e.statements, err = effects.AppliedBy(&e.command, &e.result, verbOf); err != nil {
