@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/sql/restate"
+	"juno/internal/sql/ties"
 	"juno/internal/sys/home"
 )
 
@@ -57,6 +58,9 @@ func (s *session) receipt(ctx context.Context, args []string) error {
 		func(q juno.Query) (*juno.QueryReceipt, error) { return prover.QueryReceipt(ctx, q) })
 	if err != nil {
 		return err
+	}
+	if note := ties.Note(r); note != "" {
+		s.remark("note: " + note)
 	}
 	document, err := juno.FormatQueryReceipt(r)
 	if err != nil {

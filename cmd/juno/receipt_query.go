@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"flag"
+	"fmt"
 	"slices"
 
 	"juno"
@@ -13,6 +14,7 @@ import (
 	"juno/internal/serve/backend"
 	"juno/internal/sql/expand"
 	"juno/internal/sql/restate"
+	"juno/internal/sql/ties"
 	"juno/shell"
 )
 
@@ -71,6 +73,9 @@ func (f *queryFlags) receipt(
 		return nil, err
 	}
 	printWarnings(c, r.Warnings)
+	if note := ties.Note(r); note != "" {
+		fmt.Fprintln(c.Err, "note:", note)
+	}
 	return juno.FormatQueryReceipt(r)
 }
 

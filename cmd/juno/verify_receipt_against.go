@@ -8,7 +8,7 @@ import (
 	"juno"
 	"juno/internal/known"
 	"juno/internal/query"
-	"juno/internal/query/reading"
+	"juno/internal/sql/ties"
 	"juno/verify"
 )
 
@@ -35,8 +35,12 @@ func (o *otherLedger) compareReceipt(ctx context.Context, r *provenReceipt) (str
 	var err error
 	switch entry, _ := r.receiptReport.(*verify.Report); {
 	case entry == nil:
-		what = "rows"
-		same, err = o.sameRows(ctx, r.query)
+		var verdict ties.Verdict
+		verdict, err = o.compareRows(ctx, r.query)
+		what, same = "rows", verdict != ties.Different
+		if verdict == ties.Equivalent {
+			what += ", apart from an order or a choice that the statement leaves open"
+		}
 	case entry.Result != nil && entry.Request != 0:
 		what = "result"
 		same, err = o.sameResult(ctx, r.at.Index, entry.Result)
@@ -57,19 +61,15 @@ func (o *otherLedger) compareReceipt(ctx context.Context, r *provenReceipt) (str
 	return fmt.Sprintf("%s, and gives the same %s\n%s", proven, what, o.describeKnown()), nil
 }
 
-func (o *otherLedger) sameRows(ctx context.Context, r *juno.QueryReceipt) (bool, error) {
+func (o *otherLedger) compareRows(ctx context.Context, r *juno.QueryReceipt) (ties.Verdict, error) {
 	settings, err := query.FromMap(r.Settings)
 	if err != nil {
-		return false, err
+		return ties.Different, err
 	}
-	rows, err := o.ledger.Query(ctx, juno.Query{
+	run := func(q juno.Query) (juno.Rows, error) { return o.ledger.Query(ctx, q) }
+	return ties.Compare(run, juno.Query{
 		Text: settings.Prefix() + r.SQL, Args: r.Args, At: r.At, Whole: true, Shared: true,
-	})
-	if err != nil {
-		return false, err
-	}
-	defer rows.Close()
-	return reading.SameRows(r, rows)
+	}, r.Rows)
 }
 
 // sameResult compares the value of an applied command, or the code of a refusal.

@@ -2,12 +2,13 @@ package handover
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"juno"
 	"juno/internal/known"
 	"juno/internal/query"
-	"juno/internal/query/reading"
+	"juno/internal/sql/ties"
 )
 
 // Queried is a ledger that answers queries, and needs no key for that. Calls are not concurrent.
@@ -24,21 +25,23 @@ func (b *builder) compare(name string, q juno.Query, r *juno.QueryReceipt) error
 			other.Head().Index)
 	}
 	q.At, q.Whole = r.At, true
-	rows, err := b.against.Query(b.ctx, q)
-	if err != nil {
-		return uncompared(name, r, err)
-	}
-	defer rows.Close()
-	if got, want := rows.Head().Pos, r.Head().Pos; got != want {
+	var got juno.Pos
+	verdict, err := ties.Compare(func(q juno.Query) (juno.Rows, error) {
+		rows, err := b.against.Query(b.ctx, q)
+		if err == nil {
+			got = rows.Head().Pos
+		}
+		return rows, err
+	}, q, r.Rows)
+	if want := r.Head().Pos; got != want && (err == nil || got != juno.Pos{}) {
 		return b.folder.wrong(fmt.Errorf("it is of another history than the ledger to compare "+
 			"with: it was read at %s, and that ledger has %s", positionText(want),
 			positionText(got)))
 	}
-	same, err := reading.SameRows(r, rows)
 	if err != nil {
 		return uncompared(name, r, err)
 	}
-	if !same {
+	if verdict == ties.Different {
 		return b.folder.wrong(fmt.Errorf("%s: the ledger to compare with gives other rows for %q",
 			name, r.SQL))
 	}
@@ -46,6 +49,9 @@ func (b *builder) compare(name string, q juno.Query, r *juno.QueryReceipt) error
 }
 
 func uncompared(name string, r *juno.QueryReceipt, err error) error {
+	if errors.Is(err, ties.ErrOrder) {
+		return fmt.Errorf("%w whether %s is right: %w", known.ErrUndecided, name, err)
+	}
 	if _, missing := query.AsMissingHistory(err); missing {
 		return fmt.Errorf("%w: the ledger to compare with lacks the history that %s needs; use "+
 			"an export that was made with --whole", known.ErrUndecided, name)

@@ -131,15 +131,3 @@ func Of(r *juno.QueryReceipt) (juno.Reading, error) {
 		Asked: Asked(s.Prefix()+r.SQL, 0, r.At, r.Args), At: r.Head().Pos, Answer: sum.Sum(),
 	}, nil
 }
-
-// SameRows reads a result to its end, and reports whether it has the rows of a receipt.
-func SameRows(r *juno.QueryReceipt, rows juno.Rows) (bool, error) {
-	got, want := NewRowsHash(r.Columns), NewRowsHash(r.Columns)
-	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
-		got.Add(row)
-	}
-	for _, row := range r.Rows {
-		want.Add(row)
-	}
-	return got.Sum() == want.Sum(), rows.Err()
-}

@@ -1,6 +1,7 @@
 package compat
 
 import (
+	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
@@ -14,6 +15,8 @@ import (
 	"juno"
 	"juno/client"
 	"juno/internal/bench/audit"
+	sqlquery "juno/internal/query"
+	"juno/internal/sql/ties"
 )
 
 var (
@@ -30,7 +33,8 @@ func signAuditQueries(t *testing.T, r release) {
 	books := audit.Books{Seed: 1, Entries: 4500, Holds: true}
 	c, _ := mixedBooks(t, old, now, books.Commands())
 	everyday, _ := books.Everyday()
-	shell := []string{"shell", "--dialect", juno.DialectPostgres, "--format", "csv"}
+	shell := []string{"shell", "--dialect", juno.DialectPostgres}
+	var queries []juno.Query
 	for _, q := range append(everyday, books.Queries(1, *mixedQueries)...) {
 		if q.Shape == audit.Limited {
 			q.Text = fmt.Sprintf("SET STATEMENT scope = '%q' FOR %s", audit.Scope, q.Text)
@@ -41,16 +45,19 @@ func signAuditQueries(t *testing.T, r release) {
 		}, c.as("bank"))...)
 		old.run(t, "verify", receipt)
 		if q.Shape == audit.Transaction {
-			now.run(t, slices.Concat(shell[:3], c.as("bank"),
+			now.run(t, slices.Concat(shell, c.as("bank"),
 				[]string{"-c", "BEGIN; " + audit.Write + "; " + q.Text + "; ROLLBACK;"})...)
 		}
-		shell = append(shell, "-c", q.Text)
+		request, err := sqlquery.Decode(juno.Query{Text: q.Text, Dialect: juno.DialectPostgres})
+		check(t, err)
+		request.Set(request.Settings())
+		queries = append(queries, juno.Query{Text: request.Text})
 	}
 	c.stop(t, 1, 2, 3, 4)
-	want := strings.Split(old.run(t, append(shell, c.node(1))...), "\n")
-	for i, got := range strings.Split(now.run(t, append(shell, c.node(3))...), "\n") {
-		if line := want[min(i, len(want)-1)]; got != line {
-			t.Fatalf("line %d is %q, want %q", i+1, got, line)
+	ours, theirs := now.gateway(t, c.node(3)), old.gateway(t, c.node(1))
+	for _, q := range queries {
+		if err := compareGateways(t, ours, theirs, q); err != nil {
+			t.Errorf("%s: %v", q.Text, err)
 		}
 	}
 }
@@ -78,27 +85,68 @@ func agreeOnJoins(t *testing.T, r release) {
 	// and hide rows whose keys would fail.
 	c.stop(t, 4, 3, 2, 1)
 	ours, theirs := now.gateway(t, c.node(3)), old.gateway(t, c.node(1))
-	failed := 0
+	uncompared := 0
 	for _, text := range texts {
-		ask := func(url string) string {
-			question := string(encode(t, row{"sql": text, "at": at}))
-			status, body := request(t, "POST", url+"/v1/query", question)
-			if status != http.StatusOK {
-				failed++
-				return body
-			}
-			return string(encode(t, decodeAll[row](t, body)[0]["rows"]))
-		}
 		// Release 0.5.0 refuses most conditions on the tables of a parenthesized join.
 		const unsupported = "a reference to this table from within a nested join"
-		got, want := ask(ours), ask(theirs)
-		if got != want && (r != "d5df7d8" || !strings.Contains(want, unsupported)) {
-			t.Errorf("%s\n got %.500s\nwant %.500s", text, got, want)
+		switch err := compareGateways(t, ours, theirs, juno.Query{Text: text, At: at}); {
+		case err == nil:
+		case errors.Is(err, errBothRefuse), errors.Is(err, ties.ErrOrder),
+			r == "d5df7d8" && strings.Contains(err.Error(), unsupported):
+			uncompared++
+			t.Logf("%s: %v", text, err)
+		default:
+			t.Errorf("%s: %v", text, err)
 		}
 	}
-	if failed > len(texts)/2 {
-		t.Errorf("%d of %d requests failed", failed, 2*len(texts))
+	if uncompared > len(texts)/4 {
+		t.Errorf("%d of %d queries were not compared", uncompared, len(texts))
 	}
+}
+
+var errBothRefuse = errors.New("both gateways refuse it alike")
+
+// compareGateways requires the same result of two gateways, with tied rows as multisets.
+func compareGateways(t *testing.T, ours, theirs string, q juno.Query) error {
+	got, err := askGateway(t, ours, q)
+	want, wantErr := askGateway(t, theirs, q)
+	if err != nil && err.Error() == fmt.Sprint(wantErr) {
+		return fmt.Errorf("%w: %w", errBothRefuse, err)
+	} else if err != nil || wantErr != nil {
+		return fmt.Errorf("got error %v, want %v", err, wantErr)
+	}
+	run := func(q juno.Query) (juno.Rows, error) { return askGateway(t, ours, q) }
+	verdict, err := ties.Compare(run, q, want.Cells)
+	if err == nil && (verdict == ties.Different || !slices.Equal(got.Shape, want.Shape)) {
+		err = fmt.Errorf("\n got %.900s\nwant %.900s", fmt.Sprint(got), fmt.Sprint(want))
+	}
+	return err
+}
+
+// askGateway returns a result whose cells are their JSON texts.
+func askGateway(t *testing.T, url string, q juno.Query) (*juno.FixedRows, error) {
+	fields := row{"sql": q.Text}
+	if q.At != 0 {
+		fields["at"] = q.At
+	}
+	status, body := request(t, "POST", url+"/v1/query", string(encode(t, fields)))
+	if status != http.StatusOK {
+		return nil, errors.New(body)
+	}
+	result := decodeAll[struct {
+		Columns []struct{ Name string }
+		Rows    [][]json.RawMessage
+	}](t, body)[0]
+	rows := &juno.FixedRows{Cells: make([][]juno.Value, len(result.Rows))}
+	for _, c := range result.Columns {
+		rows.Shape = append(rows.Shape, juno.Column{Name: c.Name})
+	}
+	for i, cells := range result.Rows {
+		for _, cell := range cells {
+			rows.Cells[i] = append(rows.Cells[i], juno.TextValue(string(cell)))
+		}
+	}
+	return rows, nil
 }
 
 // mixedBooks returns a cluster of two old and two new nodes that has applied some commands.

@@ -1,0 +1,175 @@
+// Package ties decides whether recorded rows are a valid result of a query, whichever plan has
+// produced them.
+//
+// Rows are tied if the top-level ORDER BY does not tell them apart; without one, all are. Tied rows
+// may come in any order, and a top-level LIMIT or OFFSET may keep any of them. Their values must be
+// equal byte for byte. The package needs only the statement's syntax and a ledger that runs it.
+package ties
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"strconv"
+	"strings"
+
+	"juno"
+	"juno/internal/query/reading"
+)
+
+// Verdict is how recorded rows relate to those of a ledger.
+type Verdict int
+
+// The verdicts.
+const (
+	Different  Verdict = iota
+	Identical          // the same rows in the same order
+	Equivalent         // another order or choice of tied rows
+)
+
+// ErrOrder means that a difference may come from the order in which a plan reads rows.
+var ErrOrder = errors.New("verify it with the release that signed it")
+
+func undecided(cause string) error {
+	return fmt.Errorf("the rows differ, but another plan can change the result of %s; %w", cause,
+		ErrOrder)
+}
+
+// Runner starts a query. All calls of one comparison must read the same state.
+type Runner func(juno.Query) (juno.Rows, error)
+
+// Compare runs a query, whose text has its settings, and compares the result with recorded rows.
+// The error is an ErrOrder or that of the query.
+func Compare(run Runner, q juno.Query, recorded [][]juno.Value) (Verdict, error) {
+	rows, err := run(q)
+	if err != nil {
+		return Different, err
+	}
+	columns, count, same := rows.Columns(), 0, true
+	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
+		same = same && count < len(recorded) && exactly(row) == exactly(recorded[count])
+		count++
+	}
+	err = rows.Err()
+	_ = rows.Close() // Err has the outcome
+	if err != nil {
+		return Different, err
+	}
+	if same && count == len(recorded) {
+		return Identical, nil
+	}
+	s, err := parseNumbered(q.Text)
+	if err != nil {
+		return Different, err
+	}
+	if count == len(recorded) && !s.Explain && !inheritsOrder(s) {
+		c, err := newCandidates(s, q, columns)
+		if err != nil {
+			return Different, err
+		}
+		if verdict, err := c.compare(run, recorded); verdict != Different || err != nil {
+			return verdict, err
+		}
+	}
+	if cause := dependence(s); cause != "" {
+		return Different, undecided(cause)
+	}
+	return Different, nil
+}
+
+// compare takes as many recorded rows as the query returns.
+func (c *candidates) compare(run Runner, recorded [][]juno.Value) (Verdict, error) {
+	found, err := c.include(run, recorded, exactly)
+	if found {
+		return Equivalent, nil
+	}
+	if err == nil {
+		// A group shows either of 1.5 and 1.50, and a sum of floats depends on their order.
+		found, err = c.include(run, recorded, approximately)
+	}
+	if found {
+		err = undecided("floating-point arithmetic, or of a choice among equal numbers")
+	}
+	return Different, err
+}
+
+// include reports whether each recorded row is among the candidates that are tied with the one at
+// its position. No candidate stands for two rows.
+func (c *candidates) include(
+	run Runner, recorded [][]juno.Value, encode func([]juno.Value) string,
+) (bool, error) {
+	rows, err := c.open(run)
+	if err != nil {
+		return false, err
+	}
+	defer rows.Close()
+	// Only rows of the receipt are counted, so the memory does not grow with the ledger.
+	texts, relevant := make([]string, len(recorded)), map[string]bool{}
+	for i, row := range recorded {
+		texts[i] = encode(row)
+		relevant[texts[i]] = true
+	}
+	keyOf, group := c.sortKey(rows.Columns()), ""
+	surplus, missing := map[string]int{}, 0 // of the group's candidates over its recorded rows
+	for i := -c.offset; i < len(recorded) || missing > 0; i++ {
+		row, ok := rows.Next()
+		if !ok && i+c.offset >= searchedRows {
+			return false, undecided("a LIMIT among so many rows")
+		} else if !ok {
+			return false, rows.Err()
+		}
+		if key := keyOf(row); key != group && missing > 0 {
+			return false, nil
+		} else if key != group {
+			group, surplus = key, map[string]int{}
+		}
+		if text := encode(c.withoutKeys(row)); relevant[text] {
+			surplus[text]++
+			if surplus[text] <= 0 {
+				missing--
+			}
+		}
+		if i >= 0 && i < len(recorded) {
+			surplus[texts[i]]--
+			if surplus[texts[i]] < 0 {
+				missing++
+			}
+		}
+	}
+	return true, nil
+}
+
+// exactly encodes a row as it is signed.
+func exactly(row []juno.Value) string {
+	var b []byte
+	for i := range row {
+		b = reading.AppendCell(b, &row[i])
+	}
+	return string(b)
+}
+
+// approximately encodes a row without the scales of its numbers and the last digits of its floats.
+func approximately(row []juno.Value) string {
+	var b []byte
+	for _, v := range row {
+		if v.Kind == juno.Float {
+			v.Float, _ = strconv.ParseFloat(strconv.FormatFloat(v.Float, 'e', 9, 64), 64)
+		}
+		b = appendValue(b, v)
+	}
+	return string(b)
+}
+
+// appendValue encodes equal numbers alike, such as 2, 2.00 and the float 2.0.
+func appendValue(b []byte, v juno.Value) []byte {
+	if v.Kind == juno.Float && v.Float == math.Trunc(v.Float) && math.Abs(v.Float) < 1<<63 {
+		v = juno.Value{Kind: juno.Integer, Integer: int64(v.Float)}
+	}
+	if v.Kind == juno.Integer {
+		v = juno.Value{Kind: juno.Exact, Text: strconv.FormatInt(v.Integer, 10)}
+	}
+	if v.Kind == juno.Exact && strings.Contains(v.Text, ".") {
+		v.Text = strings.TrimSuffix(strings.TrimRight(v.Text, "0"), ".")
+	}
+	return reading.AppendCell(b, &v)
+}
