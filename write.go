@@ -81,6 +81,7 @@ var WrittenTables = map[string][]WrittenColumn{
 		{Name: "memo", Kind: Text, Optional: true},
 		{Name: "reference", Kind: Text, Optional: true},
 		{Name: "date", Kind: Text, Optional: true},
+		{Name: "tags", Kind: Text, Optional: true},
 	},
 	"transfers": {
 		{Name: "source", Kind: Text},
@@ -91,6 +92,7 @@ var WrittenTables = map[string][]WrittenColumn{
 		{Name: "reference", Kind: Text, Optional: true},
 		{Name: "date", Kind: Text, Optional: true},
 		{Name: "payment_id", Kind: Text, Optional: true},
+		{Name: "tags", Kind: Text, Optional: true},
 	},
 }
 
@@ -499,16 +501,19 @@ func (r *writtenRow) posting() (string, error) {
 
 // entry returns the Post with the header of the row and these postings.
 func (r *writtenRow) entry(postings []byte) (string, error) {
-	r.Post = true
+	tags := *r.clauseOf("tags")
+	r.Post, r.Tagged = true, tags != ""
 	memo := ""
 	if r.Memo != "" {
 		memo = " memo " + syntax.Quote(r.Memo)
 	}
 	text := "Post" + r.optional("id", "payment_id") + r.optional("ref", "reference") +
-		r.optional("date", "date") + memo + string(postings)
+		r.optional("date", "date") + memo + tags + string(postings)
 	switch {
 	case !utf8.ValidString(r.Memo) || strings.IndexByte(r.Memo, 0) >= 0:
 		return "", &CellError{"memo", errMemoBytes(r.Memo)}
+	case len(text) > CommandTextBytesMax && len(tags) > len(memo):
+		return "", &CellError{"tags", fmt.Errorf("%d bytes do not fit in a command", len(tags))}
 	case len(text) > CommandTextBytesMax:
 		return "", &CellError{"memo", errMemoLength(r.Memo)}
 	}

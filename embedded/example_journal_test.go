@@ -8,6 +8,7 @@ import (
 	"os"
 
 	"juno"
+	"juno/client/api"
 	"juno/datadir"
 	"juno/embedded"
 )
@@ -21,7 +22,7 @@ func ExampleClient_Post() {
 	ledger := must(embedded.Open(path, embedded.Options{}))
 	defer ledger.Close()
 	shop := must(ledger.Client("shop"))
-	must(shop.Submit(ctx, []string{"CreateCurrency USD 2"}, juno.Single, nil))
+	must(shop.Apply(ctx, api.Text("CreateCurrency USD 2")))
 	must(shop.OpenAccount(ctx, "cash",
 		juno.AccountSettings{Kind: "asset", Floor: juno.AccountLimit{None: true}}))
 	must(shop.OpenAccount(ctx, "sales", juno.AccountSettings{Kind: "income"}))

@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"path/filepath"
 	"testing"
 
 	"juno"
@@ -54,4 +55,34 @@ func TestAdviceOfARefusalHasItsCaution(t *testing.T) {
 	s.expect("POST /v1/commands", `{"text":"transfer(alice->ben, 1 USD)"}`, 200, "owns it")
 	s.wantCell(`no account ben; create it with Open "ben"`,
 		"SELECT result FROM commands ORDER BY log_index DESC LIMIT 1")
+}
+
+func TestClientsRaiseOnRefusal(t *testing.T) {
+	eachLibrary(t, func(t *testing.T, d *driver) {
+		for _, signs := range []bool{true, false} {
+			s, l, options := signingSite(t), library{driver: d}, named{"raise_on_refusal": true}
+			if signs {
+				options["key"] = filepath.Join(s.ledger.Directory().Path, "keys", "alice.key")
+			}
+			l.get(&l.number, "open", d.serve(s), options)
+			const funds = "Declined: E-FUNDS"
+			tip, car := pay("alice", "bob", "1"), pay("alice", "bob", "500")
+			l.applied("post", tip, named{"idempotency_key": "k"})
+			l.fails("Declined: E-IDEMPOTENCY", "post", car, named{"idempotency_key": "k"})
+			l.fails("Declined: E-BALANCE", "post", [][]any{tip[0], car[1]})
+			l.fails(funds, "post", car)
+			l.fails(funds, "with_options", inner("post", car), named{"timeout": 60})
+			l.fails(funds, "apply_all", inner("post", tip), inner("post", car))
+			l.fails(funds+" entries[1]", "post_all", []named{{"postings": tip}, {"postings": car}})
+			l.returns(`[*"E-FUNDS"*"applied"*]`, "apply_each",
+				inner("post", car), inner("post", tip))
+			l.returns(`{*"E-FUNDS"*}`, "dry_run", inner("post", car))
+			if signs {
+				var payload string
+				l.get(&payload, "sign", "transfer(alice->bob, 500 USD)")
+				l.fails(funds, "submit", payload)
+				l.fails(funds, "send", "transfer(alice->bob, 500 USD)")
+			}
+		}
+	})
 }

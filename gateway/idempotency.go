@@ -299,6 +299,7 @@ func keyReused(key scopedKey) error {
 		Status: http.StatusUnprocessableEntity,
 		Title:  "Idempotency-Key " + clip(key.given) + " came with another text before",
 		Hint:   "Each command has a key of its own.",
+		Code:   string(journal.CodeKeyReused),
 	}
 }
 

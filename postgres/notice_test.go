@@ -1,6 +1,7 @@
 package postgres
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -105,4 +106,57 @@ func TestWrittenDateWithTwoReadingsWarns(t *testing.T) {
 			t.Errorf("%s: warnings %q, want %q", date, got, want)
 		}
 	}
+}
+
+func TestSkippingOtherContentWarns(t *testing.T) {
+	conn, warnings := warned(t)
+	for i, form := range []string{
+		"[%s, %s]", "[%s]; [%s]", "BEGIN; [%s]; [%s]; COMMIT", "[%s]|[%s]", "[%s]|BEGIN; [%s]; END",
+		"[%s]|[%[1]s, %[1]s, %s]",
+	} {
+		for amount, want := range map[int]string{1: "", 2: "row … was skipped, and is not paid…"} {
+			row := func(n int) string {
+				return fmt.Sprintf("('alice', 'bob', %d, 'USD', '%d-%d')", n, i, amount)
+			}
+			texts := strings.NewReplacer("]", " ON CONFLICT DO NOTHING", "[",
+				"INSERT INTO transfers (source, target, amount, currency, reference) VALUES ").
+				Replace(fmt.Sprintf(form, row(1), row(amount)))
+			for text := range strings.SplitSeq(texts, "|") {
+				wantAnswer(t, conn, text, "…INSERT 0 …")
+			}
+			if got := warnings(); !fits(got, want) {
+				t.Errorf("%s: got %q, want %q", texts, got, want)
+			}
+		}
+	}
+}
+
+func TestInsertedTags(t *testing.T) {
+	conn, _ := warned(t)
+	const (
+		pay = "INSERT INTO transfers (source, target, amount, currency, tags) " +
+			"VALUES ('alice', 'bob', 1, 'USD', '%s')"
+		post = "INSERT INTO postings (account, side, amount, currency, tags) " +
+			`VALUES ('alice', 'D', 1, 'USD', %s), ('bob', 'C', 1, 'USD', '{"order": "2"}')`
+	)
+	long := func(n int) string { return `{"a": "` + strings.Repeat("x", n) + `"}` }
+	for _, c := range [][3]string{
+		{pay, `{"order": "1\" force"}`, "INSERT 0 1\n"},
+		{pay, `{"order": 1}`, "…tags…"},
+		{pay, long(2000), "…at most 1024…"},
+		{pay, long(70_000), "…do not fit…"},
+		{post, "NULL", "INSERT 0 2\n"},
+		{post, `'{"order": "3"}'`, "…the same tags…"},
+		{post, "'" + long(2000) + "'", "…at most 1024…"},
+	} {
+		tag, err := conn.Exec(t.Context(), fmt.Sprintf(c[0], c[1]))
+		got := tag.String() + "\n"
+		if err != nil {
+			got = err.Error()
+		}
+		if !fits(got, c[2]) {
+			t.Errorf("%.40s: got %.200q, want %q", c[1], got, c[2])
+		}
+	}
+	wantAnswer(t, conn, "SELECT value FROM journal_tags ORDER BY 1", "1\" force\n2\nSELECT 2\n")
 }

@@ -160,7 +160,7 @@ func (s *session) submit(
 	}
 	s.tell(r.Notes)
 	for _, warning := range r.Warnings[:min(len(r.Warnings), warningsMax)] {
-		s.notice("WARNING", "01000", warning, "Write the equal lines of an entry in one statement.")
+		s.notice("WARNING", "01000", warning, "")
 	}
 	if len(w.Texts) > 1 || r.Err() == nil {
 		s.warnOfRefused(r)

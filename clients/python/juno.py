@@ -138,6 +138,19 @@ def coded_problem(status: int, code: str, title: str) -> Problem:
     return problem
 
 
+class Declined(Problem):
+    """The ledger's rules have refused a write, which has changed nothing. It needs the option
+    raise_on_refusal. details has the outcome, or the gateway's problem if nothing was logged."""
+
+    def __init__(self, details: Mapping[str, Any]) -> None:
+        super().__init__(details)
+        self.details = details
+        self.code: str = details["code"]
+
+    def __str__(self) -> str:
+        return f"{self.code} {self.details.get('message') or self.details.get('title', '')}"
+
+
 class Unavailable(Problem):
     """There is no answer now. What was asked for may have happened: a proxy says this, too."""
 
@@ -5252,11 +5265,35 @@ class Turns:
 RENUMBERINGS_MAX = 64  # how often one call is signed before it gives up
 OUTCOMES_KEPT = 1024  # receipt(index) knows the commands of so many outcomes
 
+WriteArguments = ParamSpec("WriteArguments")
+
+
+def declinable(
+    method: Callable[Concatenate["Ledger", WriteArguments], Outcome],
+) -> Callable[Concatenate["Ledger", WriteArguments], Outcome]:
+    """Applies raise_on_refusal to a write. The writes that it is made of return their refusals."""
+
+    @functools.wraps(method)
+    def write(self: "Ledger", /, *args: Any, **options: Any) -> Outcome:
+        if not self._raises:
+            return method(self, *args, **options)
+        try:
+            outcome = method(self._returning(), *args, **options)
+        except Problem as err:
+            if str(err.details.get("code")).startswith("E-") and not isinstance(err, LOST):
+                raise Declined(err.details) from err
+            raise
+        if outcome["status"] != "applied":
+            raise Declined(outcome)
+        return outcome
+
+    return write
+
 
 class Ledger(Gateway, Commands[Outcome]):
     """A ledger behind a gateway (juno gateway DIR). Threads may share one.
 
-    ledger = Ledger("http://127.0.0.1:7180", key="books/keys/alice.key")
+    ledger = Ledger("http://127.0.0.1:7180", key="books/keys/alice.key", raise_on_refusal=True)
     ledger.post([debit("alice", 10, "USD"), credit("bob", 10, "USD")], reference="order-17")
     ledger.query("SELECT name, balance FROM accounts WHERE name = ?", "bob")
     """
@@ -5269,10 +5306,13 @@ class Ledger(Gateway, Commands[Outcome]):
         pinned: bytes | None = None,
         *,
         timeout: float | None = None,
+        raise_on_refusal: bool = False,
     ) -> None:
         """url is one gateway or several. key is a file with the client's key; pinned is the
-        ledger's hash, if you know it. timeout limits each call, with its retries, in seconds."""
+        ledger's hash, if you know it. timeout limits each call, with its retries, in seconds.
+        raise_on_refusal makes a refused write raise Declined, except in apply_each and dry_run."""
         super().__init__(url, token, timeout)
+        self._raises = raise_on_refusal
         self.key = read_key(key) if key else None
         self._cosigners: list[tuple[Any, bytes]] = []  # in the order of their key ids
         self._numbers, self._turns = RequestNumbers(), Turns()
@@ -5311,6 +5351,11 @@ class Ledger(Gateway, Commands[Outcome]):
             raise ValueError(f"want at most {COSIGNERS_MAX} different cosigners besides the sender")
         return other
 
+    def _returning(self) -> "Ledger":
+        other = copy.copy(self)
+        other._raises = False
+        return other
+
     def __enter__(self) -> "Ledger":
         return self
 
@@ -5347,6 +5392,7 @@ class Ledger(Gateway, Commands[Outcome]):
         others = b"".join(cosigner.sign(statement) for cosigner, _ in self._cosigners)
         return body + secret.sign(to_be_signed(COMMAND, self.hash, body + others)) + others
 
+    @declinable
     def submit(self, payload: bytes, tries: int | None = None) -> Outcome:
         """Returns what became of a signed command, batch or deal: its status is applied or refused.
         Raises Problem if it is not in the log, and Unknown if nobody answers in time."""
@@ -5361,6 +5407,7 @@ class Ledger(Gateway, Commands[Outcome]):
         self._outcomes.append(outcome.copy())
         return outcome
 
+    @declinable
     def send(self, text: str, tries: int | None = None) -> Outcome:
         """Signs a command and submits it. It signs again only if that cannot execute the command
         twice: another one provably has its number, or it has a reference."""
@@ -5433,6 +5480,7 @@ class Ledger(Gateway, Commands[Outcome]):
         with deadline_after(self._timeout):
             return self._dealer.cosign(file, deal_text(agreed))
 
+    @declinable
     def withdraw_deal(self, file: bytes) -> Outcome:
         """Uses up the reference of the client's deal, or the id of one that it cosigns. If that is
         applied, the deal never is."""
@@ -5490,6 +5538,7 @@ class Ledger(Gateway, Commands[Outcome]):
         for rules, needs in {w.rules: w.needs for w in writes if w.needs}.items():
             self._require_rules(needs, rules)
 
+    @declinable
     def _write(self, write: Write, key: str | None) -> Outcome:
         check_idempotency_key(key)
         with deadline_after(self._timeout):
@@ -5535,6 +5584,7 @@ class Ledger(Gateway, Commands[Outcome]):
         outcome's entry is its place."""
         return self._apply_all(writes_of(batch), idempotency_key, as_group=bool(self._cosigners))
 
+    @declinable
     def _apply_all(self, writes: list[Write], key: str | None, as_group: bool) -> Outcome:
         """as_group signs the writes as one command if they fit."""
         if not writes:
@@ -5552,6 +5602,8 @@ class Ledger(Gateway, Commands[Outcome]):
     def apply_each(self, batch: Batch, *, idempotency_key: str | None = None) -> list[Outcome]:
         """Applies up to 10,000 commands, and returns the outcome of each. A refusal does not stop
         the others. After Unknown, some may have been applied."""
+        if self._raises:
+            return self._returning().apply_each(batch, idempotency_key=idempotency_key)
         check_idempotency_key(idempotency_key)
         writes, key = writes_of(batch), idempotency_key or secrets.token_hex(16)
         if len(writes) > EACH_ENTRIES_MAX:
@@ -5785,7 +5837,7 @@ def as_async_generator(
 class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
     """Has the methods of Ledger as coroutines, and its iterators for async for.
 
-    async with await AsyncLedger.open(urls, key="alice.key", timeout=10) as ledger:
+    async with await AsyncLedger.open(urls, key="alice.key", raise_on_refusal=True) as ledger:
         await ledger.post(postings, reference="order-17")
 
     Cancelling a task ends its call. The outcome of a cancelled write is unknown.
@@ -5805,13 +5857,16 @@ class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
         pinned: bytes | None = None,
         *,
         timeout: float | None = None,
+        raise_on_refusal: bool = False,
         concurrency: int = CONCURRENCY_DEFAULT,
     ) -> "AsyncLedger":
         """Takes the arguments of Ledger. Calls beyond concurrency wait for their turn."""
         if concurrency < 1:
             raise ValueError(f"concurrency is {concurrency}: want at least 1")
         threads = concurrent.futures.ThreadPoolExecutor(concurrency, "juno")
-        connect = functools.partial(Ledger, url, key, token, pinned, timeout=timeout)
+        connect = functools.partial(
+            Ledger, url, key, token, pinned, timeout=timeout, raise_on_refusal=raise_on_refusal
+        )
         return cls(await run_in_thread(threads, None, connect), threads)
 
     def with_options(
@@ -5893,7 +5948,7 @@ class Scratch:
     """A new ledger behind a gateway, with a clock that moves only when the test advances it.
 
     with Scratch("bank", "alice") as scratch:
-        scratch.ledger("bank").command("CreateCurrency USD 2")
+        scratch.ledger("bank", raise_on_refusal=True).command("CreateCurrency USD 2")
         scratch.advance("7 days")
     """
 
@@ -5920,9 +5975,9 @@ class Scratch:
             raise ValueError(f"there is no client {client!r}: want one of {self._clients}")
         return os.path.join(self._directory, "keys", client + ".key")
 
-    def ledger(self, client: str) -> Ledger:
+    def ledger(self, client: str, *, raise_on_refusal: bool = False) -> Ledger:
         """Connects with the key of a client."""
-        return Ledger(self.url, key=self.key(client))
+        return Ledger(self.url, key=self.key(client), raise_on_refusal=raise_on_refusal)
 
     def advance(self, duration: datetime.timedelta | str) -> None:
         """Moves the clock, and waits until the pending entries that are due by then have ended."""

@@ -19,44 +19,33 @@ CUSTOMER, SHOP = "wallet:7f3a", "wallet:c901"
 STATEMENT = "SELECT line, reference, debit, credit, book_balance FROM account_statement(?)"
 
 
-class Declined(Exception):
-    """The ledger refused, and nothing changed. The arguments are its code and message."""
-
-
-def applied(outcome: juno.Outcome) -> None:
-    if outcome["status"] != "applied":
-        raise Declined(outcome["code"], outcome["message"])
-
-
 class Wallets:
     """Customers' money. Names and references are ids, because the ledger can erase nothing."""
 
     def __init__(self, ledger: juno.Ledger) -> None:
         self.ledger = ledger
-        applied(ledger.call("Group ref 'setup' { Open 'bank' kind asset floor none }"))
+        ledger.call("Group ref 'setup' { Open 'bank' kind asset floor none }")
 
     def open(self, wallet: str) -> None:
         text = "Group ref ? { Open ? kind liability }"
-        applied(self.ledger.call(text, f"open:{wallet}", wallet))
+        self.ledger.call(text, f"open:{wallet}", wallet)
 
     def deposit(self, reference: str, wallet: str, amount: Decimal) -> None:
         postings = [debit("bank", amount, USD), credit(wallet, amount, USD)]
-        applied(self.ledger.post(postings, reference=reference))
+        self.ledger.post(postings, reference=reference)
 
     def authorize(self, reference: str, payer: str, payee: str, amount: Decimal) -> None:
         """Reserves the amount. The ledger releases it after a week, unless it is captured."""
         postings = [debit(payer, amount, USD), credit(payee, amount, USD)]
-        applied(self.ledger.post_pending(postings, reference=reference, duration="7 days"))
+        self.ledger.post_pending(postings, reference=reference, duration="7 days")
 
     def capture(self, reference: str, authorization: str, amount: Decimal) -> None:
         """Pays at most what was authorized, and releases the rest."""
-        applied(
-            self.ledger.capture(authorization, reference=reference, amount=amount, currency=USD)
-        )
+        self.ledger.capture(authorization, reference=reference, amount=amount, currency=USD)
 
     def refund(self, reference: str, capture: str, amount: Decimal) -> None:
         """Pays a part back. The refunds of a capture never exceed it."""
-        applied(self.ledger.refund(capture, reference=reference, amount=amount, currency=USD))
+        self.ledger.refund(capture, reference=reference, amount=amount, currency=USD)
 
     def available(self, wallet: str) -> Decimal | Fraction:
         return self.ledger.balance(wallet, USD).available or Decimal(0)
@@ -68,7 +57,7 @@ class Wallets:
 
 def main(url: str, key: str, ledger_hash: str) -> None:
     pinned = bytes.fromhex(ledger_hash)
-    wallets = Wallets(juno.Ledger(url, key=key, pinned=pinned))
+    wallets = Wallets(juno.Ledger(url, key=key, pinned=pinned, raise_on_refusal=True))
     wallets.open(CUSTOMER)
     wallets.open(SHOP)
 
@@ -79,8 +68,8 @@ def main(url: str, key: str, ledger_hash: str) -> None:
     wallets.refund("refund-1", "capture-1", Decimal("10"))
     try:
         wallets.refund("refund-2", "capture-1", Decimal("40"))
-    except Declined as declined:
-        print("declined:", declined.args[0])
+    except juno.Declined as declined:
+        print("declined:", declined.code)
 
     for row in juno.verify_query(wallets.statement(CUSTOMER), pinned).rows:
         print(*(cell or "-" for cell in row))
@@ -89,8 +78,8 @@ def main(url: str, key: str, ledger_hash: str) -> None:
 def main_on_scratch() -> None:
     """Runs main as a test would, and then lets an authorization expire without waiting a week."""
     with juno.Scratch("bank") as scratch:
-        ledger = scratch.ledger("bank")
-        applied(ledger.command("CreateCurrency USD 2"))
+        ledger = scratch.ledger("bank", raise_on_refusal=True)
+        ledger.command("CreateCurrency USD 2")
         main(scratch.url, scratch.key("bank"), ledger.hash.hex())
 
         wallets = Wallets(ledger)

@@ -238,6 +238,19 @@ export declare class Problem extends Error {
 	/** The milliseconds of the header Retry-After. */
 	retryAfter: number;
 }
+/** The ledger's rules have refused a write, which has changed nothing. It needs the option
+ * raiseOnRefusal. details has the outcome, or the gateway's problem if nothing was logged. */
+export declare class Declined extends Problem {
+	details: Problem["details"] & {
+		message?: string;
+		index?: number;
+	};
+	readonly code: string;
+	constructor(details: Problem["details"] & {
+		message?: string;
+		index?: number;
+	});
+}
 /** There is no answer now. What was asked for may have happened: a proxy says this, too. */
 export declare class Unavailable extends Problem {
 }
@@ -961,6 +974,8 @@ export interface Options {
 	ledger?: Hex;
 	/** Limits each call, with its retries, in milliseconds. */
 	timeout?: number;
+	/** Makes a refused write throw Declined, except in applyEach and dryRun. */
+	raiseOnRefusal?: boolean;
 }
 export interface CallOptions extends Pick<Options, "timeout"> {
 	/** Ends calls. A write that may have been sent then throws Unknown. */
@@ -978,6 +993,7 @@ export declare class Ledger extends Commands<Promise<Outcome>> {
 	private readonly outcomes;
 	private readonly turns;
 	private cosigners;
+	private raises;
 	private constructor();
 	/** Connects to a gateway, such as http://127.0.0.1:7180, or to any of several. */
 	static open(url: string | readonly string[], options?: Options): Promise<Ledger>;
@@ -987,8 +1003,10 @@ export declare class Ledger extends Commands<Promise<Outcome>> {
 	 * enough for a single call. */
 	withOptions(options: CallOptions): Ledger;
 	private withLimit;
-	/** Returns the ledger with the deadline of a call that begins now. */
+	/** Returns the ledger with the deadline of a call that begins now. It returns refusals. */
 	private started;
+	/** Applies raiseOnRefusal to a write. */
+	private declinable;
 	/** Continues after the client's highest number, if that is at least lag ahead. */
 	private skipUsedNumbers;
 	/** Returns the bytes of a command. They can be submitted again and again, and run once. */
@@ -1150,7 +1168,7 @@ export declare class Scratch {
 	get now(): Date;
 	key(client: string): Key;
 	/** Connects with the key of a client. */
-	ledger(client: string): Promise<Ledger>;
+	ledger(client: string, options?: Options): Promise<Ledger>;
 	/** Moves the clock by a duration such as "7 days", and waits until the pending entries that are
 	 * due by then have ended. */
 	advance(duration: string): Promise<void>;

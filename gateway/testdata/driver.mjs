@@ -49,7 +49,8 @@ async function call(ledger, method, args, options) {
     }
     case "open": {
       const key = options.key && readKey(options.key);
-      return ledgers.push(await juno.Ledger.open(args[0], { ...options, key })) - 1;
+      const raiseOnRefusal = options.raise_on_refusal;
+      return ledgers.push(await juno.Ledger.open(args[0], { ...options, key, raiseOnRefusal })) - 1;
     }
     case "follow":
       for await (const entry of ledger.follow(args[0], options)) {
@@ -105,6 +106,7 @@ async function call(ledger, method, args, options) {
 
 function kindOf(err) {
   if (err instanceof TypeError || err instanceof RangeError) return "Invalid";
+  if (err instanceof juno.Declined) return "Declined";
   if (err instanceof juno.Newer) return "Newer";
   if (err instanceof juno.NumberTooOld) return "NumberTooOld";
   if (err instanceof juno.PendingReference) return "PendingReference";

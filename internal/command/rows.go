@@ -24,7 +24,7 @@ func At(w *juno.Write, i int) (c Parsed, entry *journal.Entry, err error) {
 		r = &rows[i]
 	}
 	switch {
-	case r == nil || w.Into == "accounts": // a program may have set Texts
+	case r == nil || r.Tagged || w.Into == "accounts": // a program may have set Texts
 	case r.Called != nil:
 		return *r.Called.(*Parsed), nil, nil
 	case r.Post:
@@ -35,6 +35,11 @@ func At(w *juno.Write, i int) (c Parsed, entry *journal.Entry, err error) {
 	c, err = Read(w.Texts[i])
 	if c.Journal != nil && w.Into != "" && c.Journal.Verb() == journal.Post.String() {
 		return Parsed{}, &c.Journal.Statements[0].Entry, nil
+	}
+	if r != nil && r.Tagged { // its tags exceed a limit
+		if _, invalid := journal.Parse(r.Text); invalid != nil {
+			err = &juno.QueryError{Message: "tags: " + invalid.Cause, Code: "22023", Offset: -1}
+		}
 	}
 	return c, nil, err
 }

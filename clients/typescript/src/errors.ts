@@ -10,6 +10,17 @@ export class Problem extends Error {
   retryAfter = 0;
 }
 
+/** The ledger's rules have refused a write, which has changed nothing. It needs the option
+ * raiseOnRefusal. details has the outcome, or the gateway's problem if nothing was logged. */
+export class Declined extends Problem {
+  readonly code: string;
+
+  constructor(override details: Problem["details"] & { message?: string; index?: number }) {
+    super(`${details.code} ${details.message ?? details.title ?? ""}`);
+    this.code = String(details.code);
+  }
+}
+
 /** There is no answer now. What was asked for may have happened: a proxy says this, too. */
 export class Unavailable extends Problem {}
 

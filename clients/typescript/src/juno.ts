@@ -13,7 +13,7 @@ export * as formats from "./formats.ts";
 export { languageOf } from "./language.ts";
 export type { Entry, JournalEntry, PendingChange, PendingEvent } from "./feed.ts";
 export { NumberTooOld, NumberUsed, Problem, Unavailable, Unknown } from "./errors.ts";
-export { PendingReference } from "./errors.ts";
+export { Declined, PendingReference } from "./errors.ts";
 export type { Question } from "./gateway.ts";
 export { credit, debit } from "./journal.ts";
 export type { AccountChange, Amount, Balance, EntryOptions, Kind } from "./journal.ts";

@@ -1,7 +1,7 @@
 // A temporary ledger for tests.
 
 import { durationText } from "./deadlines.ts";
-import { Ledger } from "./ledger.ts";
+import { Ledger, type Options } from "./ledger.ts";
 import { readKey, type Key } from "./signatures.ts";
 
 /** A line of juno gateway --scratch. */
@@ -75,8 +75,8 @@ export class Scratch {
   }
 
   /** Connects with the key of a client. */
-  async ledger(client: string): Promise<Ledger> {
-    return Ledger.open(this.url, { key: this.key(client) });
+  async ledger(client: string, options: Options = {}): Promise<Ledger> {
+    return Ledger.open(this.url, { ...options, key: this.key(client) });
   }
 
   /** Moves the clock by a duration such as "7 days", and waits until the pending entries that are

@@ -134,6 +134,12 @@ func join(to, row *item) (*item, error) {
 		return nil, fail("22023", "row %d: the postings of one entry have one date and one memo",
 			row.rows[0]+1).advise("Give each entry a reference of its own.")
 	}
+	if len(e.Tags) == 0 {
+		e.Tags = p.Tags
+	} else if len(p.Tags) > 0 && !slices.Equal(e.Tags, p.Tags) {
+		return nil, fail("22023", "row %d: the postings of one entry have the same tags, or NULL",
+			row.rows[0]+1)
+	}
 	e.Postings, to.rows = append(e.Postings, p.Postings...), append(to.rows, row.rows...)
 	to.Text = ""
 	return to, nil

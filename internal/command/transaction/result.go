@@ -18,7 +18,7 @@ type Result struct {
 	Buffered bool
 	// Awaited says that Commit replaces Rows; see Statement.Awaited.
 	Awaited bool
-	// Warnings are about rows that are applied, and may not be meant so.
+	// Warnings are about rows that are applied or skipped, and may not be meant so.
 	Warnings []string
 	// Notes are those of the query of an INSERT … SELECT.
 	Notes []query.Note

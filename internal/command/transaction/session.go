@@ -53,6 +53,8 @@ type Session struct {
 	access
 	clock
 	block
+
+	skipped []string // the warnings of ON CONFLICT in the running statement
 }
 
 // block is what begins and ends with a transaction block.

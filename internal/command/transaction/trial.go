@@ -69,6 +69,11 @@ func (s *Session) admit(ctx context.Context, b *buffer) (replays []finding, err 
 			}
 		}
 		b.tried = r.upto
+		for _, f := range r.findings { // those that are refused were skipped
+			if isRefused(f.Outcome) && !f.repeats && !b.repeatsEarlier(f.item) {
+				s.warnOfSkipped(f.item)
+			}
+		}
 	}
 	return replays, nil
 }
@@ -152,7 +157,8 @@ func (b *buffer) tryNext(try func([]*item) ([]finding, juno.Head, error)) (r rep
 		if o, twice := b.usedTwice(it); twice && it.dropped == 0 {
 			r.findings = append(r.findings, finding{Outcome: o, item: it})
 		} else if copies.add(it) {
-			r.findings = append(r.findings, finding{Outcome: idUsedTwice(it.id), item: it})
+			r.findings = append(r.findings,
+				finding{Outcome: idUsedTwice(it.id), item: it, repeats: true})
 		} else {
 			items, size = append(items, it), size+len(it.Text)
 		}

@@ -73,8 +73,9 @@ func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error
 	}
 	defer func() {
 		if r != nil {
-			r.Notes = notes
+			r.Notes, r.Warnings = notes, append(r.Warnings, s.skipped...)
 		}
+		s.skipped = nil
 	}()
 	switch {
 	case len(st.Texts) == 0:
@@ -252,7 +253,8 @@ func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, 
 		s.observed.addResult(it)
 		if it.repeatsEntry() || it.replaces != nil && it.isPeriodic() {
 			r.Warnings = append(r.Warnings, fmt.Sprintf("the postings of reference %q repeat "+
-				"those of an earlier statement, and are added to its entry", it.entry.Reference))
+				"those of an earlier statement, and are added to its entry; write the equal lines "+
+				"of an entry in one statement", it.entry.Reference))
 		}
 	}
 	return r.sorted(), nil

@@ -73,6 +73,8 @@ func (s *Session) writeRows(ctx context.Context, st *Statement, items []*item) (
 		}
 		if !it.skips(o, outcomes[i].Replayed) {
 			r.add(it, o, 0, s.ledger.Client())
+		} else if !outcomes[i].Replayed {
+			s.warnOfSkipped(it)
 		}
 	}
 	return r.sorted(), nil

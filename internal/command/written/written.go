@@ -16,6 +16,7 @@ type Row[A any] struct {
 	Reference      string
 	Date           string // YYYY-MM-DD
 	ID             string // payment_id
+	Tagged         bool   // it has tags, which are only in Text
 
 	// Text is the row's element of Texts, and Post says that it is a Post.
 	Text string

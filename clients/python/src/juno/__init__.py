@@ -18,6 +18,7 @@ from .deals import Deal, Party
 from .deprecated import compact, to_json
 from .encoding import U64, Reader, sha256, sized, unhex, uvarint, whole
 from .errors import (
+    Declined,
     Newer,
     NumberTooOld,
     NumberUsed,
@@ -139,5 +140,6 @@ __all__ = [
     "whole", "ProvenQuery", "verify_query", "MODE", "id_of", "prove_epochs", "recovery_sentences",
     "Currencies", "PendingEntry", "PendingPosting", "PendingReference", "AccountPosting",
     "AsyncLedger", "Batch", "OpenHold", "PaymentEvent", "Scratch", "Trial", "Deal", "Party",
+    "Declined",
 ]
 # fmt: on

@@ -77,7 +77,7 @@ def as_async_generator(
 class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
     """Has the methods of Ledger as coroutines, and its iterators for async for.
 
-    async with await AsyncLedger.open(urls, key="alice.key", timeout=10) as ledger:
+    async with await AsyncLedger.open(urls, key="alice.key", raise_on_refusal=True) as ledger:
         await ledger.post(postings, reference="order-17")
 
     Cancelling a task ends its call. The outcome of a cancelled write is unknown.
@@ -97,13 +97,16 @@ class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
         pinned: bytes | None = None,
         *,
         timeout: float | None = None,
+        raise_on_refusal: bool = False,
         concurrency: int = CONCURRENCY_DEFAULT,
     ) -> "AsyncLedger":
         """Takes the arguments of Ledger. Calls beyond concurrency wait for their turn."""
         if concurrency < 1:
             raise ValueError(f"concurrency is {concurrency}: want at least 1")
         threads = concurrent.futures.ThreadPoolExecutor(concurrency, "juno")
-        connect = functools.partial(Ledger, url, key, token, pinned, timeout=timeout)
+        connect = functools.partial(
+            Ledger, url, key, token, pinned, timeout=timeout, raise_on_refusal=raise_on_refusal
+        )
         return cls(await run_in_thread(threads, None, connect), threads)
 
     def with_options(

@@ -64,6 +64,19 @@ def coded_problem(status: int, code: str, title: str) -> Problem:
     return problem
 
 
+class Declined(Problem):
+    """The ledger's rules have refused a write, which has changed nothing. It needs the option
+    raise_on_refusal. details has the outcome, or the gateway's problem if nothing was logged."""
+
+    def __init__(self, details: Mapping[str, Any]) -> None:
+        super().__init__(details)
+        self.details = details
+        self.code: str = details["code"]
+
+    def __str__(self) -> str:
+        return f"{self.code} {self.details.get('message') or self.details.get('title', '')}"
+
+
 class Unavailable(Problem):
     """There is no answer now. What was asked for may have happened: a proxy says this, too."""
 
