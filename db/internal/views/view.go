@@ -19,6 +19,7 @@ import (
 func (l *Ledger) NewView(ctx context.Context, at juno.Index) *View {
 	v := &View{l: l, ctx: ctx, at: at, memory: budget.AccountOf(ctx)}
 	v.keysHeld, v.programsHeld, v.tailHeld = v.buffer(), v.buffer(), v.buffer()
+	v.holdsHeld = v.buffer()
 	return v
 }
 
@@ -33,8 +34,8 @@ type View struct {
 	onSkip  func(first juno.Index) // may be nil
 
 	memory *budget.Account // of the statement; may be nil
-	// What keys, machine and tail take of it.
-	keysHeld, programsHeld, tailHeld budget.Buffer
+	// What keys, machine, tail and the keys of pending entries take of it.
+	keysHeld, programsHeld, tailHeld, holdsHeld budget.Buffer
 
 	machine *state.Machine // of trials and calls
 	loaded  map[string]int // the modules that it has read, and their lengths
@@ -67,6 +68,7 @@ func (v *View) Close() {
 	v.keysHeld.Release()
 	v.windows.keep(0)
 	v.tailHeld.Release()
+	v.holdsHeld.Release()
 	v.later.held.Release()
 	v.closing.held.Release()
 	v.programsHeld.Release()

@@ -1,0 +1,113 @@
+package metamorphic
+
+import (
+	"fmt"
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+
+	"juno"
+	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/test/testenv"
+)
+
+const latestPostings = "SELECT log_index, date, reference, side, amount, balance_after " +
+	"FROM postings WHERE account = 'WHO' ORDER BY "
+
+// everydayCalls are commands, paths and queries of a payment service. WHO is a wallet, and then a
+// busy shop; NEW is an unused name.
+var everydayCalls = []string{
+	`Post ref "NEW" debit "w1" 7 USD, credit "shop" 7 USD`,
+	`Group key "NEW" { Post debit "w1" 7 USD, credit "shop" 7 USD }`,
+	"/v1/journal?reference=p100", "/v1/journal?reference=c101", "/v1/journal?reference=NEW",
+	"/v1/pending?reference=p101", "/v1/entries/500/receipt", "/v1/balances?account=WHO",
+	"/metrics", "/readyz",
+	"SELECT amount FROM transfers WHERE reference = 'p100'",
+	"SELECT log_index FROM journal_tags WHERE key = 'order' AND value = '100'",
+	"SELECT reference FROM pending_entries WHERE state = 'pending' ORDER BY log_index LIMIT 1",
+	"SELECT reference, amount FROM pending_postings WHERE account = 'WHO' AND state = 'pending'",
+	"SELECT * FROM transfers ORDER BY log_index DESC LIMIT 20",
+	latestPostings + "log_index DESC, op DESC LIMIT 20",
+	latestPostings + "committed_at DESC LIMIT 20",
+	latestPostings + "date DESC, log_index DESC LIMIT 20",
+}
+
+// TestGrowthOfCalls asks, writes ten times the history in the same process, and asks again. So it
+// also sees structures in memory that are only fast while they are new.
+func TestGrowthOfCalls(t *testing.T) {
+	testenv.Long(t)
+	const payments, slackKiB = 10_000, 256
+	failed := inWorld(t.Context(), reference(testenv.Juno(t), juno.RulesVersion()), func(w *world) {
+		w.home = w.newPath("books")
+		must(datadir.Create(w.home, datadir.Options{Clients: []string{operator}}))
+		l := must(embedded.Open(w.home, embedded.Options{}))
+		w.nodes = []*node{{Ledger: l, close: l.Close, path: w.home}}
+		setup := []string{"CreateCurrency USD 2", `Open "shop"`, `Open "ann"`}
+		for i := range 101 {
+			setup = append(setup, fmt.Sprintf(`Open "w%d" floor none`, i))
+		}
+		check(w.submit(operator, setup, juno.Batch))
+		w.payByCard(0, payments)
+		young := w.workOfCalls()
+		w.payByCard(payments, 10*payments)
+		for call, old := range w.workOfCalls() {
+			t.Logf("%d KiB, and %d: %s", young[call], old, call)
+			if old > 2*young[call]+slackKiB {
+				t.Errorf("ten times the history takes over twice the work: %s", call)
+			}
+		}
+	})
+	if failed != nil {
+		t.Fatal(failed)
+	}
+}
+
+// payByCard makes some payments. Half are holds, of which 25 stay open, and 2 % are refunded. The
+// wallet ann gets one more page of postings.
+func (w *world) payByCard(from, to int) {
+	var texts []string
+	for i := from; i < to; i++ {
+		texts = append(texts, fmt.Sprintf(`Post ref "p%d" tag "order" "%[1]d" %s `+
+			`debit "w%d" 7 USD, credit "shop" 7 USD`,
+			i, strings.Repeat("pending for 7 days", i%2), i%101))
+		if i%((to-from)/20) == 0 {
+			texts = append(texts, `Post debit "w1" 1 USD, credit "ann" 1 USD`)
+		}
+		if i%2 == 1 && i > 50 {
+			texts = append(texts, fmt.Sprintf(`Capture "p%d" ref "c%[1]d"`, i))
+		} else if i%50 == 0 {
+			texts = append(texts, fmt.Sprintf(`Reverse "p%d" ref "r%[1]d"`, i))
+		}
+	}
+	check(w.submit(operator, texts, juno.Batch))
+	w.ask("SELECT sum(amount) FROM postings") // which waits for the column blocks
+}
+
+// workOfCalls returns the KiB that each call reads and allocates. It takes the least of several
+// rounds, because the counts include the work in the background.
+func (w *world) workOfCalls() map[string]int {
+	least := map[string]int{}
+	for round := range 16 {
+		for _, call := range everydayCalls {
+			call = strings.ReplaceAll(call, "WHO", []string{"ann", "shop"}[round%2])
+			text := strings.ReplaceAll(call, "NEW", fmt.Sprint("n", w.nodes[0].Head().Index))
+			before := workSoFar()
+			switch {
+			case isQuery(text):
+				w.request(operator, http.MethodGet, "/v1/query?sql="+url.QueryEscape(text), nil)
+			case text[0] == '/':
+				w.request(operator, http.MethodGet, text, nil)
+			default:
+				check(w.submit(operator, []string{text}, juno.Single))
+			}
+			after := workSoFar()
+			used := after.read - before.read + after.allocated - before.allocated
+			if known, ok := least[call]; !ok || used < known {
+				least[call] = used
+			}
+		}
+	}
+	return least
+}
