@@ -2,9 +2,11 @@ package client
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"strconv"
+	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -100,4 +102,98 @@ func one(outcomes []juno.Outcome, err error) (string, error) {
 		return "", err
 	}
 	return outcomes[0].Result.Value, outcomes[0].Err
+}
+
+// The readers' answers arrive late, so another client's commands are acknowledged during a round of
+// positions. A read that joined that round would miss them.
+func TestHistoryOfSharedReads(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := newWorld(t, 4)
+		for _, n := range w.nodes {
+			w.change(n.id, func(n *fakeNode) {
+				n.delay, n.liesSQL, n.falseQC = 0, n.id == 2, n.id == 2
+			})
+		}
+		writer, reader := w.open(), w.open(func(cfg *Config) {
+			cfg.Dial = func(to Node, receive func([]byte), changed func(error)) (Conn, error) {
+				late := w.cable(receive)
+				t.Cleanup(late.close)
+				return w.dial(to, func(f []byte) { late.send(f, 9*time.Millisecond) }, changed)
+			}
+		})
+		const reads = 12
+		history := make([]porcupine.Operation, 2*reads)
+		record := func(i, input int, do func() (string, error)) {
+			op := porcupine.Operation{ClientId: i, Input: input, Call: time.Now().UnixNano()}
+			value, err := do()
+			if err != nil {
+				t.Error(err)
+			}
+			op.Return = time.Now().UnixNano()
+			op.Output, _ = strconv.Atoi(value)
+			history[i] = op
+		}
+		add := func() (string, error) {
+			return one(writer.Submit(t.Context(), []string{"add 1"}, juno.Single, nil))
+		}
+		read := func() (string, error) {
+			r, err := reader.Query(t.Context(), juno.Query{Text: "SELECT 1"}, Quorum)
+			if err != nil {
+				return "", err
+			}
+			return fmt.Sprint(sum(t, r, 1)), nil
+		}
+		var wait sync.WaitGroup
+		for i := range reads {
+			record(i, 1, add)
+			<-time.After(time.Microsecond) // operations that touch count as concurrent
+			wait.Go(func() { record(reads+i, 0, read) })
+		}
+		wait.Wait()
+		if !porcupine.CheckOperations(adder, history) {
+			t.Errorf("no machine has this history: %+v", history)
+		}
+		if rounds := reader.rounds.begun.Load(); rounds == 0 || rounds > reads/2 {
+			t.Errorf("%d reads took %d shared rounds", reads, rounds)
+		}
+	})
+}
+
+func TestWaitingReadCountsTheVoters(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := newWorld(t, 4)
+		c := w.open()
+		w.change(3, func(n *fakeNode) { n.dead = true })
+		w.change(4, func(n *fakeNode) { n.dead = true })
+		var wait sync.WaitGroup
+		for _, patience := range []time.Duration{hedgeMax / 2, hedgeMax / 4} {
+			wait.Go(func() {
+				ctx, cancel := context.WithTimeout(t.Context(), patience)
+				defer cancel()
+				if _, err := c.readIndex(ctx); !strings.Contains(fmt.Sprint(err), " 2 voters") {
+					t.Errorf("after %s: %v", patience, err)
+				}
+			})
+			synctest.Wait()
+		}
+		wait.Wait()
+	})
+}
+
+func TestOnlyTheSameCertificateIsRemembered(t *testing.T) {
+	var proofs recentProofs
+	good, other := &juno.QuorumCertificate{Votes: make([]juno.SignedVote, 1)}, errors.New("checked")
+	pass, fail := func() error { return nil }, func() error { return other }
+	if proofs.check(good, fail) == nil || proofs.check(good, fail) == nil {
+		t.Error("a certificate that has failed is remembered")
+	}
+	if proofs.check(good, pass) != nil || proofs.check(good, fail) != nil {
+		t.Error("a certificate that has passed is checked again")
+	}
+	for i := range byte(255) {
+		good.Votes[0].Signature[0] = i + 1
+		if proofs.check(good, fail) == nil {
+			t.Fatal("a certificate with another signature passes")
+		}
+	}
 }
