@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
@@ -52,7 +53,7 @@ func (f *falseConflict) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			refuse(w, f.says)
 			return
 		}
-		o.Index = 1
+		o.Index, o.PayloadHash = 1, fmt.Sprintf("%x", sha256.Sum256(f.receiptOf(1).Entry.Payload))
 		_ = json.NewEncoder(w).Encode(o)
 	case r.URL.Path == "/v1/query":
 		_, _ = fmt.Fprintf(w, `{"rows":[[%d]]}`, f.index)

@@ -201,3 +201,26 @@ func TestClientsPythonValues(t *testing.T) {
 		t.Errorf("it prints\n%s\nwant\n%s", got, want)
 	}
 }
+
+func TestClientsPayWithOneRequest(t *testing.T) {
+	eachLibrary(t, func(t *testing.T, d *driver) {
+		s := newSite(t, Options{})
+		var requests atomic.Int32
+		l := d.open(s, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			requests.Add(1)
+			s.ServeHTTP(w, r)
+		}), true)
+		post := func(reference string) int32 {
+			l.applied("post", pay("alice", "bob", "0.01"), named{"reference": reference})
+			return requests.Swap(0)
+		}
+		post("first")
+		if got := post("second"); got != 1 {
+			t.Errorf("a payment takes %d requests", got)
+		}
+		_, err := s.alice.SubmitAt(t.Context(), 10_000, []string{cent}, juno.Single, nil)
+		must(t, err)
+		post("under an outdated number")
+		s.wantCell("4", countCents)
+	})
+}

@@ -3887,7 +3887,8 @@ def submit_once(gateway: Gateway, payload: bytes, prove_taken: Callable[[], None
     command, request = base64.b64encode(payload).decode(), tagged_request(payload)
     outcome: Outcome | None = None
     try:
-        outcome = gateway.ask("/v1/commands", {"command": command})
+        answer = gateway.ask("/v1/commands?confirm=1", {"command": command})
+        confirmed, outcome = answer.pop("payload_hash", None) == sha256(payload).hex(), answer
     except Problem as err:
         if request is None or err.status != 409:
             raise
@@ -3899,7 +3900,7 @@ def submit_once(gateway: Gateway, payload: bytes, prove_taken: Callable[[], None
             old.details = err.details
             raise old from None
     try:
-        if outcome and (request is None or is_own(gateway, outcome, request, payload)):
+        if outcome and (request is None or confirmed or is_own(gateway, outcome, request, payload)):
             outcome["command"] = command
             return outcome
         prove_taken()
@@ -5416,13 +5417,15 @@ class Ledger(Gateway, Commands[Outcome]):
 
     def _send(self, text: str, tries: int | None = None) -> Outcome:
         with deadline_after(self._timeout), self._turns.take(alone=False):
-            return self._renumbering(text, lambda: self.submit(self.sign(text), tries))
+            # A reference makes it safe to sign again, so it can risk a number that is too old.
+            asks = not (self.next and is_idempotent(text))
+            return self._renumbering(text, lambda: self.submit(self.sign(text), tries), asks)
 
-    def _renumbering(self, text: str, attempt: Callable[[], Fetched]) -> Fetched:
+    def _renumbering(self, text: str, attempt: Callable[[], Fetched], asks: bool = True) -> Fetched:
         """Repeats an attempt, which signs and submits what begins with text, as send describes."""
         lag, signed = NUMBERS_LAG_MAX, 0
         while True:
-            if self.key and not self._numbers.explicit:
+            if (asks or signed) and self.key and not self._numbers.explicit:
                 with contextlib.suppress(Problem, *LOST):  # submit retries, and reports failures
                     self._skip_used_numbers(self.key[1], lag)
                 if not self.next:
