@@ -12,6 +12,7 @@ import (
 	"juno/internal/books/bookfile"
 	"juno/internal/books/bookfile/bankfile"
 	"juno/internal/command/journal"
+	"juno/internal/query"
 )
 
 // Ledger is a ledger as one client sees it, embedded or remote.
@@ -308,4 +309,6 @@ func (c *checker) checkOptions() error {
 }
 
 // refusal describes a result that is not OK.
-func refusal(code juno.Code, message string) string { return fmt.Sprintf("%s %s", code, message) }
+func refusal(code juno.Code, message string) string {
+	return fmt.Sprintf("%s %s", code, query.WithCaution(code, message))
+}
