@@ -56,12 +56,17 @@ func TestSpeedPayments(t *testing.T) {
 
 // payments is a measure of all connections.
 func payments(name string, pay payment) measure {
+	return paymentsAmong(paymentAccounts, name, pay)
+}
+
+func paymentsAmong(accounts int, name string, pay payment) measure {
 	return measure{name, "payments/s", func(s *speedServer) (float64, int, error) {
-		conns := make([]*pgx.Conn, paymentConnections)
-		for i := range conns {
-			conns[i] = s.connect(s.t, "books")
-			defer conns[i].Close(context.Background())
+		for len(s.pool) < paymentConnections {
+			conn := s.connect(s.t, "books")
+			s.t.Cleanup(func() { _ = conn.Close(context.Background()) })
+			s.pool = append(s.pool, conn)
 		}
+		conns := s.pool
 		counts, errs := make([]int, len(conns)), make([]error, len(conns))
 		var all sync.WaitGroup
 		start := time.Now()
@@ -69,8 +74,8 @@ func payments(name string, pay payment) measure {
 			all.Go(func() {
 				draw := rand.New(rand.NewPCG(uint64(i), 0))
 				for ; errs[i] == nil && time.Since(start) < paymentTime; counts[i]++ {
-					from := draw.IntN(paymentAccounts)
-					to := (from + 1 + draw.IntN(paymentAccounts-1)) % paymentAccounts
+					from := draw.IntN(accounts)
+					to := (from + 1 + draw.IntN(accounts-1)) % accounts
 					errs[i] = pay(context.Background(), conn, "a"+strconv.Itoa(from),
 						"a"+strconv.Itoa(to))
 				}

@@ -49,8 +49,10 @@ type speedServer struct {
 	*server
 	t     *testing.T
 	conn  *pgx.Conn
-	table string // of accounts, as the prepared query reads it
-	past  string // of accounts at an old index
+	pool  []*pgx.Conn // kept between runs, so that only the warm-up pays for starting them
+	nodes []string    // the process ids of a gateway's cluster
+	table string      // of accounts, as the prepared query reads it
+	past  string      // of accounts at an old index
 }
 
 var measures = []measure{

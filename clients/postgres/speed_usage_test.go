@@ -5,6 +5,7 @@ package postgres
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -22,7 +23,7 @@ func (s *speedServer) processes() (map[string][]string, error) {
 		text, _ := os.ReadFile(path) // the process may be gone
 		_, rest, _ := strings.Cut(string(text), ") ")
 		words, id := strings.Fields(rest), filepath.Base(filepath.Dir(path))
-		if len(words) > 14 && (id == main || words[1] == main) {
+		if len(words) > 14 && (id == main || words[1] == main || slices.Contains(s.nodes, id)) {
 			all[id] = words
 		}
 	}
