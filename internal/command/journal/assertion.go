@@ -37,7 +37,7 @@ func (s *scanner) assertion(st *Statement) {
 
 func (s *scanner) cleared(a *Assertion) {
 	if s.takeWord("cleared") {
-		s.needs(juno.RulesHold, "cleared")
+		s.uses(clearedBalance)
 		s.once("cleared", a.Cleared)
 		a.Cleared = true
 	}

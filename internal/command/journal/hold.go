@@ -64,7 +64,7 @@ func (s *scanner) checkHold(e *Entry, pending int) {
 }
 
 func (s *scanner) force(e *Entry) {
-	s.needs(juno.RulesHold, "force")
+	s.uses(forcedPayment)
 	s.once("force", e.Force)
 	e.Force = true
 }
@@ -135,13 +135,13 @@ func (s *scanner) clauses(st *Statement, wanted string) {
 			s.once(word, st.Target.Client != "")
 			st.Target.Client = s.name("a client")
 		case word == "of":
-			s.needs(juno.RulesHold, "reversing the entry of another client")
+			s.uses(othersReversal)
 			s.once(word, e.ReversesOf != "")
 			e.ReversesOf = s.name("a client")
 		case word == "index" && (st.Verb == Reverse || st.Verb == Void):
 			s.ofIndex(e)
 		case word == "force" && st.Verb == Reverse:
-			s.needs(juno.RulesParties, "forcing a reversal")
+			s.uses(forcedReversal)
 			s.force(e)
 		case word == "force" && st.Verb == Capture:
 			s.force(e)
@@ -159,7 +159,7 @@ func (s *scanner) clauses(st *Statement, wanted string) {
 }
 
 func (s *scanner) ofIndex(e *Entry) {
-	s.needs(juno.RulesParties, "naming an entry by its index")
+	s.uses(entryByIndex)
 	s.once("index", e.OfIndex != 0)
 	if e.ReversesID != "" {
 		s.fail(juno.CodeSyntax, "an id names its entry without an index")

@@ -27,7 +27,7 @@ func (s *scanner) reversed(e *Entry) {
 		e.Reverses = s.name("the reference of the entry to reverse")
 		return
 	}
-	s.needs(juno.RulesHold, "reversing by id")
+	s.uses(reversalByID)
 	e.ReversesID = s.word()
 	if e.ReversesID == "" || strings.Trim(e.ReversesID, "0123456789") != "" {
 		s.at = s.token

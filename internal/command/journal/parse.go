@@ -353,12 +353,11 @@ func (s *scanner) settings(verb Verb, a *Settings) {
 }
 
 func (s *scanner) ifNotExists(a *Settings) {
-	const clause = "if not exists"
-	s.needs(juno.RulesParties, clause)
-	s.once(clause, a.IfNotExists)
+	s.uses(ifNotExists)
+	s.once(ifNotExists.name, a.IfNotExists)
 	a.IfNotExists = s.takeWord("not") && s.takeWord("exists")
 	if !a.IfNotExists {
-		s.want(clause)
+		s.want(ifNotExists.name)
 	}
 }
 

@@ -1,0 +1,46 @@
+package journal
+
+import "juno"
+
+// clause is a part of a statement that came after juno.RulesAtomic, such as "if not exists". Its
+// name is in the ledger's refusals, and so in released evidence.
+type clause struct {
+	rules uint8
+	name  string
+}
+
+var (
+	forcedReversal = clause{juno.RulesParties, "forcing a reversal"}
+	entryByIndex   = clause{juno.RulesParties, "naming an entry by its index"}
+	ifNotExists    = clause{juno.RulesParties, "if not exists"}
+	clearedBalance = clause{juno.RulesHold, "cleared"}
+	forcedPayment  = clause{juno.RulesHold, "force"}
+	reversalByID   = clause{juno.RulesHold, "reversing by id"}
+	othersReversal = clause{juno.RulesHold, "reversing the entry of another client"}
+)
+
+// uses refuses a clause under earlier rules.
+func (s *scanner) uses(c clause) { s.needs(c.rules, c.name) }
+
+// NewestClause returns the rules version and the name of the newest such clause of a statement.
+// The version is 0 if it has none.
+func (st *Statement) NewestClause() (rules uint8, name string) {
+	var c clause
+	switch e := &st.Entry; {
+	case e.Force && st.Verb == Reverse:
+		c = forcedReversal
+	case e.OfIndex != 0:
+		c = entryByIndex
+	case st.Account.IfNotExists:
+		c = ifNotExists
+	case st.Assertion != nil && st.Assertion.Cleared:
+		c = clearedBalance
+	case e.Force:
+		c = forcedPayment
+	case e.ReversesID != "":
+		c = reversalByID
+	case e.ReversesOf != "":
+		c = othersReversal
+	}
+	return c.rules, c.name
+}
