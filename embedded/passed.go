@@ -24,14 +24,18 @@ const (
 type openMoment struct {
 	asked juno.Millis
 	head  juno.Head
+	wait  time.Duration // after which the clock settles it; 0 if only an entry does
 }
 
 // Error implements error.
 func (e *openMoment) Error() string {
-	return fmt.Sprintf("%s can still get entries: the newest time that can be asked is before %s, "+
-		"the time of entry %d; AS OF %d and no AS OF at all read the newest state", e.asked,
-		e.head.Time,
-		e.head.Index, e.head.Index)
+	text := fmt.Sprintf("%s can still get entries: the newest time that can be asked is before "+
+		"%s, the time of entry %d; AS OF %d and no AS OF at all read the newest state", e.asked,
+		e.head.Time, e.head.Index, e.head.Index)
+	if e.wait > 0 {
+		text += fmt.Sprintf("; or repeat the query for that time in %s", e.wait)
+	}
+	return text
 }
 
 // Unwrap implements errors.Unwrap.
@@ -55,6 +59,9 @@ func (l *Ledger) awaitTimePassed(ctx context.Context, t juno.Millis) error {
 	switch {
 	case l.node == nil && alone && t < now-juno.Millis(writtenWithin.Milliseconds()):
 		return nil
+	case l.node == nil && alone:
+		wait := writtenWithin + time.Duration(t-now)*time.Millisecond
+		return &openMoment{t, l.Head(), wait.Truncate(time.Second) + time.Second}
 	case l.node != nil && alone && l.leads():
 		return l.awaitClockPassed(ctx, t)
 	case l.node != nil:
@@ -65,7 +72,7 @@ func (l *Ledger) awaitTimePassed(ctx context.Context, t juno.Millis) error {
 			return err
 		}
 	}
-	return &openMoment{t, l.Head()}
+	return &openMoment{t, l.Head(), 0}
 }
 
 // leads reports whether this node's clock stamps what comes next.

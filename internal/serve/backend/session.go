@@ -120,11 +120,10 @@ func (s *Session) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if err != nil {
 		return nil, err
 	}
-	b, err := s.reading()
-	if err != nil {
+	if _, err := s.reading(); err != nil {
 		return nil, err
 	}
-	rows, err := b.Query(s.dir.withDeadlines(ctx, &q), q)
+	rows, err := s.queryRecent(s.dir.withDeadlines(ctx, &q), q)
 	if err != nil {
 		return nil, err
 	}

@@ -1,0 +1,48 @@
+package backend
+
+import (
+	"context"
+	"errors"
+
+	"juno"
+	"juno/internal/query"
+)
+
+// queryRecent runs a query on the session's backend. Only the writer of a directory knows that a
+// recent time gets no more entries. A pause in its input must not change its results, so a session
+// that has released the lock takes it again for such a query.
+func (s *Session) queryRecent(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	rows, err := s.backend.Query(ctx, q)
+	if d := s.dir; d == nil || d.started || d.released.Index == 0 || isWanted(d.path) {
+		return rows, err
+	}
+	if err == nil { // a computed time fails with the first row
+		first, ok := rows.Next()
+		if err = rows.Err(); !errors.Is(err, juno.ErrMissing) {
+			return &peekedRows{Rows: query.Wrap(rows), first: first, unread: ok}, nil
+		}
+		_ = rows.Close() // err has the cause
+	}
+	if errors.Is(err, juno.ErrMissing) {
+		if b, locked := s.writing(); locked == nil {
+			return b.Query(ctx, q)
+		}
+	}
+	return nil, err
+}
+
+// peekedRows is a result whose first row has been taken.
+type peekedRows struct {
+	query.Rows
+	first  []juno.Value
+	unread bool
+}
+
+// Next implements juno.Rows.
+func (r *peekedRows) Next() ([]juno.Value, bool) {
+	if r.unread {
+		r.unread = false
+		return r.first, true
+	}
+	return r.Rows.Next()
+}
