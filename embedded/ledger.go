@@ -476,7 +476,7 @@ func (l *Ledger) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	}
 	v := l.view.Load()
 	if v.damaged() && l.repairs && l.Err() == nil {
-		return nil, fmt.Errorf("%w: the state is being computed again: %w", juno.ErrBusy,
+		return nil, fmt.Errorf("%w: the state is being rebuilt: %w", juno.ErrBusy,
 			damageOf(v.state.Err()))
 	}
 	return v.engine.Query(ctx, q)

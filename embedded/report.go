@@ -49,7 +49,7 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 	r.CommitLatencyMicros = status.CommitLatency.Microseconds()
 	_, r.Voter = status.Config.Voter(status.ID)
 	if err != nil {
-		r.Stalled = "the state is damaged, and is being computed again"
+		r.Stalled = "the state is damaged, and is being rebuilt"
 	}
 	if l.guard.Problem() != "" { // Storage.Damage has the entries and the remedies
 		r.Stalled = takeover.Differs

@@ -215,7 +215,7 @@ func (w *watcher) look(now time.Time, wallMillis int64, s *cluster.Status, free 
 		w.error(EventDiskLow, "the disk is nearly full: the node will stop", "free_bytes", free)
 	} else if w.low && free >= 2*juno.DiskLowBytes {
 		w.low = false
-		w.info(EventDiskEnough, "the disk has room again", "free_bytes", free)
+		w.info(EventDiskEnough, "the disk has free space again", "free_bytes", free)
 	}
 	w.lookAtLag(now, s)
 	w.lookAtOffset(s)

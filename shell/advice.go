@@ -3,6 +3,7 @@ package shell
 import (
 	"cmp"
 	"regexp"
+	"strings"
 
 	"juno"
 	"juno/internal/query"
@@ -72,6 +73,14 @@ var advices = map[juno.Code]string{
 	juno.CodeConflict: "The ledger changed after the group's expectation was read. Read again, " +
 		"and send a new group.",
 }
+
+// plainWords replace wordings that the ledger keeps, because released receipts hold its refusals.
+var plainWords = strings.NewReplacer(
+	" forms within each other", " nested forms", " calls within each other", " nested calls",
+	" values within each other", " nested values", " within each other", " of them nested",
+	"quotes stands in quotes", "quotes must be quoted", "a text stands in", "write a text in",
+	"no verb of this ledger, and no contract, which stands in", "not a command, or a program in",
+)
 
 var refusalCode = regexp.MustCompile(`E(-[A-Z0-9]+)+`)
 

@@ -205,6 +205,9 @@ func (s *session) sentence(o *juno.Outcome, st style, elapsed time.Duration) str
 // only a terminal also gets the name of the code.
 func refusal(r *juno.Result, terminal bool) string {
 	code, message := clean(string(r.Code)), cleanLines(r.Message)
+	if terminal {
+		message = plainWords.Replace(message)
+	}
 	switch {
 	case message == "":
 		return code

@@ -157,11 +157,14 @@ type completer struct {
 // complete looks at the text before the cursor. earlier is what was entered on lines before, of a
 // statement that is not finished.
 func (c *completer) complete(earlier, text string) completion {
+	command := strings.TrimPrefix(strings.TrimLeft(earlier+"\n"+text, juno.Blanks), `\gas `)
+	command = command[len(callPrefix.FindString(command)):]
 	switch {
-	case strings.HasPrefix(text, `\`):
+	case strings.HasPrefix(text, `\`) && (earlier != "" || !isJournal(command)):
 		return c.backslash(text)
-	case isJournal(earlier + "\n" + text):
-		return c.journal(earlier+"\n"+text, len(earlier)+1)
+	case isJournal(command):
+		all := earlier + "\n" + text
+		return c.journal(strings.Repeat(" ", len(all)-len(command))+command, len(earlier)+1)
 	case strings.HasPrefix(earlier+text, "("):
 		return c.program(text)
 	case earlier == "" && !strings.ContainsAny(text, " \n(;:"):

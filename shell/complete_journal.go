@@ -55,14 +55,15 @@ var beforeAccount = []string{"debit", "credit", "SetAccount", "Assert", "expect"
 // beforeDate are the tokens that a date follows, and no currency after it.
 var beforeDate = []string{"date", "on"}
 
-// journalToken matches a quoted text, whose closing quote is its submatch, a delimiter, or a word.
-var journalToken = regexp.MustCompile(`(?s)"(?:[^"\\]|\\.?)*("?)|[,;{}]|[^\s",;{}]+`)
+// journalToken matches a quoted text, whose closing quote is a submatch, a delimiter, or a word.
+var journalToken = regexp.MustCompile(
+	`(?s)"(?:[^"\\]|\\.?)*("?)|'(?:[^']|'')*('?)|[,;{}]|[^\s",;{}]+`)
 
 // isJournal reports whether a text is a journal command whose verb is complete.
 func isJournal(text string) bool {
 	text = strings.TrimLeft(text, juno.Blanks)
-	_, ok := syntax.Cut(text)
-	return ok && syntax.Verb(text) != text
+	_, ok := syntax.CutRelaxed(text)
+	return ok && len(syntax.RelaxedVerb(text)) < len(text)
 }
 
 // journal completes in a journal command; only the part of text from skip on is in the editor.
@@ -71,14 +72,23 @@ func (c *completer) journal(text string, skip int) completion {
 	verb, start := "", len(text)
 	for _, m := range journalToken.FindAllStringSubmatchIndex(text, -1) {
 		token := text[m[0]:m[1]]
-		closed := m[3] > m[2] || strings.Contains(",;{}", token)
+		closed := m[3] > m[2] || m[5] > m[4] || strings.Contains(",;{}", token)
 		if m[1] == len(text) && !closed {
 			start = m[0]
 			break
 		}
-		if tokens = append(tokens, token); syntax.Verb(token) != "" {
-			verb = token
+		// Elsewhere, tag and open are a clause and a status.
+		begins := len(tokens) == 0 || strings.Contains("{;", tokens[len(tokens)-1])
+		i := slices.IndexFunc(journalStatements, func(v string) bool {
+			return strings.EqualFold(v, token)
+		})
+		token = strings.ToLower(token)
+		if begins && i >= 0 {
+			verb, token = journalStatements[i], journalStatements[i]
+		} else if begins && token == "group" {
+			verb, token = "Group", "Group"
 		}
+		tokens = append(tokens, token)
 	}
 	if start < skip || len(tokens) == 0 {
 		return completion{}
@@ -87,7 +97,8 @@ func (c *completer) journal(text string, skip int) completion {
 	statement := tokens[lastIndex(tokens, verb):]
 	candidates, isValue := journalValues[last]
 	switch {
-	case slices.Contains(beforeAccount, last) && (last != "expect" || strings.HasPrefix(word, `"`)):
+	case slices.Contains(beforeAccount, last) &&
+		(last != "expect" || strings.IndexAny(word, `"'`) == 0):
 		return c.quotedAccounts(start-skip, word)
 	case last == "currencies":
 		return choose(start-skip, word, append(c.names(placesText), "any"))
@@ -127,6 +138,9 @@ var unescaper = strings.NewReplacer(`\"`, `"`, `\\`, `\`)
 // quotedAccounts completes the name of an account, with or without its opening quote.
 func (c *completer) quotedAccounts(start int, word string) completion {
 	prefix := unescaper.Replace(strings.TrimPrefix(word, `"`))
+	if rest, single := strings.CutPrefix(word, "'"); single {
+		prefix = strings.ReplaceAll(rest, "''", "'")
+	}
 	names := c.accounts(start, prefix, "").choices
 	for i := range names {
 		names[i] = syntax.Quote(names[i]) + " "

@@ -103,7 +103,7 @@ func (s *session) gas(ctx context.Context, args []string) error {
 	case client == "":
 		return errors.New("this shell has no key; EXPLAIN CALL command AS client says for whom")
 	}
-	return s.ask(ctx, "EXPLAIN CALL "+args[0]+" AS "+client, s.format)
+	return s.ask(ctx, "EXPLAIN CALL "+s.respelledCommand(args[0])+" AS "+client, s.format)
 }
 
 // reads reports whether a command is a Hopper program that changes nothing: what changes something

@@ -188,7 +188,7 @@ func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 	case !beginsSQL(text):
 		return nil, 0, neither(line)
 	default:
-		return a.statements(text, more)
+		return a.statements(withCalledVerb(text), more)
 	}
 	return []unit{u}, len(line), nil
 }
@@ -207,7 +207,8 @@ func (a *assembler) afterSemicolons(line string) string {
 func (a *assembler) statements(text string, more bool) (units []unit, n int, err error) {
 	counted, line := 0, a.begins
 	for _, s := range a.reader.Split(text) {
-		if s.Offset > 0 && (!beginsSQL(s.Text) || a.reader.Detect(s.Text).Command) {
+		if s.Offset > 0 && (!beginsSQL(s.Text) || a.reader.Detect(s.Text).Command ||
+			withCalledVerb(s.Text) != s.Text) {
 			return units, s.Offset, nil
 		}
 		line += strings.Count(text[counted:s.Offset], "\n")

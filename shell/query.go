@@ -33,7 +33,10 @@ func (s *session) query(ctx context.Context, u unit) error {
 	case c != nil:
 		return s.changeViews(ctx, c)
 	}
-	written := u.text
+	written, err := s.respelledCall(u.text)
+	if err != nil {
+		return err
+	}
 	return s.expanded(ctx, written, func(text string) error {
 		u.text = text
 		return s.execute(ctx, u, written)

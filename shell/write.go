@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -67,6 +68,10 @@ func (s *session) inserted(ctx context.Context, w *juno.Write, r *transaction.Re
 		if refused == 1 {
 			s.hintAtAccount(ctx, &row.Result, w.Texts)
 		}
+		if refused == 1 && row.Result.Code == juno.CodeReference {
+			s.say(s.screen.errStyle.hint("hint:"), "that entry stands, and this row paid nothing; "+
+				"ON CONFLICT DO NOTHING skips every row whose reference is used")
+		}
 	}
 	if more := refused - refusalsShown; more > 0 {
 		s.say(s.screen.errStyle.bad("refused:"), count(int64(more), "more row", "more rows"))
@@ -98,20 +103,23 @@ func (s *session) tellInserted(
 		return err
 	}
 	line := w.Tag(applied)
-	if s.interactive && len(outcomes) > 0 {
-		line += out.look.style.dim(", " + entries(outcomes))
+	if logged := entries(outcomes); s.interactive && logged != "" {
+		line += out.look.style.dim(", " + logged)
 	}
 	fmt.Fprintln(out, line)
 	return errors.Join(out.Flush(), out.close())
 }
 
-// entries names those that hold the commands of one statement.
+// entries names those that hold the commands of one statement; "" if none was logged.
 func entries(outcomes []juno.Outcome) string {
-	first, last := outcomes[0].Index, outcomes[0].Index
+	var first, last juno.Index
 	for i := range outcomes { // a replay names an earlier entry
 		if index := outcomes[i].Index; index != 0 {
-			first, last = min(first, index), max(last, index)
+			first, last = min(cmp.Or(first, index), index), max(last, index)
 		}
+	}
+	if last == 0 {
+		return ""
 	}
 	if first == last {
 		return fmt.Sprintf("entry %d", first)

@@ -40,8 +40,8 @@ func (a *Answer) String() string {
 		text = fmt.Sprintf("%s: NOT cosigned: %s", juno.Clean(a.Witness), juno.Clean(a.Err.Error()))
 	}
 	if a.Forgot > 0 {
-		text += fmt.Sprintf("; it had cosigned %d and has forgotten that: somebody has set its "+
-			"disk back, tell its operator", a.Forgot)
+		text += fmt.Sprintf("; it had cosigned %d and has forgotten that: its disk was "+
+			"rolled back; tell its operator", a.Forgot)
 	}
 	return text
 }

@@ -149,7 +149,7 @@ func (c *outbound) handshake(conn net.Conn) (Channel, error) {
 	if errors.Is(err, wire.ErrWrongKey) {
 		return nil, err
 	}
-	return nil, fmt.Errorf("%w: the handshake failed: %w; is it a Juno node, and has it room for "+
+	return nil, fmt.Errorf("%w: the handshake failed: %w; is it a Juno node, and does it accept "+
 		"connections?", wire.ErrUnreachable, causeOf(err))
 }
 

@@ -359,6 +359,6 @@ func wrongKey(err error) error {
 		return err
 	}
 	return fmt.Errorf("%w: the remote end closed the connection during the handshake, or proved "+
-		"another key; do address and key belong to the same node, is it a Juno node, and has it "+
-		"room for connections?", wire.ErrWrongKey)
+		"another key; do address and key belong to the same node, is it a Juno node, and does it "+
+		"accept connections?", wire.ErrWrongKey)
 }

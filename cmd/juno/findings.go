@@ -41,6 +41,9 @@ func firstBad(f *juno.Finding) string {
 }
 
 func stretch(f *juno.Finding) string {
+	if f.To <= f.From {
+		return "no entries"
+	}
 	if f.To == f.From+1 {
 		return fmt.Sprintf("entry %d", f.From)
 	}

@@ -33,7 +33,7 @@ echo "reading: exit code $?"
 mount -o remount,size=127m "$1"
 juno shell books -c 'transfer(a->b, 1%1)' >out.txt 2>err.txt
 echo "writing: exit code $?"
-grep -o 'make room and start again' err.txt
+grep -o 'free space and restart' err.txt
 mount -o remount,size=900m,nr_inodes=$(($(find . | wc -l) + 30)) "$1"
 juno shell books -c 'transfer(a->b, 1%1)' 2>&1 | grep -o 'inodes free in books/state, want 64'
 mount -o remount,nr_inodes=100000 "$1"
@@ -50,7 +50,7 @@ disk full: … MiB free in books/state, want 128
 verify: exit code 0
 reading: exit code 0
 writing: exit code 1
-make room and start again
+free space and restart
 inodes free in books/state, want 64
 1,1
 with room: exit code 0

@@ -218,7 +218,7 @@ func nodeAddresses(listen string, n int) ([]string, error) {
 	host, text, err := net.SplitHostPort(listen)
 	port, bad := strconv.Atoi(text)
 	if err != nil || bad != nil || port < 1 || port+n-1 > 65535 || host == "" {
-		return nil, cli.Usagef("--listen %.80q: want host:port, with room for %d ports, or %d of "+
+		return nil, cli.Usagef("--listen %.80q: want host:port, the first of %d ports, or %d of "+
 			"them with commas", listen, n, n)
 	}
 	all := make([]string, n)

@@ -22,7 +22,7 @@ var snapshotVerb = cli.Verb{
   juno snapshot list books
   juno snapshot verify books/snapshots/00000000000000001000.manifest
   juno snapshot prune books --keep 1
-  juno snapshot export books books.juno                  - is standard output
+  juno snapshot export books books.juno --whole          with all history; - is standard output
   juno snapshot import books.juno elsewhere
 `,
 	Verbs: []cli.Verb{

@@ -299,7 +299,7 @@ func (s *session) set(head string, f *hopper.Form, args []*hopper.Form) error {
 func (s *session) load(f, name *hopper.Form) error {
 	t, ok := name.Value.(hopper.Text)
 	if !ok || s.Load == nil || s.depth == loadsMax {
-		return fmt.Errorf("%s: want (load \"FILE\"), at most %d within each other", f.Pos, loadsMax)
+		return fmt.Errorf("%s: want (load \"FILE\"), nested at most %d deep", f.Pos, loadsMax)
 	}
 	text, err := s.Load(string(t))
 	if err != nil {

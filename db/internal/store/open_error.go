@@ -17,7 +17,7 @@ func openError(dir string, err error) error {
 		return fmt.Errorf("db: open %s: %w; raise the limit of open files or memory, and start "+
 			"again", dir, err)
 	case lacksRoom(err):
-		return fmt.Errorf("%w: open %s: %w; make room and start again", ErrFull, dir, err)
+		return fmt.Errorf("%w: open %s: %w; free space and restart", ErrFull, dir, err)
 	case isDenied(err):
 		return deniedError{fmt.Errorf("db: open %s: %w", dir, err)}
 	}

@@ -33,7 +33,7 @@ func (s *Store) room() error {
 	if err != nil {
 		return fmt.Errorf("db: ask for free space: %w", err)
 	}
-	const remedy = "what was acknowledged is in the log: make room and start again"
+	const remedy = "what was acknowledged is in the log: free space and restart"
 	if free < RoomBytes {
 		return fmt.Errorf("%w: %d MiB free in %s, want %d; %s", ErrFull, free>>20, s.dir,
 			int64(RoomBytes)>>20, remedy)

@@ -44,7 +44,7 @@ type shown struct {
 
 // adviceMisread follows the refusal of a cell that release eb8a9c4 reads as another value. The
 // corrected row has other content, so an import cannot always tell that the ledger has it.
-const adviceMisread = "; if release eb8a9c4 imported the file, first reverse what it posted for " +
+const adviceMisread = "; if release 0.3.0 imported the file, first reverse what it posted for " +
 	"such rows"
 
 // cellCheck walks over the lines of a sheet.

@@ -264,6 +264,9 @@ func (p *Parser) End() {
 	}
 	switch t := p.Peek(); {
 	case t.Kind == TokenEnd:
+	case p.IsWords("as", "of"):
+		Fail(SyntaxError, t.Start, "FROM accounts AS OF 4 WHERE …",
+			"syntax error: AS OF must follow the name of a table")
 	case !p.sqlite:
 		p.FailHere("the end of the statement")
 	case t != semicolon:

@@ -72,6 +72,9 @@ const writeHint = "the ledger changes only through signed commands, such as " +
 const createHint = `Open "NAME" creates an account; name a query with WITH; ` +
 	"juno shell also has CREATE TEMP VIEW name AS …, and read_csv('FILE') for outside data"
 
+// CurrencyHint is for attempts to create a currency in SQL.
+const CurrencyHint = "CALL CreateCurrency USD 2 creates a currency with 2 decimal places"
+
 const signHint = "a write is signed: use a write method of the client library, " +
 	"POST /v1/commands, or juno shell --as NAME"
 
@@ -90,6 +93,8 @@ func (p *Parser) refuseWrite() {
 		Refuse(t.Start, "", "%s inside of WITH or EXPLAIN is not supported", word)
 	case word == "INSERT" || word == "CALL":
 		Refuse(t.Start, signHint, "SQL here only reads: %s is refused", word)
+	case word == "CREATE" && p.IsWord(1, "currency"):
+		Refuse(t.Start, CurrencyHint, "CREATE CURRENCY is not supported")
 	case word == "CREATE":
 		Refuse(t.Start, createHint, "CREATE is refused: the ledger's tables are fixed")
 	case word == "ALTER" || word == "DROP":

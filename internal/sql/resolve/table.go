@@ -376,7 +376,8 @@ func (r *resolver) logIndex(v value, timeHint string) value {
 	case v.isNull():
 		r.fail(stateMismatch, v.start(), "", "AS OF wants a log index, not NULL")
 	case v.isLiteral() && r.momentType(v).Category() != 'D':
-		hint = "write AS OF '2026-03-31' or AS OF '2026-03-31 23:59:59'"
+		r.fail(stateMismatch, v.start(), "write AS OF '2026-03-31' or AS OF '2026-03-31 23:59:59'",
+			"AS OF wants a log index, a date or a time, not %s", r.written(v.src))
 	case v.unknown(), v.Type.Category() == 'S', v.Type.Category() == 'D':
 		hint = timeHint
 	}

@@ -50,9 +50,14 @@ func (p *parser) into() {
 	}
 	p.write.Into = strings.ToLower(table.Text)
 	p.table = schema.WritableOf(p.write.Into)
-	if p.table.Given == nil {
-		fail(table.Start, "INSERT INTO transfers moves money, INSERT INTO accounts makes accounts",
-			"%s cannot be written: it follows from the log", table.Text)
+	hint := "INSERT INTO transfers moves money, INSERT INTO accounts makes accounts"
+	if p.write.Into == "currencies" {
+		hint = parse.CurrencyHint
+	}
+	if p.table.Given == nil && module == nil && schema.Ledger(p.write.Into) == nil {
+		fail(table.Start, hint, "the ledger has no table %s", table.Text)
+	} else if p.table.Given == nil {
+		fail(table.Start, hint, "%s cannot be written: it follows from the log", table.Text)
 	}
 	if p.Word("as") {
 		p.WantName("an alias") // only RETURNING can use it, which ignores qualifiers
@@ -87,8 +92,8 @@ func (p *parser) columnList() {
 		case i >= 0:
 			column = table[i]
 		case schema.Ledger(p.write.Into).Column(column.Name) < 0:
-			fail(c.Start, "it takes "+givenNames(p.table), "%s of %s cannot be written", c.Text,
-				p.write.Into)
+			fail(c.Start, "it takes "+givenNames(p.table), "%s has no column %s", p.write.Into,
+				c.Text)
 		}
 		if slices.Contains(p.write.Columns, column.Name) {
 			fail(c.Start, "", "%s is there twice", c.Text)
@@ -104,7 +109,7 @@ func (p *parser) columnList() {
 	named := p.write.Columns
 	if i := slices.Index(named, "currency"); i >= 0 && p.write.Into == "accounts" &&
 		!slices.Contains(named, "floor") && !slices.Contains(named, "ceiling") {
-		fail(p.columns[i].Start, "an account can hold every currency",
+		fail(p.columns[i].Start, "omit currency: an account can hold every currency",
 			"currency of accounts cannot be written without floor or ceiling")
 	}
 }

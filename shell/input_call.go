@@ -1,0 +1,68 @@
+package shell
+
+import (
+	"errors"
+	"regexp"
+	"strings"
+
+	"juno"
+	"juno/internal/command/journal"
+	"juno/internal/command/syntax"
+)
+
+// callPrefix matches the words before the command of a CALL or of its dry run.
+var callPrefix = regexp.MustCompile(`^(?i:explain\s+)?(?i:call)\s+`)
+
+// withCalledVerb gives the journal verb after CALL the ledger's capitals. Only then does SQL know
+// that the semicolons of a group do not end the statement.
+func withCalledVerb(text string) string {
+	prefix := callPrefix.FindString(text)
+	verb := syntax.RelaxedVerb(text[len(prefix):])
+	rest := text[len(prefix)+len(verb):]
+	line, _, _ := strings.Cut(text[len(prefix):], "\n")
+	if prefix == "" || !journal.BeginsRelaxed(line) ||
+		strings.HasPrefix(syntax.SkipBlanks(rest), "(") { // a function of that name
+		return text
+	}
+	return prefix + verb + rest
+}
+
+// respelledCall returns a CALL with its command in the ledger's spelling. A valid one stays.
+func (s *session) respelledCall(text string) (string, error) {
+	prefix := callPrefix.FindString(text)
+	if prefix == "" {
+		return text, nil
+	}
+	command := withoutHabit(text[len(prefix):])
+	if tried, _, ok := juno.CutTrial(text); ok {
+		command = tried
+	}
+	after, found := strings.CutPrefix(text[len(prefix):], command)
+	folded, err := s.withSettings("CALL " + command)
+	if err != nil || !found {
+		return text, nil
+	}
+	_, err = s.ledger.ParseWrite(folded.Text, nil)
+	strict, invalid := errors.AsType[*juno.QueryError](err)
+	if !invalid {
+		return text, nil
+	}
+	// The spelling that reads further knows the mistake.
+	unread := len(folded.Text) - strict.Offset
+	if _, e := journal.Respell(command); e != nil && strict.Offset >= 0 &&
+		journal.BeginsRelaxed(command) && len(command)-e.Offset < unread {
+		return "", &failedStatement{text, &juno.QueryError{
+			Message: "syntax error: " + e.Cause, Offset: len(prefix) + e.Offset,
+		}}
+	}
+	return prefix + s.respelledCommand(command) + after, nil
+}
+
+// respelledCommand returns what the shell would sign for a text, or else the text.
+func (s *session) respelledCommand(text string) string {
+	units, err := (&assembler{reader: s.ledger}).take(text, false)
+	if err != nil || len(units) != 1 || units[0].kind != unitCommand || units[0].invalid != nil {
+		return text
+	}
+	return units[0].text
+}
