@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/storage/archivefile"
+	"juno/internal/storage/relay"
 	"juno/snapshot"
 )
 
@@ -85,7 +86,14 @@ func (h *holding) check(all []Part, i int, _ bool) error {
 	if err != nil {
 		return err
 	}
-	c := &comparison{at: before, last: last}
+	// If the chain leads from one position of the ledger to another, all between are the same.
+	got := before
+	c := relay.Trace(func(at juno.Pos, e *juno.Entry) {
+		if e != nil && at.Index == got.Index+1 && at.Index <= last {
+			got = at
+		}
+	})
+	c.Given = before
 	switch err := h.reader.contents(p, c); {
 	case archivefile.IsCold(err) && p.To-1 <= h.confirmed:
 		h.held[p.Name] = time.Now()
@@ -96,31 +104,13 @@ func (h *holding) check(all []Part, i int, _ bool) error {
 	case err != nil:
 		return err
 	}
-	if c.at != want || c.proven.Index < last { // rule: held-same
+	if got != want || c.Proven.Index < last { // rule: held-same
 		return fmt.Errorf("%w: %s: it has %v, proven up to entry %d; the ledger has %v",
-			snapshot.ErrCorrupt, p.Name, c.at, c.proven.Index, want)
+			snapshot.ErrCorrupt, p.Name, got, c.Proven.Index, want)
 	}
-	if h.read[p.Name] = c.proven; last == p.To-1 {
+	h.read[p.Name] = c.Proven
+	if last == p.To-1 {
 		h.held[p.Name] = time.Now()
-	}
-	return nil
-}
-
-// comparison computes the chain over the entries of a part, from a position of the ledger on. If it
-// ends where the ledger's does, all entries in between are the same.
-type comparison struct {
-	nobody
-	at   juno.Pos
-	last juno.Index // later entries do not count
-}
-
-// Entries implements snapshot.Receiver.
-func (c *comparison) Entries(all []juno.Entry) error {
-	for i := range all {
-		e := &all[i]
-		if e.Index > c.at.Index && e.Index <= c.last { // a gap shows in the hash
-			c.at = juno.Pos{Index: e.Index, Hash: e.ChainHash(c.at.Hash)}
-		}
 	}
 	return nil
 }

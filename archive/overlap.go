@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/storage/relay"
 	"juno/snapshot"
 )
 
@@ -87,15 +88,15 @@ func conflict(chain, conflicting []Part) error {
 }
 
 // hashesAround returns the hashes that a chain has where other parts begin and end. Entries before
-// the chain's state have none.
+// the chain's state have the zero hash.
 func (r *reader) hashesAround(chain, others []Part) (map[juno.Index]juno.Hash, error) {
-	t := &tracer{wanted: map[juno.Index]bool{}, hashes: map[juno.Index]juno.Hash{}}
-	t.given = r.after
+	hashes := map[juno.Index]juno.Hash{}
+	t, end := r.hashing(hashes), juno.Index(0)
 	for _, p := range others {
 		last := min(p.To, chain[len(chain)-1].To) - 1
-		t.wanted[p.From-1], t.wanted[last], t.last = true, true, max(t.last, last)
+		hashes[p.From-1], hashes[last], end = juno.Hash{}, juno.Hash{}, max(end, last)
 	}
-	for i := 0; i < len(chain) && chain[i].From <= t.last; i++ {
+	for i := 0; i < len(chain) && chain[i].From <= end; i++ {
 		p := &chain[i]
 		if r.skips(*p) {
 			continue
@@ -104,58 +105,35 @@ func (r *reader) hashesAround(chain, others []Part) (map[juno.Index]juno.Hash, e
 			return nil, err
 		}
 	}
-	return t.hashes, nil
+	return hashes, nil
 }
 
 // agrees reads a part, and reports whether its history up to an entry is the one with these hashes.
 func (r *reader) agrees(p *Part, last juno.Index, hashes map[juno.Index]juno.Hash) (bool, error) {
-	t := &tracer{wanted: map[juno.Index]bool{last: true}, hashes: map[juno.Index]juno.Hash{}}
-	before, anchored := hashes[p.From-1]
-	t.at, t.given = juno.Pos{Index: p.From - 1, Hash: before}, r.after
-	anchored = anchored || p.From <= r.after.Index
+	var none juno.Hash
+	got, want := map[juno.Index]juno.Hash{last: none}, hashes[last]
+	t := r.hashing(got)
+	t.At.Hash = hashes[p.From-1]
+	anchored := t.At.Hash != none || p.From <= r.after.Index || p.State
 	if err := r.contents(p, t); err != nil {
 		return false, err
 	}
-	want, known := hashes[last]
-	if !known {
+	if want == none {
 		return true, nil // it ends before the chain's state
 	}
-	if t.proven.Index == last && t.proven.Hash != want {
+	if t.Proven.Index == last && t.Proven.Hash != want {
 		return false, nil
 	}
-	got, computed := t.hashes[last]
-	return !computed || !anchored && !p.State || got == want, nil
+	return !anchored || got[last] == none || got[last] == want, nil
 }
 
-// tracer computes the hash chain over what it receives, and keeps the hashes of wanted entries.
-type tracer struct {
-	nobody
-	at     juno.Pos
-	given  juno.Pos   // the chain goes on from here, whatever came before; may be zero
-	last   juno.Index // highest wanted entry
-	wanted map[juno.Index]bool
-	hashes map[juno.Index]juno.Hash
-}
-
-func (t *tracer) pass(at juno.Pos) {
-	if at.Index > 0 && at.Index == t.given.Index {
-		at = t.given
-	}
-	if t.at = at; t.wanted[at.Index] {
-		t.hashes[at.Index] = at.Hash
-	}
-}
-
-// Manifest implements snapshot.Receiver.
-func (t *tracer) Manifest(m *snapshot.Manifest) error {
-	t.pass(m.Pos)
-	return nil
-}
-
-// Entries implements snapshot.Receiver.
-func (t *tracer) Entries(all []juno.Entry) error {
-	for i := range all {
-		t.pass(juno.Pos{Index: all[i].Index, Hash: all[i].ChainHash(t.at.Hash)})
-	}
-	return nil
+// hashing returns a receiver that fills in the hashes of the entries that are keys of a map.
+func (r *reader) hashing(hashes map[juno.Index]juno.Hash) *relay.Tracer {
+	t := relay.Trace(func(at juno.Pos, _ *juno.Entry) {
+		if _, wanted := hashes[at.Index]; wanted {
+			hashes[at.Index] = at.Hash
+		}
+	})
+	t.Given = r.after
+	return t
 }

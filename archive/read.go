@@ -64,8 +64,10 @@ func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) 
 		return fmt.Errorf("%s: ledger %s: %w", r.from, ledger, ErrNone)
 	}
 	// The newest part knows the ends of all epochs, which come first.
-	err = r.part(&parts[len(parts)-1], &prologue{Receiver: to, ledger: ledger}, nil)
-	if !errors.Is(err, errPrologue) {
+	_, _, err = relay.Prologue(func(to relay.Receiver) error {
+		return r.part(&parts[len(parts)-1], &prologue{Receiver: to, ledger: ledger}, nil)
+	}, to)
+	if err != nil {
 		return err
 	}
 	for len(parts) > 1 && r.skips(parts[0]) {
@@ -78,7 +80,7 @@ func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) 
 		if progress != nil {
 			count = func(n uint64) { here = n; progress(before + n) }
 		}
-		one := &joined{Receiver: to, ledger: ledger, part: &parts[i]}
+		one := &joined{Tracer: &relay.Tracer{Receiver: to}, ledger: ledger, part: &parts[i]}
 		if err := r.part(&parts[i], one, count); err != nil {
 			return err
 		}
@@ -191,10 +193,10 @@ func (r *reader) check(p *Part) error {
 	if _, done := r.read[p.Name]; done {
 		return nil
 	}
-	n := &nobody{}
+	n := relay.Trace(nil)
 	err := r.contents(p, n)
 	if err == nil {
-		r.read[p.Name] = n.proven
+		r.read[p.Name] = n.Proven
 	}
 	return err
 }
@@ -204,33 +206,11 @@ func (r *reader) part(p *Part, to snapshot.Receiver, progress func(uint64)) erro
 }
 
 // contents shows a receiver the snapshot and the entries of a part.
-func (r *reader) contents(p *Part, to relay.Receiver) error {
-	return r.part(p, &joined{Receiver: to, ledger: r.ledger, part: p}, nil)
+func (r *reader) contents(p *Part, to *relay.Tracer) error {
+	return r.part(p, &joined{Tracer: to, ledger: r.ledger, part: p}, nil)
 }
 
-// nobody takes everything and keeps the position that the newest certificate is of.
-type nobody struct {
-	relay.Discard
-	proven juno.Pos
-}
-
-// Record implements snapshot.Receiver.
-func (n *nobody) Record(r juno.Record) error {
-	if r.Kind != juno.RecordProof {
-		return nil
-	}
-	c, err := juno.ParseProof(r.Bytes)
-	if err != nil {
-		return fmt.Errorf("%w: %w", snapshot.ErrCorrupt, err)
-	}
-	n.proven = c.Pos
-	return nil
-}
-
-// errPrologue ends the reading of a part where its state or entries begin.
-var errPrologue = errors.New("the entries begin")
-
-// prologue hands on the genesis and the ends of epochs.
+// prologue refuses the genesis of another ledger.
 type prologue struct {
 	snapshot.Receiver
 	ledger juno.ClusterID
@@ -251,31 +231,18 @@ func sameLedger(g *juno.Genesis, want juno.ClusterID) error {
 	return nil
 }
 
-// Manifest implements snapshot.Receiver.
-func (*prologue) Manifest(*snapshot.Manifest) error { return errPrologue }
-
-// Entries implements snapshot.Receiver.
-func (*prologue) Entries([]juno.Entry) error { return errPrologue }
-
-// Record implements snapshot.Receiver.
-func (*prologue) Record(juno.Record) error { return errPrologue }
-
-// End implements snapshot.Receiver.
-func (*prologue) End() error { return nil }
-
 // joined hands on what stands after the prologue of one part. Its name is held against it.
 type joined struct {
-	relay.Receiver
+	*relay.Tracer
 	ledger juno.ClusterID
 	part   *Part
-	next   juno.Index // entry
 }
 
 // Genesis implements snapshot.Receiver.
 func (j *joined) Genesis(g *juno.Genesis) error {
-	j.next = j.part.From
-	if t, traces := j.Receiver.(*tracer); traces && j.part.From == 1 && !j.part.State {
-		t.pass(juno.Pos{Hash: g.Origin()})
+	j.At.Index = j.part.From - 1
+	if j.part.From == 1 && !j.part.State {
+		j.Reach(juno.Pos{Hash: g.Origin()}, nil)
 	}
 	return sameLedger(g, j.ledger)
 }
@@ -288,21 +255,14 @@ func (j *joined) Manifest(m *snapshot.Manifest) error {
 	if !j.part.State { // rule: archive-state
 		return fmt.Errorf("%w: a state that its name does not have", snapshot.ErrCorrupt)
 	}
-	j.next = m.Pos.Index + 1
-	return j.Receiver.Manifest(m)
-}
-
-// Entries implements snapshot.Receiver.
-func (j *joined) Entries(all []juno.Entry) error {
-	j.next = all[len(all)-1].Index + 1
-	return j.Receiver.Entries(all)
+	return j.Tracer.Manifest(m)
 }
 
 // End implements snapshot.Receiver.
 func (j *joined) End() error {
-	if j.next != j.part.To { // rule: archive-end
+	if j.At.Index != j.part.To-1 { // rule: archive-end
 		return fmt.Errorf("%w: it ends with entry %d, its name says %d", snapshot.ErrCorrupt,
-			j.next-1, j.part.To-1)
+			j.At.Index, j.part.To-1)
 	}
 	return nil
 }

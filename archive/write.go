@@ -143,7 +143,7 @@ func (o *Options) write(ctx context.Context, after, to juno.Index, long bool) er
 	defer w.Abort()
 	out := &boundedWriter{w: w, left: most}
 	err, errRead := o.export(ctx, out, after, to,
-		&joined{Receiver: &nobody{}, ledger: o.ID, part: &p})
+		&joined{Tracer: relay.Trace(nil), ledger: o.ID, part: &p})
 	switch {
 	case out.left < 0:
 		return fmt.Errorf("%s: %w: it has more than %d bytes", p.Name, errLong, most)

@@ -130,10 +130,11 @@ func (r *reading) openArchive(ctx context.Context, after juno.Index) error {
 			if !want(p.From, p.To-1) {
 				continue
 			}
-			f := &fileReceiver{Receiver: to, ledger: r.Ledger, last: p.From - 1}
+			f := &fileReceiver{relay.Tracer{Receiver: to}, r.Ledger}
+			f.At.Index = p.From - 1
 			if err := p.Read(ctx, r.Store, f, nil); f.isDamage(err) {
 				r.warnf("%s is damaged after entry %d, and should have entries up to %d: %v",
-					p.Name, f.last, p.To-1, cmp.Or(errors.Unwrap(err), err))
+					p.Name, f.At.Index, p.To-1, cmp.Or(errors.Unwrap(err), err))
 			} else if err != nil {
 				return err
 			}

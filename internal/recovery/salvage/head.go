@@ -80,7 +80,8 @@ func (h *History) proveFiles(ctx context.Context) (Extent, error) {
 
 func (h *History) audit(read relay.Reader) (Extent, error) {
 	audit := files.NewExportAudit(files.Options{Pinned: h.Ledger, HashOnly: true})
-	seen := &proofs{Receiver: relay.Of(audit)}
+	claim, seen := &recovery.Source{Name: h.Name}, &relay.Tracer{Receiver: relay.Of(audit)}
+	seen.Ended = func(e juno.EpochChange) { claim.Epochs = append(claim.Epochs, e) }
 	failed := read(seen)
 	verdict, err := audit.Verdict(failed)
 	if err = cmp.Or(failed, err); err != nil {
@@ -89,37 +90,15 @@ func (h *History) audit(read relay.Reader) (Extent, error) {
 	if !verdict.Verified() {
 		return Extent{}, errors.New(verdict.Problem())
 	}
-	claim := &recovery.Source{Name: h.Name, Epochs: ExtendEpochs(audit.Epochs(), seen.epochs)}
+	claim.Epochs = ExtendEpochs(audit.Epochs(), claim.Epochs)
 	claim.Epochs = slices.DeleteFunc(claim.Epochs, func(e juno.EpochChange) bool {
 		return e.Entry.Index > verdict.Held.Index
 	})
-	if seen.newest != nil {
-		claim.Certificates = append(claim.Certificates, seen.newest)
+	if seen.Proof != nil && seen.Proof.Detached {
+		claim.Certificates = append(claim.Certificates, seen.Proof)
 	}
 	head, err := recovery.Prove(h.genesis, claim)
 	return Extent{Head: head, Start: verdict.Start.Index, Held: verdict.Held.Index}, err
-}
-
-// proofs notes the newest commit certificate of a history, and the ends of epochs in its records.
-type proofs struct {
-	relay.Receiver
-	newest *juno.QuorumCertificate
-	epochs []juno.EpochChange
-}
-
-// Record implements snapshot.Receiver. The audit reports records that cannot be parsed.
-func (p *proofs) Record(r juno.Record) error {
-	switch r.Kind {
-	case juno.RecordProof:
-		if c, err := juno.ParseProof(r.Bytes); err == nil && c.Detached {
-			p.newest = c
-		}
-	case juno.RecordEpoch:
-		if e, err := juno.ParseEpochRecord(r.Bytes); err == nil {
-			p.epochs = append(p.epochs, e.Change())
-		}
-	}
-	return p.Receiver.Record(r)
 }
 
 // openFilled opens a directory, with the entries that the others have of its damaged ones.
@@ -240,18 +219,16 @@ func certificatesOf(
 				"a source that has them", name, c.Kind, c.Pos.Index))
 		}
 	}
-	var newest []byte
-	for r, err := range walport.Records(log.Log, juno.RecordProof, 0, 0) {
-		if err != nil {
-			return nil, err
-		}
-		if r.Index > log.last && log.last < log.LastIndex() {
-			break
-		}
-		newest = append(newest[:0], r.Bytes...)
+	var end juno.Index
+	if log.last < log.LastIndex() {
+		end = log.last + 1
 	}
-	if newest != nil {
-		c, err := juno.ParseProof(newest)
+	newest, found, err := walport.Newest(log.Log, juno.RecordProof, end)
+	if err != nil {
+		return nil, err
+	}
+	if found {
+		c, err := juno.ParseProof(newest.Bytes)
 		if err != nil {
 			return nil, err
 		}

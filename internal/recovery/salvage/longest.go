@@ -28,34 +28,8 @@ func Longest(ctx context.Context, sources []*Source, to relay.Receiver) (*Gap, e
 
 // end is the newest position that a source claims to be committed.
 type end struct {
-	relay.Discard
 	source *reading
 	pos    juno.Pos
-	proof  juno.Record // the last one
-}
-
-// Manifest implements snapshot.Receiver.
-func (e *end) Manifest(m *snapshot.Manifest) error {
-	e.reach(m.Pos)
-	return nil
-}
-
-// Record implements snapshot.Receiver.
-func (e *end) Record(r juno.Record) error {
-	if r.Kind != juno.RecordProof {
-		return nil
-	}
-	if c, err := juno.ParseProof(r.Bytes); err == nil {
-		e.reach(c.Pos)
-		e.proof = r
-	}
-	return nil
-}
-
-func (e *end) reach(p juno.Pos) {
-	if p.Index > e.pos.Index {
-		e.pos = p
-	}
 }
 
 // findEnds makes the splice one up to its goal, or else the newest entry that a source tells of.
@@ -68,15 +42,19 @@ func (s *splicer) findEnds(ctx context.Context, sources []*reading) error {
 		if source.cut {
 			continue
 		}
-		e := &end{source: source}
+		t := relay.Trace(nil)
 		newest := func(_, last juno.Index) bool { return last >= source.proven }
-		if err := source.read(ctx, newest, e); err != nil {
+		if err := source.read(ctx, newest, t); err != nil && !isDamage(err) { // run reports damage
 			return fmt.Errorf("source %s: %w", source.Name, err)
 		}
-		if 0 < e.proof.Index && e.proof.Index <= s.shown.Index {
-			if err := s.to.Record(e.proof); err != nil {
+		if t.Proof != nil && t.Proven.Index <= s.shown.Index {
+			if err := s.to.Record(t.Proof.Record()); err != nil {
 				return err
 			}
+		}
+		e := &end{source, t.Proven}
+		if t.State.Index > e.pos.Index {
+			e.pos = t.State
 		}
 		s.ends, s.claims = append(s.ends, e), max(s.claims, source.proven, source.had, e.pos.Index)
 	}

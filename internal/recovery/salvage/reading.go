@@ -67,25 +67,23 @@ func closeAll(all ...*reading) {
 }
 
 func (s *Source) salvageExport(ctx context.Context, _ wanted, to relay.Receiver) error {
-	f := &fileReceiver{Receiver: to, ledger: s.Ledger}
+	f := &fileReceiver{relay.Tracer{Receiver: to}, s.Ledger}
 	err := s.Read(ctx, f)
 	if f.isDamage(err) {
-		s.warnf("nothing after entry %d can be read: %v", f.last, err)
+		s.warnf("nothing after entry %d can be read: %v", f.At.Index, err)
 		return nil
 	}
 	return err
 }
 
-// fileReceiver hands on one file, and notes how far it came.
+// fileReceiver hands on one file of a ledger.
 type fileReceiver struct {
-	relay.Receiver
+	relay.Tracer
 	ledger juno.ClusterID
-	last   juno.Index
-	failed error // of the receiver, which says nothing about the file
 }
 
 func (f *fileReceiver) isDamage(err error) bool {
-	return f.failed == nil && (errors.Is(err, snapshot.ErrCorrupt) ||
+	return f.Failed == nil && (errors.Is(err, snapshot.ErrCorrupt) ||
 		errors.Is(err, verify.ErrPin) || errors.Is(err, ErrKind))
 }
 
@@ -94,26 +92,6 @@ func (f *fileReceiver) Genesis(g *juno.Genesis) error {
 		return otherLedger(g.ID(), f.ledger)
 	}
 	return f.Receiver.Genesis(g)
-}
-
-func (f *fileReceiver) Manifest(m *snapshot.Manifest) error {
-	f.failed = f.Receiver.Manifest(m)
-	return f.failed
-}
-
-func (f *fileReceiver) ManifestEnd() error {
-	f.failed = f.Receiver.ManifestEnd()
-	return f.failed
-}
-
-func (f *fileReceiver) Entries(all []juno.Entry) error {
-	f.last, f.failed = all[len(all)-1].Index, f.Receiver.Entries(all)
-	return f.failed
-}
-
-func (f *fileReceiver) Record(r juno.Record) error {
-	f.failed = f.Receiver.Record(r)
-	return f.failed
 }
 
 func (*fileReceiver) End() error { return nil }

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"juno"
+	"juno/internal/storage/relay"
 )
 
 // Loss is a range of certified entries of a predecessor that its successor lacks. From is 0 if
@@ -20,8 +21,11 @@ type Loss struct {
 // entries after its head, and those of a later term, which has abandoned a head that was only
 // prepared.
 func (s *Source) Lost(ctx context.Context, r *juno.Recovery) (loss Loss, err error) {
-	err = s.walk(ctx, func(e *juno.Entry, hash juno.Hash) {
-		loss.HasHead = loss.HasHead || r.Change.Head == juno.Pos{Index: e.Index, Hash: hash}
+	err = s.history.ReadOwn(ctx, relay.Trace(func(at juno.Pos, e *juno.Entry) {
+		if e == nil {
+			return
+		}
+		loss.HasHead = loss.HasHead || r.Change.Head == at
 		kept := e.Index <= r.Change.Head.Index && e.Term <= r.Term
 		if e.Index <= s.Pos.Index && !kept && changes(e) {
 			if loss.From == 0 {
@@ -29,7 +33,7 @@ func (s *Source) Lost(ctx context.Context, r *juno.Recovery) (loss Loss, err err
 			}
 			loss.To, loss.Time = e.Index, e.Time
 		}
-	})
+	}))
 	if s.Start > r.Change.Head.Index { // its state holds the first of them
 		loss.From, loss.To = r.Change.Head.Index+1, max(loss.To, s.Start)
 	}

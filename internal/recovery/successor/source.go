@@ -12,6 +12,7 @@ import (
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/halt"
+	"juno/internal/storage/relay"
 	"juno/vfs"
 )
 
@@ -88,12 +89,15 @@ func Best(ctx context.Context, all []*Source) (*Source, error) {
 		}
 	}
 	var cut error
-	err = best.walk(ctx, func(e *juno.Entry, hash juno.Hash) {
+	err = best.history.ReadOwn(ctx, relay.Trace(func(at juno.Pos, e *juno.Entry) {
+		if e == nil {
+			return
+		}
 		if _, ok := wanted[e.Index]; ok {
-			wanted[e.Index] = hash
+			wanted[e.Index] = at.Hash
 		}
 		cut = cmp.Or(cut, best.checkWhole(e))
-	})
+	}))
 	if err := cmp.Or(err, cut); err != nil {
 		return nil, err
 	}

@@ -10,7 +10,12 @@ import (
 // Peek reads only the beginning of a history. It returns the genesis, which is not verified, and
 // the entry before the first one: that of a snapshot, or 0.
 func Peek(read Reader) (_ *juno.Genesis, start juno.Index, _ error) {
-	var p peeker
+	return Prologue(read, Discard{})
+}
+
+// Prologue is Peek that shows a receiver the genesis and the ends of epochs.
+func Prologue(read Reader, to Receiver) (_ *juno.Genesis, start juno.Index, _ error) {
+	p := peeker{to: to}
 	err := read(&p)
 	if errors.Is(err, errPeeked) {
 		err = nil
@@ -22,14 +27,17 @@ var errPeeked = errors.New("the beginning is enough")
 
 type peeker struct {
 	Discard
+	to      Receiver
 	genesis *juno.Genesis
 	start   juno.Index
 }
 
 func (p *peeker) Genesis(g *juno.Genesis) error {
 	p.genesis = g
-	return nil
+	return p.to.Genesis(g)
 }
+
+func (p *peeker) Epoch(e *juno.EpochChange) error { return p.to.Epoch(e) }
 
 func (p *peeker) Manifest(m *snapshot.Manifest) error {
 	p.start = m.Pos.Index

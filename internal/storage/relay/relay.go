@@ -1,4 +1,4 @@
-// Package relay has the complete interface of a receiver of a history, and two basic receivers.
+// Package relay has the complete interface of a receiver of a history, and the basic receivers.
 //
 // The released snapshot.Receiver cannot get new methods, so a wrapper that embeds it silently drops
 // the checkpoints. Juno's own wrappers embed a [Receiver]. [Of] adapts a released receiver once,

@@ -2,15 +2,12 @@ package takeover
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"slices"
 	"sort"
 
 	"juno"
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/relay"
-	"juno/internal/storage/walport"
 )
 
 // hashesMax bounds the memory for one file, at several times the entries that an archiver puts in.
@@ -50,78 +47,40 @@ func (s *search) read(ctx context.Context, p archivefile.Part) (*evidence, error
 	}
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
-	r := &chainer{search: s}
-	if err := p.Read(ctx, s.store, r, nil); err != nil {
+	members, err := s.guard.Members()
+	e := &evidence{}
+	t := relay.Trace(e.add)
+	if from := max(p.From-1, s.start); err == nil && from <= s.Tip {
+		t.Given, err = s.guard.Pos(from)
+		e.first, e.hashes = from, []juno.Hash{t.Given.Hash}
+	}
+	if err != nil {
+		return nil, err
+	}
+	// A certificate of an unproven epoch fails below.
+	t.Ended = func(end juno.EpochChange) { _ = members.ExtendAll([]juno.EpochChange{end}) }
+	if err := p.Read(ctx, s.store, t, nil); err != nil {
 		s.silent = ctx.Err() != nil
 		return nil, err
 	}
-	at, err := r.proven()
-	if err == nil && at.Index != p.To-1 {
-		err = errors.New("its certificate is not that of its last entry")
+	if t.Proven.Index != p.To-1 {
+		return nil, fmt.Errorf("%s: its certificate is not that of its last entry", p.Name)
 	}
-	if err != nil {
+	if _, err := members.Position(t.Proof, nil); err != nil {
 		return nil, fmt.Errorf("%s: %w", p.Name, err)
 	}
-	if e := &r.chain; len(e.hashes) > 0 && e.hashes[len(e.hashes)-1] == at.Hash {
+	if t.At == t.Proven && e.last() == t.At.Index {
 		return e, nil
 	}
-	return &evidence{at.Index, []juno.Hash{at.Hash}}, nil
+	return &evidence{t.Proven.Index, []juno.Hash{t.Proven.Hash}}, nil
 }
 
-// chainer hashes the entries of a file, from the first that follows an entry of the log.
-type chainer struct {
-	relay.Discard
-	search *search
-	chain  evidence
-	epochs []juno.EpochChange
-	newest juno.Record
-}
-
-// proven verifies the newest certificate.
-func (r *chainer) proven() (juno.Pos, error) {
-	c, err := walport.CertificateOf(r.newest)
-	if err != nil {
-		return juno.Pos{}, err
+// add appends the hash of the next entry, or begins again with that of a later snapshot.
+func (e *evidence) add(at juno.Pos, entry *juno.Entry) {
+	if entry == nil && at.Index > e.first {
+		e.first, e.hashes = at.Index, nil
 	}
-	members, err := r.search.guard.Members()
-	if err != nil {
-		return juno.Pos{}, err
+	if at.Index == e.last()+1 && len(e.hashes) < hashesMax {
+		e.hashes = append(e.hashes, at.Hash)
 	}
-	_ = members.ExtendAll(r.epochs) // a certificate of an unproven epoch fails below
-	_, err = members.Position(c, nil)
-	return c.Pos, err
-}
-
-// Entries implements snapshot.Receiver.
-func (r *chainer) Entries(all []juno.Entry) error {
-	s, c := r.search, &r.chain
-	for i := range all {
-		e := &all[i]
-		if len(c.hashes) == 0 && e.Index > s.start && e.Index <= s.Tip+1 {
-			before, err := s.guard.Pos(e.Index - 1)
-			if err != nil {
-				return err
-			}
-			c.first, c.hashes = before.Index, []juno.Hash{before.Hash}
-		}
-		if n := len(c.hashes); n > 0 && n < hashesMax {
-			c.hashes = append(c.hashes, e.ChainHash(c.hashes[n-1]))
-		}
-	}
-	return nil
-}
-
-// Record implements snapshot.Receiver.
-func (r *chainer) Record(record juno.Record) error {
-	if record.Index >= r.newest.Index {
-		r.newest = record
-		r.newest.Bytes = slices.Clone(record.Bytes)
-	}
-	return nil
-}
-
-// Epoch implements snapshot.Receiver.
-func (r *chainer) Epoch(e *juno.EpochChange) error {
-	r.epochs = append(r.epochs, *e)
-	return nil
 }

@@ -1,0 +1,106 @@
+package relay
+
+import (
+	"cmp"
+	"fmt"
+
+	"juno"
+	"juno/snapshot"
+)
+
+// Tracer hands on a history, and notes how far it has come. It verifies nothing.
+type Tracer struct {
+	Receiver
+	// Given, unless zero, is a position from which the chain goes on, whatever came before.
+	Given juno.Pos
+	// Visit is told each position, with its entry unless it is the origin or a snapshot. If it is
+	// nil, no entry is hashed, and only the index of At counts.
+	Visit func(at juno.Pos, e *juno.Entry)
+	// Ended, unless nil, is told the ends of epochs, also those among the records.
+	Ended func(juno.EpochChange)
+
+	// At, State and Proven are those of the newest entry, snapshot and commit certificate.
+	At, State, Proven juno.Pos
+	Proof             *juno.QuorumCertificate // of Proven; nil until one has come
+	// Failed is the error of the receiver, which says nothing about the source.
+	Failed error
+}
+
+// Trace returns a Tracer that hands nothing on.
+func Trace(visit func(juno.Pos, *juno.Entry)) *Tracer {
+	return &Tracer{Receiver: Discard{}, Visit: visit}
+}
+
+// Reach moves the chain to a position.
+func (t *Tracer) Reach(at juno.Pos, e *juno.Entry) {
+	t.At = at
+	if at.Index > 0 && at.Index == t.Given.Index {
+		t.At = t.Given
+	}
+	if t.Visit != nil {
+		t.Visit(t.At, e)
+	}
+}
+
+func (t *Tracer) note(err error) error {
+	t.Failed = err
+	return err
+}
+
+// After implements Receiver.
+func (t *Tracer) After() juno.Pos { return cmp.Or(t.Given, t.Receiver.After()) }
+
+// Genesis implements Receiver.
+func (t *Tracer) Genesis(g *juno.Genesis) error {
+	t.Reach(juno.Pos{Hash: g.Origin()}, nil)
+	return t.Receiver.Genesis(g)
+}
+
+// Epoch implements Receiver.
+func (t *Tracer) Epoch(e *juno.EpochChange) error {
+	if t.Ended != nil {
+		t.Ended(*e)
+	}
+	return t.Receiver.Epoch(e)
+}
+
+// Manifest implements Receiver.
+func (t *Tracer) Manifest(m *snapshot.Manifest) error {
+	t.State = m.Pos
+	t.Reach(m.Pos, nil)
+	return t.note(t.Receiver.Manifest(m))
+}
+
+// ManifestEnd implements Receiver.
+func (t *Tracer) ManifestEnd() error { return t.note(t.Receiver.ManifestEnd()) }
+
+// Entries implements Receiver.
+func (t *Tracer) Entries(all []juno.Entry) error {
+	if t.Given.Index > 0 && all[0].Index == t.Given.Index+1 {
+		t.At = t.Given
+	}
+	for i := range all {
+		at := juno.Pos{Index: all[i].Index}
+		if t.Visit != nil {
+			at.Hash = all[i].ChainHash(t.At.Hash)
+		}
+		t.Reach(at, &all[i])
+	}
+	return t.note(t.Receiver.Entries(all))
+}
+
+// Record implements Receiver. A proof that cannot be parsed is a snapshot.ErrCorrupt.
+func (t *Tracer) Record(r juno.Record) error {
+	if r.Kind == juno.RecordProof {
+		c, err := juno.ParseProof(r.Bytes)
+		if err != nil {
+			return fmt.Errorf("%w: %w", snapshot.ErrCorrupt, err)
+		}
+		if c.Pos.Index >= t.Proven.Index {
+			t.Proof, t.Proven = c, c.Pos
+		}
+	} else if e, err := juno.ParseEpochRecord(r.Bytes); err == nil && t.Ended != nil {
+		t.Ended(e.Change())
+	}
+	return t.note(t.Receiver.Record(r))
+}
