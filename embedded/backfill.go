@@ -5,18 +5,15 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"juno"
 	"juno/db"
-	"juno/db/state"
 	sqlquery "juno/internal/query"
 	"juno/internal/sys/optional"
 	"juno/vfs"
-	"juno/wal"
 )
 
 // A state that begins with a snapshot has no history before it. With the setting archive it is an
@@ -207,9 +204,9 @@ func (l *Ledger) backfillDamage() string {
 
 // attemptBackfill executes the history into state/, and makes that the state that serves.
 func (l *Ledger) attemptBackfill(ctx context.Context, progress juno.Progress) (err error) {
-	log := l.newBackfillLog(ctx)
+	log := &backfillLog{l.history(ctx)}
 	// A state reads its last entries again when it indexes them, and stops the node if it cannot.
-	start := log.Load().Start().Index
+	start := log.Log.Start().Index
 	l.archive.Pin(start-min(start, db.LogBehind), start)
 	whole, err := l.openWhole(l.wholePath(), log)
 	if err != nil {
@@ -221,16 +218,16 @@ func (l *Ledger) attemptBackfill(ctx context.Context, progress juno.Progress) (e
 		}
 	}()
 	l.backfill.reached.Store(uint64(whole.Applied()))
-	for next := juno.Index(0); ; {
+	for {
 		to := l.db().Applied()
 		last := to <= whole.Applied()+backfillStep
-		if next, err = l.replayWhole(ctx, whole, next, to, progress); err != nil {
+		if err := l.replay(ctx, whole, to, l.noteReached(whole, progress), nil); err != nil {
 			return err
 		}
 		if !last {
 			continue
 		}
-		if done, err := l.tryPromote(ctx, whole, log, next); done || err != nil {
+		if done, err := l.tryPromote(ctx, whole, log); done || err != nil {
 			return err
 		}
 		if l.readOnly { // nothing moves its state on
@@ -244,63 +241,23 @@ func (l *Ledger) attemptBackfill(ctx context.Context, progress juno.Progress) (e
 	}
 }
 
-// replayWhole executes entries up to one, and makes a sync point at each of the node's checkpoints
-// from next on. It returns the next of the following call.
-func (l *Ledger) replayWhole(
-	ctx context.Context, whole *db.Ledger, next, to juno.Index, progress juno.Progress,
-) (juno.Index, error) {
-	points, err := l.checkpointsIn(max(next, whole.Applied()), to)
-	if err != nil {
-		return next, err
-	}
-	replay := func(end juno.Index) error {
-		if end <= whole.Applied() {
-			return nil
+// noteReached returns a function that publishes how far a state has been rebuilt.
+func (l *Ledger) noteReached(whole *db.Ledger, progress juno.Progress) juno.Progress {
+	return func(done, total int) {
+		b, at := &l.backfill, uint64(whole.Applied())
+		b.reached.Store(at)
+		if at > b.failedAt.Load() && b.problem.Swap(nil) != nil {
+			l.publishBackfill("")
 		}
-		return whole.Replay(ctx, end, func(_, _ juno.Index) {
-			b, at := &l.backfill, uint64(whole.Applied())
-			b.reached.Store(at)
-			if at > b.failedAt.Load() && b.problem.Swap(nil) != nil {
-				l.publishBackfill("")
-			}
-			if progress != nil {
-				progress(int(whole.Applied()), int(to))
-			}
-		})
-	}
-	for _, at := range points {
-		if err := replay(at); err != nil {
-			return next, err
+		if progress != nil {
+			progress(done, total)
 		}
-		if _, err := whole.Checkpoint(ctx); err != nil {
-			return next, err
-		}
-		next = at + 1
 	}
-	return next, replay(to)
-}
-
-// checkpointsIn returns the entries from one to another whose states peers or snapshots may need.
-func (l *Ledger) checkpointsIn(from, to juno.Index) ([]juno.Index, error) {
-	l.backfill.mu.Lock()
-	all := append([]juno.Index{l.db().FirstEntry() - 1}, l.backfill.checkpoints...)
-	l.backfill.mu.Unlock()
-	for r, err := range l.log.wal().Records(juno.RecordCheckpoint, from, to+1) {
-		if err != nil && !errors.Is(err, wal.ErrOutOfRange) {
-			return nil, err
-		}
-		all = append(all, r.Index)
-	}
-	all = slices.DeleteFunc(all, func(at juno.Index) bool { return at < max(from, 1) || at > to })
-	slices.Sort(all)
-	return slices.Compact(all), nil
 }
 
 // tryPromote stops the execution of entries, executes the last ones, and lets the rebuilt state
 // serve. It reports false if this is not the moment.
-func (l *Ledger) tryPromote(
-	ctx context.Context, whole *db.Ledger, log *backfillLog, next juno.Index,
-) (bool, error) {
+func (l *Ledger) tryPromote(ctx context.Context, whole *db.Ledger, log *backfillLog) (bool, error) {
 	l.backfill.executing.Lock()
 	defer l.backfill.executing.Unlock()
 	interim := l.db()
@@ -313,7 +270,7 @@ func (l *Ledger) tryPromote(
 		return false, nil
 	}
 	defer l.snapshots.mu.Unlock()
-	if _, err := l.replayWhole(ctx, whole, next, at, nil); err != nil {
+	if err := l.replay(ctx, whole, at, nil, nil); err != nil {
 		return false, err
 	}
 	pos, want, err := interim.StateHash(ctx)
@@ -329,12 +286,4 @@ func (l *Ledger) tryPromote(
 			"on this directory", errOtherState, got.StateHash.Short(), got.Pos, want.Short(), pos)
 	}
 	return true, l.promote(whole, log)
-}
-
-func progressOf(s *db.Ledger) (state.Progress, error) {
-	value, err := s.State().Get(state.ProgressKey())
-	if err != nil {
-		return state.Progress{}, err
-	}
-	return state.ParseProgress(value)
 }

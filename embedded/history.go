@@ -5,6 +5,7 @@ import (
 	"errors"
 	"iter"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"juno"
@@ -28,6 +29,8 @@ type history struct {
 	archive  *tier.Tier
 	ctx      context.Context
 	patience time.Duration
+	// serving says that it is read by queries, which wait for archivePatience and not for ctx.
+	serving *atomic.Bool
 }
 
 var (
@@ -37,15 +40,13 @@ var (
 
 // history returns the reader for one operation, which waits for the archive as long as ctx lasts.
 func (l *Ledger) history(ctx context.Context) history {
-	return history{Log: l.log.wal(), ledger: l, archive: l.archive, ctx: ctx}
+	return history{l.log.wal(), l, l.archive, ctx, 0, new(atomic.Bool)}
 }
 
 // queryHistory returns the reader for callers that have no context.
-func (l *Ledger) queryHistory() history { return l.history(context.Background()).impatient() }
-
-// impatient returns the reader of the same log for queries.
-func (h history) impatient() history {
-	h.ctx, h.patience = context.Background(), archivePatience
+func (l *Ledger) queryHistory() history {
+	h := l.history(context.Background())
+	h.serving.Store(true)
 	return h
 }
 
@@ -70,6 +71,9 @@ func (h history) first() juno.Index {
 func (h history) below(start juno.Pos) (tier.Reader, error) {
 	if !h.Archived() {
 		return tier.Reader{}, lacking("", start.Index)
+	}
+	if h.serving.Load() {
+		return h.archive.Below(context.Background(), start, archivePatience), nil
 	}
 	return h.archive.Below(h.ctx, start, h.patience), nil
 }
@@ -225,7 +229,8 @@ func (h history) Records(k juno.RecordKind, from, to juno.Index) iter.Seq2[juno.
 				if to != 0 {
 					end = min(end, to)
 				}
-				records = h.archive.Below(h.ctx, start, h.patience).Proofs(from, end)
+				archive, _ := h.below(start) // there is one
+				records = archive.Proofs(from, end)
 			}
 			for r, err := range records {
 				if errors.Is(err, wal.ErrOutOfRange) && h.Start() != start {

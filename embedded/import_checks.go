@@ -1,8 +1,6 @@
 package embedded
 
 import (
-	"cmp"
-	"context"
 	"fmt"
 	"slices"
 
@@ -11,7 +9,6 @@ import (
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/executor"
-	"juno/internal/storage/walport"
 )
 
 // excuseSignatures turns a failed check of the client signatures into a warning. A quorum has
@@ -24,42 +21,6 @@ func (i *importer) excuseSignatures() {
 		v.Findings = slices.Delete(v.Findings, n, n+1)
 		v.Skipped = append(v.Skipped, "client signatures")
 	}
-}
-
-// replay executes the entries up to one, and stops at each checkpoint that is to be compared.
-func (l *Ledger) replay(to juno.Index, o *Options) error {
-	ctx, from := cmp.Or(o.Context, context.Background()), l.db().Applied()
-	replay := func(end juno.Index) error {
-		return l.db().Replay(ctx, max(end, l.db().Applied()), func(_, _ juno.Index) {
-			if o.Progress != nil {
-				o.Progress(int(l.db().Applied()-from), int(to-from))
-			}
-		})
-	}
-	if o.checkpoints == nil {
-		return replay(to)
-	}
-	all := walport.Checkpoints(l.log.wal(), from+1, to+1)
-	for _, k := range all {
-		if err := replay(k.Index); err != nil {
-			return err
-		}
-		at, hash, err := l.db().StateHash(ctx)
-		if err != nil {
-			return err
-		}
-		o.checkpoints.Add(k)
-		o.checkpoints.Reached(at, hash)
-	}
-	// Peers ask for the state at the newest checkpoint, and only a sync point can be sent.
-	progress, err := progressOf(l.db())
-	if err == nil && len(all) > 0 && progress.BatchLeft == 0 {
-		_, err = l.db().Checkpoint(ctx)
-	}
-	if err != nil {
-		return err
-	}
-	return replay(to)
 }
 
 // reportChecks warns of the failed checks of an executed import. Without any, it notes that an

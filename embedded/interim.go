@@ -89,7 +89,7 @@ func (l *Ledger) openBehind() (*db.Ledger, error) {
 // openUpToLog opens a state that may be older than the log, such as a reader's copy, and brings it
 // up to the log through the archive. If that fails a reader's copy is gone.
 func (l *Ledger) openUpToLog() (*db.Ledger, error) {
-	log := l.newBackfillLog(context.Background())
+	log := &backfillLog{l.history(context.Background())}
 	whole, err := l.openWhole(l.statePath(), log)
 	if start := l.Dropped(); err == nil && whole.Applied() < start {
 		if err = whole.Replay(context.Background(), start, nil); err != nil {
@@ -102,7 +102,7 @@ func (l *Ledger) openUpToLog() (*db.Ledger, error) {
 	if err != nil {
 		return nil, err
 	}
-	log.serve()
+	log.serving.Store(true)
 	return whole, nil
 }
 
@@ -115,7 +115,7 @@ func (l *Ledger) promote(whole *db.Ledger, log *backfillLog) error {
 	if err := l.fsys.Remove(l.markerPath()); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return errors.Join(err, next.engine.Close())
 	}
-	log.serve()
+	log.serving.Store(true)
 	l.retire(l.view.Swap(next))
 	// If the removal is lost, the next start makes an interim state and replaces it at once.
 	if err := l.fsys.SyncDir(l.dir.Path); err != nil {

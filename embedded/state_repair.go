@@ -148,9 +148,8 @@ func (l *Ledger) beginState(cause error) (*db.Ledger, error) {
 // there are no peers and the sources do not have them.
 func (l *Ledger) replayRebuilt(s *db.Ledger, to juno.Index) error {
 	var asked string // the failure for which the sources were asked
-	for ctx, next := l.derived.ctx, juno.Index(0); ; {
-		var err error
-		next, err = l.replayWhole(ctx, s, next, to, nil)
+	for ctx := l.derived.ctx; ; {
+		err := l.replay(ctx, s, to, nil, nil)
 		if !errors.Is(err, wal.ErrCorrupt) || !l.repairs || s.Err() != nil || err.Error() == asked {
 			return err
 		}

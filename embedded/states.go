@@ -42,12 +42,8 @@ func (l *Ledger) checkpoint(pos juno.Pos) (juno.Hash, bool, error) {
 	if l.derived.resuming && l.db().Applied() != pos.Index { // pos is inside an atomic batch
 		return juno.Hash{}, false, nil
 	}
-	progress, err := progressOf(l.db())
-	if err != nil || progress.BatchLeft > 0 {
-		return juno.Hash{}, false, err
-	}
-	point, err := l.db().Checkpoint(context.Background())
-	if err != nil {
+	point, made, err := syncPoint(context.Background(), l.db())
+	if !made {
 		return juno.Hash{}, false, err
 	}
 	if point.Pos != pos {

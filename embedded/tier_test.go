@@ -401,7 +401,7 @@ func TestTierChecksTheStateHash(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	log := l.newBackfillLog(t.Context())
+	log := &backfillLog{l.history(t.Context())}
 	other, err := l.openWhole(l.wholePath(), log)
 	if err != nil {
 		t.Fatal(err)
@@ -416,7 +416,7 @@ func TestTierChecksTheStateHash(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	done, err := l.tryPromote(t.Context(), other, log, 0)
+	done, err := l.tryPromote(t.Context(), other, log)
 	if done || !errors.Is(err, errOtherState) {
 		t.Errorf("promoted: %t, %v", done, err)
 	}

@@ -40,11 +40,7 @@ func (l *Ledger) recallBatch(prefix *state.Prefix) error {
 	if prefix.BatchLeft() == 0 {
 		return nil
 	}
-	value, err := l.db().State().Get(state.ProgressKey())
-	if err != nil {
-		return err
-	}
-	progress, err := state.ParseProgress(value)
+	progress, err := progressOf(l.db())
 	if err != nil {
 		return err
 	}

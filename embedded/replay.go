@@ -1,0 +1,76 @@
+package embedded
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"juno"
+	"juno/db"
+	"juno/db/state"
+	"juno/internal/storage/executor"
+	"juno/internal/storage/walport"
+)
+
+// replay executes the log in a state up to an entry, for all but the node. It makes a sync point at
+// each checkpoint, because no other state can be sent to peers. progress and compared may be nil.
+func (l *Ledger) replay(
+	ctx context.Context, s *db.Ledger, to juno.Index, progress juno.Progress,
+	compared *executor.Checkpoints,
+) error {
+	from := s.Applied()
+	upTo := func(end juno.Index) error {
+		return s.Replay(ctx, max(end, s.Applied()), func(_, _ juno.Index) {
+			if progress != nil {
+				progress(int(s.Applied()-from), int(to-from))
+			}
+		})
+	}
+	if l.reader != nil { // its state is temporary
+		return upTo(to)
+	}
+	compared = cmp.Or(compared, &executor.Checkpoints{})
+	l.backfill.mu.Lock()
+	stops := append([]juno.Index{l.db().FirstEntry() - 1}, l.backfill.checkpoints...)
+	l.backfill.mu.Unlock()
+	for _, k := range walport.Checkpoints(l.log.wal(), from, to+1) {
+		compared.Add(k)
+		stops = append(stops, k.Index)
+	}
+	slices.Sort(stops)
+	for _, stop := range slices.Compact(stops) {
+		if stop < max(from, 1) || stop > to {
+			continue
+		}
+		if err := upTo(stop); err != nil {
+			return err
+		}
+		point, made, err := syncPoint(ctx, s)
+		if err == nil && !made {
+			point.Pos, point.StateHash, err = s.StateHash(ctx)
+		}
+		if err != nil {
+			return err
+		}
+		compared.Reached(point.Pos, point.StateHash)
+	}
+	return upTo(to)
+}
+
+// syncPoint makes a sync point, unless the state is inside a client's batch.
+func syncPoint(ctx context.Context, s *db.Ledger) (point db.Point, made bool, _ error) {
+	progress, err := progressOf(s)
+	if err != nil || progress.BatchLeft > 0 {
+		return point, false, err
+	}
+	point, err = s.Checkpoint(ctx)
+	return point, err == nil, err
+}
+
+func progressOf(s *db.Ledger) (state.Progress, error) {
+	value, err := s.State().Get(state.ProgressKey())
+	if err != nil {
+		return state.Progress{}, err
+	}
+	return state.ParseProgress(value)
+}
