@@ -13,7 +13,7 @@ import (
 )
 
 // heldFor is how long a part counts as held that was read back. Places lose things, too.
-const heldFor = 24 * time.Hour
+const heldFor = listedFor
 
 // Held finds out what an archive has of the entries that the ledger still holds: those after one,
 // up to another. They are read back, and compared; parts that have older entries only must be
@@ -58,18 +58,21 @@ type holding struct {
 
 // last returns the entry up to which the parts pass check.
 func (h *holding) last() (juno.Index, error) {
+	l := &h.listing
+	l.from = min(l.from, max(l.held, h.Ledger.Dropped())+1)
 	parts, _, err := h.reader.sound(true, h.check)
 	if err != nil || len(parts) == 0 {
 		return 0, err
 	}
-	return min(parts[len(parts)-1].To-1, h.end), nil
+	l.held = min(l.end, h.end)
+	return l.held, nil
 }
 
 // check wants a part to have the entries of the ledger.
 func (h *holding) check(all []Part, i int, _ bool) error {
 	p, dropped := &all[i], h.Ledger.Dropped()
 	at, held := h.held[p.Name]
-	if held && time.Since(at) >= heldFor { // rule: held-again
+	if held && !isCurrent(at, heldFor) { // rule: held-again
 		delete(h.held, p.Name)
 		delete(h.read, p.Name) // if it is damaged by now, Update must get to know, too
 		held = false

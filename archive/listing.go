@@ -2,16 +2,15 @@ package archive
 
 import (
 	"cmp"
-	"context"
 	"slices"
 	"time"
 
 	"juno"
 	"juno/internal/storage/archivefile"
-	"juno/objects"
+	"juno/internal/sys/inside"
 )
 
-// listedFor is how long a full listing is reused. Until then a round lists only the end of the
+// listedFor is how often a round lists everything. Any other round lists only the end of the
 // archive: S3 returns 1,000 names per request, and an archive can gain a part every minute.
 const listedFor = 24 * time.Hour
 
@@ -19,77 +18,58 @@ const listedFor = 24 * time.Hour
 // noticed at once. They fit one request.
 const listedParts = 500
 
-// partsOf returns all parts that a store has of a ledger, by their names.
-func partsOf(ctx context.Context, at objects.Store, ledger juno.ClusterID) ([]Part, error) {
-	return partsFrom(ctx, at, ledger, 0)
-}
-
-// partsFrom returns the parts that begin with an entry or a later one.
-func partsFrom(
-	ctx context.Context, at objects.Store, ledger juno.ClusterID, from juno.Index,
-) (all []Part, err error) {
-	l, err := archivefile.List(ctx, at, ledger, from)
-	for _, p := range l.Parts {
-		all = append(all, Part(p))
-	}
-	return all, err
-}
-
-// listing remembers the parts of an archive between rounds.
+// listing says where the next listing of an archive begins. The zero value lists everything.
 type listing struct {
-	all    []Part
-	listed time.Time  // when everything was last listed
-	from   juno.Index // first entry of the parts that are listed again; 0: all
-	newest int        // tests lower listedParts
+	all       []Part     // of the last listing
+	listed    time.Time  // when everything was last listed
+	from, end juno.Index // the parts with these entries are expected; from 0: all are listed
+	held      juno.Index // up to which Held has read back since everything was listed
+	newest    int        // tests lower listedParts
 }
 
-// follow notes the sound parts that a round has found.
-func (l *listing) follow(chain []Part) {
-	if len(chain) > 0 {
-		l.from = chain[max(0, len(chain)-cmp.Or(l.newest, listedParts))].From
-	}
+// listingNear returns the listing of an archive that was complete up to an entry at some time.
+func listingNear(end juno.Index, at time.Time) listing {
+	return listing{from: end - min(end, listedParts), end: end, listed: at}
 }
 
-// parts returns the parts of a ledger. The slice is the caller's.
-func (l *listing) parts(
-	ctx context.Context, at objects.Store, ledger juno.ClusterID,
-) ([]Part, error) {
-	if l.from > 0 && time.Since(l.listed) < listedFor {
-		newest, err := partsFrom(ctx, at, ledger, l.from)
-		if err != nil {
-			return nil, err
-		}
-		if l.extend(newest) {
-			return slices.Clone(l.all), nil
-		}
+// InternalResume continues after the round of an earlier process, so that only the first round of
+// a day lists the whole archive. It is for Juno's own programs.
+func (o *Options) InternalResume(_ inside.Key, last juno.Index, at time.Time) {
+	o.listing = listingNear(last, at)
+}
+
+// isCurrent reports whether a time is in the present period, such as today in UTC.
+func isCurrent(t time.Time, period time.Duration) bool {
+	return t.Truncate(period).Equal(time.Now().Truncate(period))
+}
+
+// sound is choose among the listed parts. A first part without a name stands for those that were
+// not listed. Unless the others lead to the end of the archive, everything is listed after all.
+func (r *reader) sound(short bool, check partCheck) (parts, all []Part, _ error) {
+	l := r.listing
+	if l.from == 0 || !isCurrent(l.listed, listedFor) {
+		l.from, l.held, l.listed = 0, 0, time.Now()
 	}
-	all, err := partsOf(ctx, at, ledger)
+	found, err := archivefile.ListAround(r.ctx, r.from, r.ledger, l.from)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	l.all, l.listed = all, time.Now()
-	return slices.Clone(all), nil
-}
-
-// extend replaces the end of the listing. It reports false if the rest is out of date too: a part
-// has disappeared, or a new one continues an unknown part, which another archiver wrote.
-func (l *listing) extend(newest []Part) bool {
-	gone, ends := map[string]bool{}, map[juno.Index]bool{1: true}
-	var all []Part
-	for _, p := range l.all {
-		if ends[p.To] = true; p.From < l.from {
-			all = append(all, p)
-		} else {
-			gone[p.Name] = true
-		}
+	abridged := found.Has(l.from) && !found.Has(1)
+	l.all, l.from = nil, 0
+	if abridged {
+		l.all = []Part{{From: 1, To: found.Parts[0].From}}
 	}
-	for _, p := range newest {
-		if !gone[p.Name] && !ends[p.From] {
-			return false
-		}
-		ends[p.To] = true
-		delete(gone, p.Name)
+	for _, p := range found.Parts {
+		l.all = append(l.all, Part(p))
 	}
-	l.all = append(all, newest...)
-	return len(gone) == 0
+	if parts, all, err = choose(slices.Clone(l.all), short, check); len(parts) == 0 {
+		return nil, all, err
+	}
+	end := parts[len(parts)-1].To - 1
+	if abridged && end < max(found.Last(), l.end) {
+		return r.sound(short, check)
+	}
+	l.end, l.from = end, parts[max(0, len(parts)-cmp.Or(l.newest, listedParts))].From
+	l.from = max(l.from, found.Parts[0].From)
+	return parts, all, nil
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"testing"
 
+	"juno"
 	"juno/objects"
 	"juno/vfs"
 )
@@ -89,4 +90,11 @@ func TestListingFindsOtherArchivers(t *testing.T) {
 
 type afterLister interface {
 	ListAfter(ctx context.Context, folder, after string) ([]string, error)
+}
+
+func partsOf(ctx context.Context, at objects.Store, ledger juno.ClusterID) ([]Part, error) {
+	_, all, err := newReader(ctx, at, ledger).sound(true, func([]Part, int, bool) error {
+		return nil
+	})
+	return all, err
 }

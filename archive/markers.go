@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/datadir"
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/halt"
 	"juno/internal/storage/lineage"
@@ -15,7 +14,7 @@ import (
 // recordWriters records the takeovers among the entries after one, up to another. That comes before
 // the entries, so that the previous writer never takes them for its own.
 func (o *Options) recordWriters(ctx context.Context, after, to juno.Index) error {
-	ledger, ok := o.Ledger.(interface{ Directory() *datadir.Directory })
+	ledger, ok := o.Ledger.(directoryLedger)
 	if !ok {
 		return nil
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"juno"
 	"juno/internal/storage/archivefile"
@@ -39,6 +40,7 @@ func ReadPartial(
 func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) error {
 	ledger := r.ledger
 	r.after = to.After()
+	r.listing = new(listingNear(r.after.Index, time.Now()))
 	parts, all, err := r.sound(false, func(all []Part, i int, alone bool) error {
 		if r.skips(all[i]) {
 			return nil
@@ -157,23 +159,23 @@ func newReader(ctx context.Context, from objects.Store, ledger juno.ClusterID) *
 	}
 }
 
-// sound returns the parts that lead furthest and that check finds nothing wrong with. A file that
+// partCheck judges one part of a chain.
+type partCheck func(chain []Part, i int, alone bool) error
+
+// choose returns the parts that lead furthest and that check finds nothing wrong with. A file that
 // somebody has put there, and that is no part, must not hide the others. Where a part is damaged
 // and alone, because none can be read instead, an archive that may be short ends; otherwise that is
-// an error. all has every part that was not found damaged.
-func (r *reader) sound(
-	short bool, check func(all []Part, i int, alone bool) error,
-) (parts, all []Part, err error) {
-	if all, err = r.listing.parts(r.ctx, r.from, r.ledger); err != nil {
-		return nil, nil, err
-	}
-	r.listing.from = 0 // after an error everything is listed again
+// an error. intact has every part that was not found damaged.
+func choose(all []Part, short bool, check partCheck) (parts, intact []Part, _ error) {
 next:
 	for {
 		parts = chain(all)
 		spare := spareOf(all, parts)
 		for i := range parts {
 			p, alone := &parts[i], !spare[i]
+			if p.Name == "" {
+				continue
+			}
 			err := check(parts, i, alone)
 			if errors.Is(err, snapshot.ErrCorrupt) && (short || !alone) {
 				all = slices.DeleteFunc(all, func(other Part) bool { return other.Name == p.Name })
@@ -183,7 +185,6 @@ next:
 				return nil, nil, err
 			}
 		}
-		r.listing.follow(parts)
 		return parts, all, nil
 	}
 }

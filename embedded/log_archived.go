@@ -11,6 +11,7 @@ import (
 	"juno/archive"
 	"juno/datadir"
 	"juno/internal/health"
+	"juno/internal/sys/inside"
 	"juno/objects"
 	"juno/vfs"
 	"juno/wal"
@@ -91,6 +92,7 @@ func (r *readBack) note(ctx context.Context) error {
 			return err
 		}
 		r.options.Ledger, r.options.ID, r.options.To = r, r.cluster, store
+		r.options.InternalResume(inside.Key{}, r.log.archived(), time.Now())
 	}
 	after, to, err := archive.Held(ctx, &r.options)
 	if err != nil {

@@ -84,7 +84,7 @@ func (d *destination) takesOver(ctx context.Context, o *archive.Options) (bool, 
 	if _, err := os.Stat(named); err == nil || archivefile.IsBucket(named) {
 		return false, nil
 	}
-	l, err := archivefile.List(ctx, o.To, o.ID, 0)
+	l, err := archivefile.ListAround(ctx, o.To, o.ID, permitted.To.Index)
 	return len(l.Parts) > 0 && l.Last() >= permitted.To.Index, err
 }
 

@@ -12,11 +12,15 @@ import (
 	"sort"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"juno"
+	"juno/archive"
 	"juno/embedded"
 	"juno/internal/storage/takeover"
+	"juno/internal/sys/inside"
 	"juno/internal/test/testenv"
+	"juno/objects"
 	"juno/vfs"
 )
 
@@ -100,4 +104,40 @@ func TestAnOldArchiveCostsNoMorePages(t *testing.T) {
 		t.Errorf("the original is not fenced: %v", err)
 	}
 	atMost(5, "a fenced start")
+}
+
+func TestRoundsAndUpdatesListOnlyTheEnd(t *testing.T) {
+	testenv.Slow(t)
+	const older = 30_000
+	b, vault, standby := newBooks(t), t.TempDir(), t.TempDir()+"/standby"
+	for range 10 {
+		b.pay(100)
+		b.archive(vault)
+	}
+	// This ledger has dropped the earlier entries, so that they need not be read back.
+	shortened, o := t.TempDir()+"/shortened", from(b.export(false), 0)
+	must(Run(t.Context(), shortened, o))
+	must(update(t, vault, standby))
+	b.pay(1)
+	b.archive(vault)
+	must(update(t, vault, shortened))
+	pages, end := serveAged(t, vault, older), b.Head().Pos
+	if got := must(update(t, agedBucket, standby)).Tip; got != end || pages.Load() > 25 {
+		t.Errorf("an update to %s has listed %d pages, and ends at %s", end, pages.Load(), got)
+	}
+	l := must(embedded.OpenReader(shortened, embedded.Options{}))
+	defer l.Close()
+	for days := range 2 {
+		pages.Store(0)
+		round := &archive.Options{
+			Ledger: l, ID: l.Directory().Genesis.ID(), To: must(objects.Open(agedBucket, vfs.OS{})),
+		}
+		round.InternalResume(inside.Key{}, end.Index, time.Now().UTC().AddDate(0, 0, -days))
+		last := must(archive.Update(t.Context(), round))
+		_, to, err := archive.Held(t.Context(), round)
+		whole := pages.Load() > older/1000
+		if err != nil || last != end.Index || to != end || whole != (days > 0) {
+			t.Errorf("day %d: %d pages, up to %d and %s: %v", days, pages.Load(), last, to, err)
+		}
+	}
 }

@@ -85,8 +85,7 @@ func splitLedgerFolder(path string) (parent string, ledger juno.ClusterID, ok bo
 
 // list returns the parts from the one with an entry on. A complete listing is kept.
 func (s *Source) list(ctx context.Context, from juno.Index) (*archivefile.Listing, error) {
-	l, err := archivefile.ListBack(ctx, s.listed(), s.Ledger, from, 0,
-		func(l *archivefile.Listing) bool { return l.Has(from) })
+	l, err := archivefile.ListAround(ctx, s.listed(), s.Ledger, from)
 	if err == nil && from == 0 {
 		s.parts = l.Parts
 	}

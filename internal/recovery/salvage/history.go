@@ -47,9 +47,6 @@ func (h *History) Use(ctx context.Context, consume func(relay.Reader) error) err
 		return h.download(ctx, consume)
 	}
 	a := &attempt{strict: h.isStrict(), earlier: true}
-	if err := h.findConflict(ctx, a); err != nil {
-		return err
-	}
 	for lost := error(nil); ; {
 		var failure error
 		err := consume(func(to relay.Receiver) error {
@@ -86,11 +83,13 @@ func isDamage(err error) bool {
 
 // findConflict fails if the source is an archive with files of two histories, of which a splice
 // would follow one. That is known before the first entry is shown.
-func (h *History) findConflict(ctx context.Context, a *attempt) error {
-	if h.Kind != Archive || a.strict || h.goal != nil {
+func (h *History) findConflict(ctx context.Context, after juno.Pos) error {
+	if h.Kind != Archive || h.isStrict() || h.goal != nil {
 		return nil
 	}
-	_, _, err := relay.Peek(func(to relay.Receiver) error { return h.Read(ctx, to) })
+	_, _, err := relay.Peek(func(to relay.Receiver) error {
+		return h.Read(ctx, &relay.Tracer{Receiver: to, Given: after})
+	})
 	if errors.Is(err, archive.ErrConflict) {
 		return err
 	} else if err != nil {
@@ -100,7 +99,10 @@ func (h *History) findConflict(ctx context.Context, a *attempt) error {
 }
 
 func (h *History) read(ctx context.Context, a *attempt, to relay.Receiver) (err error) {
-	all, err := h.openSources(ctx, a, to.After())
+	if err := h.findConflict(ctx, to.After()); err != nil {
+		return err
+	}
+	all, err := h.openSources(ctx, to.After())
 	defer func() { closeAll(all...) }()
 	if err != nil {
 		return err
@@ -143,16 +145,13 @@ func (h *History) read(ctx context.Context, a *attempt, to relay.Receiver) (err 
 }
 
 // openSources opens the source, and then the others. The caller closes them, also after an error.
-func (h *History) openSources(ctx context.Context, a *attempt, after juno.Pos) ([]*reading, error) {
+func (h *History) openSources(ctx context.Context, after juno.Pos) ([]*reading, error) {
 	if h.goal != nil && h.Kind == Directory {
 		d, err := h.openFilled(ctx)
 		if err != nil {
 			return nil, err
 		}
 		return []*reading{d.reading}, d.narrow(h.after, h.goal.Index)
-	}
-	if a.strict {
-		after = juno.Pos{} // it lists all files in any case
 	}
 	var all []*reading
 	for _, s := range append([]*Source{h.Source}, h.Others...) {

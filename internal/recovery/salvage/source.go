@@ -166,7 +166,7 @@ func MarksOf(ctx context.Context, sources ...*Source) (m Marks, failed error) {
 func (s *Source) Read(ctx context.Context, to relay.Receiver) error {
 	switch {
 	case s.Kind == Archive:
-		if _, err := s.list(ctx, 0); err != nil {
+		if _, err := s.list(ctx, to.After().Index); err != nil {
 			return err
 		}
 		return archive.Read(ctx, s.listed(), s.Ledger, to, nil)

@@ -82,6 +82,13 @@ func ListBack(
 	return l, err
 }
 
+// ListAround lists the parts from the one with an entry on.
+func ListAround(
+	ctx context.Context, at objects.Store, ledger juno.ClusterID, index juno.Index,
+) (*Listing, error) {
+	return ListBack(ctx, at, ledger, index, 0, func(l *Listing) bool { return l.Has(index) })
+}
+
 // The stores of package objects have these methods, and those of programs may.
 type (
 	scanner interface {
