@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/storage/walport"
 	"juno/vfs"
-	"juno/wal"
 )
 
 // Options say what a new ledger starts with. The zero value is fine.
@@ -372,15 +372,7 @@ func (d *Directory) beginNode(id juno.NodeID) error {
 	if err := writeNodeFile(d.fsys, d.Path, id); err != nil {
 		return err
 	}
-	origin := d.Genesis.Origin()
-	log, err := wal.Create(wal.Options{
-		FS: d.fsys, Dir: d.LogPath(), Cluster: d.Genesis.ID(), Origin: origin,
-		Fenced: d.Genesis.Contracts >= juno.RulesJournal,
-	}, juno.Pos{Hash: origin})
-	if err == nil {
-		err = log.Close()
-	}
-	if err != nil {
+	if err := walport.CreateEmpty(d.fsys, d.LogPath(), d.Genesis); err != nil {
 		return err
 	}
 	return d.writeGenesis()

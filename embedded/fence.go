@@ -14,9 +14,6 @@ import (
 // log is fenced (wal.Log.Fence) so that such a release refuses it: when it is created for a genesis
 // with new rules, before an entry that raises them, and when a state that has them is opened.
 
-// fencedFromStart reports whether the log of a ledger is fenced from its first entry on.
-func fencedFromStart(g *juno.Genesis) bool { return g.Contracts >= juno.RulesJournal }
-
 // fenceBefore fences a log if one of the entries that are about to be appended may raise the rules.
 func fenceBefore(log *wal.Log, g *juno.Genesis, entries []juno.Entry) error {
 	if log.Fenced() {
@@ -49,7 +46,7 @@ func raisesRules(g *juno.Genesis, e *juno.Entry) bool {
 // does not hold or that an earlier release appended.
 func (l *Ledger) fenceForState() error {
 	rules, err := state.Rules(l.db().State())
-	if err != nil || rules == l.dir.Genesis.Contracts && !fencedFromStart(l.dir.Genesis) {
+	if err != nil || rules == l.dir.Genesis.Contracts && !l.log.options.Fenced {
 		return err
 	}
 	return l.log.wal().Fence()

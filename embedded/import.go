@@ -1,10 +1,10 @@
 package embedded
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 
 	"juno"
 	"juno/datadir"
@@ -12,6 +12,8 @@ import (
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/held"
+	"juno/internal/storage/relay"
+	"juno/internal/storage/walport"
 	"juno/snapshot"
 	"juno/verify"
 	"juno/verify/files"
@@ -138,7 +140,7 @@ type importer struct {
 	room   *room
 	log    *wal.Log
 	info   ImportInfo
-	state  *incomingSnapshot
+	state  *relay.Sink[snapshot.Element]
 	base   *snapshot.Manifest // of state
 	start  juno.Pos
 	proof  *juno.QuorumCertificate // the newest
@@ -162,7 +164,7 @@ func (i *importer) Genesis(g *juno.Genesis) error {
 	if err := i.audit.Genesis(g); err != nil {
 		return err
 	}
-	i.info.Cluster, i.start, i.fenced = g.ID(), juno.Pos{Hash: g.Origin()}, fencedFromStart(g)
+	i.info.Cluster, i.start = g.ID(), juno.Pos{Hash: g.Origin()}
 	err := i.findKeys()
 	if err != nil {
 		return err
@@ -187,7 +189,7 @@ func (i *importer) Manifest(m *snapshot.Manifest) error {
 		i.Checkpoint(k)
 	}
 	i.start, i.info.State = m.Pos, m.Pos.Index
-	i.base, i.state = m, newIncomingSnapshot(func(elements elementSeq) error {
+	i.base, i.state = m, relay.NewSink(func(elements iter.Seq2[snapshot.Element, error]) error {
 		made, err := snapshot.Create(i.ctx, i.dir.SnapshotsPath(), *m, elements,
 			func([]byte) (juno.KeyID, juno.Signature) { return m.Key, m.Signature })
 		if err == nil && made.FileHash != m.FileHash { // the audit checks only the state hash
@@ -206,13 +208,12 @@ func (i *importer) Element(e snapshot.Element) error {
 		return err
 	}
 	i.fenced = i.fenced || showsRaisedRules(i.dir.Genesis, e)
-	i.state.in <- snapshot.Element{Key: bytes.Clone(e.Key), Value: bytes.Clone(e.Value)}
-	return nil
+	return i.state.Put(e.Key, e.Value)
 }
 
 // ManifestEnd implements snapshot.Receiver.
 func (i *importer) ManifestEnd() error {
-	return errors.Join(i.audit.ManifestEnd(), i.state.end(nil))
+	return errors.Join(i.audit.ManifestEnd(), i.state.End(nil))
 }
 
 // Entries implements snapshot.Receiver.
@@ -246,10 +247,9 @@ func (i *importer) take(n, bytes int) error {
 
 func (i *importer) openLog() (err error) {
 	if i.log == nil {
-		i.log, err = wal.Create(wal.Options{
-			FS: i.fsys, Dir: i.logPath, SegmentBytes: i.segmentBytes,
-			Cluster: i.info.Cluster, Origin: i.dir.Genesis.Origin(), Fenced: i.fenced,
-		}, i.start)
+		o := walport.Options(i.fsys, i.logPath, i.dir.Genesis, juno.Pos{})
+		o.SegmentBytes, o.Fenced = i.segmentBytes, o.Fenced || i.fenced
+		i.log, err = wal.Create(o, i.start)
 	}
 	return err
 }
@@ -363,7 +363,7 @@ func (i *importer) finish() error {
 }
 
 func (i *importer) close() error {
-	_ = i.state.end(errIncomplete)
+	_ = i.state.End(relay.ErrIncomplete)
 	if i.log == nil {
 		return nil
 	}

@@ -24,6 +24,7 @@ import (
 	"juno/internal/storage/scrub"
 	"juno/internal/storage/takeover"
 	"juno/internal/storage/tier"
+	"juno/internal/storage/walport"
 	"juno/internal/sys/budget"
 	"juno/verify"
 	"juno/vfs"
@@ -364,12 +365,8 @@ func (l *Ledger) openLog() error {
 }
 
 func (l *Ledger) logOptions() wal.Options {
-	o := wal.Options{
-		FS: l.fsys, Dir: l.dir.LogPath(), Cluster: l.cluster, Held: l.heldPosition(),
-		Origin: l.dir.Genesis.Origin(), SegmentBytes: l.segmentBytes,
-		Fenced: fencedFromStart(l.dir.Genesis),
-	}
-	l.tolerateDamage(&o)
+	o := walport.Options(l.fsys, l.dir.LogPath(), l.dir.Genesis, l.heldPosition())
+	o.SegmentBytes, o.Tolerant, o.Observer = l.segmentBytes, true, logObserver{l}
 	return o
 }
 

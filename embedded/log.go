@@ -142,29 +142,18 @@ func (l *clusterLog) Certificate(index juno.Index) (*juno.QuorumCertificate, boo
 }
 
 // Stored implements cluster.Log.
-func (l *clusterLog) Stored() (*consensus.Stored, error) {
+func (l *clusterLog) Stored() (_ *consensus.Stored, err error) {
 	st := &consensus.Stored{
 		Genesis: &l.dir.Genesis.Config, Ledger: l.dir.Genesis, Start: l.wal().Start(),
 		Last: l.wal().Tip(), TailLost: l.wal().TailLost(),
 	}
-	for _, k := range []juno.RecordKind{
-		juno.RecordHardState, juno.RecordAccepted,
-		juno.RecordHighQC, juno.RecordHeaders,
-	} {
-		if r, ok := l.wal().Newest(k); ok {
-			st.Records = append(st.Records, r)
-		}
+	if st.Records, err = nodeRecords(l.wal(), juno.RecordEvidence); err != nil {
+		return nil, err
 	}
 	for _, k := range []juno.RecordKind{juno.RecordProof, juno.RecordCheckpoint} {
-		if r, ok := l.newestHistory(k); ok {
+		if r, ok := l.newestBefore(k, 0); ok {
 			st.Records = append(st.Records, r)
 		}
-	}
-	for r, err := range walport.Records(l.wal(), juno.RecordEvidence, 0, 0) {
-		if err != nil {
-			return nil, err
-		}
-		st.Records = append(st.Records, r)
 	}
 	epochs, err := l.epochs()
 	if err != nil && !errors.Is(err, optional.ErrDamaged) { // the core sees which are missing
@@ -174,12 +163,7 @@ func (l *clusterLog) Stored() (*consensus.Stored, error) {
 	return st, nil
 }
 
-// newestHistory returns the last record of a kind of history.
-func (l *clusterLog) newestHistory(k juno.RecordKind) (juno.Record, bool) {
-	return l.newestBefore(k, 0)
-}
-
-// newestBefore is newestHistory among the records of the entries before end, unless that is 0.
+// newestBefore returns the last record of a kind, of the entries before end unless that is 0.
 func (l *clusterLog) newestBefore(
 	k juno.RecordKind, end juno.Index,
 ) (newest juno.Record, found bool) {

@@ -36,7 +36,7 @@ func (l *Ledger) dropAtStart(executed juno.Index) {
 	if l.settings.LogKept == datadir.KeepAll || len(l.log.wal().Damage()) > 0 {
 		return
 	}
-	newest, found := l.log.newestHistory(juno.RecordCheckpoint)
+	newest, found := l.log.newestBefore(juno.RecordCheckpoint, 0)
 	if !found {
 		return
 	}
@@ -81,7 +81,7 @@ func (l *clusterLog) mustRetain() bool {
 
 // lastProven returns the newest entry that has a certificate in the log, or else the log's start.
 func (l *clusterLog) lastProven() juno.Index {
-	proof, _ := l.newestHistory(juno.RecordProof)
+	proof, _ := l.newestBefore(juno.RecordProof, 0)
 	return max(proof.Index, l.Start().Index)
 }
 

@@ -111,12 +111,6 @@ func (l *Ledger) repairedFresh(err error, index juno.Index) bool {
 // from before its start perhaps none.
 type fresh struct{ first, count juno.Index }
 
-// tolerateDamage makes the options those of a log that can be scrubbed and repaired.
-func (l *Ledger) tolerateDamage(o *wal.Options) {
-	o.Tolerant = true
-	o.Observer = logObserver{l}
-}
-
 type logObserver struct{ *Ledger }
 
 // Damaged implements wal.Options.Observer.

@@ -16,7 +16,7 @@ func (l *clusterLog) replace(start juno.Pos, first *wal.Batch) error {
 	if _, err := l.epochs(); err != nil { // the new log must lack none
 		return err
 	}
-	if proof, found := l.newestHistory(juno.RecordProof); found {
+	if proof, found := l.newestBefore(juno.RecordProof, 0); found {
 		l.anchor(proof.Index)
 	}
 	if err := l.Sync(); err != nil {
@@ -27,11 +27,11 @@ func (l *clusterLog) replace(start juno.Pos, first *wal.Batch) error {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	carried, err := carriedRecords(l.log)
+	kept, err := nodeRecords(l.log, juno.RecordEpoch, juno.RecordCheckpoint, juno.RecordEvidence)
 	if err != nil {
 		return err
 	}
-	first.Records = append(carried, first.Records...)
+	first.Records = append(kept, first.Records...)
 	o := l.options
 	path := o.Dir
 	o.Dir, o.Held, o.Fenced = path+logswap.NextSuffix, juno.Pos{}, l.log.Fenced()
@@ -58,8 +58,8 @@ func (l *clusterLog) replace(start juno.Pos, first *wal.Batch) error {
 	return logswap.Finish(o.FS, path)
 }
 
-// carriedRecords returns what of a log's records goes on to the one that replaces it.
-func carriedRecords(log *wal.Log) ([]juno.Record, error) {
+// nodeRecords returns the core's newest records, and all of some kinds of history.
+func nodeRecords(log *wal.Log, kinds ...juno.RecordKind) ([]juno.Record, error) {
 	var carried []juno.Record
 	for _, k := range []juno.RecordKind{
 		juno.RecordHardState, juno.RecordAccepted,
@@ -69,16 +69,6 @@ func carriedRecords(log *wal.Log) ([]juno.Record, error) {
 			carried = append(carried, r)
 		}
 	}
-	for _, k := range []juno.RecordKind{
-		juno.RecordEpoch, juno.RecordCheckpoint,
-		juno.RecordEvidence,
-	} {
-		for r, err := range walport.Records(log, k, 0, 0) {
-			if err != nil {
-				return nil, err
-			}
-			carried = append(carried, r)
-		}
-	}
-	return carried, nil
+	all, err := walport.Collect(log, 0, 0, kinds...)
+	return append(carried, all...), err
 }

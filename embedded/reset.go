@@ -1,19 +1,17 @@
 package embedded
 
 import (
-	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 
-	"juno"
 	"juno/datadir"
 	"juno/internal/recovery/logswap"
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/interim"
+	"juno/internal/storage/walport"
 	"juno/vfs"
-	"juno/wal"
 )
 
 // Reset throws away what a node holds of the ledger, so that it gets everything from the others
@@ -50,15 +48,7 @@ func Reset(path string) error {
 			return fmt.Errorf("reset %s: %w", path, err)
 		}
 	}
-	g := dir.Genesis
-	log, err := wal.Create(wal.Options{
-		FS: vfs.OS{}, Dir: dir.LogPath(), Cluster: g.ID(), Origin: g.Origin(),
-		Fenced: fencedFromStart(g),
-	}, juno.Pos{Hash: g.Origin()})
-	if err != nil {
-		return errors.Join(fmt.Errorf("reset %s", path), err)
-	}
-	return log.Close()
+	return walport.CreateEmpty(vfs.OS{}, dir.LogPath(), dir.Genesis)
 }
 
 // retainBeforeReset retains a log, damaged or not, unless all its entries may be deleted.

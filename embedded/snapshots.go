@@ -275,7 +275,7 @@ func (l *Ledger) certifyBase() error {
 	if l.Dropped() == 0 || !l.mayComplete() {
 		return nil
 	}
-	if _, found := l.log.newestHistory(juno.RecordCheckpoint); found {
+	if _, found := l.log.newestBefore(juno.RecordCheckpoint, 0); found {
 		return nil
 	}
 	log := l.log.wal()

@@ -34,7 +34,7 @@ const snapshotsWaiting = 4
 // prepare makes room for what the node will ask for before start.
 func (s *snapshotter) prepare(l *Ledger) {
 	s.ledger, s.work = l, make(chan func(context.Context), snapshotsWaiting+1)
-	if newest, found := l.log.newestHistory(juno.RecordCheckpoint); found {
+	if newest, found := l.log.newestBefore(juno.RecordCheckpoint, 0); found {
 		s.put(func(ctx context.Context) { s.report(ctx, s.makeUp(ctx, newest)) })
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"juno/db/audit"
 	"juno/db/state"
 	"juno/internal/recovery/salvage"
+	"juno/internal/storage/relay"
 	"juno/snapshot"
 	"juno/verify/files"
 )
@@ -102,7 +103,7 @@ func (l *Ledger) receive(m snapshot.Manifest) (*receiving, error) {
 	r := &receiving{
 		ledger: l, manifest: m, room: disk, memory: audit.NewMemory(files.StateBytesDefault),
 	}
-	r.file = newIncomingSnapshot(func(elements elementSeq) error {
+	r.file = relay.NewSink(func(elements iter.Seq2[snapshot.Element, error]) error {
 		l.snapshots.mu.Lock()
 		defer l.snapshots.mu.Unlock()
 		_, err := snapshot.Create(context.Background(), l.dir.SnapshotsPath(), m, elements,
@@ -132,7 +133,7 @@ type receiving struct {
 	set      state.SetHash
 	room     *room
 	memory   *audit.Memory // what a Prefix needs
-	file     *incomingSnapshot
+	file     *relay.Sink[snapshot.Element]
 }
 
 // check reports why what came is not the state that was asked for.
@@ -149,20 +150,18 @@ func (r *receiving) Put(e cluster.Element) error {
 	if err := r.room.take(1, len(e.Key)+len(e.Value)); err != nil {
 		return err
 	}
-	key, value := bytes.Clone(e.Key), bytes.Clone(e.Value)
-	r.set.Add(key, value)
-	if state.KindOf(key).Admits() {
-		if err := r.memory.Put(key, value); err != nil {
+	r.set.Add(e.Key, e.Value)
+	if state.KindOf(e.Key).Admits() {
+		if err := r.memory.Put(bytes.Clone(e.Key), bytes.Clone(e.Value)); err != nil {
 			return err
 		}
 	}
-	r.file.in <- snapshot.Element{Key: key, Value: value}
-	return nil
+	return r.file.Put(e.Key, e.Value)
 }
 
 // Finish implements cluster.Incoming.
 func (r *receiving) Finish() (cluster.Validator, error) {
-	if err := r.file.end(r.check()); err != nil {
+	if err := r.file.End(r.check()); err != nil {
 		return nil, err
 	}
 	prefix, err := state.LoadPrefix(r.memory)
@@ -174,7 +173,7 @@ func (r *receiving) Finish() (cluster.Validator, error) {
 }
 
 // Abort implements cluster.Incoming.
-func (r *receiving) Abort() { _ = r.file.end(errIncomplete) }
+func (r *receiving) Abort() { _ = r.file.End(relay.ErrIncomplete) }
 
 // Install implements cluster.States. The log begins at the new state already: a crash in the
 // middle of this leaves a computed state that is behind it, and Open computes it again from the

@@ -137,11 +137,8 @@ func (n *Node) adoptSome(log *wal.Log, end juno.Index) (err error) {
 		}
 		g.Tip = juno.Pos{Index: e.Index, Hash: e.ChainHash(g.Tip.Hash)}
 	}
-	for r, err := range log.Records(juno.RecordProof, first, g.Tip.Index+1) {
-		if err != nil {
-			return err
-		}
-		g.Records = append(g.Records, r)
+	if g.Records, err = walport.Collect(log, first, g.Tip.Index+1, juno.RecordProof); err != nil {
+		return err
 	}
 	if err := n.commit(g); err != nil {
 		return err

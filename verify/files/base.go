@@ -113,46 +113,6 @@ func (s *startState) close() error {
 	return s.ledger.Close()
 }
 
-// stateLoader is loadState for elements that come one by one.
-type stateLoader struct {
-	element state.Element
-	resume  func() (struct{}, bool)
-	stop    func()
-
-	state *startState
-	err   error
-}
-
-func (o *Options) newStateLoader(g *juno.Genesis, at juno.Pos) *stateLoader {
-	l := &stateLoader{}
-	l.resume, l.stop = iter.Pull(func(await func(struct{}) bool) {
-		elements := func(yield func(state.Element, error) bool) {
-			for await(struct{}{}) {
-				if !yield(l.element, nil) {
-					return
-				}
-			}
-		}
-		l.state, l.err = o.loadState(g, &db.Base{Pos: at, Elements: elements}, !o.SkipReplay)
-	})
-	l.resume()
-	return l
-}
-
-// put loads an element. That the elements are no state is left to end.
-func (l *stateLoader) put(e state.Element) error {
-	l.element = e
-	if _, loading := l.resume(); loading || errors.Is(l.err, db.ErrBase) {
-		return nil
-	}
-	return l.err
-}
-
-func (l *stateLoader) end() (*startState, error) {
-	l.stop()
-	return l.state, l.err
-}
-
 // badState is the finding of elements that give their hash, and yet are not the state of an entry.
 func badState(at juno.Index, err error) juno.Finding {
 	return bad(checkSnapshot, at, "elements of a state", "other bytes", err)

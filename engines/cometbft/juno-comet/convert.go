@@ -10,8 +10,8 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/engines/cometbft"
+	"juno/internal/storage/walport"
 	"juno/vfs"
-	"juno/wal"
 )
 
 func apartFlag(set *flag.FlagSet) *int {
@@ -80,9 +80,7 @@ func (n *node) checkEngine() error {
 }
 
 func (n *node) checkEmpty() error {
-	log, err := wal.OpenReadOnly(wal.Options{
-		FS: vfs.OS{}, Dir: n.dir.LogPath(), Cluster: n.dir.Genesis.ID(),
-	})
+	log, err := walport.OpenUnverified(vfs.OS{}, n.dir.LogPath(), n.dir.Genesis)
 	if err != nil {
 		return err
 	}

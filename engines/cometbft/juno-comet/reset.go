@@ -7,13 +7,11 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"juno"
 	"juno/datadir"
 	"juno/embedded"
 	"juno/engines/cometbft"
 	"juno/internal/cli"
-	"juno/vfs"
-	"juno/wal"
+	"juno/internal/recovery/salvage"
 )
 
 var resetVerb = cli.Verb{
@@ -98,19 +96,15 @@ func othersHoldIt(path string) error {
 	if err != nil {
 		return err
 	}
-	voters := dir.Genesis.Config.Voters
-	log, err := wal.OpenReader(vfs.OS{}, dir.LogPath(), dir.Genesis.ID())
+	log, err := salvage.OpenLog(dir) // without one, the file of epochs decides
 	if err == nil {
 		defer log.Close()
-		for r, err := range log.Records(juno.RecordEpoch, 0, 0) {
-			if err != nil {
-				break
-			}
-			if e, err := juno.ParseEpochRecord(r.Bytes); err == nil {
-				voters = e.Next.Voters
-			}
-		}
 	}
+	members, err := salvage.Members(dir, log) // those that can be read count
+	if members == nil {
+		return err
+	}
+	voters := members.Newest().Config().Voters
 	if len(voters) == 1 && voters[0].ID == id {
 		return fmt.Errorf("%s: %w", path, errOnlyVoter)
 	}

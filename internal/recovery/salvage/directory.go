@@ -26,10 +26,9 @@ func OpenLog(dir *datadir.Directory) (*wal.Log, error) { return openLog(dir, jun
 
 // openLog verifies only the chain after a position, if the log has it.
 func openLog(dir *datadir.Directory, after juno.Pos) (*wal.Log, error) {
-	log, err := wal.OpenReadOnly(wal.Options{
-		FS: vfs.OS{}, Dir: dir.LogPath(), Cluster: dir.Genesis.ID(), Origin: dir.Genesis.Origin(),
-		Tolerant: true, Held: after,
-	})
+	o := walport.Options(vfs.OS{}, dir.LogPath(), dir.Genesis, after)
+	o.Tolerant = true
+	log, err := wal.OpenReadOnly(o)
 	if errors.Is(err, wal.ErrDiverged) && after != (juno.Pos{}) {
 		return OpenLog(dir)
 	}
@@ -146,7 +145,7 @@ func (d *directory) show(ctx context.Context, want wanted, to relay.Receiver) er
 		err = d.showBase(ctx, to)
 	}
 	if err == nil {
-		err = d.showLog(ctx, want, to)
+		err = d.showLog(ctx, want, true, to)
 	}
 	if err == nil && d.tail != nil {
 		err = to.Record(d.tail.Record())
@@ -214,8 +213,17 @@ const (
 	showBytes = 1 << 20
 )
 
-// showLog shows the entries of a log that can be read, each before its proof.
-func (s span) showLog(ctx context.Context, want wanted, to relay.Receiver) error {
+// ShowLog shows the entries (after, last] of a log, with their proofs and checkpoints.
+func ShowLog(ctx context.Context, log *wal.Log, after, last juno.Index, to relay.Receiver) error {
+	for _, k := range walport.Checkpoints(log, after+1, last+1) {
+		to.Checkpoint(k)
+	}
+	all := func(_, _ juno.Index) bool { return true }
+	return span{log, after, last}.showLog(ctx, all, false, to)
+}
+
+// showLog shows the entries, each before its proof. tolerant leaves out the damaged ones.
+func (s span) showLog(ctx context.Context, want wanted, tolerant bool, to relay.Receiver) error {
 	for next, end := s.after+1, s.last+1; next < end; {
 		if err := ctx.Err(); err != nil {
 			return err
@@ -225,20 +233,12 @@ func (s span) showLog(ctx context.Context, want wanted, to relay.Receiver) error
 			next = stop
 			continue
 		}
-		var all []juno.Entry
-		size := 0
-		for e, err := range s.Entries(from, stop) {
-			if err != nil && !errors.Is(err, wal.ErrCorrupt) {
-				return err
-			}
-			if err != nil {
-				next++
-				break
-			}
-			all, next, size = append(all, e), e.Index+1, size+len(e.Payload)
-			if size >= showBytes {
-				break
-			}
+		all, err := walport.Entries(s.Log, from, stop, showBytes)
+		next += juno.Index(len(all))
+		if tolerant && errors.Is(err, wal.ErrCorrupt) {
+			next++
+		} else if err != nil {
+			return err
 		}
 		if len(all) > 0 {
 			if err := to.Entries(all); err != nil {

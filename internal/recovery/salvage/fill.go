@@ -105,15 +105,11 @@ func (f *filler) offerRecords(dir *datadir.Directory) error {
 		return nil
 	}
 	members, err := dir.Memberships(juno.ClusterID{})
-	if err != nil {
+	logged, errLog := walport.Collect(f.log, 0, 0, juno.RecordEpoch)
+	if err = cmp.Or(err, errLog); err != nil {
 		return err
 	}
-	for r, err := range walport.Records(f.log, juno.RecordEpoch, 0, 0) {
-		if err != nil {
-			return err
-		}
-		f.records = append(f.records, r)
-	}
+	f.records = append(f.records, logged...)
 	slices.SortStableFunc(f.records, func(a, b juno.Record) int {
 		return cmp.Or(cmp.Compare(a.Index, b.Index), cmp.Compare(a.Kind, b.Kind))
 	})

@@ -38,7 +38,5 @@ func OpenUnverified(fsys vfs.FS, dir string, g *juno.Genesis) (*wal.Log, error) 
 		return nil, err
 	}
 	defer r.Close()
-	return wal.OpenReadOnly(wal.Options{
-		FS: fsys, Dir: dir, Cluster: g.ID(), Origin: g.Origin(), Held: r.Tip(),
-	})
+	return wal.OpenReadOnly(Options(fsys, dir, g, r.Tip()))
 }

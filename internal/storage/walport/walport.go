@@ -14,8 +14,27 @@ import (
 
 	"juno"
 	"juno/internal/sys/optional"
+	"juno/vfs"
 	"juno/wal"
 )
+
+// Options names the log of a ledger in a folder. A new one is fenced if the genesis has rules that
+// the first releases do not know.
+func Options(fsys vfs.FS, dir string, g *juno.Genesis, held juno.Pos) wal.Options {
+	return wal.Options{
+		FS: fsys, Dir: dir, Cluster: g.ID(), Origin: g.Origin(), Held: held,
+		Fenced: g.Contracts >= juno.RulesJournal,
+	}
+}
+
+// CreateEmpty makes the log of a node that has no entry yet.
+func CreateEmpty(fsys vfs.FS, dir string, g *juno.Genesis) error {
+	log, err := wal.Create(Options(fsys, dir, g, juno.Pos{}), juno.Pos{Hash: g.Origin()})
+	if err != nil {
+		return err
+	}
+	return log.Close()
+}
 
 // Entries returns the entries [lo, hi), cut short once they take more than bytesMax of payload, but
 // never to none; or those before an error.
@@ -43,6 +62,21 @@ func Records(log *wal.Log, k juno.RecordKind, lo, hi juno.Index) iter.Seq2[juno.
 			}
 		}
 	}
+}
+
+// Collect returns the Records of some kinds, one kind after the other.
+func Collect(
+	log *wal.Log, lo, hi juno.Index, kinds ...juno.RecordKind,
+) (all []juno.Record, _ error) {
+	for _, k := range kinds {
+		for r, err := range Records(log, k, lo, hi) {
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, r)
+		}
+	}
+	return all, nil
 }
 
 // Gaps implements optional.RepairableLog.
