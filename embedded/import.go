@@ -9,20 +9,22 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/known"
+	"juno/internal/recovery/intake"
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/held"
 	"juno/internal/storage/relay"
-	"juno/internal/storage/walport"
 	"juno/snapshot"
 	"juno/verify"
 	"juno/verify/files"
 	"juno/vfs"
-	"juno/wal"
 )
 
 // ErrNotProven is returned by Import for an export that does not prove what it holds.
-var ErrNotProven = errors.New("not proven")
+var ErrNotProven = intake.ErrNotProven
+
+// ErrNoRoom is returned where what somebody else sent would have filled the disk.
+var ErrNoRoom = intake.ErrNoRoom
 
 // ImportInfo says what an imported ledger holds.
 type ImportInfo struct {
@@ -101,9 +103,9 @@ func ImportFrom(
 	}
 	i := &importer{
 		ctx: ctx, fsys: vfs.OS{}, path: path, keys: o.Keys, trust: o.TrustState,
-		audit: files.NewExportAudit(o.auditOptions()), progress: o.Progress,
+		Writer: intake.Writer{Audit: files.NewExportAudit(o.auditOptions()), Progress: o.Progress},
 	}
-	i.info.Verdict, err = i.audit.Verdict(read(i))
+	i.info.Verdict, err = i.Audit.Verdict(read(i))
 	if err == nil && !o.Update {
 		i.excuseSignatures()
 	}
@@ -113,14 +115,15 @@ func ImportFrom(
 	if err == nil {
 		err = copymark.Set(i.fsys, path)
 	}
-	if err = errors.Join(err, i.close()); err == nil {
+	_ = i.state.End(relay.ErrIncomplete)
+	if err = errors.Join(err, i.Close()); err == nil {
 		err = i.execute(&o)
 	}
 	if err == nil {
-		err = i.dir.Finish()
+		err = i.Dir.Finish()
 	}
-	if err != nil && i.dir != nil {
-		err = errors.Join(err, i.dir.Abandon())
+	if err != nil && i.Dir != nil {
+		err = errors.Join(err, i.Dir.Abandon())
 	}
 	return i.info, err
 }
@@ -128,69 +131,47 @@ func ImportFrom(
 // importer takes in an export, and shows all of it to an audit. The directory counts when the
 // verdict is known.
 type importer struct {
+	intake.Writer
 	ctx    context.Context
 	fsys   vfs.FS
 	path   string
 	keys   string
 	keyDir *datadir.Directory // of keys; nil without them
 	trust  bool
-	fenced bool // the genesis or the state has rules that earlier releases do not know
-	audit  *files.ExportAudit
-	dir    *datadir.Directory
-	room   *room
-	log    *wal.Log
 	info   ImportInfo
 	state  *relay.Sink[snapshot.Element]
 	base   *snapshot.Manifest // of state
-	start  juno.Pos
-	proof  *juno.QuorumCertificate // the newest
-	batch  wal.Batch
-	size   int
-
 	// faults are the failed checks that are only warnings.
-	faults       []juno.Finding
-	progress     func(uint64) // may be nil
-	taken        uint64
-	logPath      string
-	segmentBytes int64
-	checkpoints  map[juno.Index]*juno.CheckpointCertificate // not verified
+	faults []juno.Finding
 }
-
-// importBatchBytes is how much is synced at a time.
-const importBatchBytes = 4 << 20
 
 // Genesis implements snapshot.Receiver.
-func (i *importer) Genesis(g *juno.Genesis) error {
-	if err := i.audit.Genesis(g); err != nil {
+func (i *importer) Genesis(g *juno.Genesis) (err error) {
+	if err := i.Audit.Genesis(g); err != nil {
 		return err
 	}
-	i.info.Cluster, i.start = g.ID(), juno.Pos{Hash: g.Origin()}
-	err := i.findKeys()
+	i.info.Cluster = g.ID()
+	if i.keyDir, err = findKeys(i.keys, &i.info); err != nil {
+		return err
+	}
+	dir, err := datadir.Begin(i.path, g)
 	if err != nil {
-		return err
-	}
-	if i.dir, err = datadir.Begin(i.path, g); err != nil {
 		return fmt.Errorf("import into %s: %w", i.path, err)
 	}
-	i.logPath = i.dir.LogPath()
-	i.room, err = newRoom(i.fsys, i.path)
-	return err
+	return i.Begin(i.fsys, dir, juno.Pos{Hash: g.Origin()})
 }
-
-// Epoch implements snapshot.Receiver.
-func (i *importer) Epoch(e *juno.EpochChange) error { return i.audit.Epoch(e) }
 
 // Manifest implements snapshot.Receiver.
 func (i *importer) Manifest(m *snapshot.Manifest) error {
-	if err := i.audit.Manifest(m); err != nil {
+	if err := i.Audit.Manifest(m); err != nil {
 		return err
 	}
 	if k, err := juno.ParseCheckpointCertificate(m.Checkpoint); err == nil {
 		i.Checkpoint(k)
 	}
-	i.start, i.info.State = m.Pos, m.Pos.Index
+	i.Start, i.info.State = m.Pos, m.Pos.Index
 	i.base, i.state = m, relay.NewSink(func(elements iter.Seq2[snapshot.Element, error]) error {
-		made, err := snapshot.Create(i.ctx, i.dir.SnapshotsPath(), *m, elements,
+		made, err := snapshot.Create(i.ctx, i.Dir.SnapshotsPath(), *m, elements,
 			func([]byte) (juno.KeyID, juno.Signature) { return m.Key, m.Signature })
 		if err == nil && made.FileHash != m.FileHash { // the audit checks only the state hash
 			err = fmt.Errorf("%w: the elements give the file %s, the manifest names %s",
@@ -203,110 +184,26 @@ func (i *importer) Manifest(m *snapshot.Manifest) error {
 
 // Element implements snapshot.Receiver.
 func (i *importer) Element(e snapshot.Element) error {
-	err := errors.Join(i.audit.Element(e), i.take(1, len(e.Key)+len(e.Value)))
+	err := errors.Join(i.Audit.Element(e), i.Take(1, len(e.Key)+len(e.Value)))
 	if err != nil {
 		return err
 	}
-	i.fenced = i.fenced || showsRaisedRules(i.dir.Genesis, e)
+	i.Options.Fenced = i.Options.Fenced || showsRaisedRules(i.Dir.Genesis, e)
 	return i.state.Put(e.Key, e.Value)
 }
 
 // ManifestEnd implements snapshot.Receiver.
 func (i *importer) ManifestEnd() error {
-	return errors.Join(i.audit.ManifestEnd(), i.state.End(nil))
+	return errors.Join(i.Audit.ManifestEnd(), i.state.End(nil))
 }
-
-// Entries implements snapshot.Receiver.
-func (i *importer) Entries(all []juno.Entry) error {
-	if err := errors.Join(i.audit.Entries(all), i.openLog()); err != nil {
-		return err
-	}
-	size := 0
-	for n := range all {
-		size += juno.EntryBytes(&all[n])
-	}
-	if err := i.take(len(all), size); err != nil {
-		return err
-	}
-	i.size += size
-	i.batch.Entries = append(i.batch.Entries, all...)
-	if i.size < importBatchBytes {
-		return nil
-	}
-	return i.flush()
-}
-
-// take reports the progress, and requires room on the disk for some elements or entries.
-func (i *importer) take(n, bytes int) error {
-	i.taken += uint64(n)
-	if i.progress != nil {
-		i.progress(i.taken)
-	}
-	return i.room.take(n, bytes)
-}
-
-func (i *importer) openLog() (err error) {
-	if i.log == nil {
-		o := walport.Options(i.fsys, i.logPath, i.dir.Genesis, juno.Pos{})
-		o.SegmentBytes, o.Fenced = i.segmentBytes, o.Fenced || i.fenced
-		i.log, err = wal.Create(o, i.start)
-	}
-	return err
-}
-
-func (i *importer) flush() error {
-	if len(i.batch.Entries) == 0 && len(i.batch.Records) == 0 {
-		return nil
-	}
-	if err := fenceBefore(i.log, i.dir.Genesis, i.batch.Entries); err != nil {
-		return err
-	}
-	err := i.log.AppendSync(&i.batch)
-	i.batch, i.size = wal.Batch{}, 0
-	return err
-}
-
-// Record implements snapshot.Receiver.
-func (i *importer) Record(r juno.Record) error {
-	if err := errors.Join(i.audit.Record(r), i.openLog()); err != nil {
-		return err
-	}
-	if r.Kind == juno.RecordProof && i.proof != nil && r.Index < i.proof.Pos.Index {
-		return nil // a log keeps its records in order, and the newer one proves more
-	}
-	switch r.Kind {
-	case juno.RecordProof:
-		c, err := juno.ParseProof(r.Bytes)
-		if err != nil {
-			return err
-		}
-		i.proof = c
-	case juno.RecordEpoch:
-	default:
-		return fmt.Errorf("%s record of entry %d: an export holds proofs and ends of epochs",
-			r.Kind,
-			r.Index)
-	}
-	i.batch.Records = append(i.batch.Records, r)
-	return nil
-}
-
-// End implements snapshot.Receiver.
-func (i *importer) End() error { return errors.Join(i.audit.End(), i.openLog()) }
 
 // accept returns why the export must not be imported. It is a *verify.ClaimError if only the proof
 // of the state is missing.
 func (i *importer) accept() error {
 	v := i.info.Verdict
-	if v.Verified() {
-		return nil
-	}
-	if err := known.Undecided(v.Findings); err != nil {
+	claim, claimed := errors.AsType[*verify.ClaimError](v.Missing)
+	if err := intake.Refusal(v); !claimed || errors.Is(err, known.ErrUndecided) {
 		return err
-	}
-	var claim *verify.ClaimError
-	if !errors.As(v.Missing, &claim) {
-		return errors.New(v.Problem())
 	}
 	for n := range v.Findings {
 		if f := &v.Findings[n]; !f.OK {
@@ -317,10 +214,10 @@ func (i *importer) accept() error {
 		return claim
 	}
 	// The ledger opens only a snapshot whose signer it knows.
-	if err := i.dir.NoteEpochs(i.audit.Epochs()); err != nil {
+	if err := i.Dir.NoteEpochs(i.Audit.Epochs()); err != nil {
 		return err
 	}
-	ring, err := i.dir.NodeKeys()
+	ring, err := i.Dir.NodeKeys()
 	if err != nil {
 		return err
 	}
@@ -336,36 +233,10 @@ func (i *importer) finish() error {
 	if err := i.accept(); err != nil {
 		return fmt.Errorf("import: %w: %w", ErrNotProven, err)
 	}
-	if err := i.flush(); err != nil {
+	if err := i.Finish(i.info.CanWrite); err != nil {
 		return err
 	}
-	if err := i.noteEpochs(); err != nil {
-		return err
-	}
-	i.info.Tip = i.log.Tip()
-	checkpoints, err := i.signedCheckpoints()
-	if err != nil {
-		return err
-	}
-	i.batch.Records = checkpoints
-	if i.info.CanWrite {
-		i.batch.Records = append(i.batch.Records, promisesAt(i.proof)...)
-	}
-	if err := i.flush(); err != nil {
-		return err
-	}
-	if err := i.log.Close(); err != nil {
-		return err
-	}
-	i.log = nil
+	i.info.Tip = i.Log.Tip()
 	// The audit has verified the chain, so opening the log need not.
 	return held.Write(i.fsys, i.path, i.info.Cluster, i.info.Tip)
-}
-
-func (i *importer) close() error {
-	_ = i.state.End(relay.ErrIncomplete)
-	if i.log == nil {
-		return nil
-	}
-	return i.log.Close()
 }

@@ -9,30 +9,32 @@ import (
 	"juno/internal/storage/executor"
 )
 
-// findKeys checks the directory of the keys before the long part of an import begins.
-func (i *importer) findKeys() (err error) {
-	if i.keys == "" {
-		return nil
+// findKeys checks the directory of the keys before the long part of an import begins, and notes
+// whether it has the node's.
+func findKeys(path string, info *ImportInfo) (*datadir.Directory, error) {
+	if path == "" {
+		return nil, nil
 	}
-	if i.keyDir, err = datadir.Open(i.keys); err != nil {
-		return err
+	dir, err := datadir.Open(path)
+	if err != nil {
+		return nil, err
 	}
-	if id := i.keyDir.Genesis.ID(); id != i.info.Cluster {
-		return fmt.Errorf("%s has the keys of ledger %s, and the source is of ledger %s", i.keys,
-			id.Short(), i.info.Cluster.Short())
+	if id := dir.Genesis.ID(); id != info.Cluster {
+		return nil, fmt.Errorf("%s has the keys of ledger %s, and the source is of ledger %s", path,
+			id.Short(), info.Cluster.Short())
 	}
-	_, err = i.keyDir.NodePublic()
-	i.info.CanWrite = err == nil
+	_, err = dir.NodePublic()
+	info.CanWrite = err == nil
 	if errors.Is(err, datadir.ErrNoKey) {
-		return nil
+		return dir, nil
 	}
-	return err
+	return dir, err
 }
 
 // execute computes the state of the imported log, so that no reader has to.
 func (i *importer) execute(o *ImportOptions) error {
 	if i.keyDir != nil {
-		if err := i.dir.CopySettings(i.keyDir); err != nil {
+		if err := i.Dir.CopySettings(i.keyDir); err != nil {
 			return err
 		}
 	}
@@ -44,7 +46,7 @@ func (i *importer) execute(o *ImportOptions) error {
 	}
 	err = i.reportChecks(l, checked.checkpoints, o.Update)
 	if err == nil && i.keyDir != nil { // only now, so that an encrypted key needs no passphrase
-		_, err = i.dir.CopyKeys(i.keyDir)
+		_, err = i.Dir.CopyKeys(i.keyDir)
 	}
 	var resume *juno.ModeChange
 	if err == nil && o.Prepare != nil {
@@ -63,7 +65,7 @@ func (i *importer) execute(o *ImportOptions) error {
 // node.
 func (i *importer) open(o Options, resume *juno.ModeChange) (*Ledger, error) {
 	o.Context, o.ReadOnly, o.Resume = i.ctx, resume == nil, resume
-	l, err := ledgerIn(i.dir, &o)
+	l, err := ledgerIn(i.Dir, &o)
 	if err != nil {
 		return nil, err
 	}

@@ -15,6 +15,7 @@ import (
 	"juno/datadir"
 	"juno/db/audit"
 	"juno/db/state"
+	"juno/internal/recovery/intake"
 	"juno/internal/test/testenv"
 	"juno/snapshot"
 	"juno/verify/files"
@@ -233,14 +234,14 @@ func TestImportWantsTheFileThatWasSigned(t *testing.T) {
 	}
 	i := &importer{
 		ctx: t.Context(), fsys: vfs.OS{}, path: t.TempDir(),
-		audit: files.NewExportAudit(files.Options{HashOnly: true}),
+		Writer: intake.Writer{Audit: files.NewExportAudit(files.Options{HashOnly: true})},
 	}
 	err = errors.Join(i.Genesis(dir.Genesis), i.Manifest(&snapshot.Manifest{StateHash: set.Hash()}),
 		i.Element(e))
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer i.dir.Abandon()
+	defer i.Dir.Abandon()
 	if err := i.ManifestEnd(); !errors.Is(err, snapshot.ErrCorrupt) {
 		t.Errorf("got %v, want ErrCorrupt", err)
 	}

@@ -19,6 +19,7 @@ import (
 	"juno/db"
 	"juno/db/sql"
 	"juno/internal/recovery/logswap"
+	"juno/internal/recovery/repair"
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/executor"
 	"juno/internal/storage/scrub"
@@ -144,7 +145,7 @@ type Ledger struct {
 	snapshots snapshotter
 	derived   derivedRepairs
 	damage    damageRecord
-	repairer  *repairer
+	repairer  *repair.Repairer
 	watching  sync.WaitGroup  // the goroutines that end with derived.ctx
 	scrubber  *scrub.Scrubber // nil for a reader
 	fresh     fresh
@@ -210,7 +211,7 @@ func (l *Ledger) startAll(o Options) (err error) {
 		return err
 	}
 	l.readOnly = l.readOnly || l.checkVoter() != nil
-	l.repairer = newRepairer(l, o.RepairFrom)
+	l.repairer.Named = o.RepairFrom
 	if err := l.startComplete(&o); err != nil {
 		return err
 	}
@@ -220,7 +221,7 @@ func (l *Ledger) startAll(o Options) (err error) {
 		l.startBackground()
 	}
 	l.beginBackfill(o.Progress)
-	l.watching.Go(func() { l.repairer.watch(l.derived.ctx, l.log) })
+	l.watching.Go(func() { l.repairer.Watch(l.derived.ctx) })
 	l.scrubber = scrub.Start(l.scrubOptions())
 	if l.derived.baseLost.Load() {
 		l.scrubber.Request() // which writes the snapshots again
@@ -297,7 +298,7 @@ func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 	l := &Ledger{
 		dir: dir, cluster: dir.Genesis.ID(), warn: o.Warn, fsys: o.FS,
 		segmentBytes: o.SegmentBytes, spoil: o.spoil, readOnly: o.ReadOnly,
-		started: make(chan struct{}), repairer: &repairer{},
+		started: make(chan struct{}),
 		clients: make(map[string]*Client), undecided: make(map[string]*cluster.Ticket),
 	}
 	if err := salvage.CheckRetired(l.dir.Path); err != nil {
@@ -309,6 +310,7 @@ func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 		return nil, err
 	}
 	l.guard = l.newGuard()
+	l.repairer = l.newRepairer()
 	if err := budget.Confine(l.settings.MemoryBytes); err != nil {
 		return nil, err
 	}

@@ -60,7 +60,7 @@ func (l *clusterLog) Write(g cluster.Group) error {
 	if g.Reset != nil {
 		return l.replace(*g.Reset, &b)
 	}
-	if err := fenceBefore(l.wal(), l.dir.Genesis, b.Entries); err != nil {
+	if err := walport.FenceBefore(l.wal(), l.dir.Genesis, b.Entries); err != nil {
 		return err
 	}
 	return l.wal().Append(&b)

@@ -12,6 +12,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/datadir"
+	"juno/internal/recovery/repair"
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/walport"
 	"juno/internal/sys/optional"
@@ -19,7 +20,7 @@ import (
 )
 
 // The node's core repairs whatever the log lists as damaged, whoever has found it: see X1 to X5 in
-// docs/SPECIFICATION.md. On other engines only the sources repair the log (repairer.go).
+// docs/SPECIFICATION.md. On other engines only the sources repair the log (package repair).
 
 var _ optional.RepairableLog = (*clusterLog)(nil)
 
@@ -111,12 +112,24 @@ func (l *Ledger) repairedFresh(err error, index juno.Index) bool {
 // from before its start perhaps none.
 type fresh struct{ first, count juno.Index }
 
+func (l *Ledger) newRepairer() *repair.Repairer {
+	return &repair.Repairer{
+		Dir: l.dir, Guard: l.guard, Warn: l.warn, Damaged: make(chan struct{}, 1),
+		Log:    func() *wal.Log { return l.log.wal() },
+		Commit: func() error { return l.log.Repair(nil) },
+		Repaired: func(defect, result string) {
+			l.damage.note("", defect)
+			l.damage.noteRepair("", "repaired the log: "+defect+result)
+		},
+	}
+}
+
 type logObserver struct{ *Ledger }
 
 // Damaged implements wal.Options.Observer.
 func (l logObserver) Damaged(d wal.Damage) {
 	l.damage.note("", fmt.Sprintf("the log is damaged: %s", d))
-	l.repairer.wake()
+	l.repairer.Wake()
 }
 
 // startRepaired starts the ledger. While that needs what the log has lost, it waits for a repair
@@ -125,7 +138,7 @@ func (l *Ledger) startRepaired(o *Options) error {
 	if err := l.checkTail(o); err != nil {
 		return err
 	}
-	l.repairer.peers = l.hasPeers(o)
+	l.repairer.Peers = l.hasPeers(o)
 	for {
 		err := l.start(o)
 		damage := l.log.wal().Damage()
@@ -133,7 +146,7 @@ func (l *Ledger) startRepaired(o *Options) error {
 			!errors.Is(err, wal.ErrCorrupt) && !errors.Is(err, optional.ErrDamaged) {
 			return err
 		}
-		if len(l.repairer.addresses) == 0 && !l.repairer.peers {
+		if !l.repairer.HasSources() && !l.repairer.Peers {
 			return l.explainDamage(err, damage)
 		}
 		if failure := l.repairStart(o); failure != nil {
@@ -143,7 +156,7 @@ func (l *Ledger) startRepaired(o *Options) error {
 			continue
 		}
 		err = l.explainDamage(err, damage)
-		if !l.repairer.peers {
+		if !l.repairer.Peers {
 			return err
 		}
 		l.warn(fmt.Sprintf("the start waits for a repair by the other nodes: %v", err))
@@ -227,7 +240,7 @@ func (l *Ledger) repairStart(o *Options) error {
 	if err := l.log.wal().Mend(); err != nil {
 		return err
 	}
-	return l.repairer.fill(cmp.Or(o.Context, context.Background()), l.log)
+	return l.repairer.Fill(cmp.Or(o.Context, context.Background()))
 }
 
 // awaitRepair asks the other members, and returns when another start is worth trying.

@@ -42,7 +42,7 @@ func (l *clusterLog) replace(start juno.Pos, first *wal.Batch) error {
 	if err != nil {
 		return err
 	}
-	if err = fenceBefore(next, l.dir.Genesis, first.Entries); err == nil {
+	if err = walport.FenceBefore(next, l.dir.Genesis, first.Entries); err == nil {
 		err = next.AppendSync(first)
 	}
 	if err := errors.Join(err, next.Close(), l.log.Close()); err != nil {

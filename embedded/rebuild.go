@@ -68,9 +68,8 @@ func (l *Ledger) rebuildFromArchive(cause error) (*db.Ledger, error) {
 // borrowArchive uses the first archive among the named sources as if it were that of the settings,
 // and reports whether there is one. Nothing runs yet.
 func (l *Ledger) borrowArchive() bool {
-	for _, address := range l.repairer.addresses {
-		s, err := salvage.Open(l.derived.ctx, address, l.cluster, l.warn)
-		if err == nil && s.Kind == salvage.Archive {
+	for _, s := range l.repairer.Sources(l.derived.ctx) {
+		if s.Kind == salvage.Archive {
 			l.settings.Archive = s.Store.String()
 			l.openArchive()
 			return true

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/cluster"
+	"juno/internal/recovery/intake"
 	"juno/internal/test/testenv"
 	"juno/snapshot"
 	"juno/vfs"
@@ -33,8 +34,8 @@ func TestAnEndlessStateFillsNoDisk(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	disk := &fillingDisk{vfs.OS{}, 200 << 20, roomLook}
-	if r.room, err = newRoom(disk, l.dir.Path); err != nil {
+	disk := &fillingDisk{vfs.OS{}, 200 << 20, intake.RoomLook}
+	if r.room, err = intake.NewRoom(disk, l.dir.Path); err != nil {
 		t.Fatal(err)
 	}
 	value := make([]byte, 1<<20)

@@ -57,7 +57,7 @@ func (l *Ledger) scrubLog(
 	if err != nil || next != 0 {
 		return juno.AppendU64(nil, next), err
 	}
-	return nil, l.repairer.fill(ctx, l.log)
+	return nil, l.repairer.Fill(ctx)
 }
 
 // awaitHistory ends a pass only when it is known whether the archive can restore the history.

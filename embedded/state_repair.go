@@ -155,7 +155,7 @@ func (l *Ledger) replayRebuilt(s *db.Ledger, to juno.Index) error {
 		}
 		if l.alone() {
 			asked = err.Error()
-			if failure := l.repairer.fill(ctx, l.log); failure != nil {
+			if failure := l.repairer.Fill(ctx); failure != nil {
 				return errors.Join(err, failure)
 			}
 			continue

@@ -15,6 +15,7 @@ import (
 	"juno/db"
 	"juno/db/audit"
 	"juno/db/state"
+	"juno/internal/recovery/intake"
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/relay"
 	"juno/snapshot"
@@ -96,7 +97,7 @@ func (s *states) Receive(wanted *consensus.SnapshotRequest) (cluster.Incoming, e
 // receive begins to receive a state that has been proven to exist. What comes is anybody's word
 // until all of it is there.
 func (l *Ledger) receive(m snapshot.Manifest) (*receiving, error) {
-	disk, err := newRoom(l.fsys, l.dir.Path)
+	disk, err := intake.NewRoom(l.fsys, l.dir.Path)
 	if err != nil {
 		return nil, err
 	}
@@ -131,7 +132,7 @@ type receiving struct {
 	ledger   *Ledger
 	manifest snapshot.Manifest
 	set      state.SetHash
-	room     *room
+	room     *intake.Room
 	memory   *audit.Memory // what a Prefix needs
 	file     *relay.Sink[snapshot.Element]
 }
@@ -147,7 +148,7 @@ func (r *receiving) check() error {
 
 // Put implements cluster.Incoming.
 func (r *receiving) Put(e cluster.Element) error {
-	if err := r.room.take(1, len(e.Key)+len(e.Value)); err != nil {
+	if err := r.room.Take(1, len(e.Key)+len(e.Value)); err != nil {
 		return err
 	}
 	r.set.Add(e.Key, e.Value)

@@ -6,6 +6,7 @@
 package walport
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"iter"
@@ -114,3 +115,31 @@ func Offer(log *wal.Log, p optional.Patch) (wrong []juno.NodeID, _ error) {
 }
 
 const sourcePrefix = "node "
+
+// FenceBefore fences a log if one of the entries that are about to be appended may raise the rules.
+func FenceBefore(log *wal.Log, g *juno.Genesis, entries []juno.Entry) error {
+	if log.Fenced() {
+		return nil
+	}
+	for i := range entries {
+		if raisesRules(g, &entries[i]) {
+			return log.Fence()
+		}
+	}
+	return nil
+}
+
+// raisesRules reports whether an entry is an upgrade, or enables contracts where the genesis has
+// none. Whether its signer may do so is known only when it is executed, which is too late.
+func raisesRules(g *juno.Genesis, e *juno.Entry) bool {
+	switch {
+	case e.Type == juno.EntryMode:
+		m, err := juno.ParseModeChange(e.Payload)
+		return err == nil && m.Rules != 0
+	case e.Type == juno.EntryCommand && g.Contracts == 0 &&
+		bytes.Contains(e.Payload, []byte(juno.VerbContracts)):
+		c, err := juno.ParseCommand(e.Payload)
+		return err == nil && strings.Trim(c.Text, juno.Blanks) == juno.VerbContracts
+	}
+	return false
+}

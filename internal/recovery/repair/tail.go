@@ -1,4 +1,4 @@
-package embedded
+package repair
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
+	"juno/internal/recovery/intake"
 	"juno/internal/recovery/logswap"
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/executor"
@@ -18,10 +19,10 @@ import (
 	"juno/wal"
 )
 
-// complete appends the committed entries that the sources have after the end of the log, which is
+// Complete appends the committed entries that the sources have after the end of the log, which is
 // not open.
-func (r *repairer) complete(ctx context.Context, o wal.Options) (err error) {
-	if err := logswap.Finish(r.fsys, r.dir.LogPath()); err != nil {
+func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
+	if err := logswap.Finish(r.Guard.FS, r.Dir.LogPath()); err != nil {
 		return err
 	}
 	o.Observer = nil // the start reports the damage
@@ -39,78 +40,76 @@ func (r *repairer) complete(ctx context.Context, o wal.Options) (err error) {
 			err = errors.Join(err, log.Close())
 		}
 	}()
-	sources := r.open(ctx)
+	sources := r.Sources(ctx)
 	x, err := r.chooseTail(ctx, log, had, sources)
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, x.discard()) }()
+	defer func() { err = errors.Join(err, x.Discard()) }()
 	if err := r.acceptWriters(ctx, x, had, sources); err != nil {
 		return err
 	}
-	if log == nil && x.info.Tip != x.start {
-		log, err = wal.Create(o, x.start)
+	if log == nil && x.Tip != x.Start {
+		log, err = wal.Create(o, x.Start)
 	}
 	if err != nil || log == nil {
 		return err
 	}
-	if err := x.appendTo(log, true); err != nil {
+	if err := x.AppendTo(log, true); err != nil {
 		return err
 	}
 	if had.Index > 0 && had.Hash == (juno.Hash{}) { // see refuseEarlyEnd
-		if err := held.Write(r.fsys, r.dir.Path, o.Cluster, log.Tip()); err != nil {
+		if err := held.Write(r.Guard.FS, r.Dir.Path, o.Cluster, log.Tip()); err != nil {
 			return err
 		}
 	}
-	if last := log.LastIndex(); last > x.start.Index {
-		lacked := fmt.Sprintf("%s lacked %s", o.Dir, salvage.Entries(x.start.Index+1, last))
-		r.damage.note("", lacked)
-		r.damage.noteRepair("", "repaired the log: "+lacked)
+	if last := log.LastIndex(); last > x.Start.Index {
+		r.Repaired(o.Dir+" lacked "+salvage.Entries(x.Start.Index+1, last), "")
 	}
 	// Nothing proves where such a log ended, so only an operator may settle for the sources.
-	if len(r.named) > 0 && log.TailLost() && had.Index > 0 {
+	if len(r.Named) > 0 && log.TailLost() && had.Index > 0 {
 		return r.settleTail(ctx, log, sources)
 	}
 	return nil
 }
 
 // acceptWriters records who wrote the staged entries. Those of another writer come only from a
-// source that an operator has named.
-func (r *repairer) acceptWriters(
-	ctx context.Context, x *extension, had juno.Pos, sources []*salvage.Source,
+// Source that an operator has named.
+func (r *Repairer) acceptWriters(
+	ctx context.Context, x *intake.Extension, had juno.Pos, sources []*salvage.Source,
 ) error {
-	accepted, last := lineage.Read(r.fsys, r.dir.Path), x.info.Tip.Index
+	accepted, last := lineage.Read(r.Guard.FS, r.Dir.Path), x.Tip.Index
 	var all lineage.Writers
 	for _, s := range sources {
 		// The entries are certified, and to leave them out after an error would fork the ledger.
 		marks, _ := salvage.MarksOf(ctx, s)
 		all = all.With(marks.Writers)
-		if slices.Contains(r.named, s.Name) {
+		if slices.Contains(r.Named, s.Name) {
 			accepted = accepted.With(marks.Writers)
 		}
 	}
-	if w := all.Other(accepted, max(x.start.Index, had.Index), last); w.First > 0 {
+	if w := all.Other(accepted, max(x.Start.Index, had.Index), last); w.First > 0 {
 		return fmt.Errorf("another copy has written the archive's entries from %d on, as writer "+
 			"%s; to take them, name the archive with juno scrub --from", w.First, w)
 	}
-	if x.info.Tip == x.start {
+	if x.Tip == x.Start {
 		return nil
 	}
-	return r.guard.Inherit(all, last)
+	return r.Guard.Inherit(all, last)
 }
 
 // chooseTail is stageTail that tells by the position had which of several histories is right.
-func (r *repairer) chooseTail(
+func (r *Repairer) chooseTail(
 	ctx context.Context, log *wal.Log, had juno.Pos, sources []*salvage.Source,
-) (*extension, error) {
+) (*intake.Extension, error) {
 	x, err := r.stageTail(ctx, log, had, sources)
 	_, gap := errors.AsType[*salvage.Gap](err)
-	if err == nil || gap || had.Index <= x.start.Index || len(sources) < 2 {
+	if err == nil || gap || had.Index <= x.Start.Index || len(sources) < 2 {
 		return x, err
 	}
 	for i, s := range sources {
 		if x, failed := r.stageTail(ctx, log, had, sources[i:i+1]); failed == nil {
-			r.warn(fmt.Sprintf("%s: only this source is used: %v", s.Name, err))
+			r.Warn(fmt.Sprintf("%s: only this source is used: %v", s.Name, err))
 			return x, nil
 		}
 	}
@@ -119,46 +118,46 @@ func (r *repairer) chooseTail(
 
 // stageTail verifies the chain and the certificates of what sources have after a log, which may be
 // nil. They must lead to had, a position that may be zero, in the log, or without its hash. If a
-// source tells of later entries that none has, that is a *salvage.Gap.
-func (r *repairer) stageTail(
+// Source tells of later entries that none has, that is a *salvage.Gap.
+func (r *Repairer) stageTail(
 	ctx context.Context, log *wal.Log, had juno.Pos, sources []*salvage.Source,
-) (*extension, error) {
-	tip := juno.Pos{Hash: r.dir.Genesis.Origin()}
+) (*intake.Extension, error) {
+	tip := juno.Pos{Hash: r.Dir.Genesis.Origin()}
 	if log != nil {
 		tip = log.Tip()
 	}
-	x, err := newExtension(r.fsys, r.dir, log, tip, files.Options{HashOnly: true})
+	x, err := intake.NewExtension(r.Guard.FS, r.Dir, log, tip, files.Options{HashOnly: true})
 	if err != nil {
 		return x, err
 	}
-	x.audit.InternalContinue(&executor.Copy{Start: tip, Head: tip, Verified: tip})
+	x.Audit.InternalContinue(&executor.Copy{Start: tip, Head: tip, Verified: tip})
 	gap, err := salvage.Longest(ctx, sources, x)
-	err = x.conclude(err)
+	err = x.Conclude(err)
 	if gap != nil {
 		err = gap
 	}
 	if err == nil {
-		err = x.checkTail(had)
+		err = checkTail(x, had)
 		if err != nil && len(sources) == 1 {
 			err = fmt.Errorf("source %s: %w", sources[0].Name, err)
 		}
 	}
 	if err != nil {
-		return x, errors.Join(err, x.discard())
+		return x, errors.Join(err, x.Discard())
 	}
 	return x, nil
 }
 
 // checkTail wants the staged entries to lead to a position, and to have one voter.
-func (x *extension) checkTail(had juno.Pos) error {
-	if last := x.info.Tip.Index; last < had.Index {
+func checkTail(x *intake.Extension, had juno.Pos) error {
+	if last := x.Tip.Index; last < had.Index {
 		return &salvage.Gap{First: last + 1, Last: had.Index}
 	}
-	at, _ := x.log.Pos(had.Index)
-	if had.Index > x.start.Index && had.Hash != (juno.Hash{}) && at != had {
+	at, _ := x.Log.Pos(had.Index)
+	if had.Index > x.Start.Index && had.Hash != (juno.Hash{}) && at != had {
 		return errors.New("it has a different history than this directory had")
 	}
-	epochs, err := salvage.LoggedEpochs(x.log)
+	epochs, err := salvage.LoggedEpochs(x.Log)
 	for _, e := range epochs {
 		change, _ := juno.ParseConfigChange(e.Entry.Payload) // the audit has accepted it
 		if len(change.Next.Voters) > 1 {
@@ -169,11 +168,11 @@ func (x *extension) checkTail(had juno.Pos) error {
 }
 
 // settleTail ends wal.Log.TailLost, if the sources have every entry and the proof of the last.
-func (r *repairer) settleTail(ctx context.Context, log *wal.Log, sources []*salvage.Source) error {
+func (r *Repairer) settleTail(ctx context.Context, log *wal.Log, sources []*salvage.Source) error {
 	if err := log.Mend(); err != nil {
 		return err
 	}
-	if err := salvage.Fill(ctx, r.dir, log, sources); err != nil {
+	if err := salvage.Fill(ctx, r.Dir, log, sources); err != nil {
 		return err
 	}
 	if _, err := log.Repair(); err != nil || len(log.Damage()) > 0 {
@@ -196,9 +195,7 @@ func (r *repairer) settleTail(ctx context.Context, log *wal.Log, sources []*salv
 	if err := log.AcceptTailLoss(); err != nil {
 		return err
 	}
-	lost := r.dir.LogPath() + " had lost its end"
-	r.damage.note("", lost)
-	r.damage.noteRepair("", fmt.Sprintf("repaired the log: %s, and now ends with entry %d, the "+
-		"newest that this directory and the sources know of", lost, last))
+	r.Repaired(r.Dir.LogPath()+" had lost its end", fmt.Sprintf(", and now ends with entry %d, "+
+		"the newest that this directory and the sources know of", last))
 	return nil
 }

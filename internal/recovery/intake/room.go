@@ -1,4 +1,4 @@
-package embedded
+package intake
 
 import (
 	"errors"
@@ -13,30 +13,31 @@ var ErrNoRoom = errors.New("too much for this disk")
 const (
 	// roomShare is which part of the free space stays free: one in so many bytes.
 	roomShare = 4
-	// roomLook is how much may come until the disk is asked again.
-	roomLook = 16 << 20
+	// RoomLook is how much may come until the disk is asked again.
+	RoomLook = 16 << 20
 	// roomItemBytes is what an element or entry takes beside its own bytes.
 	roomItemBytes = 32
 )
 
-// room bounds what is written to disk before it is known to be right: a state that another node
+// Room bounds what is written to disk before it is known to be right: a state that another node
 // sends, and an export. Whoever made it up could send it without end.
-type room struct {
+type Room struct {
 	fsys  vfs.FS
 	dir   string
 	keep  int64 // stays free
 	taken int64 // since the disk was asked
 }
 
-func newRoom(fsys vfs.FS, dir string) (*room, error) {
+// NewRoom returns the bound for the disk of a folder.
+func NewRoom(fsys vfs.FS, dir string) (*Room, error) {
 	free, err := fsys.FreeBytes(dir)
-	return &room{fsys: fsys, dir: dir, keep: free / roomShare}, err
+	return &Room{fsys: fsys, dir: dir, keep: free / roomShare}, err
 }
 
-// take counts what is about to be written: items, with so many bytes together.
-func (r *room) take(items, bytes int) error {
+// Take counts what is about to be written: items, with so many bytes together.
+func (r *Room) Take(items, bytes int) error {
 	r.taken += int64(items)*roomItemBytes + int64(bytes)
-	if r.taken < roomLook {
+	if r.taken < RoomLook {
 		return nil
 	}
 	r.taken = 0

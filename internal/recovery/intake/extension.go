@@ -1,0 +1,232 @@
+package intake
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"os"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/known"
+	"juno/internal/recovery/salvage"
+	"juno/internal/storage/executor"
+	"juno/internal/storage/halt"
+	"juno/internal/storage/relay"
+	"juno/internal/storage/walport"
+	"juno/snapshot"
+	"juno/verify"
+	"juno/verify/files"
+	"juno/vfs"
+	"juno/wal"
+)
+
+const (
+	// stagedSuffix names the log of an extension, beside the ledger's.
+	stagedSuffix = ".staged"
+	// stagedSegmentBytes is how much of it is on the disk twice while it is appended.
+	stagedSegmentBytes = 4 << 20
+)
+
+// Extension is a receiver of the entries that continue a directory's log. It stages them in a log
+// of its own until the verdict is known, so a source is read once, and a bad one appends nothing.
+type Extension struct {
+	Writer
+	// Conclude sets these.
+	Verdict *verify.Verdict
+	Tip     juno.Pos
+
+	own *wal.Log // nil if the directory has lost it
+	// Source is the newest position up to start that the source has certified.
+	Source juno.Pos
+}
+
+var _ relay.Receiver = (*Extension)(nil)
+
+// NewExtension returns the receiver of the entries after a position of a log. The caller continues
+// its audit, and calls Discard.
+func NewExtension(
+	fsys vfs.FS, dir *datadir.Directory, own *wal.Log, after juno.Pos, o files.Options,
+) (*Extension, error) {
+	x := &Extension{own: own, Writer: Writer{Audit: files.NewExportAudit(o)}}
+	errBegin := x.Begin(fsys, dir, after)
+	x.Options.Dir, x.Options.SegmentBytes = dir.LogPath()+stagedSuffix, stagedSegmentBytes
+	epochs, err := salvage.Epochs(dir, own)
+	if err = cmp.Or(errBegin, err); err == nil {
+		err = errors.Join(x.Audit.Genesis(dir.Genesis), os.RemoveAll(x.Options.Dir))
+	}
+	for i := 0; i < len(epochs) && err == nil; i++ {
+		err = x.Audit.Epoch(&epochs[i])
+	}
+	return x, err
+}
+
+// Discard removes the staged entries.
+func (x *Extension) Discard() error { return errors.Join(x.Close(), os.RemoveAll(x.Options.Dir)) }
+
+// After implements relay.Receiver.
+func (x *Extension) After() juno.Pos { return x.Start }
+
+// HashAt returns the chain hash of one of the directory's own entries.
+func (x *Extension) HashAt(index juno.Index) (juno.Hash, bool) {
+	if index >= x.Start.Index {
+		return x.Start.Hash, index == x.Start.Index
+	}
+	at, err := x.own.Pos(index)
+	return at.Hash, err == nil
+}
+
+// CheckSame returns an error if the directory has another entry at a position of the source.
+func (x *Extension) CheckSame(at juno.Pos) error {
+	if own, held := x.HashAt(at.Index); held && at.Index > 0 && own != at.Hash {
+		return fmt.Errorf("%w: %w: its entry %d is %s, and that of the copy %s", ErrNotProven,
+			known.ErrContradicted, at.Index, at.Hash, own)
+	}
+	return nil
+}
+
+// Genesis implements snapshot.Receiver.
+func (x *Extension) Genesis(g *juno.Genesis) error {
+	_, err := verify.FromGenesis(g, x.Options.Cluster)
+	return err
+}
+
+// Epoch implements snapshot.Receiver.
+func (x *Extension) Epoch(e *juno.EpochChange) error {
+	end := juno.Pos{Index: e.Entry.Index, Hash: e.Entry.ChainHash(e.Prev)}
+	return errors.Join(x.CheckSame(end), x.Audit.Epoch(e))
+}
+
+// Manifest implements snapshot.Receiver. The directory's own state is used instead.
+func (x *Extension) Manifest(m *snapshot.Manifest) error {
+	if m.Pos.Index > x.Start.Index {
+		return fmt.Errorf("%w whether it continues the copy: it has a state in the place of %s; "+
+			"use an archive, or an export that was made with --whole", known.ErrUndecided,
+			salvage.Entries(x.Start.Index+1, m.Pos.Index))
+	}
+	x.Source = m.Pos
+	return nil
+}
+
+// Element implements snapshot.Receiver.
+func (*Extension) Element(snapshot.Element) error { return nil }
+
+// ManifestEnd implements snapshot.Receiver.
+func (*Extension) ManifestEnd() error { return nil }
+
+// Entries implements snapshot.Receiver.
+func (x *Extension) Entries(all []juno.Entry) error {
+	for len(all) > 0 && all[0].Index <= x.Start.Index {
+		all = all[1:]
+	}
+	if len(all) == 0 {
+		return nil
+	}
+	return x.Writer.Entries(all)
+}
+
+// Record implements snapshot.Receiver.
+func (x *Extension) Record(r juno.Record) error {
+	if r.Index > x.Start.Index || x.lacksEndOfEpoch(r) {
+		return x.Writer.Record(r)
+	}
+	if r.Kind != juno.RecordProof {
+		return nil
+	}
+	c, err := juno.ParseProof(r.Bytes)
+	if err == nil && x.Source.Index <= c.Pos.Index && c.Pos.Index <= x.Start.Index {
+		x.Source = c.Pos
+	}
+	return err
+}
+
+// lacksEndOfEpoch reports whether a record ends an epoch at the last entry of the directory, which
+// was copied before that record was written.
+func (x *Extension) lacksEndOfEpoch(r juno.Record) bool {
+	if r.Kind != juno.RecordEpoch || r.Index != x.Start.Index || x.own == nil {
+		return false
+	}
+	_, err := x.own.Find(juno.RecordEpoch, r.Index)
+	return errors.Is(err, wal.ErrNoRecord)
+}
+
+// Conclude returns why the staged entries must not be appended, given how the reading has ended.
+func (x *Extension) Conclude(read error) (err error) {
+	if x.Verdict, err = x.Audit.Verdict(read); err != nil {
+		return err
+	}
+	if err := Refusal(x.Verdict); err != nil {
+		return fmt.Errorf("%w: %w", ErrNotProven, cmp.Or(read, err))
+	}
+	err = x.flush()
+	x.Tip = x.Log.Tip()
+	return err
+}
+
+// AppendTo moves the staged entries to the directory's log, in the place of the uncertified ones
+// that it may end with. Each batch ends with a certificate, so a kill leaves a shorter history that
+// is whole. alone says that the directory is that of the only voter, with its key.
+func (x *Extension) AppendTo(log *wal.Log, alone bool) error {
+	if x.Tip == x.Start {
+		return nil
+	}
+	checkpoints, err := x.signedCheckpoints(x.Start.Index + 1)
+	if err == nil {
+		err = log.Mend()
+	}
+	for from := x.Start.Index + 1; from <= x.Tip.Index && err == nil; {
+		var b *wal.Batch
+		if b, err = x.stagedBatch(from, alone); err != nil {
+			return err
+		}
+		halt.Keep(log, b.Records)
+		b.Truncate, b.TruncateTo = log.LastIndex() >= from, from-1
+		from = b.Tip.Index + 1
+		for ; len(checkpoints) > 0 && checkpoints[0].Index < from; checkpoints = checkpoints[1:] {
+			b.Records = append(b.Records, checkpoints[0])
+		}
+		if err = walport.FenceBefore(log, x.Dir.Genesis, b.Entries); err == nil {
+			err = log.AppendSync(b)
+		}
+		if err == nil && from <= x.Tip.Index {
+			x.Log.SetFloor(from - 1)
+			err = x.Log.Drop(from)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	return x.noteEpochs()
+}
+
+// stagedBatch returns the staged entries from one on, up to a certificate, with their records.
+func (x *Extension) stagedBatch(from juno.Index, alone bool) (_ *wal.Batch, err error) {
+	b, size := &wal.Batch{}, 0
+	var atomicEnd juno.Index
+	var proof juno.Record // the next one, once the batch is long enough
+	for e, err := range x.Log.Chain(from, x.Tip.Index+1) {
+		size += juno.EntryBytes(&e.Entry)
+		last := e.Index == x.Tip.Index
+		if err == nil && proof.Index < e.Index && (size >= importBatchBytes || last) {
+			proof, err = x.Log.Find(juno.RecordProof, e.Index)
+		}
+		if err != nil {
+			return nil, err
+		}
+		b.Entries, b.Tip = append(b.Entries, e.Entry), e.Pos()
+		atomicEnd = max(atomicEnd, executor.AtomicEnd(&e.Entry))
+		if e.Index >= atomicEnd && (e.Index == proof.Index || size > wal.BatchBytesMax/2) {
+			break
+		}
+	}
+	if from == x.Start.Index+1 {
+		from-- // see lacksEndOfEpoch
+	}
+	b.Records, err = walport.Collect(x.Log, from, b.Tip.Index+1, juno.RecordProof, juno.RecordEpoch)
+	if err != nil || !alone || proof.Index != b.Tip.Index {
+		return b, err
+	}
+	c, err := juno.ParseProof(proof.Bytes)
+	b.Records = append(b.Records, promisesAt(c)...)
+	return b, err
+}

@@ -1,0 +1,219 @@
+// Package intake writes a history from an untrusted source into a log, and audits it on the way.
+//
+// A [Writer] makes the log of an import. An [Extension] continues that of a directory, for an
+// update or a repair. Neither keeps a state. An extension appends nothing unless all of it is
+// proven, and a [Room] keeps a source without end from filling the disk.
+package intake
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"juno"
+	"juno/cluster/consensus"
+	"juno/datadir"
+	"juno/internal/known"
+	"juno/internal/recovery/salvage"
+	"juno/internal/storage/walport"
+	"juno/verify"
+	"juno/verify/files"
+	"juno/vfs"
+	"juno/wal"
+)
+
+// ErrNotProven is a history that does not prove what it holds.
+var ErrNotProven = errors.New("not proven")
+
+// importBatchBytes is how much is synced at a time.
+const importBatchBytes = 4 << 20
+
+// Writer is the part of a relay.Receiver that takes entries and records. Its log counts only once
+// the audit's verdict is known.
+type Writer struct {
+	Audit    *files.ExportAudit
+	Progress func(uint64) // may be nil
+	Dir      *datadir.Directory
+	// Log is created with Options after Start, when its first entry or record comes.
+	Log     *wal.Log
+	Options wal.Options
+	Start   juno.Pos
+
+	room        *Room
+	proof       *juno.QuorumCertificate // the newest
+	batch       wal.Batch
+	size        int
+	taken       uint64
+	checkpoints map[juno.Index]*juno.CheckpointCertificate // not verified
+}
+
+// Begin prepares the log of a directory.
+func (w *Writer) Begin(fsys vfs.FS, dir *datadir.Directory, after juno.Pos) (err error) {
+	w.Dir, w.Start = dir, after
+	w.Options = walport.Options(fsys, dir.LogPath(), dir.Genesis, juno.Pos{})
+	w.room, err = NewRoom(fsys, dir.Path)
+	return err
+}
+
+// Epoch implements snapshot.Receiver.
+func (w *Writer) Epoch(e *juno.EpochChange) error { return w.Audit.Epoch(e) }
+
+// Entries implements snapshot.Receiver.
+func (w *Writer) Entries(all []juno.Entry) error {
+	if err := errors.Join(w.Audit.Entries(all), w.openLog()); err != nil {
+		return err
+	}
+	size := 0
+	for n := range all {
+		size += juno.EntryBytes(&all[n])
+	}
+	if err := w.Take(len(all), size); err != nil {
+		return err
+	}
+	w.size += size
+	w.batch.Entries = append(w.batch.Entries, all...)
+	if w.size < importBatchBytes {
+		return nil
+	}
+	return w.flush()
+}
+
+// Take reports the progress, and requires room on the disk for some elements or entries.
+func (w *Writer) Take(n, bytes int) error {
+	w.taken += uint64(n)
+	if w.Progress != nil {
+		w.Progress(w.taken)
+	}
+	return w.room.Take(n, bytes)
+}
+
+func (w *Writer) openLog() (err error) {
+	if w.Log == nil {
+		w.Log, err = wal.Create(w.Options, w.Start)
+	}
+	return err
+}
+
+func (w *Writer) flush() error {
+	if len(w.batch.Entries) == 0 && len(w.batch.Records) == 0 {
+		return nil
+	}
+	if err := walport.FenceBefore(w.Log, w.Dir.Genesis, w.batch.Entries); err != nil {
+		return err
+	}
+	err := w.Log.AppendSync(&w.batch)
+	w.batch, w.size = wal.Batch{}, 0
+	return err
+}
+
+// Record implements snapshot.Receiver.
+func (w *Writer) Record(r juno.Record) error {
+	if err := errors.Join(w.Audit.Record(r), w.openLog()); err != nil {
+		return err
+	}
+	if r.Kind == juno.RecordProof && w.proof != nil && r.Index < w.proof.Pos.Index {
+		return nil // a log keeps its records in order, and the newer one proves more
+	}
+	switch r.Kind {
+	case juno.RecordProof:
+		c, err := juno.ParseProof(r.Bytes)
+		if err != nil {
+			return err
+		}
+		w.proof = c
+	case juno.RecordEpoch:
+	default:
+		return fmt.Errorf("%s record of entry %d: an export holds proofs and ends of epochs",
+			r.Kind,
+			r.Index)
+	}
+	w.batch.Records = append(w.batch.Records, r)
+	return nil
+}
+
+// End implements snapshot.Receiver.
+func (w *Writer) End() error { return errors.Join(w.Audit.End(), w.openLog()) }
+
+// Refusal returns why a verdict forbids keeping a history, or nil.
+func Refusal(v *verify.Verdict) error {
+	if v.Verified() {
+		return nil
+	}
+	return cmp.Or(known.Undecided(v.Findings), errors.New(v.Problem()))
+}
+
+// Finish completes the log of an accepted history. alone says that its directory gets the key of
+// the only voter.
+func (w *Writer) Finish(alone bool) (err error) {
+	if err := w.flush(); err != nil {
+		return err
+	}
+	if err := w.noteEpochs(); err != nil {
+		return err
+	}
+	if w.batch.Records, err = w.signedCheckpoints(w.Start.Index); err != nil {
+		return err
+	}
+	if alone {
+		w.batch.Records = append(w.batch.Records, promisesAt(w.proof)...)
+	}
+	return w.flush()
+}
+
+// Close closes the log, if there is one.
+func (w *Writer) Close() error {
+	if w.Log == nil {
+		return nil
+	}
+	return w.Log.Close()
+}
+
+// Checkpoint implements relay.Receiver.
+func (w *Writer) Checkpoint(k *juno.CheckpointCertificate) {
+	w.Audit.Checkpoint(k)
+	if w.checkpoints == nil {
+		w.checkpoints = map[juno.Index]*juno.CheckpointCertificate{}
+	}
+	w.checkpoints[k.Index] = cmp.Or(w.checkpoints[k.Index], k)
+}
+
+// signedCheckpoints returns the records of the checkpoints that voters have signed for the
+// entries from first on, so that later verifications of the copy can compare them.
+func (w *Writer) signedCheckpoints(first juno.Index) (all []juno.Record, err error) {
+	members, err := salvage.Members(w.Dir, w.Log)
+	if err != nil {
+		return nil, err
+	}
+	for _, index := range slices.Sorted(maps.Keys(w.checkpoints)) {
+		k := w.checkpoints[index]
+		// That of the snapshot lets a node offer its state to nodes without one.
+		if salvage.Continues(w.Log, k.Pos()) != nil || index < first {
+			continue
+		}
+		if _, err := members.Checkpoint(k); err == nil {
+			all = append(all, k.Record())
+		}
+	}
+	return all, err
+}
+
+// noteEpochs writes the file of epochs. It includes the epochs that end among the imported entries,
+// because a new node signs a snapshot that is older than the membership with its key.
+func (w *Writer) noteEpochs() error {
+	logged, err := salvage.LoggedEpochs(w.Log)
+	if err != nil {
+		return err
+	}
+	return w.Dir.NoteEpochs(salvage.ExtendEpochs(w.Audit.Epochs(), logged))
+}
+
+// promisesAt returns the records of the only voter whose log ends with a certificate, which may be
+// nil. After the last entry of an epoch, such as a recovery, it has promised nothing yet.
+func promisesAt(proof *juno.QuorumCertificate) []juno.Record {
+	if proof == nil || proof.Head.Type == juno.EntryConfig {
+		return nil
+	}
+	return consensus.AloneRecords(proof)
+}
