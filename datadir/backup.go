@@ -12,6 +12,7 @@ import (
 	"juno/internal/keys/keyfile"
 	"juno/internal/recovery"
 	"juno/internal/storage/copymark"
+	"juno/internal/storage/folder"
 	"juno/internal/storage/held"
 	"juno/internal/storage/lineage"
 	"juno/internal/storage/walport"
@@ -152,23 +153,16 @@ func (d *Directory) copyChangedKeys(source *Directory) error {
 
 // copyAll copies the files in a folder of another directory. One that is removed meanwhile is an
 // old snapshot that nobody needs any more.
-func (d *Directory) copyAll(source *Directory, folder string) error {
-	from, to := filepath.Join(source.Path, folder), filepath.Join(d.Path, folder)
-	names, err := d.fsys.List(from)
-	if err != nil {
-		return err
-	}
-	if err := vfs.MkdirAllSync(d.fsys, to); err != nil {
-		return err
-	}
-	for _, name := range names {
-		info, err := d.fsys.Stat(filepath.Join(from, name))
-		if err == nil && !info.IsDir && name != lockName {
-			err = vfs.Copy(d.fsys, filepath.Join(from, name), filepath.Join(to, name))
+func (d *Directory) copyAll(source *Directory, name string) error {
+	from, to := filepath.Join(source.Path, name), filepath.Join(d.Path, name)
+	return folder.Copy(d.fsys, from, to, func(from, to string) error {
+		info, err := d.fsys.Stat(from)
+		if err == nil && !info.IsDir && filepath.Base(from) != lockName {
+			err = vfs.Copy(d.fsys, from, to)
 		}
-		if err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return err
+		if errors.Is(err, fs.ErrNotExist) {
+			return nil
 		}
-	}
-	return d.fsys.SyncDir(to)
+		return err
+	})
 }

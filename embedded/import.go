@@ -90,7 +90,7 @@ func Import(
 	ctx context.Context, export, path string, o ImportOptions,
 ) (info ImportInfo, err error) {
 	return ImportFrom(ctx, path, o, func(to snapshot.Receiver) error {
-		return salvage.ReadExport(ctx, export, to)
+		return salvage.ReadExport(ctx, export, 0, to)
 	})
 }
 

@@ -14,6 +14,7 @@ import (
 	"juno/datadir"
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/copymark"
+	"juno/internal/storage/folder"
 	"juno/snapshot"
 	"juno/vfs"
 )
@@ -92,30 +93,17 @@ func beginRetained(from *datadir.Directory, first, last juno.Index) (*datadir.Di
 // retainSegments links the sealed segments, so that a large log needs no more space. It copies the
 // other files, which the node writes to again if it crashes before the log is replaced.
 func retainSegments(from, to string) error {
-	fsys := vfs.OS{}
-	names, err := fsys.List(from)
-	if err != nil {
-		return err
-	}
-	if err := vfs.MkdirAllSync(fsys, to); err != nil {
-		return err
-	}
-	sealed := false
-	for _, name := range slices.Backward(names) {
-		source, target := filepath.Join(from, name), filepath.Join(to, name)
-		switch extension := filepath.Ext(name); {
-		case extension == ".wal" && sealed:
-			err = linkOrCopy(fsys, source, target)
-		case extension == ".wal":
-			sealed, err = true, vfs.Copy(fsys, source, target)
-		case extension == "" && name != "LOCK": // the others are temporary files of a repair
-			err = vfs.Copy(fsys, source, target)
+	segments, _ := fs.Glob(os.DirFS(from), "*.wal") // the pattern is valid
+	sealed := segments[:max(0, len(segments)-1)]
+	return folder.Copy(vfs.OS{}, from, to, func(from, to string) error {
+		switch name, extension := filepath.Base(from), filepath.Ext(from); {
+		case slices.Contains(sealed, name):
+			return linkOrCopy(vfs.OS{}, from, to)
+		case extension == ".wal", extension == "" && name != "LOCK":
+			return vfs.Copy(vfs.OS{}, from, to)
 		}
-		if err != nil {
-			return err
-		}
-	}
-	return fsys.SyncDir(to)
+		return nil // a temporary file of a repair
+	})
 }
 
 // retainSnapshots links the snapshots up to an entry: a shortened log is executed from one of them.

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 
 	"juno"
+	"juno/internal/storage/folder"
 	"juno/vfs"
 )
 
@@ -19,7 +20,7 @@ func Copy(fsys vfs.FS, from, to string, cluster juno.ClusterID) (start, tip juno
 		if start, tip, err = copyOnce(fsys, from, to, cluster); err == nil {
 			return start, tip, nil
 		}
-		if errRemove := removeCopy(fsys, to); errRemove != nil {
+		if errRemove := folder.Remove(fsys, to); errRemove != nil {
 			return start, tip, errRemove
 		}
 	}
@@ -38,20 +39,13 @@ func copyOnce(
 	if err != nil {
 		return start, tip, err
 	}
-	names, err := fsys.List(from)
+	err = folder.Copy(fsys, from, to, func(from, to string) error {
+		if _, ok := parseSegmentName(filepath.Base(from)); !ok {
+			return nil
+		}
+		return vfs.Copy(fsys, from, to)
+	})
 	if err != nil {
-		return start, tip, err
-	}
-	for _, name := range names {
-		if _, ok := parseSegmentName(name); !ok {
-			continue
-		}
-		err := vfs.Copy(fsys, filepath.Join(from, name), filepath.Join(to, name))
-		if err != nil {
-			return start, tip, err
-		}
-	}
-	if err := fsys.SyncDir(to); err != nil {
 		return start, tip, err
 	}
 	if err := cutToStored(fsys, from, to, cluster); err != nil {
@@ -80,15 +74,4 @@ func cutToStored(fsys vfs.FS, from, to string, cluster juno.ClusterID) error {
 		return err
 	}
 	return errors.Join(f.Truncate(end), f.Sync(), f.Close())
-}
-
-// removeCopy removes a copy that was begun.
-func removeCopy(fsys vfs.FS, dir string) error {
-	names, err := fsys.List(dir)
-	for _, name := range names {
-		if err == nil {
-			err = fsys.Remove(filepath.Join(dir, name))
-		}
-	}
-	return err
 }

@@ -1,15 +1,13 @@
 package main
 
 import (
-	"bufio"
 	"context"
 	"fmt"
 	"path/filepath"
 
 	"juno"
+	"juno/internal/recovery/salvage"
 	"juno/internal/storage/relay"
-	"juno/snapshot"
-	"juno/verify/files"
 )
 
 // refuseLaterPart returns an error for a well-formed archive file that continues earlier ones.
@@ -19,13 +17,8 @@ func refuseLaterPart(ctx context.Context, path string) error {
 	if n, _ := fmt.Sscanf(filepath.Base(path), "%d-%d.juno", &from, &last); n < 2 || from < 2 {
 		return nil
 	}
-	f, _, err := files.OpenExport(path)
-	if err != nil {
-		return err
-	}
-	defer f.Close()
 	_, start, err := relay.Peek(func(to relay.Receiver) error {
-		return snapshot.Continue(ctx, bufio.NewReader(f), from-1, to, nil)
+		return salvage.ReadExport(ctx, path, from-1, to)
 	})
 	if err != nil || start != from-1 {
 		return ctx.Err() // the verifier says what it is

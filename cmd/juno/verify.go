@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -285,42 +284,29 @@ func (v *verifyCall) kindOf(ctx context.Context, path string) (pathKind, error) 
 	if handover.Is(path) { // a ledger that was put there must not vouch for its files
 		return kindAudit, nil
 	}
-	if info.IsDir() {
-		if hasLog(path) { // whatever else was put there
-			return kindDirectory, nil
-		}
-		if _, err := os.Stat(filepath.Join(path, dataset.ManifestName)); err == nil {
-			return kindDataset, nil
-		}
-		switch salvage.KindOf(path) {
-		case salvage.Archive:
-			return kindArchive, nil
-		case salvage.Unknown:
-			return 0, salvage.Explain(path)
-		}
+	_, errManifest := os.Stat(filepath.Join(path, dataset.ManifestName))
+	switch kind := salvage.KindOf(path); {
+	case errManifest == nil && !hasLog(path): // a log counts, whatever else was put there
+		return kindDataset, nil
+	case kind == salvage.Directory:
 		return kindDirectory, nil
-	}
-	if !info.Mode().IsRegular() {
-		return 0, fmt.Errorf("%s: want a file or a directory; write what comes from a pipe into a "+
-			"file first", path)
-	}
-	if salvage.KindOf(path) == salvage.Export {
+	case kind == salvage.Archive:
+		return kindArchive, nil
+	case kind == salvage.Export:
 		return kindCarrier, nil
-	}
-	if strings.HasSuffix(path, ".manifest") || strings.HasSuffix(path, ".state") {
+	case !info.Mode().IsRegular():
+		return 0, salvage.Explain(path)
+	case strings.HasSuffix(path, ".manifest"), strings.HasSuffix(path, ".state"):
 		return kindSnapshot, nil
+	case info.Size() == 0:
+		return 0, fmt.Errorf("%s: %w", path, io.EOF)
 	}
 	f, err := os.Open(path)
 	if err != nil {
 		return 0, err
 	}
 	defer f.Close()
-	head := make([]byte, 64)
-	n, err := io.ReadFull(f, head)
-	if err != nil && !errors.Is(err, io.ErrUnexpectedEOF) {
-		return 0, fmt.Errorf("%s: %w", path, err)
-	}
-	if isReceipt(io.MultiReader(bytes.NewReader(head[:n]), f)) {
+	if isReceipt(f) {
 		return kindReceipt, nil
 	}
 	return kindCarrier, nil

@@ -13,6 +13,7 @@ import (
 	"io/fs"
 	"path/filepath"
 
+	"juno/internal/storage/folder"
 	"juno/vfs"
 )
 
@@ -39,10 +40,10 @@ func Finish(fsys vfs.FS, path string) error {
 			return err
 		}
 	}
-	if err := removeDir(fsys, path+NextSuffix); err != nil {
+	if err := folder.Remove(fsys, path+NextSuffix); err != nil {
 		return err
 	}
-	return removeDir(fsys, path+OldSuffix)
+	return folder.Remove(fsys, path+OldSuffix)
 }
 
 func renameSynced(fsys vfs.FS, from, to string) error {
@@ -50,21 +51,4 @@ func renameSynced(fsys vfs.FS, from, to string) error {
 		return err
 	}
 	return fsys.SyncDir(filepath.Dir(to))
-}
-
-// removeDir removes a directory of files, if it is there.
-func removeDir(fsys vfs.FS, path string) error {
-	names, err := fsys.List(path)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	for _, name := range names {
-		if err := fsys.Remove(filepath.Join(path, name)); err != nil {
-			return err
-		}
-	}
-	return fsys.Remove(path)
 }

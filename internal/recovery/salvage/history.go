@@ -83,8 +83,8 @@ func isDamage(err error) bool {
 
 // findConflict fails if the source is an archive with files of two histories, of which a splice
 // would follow one. That is known before the first entry is shown.
-func (h *History) findConflict(ctx context.Context, after juno.Pos) error {
-	if h.Kind != Archive || h.isStrict() || h.goal != nil {
+func (h *History) findConflict(ctx context.Context, a *attempt, after juno.Pos) error {
+	if h.Kind != Archive || a.strict || h.goal != nil {
 		return nil
 	}
 	_, _, err := relay.Peek(func(to relay.Receiver) error {
@@ -99,7 +99,7 @@ func (h *History) findConflict(ctx context.Context, after juno.Pos) error {
 }
 
 func (h *History) read(ctx context.Context, a *attempt, to relay.Receiver) (err error) {
-	if err := h.findConflict(ctx, to.After()); err != nil {
+	if err := h.findConflict(ctx, a, to.After()); err != nil {
 		return err
 	}
 	all, err := h.openSources(ctx, to.After())
@@ -114,7 +114,7 @@ func (h *History) read(ctx context.Context, a *attempt, to relay.Receiver) (err 
 		a.extended = all[0] != first
 	}
 	if a.strict && !a.extended {
-		return h.readStrictly(ctx, to)
+		return h.readStrictly(ctx, nil, to)
 	}
 	s := newSplicer(to)
 	s.goal = h.goal
@@ -125,9 +125,7 @@ func (h *History) read(ctx context.Context, a *attempt, to relay.Receiver) (err 
 		return err
 	}
 	if a.strict {
-		first.read = func(ctx context.Context, _ wanted, to relay.Receiver) error {
-			return h.readStrictly(ctx, to)
-		}
+		first.read = h.readStrictly
 	}
 	gap, err := s.run(ctx, all)
 	switch {
@@ -171,18 +169,12 @@ func (h *History) openSources(ctx context.Context, after juno.Pos) ([]*reading, 
 	return all, nil
 }
 
-func (h *History) readStrictly(ctx context.Context, to relay.Receiver) error {
+func (h *History) readStrictly(ctx context.Context, _ wanted, to relay.Receiver) error {
 	err := h.Read(ctx, to)
-	offer, done := "restores from the other files", "restoring from the other files"
 	if errors.Is(err, archive.ErrGap) {
-		offer = "restores the entries before the gap"
-		done = "only the entries before it are restored"
-	} else if !errors.Is(err, archive.ErrDamaged) {
-		return err
+		return fmt.Errorf("%w; --partial restores the entries before the gap", err)
+	} else if errors.Is(err, archive.ErrDamaged) {
+		return fmt.Errorf("%w; --partial restores from the other files", err)
 	}
-	if !h.Partial {
-		return fmt.Errorf("%w; --partial %s", err, offer)
-	}
-	h.warn(fmt.Sprintf("%v; %s", err, done))
-	return archive.ReadPartial(ctx, h.listed(), h.Ledger, to, nil)
+	return err
 }

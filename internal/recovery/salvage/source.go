@@ -173,17 +173,17 @@ func (s *Source) Read(ctx context.Context, to relay.Receiver) error {
 	case KindOf(s.Name) != Export:
 		return Explain(s.Name)
 	}
-	return ReadExport(ctx, s.Name, to)
+	return ReadExport(ctx, s.Name, 0, to)
 }
 
-// ReadExport shows a receiver an exported file.
-func ReadExport(ctx context.Context, path string, to snapshot.Receiver) error {
+// ReadExport shows a receiver an exported file, or a file of an archive that continues an entry.
+func ReadExport(ctx context.Context, path string, after juno.Index, to snapshot.Receiver) error {
 	f, _, err := files.OpenExport(path)
 	if err != nil {
 		return err
 	}
 	defer f.Close()
-	return snapshot.Import(ctx, bufio.NewReaderSize(f, 1<<20), to, nil)
+	return snapshot.Continue(ctx, bufio.NewReaderSize(f, 1<<20), after, to, nil)
 }
 
 func (s *Source) warnf(format string, args ...any) {

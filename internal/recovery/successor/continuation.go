@@ -18,12 +18,11 @@ import (
 // continuation turns the history of a predecessor into that of its successor: it ends it at the
 // head, and appends the recovery.
 type continuation struct {
-	relay.Receiver
+	*relay.Tracer
 	genesis     *juno.Genesis
 	node        juno.NodeID                     // that gets the history
 	key         func() (juno.PrivateKey, error) // of that node
 	recovery    *juno.Recovery
-	tip         juno.Pos
 	old         *datadir.Directory // may have the key of the predecessor's only voter; may be nil
 	members     *verify.Memberships
 	checkpoints executor.Checkpoints
@@ -37,7 +36,7 @@ func (c *continuation) importInto(
 ) (info embedded.ImportInfo, err error) {
 	err = from.history.Use(ctx, func(read relay.Reader) error {
 		info, err = embedded.ImportFrom(ctx, path, o, func(to snapshot.Receiver) error {
-			c.Receiver = relay.Of(to)
+			c.Tracer = &relay.Tracer{Receiver: relay.Of(to), Visit: func(juno.Pos, *juno.Entry) {}}
 			return read(c)
 		})
 		return err
@@ -48,15 +47,15 @@ func (c *continuation) importInto(
 // Checkpoint implements relay.Receiver.
 func (c *continuation) Checkpoint(k *juno.CheckpointCertificate) {
 	c.checkpoints.Add(k)
-	c.Receiver.Checkpoint(k)
+	c.Tracer.Checkpoint(k)
 }
 
 // Genesis implements snapshot.Receiver.
 func (c *continuation) Genesis(*juno.Genesis) error {
 	g := c.genesis
-	c.tip, c.ends = juno.Pos{Hash: g.Origin()}, g.Epochs(nil)
+	c.ends = g.Epochs(nil)
 	c.members, _ = verify.FromGenesis(g, juno.ClusterID{}) // the receiver refuses a bad one
-	return c.Receiver.Genesis(g)
+	return c.Tracer.Genesis(g)
 }
 
 // Epoch implements snapshot.Receiver. The successor's genesis has all that count.
@@ -85,39 +84,36 @@ func (c *continuation) Manifest(m *snapshot.Manifest) error {
 	own.Node, own.Cluster = c.node, c.genesis.ID()
 	e := juno.Seal(key, own.Cluster, juno.KindSnapshot, own.Body())
 	own.Key, own.Signature = e.Key, e.Signature
-	for c.tip = m.Pos; c.ends[0].Entry.Index <= m.Pos.Index; {
+	for c.ends[0].Entry.Index <= m.Pos.Index {
 		c.ends = c.ends[1:]
 	}
-	return c.Receiver.Manifest(&own)
+	return c.Tracer.Manifest(&own)
 }
 
 // Entries implements snapshot.Receiver.
 func (c *continuation) Entries(all []juno.Entry) error {
-	all = all[:min(juno.Index(len(all)), c.recovery.Change.Head.Index-c.tip.Index)]
+	all = all[:min(juno.Index(len(all)), c.recovery.Change.Head.Index-c.At.Index)]
 	if len(all) == 0 {
 		return nil
 	}
-	for i := range all {
-		c.tip = juno.Pos{Index: all[i].Index, Hash: all[i].ChainHash(c.tip.Hash)}
-	}
-	return c.Receiver.Entries(all)
+	return c.Tracer.Entries(all)
 }
 
 // Record implements snapshot.Receiver.
 func (c *continuation) Record(r juno.Record) error {
-	if r.Kind != juno.RecordProof || r.Index > c.tip.Index {
+	if r.Kind != juno.RecordProof || r.Index > c.At.Index {
 		return nil
 	}
 	if err := c.endEpochs(r.Index); err != nil {
 		return err
 	}
-	return c.Receiver.Record(r)
+	return c.Tracer.Record(r)
 }
 
 // endEpochs writes the records of the epochs that end before an entry.
 func (c *continuation) endEpochs(before juno.Index) error {
 	for ; len(c.ends) > 0 && c.ends[0].Entry.Index < before; c.ends = c.ends[1:] {
-		if err := c.Receiver.Record(salvage.RecordOf(&c.ends[0])); err != nil {
+		if err := c.Tracer.Record(salvage.RecordOf(&c.ends[0])); err != nil {
 			return err
 		}
 	}
@@ -126,19 +122,18 @@ func (c *continuation) endEpochs(before juno.Index) error {
 
 // End implements snapshot.Receiver.
 func (c *continuation) End() error {
-	if head := c.recovery.Change.Head; c.tip != head {
-		return fmt.Errorf("it has %s, and the recovery continues %s", c.tip, head)
+	if head := c.recovery.Change.Head; c.At != head {
+		return fmt.Errorf("it has %s, and the recovery continues %s", c.At, head)
 	}
 	end := c.recovery.End()
-	if err := c.Receiver.Entries([]juno.Entry{end.Entry}); err != nil {
+	if err := c.Tracer.Entries([]juno.Entry{end.Entry}); err != nil {
 		return err
 	}
-	c.tip = end.Certificate.Pos
 	if err := c.Record(end.Certificate.Record()); err != nil {
 		return err
 	}
-	if err := c.endEpochs(c.tip.Index + 1); err != nil {
+	if err := c.endEpochs(c.At.Index + 1); err != nil {
 		return err
 	}
-	return c.Receiver.End()
+	return c.Tracer.End()
 }
