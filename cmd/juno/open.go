@@ -4,13 +4,18 @@ import (
 	"context"
 	"errors"
 	"flag"
+	"path/filepath"
+	"slices"
 	"strings"
 
 	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/recovery/restore"
 	"juno/internal/recovery/salvage"
 	"juno/internal/recovery/unpack"
 	"juno/internal/serve/backend"
+	"juno/internal/sys/tempdir"
+	"juno/verify"
 )
 
 // backendOptions are how this program opens ledgers.
@@ -101,5 +106,57 @@ func withHistory(
 	return unpack.With(ctx, &salvage.History{Source: source}, o, func(l *embedded.Ledger) error {
 		progress.stop()
 		return use(l)
+	})
+}
+
+// withCluster calls use while the source of a restore is the cluster of its clients' directory.
+func withCluster(
+	ctx context.Context, c cli.Console, name string, o *restore.Options, use func() error,
+) error {
+	cluster, err := connect(ctx, c, o.Sources[0], name)
+	if err != nil {
+		return err
+	}
+	defer cluster.Close()
+	if _, err := verify.FromGenesis(cluster.Genesis(), o.Import.Pinned); err != nil {
+		return refuse(c, o.Sources[0], err, "text")
+	}
+	if err := cluster.AwaitWithin(ctx, salvage.QuorumWithin); err != nil {
+		return err
+	}
+	o.Cluster, o.Import.Pinned = cluster.Client, cluster.Genesis().ID()
+	return use()
+}
+
+// withDownload calls use while a temporary, verified copy replaces the path of a cluster.
+func withDownload(
+	ctx context.Context, c cli.Console, name string, path *string, use func() error,
+) error {
+	scratch, err := tempdir.New()
+	if err != nil {
+		return err
+	}
+	defer scratch.Remove()
+	o := restore.Options{Sources: []string{*path}, Warn: warnTo(c)}
+	o.Inspect = func(*embedded.Ledger) error { return nil }
+	*path = filepath.Join(scratch.Path, "copy-of-"+filepath.Base(*path))
+	err = withCluster(ctx, c, name, &o, func() error {
+		_, err := restore.Run(ctx, *path, o)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return use()
+}
+
+// withDownloads is withDownload for each of some sources that is a clients' directory.
+func withDownloads(ctx context.Context, c cli.Console, paths []string, use func() error) error {
+	i := slices.IndexFunc(paths, backend.IsClientDirectory)
+	if i < 0 {
+		return use()
+	}
+	return withDownload(ctx, c, "", &paths[i], func() error {
+		return withDownloads(ctx, c, paths[i+1:], use)
 	})
 }

@@ -51,8 +51,8 @@ new keys for all clients and administrators. Nothing that is done there counts i
 again first.
 
 A source with a gap, damage or conflicting histories is refused with exit code 3. --from takes
-missing, damaged and newer entries from another source. --partial restores the entries before a gap,
-and skips damaged files whose entries other files have.
+missing, damaged and newer entries from another source, or the cluster of a clients' directory.
+--partial restores the entries before a gap, and skips damaged files whose entries others have.
 `,
 	Args:  "[SOURCE] DIR",
 	Setup: setupRestore,
@@ -148,21 +148,15 @@ func restoreAction(set *flag.FlagSet, o *restore.Options) cli.Action {
 			return err
 		}
 		o.Import.StateBytesMax, o.Sources = memory(), append(words[:1:1], o.Sources...)
-		if givenFlags(set)["connect"] {
-			cluster, err := connect(ctx, c, words[0], set.Lookup("as").Value.String())
-			if err != nil {
-				return err
-			}
-			defer cluster.Close()
-			if _, err := verify.FromGenesis(cluster.Genesis(), o.Import.Pinned); err != nil {
-				return refuse(c, words[0], err, "text")
-			}
-			if err := cluster.AwaitWithin(ctx, salvage.QuorumWithin); err != nil {
-				return err
-			}
-			o.Cluster, o.Import.Pinned = cluster.Client, cluster.Genesis().ID()
+		run := func() error { return runRestore(ctx, c, words[1], *o) }
+		if !givenFlags(set)["connect"] {
+			return withDownloads(ctx, c, o.Sources[1:], run)
 		}
-		return runRestore(ctx, c, words[1], *o)
+		name := set.Lookup("as").Value.String()
+		if o.To != (restore.Point{}) { // a download must reach the head that a quorum has confirmed
+			return withDownload(ctx, c, name, &o.Sources[0], run)
+		}
+		return withCluster(ctx, c, name, o, run)
 	}
 }
 

@@ -105,7 +105,7 @@ func setupVerify(set *flag.FlagSet) cli.Action {
 	v.known = knownFlag(set)
 	set.StringVar(&v.against, "against", "",
 		"compare history and rows with this `source`, which is verified first: a directory, an "+
-			"export or an archive")
+			"export, an archive, or a cluster by its clients' directory")
 	set.StringVar(&v.genesis, "genesis", "",
 		"require a receipt's entry to be in the recovered ledger of this `genesis` or directory")
 	set.StringVar(&v.format, "format", "text", "text, or json: one record for each check")

@@ -10,6 +10,7 @@ import (
 	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/known"
+	"juno/internal/serve/backend"
 	"juno/verify"
 	"juno/verify/files"
 )
@@ -131,6 +132,11 @@ func (v *verifyCall) withAgainst(
 	ctx context.Context, c cli.Console, pinned juno.ClusterID, use func(*otherLedger) error,
 ) error {
 	path := v.against
+	if backend.IsClientDirectory(path) {
+		return withDownload(ctx, c, "", &v.against, func() error {
+			return v.withAgainst(ctx, c, pinned, use)
+		})
+	}
 	kind, err := v.kindOf(ctx, path)
 	if err != nil {
 		return fmt.Errorf("--against: %w", err)
