@@ -385,6 +385,11 @@ func (l *Ledger) useLog(log *wal.Log, o wal.Options) {
 
 // startNode replays the log through the validator and starts the consensus on it.
 func (l *Ledger) startNode(o *Options) error {
+	// An engine executes the rest again, and makes no sync point in doing so.
+	k, _ := l.log.newestBefore(juno.RecordCheckpoint, l.proven()+1)
+	if err := l.executeUpTo(k.Index, o); err != nil {
+		return err
+	}
 	prefix, unread, err := l.replayValidator(l.hasPeers(o))
 	if err != nil {
 		return err
