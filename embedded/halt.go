@@ -20,14 +20,18 @@ func (l *Ledger) Halted(ctx context.Context) (halted bool, number uint64, err er
 	return s.Halted, s.Number, err
 }
 
-// inheritHalt stores the halt that a copy's mark or its archive records, before the first start
-// removes the mark. A ledger without administrators was never halted.
+// inheritHalt stores a halt that the log lacks. A copy's mark has it until the first start. The
+// archive has it for a volume that was put back, which nothing tells from the original.
 func (l *Ledger) inheritHalt(prefix *state.Prefix) error {
 	members := prefix.Config()
-	if !copymark.IsSet(l.fsys, l.dir.Path) || members.AdminThreshold == 0 {
+	if members.AdminThreshold == 0 || !l.log.ownEngine { // other engines log their halts
 		return nil
 	}
 	logged := halt.State{Number: prefix.Mode().Nonce}
-	s := logged.Or(halt.InDirectory(l.fsys, l.dir.Path, l.log.wal())).Or(l.guard.Last().Halt)
+	s := logged.Or(halt.InDirectory(l.fsys, l.dir.Path, l.log.wal()))
+	if copymark.IsSet(l.fsys, l.dir.Path) {
+		s = s.Or(l.guard.Last().Halt)
+	}
+	s = s.Or(halt.InSetting(l.derived.ctx, l.settings.Archive, l.cluster))
 	return s.Store(l.log.wal(), members.Epoch)
 }

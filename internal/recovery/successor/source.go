@@ -59,9 +59,10 @@ func openSource(
 	if dir := h.Dir; dir != nil {
 		settings, _ := dir.Settings(os.LookupEnv) // bad ones name no engine
 		s.notes, s.Engine = copymark.Read(vfs.OS{}, dir.Path), settings.Engine
+		s.halt = halt.InSetting(ctx, settings.Archive, g.ID())
 	}
 	marks, err := salvage.MarksOf(ctx, first)
-	s.halt = marks.Halt
+	s.halt = s.halt.Or(marks.Halt)
 	return s, err
 }
 
