@@ -52,6 +52,8 @@ func (n *Node) installHistory(b *bootstrap) (bool, error) {
 		n.tip.Index > at.Index {
 		return false, n.life.Err()
 	}
+	n.fetching.Store(uint64(at.Index))
+	defer n.fetching.Store(0)
 	log, err := n.fetchHistory(at)
 	for attempt := 1; err != nil && attempt < historyAttempts; attempt++ {
 		log, err = n.fetchHistory(at)
@@ -88,8 +90,6 @@ func (n *Node) fetchHistory(head juno.Pos) (*wal.Log, error) {
 	if err := os.RemoveAll(path); err != nil {
 		return nil, err
 	}
-	n.fetching.Store(uint64(head.Index))
-	defer n.fetching.Store(0)
 	_, err := restore.Run(n.life, path, restore.Options{
 		Cluster: source, Import: embedded.ImportOptions{Pinned: n.options.Cluster},
 		Warn:    func(text string) { n.log.Warn(text) },

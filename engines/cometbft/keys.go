@@ -85,6 +85,19 @@ type voter struct {
 	node *Node
 	mu   sync.Mutex
 	file *privval.FilePV
+	// anonymous makes the next GetPubKey return the key of no validator: see newVoter.
+	anonymous bool
+}
+
+// newVoter returns the signer for comet.NewNode, which asks for the key once to see if the others
+// can decide without this node. If not, it skips block sync and fetches a block per round trip. It
+// rounds a third of the power down, and so believes that of four or five voters.
+func newVoter(n *Node, file *privval.FilePV) *voter {
+	members := n.prefix.Config()
+	if n.options.Known.Epoch > members.Epoch {
+		members = n.options.Known
+	}
+	return &voter{node: n, file: file, anonymous: members.Faulty() > 0}
 }
 
 // use makes the file sign with the key for a height. The caller holds mu.
@@ -100,6 +113,10 @@ func (v *voter) use(height int64) {
 func (v *voter) GetPubKey() (crypto.PubKey, error) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
+	if v.anonymous {
+		v.anonymous = false
+		return publicKey(juno.PublicKey{}), nil
+	}
 	v.use(v.node.done.Load() + 1)
 	return v.file.GetPubKey()
 }

@@ -42,3 +42,20 @@ func TestBehind(t *testing.T) {
 		}
 	})
 }
+
+func TestVotersAtOtherHeightsStallWrites(t *testing.T) {
+	c := &juno.EpochConfig{Voters: []juno.Member{{ID: 1}, {ID: 2}, {ID: 3}, {ID: 4}}}
+	for h, want := range map[[4]int64]bool{
+		{50, 60, 60, 60}:  false,
+		{50, 61, 61, 0}:   true,
+		{0, 2, 2, 2}:      true,  // block sync
+		{50, 50, 50, 900}: false, // one may lie
+		{50, 50, 50, 0}:   false,
+		{50, 50, 8, 0}:    true,
+	} {
+		got := apart(c, 1, map[juno.NodeID]int64{1: h[0], 2: h[1], 3: h[2], 4: h[3]})
+		if (got != "") != want {
+			t.Errorf("at heights %v: %q", h, got)
+		}
+	}
+}

@@ -226,7 +226,7 @@ func (n *Node) start(home string) error {
 	fitGossip(c, len(n.options.Known.Voters)-1)
 	n.fitListen(c)
 	c.Mempool.Broadcast = false // the forwarder does that
-	n.comet, err = comet.NewNode(c, &voter{node: n, file: file}, peerKey,
+	n.comet, err = comet.NewNode(c, newVoter(n, file), peerKey,
 		proxy.NewConnSyncLocalClientCreator(n),
 		func() (*types.GenesisDoc, error) { return n.chain.document, nil }, provide,
 		comet.DefaultMetricsProvider(c.Instrumentation), logger{n.log, n.failUnlessStopped},

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/cometbft/cometbft/p2p"
+	"github.com/cometbft/cometbft/types"
 
 	"juno"
 	"juno/cluster"
@@ -53,6 +54,9 @@ func (n *Node) Status() cluster.Status {
 	s.Recalling = n.syncing(s.Config)
 	s.Behind = s.Reachable && (s.Recalling || n.notary.progress.behind())
 	s.Stalled, s.Fetching = n.stalled(), juno.Index(n.fetching.Load())
+	if s.Reachable && s.Stalled == "" {
+		s.Stalled = apart(s.Config, s.ID, n.voterHeights())
+	}
 	return s
 }
 
@@ -78,6 +82,45 @@ func (n *Node) stalled() string {
 		}
 	}
 	return text
+}
+
+// heightsApartMax is how many blocks a node may lack and still count as deciding with the others.
+const heightsApartMax = 10
+
+// voterHeights returns the heights that this node and its peers vote at. A node in block sync
+// votes at none, and has 0.
+func (n *Node) voterHeights() map[juno.NodeID]int64 {
+	all := map[juno.NodeID]int64{}
+	n.comet.Switch().Peers().ForEach(func(p p2p.Peer) {
+		who, _ := p.Get(introductionKey).(introduction)
+		if state, ok := p.Get(types.PeerStateKey).(interface{ GetHeight() int64 }); ok {
+			all[who.node] = state.GetHeight()
+		}
+	})
+	if !n.comet.ConsensusReactor().WaitSync() {
+		all[n.options.ID] = n.done.Load() + 1
+	}
+	return all
+}
+
+// apart says why a node cannot decide the next block with the voters at some heights, or "".
+// Entries do not show that, because most blocks may be empty.
+func apart(c *juno.EpochConfig, id juno.NodeID, heights map[juno.NodeID]int64) string {
+	ahead, behind := 0, 0
+	for _, m := range c.Voters {
+		if lead := heights[m.ID] - heights[id]; lead > heightsApartMax {
+			ahead++
+		} else if lead < -heightsApartMax {
+			behind++
+		}
+	}
+	switch {
+	case heights[id] == 0 || ahead > c.Faulty():
+		return "the node is catching up with the others' blocks"
+	case behind > c.Faulty():
+		return "too many voters are down or catching up"
+	}
+	return ""
 }
 
 // keepBeating sends heartbeats until ctx ends. The status also changes by their absence.
