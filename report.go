@@ -96,6 +96,8 @@ type NodeReport struct {
 	// CommitLatencyMicros is the median time from the submission of a command at this node to its
 	// result, over the newest ones; 0: not measured.
 	CommitLatencyMicros int64
+	// Engine is the setting engine; empty: not reported.
+	Engine string
 }
 
 // HistoryReport says which entries a node holds. It is zero if the node does not report that.
@@ -268,7 +270,7 @@ func (r *NodeReport) fields() []reportField {
 		{"inodes low", &r.InodesLow},
 		{"clock offset ms", &r.ClockOffsetMillis},
 	}, r.Storage.fields(), []reportField{{"deadlines held", &r.DeadlinesHeld}}, r.History.fields(),
-		[]reportField{{"commit latency us", &r.CommitLatencyMicros}})
+		[]reportField{{"commit latency us", &r.CommitLatencyMicros}, {"engine", &r.Engine}})
 }
 
 func (h *HistoryReport) fields() []reportField {

@@ -38,6 +38,14 @@ func (i internals) CheckWritable() error {
 	return nil
 }
 
+// OverdueRemedy says how an operator gets passed deadlines into the log.
+func (i internals) OverdueRemedy() string {
+	if !i.l.mayComplete() {
+		return "start the ledger's nodes"
+	}
+	return "run `juno snapshot create " + i.l.dir.Path + "`"
+}
+
 // Client returns a client of a reader, which submits to the directory's node in another process.
 func (i internals) Client(name string, key juno.PrivateKey, to submitter) *Client {
 	return &Client{

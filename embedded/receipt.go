@@ -114,7 +114,7 @@ func (l *Ledger) overdueHint(index juno.Index) string {
 		return ""
 	}
 	return "; deadlines of pending entries have passed, and the log does not have their outcome " +
-		"yet. To record it, run `juno snapshot create " + l.dir.Path + "`"
+		"yet. To record it, " + internals{l}.OverdueRemedy()
 }
 
 // stepClient stands for the client in the answer about an entry that no client has sent. The

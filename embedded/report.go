@@ -42,7 +42,7 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 		QueuedJobs:     status.QueuedJobs, FramesDropped: status.Dropped,
 		LogBytes: log, StateBytes: state, SnapshotBytes: snapshots,
 		DiskFreeBytes: l.DiskFreeBytes(), InodesLow: inodes.Low(l.dir.Path), Work: status.Work,
-		Rules: int(rules), RulesMax: int(juno.RulesVersion()),
+		Rules: int(rules), RulesMax: int(juno.RulesVersion()), Engine: l.settings.Engine,
 		Stalled: status.Stalled, Voters: len(status.Config.Voters), Quorum: status.Config.Quorum(),
 	}
 	r.ClockOffsetMillis = int64(status.ClockOffset)

@@ -41,7 +41,7 @@ func (l *Ledger) Snapshot(ctx context.Context, progress juno.Progress) (juno.Sna
 	if err := scope.Refuse(ctx, "a snapshot"); err != nil {
 		return juno.SnapshotInfo{}, err
 	}
-	signsPassively := l.repairs && takeover.IsBackup(l.fsys, l.dir.Path)
+	signsPassively := l.repairs && (takeover.IsBackup(l.fsys, l.dir.Path) || !l.log.ownEngine)
 	if l.readOnly && !signsPassively {
 		return juno.SnapshotInfo{}, l.notWritable()
 	}

@@ -6,11 +6,11 @@ import (
 	"flag"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"juno"
 	"juno/client"
+	"juno/datadir"
 	"juno/internal/cli"
 	"juno/internal/keys/cosign"
 	"juno/internal/keys/enrol"
@@ -140,7 +140,7 @@ func (m *membershipCall) submit(
 	if m.Action == cosign.NodeAdd || m.Action == cosign.NodeRecover {
 		peers := k.Nodes(ctx)
 		m.comet = slices.ContainsFunc(peers, func(n client.NodeStatus) bool {
-			return strings.HasPrefix(n.Report.Version, "juno-comet ")
+			return n.Report.Engine != "" && n.Report.Engine != datadir.OwnEngine
 		})
 		if change.Home != nil {
 			if err := inheritRetention(c, change.Home, k.Members(), peers); err != nil {

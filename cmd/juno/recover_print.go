@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 
 	"juno"
@@ -43,7 +44,7 @@ func printHead(c cli.Console, dir *datadir.Directory, h *recovery.Head, all []*s
 	backups, otherEngine := "", false
 	for _, s := range all {
 		damaged, held = max(damaged, s.Damaged), max(held, s.Held)
-		otherEngine = otherEngine || s.Engine != "" && s.Engine != datadir.OwnEngine
+		otherEngine = otherEngine || hasOtherEngine(s)
 		if s.TailLost {
 			backups += fmt.Sprintf(" %s counts as a backup.", s.Source)
 		}
@@ -75,6 +76,9 @@ func printRecovery(
 	c cli.Console, dir *datadir.Directory, p *successor.Plan, sources []*successor.Source,
 ) {
 	printHead(c, dir, p.Head, sources)
+	if slices.ContainsFunc(sources, hasOtherEngine) {
+		fmt.Fprintln(c.Err, "note: a recovered ledger leaves CometBFT, and runs with juno server")
+	}
 	fmt.Fprintf(c.Out, "old ledger: %s\nnew ledger: %s\n", dir.Genesis.ID(), p.Genesis.ID())
 	for i, r := range p.Nodes {
 		fmt.Fprintf(c.Out, "  %s is %s at %s, %s\n", juno.NodeID(i+1), r.Name,
@@ -146,4 +150,8 @@ func printLost(ctx context.Context, c cli.Console, r *juno.Recovery, s *successo
 			"recovery at %s\n", s.Source, lost.Time, r.Time)
 	}
 	return err
+}
+
+func hasOtherEngine(s *successor.Source) bool {
+	return s.Engine != "" && s.Engine != datadir.OwnEngine
 }

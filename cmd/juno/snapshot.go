@@ -88,28 +88,15 @@ func setupExportLedger(set *flag.FlagSet) cli.Action {
 	}
 }
 
-func createSnapshot(ctx context.Context, c cli.Console, words []string) (err error) {
-	ledger, err := openForSnapshot(ctx, c, words[0])
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, ledger.Close()) }()
+func createSnapshot(ctx context.Context, c cli.Console, words []string) error {
 	bar := shell.NewProgressBar(c.Err, "writing a snapshot")
-	info, err := ledger.Snapshot(ctx, bar.Report)
+	info, err := backend.Snapshot(ctx, backendOptions(c), words[0], bar.Report)
 	bar.Stop()
 	if err != nil {
 		return err
 	}
 	printSnapshot(c, info)
 	return nil
-}
-
-// openForSnapshot starts the node, which records passed deadlines, except in a backup.
-func openForSnapshot(ctx context.Context, c cli.Console, path string) (*embedded.Ledger, error) {
-	if backend.IsBackup(path) {
-		return backend.OpenRepairing(ctx, backendOptions(c), path, nil)
-	}
-	return openLedger(c, path)
 }
 
 func printSnapshot(c cli.Console, s juno.SnapshotInfo) {

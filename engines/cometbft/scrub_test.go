@@ -12,8 +12,10 @@ import (
 	"juno/archive"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/serve/backend"
 	"juno/internal/test/testcluster"
 	"juno/objects"
+	"juno/verify/files"
 	"juno/vfs"
 	"juno/wal"
 )
@@ -136,5 +138,20 @@ func TestScrubRepairsFromArchive(t *testing.T) {
 	}
 	if _, err := d.Receipt(t.Context(), 1); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestSnapshotOfAStoppedNode(t *testing.T) {
+	_, d := newMarked(t)
+	path, head := d.path, d.Head().Index
+	if err := d.Close(); err != nil {
+		t.Fatal(err)
+	}
+	info, err := backend.Snapshot(t.Context(), backend.Options{Err: t.Output()}, path, nil)
+	if err != nil || info.Index != head {
+		t.Fatalf("a snapshot at %d, want %d: %v", info.Index, head, err)
+	}
+	if v, err := files.Directory(t.Context(), path, files.Options{}); err != nil || !v.Verified() {
+		t.Errorf("%+v, %v", v, err)
 	}
 }

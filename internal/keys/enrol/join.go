@@ -131,8 +131,8 @@ func (j *joining) plan(file string) error {
 	for _, other := range j.steps {
 		switch {
 		case k.role == juno.RoleNode || other.Role == juno.RoleNode:
-			return errors.New("a node's key needs a directory of its own: join once with that " +
-				"key, and once more, into another directory, with the others")
+			return errors.New("a node's key needs a directory of its own: join with that key " +
+				"alone. A second join can add the client key of its gateway there")
 		case other.Public == k.Public:
 			return fmt.Errorf("duplicate key: %s and %s", other.File, file)
 		case other.Name == k.name && kindOf(other.Role) == kindOf(k.role):

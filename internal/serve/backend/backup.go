@@ -3,10 +3,13 @@ package backend
 import (
 	"context"
 	"errors"
+	"os"
 	"slices"
 
 	"juno"
+	"juno/datadir"
 	"juno/db/state"
+	"juno/embedded"
 	"juno/internal/command/typed"
 	"juno/internal/query"
 	"juno/internal/storage/takeover"
@@ -47,15 +50,31 @@ func observeAll(
 	return all, nil
 }
 
-// snapshotBackup writes a snapshot without starting the node.
-func snapshotBackup(
-	ctx context.Context, o Options, path string, progress juno.Progress,
-) (juno.SnapshotInfo, error) {
-	ledger, err := OpenRepairing(ctx, o, path, nil)
+// staysStopped reports whether this program must not start a directory's node, or cannot.
+func staysStopped(path string) bool {
+	dir, err := datadir.Open(path)
 	if err != nil {
-		return juno.SnapshotInfo{}, err
+		return false
 	}
-	info, err := ledger.Snapshot(ctx, progress)
+	settings, err := dir.Settings(os.LookupEnv)
+	return IsBackup(path) || err == nil && settings.Engine != datadir.OwnEngine
+}
+
+// Snapshot writes a snapshot of a directory. Where it can start the node, that first records the
+// deadlines that have passed.
+func Snapshot(
+	ctx context.Context, o Options, path string, progress juno.Progress,
+) (info juno.SnapshotInfo, err error) {
+	var ledger *embedded.Ledger
+	if staysStopped(path) {
+		ledger, err = OpenRepairing(ctx, o, path, nil)
+	} else {
+		ledger, err = OpenLedger(o, path)
+	}
+	if err != nil {
+		return info, err
+	}
+	info, err = ledger.Snapshot(ctx, progress)
 	return info, errors.Join(err, ledger.Close())
 }
 

@@ -10,6 +10,7 @@ import (
 	"juno/embedded"
 	"juno/internal/query"
 	"juno/internal/storage/copymark"
+	"juno/internal/sys/inside"
 	"juno/internal/sys/optional"
 	"juno/vfs"
 )
@@ -35,7 +36,7 @@ func WarnOverdue(o Options, reader *embedded.Ledger) (bool, error) {
 	path, head := reader.Directory().Path, reader.Head()
 	shown := "Queries show them expired or captured, as the next write will record them. " +
 		"Receipts, exports and audit packages have them as pending until then. " +
-		"To record them now, run `juno snapshot create " + path + "`"
+		"To record them now, " + reader.Internal(inside.Key{}).OverdueRemedy()
 	if IsCopy(path) {
 		shown = fmt.Sprintf("%s is a copy, so it is read as it was at %s, with them pending. "+
 			"Its first write will expire or capture them", path, head.Time)

@@ -161,8 +161,8 @@ func (s *Session) Verify(
 
 // Snapshot implements shell.Ledger.
 func (s *Session) Snapshot(ctx context.Context, progress juno.Progress) (juno.SnapshotInfo, error) {
-	if s.dir.passive() {
-		return snapshotBackup(ctx, s.dir.options, s.dir.path, progress)
+	if s.dir != nil && !s.dir.started && staysStopped(s.dir.path) {
+		return Snapshot(ctx, s.dir.options, s.dir.path, progress)
 	}
 	b, err := s.writing()
 	if err != nil {
