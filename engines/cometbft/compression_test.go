@@ -92,3 +92,31 @@ func TestCompressedChannelsCarryFullPackets(t *testing.T) {
 		}
 	}
 }
+
+// No frame unpacks beyond the limit of its channel, and every transaction within it arrives.
+func FuzzCompressedFrame(f *testing.F) {
+	const id, limit = mempool.MempoolChannel, 4096
+	c := compressedChannel{&p2p.ChannelDescriptor{
+		ID: id, RecvMessageCapacity: limit, MessageType: &protomem.Message{},
+	}}
+	send := func(tx []byte) p2p.Envelope {
+		plain := p2p.Envelope{ChannelID: id, Message: &protomem.Txs{Txs: [][]byte{tx}}}
+		return compress(channelPeer{channel: id | compressedBit}, plain)
+	}
+	for _, size := range []int{0, 100, limit - 8, 100 * limit} {
+		frame := send(make([]byte, size)).Message.(*gogotypes.BytesValue).Value
+		f.Add(frame)
+		f.Add(slices.Concat(frame, frame))
+	}
+	f.Fuzz(func(t *testing.T, b []byte) {
+		r := &txReactor{}
+		err := c.receive(r, p2p.Envelope{Message: &gogotypes.BytesValue{Value: b}})
+		if n := len(slices.Concat(r.txs...)); n > limit || err != nil && r.txs != nil {
+			t.Fatalf("received %d bytes, %v", n, err)
+		}
+		b = b[:min(len(b), limit-8)]
+		if err := c.receive(r, send(b)); err != nil || !bytes.Equal(r.txs[0], b) {
+			t.Fatalf("%x has arrived as %x, %v", b, r.txs, err)
+		}
+	})
+}
