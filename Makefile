@@ -423,6 +423,13 @@ heal: setup
 sql-differential: setup-clients
 	go test -count=1 -timeout 0 -v -run 'TestGenerated$$' ./internal/sql/oracle -queries $(QUERIES) -seed $(SEED)
 
+# Compare QUERIES generated statements in each dialect with the program of the last release.
+sql-released: setup
+	old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive 52fd91d | tar -x -C "$$old" && \
+		go -C "$$old" build -o released ./cmd/juno && go build -o "$$old/current" ./cmd/juno && \
+		go test -count=1 -timeout 0 -v -run AgainstRelease ./internal/sql/oracle -queries $(QUERIES) \
+			-seed $(SEED) -programs "$$old/released,$$old/current"
+
 # Compare generated joins with the fast paths off, and with the nodes of the last release.
 joins: setup
 	go test -count=1 -timeout 0 -run 'KeepJoinedRows$$' ./db -audit-ledgers 100 -audit-queries 1000 -audit-seed $(SEED)

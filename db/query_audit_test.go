@@ -32,8 +32,6 @@ var eagerLimits = vector.Eager
 // comparedEngines are one with the fast paths, and one that only looks up rows in the log.
 type comparedEngines struct {
 	fast, plain *sql.Engine
-	unhashed    *sql.Engine // is fast without hash tables and stored sides; may be nil
-	tolerated   *int        // counts the statements that only differsAsReleased accepts
 }
 
 // comparisonWarning matches the warnings that depend on which rows are compared, and so on the
@@ -98,12 +96,7 @@ func (e comparedEngines) check(ctx context.Context, t *testing.T, text, writes s
 		got, want = comparisonWarning.ReplaceAllString(got, ""),
 			comparisonWarning.ReplaceAllString(want, "")
 	}
-	switch {
-	case got == want:
-	case e.differsAsReleased(ctx, fast, got, want, err):
-		*e.tolerated++
-		t.Logf("differs as on released nodes (%v): %s", err, text)
-	default:
+	if got != want {
 		for line := range strings.Lines(got) { // to show the first rows that differ
 			if !strings.HasPrefix(want, line) {
 				break
@@ -363,7 +356,7 @@ func TestAuditQueriesReadLittleOfTheLog(t *testing.T) {
 	w := auditBooks(0, 4500)
 	l, _, log := countedLedger(t, w)
 	limits := vector.LimitsOf(l)
-	limits.RowsMin, limits.WindowScans = 32, 32
+	limits.RowsMin = 32
 	e := newComparedEngines(t, l, limits)
 	query(t, e.fast, "SELECT count(*) FROM postings") // which waits for the blocks
 	const changes = "SELECT (SELECT count(*) FROM account_changes c WHERE c.account = a.name) " +
@@ -456,7 +449,7 @@ func TestPlansDoNotDependOnEarlierRuns(t *testing.T) {
 	first := query(t, early, text)
 	mustApply(t, l, w.log.entries[8:]...)
 	got, want := query(t, early, text), query(t, mustEngine(t, l), text)
-	if !slices.Equal(got, want) || slices.Equal(first, want) {
+	if !slices.Equal(got, want) || !slices.Equal(first, want) {
 		t.Errorf("%q at first, then %q; a new engine has %q", first, got, want)
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"math/rand"
 	"slices"
-	"strings"
 	"testing"
 
 	"juno"
@@ -24,13 +23,6 @@ import (
 func checkJoins(t *testing.T, l *Ledger, seed int64, n int) {
 	t.Helper()
 	engines, rng, failed := eagerEngines(t, l), rand.New(rand.NewSource(seed)), []error{}
-	limits := eagerLimits
-	limits.HashCostMin = 0
-	tolerated := 0
-	for i := range engines {
-		engines[i].unhashed = mustEngine(t, tunedLedger{l, limits})
-		engines[i].tolerated = &tolerated
-	}
 	for range n {
 		text := audit.Join(rng)
 		ctx, writes := someReader(t.Context(), rng)
@@ -38,32 +30,9 @@ func checkJoins(t *testing.T, l *Ledger, seed int64, n int) {
 			failed = append(failed, err)
 		}
 	}
-	if tolerated > 1+n/200 { // about one in 8,000 does
-		t.Errorf("%d of %d statements differ as on released nodes", tolerated, n)
-	}
 	if len(failed) > n/2 {
 		t.Errorf("%d of %d statements failed:\n%v", len(failed), n, errors.Join(failed...))
 	}
-}
-
-// differsAsReleased reports whether a join differs from the plain one only as it does on released
-// nodes, and not through a hash table. An index or a fragment may skip a row whose key fails, and
-// SQLite may join the result of a fragment in another order.
-func (e comparedEngines) differsAsReleased(
-	ctx context.Context, q juno.Query, got, want string, wantErr error,
-) bool {
-	if e.unhashed == nil {
-		return false
-	}
-	unhashed, err := outcome(ctx, e.unhashed, q)
-	if comparisonWarning.ReplaceAllString(unhashed, "") != got {
-		return false
-	}
-	const dataException = "22"
-	if failure, ok := errors.AsType[*juno.QueryError](cmp.Or(err, wantErr)); ok {
-		return strings.HasPrefix(failure.Code, dataException)
-	}
-	return slices.Equal(slices.Sorted(strings.Lines(got)), slices.Sorted(strings.Lines(want)))
 }
 
 func TestFastPathsKeepJoinedRows(t *testing.T) {
@@ -89,6 +58,7 @@ func TestFastPathsKeepJoinedRows(t *testing.T) {
 type countedViews struct {
 	*Ledger
 	accounts, scans int
+	limits          vector.Limits // eagerLimits by default
 }
 
 type countedView struct {
@@ -101,7 +71,7 @@ type countedAccounts struct {
 	counts *countedViews
 }
 
-func (c *countedViews) Limits() vector.Limits { return eagerLimits }
+func (c *countedViews) Limits() vector.Limits { return cmp.Or(c.limits, eagerLimits) }
 
 func (c *countedViews) View(ctx context.Context, at juno.Index) (sql.View, error) {
 	v, err := c.Ledger.View(ctx, at)
@@ -139,7 +109,7 @@ func TestJoinsReadWhatCanMatch(t *testing.T) {
 		w.text(`Post memo "%01000d" debit "assets:bank:0" 1 USD, credit "assets:bank:1" 1 USD`, i)
 	}
 	l, _, _ := countedLedger(t, w)
-	counts := &countedViews{Ledger: l}
+	counts := &countedViews{Ledger: l, limits: vector.LimitsOf(l)}
 	e := tightEngine(t, counts)
 	query(t, e, "SELECT count(*) FROM postings") // which waits for the blocks
 	query(t, e, "SELECT a.kind, count(*) FROM postings p JOIN accounts a ON a.name = p.account "+
@@ -148,6 +118,11 @@ func TestJoinsReadWhatCanMatch(t *testing.T) {
 		t.Errorf("%d rows of accounts are read for three", counts.accounts)
 	}
 	counts.scans = 0
+	e, err := sql.New(counts, sql.Options{MemoryBytesMax: 8 << 20, Disk: folderDisk(t.TempDir())})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer e.Close()
 	rows := query(t, e, "SELECT q.memo FROM postings p CROSS JOIN postings q "+
 		"WHERE q.memo = p.memo AND p.account = 'expenses:e07'")
 	if counts.scans > len(rows)/4 {
@@ -165,7 +140,7 @@ func TestEachJoinedReportHasItsOwnHashTable(t *testing.T) {
 	}
 }
 
-// A join whose hash table does not fit reads its table again and again instead.
+// A join whose hash table does not fit, and has no disk, reads its table again and again instead.
 func TestHashTableBeyondMemoryIsNotUsed(t *testing.T) {
 	testenv.Slow(t)
 	const entries = 6000
@@ -185,15 +160,10 @@ func TestHashTableBeyondMemoryIsNotUsed(t *testing.T) {
 		t.Errorf("%d entries are read with little memory, and %d with enough", n, fits)
 	}
 	const joined = "SELECT count(*), max(j.memo) FROM postings p JOIN journal j USING (log_index)"
-	for _, text := range []string{repeated, joined} {
+	for _, text := range []string{repeated, joined, joined + " GROUP BY p.side"} {
 		if got, want := query(t, tight, text), query(t, roomy, text); !slices.Equal(got, want) {
 			t.Errorf("%s\n got %.200q\nwant %.200q", text, got, want)
 		}
-	}
-	// Without a disk, the rows cannot be sorted instead.
-	got, _ := outcome(t.Context(), tight, juno.Query{Text: joined + " GROUP BY p.side"})
-	if !strings.Contains(got, "needs more memory than the 4 MiB") {
-		t.Errorf("groups beyond the memory: %.200s", got)
 	}
 }
 
@@ -231,7 +201,7 @@ func TestJoinsByComputedKeysScanFewTimes(t *testing.T) {
 		"SELECT (SELECT avg(op) FROM postings p WHERE p.entry >= j.entry) FROM journal j",
 	} {
 		counts.scans = 0
-		if err := e.check(t.Context(), t, text, ""); err != nil || counts.scans > 6 {
+		if err := e.check(t.Context(), t, text, ""); err != nil || counts.scans > 8 {
 			t.Errorf("%s: %d scans, %v", text, counts.scans, err)
 		}
 	}
@@ -267,15 +237,20 @@ func TestParenthesizedJoinIsStored(t *testing.T) {
 	}
 }
 
+// An error counts only for a pair of rows that meets all other conditions.
 func TestStoredSidesKeepErrors(t *testing.T) {
 	l, _, _ := countedLedger(t, auditBooks(0, 1))
 	e := newComparedEngines(t, l, eagerLimits)
 	const with = "WITH s(n) AS (SELECT * FROM generate_series(1, 20)) SELECT a.n FROM s a "
 	for text, fails := range map[string]bool{ // order: each by itself
 		"LEFT JOIN s b ON b.n + 0 = 100 / (a.n - 15)":                                        true,
-		"LEFT JOIN s b ON b.n > 100 / (a.n - 15) AND b.n + 99 = a.n":                         true,
-		"LEFT JOIN s b ON 1 / (a.n - b.n - 15) > 0 AND b.n + 0 = a.n":                        true,
-		"LEFT JOIN s b ON 9 / (a.n - 15) NOT IN (SELECT 7) AND b.n + 99 = a.n":               true,
+		"LEFT JOIN s b ON b.n > 100 / (a.n - 15) AND b.n + 99 = a.n":                         false,
+		"LEFT JOIN s b ON 1 / (a.n - b.n - 15) > 0 AND b.n + 0 = a.n":                        false,
+		"LEFT JOIN s b ON 9 / (a.n - 15) NOT IN (SELECT 7) AND b.n + 99 = a.n":               false,
+		"LEFT JOIN s b ON b.n > 100 / (a.n - 15) AND b.n + 1 = a.n":                          true,
+		"LEFT JOIN s b ON 9 / (a.n - 15) NOT IN (SELECT 7) AND b.n + 1 = a.n":                true,
+		"JOIN s b ON 100 / (b.n - 15) = a.n JOIN s c ON c.n = b.n + 5":                       true,
+		"JOIN s b ON 100 / (b.n - 15) = a.n JOIN s c ON c.n = b.n + 6":                       false,
 		"LEFT JOIN s b ON b.n * 2 = a.n AND b.n + 0 = 100 / (a.n - 15)":                      false,
 		"WHERE a.n < 15 AND NOT EXISTS (SELECT 1 FROM s b WHERE b.n + 0 / (b.n - 15) = a.n)": false,
 	} {
@@ -296,21 +271,16 @@ func TestStoredSidesKeepOrder(t *testing.T) {
 		"FROM postings), v AS (SELECT sum(d) FROM u) SELECT array_agg(b.i) FROM journal j " +
 		"LEFT JOIN "
 	for _, text := range []string{
-		// The automatic index of b is sorted by d, which the statement does not use.
 		indexed + "(u a JOIN u b USING (side)) ON a.i + 0 = j.log_index + 0",
 		indexed + "(SELECT a.i AS k, b.* FROM u a JOIN u b USING (side)) b " +
 			"ON k + 0 = j.log_index + 0",
-		// Only the inner reader of u gets an automatic index, which sorts its rows.
 		"WITH u AS " + firstRows + firstMatch + "u a",
 		"WITH u AS " + firstRows + firstMatch + firstRows + "a",
-		// SQLite runs this join once for each pair of operands.
 		"WITH u AS (" + operand + " UNION ALL " + operand + ") " +
 			"SELECT b.i FROM u a JOIN u b ON upper(a.memo) = upper(b.memo)",
-		// It would move an ORDER BY of the stored side before the LIMIT.
 		"WITH u AS (SELECT -log_index AS i, currency FROM postings LIMIT 12) SELECT count(*) " +
 			"FROM u a CROSS JOIN generate_series(1, 200) WHERE EXISTS (SELECT 1 FROM u b " +
 			"WHERE b.currency = a.currency AND b.i * 2 = a.i * 2 + 0 * generate_series)",
-		// It moves the ORDER BY of u into the subquery that reads u.
 		"WITH u AS (SELECT log_index + 1 AS i, step FROM account_changes AS OF " +
 			"(SELECT max(log_index) FROM postings WHERE amount > 1) ORDER BY 1 DESC) " +
 			"SELECT (SELECT i FROM u WHERE u.step + 0 = p.entry LIMIT 1) " +

@@ -220,7 +220,10 @@ func TestJoinUsesColumns(t *testing.T) {
 	const text = "SELECT c.client, count(*), sum(t.amount) FROM transfers t JOIN commands c " +
 		"ON c.log_index = t.log_index WHERE c.status = 'applied' GROUP BY c.client"
 	checkQueries(t, e, []queryCase{{text, "alice|5000|5000"}})
-	plan := strings.Join(query(t, e, "EXPLAIN "+text), "\n")
+	const grouped = "SELECT c.scale IS NULL, count(*), sum(t.amount) FROM transfers t " +
+		"LEFT JOIN currencies c ON c.name = t.currency || '?' GROUP BY 1"
+	checkQueries(t, e, []queryCase{{grouped, "1|5000|5000"}})
+	plan := strings.Join(query(t, e, "EXPLAIN "+grouped), "\n")
 	if !strings.Contains(plan, "USE COLUMNS OF transfers (group)") {
 		t.Errorf("the plan is\n%s", plan)
 	}

@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"juno/internal/access/scope"
-	"juno/internal/sql/emit"
 )
 
 // A reader with a scope gets the rows that its View leaves it (docs/PRIVACY.md). The engine only
@@ -29,29 +28,21 @@ var accessOf = declare(map[access]string{
 		balance_sheet_by income_statement_by trial_balance_for account_changes pending_changes
 		open_items balance balance_currency fixed hopper restatements closing_postings conversions`,
 	accessPublic: `generate_series tables columns json_each json_tree
-		index_at last_index sha256 ed25519_verify regexp like like_case glob instr`,
+		index_at last_index sha256 ed25519_verify regexp like like_case glob instr is_like
+		is_not_like is_ilike is_not_ilike mask_index ||`,
 	accessRefused: scope.Refused,
 })
 
 func declare(names map[access]string) func(string) access {
-	byName := map[string]access{
-		prefixHint.Native: accessPublic, maskIndex.Native: accessPublic,
-		countRanked.Native: accessPublic,
-	}
-	for name := range likeOperators { // order: each has its own name
-		byName[name] = accessPublic
-	}
-	for a, list := range names { // order: likewise
+	byName := map[string]access{}
+	for a, list := range names { // order: each has its own names
 		for _, name := range strings.Fields(list) {
 			byName[name] = a
 		}
 	}
 	return func(name string) access {
-		if isContractTable(name) || strings.HasPrefix(name, resultPrefix) {
+		if isContractTable(name) {
 			return accessFiltered
-		}
-		if emit.IsSite(name) { // it computes its rows from its arguments
-			return accessPublic
 		}
 		return byName[name]
 	}

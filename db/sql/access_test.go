@@ -7,8 +7,8 @@ func TestEveryTableAndFunctionIsDeclaredForLimitedReaders(t *testing.T) {
 	for _, table := range catalog() {
 		names = append(names, table.name)
 	}
-	for _, s := range scalars() {
-		names = append(names, s.name)
+	for name := range scalars {
+		names = append(names, name)
 	}
 	for _, name := range names {
 		if accessOf(name) == accessUndeclared {

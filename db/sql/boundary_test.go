@@ -6,14 +6,11 @@ import (
 	"testing/synctest"
 	"time"
 
-	"modernc.org/libc"
+	"juno/internal/sql/types"
 
 	"juno"
-	"juno/internal/sql/emit"
-	"juno/internal/sql/heap"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/resolve"
-	"juno/internal/sys/budget"
 )
 
 func TestExponentBoundary(t *testing.T) {
@@ -37,25 +34,21 @@ func TestRowsBoundary(t *testing.T) {
 	}
 }
 
+// A sort spills once it has a quarter of the statement's memory.
 func TestSpillBoundary(t *testing.T) {
 	e := newLedger().engine(t, Options{Disk: newTestDisk(t)})
-	tls := libc.NewTLS()
-	defer tls.Close()
-	r := &run{options: &e.options}
-	r.memory, r.disk = &budget.Account{}, e.disk
-	r.memory.Begin(nil, e.options.statementBytes(), nil)
-	defer r.memory.End()
-	heap.Open(tls, r.memory)
-	defer heap.Close(tls)
-	f := &temporaryFile{tls: tls, run: r}
-	if err := f.write(make([]byte, 32<<20), 0); err != nil || r.onDisk != 0 {
-		t.Errorf("32 MiB: %d bytes on disk, %v", r.onDisk, err)
-	}
-	if err := f.write([]byte{1}, 32<<20); err != nil || r.onDisk == 0 {
-		t.Errorf("one byte more: %d bytes on disk, %v", r.onDisk, err)
-	}
-	if err := f.close(); err != nil {
-		t.Error(err)
+	for megabytes, spills := range map[int]bool{31: false, 33: true} {
+		rows, err := e.Query(t.Context(), juno.Query{
+			Text: "SELECT randomblob(1048576) FROM generate_series(1, ?) ORDER BY -value",
+			Args: juno.Args(juno.IntegerValue(int64(megabytes))),
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if onDisk := rows.(*answer).run.onDisk; onDisk > 0 != spills {
+			t.Errorf("%d MiB: %d bytes on disk", megabytes, onDisk)
+		}
+		rows.Close()
 	}
 }
 
@@ -63,7 +56,7 @@ func TestSpillBoundary(t *testing.T) {
 func TestFreeSpaceBoundary(t *testing.T) {
 	for free, ok := range map[int64]bool{diskLookBytes: true, diskLookBytes - 1: false} {
 		d := &diskUse{Disk: diskWithFree{free: free}, bytesMax: diskBytesMaxDefault}
-		if err := d.take(blockBytes, 0); (err == nil) != ok {
+		if err := d.take(quotaBytes, 0); (err == nil) != ok {
 			t.Errorf("%d bytes free: %v", free, err)
 		}
 	}
@@ -103,9 +96,8 @@ func TestStatementTimeBoundary(t *testing.T) {
 func TestDocumentedLimits(t *testing.T) {
 	for i, c := range [][2]int{
 		{parse.StatementBytesMax, 1 << 20},
-		{emit.TextBytesMax, 4 << 20},
-		{valueBytesMax, 8 << 20},
-		{columnsMax, 500},
+		{types.TextBytesMax, 8 << 20},
+		{resolve.ColumnsMax, 500},
 		{parse.ExprDepthMax, 200},
 		{parse.ChainMax, 500},
 		{parse.WithTermsMax, 100},

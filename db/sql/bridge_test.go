@@ -99,16 +99,20 @@ func TestBridge(t *testing.T) {
 		},
 
 		// What SQLite cannot do exactly.
-		{"SELECT count(*) OVER (ORDER BY amount RANGE 1 PRECEDING) FROM transfers", "0A000"},
+		{"SELECT count(*) OVER (ORDER BY amount RANGE 1 PRECEDING) FROM transfers", "1 1 1 1"},
 		{
 			"SELECT count(*) OVER (ORDER BY date RANGE '1 mon' PRECEDING) FROM transfers",
 			"4 4 4 4",
 		},
-		{inPostgres + "SELECT (SELECT 1 WHERE count(l.hash) > 0) FROM log l", "0A000"},
-		{"SELECT 1 FROM log l LEFT JOIN (log a JOIN abs(l.log_index) ON true) ON true", "0A000"},
+		{inPostgres + "SELECT (SELECT 1 WHERE count(l.hash) > 0) FROM log l", "1"},
 		{
-			"SELECT 1 FROM log l, LATERAL (SELECT zeroblob(5000000), l.log_index FROM log) x",
-			"54000",
+			"SELECT sum(n) FROM log l LEFT JOIN (log a JOIN abs(l.log_index) n ON true) ON true",
+			"40",
+		},
+		{
+			"SELECT count(b) FROM log l, LATERAL (SELECT zeroblob(3000000) b, l.log_index " +
+				"FROM log LIMIT 3) x",
+			"12",
 		},
 	} {
 		if got := outcome(e, c[0]); got != c[1] {

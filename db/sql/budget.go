@@ -7,17 +7,16 @@ import (
 )
 
 // allowance is what one statement may use of time and memory. Whatever works for a statement draws
-// on it: the virtual machine (progress), scans, SQLite's memory (package heap), and every function
-// and aggregate in Go. Those tick before each call; one whose work grows faster than its arguments
+// on it: the executor, scans, SQLite's memory (package heap), and every function
+// and aggregate in Go. Those tick after each call; one whose work grows faster than its arguments
 // counts its steps, and one that keeps values takes their bytes.
 type allowance struct {
 	steps    int
 	memory   *budget.Account // shared with SQLite
 	borrowed int64           // by the function that is being called
 	lent     int             // what it has borrowed without counting
-	keeper   *holding        // of the aggregate or iterator that is being called
-	cached   holding         // by scalar functions, until the statement ends
-	fileUse
+	disk     *diskUse
+	onDisk   int64 // of its temporary files
 }
 
 // stepsPerLook is how many steps of a function lie between two looks at the clock. A step takes
@@ -65,15 +64,6 @@ func (r *run) drop(n int64) {
 	}
 }
 
-// resize makes a buffer of the statement count as n bytes.
-func (r *run) resize(b *budget.Buffer, n int) error {
-	if r == nil {
-		return nil
-	}
-	b.Account = r.memory
-	return b.Resize(int64(n))
-}
-
 // borrow takes n bytes until the function that is being called returns. Little is not counted.
 func (r *run) borrow(n int) error {
 	if r == nil {
@@ -101,34 +91,6 @@ func (r *run) giveBack() {
 // smallBytes is the memory that a step may use for a moment without counting it.
 const smallBytes = 64 << 10
 
-// holding is the memory of an aggregate or iterator. It is taken from the account in steps, because
-// that needs a lock.
-type holding struct{ used, taken int }
-
-const holdingStepBytes = 1 << 10
-
-// hold changes what a holding uses.
-func (r *run) hold(h *holding, n int) error {
-	h.used += n
-	switch excess := h.used - h.taken; {
-	case excess >= holdingStepBytes:
-		if err := r.take(int64(excess)); err != nil {
-			return err
-		}
-	case excess <= -holdingStepBytes && h.used >= 0:
-		r.drop(int64(-excess))
-	default:
-		return nil
-	}
-	h.taken = h.used
-	return nil
-}
-
-func (r *run) letGo(h *holding) {
-	r.drop(int64(h.taken))
-	*h = holding{}
-}
-
 // Work implements types.Budget.
 func (r *run) Work(steps int) error { return r.work(steps) }
 
@@ -136,9 +98,4 @@ func (r *run) Work(steps int) error { return r.work(steps) }
 func (r *run) Borrow(bytes int) error { return r.borrow(bytes) }
 
 // Keep implements types.Budget.
-func (r *run) Keep(bytes int) error {
-	if r.keeper == nil {
-		return r.hold(&r.cached, bytes)
-	}
-	return r.hold(r.keeper, bytes)
-}
+func (r *run) Keep(bytes int) error { return r.take(int64(max(bytes, 0))) }

@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"juno/internal/sql/resolve"
+
 	"juno"
 	"juno/internal/sql/builtin"
 	"juno/internal/sql/types"
@@ -110,7 +112,7 @@ func TestStraightLine(t *testing.T) {
 		"x LIKE '%%0%%0%%0%%1%%%d'",
 	} {
 		var columns []string
-		for i := range columnsMax {
+		for i := range resolve.ColumnsMax {
 			columns = append(columns, fmt.Sprintf(part, i))
 		}
 		with := "WITH t AS MATERIALIZED (SELECT " +

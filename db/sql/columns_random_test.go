@@ -166,8 +166,10 @@ func randomColumnQuery(rng *rand.Rand) juno.Query {
 	return q
 }
 
-// observe returns all that a client sees of a statement, and whether columns computed a part of it.
+// observe returns all that a client sees of a statement, and whether it turned to column blocks.
 func observe(t testing.TB, e *Engine, q juno.Query) (text string, usedColumns bool, err error) {
+	scans := &e.source.(*blockLedger).scans
+	before := scans.Load()
 	rows, err := e.Query(t.Context(), q)
 	if err != nil {
 		return fmt.Sprintf("%#v", err), false, err
@@ -183,14 +185,14 @@ func observe(t testing.TB, e *Engine, q juno.Query) (text string, usedColumns bo
 	}
 	a := rows.(*answer)
 	fmt.Fprintf(&b, "lacks %d, %v", a.Lacks(), a.Err())
-	return b.String(), a.run.results != nil, a.Err()
+	return b.String(), scans.Load() > before, a.Err()
 }
 
 func TestColumnsAgreeWithRows(t *testing.T) {
 	testenv.Slow(t)
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(3))
 	const queries = 60
-	answered, used := 0, 0
+	answered, used, windows := 0, 0, 0 // the executor computes windows itself
 	for seed := range uint64(*columnLedgers) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			rng := rand.New(rand.NewPCG(seed, 2))
@@ -212,6 +214,9 @@ func TestColumnsAgreeWithRows(t *testing.T) {
 				if err == nil {
 					answered++
 				}
+				if err == nil && strings.Contains(q.Text, " OVER ") && !usedColumns {
+					windows++
+				}
 				if err == nil && usedColumns {
 					used++
 				}
@@ -219,7 +224,7 @@ func TestColumnsAgreeWithRows(t *testing.T) {
 		})
 	}
 	t.Logf("%d answered, %d with columns", answered, used)
-	if 2*answered < queries**columnLedgers || 3*used < 2*answered {
+	if 2*answered < queries**columnLedgers || 3*used < 2*(answered-windows) {
 		t.Error("too few statements test the columns")
 	}
 }

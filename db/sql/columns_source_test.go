@@ -21,6 +21,7 @@ type blockLedger struct {
 	blockRowsMax int
 	seed         uint64
 	reads, open  atomic.Int64 // of blocks; scans and readers
+	scans        atomic.Int64
 	onRead       func()
 }
 
@@ -84,7 +85,7 @@ func (l *blockLedger) engines(t testing.TB, o Options) (on, off *Engine) {
 	on, off = l.engine(t, o), l.engine(t, o)
 	on.source, off.source = l, l
 	on.limits = vector.Limits{RowsMin: 1, EntriesPerRow: 1 << 30, EntriesPerLookup: 1}
-	on.limits.HashCostMin, on.limits.WindowEntries, on.limits.WindowScans = 1, 16, 2
+	on.limits.HashCostMin = 1
 	off.limits.EntriesMin, off.limits.HashCostMin = 1<<40, 0
 	t.Cleanup(func() {
 		if n := l.open.Load(); n != 0 {
@@ -117,6 +118,7 @@ func (v *blockView) Columns(table columns.Table, from, to juno.Index) (columns.S
 		return nil, nil
 	}
 	l := v.blocks
+	l.scans.Add(1)
 	rows := l.transfers
 	if table == columns.Postings {
 		rows = nil

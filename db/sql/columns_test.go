@@ -36,8 +36,8 @@ func TestWhenColumnsAreUsed(t *testing.T) {
 		{true, "SELECT who, max(n) FROM (SELECT account who, -amount n FROM postings) GROUP BY 1"},
 		{true, "WITH p AS (SELECT * FROM postings WHERE side = 'D') SELECT count(memo) FROM p"},
 		{true, "SELECT DISTINCT actor FROM postings"},
-		{true, "SELECT op, sum(amount) OVER (PARTITION BY currency ORDER BY date) FROM postings"},
-		{true, "SELECT * FROM (" + previousDates + ") WHERE date - previous > 3"},
+		{false, "SELECT op, sum(amount) OVER (PARTITION BY currency ORDER BY date) FROM postings"},
+		{false, "SELECT * FROM (" + previousDates + ") WHERE date - previous > 3"},
 		{false, "SELECT * FROM (" + previousDates + ") WHERE account = 'hot'"},
 		{false, inPostgres + "SELECT min(CASE op WHEN 0 THEN 1.0 ELSE 1.00 END) " +
 			"OVER (ORDER BY date) FROM postings"},
@@ -135,29 +135,32 @@ func TestColumnsYieldToMemoryLimit(t *testing.T) {
 	want, _, _ := observe(t, off, q)
 	for _, bytes := range []int64{64 << 20, 2 << 20} {
 		on.options.MemoryBytesMax = bytes
-		if got, used, _ := observe(t, on, q); got != want || used != (bytes > 2<<20) {
+		on.source.(*blockLedger).reads.Store(0)
+		got, _, _ := observe(t, on, q)
+		used := on.source.(*blockLedger).reads.Load() > 0
+		if got != want || used != (bytes > 2<<20) {
 			t.Errorf("%d bytes: columns used: %v\n%s", bytes, used, got)
 		}
 	}
 }
 
-// The groups fit, but then leave too little for the rest of the statement.
+// The groups fit, and give their memory back before the rest of the statement needs it.
 func TestColumnsLeaveMemoryToTheRest(t *testing.T) {
 	on, off := newBlockLedger(2, 50).engines(t, Options{RunningMax: 1})
 	q := juno.Query{Text: "SELECT length(repeat('x', 500000 + max(op))) FROM transfers " +
 		"WHERE memo <> ''" + strings.Repeat(" AND memo <> 'x'", 100)}
-	fellBack := false
+	fitted := false
 	for bytes := int64(2 << 20); bytes < 8<<20; bytes += 512 << 10 {
 		on.options.MemoryBytesMax, off.options.MemoryBytesMax = bytes, bytes
 		want, _, err := observe(t, off, q)
 		if got, used, _ := observe(t, on, q); err == nil && got != want {
 			t.Errorf("%d bytes: %s", bytes, got)
-		} else if err == nil && !used {
-			fellBack = true
+		} else if err == nil && used {
+			fitted = true
 		}
 	}
-	if !fellBack {
-		t.Error("no limit lies between the needs of rows and of columns")
+	if !fitted {
+		t.Error("no limit lets the columns be used")
 	}
 }
 

@@ -11,8 +11,7 @@ import (
 )
 
 // contractSet are the tables of contracts as statements see them, from one change of a module to
-// the next. A connection that has learned one set never learns another. A statement pays only for
-// the tables that it names.
+// the next. A statement pays only for the tables that it names.
 type contractSet struct {
 	contracts *Contracts
 	tables    map[string]*ContractTable // by name in lower case
@@ -28,7 +27,7 @@ func (s *contractSet) find(name string) *tableInfo {
 	}
 	name = strings.ToLower(name)
 	if t := s.tables[name]; t != nil {
-		return contractTable(t, name)
+		return contractTable(t, name).describe()
 	}
 	return nil
 }
@@ -124,24 +123,4 @@ func moduleName(module string) string {
 		separated = c == '-' || c == '/'
 	}
 	return b.String()
-}
-
-// learn makes the contract tables of a plan known to SQLite.
-func (c *conn) learn(p *plan) error {
-	if p.contracts == nil {
-		return nil
-	}
-	if c.contracts == nil {
-		c.contracts, c.learned = p.contracts, map[string]bool{}
-	}
-	for name, t := range p.tables { // order: each by itself
-		if c.learned[name] {
-			continue
-		}
-		if err := c.registerTable(t); err != nil {
-			return err
-		}
-		c.learned[name] = true
-	}
-	return nil
 }

@@ -22,8 +22,8 @@ func parseDate(s string) (journal.Date, bool) {
 	return day, ok && day.Valid()
 }
 
-// narrowDate bounds the accounting date. Both bounds are inclusive: SQLite drops what < and > leave
-// over.
+// narrowDate bounds the accounting date. Both bounds are inclusive: the executor drops what < and >
+// leave over.
 func (s *scan) narrowDate(op byte, text string) {
 	text = text[:min(len(text), dateBytes)]
 	if _, err := journal.ParseDate(text); err != nil {

@@ -96,8 +96,9 @@ func describeWith(
 
 // shown returns the columns of the answer.
 func (p *plan) shown() []juno.Column {
-	if p.explain {
-		return []juno.Column{{Name: "plan", Kind: juno.Text}}
+	shown := make([]juno.Column, len(p.results))
+	for i, c := range p.results {
+		shown[i] = juno.Column{Name: c.Name, Kind: c.Kind}
 	}
-	return slices.Clone(p.results)
+	return shown
 }

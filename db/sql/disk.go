@@ -41,10 +41,9 @@ const (
 
 // diskUse is what all statements of an engine have in temporary files.
 type diskUse struct {
-	Disk        // nil: everything stays in memory
-	bytesMax    int64
-	inMemory    atomic.Int64 // of the files
-	inMemoryMax int64        // from where on blocks go to disk, so that others find memory
+	Disk     // nil: everything stays in memory
+	bytesMax int64
+	inMemory atomic.Int64 // see execute.Host.InUse
 
 	mu    sync.Mutex // guards what follows
 	bytes int64

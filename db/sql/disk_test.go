@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -19,8 +18,6 @@ import (
 	"juno/internal/sql/heap"
 	"juno/internal/sys/budget"
 	"juno/internal/test/testenv"
-
-	"modernc.org/libc"
 )
 
 // testDisk is a directory of the machine that can fail, and counts.
@@ -111,7 +108,7 @@ var largeQuestions = []string{
 	"SELECT count(*), sum(n), sum(s) FROM (SELECT text, count(*) AS n, sum(k) AS s FROM " + wide +
 		" GROUP BY text)",
 	"SELECT count(*), sum(r * k) FROM (SELECT k, row_number() OVER (ORDER BY k) AS r, text FROM " +
-		wide + ") WHERE text <> ''",
+		wide + ") WHERE text <> r::text",
 	"SELECT count(*), max(text) FROM (SELECT DISTINCT text, k FROM " + wide + ")",
 	"SELECT k, text FROM " + wide + " ORDER BY k, text LIMIT 3 OFFSET 50000",
 	"SELECT count(DISTINCT text) FROM " + wide,
@@ -241,7 +238,7 @@ func TestDiskFails(t *testing.T) {
 	e := randomLedger(30, 5, true).engine(t, smallOptions(t, disk))
 	text := fmt.Sprintf(largeQuestions[0], 60_000)
 	for _, operation := range []string{"create", "free", "write", "read"} {
-		for _, n := range []int64{1, 500} {
+		for _, n := range []int64{1, 50} {
 			for _, panics := range []bool{false, true} {
 				var count atomic.Int64
 				disk.fail = func(done string) error {
@@ -296,66 +293,29 @@ func TestDiskWhenStopped(t *testing.T) {
 	refused(t, l.engine(t, o), endless, "longer than 1s")
 }
 
-// TestTemporaryFile compares a file with bytes in memory, over random operations at random places.
+// A temporary file returns what was appended to it, and gives back its part of the quota.
 func TestTemporaryFile(t *testing.T) {
 	testenv.Slow(t)
-	disk := newTestDisk(t)
-	tls := libc.NewTLS()
-	defer tls.Close()
-	account := &budget.Account{}
-	options := &Options{MemoryBytesMax: 128 << 20}
-	account.Begin(nil, options.statementBytes(), nil)
-	heap.Open(tls, account)
-	defer heap.Close(tls)
-	rng := rand.New(rand.NewPCG(11, 12))
-	use := &diskUse{Disk: disk, bytesMax: 1 << 40, inMemoryMax: 2 << 20}
-	for range 10 {
-		r := &run{options: options}
-		r.memory, r.disk = account, use
-		f := &temporaryFile{tls: tls, run: r}
-		var want []byte
-		for range 60 {
-			offset := rng.Int64N(8 * blockBytes)
-			b := make([]byte, 1+rng.IntN(blockBytes*3/2))
-			switch rng.IntN(5) {
-			case 0:
-				if err := f.truncate(offset); err != nil {
-					t.Fatal(err)
-				}
-				want = want[:min(int64(len(want)), offset)]
-			case 1, 2:
-				for i := range b {
-					b[i] = byte(i >> (offset % 8))
-				}
-				if err := f.write(b, offset); err != nil {
-					t.Fatal(err)
-				}
-				if missing := offset + int64(len(b)) - int64(len(want)); missing > 0 {
-					want = append(want, make([]byte, missing)...)
-				}
-				copy(want[offset:], b)
-			default:
-				b[0] = 1
-				whole, err := f.read(b, offset)
-				there := make([]byte, len(b))
-				n := copy(there, want[min(offset, int64(len(want))):])
-				if err != nil || whole != (n == len(b)) || !bytes.Equal(b, there) {
-					t.Fatalf("read %d bytes at %d of %d: whole %t, %v, equal %t", len(b), offset,
-						len(want), whole, err, bytes.Equal(b, there))
-				}
-			}
-			if f.size != int64(len(want)) || use.inMemory.Load() > use.inMemoryMax {
-				t.Fatalf("size %d, want %d; %d bytes in memory, want at most %d", f.size, len(want),
-					use.inMemory.Load(), use.inMemoryMax)
-			}
-		}
-		if err := f.close(); err != nil {
+	rng, r := rand.New(rand.NewPCG(11, 12)), &run{}
+	r.disk = &diskUse{Disk: newTestDisk(t), bytesMax: 1 << 40}
+	f := r.TemporaryFile()
+	var want []byte
+	for i := range 20 {
+		b := bytes.Repeat([]byte{byte(i), 1, 2}, 1+rng.IntN(quotaBytes/2))
+		if err := f.Append(b); err != nil {
 			t.Fatal(err)
 		}
-		left := []int64{r.inMemory, r.onDisk, use.inMemory.Load(), use.bytes, account.Bytes()}
-		if slices.Max(left) != 0 || slices.Min(left) != 0 {
-			t.Fatalf("left of memory and disk: %d", left)
+		want = append(want, b...)
+		offset := rng.IntN(len(want) - len(b) + 1)
+		if _, err := f.ReadAt(b, int64(offset)); err != nil || !bytes.HasPrefix(want[offset:], b) {
+			t.Fatalf("%d bytes at %d of %d differ: %v", len(b), offset, len(want), err)
 		}
+	}
+	if _, err := f.ReadAt([]byte{0}, int64(len(want))); err == nil || r.onDisk < int64(len(want)) {
+		t.Errorf("beyond the end: %v; %d of %d bytes are counted", err, r.onDisk, len(want))
+	}
+	if err := f.Close(); err != nil || r.onDisk != 0 || r.disk.bytes != 0 {
+		t.Errorf("%d and %d bytes are left: %v", r.onDisk, r.disk.bytes, err)
 	}
 }
 

@@ -1,9 +1,7 @@
 // Package sql executes SQL queries over the ledger: over every table, at every moment of the past,
 // with exact arithmetic.
 //
-// The engine is SQLite as a library (modernc.org/sqlite/lib, SQLite translated to Go), with virtual
-// tables over a [Source]. Nothing is copied into SQLite, which provides the planner, joins,
-// windows and common table expressions.
+// The tables read a [Source]. SQLite (modernc.org/sqlite/lib) serves as a library of functions.
 //
 // # Dialects
 //
@@ -14,11 +12,9 @@
 //
 // # How a statement is executed
 //
-// A statement is parsed, resolved and written for SQLite by the packages of internal/sql (plan.go).
-// SQLite joins, groups, sorts and compares, and calls back for the operators and functions that are
-// written in Go (bridge*.go). The statement is then bound to one log index (run.go), and its
-// parameters to the arguments. Virtual tables (vtab.go, scan.go) read views of the source and
-// return columns one by one (table*.go).
+// A statement is parsed and resolved by the packages of internal/sql (plan.go), and bound to one
+// log index (run.go). Package db/internal/execute runs it, and calls back for scans (scan*.go),
+// which return columns one by one (table*.go), and for native functions (natives.go).
 //
 // # Time
 //
@@ -60,9 +56,7 @@
 //
 // # Exactness
 //
-// An amount is canonical text ("12.5", "1%3") in a column with a collation of its own, so that
-// amounts are compared and ordered as numbers. In a calculation SQLite would read such text as a
-// binary fraction. Therefore, in the default dialect:
+// An amount is a decimal or a fraction ("12.5", "1%3"). In the default dialect:
 //
 //   - + - * / and % are exact functions in Go. Integers stay integers (7/2 is 3, as in SQL), and
 //     an overflow is an error.
@@ -95,19 +89,9 @@
 // # Safety
 //
 // Queries only read. The parser refuses statements other than SELECT, WITH, VALUES and EXPLAIN
-// QUERY PLAN, and the resolver refuses unknown tables and functions. SQLite's authorizer refuses
-// all of these again, on connections in defensive, query-only mode without extensions, attached
-// databases or temporary tables. The length of texts, the depth of expressions, rows, run time,
-// memory, disk and the number of running statements are limited (see [Options] and lite.go). A
-// panic inside the engine becomes an error of the statement, and its connection is discarded.
-//
-// # Column blocks
-//
-// A statement that meets a long scan of a table with column blocks begins again, with the parts
-// that package vector computes from them (columns.go). Where SQLite reads rows, a scan of blocks
-// drops those that the table's conditions exclude (hints.go), and a scan that is repeated is
-// answered from a hash table (hash_join.go). A side of a join whose keys are computed is
-// stored for that first (join_restart.go).
+// QUERY PLAN, and the resolver refuses unknown tables and functions. The length of texts, the depth
+// of expressions, rows, run time, memory, disk and the number of running statements are limited
+// (see [Options]). A panic inside the engine becomes an error of the statement.
 //
 // # Memory and disk
 //
@@ -115,10 +99,9 @@
 // of the process (package budget): while it is planned (meter.go) and while it runs (budget.go).
 // The statements of one client take turns on that client's share of the cores (lane.go).
 //
-// What a statement sorts, groups or keeps beyond some MB is in temporary files (temporary.go).
-// Those are in memory until they fill a quarter of what the statement may have, and then on the
-// [Disk] of the engine, within quotas. SQLite opens no other file (lite_files.go). Without a Disk,
-// and where it has no room, they take the rest of the memory, and what needs more is refused.
+// An operator that has a quarter of the statement's memory spills to temporary files on the [Disk]
+// of the engine, within quotas (temporary.go). Without a Disk, and where it has no room, the rows
+// take the rest of the memory, and a statement that needs more is refused.
 //
 // # What it does not do
 //

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"runtime"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -55,8 +54,8 @@ const (
 	timeoutDefault = time.Minute
 	// plansMax is how many plans an engine keeps for repetition, and planBytesMax
 	// how much memory one that is kept may take.
-	plansMax     = 512
-	planBytesMax = 32 << 10
+	plansMax     = 256
+	planBytesMax = 64 << 10
 	// statementShare is the part of the memory that one statement may take, so that it leaves some
 	// to others.
 	statementShare = 2
@@ -134,9 +133,7 @@ func New(source Source, options Options) (*Engine, error) {
 	}
 	e := &Engine{
 		source: source, options: o, slots: make(chan struct{}, o.RunningMax),
-		disk: &diskUse{
-			Disk: o.Disk, bytesMax: o.DiskBytesMax, inMemoryMax: o.MemoryBytesMax / fileShare,
-		},
+		disk: &diskUse{Disk: o.Disk, bytesMax: o.DiskBytesMax},
 		late: &juno.QueryError{
 			Offset: -1, Code: stateTimeout,
 			Message: fmt.Sprintf("the statement ran longer than %s", o.Timeout),
@@ -213,14 +210,11 @@ func (e *Engine) start(ctx context.Context, q *request, in lane) (_ query.Partia
 	if err != nil {
 		return nil, err
 	}
-	a.lane, a.run.clock = in, q.clock
+	a.run.lane, a.run.clock = in, q.clock
 	if a.start(q.Args); a.err != nil {
 		err := a.err
 		a.Close()
 		return nil, err
-	}
-	if a.plan.explain {
-		return newPlanRows(a), nil
 	}
 	return a, nil
 }
@@ -324,7 +318,6 @@ func (e *Engine) begin(
 	}
 	r.low, _ = e.source.Held()
 	r.rebuilding, _ = e.source.(optional.RebuildingSource)
-	r.usesChanges = p.usesChanges
 	r.indexHint = p.indexHint
 	for _, text := range p.warnings {
 		r.doubts.Warn(text)
@@ -338,7 +331,7 @@ func (e *Engine) begin(
 	if err := e.checkRules(ctx, p, r.head.Index); err != nil {
 		return nil, err
 	}
-	c, err := e.take(p)
+	c, err := e.take()
 	if err != nil {
 		return nil, err
 	}
@@ -346,11 +339,12 @@ func (e *Engine) begin(
 	if rowsMax <= 0 || rowsMax > e.options.RowsMax {
 		rowsMax = e.options.RowsMax
 	}
-	a := &answer{engine: e, conn: c, plan: p, run: r, rowsMax: rowsMax}
+	a := &answer{engine: e, plan: p, run: r, rowsMax: rowsMax}
 	// One context and a timer: each further context would cost a channel and a map.
 	r.ctx, a.cancel = context.WithCancelCause(budget.WithAccount(ctx, &c.account))
 	a.timer = time.AfterFunc(e.options.Timeout, func() { a.cancel(e.late) })
 	c.account.Begin(budget.ClientOf(ctx), e.options.statementBytes(), r.ctx)
+	r.conn, r.plan = c, p
 	c.run, r.memory, r.disk = r, &c.account, e.disk
 	e.mu.Lock()
 	e.running[a] = struct{}{}
@@ -373,9 +367,8 @@ func (e *Engine) headOf(q *juno.Query) (juno.Head, error) {
 	return e.source.HeadAt(q.At)
 }
 
-// take returns a connection that knows the tables of a plan: an idle one or a new one.
-func (e *Engine) take(p *plan) (*conn, error) {
-	contracts := p.contracts
+// take returns an idle connection, or a new one.
+func (e *Engine) take() (*conn, error) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if e.closed {
@@ -384,29 +377,13 @@ func (e *Engine) take(p *plan) (*conn, error) {
 	if len(e.running) >= e.options.OpenMax {
 		return nil, fmt.Errorf("sql: %w: %d answers are open", juno.ErrBusy, len(e.running))
 	}
-	at := -1
-	for i, c := range slices.Backward(e.idle) {
-		knows := contracts == nil || c.contracts == contracts
-		if at < 0 || knows {
-			if at = i; knows {
-				break
-			}
-		}
+	last := len(e.idle) - 1
+	if last < 0 {
+		return openConn()
 	}
-	var c *conn
-	if at >= 0 {
-		c = e.idle[at]
-		e.idle = slices.Delete(e.idle, at, at+1)
-		if contracts == nil || c.contracts == nil || c.contracts == contracts {
-			return c, c.learn(p)
-		}
-		c.close() // it knows tables that have changed
-	}
-	c, err := openConn()
-	if err != nil {
-		return nil, err
-	}
-	return c, c.learn(p)
+	c := e.idle[last]
+	e.idle = e.idle[:last]
+	return c, nil
 }
 
 // give takes a connection back after its statement.
@@ -415,15 +392,11 @@ func (e *Engine) give(a *answer) {
 	delete(e.running, a)
 	switch {
 	case a.broken:
-		a.conn.abandon()
-	case e.closed, !a.conn.reusable():
-		a.conn.close()
+		a.run.conn.abandon()
+	case e.closed, !a.run.conn.reusable(), len(e.idle) >= cap(e.slots)+cap(e.quick):
+		a.run.conn.close()
 	default:
-		e.idle = append(e.idle, a.conn)
-	}
-	if len(e.idle) > cap(e.slots)+cap(e.quick) { // no more can work at once
-		e.idle[0].close() // the oldest, which may be of a kind that no statement needs
-		e.idle = slices.Delete(e.idle, 0, 1)
+		e.idle = append(e.idle, a.run.conn)
 	}
 	e.mu.Unlock()
 }

@@ -59,8 +59,7 @@ func anyShape(text string) []resolve.Argument {
 	return shape
 }
 
-// FuzzRewrite: planning never panics, its errors lie in the text, and SQLite returns the columns
-// that the plan has.
+// FuzzRewrite: planning and compiling never panic, and the errors lie in the text.
 func FuzzRewrite(f *testing.F) {
 	for _, s := range seeds(f) {
 		f.Add(s)
@@ -70,7 +69,7 @@ func FuzzRewrite(f *testing.F) {
 	l.transfer("bank A 1")
 	e := l.engine(f, Options{RowsMax: 10})
 	f.Fuzz(func(t *testing.T, text string) {
-		p, err := makePlan(text, anyShape(text), noContracts)
+		_, err := makePlan(text, anyShape(text), noContracts)
 		var q *juno.QueryError
 		if errors.As(err, &q) && (q.Offset < -1 || q.Offset > len(text)) {
 			t.Fatalf("offset %d of %d: %v", q.Offset, len(text), err)
@@ -81,24 +80,14 @@ func FuzzRewrite(f *testing.F) {
 			}
 			return
 		}
-		c, err := e.take(&plan{})
-		if err != nil {
-			t.Fatal(err)
+		prefix, rest, ok := strings.Cut(text, " FOR ")
+		explained := "EXPLAIN " + text
+		if ok {
+			explained = prefix + " FOR EXPLAIN " + rest
 		}
-		if err := c.provide(p.program); err != nil {
-			t.Fatal(err)
+		if _, err := ask(e, explained); errors.As(err, &q) && q.Code == stateInternal {
+			t.Fatalf("%q: %v", text, err)
 		}
-		if prepared, _, err := c.prepare(p.program.Text); err == nil {
-			if p.direct == nil && prepared.columns != max(len(p.results), 1) {
-				t.Fatalf("%q: %d columns, the plan has %d", text, prepared.columns, len(p.results))
-			}
-		} else if strings.Contains(err.Error(), "prohibited") ||
-			strings.Contains(err.Error(), "authorized") {
-			t.Fatalf("%q got as far as the authorizer: %v", text, err)
-		}
-		e.mu.Lock()
-		e.idle = append(e.idle, c)
-		e.mu.Unlock()
 	})
 }
 

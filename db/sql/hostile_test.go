@@ -323,8 +323,8 @@ func TestMemory(t *testing.T) {
 	l := newLedger()
 	l.transfer("bank A 1")
 	e := l.engine(t, Options{})
-	_, err := ask(e, "SELECT value, hex(zeroblob(5000)) AS x FROM generate_series(1, 100000) "+
-		"ORDER BY x, value DESC")
+	_, err := ask(e, "SELECT value, hex(zeroblob(5000)) || value AS x "+
+		"FROM generate_series(1, 100000) ORDER BY x, value DESC")
 	if err == nil || !strings.Contains(err.Error(), "memory") {
 		t.Errorf("got %v, want an error about memory", err)
 	}
@@ -453,16 +453,11 @@ func TestClose(t *testing.T) {
 	}
 }
 
-// TestAuthorizer: what the resolver lets through by mistake, SQLite refuses.
-func TestAuthorizer(t *testing.T) {
+// No statement reaches SQLite's own tables, settings or unlisted functions.
+func TestSQLiteIsOutOfReach(t *testing.T) {
 	l := newLedger()
 	l.transfer("bank A 1")
 	e := l.engine(t, Options{})
-	c, err := e.take(&plan{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer c.close()
 	for _, text := range []string{
 		"INSERT INTO accounts (name) VALUES ('x')", "UPDATE accounts SET name = 'x'",
 		"DELETE FROM accounts", "CREATE TABLE t (x)", "CREATE TEMP TABLE t (x)",
@@ -475,12 +470,7 @@ func TestAuthorizer(t *testing.T) {
 		"SELECT name FROM sqlite_schema", "SELECT name FROM pragma_table_list",
 		"SELECT data FROM sqlite_dbpage", "SELECT name FROM dbstat", "SELECT opcode FROM bytecode",
 	} {
-		p, _, err := c.prepare(text)
-		if err == nil {
-			_, err = c.step(p)
-			c.reset(p)
-		}
-		if err == nil {
+		if _, err := ask(e, text); err == nil {
 			t.Errorf("%s was carried out", text)
 		}
 	}

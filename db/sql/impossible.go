@@ -9,7 +9,6 @@ import (
 	"unicode/utf8"
 
 	"juno"
-	"juno/internal/sql/emit"
 	"juno/internal/sql/schema"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
@@ -33,7 +32,6 @@ func (a *answer) warnOfImpossible(p *plan) {
 	}
 	d := domainChecker{engine: a.engine, run: a.run, env: a.run.env, sentinels: p.sentinels}
 	d.env.Budget, d.env.Doubts = &checkBudget{left: checkCostMax}, nil
-	// The workers of a column scan may be using the statement's clock.
 	d.env.Now, d.env.StatementTime = func() time.Time { return time.Unix(0, 0) }, nil
 	for i := range p.domainTests {
 		if warning := d.check(&p.domainTests[i]); warning != "" {
@@ -109,7 +107,7 @@ func (d *domainChecker) hasSentinel(e *tree.Expr) bool {
 
 // texts returns the text of an expression, or the texts of an array, without NULL.
 func (d *domainChecker) texts(e *tree.Expr) (all []string) {
-	v, err := emit.Evaluate(&d.env, e, d.run.params)
+	v, err := constantValue(&d.env, e, d.run.params)
 	switch {
 	case err != nil || v.IsNull():
 	case e.Type.Element() != 0:
@@ -174,7 +172,7 @@ func (d *domainChecker) matcher(
 	switch name {
 	case "regexp":
 		slices.Reverse(args)
-		subject, match = 1, regexpScalar()
+		subject, match = 1, d.run.Native("regexp")
 	case "~", "~*", "regexp_like":
 	default:
 		w := d.compile(test, pattern)
@@ -182,7 +180,7 @@ func (d *domainChecker) matcher(
 			return nil, nil
 		}
 		return w, func(text string) bool {
-			found, err := w.match(d.run, text)
+			found, err := w.match(&d.env, text)
 			return found || err != nil
 		}
 	}
@@ -209,7 +207,7 @@ func (d *domainChecker) compile(test *tree.DomainTest, pattern string) *wildcard
 	if test.Option != nil {
 		w.escape, _ = utf8.DecodeRuneInString(strings.Join(d.texts(test.Option), ""))
 	}
-	if !known || len(pattern) > prefixBytesMax || w.compile(nil) != nil {
+	if !known || len(pattern) > prefixBytesMax || w.compile() != nil {
 		return nil
 	}
 	return w

@@ -34,7 +34,7 @@ func TestLooseTexts(t *testing.T) {
 		{query: frame, arg: "2 days", want: "1\n2\n1"},
 		{query: frame, arg: "6 days", want: "1\n2\n2"},
 		{query: frame, arg: "-1 day", refusal: "invalid preceding"},
-		{query: frame, arg: "1 month", refusal: "fixed length"},
+		{query: frame, arg: "1 month", want: "1\n2\n3"},
 	} {
 		var args []juno.Arg
 		if c.arg != "" {

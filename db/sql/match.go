@@ -11,14 +11,15 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"juno/internal/sql/types"
+
 	"juno/db/internal/vector"
-	"juno/internal/sys/budget"
 )
 
 // LIKE, ILIKE, GLOB and REGEXP. The time of each grows with the pattern times the text, so each
 // counts its steps against the statement's budget.
 
-// patterns are what a connection compiled last: a statement mostly has one pattern for all rows.
+// patterns are what a call site compiled last: a statement mostly has one pattern for all rows.
 type patterns struct {
 	expression *regexp.Regexp
 	// instructions is what a rune of a text costs at most.
@@ -26,8 +27,14 @@ type patterns struct {
 	// literal is an ASCII text that every match has in upper or lower case; it may be empty.
 	literal   string
 	wildcards *wildcards
-	// What the two take of the statement's memory.
-	expressionBytes, wildcardBytes budget.Buffer
+	// held is the memory of the pattern.
+	held int
+}
+
+// hold makes the pattern count as some bytes.
+func (c *caller) hold(bytes int) error {
+	bytes, c.patterns.held = bytes-c.patterns.held, bytes
+	return c.env.Keep(bytes)
 }
 
 // instructionsMax bounds a compiled regular expression, to some hundred kilobytes. Go bounds
@@ -36,14 +43,14 @@ type patterns struct {
 const instructionsMax = 10_000
 
 // regexpFunc is regexp(pattern, text), and text REGEXP pattern. Syntax: RE2.
-func regexpFunc(c *conn, a *arguments, o *result) error {
-	if a.isNull(0) || a.isNull(1) {
+func regexpFunc(c *caller, a arguments, o *result) error {
+	if a[0].IsNull() || a[1].IsNull() {
 		o.null()
 		return nil
 	}
 	p := &c.patterns
 	if pattern := a.text(0); p.expression == nil || p.expression.String() != pattern {
-		if err := c.run.resize(&p.expressionBytes, expressionBytes(pattern)); err != nil {
+		if err := c.hold(expressionBytes(pattern)); err != nil {
 			return err
 		}
 		if err := p.compile(strings.Clone(pattern)); err != nil {
@@ -55,7 +62,7 @@ func regexpFunc(c *conn, a *arguments, o *result) error {
 		o.bool(p.matches(text)) // which is faster, and no longer than a look away
 		return nil
 	}
-	r := &watchedText{run: c.run, text: text, cost: p.instructions}
+	r := &watchedText{env: c.env, text: text, cost: p.instructions}
 	matches := p.expression.MatchReader(r)
 	if r.err == nil {
 		o.bool(matches)
@@ -139,7 +146,7 @@ func instructions(re *syntax.Regexp) int {
 
 // watchedText gives the runes of a text until the statement must end.
 type watchedText struct {
-	run  *run
+	env  *types.Env
 	text string
 	cost int // steps of a rune
 	err  error
@@ -148,7 +155,7 @@ type watchedText struct {
 // ReadRune implements io.RuneReader.
 func (t *watchedText) ReadRune() (rune, int, error) {
 	if t.err == nil {
-		t.err = t.run.work(t.cost)
+		t.err = t.env.Work(t.cost)
 	}
 	if t.err != nil || t.text == "" {
 		return 0, 0, io.EOF
@@ -209,15 +216,15 @@ func (e *wildcard) matches(r rune) bool {
 // likeFunc is LIKE, or without want NOT LIKE: % is any text, _ any character. Of the first two
 // arguments, that at patternAt is the pattern; a third is the escape character.
 func likeFunc(f folding, patternAt int, want bool) scalarFunc {
-	return func(c *conn, a *arguments, o *result) error {
+	return func(c *caller, a arguments, o *result) error {
 		escape := rune(0)
-		for i := range a.count {
-			if a.isNull(i) {
+		for i := range a {
+			if a[i].IsNull() {
 				o.null()
 				return nil
 			}
 		}
-		if a.count > 2 {
+		if len(a) > 2 {
 			var size int
 			escape, size = utf8.DecodeRuneInString(a.text(2))
 			if size == 0 || size != len(a.text(2)) {
@@ -231,8 +238,8 @@ func likeFunc(f folding, patternAt int, want bool) scalarFunc {
 }
 
 // globFunc is glob(pattern, text): * is any text, ? any character, [a-z] and [^a-z] one of a set.
-func globFunc(c *conn, a *arguments, o *result) error {
-	if a.isNull(0) || a.isNull(1) {
+func globFunc(c *caller, a arguments, o *result) error {
+	if a[0].IsNull() || a[1].IsNull() {
 		o.null()
 		return nil
 	}
@@ -241,19 +248,19 @@ func globFunc(c *conn, a *arguments, o *result) error {
 	return err
 }
 
-func (c *conn) match(pattern, text string, escape rune, f folding) (bool, error) {
+func (c *caller) match(pattern, text string, escape rune, f folding) (bool, error) {
 	w := c.patterns.wildcards
 	if w == nil || w.pattern != pattern || w.escape != escape || w.folding != f {
-		if err := c.run.resize(&c.patterns.wildcardBytes, wildcardBytes(pattern, f)); err != nil {
+		if err := c.hold(wildcardBytes(pattern, f)); err != nil {
 			return false, err
 		}
 		w = &wildcards{pattern: strings.Clone(pattern), escape: escape, folding: f}
-		if err := w.compile(c.run); err != nil {
+		if err := w.compile(); err != nil {
 			return false, err
 		}
 		c.patterns.wildcards = w
 	}
-	return w.match(c.run, text)
+	return w.match(c.env, text)
 }
 
 // wildcardBytes returns the most that a compiled pattern takes.
@@ -266,10 +273,10 @@ func wildcardBytes(pattern string, f folding) int {
 	return n
 }
 
-// wildcardsMax bounds the elements of a pattern, and so what a connection keeps of one.
+// wildcardsMax bounds the elements of a pattern, and so what a call site keeps of one.
 const wildcardsMax = 50_000
 
-func (w *wildcards) compile(r *run) error {
+func (w *wildcards) compile() error {
 	many, one := '%', '_'
 	if w.folding == foldNone {
 		many, one = '*', '?'
@@ -299,9 +306,6 @@ func (w *wildcards) compile(r *run) error {
 		if w.elements = append(w.elements, e); len(w.elements) > wildcardsMax {
 			return fmt.Errorf("pattern of more than %d characters", wildcardsMax)
 		}
-		if err := r.work(1); err != nil {
-			return err
-		}
 	}
 	return nil
 }
@@ -330,12 +334,12 @@ func runeSet(text string) (wildcard, string) {
 
 // match goes back to the last element that takes any number of runes when it fails, and lets that
 // take one more: earlier ones need not take more than they did.
-func (w *wildcards) match(r *run, text string) (bool, error) {
+func (w *wildcards) match(env *types.Env, text string) (bool, error) {
 	i, at := 0, 0        // next element, next byte of the text
 	retry, from := -1, 0 // the element after the last many, and where its text began
 	for steps := 1; ; steps++ {
 		if steps >= stepsPerLook {
-			if err := r.tick(); err != nil {
+			if err := env.Work(steps); err != nil {
 				return false, err
 			}
 			steps = 0

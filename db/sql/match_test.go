@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"testing"
 
+	"juno/internal/sql/types"
+
 	"pgregory.net/rapid"
 )
 
@@ -20,10 +22,10 @@ func TestMatches(t *testing.T) {
 			if f != foldNone {
 				w.escape = '\\'
 			}
-			if err := w.compile(nil); err != nil {
+			if err := w.compile(); err != nil {
 				t.Fatal(err)
 			}
-			got, err := w.match(nil, text)
+			got, err := w.match(&types.Env{}, text)
 			if want := plainMatch(w.elements, f, []rune(text)); err != nil || got != want {
 				t.Fatalf("%q matches %q with folding %d: %t, want %t (%v)", pattern, text, f, got,
 					want, err)

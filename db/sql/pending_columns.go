@@ -49,3 +49,14 @@ func (r pendingReader) Read(block int, set columns.Set) (*columns.Batch, error) 
 	shown.Ints[columns.CommittedAt] = slices.Repeat([]int64{r.scan.time}, b.Rows)
 	return &shown, nil
 }
+
+// pendingSieve sifts the blocks of a cursor as a pendingScan shows them.
+type pendingSieve struct {
+	columns.Sieve
+	scan *pendingScan
+}
+
+// Rows implements columns.Sieve.
+func (s pendingSieve) Rows(r columns.Reader, block int) ([]uint32, bool) {
+	return s.Sieve.Rows(pendingReader{r, s.scan}, block)
+}

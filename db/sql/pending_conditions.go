@@ -107,3 +107,31 @@ func joinsEvidence(p *treeParts) bool {
 	}
 	return evidence && provisional
 }
+
+// treeParts are the tests for NULL in a statement, and the references to the columns of each
+// source.
+type treeParts struct {
+	selects   []*tree.Select
+	nullTests []*tree.Expr
+	columns   map[*tree.Source][]*tree.Expr
+}
+
+func partsOf(q *tree.Query) *treeParts {
+	p := &treeParts{columns: map[*tree.Source][]*tree.Expr{}}
+	w := tree.Walker{Once: true, OnExpr: func(e *tree.Expr) bool {
+		if e.Op == tree.OpColumn {
+			p.columns[e.Source] = append(p.columns[e.Source], e)
+		}
+		if isNullTest(e) {
+			p.nullTests = append(p.nullTests, e)
+		}
+		return true
+	}}
+	w.AfterQuery = func(q *tree.Query) {
+		if q.Select != nil {
+			p.selects = append(p.selects, q.Select)
+		}
+	}
+	w.Query(q)
+	return p
+}

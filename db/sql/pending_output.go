@@ -6,8 +6,6 @@ import (
 
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
-
-	lite "modernc.org/sqlite/lib"
 )
 
 // The next writer takes the provisional index of an uncommitted entry, so a result shows NULL for
@@ -27,11 +25,11 @@ var (
 	}
 )
 
-func maskIndexFunc(c *conn, a *arguments, o *result) error {
-	if a.storage(0) != lite.SQLITE_INTEGER || c.run.isPending(a.integer(0)) {
+func maskIndexFunc(c *caller, a arguments, o *result) error {
+	if a[0].Class != types.Integer || c.run.isPending(a[0].Int) {
 		o.null()
 	} else {
-		o.integer(a.integer(0))
+		o.integer(a[0].Int)
 	}
 	return nil
 }
@@ -59,14 +57,9 @@ func maskProvisional(s *tree.Statement, contracts map[string]*tableInfo, work *m
 	if len(m.known) == 0 {
 		return nil
 	}
-	// SQLite keeps the order of a subquery if the outer query only computes columns from it.
 	outer := selectFrom(s.Query)
-	direct, _ := readDirectly(s)
 	for i, e := range outer.Select.Results {
 		outer.Select.Results[i] = m.masked(e, nil)
-		if c := &outer.Columns[i]; direct != nil && c.Written != "" {
-			c.Name = c.Written // as compile names it outside a transaction
-		}
 	}
 	s.Query = outer
 	return nil

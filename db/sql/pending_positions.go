@@ -83,9 +83,8 @@ type pendingRows struct {
 	reader
 	run   *run
 	table *tableInfo
-	// peeked receives the cells that SQLite has not asked for, and value is its destination.
+	// peeked receives the cells that the statement has not asked for.
 	peeked result
-	value  juno.Value
 }
 
 func (r *pendingRows) column(i int, out *result) {
@@ -98,8 +97,8 @@ func (r *pendingRows) column(i int, out *result) {
 		out.time(r.run.pendingTime())
 		return
 	}
-	id := r.text(i, out)
-	if r.run.provisional && id != "" && id == r.text(r.table.column(transferIDColumn), out) {
+	id := r.text(i)
+	if r.run.provisional && id != "" && id == r.text(r.table.column(transferIDColumn)) {
 		_, op, _ := strings.Cut(id, ".")
 		id = fmt.Sprintf("%s%d.%s", r.run.pendingIDPrefix(), entry, op)
 	}
@@ -117,16 +116,14 @@ func (r *pendingRows) pendingEntry(column int) int64 {
 	if !r.table.isProvisional(index) {
 		return 0
 	}
-	r.peeked.into = &r.value
 	r.reader.column(index, &r.peeked)
-	return r.value.Integer - int64(r.run.head.Index)
+	return r.peeked.Int - int64(r.run.head.Index)
 }
 
-// text returns a cell of a text column, "" for NULL. It uses the buffer of out.
-func (r *pendingRows) text(column int, out *result) string {
-	var text []byte
-	r.reader.column(column, &result{buf: out.buf, into: &r.value, texts: &text})
-	return string(text)
+// text returns a cell of a text column, "" for NULL.
+func (r *pendingRows) text(column int) string {
+	r.reader.column(column, &r.peeked)
+	return r.peeked.Text
 }
 
 func (r *pendingRows) restart(s *scan) bool {

@@ -12,7 +12,7 @@ import (
 // reportCellBytes is what a cell of a query.Report takes besides its text.
 const reportCellBytes = 24
 
-// reportAnswer is the answer to a query.Report. It is computed at once, without SQLite.
+// reportAnswer is the answer to a query.Report. It is computed at once.
 type reportAnswer struct {
 	columns []juno.Column
 	rows    [][]string

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"juno/internal/sql/resolve"
+
 	"juno"
 	"juno/internal/sql/parse"
 	"juno/internal/test/testenv"
@@ -32,7 +34,8 @@ func chainOf(shown string, n int) string {
 func TestExpansionIsRefused(t *testing.T) {
 	testenv.Slow(t)
 	const columns, parts, steps = "too many columns", "1048576 parts", "steps to resolve"
-	wide := "WITH w AS (SELECT " + listOf("1 x", columnsMax-1) + ", 1 z), v AS (SELECT 1 y) "
+	wide := "WITH w AS (SELECT " + listOf("1 x", resolve.ColumnsMax-1) +
+		", 1 z), v AS (SELECT 1 y) "
 	long := strings.Repeat("n", 100_000)
 	for _, c := range []struct{ name, text, want string }{
 		{"stars in WITH", chainOf(listOf("*", 10), 9) + " SELECT 1 FROM a9", columns},
@@ -66,11 +69,6 @@ func TestExpansionIsRefused(t *testing.T) {
 		},
 		{"ORDER BY names", wide + "SELECT * FROM w ORDER BY " + listOf("z", 200_000), steps},
 		{"GROUP BY a long result", "SELECT '" + long + "' GROUP BY " + listOf("1", 100_000), steps},
-		{
-			"a long alias used often", "SELECT '" + long + "' x WHERE '' IN (" + listOf("x",
-				50) + ")",
-			"once it is rewritten",
-		},
 	} {
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
@@ -98,7 +96,7 @@ func TestLargeStatementsRun(t *testing.T) {
 	e := l.engine(t, Options{})
 	for _, text := range []string{
 		chainOf("*", parse.WithTermsMax-1) + " SELECT x FROM a99",
-		chainOf(listOf("*", columnsMax), 1) + " SELECT count(*) FROM a1",
+		chainOf(listOf("*", resolve.ColumnsMax), 1) + " SELECT count(*) FROM a1",
 		doublingWith(5),
 		"SELECT count(*) FROM transfers WHERE amount IN (" + listOf("1", 10_000) + ")",
 		"WITH t(n) AS (VALUES " + listOf("(1)", 5000) + ") SELECT max(n) FROM t",
@@ -106,19 +104,5 @@ func TestLargeStatementsRun(t *testing.T) {
 		if got, err := ask(e, text); got != "1\n" || err != nil {
 			t.Errorf("%.100s: got %q, %v", text, got, err)
 		}
-	}
-}
-
-// TestFlatteningIsBounded: SQLite substitutes the expression of a subquery for every use of its
-// column. The planner cannot know where it will; SQLite's memory limit ends such a statement.
-func TestFlatteningIsBounded(t *testing.T) {
-	testenv.Slow(t)
-	e := newLedger().engine(t, Options{})
-	_, err := ask(e, chainOf("coalesce(x, x, x, x) x", 30)+" SELECT x FROM a30")
-	if err == nil || !strings.Contains(err.Error(), "needs more memory") {
-		t.Errorf("got %v, want an error about memory", err)
-	}
-	if got, err := ask(e, "SELECT 1"); got != "1\n" || err != nil {
-		t.Errorf("afterwards: %q, %v", got, err)
 	}
 }

@@ -2,10 +2,13 @@ package sql
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
+
+	"juno/internal/sql/tree"
 
 	"pgregory.net/rapid"
 
@@ -353,9 +356,7 @@ func TestPrecedence(t *testing.T) {
 		}
 		compared++
 		if got := strings.TrimPrefix(got, "="); got != want {
-			p, _ := makePlan(text, nil, noContracts)
-			t.Fatalf("%s: we say %q, SQLite says %q; rewritten: %s", text, got, want,
-				p.program.Text)
+			t.Fatalf("%s: we say %q, SQLite says %q", text, got, want)
 		}
 	})
 	if compared < 20 {
@@ -365,22 +366,19 @@ func TestPrecedence(t *testing.T) {
 
 // rawValue runs a text on SQLite as it is.
 func rawValue(c *conn, text string) (string, error) {
-	p, _, err := c.prepare(text)
+	rows, err := c.query(text, nil)
+	defer rows.Close()
+	if err == nil {
+		_, err = rows.Next()
+	}
 	if err != nil {
 		return "", err
 	}
-	defer c.reset(p)
-	if _, err := c.step(p); err != nil {
-		return "", err
-	}
-	a := &answer{conn: c, stmt: p, plan: &plan{}}
-	a.plan.resultTypes, a.plan.money = []types.Type{types.Dynamic}, []bool{false}
-	var v juno.Value
-	err = a.readTyped(0, &v)
-	if v.Kind == juno.Text {
-		v.Text = string(a.texts)
-	}
-	return show(v) + "\n", err
+	v, err := rows.Cell(0)
+	a := &answer{run: &run{}, row: make([]juno.Value, 1)}
+	a.plan = &plan{results: []tree.Column{{Type: types.Dynamic}}}
+	err = errors.Join(err, a.setCell(0, &v))
+	return show(a.row[0]) + "\n", err
 }
 
 // TestJoinReads: a join that looks accounts up many times, at many moments, sees each as it was.

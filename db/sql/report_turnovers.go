@@ -24,7 +24,7 @@ func (r *reportSource) EachTurnover(
 		return false, err
 	}
 	defer scan.Close()
-	host := r.run.host(nil)
+	host, _ := r.run.Vector(1)
 	host.BytesMax = r.run.options.statementBytes() / turnoversShare
 	// A report is exact in every dialect.
 	host.Env.Profile, host.Env.ExactQuotients = types.ProfileOf(juno.DialectJuno), true

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"sync"
 	"sync/atomic"
 
 	"juno"
@@ -19,8 +20,8 @@ func refuse(hint, format string, args ...any) error {
 	return refuseAs(stateArgument, hint, format, args...)
 }
 
-// run is one statement being executed: the moment it is pinned to, the views it has open, and the
-// first error of any of its callbacks.
+// run is one statement being executed: the moment it is pinned to, and the views it has open. It
+// implements execute.Database.
 type run struct {
 	ctx     context.Context
 	source  Source
@@ -46,32 +47,28 @@ type run struct {
 	// skippedTo is where a scan found the log to begin. It is after first if retention has dropped
 	// entries during the statement.
 	skippedTo atomic.Uint64
-	// usesChanges says that the statement computes with cells that may lack them, see unheld.go.
-	usesChanges bool
 	// rebuilding is set if those entries are yet to come. Then no answer may lack them.
 	rebuilding optional.RebuildingSource
 	views      []*openView
 	moments    map[int64]juno.Index // recent results of heldIndex, which a join asks for each row
-	shown      needs                // by the columns that are read directly
 	allowance
-	columnUse
-	programUse
-	err    error
+	plan   *plan
+	params []types.Value
+	lane   lane // where rows are computed
+	conn   *conn
+	cell   result // of the table that is being read
+	// native guards conn and the clock from the workers of package vector.
+	native sync.Mutex
 	scales map[string]int8 // of the currencies, once they were asked for
 	// contracts returns the tables of contracts.
 	contracts func(context.Context) (*contractSet, error)
 	// accounts remembers what a join looks up again and again.
 	accounts accountReads
 
-	env        types.Env
-	doubts     types.Doubts
-	indexHint  string             // see tree.Statement
-	session    *pgcatalog.Session // of a statement of the catalog
-	sites      []site
-	groups     []*group // of aggregates
-	freeGroups []int64
-	closing    bool // nobody looks at the values of aggregates any more
-	unordered  bool // it was stopped, and since then a collation takes all values for equal
+	env       types.Env
+	doubts    types.Doubts
+	indexHint string             // see tree.Statement
+	session   *pgcatalog.Session // of a statement of the catalog
 }
 
 // openView is a view and how many cursors are on it.
@@ -85,16 +82,6 @@ type openView struct {
 // viewsMax is how many moments a statement keeps open at once; a join over many moments closes
 // those it used least recently.
 const viewsMax = 16
-
-// fail keeps the first error: SQLite only passes texts on, and callers want the value.
-func (r *run) fail(err error) {
-	if r.rebuilding != nil && query.IsMissing(err, query.MissingForReport) {
-		err = r.lacks()
-	}
-	if r.err == nil {
-		r.err = err
-	}
-}
 
 // held says which moments can be read.
 func (r *run) held() string {
@@ -208,10 +195,8 @@ func (r *run) view(at juno.Index) (*openView, error) {
 
 func (r *run) release(v *openView) { v.uses-- }
 
-// close closes all views. SQLite has closed all cursors before.
+// close closes all views. The executor has closed all cursors before.
 func (r *run) close() {
-	r.closeColumns()
-	r.closeHashes()
 	for _, v := range r.views {
 		v.Close()
 	}

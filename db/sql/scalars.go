@@ -8,47 +8,19 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"juno"
+	"juno/internal/sql/types"
 
-	lite "modernc.org/sqlite/lib"
+	"juno"
 )
 
-// scalars returns the native functions that SQLite lacks. Some replace its own: the time of its
-// instr, like and glob grows with the product of their arguments' lengths, and they cannot be
-// stopped.
-func scalars() []scalar {
-	list := []scalar{
-		{"index_at", []int{1}, indexAtFunc},
-		{"last_index", []int{0}, lastIndexFunc},
-		{"balance", []int{1, 2, 3}, balanceFunc},
-		{"balance_currency", []int{1, 2}, balanceCurrencyFunc},
-		{"fixed", []int{2}, fixedFunc},
-		{"hopper", []int{-1}, hopperFunc},
-		{"sha256", []int{1}, sha256Func},
-		{"ed25519_verify", []int{3}, verifySignatureFunc},
-		{"regexp", []int{2}, regexpFunc},
-		{"like", []int{2, 3}, likeFunc(foldASCII, 0, true)},
-		{"like_case", []int{2, 3}, likeFunc(foldCase, 1, true)},
-		{"glob", []int{2}, globFunc},
-		{prefixHint.Native, []int{2}, prefixHintFunc},
-		{countRanked.Native, []int{3}, countRankedFunc},
-		{maskIndex.Native, []int{1}, maskIndexFunc},
-		{"instr", []int{2}, instrFunc},
-	}
-	for name, op := range likeOperators { // order: each has its own name
-		list = append(list, scalar{name, []int{-1}, likeFunc(op.folding, 1, op.want)})
-	}
-	return list
-}
-
 // balanceFunc is balance(account [, index [, currency]]); NULL where there is no such account.
-func balanceFunc(c *conn, a *arguments, o *result) error {
+func balanceFunc(c *caller, a arguments, o *result) error {
 	return showBalance(c, a, o, func(amount juno.Amount, _ string) { o.amount(amount) })
 }
 
 // balanceCurrencyFunc is the currency of balance(account [, index]), for the resolver's checks.
 // They may ask where the statement does not, so it is NULL for an account with several currencies.
-func balanceCurrencyFunc(c *conn, a *arguments, o *result) error {
+func balanceCurrencyFunc(c *caller, a arguments, o *result) error {
 	err := showBalance(c, a, o, func(_ juno.Amount, currency string) { o.text(currency) })
 	if errors.Is(err, errSeveralCurrencies) {
 		o.null()
@@ -62,19 +34,19 @@ var errSeveralCurrencies = errors.New("name the currency as third argument")
 // currenciesNamedMax is how many currencies of an account an error names.
 const currenciesNamedMax = 20
 
-func showBalance(c *conn, a *arguments, o *result, show func(juno.Amount, string)) error {
-	for i := range a.count {
-		if a.isNull(i) {
+func showBalance(c *caller, a arguments, o *result, show func(juno.Amount, string)) error {
+	for i := range a {
+		if a[i].IsNull() {
 			o.null()
 			return nil
 		}
 	}
 	name, currency, moment := strings.Clone(a.text(0)), "", c.run.present().Index
-	if a.count > 1 {
-		if a.storage(1) != lite.SQLITE_INTEGER {
+	if len(a) > 1 {
+		if a[1].Class != types.Integer {
 			return fmt.Errorf("%.40q is not a log index", a.text(1))
 		}
-		if n := a.integer(1); c.run.isPending(n) {
+		if n := a[1].Int; c.run.isPending(n) {
 			moment = juno.Index(n)
 		} else {
 			at, err := c.run.heldIndex(n)
@@ -84,7 +56,7 @@ func showBalance(c *conn, a *arguments, o *result, show func(juno.Amount, string
 			moment = at
 		}
 	}
-	if a.count > 2 {
+	if len(a) > 2 {
 		currency = strings.Clone(a.text(2))
 	}
 	return c.run.balance(o, name, currency, moment, show)
@@ -136,8 +108,8 @@ func (r *run) balance(
 	return nil
 }
 
-func sha256Func(_ *conn, a *arguments, o *result) error {
-	if a.isNull(0) {
+func sha256Func(_ *caller, a arguments, o *result) error {
+	if a[0].IsNull() {
 		o.null()
 		return nil
 	}
@@ -147,8 +119,8 @@ func sha256Func(_ *conn, a *arguments, o *result) error {
 
 // verifySignatureFunc is ed25519_verify(public_key, message, signature), by the rules that the
 // ledger itself goes by (ZIP-215). Key and signature are blobs or hexadecimal text.
-func verifySignatureFunc(_ *conn, a *arguments, o *result) error {
-	if a.isNull(0) || a.isNull(1) || a.isNull(2) {
+func verifySignatureFunc(_ *caller, a arguments, o *result) error {
+	if a[0].IsNull() || a[1].IsNull() || a[2].IsNull() {
 		o.null()
 		return nil
 	}
@@ -165,9 +137,9 @@ func verifySignatureFunc(_ *conn, a *arguments, o *result) error {
 }
 
 // octets reads bytes of a fixed length.
-func (a *arguments) octets(i int, what string, into []byte) error {
+func (a arguments) octets(i int, what string, into []byte) error {
 	s := a.text(i)
-	if a.storage(i) == lite.SQLITE_BLOB {
+	if a[i].Class == types.Blob {
 		if len(s) != len(into) {
 			return fmt.Errorf("%s of %d bytes, want %d", what, len(s), len(into))
 		}
@@ -181,12 +153,12 @@ func (a *arguments) octets(i int, what string, into []byte) error {
 	return err
 }
 
-func instrFunc(_ *conn, a *arguments, o *result) error {
-	if a.isNull(0) || a.isNull(1) {
+func instrFunc(_ *caller, a arguments, o *result) error {
+	if a[0].IsNull() || a[1].IsNull() {
 		o.null()
 		return nil
 	}
-	blobs := a.storage(0) == lite.SQLITE_BLOB && a.storage(1) == lite.SQLITE_BLOB
+	blobs := a[0].Class == types.Blob && a[1].Class == types.Blob
 	text := a.text(0)
 	i := strings.Index(text, a.text(1))
 	if i > 0 && !blobs {

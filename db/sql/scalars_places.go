@@ -8,8 +8,6 @@ import (
 	"juno"
 	"juno/internal/sql/numbers"
 	"juno/internal/sql/types"
-
-	lite "modernc.org/sqlite/lib"
 )
 
 // placesMax bounds the places of fixed.
@@ -17,24 +15,20 @@ const placesMax = 100
 
 // fixedFunc is fixed(x, places) and fixed(x, currency): an amount as it is printed on an invoice.
 // In a currency that fixes no places an amount stays as it is.
-func fixedFunc(c *conn, a *arguments, o *result) error {
-	if a.isNull(0) || a.isNull(1) {
+func fixedFunc(c *caller, a arguments, o *result) error {
+	if a[0].IsNull() || a[1].IsNull() {
 		o.null()
 		return nil
 	}
-	var v types.Value
-	if !readValue(a.tls, a.word(0), &v) {
-		return c.account.Refusal()
-	}
-	x, err := numbers.Of(&c.run.env, v)
+	x, err := numbers.Of(&c.run.env, a[0])
 	if q, ok := errors.AsType[*juno.QueryError](err); ok && c.run.tick() == nil {
 		return refuseAs(q.Code, q.Hint, "fixed: %s", q.Message)
 	} else if err != nil {
 		return err
 	}
 	places := int64(ScaleNone)
-	if a.storage(1) == lite.SQLITE_INTEGER {
-		if places = a.integer(1); places < 0 || places > placesMax {
+	if a[1].Class == types.Integer {
+		if places = a[1].Int; places < 0 || places > placesMax {
 			return fmt.Errorf("%d places, want 0 to %d", places, placesMax)
 		}
 	} else {
@@ -48,7 +42,7 @@ func fixedFunc(c *conn, a *arguments, o *result) error {
 		o.string(x.Round(int(places)).String())
 		return nil
 	}
-	v, err = x.Trim().Value(&c.run.env)
+	v, err := x.Trim().Value(&c.run.env)
 	o.string(v.Text)
 	return err
 }

@@ -4,20 +4,20 @@ import (
 	"cmp"
 	"fmt"
 
-	"juno"
+	"juno/internal/sql/types"
 
-	lite "modernc.org/sqlite/lib"
+	"juno"
 )
 
-func (a *arguments) instant(i int) (instant, error) {
-	switch a.storage(i) {
-	case lite.SQLITE_NULL:
+func (a arguments) instant(i int) (instant, error) {
+	switch a[i].Class {
+	case types.Null:
 		return instant{}, nil
-	case lite.SQLITE_INTEGER:
-		if n := a.integer(i); n >= 0 && n <= millisMax {
+	case types.Integer:
+		if n := a[i].Int; n >= 0 && n <= millisMax {
 			return instant{at: juno.Millis(n)}, nil
 		}
-	case lite.SQLITE_TEXT:
+	case types.String:
 		if t, ok := parseInstant(a.text(i)); ok {
 			return t, nil
 		}
@@ -41,12 +41,12 @@ func (r *run) statementTime() juno.Millis {
 	return r.timed
 }
 
-func indexAtFunc(c *conn, a *arguments, o *result) error {
+func indexAtFunc(c *caller, a arguments, o *result) error {
 	t, err := a.instant(0)
 	if err != nil {
 		return err
 	}
-	if a.isNull(0) {
+	if a[0].IsNull() {
 		o.null()
 		return nil
 	}
@@ -57,7 +57,7 @@ func indexAtFunc(c *conn, a *arguments, o *result) error {
 	return err
 }
 
-func lastIndexFunc(c *conn, _ *arguments, o *result) error {
+func lastIndexFunc(c *caller, _ arguments, o *result) error {
 	o.integer(int64(c.run.head.Index))
 	return nil
 }

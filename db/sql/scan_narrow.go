@@ -3,40 +3,38 @@ package sql
 import (
 	"cmp"
 	"math"
-	"strings"
+
+	"juno/db/internal/execute"
+	"juno/internal/sql/native"
+	"juno/internal/sql/types"
 
 	"juno"
-
-	lite "modernc.org/sqlite/lib"
 )
 
-// fill makes a scan of the conditions' values, except for those whose bits are in skip. Then it is
-// of the entries that are held.
-func (plan *scanPlan) fill(r *run, s *scan, args *arguments, t *tableInfo, skip uint64) error {
-	*s = scan{run: r, at: r.presentOf(t), ofLog: t.ofLog()}
-	for i, c := range plan.conditions {
-		if c.push == pushAsOf {
-			if err := s.setMoment(r, args, i); err != nil {
-				return err
+// scanOf returns what the bounds of a request leave of a table.
+func (r *run) scanOf(t *tableInfo, q *execute.Request) (*scan, error) {
+	s := &scan{run: r, at: r.presentOf(t), ofLog: t.ofLog(), needs: t.needsOf(q.Columns)}
+	for _, b := range q.Bounds {
+		if t.columns[b.Column].push == pushAsOf {
+			if err := s.setMoment(r, b.Value); err != nil {
+				return nil, err
 			}
 		}
 	}
-	s.From, s.To, s.Descending = 1, s.at+1, plan.backward
-	s.needs = plan.needs | r.shown
-	for i, c := range plan.conditions {
-		if skip>>i&1 != 0 {
-			s.From = max(s.From, r.first)
-		} else if err := s.narrow(r, c, args, i); err != nil {
-			return err
+	s.Range = Range{From: 1, To: s.at + 1, Descending: q.Descending, RowsHint: q.Limit}
+	if q.Held && s.ofLog {
+		s.From = max(s.From, r.first)
+	}
+	for _, b := range q.Bounds {
+		if err := s.narrow(&t.columns[b.Column], b.Operator, b.Value); err != nil {
+			return nil, err
 		}
 	}
-	if err := s.wants(r); err != nil {
-		return err
-	}
+	err := s.wants(r)
 	if s.From >= s.To && s.at > 0 {
 		s.none = true // conditions on index or time that no entry meets
 	}
-	return nil
+	return s, err
 }
 
 // wants compares the stretch of the log that the conditions leave with the one that is held. An
@@ -57,118 +55,101 @@ func (s *scan) wants(r *run) error {
 }
 
 // setMoment takes the value of as_of.
-func (s *scan) setMoment(r *run, args *arguments, i int) error {
-	switch args.storage(i) {
-	case lite.SQLITE_INTEGER:
-		at, err := r.heldIndex(args.integer(i))
+func (s *scan) setMoment(r *run, v types.Value) error {
+	switch v.Class {
+	case types.Integer:
+		at, err := r.heldIndex(v.Int)
 		s.at = at
 		return err
-	case lite.SQLITE_NULL:
+	case types.Null:
 		return refuse("", "AS OF NULL is no moment: %s", r.held())
 	}
 	return refuse("AS OF TIMESTAMP '…' takes a time", "AS OF %.40q: not a log index",
-		args.text(i))
+		native.Text(v))
 }
 
-// narrow applies one condition.
-func (s *scan) narrow(r *run, c condition, args *arguments, i int) error {
-	if c.op == opRare {
-		s.rare = true
-		return nil
-	}
-	storage := args.storage(i)
-	if storage == lite.SQLITE_NULL && c.op != 0 && c.push != pushArg && c.op != opLimit {
-		s.none = true // nothing is equal to NULL, or less, or more
-		return nil
-	}
+// narrow applies one bound.
+func (s *scan) narrow(c *columnInfo, op byte, v types.Value) error {
 	switch {
-	case c.op == 0 || c.push == pushAsOf:
-		return nil
-	case c.op == opLimit:
-		if n := args.integer(i); storage == lite.SQLITE_INTEGER && n > 0 {
-			s.RowsHint = int(min(n, math.MaxInt32))
-		}
-		return nil
-	case c.push == pushHint:
-		s.hint = r.hintOf(args.integer(i))
+	case c.push == pushAsOf:
 	case c.push == pushArg:
-		return s.setArgument(c, args, i)
+		return s.setArgument(c, v)
+	case op == execute.NotNull:
+		s.rare = true
+	case v.IsNull():
+		s.none = true // nothing is equal to NULL, or less, or more
 	case c.push == pushTime:
-		return s.narrowTime(r, c.op, args, i)
+		return s.narrowTime(s.run, op, v)
 	case c.push == pushIndex:
-		s.narrowIndex(c.op, args, i)
-		return nil
+		s.narrowIndex(op, v)
 	case c.push == pushCovers:
-		s.narrowCovers(args, i)
-	case c.push == pushEntry:
-		if n := args.integer(i); storage == lite.SQLITE_INTEGER && n >= 0 && n < math.MaxInt32 {
-			s.entries.Entry = int(n) + 1
-		}
+		s.narrowCovers(v)
+	case v.Class == types.String && op == execute.EitherEquals:
+		s.narrowText(pushParty, '=', v.Text)
+	case v.Class == types.String:
+		s.narrowText(c.push, op, v.Text)
+	case v.Class != types.Integer || v.Int < 0:
+	case c.push == pushEntry && v.Int < math.MaxInt32:
+		s.entries.Entry = int(v.Int) + 1
 	case c.push == pushReverses:
-		if n := args.integer(i); storage == lite.SQLITE_INTEGER && n > 0 {
-			s.entries.Reverses = juno.Index(n)
-		}
+		s.entries.Reverses = juno.Index(v.Int)
 	case c.push == pushRequest:
-		if n := args.integer(i); storage == lite.SQLITE_INTEGER && n > 0 {
-			s.request = juno.RequestID(n)
-		}
-		return nil
-	case storage == lite.SQLITE_TEXT:
-		s.narrowText(c, strings.Clone(args.text(i)))
+		s.request = juno.RequestID(v.Int)
 	}
 	return nil
 }
 
-// narrowCovers bounds where an attested stretch begins. SQLite drops the one that < leaves over.
-func (s *scan) narrowCovers(args *arguments, i int) {
-	if args.storage(i) != lite.SQLITE_INTEGER {
+// narrowCovers bounds where an attested stretch begins. The executor drops the one that < leaves
+// over.
+func (s *scan) narrowCovers(v types.Value) {
+	if v.Class != types.Integer {
 		return
 	}
-	to := clampIndex(args.integer(i))
+	to := clampIndex(v.Int)
 	if s.none = s.none || to == 0; s.coversTo == 0 || to < s.coversTo {
 		s.coversTo = to
 	}
 }
 
 // setArgument takes the argument of a table-valued function; one that is NULL was not given.
-func (s *scan) setArgument(c condition, args *arguments, i int) error {
-	a := &s.arguments[c.number]
-	storage := args.storage(i)
+func (s *scan) setArgument(c *columnInfo, v types.Value) error {
+	number := int(c.name[len(c.name)-1] - '1')
+	a := &s.arguments[number]
+	storage := v.Class
 	switch {
-	case storage == lite.SQLITE_NULL:
+	case storage == types.Null:
 		return nil
-	case storage == lite.SQLITE_INTEGER && c.takes != classText:
-		*a = argument{value: args.integer(i), given: true}
+	case storage == types.Integer && c.kind.class != classText:
+		*a = argument{value: v.Int, given: true}
 		return nil
-	case storage == lite.SQLITE_TEXT && c.takes == classText,
-		storage == lite.SQLITE_BLOB && c.takes == classBlob:
-		*a = argument{text: strings.Clone(args.text(i)), given: true}
+	case storage == types.String && c.kind.class == classText,
+		storage == types.Blob && c.kind.class == classBlob:
+		*a = argument{text: v.Text, given: true}
 		return nil
-	case storage == lite.SQLITE_TEXT && c.takes == classAny:
-		if t, ok := parseInstant(args.text(i)); ok {
+	case storage == types.String && c.kind.class == classAny:
+		if t, ok := parseInstant(native.Text(v)); ok {
 			*a = argument{value: int64(t.upward()), time: true, given: true}
 			return nil
 		}
 		return refuseAs("22007", instantHint, "argument %d: %.40q is neither an index nor a time",
-			c.number+1, args.text(i))
+			number+1, native.Text(v))
 	}
-	return refuse("", "argument %d: %.40q is not %s", c.number+1, args.text(i), c.takes)
+	return refuse("", "argument %d: %.40q is not %s", number+1, native.Text(v), c.kind.class)
 }
 
-// narrowIndex bounds the stretch of the log. Values that SQLite would convert first are left to
-// SQLite.
-func (s *scan) narrowIndex(op byte, args *arguments, i int) {
+// narrowIndex bounds the stretch of the log.
+func (s *scan) narrowIndex(op byte, v types.Value) {
 	var low, high int64 // the indexes that satisfy index >= value are [low, …), > value [high, …)
-	switch args.storage(i) {
-	case lite.SQLITE_INTEGER:
-		low = args.integer(i)
+	switch v.Class {
+	case types.Integer:
+		low = v.Int
 		high = low
 		if high < math.MaxInt64 {
 			high++
 		}
-	case lite.SQLITE_FLOAT:
-		low = clamp(math.Ceil(args.real(i)))
-		high = clamp(math.Floor(args.real(i)) + 1)
+	case types.Float:
+		low = clamp(math.Ceil(v.Float))
+		high = clamp(math.Floor(v.Float) + 1)
 	default:
 		return
 	}
@@ -201,12 +182,12 @@ func clamp(x float64) int64 {
 func clampIndex(n int64) juno.Index { return juno.Index(max(n, 0)) }
 
 // narrowTime bounds the stretch of the log by commit time, which never decreases along it.
-func (s *scan) narrowTime(r *run, op byte, args *arguments, i int) error {
-	if args.storage(i) != lite.SQLITE_TEXT {
+func (s *scan) narrowTime(r *run, op byte, v types.Value) error {
+	if v.Class != types.String {
 		return nil
 	}
-	t, ok := parseInstant(args.text(i))
-	if !ok || !t.isStored(args.text(i)) {
+	t, ok := parseInstant(native.Text(v))
+	if !ok || !t.isStored(native.Text(v)) {
 		return nil // byte order is time order for canonical times only
 	}
 	through, err := r.entryAt(t.at)
@@ -231,24 +212,24 @@ func (s *scan) narrowTime(r *run, op byte, args *arguments, i int) error {
 }
 
 // narrowText sets an equality, or a bound on the name.
-func (s *scan) narrowText(c condition, text string) {
+func (s *scan) narrowText(by push, op byte, text string) {
 	switch {
-	case c.push == pushDate:
-		s.narrowDate(c.op, text)
+	case by == pushDate:
+		s.narrowDate(op, text)
 		return
-	case c.op == '=':
-	case c.push == pushReference:
-		s.references.narrowName(c.op, text)
+	case op == '=':
+	case by == pushReference:
+		s.references.narrowName(op, text)
 		return
-	case c.push == pushAccount:
-		s.accounts.narrowName(c.op, text)
+	case by == pushAccount:
+		s.accounts.narrowName(op, text)
 		return
 	default:
-		s.narrowName(c.op, text)
+		s.narrowName(op, text)
 		return
 	}
 	var place *string
-	switch c.push {
+	switch by {
 	case pushName:
 		place = &s.name
 	case pushCurrency:
@@ -291,7 +272,7 @@ func (s *keyRange) narrowName(op byte, text string) {
 	switch op {
 	case '>', 'g':
 		s.nameFrom = max(s.nameFrom, text)
-	case opPrefix:
+	case execute.HasPrefix:
 		s.narrowPrefix(decodeKeyPrefix(text))
 	case '<', 'l':
 		if op == 'l' {
@@ -301,4 +282,13 @@ func (s *keyRange) narrowName(op byte, text string) {
 			s.nameTo = text
 		}
 	}
+}
+
+// looksUp reports whether a scan uses an index.
+func (s *scan) looksUp() bool {
+	return s.source != "" || s.target != "" || s.account != "" || s.transfer != "" ||
+		s.payment != "" || s.entries.Reference != "" || s.entries.Captures != "" ||
+		s.entries.TagKey != "" || s.request != 0 || s.references.isBounded() ||
+		s.entries.Reverses != 0 || s.accounts.isBounded() ||
+		s.entries.DateFrom != "" && s.entries.DateTo != ""
 }

@@ -32,33 +32,27 @@ func allNeeding[R any](n needs, fields []field[R], names ...string) {
 	}
 }
 
-// needsOf returns what some columns need. Bit i of used stands for column i, and the last bit for
-// all further ones.
-func (t *tableInfo) needsOf(used uint64) (all needs) {
-	for i := range t.columns {
-		if c := &t.columns[i]; used&columnBit(i) != 0 {
-			if all |= c.needs; c.name == t.costly {
-				all |= needCostly
-			}
+// needsOf returns what some columns need.
+func (t *tableInfo) needsOf(read []int) (all needs) {
+	for _, i := range read {
+		all |= t.columns[i].needs
+		if t.columns[i].name == t.costly {
+			all |= needCostly
 		}
 	}
 	return all
 }
 
-func columnBit(i int) uint64 { return 1 << min(i, 63) }
-
 // omits reports whether the statement reads none of some parts.
 func (s *scan) omits(n needs) bool { return s.needs&n == 0 }
 
-// noteNeeds records which parts the statement reads.
-func (p *planner) noteNeeds() {
-	t := p.bound.tableInfo
-	p.plan.needs = t.needsOf(p.info.FcolUsed)
-	switch {
-	case t.costly == "" || p.plan.needs&needCostly != 0:
-	case t.bare != "" && p.plan.needs&needDetails == 0:
-		p.text.WriteString(" with " + t.bare + " alone")
-	default:
-		p.text.WriteString(" without " + t.costly)
+// omitted implements execute.Table.Omits.
+func (t *tableInfo) omitted(read []int) []string {
+	switch needed := t.needsOf(read); {
+	case t.costly == "" || needed&needCostly != 0:
+		return nil
+	case t.name == "accounts" && needed&needDetails == 0:
+		return []string{"with balance alone"}
 	}
+	return []string{"without " + t.costly}
 }

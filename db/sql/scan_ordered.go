@@ -3,21 +3,25 @@ package sql
 import (
 	"strings"
 
+	"juno/db/internal/execute"
+
 	"juno"
 	"juno/db/internal/books"
 )
 
-// orderedRows reads the scan of a page (scan_ranked.go) one reference at a time.
+// orderedRows reads the scan of a page one reference at a time.
 type orderedRows struct {
 	reader // of the rows with the reference last; may be nil
 	table  *tableInfo
 	scan   scan
-	answer *answer
-	view   *openView
-	index  Cursor[books.Reference]
-	ahead  *books.Reference // of the index; nil at its end
-	last   string
-	left   int // references, after which a scan is faster
+	page   *execute.Page
+	// rest says that reader is a scan of all rows, of which those up to last were returned before.
+	rest  bool
+	view  *openView
+	index Cursor[books.Reference]
+	ahead *books.Reference // of the index; nil at its end
+	last  string
+	left  int // references, after which a scan is faster
 	// Once there are enough rows, series is the last reference without its number, and witnessed
 	// the count of rows at the last skip.
 	series    string
@@ -25,9 +29,10 @@ type orderedRows struct {
 }
 
 // openOrdered returns nil unless a scan should be read along the index of references.
-func (r *run) openOrdered(t *tableInfo, s *scan) (reader, error) {
-	if r.watcher == nil || s.To < s.From+r.limits.EntriesMin ||
-		s.hint.nullsFirst && s.references == (keyRange{}) {
+func (r *run) openOrdered(t *tableInfo, s *scan, page *execute.Page) (reader, error) {
+	if page == nil || page.Wanted == 0 || r.limits.AmongMin == 0 ||
+		s.To < s.From+r.limits.EntriesMin ||
+		page.NullsFirst && s.references == (keyRange{}) {
 		return nil, nil
 	}
 	others := *s
@@ -43,10 +48,9 @@ func (r *run) openOrdered(t *tableInfo, s *scan) (reader, error) {
 		r.release(v)
 		return nil, nil
 	}
-	c := &orderedRows{table: t, scan: *s, answer: r.watcher, view: v}
-	r.watcher, r.ranking = nil, ranking{} // the reader decides when to turn to columns
+	c := &orderedRows{table: t, scan: *s, page: page, view: v}
 	c.left = r.limits.AmongMin + int(s.To-s.From)/entriesPerReference
-	if s.hint.descending {
+	if page.Descending {
 		c.index = &backwardReferences{open: c.openIndex, ranges: []keyRange{s.references}}
 		c.ahead, err = c.index.Next()
 	} else {
@@ -79,7 +83,7 @@ func (c *orderedRows) seek(from string) error {
 }
 
 func (c *orderedRows) next() (bool, error) {
-	for {
+	for !c.rest {
 		if c.reader != nil {
 			if more, err := c.reader.next(); more || err != nil {
 				return more, err
@@ -87,29 +91,43 @@ func (c *orderedRows) next() (bool, error) {
 			c.reader.close()
 			c.reader = nil
 		}
-		if more, err := c.goesOn(); !more || err != nil {
+		if more, err := c.goOn(); !more || err != nil {
 			return false, err
 		}
-		if err := c.openNext(); err != nil {
+	}
+	cell, column := &c.scan.run.cell, c.table.column("reference")
+	for {
+		if more, err := c.reader.next(); !more || err != nil {
 			return false, err
+		}
+		c.reader.column(column, cell)
+		if cell.IsNull() || c.last == "" ||
+			cell.Text != c.last && cell.Text < c.last == c.page.Descending {
+			return true, nil
 		}
 	}
 }
 
-// goesOn reports whether the rows of the reference ahead are needed.
-func (c *orderedRows) goesOn() (bool, error) {
-	r := c.scan.run
+// goOn opens the next rows, unless none are needed.
+func (c *orderedRows) goOn() (more bool, err error) {
 	c.left--
-	switch {
-	case r.enough && c.left >= 0 && c.scan.hint.descending:
-		return c.skipToLonger()
-	case r.enough && c.left >= 0:
-		return c.skipToWitness()
+	switch enough := c.page.Found >= c.page.Wanted; {
+	case enough && c.left < 0:
+	case enough && c.page.Descending:
+		more, err = c.skipToLonger()
+	case enough:
+		more, err = c.skipToWitness()
 	case c.left < 0, c.ahead == nil && c.scan.references == (keyRange{}): // NULL comes next
-		c.answer.findFragments()
-		return false, errUseColumns
+		c.rest = true
+		c.reader, err = c.scan.run.openTable(c.table, &c.scan)
+		return true, err
+	default:
+		more, err = c.ahead != nil, c.scan.run.tick()
 	}
-	return c.ahead != nil, r.tick()
+	if !more || err != nil {
+		return false, err
+	}
+	return true, c.openNext()
 }
 
 // skipToWitness finds one more row for each later first digit of the last series. The sort warns if
@@ -118,7 +136,7 @@ func (c *orderedRows) skipToWitness() (_ bool, err error) {
 	if c.witnessed == 0 {
 		c.series = strings.TrimRight(c.last, "0123456789")
 	}
-	if ranked := c.scan.run.ranked; ranked > c.witnessed {
+	if ranked := c.page.Found; ranked > c.witnessed {
 		if c.series == c.last {
 			return false, nil
 		}
@@ -130,11 +148,11 @@ func (c *orderedRows) skipToWitness() (_ bool, err error) {
 // skipToLonger is skipToWitness for a descending page: after INV-999 it finds INV-1000.
 func (c *orderedRows) skipToLonger() (_ bool, err error) {
 	if c.witnessed == 0 {
-		c.series, c.witnessed = strings.TrimRight(c.last, "0123456789"), c.scan.run.ranked
+		c.series, c.witnessed = strings.TrimRight(c.last, "0123456789"), c.page.Found
 		c.scan.references.narrowName('<', c.last)
 		err = c.seek(c.series + "1" + strings.Repeat("0", len(c.last)-len(c.series)))
 	}
-	return c.ahead != nil && c.scan.run.ranked == c.witnessed, err
+	return c.ahead != nil && c.page.Found == c.witnessed, err
 }
 
 // openNext opens the rows of the reference ahead, which several clients may have used.

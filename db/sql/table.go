@@ -5,6 +5,8 @@ import (
 	"strings"
 	"sync"
 
+	"juno/db/internal/execute"
+
 	"juno"
 	"juno/db/internal/books"
 )
@@ -13,8 +15,7 @@ import (
 // read; AS OF sets it.
 const asOfColumn = "as_of"
 
-// tableInfo is one table: what the resolver knows of it, how it is declared to SQLite, and how a
-// cursor on it is opened.
+// tableInfo is one table: what the resolver knows of it, and how a cursor on it is opened.
 type tableInfo struct {
 	name, doc string
 	usage     string // of a table-valued function: its arguments
@@ -26,22 +27,18 @@ type tableInfo struct {
 	backward  bool       // they can come the other way round as well
 	unique    [][]string // equality on all of one of these leaves at most one row
 	costly    string     // column that a source may leave out where nobody reads it
-	bare      string     // what is left without that and needDetails, for EXPLAIN
-	perEntry  float64    // how many rows an entry of the log makes, for the planner
-	few       float64    // rows left by an equality on a column that has a lookup
 	// timeTravel says that the table has a hidden column as_of; foreign that SQLite implements it.
 	timeTravel, foreign bool
 	pastArgs            bool // a function whose arguments are followed by a hidden column as_of
 	local               bool // its rows are what this node knows, not a part of the shared state
 	evidence            bool // its rows vouch for a commit, so it shows no uncommitted writes
-	untyped             bool // its columns have no affinity
 	open                func(r *run, s *scan) (reader, error)
-	// computed says that even a narrow scan may cost as much as all rows. So the second one builds
-	// a hash table, by any column and without a hint.
+	// computed says that even a narrow scan may cost as much as all rows.
 	computed bool
-	side     storedSide // of the table of one
 	// reorders says that the rows of one name and entry come by currency, unlike among all names.
 	reorders bool
+	// described is what the executor knows of it.
+	described *execute.Table
 }
 
 // columnInfo is one column.
@@ -82,11 +79,7 @@ const (
 	pushCovers // bounds the first entry of what is attested, from above
 	pushAsOf   // which moment is read
 	pushArg    // argument of a table-valued function
-	pushHint   // the number of a hint
 )
-
-// isUnplanned reports whether SQLite is told of no index on a column.
-func (p push) isUnplanned() bool { return p == pushNone || p == pushParty || p == pushState }
 
 // scan is what a statement's conditions leave of a table. The port's scans are cut from it.
 type scan struct {
@@ -103,7 +96,6 @@ type scan struct {
 	request              juno.RequestID
 	entries              books.EntryScan
 	references, accounts keyRange   // of a table of the log
-	hint                 *hint      // of its source in the statement; may be nil
 	coversTo             juno.Index // 0: any
 	arguments            [argumentsMax]argument
 	none                 bool // the conditions contradict each other
@@ -258,43 +250,6 @@ func hidden[R any](of field[R]) field[R] {
 	return of
 }
 
-// declaredName is what every table is called while it is declared; no table keeps it.
-const declaredName = "x"
-
-// declaration returns the CREATE TABLE that tells SQLite the columns. Tables with a key are
-// WITHOUT ROWID: SQLite tells their rows apart by the key when it unites the branches of an OR.
-func (t *tableInfo) declaration() string {
-	var b strings.Builder
-	b.WriteString("CREATE TABLE " + declaredName + "(")
-	for i, c := range t.columns {
-		if i > 0 {
-			b.WriteString(", ")
-		}
-		if b.WriteString(`"` + c.name + `" `); t.untyped {
-			continue
-		}
-		switch c.kind.class {
-		case classInteger:
-			b.WriteString("INTEGER")
-		case classExact:
-			b.WriteString("TEXT COLLATE exact")
-		case classBlob:
-			b.WriteString("BLOB")
-		default:
-			b.WriteString("TEXT")
-		}
-		if c.hidden {
-			b.WriteString(" HIDDEN")
-		}
-	}
-	if t.key != "" {
-		b.WriteString(", PRIMARY KEY(" + t.key + ")) WITHOUT ROWID")
-		return b.String()
-	}
-	b.WriteString(")")
-	return b.String()
-}
-
 // column returns the place of a column, -1 if there is none.
 func (t *tableInfo) column(name string) int {
 	for i := range t.columns {
@@ -323,7 +278,7 @@ func catalog() []*tableInfo {
 		known.tables = append(known.tables, jsonTables()...)
 		known.byName = map[string]*tableInfo{}
 		for _, t := range known.tables {
-			known.byName[t.name] = t
+			known.byName[t.name] = t.describe()
 		}
 	})
 	return known.tables
@@ -388,8 +343,8 @@ var filled = map[string]string{
 	"diffs":           "committed_at",
 }
 
-// keys returns the columns that tell the rows apart for people: without those that SQLite alone
-// needs. An account that never held any money has no currency, so its name and currency are no key.
+// keys returns the columns that tell the rows apart for people: without the hidden
+// ones. An account that never held any money has no currency, so its name and currency are no key.
 func (t *tableInfo) keys() (key, unique []string) {
 	if t.key == "" {
 		return nil, nil

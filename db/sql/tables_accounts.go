@@ -62,7 +62,7 @@ func accountFields[R any](of func(*R) *AccountRow) []field[R] {
 }
 
 // accountKeyColumn is the column that tells the rows of an account apart. The currency cannot be a
-// part of a key: SQLite holds that such a column is never NULL.
+// part of a key, since it may be NULL.
 const accountKeyColumn = "account_key"
 
 func accountsTable() *tableInfo {
@@ -88,7 +88,7 @@ func accountsTable() *tableInfo {
 		name: "accounts", doc: "balances, one row per account and currency",
 		key:   accountKeyColumn + ", as_of",
 		order: []string{"name", "currency"}, unique: [][]string{{"name", "currency"}},
-		perEntry: 0.2, few: 2, costly: "owner_key", bare: "balance",
+		costly: "owner_key",
 	}, fields,
 		func(v View, s *scan) (Cursor[AccountRow], error) {
 			scan := AccountScan{
@@ -148,7 +148,7 @@ func accountChangesTable() *tableInfo {
 	return table(tableInfo{
 		name: "accounts_history", doc: "every change of every balance, one row each",
 		key: accountKeyColumn + ", log_index, as_of", order: []string{"log_index"},
-		backward: true, perEntry: 2, few: 100, reorders: true,
+		backward: true, reorders: true,
 	}, fields, func(v View, s *scan) (Cursor[row], error) {
 		scan := AccountChangeScan{Range: s.Range, Name: s.name, Currency: s.currency}
 		own, ok := v.(changesView)
@@ -158,9 +158,7 @@ func accountChangesTable() *tableInfo {
 		wanted := books.ChangeScan{
 			NoDetails: s.omits(needDetails), NoBalance: s.omits(needCostly),
 			NoEntry: s.omits(needEntry),
-		}
-		if s.hint != nil && s.hint.skips {
-			wanted.Names = books.Keys{From: s.nameFrom, To: s.nameTo}
+			Names:   books.Keys{From: s.nameFrom, To: s.nameTo},
 		}
 		return own.AccountChangesFor(scan, wanted)
 	})
@@ -175,7 +173,7 @@ func currenciesTable() *tableInfo {
 	type row = CurrencyRow
 	return table(tableInfo{
 		name: "currencies", doc: "what balances are counted in",
-		key: "name, as_of", order: []string{"name"}, few: 1,
+		key: "name, as_of", order: []string{"name"},
 	}, []field[row]{
 		f("name", kindText, pushNone, "name of the currency",
 			func(o *result, r *row) { o.string(r.Name) }),
@@ -203,7 +201,7 @@ func transfersTable() *tableInfo {
 	return table(tableInfo{
 		name: "transfers", doc: "every movement of money from one account to another",
 		key: "log_index, op, as_of", order: []string{"log_index", "op"}, backward: true,
-		unique: [][]string{{paymentIDColumn}}, perEntry: 1, few: 100,
+		unique: [][]string{{paymentIDColumn}},
 	}, []field[row]{
 		f("transfer_id", kindText, pushTransfer, "name of the transfer",
 			func(o *result, r *row) { o.transferID(r.LogIndex, r.Op) }),
@@ -246,7 +244,7 @@ func transfersTable() *tableInfo {
 		return v.Transfers(TransferScan{
 			Range: s.Range, TransferID: s.transfer, PaymentID: s.payment, Source: s.source,
 			Target: s.target, Reference: s.entries.Reference, Entry: s.entries.Entry,
-			DateFrom: s.entries.DateFrom, DateTo: s.entries.DateTo,
+			DateFrom: s.entries.DateFrom, DateTo: s.entries.DateTo, Account: s.account,
 		})
 	})
 }
@@ -256,7 +254,7 @@ func postingsTable() *tableInfo {
 	return table(tableInfo{
 		name: "postings", doc: "double entry: the debits and credits of every journal entry",
 		key:   "log_index, op, side, account, as_of",
-		order: []string{"log_index", "op"}, backward: true, perEntry: 2, few: 100,
+		order: []string{"log_index", "op"}, backward: true,
 		costly: "balance_after",
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "entry that made the posting",
@@ -329,7 +327,7 @@ func commandsTable() *tableInfo {
 	return table(tableInfo{
 		name: "commands", doc: "every command of every client, and what became of it",
 		key: "log_index, as_of", order: []string{"log_index"}, backward: true,
-		unique: [][]string{{"log_index"}, {"client", "request_id"}}, perEntry: 1, few: 1000,
+		unique:   [][]string{{"log_index"}, {"client", "request_id"}},
 		evidence: true,
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "entry that holds the command",

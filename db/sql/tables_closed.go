@@ -7,7 +7,6 @@ func restatementsTable() *tableInfo {
 	return table(tableInfo{
 		name: "restatements", doc: "changes that alter the reports of a period after its close",
 		key: "log_index, step, as_of", order: []string{"log_index", "step"},
-		perEntry: 0.001, few: 10,
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "entry that made the change",
 			func(o *result, r *row) { o.index(r.LogIndex) }),

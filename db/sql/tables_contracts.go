@@ -11,7 +11,7 @@ func modulesTable() *tableInfo {
 	type row = ModuleRow
 	return table(tableInfo{
 		name: "modules", doc: "every version of every module of contracts",
-		key: "name, version, as_of", order: []string{"name", "version"}, few: 2,
+		key: "name, version, as_of", order: []string{"name", "version"},
 	}, []field[row]{
 		f("name", kindText, pushNone, "name of the module",
 			func(o *result, r *row) { o.string(r.Name) }),
@@ -48,7 +48,7 @@ func programFunctionsTable() *tableInfo {
 	type row = FunctionRow
 	return table(tableInfo{
 		name: "functions", doc: "what programs can call: functions of modules and of the language",
-		key: "name, as_of", few: 1,
+		key: "name, as_of",
 	}, []field[row]{
 		f("name", kindText, pushNone, "as a program writes it",
 			func(o *result, r *row) { o.string(r.Name) }),
@@ -64,7 +64,7 @@ func guardsTable() *tableInfo {
 	type row = GuardRow
 	return table(tableInfo{
 		name: "guards", doc: "guards that have a name", key: "name, as_of",
-		order: []string{"name"}, few: 1,
+		order: []string{"name"},
 	}, []field[row]{
 		f("name", kindText, pushNone, "name of the guard",
 			func(o *result, r *row) { o.string(r.Name) }),
@@ -96,7 +96,6 @@ func operationsTable() *tableInfo {
 	return table(tableInfo{
 		name: "operations", doc: "everything that commands did, in order",
 		key: "log_index, op, as_of", order: []string{"log_index", "op"}, backward: true,
-		perEntry: 1, few: 100,
 	}, operationFields(
 		f("kind", kindText, pushNone, "transfer, debit, credit, put, event, deploy, …",
 			func(o *result, r *row) { o.text(r.Kind) }),
@@ -120,7 +119,6 @@ func eventsTable() *tableInfo {
 	return table(tableInfo{
 		name: "events", doc: "what contracts tell those who read the ledger",
 		key: "log_index, op, as_of", order: []string{"log_index", "op"}, backward: true,
-		perEntry: 0.1, few: 100,
 	}, operationFields(
 		f("name", kindText, pushNone, "name of the event",
 			func(o *result, r *row) { o.text(r.Name) }),
@@ -133,7 +131,6 @@ func diffsTable() *tableInfo {
 	return table(tableInfo{
 		name: "diffs", doc: "what each command changed: one row for each balance, record, …",
 		key: "log_index, item, as_of", order: []string{"log_index"}, backward: true,
-		perEntry: 2, few: 100,
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "entry that holds the command",
 			func(o *result, r *row) { o.index(r.LogIndex) }),
@@ -173,7 +170,7 @@ func contractTable(t *ContractTable, name string) *tableInfo {
 		func(o *result, r *row) { o.changeIndex(r.SetIndex) })))
 	return table(tableInfo{
 		name: name, doc: "table " + t.Table + " of module " + t.Module,
-		key: `"key", as_of`, order: []string{"key"}, few: 1, perEntry: 0.1,
+		key: `"key", as_of`, order: []string{"key"},
 	}, fields, func(v View, s *scan) (Cursor[row], error) {
 		key := func(r *row) string { return r.Key }
 		return byPrefix(s, key, func(from string) (Cursor[row], error) {

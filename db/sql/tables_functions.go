@@ -269,28 +269,3 @@ func (c *columnRows) Next() (*columnRow, error) {
 
 // Close implements Cursor.
 func (c *columnRows) Close() {}
-
-// jsonTables are SQLite's own; only their columns are written down here.
-func jsonTables() []*tableInfo {
-	columns := []columnInfo{
-		{name: "key", doc: "name or place of the element"},
-		{name: "value", doc: "its value"},
-		{name: "type", kind: kindText, doc: "its JSON type"},
-		{name: "atom", doc: "its value, NULL for arrays and objects"},
-		{name: "id", kind: kindInteger},
-		{name: "parent", kind: kindInteger},
-		{name: "fullkey", kind: kindText},
-		{name: "path", kind: kindText},
-		{name: "json", hidden: true},
-		{name: "root", kind: kindText, hidden: true},
-	}
-	each := &tableInfo{
-		name: "json_each", doc: "the elements of a JSON value", foreign: true,
-		usage: "json_each(json [, path])", args: [2]int{1, 2}, columns: columns,
-	}
-	tree := &tableInfo{
-		name: "json_tree", doc: "a JSON value and everything in it", foreign: true,
-		usage: "json_tree(json [, path])", args: [2]int{1, 2}, columns: columns,
-	}
-	return []*tableInfo{each, tree}
-}

@@ -48,7 +48,7 @@ func importsTable() *tableInfo {
 	}
 	return table(tableInfo{
 		name: "imports", doc: "runs of juno import, as their signers have recorded them",
-		key: "log_index, as_of", unique: [][]string{{"log_index"}}, perEntry: 0.01, few: 100,
+		key: "log_index, as_of", unique: [][]string{{"log_index"}},
 	}, []field[row]{
 		first("id", kindText, "what juno import --undo takes",
 			func(o *result, r *record) { o.string(r.ID) }),
@@ -121,7 +121,6 @@ func importLinksTable() *tableInfo {
 	return table(tableInfo{
 		name: "import_links", doc: "rows of statements that juno import has matched with entries",
 		key: "linked_index, link, as_of", unique: [][]string{{"linked_index", "link"}},
-		perEntry: 0.1, few: 100,
 	}, []field[row]{
 		f("import_id", kindText, pushNone, "id of the import",
 			func(o *result, r *row) { o.string(r.of.ID) }),

@@ -94,7 +94,7 @@ func journalTable() *tableInfo {
 	return table(tableInfo{
 		name: "journal", doc: "journal entries, one row each; postings has their lines",
 		key: "log_index, entry, as_of", order: []string{"log_index", "entry"}, backward: true,
-		unique: [][]string{{"log_index", "entry"}}, perEntry: 1, few: 100, costly: "reversed_by",
+		unique: [][]string{{"log_index", "entry"}}, costly: "reversed_by",
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "log entry that holds it",
 			func(o *result, r *row) { o.index(r.LogIndex) }),
@@ -202,7 +202,7 @@ func journalTagsTable() *tableInfo {
 	return table(tableInfo{
 		name: "journal_tags", doc: "the tags of journal entries, indexed by key and value",
 		key: `log_index, entry, "key", as_of`, order: []string{"log_index", "entry"},
-		backward: true, perEntry: 1, few: 50,
+		backward: true,
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "log entry that holds the journal entry",
 			func(o *result, r *row) { o.index(r.LogIndex) }),
@@ -229,7 +229,7 @@ func referencesTable() *tableInfo {
 	return table(tableInfo{
 		name: "entry_references", doc: "every reference that a client has used, from the state",
 		key: "reference, actor, as_of", order: []string{"reference", "actor"},
-		unique: [][]string{{"reference", "actor"}}, perEntry: 1, few: 1,
+		unique: [][]string{{"reference", "actor"}},
 	}, []field[row]{
 		f("actor", kindText, pushNone, "client whose reference it is",
 			func(o *result, r *row) { o.string(r.Actor) }),

@@ -9,7 +9,7 @@ func logTable() *tableInfo {
 	return table(tableInfo{
 		name: "log", doc: "the hash-chained log, one row per entry", key: "log_index, as_of",
 		order: []string{"log_index"}, backward: true, unique: [][]string{{"log_index"}},
-		perEntry: 1, evidence: true,
+		evidence: true,
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "place in the log, from 1",
 			func(o *result, r *row) { o.index(r.LogIndex) }),
@@ -51,7 +51,7 @@ func proofsTable() *tableInfo {
 		local: true,
 		name:  "proofs", doc: "which node attested which stretch of the log",
 		key:   "log_index, node, key_id, covers_from, as_of",
-		order: []string{"log_index"}, backward: true, perEntry: 1,
+		order: []string{"log_index"}, backward: true,
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "last entry that is attested",
 			func(o *result, r *row) { o.index(r.LogIndex) }),

@@ -65,7 +65,7 @@ func pendingEntriesTable() *tableInfo {
 	return table(tableInfo{
 		name: "pending_entries", doc: "entries that reserve money, also after their end",
 		key: pendingKey + ", as_of", order: []string{"reference"},
-		unique: [][]string{{"reference", "actor"}}, perEntry: 0.5, few: 1,
+		unique: [][]string{{"reference", "actor"}},
 	}, append(fields, pendingAmountFields(func(r *row) books.PendingPosting {
 		debit, credit := r.Payment()
 		if debit.Account == "" {
@@ -149,7 +149,6 @@ func pendingPostingsTable() *tableInfo {
 	return table(tableInfo{
 		name: "pending_postings", doc: "the debits and credits of pending entries",
 		key: pendingKey + ", account, side, currency, as_of", order: []string{"reference"},
-		perEntry: 1, few: 2,
 	}, fields, func(v View, s *scan) (Cursor[row], error) {
 		entries, err := openPending(v, s)
 		return &pendingPostingRows{Cursor: entries}, err
@@ -168,7 +167,7 @@ func pendingChangesTable() *tableInfo {
 	return table(tableInfo{
 		name: "pending_changes", doc: "every change of a pending entry, one row per posting",
 		key:   "log_index, entry, account, side, currency, as_of",
-		order: []string{"log_index", "entry"}, backward: true, perEntry: 1, few: 4,
+		order: []string{"log_index", "entry"}, backward: true,
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "log entry that made the change",
 			func(o *result, r *row) { o.index(r.LogIndex) }),

@@ -14,7 +14,7 @@ func trialBalanceTable() *tableInfo {
 	return table(tableInfo{
 		name: "trial_balance", doc: "balances as debits and credits; their sums are equal",
 		key: accountKeyColumn + ", as_of", order: []string{"account", "currency"},
-		unique: [][]string{{"account", "currency"}}, perEntry: 0.2, few: 2,
+		unique: [][]string{{"account", "currency"}},
 	}, []field[row]{
 		f("currency", kindText, pushCurrency, "what the balance is in",
 			func(o *result, r *row) { o.text(r.Currency) }),

@@ -7,7 +7,7 @@ func pricesTable() *tableInfo {
 	return table(tableInfo{
 		name: "prices", doc: "exchange rates, the newest of each pair and day",
 		key: "base, quote, date, as_of", order: []string{"base", "quote", "date"},
-		unique: [][]string{{"base", "quote", "date"}}, perEntry: 0.01, few: 100,
+		unique: [][]string{{"base", "quote", "date"}},
 	}, []field[row]{
 		f("date", kindDate, pushNone, "first day on which it applies",
 			func(o *result, r *row) { o.string(r.Date.String()) }),
@@ -35,7 +35,7 @@ func assertionsTable() *tableInfo {
 	return table(tableInfo{
 		name: "assertions", doc: "asserted balances, and whether they still hold",
 		key: "date, account, currency, as_of", order: []string{"date", "account", "currency"},
-		unique: [][]string{{"date", "account", "currency"}}, perEntry: 0.01, few: 100,
+		unique: [][]string{{"date", "account", "currency"}},
 	}, []field[row]{
 		f("date", kindDate, pushDate, "accounting date at whose end the balance is asserted",
 			func(o *result, r *row) { o.string(r.Date.String()) }),

@@ -1,19 +1,14 @@
 package sql
 
 import (
-	"cmp"
 	"errors"
-	"regexp"
 	"strings"
 
 	"juno"
 	"juno/internal/command/syntax"
 	"juno/internal/query"
-	"juno/internal/sql/numbers"
 	"juno/internal/sql/types"
 	"juno/internal/sql/writes"
-
-	lite "modernc.org/sqlite/lib"
 )
 
 // trialTable is what EXPLAIN CALL reads. The command and who signs it are conditions.
@@ -21,7 +16,7 @@ func trialTable() *tableInfo {
 	type row = trialRow
 	return table(tableInfo{
 		name: "trial", doc: "what a command would do: EXPLAIN CALL command [AS client, …]",
-		key: "command, signers, as_of, line", few: 10,
+		key: "command, signers, as_of, line",
 	}, []field[row]{
 		f("what", kindText, pushNone, "status, value, gas, operation, change, …",
 			func(o *result, r *row) { o.text(r.What) }),
@@ -100,14 +95,14 @@ func explainCall(text string) (string, error) {
 }
 
 // hopperFunc is hopper(function, …): a contract's function at the moment of the statement.
-func hopperFunc(c *conn, a *arguments, o *result) error {
-	args := make([]juno.Value, 0, a.count)
-	for i := range a.count {
+func hopperFunc(c *caller, a arguments, o *result) error {
+	args := make([]juno.Value, 0, len(a))
+	for i := range a {
 		switch {
-		case a.isNull(i):
+		case a[i].IsNull():
 			args = append(args, juno.Value{})
-		case a.storage(i) == lite.SQLITE_INTEGER:
-			args = append(args, juno.IntegerValue(a.integer(i)))
+		case a[i].Class == types.Integer:
+			args = append(args, juno.IntegerValue(a[i].Int))
 		default:
 			if err := c.run.borrow(len(a.text(i))); err != nil {
 				return err
@@ -129,23 +124,4 @@ func hopperFunc(c *conn, a *arguments, o *result) error {
 		o.value(&value)
 	}
 	return err
-}
-
-// contractNumber matches the text of a number that hopper() returns.
-var contractNumber = regexp.MustCompile(`^-?(0|[1-9]\d*)(\.\d*[1-9]|%[1-9]\d*)?$`)
-
-// compareContractValues is emit.ContractCollation. Only the same texts are equal.
-func compareContractValues(_ *types.Env, a, b string) int {
-	const numberBytesMax = 1024
-	x := len(a) <= numberBytesMax && contractNumber.MatchString(a)
-	y := len(b) <= numberBytesMax && contractNumber.MatchString(b)
-	switch {
-	case x && y:
-		return cmp.Or(numbers.Compare(a, b), strings.Compare(a, b))
-	case x:
-		return -1
-	case y:
-		return 1
-	}
-	return strings.Compare(a, b)
 }

@@ -41,7 +41,7 @@ func (r *run) lackCell(o *result) error {
 		return nil // the row is of the genesis
 	}
 	r.lacking = true
-	if r.usesChanges {
+	if r.plan.usesChanges {
 		return r.lack()
 	}
 	return nil

@@ -10,13 +10,13 @@ import (
 	"testing"
 	"time"
 
+	"juno/internal/sql/resolve"
+
 	"juno"
 	"juno/internal/sql/parse"
 	"juno/internal/sys/budget"
 	"juno/internal/test/testenv"
 	"juno/internal/test/worstcase"
-
-	lite "modernc.org/sqlite/lib"
 )
 
 // discard reads a result and keeps nothing of it.
@@ -90,36 +90,12 @@ func TestGoMemoryIsCounted(t *testing.T) {
 	}
 }
 
-// TestFlatteningIsCounted: the short blocks of SQLite's planner count for their statement, and are
-// refused once it is cancelled.
-func TestFlatteningIsCounted(t *testing.T) {
+// Merging all of these queries into one would make 4^30 operations.
+func TestFlatteningIsBounded(t *testing.T) {
 	text := chainOf("coalesce(x, x, x, x) x", 30) + " SELECT x FROM a30"
-	e := newLedger().engine(t, Options{})
-	p, err := e.plan(t.Context(), text, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, cancelled := range []bool{false, true} {
-		c, err := openConn()
-		if err != nil {
-			t.Fatal(err)
-		}
-		ctx, cancel := context.WithCancel(t.Context())
-		defer cancel()
-		if cancelled {
-			cancel()
-		}
-		c.account.Begin(nil, smallBudget, ctx) // without c.run: the progress handler is blind
-		lite.Xsqlite3_memory_highwater(c.tls, 1)
-		before := lite.Xsqlite3_memory_used(c.tls)
-		if _, _, err := c.prepare(p.program.Text); err == nil {
-			t.Error("the statement was compiled")
-		}
-		got := lite.Xsqlite3_memory_highwater(c.tls, 0) - before
-		if got > smallBudget || cancelled && got > 0 {
-			t.Errorf("cancelled %t: SQLite took %d bytes", cancelled, got)
-		}
-		c.close()
+	e := newLedger().engine(t, Options{MemoryBytesMax: smallBudget * statementShare})
+	if got, err := ask(e, text); err != nil || got != "1\n" {
+		t.Errorf("%q, %v", got, err)
 	}
 }
 
@@ -217,10 +193,12 @@ func TestLimitBoundaries(t *testing.T) {
 			call := "SELECT count(*) FROM string_to_table('" + data[len("''"):] + "', ',')"
 			return call + strings.Repeat(" ", n-len(call))
 		}},
-		{valueBytesMax, "longer than", func(n int) string {
+		{8 << 20, "longer than", func(n int) string {
 			return "SELECT length(zeroblob(" + itoa(n) + "))"
 		}},
-		{columnsMax, "too many columns", func(n int) string { return "SELECT " + listOf("1", n) }},
+		{resolve.ColumnsMax, "too many columns", func(n int) string {
+			return "SELECT " + listOf("1", n)
+		}},
 		{parse.ExprDepthMax, "deep", func(n int) string {
 			return "SELECT 1" + strings.Repeat(" OR 1", n-1)
 		}},

@@ -94,6 +94,12 @@ type StoredScan interface {
 	Of(Table) (Scan, error)
 }
 
+// PartialScan is a Scan that withholds some columns.
+type PartialScan interface {
+	// Has reports whether all of a set can be read.
+	Has(Set) bool
+}
+
 // TagScan is a Scan of Tags.
 type TagScan interface {
 	// Only is called before the first read. It leaves out the tags with another key, and may leave

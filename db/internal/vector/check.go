@@ -61,12 +61,11 @@ const (
 	textual columns.Set = 1<<columns.Reference | 1<<columns.Memo | 1<<columns.TagsJSON |
 		1<<columns.Reverses | 1<<columns.Captures | 1<<columns.TagKey | 1<<columns.TagValue |
 		1<<columns.ErrorCode
-	joined  = ^columns.All                // of other tables; codes of values (join.go)
-	counted = ^(coded | textual | joined) // integers that are ordered as their values are
+	counted = columns.All &^ (coded | textual) // integers that are ordered as their values are
 )
 
-// columnsMax is how many columns a set has room for.
-const columnsMax = 64
+// IsCoded reports whether a column has a dictionary.
+func IsCoded(c columns.Column) bool { return coded.Has(c) }
 
 func words(list string) map[string]bool {
 	set := map[string]bool{}
@@ -80,7 +79,7 @@ var (
 	// pureNatives are functions of the executor that depend on the values of their arguments alone.
 	pureNatives = words("substr substring instr || concat concat_ws printf format unicode glob " +
 		"regexp like like_case is_like is_not_like is_ilike is_not_ilike date time datetime " +
-		"strftime julianday unixepoch " + Hint)
+		"strftime julianday unixepoch")
 	// momentNatives read the ledger, so they are called only once, with fixed arguments.
 	momentNatives = words("index_at last_index")
 	// totalFunctions fail for all values of a column in their first argument, or for none.
@@ -89,7 +88,7 @@ var (
 	// matchers fail for some patterns, whatever the text. The number is the place of the pattern.
 	matchers = map[string]int{
 		"~~": 1, "~~*": 1, "!~~": 1, "!~~*": 1, "starts_with": 1, "^@": 1, "is_like": 1,
-		"is_not_like": 1, "is_ilike": 1, "is_not_ilike": 1, "glob": 0, "regexp": 0, Hint: 0,
+		"is_not_like": 1, "is_ilike": 1, "is_not_ilike": 1, "glob": 0, "regexp": 0,
 	}
 )
 
@@ -101,11 +100,7 @@ func columnOf(e *tree.Expr) (columns.Column, bool) {
 	if e.Op != tree.OpColumn || e.Source.Table == nil {
 		return 0, false
 	}
-	name := e.Source.Columns[e.Index].Name
-	if len(name) == 2 && name[0] == joinedMark {
-		return columns.Column(name[1]), true
-	}
-	return ColumnOf(e.Source.Table.Name, name)
+	return ColumnOf(e.Source.Table.Name, e.Source.Columns[e.Index].Name)
 }
 
 func is(e *tree.Expr, want columns.Column) bool {
@@ -129,8 +124,8 @@ func uses(list ...*tree.Expr) (set columns.Set) {
 	return set
 }
 
-// isOrdered reports whether Env.Compare orders a type as SQLite does, and equal values look the
-// same but for the trailing zeros of a numeric and the sign of a zero.
+// isOrdered reports whether Env.Compare orders a type as the executor does, and equal values look
+// the same but for the trailing zeros of a numeric and the sign of a zero.
 func isOrdered(t types.Type) bool {
 	switch t {
 	case types.Text, types.Varchar, types.Name, types.Date, types.Timestamp, types.Timestamptz,
@@ -156,7 +151,7 @@ func (f *Fragment) supportsOne(e *tree.Expr) bool {
 		return true
 	case tree.OpColumn:
 		_, ok := columnOf(e)
-		return ok && e.Source == f.Source
+		return ok && e.Source == f.source
 	}
 	if f.nodes++; f.nodes > nodesMax || !f.supports(e.Args...) {
 		return false

@@ -26,11 +26,10 @@ const (
 
 // condition is an operand of the AND in WHERE.
 type condition struct {
-	keep      filter
-	judge     func(*columns.Summary) verdict
-	columns   columns.Set
-	safe      bool // it cannot fail
-	boundsLog bool // a scan of rows would not read the entries for which it is false
+	keep    filter
+	judge   func(*columns.Summary) verdict
+	columns columns.Set
+	safe    bool // it cannot fail
 }
 
 func cannotJudge(*columns.Summary) verdict { return someRows }
@@ -43,8 +42,6 @@ func (w *worker) compileConditions() []condition {
 		}
 		if b := w.boundOf(e); b != nil && counted.Has(b.column) {
 			c.judge = b.judge
-			c.boundsLog = narrows(e) &&
-				(b.column == columns.LogIndex || b.column == columns.CommittedAt)
 		}
 		list[i] = c
 	}

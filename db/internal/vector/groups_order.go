@@ -44,7 +44,7 @@ func (s *sorted) setPart(v types.Value, offset int) {
 	}
 }
 
-// groupSorter orders groups as SQLite orders their keys without a collation.
+// groupSorter orders groups by their keys: NULL first, and texts by their bytes.
 type groupSorter struct {
 	*groups
 	spare []sorted

@@ -14,11 +14,8 @@ type Limits struct {
 	RowsMin, EntriesPerRow int
 	// EntriesPerLookup is how many entries a scan of rows reads in the time of one look-up.
 	EntriesPerLookup int
-	// HashCostMin is what the scans of a table cost before it is read into a hash table; 0: never.
+	// HashCostMin scales what the lookups in a table cost before it is hashed; 0: never.
 	HashCostMin int
-	// One of WindowEntries is read for WindowScans in it, or in the one before.
-	WindowEntries juno.Index
-	WindowScans   int
 	// AmongMin is how many references or accounts a prefix may always stand for; 0: none ever.
 	AmongMin int
 	// BytesMax, unless it is 0, stands for the statement's memory in the shares of those paths.
@@ -27,8 +24,7 @@ type Limits struct {
 
 // Eager takes every fast path at the first chance.
 var Eager = Limits{
-	RowsMin: 1, EntriesPerRow: 1 << 30, EntriesPerLookup: 1, HashCostMin: 1, WindowEntries: 32,
-	WindowScans: 2, AmongMin: 16,
+	RowsMin: 1, EntriesPerRow: 1 << 30, EntriesPerLookup: 1, HashCostMin: 1, AmongMin: 16,
 }
 
 // LimitsOf returns the limits of an engine over a source. A source may have its own, as those of
@@ -42,6 +38,6 @@ func LimitsOf(source any) Limits {
 	}
 	return Limits{
 		EntriesMin: 4096, RowsMin: 512, EntriesPerRow: 1024, EntriesPerLookup: 16,
-		HashCostMin: 1024, WindowEntries: 1 << 14, WindowScans: 512, AmongMin: 16,
+		HashCostMin: 1024, AmongMin: 16,
 	}
 }

@@ -3,6 +3,7 @@ package vector
 import (
 	"math"
 	"math/bits"
+	"strings"
 	"sync"
 	"time"
 	"unsafe"
@@ -27,7 +28,7 @@ func onlyColumn(e *tree.Expr) (columns.Column, bool) {
 // hasFewValues reports whether an expression is worth keeping all values of.
 func (w *worker) hasFewValues(e *tree.Expr) bool {
 	c, ok := onlyColumn(e)
-	return ok && ((coded | joined).Has(c) || c == columns.Date ||
+	return ok && (coded.Has(c) || c == columns.Date ||
 		c == columns.CommittedAt && w.grain(e) > 1)
 }
 
@@ -49,7 +50,7 @@ func (w *worker) memoized(e *tree.Expr, compute func(row) uint32) numbering {
 				out[r] = compute(r)
 			}
 		}
-	case (coded | joined).Has(c):
+	case coded.Has(c):
 		return w.byCode(c, compute)
 	case c == columns.CommittedAt:
 		return w.byPeriod(c, w.grain(e), compute)
@@ -61,7 +62,7 @@ func (w *worker) memoized(e *tree.Expr, compute func(row) uint32) numbering {
 }
 
 func (w *worker) byCode(c columns.Column, compute func(row) uint32) numbering {
-	known := grown[uint32](w, nil, w.codeCount(c)) // the numbers plus one
+	known := grown[uint32](w, nil, w.scan.Dictionary(c).Len()) // the numbers plus one
 	return func(rows []row, out *ids) {
 		codes := w.codes[c]
 		for _, r := range rows {
@@ -174,7 +175,7 @@ type domain struct {
 	dictionary columns.Dictionary // if the expression is a coded column
 
 	mu       sync.Mutex    // guards what follows while the workers run
-	values   columns.Names // as AppendValue writes them
+	values   columns.Names // as appendValue writes them
 	numerics columns.Names // the same without trailing zeros, if the type is numeric
 	buffer   []byte
 	class    types.Class
@@ -184,10 +185,11 @@ func (d *domain) value(n uint32) types.Value {
 	if d.dictionary != nil {
 		return textOf(d.dictionary.Text(n))
 	}
-	return ParseValue(d.values.Text(n))
+	return parseValue(d.values.Text(n))
 }
 
-// number returns the number of a value. SQLite shows the first of equal values that look different.
+// number returns the number of a value. A group shows the first of equal values that look
+// different.
 func (d *domain) number(w *worker, t types.Type, v types.Value) uint32 {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -197,7 +199,7 @@ func (d *domain) number(w *worker, t types.Type, v types.Value) uint32 {
 	if !v.IsNull() && v.Class != d.class || v.Float == 0 && math.Signbit(v.Float) {
 		check(errClass)
 	}
-	d.buffer = AppendValue(d.buffer[:0], v)
+	d.buffer = appendValue(d.buffer[:0], v)
 	text, next := stringOf(d.buffer), uint32(d.values.Len())
 	before := d.values.Bytes() + d.numerics.Bytes()
 	if n := d.values.Add(text); n != next {
@@ -209,7 +211,7 @@ func (d *domain) number(w *worker, t types.Type, v types.Value) uint32 {
 	if t == types.Numeric && d.numerics.Add(text) != next {
 		check(errAmbiguous)
 	}
-	if before > tableBytesMax {
+	if before > math.MaxInt32 {
 		check(errMemory)
 	}
 	w.take(d.values.Bytes() + d.numerics.Bytes() - before)
@@ -248,4 +250,12 @@ func (w *worker) forMemo(e *tree.Expr) scalar {
 		return w.plain(e)
 	}
 	return w.scalar(e)
+}
+
+// withoutZeros returns a decimal number without the zeros that end its fraction.
+func withoutZeros(text string) string {
+	if !strings.Contains(text, ".") {
+		return text
+	}
+	return strings.TrimSuffix(strings.TrimRight(text, "0"), ".")
 }

@@ -22,7 +22,7 @@ type pair struct {
 	partner
 }
 
-func (p *pairs) number(w payer, left, right uint32) uint32 {
+func (p *pairs) number(w *worker, left, right uint32) uint32 {
 	if int(left) < len(p.near) {
 		if near := p.near[left]; near.right == right && near.number != 0 {
 			return near.number - 1
@@ -31,20 +31,7 @@ func (p *pairs) number(w payer, left, right uint32) uint32 {
 	return p.find(w, left, right)
 }
 
-// known returns the number of a pair plus one, or 0 if it has none.
-func (p *pairs) known(left, right uint32) uint32 {
-	switch {
-	case left >= uint32(len(p.near)) || p.near[left].number == 0:
-		return 0
-	case p.near[left].right == right:
-		return p.near[left].number
-	case len(p.far) == 0:
-		return 0
-	}
-	return p.slot(left, right).number
-}
-
-func (p *pairs) find(w payer, left, right uint32) uint32 {
+func (p *pairs) find(w *worker, left, right uint32) uint32 {
 	if p.near = grown(w, p.near, int(left)+1); p.near[left].number == 0 {
 		p.count++
 		p.near[left] = partner{right, p.count}

@@ -21,10 +21,7 @@ type Host struct {
 	Env    types.Env
 	Params []types.Value
 	// Native returns a function of the executor, for use by one goroutine.
-	Native func(name string, args int) types.Scalar
-	// Select has the executor run a part of the statement, and calls each for its rows, whose
-	// texts are valid until it returns.
-	Select func(p *Part, each func([]types.Value) error) error
+	Native func(name string) types.Scalar
 	// Memory is charged up to BytesMax.
 	Memory   *budget.Account
 	BytesMax int64
@@ -32,12 +29,14 @@ type Host struct {
 	Workers int
 	// LookupsMax is how many rows are faster to look up in the log than to find by reading it all.
 	LookupsMax int
+	// Limit is how many rows a Top finds.
+	Limit int
 }
 
 // Result is a table.
 type Result struct {
 	Rows int
-	// Read fills a row. Its texts are valid as long as the scan is open.
+	// Read fills a row. Its texts never change.
 	Read func(row int, into []types.Value) error
 	// Bytes remain charged to Host.Memory.
 	Bytes int64
@@ -66,7 +65,6 @@ type execution struct {
 	*Fragment
 	host  *Host
 	scan  columns.Scan
-	built *built       // of the joins; may be nil
 	next  atomic.Int64 // how many blocks were handed out
 	bytes atomic.Int64
 	found atomic.Int64 // rows of a Filter
@@ -90,52 +88,23 @@ type sink interface {
 type resultSink interface {
 	sink
 	result() Result
-}
-
-// parallelSink is a sink of which each of several workers has one.
-type parallelSink interface {
 	// merge takes over what another worker has.
 	merge(other sink)
-}
-
-// Moment returns the value of AS OF, which the fragment must have.
-func (f *Fragment) Moment(h *Host) (v types.Value, err error) {
-	x := &execution{Fragment: f, host: h}
-	x.guard(func() { v = x.newWorker().fixed(f.Source.AsOf) })
-	h.Memory.Drop(x.bytes.Load())
-	return v, x.outcome()
 }
 
 // Run computes the fragment. After an error the statement must read rows instead. A panic of a
 // worker is raised again in the caller's goroutine.
 func (f *Fragment) Run(h *Host, scan columns.Scan) (Result, error) {
-	var b *built
-	if f.Joins() {
-		var err error
-		if b, err = f.build(h, scan); err != nil {
-			return Result{}, err
-		}
-		h = b.host
-	}
 	workers := max(1, min(h.Workers, scan.Blocks()))
-	if f.Kind == Window {
-		workers = 1
-	}
-	r, err := f.run(h, scan, b, workers)
+	r, err := f.run(h, scan, workers)
 	if errors.Is(err, errMemory) && workers > 1 { // each has had most of the groups
-		r, err = f.run(h, scan, b, 1)
-	}
-	if b != nil && err == nil {
-		r.Bytes += b.taken // the groups refer to its values
-	} else if b != nil {
-		b.release()
+		return f.run(h, scan, 1)
 	}
 	return r, err
 }
 
-func (f *Fragment) run(h *Host, scan columns.Scan, b *built, n int) (r Result, _ error) {
+func (f *Fragment) run(h *Host, scan columns.Scan, n int) (r Result, _ error) {
 	x := f.newExecution(h, scan)
-	x.built = b
 	workers := make([]*worker, n)
 	work := func(i int) {
 		x.guard(func() {
@@ -153,7 +122,7 @@ func (f *Fragment) run(h *Host, scan columns.Scan, b *built, n int) (r Result, _
 		x.guard(func() {
 			all := workers[0].sink.(resultSink)
 			for _, w := range workers[1:] {
-				all.(parallelSink).merge(w.sink)
+				all.merge(w.sink)
 				w.release()
 			}
 			r = all.result()
@@ -210,13 +179,10 @@ func (w *worker) scanBlocks() {
 		}
 	case Top:
 		// Times grow along the log, so the latest rows displace all others.
-		w.sink, backward = w.newTop(), w.query.Order[0].Descending
-	case Window:
-		w.sink = w.newWindows()
+		w.sink, backward = w.newTop(), w.order[0].Descending
 	case Filter:
 		w.sink = &matches{w: w}
 	}
-	w.compileJoins()
 	reader := w.scan.NewReader()
 	defer reader.Close()
 	for blocks := w.scan.Blocks(); !w.ended.Load(); {
@@ -235,18 +201,12 @@ func (w *worker) scanBlock(reader columns.Reader, block int, conditions []condit
 	check(w.Work(stepsPerLook))
 	summary := w.scan.Summary(block)
 	set, skip := w.sink.needs(summary)
-	for _, p := range w.probes {
-		set |= p.columns
-	}
-	if w.crossed != nil {
-		set |= uses(w.Fragment.crossed...)
-	}
 	w.active = w.active[:0]
 	safe := true // no condition so far can fail
 	for i := range conditions {
 		c := &conditions[i]
 		switch v := c.judge(summary); {
-		case v == noRow && (safe || c.boundsLog):
+		case v == noRow:
 			return
 		case v != everyRow:
 			set, safe = set|c.columns, safe && c.safe
@@ -257,7 +217,7 @@ func (w *worker) scanBlock(reader columns.Reader, block int, conditions []condit
 		return
 	}
 	batch := &columns.Batch{Rows: summary.Rows}
-	if set &= columns.All; set != 0 || summary.Estimated {
+	if set != 0 || summary.Estimated {
 		var err error
 		batch, err = reader.Read(block, set)
 		check(err)
@@ -268,6 +228,8 @@ func (w *worker) scanBlock(reader columns.Reader, block int, conditions []condit
 		for _, keep := range w.active {
 			rows = keep(rows)
 		}
-		w.join(0, rows)
+		if len(rows) > 0 {
+			w.sink.add(rows)
+		}
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"math"
 	"slices"
 
-	"juno/internal/sql/emit"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -50,7 +49,6 @@ func (w *worker) direct(e *tree.Expr, operand func(*tree.Expr) scalar) scalar {
 }
 
 func (w *worker) operation(e *tree.Expr, operand func(*tree.Expr) scalar) scalar {
-	operands := e.Args
 	switch {
 	case e.Op == tree.OpConst:
 		return func(row) types.Value { return e.Value }
@@ -68,11 +66,9 @@ func (w *worker) operation(e *tree.Expr, operand func(*tree.Expr) scalar) scalar
 		return w.amongFixed(e, operand(e.Args[0]))
 	case e.Op == tree.OpIn:
 		return w.operation(asOr(e), operand)
-	case e.Op == tree.OpCall && e.Func.Native != "":
-		operands = emit.NativeOperands(e)
 	}
-	args := make([]scalar, len(operands))
-	for i, a := range operands {
+	args := make([]scalar, len(e.Args))
+	for i, a := range e.Args {
 		args[i] = operand(a)
 	}
 	switch e.Op {
@@ -119,7 +115,7 @@ func (w *worker) call(e *tree.Expr, args []scalar) scalar {
 	}
 	f, strict := e.Func.Scalar, e.Func.Flags&types.TakesNull == 0
 	if e.Func.Native != "" {
-		f, strict = w.host.Native(e.Func.Native, len(args)), false
+		f, strict = w.host.Native(e.Func.Native), false
 	}
 	values := make([]types.Value, len(args))
 	return func(r row) types.Value {
@@ -199,8 +195,7 @@ func isTrue(v types.Value) bool {
 	return v.Int != 0
 }
 
-// junction is OR if one true operand decides, and AND if a false one does. It computes them all, as
-// SQLite may.
+// junction is OR if one true operand decides, and AND if a false one does. It computes them all.
 func junction(args []scalar, decides bool) scalar {
 	return func(r row) types.Value {
 		decided, unknown := false, false

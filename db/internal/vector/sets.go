@@ -1,8 +1,6 @@
 package vector
 
 import (
-	"slices"
-
 	"juno/db/internal/columns"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
@@ -55,7 +53,7 @@ func (s *groupingSets) result() (all Result) {
 		results = append(results, g.result())
 		all.Rows += g.count
 	}
-	own := make([]types.Value, s.w.Width())
+	own := make([]types.Value, len(s.w.keys)+len(s.w.aggregates))
 	all.Read = func(row int, into []types.Value) error {
 		n := 0
 		for ; row >= results[n].Rows; n++ {
@@ -71,18 +69,4 @@ func (s *groupingSets) result() (all Result) {
 		return err
 	}
 	return all
-}
-
-// grouping returns GROUPING(…) as a CASE over the number of the set.
-func (f *Fragment) grouping(e *tree.Expr) *tree.Expr {
-	choice := &tree.Expr{Op: tree.OpSwitch, Type: e.Type, Args: []*tree.Expr{f.outputAt(0)}}
-	for n, set := range f.sets {
-		bits := 0
-		for _, key := range e.Args {
-			bits = bits<<1 | oneIf(!slices.Contains(set, key.Index))
-		}
-		choice.Args = append(choice.Args, integer(types.Int8, n), integer(e.Type, bits))
-	}
-	choice.Args = append(choice.Args, &tree.Expr{Op: tree.OpConst, Type: e.Type})
-	return choice
 }

@@ -32,7 +32,7 @@ type top struct {
 
 func (w *worker) newTop() *top {
 	t := &top{
-		w: w, order: w.query.Order, columns: uses(w.keys...), safe: all(w.keys, cannotFail),
+		w: w, order: w.order, columns: uses(w.keys...), safe: all(w.keys, cannotFail),
 		next: candidate{keys: make([]datum, len(w.keys))},
 	}
 	if t.seen.wanted = w.watched; w.watched {
@@ -41,17 +41,10 @@ func (w *worker) newTop() *top {
 	for _, e := range w.keys {
 		t.keys = append(t.keys, w.newRanking(e))
 	}
-	for _, e := range []*tree.Expr{w.query.Limit, w.query.Offset} {
-		if e == nil {
-			continue
-		}
-		n := w.fixed(e)
-		if n.Class != types.Integer || n.Int < 0 || n.Int > int64(w.host.LookupsMax-t.size) {
-			check(errTooMany)
-		}
-		t.size += int(n.Int)
+	if w.host.Limit <= 0 || w.host.Limit > w.host.LookupsMax {
+		check(errTooMany)
 	}
-	t.size++ // one more shows whether the last has a tie
+	t.size = w.host.Limit + 1 // one more shows whether the last has a tie
 	return t
 }
 
@@ -79,7 +72,7 @@ func (t *top) compareKeys(a, b *candidate) int {
 	return 0
 }
 
-// compare keeps ties in the order of the table, as SQLite's sorter does.
+// compare keeps ties in the order of the table, as the executor's sort does.
 func (t *top) compare(a, b *candidate) int {
 	if order := t.compareKeys(a, b); order != 0 {
 		return order
@@ -185,7 +178,7 @@ func (t *top) result() Result {
 	slices.SortFunc(t.best, func(a, b candidate) int { return t.compare(&a, &b) })
 	positions := make([]uint64, len(t.best))
 	for i := range t.best {
-		if t.w.Reorders && i > 0 && t.compareKeys(&t.best[i-1], &t.best[i]) == 0 {
+		if t.w.inParts && i > 0 && t.compareKeys(&t.best[i-1], &t.best[i]) == 0 {
 			check(errAmbiguous)
 		}
 		positions[i] = t.best[i].position

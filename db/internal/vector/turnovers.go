@@ -3,7 +3,6 @@ package vector
 import (
 	"cmp"
 
-	"juno/db/internal/columns"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -38,7 +37,7 @@ func (t Turnovers) Fragment() *Fragment {
 	}
 	period := callOf(types.Date, date, func(d string) types.Value { return types.Str(t.Period(d)) })
 	f := &Fragment{
-		Kind: Groups, Source: source, Table: columns.Postings,
+		Kind: Groups, source: source,
 		conditions: []*tree.Expr{
 			bound(">=", cmp.Or(t.From, "0001-01-01")), bound("<=", cmp.Or(t.To, "9999-12-31")),
 		},

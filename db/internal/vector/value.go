@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"math"
 	"strings"
+	"unsafe"
 
 	"juno"
 	"juno/db/internal/columns"
@@ -46,9 +47,6 @@ func (w *worker) column(c columns.Column) scalar {
 	case coded.Has(c):
 		d := w.scan.Dictionary(c)
 		return func(r row) types.Value { return textOf(d.Text(w.codes[c][r])) }
-	case joined.Has(c):
-		values := w.built.values[c]
-		return func(r row) types.Value { return values.value(w.codes[c][r]) }
 	case c == columns.TagValue: // which is never NULL
 		return func(r row) types.Value { return types.Str(w.text(c, r)) }
 	case textual.Has(c):
@@ -71,7 +69,7 @@ func (w *worker) column(c columns.Column) scalar {
 // compare orders two values that are not NULL.
 func (w *worker) compare(t types.Type, a, b types.Value) int {
 	if a.Class != b.Class {
-		check(errClass) // SQLite would convert one
+		check(errClass)
 	}
 	return w.env.Compare(t, a, b)
 }
@@ -157,8 +155,8 @@ func limits(c columns.Column, s *columns.Summary) (low, high datum) {
 		datum{n: min(last, s.Max[c]), counted: true}
 }
 
-// AppendValue appends the class of a value, and then a varint or its text.
-func AppendValue(b []byte, v types.Value) []byte {
+// appendValue appends the class of a value, and then a varint or its text.
+func appendValue(b []byte, v types.Value) []byte {
 	b = append(b, byte(v.Class))
 	switch v.Class {
 	case types.Integer:
@@ -169,8 +167,8 @@ func AppendValue(b []byte, v types.Value) []byte {
 	return append(b, v.Text...)
 }
 
-// ParseValue is the inverse of AppendValue. A text shares the memory of the argument.
-func ParseValue(s string) types.Value {
+// parseValue is the inverse of appendValue. A text shares the memory of the argument.
+func parseValue(s string) types.Value {
 	class := types.Class(s[0])
 	if class != types.Integer && class != types.Float {
 		return types.Value{Class: class, Text: s[1:]}
@@ -181,3 +179,5 @@ func ParseValue(s string) types.Value {
 	}
 	return types.Int(n)
 }
+
+func stringOf(b []byte) string { return unsafe.String(unsafe.SliceData(b), len(b)) }

@@ -7,7 +7,7 @@ import (
 )
 
 // witnesses are up to two rows whose amounts have different currencies. A statement that ranks
-// amounts warns if it meets such rows, so Top hands them to SQLite, whose LIMIT drops them again.
+// amounts warns if it meets such rows, so Top returns them too, and LIMIT drops them again.
 type witnesses struct {
 	wanted bool
 	rows   []witness

@@ -28,9 +28,9 @@ var everyRowOfChunk = func() (rows [chunkRows]row) {
 
 // chunk is a part of a batch.
 type chunk struct {
-	position uint64              // of its first row: the block, and the row in the low 32 bits
-	ints     [columnsMax][]int64 // also the units of Amount
-	codes    [columnsMax][]uint32
+	position uint64                 // of its first row: the block, and the row in the low 32 bits
+	ints     [columns.Count][]int64 // also the units of Amount
+	codes    [columns.Count][]uint32
 	texts    [columns.Count]columns.Texts
 	scale    int
 	exact    []*juno.Amount // by row, of the amounts that have no units; empty if there is none
@@ -42,12 +42,10 @@ func (c *chunk) isExact(r row) bool { return len(c.exact) > 0 && c.exact[r] != n
 type worker struct {
 	*execution
 	chunk
-	env     types.Env
-	probes  []*probe // of the joins
-	crossed []filter
-	sink    sink
-	active  []filter // the conditions that the summary of the block leaves open
-	steps   int
+	env    types.Env
+	sink   sink
+	active []filter // the conditions that the summary of the block leaves open
+	steps  int
 	// used is the memory that it has, and taken what it has charged for that.
 	used, taken int64
 }
@@ -147,18 +145,8 @@ func (w *worker) release() {
 	w.sink, w.active, w.used, w.taken = nil, nil, 0, 0
 }
 
-// payer is charged for memory.
-type payer interface{ take(bytes int) }
-
-// appended is append that charges a payer.
-func appended[T any](w payer, s []T, item T) []T {
-	s = grown(w, s, len(s)+1)
-	s[len(s)-1] = item
-	return s
-}
-
 // grown returns a slice with at least n elements.
-func grown[T any](w payer, s []T, n int) []T {
+func grown[T any](w *worker, s []T, n int) []T {
 	if n <= cap(s) {
 		return s[:max(n, len(s))]
 	}

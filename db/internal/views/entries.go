@@ -104,7 +104,7 @@ func wantsTransfer(scan *sql.TransferScan, source, target, reference string, pla
 }
 
 // transferRows appends the movements of an entry that the scan asks for. To drop the others here
-// costs a fraction of what it costs SQLite to look at them.
+// costs a fraction of what it costs the executor to look at them.
 func (v *View) transferRows(
 	rows []sql.TransferRow, e *decoded, scan *sql.TransferScan,
 ) ([]sql.TransferRow, error) {

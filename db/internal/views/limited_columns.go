@@ -98,6 +98,9 @@ type redactedScan struct{ *scopedScan }
 
 func (s *scopedScan) redacted() redactedScan { return redactedScan{s} }
 
+// Has implements columns.PartialScan.
+func (s redactedScan) Has(set columns.Set) bool { return set&^permitted == 0 }
+
 // Dictionary implements columns.Scan.
 func (s redactedScan) Dictionary(c columns.Column) columns.Dictionary {
 	if c == columns.Actor {

@@ -80,18 +80,22 @@ func throughText(c *types.Call, args []types.Value) (types.Value, error) {
 	return c.Input(c.Result, s)
 }
 
-// toText returns the text that SQLite makes of a value.
 func toText(c *types.Call, args []types.Value) (types.Value, error) {
-	switch v := args[0]; {
-	case v.Class == types.Integer:
-		return types.Str(strconv.FormatInt(v.Int, 10)), nil
-	case v.Class == types.Float:
-		return types.Str(floatText(v.Float)), nil
-	case c.Args[0] == instant:
-		return types.Str(types.RFC3339(v.Text)), nil
-	default:
-		return types.Str(v.Text), nil
+	if c.Args[0] == instant {
+		return types.Str(types.RFC3339(args[0].Text)), nil
 	}
+	return types.Str(Text(args[0])), nil
+}
+
+// Text returns the text that SQLite makes of a value, and "" for NULL.
+func Text(v types.Value) string {
+	switch v.Class {
+	case types.Integer:
+		return strconv.FormatInt(v.Int, 10)
+	case types.Float:
+		return floatText(v.Float)
+	}
+	return v.Text
 }
 
 // floatText returns the fewest digits that identify a float, always with a decimal point.

@@ -106,14 +106,22 @@ func spellsNumber(v types.Value) bool {
 
 // warnOfTextOrder warns if two texts are numbers, which have another order.
 func warnOfTextOrder(c *types.Call, a, b types.Value) {
+	if warning := TextOrderWarning(a, b); warning != "" {
+		c.Doubts.Warn(warning)
+	}
+}
+
+// TextOrderWarning returns the warning for a comparison of two such texts, or "".
+func TextOrderWarning(a, b types.Value) string {
 	if !spellsNumber(a) || !spellsNumber(b) {
-		return
+		return ""
 	}
 	x, okX := parseNumber(a.Text)
 	y, okY := parseNumber(b.Text)
 	if okX && okY && x.Cmp(y) != strings.Compare(a.Text, b.Text) {
-		c.Doubts.Warn(comparedAsTexts)
+		return comparedAsTexts
 	}
+	return ""
 }
 
 // serialPlaces bounds the prefixes that one key remembers.

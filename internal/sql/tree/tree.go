@@ -2,7 +2,7 @@
 //
 // Every name is bound, every expression has a type, every conversion is explicit, and every call
 // names its signature. The differences between the dialects are decided, so that a consumer needs
-// no profile. Package resolve builds the tree, and package emit writes it for the executor.
+// no profile. Package resolve builds the tree, and package execute runs it.
 // Expressions may be shared, and a consumer does not change them.
 package tree
 

@@ -29,6 +29,8 @@ var everydayCalls = []string{
 	"SELECT reference FROM pending_entries WHERE state = 'pending' ORDER BY log_index LIMIT 1",
 	"SELECT reference, amount FROM pending_postings WHERE account = 'WHO' AND state = 'pending'",
 	"SELECT * FROM transfers ORDER BY log_index DESC LIMIT 20",
+	"SELECT amount FROM transfers WHERE source = 'WHO' OR target = 'WHO' " +
+		"ORDER BY log_index DESC, op DESC LIMIT 20",
 	latestPostings + "log_index DESC, op DESC LIMIT 20",
 	latestPostings + "committed_at DESC LIMIT 20",
 	latestPostings + "date DESC, log_index DESC LIMIT 20",

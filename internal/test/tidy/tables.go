@@ -151,7 +151,7 @@ var pureRooms = strings.Fields(`
 	internal/command/statekey db/internal/sethash internal/sys/shabatch internal/storage/headers
 	db/internal/keysort internal/sys/transit
 	internal/command/syntax internal/command/written internal/recovery internal/sql/arrays
-	internal/sql/emit internal/sql/jsons internal/sql/parse internal/sql/reach internal/sql/regex
+	internal/sql/jsons internal/sql/parse internal/sql/reach internal/sql/regex
 	internal/sql/resolve internal/sql/schema internal/sys/sha internal/text/csvrow
 	internal/text/newer internal/text/spreadsheet postgres/dialect postgres/system verify`)
 
@@ -159,9 +159,6 @@ var pureRooms = strings.Fields(`
 var floatFiles = map[string]string{
 	"internal/sql/resolve/clock_arguments.go": "it compares a constant with the range of times",
 	"internal/sql/resolve/loose_numbers.go":   "it compares float8 values, and adds halves",
-	"internal/sql/emit/expr.go":               "it copies the bits of a float8 constant",
-	"internal/sql/emit/pack.go":               "it copies the bits of a float8",
-	"internal/sql/emit/window.go":             "it compares and prints a frame offset",
 	"internal/sql/resolve/compare.go":         "one addition, which all machines round alike",
 	"internal/sql/resolve/currency_calls.go":  "it compares a constant with 1 and -1",
 	"postgres/dialect/spread.go":              "it writes the floats in an argument",

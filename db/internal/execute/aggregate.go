@@ -1,0 +1,325 @@
+package execute
+
+import (
+	"slices"
+
+	"juno/internal/sql/numbers"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// state is that of an aggregate for one group or window frame.
+type state struct {
+	// value and count serve count, min, max and short sums, and other everything else.
+	value value
+	count int64
+	other types.Aggregator
+	// currency is the number of that of the latest amounts, and amounts how many have it. There are
+	// also earlier amounts, of which the last is in the currency previous.
+	currency, previous int32
+	amounts, earlier   int64
+}
+
+// aggregate is the call of an aggregate function.
+type aggregate struct {
+	*site
+	call *tree.Expr
+	slot *value
+	held *memory
+	// Its part of an input row begins at at. It has the arguments, the currency and the sort keys,
+	// which inputs compute, and then the result of any filter.
+	at, width int
+	inputs    []eval
+	filter    eval
+	newOther  func() types.Aggregator
+	// direction is 1 for max and -1 for min, which compare by collation.
+	direction            int
+	collation            *collation
+	counts, sums, moving bool
+	// sorted collects the rows of one group for ORDER BY or DISTINCT, and seen its distinct rows
+	// where they keep their order. Both may be nil.
+	sorted     *sorter
+	seen       *keySet
+	collected  int
+	currencies *keySet
+}
+
+func (c *compiler) newAggregate(e *tree.Expr, slot *value, at int, held *memory) *aggregate {
+	clauses, inputs := e.Aggregate, slices.Clip(e.Args)
+	a := &aggregate{
+		site: c.newSite(e), call: e, slot: slot, held: held, at: at, newOther: c.aggregatorOf(e),
+		moving: e.Window != nil && e.Window.Units != "" &&
+			e.Window.From.Words != unboundedPreceding,
+	}
+	switch name := e.Func.Name; name {
+	case "count":
+		a.counts, a.strict = true, true
+	case "min", "max":
+		a.direction = map[string]int{"min": -1, "max": 1}[name]
+		a.collation = c.collationOf(e.Args[0])
+	case "sum", "avg", "total":
+		a.sums = !a.moving && (e.Type == types.Numeric || e.Type == types.Int8)
+	}
+	if clauses.Currency != nil {
+		inputs = append(inputs, clauses.Currency)
+		a.currencies = newKeySet(&c.general, []*collation{nil})
+	}
+	var keys []sortKey
+	for _, o := range clauses.Order {
+		i := c.indexOf(inputs, o.Expr)
+		if i < 0 {
+			i, inputs = len(inputs), append(inputs, o.Expr)
+		}
+		keys = append(keys, sortKey{c.collationOf(o.Expr), i, o.Descending, o.NullsFirst})
+	}
+	if clauses.Distinct && e.Func.Native != "" && !a.counts && a.direction == 0 {
+		a.seen = newKeySet(&memory{m: c.machine}, c.collationsOf(e.Args))
+	} else if clauses.Distinct { // which sorts the rows, as in PostgreSQL
+		for i, o := range c.collationsOf(e.Args) {
+			keys = append(keys, sortKey{o, i, false, c.env.Profile.NullsFirst})
+		}
+	}
+	if keys != nil && (a.direction == 0 || e.Func.Native == "") {
+		a.sorted = c.newSorter(len(inputs), keys)
+	}
+	a.inputs, a.width = c.exprs(inputs), max(len(inputs), 1)
+	if clauses.Filter != nil {
+		a.filter, a.width = c.expr(clauses.Filter), len(inputs)+1
+	}
+	return a
+}
+
+// grows reports whether the state can grow with the rows.
+func (a *aggregate) grows() bool {
+	name, category := a.call.Func.Name, a.call.Type.Category()
+	return a.sorted != nil || name == "median" || name == "percentile" ||
+		a.direction == 0 && category != 'N' && category != 'B'
+}
+
+// read computes the aggregate's part of an input row.
+func (a *aggregate) read(row []value) {
+	own := row[a.at : a.at+a.width]
+	if a.filter != nil {
+		clear(own)
+		if !a.filter().isTrue() {
+			return
+		}
+		own[a.width-1] = boolean(true)
+	}
+	fill(own, a.inputs)
+}
+
+// argumentsIn returns the inputs in a row that enters a state, or with rows -1 leaves it. It
+// returns nil if the row does not count.
+func (a *aggregate) argumentsIn(s *state, row []value, rows int64) []value {
+	own, n := row[a.at:a.at+a.width], len(a.values)
+	if a.filter != nil && own[a.width-1].isNull() || a.skips(own[:n]) {
+		return nil
+	}
+	if a.currencies != nil && !own[0].isZero() {
+		a.countCurrency(s, own[n], rows)
+	}
+	return own
+}
+
+// add adds a row, and reports whether it has the least or greatest value so far.
+func (a *aggregate) add(s *state, row []value) (chosen bool) {
+	args := a.argumentsIn(s, row, 1)
+	if args == nil {
+		return false
+	}
+	if a.seen != nil {
+		if _, added := a.seen.find(args, true); !added {
+			return false
+		}
+	}
+	if a.sorted != nil {
+		a.sorted.add(args)
+		a.collected++
+		return false
+	}
+	return a.accumulate(s, args)
+}
+
+func (a *aggregate) accumulate(s *state, args []value) (chosen bool) {
+	switch v := args[0]; {
+	case a.counts:
+		s.count++
+	case a.direction != 0:
+		chosen = s.value.isNull() || !v.isNull() && a.displaces(v, s.value)
+		if chosen {
+			a.held.replace(&s.value, v)
+		}
+	case a.sums && s.other == nil && s.count == 0 && v.tag() <= tagInteger:
+		s.value, s.count = v, 1
+	default:
+		if sum := add(s.value, v); !sum.isNull() {
+			s.value = sum
+			s.count++
+		} else {
+			a.stepOther(a.otherOf(s), args)
+		}
+	}
+	return chosen
+}
+
+// displaces reports whether a later value replaces an extreme. Of equal values, which can look
+// different, PostgreSQL returns the last and SQLite the first.
+func (a *aggregate) displaces(v, best value) bool {
+	order := a.direction * a.collation.compare(v, best)
+	return order > 0 || order == 0 && a.call.Func.Native == ""
+}
+
+// otherOf returns the state of the listed function, which takes over a short sum.
+func (a *aggregate) otherOf(s *state) types.Aggregator {
+	const otherBytes = 256
+	if s.other == nil {
+		a.held.charge(otherBytes)
+		s.other = a.newOther()
+		for ; s.count > 0; s.count-- {
+			a.stepOther(s.other, []value{s.value})
+			s.value.n = 0
+		}
+		s.value = value{}
+	}
+	return s.other
+}
+
+func (a *aggregate) stepOther(other types.Aggregator, args []value) {
+	values := a.arguments(args)
+	for i := range values { // the state is charged for the length of a text that it keeps
+		if args[i].isText() {
+			values[i].Text = a.held.texts.copy(values[i].Text)
+		}
+	}
+	a.m.keeper = a.held
+	a.returned(other.Step(&a.Call, values))
+}
+
+// remove removes the oldest row of a frame, and reports whether the state can do that.
+func (a *aggregate) remove(s *state, row []value) bool {
+	args := a.argumentsIn(s, row, -1)
+	switch inverter, ok := s.other.(types.Inverter); {
+	case args == nil:
+	case a.counts:
+		s.count--
+	case !ok:
+		return false
+	default:
+		a.m.keeper = a.held
+		a.returned(inverter.Inverse(&a.Call, a.arguments(args)))
+	}
+	return true
+}
+
+// countCurrency notes the currency of an amount that enters a state, or of the oldest, which
+// leaves.
+func (a *aggregate) countCurrency(s *state, name value, rows int64) {
+	switch {
+	case name.size() == 0:
+	case rows < 0 && s.earlier > 0:
+		s.earlier--
+	case rows < 0, s.amounts > 0 && identical(name, a.currencies.row(int(s.currency))[0]):
+		s.amounts += rows
+	case s.earlier == 0 || a.moving: // otherwise it stays mixed
+		n, _ := a.currencies.find([]value{name}, true)
+		s.previous, s.earlier = s.currency, s.earlier+s.amounts
+		s.currency, s.amounts = int32(n), 1
+	}
+}
+
+// mixture returns types.MixedCurrency if the amounts of a state cannot be added up, or else "".
+func (a *aggregate) mixture(s *state) string {
+	name := func(n int32) string { return a.currencies.row(int(n))[0].text() }
+	switch {
+	case s.amounts > 0 && types.IsMixedCurrency(name(s.currency)): // as of a + b
+		return name(s.currency)
+	case s.earlier > 0:
+		return types.MixedCurrency(name(s.previous), name(s.currency))
+	}
+	return ""
+}
+
+// unmixed reads the result of an aggregate. A sum of several currencies is a blob, and fails only
+// here, since HAVING or CASE may leave it out.
+func (c *compiler) unmixed(e *tree.Expr, slot *value) eval {
+	a := e.Aggregate
+	if a == nil || a.Currency == nil && !a.Compares {
+		return reading(slot)
+	}
+	return func() value {
+		switch {
+		case !slot.isBlob():
+		case a.Compares:
+			c.env.Doubts.Warn(types.MixedCurrencyWarning(slot.text(), "compared"))
+		default:
+			check(types.MixedCurrencyError(slot.text(), "GROUP BY currency"))
+		}
+		if a.Compares {
+			return value{}
+		}
+		return *slot
+	}
+}
+
+// reset forgets the rows that were collected for a group.
+func (a *aggregate) reset() {
+	if a.sorted != nil {
+		a.sorted.reset()
+		a.collected = 0
+	}
+	if a.seen != nil {
+		a.seen.reset()
+	}
+}
+
+func (a *aggregate) addSorted(s *state) {
+	each := func(args []value) bool {
+		a.accumulate(s, args)
+		return true
+	}
+	if a.call.Aggregate.Distinct && a.seen == nil {
+		each = firstOfEach(a.sorted.keys[len(a.call.Aggregate.Order):], each)
+	}
+	if a.name == "percentile_disc" && a.Args[0] == types.Float8 { // which needs only one row
+		n, take := 0, each
+		each = func(args []value) bool {
+			n++
+			return n < a.collected && n <= numbers.DiscreteRank(args[0].float(), a.collected) ||
+				!take(args)
+		}
+	}
+	a.sorted.drain(each)
+}
+
+func (a *aggregate) result(s *state) value {
+	if a.sorted != nil {
+		a.addSorted(s)
+	}
+	a.reset()
+	if mixed := a.mixture(s); mixed != "" {
+		return blob(mixed)
+	}
+	sum := s.value
+	switch {
+	case a.counts:
+		return integer(s.count)
+	case a.direction != 0:
+		return s.value
+	case s.count == 0:
+		other := s.other
+		if other == nil {
+			other = a.newOther()
+		}
+		a.m.keeper = a.held
+		return a.site.result(other.Result(&a.Call))
+	case a.name == "avg":
+		total := numbers.NewDecimal(sum.n, int(sum.tag()%tagInteger))
+		return a.site.result(numbers.SumResult(&a.Call, a.name, total, s.count))
+	case sum.isInteger():
+		return valueOf(types.Int(sum.n), a.Result)
+	case a.Profile.ExactNumbers:
+		return trimmed(sum.n, sum.tag())
+	}
+	return sum
+}

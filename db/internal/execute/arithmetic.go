@@ -1,0 +1,142 @@
+package execute
+
+import (
+	"math"
+	"strings"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// Numbers of up to 18 digits are computed as integers. All others go to the listed function.
+
+// unitsMax exceeds the units of every decimal value, so that no sum of two overflows.
+const unitsMax = 1e18
+
+var powersOfTen = [tagInteger]int64{
+	1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17,
+	1e18,
+}
+
+func isShort(units int64) bool { return -unitsMax < units && units < unitsMax }
+
+// product returns a product, if it is short.
+func product(a, b int64) (_ int64, ok bool) {
+	return a * b, math.Abs(float64(a)*float64(b)) < 2*unitsMax && isShort(a*b)
+}
+
+// parseDecimal leaves a fraction or a long number as a text.
+func parseDecimal(s string) value {
+	digits, negative := strings.CutPrefix(s, "-")
+	units, scale := int64(0), 0
+	for i := range len(digits) {
+		switch c := digits[i]; {
+		case c == '.':
+			scale = len(digits) - i - 1
+		case c-'0' > 9 || units >= unitsMax/10 || scale >= tagInteger:
+			return text(s)
+		default:
+			units = 10*units + int64(c-'0')
+		}
+	}
+	if negative {
+		units = -units
+	}
+	return value{&tags[scale], units}
+}
+
+// trimmed returns a decimal without trailing zeros.
+func trimmed(units int64, scale uintptr) value {
+	for scale > 0 && units%10 == 0 {
+		units, scale = units/10, scale-1
+	}
+	return value{&tags[scale], units}
+}
+
+// aligned returns the units of two decimals at the larger of their scales.
+func aligned(a, b value) (x, y int64, scale uintptr, ok bool) {
+	switch s, t := a.tag(), b.tag(); {
+	case max(s, t) >= tagInteger:
+		return 0, 0, 0, false
+	case s < t:
+		x, ok = product(a.n, powersOfTen[t-s])
+		return x, b.n, t, ok
+	case s > t:
+		y, ok = product(b.n, powersOfTen[s-t])
+		return a.n, y, s, ok
+	default:
+		return a.n, b.n, s, true
+	}
+}
+
+// shortcut computes a function of one or two arguments, or returns NULL if it cannot.
+type shortcut func(a, b value) value
+
+// add adds two integers or two decimals.
+func add(a, b value) value {
+	if a.isInteger() && b.isInteger() && isShort(a.n) && isShort(b.n) {
+		return integer(a.n + b.n)
+	}
+	if x, y, scale, ok := aligned(a, b); ok && isShort(x+y) {
+		return value{&tags[scale], x + y}
+	}
+	return value{}
+}
+
+func negate(a, _ value) value {
+	if a.tag() > tagInteger || !isShort(a.n) {
+		return value{}
+	}
+	return value{a.p, -a.n}
+}
+
+func multiply(a, b value) value {
+	switch units, ok := product(a.n, b.n); {
+	case !ok:
+	case a.isInteger() && b.isInteger():
+		return integer(units)
+	case a.isDecimal() && b.isDecimal() && a.tag()+b.tag() < tagInteger:
+		return value{&tags[a.tag()+b.tag()], units}
+	}
+	return value{}
+}
+
+func remainder(a, b value) value {
+	if a.isInteger() && b.isInteger() && b.n > 0 {
+		return integer(a.n % b.n)
+	}
+	if x, y, scale, ok := aligned(a, b); ok && y != 0 {
+		return value{&tags[scale], x % y}
+	}
+	return value{}
+}
+
+// shortcuts are by name, for one argument and for two.
+var shortcuts = map[string][2]shortcut{
+	"+":   {1: add},
+	"-":   {negate, func(a, b value) value { return add(a, negate(b, b)) }},
+	"*":   {1: multiply},
+	"%":   {1: remainder},
+	"abs": {func(a, _ value) value { return negate(value{a.p, min(a.n, -a.n)}, a) }},
+}
+
+// shortcutOf returns the shortcut of a call, or nil.
+func (c *compiler) shortcutOf(e *tree.Expr) shortcut {
+	if len(e.Args) == 0 || len(e.Args) > 2 || e.Func.Native != "" {
+		return nil
+	}
+	f := shortcuts[e.Func.Name][len(e.Args)-1]
+	switch {
+	case f == nil || e.Args[0].Type != e.Type || e.Args[len(e.Args)-1].Type != e.Type:
+	case e.Type == types.Int8, e.Type == types.Numeric && !c.env.Profile.ExactNumbers:
+		return f
+	case e.Type == types.Numeric:
+		return func(a, b value) value {
+			if a = f(a, b); a.isDecimal() {
+				return trimmed(a.n, a.tag())
+			}
+			return value{}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,101 @@
+package execute
+
+import (
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// once computes a value when it is first needed.
+func once(compute eval) eval {
+	var v value
+	known := false
+	return func() value {
+		if !known {
+			v, known = compute(), true
+		}
+		return v
+	}
+}
+
+// repeatsValues reports whether a column is likely to have few distinct values.
+func repeatsValues(column *tree.Expr) bool {
+	return column.Type == types.Date || column.Type == types.Text
+}
+
+// cachedByColumn remembers recent results of a function of one column, as long as that pays.
+func (c *compiler) cachedByColumn(column, compute eval) eval {
+	const warmUp, entries, textBytesMax = 256, 1 << 12, 128
+	type entry struct{ key, result value }
+	var recent []entry
+	held, calls, credit := &memory{m: c.machine}, 0, entries
+	return func() value {
+		calls++
+		if calls == warmUp && c.Memory.Spare() {
+			held.charge(2 * valueBytes * entries)
+			recent = make([]entry, entries)
+		}
+		key := column()
+		if recent == nil || key.isNull() || key.size() > textBytesMax {
+			return compute()
+		}
+		known := &recent[bytewise.hash(0, key)>>32%entries]
+		if identical(known.key, key) {
+			credit++
+			return known.result
+		}
+		v := compute()
+		credit--
+		if credit < 0 {
+			recent = nil
+			held.release()
+		} else if v.size() <= textBytesMax {
+			held.replace(&known.key, key)
+			held.replace(&known.result, v)
+		}
+		return v
+	}
+}
+
+// cached remembers the results of a subquery by the columns of enclosing queries that it reads.
+func (c *compiler) cached(f *facts, compute eval) eval {
+	switch {
+	case !f.isCorrelated():
+		return once(compute)
+	case !f.isPure():
+		return compute
+	}
+	columns, key := c.exprs(f.columns), make([]value, len(f.columns))
+	keys := newKeySet(&memory{m: c.machine}, make([]*collation, len(key)))
+	results, hits := matrix[value]{width: 1}, 0
+	return func() value {
+		fill(key, columns)
+		if n, _ := keys.find(key, false); n >= 0 {
+			hits++
+			return results.row(n)[0]
+		}
+		v := compute()
+		// Keys that never repeat, such as log indexes, are not worth much memory.
+		if keys.memory.full() || hits == 0 && int64(keys.memory.used) > c.WorkBytes/leastShare {
+			keys.reset()
+			results.reset()
+		}
+		keys.find(key, true)
+		keys.memory.store(&results, []value{v})
+		return v
+	}
+}
+
+// watch returns a function that reports whether some rows may have changed since its last call.
+func (c *compiler) watch(f *facts) (changed func() bool) {
+	columns, last := c.exprs(f.columns), make([]value, len(f.columns))
+	first, always := true, f.has(changesUnseen) || f.has(isVolatile) && f.isCorrelated()
+	return func() (changed bool) {
+		changed, first = first || always, false
+		for i, column := range columns {
+			if v := column(); !identical(v, last[i]) {
+				changed, last[i] = true, v
+			}
+		}
+		return changed
+	}
+}

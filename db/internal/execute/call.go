@@ -1,0 +1,151 @@
+package execute
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// site is a place where a function is called.
+type site struct {
+	types.Call
+	m      *machine
+	name   string
+	strict bool
+	values []types.Value
+	// json says which arguments of a native function keep the mark JSONText.
+	json []bool
+	// held is the memory of the last result, if that is long.
+	held int
+}
+
+func (c *compiler) newSite(e *tree.Expr) *site {
+	s := &site{
+		Call: types.Call{Env: &c.env, Result: e.Type}, m: c.machine,
+		name: cmp.Or(e.Func.Native, e.Func.Name), values: make([]types.Value, len(e.Args)),
+		strict: e.Func.Flags&types.TakesNull == 0 && e.Func.Native == "",
+	}
+	for _, a := range e.Args {
+		s.Args = append(s.Args, a.Type)
+		if isJSONCall(e) {
+			q := c.level.query
+			columnsKeep := q == nil || q.Select.GroupBy == nil && !c.resultFacts(q).has(readsWindow)
+			s.json = append(s.json, mayBeJSON(a, columnsKeep))
+		}
+	}
+	return s
+}
+
+// skips reports whether a NULL among the arguments makes the call unnecessary.
+func (s *site) skips(args []value) bool { return s.strict && slices.Contains(args, value{}) }
+
+// arguments converts the arguments of a call.
+func (s *site) arguments(args []value) []types.Value {
+	for i := range s.values {
+		s.values[i] = s.m.texts.export(args[i])
+	}
+	for i, keeps := range s.json {
+		if keeps && args[i].isText() && args[i].n&jsonFlag != 0 {
+			s.values[i].Int = JSONText
+		}
+	}
+	return s.values
+}
+
+// returned follows each call of the function.
+func (s *site) returned(err error) {
+	s.m.keeper = &s.m.general
+	check(s.m.Returned(s.name, err))
+}
+
+// result converts the result of a call.
+func (s *site) result(v types.Value, err error) value {
+	s.returned(err)
+	checkValue(&v)
+	if len(v.Text) > smallBytes || s.held > 0 {
+		s.m.general.charge(len(v.Text) - s.held)
+		s.held = len(v.Text)
+	}
+	return valueOf(v, s.Result)
+}
+
+func checkValue(v *types.Value) {
+	checkLength(len(v.Text))
+	if math.IsNaN(v.Float) {
+		check(types.Unsupported("the floating-point value NaN"))
+	}
+}
+
+func checkLength(bytes int) {
+	if bytes > types.TextBytesMax {
+		check(types.Errorf("54000", "a value is longer than %d MiB", types.TextBytesMax>>20))
+	}
+}
+
+func (c *compiler) call(e *tree.Expr) eval {
+	f := e.Func.Scalar
+	switch {
+	case e.Window != nil:
+		return c.unmixed(e, c.slotIn(&c.level.windows, e))
+	case e.Aggregate != nil:
+		return c.unmixed(e, c.slotIn(&c.groupsOf(e).aggregates, e))
+	case e.Func.Rows != nil:
+		return reading(c.slotIn(&c.level.sets, e))
+	case e.Func.Native == "min" || e.Func.Native == "max":
+		return c.extremeArgument(e)
+	case e.Func.Name == types.CurrencyUnlessZero:
+		return currencyUnlessZero(c.expr(e.Args[0]), c.expr(e.Args[1]))
+	case e.Func.Native != "":
+		f = c.Native(e.Func.Native)
+	case f == nil:
+		failAt(e.Offset, types.Unsupported("%s in this place", e.Func.Name))
+	}
+	s, operands, args := c.newSite(e), c.exprs(e.Args), make([]value, len(e.Args))
+	apply := func() value {
+		if s.skips(args) {
+			return value{}
+		}
+		return s.result(f(&s.Call, s.arguments(args)))
+	}
+	if e.Func.Name == types.WatchedAmount {
+		apply = c.watchOnce(args, apply)
+	}
+	quick := c.shortcutOf(e)
+	return func() value {
+		fill(args, operands)
+		if quick != nil {
+			if v := quick(args[0], args[len(args)-1]); !v.isNull() {
+				return v
+			}
+		}
+		return apply()
+	}
+}
+
+func currencyUnlessZero(amount, currency eval) eval {
+	return func() value {
+		if amount().isZero() {
+			return value{}
+		}
+		return currency()
+	}
+}
+
+// watchOnce skips the calls of types.WatchedAmount whose currency and keys it has seen.
+func (c *compiler) watchOnce(args []value, watch eval) eval {
+	const keysMax = 1 << 14
+	seen := newKeySet(&memory{m: c.machine}, make([]*collation, len(args)-1))
+	return func() value {
+		if args[0].isZero() {
+			return watch()
+		}
+		n, added := seen.find(args[1:], seen.rows < keysMax && !seen.memory.full())
+		if n < 0 || added {
+			return watch()
+		}
+		return args[0]
+	}
+}

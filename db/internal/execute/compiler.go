@@ -1,0 +1,114 @@
+package execute
+
+import (
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// compiler makes the closures of one execution.
+type compiler struct {
+	*machine
+	analysis
+	// slots has those of the columns of each source. That of an unread column is nil.
+	slots map[*tree.Source][]*value
+	level *level
+	ctes  map[*tree.CTE]*materialized
+	// workingRows has the row that each recursive query is expanding.
+	workingRows map[*tree.Query][]value
+	// repeated says that the query runs many times.
+	repeated bool
+	// inCache says that the result of an enclosing expression is cached.
+	inCache bool
+	// long says that some source may have many rows.
+	long  bool
+	lines []string
+	depth int
+}
+
+func newCompiler(m *machine, p *Plan) *compiler {
+	return &compiler{
+		machine: m, analysis: analysis{plan: p}, slots: map[*tree.Source][]*value{},
+		level: &level{},
+	}
+}
+
+// producer compiles an operator and its input, once its consumer has been compiled.
+type producer func(next step) step
+
+// level is a SELECT that is being compiled.
+type level struct {
+	outer *level
+	query *tree.Query
+	from  *from
+	// groups is set while the expressions that follow GROUP BY are compiled.
+	groups        *groupSlots
+	windows, sets computed
+	// subqueries has those that were compiled, since a condition can be a bound and a key as well.
+	subqueries map[*tree.Query]compiled
+}
+
+// computed has the calls whose results an operator puts into slots.
+type computed struct {
+	calls []*tree.Expr
+	slots []*value
+}
+
+func (c *compiler) slotIn(list *computed, call *tree.Expr) *value {
+	if i := c.indexOf(list.calls, call); i >= 0 {
+		return list.slots[i]
+	}
+	list.calls, list.slots = append(list.calls, call), append(list.slots, new(value))
+	return list.slots[len(list.slots)-1]
+}
+
+// take removes the calls that meet a test, and returns them.
+func (list *computed) take(test func(*tree.Expr) bool) (taken computed) {
+	all := *list
+	*list = computed{}
+	for i, call := range all.calls {
+		to := list
+		if test(call) {
+			to = &taken
+		}
+		to.calls, to.slots = append(to.calls, call), append(to.slots, all.slots[i])
+	}
+	return taken
+}
+
+// declare brings the sources of a FROM into scope.
+func (c *compiler) declare(from *tree.Source) {
+	for _, s := range leaves(nil, from) {
+		c.slots[s] = make([]*value, len(s.Columns))
+	}
+}
+
+func (c *compiler) slotOf(column *tree.Expr) *value {
+	slots := c.slots[column.Source]
+	if slots == nil {
+		failAt(column.Offset, types.Unsupported("a reference to this column from this place"))
+	}
+	if slots[column.Index] == nil {
+		slots[column.Index] = new(value)
+	}
+	return slots[column.Index]
+}
+
+// usedSlots returns the slots of a FROM that are read so far.
+func (c *compiler) usedSlots(from *tree.Source) (used []*value) {
+	for _, s := range leaves(nil, from) {
+		used = appendUsed(used, c.slots[s])
+	}
+	return used
+}
+
+// literal returns the value of a constant or a parameter.
+func (c *compiler) literal(e *tree.Expr) (v types.Value, ok bool) {
+	if e == nil {
+		return v, false
+	}
+	e = bare(e)
+	if e.Op == tree.OpParam && e.Index < len(c.Params) {
+		return c.Params[e.Index], true
+	}
+	return e.Value, e.Op == tree.OpConst || e.Op == tree.OpParam
+}

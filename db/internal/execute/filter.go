@@ -1,0 +1,94 @@
+package execute
+
+import (
+	"errors"
+	"slices"
+
+	"juno"
+	"juno/db/internal/vector"
+	"juno/internal/sql/tree"
+)
+
+// Whether a condition such as memo::int > 0 is computed for a row depends on indexes and on the
+// order of the joins. So its error is put off, and counts only if the row meets all other
+// conditions.
+
+// mayFail reports whether an expression calls a function that can fail for some rows.
+func (c *compiler) mayFail(e *tree.Expr) bool {
+	f := c.factsOf(e)
+	return f.has(hasCall) && f.isPure() && len(f.columns) > 0 && !vector.CannotFail(e)
+}
+
+// unknown is the value of an expression whose error was put off. As a condition it is true.
+var unknown = text("the error was put off")
+
+// tolerant compiles an expression that is unknown instead of an error about its data.
+func (c *compiler) tolerant(e *tree.Expr) eval {
+	if !c.mayFail(e) {
+		return c.expr(e)
+	}
+	if isEquality(e) {
+		return c.tolerantEquality(e)
+	}
+	compute := c.expr(e)
+	return func() value {
+		nesting := c.nesting
+		v, err := attempt(compute)
+		if err == nil {
+			return v
+		}
+		// The classes from 53 on are about resources, cancellation and damage. An error within a
+		// subquery has left its operators half done.
+		q, ok := errors.AsType[*juno.QueryError](err)
+		if !ok || q.Code >= "53" || c.nesting != nesting {
+			check(err)
+		}
+		c.tolerated = true
+		return unknown
+	}
+}
+
+// tolerantEquality is NULL if one operand is, even if the other fails, as for a hash join.
+func (c *compiler) tolerantEquality(e *tree.Expr) eval {
+	o, left, right := c.collationOf(e.Args...), c.tolerant(e.Args[0]), c.tolerant(e.Args[1])
+	return func() value {
+		switch a, b := left(), right(); {
+		case a.isNull() || b.isNull():
+			return value{}
+		case a == unknown || b == unknown:
+			return unknown
+		default:
+			return boolean(o.same(a, b))
+		}
+	}
+}
+
+func attempt(compute eval) (v value, err error) {
+	defer catch(&err)
+	return compute(), nil
+}
+
+// filter passes on the rows for which no condition is false or NULL. confirm must follow it.
+func (c *compiler) filter(conditions []*tree.Expr, next step) step {
+	costly, cheap := partition(conditions, c.hasSubquery)
+	for _, e := range slices.Backward(append(cheap, costly...)) {
+		next = when(c.tolerant(c.simplified(e)), next)
+	}
+	return next
+}
+
+func (c *compiler) hasSubquery(e *tree.Expr) bool { return c.factsOf(e).has(hasQuery) }
+
+func when(condition eval, next step) step {
+	return func() bool { return !condition().isTrue() || next() }
+}
+
+// confirm raises the errors that the conditions of a row have put off.
+func (c *compiler) confirm(conditions []*tree.Expr, next step) step {
+	doubtful, _ := partition(conditions, c.mayFail)
+	if doubtful == nil {
+		return next
+	}
+	holds := junction(c.exprs(doubtful), false)
+	return func() bool { return c.tolerated && !holds().isTrue() || next() }
+}

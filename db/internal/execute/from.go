@@ -1,0 +1,176 @@
+package execute
+
+import (
+	"slices"
+
+	"juno/internal/sql/tree"
+)
+
+// joined compiles a planned FROM as nested loops.
+func (c *compiler) joined(f *from) producer {
+	return func(next step) step {
+		next = c.afterFirstSide(f, next)
+		if len(f.sides) > 0 {
+			next = c.access(f.sides[0], f.sides[0].on, c.repeated, next)
+		}
+		return c.filter(f.first, next)
+	}
+}
+
+// afterFirstSide compiles what a FROM does with each row of its first side.
+func (c *compiler) afterFirstSide(f *from, next step) step {
+	if len(f.sides) == 0 {
+		c.note("SCAN CONSTANT ROW")
+	}
+	next = c.filter(f.last, c.confirm(f.conditions, next))
+	for i := len(f.sides) - 1; i > 0; i-- {
+		if t := f.sides[i]; t.optional {
+			next = c.leftJoin(t, true, c.filter(t.where, next))
+		} else {
+			next = c.access(t, t.on, true, next)
+		}
+	}
+	return next
+}
+
+// leftJoin produces the rows of a side that meet its conditions. With pads, it produces one of
+// NULL if there is none.
+func (c *compiler) leftJoin(t *side, pads bool, next step) step {
+	slots, matched := c.slotsOf(t), false
+	probe := c.access(t, t.on, true, c.confirm(t.on, func() bool {
+		matched = true
+		if t.onMatch != nil {
+			t.onMatch()
+		}
+		return next()
+	}))
+	return func() bool {
+		matched = false
+		if more := probe(); matched || !pads {
+			return more
+		}
+		setNull(slots)
+		return next()
+	}
+}
+
+// rightJoin compiles a RIGHT or FULL JOIN, whose unmatched right rows come last. Some conditions
+// hold for the rows that its consumer wants.
+func (c *compiler) rightJoin(j *tree.Join, holding []*tree.Expr, next step) step {
+	defer c.nest(j.Kind + " JOIN")()
+	t, leftSlots := c.newSide(j.Right), c.usedSlots(j.Left)
+	t.on = conjuncts(nil, j.On)
+	own, _ := partition(holding, func(e *tree.Expr) bool {
+		return c.isOwn(t, e) && c.canMove(e) && c.rejectsNull(t, e, true)
+	})
+	end := c.materialize(t, own)
+	var matched []uint64
+	word := func() *uint64 {
+		for int(t.number.n/64) >= len(matched) {
+			c.general.charge(16)
+			matched = append(matched, 0)
+		}
+		return &matched[t.number.n/64]
+	}
+	t.onMatch = func() { *word() |= 1 << (t.number.n % 64) }
+	probe := c.leftJoin(t, j.Kind == "FULL", next)
+	end()
+	run := c.joined(c.planFrom(j.Left, nil, nil))(probe)
+	unmatched := func() bool { return *word()>>(t.number.n%64)&1 != 0 || next() }
+	return func() bool {
+		clear(matched)
+		if !run() {
+			return false
+		}
+		setNull(leftSlots)
+		return t.stored.replay(t.stored.slots, unmatched)
+	}
+}
+
+// stream produces the rows of a side that meet some conditions, and keeps none of them.
+func (c *compiler) stream(t *side, conditions []*tree.Expr, next step) step {
+	s := t.source
+	if t.table != nil {
+		rows := c.newScan(t, conditions, nil).newCursor()
+		c.noteScan(rows.scan)
+		read := c.filterByColumns(rows, next)
+		return func() bool {
+			rows.open(rows.request(nil))
+			return read()
+		}
+	}
+	next = c.filter(conditions, next)
+	out := slices.Clone(c.slots[s])
+	switch {
+	case t.stored != nil:
+		return func() bool { return t.stored.replay(t.stored.slots, next) }
+	case s.Join != nil && (s.Join.Kind == "RIGHT" || s.Join.Kind == "FULL"):
+		return c.rightJoin(s.Join, conditions, next)
+	case s.Join != nil:
+		movable, _ := partition(conditions, c.canMove)
+		return c.joined(c.planFrom(s, movable, nil))(next)
+	}
+	defer c.nest("SCAN " + nameOf(s))()
+	switch {
+	case s.Call != nil:
+		return c.functionScan(s, out, next)
+	case s.CTE != nil:
+		return c.ctes[s.CTE].reader(out, next)
+	case s.Query == nil:
+		out, row := completed(out), c.workingRows[c.plan.working[s]]
+		return func() bool {
+			load(out, row)
+			return next()
+		}
+	case s.Lateral && s.Query.Values == nil &&
+		(s.Query.Select == nil || s.Query.Select.From != nil):
+		return c.lateral(s.Query, out, next)
+	}
+	return c.query(s.Query, out, c.pushedInto(t, conditions), next)
+}
+
+// provideOrder returns how many of the first terms of an order the rows of a FROM will have. The
+// first table is read backward only for all of them, unless any part will do.
+func (c *compiler) provideOrder(f *from, order []tree.Order, anyPart bool) (n int) {
+	if len(order) == 0 || len(f.sides) == 0 || f.sides[0].table == nil {
+		return 0
+	}
+	t := f.sides[0]
+	bounds := c.boundsOf(t, t.on)
+	isConstant := func(column int) bool {
+		return slices.ContainsFunc(bounds,
+			func(b bound) bool { return b.Column == column && b.Operator == '=' })
+	}
+	natural := slices.DeleteFunc(slices.Clone(t.table.Order), isConstant)
+	used, descending := 0, false
+	for ; n < len(order); n++ {
+		term, e := order[n], c.inFirstSide(f, order[n].Expr)
+		if t.owns(e) && isConstant(e.Index) {
+			continue
+		}
+		if !t.owns(e) || used == len(natural) || natural[used] != e.Index ||
+			term.Descending && !t.table.Backward || used > 0 && term.Descending != descending ||
+			term.NullsFirst == term.Descending && !e.Source.Columns[e.Index].NotNull {
+			break
+		}
+		used, descending = used+1, term.Descending
+	}
+	isEither := func(b bound) bool { return b.Operator == EitherEquals }
+	if used == 0 || descending && n < len(order) && !anyPart ||
+		c.isSplit(t) && (!slices.ContainsFunc(bounds, isEither) ||
+			c.listOf(t, t.on, false) != nil) {
+		return 0
+	}
+	t.ordered, t.descending = true, descending
+	return n
+}
+
+// inFirstSide returns the column of the first side that an expression equals, or else itself.
+func (c *compiler) inFirstSide(f *from, e *tree.Expr) *tree.Expr {
+	for i := 0; i < len(f.conditions) && e.Op == tree.OpColumn && c.hasOneForm(e); i++ {
+		if k, ok := c.keyOf(f.sides[0], f.conditions[i]); ok && c.equal(k.probe, e) {
+			return k.own
+		}
+	}
+	return e
+}

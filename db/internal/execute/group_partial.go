@@ -1,0 +1,120 @@
+package execute
+
+import (
+	"slices"
+
+	"juno/db/internal/vector"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// If the aggregates of a join read only its first table, and the other sides and any subqueries
+// only a few of its columns, package vector groups that table first. The join then has a row for
+// each of those groups instead of each posting.
+
+// partialGroups are the columns of such a fragment, and their slots.
+type partialGroups struct {
+	keys, calls computed
+}
+
+// groupBeforeJoin returns a step that produces the groups of a join in this way, or nil.
+func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
+	f, p := c.level.from, &partialGroups{}
+	if !c.hasBlocks(f) || len(g.bare) > 0 || g.sets != nil {
+		return nil
+	}
+	t, needed, keyValues := f.sides[0], &facts{}, slices.Clone(g.keys)
+	late, early := partition(slices.Concat(f.first, t.on), c.hasSubquery)
+	c.includeExprs(needed, late...)
+	for _, other := range f.sides[1:] {
+		c.include(needed, c.sourceFacts(other.source))
+		c.includeExprs(needed, slices.Concat(other.on, other.where)...)
+	}
+	for i, e := range keys {
+		if !c.hasOneForm(e) { // the first row of a group decides how its key looks
+			return nil
+		} else if c.isOwn(t, e) {
+			keyValues[i] = reading(c.slotIn(&p.keys, e))
+		} else {
+			c.includeExprs(needed, e)
+		}
+	}
+	merges := c.partialAggregates(p, g, needed)
+	read, _ := partition(needed.columns, t.owns)
+	hasFewValues := func(e *tree.Expr) bool {
+		stored, ok := vector.ColumnOf(t.source.Table.Name, t.source.Columns[e.Index].Name)
+		return ok && vector.IsCoded(stored)
+	}
+	exprs := slices.Concat(p.keys.calls, read)
+	fragment := vector.Filtering(t.source, early).Groups(exprs, p.calls.calls, nil)
+	if fragment == nil || len(merges) < len(g.aggregates) || needed.has(isVolatile) ||
+		!every(read, hasFewValues) || slices.ContainsFunc(early, c.mayFail) {
+		return nil
+	}
+	add := g.add
+	join := c.afterFirstSide(f, func() bool { return add() })
+	v, slots := c.vectorize(fragment, append(exprs, p.calls.calls...)), p.keys.slots
+	for _, e := range read {
+		slots = append(slots, c.slotOf(e))
+	}
+	byResult := g.around(v.rows(append(slots, p.calls.slots...), c.filter(late, join)))
+	byRows := g.around(c.filter(f.first, c.access(t, t.on, c.repeated, join)))
+	return v.instead(byRows, func() bool {
+		defer func() { add, g.partial = g.add, false }()
+		g.partial, add = true, func() bool {
+			fill(g.row, keyValues)
+			for i, a := range g.aggregates {
+				save(g.row[a.at:], merges[i])
+			}
+			g.assign()
+			return true
+		}
+		return byResult()
+	})
+}
+
+// partialAggregates returns the inputs of aggregate.merge for each aggregate that has them.
+func (c *compiler) partialAggregates(p *partialGroups, g *groupBy, needed *facts) (all [][]*value) {
+	for _, a := range g.aggregates {
+		e, currency := a.call, a.call.Aggregate.Currency
+		isExtreme := a.direction != 0 && c.hasOneForm(e)
+		if a.sorted != nil || !isExtreme && e.Func.Name != "count" && e.Func.Name != "sum" {
+			continue
+		}
+		inputs := []*value{c.slotIn(&p.calls, e)}
+		if currency != nil {
+			// Amounts that cancel each other out still have a currency.
+			unit := callOf(&types.Signature{Name: "max", Result: types.Text},
+				callOf(unlessZero, e.Args[0], currency))
+			unit.Aggregate = &tree.Aggregate{Filter: e.Aggregate.Filter}
+			inputs = append(inputs, c.slotIn(&p.calls, unit))
+			c.includeExprs(needed, currency)
+		}
+		all = append(all, inputs)
+	}
+	return all
+}
+
+var unlessZero = &types.Signature{
+	Name: types.CurrencyUnlessZero, Result: types.Text,
+	Scalar: func(_ *types.Call, args []types.Value) (none types.Value, _ error) {
+		if types.IsZero(&args[0]) {
+			return none, nil
+		}
+		return args[1], nil
+	},
+}
+
+// merge adds the result of an aggregate over some rows, and its currency, to a state.
+func (a *aggregate) merge(s *state, row []value) {
+	partial := row[a.at:]
+	switch {
+	case a.call.Func.Name == "count":
+		s.count += partial[0].n
+	case !partial[0].isNull():
+		if a.call.Aggregate.Currency != nil {
+			a.countCurrency(s, partial[1], 1)
+		}
+		a.accumulate(s, partial[:1])
+	}
+}

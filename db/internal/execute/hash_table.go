@@ -1,0 +1,142 @@
+package execute
+
+import (
+	"encoding/binary"
+	"math/bits"
+	"sort"
+)
+
+// hashTable holds rows by the hashes of their keys, and those of one hash in their own order. It is
+// a spool that is sorted by hash, so a probe of a spilled table costs one read.
+type hashTable struct {
+	memory
+	slots   []*value
+	pending *sorter
+	buffer  []byte
+	count   int
+	// A record of rows has a hash, a position, the size that unhashed had before it, and the slots.
+	rows *spool
+	// starts has the offset of each bucket, which the first bits of a hash select.
+	starts []int64
+	shift  int
+	// marks has the offsets of some records, for the search of a position in a long bucket.
+	marks []int64
+	// unhashed has the rows whose key is unknown.
+	unhashed *spool
+}
+
+const hashBytes = 4
+
+func (m *machine) newHashTable(slots []*value) *hashTable {
+	return &hashTable{
+		memory: memory{m: m}, slots: slots, rows: m.newSpool(), unhashed: m.newSpool(),
+		pending: m.newSorter(2, ascending([]*collation{bytewise})),
+	}
+}
+
+// add adds the row in the slots. Positions must not decrease from row to row.
+func (t *hashTable) add(hash uint32, position uint64) {
+	t.buffer = binary.AppendUvarint(binary.LittleEndian.AppendUint32(t.buffer[:0], hash), position)
+	t.buffer = t.m.appendSlots(binary.AppendUvarint(t.buffer, uint64(t.unhashed.size())), t.slots)
+	t.pending.add([]value{integer(int64(hash)), blob(stringOf(t.buffer))})
+	t.count++
+}
+
+func splitRecord(record string) (hash uint32, position uint64, row string) {
+	position, row = readUvarint(record[hashBytes:])
+	return binary.LittleEndian.Uint32([]byte(record[:hashBytes])), position, row
+}
+
+// seal follows the last row.
+func (t *hashTable) seal() {
+	const rowsPerMark = 16
+	width := bits.Len(uint(min(t.count, int(t.m.WorkBytes/leastShare/4))))
+	buckets, n := 1<<width, 0
+	every := rowsPerMark + t.count/buckets
+	t.charge(8 * (buckets + t.count/every))
+	t.starts, t.shift = make([]int64, 0, buckets+1), 32-width
+	reach := func(bucket int) {
+		for len(t.starts) <= bucket {
+			t.starts = append(t.starts, t.rows.size())
+		}
+	}
+	t.pending.drain(func(row []value) bool {
+		reach(int(row[0].n >> t.shift))
+		n++
+		if n%every == 0 {
+			t.marks = append(t.marks, t.rows.size())
+		}
+		t.rows.addRecord(row[1].text())
+		return true
+	})
+	reach(buckets)
+}
+
+// probe loads the rows with a hash whose positions are from low to high, and among them the rows
+// whose key is unknown.
+func (t *hashTable) probe(hash uint32, low, high uint64, next step) bool {
+	bucket := hash >> t.shift
+	r, others := t.rows.between(t.starts[bucket], t.starts[bucket+1]), t.unhashed.all()
+	if low > 0 {
+		t.skip(&r, hash, low)
+	}
+	for r.more() {
+		h, position, row := splitRecord(r.next())
+		if h > hash || h == hash && position > high {
+			break
+		}
+		if h < hash || position < low {
+			continue
+		}
+		before, row := readUvarint(row)
+		if before > 0 && !others.replayTo(int64(before), t.slots, next) {
+			return false
+		}
+		decode(row, t.slots)
+		if !next() {
+			return false
+		}
+	}
+	return !others.more() || others.replayTo(others.to, t.slots, next)
+}
+
+// skip moves a reader to the last mark before a hash and a position.
+func (t *hashTable) skip(r *spoolReader, hash uint32, position uint64) {
+	n := sort.Search(len(t.marks), func(i int) bool {
+		if t.marks[i] <= r.from || t.marks[i] >= r.to {
+			return t.marks[i] > r.from
+		}
+		mark := t.rows.between(t.marks[i], r.to)
+		if i+1 < len(t.marks) {
+			mark.to = t.marks[i+1]
+		}
+		h, p, _ := splitRecord(mark.next())
+		return h > hash || h == hash && p >= position
+	})
+	if n > 0 {
+		r.from = max(r.from, t.marks[n-1])
+	}
+}
+
+// each loads all rows, in no particular order.
+func (t *hashTable) each(next step) bool {
+	for r := t.rows.all(); r.more(); {
+		_, _, row := splitRecord(r.next())
+		_, row = readUvarint(row)
+		decode(row, t.slots)
+		if !next() {
+			return false
+		}
+	}
+	return t.unhashed.replay(t.slots, next)
+}
+
+func (t *hashTable) sealed() bool { return t.starts != nil }
+
+func (t *hashTable) reset() {
+	t.pending.reset()
+	t.rows.reset()
+	t.unhashed.reset()
+	t.release()
+	t.count, t.starts, t.marks = 0, nil, nil
+}

@@ -1,0 +1,147 @@
+package execute
+
+import (
+	"math"
+	"slices"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// The costs of reading a table, in units of about 25 ns.
+const (
+	openCost         = 160
+	scatteredRowCost = 160 // from the log, by an index
+	storedRowCost    = 24  // from the log or the state, in order
+	blockRowCost     = 2
+	entriesPerCost   = 8 // of the blocks that a long scan passes over
+	// buildPace is how much more is spent on the hash table than on the lookups meanwhile. So a
+	// table of unknown size is not read whole for a few more lookups.
+	buildPace   = 4
+	never       = math.MaxInt
+	prohibitive = never / 2 / buildPace
+)
+
+// addLookups lets a join begin with lookups in its table.
+func (c *compiler) addLookups(j *join, own, outer []*tree.Expr, keys []key) {
+	t := j.side
+	s := c.newScan(t, own, outer)
+	if j.atOnce {
+		defer c.nest("HASH JOIN")()
+	}
+	c.noteScan(s)
+	j.lookup, j.building = s.newCursor(), s.newCursor()
+	// A key such as the currency leaves more rows than a range that the index serves.
+	selective := slices.ContainsFunc(keys, func(k key) bool { return t.keyStrength(k) > 0 })
+	hashes, merges := c.Limits.HashCostMin > 0, false
+	for _, b := range s.varying {
+		switch {
+		case b.Column == t.table.Position:
+			j.position = c.slotOf(columnOf(t.source, b.Column))
+			merges = merges || b.Operator == '=' && !t.descending
+		case b.Operator == '=' && t.table.Columns[b.Column].Reorders,
+			b.Operator != '=' && !selective,
+			c.First > 1 && t.source.Columns[b.Column].Type == types.Timestamptz:
+			hashes = false
+		}
+	}
+	for _, i := range s.columns {
+		hashes = hashes && (c.First <= 1 || j.atOnce || !t.table.Columns[i].Historic)
+	}
+	if !hashes {
+		j.patience = never
+		return
+	}
+	const leastCosts, entriesPerMinimum = 8, 1024
+	j.patience = c.Limits.HashCostMin * leastCosts
+	if t.table.Position >= 0 {
+		j.patience += c.Limits.HashCostMin * int(c.Last) / entriesPerMinimum * s.rowCost() / 2
+	}
+	if merges {
+		j.merge = &merge{join: j, rows: s.newCursor(), ahead: make([]value, len(j.slots))}
+	}
+}
+
+// adapt finds the candidates for an outer row by the cheapest means.
+func (j *join) adapt() bool {
+	if j.changed() {
+		j.building.close()
+		j.hashed.reset()
+		j.merge.stop()
+		j.spent, j.building.cost = 0, 0
+		if j.atOnce {
+			j.spent = prohibitive
+		}
+	}
+	low, high, held := j.positions()
+	switch {
+	case !held: // the lookup reports that
+	case !j.hashed.sealed() && low == high && j.merge.serves(low):
+		return j.merge.probe(low)
+	case !j.hashed.sealed() && (j.spent <= j.patience || !j.build()):
+	case j.position == nil:
+		return j.probe(0, math.MaxUint64)
+	case j.side.descending:
+		return j.probe(j.inScanOrder(high), j.inScanOrder(low))
+	default:
+		return j.probe(j.inScanOrder(low), j.inScanOrder(high))
+	}
+	rows := j.lookup
+	rows.cost = 0
+	rows.open(rows.request(rows.varying))
+	more := rows.each(j.next)
+	j.spent += rows.cost
+	if j.side.table.Computed {
+		j.spent = prohibitive
+	}
+	return more
+}
+
+// positions returns the log indexes that the outer row allows, and whether they are held.
+func (j *join) positions() (low, high int64, held bool) {
+	low, high, held = 0, unitsMax, true
+	for i := 0; j.position != nil && i < len(j.lookup.varying); i++ {
+		b := &j.lookup.varying[i]
+		if b.Column != j.side.table.Position {
+			continue
+		}
+		v := b.compute()
+		if !v.isInteger() {
+			return low, high, false
+		}
+		if b.Operator != '<' && b.Operator != AtMost {
+			low = max(low, v.n)
+		}
+		if b.Operator != '>' && b.Operator != AtLeast {
+			high = min(high, max(v.n, 0))
+		}
+		held = held && (j.First <= 1 || v.n > j.First)
+	}
+	return low, high, held
+}
+
+// build goes on with the hash table, and reports whether it is complete.
+func (j *join) build() bool {
+	rows := j.building
+	if rows.cost == 0 {
+		r := rows.wholeRequest()
+		r.Held = !j.atOnce // no lookup has reported a lack of history
+		rows.open(r)
+	}
+	rows.pauseAt = buildPace * j.spent
+	for rows.next() {
+		j.add()
+		if j.diskError != nil && j.hashed.pending.runs != nil { // lookups need no disk
+			rows.close()
+			j.hashed.reset()
+			j.patience = never
+			return false
+		}
+	}
+	if rows.isOpen() {
+		return false
+	}
+	j.merge.stop()
+	j.hashed.seal()
+	return true
+}

@@ -1,0 +1,295 @@
+package execute
+
+import (
+	"slices"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// from is a FROM with its WHERE, as a list of sides in the order in which they are joined.
+type from struct {
+	sides []*side
+	// conditions are those of WHERE and of the inner joins. Each belongs to a side, unless it is
+	// among first, which read none, or among last, which are volatile.
+	conditions, first, last []*tree.Expr
+}
+
+// side is a source that is joined as a whole.
+type side struct {
+	source *tree.Source
+	parts  []*tree.Source // the source, or the leaves of its join
+	table  *Table         // nil for other sources
+	// optional says that it is the right side of a LEFT JOIN. on are its conditions, and where
+	// those that apply after it is filled with NULL.
+	optional  bool
+	on, where []*tree.Expr
+	// after are the sides that must precede it.
+	after  []*side
+	placed bool
+
+	// ordered says that the query relies on the order of one scan.
+	ordered, descending bool
+	limit               *limit // a hint; may be nil
+	page                *Page  // may be nil
+	// quota, unless it is 0, is how many more rows may be read before package vector takes over.
+	quota int
+	// stored has the rows of a materialized side, and number counts them from 0.
+	stored *materialized
+	number *value
+	// onMatch is told of each row that meets the conditions in on. It may be nil.
+	onMatch func()
+}
+
+// sidesMax bounds the sides of one FROM.
+const sidesMax = 256
+
+func (t *side) owns(e *tree.Expr) bool {
+	return e.Op == tree.OpColumn && slices.Contains(t.parts, e.Source)
+}
+
+// reads reports whether an expression has a column of a side.
+func (c *compiler) reads(t *side, e *tree.Expr) bool {
+	return slices.ContainsFunc(c.factsOf(e).columns, t.owns)
+}
+
+// isOwn reports whether an expression depends on nothing but the row of a side.
+func (c *compiler) isOwn(t *side, e *tree.Expr) bool {
+	f := c.factsOf(e)
+	return f.isPure() && every(f.columns, t.owns)
+}
+
+// isGiven reports whether an expression can be computed before a side is read.
+func (c *compiler) isGiven(t *side, e *tree.Expr) bool {
+	return !c.reads(t, e) && !c.factsOf(e).has(isVolatile)
+}
+
+// slotsOf returns the slots of a side that are read so far.
+func (c *compiler) slotsOf(t *side) []*value {
+	return appendUsed(c.usedSlots(t.source), []*value{t.number})
+}
+
+func (c *compiler) newSide(s *tree.Source) *side {
+	t := &side{source: s, parts: leaves(nil, s)}
+	if s.Table != nil {
+		t.table = c.Describe(s.Table)
+	}
+	return t
+}
+
+// flatten adds the sides and conditions of a source. An outer join whose added rows are rejected by
+// the conditions that hold above it is an inner join.
+func (c *compiler) flatten(f *from, s *tree.Source, above []*tree.Expr) {
+	if s == nil {
+		return
+	}
+	j := s.Join
+	switch kind := c.kindOf(j, above); kind {
+	case "INNER", "CROSS":
+		above = conjuncts(slices.Clip(above), j.On)
+		start := len(f.sides)
+		c.flatten(f, j.Left, above)
+		left := f.sides[start:]
+		c.flatten(f, j.Right, above)
+		for i := start + len(left); kind == "CROSS" && i < len(f.sides); i++ {
+			f.sides[i].after = append(f.sides[i].after, left...)
+		}
+		f.conditions = conjuncts(f.conditions, j.On)
+	case "LEFT":
+		c.flatten(f, j.Left, above)
+		right, on := j.Right, conjuncts(nil, j.On)
+		for right.Join != nil && right.Join.Right == nil { // a merged subquery
+			right, on = right.Join.Left, append(conjuncts(nil, right.Join.On), on...)
+		}
+		t := c.newSide(right)
+		t.optional, t.on, f.sides = true, on, append(f.sides, t)
+	default:
+		f.sides = append(f.sides, c.newSide(s))
+	}
+}
+
+// kindOf returns the kind that a join has under some conditions, or "" for nil.
+func (c *compiler) kindOf(j *tree.Join, above []*tree.Expr) string {
+	needs := func(s *tree.Source) bool {
+		t := &side{parts: leaves(nil, s)}
+		return slices.ContainsFunc(above, func(e *tree.Expr) bool {
+			return c.rejectsNull(t, e, true)
+		})
+	}
+	if j == nil {
+		return ""
+	}
+	keepsLeft := (j.Kind == "LEFT" || j.Kind == "FULL") && !needs(j.Right)
+	switch {
+	case j.Kind == "CROSS", (j.Kind == "RIGHT" || j.Kind == "FULL") && !needs(j.Left):
+		return j.Kind
+	case keepsLeft:
+		return "LEFT"
+	}
+	return "INNER"
+}
+
+// planFrom orders the sides of a FROM, and gives each condition to the first side at which it can
+// be computed. leading is the first sort key of a query with a limit, or nil.
+func (c *compiler) planFrom(s *tree.Source, where []*tree.Expr, leading *tree.Expr) *from {
+	f := &from{}
+	c.flatten(f, s, where)
+	if len(f.sides) > sidesMax {
+		check(types.Errorf("54001", "at most %d tables in a join", sidesMax))
+	}
+	f.conditions = append(f.conditions, where...)
+	var open, holding []*tree.Expr
+	f.last, open = partition(f.conditions,
+		func(e *tree.Expr) bool { return c.factsOf(e).has(isVolatile) })
+	f.first, open = c.ready(f, open)
+	c.findDependencies(f)
+	var order []*side
+	for range f.sides {
+		t := c.nextSide(f, open, order == nil, leading)
+		t.placed, order = true, append(order, t)
+		t.where, open = c.ready(f, open)
+		if !t.optional {
+			t.on, t.where = t.where, nil
+		}
+		if holding != nil {
+			t.on = append(t.on, c.implied(t, holding)...)
+		}
+		if !t.optional {
+			holding = append(holding, t.on...)
+		}
+	}
+	f.sides = order
+	return f
+}
+
+// ready splits conditions into those that read only placed sides, and the others.
+func (c *compiler) ready(f *from, conditions []*tree.Expr) (ready, open []*tree.Expr) {
+	return partition(conditions, func(e *tree.Expr) bool {
+		return every(f.sides, func(t *side) bool { return t.placed || !c.reads(t, e) })
+	})
+}
+
+// findDependencies puts each side after those that its arguments and its outer join read.
+func (c *compiler) findDependencies(f *from) {
+	if len(f.sides) < 2 {
+		return
+	}
+	open := f.conditions
+	for _, t := range slices.Backward(f.sides) {
+		var arguments []*tree.Expr
+		arguments, open = partition(open, func(e *tree.Expr) bool { return c.setsParameter(t, e) })
+		read := &facts{}
+		c.include(read, c.sourceFacts(t.source))
+		c.includeExprs(read, append(arguments, t.on...)...)
+		for _, other := range f.sides {
+			if other != t && slices.ContainsFunc(read.columns, other.owns) {
+				t.after = append(t.after, other)
+			}
+		}
+	}
+}
+
+// nextSide returns the side of the highest merit, and of several the first as they are written.
+func (c *compiler) nextSide(f *from, open []*tree.Expr, first bool, leading *tree.Expr) *side {
+	if len(f.sides) == 1 {
+		return f.sides[0]
+	}
+	var best *side
+	most := -1
+	for _, t := range f.sides {
+		if t.placed || first && t.optional ||
+			!every(t.after, func(t *side) bool { return t.placed }) {
+			continue
+		}
+		if merit := c.merit(f, t, open, leading); merit > most {
+			best, most = t, merit
+		}
+	}
+	if best == nil {
+		check(types.Unsupported("a join of two tables that take their moment from each other"))
+	}
+	return best
+}
+
+// The parts of the merit of a side.
+const (
+	meritFiltered  = 1    // it has a condition of its own
+	meritLong      = 2    // it is a table of the log, which is better scanned than hashed
+	meritLeads     = 4    // an index leads from it to another table, and none as well to it
+	meritOrdered   = 8    // its order lets the query stop early
+	meritStrength  = 16   // for each degree of strength
+	meritKeys      = 40   // it is probably short, and has the keys for lookups in a table
+	meritDependent = 256  // it follows from the sides so far
+	meritJoined    = 512  // a key connects it with them
+	meritWorking   = 1024 // it is the one row of a recursive term
+)
+
+func (c *compiler) merit(f *from, t *side, open []*tree.Expr, leading *tree.Expr) (merit int) {
+	t.placed = true
+	conditions, rest := c.ready(f, open)
+	t.placed = false
+	own, joining := partition(conditions, func(e *tree.Expr) bool { return c.isOwn(t, e) })
+	if own != nil {
+		merit = meritFiltered
+	}
+	switch strength := c.bestStrength(t, joining, true); {
+	case c.plan.working[t.source] != nil:
+		return meritWorking
+	case strength > 0 && !t.optional:
+		return meritJoined + meritStrength*strength + merit
+	case t.optional, t.after != nil && joining == nil:
+		return meritDependent
+	case slices.ContainsFunc(joining, isEquality):
+		merit += meritDependent
+	}
+	merit += meritStrength * c.bestStrength(t, own, false)
+	rest, _ = partition(rest, func(e *tree.Expr) bool { return c.reads(t, e) })
+	if rest == nil {
+		return merit &^ meritFiltered
+	}
+	return merit + c.meritAsStart(f, t, rest, leading)
+}
+
+// meritAsStart returns the merit of a side for the conditions that join later sides with it.
+func (c *compiler) meritAsStart(
+	f *from, t *side, joins []*tree.Expr, leading *tree.Expr,
+) (merit int) {
+	leads := 0
+	for _, other := range f.sides {
+		if other != t {
+			leads = max(leads, c.bestStrength(other, joins, false))
+		}
+	}
+	if t.table == nil || t.table.Cheap {
+		if leads > 0 && c.isShort(t.source) {
+			return meritKeys
+		}
+		return 0
+	}
+	if t.table.Position >= 0 {
+		merit += meritLong
+	}
+	if leads > max(ManyRows.strength(), c.bestStrength(t, joins, false)) {
+		merit += meritLeads
+	}
+	if leading != nil && t.owns(leading) && slices.Index(t.table.Order, leading.Index) == 0 {
+		merit += meritOrdered
+	}
+	return merit
+}
+
+// isShort reports whether a source reads no table of the ledger without a condition or a limit.
+func (c *compiler) isShort(s *tree.Source) bool {
+	short := true
+	w := tree.Walker{Once: true, ReadCTEs: true}
+	w.OnQuery = func(q *tree.Query) bool {
+		c.spend(1)
+		s := q.Select
+		return q.Limit == nil && !c.hasOneRow(q) && (s == nil || s.Where == nil && s.Having == nil)
+	}
+	w.OnSource = func(s *tree.Source) {
+		short = short && (s.Table == nil || c.Describe(s.Table).Order == nil)
+	}
+	w.Source(s)
+	return short
+}

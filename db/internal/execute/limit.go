@@ -1,0 +1,80 @@
+package execute
+
+import (
+	"math"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// limit is LIMIT, OFFSET and WITH TIES.
+type limit struct {
+	count, offset eval // may be nil
+	next          step
+	// wanted is how many rows the input must have at most, or 0 if there is no bound.
+	wanted     int64
+	skip, left int64
+	// more is false once the consumer has stopped.
+	more bool
+	// With ties, slots has the sort keys, and last their values in the last row within the limit.
+	ties  []sortKey
+	slots []*value
+	last  []value
+}
+
+func (c *compiler) newLimit(q *tree.Query, next step) *limit {
+	l := &limit{next: next}
+	if q.Limit != nil {
+		l.count = c.expr(q.Limit)
+	}
+	if q.Offset != nil {
+		l.offset = c.expr(q.Offset)
+	}
+	return l
+}
+
+func rowCount(compute eval, clause, code string, missing int64) int64 {
+	if compute == nil {
+		return missing
+	}
+	v := compute()
+	switch {
+	case v.isNull():
+		return missing
+	case !v.isInteger():
+		check(types.Errorf("42804", "%s wants an integer", clause))
+	case v.n < 0:
+		check(types.Errorf(code, "%s must not be negative", clause))
+	}
+	return min(v.n, unitsMax)
+}
+
+func (l *limit) run(input step) bool {
+	l.left = rowCount(l.count, "LIMIT", "2201W", unitsMax)
+	l.skip = rowCount(l.offset, "OFFSET", "2201X", 0)
+	l.wanted, l.more = l.left+l.skip, true
+	if l.wanted > math.MaxInt32 || l.ties != nil {
+		l.wanted = 0
+	}
+	if l.left > 0 {
+		input()
+	}
+	return l.more
+}
+
+func (l *limit) take() bool {
+	switch {
+	case l.skip > 0:
+		l.skip--
+		return true
+	case l.left > 0:
+		l.left--
+		save(l.last, l.slots)
+	case !every(l.ties, l.isTied):
+		return false
+	}
+	l.more = l.next()
+	return l.more && (l.left > 0 || l.ties != nil)
+}
+
+func (l *limit) isTied(k sortKey) bool { return k.same(l.last[k.column], *l.slots[k.column]) }

@@ -1,0 +1,96 @@
+package execute
+
+import (
+	"slices"
+
+	"juno/internal/sql/tree"
+)
+
+// materialized holds rows that are computed once and read several times.
+type materialized struct {
+	rows *spool
+	// slots are the columns that some reader needs; the others are nil.
+	slots   []*value
+	fill    step
+	changed func() bool
+}
+
+// complete compiles the computation of the rows, after all their readers.
+func (c *compiler) complete(m *materialized, f *facts, input producer) {
+	defer c.repeating(false)()
+	slots := appendUsed(nil, m.slots)
+	m.rows, m.changed = c.newSpool(), c.watch(f)
+	m.fill = input(func() bool {
+		m.rows.add(slots)
+		return true
+	})
+}
+
+// reader returns a step that loads the rows into out, where nil stands for an unread column.
+func (m *materialized) reader(out []*value, next step) step {
+	for i := range out {
+		if out[i] != nil && m.slots[i] == nil {
+			m.slots[i] = new(value)
+		}
+	}
+	out = completed(out)
+	var stored []*value
+	return func() bool {
+		stored = stored[:0]
+		for i := range out {
+			if m.slots[i] != nil {
+				stored = append(stored, out[i])
+			}
+		}
+		return m.replay(stored, next)
+	}
+}
+
+// with brings the WITH queries that have several readers into scope. end follows those readers.
+func (c *compiler) with(ctes []*tree.CTE) (end func()) {
+	for _, cte := range ctes {
+		if c.ctes == nil {
+			c.ctes = map[*tree.CTE]*materialized{}
+		}
+		c.ctes[cte] = &materialized{slots: make([]*value, len(cte.Query.Columns))}
+	}
+	return func() {
+		for _, cte := range slices.Backward(ctes) {
+			m := c.ctes[cte]
+			c.complete(m, c.queryFacts(cte.Query), func(next step) step {
+				defer c.nest("MATERIALIZE")()
+				return c.query(cte.Query, m.slots, nil, next)
+			})
+		}
+	}
+}
+
+// materialize makes a side read stored and numbered rows, which meet some conditions, until end.
+func (c *compiler) materialize(t *side, conditions []*tree.Expr) (end func()) {
+	original, m := *t, &materialized{}
+	t.table, t.stored, t.number = nil, m, new(value)
+	return func() {
+		m.slots = c.slotsOf(t)
+		number := t.number
+		c.complete(m, c.sourceFacts(t.source), func(next step) step {
+			defer c.nest("MATERIALIZE")()
+			run := c.access(&original, conditions, false, func() bool {
+				number.n++
+				return next()
+			})
+			return func() bool {
+				*number = integer(-1)
+				return run()
+			}
+		})
+	}
+}
+
+// replay loads the rows into some slots, and computes them first if need be.
+func (m *materialized) replay(slots []*value, next step) bool {
+	if m.changed() {
+		m.rows.reset()
+		m.fill()
+	}
+	return m.rows.replay(slots, next)
+}

@@ -1,0 +1,158 @@
+package execute
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+	"unsafe"
+)
+
+// An operator spills once it has 1/operatorShare of Host.WorkBytes. While all operators together
+// have more than 1/commonShare, it spills at 1/leastShare.
+const operatorShare, commonShare, leastShare = 4, 2, 128
+
+// memory counts the bytes of one operator. They are taken from the statement's account in steps,
+// because that needs a lock.
+type memory struct {
+	m           *machine
+	used, taken int
+	texts       arena
+	// recent has copies of texts, which neighbouring rows mostly share.
+	recent *[1024]value
+}
+
+// smallBytes is the memory that is not worth a call of the account.
+const smallBytes = 4 << 10
+
+// charge adds bytes, or gives them back.
+func (a *memory) charge(bytes int) {
+	a.used += bytes
+	if a.used > a.taken || bytes < 0 {
+		check(a.settle())
+	}
+}
+
+func (a *memory) settle() error {
+	const stepMax = 256 << 10
+	slack := min(a.used/8, stepMax)
+	if a.used <= a.taken+smallBytes && a.used+2*slack+smallBytes >= a.taken {
+		return nil
+	}
+	more := int64(a.used + slack - a.taken)
+	if more < 0 {
+		a.m.Memory.Drop(-more)
+	} else if err := a.m.Memory.Take(more); err != nil {
+		if errors.Is(a.m.diskError, errors.ErrUnsupported) {
+			return err
+		}
+		return cmp.Or(a.m.diskError, err)
+	}
+	a.taken += int(more)
+	a.m.taken += more
+	a.m.InUse.Add(more)
+	return nil
+}
+
+// full reports whether the operator should spill.
+func (a *memory) full() bool {
+	used, work := int64(a.used), a.m.WorkBytes
+	return used > work/leastShare &&
+		(used > work/operatorShare || a.m.InUse.Load() > work/commonShare)
+}
+
+// release gives all memory back.
+func (a *memory) release() {
+	a.recent = nil
+	a.charge(-a.used)
+}
+
+// keep returns a value that may be stored. A text is copied, since it may be a small part of
+// memory for which nobody is charged.
+func (a *memory) keep(v value) value {
+	if v.size() == 0 {
+		return v
+	}
+	return a.keepText(v)
+}
+
+func (a *memory) keepText(v value) value {
+	const recentBytes = int(unsafe.Sizeof(*a.recent))
+	if a.recent == nil && a.used > 4*recentBytes {
+		a.recent = new([len(a.recent)]value)
+		a.charge(recentBytes)
+	}
+	known := &value{}
+	if a.recent != nil {
+		known = &a.recent[(v.tag()^v.tag()>>10)%uintptr(len(a.recent))]
+	}
+	if !identical(*known, v) {
+		a.charge(v.size())
+		*known = value{text(a.texts.copy(v.text())).p, v.n}
+	}
+	return *known
+}
+
+// replace stores a value in a place that changes often.
+func (a *memory) replace(place *value, v value) {
+	a.charge(v.size() - place.size())
+	*place = v.cloned()
+}
+
+// arena allocates many short texts at once.
+type arena struct{ chunk []byte }
+
+func (a *arena) copy(s string) string {
+	if len(s) > smallBytes/8 {
+		return strings.Clone(s)
+	}
+	if len(s) > cap(a.chunk)-len(a.chunk) {
+		a.chunk = make([]byte, 0, min(2*cap(a.chunk)+4*len(s), smallBytes))
+	}
+	a.chunk = append(a.chunk, s...)
+	return stringOf(a.chunk[len(a.chunk)-len(s):])
+}
+
+// chunkRows is how many rows a matrix allocates at once.
+const chunkRows = 256
+
+// matrix holds rows of one width.
+type matrix[T any] struct {
+	width, rows int
+	chunks      [][]T
+}
+
+func (x *matrix[T]) row(i int) []T {
+	at := int(uint(i)%chunkRows) * x.width
+	return x.chunks[uint(i)/chunkRows][at : at+x.width]
+}
+
+// add returns a new row of zero values.
+func (x *matrix[T]) add(a *memory) []T {
+	a.charge(x.width * int(unsafe.Sizeof(*new(T))))
+	n := x.rows / chunkRows
+	if n == len(x.chunks) {
+		x.chunks = append(x.chunks, make([]T, 0, x.width*min(chunkRows, 2+x.rows)))
+	}
+	used := len(x.chunks[n])
+	x.chunks[n] = slices.Grow(x.chunks[n], x.width)[:used+x.width]
+	x.rows++
+	return x.chunks[n][used:]
+}
+
+// reset removes all rows. The caller releases their memory.
+func (x *matrix[T]) reset() {
+	if x.rows > 0 {
+		clear(x.chunks[0])
+		clear(x.chunks[1:])
+		x.rows, x.chunks = 0, append(x.chunks[:0], x.chunks[0][:0])
+	}
+}
+
+// store adds a copy of a row to a matrix.
+func (a *memory) store(x *matrix[value], row []value) {
+	stored := x.add(a)
+	for i := range stored {
+		stored[i] = a.keep(row[i])
+	}
+}

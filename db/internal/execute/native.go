@@ -1,0 +1,167 @@
+package execute
+
+import (
+	"slices"
+	"strings"
+
+	"juno/internal/sql/native"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// Some functions have their meaning from SQLite, and depend on more than the values of their
+// arguments: on a collation, on other rows, or on where a text comes from.
+
+// derived labels the result of a subquery that was merged into its reader.
+const derived = "derived"
+
+func isJSONCall(e *tree.Expr) bool {
+	return e.Op == tree.OpCall && (strings.HasPrefix(e.Func.Native, "json") ||
+		e.Func.Native == "->")
+}
+
+// mayBeJSON reports whether an expression passes on the mark JSONText. As in all releases, the
+// results of a subquery lose it, and so do the columns of a query with groups or windows.
+func mayBeJSON(e *tree.Expr, columnsKeep bool) bool {
+	switch {
+	case e.Op == tree.OpColumn:
+		return columnsKeep && e.Source.Table != nil && e.Type == types.Dynamic
+	case isJSONCall(e):
+		return true
+	case e.Op == tree.OpCall && e.Func.Native != "min" && e.Func.Native != "max", e.Name == derived:
+		return false
+	}
+	return (e.Type == types.Text || e.Type == types.Dynamic) &&
+		slices.ContainsFunc(e.Args, func(a *tree.Expr) bool { return mayBeJSON(a, columnsKeep) })
+}
+
+// showOperands gives a native function that takes any type its arguments as a result shows them.
+func showOperands(e *tree.Expr) {
+	if e.Op != tree.OpCall || e.Func.Native == "" || e.Func.Native == "count" {
+		return
+	}
+	e.Args = slices.Clone(e.Args)
+	for i, a := range e.Args {
+		declared := e.Func.Args[min(i, len(e.Func.Args)-1)]
+		if (declared == types.Any || declared == types.AnyNonArray) &&
+			!types.ShownAsStored(a.Type) && !isLedgerColumn(a) {
+			e.Args[i] = callOf(show, a)
+		}
+	}
+}
+
+func isLedgerColumn(e *tree.Expr) bool {
+	return e.Op == tree.OpColumn && e.Source.Table != nil && !e.Source.Table.Catalog
+}
+
+var show = &types.Signature{
+	Name: "text", Result: types.Text,
+	Scalar: func(c *types.Call, args []types.Value) (types.Value, error) {
+		return c.Show(c.Args[0], args[0])
+	},
+}
+
+// extremeArgument is min or max of several arguments. Of equal ones, min returns the last.
+func (c *compiler) extremeArgument(e *tree.Expr) eval {
+	o, operands, isMax := c.collationOf(e.Args...), c.exprs(e.Args), e.Func.Native == "max"
+	args := make([]value, len(operands))
+	return func() value {
+		fill(args, operands)
+		if slices.Contains(args, value{}) {
+			return value{}
+		}
+		best := args[0]
+		for _, v := range args[1:] {
+			if (o.compare(v, best) > 0) == isMax {
+				best = v
+			}
+		}
+		return best
+	}
+}
+
+// concatenation is the state of group_concat.
+type concatenation struct {
+	joined  strings.Builder
+	started bool
+}
+
+func (s *concatenation) add(c *types.Call, separator, item string) error {
+	before := s.joined.Cap()
+	checkLength(s.joined.Len() + len(item))
+	if s.started {
+		s.joined.WriteString(separator)
+	}
+	s.started = true
+	s.joined.WriteString(item)
+	return c.Keep(s.joined.Cap() - before)
+}
+
+// Step implements types.Aggregator.
+func (s *concatenation) Step(c *types.Call, args []types.Value) error {
+	switch {
+	case args[0].IsNull():
+		return nil
+	case len(args) > 1:
+		return s.add(c, native.Text(args[1]), native.Text(args[0]))
+	}
+	return s.add(c, ",", native.Text(args[0]))
+}
+
+// Result implements types.Aggregator.
+func (s *concatenation) Result(*types.Call) (types.Value, error) {
+	if !s.started {
+		return types.Value{}, nil
+	}
+	return types.Str(s.joined.String()), nil
+}
+
+// jsonGroup is the state of json_group_array, json_group_object and their binary forms. It joins
+// the members of arrays or objects that have one each.
+type jsonGroup struct {
+	concatenation
+	brackets         string
+	single, toBinary types.Scalar
+}
+
+// Step implements types.Aggregator.
+func (s *jsonGroup) Step(c *types.Call, args []types.Value) error {
+	if len(args) > 1 {
+		if args[0].IsNull() {
+			return nil
+		}
+		args[0] = types.Str(native.Text(args[0]))
+	}
+	v, err := s.single(c, args)
+	if err != nil {
+		return err
+	}
+	return s.add(c, ",", v.Text[1:len(v.Text)-1])
+}
+
+// Result implements types.Aggregator.
+func (s *jsonGroup) Result(c *types.Call) (types.Value, error) {
+	v := types.Str(s.brackets[:1] + s.joined.String() + s.brackets[1:])
+	if c.Result == types.Bytea {
+		return s.toBinary(c, []types.Value{v})
+	}
+	v.Int = JSONText
+	return v, nil
+}
+
+// aggregatorOf returns the function that makes the states of an aggregate.
+func (c *compiler) aggregatorOf(e *tree.Expr) func() types.Aggregator {
+	switch {
+	case e.Func.Native == "group_concat":
+		return func() types.Aggregator { return new(concatenation) }
+	case !isJSONCall(e):
+		return e.Func.Aggregate
+	}
+	brackets, single, toBinary := "[]", c.Native("json_array"), c.Native("jsonb")
+	if len(e.Args) > 1 {
+		brackets, single = "{}", c.Native("json_object")
+	}
+	return func() types.Aggregator {
+		return &jsonGroup{brackets: brackets, single: single, toBinary: toBinary}
+	}
+}

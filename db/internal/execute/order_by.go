@@ -1,0 +1,222 @@
+package execute
+
+import (
+	"cmp"
+	"slices"
+
+	"juno/internal/sql/resolve"
+	"juno/internal/sql/tree"
+)
+
+// output is the last part of a SELECT: its results, DISTINCT and ORDER BY.
+type output struct {
+	// exprs are the results and any further keys. The slot of one that nobody reads is nil.
+	exprs []*tree.Expr
+	slots []*value
+	order []tree.Order
+	limit *limit // may be nil
+	// sorted counts the first terms of order that the input has already, and reversed says that
+	// their ties come from a backward scan.
+	sorted   int
+	reversed bool
+	// table is the only source, if its rows come here without another operator. It may be nil.
+	table *side
+}
+
+func (c *compiler) newOutput(q *tree.Query, out []*value, l *limit) *output {
+	o := &output{exprs: slices.Clip(q.Select.Results), slots: slices.Clone(out), limit: l}
+	if q.Select.Distinct && q.Select.DistinctOn == nil {
+		o.slots = completed(out)
+	}
+	for i, e := range o.exprs { // a set multiplies the rows even if nobody reads it
+		if o.slots[i] == nil && c.factsOf(e).setDepth > 0 {
+			o.slots[i] = new(value)
+		}
+	}
+	for _, term := range q.Order {
+		term.Expr = inResults(q.Select, term.Expr)
+		o.order = append(o.order, term)
+	}
+	return o
+}
+
+// keysOf gives each term a slot, and returns its key with the position in o.exprs as its column.
+func (c *compiler) keysOf(o *output, order []tree.Order) (keys []sortKey) {
+	for _, term := range order {
+		i := slices.Index(o.exprs, term.Expr)
+		if i < 0 {
+			i = c.indexOf(o.exprs, term.Expr)
+		}
+		if i < 0 {
+			i, o.exprs, o.slots = len(o.exprs), append(o.exprs, term.Expr), append(o.slots, nil)
+		}
+		if o.slots[i] == nil {
+			o.slots[i] = new(value)
+		}
+		keys = append(keys, sortKey{c.collationOf(term.Expr), i, term.Descending, term.NullsFirst})
+	}
+	return keys
+}
+
+// compacted returns slots without nil, and keys whose columns are positions among those.
+func compacted(slots []*value, keys []sortKey) ([]*value, []sortKey) {
+	used, keys := appendUsed(nil, slots), slices.Clone(keys)
+	for i := range keys {
+		keys[i].column = slices.Index(used, slots[keys[i].column])
+	}
+	return used, keys
+}
+
+// inAscendingOrder returns terms that sort by some expressions, with NULL first.
+func inAscendingOrder(list []*tree.Expr) (order []tree.Order) {
+	for _, e := range list {
+		order = append(order, tree.Order{Expr: e, NullsFirst: true})
+	}
+	return order
+}
+
+// orderByScan lets the first table provide as much of the order and the limit as it can.
+func (c *compiler) orderByScan(o *output) {
+	q, f := c.level.query, c.level.from
+	o.sorted = c.provideOrder(f, o.order, q.Limit != nil)
+	o.reversed = o.sorted > 0 && f.sides[0].descending
+	if len(f.sides) != 1 || f.sides[0].table == nil || f.last != nil {
+		return
+	}
+	t := f.sides[0]
+	o.table = t
+	switch {
+	case q.Limit == nil || q.WithTies || q.Select.Distinct:
+	case o.order == nil || t.ordered:
+		if len(c.boundsOf(t, t.on)) == len(t.on) {
+			t.limit = o.limit
+		}
+	case !c.repeated && !c.isSplit(t):
+		term := o.order[0]
+		key := cmp.Or(resolve.SortKeyOf(term.Expr), term.Expr)
+		if t.owns(key) && t.table.Columns[key.Index].Pages {
+			t.page = &Page{Descending: term.Descending, NullsFirst: term.NullsFirst}
+			t.on = slices.Clone(t.on)
+			for i, e := range t.on { // the sort gives the warning instead
+				t.on[i] = resolve.WithoutTextWatches(e)
+			}
+		}
+	}
+}
+
+// deliver computes the output from the rows of a SELECT.
+func (c *compiler) deliver(o *output, rows producer) producer {
+	q := c.level.query
+	s, sorts := q.Select, o.sorted < len(o.order)
+	var keys []sortKey
+	if sorts || q.WithTies {
+		keys = c.keysOf(o, o.order)
+	}
+	on := c.keysOf(o, inAscendingOrder(s.DistinctOn))
+	if q.WithTies && o.limit != nil {
+		o.limit.slots, o.limit.ties = compacted(o.slots, keys)
+		o.limit.last = make([]value, len(o.limit.slots))
+	}
+	results := producer(func(next step) step { return rows(c.project(o.exprs, o.slots, next)) })
+	switch {
+	case on != nil:
+		results = c.distinctOn(o.slots, on, keys, results)
+	case s.Distinct:
+		results = c.distinctByColumns(o, c.distinct(s.Results, o.slots, results))
+	case sorts && q.Limit != nil:
+		return c.topRows(o, keys, rows)
+	}
+	if !sorts {
+		return results
+	}
+	return func(next step) step {
+		c.note("SORT")
+		s := c.newOrderBy(o, o.slots, keys, next)
+		return s.around(results(s.add))
+	}
+}
+
+// topRows sorts for a limit, and computes the other results only for the rows within it.
+func (c *compiler) topRows(o *output, keys []sortKey, rows producer) producer {
+	return func(next step) step {
+		early, late := make([]*value, len(o.slots)), slices.Clone(o.slots)
+		for _, k := range keys {
+			early[k.column], late[k.column] = o.slots[k.column], nil
+		}
+		next = c.project(o.exprs, late, next)
+		c.note("SORT")
+		s := c.newOrderBy(o, slices.Concat(early, c.visibleSlots()), keys, next)
+		add := c.project(o.exprs, early, s.add)
+		return c.topByColumns(o, rows, add, s.around)
+	}
+}
+
+// orderBy sorts the rows in some slots. If they arrive in the order of the first keys, it sorts and
+// returns each run of ties by itself.
+type orderBy struct {
+	*sorter
+	output *output
+	slots  []*value
+	page   *Page // may be nil
+	// row has the slots and maybe a counter, and first the first row of the run.
+	row, first []value
+	count      int64
+	emit       func(row []value) bool
+}
+
+func (c *compiler) newOrderBy(o *output, slots []*value, keys []sortKey, next step) *orderBy {
+	slots, keys = compacted(slots, keys)
+	width := len(slots)
+	if o.reversed { // so that ties come in the order of the table
+		keys, width = append(keys, sortKey{bytewise, width, true, false}), width+1
+	}
+	s := &orderBy{
+		sorter: c.newSorter(width, keys), output: o, slots: slots,
+		row: make([]value, width), first: make([]value, width),
+		emit: func(row []value) bool {
+			load(slots, row)
+			return next()
+		},
+	}
+	if o.table != nil {
+		s.page = o.table.page
+	}
+	return s
+}
+
+// around returns the step that sorts the rows of an input that calls add.
+func (s *orderBy) around(input step) step {
+	return func() bool {
+		s.reset()
+		if s.output.limit != nil {
+			s.limit = s.output.limit.wanted
+		}
+		if s.page != nil {
+			s.page.Found, s.page.Wanted = 0, s.limit
+		}
+		s.count = 0
+		return input() && s.drain(s.emit)
+	}
+}
+
+func (s *orderBy) add() bool {
+	save(s.row, s.slots)
+	if s.count == 0 || compareRows(s.keys[:s.output.sorted], s.row, s.first) != 0 {
+		if !s.drain(s.emit) {
+			return false
+		}
+		copy(s.first, s.row)
+		load(s.slots, s.row) // the input goes on from this row
+	}
+	s.count++
+	if s.output.reversed {
+		s.row[len(s.slots)] = integer(s.count)
+	}
+	if s.page != nil {
+		s.page.Found = s.count
+	}
+	if s.admits(s.row) {
+		s.sorter.add(s.row)
+	}
+	return true
+}

@@ -1,0 +1,251 @@
+package execute
+
+import (
+	"slices"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// Plan is a statement that is ready to run. Several executions may use it at once.
+type Plan struct {
+	statement *tree.Statement
+	facts     map[any]*facts
+	// owners has the SELECT of each aggregate that is written in one of its subqueries.
+	owners map[*tree.Aggregate]*tree.Select
+	// recursive has the recursive queries, and working the sources by which they read themselves.
+	recursive map[*tree.Query]bool
+	working   map[*tree.Source]*tree.Query
+	// collates says that some text has a collation.
+	collates bool
+	bytes    int
+}
+
+// Bytes returns about how much memory the plan takes.
+func (p *Plan) Bytes() int { return p.bytes }
+
+// preparer collects the parts of a statement, and rewrites them in place.
+type preparer struct {
+	analysis
+	// open are the queries around the walk, and queries all of them, each after those in it.
+	open, queries []*tree.Query
+	columns       map[*tree.Source][]*tree.Expr
+	readers       map[*tree.CTE][]*tree.Source
+	ctes          []*tree.CTE
+}
+
+// Prepare takes a statement over, and simplifies it.
+func Prepare(s *tree.Statement) (_ *Plan, err error) {
+	defer catch(&err)
+	plan := &Plan{
+		statement: s, owners: map[*tree.Aggregate]*tree.Select{},
+		recursive: map[*tree.Query]bool{}, working: map[*tree.Source]*tree.Query{},
+	}
+	p := &preparer{
+		analysis: analysis{plan: plan}, columns: map[*tree.Source][]*tree.Expr{},
+		readers: map[*tree.CTE][]*tree.Source{},
+	}
+	w := tree.Walker{
+		Once: true, ReadCTEs: true, OnQuery: p.enter, AfterQuery: p.leave, OnSource: p.noteSource,
+		OnExpr: p.noteExpr,
+	}
+	w.Query(s.Query)
+	p.inlineCTEs()
+	for _, q := range p.queries {
+		q.With = slices.DeleteFunc(slices.Clone(q.With),
+			func(cte *tree.CTE) bool { return p.readers[cte] == nil })
+		if q.Select != nil {
+			p.mergeSubqueries(q.Select.From, false)
+		} else if q.Order != nil && !plan.recursive[q] {
+			p.sortOutside(q)
+		}
+	}
+	w = tree.Walker{Once: true, ReadCTEs: true, AfterExpr: showOperands}
+	w.Query(s.Query)
+	p.known = nil
+	p.queryFacts(s.Query)
+	for _, q := range p.queries {
+		if q.Select != nil {
+			p.resultFacts(q)
+		}
+	}
+	plan.facts = p.known
+	return plan, nil
+}
+
+// The memory of the parts of a tree, with their facts.
+const exprBytes, columnBytes = 256, 64
+
+func (p *preparer) enter(q *tree.Query) bool {
+	p.plan.bytes += exprBytes + columnBytes*len(q.Columns)
+	p.open = append(p.open, q)
+	return true
+}
+
+func (p *preparer) leave(q *tree.Query) {
+	p.open, p.queries = p.open[:len(p.open)-1], append(p.queries, q)
+}
+
+func (p *preparer) noteSource(s *tree.Source) {
+	p.plan.bytes += exprBytes + columnBytes*len(s.Columns)
+	switch cte := s.CTE; {
+	case cte == nil:
+	case slices.Contains(p.open, cte.Query):
+		p.plan.recursive[cte.Query], p.plan.working[s], s.CTE = true, cte.Query, nil
+	default:
+		p.ctes, p.readers[cte] = append(p.ctes, cte), append(p.readers[cte], s)
+	}
+}
+
+// argumentsMax bounds the arguments of one call.
+const argumentsMax = 999
+
+func (p *preparer) noteExpr(e *tree.Expr) bool {
+	p.plan.bytes += exprBytes + len(e.Value.Text)
+	switch a := e.Aggregate; {
+	case e.Op == tree.OpColumn:
+		p.columns[e.Source] = append(p.columns[e.Source], e)
+	case e.Op == tree.OpCall && len(e.Args) > argumentsMax:
+		failAt(e.Offset, types.Errorf("54023", "cannot pass more than %d arguments to a function",
+			argumentsMax))
+	case e.Op == tree.OpCollate, e.Op == tree.OpCall && e.Func.Native == "hopper":
+		p.plan.collates = true
+	case a == nil:
+	case e.Window != nil && (a.Distinct || a.Order != nil):
+		failAt(e.Offset, types.Unsupported("DISTINCT or ORDER BY in a window function"))
+	case a.Distinct && e.Func.Native != "" && len(e.Args) != 1:
+		failAt(e.Offset,
+			types.Unsupported("%s(DISTINCT …) with %d arguments", e.Func.Name, len(e.Args)))
+	case e.Window == nil && len(p.open) > 1:
+		p.findOwner(e)
+	}
+	return true
+}
+
+// findOwner gives an aggregate to the innermost query whose columns it reads.
+func (p *preparer) findOwner(call *tree.Expr) {
+	read := map[*tree.Source]bool{}
+	w := tree.Walker{Once: true, OnExpr: func(e *tree.Expr) bool {
+		p.spend(1)
+		read[e.Source] = true
+		return true
+	}}
+	w.Exprs(call)
+	isRead := func(s *tree.Source) bool { return read[s] }
+	for i, q := range slices.Backward(p.open) {
+		if q.Select != nil && slices.ContainsFunc(leaves(nil, q.Select.From), isRead) {
+			if i < len(p.open)-1 {
+				p.plan.owners[call.Aggregate] = q.Select
+			}
+			return
+		}
+	}
+}
+
+// inlineCTEs makes a subquery of each WITH query that is read once.
+func (p *preparer) inlineCTEs() {
+	for _, cte := range p.ctes {
+		readers := p.readers[cte]
+		if len(readers) == 1 && !cte.Materialized &&
+			(cte.Recursive || !p.queryFacts(cte.Query).has(isVolatile)) {
+			readers[0].Query, readers[0].CTE = cte.Query, nil
+			delete(p.readers, cte)
+		}
+	}
+}
+
+// mergedSizeMax bounds a result that takes the place of each reference to it.
+const mergedSizeMax = 256
+
+// mergeSubqueries replaces the subqueries in a FROM that only filter and compute columns by their
+// own FROM, so that joins and conditions reach their tables. Their WHERE becomes an inner join
+// without a right side. nullable says that an outer join can fill the source with NULL.
+func (p *preparer) mergeSubqueries(s *tree.Source, nullable bool) {
+	if s != nil && s.Join != nil {
+		kind := s.Join.Kind
+		p.mergeSubqueries(s.Join.Left, nullable || kind == "RIGHT" || kind == "FULL")
+		p.mergeSubqueries(s.Join.Right, nullable || kind == "LEFT" || kind == "FULL")
+	}
+	if s == nil || s.Query == nil || !p.onlyFilters(s.Query) {
+		return
+	}
+	inner := s.Query.Select
+	present := presenceOf(inner.From)
+	if nullable && present == nil {
+		return
+	}
+	for _, reference := range p.columns[s] {
+		e := inner.Results[reference.Index]
+		if nullable && e.Source != present.Args[0].Source {
+			args := []*tree.Expr{present, e, {Type: e.Type}}
+			e = &tree.Expr{Op: tree.OpCase, Type: e.Type, Args: args}
+		}
+		if e.Type != reference.Type || mayBeJSON(e, true) {
+			e = &tree.Expr{
+				Op: tree.OpRelabel, Type: reference.Type, Name: derived, Args: []*tree.Expr{e},
+			}
+		}
+		*reference = *e
+		if e.Op == tree.OpColumn {
+			p.columns[e.Source] = append(p.columns[e.Source], reference)
+		}
+	}
+	*s = tree.Source{Join: &tree.Join{Kind: "INNER", Left: inner.From, On: inner.Where}}
+}
+
+func (p *preparer) onlyFilters(q *tree.Query) bool {
+	s := q.Select
+	if s == nil || s.From == nil || s.Grouped || s.Distinct || s.DistinctOn != nil || !isPlain(q) {
+		return false
+	}
+	p.known = nil // earlier merges have changed expressions
+	return p.factsOf(s.Where).isPure() && every(s.Results, func(e *tree.Expr) bool {
+		return p.factsOf(e).isPure() && p.factsOf(e).size <= mergedSizeMax
+	})
+}
+
+// presenceOf returns a condition that holds for all rows of a single table, and not if an outer
+// join has filled it with NULL. It returns nil for any other FROM.
+func presenceOf(from *tree.Source) *tree.Expr {
+	all := leaves(nil, from)
+	i := slices.IndexFunc(all[0].Columns, func(c tree.Column) bool { return c.NotNull })
+	if len(all) > 1 || all[0].Table == nil || i < 0 {
+		return nil
+	}
+	column := columnOf(all[0], i)
+	return comparison(column, "IS NOT", &tree.Expr{Type: column.Type})
+}
+
+// sortOutside moves a set operation or VALUES into a SELECT that sorts it.
+func (p *preparer) sortOutside(q *tree.Query) {
+	inner := &tree.Query{SetOp: q.SetOp, Values: q.Values, Columns: q.Columns}
+	q.Select, q.SetOp, q.Values = selectAll(inner), nil, nil
+	if q.Limit == nil || q.WithTies || p.plan.collates ||
+		!p.factsOf(q.Limit).isPure() || !p.factsOf(q.Offset).isPure() {
+		return
+	}
+	limit := q.Limit
+	if q.Offset != nil {
+		limit = callOf(rowsNeeded, q.Limit, q.Offset)
+	}
+	// Each branch of a UNION ALL needs only its own first rows, which an index may find.
+	var shorten func(branch *tree.Query)
+	shorten = func(branch *tree.Query) {
+		switch op := branch.SetOp; {
+		case !isPlain(branch):
+		case op != nil && op.Op == "UNION" && op.All:
+			shorten(op.Left)
+			shorten(op.Right)
+		case branch.Select != nil && branch.Select.DistinctOn == nil:
+			branch.Order, branch.Limit = q.Order, limit
+		}
+	}
+	shorten(inner)
+}
+
+var rowsNeeded = &types.Signature{
+	Name: "limit", Result: types.Int8,
+	Scalar: func(_ *types.Call, args []types.Value) (types.Value, error) {
+		return types.Int(min(args[0].Int, unitsMax) + min(args[1].Int, unitsMax)), nil
+	},
+}

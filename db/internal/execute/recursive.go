@@ -1,0 +1,186 @@
+package execute
+
+import (
+	"container/heap"
+	"slices"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// recursive compiles a recursive UNION. It takes one row at a time from a queue, returns it, and
+// adds the rows that the recursive terms make of it.
+func (c *compiler) recursive(q *tree.Query, out []*value, next step) step {
+	defer c.nest("RECURSIVE UNION")()
+	base, terms := c.recursiveTerms(q)
+	working, made := make([]value, len(out)), make([]value, len(out))
+	if c.workingRows == nil {
+		c.workingRows = map[*tree.Query][]value{}
+	}
+	c.workingRows[q], c.long, out = working, true, completed(out)
+	waiting, seen := c.newQueue(q, working), newKeySet(&memory{m: c.machine}, c.columnCollations(q))
+	add := func() bool {
+		if !q.SetOp.All {
+			if _, added := seen.find(made, true); !added {
+				return true
+			}
+		}
+		waiting.push(made)
+		return true
+	}
+	var steps []step
+	for _, term := range terms {
+		steps = slices.Insert(steps, 0, c.query(term, slotsIn(made), nil, add))
+	}
+	expand, start := inTurn(steps), c.query(base, slotsIn(made), nil, add)
+	return func() bool {
+		defer seen.reset()
+		defer waiting.reset()
+		for start(); waiting.pop(); expand() {
+			load(out, working)
+			if !next() {
+				return false
+			}
+		}
+		return true
+	}
+}
+
+// recursiveTerms splits a recursive query, and returns its last term first. It refuses a term whose
+// result would depend on how many rows it is given at once.
+func (c *compiler) recursiveTerms(q *tree.Query) (base *tree.Query, terms []*tree.Query) {
+	isWorking := func(s *tree.Source) bool { return c.plan.working[s] == q }
+	for base = q; base.SetOp != nil && base.SetOp.Op == "UNION"; base = base.SetOp.Left {
+		term := base.SetOp.Right
+		s := term.Select
+		if s == nil || !slices.ContainsFunc(leaves(nil, s.From), isWorking) || !isPlain(term) ||
+			base.SetOp.All != q.SetOp.All || base != q && !isPlain(base) {
+			break
+		}
+		if s.Grouped || s.DistinctOn != nil || c.resultFacts(term).has(readsWindow) {
+			check(types.Unsupported("a group or a window in the recursive term of a query"))
+		}
+		terms = append(terms, term)
+	}
+	left := len(terms)
+	for s := range c.plan.working { // order: a count
+		if isWorking(s) {
+			left--
+		}
+	}
+	if left != 0 {
+		check(types.Unsupported("a recursive reference other than one in the FROM of each term"))
+	}
+	return base, terms
+}
+
+// queue holds the rows that a recursive query has yet to expand.
+type queue interface {
+	push(row []value)
+	// pop makes the first row the working row, and reports whether there was one.
+	pop() bool
+	reset()
+}
+
+func (c *compiler) newQueue(q *tree.Query, working []value) queue {
+	if q.Order == nil {
+		return &fifo{slots: slotsIn(working), front: c.newSpool().all(), back: c.newSpool()}
+	}
+	p := &priorityQueue{memory: memory{m: c.machine}, working: working}
+	for _, o := range q.Order {
+		i := bare(o.Expr).Index
+		p.keys = append(p.keys,
+			sortKey{c.collationOf(o.Expr, resultOf(q, i)), i, o.Descending, o.NullsFirst})
+	}
+	p.keys = append(p.keys, sortKey{collation: bytewise, column: len(working)})
+	return p
+}
+
+// fifo reads one spool while it fills another.
+type fifo struct {
+	slots []*value
+	front spoolReader
+	back  *spool
+}
+
+func (f *fifo) push(row []value) { f.back.addRow(row) }
+
+func (f *fifo) pop() bool {
+	if !f.front.more() {
+		f.front, f.back = f.back.all(), f.front.of
+		f.back.reset()
+	}
+	if !f.front.more() {
+		return false
+	}
+	decode(f.front.next(), f.slots)
+	return true
+}
+
+func (f *fifo) reset() {
+	f.back.reset()
+	f.front.to = 0
+}
+
+// priorityQueue serves the ORDER BY of a recursive query. It is a heap.Interface.
+type priorityQueue struct {
+	memory
+	keys    []sortKey
+	working []value
+	rows    [][]value // each with the number of its arrival
+	count   int64
+}
+
+// Len implements heap.Interface.
+func (p *priorityQueue) Len() int { return len(p.rows) }
+
+// Less implements heap.Interface.
+func (p *priorityQueue) Less(i, j int) bool { return compareRows(p.keys, p.rows[i], p.rows[j]) < 0 }
+
+// Swap implements heap.Interface.
+func (p *priorityQueue) Swap(i, j int) { p.rows[i], p.rows[j] = p.rows[j], p.rows[i] }
+
+// Push implements heap.Interface.
+func (p *priorityQueue) Push(row any) { p.rows = append(p.rows, row.([]value)) }
+
+// Pop implements heap.Interface.
+func (p *priorityQueue) Pop() any {
+	last := len(p.rows) - 1
+	row := p.rows[last]
+	p.rows = slices.Delete(p.rows, last, last+1)
+	return row
+}
+
+// rowBytes returns the memory of a row that is allocated by itself.
+func rowBytes(row []value) int {
+	n := (len(row) + 2) * valueBytes
+	for _, v := range row {
+		n += v.size()
+	}
+	return n
+}
+
+func (p *priorityQueue) push(row []value) {
+	p.count++
+	row = append(slices.Clip(row), integer(p.count))
+	p.charge(rowBytes(row))
+	for i := range row {
+		row[i] = row[i].cloned()
+	}
+	heap.Push(p, row)
+}
+
+func (p *priorityQueue) pop() bool {
+	if len(p.rows) == 0 {
+		return false
+	}
+	row := heap.Pop(p).([]value)
+	p.charge(-rowBytes(row))
+	copy(p.working, row)
+	return true
+}
+
+func (p *priorityQueue) reset() {
+	p.rows = nil
+	p.release()
+}

@@ -1,0 +1,180 @@
+package execute
+
+import (
+	"cmp"
+	"errors"
+	"runtime/debug"
+	"time"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// Result is a running statement. Unless it is known to have few rows, a goroutine computes them in
+// batches, but only while Fetch is being called.
+type Result struct {
+	machine machine
+	run     step
+	short   bool
+	// A batch has rows rows, whose values are in cells from read on. Those of a short result that
+	// exceed a batch follow in rest.
+	cells      []value
+	rows, read int
+	held       memory
+	rest       spoolReader
+	began      time.Time
+	// prompt says that each row is a batch, since rows may report progress.
+	prompt bool
+	row    []types.Value
+	// resume and paused hand the machine to the goroutine and back. They are nil without one.
+	resume, paused chan struct{}
+	done           bool
+	err            error
+	panicked       any
+}
+
+// A batch ends at a size, or once its first row has waited for some time.
+const batchBytesMax, batchTimeMax = 128 << 10, 2 * time.Millisecond
+
+var errClosed = errors.New("execute: the result is closed")
+
+// Start compiles the statement for one execution. The caller closes the result, also after an
+// error.
+func (p *Plan) Start(h *Host) (r *Result, err error) {
+	r = &Result{machine: machine{Host: h, env: *h.Env}, prompt: p.statement.Local}
+	m := &r.machine
+	m.env.Budget, m.general.m, m.keeper, r.held.m = m, m, &m.general, m
+	defer catch(&err)
+	c, q := newCompiler(m, p), p.statement.Query
+	out := make([]*value, len(q.Columns))
+	for i, column := range q.Columns {
+		if !column.Hidden {
+			out[i] = new(value)
+		}
+	}
+	shown := appendUsed(nil, out)
+	emit := func() bool { return r.add(shown) }
+	r.run = c.query(q, out, nil, emit)
+	if p.statement.Explain {
+		shown = []*value{new(value)}
+		r.run = c.explanation(shown[0], emit)
+	}
+	r.short = !r.prompt && (!c.long || c.hasFewRows(q))
+	r.row = make([]types.Value, len(shown))
+	return r, nil
+}
+
+// hasFewRows reports whether a query has one row, or a small limit.
+func (c *compiler) hasFewRows(q *tree.Query) bool {
+	n, ok := c.literal(q.Limit)
+	return ok && n.Class == types.Integer && n.Int <= chunkRows && !q.WithTies || c.hasOneRow(q)
+}
+
+func (r *Result) add(row []*value) bool {
+	r.rows++
+	if r.held.used >= batchBytesMax {
+		r.rest.of = cmp.Or(r.rest.of, r.machine.newSpool())
+		r.rest.of.add(row)
+		r.rest = r.rest.of.all()
+		return true
+	}
+	bytes := valueBytes
+	for _, s := range row {
+		r.cells, bytes = append(r.cells, *s), bytes+valueBytes+s.size()
+	}
+	r.held.charge(bytes)
+	looksAtClock := r.rows&(r.rows-1) == 0
+	if !r.short && (r.prompt || r.held.used >= batchBytesMax ||
+		looksAtClock && time.Since(r.began) > batchTimeMax) {
+		r.pause()
+	}
+	return true
+}
+
+// pause hands the rows so far to the reader, and waits until it wants more.
+func (r *Result) pause() {
+	if r.rows == 0 {
+		return
+	}
+	r.paused <- struct{}{}
+	if _, open := <-r.resume; !open {
+		check(errClosed)
+	}
+}
+
+func (r *Result) execute() {
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true)) // blocks may be mapped files
+	defer func() { r.done, r.panicked = true, recover() }()
+	defer catch(&r.err)
+	r.run()
+}
+
+// Ready reports whether Row has a row.
+func (r *Result) Ready() bool { return r.rows > 0 }
+
+// Done reports whether all rows have been computed.
+func (r *Result) Done() bool { return r.done }
+
+// Fetch computes rows, when none is ready. If none is ready afterwards, the result has ended.
+func (r *Result) Fetch() error {
+	clear(r.cells)
+	r.cells, r.read, r.held.used = r.cells[:0], 0, 0
+	switch {
+	case r.done:
+	case r.short:
+		r.execute()
+	case r.resume == nil:
+		r.resume, r.paused = make(chan struct{}), make(chan struct{})
+		r.began, r.machine.onProgress = time.Now(), r.pause
+		go func() {
+			defer close(r.paused)
+			growStack(0)
+			r.execute()
+		}()
+		<-r.paused
+	default:
+		r.began = time.Now()
+		r.resume <- struct{}{}
+		<-r.paused
+	}
+	if r.panicked != nil {
+		panic(r.panicked)
+	}
+	if r.Ready() {
+		return nil
+	}
+	return r.err
+}
+
+// growStack enlarges the stack of a new goroutine while that is cheap. Copying it several times
+// from deep within the store would take longer than a lookup.
+//
+//go:noinline
+func growStack(i int) byte {
+	var frame [12 << 10]byte
+	return frame[i]
+}
+
+// Row returns the next row that is ready. The slice is valid until the next call, and its texts
+// for ever.
+func (r *Result) Row() (_ []types.Value, err error) {
+	if r.read == len(r.cells) && r.rest.more() {
+		defer catch(&err)
+		r.read -= len(r.row)
+		decode(r.rest.next(), slotsIn(r.cells[r.read:]))
+	}
+	for i := range r.row {
+		r.row[i] = r.machine.texts.export(r.cells[r.read+i])
+	}
+	r.rows, r.read = r.rows-1, r.read+len(r.row)
+	return r.row, nil
+}
+
+// Close ends the execution, and releases its memory, files and scans.
+func (r *Result) Close() {
+	if r.resume != nil {
+		close(r.resume)
+		<-r.paused
+	}
+	r.machine.close()
+}

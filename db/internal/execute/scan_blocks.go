@@ -1,0 +1,172 @@
+package execute
+
+import (
+	"slices"
+
+	"juno"
+	"juno/db/internal/columns"
+	"juno/db/internal/vector"
+)
+
+// blockReader loads the rows of a cursor from column blocks.
+type blockReader struct {
+	*cursor
+	source columns.Scan
+	reader columns.Reader
+	sieve  columns.Sieve // may be nil
+	// read counts the blocks so far. left are the rows of batch that are still to come.
+	read         int
+	batch        *columns.Batch
+	left, every  []uint32
+	loading      *loading
+	dictionaries [columns.Count]columns.Dictionary
+	// last has the previous text of each column, which the next row often shares.
+	last     [columns.Count]value
+	lastTime int64
+}
+
+func (c *cursor) newBlockReader(source columns.Scan) *blockReader {
+	b := &blockReader{cursor: c, source: source, reader: source.NewReader()}
+	if c.sieve != nil {
+		b.sieve = c.newSieve(source)
+	}
+	for _, f := range slices.Concat(c.all.early, c.all.late) {
+		if vector.IsCoded(f.stored) {
+			b.dictionaries[f.stored] = source.Dictionary(f.stored)
+		}
+	}
+	return b
+}
+
+func (b *blockReader) close() {
+	if b.sieve != nil {
+		b.sieve.Close()
+	}
+	b.reader.Close()
+	b.source.Close()
+}
+
+func (b *blockReader) next() bool {
+	for len(b.left) > 0 || b.nextBlock() {
+		var row uint32
+		if last := len(b.left) - 1; b.side.descending {
+			row, b.left = b.left[last], b.left[:last]
+		} else {
+			row, b.left = b.left[0], b.left[1:]
+		}
+		if b.from > 0 && b.batch.Ints[columns.LogIndex][row] < b.from {
+			continue
+		}
+		b.tick()
+		b.loadFields(b.loading.early, row)
+		if !b.loading.rejects() {
+			b.loadFields(b.loading.late, row)
+			return true
+		}
+	}
+	return false
+}
+
+// nextBlock reads the next block that has rows for the scan.
+func (b *blockReader) nextBlock() bool {
+	for len(b.left) == 0 && b.cost <= b.pauseAt {
+		if b.read == b.source.Blocks() {
+			b.cursor.close()
+			break
+		}
+		b.checkContext()
+		block := b.read
+		b.read++
+		if b.side.descending {
+			block = b.source.Blocks() - b.read
+		}
+		if b.source.Summary(block).Max[columns.LogIndex] >= b.from {
+			b.readBlock(block)
+			b.cost += blockRowCost * len(b.left)
+		}
+	}
+	return len(b.left) > 0
+}
+
+func (b *blockReader) readBlock(block int) {
+	sifted := false
+	if b.sieve != nil {
+		b.left, sifted = b.sieve.Rows(b.reader, block)
+	}
+	switch {
+	case !sifted:
+		b.loading = &b.all
+	case len(b.left) == 0:
+		return
+	default:
+		b.loading = &b.sifted
+	}
+	var set columns.Set
+	for _, f := range slices.Concat(b.loading.early, b.loading.late) {
+		set |= 1 << f.stored
+	}
+	b.batch = must(b.reader.Read(block, set))
+	if !sifted {
+		for len(b.every) < b.batch.Rows {
+			b.every = append(b.every, uint32(len(b.every)))
+		}
+		b.left = b.every[:b.batch.Rows]
+	}
+}
+
+func (b *blockReader) loadFields(fields []*field, row uint32) {
+	batch := b.batch
+	for _, f := range fields {
+		switch c := f.stored; {
+		case b.dictionaries[c] != nil:
+			*f.slot = textOrNull(b.dictionaries[c].Text(batch.Codes[c][row]))
+		case c <= columns.Entry:
+			*f.slot = integer(batch.Ints[c][row])
+		case c == columns.Date:
+			*f.slot = value{&tags[tagDate], batch.Ints[c][row]}
+		case c == columns.Amount:
+			*f.slot = amountAt(&batch.Amounts, row)
+		case c == columns.CommittedAt:
+			*f.slot = b.timeOf(batch.Ints[c][row])
+		default:
+			*f.slot = b.textOf(c, stringOf(batch.Texts[c].At(int(row))))
+		}
+	}
+}
+
+func textOrNull(s string) value {
+	if s == "" {
+		return value{}
+	}
+	return text(s)
+}
+
+func amountAt(amounts *columns.Amounts, row uint32) value {
+	if units := amounts.Units[row]; units != 0 && isShort(units) {
+		return trimmed(units, uintptr(amounts.Scale))
+	}
+	return parseDecimal(amounts.At(int(row)).String())
+}
+
+func (b *blockReader) timeOf(millis int64) value {
+	if millis == 0 {
+		return value{}
+	}
+	if millis != b.lastTime {
+		b.lastTime, b.last[columns.CommittedAt] = millis, text(juno.Millis(millis).String())
+	}
+	return b.last[columns.CommittedAt]
+}
+
+// textOf copies a text out of the batch.
+func (b *blockReader) textOf(c columns.Column, s string) value {
+	switch {
+	case s == "" && c == columns.TagValue: // which is never NULL
+		return text(s)
+	case s == "":
+		return value{}
+	case s != b.last[c].text():
+		b.last[c] = text(b.texts.copy(s))
+	}
+	return b.last[c]
+}

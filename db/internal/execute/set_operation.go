@@ -1,0 +1,74 @@
+package execute
+
+import (
+	"juno/internal/sql/tree"
+)
+
+func (c *compiler) columnCollations(q *tree.Query) []*collation {
+	all := make([]*collation, len(q.Columns))
+	for i := range all {
+		all[i] = c.collationOf(resultOf(q, i))
+	}
+	return all
+}
+
+// setOperation compiles UNION, INTERSECT or EXCEPT. Except for UNION ALL, the rows come sorted.
+func (c *compiler) setOperation(q *tree.Query, out []*value, pushed []*tree.Expr, next step) step {
+	op := q.SetOp
+	if op.Op == "UNION" && op.All {
+		defer c.nest("UNION ALL")()
+		right := c.query(op.Right, out, pushed, next)
+		return inTurn([]step{c.query(op.Left, out, pushed, next), right})
+	}
+	defer c.nest(op.Op)()
+	out, width := completed(out), len(out)
+	rows, row := c.newSorter(width+1, ascending(c.columnCollations(q))), make([]value, width+1)
+	operand := func(q *tree.Query, number int64) step {
+		return c.query(q, slotsIn(row[:width]), pushed, func() bool {
+			row[width] = integer(number)
+			rows.add(row)
+			return true
+		})
+	}
+	right, left := operand(op.Right, 1), operand(op.Left, 0)
+	if op.Op == "UNION" { // of equal rows, as with 1.0 and 1.00, all releases show the right one
+		left, right = right, left
+	}
+	return func() bool {
+		defer rows.reset()
+		left()
+		if op.Op != "UNION" && rows.isEmpty() {
+			return true
+		}
+		right()
+		rows.sort()
+		for other := rows.next(); other != nil; {
+			var counts [2]int
+			copy(row, other)
+			for ; other != nil && compareRows(rows.keys, row, other) == 0; other = rows.next() {
+				counts[other[width].n]++
+			}
+			for range copies(op, counts[0], counts[1]) {
+				load(out, row)
+				if !next() {
+					return false
+				}
+			}
+		}
+		return true
+	}
+}
+
+// copies returns how often the result has a row that the operands have so often.
+func copies(op *tree.SetOp, left, right int) int {
+	if !op.All {
+		left, right = min(left, 1), min(right, 1)
+	}
+	switch op.Op {
+	case "INTERSECT":
+		return min(left, right)
+	case "EXCEPT":
+		return left - right
+	}
+	return 1
+}

@@ -1,0 +1,230 @@
+package execute
+
+import (
+	"slices"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// subquery compiles an expression with a query.
+func (c *compiler) subquery(e *tree.Expr) eval {
+	l := c.level
+	if known, ok := l.subqueries[e.Query]; ok && c.equal(e, known.expr) {
+		return known.eval
+	}
+	if l.subqueries == nil {
+		l.subqueries = map[*tree.Query]compiled{}
+	}
+	l.subqueries[e.Query] = compiled{e, c.newSubquery(e)}
+	return l.subqueries[e.Query].eval
+}
+
+type compiled struct {
+	expr *tree.Expr
+	eval eval
+}
+
+func (c *compiler) newSubquery(e *tree.Expr) eval {
+	f := c.queryFacts(e.Query)
+	heading := "SUBQUERY"
+	if f.isCorrelated() {
+		heading = "CORRELATED SUBQUERY"
+	}
+	defer c.nest(heading)()
+	defer func(long bool) { c.long = long }(c.long)
+	switch {
+	case e.Op == tree.OpSubquery:
+		return c.cached(f, c.scalarSubquery(e.Query))
+	case e.Op == tree.OpExists:
+		run := c.inner(e.Query, nil, func() bool { return false })
+		return c.cached(f, func() value { return boolean(!run()) })
+	case e.Op == tree.OpAny && e.Name == "=":
+		return c.membership(e)
+	case e.Op == tree.OpAll && e.Name == "<>":
+		return negation(c.membership(e))
+	case len(e.Args) > 1:
+		failAt(e.Offset, types.Unsupported("this comparison with a subquery"))
+	}
+	return c.quantified(e)
+}
+
+// inner compiles a query that puts its first columns into a row, and runs once unless it is
+// correlated.
+func (c *compiler) inner(q *tree.Query, row []value, next step) step {
+	defer c.repeating(false)()
+	out := make([]*value, len(q.Columns))
+	copy(out, slotsIn(row))
+	run := c.query(q, out, nil, next)
+	return func() bool {
+		c.nesting++
+		more := run()
+		c.nesting--
+		return more
+	}
+}
+
+// repeating sets compiler.repeated until the result is called.
+func (c *compiler) repeating(repeated bool) (restore func()) {
+	repeated, c.repeated = c.repeated, repeated
+	return func() { c.repeated = repeated }
+}
+
+func (c *compiler) scalarSubquery(q *tree.Query) eval {
+	var result value
+	row, found := make([]value, 1), false
+	run := c.inner(q, row, func() bool {
+		if found {
+			err := types.Errorf("21000",
+				"more than one row returned by a subquery used as an expression")
+			err.Hint = "a condition, or min(x), leaves one"
+			check(err)
+		}
+		found = true
+		c.general.replace(&result, row[0])
+		return true
+	})
+	return func() value {
+		found = false
+		run()
+		if !found {
+			return value{}
+		}
+		return result
+	}
+}
+
+// membership compiles IN. An uncorrelated subquery is hashed.
+func (c *compiler) membership(e *tree.Expr) eval {
+	operands := c.exprs(e.Args)
+	sought, row := make([]value, len(operands)), make([]value, len(operands))
+	var collations []*collation
+	for _, a := range e.Args {
+		collations = append(collations, c.collationOf(a))
+	}
+	var result value
+	// differs reports whether the row is certain not to be the one that is sought.
+	differs := func() bool {
+		match := boolean(true)
+		for i, o := range collations {
+			if sought[i].isNull() || row[i].isNull() {
+				match = value{}
+			} else if !o.same(sought[i], row[i]) {
+				return true
+			}
+		}
+		result = match
+		return false
+	}
+	var search step
+	find := func() value {
+		fill(sought, operands)
+		result = boolean(false)
+		search()
+		return result
+	}
+	if c.queryFacts(e.Query).isCorrelated() {
+		search = c.inner(e.Query, row, func() bool { return differs() || result.isNull() })
+		return c.cached(c.factsOf(e), find)
+	}
+	table, withNull := c.newHashTable(slotsIn(row)), c.newSpool()
+	build := c.hashRows(e.Query, row, collations, table, withNull)
+	search = func() bool {
+		if !table.sealed() {
+			build()
+			table.seal()
+		}
+		if slices.Contains(sought, value{}) {
+			return table.each(differs) && withNull.replay(table.slots, differs)
+		}
+		return table.probe(hashOf(collations, sought), 0, 0, differs) &&
+			withNull.replay(table.slots, differs)
+	}
+	return find
+}
+
+// hashRows adds the rows of a query to a table, and leaves out frequent duplicates.
+func (c *compiler) hashRows(
+	q *tree.Query, row []value, by []*collation, table *hashTable, withNull *spool,
+) step {
+	seen := newKeySet(&memory{m: c.machine}, by)
+	return c.inner(q, row, func() bool {
+		switch n, added := seen.find(row, int64(seen.memory.used) < c.WorkBytes/leastShare); {
+		case n >= 0 && !added:
+		case slices.Contains(row, value{}):
+			withNull.addRow(row)
+		default:
+			table.add(hashOf(by, row), 0)
+		}
+		return true
+	})
+}
+
+// quantified compiles ANY or ALL with another comparison. It is enough to compare with the least
+// and the greatest value of the subquery, and to know whether it has a NULL.
+func (c *compiler) quantified(e *tree.Expr) eval {
+	o, operand, row := c.collationOf(e.Args[0]), c.expr(e.Args[0]), make([]value, 1)
+	var least, greatest, hasNull value
+	run := c.inner(e.Query, row, func() bool {
+		switch v := row[0]; {
+		case v.isNull():
+			hasNull = boolean(true)
+		case least.isNull():
+			least, greatest = v, v
+		case o.compare(v, least) < 0:
+			least = v
+		case o.compare(v, greatest) > 0:
+			greatest = v
+		}
+		return true
+	})
+	slots := []*value{&least, &greatest, &hasNull}
+	summary := c.cached(c.queryFacts(e.Query), func() value {
+		setNull(slots)
+		run()
+		return blob(stringOf(c.appendSlots(nil, slots)))
+	})
+	results, all := outcomes(e.Name), boolean(e.Op == tree.OpAll)
+	return func() value {
+		v := operand()
+		decode(summary().text(), slots)
+		switch {
+		case least.isNull():
+		case v.isNull():
+			return v
+		case results[1+o.compare(v, least)] != all, results[1+o.compare(v, greatest)] != all:
+			return boolean(!all.isTrue())
+		}
+		if hasNull.isTrue() {
+			return value{}
+		}
+		return all
+	}
+}
+
+// lateral compiles a subquery in FROM that reads earlier sources. Its rows are cached as one value.
+func (c *compiler) lateral(q *tree.Query, out []*value, next step) step {
+	slots := appendUsed([]*value{new(value)}, out) // a row without columns takes a byte too
+	var rows []byte
+	held := &memory{m: c.machine}
+	run := c.query(q, out, nil, func() bool {
+		rows = c.appendSlots(rows, slots)
+		held.charge(cap(rows) - held.used)
+		return true
+	})
+	result := c.cached(c.queryFacts(q), func() value {
+		rows = nil
+		run()
+		return blob(stringOf(rows))
+	})
+	return func() bool {
+		for rest := result().text(); rest != ""; {
+			c.tick()
+			rest = decode(rest, slots)
+			if !next() {
+				return false
+			}
+		}
+		return true
+	}
+}

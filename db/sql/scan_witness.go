@@ -1,0 +1,61 @@
+package sql
+
+import (
+	"strings"
+
+	"juno/db/internal/books"
+	"juno/internal/sql/resolve"
+	"juno/internal/sql/types"
+)
+
+// warnOfTextOrder gives the warning of a comparison of references with a number for the rows that
+// its bound leaves out. In a series, the shorter numbers come first among those with their first
+// digit, and the longer ones begin at a power of ten.
+func (s *scan) warnOfTextOrder(t *tableInfo, bound types.Value) error {
+	v, err := s.run.view(s.at)
+	if err != nil {
+		return err
+	}
+	defer s.run.release(v)
+	index, ok := v.View.(amongView)
+	starts := append(strings.Split("123456789", ""), "1"+strings.Repeat("0", len(bound.Text)))
+	for i := 0; ok && i < len(starts) && err == nil; i++ {
+		err = s.findWitness(t, index, starts[i], bound)
+	}
+	return err
+}
+
+// findWitness looks at the first references from a text on. One counts only if the scan would show
+// it but for its bounds on references, since the index has those of all clients.
+func (s *scan) findWitness(t *tableInfo, v amongView, from string, bound types.Value) error {
+	const triesMax = 8
+	index, err := v.ReferenceIndex(books.Keys{From: from, To: books.PrefixEnd(from[:1])})
+	if err != nil {
+		return err
+	}
+	defer index.Close()
+	for range triesMax {
+		row, err := index.Next()
+		if row == nil || err != nil {
+			return err
+		}
+		warning := resolve.TextOrderWarning(types.Str(row.Reference), bound)
+		if warning == "" {
+			continue
+		}
+		one := *s
+		one.keyRange, one.references = keyRange{}, keyRange{}
+		one.name, one.entries.Reference = row.Reference, row.Reference
+		rows, err := s.run.openTable(t, &one)
+		if err != nil {
+			return err
+		}
+		found, err := rows.next()
+		rows.close()
+		if found || err != nil {
+			s.run.doubts.Warn(warning)
+			return err
+		}
+	}
+	return nil
+}

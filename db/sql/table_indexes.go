@@ -1,0 +1,79 @@
+package sql
+
+import (
+	"cmp"
+	"slices"
+
+	"juno/db/internal/execute"
+	"juno/internal/sql/tree"
+)
+
+// rareColumns has for some tables the one column in which few rows have a value.
+var rareColumns = map[string]string{"journal": "reversed_by", "commands": "cosigners"}
+
+// selectivities say how many rows an equality leaves, where it has an index.
+var selectivities = map[push]execute.Selectivity{
+	pushIndex: execute.FewRows, pushTime: execute.FewRows, pushName: execute.FewRows,
+	pushTransfer: execute.FewRows, pushPayment: execute.FewRows, pushReference: execute.FewRows,
+	pushRequest: execute.SomeRows, pushTagValue: execute.SomeRows, pushReverses: execute.SomeRows,
+	pushCaptures: execute.SomeRows, pushSource: execute.ManyRows, pushTarget: execute.ManyRows,
+	pushAccount: execute.ManyRows, pushParty: execute.ManyRows, pushDate: execute.ManyRows,
+	pushTagKey: execute.ManyRows,
+}
+
+// describe completes a table with what the executor needs to know of it.
+func (t *tableInfo) describe() *tableInfo {
+	d := &execute.Table{
+		Handle: t, Backward: t.backward, Position: -1, Computed: t.computed, Omits: t.omitted,
+		Cheap: t.foreign || t.name == "generate_series",
+	}
+	for _, name := range t.order {
+		d.Order = append(d.Order, t.column(name))
+	}
+	if t.ofLog() {
+		d.Position = d.Order[0]
+	}
+	for i, c := range t.columns {
+		column := execute.Column{
+			Operators: t.operators(i), Index: selectivities[c.push],
+			Parameter: c.push == pushAsOf || c.push == pushArg,
+			Reorders: t.reorders &&
+				c.push == pushName, Historic: slices.Contains(changeColumns, c.name),
+			Pages:    c.push == pushReference && t.takesPrefix(i),
+			Unlisted: c.push == pushParty || c.push == pushState,
+		}
+		if c.push == pushName && t.ofLog() {
+			column.Index = execute.ManyRows
+		}
+		d.Columns = append(d.Columns, column)
+	}
+	t.described = d
+	return t
+}
+
+// operators returns those of the bounds that narrow a scan by a column.
+func (t *tableInfo) operators(column int) string {
+	switch c := &t.columns[column]; {
+	case c.name == rareColumns[t.name]:
+		return string(execute.NotNull)
+	case t.takesPrefix(column):
+		return "=<>lg^"
+	case c.push == pushIndex, c.push == pushTime, c.push == pushName, c.push == pushDate:
+		return "=<>lg"
+	case c.push == pushCovers:
+		return "=<l"
+	case t.name == "transfers" && (c.push == pushSource || c.push == pushTarget):
+		return "=|"
+	case c.push != pushNone:
+		return "="
+	}
+	return ""
+}
+
+// Describe implements execute.Database.
+func (r *run) Describe(t *tree.Table) *execute.Table {
+	if t.Catalog {
+		return relations()[t.Name]
+	}
+	return cmp.Or(r.plan.tables[t.Name], findTable(t.Name)).described
+}

@@ -1,0 +1,161 @@
+package oracle
+
+import (
+	"bufio"
+	"errors"
+	"flag"
+	"io"
+	"math/rand"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/jackc/pgx/v5/pgconn"
+
+	"juno"
+	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/bench/audit"
+)
+
+var programs = flag.String("programs", "",
+	"the paths of a released juno and of this one, with a comma, for TestAgainstRelease")
+
+// TestAgainstRelease runs seeded statements in both dialects on two programs, for ordinary and
+// limited readers and in transactions. Whatever the release answers must have the same rows.
+func TestAgainstRelease(t *testing.T) {
+	if *programs == "" {
+		t.Skip("make sql-released passes -programs")
+	}
+	text, err := os.ReadFile("testdata/ledger.txt")
+	check(t, err)
+	general, both := readGrammar(t, "grammar"), readGrammar(t, "dialects")
+	both["outermost"] = both["any"]
+	t.Run("expressions", func(t *testing.T) {
+		commands := strings.Split(string(text), "\n")[:90]
+		compareWithRelease(t, commands, *queries-*queries/20,
+			func(seed uint64, side string) string {
+				if seed%5 == 0 {
+					return spell(both.query(seed), side)
+				}
+				return general.query(seed)
+			})
+	})
+	t.Run("joins", func(t *testing.T) {
+		books := audit.Books{Seed: *firstSeed, Entries: 30, Holds: true}
+		commands := append(books.Commands(), audit.JoinedCommands()...)
+		compareWithRelease(t, commands, *queries/20, func(seed uint64, _ string) string {
+			if seed%5 == 0 {
+				return books.Queries(seed, len(audit.Shapes))[seed/5%uint64(len(audit.Shapes))].Text
+			}
+			_, text, _ := strings.Cut(audit.Join(rand.New(rand.NewSource(int64(seed)))), " FOR ")
+			return text
+		})
+	})
+}
+
+// Each program gives its uncommitted entries another time and other ids. AS OF such an entry is an
+// error, which only some orders of a join reach.
+var unfitForWrites = regexp.MustCompile(`_at|_id|AS OF \(SELECT`)
+
+const (
+	someAccounts = `, scope = '"assets" "income" "alice" "bob"'`
+	ownWrites    = `ROLLBACK; BEGIN; CALL Open "assets:x" floor none; CALL Open "y" floor none; ` +
+		`CALL Post ref "own" date 2022-05-01 debit "assets:x" 5 USD, credit "y" 5 USD`
+)
+
+func compareWithRelease(
+	t *testing.T, commands []string, n int, generate func(seed uint64, side string) string,
+) {
+	released, current, _ := strings.Cut(*programs, ",")
+	dir := ledgerWith(t, commands)
+	counts := map[string]int{}
+	theirs, ours := startProgram(t, released, dir), startProgram(t, current, dir)
+	for i := 0; i < 2*n && counts["different"] < 100; i++ {
+		seed := *firstSeed + uint64(i/2)
+		text := generate(seed, []string{"$1", "$2"}[i%2])
+		settings := "SET STATEMENT dialect = '" + []string{"juno", "postgres"}[i%2] + "'"
+		if seed%7 == 0 {
+			settings += someAccounts
+		}
+		writing := seed%7 == 1 && !unfitForWrites.MatchString(text)
+		text = settings + " FOR " + text
+		got, want, verdict := ours(text, writing), theirs(text, writing), ""
+		switch {
+		case want.code != "" && got.code == "":
+			verdict = "newly answered"
+		case want.code != "" && got.code != "XX000":
+			verdict = "refused by both"
+		case same(got, want, true):
+			verdict = "the same"
+		case !strings.HasSuffix(text, orderedMark) && same(got, want, false):
+			verdict = "in another order"
+		default:
+			verdict = "different"
+			t.Errorf("seed %d: %s\n got %s\nwant %s", seed, text, got.from(want), want.from(got))
+		}
+		counts[verdict]++
+	}
+	t.Log(counts)
+	if counts["the same"] < n {
+		t.Error("fewer than half of the statements have the same rows in the same order")
+	}
+}
+
+// ledgerWith returns the directory of a closed ledger that has applied some commands.
+func ledgerWith(t *testing.T, commands []string) string {
+	dir := filepath.Join(t.TempDir(), "books")
+	_, err := datadir.Create(dir, datadir.Options{Open: true})
+	check(t, err)
+	ledger, err := embedded.Open(dir, embedded.Options{})
+	check(t, err)
+	client, err := ledger.Client("operator")
+	check(t, err)
+	_, err = client.Submit(t.Context(), commands, juno.Batch, nil)
+	check(t, errors.Join(err, ledger.Close()))
+	return dir
+}
+
+var portURL = regexp.MustCompile(`postgres(ql)?://[^\s,]+`)
+
+// startProgram serves a copy of a ledger, and returns a function that asks it, with writing in a
+// transaction that has written.
+func startProgram(t *testing.T, program, dir string) func(text string, writing bool) outcome {
+	own := filepath.Join(t.TempDir(), "books")
+	check(t, exec.CommandContext(t.Context(), "cp", "-a", dir, own).Run())
+	server := exec.CommandContext(t.Context(), program, "gateway", own, "--sign-as", "operator",
+		"--listen", "127.0.0.1:0", "--pg", "127.0.0.1:0")
+	output, err := server.StdoutPipe()
+	server.Stderr = server.Stdout
+	check(t, errors.Join(err, server.Start()))
+	t.Cleanup(func() { _ = server.Wait() }) // the context has killed it
+	url := ""
+	for lines := bufio.NewScanner(output); url == "" && lines.Scan(); {
+		url = portURL.FindString(lines.Text())
+	}
+	if url == "" {
+		t.Fatalf("%s names no PostgreSQL port", program)
+	}
+	go func() { _, _ = io.Copy(io.Discard, output) }() // until the server ends
+	reader, err := pgconn.Connect(t.Context(), url)
+	check(t, err)
+	writer, err := pgconn.Connect(t.Context(), url)
+	check(t, err)
+	asked := 0
+	return func(text string, writing bool) outcome {
+		if !writing {
+			return ask(t, reader, text)
+		}
+		// A transaction may make a limited number of reads.
+		asked++
+		if writer.TxStatus() != 'T' || asked%50 == 0 {
+			if o := ask(t, writer, ownWrites); o.code != "" {
+				t.Fatal(o.message)
+			}
+		}
+		return ask(t, writer, text)
+	}
+}
