@@ -45,7 +45,7 @@ func (r *run) settle(t juno.Millis) error {
 		return nil
 	}
 	if now := r.options.Now(); t > now+aheadMax {
-		return refuse("without a time the newest entries are read",
+		return refuse("omit the time to read up to the newest entry",
 			"time %s has not come yet: the last entry is %d of %s", t, r.head.Index, r.head.Time)
 	}
 	if err := r.options.Settle(r.ctx, t); err != nil {

@@ -121,7 +121,7 @@ func advised(err error) error {
 			e.Currency, e.Quote), "%v", e)
 	}
 	if e, ok := errors.AsType[*books.NoAccountError](err); ok {
-		return refuse("SELECT DISTINCT name FROM accounts lists those that there are", "%v", e)
+		return refuse("check its name, and that it was opened before the period ends", "%v", e)
 	}
 	if e, ok := errors.AsType[*books.MismatchError](err); ok {
 		return refuseAs(stateCorrupt, "juno verify finds the first entry that is wrong", "%v", e)

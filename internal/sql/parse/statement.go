@@ -87,8 +87,8 @@ func (p *Parser) refuseWrite() {
 	switch word := strings.ToUpper(t.Text); {
 	case t.Kind != TokenWord || !writes[t.Text]:
 	case stays[t.Text]:
-		Refuse(t.Start, "INSERT INTO transfers … moves money, also back",
-			"%s is refused: what a ledger holds stays in it", word)
+		Refuse(t.Start, "INSERT INTO transfers … moves money; AdjustAccount issues it",
+			"%s is refused: the ledger is append-only", word)
 	case !p.sqlite && p.pos > 0:
 		Refuse(t.Start, "", "%s inside of WITH or EXPLAIN is not supported", word)
 	case word == "INSERT" || word == "CALL":
