@@ -31,6 +31,10 @@ func TestSpillingChangesNoByte(t *testing.T) {
 		"SELECT count(*) FROM transfers p JOIN transfers t ON ARRAY[t.amount] = ARRAY[p.amount]",
 		"SELECT (SELECT op FROM postings q WHERE q.account = p.account AND " +
 			"q.log_index < p.log_index ORDER BY log_index DESC LIMIT 1) FROM postings p",
+		"SELECT p.log_index, t.op FROM transfers t LEFT JOIN postings p ON p.side = 'D' AND " +
+			"p.date BETWEEN t.date - 3 AND t.date AND p.amount > t.amount",
+		"SELECT (SELECT log_index FROM postings q WHERE q.account = p.account AND " +
+			"q.date < p.date ORDER BY log_index DESC LIMIT 1) FROM postings p",
 		"WITH w AS (SELECT memo FROM postings) SELECT * FROM w UNION ALL SELECT * FROM w",
 		"WITH RECURSIVE r(n) AS (SELECT op FROM postings UNION ALL SELECT n + 2 FROM r " +
 			"WHERE n < 4) SELECT * FROM r",

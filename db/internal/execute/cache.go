@@ -19,7 +19,7 @@ func once(compute eval) eval {
 
 // repeatsValues reports whether a column is likely to have few distinct values.
 func repeatsValues(column *tree.Expr) bool {
-	return column.Type == types.Date || column.Type == types.Text
+	return column.Type.Category() == 'D' || column.Type == types.Text
 }
 
 // cachedByColumn remembers recent results of a function of one column, as long as that pays.

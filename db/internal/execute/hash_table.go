@@ -3,6 +3,7 @@ package execute
 import (
 	"encoding/binary"
 	"math/bits"
+	"slices"
 	"sort"
 )
 
@@ -21,9 +22,14 @@ type hashTable struct {
 	shift  int
 	// marks has the offsets of some records, for the search of a position in a long bucket.
 	marks []int64
+	// If the positions are in no order, zones has their range from each mark to the next.
+	unordered bool
+	zones     []zone
 	// unhashed has the rows whose key is unknown.
 	unhashed *spool
 }
+
+type zone struct{ low, high uint64 }
 
 const hashBytes = 4
 
@@ -34,7 +40,8 @@ func (m *machine) newHashTable(slots []*value) *hashTable {
 	}
 }
 
-// add adds the row in the slots. Positions must not decrease from row to row.
+// add adds the row in the slots. Positions must not decrease from row to row, unless the table is
+// unordered.
 func (t *hashTable) add(hash uint32, position uint64) {
 	t.buffer = binary.AppendUvarint(binary.LittleEndian.AppendUint32(t.buffer[:0], hash), position)
 	t.buffer = t.m.appendSlots(binary.AppendUvarint(t.buffer, uint64(t.unhashed.size())), t.slots)
@@ -53,7 +60,7 @@ func (t *hashTable) seal() {
 	width := bits.Len(uint(min(t.count, int(t.m.WorkBytes/leastShare/4))))
 	buckets, n := 1<<width, 0
 	every := rowsPerMark + t.count/buckets
-	t.charge(8 * (buckets + t.count/every))
+	t.charge(8 * (buckets + 3*t.count/every))
 	t.starts, t.shift = make([]int64, 0, buckets+1), 32-width
 	reach := func(bucket int) {
 		for len(t.starts) <= bucket {
@@ -62,10 +69,14 @@ func (t *hashTable) seal() {
 	}
 	t.pending.drain(func(row []value) bool {
 		reach(int(row[0].n >> t.shift))
-		n++
+		_, position, _ := splitRecord(row[1].text())
 		if n%every == 0 {
-			t.marks = append(t.marks, t.rows.size())
+			t.marks, t.zones = append(t.marks, t.rows.size()),
+				append(t.zones, zone{position, position})
 		}
+		n++
+		z := &t.zones[len(t.zones)-1]
+		z.low, z.high = min(z.low, position), max(z.high, position)
 		t.rows.addRecord(row[1].text())
 		return true
 	})
@@ -77,15 +88,22 @@ func (t *hashTable) seal() {
 func (t *hashTable) probe(hash uint32, low, high uint64, next step) bool {
 	bucket := hash >> t.shift
 	r, others := t.rows.between(t.starts[bucket], t.starts[bucket+1]), t.unhashed.all()
-	if low > 0 {
+	mark := len(t.marks)
+	if t.unordered {
+		mark, _ = slices.BinarySearch(t.marks, r.from)
+	} else if low > 0 {
 		t.skip(&r, hash, low)
 	}
 	for r.more() {
+		if mark < len(t.marks) && t.marks[mark] == r.from {
+			mark = t.skipZones(&r, mark, low, high)
+			continue
+		}
 		h, position, row := splitRecord(r.next())
-		if h > hash || h == hash && position > high {
+		if h > hash || h == hash && position > high && !t.unordered {
 			break
 		}
-		if h < hash || position < low {
+		if h < hash || position < low || position > high {
 			continue
 		}
 		before, row := readUvarint(row)
@@ -98,6 +116,20 @@ func (t *hashTable) probe(hash uint32, low, high uint64, next step) bool {
 		}
 	}
 	return !others.more() || others.replayTo(others.to, t.slots, next)
+}
+
+// skipZones moves a reader from a mark to the first zone that overlaps a range, and returns the
+// number of the mark after that.
+func (t *hashTable) skipZones(r *spoolReader, mark int, low, high uint64) int {
+	for ; mark < len(t.marks) && t.marks[mark] < r.to; mark++ {
+		if z := t.zones[mark]; z.low <= high && low <= z.high {
+			r.from, r.ahead = t.marks[mark],
+				r.ahead[min(t.marks[mark]-r.from, int64(len(r.ahead))):]
+			return mark + 1
+		}
+	}
+	r.from = r.to
+	return mark
 }
 
 // skip moves a reader to the last mark before a hash and a position.
@@ -138,5 +170,5 @@ func (t *hashTable) reset() {
 	t.rows.reset()
 	t.unhashed.reset()
 	t.release()
-	t.count, t.starts, t.marks = 0, nil, nil
+	t.count, t.starts, t.marks, t.zones = 0, nil, nil, nil
 }

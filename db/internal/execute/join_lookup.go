@@ -37,8 +37,14 @@ func (c *compiler) addLookups(j *join, own, outer []*tree.Expr, keys []key) {
 	for _, b := range s.varying {
 		switch {
 		case b.Column == t.table.Position:
-			j.position = c.slotOf(columnOf(t.source, b.Column))
+			j.ranged, j.position = b.Column, c.slotOf(columnOf(t.source, b.Column))
+			j.hashed.unordered = false
 			merges = merges || b.Operator == '=' && !t.descending
+		case b.Operator != '=' && t.source.Columns[b.Column].Type == types.Date:
+			if j.position == nil {
+				j.ranged, j.position = b.Column, c.slotOf(columnOf(t.source, b.Column))
+				j.hashed.unordered = true
+			}
 		case b.Operator == '=' && t.table.Columns[b.Column].Reorders,
 			b.Operator != '=' && !selective,
 			c.First > 1 && t.source.Columns[b.Column].Type == types.Timestamptz:
@@ -97,16 +103,16 @@ func (j *join) adapt() bool {
 	return more
 }
 
-// positions returns the log indexes that the outer row allows, and whether they are held.
+// positions returns the log indexes or dates that the outer row allows, and whether they are held.
 func (j *join) positions() (low, high int64, held bool) {
 	low, high, held = 0, unitsMax, true
 	for i := 0; j.position != nil && i < len(j.lookup.varying); i++ {
 		b := &j.lookup.varying[i]
-		if b.Column != j.side.table.Position {
+		if b.Column != j.ranged {
 			continue
 		}
 		v := b.compute()
-		if !v.isInteger() {
+		if v.isInteger() == j.hashed.unordered || !v.isInteger() && v.tag() != tagDate {
 			return low, high, false
 		}
 		if b.Operator != '<' && b.Operator != AtMost {
@@ -115,7 +121,7 @@ func (j *join) positions() (low, high int64, held bool) {
 		if b.Operator != '>' && b.Operator != AtLeast {
 			high = min(high, max(v.n, 0))
 		}
-		held = held && (j.First <= 1 || v.n > j.First)
+		held = held && (j.First <= 1 || j.hashed.unordered || v.n > j.First)
 	}
 	return low, high, held
 }

@@ -13,9 +13,10 @@ type merge struct {
 	*join
 	rows   *cursor
 	active bool
-	// The last streak outer rows have had ascending log indexes, from start to last.
-	start, last int64
-	streak      int
+	// The last ascents outer rows have had ascending log indexes up to last. streak of them lie
+	// close together, from start on.
+	start, last     int64
+	ascents, streak int
 	// entry has the rows of the log index loaded, one after another, and ahead the next row.
 	entry, ahead    []value
 	loaded, aheadAt int64
@@ -42,18 +43,18 @@ func (m *merge) serves(index int64) bool {
 	if m.rows.direct {
 		gap = blockGap
 	}
-	if index < m.last || index-m.last > 4*streakMax*gap {
+	if index < m.last || !m.rows.direct && index-m.last > 4*streakMax*gap {
 		m.stop()
-		m.streak = 0
+		m.streak, m.ascents = 0, 0
 	}
 	m.last = index
-	switch {
-	case m.active:
-	case m.streak == 0 || index-m.start > streakMax*gap:
-		m.start, m.streak = index, 1
-	case m.streak < streakMin:
-		m.streak++
-	default:
+	m.ascents++
+	if m.streak == 0 || index-m.start > streakMax*gap {
+		m.start, m.streak = index, 0
+	}
+	m.streak++
+	// Even for sparse log indexes, the scan costs less than the hash table that is due.
+	if !m.active && (m.streak > streakMin || m.ascents > streakMin && m.spent > m.patience) {
 		r := m.rows.wholeRequest()
 		r.Bounds = append(r.Bounds,
 			Bound{Column: m.side.table.Position, Operator: AtLeast, Value: types.Int(index)})

@@ -285,7 +285,7 @@ func (c *compiler) isShort(s *tree.Source) bool {
 	w.OnQuery = func(q *tree.Query) bool {
 		c.spend(1)
 		s := q.Select
-		return q.Limit == nil && !c.hasOneRow(q) && (s == nil || s.Where == nil && s.Having == nil)
+		return q.Limit == nil && !c.hasOneRow(q) && (s == nil || s.Where == nil)
 	}
 	w.OnSource = func(s *tree.Source) {
 		short = short && (s.Table == nil || c.Describe(s.Table).Order == nil)
