@@ -34,7 +34,14 @@ func (c *Client) SubmitDeal(ctx context.Context, file []byte) (juno.Outcome, err
 }
 
 // WithdrawDeal uses up the reference of the client's deal, or the id of one that it cosigns. The
-// error is nil only if the deal was not executed, and never will be.
+// error is nil only if this file was not executed, and never will be. If another proposal with the
+// id has executed or still can, it warns through log/slog.
 func (c *Client) WithdrawDeal(ctx context.Context, file []byte) (juno.Outcome, error) {
-	return c.service(ctx).WithdrawDeal(ctx, file)
+	return c.service(ctx).WithdrawDeal(ctx, file, false)
+}
+
+// CancelDeal uses up the id of a deal of which the client is a party. The error is nil only if no
+// proposal with that id was executed, and none will be.
+func (c *Client) CancelDeal(ctx context.Context, file []byte) (juno.Outcome, error) {
+	return c.service(ctx).WithdrawDeal(ctx, file, true)
 }

@@ -51,8 +51,8 @@ func (s *session) call(ctx context.Context, u unit, w *juno.Write) error {
 	err = s.committed(ctx, &o, s.now().Sub(started))
 	s.hintAtAccount(ctx, &o.Result, w.Texts)
 	if c, invalid := journal.Parse(u.text); err == nil && invalid == nil && c.Withdraws() {
-		s.say("note:", "an empty group ends no deal that another client has proposed; a cosigner "+
-			"uses --withdraw with that client's file")
+		s.say("note:", "this uses up only your own reference, and ends no deal that another "+
+			"client has proposed; --cancel FILE does, if that deal has an id")
 	}
 	return err
 }

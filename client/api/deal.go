@@ -19,7 +19,7 @@ type Deal struct {
 	Gas   uint64 // 0 is the ledger's default limit
 	// ID is the first payment id in Text, or empty. All clients together use it once.
 	ID string
-	// Warnings name what Text only implies or lacks, such as the holder of a pending entry.
+	// Warnings name what Text and State leave unsaid, such as the holder of a pending entry.
 	Warnings []string
 	// State is "open", "executed", "paid", "withdrawn", "superseded", "revoked", "expired" or
 	// "unknown", which docs/DEALS.md defines.

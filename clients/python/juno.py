@@ -4329,6 +4329,16 @@ CLIENT_KEY_SQL = (
     "ORDER BY valid_to_index IS NOT NULL, key_id LIMIT 1"
 )
 DEAL_IS_LATE = "the deal's deadline has passed, but it can execute while deadlines are held"
+# By the state of its id, why the end of a deal is not that of the agreement.
+ID_WARNINGS = {
+    "open": "another proposal with its id can still execute; cancel the deal to end them all",
+    "paid": "it is already paid, by another command with its id",
+    "superseded": "another command has used its id, so the agreement may have executed",
+    "unknown": "another proposal with its id may have executed, or may still execute",
+}
+HELD_SQL = "1 FROM settings WHERE name = 'deadlines_held_at'"
+USED_SQL = "1 FROM entry_references WHERE reference = ?"
+REFUSAL_SQL = "item FROM trial WHERE command = ? AND signers = ? AND what = 'code'"
 EMPTY_GROUP = re.compile(r'\s*Group\s+ref\s*"(?:[^"\\]|\\.)*"\s*\{\s*\}')
 
 
@@ -4357,7 +4367,7 @@ class Deal(DealTerms):
     """The terms of a deal, and what follows from them. It unpacks as the terms alone."""
 
     id: str | None = None  # the first payment id, which all clients together use once
-    warnings: Sequence[str] = ()  # what the text only implies or lacks, such as a holder
+    warnings: Sequence[str] = ()  # what the text and the state leave unsaid, such as a holder
     state = "unknown"  # or open, executed, paid, withdrawn, superseded, revoked, expired
 
 
@@ -4440,37 +4450,52 @@ def id_withdrawal(id: str) -> tuple[str, str]:
     return f"withdrawn:{sha256(id.encode())[:20].hex()}", f'{{ Do id {quote(id)} "(do unit)" }}'
 
 
-def deal_state(gateway: Gateway, d: Deal) -> str:
-    """Reads what ends a deal before what shows its execution, so that one that executes meanwhile
-    is not reported as ended."""
+def first_cell(gateway: Gateway, query: str, *args: object) -> Any:
+    return next((row[0] for row in gateway.query(f"SELECT {query} LIMIT 1", *args)), None)
 
-    def cell(query: str, *args: object) -> Any:
-        return next((row[0] for row in gateway.query(f"SELECT {query} LIMIT 1", *args)), None)
 
-    key, used = "subject FROM keys WHERE key_id = ?", "1 FROM entry_references WHERE reference = ?"
-    refusal = "item FROM trial WHERE command = ? AND signers = ? AND what = 'code'"
-    valid, held = "valid_to_index IS NULL", "1 FROM settings WHERE name = 'deadlines_held_at'"
-    anybody = f"min(subject) FROM keys WHERE role IN ('client', 'operator') AND {valid}"
+def state_of_id(gateway: Gateway, id: str | None) -> str:
+    """Returns the state that a payment id alone gives to every deal with it."""
+    cell = functools.partial(first_cell, gateway)
+    clients = "keys WHERE role IN ('client', 'operator') AND valid_to_index IS NULL"
+    withdrawn, body = id_withdrawal(id or "")
+    if not id or cell(REFUSAL_SQL, f"Group {body}", cell(f"min(subject) FROM {clients}")) != "E-ID":
+        return "open"
+    if cell("1 FROM transfers WHERE payment_id = ?", id):
+        return "paid"
+    return "withdrawn" if cell(USED_SQL, withdrawn) else "superseded"
+
+
+def id_warnings(text: str, id_state: str) -> Iterator[str]:
+    if first_clause(text, "id") and id_state in ID_WARNINGS:
+        yield f"deal {quote(deal_reference(text))}: {ID_WARNINGS[id_state]}"
+
+
+def deal_state(gateway: Gateway, d: Deal) -> tuple[str, str]:
+    """Returns the states of a deal and of its id. Reads what ends a deal before what shows its
+    execution, so that one that executes meanwhile is not reported as ended."""
+    cell = functools.partial(first_cell, gateway)
+    key = "subject FROM keys WHERE key_id = ?"
     state, sender = "open", cell(key, d.sender.key)  # hidden from a limited cosigner
     if not sender and not d.id:
-        return "unknown"
-    if any(cell(f"{key} AND NOT ({valid})", p.key) for p in (d.sender, *d.cosigners)):
+        return "unknown", "unknown"
+    if any(cell(f"{key} AND valid_to_index IS NOT NULL", p.key) for p in (d.sender, *d.cosigners)):
         state = "revoked"
-    elif DEAL_IS_LATE in d.warnings and not cell(held):
+    elif DEAL_IS_LATE in d.warnings and not cell(HELD_SQL):
         state = "expired"
-    withdrawn, body = id_withdrawal(d.id or "")
-    if d.id and cell(refusal, f"Group {body}", cell(anybody)) == "E-ID":
-        state = "superseded" if sender else "unknown"
-        if cell("1 FROM transfers WHERE payment_id = ?", d.id):
-            state = "paid"
-        elif cell(used, withdrawn):
-            state = "withdrawn"
-    if not sender or not cell(f"{used} AND actor = ?", d.reference, sender):
-        return state
-    if not cell(refusal, d.text, sender):  # under a used reference, only a replay is not refused
-        return "executed"
-    other = cell(refusal, f"Group ref {quote(d.reference)} {{ }}", sender)
-    return state if state == "paid" else "superseded" if other else "withdrawn"
+    id_state = state_of_id(gateway, d.id)
+    if id_state == "superseded" and not sender:
+        return "unknown", "unknown"
+    if id_state != "open":
+        state = id_state
+    if sender and cell(f"{USED_SQL} AND actor = ?", d.reference, sender):
+        # Under a used reference, only a replay is not refused.
+        if not cell(REFUSAL_SQL, d.text, sender):
+            state = "executed"
+        elif state not in ("paid", "superseded"):
+            other = cell(REFUSAL_SQL, f"Group ref {quote(d.reference)} {{ }}", sender)
+            state = "superseded" if other else "withdrawn"
+    return state, id_state
 
 
 def read_proposal(file: bytes) -> Thing | None:
@@ -4565,7 +4590,9 @@ class Dealer:
     def read(self, file: bytes) -> Deal:
         deal = self._terms(file)
         try:
-            deal.state = deal_state(self._gateway, deal)
+            deal.state, id_state = deal_state(self._gateway, deal)
+            if deal.state not in ("open", "executed", "paid"):
+                deal.warnings = [*deal.warnings, *id_warnings(deal.text, id_state)]
         except Problem as err:  # a query that the reader may not run leaves the state unknown
             if isinstance(err, Unavailable):
                 raise
@@ -4604,9 +4631,13 @@ class Dealer:
         body, others = cosigned_body(p.key, request, p.request, p.terms), b"".join(p.cosignatures)
         return body + self._sign(body + others) + others
 
-    def withdrawal(self, file: bytes) -> str:
+    def withdrawal(self, file: bytes, *, cancel: bool) -> str:
         if self._signer()[1] not in want_proposal(file).cosigners:
-            return f"Group ref {quote(deal_reference(self._own(file).text))} {{ }}"
+            text = self._own(file).text
+            if not cancel:  # released programs may propose the id again
+                return f"Group ref {quote(deal_reference(text))} {{ }}"
+            if not first_clause(text, "id"):
+                raise Refused("not cancelled: a deal without an id can only be withdrawn")
         deal = self._terms(file)
         if not deal.id:
             raise Refused(
@@ -4615,6 +4646,18 @@ class Dealer:
             )
         reference, body = id_withdrawal(deal.id)
         return f"Group ref {quote(reference)} {body}"
+
+    def warn_after_withdrawal(self, file: bytes) -> None:
+        """Says what an applied withdrawal has not ended."""
+        p = want_proposal(file)
+        if p.key != self._signer()[1]:
+            return
+        try:
+            state = state_of_id(self._gateway, first_clause(p.text, "id"))
+        except (Problem, OSError):  # an error would hide that the withdrawal was applied
+            state = "unknown"
+        for warning in id_warnings(p.text, state):
+            warn_caller(warning)
 
 
 # --- feed_changes ---------------------------------------------------------------------------------
@@ -5486,9 +5529,18 @@ class Ledger(Gateway, Commands[Outcome]):
     @declinable
     def withdraw_deal(self, file: bytes) -> Outcome:
         """Uses up the reference of the client's deal, or the id of one that it cosigns. If that is
-        applied, the deal never is."""
+        applied, this file never is. Warns if another proposal has executed or still can."""
         with deadline_after(self._timeout):
-            return self._send(self._dealer.withdrawal(file))
+            outcome = self._send(self._dealer.withdrawal(file, cancel=False))
+            if outcome["status"] == "applied":
+                self._dealer.warn_after_withdrawal(file)
+            return outcome
+
+    @declinable
+    def cancel_deal(self, file: bytes) -> Outcome:
+        """Uses up the id of a deal. If that is applied, no proposal with the id ever is."""
+        with deadline_after(self._timeout):
+            return self._send(self._dealer.withdrawal(file, cancel=True))
 
     def _submit_deal(self, file: bytes, tries: int | None) -> Outcome:
         def attempt() -> Outcome:
@@ -5911,6 +5963,7 @@ class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
     read_deal = as_coroutine(Ledger.read_deal)
     cosign = as_coroutine(Ledger.cosign)
     withdraw_deal = as_coroutine(Ledger.withdraw_deal)
+    cancel_deal = as_coroutine(Ledger.cancel_deal)
     post_all = as_coroutine(Ledger.post_all)
     apply_all = as_coroutine(Ledger.apply_all)
     apply_each = as_coroutine(Ledger.apply_each)

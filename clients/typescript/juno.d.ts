@@ -846,7 +846,7 @@ export interface Deal {
 export interface DealReport extends Deal {
 	/** The first payment id, which all clients together use once. */
 	id?: string;
-	/** What the text only implies or lacks, such as the holder of a pending entry. */
+	/** What the text and the state leave unsaid, such as the holder of a pending entry. */
 	warnings: string[];
 	state: State;
 }
@@ -1033,8 +1033,10 @@ export declare class Ledger extends Commands<Promise<Outcome>> {
 	/** Returns the file with the client's cosignature. Throws Refused for any other text. */
 	cosign(file: Uint8Array, agreed: string | Batch): Promise<Uint8Array>;
 	/** Uses up the reference of the client's deal, or the id of one that it cosigns. If that is
-	 * applied, the deal never is. */
+	 * applied, this file never is. Warns if another proposal has executed or still can. */
 	withdrawDeal(file: Uint8Array): Promise<Outcome>;
+	/** Uses up the id of a deal. If that is applied, no proposal with the id ever is. */
+	cancelDeal(file: Uint8Array): Promise<Outcome>;
 	private submitDeal;
 	/** Is send for a batch of independent commands with keys. It may leave out the last ones. */
 	private sendFirst;

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -28,6 +29,8 @@ type terms struct {
 	until    string // the deadline of a deal
 	withdraw string // the file of a deal to withdraw
 	readDeal string // the file of a deal to show
+	cancel   string // the file of a deal to cancel
+	ending   []byte // the content of withdraw or cancel
 }
 
 func (t *terms) flags(set *flag.FlagSet) {
@@ -41,6 +44,8 @@ func (t *terms) flags(set *flag.FlagSet) {
 	set.StringVar(&t.until, "until", "",
 		"`deadline` of a deal, such as 2027-01-08T12:00:00Z or '3 days' (default: none)")
 	set.StringVar(&t.withdraw, "withdraw", "", "withdraw the deal in this `file`")
+	set.StringVar(&t.cancel, "cancel", "",
+		"end every proposal with the id of the deal in this `file`")
 	set.StringVar(&t.readDeal, "read-deal", "",
 		"show the terms and the state of the deal in this `file`")
 }
@@ -141,24 +146,27 @@ func (t *terms) begin(
 	}
 	t.Cosigners = words(t.others)
 	signs := t.Needed() || t.signOnly != "" || t.with != ""
+	ends := t.withdraw != "" || t.cancel != ""
 	switch {
 	case t.until != "" && (t.signOnly == "" || t.with != ""):
 		return false, cli.Usagef("--until: the sender gives the deadline, with --sign-only")
 	case t.withdraw != "" && (signs || len(*texts) > 0):
 		return false, cli.Usagef("--withdraw takes no command and no further signature")
-	case t.readDeal != "" && (signs || len(*texts) > 0 || t.withdraw != ""):
+	case t.cancel != "" && (signs || len(*texts) > 0 || t.withdraw != ""):
+		return false, cli.Usagef("--cancel takes no command, further signature or --withdraw")
+	case t.readDeal != "" && (signs || len(*texts) > 0 || ends):
 		return false, cli.Usagef("--read-deal takes no command, and signs nothing")
 	case t.readDeal != "":
 		t.Dir, err = datadir.Open(path)
 		return false, err
-	case t.withdraw == "" && !signs:
+	case !ends && !signs:
 		return false, nil
 	}
 	if t.Dir, err = datadir.Open(path); err == nil {
 		t.Name, err = backend.SignerName(t.Dir, name)
 	}
 	switch {
-	case err == nil && t.withdraw != "":
+	case err == nil && ends:
 		return false, t.withdrawal(ctx, texts)
 	case err == nil && t.with != "":
 		return t.resume(ctx, c, texts)
@@ -177,13 +185,15 @@ func (t *terms) noteOpenDeal(c cli.Console) {
 
 // withdrawal makes the withdrawal of a deal the shell's command.
 func (t *terms) withdrawal(ctx context.Context, texts *texts) error {
-	file, err := readChange(t.withdraw)
+	path := cmp.Or(t.withdraw, t.cancel)
+	file, err := readChange(path)
 	if err != nil {
 		return err
 	}
-	text, err := t.Withdrawal(ctx, file)
+	t.ending = file
+	text, err := t.Withdrawal(ctx, file, t.cancel != "")
 	if err != nil {
-		return fmt.Errorf("%s: %w", t.withdraw, err)
+		return fmt.Errorf("%s: %w", path, err)
 	}
 	return texts.Set(text)
 }

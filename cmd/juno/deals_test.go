@@ -40,7 +40,7 @@ func (b bank) step(pattern string, args ...string) []string {
 	return found
 }
 
-// warns returns the pattern of a step that only warns. The Go client prints nothing.
+// warns returns the pattern of a step that only warns. Go only returns these warnings.
 func (b bank) warns(pattern string) string {
 	if b.name == "north" {
 		return "^$"
@@ -127,6 +127,7 @@ func checkBadDeals(t *testing.T, sender, cosigner bank) {
 	cosigner.step("cosigned", "cosign", file, text)
 	cosigner.step("the sender of the deal is key", "submit", file)
 	cosigner.step("not withdrawn", "withdraw", file)
+	sender.step("not cancelled", "cancel", file)
 	sender.step("^applied", "withdraw", file)
 	sender.step("^withdrawn", "read", file)
 	cosigner.step("^unknown", "read", file)
@@ -155,12 +156,23 @@ func checkAgreements(t *testing.T, a, b bank) {
 	a.step("^applied", "submit", first)
 	b.step("E-ID", "submit", second)
 	b.step("E-ID", "withdraw", first)
+	b.step("E-ID", "cancel", second)
+	b.step("(?s)already paid.*applied", "withdraw", second)
 	a.step("^executed", "read", first)
 	b.step("state is paid", "submit", first)
 	b.step(b.step(`^applied \d+`, "withdraw", left)[0], "withdraw", left)
 	a.step("E-ID", "submit", left)
 	b.step("^withdrawn", "read", left)
 	a.step("^superseded", "read", left)
+	a.step("(?s)may have executed.*applied", "withdraw", left)
+	a.step("^superseded.*may have executed", "read", left)
+
+	own, other := agree(a, b, "ended"), agree(b, a, "ended")
+	a.step("(?s)can still execute.*applied", "withdraw", own)
+	a.step("^withdrawn.*can still execute", "read", own)
+	a.step("^applied", "cancel", own)
+	a.step(`^withdrawn\|ended\w+\n`, "read", own)
+	b.step("E-ID", "submit", other)
 
 	const legs = ` debit "x" 1 USD, credit "y" 1 USD`
 	a.step(a.warns("will own"), "propose", left, `Group ref "g" { Open "x" tag "owner" "y"; `+

@@ -43,8 +43,8 @@ COMMIT, they are discarded and the exit code is 1.
 --cosign bob adds bob's signature, for commands that need several. If his key is elsewhere, write
 the command to a file with --sign-only FILE. He signs it with --with FILE and the same text after
 -c, and the original sender submits it with --with FILE. A command with a ref is then a deal: it can
-wait until the deadline of --until, and its sender can --withdraw it. With an id, a cosigner can
-too. See docs/DEALS.md.
+wait until the deadline of --until, and its sender can --withdraw it. With an id, any party can
+--cancel every proposal of it. See docs/DEALS.md.
 `,
 	Args:  "[DIR]",
 	Setup: setupShell,
@@ -131,7 +131,11 @@ func (s *shellCall) run(ctx context.Context, c cli.Console, session *backend.Ses
 	s.options.Ledger = session.Shell()
 	s.options.Stdin, s.options.Stdout, s.options.Stderr = c.In, c.Out, c.Err
 	defer s.terms.noteOpenDeal(c)
-	return cli.Exit(shell.Run(ctx, s.options))
+	code := shell.Run(ctx, s.options)
+	if code == 0 && s.terms.withdraw != "" {
+		printWarnings(c, s.terms.WithdrawalWarnings(ctx, session, s.terms.ending))
+	}
+	return cli.Exit(code)
 }
 
 // runHere runs the shell on a ledger in this process.

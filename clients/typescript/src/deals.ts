@@ -42,7 +42,7 @@ export interface Deal {
 export interface DealReport extends Deal {
   /** The first payment id, which all clients together use once. */
   id?: string;
-  /** What the text only implies or lacks, such as the holder of a pending entry. */
+  /** What the text and the state leave unsaid, such as the holder of a pending entry. */
   warnings: string[];
   state: State;
 }
@@ -128,33 +128,60 @@ const idWithdrawal = (id = "") => ({
   body: `{ Do id ${quote(id)} "(do unit)" }`,
 });
 
-/** Reads what ends a deal before what shows its execution, so that one that executes meanwhile is
- * not reported as ended. */
-async function dealState(gateway: Gateway, d: DealReport): Promise<State> {
-  const cell = async (query: string, ...args: unknown[]) =>
-    (await gateway.run(`SELECT ${query} LIMIT 1`, args)).rows[0]?.[0];
-  const [key, valid] = ["subject FROM keys WHERE key_id = ?", "valid_to_index IS NULL"];
-  const used = "1 FROM entry_references WHERE reference = ?";
+/** By the state of its id, why the end of a deal is not that of the agreement. */
+const ID_WARNINGS: Partial<Record<State, string>> = {
+  open: "another proposal with its id can still execute; cancel the deal to end them all",
+  paid: "it is already paid, by another command with its id",
+  superseded: "another command has used its id, so the agreement may have executed",
+  unknown: "another proposal with its id may have executed, or may still execute",
+};
+
+function idWarnings(text: string, idState: State): string[] {
+  const warning = firstClause(text, "id") && ID_WARNINGS[idState];
+  return warning ? [`deal ${quote(dealReference(text))}: ${warning}`] : [];
+}
+
+const USED = "1 FROM entry_references WHERE reference = ?";
+const REFUSAL = "item FROM trial WHERE command = ? AND signers = ? AND what = 'code'";
+const VALID = "valid_to_index IS NULL";
+
+const cellsOf = (gateway: Gateway) => async (query: string, ...args: unknown[]) =>
+  (await gateway.run(`SELECT ${query} LIMIT 1`, args)).rows[0]?.[0];
+
+/** Returns the state that a payment id alone gives to every deal with it. */
+async function stateOfID(gateway: Gateway, id?: string): Promise<State> {
+  const cell = cellsOf(gateway);
+  const anybody = `min(subject) FROM keys WHERE role IN ('client', 'operator') AND ${VALID}`;
+  const { reference, body } = idWithdrawal(id);
+  if (!id || (await cell(REFUSAL, `Group ${body}`, await cell(anybody))) !== "E-ID") return "open";
+  if (await cell("1 FROM transfers WHERE payment_id = ?", id)) return "paid";
+  return (await cell(USED, reference)) ? "withdrawn" : "superseded";
+}
+
+/** Returns the states of a deal and of its id. Reads what ends a deal before what shows its
+ * execution, so that one that executes meanwhile is not reported as ended. */
+async function dealState(gateway: Gateway, d: DealReport): Promise<[State, State]> {
+  const cell = cellsOf(gateway);
+  const key = "subject FROM keys WHERE key_id = ?";
   const held = "1 FROM settings WHERE name = 'deadlines_held_at'";
-  const refusal = "item FROM trial WHERE command = ? AND signers = ? AND what = 'code'";
-  const anybody = `min(subject) FROM keys WHERE role IN ('client', 'operator') AND ${valid}`;
   const sender = await cell(key, d.sender.key); // hidden from a limited cosigner
-  if (!sender && !d.id) return "unknown";
+  if (!sender && !d.id) return ["unknown", "unknown"];
   let state: State = d.warnings.includes(LATE) && !(await cell(held)) ? "expired" : "open";
   for (const party of [d.sender, ...d.cosigners]) {
-    if (await cell(`${key} AND NOT (${valid})`, party.key)) state = "revoked";
+    if (await cell(`${key} AND NOT (${VALID})`, party.key)) state = "revoked";
   }
-  const { reference, body } = idWithdrawal(d.id);
-  if (d.id && (await cell(refusal, `Group ${body}`, await cell(anybody))) === "E-ID") {
-    if (await cell("1 FROM transfers WHERE payment_id = ?", d.id)) state = "paid";
-    else if (await cell(used, reference)) state = "withdrawn";
-    else state = sender ? "superseded" : "unknown";
+  const idState = await stateOfID(gateway, d.id);
+  if (idState === "superseded" && !sender) return ["unknown", "unknown"];
+  if (idState !== "open") state = idState;
+  if (sender && (await cell(`${USED} AND actor = ?`, d.reference, sender))) {
+    // Under a used reference, only a replay is not refused.
+    if (!(await cell(REFUSAL, d.text, sender))) state = "executed";
+    else if (state !== "paid" && state !== "superseded") {
+      const other = await cell(REFUSAL, `Group ref ${quote(d.reference)} { }`, sender);
+      state = other ? "superseded" : "withdrawn";
+    }
   }
-  if (!sender || !(await cell(`${used} AND actor = ?`, d.reference, sender))) return state;
-  // Under a used reference, only a replay is not refused.
-  if (!(await cell(refusal, d.text, sender))) return "executed";
-  const other = await cell(refusal, `Group ref ${quote(d.reference)} { }`, sender);
-  return state === "paid" ? state : other ? "superseded" : "withdrawn";
+  return [state, idState];
 }
 
 /** Returns the command in the file of a deal, or undefined for any other bytes. */
@@ -257,7 +284,11 @@ export class Dealer {
   async read(file: Uint8Array): Promise<DealReport> {
     const deal = await this.terms(file);
     try {
-      deal.state = await dealState(this.gateway, deal);
+      const [state, idState] = await dealState(this.gateway, deal);
+      deal.state = state;
+      if (!["open", "executed", "paid"].includes(state)) {
+        deal.warnings.push(...idWarnings(deal.text, idState));
+      }
     } catch (err) {
       // A query that the reader may not run leaves the state unknown.
       if (!(err instanceof Problem) || err instanceof Unavailable) throw err;
@@ -303,9 +334,20 @@ export class Dealer {
     return join(body, this.sign(join(body, ...p.cosignatures)), ...p.cosignatures);
   }
 
-  async withdrawal(file: Uint8Array): Promise<string> {
+  /** Says what an applied withdrawal has not ended. An error would hide that it was applied. */
+  async warnAfterWithdrawal(file: Uint8Array): Promise<void> {
+    const { key, text } = wantProposal(file);
+    if (key !== this.signer.id) return;
+    const state = stateOfID(this.gateway, firstClause(text, "id")).catch((): State => "unknown");
+    idWarnings(text, await state).forEach(warn);
+  }
+
+  async withdrawal(file: Uint8Array, cancel: boolean): Promise<string> {
     if (!wantProposal(file).cosigners.includes(this.signer.id)) {
-      return `Group ref ${quote(dealReference((await this.own(file)).text))} { }`;
+      const { text } = await this.own(file);
+      // Released programs may propose the id again.
+      if (!cancel) return `Group ref ${quote(dealReference(text))} { }`;
+      want(firstClause(text, "id"), "not cancelled: a deal without an id can only be withdrawn");
     }
     const { id, sender } = await this.terms(file);
     const why = "without an id only the sender can withdraw it; ask for that, or rotate your key";

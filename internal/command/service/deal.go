@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
 	"strings"
 	"time"
@@ -79,7 +80,7 @@ func (c Client) Propose(
 func (c Client) ReadDeal(ctx context.Context, file []byte) (api.Deal, error) {
 	_, terms, err := c.readDeal(ctx, file)
 	if err == nil {
-		terms.State, err = c.dealState(ctx, &terms)
+		err = c.readState(ctx, &terms)
 	}
 	return terms, err
 }
@@ -183,29 +184,41 @@ func (c Client) SubmitDeal(ctx context.Context, file []byte) (juno.Outcome, erro
 	}))
 }
 
-// Withdrawal returns the command by which the client withdraws a deal: as its sender it uses up
-// the reference, and as a cosigner the id.
-func (c Client) Withdrawal(ctx context.Context, file []byte) (string, error) {
+// Withdrawal returns the command by which the client withdraws a deal. It uses up the id, except
+// for a sender who does not cancel: released programs may propose that id again.
+func (c Client) Withdrawal(ctx context.Context, file []byte, cancel bool) (string, error) {
 	_, terms, err := c.readDeal(ctx, file)
 	isOwn := func(p api.Party) bool { return p.Key == c.Key.Public().ID() }
+	cosigns := slices.ContainsFunc(terms.Cosigners, isOwn)
+	if err == nil && !cosigns {
+		_, err = c.ownDeal(ctx, file)
+	}
 	switch {
 	case err != nil:
 		return "", err
-	case !slices.ContainsFunc(terms.Cosigners, isOwn):
-		_, err = c.ownDeal(ctx, file)
-		return journal.Withdrawal(terms.Reference).String(), err
-	case terms.ID == "":
-		return "", fmt.Errorf("not withdrawn: the sender of the deal is key %s, and without an id "+
-			"only the sender can withdraw it; ask for that, or rotate your key", terms.Sender.Key)
+	case !cosigns && !cancel:
+		return journal.Withdrawal(terms.Reference).String(), nil
+	case terms.ID != "":
+		return journal.IDWithdrawal(terms.ID).String(), nil
+	case !cosigns:
+		return "", errors.New("not cancelled: a deal without an id can only be withdrawn")
 	}
-	return journal.IDWithdrawal(terms.ID).String(), nil
+	return "", fmt.Errorf("not withdrawn: the sender of the deal is key %s, and without an id "+
+		"only the sender can withdraw it; ask for that, or rotate your key", terms.Sender.Key)
 }
 
 // WithdrawDeal sends the Withdrawal. The error is nil only if the deal will never be executed.
-func (c Client) WithdrawDeal(ctx context.Context, file []byte) (juno.Outcome, error) {
-	text, err := c.Withdrawal(ctx, file)
+// Warnings are logged, because the outcome must stay what its receipt proves.
+func (c Client) WithdrawDeal(ctx context.Context, file []byte, cancel bool) (juno.Outcome, error) {
+	text, err := c.Withdrawal(ctx, file, cancel)
 	if err != nil {
 		return juno.Outcome{Err: err}, err
 	}
-	return c.Apply(ctx, api.Text(text), nil)
+	outcome, err := c.Apply(ctx, api.Text(text), nil)
+	if err == nil && !cancel {
+		for _, warning := range c.WithdrawalWarnings(ctx, file) {
+			slog.WarnContext(ctx, "juno: "+warning)
+		}
+	}
+	return outcome, err
 }

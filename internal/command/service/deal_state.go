@@ -46,44 +46,106 @@ func dealWarnings(c *journal.Command, until time.Time) (all []string) {
 	return all
 }
 
-// dealState returns api.Deal.State. A query that the reader may not run makes it unknown.
-func (c Client) dealState(ctx context.Context, d *api.Deal) (_ string, err error) {
-	if c.Query == nil {
-		return "unknown", nil
+// idWarnings say, by the state of its id, why the end of a deal is not that of the agreement.
+var idWarnings = map[string]string{
+	"open":       "another proposal with its id can still execute; cancel the deal to end them all",
+	"paid":       "it is already paid, by another command with its id",
+	"superseded": "another command has used its id, so the agreement may have executed",
+	"unknown":    "another proposal with its id may have executed, or may still execute",
+}
+
+func idWarning(d *api.Deal, idState string) []string {
+	if d.ID == "" || idWarnings[idState] == "" {
+		return nil
 	}
-	state := stateOf(d, func(query string, texts ...string) string {
+	return []string{fmt.Sprintf("deal %s: %s", journal.Quote(d.Reference), idWarnings[idState])}
+}
+
+// WithdrawalWarnings returns what the client's applied withdrawal has not ended. A failed read is
+// no error, which would hide that the withdrawal was applied.
+func (c Client) WithdrawalWarnings(ctx context.Context, file []byte) []string {
+	offline := Client{Genesis: c.Genesis, Cluster: c.Cluster}
+	_, d, err := offline.readDeal(ctx, file)
+	if err != nil || d.Sender.Key != c.Key.Public().ID() {
+		return nil
+	}
+	state := stateOfID(d.ID, c.cells(ctx, &err))
+	if err != nil {
+		state = "unknown"
+	}
+	return idWarning(&d, state)
+}
+
+// readState sets d.State, and adds its warning. A query that the reader may not run makes the state
+// unknown.
+func (c Client) readState(ctx context.Context, d *api.Deal) (err error) {
+	d.State = "unknown"
+	if c.Query == nil {
+		return nil
+	}
+	state, idState := stateOf(d, c.cells(ctx, &err))
+	if _, refused := errors.AsType[*juno.QueryError](err); refused {
+		return nil
+	}
+	d.State = state
+	if state != "open" && state != "executed" && state != "paid" {
+		d.Warnings = append(d.Warnings, idWarning(d, idState)...)
+	}
+	return err
+}
+
+// cellReader returns the first value of a query, or "".
+type cellReader func(query string, args ...string) string
+
+// cells returns a cellReader that keeps its first error in err.
+func (c Client) cells(ctx context.Context, err *error) cellReader {
+	return func(query string, texts ...string) string {
 		var args []juno.Value
 		for _, text := range texts {
 			args = append(args, juno.TextValue(text))
 		}
 		rows, _, failed := c.Query.All(ctx, 0, "SELECT "+query+" LIMIT 1", args...)
-		err = cmp.Or(err, failed)
+		*err = cmp.Or(*err, failed)
 		if len(rows) == 0 {
 			return ""
 		}
 		return rows[0][0].Plain()
-	})
-	if _, refused := errors.AsType[*juno.QueryError](err); refused {
-		return "unknown", nil
 	}
-	return state, err
+}
+
+const (
+	usedSQL    = "1 FROM entry_references WHERE reference = ?"
+	refusalSQL = "item FROM trial WHERE command = ? AND signers = ? AND what = 'code'"
+)
+
+// stateOfID returns the state that a payment id alone gives to every deal with it.
+func stateOfID(id string, cell cellReader) string {
+	const anybody = "min(subject) FROM keys " +
+		"WHERE role IN ('client', 'operator') AND valid_to_index IS NULL"
+	w := journal.IDWithdrawal(id)
+	probe := journal.Command{Group: true, Statements: w.Statements}
+	switch {
+	case id == "" || cell(refusalSQL, probe.String(), cell(anybody)) != string(juno.CodeID):
+		return "open"
+	case cell("1 FROM transfers WHERE payment_id = ?", id) != "":
+		return "paid"
+	case cell(usedSQL, w.Reference) != "":
+		return "withdrawn"
+	}
+	return "superseded"
 }
 
 // stateOf reads what ends a deal before what shows its execution, so that one that executes
-// meanwhile is not reported as ended. cell returns the first value of a query, or "".
-func stateOf(d *api.Deal, cell func(query string, args ...string) string) string {
+// meanwhile is not reported as ended.
+func stateOf(d *api.Deal, cell cellReader) (state, idState string) {
 	const (
-		key     = "subject FROM keys WHERE key_id = ?"
-		used    = "1 FROM entry_references WHERE reference = ?"
-		held    = "1 FROM settings WHERE name = 'deadlines_held_at'"
-		refusal = "item FROM trial WHERE command = ? AND signers = ? AND what = 'code'"
-		anybody = "min(subject) FROM keys " +
-			"WHERE role IN ('client', 'operator') AND valid_to_index IS NULL"
+		key  = "subject FROM keys WHERE key_id = ?"
+		held = "1 FROM settings WHERE name = 'deadlines_held_at'"
 	)
 	state, sender := "open", cell(key, d.Sender.Key.String()) // hidden from a limited cosigner
 	switch {
 	case sender == "" && d.ID == "":
-		return "unknown"
+		return "unknown", "unknown"
 	case slices.ContainsFunc(append([]api.Party{d.Sender}, d.Cosigners...), func(p api.Party) bool {
 		return cell(key+" AND valid_to_index IS NOT NULL", p.Key.String()) != ""
 	}):
@@ -91,28 +153,21 @@ func stateOf(d *api.Deal, cell func(query string, args ...string) string) string
 	case d.Until.Before(time.Now()) && cell(held) == "":
 		state = "expired"
 	}
-	w := journal.IDWithdrawal(d.ID)
-	probe := journal.Command{Group: true, Statements: w.Statements}
-	switch {
-	case d.ID == "" || cell(refusal, probe.String(), cell(anybody)) != string(juno.CodeID):
-	case cell("1 FROM transfers WHERE payment_id = ?", d.ID) != "":
-		state = "paid"
-	case cell(used, w.Reference) != "":
+	idState = stateOfID(d.ID, cell)
+	if idState == "superseded" && sender == "" {
+		return "unknown", "unknown"
+	} else if idState != "open" {
+		state = idState
+	}
+	switch { // under a used reference, only a replay is not refused
+	case sender == "" || cell(usedSQL+" AND actor = ?", d.Reference, sender) == "":
+	case cell(refusalSQL, d.Text, sender) == "":
+		state = "executed"
+	case state == "paid" || state == "superseded":
+	case cell(refusalSQL, journal.Withdrawal(d.Reference).String(), sender) == "":
 		state = "withdrawn"
-	case sender == "":
-		state = "unknown"
 	default:
 		state = "superseded"
 	}
-	switch { // under a used reference, only a replay is not refused
-	case sender == "" || cell(used+" AND actor = ?", d.Reference, sender) == "":
-		return state
-	case cell(refusal, d.Text, sender) == "":
-		return "executed"
-	case state == "paid":
-		return state
-	case cell(refusal, journal.Withdrawal(d.Reference).String(), sender) == "":
-		return "withdrawn"
-	}
-	return "superseded"
+	return state, idState
 }

@@ -90,13 +90,24 @@ func partyText(p api.Party) string {
 	return text
 }
 
-// Withdrawal returns the command that withdraws a deal.
-func (s *Sender) Withdrawal(ctx context.Context, file []byte) (_ string, err error) {
+// Withdrawal returns the command that withdraws or cancels a deal.
+func (s *Sender) Withdrawal(ctx context.Context, file []byte, cancel bool) (_ string, err error) {
 	c := s.reader(nil)
 	if c.Key, err = s.Dir.ClientKey(s.Name); err != nil {
 		return "", err
 	}
-	return c.Withdrawal(ctx, file)
+	return c.Withdrawal(ctx, file, cancel)
+}
+
+// WithdrawalWarnings returns what the applied withdrawal of a deal has not ended.
+func (s *Sender) WithdrawalWarnings(ctx context.Context, l Ledger, file []byte) []string {
+	key, err := s.Dir.ClientKey(s.Name)
+	if err != nil {
+		return []string{"the deal's state is unknown: " + err.Error()}
+	}
+	c := s.reader(l)
+	c.Key = key
+	return c.WithdrawalWarnings(ctx, file)
 }
 
 func (s *Sender) submitDeal(ctx context.Context, a Author) (_ []juno.Outcome, err error) {

@@ -148,6 +148,7 @@ class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
     read_deal = as_coroutine(Ledger.read_deal)
     cosign = as_coroutine(Ledger.cosign)
     withdraw_deal = as_coroutine(Ledger.withdraw_deal)
+    cancel_deal = as_coroutine(Ledger.cancel_deal)
     post_all = as_coroutine(Ledger.post_all)
     apply_all = as_coroutine(Ledger.apply_all)
     apply_each = as_coroutine(Ledger.apply_each)

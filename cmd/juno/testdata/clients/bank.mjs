@@ -18,7 +18,7 @@ try {
   } else if (step === "verify") {
     console.log(verify(readFileSync(path, "utf8")).join("\n"));
   } else {
-    const outcome = await bank[step === "submit" ? step : "withdrawDeal"](readFileSync(path));
+    const outcome = await bank[step === "submit" ? step : `${step}Deal`](readFileSync(path));
     await bank.prove(outcome);
     console.log(`${outcome.code ?? "applied"} ${outcome.index}`);
   }

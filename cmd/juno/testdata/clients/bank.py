@@ -21,7 +21,7 @@ try:
         print(*juno.verify(path.read_bytes(), bank.hash), sep="\n")
     else:
         file = path.read_bytes()
-        outcome = bank.submit(file) if step == "submit" else bank.withdraw_deal(file)
+        outcome = getattr(bank, step if step == "submit" else f"{step}_deal")(file)
         bank.prove(outcome)
         print(outcome.get("code", "applied"), outcome["index"])
 except (juno.Refused, ValueError) as err:

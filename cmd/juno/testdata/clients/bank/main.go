@@ -41,6 +41,8 @@ func main() {
 		fmt.Println("applied", must(bank.SubmitDeal(ctx, file)).Index)
 	case "withdraw":
 		fmt.Println("applied", must(bank.WithdrawDeal(ctx, file)).Index)
+	case "cancel":
+		fmt.Println("applied", must(bank.CancelDeal(ctx, file)).Index)
 	case "pay":
 		payments := make([]string, 10_000)
 		for i := range payments {
