@@ -11,7 +11,7 @@ import (
 // The costs of reading a table, in units of about 25 ns.
 const (
 	openCost         = 160
-	scatteredRowCost = 160 // from the log, by an index
+	scatteredRowCost = 480 // from the log, by an index
 	storedRowCost    = 24  // from the log or the state, in order
 	blockRowCost     = 2
 	entriesPerCost   = 8 // of the blocks that a long scan passes over

@@ -173,6 +173,7 @@ func (r *Result) Row() (_ []types.Value, err error) {
 // Close ends the execution, and releases its memory, files and scans.
 func (r *Result) Close() {
 	if r.resume != nil {
+		r.rows = 0 // so that the goroutine pauses no more
 		close(r.resume)
 		<-r.paused
 	}

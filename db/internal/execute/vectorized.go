@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"runtime"
 	"slices"
+	"sync"
 
 	"juno/db/internal/vector"
 	"juno/internal/sql/tree"
@@ -120,6 +121,7 @@ func (v *vectorized) compute() bool {
 	}
 	defer blocks.Close()
 	host, release := v.Vector(runtime.GOMAXPROCS(0))
+	release = sync.OnceFunc(release)
 	defer release()
 	host.BytesMax -= v.taken
 	host.LookupsMax = int(v.Last) / v.Limits.EntriesPerLookup
@@ -127,6 +129,7 @@ func (v *vectorized) compute() bool {
 		host.Limit = int(v.limit.wanted)
 	}
 	r, err := v.fragment.Run(host, blocks)
+	release() // from here on the statement may wait for its reader
 	if err != nil {
 		return false
 	}
