@@ -99,6 +99,6 @@ func (l *listing) gap(index, last juno.Index) error {
 	if next != nil {
 		last = next.From - 1
 	}
-	return fmt.Errorf("it lacks entries %d to %d: run juno archive --rescan on a node that has "+
+	return fmt.Errorf("it lacks entries %d to %d: run juno archive on a node that has "+
 		"them", index, last)
 }
