@@ -125,9 +125,9 @@ func (v *Verdict) Summary() string {
 		behind = "not cosigned"
 	}
 	if n := v.Unproven(); n == 1 {
-		s += fmt.Sprintf("; 1 entry after it, %s", behind)
+		s += fmt.Sprintf("; 1 entry held behind it, %s", behind)
 	} else if n > 1 {
-		s += fmt.Sprintf("; %d entries after it, %s", n, behind)
+		s += fmt.Sprintf("; %d entries held behind it, %s", n, behind)
 	}
 	for i, what := range v.Skipped {
 		if i == 0 {
