@@ -70,7 +70,7 @@ func TestStatementsOnDisk(t *testing.T) {
 	}
 	full := vfs.ErrNoSpace
 	fail.Store(&full)
-	refused(12_000, vfs.ErrNoSpace.Error())
+	refused(45_000, vfs.ErrNoSpace.Error())
 	fail.Store(nil)
 	disk.FullAfter(juno.DiskLowBytes + 32<<20)
 	refused(45_000, "no room")

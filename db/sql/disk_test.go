@@ -107,8 +107,8 @@ const sorted = "SELECT count(*) FROM (SELECT k, text FROM " + wide + " ORDER BY 
 var largeQuestions = []string{
 	"SELECT count(*), sum(n), sum(s) FROM (SELECT text, count(*) AS n, sum(k) AS s FROM " + wide +
 		" GROUP BY text)",
-	"SELECT count(*), sum(r * k) FROM (SELECT k, row_number() OVER (ORDER BY k) AS r, text FROM " +
-		wide + ") WHERE text <> r::text",
+	"SELECT count(*), sum(r * k) FROM (SELECT k, row_number() OVER (ORDER BY k, text) AS r FROM " +
+		wide + ")",
 	"SELECT count(*), max(text) FROM (SELECT DISTINCT text, k FROM " + wide + ")",
 	"SELECT k, text FROM " + wide + " ORDER BY k, text LIMIT 3 OFFSET 50000",
 	"SELECT count(DISTINCT text) FROM " + wide,
