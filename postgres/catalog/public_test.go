@@ -106,7 +106,7 @@ func TestManyContractTables(t *testing.T) {
 	}
 }
 
-// TestPlannerMemory: what SQLite needs to flatten a query of the catalog is counted.
+// TestPlannerMemory: merging these queries into one would exceed any memory.
 func TestPlannerMemory(t *testing.T) {
 	testenv.Slow(t)
 	text := "WITH a0 AS (SELECT relname x FROM pg_class)"
@@ -114,8 +114,8 @@ func TestPlannerMemory(t *testing.T) {
 		text += fmt.Sprintf(", a%d AS (SELECT coalesce(x, x, x, x) x FROM a%d)", i+1, i)
 	}
 	c := mustNew(t, testSchema)
-	_, err := c.Query(t.Context(), &Session{}, Query{Text: text + " SELECT x FROM a30"})
-	if err == nil || !strings.Contains(err.Error(), "needs more memory") {
-		t.Errorf("got %v, want an error about memory", err)
+	got := ask(c, dialect.New(testSchema), text+" SELECT upper(x) FROM a30 WHERE x = 'pg_class'")
+	if !strings.Contains(got, "\nPG_CLASS") {
+		t.Errorf("got %s", got)
 	}
 }

@@ -62,7 +62,9 @@ func (c *compiler) early(q *tree.Query, pushed []*tree.Expr) []*tree.Expr {
 	list, _ := partition(conjuncts(nil, s.Having), c.canMove)
 	for _, e := range pushed {
 		e = inResults(s, e)
-		if c.factsOf(e).isPure() && !c.hasSubquery(e) && (s.Grouped || vector.CannotFail(e)) &&
+		f := c.factsOf(e)
+		if f.size <= mergedSizeMax && f.isPure() && !c.hasSubquery(e) &&
+			(s.Grouped || vector.CannotFail(e)) &&
 			every(partitions, func(keys []*tree.Expr) bool { return c.dependsOn(keys, e) }) {
 			list = append(list, e)
 		}
