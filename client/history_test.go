@@ -184,8 +184,10 @@ func TestOnlyTheSameCertificateIsRemembered(t *testing.T) {
 	var proofs recentProofs
 	good, other := &juno.QuorumCertificate{Votes: make([]juno.SignedVote, 1)}, errors.New("checked")
 	pass, fail := func() error { return nil }, func() error { return other }
-	if proofs.check(good, fail) == nil || proofs.check(good, fail) == nil {
-		t.Error("a certificate that has failed is remembered")
+	for range 2 {
+		if proofs.check(good, fail) == nil {
+			t.Error("a certificate that has failed is remembered")
+		}
 	}
 	if proofs.check(good, pass) != nil || proofs.check(good, fail) != nil {
 		t.Error("a certificate that has passed is checked again")

@@ -115,7 +115,7 @@ type liteRows struct {
 	handle uintptr
 }
 
-// query starts a statement, which the caller closes, also after an error.
+// query starts a statement, which the caller closes.
 func (c *conn) query(text string, args []types.Value) (liteRows, error) {
 	s, rc := liteRows{c, text, c.idle[text]}, int32(lite.SQLITE_OK)
 	c.idle[text] = 0
@@ -129,7 +129,11 @@ func (c *conn) query(text string, args []types.Value) (liteRows, error) {
 	for i := 0; i < len(args) && rc == lite.SQLITE_OK; i++ {
 		rc = s.bind(int32(i+1), &args[i])
 	}
-	return s, c.errorOf(rc)
+	err := c.errorOf(rc)
+	if err != nil {
+		s.Close()
+	}
+	return s, err
 }
 
 func (s *liteRows) bind(n int32, v *types.Value) int32 {

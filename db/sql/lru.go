@@ -40,11 +40,3 @@ func (l *lru[K, V]) put(key K, v V) (old V, evicted bool) {
 	delete(l.byKey, last.key)
 	return last.value, true
 }
-
-func (l *lru[K, V]) all() []V {
-	var values []V
-	for e := l.order.Front(); e != nil; e = e.Next() {
-		values = append(values, e.Value.(*lruEntry[K, V]).value)
-	}
-	return values
-}

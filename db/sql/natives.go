@@ -82,11 +82,11 @@ func (r *run) liteFunction(name string) types.Scalar {
 			text, marks = liteCall(name, args)
 		}
 		rows, err := r.conn.query(text, args)
-		defer rows.Close()
-		if err == nil {
-			_, err = rows.Next()
-		}
 		if err != nil {
+			return none, err
+		}
+		defer rows.Close()
+		if _, err := rows.Next(); err != nil {
 			return none, err
 		}
 		return rows.Cell(0)

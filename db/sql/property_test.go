@@ -367,11 +367,11 @@ func TestPrecedence(t *testing.T) {
 // rawValue runs a text on SQLite as it is.
 func rawValue(c *conn, text string) (string, error) {
 	rows, err := c.query(text, nil)
-	defer rows.Close()
-	if err == nil {
-		_, err = rows.Next()
-	}
 	if err != nil {
+		return "", err
+	}
+	defer rows.Close()
+	if _, err := rows.Next(); err != nil {
 		return "", err
 	}
 	v, err := rows.Cell(0)

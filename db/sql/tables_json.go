@@ -49,7 +49,6 @@ func (r *run) openJSON(t *tableInfo, q *execute.Request) (execute.Rows, error) {
 	}
 	rows, err := r.conn.query(text, args)
 	if err != nil {
-		rows.Close()
 		return nil, err
 	}
 	return &jsonRows{rows}, nil
