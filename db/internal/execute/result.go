@@ -70,12 +70,13 @@ func (c *compiler) hasFewRows(q *tree.Query) bool {
 	return ok && n.Class == types.Integer && n.Int <= chunkRows && !q.WithTies || c.hasOneRow(q)
 }
 
+// add counts a row only once it is stored, so that a row that is refused never reaches the reader.
 func (r *Result) add(row []*value) bool {
-	r.rows++
 	if r.held.used >= batchBytesMax {
 		r.rest.of = cmp.Or(r.rest.of, r.machine.newSpool())
 		r.rest.of.add(row)
 		r.rest = r.rest.of.all()
+		r.rows++
 		return true
 	}
 	bytes := valueBytes
@@ -83,6 +84,7 @@ func (r *Result) add(row []*value) bool {
 		r.cells, bytes = append(r.cells, *s), bytes+valueBytes+s.size()
 	}
 	r.held.charge(bytes)
+	r.rows++
 	looksAtClock := r.rows&(r.rows-1) == 0
 	if !r.short && (r.prompt || r.held.used >= batchBytesMax ||
 		looksAtClock && time.Since(r.began) > batchTimeMax) {
