@@ -12,7 +12,8 @@ import (
 )
 
 // short are tables that do not grow with the log.
-var short = strings.Fields("columns currencies functions imports keys modules settings tables")
+var short = strings.Fields(`columns currencies denied evidence functions imports keys modules
+	settings tables`)
 
 // derived matches the subqueries and the lists of values in a plan.
 var derived = regexp.MustCompile(`^([a-dmr]|.*CONSTANT ROWS?|.*VALUES CLAUSE)$`)
