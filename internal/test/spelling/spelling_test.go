@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/query"
 	"juno/internal/test/testenv"
 )
 
@@ -83,6 +84,8 @@ func (l *lane) send(n int, p payment, by way) verdict {
 	}
 	if v.code != "error" {
 		v.message = location.ReplaceAllString(strings.ReplaceAll(v.message, l.prefix, "@"), "")
+		// Only a front end that has no place for a hint appends the caution.
+		v.message = strings.TrimSuffix(v.message, " ("+query.Caution(v.code, v.message)+")")
 	}
 	return v
 }
