@@ -260,6 +260,45 @@ func TestStoredSidesKeepErrors(t *testing.T) {
 	}
 }
 
+// A subquery that has failed for a row which the join drops still answers for the later rows.
+func TestSubqueriesRunAgainAfterAnError(t *testing.T) {
+	l, _, _ := countedLedger(t, auditBooks(0, 60))
+	engines := eagerEngines(t, l)
+	const (
+		with = "WITH s(n) AS (SELECT * FROM generate_series(1, 20)) SELECT a.n FROM s a "
+		// x has rows that depend on a.n, and its fifth fails for 15.
+		x = "(SELECT b.n * a.n % 7 + 0 / (b.n * a.n - 75 + (a.n - 15) * 99) AS v FROM s b) x"
+	)
+	for _, subquery := range []string{
+		"SELECT b.n FROM s b WHERE b.n = a.n OR a.n = 15",
+		"SELECT sum(v) FROM " + x,
+		"SELECT v FROM " + x + " ORDER BY v DESC LIMIT 1 OFFSET 3",
+		"SELECT count(*) FROM (SELECT DISTINCT v + a.n FROM " + x + ") y",
+		"SELECT count(*) FROM (SELECT DISTINCT ON (1) v + a.n FROM " + x + ") y",
+		"SELECT count(*) FROM (SELECT v + a.n FROM " + x + " UNION SELECT 1) y",
+		"SELECT max(w) FROM (SELECT sum(v) OVER (ORDER BY v) AS w FROM " + x + ") y",
+		"SELECT max(w) FROM (SELECT sum(v) OVER () AS w FROM " + x + ") y",
+		"SELECT sum(w + 0 / (a.n - 15)) FROM (SELECT count(DISTINCT b.n) + count(*) AS w " +
+			"FROM s b WHERE b.n <= a.n GROUP BY b.n % 2) y",
+		"WITH m AS MATERIALIZED (SELECT v FROM " + x + ") SELECT sum(v) FROM m",
+		"SELECT count(*) FROM s d LEFT JOIN (SELECT v FROM " + x + " LIMIT 19) y ON v = d.n",
+		"SELECT count(*) FROM s d WHERE d.n < a.n AND " +
+			"(a.n <> 15 OR d.n IN (SELECT 9 / (n - 5) FROM s))",
+		"SELECT sum(p.log_index + 0 / (a.n - 15)) FROM postings p WHERE p.log_index % 21 = a.n",
+	} {
+		text := with + fmt.Sprintf("CROSS JOIN s c WHERE c.n = 1 AND (%s) = "+
+			"CASE WHEN a.n <> 15 THEN (%[1]s) ELSE 0 END", subquery)
+		for _, e := range engines {
+			if got := query(t, e.fast, text+" AND a.n + c.n <> 16"); len(got) != 19 {
+				t.Errorf("%s: got %q, want all numbers but 15", subquery, got)
+			}
+			if e.check(t.Context(), t, text, "") == nil {
+				t.Errorf("%s: no error for a row that meets all other conditions", subquery)
+			}
+		}
+	}
+}
+
 func TestStoredSidesKeepOrder(t *testing.T) {
 	l, _, _ := countedLedger(t, auditBooks(0, 60))
 	e := eagerEngines(t, l)[1] // which computes no fragments

@@ -5,15 +5,17 @@ import (
 	"juno/internal/sql/types"
 )
 
-// once computes a value when it is first needed.
+// once computes a value, or its error, when it is first needed.
 func once(compute eval) eval {
 	var v value
+	var err error
 	known := false
 	return func() value {
 		if !known {
-			v, known = compute(), true
+			v, err = attempt(compute)
+			known = true
 		}
-		return v
+		return must(v, err)
 	}
 }
 
@@ -97,5 +99,18 @@ func (c *compiler) watch(f *facts) (changed func() bool) {
 			}
 		}
 		return changed
+	}
+}
+
+// refresher returns a function that stores some rows again if they may have changed. Until then it
+// repeats the error of the last attempt, so that nobody reads a part of the rows.
+func (c *compiler) refresher(f *facts, store step) (refresh func()) {
+	changed := c.watch(f)
+	var err error
+	return func() {
+		if changed() {
+			_, err = attempt(store)
+		}
+		check(err)
 	}
 }

@@ -49,6 +49,7 @@ func (c *compiler) distinct(keys []*tree.Expr, slots []*value, input producer) p
 			overflow = 0
 			seen.reset()
 			byKeys.reset()
+			byArrival.reset()
 			more := run()
 			seen.reset()
 			byKeys.drain(firstOfEach(byKeys.keys, func(row []value) bool {
@@ -75,6 +76,7 @@ func (c *compiler) distinctOn(slots []*value, on, order []sortKey, input produce
 			return true
 		})
 		return func() bool {
+			rows.reset()
 			run()
 			return rows.drain(firstOfEach(keys[:len(on)], func(row []value) bool {
 				load(slots, row)

@@ -11,12 +11,13 @@ import (
 
 // Whether a condition such as memo::int > 0 is computed for a row depends on indexes and on the
 // order of the joins. So its error is put off, and counts only if the row meets all other
-// conditions.
+// conditions. The error may interrupt a subquery, so every operator must be able to start again.
 
-// mayFail reports whether an expression calls a function that can fail for some rows.
+// mayFail reports whether an expression has a call or a subquery that can fail for some rows.
 func (c *compiler) mayFail(e *tree.Expr) bool {
 	f := c.factsOf(e)
-	return f.has(hasCall) && f.isPure() && len(f.columns) > 0 && !vector.CannotFail(e)
+	return f.has(hasCall|hasCorrelatedQuery) && f.isPure() && len(f.columns) > 0 &&
+		!vector.CannotFail(e)
 }
 
 // unknown is the value of an expression whose error was put off. As a condition it is true.
@@ -32,15 +33,13 @@ func (c *compiler) tolerant(e *tree.Expr) eval {
 	}
 	compute := c.expr(e)
 	return func() value {
-		nesting := c.nesting
 		v, err := attempt(compute)
 		if err == nil {
 			return v
 		}
-		// The classes from 53 on are about resources, cancellation and damage. An error within a
-		// subquery has left its operators half done.
+		// The classes from 53 on are about resources, cancellation and damage.
 		q, ok := errors.AsType[*juno.QueryError](err)
-		if !ok || q.Code >= "53" || c.nesting != nesting {
+		if !ok || q.Code >= "53" {
 			check(err)
 		}
 		c.tolerated = true
@@ -63,7 +62,7 @@ func (c *compiler) tolerantEquality(e *tree.Expr) eval {
 	}
 }
 
-func attempt(compute eval) (v value, err error) {
+func attempt[T any](compute func() T) (v T, err error) {
 	defer catch(&err)
 	return compute(), nil
 }

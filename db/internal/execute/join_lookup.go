@@ -70,11 +70,11 @@ func (c *compiler) addLookups(j *join, own, outer []*tree.Expr, keys []key) {
 
 // adapt finds the candidates for an outer row by the cheapest means.
 func (j *join) adapt() bool {
-	if j.changed() {
+	if j.changed() || j.interrupted {
 		j.building.close()
 		j.hashed.reset()
 		j.merge.stop()
-		j.spent, j.building.cost = 0, 0
+		j.spent, j.building.cost, j.interrupted = 0, 0, false
 		if j.atOnce {
 			j.spent = prohibitive
 		}
@@ -134,16 +134,17 @@ func (j *join) build() bool {
 		r.Held = !j.atOnce // no lookup has reported a lack of history
 		rows.open(r)
 	}
-	rows.pauseAt = buildPace * j.spent
+	rows.pauseAt, j.interrupted = buildPace*j.spent, true
 	for rows.next() {
 		j.add()
 		if j.diskError != nil && j.hashed.pending.runs != nil { // lookups need no disk
 			rows.close()
 			j.hashed.reset()
-			j.patience = never
+			j.patience, j.interrupted = never, false
 			return false
 		}
 	}
+	j.interrupted = false
 	if rows.isOpen() {
 		return false
 	}

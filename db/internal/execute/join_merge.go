@@ -103,7 +103,9 @@ func (m *merge) hashEntry(rows int) {
 
 func (m *merge) probe(index int64) bool {
 	if index != m.loaded {
+		m.interrupted = true
 		m.loadEntry(index)
+		m.interrupted = false
 	}
 	more, width := true, len(m.slots)
 	if len(m.heads) > 0 {

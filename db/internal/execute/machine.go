@@ -55,8 +55,6 @@ type machine struct {
 	onProgress func()
 	// tolerated says that the error of a condition was put off (filter.go).
 	tolerated bool
-	// nesting counts the subqueries that are running.
-	nesting int
 	// general is the memory that lasts until the end, and keeper that of the running function.
 	general memory
 	keeper  *memory

@@ -11,16 +11,20 @@ type materialized struct {
 	rows *spool
 	// slots are the columns that some reader needs; the others are nil.
 	slots   []*value
-	fill    step
-	changed func() bool
+	refresh func()
 }
 
 // complete compiles the computation of the rows, after all their readers.
 func (c *compiler) complete(m *materialized, f *facts, input producer) {
 	defer c.repeating(false)()
 	slots := appendUsed(nil, m.slots)
-	m.rows, m.changed = c.newSpool(), c.watch(f)
-	m.fill = input(func() bool {
+	var add step
+	m.rows = c.newSpool()
+	m.refresh = c.refresher(f, func() bool {
+		m.rows.reset()
+		return add()
+	})
+	add = input(func() bool {
 		m.rows.add(slots)
 		return true
 	})
@@ -88,9 +92,6 @@ func (c *compiler) materialize(t *side, conditions []*tree.Expr) (end func()) {
 
 // replay loads the rows into some slots, and computes them first if need be.
 func (m *materialized) replay(slots []*value, next step) bool {
-	if m.changed() {
-		m.rows.reset()
-		m.fill()
-	}
+	m.refresh()
 	return m.rows.replay(slots, next)
 }

@@ -55,13 +55,7 @@ func (c *compiler) inner(q *tree.Query, row []value, next step) step {
 	defer c.repeating(false)()
 	out := make([]*value, len(q.Columns))
 	copy(out, slotsIn(row))
-	run := c.query(q, out, nil, next)
-	return func() bool {
-		c.nesting++
-		more := run()
-		c.nesting--
-		return more
-	}
+	return c.query(q, out, nil, next)
 }
 
 // repeating sets compiler.repeated until the result is called.
@@ -128,12 +122,14 @@ func (c *compiler) membership(e *tree.Expr) eval {
 		return c.cached(c.factsOf(e), find)
 	}
 	table, withNull := c.newHashTable(slotsIn(row)), c.newSpool()
-	build := c.hashRows(e.Query, row, collations, table, withNull)
+	add := c.hashRows(e.Query, row, collations, table, withNull)
+	build := c.refresher(constantFacts, func() bool {
+		add()
+		table.seal()
+		return true
+	})
 	search = func() bool {
-		if !table.sealed() {
-			build()
-			table.seal()
-		}
+		build()
 		if slices.Contains(sought, value{}) {
 			return table.each(differs) && withNull.replay(table.slots, differs)
 		}

@@ -83,19 +83,18 @@ func compareWithRelease(
 		}
 		writing := seed%7 == 1 && !unfitForWrites.MatchString(text)
 		text = settings + " FOR " + text
-		got, want, verdict := ours(text, writing), theirs(text, writing), ""
-		switch {
-		case want.code != "" && got.code == "":
-			verdict = "newly answered"
-		case want.code != "" && got.code != "XX000":
-			verdict = "refused by both"
-		case same(got, want, true):
-			verdict = "the same"
-		case !strings.HasSuffix(text, orderedMark) && same(got, want, false):
-			verdict = "in another order"
-		default:
-			verdict = "different"
-			t.Errorf("seed %d: %s\n got %s\nwant %s", seed, text, got.from(want), want.from(got))
+		got, want := ours(text, writing), theirs(text, writing)
+		verdict := verdictOf(text, got, want)
+		if verdict == "different" {
+			text = determined(text)
+			got, want = ours(text, writing), theirs(text, writing)
+			// The release refuses a forbidden table too, unless its join ends before that table.
+			if verdictOf(text, got, want) != "different" || seed%7 == 0 && got.code == "42501" {
+				verdict = "decided by the plan"
+			} else {
+				t.Errorf("seed %d: %s\n got %s\nwant %s", seed, text,
+					got.from(want), want.from(got))
+			}
 		}
 		counts[verdict]++
 	}
@@ -103,6 +102,40 @@ func compareWithRelease(
 	if counts["the same"] < n {
 		t.Error("fewer than half of the statements have the same rows in the same order")
 	}
+	if counts["decided by the plan"] > 10+n/50 {
+		t.Error("the plan decides the result of more than 1 % of the statements")
+	}
+}
+
+func verdictOf(text string, got, want outcome) string {
+	switch {
+	case want.code != "" && got.code == "":
+		return "newly answered"
+	case want.code != "" && got.code != "XX000":
+		return "refused by both"
+	case same(got, want, true):
+		return "the same"
+	case !strings.HasSuffix(text, orderedMark) && same(got, want, false):
+		return "in another order"
+	}
+	return "different"
+}
+
+var (
+	anyRows  = regexp.MustCompile(`DISTINCT ON \(2\) | LIMIT (100|3000)\b`)
+	anyFirst = regexp.MustCompile(`( ORDER BY \S+( DESC)?)? LIMIT 1\)`)
+	// Release 0.6.0 wrongly finds no rows if WHERE sets the moment of the right side.
+	momentOfRight = regexp.MustCompile(`LEFT (JOIN .* WHERE .*t\d\.as_of)`)
+)
+
+// determined rewrites the parts of a generated join for which SQL allows several results.
+func determined(text string) string {
+	text = strings.ReplaceAll(text, "row_number() OVER () % 2", "1")
+	text = anyFirst.ReplaceAllString(anyRows.ReplaceAllString(text, ""), " ORDER BY 1 LIMIT 1)")
+	for momentOfRight.MatchString(text) {
+		text = momentOfRight.ReplaceAllString(text, "$1")
+	}
+	return text
 }
 
 // ledgerWith returns the directory of a closed ledger that has applied some commands.
