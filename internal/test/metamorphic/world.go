@@ -182,6 +182,13 @@ func (w *world) stop(n *node) {
 
 // whileStopped calls f between a node's stop and its next start.
 func (w *world) whileStopped(n *node, f func()) {
+	// A node in CometBFT's block sync does not vote, so the stop would be a second fault. It also
+	// drops the blocks of a peer that leaves, and asks for them again only after 30 seconds.
+	for _, other := range w.running() {
+		if w.engine != nil && other != n {
+			await(other.path+" to vote", func() bool { return !other.Status().Recalling })
+		}
+	}
 	w.stop(n)
 	f()
 	w.start(n)
