@@ -5,9 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"juno/internal/command/deal"
-
 	"juno"
+	"juno/internal/command/deal"
 )
 
 // Report is what a receipt proves, no more. Verified says whether that is all that the receipt

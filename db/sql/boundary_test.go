@@ -6,11 +6,10 @@ import (
 	"testing/synctest"
 	"time"
 
-	"juno/internal/sql/types"
-
 	"juno"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/resolve"
+	"juno/internal/sql/types"
 )
 
 func TestExponentBoundary(t *testing.T) {

@@ -10,10 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"juno/internal/sql/resolve"
-
 	"juno"
 	"juno/internal/sql/builtin"
+	"juno/internal/sql/resolve"
 	"juno/internal/sql/types"
 	"juno/internal/test/testenv"
 )

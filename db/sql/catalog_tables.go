@@ -5,7 +5,6 @@ import (
 	"sync"
 
 	"juno/db/internal/execute"
-
 	"juno/internal/sql/pgcatalog"
 	"juno/internal/sql/schema"
 	"juno/internal/sql/types"

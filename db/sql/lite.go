@@ -5,14 +5,13 @@ import (
 	"strings"
 	"unsafe"
 
-	"juno/db/internal/execute"
-	"juno/internal/sql/types"
-
-	"juno/internal/sql/heap"
-	"juno/internal/sys/budget"
-
 	"modernc.org/libc"
 	lite "modernc.org/sqlite/lib"
+
+	"juno/db/internal/execute"
+	"juno/internal/sql/heap"
+	"juno/internal/sql/types"
+	"juno/internal/sys/budget"
 )
 
 // This file is the only place that knows how Go talks to the translated C of SQLite: its memory

@@ -11,9 +11,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"juno/internal/sql/types"
-
 	"juno/db/internal/vector"
+	"juno/internal/sql/types"
 )
 
 // LIKE, ILIKE, GLOB and REGEXP. The time of each grows with the pattern times the text, so each

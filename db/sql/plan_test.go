@@ -7,10 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"juno/internal/sql/resolve"
-
 	"juno"
 	"juno/internal/sql/parse"
+	"juno/internal/sql/resolve"
 	"juno/internal/test/testenv"
 )
 

@@ -8,12 +8,11 @@ import (
 	"strings"
 	"testing"
 
-	"juno/internal/sql/tree"
-
 	"pgregory.net/rapid"
 
 	"juno"
 	"juno/internal/sql/numbers"
+	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 	"juno/internal/test/testenv"
 )

@@ -8,9 +8,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"juno/internal/sql/types"
-
 	"juno"
+	"juno/internal/sql/types"
 )
 
 // balanceFunc is balance(account [, index [, currency]]); NULL where there is no such account.

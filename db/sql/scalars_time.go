@@ -4,9 +4,8 @@ import (
 	"cmp"
 	"fmt"
 
-	"juno/internal/sql/types"
-
 	"juno"
+	"juno/internal/sql/types"
 )
 
 func (a arguments) instant(i int) (instant, error) {

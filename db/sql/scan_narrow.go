@@ -4,11 +4,10 @@ import (
 	"cmp"
 	"math"
 
+	"juno"
 	"juno/db/internal/execute"
 	"juno/internal/sql/native"
 	"juno/internal/sql/types"
-
-	"juno"
 )
 
 // scanOf returns what the bounds of a request leave of a table.

@@ -3,10 +3,9 @@ package sql
 import (
 	"strings"
 
-	"juno/db/internal/execute"
-
 	"juno"
 	"juno/db/internal/books"
+	"juno/db/internal/execute"
 )
 
 // orderedRows reads the scan of a page one reference at a time.

@@ -5,10 +5,9 @@ import (
 	"strings"
 	"sync"
 
-	"juno/db/internal/execute"
-
 	"juno"
 	"juno/db/internal/books"
+	"juno/db/internal/execute"
 )
 
 // asOfColumn is the hidden column of every table of the ledger that says at which log index it is

@@ -10,10 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"juno/internal/sql/resolve"
-
 	"juno"
 	"juno/internal/sql/parse"
+	"juno/internal/sql/resolve"
 	"juno/internal/sys/budget"
 	"juno/internal/test/testenv"
 	"juno/internal/test/worstcase"

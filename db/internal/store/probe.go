@@ -25,9 +25,6 @@ func (s *Store) SuspectLoss() { s.audit.doubt = doubt{unaudited: true, skippedTa
 // ExpireRoom makes the next write ask the disk for its free space.
 func (s *Store) ExpireRoom() { s.plenty.Store(new(time.Time)) }
 
-// AwaitBackground waits for the end of the verification in the background.
-func (s *Store) AwaitBackground() { s.verifier.background.Wait() }
-
 // AwaitFiles waits until no sorted file is being written. No entry may be projected
 // meanwhile.
 func (s *Store) AwaitFiles() {

@@ -126,8 +126,7 @@ func (w *Writer) Record(r juno.Record) error {
 	case juno.RecordEpoch:
 	default:
 		return fmt.Errorf("%s record of entry %d: an export holds proofs and ends of epochs",
-			r.Kind,
-			r.Index)
+			r.Kind, r.Index)
 	}
 	w.batch.Records = append(w.batch.Records, r)
 	return nil

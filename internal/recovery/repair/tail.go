@@ -74,7 +74,7 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 }
 
 // acceptWriters records who wrote the staged entries. Those of another writer come only from a
-// Source that an operator has named.
+// source that an operator has named.
 func (r *Repairer) acceptWriters(
 	ctx context.Context, x *intake.Extension, had juno.Pos, sources []*salvage.Source,
 ) error {
@@ -118,7 +118,7 @@ func (r *Repairer) chooseTail(
 
 // stageTail verifies the chain and the certificates of what sources have after a log, which may be
 // nil. They must lead to had, a position that may be zero, in the log, or without its hash. If a
-// Source tells of later entries that none has, that is a *salvage.Gap.
+// source tells of later entries that none has, that is a *salvage.Gap.
 func (r *Repairer) stageTail(
 	ctx context.Context, log *wal.Log, had juno.Pos, sources []*salvage.Source,
 ) (*intake.Extension, error) {

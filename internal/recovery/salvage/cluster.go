@@ -9,9 +9,8 @@ import (
 	"slices"
 	"time"
 
-	"juno/internal/storage/relay"
-
 	"juno"
+	"juno/internal/storage/relay"
 )
 
 // Cluster is the part of a client.Client that a restore needs.

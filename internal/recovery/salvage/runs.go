@@ -4,10 +4,9 @@ import (
 	"context"
 	"slices"
 
+	"juno"
 	"juno/internal/storage/relay"
 	"juno/internal/storage/walport"
-
-	"juno"
 )
 
 // RunsAfter passes the entries that continue a position to adopt, as far as the source has them

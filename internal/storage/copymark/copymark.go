@@ -13,7 +13,6 @@ import (
 	"path/filepath"
 
 	"juno"
-
 	"juno/vfs"
 )
 
