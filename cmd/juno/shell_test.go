@@ -202,7 +202,7 @@ func TestLargeFileJoins(t *testing.T) {
 	for _, on := range []string{"l.ref = t.reference", "l.day = t.date", "l.amount = t.amount"} {
 		plan := run(t, nil, "juno", "shell", "books", "-c", "EXPLAIN SELECT 1 FROM transfers t "+
 			"WHERE source = 'x' AND NOT EXISTS (SELECT 1 FROM read_csv('list.csv') l WHERE "+on+")")
-		if !strings.Contains(plan, "SEARCH l USING AUTOMATIC") {
+		if !strings.Contains(plan, "HASH JOIN") {
 			t.Errorf("%s scans the file for each row:\n%s", on, plan)
 		}
 	}
