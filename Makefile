@@ -287,9 +287,9 @@ check-release: ## all suites but the nightly ones
 	@$(CHECK) release
 
 # The sizes are in the environment, so that the command line overrides them.
-check-all: ## all suites and campaigns, on a disk, with a random SEED; CI runs it every night
+check-all: ## all suites of .ci/suites, on a disk, with a random SEED; CI runs it every night
 	@seed=$(if $(filter file,$(origin SEED)),$$((RANDOM * 32768 + RANDOM + 1)),$(SEED)); \
-	echo "to repeat this run: make check-all SEED=$$seed $(if $(JOB),JOB='$(JOB)')"; \
+	echo "to repeat this run: make check-all $(filter-out SEED=%,$(MAKEOVERRIDES)) SEED=$$seed"; \
 	TMPDIR=$${TMPDIR:-/tmp} SEED=$$seed RAPID_SEED=$$seed TEST_PRIVILEGED=required \
 	RACE_MODE=strict RECEIPTS=2000 FORGERIES=100000 QUERIES=20000 ROUNDS=4 $(CHECK) all
 

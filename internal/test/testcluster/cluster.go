@@ -42,7 +42,7 @@ func Create(t testing.TB, voters int, o datadir.Options, edits ...Edit) (paths [
 		for _, edit := range edits {
 			edit(id, p)
 		}
-		if n := NetworkOf(t); n != nil {
+		if n := findNetwork(t); n != nil {
 			n.assign(p.Address, id)
 		}
 		paths = append(paths, p.Path)

@@ -2,8 +2,11 @@ package testcluster
 
 import (
 	"context"
+	"fmt"
+	"maps"
 	"net"
 	"net/netip"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -51,11 +54,20 @@ func newNetwork() *Network {
 	return n
 }
 
+// linkOf panics for an unknown node, since a test would pass without the fault that it asks for.
+func (n *Network) linkOf(from, to juno.NodeID) link {
+	known := slices.AppendSeq([]juno.NodeID{Clients}, maps.Values(n.nodes))
+	if !slices.Contains(known, from) || !slices.Contains(known, to) {
+		panic(fmt.Sprintf("the network has no link from %s to %s", from, to))
+	}
+	return link{from, to}
+}
+
 // Delay sets how long the bytes take that one node sends to another from now on.
 func (n *Network) Delay(from, to juno.NodeID, d time.Duration) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.delays[link{from, to}] = d
+	n.delays[n.linkOf(from, to)] = d
 }
 
 // Partition cuts the links between two groups. As with TCP, nothing arrives and neither end is
@@ -65,7 +77,7 @@ func (n *Network) Partition(some, others []juno.NodeID) {
 	defer n.mu.Unlock()
 	for _, a := range some {
 		for _, b := range others {
-			for _, l := range []link{{a, b}, {b, a}} {
+			for _, l := range []link{n.linkOf(a, b), n.linkOf(b, a)} {
 				if n.cuts[l] == nil {
 					n.cuts[l] = make(chan struct{})
 				}

@@ -1,8 +1,9 @@
 // Package testcluster runs the clusters of tests.
 //
 // Inside [Run], time is virtual and the network is in memory, with delays and partitions. A timeout
-// then costs no real time, and a busy machine causes none. Disks, signatures and the transport's
-// encryption are real. The order of goroutines is not reproducible.
+// then costs only the nodes' work, up to a second of CPU time for a virtual minute, and a busy
+// machine causes none. Disks, signatures and the transport's encryption are real. The order of
+// goroutines is not reproducible.
 //
 // Outside Run, the same calls use real time and loopback sockets. That is for tests with other
 // processes, signals, Unix sockets or foreign clients, and for benchmarks.
@@ -26,7 +27,7 @@ import (
 	"juno/internal/sys/ports"
 )
 
-// Patience bounds every wait.
+// Patience bounds every wait to three minutes. To let more virtual time pass, use time.After.
 const Patience = launch.Patience
 
 // The pause between two polls grows, since some conditions start a process.
@@ -60,8 +61,18 @@ func Subtest(t *testing.T, name string, test func(*testing.T)) {
 	t.Run(name, func(t *testing.T) { Run(t, test) })
 }
 
-// NetworkOf returns the network of a test in Run, and otherwise nil.
+// NetworkOf returns the network of a test in Run.
 func NetworkOf(t testing.TB) *Network {
+	t.Helper()
+	n := findNetwork(t)
+	if n == nil {
+		t.Fatal("delays and partitions need testcluster.Run")
+	}
+	return n
+}
+
+// findNetwork returns nil for a test in real time.
+func findNetwork(t testing.TB) *Network {
 	found, _ := networks.Load(t.Name())
 	n, _ := found.(*Network)
 	return n
@@ -70,7 +81,7 @@ func NetworkOf(t testing.TB) *Network {
 // Address returns the first of count consecutive free addresses, such as "127.0.0.1:10201".
 func Address(t testing.TB, count int) string {
 	t.Helper()
-	if n := NetworkOf(t); n != nil {
+	if n := findNetwork(t); n != nil {
 		return n.reserve(count).String()
 	}
 	address, err := ports.Free(count)

@@ -13,9 +13,16 @@ import (
 // Progress is how far a node is. For example, it has committed entry 9, executed entry 8, and
 // written the certificate of entry 5.
 type Progress struct {
+	Node                 juno.NodeID
 	Committed, Certified juno.Index
 	Executed             juno.Pos
 	State                juno.Hash // after Executed
+}
+
+// String returns a line for the message of a failed Settle.
+func (p Progress) String() string {
+	return fmt.Sprintf("\n%s: committed %d, certified %d, executed %s, state %.8s", p.Node,
+		p.Committed, p.Certified, p.Executed, p.State)
 }
 
 // Ledger is *embedded.Ledger, whose own tests import this package.
@@ -31,7 +38,7 @@ type Ledger interface {
 // ProgressOf makes a ledger write its deferred certificate, and returns its progress.
 func ProgressOf[L Ledger](ctx context.Context, l L) (p Progress, err error) {
 	s := l.Status()
-	p.Committed = s.Committed.Index
+	p.Node, p.Committed = s.ID, s.Committed.Index
 	if s.Fetching > 0 || s.Applied.Index < p.Committed {
 		return p, nil // its state may be replaced at any moment
 	}

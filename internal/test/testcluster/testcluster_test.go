@@ -15,6 +15,7 @@ func TestDelayAndPartition(t *testing.T) { Run(t, testDelayAndPartition) }
 
 func testDelayAndPartition(t *testing.T) {
 	n, address := NetworkOf(t), Address(t, 1)
+	n.assign(Address(t, 1), 1)
 	n.assign(address, 2)
 	l, errListen := n.Listen(address)
 	near, err := n.Dial(t.Context(), 1, address)
@@ -38,6 +39,15 @@ func testDelayAndPartition(t *testing.T) {
 	if rest, err := io.ReadAll(far); string(rest) != "bc" || err != nil {
 		t.Errorf("after the partition: %q, %v", rest, err)
 	}
+}
+
+func TestPartitionOfUnknownNode(t *testing.T) {
+	defer func() {
+		if recover() == nil {
+			t.Error("a node that does not exist is cut off")
+		}
+	}()
+	newNetwork().Partition([]juno.NodeID{9}, []juno.NodeID{Clients})
 }
 
 func TestSettle(t *testing.T) { Run(t, testSettle) }

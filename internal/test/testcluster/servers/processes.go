@@ -100,7 +100,7 @@ func (p *Process) progress(ctx context.Context, home string) (at testcluster.Pro
 
 // Reported returns the progress of a node as a client sees it, which is without its certificate.
 func Reported(all []client.NodeStatus, id juno.NodeID) (at testcluster.Progress, err error) {
-	at.Committed = 1 // a silent node counts as behind
+	at.Node, at.Committed = id, 1 // a silent node counts as behind
 	for _, s := range all {
 		if r := &s.Report; s.Node.ID == id && s.Err == nil {
 			if r.Quarantine != "" {
