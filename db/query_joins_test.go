@@ -285,6 +285,10 @@ func TestSubqueriesRunAgainAfterAnError(t *testing.T) {
 		"SELECT count(*) FROM s d WHERE d.n < a.n AND " +
 			"(a.n <> 15 OR d.n IN (SELECT 9 / (n - 5) FROM s))",
 		"SELECT sum(p.log_index + 0 / (a.n - 15)) FROM postings p WHERE p.log_index % 21 = a.n",
+		"SELECT count(*) FROM log p WHERE p.log_index = a.n AND " +
+			"(p.log_index <> 15 OR (SELECT n FROM s) = 1)",
+		"SELECT count(*) FROM log p WHERE p.log_index BETWEEN a.n AND a.n AND " +
+			"(p.log_index <> 15 OR (SELECT n FROM s) = 1)",
 	} {
 		text := with + fmt.Sprintf("CROSS JOIN s c WHERE c.n = 1 AND (%s) = "+
 			"CASE WHEN a.n <> 15 THEN (%[1]s) ELSE 0 END", subquery)

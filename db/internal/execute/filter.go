@@ -16,8 +16,7 @@ import (
 // mayFail reports whether an expression has a call or a subquery that can fail for some rows.
 func (c *compiler) mayFail(e *tree.Expr) bool {
 	f := c.factsOf(e)
-	return f.has(hasCall|hasCorrelatedQuery) && f.isPure() && len(f.columns) > 0 &&
-		!vector.CannotFail(e)
+	return f.has(hasCall|hasQuery) && f.isPure() && len(f.columns) > 0 && !vector.CannotFail(e)
 }
 
 // unknown is the value of an expression whose error was put off. As a condition it is true.

@@ -123,10 +123,10 @@ func (c *compiler) membership(e *tree.Expr) eval {
 	}
 	table, withNull := c.newHashTable(slotsIn(row)), c.newSpool()
 	add := c.hashRows(e.Query, row, collations, table, withNull)
-	build := c.refresher(constantFacts, func() bool {
+	build := once(func() value {
 		add()
 		table.seal()
-		return true
+		return value{}
 	})
 	search = func() bool {
 		build()
