@@ -36,7 +36,8 @@ func TestAgainstRelease(t *testing.T) {
 	both["outermost"] = both["any"]
 	t.Run("expressions", func(t *testing.T) {
 		commands := strings.Split(string(text), "\n")[:90]
-		compareWithRelease(t, commands, *queries-*queries/20,
+		unchanged := func(text string) string { return text }
+		compareWithRelease(t, commands, *queries-*queries/20, unchanged,
 			func(seed uint64, side string) string {
 				if seed%5 == 0 {
 					return spell(both.query(seed), side)
@@ -47,7 +48,7 @@ func TestAgainstRelease(t *testing.T) {
 	t.Run("joins", func(t *testing.T) {
 		books := audit.Books{Seed: *firstSeed, Entries: 30, Holds: true}
 		commands := append(books.Commands(), audit.JoinedCommands()...)
-		compareWithRelease(t, commands, *queries/20, func(seed uint64, _ string) string {
+		compareWithRelease(t, commands, *queries/20, determined, func(seed uint64, _ string) string {
 			if seed%5 == 0 {
 				return books.Queries(seed, len(audit.Shapes))[seed/5%uint64(len(audit.Shapes))].Text
 			}
@@ -68,7 +69,8 @@ const (
 )
 
 func compareWithRelease(
-	t *testing.T, commands []string, n int, generate func(seed uint64, side string) string,
+	t *testing.T, commands []string, n int, determine func(text string) string,
+	generate func(seed uint64, side string) string,
 ) {
 	released, current, _ := strings.Cut(*programs, ",")
 	dir := ledgerWith(t, commands)
@@ -85,16 +87,14 @@ func compareWithRelease(
 		text = settings + " FOR " + text
 		got, want := ours(text, writing), theirs(text, writing)
 		verdict := verdictOf(text, got, want)
-		if verdict == "different" {
-			text = determined(text)
-			got, want = ours(text, writing), theirs(text, writing)
-			// The release refuses a forbidden table too, unless its join ends before that table.
-			if verdictOf(text, got, want) != "different" || seed%7 == 0 && got.code == "42501" {
+		if other := determine(text); verdict == "different" && other != text {
+			got, want := ours(other, writing), theirs(other, writing)
+			if got.code == want.code && verdictOf(other, got, want) != "different" {
 				verdict = "decided by the plan"
-			} else {
-				t.Errorf("seed %d: %s\n got %s\nwant %s", seed, text,
-					got.from(want), want.from(got))
 			}
+		}
+		if verdict == "different" {
+			t.Errorf("seed %d: %s\n got %s\nwant %s", seed, text, got.from(want), want.from(got))
 		}
 		counts[verdict]++
 	}
@@ -102,8 +102,8 @@ func compareWithRelease(
 	if counts["the same"] < n {
 		t.Error("fewer than half of the statements have the same rows in the same order")
 	}
-	if counts["decided by the plan"] > 10+n/50 {
-		t.Error("the plan decides the result of more than 1 % of the statements")
+	if got, limit := counts["decided by the plan"], 5+n/100; got > limit {
+		t.Errorf("the plan decides the result of %d statements, want at most %d", got, limit)
 	}
 }
 
@@ -117,6 +117,9 @@ func verdictOf(text string, got, want outcome) string {
 		return "the same"
 	case !strings.HasSuffix(text, orderedMark) && same(got, want, false):
 		return "in another order"
+	case got.code == "42501" && len(want.rows) == 0 && strings.Contains(text, someAccounts):
+		// The release refuses a forbidden table too, unless its join ends before that table.
+		return "decided by the plan"
 	}
 	return "different"
 }
