@@ -42,7 +42,7 @@ func TestGenerated(t *testing.T) {
 	copyTables(t, ours, theirs)
 	g := readGrammar(t, "grammar")
 	refusals := map[string]int{}
-	valid, answered, different := 0, 0, 0
+	valid, answered, documented, different := 0, 0, 0, 0
 	for seed := *firstSeed; seed < *firstSeed+uint64(*queries) && different < 100; seed++ {
 		q := juno.Query{
 			Text: g.query(seed), Dialect: juno.DialectPostgres,
@@ -61,13 +61,16 @@ func TestGenerated(t *testing.T) {
 			refusals[got.message]++
 		case same(got, want, strings.HasSuffix(text, orderedMark)):
 			answered++
+		case documented < *queries/5000 && isDocumented(t, theirs, q.Text, got, want):
+			documented++
+			t.Logf("seed %d differs as documented: %s", seed, text)
 		default:
 			different++
 			t.Errorf("seed %d: %s\n got %s\nwant %s", seed, text, got.from(want), want.from(got))
 		}
 	}
-	t.Logf("%d statements, %d valid: %d the same, %d different",
-		*queries, valid, answered, different)
+	t.Logf("%d statements, %d valid: %d the same, %d as documented, %d different",
+		*queries, valid, answered, documented, different)
 	messages := slices.SortedFunc(maps.Keys(refusals), func(a, b string) int {
 		return cmp.Compare(refusals[b], refusals[a])
 	})

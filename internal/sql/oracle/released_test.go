@@ -48,13 +48,14 @@ func TestAgainstRelease(t *testing.T) {
 	t.Run("joins", func(t *testing.T) {
 		books := audit.Books{Seed: *firstSeed, Entries: 30, Holds: true}
 		commands := append(books.Commands(), audit.JoinedCommands()...)
-		compareWithRelease(t, commands, *queries/20, determined, func(seed uint64, _ string) string {
+		generate := func(seed uint64, _ string) string {
 			if seed%5 == 0 {
 				return books.Queries(seed, len(audit.Shapes))[seed/5%uint64(len(audit.Shapes))].Text
 			}
 			_, text, _ := strings.Cut(audit.Join(rand.New(rand.NewSource(int64(seed)))), " FOR ")
 			return text
-		})
+		}
+		compareWithRelease(t, commands, *queries/20, determined, generate)
 	})
 }
 
