@@ -303,6 +303,62 @@ func TestSubqueriesRunAgainAfterAnError(t *testing.T) {
 	}
 }
 
+// A reader's condition protects the results and joins of its subquery from a row that it drops.
+func TestConditionsGuardSubqueries(t *testing.T) {
+	l, _, _ := countedLedger(t, auditBooks(0, 60))
+	const (
+		with  = "WITH s(n) AS (SELECT n * 1.0 FROM generate_series(0, 4) g(n)) SELECT * FROM "
+		ratio = "SELECT n, 1 / n AS r FROM s"
+		pair  = "(SELECT 1 AS n) o LEFT JOIN (s x LEFT JOIN s y ON y.n = 1 / x.n) ON "
+	)
+	engines := eagerEngines(t, l)
+	for _, from := range []string{
+		"(SELECT sum(n) AS n, 1 / sum(n) FROM s GROUP BY s.n) x WHERE %s",
+		"(SELECT max(n) OVER (ORDER BY n) AS n, 1 / n FROM s) x WHERE %s",
+		"(" + ratio + " GROUP BY 1) x WHERE r > 0 AND %s",
+		"(" + ratio + " ORDER BY 2) x WHERE %s",
+		"(" + ratio + " WHERE n > 2 UNION ALL " + ratio + " WHERE n < 3) x WHERE %s",
+		"s JOIN (" + ratio + " GROUP BY 1) x USING (n) WHERE (%s OR x.n IN (SELECT 9))",
+		"(SELECT * FROM (" + ratio + " GROUP BY 1) y) x WHERE %s",
+		pair + "%s",
+		pair + "%s AND (sign(x.n) = o.n OR y.n = o.n)",
+	} {
+		for _, e := range engines {
+			if got := query(t, e.fast, with+fmt.Sprintf(from, "x.n <> 0")); len(got) != 4 {
+				t.Errorf("%s: got %q, want the numbers from 1 to 4", from, got)
+			}
+			if e.check(t.Context(), t, with+fmt.Sprintf(from, "x.n <> 1"), "") == nil {
+				t.Errorf("%s: no error for a row that the condition keeps", from)
+			}
+		}
+	}
+}
+
+func TestConditionsOnTheMoment(t *testing.T) {
+	l, _, _ := countedLedger(t, auditBooks(0, 60))
+	const from = "SELECT a.log_index FROM generate_series(1, 9) s(n) "
+	for _, text := range []string{
+		from + "JOIN log AS OF 5 a ON a.as_of = n",
+		from + "LEFT JOIN log a ON a.log_index = n WHERE a.as_of = 5",
+	} {
+		if got := query(t, eagerEngines(t, l)[0].fast, text); len(got) != 5 {
+			t.Errorf("%s: got %q, want the first five entries", text, got)
+		}
+	}
+}
+
+func TestNullKeysReadNoTable(t *testing.T) {
+	l, _, _ := countedLedger(t, auditBooks(0, 60))
+	const text = `SET STATEMENT scope = '"assets"' FOR SELECT r.actor FROM ` +
+		"generate_series(1, 99) s(n) LEFT JOIN entry_references r " +
+		"ON r.reference = CASE WHEN n < 0 THEN 'x' END"
+	for _, e := range eagerEngines(t, l) {
+		if got := query(t, e.fast, text); len(got) != 99 {
+			t.Errorf("got %d rows, want 99", len(got))
+		}
+	}
+}
+
 func TestStoredSidesKeepOrder(t *testing.T) {
 	l, _, _ := countedLedger(t, auditBooks(0, 60))
 	e := eagerEngines(t, l)[1] // which computes no fragments

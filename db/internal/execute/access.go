@@ -24,7 +24,9 @@ func (c *compiler) access(t *side, conditions []*tree.Expr, repeated bool, next 
 	}
 	defer c.nest("MULTI-INDEX OR")()
 	if t.table == nil && t.stored == nil {
-		defer c.materialize(t, nil)()
+		own, _ := partition(conditions,
+			func(e *tree.Expr) bool { return c.isOwn(t, e) && c.canAdvance(e) })
+		defer c.materialize(t, own)()
 	}
 	parts, truth := make([]step, len(operands)), &tree.Expr{Type: types.Bool, Value: types.Int(1)}
 	for i, operand := range slices.Backward(operands) {

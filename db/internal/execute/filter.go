@@ -16,7 +16,11 @@ import (
 // mayFail reports whether an expression has a call or a subquery that can fail for some rows.
 func (c *compiler) mayFail(e *tree.Expr) bool {
 	f := c.factsOf(e)
-	return f.has(hasCall|hasQuery) && f.isPure() && len(f.columns) > 0 && !vector.CannotFail(e)
+	causes := hasCall | hasQuery
+	if e.Query != nil { // the uncorrelated query of x IN (…) fails for all rows or for none
+		causes = hasCall | hasCorrelatedQuery
+	}
+	return f.has(causes) && f.isPure() && len(f.columns) > 0 && !vector.CannotFail(e)
 }
 
 // unknown is the value of an expression whose error was put off. As a condition it is true.
@@ -30,7 +34,11 @@ func (c *compiler) tolerant(e *tree.Expr) eval {
 	if isEquality(e) {
 		return c.tolerantEquality(e)
 	}
-	compute := c.expr(e)
+	return orUnknown(c.expr(e), func(error) { c.tolerated = true })
+}
+
+// orUnknown hands an error about the data to a function, and makes the value unknown.
+func orUnknown(compute eval, putOff func(error)) eval {
 	return func() value {
 		v, err := attempt(compute)
 		if err == nil {
@@ -41,7 +49,7 @@ func (c *compiler) tolerant(e *tree.Expr) eval {
 		if !ok || q.Code >= "53" {
 			check(err)
 		}
-		c.tolerated = true
+		putOff(err)
 		return unknown
 	}
 }

@@ -61,7 +61,7 @@ func (c *compiler) rightJoin(j *tree.Join, holding []*tree.Expr, next step) step
 	t, leftSlots := c.newSide(j.Right), c.usedSlots(j.Left)
 	t.on = conjuncts(nil, j.On)
 	own, _ := partition(holding, func(e *tree.Expr) bool {
-		return c.isOwn(t, e) && c.canMove(e) && c.rejectsNull(t, e, true)
+		return c.isOwn(t, e) && c.canAdvance(e) && c.rejectsNull(t, e, true)
 	})
 	end := c.materialize(t, own)
 	var matched []uint64
@@ -107,7 +107,7 @@ func (c *compiler) stream(t *side, conditions []*tree.Expr, next step) step {
 	case s.Join != nil && (s.Join.Kind == "RIGHT" || s.Join.Kind == "FULL"):
 		return c.rightJoin(s.Join, conditions, next)
 	case s.Join != nil:
-		movable, _ := partition(conditions, c.canMove)
+		movable, _ := partition(conditions, c.canAdvance)
 		return c.joined(c.planFrom(s, movable, nil))(next)
 	}
 	defer c.nest("SCAN " + nameOf(s))()

@@ -95,6 +95,9 @@ func (j *join) adapt() bool {
 	rows := j.lookup
 	rows.cost = 0
 	rows.open(rows.request(rows.varying))
+	if !rows.isOpen() { // a key such as NULL reads nothing, and so is no reason to hash the table
+		return true
+	}
 	more := rows.each(j.next)
 	j.spent += rows.cost
 	if j.side.table.Computed {

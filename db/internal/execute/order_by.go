@@ -15,6 +15,8 @@ type output struct {
 	slots []*value
 	order []tree.Order
 	limit *limit // may be nil
+	// guards are those of a pushdown.
+	guards []func() bool
 	// sorted counts the first terms of order that the input has already, and reversed says that
 	// their ties come from a backward scan.
 	sorted   int
@@ -117,7 +119,7 @@ func (c *compiler) deliver(o *output, rows producer) producer {
 		o.limit.slots, o.limit.ties = compacted(o.slots, keys)
 		o.limit.last = make([]value, len(o.limit.slots))
 	}
-	results := producer(func(next step) step { return rows(c.project(o.exprs, o.slots, next)) })
+	results := producer(func(next step) step { return rows(c.projectGuarded(o, next)) })
 	switch {
 	case on != nil:
 		results = c.distinctOn(o.slots, on, keys, results)

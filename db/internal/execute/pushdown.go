@@ -1,6 +1,7 @@
 package execute
 
 import (
+	"cmp"
 	"slices"
 
 	"juno/db/internal/vector"
@@ -25,20 +26,67 @@ func (c *compiler) hasOneForm(column *tree.Expr) bool {
 
 // canMove reports whether a condition may be computed for other rows with equal columns.
 func (c *compiler) canMove(e *tree.Expr) bool {
-	f := c.factsOf(e)
-	return f.isPure() && !f.has(hasQuery) && every(f.columns, c.hasOneForm) && vector.CannotFail(e)
+	return every(c.factsOf(e).columns, c.hasOneForm) && c.canAdvance(e)
+}
+
+// canAdvance reports whether a condition may be computed before others that drop the row.
+func (c *compiler) canAdvance(e *tree.Expr) bool {
+	return c.factsOf(e).isPure() && vector.CannotFail(e)
+}
+
+// pushdown tells a subquery which rows its reader drops.
+type pushdown struct {
+	// conditions may be applied early. They name the columns of the subquery by OpOutput.
+	conditions []*tree.Expr
+	// guards report whether a condition drops the row in the reader's slots, whatever the values
+	// that are unknown.
+	guards []func() bool
 }
 
 // pushedInto returns the conditions that the subquery of a side may apply itself.
-func (c *compiler) pushedInto(t *side, conditions []*tree.Expr) (pushed []*tree.Expr) {
+func (c *compiler) pushedInto(t *side, conditions []*tree.Expr) (pushed pushdown) {
+	asOutput := func(e *tree.Expr) *tree.Expr {
+		return &tree.Expr{Op: tree.OpOutput, Type: e.Type, Index: e.Index}
+	}
 	for _, e := range conditions {
 		if c.isOwn(t, e) && c.canMove(e) {
-			pushed = append(pushed, replaced(e, tree.OpColumn, func(e *tree.Expr) *tree.Expr {
-				return &tree.Expr{Op: tree.OpOutput, Type: e.Type, Index: e.Index}
-			}))
+			pushed.conditions = append(pushed.conditions, replaced(e, tree.OpColumn, asOutput))
+		}
+		if f := c.factsOf(e); f.isPure() {
+			columns, holds := c.exprs(f.columns), c.tolerant(e)
+			pushed.guards = append(pushed.guards, func() bool {
+				return every(columns, func(v eval) bool { return v() != unknown }) &&
+					!holds().isTrue()
+			})
 		}
 	}
 	return pushed
+}
+
+// projectGuarded is project for a subquery. A result such as profit / revenue does not fail for a
+// row that the reader drops by revenue <> 0.
+func (c *compiler) projectGuarded(o *output, next step) step {
+	if o.guards == nil {
+		return c.project(o.exprs, o.slots, next)
+	}
+	var failure error
+	compile := func(e *tree.Expr) eval {
+		if c.inSlot(e) != nil {
+			return c.expr(e)
+		}
+		return orUnknown(c.expr(e), func(err error) { failure = cmp.Or(failure, err) })
+	}
+	return c.projectBy(compile, o.exprs, o.slots, func() bool {
+		err := failure
+		if err == nil {
+			return next()
+		}
+		failure = nil
+		if !slices.ContainsFunc(o.guards, func(drops func() bool) bool { return drops() }) {
+			check(err)
+		}
+		return true
+	})
 }
 
 // early returns the conditions of HAVING and of the reader that a SELECT can add to its WHERE,

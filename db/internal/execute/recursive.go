@@ -30,9 +30,9 @@ func (c *compiler) recursive(q *tree.Query, out []*value, next step) step {
 	}
 	var steps []step
 	for _, term := range terms {
-		steps = slices.Insert(steps, 0, c.query(term, slotsIn(made), nil, add))
+		steps = slices.Insert(steps, 0, c.query(term, slotsIn(made), pushdown{}, add))
 	}
-	expand, start := inTurn(steps), c.query(base, slotsIn(made), nil, add)
+	expand, start := inTurn(steps), c.query(base, slotsIn(made), pushdown{}, add)
 	return func() bool {
 		defer seen.reset()
 		defer waiting.reset()

@@ -54,7 +54,7 @@ func (p *Plan) Start(h *Host) (r *Result, err error) {
 	}
 	shown := appendUsed(nil, out)
 	emit := func() bool { return r.add(shown) }
-	r.run = c.query(q, out, nil, emit)
+	r.run = c.query(q, out, pushdown{}, emit)
 	if p.statement.Explain {
 		shown = []*value{new(value)}
 		r.run = c.explanation(shown[0], emit)

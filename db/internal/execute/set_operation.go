@@ -13,7 +13,7 @@ func (c *compiler) columnCollations(q *tree.Query) []*collation {
 }
 
 // setOperation compiles UNION, INTERSECT or EXCEPT. Except for UNION ALL, the rows come sorted.
-func (c *compiler) setOperation(q *tree.Query, out []*value, pushed []*tree.Expr, next step) step {
+func (c *compiler) setOperation(q *tree.Query, out []*value, pushed pushdown, next step) step {
 	op := q.SetOp
 	if op.Op == "UNION" && op.All {
 		defer c.nest("UNION ALL")()
@@ -21,6 +21,7 @@ func (c *compiler) setOperation(q *tree.Query, out []*value, pushed []*tree.Expr
 		return inTurn([]step{c.query(op.Left, out, pushed, next), right})
 	}
 	defer c.nest(op.Op)()
+	pushed.guards = nil // the operands do not write to the slots of the reader
 	out, width := completed(out), len(out)
 	rows, row := c.newSorter(width+1, ascending(c.columnCollations(q))), make([]value, width+1)
 	operand := func(q *tree.Query, number int64) step {

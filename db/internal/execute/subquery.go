@@ -55,7 +55,7 @@ func (c *compiler) inner(q *tree.Query, row []value, next step) step {
 	defer c.repeating(false)()
 	out := make([]*value, len(q.Columns))
 	copy(out, slotsIn(row))
-	return c.query(q, out, nil, next)
+	return c.query(q, out, pushdown{}, next)
 }
 
 // repeating sets compiler.repeated until the result is called.
@@ -203,7 +203,7 @@ func (c *compiler) lateral(q *tree.Query, out []*value, next step) step {
 	slots := appendUsed([]*value{new(value)}, out) // a row without columns takes a byte too
 	var rows []byte
 	held := &memory{m: c.machine}
-	run := c.query(q, out, nil, func() bool {
+	run := c.query(q, out, pushdown{}, func() bool {
 		rows = c.appendSlots(rows, slots)
 		held.charge(cap(rows) - held.used)
 		return true
