@@ -421,7 +421,7 @@ heal: setup
 
 # Compare QUERIES generated statements with PostgreSQL (make sql-differential QUERIES=200000).
 sql-differential: setup-clients
-	go test -count=1 -timeout 0 -v -run 'TestGenerated$$' ./internal/sql/oracle -queries $(QUERIES) -seed $(SEED)
+	go test -count=1 -timeout 0 -v -run 'Test(Generated|Guards)$$' ./internal/sql/oracle -queries $(QUERIES) -seed $(SEED)
 
 # Compare QUERIES generated statements in each dialect with the program of the last release.
 sql-released: setup

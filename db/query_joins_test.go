@@ -320,6 +320,10 @@ func TestConditionsGuardSubqueries(t *testing.T) {
 		"(" + ratio + " WHERE n > 2 UNION ALL " + ratio + " WHERE n < 3) x WHERE %s",
 		"s JOIN (" + ratio + " GROUP BY 1) x USING (n) WHERE (%s OR x.n IN (SELECT 9))",
 		"(SELECT * FROM (" + ratio + " GROUP BY 1) y) x WHERE %s",
+		"(SELECT * FROM (" + ratio + " GROUP BY 1) y ORDER BY n LIMIT 9) x WHERE %s",
+		"(SELECT n, sum(1 / n) FROM s GROUP BY 1) x WHERE %s",
+		"(" + ratio + " UNION " + ratio + ") x WHERE %s",
+		"(SELECT CASE WHEN %s THEN r END AS r FROM (" + ratio + " ORDER BY 1) x) y WHERE r > 0",
 		pair + "%s",
 		pair + "%s AND (sign(x.n) = o.n OR y.n = o.n)",
 	} {

@@ -58,19 +58,21 @@ func (c *compiler) cachedByColumn(column, compute eval) eval {
 	}
 }
 
-// cached remembers the results of a subquery by the columns of enclosing queries that it reads.
-func (c *compiler) cached(f *facts, compute eval) eval {
+// cached remembers the results of a subquery by the columns of enclosing queries that it reads,
+// and by any operands.
+func (c *compiler) cached(f *facts, compute eval, operands ...*value) eval {
 	switch {
 	case !f.isCorrelated():
 		return once(compute)
 	case !f.isPure():
 		return compute
 	}
-	columns, key := c.exprs(f.columns), make([]value, len(f.columns))
+	columns, key := compileAll(f.columns, c.deferred), make([]value, len(f.columns)+len(operands))
 	keys := newKeySet(&memory{m: c.machine}, make([]*collation, len(key)))
 	results, hits := matrix[value]{width: 1}, 0
 	return func() value {
 		fill(key, columns)
+		save(key[len(columns):], operands)
 		if n, _ := keys.find(key, false); n >= 0 {
 			hits++
 			return results.row(n)[0]
@@ -89,7 +91,7 @@ func (c *compiler) cached(f *facts, compute eval) eval {
 
 // watch returns a function that reports whether some rows may have changed since its last call.
 func (c *compiler) watch(f *facts) (changed func() bool) {
-	columns, last := c.exprs(f.columns), make([]value, len(f.columns))
+	columns, last := compileAll(f.columns, c.deferred), make([]value, len(f.columns))
 	first, always := true, f.has(changesUnseen) || f.has(isVolatile) && f.isCorrelated()
 	return func() (changed bool) {
 		changed, first = first || always, false

@@ -13,6 +13,8 @@ type compiler struct {
 	slots map[*tree.Source][]*value
 	level *level
 	ctes  map[*tree.CTE]*materialized
+	// uncorrelated has the uncorrelated subqueries that were compiled.
+	uncorrelated map[*tree.Query]*compiled
 	// workingRows has the row that each recursive query is expanding.
 	workingRows map[*tree.Query][]value
 	// repeated says that the query runs many times.
@@ -43,8 +45,8 @@ type level struct {
 	// groups is set while the expressions that follow GROUP BY are compiled.
 	groups        *groupSlots
 	windows, sets computed
-	// subqueries has those that were compiled, since a condition can be a bound and a key as well.
-	subqueries map[*tree.Query]compiled
+	// subqueries has the correlated subqueries that were compiled.
+	subqueries map[*tree.Query]*compiled
 }
 
 // computed has the calls whose results an operator puts into slots.

@@ -8,10 +8,12 @@ import (
 // closureBytes is about the memory of a compiled operation.
 const closureBytes = 128
 
-func (c *compiler) exprs(list []*tree.Expr) []eval {
+func (c *compiler) exprs(list []*tree.Expr) []eval { return compileAll(list, c.expr) }
+
+func compileAll(list []*tree.Expr, compile func(*tree.Expr) eval) []eval {
 	all := make([]eval, len(list))
 	for i, e := range list {
-		all[i] = c.expr(e)
+		all[i] = compile(e)
 	}
 	return all
 }
@@ -20,7 +22,9 @@ func (c *compiler) exprs(list []*tree.Expr) []eval {
 func (c *compiler) expr(e *tree.Expr) eval {
 	c.tick()
 	c.general.charge(closureBytes)
-	if slot := c.inSlot(e); slot != nil {
+	if slot := c.inSlot(e); mayHoldError(e) {
+		return raising(slot)
+	} else if slot != nil {
 		return reading(slot)
 	}
 	f := c.factsOf(e)
@@ -31,7 +35,7 @@ func (c *compiler) expr(e *tree.Expr) eval {
 	case len(f.columns) == 1 && repeatsValues(f.columns[0]) && c.level.groups == nil && !c.inCache:
 		defer func() { c.inCache = false }()
 		c.inCache = true
-		return c.cachedByColumn(c.expr(f.columns[0]), c.operation(e))
+		return c.cachedByColumn(c.deferred(f.columns[0]), c.operation(e))
 	}
 	return c.operation(e)
 }

@@ -1,32 +1,27 @@
 package execute
 
 import (
-	"errors"
 	"slices"
 
-	"juno"
 	"juno/db/internal/vector"
 	"juno/internal/sql/tree"
 )
 
 // Whether a condition such as memo::int > 0 is computed for a row depends on indexes and on the
-// order of the joins. So its error is put off, and counts only if the row meets all other
-// conditions. The error may interrupt a subquery, so every operator must be able to start again.
+// order of the joins. So its error counts only if the row meets all other conditions.
 
-// mayFail reports whether an expression has a call or a subquery that can fail for some rows.
+// mayFail reports whether an expression can fail for some rows.
 func (c *compiler) mayFail(e *tree.Expr) bool {
 	f := c.factsOf(e)
 	causes := hasCall | hasQuery
 	if e.Query != nil { // the uncorrelated query of x IN (…) fails for all rows or for none
 		causes = hasCall | hasCorrelatedQuery
 	}
-	return f.has(causes) && f.isPure() && len(f.columns) > 0 && !vector.CannotFail(e)
+	return f.isPure() && (slices.ContainsFunc(f.columns, mayHoldError) ||
+		f.has(causes) && len(f.columns) > 0 && !vector.CannotFail(e))
 }
 
-// unknown is the value of an expression whose error was put off. As a condition it is true.
-var unknown = text("the error was put off")
-
-// tolerant compiles an expression that is unknown instead of an error about its data.
+// tolerant is deferred for a condition or its operand. As a condition, an error is true.
 func (c *compiler) tolerant(e *tree.Expr) eval {
 	if !c.mayFail(e) {
 		return c.expr(e)
@@ -34,24 +29,7 @@ func (c *compiler) tolerant(e *tree.Expr) eval {
 	if isEquality(e) {
 		return c.tolerantEquality(e)
 	}
-	return orUnknown(c.expr(e), func(error) { c.tolerated = true })
-}
-
-// orUnknown hands an error about the data to a function, and makes the value unknown.
-func orUnknown(compute eval, putOff func(error)) eval {
-	return func() value {
-		v, err := attempt(compute)
-		if err == nil {
-			return v
-		}
-		// The classes from 53 on are about resources, cancellation and damage.
-		q, ok := errors.AsType[*juno.QueryError](err)
-		if !ok || q.Code >= "53" {
-			check(err)
-		}
-		putOff(err)
-		return unknown
-	}
+	return c.deferred(e)
 }
 
 // tolerantEquality is NULL if one operand is, even if the other fails, as for a hash join.
@@ -61,17 +39,14 @@ func (c *compiler) tolerantEquality(e *tree.Expr) eval {
 		switch a, b := left(), right(); {
 		case a.isNull() || b.isNull():
 			return value{}
-		case a == unknown || b == unknown:
-			return unknown
+		case a.isError():
+			return a
+		case b.isError():
+			return b
 		default:
 			return boolean(o.same(a, b))
 		}
 	}
-}
-
-func attempt[T any](compute func() T) (v T, err error) {
-	defer catch(&err)
-	return compute(), nil
 }
 
 // filter passes on the rows for which no condition is false or NULL. confirm must follow it.
@@ -89,12 +64,12 @@ func when(condition eval, next step) step {
 	return func() bool { return !condition().isTrue() || next() }
 }
 
-// confirm raises the errors that the conditions of a row have put off.
+// confirm raises the errors that the conditions of a row have deferred.
 func (c *compiler) confirm(conditions []*tree.Expr, next step) step {
 	doubtful, _ := partition(conditions, c.mayFail)
 	if doubtful == nil {
 		return next
 	}
 	holds := junction(c.exprs(doubtful), false)
-	return func() bool { return c.tolerated && !holds().isTrue() || next() }
+	return func() bool { return c.hasDeferred && !holds().isTrue() || next() }
 }

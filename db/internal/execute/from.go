@@ -22,7 +22,7 @@ func (c *compiler) afterFirstSide(f *from, next step) step {
 	if len(f.sides) == 0 {
 		c.note("SCAN CONSTANT ROW")
 	}
-	next = c.filter(f.last, c.confirm(f.conditions, next))
+	next = c.filter(f.last, c.confirm(f.written, next))
 	for i := len(f.sides) - 1; i > 0; i-- {
 		if t := f.sides[i]; t.optional {
 			next = c.leftJoin(t, true, c.filter(t.where, next))
@@ -75,7 +75,7 @@ func (c *compiler) rightJoin(j *tree.Join, holding []*tree.Expr, next step) step
 	t.onMatch = func() { *word() |= 1 << (t.number.n % 64) }
 	probe := c.leftJoin(t, j.Kind == "FULL", next)
 	end()
-	run := c.joined(c.planFrom(j.Left, nil, nil))(probe)
+	run := c.joined(c.planFrom(j.Left, nil, nil, nil))(probe)
 	unmatched := func() bool { return *word()>>(t.number.n%64)&1 != 0 || next() }
 	return func() bool {
 		clear(matched)
@@ -108,7 +108,7 @@ func (c *compiler) stream(t *side, conditions []*tree.Expr, next step) step {
 		return c.rightJoin(s.Join, conditions, next)
 	case s.Join != nil:
 		movable, _ := partition(conditions, c.canAdvance)
-		return c.joined(c.planFrom(s, movable, nil))(next)
+		return c.joined(c.planFrom(s, nil, movable, nil))(next)
 	}
 	defer c.nest("SCAN " + nameOf(s))()
 	switch {

@@ -78,7 +78,7 @@ func (s *setCall) asValue(row []types.Value) value {
 func (c *compiler) functionScan(s *tree.Source, out []*value, next step) step {
 	if s.Call.Op != tree.OpCall || s.Call.Func.Rows == nil {
 		row := []*tree.Expr{s.Call, {Type: types.Int8, Value: types.Int(1)}}
-		return c.project(row[:len(out)], completed(out), next)
+		return c.project(row[:len(out)], completed(out), false, next)
 	}
 	call := c.newSetCall(s.Call)
 	return func() bool {

@@ -45,10 +45,11 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 		stored, ok := vector.ColumnOf(t.source.Table.Name, t.source.Columns[e.Index].Name)
 		return ok && vector.IsCoded(stored)
 	}
+	isConfirmed := func(e *tree.Expr) bool { return c.mayFail(e) && slices.Contains(f.written, e) }
 	exprs := slices.Concat(p.keys.calls, read)
 	fragment := vector.Filtering(t.source, early).Groups(exprs, p.calls.calls, nil)
 	if fragment == nil || len(merges) < len(g.aggregates) || needed.has(isVolatile) ||
-		!every(read, hasFewValues) || slices.ContainsFunc(early, c.mayFail) {
+		!every(read, hasFewValues) || slices.ContainsFunc(early, isConfirmed) {
 		return nil
 	}
 	add := g.add

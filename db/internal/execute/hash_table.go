@@ -25,7 +25,7 @@ type hashTable struct {
 	// If the positions are in no order, zones has their range from each mark to the next.
 	unordered bool
 	zones     []zone
-	// unhashed has the rows whose key is unknown.
+	// unhashed has the rows whose key is an error.
 	unhashed *spool
 }
 
@@ -84,7 +84,7 @@ func (t *hashTable) seal() {
 }
 
 // probe loads the rows with a hash whose positions are from low to high, and among them the rows
-// whose key is unknown.
+// whose key is an error.
 func (t *hashTable) probe(hash uint32, low, high uint64, next step) bool {
 	bucket := hash >> t.shift
 	r, others := t.rows.between(t.starts[bucket], t.starts[bucket+1]), t.unhashed.all()

@@ -13,6 +13,8 @@ type from struct {
 	// conditions are those of WHERE and of the inner joins. Each belongs to a side, unless it is
 	// among first, which read none, or among last, which are volatile.
 	conditions, first, last []*tree.Expr
+	// written are the conditions that were not pushed down. Only their errors count.
+	written []*tree.Expr
 }
 
 // side is a source that is joined as a whole.
@@ -131,13 +133,14 @@ func (c *compiler) kindOf(j *tree.Join, above []*tree.Expr) string {
 
 // planFrom orders the sides of a FROM, and gives each condition to the first side at which it can
 // be computed. leading is the first sort key of a query with a limit, or nil.
-func (c *compiler) planFrom(s *tree.Source, where []*tree.Expr, leading *tree.Expr) *from {
+func (c *compiler) planFrom(s *tree.Source, where, pushed []*tree.Expr, leading *tree.Expr) *from {
 	f := &from{}
-	c.flatten(f, s, where)
+	c.flatten(f, s, slices.Concat(where, pushed))
 	if len(f.sides) > sidesMax {
 		check(types.Errorf("54001", "at most %d tables in a join", sidesMax))
 	}
-	f.conditions = append(f.conditions, where...)
+	f.written = slices.Concat(f.conditions, where)
+	f.conditions = slices.Concat(f.written, pushed)
 	var open, holding []*tree.Expr
 	f.last, open = partition(f.conditions,
 		func(e *tree.Expr) bool { return c.factsOf(e).has(isVolatile) })

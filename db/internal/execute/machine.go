@@ -53,8 +53,8 @@ type machine struct {
 	steps uint
 	// onProgress is called now and then. It may be nil.
 	onProgress func()
-	// tolerated says that the error of a condition was put off (filter.go).
-	tolerated bool
+	// hasDeferred says that some error has become a value.
+	hasDeferred bool
 	// general is the memory that lasts until the end, and keeper that of the running function.
 	general memory
 	keeper  *memory

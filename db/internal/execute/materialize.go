@@ -63,7 +63,7 @@ func (c *compiler) with(ctes []*tree.CTE) (end func()) {
 			m := c.ctes[cte]
 			c.complete(m, c.queryFacts(cte.Query), func(next step) step {
 				defer c.nest("MATERIALIZE")()
-				return c.query(cte.Query, m.slots, pushdown{}, next)
+				return c.query(cte.Query, m.slots, pushdown{defers: true}, next)
 			})
 		}
 	}

@@ -15,8 +15,9 @@ type output struct {
 	slots []*value
 	order []tree.Order
 	limit *limit // may be nil
-	// guards are those of a pushdown.
-	guards []func() bool
+	// defers and guards come from the pushdown of the reader.
+	defers bool
+	guards []*tree.Expr
 	// sorted counts the first terms of order that the input has already, and reversed says that
 	// their ties come from a backward scan.
 	sorted   int
@@ -119,7 +120,9 @@ func (c *compiler) deliver(o *output, rows producer) producer {
 		o.limit.slots, o.limit.ties = compacted(o.slots, keys)
 		o.limit.last = make([]value, len(o.limit.slots))
 	}
-	results := producer(func(next step) step { return rows(c.projectGuarded(o, next)) })
+	results := producer(func(next step) step {
+		return rows(c.results(o, slices.Concat(keys, on), next))
+	})
 	switch {
 	case on != nil:
 		results = c.distinctOn(o.slots, on, keys, results)
@@ -138,17 +141,43 @@ func (c *compiler) deliver(o *output, rows producer) producer {
 	}
 }
 
+// split returns the slots of some keys, and those of the other results.
+func (o *output) split(keys []sortKey) (early, late []*value) {
+	early, late = make([]*value, len(o.slots)), slices.Clone(o.slots)
+	for _, k := range keys {
+		early[k.column], late[k.column] = o.slots[k.column], nil
+	}
+	return early, late
+}
+
+// results computes the output for a row. A value that is compared cannot defer its error, so the
+// conditions of the reader come first.
+func (c *compiler) results(o *output, keys []sortKey, next step) step {
+	s := c.level.query.Select
+	compared, others := o.split(keys)
+	switch {
+	case !o.defers, s.Distinct && s.DistinctOn == nil:
+		compared = o.slots
+	case keys == nil:
+		return c.project(o.exprs, others, true, next)
+	default:
+		next = c.project(o.exprs, others, true, next)
+	}
+	next = c.project(o.exprs, compared, false, next)
+	for _, e := range slices.Backward(o.guards) {
+		next = when(c.deferred(e), next)
+	}
+	return next
+}
+
 // topRows sorts for a limit, and computes the other results only for the rows within it.
 func (c *compiler) topRows(o *output, keys []sortKey, rows producer) producer {
 	return func(next step) step {
-		early, late := make([]*value, len(o.slots)), slices.Clone(o.slots)
-		for _, k := range keys {
-			early[k.column], late[k.column] = o.slots[k.column], nil
-		}
-		next = c.project(o.exprs, late, next)
+		early, late := o.split(keys)
+		next = c.project(o.exprs, late, o.defers, next)
 		c.note("SORT")
 		s := c.newOrderBy(o, slices.Concat(early, c.visibleSlots()), keys, next)
-		add := c.project(o.exprs, early, s.add)
+		add := c.project(o.exprs, early, false, s.add)
 		return c.topByColumns(o, rows, add, s.around)
 	}
 }

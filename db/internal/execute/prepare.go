@@ -180,17 +180,21 @@ func (p *preparer) mergeSubqueries(s *tree.Source, nullable bool) {
 			args := []*tree.Expr{present, e, {Type: e.Type}}
 			e = &tree.Expr{Op: tree.OpCase, Type: e.Type, Args: args}
 		}
-		if e.Type != reference.Type || mayBeJSON(e, true) {
-			e = &tree.Expr{
-				Op: tree.OpRelabel, Type: reference.Type, Name: derived, Args: []*tree.Expr{e},
-			}
-		}
+		e = asColumn(e, reference.Type)
 		*reference = *e
 		if e.Op == tree.OpColumn {
 			p.columns[e.Source] = append(p.columns[e.Source], reference)
 		}
 	}
 	*s = tree.Source{Join: &tree.Join{Kind: "INNER", Left: inner.From, On: inner.Where}}
+}
+
+// asColumn returns a result of a subquery as its reader sees it.
+func asColumn(e *tree.Expr, t types.Type) *tree.Expr {
+	if e.Type == t && !mayBeJSON(e, true) {
+		return e
+	}
+	return &tree.Expr{Op: tree.OpRelabel, Type: t, Name: derived, Args: []*tree.Expr{e}}
 }
 
 func (p *preparer) onlyFilters(q *tree.Query) bool {

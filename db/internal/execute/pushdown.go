@@ -1,7 +1,6 @@
 package execute
 
 import (
-	"cmp"
 	"slices"
 
 	"juno/db/internal/vector"
@@ -9,7 +8,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// A condition is also applied earlier than it is written, where that lets a scan read less.
+// A condition is also applied earlier than it is written, so that a scan reads less, and nothing
+// fails for a row that the condition drops. Its own error counts only where it is written.
 
 // hasOneForm reports whether equal values of a column look the same, so that a condition holds for
 // all of them or for none.
@@ -24,69 +24,75 @@ func (c *compiler) hasOneForm(column *tree.Expr) bool {
 	return false
 }
 
-// canMove reports whether a condition may be computed for other rows with equal columns.
-func (c *compiler) canMove(e *tree.Expr) bool {
-	return every(c.factsOf(e).columns, c.hasOneForm) && c.canAdvance(e)
+// followsKeys reports whether an expression has one value for all rows with equal keys.
+func (c *compiler) followsKeys(isKey func(*tree.Expr) bool, e *tree.Expr) bool {
+	if isKey(e) && c.hasOneForm(e) {
+		return true
+	}
+	compares := e.Op == tree.OpCompare || e.Op == tree.OpIn // which takes 1.0 for 1.00
+	return e.Op != tree.OpColumn && e.Op != tree.OpOutput && c.factsOf(e).isPure() &&
+		every(e.Args, func(a *tree.Expr) bool {
+			return compares && a.Type == types.Numeric && isKey(a) || c.followsKeys(isKey, a)
+		})
 }
 
-// canAdvance reports whether a condition may be computed before others that drop the row.
+// dependsOn is followsKeys for a list of keys.
+func (c *compiler) dependsOn(keys []*tree.Expr, e *tree.Expr) bool {
+	return c.followsKeys(func(e *tree.Expr) bool { return c.indexOf(keys, e) >= 0 }, e)
+}
+
+// forEqualRows returns the pushed conditions that have one value for all equal rows.
+func (c *compiler) forEqualRows(pushed []*tree.Expr) []*tree.Expr {
+	isOutput := func(e *tree.Expr) bool { return e.Op == tree.OpOutput }
+	pushed, _ = partition(pushed, func(e *tree.Expr) bool { return c.followsKeys(isOutput, e) })
+	return pushed
+}
+
+// canAdvance reports whether a condition is worth computing a second time, and early.
 func (c *compiler) canAdvance(e *tree.Expr) bool {
-	return c.factsOf(e).isPure() && vector.CannotFail(e)
+	f := c.factsOf(e)
+	return f.isPure() && !f.has(hasCorrelatedQuery)
 }
 
-// pushdown tells a subquery which rows its reader drops.
+// pushdown tells a subquery how its reader uses the rows.
 type pushdown struct {
 	// conditions may be applied early. They name the columns of the subquery by OpOutput.
 	conditions []*tree.Expr
-	// guards report whether a condition drops the row in the reader's slots, whatever the values
-	// that are unknown.
-	guards []func() bool
+	// defers says that the reader takes errors as values.
+	defers bool
 }
 
-// pushedInto returns the conditions that the subquery of a side may apply itself.
-func (c *compiler) pushedInto(t *side, conditions []*tree.Expr) (pushed pushdown) {
+// pushedInto returns the pushdown for the subquery of a side.
+func (c *compiler) pushedInto(t *side, conditions []*tree.Expr) pushdown {
+	pushed := pushdown{defers: true}
 	asOutput := func(e *tree.Expr) *tree.Expr {
 		return &tree.Expr{Op: tree.OpOutput, Type: e.Type, Index: e.Index}
 	}
 	for _, e := range conditions {
-		if c.isOwn(t, e) && c.canMove(e) {
+		if c.isOwn(t, e) && c.canAdvance(e) {
 			pushed.conditions = append(pushed.conditions, replaced(e, tree.OpColumn, asOutput))
 		}
-		if f := c.factsOf(e); f.isPure() {
-			columns, holds := c.exprs(f.columns), c.tolerant(e)
-			pushed.guards = append(pushed.guards, func() bool {
-				return every(columns, func(v eval) bool { return v() != unknown }) &&
-					!holds().isTrue()
-			})
-		}
+	}
+	if c.plan.collates { // which can differ between the branches of a UNION ALL
+		pushed.conditions = c.forEqualRows(pushed.conditions)
 	}
 	return pushed
 }
 
-// projectGuarded is project for a subquery. A result such as profit / revenue does not fail for a
-// row that the reader drops by revenue <> 0.
-func (c *compiler) projectGuarded(o *output, next step) step {
-	if o.guards == nil {
-		return c.project(o.exprs, o.slots, next)
+// inTermsOf returns the pushed conditions that a SELECT can apply before its DISTINCT, with its
+// results in place of OpOutput.
+func (c *compiler) inTermsOf(s *tree.Select, pushed []*tree.Expr) (list []*tree.Expr) {
+	for _, e := range pushed {
+		e = replaced(e, tree.OpOutput, func(column *tree.Expr) *tree.Expr {
+			return asColumn(s.Results[column.Index], column.Type)
+		})
+		f := c.factsOf(e)
+		if f.size <= mergedSizeMax && !f.has(isVolatile|hasCorrelatedQuery) &&
+			(s.DistinctOn == nil || c.dependsOn(s.DistinctOn, e)) {
+			list = append(list, e)
+		}
 	}
-	var failure error
-	compile := func(e *tree.Expr) eval {
-		if c.inSlot(e) != nil {
-			return c.expr(e)
-		}
-		return orUnknown(c.expr(e), func(err error) { failure = cmp.Or(failure, err) })
-	}
-	return c.projectBy(compile, o.exprs, o.slots, func() bool {
-		err := failure
-		if err == nil {
-			return next()
-		}
-		failure = nil
-		if !slices.ContainsFunc(o.guards, func(drops func() bool) bool { return drops() }) {
-			check(err)
-		}
-		return true
-	})
+	return list
 }
 
 // early returns the conditions of HAVING and of the reader that a SELECT can add to its WHERE,
@@ -97,9 +103,6 @@ func (c *compiler) early(q *tree.Query, pushed []*tree.Expr) []*tree.Expr {
 		return nil
 	}
 	var partitions [][]*tree.Expr
-	if s.DistinctOn != nil {
-		partitions = append(partitions, s.DistinctOn)
-	}
 	w := tree.Walker{Once: true, OnQuery: func(other *tree.Query) bool { return other == q }}
 	w.AfterExpr = func(e *tree.Expr) {
 		if e.Window != nil {
@@ -107,24 +110,15 @@ func (c *compiler) early(q *tree.Query, pushed []*tree.Expr) []*tree.Expr {
 		}
 	}
 	w.Query(q)
-	list, _ := partition(conjuncts(nil, s.Having), c.canMove)
+	list := conjuncts(nil, s.Having)
 	for _, e := range pushed {
-		e = inResults(s, e)
-		f := c.factsOf(e)
-		if f.size <= mergedSizeMax && f.isPure() && !c.hasSubquery(e) &&
-			(s.Grouped || vector.CannotFail(e)) &&
-			every(partitions, func(keys []*tree.Expr) bool { return c.dependsOn(keys, e) }) {
+		if every(partitions, func(keys []*tree.Expr) bool { return c.dependsOn(keys, e) }) {
 			list = append(list, e)
 		}
 	}
-	return slices.DeleteFunc(list,
-		func(e *tree.Expr) bool { return s.Grouped && !c.dependsOn(s.GroupBy, e) })
-}
-
-// dependsOn reports whether an expression reads columns only within some keys.
-func (c *compiler) dependsOn(keys []*tree.Expr, e *tree.Expr) bool {
-	return c.indexOf(keys, e) >= 0 || e.Op != tree.OpColumn &&
-		every(e.Args, func(a *tree.Expr) bool { return c.dependsOn(keys, a) })
+	return slices.DeleteFunc(list, func(e *tree.Expr) bool {
+		return !c.canAdvance(e) || s.Grouped && !c.dependsOn(s.GroupBy, e)
+	})
 }
 
 // implied returns the conditions that a side gets through its equalities from those that hold for
@@ -139,7 +133,8 @@ func (c *compiler) implied(t *side, holding []*tree.Expr) (list []*tree.Expr) {
 		}
 		for _, e := range holding {
 			read := c.factsOf(e).columns
-			if len(read) == 1 && c.equal(read[0], k.probe) && c.canMove(e) {
+			if len(read) == 1 && c.equal(read[0], k.probe) && c.hasOneForm(k.probe) &&
+				c.canAdvance(e) && vector.CannotFail(e) {
 				list = append(list,
 					replaced(e, tree.OpColumn, func(*tree.Expr) *tree.Expr { return k.own }))
 			}

@@ -21,7 +21,7 @@ func (c *compiler) setOperation(q *tree.Query, out []*value, pushed pushdown, ne
 		return inTurn([]step{c.query(op.Left, out, pushed, next), right})
 	}
 	defer c.nest(op.Op)()
-	pushed.guards = nil // the operands do not write to the slots of the reader
+	pushed = pushdown{conditions: c.forEqualRows(pushed.conditions)}
 	out, width := completed(out), len(out)
 	rows, row := c.newSorter(width+1, ascending(c.columnCollations(q))), make([]value, width+1)
 	operand := func(q *tree.Query, number int64) step {

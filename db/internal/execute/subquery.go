@@ -7,25 +7,43 @@ import (
 	"juno/internal/sql/types"
 )
 
-// subquery compiles an expression with a query.
+// subquery compiles an expression with a query. The copies of a condition share that query, which
+// thus runs once for all levels unless it is correlated.
 func (c *compiler) subquery(e *tree.Expr) eval {
-	l := c.level
-	if known, ok := l.subqueries[e.Query]; ok && c.equal(e, known.expr) {
-		return known.eval
+	all := &c.uncorrelated
+	if c.queryFacts(e.Query).isCorrelated() {
+		all = &c.level.subqueries
 	}
-	if l.subqueries == nil {
-		l.subqueries = map[*tree.Query]compiled{}
+	if *all == nil {
+		*all = map[*tree.Query]*compiled{}
 	}
-	l.subqueries[e.Query] = compiled{e, c.newSubquery(e)}
-	return l.subqueries[e.Query].eval
+	operands, s := c.exprs(e.Args), (*all)[e.Query]
+	if s == nil || !c.comparesAlike(e, s.expr) {
+		s = &compiled{expr: e, operands: make([]value, len(e.Args))}
+		s.eval = c.newSubquery(e, s.operands)
+		(*all)[e.Query] = s
+	}
+	return func() value {
+		fill(s.operands, operands)
+		return s.eval()
+	}
 }
 
+// compiled is an expression with a query, as a function of the values that it compares.
 type compiled struct {
-	expr *tree.Expr
-	eval eval
+	expr     *tree.Expr
+	operands []value
+	eval     eval
 }
 
-func (c *compiler) newSubquery(e *tree.Expr) eval {
+func (c *compiler) comparesAlike(x, y *tree.Expr) bool {
+	return x.Op == y.Op && x.Name == y.Name && slices.EqualFunc(x.Args, y.Args,
+		func(a, b *tree.Expr) bool {
+			return a.Type == b.Type && c.collationName(a) == c.collationName(b)
+		})
+}
+
+func (c *compiler) newSubquery(e *tree.Expr, operands []value) eval {
 	f := c.queryFacts(e.Query)
 	heading := "SUBQUERY"
 	if f.isCorrelated() {
@@ -40,13 +58,13 @@ func (c *compiler) newSubquery(e *tree.Expr) eval {
 		run := c.inner(e.Query, nil, func() bool { return false })
 		return c.cached(f, func() value { return boolean(!run()) })
 	case e.Op == tree.OpAny && e.Name == "=":
-		return c.membership(e)
+		return c.membership(e, operands)
 	case e.Op == tree.OpAll && e.Name == "<>":
-		return negation(c.membership(e))
+		return negation(c.membership(e, operands))
 	case len(e.Args) > 1:
 		failAt(e.Offset, types.Unsupported("this comparison with a subquery"))
 	}
-	return c.quantified(e)
+	return c.quantified(e, &operands[0])
 }
 
 // inner compiles a query that puts its first columns into a row, and runs once unless it is
@@ -89,13 +107,8 @@ func (c *compiler) scalarSubquery(q *tree.Query) eval {
 }
 
 // membership compiles IN. An uncorrelated subquery is hashed.
-func (c *compiler) membership(e *tree.Expr) eval {
-	operands := c.exprs(e.Args)
-	sought, row := make([]value, len(operands)), make([]value, len(operands))
-	var collations []*collation
-	for _, a := range e.Args {
-		collations = append(collations, c.collationOf(a))
-	}
+func (c *compiler) membership(e *tree.Expr, sought []value) eval {
+	row, collations := make([]value, len(sought)), c.collationsOf(e.Args)
 	var result value
 	// differs reports whether the row is certain not to be the one that is sought.
 	differs := func() bool {
@@ -112,14 +125,13 @@ func (c *compiler) membership(e *tree.Expr) eval {
 	}
 	var search step
 	find := func() value {
-		fill(sought, operands)
 		result = boolean(false)
 		search()
 		return result
 	}
 	if c.queryFacts(e.Query).isCorrelated() {
 		search = c.inner(e.Query, row, func() bool { return differs() || result.isNull() })
-		return c.cached(c.factsOf(e), find)
+		return c.cached(c.queryFacts(e.Query), find, slotsIn(sought)...)
 	}
 	table, withNull := c.newHashTable(slotsIn(row)), c.newSpool()
 	add := c.hashRows(e.Query, row, collations, table, withNull)
@@ -158,8 +170,8 @@ func (c *compiler) hashRows(
 
 // quantified compiles ANY or ALL with another comparison. It is enough to compare with the least
 // and the greatest value of the subquery, and to know whether it has a NULL.
-func (c *compiler) quantified(e *tree.Expr) eval {
-	o, operand, row := c.collationOf(e.Args[0]), c.expr(e.Args[0]), make([]value, 1)
+func (c *compiler) quantified(e *tree.Expr, operand *value) eval {
+	o, row := c.collationOf(e.Args[0]), make([]value, 1)
 	var least, greatest, hasNull value
 	run := c.inner(e.Query, row, func() bool {
 		switch v := row[0]; {
@@ -182,7 +194,7 @@ func (c *compiler) quantified(e *tree.Expr) eval {
 	})
 	results, all := outcomes(e.Name), boolean(e.Op == tree.OpAll)
 	return func() value {
-		v := operand()
+		v := *operand
 		decode(summary().text(), slots)
 		switch {
 		case least.isNull():
@@ -203,7 +215,7 @@ func (c *compiler) lateral(q *tree.Query, out []*value, next step) step {
 	slots := appendUsed([]*value{new(value)}, out) // a row without columns takes a byte too
 	var rows []byte
 	held := &memory{m: c.machine}
-	run := c.query(q, out, pushdown{}, func() bool {
+	run := c.query(q, out, pushdown{defers: true}, func() bool {
 		rows = c.appendSlots(rows, slots)
 		held.charge(cap(rows) - held.used)
 		return true

@@ -32,6 +32,7 @@ const (
 	flagShift = 32
 	blobFlag  = 1 << flagShift
 	jsonFlag  = 2 << flagShift // see JSONText
+	errorFlag = 4 << flagShift // see errorValue
 )
 
 const valueBytes = int(unsafe.Sizeof(value{}))
@@ -48,6 +49,7 @@ func (v value) isDecimal() bool { return v.tag() < tagInteger }
 func (v value) isInteger() bool { return v.p == &tags[tagInteger] }
 func (v value) isText() bool    { return v.p != nil && v.tag() >= tagText }
 func (v value) isBlob() bool    { return v.isText() && v.n&blobFlag != 0 }
+func (v value) isError() bool   { return v.n&errorFlag != 0 && v.isText() }
 func (v value) isTrue() bool    { return v.n != 0 }
 func (v value) text() string    { return unsafe.String(v.p, uint32(v.n)) }
 func (v value) float() float64  { return math.Float64frombits(uint64(v.n)) }

@@ -87,7 +87,7 @@ func (c *compiler) newWindow(calls computed, order []tree.Order, partitions int)
 
 // inputOf returns the column that has the value of an expression.
 func (c *compiler) inputOf(w *window, e *tree.Expr) int {
-	if i := slices.Index(w.slots, c.inSlot(e)); i >= 0 {
+	if i := slices.Index(w.slots, c.inSlot(e)); i >= 0 && !mayHoldError(e) {
 		return i
 	}
 	i := c.indexOf(w.inputs, e)

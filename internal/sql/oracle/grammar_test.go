@@ -89,3 +89,8 @@ func (g grammar) query(seed uint64) string {
 	}
 	return g.expand(r, "query", position{depth: 3 + r.IntN(3), columns: true})
 }
+
+// statement is query for a grammar without recursion.
+func (g grammar) statement(seed uint64) string {
+	return g.expand(rand.New(rand.NewPCG(seed, 0)), "statement", position{})
+}

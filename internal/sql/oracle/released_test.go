@@ -34,16 +34,19 @@ func TestAgainstRelease(t *testing.T) {
 	check(t, err)
 	general, both := readGrammar(t, "grammar"), readGrammar(t, "dialects")
 	both["outermost"] = both["any"]
+	guards := readGrammar(t, "guards")
 	t.Run("expressions", func(t *testing.T) {
+		generate := func(seed uint64, side string) string {
+			switch seed % 20 {
+			case 0, 5, 10, 15:
+				return spell(both.query(seed), side)
+			case 1:
+				return guards.statement(seed)
+			}
+			return general.query(seed)
+		}
 		commands := strings.Split(string(text), "\n")[:90]
-		unchanged := func(text string) string { return text }
-		compareWithRelease(t, commands, *queries-*queries/20, unchanged,
-			func(seed uint64, side string) string {
-				if seed%5 == 0 {
-					return spell(both.query(seed), side)
-				}
-				return general.query(seed)
-			})
+		compareWithRelease(t, commands, *queries-*queries/20, withoutFailingSortKeys, generate)
 	})
 	t.Run("joins", func(t *testing.T) {
 		books := audit.Books{Seed: *firstSeed, Entries: 30, Holds: true}
@@ -55,7 +58,7 @@ func TestAgainstRelease(t *testing.T) {
 			_, text, _ := strings.Cut(audit.Join(rand.New(rand.NewSource(int64(seed)))), " FOR ")
 			return text
 		}
-		compareWithRelease(t, commands, *queries/20, determined, generate)
+		compareWithRelease(t, commands, *queries/20, audit.Determined, generate)
 	})
 }
 
@@ -123,34 +126,6 @@ func verdictOf(text string, got, want outcome) string {
 		return "decided by the plan"
 	}
 	return "different"
-}
-
-var (
-	anyRows  = regexp.MustCompile(`DISTINCT ON \(2\) | LIMIT (100|3000)\b`)
-	anyFirst = regexp.MustCompile(`( ORDER BY \S+( DESC)?)? LIMIT 1\)`)
-	// Release 0.6.0 wrongly finds no rows if WHERE sets the moment of the right side.
-	momentOfRight = regexp.MustCompile(`LEFT (JOIN .* WHERE .*t\d\.as_of)`)
-	// It also ignores a condition on as_of if the table has an AS OF.
-	secondMoment = regexp.MustCompile(`accounts AS OF (?:100|\([^<]*< 40\))( t\d .*\.as_of)`)
-	// EXISTS ends at its first row, and may or may not have met one for which a key fails.
-	withoutFailingKeys = strings.NewReplacer(" + 0 / (", " + 0 * (", ", 1)::int", ", 1)")
-)
-
-// determined rewrites the parts of a generated join for which SQL allows several results, or the
-// release gives a wrong one.
-func determined(text string) string {
-	text = strings.ReplaceAll(text, "row_number() OVER () % 2", "1")
-	text = anyFirst.ReplaceAllString(anyRows.ReplaceAllString(text, ""), " ORDER BY 1 LIMIT 1)")
-	for momentOfRight.MatchString(text) {
-		text = momentOfRight.ReplaceAllString(text, "$1")
-	}
-	for secondMoment.MatchString(text) {
-		text = secondMoment.ReplaceAllString(text, "accounts$1")
-	}
-	if before, subquery, ok := strings.Cut(text, "EXISTS ("); ok {
-		text = before + "EXISTS (" + withoutFailingKeys.Replace(subquery)
-	}
-	return text
 }
 
 // ledgerWith returns the directory of a closed ledger that has applied some commands.

@@ -1,0 +1,62 @@
+package execute
+
+import (
+	"errors"
+
+	"juno"
+	"juno/internal/sql/tree"
+)
+
+// The plan decides for which rows a condition, or a result of a subquery in FROM, is computed. So
+// an error about the data becomes a value, which is raised only where it is used. The error may
+// interrupt a subquery, so every operator must be able to start again.
+
+// deferred compiles an expression whose value is its error, if it has one.
+func (c *compiler) deferred(e *tree.Expr) eval {
+	if slot := c.inSlot(e); slot != nil {
+		return reading(slot)
+	}
+	compute := c.expr(e)
+	return func() value {
+		v, err := attempt(compute)
+		if err != nil {
+			return c.errorValue(err)
+		}
+		return v
+	}
+}
+
+func attempt[T any](compute func() T) (v T, err error) {
+	defer catch(&err)
+	return compute(), nil
+}
+
+// errorValue encodes an error as a text, so that it is stored and spilled like any other value.
+func (m *machine) errorValue(err error) value {
+	// The classes from 53 on are about resources, cancellation and damage.
+	q, ok := errors.AsType[*juno.QueryError](err)
+	if !ok || q.Code >= "53" {
+		check(err)
+	}
+	m.hasDeferred = true
+	fields := []value{text(q.Code), text(q.Message), text(q.Hint), integer(int64(q.Offset))}
+	v := text(stringOf(m.appendSlots(nil, slotsIn(fields))))
+	v.n |= errorFlag
+	return v
+}
+
+// mayHoldError reports whether an expression is a column whose value may be an error.
+func mayHoldError(e *tree.Expr) bool { return e.Op == tree.OpColumn && queryOf(e.Source) != nil }
+
+// raising reads a slot, and raises the error in it.
+func raising(slot *value) eval {
+	return func() value {
+		if slot.isError() {
+			var code, message, hint, offset value
+			decode(slot.text(), []*value{&code, &message, &hint, &offset})
+			failAt(int(offset.n),
+				&juno.QueryError{Code: code.text(), Message: message.text(), Hint: hint.text()})
+		}
+		return *slot
+	}
+}
