@@ -85,14 +85,27 @@ func agreeOnJoins(t *testing.T, r release) {
 	// and hide rows whose keys would fail.
 	c.stop(t, 4, 3, 2, 1)
 	ours, theirs := now.gateway(t, c.node(3)), old.gateway(t, c.node(1))
-	uncompared := 0
-	for _, text := range texts {
+	uncompared, planned := 0, 0
+	isUncompared := func(err error) bool {
 		// Release 0.5.0 refuses most conditions on the tables of a parenthesized join.
 		const unsupported = "a reference to this table from within a nested join"
-		switch err := compareGateways(t, ours, theirs, juno.Query{Text: text, At: at}); {
+		return errors.Is(err, errBothRefuse) || errors.Is(err, errNewlyAnswered) ||
+			errors.Is(err, ties.ErrOrder) ||
+			r == "d5df7d8" && strings.Contains(err.Error(), unsupported)
+	}
+	compare := func(text string) error {
+		return compareGateways(t, ours, theirs, juno.Query{Text: text, At: at})
+	}
+	for _, text := range texts {
+		err := compare(text)
+		if err != nil && !isUncompared(err) {
+			planned++
+			t.Logf("%s: %v", text, err)
+			err = compare(audit.Determined(text))
+		}
+		switch {
 		case err == nil:
-		case errors.Is(err, errBothRefuse), errors.Is(err, ties.ErrOrder),
-			r == "d5df7d8" && strings.Contains(err.Error(), unsupported):
+		case isUncompared(err):
 			uncompared++
 			t.Logf("%s: %v", text, err)
 		default:
@@ -102,9 +115,15 @@ func agreeOnJoins(t *testing.T, r release) {
 	if uncompared > len(texts)/4 {
 		t.Errorf("%d of %d queries were not compared", uncompared, len(texts))
 	}
+	if planned > len(texts)/100 {
+		t.Errorf("the plan decides the result of %d of %d queries", planned, len(texts))
+	}
 }
 
-var errBothRefuse = errors.New("both gateways refuse it alike")
+var (
+	errBothRefuse    = errors.New("both gateways refuse it alike")
+	errNewlyAnswered = errors.New("only the release refuses it")
+)
 
 // compareGateways requires the same result of two gateways, with tied rows as multisets.
 func compareGateways(t *testing.T, ours, theirs string, q juno.Query) error {
@@ -112,7 +131,9 @@ func compareGateways(t *testing.T, ours, theirs string, q juno.Query) error {
 	want, wantErr := askGateway(t, theirs, q)
 	if err != nil && err.Error() == fmt.Sprint(wantErr) {
 		return fmt.Errorf("%w: %w", errBothRefuse, err)
-	} else if err != nil || wantErr != nil {
+	} else if err == nil && wantErr != nil {
+		return fmt.Errorf("%w: %w", errNewlyAnswered, wantErr)
+	} else if err != nil {
 		return fmt.Errorf("got error %v, want %v", err, wantErr)
 	}
 	run := func(q juno.Query) (juno.Rows, error) { return askGateway(t, ours, q) }
