@@ -3,6 +3,7 @@ package execute
 import (
 	"math"
 	"strings"
+	"time"
 
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
@@ -111,6 +112,16 @@ func remainder(a, b value) value {
 	return value{}
 }
 
+func daysBetween(a, b value) value {
+	if a.tag() != tagDate || b.tag() != tagDate {
+		return value{}
+	}
+	seconds := func(date int) int64 {
+		return time.Date(date/1e4, time.Month(date/100%100), date%100, 0, 0, 0, 0, time.UTC).Unix()
+	}
+	return integer((seconds(int(a.n)) - seconds(int(b.n))) / (24 * 60 * 60))
+}
+
 // shortcuts are by name, for one argument and for two.
 var shortcuts = map[string][2]shortcut{
 	"+":   {1: add},
@@ -127,9 +138,18 @@ func (c *compiler) shortcutOf(e *tree.Expr) shortcut {
 	}
 	f := shortcuts[e.Func.Name][len(e.Args)-1]
 	switch {
+	case e.Func.Name == "-" && e.Args[0].Type == types.Date && e.Type.Category() == 'N':
+		return daysBetween
 	case f == nil || e.Args[0].Type != e.Type || e.Args[len(e.Args)-1].Type != e.Type:
 	case e.Type == types.Int8, e.Type == types.Numeric && !c.env.Profile.ExactNumbers:
 		return f
+	case e.Type == types.Int4:
+		return func(a, b value) value {
+			if v := f(a, b); v.n == int64(int32(v.n)) {
+				return v
+			}
+			return value{}
+		}
 	case e.Type == types.Numeric:
 		return func(a, b value) value {
 			if a = f(a, b); a.isDecimal() {

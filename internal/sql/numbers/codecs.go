@@ -91,6 +91,9 @@ func outputBool(_ *types.Env, v types.Value) (string, error) {
 
 func inputInteger(t types.Type) inputFunc {
 	return func(_ *types.Env, text string, _ types.Modifier) (types.Value, error) {
+		if n, err := strconv.ParseInt(text, 10, bitsOf(t)); err == nil {
+			return types.Int(n), nil
+		}
 		// Too many digits are reported before what follows them.
 		s := trimSpace(text)
 		unsigned, _ := cutSign(s)
