@@ -13,8 +13,6 @@ type compiler struct {
 	slots map[*tree.Source][]*value
 	level *level
 	ctes  map[*tree.CTE]*materialized
-	// uncorrelated has the uncorrelated subqueries that were compiled.
-	uncorrelated map[*tree.Query]*compiled
 	// workingRows has the row that each recursive query is expanding.
 	workingRows map[*tree.Query][]value
 	// repeated says that the query runs many times.

@@ -31,6 +31,15 @@ func attempt[T any](compute func() T) (v T, err error) {
 	return compute(), nil
 }
 
+// speculate computes a value that the statement may not need, and so ignores its error.
+func speculate[T any](compute func() T) (_ T, ok bool) {
+	v, err := attempt(compute)
+	if errors.Is(err, errClosed) {
+		check(err)
+	}
+	return v, err == nil
+}
+
 // errorValue encodes an error as a text, so that it is stored and spilled like any other value.
 func (m *machine) errorValue(err error) value {
 	// The classes from 53 on are about resources, cancellation and damage.

@@ -42,10 +42,18 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 	merges := c.partialAggregates(p, g, needed)
 	read, _ := partition(needed.columns, t.owns)
 	hasFewValues := func(e *tree.Expr) bool {
+		if !t.owns(e) {
+			return false
+		}
 		stored, ok := vector.ColumnOf(t.source.Table.Name, t.source.Columns[e.Index].Name)
 		return ok && vector.IsCoded(stored)
 	}
 	isConfirmed := func(e *tree.Expr) bool { return c.mayFail(e) && slices.Contains(f.written, e) }
+	// Hashing a side first pays if all rows would be grouped, and by a key with many values.
+	var filter *joinFilter
+	if early == nil && late == nil && !every(p.keys.calls, hasFewValues) {
+		filter, early = c.joinFilterOf(f)
+	}
 	exprs := slices.Concat(p.keys.calls, read)
 	fragment := vector.Filtering(t.source, early).Groups(exprs, p.calls.calls, nil)
 	if fragment == nil || len(merges) < len(g.aggregates) || needed.has(isVolatile) ||
@@ -60,6 +68,7 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 	}
 	byResult := g.around(v.rows(append(slots, p.calls.slots...), c.filter(late, join)))
 	byRows := g.around(c.filter(f.first, c.access(t, t.on, c.repeated, join)))
+	v.filter = filter
 	return v.instead(byRows, func() bool {
 		defer func() { add, g.partial = g.add, false }()
 		g.partial, add = true, func() bool {

@@ -30,7 +30,7 @@ func (c *compiler) addLookups(j *join, own, outer []*tree.Expr, keys []key) {
 		defer c.nest("HASH JOIN")()
 	}
 	c.noteScan(s)
-	j.lookup, j.building = s.newCursor(), s.newCursor()
+	t.join, j.lookup, j.building = j, s.newCursor(), s.newCursor()
 	// A key such as the currency leaves more rows than a range that the index serves.
 	selective := slices.ContainsFunc(keys, func(k key) bool { return t.keyStrength(k) > 0 })
 	hashes, merges := c.Limits.HashCostMin > 0, false
@@ -68,8 +68,8 @@ func (c *compiler) addLookups(j *join, own, outer []*tree.Expr, keys []key) {
 	}
 }
 
-// adapt finds the candidates for an outer row by the cheapest means.
-func (j *join) adapt() bool {
+// refresh starts again if the table may have other rows.
+func (j *join) refresh() {
 	if j.changed() || j.interrupted {
 		j.building.close()
 		j.hashed.reset()
@@ -79,6 +79,11 @@ func (j *join) adapt() bool {
 			j.spent = prohibitive
 		}
 	}
+}
+
+// adapt finds the candidates for an outer row by the cheapest means.
+func (j *join) adapt() bool {
+	j.refresh()
 	low, high, held := j.positions()
 	switch {
 	case !held: // the lookup reports that

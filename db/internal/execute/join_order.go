@@ -39,6 +39,8 @@ type side struct {
 	// stored has the rows of a materialized side, and number counts them from 0.
 	stored *materialized
 	number *value
+	// join is the operator that looks up its rows, or nil.
+	join *join
 	// onMatch is told of each row that meets the conditions in on. It may be nil.
 	onMatch func()
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
 
@@ -55,6 +56,8 @@ type machine struct {
 	onProgress func()
 	// hasDeferred says that some error has become a value.
 	hasDeferred bool
+	// uncorrelated has the uncorrelated subqueries that were compiled.
+	uncorrelated map[*tree.Query]*compiled
 	// general is the memory that lasts until the end, and keeper that of the running function.
 	general memory
 	keeper  *memory

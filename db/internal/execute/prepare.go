@@ -65,6 +65,7 @@ func Prepare(s *tree.Statement) (_ *Plan, err error) {
 	p.known = nil
 	p.queryFacts(s.Query)
 	for _, q := range p.queries {
+		q.Constant = !plan.collates && !p.queryFacts(q).isCorrelated()
 		if q.Select != nil {
 			p.resultFacts(q)
 		}

@@ -64,6 +64,7 @@ type vectorized struct {
 	result   *spool
 	backward bool
 	quota    int
+	filter   *joinFilter // may be nil
 }
 
 // logIndexes stands for the column of a Top or a Filter.
@@ -110,9 +111,24 @@ func (v *vectorized) instead(byRows, byResult step) step {
 	}
 }
 
+// subqueriesOf computes the subqueries of a fragment. One that fails keeps its error for the rows.
+func (m *machine) subqueriesOf(f *vector.Fragment) map[*tree.Query]types.Value {
+	values := map[*tree.Query]types.Value{}
+	for _, q := range f.Subqueries {
+		if s := m.uncorrelated[q]; s != nil && s.expr.Op == tree.OpSubquery {
+			if v, ok := speculate(s.eval); ok {
+				values[q] = v.export()
+			}
+		}
+	}
+	return values
+}
+
 // compute runs the fragment, and reports whether it has not given up. The result is copied, so that
 // the memory of the fragment is free for the rest of the statement.
 func (v *vectorized) compute() bool {
+	v.filter.fill()
+	subqueries := v.subqueriesOf(v.fragment)
 	request := v.wholeRequest()
 	request.Columns = nil // the fragment gives up if the blocks lack one of its own
 	blocks := v.Blocks(request)
@@ -123,6 +139,7 @@ func (v *vectorized) compute() bool {
 	host, release := v.Vector(runtime.GOMAXPROCS(0))
 	release = sync.OnceFunc(release)
 	defer release()
+	host.Subqueries = subqueries
 	host.BytesMax -= v.taken
 	host.LookupsMax = int(v.Last) / v.Limits.EntriesPerLookup
 	if v.limit != nil {

@@ -149,6 +149,9 @@ func (f *Fragment) supportsOne(e *tree.Expr) bool {
 	switch e.Op {
 	case tree.OpConst, tree.OpParam:
 		return true
+	case tree.OpSubquery:
+		f.Subqueries = append(slices.Clip(f.Subqueries), e.Query)
+		return e.Query.Constant
 	case tree.OpColumn:
 		_, ok := columnOf(e)
 		return ok && e.Source == f.source

@@ -33,7 +33,9 @@ func (k Kind) String() string { return [...]string{"group", "distinct", "top", "
 // Fragment is work on one table that depends on no other row. A nil Fragment stands for work that
 // this package cannot do, and so does any that is made from it.
 type Fragment struct {
-	Kind       Kind
+	Kind Kind
+	// Subqueries are the queries whose values it needs in Host.Subqueries.
+	Subqueries []*tree.Query
 	source     *tree.Source
 	conditions []*tree.Expr
 	keys       []*tree.Expr // of GROUP BY, DISTINCT or ORDER BY

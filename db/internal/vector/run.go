@@ -20,6 +20,8 @@ type Host struct {
 	// Env has a Now that several goroutines may call.
 	Env    types.Env
 	Params []types.Value
+	// Subqueries lacks the value of a query that has failed.
+	Subqueries map[*tree.Query]types.Value
 	// Native returns a function of the executor, for use by one goroutine.
 	Native func(name string) types.Scalar
 	// Memory is charged up to BytesMax.

@@ -57,6 +57,12 @@ func (w *worker) operation(e *tree.Expr, operand func(*tree.Expr) scalar) scalar
 			check(errClass)
 		}
 		return func(row) types.Value { return w.host.Params[e.Index] }
+	case e.Op == tree.OpSubquery:
+		v, ok := w.host.Subqueries[e.Query]
+		if !ok {
+			check(errClass)
+		}
+		return func(row) types.Value { return v }
 	case e.Op == tree.OpColumn:
 		c, _ := columnOf(e)
 		return w.column(c)

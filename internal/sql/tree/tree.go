@@ -67,6 +67,8 @@ type Query struct {
 	Order         []Order
 	Limit, Offset *Expr // Int8; NULL is no limit, and a negative number an error
 	WithTies      bool
+	// Constant is set by the executor if the result can be used like a parameter.
+	Constant bool
 }
 
 // Column is a column of a query or source.
