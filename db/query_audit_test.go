@@ -453,3 +453,20 @@ func TestPlansDoNotDependOnEarlierRuns(t *testing.T) {
 		t.Errorf("%q at first, then %q; a new engine has %q", first, got, want)
 	}
 }
+
+func TestRecursiveUnionSpills(t *testing.T) {
+	testenv.Slow(t)
+	l, _, _ := countedLedger(t, auditBooks(0, 1))
+	e, err := sql.New(l, sql.Options{MemoryBytesMax: 8 << 20, Disk: folderDisk(t.TempDir())})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer e.Close()
+	// Each number leads to the next, and back to one that was spilled long before.
+	got := query(t, e, "WITH RECURSIVE r(n, pad) AS (SELECT 0, repeat('x', 500) || 0 UNION "+
+		"SELECT m, repeat('x', 500) || m FROM r, LATERAL (VALUES (n + 1), (n / 2)) v(m) "+
+		"WHERE m < 30000) SELECT count(*) || ' ' || sum(n) FROM r")
+	if want := "30000 449985000"; !strings.Contains(fmt.Sprint(got), want) {
+		t.Errorf("got %q, want %s", got, want)
+	}
+}

@@ -18,14 +18,11 @@ func (c *compiler) recursive(q *tree.Query, out []*value, next step) step {
 		c.workingRows = map[*tree.Query][]value{}
 	}
 	c.workingRows[q], c.long, out = working, true, completed(out)
-	waiting, seen := c.newQueue(q, working), newKeySet(&memory{m: c.machine}, c.columnCollations(q))
+	waiting, seen := c.newQueue(q, working), c.newRowSet(c.columnCollations(q))
 	add := func() bool {
-		if !q.SetOp.All {
-			if _, added := seen.find(made, true); !added {
-				return true
-			}
+		if q.SetOp.All || seen.add(made) {
+			waiting.push(made)
 		}
-		waiting.push(made)
 		return true
 	}
 	var steps []step
