@@ -324,6 +324,8 @@ func TestConditionsGuardSubqueries(t *testing.T) {
 		"(SELECT n, sum(1 / n) FROM s GROUP BY 1) x WHERE %s",
 		"(" + ratio + " UNION " + ratio + ") x WHERE %s",
 		"(SELECT CASE WHEN %s THEN r END AS r FROM (" + ratio + " ORDER BY 1) x) y WHERE r > 0",
+		"(SELECT n, n AS d FROM s WHERE n > 0 UNION ALL SELECT n, 0.0 FROM s WHERE n = 0) x " +
+			"WHERE %s AND 1 / d > 0",
 		pair + "%s",
 		pair + "%s AND (sign(x.n) = o.n OR y.n = o.n)",
 	} {

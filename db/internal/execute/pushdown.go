@@ -83,9 +83,14 @@ func (c *compiler) pushedInto(t *side, conditions []*tree.Expr) pushdown {
 // results in place of OpOutput.
 func (c *compiler) inTermsOf(s *tree.Select, pushed []*tree.Expr) (list []*tree.Expr) {
 	for _, e := range pushed {
+		total, constant := vector.CannotFail(e), false
 		e = replaced(e, tree.OpOutput, func(column *tree.Expr) *tree.Expr {
+			constant = constant || c.isFixed(s.Results[column.Index])
 			return asColumn(s.Results[column.Index], column.Type)
 		})
+		if constant && !total { // an error such as that of 1 / 0 would not be deferred
+			continue
+		}
 		f := c.factsOf(e)
 		if f.size <= mergedSizeMax && !f.has(isVolatile|hasCorrelatedQuery) &&
 			(s.DistinctOn == nil || c.dependsOn(s.DistinctOn, e)) {

@@ -256,7 +256,7 @@ func isTotalCall(e *tree.Expr) bool {
 }
 
 func readsRow(e *tree.Expr) bool {
-	return e.Op == tree.OpColumn || slices.ContainsFunc(e.Args, readsRow)
+	return e.Op == tree.OpColumn || e.Op == tree.OpOutput || slices.ContainsFunc(e.Args, readsRow)
 }
 
 // CannotFail reports whether it does not depend on the row if any of some expressions fails.
