@@ -114,7 +114,7 @@ func (s *search) examine(ctx context.Context, l *archivefile.Listing) bool {
 		s.Halt = halt.InNames(s.guard.Ledger, l.Markers)
 	}
 	s.Claimed = l.Last()
-	s.Other = s.writers.Other(s.own, s.Tip, s.Claimed)
+	s.Other = s.otherWriter()
 	parts := slices.DeleteFunc(slices.Clone(l.Parts[:len(l.Parts)-s.seen]),
 		func(p archivefile.Part) bool { return p.From > s.Tip+1 || p.To <= s.start })
 	slices.SortStableFunc(parts, func(a, b archivefile.Part) int { return cmp.Compare(b.To, a.To) })

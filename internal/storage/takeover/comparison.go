@@ -19,7 +19,7 @@ type Comparison struct {
 	Claimed, Proven juno.Index
 	// Fork is the first entry that is proven to differ; 0 if none is.
 	Fork juno.Index
-	// Other is the first writer that took over after Tip; zero if none did.
+	// Other is the first other writer of the entries after Tip; zero if there is none.
 	Other lineage.Writer
 	// Halt is the newest halt or resume that the archive records.
 	Halt halt.State
@@ -37,6 +37,17 @@ type Comparison struct {
 
 // Behind reports whether the archive is proven to go on after the log.
 func (c *Comparison) Behind() bool { return c.Proven > c.Tip }
+
+// otherWriter computes Other. That writer can begin within the log, since two directories that
+// start at the same ledger time write the same entry. A copy may just not know its own writer.
+func (c *Comparison) otherWriter() lineage.Writer {
+	w, _ := c.writers.Of(c.Tip + 1)
+	own, _ := c.own.Of(c.Tip + 1)
+	if !c.copied && c.Claimed > c.Tip && w.First > own.First {
+		return w
+	}
+	return c.writers.Other(c.own, c.Tip, c.Claimed)
+}
 
 // overtaken reports whether another writer has continued the log of the only voter.
 func (c *Comparison) overtaken() bool { return c.alone && c.Behind() && c.Other.First > 0 }

@@ -93,7 +93,7 @@ func (c *Comparison) Start() (catchUp bool, err error) {
 		return false, nil
 	case c.Other.First == 0:
 		return true, nil
-	case !c.Behind(), c.superseded() && c.Other.First == c.Tip+1:
+	case !c.Behind(), c.superseded() && c.Other.First <= c.Tip+1:
 		// The original has all that it ever acknowledged, and a stray copy must not stop it.
 		return false, nil
 	}

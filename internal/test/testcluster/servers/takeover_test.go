@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"syscall"
 	"testing"
@@ -47,6 +48,27 @@ func TestTakeovers(t *testing.T) {
 		s.update()
 		s.verify(s.standby)
 		r.Logf("%v, %d payments, %d interrupted updates", time.Since(began), s.paid, s.interrupted)
+	})
+}
+
+// A primary that restarts in the millisecond of a takeover writes the same entry as its standby, so
+// the new writer begins within the primary's log.
+func TestTakeoverWithTheSameFirstEntry(t *testing.T) {
+	eachSeed(t, func(r run) {
+		s := newSite(r)
+		s.makeStandby()
+		old, resumed := s.primary, r.seed%2 == 0
+		old.StopAll()
+		if resumed {
+			s.check(takeover.Order(vfs.OS{}, s.standby))
+		}
+		var restart sync.WaitGroup
+		restart.Go(old.StartAll)
+		s.start(s.standby)
+		restart.Wait()
+		s.pay(1)
+		s.archive()
+		s.wantSuperseded(old, resumed)
 	})
 }
 
