@@ -2,6 +2,7 @@ package ties
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,6 +18,9 @@ var (
 	collecting = strings.Fields(`array_agg string_agg group_concat json_agg jsonb_agg
 		json_object_agg jsonb_object_agg json_group_array jsonb_group_array json_group_object
 		jsonb_group_object`)
+	// These round after each row if they add floats, as the regressions always do.
+	adding      = regexp.MustCompile(`^(sum|total|avg|stddev.*|var_.*|variance)$`)
+	regressions = regexp.MustCompile(`^(corr|covar_.*|regr_.*)$`)
 )
 
 // Note returns advice for whoever makes a receipt whose values can depend on ties, or "".
@@ -69,9 +73,29 @@ func dependence(s *parse.Statement) (cause string) {
 		}
 		return true
 	}}).WalkQuery(s.Query)
+	note(addsFloats(s), "floating-point aggregates")
 	note(inheritsOrder(s), "a LIMIT whose ORDER BY is in a subquery")
 	note(s.Explain, "EXPLAIN")
 	return cause
+}
+
+// addsFloats recognizes sum(amount::float8). If the amounts cancel out, another order can change
+// every digit of the sum.
+func addsFloats(s *parse.Statement) bool {
+	adds, floats := false, false
+	(&parse.Walker{Expr: func(e *parse.Expr) bool {
+		name := ""
+		if e.Op == parse.OpCast {
+			name = e.Type.Name
+		} else if e.Call != nil {
+			name = strings.ToLower(e.Call.Name.Text)
+		}
+		both := regressions.MatchString(name)
+		adds = adds || both || adding.MatchString(name)
+		floats = floats || both || name == "float4" || name == "float8" || name == "approx"
+		return true
+	}}).WalkQuery(s.Query)
+	return adds && floats
 }
 
 // inheritsOrder recognizes SELECT * FROM (… ORDER BY x) LIMIT 3. SQL allows any three rows there,

@@ -115,6 +115,9 @@ func TestCompare(t *testing.T) {
 
 func TestNumbers(t *testing.T) {
 	run := newRunner(t)
+	// In another order, these amounts add up to another tiny number.
+	const balanced = " FROM (VALUES (0.1), (0.2), (-0.3)) t(n)"
+	otherSum := juno.Value{Kind: juno.Float, Float: 2.7755575615628914e-17}
 	for _, c := range []struct {
 		text  string
 		value juno.Value
@@ -125,6 +128,11 @@ func TestNumbers(t *testing.T) {
 		{"SELECT 10", juno.TextValue("10"), "wrong"},
 		{"SELECT 0.1::float8 + 0.2", juno.Value{Kind: juno.Float, Float: 0.3}, "undecided"},
 		{"SELECT 0.1::float8 + 0.2", juno.Value{Kind: juno.Float, Float: 0.31}, "wrong"},
+		{"SELECT sum(n::float8)" + balanced, otherSum, "undecided"},
+		{"SELECT avg(approx(n))::text" + balanced, juno.TextValue("0"), "undecided"},
+		{"SELECT covar_pop(n, n * n * n * n) > 0" + balanced, juno.Value{}, "undecided"},
+		{"SELECT sum(n)" + balanced, juno.Value{Kind: juno.Exact, Text: "0.1"}, "wrong"},
+		{"SELECT max(n::float8)" + balanced, otherSum, "wrong"},
 	} {
 		q := juno.Query{Text: postgres + c.text}
 		if got := outcome(Compare(run, q, [][]juno.Value{{c.value}})); got != c.want {
