@@ -2,8 +2,8 @@
 //
 // They find the relations and the facts of the connection in a Session, which only a statement of
 // package postgres/catalog has; their signatures have the flag ReadsCatalog. The relations are in
-// memory, and the executor scans the same ones as virtual tables. The names of PostgreSQL's own
-// types and procedures need no session.
+// memory, and the executor scans the same ones as tables. The names of PostgreSQL's own types and
+// procedures need no session.
 package pgcatalog
 
 import (
