@@ -340,6 +340,33 @@ func TestConditionsGuardSubqueries(t *testing.T) {
 	}
 }
 
+// DISTINCT and set operations watch amounts for mixed currencies, which must not hide a guard.
+func TestConditionsGuardDistinctAmounts(t *testing.T) {
+	w := newBookWriter()
+	w.text("CreateCurrency USD 2")
+	w.text(`Open "a" floor none`)
+	w.text(`Open "b" floor none`)
+	w.text(`Post debit "a" 4 USD, credit "b" 4 USD`)
+	w.text(`Post debit "a" 0 USD, credit "b" 0 USD`)
+	l, engine, _ := countedLedger(t, w)
+	const ratio = " amount, 1 / amount AS r FROM postings "
+	for _, subquery := range []string{
+		"SELECT DISTINCT" + ratio,
+		"SELECT DISTINCT ON (amount, r)" + ratio,
+		"SELECT" + ratio + "UNION SELECT" + ratio,
+		"SELECT" + ratio + "INTERSECT SELECT" + ratio,
+		"SELECT" + ratio + "EXCEPT SELECT" + ratio + "WHERE amount = 0",
+	} {
+		text := "SELECT r FROM (" + subquery + ") x WHERE amount <> "
+		if got := query(t, engine, text+"0"); !slices.Equal(got, []string{"0.25"}) {
+			t.Errorf("%s0: got %q, want 0.25", text, got)
+		}
+		if eagerEngines(t, l)[0].check(t.Context(), t, text+"4", "") == nil {
+			t.Errorf("%s4: no error for a row that the condition keeps", text)
+		}
+	}
+}
+
 func TestConditionsOnTheMoment(t *testing.T) {
 	l, _, _ := countedLedger(t, auditBooks(0, 60))
 	const from = "SELECT a.log_index FROM generate_series(1, 9) s(n) "

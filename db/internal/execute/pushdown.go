@@ -2,6 +2,7 @@ package execute
 
 import (
 	"slices"
+	"strings"
 
 	"juno/db/internal/vector"
 	"juno/internal/sql/tree"
@@ -38,7 +39,18 @@ func (c *compiler) followsKeys(isKey func(*tree.Expr) bool, e *tree.Expr) bool {
 
 // dependsOn is followsKeys for a list of keys.
 func (c *compiler) dependsOn(keys []*tree.Expr, e *tree.Expr) bool {
-	return c.followsKeys(func(e *tree.Expr) bool { return c.indexOf(keys, e) >= 0 }, e)
+	return c.followsKeys(func(e *tree.Expr) bool {
+		return slices.ContainsFunc(keys, func(k *tree.Expr) bool { return c.equal(unwatched(k), e) })
+	}, e)
+}
+
+// unwatched returns an amount without its check for mixed currencies. That check computes the
+// other keys of the row, which may be the ones that a condition guards.
+func unwatched(e *tree.Expr) *tree.Expr {
+	for e.Op == tree.OpCall && strings.HasPrefix(e.Func.Name, types.WatchedAmount) {
+		e = e.Args[0]
+	}
+	return e
 }
 
 // forEqualRows returns the pushed conditions that have one value for all equal rows.
@@ -85,8 +97,9 @@ func (c *compiler) inTermsOf(s *tree.Select, pushed []*tree.Expr) (list []*tree.
 	for _, e := range pushed {
 		total, constant := vector.CannotFail(e), false
 		e = replaced(e, tree.OpOutput, func(column *tree.Expr) *tree.Expr {
-			constant = constant || c.isFixed(s.Results[column.Index])
-			return asColumn(s.Results[column.Index], column.Type)
+			result := unwatched(s.Results[column.Index])
+			constant = constant || c.isFixed(result)
+			return asColumn(result, column.Type)
 		})
 		if constant && !total { // an error such as that of 1 / 0 would not be deferred
 			continue

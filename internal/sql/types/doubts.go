@@ -8,7 +8,8 @@ import (
 )
 
 // WatchedAmount names the function of an amount, a place, a currency and any keys that returns the
-// amount, and warns once a place has had two currencies under the same keys.
+// amount, and warns once a place has had two currencies under the same keys. Unless the amounts
+// are ranked, the name goes on to say what is done with them.
 const WatchedAmount = "watched amount"
 
 const (
