@@ -24,7 +24,7 @@ func (c *Client) ExportAfter(
 	l := c.links[node]
 	c.mu.Unlock()
 	if l == nil || !c.connected(l) {
-		return fmt.Errorf("%s: no connection: %w", node, ErrNoQuorum)
+		return unreachableError(node)
 	}
 	err := c.download(ctx, l, &rpc.Export{After: after, Upto: upto}, rpc.TimeoutMax,
 		func(data []byte) error {
@@ -36,3 +36,10 @@ func (c *Client) ExportAfter(
 	}
 	return err
 }
+
+// unreachableError is ErrNoQuorum to errors.Is, on which callers rely. Its text names only the
+// node, because the others may still be a quorum.
+type unreachableError juno.NodeID
+
+func (e unreachableError) Error() string { return juno.NodeID(e).String() + ": no connection" }
+func (e unreachableError) Unwrap() error { return ErrNoQuorum }

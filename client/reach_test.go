@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -94,6 +95,16 @@ func TestAwait(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestExportNamesOnlyTheUnreachableNode(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := troubled(newWorld(t, 4), nil, false)
+		err := c.ExportAfter(t.Context(), io.Discard, 5, 0, 1)
+		if want := "node5: no connection"; !errors.Is(err, ErrNoQuorum) || err.Error() != want {
+			t.Errorf("got %v, want ErrNoQuorum with the text %q", err, want)
+		}
+	})
 }
 
 // TestAwaitQuorum: three of four nodes that answer are enough.
