@@ -367,6 +367,73 @@ func TestConditionsGuardDistinctAmounts(t *testing.T) {
 	}
 }
 
+// Nodes sign rows and errors, so neither may depend on column blocks or on a hash table.
+func TestFastPathsKeepTiesAndTheFirstError(t *testing.T) {
+	w := newBookWriter()
+	w.text("CreateCurrency USD 2")
+	for _, name := range []string{"a", "b", "c1", "c2", "c3", "d"} {
+		w.text(`Open %q floor none`, name)
+	}
+	for i := range 60 {
+		w.text(`Post memo "%d" tag "x" "1" tag "y" "2" debit "a" 1 USD, credit "c%d" 1 USD`,
+			i, 1+i%3)
+	}
+	l := mustOpen(t, w.smallBlocks(t.TempDir(), 7))
+	mustApply(t, l, w.log.entries...)
+	const (
+		postgres = "SET STATEMENT dialect = 'postgres' FOR "
+		tags     = postgres + "SELECT key FROM journal_tags ORDER BY log_index DESC"
+		join     = postgres + "SELECT 1 FROM (VALUES ('e'), ('f')) v(n) LEFT JOIN postings t1 ON "
+	)
+	for _, e := range eagerEngines(t, l) {
+		for _, text := range []string{tags, tags + ", entry LIMIT 120"} {
+			got, want := query(t, e.fast, text), slices.Repeat([]string{"x", "y"}, 60)
+			if e.check(t.Context(), t, text, "") != nil || !slices.Equal(got, want) {
+				t.Errorf("%s: got %q, want the tags of each entry in ascending order", text, got)
+			}
+		}
+		for _, text := range []string{
+			join + "right(t1.account, 1)::int = n::int",
+			join + "(memo || n)::int > 0 AND memo::int = n::int",
+		} {
+			if e.check(t.Context(), t, text, "") == nil {
+				t.Errorf("%s: got no error", text)
+			}
+		}
+	}
+}
+
+func TestFastPathsKeepTheTiesOfEveryTable(t *testing.T) {
+	testenv.Slow(t)
+	books := auditBooks(1, 50)
+	for _, text := range audit.JoinedCommands() {
+		books.text("%s", text)
+	}
+	for _, w := range []*writer{books, randomMovements(1, 100)} {
+		l := mustOpen(t, w.smallBlocks(t.TempDir(), 7))
+		mustApply(t, l, w.log.entries...)
+		e := eagerEngines(t, l)[0]
+		for table, column := range map[string]string{
+			"postings": "account", "transfers": "target", "journal": "memo", "journal_tags": "key",
+			"commands": "client", "accounts_history": "name",
+		} {
+			for _, form := range []string{
+				"%[2]s FROM %[1]s ORDER BY log_index%[3]s",
+				"%[2]s FROM %[1]s ORDER BY log_index%[3]s, %[2]s IS NULL LIMIT 200",
+				"%[2]s FROM %[1]s ORDER BY log_index / 9%[3]s LIMIT 200",
+				"string_agg(%[2]s, ' ') FROM %[1]s GROUP BY log_index ORDER BY log_index%[3]s",
+			} {
+				for _, direction := range []string{"", " DESC"} {
+					text := "SELECT log_index, " + fmt.Sprintf(form, table, column, direction)
+					if err := e.check(t.Context(), t, text, ""); err != nil {
+						t.Errorf("%s: %v", text, err)
+					}
+				}
+			}
+		}
+	}
+}
+
 func TestConditionsOnTheMoment(t *testing.T) {
 	l, _, _ := countedLedger(t, auditBooks(0, 60))
 	const from = "SELECT a.log_index FROM generate_series(1, 9) s(n) "

@@ -24,6 +24,7 @@ type tableInfo struct {
 	key       string     // PRIMARY KEY columns; rows are told apart by it
 	order     []string   // columns that the rows come sorted by
 	backward  bool       // they can come the other way round as well
+	keepsTies bool       // even then, rows that are equal in those columns keep their order
 	unique    [][]string // equality on all of one of these leaves at most one row
 	costly    string     // column that a source may leave out where nobody reads it
 	// timeTravel says that the table has a hidden column as_of; foreign that SQLite implements it.

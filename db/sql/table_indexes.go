@@ -25,7 +25,7 @@ var selectivities = map[push]execute.Selectivity{
 func (t *tableInfo) describe() *tableInfo {
 	d := &execute.Table{
 		Handle: t, Backward: t.backward, Position: -1, Computed: t.computed, Omits: t.omitted,
-		Cheap: t.foreign || t.name == "generate_series",
+		Cheap: t.foreign || t.name == "generate_series", KeepsTies: t.keepsTies,
 	}
 	for _, name := range t.order {
 		d.Order = append(d.Order, t.column(name))

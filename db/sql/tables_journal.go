@@ -202,7 +202,7 @@ func journalTagsTable() *tableInfo {
 	return table(tableInfo{
 		name: "journal_tags", doc: "the tags of journal entries, indexed by key and value",
 		key: `log_index, entry, "key", as_of`, order: []string{"log_index", "entry"},
-		backward: true,
+		backward: true, keepsTies: true,
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "log entry that holds the journal entry",
 			func(o *result, r *row) { o.index(r.LogIndex) }),

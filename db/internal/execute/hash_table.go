@@ -15,7 +15,8 @@ type hashTable struct {
 	pending *sorter
 	buffer  []byte
 	count   int
-	// A record of rows has a hash, a position, the size that unhashed had before it, and the slots.
+	// A record of rows has a hash, a position, the number of earlier records, the size that
+	// unhashed had before it, and the slots.
 	rows *spool
 	// starts has the offset of each bucket, which the first bits of a hash select.
 	starts []int64
@@ -27,6 +28,8 @@ type hashTable struct {
 	zones     []zone
 	// unhashed has the rows whose key is an error.
 	unhashed *spool
+	// listed has all rows in their own order, once inOrder has been called.
+	listed *spool
 }
 
 type zone struct{ low, high uint64 }
@@ -36,7 +39,7 @@ const hashBytes = 4
 func (m *machine) newHashTable(slots []*value) *hashTable {
 	return &hashTable{
 		memory: memory{m: m}, slots: slots, rows: m.newSpool(), unhashed: m.newSpool(),
-		pending: m.newSorter(2, ascending([]*collation{bytewise})),
+		listed: m.newSpool(), pending: m.newSorter(2, ascending([]*collation{bytewise})),
 	}
 }
 
@@ -44,6 +47,7 @@ func (m *machine) newHashTable(slots []*value) *hashTable {
 // unordered.
 func (t *hashTable) add(hash uint32, position uint64) {
 	t.buffer = binary.AppendUvarint(binary.LittleEndian.AppendUint32(t.buffer[:0], hash), position)
+	t.buffer = binary.AppendUvarint(t.buffer, uint64(t.count))
 	t.buffer = t.m.appendSlots(binary.AppendUvarint(t.buffer, uint64(t.unhashed.size())), t.slots)
 	t.pending.add([]value{integer(int64(hash)), blob(stringOf(t.buffer))})
 	t.count++
@@ -106,16 +110,22 @@ func (t *hashTable) probe(hash uint32, low, high uint64, next step) bool {
 		if h < hash || position < low || position > high {
 			continue
 		}
-		before, row := readUvarint(row)
-		if before > 0 && !others.replayTo(int64(before), t.slots, next) {
-			return false
-		}
-		decode(row, t.slots)
-		if !next() {
+		_, row = readUvarint(row)
+		if !t.load(row, &others, next) {
 			return false
 		}
 	}
 	return !others.more() || others.replayTo(others.to, t.slots, next)
+}
+
+// load takes the last two fields of a record, and loads its row after the earlier unhashed ones.
+func (t *hashTable) load(fields string, others *spoolReader, next step) bool {
+	before, row := readUvarint(fields)
+	if before > 0 && !others.replayTo(int64(before), t.slots, next) {
+		return false
+	}
+	decode(row, t.slots)
+	return next()
 }
 
 // skipZones moves a reader from a mark to the first zone that overlaps a range, and returns the
@@ -152,15 +162,34 @@ func (t *hashTable) skip(r *spoolReader, hash uint32, position uint64) {
 
 // each loads all rows, in no particular order.
 func (t *hashTable) each(next step) bool {
+	others := t.unhashed.all()
 	for r := t.rows.all(); r.more(); {
 		_, _, row := splitRecord(r.next())
 		_, row = readUvarint(row)
-		decode(row, t.slots)
-		if !next() {
+		if !t.load(row, &others, next) {
 			return false
 		}
 	}
-	return t.unhashed.replay(t.slots, next)
+	return others.replayTo(others.to, t.slots, next)
+}
+
+// inOrder loads all rows in the order in which they were added.
+func (t *hashTable) inOrder(next step) bool {
+	if t.listed.size() == 0 {
+		for r := t.rows.all(); r.more(); {
+			_, _, row := splitRecord(r.next())
+			number, row := readUvarint(row)
+			t.pending.add([]value{integer(int64(number)), blob(row)})
+		}
+		others := t.unhashed.all()
+		list := func() bool {
+			t.listed.add(t.slots)
+			return true
+		}
+		t.pending.drain(func(row []value) bool { return t.load(row[1].text(), &others, list) })
+		others.replayTo(others.to, t.slots, list)
+	}
+	return t.listed.replay(t.slots, next)
 }
 
 func (t *hashTable) sealed() bool { return t.starts != nil }
@@ -169,6 +198,7 @@ func (t *hashTable) reset() {
 	t.pending.reset()
 	t.rows.reset()
 	t.unhashed.reset()
+	t.listed.reset()
 	t.release()
 	t.count, t.starts, t.marks, t.zones = 0, nil, nil, nil
 }

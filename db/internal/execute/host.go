@@ -79,6 +79,8 @@ type Table struct {
 	// Order has the columns by which the rows ascend. Backward says that they can descend too.
 	Order    []int
 	Backward bool
+	// KeepsTies says that the rows that Order does not tell apart never descend.
+	KeepsTies bool
 	// Position is the column log_index if the rows are in its order, and otherwise -1.
 	Position int
 	// Computed says that a lookup may cost as much as all rows, and Cheap that computing the rows

@@ -82,7 +82,7 @@ func inAscendingOrder(list []*tree.Expr) (order []tree.Order) {
 func (c *compiler) orderByScan(o *output) {
 	q, f := c.level.query, c.level.from
 	o.sorted = c.provideOrder(f, o.order, q.Limit != nil)
-	o.reversed = o.sorted > 0 && f.sides[0].descending
+	o.reversed = o.sorted > 0 && f.sides[0].descending && !f.sides[0].table.KeepsTies
 	if len(f.sides) != 1 || f.sides[0].table == nil || f.last != nil {
 		return
 	}

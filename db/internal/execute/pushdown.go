@@ -40,7 +40,8 @@ func (c *compiler) followsKeys(isKey func(*tree.Expr) bool, e *tree.Expr) bool {
 // dependsOn is followsKeys for a list of keys.
 func (c *compiler) dependsOn(keys []*tree.Expr, e *tree.Expr) bool {
 	return c.followsKeys(func(e *tree.Expr) bool {
-		return slices.ContainsFunc(keys, func(k *tree.Expr) bool { return c.equal(unwatched(k), e) })
+		equals := func(key *tree.Expr) bool { return c.equal(unwatched(key), e) }
+		return slices.ContainsFunc(keys, equals)
 	}, e)
 }
 
