@@ -19,9 +19,11 @@ func once(compute eval) eval {
 	}
 }
 
-// repeatsValues reports whether a column is likely to have few distinct values.
+// repeatsValues reports whether a column is likely to have few distinct values. A number of a
+// subquery is often that of a group, such as an account's average beside each of its postings.
 func repeatsValues(column *tree.Expr) bool {
-	return column.Type.Category() == 'D' || column.Type == types.Text
+	return column.Type.Category() == 'D' || column.Type == types.Text ||
+		column.Type == types.Numeric && queryOf(column.Source) != nil
 }
 
 // cachedByColumn remembers recent results of a function of one column, as long as that pays.

@@ -245,3 +245,14 @@ func TestExactNumbersEqualAmounts(t *testing.T) {
 		}
 	}
 }
+
+func TestParseLongNumbers(t *testing.T) {
+	for _, pattern := range []string{"9", "10", "18446744073709551616", "1000000000000000000"} {
+		all := strings.Repeat(pattern, 2100)
+		for n := 1; n <= 2100; n += 1 + n/60 {
+			if got, err := numbers.Parse(all[:n]); err != nil || got.String() != all[:n] {
+				t.Fatalf("got %s, %v, want %s", got, err, all[:n])
+			}
+		}
+	}
+}

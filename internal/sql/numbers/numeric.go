@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math/big"
+	"math/bits"
 	"strconv"
 	"strings"
 
@@ -92,14 +93,28 @@ func (p spelling) decimal(exponent int) (Decimal, error) {
 	return FromBig(n, scale), nil
 }
 
-// parseDigits reads long numbers by halves, because big.Int.SetString takes quadratic time.
+// parseDigits reads long numbers by halves, to avoid quadratic time. Most quotients come here, and
+// big.Int.SetString is several times slower for their 20 to 40 digits.
 func parseDigits(digits string) *big.Int {
 	if half := len(digits) / 2; half > 1000 {
 		n := shifted(parseDigits(digits[:half]), len(digits)-half)
 		return n.Add(n, parseDigits(digits[half:]))
 	}
-	n, _ := new(big.Int).SetString(digits, 10)
-	return n
+	const wordDigits = 9 * bits.UintSize / 32
+	words := make([]big.Word, 0, 1+len(digits)/wordDigits)
+	for digits != "" {
+		carry, factor := uint(0), uint(1)
+		for n := 0; n < wordDigits && digits != ""; n++ {
+			carry, factor, digits = 10*carry+uint(digits[0]-'0'), 10*factor, digits[1:]
+		}
+		for i, word := range words {
+			high, low := bits.Mul(uint(word), factor)
+			low, overflow := bits.Add(low, carry, 0)
+			words[i], carry = big.Word(low), high+overflow
+		}
+		words = append(words, big.Word(carry))
+	}
+	return new(big.Int).SetBits(words)
 }
 
 // Parse reads the representation of a numeric: "12.50" or "1%3".
