@@ -245,7 +245,10 @@ func isPostgresFunction(name string, args int) bool {
 // failCall reports a call that no overload fits.
 func (r *resolver) failCall(name string, at int, args []value) {
 	hint := r.wording(castHint, castHint+", "+dialectHint)
-	if hasType(args, types.Interval) && isComparison(name) {
+	switch {
+	case strings.HasPrefix(name, "?"): // the dialect juno reads ? as a parameter
+		hint = castHint
+	case hasType(args, types.Interval) && isComparison(name):
 		hint = "the difference of two times is an interval: compare it with one, such as " +
 			"interval '30 days', or subtract dates, as in x::date - y::date, for a number of days"
 	}

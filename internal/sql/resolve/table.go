@@ -399,9 +399,13 @@ func (r *resolver) warnOfUnquotedDate(v value) {
 	}
 }
 
-// checkBalanceIndex explains a date in the place of the log index of balance().
+// checkBalanceIndex explains a currency or a date in the place of the log index of balance().
 func (r *resolver) checkBalanceIndex(v value) {
 	r.warnOfUnquotedDate(v)
+	if v.isLiteral() && juno.ValidCurrency(v.Value.Text) {
+		r.fail("22P02", v.start(), "write balance(account, last_index(), "+r.written(v.src)+")",
+			"balance takes a log index before the currency")
+	}
 	if v.isLiteral() && r.momentType(v).Category() == 'D' {
 		r.fail("22P02", v.start(), "read FROM balances("+r.written(v.src)+
 			") for an accounting date, or FROM accounts AS OF "+r.written(v.src),
