@@ -71,3 +71,33 @@ func TestPushedConditionsShareTheirSubquery(t *testing.T) {
 		}
 	}
 }
+
+func TestFastPathsGroupBeforeAJoin(t *testing.T) {
+	l, _, _ := countedLedger(t, auditBooks(0, 30))
+	engines := eagerEngines(t, l)
+	for _, shape := range []string{
+		"SELECT a.kind, %s FROM postings p CROSS JOIN accounts a WHERE %s GROUP BY 1",
+		"SELECT %s FROM postings p CROSS JOIN accounts a WHERE %s",
+		"SELECT a.kind, %s FROM postings p LEFT JOIN accounts a ON false WHERE %s GROUP BY 1",
+		"SELECT a.kind, %s FROM postings p JOIN accounts a ON a.name = p.account WHERE %s " +
+			"GROUP BY 1",
+	} {
+		for _, aggregates := range []string{
+			"count(*), max(p.date)", "count(DISTINCT p.account)",
+			"sum(p.op), count(DISTINCT a.name)",
+		} {
+			for _, condition := range []string{"p.amount > 0", "p.amount < 0"} {
+				text := fmt.Sprintf(shape, aggregates, condition)
+				plan := fmt.Sprint(query(t, engines[0].fast, "EXPLAIN "+text))
+				if !strings.Contains(plan, "USE COLUMNS OF postings") {
+					t.Errorf("%s reads rows: %s", text, plan)
+				}
+				for _, e := range engines {
+					if err := e.check(t.Context(), t, text, ""); err != nil {
+						t.Errorf("%s: %v", text, err)
+					}
+				}
+			}
+		}
+	}
+}

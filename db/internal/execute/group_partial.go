@@ -54,6 +54,9 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 	if early == nil && late == nil && !every(p.keys.calls, hasFewValues) {
 		filter, early = c.joinFilterOf(f)
 	}
+	if len(p.keys.calls)+len(read) == 0 { // without a key, an empty input would have a group
+		c.slotIn(&p.keys, &tree.Expr{Op: tree.OpConst, Type: types.Int8, Value: types.Int(0)})
+	}
 	exprs := slices.Concat(p.keys.calls, read)
 	fragment := vector.Filtering(t.source, early).Groups(exprs, p.calls.calls, nil)
 	if fragment == nil || len(merges) < len(g.aggregates) || needed.has(isVolatile) ||
@@ -74,7 +77,11 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 		g.partial, add = true, func() bool {
 			fill(g.row, keyValues)
 			for i, a := range g.aggregates {
-				save(g.row[a.at:], merges[i])
+				if a.sorted != nil {
+					a.read(g.row)
+				} else {
+					save(g.row[a.at:], merges[i])
+				}
 			}
 			g.assign()
 			return true
@@ -83,11 +90,16 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 	})
 }
 
-// partialAggregates returns the inputs of aggregate.merge for each aggregate that has them.
+// partialAggregates returns the inputs of aggregate.merge for each aggregate that can do without
+// the rows. count(DISTINCT x) ignores how many rows a group has, so it reads x as the join does.
 func (c *compiler) partialAggregates(p *partialGroups, g *groupBy, needed *facts) (all [][]*value) {
 	for _, a := range g.aggregates {
 		e, currency := a.call, a.call.Aggregate.Currency
 		isExtreme := a.direction != 0 && c.hasOneForm(e)
+		if a.counts && e.Aggregate.Distinct && !c.mayFail(e.Args[0]) && e.Aggregate.Filter == nil {
+			c.includeExprs(needed, e.Args...)
+			all = append(all, nil)
+		}
 		if a.sorted != nil || !isExtreme && e.Func.Name != "count" && e.Func.Name != "sum" {
 			continue
 		}
