@@ -48,6 +48,11 @@ func TestFastPathsFilterByJoinedKeys(t *testing.T) {
 		"JOIN accounts AS OF 100 a ON a.name = p.account AND a.balance > 0",
 		"JOIN accounts a ON a.name = p.account AND a.as_of IN (50, 100) AND a.balance > 0",
 		"LEFT JOIN accounts a ON a.name = p.account AND a.kind = 'income'",
+		"WHERE p.account IN (SELECT name FROM accounts WHERE kind = 'income')",
+		"WHERE p.account IN (SELECT nullif(name, 'assets:bank:1') FROM accounts WHERE balance > 0)",
+		"WHERE p.account IN (SELECT name FROM accounts WHERE name > p.currency)",
+		"WHERE p.account IN (SELECT name FROM accounts WHERE false)",
+		"WHERE p.account NOT IN (SELECT name FROM accounts WHERE kind = 'income')",
 	} {
 		text := "SELECT p.date, p.currency, count(*), sum(p.amount) FROM postings p " + join +
 			" GROUP BY 1, 2"

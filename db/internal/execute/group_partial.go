@@ -53,6 +53,8 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 	var filter *joinFilter
 	if early == nil && late == nil && !every(p.keys.calls, hasFewValues) {
 		filter, early = c.joinFilterOf(f)
+	} else if early == nil && len(late) == 1 {
+		filter, early = c.memberFilterOf(t, late[0])
 	}
 	if len(p.keys.calls)+len(read) == 0 { // without a key, an empty input would have a group
 		c.slotIn(&p.keys, &tree.Expr{Op: tree.OpConst, Type: types.Int8, Value: types.Int(0)})

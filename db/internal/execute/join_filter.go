@@ -8,11 +8,11 @@ import (
 	"juno/internal/sql/types"
 )
 
-// joinFilter is a Bloom filter of the keys of a side. With it, package vector does not group the
-// postings of the accounts that a join will drop.
+// joinFilter is a Bloom filter of the keys of a side or of a subquery. With it, package vector does
+// not group the postings of the accounts that a join or an IN will drop.
 type joinFilter struct {
-	side *side
-	key  *value
+	// keys returns the complete hash table and the slot of its key, or nil.
+	keys func() (*hashTable, *value)
 	// bits is nil while the filter keeps all rows.
 	bits []byte
 }
@@ -36,12 +36,36 @@ func (c *compiler) joinFilterOf(f *from) (*joinFilter, []*tree.Expr) {
 	for _, e := range joining {
 		if k, ok := c.keyOf(t, e); ok && !k.takesNull && t.keyStrength(k) > 0 && t.owns(k.own) &&
 			f.sides[0].owns(k.probe) && k.probe.Type == types.Text && k.own.Type == types.Text {
-			filter := &joinFilter{side: t, key: c.slotOf(k.own)}
-			mayHave := &types.Signature{Result: types.Bool, Scalar: filter.mayHave}
-			return filter, []*tree.Expr{callOf(mayHave, k.probe)}
+			key := c.slotOf(k.own)
+			return newJoinFilter(k.probe,
+				func() (*hashTable, *value) { return t.join.completed(), key })
 		}
 	}
 	return nil, nil
+}
+
+// memberFilterOf is joinFilterOf for a condition such as account IN (SELECT name FROM …).
+func (c *compiler) memberFilterOf(t *side, e *tree.Expr) (*joinFilter, []*tree.Expr) {
+	if e.Op != tree.OpAny || e.Name != "=" || e.Query == nil || len(e.Args) != 1 ||
+		!t.owns(e.Args[0]) || e.Args[0].Type != types.Text ||
+		e.Query.Columns[0].Type != types.Text || c.plan.collates {
+		return nil, nil
+	}
+	return newJoinFilter(e.Args[0], func() (*hashTable, *value) {
+		s := c.uncorrelated[e.Query]
+		if s == nil || s.members == nil {
+			return nil, nil
+		}
+		if _, ok := speculate(s.hash); !ok { // the error is kept for the rows
+			return nil, nil
+		}
+		return s.members, s.members.slots[0]
+	})
+}
+
+func newJoinFilter(probe *tree.Expr, keys func() (*hashTable, *value)) (*joinFilter, []*tree.Expr) {
+	f := &joinFilter{keys: keys}
+	return f, []*tree.Expr{callOf(&types.Signature{Result: types.Bool, Scalar: f.mayHave}, probe)}
 }
 
 func bitOf(key string) (at uint64, mask byte) {
@@ -54,27 +78,35 @@ func (f *joinFilter) mayHave(_ *types.Call, key []types.Value) (types.Value, err
 	return types.Boolean(f.bits == nil || f.bits[at]&mask != 0), nil
 }
 
-// fill completes the hash table of the join, and adds its keys. f may be nil.
-func (f *joinFilter) fill() {
-	if f == nil || f.bits != nil || f.side.join == nil {
+// fill adds the keys. f may be nil.
+func (f *joinFilter) fill(m *machine) {
+	if f == nil || f.bits != nil || !m.Memory.Spare() {
 		return
 	}
-	j := f.side.join
+	table, key := f.keys()
+	if table == nil {
+		return
+	}
+	m.general.charge(joinFilterBytes)
+	f.bits = make([]byte, joinFilterBytes)
+	table.each(func() bool {
+		at, mask := bitOf(key.text())
+		f.bits[at] |= mask
+		return true
+	})
+}
+
+// completed returns the hash table of a join with all its rows, or nil. j may be nil.
+func (j *join) completed() *hashTable {
+	if j == nil || j.patience == never {
+		return nil
+	}
 	j.refresh()
-	if j.patience == never || !j.Memory.Spare() {
-		return
-	}
 	j.spent = prohibitive
 	// After an error the join starts again, and meets that error if it matters.
 	if built, ok := speculate(func() bool { return j.hashed.sealed() || j.build() }); !built {
 		j.interrupted = !ok
-		return
+		return nil
 	}
-	j.general.charge(joinFilterBytes)
-	f.bits = make([]byte, joinFilterBytes)
-	j.hashed.each(func() bool {
-		at, mask := bitOf(f.key.text())
-		f.bits[at] |= mask
-		return true
-	})
+	return j.hashed
 }

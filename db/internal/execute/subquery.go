@@ -20,7 +20,7 @@ func (c *compiler) subquery(e *tree.Expr) eval {
 	operands, s := c.exprs(e.Args), (*all)[e.Query]
 	if s == nil || !c.comparesAlike(e, s.expr) {
 		s = &compiled{expr: e, operands: make([]value, len(e.Args))}
-		s.eval = c.newSubquery(e, s.operands)
+		s.eval = c.newSubquery(s)
 		(*all)[e.Query] = s
 	}
 	return func() value {
@@ -34,6 +34,9 @@ type compiled struct {
 	expr     *tree.Expr
 	operands []value
 	eval     eval
+	// members has the rows of an uncorrelated IN once hash has run. Both may be nil.
+	members *hashTable
+	hash    eval
 }
 
 func (c *compiler) comparesAlike(x, y *tree.Expr) bool {
@@ -43,8 +46,8 @@ func (c *compiler) comparesAlike(x, y *tree.Expr) bool {
 		})
 }
 
-func (c *compiler) newSubquery(e *tree.Expr, operands []value) eval {
-	f := c.queryFacts(e.Query)
+func (c *compiler) newSubquery(s *compiled) eval {
+	e, f := s.expr, c.queryFacts(s.expr.Query)
 	heading := "SUBQUERY"
 	if f.isCorrelated() {
 		heading = "CORRELATED SUBQUERY"
@@ -58,13 +61,13 @@ func (c *compiler) newSubquery(e *tree.Expr, operands []value) eval {
 		run := c.inner(e.Query, nil, func() bool { return false })
 		return c.cached(f, func() value { return boolean(!run()) })
 	case e.Op == tree.OpAny && e.Name == "=":
-		return c.membership(e, operands)
+		return c.membership(s)
 	case e.Op == tree.OpAll && e.Name == "<>":
-		return negation(c.membership(e, operands))
+		return negation(c.membership(s))
 	case len(e.Args) > 1:
 		failAt(e.Offset, types.Unsupported("this comparison with a subquery"))
 	}
-	return c.quantified(e, &operands[0])
+	return c.quantified(e, &s.operands[0])
 }
 
 // inner compiles a query that puts its first columns into a row, and runs once unless it is
@@ -107,7 +110,8 @@ func (c *compiler) scalarSubquery(q *tree.Query) eval {
 }
 
 // membership compiles IN. An uncorrelated subquery is hashed.
-func (c *compiler) membership(e *tree.Expr, sought []value) eval {
+func (c *compiler) membership(s *compiled) eval {
+	e, sought := s.expr, s.operands
 	row, collations := make([]value, len(sought)), c.collationsOf(e.Args)
 	var result value
 	// differs reports whether the row is certain not to be the one that is sought.
@@ -135,13 +139,13 @@ func (c *compiler) membership(e *tree.Expr, sought []value) eval {
 	}
 	table, withNull := c.newHashTable(slotsIn(row)), c.newSpool()
 	add := c.hashRows(e.Query, row, collations, table, withNull)
-	build := once(func() value {
+	s.members, s.hash = table, once(func() value {
 		add()
 		table.seal()
 		return value{}
 	})
 	search = func() bool {
-		build()
+		s.hash()
 		if slices.Contains(sought, value{}) {
 			return table.each(differs) && withNull.replay(table.slots, differs)
 		}

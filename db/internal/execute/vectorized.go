@@ -127,7 +127,7 @@ func (m *machine) subqueriesOf(f *vector.Fragment) map[*tree.Query]types.Value {
 // compute runs the fragment, and reports whether it has not given up. The result is copied, so that
 // the memory of the fragment is free for the rest of the statement.
 func (v *vectorized) compute() bool {
-	v.filter.fill()
+	v.filter.fill(v.machine)
 	subqueries := v.subqueriesOf(v.fragment)
 	request := v.wholeRequest()
 	request.Columns = nil // the fragment gives up if the blocks lack one of its own
