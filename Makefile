@@ -432,7 +432,7 @@ sql-released: setup
 
 # Compare generated joins with the fast paths off, and with the nodes of the last release.
 joins: setup
-	go test -count=1 -timeout 0 -run 'KeepJoinedRows$$' ./db -audit-ledgers 100 -audit-queries 1000 -audit-seed $(SEED)
+	go test -count=1 -timeout 0 -run 'JoinedRows$$' ./db -audit-ledgers 100 -audit-queries 1000 -audit-seed $(SEED)
 	go test -count=1 -timeout 0 -run 'AgreesOnJoins$$' ./internal/test/compat -releases -mixed-joins 2000 -mixed-seed $(SEED)
 
 # Send worst-case queries and contracts to four nodes of 1 GB for LASTS (make worst-case LASTS=1m).

@@ -32,6 +32,8 @@ var eagerLimits = vector.Eager
 // comparedEngines are one with the fast paths, and one that only looks up rows in the log.
 type comparedEngines struct {
 	fast, plain *sql.Engine
+	// ignored matches the parts of an outcome that may differ. It may be nil.
+	ignored *regexp.Regexp
 }
 
 // comparisonWarning matches the warnings that depend on which rows are compared, and so on the
@@ -93,8 +95,10 @@ func (e comparedEngines) check(ctx context.Context, t *testing.T, text, writes s
 	got, _ := outcome(ctx, e.fast, fast)
 	want, err := outcome(ctx, e.plain, plain)
 	if joinOrPage.MatchString(text) {
-		got, want = comparisonWarning.ReplaceAllString(got, ""),
-			comparisonWarning.ReplaceAllString(want, "")
+		e.ignored = comparisonWarning
+	}
+	if e.ignored != nil {
+		got, want = e.ignored.ReplaceAllString(got, ""), e.ignored.ReplaceAllString(want, "")
 	}
 	if got != want {
 		for line := range strings.Lines(got) { // to show the first rows that differ
