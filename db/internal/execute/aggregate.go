@@ -37,7 +37,7 @@ type aggregate struct {
 	collation            *collation
 	counts, sums, moving bool
 	// sorted collects the rows of one group for ORDER BY or DISTINCT, and seen its distinct rows
-	// where they keep their order. Both may be nil.
+	// where the sort cannot find them. Both may be nil.
 	sorted     *sorter
 	seen       *keySet
 	collected  int
@@ -65,16 +65,24 @@ func (c *compiler) newAggregate(e *tree.Expr, slot *value, at int, held *memory)
 		a.currencies = newKeySet(&c.general, []*collation{nil})
 	}
 	var keys []sortKey
-	for _, o := range clauses.Order {
+	order := clauses.Order
+	if clauses.Distinct && a.counts {
+		order = nil
+	}
+	for _, o := range order {
 		i := c.indexOf(inputs, o.Expr)
 		if i < 0 {
 			i, inputs = len(inputs), append(inputs, o.Expr)
 		}
 		keys = append(keys, sortKey{c.collationOf(o.Expr), i, o.Descending, o.NullsFirst})
 	}
-	if clauses.Distinct && e.Func.Native != "" && !a.counts && a.direction == 0 {
+	// Equal rows are not neighbours in their own order, nor in that of another expression.
+	unsorted := e.Func.Native != "" && !a.counts
+	byOther := slices.ContainsFunc(keys, func(k sortKey) bool { return k.column >= len(e.Args) })
+	if clauses.Distinct && a.direction == 0 && (unsorted || byOther) {
 		a.seen = newKeySet(&memory{m: c.machine}, c.collationsOf(e.Args))
-	} else if clauses.Distinct { // which sorts the rows, as in PostgreSQL
+	}
+	if clauses.Distinct && !unsorted { // which sorts the rows, as in PostgreSQL
 		for i, o := range c.collationsOf(e.Args) {
 			keys = append(keys, sortKey{o, i, false, c.env.Profile.NullsFirst})
 		}
@@ -279,7 +287,7 @@ func (a *aggregate) addSorted(s *state) {
 		return true
 	}
 	if a.call.Aggregate.Distinct && a.seen == nil {
-		each = firstOfEach(a.sorted.keys[len(a.call.Aggregate.Order):], each)
+		each = firstOfEach(a.sorted.keys[len(a.sorted.keys)-len(a.call.Args):], each)
 	}
 	if a.name == "percentile_disc" && a.Args[0] == types.Float8 { // which needs only one row
 		n, take := 0, each

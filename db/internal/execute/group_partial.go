@@ -101,6 +101,7 @@ func (c *compiler) partialAggregates(p *partialGroups, g *groupBy, needed *facts
 		if a.counts && e.Aggregate.Distinct && !c.mayFail(e.Args[0]) && e.Aggregate.Filter == nil {
 			c.includeExprs(needed, e.Args...)
 			all = append(all, nil)
+			continue
 		}
 		if a.sorted != nil || !isExtreme && e.Func.Name != "count" && e.Func.Name != "sum" {
 			continue
