@@ -20,6 +20,7 @@ const (
 		¦ LEFT JOIN accounts a ON a.name = p.account AND p.side = 'D'
 		¦ LEFT JOIN accounts a ON a.name = p.account AND p.amount > 100
 		¦ LEFT JOIN accounts a ON false
+		¦ JOIN accounts a ON a.name < p.account AND a.kind = 'expense'
 		¦ CROSS JOIN (SELECT * FROM accounts ORDER BY name, currency LIMIT 3) a
 		¦ CROSS JOIN (SELECT * FROM accounts WHERE false) a
 		¦ CROSS JOIN LATERAL (SELECT * FROM accounts WHERE name > p.account LIMIT 2) a

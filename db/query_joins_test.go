@@ -130,6 +130,32 @@ func TestJoinsReadWhatCanMatch(t *testing.T) {
 	}
 }
 
+func TestRangeJoinsStoreFewAccounts(t *testing.T) {
+	l, _, _ := countedLedger(t, auditBooks(0, 40))
+	counts := &countedViews{Ledger: l}
+	e, compared := tightEngine(t, counts), newComparedEngines(t, l, eagerLimits)
+	accounts := len(query(t, e, "SELECT name FROM accounts"))
+	for _, join := range []string{
+		"JOIN accounts a ON p.account >= a.name AND p.account < a.name || ';' AND %s",
+		"LEFT JOIN accounts a ON a.name > p.account AND a.currency = p.currency AND %s",
+		"JOIN accounts a ON a.name BETWEEN p.account AND p.account || ';' AND %s",
+		"WHERE EXISTS (SELECT 1 FROM accounts a WHERE a.name < p.account || p.log_index AND %s)",
+	} {
+		for _, condition := range []string{"true", "a.kind = 'income'"} {
+			text := "SELECT * FROM postings p " + fmt.Sprintf(join, condition)
+			if err := compared.check(t.Context(), t, text, ""); err != nil {
+				t.Errorf("%s: %v", text, err)
+			}
+		}
+	}
+	counts.accounts = 0
+	query(t, e, "SELECT p.op FROM postings p CROSS JOIN accounts a "+
+		"WHERE a.name <= p.account AND a.name || ';' > p.account AND a.kind = 'income'")
+	if counts.accounts > 10*accounts {
+		t.Errorf("%d rows are read of %d accounts", counts.accounts, accounts)
+	}
+}
+
 func TestEachJoinedReportHasItsOwnHashTable(t *testing.T) {
 	l, _, _ := countedLedger(t, auditBooks(0, 300))
 	counts := &countedViews{Ledger: l}

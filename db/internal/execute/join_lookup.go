@@ -46,9 +46,11 @@ func (c *compiler) addLookups(j *join, own, outer []*tree.Expr, keys []key) {
 				j.hashed.unordered = true
 			}
 		case b.Operator == '=' && t.table.Columns[b.Column].Reorders,
-			b.Operator != '=' && !selective,
 			c.First > 1 && t.source.Columns[b.Column].Type == types.Timestamptz:
 			hashes = false
+		case b.Operator != '=' && !selective:
+			j.unselective = true
+			hashes = hashes && t.table.Position < 0 && !t.table.Columns[b.Column].Reorders
 		}
 	}
 	for _, i := range s.columns {
@@ -74,7 +76,7 @@ func (j *join) refresh() {
 		j.building.close()
 		j.hashed.reset()
 		j.merge.stop()
-		j.spent, j.building.cost, j.interrupted = 0, 0, false
+		j.spent, j.lookups, j.building.cost, j.interrupted = 0, 0, 0, false
 		if j.atOnce {
 			j.spent = prohibitive
 		}
@@ -104,7 +106,7 @@ func (j *join) adapt() bool {
 		return true
 	}
 	more := rows.each(j.next)
-	j.spent += rows.cost
+	j.spent, j.lookups = j.spent+rows.cost, j.lookups+1
 	if j.side.table.Computed {
 		j.spent = prohibitive
 	}
@@ -134,6 +136,11 @@ func (j *join) positions() (low, high int64, held bool) {
 	return low, high, held
 }
 
+// probesPay reports whether the rows so far are few enough for a probe to cost less than a lookup.
+func (j *join) probesPay() bool {
+	return !j.unselective || j.hashed.count*storedRowCost/2 <= j.spent/max(j.lookups, 1)
+}
+
 // build goes on with the hash table, and reports whether it is complete.
 func (j *join) build() bool {
 	rows := j.building
@@ -143,7 +150,7 @@ func (j *join) build() bool {
 		rows.open(r)
 	}
 	rows.pauseAt, j.interrupted = buildPace*j.spent, true
-	for rows.next() {
+	for j.probesPay() && rows.next() {
 		j.add()
 		if j.diskError != nil && j.hashed.pending.runs != nil { // lookups need no disk
 			rows.close()
