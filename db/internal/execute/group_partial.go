@@ -76,20 +76,23 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 	v.filter = filter
 	return v.instead(byRows, func() bool {
 		defer func() { add, g.partial = g.add, false }()
-		g.partial, add = true, func() bool {
-			fill(g.row, keyValues)
-			for i, a := range g.aggregates {
-				if a.sorted != nil {
-					a.read(g.row)
-				} else {
-					save(g.row[a.at:], merges[i])
-				}
-			}
-			g.assign()
-			return true
-		}
+		g.partial, add = true, func() bool { return g.addPartial(keyValues, merges) }
 		return byResult()
 	})
+}
+
+// addPartial is add for a row that stands for a group of the first table.
+func (g *groupBy) addPartial(keys []eval, merges [][]*value) bool {
+	fill(g.row, keys)
+	for i, a := range g.aggregates {
+		if a.sorted != nil {
+			a.read(g.row)
+		} else {
+			save(g.row[a.at:], merges[i])
+		}
+	}
+	g.assign()
+	return true
 }
 
 // partialAggregates returns the inputs of aggregate.merge for each aggregate that can do without
