@@ -46,7 +46,7 @@ func TestAgainstRelease(t *testing.T) {
 			return general.query(seed)
 		}
 		commands := strings.Split(string(text), "\n")[:90]
-		compareWithRelease(t, commands, *queries-*queries/20, withoutFailingSortKeys, generate)
+		compareWithRelease(t, commands, *queries-*queries/20, withoutReleasedFaults, generate)
 	})
 	t.Run("joins", func(t *testing.T) {
 		books := audit.Books{Seed: *firstSeed, Entries: 30, Holds: true}
@@ -60,6 +60,20 @@ func TestAgainstRelease(t *testing.T) {
 		}
 		compareWithRelease(t, commands, *queries/20, audit.Determined, generate)
 	})
+}
+
+var (
+	floatCall       = regexp.MustCompile(`dialect = 'juno'.*\b(sqrt|ln|log|power|exp)\(`)
+	quantifiedOrder = regexp.MustCompile(` [<>]=? (ALL|ANY) \(SELECT`)
+)
+
+// withoutReleasedFaults rewrites the parts of a statement that 0.6.0 gets wrong. In its dialect
+// juno, sqrt(2) < ALL (SELECT 12) is false.
+func withoutReleasedFaults(text string) string {
+	if floatCall.MatchString(text) {
+		text = quantifiedOrder.ReplaceAllString(text, " = $1 (SELECT")
+	}
+	return withoutFailingSortKeys(text)
 }
 
 // Each program gives its uncommitted entries another time and other ids. AS OF such an entry is an
