@@ -24,8 +24,8 @@ func DefaultTotal() int64 {
 	return TotalBytesDefault
 }
 
-// pool is the memory of all statements. Its mutex guards all accounts and clients too: SQLite
-// allocates under one mutex anyway.
+// pool is the memory of all statements. Its mutex guards all accounts and clients too: SQLite's
+// C library allocates under one mutex anyway.
 var pool = struct {
 	sync.Mutex
 	bytes, bytesMax int64
