@@ -23,6 +23,13 @@ func backendOptions(c cli.Console) backend.Options {
 	return backend.Options{Version: version, Err: c.Err}
 }
 
+// unlimitedOptions are backendOptions for a subcommand that runs no query of a user.
+func unlimitedOptions(c cli.Console) backend.Options {
+	o := backendOptions(c)
+	o.Lookup = unpack.Unlimited
+	return o
+}
+
 // openLedger opens a directory, and starts its node.
 func openLedger(c cli.Console, path string) (*embedded.Ledger, error) {
 	return backend.OpenLedger(backendOptions(c), path)

@@ -36,7 +36,7 @@ func (m *recoveryMode) choose(
 		if mode.HoldDeadlines {
 			refusal = restore.CheckHold(ctx, l)
 		}
-		o, err = findOverdue(ctx, l)
+		o, err = findOverdue(ctx, c, l)
 		return err
 	})
 	mode.Halted = successor.ModeOf(best, all).Halted && !m.resume

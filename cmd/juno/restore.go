@@ -169,7 +169,7 @@ func runRestore(ctx context.Context, c cli.Console, path string, o restore.Optio
 	o.Inspect = func(l *embedded.Ledger) (err error) {
 		r.time, r.first = l.Head().Time, l.FirstEntry()
 		if !o.Import.Update { // the source goes on, and ends its overdue entries itself
-			r.overdue, err = findOverdue(ctx, l)
+			r.overdue, err = findOverdue(ctx, c, l)
 		}
 		return err
 	}

@@ -38,9 +38,9 @@ const overdueWithin = 10 * time.Second
 func listOverdue(ctx context.Context, c cli.Console, k *backend.Remote, holds bool) {
 	ctx, cancel := context.WithTimeout(ctx, overdueWithin)
 	defer cancel()
-	o, err := findOverdue(ctx, k.Reading(client.Local)) // a halt can prevent a quorum read
+	o, err := findOverdue(ctx, c, k.Reading(client.Local)) // a halt can prevent a quorum read
 	if err != nil {
-		fmt.Fprintf(c.Err, "warning: the overdue pending entries cannot be listed: %v\n", err)
+		warnUnlisted(c, err)
 	}
 	o.print(c.Out)
 	o.warnOfContracts(c.Err, holds)
@@ -65,11 +65,11 @@ func resumeDirectory(
 	ctx context.Context, c cli.Console, party *cosign.Party, s *signing, change *juno.ModeChange,
 ) error {
 	path := party.Dir.Path
-	reader, err := openReader(c, path)
+	reader, err := backend.OpenReader(unlimitedOptions(c), path)
 	if err != nil {
 		return err
 	}
-	o, err := findOverdue(ctx, reader)
+	o, err := findOverdue(ctx, c, reader)
 	if err == nil {
 		err = checkTakeover(ctx, c, reader)
 	}
@@ -87,14 +87,14 @@ func resumeDirectory(
 	if change, err = approveEmbedded(ctx, c, party, s, change); change == nil {
 		return err
 	}
-	ledger, err := backend.OpenResuming(backendOptions(c), path, change)
+	ledger, err := backend.OpenResuming(unlimitedOptions(c), path, change)
 	if errors.Is(err, datadir.ErrLocked) {
 		return fmt.Errorf("%w; stop that process, and repeat the command", err)
 	} else if err != nil {
 		return err
 	}
 	if change.HoldDeadlines { // the start may have appended entries from the archive
-		if o, err = findOverdue(ctx, ledger); err != nil {
+		if o, err = findOverdue(ctx, c, ledger); err != nil {
 			return errors.Join(err, ledger.Close())
 		}
 	}

@@ -25,7 +25,8 @@ func ModeOf(best *Source, all []*Source) recovery.Mode {
 
 // Inspect calls inspect with the committed state of a source.
 func (s *Source) Inspect(ctx context.Context, inspect func(*embedded.Ledger) error) error {
-	return unpack.With(ctx, s.history, embedded.ImportOptions{}, func(l *embedded.Ledger) error {
+	o := embedded.ImportOptions{Open: embedded.Options{Lookup: unpack.Unlimited}}
+	return unpack.With(ctx, s.history, o, func(l *embedded.Ledger) error {
 		_, number, err := l.Halted(ctx) // a successor inherits a logged halt without being told
 		if err != nil {
 			return err

@@ -1,0 +1,15 @@
+package unpack
+
+import "os"
+
+// Unlimited is an embedded.Options.Lookup for a ledger that only a subcommand queries. The limits
+// in the settings protect a service from its users, and must not end a restore or a failover.
+func Unlimited(name string) (string, bool) {
+	switch name {
+	case "JUNO_QUERY_TIME":
+		return "24h", true
+	case "JUNO_QUERY_ROWS_MAX":
+		return "1000000000", true
+	}
+	return os.LookupEnv(name)
+}
