@@ -161,7 +161,9 @@ func checkTail(x *intake.Extension, had juno.Pos) error {
 	for _, e := range epochs {
 		change, _ := juno.ParseConfigChange(e.Entry.Payload) // the audit has accepted it
 		if len(change.Next.Voters) > 1 {
-			return fmt.Errorf("the ledger has several voters after entry %d", e.Entry.Index)
+			return fmt.Errorf("the ledger has several voters after entry %d, so this node "+
+				"returns only by juno node recover, or without a quorum by juno recover",
+				e.Entry.Index)
 		}
 	}
 	return err

@@ -6,6 +6,8 @@
 package takeover
 
 import (
+	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -84,20 +86,41 @@ func (g *Guard) Inherit(writers lineage.Writers, last juno.Index) error {
 	return lineage.Read(g.FS, g.Dir).With(writers).UpTo(last).Write(g.FS, g.Dir)
 }
 
-// Start decides what the only voter does before it writes: go on, first append the archive's later
-// entries, or fail.
-func (c *Comparison) Start() (catchUp bool, err error) {
-	switch {
-	case c.fenced():
-	case c.Fork > 0 || c.Claimed <= c.Tip:
-		return false, nil
-	case c.Other.First == 0:
-		return true, nil
-	case !c.Behind(), c.superseded() && c.Other.First <= c.Tip+1:
-		// The original has all that it ever acknowledged, and a stray copy must not stop it.
-		return false, nil
+// ErrBehind says that the log must first get the later entries of the archive.
+var ErrBehind = errors.New("the archive has later entries")
+
+// Admit compares the log of the only voter with the archive. It returns nil if the directory may
+// write, ErrBehind, or a refusal that wraps juno.ErrReadOnly.
+func (g *Guard) Admit(ctx context.Context) error { return g.Check(ctx).verdict(false, nil) }
+
+// Readmit is Admit after an attempt to append the later entries, which may have failed. It does not
+// ask the archive again, because an outage must not undo what was proven.
+func (g *Guard) Readmit(failure error) error { return g.Last().verdict(true, failure) }
+
+func (c *Comparison) facts() facts {
+	return facts{
+		copied: c.copied, fenced: c.fenced(), forked: c.Fork > 0,
+		listed: c.Claimed > c.Tip, behind: c.Behind(), unreadable: c.undelivered > c.Tip,
+		otherWriter: c.Other.First > 0, lacksOwn: c.Other.First > c.Tip+1,
 	}
-	return false, fmt.Errorf("%w: %s", juno.ErrReadOnly, c.Describe())
+}
+
+func (c *Comparison) verdict(tried bool, failure error) error {
+	f := c.facts()
+	f.tried = tried
+	switch next := decide(f); {
+	case next == write:
+		return nil
+	case next == catchUp:
+		return ErrBehind
+	case f.fenced, f.otherWriter && f.behind:
+		return fmt.Errorf("%w: %s", juno.ErrReadOnly, c.Describe())
+	}
+	cause := cmp.Or(failure, c.Err, errors.New("the archive has stopped answering"))
+	return fmt.Errorf("%w: %s lacks entries %d to %d of the archive %s, and cannot append them: "+
+		"%v. Correct that and repeat the command, or name another source with juno scrub --from. "+
+		"To give the entries up, remove the setting archive", juno.ErrReadOnly, c.dir, c.Tip+1,
+		c.Claimed, c.archive, cause)
 }
 
 // Problem says why the ledger is not healthy; nothing if it is.
