@@ -31,7 +31,7 @@ type Comparison struct {
 	writers       lineage.Writers // of the archive
 	own           lineage.Writers // of the directory
 	ahead         *evidence       // of entries after Tip, or nil
-	undelivered   juno.Index      // the last entry of a listed file that the storage did not deliver
+	undelivered   juno.Index      // the end of a listed file that could not be fetched
 	successor     juno.ClusterID  // that has superseded the ledger, or zero
 	missing       error           // why the entries of a predecessor cannot be read
 }
