@@ -165,7 +165,7 @@ func (k *Keys) changes() *submit.Keys {
 type keyLedger struct{ k *Keys }
 
 // Record implements submit.Records. If the key in use is of no use any more, an earlier rotation
-// may have ended it: then the nodes know the next one. A recovery may also have lost the rotation
+// may have ended it: then the nodes know the next one. A restore may also have lost the rotation
 // that brought it: then they know a replaced one.
 func (l keyLedger) Record(ctx context.Context, id juno.KeyID) (*juno.KeyRecord, error) {
 	record, err := l.recordWith(ctx, *cmp.Or(l.k.former, &l.k.keys.Key), id)
@@ -174,7 +174,7 @@ func (l keyLedger) Record(ctx context.Context, id juno.KeyID) (*juno.KeyRecord, 
 	}
 	dir := l.k.keys.Dir
 	var e *ReachError
-	if errors.As(err, &e) && e.KeyRefused && dir.Genesis.Predecessor() != nil {
+	if errors.As(err, &e) && e.KeyRefused {
 		for _, f := range submit.ReplacedKeys(dir, l.k.keys.Name) {
 			if key, failed := f.Key(); failed != nil {
 				err = errors.Join(err, failed)

@@ -37,8 +37,8 @@ func Compare(
 	}
 	check := func(role juno.Role, name string, want juno.PublicKey) {
 		if err := checkFile(keys, role, name, want); err != nil {
-			problems = append(problems, fmt.Sprintf("%s cannot sign: %v; take the file from "+
-				"another copy, or see Lost keys in docs/RECOVERY.md", juno.Clean(name), err))
+			problems = append(problems, fmt.Sprintf("%s cannot sign: %v; %s", juno.Clean(name), err,
+				remedy(ledger, role, name, want)))
 		}
 	}
 	if isNode && !exists(keys.NodeKeyPath()+recovery.RetiredSuffix) {
@@ -57,6 +57,18 @@ func Compare(
 		check(juno.RoleAdmin, name, adminKeys[name])
 	}
 	return problems
+}
+
+// remedy says how a directory gets a valid key. It has that already if a restore has undone a
+// client's rotation.
+func remedy(dir *datadir.Directory, role juno.Role, name string, want juno.PublicKey) string {
+	for _, f := range keyfile.Replaced(vfs.OS{}, dir.KeyPath(role, name, false)) {
+		if role == juno.RoleClient && f.Public == want {
+			return fmt.Sprintf("the ledger lacks its rotation, so after the takeover run: juno "+
+				"key rotate %s --as %s", dir.Path, juno.Clean(name))
+		}
+	}
+	return "take the file from another copy, or see Lost keys in docs/RECOVERY.md"
 }
 
 // checkFile accepts any key where want is zero, and the next key of an interrupted rotation.
