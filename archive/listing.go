@@ -21,6 +21,7 @@ const listedParts = 500
 // listing says where the next listing of an archive begins. The zero value lists everything.
 type listing struct {
 	all       []Part     // of the last listing
+	markers   []string   // likewise
 	listed    time.Time  // when everything was last listed
 	from, end juno.Index // the parts with these entries are expected; from 0: all are listed
 	held      juno.Index // up to which Held has read back since everything was listed
@@ -55,7 +56,7 @@ func (r *reader) sound(short bool, check partCheck) (parts, all []Part, _ error)
 		return nil, nil, err
 	}
 	abridged := found.Has(l.from) && !found.Has(1)
-	l.all, l.from = nil, 0
+	l.all, l.from, l.markers = nil, 0, found.Markers
 	if abridged {
 		l.all = []Part{{From: 1, To: found.Parts[0].From}}
 	}

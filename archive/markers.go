@@ -3,6 +3,7 @@ package archive
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"juno"
 	"juno/internal/storage/archivefile"
@@ -12,15 +13,20 @@ import (
 )
 
 // recordWriters records the takeovers among the entries after one, up to another. That comes before
-// the entries, so that the previous writer never takes them for its own.
+// the entries, so that the previous writer never takes them for its own. It also records the newest
+// one, because the resume of a running directory may name an entry that is archived already.
 func (o *Options) recordWriters(ctx context.Context, after, to juno.Index) error {
 	ledger, ok := o.Ledger.(directoryLedger)
 	if !ok {
 		return nil
 	}
 	all := lineage.Read(vfs.OS{}, ledger.Directory().Path).UpTo(to)
-	for _, w := range all[len(all.UpTo(after)):] {
-		if err := archivefile.Mark(ctx, o.To, w.ObjectName(o.ID), w); err != nil {
+	for i, w := range all {
+		name := w.ObjectName(o.ID)
+		if w.First <= after && i < len(all)-1 || slices.Contains(o.listing.markers, name) {
+			continue
+		}
+		if err := archivefile.Mark(ctx, o.To, name, w); err != nil {
 			return fmt.Errorf("record writer %s: %w", w, err)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"os"
 	"path/filepath"
 	"strings"
 
@@ -58,11 +59,15 @@ func (d *Directory) fill(source *Directory) (last juno.Index, err error) {
 	}
 	for _, name := range []string{
 		settingsName, nodeFileName, epochsName, lineage.FileName, lineage.KnownName,
+		recovery.SupersededName,
 	} {
 		err := vfs.Copy(d.fsys, filepath.Join(source.Path, name), filepath.Join(d.Path, name))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return 0, err
 		}
+	}
+	if err := d.noteArchiveOf(source); err != nil {
+		return 0, err
 	}
 	if err := d.copyAll(source, keysName); err != nil {
 		return 0, err
@@ -90,6 +95,18 @@ func (d *Directory) fill(source *Directory) (last juno.Index, err error) {
 		}
 	}
 	return tip.Index, d.copyChangedKeys(source)
+}
+
+// noteArchiveOf records the folder that the setting archive names in the source.
+func (d *Directory) noteArchiveOf(source *Directory) error {
+	settings, _ := source.Settings(os.LookupEnv) // bad ones name no archive
+	folder, err := filepath.Abs(settings.Archive)
+	if err != nil || settings.Archive == "" || !lineage.MayHold(d.fsys, folder, d.Genesis) {
+		return nil
+	}
+	known := lineage.ReadKnown(d.fsys, d.Path)
+	known.Original = folder
+	return known.Write(d.fsys, d.Path)
 }
 
 // awaitProof gives a running node the time to write its last certificate, unless a restore can

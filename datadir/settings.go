@@ -192,8 +192,8 @@ func (d *Directory) Settings(lookup func(string) (string, bool)) (Settings, erro
 			}
 		}
 	}
-	if s.Archive != "" && !strings.Contains(s.Archive, "://") && !filepath.IsAbs(s.Archive) {
-		s.Archive = filepath.Join(d.Path, s.Archive)
+	if s.Archive != "" && !strings.Contains(s.Archive, "://") {
+		s.Archive = d.archiveFolder(s.Archive)
 	}
 	shares, err := budget.Divide(s.MemoryBytes, s.CacheBytes)
 	s.CacheBytes = shares.Cache

@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/recovery/salvage"
+	"juno/internal/storage/lineage"
 	"juno/internal/storage/tier"
 	"juno/internal/sys/optional"
 	"juno/verify"
@@ -29,6 +30,9 @@ func (l *Ledger) openArchive() {
 		Warn: l.warn, FS: l.fsys, AnchorsPath: filepath.Join(l.dir.Path, anchorsName),
 		CacheDir:   filepath.Join(l.dir.Path, archiveCacheName),
 		CacheBytes: l.settings.ArchiveCacheBytes, KeepsAll: l.settings.LogKept == datadir.KeepAll,
+	}
+	if l.readOnly {
+		o.Address = lineage.HistoryArchive(l.fsys, l.dir.Path, o.Address, l.dir.Genesis)
 	}
 	if l.reader != nil {
 		o.CacheDir, o.ReadOnly = filepath.Join(l.reader.Path, archiveCacheName), true

@@ -20,7 +20,6 @@ import (
 	"juno/db/sql"
 	"juno/internal/recovery/logswap"
 	"juno/internal/recovery/repair"
-	"juno/internal/recovery/salvage"
 	"juno/internal/storage/executor"
 	"juno/internal/storage/scrub"
 	"juno/internal/storage/takeover"
@@ -70,6 +69,7 @@ type Options struct {
 
 	spoil   func(*juno.Hash) // makes the node claim a wrong state, in a test
 	keyless bool             // the node's key is not read, so it needs no passphrase
+	intent  takeover.Intent
 	// checkpoints, unless nil, is told the state hashes at the checkpoints that are executed.
 	checkpoints *executor.Checkpoints
 	// Limits are the constants of the protocol; nil stands for consensus.DefaultLimits.
@@ -180,7 +180,10 @@ func Open(path string, o Options) (*Ledger, error) {
 
 // openLocked is the rest of Open, once the directory is locked.
 func (l *Ledger) openLocked(o Options) (*Ledger, error) {
-	l.resuming.Store(o.Resume != nil)
+	if o.Resume != nil {
+		l.resuming.Store(true)
+		o.intent = takeover.Resume
+	}
 	if err := l.startAll(o); err != nil {
 		return nil, err
 	}
@@ -301,8 +304,8 @@ func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 		started: make(chan struct{}),
 		clients: make(map[string]*Client), undecided: make(map[string]*cluster.Ticket),
 	}
-	if err := salvage.CheckRetired(l.dir.Path); err != nil {
-		l.warn(err.Error())
+	if text := takeover.Outdated(l.fsys, l.dir.Path); text != "" {
+		l.warn(text)
 	}
 	l.damage.prepare(o)
 	l.derived.ctx, l.derived.cancel = context.WithCancel(context.Background())
@@ -403,7 +406,7 @@ func (l *Ledger) startNode(o *Options) error {
 	for _, text := range l.guard.Warnings() {
 		l.warn(text)
 	}
-	if err := l.guard.Begin(l.log.wal().LastIndex(), o.Resume != nil); err != nil {
+	if err := l.guard.Begin(l.log.wal().LastIndex(), o.intent); err != nil {
 		return err
 	}
 	if err := l.finishKeyChanges(prefix.Keyring()); err != nil {

@@ -66,6 +66,9 @@ func (l *Ledger) submitAdmin(kind juno.EntryType, payload []byte) (*cluster.Tick
 	if err != nil {
 		return nil, err
 	}
+	if err := l.admitChange(kind, payload); err != nil {
+		return nil, err
+	}
 	return l.node.Submit(p)
 }
 

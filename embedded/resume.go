@@ -8,7 +8,30 @@ import (
 
 	"juno"
 	"juno/db/state"
+	"juno/internal/storage/takeover"
+	"juno/internal/sys/inside"
 )
+
+// InternalOpenFor is Open for a step of juno resume.
+func InternalOpenFor(
+	_ inside.Key, intent takeover.Intent, path string, o Options,
+) (*Ledger, error) {
+	o.intent, o.ReadOnly = intent, intent == takeover.Prepare
+	return Open(path, o)
+}
+
+// admitChange asks the guard before an entry of administrators. A resume makes the only voter a
+// writer of its own, as it does at a start.
+func (l *Ledger) admitChange(kind juno.EntryType, payload []byte) error {
+	if err := l.guard.CheckFence(); err != nil || kind != juno.EntryMode || l.resuming.Load() {
+		return err
+	}
+	m, err := juno.ParseModeChange(payload)
+	if err != nil || m.Halted || m.Rules != 0 || m.ProtectClients != nil {
+		return err
+	}
+	return l.guard.Confirm(l.node.Status().Last.Index + 1)
+}
 
 func checkHoldRules(rules uint8) error {
 	if rules >= juno.RulesHold {

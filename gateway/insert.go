@@ -186,6 +186,10 @@ func (g *Gateway) admitBatch(ctx context.Context, s *submission) error {
 // addRows computes the rows of an INSERT … SELECT. They will be signed, so a cluster is read by
 // quorum whatever the request asks for.
 func (g *Gateway) addRows(ctx context.Context, s *submission, write *juno.Write) error {
+	// A caller who cannot write must not make a standby take over.
+	if signer := g.options.Sign; signer != nil && caller.CheckClient(ctx, signer.Name()) == nil {
+		ctx = nearby.Writing(ctx, true)
+	}
 	rows, err := g.query(nearby.Deciding(ctx), g.byQuorum(), *write.Rows)
 	if err != nil {
 		return err

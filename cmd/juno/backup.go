@@ -7,6 +7,8 @@ import (
 	"juno/datadir"
 	"juno/internal/cli"
 	"juno/internal/keys/inventory"
+	"juno/internal/storage/takeover"
+	"juno/vfs"
 )
 
 var backupVerb = cli.Verb{
@@ -27,6 +29,7 @@ func backup(ctx context.Context, c cli.Console, words []string) error {
 	if err != nil {
 		return err
 	}
+	warnOutdated(c, words[0])
 	keys := "and its keys"
 	if warnOfKeys(ctx, c, d) {
 		if _, err := d.NodePublic(); err != nil {
@@ -41,6 +44,13 @@ func backup(ctx context.Context, c cli.Console, words []string) error {
 	fmt.Fprintf(c.Out, "%s has ledger %s up to entry %d, %s; check it with: juno verify "+
 		"%s\n", d.Path, d.Genesis.ID().Short(), last, keys, shellWord(d.Path))
 	return nil
+}
+
+// warnOutdated says so if a directory is retired or fenced.
+func warnOutdated(c cli.Console, path string) {
+	if text := takeover.Outdated(vfs.OS{}, path); text != "" {
+		warnTo(c)(text)
+	}
 }
 
 // warnOfKeys names the key files of a directory that cannot sign, and reports whether it has any.

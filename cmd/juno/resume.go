@@ -13,6 +13,8 @@ import (
 	"juno/internal/cli"
 	"juno/internal/keys/cosign"
 	"juno/internal/serve/backend"
+	"juno/internal/storage/takeover"
+	"juno/internal/sys/inside"
 )
 
 var resumeVerb = cli.Verb{
@@ -25,7 +27,8 @@ It lists the pending entries whose deadline has passed. While deadlines are held
 voided or captured. DIR is the clients' directory of a cluster, or an embedded ledger that no
 process has open. Administrators approve; in a ledger that has none, the key of its node does.
 
-A backup of an embedded ledger takes over with this command, as with its first write.
+On a ledger of one node, it also makes DIR the only writer: a backup, a standby or a restored ledger
+takes over, and after the next round of juno archive every other directory refuses to write.
 `,
 	Args:  "DIR",
 	Setup: setupMode(false),
@@ -60,52 +63,103 @@ func isEmbedded(party *cosign.Party) bool {
 	return err == nil && lock.Close() == nil
 }
 
-// resumeDirectory holds or releases the deadlines of an embedded ledger.
+// resumeDirectory makes a directory the only writer, and holds or releases its deadlines.
 func resumeDirectory(
 	ctx context.Context, c cli.Console, party *cosign.Party, s *signing, change *juno.ModeChange,
 ) error {
-	path := party.Dir.Path
+	path, holds := party.Dir.Path, change.HoldDeadlines
+	if _, err := party.Dir.NodePublic(); err != nil {
+		return resumeUnopened(ctx, c, path, holds, fmt.Errorf("%w: %w", juno.ErrReadOnly, err))
+	}
+	o, halted, err := prepareResume(ctx, c, path)
+	if errors.Is(err, datadir.ErrLocked) {
+		err = fmt.Errorf("%w; stop that process, and repeat the command", err)
+		return resumeUnopened(ctx, c, path, holds, err)
+	} else if err != nil {
+		return err
+	}
+	// A takeover needs only the node's key, and a standby seldom has an administrator's.
+	admins, _ := party.Dir.AdminNames()
+	approved := party.Members().AdminThreshold > 0 && (len(admins) > 0 || s.shared() || *s.by != "")
+	if !holds && !o.held && !halted && !approved {
+		change = nil
+	} else if change, err = approveEmbedded(ctx, c, party, s, change); change == nil {
+		return err
+	}
+	ledger, err := backend.OpenFor(ctx, unlimitedOptions(c), path, takeover.Resume, change)
+	if err != nil {
+		return err
+	}
+	halted = ledger.Status().Halted
+	err = errors.Join(ledger.Internal(inside.Key{}).CheckWritable(), ledger.Close())
+	if err != nil {
+		return err
+	}
+	o.print(c.Out)
+	o.warnOfContracts(c.Err, holds)
+	switch {
+	case holds:
+		o.advise(c.Out, path, true)
+	case change != nil:
+		fmt.Fprintln(c.Out, "resumed; deadlines are no longer held")
+	case halted:
+		return fmt.Errorf("%s has taken over, and its archive records a halt: start it, and run "+
+			"juno resume with the administrators' directory", path)
+	default:
+		fmt.Fprintf(c.Out, "resumed; %s has taken over the ledger\n", path)
+	}
+	return nil
+}
+
+// prepareResume appends the archive's later entries, and only then looks at the ledger.
+func prepareResume(
+	ctx context.Context, c cli.Console, path string,
+) (o overdue, halted bool, err error) {
+	ledger, err := backend.OpenFor(ctx, unlimitedOptions(c), path, takeover.Prepare, nil)
+	if err != nil {
+		return o, false, err
+	}
+	defer func() { err = errors.Join(err, ledger.Close()) }()
+	if o, err = findOverdue(ctx, c, ledger); err != nil {
+		return o, false, err
+	}
+	if halted, _, err = ledger.Halted(ctx); err != nil {
+		return o, false, err
+	}
+	return o, halted, checkTakeover(ctx, c, ledger)
+}
+
+// resumeUnopened resumes a directory that is in use or has no node key. The obstacle is the error
+// if that needs an entry. To confirm a running writer needs none.
+func resumeUnopened(
+	ctx context.Context, c cli.Console, path string, holds bool, obstacle error,
+) (err error) {
+	inUse := errors.Is(obstacle, datadir.ErrLocked)
+	if holds || backend.IsBackup(path) || inUse && backend.IsCopy(path) {
+		return obstacle
+	}
 	reader, err := backend.OpenReader(unlimitedOptions(c), path)
 	if err != nil {
 		return err
 	}
-	o, err := findOverdue(ctx, c, reader)
-	if err == nil {
-		err = checkTakeover(ctx, c, reader)
+	defer func() { err = errors.Join(err, reader.Close()) }()
+	if report, err := reader.Report(ctx); err != nil || report.DeadlinesHeld {
+		return cmp.Or(err, obstacle)
 	}
-	if err = errors.Join(err, reader.Close()); err != nil {
-		return err
-	}
-	if !o.held && !change.HoldDeadlines && party.Members().AdminThreshold == 0 {
-		if backend.IsBackup(path) {
-			o.print(c.Out)
-			return resumeBackup(c, path)
-		}
+	if !inUse {
 		fmt.Fprintf(c.Out, "deadlines are not held in %s; nothing was changed\n", path)
 		return nil
 	}
-	if change, err = approveEmbedded(ctx, c, party, s, change); change == nil {
+	guard := reader.Internal(inside.Key{}).Guard()
+	guard.Check(ctx)
+	if err := reader.Refresh(); err != nil { // or the archive could seem to be ahead
 		return err
 	}
-	ledger, err := backend.OpenResuming(unlimitedOptions(c), path, change)
-	if errors.Is(err, datadir.ErrLocked) {
-		return fmt.Errorf("%w; stop that process, and repeat the command", err)
-	} else if err != nil {
+	if err := guard.Confirm(reader.Head().Index); err != nil {
 		return err
 	}
-	if change.HoldDeadlines { // the start may have appended entries from the archive
-		if o, err = findOverdue(ctx, c, ledger); err != nil {
-			return errors.Join(err, ledger.Close())
-		}
-	}
-	o.print(c.Out)
-	o.warnOfContracts(c.Err, change.HoldDeadlines)
-	if change.HoldDeadlines {
-		o.advise(c.Out, path, true)
-	} else {
-		fmt.Fprintln(c.Out, "resumed; deadlines are no longer held")
-	}
-	return ledger.Close()
+	fmt.Fprintf(c.Out, "resumed; %s has taken over the ledger\n", path)
+	return nil
 }
 
 // approveEmbedded is signing.approveMode for a ledger that may have no administrators.

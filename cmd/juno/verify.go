@@ -194,6 +194,7 @@ func (v *verifyCall) check(
 	}
 	if dir, err := datadir.Open(path); err == nil && verdict.Verified() {
 		warnOfKeys(ctx, c, dir)
+		warnOutdated(c, path)
 	}
 	return report(c, path, kind, verdict, v.format, time.Since(started))
 }

@@ -54,6 +54,7 @@ func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error
 	if err := s.CheckWrite("a write"); err != nil {
 		return nil, err
 	}
+	ctx = nearby.Writing(ctx, st.Rows != nil)
 	s.NoteQuery()
 	s.begun = s.state == Open
 	buffered, err := s.chooseMode(ctx, &st)

@@ -45,3 +45,17 @@ func Deciding(ctx context.Context) context.Context {
 
 // Decides reports whether a context is from Deciding.
 func Decides(ctx context.Context) bool { return ctx.Value(decidingKey{}) != nil }
+
+type writingKey struct{}
+
+// Writing returns the context of a statement that writes. Its queries read no directory that has
+// yet to catch up. selects says that it signs the rows of a query, as INSERT … SELECT does.
+func Writing(ctx context.Context, selects bool) context.Context {
+	return context.WithValue(ctx, writingKey{}, selects)
+}
+
+// Writes reports whether a context is from Writing, and returns its argument.
+func Writes(ctx context.Context) (writes, selects bool) {
+	selects, writes = ctx.Value(writingKey{}).(bool)
+	return writes, selects
+}

@@ -73,29 +73,25 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 	return nil
 }
 
-// acceptWriters records who wrote the staged entries. Those of another writer come only from a
-// source that an operator has named.
+// acceptWriters records who wrote the staged entries.
 func (r *Repairer) acceptWriters(
 	ctx context.Context, x *intake.Extension, had juno.Pos, sources []*salvage.Source,
 ) error {
-	accepted, last := lineage.Read(r.Guard.FS, r.Dir.Path), x.Tip.Index
-	var all lineage.Writers
-	for _, s := range sources {
-		// The entries are certified, and to leave them out after an error would fork the ledger.
-		marks, _ := salvage.MarksOf(ctx, s)
-		all = all.With(marks.Writers)
-		if slices.Contains(r.Named, s.Name) {
-			accepted = accepted.With(marks.Writers)
-		}
-	}
-	if w := all.Other(accepted, max(x.Start.Index, had.Index), last); w.First > 0 {
-		return fmt.Errorf("another copy has written the archive's entries from %d on, as writer "+
-			"%s; to take them, name the archive with juno scrub --from", w.First, w)
-	}
 	if x.Tip == x.Start {
 		return nil
 	}
-	return r.Guard.Inherit(all, last)
+	var all, named lineage.Writers
+	for _, s := range sources {
+		marks, err := salvage.MarksOf(ctx, s)
+		if err != nil {
+			return fmt.Errorf("source %s: %w", s.Name, err)
+		}
+		all = all.With(marks.Writers)
+		if slices.Contains(r.Named, s.Name) {
+			named = named.With(marks.Writers)
+		}
+	}
+	return r.Guard.Accept(all, named, max(x.Start.Index, had.Index), x.Tip.Index)
 }
 
 // chooseTail is stageTail that tells by the position had which of several histories is right.

@@ -17,7 +17,7 @@ import (
 	"juno"
 	"juno/archive"
 	"juno/embedded"
-	"juno/internal/storage/takeover"
+	"juno/internal/storage/copymark"
 	"juno/internal/sys/inside"
 	"juno/internal/test/testenv"
 	"juno/objects"
@@ -92,7 +92,7 @@ func TestAnOldArchiveCostsNoMorePages(t *testing.T) {
 	end := must(Run(t.Context(), t.TempDir(), o)).Tip
 	atMost(older/1000+15, "a restore")
 
-	must(0, takeover.Order(vfs.OS{}, backup))
+	must(0, copymark.Write(vfs.OS{}, backup, copymark.Notes{Resumed: true}))
 	standby := openBooks(t, backup)
 	if got, err := standby.Position(end.Index); got != end {
 		t.Errorf("an older backup has not caught up with %s: %s, %v", end, got, err)

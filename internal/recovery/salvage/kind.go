@@ -13,7 +13,6 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/recovery"
 	"juno/snapshot"
 	"juno/verify/files"
 )
@@ -108,14 +107,4 @@ func Explain(path string) error {
 	_ = f.Close()
 	return fmt.Errorf("%s is %w, or its beginning is damaged: juno snapshot export writes an "+
 		"export", path, ErrKind)
-}
-
-// CheckRetired fails for the directory of a node whose ledger was recovered.
-func CheckRetired(dir string) error {
-	marker := filepath.Join(dir, recovery.SupersededName)
-	if _, err := os.Stat(marker); err != nil {
-		return nil
-	}
-	return fmt.Errorf("%s is retired, because its ledger was recovered, and lacks all later "+
-		"entries (juno genesis %s shows the successor)", dir, marker)
 }

@@ -139,6 +139,8 @@ func (s *Source) recoveries(ctx context.Context) []juno.Recovery {
 type Marks struct {
 	Halt              halt.State
 	Writers, Disputed lineage.Writers
+	// End is the last entry in the log of a directory.
+	End juno.Index
 }
 
 // MarksOf combines the marks of some sources. An archiver records a writer before its entries, so
@@ -155,6 +157,7 @@ func MarksOf(ctx context.Context, sources ...*Source) (m Marks, failed error) {
 			m.Writers = m.Writers.With(lineage.Read(vfs.OS{}, s.Dir.Path))
 			if log, err := openLog(s.Dir, held.Read(vfs.OS{}, s.Dir.Path, s.Ledger)); err == nil {
 				m.Halt = m.Halt.Or(halt.InDirectory(vfs.OS{}, s.Dir.Path, log))
+				m.End = max(m.End, log.LastIndex())
 				_ = log.Close() // it was only read
 			}
 		}

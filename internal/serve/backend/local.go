@@ -30,7 +30,7 @@ var _ Backend = (*Local)(nil)
 
 // NewLocal returns the backend of an open ledger.
 func NewLocal(ledger *embedded.Ledger) *Local {
-	writers := lineage.Read(vfs.OS{}, ledger.Directory().Path)
+	writers := lineage.Read(vfs.OS{}, ledger.Directory().Path).Takeovers()
 	return &Local{Ledger: ledger, report: ledger.Report, writers: writers.String()}
 }
 

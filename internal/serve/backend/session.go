@@ -123,6 +123,9 @@ func (s *Session) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if _, err := s.reading(); err != nil {
 		return nil, err
 	}
+	if err := s.startForWrite(ctx, &q); err != nil {
+		return nil, err
+	}
 	rows, err := s.queryRecent(s.dir.withDeadlines(ctx, &q), q)
 	if err != nil {
 		return nil, err

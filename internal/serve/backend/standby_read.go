@@ -21,6 +21,9 @@ func (s *Standby) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 		return o.Query(ctx, q)
 	}
 	s.follow() // so that it sees an update that has just ended
+	if err := s.startForWrite(ctx, &q); err != nil {
+		return nil, err
+	}
 	o, done := s.use()
 	rows, err := o.Query(ctx, q)
 	if err != nil {

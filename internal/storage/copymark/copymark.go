@@ -27,7 +27,8 @@ type Notes struct {
 	HoldDeadlines bool `json:"hold_deadlines,omitempty"`
 	// Halt is the number of the halt that was in force in the source; 0 if none was.
 	Halt uint64 `json:"halt,omitempty"`
-	// Resumed says that an operator has told the copy to take over.
+	// Resumed says that an operator has told the copy to take over, with release 0.7.0 or
+	// an earlier one.
 	Resumed bool `json:"resumed,omitempty"`
 	// Verified is the last entry that an update has audited.
 	Verified juno.Index `json:"verified,omitempty"`

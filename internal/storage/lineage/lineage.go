@@ -20,8 +20,6 @@ import (
 const (
 	// FileName is the file of a ledger's directory that holds its Writers.
 	FileName = "writers"
-	// KnownName is the file in which it remembers a fence, and other facts about its archive.
-	KnownName = "archive.known"
 	// Header is the HTTP header in which a gateway tells them to the readers of its feed.
 	Header = "Juno-Writers"
 	// writersMax keeps that header within the buffers of proxies.
@@ -40,6 +38,17 @@ const resumedSuffix = "-resumed"
 
 // Draw returns a new writer.
 func Draw(first juno.Index, resumed bool) Writer { return Writer{first, rand.Uint64(), resumed} }
+
+// directoryBits of an id name the directory, and are zero for the ledger's first.
+const directoryBits = 0xffffffff << 32
+
+// Confirmed returns the record of a resume in the directory of this writer, which has written
+// before. It fences copies made with cp, which only the other bits of the id tell from it.
+func (w Writer) Confirmed(first juno.Index) Writer {
+	return Writer{first, w.ID&directoryBits | uint64(rand.Uint32()), true}
+}
+
+func (w Writer) sameDirectory(other Writer) bool { return (w.ID^other.ID)&directoryBits == 0 }
 
 // String returns FIRST-ID or FIRST-ID-resumed.
 func (w Writer) String() string {
@@ -101,7 +110,20 @@ func parseAll(texts []string) Writers {
 			all = append(all, w)
 		}
 	}
-	return all.With(nil)
+	return all.sorted()
+}
+
+// sorted puts a takeover before a resume that confirms it at the same entry.
+func (ws Writers) sorted() Writers {
+	slices.SortStableFunc(ws, func(a, b Writer) int {
+		if a.First != b.First || a.Resumed == b.Resumed {
+			return cmp.Compare(a.First, b.First)
+		} else if a.Resumed {
+			return 1
+		}
+		return -1
+	})
+	return ws
 }
 
 // String separates the writers by blanks.
@@ -113,11 +135,35 @@ func (ws Writers) String() string {
 	return strings.Join(texts, " ")
 }
 
-// With returns the union. Of two writers with the same first entry, that of ws counts.
-func (ws Writers) With(others Writers) Writers {
-	all := slices.Concat(ws, others)
-	slices.SortStableFunc(all, func(a, b Writer) int { return cmp.Compare(a.First, b.First) })
-	return slices.CompactFunc(all, func(a, b Writer) bool { return a.First == b.First })
+// With returns the union. Of two directories with the same first entry, that of ws counts.
+func (ws Writers) With(others Writers) (all Writers) {
+	for _, w := range slices.Concat(ws, others) {
+		excludes := func(v Writer) bool {
+			return v == w || v.First == w.First && !v.sameDirectory(w)
+		}
+		if !slices.ContainsFunc(all, excludes) {
+			all = append(all, w)
+		}
+	}
+	return all.sorted()
+}
+
+// Takeovers leaves out the resumes that have only confirmed the writer before them.
+func (ws Writers) Takeovers() (all Writers) {
+	var before Writer
+	for _, w := range ws {
+		if !w.Resumed || !w.sameDirectory(before) {
+			all, before = append(all, w), w
+		}
+	}
+	return all
+}
+
+// Confirming returns the resumes in the directory of a writer, which may be zero.
+func (ws Writers) Confirming(writer Writer) Writers {
+	return slices.DeleteFunc(slices.Clone(ws), func(w Writer) bool {
+		return !w.Resumed || !w.sameDirectory(writer)
+	})
 }
 
 // UpTo returns the writers of the entries up to one.

@@ -79,7 +79,8 @@ func (g *Guard) compare(ctx context.Context, address string, thorough bool) *Com
 	l, err := archivefile.ListBack(ctx, s.store, g.Ledger, from, known.From,
 		func(l *archivefile.Listing) bool { return s.examine(ctx, l) })
 	if err == nil && len(l.Parts) == 0 {
-		c.Err = fmt.Errorf("it has no file of ledger %s", g.Ledger.Short())
+		c.Err = fmt.Errorf("it has no file of ledger %s (archive = %s)", g.Ledger.Short(),
+			location(address))
 	}
 	c.Err = cmp.Or(err, c.Err)
 	for _, p := range slices.Backward(l.Parts[max(0, len(l.Parts)-triesMax):]) {

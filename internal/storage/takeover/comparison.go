@@ -1,6 +1,7 @@
 package takeover
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -42,12 +43,14 @@ func (c *Comparison) Behind() bool { return c.Proven > c.Tip }
 // otherWriter computes Other. That writer can begin within the log, since two directories that
 // start at the same ledger time write the same entry. A copy may just not know its own writer.
 func (c *Comparison) otherWriter() lineage.Writer {
-	w, _ := c.writers.Of(c.Tip + 1)
 	own, _ := c.own.Of(c.Tip + 1)
-	if !c.copied && c.Claimed > c.Tip && w.First > own.First {
-		return w
+	for _, w := range c.writers.UpTo(c.Tip + 1) {
+		later := w.First > own.First || w.First == own.First && w.Resumed && !own.Resumed
+		if later && !c.copied && c.Claimed > c.Tip {
+			return w
+		}
 	}
-	return c.writers.Other(c.own, c.Tip, c.Claimed)
+	return c.writers.Other(ownWriters(c.own, c.writers, c.Tip, c.copied), c.Tip, c.Claimed)
 }
 
 // overtaken reports whether another writer has continued the log of the only voter.
@@ -59,15 +62,15 @@ func (c *Comparison) superseded() bool { return c.overtaken() && !c.copied }
 func (c *Comparison) differs() bool { return c.Fork > 0 || c.superseded() }
 
 // fenced reports whether the archive's other history is that of a writer whom an operator has
-// resumed since the directory's own began. A writer that nobody has resumed counts from the fork.
+// resumed since the directory's own began, or since the fork.
 func (c *Comparison) fenced() bool {
 	if !c.alone || c.Fork == 0 && !c.overtaken() {
 		return false
 	}
 	own, _ := c.own.Of(c.Tip + 1)
 	since := own.First
-	if c.Fork > 0 && !own.Resumed {
-		since = min(since, c.Fork)
+	if c.Fork > 0 {
+		since = min(since, c.Fork-1)
 	}
 	return slices.ContainsFunc(c.writers, func(w lineage.Writer) bool {
 		return w.Resumed && !slices.Contains(c.own, w) && since <= w.First && w.First <= c.Proven
@@ -92,7 +95,7 @@ func (c *Comparison) Describe() string {
 		return fmt.Sprintf("another copy has taken over: the archive %s has entries %d to %d of "+
 			"writer %s, and %s ends with entry %d. %s. To keep the archive's, stop that copy and "+
 			"run, before any write here: juno scrub %s --from %s", c.archive, c.Other.First,
-			c.Claimed, c.Other, c.dir, c.Tip, keep, c.dir, c.archive)
+			c.Claimed, c.Other, c.dir, c.Tip, keep(c.Other.First), c.dir, c.archive)
 	case c.Behind():
 		return fmt.Sprintf("%s ends with entry %d, and the archive of the settings has entries up "+
 			"to %d", c.dir, c.Tip, c.Claimed)
@@ -103,11 +106,16 @@ func (c *Comparison) Describe() string {
 	return ""
 }
 
-const keep = "To keep this history, set archive to a new location and restart"
+// keep is the remedy that keeps this history, which the archive has before an entry.
+func keep(before juno.Index) string {
+	return fmt.Sprintf("To keep this history, copy the archive's files that end before entry %d "+
+		"to a new location, set archive to that and restart", before)
+}
 
 func (c *Comparison) waysOut() string {
+	keep := keep(cmp.Or(c.Fork, c.Tip+1))
 	adopt := "juno restore " + c.archive + " NEWDIR --keys " + c.dir
-	if w, taken := c.writers.Of(c.Fork); taken && !w.Resumed {
+	if w, taken := c.writers.Of(c.Fork); taken && len(c.writers.Confirming(w)) == 0 {
 		adopt += " --writer " + w.String()
 	}
 	if !c.alone {

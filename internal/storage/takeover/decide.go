@@ -3,9 +3,12 @@ package takeover
 // facts are all that decides whether a directory may begin to write. For example, Monday's backup
 // of a ledger that was archived on Tuesday is copied, listed and behind.
 type facts struct {
-	copied bool // it is a backup or a restored ledger, and has not written yet
-	fenced bool // the archive has entries of a writer that an operator has resumed in its place
-	forked bool // the archive is proven to have other entries at its indexes
+	barred  bool // it is retired, or the backup of one voter among several
+	several bool // other nodes vote too, so consensus decides who writes
+	ordered bool // an operator resumes it
+	copied  bool // it is a backup or a restored ledger, and has not written yet
+	fenced  bool // the archive has entries of a writer that an operator has resumed in its place
+	forked  bool // the archive is proven to have other entries at its indexes
 
 	listed      bool // the archive has files that are named for later entries
 	behind      bool // a certificate proves a later entry
@@ -19,24 +22,35 @@ type facts struct {
 type step int
 
 const (
-	write step = iota
-	catchUp
-	refuse
+	refuse   step = iota
+	catchUp       // append the later entries, and decide again
+	write         // go on as the writer that it is
+	takeOver      // become a new writer
+	fence         // become a new writer that stops all others
 )
 
 // decide is the table under "Takeover" in docs/RECOVERY.md.
 func decide(f facts) step {
 	switch {
+	case f.barred:
+		return refuse
+	case f.several:
+		return write
 	case f.fenced:
 		return refuse
 	case f.forked, !f.listed:
-		return write
 	case !f.otherWriter && !f.tried:
 		return catchUp
 	case f.otherWriter && !f.copied && !f.lacksOwn:
-		return write // it has all that it ever acknowledged, and a stray copy must not stop it
+		// It has all that it ever acknowledged, and a stray copy must not stop it.
 	case f.behind, f.unreadable && f.copied:
 		return refuse
 	}
-	return write // anybody can name a file
+	switch {
+	case f.ordered:
+		return fence
+	case f.copied:
+		return takeOver
+	}
+	return write
 }

@@ -2,12 +2,11 @@
 //
 // A backup is passive until its first write, the takeover, and that of a cluster's voter for ever.
 // A [Guard] compares a log with its archive by chain hashes. Only certificates count as evidence,
-// so an archive that is forged or cannot be read stops nothing. See docs/adr/0099-one-writer.md.
+// so an archive that is forged or lost stops nothing. Every start of a node passes [Guard.Begin].
+// See docs/adr/0099-one-writer.md and docs/adr/0120-one-takeover.md.
 package takeover
 
 import (
-	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -16,7 +15,6 @@ import (
 	"juno"
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/held"
-	"juno/internal/storage/lineage"
 	"juno/vfs"
 )
 
@@ -56,73 +54,6 @@ func CheckVoter(fsys vfs.FS, dir string, members *juno.EpochConfig, node juno.No
 		"with juno node recover, or a lost quorum with juno recover", juno.ErrReadOnly, dir)
 }
 
-// Order notes in a backup that an operator wants it to take over, without a resume in its log.
-func Order(fsys vfs.FS, dir string) error {
-	notes := copymark.Read(fsys, dir)
-	notes.Backup, notes.Resumed = true, true
-	return copymark.Write(fsys, dir, notes)
-}
-
-// Begin is called before a node starts on a log that ends with an entry. A copy then ceases to be
-// one, and that of the only voter becomes a new writer. resuming says that it will log a resume.
-func (g *Guard) Begin(last juno.Index, resuming bool) error {
-	g.comparing.Store(g.Archive != "" && !g.Alone())
-	if copymark.IsSet(g.FS, g.Dir) && g.Alone() {
-		known := lineage.Read(g.FS, g.Dir)
-		if c := g.Last(); c.Fork == 0 {
-			known = known.With(c.writers)
-		}
-		writer := lineage.Draw(last+1, resuming || copymark.Read(g.FS, g.Dir).Resumed)
-		// After a crash before the mark is gone, the next takeover replaces this writer.
-		if err := append(known.UpTo(last), writer).Write(g.FS, g.Dir); err != nil {
-			return err
-		}
-	}
-	return copymark.Clear(g.FS, g.Dir)
-}
-
-// Inherit records who wrote the entries up to one that were taken from other sources.
-func (g *Guard) Inherit(writers lineage.Writers, last juno.Index) error {
-	return lineage.Read(g.FS, g.Dir).With(writers).UpTo(last).Write(g.FS, g.Dir)
-}
-
-// ErrBehind says that the log must first get the later entries of the archive.
-var ErrBehind = errors.New("the archive has later entries")
-
-// Admit compares the log of the only voter with the archive. It returns nil if the directory may
-// write, ErrBehind, or a refusal that wraps juno.ErrReadOnly.
-func (g *Guard) Admit(ctx context.Context) error { return g.Check(ctx).verdict(false, nil) }
-
-// Readmit is Admit after an attempt to append the later entries, which may have failed. It does not
-// ask the archive again, because an outage must not undo what was proven.
-func (g *Guard) Readmit(failure error) error { return g.Last().verdict(true, failure) }
-
-func (c *Comparison) facts() facts {
-	return facts{
-		copied: c.copied, fenced: c.fenced(), forked: c.Fork > 0,
-		listed: c.Claimed > c.Tip, behind: c.Behind(), unreadable: c.undelivered > c.Tip,
-		otherWriter: c.Other.First > 0, lacksOwn: c.Other.First > c.Tip+1,
-	}
-}
-
-func (c *Comparison) verdict(tried bool, failure error) error {
-	f := c.facts()
-	f.tried = tried
-	switch next := decide(f); {
-	case next == write:
-		return nil
-	case next == catchUp:
-		return ErrBehind
-	case f.fenced, f.otherWriter && f.behind:
-		return fmt.Errorf("%w: %s", juno.ErrReadOnly, c.Describe())
-	}
-	cause := cmp.Or(failure, c.Err, errors.New("the archive has stopped answering"))
-	return fmt.Errorf("%w: %s lacks entries %d to %d of the archive %s, and cannot append them: "+
-		"%v. Correct that and repeat the command, or name another source with juno scrub --from. "+
-		"To give the entries up, remove the setting archive", juno.ErrReadOnly, c.dir, c.Tip+1,
-		c.Claimed, c.archive, cause)
-}
-
 // Problem says why the ledger is not healthy; nothing if it is.
 func (g *Guard) Problem() string {
 	c := g.Last()
@@ -158,6 +89,14 @@ func (g *Guard) CheckWrite() error {
 	}
 	if first, _ := g.lacking(); first > 0 {
 		return fmt.Errorf("%w: the node lacks entries that its archive has", juno.ErrBusy)
+	}
+	return nil
+}
+
+// CheckFence refuses the entries of administrators in a fenced directory.
+func (g *Guard) CheckFence() error {
+	if g.Last().fenced() {
+		return fmt.Errorf("%w: %s", juno.ErrRefused, Differs)
 	}
 	return nil
 }

@@ -18,7 +18,7 @@ import (
 	"juno/embedded"
 	"juno/internal/health"
 	"juno/internal/recovery/restore"
-	"juno/internal/storage/takeover"
+	"juno/internal/storage/copymark"
 	"juno/internal/test/testcluster"
 	"juno/objects"
 	"juno/verify/files"
@@ -60,7 +60,7 @@ func TestTakeoverWithTheSameFirstEntry(t *testing.T) {
 		old, resumed := s.primary, r.seed%2 == 0
 		old.StopAll()
 		if resumed {
-			s.check(takeover.Order(vfs.OS{}, s.standby))
+			s.check(copymark.Write(vfs.OS{}, s.standby, copymark.Notes{Resumed: true}))
 		}
 		var restart sync.WaitGroup
 		restart.Go(old.StartAll)
@@ -240,7 +240,7 @@ func (s *site) takeOver(resumed, running bool) {
 		old.StopAll()
 	}
 	if resumed {
-		s.check(takeover.Order(vfs.OS{}, s.standby))
+		s.check(copymark.Write(vfs.OS{}, s.standby, copymark.Notes{Resumed: true}))
 	}
 	s.start(s.standby)
 	s.pay(1)

@@ -1,0 +1,50 @@
+package datadir
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"juno/internal/storage/lineage"
+)
+
+// trailingComment matches " # nightly" after a value.
+var trailingComment = regexp.MustCompile(`\s+#.*`)
+
+// archiveFolder returns the folder that a value of the setting archive names. That is the literal
+// path, unless the ledger's archive is where a shell would look: without quotes and a comment, with
+// ~ for the home directory, and relative to the target of a symbolic link.
+func (d *Directory) archiveFolder(value string) string {
+	from := func(dir, path string) string {
+		if filepath.IsAbs(path) {
+			return path
+		}
+		return filepath.Join(dir, path)
+	}
+	plain := strings.Trim(trailingComment.ReplaceAllString(value, ""), `"'`)
+	if home, err := os.UserHomeDir(); err == nil && strings.HasPrefix(plain, "~/") {
+		plain = filepath.Join(home, plain[1:])
+	}
+	folders := []string{from(d.Path, value), from(d.Path, plain)}
+	dir, _ := filepath.Abs(d.Path) // without a working directory there is no link to follow
+	if target, err := filepath.EvalSymlinks(dir); err == nil && target != dir {
+		folders = append(folders, from(target, plain))
+	}
+	folders = slices.Compact(folders)
+	if len(folders) == 1 {
+		return folders[0]
+	}
+	// An archive that is not mounted must keep its name, or the directory would forget its fence.
+	chosen, known := folders[0], lineage.ReadKnown(d.fsys, d.Path).Archive
+	for _, folder := range folders {
+		full, _ := filepath.Abs(folder)
+		if lineage.MayHold(d.fsys, full, d.Genesis) {
+			return folder
+		} else if full == known {
+			chosen = folder
+		}
+	}
+	return chosen
+}

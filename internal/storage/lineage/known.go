@@ -1,0 +1,68 @@
+package lineage
+
+import (
+	"encoding/json"
+	"path/filepath"
+	"strings"
+
+	"juno"
+	"juno/vfs"
+)
+
+// KnownName is the file of a ledger's directory that holds its Known.
+const KnownName = "archive.known"
+
+// Known is what a directory remembers of its archive. For example, Proven 9 and the Writers
+// "5-00c0ffee00c0ffee-resumed" say that another copy has written entries 5 to 9.
+type Known struct {
+	// Original is the archive of the directory that has written the entries. A relative setting
+	// does not name it in a copy on another disk.
+	Original string `json:"original,omitempty"`
+	// Archive is the location that the other fields are about.
+	Archive   string `json:"archive,omitempty"`
+	Successor string `json:"successor,omitempty"`
+	// Writers, Fork and Proven are those of the comparison that has fenced the directory.
+	Writers string     `json:"writers,omitempty"`
+	Fork    juno.Index `json:"fork,omitempty"`
+	Proven  juno.Index `json:"proven,omitempty"`
+}
+
+// ReadKnown returns what a directory remembers.
+func ReadKnown(fsys vfs.FS, dir string) (k Known) {
+	const bytesMax = 64 << 10
+	b, _ := vfs.ReadFile(fsys, filepath.Join(dir, KnownName), bytesMax)
+	_ = json.Unmarshal(b, &k) // most directories have no such file
+	return k
+}
+
+// Write stores it in a directory, durably.
+func (k Known) Write(fsys vfs.FS, dir string) error {
+	b, err := json.Marshal(k)
+	if err != nil {
+		return err
+	}
+	return vfs.WriteFile(fsys, filepath.Join(dir, KnownName), b)
+}
+
+// MayHold reports whether an archive is a bucket, or a folder that has that of a ledger or of one
+// of its predecessors.
+func MayHold(fsys vfs.FS, archive string, g *juno.Genesis) bool {
+	for ; g != nil && archive != ""; g = g.Predecessor() {
+		_, err := fsys.Stat(filepath.Join(archive, g.ID().String()))
+		if err == nil || strings.Contains(archive, "://") {
+			return true
+		}
+	}
+	return false
+}
+
+// HistoryArchive returns the archive from which a directory's early entries are read: that of its
+// setting, or the original's if the setting names a folder without the ledger.
+func HistoryArchive(fsys vfs.FS, dir, setting string, g *juno.Genesis) string {
+	original := ReadKnown(fsys, dir).Original
+	if setting != "" && !MayHold(fsys, setting, g) && filepath.IsAbs(original) &&
+		MayHold(fsys, original, g) {
+		return original
+	}
+	return setting
+}

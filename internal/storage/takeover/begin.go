@@ -1,0 +1,123 @@
+package takeover
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"juno"
+	"juno/internal/storage/copymark"
+	"juno/internal/storage/lineage"
+)
+
+// Intent is why a directory is opened. For example, juno resume opens a standby to Prepare it,
+// lists the overdue entries, and opens it again to Resume it.
+type Intent int
+
+// The intents.
+const (
+	Ordinary Intent = iota
+	Prepare         // catch up or refuse as a start does, and start no node
+	Resume          // an operator makes it the only writer
+)
+
+// ErrBehind says that the log must first get the later entries of the archive.
+var ErrBehind = errors.New("the archive has later entries")
+
+// Admit compares the log of the only voter with the archive. It returns nil if the directory may
+// write, ErrBehind, or a refusal that wraps juno.ErrReadOnly.
+func (g *Guard) Admit(ctx context.Context) error {
+	c := g.Check(ctx)
+	if err := ctx.Err(); err != nil { // an interrupt is no outage of the archive
+		return err
+	}
+	_, err := g.next(c, facts{}, nil)
+	return err
+}
+
+// Readmit is Admit after an attempt to append the later entries, which may have failed. It does not
+// ask the archive again, because an outage must not undo what was proven.
+func (g *Guard) Readmit(failure error) error {
+	_, err := g.next(g.Last(), facts{tried: true}, failure)
+	return err
+}
+
+// Begin is the last step before a node starts on a log that ends with an entry. A copy then ceases
+// to be one.
+func (g *Guard) Begin(last juno.Index, intent Intent) error {
+	g.comparing.Store(g.Archive != "" && !g.Alone())
+	ordered := intent == Resume || copymark.Read(g.FS, g.Dir).Resumed
+	if err := g.drawWriter(last+1, ordered); err != nil {
+		return err
+	}
+	if err := g.forgetFence(); err != nil {
+		return err
+	}
+	// After a crash before the mark is gone, the next takeover replaces the writer.
+	return copymark.Clear(g.FS, g.Dir)
+}
+
+// Confirm is the resume of a directory whose node runs, and writes the entries from first on.
+func (g *Guard) Confirm(first juno.Index) error { return g.drawWriter(first, true) }
+
+func (g *Guard) drawWriter(first juno.Index, ordered bool) error {
+	c := g.Last()
+	next, err := g.next(c, facts{ordered: ordered, tried: true}, nil)
+	if err != nil || next == write {
+		return err
+	}
+	copied := copymark.IsSet(g.FS, g.Dir)
+	g.noting.Lock()
+	defer g.noting.Unlock()
+	known := lineage.Read(g.FS, g.Dir)
+	if !copied {
+		own, _ := known.Of(first)
+		if own.First == first && own.Resumed {
+			return nil
+		}
+		return append(known.UpTo(first), own.Confirmed(first)).Write(g.FS, g.Dir)
+	}
+	if c.Fork == 0 {
+		known = known.With(c.writers)
+	}
+	return append(known.UpTo(first-1), lineage.Draw(first, next == fence)).Write(g.FS, g.Dir)
+}
+
+// forgetFence ends the warnings of a directory that may write: it has caught up, or its
+// operator has changed the setting archive.
+func (g *Guard) forgetFence() error {
+	k := lineage.ReadKnown(g.FS, g.Dir)
+	if k.Proven == 0 {
+		return nil
+	}
+	k.Writers, k.Fork, k.Proven = "", 0, 0
+	return k.Write(g.FS, g.Dir)
+}
+
+// next completes the facts and decides. Unless the directory may write, the error says why not.
+func (g *Guard) next(c *Comparison, f facts, failure error) (step, error) {
+	bar := g.CheckVoter()
+	if err := CheckRetired(g.FS, g.Dir); err != nil {
+		bar = fmt.Errorf("%w: %w", juno.ErrReadOnly, err)
+	}
+	f.barred, f.several, f.copied = bar != nil, !g.Alone(), copymark.IsSet(g.FS, g.Dir)
+	f.fenced, f.forked = c.fenced(), c.Fork > 0
+	f.listed, f.behind, f.unreadable = c.Claimed > c.Tip, c.Behind(), c.undelivered > c.Tip
+	f.otherWriter, f.lacksOwn = c.Other.First > 0, c.Other.First > c.Tip+1
+	switch next := decide(f); {
+	case next == catchUp:
+		return next, ErrBehind
+	case next != refuse:
+		return next, nil
+	case f.barred:
+		return refuse, bar
+	case f.fenced, f.otherWriter && f.behind:
+		return refuse, fmt.Errorf("%w: %s", juno.ErrReadOnly, c.Describe())
+	}
+	cause := cmp.Or(failure, c.Err, errors.New("the archive has stopped answering"))
+	return refuse, fmt.Errorf("%w: %s lacks entries %d to %d of the archive %s, and cannot append "+
+		"them: %v. Correct that and repeat the command, or name another source with juno scrub "+
+		"--from. To give the entries up, remove the setting archive", juno.ErrReadOnly, c.dir,
+		c.Tip+1, c.Claimed, c.archive, cause)
+}

@@ -1,0 +1,100 @@
+package takeover
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/recovery"
+	"juno/internal/storage/copymark"
+	"juno/internal/storage/lineage"
+	"juno/vfs"
+)
+
+// Marks are the records beside a directory's entries: its writers, its fence, its retirement and
+// its halt. A copy that lacked one would write where its source must not.
+
+// CheckRetired fails for the directory of a node whose ledger was recovered.
+func CheckRetired(fsys vfs.FS, dir string) error {
+	marker := filepath.Join(dir, recovery.SupersededName)
+	if _, err := fsys.Stat(marker); err != nil {
+		return nil
+	}
+	return fmt.Errorf("%s is retired, because its ledger was recovered, and lacks all later "+
+		"entries (juno genesis %s shows the successor)", dir, marker)
+}
+
+// Outdated returns a warning for every reader of a directory that is retired or fenced, or "". It
+// does not ask the archive.
+func Outdated(fsys vfs.FS, dir string) string {
+	if err := CheckRetired(fsys, dir); err != nil {
+		return err.Error()
+	}
+	k := lineage.ReadKnown(fsys, dir)
+	if k.Proven == 0 || !copymark.IsSet(fsys, dir) && hasLeft(dir, k.Archive) {
+		return ""
+	}
+	return fmt.Sprintf("%s is out of date: another copy has taken over, and has written up to "+
+		"entry %d or further to the archive %s", dir, k.Proven, juno.Clean(k.Archive))
+}
+
+// hasLeft reports whether the settings of a directory no longer name an archive.
+func hasLeft(path, archive string) bool {
+	dir, err := datadir.Open(path)
+	if err != nil {
+		return false
+	}
+	settings, err := dir.Settings(os.LookupEnv)
+	return err == nil && location(settings.Archive) != archive
+}
+
+// InheritMarks gives a copy the fence of a directory that it is made from. It also gets the
+// retirement, unless an operator has brought a node key to continue the superseded ledger.
+func (g *Guard) InheritMarks(source string, writable bool) error {
+	if k := g.readKnown(source); k.Proven > 0 {
+		if err := g.writeKnown(k); err != nil {
+			return err
+		}
+	}
+	if writable || CheckRetired(g.FS, source) == nil || CheckRetired(g.FS, g.Dir) != nil {
+		return nil
+	}
+	return vfs.Copy(g.FS, filepath.Join(source, recovery.SupersededName),
+		filepath.Join(g.Dir, recovery.SupersededName))
+}
+
+// Inherit records who wrote the entries up to one that were taken from other sources.
+func (g *Guard) Inherit(writers lineage.Writers, last juno.Index) error {
+	return lineage.Read(g.FS, g.Dir).With(writers).UpTo(last).Write(g.FS, g.Dir)
+}
+
+// Accept is Inherit before the entries (after, last] are appended. Those of another writer come
+// only from a source that an operator has named. They make the directory a copy of that writer's,
+// so that it draws an id of its own.
+func (g *Guard) Accept(all, named lineage.Writers, after, last juno.Index) error {
+	copied := copymark.IsSet(g.FS, g.Dir)
+	own := ownWriters(lineage.Read(g.FS, g.Dir), all, after, copied)
+	if w := all.Other(slices.Concat(own, named), after, last); w.First > 0 {
+		return fmt.Errorf("another copy has written the archive's entries from %d on, as writer "+
+			"%s; to take them, name the archive with juno scrub --from", w.First, w)
+	}
+	if !copied && all.Other(own, after, last).First > 0 {
+		if err := copymark.Set(g.FS, g.Dir); err != nil {
+			return err
+		}
+	}
+	return g.Inherit(all, last)
+}
+
+// ownWriters returns the writers whose entries a log that ends with tip may append. For a copy they
+// include the later resumes in its original, which have replaced nothing.
+func ownWriters(own, all lineage.Writers, tip juno.Index, copied bool) lineage.Writers {
+	if !copied {
+		return own
+	}
+	original, _ := own.With(all).Of(tip)
+	return own.With(all.Confirming(original))
+}
