@@ -6,10 +6,26 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/command/syntax"
 )
 
 // trailingComment finds what reads as a comment after an unquoted name. "flat #3" is a name.
 var trailingComment = regexp.MustCompile(`[ \t](--|/\*|//|#([^0-9]|$))|(--|#)[ \t]`)
+
+const quotedMarkHint = "in quotes, " + juno.CodeMark + " is text; Post and INSERT take any memo"
+
+func markIsText(text string) bool {
+	is, _ := syntax.MarkIsText(text)
+	return is
+}
+
+// checkCommand refuses a text of which the ledger would run a string or a comment.
+func (a *assembler) checkCommand(command string) error {
+	if markIsText(command) && !a.reader.Detect(command).Command {
+		return fmt.Errorf("%q is not a command: %s", clip(command), quotedMarkHint)
+	}
+	return checkComments(command)
+}
 
 // checkComments refuses a command of which a reader would take a part for a comment, while the
 // ledger would take it for a memo or a name.

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 
+	"juno/internal/command/syntax"
+
 	"juno/internal/sys/home"
 )
 
@@ -93,7 +95,7 @@ func (a *assembler) cutSendMark(line string) (string, sending) {
 	}
 	before := strings.TrimSuffix(line, m[0])
 	text := strings.TrimLeft(a.pending+"\n"+before, " \t\n")
-	if !beginsSQL(text) || a.reader.Detect(text).Command {
+	if !syntax.BeginsSQL(text) || a.reader.Detect(text).Command {
 		return line, sending{}
 	}
 	// In a string or a comment, a semicolon would end nothing.

@@ -2,7 +2,6 @@ package shell
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -45,7 +44,7 @@ type unit struct {
 type assembler struct {
 	reader Text
 	// escapes lets a backslash at the beginning of a line through even where SQL is unfinished:
-	// a person who forgot the semicolon must get out. In a file it belongs to the SQL.
+	// a person who forgot the semicolon must get out. In a file or a string it belongs to the SQL.
 	escapes bool
 	// ahead says that the line after the one that is added can be read without waiting.
 	ahead bool
@@ -98,7 +97,8 @@ func (a *assembler) addLine(line string) ([]unit, error) {
 		a.begins = a.line
 		return a.take(line, true)
 	}
-	if a.escapes && !a.program && strings.HasPrefix(line, `\`) {
+	if a.escapes && !a.program && strings.HasPrefix(line, `\`) &&
+		!a.quotes.scan(a.pending, syntaxSQL) {
 		return []unit{{kind: unitBackslash, text: strings.TrimSpace(line[1:]), line: a.line}}, nil
 	}
 	if a.program {
@@ -166,7 +166,7 @@ func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 	case isBulk(line):
 		b, err := parseBulk(strings.TrimSpace(line))
 		if err == nil {
-			err = checkComments(b.text)
+			err = a.checkCommand(b.text)
 		}
 		if err != nil {
 			return nil, 0, err
@@ -185,7 +185,7 @@ func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 		return []unit{u}, len(found[0]), nil
 	case isDot(line):
 		u.kind, u.text = unitDot, line
-	case !beginsSQL(text):
+	case !syntax.BeginsSQL(text): // a mistyped verb must not wait for a semicolon
 		return nil, 0, neither(line)
 	default:
 		return a.statements(withCalledVerb(text), more)
@@ -197,7 +197,7 @@ func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 // a comment of a program, which needs no place in the ledger.
 func (a *assembler) afterSemicolons(line string) string {
 	rest := strings.TrimLeft(line, "; \t")
-	if rest == "" || !beginsSQL(rest) || a.reader.Detect(rest).Command {
+	if rest == "" || !syntax.BeginsSQL(rest) || a.reader.Detect(rest).Command {
 		return ""
 	}
 	return rest
@@ -207,13 +207,13 @@ func (a *assembler) afterSemicolons(line string) string {
 func (a *assembler) statements(text string, more bool) (units []unit, n int, err error) {
 	counted, line := 0, a.begins
 	for _, s := range a.reader.Split(text) {
-		if s.Offset > 0 && (!beginsSQL(s.Text) || a.reader.Detect(s.Text).Command ||
+		if s.Offset > 0 && (!syntax.BeginsSQL(s.Text) || a.reader.Detect(s.Text).Command ||
 			withCalledVerb(s.Text) != s.Text) {
 			return units, s.Offset, nil
 		}
 		line += strings.Count(text[counted:s.Offset], "\n")
 		counted = s.Offset
-		if more && !s.Complete {
+		if more && (!s.Complete || endsInCalledString(text[s.Offset:])) {
 			a.pending, a.begins = text[s.Offset:], line
 			return units, 0, nil
 		}
@@ -229,7 +229,7 @@ func (a *assembler) command(typed string, more bool) ([]unit, int, error) {
 	if err != nil {
 		return nil, 0, err
 	}
-	if err := checkComments(line); err != nil {
+	if err := a.checkCommand(line); err != nil {
 		return nil, 0, err
 	}
 	if more && a.reader.Detect(line).Open {
@@ -247,7 +247,7 @@ func (a *assembler) command(typed string, more bool) ([]unit, int, error) {
 // If it is not complete, it waits in a.pending.
 func (a *assembler) journalCommand(text string, more bool) ([]unit, int, error) {
 	c, ok := syntax.CutRelaxed(text)
-	if ok && c.Open && more {
+	if c.Open && more && (ok || markIsText(text)) {
 		a.pending, a.program, a.journal = text, true, true
 		return nil, 0, nil
 	}
@@ -288,6 +288,9 @@ func (a *assembler) goOn(line string) ([]unit, error) {
 		return nil, nil
 	}
 	a.clear()
+	if err := a.checkCommand(text); err != nil {
+		return nil, err
+	}
 	return []unit{{kind: unitCommand, text: withoutHabit(text), line: a.begins}}, nil
 }
 
@@ -296,25 +299,6 @@ func (a *assembler) goOn(line string) ([]unit, error) {
 func withoutHabit(text string) string {
 	text = strings.TrimSuffix(strings.TrimRight(text, " \t\n"), ";")
 	return strings.TrimRight(text, " \t\n")
-}
-
-// beginnings are the words that a statement of SQL can begin with, those too that the ledger
-// refuses, so that such a statement is refused as a whole.
-var beginnings = strings.Fields(`
-	ABORT ALTER ANALYZE ATTACH BEGIN CALL COMMIT COPY CREATE DELETE DETACH DROP END EXPLAIN INSERT
-	LOCK MERGE PRAGMA REINDEX RELEASE REPLACE RESET ROLLBACK SAVEPOINT SELECT SET START TABLE
-	TRUNCATE UPDATE VACUUM VALUES WITH`)
-
-// beginsSQL says whether a text is the beginning of SQL. One that is not ends with its line:
-// whoever mistyped a verb must not have to find out about semicolons first.
-func beginsSQL(text string) bool {
-	if strings.HasPrefix(text, "--") || strings.HasPrefix(text, "/*") ||
-		hasPrefixFold(text, "SHOW juno.") || hasPrefixFold(text, "SHOW time") {
-		return true
-	}
-	word := firstWord(text)
-	is := func(beginning string) bool { return strings.EqualFold(beginning, word) }
-	return slices.ContainsFunc(beginnings, is)
 }
 
 func firstWord(text string) string {
@@ -349,6 +333,9 @@ func neither(line string) error {
 	case "export", "import", "backup", "restore":
 		hint = "outside the shell, see juno help " + strings.ToLower(withoutHabit(word)) +
 			" and juno help snapshot"
+	}
+	if markIsText(line) {
+		hint = quotedMarkHint
 	}
 	if b := findBackslash(strings.ToLower(withoutHabit(word))); b != nil && len(b.name) > 2 {
 		hint = "the shell's command is " + b.synopsis()

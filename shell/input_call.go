@@ -27,6 +27,17 @@ func withCalledVerb(text string) string {
 	return prefix + verb + rest
 }
 
+// endsInCalledString reports whether a CALL of a journal command ends in an open string that has
+// the mark. SQL, which expects no further line, reads a memo there.
+func endsInCalledString(text string) bool {
+	prefix := callPrefix.FindString(text)
+	if c, _ := syntax.CutRelaxed(text[len(prefix):]); !c.Open {
+		return false
+	}
+	quoted, closed := syntax.MarkIsText(text)
+	return quoted && !closed
+}
+
 // respelledCall returns a CALL with its command in the ledger's spelling. A valid one stays.
 func (s *session) respelledCall(text string) (string, error) {
 	prefix := callPrefix.FindString(text)
@@ -60,6 +71,9 @@ func (s *session) respelledCall(text string) (string, error) {
 
 // respelledCommand returns what the shell would sign for a text, or else the text.
 func (s *session) respelledCommand(text string) string {
+	if verb, _ := cutLineVerb(text); verb == "" && syntax.RelaxedVerb(text) == "" {
+		return text
+	}
 	units, err := (&assembler{reader: s.ledger}).take(text, false)
 	if err != nil || len(units) != 1 || units[0].kind != unitCommand || units[0].invalid != nil {
 		return text

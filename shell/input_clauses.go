@@ -59,7 +59,7 @@ func (a *assembler) continuedBy(line string) bool {
 		verb != "", describing.MatchString(line), a.reader.Detect(line).Command:
 		return false
 	}
-	return strings.HasPrefix(line, "--") || !beginsSQL(line)
+	return strings.HasPrefix(line, "--") || !syntax.BeginsSQL(line)
 }
 
 // lookahead hands out its input a line at a time, and so knows whether more has arrived.

@@ -26,7 +26,8 @@ func (a *assembler) beginsJournal(line string) bool {
 		return true
 	}
 	memo, _, marked := strings.Cut(line, juno.CodeMark)
-	if _, closed := syntax.CutRelaxed(line); marked && !closed && syntax.OpensCode(memo) {
+	_, closed := syntax.CutRelaxed(line)
+	if marked && !closed && syntax.OpensCode(memo) && a.reader.Detect(line).Command {
 		return false // Misread refuses it for its two readings, as every front end does
 	}
 	return journal.BeginsRelaxed(line)
@@ -48,7 +49,7 @@ func cutLineVerb(line string) (verb, rest string) {
 // so does one that the ledger can read.
 func (a *assembler) respelled(line string) (string, error) {
 	verb, rest := cutLineVerb(line)
-	if verb == "" || strings.Contains(line, juno.CodeMark) ||
+	if verb == "" || strings.Contains(line, juno.CodeMark) && !markIsText(line) ||
 		a.reader.Detect(line).Command && a.reader.Misread(withoutHabit(line)) == nil {
 		return line, nil
 	}

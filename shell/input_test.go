@@ -159,3 +159,12 @@ func FuzzAssembler(f *testing.F) {
 		}
 	})
 }
+
+func TestBackslashInAStringIsTextAtAPrompt(t *testing.T) {
+	a := &assembler{reader: newFakeLedger(), escapes: true}
+	for _, line := range []string{"SELECT 'thanks", `\i pay.sql`} {
+		if units, err := a.add(line); len(units) > 0 || err != nil {
+			t.Errorf("%s: got %v, %v; want an unfinished statement", line, units, err)
+		}
+	}
+}

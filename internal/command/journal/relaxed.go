@@ -44,18 +44,22 @@ func Respell(source string) (string, *Error) {
 }
 
 // BeginsRelaxed reports whether a line begins a command in the relaxed spelling. A memo before a
-// juno.CodeMark does not, as in "open 'til late##CODEtransfer(a->b, 1 USD)".
+// juno.CodeMark does not, as in "post office##CODEtransfer(a->b, 1 USD)".
 func BeginsRelaxed(line string) bool {
 	before, _, marked := strings.Cut(line, juno.CodeMark)
 	verb := syntax.RelaxedVerb(line)
 	if verb == "" || !marked {
 		return verb != ""
 	}
+	if quoted, _ := syntax.MarkIsText(line); quoted {
+		return true
+	}
+	// The mark may also be in a program's comment, or in a string that touches a bare name.
 	_, unclosed := Respell(before)
 	if unclosed == nil || unclosed.Offset >= len(before) {
 		return false
 	}
-	closer, opens := map[byte]string{'\'': "x'", '"': `x"`, '(': "\n)"}[before[unclosed.Offset]]
+	closer, opens := map[byte]string{'"': `x"`, '(': "\n)"}[before[unclosed.Offset]]
 	if _, err := Respell(line); !opens || err == nil {
 		return opens
 	}

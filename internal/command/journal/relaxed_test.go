@@ -110,8 +110,8 @@ func TestAmbiguousSpellingsAreRefused(t *testing.T) {
 
 func TestMemosBeforeAMarkStayMemos(t *testing.T) {
 	for line, want := range map[string]bool{
-		"post office@": false, "open 'til late@": false, "tag sale '90s@": false,
-		"open invoice -- May@": false, "open a; b@": false, "post date '26@": false,
+		"post office@": false, "open 'til late@": true, "tag Ann's sale@": false,
+		"open invoice -- May@": false, "open a; b@": false, "post date '26@": true,
 		"open 'a@'": true, "post memo 'a@": true, "post memo 'a@' debit": true,
 		"post run (do ; @": true,
 	} {

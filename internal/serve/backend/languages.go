@@ -17,25 +17,10 @@ import (
 // Languages implements shell.Text over the readers that the ledger has.
 type Languages struct{}
 
-// sqlWords begin SQL statements, those that are refused too: the engine says why better than a
-// ledger that takes them for a program.
-var sqlWords = map[string]bool{
-	"select": true, "with": true, "values": true, "explain": true,
-	"pragma": true, "insert": true, "update": true, "delete": true, "replace": true,
-	"create": true, "drop": true, "alter": true, "attach": true, "detach": true, "begin": true,
-	"call": true, "commit": true, "end": true, "rollback": true, "savepoint": true, "release": true,
-	"vacuum": true, "analyze": true, "reindex": true,
-}
-
 // Detect implements shell.Text.
 func (Languages) Detect(text string) shell.Detection {
-	word := text
-	if i := strings.IndexFunc(text, notLetter); i >= 0 {
-		word = text[:i]
-	}
-	word = strings.ToLower(word)
-	if sqlWords[word] && !isMemo(word, text) || strings.HasPrefix(text, "--") ||
-		strings.HasPrefix(text, "/*") {
+	quoted, _ := syntax.MarkIsText(text)
+	if syntax.BeginsSQL(text) && (quoted || !isMemo(text)) {
 		return shell.Detection{}
 	}
 	language := juno.CommandLanguage(text)
@@ -45,33 +30,41 @@ func (Languages) Detect(text string) shell.Detection {
 	if isOpenProgram(text) {
 		return shell.Detection{Command: true, Language: juno.LanguageHopper, Open: true}
 	}
-	program := language == juno.LanguageHopper
-	if program && !strings.HasPrefix(text, "(") && !strings.HasPrefix(text, ";") {
+	if quoted && hasMemo(language, text) || !beginsCommand(language, text) {
 		return shell.Detection{}
 	}
 	open := openBrackets(language, text) > 0
 	return shell.Detection{Command: true, Language: language, Open: open}
 }
 
-// isMemo reports whether a text that begins with a word of SQL is a command with a memo: its mark
-// is part of the first statement, and in no string or comment of it.
-func isMemo(word, text string) bool {
+// hasMemo reports whether the ledger would read a text as a memo and a command.
+func hasMemo(language juno.Language, text string) bool {
+	return language == juno.LanguageHoplite && strings.Contains(text, juno.CodeMark) &&
+		!strings.HasPrefix(text, juno.VerbTransfer)
+}
+
+// beginsCommand reports whether a text begins as a command of its language does. Every text has a
+// language, also the clause "memo 'room (#1)'".
+func beginsCommand(language juno.Language, text string) bool {
+	return language != juno.LanguageHopper && language != juno.LanguageHoplite ||
+		hasMemo(language, text) || strings.HasPrefix(text, juno.VerbTransfer) ||
+		strings.HasPrefix(text, "(") || strings.HasPrefix(text, ";")
+}
+
+// isMemo reports whether a text that begins as SQL does is a command with a memo: its mark is part
+// of the first statement, and in no string or comment of it.
+func isMemo(text string) bool {
 	memo, _, marked := strings.Cut(text, juno.CodeMark)
-	switch {
-	case !marked:
+	if !marked || strings.HasPrefix(text, "--") || strings.HasPrefix(text, "/*") {
 		return false
-	case word != "call":
-		return statementsEnded(memo) == 1
-	case statementsEnded(memo) > 0:
-		return true
 	}
-	// "Call Ann's bank": the apostrophe opens no string, since nothing closes it.
-	called := strings.TrimLeft(text[len(word):], juno.Blanks)
-	_, journal := syntax.Cut(called)
-	// In a journal command, a string that begins after a blank may go on in the next line.
-	journal = journal || syntax.Verb(called) != "" &&
-		(strings.Contains(memo, " '") || strings.Contains(memo, " E'"))
-	return !journal && statementsEnded(text+"\n") == 0
+	// In "Call Ann's bank" the apostrophe opens no string, since nothing closes it.
+	prose := syntax.WithoutApostrophes(memo)
+	if !strings.ContainsAny(prose, `'"`) && statementsEnded(text+"\n") == 0 {
+		memo = prose
+	}
+	ended := statementsEnded(memo)
+	return ended == 1 || ended > 1 && strings.EqualFold(strings.Fields(memo)[0], "call")
 }
 
 // statementsEnded returns how many statements a semicolon after the text would leave complete; 0 if
@@ -105,8 +98,6 @@ func endsInCode(text string) bool {
 	s := syntax.Scan(text, syntax.InProgram)
 	return !s.Quoted && !s.Comment
 }
-
-func notLetter(r rune) bool { return (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') }
 
 // openBrackets counts brackets that are not closed, of a program; other commands are one line.
 func openBrackets(language juno.Language, text string) int {

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/internal/command"
+	"juno/internal/command/syntax"
 	"juno/internal/query"
 	"juno/internal/sql/parse"
 )
@@ -64,6 +65,11 @@ func calledCommand(text string) (called string, start int, ok bool) {
 	called = strings.Trim(text[start:], ";"+juno.Blanks)
 	if strings.Contains(called, juno.CodeMark) && checkCall(text) == nil {
 		return "", 0, false // the mark is in a text or a comment of SQL, and ends no memo
+	}
+	_, quoted := syntax.MarkIsText(called)
+	if quoted && juno.CommandLanguage(called) == juno.LanguageHoplite &&
+		!strings.HasPrefix(called, juno.VerbTransfer) {
+		return "", 0, false // a mistake before a string does not make a command of its text
 	}
 	return called, start + strings.Index(text[start:], called), strings.HasPrefix(called, "(") ||
 		called != "" && juno.CommandLanguage(called) != juno.LanguageHopper

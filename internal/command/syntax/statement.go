@@ -1,0 +1,130 @@
+package syntax
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+)
+
+// Any line can be a memo, as in "Ann's rent##CODEtransfer(ann->bob, 5 USD)". This file tells such a
+// line from a statement that has the Mark in a string, where a third party may have put it.
+
+// sqlWords begin statements of SQL. Those that the ledger refuses are here too, so that they are
+// refused as a whole.
+var sqlWords = strings.Fields(`abort alter analyze attach begin call commit copy create delete
+	detach drop end explain insert lock merge pragma reindex release replace reset rollback
+	savepoint select set start table truncate update vacuum values with`)
+
+// lineWords begin the shell's other statements, or the further lines of a statement.
+var lineWords = strings.Fields(`adjustaccount createaccount createcurrency observeaccount show desc
+	describe declare execute prepare from where and or amount ceiling credit currencies date debit
+	do expect floor for force holder id if key kind memo nonce owner pending ref run status then
+	until`)
+
+// valueWords may touch the quote that follows them, as in LIKE'a%' and E'\n'.
+var valueWords = strings.Fields(`e x all and any as between by case date distinct else escape from
+	glob having ilike in interval is like match memo not of on open or ref regexp select tag then
+	time timestamp timestamptz to when where zone`)
+
+// codeBeforeQuote matches what only a statement has before a string, even if its first word is
+// mistyped, and a dot command.
+var codeBeforeQuote = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`(?i)(^\.[a-z].*|=|\|\||<>|\b(memo|ref)|\b(values|in)\s*\(.*)\s*$`)
+})
+
+// BeginsSQL reports whether a text begins as a statement of SQL does.
+func BeginsSQL(text string) bool {
+	start := strings.ToLower(text[:min(len(text), len("show juno."))])
+	for _, prefix := range []string{"--", "/*", "show juno.", "show time"} {
+		if strings.HasPrefix(start, prefix) {
+			return true
+		}
+	}
+	return slices.Contains(sqlWords, firstWord(text))
+}
+
+// MarkIsText reports whether the first Mark of a text is in a string, and so ends no memo, and
+// whether that string is closed. A quote at the start of a token opens a string. If nothing closes
+// it and the text resembles no statement, it is an apostrophe, as in "Rent Jan '26".
+func MarkIsText(text string) (is, closed bool) {
+	start, end := stringAround(text, strings.Index(text, Mark))
+	switch {
+	case start < 0:
+		return false, false
+	case end >= 0 && (end == len(text) || !isWordByte(text[end])):
+		return true, true
+	}
+	word := firstWord(strings.TrimLeft(text, "("+blanks))
+	return slices.Contains(sqlWords, word) || slices.Contains(lineWords, word) ||
+		RelaxedVerb(word) != "" || codeBeforeQuote().MatchString(text[:start]), false
+}
+
+// stringAround returns the bounds of the string that contains an offset. The start is -1 if there
+// is none, and the end if it is not closed.
+func stringAround(text string, offset int) (start, end int) {
+	for i := 0; i < offset; i++ {
+		switch rest := text[i:offset]; {
+		case strings.HasPrefix(rest, "/*"):
+			i += strings.Index(rest, "*/") + 1
+		case strings.HasPrefix(rest, "--"):
+			i += max(strings.IndexByte(rest, '\n'), 0)
+		case rest[0] == '\'' || rest[0] == '"':
+			word := lastWord(text[:i])
+			if word != "" && !slices.Contains(valueWords, word) {
+				continue // an apostrophe, or inches
+			}
+			end := stringEnd(text, i, word == "e" || rest[0] == '"')
+			if end < 0 || end > offset {
+				return i, end
+			}
+			i = end - 1
+		}
+	}
+	return -1, -1
+}
+
+// stringEnd returns the offset after the string that begins at start, or -1.
+func stringEnd(text string, start int, escapes bool) int {
+	for i := start + 1; i < len(text); i++ {
+		quote := text[i] == text[start]
+		switch {
+		case escapes && text[i] == '\\', quote && i+1 < len(text) && text[i+1] == text[i]:
+			i++
+		case quote:
+			return i + 1
+		}
+	}
+	return -1
+}
+
+// WithoutApostrophes returns a text without the quotes that follow a letter or a digit.
+func WithoutApostrophes(text string) string {
+	var b strings.Builder
+	for i := range len(text) {
+		if c := text[i]; c != '\'' && c != '"' || i == 0 || !isWordByte(text[i-1]) {
+			b.WriteByte(c)
+		}
+	}
+	return b.String()
+}
+
+// firstWord returns the word that a text begins with, in lower case.
+func firstWord(text string) string {
+	n := 0
+	for n < len(text) && isWordByte(text[n]) {
+		n++
+	}
+	return strings.ToLower(text[:n])
+}
+
+// lastWord returns the word that a text ends with, in lower case.
+func lastWord(text string) string {
+	n := len(text)
+	for n > 0 && isWordByte(text[n-1]) {
+		n--
+	}
+	return strings.ToLower(text[n:])
+}
+
+func isWordByte(c byte) bool { return isLetter(c) || c >= '0' && c <= '9' || c == '_' || c >= 0x80 }
