@@ -44,6 +44,8 @@ PREFIX ?= /usr/local
 
 # The commit that `make check` and `check-changed` compare with: the branch's upstream, or else main.
 BASE ?= $(shell git rev-parse --quiet --verify --abbrev-ref '@{upstream}' 2>/dev/null || echo main)
+# The commit of the last release.
+LAST_RELEASE = $(lastword $(shell grep -E '^\[[0-9a-f]+\]' internal/sql/schema/releases.txt | tr -d '[]'))
 # The packages of `make test-slow`, `test-long`, `race-all`, `fuzz` and `vet-darwin`, such as ./wal;
 # empty: all.
 PACKAGES ?=
@@ -243,9 +245,9 @@ test-engines: build-engines-tests
 	cd engines/cometbft/juno-comet && $(CURDIR)/bin/engines/juno-comet.test -test.timeout=30m -test.v \
 		-seed $(SEED) -rounds $(FAULTS)
 
-# Upgrade a chain of release 0.6.0 one node at a time, under load.
+# Upgrade a chain of the last release one node at a time, under load.
 compat-engines: build-engines-tests
-	old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive 52fd91d | tar -x -C "$$old" && \
+	old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive $(LAST_RELEASE) | tar -x -C "$$old" && \
 		go -C "$$old/engines/cometbft" build -mod=mod -o "$$old/juno-comet" ./juno-comet && \
 		cd engines/cometbft/juno-comet && $(CURDIR)/bin/engines/juno-comet.test -test.v \
 		-test.run TestRollingUpgrade -released "$$old/juno-comet"
@@ -425,7 +427,7 @@ sql-differential: setup-clients
 
 # Compare QUERIES generated statements in each dialect with the program of the last release.
 sql-released: setup
-	old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive 52fd91d | tar -x -C "$$old" && \
+	old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive $(LAST_RELEASE) | tar -x -C "$$old" && \
 		go -C "$$old" build -o released ./cmd/juno && go build -o "$$old/current" ./cmd/juno && \
 		go test -count=1 -timeout 0 -v -run AgainstRelease ./internal/sql/oracle -queries $(QUERIES) \
 			-seed $(SEED) -programs "$$old/released,$$old/current"

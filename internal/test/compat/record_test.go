@@ -95,6 +95,10 @@ func TestRecord(t *testing.T) {
 		case file.fixture == "sites":
 			queries = withParties[0].expected(t, file.name)
 			*copies[file.inside] = hashesOf(t, p, dir)
+		case file.fixture == "halts":
+			queries, f.Halts = withHalts[0].expected(t, file.name), hashesOf(t, p, dir)
+		case file.fixture == "joins":
+			queries, f.Joins = withHalts[0].expected(t, file.name), hashesOf(t, p, dir)
 		default:
 			queries, f.Recovered = booksQueries, hashesOf(t, p, dir)
 			f.Founded.Ledger = ledgerHash.FindString(p.run(t, "genesis", r.file("founded.genesis")))

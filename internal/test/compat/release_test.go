@@ -20,17 +20,20 @@ import (
 type release string
 
 // releases lists every release, oldest first.
-var releases = []release{"5d3b088", "ddd072e", "eb8a9c4", "64830f6", "d5df7d8", "52fd91d"}
+var releases = []release{
+	"5d3b088", "ddd072e", "eb8a9c4", "64830f6", "d5df7d8", "52fd91d", "010412a",
+}
 
 // releasedNumbers has the number by which the manual names each release.
 var releasedNumbers = map[release]string{
 	"5d3b088": "0.1.0", "ddd072e": "0.2.0", "eb8a9c4": "0.3.0", "64830f6": "0.4.0",
-	"d5df7d8": "0.5.0", "52fd91d": "0.6.0",
+	"d5df7d8": "0.5.0", "52fd91d": "0.6.0", "010412a": "0.7.0",
 }
 
 // releasedRules has the newest rules version of each release.
 var releasedRules = map[release]uint8{
 	"5d3b088": 0, "ddd072e": 2, "eb8a9c4": 3, "64830f6": 4, "d5df7d8": 5, "52fd91d": 6,
+	"010412a": 6,
 }
 
 var withReleases = flag.Bool("releases", false,
@@ -214,6 +217,9 @@ type facts struct {
 	Standby hashes `json:"standby,omitzero"`
 	Auditor hashes `json:"auditor,omitzero"`
 	Sandbox hashes `json:"sandbox,omitzero"`
+	// From 010412a on.
+	Halts hashes `json:"halts,omitzero"`
+	Joins hashes `json:"joins,omitzero"`
 }
 
 type hashes struct {

@@ -53,6 +53,8 @@ var rowFiles = []struct{ name, fixture, inside string }{
 	{"standby-expected.json", "sites", "standby"},
 	{"auditor-expected.json", "sites", "auditor"},
 	{"sandbox-expected.json", "sites", "sandbox"},
+	{"halts-expected.json", "halts", "backup"},
+	{"joins-expected.json", "joins", "."},
 }
 
 // corrections returns the release's corrections, oldest first.

@@ -493,9 +493,109 @@ sites() {
 	pack sites
 }
 
+# A halt as four nodes, a backup, an archive and a restored copy store it. The archive also has an earlier halt
+# and its resume, with which "earlier" ends. The scheduled payment "rent" falls due during the halt.
+halts() {
+	local n
+	mkdir halts; cd halts
+	at=(--connect town)
+	"$juno" init town --nodes 4 --clients bank --listen "127.0.0.1:$port"
+	for n in 1 2 3 4; do "$juno" server town/node$n &>"../halts$n.log" & done
+	"$juno" status "${at[@]}" --wait 1m
+	as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "shop"' \
+		'Post ref "sale" debit "cash" 1 USD, credit "shop" 1 USD'
+	"$juno" freeze town --reason drill --number 1
+	sleep 2
+	"$juno" archive town/node1 --to vault
+	"$juno" resume town --number 2
+	sleep 2
+	"$juno" archive town/node1 --to vault
+	cp -a vault earlier
+	as bank 'Post ref "rent" pending for 20 seconds then capture debit "cash" 900 USD, credit "shop" 900 USD'
+	"$juno" freeze town --reason 'a stolen key' --number 3
+	sleep 22
+	"$juno" archive town/node1 --to vault
+	"$juno" backup town/node1 backup
+	kill $(jobs -p); wait
+	"$juno" restore vault restored
+	ls vault/*/{halt-1,resume-2,halt-3}
+	cd ..
+	pack halts
+}
+
+# What archive.known stores: "fenced" has a proven fence, "spare" the archive of its original, and "former" a successor.
+# Their archives are deleted, so only that file can tell.
+memories() {
+	pay() { "$juno" shell "$1" --as bank -c "Post ref \"$2\" date 2026-07-01 debit \"cash\" $3 USD, credit \"shop\" $3 USD"; }
+	local name
+	mkdir memories; cd memories
+	for name in fenced former; do
+		at=($name)
+		"$juno" init $name --clients bank
+		as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "shop"'
+		pay $name one 1
+		"$juno" archive $name --to $name-vault
+	done
+	"$juno" restore fenced spare --update
+	for name in fenced former; do echo "archive = $PWD/$name-vault" >>$name/juno.conf; done
+	"$juno" restore fenced spare --update
+	"$juno" restore fenced heir --update
+	"$juno" resume heir
+	pay heir two 2
+	"$juno" archive heir --to fenced-vault
+	if pay fenced late 4; then exit 1; fi
+
+	pay former mistake 70000
+	"$juno" archive former --to former-vault
+	"$juno" restore former before --to "$(value "SELECT log_index FROM journal WHERE reference = 'one'")"
+	"$juno" recover continue before successor
+	pay successor right 70
+	"$juno" archive successor --to former-vault
+	"$juno" scrub former
+	rm -r before heir successor ./*-vault
+	grep proven fenced/archive.known
+	grep original spare/archive.known
+	grep successor former/archive.known
+	cd ..
+	pack memories
+}
+
+# Deals with an id, tags from INSERT, a respelled command, and receipts of joins, ties and frames.
+joins() {
+	at=(joins)
+	local name sql
+	deal() { echo "Post id \"id-$1\" ref \"$1\" date 2026-07-09 debit \"north\" 3 USD, credit \"south\" 3 USD, debit \"south\" 1 USD, credit \"shop\" 1 USD"; }
+	"$juno" init joins --clients bank,north,south
+	as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "shop" kind income' 'Open "idle"' \
+		'Open "north" kind liability owner "north"' 'Open "south" kind liability owner "south"' \
+		"POST DEBIT cash 5 USD, CREDIT 'shop' 5 USD REF 'typed' DATE 2026-07-01;" \
+		"INSERT INTO transfers (source, target, amount, currency, reference, date, tags)
+		SELECT 'cash', CASE n % 3 WHEN 0 THEN 'south' WHEN 1 THEN 'shop' ELSE 'north' END, 10 + n % 4, 'USD', 'p' || n,
+			'2026-07-0' || (1 + n % 5), json_object('till', 't' || (n % 2)) FROM generate_series(1, 24) AS s(n)"
+	for name in executed cancelled open; do
+		"$juno" shell joins --as north --cosign south --until 2199-01-01T00:00:00Z --sign-only joins/$name.deal -c "$(deal $name)"
+	done
+	"$juno" shell joins --as north --with joins/executed.deal
+	"$juno" shell joins --as south --cancel joins/cancelled.deal
+	mkdir joins/receipts
+	while read -r name sql; do "$juno" receipt joins -o "joins/receipts/$name.json" --query "$sql"; done <<-'END'
+		unordered SELECT a.name, p.reference, p.amount FROM accounts a JOIN postings p ON p.account = a.name WHERE a.kind = 'liability'
+		tied SELECT a.kind, p.reference, p.amount FROM postings p JOIN accounts a ON p.account = a.name ORDER BY p.amount
+		cut SELECT a.name, t.reference FROM accounts a JOIN transfers t ON t.target = a.name ORDER BY t.amount DESC LIMIT 4 OFFSET 1
+		outer SELECT a.name, t.reference FROM accounts a FULL JOIN transfers t ON t.target = a.name AND t.amount > 12
+		grouped SELECT g.value, t.target, sum(t.amount) FROM journal_tags g JOIN transfers t USING (log_index, entry) GROUP BY 1, 2
+		descending SELECT reference, account FROM postings WHERE reference IN ('typed', 'executed') ORDER BY log_index DESC
+		range SELECT reference, sum(amount) OVER (ORDER BY amount RANGE 1 PRECEDING) FROM transfers ORDER BY log_index, op
+		ranked SELECT t.reference, row_number() OVER (PARTITION BY a.kind ORDER BY t.amount) FROM accounts a JOIN transfers t ON t.target = a.name
+	END
+	"$juno" snapshot export joins "$out/joins-whole.juno" --whole
+	pack joins
+}
+
 if has import; then books; fi
 if has recover; then consortium; fi
 if has audit; then payments; tiered; fi
 if [[ $("$juno" help restore 2>&1) == *--hold-deadlines* ]]; then quarters; copies; fi
 if [[ $("$juno" help restore 2>&1) == *--sandbox* ]]; then parties; sites; fi
+if [[ $("$juno" help shell 2>&1) == *--cancel* ]]; then halts; memories; joins; fi
 chmod 644 "$out"/*
