@@ -29,7 +29,7 @@ var accessOf = declare(map[access]string{
 		open_items balance balance_currency fixed hopper restatements closing_postings conversions`,
 	accessPublic: `generate_series tables columns json_each json_tree
 		index_at last_index sha256 ed25519_verify regexp like like_case glob instr is_like
-		is_not_like is_ilike is_not_ilike mask_index ||`,
+		is_not_like is_ilike is_not_ilike mask_index batch_end ||`,
 	accessRefused: scope.Refused,
 })
 

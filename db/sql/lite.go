@@ -8,7 +8,6 @@ import (
 	"modernc.org/libc"
 	lite "modernc.org/sqlite/lib"
 
-	"juno/db/internal/execute"
 	"juno/internal/sql/heap"
 	"juno/internal/sql/types"
 	"juno/internal/sys/budget"
@@ -187,7 +186,7 @@ func (s *liteRows) Cell(column int) (v types.Value, _ error) {
 	default:
 		v.Class = types.String
 		if lite.Xsqlite3_value_subtype(tls, cell) == jsonSubtype {
-			v.Int = execute.JSONText
+			v.Int = types.JSONText
 		}
 	}
 	n, p := lite.Xsqlite3_value_bytes(tls, cell), lite.Xsqlite3_value_blob(tls, cell)

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"juno/db/internal/execute"
 	"juno/db/internal/vector"
 	"juno/internal/sql/native"
 	"juno/internal/sql/types"
@@ -30,7 +29,8 @@ func (a arguments) text(i int) string { return native.Text(a[i]) }
 // and glob grows with the product of their arguments' lengths, and they cannot be stopped.
 var scalars = map[string]scalarFunc{
 	"index_at": indexAtFunc, "last_index": lastIndexFunc, "mask_index": maskIndexFunc,
-	"balance": balanceFunc, "balance_currency": balanceCurrencyFunc, "fixed": fixedFunc,
+	"batch_end": batchEndFunc,
+	"balance":   balanceFunc, "balance_currency": balanceCurrencyFunc, "fixed": fixedFunc,
 	"hopper": hopperFunc, "sha256": sha256Func, "ed25519_verify": verifySignatureFunc,
 	"regexp": regexpFunc, "glob": globFunc, "instr": instrFunc, "||": concatFunc,
 	"like": likeFunc(foldASCII, 0, true), "like_case": likeFunc(foldCase, 1, true),
@@ -93,7 +93,7 @@ func (r *run) liteFunction(name string) types.Scalar {
 	}
 }
 
-func isJSON(v types.Value) bool { return v.Class == types.String && v.Int == execute.JSONText }
+func isJSON(v types.Value) bool { return v.Class == types.String && v.Int == types.JSONText }
 
 // liteCall returns the statement for a call, and which arguments it takes as JSON.
 func liteCall(name string, args []types.Value) (text string, marks []bool) {

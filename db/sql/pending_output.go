@@ -145,7 +145,7 @@ func unlessMasked(e *tree.Expr, inputs, masked []*tree.Expr) *tree.Expr {
 	}
 	zero := &tree.Expr{Type: types.Int8, Value: types.Int(0)}
 	count := &tree.Expr{
-		Op: tree.OpCall, Type: types.Int8, Func: countValues, Window: e.Window,
+		Op: tree.OpCall, Type: types.Int8, Func: countValues, Window: e.Window, Owner: e.Owner,
 		Args: []*tree.Expr{nullUnless(differs, zero)}, Aggregate: &tree.Aggregate{},
 	}
 	if e.Aggregate != nil {

@@ -60,3 +60,16 @@ func lastIndexFunc(c *caller, _ arguments, o *result) error {
 	o.integer(int64(c.run.head.Index))
 	return nil
 }
+
+// batchEndFunc returns the index at which AS OF reads. It leaves a value that names no state as it
+// is, for the scan to refuse.
+func batchEndFunc(c *caller, a arguments, o *result) error {
+	o.Value = a[0]
+	if n := a[0].Int; a[0].Class == types.Integer && int64(c.run.low) <= n &&
+		n < int64(c.run.head.Index) {
+		end, err := c.run.heldIndex(n)
+		o.integer(int64(end))
+		return err
+	}
+	return nil
+}

@@ -117,6 +117,7 @@ func (s *scan) setArgument(c *columnInfo, v types.Value) error {
 	storage := v.Class
 	switch {
 	case storage == types.Null:
+		a.null = true
 		return nil
 	case storage == types.Integer && c.kind.class != classText:
 		*a = argument{value: v.Int, given: true}

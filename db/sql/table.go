@@ -115,6 +115,7 @@ type argument struct {
 	text  string
 	time  bool // it is a time
 	given bool
+	null  bool // it was written, but is NULL
 }
 
 // argument returns what the n-th argument is.

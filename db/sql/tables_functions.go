@@ -2,6 +2,7 @@ package sql
 
 import (
 	"math"
+	"slices"
 
 	"juno"
 	"juno/internal/access/scope"
@@ -145,6 +146,9 @@ func seriesTable() *tableInfo {
 		f("value", kindInteger, pushNone, "the integer",
 			func(o *result, r *series) { o.integer(r.value) }),
 	}, func(_ *run, s *scan) (Cursor[series], error) {
+		if slices.ContainsFunc(s.arguments[:], func(a argument) bool { return a.null }) {
+			return &inMemory[series]{}, nil
+		}
 		r := &series{next: s.arguments[0].value, stop: math.MaxInt64, step: 1}
 		if s.arguments[1].given {
 			r.stop = s.arguments[1].value

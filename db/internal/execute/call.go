@@ -16,8 +16,8 @@ type site struct {
 	name   string
 	strict bool
 	values []types.Value
-	// json says which arguments of a native function keep the mark JSONText.
-	json []bool
+	// json has the arguments of a native function that keep the mark types.JSONText.
+	json []int
 	// held is the memory of the last result, if that is long.
 	held int
 }
@@ -28,12 +28,10 @@ func (c *compiler) newSite(e *tree.Expr) *site {
 		name: cmp.Or(e.Func.Native, e.Func.Name), values: make([]types.Value, len(e.Args)),
 		strict: e.Func.Flags&types.TakesNull == 0 && e.Func.Native == "",
 	}
-	for _, a := range e.Args {
+	for i, a := range e.Args {
 		s.Args = append(s.Args, a.Type)
-		if isJSONCall(e) {
-			q := c.level.query
-			columnsKeep := q == nil || q.Select.GroupBy == nil && !c.resultFacts(q).has(readsWindow)
-			s.json = append(s.json, mayBeJSON(a, columnsKeep))
+		if a.Op == tree.OpRelabel && a.Name == tree.AsJSON {
+			s.json = append(s.json, i)
 		}
 	}
 	return s
@@ -47,9 +45,9 @@ func (s *site) arguments(args []value) []types.Value {
 	for i := range s.values {
 		s.values[i] = s.m.texts.export(args[i])
 	}
-	for i, keeps := range s.json {
-		if keeps && args[i].isText() && args[i].n&jsonFlag != 0 {
-			s.values[i].Int = JSONText
+	for _, i := range s.json {
+		if args[i].isText() && args[i].n&jsonFlag != 0 {
+			s.values[i].Int = types.JSONText
 		}
 	}
 	return s.values
@@ -89,7 +87,7 @@ func (c *compiler) call(e *tree.Expr) eval {
 	f := e.Func.Scalar
 	switch {
 	case e.Window != nil:
-		return c.unmixed(e, c.slotIn(&c.level.windows, e))
+		return c.unmixed(e, c.slotIn(&c.ownerOf(e).windows, e))
 	case e.Aggregate != nil:
 		return c.unmixed(e, c.slotIn(&c.groupsOf(e).aggregates, e))
 	case e.Func.Rows != nil:

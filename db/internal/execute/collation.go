@@ -100,27 +100,40 @@ func (m *machine) typeCollation(t types.Type) *collation {
 }
 
 // collationName returns the collation that the statement gives a text, or "".
-func (c *compiler) collationName(e *tree.Expr) string {
+func (a *analysis) collationName(e *tree.Expr) string {
 	if e.Type.Category() != 'S' && e.Type != types.Dynamic {
 		return ""
 	}
-	c.spend(1)
+	a.spend(1)
 	switch {
 	case e.Op == tree.OpCollate:
 		return e.Name
 	case e.Op == tree.OpColumn && queryOf(e.Source) != nil:
-		return c.collationName(resultOf(queryOf(e.Source), e.Index))
-	case e.Op == tree.OpSubquery && c.collationName(resultOf(e.Query, 0)) == contractCollation,
+		return a.collationName(resultOf(queryOf(e.Source), e.Index))
+	case e.Op == tree.OpSubquery && a.collationName(resultOf(e.Query, 0)) == contractCollation,
 		e.Op == tree.OpCall && e.Func.Native == "hopper":
 		return contractCollation
 	}
-	for _, a := range e.Args {
-		name := c.collationName(a)
+	for _, arg := range e.Args {
+		name := a.collationName(arg)
 		if name != "" && (name != contractCollation || e.Type == types.Dynamic) {
 			return name
 		}
 	}
 	return ""
+}
+
+// collatedResult returns the result whose collation a set operation uses for a column. As in
+// SQLite, it is the first that names a collation or is a column, and otherwise the last.
+func (a *analysis) collatedResult(q *tree.Query, i int) *tree.Expr {
+	if q.SetOp == nil || !a.plan.collates {
+		return resultOf(q, i)
+	}
+	left := a.collatedResult(q.SetOp.Left, i)
+	if bare(left).Op == tree.OpColumn || a.collationName(left) != "" {
+		return left
+	}
+	return a.collatedResult(q.SetOp.Right, i)
 }
 
 // compare orders two values that are not NULL. Numbers precede texts, and texts blobs.

@@ -47,6 +47,17 @@ type level struct {
 	subqueries map[*tree.Query]*compiled
 }
 
+// ownerOf returns the SELECT that computes an aggregate, a window function or a key.
+func (c *compiler) ownerOf(e *tree.Expr) *level {
+	for l := c.level; l.query != nil; l = l.outer {
+		if l.query.Select.ID == e.Owner {
+			return l
+		}
+	}
+	failAt(e.Offset, types.Unsupported("an aggregate of an enclosing query in this place"))
+	return nil
+}
+
 // computed has the calls whose results an operator puts into slots.
 type computed struct {
 	calls []*tree.Expr

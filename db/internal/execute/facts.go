@@ -11,6 +11,8 @@ import (
 type facts struct {
 	// columns are those that it reads and does not define, each once.
 	columns []*tree.Expr
+	// owners are the SELECTs outside it whose groups or windows it reads, each once.
+	owners []tree.SelectID
 	traits
 	// size counts its nodes, a shared one as often as it is used.
 	size int
@@ -21,9 +23,8 @@ type facts struct {
 type traits uint8
 
 const (
-	isVolatile traits = 1 << iota
-	readsOuterAggregate
-	readsWorkingRow // of a recursive query
+	isVolatile      traits = 1 << iota
+	readsWorkingRow        // of a recursive query
 	hasQuery
 	hasCorrelatedQuery
 	hasCall
@@ -31,7 +32,7 @@ const (
 	readsWindow
 
 	// changesUnseen are the traits of whatever can change while its columns stay the same.
-	changesUnseen = readsOuterAggregate | readsWorkingRow
+	changesUnseen = readsGroup | readsWindow | readsWorkingRow
 )
 
 func (t traits) has(some traits) bool { return t&some != 0 }
@@ -96,12 +97,21 @@ func (a *analysis) include(f, part *facts) {
 	if f.size > sizeMax {
 		tooComplex()
 	}
+	f.addOwners(part.owners...)
 	for _, e := range part.columns {
 		same := func(other *tree.Expr) bool {
 			return other.Source == e.Source && other.Index == e.Index
 		}
 		if !slices.ContainsFunc(f.columns, same) {
 			f.columns = append(f.columns, e)
+		}
+	}
+}
+
+func (f *facts) addOwners(owners ...tree.SelectID) {
+	for _, id := range owners {
+		if !slices.Contains(f.owners, id) {
+			f.owners = append(f.owners, id)
 		}
 	}
 }
@@ -126,10 +136,10 @@ func (a *analysis) factsOf(e *tree.Expr) *facts {
 			f.columns = []*tree.Expr{e}
 		case e.Window != nil:
 			f.traits |= readsWindow
-		case a.plan.owners[e.Aggregate] != nil:
-			f.traits |= readsOuterAggregate
+			f.addOwners(e.Owner)
 		case e.Aggregate != nil, e.Op == tree.OpGroupKey:
 			f.traits |= readsGroup
+			f.addOwners(e.Owner)
 		case e.Query != nil:
 			inner := *a.queryFacts(e.Query)
 			inner.traits |= hasQuery | hasCorrelatedQuery
@@ -163,14 +173,16 @@ func (a *analysis) queryFacts(q *tree.Query) *facts {
 		}
 		if s := q.Select; s != nil {
 			a.includeExprs(f, slices.Concat(s.Results, s.GroupBy, s.DistinctOn)...)
-			a.includeExprs(f, s.Where, s.Having)
+			a.includeExprs(f, s.Where, s.Having, s.Extreme)
 			a.include(f, a.sourceFacts(s.From))
 			f.define(s.From)
-			if !s.Grouped && f.has(readsGroup) || a.factsOf(s.Where).has(readsGroup) {
-				f.traits |= readsOuterAggregate
-			}
+			isOwn := func(id tree.SelectID) bool { return id == s.ID }
+			f.owners = slices.DeleteFunc(f.owners, isOwn)
 		}
-		f.traits, f.setDepth = f.traits&(isVolatile|changesUnseen), 0
+		f.traits, f.setDepth = f.traits&(isVolatile|readsWorkingRow), 0
+		if len(f.owners) > 0 {
+			f.traits |= readsGroup
+		}
 		if a.plan.recursive[q] {
 			f.traits &^= readsWorkingRow
 		}

@@ -50,7 +50,7 @@ type Database interface {
 	// Prefix returns the text that a condition matches against a pattern, and the value of a bound
 	// with the operator HasPrefix. Each is nil if the call has none.
 	Prefix(condition *tree.Expr) (text, prefix *tree.Expr)
-	// Native returns a native scalar function. Texts that are JSON have JSONText in their Int.
+	// Native returns a native scalar function. Texts that are JSON have types.JSONText.
 	Native(name string) types.Scalar
 	// Returned follows each call of a function, and returns the error for the user.
 	Returned(function string, err error) error
@@ -59,9 +59,6 @@ type Database interface {
 	// TemporaryFile returns an empty file.
 	TemporaryFile() File
 }
-
-// JSONText marks a text that SQLite's JSON functions embed without quotes.
-const JSONText = 1
 
 // File is a temporary file.
 type File interface {

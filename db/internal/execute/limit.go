@@ -41,8 +41,6 @@ func rowCount(compute eval, clause, code string, missing int64) int64 {
 	switch {
 	case v.isNull():
 		return missing
-	case !v.isInteger():
-		check(types.Errorf("42804", "%s wants an integer", clause))
 	case v.n < 0:
 		check(types.Errorf(code, "%s must not be negative", clause))
 	}

@@ -10,56 +10,7 @@ import (
 )
 
 // Some functions have their meaning from SQLite, and depend on more than the values of their
-// arguments: on a collation, on other rows, or on where a text comes from.
-
-// derived labels the result of a subquery that was merged into its reader.
-const derived = "derived"
-
-func isJSONCall(e *tree.Expr) bool {
-	return e.Op == tree.OpCall && (strings.HasPrefix(e.Func.Native, "json") ||
-		e.Func.Native == "->")
-}
-
-// mayBeJSON reports whether an expression passes on the mark JSONText. As in all releases, the
-// results of a subquery lose it, and so do the columns of a query with groups or windows.
-func mayBeJSON(e *tree.Expr, columnsKeep bool) bool {
-	switch {
-	case e.Op == tree.OpColumn:
-		return columnsKeep && e.Source.Table != nil && e.Type == types.Dynamic
-	case isJSONCall(e):
-		return true
-	case e.Op == tree.OpCall && e.Func.Native != "min" && e.Func.Native != "max", e.Name == derived:
-		return false
-	}
-	return (e.Type == types.Text || e.Type == types.Dynamic) &&
-		slices.ContainsFunc(e.Args, func(a *tree.Expr) bool { return mayBeJSON(a, columnsKeep) })
-}
-
-// showOperands gives a native function that takes any type its arguments as a result shows them.
-func showOperands(e *tree.Expr) {
-	if e.Op != tree.OpCall || e.Func.Native == "" || e.Func.Native == "count" {
-		return
-	}
-	e.Args = slices.Clone(e.Args)
-	for i, a := range e.Args {
-		declared := e.Func.Args[min(i, len(e.Func.Args)-1)]
-		if (declared == types.Any || declared == types.AnyNonArray) &&
-			!types.ShownAsStored(a.Type) && !isLedgerColumn(a) {
-			e.Args[i] = callOf(show, a)
-		}
-	}
-}
-
-func isLedgerColumn(e *tree.Expr) bool {
-	return e.Op == tree.OpColumn && e.Source.Table != nil && !e.Source.Table.Catalog
-}
-
-var show = &types.Signature{
-	Name: "text", Result: types.Text,
-	Scalar: func(c *types.Call, args []types.Value) (types.Value, error) {
-		return c.Show(c.Args[0], args[0])
-	},
-}
+// arguments: on a collation, or on other rows.
 
 // extremeArgument is min or max of several arguments. Of equal ones, min returns the last.
 func (c *compiler) extremeArgument(e *tree.Expr) eval {
@@ -145,7 +96,7 @@ func (s *jsonGroup) Result(c *types.Call) (types.Value, error) {
 	if c.Result == types.Bytea {
 		return s.toBinary(c, []types.Value{v})
 	}
-	v.Int = JSONText
+	v.Int = types.JSONText
 	return v, nil
 }
 
@@ -154,7 +105,7 @@ func (c *compiler) aggregatorOf(e *tree.Expr) func() types.Aggregator {
 	switch {
 	case e.Func.Native == "group_concat":
 		return func() types.Aggregator { return new(concatenation) }
-	case !isJSONCall(e):
+	case !strings.HasPrefix(e.Func.Native, "json"):
 		return e.Func.Aggregate
 	}
 	brackets, single, toBinary := "[]", c.Native("json_array"), c.Native("jsonb")

@@ -11,8 +11,6 @@ import (
 type Plan struct {
 	statement *tree.Statement
 	facts     map[any]*facts
-	// owners has the SELECT of each aggregate that is written in one of its subqueries.
-	owners map[*tree.Aggregate]*tree.Select
 	// recursive has the recursive queries, and working the sources by which they read themselves.
 	recursive map[*tree.Query]bool
 	working   map[*tree.Source]*tree.Query
@@ -38,8 +36,7 @@ type preparer struct {
 func Prepare(s *tree.Statement) (_ *Plan, err error) {
 	defer catch(&err)
 	plan := &Plan{
-		statement: s, owners: map[*tree.Aggregate]*tree.Select{},
-		recursive: map[*tree.Query]bool{}, working: map[*tree.Source]*tree.Query{},
+		statement: s, recursive: map[*tree.Query]bool{}, working: map[*tree.Source]*tree.Query{},
 	}
 	p := &preparer{
 		analysis: analysis{plan: plan}, columns: map[*tree.Source][]*tree.Expr{},
@@ -60,8 +57,6 @@ func Prepare(s *tree.Statement) (_ *Plan, err error) {
 			p.sortOutside(q)
 		}
 	}
-	w = tree.Walker{Once: true, ReadCTEs: true, AfterExpr: showOperands}
-	w.Query(s.Query)
 	p.known = nil
 	p.queryFacts(s.Query)
 	for _, q := range p.queries {
@@ -117,30 +112,8 @@ func (p *preparer) noteExpr(e *tree.Expr) bool {
 	case a.Distinct && e.Func.Native != "" && len(e.Args) != 1:
 		failAt(e.Offset,
 			types.Unsupported("%s(DISTINCT …) with %d arguments", e.Func.Name, len(e.Args)))
-	case e.Window == nil && len(p.open) > 1:
-		p.findOwner(e)
 	}
 	return true
-}
-
-// findOwner gives an aggregate to the innermost query whose columns it reads.
-func (p *preparer) findOwner(call *tree.Expr) {
-	read := map[*tree.Source]bool{}
-	w := tree.Walker{Once: true, OnExpr: func(e *tree.Expr) bool {
-		p.spend(1)
-		read[e.Source] = true
-		return true
-	}}
-	w.Exprs(call)
-	isRead := func(s *tree.Source) bool { return read[s] }
-	for i, q := range slices.Backward(p.open) {
-		if q.Select != nil && slices.ContainsFunc(leaves(nil, q.Select.From), isRead) {
-			if i < len(p.open)-1 {
-				p.plan.owners[call.Aggregate] = q.Select
-			}
-			return
-		}
-	}
 }
 
 // inlineCTEs makes a subquery of each WITH query that is read once.
@@ -192,10 +165,10 @@ func (p *preparer) mergeSubqueries(s *tree.Source, nullable bool) {
 
 // asColumn returns a result of a subquery as its reader sees it.
 func asColumn(e *tree.Expr, t types.Type) *tree.Expr {
-	if e.Type == t && !mayBeJSON(e, true) {
+	if e.Type == t {
 		return e
 	}
-	return &tree.Expr{Op: tree.OpRelabel, Type: t, Name: derived, Args: []*tree.Expr{e}}
+	return &tree.Expr{Op: tree.OpRelabel, Type: t, Args: []*tree.Expr{e}}
 }
 
 func (p *preparer) onlyFilters(q *tree.Query) bool {
@@ -225,6 +198,14 @@ func presenceOf(from *tree.Source) *tree.Expr {
 func (p *preparer) sortOutside(q *tree.Query) {
 	inner := &tree.Query{SetOp: q.SetOp, Values: q.Values, Columns: q.Columns}
 	q.Select, q.SetOp, q.Values = selectAll(inner), nil, nil
+	for i := 0; p.plan.collates && i < len(q.Order); i++ {
+		if e := q.Order[i].Expr; e.Op == tree.OpOutput {
+			name := p.collationName(p.collatedResult(inner, e.Index))
+			q.Order[i].Expr = &tree.Expr{
+				Op: tree.OpCollate, Type: e.Type, Name: name, Args: []*tree.Expr{e},
+			}
+		}
+	}
 	if q.Limit == nil || q.WithTies || p.plan.collates ||
 		!p.factsOf(q.Limit).isPure() || !p.factsOf(q.Offset).isPure() {
 		return

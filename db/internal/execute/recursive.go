@@ -13,27 +13,44 @@ import (
 func (c *compiler) recursive(q *tree.Query, out []*value, next step) step {
 	defer c.nest("RECURSIVE UNION")()
 	base, terms := c.recursiveTerms(q)
-	working, made := make([]value, len(out)), make([]value, len(out))
+	// A row has one more column, which counts the steps that led to it.
+	depth := len(out)
+	working, made := make([]value, depth+1), make([]value, depth+1)
 	if c.workingRows == nil {
 		c.workingRows = map[*tree.Query][]value{}
 	}
 	c.workingRows[q], c.long, out = working, true, completed(out)
-	waiting, seen := c.newQueue(q, working), c.newRowSet(c.columnCollations(q))
-	add := func() bool {
-		if q.SetOp.All || seen.add(made) {
-			waiting.push(made)
-		}
+	waiting := c.newQueue(q, working)
+	enqueue := func() bool {
+		waiting.push(made)
 		return true
+	}
+	var sets []*rowSet
+	ifNew := func(collations []*collation, next step) step {
+		seen := c.newRowSet(collations)
+		sets = append(sets, seen)
+		return func() bool { return !seen.add(made) || next() }
+	}
+	if !q.SetOp.All {
+		enqueue = ifNew(c.columnCollations(q), enqueue)
 	}
 	var steps []step
 	for _, term := range terms {
-		steps = slices.Insert(steps, 0, c.query(term, slotsIn(made), pushdown{}, add))
+		add := enqueue
+		if term.Select.Distinct && q.SetOp.All { // it covers all rows of one depth
+			add = ifNew(append(c.columnCollations(term), bytewise), enqueue)
+		}
+		steps = slices.Insert(steps, 0, c.query(term, slotsIn(made[:depth]), pushdown{}, add))
 	}
-	expand, start := inTurn(steps), c.query(base, slotsIn(made), pushdown{}, add)
+	expand, start := inTurn(steps), c.query(base, slotsIn(made[:depth]), pushdown{}, enqueue)
 	return func() bool {
-		defer seen.reset()
+		for _, seen := range sets {
+			defer seen.reset()
+		}
 		defer waiting.reset()
+		made[depth] = integer(0)
 		for start(); waiting.pop(); expand() {
+			made[depth] = integer(working[depth].n + 1)
 			load(out, working)
 			if !next() {
 				return false

@@ -7,7 +7,7 @@ import (
 func (c *compiler) columnCollations(q *tree.Query) []*collation {
 	all := make([]*collation, len(q.Columns))
 	for i := range all {
-		all[i] = c.collationOf(resultOf(q, i))
+		all[i] = c.collationOf(c.collatedResult(q, i))
 	}
 	return all
 }
@@ -32,9 +32,6 @@ func (c *compiler) setOperation(q *tree.Query, out []*value, pushed pushdown, ne
 		})
 	}
 	right, left := operand(op.Right, 1), operand(op.Left, 0)
-	if op.Op == "UNION" { // of equal rows, as with 1.0 and 1.00, all releases show the right one
-		left, right = right, left
-	}
 	return func() bool {
 		defer rows.reset()
 		left()
@@ -47,7 +44,12 @@ func (c *compiler) setOperation(q *tree.Query, out []*value, pushed pushdown, ne
 			var counts [2]int
 			copy(row, other)
 			for ; other != nil && compareRows(rows.keys, row, other) == 0; other = rows.next() {
-				counts[other[width].n]++
+				operand := other[width].n
+				counts[operand]++
+				// Of equal rows, as with 1.0 and 1.00, all releases show the first on the right.
+				if op.Op == "UNION" && counts[operand] == 1 {
+					copy(row, other)
+				}
 			}
 			for range copies(op, counts[0], counts[1]) {
 				load(out, row)

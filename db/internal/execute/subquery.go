@@ -109,10 +109,18 @@ func (c *compiler) scalarSubquery(q *tree.Query) eval {
 	}
 }
 
+// comparedCollations returns the collation for each operand of IN, ANY or ALL.
+func (c *compiler) comparedCollations(e *tree.Expr) (all []*collation) {
+	for i, operand := range e.Args {
+		all = append(all, c.collationOf(operand, resultOf(e.Query, i)))
+	}
+	return all
+}
+
 // membership compiles IN. An uncorrelated subquery is hashed.
 func (c *compiler) membership(s *compiled) eval {
 	e, sought := s.expr, s.operands
-	row, collations := make([]value, len(sought)), c.collationsOf(e.Args)
+	row, collations := make([]value, len(sought)), c.comparedCollations(e)
 	var result value
 	// differs reports whether the row is certain not to be the one that is sought.
 	differs := func() bool {
@@ -175,7 +183,7 @@ func (c *compiler) hashRows(
 // quantified compiles ANY or ALL with another comparison. It is enough to compare with the least
 // and the greatest value of the subquery, and to know whether it has a NULL.
 func (c *compiler) quantified(e *tree.Expr, operand *value) eval {
-	o, row := c.collationOf(e.Args[0]), make([]value, 1)
+	o, row := c.comparedCollations(e)[0], make([]value, 1)
 	var least, greatest, hasNull value
 	run := c.inner(e.Query, row, func() bool {
 		switch v := row[0]; {

@@ -137,7 +137,8 @@ func (a *analysis) equal(x, y *tree.Expr) bool {
 	}
 	if x.Op != y.Op || x.Type != y.Type || x.Index != y.Index || x.Source != y.Source ||
 		x.Func != y.Func || x.Op != tree.OpParam && x.Name != y.Name || x.Value != y.Value ||
-		x.Query != y.Query || x.Window != y.Window || !slices.EqualFunc(x.Args, y.Args, a.equal) {
+		x.Query != y.Query || x.Window != y.Window || x.Owner != y.Owner ||
+		!slices.EqualFunc(x.Args, y.Args, a.equal) {
 		return false
 	}
 	f, g := x.Aggregate, y.Aggregate

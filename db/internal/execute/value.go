@@ -31,7 +31,7 @@ const (
 const (
 	flagShift = 32
 	blobFlag  = 1 << flagShift
-	jsonFlag  = 2 << flagShift // see JSONText
+	jsonFlag  = 2 << flagShift // see types.JSONText
 	errorFlag = 4 << flagShift // see errorValue
 )
 
@@ -123,7 +123,7 @@ func valueOf(v types.Value, t types.Type) value {
 		return parseDecimal(v.Text)
 	case t == types.Date:
 		return parseDate(v.Text)
-	case v.Int == JSONText:
+	case v.Int == types.JSONText:
 		return value{text(v.Text).p, int64(len(v.Text)) | jsonFlag}
 	}
 	return text(v.Text)

@@ -281,7 +281,7 @@ func (c *compiler) groupByColumns(g *groupBy, keys, calls []*tree.Expr) step {
 	byResult := v.rows(slots, g.next)
 	if !every(g.order, func(k sortKey) bool {
 		e := keys[k.column]
-		notNull := s.Sets == nil && isLedgerColumn(e) && e.Source.Columns[e.Index].NotNull
+		notNull := s.Sets == nil && e.IsLedgerColumn() && e.Source.Columns[e.Index].NotNull
 		return k.collation == bytewise && k.descending == v.backward &&
 			(k.nullsFirst != v.backward || notNull)
 	}) {

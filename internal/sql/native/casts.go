@@ -196,7 +196,18 @@ func toFloat(c *types.Call, args []types.Value) (types.Value, error) {
 	}
 }
 
+// toBoolean takes PostgreSQL's words for true and false as such, and any other text by its leading
+// number, as SQLite does.
 func toBoolean(c *types.Call, args []types.Value) (types.Value, error) {
+	if v := args[0]; v.Class == types.String {
+		if word, err := c.Input(boolean, v.Text); err == nil {
+			return word, nil
+		}
+		if _, err := numbers.ParseText(v.Text); err != nil && c.Doubts != nil {
+			c.Doubts.Warn("a text that is neither a boolean nor a number is used as a condition, " +
+				"and is false unless it begins with a number: compare it with a value")
+		}
+	}
 	x, err := toFloat(c, args)
 	return types.Boolean(x.Float != 0), err
 }

@@ -46,13 +46,14 @@ func (r *resolver) aggregate(e *parse.Expr, v value, args []value, sc *scope, be
 		v.Window = r.window(c.Over, sc)
 	} else {
 		if owner = r.aggregateLevel(v.Expr, sc); owner != sc {
-			r.outerAggregates[v.Expr] = owner
+			r.outerAggregates[v.Expr] = true
 		}
 		r.admit(owner, calls{aggregates: 1}, at, s.Name)
 		if s.Name == "min" || s.Name == "max" {
 			owner.extrema = append(owner.extrema, v.Expr)
 		}
 	}
+	v.Owner = owner.id
 	return r.withCurrency(v, args, sc, owner)
 }
 
@@ -86,7 +87,7 @@ func (r *resolver) withCurrency(v value, args []value, sc, owner *scope) value {
 	case keeps:
 		v.former = former{r.aggregateCurrency(call, amount, owner), arg.former.scaled}
 	case holdsText(v.Type) && owner == sc:
-		v.former.of = once(func() *tree.Expr { return r.currencyOfAll(call, amount, sc) })
+		v.former.of = once(func() *tree.Expr { return r.currencyOfAll(call, amount) })
 	}
 	return v
 }

@@ -137,7 +137,7 @@ func (r *resolver) arrayOfQuery(e *parse.Expr, rel *relation) value {
 	outer := r.wrap(rel, e.Start)
 	o := &outer.outputs[0]
 	all := r.invoke("array_agg", e.Start, o.value)
-	all.Aggregate = &tree.Aggregate{}
+	all.Aggregate, all.Owner = &tree.Aggregate{}, outer.scope.id
 	all = r.withCurrency(all, []value{o.value}, outer.scope, outer.scope)
 	empty := constant(all.Type, types.ArrayOf(all.Type.Element()), e.Start)
 	o.value = all.with(node(tree.OpCoalesce, all.Type, e.Start, all, empty).Expr)

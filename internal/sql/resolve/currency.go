@@ -158,7 +158,7 @@ func (r *resolver) aggregateCurrency(call *tree.Expr, arg value, sc *scope) curr
 			e.Type, e.Args[0], e.Args = types.Text, of, e.Args[:min(len(e.Args), 2)]
 			return r.repeat(e)
 		case call.Window == nil && sc.bare:
-			return r.currencyOfAll(call, arg, sc)
+			return r.currencyOfAll(call, arg)
 		case call.Func.Flags&types.OneCurrency != 0: // its amounts have one, or it fails or warns
 			return r.extremeOver("min", call, r.unlessZero(arg)).Expr
 		}
@@ -172,40 +172,19 @@ func (r *resolver) aggregateCurrency(call *tree.Expr, arg value, sc *scope) curr
 func (r *resolver) extremeOver(name string, call *tree.Expr, of value) value {
 	v := r.invoke(name, -1, of)
 	v.Aggregate, v.Window = &tree.Aggregate{Filter: call.Aggregate.Filter}, call.Window
+	v.Owner = call.Owner
 	return r.again(v)
 }
 
 // currencyOfAll returns the currency of the amounts that an aggregate reads, or nil. It may be
 // types.MixedCurrency.
-func (r *resolver) currencyOfAll(call *tree.Expr, amount value, sc *scope) *tree.Expr {
+func (r *resolver) currencyOfAll(call *tree.Expr, amount value) *tree.Expr {
 	if amount.currency() == nil {
 		return nil
 	}
 	of := r.unlessZero(amount)
-	if call.Window != nil || !sc.bare {
-		return r.both(r.extremeOver("min", call, of), r.extremeOver("max", call, of)).Expr
-	}
-	all := apply(groupCurrency, types.Text, -1, of) // another min would change the row of columns
-	all.Aggregate = &tree.Aggregate{Filter: call.Aggregate.Filter}
-	return r.repeat(all.Expr)
+	return r.both(r.extremeOver("min", call, of), r.extremeOver("max", call, of)).Expr
 }
-
-// groupCurrency is the currency of a group, which may be types.MixedCurrency.
-var groupCurrency = &types.Signature{
-	Name: "currency of all", Args: []types.Type{types.Text}, Result: types.Text,
-	Aggregate: func() types.Aggregator { return new(allCurrencies) },
-}
-
-type allCurrencies struct{ so types.Value }
-
-// Step implements types.Aggregator.
-func (a *allCurrencies) Step(_ *types.Call, args []types.Value) error {
-	a.so = bothCurrencies(a.so, args[0])
-	return nil
-}
-
-// Result implements types.Aggregator.
-func (a *allCurrencies) Result(*types.Call) (types.Value, error) { return a.so, nil }
 
 // resultCurrency returns the currency of a result of a SELECT as another result, or nil. A key of
 // GROUP BY has that of some row of its group.
@@ -350,7 +329,7 @@ func (r *resolver) groupOperands(rel *relation) {
 	outer := r.wrap(all, -1)
 	extremum := func(name string, e *tree.Expr) value {
 		v := r.invoke(name, -1, plain(e))
-		v.Aggregate = &tree.Aggregate{}
+		v.Aggregate, v.Owner = &tree.Aggregate{}, outer.scope.id
 		return v
 	}
 	side, last := outer.outputs[n].Expr, int64(0)

@@ -98,12 +98,12 @@ func (r *resolver) watchGroups(s *tree.Select) {
 		if !ok {
 			continue
 		}
-		of := r.mixedInGroup(m, &tree.Expr{Aggregate: &tree.Aggregate{}})
+		of := r.mixedInGroup(m, &tree.Expr{Aggregate: &tree.Aggregate{}, Owner: s.ID})
 		if of == nil {
 			continue
 		}
 		if s.Sets != nil { // a set that lacks the key is meant to have all amounts
-			at := plain(&tree.Expr{Op: tree.OpGroupKey, Type: key.Type, Index: i, Offset: -1})
+			at := plain(groupKey(s.ID, i, key))
 			has := comparison("=", -1, node(tree.OpGrouping, types.Int8, -1, at),
 				constant(types.Int8, types.Int(0), -1))
 			of = node(tree.OpCase, types.Text, -1, has, plain(of), null(types.Text, -1)).Expr
@@ -140,7 +140,7 @@ func (r *resolver) mixedInGroup(m meeting, like *tree.Expr) *tree.Expr {
 		w != nil && r.position(w.Partition, of) >= 0:
 		return nil
 	}
-	return r.inSets(m, r.currencyOfAll(like, amount, sc))
+	return r.inSets(m, r.currencyOfAll(like, amount))
 }
 
 func (r *resolver) warningOfMixed(v value, of *tree.Expr, done string) value {

@@ -41,7 +41,7 @@ func (r *resolver) checkRankings(sc *scope) {
 		exact := slices.IndexFunc(sums,
 			func(s *types.Signature) bool { return s.Args[0] == types.Numeric })
 		check := apply(sums[exact], types.Numeric, k.call.Offset, k.amount)
-		check.Window = w
+		check.Window, check.Owner = w, k.call.Owner
 		check.Aggregate = &tree.Aggregate{
 			Filter: k.call.Aggregate.Filter, Currency: of, Compares: true,
 		}

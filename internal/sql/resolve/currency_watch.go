@@ -372,7 +372,7 @@ func (r *resolver) outerColumns(rel *relation) (columns []*tree.Expr) {
 			r.position(columns, e) < 0 {
 			columns = append(columns, e)
 		}
-		return e.Aggregate == nil || r.outerAggregates[e] == nil
+		return e.Aggregate == nil || !r.outerAggregates[e]
 	})
 	return columns
 }

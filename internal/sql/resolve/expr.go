@@ -250,7 +250,10 @@ func (r *resolver) condition(v value, clause string) value {
 	}
 	r.unlike.certain = r.unlike.certain || !isNumeric(v.Type) && v.Type != types.Dynamic
 	r.unlike.compares = r.unlike.compares || v.Type == types.Dynamic
-	return not(not(relabel(r.typed(v), types.Bool))) // SQLite's truth, as 0 or 1
+	if v.Type == types.Int8 {
+		return comparison("<>", v.Offset, v, constant(v.Type, types.Int(0), v.Offset))
+	}
+	return plain(r.force(r.force(v, types.Dynamic), types.Bool).Expr)
 }
 
 // collate resolves COLLATE. All of PostgreSQL's collations that Juno has order by bytes.

@@ -174,10 +174,7 @@ func (r *resolver) checkGroups(rel *relation) {
 				r.fail(stateGrouping, a.Offset, "",
 					"arguments to GROUPING must be grouping expressions of its query")
 			}
-			call.Args[i] = &tree.Expr{
-				Op: tree.OpGroupKey, Type: a.Type, Index: key,
-				Offset: a.Offset,
-			}
+			call.Args[i] = groupKey(sc.id, key, a)
 		}
 		if !sc.hasSets {
 			*call = *constant(call.Type, types.Int(0), call.Offset).Expr
@@ -202,6 +199,15 @@ func (r *resolver) checkGroups(rel *relation) {
 		r.checkGrouped(sc, &q.Select.DistinctOn[i], true)
 	}
 	sc.bare = !strict && (sc.bare || len(sc.extrema) > 0) && r.mayReadRow(rel)
+	if !strict {
+		r.chooseRow(rel)
+	}
+}
+
+func groupKey(owner tree.SelectID, i int, key *tree.Expr) *tree.Expr {
+	return &tree.Expr{
+		Op: tree.OpGroupKey, Owner: owner, Type: key.Type, Index: i, Offset: key.Offset,
+	}
 }
 
 // mayReadRow reports whether a grouped query may read a column of some row of each group.
@@ -235,42 +241,36 @@ func (r *resolver) checkGrouped(sc *scope, e **tree.Expr, strict bool) {
 	*e = r.keyed(sc, *e)
 }
 
-// isAggregateOf reports whether an expression is an aggregate over the rows of a scope. nested says
-// that it is written in a subquery.
-func (r *resolver) isAggregateOf(sc *scope, e *tree.Expr, nested bool) bool {
-	if e.Aggregate == nil || e.Window != nil {
-		return false
-	}
-	owner := r.outerAggregates[e]
-	return owner == sc || owner == nil && !nested
+// aggregates reports whether an expression is an aggregate over the rows of the scope.
+func (sc *scope) aggregates(e *tree.Expr) bool {
+	return e.Aggregate != nil && e.Window == nil && e.Owner == sc.id
 }
 
-// ungrouped returns a column in e that differs within a group, or nil.
-func (r *resolver) ungrouped(sc *scope, e *tree.Expr) (found *tree.Expr) {
-	var visit func(nested bool) func(*tree.Expr) bool
-	visit = func(nested bool) func(*tree.Expr) bool {
-		return func(part *tree.Expr) bool {
-			switch {
-			case found != nil, r.position(sc.keys, part) >= 0:
-			case part.Op == tree.OpColumn:
-				if r.owners[part.Source] == sc && !r.isDetermined(sc, part) {
-					found = part
-				}
-			case r.isAggregateOf(sc, part, nested):
-				r.walkList(visit(nested), part.Args[:part.Func.Direct]...)
-			case part.Query != nil && !nested:
-				r.walkList(visit(false), part.Args...)
-				if !r.LooseNames || sc.hasSets {
-					r.walkQuery(part.Query, visit(true))
-				}
-			case part.Window != nil && r.LooseNames && !sc.hasSets:
-			default:
-				return true
+// ungrouped returns a column in e that differs within a group, or nil. Juno's dialect allows any
+// column in subqueries and windows.
+func (r *resolver) ungrouped(sc *scope, e *tree.Expr) *tree.Expr {
+	return r.findUngrouped(sc, e, !r.LooseNames || sc.hasSets)
+}
+
+func (r *resolver) findUngrouped(sc *scope, e *tree.Expr, everywhere bool) (found *tree.Expr) {
+	var visit func(*tree.Expr) bool
+	visit = func(part *tree.Expr) bool {
+		switch {
+		case found != nil, r.position(sc.keys, part) >= 0:
+		case part.Op == tree.OpColumn:
+			if r.owners[part.Source] == sc && !r.isDetermined(sc, part) {
+				found = part
 			}
-			return false
+		case sc.aggregates(part):
+			r.walkList(visit, part.Args[:part.Func.Direct]...)
+		case part.Query != nil && !everywhere:
+			r.walkList(visit, part.Args...)
+		default:
+			return part.Window == nil || everywhere
 		}
+		return false
 	}
-	r.walk(e, visit(false))
+	r.walk(e, visit)
 	return found
 }
 
@@ -303,11 +303,11 @@ func (r *resolver) isDetermined(sc *scope, c *tree.Expr) bool {
 
 // keyed returns e with OpGroupKey for its grouping expressions, if the scope has grouping sets.
 func (r *resolver) keyed(sc *scope, e *tree.Expr) *tree.Expr {
-	if !sc.hasSets || e.Op == tree.OpGrouping || r.isAggregateOf(sc, e, false) {
+	if !sc.hasSets || e.Op == tree.OpGrouping || sc.aggregates(e) {
 		return e
 	}
 	if i := r.position(sc.keys, e); i >= 0 && (e.Op != tree.OpConst || sc.keys[i] == e) {
-		return &tree.Expr{Op: tree.OpGroupKey, Type: e.Type, Index: i, Offset: e.Offset}
+		return groupKey(sc.id, i, e)
 	}
 	r.walkQuery(e.Query, func(part *tree.Expr) bool {
 		if part.Op == tree.OpColumn && r.owners[part.Source] == sc {

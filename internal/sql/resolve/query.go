@@ -156,11 +156,13 @@ func (r *resolver) settled(rel *relation) *relation {
 
 // wrap returns SELECT * FROM (rel).
 func (r *resolver) wrap(rel *relation, at int) *relation {
-	sc := &scope{}
+	sc := &scope{id: r.newSelectID()}
 	source := &tree.Source{Query: r.settled(rel).query}
 	it := r.derive(rel, source, sc, at)
 	sc.items, sc.columns = []*item{it}, it.columns
-	wrapper := &relation{query: &tree.Query{Select: &tree.Select{From: source}}, scope: sc}
+	wrapper := &relation{
+		query: &tree.Query{Select: &tree.Select{ID: sc.id, From: source}}, scope: sc,
+	}
 	wrapper.outputs = r.visible(it.columns, at)
 	for i, o := range rel.outputs {
 		wrapper.outputs[i].name, wrapper.outputs[i].defined = o.name, o.defined
@@ -209,8 +211,16 @@ func (r *resolver) count(v value, what string) value {
 			r.fail(stateMismatch, v.start(), "", "argument of %s must be type bigint, not type %s",
 				what, v.Type)
 		}
-	case v.Type == types.Bool, v.Type == types.Dynamic:
+	case v.Type == types.Bool:
 		return relabel(v, types.Int8)
+	case v.Type == types.Dynamic:
+		onlyInteger := func(_ *types.Call, args []types.Value) (types.Value, error) {
+			if args[0].Class != types.Integer {
+				return args[0], types.Errorf(stateMismatch, "%s wants an integer", what)
+			}
+			return args[0], nil
+		}
+		return r.scalar("rows of "+what, onlyInteger, 0, types.Int8, v.Offset, v)
 	case v.Op == tree.OpParam:
 		r.fail(stateMismatch, v.start(), "", "parameter %s: %s wants an integer, not %s", v.Name,
 			what,
@@ -266,7 +276,7 @@ func (r *resolver) repeatsOuterAggregate(rel *relation) bool {
 	s, result := rel.query.Select, rel.outputs[0].Expr
 	return len(r.outerAggregates) > 0 && s != nil && !s.Grouped && rel.scope != nil &&
 		rel.scope.calls == calls{} &&
-		r.contains(result, func(e *tree.Expr) bool { return r.outerAggregates[e] != nil }) &&
+		r.contains(result, func(e *tree.Expr) bool { return r.outerAggregates[e] }) &&
 		!r.contains(result, func(e *tree.Expr) bool {
 			return e.Op == tree.OpColumn && r.owners[e.Source] == rel.scope
 		})

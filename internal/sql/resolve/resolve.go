@@ -80,7 +80,7 @@ func inRelease(
 		out: out, release: release,
 		owners: map[*tree.Source]*scope{}, made: map[string]*types.Signature{},
 		arrayCasts: map[*types.Signature]bool{}, watches: newWatches(),
-		subqueries: map[*tree.Query]string{}, outerAggregates: map[*tree.Expr]*scope{},
+		subqueries: map[*tree.Query]string{}, outerAggregates: map[*tree.Expr]bool{},
 	}
 	r.env.Budget, r.env.Doubts = &r.budget, new(types.Doubts)
 	r.bindParameters()
@@ -90,6 +90,7 @@ func inRelease(
 	r.watchAccountJoins(all)
 	r.watchAmounts(all)
 	r.watchKeys(all)
+	r.convertNativeArguments(result.query)
 	r.finishParameters()
 	for _, text := range r.env.Doubts.Warnings() { // of literals
 		r.warn(text)
@@ -121,13 +122,14 @@ type resolver struct {
 	declared  []types.Type        // of the arguments; 0 if the settings have none
 	owners    map[*tree.Source]*scope
 	// outerAggregates has the aggregates that belong to a query around the one they are written in.
-	outerAggregates map[*tree.Expr]*scope
+	outerAggregates map[*tree.Expr]bool
 	// made has the signatures that are not on the list, so that equal calls have the same one.
 	made       map[string]*types.Signature
 	subqueries map[*tree.Query]string    // the texts of those in expressions
 	arrayCasts map[*types.Signature]bool // those of made that convert arrays
 	unlike     unlike
-	asOfUses   int // references to a hidden column as_of
+	selects    tree.SelectID // the last id that was given
+	asOfUses   int           // references to a hidden column as_of
 	// collates says that the statement has named one of SQLite's collations so far.
 	collates bool
 }

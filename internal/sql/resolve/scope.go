@@ -12,6 +12,7 @@ import (
 
 // scope is what names mean in one SELECT, and what is collected while it is resolved.
 type scope struct {
+	id    tree.SelectID
 	outer *scope
 	ctes  *cteScope
 	items []*item // the tables by name

@@ -13,8 +13,8 @@ import (
 func (r *resolver) selection(
 	b *parse.Body, order []parse.OrderTerm, outer *scope, ctes *cteScope,
 ) *relation {
-	s, out := b.Select, &tree.Select{Distinct: b.Select.Distinct}
-	sc := &scope{outer: outer, ctes: ctes}
+	sc := &scope{id: r.newSelectID(), outer: outer, ctes: ctes}
+	s, out := b.Select, &tree.Select{ID: sc.id, Distinct: b.Select.Distinct}
 	rel := &relation{query: &tree.Query{Select: out}, scope: sc}
 	out.From = r.from(s.From, sc)
 	r.declareWindows(s.Windows, sc)
@@ -47,6 +47,11 @@ func (r *resolver) selection(
 	out.Having = r.guardsFirst(out.Having)
 	r.checkGroups(rel)
 	return rel
+}
+
+func (r *resolver) newSelectID() tree.SelectID {
+	r.selects++
+	return r.selects
 }
 
 // result resolves one item of a select list.
@@ -106,13 +111,32 @@ func (r *resolver) filter(e *parse.Expr, sc *scope) value {
 	}
 	before := r.asOfUses
 	v := r.condition(r.expr(e, sc), sc.clause.name)
-	if r.asOfUses == before || v.Op == tree.OpIn && isAsOf(v.Args[0]) ||
+	if r.asOfUses == before {
+		return v
+	}
+	if v.Op == tree.OpIn && isAsOf(v.Args[0]) ||
 		v.Op == tree.OpCompare && v.Name == "=" && (isAsOf(v.Args[0]) || isAsOf(v.Args[1])) {
+		r.endBatches(v.Args)
 		return v
 	}
 	r.fail(stateReference, e.Start, "FROM accounts AS OF 1200",
 		"a condition on as_of must be as_of = index")
 	return v
+}
+
+// endBatches converts the fixed indexes that are compared with as_of. One inside an atomic batch
+// stands for the end of the batch, which is the value that the column has.
+func (r *resolver) endBatches(operands []*tree.Expr) {
+	for i, e := range operands {
+		if r.isUncorrelated(e) {
+			operands[i] = apply(batchEnd, e.Type, e.Offset, plain(e)).Expr
+		}
+	}
+}
+
+var batchEnd = &types.Signature{
+	Name: "batch_end", Native: "batch_end", Args: []types.Type{types.Dynamic},
+	Result: types.Dynamic, Flags: types.ReadsLedger,
 }
 
 func isAsOf(e *tree.Expr) bool {

@@ -97,7 +97,7 @@ func (r *resolver) readingPaths(s *types.Signature, args []value) *types.Signatu
 // readsRowOfExtremum reports whether the results of a query are those of the row with the min or
 // max that one of its subqueries computes of it.
 func (r *resolver) readsRowOfExtremum(sc *scope) bool {
-	inSubquery := func(e *tree.Expr) bool { return r.outerAggregates[e] != nil }
+	inSubquery := func(e *tree.Expr) bool { return r.outerAggregates[e] }
 	return !sc.hasSets && slices.ContainsFunc(sc.extrema, inSubquery) && r.hasOneExtremum(sc) &&
 		r.followsSQLite()
 }

@@ -51,20 +51,3 @@ func (r *resolver) noteCompared(operator string, values []value) {
 		bytes && (number || text)
 	u.compares = u.compares || hasType(values, types.Dynamic) && (number || time)
 }
-
-// noteAnyRow notes results and conditions of a grouped query that read some row of a group.
-func (r *resolver) noteAnyRow(rel *relation) {
-	reads := func(e *tree.Expr) bool { return e != nil && r.ungrouped(rel.scope, e) != nil }
-	if reads(rel.query.Select.Having) ||
-		slices.ContainsFunc(rel.outputs, func(o output) bool { return reads(o.Expr) }) {
-		r.unlike.certain = true
-		r.warn("a column is read from any one row of its group: group by it, or aggregate it")
-	}
-}
-
-// hasOneExtremum reports whether a min or max decides which row of a group is read.
-func (r *resolver) hasOneExtremum(sc *scope) bool {
-	return len(sc.extrema) > 0 && !slices.ContainsFunc(sc.extrema[1:], func(e *tree.Expr) bool {
-		return r.position(sc.extrema[:1], e) < 0
-	})
-}

@@ -68,7 +68,7 @@ func (r *resolver) equal(a, b *tree.Expr) bool {
 		return a == b
 	}
 	if a.Op != b.Op || a.Type != b.Type || a.Index != b.Index || a.Source != b.Source ||
-		a.Func != b.Func || a.Op != tree.OpParam && a.Name != b.Name {
+		a.Func != b.Func || a.Owner != b.Owner || a.Op != tree.OpParam && a.Name != b.Name {
 		return false
 	}
 	r.scan(-1, a.Value.Text)

@@ -3,7 +3,7 @@
 //
 // Rows are tied if the top-level ORDER BY does not tell them apart; without one, all are. Tied rows
 // may come in any order, and a top-level LIMIT or OFFSET may keep any of them. Their values must be
-// equal byte for byte. The package needs only the statement's syntax and a ledger that runs it.
+// equal byte for byte. The package needs only the statement and a ledger that runs it.
 package ties
 
 import (
@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/query"
 	"juno/internal/query/reading"
 )
 
@@ -50,7 +51,7 @@ func Compare(run Runner, q juno.Query, recorded [][]juno.Value) (Verdict, error)
 		same = same && count < len(recorded) && exactly(row) == exactly(recorded[count])
 		count++
 	}
-	err = rows.Err()
+	warnings, err := query.Wrap(rows).Warnings(), rows.Err()
 	_ = rows.Close() // Err has the outcome
 	if err != nil {
 		return Different, err
@@ -71,7 +72,7 @@ func Compare(run Runner, q juno.Query, recorded [][]juno.Value) (Verdict, error)
 			return verdict, err
 		}
 	}
-	if cause := dependence(s); cause != "" {
+	if cause := dependence(s, q.Args, warnings); cause != "" {
 		return Different, undecided(cause)
 	}
 	return Different, nil

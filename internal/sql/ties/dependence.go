@@ -10,6 +10,8 @@ import (
 	"juno"
 	"juno/internal/query"
 	"juno/internal/sql/parse"
+	"juno/internal/sql/resolve"
+	"juno/internal/sql/types"
 )
 
 // The functions whose value depends on the order of their input.
@@ -27,16 +29,20 @@ var (
 func Note(r *juno.QueryReceipt) string {
 	settings, _ := query.FromMap(r.Settings) // a ledger has accepted them
 	s, err := parse.Parse(settings.Prefix()+r.SQL, nil)
-	if err != nil || dependence(s) == "" {
+	if err != nil {
 		return ""
 	}
-	return "the result of " + dependence(s) + " can depend on the order of rows; unless an " +
+	cause := dependence(s, r.Args, nil)
+	if cause == "" {
+		return ""
+	}
+	return "the result of " + cause + " can depend on the order of rows; unless an " +
 		"ORDER BY there leaves no ties, juno verify --against may need the release that signed"
 }
 
 // dependence names a part of a statement in which the order of tied rows can decide values, or
 // returns "". It knows no unique keys, and it never decides whether rows are accepted.
-func dependence(s *parse.Statement) (cause string) {
+func dependence(s *parse.Statement, args []juno.Arg, warnings []string) (cause string) {
 	top := flatten(s.Query)
 	note := func(found bool, what string) {
 		if found {
@@ -50,7 +56,6 @@ func dependence(s *parse.Statement) (cause string) {
 			body(b.Right)
 		} else if b.Select != nil {
 			note(b.Select.DistinctOn != nil, "DISTINCT ON")
-			note(s.Profile.LooseNames && readsAnyRow(b.Select), "a column that is not grouped")
 			for _, w := range b.Select.Windows {
 				note(w.Window.Units == "ROWS", "a ROWS frame")
 			}
@@ -73,6 +78,7 @@ func dependence(s *parse.Statement) (cause string) {
 		}
 		return true
 	}}).WalkQuery(s.Query)
+	note(readsAnyRow(s, args, warnings), "a column that is not grouped")
 	note(addsFloats(s), "floating-point aggregates")
 	note(inheritsOrder(s), "a LIMIT whose ORDER BY is in a subquery")
 	note(s.Explain, "EXPLAIN")
@@ -109,23 +115,17 @@ func inheritsOrder(s *parse.Statement) (found bool) {
 	return found && len(top.Order) == 0 && cmp.Or(top.Limit, top.Offset) != nil
 }
 
-// readsAnyRow recognizes the ungrouped columns that Juno's dialect allows beside *, min and max.
-func readsAnyRow(list *parse.Select) bool {
-	plain, star, extremum := 0, false, false
-	for _, r := range list.Results {
-		(&parse.Walker{Expr: func(e *parse.Expr) bool {
-			if c := e.Call; c != nil && c.Over == nil {
-				name := strings.ToLower(c.Name.Text)
-				extremum = extremum || len(e.Args) == 1 && (name == "min" || name == "max")
-			}
-			return e.Query == nil
-		}}).WalkExprs(r.Expr)
-		star = star || r.Expr.Op == parse.OpStar
-		if r.Expr.Op == parse.OpName {
-			plain++
-		}
+// readsAnyRow reports whether the row of an ungrouped column is left open. The warnings are those
+// of an execution, which alone can know of ties for a min or max, and the tables of contracts.
+func readsAnyRow(s *parse.Statement, args []juno.Arg, warnings []string) bool {
+	if slices.Contains(warnings, types.AnyRowWarning) ||
+		slices.Contains(warnings, types.TiedRowWarning) {
+		return true
 	}
-	return star && (extremum || list.GroupBy != nil) || extremum && plain > len(list.GroupBy)
+	resolved, err := resolve.Statement(s,
+		resolve.Options{Args: resolve.Arguments(args), Rules: juno.RulesVersion()})
+	return err == nil &&
+		(resolved.AnyRow || resolved.ExtremeRow && len(warnings) >= types.WarningsMax)
 }
 
 // sortsResults reports whether a query is sorted by all its results, so that tied rows are equal.

@@ -146,7 +146,9 @@ func TestNote(t *testing.T) {
 		"(SELECT a FROM t ORDER BY b) LIMIT 1":                    "",
 		"SELECT a, max(b), rank() OVER () FROM t GROUP BY a":      "",
 		"SELECT EXISTS (SELECT 1 FROM t LIMIT 1)":                 "",
-		"SELECT a, max(b) FROM t":                                 "not grouped",
+		"SELECT upper(base), min(date), max(date) FROM prices":    "not grouped",
+		"SELECT base FROM prices GROUP BY base ORDER BY date":     "not grouped",
+		"SELECT rate, max(date) FROM prices":                      "",
 		"SELECT sum(a) OVER (ORDER BY b ROWS 1 PRECEDING) FROM t": "ROWS",
 		"SELECT 1 UNION SELECT DISTINCT ON (a) b FROM t":          "DISTINCT ON",
 		"SELECT GROUP_CONCAT(a ORDER BY b) FROM t":                "group_concat",
@@ -154,6 +156,22 @@ func TestNote(t *testing.T) {
 		got := Note(&juno.QueryReceipt{SQL: text})
 		if !strings.Contains(got, want) || want == "" && got != "" {
 			t.Errorf("%s: got %q, want %q", text, got, want)
+		}
+	}
+}
+
+func TestRowOfExtreme(t *testing.T) {
+	run := newRunner(t)
+	const from = " FROM (VALUES ('a', 1, 0), ('b', 1, 0), ('c', 2, 0)) t(name, n, k)"
+	for list, want := range map[string]string{
+		"lower(name) AS v, min(n)" + from:          "undecided",
+		"name AS v, min(n)" + from + " GROUP BY k": "undecided",
+		"name AS v, min(k), max(n)" + from:         "undecided",
+		"name AS v, max(n)" + from:                 "wrong",
+	} {
+		q := juno.Query{Text: "SELECT v FROM (SELECT " + list + ")"}
+		if got := outcome(Compare(run, q, [][]juno.Value{{juno.TextValue("b")}})); got != want {
+			t.Errorf("%s: b is %s, want %s", q.Text, got, want)
 		}
 	}
 }

@@ -30,6 +30,9 @@ type Statement struct {
 	// Unlike says that its result may rest on SQLite's order of types, in which every number is
 	// less than every text, on a text that is taken for a condition, or on any row of a group.
 	Unlike bool
+	// AnyRow says that an ungrouped column is read from any row of its group, and ExtremeRow that
+	// one is read from the row of a single min or max, which only ties leave open.
+	AnyRow, ExtremeRow bool
 	// Warnings hold for every execution.
 	Warnings []string
 	// IndexHint is the advice for a log index that cannot be read, or "".
@@ -106,6 +109,7 @@ type SetOp struct {
 
 // Select is one SELECT. Its Results may contain set-returning calls.
 type Select struct {
+	ID      SelectID
 	From    *Source // nil: one row without columns
 	Where   *Expr
 	Results []*Expr // one for each of Query.Columns
@@ -119,7 +123,16 @@ type Select struct {
 	Having     *Expr
 	Distinct   bool
 	DistinctOn []*Expr
+	// Extreme is the min or max whose row has the ungrouped columns, as in SELECT rate, max(date).
+	// Without one they come from the first row of the group.
+	Extreme *Expr
+	// WarnsOfTies says that the statement relies on Extreme to choose one row.
+	WarnsOfTies bool
 }
+
+// SelectID identifies a SELECT, and its copies that have other results. One without aggregates and
+// windows may have 0.
+type SelectID int32
 
 // Source is an item of FROM. It has exactly one of Join, Table, Query, CTE and Call.
 type Source struct {
@@ -189,9 +202,16 @@ const (
 	OpAll                // Args[0] Name ALL (Query)
 )
 
+// AsJSON is the Name of an OpRelabel around an argument of one of SQLite's JSON functions. Only
+// such an argument keeps the mark types.JSONText, as the first in json_array(json('[]'), '[]').
+const AsJSON = "json"
+
 // Expr is a typed expression.
 type Expr struct {
-	Op     Op
+	Op Op
+	// Owner is the SELECT whose rows an aggregate, a window function or an OpGroupKey reads. It may
+	// enclose the one in which the expression stands, as in HAVING (SELECT total > 5).
+	Owner  SelectID
 	Type   types.Type
 	Offset int // in the text, for errors
 	Args   []*Expr
@@ -204,6 +224,11 @@ type Expr struct {
 	Func      *types.Signature
 	Aggregate *Aggregate // of every call of an aggregate
 	Window    *Window    // of a call with OVER
+}
+
+// IsLedgerColumn reports whether the expression is a column of a table of the ledger.
+func (e *Expr) IsLedgerColumn() bool {
+	return e.Op == OpColumn && e.Source.Table != nil && !e.Source.Table.Catalog
 }
 
 // Aggregate is what the call of an aggregate has besides its arguments.

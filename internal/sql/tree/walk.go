@@ -43,7 +43,7 @@ func (w *Walker) Query(q *Query) {
 		w.Exprs(s.Results...)
 		w.Exprs(s.GroupBy...)
 		w.Exprs(s.DistinctOn...)
-		w.Exprs(s.Where, s.Having)
+		w.Exprs(s.Where, s.Having, s.Extreme)
 	}
 	for _, row := range q.Values {
 		w.Exprs(row...)

@@ -12,6 +12,13 @@ import (
 // are ranked, the name goes on to say what is done with them.
 const WatchedAmount = "watched amount"
 
+// The warnings for an ungrouped column whose row is left open.
+const (
+	AnyRowWarning  = "a column is read from any one row of its group: group by it, or aggregate it"
+	TiedRowWarning = "several rows have the min or max of their group, and a column is read from " +
+		"any one of them: use DISTINCT ON with an ORDER BY that leaves no ties"
+)
+
 const (
 	// WarningsMax bounds the warnings of one execution.
 	WarningsMax = 8

@@ -26,6 +26,9 @@ type Value struct {
 	Text  string // of a String or a Blob
 }
 
+// JSONText in the Int of a String marks a text that SQLite's JSON functions embed without quotes.
+const JSONText = 1
+
 // IsNull reports whether v is NULL.
 func (v Value) IsNull() bool { return v.Class == Null }
 

@@ -1,0 +1,63 @@
+package resolve
+
+import (
+	"slices"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// This file decides from which row of a group Juno's dialect reads an ungrouped column.
+
+// chooseRow records the min or max that decides the row. Of several, the last does, as in SQLite:
+// HAVING counts after ORDER BY, and a repeated call where it stands first. One with a FILTER may
+// have no row, and so yields to any without.
+func (r *resolver) chooseRow(rel *relation) {
+	sc, s := rel.scope, rel.query.Select
+	var parts, extrema []*tree.Expr
+	for _, o := range rel.outputs {
+		parts = append(parts, o.Expr)
+	}
+	for _, o := range rel.query.Order {
+		parts = append(parts, o.Expr)
+	}
+	parts = append(parts, s.Having)
+	r.walkList(func(e *tree.Expr) bool {
+		r.step(-1, len(sc.extrema)/shortNameBytes)
+		if slices.Contains(sc.extrema, e) && r.position(extrema, e) < 0 {
+			extrema = append(extrema, e)
+		}
+		return sc.extrema != nil
+	}, parts...)
+	for _, e := range extrema {
+		e = unchecked(e)
+		if s.Extreme == nil || s.Extreme.Aggregate.Filter != nil || e.Aggregate.Filter == nil {
+			s.Extreme = clone(e) // since checks may yet be wrapped around the call
+		}
+	}
+	readsRow := func(e *tree.Expr) bool { return r.findUngrouped(sc, e, true) != nil }
+	switch {
+	case !slices.ContainsFunc(parts, readsRow):
+	case len(extrema) == 1:
+		r.out.ExtremeRow, s.WarnsOfTies = true, true
+	default:
+		r.out.AnyRow = true
+	}
+}
+
+// noteAnyRow notes results and conditions of a grouped query that read some row of a group.
+func (r *resolver) noteAnyRow(rel *relation) {
+	reads := func(e *tree.Expr) bool { return e != nil && r.ungrouped(rel.scope, e) != nil }
+	if reads(rel.query.Select.Having) ||
+		slices.ContainsFunc(rel.outputs, func(o output) bool { return reads(o.Expr) }) {
+		r.unlike.certain = true
+		r.warn(types.AnyRowWarning)
+	}
+}
+
+// hasOneExtremum reports whether a min or max decides which row of a group is read.
+func (r *resolver) hasOneExtremum(sc *scope) bool {
+	return len(sc.extrema) > 0 && !slices.ContainsFunc(sc.extrema[1:], func(e *tree.Expr) bool {
+		return r.position(sc.extrema[:1], e) < 0
+	})
+}
