@@ -37,13 +37,15 @@ func (t *tableInfo) describe() *tableInfo {
 		column := execute.Column{
 			Operators: t.operators(i), Index: selectivities[c.push],
 			Parameter: c.push == pushAsOf || c.push == pushArg,
-			Reorders: t.reorders &&
-				c.push == pushName, Historic: slices.Contains(changeColumns, c.name),
-			Pages:    c.push == pushReference && t.takesPrefix(i),
-			Unlisted: c.push == pushParty || c.push == pushState,
+			Historic:  slices.Contains(changeColumns, c.name),
+			Pages:     c.push == pushReference && t.takesPrefix(i),
+			Unlisted:  c.push == pushParty || c.push == pushState,
 		}
 		if c.push == pushName && t.ofLog() {
 			column.Index = execute.ManyRows
+		}
+		if c.push == pushName && t.reorders {
+			column.Order = []int{d.Position, t.column("currency")}
 		}
 		d.Columns = append(d.Columns, column)
 	}

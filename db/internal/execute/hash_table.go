@@ -11,8 +11,12 @@ import (
 // a spool that is sorted by hash, so a probe of a spilled table costs one read.
 type hashTable struct {
 	memory
-	slots   []*value
+	slots []*value
+	// order has any slots by which the rows of one hash are sorted instead.
+	order []*value
+	// A row of pending has a hash, a record, and the values of order.
 	pending *sorter
+	row     []value
 	buffer  []byte
 	count   int
 	// A record of rows has a hash, a position, the number of earlier records, the size that
@@ -36,10 +40,13 @@ type zone struct{ low, high uint64 }
 
 const hashBytes = 4
 
-func (m *machine) newHashTable(slots []*value) *hashTable {
+func (m *machine) newHashTable(slots []*value, order ...*value) *hashTable {
+	width := 2 + len(order)
+	keys := slices.Delete(ascending(slices.Repeat([]*collation{bytewise}, width)), 1, 2)
 	return &hashTable{
 		memory: memory{m: m}, slots: slots, rows: m.newSpool(), unhashed: m.newSpool(),
-		listed: m.newSpool(), pending: m.newSorter(2, ascending([]*collation{bytewise})),
+		listed: m.newSpool(), pending: m.newSorter(width, keys), order: order,
+		row: make([]value, width),
 	}
 }
 
@@ -49,8 +56,14 @@ func (t *hashTable) add(hash uint32, position uint64) {
 	t.buffer = binary.AppendUvarint(binary.LittleEndian.AppendUint32(t.buffer[:0], hash), position)
 	t.buffer = binary.AppendUvarint(t.buffer, uint64(t.count))
 	t.buffer = t.m.appendSlots(binary.AppendUvarint(t.buffer, uint64(t.unhashed.size())), t.slots)
-	t.pending.add([]value{integer(int64(hash)), blob(stringOf(t.buffer))})
+	t.addPending(int64(hash), stringOf(t.buffer))
 	t.count++
+}
+
+func (t *hashTable) addPending(key int64, record string) {
+	t.row[0], t.row[1] = integer(key), blob(record)
+	save(t.row[2:], t.order)
+	t.pending.add(t.row)
 }
 
 func splitRecord(record string) (hash uint32, position uint64, row string) {
@@ -179,7 +192,7 @@ func (t *hashTable) inOrder(next step) bool {
 		for r := t.rows.all(); r.more(); {
 			_, _, row := splitRecord(r.next())
 			number, row := readUvarint(row)
-			t.pending.add([]value{integer(int64(number)), blob(row)})
+			t.addPending(int64(number), row)
 		}
 		others := t.unhashed.all()
 		list := func() bool {

@@ -95,8 +95,9 @@ type Column struct {
 	Index Selectivity
 	// Parameter says that an equality chooses the rows that the table has, as for as_of.
 	Parameter bool
-	// Reorders says that a lookup by it returns its rows in another order than a whole scan.
-	Reorders bool
+	// Order has the columns by which the rows of a lookup ascend, unless a whole scan returns them
+	// in the same order.
+	Order []int
 	// Unlisted says that an IN or an OR on it leaves the rows in the order of the table.
 	Unlisted bool
 	// Historic says that reading it can reveal a lack of history, and so affects the result.

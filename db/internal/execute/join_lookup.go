@@ -31,6 +31,7 @@ func (c *compiler) addLookups(j *join, own, outer []*tree.Expr, keys []key) {
 	}
 	c.noteScan(s)
 	t.join, j.lookup, j.building = j, s.newCursor(), s.newCursor()
+	j.ranges = s.varying
 	// A key such as the currency leaves more rows than a range that the index serves.
 	selective := slices.ContainsFunc(keys, func(k key) bool { return t.keyStrength(k) > 0 })
 	hashes, merges := c.Limits.HashCostMin > 0, false
@@ -45,12 +46,12 @@ func (c *compiler) addLookups(j *join, own, outer []*tree.Expr, keys []key) {
 				j.ranged, j.position = b.Column, c.slotOf(columnOf(t.source, b.Column))
 				j.hashed.unordered = true
 			}
-		case b.Operator == '=' && t.table.Columns[b.Column].Reorders,
+		case b.Operator == '=' && t.table.Columns[b.Column].Order != nil && t.descending,
 			c.First > 1 && t.source.Columns[b.Column].Type == types.Timestamptz:
 			hashes = false
 		case b.Operator != '=' && !selective:
 			j.unselective = true
-			hashes = hashes && t.table.Position < 0 && !t.table.Columns[b.Column].Reorders
+			hashes = hashes && t.table.Position < 0 && t.table.Columns[b.Column].Order == nil
 		}
 	}
 	for _, i := range s.columns {
@@ -65,9 +66,22 @@ func (c *compiler) addLookups(j *join, own, outer []*tree.Expr, keys []key) {
 	if t.table.Position >= 0 {
 		j.patience += c.Limits.HashCostMin * int(c.Last) / entriesPerMinimum * s.rowCost() / 2
 	}
-	if merges {
+	if merges && j.hashed.order == nil {
 		j.merge = &merge{join: j, rows: s.newCursor(), ahead: make([]value, len(j.slots))}
 	}
+}
+
+// lookupOrder returns the slots by which a hash table must sort the rows of a whole scan to return
+// them as a lookup does, or nil.
+func (c *compiler) lookupOrder(t *side, outer []*tree.Expr) (slots []*value) {
+	for _, b := range c.boundsOf(t, outer) {
+		if b.Operator == '=' && slots == nil {
+			for _, column := range t.table.Columns[b.Column].Order {
+				slots = append(slots, c.slotOf(columnOf(t.source, column)))
+			}
+		}
+	}
+	return slots
 }
 
 // refresh starts again if the table may have other rows.
@@ -116,8 +130,8 @@ func (j *join) adapt() bool {
 // positions returns the log indexes or dates that the outer row allows, and whether they are held.
 func (j *join) positions() (low, high int64, held bool) {
 	low, high, held = 0, unitsMax, true
-	for i := 0; j.position != nil && i < len(j.lookup.varying); i++ {
-		b := &j.lookup.varying[i]
+	for i := 0; j.position != nil && i < len(j.ranges); i++ {
+		b := &j.ranges[i]
 		if b.Column != j.ranged {
 			continue
 		}

@@ -88,7 +88,11 @@ func (c *compiler) flatten(f *from, s *tree.Source, above []*tree.Expr) {
 		return
 	}
 	j := s.Join
-	switch kind := c.kindOf(j, above); kind {
+	kind := c.kindOf(j, above)
+	if kind == "RIGHT" && setsMoment(j.Left, conjuncts(nil, j.On)) { // so the left must come later
+		j, kind = &tree.Join{Left: j.Right, Right: j.Left, On: j.On}, "LEFT"
+	}
+	switch kind {
 	case "INNER", "CROSS":
 		above = conjuncts(slices.Clip(above), j.On)
 		start := len(f.sides)
@@ -124,9 +128,12 @@ func (c *compiler) kindOf(j *tree.Join, above []*tree.Expr) string {
 		return ""
 	}
 	keepsLeft := (j.Kind == "LEFT" || j.Kind == "FULL") && !needs(j.Right)
+	keepsRight := (j.Kind == "RIGHT" || j.Kind == "FULL") && !needs(j.Left)
 	switch {
-	case j.Kind == "CROSS", (j.Kind == "RIGHT" || j.Kind == "FULL") && !needs(j.Left):
+	case j.Kind == "CROSS", keepsLeft && keepsRight:
 		return j.Kind
+	case keepsRight:
+		return "RIGHT"
 	case keepsLeft:
 		return "LEFT"
 	}
@@ -142,16 +149,15 @@ func (c *compiler) planFrom(s *tree.Source, where, pushed []*tree.Expr, leading 
 		check(types.Errorf("54001", "at most %d tables in a join", sidesMax))
 	}
 	f.written = slices.Concat(f.conditions, where)
-	f.conditions = slices.Concat(f.written, pushed)
+	f.conditions = c.withSharedMoments(f, slices.Concat(f.written, pushed))
 	var open, holding []*tree.Expr
 	f.last, open = partition(f.conditions,
 		func(e *tree.Expr) bool { return c.factsOf(e).has(isVolatile) })
 	f.first, open = c.ready(f, open)
 	c.findDependencies(f)
-	var order []*side
-	for range f.sides {
-		t := c.nextSide(f, open, order == nil, leading)
-		t.placed, order = true, append(order, t)
+	order := c.joinOrder(f, open, leading)
+	for _, t := range order {
+		t.placed = true
 		t.where, open = c.ready(f, open)
 		if !t.optional {
 			t.on, t.where = t.where, nil
@@ -165,6 +171,52 @@ func (c *compiler) planFrom(s *tree.Source, where, pushed []*tree.Expr, leading 
 	}
 	f.sides = order
 	return f
+}
+
+// joinOrder begins with the side of the highest merit, unless another start avoids a Cartesian
+// product. A key such as p.reference = coalesce(o.reference, j.reference) leads only one way.
+func (c *compiler) joinOrder(f *from, open []*tree.Expr, leading *tree.Expr) []*side {
+	if len(f.sides) < 2 {
+		return f.sides
+	}
+	const triedSidesMax = 64 // in all further orders together, which bounds the work of planning
+	first := c.nextSide(f, open, true, leading)
+	best, least := c.orderFrom(first, f, open, leading)
+	if len(f.sides) == 2 || c.plan.working[first.source] != nil {
+		return best
+	}
+	for _, t := range f.sides[:min(len(f.sides), triedSidesMax/len(f.sides))] {
+		if least == 0 || t == first || t.optional || t.after != nil {
+			continue
+		}
+		if order, products := c.orderFrom(t, f, open, leading); products < least {
+			best, least = order, products
+		}
+	}
+	return best
+}
+
+// orderFrom returns the order that follows from a first side, and how many of the later sides
+// nothing connects with those before them.
+func (c *compiler) orderFrom(
+	t *side, f *from, open []*tree.Expr, leading *tree.Expr,
+) (order []*side, products int) {
+	for i := range f.sides {
+		if i > 0 {
+			t = c.nextSide(f, open, false, leading)
+		}
+		t.placed, order = true, append(order, t)
+		var ready []*tree.Expr
+		ready, open = c.ready(f, open)
+		isOwn := func(e *tree.Expr) bool { return c.isOwn(t, e) }
+		if i > 0 && t.after == nil && every(ready, isOwn) {
+			products++
+		}
+	}
+	for _, t := range order {
+		t.placed = false
+	}
+	return order, products
 }
 
 // ready splits conditions into those that read only placed sides, and the others.
@@ -196,9 +248,6 @@ func (c *compiler) findDependencies(f *from) {
 
 // nextSide returns the side of the highest merit, and of several the first as they are written.
 func (c *compiler) nextSide(f *from, open []*tree.Expr, first bool, leading *tree.Expr) *side {
-	if len(f.sides) == 1 {
-		return f.sides[0]
-	}
 	var best *side
 	most := -1
 	for _, t := range f.sides {

@@ -12,6 +12,8 @@ type materialized struct {
 	// slots are the columns that some reader needs; the others are nil.
 	slots   []*value
 	refresh func()
+	// inLogOrder is the table that the rows come from, if they ascend by log index. It may be nil.
+	inLogOrder *side
 }
 
 // complete compiles the computation of the rows, after all their readers.
@@ -72,6 +74,9 @@ func (c *compiler) with(ctes []*tree.CTE) (end func()) {
 // materialize makes a side read stored and numbered rows, which meet some conditions, until end.
 func (c *compiler) materialize(t *side, conditions []*tree.Expr) (end func()) {
 	original, m := *t, &materialized{}
+	if t.table != nil && t.table.Position >= 0 && !c.isSplitBy(t, conditions, false) {
+		m.inLogOrder = &original
+	}
 	t.table, t.stored, t.number = nil, m, new(value)
 	return func() {
 		m.slots = c.slotsOf(t)

@@ -1,0 +1,80 @@
+package execute
+
+import (
+	"slices"
+
+	"juno/internal/sql/schema"
+	"juno/internal/sql/tree"
+)
+
+// withSharedMoments passes the index at which a table is read along the equalities of as_of. With
+// a.as_of = 8 AND a.as_of = p.as_of it adds p.as_of = 8, so that p can come first in the join.
+// The equalities go last, since a scan takes its index from its first such condition.
+func (c *compiler) withSharedMoments(f *from, conditions []*tree.Expr) []*tree.Expr {
+	links, others := partition(conditions, func(e *tree.Expr) bool {
+		return isEquality(e) && f.momentOf(e.Args[0]) != nil && f.momentOf(e.Args[1]) != nil
+	})
+	if links == nil {
+		return conditions
+	}
+	// given has, for each side, a condition that sets its index.
+	given := map[*side]*tree.Expr{}
+	for _, e := range others {
+		for _, operand := range e.Args {
+			if t := f.momentOf(operand); t != nil && given[t] == nil && c.setsParameter(t, e) {
+				given[t] = e
+			}
+		}
+	}
+	for before := -1; before < len(given); {
+		before = len(given)
+		for i := range 2 * len(links) {
+			c.spend(len(f.sides))
+			from, to := bare(links[i/2].Args[i%2]), bare(links[i/2].Args[1-i%2])
+			source, target := f.momentOf(from), f.momentOf(to)
+			known := given[source]
+			if index := source.argumentOf(from.Index); index != nil {
+				known = comparison(from, "=", index)
+			}
+			if known == nil || given[target] != nil || target.argumentOf(to.Index) != nil ||
+				c.reads(target, known) {
+				continue
+			}
+			given[target] = replaced(known, tree.OpColumn, func(e *tree.Expr) *tree.Expr {
+				if c.equal(e, from) {
+					return to
+				}
+				return e
+			})
+			others = append(others, given[target])
+		}
+	}
+	return append(others, links...)
+}
+
+// momentOf returns the side whose column as_of an expression is, or nil.
+func (f *from) momentOf(e *tree.Expr) *side {
+	source := asOfSource(e)
+	if i := slices.IndexFunc(f.sides, func(t *side) bool { return t.source == source }); i >= 0 {
+		return f.sides[i]
+	}
+	return nil
+}
+
+// asOfSource returns the table whose column as_of an expression is, or nil.
+func asOfSource(e *tree.Expr) *tree.Source {
+	e = bare(e)
+	if !e.IsLedgerColumn() || e.Source.Columns[e.Index].Name != schema.AsOfColumn {
+		return nil
+	}
+	return e.Source
+}
+
+// setsMoment reports whether some conditions compare the as_of of a table in a FROM.
+func setsMoment(from *tree.Source, conditions []*tree.Expr) bool {
+	isOwn := func(e *tree.Expr) bool {
+		return asOfSource(e) != nil && slices.Contains(leaves(nil, from), asOfSource(e))
+	}
+	return slices.ContainsFunc(conditions,
+		func(e *tree.Expr) bool { return slices.ContainsFunc(e.Args, isOwn) })
+}
