@@ -13,6 +13,7 @@ import (
 	"juno/db/internal/vector"
 	"juno/internal/access/scope"
 	"juno/internal/query"
+	"juno/internal/query/substitute"
 	"juno/internal/sql/heap"
 	"juno/internal/sql/resolve"
 	"juno/internal/sys/budget"
@@ -255,7 +256,7 @@ func (e *Engine) planWith(
 		}
 		ok = p.contracts == now
 	}
-	if ok {
+	if ok && substitute.From(ctx) == nil {
 		return p, nil
 	}
 	defer func() {
@@ -280,7 +281,7 @@ func (e *Engine) planWith(
 		return nil, err
 	}
 	p.contracts = contracts
-	if p.bytes()+len(key.shape) <= planBytesMax {
+	if p.bytes()+len(key.shape) <= planBytesMax && p.substitute == nil {
 		e.mu.Lock()
 		if contracts == nil || contracts == e.known {
 			e.plans.put(key, p)
