@@ -11,12 +11,10 @@ type accountReads struct {
 	bytes int64 // taken for them
 }
 
-// accountRead is one lookup.
+// accountRead is one lookup. It has the whole request, so that no field can be left out of the key.
 type accountRead struct {
-	at                            juno.Index
-	name, currency                string
-	noOwner, noDetails, noUpdated bool
-	pending                       bool
+	at   juno.Index
+	scan AccountScan
 }
 
 const (
@@ -29,12 +27,11 @@ const (
 
 // read returns the accounts of one name, and of one currency if the scan has it.
 func (c *accountReads) read(r *run, v View, s AccountScan) (Cursor[AccountRow], error) {
-	if c.reads++; c.reads <= readsBefore {
+	c.reads++
+	if c.reads <= readsBefore || r.plan.substitute != nil {
 		return v.Accounts(s)
 	}
-	key := accountRead{
-		v.Index(), s.Name, s.Currency, s.NoOwner, s.NoDetails, s.NoUpdated, s.Pending,
-	}
+	key := accountRead{v.Index(), s}
 	if rows, known := c.rows[key]; known {
 		return &inMemory[AccountRow]{rows}, nil
 	}
@@ -58,7 +55,8 @@ func (c *accountReads) read(r *run, v View, s AccountScan) (Cursor[AccountRow], 
 		r.drop(c.bytes)
 		c.rows, c.bytes = map[accountRead][]AccountRow{}, 0
 	}
-	n := int64((len(rows)+1)*accountRowBytes + len(s.Name) + len(s.Currency))
+	n := int64((len(rows)+1)*accountRowBytes + len(s.Name) + len(s.Currency) +
+		len(s.NameFrom) + len(s.NameTo))
 	for i := range rows {
 		n += int64(len(rows[i].Tags) + len(rows[i].Currencies))
 	}
