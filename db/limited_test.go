@@ -14,6 +14,7 @@ import (
 	"juno/db/sql"
 	"juno/internal/access/scope"
 	sqlquery "juno/internal/query"
+	"juno/internal/test/reference"
 	"juno/internal/test/testenv"
 )
 
@@ -141,6 +142,14 @@ func (w *world) reader(t *testing.T, token bool) context.Context {
 }
 
 func (w *world) ask(ctx context.Context, q juno.Query) (string, error) {
+	if _, err := reference.Compare(ctx, w.engine, q, reference.Small); err != nil {
+		panic(err) // callers take an error for a refusal
+	}
+	return w.askOnce(ctx, q)
+}
+
+// askOnce is ask without the reference executor, for tests that count reads.
+func (w *world) askOnce(ctx context.Context, q juno.Query) (string, error) {
 	rows, err := w.engine.Query(ctx, q)
 	if err != nil {
 		return "", err
@@ -341,7 +350,8 @@ func TestLimitedReadersLookUp(t *testing.T) {
 		"postings", "transfers", "journal", "accounts_history WHERE name = 'bob' AND delta > 0",
 	} {
 		before := log.read.Load()
-		got, err := bob.ask(bob.reader(t, false), juno.Query{Text: "SELECT count(*) FROM " + table})
+		got, err := bob.askOnce(bob.reader(t, false),
+			juno.Query{Text: "SELECT count(*) FROM " + table})
 		if read := log.read.Load() - before; !strings.HasPrefix(got, "3|") || read > 10 {
 			t.Errorf("%s: %s, %v, after %d entries", table, got, err, read)
 		}

@@ -15,6 +15,7 @@ import (
 	"juno/db/sql"
 	sqlquery "juno/internal/query"
 	"juno/internal/sys/budget"
+	"juno/internal/test/reference"
 	"juno/internal/test/testenv"
 )
 
@@ -27,6 +28,7 @@ func answerOf(t *testing.T, e *sql.Engine, q juno.Query) (string, juno.Index) {
 // answerAfter is answerOf that shows the entries after an index as uncommitted.
 func answerAfter(t *testing.T, e *sql.Engine, q juno.Query, at juno.Index) (string, juno.Index) {
 	t.Helper()
+	reference.Check(t.Context(), t, e, q, reference.Small)
 	rows, err := e.Query(t.Context(), q)
 	if err != nil {
 		return "error: " + err.Error(), 0

@@ -18,18 +18,21 @@ import (
 	"juno/internal/access/scope"
 	"juno/internal/bench/audit"
 	sqlquery "juno/internal/query"
+	"juno/internal/query/reading"
+	"juno/internal/test/reference"
 	"juno/internal/test/testenv"
 )
 
 var (
 	auditLedgers = flag.Int("audit-ledgers", 2, "ledgers of the tests of the fast paths")
-	auditQueries = flag.Int("audit-queries", 112, "generated queries of each of them")
+	auditQueries = flag.Int("audit-queries", 1120, "generated queries of each of them")
 	auditSeed    = flag.Int64("audit-seed", 0, "seed of the first of them")
 )
 
 var eagerLimits = vector.Eager
 
-// comparedEngines are one with the fast paths, and one that only looks up rows in the log.
+// comparedEngines are one with the fast paths, and one that only looks up rows in the log. They
+// must agree in order and errors too, which the reference executor cannot judge.
 type comparedEngines struct {
 	fast, plain *sql.Engine
 	// ignored matches the parts of an outcome that may differ. It may be nil.
@@ -68,7 +71,7 @@ func outcome(ctx context.Context, e *sql.Engine, q juno.Query) (string, error) {
 	var b strings.Builder
 	for row, more := rows.Next(); more; row, more = rows.Next() {
 		for _, v := range row {
-			fmt.Fprint(&b, v.Kind, ":", v.Integer, v.Text, "|")
+			fmt.Fprintf(&b, "%q|", reading.AppendCell(nil, &v))
 		}
 		b.WriteByte('\n')
 	}
@@ -94,6 +97,7 @@ func (e comparedEngines) check(ctx context.Context, t *testing.T, text, writes s
 	}
 	got, _ := outcome(ctx, e.fast, fast)
 	want, err := outcome(ctx, e.plain, plain)
+	reference.Check(ctx, t, e.fast, fast, reference.Large)
 	if joinOrPage.MatchString(text) {
 		e.ignored = comparisonWarning
 	}
@@ -193,7 +197,7 @@ func TestFastPathsKeepRows(t *testing.T) {
 		w := auditBooks(seed, 300)
 		l := mustOpen(t, w.smallBlocks(t.TempDir(), []int{40, 7, 150, 23, 1000}[seed%5]))
 		mustApply(t, l, w.log.entries...)
-		checkAudit(t, l, seed, *auditQueries)
+		checkAudit(t, l, seed, testenv.Size(t, *auditQueries/10, *auditQueries))
 	}
 }
 

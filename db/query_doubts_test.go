@@ -11,10 +11,12 @@ import (
 	notes "juno/internal/query"
 	"juno/internal/sql/schema"
 	"juno/internal/sql/types"
+	"juno/internal/test/reference"
 )
 
 // doubtOf returns the error or the warnings of a query.
 func doubtOf(t *testing.T, e *sql.Engine, text string) string {
+	reference.Check(t.Context(), t, e, juno.Query{Text: text}, reference.Small)
 	rows, err := e.Query(t.Context(), juno.Query{Text: text})
 	if err != nil {
 		return err.Error()

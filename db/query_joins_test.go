@@ -16,6 +16,7 @@ import (
 	"juno/db/internal/views"
 	"juno/db/sql"
 	"juno/internal/bench/audit"
+	"juno/internal/test/reference"
 	"juno/internal/test/testenv"
 )
 
@@ -103,6 +104,7 @@ func (c countedAccounts) Next() (*sql.AccountRow, error) {
 
 func TestJoinsReadWhatCanMatch(t *testing.T) {
 	testenv.Slow(t)
+	reference.Exempt(t)
 	defer columns.SetBlockEntries(512)()
 	w := auditBooks(0, 4500)
 	for i := range 3000 { // too much for a hash table in little memory
@@ -157,6 +159,7 @@ func TestRangeJoinsStoreFewAccounts(t *testing.T) {
 }
 
 func TestEachJoinedReportHasItsOwnHashTable(t *testing.T) {
+	reference.Exempt(t)
 	l, _, _ := countedLedger(t, auditBooks(0, 300))
 	counts := &countedViews{Ledger: l}
 	rows := query(t, tightEngine(t, counts), threeReports)
@@ -196,6 +199,7 @@ func TestHashTableBeyondMemoryIsNotUsed(t *testing.T) {
 // Each of these reads its inner table again for every outer row, unless that is stored.
 func TestJoinsByComputedKeysScanFewTimes(t *testing.T) {
 	testenv.Slow(t)
+	reference.Exempt(t)
 	l, _, _ := countedLedger(t, auditBooks(0, 60))
 	counts := &countedViews{Ledger: l}
 	e := newComparedEngines(t, l, eagerLimits)

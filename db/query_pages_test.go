@@ -74,7 +74,7 @@ func TestHistoryAndPagesReadLittleOfTheLog(t *testing.T) {
 		}
 	}
 	got, _ := outcome(t.Context(), e, juno.Query{Text: lastReference})
-	if !strings.Contains(got, "z-999|") || !strings.Contains(got, "sorted as texts") {
+	if !strings.Contains(got, `z-999"|`) || !strings.Contains(got, "sorted as texts") {
 		t.Errorf("got %s, want z-999 and a warning", got)
 	}
 }

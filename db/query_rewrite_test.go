@@ -12,6 +12,7 @@ import (
 	"juno/db/internal/books"
 	"juno/db/internal/views"
 	"juno/db/sql"
+	"juno/internal/test/reference"
 	"juno/internal/test/testenv"
 )
 
@@ -175,6 +176,7 @@ func TestPrefixesKeepRows(t *testing.T) {
 }
 
 func TestPrefixesNarrowScans(t *testing.T) {
+	reference.Exempt(t)
 	names := []string{"CUST12x", "Cust00", "Cust99", "cUst12y"}
 	for i := range 200 {
 		names = append(names, fmt.Sprintf("cust%03d", i))

@@ -8,12 +8,14 @@ import (
 
 	"juno"
 	"juno/db/sql"
+	"juno/internal/test/reference"
 	"juno/internal/test/testenv"
 )
 
 // query runs a statement and prints its rows, cells joined by "|".
 func query(t testing.TB, e *sql.Engine, text string) []string {
 	t.Helper()
+	defer reference.Check(t.Context(), t, e, juno.Query{Text: text}, reference.Small)
 	rows, err := e.Query(t.Context(), juno.Query{Text: text})
 	if err != nil {
 		t.Fatalf("%s: %v", text, err)

@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/db/sql"
+	"juno/internal/test/reference"
 )
 
 // callLog counts the reads of a log, and their entries.
@@ -56,6 +57,7 @@ func goroutinesCreated() uint64 {
 }
 
 func TestJoinsReadStretches(t *testing.T) {
+	reference.Exempt(t)
 	const entries = 1500
 	w := newWriter()
 	for i := range entries {
@@ -134,6 +136,7 @@ func TestJoinsAgreeWithScans(t *testing.T) {
 
 // The inner cursor of a join allocates nothing for an entry that is decoded.
 func TestInnerCursorsRestart(t *testing.T) {
+	reference.Exempt(t)
 	w := newWriter()
 	for range 20 {
 		w.transfer("a", "b", 1)

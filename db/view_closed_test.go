@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/db/sql"
 	notes "juno/internal/query"
+	"juno/internal/test/reference"
 )
 
 // closableBooks returns books whose year 2021 has sales of 2000 USD and an expense of 700 EUR,
@@ -43,6 +44,7 @@ const (
 
 func warningsOfQuery(t *testing.T, e *sql.Engine, text string) string {
 	t.Helper()
+	reference.Check(t.Context(), t, e, juno.Query{Text: text}, reference.Small)
 	rows, err := e.Query(t.Context(), juno.Query{Text: text})
 	if err != nil {
 		t.Fatalf("%s: %v", text, err)

@@ -10,6 +10,7 @@ import (
 	"juno"
 	"juno/db/internal/store"
 	"juno/db/sql"
+	"juno/internal/test/reference"
 )
 
 // newBookWriter returns a ledger with owners and journal entries. Its first day is 2023-11-14.
@@ -316,6 +317,7 @@ func TestReports(t *testing.T) {
 
 // A lookup reads the entries that it finds, and a report at most the last, incomplete block.
 func TestLookupsReadFewEntries(t *testing.T) {
+	reference.Exempt(t)
 	d := randomBooks(1, 0)
 	for i := range 8 * store.TimeBlock {
 		d.text(`Post ref "r%d" date %d-01-01 tag "n" "%[1]d" debit "plain" 1 USD, `+

@@ -10,6 +10,7 @@ import (
 	"juno/db/sql"
 	"juno/internal/command/journal"
 	notes "juno/internal/query"
+	"juno/internal/test/reference"
 	"juno/internal/test/testenv"
 )
 
@@ -96,6 +97,7 @@ func (d *closingDraw) questions(at juno.Index) (all []string) {
 
 // answerOrLack returns the rows of a query, and whether it says that entries are lacking.
 func answerOrLack(t *testing.T, e *sql.Engine, text string) (answer string, lacks bool) {
+	reference.Check(t.Context(), t, e, juno.Query{Text: text}, reference.Small)
 	rows, err := e.Query(t.Context(), juno.Query{Text: text})
 	if err == nil {
 		defer rows.Close()

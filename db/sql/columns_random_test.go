@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/test/reference"
 	"juno/internal/test/testenv"
 )
 
@@ -168,6 +169,7 @@ func randomColumnQuery(rng *rand.Rand) juno.Query {
 
 // observe returns all that a client sees of a statement, and whether it turned to column blocks.
 func observe(t testing.TB, e *Engine, q juno.Query) (text string, usedColumns bool, err error) {
+	reference.Check(t.Context(), t, e, q, reference.Small)
 	scans := &e.source.(*blockLedger).scans
 	before := scans.Load()
 	rows, err := e.Query(t.Context(), q)

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/reference"
 )
 
 // ledger is a Source in memory, filled by commands of its own making. It is the second
@@ -334,7 +335,8 @@ func (c *accountCursor) Next() (*AccountRow, error) {
 
 // Accounts implements View.
 func (v *ledgerView) Accounts(s AccountScan) (Cursor[AccountRow], error) {
-	from, to := s.NameFrom, s.NameTo
+	// A key has a zero byte after the name, and so has the bound that includes that name.
+	from, to := s.NameFrom, strings.ReplaceAll(s.NameTo, "\x00", "\x01")
 	if s.Name != "" {
 		from, to = s.Name+"\x00", s.Name+"\x01"
 	}
@@ -501,6 +503,16 @@ func (l *ledger) engine(t testing.TB, o Options) *Engine {
 
 // ask returns the answer as text, one line per row, cells separated by |.
 func ask(e *Engine, text string, args ...juno.Arg) (string, error) {
+	got, err := askOnce(e, text, args...)
+	if err == nil {
+		q := juno.Query{Text: text, Args: args}
+		_, err = reference.Compare(context.Background(), e, q, reference.Small)
+	}
+	return got, err
+}
+
+// askOnce is ask without the reference executor, for tests that count reads.
+func askOnce(e *Engine, text string, args ...juno.Arg) (string, error) {
 	rows, err := e.Query(context.Background(), juno.Query{Text: text, Args: args})
 	if err != nil {
 		return "", err

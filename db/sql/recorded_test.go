@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/reference"
 )
 
 // TestRecorded holds the default dialect to the results of earlier releases. In testdata/recorded
@@ -31,6 +32,7 @@ func TestRecorded(t *testing.T) {
 
 // record returns a result in one line. A text is in quotes, and an amount ends with m.
 func record(t *testing.T, e *Engine, text string) string {
+	reference.Check(t.Context(), t, e, juno.Query{Text: text}, reference.Small)
 	rows, err := e.Query(t.Context(), juno.Query{Text: text})
 	if err != nil {
 		return "error: " + err.Error()

@@ -12,6 +12,7 @@ import (
 	"juno"
 	"juno/internal/sql/numbers"
 	"juno/internal/sql/oracle"
+	"juno/internal/test/reference"
 	"juno/internal/test/testenv"
 )
 
@@ -72,7 +73,9 @@ func answerLine(query string, rows [][][]byte, code string) string {
 
 // postgresRows returns a result in PostgreSQL's text form, except for times with a zone.
 func postgresRows(t *testing.T, e *Engine, text string) (all [][][]byte, err error) {
-	rows, err := e.Query(t.Context(), juno.Query{Text: text, Dialect: juno.DialectPostgres})
+	q := juno.Query{Text: text, Dialect: juno.DialectPostgres}
+	reference.Check(t.Context(), t, e, q, reference.Small)
+	rows, err := e.Query(t.Context(), q)
 	if err != nil {
 		return nil, err
 	}

@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/test/reference"
 )
 
 // TestWarnings has amounts of two currencies, and texts among numbers, where neither is an error.
@@ -122,6 +123,7 @@ func TestBalanceNamesAllCurrencies(t *testing.T) {
 // askWarned returns the first column of a result, and its warnings.
 func askWarned(t *testing.T, e *Engine, q juno.Query) (column, warnings string) {
 	t.Helper()
+	reference.Check(t.Context(), t, e, q, reference.Small)
 	rows, err := e.Query(t.Context(), q)
 	if err != nil {
 		t.Errorf("%s: %v", q.Text, err)

@@ -30,6 +30,7 @@ const (
 	trueOutcomes property = "a refused or unsent request never takes effect, and an applied one has"
 	haltLasts    property = "only juno resume ends a halt"
 	oneReader    property = "whatever verifies also restores, to the same entry and checkpoints"
+	samePlans    property = "a query gives the rows of the reference executor"
 	noDamage     property = "an undamaged node reports no damage"
 	sameReleases property = "a release moves the same money, and verifies today's ledger"
 )

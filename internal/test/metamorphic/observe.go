@@ -19,6 +19,7 @@ import (
 	"juno/internal/books/handover"
 	"juno/internal/query"
 	"juno/internal/serve/backend"
+	executors "juno/internal/test/reference"
 )
 
 // observation has the sorted rows of queries and files.
@@ -159,8 +160,18 @@ func (w *world) remember(n *node) func(name string, ledger backend.Queried) {
 func (w *world) observeAll(seed uint64) observation {
 	w.catchUp()
 	sources := w.sources(everywhere)
-	o := w.observe(w.nodes[0], 0, slices.Concat(scans(sources, everywhere),
-		drawQueries(rand.New(rand.NewPCG(seed, 0)), sources, everywhere, 6)))
+	queries := slices.Concat(scans(sources, everywhere),
+		drawQueries(rand.New(rand.NewPCG(seed, 0)), sources, everywhere, 6))
+	o := w.observe(w.nodes[0], 0, queries)
+	for _, text := range queries {
+		if w.shortened { // the first retained entry may move meanwhile
+			break
+		}
+		_, err := executors.Compare(w.ctx, w.nodes[0], juno.Query{Text: text}, executors.Small)
+		if err != nil {
+			samePlans.failf("%v", err)
+		}
+	}
 	o["the feed"], o["the audit package"] = lacksHistory, lacksHistory
 	// A cluster has its whole history if two nodes do, because two must agree on a result.
 	whole := slices.DeleteFunc(w.running(), func(n *node) bool {
