@@ -425,6 +425,11 @@ heal: setup
 sql-differential: setup-clients
 	go test -count=1 -timeout 0 -v -run 'Test(Generated|Guards)$$' ./internal/sql/oracle -queries $(QUERIES) -seed $(SEED)
 
+# Compare QUERIES generated statements with the reference executor, and as many with SQLite.
+sql-reference: setup
+	go test -count=1 -timeout 0 -v -run 'Test(Reference|SQLite)$$' ./internal/sql/oracle -seed $(SEED) \
+		-reference-queries $(QUERIES) -sqlite-queries $(QUERIES)
+
 # Compare QUERIES generated statements in each dialect with the program of the last release.
 sql-released: setup
 	old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive $(LAST_RELEASE) | tar -x -C "$$old" && \

@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/embedded"
+	"juno/internal/test/reference"
 )
 
 // sqlCase is a line of testdata/cases.jsonl: a query of an analyst, with PostgreSQL's result.
@@ -30,12 +31,14 @@ func TestCases(t *testing.T) {
 		var c sqlCase
 		check(t, json.Unmarshal([]byte(line), &c))
 		var got outcome
+		q := juno.Query{Text: c.SQL}
 		if c.Entry == "shell" {
 			got = askLedger(t, ledger, c.SQL)
 		} else {
-			got = ask(t, conn, c.SQL)
+			got, q.Dialect = ask(t, conn, c.SQL), juno.DialectPostgres
 			ask(t, conn, "RESET ALL")
 		}
+		reference.Check(t.Context(), t, ledger, q, reference.Large)
 		if strings.Contains(got.message, "cannot be added") {
 			got.code = "currency"
 		}

@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/embedded"
 	"juno/internal/query"
+	"juno/internal/test/reference"
 )
 
 var dialectQueries = flag.Int("dialect-queries", 1000, "how many statements TestDialects compares")
@@ -76,6 +77,7 @@ func addTags(t *testing.T, ledger *embedded.Ledger) {
 // cells returns the outcome of a query without column names and trailing zeros, in which the
 // dialects differ.
 func cells(t *testing.T, ledger *embedded.Ledger, q juno.Query) (o outcome, warned bool) {
+	reference.Check(t.Context(), t, ledger, q, reference.Large)
 	rows, err := ledger.Query(t.Context(), q)
 	if err != nil {
 		return outcome{code: "error", message: err.Error()}, false

@@ -15,6 +15,7 @@ import (
 	"juno"
 	"juno/embedded"
 	"juno/internal/sql/types"
+	"juno/internal/test/reference"
 	"juno/internal/test/testenv"
 	"juno/postgres/dialect"
 )
@@ -50,6 +51,7 @@ func TestGenerated(t *testing.T) {
 		}
 		text := "SET TIME ZONE '" + q.TimeZone + "'; " + q.Text
 		got, want := ask(t, ours, text), ask(t, theirs, text)
+		reference.Check(t.Context(), t, ledger, q, reference.Large)
 		if want.code == "" {
 			valid++
 		}

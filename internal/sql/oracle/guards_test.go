@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"juno"
+	"juno/internal/test/reference"
 	"juno/internal/test/testenv"
 )
 
@@ -15,11 +17,6 @@ var withoutFailures = strings.NewReplacer(
 	"% sum(n)", "% coalesce(nullif(sum(n), 0), 97)",
 	"'none'", "'97'")
 
-// Release 0.6.0 sometimes drops the ORDER BY of a subquery, and with it the errors of its keys.
-func withoutFailingSortKeys(text string) string {
-	return strings.ReplaceAll(text, " ORDER BY r)", ")")
-}
-
 // unpushed matches the guards that only PostgreSQL applies before a subquery compares or adds up
 // its values: a correlated condition, which Juno answers from a hash table, and a function of a
 // numeric, which might tell 1.0 from 1.00.
@@ -29,7 +26,7 @@ var unpushed = regexp.MustCompile(`k = v|(numeric|sum\(n\) AS n).* n \+ 1 > 1`)
 // has failed, and without its guard a statement that reads such a value must fail.
 func TestGuards(t *testing.T) {
 	testenv.Long(t)
-	_, ours := serve(t, 90)
+	ledger, ours := serve(t, 90)
 	theirs := Start(t).conn
 	copyTables(t, ours, theirs)
 	g, n, answered := readGrammar(t, "guards"), *queries/10, 0
@@ -38,6 +35,8 @@ func TestGuards(t *testing.T) {
 		got, want := ask(t, ours, text), ask(t, theirs, text)
 		if got.code == "" {
 			answered++
+			q := juno.Query{Text: text, Dialect: juno.DialectPostgres}
+			reference.Check(t.Context(), t, ledger, q, reference.Large)
 			want = ask(t, theirs, withoutFailures.Replace(text))
 		}
 		mayFail := isDataError(want) || unpushed.MatchString(text)

@@ -24,23 +24,35 @@ func check(t *testing.T, err error) {
 	}
 }
 
-// serve returns a ledger with the first commands of testdata/ledger.txt, and a connection to its
-// PostgreSQL port.
-func serve(t *testing.T, commands int) (*embedded.Ledger, *pgconn.PgConn) {
+// openWith returns a new ledger that has run some commands.
+func openWith(t *testing.T, commands []string) *embedded.Ledger {
+	ledger, err := embedded.Open(ledgerWith(t, commands), embedded.Options{})
+	check(t, err)
+	t.Cleanup(func() { check(t, ledger.Close()) })
+	return ledger
+}
+
+// ledgerWith returns the directory of a closed ledger that has applied some commands.
+func ledgerWith(t *testing.T, commands []string) string {
 	dir := filepath.Join(t.TempDir(), "books")
 	_, err := datadir.Create(dir, datadir.Options{Open: true})
 	check(t, err)
 	ledger, err := embedded.Open(dir, embedded.Options{})
 	check(t, err)
-	t.Cleanup(func() { check(t, ledger.Close()) })
+	client, err := ledger.Client("operator")
+	check(t, err)
+	_, err = client.Submit(t.Context(), commands, juno.Batch, nil)
+	check(t, errors.Join(err, ledger.Close()))
+	return dir
+}
+
+// serve returns a ledger with the first commands of testdata/ledger.txt, and a connection to its
+// PostgreSQL port.
+func serve(t *testing.T, commands int) (*embedded.Ledger, *pgconn.PgConn) {
 	text, err := os.ReadFile("testdata/ledger.txt")
 	check(t, err)
 	texts := strings.Split(strings.TrimSpace(string(text)), "\n")
-	client, err := ledger.Client("operator")
-	check(t, err)
-	_, err = client.Submit(t.Context(), texts[:min(commands, len(texts))], juno.Batch, nil)
-	check(t, err)
-
+	ledger := openWith(t, texts[:min(commands, len(texts))])
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	check(t, err)
 	server := postgres.New(backend.Postgres(backend.NewLocal(ledger)), postgres.Options{})

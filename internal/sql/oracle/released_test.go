@@ -10,15 +10,16 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"juno"
-	"juno/datadir"
-	"juno/embedded"
 	"juno/internal/bench/audit"
+	"juno/internal/sql/ties"
+	"juno/internal/test/reference"
 )
 
 var programs = flag.String("programs", "",
@@ -46,7 +47,7 @@ func TestAgainstRelease(t *testing.T) {
 			return general.query(seed)
 		}
 		commands := strings.Split(string(text), "\n")[:90]
-		compareWithRelease(t, commands, *queries-*queries/20, withoutReleasedFaults, generate)
+		compareWithRelease(t, commands, *queries-*queries/20, strings.Clone, generate)
 	})
 	t.Run("joins", func(t *testing.T) {
 		books := audit.Books{Seed: *firstSeed, Entries: 30, Holds: true}
@@ -60,20 +61,6 @@ func TestAgainstRelease(t *testing.T) {
 		}
 		compareWithRelease(t, commands, *queries/20, audit.Determined, generate)
 	})
-}
-
-var (
-	floatCall       = regexp.MustCompile(`dialect = 'juno'.*\b(sqrt|ln|log|power|exp)\(`)
-	quantifiedOrder = regexp.MustCompile(` [<>]=? (ALL|ANY) \(SELECT`)
-)
-
-// withoutReleasedFaults rewrites the parts of a statement that 0.6.0 gets wrong. In its dialect
-// juno, sqrt(2) < ALL (SELECT 12) is false.
-func withoutReleasedFaults(text string) string {
-	if floatCall.MatchString(text) {
-		text = quantifiedOrder.ReplaceAllString(text, " = $1 (SELECT")
-	}
-	return withoutFailingSortKeys(text)
 }
 
 // Each program gives its uncommitted entries another time and other ids. AS OF such an entry is an
@@ -104,10 +91,11 @@ func compareWithRelease(
 		writing := seed%7 == 1 && !unfitForWrites.MatchString(text)
 		text = settings + " FOR " + text
 		got, want := ours(text, writing), theirs(text, writing)
-		verdict := verdictOf(text, got, want)
+		run := func(q juno.Query) (juno.Rows, error) { return ours(q.Text, writing).asRows() }
+		verdict := verdictOf(run, text, got, want)
 		if other := determine(text); verdict == "different" && other != text {
 			got, want := ours(other, writing), theirs(other, writing)
-			if got.code == want.code && verdictOf(other, got, want) != "different" {
+			if got.code == want.code && verdictOf(run, other, got, want) != "different" {
 				verdict = "decided by the plan"
 			}
 		}
@@ -125,35 +113,60 @@ func compareWithRelease(
 	}
 }
 
-func verdictOf(text string, got, want outcome) string {
+func verdictOf(run ties.Runner, text string, got, want outcome) string {
 	switch {
 	case want.code != "" && got.code == "":
 		return "newly answered"
-	case want.code != "" && got.code != "XX000":
+	case want.code != "" && got.code == want.code && got.code != "XX000":
 		return "refused by both"
 	case same(got, want, true):
 		return "the same"
-	case !strings.HasSuffix(text, orderedMark) && same(got, want, false):
-		return "in another order"
 	case got.code == "42501" && len(want.rows) == 0 && strings.Contains(text, someAccounts):
 		// The release refuses a forbidden table too, unless its join ends before that table.
 		return "decided by the plan"
+	case got.code != "" || !slices.Equal(got.columns, want.columns):
+		return "different"
 	}
-	return "different"
+	recorded, _ := reference.ReadAll(want.asRows()) // it has no error
+	verdict, err := ties.Compare(run, juno.Query{Text: text}, recorded)
+	if err != nil || verdict == ties.Different {
+		return "different"
+	}
+	return "with other ties"
 }
 
-// ledgerWith returns the directory of a closed ledger that has applied some commands.
-func ledgerWith(t *testing.T, commands []string) string {
-	dir := filepath.Join(t.TempDir(), "books")
-	_, err := datadir.Create(dir, datadir.Options{Open: true})
-	check(t, err)
-	ledger, err := embedded.Open(dir, embedded.Options{})
-	check(t, err)
-	client, err := ledger.Client("operator")
-	check(t, err)
-	_, err = client.Submit(t.Context(), commands, juno.Batch, nil)
-	check(t, errors.Join(err, ledger.Close()))
-	return dir
+// textRows presents an outcome to package ties.
+type textRows struct {
+	juno.Rows
+	outcome
+}
+
+func (o outcome) asRows() (juno.Rows, error) {
+	if o.code != "" {
+		return nil, &juno.QueryError{Code: o.code, Message: o.message, Offset: -1}
+	}
+	return &textRows{outcome: o}, nil
+}
+
+func (*textRows) Err() error   { return nil }
+func (*textRows) Close() error { return nil }
+
+func (r *textRows) Columns() (all []juno.Column) {
+	for _, c := range r.columns {
+		all = append(all, juno.Column{Name: c[:strings.LastIndex(c, ":")]})
+	}
+	return all
+}
+
+func (r *textRows) Next() (row []juno.Value, ok bool) {
+	if len(r.rows) == 0 {
+		return nil, false
+	}
+	for _, cell := range r.rows[0] {
+		row = append(row, juno.TextValue(cell))
+	}
+	r.rows = r.rows[1:]
+	return row, true
 }
 
 var portURL = regexp.MustCompile(`postgres(ql)?://[^\s,]+`)

@@ -89,6 +89,7 @@ var tenancies = []tenancy{
 	{room: "internal/bench/audit", module: "github.com/jackc/pgx/v5"},
 	{room: "internal/bench/audit", module: "golang.org/x/sys/unix"},
 	{room: "internal/sql/oracle", module: "github.com/jackc/pgx/v5"},
+	{room: "internal/sql/oracle", module: "modernc.org/sqlite"},
 	{room: "internal/sql/heap", module: "modernc.org/sqlite"},
 	{room: "internal/sql/heap", module: "modernc.org/libc"},
 	{room: "cluster/zmq", module: "github.com/pebbe/zmq4"},
