@@ -63,6 +63,9 @@ func printNumber(_ *types.Call, args []types.Value) (types.Value, error) {
 	case types.Integer:
 		return types.Str(strconv.FormatInt(v.Int, 10)), nil
 	case types.Float:
+		if v.Float == 0 { // which may be negative
+			return types.Str("0"), nil
+		}
 		return types.Str(strconv.FormatFloat(v.Float, 'f', -1, 64)), nil
 	default:
 		return v, nil
