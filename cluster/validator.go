@@ -45,6 +45,14 @@ func (j *signatureValidator) Halted() (halted bool, nonce uint64) {
 	return false, 0
 }
 
+var _ optional.StateRebuilder = (*signatureValidator)(nil)
+
+// RebuildState passes the core's verdict on to States, if that can rebuild.
+func (j *signatureValidator) RebuildState(at juno.Pos, own, agreed juno.Hash) bool {
+	states, ok := j.node.cfg.States.(optional.StateRebuilder)
+	return ok && states.RebuildState(at, own, agreed)
+}
+
 func (j *signatureValidator) verifyClient(e *juno.Entry) error {
 	envelope, signed := clientEnvelope(e)
 	if !signed {

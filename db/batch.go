@@ -40,6 +40,9 @@ type batch struct {
 	touched  []*session      // while it is filled
 	sessions []state.Element // touched ones, with their values at the end of the batch
 
+	// sample, if not nil, makes this an empty batch that asks for the state hash.
+	sample func(juno.Pos, juno.Hash)
+
 	arena []byte // what the slices above point to
 }
 

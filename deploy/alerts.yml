@@ -68,7 +68,7 @@ groups:
         expr: juno_quarantined == 1
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.instance }} has another state than the others and has stopped voting."
+          summary: "{{ $labels.instance }} has another state than the others and is quarantined."
       - alert: JunoEvidence
         expr: increase(juno_evidence_total[1h]) > 0
         labels: { severity: page }

@@ -11,5 +11,8 @@ import (
 func (l *Ledger) Balance(
 	ctx context.Context, account, currency string, at juno.Index,
 ) (juno.Amount, error) {
+	if err := l.check.refusal(); err != nil {
+		return juno.Amount{}, err
+	}
 	return l.db().Balance(ctx, account, currency, at)
 }

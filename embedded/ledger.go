@@ -144,6 +144,7 @@ type Ledger struct {
 	stopWatch func()           // ends watchLog; nil without a node
 	snapshots snapshotter
 	derived   derivedRepairs
+	check     stateCheck
 	damage    damageRecord
 	repairer  *repair.Repairer
 	watching  sync.WaitGroup  // the goroutines that end with derived.ctx
@@ -242,6 +243,7 @@ func (l *Ledger) startBackground() {
 	l.stopWatch = l.watchLog()
 	l.watching.Go(func() { l.log.watchArchive(l.derived.ctx) })
 	l.watching.Go(func() { l.guard.Watch(l.derived.ctx, l.warn) })
+	l.watching.Go(func() { l.watchStates(l.derived.ctx) })
 	l.entered()
 }
 
@@ -430,7 +432,8 @@ func (l *Ledger) startNode(o *Options) error {
 		ID: l.id, Key: l.key, Keys: l.spareKeys, Cluster: l.cluster,
 		Limits: limits(o), Stored: stored, Log: l.log,
 		Machine: machine{l}, Validator: prefix, States: (*states)(l), Executed: l.db().Applied(),
-		Connect: o.Transport, Answer: o.Answer, ClientKeys: clientKeys(o.ClientKeys),
+		Connect: l.check.tap(o.Transport), Answer: l.check.withhold(o.Answer),
+		ClientKeys: clientKeys(o.ClientKeys),
 		Progress: func(done, total juno.Index) {
 			if o.Progress != nil {
 				o.Progress(int(done), int(total))
@@ -480,6 +483,9 @@ func (l *Ledger) fatal(err error) {
 func (l *Ledger) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if l.reader != nil {
 		return l.queryReader(ctx, q)
+	}
+	if err := l.check.refusal(); err != nil {
+		return nil, err
 	}
 	v := l.view.Load()
 	if v.damaged() && l.repairs && l.Err() == nil {

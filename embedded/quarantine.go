@@ -26,7 +26,7 @@ func (l *Ledger) quarantine(reason string) {
 }
 
 func (l *Ledger) writeDown(reason string) {
-	l.warn("quarantined, this node says nothing any more: " + reason)
+	l.warn("quarantined: " + reason)
 	name := time.Now().UTC().Format("20060102T150405.000")
 	dir := filepath.Join(l.dir.Path, quarantineName, name)
 	if err := l.dump(dir, reason); err != nil {

@@ -35,6 +35,9 @@ func (l *Ledger) SubmitProposal(p *cluster.Proposal) (*cluster.Ticket, error) {
 	if err := l.guard.CheckWrite(); err != nil {
 		return nil, err
 	}
+	if err := l.check.refusal(); err != nil {
+		return nil, err
+	}
 	return l.node.Submit(p)
 }
 
@@ -95,6 +98,9 @@ func (l *Ledger) ClientOf(key juno.KeyID) (name string, next juno.RequestID) {
 func (l *Ledger) Request(ctx context.Context, key juno.KeyID, request juno.RequestID) (
 	e juno.Entry, r juno.Result, found bool, err error,
 ) {
+	if err := l.check.refusal(); err != nil {
+		return e, r, false, err
+	}
 	if err := scope.CheckResolved(ctx, l.db().AsReader); err != nil {
 		return e, r, false, err
 	}

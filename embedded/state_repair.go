@@ -123,7 +123,7 @@ func (l *Ledger) replaceState(old *view, cause error) error {
 	if err != nil {
 		return err
 	}
-	if err := l.replayRebuilt(opened, old.state.Applied()); err != nil {
+	if err := l.replayNotingHashes(opened, old); err != nil {
 		return errors.Join(err, opened.Close())
 	}
 	if err := l.show(opened); err != nil {

@@ -40,7 +40,7 @@ func (l *Ledger) ReadOnly() bool { return l.readOnly }
 // Status returns a picture of the node. A ledger that can only be read observes itself.
 func (l *Ledger) Status() cluster.Status {
 	if l.node != nil {
-		return l.node.Status()
+		return l.check.annotate(l.node.Status())
 	}
 	head := l.db().Head()
 	s := cluster.Status{Applied: head.Pos}
@@ -104,7 +104,12 @@ func (l *Ledger) Watch(ctx context.Context, until func(*cluster.Status) bool) er
 	if l.node == nil {
 		return l.notWritable()
 	}
-	return l.node.Watch(ctx, until)
+	return l.node.Watch(ctx, func(s *cluster.Status) bool {
+		if l.check.refusal() != nil {
+			s = new(l.check.annotate(*s))
+		}
+		return until(s)
+	})
 }
 
 // StateHash returns the hash of the state with its position. Two nodes at the same position have

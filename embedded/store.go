@@ -28,6 +28,8 @@ type view struct {
 	readers atomic.Int32
 	// repairFailed is why the state, which is damaged, stays. backfill.control guards it.
 	repairFailed error
+	// rebuiltHashes has the entries after which a repair notes the state hash. Likewise.
+	rebuiltHashes map[juno.Index]juno.Hash
 }
 
 func (l *Ledger) dbOptions() db.Options {
@@ -175,7 +177,7 @@ func (m machine) Apply(entries []juno.Entry) ([]juno.Result, error) {
 
 // ApplySome, OverQuota and Lag let the node bound what one client can use.
 func (m machine) ApplySome(entries []juno.Entry) ([]juno.Result, error) {
-	return m.execute(entries, (*db.Ledger).ApplySome)
+	return m.execute(entries, m.applySampling)
 }
 
 func (m machine) OverQuota(client string) bool { return m.db().OverQuota(client) }

@@ -139,7 +139,7 @@ var nodeGauges = []gauge{
 		false,
 	},
 	{
-		"juno_quarantined", "1 if this node has stopped voting because its state is wrong.",
+		"juno_quarantined", "1 if this node is quarantined because its state is wrong.",
 		func(r *juno.NodeReport) float64 { return yes(r.Quarantine != "") }, false,
 	},
 	{

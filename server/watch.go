@@ -134,8 +134,8 @@ func (w *watcher) changed(at time.Time, s *cluster.Status) {
 	if now.alarm != before.alarm {
 		w.tellAlarms(s, before.alarm)
 	}
-	if now.quarantine != before.quarantine {
-		w.error(EventQuarantine, "this node has stopped voting; see the folder quarantine in its "+
+	if now.quarantine != before.quarantine && now.quarantine != "" {
+		w.error(EventQuarantine, "this node is quarantined; see the folder quarantine in its "+
 			"directory", "reason", now.quarantine)
 	}
 	if now.fetching != before.fetching {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/sys/optional"
 )
 
 // Checkpoint is a voter's signature of the state at a checkpoint (CKPT, Y4).
@@ -233,10 +234,16 @@ func (c *Core) countStates(p *Checkpoint) int {
 	return n
 }
 
+// quarantineForState leaves, unless the host rebuilds the state (H4). Votes need only the log.
 func (c *Core) quarantineForState(mine *Checkpoint, theirs juno.Hash) {
+	pos := juno.Pos{Index: mine.Index, Hash: mine.Hash}
+	host, ok := c.validator.(optional.StateRebuilder)
+	if ok && host.RebuildState(pos, mine.StateRoot, theirs) {
+		c.checkpoints.mine = nil
+		return
+	}
 	c.alarm("H2: the state at %d is %s here and %s elsewhere", mine.Index, mine.StateRoot.Short(),
 		theirs.Short())
-	pos := juno.Pos{Index: mine.Index, Hash: mine.Hash}
 	c.quarantine(&Leave{
 		Node: c.id, Epoch: c.epoch.config.Epoch, Reason: LeaveState, Mine: pos, Theirs: pos,
 	})

@@ -42,6 +42,7 @@
 // sign, commit and execute, after each of their steps, and also:
 //
 //	alarm no correct node finds anything that only an operator could mend
+//	H4    false state hashes quarantine no correct node
 //	live  after healing every correct node commits more, and every command of before is answered
 //	panic no correct core panics
 //

@@ -217,6 +217,7 @@ func (n *node) execute(entries []juno.Entry, fresh bool) {
 		if e.Index <= n.executed {
 			continue
 		}
+		n.sampleBefore(e)
 		n.app.decide(entries[i:])
 		result := n.app.apply(e)
 		n.executed = e.Index

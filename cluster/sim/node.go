@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/cluster/consensus"
 	"juno/db/state"
+	"juno/internal/health/statecheck"
 	"juno/internal/recovery"
 	"juno/internal/sys/optional"
 )
@@ -72,6 +73,7 @@ type node struct {
 	inbox     []*packet // messages that arrived meanwhile
 	postponed []func()  // other work of the meantime
 	rate      rate
+	states    stateCheck
 	seen      consensus.Status // after the last input
 }
 
@@ -129,6 +131,7 @@ func (n *node) start() {
 	n.up, n.life = true, n.life+1
 	st := n.disk.stored(&n.w.genesis.Config)
 	st.Ledger = n.w.genesis
+	n.states = stateCheck{samples: statecheck.Table{}}
 	n.pool = newPool(&n.ticks)
 	n.ticks, n.pending, n.written, n.syncing = 0, nil, 0, false
 	n.certified, n.wanted, n.wrongAt = 0, nil, 0
@@ -272,6 +275,7 @@ func (n *node) broke(why any) {
 func (n *node) tickLater(after Micros) {
 	n.later(after, func() {
 		n.ticks++
+		n.compareStates()
 		n.core.Tick(n.clock())
 		n.advance()
 		if n.up && !n.retryStart() {

@@ -81,6 +81,7 @@ const (
 	patches                        // that peers sent
 	liarsNamed                     // by a repair
 	repairs                        // places in files
+	statesFound                    // wrong states that the comparison has found
 	allCounts
 )
 
@@ -113,6 +114,7 @@ var countNames = [allCounts]string{
 	tailsLost: "ends of logs lost", waits: "starts that waited for a repair",
 	tailsDamaged: "starts with a damaged tail", patches: "patches from peers",
 	liarsNamed: "liars named by a repair", repairs: "places repaired",
+	statesFound: "wrong states found",
 }
 
 // Counts returns everything that Stats.Counts holds.

@@ -5,6 +5,8 @@ import (
 	"log/slog"
 
 	"github.com/cometbft/cometbft/libs/log"
+
+	"juno/internal/health/statecheck"
 )
 
 // logger hands on what CometBFT has to say. Its news of every block are for those who debug.
@@ -25,24 +27,29 @@ var failures = map[string]string{
 	"Failed to switch to block sync":          "CometBFT does not go on after the state",
 }
 
+// invalidSyncedBlock is what block sync says of a block. It checks the signatures before the state.
+const invalidSyncedBlock = "Error in validation"
+
 // Info implements log.Logger.
 func (l logger) Info(message string, fields ...any) { l.Debug(message, fields...) }
 
 // Error implements log.Logger.
 func (l logger) Error(message string, fields ...any) {
-	failure, final := failures[message]
-	if !final { // such as a peer that restarts, for which nobody should be paged
-		l.Warn(message, fields...)
-		return
-	}
-	l.Logger.Error(message, fields...)
 	reason := any("see the log")
 	for i := 1; i < len(fields); i += 2 {
 		if fields[i-1] == "err" {
 			reason = fields[i]
 		}
 	}
-	l.failed(fmt.Errorf("%s: %v", failure, reason))
+	switch failure, final := failures[message]; {
+	case (final || message == invalidSyncedBlock) && isWrongState(reason):
+		l.failed(fmt.Errorf("%w: %v", statecheck.ErrDiffers, reason))
+	case final:
+		l.Logger.Error(message, fields...)
+		l.failed(fmt.Errorf("%s: %v", failure, reason))
+	default: // such as a peer that restarts, for which nobody should be paged
+		l.Warn(message, fields...)
+	}
 }
 
 // With implements log.Logger.

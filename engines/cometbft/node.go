@@ -236,7 +236,7 @@ func (n *Node) Revolution(*consensus.Revolution) error {
 // Fail implements embedded.Node.
 func (n *Node) Fail(err error) {
 	n.failing.Do(func() {
-		n.failure = err
+		n.failure = n.withRemedy(err)
 		n.stopped.Store(true)
 		close(n.ended)
 	})

@@ -177,7 +177,8 @@ func execute(o *embedded.EngineOptions, after juno.Index) error {
 
 // start starts CometBFT, which first has the application execute what it lacks, and opens the door
 // for clients.
-func (n *Node) start(home string) error {
+func (n *Node) start(home string) (err error) {
+	defer n.recoverWrongState(&err)
 	c, err := readConfig(home)
 	if err != nil {
 		return err

@@ -179,7 +179,7 @@ func warnings(r *juno.NodeReport) []string {
 		all = append(all, "Writes do not complete: "+juno.Clean(r.Stalled)+".")
 	}
 	if r.Quarantine != "" {
-		all = append(all, "This node has stopped voting: "+juno.Clean(r.Quarantine))
+		all = append(all, "This node is quarantined: "+juno.Clean(r.Quarantine))
 	}
 	if r.Evidence > 0 {
 		all = append(all, fmt.Sprintf("Nodes were caught lying: %d proofs since the start.",

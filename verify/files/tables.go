@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/datadir"
 	"juno/db"
 	"juno/db/state"
 	"juno/internal/sys/tempdir"
@@ -56,11 +57,20 @@ func (d *directory) tables() error {
 		f.From = max(f.From, v.Start.Index+1)
 		v.Skipped, v.Findings = slices.Delete(v.Skipped, at, at+1), append(v.Findings, f)
 	}
+	if err == nil && !f.OK && d.onAnotherEngine() {
+		v.Findings[len(v.Findings)-1].Detail += "; on CometBFT run juno-comet reset instead, " +
+			"because its files may have the wrong state hash too"
+	}
 	if err == nil && f.OK && f.Detail != "" {
 		v.Skipped = append(v.Skipped, f.Detail)
 		v.Findings[len(v.Findings)-1].Detail = "except " + f.Detail
 	}
 	return nil
+}
+
+func (d *directory) onAnotherEngine() bool {
+	settings, err := d.dir.Settings(os.LookupEnv)
+	return err == nil && settings.Engine != datadir.OwnEngine
 }
 
 func (d *directory) compare() (_ juno.Finding, err error) {

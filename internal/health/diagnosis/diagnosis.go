@@ -197,26 +197,25 @@ func (s *Cluster) compare() {
 // judgeCluster looks for what is wrong with all of them together.
 func (s *Cluster) judgeCluster(state health.Cluster) {
 	halted := 0
-	states := make(map[juno.Index]*Node)
 	for _, n := range s.answering() {
 		if n.Report.Halted {
 			halted++
 		}
-		at := n.Report.StateAt
-		if other := states[at]; other == nil {
-			states[at] = n
-		} else if other.Report.State != n.Report.State {
-			s.add(ExitContradiction, nil, "STATES DIFFER: %s and %s at entry %d: stop all nodes, "+
-				"and copy their directories", other.Node.ID, n.Node.ID, at)
-		}
 	}
+	s.judgeStates()
 	if state.Stalled != "" && s.quorumOutOfReach() {
 		s.add(ExitNoQuorum, nil, "the nodes that answer have a quorum, but this machine reaches "+
 			"too few voters for --connect: use a node's ports or directory")
 	} else if state.Stalled != "" {
 		s.add(ExitNoQuorum, nil, "no quorum: %s", state.Stalled)
 	}
-	if halted > 0 {
+	state.Halted = state.Halted || halted > 0 && state.Stalled != "" // no quorum says otherwise
+	for _, n := range s.answering() {
+		if n.Report.Halted && !state.Halted {
+			s.add(ExitBehind, n, "is halted, unlike the cluster")
+		}
+	}
+	if state.Halted {
 		s.add(ExitHalted, nil, "halted by administrators, as %d nodes say; juno resume ends that",
 			halted)
 	}

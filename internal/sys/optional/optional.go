@@ -19,6 +19,13 @@ type ModeValidator interface {
 	Halted() (halted bool, nonce uint64)
 }
 
+// StateRebuilder is a cluster.States, or a consensus.Validator, that can replace a wrong state.
+type StateRebuilder interface {
+	// RebuildState is told that the voters contradict the state at a checkpoint. It returns at
+	// once, with false if a rebuild does not help.
+	RebuildState(at juno.Pos, own, agreed juno.Hash) bool
+}
+
 // BoundedMachine is a cluster.Machine that helps to bound what one client can use. Its Result and
 // Find may run beside ApplySome.
 type BoundedMachine interface {

@@ -42,6 +42,8 @@ var quorums = map[string]string{
 	"gateway/explorer":       "shows how many voters decide",
 	"shell":                  "a setting of that name, which is no number",
 	"verify/forge":           "the attacker knows how many voters he has",
+
+	"internal/health/statecheck": "counts the voters that overrule a node, which nobody is shown",
 }
 
 // tenancy allows a module, and all packages below it, in one room. A third-party module without
@@ -150,7 +152,7 @@ var pureRooms = strings.Fields(`
 	internal/command/effects internal/command/iso4217 internal/command/journal
 	internal/command/lookalike internal/command/payment internal/command/replay
 	internal/command/statekey db/internal/sethash internal/sys/shabatch internal/storage/headers
-	db/internal/keysort internal/sys/transit
+	db/internal/keysort internal/sys/transit internal/health/statecheck
 	internal/command/syntax internal/command/written internal/recovery internal/sql/arrays
 	internal/sql/jsons internal/sql/parse internal/sql/reach internal/sql/regex
 	internal/sql/resolve internal/sql/schema internal/sys/sha internal/text/csvrow

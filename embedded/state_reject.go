@@ -1,0 +1,146 @@
+package embedded
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"juno"
+	"juno/cluster"
+	"juno/db"
+	"juno/internal/health/statecheck"
+	"juno/internal/sys/inside"
+	"juno/internal/sys/optional"
+)
+
+// A node whose state the voters contradict answers nobody, and replaces the state as if it were
+// damaged. The quarantine ends when the new state has the voters' hash.
+
+var _ optional.StateRebuilder = (*states)(nil)
+
+// RebuildState implements optional.StateRebuilder.
+func (s *states) RebuildState(at juno.Pos, own, agreed juno.Hash) bool {
+	if s.check.incurable.Load() {
+		return false
+	}
+	s.check.checkpoint.CompareAndSwap(nil, &statecheck.Verdict{
+		Own: statecheck.Sample{Pos: at, State: own}, Agreed: agreed,
+	})
+	return true
+}
+
+// obeyVerdict begins or ends a quarantine.
+func (l *Ledger) obeyVerdict(ctx context.Context, v *statecheck.Verdict) {
+	c, cause := &l.check, v.Err()
+	switch {
+	case cause == nil:
+		c.incurable.Store(false)
+		c.quarantine.Store(nil)
+	case c.quarantine.Load() != nil: // a second rebuild would give the same state
+		c.incurable.Store(true)
+		c.quarantine.Store(new(fmt.Errorf("%w, also after a rebuild", cause)))
+	case !l.log.ownEngine: // the engine has stored the wrong hash, too
+		c.quarantine.Store(&cause)
+		l.writeDown(cause.Error())
+		l.fatal(cause)
+	default:
+		c.quarantine.Store(new(fmt.Errorf("%w; it is being rebuilt", cause)))
+		if node, ok := l.node.(optional.ResigningNode); ok {
+			l.watching.Go(func() { _ = node.Resign(ctx) }) // it fails unless the node leads
+		}
+		l.writeDown(cause.Error())
+		v.Own.State = l.rejectState(ctx, v.Own.Pos.Index, cause)
+		if v.Own.State != (juno.Hash{}) { // otherwise the next samples decide
+			l.obeyVerdict(ctx, v)
+		}
+	}
+}
+
+// rejectState rebuilds the state, and replaces the snapshots that were taken of the wrong one. It
+// returns the new hash after the disputed entry, or zero if the rebuild has not given it.
+func (l *Ledger) rejectState(ctx context.Context, disputed juno.Index, cause error) juno.Hash {
+	hashes := map[juno.Index]juno.Hash{disputed: {}}
+	old := l.view.Load()
+	l.backfill.control.Lock() // no repair begins before it is known which hashes are wanted
+	old.state.InternalReject(inside.Key{}, cause)
+	snapshots, _ := l.listSnapshots() // the scrub reports what cannot be read
+	for _, s := range snapshots {
+		hashes[s.Index] = juno.Hash{}
+	}
+	old.rebuiltHashes = hashes
+	l.backfill.control.Unlock()
+	if l.repairState(old) != nil { // which stops the node
+		return juno.Hash{}
+	}
+	l.check.rebuilt = old.state.Applied()
+	l.check.mu.Lock()
+	delete(l.check.samples, l.id)
+	l.check.mu.Unlock()
+
+	l.snapshots.mu.Lock()
+	defer l.snapshots.mu.Unlock()
+	for _, s := range snapshots {
+		right := hashes[s.Index]
+		if s.Err == nil && right != (juno.Hash{}) && right != s.Manifest.StateHash {
+			l.snapshots.report(ctx, l.repairSnapshot(ctx, &s, statecheck.ErrDiffers))
+		}
+	}
+	return hashes[disputed]
+}
+
+// replayNotingHashes brings a new state up to the old one, and fills in old.rebuiltHashes.
+func (l *Ledger) replayNotingHashes(s *db.Ledger, old *view) error {
+	for _, index := range slices.Sorted(maps.Keys(old.rebuiltHashes)) {
+		if index < s.Applied() || index > old.state.Applied() {
+			continue
+		}
+		if err := l.replayRebuilt(s, index); err != nil {
+			return err
+		}
+		at, hash, err := s.StateHash(l.derived.ctx)
+		if err != nil {
+			return err
+		}
+		if l.spoil != nil {
+			l.spoil(&hash)
+		}
+		old.rebuiltHashes[at.Index] = hash
+	}
+	return l.replayRebuilt(s, old.state.Applied())
+}
+
+// errQuarantined has no hashes, because limited readers get it too.
+var errQuarantined = fmt.Errorf("%w: %w; use another node", juno.ErrBusy, statecheck.ErrDiffers)
+
+// refusal returns the error for every request during a quarantine, or nil.
+func (c *stateCheck) refusal() error {
+	if c.quarantine.Load() != nil {
+		return errQuarantined
+	}
+	return nil
+}
+
+// annotate adds the quarantine to an engine's status.
+func (c *stateCheck) annotate(s cluster.Status) cluster.Status {
+	if cause := c.quarantine.Load(); cause != nil && s.Quarantine == "" {
+		s.Quarantine = (*cause).Error()
+	}
+	return s
+}
+
+// answerFunc is Options.Answer.
+type answerFunc = func(juno.Term, juno.Pos, []juno.Entry, []juno.Result)
+
+// withhold keeps the results of a contradicted state from being signed.
+func (c *stateCheck) withhold(answer answerFunc) answerFunc {
+	if answer == nil {
+		return nil
+	}
+	return func(term juno.Term, upto juno.Pos, entries []juno.Entry, results []juno.Result) {
+		if c.refusal() != nil {
+			entries, results = nil, nil
+		}
+		answer(term, upto, entries, results)
+	}
+}

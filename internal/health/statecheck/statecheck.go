@@ -1,0 +1,111 @@
+// Package statecheck compares a node's state hashes with those that the voters report
+// (docs/SPECIFICATION.md, H4).
+//
+// Hashes can be compared only at the same entry. An idle node takes a sample at its last entry. A
+// busy one takes it before the first entry of each period of ledger time, which is the same entry
+// on all nodes.
+//
+// The package is pure. Its caller takes the samples, sends the reports and acts on the verdict.
+package statecheck
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+)
+
+// samplesKept bounds the samples of each node, and so how far apart two nodes may be and still be
+// compared: five minutes under load.
+const samplesKept = 64
+
+// ErrDiffers is the error of a node whose state the voters contradict.
+var ErrDiffers = errors.New("the state of this node differs from the other nodes'")
+
+// Sample is a state hash with its position, such as 3f09… after entry 1200.
+type Sample struct {
+	Pos   juno.Pos
+	State juno.Hash
+}
+
+// BeginsPeriod reports whether the state before an entry is sampled, given the time of the entry
+// before it. A client's batch is never divided.
+func BeginsPeriod(before juno.Millis, e *juno.Entry, period juno.Millis) bool {
+	if e.Time == before || e.Time/period == before/period {
+		return false
+	}
+	return e.Type != juno.EntryCommand || !juno.IsBatched(e.Payload)
+}
+
+// Needed returns how many voters must agree to overrule a node. Where f is 0 that is still two, so
+// that one wrong voter of three does not stop the others. An only voter overrules its observers.
+func Needed(c *juno.EpochConfig) int { return min(max(c.Faulty()+1, 2), len(c.Voters)) }
+
+// Table holds the recent samples of all nodes, oldest first.
+type Table map[juno.NodeID][]Sample
+
+// Add records samples. Each replaces the node's earlier one of that entry, as after a rebuild.
+func (t Table) Add(node juno.NodeID, samples ...Sample) {
+	all := t[node]
+	for _, s := range samples {
+		all = slices.DeleteFunc(all, func(old Sample) bool { return old.Pos.Index == s.Pos.Index })
+		all = append(all, s)
+	}
+	t[node] = all[max(0, len(all)-samplesKept):]
+}
+
+// Report returns what a node tells the others.
+func (t Table) Report(node juno.NodeID) Report {
+	all := t[node]
+	return Report{node, slices.Clone(all[max(0, len(all)-samplesSent):])}
+}
+
+// Verdict is a sample beside the hash that enough other voters have there. For example, node3 has
+// 3f09… after entry 1200, where node1 and node2 have 77c1….
+type Verdict struct {
+	Own    Sample
+	Agreed juno.Hash
+	Voters []juno.NodeID // empty if a checkpoint has given the verdict
+}
+
+// Err returns nil if the hashes are equal, and otherwise an ErrDiffers.
+func (v *Verdict) Err() error {
+	if v.Own.State == v.Agreed {
+		return nil
+	}
+	where := "in the checkpoint"
+	if len(v.Voters) > 0 {
+		names := make([]string, len(v.Voters))
+		for i, id := range v.Voters {
+			names[i] = id.String()
+		}
+		where = "on " + strings.Join(names, ", ")
+	}
+	return fmt.Errorf("%w: after entry %d it is %s here, and %s %s", ErrDiffers, v.Own.Pos.Index,
+		v.Own.State.Short(), v.Agreed.Short(), where)
+}
+
+// Compare returns the verdict on the newest sample of a node that has one, or nil. If enough voters
+// confirm that sample and enough contradict it, it counts as contradicted.
+func (t Table) Compare(node juno.NodeID, c *juno.EpochConfig) *Verdict {
+	for _, own := range slices.Backward(t[node]) {
+		voters := make(map[juno.Hash][]juno.NodeID)
+		for _, m := range c.Voters {
+			at := slices.IndexFunc(t[m.ID], func(s Sample) bool { return s.Pos == own.Pos })
+			if at < 0 || m.ID == node {
+				continue
+			}
+			hash := t[m.ID][at].State
+			voters[hash] = append(voters[hash], m.ID)
+			if hash != own.State && len(voters[hash]) >= Needed(c) {
+				return &Verdict{own, hash, voters[hash]}
+			}
+		}
+		if len(voters[own.State]) >= Needed(c) {
+			return &Verdict{own, own.State, voters[own.State]}
+		}
+	}
+	return nil
+}
