@@ -30,6 +30,7 @@ type Server struct {
 	identity       atomic.Pointer[identity]
 	decoy          [sha256.Size]byte // makes salts for users that there are none of
 	rules          typed.Rules
+	draining       atomic.Bool
 
 	mu        sync.Mutex
 	listeners map[net.Listener]struct{}
@@ -158,7 +159,7 @@ const closesWithin = time.Second
 func (s *Server) enter(of *session) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.closing {
+	if s.closing || s.draining.Load() {
 		return errClosing
 	}
 	if !of.stillAdmitted() { // the logins were replaced during authentication

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net"
 	"sync"
+	"sync/atomic"
 
 	"github.com/jackc/pgx/v5/pgproto3"
 
@@ -48,6 +49,8 @@ type session struct {
 	portals    map[string]*portal
 	bytes      int  // of the texts in statements
 	skip       bool // what comes before the next Sync: something before it went wrong
+
+	busy atomic.Bool // a message has come since the last ReadyForQuery
 
 	mu      sync.Mutex
 	running context.CancelCauseFunc // of the statement that is executed; nil: none
@@ -129,6 +132,7 @@ func (s *session) ready() {
 	s.endImplicit()
 	s.endNumber()
 	s.in.idle = s.idleLimit()
+	s.busy.Store(false)
 	s.out.send(&pgproto3.ReadyForQuery{TxStatus: s.status()})
 }
 
@@ -140,7 +144,7 @@ func (s *session) serve() {
 		if waits && idle != nil {
 			idle(s.raw, true)
 		}
-		kind, body, err := s.in.next()
+		kind, body, err := s.nextMessage()
 		if waits && idle != nil {
 			idle(s.raw, false)
 		}

@@ -128,5 +128,5 @@ func runGateway(ctx context.Context, c cli.Console, b backend.Backend, o serve.O
 	}
 	ports.Announce(c.Out, "ledger "+b.Genesis().ID().Short())
 	service.Ready()
-	return errors.Join(ports.Wait(ctx), ports.Close())
+	return errors.Join(ports.Wait(ctx), ports.Shutdown())
 }

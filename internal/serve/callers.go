@@ -22,8 +22,9 @@ type Callers struct {
 	max, eachMax int
 	accessLog    *slog.Logger // nil: none
 
-	mu   sync.Mutex
-	open map[*connection]struct{}
+	mu       sync.Mutex
+	open     map[*connection]struct{}
+	accepted time.Time // of the newest connection
 }
 
 // Limit returns a listener with the limits that suit this process.
@@ -81,6 +82,7 @@ func (l *Callers) Accept() (net.Conn, error) {
 func (l *Callers) admit(c *connection) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	l.accepted = time.Now()
 	same := 0
 	var idle, idleSame *connection // for longest
 	for o := range l.open {

@@ -31,8 +31,10 @@ func (s *Server) startHTTP() (*port, error) {
 	}
 	listener := s.callers(socket)
 	handler := gateway.New(s.logged(backend.Gateway(s.backend)), s.gatewayOptions())
+	requests, cancelRequests := context.WithCancel(context.Background())
 	server := &http.Server{
-		Handler:           abortUnfinished(handler),
+		Handler:           abortUnfinished(s.drain.guard(handler)),
+		BaseContext:       func(net.Listener) context.Context { return requests },
 		ReadHeaderTimeout: 10 * time.Second, ReadTimeout: time.Minute,
 		IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 64 << 10, ConnState: listener.Note,
 		TLSConfig: s.access.tlsConfig(),
@@ -40,20 +42,27 @@ func (s *Server) startHTTP() (*port, error) {
 			return proxy.With(caller.WithConn(ctx, withoutTLS(conn)), s.options.Trust)
 		},
 	}
+	s.web = server
 	scheme, run := "http", server.Serve
 	if server.TLSConfig != nil {
 		scheme, run = "https", func(l net.Listener) error { return server.ServeTLS(l, "", "") }
 	}
 	go func() {
-		if err := run(listener); !errors.Is(err, http.ErrServerClosed) {
+		if err := run(listener); !s.closing.Load() {
 			s.failed <- fmt.Errorf("gateway: %w", err)
 		}
 	}()
 	return &port{listener, scheme + "://" + listener.Addr().String(), func() error {
 		defer listener.Close() // the server may not have begun to accept
-		ctx, cancel := context.WithTimeout(context.Background(), httpClosesWithin)
+		defer cancelRequests()
+		within := httpClosesWithin
+		if s.drain.ended.Load() { // a write that is cancelled still names its request number
+			cancelRequests()
+			within = lull
+		}
+		ctx, cancel := context.WithTimeout(context.Background(), within)
 		defer cancel()
-		if err := server.Shutdown(ctx); err != nil {
+		if err := server.Shutdown(ctx); err != nil && !errors.Is(err, net.ErrClosed) {
 			listener.abortAll(scheme == "https")
 			return server.Close()
 		}

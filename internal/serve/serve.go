@@ -7,6 +7,7 @@ import (
 	"io"
 	"log/slog"
 	"net"
+	"net/http"
 	"os"
 	"sync/atomic"
 
@@ -51,6 +52,7 @@ type Server struct {
 	traffic postgres.Traffic
 	failed  chan error // has room for an error of each port
 	closing atomic.Bool
+	drain   drain
 	unwatch func()
 
 	coordinator transaction.Coordinator // of the writes of both ports
@@ -58,6 +60,7 @@ type Server struct {
 	keyCheck    backend.KeyCheck // of signer
 
 	http, postgres *port // nil: not served
+	web            *http.Server
 }
 
 // port is a listener, and the server that accepts from it.

@@ -110,12 +110,17 @@ func (l loggedCluster) Reading(how gateway.Reading) gateway.Ledger {
 func (s *Server) write(
 	ctx context.Context, client string, submit func(context.Context) ([]juno.Outcome, error),
 ) (outcomes []juno.Outcome, err error) {
+	s.drain.writes.Add(1)
+	defer s.drain.endWrite()
 	who := caller.From(ctx)
 	if limit := s.options.WriteTimeout; limit > 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = backend.WithWriteTimeout(ctx, limit)
 		defer cancel()
 		err = backend.AwaitWritable(ctx, s.backend)
+	}
+	if s.drain.ended.Load() {
+		err = errStopping
 	}
 	if err == nil {
 		err = who.BeginWrite()

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"sync"
 
 	"juno/embedded"
 	"juno/internal/cli"
@@ -60,7 +61,8 @@ func (n Node) Setup(set *flag.FlagSet) cli.Action {
 
 // serveNode runs the socket and the ports of a node, until ctx ends, or the node or a port fails.
 func serveNode(ctx context.Context, s *server.Server, o serve.Options, out io.Writer) error {
-	defer Share(o.Log, s.Ledger)()
+	unshare := sync.OnceFunc(Share(o.Log, s.Ledger))
+	defer unshare()
 	node := backend.NewNode(backend.Options{Version: o.Version}, s.Ledger, s.Report)
 	defer node.Disconnect()
 	fmt.Fprintf(out, "%s of ledger %s listens on %s\n", node.NodeID(), node.Genesis().ID().Short(),
@@ -69,7 +71,10 @@ func serveNode(ctx context.Context, s *server.Server, o serve.Options, out io.Wr
 	if err != nil {
 		return err
 	}
-	defer func() { _ = ports.Close() }() // what was asked is answered, or asked again elsewhere
+	defer func() {
+		go unshare()         // the socket drains beside the ports
+		_ = ports.Shutdown() // what was asked is answered, or asked again elsewhere
+	}()
 	ports.Announce(out, node.NodeID().String())
 
 	Ready()

@@ -1,0 +1,120 @@
+package serve
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"juno"
+	"juno/internal/serve/backend"
+	"juno/internal/sys/inside"
+)
+
+const (
+	// drainPoll is the time between two looks at the connections.
+	drainPoll = 10 * time.Millisecond
+	// lull is how long a client that has just connected, or got an answer, may take to send its
+	// request. If its connection were closed then, it could not tell that nothing was executed.
+	lull = 100 * time.Millisecond
+	// lullWithin bounds the wait for a lull, because clients may retry without a pause.
+	lullWithin = time.Second
+)
+
+var errStopping = fmt.Errorf("nothing was sent: the server is stopping: %w", juno.ErrBusy)
+
+// drain is the state of a planned stop.
+type drain struct {
+	begun, ended atomic.Bool
+	writes       atomic.Int64 // that are under way, on all ports
+	wrote        atomic.Bool  // one has ended since the last look
+}
+
+func (d *drain) endWrite() {
+	d.wrote.Store(true)
+	d.writes.Add(-1)
+}
+
+// Shutdown is Close for a planned stop. The ports accept nothing new, and writes get their answers
+// for up to backend.DrainWithin. Reads have httpClosesWithin after the last write.
+func (s *Server) Shutdown() error {
+	began := time.Now()
+	s.closing.Store(true)
+	s.drain.begun.Store(true)
+	if s.postgres != nil {
+		_ = s.postgres.listener.Close() // Close reports what fails
+		s.access.postgres.InternalDrain(inside.Key{})
+	}
+	if s.http != nil {
+		for s.http.listener.expectsRequest() && time.Since(began) < lullWithin {
+			<-time.After(drainPoll)
+		}
+		_ = s.http.listener.Close()
+		s.web.SetKeepAlivesEnabled(false) // which closes the idle connections
+	}
+	for wrote := began; s.http.inUse() || s.postgres.inUse(); <-time.After(drainPoll) {
+		if s.drain.writes.Load() > 0 || s.drain.wrote.Swap(false) {
+			wrote = time.Now()
+		}
+		if time.Since(wrote) >= httpClosesWithin || time.Since(began) >= backend.DrainWithin {
+			break
+		}
+	}
+	s.drain.ended.Store(true)
+	return s.Close()
+}
+
+// inUse reports whether a port, which may be nil, has connections.
+func (p *port) inUse() bool {
+	if p == nil {
+		return false
+	}
+	p.listener.mu.Lock()
+	defer p.listener.mu.Unlock()
+	return len(p.listener.open) > 0
+}
+
+// expectsRequest reports whether a connection was accepted or has become idle within the lull.
+func (l *Callers) expectsRequest() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for c := range l.open {
+		if time.Since(c.idle) < lull {
+			return true
+		}
+	}
+	return time.Since(l.accepted) < lull
+}
+
+// guard refuses the HTTP requests that come during a drain. It counts a write from its first byte,
+// because it may read the ledger for long before it submits a command.
+func (d *drain) guard(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if d.begun.Load() && r.URL.Path != "/livez" {
+			refuseStopping(w, r)
+			return
+		}
+		if r.Method != http.MethodGet && !strings.HasPrefix(r.URL.Path, "/v1/query") {
+			d.writes.Add(1)
+			defer d.endWrite()
+		}
+		next.ServeHTTP(w, r)
+	})
+}
+
+func refuseStopping(w http.ResponseWriter, r *http.Request) {
+	kind := "application/problem+json"
+	body := `{"status":503,"title":"The server is stopping","hint":"Nothing was sent."}`
+	if r.URL.Path == "/readyz" {
+		kind, body = "application/json", `{"ready":false,"reasons":["the server is stopping"]}`
+	}
+	_, _ = io.Copy(io.Discard, r.Body) // unread data would make the close a reset
+	w.Header().Set("Content-Type", kind)
+	w.Header().Set("Cache-Control", "no-store")
+	w.Header().Set("Retry-After", "1")
+	w.Header().Set("Connection", "close")
+	w.WriteHeader(http.StatusServiceUnavailable)
+	fmt.Fprintln(w, body)
+}
