@@ -7,7 +7,6 @@ import (
 	"io"
 	"io/fs"
 	"net/http"
-	"os"
 	"path"
 	"strings"
 	"sync/atomic"
@@ -135,73 +134,38 @@ func (b *bucket) put(
 }
 
 // CreateNew implements Store. Servers compare names for objects that come in one piece, so the
-// bytes are kept in a temporary file until they are all there. One piece has at most 5 GB.
+// bytes are kept until they are all there. One piece has at most 5 GB.
 func (b *bucket) CreateNew(ctx context.Context, name string) (Writer, error) {
 	if err := checkName(name); err != nil {
 		return nil, err
 	}
-	f, err := newCopy()
-	if err != nil {
-		return nil, err
-	}
-	put := func(size int64) error { return b.putNew(ctx, name, f, size) }
-	return &newObject{File: f, put: put}, nil
+	w := &newObject{}
+	w.put = func() error { return b.putNew(ctx, name, &w.spool, w.size) }
+	return w, nil
 }
 
 // newObject keeps the bytes of an object until Commit.
 type newObject struct {
-	*os.File
-	put   func(size int64) error
-	ended bool
+	spool
+	put func() error
 }
 
 // Commit implements Writer.
 func (w *newObject) Commit() error {
-	size, err := w.Seek(0, io.SeekCurrent)
-	if err == nil {
-		err = w.put(size)
-	}
-	w.Abort()
-	return err
+	defer w.Abort()
+	return w.put()
 }
 
 // Abort implements Writer.
-func (w *newObject) Abort() {
-	if !w.ended {
-		w.ended = true
-		_ = removeCopy(w.File)
-	}
-}
-
-// newCopy makes a temporary file for the bytes of an object. Its name is gone at once, so that a
-// process that is killed leaves nothing; where the system forbids that, removeCopy removes it.
-func newCopy() (*os.File, error) {
-	f, err := os.CreateTemp("", "juno-object-*")
-	if err == nil {
-		_ = os.Remove(f.Name())
-	}
-	return f, err
-}
-
-func removeCopy(f *os.File) error {
-	err := f.Close()
-	if gone := os.Remove(f.Name()); gone != nil && !errors.Is(gone, fs.ErrNotExist) {
-		return errors.Join(err, gone)
-	}
-	return err
-}
+func (w *newObject) Abort() { _ = w.Close() }
 
 // Open implements Store.
 func (b *bucket) Open(ctx context.Context, name string, bytesMax int64) (Reader, error) {
 	if err := checkName(name); err != nil {
 		return nil, err
 	}
-	copied, err := newCopy()
-	if err != nil {
-		return nil, err
-	}
-	r := &objectReader{copied}
-	size, err := b.download(ctx, name, copied, bytesMax)
+	r := &spool{}
+	size, err := b.download(ctx, name, r, bytesMax)
 	if err == nil {
 		err = checkSize(name, size, bytesMax)
 	}
@@ -244,18 +208,3 @@ func (w *objectWriter) Abort() {
 		<-w.done
 	}
 }
-
-// objectReader is a copy of an object in a temporary file.
-type objectReader struct{ *os.File }
-
-// Size implements Reader.
-func (r *objectReader) Size() (int64, error) {
-	info, err := r.Stat()
-	if err != nil {
-		return 0, err
-	}
-	return info.Size(), nil
-}
-
-// Close implements Reader.
-func (r *objectReader) Close() error { return removeCopy(r.File) }

@@ -7,7 +7,6 @@ import (
 	"io"
 	"io/fs"
 	"net/http"
-	"os"
 	"path"
 	"time"
 
@@ -78,7 +77,7 @@ func (b *bucket) absent(ctx context.Context, name string) error {
 
 // download is the state of one object's transfer to a file.
 type download struct {
-	to       *os.File
+	to       *spool
 	bytesMax int64
 	size     int64  // bytes in the file
 	etag     string // of the version that they belong to
@@ -86,7 +85,7 @@ type download struct {
 
 // download copies an object, or bytesMax+1 bytes of it, to a file and returns their number.
 func (b *bucket) download(
-	ctx context.Context, name string, to *os.File, bytesMax int64,
+	ctx context.Context, name string, to *spool, bytesMax int64,
 ) (int64, error) {
 	d := download{to: to, bytesMax: bytesMax}
 	tries, furthest := 0, int64(0)
@@ -126,10 +125,8 @@ func (d *download) resume(ctx context.Context, b *bucket, name string) (again bo
 		return true, errors.New("the object changed while it was read")
 	}
 	d.size, d.etag = start, info.ETag
-	if err := d.to.Truncate(start); err != nil {
-		return false, err
-	}
-	n, err := io.Copy(io.NewOffsetWriter(d.to, start), io.LimitReader(from, d.bytesMax-start+1))
+	d.to.size = start
+	n, err := io.Copy(d.to, io.LimitReader(from, d.bytesMax-start+1))
 	d.size += n
 	return err != nil && !errors.As(err, new(*fs.PathError)), err // a full disk is final
 }

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"sync"
 
+	"juno/internal/storage/storefault"
 	"juno/vfs"
 )
 
@@ -63,8 +64,12 @@ func (l *dirLock) leave() {
 // String implements Store.
 func (d *directory) String() string { return d.path }
 
-func (d *directory) file(name string) (string, error) {
-	return filepath.Join(d.path, filepath.FromSlash(name)), checkName(name)
+// file returns the path of a name, for a call that is about to use it.
+func (d *directory) file(call, name string) (string, error) {
+	if err := checkName(name); err != nil {
+		return "", err
+	}
+	return filepath.Join(d.path, filepath.FromSlash(name)), storefault.Before(d.path, call, name)
 }
 
 // Create implements Store.
@@ -79,7 +84,7 @@ func (d *directory) CreateNew(_ context.Context, name string) (Writer, error) {
 
 // create begins a file. The bytes are in .NAME.part until they are all there.
 func (d *directory) create(name string, fresh bool) (_ Writer, err error) {
-	path, err := d.file(name)
+	path, err := d.file("create", name)
 	if err != nil {
 		return nil, err
 	}
@@ -113,7 +118,7 @@ func (d *directory) create(name string, fresh bool) (_ Writer, err error) {
 
 // Open implements Store.
 func (d *directory) Open(_ context.Context, name string, bytesMax int64) (Reader, error) {
-	path, err := d.file(name)
+	path, err := d.file("open", name)
 	if err != nil {
 		return nil, err
 	}
@@ -130,7 +135,7 @@ func (d *directory) Open(_ context.Context, name string, bytesMax int64) (Reader
 
 // Remove implements Store.
 func (d *directory) Remove(_ context.Context, name string) error {
-	path, err := d.file(name)
+	path, err := d.file("remove", name)
 	if err != nil {
 		return err
 	}

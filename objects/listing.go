@@ -4,13 +4,18 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"io"
 	"io/fs"
+	"os"
 	"path"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/minio/minio-go/v7"
+
+	"juno/internal/storage/storefault"
+	"juno/vfs"
 )
 
 // List implements Store.
@@ -71,6 +76,9 @@ func (b *bucket) Scan(ctx context.Context, folder, after string, visit func(stri
 
 // Scan is that of a bucket.
 func (d *directory) Scan(ctx context.Context, folder, after string, visit func(string) bool) error {
+	if err := storefault.Before(d.path, "list", after); err != nil {
+		return err
+	}
 	err := d.walk(ctx, folder, after, visit)
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.SkipAll) {
 		return ctx.Err()
@@ -79,14 +87,10 @@ func (d *directory) Scan(ctx context.Context, folder, after string, visit func(s
 }
 
 func (d *directory) walk(ctx context.Context, dir, after string, visit func(string) bool) error {
-	names, err := d.fsys.List(filepath.Join(d.path, filepath.FromSlash(dir)))
-	slices.Sort(names)
+	names, err := d.namesAfter(ctx, dir, after)
 	for _, name := range names {
 		temporary := strings.HasPrefix(name, partPrefix) && strings.HasSuffix(name, partSuffix)
 		name = path.Join(dir, name)
-		if below := name + "/"; below < after && !strings.HasPrefix(after, below) {
-			continue // everything below it sorts before after, too
-		}
 		info, err := d.fsys.Stat(filepath.Join(d.path, filepath.FromSlash(name)))
 		if err == nil && info.IsDir {
 			err = d.walk(ctx, name, after, visit)
@@ -98,4 +102,41 @@ func (d *directory) walk(ctx context.Context, dir, after string, visit func(stri
 		}
 	}
 	return err
+}
+
+// namesAfter returns the sorted names in a folder that sort after a name, or may lead to such. A
+// file system lists in no order, so it reads all names, but keeps and sorts only those.
+func (d *directory) namesAfter(ctx context.Context, dir, after string) (all []string, err error) {
+	first := ""
+	if rest, inside := strings.CutPrefix(after, dir+"/"); inside {
+		first = rest
+	} else if dir == "" {
+		first = after
+	}
+	earlier := func(name string) bool { // and so is everything below it
+		rest, leads := strings.CutPrefix(first, name)
+		return name < first && (!leads || rest[0] > '/')
+	}
+	folder := filepath.Join(d.path, filepath.FromSlash(dir))
+	if _, isOS := d.fsys.(vfs.OS); !isOS {
+		all, err = d.fsys.List(folder)
+		return slices.Sorted(slices.Values(slices.DeleteFunc(all, earlier))), err
+	}
+	f, err := os.Open(folder + string(filepath.Separator)) // which does not wait for a pipe
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	for ctx.Err() == nil {
+		const batchNames = 4096
+		names, err := f.Readdirnames(batchNames)
+		if errors.Is(err, io.EOF) {
+			break
+		} else if err != nil {
+			return nil, err
+		}
+		all = append(all, slices.DeleteFunc(names, earlier)...)
+	}
+	slices.Sort(all)
+	return all, ctx.Err()
 }

@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/objects"
+	"juno/vfs"
 )
 
 // Listing is the objects that an archive has of one ledger, from some entry on.
@@ -116,6 +117,19 @@ func scan(
 	}
 	slices.Values(names)(filtered)
 	return err
+}
+
+// AnswerWithin is how long a bucket has for a page of a listing.
+const AnswerWithin = 5 * time.Second
+
+// Open opens an archive that must not hold up a start for long. A folder has no time limit: its
+// system calls cannot be cancelled, so a limit would only discard the answer of a busy machine.
+func Open(address string) (objects.Store, error) {
+	store, err := objects.Open(address, vfs.OS{})
+	if err != nil || !IsBucket(address) {
+		return store, err
+	}
+	return Impatient{Store: store, Within: AnswerWithin}, nil
 }
 
 // Impatient is a store whose listings fail once a page takes longer than Within. A limit for the

@@ -7,6 +7,7 @@ package archivefile
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 
@@ -61,4 +62,14 @@ func Absolute(address string) string {
 		return full
 	}
 	return address
+}
+
+// Same reports whether two addresses name one folder, or the same prefix of a bucket.
+func Same(a, b string) bool {
+	if a == "" || b == "" || filepath.Clean(Absolute(a)) == filepath.Clean(Absolute(b)) {
+		return a != "" && b != ""
+	}
+	first, errFirst := os.Stat(a)
+	second, errSecond := os.Stat(b)
+	return errFirst == nil && errSecond == nil && os.SameFile(first, second)
 }

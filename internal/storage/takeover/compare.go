@@ -21,9 +21,7 @@ import (
 )
 
 const (
-	// answerWithin is how long an archive has for a page of a listing, or for a file.
-	answerWithin = 5 * time.Second
-	// proveWithin is that time for a file if the archive claims later entries than the log has.
+	// proveWithin is how long a bucket has for a file if it claims later entries than the log has.
 	proveWithin = time.Minute
 	// triesMax bounds the damaged or forged files that one search reads.
 	triesMax = 8
@@ -48,11 +46,6 @@ type search struct {
 	silent      bool // a file has timed out
 }
 
-func openArchive(address string) (objects.Store, error) {
-	store, err := objects.Open(address, vfs.OS{})
-	return archivefile.Impatient{Store: store, Within: answerWithin}, err
-}
-
 // compare lists the archive backwards from the end of the log, so its work does not grow with age.
 func (g *Guard) compare(ctx context.Context, address string, thorough bool) *Comparison {
 	if address == "" {
@@ -67,7 +60,7 @@ func (g *Guard) compare(ctx context.Context, address string, thorough bool) *Com
 		s.agreed = g.readAgreed()
 	}
 	s.start, c.Tip = g.Committed()
-	if s.store, c.Err = openArchive(address); c.Err != nil {
+	if s.store, c.Err = archivefile.Open(address); c.Err != nil {
 		return c
 	}
 	name, _, _ := strings.Cut(strings.TrimPrefix(s.agreed, c.archive+"/"), " ")

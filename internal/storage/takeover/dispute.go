@@ -21,7 +21,7 @@ func (g *Guard) Dispute(ctx context.Context, address string) error {
 	if !taken || c.fenced() || w.Resumed || slices.Contains(c.own, w) {
 		return fork
 	}
-	store, err := openArchive(address)
+	store, err := archivefile.Open(address)
 	if err == nil {
 		name := w.DisputeName(g.Ledger)
 		err = archivefile.Mark(ctx, store, name, name)

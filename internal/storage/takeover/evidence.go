@@ -43,12 +43,15 @@ func (e *evidence) firstDifference(g *Guard, start, tip juno.Index) (_ juno.Inde
 // read returns what a file proves: all its hashes if its entries lead from the log to its
 // certificate, and otherwise only the hash in that certificate.
 func (s *search) read(ctx context.Context, p archivefile.Part) (*evidence, error) {
-	within := answerWithin
+	within := archivefile.AnswerWithin
 	if s.Claimed > s.Tip {
 		within = proveWithin
 	}
-	ctx, cancel := context.WithTimeout(ctx, within)
-	defer cancel()
+	if archivefile.IsBucket(s.archive) { // see archivefile.Open
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, within)
+		defer cancel()
+	}
 	members, err := s.guard.Members()
 	e := &evidence{}
 	t := relay.Trace(e.add)

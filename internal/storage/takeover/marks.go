@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/recovery"
+	"juno/internal/storage/archivefile"
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/lineage"
 	"juno/vfs"
@@ -48,7 +49,7 @@ func hasLeft(path, archive string) bool {
 		return false
 	}
 	settings, err := dir.Settings(os.LookupEnv)
-	return err == nil && location(settings.Archive) != archive
+	return err == nil && !archivefile.Same(location(settings.Archive), archive)
 }
 
 // InheritMarks gives a copy the fence of a directory that it is made from. It also gets the

@@ -52,15 +52,15 @@ func New() (*Dir, error) {
 	return &Dir{Path: path, lock: lock}, nil
 }
 
-// NewOrName is New for a caller that can do without files. If TMPDIR is full or missing, it returns
+// NewOrName is New for a caller that can do without files. If TMPDIR cannot be used, it returns
 // an unused name in the place of a directory.
-func NewOrName() (*Dir, error) {
+func NewOrName() *Dir {
 	d, err := New()
-	if errors.Is(err, vfs.ErrNoSpace) || errors.Is(err, fs.ErrNotExist) {
+	if err != nil {
 		path := filepath.Join(os.TempDir(), prefix+rand.Text())
-		return &Dir{Path: path, lock: io.NopCloser(nil)}, nil
+		return &Dir{Path: path, lock: io.NopCloser(nil)}
 	}
-	return d, err
+	return d
 }
 
 // removeAbandoned removes a directory that nobody uses. After an error the next process tries it.
