@@ -46,9 +46,7 @@ func (h *holding) replaceCold(ctx context.Context, after juno.Index) (err error)
 	if !h.archiver || after < h.Ledger.Dropped() || h.reader.check(&listed[len(listed)-1]) != nil {
 		return h.cold
 	}
-	for after < h.end && err == nil {
-		after, err = h.writeNext(ctx, after, h.end)
-	}
+	err = h.writeAll(ctx, after, h.end)
 	h.listing.from = 0 // the new parts may begin before those that a round lists
 	return err
 }

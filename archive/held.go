@@ -32,13 +32,22 @@ func Held(ctx context.Context, o *Options) (after juno.Index, to juno.Pos, err e
 		o.held = map[string]time.Time{}
 	}
 	after = o.Ledger.Dropped()
+	if o.tracker != nil {
+		h.reader.survey, h.reader.dropped = h.survey, after
+	}
 	last, err := h.last()
+	if err == nil && o.listing.gap == 1 && h.cold == nil && last == after && last < o.updated {
+		last, err = h.fillBeforeSnapshot(ctx)
+	}
 	if err == nil && last < h.end && h.cold != nil {
 		if err = h.replaceCold(ctx, last); err == nil {
 			last, err = h.last()
 		}
 	}
 	if err != nil || last <= after {
+		return after, to, err
+	}
+	if err := o.track(after, last); err != nil {
 		return after, to, err
 	}
 	to, err = o.Ledger.Position(last)
@@ -52,15 +61,22 @@ type holding struct {
 	reader *reader
 	end    juno.Index // what comes after it the ledger cannot prove yet
 
-	confirmed juno.Index // see readBack
-	cold      error      // of a cold part with entries after that
+	confirmed   juno.Index // see readBack
+	damagedPast bool       // a part that begins before the log has failed its check
+	cold        error      // of a cold part with entries after that
 }
 
 // last returns the entry up to which the parts pass check.
 func (h *holding) last() (juno.Index, error) {
 	l := &h.listing
 	l.from = min(l.from, max(l.held, h.Ledger.Dropped())+1)
-	parts, _, err := h.reader.sound(true, h.check)
+	parts, _, err := h.reader.sound(true, func(all []Part, i int, alone bool) error {
+		err := h.check(all, i, alone)
+		if err != nil && !all[i].State && all[i].From <= h.Ledger.Dropped() {
+			h.damagedPast = true
+		}
+		return err
+	})
 	if err != nil || len(parts) == 0 {
 		return 0, err
 	}

@@ -25,6 +25,8 @@ type listing struct {
 	listed    time.Time  // when everything was last listed
 	from, end juno.Index // the parts with these entries are expected; from 0: all are listed
 	held      juno.Index // up to which Held has read back since everything was listed
+	gap       juno.Index // the first entry that the last listing has bridged, or 0
+	headless  bool       // no part of that listing begins with entry 1
 	newest    int        // tests lower listedParts
 }
 
@@ -63,14 +65,39 @@ func (r *reader) sound(short bool, check partCheck) (parts, all []Part, _ error)
 	for _, p := range found.Parts {
 		l.all = append(l.all, Part(p))
 	}
-	if parts, all, err = choose(slices.Clone(l.all), short, check); len(parts) == 0 {
+	if parts, all, err = choose(slices.Clone(l.all), short, check); err != nil {
+		return nil, nil, err
+	}
+	l.gap, l.headless = 0, !found.Has(1)
+	if !abridged && r.survey != nil {
+		var reached bool
+		reached, err = r.survey(r.ctx, found, r.dropped)
+		if err == nil && reached && endOf(parts) < r.dropped {
+			l.gap, l.all = endOf(parts)+1, bridge(all, r.dropped)
+			parts, all, err = choose(slices.Clone(l.all), short, check)
+		}
+	}
+	if err != nil || len(parts) == 0 {
 		return nil, all, err
 	}
-	end := parts[len(parts)-1].To - 1
+	end := endOf(parts)
 	if abridged && end < max(found.Last(), l.end) {
 		return r.sound(short, check)
 	}
 	l.end, l.from = end, parts[max(0, len(parts)-cmp.Or(l.newest, listedParts))].From
 	l.from = max(l.from, found.Parts[0].From)
+	if l.gap > 0 {
+		l.from = max(l.from, parts[0].To)
+	} else if end < r.dropped { // another node may soon archive the entries in between
+		l.from = 0
+	}
 	return parts, all, nil
+}
+
+// endOf returns the last entry of a chain; 0 if it is empty.
+func endOf(chain []Part) juno.Index {
+	if len(chain) == 0 {
+		return 0
+	}
+	return chain[len(chain)-1].To - 1
 }

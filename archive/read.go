@@ -112,6 +112,11 @@ func (r *reader) gap(chain, all []Part) error {
 	if len(chain) > 0 {
 		end = chain[len(chain)-1].To
 	}
+	// A part with a state goes last, because the others tell which entries are missing.
+	state := func(p Part) bool { return p.State }
+	if i := slices.IndexFunc(all, state); i >= 0 {
+		all = append(slices.DeleteFunc(slices.Clone(all), state), all[i:]...)
+	}
 	for i := range all {
 		p := &all[i]
 		if p.To <= end {
@@ -148,6 +153,9 @@ type reader struct {
 	read    map[string]juno.Pos
 	listing *listing
 	after   juno.Pos // the last entry that the receiver has already
+	// survey, unless nil, is Options.survey, for a ledger that has dropped the entries up to one.
+	survey  func(context.Context, *archivefile.Listing, juno.Index) (reached bool, _ error)
+	dropped juno.Index
 }
 
 // skips reports whether a part ends before the history of the receiver does.

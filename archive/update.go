@@ -10,6 +10,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/storage/archivefile"
+	"juno/internal/storage/coverage"
 	"juno/internal/storage/halt"
 	"juno/objects"
 )
@@ -49,6 +50,9 @@ type Options struct {
 	lastHeld datadir.Archived // the last result of Held
 	archiver bool             // Update was called, so Held may write too
 
+	updated juno.Index        // the result of the last Update; 0 if that has failed
+	tracker *coverage.Tracker // may be nil
+
 	recordedHalt halt.State
 
 	listing listing
@@ -65,7 +69,7 @@ var ErrAhead = errors.New("archive is ahead")
 // Update archives what the ledger has and the archive has not, and returns the last entry that is
 // archived. Whoever calls it again and again does so with the same options.
 func Update(ctx context.Context, o *Options) (last juno.Index, err error) {
-	o.fitting, o.archiver = 0, true
+	o.fitting, o.archiver, o.updated = 0, true, 0
 	at, err := o.archived(ctx)
 	if err != nil {
 		return 0, err
@@ -93,6 +97,10 @@ func Update(ctx context.Context, o *Options) (last juno.Index, err error) {
 			o.Progress(int(last-begun), int(certified-begun))
 		}
 	}
+	o.updated = last
+	if o.listing.gap > 0 {
+		return last, o.afterGap(ctx, certified)
+	}
 	return last, nil
 }
 
@@ -108,6 +116,7 @@ func (o *Options) reader(ctx context.Context) *reader {
 // gives no hash.
 func (o *Options) archived(ctx context.Context) (juno.Pos, error) {
 	r := o.reader(ctx)
+	r.survey, r.dropped = o.survey, o.Ledger.Dropped()
 	parts, _, err := r.sound(true, func(all []Part, i int, _ bool) error {
 		if i < len(all)-1 {
 			return nil // taken at its word

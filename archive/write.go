@@ -153,10 +153,13 @@ func (o *Options) write(ctx context.Context, after, to juno.Index, long bool) er
 		return fmt.Errorf("%s was not written, because it cannot be read back: %s", p.Name,
 			errRead.Error())
 	}
-	if err := w.Commit(); !errors.Is(err, fs.ErrExist) {
+	if err = w.Commit(); errors.Is(err, fs.ErrExist) {
+		err = o.existing(ctx, &p)
+	}
+	if err != nil || p.State {
 		return err
 	}
-	return o.existing(ctx, &p)
+	return o.track(after, to)
 }
 
 // existing checks a part that another process may have written.

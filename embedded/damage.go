@@ -74,6 +74,9 @@ func (l *Ledger) storageReport() (s juno.StorageReport) {
 	if problem := l.guard.Problem(); problem != "" {
 		open = append(open, problem)
 	}
+	if problem := l.coverage.Loss(); problem != "" {
+		open = append(open, problem)
+	}
 	r := &l.damage
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -7,6 +7,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/db/state"
+	"juno/internal/storage/coverage"
 	"juno/internal/storage/takeover"
 	"juno/internal/sys/inside"
 )
@@ -22,6 +23,9 @@ func (i internals) Node() Node { return i.l.node }
 
 // Guard returns the guard that decides whether the ledger may write.
 func (i internals) Guard() *takeover.Guard { return i.l.guard }
+
+// Coverage returns what knows whether the log and the archive have every entry.
+func (i internals) Coverage() *coverage.Tracker { return i.l.coverage }
 
 // Follow brings a reader up to a position that the directory's node has executed. The log may have
 // no certificate of it yet (N9c).

@@ -20,6 +20,7 @@ import (
 	"juno/db/sql"
 	"juno/internal/recovery/logswap"
 	"juno/internal/recovery/repair"
+	"juno/internal/storage/coverage"
 	"juno/internal/storage/executor"
 	"juno/internal/storage/scrub"
 	"juno/internal/storage/takeover"
@@ -105,6 +106,7 @@ type Ledger struct {
 	log          *clusterLog
 	archive      *tier.Tier // nil without the setting
 	guard        *takeover.Guard
+	coverage     *coverage.Tracker
 	witnessed    *witness.Ledger
 	// view is the computed state and what asks it. One that was fetched from others replaces it.
 	view atomic.Pointer[view]
@@ -314,7 +316,7 @@ func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 	if l.settings, err = dir.Settings(o.Lookup); err != nil {
 		return nil, err
 	}
-	l.guard = l.newGuard()
+	l.guard, l.coverage = l.newGuard(), l.newTracker()
 	l.repairer = l.newRepairer()
 	if err := budget.Confine(l.settings.MemoryBytes); err != nil {
 		return nil, err

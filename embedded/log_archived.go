@@ -92,6 +92,7 @@ func (r *readBack) note(ctx context.Context) error {
 			return err
 		}
 		r.options.Ledger, r.options.ID, r.options.To = r, r.cluster, store
+		r.options.InternalTrack(inside.Key{}, r.coverage)
 		r.options.InternalResume(inside.Key{}, r.log.archived(), time.Now())
 	}
 	after, to, err := archive.Held(ctx, &r.options)

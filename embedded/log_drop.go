@@ -65,6 +65,9 @@ func (l *clusterLog) deletable(needless juno.Index) juno.Index {
 	case datadir.KeepAll:
 		return 0
 	case datadir.KeepUnarchived:
+		if l.readBack.coverage.Last().Distrusted() {
+			return 0
+		}
 		return min(needless, l.archived())
 	}
 	return needless

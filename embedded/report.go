@@ -97,7 +97,7 @@ func (l *Ledger) historyReport() juno.HistoryReport {
 	h := juno.HistoryReport{
 		LogFrom: l.Dropped() + 1, From: l.FirstEntry(), LogKept: string(l.settings.LogKept),
 		Archive:        salvage.NameOf(archivefile.Absolute(l.settings.Archive)),
-		ArchiveProblem: l.guard.Last().Unreadable(),
+		ArchiveProblem: cmp.Or(l.guard.Last().Unreadable(), l.coverage.Doubt()),
 	}
 	if l.isInterim(l.db()) {
 		h.Rebuild = fmt.Sprintf("at entry %d of %d", l.backfill.reached.Load(), l.Head().Index)

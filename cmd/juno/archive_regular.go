@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
-	"path"
 	"path/filepath"
 	"slices"
 
@@ -122,12 +121,4 @@ func (d *destination) objection(to string) string {
 		dropsNothing, d.address, filepath.Join(d.dir.Path, "juno.conf"))
 }
 
-// is reports whether an address names the same directory, or the same prefix of a bucket.
-func (d *destination) is(address string) bool {
-	first, errFirst := os.Stat(address)
-	second, errSecond := os.Stat(d.address)
-	if errFirst == nil && errSecond == nil {
-		return os.SameFile(first, second)
-	}
-	return address != "" && path.Clean(archivefile.Absolute(address)) == path.Clean(d.address)
-}
+func (d *destination) is(address string) bool { return archivefile.Same(address, d.address) }

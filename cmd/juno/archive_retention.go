@@ -2,11 +2,62 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"juno/archive"
 	"juno/datadir"
+	"juno/internal/storage/coverage"
+	"juno/internal/sys/inside"
+	"juno/vfs"
 )
+
+// checkRegular reports whether the destination is the regular archive, and tracks it if so.
+func (a *archiver) checkRegular() bool {
+	objection := a.to.objection(a.o.To.String())
+	if objection != "" && !a.warned {
+		a.warned = true
+		warnTo(a.c)(objection)
+	}
+	if objection == "" && a.tracker == nil {
+		a.tracker = &coverage.Tracker{
+			FS: vfs.OS{}, Dir: a.to.dir, Archive: a.to.address, LogKept: a.to.settings.LogKept,
+			Stores: func() bool { return true }, Warn: warnTo(a.c),
+		}
+		a.o.InternalTrack(inside.Key{}, a.tracker)
+	}
+	return objection == ""
+}
+
+// conclude returns the outcome of a round whose update has ended with an error, or nil.
+func (a *archiver) conclude(ctx context.Context, regular bool, err error) error {
+	if a.accept && regular && (err == nil || errors.Is(err, archive.ErrAhead)) {
+		if lost, err := a.tracker.Accept(ctx, a.o.To, a.o.Ledger.Dropped()); err != nil {
+			return err
+		} else if len(lost) > 0 {
+			fmt.Fprintf(a.c.Out, "%s are given up\n", lost)
+		}
+	}
+	if a.to.drops() {
+		noted := a.readBack(ctx, regular)
+		if noted == nil && errors.Is(err, archive.ErrAhead) {
+			err = nil // another node archives there, too, and all that is here was read back
+		}
+		err = errors.Join(err, noted)
+	}
+	if !regular {
+		return err
+	}
+	doubt := a.tracker.Doubt()
+	if doubt != "" && doubt != a.doubt {
+		warnTo(a.c)(doubt)
+	}
+	a.doubt = doubt
+	if loss := a.tracker.Loss(); loss != "" {
+		return errors.Join(err, errors.New(loss))
+	}
+	return err
+}
 
 // readBack reads back what was archived. The regular archive lets the node drop those entries.
 func (a *archiver) readBack(ctx context.Context, regular bool) error {
@@ -15,7 +66,7 @@ func (a *archiver) readBack(ctx context.Context, regular bool) error {
 	if err != nil {
 		return err
 	}
-	if regular {
+	if regular && !a.tracker.Last().Distrusted() {
 		if err := a.permit(datadir.Archived{After: after, To: to}); err != nil {
 			return err
 		}

@@ -1,12 +1,15 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"os"
 
 	"juno/datadir"
 	"juno/internal/cli"
 	"juno/internal/keys/inventory"
+	"juno/internal/storage/coverage"
 	"juno/internal/storage/takeover"
 	"juno/vfs"
 )
@@ -46,9 +49,18 @@ func backup(ctx context.Context, c cli.Console, words []string) error {
 	return nil
 }
 
-// warnOutdated says so if a directory is retired or fenced.
+// warnOutdated says so if a directory is retired or fenced, or knows that history is lost.
 func warnOutdated(c cli.Console, path string) {
 	if text := takeover.Outdated(vfs.OS{}, path); text != "" {
+		warnTo(c)(text)
+	}
+	dir, err := datadir.Open(path)
+	if err != nil {
+		return
+	}
+	settings, _ := dir.Settings(os.LookupEnv) // bad ones name no archive
+	tracker := coverage.Tracker{FS: vfs.OS{}, Dir: dir, Archive: settings.Archive}
+	if text := cmp.Or(tracker.Loss(), tracker.Doubt()); text != "" {
 		warnTo(c)(text)
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/archive"
 	"juno/datadir"
 	"juno/dataset"
 	"juno/db/audit"
@@ -211,7 +212,7 @@ func (v *verifyCall) verdict(
 	if errors.Is(err, snapshot.ErrCorrupt) || errors.Is(err, juno.ErrMalformed) ||
 		errors.Is(err, wal.ErrCluster) || errors.Is(err, verify.ErrPin) ||
 		errors.Is(err, verify.ErrEvidence) || errors.Is(err, juno.ErrNewer) ||
-		errors.Is(err, salvage.ErrKind) {
+		errors.Is(err, salvage.ErrKind) || errors.Is(err, archive.ErrGap) {
 		return nil, refuse(c, path, err, v.format)
 	}
 	if errors.Is(err, audit.ErrMemory) {

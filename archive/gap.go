@@ -1,0 +1,99 @@
+package archive
+
+import (
+	"context"
+	"fmt"
+
+	"juno"
+	"juno/internal/storage/archivefile"
+	"juno/internal/storage/coverage"
+	"juno/internal/sys/inside"
+)
+
+// A gap among the entries that the ledger has dropped cannot be filled from it. The new entries
+// need a copy all the more, so the archiver goes on after the gap.
+
+// InternalTrack makes Update and Held show every complete listing to a tracker. The caller then
+// asks the tracker, and not them, about missing old entries. It is for Juno's own programs.
+func (o *Options) InternalTrack(_ inside.Key, t *coverage.Tracker) { o.tracker = t }
+
+// survey shows the tracker a complete listing, and reports whether the archive has once reached the
+// beginning of the log. If it has not, another node may still archive the entries in between.
+func (o *Options) survey(
+	ctx context.Context, l *archivefile.Listing, dropped juno.Index,
+) (reached bool, err error) {
+	switch {
+	case o.tracker == nil:
+		return l.Last() >= dropped, nil
+	case o.archiver:
+		err = o.tracker.SurveyAndMark(ctx, o.To, l, dropped)
+	default:
+		err = o.tracker.Survey(ctx, o.To, l, dropped)
+	}
+	had := o.tracker.Last().Had
+	return len(l.Parts) > 0 && len(had) > 0 && had[len(had)-1].Last >= dropped, err
+}
+
+func (o *Options) track(after, last juno.Index) error {
+	if o.tracker == nil {
+		return nil
+	}
+	return o.tracker.Add(coverage.Range{First: after + 1, Last: last})
+}
+
+// bridge returns the parts that reach beyond the dropped entries, or end with them. Parts without a
+// name lead to them in place of all earlier ones.
+func bridge(all []Part, dropped juno.Index) []Part {
+	var parts []Part
+	for _, p := range all {
+		if p.From == 1 || p.To <= dropped {
+			continue
+		}
+		if p.From <= dropped {
+			parts = append(parts, Part{From: 1, To: p.From})
+		}
+		parts = append(parts, p)
+	}
+	return append(parts, Part{From: 1, To: dropped + 1})
+}
+
+// survey is that of the options. Held does not go on after a damaged part with dropped entries,
+// which the tracker takes for intact.
+func (h *holding) survey(
+	ctx context.Context, l *archivefile.Listing, dropped juno.Index,
+) (bool, error) {
+	reached, err := h.Options.survey(ctx, l, dropped)
+	return reached && !h.damagedPast, err
+}
+
+// afterGap ends a round that has gone on after a gap. An archive that has lost its first part gets
+// one with a snapshot, so that it can be restored.
+func (o *Options) afterGap(ctx context.Context, certified juno.Index) error {
+	if o.listing.headless {
+		o.listing.from = 0
+		return o.writeAll(ctx, 0, certified)
+	}
+	if o.tracker == nil || len(o.tracker.Last().Missing) == 0 { // a tracker sees no damaged file
+		return corruptError{fmt.Errorf("%w: it lacks entry %d, and entries up to %d are no longer "+
+			"held here; the later ones are archived", ErrGap, o.listing.gap, o.Ledger.Dropped())}
+	}
+	return nil
+}
+
+// writeAll archives the entries after one, up to another.
+func (o *Options) writeAll(ctx context.Context, after, certified juno.Index) (err error) {
+	for after < certified && err == nil {
+		after, err = o.writeNext(ctx, after, certified)
+	}
+	return err
+}
+
+// fillBeforeSnapshot archives the whole log of a ledger whose archive begins with a snapshot inside
+// that log. The entries before the snapshot could otherwise never be dropped.
+func (h *holding) fillBeforeSnapshot(ctx context.Context) (juno.Index, error) {
+	if err := h.writeAll(ctx, h.Ledger.Dropped(), h.updated); err != nil {
+		return 0, err
+	}
+	h.listing.from = 0
+	return h.last()
+}

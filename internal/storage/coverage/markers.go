@@ -1,0 +1,113 @@
+package coverage
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/storage/archivefile"
+	"juno/objects"
+)
+
+// An archiver leaves markers for the readers that lack its directory. They are unsigned, so they
+// can raise an alarm, and end none on a node.
+const (
+	restartedMarker = "/restarted-"
+	lostMarker      = "/lost-"
+	acceptedMarker  = "/loss-accepted-"
+)
+
+func restarts(l *archivefile.Listing) []string {
+	return slices.DeleteFunc(slices.Clone(l.Markers), func(name string) bool {
+		return !strings.Contains(name, restartedMarker)
+	})
+}
+
+// marked returns the entries that the markers of a kind name.
+func marked(l *archivefile.Listing, kind string) (all Ranges) {
+	for _, name := range l.Markers {
+		var r Range
+		_, text, _ := strings.Cut(name, kind)
+		if _, err := fmt.Sscanf(text, "%d-%d", &r.First, &r.Last); err == nil {
+			all = append(all, Range{max(r.First, 1), min(r.Last, archivefile.OnlyMarkers)})
+		}
+	}
+	return all.With()
+}
+
+func (t *Tracker) mark(
+	ctx context.Context, at objects.Store, l *archivefile.Listing, kind string, entries Ranges,
+) error {
+	for _, r := range entries.Without(marked(l, kind)) {
+		name := fmt.Sprintf("%s%s%d-%d", t.Dir.Genesis.ID(), kind, r.First, r.Last)
+		if err := archivefile.Mark(ctx, at, name, name); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// SurveyAndMark is Survey for an archiver, before it adds a file. It records a loss in the archive,
+// and also that it begins an emptied one again: that may be the mount point of the real one.
+func (t *Tracker) SurveyAndMark(
+	ctx context.Context, at objects.Store, l *archivefile.Listing, dropped juno.Index,
+) error {
+	if len(l.Parts) > 0 || len(t.Last().Had) == 0 {
+		if err := t.Survey(ctx, at, l, dropped); err != nil {
+			return err
+		}
+		return t.mark(ctx, at, l, lostMarker, t.Last().Lost())
+	}
+	if t.LogKept != datadir.KeepUnarchived { // the log does not depend on it
+		t.Warn(fmt.Sprintf("the archive %s was found empty, and is begun again", at))
+		return t.change(func(a *Answer) { *a = Answer{Archive: a.Archive} })
+	}
+	if err := t.change(func(a *Answer) { a.Restarted = true }); err != nil {
+		return err
+	}
+	name := fmt.Sprint(t.Dir.Genesis.ID(), restartedMarker, time.Now().UnixMilli())
+	return archivefile.Mark(ctx, at, name, name)
+}
+
+// Accept takes the archive as it is now, and returns the entries that are given up.
+func (t *Tracker) Accept(
+	ctx context.Context, at objects.Store, dropped juno.Index,
+) (Ranges, error) {
+	l, err := archivefile.List(ctx, at, t.Dir.Genesis.ID(), 0)
+	if err == nil {
+		err = t.Survey(ctx, at, l, dropped)
+	}
+	if err != nil {
+		return nil, err
+	}
+	lost := t.Last().Lost()
+	if err := t.mark(ctx, at, l, acceptedMarker, lost); err != nil {
+		return nil, err
+	}
+	return lost, t.change(func(a *Answer) {
+		a.Had, a.Gone, a.Restarted, a.Restarts = a.Had.Without(a.Gone), nil, false, restarts(l)
+	})
+}
+
+// Recorded returns the entries that an archive records as lost and still lacks, unless an operator
+// has given them up. A snapshot after them would otherwise hide the gap.
+func Recorded(ctx context.Context, at objects.Store, g *juno.Genesis) (Ranges, error) {
+	l, err := archivefile.List(ctx, at, g.ID(), archivefile.OnlyMarkers)
+	lost := marked(l, lostMarker).Without(marked(l, acceptedMarker))
+	if err != nil || len(lost) == 0 {
+		return nil, err
+	}
+	if l, err = archivefile.List(ctx, at, g.ID(), 0); err != nil {
+		return nil, err
+	}
+	s := &survey{at: at, bases: map[string]juno.Index{}}
+	has, err := s.entriesOf(ctx, l)
+	if err == nil {
+		has, err = s.withPredecessors(ctx, g, has, lost)
+	}
+	return lost.Without(has), err
+}

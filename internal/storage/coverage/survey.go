@@ -1,0 +1,136 @@
+package coverage
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/recovery"
+	"juno/internal/storage/archivefile"
+	"juno/internal/storage/relay"
+	"juno/objects"
+	"juno/snapshot"
+)
+
+// PageFiles is how many files one request to a bucket lists.
+const PageFiles = 1000
+
+// Ask lists the archive of a log that begins after an entry, and updates the answer. The last one
+// stays if the archive has more than filesMax files, unless that is 0.
+func (t *Tracker) Ask(ctx context.Context, dropped juno.Index, filesMax int) error {
+	address := cmp.Or(t.Archive, t.Last().Archive)
+	unneeded := dropped == 0 && t.LogKept != datadir.KeepUnarchived
+	if address == "" || unneeded || t.Archive == "" && archivefile.IsBucket(address) {
+		return nil // without the setting, only the archiver need have credentials
+	}
+	store, err := archivefile.Open(address)
+	if err != nil {
+		return err
+	}
+	complete := true
+	l, err := archivefile.ListWhile(ctx, store, t.Dir.Genesis.ID(), 0,
+		func(l *archivefile.Listing, _ archivefile.Part) bool {
+			complete = filesMax == 0 || len(l.Parts)+1 < filesMax
+			return complete
+		})
+	if err != nil || !complete {
+		return err
+	}
+	return t.Survey(ctx, store, l, dropped)
+}
+
+// Survey updates the answer from a complete listing, before which the log began after an entry. An
+// empty one changes nothing: the archive may only be unmounted, which the guard reports.
+func (t *Tracker) Survey(
+	ctx context.Context, at objects.Store, l *archivefile.Listing, dropped juno.Index,
+) error {
+	if len(l.Parts) == 0 {
+		return nil
+	}
+	s := &survey{at: at, known: t.Last().Bases, bases: map[string]juno.Index{}}
+	own, err := s.entriesOf(ctx, l)
+	if err != nil {
+		return err
+	}
+	needed := Ranges{{1, dropped}}
+	has, err := s.withPredecessors(ctx, t.Dir.Genesis, own, needed)
+	if err != nil {
+		return err
+	}
+	return t.change(func(a *Answer) {
+		found := restarts(l)
+		if len(a.Had) == 0 { // an archiver leaves no gap after the beginning
+			a.Had, a.Restarts = a.Had.With(Range{s.firstOf(l), l.Last()}), found
+		}
+		a.Restarted = slices.ContainsFunc(found, func(name string) bool {
+			return !slices.Contains(a.Restarts, name)
+		})
+		a.Had, a.Bases = a.Had.With(has...), s.bases
+		if t.LogKept == datadir.KeepUncertified && len(own) > 0 { // old history may expire
+			a.Had = a.Had.Without(Ranges{{1, own[0].First - 1}})
+		}
+		a.Gone, a.Missing = a.Had.Without(has), needed.Without(has)
+	})
+}
+
+// survey finds the entries of listed files.
+type survey struct {
+	at           objects.Store
+	known, bases map[string]juno.Index // see Answer.Bases
+}
+
+func (s *survey) entriesOf(ctx context.Context, l *archivefile.Listing) (Ranges, error) {
+	all := make(Ranges, len(l.Parts))
+	for i, p := range l.Parts {
+		all[i] = Range{p.From, p.To - 1}
+		if p.State {
+			base, err := s.baseOf(ctx, p)
+			if err != nil {
+				return nil, err
+			}
+			all[i].First, s.bases[p.Name] = base+1, base
+		}
+	}
+	return all.With(), nil
+}
+
+// baseOf returns the index of the snapshot that a file begins with, which its name does not tell.
+func (s *survey) baseOf(ctx context.Context, p archivefile.Part) (juno.Index, error) {
+	if base, ok := s.known[p.Name]; ok {
+		return base, nil
+	}
+	_, base, err := relay.Peek(func(to relay.Receiver) error { return p.Read(ctx, s.at, to, nil) })
+	if archivefile.IsCold(err) || errors.Is(err, snapshot.ErrCorrupt) {
+		return p.To - 1, nil
+	}
+	return base, err
+}
+
+// firstOf returns the entry with which an archive was begun.
+func (s *survey) firstOf(l *archivefile.Listing) juno.Index {
+	if p := l.Parts[0]; p.State {
+		return s.bases[p.Name] + 1
+	}
+	return 1
+}
+
+// withPredecessors adds the files of a recovered ledger's predecessors, as far as they are needed.
+func (s *survey) withPredecessors(
+	ctx context.Context, g *juno.Genesis, has, needed Ranges,
+) (Ranges, error) {
+	for p := g.Predecessor(); p != nil && len(needed.Without(has)) > 0; p = p.Predecessor() {
+		l, err := archivefile.List(ctx, s.at, p.ID(), 0)
+		if err != nil {
+			return nil, err
+		}
+		all, err := s.entriesOf(ctx, l)
+		if err != nil {
+			return nil, err
+		}
+		has = has.With(all.Within(Ranges{{1, recovery.Ends(g, p.ID()).Change.Head.Index}})...)
+	}
+	return has, nil
+}
