@@ -9,6 +9,7 @@ import (
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/halt"
 	"juno/internal/storage/lineage"
+	"juno/internal/storage/relay"
 	"juno/vfs"
 )
 
@@ -44,16 +45,44 @@ func (o *Options) recordHalt(ctx context.Context) (err error) {
 	if ledger, ok := o.Ledger.(haltable); ok {
 		s.Halted, s.Number, err = ledger.Halted(ctx)
 	}
-	if err != nil || s == o.recordedHalt {
+	if err != nil {
 		return err
 	}
-	archived, err := halt.InArchive(ctx, o.To, o.ID)
-	if err == nil && s.Number > archived.Number && (s.Halted || archived.Halted) {
-		err = archivefile.Mark(ctx, o.To, s.ObjectName(o.ID), s.Number)
+	var order *juno.ModeChange
+	if ledger, ok := o.Ledger.(directoryLedger); ok && s.Halted {
+		order = halt.Order(vfs.OS{}, ledger.Directory().Path, s.Number)
+	}
+	if order != nil {
+		err = o.halts().Publish(ctx, order)
+	}
+	if err == nil {
+		err = o.halts().Mark(ctx, s)
 	}
 	if err != nil {
 		return fmt.Errorf("record halt or resume %d: %w", s.Number, err)
 	}
-	o.recordedHalt = s
+	return nil
+}
+
+func (o *Options) halts() halt.Archive {
+	return halt.Archive{Store: o.To, Ledger: o.ID, Markers: o.listing.markers}
+}
+
+// newestOrder is a receiver that keeps the last halt or resume among some entries.
+type newestOrder struct {
+	relay.Discard
+	order *juno.ModeChange
+}
+
+// Entries implements relay.Receiver.
+func (n *newestOrder) Entries(all []juno.Entry) error {
+	for i := range all {
+		if all[i].Type != juno.EntryMode {
+			continue
+		}
+		if m, err := juno.ParseModeChange(all[i].Payload); err == nil && m.ProtectClients == nil {
+			n.order = m
+		}
+	}
 	return nil
 }

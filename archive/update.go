@@ -11,7 +11,6 @@ import (
 	"juno/datadir"
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/coverage"
-	"juno/internal/storage/halt"
 	"juno/objects"
 )
 
@@ -52,8 +51,6 @@ type Options struct {
 
 	updated juno.Index        // the result of the last Update; 0 if that has failed
 	tracker *coverage.Tracker // may be nil
-
-	recordedHalt halt.State
 
 	listing listing
 	// fitting is how many entries a part of this round has, once a longer one had too many bytes.

@@ -142,8 +142,9 @@ func (o *Options) write(ctx context.Context, after, to juno.Index, long bool) er
 	}
 	defer w.Abort()
 	out := &boundedWriter{w: w, left: most}
+	var logged newestOrder
 	err, errRead := o.export(ctx, out, after, to,
-		&joined{Tracer: relay.Trace(nil), ledger: o.ID, part: &p})
+		&joined{Tracer: &relay.Tracer{Receiver: &logged}, ledger: o.ID, part: &p})
 	switch {
 	case out.left < 0:
 		return fmt.Errorf("%s: %w: it has more than %d bytes", p.Name, errLong, most)
@@ -152,6 +153,10 @@ func (o *Options) write(ctx context.Context, after, to juno.Index, long bool) er
 	case errRead != nil: // rule: archive-readable
 		return fmt.Errorf("%s was not written, because it cannot be read back: %s", p.Name,
 			errRead.Error())
+	case logged.order != nil: // first, because no later round sees this entry again
+		if err := o.halts().Publish(ctx, logged.order); err != nil {
+			return err
+		}
 	}
 	if err = w.Commit(); errors.Is(err, fs.ErrExist) {
 		err = o.existing(ctx, &p)

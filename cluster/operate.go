@@ -109,7 +109,23 @@ func (n *Node) stepSigned(m consensus.Message) error {
 	if err != nil {
 		return err
 	}
-	return n.call(func() error { return n.core.Step(checked) })
+	return n.call(func() error { return n.stepCore(checked) })
+}
+
+// stepCore passes a message to the core, and the order of the halt in force to the log. The core
+// does not look at who has signed one that it obeys already.
+func (n *Node) stepCore(m consensus.Checked) error {
+	err := n.core.Step(m)
+	h, isHalt := m.Message().(*consensus.Halt)
+	if !isHalt || err != nil && !errors.Is(err, consensus.ErrObeyed) {
+		return err
+	}
+	log, keeps := n.cfg.Log.(optional.HaltLog)
+	if keeps && h.Change.Nonce != juno.FinalNonce &&
+		h.Change.Verify(n.config, n.cfg.Cluster, 0) == nil {
+		log.KeepHalt(h.Change)
+	}
+	return err
 }
 
 // restartCore makes a new core on what is on disk, because the right to vote has changed: the node

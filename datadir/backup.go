@@ -59,7 +59,7 @@ func (d *Directory) fill(source *Directory) (last juno.Index, err error) {
 	}
 	for _, name := range []string{
 		settingsName, nodeFileName, epochsName, lineage.FileName, lineage.KnownName,
-		recovery.SupersededName,
+		recovery.SupersededName, copymark.HaltName,
 	} {
 		err := vfs.Copy(d.fsys, filepath.Join(source.Path, name), filepath.Join(d.Path, name))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -2,10 +2,12 @@ package embedded
 
 import (
 	"context"
+	"fmt"
 
+	"juno"
 	"juno/db/state"
-	"juno/internal/storage/copymark"
 	"juno/internal/storage/halt"
+	"juno/internal/sys/optional"
 )
 
 // Halted reports whether administrators have halted the ledger, and the number of their newest
@@ -20,18 +22,20 @@ func (l *Ledger) Halted(ctx context.Context) (halted bool, number uint64, err er
 	return s.Halted, s.Number, err
 }
 
-// inheritHalt stores a halt that the log lacks. A copy's mark has it until the first start. The
-// archive has it for a volume that was put back, which nothing tells from the original.
 func (l *Ledger) inheritHalt(prefix *state.Prefix) error {
 	members := prefix.Config()
 	if members.AdminThreshold == 0 || !l.log.ownEngine { // other engines log their halts
 		return nil
 	}
-	logged := halt.State{Number: prefix.Mode().Nonce}
-	s := logged.Or(halt.InDirectory(l.fsys, l.dir.Path, l.log.wal()))
-	if copymark.IsSet(l.fsys, l.dir.Path) {
-		s = s.Or(l.guard.Last().Halt)
+	return l.guard.InheritHalt(l.derived.ctx, l.log.wal(), members, prefix.Mode().Nonce, l.warn)
+}
+
+var _ optional.HaltLog = (*clusterLog)(nil)
+
+// KeepHalt implements optional.HaltLog. After a failure the hard state still has the halt, and the
+// archiver records it unsigned.
+func (l *clusterLog) KeepHalt(order *juno.ModeChange) {
+	if err := halt.Note(l.options.FS, l.dir.Path, order.Nonce, order.Payload()); err != nil {
+		l.warn(fmt.Sprintf("keep the order of the halt for the archive: %v", err))
 	}
-	s = s.Or(halt.InSetting(l.derived.ctx, l.settings.Archive, l.cluster))
-	return s.Store(l.log.wal(), members.Epoch)
 }

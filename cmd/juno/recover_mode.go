@@ -39,7 +39,11 @@ func (m *recoveryMode) choose(
 		o, err = findOverdue(ctx, c, l)
 		return err
 	})
-	mode.Halted = successor.ModeOf(best, all).Halted && !m.resume
+	newest := successor.HaltOf(all)
+	mode.Halted = newest.Halted && !m.resume
+	if doubt := newest.Doubt(); doubt != "" {
+		warnTo(c)(doubt)
+	}
 	switch {
 	case refusal != nil:
 		return o, refusal

@@ -46,7 +46,7 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, x.Discard()) }()
-	if err := r.acceptWriters(ctx, x, had, sources); err != nil {
+	if err := r.inheritMarks(ctx, x, had, sources); err != nil {
 		return err
 	}
 	if log == nil && x.Tip != x.Start {
@@ -73,13 +73,10 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 	return nil
 }
 
-// acceptWriters records who wrote the staged entries.
-func (r *Repairer) acceptWriters(
+// inheritMarks records who wrote the staged entries, and the halt of a named source.
+func (r *Repairer) inheritMarks(
 	ctx context.Context, x *intake.Extension, had juno.Pos, sources []*salvage.Source,
 ) error {
-	if x.Tip == x.Start {
-		return nil
-	}
 	var all, named lineage.Writers
 	for _, s := range sources {
 		marks, err := salvage.MarksOf(ctx, s)
@@ -87,11 +84,34 @@ func (r *Repairer) acceptWriters(
 			return fmt.Errorf("source %s: %w", s.Name, err)
 		}
 		all = all.With(marks.Writers)
-		if slices.Contains(r.Named, s.Name) {
-			named = named.With(marks.Writers)
+		if !slices.Contains(r.Named, s.Name) { // the start asks the archive of the settings
+			continue
+		}
+		named = named.With(marks.Writers)
+		if err := r.inheritHalt(ctx, &marks); err != nil {
+			return err
 		}
 	}
+	if x.Tip == x.Start {
+		return nil
+	}
 	return r.Guard.Accept(all, named, max(x.Start.Index, had.Index), x.Tip.Index)
+}
+
+// inheritHalt notes a halt before entries are appended. A later resume among them ends it.
+func (r *Repairer) inheritHalt(ctx context.Context, marks *salvage.Marks) error {
+	members, err := r.Guard.Members()
+	if err != nil {
+		return err
+	}
+	s := marks.Halt(ctx, members.Newest().Config())
+	if !s.Halted {
+		return nil
+	}
+	if doubt := s.Doubt(); doubt != "" {
+		r.Warn(doubt)
+	}
+	return halt.Note(r.Guard.FS, r.Dir.Path, s.Number, nil)
 }
 
 // chooseTail is stageTail that tells by the position had which of several histories is right.

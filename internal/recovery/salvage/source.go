@@ -137,10 +137,31 @@ func (s *Source) recoveries(ctx context.Context) []juno.Recovery {
 
 // Marks are the records of a directory or an archive that are no entries. An export has none.
 type Marks struct {
-	Halt              halt.State
 	Writers, Disputed lineage.Writers
 	// End is the last entry in the log of a directory.
 	End juno.Index
+
+	halt     halt.State // of the directories
+	archives []halt.Archive
+}
+
+// Halt returns the state in which a copy of the sources begins, whose members are these.
+func (m *Marks) Halt(ctx context.Context, members *juno.EpochConfig) halt.State {
+	s := m.halt
+	for _, a := range m.archives {
+		s = s.Or(a.Restored(ctx, members))
+	}
+	return s
+}
+
+// Consult adds the halts in the archive of some settings. That may be lost, and stops nothing.
+func (m *Marks) Consult(ctx context.Context, address string, ledger juno.ClusterID) error {
+	a, err := halt.OpenArchive(ctx, address, ledger)
+	m.archives = append(m.archives, a)
+	if err != nil {
+		return fmt.Errorf("the archive cannot show whether the ledger is halted: %w", err)
+	}
+	return nil
 }
 
 // MarksOf combines the marks of some sources. An archiver records a writer before its entries, so
@@ -150,13 +171,14 @@ func MarksOf(ctx context.Context, sources ...*Source) (m Marks, failed error) {
 		switch s.Kind {
 		case Archive:
 			l, err := archivefile.List(ctx, s.Store, s.Ledger, archivefile.OnlyMarkers)
-			m.Halt, failed = m.Halt.Or(halt.InNames(s.Ledger, l.Markers)), cmp.Or(failed, err)
+			halts := halt.Archive{Store: s.Store, Ledger: s.Ledger, Markers: l.Markers}
+			m.archives, failed = append(m.archives, halts), cmp.Or(failed, err)
 			m.Writers = m.Writers.With(lineage.InArchive(s.Ledger, l.Markers))
 			m.Disputed = m.Disputed.With(lineage.Disputed(s.Ledger, l.Markers))
 		case Directory:
 			m.Writers = m.Writers.With(lineage.Read(vfs.OS{}, s.Dir.Path))
 			if log, err := openLog(s.Dir, held.Read(vfs.OS{}, s.Dir.Path, s.Ledger)); err == nil {
-				m.Halt = m.Halt.Or(halt.InDirectory(vfs.OS{}, s.Dir.Path, log))
+				m.halt = m.halt.Or(halt.InDirectory(vfs.OS{}, s.Dir.Path, log))
 				m.End = max(m.End, log.LastIndex())
 				_ = log.Close() // it was only read
 			}

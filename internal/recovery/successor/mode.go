@@ -12,15 +12,21 @@ import (
 // ModeOf returns the mode in which the sources say that a successor after the best one should
 // begin. It knows of a resume that only the entries have once their source is inspected.
 func ModeOf(best *Source, all []*Source) recovery.Mode {
-	mode, newest := recovery.Mode{}, halt.State{}
+	mode := recovery.Mode{Halted: HaltOf(all).Halted}
 	for _, s := range all {
-		newest = newest.Or(s.halt)
 		if s.Pos == best.Pos && s.notes.Rewound {
 			mode.Rewound, mode.HoldDeadlines = true, mode.HoldDeadlines || s.notes.HoldDeadlines
 		}
 	}
-	mode.Halted = newest.Halted
 	return mode
+}
+
+// HaltOf returns the newest halt or resume of some sources.
+func HaltOf(all []*Source) (newest halt.State) {
+	for _, s := range all {
+		newest = newest.Or(s.halt)
+	}
+	return newest
 }
 
 // Inspect calls inspect with the committed state of a source.

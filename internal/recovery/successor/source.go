@@ -12,6 +12,7 @@ import (
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/halt"
+	"juno/internal/storage/lineage"
 	"juno/internal/storage/relay"
 	"juno/vfs"
 )
@@ -56,13 +57,16 @@ func openSource(
 	if s.Extent, err = h.Prove(ctx, g, trustState); err != nil {
 		return nil, err
 	}
+	marks, err := salvage.MarksOf(ctx, first)
 	if dir := h.Dir; dir != nil {
 		settings, _ := dir.Settings(os.LookupEnv) // bad ones name no engine
 		s.notes, s.Engine = copymark.Read(vfs.OS{}, dir.Path), settings.Engine
-		s.halt = halt.InSetting(ctx, settings.Archive, g.ID())
+		archive := lineage.HistoryArchive(vfs.OS{}, dir.Path, settings.Archive, g)
+		if err := marks.Consult(ctx, archive, g.ID()); err != nil {
+			warn(err.Error())
+		}
 	}
-	marks, err := salvage.MarksOf(ctx, first)
-	s.halt = s.halt.Or(marks.Halt)
+	s.halt = marks.Halt(ctx, s.Members)
 	return s, err
 }
 

@@ -11,12 +11,17 @@ import (
 
 // Mark creates an object of which only the name counts, unless it exists.
 func Mark(ctx context.Context, at objects.Store, name string, content any) error {
+	return Put(ctx, at, name, fmt.Appendln(nil, content))
+}
+
+// Put creates a small object, unless it exists.
+func Put(ctx context.Context, at objects.Store, name string, content []byte) error {
 	file, err := at.CreateNew(ctx, name)
 	if err != nil {
 		return err
 	}
 	defer file.Abort()
-	if _, err := fmt.Fprintln(file, content); err != nil {
+	if _, err := file.Write(content); err != nil {
 		return err
 	}
 	if err := file.Commit(); !errors.Is(err, fs.ErrExist) {

@@ -18,6 +18,9 @@ import (
 
 const name = "COPY"
 
+// HaltName is the file of package halt, which a copy takes along.
+const HaltName = "halt"
+
 // Notes are what a backup or a restore leaves in the mark, for whatever continues the copy.
 type Notes struct {
 	// Backup says that the copy is kept for later, and is not meant to run now.

@@ -1,9 +1,9 @@
 // Package halt carries a halt from a ledger to its copies.
 //
 // A halt takes effect without consensus, so it is no entry of the log. A node has it in its hard
-// state, a restored copy in its mark, and an archive in the name of an object. Every halt and
+// state, a restored copy in its mark, and an archive in a signed object. Every halt and
 // resume has a higher number than those before it, so the newest [State] of all sources decides.
-// See docs/adr/0104-halts-and-refusals.md.
+// See docs/adr/0104-halts-and-refusals.md and docs/adr/0122-signed-halts.md.
 package halt
 
 import (
@@ -14,11 +14,13 @@ import (
 	"juno/wal"
 )
 
-// State is the newest halt or resume that a source knows of. For example, {7, true} lasts until a
+// State is the newest halt or resume that a source knows of. For example, halt 7 lasts until a
 // resume with a number above 7. The zero State knows of none.
 type State struct {
 	Number uint64
 	Halted bool
+	// Unsigned names the object of an archive that claims the halt without a valid signature.
+	Unsigned string
 }
 
 // Or returns other if it is newer, and otherwise s. The permanent halt of a superseded ledger is
@@ -32,14 +34,14 @@ func (s State) Or(other State) State {
 
 // InDirectory returns the state of a ledger's directory, whose log is open.
 func InDirectory(fsys vfs.FS, dir string, log *wal.Log) State {
-	number := copymark.Read(fsys, dir).Halt
-	return inLog(log).Or(State{number, true})
+	number := max(copymark.Read(fsys, dir).Halt, readNote(fsys, dir).Number)
+	return inLog(log).Or(State{Number: number, Halted: true})
 }
 
 func inLog(log *wal.Log) State {
 	r, _ := log.Newest(juno.RecordHardState)
 	hard, _ := consensus.ParseHardState(r.Bytes) // one that cannot be read knows of no halt
-	return State{}.Or(State{hard.ModeNonce, hard.Halted})
+	return State{}.Or(State{Number: hard.ModeNonce, Halted: hard.Halted})
 }
 
 // Keep copies the state of a log into the hard state among records that will replace its own.
@@ -53,11 +55,8 @@ func Keep(log *wal.Log, records []juno.Record) {
 	}
 }
 
-// Store makes a halt durable in the log of a node that is about to start in an epoch.
+// Store makes the state durable in the log of a node that is about to start in an epoch.
 func (s State) Store(log *wal.Log, epoch uint32) (err error) {
-	if !s.Halted {
-		return nil
-	}
 	hard := consensus.HardState{Term: juno.TermOf(epoch, 0)}
 	if r, ok := log.Newest(juno.RecordHardState); ok {
 		hard, err = consensus.ParseHardState(r.Bytes)

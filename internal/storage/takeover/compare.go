@@ -105,7 +105,7 @@ func (s *search) examine(ctx context.Context, l *archivefile.Listing) bool {
 	if s.seen == 0 { // the log is asked after the listing, or a busy ledger would seem to be behind
 		s.start, s.Tip = s.guard.Committed()
 		s.writers = lineage.InArchive(s.guard.Ledger, l.Markers)
-		s.Halt = halt.InNames(s.guard.Ledger, l.Markers)
+		s.halts = halt.Archive{Store: s.store, Ledger: s.guard.Ledger, Markers: l.Markers}
 	}
 	s.Claimed = l.Last()
 	s.Other = s.otherWriter()

@@ -22,14 +22,13 @@ type Comparison struct {
 	Fork juno.Index
 	// Other is the first other writer of the entries after Tip; zero if there is none.
 	Other lineage.Writer
-	// Halt is the newest halt or resume that the archive records.
-	Halt halt.State
 	// Err says why the archive could not be compared.
 	Err error
 
 	dir, archive  string
 	alone, copied bool
 	writers       lineage.Writers // of the archive
+	halts         halt.Archive
 	own           lineage.Writers // of the directory
 	ahead         *evidence       // of entries after Tip, or nil
 	undelivered   juno.Index      // the end of a listed file that could not be fetched

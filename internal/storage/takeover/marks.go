@@ -1,6 +1,7 @@
 package takeover
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -11,8 +12,10 @@ import (
 	"juno/internal/recovery"
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/copymark"
+	"juno/internal/storage/halt"
 	"juno/internal/storage/lineage"
 	"juno/vfs"
+	"juno/wal"
 )
 
 // Marks are the records beside a directory's entries: its writers, its fence, its retirement and
@@ -98,4 +101,28 @@ func ownWriters(own, all lineage.Writers, tip juno.Index, copied bool) lineage.W
 	}
 	original, _ := own.With(all).Of(tip)
 	return own.With(all.Confirming(original))
+}
+
+// InheritHalt stores a halt that the log of a starting node lacks. logged is the number of the
+// newest order among its entries. The archive has the halt for a volume that was put back, but
+// anybody may have written there, so an unsigned one is only a warning.
+func (g *Guard) InheritHalt(
+	ctx context.Context, log *wal.Log, members *juno.EpochConfig, logged uint64, warn func(string),
+) (err error) {
+	own := halt.InDirectory(g.FS, g.Dir, log)
+	s, archive := halt.State{Number: logged}.Or(own), g.Last().halts
+	if archive.Store == nil {
+		archive, _ = halt.OpenArchive(ctx, g.Archive, g.Ledger) // the comparison reports an outage
+	}
+	if s, err = archive.Signed(ctx, s, members); err != nil && copymark.IsSet(g.FS, g.Dir) {
+		return fmt.Errorf("%w: %w; correct that, and repeat the command", juno.ErrReadOnly, err)
+	}
+	if doubt := archive.Claimed(s).Doubt(); doubt != "" && !s.Halted {
+		warn(doubt + ", and is ignored. If the ledger is meant to be halted, run juno freeze")
+	}
+	// The only voter does not commit a resume again that it has appended from another source.
+	if s.Halted || own.Halted && s.Number == logged && g.Alone() {
+		return s.Store(log, members.Epoch)
+	}
+	return nil
 }

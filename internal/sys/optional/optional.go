@@ -172,6 +172,12 @@ type BatchSource interface {
 	BatchEnd(at juno.Index) (juno.Index, error)
 }
 
+// HaltLog is a cluster.Log that keeps the order of a halt, which is among no entries.
+type HaltLog interface {
+	// KeepHalt is called by the node's loop with the verified order in force, perhaps repeatedly.
+	KeepHalt(order *juno.ModeChange)
+}
+
 // ContinuableLog is a cluster.Log that an archive can continue, so that no state need replace it.
 type ContinuableLog interface {
 	// ReadArchive passes runs of the entries after a position to adopt, each with the commit
