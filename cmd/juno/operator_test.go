@@ -1,0 +1,57 @@
+package main
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"os/signal"
+	"strings"
+	"testing"
+
+	"juno/internal/test/operator"
+	"juno/internal/test/testcluster"
+	"juno/internal/test/testenv"
+)
+
+var (
+	operatorSeed   = flag.Uint64("operator.seed", 1, "first seed of the random operator")
+	operatorSeeds  = flag.Uint64("operator.seeds", 4, "number of its seeds")
+	operatorEvents = flag.Int("operator.events", 4, "number of events in each")
+)
+
+func live(t *testing.T, name string, seed uint64, where operator.Topology, plan []string) {
+	// The first call starts a goroutine for the whole process, which must not be in virtual time.
+	unused := make(chan os.Signal, 1)
+	signal.Notify(unused, os.Interrupt)
+	signal.Stop(unused)
+	testcluster.Subtest(t, name, func(t *testing.T) {
+		operator.Live(t, program(), seed, where, plan)
+	})
+}
+
+// TestOperator draws lives of a ledger. make operator runs many.
+func TestOperator(t *testing.T) {
+	testenv.Slow(t)
+	for seed := *operatorSeed; seed < *operatorSeed+*operatorSeeds; seed++ {
+		where, plan := operator.Draw(seed, *operatorEvents)
+		live(t, fmt.Sprint(seed), seed, where, plan)
+	}
+}
+
+// TestOperatorEvents gives every event a turn, whatever the few seeds of a push draw.
+func TestOperatorEvents(t *testing.T) {
+	testenv.Slow(t)
+	for plan, where := range map[string]operator.Topology{
+		"failover failback":      operator.Embedded,
+		"every-failing-takeover": operator.Embedded,
+		"first-write":            operator.Embedded,
+		"old-import retirement":  operator.Embedded,
+		"lost-file unmount":      operator.Embedded,
+		"lost-rotation failover": operator.OneNode,
+		"halt halt":              operator.OneNode,
+		"lost-log":               operator.OneNode,
+		"forged-halt halt":       operator.FourNodes,
+	} {
+		live(t, plan, *operatorSeed, where, strings.Fields(plan))
+	}
+}

@@ -1,0 +1,161 @@
+package operator
+
+import (
+	"cmp"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+
+	"juno"
+	"juno/internal/cli"
+)
+
+// archiver returns the node with the longest log, since only that may reach back to the archive.
+func (l *life) archiver() *node {
+	return slices.MinFunc(l.nodes, func(a, b *node) int {
+		return cmp.Compare(a.Dropped(), b.Dropped())
+	})
+}
+
+func (l *life) archive() {
+	l.Helper()
+	l.settle()
+	l.persist("archive", l.archiver().path, "--to", l.vault)
+	l.archived = len(l.paid)
+}
+
+func glob(dir, pattern string) []string {
+	names, _ := fs.Glob(os.DirFS(dir), pattern) // the patterns are valid
+	for i, name := range names {
+		names[i] = filepath.Join(dir, name)
+	}
+	return names
+}
+
+// file is a file of the archive, with its entries.
+type file struct {
+	path        string
+	first, last juno.Index
+}
+
+func (l *life) files(pattern string) (all []file) {
+	for _, path := range glob(l.vault, "*/"+pattern+".juno") {
+		f := file{path: path}
+		_, err := fmt.Sscanf(filepath.Base(path), "%d-%d", &f.first, &f.last)
+		l.check(err)
+		all = append(all, f)
+	}
+	return all
+}
+
+func (l *life) archiveEnd() (last juno.Index) {
+	for _, f := range l.files("*") {
+		last = max(last, f.last)
+	}
+	return last
+}
+
+// rehearse restores the archive alone.
+func (l *life) rehearse() {
+	l.archive()
+	path := l.newPath("rehearsal")
+	r := l.persist("restore", l.vault, path)
+	if got := r.find("is halted") != ""; got != l.halted {
+		l.Fatalf("the restored ledger is halted: %t, want %t", got, l.halted)
+	}
+	l.wantCopy(path, l.paid)
+}
+
+// onlyCopies returns the files whose entries are in no other file, and not in a node's log.
+func (l *life) onlyCopies(n *node) []file {
+	all := l.files("*[0-9]")
+	candidates := slices.Clone(all)
+	for _, f := range l.files("*.state") { // it has a snapshot in place of the first file at least
+		all = append(all, file{f.path, all[0].last + 1, f.last})
+	}
+	return slices.DeleteFunc(candidates, func(f file) bool {
+		return f.last > n.Dropped() || slices.ContainsFunc(all, func(other file) bool {
+			return other != f && other.first <= f.last && f.first <= other.last
+		})
+	})
+}
+
+// loseFile takes away the only copy of some entries, for a while.
+func (l *life) loseFile() {
+	for len(l.onlyCopies(l.archiver())) == 0 {
+		l.age()
+	}
+	n, kept := l.archiver(), l.newPath("kept")
+	f := oneOf(l.Rand, l.onlyCopies(n)...)
+	l.Log("lose", f.path)
+	l.check(os.Rename(f.path, kept))
+	missing := fmt.Sprintf(`entr(ies %d to|y) %d\b`, f.first, f.last)
+	for range 1 + l.IntN(2) {
+		l.pay()
+		l.settle()
+		l.run("archive", n.path, "--to", l.vault).exits(1).says(missing)
+		if l.archiveEnd() != n.Head().Index {
+			l.Fatalf("the archive ends with entry %d, want %d", l.archiveEnd(), n.Head().Index)
+		}
+	}
+	l.wantLoss(n, missing)
+	l.run("verify", l.vault, "--hash-only").exits(cli.ExitVerify).says(missing)
+	switch l.IntN(4) {
+	case 0:
+		l.run("status", n.path).exits(cli.ExitVerify).says(missing)
+	case 1:
+		l.whileStopped(n, func() { l.run("scrub", n.path).exits(cli.ExitVerify).says(missing) })
+	case 2:
+		l.run("verify", n.path, "--hash-only").says(missing)
+	default:
+		l.wantNoDrop(n, n.Dropped())
+	}
+	l.check(os.Rename(kept, f.path))
+	l.wantWhole()
+}
+
+// wantLoss requires a running node to report what its alert is raised by.
+func (l *life) wantLoss(n *node, pattern string) {
+	l.Helper()
+	report, err := n.Report(l.Context())
+	l.check(err)
+	if got := report.Storage.Damage; !regexp.MustCompile(pattern).MatchString(got) {
+		l.Fatalf("%s reports the damage %q, want %q", n.path, got, pattern)
+	}
+}
+
+func (l *life) wantNoDrop(n *node, allowed juno.Index) {
+	for range 3 {
+		l.fill()
+		l.fill()
+		l.run("archive", n.path, "--to", l.vault)
+	}
+	if n.Dropped() > allowed {
+		l.Fatalf("%s has dropped entries %d to %d", n.path, allowed+1, n.Dropped())
+	}
+}
+
+// wantWhole requires a round beside each node to end its alert.
+func (l *life) wantWhole() {
+	l.archive()
+	for _, n := range l.nodes {
+		l.must("archive", n.path, "--to", l.vault)
+		l.wantLoss(n, "^$")
+	}
+}
+
+// unmount lets the archiver write to the empty mount point of the archive, for a while.
+func (l *life) unmount() {
+	l.archive()
+	n, share, end := l.archiver(), l.newPath("share"), l.archiveEnd()
+	l.check(os.Rename(l.vault, share))
+	l.run("archive", n.path, "--to", l.vault).says("was found empty")
+	l.run("status", n.path).says("was found empty")
+	l.wantNoDrop(n, end)
+	l.check(os.RemoveAll(l.vault))
+	l.check(os.Rename(share, l.vault))
+	l.wantWhole()
+}

@@ -1,0 +1,244 @@
+package operator
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+
+	"juno"
+	"juno/embedded"
+	"juno/internal/storage/storefault"
+)
+
+// replica is a directory that can take over, with the number of payments that it has.
+type replica struct {
+	path string
+	has  int
+	last juno.Index // it has no later entry
+}
+
+// clone copies a stopped directory as cp does.
+func (l *life) clone(from string) string {
+	to := l.newPath("clone")
+	l.check(os.CopyFS(to, os.DirFS(from)))
+	for _, key := range glob(to, "keys/*") {
+		l.check(os.Chmod(key, 0o600))
+	}
+	return to
+}
+
+func (l *life) makeCopy() replica {
+	n := l.nodes[0]
+	c := replica{l.newPath("copy"), len(l.paid), n.Head().Index}
+	switch oneOf(l.Rand, "backup", "standby", "restore", "archive", "cp") {
+	case "backup":
+		l.must("backup", n.path, c.path)
+	case "standby":
+		l.must("restore", n.path, c.path, "--update")
+	case "restore": // from another disk, where a relative setting names nothing
+		backup := filepath.Join(l.newPath("disk"), "backup")
+		l.must("backup", n.path, backup)
+		l.must("restore", backup, c.path).lacks("set archive|holds no history")
+	case "archive":
+		l.archive()
+		l.persist("restore", l.vault, c.path, "--keys", n.path)
+	case "cp":
+		l.whileStopped(n, func() { c.path = l.clone(n.path) })
+	}
+	l.copies = append(l.copies, c)
+	return c
+}
+
+// takeCopy returns an old or a new copy, which is no, one or many files behind the archive.
+func (l *life) takeCopy() replica {
+	if len(l.copies) == 0 || l.maybe() {
+		l.makeCopy()
+	}
+	for range oneOf(l.Rand, 0, 1, 3) {
+		l.pay()
+		l.archive()
+	}
+	i := l.IntN(len(l.copies))
+	c := l.copies[i]
+	l.copies = slices.Delete(l.copies, i, i+1)
+	return c
+}
+
+const scrubRemedy = `juno scrub \S+ --from \S+`
+
+// resume makes a copy the ledger, in one of the ways of the manual. The payments that only the
+// stopped original has are lost.
+func (l *life) resume(c replica) {
+	l.paid, l.nodes[0] = l.paid[:max(c.has, l.archived)], &node{path: c.path}
+	l.copies = slices.DeleteFunc(l.copies, func(other replica) bool {
+		return other.last > max(c.last, l.archiveEnd())
+	})
+	n, args := l.nodes[0], []string{"resume", c.path}
+	if l.maybe() && l.start(n) == nil { // it has taken over already, and runs
+		if l.topology == OneNode {
+			args[1] = l.home
+		}
+		l.must(args...)
+		return
+	}
+	holds := l.topology == Embedded && l.maybe()
+	first := append(args, fmt.Sprint("--hold-deadlines=", holds))
+	if r := l.run(first...); r.code != 0 {
+		l.follow(r, scrubRemedy)
+		l.must(first...)
+	}
+	if holds {
+		l.must(args...)
+	}
+	l.check(l.start(n))
+}
+
+// switchTo fails over, and brings the original back.
+func (l *life) switchTo(c replica) {
+	old := l.nodes[0]
+	l.stop(old)
+	l.resume(c)
+	if l.maybe() {
+		l.pay()
+	}
+	l.archive()
+	l.wantFenced(old.path)
+	if l.maybe() {
+		defer storefault.Set(l.vault, func(_, _ string) error { return syscall.EIO })()
+		l.wantFenced(old.path)
+		l.must("backup", old.path, l.newPath("night")).says("another copy has taken over")
+	}
+}
+
+func (l *life) wantFenced(path string) {
+	l.Helper()
+	ledger, err := embedded.Open(path, embedded.Options{})
+	if err == nil {
+		l.check(ledger.Close())
+	}
+	if !errors.Is(err, juno.ErrReadOnly) {
+		l.Fatalf("%s is not fenced: %v", path, err)
+	}
+}
+
+func (l *life) failOver() {
+	c := l.takeCopy()
+	if l.maybe() {
+		l.pay()
+	}
+	l.switchTo(c)
+}
+
+// failBack returns to the original after a planned failover.
+func (l *life) failBack() {
+	c, original := l.takeCopy(), replica{path: l.nodes[0].path}
+	l.archive()
+	l.switchTo(c)
+	l.switchTo(original)
+}
+
+// behindCopy returns a backup that lacks the newest files of the archive.
+func (l *life) behindCopy(files int) string {
+	path := l.newPath("backup")
+	l.must("backup", l.nodes[0].path, path)
+	for range files {
+		l.pay()
+		l.archive()
+	}
+	return path
+}
+
+func (l *life) failingTakeover() {
+	const callsMax = 24
+	l.tryTakeover(l.behindCopy(1+l.IntN(3)), 1+l.IntN(callsMax), fault(l.IntN(int(faults))))
+}
+
+func (l *life) everyFailingTakeover() {
+	backup, f := l.behindCopy(2), fault(l.IntN(int(faults)))
+	for n := 1; l.tryTakeover(l.clone(backup), n, f); {
+		n++
+	}
+}
+
+// tryTakeover resumes a copy while the n-th call to the archive fails, and reports whether there
+// was such a call. Only a copy that has seen nothing of the archive may go on without its entries.
+func (l *life) tryTakeover(path string, n int, f fault) bool {
+	r, calls := l.runFailing(n, f, "resume", path)
+	opens := func(call string) bool { return strings.HasPrefix(call, "open") }
+	if r.code != 0 {
+		l.must("resume", path)
+	} else if f == failsFromThen && !slices.ContainsFunc(calls, opens) {
+		r.says("cannot show whether")
+		return true
+	}
+	l.wantCopy(path, l.paid)
+	return len(calls) == n
+}
+
+// firstWrite makes a payment on a copy unless the ledger has it, which only the archive shows.
+func (l *life) firstWrite() {
+	path := l.behindCopy(1)
+	l.must("shell", path, "-c", fmt.Sprintf(`INSERT INTO transfers (source, target, amount,
+		currency) SELECT 'cash', 'shop', 1, 'USD' WHERE NOT EXISTS
+		(SELECT 1 FROM entry_references WHERE reference = '%s')`, l.paid[len(l.paid)-1]))
+	l.wantCopy(path, l.paid)
+}
+
+func (l *life) rotateKey() {
+	rotate := func() { l.must("key", "rotate", l.target(), "--as=bank") }
+	if l.topology == Embedded {
+		l.whileStopped(l.nodes[0], rotate)
+	} else {
+		rotate()
+	}
+}
+
+// loseRotation restores the ledger from before a client has changed its key.
+func (l *life) loseRotation() {
+	l.archive()
+	l.rotateKey()
+	l.stop(l.nodes[0])
+	c := replica{path: l.newPath("restored")}
+	r := l.must("restore", l.vault, c.path, "--keys", l.nodes[0].path)
+	l.copies = nil // they lack the new key
+	if l.topology == Embedded {
+		l.follow(r, `juno key rotate \S+ --as bank`)
+	}
+	l.nodes[0] = &node{path: c.path}
+	l.check(l.start(l.nodes[0]))
+	if l.topology == OneNode {
+		l.rotateKey()
+	}
+}
+
+// importOld makes a writable ledger from an export, with the keys of a newer directory.
+func (l *life) importOld() {
+	n, file := l.nodes[0], l.newPath("export")
+	l.settle()
+	l.must("snapshot", "export", n.path, file, "--whole")
+	first := n.Head().Index + 1
+	l.pay()
+	l.pay()
+	l.must("snapshot", "import", file, l.newPath("imported"), "--keys", n.path).
+		says(fmt.Sprintf("entries %d to %d", first, n.Head().Index))
+}
+
+// retire rehearses going back in time on a backup, and copies the retired directory.
+func (l *life) retire() {
+	point := fmt.Sprint(l.nodes[0].Head().Index)
+	l.pay()
+	old, before, next := l.behindCopy(0), l.newPath("before"), l.newPath("next")
+	l.must("restore", old, before, "--to", point)
+	l.must("recover", "continue", before, next)
+	ledger := l.must("genesis", next).find(`[0-9a-f]{64}`)
+	l.must("recover", "adopt", old, filepath.Join(next, "genesis"), "--ledger", ledger)
+	night, again := l.newPath("night"), l.newPath("again")
+	l.must("backup", old, night).says("is retired")
+	l.must("verify", night, "--hash-only").says("is retired")
+	l.must("restore", night, again).says("is retired")
+	l.must("backup", again, l.newPath("night")).says("is retired")
+}
