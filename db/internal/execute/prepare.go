@@ -52,7 +52,7 @@ func Prepare(s *tree.Statement) (_ *Plan, err error) {
 		q.With = slices.DeleteFunc(slices.Clone(q.With),
 			func(cte *tree.CTE) bool { return p.readers[cte] == nil })
 		if q.Select != nil {
-			p.mergeSubqueries(q.Select.From, false)
+			p.mergeSubqueries(q.Select.From, q.Select.ReadsRow && q.Select.GroupBy == nil)
 		} else if q.Order != nil && !plan.recursive[q] {
 			p.sortOutside(q)
 		}
@@ -133,7 +133,8 @@ const mergedSizeMax = 256
 
 // mergeSubqueries replaces the subqueries in a FROM that only filter and compute columns by their
 // own FROM, so that joins and conditions reach their tables. Their WHERE becomes an inner join
-// without a right side. nullable says that an outer join can fill the source with NULL.
+// without a right side. nullable says that an outer join, or an aggregate over no rows, can fill
+// the source with NULL.
 func (p *preparer) mergeSubqueries(s *tree.Source, nullable bool) {
 	if s != nil && s.Join != nil {
 		kind := s.Join.Kind

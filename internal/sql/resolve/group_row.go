@@ -36,8 +36,9 @@ func (r *resolver) chooseRow(rel *relation) {
 		}
 	}
 	readsRow := func(e *tree.Expr) bool { return r.findUngrouped(sc, e, true) != nil }
+	s.ReadsRow = slices.ContainsFunc(parts, readsRow)
 	switch {
-	case !slices.ContainsFunc(parts, readsRow):
+	case !s.ReadsRow:
 	case len(extrema) == 1:
 		r.out.ExtremeRow, s.WarnsOfTies = true, true
 	default:

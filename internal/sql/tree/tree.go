@@ -126,8 +126,9 @@ type Select struct {
 	// Extreme is the min or max whose row has the ungrouped columns, as in SELECT rate, max(date).
 	// Without one they come from the first row of the group.
 	Extreme *Expr
-	// WarnsOfTies says that the statement relies on Extreme to choose one row.
-	WarnsOfTies bool
+	// ReadsRow says that the statement has such columns, and WarnsOfTies that it relies on Extreme
+	// to choose one row.
+	ReadsRow, WarnsOfTies bool
 }
 
 // SelectID identifies a SELECT, and its copies that have other results. One without aggregates and
