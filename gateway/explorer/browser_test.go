@@ -147,6 +147,13 @@ func TestBrowserPages(t *testing.T) {
 	pending := servePending(t, gateway.Options{}).site
 	b.inspect("pending", pending.URL+"/pending?state=all")
 	b.inspect("capture", pending.URL+"/entries/8")
+	b.inspect("search", pending.URL+"/find?q=sh")
+	eval[any](b, `document.querySelector("#find input[name=q]").focus()`)
+	b.press("auth")
+	if _, err := chromedp.RunResponse(b.ctx, chromedp.KeyEvent(kb.Enter)); err != nil {
+		t.Fatal(err)
+	}
+	b.await(`location.pathname === "/entries/5"`)
 	b.silent(expected)
 }
 

@@ -76,6 +76,7 @@ func pages() []page {
 		{"/transfers", "Transfers", "transfers", buildTransfers, groupLedger},
 		{"/accounts", "Accounts", "list", buildAccounts, groupLedger},
 		{"/account", "Account", "account", buildAccount, ""},
+		{"/find", "Search", "tables", buildFind, ""},
 		{"/currencies", "Currencies", "tables", buildCurrencies, groupLedger},
 		{"/contracts", "Contracts", "tables", buildContracts, groupLedger},
 		{"/contract", "Contract", "contract", buildContract, ""},
@@ -118,7 +119,7 @@ const StaticPath = "/static/"
 
 // Patterns returns the paths that Serve answers, as http.ServeMux has them.
 func Patterns() []string {
-	all := []string{StaticPath + "{file}", "/find", "/chart"}
+	all := []string{StaticPath + "{file}", "/chart"}
 	for _, p := range pages() {
 		if p.path == "/" {
 			p.path = "/{$}"
@@ -172,7 +173,8 @@ func timeFor(u *url.URL) time.Duration {
 	report := slices.ContainsFunc(pages(), func(p page) bool {
 		return p.path == u.Path && p.group == groupBooks
 	})
-	if report || u.Path == "/sql" || u.Path == "/transfers" || u.Query().Has("report") {
+	if report || slices.Contains([]string{"/sql", "/transfers", "/find"}, u.Path) ||
+		u.Query().Has("report") {
 		return answerWithin
 	}
 	return buildWithin
@@ -198,8 +200,9 @@ func (e *Explorer) Serve(w http.ResponseWriter, r *http.Request) error {
 	if err := v.admit(path); err != nil {
 		return err
 	}
-	if v.moved || r.URL.Path == "/find" {
-		return v.redirect(w, r)
+	if v.moved {
+		http.Redirect(w, r, v.here(), http.StatusSeeOther)
+		return nil
 	}
 	if r.URL.Path == "/chart" && v.values.Has("report") {
 		return v.servePlot(w)

@@ -214,7 +214,6 @@ func TestMoment(t *testing.T) {
 		{"/entries?moment=soon", 400, "/entries?moment=soon"},
 		{"/find?q=7&at=9", 200, "/entries/7?at=9"},
 		{"/find?q=bob", 200, "/account?name=bob"},
-		{"/find?q=b", 200, "/accounts?prefix=b"},
 		{"/find?q=" + url.QueryEscape(pathName), 200, "/account?name=" + url.QueryEscape(pathName)},
 	} {
 		if status, _, led := r.get(c.path); status != c.status || led != c.led {

@@ -175,6 +175,10 @@ func TestPendingPagesOfLimitedToken(t *testing.T) {
 		"/pending": {
 			"open pending Entry 17 credit shop 4.00 USD", "!ann", "!bank", "!7.00",
 		},
+		"/find?q=top":        {"No entry, reference"},
+		"/find?q=4.0":        {"No entry, reference"},
+		"/find?q=nn":         {"No entry, reference"},
+		"/find?q=auth":       {"pending/shop/USD"},
 		"/pending?at=7":      {"credit shop 40.00 USD 30.00 USD", "!ann"},
 		"/account?name=shop": {"1,255.00 4.00 1,255.00"},
 		"/entries":           {"noop: captured rent"},

@@ -129,20 +129,6 @@ func (v *visit) choose(moment string) error {
 	return nil
 }
 
-// redirect sends the reader to the address that a form meant.
-func (v *visit) redirect(w http.ResponseWriter, r *http.Request) error {
-	to, err := v.path, error(nil)
-	if to == "/find" {
-		if to, err = v.find(strings.TrimSpace(v.values.Get("q"))); err != nil {
-			return err
-		}
-	} else {
-		to = v.here()
-	}
-	http.Redirect(w, r, to, http.StatusSeeOther)
-	return nil
-}
-
 // here returns the address of the page itself, at the moment that is shown.
 func (v *visit) here(pairs ...string) string {
 	values := url.Values{}
@@ -353,20 +339,3 @@ func wrong(format string, args ...any) error {
 
 // missing returns the error that there is no such thing.
 func missing(what string) error { return fmt.Errorf("%s: %w", what, juno.ErrMissing) }
-
-// find returns the address of what the reader looks for.
-func (v *visit) find(what string) (string, error) {
-	if index, err := entryNumber(strings.TrimPrefix(what, "#")); err == nil &&
-		index <= v.At {
-		return v.Link("/entries/" + strconv.FormatUint(uint64(index), 10)), nil
-	}
-	row, err := v.one("SELECT name FROM accounts WHERE name = ? LIMIT 1", juno.TextValue(what))
-	var refused *juno.QueryError
-	if err != nil && !errors.As(err, &refused) {
-		return "", err
-	}
-	if row != nil {
-		return v.Link("/account", "name", what), nil
-	}
-	return v.Link("/accounts", "prefix", what), nil
-}
