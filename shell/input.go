@@ -183,6 +183,8 @@ func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 			u.text = ".schema " + found[1]
 		}
 		return []unit{u}, len(found[0]), nil
+	case strings.EqualFold(firstWord(line), "help"):
+		u.kind, u.text = unitBackslash, "?"+withoutHabit(line)[len("help"):]
 	case isDot(line):
 		u.kind, u.text = unitDot, line
 	case !syntax.BeginsSQL(text): // a mistyped verb must not wait for a semicolon

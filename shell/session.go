@@ -335,7 +335,7 @@ func (s *session) guardedUnit(ctx context.Context, u unit) error {
 
 // courtesy understands what people type into shells of other makers.
 var courtesy = map[string]string{
-	"help": `\?`, "help;": `\?`, "?": `\?`,
+	"?":    `\?`,
 	"quit": `\q`, "quit;": `\q`, "exit": `\q`, "exit;": `\q`,
 }
 

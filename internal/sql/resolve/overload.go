@@ -248,6 +248,8 @@ func (r *resolver) failCall(name string, at int, args []value) {
 	switch {
 	case strings.HasPrefix(name, "?"): // the dialect juno reads ? as a parameter
 		hint = castHint
+	case name == "balance" && len(args) > 1 && args[1].Type.Category() == 'D':
+		hint = "the second argument is a log index: write index_at(" + r.written(args[1].src) + ")"
 	case hasType(args, types.Interval) && isComparison(name):
 		hint = "the difference of two times is an interval: compare it with one, such as " +
 			"interval '30 days', or subtract dates, as in x::date - y::date, for a number of days"
