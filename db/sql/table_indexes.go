@@ -37,6 +37,7 @@ func (t *tableInfo) describe() *tableInfo {
 		column := execute.Column{
 			Operators: t.operators(i), Index: selectivities[c.push],
 			Parameter: c.push == pushAsOf || c.push == pushArg,
+			Required:  t.name == "trial" && (c.push == pushAccount || c.push == pushClient),
 			Historic:  slices.Contains(changeColumns, c.name),
 			Pages:     c.push == pushReference && t.takesPrefix(i),
 			Unlisted:  c.push == pushParty || c.push == pushState,

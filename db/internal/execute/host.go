@@ -95,6 +95,8 @@ type Column struct {
 	Index Selectivity
 	// Parameter says that an equality chooses the rows that the table has, as for as_of.
 	Parameter bool
+	// Required says that the table cannot be read without an equality on it.
+	Required bool
 	// Order has the columns by which the rows of a lookup ascend, unless a whole scan returns them
 	// in the same order.
 	Order []int

@@ -47,6 +47,7 @@ func (c *compiler) addLookups(j *join, own, outer []*tree.Expr, keys []key) {
 				j.hashed.unordered = true
 			}
 		case b.Operator == '=' && t.table.Columns[b.Column].Order != nil && t.descending,
+			t.table.Columns[b.Column].Required,
 			c.First > 1 && t.source.Columns[b.Column].Type == types.Timestamptz:
 			hashes = false
 		case b.Operator != '=' && !selective:
