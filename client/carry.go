@@ -21,6 +21,9 @@ import (
 // The payload may also be a signed batch (docs/FORMATS.md). The outcome is then that of its
 // first command.
 func (c *Client) Carry(ctx context.Context, payload []byte) (juno.Outcome, error) {
+	if err := c.keyProblem(); err != nil {
+		return juno.Outcome{}, err
+	}
 	if submit.IsSignedBatch(payload) {
 		return c.carryBatch(ctx, payload)
 	}

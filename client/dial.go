@@ -64,10 +64,13 @@ func Connect(ctx context.Context, path string, o Options) (*Client, error) {
 		dial = zmq.Dial
 	}
 	g := dir.Genesis
+	source := keySource{dir, name, func(key juno.PrivateKey) Dial {
+		return dialer(dial, g.ID(), key, o.Software)
+	}}
 	cfg := Config{
 		NumbersSpread: NumbersSpread,
 		Cluster:       g.ID(), Genesis: g, Key: key, OnEvidence: o.OnEvidence,
-		Dial: dialer(dial, g.ID(), key, o.Software),
+		Dial: source.dialer(key),
 	}
 	if o.OnChange != nil {
 		cfg.Dial = observed(cfg.Dial, o.OnChange)
@@ -97,6 +100,7 @@ func Connect(ctx context.Context, path string, o Options) (*Client, error) {
 	if err != nil {
 		return nil, fmt.Errorf("connect to the nodes of %s: %w", path, err)
 	}
+	c.source = source
 	return c, nil
 }
 

@@ -235,24 +235,7 @@ func (l keyLedger) Adopted(string, juno.PrivateKey) { l.k.former = nil }
 
 // KeyRecord returns what f+1 nodes say of a key; nil if it is not in the log.
 func (c *Client) KeyRecord(ctx context.Context, id juno.KeyID) (*juno.KeyRecord, error) {
-	rows, err := c.Query(ctx, juno.Query{
-		Text: "SELECT subject, role, valid_from_index, valid_to_index FROM keys WHERE key_id = ?",
-		Args: juno.Args(juno.TextValue(id.String())),
-	}, Quorum)
-	if err != nil {
-		return nil, fmt.Errorf("look for key %s: %w", id, err)
-	}
-	defer rows.Close()
-	row, ok := rows.Next()
-	if !ok {
-		return nil, rows.Err()
-	}
-	if len(row) != 4 {
-		return nil, fmt.Errorf("look for key %s: %d columns, want 4", id, len(row))
-	}
-	role, err := juno.ParseRole(row[1].Text)
-	return &juno.KeyRecord{
-		ID: id, Subject: row[0].Text, Role: role, From: juno.Index(row[2].Integer),
-		Until: juno.Index(row[3].Integer),
-	}, err
+	return submit.QueryRecord(ctx, func(ctx context.Context, q juno.Query) (juno.Rows, error) {
+		return c.Query(ctx, q, Quorum)
+	}, id)
 }

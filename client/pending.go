@@ -80,7 +80,7 @@ func (c *Client) onAnswers(l *link, s *juno.AnswerSheet, frame []byte) {
 		c.accuse(l.node.ID, BadSignature, [][]byte{frame}, "it answers in the name of %s", s.Node)
 		return
 	}
-	if s.Client != c.key {
+	if s.Client != c.KeyID() {
 		return
 	}
 	c.mu.Lock()
@@ -320,10 +320,10 @@ func (c *Client) trim() {
 }
 
 // abandon makes everything unknown that is under way. The caller holds mu.
-func (c *Client) abandon() {
+func (c *Client) abandon(unknown error) {
 	for _, k := range c.commands {
 		if !k.settled {
-			c.settle(k, juno.Outcome{Request: k.request, Err: juno.ErrUnknown})
+			c.settle(k, juno.Outcome{Request: k.request, Err: unknown})
 		}
 	}
 	c.trim()
@@ -346,7 +346,7 @@ func (c *Client) restart() {
 // onVerdicts takes in what a node does not take.
 func (c *Client) onVerdicts(l *link, v *rpc.Verdicts) {
 	c.mu.Lock()
-	if c.members != nil && c.members.place(l.node.ID) >= 0 {
+	if c.members != nil && c.members.place(l.node.ID) >= 0 && !l.gone {
 		for i := range v.Items {
 			x := &v.Items[i]
 			if k := c.commands[x.First]; k != nil && !k.settled {

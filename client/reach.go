@@ -131,7 +131,7 @@ func (c *Client) reach(ctx context.Context, try func(step context.Context) error
 func (c *Client) reachError(pending bool) *ReachError {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	e := &ReachError{Members: c.members.config, Key: c.key, KeyPending: pending}
+	e := &ReachError{Members: c.members.config, Key: c.KeyID(), KeyPending: pending}
 	for _, v := range e.Members.Voters {
 		e.Problems = append(e.Problems, c.problem(v.ID))
 	}
@@ -152,6 +152,9 @@ func (c *Client) problem(id juno.NodeID) error {
 // signerProblem returns the failure of the external signer if that keeps the client from every
 // node. The caller holds mu.
 func (c *Client) signerProblem() (problem error) {
+	if err := c.keyProblem(); err != nil {
+		return err
+	}
 	for _, l := range c.links {
 		if problem = l.problem; !errors.Is(problem, juno.ErrSigner) {
 			return nil

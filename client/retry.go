@@ -43,6 +43,7 @@ const (
 // unit is what one signature covers, under way.
 type unit struct {
 	item      rpc.Submission
+	key       juno.KeyID // that has signed it
 	first     juno.RequestID
 	count     int
 	hashes    []juno.Hash // of what is asked for, one for each command

@@ -21,14 +21,20 @@ func (c *Client) launch(w *waiting, at int, units []*unit) {
 	wasIdle := len(c.units) == 0
 	for _, u := range units {
 		u.sent, u.next, u.inTransit = now, now.Add(c.hedge()), true
+		var unsent error
+		if c.closed {
+			unsent = ErrClosed
+		} else if u.key != c.KeyID() { // it was rotated during the signing
+			unsent = juno.ErrKeyNotValid
+		}
 		for i := range u.count {
 			k := &command{
 				request: u.first + juno.RequestID(i), asked: u.hashes[i], unit: u,
 				wanted: []target{{w, at + i}}, floor: c.head.Index,
 			}
-			if c.closed {
+			if unsent != nil {
 				k.unit = nil
-				c.settle(k, juno.Outcome{Request: k.request, Err: ErrClosed})
+				c.settle(k, juno.Outcome{Request: k.request, Err: unsent})
 				continue
 			}
 			// A number that is under way already, by SubmitAt: this is another signature for it,
@@ -46,7 +52,7 @@ func (c *Client) launch(w *waiting, at int, units []*unit) {
 		at += u.count
 		c.units = append(c.units, u)
 		c.underWay.add(u)
-		if u.large == nil {
+		if u.large == nil && unsent == nil {
 			c.queue = append(c.queue, u)
 		}
 	}

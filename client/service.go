@@ -71,7 +71,8 @@ func (c *Client) OpenHolds(ctx context.Context, account string) iter.Seq2[api.Op
 
 func (c *Client) service(ctx context.Context) service.Client {
 	return service.Client{
-		Sender: c, Query: c.queryTyped, Rules: &c.rules, Key: c.cfg.Key, Cluster: c.cfg.Cluster,
-		Genesis: c.cfg.Genesis, Skip: func(failed juno.RequestID) { c.skip(ctx, failed) },
+		Sender: c, Query: c.queryTyped, Rules: &c.rules, Key: c.credential.Load().key,
+		Cluster: c.cfg.Cluster, Genesis: c.cfg.Genesis,
+		Skip: func(failed juno.RequestID) { c.skip(ctx, failed) },
 	}
 }

@@ -57,6 +57,9 @@ func (c *Client) submit(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,
 ) ([]juno.Outcome, error) {
+	if err := c.keyProblem(); err != nil {
+		return nil, err
+	}
 	texts, err := c.rules.Deployable(ctx, c.queryTyped, texts)
 	if err != nil {
 		return nil, err
@@ -92,6 +95,9 @@ func (c *Client) submit(
 	run := func(s *submit.Submission, progress juno.Progress) []juno.Outcome {
 		return c.submitAll(ctx, s, progress)
 	}
+	run = submit.Rekeying(run, func(refused bool) juno.PublicKey {
+		return c.keyAfter(ctx, refused)
+	})
 	c.mu.Lock()
 	chosen := first != 0 || c.callerCounts
 	c.mu.Unlock()
@@ -122,7 +128,7 @@ func (c *Client) submitAll(
 	at, err := submit.Each(ctx, s,
 		func(first juno.RequestID, n int) (juno.RequestID, juno.PrivateKey, error) {
 			first, err := c.room(ctx, first, n, s.Long())
-			return first, c.cfg.Key, err
+			return first, c.credential.Load().key, err
 		},
 		func(signed submit.Unit) *unit {
 			u := newUnit(signed)
@@ -154,9 +160,9 @@ func (c *Client) SubmitSigned(
 	if !ok {
 		return juno.Outcome{}, fmt.Errorf("submit: the payload is no %s", kind)
 	}
-	if ask.Key != c.key {
+	if ask.Key != c.KeyID() {
 		return juno.Outcome{}, fmt.Errorf("submit: signed by key %s, and key %s would wait for "+
-			"the answer", ask.Key, c.key)
+			"the answer", ask.Key, c.KeyID())
 	}
 	if err := cmp.Or(signing.CheckPayload(payload), ctx.Err()); err != nil {
 		return juno.Outcome{}, fmt.Errorf("not sent: %w", err)
@@ -167,7 +173,7 @@ func (c *Client) SubmitSigned(
 	w := newWaiting(1, nil)
 	c.launch(w, 0, []*unit{{
 		item:  rpc.Submission{Type: kind, Payload: payload},
-		first: ask.Request, count: 1, hashes: []juno.Hash{ask.Hash},
+		first: ask.Request, count: 1, hashes: []juno.Hash{ask.Hash}, key: ask.Key,
 	}})
 	c.finish(ctx, w)
 	return w.outcomes[0], nil
@@ -395,7 +401,7 @@ func newUnit(u submit.Unit) *unit {
 		if !ok {
 			panic(fmt.Sprintf("our own command %d cannot be read", u.First+juno.RequestID(i)))
 		}
-		made.hashes[i] = ask.Hash
+		made.hashes[i], made.key = ask.Hash, ask.Key
 	}
 	return made
 }

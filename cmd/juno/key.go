@@ -153,6 +153,9 @@ func changeKey(
 		return changeKeyOfCluster(ctx, c, path, name, change)
 	}
 	ledger, err := openLedger(c, path)
+	if err != nil && isHeld(path) { // a directory of juno-comet fails before its lock is tried
+		return changeKeyOfHolder(ctx, c, path, name, err, change)
+	}
 	if err != nil {
 		return err
 	}
@@ -166,4 +169,31 @@ func changeKey(
 		return err
 	}
 	return sayKeyChange(c, &o)
+}
+
+// changeKeyOfHolder is changeKey for a directory whose lock has given the error locked.
+func changeKeyOfHolder(
+	ctx context.Context, c cli.Console, path, name string, locked error, change keyChange,
+) error {
+	return backend.WithHeldKeys(ctx, backendOptions(c), path, name, locked,
+		func(k *backend.HeldKeys) error {
+			o, err := change(k)
+			if err != nil {
+				return err
+			}
+			return sayKeyChange(c, &o)
+		})
+}
+
+// isHeld reports whether another process has the lock of a directory.
+func isHeld(path string) bool {
+	dir, err := datadir.Open(path)
+	if err != nil {
+		return false
+	}
+	lock, err := dir.Lock()
+	if err == nil {
+		_ = lock.Close() // nothing was written under it
+	}
+	return errors.Is(err, datadir.ErrLocked)
 }

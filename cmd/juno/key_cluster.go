@@ -27,6 +27,9 @@ func changeKeyOfCluster(
 		return err
 	}
 	keys, err := client.OpenKeys(path, backend.ClientOptions(backendOptions(c), name))
+	if errors.Is(err, datadir.ErrLocked) { // a member's node may run there
+		return changeKeyOfHolder(ctx, c, path, name, err, change)
+	}
 	if err != nil {
 		return err
 	}

@@ -111,6 +111,9 @@ func Start(b backend.Backend, o Options) (_ *Server, err error) {
 	}
 	s.warnOfLimitedKey()
 	s.unwatch = watch(s.access.files, o.Reload, o.Log)
+	if s.signer != nil {
+		go s.logKeyChanges()
+	}
 	return s, nil
 }
 

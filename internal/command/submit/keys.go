@@ -425,3 +425,29 @@ func wrap(what, name string, err error) error {
 	}
 	return fmt.Errorf("%s %s: %w", what, name, err)
 }
+
+// QueryRecord is Records.Record for a ledger that can only be queried.
+func QueryRecord(
+	ctx context.Context, query func(context.Context, juno.Query) (juno.Rows, error), id juno.KeyID,
+) (*juno.KeyRecord, error) {
+	rows, err := query(ctx, juno.Query{
+		Text: "SELECT subject, role, valid_from_index, valid_to_index FROM keys WHERE key_id = ?",
+		Args: juno.Args(juno.TextValue(id.String())),
+	})
+	if err != nil {
+		return nil, fmt.Errorf("look for key %s: %w", id, err)
+	}
+	defer rows.Close()
+	row, ok := rows.Next()
+	if !ok {
+		return nil, rows.Err()
+	}
+	if len(row) != 4 {
+		return nil, fmt.Errorf("look for key %s: %d columns, want 4", id, len(row))
+	}
+	role, err := juno.ParseRole(row[1].Text)
+	return &juno.KeyRecord{
+		ID: id, Subject: row[0].Text, Role: role, From: juno.Index(row[2].Integer),
+		Until: juno.Index(row[3].Integer),
+	}, err
+}

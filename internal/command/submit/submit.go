@@ -89,6 +89,8 @@ type Submission struct {
 	BatchMax int            // most commands of a batch
 	Tag      juno.Index     // Expires of every command: see package calltag
 	Turns    *Turns         // of the client; nil if it makes one call at a time
+
+	repeated bool // the caller has been told the numbers already
 }
 
 // Unit is what one signature covers: one command, or the head of a batch with its commands.
@@ -155,7 +157,7 @@ func signPart[U any](
 		first += juno.RequestID(at)
 	}
 	first, key, err := numbers(first, len(part))
-	if tell := numberedOf(ctx); err == nil && tell != nil {
+	if tell := numberedOf(ctx); err == nil && tell != nil && !s.repeated {
 		err = tell(at, first, len(part))
 	}
 	if err != nil {

@@ -3,63 +3,54 @@ package backend
 import (
 	"context"
 	"fmt"
-	"time"
 
 	"juno"
-	"juno/datadir"
 	"juno/internal/keys/keyfile"
+	"juno/internal/sys/inside"
 	"juno/internal/sys/optional"
 )
 
-// keyLookupWithin keeps a ledger that is busy with queries from delaying a probe.
-const keyLookupWithin = 500 * time.Millisecond
+// KeyCheck returns the key of a Signer as it is now, and an error if that has ended. For example,
+// keys/bank.key may be rotated or revoked while a gateway runs.
+type KeyCheck func() (juno.PrivateKey, error)
 
-// KeyCheck watches the key of a Signer, such as keys/bank.key in an SSH agent that may stop.
-type KeyCheck struct {
-	key juno.PrivateKey
-	// local is nil for a cluster. Its nodes disconnect a key that has ended, which Report shows.
-	local Queried
-}
-
-var _ optional.KeyChecker = KeyCheck{}
+var _ optional.KeyChecker = KeyCheck(nil)
 
 // NewKeyCheck returns the check of the key with which b signs as a client.
-func NewKeyCheck(b Backend, client string) (c KeyCheck, err error) {
-	var dir *datadir.Directory
+func NewKeyCheck(b Backend, client string) (KeyCheck, error) {
 	switch b := b.(type) {
 	case *Local:
-		c.local, dir = b, b.Directory()
+		return func() (juno.PrivateKey, error) {
+			return b.Internal(inside.Key{}).ClientKey(client)
+		}, nil
 	case *Standby:
-		c.local, dir = b, b.dir
+		key, err := b.dir.ClientKey(client)
+		return func() (juno.PrivateKey, error) { return b.clientKey(client, key) }, err
 	case *Remote:
-		dir, err = datadir.Open(b.Path)
+		return func() (juno.PrivateKey, error) { return b.InternalKey(inside.Key{}) }, nil
 	}
-	if dir != nil {
-		c.key, err = dir.ClientKey(client)
-	}
-	return c, err
+	return func() (_ juno.PrivateKey, _ error) { return }, nil
 }
 
-// CheckKey implements optional.KeyChecker.
-func (c KeyCheck) CheckKey(ctx context.Context) error {
-	if c.key.External() {
-		if err := keyfile.CheckAgent(c.key.Public()); err != nil {
-			return err
-		}
+// clientKey is the KeyCheck of a standby that had the key first at its start. A takeover reads the
+// file again.
+func (s *Standby) clientKey(client string, first juno.PrivateKey) (juno.PrivateKey, error) {
+	o := s.current.Load()
+	if o.prefix == nil {
+		return o.Internal(inside.Key{}).ClientKey(client)
 	}
-	if c.local == nil {
-		return nil
+	public, err := s.dir.ClientPublic(client)
+	if r, _ := o.prefix.Keyring().Lookup(public.ID()); r.Until != 0 {
+		err = fmt.Errorf("key %s of %s was rotated or revoked", r.ID, client)
 	}
-	ctx, cancel := context.WithTimeout(ctx, keyLookupWithin)
-	defer cancel()
-	id := c.key.Public().ID()
-	ended, err := OneInteger(ctx, c.local, juno.Query{
-		Text: "SELECT count(valid_to_index) FROM keys WHERE key_id = ?",
-		Args: juno.Args(juno.TextValue(id.String())),
-	})
-	// A failed query says nothing about the key.
-	if err == nil && ended > 0 {
-		return fmt.Errorf("key %s was rotated or revoked", id)
+	return first, err
+}
+
+// CheckKey implements optional.KeyChecker. It also asks the SSH agent that holds the key.
+func (c KeyCheck) CheckKey(context.Context) error {
+	key, err := c()
+	if err == nil && key.External() {
+		return keyfile.CheckAgent(key.Public())
 	}
-	return nil
+	return err
 }

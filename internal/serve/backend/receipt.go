@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/embedded"
+	"juno/internal/sys/inside"
 	"juno/verify"
 )
 
@@ -72,6 +73,9 @@ func (p *peers) connect(ctx context.Context) *client.Client {
 	defer p.mu.Unlock()
 	if p.client == nil && !p.closed {
 		p.client, _ = client.Connect(ctx, p.path, client.Options{Software: p.software})
+		if p.client != nil {
+			p.client.InternalFollowKey(inside.Key{})
+		}
 	}
 	return p.client
 }

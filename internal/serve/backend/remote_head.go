@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/client"
+	"juno/internal/sys/inside"
 )
 
 const (
@@ -66,7 +67,10 @@ func newTracker(c tracked) *tracker {
 
 // Track follows the head of the log in the background until Close, which the views for servers
 // need: their callers ask for the head, and wait for entries. Call it once, before k is shared.
-func (k *Remote) Track() { k.tracker = newTracker(k.Client) }
+func (k *Remote) Track() {
+	k.tracker = newTracker(k.Client)
+	k.InternalFollowKey(inside.Key{})
+}
 
 // Head implements Backend. Without Track it is the head of the last answer.
 func (k *Remote) Head() juno.Head {

@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/internal/health/diagnosis"
+	"juno/internal/sys/inside"
 )
 
 // Status implements Backend: one line for each node.
@@ -81,6 +82,9 @@ func (k *Remote) Report(ctx context.Context) (*juno.NodeReport, error) {
 	state := diagnosis.Health(config, nodes)
 	r.Reachable, r.Halted, r.Stalled = state.Quorum, state.Halted, state.Stalled
 	r.DeadlinesHeld = state.DeadlinesHeld
+	if _, err := k.InternalKey(inside.Key{}); err != nil { // a quorum has answered with that
+		r.Reachable, r.Stalled = true, err.Error()
+	}
 	return r, nil
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/internal/health/diagnosis"
+	"juno/internal/sys/inside"
 )
 
 // WithWriteTimeout returns the context of a write that may wait so long. Its cause is the error of
@@ -28,6 +29,9 @@ func AwaitWritable(ctx context.Context, b Backend) error {
 		}
 	case *Remote:
 		for !diagnosis.Health(b.Members(), b.recentNodes(ctx)).Quorum {
+			if _, err := b.InternalKey(inside.Key{}); err != nil {
+				return err
+			}
 			select {
 			case <-time.After(holderPause):
 			case <-ctx.Done():

@@ -1,0 +1,219 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/sys/inside"
+)
+
+const (
+	// keyPoll is how often a server looks at its key file and its connections.
+	keyPoll = 200 * time.Millisecond
+	// keySilence is how long all nodes may leave a request unanswered before the key is doubted.
+	// They ignore a key that has ended, and say so only to a new connection.
+	keySilence = time.Second
+)
+
+// credential is a key with the means to connect under it.
+type credential struct {
+	key  juno.PrivateKey
+	id   juno.KeyID
+	dial Dial
+}
+
+func newCredential(key juno.PrivateKey, dial Dial) *credential {
+	return &credential{key, key.Public().ID(), dial}
+}
+
+// keySource is where Connect has found the key, such as keys/bank.key in the directory town.
+type keySource struct {
+	dir    *datadir.Directory
+	name   string
+	dialer func(juno.PrivateKey) Dial
+}
+
+// InternalFollowKey makes a client of Connect take up the key that a rotation puts into its
+// directory. It is for Juno's own servers: reading a key may ask for a passphrase.
+func (c *Client) InternalFollowKey(inside.Key) {
+	if c.source.name != "" && !c.following.Swap(true) {
+		go c.followKey() // Close does not wait for a passphrase
+	}
+}
+
+// InternalKey returns the key that signs, and an error if the nodes refuse it. It is for Juno's own
+// servers.
+func (c *Client) InternalKey(inside.Key) (juno.PrivateKey, error) {
+	return c.credential.Load().key, c.keyProblem()
+}
+
+func (c *Client) keyProblem() error {
+	if problem := c.keyEnded.Load(); problem != nil {
+		return *problem
+	}
+	return nil
+}
+
+func (c *Client) followKey() {
+	for pause := keyPoll; ; {
+		select {
+		case <-time.After(pause):
+		case <-c.stop.Done():
+			return
+		}
+		pause = keyPoll
+		if (c.fileChanged() || c.unanswering() || c.keyProblem() != nil) && !c.renewKey() {
+			pause = keySilence
+		}
+	}
+}
+
+func (c *Client) fileChanged() bool {
+	public, err := c.source.dir.ClientPublic(c.source.name)
+	return err == nil && public.ID() != c.KeyID()
+}
+
+// unanswering reports whether a quorum of voters refuses the key, or is connected and silent.
+func (c *Client) unanswering() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	limit, count := helloEvery+keySilence, 0
+	if len(c.units) > 0 && time.Since(c.units[0].sent) > keySilence {
+		limit = keySilence
+	}
+	for _, l := range c.voters() {
+		if errors.Is(l.problem, ErrNotAdmitted) || l.up && time.Since(l.heard) > limit {
+			count++
+		}
+	}
+	return c.members.Quorum(count)
+}
+
+// renewKey changes to another key of the directory if the voters know it as this client's, and
+// reports whether it has. Otherwise it notes whether they refuse the present one.
+func (c *Client) renewKey() bool {
+	s, present := &c.source, c.credential.Load()
+	var unreadable error
+	try := func(read func(string) (juno.PrivateKey, error)) bool {
+		key, err := read(s.name)
+		if err != nil && !errors.Is(err, datadir.ErrNoKey) {
+			unreadable = err
+		}
+		if err != nil || key.Public().ID() == present.id {
+			return false
+		}
+		next := newCredential(key, s.dialer(key))
+		admitted, _ := c.probe(next)
+		if admitted {
+			c.useCredential(next)
+		}
+		return admitted
+	}
+	if c.fileChanged() && try(s.dir.ClientKey) {
+		return true
+	}
+	switch admitted, refused := c.probe(present); {
+	case admitted:
+		c.keyEnded.Store(nil)
+	case !refused:
+	case try(s.dir.NextKey), c.fileChanged() && try(s.dir.ClientKey): // it may just be renamed
+		return true
+	default:
+		c.endKey(errors.Join(endedKeyError{present.id, s.name}, unreadable))
+	}
+	return false
+}
+
+// probe connects with a key. It reports whether f+1 voters call it this client's, or whether a
+// quorum refuses it: fewer may only lack its enrolment.
+func (c *Client) probe(k *credential) (admitted, refused bool) {
+	ctx, cancel := context.WithTimeout(c.stop, 2*refusedWithin)
+	defer cancel()
+	p, err := Open(ctx, Config{
+		Cluster: c.cfg.Cluster, Genesis: c.cfg.Genesis, Epochs: c.Epochs(0), Nodes: c.cfg.Nodes,
+		Key: k.key, Dial: k.dial,
+	})
+	if err != nil {
+		return false, false
+	}
+	defer p.Close()
+	_ = p.await(ctx, func() bool { // neither is known after an error
+		names, refusals := 0, 0
+		for _, l := range p.voters() {
+			if l.info != nil && l.info.Client == c.source.name {
+				names++
+			} else if errors.Is(l.problem, ErrNotAdmitted) {
+				refusals++
+			}
+		}
+		admitted, refused = p.members.Correct(names), p.members.Quorum(refusals)
+		return admitted || refused
+	})
+	return admitted, refused
+}
+
+// useCredential reconnects under another key. The commands under way end as unknown, and their
+// calls sign them again. So no verdict on an old signature can be taken for one on the new.
+func (c *Client) useCredential(k *credential) {
+	c.mu.Lock()
+	if c.closed {
+		c.mu.Unlock()
+		return
+	}
+	old := c.links
+	c.credential.Store(k)
+	c.keyEnded.Store(nil)
+	c.abandon(juno.ErrUnknown)
+	c.links, c.queue = make(map[juno.NodeID]*link), nil
+	for _, l := range old {
+		l.gone, l.problem = true, ErrNotAdmitted
+		c.breakCalls(l, l.problem)
+	}
+	c.relink()
+	c.announce()
+	c.mu.Unlock()
+	c.helloAll()
+	for _, l := range old {
+		l.conn.Close()
+	}
+}
+
+// endKey makes calls fail at once, because no node will answer them.
+func (c *Client) endKey(problem error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.keyEnded.Store(&problem)
+	c.abandon(fmt.Errorf("%w: %s", juno.ErrUnknown, problem.Error()))
+	c.announce()
+}
+
+// endedKeyError is a juno.ErrSigner, which says that nothing was sent.
+type endedKeyError struct {
+	id   juno.KeyID
+	name string
+}
+
+func (e endedKeyError) Error() string {
+	return fmt.Sprintf("key %s of %s was rotated or revoked, and the directory has no valid one",
+		e.id, e.name)
+}
+
+func (endedKeyError) Unwrap() error { return juno.ErrSigner }
+
+// keyAfter returns the key that signs, for submit.Rekeying. A refusal may be the first sign of a
+// rotation, so it waits for one that the directory shows.
+func (c *Client) keyAfter(ctx context.Context, refused bool) juno.PublicKey {
+	if before := c.credential.Load(); refused && c.following.Load() {
+		_, none := c.source.dir.NextPublic(c.source.name)
+		if none == nil || c.fileChanged() {
+			ctx, cancel := context.WithTimeout(ctx, refusedWithin)
+			defer cancel()
+			_ = c.await(ctx, func() bool { return c.credential.Load() != before })
+		}
+	}
+	return c.credential.Load().key.Public()
+}

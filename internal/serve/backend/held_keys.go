@@ -1,0 +1,96 @@
+package backend
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/command/submit"
+	"juno/internal/sys/inside"
+	"juno/vfs"
+)
+
+// HeldKeys changes keys through the process that holds a directory, such as juno gateway books.
+type HeldKeys struct{ submit.Keys }
+
+// SendKeyOp is Send under the name that the clients use.
+func (k *HeldKeys) SendKeyOp(ctx context.Context, op juno.KeyOp) (juno.Outcome, error) {
+	return k.Send(ctx, op)
+}
+
+// WithHeldKeys calls change for a directory whose lock has given the error locked. It returns that
+// error if the holder takes no commands.
+//
+// Unlike a command, a change is never sent again to the next holder: its start deletes a new key
+// that the log lacks.
+func WithHeldKeys(
+	ctx context.Context, o Options, path, name string, locked error, change func(*HeldKeys) error,
+) (err error) {
+	k := &HeldKeys{}
+	if k.Dir, err = datadir.Open(path); err != nil {
+		return err
+	}
+	if k.Name, err = SignerName(k.Dir, name); err != nil {
+		return err
+	}
+	if k.Key, err = k.Dir.ClientKey(k.Name); err != nil {
+		return err
+	}
+	conn, err := dialNode(path, k.Key.Public())
+	if err != nil {
+		return locked
+	}
+	s := &Session{dir: &directory{options: o, path: path}, name: k.Name}
+	s.AdvanceDeadlines()
+	defer func() { err = errors.Join(err, s.Close()) }()
+	signer, err := s.writeThrough(&nodeWriter{conn: conn}, k.Key)
+	if err != nil {
+		return err
+	}
+	// The first number of a client creates a file, which needs the lock that is taken next.
+	if _, err := signer.Reserve(ctx, 1); err != nil {
+		return err
+	}
+	lock, err := vfs.OS{}.Lock(filepath.Dir(k.Dir.KeyPath(juno.RoleClient, k.Name, false)))
+	if err != nil {
+		return fmt.Errorf("another change of keys is under way: %w", err)
+	}
+	defer func() { err = errors.Join(err, lock.Close()) }()
+	if err := s.confirm(ctx); err != nil {
+		return fmt.Errorf("not sent: %w", err)
+	}
+	k.Ledger = heldLedger{s}
+	return change(k)
+}
+
+// heldLedger is the holder as package submit sees it.
+type heldLedger struct{ session *Session }
+
+// Record implements submit.Records.
+func (l heldLedger) Record(ctx context.Context, id juno.KeyID) (*juno.KeyRecord, error) {
+	return submit.QueryRecord(ctx, l.session.Query, id)
+}
+
+// Complete implements submit.Records: the holder may still have the change of a call that has died.
+func (heldLedger) Complete() bool { return false }
+
+// Adopted implements submit.Ledger. The holder finds the file by itself.
+func (heldLedger) Adopted(string, juno.PrivateKey) {}
+
+// Submit implements submit.Ledger.
+func (l heldLedger) Submit(
+	ctx context.Context, op juno.KeyOp, key juno.PrivateKey, next *juno.PrivateKey,
+) (_ juno.Outcome, err error) {
+	d := l.session.dir
+	c := d.ledger.Internal(inside.Key{}).Client(l.session.name, key, d.writer)
+	if op.Request, err = c.Reserve(ctx, 1); err != nil {
+		return juno.Outcome{}, err
+	}
+	if err := submit.SignKeyOp(ctx, &op, key, next, d.ledger.Directory().Genesis.ID()); err != nil {
+		return juno.Outcome{}, err
+	}
+	return c.SubmitSigned(ctx, juno.EntryKeyOp, op.Payload())
+}
