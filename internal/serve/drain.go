@@ -48,6 +48,8 @@ func (s *Server) Shutdown() error {
 		s.access.postgres.InternalDrain(inside.Key{})
 	}
 	if s.http != nil {
+		stopHandshakes(s.http.listener.Listener)
+		<-time.After(drainPoll) // the backlog is accepted meanwhile
 		for s.http.listener.expectsRequest() && time.Since(began) < lullWithin {
 			<-time.After(drainPoll)
 		}

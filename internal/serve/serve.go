@@ -132,7 +132,9 @@ func (s *Server) warnOfLimitedKey() {
 
 // listen opens a port; flag is how an error names it.
 func (s *Server) listen(flag, address string) (net.Listener, error) {
-	listener, err := network.Listen(context.Background(), net.ListenConfig{}, "tcp", address)
+	var config net.ListenConfig
+	config.SetMultipathTCP(false) // such a socket takes no filter; see stopHandshakes
+	listener, err := network.Listen(context.Background(), config, "tcp", address)
 	if err != nil && s.options.AnyPort {
 		listener, err = net.Listen("tcp", "127.0.0.1:0")
 	}

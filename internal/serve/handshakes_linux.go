@@ -1,0 +1,29 @@
+package serve
+
+import (
+	"net"
+
+	"golang.org/x/sys/unix"
+)
+
+// stopHandshakes makes a listener ignore new connections, whose next attempt finds it closed.
+// Closing it at once would reset those in its backlog, which have sent their requests already.
+func stopHandshakes(l net.Listener) {
+	const flagsAt, syn, keep, drop = 13, 0x02, 1<<32 - 1, 0
+	filter := []unix.SockFilter{
+		{Code: unix.BPF_LD | unix.BPF_B | unix.BPF_ABS, K: flagsAt},
+		{Code: unix.BPF_JMP | unix.BPF_JSET | unix.BPF_K, K: syn, Jf: 1},
+		{Code: unix.BPF_RET | unix.BPF_K, K: drop},
+		{Code: unix.BPF_RET | unix.BPF_K, K: keep},
+	}
+	tcp, ok := l.(*net.TCPListener)
+	if !ok {
+		return
+	}
+	if raw, err := tcp.SyscallConn(); err == nil {
+		_ = raw.Control(func(fd uintptr) { // without the filter, a reset is only more likely
+			_ = unix.SetsockoptSockFprog(int(fd), unix.SOL_SOCKET, unix.SO_ATTACH_FILTER,
+				&unix.SockFprog{Len: uint16(len(filter)), Filter: &filter[0]})
+		})
+	}
+}
