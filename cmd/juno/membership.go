@@ -5,13 +5,12 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"slices"
 	"time"
 
 	"juno"
 	"juno/client"
-	"juno/datadir"
 	"juno/internal/cli"
+	"juno/internal/health/diagnosis"
 	"juno/internal/keys/cosign"
 	"juno/internal/keys/enrol"
 	"juno/internal/serve/backend"
@@ -76,6 +75,9 @@ func (m *membershipCall) run(ctx context.Context, c cli.Console) (err error) {
 	if m.Action.OfAdmins() {
 		printWarnings(c, enrol.ThresholdWarnings(&change.Next))
 	}
+	if err := m.confirmCosts(ctx, c, party, &change.Next); err != nil {
+		return err
+	}
 	if err := change.Sign(ctx); err != nil {
 		return err
 	}
@@ -139,9 +141,7 @@ func (m *membershipCall) submit(
 	}
 	if m.Action == cosign.NodeAdd || m.Action == cosign.NodeRecover {
 		peers := k.Nodes(ctx)
-		m.comet = slices.ContainsFunc(peers, func(n client.NodeStatus) bool {
-			return n.Report.Engine != "" && n.Report.Engine != datadir.OwnEngine
-		})
+		m.comet = diagnosis.OnCometBFT(peers)
 		if change.Home != nil {
 			if err := inheritRetention(c, change.Home, k.Members(), peers); err != nil {
 				return err

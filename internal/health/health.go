@@ -59,6 +59,14 @@ func faults(r *juno.NodeReport) []string {
 	return all
 }
 
+// Quorum returns how many voters a write needs. CometBFT wants more than two thirds.
+func Quorum(config *juno.EpochConfig, comet bool) int {
+	if comet {
+		return 2*len(config.Voters)/3 + 1
+	}
+	return config.Quorum()
+}
+
 // Cluster is the state of all voters together.
 type Cluster struct {
 	// Quorum reports whether enough voters answer and vote.

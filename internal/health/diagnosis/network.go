@@ -1,6 +1,8 @@
 package diagnosis
 
 import (
+	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -12,31 +14,37 @@ import (
 const (
 	// answerRoundTrips is how many round trips a new connection and a report take, with a retry.
 	answerRoundTrips = 16
-	// assumedRoundTrip stands in for that of a member that votes, and is not measured.
-	assumedRoundTrip = 400 * time.Millisecond
+	// assumedRoundTrip is the least that is allowed for: the caller may be further from a member
+	// than the other members are.
+	assumedRoundTrip = 660 * time.Millisecond
 	// votedLately is two intervals between the votes of a node at rest.
 	votedLately = 2 * time.Second
 )
 
-// TimeToAnswer returns how long the members that have not answered may need, by what the others
-// measure; 0 if nobody hears them.
+// TimeToAnswer returns how long the members that have not answered may need; 0 if nobody hears
+// them.
 func TimeToAnswer(all []client.NodeStatus) (longest time.Duration) {
-	silent := make(map[juno.NodeID]bool)
+	silent := make(map[juno.NodeID]error)
 	for i := range all {
-		silent[all[i].Node.ID] = all[i].Err != nil
+		silent[all[i].Node.ID] = all[i].Err
 	}
 	for i := range all {
 		for _, p := range all[i].Report.Peers {
 			trip := time.Duration(p.RoundTripMicros) * time.Microsecond
-			if trip == 0 && p.HeardMillis >= 0 && p.HeardMillis < votedLately.Milliseconds() {
-				trip = assumedRoundTrip
+			connecting := errors.Is(silent[p.Node], context.DeadlineExceeded)
+			if trip == 0 && heardLately(&p) || trip > 0 && connecting {
+				trip = max(trip, assumedRoundTrip)
 			}
-			if silent[p.Node] && p.Connected {
+			if silent[p.Node] != nil && p.Connected {
 				longest = max(longest, answerRoundTrips*trip)
 			}
 		}
 	}
 	return longest
+}
+
+func heardLately(p *juno.PeerReport) bool {
+	return p.HeardMillis >= 0 && p.HeardMillis < votedLately.Milliseconds()
 }
 
 // quorumOutOfReach reports whether too few voters answer the caller, while the members that do

@@ -40,7 +40,7 @@ func TestCallerThatReachesOneNode(t *testing.T) {
 func TestOnlyADistantMemberIsWaitedFor(t *testing.T) {
 	for peer, want := range map[juno.PeerReport]time.Duration{
 		{Node: 2, Connected: true, RoundTripMicros: 600_000}: 9600 * time.Millisecond,
-		{Node: 2, Connected: true, HeardMillis: 500}:         6400 * time.Millisecond,
+		{Node: 2, Connected: true, HeardMillis: 500}:         10560 * time.Millisecond,
 		{Node: 2, Connected: true, HeardMillis: 9000}:        0,
 		{Node: 2, RoundTripMicros: 600_000}:                  0,
 	} {

@@ -1,0 +1,53 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"juno"
+	"juno/internal/cli"
+	"juno/internal/health/diagnosis"
+	"juno/internal/keys/cosign"
+	"juno/internal/serve/backend"
+)
+
+// confirmCosts warns of what a change costs, and asks at a terminal. It comes before the signing,
+// so every administrator is told, and not only the one who submits.
+func (m *membershipCall) confirmCosts(
+	ctx context.Context, c cli.Console, party *cosign.Party, next *juno.EpochConfig,
+) error {
+	if m.Action.OfAdmins() || m.Action == cosign.NodeAdd || m.Action == cosign.NodeRotate {
+		return nil // all voters keep running
+	}
+	var costs []string
+	before := party.Members()
+	if before.Faulty() > 0 && next.Faulty() == 0 {
+		costs = append(costs, fmt.Sprintf("%d voters tolerate no Byzantine node: one of them "+
+			"could give clients wrong results; keep at least 4", len(next.Voters)))
+	}
+	// An offline party can still sign, and a submission reports why the nodes are not reached.
+	if party.Reached() || *m.signing.signOnly == "" && party.CanConnect() {
+		if cost := quorumCost(ctx, c, party, next); cost != "" {
+			costs = append(costs, cost)
+		}
+	}
+	printWarnings(c, costs)
+	if len(costs) > 0 && !confirm(c, "Make this change all the same?") {
+		return errors.New("nothing was signed, and the membership is unchanged")
+	}
+	return nil
+}
+
+func quorumCost(
+	ctx context.Context, c cli.Console, party *cosign.Party, next *juno.EpochConfig,
+) string {
+	k, err := connectParty(ctx, c, party, func(k *backend.Remote, ctx context.Context) error {
+		return k.AwaitWithin(ctx, promoteWithin)
+	})
+	if err != nil {
+		return ""
+	}
+	defer k.Close()
+	return diagnosis.QuorumCost(party.Members(), next, k.DistantNodes(ctx))
+}
