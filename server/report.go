@@ -6,6 +6,8 @@ import (
 
 	"juno"
 	"juno/cluster/wire"
+	"juno/internal/sys/inside"
+	"juno/internal/sys/optional"
 )
 
 // Report returns what an operator wants to know of this node.
@@ -26,6 +28,7 @@ func (s *Server) Report(ctx context.Context) (*juno.NodeReport, error) {
 	for _, p := range e.Status() {
 		links[p.ID] = p
 	}
+	engine, _ := s.Ledger.Internal(inside.Key{}).Node().(optional.LinkedNode)
 	for i := range r.Peers {
 		p := &r.Peers[i]
 		link := links[p.Node]
@@ -36,6 +39,10 @@ func (s *Server) Report(ctx context.Context) (*juno.NodeReport, error) {
 		}
 		if p.Connected, p.Version = link.Connected, link.Software; link.Problem != nil {
 			p.Problem = link.Problem.Error()
+		}
+		if engine != nil && p.Connected {
+			p.Problem = engine.LinkProblem(p.Node)
+			p.Connected = p.Problem == ""
 		}
 	}
 	if waits := s.awaitsHistory(r.Last); waits != "" {

@@ -10,8 +10,8 @@ import (
 type budgets map[string]int64
 
 // admits charges a transaction to its client, and reports whether it fits. After one that does not,
-// none of that client does, which keeps their order. Payments are free, because the links limit
-// them long before their execution does.
+// none of that client does, which keeps their order. Payments fit until the budget is
+// exceeded, so that one program's window of them takes one block.
 func (b budgets) admits(t *transaction, ring *juno.Keyring) bool {
 	if t.steps > 0 {
 		return true
@@ -26,8 +26,7 @@ func (b budgets) admits(t *transaction, ring *juno.Keyring) bool {
 	}
 	key, _ := t.proposal.Request()
 	signer, _ := ring.Lookup(key)
-	if estimate.Variable() {
-		b[signer.Subject] += estimate.Total()
-	}
-	return b[signer.Subject] <= cost.Budget
+	spent := b[signer.Subject]
+	b[signer.Subject] += estimate.Total()
+	return b[signer.Subject] <= cost.Budget || !estimate.Variable() && spent <= cost.Budget
 }

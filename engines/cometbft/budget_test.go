@@ -47,3 +47,22 @@ func TestGasBudget(t *testing.T) {
 	d.decide(1000, want...)
 	d.decide(2000, txs[1:3]...)
 }
+
+func TestPaymentsUseTheBudget(t *testing.T) {
+	_, path := newPair(t)
+	d := drive(t, path, nil)
+	defer d.Close()
+	key, err := d.Directory().ClientKey("alice")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const text = "transfer(a->b, 1%1)"
+	c := juno.Command{Request: 1, Language: juno.CommandLanguage(text), Text: text}
+	c.Sign(key, d.node.options.Cluster)
+	entry := juno.Entry{Type: juno.EntryCommand, Payload: c.Payload()}
+	payment, err := parseTransaction(appendTransaction(nil, []juno.Entry{entry}))
+	gas, ring := budgets{"alice": cost.Budget}, d.node.prefix.Keyring()
+	if err != nil || !gas.admits(payment, ring) || gas.admits(payment, ring) {
+		t.Errorf("want exactly one more payment to fit: %v, %v", gas, err)
+	}
+}

@@ -15,6 +15,7 @@ import (
 	"github.com/cometbft/cometbft/p2p"
 
 	"juno"
+	"juno/internal/sys/optional"
 )
 
 // silentConnectionMax is how long a connection is kept to a member that is silent on both
@@ -65,7 +66,9 @@ func (n *Node) keepConnected() {
 		members := newestOf(n.options, n.status.Load().Config)
 		for _, m := range slices.Concat(members.Voters, members.Observers) {
 			known := n.notary.progress.of(m.ID)
-			switch p := lines.Peers().Get(known.peer); {
+			p := lines.Peers().Get(known.peer)
+			n.noteLink(m, known, p != nil)
+			switch {
 			case m.ID == n.options.ID || known.peer == "":
 			case p == nil && known.alive():
 				go n.dial(lines, m, known.heartbeat) // it ends with the handshake's timeout
@@ -79,7 +82,7 @@ func (n *Node) keepConnected() {
 // dial connects to a member, at its address in persistent_peers if it has one there. The host never
 // comes from a heartbeat, so no member can point the others at a third party.
 func (n *Node) dial(lines *p2p.Switch, m juno.Member, h heartbeat) {
-	address := cmp.Or(n.admission.pinned[h.peer], n.addressOf(m, h.port))
+	address := n.validatorAddress(m, h)
 	to, err := p2p.NewNetAddressString(p2p.IDAddressString(h.peer, address))
 	if err == nil {
 		err = lines.DialPeerWithAddress(to)
@@ -87,4 +90,38 @@ func (n *Node) dial(lines *p2p.Switch, m juno.Member, h heartbeat) {
 	if err != nil {
 		n.log.Debug("a validator is not reached", "node", m.ID, "address", address, "err", err)
 	}
+}
+
+func (n *Node) validatorAddress(m juno.Member, h heartbeat) string {
+	return cmp.Or(n.admission.pinned[h.peer], n.addressOf(m, h.port))
+}
+
+// linkWithin is how long two running members may take to connect: a few attempts of each.
+const linkWithin = 5 * time.Second
+
+// missingLink is a member that sends heartbeats, and to which CometBFT has no connection: for
+// example node4 at 10.0.0.4:7201, behind a firewall that admits only port 7101.
+type missingLink struct {
+	address string
+	since   time.Time
+}
+
+func (n *Node) noteLink(m juno.Member, known member, linked bool) {
+	if linked || m.ID == n.options.ID || known.peer == "" || !known.alive() {
+		n.unlinked.Delete(m.ID)
+		return
+	}
+	n.unlinked.LoadOrStore(m.ID, missingLink{n.validatorAddress(m, known.heartbeat), time.Now()})
+}
+
+var _ optional.LinkedNode = (*Node)(nil)
+
+// LinkProblem implements optional.LinkedNode.
+func (n *Node) LinkProblem(peer juno.NodeID) string {
+	found, _ := n.unlinked.Load(peer)
+	link, missing := found.(missingLink)
+	if !missing || time.Since(link.since) < linkWithin {
+		return ""
+	}
+	return fmt.Sprintf("no connection to its validator port %s; is that port open?", link.address)
 }

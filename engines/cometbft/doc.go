@@ -34,7 +34,8 @@
 // Peers of CometBFT are members of the ledger: each shows in the handshake that a key which the
 // membership names has signed for it. A command travels from the client to one node, which sends it
 // to the others. A block is held back until no more commands come. A *heartbeat* on Juno's
-// transport says how far a node is, and on which port its CometBFT listens.
+// transport says how far a node is, and on which port its CometBFT listens. An observer that
+// lags fetches many blocks at once (follow.go).
 //
 // # Guarantees
 //

@@ -44,6 +44,9 @@ const (
 	// proposedLater is by how much at least: the largest block takes seconds, and each round that
 	// fails sends it again.
 	proposedLater = 3 * time.Second
+	// precommitWithin is how long a failed round waits for the last votes. A voter that is down
+	// never sends them, and CometBFT's own second would double the cost of each of its turns.
+	precommitWithin = 100 * time.Millisecond
 	// mempoolSize is how many transactions may wait.
 	mempoolSize = 20_000
 	// mempoolBytes is how many bytes they may have.
@@ -106,6 +109,13 @@ func CreateHome(home, name, address string, peers []string) error {
 func fitAtomic(c *config.Config) {
 	c.Mempool.MaxTxBytes = max(c.Mempool.MaxTxBytes, atomicBytesMax)
 	c.Consensus.TimeoutProposeDelta = max(c.Consensus.TimeoutProposeDelta, proposedLater)
+}
+
+// fitPrecommit shortens CometBFT's default, which the files of all releases have.
+func fitPrecommit(c *config.Config) {
+	if c.Consensus.TimeoutPrecommit == config.DefaultConsensusConfig().TimeoutPrecommit {
+		c.Consensus.TimeoutPrecommit = precommitWithin
+	}
 }
 
 // fitGossip lengthens the default pause of the gossip in a large cluster.

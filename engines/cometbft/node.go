@@ -31,6 +31,7 @@ type Node struct {
 	// admission decides which peers CometBFT connects to. It is set before CometBFT starts.
 	admission *admission
 	forwarder *forwarder
+	unlinked  sync.Map // missingLink by juno.NodeID
 	keys      *nodeKeys
 	turn      atomic.Pointer[turn]
 	done      atomic.Int64 // height of the newest block that was executed

@@ -224,6 +224,7 @@ func (n *Node) start(home string) (err error) {
 		return config.DefaultDBProvider(o)
 	}
 	fitAtomic(c)
+	fitPrecommit(c)
 	fitGossip(c, len(n.options.Known.Voters)-1)
 	n.fitListen(c)
 	c.Mempool.Broadcast = false // the forwarder does that
@@ -247,8 +248,9 @@ func (n *Node) run(c *config.Config) error {
 	n.decided.Store(new(time.Now()))
 	p2p.SwitchPeerFilters(n.admission.filter)(n.comet.Switch().(*p2p.Switch))
 	n.forwarder = newForwarder(n.comet.MempoolReactor().(*mempool.Reactor), n.undecided)
-	plain := n.comet.ConsensusReactor()
+	plain, follower := n.comet.ConsensusReactor(), newFollower(n)
 	comet.CustomReactors(map[string]p2p.Reactor{
+		"FOLLOWER":  follower,
 		"MEMPOOL":   n.forwarder,
 		"CONSENSUS": blockReactor{plain, compressedChannelOf(plain, consensus.DataChannel)},
 	})(n.comet)
@@ -256,6 +258,7 @@ func (n *Node) run(c *config.Config) error {
 		return err
 	}
 	n.notary.announce(n.admission.id, portOf(cmp.Or(c.P2P.ExternalAddress, c.P2P.ListenAddress)))
+	go follower.run()
 	n.running.Go(n.keepConnected)
 	n.running.Go(func() { n.admission.run(n.comet.Quit()) })
 	n.running.Go(func() { n.forwarder.run(n.comet.Quit()) })

@@ -54,7 +54,8 @@ func (n *Node) Status() cluster.Status {
 	s.Recalling = n.syncing(s.Config)
 	s.Behind = s.Reachable && (s.Recalling || n.notary.progress.behind())
 	s.Stalled, s.Fetching = n.stalled(), juno.Index(n.fetching.Load())
-	if s.Reachable && s.Stalled == "" {
+	// An observer decides no block, so it only needs the entries.
+	if s.Reachable && s.Stalled == "" && (s.Role != consensus.Observer || s.Behind) {
 		s.Stalled = apart(s.Config, s.ID, n.voterHeights())
 	}
 	return s
@@ -88,19 +89,29 @@ func (n *Node) stalled() string {
 const heightsApartMax = 10
 
 // voterHeights returns the heights that this node and its peers vote at. A node in block sync
-// votes at none, and has 0.
+// votes at none, and has 0. A running voter without a link counts as level: others relay its votes.
 func (n *Node) voterHeights() map[juno.NodeID]int64 {
 	all := map[juno.NodeID]int64{}
+	for _, m := range n.status.Load().Config.Voters {
+		if _, unlinked := n.unlinked.Load(m.ID); unlinked {
+			all[m.ID] = n.done.Load() + 1
+		}
+	}
 	n.comet.Switch().Peers().ForEach(func(p p2p.Peer) {
 		who, _ := p.Get(introductionKey).(introduction)
-		if state, ok := p.Get(types.PeerStateKey).(interface{ GetHeight() int64 }); ok {
-			all[who.node] = state.GetHeight()
-		}
+		all[who.node] = heightOfPeer(p)
 	})
 	if !n.comet.ConsensusReactor().WaitSync() {
 		all[n.options.ID] = n.done.Load() + 1
 	}
 	return all
+}
+
+func heightOfPeer(p p2p.Peer) int64 {
+	if state, ok := p.Get(types.PeerStateKey).(interface{ GetHeight() int64 }); ok {
+		return state.GetHeight()
+	}
+	return 0
 }
 
 // apart says why a node cannot decide the next block with the voters at some heights, or "".
@@ -136,7 +147,8 @@ func (n *Node) keepBeating(ctx context.Context) {
 	}
 }
 
-// peers returns the other members, and whether those that both transports reach can decide.
+// peers returns the other members, and whether those that are reached can decide. CometBFT relays,
+// so while blocks come, a voter needs only its heartbeats to count.
 func (n *Node) peers(c *juno.EpochConfig) (all []cluster.PeerStatus, reachable bool) {
 	connected := make(map[juno.NodeID]bool)
 	n.comet.Switch().Peers().ForEach(func(p p2p.Peer) {
@@ -144,7 +156,7 @@ func (n *Node) peers(c *juno.EpochConfig) (all []cluster.PeerStatus, reachable b
 			connected[who.node] = true
 		}
 	})
-	reached := 0
+	reached, relayed := 0, len(connected) > 0 && n.blockTime.Load() != 0 && n.stalled() == ""
 	for _, m := range slices.Concat(c.Voters, c.Observers) {
 		_, votes := c.Voter(m.ID)
 		if m.ID == n.options.ID {
@@ -163,7 +175,7 @@ func (n *Node) peers(c *juno.EpochConfig) (all []cluster.PeerStatus, reachable b
 		} else if connected[m.ID] {
 			p.Heard = 0
 		}
-		if votes && connected[m.ID] && known.alive() {
+		if votes && known.alive() && (connected[m.ID] || relayed && !known.legacy) {
 			reached++
 		}
 		all = append(all, p)

@@ -90,3 +90,21 @@ func (w *town) awaitOutput(want string, words ...string) {
 		return nil
 	}))
 }
+
+// TestMissingLink: node2 and node4 reach each other only on Juno's transport. Status names that,
+// and with node1 down they still count as a quorum, because node3 relays.
+func TestMissingLink(t *testing.T) {
+	t.Parallel()
+	w := newTown(t)
+	for _, l := range w.wires {
+		l.set(l.from == 1 && l.to == 3 || l.from == 3 && l.to == 1)
+	}
+	w.awaitOutput("does not reach node4: no connection to its validator port",
+		"status", "--connect", w.dir)
+	w.Stop(1)
+	w.call(t.Context(), w.client, 1, "CreateAccount sink")
+	testcluster.Await(t, "status to report only that a node is down", func() bool {
+		status := exec.Command(testenv.Juno(t), "status", "--connect", w.dir)
+		return status.Run() != nil && status.ProcessState.ExitCode() == 13
+	})
+}

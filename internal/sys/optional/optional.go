@@ -26,6 +26,12 @@ type StateRebuilder interface {
 	RebuildState(at juno.Pos, own, agreed juno.Hash) bool
 }
 
+// LinkedNode is an embedded.Node that has connections of its own beside Juno's transport.
+type LinkedNode interface {
+	// LinkProblem says why a running member is not connected, or "". Any goroutine may call it.
+	LinkProblem(peer juno.NodeID) string
+}
+
 // BoundedMachine is a cluster.Machine that helps to bound what one client can use. Its Result and
 // Find may run beside ApplySome.
 type BoundedMachine interface {
