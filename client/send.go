@@ -24,7 +24,7 @@ func (c *Client) launch(w *waiting, at int, units []*unit) {
 		var unsent error
 		if c.closed {
 			unsent = ErrClosed
-		} else if u.key != c.KeyID() { // it was rotated during the signing
+		} else if c.following.Load() && u.key != c.KeyID() { // rotated during the signing
 			unsent = juno.ErrKeyNotValid
 		}
 		for i := range u.count {

@@ -38,7 +38,8 @@ func TestRekeying(t *testing.T) {
 			want[1].Err, want[2].Err = nil, nil
 		}
 		run = Rekeying(run, func(bool) juno.PublicKey { return key })
-		if got := run(&Submission{Commands: make([]juno.Command, 5)}, nil); !slices.Equal(got, want) {
+		got := run(&Submission{Commands: make([]juno.Command, 5)}, nil)
+		if !slices.Equal(got, want) {
 			t.Errorf("rotates %v: got %+v", rotates, got)
 		}
 	}
