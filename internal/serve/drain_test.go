@@ -78,7 +78,8 @@ func TestShutdownAnswersAcceptedWrites(t *testing.T) {
 			w, post := newSlowWorld(t, c.delay)
 			busy, idle := w.session("app"), w.session("app")
 			var calls sync.WaitGroup
-			calls.Go(func() { w.wantSQL(busy, "INSERT INTO accounts (name) VALUES ('a')", c.state) })
+			const insert = "INSERT INTO accounts (name) VALUES ('a')"
+			calls.Go(func() { w.wantSQL(busy, insert, c.state) })
 			calls.Go(func() {
 				if got := post("CreateAccount b"); got != c.status {
 					t.Errorf("after %s: status %d, want %d", c.delay, got, c.status)

@@ -97,6 +97,7 @@ var tenancies = []tenancy{
 	{room: "cluster/zmq", module: "github.com/pebbe/zmq4"},
 	{room: "internal/sys/libzmq", module: "github.com/pebbe/zmq4"},
 	{room: "internal/sys/libzmq", module: "golang.org/x/sys/unix"},
+	{room: "internal/serve", module: "golang.org/x/sys/unix"},
 	{room: "internal/test/sysfault", module: "golang.org/x/sys/unix"},
 	{room: "internal/test/chart", module: "go.yaml.in/yaml/v3"},
 	{room: "internal/test/chaos", module: "golang.org/x/sys/unix"},
