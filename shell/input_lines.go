@@ -3,6 +3,7 @@ package shell
 import (
 	"fmt"
 	"io"
+	"regexp"
 	"strings"
 	"unicode/utf8"
 
@@ -59,6 +60,7 @@ const (
 
 // quoteState follows the strings and comments of a text that grows by whole lines.
 type quoteState struct {
+	escapes        bool // a backslash in the string escapes the next character
 	scanned, depth int
 	closer         string // what ends the open string or comment
 }
@@ -67,9 +69,10 @@ type quoteState struct {
 func (q *quoteState) scan(text string, kind syntaxKind) bool {
 	for q.scanned < len(text) {
 		rest, step := text[q.scanned:], 1
+		before := text[max(0, q.scanned-2):q.scanned]
 		program := kind == syntaxProgram || kind == syntaxJournal && q.depth > 0
 		switch c := rest[0]; {
-		case q.closer == `"` && kind != syntaxSQL && c == '\\':
+		case q.quoted() && q.escapes && c == '\\':
 			step = 2
 		case q.closer != "":
 			if strings.HasPrefix(rest, q.closer) {
@@ -80,7 +83,15 @@ func (q *quoteState) scan(text string, kind syntaxKind) bool {
 		case !program && strings.HasPrefix(rest, "/*"):
 			step, q.closer = 2, "*/"
 		case c == '"', c == '\'' && !program:
+			// A doubled quote continues its string.
+			if !strings.HasSuffix(before, rest[:1]) {
+				q.escapes = c == '"' && kind != syntaxSQL ||
+					c == '\'' && escapePrefix.MatchString(before)
+			}
 			q.closer = rest[:1]
+		case c == '$' && kind == syntaxSQL && !wordEnd.MatchString(before):
+			q.closer, q.escapes = dollarTag.FindString(rest), false
+			step = max(1, len(q.closer))
 		case c == '(':
 			q.depth++
 		case c == ')':
@@ -91,4 +102,10 @@ func (q *quoteState) scan(text string, kind syntaxKind) bool {
 	return q.quoted()
 }
 
-func (q *quoteState) quoted() bool { return q.closer == `"` || q.closer == "'" }
+func (q *quoteState) quoted() bool { return strings.ContainsAny(q.closer, `"'$`) }
+
+var (
+	dollarTag    = regexp.MustCompile(`^\$([\pL_][\pL\w]*)?\$`)
+	escapePrefix = regexp.MustCompile(`\b[Ee]$`)
+	wordEnd      = regexp.MustCompile(`\w$`)
+)
