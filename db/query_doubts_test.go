@@ -196,3 +196,12 @@ func TestOrderOfCurrenciesWarns(t *testing.T) {
 		[2]string{"max(amount) FROM transfers GROUP BY currency", ""},
 		[2]string{"min(amount) >= 0 FROM transfers", ""}))
 }
+
+func TestAliasBehindAColumn(t *testing.T) {
+	l, _, _ := countedLedger(t, auditBooks(0, 10))
+	got := doubtOf(t, mustEngine(t, l), "SELECT source, sum(amount) AS amount FROM transfers "+
+		"WHERE currency = 'USD' GROUP BY 1 HAVING amount > 1000")
+	if want := "amount is the table's column"; !strings.Contains(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -30,7 +30,7 @@ func (o *otherLedger) checkLineage(r *provenReceipt) error {
 // compareReceipt takes a receipt whose position the ledger has, and returns lines for its report.
 func (o *otherLedger) compareReceipt(ctx context.Context, r *provenReceipt) (string, error) {
 	const proven = "proven: the ledger to compare with has this history"
-	var what string
+	var what, hint string
 	var same bool
 	var err error
 	switch entry, _ := r.receiptReport.(*verify.Report); {
@@ -38,6 +38,7 @@ func (o *otherLedger) compareReceipt(ctx context.Context, r *provenReceipt) (str
 		var verdict ties.Verdict
 		verdict, err = o.compareRows(ctx, r.query)
 		what, same = "rows", verdict != ties.Different
+		hint = "; if an earlier release signed them, see the release notes for corrected queries"
 		if verdict == ties.Equivalent {
 			what += ", apart from an order or a choice that the statement leaves open"
 		}
@@ -55,8 +56,8 @@ func (o *otherLedger) compareReceipt(ctx context.Context, r *provenReceipt) (str
 			what, err)
 	}
 	if !same {
-		return "", fmt.Errorf("%s has its entry %d, and does not give the same %s", o.path,
-			r.at.Index, what)
+		return "", fmt.Errorf("%s has its entry %d, and does not give the same %s%s", o.path,
+			r.at.Index, what, hint)
 	}
 	return fmt.Sprintf("%s, and gives the same %s\n%s", proven, what, o.describeKnown()), nil
 }

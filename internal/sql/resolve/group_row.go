@@ -54,6 +54,14 @@ func (r *resolver) noteAnyRow(rel *relation) {
 		r.unlike.certain = true
 		r.warn(types.AnyRowWarning)
 	}
+	c := r.ungrouped(rel.scope, rel.query.Select.Having)
+	for _, o := range rel.outputs {
+		if c != nil && o.calls.aggregates > 0 &&
+			r.sameName(o.name, c.Source.Columns[c.Index].Name) {
+			r.warn("in HAVING, " + clip(o.name) + " is the table's column and not the alias: " +
+				"give the aggregate another name")
+		}
+	}
 }
 
 // hasOneExtremum reports whether a min or max decides which row of a group is read.
