@@ -3,7 +3,9 @@ package service
 import (
 	"math"
 	"os"
+	"runtime"
 	"runtime/debug"
+	"runtime/metrics"
 
 	"github.com/KimMachineGun/automemlimit/memlimit"
 
@@ -12,14 +14,14 @@ import (
 
 // garbagePercent is how much garbage may lie beside what is in use before it is collected. Most
 // of what a ledger uses is caches, in which there is nothing to look for: collecting twice as
-// often as Go does by itself costs less than 1 % of the time, and saves a quarter of the memory.
+// often as Go does by itself saves a quarter of the memory.
 const garbagePercent = 50
 
 // limitGarbage sets it, and a soft limit of the heap below the memory limit of the process, its
 // cgroup or the machine, unless the environment sets them in Go's own way.
 func limitGarbage() {
 	if os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(garbagePercent)
+		pace(struct{}{})
 	}
 	limit := dataBytesMax()
 	available := memlimit.ApplyFallback(memlimit.FromCgroup, memlimit.FromSystem)
@@ -30,4 +32,19 @@ func limitGarbage() {
 		limit = math.MaxInt64
 	}
 	budget.OwnProcess(int64(limit))
+}
+
+// pace sets the percentage for the current heap, and runs again after each collection.
+func pace(struct{}) {
+	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+	metrics.Read(live)
+	debug.SetGCPercent(percentFor(live[0].Value.Uint64()))
+	runtime.AddCleanup(new([32]byte), pace, struct{}{})
+}
+
+// percentFor allows a small heap more garbage, since a report would otherwise start a collection
+// every few megabytes. The soft limit still holds.
+func percentFor(liveBytes uint64) int {
+	const garbageBytesMin, percentMax = 64 << 20, 800
+	return int(max(garbagePercent, min(100*garbageBytesMin/max(liveBytes, 1), percentMax)))
 }
