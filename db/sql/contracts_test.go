@@ -16,7 +16,8 @@ import (
 func noContracts() *contractSet { return nil }
 
 func makePlan(text string, shape []resolve.Argument, contracts func() *contractSet) (*plan, error) {
-	return makePlanWithin(context.Background(), text, shape, false, juno.RulesJournal, contracts)
+	return makePlanWithin(context.Background(), text, shape, basis{rules: juno.RulesJournal},
+		contracts)
 }
 
 // contractRows are what contracts left in a ledger of the tests.

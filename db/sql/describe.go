@@ -45,7 +45,8 @@ func DescribeFor(
 	}
 	return describeWith(text, given, func(shape []resolve.Argument) (*plan, error) {
 		contracts := func() *contractSet { return set }
-		return makePlanWithin(context.Background(), text, shape, false, rules, contracts)
+		return makePlanWithin(context.Background(), text, shape, basis{rules: rules},
+			contracts)
 	})
 }
 

@@ -245,6 +245,7 @@ func (e *Engine) plan(ctx context.Context, text string, shape []resolve.Argument
 func (e *Engine) planWith(
 	ctx context.Context, text string, shape []resolve.Argument, b basis,
 ) (p *plan, err error) {
+	b.source = e.source // a plan may depend on nothing that its key lacks
 	key := planKey{text, shapeKey(shape), b.pending, b.rules, scope.From(ctx)}
 	e.mu.Lock()
 	p, ok := e.plans.get(key)
@@ -268,7 +269,7 @@ func (e *Engine) planWith(
 	var failed error
 	timed, cancel := context.WithTimeoutCause(ctx, e.options.Timeout, e.late)
 	defer cancel()
-	p, err = makePlanWithin(timed, text, shape, b.pending, b.rules, func() *contractSet {
+	p, err = makePlanWithin(timed, text, shape, b, func() *contractSet {
 		if contracts == nil && failed == nil {
 			contracts, failed = b.contracts(ctx)
 		}

@@ -29,8 +29,8 @@ func (a arguments) text(i int) string { return native.Text(a[i]) }
 // and glob grows with the product of their arguments' lengths, and they cannot be stopped.
 var scalars = map[string]scalarFunc{
 	"index_at": indexAtFunc, "last_index": lastIndexFunc, "mask_index": maskIndexFunc,
-	"batch_end": batchEndFunc,
-	"balance":   balanceFunc, "balance_currency": balanceCurrencyFunc, "fixed": fixedFunc,
+	"batch_end": batchEndFunc, "account_kind": accountKindFunc, "account_tags": accountTagsFunc,
+	"balance": balanceFunc, "balance_currency": balanceCurrencyFunc, "fixed": fixedFunc,
 	"hopper": hopperFunc, "sha256": sha256Func, "ed25519_verify": verifySignatureFunc,
 	"regexp": regexpFunc, "glob": globFunc, "instr": instrFunc, "||": concatFunc,
 	"like": likeFunc(foldASCII, 0, true), "like_case": likeFunc(foldCase, 1, true),
@@ -138,10 +138,10 @@ func (r *run) Vector(workers int) (_ *vector.Host, release func()) {
 }
 
 // sharedNative is Native for one of several goroutines. Of the functions in Go that package vector
-// calls, only index_at changes the run.
+// calls, only index_at and those of accounts change the run.
 func (r *run) sharedNative(name string) types.Scalar {
 	f := r.Native(name)
-	if scalars[name] != nil && name != "index_at" {
+	if scalars[name] != nil && name != "index_at" && !strings.HasPrefix(name, "account_") {
 		return f
 	}
 	return func(c *types.Call, args []types.Value) (types.Value, error) {

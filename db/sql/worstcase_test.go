@@ -107,7 +107,8 @@ func TestPlanningIsCancelled(t *testing.T) {
 	} {
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
-		_, err := makePlanWithin(ctx, text, nil, false, juno.RulesJournal, noContracts)
+		_, err := makePlanWithin(ctx, text, nil, basis{rules: juno.RulesJournal},
+			noContracts)
 		runtime.ReadMemStats(&after)
 		n := after.TotalAlloc - before.TotalAlloc
 		if !errors.Is(err, context.Canceled) || n > 1<<20 {

@@ -64,7 +64,7 @@ func (f *from) momentOf(e *tree.Expr) *side {
 // asOfSource returns the table whose column as_of an expression is, or nil.
 func asOfSource(e *tree.Expr) *tree.Source {
 	e = bare(e)
-	if !e.IsLedgerColumn() || e.Source.Columns[e.Index].Name != schema.AsOfColumn {
+	if !e.IsLedgerColumn() || columnName(e) != schema.AsOfColumn {
 		return nil
 	}
 	return e.Source

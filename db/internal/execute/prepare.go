@@ -32,8 +32,9 @@ type preparer struct {
 	ctes          []*tree.CTE
 }
 
-// Prepare takes a statement over, and simplifies it.
-func Prepare(s *tree.Statement) (_ *Plan, err error) {
+// Prepare takes a statement over, and simplifies it. wholeLedger says that it reads a ledger of
+// package db, without a scope and without uncommitted writes.
+func Prepare(s *tree.Statement, wholeLedger bool) (_ *Plan, err error) {
 	defer catch(&err)
 	plan := &Plan{
 		statement: s, recursive: map[*tree.Query]bool{}, working: map[*tree.Source]*tree.Query{},
@@ -56,6 +57,10 @@ func Prepare(s *tree.Statement) (_ *Plan, err error) {
 		} else if q.Order != nil && !plan.recursive[q] {
 			p.sortOutside(q)
 		}
+	}
+	if wholeLedger && !plan.collates {
+		(&tree.Walker{Once: true, ReadCTEs: true, AfterExpr: readTagDirectly}).Query(s.Query)
+		p.foldKeyJoins(s.Query)
 	}
 	p.known = nil
 	p.queryFacts(s.Query)
@@ -98,9 +103,8 @@ const argumentsMax = 999
 
 func (p *preparer) noteExpr(e *tree.Expr) bool {
 	p.plan.bytes += exprBytes + len(e.Value.Text)
+	p.noteColumn(e)
 	switch a := e.Aggregate; {
-	case e.Op == tree.OpColumn:
-		p.columns[e.Source] = append(p.columns[e.Source], e)
 	case e.Op == tree.OpCall && len(e.Args) > argumentsMax:
 		failAt(e.Offset, types.Errorf("54023", "cannot pass more than %d arguments to a function",
 			argumentsMax))
@@ -114,6 +118,12 @@ func (p *preparer) noteExpr(e *tree.Expr) bool {
 			types.Unsupported("%s(DISTINCT …) with %d arguments", e.Func.Name, len(e.Args)))
 	}
 	return true
+}
+
+func (p *preparer) noteColumn(e *tree.Expr) {
+	if e.Op == tree.OpColumn {
+		p.columns[e.Source] = append(p.columns[e.Source], e)
+	}
 }
 
 // inlineCTEs makes a subquery of each WITH query that is read once.
@@ -157,9 +167,7 @@ func (p *preparer) mergeSubqueries(s *tree.Source, nullable bool) {
 		}
 		e = asColumn(e, reference.Type)
 		*reference = *e
-		if e.Op == tree.OpColumn {
-			p.columns[e.Source] = append(p.columns[e.Source], reference)
-		}
+		p.noteColumn(reference)
 	}
 	*s = tree.Source{Join: &tree.Join{Kind: "INNER", Left: inner.From, On: inner.Where}}
 }

@@ -76,15 +76,17 @@ func words(list string) map[string]bool {
 }
 
 var (
-	// pureNatives are functions of the executor that depend on the values of their arguments alone.
+	// pureNatives are functions of the executor that depend on the values of their arguments alone,
+	// within one statement.
 	pureNatives = words("substr substring instr || concat concat_ws printf format unicode glob " +
 		"regexp like like_case is_like is_not_like is_ilike is_not_ilike date time datetime " +
-		"strftime julianday unixepoch")
+		"strftime julianday unixepoch account_kind account_tags")
 	// momentNatives read the ledger, so they are called only once, with fixed arguments.
 	momentNatives = words("index_at last_index")
 	// totalFunctions fail for all values of a column in their first argument, or for none.
 	totalFunctions = words("lower upper length left right date strftime date_trunc date_part " +
-		"extract to_char text timestamp abs round substr substring")
+		"extract to_char text timestamp abs round substr substring account_kind account_tags " +
+		"tag_value")
 	// matchers fail for some patterns, whatever the text. The number is the place of the pattern.
 	matchers = map[string]int{
 		"~~": 1, "~~*": 1, "!~~": 1, "!~~*": 1, "starts_with": 1, "^@": 1, "is_like": 1,

@@ -85,7 +85,11 @@ func (c *datedBalances) Next() (_ *books.Balance, err error) {
 		}
 		c.row = books.Balance{Account: b.account, Currency: b.currency, Stored: b.amount}
 		if c.kinds != nil {
-			c.row.Kind, err = c.kinds.of(b.account)
+			var listed bool
+			c.row.Kind, _, listed, err = c.v.ListedAccount(b.account)
+			if !listed && err == nil {
+				c.row.Kind, err = c.kinds.of(b.account)
+			}
 		}
 		return &c.row, err
 	}

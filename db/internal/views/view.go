@@ -51,6 +51,7 @@ type View struct {
 	closing   closingTags
 	later     laterTags
 	reversals reversalSearch
+	listed    directoryUse
 	day       dayText
 	windows   windows
 	tail      []store.Record // of the indexes, for the entries after the last complete block

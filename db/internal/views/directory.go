@@ -1,0 +1,145 @@
+package views
+
+import (
+	"cmp"
+	"fmt"
+	"sync"
+	"sync/atomic"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/internal/columns"
+	"juno/db/state"
+	"juno/internal/command/journal"
+)
+
+// Nearly every report asks for the kinds of many accounts, and no payment changes them. So the
+// ledger keeps a directory of all accounts, and only those that were opened or changed since are
+// read from the store.
+
+const (
+	// directoryBytesMax allows about 300,000 accounts. A ledger with more has no directory.
+	directoryBytesMax = 16 << 20
+	// directoryChangesMax is how many changes of accounts a directory outlives at least.
+	directoryChangesMax = 1024
+)
+
+// directory has the accounts right after an entry, numbered in byte order. It does not change.
+type directory struct {
+	at          juno.Index
+	names, tags columns.Names
+	accounts    []listedAccount
+}
+
+type listedAccount struct {
+	kind journal.Kind
+	tags uint32
+}
+
+// directoryKeeper has the newest directory, and all changes of accounts after the entry since.
+type directoryKeeper struct {
+	mu       sync.Mutex
+	newest   *directory
+	since    juno.Index
+	changes  []accountChange
+	tooLarge atomic.Bool
+}
+
+type accountChange struct {
+	index juno.Index
+	name  string
+}
+
+func (k *directoryKeeper) noteChange(name []byte, index juno.Index) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if len(k.changes) == directoryChangesMax {
+		k.since, k.changes = k.changes[0].index, k.changes[1:]
+	}
+	k.changes = append(k.changes, accountChange{index, string(name)})
+}
+
+// directoryUse is the state of a view concerning the directory.
+type directoryUse struct {
+	*directory // may be nil
+	// changed are the accounts in which the view may differ from it.
+	changed map[string]bool
+	// asked counts the lookups without one. It is sought again once they are next.
+	asked, next int
+}
+
+// find offers a directory, which may be nil, and sets that of a view. It reports whether a
+// directory of that index would be kept.
+func (k *directoryKeeper) find(u *directoryUse, at juno.Index, offered *directory) (keeps bool) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.newest = cmp.Or(offered, k.newest)
+	if d := k.newest; d != nil && min(d.at, at) >= k.since {
+		u.directory, u.changed = d, map[string]bool{}
+		for _, c := range k.changes {
+			if min(d.at, at) < c.index && c.index <= max(d.at, at) {
+				u.changed[c.name] = true
+			}
+		}
+	}
+	return at >= k.since && !k.tooLarge.Load()
+}
+
+// ListedAccount returns the kind and the tags of an account, unless they must be read from the
+// store. The directory is read only as far as the lookups so far have paid for it.
+func (v *View) ListedAccount(name string) (_ journal.Kind, tags string, listed bool, _ error) {
+	const lookupsMin, accountsPerLookup = 4, 8
+	u, keeper := &v.listed, &v.l.directory
+	u.asked++
+	if u.directory == nil && u.asked >= max(u.next, lookupsMin) && !v.fromLog &&
+		v.l.balances != nil {
+		u.next = 4 * u.asked
+		if keeper.find(u, v.at, nil) && u.directory == nil {
+			d, err := v.readDirectory(accountsPerLookup * u.asked)
+			if err != nil {
+				return 0, "", false, err
+			}
+			keeper.find(u, v.at, d)
+		}
+	}
+	if u.directory == nil || u.changed[name] {
+		return 0, "", false, nil
+	}
+	if code, ok := u.names.Code(name); ok {
+		return u.accounts[code].kind, u.tags.Text(u.accounts[code].tags), true, nil
+	}
+	return 0, "", true, nil
+}
+
+// readDirectory returns nil if there are more accounts than a limit.
+func (v *View) readDirectory(limit int) (*directory, error) {
+	d, w := &directory{at: v.at}, v.walkKeys([]byte{byte(state.KindAccount)}, books.Keys{}, v.at)
+	defer w.Close()
+	held := v.buffer()
+	defer held.Release()
+	for len(d.accounts) < limit && v.ctx.Err() == nil {
+		if more, err := w.advance(); !more {
+			return d, err
+		}
+		a, err := state.ParseAccount(w.Value)
+		if err != nil {
+			return nil, v.l.store.Damaged(fmt.Errorf("account %.80q: %w", w.rest(), err))
+		}
+		terms, err := v.termsOf(&a)
+		if err != nil {
+			return nil, err
+		}
+		d.names.Add(string(w.rest()))
+		tags := d.tags.Add(string(journal.AppendTagsJSON(nil, terms.Tags)))
+		d.accounts = append(d.accounts, listedAccount{terms.Kind, tags})
+		bytes := int64(d.names.Bytes() + d.tags.Bytes() + 8*cap(d.accounts))
+		if bytes > directoryBytesMax {
+			v.l.directory.tooLarge.Store(true)
+			break
+		}
+		if hold(&held, bytes) != nil { // the store answers instead
+			break
+		}
+	}
+	return nil, v.ctx.Err()
+}
