@@ -93,7 +93,7 @@ func (c *compiler) stream(t *side, conditions []*tree.Expr, next step) step {
 	if t.table != nil {
 		rows := c.newScan(t, conditions, nil).newCursor()
 		c.noteScan(rows.scan)
-		read := c.filterByColumns(rows, next)
+		read := c.driveByExists(rows, conditions, next, c.filterByColumns(rows, next))
 		return func() bool {
 			rows.open(rows.request(nil))
 			return read()

@@ -40,14 +40,18 @@ type zone struct{ low, high uint64 }
 
 const hashBytes = 4
 
-func (m *machine) newHashTable(slots []*value, order ...*value) *hashTable {
-	width := 2 + len(order)
-	keys := slices.Delete(ascending(slices.Repeat([]*collation{bytewise}, width)), 1, 2)
+func (m *machine) newHashTable(slots []*value) *hashTable {
 	return &hashTable{
 		memory: memory{m: m}, slots: slots, rows: m.newSpool(), unhashed: m.newSpool(),
-		listed: m.newSpool(), pending: m.newSorter(width, keys), order: order,
-		row: make([]value, width),
+		listed: m.newSpool(), pending: m.newSorter(2, ascending([]*collation{bytewise})),
+		row: make([]value, 2),
 	}
+}
+
+// sortBy adds a slot to the order. It precedes the first row.
+func (t *hashTable) sortBy(slot *value, k sortKey) {
+	k.column, t.row, t.order = len(t.row), append(t.row, value{}), append(t.order, slot)
+	t.pending.keys, t.pending.rows.width = append(t.pending.keys, k), len(t.row)
 }
 
 // add adds the row in the slots. Positions must not decrease from row to row, unless the table is

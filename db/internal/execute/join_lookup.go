@@ -62,6 +62,12 @@ func (c *compiler) addLookups(j *join, own, outer []*tree.Expr, keys []key) {
 		j.patience = never
 		return
 	}
+	j.sorts = t.sortBy != nil && j.hashed.order == nil && (j.position == nil || j.hashed.unordered)
+	for i := 0; j.sorts && i < len(t.sortBy); i++ {
+		o := t.sortBy[i]
+		j.hashed.sortBy(c.slotOf(o.Expr),
+			sortKey{c.collationOf(o.Expr), 0, o.Descending, o.NullsFirst})
+	}
 	const leastCosts, entriesPerMinimum = 8, 1024
 	j.patience = c.Limits.HashCostMin * leastCosts
 	if t.table.Position >= 0 {
@@ -101,6 +107,7 @@ func (j *join) refresh() {
 // adapt finds the candidates for an outer row by the cheapest means.
 func (j *join) adapt() bool {
 	j.refresh()
+	j.side.presorted = false
 	low, high, held := j.positions()
 	switch {
 	case !held: // the lookup reports that

@@ -34,6 +34,9 @@ type side struct {
 	ordered, descending bool
 	limit               *limit // a hint; may be nil
 	page                *Page  // may be nil
+	// sortBy is an order that a hash table may give the rows, and presorted says that they have it.
+	sortBy    []tree.Order
+	presorted bool
 	// quota, unless it is 0, is how many more rows may be read before package vector takes over.
 	quota int
 	// stored has the rows of a materialized side, and number counts them from 0.

@@ -178,6 +178,9 @@ func (c *compiler) topRows(o *output, keys []sortKey, rows producer) producer {
 		c.note("SORT")
 		s := c.newOrderBy(o, slices.Concat(early, c.visibleSlots()), keys, next)
 		add := c.project(o.exprs, early, false, s.add)
+		if o.table != nil {
+			c.presort(o.order)
+		}
 		return c.topByColumns(o, rows, add, s.around)
 	}
 }
@@ -226,7 +229,7 @@ func (s *orderBy) around(input step) step {
 			s.page.Found, s.page.Wanted = 0, s.limit
 		}
 		s.count = 0
-		return input() && s.drain(s.emit)
+		return (input() || s.hasEnough()) && s.drain(s.emit)
 	}
 }
 
@@ -249,5 +252,9 @@ func (s *orderBy) add() bool {
 	if s.admits(s.row) {
 		s.sorter.add(s.row)
 	}
-	return true
+	return !s.hasEnough()
+}
+
+func (s *orderBy) hasEnough() bool {
+	return s.limit > 0 && s.count == s.limit && s.output.table.isPresorted()
 }

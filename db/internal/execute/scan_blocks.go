@@ -27,7 +27,7 @@ type blockReader struct {
 
 func (c *cursor) newBlockReader(source columns.Scan) *blockReader {
 	b := &blockReader{cursor: c, source: source, reader: source.NewReader()}
-	if c.sieve != nil {
+	if c.sieve != nil || c.narrowed {
 		b.sieve = c.newSieve(source)
 	}
 	for _, f := range slices.Concat(c.all.early, c.all.late) {

@@ -44,6 +44,7 @@ func branches(e *tree.Expr) (condition, a, b *tree.Expr) {
 		return e.Args[0], e.Args[1], e.Args[2]
 	case e.Op == tree.OpCase && len(e.Args) > 3:
 		return e.Args[0], e.Args[1], &tree.Expr{Op: tree.OpCase, Type: e.Type, Args: e.Args[2:]}
+	case e.Type == types.Numeric && isCall(e, "-", 1):
 	case isCall(e, "*", 2) && is(e.Args[0], columns.Amount):
 		at = 1
 	case isCall(e, "*", 2) && is(e.Args[1], columns.Amount), isCall(e, e.Type.Name(), 1):

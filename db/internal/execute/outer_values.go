@@ -1,0 +1,151 @@
+package execute
+
+import (
+	"slices"
+
+	"juno/db/internal/vector"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// A query that runs for each row of another gets the access paths of a single one here.
+
+// siftByOuterValues lets a long lookup read column blocks, with the values of the outer row as
+// further parameters of its sieve. It requires that all its bounds are comparisons or matches
+// without subqueries. The join checks them again.
+func (c *compiler) siftByOuterValues(s *scan, sifted, outer []*tree.Expr) {
+	var bounds []*tree.Expr
+	for _, e := range outer {
+		if _, narrows := c.boundOf(s.side, e); !narrows {
+			continue
+		}
+		if c.hasSubquery(e) || !c.factsOf(e).isPure() {
+			return
+		}
+		bounds = append(bounds, replaced(e, tree.OpColumn, func(e *tree.Expr) *tree.Expr {
+			if s.side.owns(e) {
+				return e
+			}
+			index := len(c.Params) + len(s.outerValues)
+			s.outerValues = append(s.outerValues, c.deferred(e))
+			return &tree.Expr{Op: tree.OpParam, Type: e.Type, Index: index}
+		}))
+	}
+	if !c.plan.collates {
+		s.lookupSieve = vector.Filtering(s.side.source, append(bounds, sifted...))
+	}
+}
+
+// lookupParams returns the parameters of the sieve of a lookup, or nil if it cannot be used.
+func (c *cursor) lookupParams() []types.Value {
+	if !c.narrowed || c.lookupSieve == nil {
+		return nil
+	}
+	params := append([]types.Value{}, c.Params...)
+	for _, compute := range c.outerValues {
+		v := compute()
+		if v.isError() || v.isNull() {
+			return nil
+		}
+		params = append(params, v.export())
+	}
+	return params
+}
+
+// presort lets the hash table of a repeated query keep its rows in an order, so that "the latest
+// row up to a date" reads one row and not all earlier ones. It requires one table that is read in
+// one part, columns as keys, and no condition that can fail, since later rows are skipped.
+func (c *compiler) presort(order []tree.Order) *side {
+	f := c.level.from
+	if !c.repeated || len(f.sides) != 1 || f.last != nil {
+		return nil
+	}
+	t := f.sides[0]
+	failsByRow := func(e *tree.Expr) bool {
+		return !c.factsOf(e).isPure() || c.mayFail(e) && (e.Op != tree.OpCompare ||
+			!every(e.Args, func(a *tree.Expr) bool { return t.owns(a) || c.isGiven(t, a) }))
+	}
+	if t.table == nil || t.ordered || c.isSplit(t) || slices.ContainsFunc(t.on, failsByRow) ||
+		!every(order, func(term tree.Order) bool { return t.owns(term.Expr) }) {
+		return nil
+	}
+	t.sortBy = order
+	return t
+}
+
+// isPresorted reports whether the current rows of a side come in the order of presort. t may be
+// nil.
+func (t *side) isPresorted() bool { return t != nil && t.presorted }
+
+// driveByExists reads only the entries that an EXISTS on the same log index finds by an index of
+// its own, if those turn out to be few. Otherwise it runs all. It requires a whole log, and a
+// subquery of one table without groups, whose index has a fixed value.
+func (c *compiler) driveByExists(rows *cursor, conditions []*tree.Expr, next, all step) step {
+	t := rows.side
+	if t.table.Position < 0 || t.page != nil || c.First > 1 || c.Limits.HashCostMin == 0 {
+		return all
+	}
+	for _, e := range conditions {
+		inner, own := c.indexedExists(t, e)
+		if inner == nil {
+			continue
+		}
+		defer c.nest("ENTRIES OF EXISTS")()
+		c.declare(inner.source)
+		found := &vectorized{cursor: rows, result: c.newSpool()}
+		index := []*value{c.slotOf(columnOf(inner.source, inner.table.Position))}
+		entries := found.entries(next)
+		find := c.stream(inner, own, func() bool {
+			found.result.add(index)
+			return true
+		})
+		areFew := func() bool {
+			found.result.reset()
+			_, few := inner.withinQuota(max(c.rowQuota(), existsRowsMin), find)
+			return few
+		}
+		return func() bool {
+			if !rows.isOpen() || rows.rows != nil && !rows.rows.Long() {
+				return all()
+			}
+			if few, _ := speculate(areFew); !few { // the EXISTS meets any error again
+				return all()
+			}
+			rows.close()
+			return entries()
+		}
+	}
+	return all
+}
+
+// existsRowsMin is how many rows of an EXISTS count as few on any ledger.
+const existsRowsMin = 16
+
+// indexedExists returns the table of such an EXISTS and its own conditions, or nil.
+func (c *compiler) indexedExists(t *side, e *tree.Expr) (inner *side, own []*tree.Expr) {
+	if e.Op != tree.OpExists {
+		return nil, nil
+	}
+	s := e.Query.Select
+	if s == nil || s.Grouped || s.From == nil || s.From.Table == nil ||
+		c.sourceFacts(s.From).has(hasQuery) || !c.sourceFacts(s.From).isFixed() {
+		return nil, nil
+	}
+	inner = c.newSide(s.From)
+	where := conjuncts(nil, s.Where)
+	own, _ = partition(where, func(e *tree.Expr) bool {
+		return c.isOwn(inner, e) && !c.hasSubquery(e) && !c.mayFail(e)
+	})
+	isSameEntry := func(b bound) bool {
+		return b.Column == inner.table.Position && b.Operator == '=' && t.owns(b.expr) &&
+			b.expr.Index == t.table.Position
+	}
+	setsParameter := func(e *tree.Expr) bool { return c.setsParameter(inner, e) }
+	if c.strength(inner, own, false) < ManyRows.strength() || !inner.table.Backward ||
+		slices.ContainsFunc(where, setsParameter) ||
+		!slices.ContainsFunc(c.boundsOf(inner, where), isSameEntry) {
+		return nil, nil
+	}
+	inner.descending = t.descending
+	return inner, own
+}
