@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
@@ -15,6 +16,10 @@ var null types.Value
 // eval computes an expression, and requires the representation of its type.
 func (x *interpreter) eval(e *tree.Expr, f *frame) types.Value {
 	v := x.compute(e, f)
+	// All releases describe a part of a blob as a text, and receipts have signed that column type.
+	if v.Class == types.Blob && e.Op == tree.OpCall && strings.HasPrefix(e.Func.Native, "substr") {
+		panic(abort{errUnsupported})
+	}
 	if !v.IsNull() && !represents(v, e.Type) {
 		panic(abort{fmt.Errorf("%w: %+v as %s at %d", errRepresentation, v, e.Type, e.Offset)})
 	}
