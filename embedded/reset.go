@@ -65,8 +65,11 @@ func retainBeforeReset(dir *datadir.Directory, settings *datadir.Settings) error
 	}
 	defer log.Close()
 	// An archive's position that cannot be read or compared counts as none, which retains the log.
+	closed := &Ledger{fsys: vfs.OS{}, dir: dir, settings: *settings, warn: func(string) {}}
+	closed.coverage = closed.newTracker()
 	l := &clusterLog{
-		log: log, dir: dir, settings: settings, fatal: func(error) {}, warn: func(string) {},
+		log: log, dir: dir, settings: settings, fatal: func(error) {}, warn: closed.warn,
+		readBack: readBack{Ledger: closed},
 	}
 	return l.retainIfNeeded()
 }
