@@ -142,7 +142,7 @@ func TestInsertedTags(t *testing.T) {
 	long := func(n int) string { return `{"a": "` + strings.Repeat("x", n) + `"}` }
 	for _, c := range [][3]string{
 		{pay, `{"order": "1\" force"}`, "INSERT 0 1\n"},
-		{pay, `{"order": 1}`, "…tags…"},
+		{pay, `["order"]`, "…tags…"},
 		{pay, long(2000), "…at most 1024…"},
 		{pay, long(70_000), "…do not fit…"},
 		{post, "NULL", "INSERT 0 2\n"},

@@ -198,7 +198,7 @@ func currenciesTable() *tableInfo {
 
 func transfersTable() *tableInfo {
 	type row = TransferRow
-	return table(tableInfo{
+	t := table(tableInfo{
 		name: "transfers", doc: "every movement of money from one account to another",
 		key: "log_index, op, as_of", order: []string{"log_index", "op"}, backward: true,
 		unique: [][]string{{paymentIDColumn}},
@@ -247,11 +247,12 @@ func transfersTable() *tableInfo {
 			DateFrom: s.entries.DateFrom, DateTo: s.entries.DateTo, Account: s.account,
 		})
 	})
+	return withTags(t, func(r *row) (juno.Index, uint32) { return r.LogIndex, r.Entry })
 }
 
 func postingsTable() *tableInfo {
 	type row = PostingRow
-	return table(tableInfo{
+	t := table(tableInfo{
 		name: "postings", doc: "double entry: the debits and credits of every journal entry",
 		key:   "log_index, op, side, account, as_of",
 		order: []string{"log_index", "op"}, backward: true,
@@ -296,6 +297,7 @@ func postingsTable() *tableInfo {
 			DateFrom: s.entries.DateFrom, DateTo: s.entries.DateTo,
 		})
 	})
+	return withTags(t, func(r *row) (juno.Index, uint32) { return r.LogIndex, r.Entry })
 }
 
 func settingsTable() *tableInfo {

@@ -1,6 +1,7 @@
 package syntax
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -9,37 +10,64 @@ import (
 	"unicode/utf8"
 )
 
-var errTags = errors.New(`want a JSON object of strings, such as {"tier": "gold"}`)
+var errTags = errors.New(`want a JSON object, such as {"tier": "gold"}`)
 
-// Tags reads a JSON object of strings. It refuses what encoding/json would change: a key that is
-// given twice, invalid UTF-8 and unpaired surrogates.
+// Tags reads a JSON object. A value that is no string becomes its JSON text without blanks, and
+// null is left out. It refuses what encoding/json would change: a key that is given twice, invalid
+// UTF-8 and unpaired surrogates.
 func Tags(object string) (map[string]string, error) {
 	d, tags := json.NewDecoder(strings.NewReader(object)), map[string]string{}
 	if t, _ := d.Token(); t != json.Delim('{') || !utf8.ValidString(object) {
 		return nil, errTags
 	}
-	const replacement = string(utf8.RuneError)
-	written := strings.Count(object, replacement) + strings.Count(strings.ToLower(object), `\ufffd`)
+	var nulls []string
 	for d.More() {
+		start := d.InputOffset()
 		k, _ := d.Token() // nil after an error
-		v, _ := d.Token()
 		key, hasKey := k.(string)
-		value, hasValue := v.(string)
-		if !hasKey || !hasValue {
+		keyEnd := d.InputOffset()
+		var raw json.RawMessage
+		if !hasKey || d.Decode(&raw) != nil {
 			return nil, errTags
 		}
 		if _, twice := tags[key]; twice {
 			return nil, fmt.Errorf("%.40q is given twice", key)
 		}
-		written -= strings.Count(key+value, replacement)
-		if written < 0 || strings.IndexByte(value, 0) >= 0 {
+		value := tagValue(raw)
+		if isReplaced(key, object[start:keyEnd]) || isReplaced(value, string(raw)) ||
+			strings.IndexByte(value, 0) >= 0 {
 			return nil, fmt.Errorf("%.40q has a zero byte or an unpaired surrogate", key)
 		}
 		tags[key] = value
+		if string(raw) == "null" {
+			nulls = append(nulls, key)
+		}
+	}
+	for _, key := range nulls {
+		delete(tags, key)
 	}
 	_, unclosed := d.Token()
 	if _, err := d.Token(); unclosed != nil || err != io.EOF {
 		return nil, errTags
 	}
 	return tags, nil
+}
+
+// tagValue returns the text of a valid JSON value.
+func tagValue(raw []byte) (text string) {
+	if raw[0] == '"' {
+		_ = json.Unmarshal(raw, &text)
+		return text
+	}
+	var compact bytes.Buffer
+	_ = json.Compact(&compact, raw)
+	return compact.String()
+}
+
+// isReplaced reports whether a decoded text has a replacement character that its source lacks.
+func isReplaced(text, source string) bool {
+	const replacement = string(utf8.RuneError)
+	n := strings.Count(text, replacement)
+	return n > 0 &&
+		n > strings.Count(source, replacement)+strings.Count(strings.ToLower(source), `\ufffd`)
 }

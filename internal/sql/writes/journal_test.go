@@ -201,7 +201,7 @@ func TestInsertTags(t *testing.T) {
 		`'{"b": "\"\n##CODE", "a": "1"}'`: `Open "x" tag "a" "1" tag "b" "\"\n\u{23}#CODE"`,
 		"'{}'":                            `Open "x"`,
 		"DEFAULT":                         "CreateAccount x",
-		`'{"a": 1}'`:                      "",
+		`'{"a": 1.50, "b": null}'`:        `Open "x" tag "a" "1.50"`,
 		`'{"a": "1", "a": "2"}'`:          "",
 		`'{"a": "\ud800"}'`:               "",
 		`'{"a": "\u0000"}'`:               "",
