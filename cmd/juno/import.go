@@ -44,7 +44,7 @@ compared with their cleared balance. A row that may be a duplicate is posted and
 refused under --strict; decide it with --plan and --decisions. The table imports lists the ids that
 --undo takes.
 docs/IMPORT.md describes columns, rules files, matching and limits, and docs/RECONCILIATION.md
-open items and what --strict refuses.
+open items and what --strict refuses. docs/MIGRATION.md moves an application's ledger.
 `,
 	Args:  "[DIR] [FILE]...",
 	Setup: setupImportFile,
@@ -58,6 +58,7 @@ var importOptions = [][2]string{
 	{"fee-account", "the `account` of fees (default expenses:fees)"},
 	{"conversion-account", "the `account` that balances an exchange of currencies"},
 	{"currency", "the currency's `code`, where the file has none or only a symbol"},
+	{"unit", "the `unit` of a table's amounts: minor, as for cents, or a factor such as 1000"},
 	{"date-order", "the `order` in dates: dmy, mdy or ymd"},
 	{"decimal", "the decimal `mark`: . or ,"},
 	{"columns", "the `roles` of the columns: date,amount,-,-,memo or NAME=ROLE,…"},
@@ -236,12 +237,13 @@ func printable(text string) string {
 }
 
 func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) (err error) {
-	defer limitImportHeap()()
+	defer limitImportHeap(0)()
 	file, o, err := i.read(ctx, c, path, name)
 	if err != nil {
 		return err
 	}
 	defer file.Close()
+	defer limitImportHeap(file.Rows())()
 	ledger, client, closeLedger, err := i.open(ctx, c, path, &o)
 	if err != nil {
 		return err
@@ -289,20 +291,22 @@ func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) 
 }
 
 // An import collects garbage rarely while its heap is small, and early near importHeapBytes, which
-// leaves the rest of 512 MB to the files that the ledger maps.
+// leaves the rest of 512 MB to the files that the ledger maps. The indexes of a long file come
+// on top, or the collector would run all the time.
 const (
 	importGarbagePercent = 300
 	importHeapBytes      = 320 << 20
+	importRowBytes       = 64
 )
 
 // limitImportHeap sets both until restore is called, unless the environment says otherwise in Go's
 // own way.
-func limitImportHeap() (restore func()) {
+func limitImportHeap(rows int) (restore func()) {
 	if os.Getenv("GOGC") != "" || os.Getenv("GOMEMLIMIT") != "" {
 		return func() {}
 	}
 	percent := debug.SetGCPercent(importGarbagePercent)
-	limit := debug.SetMemoryLimit(importHeapBytes)
+	limit := debug.SetMemoryLimit(importHeapBytes + importRowBytes*int64(rows))
 	return func() {
 		debug.SetGCPercent(percent)
 		debug.SetMemoryLimit(limit)

@@ -73,7 +73,7 @@ func importsTable() *tableInfo {
 			func(o *result, r *record) { o.time(r.CommittedAt) }),
 		f("undone_by", kindIndex, pushNone, "log entry that completed its undo",
 			func(o *result, r *row) { o.index(r.UndoneBy()) }),
-		hidden(first("selection", kindText, "sheet or bank account that an option chose",
+		hidden(first("selection", kindText, "sheet, bank account and unit that options chose",
 			func(o *result, r *record) { o.text(r.Selection) })),
 		hidden(f("batches", kindText, pushNone, "its ranges of log indexes, as a JSON array",
 			func(o *result, r *row) { o.string(batchesOfImport(*r)) })),

@@ -50,7 +50,7 @@ func TestTextBoundaries(t *testing.T) {
 	checkBoundaries(t, []boundary{
 		{1 << 30, "at most 1 GiB", func(n int) error { return ofSize(n, new(File).decode) }},
 		{5_000_000, "5000000 rows", func(n int) error {
-			return add(spool{ends: make([]uint32, n-1, n)}, "x")
+			return add(spool{ends: make([]uint32, n, n+1)}, "x") // with the header
 		}},
 		{256, "256 columns", func(n int) error {
 			return add(spool{}, slices.Repeat([]string{"x"}, n)...)

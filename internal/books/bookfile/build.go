@@ -35,6 +35,7 @@ type builder struct {
 	sums        sums
 	comments    []string
 	moved       movement // of a statement's row
+	tagged      row      // the buffer of addTags
 	conversions memoized[bool]
 }
 
@@ -246,6 +247,7 @@ func (b *builder) addPosting(r *row) error {
 		return b.fault(r, b.at[roleDate], "%s has the date %s on line %d, and does not balance "+
 			"before this line", b.entryName(), b.entry.Date, b.first)
 	} else {
+		b.noteJoin(r, &m)
 		b.noteRow(r)
 	}
 	if len(b.entry.Postings) == postingsMax {
@@ -265,6 +267,19 @@ func (b *builder) addPosting(r *row) error {
 	}
 	b.comment(found)
 	return b.postTo(r, roleAccount, m.gross.Amount, m.currency, m.gross.column)
+}
+
+// noteJoin notes a row that only its entry column joins to rows which balance without it. No
+// option has chosen the column, and it may number something else, such as the place in a command.
+func (b *builder) noteJoin(r *row, m *movement) {
+	if b.entry.Joined != nil || len(b.indexes) < 2 || !b.has(roleEntry) || m.gross.Sign() == 0 {
+		return
+	}
+	c := &b.columns[b.key]
+	ofProgram := c.name == "txnidx" || b.Exported && strings.Contains(b.label, ".")
+	if !c.given && !ofProgram && r.text(b.key) != "" && len(b.sums.open()) == 0 {
+		b.entry.Joined = new(r.cell(b.key))
+	}
 }
 
 func (b *builder) comment(text string) {

@@ -15,6 +15,7 @@ type column struct {
 	unit    string  // the currency that the header names
 	given   bool    // the role is from --columns
 	tested  bool    // a rule names it
+	tagging tagging
 	numbers numberColumn
 	profile profile
 	values  valueSurvey
@@ -22,8 +23,9 @@ type column struct {
 
 // columnOption is one item of --columns: the role of the next column, or of the one with a name.
 type columnOption struct {
-	name string
-	role role
+	name    string
+	role    role
+	tagging tagging
 }
 
 func parseColumns(list string) (options []columnOption, err error) {
@@ -35,8 +37,11 @@ func parseColumns(list string) (options []columnOption, err error) {
 		item = strings.ToLower(strings.TrimSpace(item))
 		if at := slices.Index(roleNames[:], item); at >= 0 {
 			o.role = role(at)
+		} else if at := slices.Index(taggingNames[:], item); at > 0 {
+			o.tagging = tagging(at)
 		} else if o.role = meanings[fold(item)].role; o.role == roleNone && item != "" {
-			return nil, fmt.Errorf("%q is none of %s", item, strings.Join(roleNames[:], ", "))
+			return nil, fmt.Errorf("%q is none of %s, tag, tags", item,
+				strings.Join(roleNames[:], ", "))
 		}
 		if len(options) > 0 && (o.name == "") != (options[0].name == "") {
 			return nil, errors.New("give either a role for each column, or NAME=ROLE for some")
@@ -89,7 +94,11 @@ func (f *File) nameColumn(name string) column {
 	}
 	c.named = c.meaning
 	for _, o := range f.options.columns {
-		if o.name != "" && sameName(o.name, c.name) {
+		switch {
+		case o.name == "" || !sameName(o.name, c.name):
+		case o.tagging != noTags:
+			c.tagging = o.tagging
+		default:
 			c.meaning, c.given = meaning{o.role, -1}, true
 		}
 	}

@@ -31,8 +31,8 @@ func (f *File) readText(data *io.SectionReader, separatorOf func(head string) ru
 	if !errors.As(err, &syntax) {
 		return err
 	}
-	// Editors leave blanks after a closing quotation mark. Banks leave quotation marks in a text as
-	// they are, which is unambiguous within one line.
+	// Editors and banks leave blanks after a closing quotation mark. Banks also leave quotation
+	// marks in a text as they are, which is unambiguous within one line.
 	f.trimmed = true
 	for _, f.strayQuotes = range []bool{false, true} {
 		if err := f.rows.reset(); err != nil {
@@ -61,6 +61,9 @@ func (f *File) readRecords(text *textFile, separator rune, lazy bool) error {
 	if f.trimmed {
 		blanks := strings.ReplaceAll(" \t", string(separator), "")
 		source.r = &trimmedLines{in: bufio.NewReaderSize(source.r, csvBuffer), blanks: blanks}
+		if !lazy {
+			source.r = unpadded(source.r, separator)
+		}
 	}
 	in := newCSV(source, separator, lazy)
 	in.ReuseRecord, f.widths = true, nil
@@ -120,6 +123,41 @@ func (t *trimmedLines) Read(p []byte) (int, error) {
 	return n, nil
 }
 
+// unpaddedCells leaves out the blanks between a closing quotation mark and a separator.
+type unpaddedCells struct {
+	in     *bufio.Reader
+	blanks string
+	end    rune // the separator
+	quoted bool
+}
+
+func unpadded(r io.Reader, separator rune) io.Reader {
+	blanks := strings.ReplaceAll(" \t", string(separator), "")
+	return &unpaddedCells{in: bufio.NewReader(r), blanks: blanks, end: separator}
+}
+
+func (u *unpaddedCells) Read(p []byte) (n int, err error) {
+	const paddingMax = 256
+	for ; n < len(p); n++ {
+		if p[n], err = u.in.ReadByte(); err != nil {
+			return n, err
+		}
+		if p[n] != '"' {
+			continue
+		}
+		u.quoted = !u.quoted
+		ahead, err := u.in.Peek(paddingMax)
+		if err != nil && err != io.EOF {
+			return n, err
+		}
+		rest := bytes.TrimLeft(ahead, u.blanks)
+		if next, _ := utf8.DecodeRune(rest); !u.quoted && next == u.end {
+			_, _ = u.in.Discard(len(ahead) - len(rest)) // they are buffered
+		}
+	}
+	return n, nil
+}
+
 // rowLimit stops a CSV reader before it has buffered much more than the longest row.
 type rowLimit struct {
 	r           io.Reader
@@ -148,7 +186,7 @@ func (f *File) findSeparator(head string) rune {
 	}
 	best, bestScore := ',', 0
 	for _, separator := range ",;\t|" {
-		in, score := newCSV(strings.NewReader(head), separator, true), 0
+		in, score := newCSV(unpadded(strings.NewReader(head), separator), separator, true), 0
 		for range headRowsMax {
 			cells, err := in.Read()
 			if err != nil {

@@ -121,6 +121,11 @@ func isTime(s string) bool {
 	if len(s) == len(" 00:00:00") && (s[0] == ' ' || s[0] == 'T') && s[3] == ':' && s[6] == ':' {
 		return true
 	}
+	// A database's timestamps differ in every row, and the pattern is slow.
+	if len(s) > len(" 00:00") && (s[0] == ' ' || s[0] == 'T') && allDigits(s[1:3]) && s[3] == ':' &&
+		allDigits(s[4:6]) && !strings.ContainsAny(s, ";|\t,") {
+		return true
+	}
 	return s == "" || timeOfDay.MatchString(s)
 }
 
@@ -140,8 +145,8 @@ func lexDigits(s string) (dateText, bool) {
 		return d, true
 	case 10:
 		return fixedDate(dateOf(time.Unix(n, 0).UTC())), s[0] == '1'
-	case 13:
-		return fixedDate(dateOf(time.UnixMilli(n).UTC())), s[0] == '1'
+	case 13, 16, 19: // with milliseconds, microseconds or nanoseconds
+		return lexDigits(s[:10])
 	}
 	return dateText{}, false
 }

@@ -38,6 +38,8 @@ type File struct {
 	// another download of the account: as a Doubt if the file is MostlyUnmarked, or else as a note.
 	UnmarkedOut, MostlyUnmarked bool
 	UnmarkedDoubt               error
+	// UnitDoubt is nil unless the file names a unit, and no option does.
+	UnitDoubt *UnitDoubt
 	// SkippedIDs are the skipped rows with an id that no posted row has.
 	SkippedIDs []SkippedID
 	// Exported says that the file has the postings of a ledger, as juno export writes them.
@@ -126,6 +128,9 @@ type File struct {
 	rowNumbers  bool
 	checked     []string
 
+	scales  map[string]int // of the ledger, under MinorUnit
+	factors memoized[factor]
+
 	namedSymbol string // the symbol that --currency was taken for
 	units       memoized[resolved]
 	sides       memoized[side]
@@ -200,9 +205,10 @@ func newFile(ctx context.Context, options Options) *File {
 // settle decides how to read the rows with which fill fills the spool.
 func (f *File) settle(fill func() error) (*File, error) {
 	for _, step := range []func() error{
-		fill, f.finishRows, f.findLayout, f.alignRows, f.findExport, f.findPaymentIDs,
-		f.findPlaces, f.classifyRows, f.vetReading, f.adoptBalance, f.findContradictions,
-		f.surveyIDs, f.listOtherWordings, f.noteConversionAccount,
+		fill, f.checkTableOptions, f.finishRows, f.findLayout, f.alignRows, f.findExport,
+		f.findPaymentIDs, f.findPlaces, f.classifyRows, f.vetReading, f.findNamedUnit,
+		f.adoptBalance, f.findContradictions, f.surveyIDs, f.listOtherWordings,
+		f.noteConversionAccount,
 	} {
 		if err := step(); err != nil {
 			return nil, cmp.Or(f.Close(), err)
@@ -304,6 +310,12 @@ func (f *File) Interpretation() [][2]string {
 		default:
 			used = append(used, name)
 		}
+		if c.tagging != noTags {
+			used = append(used, taggingNames[c.tagging]+" = "+f.columnName(i))
+		}
+	}
+	if f.isScaled() {
+		shape += ", in the unit " + string(f.options.unit)
 	}
 	if f.guessed {
 		shape += ", without a header"

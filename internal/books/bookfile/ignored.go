@@ -61,7 +61,8 @@ func (f *File) Ignored() string {
 		return strings.Join(all, "; ")
 	}
 	for i, c := range f.columns {
-		if f.isUsed(i) || c.name == "" && c.profile.filled == 0 && c.role == roleNone {
+		if f.isUsed(i) || c.tagging != noTags ||
+			c.name == "" && c.profile.filled == 0 && c.role == roleNone {
 			continue
 		}
 		name := f.columnName(i)
@@ -71,6 +72,32 @@ func (f *File) Ignored() string {
 		all = append(all, name)
 	}
 	return strings.Join(all, ", ")
+}
+
+// unusedColumns names those without a role, before the shape of the file is known.
+func (f *File) unusedColumns() string {
+	var names []string
+	for i, c := range f.columns {
+		if c.role == roleNone && !c.given && c.name != "" {
+			names = append(names, f.columnName(i))
+		}
+	}
+	return strings.Join(names, ", ")
+}
+
+// noteAccountColumn reports a statement with an ignored column that may name several accounts.
+func (f *File) noteAccountColumn() error {
+	for i, c := range f.columns {
+		name := words(c.name)
+		if f.Shape == Statement && f.isUndecided(i) && len(c.profile.values) != 1 &&
+			slices.Contains(name, "account") && slices.Contains(name, "id") && !f.isBalanced() {
+			f.note("%s may name several accounts, but all rows are posted to one; for a table of "+
+				"postings or payments, replace --account by --columns with the roles account and "+
+				"entry, or source and target", f.columnName(i))
+			break
+		}
+	}
+	return nil
 }
 
 func (f *File) columnName(i int) string {
@@ -122,7 +149,7 @@ func (f *File) vetReading() error {
 	}
 	for _, step := range []func() error{
 		f.vetStatuses, f.vetAmounts, f.vetCurrencies, f.vetLastRows, f.findFeeRows, f.vetCard,
-		f.findContinuations,
+		f.findContinuations, f.noteAccountColumn,
 	} {
 		if err == nil {
 			err = step()

@@ -99,7 +99,7 @@ func (f *File) vetAmounts() error {
 	for i := range f.columns {
 		c := &f.columns[i]
 		v.trades = v.trades || tradeStems.in(c.name)
-		if f.isUndecided(i) && c.profile.holdsNumbers() &&
+		if f.isUndecided(i) && c.profile.holdsNumbers() && c.tagging == noTags &&
 			(c.name != "" || !f.options.positional()) {
 			v.all = append(v.all, &numbers{
 				column: i, bearing: f.bearingOf(c), refund: refundStems.in(c.name),
@@ -117,8 +117,8 @@ func (f *File) vetAmounts() error {
 	return v.verdict()
 }
 
-// ignoredAmount reads a cell of an ignored column, which may have either decimal mark.
-func (f *File) ignoredAmount(r *row, column int) amount {
+// writtenAmount reads a cell of an ignored column, which may have either decimal mark.
+func (f *File) writtenAmount(r *row, column int) amount {
 	a := amount{column: column}
 	n, ok := lexMoney(r.raw(column))
 	if !ok {
@@ -134,6 +134,17 @@ func (f *File) ignoredAmount(r *row, column int) amount {
 	return a
 }
 
+// ignoredAmount converts it from the unit of the file. A number that does not fit is absent.
+func (f *File) ignoredAmount(r *row, column int) amount {
+	a := f.writtenAmount(r, column)
+	scaled, err := f.inCurrency(r, a)
+	if err != nil {
+		return amount{column: column}
+	}
+	a.Amount = scaled
+	return a
+}
+
 func (v *amountVetting) compare(r *row) error {
 	m, err := v.movement(r)
 	if err != nil && v.Shape != Journal { // a posting can have the currency of its entry
@@ -143,6 +154,9 @@ func (v *amountVetting) compare(r *row) error {
 	var parts juno.Amount
 	for _, n := range v.all {
 		n.cell = v.ignoredAmount(r, n.column)
+		if !n.cell.present && v.isScaled() { // such as a fee in dollars beside cents
+			n.cell = v.writtenAmount(r, n.column)
+		}
 		n.follow(m.net().Abs(), v.lastSize)
 		if part := n.cell.Abs(); part.Cmp(size) < 0 && n.bearing != unrelated &&
 			n.bearing != adjusting && n.bearing != charged {
@@ -241,7 +255,7 @@ func (v *amountVetting) verdict() error {
 		case v.Shape == Journal: // its entries balance, so they are right in their currency
 			v.note("%s differs from the posted amount, and is dropped; if it is the account's own "+
 				"quantity, give %s with its currency and --conversion-account",
-				v.columnName(n.column), v.roleFlag(n.column, roleAmount))
+				v.columnName(n.column), v.amountFlags(n.column))
 			return nil
 		default:
 			doubt := v.refuseIgnored(Cell{*n.doubt, n.column}, "the column is not used, but may "+
@@ -257,7 +271,13 @@ func (v *amountVetting) verdict() error {
 
 func (v *amountVetting) remedy(n *numbers) string {
 	const report = "a processor's balance report, which has a row for each movement"
-	counts := v.roleFlag(n.column, roleAmount) + " if it is what the account moved"
+	counts := v.amountFlags(n.column) + " if it is what the account moved"
+	own, _ := v.Unit()
+	if unit := unitNamedBy(v.columns[n.column].name); unit != "" && own == WholeUnit &&
+		n.bearing != rival && n.bearing != adjusting {
+		return fmt.Sprintf("%s --unit %s if it is a fee and all amounts have that unit",
+			v.roleFlag(n.column, roleFee), unit)
+	}
 	switch n.bearing {
 	case charged:
 		return v.roleFlag(n.column, roleFee) + " if it is charged besides"

@@ -130,7 +130,11 @@ func (f *File) vetDirection() error {
 				all+", but this column may give their directions", fmt.Sprintf(
 				"--directions %q with in or out for each value", strings.Join(example, ",")))
 		}
-		if c.role < rolePayee && !identifierStems.in(c.name) && !placeStems.in(c.name) &&
+		// A card statement may mark only its credits, so that the empty cell is the second value.
+		halfMarked := len(values) == 1 && f.direction(values[0].text) != noSide &&
+			c.profile.filled < len(f.order)-len(f.labels)
+		if halfMarked || c.role < rolePayee && !identifierStems.in(c.name) &&
+			!placeStems.in(c.name) &&
 			(len(values) == 2 && len(f.order) > 2 && len(values[0].text+values[1].text) <= 24 ||
 				spendingWords[fold(values[0].text)] && f.unsignedSide() == creditSide) {
 			twoValued = append(twoValued, f.columnName(i))

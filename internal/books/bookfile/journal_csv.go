@@ -41,7 +41,7 @@ func (f *File) findBeancountHeader(head []row) *row {
 		return nil
 	}
 	f.options.columns = append(slices.Clip(f.options.columns),
-		columnOption{first.cells[at], roleAmount})
+		columnOption{name: first.cells[at], role: roleAmount})
 	return first
 }
 

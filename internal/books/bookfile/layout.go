@@ -127,7 +127,7 @@ func isUnitsRow(r *row) bool {
 func (f *File) placeColumns(head []row, header *row) {
 	date, money := noColumn, noColumn
 	for i, o := range f.options.columns {
-		c := column{meaning: meaning{o.role, -1}, given: true}
+		c := column{meaning: meaning{o.role, -1}, given: true, tagging: o.tagging}
 		if header != nil {
 			named := f.nameColumn(header.raw(i))
 			c.name, c.unit, c.named = named.name, named.unit, named.named

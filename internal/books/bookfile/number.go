@@ -333,10 +333,15 @@ func (f *File) amountAt(r *row, column, like int) (amount, error) {
 	if slices.Contains(r.rounded, cell) {
 		a.Amount = roundAmount(a.Amount)
 	}
+	var err error
+	a.unit = n.unit
+	if a.Amount, err = f.inCurrency(r, a); err != nil {
+		return a, err
+	}
+	a.present = true
 	if f.options.unmarked != "" && n.side == noSide && f.Shape == Statement &&
 		like == f.at[f.mainAmount()] && !f.has(roleDirection) {
-		if a.unit, a.present = n.unit, true; f.options.unmarked == "out" && !n.negative &&
-			!strings.Contains(cell, "+") {
+		if f.options.unmarked == "out" && !n.negative && !strings.Contains(cell, "+") {
 			a.Amount = a.Neg()
 		}
 		return a, nil
@@ -347,7 +352,6 @@ func (f *File) amountAt(r *row, column, like int) (amount, error) {
 	if f.lowers(n.side) {
 		a.Amount = a.Neg()
 	}
-	a.unit, a.present = n.unit, true
 	return a, nil
 }
 

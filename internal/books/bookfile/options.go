@@ -19,7 +19,8 @@ import (
 // Options say what a file does not. The zero value detects everything; [Options.Set] changes it.
 type Options struct {
 	// Scales, if not nil, returns the decimal places of the ledger's currencies; -1 stands for any.
-	// Other currencies have those of ISO 4217. Only a workbook with long fractions needs them.
+	// Other currencies have those of ISO 4217. Minor units need them, and so does a workbook with
+	// long fractions.
 	Scales func() (map[string]int, error)
 
 	account, counterAccount, feeAccount, conversionAccount string
@@ -35,6 +36,7 @@ type Options struct {
 	skips                   []*regexp.Regexp
 
 	currency    string
+	unit        Unit
 	dateOrder   string
 	decimal     string
 	encoding    string
@@ -70,6 +72,8 @@ func (o *Options) Set(name, value string) (err error) {
 		o.conversionAccount, err = accountOption(value)
 	case "currency":
 		o.currency, err = currencyOption(value)
+	case "unit":
+		o.unit, err = ParseUnit(value)
 	case "date-order":
 		o.dateOrder, err = oneOf(strings.ToLower(value), orderNames[:]...)
 	case "decimal":

@@ -120,6 +120,9 @@ func (f *File) adoptPart(p *part) {
 	} else if p.Doubt != nil {
 		f.note("%v", inFile(p.name, p.Doubt))
 	}
+	if d := p.UnitDoubt; d != nil && (f.UnitDoubt == nil || !d.Weak) {
+		f.UnitDoubt = d
+	}
 	f.SignDoubt = cmp.Or(f.SignDoubt, inFile(p.name, p.SignDoubt))
 	f.LiabilityDoubt = cmp.Or(f.LiabilityDoubt, inFile(p.name, p.LiabilityDoubt))
 	f.UnmarkedOut = f.UnmarkedOut || p.UnmarkedOut

@@ -284,6 +284,9 @@ func (f *File) Each(visit func(*Entry) error) error {
 				e.Alias = b.idReference()
 			}
 		}
+		if err := b.addTags(); err != nil {
+			return err
+		}
 		return visit(e)
 	})
 	f.counted = f.counted || err == nil

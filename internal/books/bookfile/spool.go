@@ -62,7 +62,7 @@ func (s *spool) add(line int, cells []string) error {
 	if len(cells) > columnsMax {
 		return tooWide(line)
 	}
-	if len(s.ends) == rowsMax {
+	if len(s.ends) > rowsMax { // the header does not count
 		return &Error{Line: line, Cause: fmt.Sprintf("a file has at most %d rows", rowsMax)}
 	}
 	start := len(s.pending)

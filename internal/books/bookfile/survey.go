@@ -383,6 +383,12 @@ func (f *File) decideShape(keys *keySurvey) error {
 		if f.key = f.keyColumn(); !f.has(roleEntry) && !keys.repeats && !keys.gaps {
 			f.key = noColumn
 		}
+	case !given && !f.has(roleAccount) && f.source == nil && f.unusedColumns() != "":
+		return f.Errorf(at, "no column was recognized as an account, and these are not used: %s. "+
+			"If they name accounts, give --columns NAME=source,NAME=target for payments, or "+
+			"--columns NAME=entry,NAME=account for postings. If the file is a statement of one "+
+			"account: name that account with --account, such as --account assets:bank",
+			f.unusedColumns())
 	case !given:
 		return f.Errorf(at, "the file is a statement of one account: name that account with "+
 			"--account, such as --account assets:bank")

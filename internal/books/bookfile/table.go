@@ -76,7 +76,7 @@ func (t *tableReader) separatorOf(head string) rune {
 	}
 	best, bestScore := ',', 0
 	for _, separator := range "\t;|," {
-		in := newCSV(strings.NewReader(head), separator, true)
+		in := newCSV(unpadded(strings.NewReader(head), separator), separator, true)
 		var widths []int
 		for range headRowsMax {
 			cells, err := in.Read()

@@ -96,7 +96,8 @@ func (f *File) adoptTexts() {
 	}
 	var named, prose []int
 	for i, c := range f.columns {
-		if !f.isUndecided(i) || c.named.role != roleNone || identifierStems.in(c.name) {
+		if !f.isUndecided(i) || c.named.role != roleNone || identifierStems.in(c.name) ||
+			c.tagging != noTags {
 			continue
 		}
 		stem := strings.TrimRight(fold(c.name), "0123456789")

@@ -49,10 +49,12 @@ type books struct {
 	standIn    string         // a missing account that the client may open
 	references bool           // the ledger has some
 	derived    bool           // some of them may be derived from content
-	lost       lostDays
-	reversals  *imports.Reversals // once needed
-	runs       []*run
-	batches    []batch // of the runs, in the order of the log
+	// complete says that the client can read every payment, and unpaid that there is none.
+	complete, unpaid bool
+	lost             lostDays
+	reversals        *imports.Reversals // once needed
+	runs             []*run
+	batches          []batch // of the runs, in the order of the log
 }
 
 func (b *books) query(text string, args []string) juno.Query {

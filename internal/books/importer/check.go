@@ -39,7 +39,8 @@ type checker struct {
 	otherReadings []otherReading
 	joinable      joinable
 	categories    categories
-	kindless      []string // the new accounts that get no kind
+	kindless      []string // the new accounts whose names imply no kind
+	joined        tally    // the rows that the entry column joins to balanced ones
 
 	registers    map[flowKey]*register
 	registerList []*register
@@ -108,6 +109,8 @@ func (c *checker) checkEntries(progress juno.Progress) error {
 	}
 	c.noteVerdicts()
 	c.noteReversed()
+	c.noteTally(c.joined, "is joined by its entry column to rows that balance without it",
+		"; if another column tells the entries apart, give --columns NAME=entry")
 	if !c.mayKnow() {
 		return nil
 	}
@@ -116,7 +119,7 @@ func (c *checker) checkEntries(progress juno.Progress) error {
 
 // mayKnow reports whether the ledger can have an entry of the file under one of its identities.
 func (c *checker) mayKnow() bool {
-	return c.books.references || c.file.Exported || c.hasPaymentIDs()
+	return c.books.references || c.file.Exported || c.hasPaymentIDs() && !c.books.unpaid
 }
 
 // findKnown fills c.known, unless the ledger can have no entry of the file.
@@ -158,7 +161,7 @@ func (c *checker) findKnown(progress juno.Progress) error {
 	c.noteByContent(c.unnamed, "without that id")
 	c.noteByContent(c.idless, "with an id")
 	c.noteByContent(c.reworded, "with a description from other columns")
-	return cmp.Or(c.refuseOtherReadings(), c.refuseRenoted())
+	return inTurn(c.refuseOtherReadings, c.refuseRenoted, c.refuseOtherUnits)
 }
 
 func (c *checker) addAll(progress juno.Progress) error {
@@ -166,6 +169,9 @@ func (c *checker) addAll(progress juno.Progress) error {
 	return c.eachEntry(progress, func(e *bookfile.Entry) error {
 		if c.Entries == len(c.known) {
 			c.known = append(c.known, false)
+		}
+		if c.hasPaymentIDs() && !c.mayKnow() {
+			c.giveID(e, !c.known[c.Entries] && journal.CheckID(e.PaymentID) == nil)
 		}
 		return c.add(e, c.known[c.Entries], &st)
 	})
@@ -221,6 +227,9 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 			juno.CodePeriod, c.books.closed, decision)
 	}
 	c.countCategory(e)
+	if e.Joined != nil {
+		c.joined.addCell(*e.Joined)
+	}
 	if p := &e.Postings[0]; c.file.Shape == bookfile.Statement && !e.IsOpening() {
 		c.registerOf(p.Account, p.Currency).notePosted(journal.Date(e.Date), p.Amount, e.Counter())
 	} else if c.file.Shape != bookfile.Statement {
@@ -373,24 +382,9 @@ func (c *checker) planAccounts() error {
 		}
 		st := c.openStatement(name)
 		c.Accounts = append(c.Accounts, st.String())
-		if st.Account.Kind == 0 && !c.Wallets && name != bookfile.DefaultCounterAccount {
+		if c.file.KindOf(name) == "" && name != bookfile.DefaultCounterAccount {
 			c.kindless = append(c.kindless, name)
 		}
 	}
 	return nil
-}
-
-// noteKindless reports the new accounts that the balance sheet and the income statement cannot
-// place.
-func (c *checker) noteKindless() {
-	if len(c.kindless) == 0 || c.file.Exported {
-		return
-	}
-	others := ""
-	if len(c.kindless) > 1 {
-		others = fmt.Sprintf(", nor do those of %d more", len(c.kindless)-1)
-	}
-	c.Notes = append(c.Notes, fmt.Sprintf("the name of the new account %q implies no kind%s: give "+
-		"it one, such as SetAccount %s kind asset", c.kindless[0], others,
-		journal.Quote(c.kindless[0])))
 }

@@ -208,7 +208,7 @@ func Check(
 	}
 	c.noteTransfers()
 	c.reportCategories()
-	c.noteKindless()
+	c.noteNewAccounts()
 	return c.Plan, c.tryFlows()
 }
 
@@ -295,7 +295,7 @@ func newChecker(
 		return nil, cmp.Or(file.Doubt, err)
 	}
 	c.prefetchFile()
-	return c, inTurn(c.keepClasses, c.judgeIgnoredColumn)
+	return c, inTurn(c.keepClasses, c.checkUnit, c.surveyPayments, c.judgeIgnoredColumn)
 }
 
 func (c *checker) checkOptions() error {

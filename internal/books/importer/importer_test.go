@@ -292,6 +292,9 @@ func (b *bench) read(text, options string) (*bookfile.File, Options) {
 			b.t.Fatalf("option %q", item)
 		}
 	}
+	o.File.Scales = func() (map[string]int, error) {
+		return Scales(b.t.Context(), signed{bench: b})
+	}
 	file, err := bookfile.Read(b.t.Context(), strings.NewReader(text), o.File)
 	if err == nil && b.decisions != "" {
 		o.Decisions, err = ReadDecisions("plan.csv", strings.NewReader(b.decisions))

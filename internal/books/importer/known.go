@@ -350,7 +350,8 @@ func (c *checker) refuseUndecided(r *row, taken bool) error {
 			cause = "for other content; it precedes the snapshot and cannot be compared"
 		}
 		fault := c.file.Errorf(r.ReferenceCell, "%s reference %q was used by entry %d of the "+
-			"ledger %s%s", juno.CodeReference, own.reference, own.index, cause, c.file.IDHint())
+			"ledger %s%s", juno.CodeReference, own.reference, own.index, cause,
+			cmp.Or(c.unitHint(own.index), c.file.IDHint()))
 		if !c.file.HasBankIDs() || own.readable() && own.held.date != journal.Date(r.Date) {
 			c.reusesIDs = true
 			return fault

@@ -15,6 +15,21 @@ import (
 
 func (c *checker) hasPaymentIDs() bool { return c.atomic && c.file.HasPaymentIDs() }
 
+// surveyPayments finds out which searches for payment ids are needless.
+func (c *checker) surveyPayments() error {
+	b := c.books
+	if !c.hasPaymentIDs() || b.limit.Limited() {
+		return nil
+	}
+	first, err := b.firstIn("log")
+	if err != nil || first > 1 {
+		return err
+	}
+	paid, err := b.firstHeld()
+	b.complete, b.unpaid = true, paid > int64(b.at)
+	return err
+}
+
 // findPayments finds the rows whose payment id the ledger has with their date and amounts, as one
 // payment or as a whole entry. It returns the others.
 func (c *checker) findPayments(rows []*row) ([]*row, error) {
@@ -106,20 +121,26 @@ func (c *checker) giveIDs(chunk []bookfile.Entry, known []bool) error {
 		return err
 	}
 	for i, id := range ids {
-		e, key := &chunk[i], maphash.String(c.seed, id)
+		e := &chunk[i]
 		reference, isUsed := used[id]
 		if isUsed && !mayBeImported(e, id, reference) {
 			return c.file.Errorf(e.PaymentIDCell, "%s the ledger has this payment id for another "+
 				"date or other amounts, or for a payment that precedes its snapshot or is hidden: "+
 				"remove the row if the ledger has it; a new payment needs another id", juno.CodeID)
 		}
-		give := id != "" && id == e.PaymentID && !isUsed && !c.paymentIDs[key]
-		if give {
-			c.paymentIDs[key] = true
-		}
-		c.withID = append(c.withID, give)
+		c.giveID(e, id == e.PaymentID && !isUsed)
 	}
 	return nil
+}
+
+// giveID posts the next entry with its payment id, if that is free and no earlier row has it.
+func (c *checker) giveID(e *bookfile.Entry, free bool) {
+	key := maphash.String(c.seed, e.PaymentID)
+	give := free && e.PaymentID != "" && !c.paymentIDs[key]
+	if give {
+		c.paymentIDs[key] = true
+	}
+	c.withID = append(c.withID, give)
 }
 
 // mayBeImported reports whether a file with the columns of an entry can have given a reference to a
@@ -131,19 +152,32 @@ func mayBeImported(e *bookfile.Entry, id, reference string) bool {
 }
 
 // usedIDs returns those ids that are in use, each with its payment's reference if that can be read.
-// Only a trial finds a payment before the snapshot, or outside the client's scope.
-func (c *checker) usedIDs(ids []string) (map[string]string, error) {
+func (c *checker) usedIDs(ids []string) (used map[string]string, err error) {
+	ids, used = without(ids, func(id string) bool { return id == "" }), map[string]string{}
+	if !c.books.complete {
+		if used, err = c.tryIDs(ids); err != nil {
+			return nil, err
+		}
+		ids = slices.Sorted(maps.Keys(used))
+	}
+	const query = "SELECT payment_id, reference FROM transfers WHERE payment_id"
+	return used, eachIn(c.books, query+inList, ids, func(row []juno.Value) error {
+		used[row[0].Text] = row[1].Text
+		return nil
+	})
+}
+
+// tryIDs is usedIDs without the references. Only a trial finds a payment before the snapshot, or
+// outside the client's scope.
+func (c *checker) tryIDs(ids []string) (map[string]string, error) {
 	nothing := journal.Posting{Account: c.books.standIn, Currency: standInCurrency}
 	postings := []journal.Posting{nothing, nothing}
 	postings[0].Debit = true
 	tried, used := map[string]string{}, map[string]string{}
 	for _, id := range ids {
-		if id != "" {
-			st := journal.Statement{
-				Verb: journal.Post, Entry: journal.Entry{ID: id, Postings: postings},
-			}
-			tried[st.String()] = id
-		}
+		st := journal.Statement{Verb: journal.Post}
+		st.Entry = journal.Entry{ID: id, Postings: postings}
+		tried[st.String()] = id
 	}
 	query := "SELECT command FROM trial WHERE what = 'code' AND item = '" + string(juno.CodeID) +
 		"' AND signers = ? AND command"
@@ -152,15 +186,7 @@ func (c *checker) usedIDs(ids []string) (map[string]string, error) {
 		used[tried[row[0].Text]] = ""
 		return nil
 	}, c.client)
-	if err != nil {
-		return nil, err
-	}
-	query = "SELECT payment_id, reference FROM transfers WHERE payment_id"
-	ids = slices.Sorted(maps.Keys(used))
-	return used, eachIn(c.books, query+inList, ids, func(row []juno.Value) error {
-		used[row[0].Text] = row[1].Text
-		return nil
-	})
+	return used, err
 }
 
 // refuseUnreadPositions refuses a missing row whose payment id is a position before the snapshot.

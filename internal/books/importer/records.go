@@ -205,7 +205,7 @@ func (p *Plan) head(c *chunk) string {
 	cut := func(name string) string { return name[max(0, len(name)-nameBytesMax):] }
 	r := imports.Record{
 		ID: p.id, Part: strconv.Itoa(p.parts + 1), Account: p.account, File: cut(p.options.Name),
-		Digest: p.file.Digest, Selection: cut(p.file.Selection()), Commands: len(c.texts),
+		Digest: p.file.Digest, Selection: cut(p.selection()), Commands: len(c.texts),
 		Known: p.Known - p.Matched - p.Skipped,
 	}
 	if p.parts == 0 {

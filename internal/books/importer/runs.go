@@ -22,6 +22,7 @@ type run struct {
 
 	index      int64 // of its first record
 	statements []journal.BankStatement
+	unit       bookfile.Unit
 	undone     bool
 	known      int64      // rows that it found in the ledger
 	batches    [][2]int64 // the first and the last log index of each
@@ -72,10 +73,11 @@ func (b *books) readRuns(statements string) error {
 	err := b.each(runsSQL(statements), func(row []juno.Value) error {
 		r := &run{
 			id: row[0].Text, file: row[1].Text, digest: row[2].Text, account: row[3].Text,
-			signer: row[4].Text, selection: row[5].Text, undone: row[6].Kind != juno.Null,
+			signer: row[4].Text, undone: row[6].Kind != juno.Null,
 			known: row[8].Integer, index: row[9].Integer,
 			statements: journal.ParseBankStatements(row[10].Text),
 		}
+		r.selection, r.unit = cutUnit(row[5].Text)
 		err := json.Unmarshal([]byte(row[7].Text), &r.batches)
 		b.runs = append(b.runs, r)
 		for _, span := range r.batches {

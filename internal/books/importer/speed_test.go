@@ -36,7 +36,7 @@ type cost struct {
 }
 
 // measure runs a program, adds to the cost, and returns its output.
-func (c *cost) measure(t *testing.T, name string, words ...string) string {
+func (c *cost) measure(t testing.TB, name string, words ...string) string {
 	cmd, start := exec.Command(name, words...), time.Now()
 	out, err := cmd.Output()
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
@@ -45,9 +45,13 @@ func (c *cost) measure(t *testing.T, name string, words ...string) string {
 		t.Fatal(err)
 	}
 	c.wall += time.Since(start)
-	c.cpu += cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
-	c.peakKiB = max(c.peakKiB, int64(cmd.ProcessState.SysUsage().(*syscall.Rusage).Maxrss))
+	c.add(cmd.ProcessState)
 	return string(out)
+}
+
+func (c *cost) add(ended *os.ProcessState) {
+	c.cpu += ended.UserTime() + ended.SystemTime()
+	c.peakKiB = max(c.peakKiB, int64(ended.SysUsage().(*syscall.Rusage).Maxrss))
 }
 
 func (c cost) record(results *stats.Results, name string, n int) {

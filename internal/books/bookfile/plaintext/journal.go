@@ -138,6 +138,8 @@ func (p Place) unsupported(what, flags string) error {
 var (
 	directiveLine = regexp.MustCompile(`^(?:[!@]?(?:account|alias|apply|commodity|decimal-mark|` +
 		`include|payee|tag|year|define|bucket|end|[PDNCA]) +[^\s,;|]|Y *\d{4}|[~=] *\S)`)
+	// Ledger takes its flags as lines of a journal too.
+	optionLine = regexp.MustCompile(`^--[a-z][a-z-]+(?:$|[ =])`)
 	// A time or a separator after the date is that of a table.
 	dateLine = regexp.MustCompile(
 		`^\d{1,4}[-/.]\d\d?(?:[-/.]\d\d?)?(?:=\S+)?(?: *$| +(?:[^\s\d,|]|\d+(?:[^\d:]|$)))`)
@@ -171,6 +173,8 @@ func Detect(head string) bool {
 			dated, tabbed = true, false
 		case tabbedDateLine.MatchString(line):
 			dated, tabbed = true, true
+		case optionLine.MatchString(line):
+			dated = false
 		case directiveLine.MatchString(line):
 			dated, declared, tabular = false, true, tabular || tableRow.MatchString(line)
 		case directiveLine.MatchString(strings.ReplaceAll(line, "\t", " ")):

@@ -1,0 +1,45 @@
+-- The application's ledger that docs/MIGRATION.md moves. It has both transfers and postings.
+CREATE TABLE accounts (id serial, name text PRIMARY KEY, currency text DEFAULT 'USD', owner text,
+  balance_cents bigint DEFAULT 0, held_cents bigint DEFAULT 0, floor_cents bigint DEFAULT 0,
+  CHECK (balance_cents - held_cents >= floor_cents));
+CREATE TABLE transfers (id serial, from_account text, to_account text, amount_cents bigint,
+  currency text DEFAULT 'USD', created_at timestamptz, description text, metadata jsonb);
+CREATE TABLE transactions (id serial, created_at timestamptz, metadata jsonb);
+CREATE TABLE postings (id serial, transaction_id int, account text, direction text, amount_cents bigint,
+  currency text DEFAULT 'USD');
+CREATE TABLE holds (id serial, from_account text, to_account text, amount_cents bigint,
+  currency text DEFAULT 'USD', expires_at timestamptz, state text);
+
+CREATE FUNCTION book(account text, cents bigint) RETURNS void LANGUAGE sql
+  AS 'UPDATE accounts SET balance_cents = balance_cents + cents WHERE name = account';
+
+CREATE FUNCTION pay(payer text, payee text, cents bigint, at timestamptz, memo text) RETURNS void LANGUAGE sql AS $$
+  INSERT INTO transfers (from_account, to_account, amount_cents, created_at, description, metadata)
+  VALUES (payer, payee, cents, at, memo, jsonb_build_object('id', cents, 'items', '[1, 2]'::jsonb, 'coupon', NULL));
+  SELECT book(payer, -cents), book(payee, cents) $$;
+
+-- A sale of which the platform takes a cent.
+CREATE FUNCTION sell(payer text, cents bigint, at timestamptz) RETURNS void LANGUAGE sql AS $$
+  INSERT INTO transactions (created_at) VALUES (at);
+  INSERT INTO postings (transaction_id, account, direction, amount_cents)
+  SELECT currval('transactions_id_seq'), * FROM
+    (VALUES (payer, 'debit', cents), ('acme', 'credit', cents - 1), ('fees', 'credit', 1)) AS p;
+  SELECT book(payer, -cents), book('acme', cents - 1), book('fees', 1) $$;
+
+INSERT INTO accounts (name, floor_cents, owner) VALUES ('world', NULL, NULL), ('fees', 0, NULL),
+  ('acme', 0, 'acme'), ('unused', 0, NULL), ('O''Brien "Jr", \ é', -5000, NULL), ('slow', 0, NULL);
+INSERT INTO accounts (name) SELECT 'users:' || n FROM generate_series(1, 60) n;
+
+SELECT pay('world', 'users:' || n, 10000, '2024-03-01 09:15:02.123456', 'Top up') FROM generate_series(1, 60) n;
+SELECT pay('users:1', 'users:2', 100, '2024-03-02', memo)
+FROM unnest(ARRAY['Total', 'Opening balance', NULL, NULL, E'"two",\nlines', 'x##CODEtransfer(world->fees, 5 USD)']) memo;
+SELECT pay('users:3', 'users:3', 5, '2024-03-02', 'to itself'), pay('users:3', 'users:4', 0, '2024-03-02', 'nothing');
+-- The long descriptions exceed one atomic batch, so that a kill can leave a part of the history.
+SELECT pay('users:' || 1 + n % 60, 'users:' || 1 + n % 59, 1 + n % 97, timestamptz '2024-03-03' + n * interval '7 hours',
+  repeat(md5(n::text), 800)) FROM generate_series(1, 800) n;
+SELECT sell('users:' || 1 + n % 60, 2 + n % 50, timestamptz '2024-03-03' + n * interval '9 hours') FROM generate_series(1, 200) n;
+
+INSERT INTO holds (from_account, to_account, amount_cents, expires_at, state) VALUES
+  ('users:1', 'acme', 2550, now() + '7 days', 'open'), ('acme', 'world', 700, now() + '1 day', 'open'),
+  ('users:2', 'acme', 900, now() + '7 days', 'voided');
+UPDATE accounts SET held_cents = amount_cents FROM holds WHERE from_account = name AND state = 'open';

@@ -1,0 +1,100 @@
+package bookfile
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/command/journal"
+	"juno/internal/command/syntax"
+)
+
+// tagging says how a column gives tags. It is independent of the column's role, so that the column
+// of the date can also keep its time, and no tag changes an amount or a reference.
+type tagging uint8
+
+const (
+	noTags     tagging = iota
+	oneTag             // the column's name is the key
+	objectTags         // each cell is a JSON object
+)
+
+// taggingNames spells them for --columns.
+var taggingNames = [...]string{oneTag: "tag", objectTags: "tags"}
+
+// foreignPrefix precedes a key of the file that is one of ownTags, by which rows are recognized.
+const foreignPrefix = "source."
+
+func (o *Options) hasTagColumns() bool {
+	return slices.ContainsFunc(o.columns, func(c columnOption) bool { return c.tagging != noTags })
+}
+
+// addTags adds the tags of an entry's rows. It runs after the import has set its own.
+func (b *builder) addTags() error {
+	if !b.options.hasTagColumns() {
+		return nil
+	}
+	r := &b.tagged
+	for _, index := range b.indexes {
+		if err := b.rows.read(int(index), r); err != nil {
+			return err
+		}
+		for i := range r.cells {
+			if err := b.addTagsOf(r, i); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (b *builder) addTagsOf(r *row, i int) error {
+	c, cell := &b.columns[i], r.text(i)
+	switch {
+	case c.tagging == noTags, cell == "",
+		c.tagging == objectTags && strings.EqualFold(cell, "null"):
+		return nil
+	case c.tagging == oneTag && c.name == "":
+		return b.fault(r, i, "the key of a tag is the name of its column: give the file a header")
+	case c.tagging == oneTag:
+		return b.mergeTag(r, i, c.name, cell)
+	}
+	tags, err := syntax.Tags(cell)
+	if err != nil {
+		return b.fault(r, i, "%v", err)
+	}
+	for _, key := range slices.Sorted(maps.Keys(tags)) {
+		if err := b.mergeTag(r, i, key, tags[key]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// mergeTag adds a tag. Different values of one key, as two postings may have, become its lines.
+func (b *builder) mergeTag(r *row, column int, key, value string) error {
+	if err := juno.CheckName(key); err != nil {
+		return b.fault(r, column, "not the key of a tag: %v", err)
+	}
+	if slices.Contains(ownTags, key) {
+		key = foreignPrefix + key
+	}
+	tags := b.entry.Tags
+	at := slices.IndexFunc(tags, func(t Tag) bool { return t.Name == key })
+	if at < 0 {
+		b.tag(key, value)
+	} else if value != "" && !strings.Contains("\n"+tags[at].Value+"\n", "\n"+value+"\n") {
+		tags[at].Value += "\n" + value
+	}
+	count := 0
+	for _, t := range b.entry.Tags {
+		count += (len(t.Value) + journal.TagValueBytesMax - 1) / journal.TagValueBytesMax
+	}
+	if count > journal.TagsMax {
+		return b.fault(r, column, "an entry has at most %d tags of %d bytes: leave some out, or "+
+			"keep an object as one text with the role tag", journal.TagsMax,
+			journal.TagValueBytesMax)
+	}
+	return nil
+}

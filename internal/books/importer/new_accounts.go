@@ -1,0 +1,39 @@
+package importer
+
+import (
+	"fmt"
+
+	"juno/internal/books/bookfile"
+	"juno/internal/command/journal"
+)
+
+// noteNewAccounts says what follows for the new accounts whose names imply no kind.
+func (c *checker) noteNewAccounts() {
+	if len(c.kindless) == 0 {
+		return
+	}
+	note := func(format string, args ...any) {
+		c.Notes = append(c.Notes, fmt.Sprintf(format, args...))
+	}
+	first, count := c.kindless[0], len(c.kindless)
+	switch {
+	case c.file.Transfers && !c.Wallets:
+		if c.file.PaymentRule() == "" {
+			note("new accounts such as %q are opened as assets; if they are customers' wallets, "+
+				"the file needs --payments wallets", first)
+		}
+		return
+	case !c.Wallets && !c.file.Exported:
+		others := ""
+		if count > 1 {
+			others = fmt.Sprintf(", nor do those of %d more", count-1)
+		}
+		note("the name of the new account %q implies no kind%s: give it one, such as SetAccount "+
+			"%s kind asset", first, others, journal.Quote(first))
+	}
+	if c.file.Shape != bookfile.Statement {
+		note("new accounts without a kind have no floor, and can pay any amount (%d of them): "+
+			"after the load, give each wallet one, as in SetAccount %s floor 0; docs/MIGRATION.md "+
+			"sets all at once", count, journal.Quote(first))
+	}
+}

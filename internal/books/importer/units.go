@@ -1,0 +1,212 @@
+package importer
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/command/iso4217"
+)
+
+// A row's content, and so its reference, has the converted amounts. So every import records its
+// unit, and later ones look for their rows in the other units too.
+
+// unitMark precedes a unit other than 1 at the end of a record's selection, which is in lower case.
+const unitMark = "UNIT "
+
+// selection returns what a record says about how the file was read.
+func (p *Plan) selection() string {
+	unit, _ := p.file.Unit()
+	if unit == bookfile.WholeUnit {
+		return p.file.Selection()
+	}
+	return strings.TrimPrefix(p.file.Selection()+" "+unitMark, " ") + string(unit)
+}
+
+// cutUnit is the inverse of Plan.selection. Any client can write a record, with any text.
+func cutUnit(recorded string) (selection string, _ bookfile.Unit) {
+	selection, text, _ := strings.Cut(recorded, unitMark)
+	unit, err := bookfile.ParseUnit(text)
+	if err != nil {
+		return recorded, bookfile.WholeUnit
+	}
+	return strings.TrimSuffix(selection, " "), unit
+}
+
+// checkUnit refuses a table whose unit is in doubt, or reports it if the amounts may be right.
+func (c *checker) checkUnit() error {
+	unit, given := c.file.Unit()
+	if unit != bookfile.WholeUnit && c.options.purpose != reconciling {
+		return c.books.needRules("--unit", "earlier ones keep no record of an import's unit")
+	}
+	if given || !c.file.IsTable() {
+		return nil
+	}
+	doubt := c.file.UnitDoubt
+	for _, r := range c.books.runs {
+		sameJob := doubt != nil || r.file == c.options.Name && r.signer == c.client
+		if sameJob && !r.undone && r.account == c.account && r.unit != unit {
+			return fmt.Errorf("import %s read %.60q with --unit %s: give that flag again, or "+
+				"--unit 1 to post the amounts as they are written", r.id, r.file, r.unit)
+		}
+	}
+	if doubt == nil {
+		return nil
+	}
+	if right, err := c.mayBeWhole(doubt); !right {
+		return cmp.Or(err, doubt.Fault)
+	}
+	c.Notes = append(c.Notes, doubt.Fault.Error()+"; they are posted as written")
+	return nil
+}
+
+// mayBeWhole reports whether a job of an earlier release may be right to post the amounts as they
+// are: the ledger counts in that unit too, or the job has run before.
+func (c *checker) mayBeWhole(doubt *bookfile.UnitDoubt) (bool, error) {
+	if doubt.Weak {
+		return true, nil
+	}
+	accounts, converts := map[string]bool{}, false
+	err := c.file.Each(func(e *bookfile.Entry) error {
+		for _, p := range e.Postings {
+			if !accounts[p.Account] {
+				accounts[strings.Clone(p.Account)] = true
+			}
+			converts = converts || c.books.needsConversion(p.Currency, doubt.Minor)
+		}
+		return nil
+	})
+	switch {
+	case err != nil || !converts:
+		return err == nil, err
+	case c.file.Shape == bookfile.Statement:
+		return c.books.hasRowsOf(c.account)
+	}
+	return c.books.hasRowsOfAny(accounts)
+}
+
+// needsConversion reports whether a currency cannot itself be a minor unit, as CENTS with no
+// decimal places is, or a multiple, as TEUR is.
+func (b *books) needsConversion(currency string, minor bool) bool {
+	places, standard := iso4217.Places(currency)
+	if scale, exists := b.scales[currency]; exists && scale != anyScale {
+		places = scale
+	}
+	return minor && places > 0 || !minor && standard
+}
+
+// hasRowsOfAny reports whether a standing imported entry posts to one of some accounts. Below rules
+// version 4 any entry with a reference may be one.
+func (b *books) hasRowsOfAny(accounts map[string]bool) (found bool, err error) {
+	read := readStored(func(s *entry) {
+		imported := b.rules < juno.RulesAtomic || bookfile.IsDerived(s.reference) ||
+			b.runAt(s.index, s.actor) != nil
+		for _, p := range s.postings {
+			found = found || imported && accounts[p.Account]
+		}
+	})
+	if b.rules >= juno.RulesAtomic && len(b.runs) == 0 && !b.derived {
+		return false, nil
+	}
+	err = b.each(storedWhere+"reversed_by IS NULL", func(row []juno.Value) error {
+		if err := read(row); !found {
+			return err
+		}
+		return errFirst
+	})
+	if errors.Is(err, errFirst) {
+		return true, nil
+	}
+	return false, err
+}
+
+// otherUnits returns those in which the ledger may have rows of the file.
+func (c *checker) otherUnits() []bookfile.Unit {
+	// Imports below rules version 4 have left no record.
+	units := map[bookfile.Unit]bool{}
+	if c.books.derived {
+		units[bookfile.WholeUnit] = true
+	}
+	for _, r := range c.books.runs {
+		if !r.undone && r.account == c.account {
+			units[r.unit] = true
+		}
+	}
+	own, _ := c.file.Unit()
+	delete(units, own)
+	return slices.Sorted(maps.Keys(units))
+}
+
+// refuseOtherUnits refuses a missing row that a standing entry has in another unit, unless that
+// entry accounts for another row.
+func (c *checker) refuseOtherUnits() error {
+	for _, unit := range c.otherUnits() {
+		n := 0
+		err := c.inChunks(func(int, int) {}, func(chunk []bookfile.Entry) error {
+			n += len(chunk)
+			return c.refuseInUnit(unit, chunk, c.known[n-len(chunk):])
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (c *checker) refuseInUnit(unit bookfile.Unit, chunk []bookfile.Entry, known []bool) error {
+	var rows []*row
+	for i := range chunk {
+		if known[i] {
+			continue
+		}
+		e := c.file.InUnit(&chunk[i], unit, c.books.scales)
+		if e != nil && !slices.EqualFunc(e.Postings, chunk[i].Postings, sameAmount) {
+			rows = append(rows, c.rowOf(e, i))
+		}
+	}
+	var err error
+	if c.found, err = c.candidatesOf(rows); err != nil {
+		return err
+	}
+	for _, r := range rows {
+		for _, s := range r.series() {
+			k := c.free(s, func(k *candidate) bool {
+				return !k.reversed && c.books.runAround(k.index).unitOrWhole() == unit &&
+					(s.Derived || c.sameMoney(k.held, r.Entry, &r.st))
+			})
+			if k != nil {
+				return c.file.Errorf(r.Postings[0].AmountCell, "entry %d of the ledger is this "+
+					"row%s", k.index, c.unitHint(k.index))
+			}
+		}
+	}
+	return nil
+}
+
+func sameAmount(p, q bookfile.Posting) bool { return p.Amount.Equal(q.Amount) }
+
+// unitOrWhole returns the unit of an import, which may be nil.
+func (r *run) unitOrWhole() bookfile.Unit {
+	if r == nil {
+		return bookfile.WholeUnit
+	}
+	return r.unit
+}
+
+// unitHint continues a message about an entry that has another unit than the file, or returns "".
+func (c *checker) unitHint(index int64) string {
+	r, remedy := c.books.runAround(index), "reverse the entry"
+	if own, _ := c.file.Unit(); r.unitOrWhole() == own {
+		return ""
+	}
+	if r != nil {
+		remedy = "run " + c.undoLine(r)
+	}
+	return fmt.Sprintf(", posted with --unit %s: if that was wrong, first %s", r.unitOrWhole(),
+		remedy)
+}

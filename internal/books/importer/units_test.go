@@ -1,0 +1,109 @@
+package importer
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+const (
+	walletOptions = "create; payments wallets"
+	centsList     = "date,from,to,amount_cents,currency\n2026-03-01,world,ann,2550,USD\n"
+	annsBalances  = "SELECT balance FROM accounts WHERE name = 'ann' ORDER BY currency"
+)
+
+func TestUnits(t *testing.T) {
+	b := newBench(t)
+	b.do("CreateCurrency PTS 1", "CreateCurrency CHF 4")
+	row := func(cells string) string { return centsList + "2026-03-02,world,ann," + cells + "\n" }
+	const minor, third = walletOptions + "; unit minor", "line 3, column 4 (amount_cents)…"
+	b.want(row("1.5,USD"), minor, third+"no fraction")
+	b.want(row("15,GOLD"), minor, third+"no known minor unit")
+	b.want(row("15,CHF"), minor, third+"--unit 0.0001 or --unit 0.01")
+	b.want(centsList, walletOptions+"; unit 0.000001", "line 2, column 4…E-SCALE")
+	for _, currency := range []string{"JPY", "KWD", "PTS"} {
+		b.want(row("1234,"+currency), minor, " added")
+	}
+	b.wantCells(annsBalances, "1234 1.234 123.4 25.5")
+
+	b.want("date,from,to,amount,fee,currency,target amount,target currency\n"+
+		"2026-03-03,bob,cy,1000,25,USD,1500,JPY\n", minor+"; conversion-account fx", "1 added")
+	b.wantCells("SELECT balance FROM accounts WHERE name IN ('bob', 'cy') ORDER BY name",
+		"-10.25 1500")
+}
+
+// Balances, totals, fees and the shares of a rule have the unit of the file, and --balance has not.
+func TestStatementInAUnit(t *testing.T) {
+	const statement = "Opening balance,10000\nDate,Text,Amount,Fee,VAT,Balance,Currency\n" +
+		"2026-03-01,Sale,11900,30,1900,21870,EUR\n2026-03-02,Rent,-900,,,20970,EUR\n" +
+		"Total,,11000,30\n"
+	for unit, want := range map[string]string{
+		"minor; balance 209.70": "209.7 0.3 19", "1000": "20970000 30000 1900000",
+	} {
+		b := newBench(t)
+		b.want(statement, "create; strict; post-opening; account assets:bank; "+
+			"when in -> liabilities:vat = VAT, income:sales; unit "+unit, "3 added")
+		b.wantCells("SELECT book_balance FROM accounts WHERE name IN ('assets:bank', "+
+			"'expenses:fees', 'liabilities:vat') ORDER BY name", want)
+	}
+}
+
+func TestHeaderThatNamesAUnit(t *testing.T) {
+	b := newBench(t)
+	for header, unit := range map[string]string{
+		"amount_cents": "minor", "amount_minor": "minor", "Amount (cents)": "minor",
+		"Amount in pence": "minor", "amount_micros": "0.000001", "Amount (thousands)": "1000",
+		"Betrag in TEUR": "1000",
+	} {
+		b.want(strings.Replace(centsList, "amount_cents", header, 1), walletOptions,
+			"line 2, column 4…give --unit "+unit+" ")
+	}
+	b.want("date,from,to,amount,asset\n2026-03-01,world,ann,2550,USD/2\n",
+		walletOptions+"; currency USD", "line 2, column 5…give --unit 0.01 ")
+	b.wantCells("SELECT count(*) FROM journal", "0")
+
+	// Each of these may be a right job of an earlier release.
+	const noted = "1 added…posted as written"
+	with := func(pairs ...string) string { return strings.NewReplacer(pairs...).Replace(centsList) }
+	b.do("CreateCurrency EUR 0")
+	b.want(with("world,ann", "a,b", "USD", "EUR"), walletOptions+"; strict", noted)
+	b.want(with("world,ann", "c,d", "2550", "25.50"), walletOptions, noted)
+	b.want(with("world,ann", "e,f", "USD", "CENTS"), walletOptions, noted)
+	b.want(centsList, walletOptions, "give --unit minor")
+	b.wantCells(annsBalances, "")
+	b.want(centsList, walletOptions+"; columns amount_cents=amount", noted)
+	b.want(with("03-01", "03-02"), walletOptions, noted)
+	b.wantCells(annsBalances, "5100")
+}
+
+func TestAnotherUnitBooksNoRowAgain(t *testing.T) {
+	for _, c := range []struct{ header, row, options string }{
+		{"date,from,to,amount", "2026-03-0%d,world,ann,2500", walletOptions},
+		{"id,date,from,to,amount", "%d,2026-03-0%[1]d,world,ann,2500", walletOptions},
+		{"id,date,from,to,amount", "t%d,2026-03-0%[1]d,world,ann,2500", walletOptions},
+		{"payment_id,date,from,to,amount", "t%d,2026-03-0%[1]d,world,ann,2500", walletOptions},
+		{"date,account,amount", "2026-03-0%d,world,2500\n2026-03-0%[1]d,ann,-2500", "create"},
+		{"date,text,amount", "2026-03-0%d,Rent,-2500", "create; account ann"},
+	} {
+		for first, want := range map[string]string{"1": "5000", "minor": "50"} {
+			b, options := newBench(t), c.options+"; currency USD; unit "
+			short := c.header + "\n" + fmt.Sprintf(c.row+"\n", 1)
+			long := short + fmt.Sprintf(c.row+"\n", 2)
+			b.want(short, options+first, "1 added")
+			undo := "--undo " + b.last
+			for _, other := range []string{"1", "minor", "2.5"} {
+				if other != first {
+					b.want(short, options+other, undo)
+					b.want(long, options+other, "--unit "+first+"…"+undo)
+				}
+			}
+			if first == "minor" {
+				b.want(long, c.options+"; currency USD", "give that flag again")
+				b.want(strings.ReplaceAll(short, "2500", "25.00"), options+"1", "0 added, 1 known")
+				first = "0.01"
+			}
+			b.want(long, options+first, "1 added, 1 known")
+			b.wantCells(annsBalances, want)
+		}
+	}
+}
