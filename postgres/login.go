@@ -98,6 +98,9 @@ func (s *session) limit() (err error) {
 	if s.scope, err = caller.ParseLimit(s.login.Limit); err != nil {
 		return fail("28000", "user %q: %v", s.parameters["user"], err)
 	}
+	if !s.mayLock() {
+		s.tx.ForbidLocks()
+	}
 	if !s.scope.Limited() {
 		return nil
 	}
@@ -106,6 +109,12 @@ func (s *session) limit() (err error) {
 	}
 	s.texts, s.catalogs = &texts{}, &catalogs{} // the shared ones know all tables of contracts
 	return nil
+}
+
+// mayLock is false if the server would refuse the login the writes that it signs for others.
+func (s *session) mayLock() bool {
+	signer := s.server.options.Sign
+	return s.submits && (signer == nil || s.scope.Owns(signer.Name()))
 }
 
 // authenticate has the client show that it is who it says.

@@ -287,8 +287,12 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 }
 
 func (s *session) warnOfUnlocked() {
-	s.notice("WARNING", "01000", transaction.RowsNotLocked, "Accounts, pending entries, entries "+
-		"with a reference and rows of contracts can be locked, by the outermost SELECT.")
+	hint := "Accounts, pending entries, entries with a reference and rows of contracts can be " +
+		"locked, by the outermost SELECT."
+	if !s.mayLock() {
+		hint = "A token that cannot write takes no locks."
+	}
+	s.notice("WARNING", "01000", transaction.RowsNotLocked, hint)
 }
 
 func sameColumn(a, b column) bool { return a.oid == b.oid && a.name == b.name }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"juno/internal/access/scope"
 	"juno/internal/command/statekey"
 )
 
@@ -46,7 +47,8 @@ func (s *Session) unlock(n int) { s.coordinator.locks.release(&s.locker, n) }
 func (s *Session) lockWritten(
 	ctx context.Context, written, read []statekey.Key, mode lockMode,
 ) error {
-	written = locksOf(written)
+	within := scope.From(ctx)
+	written, read = locksWithin(within, locksOf(written), true), locksWithin(within, read, false)
 	all := written
 	if len(read) > 0 {
 		all = statekey.Sorted(slices.Concat(written, read))

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/access/scope"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/reach"
 )
@@ -41,9 +42,14 @@ func mayLock(q juno.Query) bool {
 func (s *Session) lockRows(
 	ctx context.Context, rows *reach.Rows,
 ) (q juno.Query, checked string, err error) {
+	if s.locksForbidden {
+		s.leftUnlocked = rows.Valid()
+		q, err = s.inBlock(ctx, rows.Without(nil), rows.Query)
+		return q, "", err
+	}
 	clause, _ := rows.Lock()
 	skips := clause.Skip != [2]int{}
-	named, all := rows.Named()
+	named, all := namedWithin(scope.From(ctx), rows)
 	if skips && rows.Listed() {
 		named, all = nil, false
 	}

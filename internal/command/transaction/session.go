@@ -54,6 +54,8 @@ type Session struct {
 	clock
 	block
 
+	locksForbidden bool
+
 	skipped []string // the warnings of ON CONFLICT in the running statement
 }
 

@@ -1,0 +1,63 @@
+package transaction
+
+import (
+	"juno/internal/access/scope"
+	"juno/internal/command/statekey"
+	"juno/internal/sql/reach"
+)
+
+// A lock delays the payments of others, and a conflict tells that they use a key. So a session that
+// cannot write takes no lock, and a limited one locks only the keys that it can see.
+
+// ForbidLocks makes the session's locking reads take no lock; LeftUnlocked then reports each.
+func (s *Session) ForbidLocks() { s.locksForbidden = true }
+
+// lockByName returns the lock that a session takes for a key that it has only named, if any.
+//
+// The name of a reference does not say whose entry it is. So that lock is one that only the
+// sessions of the same scope share: they still wait for each other over an unpaid invoice.
+func lockByName(within scope.Scope, key statekey.Key) (_ statekey.Key, ok bool) {
+	if !within.Limited() {
+		return key, true
+	}
+	switch kind, name, _ := key.Parts(); kind {
+	case statekey.Account:
+		return key, within.Covers(name)
+	case statekey.Row:
+		return key, within.CoversModule(name)
+	case statekey.Reference, statekey.ID:
+		return kind.Key("\x00" + within.Encode() + "\x00" + name), true
+	}
+	return key, false
+}
+
+// namedWithin is Rows.Named for a session with a scope.
+func namedWithin(within scope.Scope, rows *reach.Rows) (visible []reach.Row, all bool) {
+	named, all := rows.Named()
+	for _, row := range named {
+		if lock, ok := lockByName(within, row.Key); ok {
+			all = all && lock == row.Key
+			row.Key = lock
+			visible = append(visible, row)
+		}
+	}
+	return visible, all
+}
+
+// locksWithin returns the locks of a scope for some sorted keys, in order. A session can see the
+// references that it has written.
+func locksWithin(within scope.Scope, keys []statekey.Key, written bool) (locks []statekey.Key) {
+	if !within.Limited() {
+		return keys
+	}
+	for _, key := range keys {
+		lock, ok := lockByName(within, key)
+		if ok {
+			locks = append(locks, lock)
+		}
+		if ok && written {
+			locks = append(locks, key)
+		}
+	}
+	return statekey.Sorted(locks)
+}
