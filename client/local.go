@@ -21,6 +21,13 @@ const (
 // queryLocal takes the answer of one node. Another one is asked, too, where that lags, is
 // silent, ends with an error of its own or takes very long; the first answer counts.
 func (c *Client) queryLocal(ctx context.Context, q rpc.Query) (*Rows, error) {
+	return c.long.run(ctx, c.quorumDistance(), func(beginning context.Context) (*Rows, error) {
+		return c.firstAnswer(ctx, beginning, q)
+	})
+}
+
+// firstAnswer is queryLocal, with the contexts of firstRows.
+func (c *Client) firstAnswer(ctx, beginning context.Context, q rpc.Query) (*Rows, error) {
 	nodes := c.all()
 	c.sortForReads(nodes)
 	if q.At == 0 {
@@ -31,7 +38,7 @@ func (c *Client) queryLocal(ctx context.Context, q rpc.Query) (*Rows, error) {
 		err  error
 	}
 	answers := make(chan answer, len(nodes))
-	beginning, cancel := context.WithCancel(ctx)
+	beginning, cancel := context.WithCancel(beginning)
 	defer cancel() // the others
 	look := time.NewTicker(helloEvery)
 	defer look.Stop()
@@ -67,7 +74,7 @@ func (c *Client) queryLocal(ctx context.Context, q rpc.Query) (*Rows, error) {
 				})
 				return a.rows, nil
 			}
-			if last = a.err; ctx.Err() != nil || isQueryError(last) {
+			if last = a.err; beginning.Err() != nil || isQueryError(last) {
 				return nil, last
 			}
 		case l := <-spares:

@@ -61,7 +61,9 @@ func (c *Client) queryAgreed(ctx context.Context, q rpc.Query) (*Rows, error) {
 		c.mu.Lock()
 		m, voters := c.members, c.voters()
 		c.mu.Unlock()
-		rows, err := c.queryVoters(ctx, m, voters, q)
+		rows, err := c.long.run(ctx, c.quorumDistance(), func(ctx context.Context) (*Rows, error) {
+			return c.queryVoters(ctx, m, voters, q)
+		})
 		if err == nil || ctx.Err() != nil || c.proven() == m {
 			return rows, err
 		}

@@ -67,6 +67,7 @@ type Gateway struct {
 	metrics *metrics
 
 	queries      chan struct{} // one for each statement that may run
+	writeQueries chan struct{} // likewise, for those of writes
 	followers    chan struct{}
 	reports      chan struct{}
 	largeBatches chan struct{}
@@ -96,6 +97,7 @@ func New(ledger Ledger, o Options) *Gateway {
 		tail: newTail(ledger, lineForm{}), reports: make(chan struct{}, reportsMax),
 		journalTail:  newTail(ledger, lineForm{allJournal: true}),
 		pendingTail:  newTail(ledger, lineForm{allJournal: true, allPending: true}),
+		writeQueries: make(chan struct{}, o.QueriesMax),
 		largeBatches: make(chan struct{}, largeBatchesMax),
 	}
 	g.metrics = newMetrics(g)

@@ -16,6 +16,7 @@ import (
 	"sync"
 
 	"juno"
+	"juno/internal/access/caller"
 	"juno/internal/query"
 )
 
@@ -31,9 +32,14 @@ type question struct {
 	TimeZone string     `json:"timezone"`
 }
 
-// query runs a statement in one of the places that there are for them.
+// query runs a statement in one of the places that there are for them. Writes have their own,
+// so that readers cannot get a payment refused.
 func (g *Gateway) query(ctx context.Context, l Ledger, q juno.Query) (juno.Rows, error) {
-	done, err := take(g.queries, "queries")
+	places := g.writeQueries
+	if caller.IsReading(ctx) {
+		places = g.queries
+	}
+	done, err := take(places, "queries")
 	if err != nil {
 		return nil, err
 	}

@@ -45,6 +45,9 @@ func (g *Gateway) identify(r *http.Request, needs Role) (_ *http.Request, done f
 	given := g.credentialOf(r)
 	who := given.caller(r, "")
 	ctx, t := caller.With(r.Context(), who), g.options.Tokens
+	if needs == RoleRead {
+		ctx = caller.Reading(ctx)
+	}
 	if t == nil || needs == RoleNone {
 		return r.WithContext(ctx), func() {}, nil
 	}

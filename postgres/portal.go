@@ -1,13 +1,16 @@
 package postgres
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"strconv"
 
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
+	"juno/internal/access/caller"
 	"juno/internal/command/transaction"
 	"juno/internal/query"
 	"juno/internal/sql/types"
@@ -221,12 +224,18 @@ func (s *session) answering(p *portal, f func() error) error {
 		p.answer.ask = s.asking(p)
 	}
 	ctx, cancel := p.answer.context(s.context())
-	return s.execute(cancel, func() error {
+	s.watchClient()
+	defer s.unwatchClient()
+	err := s.execute(cancel, func() error {
 		if err := p.answer.resume(ctx); err != nil {
 			return err
 		}
 		return f()
 	})
+	if errors.Is(err, context.Canceled) && !errors.Is(err, juno.ErrNoQuorum) {
+		return cmp.Or(context.Cause(ctx), err) // a cluster's client does not report the cause
+	}
+	return err
 }
 
 // asking returns what asks the question of a portal, again and again the same one.
@@ -268,7 +277,7 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 			s.tx.Lock() // the past cannot change, but what is read after it can
 			s.warnOfUnlocked()
 		}
-		rows, err := ledger.Query(ctx, q)
+		rows, err := ledger.Query(caller.Reading(ctx), q)
 		if err != nil {
 			return nil, err
 		}

@@ -22,14 +22,19 @@ func (s *Server) SetLogins(logins map[string]Login) {
 	defer s.mu.Unlock()
 	s.logins.Store(&logins)
 	for _, of := range s.sessions { // order: each by itself
-		if of.stillAdmitted() {
-			continue
+		if !of.stillAdmitted() {
+			of.terminate(errRevoked)
 		}
-		if writing := of.caller.Revoke(); !writing {
-			of.cancel(errRevoked)
-		}
-		of.in.interrupt()
 	}
+}
+
+// terminate ends the session. A write that has been submitted is answered first. Any goroutine may
+// call it.
+func (s *session) terminate(cause error) {
+	if writing := s.caller.End(cause); !writing {
+		s.cancel(cause)
+	}
+	s.in.interrupt()
 }
 
 // stillAdmitted reports whether the current logins allow all that the session was given.

@@ -50,6 +50,8 @@ type session struct {
 	bytes      int  // of the texts in statements
 	skip       bool // what comes before the next Sync: something before it went wrong
 
+	hangup hangupWatch
+
 	busy atomic.Bool // a message has come since the last ReadyForQuery
 
 	mu      sync.Mutex
@@ -148,8 +150,9 @@ func (s *session) serve() {
 		if waits && idle != nil {
 			idle(s.raw, false)
 		}
-		if s.caller.BeginRequest() != nil {
-			err = errRevoked
+		// Without the answer to its Sync, a driver would report an applied write as failed.
+		if ended := s.caller.BeginRequest(); ended != nil && (err != nil || kind != 'S') {
+			err = ended
 		}
 		if err == nil {
 			err = s.answer(kind, body)
@@ -265,8 +268,8 @@ func (s *session) execute(cancel context.CancelCauseFunc, f func() error) error 
 	s.mu.Unlock()
 	s.tx.SetLockTimeout(s.settings.lockTimeout)
 	stop := s.settings.timer(cancel)
-	err := error(errRevoked)
-	if !s.caller.Revoked() { // between two statements of one message there was nothing to cancel
+	err := s.caller.BeginRequest()
+	if err == nil { // between two statements of one message there was nothing to cancel
 		err = f()
 	}
 	stop()

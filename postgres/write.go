@@ -135,6 +135,10 @@ func (s *session) submit(
 		return nil, err
 	}
 	err = s.cancelable(func(ctx context.Context) (err error) {
+		if w.Rows != nil {
+			s.watchClient()
+			defer s.unwatchClient()
+		}
 		if err := s.checkLost(ctx); err != nil {
 			return err
 		}

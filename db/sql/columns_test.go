@@ -173,7 +173,7 @@ func TestColumnWorkersKeepToClientsShare(t *testing.T) {
 	var excess atomic.Bool
 	l.onRead = func() {
 		// One scan is open, and a reader for each worker.
-		if runtime.Gosched(); l.open.Load()-1 > 2 || len(client.Running) != 2 {
+		if runtime.Gosched(); l.open.Load()-1 > 2 || client.Running.Used() != 2 {
 			excess.Store(true)
 		}
 	}
@@ -182,7 +182,7 @@ func TestColumnWorkersKeepToClientsShare(t *testing.T) {
 		t.Fatal(err)
 	}
 	rows.Close()
-	if excess.Load() || l.reads.Load() == 0 || len(client.Running) != 0 {
-		t.Errorf("wrong number of workers: %v; %d slots kept", excess.Load(), len(client.Running))
+	if excess.Load() || l.reads.Load() == 0 || client.Running.Used() != 0 {
+		t.Errorf("wrong number of workers: %v; %d slots kept", excess.Load(), client.Running.Used())
 	}
 }

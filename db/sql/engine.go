@@ -22,8 +22,8 @@ import (
 
 // Options are the limits of an engine. Zero fields take the default.
 type Options struct {
-	// RunningMax is how many statements compute a row at once; more wait, but for those that are
-	// quick. An answer that is open keeps nobody waiting. Default: two per core.
+	// RunningMax is how many statements compute a row at once; more share those slots in time
+	// slices. An answer that is open keeps nobody waiting. Default: two per core.
 	RunningMax int
 	// OpenMax is how many answers are open at once; more are refused with juno.ErrBusy. They cannot
 	// wait: their callers may be those who have the others open. Default: 1024.
@@ -102,8 +102,11 @@ type Engine struct {
 	options Options
 	disk    *diskUse
 	late    error         // of a statement whose time is over
-	slots   chan struct{} // one for each row that may be computed
-	quick   chan struct{} // one for each statement that may be tried beside them, see quick.go
+	slots   *budget.Slots // one for each row that may be computed
+	quick   *budget.Slots // one for each statement that may be tried beside them, see quick.go
+
+	besideWrites *budget.Slots // see turn.nextLane
+	writes       writeWatch
 
 	limits    vector.Limits
 	lastRules atomic.Uint32 // the rules version that a statement found last
@@ -133,14 +136,15 @@ func New(source Source, options Options) (*Engine, error) {
 		return nil, err
 	}
 	e := &Engine{
-		source: source, options: o, slots: make(chan struct{}, o.RunningMax),
-		disk: &diskUse{Disk: o.Disk, bytesMax: o.DiskBytesMax},
+		source: source, options: o, slots: budget.NewSlots(o.RunningMax),
+		besideWrites: budget.NewClient().Running,
+		disk:         &diskUse{Disk: o.Disk, bytesMax: o.DiskBytesMax},
 		late: &juno.QueryError{
 			Offset: -1, Code: stateTimeout,
 			Message: fmt.Sprintf("the statement ran longer than %s", o.Timeout),
 			Hint:    "narrow it with a condition on log_index, or with LIMIT",
 		},
-		quick: make(chan struct{}, runtime.GOMAXPROCS(0)), limits: vector.LimitsOf(source),
+		quick: budget.NewSlots(runtime.GOMAXPROCS(0)), limits: vector.LimitsOf(source),
 		idle: []*conn{c}, plans: newLRU[planKey, *plan](plansMax), running: map[*answer]struct{}{},
 	}
 	e.lastRules.Store(uint32(juno.RulesVersion()))
@@ -186,18 +190,35 @@ func (e *Engine) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if r.clock == (query.Clock{}) && !r.Shared {
 		r.clock = query.ClockFrom(ctx)
 	}
-	var rows juno.Rows
-	if running, quick := e.lanes(budget.ClientOf(ctx)); running.tryEnter() {
-		rows, err = e.start(ctx, &r, running)
-	} else {
-		rows, err = e.startLater(ctx, &r, running, quick)
-	}
+	rows, err := e.schedule(ctx, &r)
 	return rows, r.Locate(err)
 }
 
+// schedule starts a statement once it has a slot. If suspended statements hold the memory that it
+// needs, it starts again after them.
+func (e *Engine) schedule(ctx context.Context, q *request) (rows juno.Rows, err error) {
+	running, quick := e.lanes(budget.ClientOf(ctx))
+	if running.tryEnter() {
+		rows, err = e.start(ctx, q, e.newTurn(running))
+	} else {
+		rows, err = e.startLater(ctx, q, running, quick)
+	}
+	if !errors.Is(err, juno.ErrBusy) || q.Report != nil {
+		return rows, err
+	}
+	t := &turn{lane: running, of: e, used: timeSlice, last: time.Now().Add(e.options.Timeout)}
+	if !running.awaited(t.last) && !e.besideWrites.Awaited(t.last) {
+		return nil, err
+	}
+	if err := t.acquire(ctx); err != nil {
+		return nil, err
+	}
+	return e.start(ctx, q, t)
+}
+
 // start plans a statement and runs it to its first row, in a lane that the caller has entered.
-func (e *Engine) start(ctx context.Context, q *request, in lane) (_ query.Partial, err error) {
-	defer in.leave()
+func (e *Engine) start(ctx context.Context, q *request, in *turn) (_ query.Partial, err error) {
+	defer in.release()
 	if q.Report != nil {
 		return e.answerReport(ctx, q)
 	}
@@ -211,7 +232,7 @@ func (e *Engine) start(ctx context.Context, q *request, in lane) (_ query.Partia
 	if err != nil {
 		return nil, err
 	}
-	a.run.lane, a.run.clock = in, q.clock
+	a.run.turn, a.run.clock = in, q.clock
 	if a.start(q.Args); a.err != nil {
 		err := a.err
 		a.Close()
@@ -344,6 +365,7 @@ func (e *Engine) begin(
 	a := &answer{engine: e, plan: p, run: r, rowsMax: rowsMax}
 	// One context and a timer: each further context would cost a channel and a map.
 	r.ctx, a.cancel = context.WithCancelCause(budget.WithAccount(ctx, &c.account))
+	a.deadline = time.Now().Add(e.options.Timeout)
 	a.timer = time.AfterFunc(e.options.Timeout, func() { a.cancel(e.late) })
 	c.account.Begin(budget.ClientOf(ctx), e.options.statementBytes(), r.ctx)
 	r.conn, r.plan = c, p
@@ -395,7 +417,7 @@ func (e *Engine) give(a *answer) {
 	switch {
 	case a.broken:
 		a.run.conn.abandon()
-	case e.closed, !a.run.conn.reusable(), len(e.idle) >= cap(e.slots)+cap(e.quick):
+	case e.closed, !a.run.conn.reusable(), len(e.idle) >= e.slots.Size()+e.quick.Size():
 		a.run.conn.close()
 	default:
 		e.idle = append(e.idle, a.run.conn)

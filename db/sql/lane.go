@@ -1,7 +1,9 @@
 package sql
 
 import (
+	"cmp"
 	"context"
+	"time"
 
 	"juno/internal/sys/budget"
 )
@@ -9,8 +11,8 @@ import (
 // lane bounds how many statements compute at once. A statement takes a slot of its client first and
 // then one of the engine, so one client's backlog never stands before another's statement.
 type lane struct {
-	client chan struct{} // nil: the caller is no client of a node
-	engine chan struct{}
+	client *budget.Slots // nil: only the engine's slots bound it
+	engine *budget.Slots
 }
 
 // lanes returns where the statements of a client run, and where they are tried (quick.go).
@@ -23,66 +25,48 @@ func (e *Engine) lanes(c *budget.Client) (running, quick lane) {
 }
 
 // first returns the slots that a statement waits for first.
-func (l lane) first() chan struct{} {
-	if l.client != nil {
-		return l.client
-	}
-	return l.engine
-}
+func (l lane) first() *budget.Slots { return cmp.Or(l.client, l.engine) }
 
 // tryEnter enters the lane if that needs no waiting.
-func (l lane) tryEnter() bool {
-	select {
-	case l.first() <- struct{}{}:
-		return l.tryRest()
-	default:
-		return false
-	}
-}
+func (l lane) tryEnter() bool { return l.first().TryAcquire() && l.tryRest() }
 
 // tryRest is tryEnter for who has the first slot; it gives that back if it fails.
 func (l lane) tryRest() bool {
-	if l.client == nil {
+	if l.client == nil || l.engine.TryAcquire() {
 		return true
 	}
-	select {
-	case l.engine <- struct{}{}:
-		return true
-	default:
-		<-l.client
-		return false
-	}
+	l.client.Release()
+	return false
 }
 
-// enter waits for its turn, in order of arrival.
-func (l lane) enter(ctx context.Context) error {
-	if l.tryEnter() { // which is faster than to listen to two channels
-		return nil
+// enter waits for the statements that are due earlier.
+func (l lane) enter(ctx context.Context, due time.Time) error {
+	if err := l.first().Acquire(ctx, due); err != nil {
+		return err
 	}
-	select {
-	case l.first() <- struct{}{}:
-		return l.enterRest(ctx)
-	case <-ctx.Done():
-		return context.Cause(ctx)
-	}
+	return l.enterRest(ctx, due)
 }
 
 // enterRest is enter for who has the first slot.
-func (l lane) enterRest(ctx context.Context) error {
+func (l lane) enterRest(ctx context.Context, due time.Time) error {
 	if l.client == nil {
 		return nil
 	}
-	select {
-	case l.engine <- struct{}{}:
-		return nil
-	case <-ctx.Done():
-		<-l.client
-		return context.Cause(ctx)
+	err := l.engine.Acquire(ctx, due)
+	if err != nil {
+		l.client.Release()
 	}
+	return err
+}
+
+// awaited reports whether a waiting statement is due before a time.
+func (l lane) awaited(before time.Time) bool {
+	return l.engine.Awaited(before) || l.client != nil && l.client.Awaited(before)
 }
 
 func (l lane) leave() {
-	if <-l.engine; l.client != nil {
-		<-l.client
+	l.engine.Release()
+	if l.client != nil {
+		l.client.Release()
 	}
 }

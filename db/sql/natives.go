@@ -127,12 +127,12 @@ func (r *run) Vector(workers int) (_ *vector.Host, release func()) {
 		}
 	}
 	h.Env.Now, h.Env.StatementTime = locked(r.env.Now), locked(r.env.StatementTime)
-	for h.Workers < workers && r.lane.tryEnter() {
+	for h.Workers < workers && r.turn.tryEnter() {
 		h.Workers++
 	}
 	return h, func() {
 		for range h.Workers - 1 {
-			r.lane.leave()
+			r.turn.leave()
 		}
 	}
 }

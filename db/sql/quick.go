@@ -9,13 +9,15 @@ import (
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/sys/budget"
 )
 
 // A few slow statements must not keep everybody from reading one account. Nothing tells beforehand
 // which statement is quick, neither its text nor who asks, so it is tried: one that finds all slots
 // taken runs in a slot of another kind, of which there is one per core, and which nothing keeps for
 // longer than quickTime. If it ends there, that is its answer. Otherwise it begins again once there
-// is room among the others: nobody has seen a row of it yet.
+// is room among the others: nobody has seen a row of it yet. Time slices do not replace this,
+// because a report, an audit or pg_sleep cannot be suspended.
 
 const (
 	// quickTime is how long a statement is tried. To read an account takes less than a millisecond,
@@ -33,17 +35,16 @@ var errNotQuick = errors.New("sql: the statement is not quick")
 func (e *Engine) startLater(
 	ctx context.Context, q *request, running, quick lane,
 ) (juno.Rows, error) {
-	var err error
-	select {
-	case running.first() <- struct{}{}:
-		if running.tryRest() {
-			return e.start(ctx, q, running)
-		}
-		err = quick.enter(ctx)
-	case quick.first() <- struct{}{}:
-		err = quick.enterRest(ctx)
-	case <-ctx.Done():
-		err = context.Cause(ctx)
+	now := time.Now()
+	first, err := acquireEither(ctx, running.first(), quick.first())
+	switch {
+	case err != nil:
+	case first == quick.first():
+		err = quick.enterRest(ctx, now)
+	case running.tryRest():
+		return e.start(ctx, q, e.newTurn(running))
+	default:
+		err = quick.enter(ctx, now)
 	}
 	if err != nil {
 		return nil, err
@@ -52,10 +53,30 @@ func (e *Engine) startLater(
 	if !errors.Is(err, errNotQuick) {
 		return rows, err
 	}
-	if err := running.enter(ctx); err != nil {
+	if err := running.enter(ctx, now); err != nil {
 		return nil, err
 	}
-	return e.start(ctx, q, running)
+	return e.start(ctx, q, e.newTurn(running))
+}
+
+// acquireEither takes the slot that is free first, and returns whose it is.
+func acquireEither(ctx context.Context, a, b *budget.Slots) (*budget.Slots, error) {
+	budget.Waiting.Add(1)
+	defer budget.Waiting.Add(-1)
+	now := time.Now()
+	ofA, ofB := a.Request(now), b.Request(now)
+	select {
+	case <-ofA.Granted:
+		ofB.Withdraw()
+		return a, nil
+	case <-ofB.Granted:
+		ofA.Withdraw()
+		return b, nil
+	case <-ctx.Done():
+		ofA.Withdraw()
+		ofB.Withdraw()
+		return nil, context.Cause(ctx)
+	}
 }
 
 // try runs a statement to its end, which gives the quick slot back. It returns errNotQuick if that
@@ -63,7 +84,7 @@ func (e *Engine) startLater(
 func (e *Engine) try(ctx context.Context, q *request, quick lane) (juno.Rows, error) {
 	short, cancel := context.WithTimeoutCause(ctx, quickTime, errNotQuick)
 	defer cancel()
-	rows, err := e.start(short, q, quick)
+	rows, err := e.start(short, q, e.newTurn(quick))
 	if err != nil {
 		if context.Cause(short) == errNotQuick {
 			err = errNotQuick // whatever it was in the middle of

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/test/testenv"
 )
 
 // occupy takes all slots of an engine with statements that take long for their first row.
@@ -26,7 +25,7 @@ func occupy(t *testing.T, e *Engine) (free func()) {
 	}
 	look := time.NewTicker(time.Millisecond)
 	defer look.Stop()
-	for len(e.slots) < cap(e.slots) {
+	for e.slots.Used() < e.slots.Size() {
 		<-look.C
 	}
 	return func() {
@@ -92,58 +91,42 @@ func TestQuickBesideSlow(t *testing.T) {
 	}
 }
 
-// TestSlowWaits: what is not quick, or has a long answer, waits for its slot and lacks nothing. It
-// leaves the quick ones their slots meanwhile.
-func TestSlowWaits(t *testing.T) {
-	testenv.Slow(t)
-	l := randomLedger(500, 20, false)
-	e := l.engine(t, Options{RunningMax: 2})
-	free := occupy(t, e)
+// TestLongStatementsShareSlots: results that are too long to be quick arrive whole, although
+// endless statements came first.
+func TestLongStatementsShareSlots(t *testing.T) {
+	e := randomLedger(500, 20, false).engine(t, Options{RunningMax: 1, Timeout: time.Hour})
 	const long = "SELECT a.log_index, b.log_index FROM log a, log b WHERE b.log_index <= 20"
-	for _, text := range []string{long, "SELECT count(*) FROM log a, log b, log c"} {
-		ctx, cancel := context.WithTimeout(t.Context(), 2*quickTime)
-		_, err := e.Query(ctx, juno.Query{Text: text})
-		if !errors.Is(err, context.DeadlineExceeded) {
-			t.Errorf("%s: %v, want that it waits", text, err)
-		}
-		cancel()
+	want, err := ask(e, long)
+	if err != nil {
+		t.Fatal(err)
 	}
-	answers := make(chan int)
-	for range 2 * cap(e.quick) {
-		go func() {
-			rows, err := e.Query(t.Context(), juno.Query{Text: long})
-			if err != nil {
-				t.Error(err)
-				answers <- 0
-				return
+	free := occupy(t, e)
+	var readers sync.WaitGroup
+	for range 4 {
+		readers.Go(func() {
+			if got, err := ask(e, long); got != want {
+				t.Errorf("%d bytes, %v; want %d", len(got), err, len(want))
 			}
-			n := 0
-			for _, ok := rows.Next(); ok; _, ok = rows.Next() {
-				n++
-			}
-			if err := rows.Close(); err != nil {
-				t.Error(err)
-			}
-			answers <- n
-		}()
+		})
 	}
-	if got, err := ask(e, "SELECT count(*) FROM log"); got != "500\n" {
-		t.Errorf("beside statements that wait: %s, %v", got, err)
-	}
-	select {
-	case <-answers:
-		t.Error("a long answer did not wait")
-	default:
-	}
+	readers.Wait()
 	free()
-	for range 2 * cap(e.quick) {
-		select {
-		case n := <-answers:
-			if n != 500*20 {
-				t.Errorf("%d rows, want %d", n, 500*20)
-			}
-		case <-time.After(time.Minute):
-			t.Fatal("a statement waits though there is room")
-		}
+}
+
+func TestLongStatementsLeaveCoresToWrites(t *testing.T) {
+	e := randomLedger(5, 2, false).engine(t, Options{})
+	running, _ := e.lanes(nil)
+	now := time.Now()
+	e.writes.recent(e.source.Head().Index-1, now)
+	long := &turn{lane: running, of: e, used: timeSlice}
+	long.lane = long.nextLane(now)
+	if long.client != e.besideWrites {
+		t.Error("a long statement may use all cores beside writes")
+	}
+	if short := (&turn{lane: running, of: e}); short.nextLane(now) != running {
+		t.Error("a short statement waits for the long ones")
+	}
+	if long.nextLane(now.Add(writingTime)) != running {
+		t.Error("a long statement is confined on an idle ledger")
 	}
 }

@@ -54,7 +54,7 @@ type run struct {
 	allowance
 	plan   *plan
 	params []types.Value
-	lane   lane // where rows are computed
+	turn   *turn // where rows are computed
 	conn   *conn
 	cell   result // of the table that is being read
 	// native guards conn and the clock from the workers of package vector.

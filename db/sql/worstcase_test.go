@@ -122,9 +122,9 @@ func TestPlanningIsCancelled(t *testing.T) {
 func TestClientWaitsForItself(t *testing.T) {
 	e := newLedger().engine(t, Options{})
 	eve := budget.NewClient()
-	for _, slots := range []chan struct{}{eve.Running, eve.Quick} {
-		for range cap(slots) {
-			slots <- struct{}{}
+	for _, slots := range []*budget.Slots{eve.Running, eve.Quick} {
+		for range slots.Size() {
+			slots.TryAcquire()
 		}
 	}
 	ctx := budget.WithClient(t.Context(), eve)
@@ -139,12 +139,12 @@ func TestClientWaitsForItself(t *testing.T) {
 	if err := discard(alice, e, "SELECT 1"); err != nil {
 		t.Errorf("another client: %v", err)
 	}
-	<-eve.Running
+	eve.Running.Release()
 	if err := <-done; err != nil {
 		t.Errorf("in the last slot of the client: %v", err)
 	}
-	if n := len(e.slots) + len(e.quick); n != 0 || len(eve.Running) != cap(eve.Running)-1 {
-		t.Errorf("%d slots of the engine and %d of the client are taken", n, len(eve.Running))
+	if n := e.slots.Used() + e.quick.Used(); n != 0 || eve.Running.Used() != eve.Running.Size()-1 {
+		t.Errorf("%d slots of the engine and %d of the client are taken", n, eve.Running.Used())
 	}
 }
 

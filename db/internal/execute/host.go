@@ -37,6 +37,8 @@ type Host struct {
 	Memory    *budget.Account
 	WorkBytes int64
 	InUse     *atomic.Int64
+	// Yield is called often, and may wait while other statements compute. It may be nil.
+	Yield func() error
 }
 
 // Database provides the tables and the native functions.

@@ -89,6 +89,9 @@ func (m *machine) checkContext() {
 	if m.Context.Err() != nil {
 		check(context.Cause(m.Context))
 	}
+	if m.Yield != nil {
+		check(m.Yield())
+	}
 }
 
 // Work implements types.Budget.

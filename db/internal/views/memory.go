@@ -77,7 +77,7 @@ func (v *View) buffer() budget.Buffer { return budget.Buffer{Account: v.memory} 
 // share.
 func WorkersOf(ctx context.Context) int {
 	if c := budget.ClientOf(ctx); c != nil {
-		return cap(c.Running)
+		return c.Running.Size()
 	}
 	return runtime.GOMAXPROCS(0)
 }

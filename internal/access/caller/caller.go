@@ -27,8 +27,8 @@ type Caller struct {
 	Log *slog.Logger // of reads and logins; nil: none
 
 	mu      sync.Mutex
-	revoked bool
-	writing bool // the current request has begun a write
+	ended   error // why it may do no more
+	writing bool  // the current request has begun a write
 }
 
 type key struct{}
@@ -46,34 +46,39 @@ func From(ctx context.Context) *Caller {
 	return &Caller{}
 }
 
-// Revoke refuses all further requests and writes. It reports whether the current request has begun
-// a write, and so must not be canceled.
-func (c *Caller) Revoke() (writing bool) {
+type readingKey struct{}
+
+// Reading returns the context of a read that no write waits for, so that it may be queued.
+func Reading(ctx context.Context) context.Context {
+	return context.WithValue(ctx, readingKey{}, true)
+}
+
+// IsReading reports whether a context is from Reading.
+func IsReading(ctx context.Context) bool { return ctx.Value(readingKey{}) != nil }
+
+// Revoke is End with the cause ErrRevoked.
+func (c *Caller) Revoke() (writing bool) { return c.End(ErrRevoked) }
+
+// End refuses all further requests and writes. It reports whether the current request has begun a
+// write, and so must not be canceled.
+func (c *Caller) End(cause error) (writing bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.revoked = true
+	c.ended = cause
 	return c.writing
 }
 
-// Revoked reports whether Revoke has been called.
-func (c *Caller) Revoked() bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.revoked
-}
-
-// BeginRequest is called before each request of a session. The error is ErrRevoked.
+// BeginRequest is called before each request of a session. The error is the cause of End.
 func (c *Caller) BeginRequest() error { return c.begin(false) }
 
-// BeginWrite is called before commands are submitted. The error is ErrRevoked.
+// BeginWrite is called before commands are submitted. The error is the cause of End.
 func (c *Caller) BeginWrite() error { return c.begin(true) }
 
 func (c *Caller) begin(write bool) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.revoked {
-		return ErrRevoked
+	if c.ended == nil {
+		c.writing = write
 	}
-	c.writing = write
-	return nil
+	return c.ended
 }

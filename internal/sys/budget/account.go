@@ -90,16 +90,24 @@ func (a *Account) add(n int64) {
 	}
 }
 
+// A statement of up to smallStatementBytes may exceed the shared limits by 1/reserveShare of the
+// total. So reports that use up the memory do not fail the lookups of a payment.
+const smallStatementBytes, reserveShare = 512 << 10, 16
+
 func (a *Account) grant(n int64) bool {
+	var reserve int64
+	if a.bytes+n <= smallStatementBytes {
+		reserve = pool.bytesMax / reserveShare
+	}
 	switch {
 	case a.bytesMax == 0:
 	case a.bytes+n > a.bytesMax, a.until != nil && a.until.Err() != nil:
 		a.shared = 0
 		return false
-	case a.client != nil && a.client.bytes+n > clientBytesMax():
+	case a.client != nil && a.client.bytes+n > clientBytesMax()+reserve:
 		a.shared = clientBytesMax()
 		return false
-	case pool.bytes+n > pool.bytesMax:
+	case pool.bytes+n > pool.bytesMax+reserve:
 		a.shared = pool.bytesMax
 		return false
 	}

@@ -7,9 +7,9 @@ import (
 
 // Client is what the statements of one client key share.
 type Client struct {
-	// Running has an element for each statement that is computing, Quick for each that is tried
+	// Running has a slot for each statement that is computing, Quick for each that is tried
 	// for a short time beside them.
-	Running, Quick chan struct{}
+	Running, Quick *Slots
 
 	bytes int64
 }
@@ -18,9 +18,7 @@ type Client struct {
 // and to other clients.
 func NewClient() *Client {
 	cores := runtime.GOMAXPROCS(0)
-	return &Client{
-		Running: make(chan struct{}, max(1, cores/2)), Quick: make(chan struct{}, max(1, cores/4)),
-	}
+	return &Client{Running: NewSlots(max(1, cores/2)), Quick: NewSlots(max(1, cores/4))}
 }
 
 type clientKey struct{}

@@ -1,0 +1,98 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"time"
+
+	"juno/internal/access/caller"
+	"juno/internal/sys/budget"
+)
+
+// A node serves 32 requests of a session at once, and all callers of a gateway share one session.
+// So only some of their reads may run for long, or payments could look nothing up. Short reads are
+// not counted: with distant nodes, hundreds of them are in transit.
+
+const (
+	// longAfter is well below the time for which whileBusy repeats a refused read.
+	longAfter = 500 * time.Millisecond
+	// longReadsMax leaves room for probes and short reads.
+	longReadsMax = 20
+	// tokenLongReadsMax leaves room for other tokens.
+	tokenLongReadsMax = 8
+)
+
+var errQueued = errors.New("too many long reads")
+
+// longReads has the slots of a gateway's long reads. The zero value is ready to use.
+type longReads struct {
+	mu      sync.Mutex
+	all     *budget.Slots
+	byToken map[string]*budget.Slots
+}
+
+func (l *longReads) slotsOf(ctx context.Context) (own, all *budget.Slots) {
+	token := caller.From(ctx).Token
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.all == nil {
+		l.all, l.byToken = budget.NewSlots(longReadsMax), map[string]*budget.Slots{}
+	}
+	if l.byToken[token] == nil {
+		l.byToken[token] = budget.NewSlots(tokenLongReadsMax)
+	}
+	return l.byToken[token], l.all
+}
+
+// run calls read. If that takes long and finds no free slot, it is canceled, and called again once
+// there is one. distance is the round trip to the nodes.
+func (l *longReads) run(
+	ctx context.Context, distance time.Duration, read func(context.Context) (*Rows, error),
+) (*Rows, error) {
+	if !caller.IsReading(ctx) {
+		return read(ctx)
+	}
+	attempt, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	timer := time.AfterFunc(longAfter+distance, func() {
+		l.holdIfFree(attempt)
+		cancel(errQueued)
+	})
+	rows, err := read(attempt)
+	timer.Stop()
+	if err == nil || context.Cause(attempt) != errQueued {
+		return rows, err
+	}
+	own, all := l.slotsOf(ctx)
+	for _, slots := range []*budget.Slots{own, all} {
+		if slots.Acquire(ctx, time.Now()) != nil {
+			return nil, ctx.Err()
+		}
+		defer slots.Release()
+	}
+	return read(ctx)
+}
+
+// holdIfFree holds the slots of a read until it ends, or returns at once.
+func (l *longReads) holdIfFree(attempt context.Context) {
+	own, all := l.slotsOf(attempt)
+	for _, slots := range []*budget.Slots{own, all} {
+		if !slots.TryAcquire() {
+			return
+		}
+		defer slots.Release()
+	}
+	<-attempt.Done()
+}
+
+// stillComputing reports whether voters that have not answered are all alive. One of them is
+// correct, so another voter would only repeat a long statement.
+func (c *Client) stillComputing(asked []*link, since time.Time) bool {
+	for _, l := range asked {
+		if c.takesLong(l, since) {
+			return false
+		}
+	}
+	return true
+}
