@@ -34,7 +34,7 @@ func (c *Client) followHint(ctx context.Context, r *query.Request, q rpc.Query) 
 	hint.Unverified.Store(true)
 	// Without a head, no caller can take an index from this node.
 	proof := Proof{Nodes: []juno.NodeID{l.node.ID}}
-	return &Rows{client: c, columns: a.columns, frames: a.frames, proof: proof}
+	return &Rows{client: c, columns: a.columns, frames: a.frames, rest: a.rest, proof: proof}
 }
 
 // reportDistance tells the hint of a context whether a quorum is distant, and returns both. The

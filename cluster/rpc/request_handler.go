@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/query/reading"
 	"juno/internal/sys/budget"
 )
 
@@ -175,6 +176,7 @@ func (h *requestHandler) query(q *Query) error {
 	columns := q.columns(rows.Columns())
 	frame := &Rows{Columns: columns, Width: len(columns)}
 	sum, size, frames := NewRowsHash(columns), 0, 0
+	var compared reading.Size
 	flush := func() error {
 		if q.EndOnly {
 			return nil
@@ -205,6 +207,8 @@ func (h *requestHandler) query(q *Query) error {
 		size += n
 		if !q.EndOnly {
 			frame.Cells = appendRow(frame.Cells, row)
+		} else if err := compared.Add(row); err != nil {
+			return err
 		}
 	}
 	if err := rows.Err(); err != nil {

@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"juno/db/internal/execute"
+	"juno/internal/sys/budget"
 )
 
 // quotaBytes is how much of the disk's quota a temporary file takes at once.
@@ -37,11 +38,13 @@ func (f *temporaryFile) Append(b []byte) error {
 			return refuseDisk(err)
 		}
 		f.disk = disk
+		budget.Spills.Add(1)
 	}
 	if _, err := f.disk.WriteAt(b, f.size); err != nil {
 		return refuseDisk(err)
 	}
 	f.size += int64(len(b))
+	budget.SpilledBytes.Add(int64(len(b)))
 	return nil
 }
 

@@ -1,0 +1,33 @@
+package reading
+
+import (
+	"fmt"
+
+	"juno"
+)
+
+const (
+	// resultBytesMax bounds a result that a client holds whole until the voters agree on it.
+	resultBytesMax = 256 << 20
+	// cellBytes is what a cell counts besides its text.
+	cellBytes = 64
+)
+
+// Size is the size of a quorum read's result so far. The client and the nodes that only hash the
+// rows count alike, so that all of them stop at the same row.
+type Size int
+
+// Add counts cells, and refuses a result that is too large.
+func (s *Size) Add(cells []juno.Value) error {
+	for i := range cells {
+		*s += Size(cellBytes + len(cells[i].Text) + len(cells[i].Blob))
+	}
+	if *s <= resultBytesMax {
+		return nil
+	}
+	return &juno.QueryError{
+		Message: fmt.Sprintf("an answer of more than %d MiB cannot be compared",
+			resultBytesMax>>20),
+		Offset: -1, Code: "54000", Hint: "add a LIMIT, or read it locally",
+	}
+}
