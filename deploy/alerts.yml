@@ -152,3 +152,15 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.instance }} has not been archived for over an hour."
+      # Raise the threshold if reports take longer than two minutes.
+      - alert: JunoQueryLong
+        expr: juno_query_oldest_seconds > 120
+        labels: { severity: ticket }
+        annotations:
+          summary: "A statement at {{ $labels.instance }} has run for over two minutes."
+      - alert: JunoQueriesWaiting
+        expr: juno_query_waiting > 0
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "Statements at {{ $labels.instance }} keep waiting for a {{ $labels.reason }}."

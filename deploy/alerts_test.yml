@@ -182,3 +182,22 @@ tests:
               summary: The nodes of juno work, but no gateway completes writes.
       - { eval_time: 35m, alertname: JunoNoGateway, exp_alerts: *noGateway }
       - { eval_time: 45m, alertname: JunoNoGateway, exp_alerts: [] }
+  - interval: 1m
+    input_series:
+      - { series: 'juno_query_oldest_seconds{job="juno",instance="g1"}', values: '0+60x9' }
+      - { series: 'juno_query_waiting{job="juno",instance="g1",reason="lock"}', values: '1 0 2x7' }
+    alert_rule_test:
+      - { eval_time: 2m, alertname: JunoQueryLong, exp_alerts: [] }
+      - eval_time: 3m
+        alertname: JunoQueryLong
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: juno, instance: g1 }
+            exp_annotations:
+              summary: A statement at g1 has run for over two minutes.
+      - { eval_time: 6m, alertname: JunoQueriesWaiting, exp_alerts: [] }
+      - eval_time: 8m
+        alertname: JunoQueriesWaiting
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: juno, instance: g1, reason: lock }
+            exp_annotations:
+              summary: Statements at g1 keep waiting for a lock.

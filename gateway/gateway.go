@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/access/activity"
 	"juno/internal/access/caller"
 	"juno/internal/access/proxy"
 	"juno/internal/command/typed"
@@ -76,6 +77,7 @@ type Gateway struct {
 	pendingTail  *tail        // for pending=all
 	admissions   sync.Map     // of writes: an *admission for the name of each token
 	spooled      atomic.Int64 // bytes in all spools
+	registry     *activity.Registry
 	repeats      repeats
 	rules        typed.Rules
 }
@@ -98,7 +100,7 @@ func New(ledger Ledger, o Options) *Gateway {
 		journalTail:  newTail(ledger, lineForm{allJournal: true}),
 		pendingTail:  newTail(ledger, lineForm{allJournal: true, allPending: true}),
 		writeQueries: make(chan struct{}, o.QueriesMax),
-		largeBatches: make(chan struct{}, largeBatchesMax),
+		largeBatches: make(chan struct{}, largeBatchesMax), registry: new(activity.Registry),
 	}
 	g.metrics = newMetrics(g)
 	mux := http.NewServeMux()
@@ -214,6 +216,9 @@ func (g *Gateway) route(r route) http.Handler {
 			err = g.admitLimited(request.Context(), &r)
 		}
 		if err == nil {
+			var done func()
+			request, done = g.register(request, &r)
+			defer done()
 			out.request = request.Context()
 			out.Header().Set("Juno-Ledger", g.id)
 			out.Header().Set("Juno-Head", shownHead(out.request, g.headFor(&r)).Pos.String())
@@ -237,8 +242,8 @@ func (g *Gateway) route(r route) http.Handler {
 		if out.written { // the caller must not take what it has for the whole
 			panic(http.ErrAbortHandler)
 		}
-		if revoked(out.request) {
-			err, out.request = caller.ErrRevoked, nil
+		if cause := endedBy(out.request); cause != nil {
+			err, out.request = cause, nil
 		}
 		if r.refuse != nil {
 			r.refuse(out, request, problemOf(err))
@@ -319,7 +324,7 @@ func (r *response) WriteHeader(status int) {
 
 // Write implements http.ResponseWriter.
 func (r *response) Write(b []byte) (int, error) {
-	if r.written && revoked(r.request) { // a stream that has a backlog never waits
+	if r.written && endedBy(r.request) != nil { // a stream that has a backlog never waits
 		panic(http.ErrAbortHandler)
 	}
 	r.written = true

@@ -438,6 +438,7 @@ func TestWatching(t *testing.T) {
 	all := make(chan *prometheus.Desc, 100)
 	for _, c := range []prometheus.Collector{
 		m.requests, m.seconds, m.commands, &nodeCollector{}, &postgresCollector{},
+		&queryCollector{},
 	} {
 		c.Describe(all)
 	}

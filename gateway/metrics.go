@@ -45,7 +45,7 @@ func newMetrics(g *Gateway) *metrics {
 		}, []string{"outcome", "code"}),
 	}
 	m.registry.MustRegister(m.requests, m.seconds, m.commands, &nodeCollector{g},
-		collectors.NewGoCollector(),
+		&queryCollector{g}, collectors.NewGoCollector(),
 		collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	if g.options.Postgres != nil {
 		m.registry.MustRegister(&postgresCollector{g.options.Postgres})

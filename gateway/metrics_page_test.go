@@ -53,6 +53,7 @@ func TestMetricsTable(t *testing.T) {
 	section("Witnesses", listed(witnessGauges))
 	section("Archive", listed(archiveGauges))
 	section("Node", collected(&nodeCollector{}))
+	section("Queries", collected(&queryCollector{}))
 	section("PostgreSQL port", collected(&postgresCollector{}))
 	section("Gateway", slices.Collect(maps.Keys(rows)))
 }

@@ -16,6 +16,7 @@ import (
 	"sync"
 
 	"juno"
+	"juno/internal/access/activity"
 	"juno/internal/access/caller"
 	"juno/internal/query"
 )
@@ -43,6 +44,7 @@ func (g *Gateway) query(ctx context.Context, l Ledger, q juno.Query) (juno.Rows,
 	if err != nil {
 		return nil, err
 	}
+	activity.From(ctx).SetText(q.Text)
 	rows, err := l.Query(ctx, q)
 	if err != nil {
 		done()
@@ -90,6 +92,7 @@ func readQuestion(r *http.Request) (juno.Query, error) {
 		Dialect: q.Dialect, TimeZone: q.TimeZone,
 	}
 	logRead(r, asked)
+	activity.From(r.Context()).SetText(q.SQL)
 	return asked, nil
 }
 

@@ -44,16 +44,17 @@ type token struct {
 	role     Role
 	verifier string
 	accounts scope.Scope
+	monitor  bool
 }
 
 func (t token) sameRights(other token) bool {
-	return t.role == other.role && t.accounts == other.accounts
+	return t.role == other.role && t.accounts == other.accounts && t.monitor == other.monitor
 }
 
 // ReadTokens reads a file of tokens: a line for each, with a name, the SHA-256 of the token in
-// hexadecimal digits, optionally the accounts= and the client= that it is limited to, and read or
-// submit. For other protocols than HTTP a line can end with what they check the token against.
-// Empty lines and those that begin with # are left out.
+// hexadecimal digits, optionally monitor or the accounts= and the client= that it is limited to,
+// and read or submit. For other protocols than HTTP a line can end with what they check the token
+// against. Empty lines and those that begin with # are left out.
 func ReadTokens(r io.Reader) (*Tokens, error) {
 	t := &Tokens{}
 	lines := textfile.NewScanner(r, tokenLineBytesMax)
@@ -96,8 +97,8 @@ func parseToken(fields []string) (t token, err error) {
 	}
 	// A limit after the role, also with a typing error, must not pass for a verifier.
 	if at == len(fields) || at+2 < len(fields) || misplacedLimit.MatchString(t.verifier) {
-		return t, errors.New("want NAME SHA256 [accounts=PREFIX,… [client=NAME]] read|submit " +
-			"[VERIFIER]")
+		return t, errors.New("want NAME SHA256 [accounts=PREFIX,… [client=NAME] | monitor] " +
+			"read|submit [VERIFIER]")
 	}
 	hash, err := hex.DecodeString(fields[1])
 	if err != nil || len(hash) != sha256.Size {
@@ -105,6 +106,13 @@ func parseToken(fields []string) (t token, err error) {
 	}
 	t.name, t.hash = fields[0], [sha256.Size]byte(hash)
 	t.role = Role(slices.Index(roleNames, fields[at]))
+	t.monitor = slices.Contains(fields[2:at], caller.MonitorMark)
+	if t.monitor {
+		if at > 3 {
+			err = errors.New("a monitor sees the statements of all tokens, and cannot be limited")
+		}
+		return t, err
+	}
 	t.accounts, err = caller.ParseLimit(strings.Join(fields[2:at], " "))
 	if err == nil && t.role == RoleSubmit && t.accounts.Limited() && t.accounts.Client() == "" {
 		err = errors.New("a limited token that submits needs client=NAME after its accounts")
@@ -112,7 +120,7 @@ func parseToken(fields []string) (t token, err error) {
 	return t, err
 }
 
-var misplacedLimit = regexp.MustCompile(`^(?i:-*(account|client))`)
+var misplacedLimit = regexp.MustCompile(`^(?i:-*(account|client|monitor$))`)
 
 const tokenLineBytesMax = 64 << 10
 
@@ -123,6 +131,7 @@ type Login struct {
 	Verifier string            // the word after its role; may be empty
 	Role     Role
 	Limit    string // the words accounts=… and client=… of its line; empty: it has none
+	Monitor  bool   // it sees and ends the sessions of all tokens
 }
 
 // Logins returns the tokens that are not limited to some accounts.
@@ -137,6 +146,7 @@ func (t *Tokens) logins(limited bool) []Login {
 		if one.accounts.Limited() == limited {
 			all = append(all, Login{
 				one.name, one.hash, one.verifier, one.role, caller.FormatLimit(one.accounts),
+				one.monitor,
 			})
 		}
 	}

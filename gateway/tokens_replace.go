@@ -2,7 +2,6 @@ package gateway
 
 import (
 	"context"
-	"errors"
 	"net/http"
 
 	"juno/internal/access/caller"
@@ -70,9 +69,4 @@ func (g *Gateway) identify(r *http.Request, needs Role) (_ *http.Request, done f
 		defer t.mu.Unlock()
 		delete(t.running, this)
 	}, nil
-}
-
-// revoked reports whether Replace has ended the request of a context, which may be nil.
-func revoked(ctx context.Context) bool {
-	return ctx != nil && ctx.Err() != nil && errors.Is(context.Cause(ctx), caller.ErrRevoked)
 }

@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"juno"
+	"juno/internal/access/activity"
 	"juno/postgres/catalog"
 	"juno/postgres/dialect"
 )
@@ -136,7 +137,7 @@ func (s *session) queryCatalog(ctx context.Context, p *portal, q catalog.Query) 
 	var answer catalog.Rows
 	of, before := p.of.statement, s.settings
 	err := s.askCatalog(ctx, of, func(c *openCatalog, who *catalog.Session) (err error) {
-		answer, err = c.Query(ctx, who, q)
+		answer, err = c.Query(activity.With(ctx, s.activity), who, q)
 		return err
 	})
 	if err != nil {

@@ -33,6 +33,8 @@ type Login struct {
 	Writes bool
 	// Limit has the words accounts=… and client=… of a token file; empty: there is none.
 	Limit string
+	// Monitor lets a login without a limit see and end the sessions of all users.
+	Monitor bool
 }
 
 const (

@@ -227,6 +227,9 @@ func (s *session) answering(p *portal, f func() error) error {
 	s.watchClient()
 	defer s.unwatchClient()
 	err := s.execute(cancel, func() error {
+		if s.canceled.Load() {
+			return errCanceled
+		}
 		if err := p.answer.resume(ctx); err != nil {
 			return err
 		}

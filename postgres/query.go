@@ -58,6 +58,7 @@ func within(err error, text string, offset int) error {
 
 // once executes a statement that was not prepared.
 func (s *session) once(one juno.Statement) error {
+	s.beginStatement(one.Text)
 	of, err := s.read(one.Text, nil)
 	if err != nil {
 		return err
@@ -123,6 +124,7 @@ func (s *session) extended(kind byte, body []byte) error {
 			return noPortal(m.Portal)
 		}
 		s.implicit.last, s.implicit.pipelined = s.in.follows('S'), true
+		s.beginStatement(p.of.text)
 		return s.run(p, m.MaxRows)
 	}
 	var m pgproto3.Close

@@ -43,7 +43,7 @@ func (s *session) stillAdmitted() bool {
 	now, known := logins[s.parameters["user"]]
 	accounts, err := caller.ParseLimit(now.Limit)
 	return logins == nil || known && err == nil && caller.Within(s.scope, accounts) &&
-		now.Password == s.login.Password &&
+		now.Password == s.login.Password && (now.Monitor || !s.monitors()) &&
 		now.Verifier == s.login.Verifier && (now.Writes || !s.submits)
 }
 

@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"juno/internal/access/activity"
 	"juno/internal/command/transaction"
 	"juno/internal/command/typed"
 )
@@ -23,6 +24,7 @@ type Server struct {
 	options        Options
 	wait           sync.WaitGroup // for the connections
 	texts          texts
+	registry       *activity.Registry
 	coordinator    *transaction.Coordinator
 	catalogs       catalogs
 	publicCatalogs catalogs // without the tables of contracts
@@ -36,7 +38,6 @@ type Server struct {
 	listeners map[net.Listener]struct{}
 	conns     map[net.Conn]struct{}
 	sessions  map[uint32]*session // by the number that clients cancel them with
-	last      uint32              // such number that was given
 	closing   bool
 }
 
@@ -45,7 +46,7 @@ func New(ledger Ledger, o Options) *Server {
 	s := &Server{
 		ledger: ledger, options: o.withDefaults(),
 		listeners: make(map[net.Listener]struct{}), conns: make(map[net.Conn]struct{}),
-		sessions: make(map[uint32]*session),
+		sessions: make(map[uint32]*session), registry: new(activity.Registry),
 	}
 	s.logins.Store(&o.Logins)
 	s.identity.Store(&identity{o.TLS, bindingOf(o.TLS)})
@@ -166,10 +167,7 @@ func (s *Server) enter(of *session) error {
 		return errRevoked
 	}
 	_, _ = rand.Read(of.secret[:]) // it never fails
-	for s.last++; s.last == 0 || s.sessions[s.last] != nil; {
-		s.last++
-	}
-	of.process = s.last
+	of.register()
 	s.sessions[of.process] = of
 	return nil
 }
@@ -184,6 +182,7 @@ func (s *Server) leave(of *session) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	delete(s.sessions, of.process)
+	of.activity.Close()
 }
 
 // cancelRequestBytes is how long a request to cancel is: a process and its secret.

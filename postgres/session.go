@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
+	"juno/internal/access/activity"
 	"juno/internal/access/caller"
 	"juno/internal/access/scope"
 	"juno/internal/command/transaction"
@@ -37,6 +38,7 @@ type session struct {
 	texts      *texts
 	catalogs   *catalogs
 	caller     *caller.Caller
+	activity   *activity.Session
 	submits    bool // the client may add entries to the log
 	writes     bool // and somebody signs them
 	tx         *transaction.Session
@@ -50,7 +52,8 @@ type session struct {
 	bytes      int  // of the texts in statements
 	skip       bool // what comes before the next Sync: something before it went wrong
 
-	hangup hangupWatch
+	hangup   hangupWatch
+	canceled atomic.Bool // by another session, since the statement began
 
 	busy atomic.Bool // a message has come since the last ReadyForQuery
 
@@ -133,6 +136,7 @@ func (s *session) end() {
 func (s *session) ready() {
 	s.endImplicit()
 	s.endNumber()
+	s.reportIdle()
 	s.in.idle = s.idleLimit()
 	s.busy.Store(false)
 	s.out.send(&pgproto3.ReadyForQuery{TxStatus: s.status()})
@@ -206,6 +210,7 @@ func (s *session) answer(kind byte, body []byte) error {
 		return s.flush()
 	case 'H': // Flush
 		s.skipAfter(s.releaseRows())
+		s.reportIdle()
 		return s.out.flush()
 	case 'd', 'c', 'f': // of a COPY that was refused
 		return nil

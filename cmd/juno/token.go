@@ -21,6 +21,7 @@ var tokenVerb = cli.Verb{
 	Help: `  juno token alice read >> tokens
   juno token report read --accounts shop --accounts 'Accounts payable:shop' >> tokens
   juno token till submit --accounts shop --client shop >> tokens
+  juno token ops read --monitor >> tokens
   juno gateway books --listen 0.0.0.0:7180 --tokens tokens
 
 The token is printed once, on standard error. Standard output gets the line for the tokens file,
@@ -40,18 +41,25 @@ writes only as that client. Both need a SetScope that limits the client to the t
 				return nil
 			})
 		client := set.String("client", "", "`name` of the client that a limited token acts as")
+		monitor := set.Bool("monitor", false,
+			"let the token see and end the sessions of all tokens, as in pg_stat_activity")
 		return func(_ context.Context, c cli.Console, words []string) error {
-			return makeToken(c, words[0], words[1], prefixes, *client)
+			return makeToken(c, words[0], words[1], prefixes, *client, *monitor)
 		}
 	},
 }
 
-func makeToken(c cli.Console, name, role string, prefixes []string, client string) error {
+func makeToken(
+	c cli.Console, name, role string, prefixes []string, client string, monitor bool,
+) error {
 	if role != "read" && role != "submit" {
 		return cli.Usagef("%.40q: want read or submit", role)
 	}
 	if name == "" || strings.ContainsAny(name, " \t\r\n#\x00") {
 		return cli.Usagef("%.40q: a name has no spaces and no #", name)
+	}
+	if monitor && (prefixes != nil || client != "") {
+		return cli.Usagef("--monitor shows the statements of all tokens, and cannot be limited")
 	}
 	limit, err := limitOf(role, prefixes, client)
 	if err != nil {
@@ -59,6 +67,9 @@ func makeToken(c cli.Console, name, role string, prefixes []string, client strin
 	}
 	if limit.Limited() {
 		role = caller.FormatLimit(limit) + " " + role
+	}
+	if monitor {
+		role = caller.MonitorMark + " " + role
 	}
 	token := rand.Text()
 	verifier, err := postgres.Verifier(token)

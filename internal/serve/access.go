@@ -123,7 +123,7 @@ func logins(tokens *gateway.Tokens) (map[string]postgres.Login, error) {
 		}
 		all[l.Name] = postgres.Login{
 			Password: l.Hash, Verifier: l.Verifier, Writes: l.Role >= gateway.RoleSubmit,
-			Limit: l.Limit,
+			Limit: l.Limit, Monitor: l.Monitor,
 		}
 	}
 	return all, nil

@@ -23,6 +23,8 @@ type Flags struct {
 	Trust proxy.Trust
 	// AccessLog adds reads and logins to the log.
 	AccessLog bool
+	// LogSlow is how long a statement or a lock wait lasts before it is logged; 0: none is.
+	LogSlow time.Duration
 	// WriteTimeout limits how long a write waits for a quorum and for its outcome; 0: no limit.
 	WriteTimeout time.Duration
 }
@@ -46,6 +48,8 @@ func (f *Flags) Add(set *flag.FlagSet) {
 	set.Var(&f.Trust.UserHeader, "user-header",
 		"`header` in which a trusted proxy names the user, a line of the tokens file")
 	set.BoolVar(&f.AccessLog, "access-log", false, "also log reads, logins and failed logins")
+	set.DurationVar(&f.LogSlow, "log-slow", 5*time.Second,
+		"log statements and lock waits that last longer than this `duration`; 0 logs none")
 	set.DurationVar(&f.WriteTimeout, "write-timeout", 0,
 		"end a write after this `duration`, and send none without a quorum; 0 is no limit")
 }

@@ -18,6 +18,7 @@ import (
 	"juno/internal/access/caller"
 	"juno/internal/access/proxy"
 	"juno/internal/serve/backend"
+	"juno/internal/sys/inside"
 )
 
 // httpClosesWithin is how long running requests have to end. Feed streams are cut off, and their
@@ -31,6 +32,7 @@ func (s *Server) startHTTP() (*port, error) {
 	}
 	listener := s.callers(socket)
 	handler := gateway.New(s.logged(backend.Gateway(s.backend)), s.gatewayOptions())
+	handler.InternalUseRegistry(inside.Key{}, &s.registry)
 	requests, cancelRequests := context.WithCancel(context.Background())
 	server := &http.Server{
 		Handler:           abortUnfinished(s.drain.guard(handler)),

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"juno/internal/serve/backend"
+	"juno/internal/sys/inside"
 	"juno/internal/sys/rawconn"
 	"juno/postgres"
 )
@@ -31,6 +32,7 @@ func (s *Server) startPostgres() (*port, error) {
 		RequireTLS:   s.options.RequireTLS,
 		Transactions: string(s.options.Transactions),
 	})
+	server.InternalUseRegistry(inside.Key{}, &s.registry)
 	s.access.postgres = server
 	go func() {
 		err := server.Serve(listener)

@@ -38,6 +38,7 @@ var hiddenA, hiddenB = hidden{marker + "one", 700}, hidden{"a" + marker + "eleve
 // privateLimits are the limits and roles of the tokens.
 var privateLimits = map[string]string{
 	"all":    "submit",
+	"ops":    "monitor read",
 	"reader": "accounts=shop,Café%20Nord read",
 	"till":   "accounts=shop,Café%20Nord client=shop submit",
 	"boss":   "accounts=shop,Café%20Nord client=bank submit", // whose client is not limited

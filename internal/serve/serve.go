@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 
 	"juno/client"
+	"juno/internal/access/activity"
 	"juno/internal/access/scope"
 	"juno/internal/cli"
 	"juno/internal/command/transaction"
@@ -56,6 +57,7 @@ type Server struct {
 	unwatch func()
 
 	coordinator transaction.Coordinator // of the writes of both ports
+	registry    activity.Registry       // of their sessions
 	shared      sharedKey
 	keyCheck    backend.KeyCheck // of signer
 
@@ -82,6 +84,10 @@ func Start(b backend.Backend, o Options) (_ *Server, err error) {
 	if o.HTTP == "" && o.Postgres == "" {
 		return s, nil
 	}
+	if o.LogSlow < 0 {
+		return nil, cli.Usagef("--log-slow %s: want a positive duration, or 0", o.LogSlow)
+	}
+	s.registry.Log, s.registry.Slow = o.Log, o.LogSlow
 	if o.WriteTimeout < 0 {
 		return nil, cli.Usagef("--write-timeout %s: want a positive duration, or 0", o.WriteTimeout)
 	}

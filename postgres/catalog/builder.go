@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"juno/internal/access/activity"
 	"juno/internal/sql/builtin"
 	"juno/internal/sql/pgcatalog"
 	"juno/internal/sql/schema"
@@ -24,6 +25,7 @@ type builder struct {
 	env       *types.Env
 	filling   map[string]*table
 	oids      map[uint32]bool
+	viewer    *activity.Session // of the statement that reads them; may be nil
 	err       error
 }
 

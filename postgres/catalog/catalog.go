@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/db/sql"
+	"juno/internal/access/activity"
 	"juno/internal/query"
 	"juno/internal/sql/pgcatalog"
 	"juno/internal/sql/resolve"
@@ -87,7 +88,7 @@ func (c *Catalog) Query(ctx context.Context, s *Session, q Query) (Rows, error) 
 	late := types.Errorf("57014", "the query ran longer than %s", c.queryTime)
 	ctx, cancel := context.WithTimeoutCause(ctx, c.queryTime, late)
 	defer cancel()
-	rows, err := c.engine.Query(pgcatalog.With(ctx, c.session(s)),
+	rows, err := c.engine.Query(pgcatalog.With(ctx, c.session(s, activity.From(ctx))),
 		juno.Query{Text: r.request.Text, Args: juno.Args(q.Args...)})
 	a := &answer{columns: r.columns(q.Types)}
 	if err == nil {

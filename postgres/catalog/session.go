@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/access/activity"
 	"juno/internal/sql/pgcatalog"
 	"juno/internal/sql/times"
 	"juno/internal/sql/types"
@@ -17,16 +18,17 @@ import (
 var statements atomic.Int64
 
 // session returns what one statement knows of the catalog and of a session.
-func (c *Catalog) session(s *Session) *pgcatalog.Session {
+func (c *Catalog) session(s *Session, viewer *activity.Session) *pgcatalog.Session {
 	own := map[string]*pgcatalog.Table{}
 	return &pgcatalog.Session{
 		Relations: c.relations, Version: c.version, Started: c.started,
 		Database: s.Database, User: s.User, Schema: cmp.Or(s.Schema, "public"), Client: s.Client,
 		Process: int64(s.Process), Transaction: statements.Add(1),
-		Setting: s.setting, SetSetting: s.setSetting,
+		Setting: s.setting, SetSetting: s.setSetting, Backends: backends{viewer},
 		Own: func(name string) *pgcatalog.Table {
 			if fill := changing[name]; fill != nil && own[name] == nil {
 				b := newBuilder(buildBytesMax)
+				b.viewer = viewer
 				fill(b, s)
 				own[name] = b.table(name).Table
 			}
@@ -39,6 +41,8 @@ func (c *Catalog) session(s *Session) *pgcatalog.Session {
 var changing = map[string]func(*builder, *Session){
 	"pg_catalog.pg_settings":       (*builder).settings,
 	"pg_catalog.pg_timezone_names": (*builder).timeZones,
+	"pg_catalog.pg_stat_activity":  (*builder).sessions,
+	"pg_catalog.pg_locks":          (*builder).locks,
 }
 
 // setting returns the session's value of a setting, or else that of every server.

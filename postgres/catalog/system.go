@@ -60,7 +60,8 @@ func (b *builder) system() {
 		"objoid": publicOID, "classoid": namespaceOID, "description": "standard public schema",
 	})
 	b.insert("pg_database", row{
-		"oid": 5, "datdba": ownerOID, "encoding": 6, "datlocprovider": "c", "datallowconn": true,
+		"oid": databaseOID, "datdba": ownerOID, "encoding": 6,
+		"datlocprovider": "c", "datallowconn": true,
 		"datconnlimit": -1, "dattablespace": 1663, "datcollate": "C.UTF-8", "datctype": "C.UTF-8",
 		"datname": pgcatalog.DatabaseCell,
 	})

@@ -68,6 +68,13 @@ func (c *Caller) End(cause error) (writing bool) {
 	return c.writing
 }
 
+// Writing reports whether the current request has begun a write.
+func (c *Caller) Writing() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.writing
+}
+
 // BeginRequest is called before each request of a session. The error is the cause of End.
 func (c *Caller) BeginRequest() error { return c.begin(false) }
 

@@ -18,6 +18,9 @@ const (
 	ClientMark   = "client="
 )
 
+// MonitorMark takes the place of a limit for a token that sees and ends all sessions.
+const MonitorMark = "monitor"
+
 // FormatLimit returns the words that stand for a scope in a token file: its prefixes, separated by
 // commas, and its client if it has one. It is empty if the scope is unlimited.
 func FormatLimit(s scope.Scope) string {

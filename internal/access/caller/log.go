@@ -71,20 +71,25 @@ func (c *Caller) log(level slog.Level, event string, pairs ...string) {
 	if c.Log == nil {
 		return
 	}
-	fields := []any{"event", event, "token", clip(c.Token), "port", c.Port, "address", c.Address}
+	fields := []any{"event", event, "token", Clip(c.Token), "port", c.Port, "address", c.Address}
 	for i := 0; i < len(pairs); i += 2 {
-		value := pairs[i+1]
-		if c.Secret != "" {
-			value = strings.ReplaceAll(value, c.Secret, "[token]")
-		}
-		if value != "" {
-			fields = append(fields, pairs[i], clip(value))
+		if value := c.Mask(pairs[i+1]); value != "" {
+			fields = append(fields, pairs[i], Clip(value))
 		}
 	}
 	c.Log.Log(context.Background(), level, event, fields...)
 }
 
-func clip(text string) string {
+// Mask removes the caller's token from a text.
+func (c *Caller) Mask(text string) string {
+	if c.Secret == "" {
+		return text
+	}
+	return strings.ReplaceAll(text, c.Secret, "[token]")
+}
+
+// Clip shortens a text of a caller, for a log or a list of sessions.
+func Clip(text string) string {
 	if len(text) <= fieldBytesMax {
 		return text
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"juno/internal/access/activity"
 	"juno/internal/command/statekey"
 )
 
@@ -57,10 +58,11 @@ type lockRequest struct {
 	granted chan struct{} // nil unless it had to wait
 }
 
-// locker is the locks of one session. The table's mu guards waiting.
+// locker is the locks of one session. The table's mu guards waiting, and changes of held.
 type locker struct {
 	held    []*lockRequest // in the order in which they were taken
 	waiting *lockRequest
+	session *activity.Session // may be nil
 }
 
 // blockers returns the owners that a request has to wait for, after the requests ahead of it.
@@ -98,6 +100,7 @@ func (t *lockTable) acquire(
 		return false, err
 	}
 	if r.granted != nil {
+		defer owner.session.AwaitLock()()
 		select {
 		case <-r.granted:
 		case <-ctx.Done():
@@ -105,6 +108,8 @@ func (t *lockTable) acquire(
 			return false, context.Cause(ctx)
 		}
 	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	owner.held = append(owner.held, r)
 	return true, nil
 }
@@ -158,6 +163,8 @@ func (t *lockTable) request(
 func (t *lockTable) release(owner *locker, n int) {
 	if n < len(owner.held) {
 		t.remove(owner.held[n:])
+		t.mu.Lock()
+		defer t.mu.Unlock()
 		owner.held = slices.Clone(owner.held[:n])
 	}
 }

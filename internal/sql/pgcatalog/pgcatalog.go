@@ -20,7 +20,7 @@ func Family() types.Family {
 	return types.Family{
 		Codecs: codecs(), Casts: casts(),
 		Signatures: slices.Concat(sessionFunctions(), objectFunctions(), privilegeFunctions(),
-			constantFunctions(), helperFunctions()),
+			constantFunctions(), helperFunctions(), backendFunctions()),
 	}
 }
 
@@ -33,6 +33,8 @@ type Session struct {
 	Version, Database, User, Schema, Client string
 	Process, Transaction                    int64
 	Started                                 time.Time
+
+	Backends Backends
 
 	Setting func(name string) (value string, known bool)
 	// SetSetting returns the new value. A nil value resets the setting.

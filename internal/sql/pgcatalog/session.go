@@ -151,8 +151,7 @@ func constantFunctions() (l list) {
 		pg_tablespace_databases(oid) oid`)
 	all(types.Boolean(false), "always false", `pg_is_in_recovery() bool,
 		pg_is_wal_replay_paused() bool, pg_is_other_temp_schema(oid) bool,
-		pg_relation_is_publishable(regclass) bool, pg_cancel_backend(int4) bool,
-		pg_terminate_backend(int4 int8?) bool, row_security_active(oid) bool,
+		pg_relation_is_publishable(regclass) bool, row_security_active(oid) bool,
 		row_security_active(text) bool`)
 	all(types.Boolean(true), "always true", `pg_function_is_visible(oid) bool,
 		pg_collation_is_visible(oid) bool, pg_operator_is_visible(oid) bool,
@@ -168,7 +167,6 @@ func constantFunctions() (l list) {
 	all(types.Int(0), "", "age(xid) int4")
 	all(types.Str(""), "always empty", "pg_tablespace_location(oid) text")
 	all(types.Str(""), "does nothing: there are no advisory locks", "pg_advisory_unlock_all() void")
-	all(types.ArrayOf(types.Int4), "always empty", "pg_blocking_pids(int4) _int4")
 	all(types.Str("UTF8"), "always UTF8", "getdatabaseencoding() name, pg_client_encoding() name")
 	return l
 }

@@ -1,0 +1,67 @@
+package gateway
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"juno/internal/access/activity"
+	"juno/internal/access/caller"
+	"juno/internal/sys/inside"
+)
+
+var (
+	// errReadCanceled has a status that no client library retries.
+	errReadCanceled = &problem{
+		Status: http.StatusBadRequest, SQLState: "57014",
+		Title: "canceling statement due to administrator command",
+	}
+	// errWriteCanceled is no refusal, since an earlier attempt may have been applied.
+	errWriteCanceled = &problem{
+		Status: http.StatusServiceUnavailable, Title: "An administrator has ended the request",
+		Hint: "Send it again with the same reference or idempotency key.", after: time.Second,
+	}
+)
+
+// InternalUseRegistry makes the gateway share a registry with another port. It precedes the first
+// request, and is for Juno's own programs.
+func (g *Gateway) InternalUseRegistry(_ inside.Key, r *activity.Registry) { g.registry = r }
+
+// register enters an identified request into the registry, until done.
+func (g *Gateway) register(request *http.Request, r *route) (_ *http.Request, done func()) {
+	if r.role == RoleNone || r.pattern == "GET /metrics" {
+		return request, func() {}
+	}
+	ctx, cancel := context.WithCancelCause(request.Context())
+	who, cause := caller.From(ctx), errReadCanceled
+	if r.role == RoleSubmit {
+		cause = errWriteCanceled
+	}
+	end := func() {
+		if writing := who.End(cause); !writing {
+			cancel(cause)
+		}
+	}
+	s := g.registry.Open(activity.Client{Caller: who, User: who.Token, Cancel: end, Terminate: end})
+	s.SetApplication(r.pattern)
+	if r.pattern != "GET /v1/entries" { // a feed lasts as long as its caller likes
+		s.Begin(request.URL.Path)
+	}
+	return request.WithContext(activity.With(ctx, s)), func() {
+		s.Close()
+		cancel(nil)
+	}
+}
+
+// endedBy returns why Tokens.Replace or another session has ended a request, or nil. The context
+// may be nil.
+func endedBy(ctx context.Context) error {
+	if ctx == nil || ctx.Err() == nil {
+		return nil
+	}
+	switch cause := context.Cause(ctx); cause {
+	case caller.ErrRevoked, errReadCanceled, errWriteCanceled:
+		return cause
+	}
+	return nil
+}

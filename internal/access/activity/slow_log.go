@@ -1,0 +1,84 @@
+package activity
+
+import (
+	"strconv"
+	"strings"
+	"time"
+)
+
+// checkSlow logs a statement that is still running, since it may never end. One timer serves all
+// statements that begin before it fires, so that a short one costs no timer.
+func (s *Session) checkSlow() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	switch took := time.Since(s.status.Began); {
+	case s.status.State != Active:
+	case took < s.registry.Slow:
+		s.slow.Reset(s.registry.Slow - took)
+		return
+	default:
+		s.log("slow_statement", s.status.Text, took, "state", "running")
+	}
+	s.slow = nil
+}
+
+func (s *Session) stopSlowCheck() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.slow != nil {
+		s.slow.Stop()
+	}
+}
+
+// AwaitLock notes that the session waits for a lock until done. A nil session ignores it.
+func (s *Session) AwaitLock() (done func()) {
+	if s == nil {
+		return func() {}
+	}
+	s.setWaiting(time.Now())
+	var timer *time.Timer
+	if s.registry.Slow > 0 {
+		timer = time.AfterFunc(s.registry.Slow, s.logLockWait)
+	}
+	return func() {
+		if timer != nil {
+			timer.Stop()
+		}
+		s.setWaiting(time.Time{})
+	}
+}
+
+func (s *Session) setWaiting(since time.Time) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.status.Waiting = since
+}
+
+// blockersLogged bounds a line of the log. The holders of a lock come before its queue.
+const blockersLogged = 10
+
+func (s *Session) logLockWait() {
+	var processes, tokens []string
+	blockers := s.Blockers()
+	for _, b := range blockers[:min(len(blockers), blockersLogged)] {
+		processes = append(processes, strconv.Itoa(int(b.Process)))
+		tokens = append(tokens, b.Caller.Token)
+	}
+	if processes != nil {
+		s.log("lock_wait", s.Status().Text, s.registry.Slow,
+			"blocker_pid", strings.Join(processes, ","), "blocker_token", strings.Join(tokens, ","))
+	}
+}
+
+// log writes an event. A statement may have personal data, so its text needs the access log.
+func (s *Session) log(event, text string, took time.Duration, more ...any) {
+	c := s.Caller
+	fields := append([]any{
+		"event", event, "token", c.Token, "port", c.Port, "address", c.Address, "pid", s.Process,
+		"seconds", took.Round(time.Millisecond).Seconds(),
+	}, more...)
+	if c.Log != nil {
+		fields = append(fields, "sql", c.Mask(text))
+	}
+	s.registry.Log.Warn(event, fields...)
+}

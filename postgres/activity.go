@@ -1,0 +1,53 @@
+package postgres
+
+import (
+	"juno/internal/access/activity"
+	"juno/internal/command/transaction"
+	"juno/internal/sys/inside"
+)
+
+var errTerminated = fail("57P01", "terminating connection due to administrator command")
+
+// InternalUseRegistry makes the server share a registry with another port. It precedes Serve, and
+// is for Juno's own programs.
+func (s *Server) InternalUseRegistry(_ inside.Key, r *activity.Registry) { s.registry = r }
+
+// register enters the session into the registry, which gives it its process id.
+func (s *session) register() {
+	s.activity = s.server.registry.Open(activity.Client{
+		Caller: s.caller, User: s.parameters["user"], Monitor: s.monitors(),
+		Locks: s.tx.Locks, Blockers: s.tx.Blockers,
+		Terminate: func() { s.terminate(errTerminated) },
+		Cancel:    s.cancelStatement,
+	})
+	s.tx.Register(s.activity)
+	s.process = uint32(s.activity.Process)
+}
+
+// beginStatement tells the registry what runs.
+func (s *session) beginStatement(text string) {
+	s.canceled.Store(false)
+	s.activity.Begin(text)
+}
+
+// cancelStatement also reaches a statement that is listed as active, but is still being parsed.
+func (s *session) cancelStatement() {
+	if !s.caller.Writing() {
+		s.canceled.Store(true)
+		s.cancel(errCanceled)
+	}
+}
+
+// monitors is false for a limited login, since statements name accounts.
+func (s *session) monitors() bool { return s.login.Monitor && !s.scope.Limited() }
+
+var idleStates = [...]activity.State{
+	transaction.Idle: activity.Idle, transaction.Open: activity.IdleInTransaction,
+	transaction.Failed: activity.Aborted,
+}
+
+// reportIdle tells the registry that the session waits for its client.
+func (s *session) reportIdle() {
+	s.activity.SetApplication(s.settings.get("application_name"))
+	s.activity.End(idleStates[s.tx.State()])
+}
