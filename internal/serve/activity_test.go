@@ -192,3 +192,15 @@ func TestHiddenActivityChangesNoAnswer(t *testing.T) {
 		}
 	}
 }
+
+func TestAnalyzeIsReadFromOneNode(t *testing.T) {
+	testenv.Slow(t)
+	testcluster.Run(t, func(t *testing.T) {
+		w := newPrivate(t, 4, hiddenA).served("bank", true)
+		const text = "EXPLAIN ANALYZE SELECT DISTINCT name FROM accounts"
+		const body, result = ` {"sql":"` + text + `"}`, "RESULT (actual rows=3 loops=1 time="
+		w.want(w.exec(w.session("reader"), text), result)
+		w.want(w.fetch("reader", "POST /v1/query"+body), result)
+		w.want(w.fetch("all", "POST /v1/query/receipt"+body), "400\n")
+	})
+}

@@ -22,7 +22,9 @@ func (c *compiler) access(t *side, conditions []*tree.Expr, repeated bool, next 
 	if or == nil {
 		return c.accessByLists(t, conditions, repeated, next)
 	}
-	defer c.nest("MULTI-INDEX OR")()
+	a := c.newActual()
+	next = a.counting(next)
+	defer c.nest(a, "MULTI-INDEX OR")()
 	if t.table == nil && t.stored == nil {
 		own, _ := partition(conditions,
 			func(e *tree.Expr) bool { return c.isOwn(t, e) && c.canAdvance(e) })
@@ -36,7 +38,7 @@ func (c *compiler) access(t *side, conditions []*tree.Expr, repeated bool, next 
 		}
 		parts[i] = c.accessByLists(t, own, repeated, next)
 	}
-	return inTurn(parts)
+	return a.timing(inTurn(parts))
 }
 
 func without(list []*tree.Expr, e *tree.Expr) []*tree.Expr {
@@ -262,7 +264,7 @@ func (c *compiler) joinLists(t *side, lists []*list, conditions []*tree.Expr, ne
 	slot := c.slotOf(item)
 	next = c.joinLists(t, lists[1:], conditions, next)
 	if l.query.Values == nil {
-		defer c.nest("LIST SUBQUERY")()
+		defer c.nestQuery(l.query, "LIST SUBQUERY")()
 	}
 	items, row := c.newSorter(1, ascending([]*collation{bytewise})), make([]value, l.at+1)
 	collect := c.inner(l.query, row, func() bool {

@@ -21,8 +21,10 @@ type compiler struct {
 	inCache bool
 	// long says that some source may have many rows.
 	long  bool
-	lines []string
+	lines []line
 	depth int
+	// actuals has the measurements of subqueries.
+	actuals map[*tree.Query]*actual
 }
 
 func newCompiler(m *machine, p *Plan) *compiler {

@@ -29,8 +29,7 @@ func firstOfEach(keys []sortKey, each func(row []value) bool) func(row []value) 
 // distinct passes on the first of the rows with equal keys, which are in the first slots. The rows
 // that do not fit into its set are sorted to find the duplicates, and then sorted back.
 func (c *compiler) distinct(keys []*tree.Expr, slots []*value, input producer) producer {
-	return func(next step) step {
-		c.note("DISTINCT")
+	return c.noted("DISTINCT", func(next step) step {
 		seen, width := newKeySet(&memory{m: c.machine}, c.collationsOf(keys)), len(slots)
 		byKeys := c.newSorter(width+1, ascending(seen.collations))
 		byArrival := c.newSorter(width+1, []sortKey{{collation: bytewise, column: width}})
@@ -61,13 +60,12 @@ func (c *compiler) distinct(keys []*tree.Expr, slots []*value, input producer) p
 				return next()
 			})
 		}
-	}
+	})
 }
 
 // distinctOn passes on the first row, in an order, of those with equal keys.
 func (c *compiler) distinctOn(slots []*value, on, order []sortKey, input producer) producer {
-	return func(next step) step {
-		c.note("DISTINCT ON")
+	return c.noted("DISTINCT ON", func(next step) step {
 		slots, keys := compacted(slots, slices.Concat(on, order))
 		rows, row := c.newSorter(len(slots), keys), make([]value, len(slots))
 		run := input(func() bool {
@@ -83,5 +81,5 @@ func (c *compiler) distinctOn(slots []*value, on, order []sortKey, input produce
 				return next()
 			}))
 		}
-	}
+	})
 }

@@ -10,27 +10,61 @@ import (
 
 // A plan is described from its last step to its first, as it is compiled.
 
+// line is a step of the plan.
+type line struct {
+	text   string
+	actual *actual
+}
+
 // note adds a step to the plan that EXPLAIN shows.
-func (c *compiler) note(words ...string) {
+func (c *compiler) note(a *actual, text string) {
 	if c.plan.statement.Explain {
-		c.lines = append(c.lines, strings.Repeat("  ", c.depth)+strings.Join(words, " "))
+		c.lines = append(c.lines, line{strings.Repeat("  ", c.depth) + text, a})
 	}
 }
 
 // nest indents the steps that are noted until the result is called, under a heading.
-func (c *compiler) nest(heading string) (end func()) {
+func (c *compiler) nest(a *actual, heading string) (end func()) {
 	c.depth++
 	return func() {
 		c.depth--
-		c.note(heading)
+		c.note(a, heading)
 	}
 }
 
-// explanation returns the steps as rows.
-func (c *compiler) explanation(out *value, next step) step {
+// noted returns an operator that is a step of the plan.
+func (c *compiler) noted(text string, operator producer) producer {
+	if !c.plan.statement.Explain {
+		return operator
+	}
+	return func(next step) step {
+		a := c.newActual()
+		c.note(a, text)
+		return a.timing(operator(a.counting(next)))
+	}
+}
+
+// nestQuery is nest for a query that inner compiles.
+func (c *compiler) nestQuery(q *tree.Query, heading string) (end func()) {
+	a := c.newActual()
+	if a != nil {
+		c.actuals[q] = a
+	}
+	return c.nest(a, heading)
+}
+
+// explanation compiles a query, and returns its steps as rows of one column.
+func (c *compiler) explanation(q *tree.Query, out []*value, column *value, next step) step {
+	c.actuals = map[*tree.Query]*actual{}
+	total := c.newActual()
+	run := total.timing(c.query(q, out, pushdown{}, total.counting(func() bool { return true })))
 	return func() bool {
-		for _, line := range slices.Backward(c.lines) {
-			*out = text(line)
+		if total != nil {
+			run()
+			c.lines = slices.Insert(c.lines, 0, line{"RESULT", total})
+		}
+		for _, l := range slices.Backward(c.lines) {
+			*column = text(l.text + l.actual.String())
 			next()
 		}
 		return true
@@ -52,7 +86,7 @@ var operatorNames = map[byte]string{
 }
 
 // noteScan describes a scan by the bounds that narrow it.
-func (c *compiler) noteScan(s *scan) {
+func (c *compiler) noteScan(a *actual, s *scan) {
 	if !c.plan.statement.Explain {
 		return
 	}
@@ -78,5 +112,5 @@ func (c *compiler) noteScan(s *scan) {
 	if details != nil {
 		words = append(words, "("+strings.Join(details, " ")+")")
 	}
-	c.note(words...)
+	c.note(a, strings.Join(words, " "))
 }

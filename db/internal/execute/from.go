@@ -18,9 +18,12 @@ func (c *compiler) joined(f *from) producer {
 }
 
 // afterFirstSide compiles what a FROM does with each row of its first side.
-func (c *compiler) afterFirstSide(f *from, next step) step {
+func (c *compiler) afterFirstSide(f *from, next step) (measured step) {
 	if len(f.sides) == 0 {
-		c.note("SCAN CONSTANT ROW")
+		a := c.newActual()
+		next = a.counting(next)
+		defer a.wrap(&measured)
+		c.note(a, "SCAN CONSTANT ROW")
 	}
 	next = c.filter(f.last, c.confirm(f.written, next))
 	for i := len(f.sides) - 1; i > 0; i-- {
@@ -56,8 +59,11 @@ func (c *compiler) leftJoin(t *side, pads bool, next step) step {
 
 // rightJoin compiles a RIGHT or FULL JOIN, whose unmatched right rows come last. Some conditions
 // hold for the rows that its consumer wants.
-func (c *compiler) rightJoin(j *tree.Join, holding []*tree.Expr, next step) step {
-	defer c.nest(j.Kind + " JOIN")()
+func (c *compiler) rightJoin(j *tree.Join, holding []*tree.Expr, next step) (measured step) {
+	a := c.newActual()
+	next = a.counting(next)
+	defer a.wrap(&measured)
+	defer c.nest(a, j.Kind+" JOIN")()
 	t, leftSlots := c.newSide(j.Right), c.usedSlots(j.Left)
 	t.on = conjuncts(nil, j.On)
 	own, _ := partition(holding, func(e *tree.Expr) bool {
@@ -88,11 +94,14 @@ func (c *compiler) rightJoin(j *tree.Join, holding []*tree.Expr, next step) step
 }
 
 // stream produces the rows of a side that meet some conditions, and keeps none of them.
-func (c *compiler) stream(t *side, conditions []*tree.Expr, next step) step {
+func (c *compiler) stream(t *side, conditions []*tree.Expr, next step) (measured step) {
+	a := c.newActual()
+	next = a.counting(next)
+	defer a.wrap(&measured)
 	s := t.source
 	if t.table != nil {
 		rows := c.newScan(t, conditions, nil).newCursor()
-		c.noteScan(rows.scan)
+		c.noteScan(a, rows.scan)
 		read := c.driveByExists(rows, conditions, next, c.filterByColumns(rows, next))
 		return func() bool {
 			rows.open(rows.request(nil))
@@ -110,7 +119,7 @@ func (c *compiler) stream(t *side, conditions []*tree.Expr, next step) step {
 		movable, _ := partition(conditions, c.canAdvance)
 		return c.joined(c.planFrom(s, nil, movable, nil))(next)
 	}
-	defer c.nest("SCAN " + nameOf(s))()
+	defer c.nest(a, "SCAN "+nameOf(s))()
 	switch {
 	case s.Call != nil:
 		return c.functionScan(s, out, next)

@@ -1,6 +1,7 @@
 package execute
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -23,13 +24,14 @@ const (
 )
 
 // addLookups lets a join begin with lookups in its table.
-func (c *compiler) addLookups(j *join, own, outer []*tree.Expr, keys []key) {
+func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys []key) {
 	t := j.side
 	s := c.newScan(t, own, outer)
 	if j.atOnce {
-		defer c.nest("HASH JOIN")()
+		defer c.nest(a, "HASH JOIN")()
+		j.scanned = c.newActual()
 	}
-	c.noteScan(s)
+	c.noteScan(cmp.Or(j.scanned, a), s)
 	t.join, j.lookup, j.building = j, s.newCursor(), s.newCursor()
 	j.ranges = s.varying
 	// A key such as the currency leaves more rows than a range that the index serves.
@@ -121,13 +123,20 @@ func (j *join) adapt() bool {
 	default:
 		return j.probe(j.inScanOrder(low), j.inScanOrder(high))
 	}
+	return j.lookUp()
+}
+
+// lookUp finds the candidates in the table itself.
+func (j *join) lookUp() bool {
+	j.scanned.begin()
+	defer j.scanned.pause()
 	rows := j.lookup
 	rows.cost = 0
 	rows.open(rows.request(rows.varying))
 	if !rows.isOpen() { // a key such as NULL reads nothing, and so is no reason to hash the table
 		return true
 	}
-	more := rows.each(j.next)
+	more := rows.each(j.scanned.counting(j.next))
 	j.spent, j.lookups = j.spent+rows.cost, j.lookups+1
 	if j.side.table.Computed {
 		j.spent = prohibitive
@@ -165,6 +174,8 @@ func (j *join) probesPay() bool {
 
 // build goes on with the hash table, and reports whether it is complete.
 func (j *join) build() bool {
+	j.scanned.begin()
+	defer j.scanned.pause()
 	rows := j.building
 	if rows.cost == 0 {
 		r := rows.wholeRequest()
@@ -173,6 +184,7 @@ func (j *join) build() bool {
 	}
 	rows.pauseAt, j.interrupted = buildPace*j.spent, true
 	for j.probesPay() && rows.next() {
+		j.scanned.count()
 		j.add()
 		if j.diskError != nil && j.hashed.pending.runs != nil { // lookups need no disk
 			rows.close()

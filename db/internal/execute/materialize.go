@@ -63,8 +63,11 @@ func (c *compiler) with(ctes []*tree.CTE) (end func()) {
 	return func() {
 		for _, cte := range slices.Backward(ctes) {
 			m := c.ctes[cte]
-			c.complete(m, c.queryFacts(cte.Query), func(next step) step {
-				defer c.nest("MATERIALIZE")()
+			c.complete(m, c.queryFacts(cte.Query), func(next step) (measured step) {
+				a := c.newActual()
+				next = a.counting(next)
+				defer a.wrap(&measured)
+				defer c.nest(a, "MATERIALIZE")()
 				return c.query(cte.Query, m.slots, pushdown{defers: true}, next)
 			})
 		}
@@ -81,8 +84,11 @@ func (c *compiler) materialize(t *side, conditions []*tree.Expr) (end func()) {
 	return func() {
 		m.slots = c.slotsOf(t)
 		number := t.number
-		c.complete(m, c.sourceFacts(t.source), func(next step) step {
-			defer c.nest("MATERIALIZE")()
+		c.complete(m, c.sourceFacts(t.source), func(next step) (measured step) {
+			a := c.newActual()
+			next = a.counting(next)
+			defer a.wrap(&measured)
+			defer c.nest(a, "MATERIALIZE")()
 			run := c.access(&original, conditions, false, func() bool {
 				number.n++
 				return next()

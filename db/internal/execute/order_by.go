@@ -134,11 +134,10 @@ func (c *compiler) deliver(o *output, rows producer) producer {
 	if !sorts {
 		return results
 	}
-	return func(next step) step {
-		c.note("SORT")
+	return c.noted("SORT", func(next step) step {
 		s := c.newOrderBy(o, o.slots, keys, next)
 		return s.around(results(s.add))
-	}
+	})
 }
 
 // split returns the slots of some keys, and those of the other results.
@@ -175,13 +174,15 @@ func (c *compiler) topRows(o *output, keys []sortKey, rows producer) producer {
 	return func(next step) step {
 		early, late := o.split(keys)
 		next = c.project(o.exprs, late, o.defers, next)
-		c.note("SORT")
+		a := c.newActual()
+		next = a.counting(next)
+		c.note(a, "SORT")
 		s := c.newOrderBy(o, slices.Concat(early, c.visibleSlots()), keys, next)
 		add := c.project(o.exprs, early, false, s.add)
 		if o.table != nil {
 			c.presort(o.order)
 		}
-		return c.topByColumns(o, rows, add, s.around)
+		return a.timing(c.topByColumns(o, rows, add, s.around))
 	}
 }
 

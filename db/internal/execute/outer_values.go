@@ -82,7 +82,8 @@ func (t *side) isPresorted() bool { return t != nil && t.presorted }
 // subquery of one table without groups, whose index has a fixed value.
 func (c *compiler) driveByExists(rows *cursor, conditions []*tree.Expr, next, all step) step {
 	t := rows.side
-	if t.table.Position < 0 || t.page != nil || c.First > 1 || c.Limits.HashCostMin == 0 {
+	if t.table.Position < 0 || t.page != nil || c.First > 1 || c.Limits.HashCostMin == 0 ||
+		c.hidesHandovers() {
 		return all
 	}
 	for _, e := range conditions {
@@ -90,16 +91,20 @@ func (c *compiler) driveByExists(rows *cursor, conditions []*tree.Expr, next, al
 		if inner == nil {
 			continue
 		}
-		defer c.nest("ENTRIES OF EXISTS")()
+		a := c.newActual()
+		defer c.nest(a, "ENTRIES OF EXISTS")()
 		c.declare(inner.source)
 		found := &vectorized{cursor: rows, result: c.newSpool()}
 		index := []*value{c.slotOf(columnOf(inner.source, inner.table.Position))}
 		entries := found.entries(next)
 		find := c.stream(inner, own, func() bool {
+			a.count()
 			found.result.add(index)
 			return true
 		})
 		areFew := func() bool {
+			a.begin()
+			defer a.pause()
 			found.result.reset()
 			_, few := inner.withinQuota(max(c.rowQuota(), existsRowsMin), find)
 			return few

@@ -10,8 +10,11 @@ import (
 
 // recursive compiles a recursive UNION. It takes one row at a time from a queue, returns it, and
 // adds the rows that the recursive terms make of it.
-func (c *compiler) recursive(q *tree.Query, out []*value, next step) step {
-	defer c.nest("RECURSIVE UNION")()
+func (c *compiler) recursive(q *tree.Query, out []*value, next step) (measured step) {
+	a := c.newActual()
+	next = a.counting(next)
+	defer a.wrap(&measured)
+	defer c.nest(a, "RECURSIVE UNION")()
 	base, terms := c.recursiveTerms(q)
 	// A row has one more column, which counts the steps that led to it.
 	depth := len(out)

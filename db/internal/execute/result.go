@@ -54,10 +54,11 @@ func (p *Plan) Start(h *Host) (r *Result, err error) {
 	}
 	shown := appendUsed(nil, out)
 	emit := func() bool { return r.add(shown) }
-	r.run = c.query(q, out, pushdown{}, emit)
 	if p.statement.Explain {
 		shown = []*value{new(value)}
-		r.run = c.explanation(shown[0], emit)
+		r.run = c.explanation(q, out, shown[0], emit)
+	} else {
+		r.run = c.query(q, out, pushdown{}, emit)
 	}
 	r.short = !r.prompt && (!c.long || c.hasFewRows(q))
 	r.row = make([]types.Value, len(shown))

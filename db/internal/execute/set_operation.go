@@ -13,14 +13,19 @@ func (c *compiler) columnCollations(q *tree.Query) []*collation {
 }
 
 // setOperation compiles UNION, INTERSECT or EXCEPT. Except for UNION ALL, the rows come sorted.
-func (c *compiler) setOperation(q *tree.Query, out []*value, pushed pushdown, next step) step {
+func (c *compiler) setOperation(
+	q *tree.Query, out []*value, pushed pushdown, next step,
+) (measured step) {
+	a := c.newActual()
+	next = a.counting(next)
+	defer a.wrap(&measured)
 	op := q.SetOp
 	if op.Op == "UNION" && op.All {
-		defer c.nest("UNION ALL")()
+		defer c.nest(a, "UNION ALL")()
 		right := c.query(op.Right, out, pushed, next)
 		return inTurn([]step{c.query(op.Left, out, pushed, next), right})
 	}
-	defer c.nest(op.Op)()
+	defer c.nest(a, op.Op)()
 	pushed = pushdown{conditions: c.forEqualRows(pushed.conditions)}
 	out, width := completed(out), len(out)
 	rows, row := c.newSorter(width+1, ascending(c.columnCollations(q))), make([]value, width+1)

@@ -52,7 +52,7 @@ func (c *compiler) newSubquery(s *compiled) eval {
 	if f.isCorrelated() {
 		heading = "CORRELATED SUBQUERY"
 	}
-	defer c.nest(heading)()
+	defer c.nestQuery(e.Query, heading)()
 	defer func(long bool) { c.long = long }(c.long)
 	switch {
 	case e.Op == tree.OpSubquery:
@@ -76,7 +76,8 @@ func (c *compiler) inner(q *tree.Query, row []value, next step) step {
 	defer c.repeating(false)()
 	out := make([]*value, len(q.Columns))
 	copy(out, slotsIn(row))
-	return c.query(q, out, pushdown{}, next)
+	a := c.actuals[q]
+	return a.timing(c.query(q, out, pushdown{}, a.counting(next)))
 }
 
 // repeating sets compiler.repeated until the result is called.

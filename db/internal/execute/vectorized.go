@@ -41,6 +41,9 @@ func (c *compiler) hasBlocks(f *from) bool {
 	if len(f.sides) == 0 || f.last != nil || c.repeated || c.Last < int64(c.Limits.EntriesMin) {
 		return false
 	}
+	if c.hidesHandovers() {
+		return false
+	}
 	t := f.sides[0]
 	return t.table != nil && !t.ordered && vector.HasColumns(t.source.Table.Name)
 }
@@ -65,6 +68,7 @@ type vectorized struct {
 	backward bool
 	quota    int
 	filter   *joinFilter // may be nil
+	actual   *actual     // may be nil
 }
 
 // logIndexes stands for the column of a Top or a Filter.
@@ -78,16 +82,17 @@ func (c *compiler) vectorize(fragment *vector.Fragment, exprs []*tree.Expr) *vec
 	if c.Scoped || c.bestStrength(t, t.on, false) > 0 || c.boundsOf(t, t.on) != nil {
 		quota = c.rowQuota()
 	}
+	a := c.newActual()
 	if c.plan.statement.Explain {
-		line := fmt.Sprintf("USE COLUMNS OF %s (%s)", t.source.Table.Name, fragment.Kind)
+		text := fmt.Sprintf("USE COLUMNS OF %s (%s)", t.source.Table.Name, fragment.Kind)
 		if quota > 0 {
-			line += fmt.Sprintf(" IF MORE THAN %d ROWS ARE READ", quota)
+			text += fmt.Sprintf(" IF MORE THAN %d ROWS ARE READ", quota)
 		}
-		c.lines = slices.Insert(c.lines, 0, line)
+		c.lines = slices.Insert(c.lines, 0, line{text, a})
 	}
 	return &vectorized{
 		cursor: c.newScan(t, t.on, nil).newCursor(), fragment: fragment, exprs: exprs,
-		result: c.newSpool(), quota: quota,
+		result: c.newSpool(), quota: quota, actual: a,
 	}
 }
 
@@ -127,6 +132,8 @@ func (m *machine) subqueriesOf(f *vector.Fragment) map[*tree.Query]types.Value {
 // compute runs the fragment, and reports whether it has not given up. The result is copied, so that
 // the memory of the fragment is free for the rest of the statement.
 func (v *vectorized) compute() bool {
+	v.actual.begin()
+	defer v.actual.pause()
 	v.filter.fill(v.machine)
 	subqueries := v.subqueriesOf(v.fragment)
 	request := v.wholeRequest()
@@ -164,6 +171,7 @@ func (v *vectorized) compute() bool {
 			row[i] = valueOf(cells[i], e.Type)
 		}
 		v.result.addRow(row)
+		v.actual.count()
 	}
 	return true
 }

@@ -41,12 +41,15 @@ func windowOrder(w *tree.Window) []tree.Order {
 // withWindows computes the window functions of the current SELECT. The rows come in the order of
 // the window that is written first.
 func (c *compiler) withWindows(input producer) producer {
-	return func(next step) step {
+	return func(next step) (measured step) {
 		l := c.level
 		if l.windows.calls == nil {
 			return input(next)
 		}
-		c.note("WINDOW")
+		a := c.newActual()
+		next = a.counting(next)
+		defer a.wrap(&measured)
+		c.note(a, "WINDOW")
 		first := slices.MinFunc(l.windows.calls,
 			func(a, b *tree.Expr) int { return a.Offset - b.Offset }).Window
 		order := windowOrder(first)

@@ -18,6 +18,7 @@ type Statement struct {
 	Settings query.Settings
 	Profile  *types.Profile
 	Explain  bool // EXPLAIN [QUERY PLAN]
+	Analyze  bool // EXPLAIN ANALYZE
 	Query    *Query
 	// Params are all OpParam, in the order of the text.
 	Params  []*Expr

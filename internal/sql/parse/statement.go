@@ -35,7 +35,10 @@ func (p *Parser) Finish(q *Query) *Statement {
 	return &s
 }
 
-// ReadExplain reads EXPLAIN [QUERY PLAN] or EXPLAIN [(options)], if it is next.
+// disabled are the values that turn an option of EXPLAIN off.
+var disabled = wordSet("false off 0")
+
+// ReadExplain reads EXPLAIN [QUERY PLAN] [ANALYZE] or EXPLAIN [(options)], if it is next.
 func (p *Parser) ReadExplain() bool {
 	if p.Explain = p.Word("explain"); !p.Explain {
 		return false
@@ -45,9 +48,8 @@ func (p *Parser) ReadExplain() bool {
 	}
 	options := p.IsSymbol(0, "(") && !p.StartsQuery() && p.Symbol("(")
 	for {
-		if t := p.Peek(); (p.Word("analyze") || p.Word("analyse")) &&
-			!p.IsWord(0, "false") && !p.IsWord(0, "off") {
-			Refuse(t.Start, "EXPLAIN alone", "EXPLAIN ANALYZE is not supported")
+		if p.Word("analyze") || p.Word("analyse") {
+			p.Analyze = !disabled[strings.ToLower(p.Peek().Text)]
 		}
 		if options && p.IsWord(0, "format") && !strings.EqualFold(p.PeekAt(1).Text, "text") {
 			Refuse(p.Peek().Start, "EXPLAIN alone", "EXPLAIN has only the format TEXT")

@@ -75,6 +75,7 @@ func inRelease(
 		}
 	}
 	out.Explain, out.Locking, out.Env = s.Explain, s.Locking, env
+	out.Analyze, out.Local = s.Analyze, s.Analyze // no two nodes measure the same times
 	r := &resolver{
 		Profile: s.Profile, in: s, options: o, env: *env, budget: budget{meter: o.Meter},
 		out: out, release: release,

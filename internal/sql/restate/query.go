@@ -27,7 +27,7 @@ func translate(s *parse.Statement, node Node) (t Translation, err error) {
 	w.declared = strings.Split(s.Settings.Parameters, ",")
 	(&parse.Walker{Source: func(*parse.Source) { w.sources++ }}).WalkQuery(s.Query)
 	t.Text, t.Types = w.query(s.Query)
-	t.Text = when(s.Explain, "EXPLAIN ") + t.Text
+	t.Text = when(s.Explain, "EXPLAIN ") + when(s.Analyze, "ANALYZE ") + t.Text
 	return t, nil
 }
 

@@ -15,6 +15,7 @@ import (
 type Statement struct {
 	Query   *Query
 	Explain bool
+	Analyze bool // Explain runs the query, and measures its steps
 	// Params has the types of the arguments, by position.
 	Params []types.Type
 	// Kinds has the kinds that correspond to Params, such as LogIndex for an Int8.

@@ -40,11 +40,13 @@ var reads = []read{
 	{strings.Fields("reconcile DIR STATEMENT"), true, shows("interest", "0.01 USD")},
 	{[]string{"receipt", "DIR", "--query", balancesQuery}, true, output.provesBalances},
 	{[]string{"shell", "DIR", "--as", operator, "-c", explained}, true, output.explainsOpen},
+	{[]string{"shell", "DIR", "--as", operator, "-c", analyzed}, true, shows("actual rows=1 ")},
 	{[]string{"shell", "DIR", "--as", operator, "-c", rolledBack}, true, shows("ROLLBACK")},
 }
 
 const (
 	explained  = `EXPLAIN CALL Open "x"`
+	analyzed   = `EXPLAIN ANALYZE SELECT count(*) FROM accounts`
 	rolledBack = `BEGIN; CALL Open "x"; ROLLBACK;`
 )
 
