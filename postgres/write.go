@@ -172,22 +172,29 @@ func (s *session) submit(
 	if err := r.Err(); err != nil {
 		return nil, unknownOutcome(err, "statement")
 	}
-	if w.Into == "" && len(r.Rows) == 1 && r.Rows[0].Replayed {
+	if w.Into == "" {
+		s.tellOfCall(r)
+	}
+	if !s.inBlock() {
+		s.implicit.noteCommitted(r.Committed())
+	}
+	return r, nil
+}
+
+// tellOfCall sends the notices of a CALL, which returns no row with its value.
+func (s *session) tellOfCall(r *transaction.Result) {
+	if len(r.Rows) == 1 && r.Rows[0].Replayed {
 		first := "an earlier statement"
 		if index := r.Rows[0].Index; index != 0 {
 			first = fmt.Sprint("entry ", index)
 		}
 		s.notice("NOTICE", "00000", "replayed: nothing ran now, this is the result of "+first, "")
 	}
-	for i := 0; i < len(r.Rows) && w.Into == ""; i++ { // CALL returns no row with the value
+	for i := range r.Rows {
 		for _, notice := range r.Rows[i].Notices() {
 			s.notice("WARNING", "01000", notice, "")
 		}
 	}
-	if !s.inBlock() {
-		s.implicit.noteCommitted(r.Committed())
-	}
-	return r, nil
 }
 
 // unknownOutcome tells the client how it sends again what may be in the log.

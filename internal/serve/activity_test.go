@@ -164,13 +164,14 @@ func TestHiddenActivityChangesNoAnswer(t *testing.T) {
 	for _, name := range []string{"shop", "own-1", hiddenA.name, hiddenB.name} {
 		texts = append(texts, lockAccount(name), lockReference(name))
 	}
+	count := testenv.Size(t, 400, 4000)
 	transcript := func(h hidden) (all []string) {
 		w := newPrivate(t, 0, h).served("shop", false)
 		shared, own := rand.New(rand.NewPCG(1, 1)), rand.New(rand.NewPCG(2, uint64(h.amount)))
 		limited := []*pgconn.PgConn{w.session("reader"), w.session("till"), w.session("till")}
 		other := w.session("all")
 		hiddenTexts := []string{"ROLLBACK; BEGIN", lockAccount(h.name), lockReference(h.name)}
-		for range testenv.Size(t, 400, 4000) {
+		for range count {
 			w.wantSQL(other, hiddenTexts[own.IntN(len(hiddenTexts))], "")
 			conn, text := limited[shared.IntN(len(limited))], texts[shared.IntN(len(texts))]
 			all = append(all, text+": "+w.exec(conn, text))

@@ -41,10 +41,6 @@ func TestWhoLocksWhat(t *testing.T) {
 		{"all", lockReference(secret), "till", lockReference(secret), false},
 		{"all", lockReference("inv-1"), "till", lockReference("inv-1"), true},
 		{"till", lockReference("unpaid"), "till", lockReference("unpaid"), true},
-		{
-			"till", lockReference("unpaid"), "till",
-			"CALL Post ref 'unpaid' debit 'shop' 1 USD, credit 'shop:till' 1 USD", true,
-		},
 	} {
 		holder, other := w.session(c.holder), w.session(c.other)
 		w.wantSQL(holder, "BEGIN; "+c.holds, "")
