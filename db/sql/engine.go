@@ -107,6 +107,7 @@ type Engine struct {
 
 	besideWrites *budget.Slots // see turn.nextLane
 	writes       writeWatch
+	load         loadWatch
 
 	limits    vector.Limits
 	lastRules atomic.Uint32 // the rules version that a statement found last
@@ -206,7 +207,7 @@ func (e *Engine) schedule(ctx context.Context, q *request) (rows juno.Rows, err 
 	if !errors.Is(err, juno.ErrBusy) || q.Report != nil {
 		return rows, err
 	}
-	t := &turn{lane: running, of: e, used: timeSlice, last: time.Now().Add(e.options.Timeout)}
+	t := &turn{lane: running, of: e, used: timeSlice, last: time.Now().Add(restartDelay)}
 	if !running.awaited(t.last) && !e.besideWrites.Awaited(t.last) {
 		return nil, err
 	}

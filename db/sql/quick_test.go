@@ -130,3 +130,18 @@ func TestLongStatementsLeaveCoresToWrites(t *testing.T) {
 		t.Error("a long statement is confined on an idle ledger")
 	}
 }
+
+func TestOnlyAnOverloadedMachineIsStarved(t *testing.T) {
+	var w loadWatch
+	now, cpu := time.Now(), time.Hour
+	for _, percent := range []time.Duration{100, 50, 400, 80, 95} {
+		var starved bool
+		for range 50 {
+			now, cpu = now.Add(timeSlice), cpu+timeSlice*percent/100
+			starved = w.starved(now, cpu)
+		}
+		if starved != (percent < 90) {
+			t.Errorf("with %d %% of a core: starved is %t", percent, starved)
+		}
+	}
+}

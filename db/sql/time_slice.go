@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/sys/budget"
 )
 
 // Statements share the slots of a lane in time slices; see docs/adr/0128-time-slices.md.
@@ -14,8 +15,12 @@ const (
 	// timeSlice is how long a statement computes before it offers its slot to others.
 	timeSlice = 10 * time.Millisecond
 	// A statement queues as if it had come later, by delayFactor times what it has computed. So
-	// short ones go first, and delayMax keeps them from starving a long one.
-	delayFactor, delayMax = 4, 2 * time.Second
+	// short ones go first.
+	delayFactor = 100
+	// restartDelay is that delay for a statement that has found no memory.
+	restartDelay = 5 * time.Minute
+	// restTime is how long a slot stays unused after a slice while writes lack CPU time.
+	restTime = 8 * timeSlice
 	// lingerTime is how long a slot is kept while the reader encodes a batch of rows, which can
 	// cost more than computing them.
 	lingerTime = 5 * time.Millisecond
@@ -33,6 +38,7 @@ type turn struct {
 
 	began     time.Time     // the current slice
 	used      time.Duration // by earlier slices
+	slices    int           // that it has used up
 	lingering *time.Timer   // leaves the lane; nil unless the slot is kept for the reader
 }
 
@@ -45,7 +51,7 @@ func (t *turn) due(now time.Time) time.Time {
 	if !t.last.IsZero() {
 		return t.last
 	}
-	return now.Add(min(delayFactor*t.used, delayMax))
+	return now.Add(min(delayFactor*t.used, budget.Horizon))
 }
 
 // nextLane returns the lane of the next slice. While the ledger is being written, the long
@@ -69,7 +75,29 @@ func (t *turn) isOver() bool {
 	}
 	now := time.Now()
 	t.used, t.began = t.used+now.Sub(t.began), now
-	return t.awaited(t.due(now)) || t.nextLane(now) != t.lane
+	t.slices++
+	before := now.Add(budget.Horizon)
+	if t.last.After(before) {
+		before = t.last
+	}
+	return t.awaited(before) || t.nextLane(now) != t.lane
+}
+
+// rest leaves the slot unused for a moment if long statements queue on an overloaded machine while
+// the ledger is written. The cores that the slots leave to writes then do not exist, as with a CPU
+// quota, or several nodes on one host.
+func (t *turn) rest(ctx context.Context) {
+	e, now := t.of, time.Now()
+	if !t.awaited(now.Add(budget.Horizon)) || !e.writes.recent(e.source.Head().Index, now) ||
+		!e.load.starved(now, budget.CPUTime()) || t.slices < 2 {
+		return
+	}
+	select {
+	case <-time.After(restTime):
+	case <-ctx.Done():
+	}
+	t.began = time.Now()
+	e.load.skip(t.began, budget.CPUTime())
 }
 
 // acquire waits for a slot, unless the statement has kept one.
@@ -119,12 +147,13 @@ func (a *answer) yield() error {
 	if !t.isOver() {
 		return nil
 	}
-	t.release()
 	a.timer.Stop()
 	left := time.Until(a.deadline)
 	if left <= 0 {
 		a.cancel(a.engine.late)
 	}
+	t.rest(a.run.ctx)
+	t.release()
 	err := t.acquire(a.run.ctx)
 	a.deadline = t.began.Add(left)
 	a.timer.Reset(left)
@@ -147,4 +176,30 @@ func (w *writeWatch) recent(head juno.Index, now time.Time) bool {
 	}
 	w.head, w.seen = head, now
 	return now.Sub(w.moved) < writingTime
+}
+
+// loadWatch notices that the process gets less than one core although statements queue.
+type loadWatch struct {
+	mu        sync.Mutex
+	seen      time.Time
+	cpu       time.Duration // of the process, at seen
+	shortfall time.Duration // by which the CPU time of the last few slices is below most of a core
+}
+
+// starved takes the CPU time of the process at the end of a slice.
+func (w *loadWatch) starved(now time.Time, cpu time.Duration) bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if passed := now.Sub(w.seen); passed < writingTime && cpu != 0 {
+		w.shortfall = w.shortfall*7/8 + passed*9/10 - (cpu - w.cpu)
+	}
+	w.seen, w.cpu = now, cpu
+	return w.shortfall > 0
+}
+
+// skip leaves out the time since the last call.
+func (w *loadWatch) skip(now time.Time, cpu time.Duration) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.seen, w.cpu = now, cpu
 }

@@ -9,15 +9,20 @@ import (
 	"time"
 )
 
+// Horizon is explained at Slots.
+const Horizon = 30 * time.Second
+
 // Slots is a semaphore that serves its waiters in the order of their due times. For example, a new
-// statement is due now, and one that has computed for long in two seconds. It is safe for
-// concurrent use.
+// statement is due now, and one that has computed for long in half a minute. So that the second
+// does not starve, every third slot goes to the longest waiter that is due within Horizon. It is
+// safe for concurrent use.
 type Slots struct {
 	size int
 
-	mu    sync.Mutex
-	used  int
-	queue []*Ticket
+	mu               sync.Mutex
+	used             int
+	grants, requests uint64
+	queue            []*Ticket
 }
 
 // Ticket is a request for a slot.
@@ -25,8 +30,9 @@ type Ticket struct {
 	// Granted is closed once the slot is taken.
 	Granted chan struct{}
 
-	of  *Slots
-	due time.Time
+	of     *Slots
+	due    time.Time
+	number uint64 // in order of arrival
 }
 
 // NewSlots returns n free slots.
@@ -78,6 +84,8 @@ func (s *Slots) Request(due time.Time) *Ticket {
 	t := &Ticket{Granted: make(chan struct{}), of: s, due: due}
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.requests++
+	t.number = s.requests
 	at := sort.Search(len(s.queue), func(i int) bool { return s.queue[i].due.After(due) })
 	s.queue = slices.Insert(s.queue, at, t)
 	s.grant()
@@ -106,11 +114,22 @@ func (s *Slots) Release() {
 }
 
 func (s *Slots) grant() {
-	if s.used < s.size && len(s.queue) > 0 {
-		s.used++
-		close(s.queue[0].Granted)
-		s.queue = slices.Delete(s.queue, 0, 1)
+	if s.used == s.size || len(s.queue) == 0 {
+		return
 	}
+	s.used++
+	s.grants++
+	next := 0
+	if s.grants%3 == 0 {
+		horizon := time.Now().Add(Horizon)
+		for i, t := range s.queue {
+			if t.number < s.queue[next].number && !t.due.After(horizon) {
+				next = i
+			}
+		}
+	}
+	close(s.queue[next].Granted)
+	s.queue = slices.Delete(s.queue, next, next+1)
 }
 
 // Awaited reports whether a waiter is due before a time.

@@ -8,7 +8,7 @@ import (
 	"juno"
 )
 
-func TestSlotsServeTheEarliest(t *testing.T) {
+func TestSlotsServeTheEarliestAndTheLongestWaiter(t *testing.T) {
 	s := NewSlots(1)
 	at := func(second int64) *Ticket { return s.Request(time.Unix(second, 0)) }
 	holder, late, early, gone, tied := at(9), at(5), at(2), at(1), at(2)
@@ -16,7 +16,7 @@ func TestSlotsServeTheEarliest(t *testing.T) {
 	if s.Awaited(time.Unix(2, 0)) || !s.Awaited(time.Unix(3, 0)) || s.TryAcquire() {
 		t.Error("want a full semaphore whose first waiter is due at 2")
 	}
-	for i, next := range []*Ticket{holder, early, tied, late} {
+	for i, next := range []*Ticket{holder, early, late, tied} {
 		select {
 		case <-next.Granted:
 			next.Withdraw()
