@@ -14,7 +14,7 @@ import (
 )
 
 // A row's content, and so its reference, has the converted amounts. So every import records its
-// unit, and later ones look for their rows in the other units too.
+// unit, and later ones look for their rows in the other units too (ADR 0123).
 
 // unitMark precedes a unit other than 1 at the end of a record's selection, which is in lower case.
 const unitMark = "UNIT "
