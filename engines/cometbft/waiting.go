@@ -97,18 +97,24 @@ func (b *block) outcomes(t taken) []juno.Outcome {
 	return all
 }
 
-// isInLog reports whether the first request of a client's proposal was used.
+// isInLog reports whether a request of a client's proposal was used. Another program of the client,
+// such as juno key rotate, may have taken a number in the middle of a batch.
 func (a *application) isInLog(p *cluster.Proposal) bool {
-	key, request := p.Request()
+	return slices.Contains(a.usedRequests(p), true)
+}
+
+// usedRequests says of each request of a proposal whether it was used. The caller holds mu.
+func (a *application) usedRequests(p *cluster.Proposal) []bool {
+	key, first := p.Request()
 	signer, known := a.prefix.Keyring().Lookup(key)
-	if !known {
-		return false
+	used := make([]bool, len(commands(p)))
+	for i := 0; known && i < len(used); i++ {
+		_, used[i] = a.prefix.Lookup(signer.Subject, first+juno.RequestID(i))
 	}
-	_, used := a.prefix.Lookup(signer.Subject, request)
 	return used
 }
 
-// recollect answers a proposal whose first request was used: with the first outcomes if the log
+// recollect answers a proposal of which a request was used: with the first outcomes if the log
 // holds the same commands under these numbers. It reads the computed state, and may wait for it.
 func (a *application) recollect(p *cluster.Proposal) {
 	outcomes, err := a.firstOutcomes(p)
@@ -139,9 +145,14 @@ func (a *application) firstOutcomes(p *cluster.Proposal) ([]juno.Outcome, error)
 	if !known {
 		return nil, fmt.Errorf("key %s: %w", key, juno.ErrUnknownKey)
 	}
-	wanted := commands(p)
+	a.mu.Lock()
+	wanted, used := commands(p), a.usedRequests(p)
+	a.mu.Unlock()
 	outcomes := make([]juno.Outcome, len(wanted))
 	for i := range wanted {
+		if !used[i] {
+			continue
+		}
 		request := first + juno.RequestID(i)
 		index, found, err := a.options.Machine.Find(record.Subject, request)
 		if err == nil && !found {
@@ -163,19 +174,25 @@ func (a *application) firstOutcomes(p *cluster.Proposal) ([]juno.Outcome, error)
 		}
 		outcomes[i] = juno.Outcome{Index: index, Time: e.Time, Result: r, Replayed: true}
 	}
+	if i := slices.Index(used, false); i >= 0 {
+		return nil, partInLog(first + juno.RequestID(i))
+	}
 	return outcomes, nil
 }
 
-// notFound returns why a request is not in the log although it, or the first one of its batch, was
-// used.
+// notFound returns why a request is not in the log although it was used.
 func (a *application) notFound(client string, request juno.RequestID, place int) error {
 	switch {
 	case place > 0:
-		return fmt.Errorf("%w, by itself: a part of the batch is in the log without request %d, "+
-			"so the batch is not taken", juno.ErrUnknown, request)
+		return partInLog(request)
 	case a.options.Log.First() > 1:
 		return fmt.Errorf("request %d of %s: %w, or another node: this one does not hold the "+
 			"history of that time", request, client, juno.ErrUnknown)
 	}
 	return fmt.Errorf("request %d of %s: %w", request, client, juno.ErrTooOld)
+}
+
+func partInLog(missing juno.RequestID) error {
+	return fmt.Errorf("%w, by itself: a part of the batch is in the log without request %d, so "+
+		"the batch is not taken", juno.ErrUnknown, missing)
 }
