@@ -1,9 +1,11 @@
 package cometbft
 
 import (
+	"context"
 	"slices"
 
 	"juno"
+	"juno/internal/sys/optional"
 )
 
 // A recovery ends at the last certificate in its sources. So a client gets an outcome only when
@@ -58,4 +60,18 @@ func (n *notary) stored() juno.Index {
 		}
 	}
 	return min(own, reachedBy(n.config.Quorum(), claims))
+}
+
+var _ optional.CertifyingNode = (*Node)(nil)
+
+// AwaitCertified implements optional.CertifyingNode.
+func (n *Node) AwaitCertified(ctx context.Context, index juno.Index) error {
+	stored := make(chan error, 1)
+	n.notary.whenStored(index, func(err error) { stored <- err })
+	select {
+	case err := <-stored:
+		return err
+	case <-ctx.Done():
+		return ctx.Err()
+	}
 }

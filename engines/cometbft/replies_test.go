@@ -1,8 +1,10 @@
 package cometbft
 
 import (
+	"context"
 	"errors"
 	"testing"
+	"time"
 
 	"juno"
 	"juno/cluster"
@@ -61,5 +63,40 @@ func TestAcknowledgement(t *testing.T) {
 	}
 	if _, err := last.Wait(t.Context()); !errors.Is(err, juno.ErrUnknown) {
 		t.Errorf("without a certificate: %v, want %v", err, juno.ErrUnknown)
+	}
+}
+
+// TestNumberInsideABatchIsUsed: the error is the one after which clients take new numbers.
+func TestNumberInsideABatchIsUsed(t *testing.T) {
+	_, path := newPair(t)
+	ledger, _ := runAlone(t, path, nil)
+	bank, err := ledger.Client("bank")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		first juno.RequestID
+		texts []string
+		want  error
+	}{
+		{2, []string{"CreateAccount b"}, nil},
+		{1, []string{"CreateAccount a", "CreateAccount other"}, juno.ErrReused},
+		{1, []string{"CreateAccount a", "CreateAccount b"}, juno.ErrUnknown},
+	} {
+		got, err := bank.SubmitAt(t.Context(), c.first, c.texts, juno.Batch, nil)
+		if err != nil || !errors.Is(got[0].Err, c.want) {
+			t.Errorf("%q: %+v, %v, want %v", c.texts, got, err, c.want)
+		}
+	}
+}
+
+func TestExecutedEntryAwaitsItsCertificate(t *testing.T) {
+	a := newAssembly(t)
+	d := a.nodes[0]
+	d.decide(1000, a.command("CreateAccount a")) // and no other voter has
+	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
+	defer cancel()
+	if d.node.AwaitCertified(ctx, d.Head().Index) == nil {
+		t.Error("an entry that one node has executed counts as certified")
 	}
 }

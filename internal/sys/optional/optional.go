@@ -32,6 +32,12 @@ type LinkedNode interface {
 	LinkProblem(peer juno.NodeID) string
 }
 
+// CertifyingNode is an embedded.Node that executes an entry before any voter has its certificate.
+type CertifyingNode interface {
+	// AwaitCertified waits until a quorum has stored a certificate for an executed entry.
+	AwaitCertified(ctx context.Context, index juno.Index) error
+}
+
 // BoundedMachine is a cluster.Machine that helps to bound what one client can use. Its Result and
 // Find may run beside ApplySome.
 type BoundedMachine interface {
