@@ -7,6 +7,7 @@ package repair
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"sync"
 	"time"
@@ -77,13 +78,23 @@ func (r *Repairer) Fill(ctx context.Context) error {
 }
 
 // Sources returns the sources. One that cannot be opened is a warning, since another may serve.
-func (r *Repairer) Sources(ctx context.Context) (all []*salvage.Source) {
-	for _, address := range append([]string{r.Guard.Archive}, r.Named...) {
-		if s, err := salvage.Open(ctx, address, r.Guard.Ledger, r.Warn); err == nil {
+func (r *Repairer) Sources(ctx context.Context) []*salvage.Source {
+	all, _ := r.open(ctx)
+	return all
+}
+
+// open is Sources that also returns the failure of a named archive.
+func (r *Repairer) open(ctx context.Context) (all []*salvage.Source, unread error) {
+	for i, address := range append([]string{r.Guard.Archive}, r.Named...) {
+		s, err := salvage.Open(ctx, address, r.Guard.Ledger, r.Warn)
+		if err == nil {
 			all = append(all, s)
 		} else if address != "" {
 			r.Warn(fmt.Sprintf("repair the log: %v", err))
 		}
+		if i > 0 && errors.Is(err, salvage.ErrUnread) {
+			unread = err
+		}
 	}
-	return all
+	return all, unread
 }

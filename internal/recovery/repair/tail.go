@@ -40,8 +40,16 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 			err = errors.Join(err, log.Close())
 		}
 	}()
-	sources := r.Sources(ctx)
+	sources, err := r.open(ctx)
+	if err != nil {
+		return err
+	}
 	x, err := r.chooseTail(ctx, log, had, sources)
+	if errors.Is(err, salvage.ErrUnread) && len(r.Named) > 0 && len(sources) > len(r.Named) {
+		r.Warn(fmt.Sprintf("only the named sources are used: %v", err))
+		sources = sources[1:]
+		x, err = r.chooseTail(ctx, log, had, sources)
+	}
 	if err != nil {
 		return err
 	}

@@ -18,6 +18,22 @@ import (
 	"juno/vfs"
 )
 
+// ErrUnread is an archive that has failed to list or deliver its files, which may well be intact.
+var ErrUnread = errors.New("the archive cannot be read")
+
+// unreadError is an ErrUnread with the message of its cause.
+type unreadError struct{ error }
+
+// Unwrap serves errors.Is.
+func (e unreadError) Unwrap() []error { return []error{e.error, ErrUnread} }
+
+func unread(err error) error {
+	if err == nil {
+		return nil
+	}
+	return unreadError{err}
+}
+
 // identifyArchive also accepts the folder of one ledger in an archive.
 func (s *Source) identifyArchive(
 	ctx context.Context, path string, pinned, own juno.ClusterID,
@@ -29,7 +45,7 @@ func (s *Source) identifyArchive(
 	parent, named, isFolder := splitLedgerFolder(path)
 	switch {
 	case err != nil:
-		return err
+		return unread(err)
 	case len(all) == 0 && isFolder && cmp.Or(pinned, named) == named:
 		return s.identifyArchive(ctx, parent, named, own)
 	case len(all) == 0:
@@ -89,7 +105,7 @@ func (s *Source) list(ctx context.Context, from juno.Index) (*archivefile.Listin
 	if err == nil && from == 0 {
 		s.parts = l.Parts
 	}
-	return l, err
+	return l, unread(err)
 }
 
 // listed returns the store, which answers from the complete listing once there is one.
@@ -134,6 +150,8 @@ func (r *reading) openArchive(ctx context.Context, after juno.Index) error {
 			if err := p.Read(ctx, r.Store, f, nil); f.isDamage(err) {
 				r.warnf("%s is damaged after entry %d, and should have entries up to %d: %v",
 					p.Name, f.At.Index, p.To-1, cmp.Or(errors.Unwrap(err), err))
+			} else if err != nil && f.Failed == nil {
+				return unread(err)
 			} else if err != nil {
 				return err
 			}

@@ -81,6 +81,11 @@ func isDamage(err error) bool {
 	return errors.Is(err, snapshot.ErrCorrupt) && !errors.Is(err, archive.ErrConflict)
 }
 
+func isFailure(err error) bool {
+	return err != nil && !isDamage(err) && !archivefile.IsCold(err) &&
+		!errors.Is(err, archive.ErrNone) && !errors.Is(err, juno.ErrNewer)
+}
+
 // findConflict fails if the source is an archive with files of two histories, of which a splice
 // would follow one. That is known before the first entry is shown.
 func (h *History) findConflict(ctx context.Context, a *attempt, after juno.Pos) error {
@@ -90,7 +95,8 @@ func (h *History) findConflict(ctx context.Context, a *attempt, after juno.Pos) 
 	_, _, err := relay.Peek(func(to relay.Receiver) error {
 		return h.Read(ctx, &relay.Tracer{Receiver: to, Given: after})
 	})
-	if errors.Is(err, archive.ErrConflict) {
+	// A file that was not delivered may be the one that conflicts.
+	if errors.Is(err, archive.ErrConflict) || isFailure(err) {
 		return err
 	} else if err != nil {
 		h.warnf("%v", err)

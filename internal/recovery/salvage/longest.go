@@ -3,6 +3,7 @@ package salvage
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"juno"
 	"juno/internal/storage/relay"
@@ -15,6 +16,12 @@ import (
 func Longest(ctx context.Context, sources []*Source, to relay.Receiver) (*Gap, error) {
 	all, s := openAll(ctx, sources, to.After()), newSplicer(to)
 	defer closeAll(all...)
+	for _, source := range sources {
+		opened := func(r *reading) bool { return r.Source == source }
+		if source.Kind == Archive && !slices.ContainsFunc(all, opened) { // it may reach furthest
+			return nil, fmt.Errorf("source %s: %w", source.Name, ErrUnread)
+		}
+	}
 	for _, r := range all {
 		if err := r.dir.decideEnd(); err != nil {
 			r.warn(err.Error())

@@ -172,7 +172,7 @@ func MarksOf(ctx context.Context, sources ...*Source) (m Marks, failed error) {
 		case Archive:
 			l, err := archivefile.List(ctx, s.Store, s.Ledger, archivefile.OnlyMarkers)
 			halts := halt.Archive{Store: s.Store, Ledger: s.Ledger, Markers: l.Markers}
-			m.archives, failed = append(m.archives, halts), cmp.Or(failed, err)
+			m.archives, failed = append(m.archives, halts), cmp.Or(failed, unread(err))
 			m.Writers = m.Writers.With(lineage.InArchive(s.Ledger, l.Markers))
 			m.Disputed = m.Disputed.With(lineage.Disputed(s.Ledger, l.Markers))
 		case Directory:
