@@ -59,6 +59,29 @@ func (h history) local() history {
 // Archived implements optional.ArchivedLog.
 func (h history) Archived() bool { return h.archive != nil }
 
+// Start returns the position before the first entry of the log.
+func (h history) Start() juno.Pos {
+	start := h.Log.Start()
+	if r := h.ledger.reader; r != nil {
+		if later := r.start.Load(); later != nil && later.Index > start.Index {
+			return *later
+		}
+	}
+	return start
+}
+
+// startAfter is Start after a read has failed. A reader learns only so that the writer, in another
+// process, has dropped a segment.
+func (h history) startAfter(failure error) juno.Pos {
+	if l := h.ledger; l.reader != nil && errors.As(failure, new(interface{ Dropped() })) {
+		if now, err := wal.OpenReader(l.fsys, l.dir.LogPath(), l.cluster); err == nil {
+			l.reader.start.Store(new(now.Start()))
+			_ = now.Close() // it was only read
+		}
+	}
+	return h.Start()
+}
+
 // first returns the first entry that can be read.
 func (h history) first() juno.Index {
 	if h.Archived() {
@@ -88,7 +111,7 @@ func lacking(what string, last juno.Index) error {
 // Entry implements db.Log.
 func (h history) Entry(index juno.Index) (juno.Entry, error) {
 	e, err := h.Log.Entry(index)
-	if err == nil || index == 0 || index > h.Start().Index {
+	if err == nil || index == 0 || index > h.startAfter(err).Index {
 		return e, err
 	}
 	err = h.scan(index, index+1, false, func(c *juno.Chained) bool {
@@ -104,7 +127,7 @@ func (h history) Pos(index juno.Index) (juno.Pos, error) {
 	if h.ledger.repairedFresh(err, index) {
 		pos, err = h.Log.Pos(index)
 	}
-	start := h.Start()
+	start := h.startAfter(err)
 	if err == nil || index > start.Index {
 		return pos, err
 	}
@@ -187,7 +210,7 @@ func (h history) scan(from, to juno.Index, hashes bool, visit func(*juno.Chained
 			}
 		}
 		dropped := errors.Is(err, wal.ErrOutOfRange) && 0 < from && from < to &&
-			from <= h.Start().Index
+			from <= h.startAfter(err).Index
 		if !dropped && (err != nil || !more || from >= to) {
 			return err
 		}
@@ -233,7 +256,7 @@ func (h history) Records(k juno.RecordKind, from, to juno.Index) iter.Seq2[juno.
 				records = archive.Proofs(from, end)
 			}
 			for r, err := range records {
-				if errors.Is(err, wal.ErrOutOfRange) && h.Start() != start {
+				if errors.Is(err, wal.ErrOutOfRange) && h.startAfter(err) != start {
 					again, end = true, from
 					break
 				}

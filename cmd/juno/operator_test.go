@@ -38,19 +38,21 @@ func TestOperator(t *testing.T) {
 	}
 }
 
-// TestOperatorEvents gives every event a turn, whatever the few seeds of a push draw.
+// TestOperatorEvents runs fixed lives, whatever the few seeds of a push draw.
 func TestOperatorEvents(t *testing.T) {
 	testenv.Slow(t)
 	for plan, where := range map[string]operator.Topology{
-		"failover failback":      operator.Embedded,
-		"every-failing-takeover": operator.Embedded,
-		"first-write":            operator.Embedded,
-		"old-import retirement":  operator.Embedded,
-		"lost-file unmount":      operator.Embedded,
-		"lost-rotation failover": operator.OneNode,
-		"halt halt":              operator.OneNode,
-		"lost-log":               operator.OneNode,
-		"forged-halt halt":       operator.FourNodes,
+		"failover failback":             operator.Embedded,
+		"every-failing-takeover":        operator.Embedded,
+		"given-up old-receipt":          operator.Embedded,
+		"stale-reader unwritable-notes": operator.Embedded,
+		"first-write failing-scrub":     operator.Embedded,
+		"old-import retirement":         operator.Embedded,
+		"lost-file unmount":             operator.Embedded,
+		"lost-rotation failover":        operator.OneNode,
+		"halt halt":                     operator.OneNode,
+		"lost-log":                      operator.OneNode,
+		"forged-halt halt":              operator.FourNodes,
 	} {
 		live(t, plan, *operatorSeed, where, strings.Fields(plan))
 	}

@@ -5,12 +5,17 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 
 	"juno"
 	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/known"
+	"juno/internal/recovery/salvage"
+	"juno/internal/recovery/unpack"
 	"juno/internal/serve/backend"
+	"juno/internal/storage/lineage"
+	"juno/internal/sys/inside"
 	"juno/verify"
 	"juno/verify/files"
 )
@@ -46,6 +51,8 @@ type otherLedger struct {
 	ledger      *embedded.Ledger
 	start, head juno.Index // of what was verified
 	known       []juno.Pos // the known entries that it has
+	// deepen, unless nil, replaces a shortened directory by its whole history.
+	deepen func()
 }
 
 func (o *otherLedger) hashAt(index juno.Index) (juno.Hash, bool) {
@@ -54,6 +61,9 @@ func (o *otherLedger) hashAt(index juno.Index) (juno.Hash, bool) {
 }
 
 func (o *otherLedger) judge(at juno.Pos) error {
+	if at.Index < o.start && o.deepen != nil {
+		o.deepen()
+	}
 	return known.Log(o.start, o.head, o.hashAt).Judge(at)
 }
 
@@ -151,12 +161,37 @@ func (v *verifyCall) withAgainst(
 	}
 	o := embedded.ImportOptions{Pinned: verdict.Ledger, StateBytesMax: v.memory()}
 	return withHistory(ctx, c, path, o, func(ledger *embedded.Ledger) error {
-		return use(&otherLedger{
+		other := &otherLedger{
 			path: path, ledger: ledger, start: min(verdict.Start.Index, ledger.Dropped()),
 			// A later entry may never be committed.
 			head: min(verdict.Held.Index, ledger.Head().Index),
+		}
+		done := func() error { return nil }
+		other.deepen = sync.OnceFunc(func() {
+			if whole, closeIt, err := withArchived(ctx, c, ledger, o); err != nil {
+				warnTo(c)(err.Error())
+			} else if whole != nil {
+				other.ledger, other.start, done = whole, whole.Dropped(), closeIt
+			}
 		})
+		err := use(other)
+		return cmp.Or(err, done())
 	})
+}
+
+// withArchived restores a directory together with the archive of its settings; nil without one. Its
+// own state/ would not do, because the rows before the snapshot are not verified.
+func withArchived(
+	ctx context.Context, c cli.Console, shortened *embedded.Ledger, o embedded.ImportOptions,
+) (_ *embedded.Ledger, done func() error, _ error) {
+	g := shortened.Internal(inside.Key{}).Guard()
+	source, err := salvage.Open(ctx, g.Dir, g.Ledger, warnTo(c))
+	if err != nil || g.Archive == "" {
+		return nil, nil, err
+	}
+	o.Open.Warn = warnTo(c)
+	archive := lineage.HistoryArchive(g.FS, g.Dir, g.Archive, g.Genesis)
+	return unpack.Restore(ctx, &salvage.History{Source: source, Earlier: []string{archive}}, o)
 }
 
 // verifyAgainst verifies the ledger that --against names. The rows of a directory come from its

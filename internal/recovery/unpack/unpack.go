@@ -8,6 +8,7 @@ package unpack
 import (
 	"cmp"
 	"context"
+	"errors"
 	"path/filepath"
 
 	"juno/embedded"
@@ -21,27 +22,48 @@ func With(
 	ctx context.Context, h *salvage.History, o embedded.ImportOptions,
 	use func(*embedded.Ledger) error,
 ) error {
-	path := h.Name
-	if h.Kind != salvage.Directory {
-		scratch, err := tempdir.New()
-		if err != nil {
-			return err
-		}
-		defer scratch.Remove()
-		path = filepath.Join(scratch.Path, "ledger")
-		err = h.Use(ctx, func(read relay.Reader) error {
-			_, err := embedded.ImportFrom(ctx, path, o, read.Show)
-			return err
-		})
-		if err != nil {
-			return err
-		}
+	open := Restore
+	if h.Kind == salvage.Directory {
+		open = inPlace
 	}
-	o.Open.Context = ctx
-	l, err := embedded.OpenReader(path, o.Open)
+	l, done, err := open(ctx, h, o)
 	if err != nil {
 		return err
 	}
 	err = use(l)
-	return cmp.Or(err, l.Close())
+	return cmp.Or(err, done())
+}
+
+func inPlace(
+	ctx context.Context, h *salvage.History, o embedded.ImportOptions,
+) (l *embedded.Ledger, done func() error, err error) {
+	o.Open.Context = ctx
+	l, err = embedded.OpenReader(h.Name, o.Open)
+	return l, l.Close, err
+}
+
+// Restore returns a reader of a temporary copy of a history, until done is called.
+func Restore(
+	ctx context.Context, h *salvage.History, o embedded.ImportOptions,
+) (l *embedded.Ledger, done func() error, err error) {
+	o.Open.Context = ctx
+	scratch, err := tempdir.New()
+	if err != nil {
+		return nil, nil, err
+	}
+	path := filepath.Join(scratch.Path, "ledger")
+	err = h.Use(ctx, func(read relay.Reader) error {
+		_, err := embedded.ImportFrom(ctx, path, o, read.Show)
+		return err
+	})
+	if err == nil {
+		l, err = embedded.OpenReader(path, o.Open)
+	}
+	if err != nil {
+		return nil, nil, errors.Join(err, scratch.Remove())
+	}
+	return l, func() error {
+		defer scratch.Remove()
+		return l.Close()
+	}, nil
 }

@@ -8,8 +8,10 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 
 	"juno"
+	"juno/embedded"
 	"juno/internal/cli"
 )
 
@@ -158,4 +160,79 @@ func (l *life) unmount() {
 	l.check(os.RemoveAll(l.vault))
 	l.check(os.Rename(share, l.vault))
 	l.wantWhole()
+}
+
+// giveUp lets a clone of the ledger go on with an archive that lacks its early entries: a new one,
+// and then one whose loss the operator accepts. The log must shrink again.
+func (l *life) giveUp() {
+	l.age()
+	n, c := l.nodes[0], *l
+	l.whileStopped(n, func() {
+		clone := &node{path: l.clone(n.path)}
+		c.nodes, c.vault = []*node{clone}, l.newPath("vault")
+		defer c.stopAll()
+		c.configure(clone.path, "log_kept = archived\narchive = "+c.vault)
+		c.check(c.start(clone))
+		c.must("archive", clone.path, "--to", c.vault).says("entries 1 to .* in neither")
+		c.age()
+		files := c.files("*")
+		for _, f := range oneOf(c.Rand, files, files[:2]) {
+			c.check(os.Remove(f.path))
+		}
+		r := c.run("archive", clone.path, "--to", c.vault).exits(1)
+		c.follow(r, `juno archive \S+ --to \S+ --accept-loss`)
+		c.wantLoss(clone, "^$")
+		c.age()
+		c.must("verify", c.vault, "--hash-only").says("lacks entries 1 to")
+		restored := l.newPath("restored")
+		c.must("restore", c.vault, restored)
+		c.wantCopy(restored, l.paid)
+	})
+}
+
+// readBesideDrop queries a reader whose log the node has shortened since it was opened.
+func (l *life) readBesideDrop() {
+	l.fill()
+	l.fill()
+	l.restart() // so that the reader has no entries to execute, and opens no old segment
+	reader, err := embedded.OpenReader(l.nodes[0].path, embedded.Options{})
+	l.check(err)
+	defer reader.Close()
+	const hashes = "SELECT payload_hash FROM log ORDER BY log_index"
+	l.age()
+	got, want := l.column(reader, hashes), l.column(l.nodes[0].Ledger, hashes)
+	if !slices.Equal(got, want[:reader.Head().Index]) {
+		l.Fatalf("the reader has %d other entries than its node", len(got))
+	}
+}
+
+// checkOldReceipt compares the receipt of an archived entry with the shortened directory.
+func (l *life) checkOldReceipt() {
+	l.age()
+	path, receipt := l.nodes[0].path, l.newPath("receipt")
+	l.must("receipt", path, "3", "-o", receipt)
+	l.must("verify", receipt, "--against", path).says("has this history")
+}
+
+// blockNotes makes the files unwritable whose failure is only a warning. No entry may be lost.
+func (l *life) blockNotes() {
+	n := l.nodes[0]
+	names := strings.Fields("anchors archive.agreed archive.round denied scrub.round")
+	each := func(do func(path string) error) {
+		for _, name := range names {
+			l.check(do(filepath.Join(n.path, name)))
+		}
+	}
+	l.whileStopped(n, func() {
+		each(os.RemoveAll)
+		each(func(path string) error { return os.MkdirAll(filepath.Join(path, "x"), 0o700) })
+	})
+	l.pay()
+	l.age()
+	l.whileStopped(n, func() { l.must("scrub", n.path) })
+	const all = "SELECT payload_hash FROM log"
+	if got := len(l.column(n.Ledger, all)); got != int(n.Head().Index) {
+		l.Fatalf("%d of %d entries can be read", got, n.Head().Index)
+	}
+	each(os.RemoveAll)
 }

@@ -179,6 +179,20 @@ func (l *life) tryTakeover(path string, n int, f fault) bool {
 	return len(calls) == n
 }
 
+// failingScrub requires that a scrub which succeeds has appended all entries of its source.
+func (l *life) failingScrub() {
+	const callsMax = 100
+	path := l.behindCopy(2)
+	l.configure(path, "")
+	for n := 1 + l.IntN(4); n < callsMax; n++ {
+		if r, _ := l.runFailing(n, failsOnce, "scrub", path, "--from", l.vault); r.code == 0 {
+			break
+		}
+	}
+	l.configure(path, l.settings)
+	l.wantCopy(path, l.paid)
+}
+
 // firstWrite makes a payment on a copy unless the ledger has it, which only the archive shows.
 func (l *life) firstWrite() {
 	path := l.behindCopy(1)
