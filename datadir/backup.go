@@ -38,7 +38,9 @@ func backupOn(fsys vfs.FS, from, to string) (*Directory, juno.Index, error) {
 		return nil, 0, fmt.Errorf("back up %s to %s: %w", from, to, err)
 	}
 	last, err := d.fill(source)
-	if err == nil && last > 0 {
+	// The backup of a cluster's voter that has never run has forgotten no vote, and may run.
+	_, errLog := fsys.Stat(d.LogPath())
+	if err == nil && (last > 0 || errLog == nil && recovery.Alone(d.Genesis)) {
 		notes := copymark.Read(fsys, from)
 		notes.Backup = true
 		err = copymark.Write(fsys, d.Path, notes)

@@ -1,6 +1,8 @@
 package datadir
 
 import (
+	"errors"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -29,6 +31,29 @@ func TestArchiveSettings(t *testing.T) {
 			(err == nil || !strings.Contains(err.Error(), c.refusal) ||
 				strings.Contains(err.Error(), "secret")) {
 			t.Errorf("%+v: got %q, %v", c, s.Archive, err)
+		}
+	}
+}
+
+func TestArchiveIsFoundWhereAShellWouldLook(t *testing.T) {
+	home := t.TempDir()
+	t.Setenv("HOME", home)
+	d, err := Create(filepath.Join(home, "srv", "books"), Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	vault, link := filepath.Join(home, "srv", "vault"), filepath.Join(home, "current")
+	literal := filepath.Join(home, "srv", "vault #2")
+	err = errors.Join(os.MkdirAll(filepath.Join(vault, d.Genesis.ID().String()), 0o700),
+		os.CopyFS(literal, os.DirFS(vault)), os.Symlink(d.Path, link))
+	if got := d.archiveFolder("../vault #2"); err != nil || got != literal {
+		t.Fatalf("got %s, want %s: %v", got, literal, err)
+	}
+	for _, d.Path = range []string{d.Path, link} {
+		for _, value := range []string{"../vault", `"../vault"`, "../vault # x", "~/srv/vault"} {
+			if got := d.archiveFolder(value); !strings.HasSuffix(got, vault) {
+				t.Errorf("%s in %s: got %s, want %s", value, d.Path, got, vault)
+			}
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"regexp"
 
 	"juno/datadir"
 	"juno/internal/cli"
@@ -28,6 +29,7 @@ be rebuilt by replay. juno restore makes a ledger of it again.
 }
 
 func backup(ctx context.Context, c cli.Console, words []string) error {
+	warnOfRemote(c, words[1])
 	d, last, err := datadir.Backup(words[0], words[1])
 	if err != nil {
 		return err
@@ -47,6 +49,17 @@ func backup(ctx context.Context, c cli.Console, words []string) error {
 	fmt.Fprintf(c.Out, "%s has ledger %s up to entry %d, %s; check it with: juno verify "+
 		"%s\n", d.Path, d.Genesis.ID().Short(), last, keys, shellWord(d.Path))
 	return nil
+}
+
+// remoteName matches what scp or tar would not take for a folder, and no time such as T17:00.
+var remoteName = regexp.MustCompile(`^(-$|[\w.-]+@[\w.-]+:|[\w.-]{2,}:(\D|$))`)
+
+// warnOfRemote says that a destination such as host:/backup is on this machine.
+func warnOfRemote(c cli.Console, path string) {
+	if remoteName.MatchString(path) {
+		fmt.Fprintf(c.Err, "warning: %s names a folder on this machine; to copy to another, mount "+
+			"it, run rsync afterwards, or use juno archive with s3://\n", shellWord(path))
+	}
 }
 
 // warnOutdated says so if a directory is retired or fenced, or knows that history is lost.

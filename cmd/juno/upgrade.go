@@ -71,6 +71,9 @@ func setupUpgrade(set *flag.FlagSet) cli.Action {
 func upgradeDirectory(
 	ctx context.Context, c cli.Console, path string, change *juno.ModeChange,
 ) (err error) {
+	if current, err := isCurrentCopy(ctx, c, path); current || err != nil {
+		return err
+	}
 	ledger, err := openLedger(c, path)
 	if err != nil {
 		return err
@@ -94,6 +97,24 @@ func upgradeDirectory(
 	fmt.Fprintf(c.Out, "upgraded to rules version %d, entry %d\n", change.Rules, index)
 	fmt.Fprintln(c.Err, upgradeNote)
 	return nil
+}
+
+// isCurrentCopy says so if a copy has nothing to upgrade, and thus no reason to take over.
+func isCurrentCopy(ctx context.Context, c cli.Console, path string) (bool, error) {
+	if !backend.IsCopy(path) {
+		return false, nil
+	}
+	reader, err := openReader(c, path)
+	if err != nil {
+		return false, err
+	}
+	defer reader.Close()
+	report, err := reader.Report(ctx)
+	if err != nil || report.Rules < int(juno.RulesVersion()) {
+		return false, err
+	}
+	fmt.Fprintf(c.Out, "the ledger has rules version %d already\n", report.Rules)
+	return true, nil
 }
 
 // proposeUpgrade approves a change with the key of the node, and returns its entry.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"iter"
 
 	"juno"
@@ -95,6 +96,9 @@ func (s *States) readSnapshot(ctx context.Context, l snapshot.Listed) (*contents
 	opened, err := snapshot.Open(ctx, l, nil)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
+	}
+	if errors.Is(err, fs.ErrPermission) {
+		return nil, err
 	}
 	if err != nil {
 		c.finding = bad(checkSnapshot, l.Index, "the bytes that were signed", "other bytes", err)

@@ -45,7 +45,8 @@ func checkFiles(dir string) error {
 		if n.Name() == failedName {
 			return errors.New("an earlier run found it damaged, or could not write or sync it")
 		}
-		if !n.Type().IsRegular() {
+		ofVolume := n.IsDir() && n.Name() == "lost+found" // the directory may be a mount point
+		if !n.Type().IsRegular() && !ofVolume {
 			return fmt.Errorf("%s: want regular files only", filepath.Join(dir, n.Name()))
 		}
 	}

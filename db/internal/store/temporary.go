@@ -13,13 +13,13 @@ import (
 
 // OpenTemporary is Open for the store of a reader, which nobody opens again. It takes over a loan,
 // which may be nil, and holds only what is written on top of that. It is in memory if the disk is
-// full, or the parent of dir does not exist.
+// full, or the parent of dir could not be made.
 func OpenTemporary(
 	dir string, loan *Loan, memTable int64, free func(string) (int64, error), warn func(string),
 ) (*Store, error) {
 	var s *Store
 	_, err := os.Stat(filepath.Dir(dir))
-	missing := errors.Is(err, os.ErrNotExist)
+	missing := err != nil
 	if !missing {
 		s, err = Open(dir, memTable, free, warn)
 	}

@@ -5,13 +5,16 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http/httptest"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"juno"
+	"juno/db/sql"
 	"juno/embedded"
 	"juno/feed"
+	"juno/gateway"
 	"juno/internal/health"
 	"juno/internal/test/testenv"
 )
@@ -114,4 +117,38 @@ func TestFeedIDsChangeWithTheTakeover(t *testing.T) {
 	})
 	cursor := filepath.Join(t.TempDir(), "cursor")
 	mustSucceed(t, feed.Run(ctx, feed.Options{Source: Feed(s), To: sink, Cursor: cursor}))
+}
+
+func TestOnlyAWriterMakesAStandbyTakeOverBeforeItsQuery(t *testing.T) {
+	testenv.Slow(t)
+	_, backup := overdueLedger(t)
+	s, ann := openStandby(t, backup)
+	const insert = `{"sql": "INSERT INTO accounts (name) SELECT 'x' FROM pending_entries ` +
+		`WHERE state = 'pending' LIMIT 1"}`
+	for _, signer := range []gateway.Signer{nil, ann} {
+		g := gateway.New(Gateway(s), gateway.Options{Sign: signer, ParseWrite: sql.ParseWrite})
+		r := httptest.NewRequest("POST", "http://localhost/v1/commands", strings.NewReader(insert))
+		r.Header.Set("Content-Type", "application/json")
+		answer := httptest.NewRecorder()
+		g.ServeHTTP(answer, r)
+		q := juno.Query{Text: "SELECT count(*) FROM accounts WHERE name = 'x'"}
+		opened, err := OneInteger(t.Context(), s, q)
+		if err != nil || opened != 0 || IsBackup(backup) != (signer == nil) {
+			t.Errorf("signer %v: %d accounts, %v: %s", signer, opened, err, answer.Body)
+		}
+	}
+}
+
+func TestStandbyChecksItsPresentKey(t *testing.T) {
+	testenv.Slow(t)
+	_, backup := overdueLedger(t)
+	s, _ := openStandby(t, backup)
+	check, err := NewKeyCheck(s, "ann")
+	mustSucceed(t, err)
+	node, err := s.takeOver()
+	mustSucceed(t, err)
+	ann, err := node.Client("ann")
+	mustSucceed(t, err)
+	_, err = ann.Rotate(t.Context())
+	mustSucceed(t, errors.Join(err, check.CheckKey(t.Context())))
 }

@@ -8,6 +8,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"syscall"
 )
 
@@ -37,8 +39,12 @@ func InheritAll(dir string) error {
 
 // inherit changes the names in a directory, or all of them for nil.
 func inherit(dir string, names []string) error {
-	if info, err := os.Stat(dir); err != nil || stat(info).Uid == 0 || !inDataDirectory(dir) {
+	if info, err := os.Stat(dir); err != nil || stat(info).Uid == 0 {
 		return err
+	}
+	inArchive := isLedgerFolder(dir) || slices.ContainsFunc(names, isLedgerFolder)
+	if !inArchive && !inDataDirectory(dir) {
+		return nil
 	}
 	// The owner can rename things meanwhile, so everything is relative to one open directory.
 	root, err := os.OpenRoot(dir)
@@ -89,6 +95,13 @@ func give(root *os.Root, name string, to *syscall.Stat_t) error {
 		return nil // root of a container, without the capability or the user: an ordinary user
 	}
 	return err
+}
+
+// isLedgerFolder reports whether a path ends in the hash of a ledger, as an archive's folders do.
+func isLedgerFolder(path string) bool {
+	const hashDigits = 64
+	name := filepath.Base(path)
+	return len(name) == hashDigits && strings.Trim(name, "0123456789abcdef") == ""
 }
 
 func inDataDirectory(dir string) bool {

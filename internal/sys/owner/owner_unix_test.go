@@ -6,6 +6,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"juno/internal/test/testenv"
@@ -31,5 +32,18 @@ func TestLinkedFilesKeepTheirOwner(t *testing.T) {
 		if got := stat(info).Uid; got != want {
 			t.Errorf("%s belongs to %d, want %d", path, got, want)
 		}
+	}
+}
+
+func TestFilesOfAnArchiveGetItsOwner(t *testing.T) {
+	testenv.Long(t)
+	vault := t.TempDir()
+	testenv.Privileged(t, "change the owner of a file", os.Chown(vault, 4711, 4711))
+	folder := filepath.Join(vault, strings.Repeat("c0ffee00", 8))
+	file := filepath.Join(folder, "1-2.juno")
+	err := errors.Join(os.Mkdir(folder, 0o700), Inherit(folder), os.WriteFile(file, nil, 0o600),
+		Inherit(file))
+	if info, _ := os.Stat(file); err != nil || stat(info).Uid != 4711 {
+		t.Errorf("%s stays root's: %v", file, err)
 	}
 }

@@ -58,7 +58,7 @@ func NewOrName() *Dir {
 	d, err := New()
 	if err != nil {
 		path := filepath.Join(os.TempDir(), prefix+rand.Text())
-		return &Dir{Path: path, lock: io.NopCloser(nil)}
+		return &Dir{Path: path}
 	}
 	return d
 }
@@ -87,6 +87,10 @@ func hasSubdirectory(path string) bool {
 // Remove removes the directory while it is locked, or another process could take it for abandoned
 // and put its own lock file there.
 func (d *Dir) Remove() error {
+	if d.lock == nil { // it is only a name, unless TMPDIR has become usable since
+		_ = os.RemoveAll(d.Path)
+		return nil
+	}
 	if err := os.RemoveAll(d.Path); err == nil {
 		return d.lock.Close()
 	}
