@@ -54,7 +54,7 @@ PACKAGES ?=
 FUZZTIME ?= 10s
 # How many statements `make sql-differential` compares.
 QUERIES ?= 200000
-# How many seeds `make sim` and `make metamorphic` run.
+# How many seeds `make sim`, `make metamorphic` and `make operator` run.
 SEEDS ?= 1000
 # How long a node is away in `make heal`.
 AWAY ?= 25s
@@ -141,7 +141,7 @@ build-engines: build ## build bin/juno-comet, for ledgers whose nodes agree by C
 demo: build ## run a cluster of four: load, kill, restart, audit, verify; ends in the shell
 	bin/juno demo
 
-test test-slow check check-changed check-job check-release metamorphic planted-faults: export TMPDIR := $(shell .ci/tmpdir)
+test test-slow check check-changed check-job check-release metamorphic operator planted-faults: export TMPDIR := $(shell .ci/tmpdir)
 test: setup ## run the quick tests of every product package; needs only Go and make
 	.ci/test quick
 
@@ -393,6 +393,11 @@ metamorphic: build-engines-tests
 	.ci/test one ./internal/test/metamorphic $(METAMORPHIC) -metamorphic.seeds $(SEEDS)
 	cd engines/cometbft/juno-comet && TEST_PROGRAMS=$(CURDIR)/bin/test $(CURDIR)/bin/engines/juno-comet.test \
 		$(METAMORPHIC) -metamorphic.seeds $$((($(SEEDS) + 49) / 50))
+
+# Run SEEDS lives of a ledger under the random operator.
+operator: setup
+	.ci/test one ./cmd/juno -test.run 'TestOperator$$' -test.timeout 0 -operator.seed $(SEED) \
+		-operator.seeds $(SEEDS)
 
 # Plant faults in the product, and require the whole-product test to find each.
 planted-faults: setup
