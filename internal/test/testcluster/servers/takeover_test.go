@@ -29,8 +29,7 @@ import (
 const noticedWithin = time.Minute + time.Second
 
 // A ledger of one node passes from standby to standby, by each kind of takeover. In between, its
-// archive fails and updates are interrupted. The model is "A fork from the archive" in
-// docs/RECOVERY.md.
+// archive fails and updates are interrupted. The model is "Takeover" in docs/RECOVERY.md.
 func TestTakeovers(t *testing.T) {
 	eachSeed(t, func(r run) {
 		s, began := newSite(r), time.Now()
