@@ -85,6 +85,9 @@ func (o *Options) end(
 		return certified, nil
 	}
 	c, err := o.Ledger.Proof(ctx, begin+entries)
+	if dropped := o.Ledger.Dropped(); err != nil && begin+entries <= dropped {
+		c, err = o.Ledger.Proof(ctx, dropped+1) // it has asked the archive that is being begun
+	}
 	if err != nil || c == nil {
 		return certified, err
 	}

@@ -325,8 +325,24 @@ func (d *Directory) CopyKeys(from *Directory) (withNode bool, err error) {
 		return false, nil
 	}
 	id, err := from.NodeID()
+	if only := d.onlyVoterByKey(); errors.Is(err, ErrNoNodeFile) && only != 0 {
+		id, err = only, nil // saved keys lack the memberships that name a rotated key
+	}
 	if err == nil {
 		err = writeNodeFile(d.fsys, d.Path, id)
 	}
 	return err == nil, err
+}
+
+// onlyVoterByKey returns the only voter if the directory has its key, and otherwise 0.
+func (d *Directory) onlyVoterByKey() juno.NodeID {
+	key, errKey := d.NodePublic()
+	m, err := d.Memberships(juno.ClusterID{})
+	if err != nil || errKey != nil {
+		return 0
+	}
+	if voters := m.Newest().Config().Voters; len(voters) == 1 && voters[0].Public == key {
+		return voters[0].ID
+	}
+	return 0
 }

@@ -192,9 +192,11 @@ func (p *prefix) Record(r juno.Record) error {
 
 // proveLast returns a certificate of the last entry, given the next one of the source.
 func (p *prefix) proveLast(next *juno.QuorumCertificate) (*juno.QuorumCertificate, error) {
+	between := int(next.Pos.Index - p.last.Index)
+	outOfReach := between+len(next.Headers) > headersMax || !juno.TermMatch(p.headers[0], next.Term)
 	// The only voter's own certificate is small, and exists for every entry.
 	file := salvage.OnlyVoterKey(p.keys, p.members.Newest().Config())
-	if file != nil && recovery.Alone(p.genesis) {
+	if file != nil && (recovery.Alone(p.genesis) || outOfReach) {
 		if _, err := p.members.Position(next, p); err != nil {
 			return nil, fmt.Errorf("%w: %w", snapshot.ErrCorrupt, err)
 		}
@@ -204,10 +206,9 @@ func (p *prefix) proveLast(next *juno.QuorumCertificate) (*juno.QuorumCertificat
 		}
 		return recovery.Certify(key, p.genesis.ID(), next.Votes[0].Node, p.last, p)
 	}
-	between := int(next.Pos.Index - p.last.Index)
-	if between+len(next.Headers) > headersMax || !juno.TermMatch(p.headers[0], next.Term) {
+	if outOfReach {
 		remedy := ""
-		if recovery.Alone(p.genesis) {
+		if len(p.members.Newest().Config().Voters) == 1 {
 			remedy = ", or add --keys DIR, so that the node's key certifies it"
 		}
 		return nil, fmt.Errorf("no certificate of the source can prove a history that ends with "+
