@@ -208,9 +208,6 @@ func (e *Engine) schedule(ctx context.Context, q *request) (rows juno.Rows, err 
 		return rows, err
 	}
 	t := &turn{lane: running, of: e, used: timeSlice, last: time.Now().Add(restartDelay)}
-	if !running.awaited(t.last) && !e.besideWrites.Awaited(t.last) {
-		return nil, err
-	}
 	if err := t.acquire(ctx); err != nil {
 		return nil, err
 	}

@@ -3,11 +3,13 @@ package sql
 import (
 	"context"
 	"errors"
+	"math"
 	"sync"
 	"testing"
 	"time"
 
 	"juno"
+	"juno/internal/sys/budget"
 )
 
 // occupy takes all slots of an engine with statements that take long for their first row.
@@ -144,4 +146,31 @@ func TestOnlyAnOverloadedMachineIsStarved(t *testing.T) {
 			t.Errorf("with %d %% of a core: starved is %t", percent, starved)
 		}
 	}
+}
+
+// TestStatementsThatFitOneAtATime: interleaving fails none of them for lack of memory.
+func TestStatementsThatFitOneAtATime(t *testing.T) {
+	e := newLedger().engine(t, Options{RunningMax: 1})
+	for e.quick.TryAcquire() {
+		defer e.quick.Release()
+	}
+	var others budget.Account
+	others.Begin(nil, math.MaxInt64, nil)
+	defer others.End()
+	for others.Take(1<<20) == nil {
+		continue
+	}
+	others.Drop(12 << 20)
+	const text = "WITH kept AS MATERIALIZED (SELECT printf('%100000d', value) AS x " +
+		"FROM generate_series(1, 70)) SELECT (SELECT max(length(x)) FROM kept), " +
+		"(SELECT sum(value % 7) FROM generate_series(1, 2000000))"
+	var readers sync.WaitGroup
+	for range 2 {
+		readers.Go(func() {
+			if err := discard(t.Context(), e, text); err != nil {
+				t.Error(err)
+			}
+		})
+	}
+	readers.Wait()
 }
