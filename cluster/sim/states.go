@@ -9,7 +9,7 @@ import (
 // random numbers and plans no events, so the seeds of the regression tests keep their runs.
 const (
 	samplePeriod juno.Millis = 500
-	compareTicks             = 20
+	compareTicks uint64      = 20
 )
 
 // stateCheck is what a process knows of states. A crash takes it.
