@@ -51,7 +51,7 @@ func TestOperatorEvents(t *testing.T) {
 		"lost-file unmount":             operator.Embedded,
 		"lost-rotation failover":        operator.OneNode,
 		"halt halt":                     operator.OneNode,
-		"lost-log":                      operator.OneNode,
+		"lost-first-file lost-log":      operator.OneNode,
 		"forged-halt halt":              operator.FourNodes,
 	} {
 		live(t, plan, *operatorSeed, where, strings.Fields(plan))

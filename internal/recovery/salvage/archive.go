@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -141,7 +142,7 @@ func (r *reading) openArchive(ctx context.Context, after juno.Index) error {
 		r.start = parts[0].To - 1
 	}
 	r.read = func(ctx context.Context, want wanted, to relay.Receiver) error {
-		for _, p := range parts {
+		for p := range inOrder(parts, want) {
 			if !want(p.From, p.To-1) {
 				continue
 			}
@@ -159,4 +160,25 @@ func (r *reading) openArchive(ctx context.Context, after juno.Index) error {
 		return nil
 	}
 	return err
+}
+
+// inOrder yields the parts of an archive. Once the history has begun without it, a part with a
+// snapshot waits for those that it stands for: its own entries would seem to follow a gap.
+func inOrder(parts []archivefile.Part, want wanted) iter.Seq[archivefile.Part] {
+	return func(yield func(archivefile.Part) bool) {
+		var waiting []archivefile.Part
+		for _, p := range parts {
+			for ; len(waiting) > 0 && waiting[0].To <= p.From; waiting = waiting[1:] {
+				if !yield(waiting[0]) {
+					return
+				}
+			}
+			if p.State && !parts[0].State && !want(1, 1) {
+				waiting = append(waiting, p)
+			} else if !yield(p) {
+				return
+			}
+		}
+		slices.Values(waiting)(yield)
+	}
 }

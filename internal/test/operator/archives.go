@@ -90,8 +90,17 @@ func (l *life) loseFile() {
 	for len(l.onlyCopies(l.archiver())) == 0 {
 		l.age()
 	}
+	l.lose(oneOf(l.Rand, l.onlyCopies(l.archiver())...))
+}
+
+// loseFirstFile leaves the archive with a snapshot beside the history that it stands for.
+func (l *life) loseFirstFile() {
+	l.age()
+	l.lose(l.files("*")[0])
+}
+
+func (l *life) lose(f file) {
 	n, kept := l.archiver(), l.newPath("kept")
-	f := oneOf(l.Rand, l.onlyCopies(n)...)
 	l.Log("lose", f.path)
 	l.check(os.Rename(f.path, kept))
 	missing := fmt.Sprintf(`entr(ies %d to|y) %d\b`, f.first, f.last)

@@ -67,6 +67,7 @@ var events = []event{
 	{"lost-log", OneNode, (*life).loseLog},
 	{"forged-halt", clusters, (*life).forgeHalt},
 	{"lost-voter", FourNodes, (*life).loseVoter},
+	{"lost-first-file", 0, (*life).loseFirstFile},
 	{"every-failing-takeover", 0, (*life).everyFailingTakeover},
 }
 
