@@ -32,7 +32,7 @@ func TestMigrationGuide(t *testing.T) {
 	testenv.Long(t)
 	m := newMigration(t)
 	late := m.connect("late", "BEGIN; SELECT pay(name, 'slow', 1234, now(), 'late') "+
-		"FROM accounts WHERE floor_cents < 0;")
+		"FROM accounts WHERE floor_cents < 0 AND currency = 'USD';")
 	m.connect("payer", "SELECT pay('world', 'users:7', 9, now(), 'live'), "+
 		`sell('users:7', 5, now()) \watch 0.05`)
 	before := map[string]func(command string){
@@ -53,17 +53,20 @@ func TestMigrationGuide(t *testing.T) {
 		}
 		if strings.Contains(s.Command, "read_csv") {
 			m.findsDifferences(s.Command)
+			m.run("juno shell books --as app -f switch.juno") // as after a crash
 		}
 	}
 	if len(before) > 0 {
 		t.Fatalf("the guide lacks %d of the commands that the test waits for", len(before))
 	}
-	m.run("juno shell books --as app -f switch.juno") // as after a crash
-	m.run("juno shell short --as app -f switch.juno")
+	m.run("juno shell books --as app -f owners.juno")
+	m.run("cat switch.juno owners.juno | juno shell short --as app")
 	for _, ledger := range []string{"books", "short"} {
 		m.same(ledger, "SELECT name, balance_minor FROM accounts WHERE balance <> 0",
 			"SELECT name, balance_cents FROM accounts WHERE balance_cents <> 0")
 		m.checkFloors(ledger)
+		m.same(ledger, "SELECT currency, pending_debits, floor FROM accounts WHERE name ^@ 'wal'",
+			"VALUES ('JPY', 1500, -300), ('KWD', 1.5, -0.3)")
 	}
 	m.same("books", "SELECT payment_id, date, tags->>'created_at', tags->>'source.id', "+
 		"length(memo) FROM transfers WHERE payment_id LIKE 'pay-%' AND amount > 0",
@@ -181,7 +184,8 @@ func (m *migration) checkFloors(ledger string) {
 	const trials = `SELECT format(
 		'EXPLAIN CALL Post debit %s %s USD, credit "world" %2$s USD AS %s;',
 		to_json(name), (balance_cents - held_cents - floor_cents + more) * 0.01,
-		coalesce(owner, 'app')) FROM accounts, (VALUES (0), (1)) v (more) WHERE name <> 'world'`
+		coalesce(owner, 'app')) FROM accounts, (VALUES (0), (1)) v (more)
+		WHERE name <> 'world' AND currency = 'USD'`
 	const wallets = 65
 	got := m.run(`psql -Atc "$2" | juno shell "$1" --as app --format csv`, ledger, trials)
 	if strings.Count(got, "code,E-FUNDS") != wallets || strings.Count(got, "\ncode,") != wallets {

@@ -143,6 +143,9 @@ func (f *File) IDHint() string {
 		}
 		return "; " + reused
 	}
+	if f.idColumn() == f.paymentColumn {
+		return "; give the options of the first import, and export in the same time zone"
+	}
 	flag := f.columns[f.idColumn()].name + "=memo"
 	if strings.ContainsAny(flag, " #()") {
 		flag = strconv.Quote(flag)

@@ -40,6 +40,7 @@ type checker struct {
 	joinable      joinable
 	categories    categories
 	kindless      []string // the new accounts whose names imply no kind
+	withoutID     tally    // the rows whose payment id is in use or invalid
 	joined        tally    // the rows that the entry column joins to balanced ones
 
 	registers    map[flowKey]*register
@@ -111,6 +112,7 @@ func (c *checker) checkEntries(progress juno.Progress) error {
 	c.noteReversed()
 	c.noteTally(c.joined, "is joined by its entry column to rows that balance without it",
 		"; if another column tells the entries apart, give --columns NAME=entry")
+	c.noteTally(c.withoutID, "is posted without its payment id, which is in use or invalid", "")
 	if !c.mayKnow() {
 		return nil
 	}
@@ -171,7 +173,7 @@ func (c *checker) addAll(progress juno.Progress) error {
 			c.known = append(c.known, false)
 		}
 		if c.hasPaymentIDs() && !c.mayKnow() {
-			c.giveID(e, !c.known[c.Entries] && journal.CheckID(e.PaymentID) == nil)
+			c.giveID(e, c.known[c.Entries], journal.CheckID(e.PaymentID) == nil)
 		}
 		return c.add(e, c.known[c.Entries], &st)
 	})

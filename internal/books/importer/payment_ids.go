@@ -128,19 +128,26 @@ func (c *checker) giveIDs(chunk []bookfile.Entry, known []bool) error {
 				"date or other amounts, or for a payment that precedes its snapshot or is hidden: "+
 				"remove the row if the ledger has it; a new payment needs another id", juno.CodeID)
 		}
-		c.giveID(e, id == e.PaymentID && !isUsed)
+		if isUsed && c.correctsUnit() {
+			return c.file.Errorf(e.PaymentIDCell, "%s this payment id is in use, and an undone "+
+				"import in another unit keeps its ids: load the file into a new ledger, or "+
+				"rename the column to id, which sets only references", juno.CodeID)
+		}
+		c.giveID(e, known[i], id == e.PaymentID && !isUsed)
 	}
 	return nil
 }
 
 // giveID posts the next entry with its payment id, if that is free and no earlier row has it.
-func (c *checker) giveID(e *bookfile.Entry, free bool) {
+func (c *checker) giveID(e *bookfile.Entry, known, free bool) {
 	key := maphash.String(c.seed, e.PaymentID)
-	give := free && e.PaymentID != "" && !c.paymentIDs[key]
-	if give {
+	wants := !known && e.PaymentID != "" && !c.paymentIDs[key]
+	if wants && free {
 		c.paymentIDs[key] = true
+	} else if wants && !c.file.Exported {
+		c.withoutID.addCell(e.PaymentIDCell)
 	}
-	c.withID = append(c.withID, give)
+	c.withID = append(c.withID, wants && free)
 }
 
 // mayBeImported reports whether a file with the columns of an entry can have given a reference to a

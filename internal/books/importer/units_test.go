@@ -107,3 +107,20 @@ func TestAnotherUnitBooksNoRowAgain(t *testing.T) {
 		}
 	}
 }
+
+// A payment id never changes its entry, so after an undo it would name the wrong amount.
+func TestCorrectedUnitNeedsOtherPaymentIDs(t *testing.T) {
+	const rows = "id,date,from,to,amount,currency\np-1,2026-03-01,world,ann,100,USD\n"
+	const minor = walletOptions + "; unit minor"
+	b := newBench(t)
+	b.want("payment_"+rows, walletOptions, "1 added")
+	wrong := b.last
+	b.want("payment_"+rows, minor, "frees no payment id")
+	b.undo(wrong, "1 reversed")
+	b.want("payment_"+rows, minor, "E-ID…a new ledger")
+	b.want(rows, minor, "1 added")
+	b.wantCells(annsBalances, "1")
+
+	newBench(t).want("payment_"+strings.Replace(rows, "p-1", "order#12", 1), minor,
+		"1 added…line 2 is posted without its payment id")
+}
