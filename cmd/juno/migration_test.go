@@ -65,14 +65,16 @@ func TestMigrationGuide(t *testing.T) {
 		m.same(ledger, "SELECT name, balance_minor FROM accounts WHERE balance <> 0",
 			"SELECT name, balance_cents FROM accounts WHERE balance_cents <> 0")
 		m.checkFloors(ledger)
-		m.same(ledger, "SELECT currency, pending_debits, floor FROM accounts WHERE name ^@ 'wal'",
-			"VALUES ('JPY', 1500, -300), ('KWD', 1.5, -0.3)")
+		m.same(ledger, "SELECT currency, pending_debits, floor FROM accounts WHERE "+
+			"name = 'wallet'", "VALUES ('JPY', 1500, -300), ('KWD', 1.5, -0.3)")
 	}
 	m.same("books", "SELECT payment_id, date, tags->>'created_at', tags->>'source.id', "+
 		"length(memo) FROM transfers WHERE payment_id LIKE 'pay-%' AND amount > 0",
 		"SELECT 'pay-' || id, created_at::date, created_at, metadata->>'id', "+
 			"length(description) FROM transfers WHERE amount_cents > 0")
 	m.run(`juno shell books --as app -c 'Capture "hold-1"' -c 'Capture "hold-2"'`)
+	m.run(`! juno shell books --as acme -c 'post id txn-1 debit acme 1 USD, credit fees 1 USD' \
+		&> retry && grep E-ID retry`)
 	m.run(`! juno shell books --as app -c 'post debit acme 1 USD, credit fees 1 USD'`)
 }
 

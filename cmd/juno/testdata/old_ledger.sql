@@ -1,7 +1,7 @@
 -- The application's ledger that docs/MIGRATION.md moves. It has both transfers and postings.
-CREATE TABLE accounts (id serial, name text PRIMARY KEY, currency text DEFAULT 'USD', owner text,
+CREATE TABLE accounts (id serial, name text, currency text DEFAULT 'USD', owner text,
   balance_cents bigint DEFAULT 0, held_cents bigint DEFAULT 0, floor_cents bigint DEFAULT 0,
-  CHECK (balance_cents - held_cents >= floor_cents));
+  PRIMARY KEY (name, currency), CHECK (balance_cents - held_cents >= floor_cents));
 CREATE TABLE transfers (id serial, from_account text, to_account text, amount_cents bigint,
   currency text DEFAULT 'USD', created_at timestamptz, description text, metadata jsonb);
 CREATE TABLE transactions (id serial, created_at timestamptz, metadata jsonb);
@@ -42,12 +42,12 @@ SELECT sell('users:' || 1 + n % 60, 2 + n % 50, timestamptz '2024-03-03' + n * i
 INSERT INTO holds (from_account, to_account, amount_cents, expires_at, state) VALUES
   ('users:1', 'acme', 2550, now() + '7 days', 'open'), ('acme', 'world', 700, now() + '1 day', 'open'),
   ('users:2', 'acme', 900, now() + '7 days', 'voided');
--- These currencies have no and three decimal places.
+-- These accounts have two currencies, with no and three decimal places, and holds without a deadline.
 INSERT INTO accounts (name, currency, balance_cents, floor_cents)
-SELECT name || code, code, cents, floor FROM unnest(ARRAY['JPY', 'KWD']) code,
-  (VALUES ('bank:', -4000, NULL), ('wallet:', 4000, -300)) v (name, cents, floor);
+SELECT name, code, cents, floor FROM unnest(ARRAY['JPY', 'KWD']) code,
+  (VALUES ('bank', -4000, NULL), ('wallet', 4000, -300)) v (name, cents, floor);
 INSERT INTO transfers (from_account, to_account, amount_cents, currency, created_at)
-SELECT 'bank:' || code, 'wallet:' || code, 4000, code, '2024-05-01' FROM unnest(ARRAY['JPY', 'KWD']) code;
+SELECT 'bank', 'wallet', 4000, code, '2024-05-01' FROM unnest(ARRAY['JPY', 'KWD']) code;
 INSERT INTO holds (from_account, to_account, amount_cents, currency, expires_at, state)
-SELECT 'wallet:' || code, 'bank:' || code, 1500, code, now() + '1 day', 'open' FROM unnest(ARRAY['JPY', 'KWD']) code;
+SELECT 'wallet', 'bank', 1500, code, NULL, 'open' FROM unnest(ARRAY['JPY', 'KWD']) code;
 UPDATE accounts SET held_cents = amount_cents FROM holds WHERE from_account = name AND state = 'open';

@@ -128,14 +128,31 @@ func (c *checker) giveIDs(chunk []bookfile.Entry, known []bool) error {
 				"date or other amounts, or for a payment that precedes its snapshot or is hidden: "+
 				"remove the row if the ledger has it; a new payment needs another id", juno.CodeID)
 		}
-		if isUsed && c.correctsUnit() {
+		if isUsed && c.correctsUndone() {
 			return c.file.Errorf(e.PaymentIDCell, "%s this payment id is in use, and an undone "+
-				"import in another unit keeps its ids: load the file into a new ledger, or "+
+				"import keeps its ids: load the file into a new ledger, or "+
 				"rename the column to id, which sets only references", juno.CodeID)
 		}
 		c.giveID(e, known[i], id == e.PaymentID && !isUsed)
 	}
 	return nil
+}
+
+// correctsUndone reports whether the job follows an undone one, whose payment ids still name the
+// wrong entries. Without any --unit it may be a job of an earlier release, and gets only a note.
+func (c *checker) correctsUndone() bool {
+	unit, given := c.file.Unit()
+	return slices.ContainsFunc(c.books.runs, func(r *run) bool {
+		return r.undone && r.account == c.account && (given || r.unit != unit)
+	})
+}
+
+// idsStayUsed continues the advice to undo an import.
+func (c *checker) idsStayUsed() string {
+	if !c.hasPaymentIDs() {
+		return ""
+	}
+	return " (that frees no payment id: to keep the ids, load a new ledger instead)"
 }
 
 // giveID posts the next entry with its payment id, if that is free and no earlier row has it.

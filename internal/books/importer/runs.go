@@ -200,9 +200,9 @@ func (c *checker) refuseRereading(fault error) error {
 			c.Notes = append(c.Notes, fmt.Sprintf("import %s posted the same file to %s; if that "+
 				"was wrong: %s", r.id, cmp.Or(r.account, "other accounts"), c.undoLine(r)))
 		case fault != nil:
-			return fmt.Errorf(otherwise+" (%w)", r.id, c.undoLine(r), fault)
+			return fmt.Errorf(otherwise+" (%w)", r.id, c.undoLine(r)+c.idsStayUsed(), fault)
 		default:
-			return fmt.Errorf(otherwise, r.id, c.undoLine(r))
+			return fmt.Errorf(otherwise, r.id, c.undoLine(r)+c.idsStayUsed())
 		}
 	}
 	return fault

@@ -125,15 +125,6 @@ func (b *books) hasRowsOfAny(accounts map[string]bool) (found bool, err error) {
 	return false, err
 }
 
-// correctsUnit reports whether the job was undone in another unit. Its payment ids still name the
-// wrong amounts.
-func (c *checker) correctsUnit() bool {
-	unit, _ := c.file.Unit()
-	return slices.ContainsFunc(c.books.runs, func(r *run) bool {
-		return r.undone && r.account == c.account && r.unit != unit
-	})
-}
-
 // otherUnits returns those in which the ledger may have rows of the file.
 func (c *checker) otherUnits() []bookfile.Unit {
 	// Imports below rules version 4 have left no record.
@@ -214,10 +205,7 @@ func (c *checker) unitHint(index int64) string {
 		return ""
 	}
 	if r != nil {
-		remedy = "run " + c.undoLine(r)
-	}
-	if c.hasPaymentIDs() {
-		remedy += " (that frees no payment id: to keep the ids, load a new ledger instead)"
+		remedy = "run " + c.undoLine(r) + c.idsStayUsed()
 	}
 	return fmt.Sprintf(", posted with --unit %s: if that was wrong, first %s", r.unitOrWhole(),
 		remedy)

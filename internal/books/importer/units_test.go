@@ -109,7 +109,7 @@ func TestAnotherUnitBooksNoRowAgain(t *testing.T) {
 }
 
 // A payment id never changes its entry, so after an undo it would name the wrong amount.
-func TestCorrectedUnitNeedsOtherPaymentIDs(t *testing.T) {
+func TestCorrectedLoadNeedsOtherPaymentIDs(t *testing.T) {
 	const rows = "id,date,from,to,amount,currency\np-1,2026-03-01,world,ann,100,USD\n"
 	const minor = walletOptions + "; unit minor"
 	b := newBench(t)
@@ -120,6 +120,15 @@ func TestCorrectedUnitNeedsOtherPaymentIDs(t *testing.T) {
 	b.want("payment_"+rows, minor, "E-ID…a new ledger")
 	b.want(rows, minor, "1 added")
 	b.wantCells(annsBalances, "1")
+
+	const signed = "payment_id,date,account,amount\nt-1,2026-03-01,ann,5\nt-1,2026-03-01,world,-5\n"
+	const whole = "create; currency USD; unit 1"
+	b = newBench(t)
+	b.want(signed, whole, "1 added")
+	wrong = b.last
+	b.want(signed, whole+"; negate", "frees no payment id")
+	b.undo(wrong, "1 reversed")
+	b.want(signed, whole+"; negate", "E-ID…a new ledger")
 
 	newBench(t).want("payment_"+strings.Replace(rows, "p-1", "order#12", 1), minor,
 		"1 added…line 2 is posted without its payment id")

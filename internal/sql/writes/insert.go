@@ -91,6 +91,9 @@ func (p *parser) columnList() {
 		switch {
 		case i >= 0:
 			column = table[i]
+		case column.Name == "payment_id" && p.write.Into == "postings":
+			fail(c.Start, `give an entry its id with CALL Post id "…" debit …, credit …`,
+				"postings has no column %s", c.Text)
 		case schema.Ledger(p.write.Into).Column(column.Name) < 0:
 			fail(c.Start, "it takes "+givenNames(p.table), "%s has no column %s", p.write.Into,
 				c.Text)
