@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/gateway/explorer"
-	"juno/internal/access/caller"
+	"juno/internal/access/proxy"
 )
 
 // pages are what people see. They are admitted and limited as the API is, and differ in how they
@@ -42,7 +42,7 @@ func (g *Gateway) pages() []route {
 		}
 		// A browser withholds the cookie when it follows a link from another site.
 		denied := p == errOtherSite || p.Status == http.StatusUnauthorized
-		site.Refuse(caller.ErrorPage{
+		site.Refuse(proxy.ErrorPage{
 			ResponseWriter: w, Request: r, Page: requestedPage(r),
 			Linked: denied && r.Method == http.MethodGet && fromOtherSite(r),
 		}, shown)

@@ -19,7 +19,6 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/access/caller"
 	"juno/internal/access/proxy"
 	"juno/internal/access/scope"
 )
@@ -289,7 +288,7 @@ func (e *Explorer) Refuse(w http.ResponseWriter, p Problem) {
 		v.Newest = e.ledger.Head()
 		v.At, v.Time = v.Newest.Index, v.Newest.Time
 	}
-	refusal, known := w.(caller.ErrorPage)
+	refusal, known := w.(proxy.ErrorPage)
 	if known {
 		v.ctx, v.Prefix = refusal.Request.Context(), proxy.OriginOf(refusal.Request).Prefix
 	}

@@ -1,4 +1,4 @@
-package caller
+package proxy
 
 import "net/http"
 
