@@ -122,7 +122,10 @@ func (c *Client) reach(ctx context.Context, try func(step context.Context) error
 			admitted = time.Now()
 		}
 		if ctx.Err() != nil || e.KeyRefused && pending || time.Since(admitted) > refusedWithin {
-			return e
+			if !e.KeyRefused || !c.replaceRefused(e.Key) {
+				return e
+			}
+			pending, admitted = false, time.Now()
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/command/submit"
 	"juno/internal/sys/inside"
 )
 
@@ -103,15 +104,7 @@ func (c *Client) renewKey() bool {
 		if err != nil && !errors.Is(err, datadir.ErrNoKey) {
 			unreadable = err
 		}
-		if err != nil || key.Public().ID() == present.id {
-			return false
-		}
-		next := newCredential(key, s.dialer(key))
-		admitted, _ := c.probe(next)
-		if admitted {
-			c.useCredential(next)
-		}
-		return admitted
+		return err == nil && key.Public().ID() != present.id && c.tryKey(key)
 	}
 	if c.fileChanged() && try(s.dir.ClientKey) {
 		return true
@@ -123,9 +116,35 @@ func (c *Client) renewKey() bool {
 	case try(s.dir.NextKey), c.fileChanged() && try(s.dir.ClientKey): // it may just be renamed
 		return true
 	default:
-		c.endKey(errors.Join(endedKeyError{present.id, s.name}, unreadable))
+		c.endKey(errors.Join(submit.EndedKeyError{ID: present.id, Name: s.name}, unreadable))
 	}
 	return false
+}
+
+// tryKey changes to a key if the voters know it as this client's, and reports whether they do.
+func (c *Client) tryKey(key juno.PrivateKey) bool {
+	next := newCredential(key, c.source.dialer(key))
+	admitted, _ := c.probe(next)
+	if admitted {
+		c.useCredential(next)
+	}
+	return admitted
+}
+
+// replaceRefused reports whether a client that follows its key has found a valid one in the place
+// of a refused one. A start cannot leave that to followKey, which may come too late.
+func (c *Client) replaceRefused(id juno.KeyID) bool {
+	if !c.following.Load() {
+		return false
+	}
+	// The next key comes first, because it may be renamed to the other file at any moment.
+	s := &c.source
+	for _, read := range []func(string) (juno.PrivateKey, error){s.dir.NextKey, s.dir.ClientKey} {
+		if key, err := read(s.name); err == nil && key.Public().ID() != id && c.tryKey(key) {
+			break
+		}
+	}
+	return c.KeyID() != id
 }
 
 // probe connects with a key. It reports whether f+1 voters call it this client's, or whether a
@@ -160,7 +179,7 @@ func (c *Client) probe(k *credential) (admitted, refused bool) {
 // calls sign them again. So no verdict on an old signature can be taken for one on the new.
 func (c *Client) useCredential(k *credential) {
 	c.mu.Lock()
-	if c.closed {
+	if c.closed || c.KeyID() == k.id {
 		c.mu.Unlock()
 		return
 	}
@@ -190,19 +209,6 @@ func (c *Client) endKey(problem error) {
 	c.abandon(fmt.Errorf("%w: %s", juno.ErrUnknown, problem.Error()))
 	c.announce()
 }
-
-// endedKeyError is a juno.ErrSigner, which says that nothing was sent.
-type endedKeyError struct {
-	id   juno.KeyID
-	name string
-}
-
-func (e endedKeyError) Error() string {
-	return fmt.Sprintf("key %s of %s was rotated or revoked, and the directory has no valid one",
-		e.id, e.name)
-}
-
-func (endedKeyError) Unwrap() error { return juno.ErrSigner }
 
 // keyAfter returns the key that signs, for submit.Rekeying. A refusal may be the first sign of a
 // rotation, so it waits for one that the directory shows.

@@ -1,0 +1,39 @@
+package submit
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"juno"
+)
+
+// EndedKeyError says that a directory has no valid key of a client.
+type EndedKeyError struct {
+	ID   juno.KeyID
+	Name string
+}
+
+// Error implements error.
+func (e EndedKeyError) Error() string {
+	return fmt.Sprintf("key %s of %s was rotated or revoked, and the directory has no valid one",
+		e.ID, e.Name)
+}
+
+// Unwrap returns juno.ErrSigner, which says that nothing was executed.
+func (EndedKeyError) Unwrap() error { return juno.ErrSigner }
+
+// ExplainByKey replaces the rejection of a write or of its trial by the EndedKeyError of check, if
+// there is one. The server's key is then at fault, and its caller should try again or elsewhere.
+func ExplainByKey(ctx context.Context, err error, check func(context.Context) error) error {
+	_, tried := errors.AsType[*juno.QueryError](err)
+	rejected := tried || errors.Is(err, juno.ErrKeyNotValid) || errors.Is(err, juno.ErrRefused)
+	if !rejected || errors.Is(err, juno.ErrUnknown) {
+		return err
+	}
+	problem := check(ctx)
+	if _, ended := errors.AsType[EndedKeyError](problem); ended {
+		return problem
+	}
+	return err
+}
