@@ -110,7 +110,9 @@ func sayJoined(c cli.Console, path string, g *juno.Genesis, joined []enrol.Joine
 			fmt.Fprintf(c.Out, "  not enrolled yet; next: juno %s --member %s --sign-only FILE\n",
 				enrolment(path, &j), pub)
 		case j.Next:
-			fmt.Fprintf(c.Out, "  not in use yet; next: juno key rotate %s --as %s\n", path, j.Name)
+			// Without --to, the command would draw another key once this one is in its place.
+			fmt.Fprintf(c.Out, "  kept beside the present key; next: juno key rotate %s --as %s "+
+				"--to %s\n", shellWord(path), shellWord(j.Name), shellWord(j.File))
 		default:
 			fmt.Fprintf(c.Out, "  not in the genesis; if it is not enrolled yet, send %s to an "+
 				"operator for juno key enrol, or juno key replace\n", pub)

@@ -156,7 +156,8 @@ func (k *Keys) Rotate(ctx context.Context) (juno.Outcome, error) {
 	return k.rotate(ctx, "")
 }
 
-// RotateTo is Rotate with the key of a key file as the new key.
+// RotateTo is Rotate with the key of a key file as the new key. If that is the client's valid key
+// already, the outcome is Replayed: a start of the node may have finished the change.
 func (k *Keys) RotateTo(ctx context.Context, file string) (juno.Outcome, error) {
 	public, err := keyfile.Public(vfs.OS{}, file)
 	if err != nil {
@@ -169,6 +170,9 @@ func (k *Keys) RotateTo(ctx context.Context, file string) (juno.Outcome, error) 
 	// Settle takes a next key that is in the log for the result of the change.
 	record, err := k.Ledger.Record(ctx, public.ID())
 	if err == nil && record != nil {
+		if k.Key.Public() == public && record.Subject == k.Name && record.Until == 0 {
+			return *replayed(record), nil
+		}
 		err = fmt.Errorf("%s: %w, as a key of %s", file, juno.ErrKeyExists,
 			juno.Clean(record.Subject))
 	}
