@@ -2,10 +2,10 @@ package embedded
 
 import (
 	"errors"
-	"fmt"
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/command/submit"
 )
 
 // currentKey returns the key that signs. If that has ended, a valid key of the same client in the
@@ -39,8 +39,7 @@ func (c *Client) currentKey() (juno.PrivateKey, error) {
 	if r, _ := c.ledger.node.Key(id); r.Until == 0 { // the node may lack its enrolment yet
 		return c.key, nil
 	}
-	return c.key, errors.Join(fmt.Errorf("key %s of %s was rotated or revoked", id, c.name),
-		unreadable)
+	return c.key, errors.Join(submit.EndedKeyError{ID: id, Name: c.name}, unreadable)
 }
 
 func (c *Client) isValid(key juno.PublicKey) bool {

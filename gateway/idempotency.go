@@ -15,6 +15,7 @@ import (
 	"juno/internal/access/caller"
 	"juno/internal/command"
 	"juno/internal/command/journal"
+	"juno/internal/command/submit"
 	"juno/internal/query/nearby"
 )
 
@@ -209,7 +210,8 @@ func (g *Gateway) refuseUsedKey(r *http.Request, key scopedKey) error {
 }
 
 // try returns the code that the ledger would refuse a text with now. It logs nothing.
-func (g *Gateway) try(ctx context.Context, text string) (juno.Code, error) {
+func (g *Gateway) try(ctx context.Context, text string) (_ juno.Code, err error) {
+	defer func() { err = submit.ExplainByKey(ctx, err, g.checkSigner) }()
 	rows, err := g.query(nearby.Deciding(ctx), g.byQuorum(), juno.Query{
 		Text: "SELECT item FROM trial WHERE command = ? AND signers = ? AND what = 'code'",
 		Args: juno.Args(juno.TextValue(text), juno.TextValue(g.options.Sign.Name())),

@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/internal/command/transaction"
+	"juno/internal/sys/optional"
 	"juno/postgres/dialect"
 )
 
@@ -185,6 +186,14 @@ type signing struct{ *session }
 
 // Client implements transaction.Ledger.
 func (l signing) Client() string { return l.server.options.Sign.Name() }
+
+// CheckKey implements optional.KeyChecker.
+func (l signing) CheckKey(ctx context.Context) error {
+	if signer, ok := l.server.options.Sign.(optional.KeyChecker); ok {
+		return signer.CheckKey(ctx)
+	}
+	return nil
+}
 
 // Head implements transaction.Ledger. The head that a server of a cluster knows may lack writes
 // that other servers have acknowledged, so a snapshot asks a quorum, unless reads may be stale.

@@ -229,8 +229,8 @@ func (w *transport) resolve() {
 			r.WrongKey, w.config.Epoch, w.link.ID)
 	} else {
 		w.warnOnce("%d members do not admit key %s of %s: no membership in force names it. If "+
-			"the directory was just made, hand the change in; if another one has taken its place, "+
-			"stop this node; if its key was rotated, start it again, or where "+
+			"the directory was just made, hand the change in; if this node was removed or "+
+			"replaced, stop it; if its key was rotated, start it again, or where "+
 			"keys/node-next.key is lost: juno node recover", r.NotAdmitted, w.key.Public().ID(),
 			w.link.ID)
 	}

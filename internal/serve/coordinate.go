@@ -15,6 +15,7 @@ import (
 // coordinatedSigner gives the PostgreSQL port the coordinator of the server.
 type coordinatedSigner struct {
 	postgres.Signer
+	optional.KeyChecker
 	coordinator *transaction.Coordinator
 }
 
@@ -26,7 +27,7 @@ func (s *Server) postgresSigner() postgres.Signer {
 	if s.signer == nil {
 		return nil
 	}
-	return coordinatedSigner{s.signer, &s.coordinator}
+	return coordinatedSigner{s.signer, s.keyCheck, &s.coordinator}
 }
 
 // httpSigner returns the signer of the HTTP port, nil if there is none.

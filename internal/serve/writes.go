@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"sync"
 
 	"juno"
 	"juno/gateway"
@@ -27,7 +28,7 @@ type loggedSigner struct {
 func (s loggedSigner) Submit(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	return s.server.write(ctx, s.Name(), func(ctx context.Context) ([]juno.Outcome, error) {
+	return s.write(ctx, func(ctx context.Context) ([]juno.Outcome, error) {
 		return s.Signer.Submit(ctx, texts, mode, progress)
 	})
 }
@@ -37,8 +38,23 @@ func (s loggedSigner) SubmitAt(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	return s.server.write(ctx, s.Name(), func(ctx context.Context) ([]juno.Outcome, error) {
+	return s.write(ctx, func(ctx context.Context) ([]juno.Outcome, error) {
 		return s.Signer.SubmitAt(ctx, first, texts, mode, progress)
+	})
+}
+
+// write is Server.write for commands that the server's own key signs.
+func (s loggedSigner) write(
+	ctx context.Context, send func(context.Context) ([]juno.Outcome, error),
+) ([]juno.Outcome, error) {
+	return s.server.write(ctx, s.Name(), func(ctx context.Context) ([]juno.Outcome, error) {
+		outcomes, err := send(ctx)
+		key := sync.OnceValue(func() error { return s.server.keyCheck.CheckKey(ctx) })
+		check := func(context.Context) error { return key() }
+		for i := range outcomes {
+			outcomes[i].Err = submit.ExplainByKey(ctx, outcomes[i].Err, check)
+		}
+		return outcomes, submit.ExplainByKey(ctx, err, check)
 	})
 }
 

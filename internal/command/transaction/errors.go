@@ -38,6 +38,9 @@ func (e *Error) advise(hint string) *Error {
 var ErrAborted = fail("25P02",
 	"current transaction is aborted, commands ignored until end of transaction block")
 
+// ErrNoWriteQuorum is the juno.ErrNoQuorum of a write, which no weaker read can avoid.
+var ErrNoWriteQuorum = fmt.Errorf("nothing was sent: %w", juno.ErrNoQuorum)
+
 // UnknownError is a submission that may or may not be in the log. It is a juno.ErrUnknown.
 type UnknownError struct {
 	Err error

@@ -10,8 +10,10 @@ import (
 	"juno/internal/command/journal"
 	"juno/internal/command/replay"
 	"juno/internal/command/statekey"
+	"juno/internal/command/submit"
 	"juno/internal/query"
 	"juno/internal/query/nearby"
+	"juno/internal/sys/optional"
 )
 
 // One trial takes so many new items, and so many bytes of them, at most.
@@ -265,7 +267,7 @@ func (it *item) probed() *item {
 func (s *Session) ask(ctx context.Context, q juno.Query) ([][]juno.Value, juno.Head, error) {
 	rows, err := s.ledger.Query(nearby.Deciding(ctx), q)
 	if err != nil {
-		return nil, juno.Head{}, err
+		return nil, juno.Head{}, s.explainByKey(ctx, err)
 	}
 	defer rows.Close()
 	var all [][]juno.Value
@@ -276,5 +278,13 @@ func (s *Session) ask(ctx context.Context, q juno.Query) ([][]juno.Value, juno.H
 		}
 		all = append(all, row)
 	}
-	return all, rows.Head(), rows.Err()
+	return all, rows.Head(), s.explainByKey(ctx, rows.Err())
+}
+
+// explainByKey names the signer's key as the cause of a failed trial, if the key has ended.
+func (s *Session) explainByKey(ctx context.Context, err error) error {
+	if signer, ok := s.ledger.(optional.KeyChecker); ok {
+		return submit.ExplainByKey(ctx, err, signer.CheckKey)
+	}
+	return err
 }

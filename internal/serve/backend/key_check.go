@@ -2,9 +2,9 @@ package backend
 
 import (
 	"context"
-	"fmt"
 
 	"juno"
+	"juno/internal/command/submit"
 	"juno/internal/keys/keyfile"
 	"juno/internal/sys/inside"
 	"juno/internal/sys/optional"
@@ -41,7 +41,7 @@ func (s *Standby) clientKey(client string, first juno.PrivateKey) (juno.PrivateK
 	}
 	public, err := s.dir.ClientPublic(client)
 	if r, _ := o.prefix.Keyring().Lookup(public.ID()); r.Until != 0 {
-		err = fmt.Errorf("key %s of %s was rotated or revoked", r.ID, client)
+		err = submit.EndedKeyError{ID: r.ID, Name: client}
 	}
 	return first, err
 }

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"juno"
+	"juno/internal/command/transaction"
 	"juno/internal/health/diagnosis"
 	"juno/internal/sys/inside"
 )
@@ -16,7 +16,7 @@ func WithWriteTimeout(
 	ctx context.Context, limit time.Duration,
 ) (context.Context, context.CancelFunc) {
 	return context.WithTimeoutCause(ctx, limit,
-		fmt.Errorf("nothing was sent: %w within %s", juno.ErrNoQuorum, limit))
+		fmt.Errorf("%w within %s", transaction.ErrNoWriteQuorum, limit))
 }
 
 // AwaitWritable waits while a backend is known to have no quorum. A command that was sent meanwhile
