@@ -3,10 +3,12 @@ package embedded
 import (
 	"fmt"
 	"math/rand/v2"
+	"sync/atomic"
 
 	"juno"
 	"juno/cluster"
 	"juno/db/state"
+	"juno/internal/access/activity"
 	"juno/internal/storage/coverage"
 	"juno/internal/storage/takeover"
 	"juno/internal/sys/inside"
@@ -105,3 +107,6 @@ func (l *Ledger) followNode(executed juno.Pos) error {
 	}
 	return l.readMembers()
 }
+
+// Registry holds the registry that lists the queries of the client protocol, or nil.
+func (i internals) Registry() *atomic.Pointer[activity.Registry] { return &i.l.registry }

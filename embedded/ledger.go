@@ -18,6 +18,7 @@ import (
 	"juno/datadir"
 	"juno/db"
 	"juno/db/sql"
+	"juno/internal/access/activity"
 	"juno/internal/recovery/logswap"
 	"juno/internal/recovery/repair"
 	"juno/internal/storage/coverage"
@@ -157,6 +158,8 @@ type Ledger struct {
 	denials   denials
 	closeOnce sync.Once
 	closeErr  error
+
+	registry atomic.Pointer[activity.Registry]
 }
 
 // Open opens the ledger in a directory, executes again what the computed state lacks, and starts

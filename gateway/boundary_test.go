@@ -40,10 +40,10 @@ func TestRequestBoundaries(t *testing.T) {
 		}
 	}
 	for range 63 {
-		s.queries <- struct{}{}
+		_, _ = s.queries.take("")
 	}
 	at := s.ask("GET", "/v1/accounts", "").Code
-	s.queries <- struct{}{}
+	_, _ = s.queries.take("")
 	if above := s.ask("GET", "/v1/accounts", "").Code; at != 200 || above != 429 {
 		t.Errorf("status %d for query 64, %d for query 65", at, above)
 	}

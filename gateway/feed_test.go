@@ -151,11 +151,11 @@ func TestBudgets(t *testing.T) {
 	if w.Code != http.StatusTooManyRequests || w.Header().Get("Retry-After") != "1" {
 		t.Errorf("second follower: status %d, %v", w.Code, w.Header())
 	}
-	s.queries <- struct{}{}
+	done, _ := s.queries.take("")
 	if w := s.ask("GET", "/v1/accounts", ""); w.Code != http.StatusTooManyRequests {
 		t.Errorf("second query: status %d", w.Code)
 	}
-	<-s.queries
+	done()
 	if w := s.ask("GET", "/v1/accounts", ""); w.Code != http.StatusOK {
 		t.Errorf("query after that: status %d", w.Code)
 	}

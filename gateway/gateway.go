@@ -43,7 +43,8 @@ type Options struct {
 	NumbersSpread juno.RequestID
 	// Postgres, if not nil, says for /metrics what the clients of PostgreSQL do at their own port.
 	Postgres func() juno.PostgresReport
-	// QueriesMax is how many statements run at once; more are refused. Default: 64.
+	// QueriesMax is how many statements run at once; more are refused, unless their token has
+	// less than an equal share of that number. Default: 64.
 	QueriesMax int
 	// FollowersMax is how many callers follow the log at once. Default: 256.
 	FollowersMax int
@@ -67,8 +68,8 @@ type Gateway struct {
 	handler http.Handler
 	metrics *metrics
 
-	queries      chan struct{} // one for each statement that may run
-	writeQueries chan struct{} // likewise, for those of writes
+	queries      *queryPlaces
+	writeQueries *queryPlaces // for the lookups of writes
 	followers    chan struct{}
 	reports      chan struct{}
 	largeBatches chan struct{}
@@ -95,11 +96,11 @@ func New(ledger Ledger, o Options) *Gateway {
 	}
 	g := &Gateway{
 		ledger: ledger, options: o, id: ledger.Genesis().ID().String(),
-		queries: make(chan struct{}, o.QueriesMax), followers: make(chan struct{}, o.FollowersMax),
+		queries: newQueryPlaces(o.QueriesMax), followers: make(chan struct{}, o.FollowersMax),
 		tail: newTail(ledger, lineForm{}), reports: make(chan struct{}, reportsMax),
 		journalTail:  newTail(ledger, lineForm{allJournal: true}),
 		pendingTail:  newTail(ledger, lineForm{allJournal: true, allPending: true}),
-		writeQueries: make(chan struct{}, o.QueriesMax),
+		writeQueries: newQueryPlaces(o.QueriesMax),
 		largeBatches: make(chan struct{}, largeBatchesMax), registry: new(activity.Registry),
 	}
 	g.metrics = newMetrics(g)
@@ -220,6 +221,7 @@ func (g *Gateway) route(r route) http.Handler {
 			request, done = g.register(request, &r)
 			defer done()
 			out.request = request.Context()
+			defer out.interruptWhenEnded()()
 			out.Header().Set("Juno-Ledger", g.id)
 			out.Header().Set("Juno-Head", shownHead(out.request, g.headFor(&r)).Pos.String())
 			request, err = g.choose(request)
@@ -313,6 +315,7 @@ type response struct {
 	http.ResponseWriter
 	status  int
 	written bool
+	sending atomic.Bool     // the body has begun
 	request context.Context // nil until the request is admitted
 }
 
@@ -324,6 +327,7 @@ func (r *response) WriteHeader(status int) {
 
 // Write implements http.ResponseWriter.
 func (r *response) Write(b []byte) (int, error) {
+	r.sending.Store(true)
 	if r.written && endedBy(r.request) != nil { // a stream that has a backlog never waits
 		panic(http.ErrAbortHandler)
 	}
@@ -340,9 +344,13 @@ func take(places chan struct{}, what string) (func(), error) {
 	case places <- struct{}{}:
 		return func() { <-places }, nil
 	default:
-		return nil, &problem{
-			Status: http.StatusTooManyRequests, Title: "Too many " + what + " at once",
-			Hint: "Try again in a moment.", after: time.Second,
-		}
+		return nil, tooManyAtOnce(what)
+	}
+}
+
+func tooManyAtOnce(what string) error {
+	return &problem{
+		Status: http.StatusTooManyRequests, Title: "Too many " + what + " at once",
+		Hint: "Try again in a moment.", after: time.Second,
 	}
 }

@@ -40,7 +40,7 @@ func (g *Gateway) query(ctx context.Context, l Ledger, q juno.Query) (juno.Rows,
 	if caller.IsReading(ctx) {
 		places = g.queries
 	}
-	done, err := take(places, "queries")
+	done, err := places.take(caller.From(ctx).Token)
 	if err != nil {
 		return nil, err
 	}

@@ -4,6 +4,7 @@ import (
 	"net/http"
 
 	"juno"
+	"juno/internal/access/caller"
 )
 
 // queryReceipt is POST /v1/query/receipt: the document that juno verify takes.
@@ -18,7 +19,7 @@ func (g *Gateway) queryReceipt(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	done, err := take(g.queries, "queries")
+	done, err := g.queries.take(caller.From(r.Context()).Token)
 	if err != nil {
 		return err
 	}

@@ -1,7 +1,12 @@
 package postgres
 
 import (
+	"context"
+	"errors"
+
+	"juno"
 	"juno/internal/access/activity"
+	"juno/internal/command/outcome"
 	"juno/internal/command/transaction"
 	"juno/internal/sys/inside"
 )
@@ -50,4 +55,20 @@ var idleStates = [...]activity.State{
 func (s *session) reportIdle() {
 	s.activity.SetApplication(s.settings.get("application_name"))
 	s.activity.End(idleStates[s.tx.State()])
+}
+
+// withCause replaces the error of an interrupted call by the reason for the interruption, which a
+// cluster's client does not report. The error of a write that was sent stays, with its outcome.
+func (s *session) withCause(ctx context.Context, err error) error {
+	cause, interrupted := errors.AsType[*failure](context.Cause(ctx))
+	_, committed := errors.AsType[*transaction.CommittedError](err)
+	switch {
+	case err == nil || !interrupted || committed || outcome.IsUnknown(err) || s.caller.Writing():
+		return err
+	case errors.Is(err, juno.ErrNoQuorum) && cause == errTimeout: // it says why the time ran out
+		return err
+	case errors.Is(err, juno.ErrNoQuorum), errors.Is(err, context.Canceled):
+		return cause
+	}
+	return err
 }

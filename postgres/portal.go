@@ -1,9 +1,7 @@
 package postgres
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"strconv"
 
@@ -235,10 +233,7 @@ func (s *session) answering(p *portal, f func() error) error {
 		}
 		return f()
 	})
-	if errors.Is(err, context.Canceled) && !errors.Is(err, juno.ErrNoQuorum) {
-		return cmp.Or(context.Cause(ctx), err) // a cluster's client does not report the cause
-	}
-	return err
+	return s.withCause(ctx, err)
 }
 
 // asking returns what asks the question of a portal, again and again the same one.

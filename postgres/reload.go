@@ -32,7 +32,8 @@ func (s *Server) SetLogins(logins map[string]Login) {
 // call it.
 func (s *session) terminate(cause error) {
 	if writing := s.caller.End(cause); !writing {
-		s.cancel(cause)
+		s.stop(cause)
+		s.out.hurry()
 	}
 	s.in.interrupt()
 }
@@ -50,7 +51,7 @@ func (s *session) stillAdmitted() bool {
 // context returns the context in which the session's statements run. Every call to the ledger has
 // it, because it carries the scope.
 func (s *session) context() context.Context {
-	return scope.With(caller.With(context.Background(), s.caller), s.scope)
+	return scope.With(caller.With(s.life, s.caller), s.scope)
 }
 
 // identity is how the server presents itself in TLS.

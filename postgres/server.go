@@ -1,6 +1,7 @@
 package postgres
 
 import (
+	"context"
 	"crypto/rand"
 	"crypto/sha256"
 	"crypto/subtle"
@@ -34,6 +35,9 @@ type Server struct {
 	rules          typed.Rules
 	draining       atomic.Bool
 
+	life context.Context // of all sessions, also during their login
+	stop context.CancelCauseFunc
+
 	mu        sync.Mutex
 	listeners map[net.Listener]struct{}
 	conns     map[net.Conn]struct{}
@@ -48,6 +52,7 @@ func New(ledger Ledger, o Options) *Server {
 		listeners: make(map[net.Listener]struct{}), conns: make(map[net.Conn]struct{}),
 		sessions: make(map[uint32]*session), registry: new(activity.Registry),
 	}
+	s.life, s.stop = context.WithCancelCause(context.Background())
 	s.logins.Store(&o.Logins)
 	s.identity.Store(&identity{o.TLS, bindingOf(o.TLS)})
 	s.coordinator = new(transaction.Coordinator)
@@ -125,6 +130,7 @@ func (s *Server) forget(conn net.Conn) {
 func (s *Server) Close() error {
 	s.mu.Lock()
 	s.closing = true
+	s.stop(errClosing)
 	var err error
 	for l := range s.listeners { // order: each by itself
 		if e := l.Close(); !errors.Is(e, net.ErrClosed) {
@@ -132,7 +138,6 @@ func (s *Server) Close() error {
 		}
 	}
 	for _, session := range s.sessions { // order: each by itself
-		session.cancel(errClosing)
 		session.in.interrupt()
 	}
 	for conn := range s.conns { // order: each by itself

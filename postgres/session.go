@@ -52,6 +52,9 @@ type session struct {
 	bytes      int  // of the texts in statements
 	skip       bool // what comes before the next Sync: something before it went wrong
 
+	life context.Context // of every call to the ledger, also outside a statement
+	stop context.CancelCauseFunc
+
 	hangup   hangupWatch
 	canceled atomic.Bool // by another session, since the statement began
 
@@ -76,6 +79,7 @@ func newSession(
 		parameters: parameters, settings: newSettings(s.options.Version),
 		statements: make(map[string]*prepared), portals: make(map[string]*portal),
 	}
+	made.life, made.stop = context.WithCancelCause(s.life)
 	made.tx = transaction.New(signing{made}, s.coordinator)
 	return made
 }
@@ -100,7 +104,7 @@ func (s *session) begin() bool {
 		s.refuse(err)
 		return false
 	}
-	s.learnSchema()
+	s.learnSchemaAtLogin()
 	for _, name := range reported {
 		s.out.send(&pgproto3.ParameterStatus{Name: name, Value: s.settings.get(name)})
 	}
@@ -122,6 +126,7 @@ func (s *session) refuse(err error) {
 
 // end releases what the client has left open.
 func (s *session) end() {
+	defer s.stop(nil)
 	s.closePortals(true)
 	if s.catalogs != &s.server.catalogs {
 		s.catalogs.close()
@@ -238,6 +243,7 @@ func (s *session) flush() error {
 
 // fail tells the client what went wrong, which ends its transaction.
 func (s *session) fail(err error) {
+	err = s.withCause(s.life, err)
 	s.server.options.Traffic.errors.Add(1)
 	if s.numbering.writing {
 		s.noteWrite(true)
@@ -288,7 +294,7 @@ func (s *session) execute(cancel context.CancelCauseFunc, f func() error) error 
 func (s *session) cancelable(f func(context.Context) error) error {
 	ctx, cancel := context.WithCancelCause(s.context())
 	defer cancel(nil)
-	return s.execute(cancel, func() error { return f(ctx) })
+	return s.withCause(ctx, s.execute(cancel, func() error { return f(ctx) }))
 }
 
 // ledger returns the ledger as the session reads it.

@@ -2,9 +2,12 @@ package postgres
 
 import (
 	"cmp"
+	"context"
 	"strings"
+	"time"
 
 	"juno"
+	"juno/db/sql"
 	"juno/internal/command/transaction"
 	"juno/internal/query"
 	"juno/postgres/catalog"
@@ -70,7 +73,7 @@ func (s *session) read(text string, oids []uint32) (*prepared, error) {
 	}
 	var err error
 	p.parsed, err = s.texts.read(key, s.rules)
-	if mayBeStale(p.statement, err) && s.learnSchema() {
+	if mayBeStale(p.statement, err) && s.learnSchema(s.context()) {
 		p.parsed, err = s.texts.read(key, s.rules)
 	}
 	if err != nil {
@@ -95,12 +98,25 @@ func mayBeStale(c *dialect.Statement, err error) bool {
 }
 
 // learnSchema asks what tables there are. A ledger that cannot say so says why when it is queried.
-func (s *session) learnSchema() bool {
-	schema, err := s.ledger().Schema(s.context())
+func (s *session) learnSchema(ctx context.Context) bool {
+	schema, err := s.ledger().Schema(ctx)
 	if err == nil {
 		s.texts.know(schema)
 	}
 	return err == nil
+}
+
+// loginSchemaWithin is below the shortest connect_timeout of libpq.
+const loginSchemaWithin = time.Second
+
+// learnSchemaAtLogin does not wait for a quorum, so that operators can connect during an outage. A
+// statement that names an unknown table asks again.
+func (s *session) learnSchemaAtLogin() {
+	ctx, cancel := context.WithTimeout(s.context(), loginSchemaWithin)
+	defer cancel()
+	if !s.learnSchema(ctx) && ctx.Err() != nil && s.texts.ownSchema().Tables == nil {
+		s.texts.know(juno.Schema{Tables: sql.Tables(), Functions: sql.FunctionUsages()})
+	}
 }
 
 // prepare reads a statement. The types of its parameters are 0 where the client leaves them open.

@@ -7,6 +7,7 @@ import (
 	"net"
 	"os"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -186,6 +187,41 @@ type writer struct {
 	stuckAfter time.Duration
 	traffic    *Traffic
 	err        error
+
+	mu      sync.Mutex // orders the changes of the deadline
+	hurried bool
+	waited  time.Duration // for the client, in the writes that began after hurry
+}
+
+// hurry leaves a client closesWithin for the current write, and as much for all later ones
+// together. Any goroutine may call it.
+func (w *writer) hurry() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if !w.hurried {
+		w.hurried = true
+		_ = w.conn.SetWriteDeadline(time.Now().Add(closesWithin)) // write finds a broken connection
+	}
+}
+
+// write sends out within the time that the client has.
+func (w *writer) write() error {
+	w.mu.Lock()
+	began, within, hurried := time.Now(), w.stuckAfter, w.hurried
+	if hurried {
+		within = closesWithin - w.waited
+	}
+	err := w.conn.SetWriteDeadline(began.Add(within))
+	w.mu.Unlock()
+	if err != nil {
+		return err
+	}
+	w.traffic.sent.Add(uint64(len(w.out)))
+	_, err = w.conn.Write(w.out)
+	if hurried {
+		w.waited += time.Since(began)
+	}
+	return err
 }
 
 // send adds a message.
@@ -203,10 +239,7 @@ func (w *writer) flush() error {
 	if w.err != nil || len(w.out) == 0 {
 		return w.err
 	}
-	if w.err = w.conn.SetWriteDeadline(time.Now().Add(w.stuckAfter)); w.err == nil {
-		w.traffic.sent.Add(uint64(len(w.out)))
-		_, w.err = w.conn.Write(w.out)
-	}
+	w.err = w.write()
 	if w.out = w.out[:0]; cap(w.out) > flushBytes*2 {
 		w.out = nil
 	}

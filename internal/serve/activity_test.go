@@ -71,6 +71,10 @@ func TestMonitorEndsABlocker(t *testing.T) {
 		payer.PID(), holder.PID())), "[[{0} f f 2]]")
 	w.want(w.exec(ops, `SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity
 		WHERE state = 'idle in transaction'`), "[[t]]")
+	if e := w.event("", "session_signaled"); e["token"] != "all" || e["by_token"] != "ops" ||
+		e["action"] != "terminate" || e["pid"] != float64(holder.PID()) {
+		t.Errorf("logged %v", e)
+	}
 	w.want(<-paid, "INSERT 0 1")
 	w.wantSQL(holder, "COMMIT", "57P01")
 

@@ -17,6 +17,7 @@ import (
 	"juno/internal/cli"
 	"juno/internal/command/transaction"
 	"juno/internal/serve/backend"
+	"juno/internal/sys/inside"
 	"juno/internal/sys/network"
 	"juno/postgres"
 )
@@ -81,13 +82,16 @@ func Start(b backend.Backend, o Options) (_ *Server, err error) {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
 	s := &Server{backend: b, options: o, unwatch: func() {}, failed: make(chan error, 2)}
-	if o.HTTP == "" && o.Postgres == "" {
-		return s, nil
-	}
 	if o.LogSlow < 0 {
 		return nil, cli.Usagef("--log-slow %s: want a positive duration, or 0", o.LogSlow)
 	}
 	s.registry.Log, s.registry.Slow = o.Log, o.LogSlow
+	if node, ok := b.(*backend.Local); ok {
+		node.Internal(inside.Key{}).Registry().Store(&s.registry)
+	}
+	if o.HTTP == "" && o.Postgres == "" {
+		return s, nil
+	}
 	if o.WriteTimeout < 0 {
 		return nil, cli.Usagef("--write-timeout %s: want a positive duration, or 0", o.WriteTimeout)
 	}

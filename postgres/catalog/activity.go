@@ -103,6 +103,7 @@ func (b backends) Blockers(process int32) (all []int32) {
 func (b backends) Cancel(process int32) bool {
 	s := b.viewer.Find(process)
 	if s != nil {
+		s.LogSignal("cancel", b.viewer)
 		s.Cancel()
 	}
 	return s != nil
@@ -114,6 +115,7 @@ func (b backends) Terminate(process int32) <-chan struct{} {
 	if s == nil {
 		return nil
 	}
+	s.LogSignal("terminate", b.viewer)
 	s.Terminate()
 	return s.Closed()
 }

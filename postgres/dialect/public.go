@@ -42,6 +42,9 @@ type confinement struct {
 	follow  map[*tree.Source][]*tree.Source
 	objects []uint32
 	failed  bool
+	// reaches says that the query has a way to an object. Otherwise its numbers and parameters are
+	// no oids, as in pg_cancel_backend(4711).
+	reaches bool
 }
 
 // publicObjects reports whether a query of the catalog is public, provided that the oids that it
@@ -56,6 +59,9 @@ func publicObjects(q *tree.Query) (objects []uint32, public bool) {
 		return true
 	}
 	w.Query(q)
+	if !c.reaches {
+		return nil, true
+	}
 	for next := c.follow[nil]; len(next) > 0; next = next[1:] {
 		if s := next[0]; c.open[s] {
 			delete(c.open, s)
@@ -76,7 +82,7 @@ func ownersOf(s *tree.Source) []string {
 func (c *confinement) table(s *tree.Source) {
 	c.failed = c.failed || s.Join != nil && (s.Join.Kind == "RIGHT" || s.Join.Kind == "FULL")
 	if len(ownersOf(s)) > 0 {
-		c.open[s] = true
+		c.open[s], c.reaches = true, true
 	}
 }
 
@@ -198,6 +204,7 @@ func public(e *tree.Expr, isOID bool) (by *tree.Source, ok bool) {
 
 // lookup notes the numbers that may be oids, and checks what a cast or a function looks up.
 func (c *confinement) lookup(e *tree.Expr) {
+	c.reaches = c.reaches || mayLookUp(e)
 	switch {
 	case e.Op == tree.OpConst:
 		n, err := strconv.ParseUint(strings.TrimSpace(e.Value.Text), 10, 32)
@@ -224,4 +231,15 @@ func (c *confinement) lookup(e *tree.Expr) {
 			c.failed = c.failed || !ok
 		}
 	}
+}
+
+// mayLookUp reports whether the value of an expression can depend on an object of the catalog.
+func mayLookUp(e *tree.Expr) bool {
+	if e.Op == tree.OpCall {
+		if i, _ := pgcatalog.SecuredObject(e.Func); i >= 0 || pgcatalog.LooksUp(e.Func.Name) {
+			return true
+		}
+	}
+	return isObject(e.Type) || isObject(e.Type.Element()) ||
+		e.Type == types.Oid && e.Op != tree.OpColumn
 }

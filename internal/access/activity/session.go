@@ -19,6 +19,9 @@ const (
 	Aborted           State = "idle in transaction (aborted)"
 )
 
+// ClientPort is the Caller.Port of a query of the client protocol, whose User is a client's name.
+const ClientPort = "client"
+
 // Client is what a port says of a new session.
 type Client struct {
 	Caller  *caller.Caller

@@ -70,6 +70,16 @@ func (s *Session) logLockWait() {
 	}
 }
 
+// LogSignal logs that another session has asked to "cancel" or to "terminate" s.
+func (s *Session) LogSignal(action string, by *Session) {
+	if s.registry.Log == nil {
+		return
+	}
+	status := s.Status()
+	s.log("session_signaled", status.Text, time.Since(status.Changed), "action", action,
+		"by_token", by.Caller.Token, "by_address", by.Caller.Address, "by_pid", by.Process)
+}
+
 // log writes an event. A statement may have personal data, so its text needs the access log.
 func (s *Session) log(event, text string, took time.Duration, more ...any) {
 	c := s.Caller
@@ -77,6 +87,9 @@ func (s *Session) log(event, text string, took time.Duration, more ...any) {
 		"event", event, "token", c.Token, "port", c.Port, "address", c.Address, "pid", s.Process,
 		"seconds", took.Round(time.Millisecond).Seconds(),
 	}, more...)
+	if c.Port == ClientPort {
+		fields = append(fields, "client", s.User)
+	}
 	if c.Log != nil {
 		fields = append(fields, "sql", c.Mask(text))
 	}

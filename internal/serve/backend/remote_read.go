@@ -87,6 +87,9 @@ func (r pinnedRows) Head() juno.Head { return r.head }
 
 // Schema implements Backend.
 func (k *Remote) Schema(ctx context.Context) (juno.Schema, error) {
+	if k.how == client.Local {
+		return k.schemas.ofOneNode.get(ctx, k.Query)
+	}
 	return k.schemas.get(ctx, unordered(k).Query)
 }
 

@@ -15,13 +15,19 @@ import (
 // schemas keeps the schema of a ledger for a moment: a client that draws a tree of tables asks for
 // it many times.
 type schemas struct {
+	schemaCache
+	// ofOneNode is for local reads, which must not queue behind a read that awaits a quorum.
+	ofOneNode schemaCache
+	// complete says that the nodes have been seen to have the columns of this release.
+	complete atomic.Bool
+}
+
+type schemaCache struct {
 	// turn has an element while a caller uses byScope or asks the ledger. That can take as long as
 	// an outage, and a mutex would keep the other callers beyond their deadlines.
 	turn    chan struct{}
 	init    sync.Once
 	byScope map[scope.Scope]askedSchema // a limited reader has the tables of its own modules
-	// complete says that the nodes have been seen to have the columns of this release.
-	complete atomic.Bool
 }
 
 type askedSchema struct {
@@ -33,7 +39,7 @@ type askedSchema struct {
 const schemaLasts = time.Second
 
 // get returns the tables of the ledger, those of contracts among them.
-func (s *schemas) get(
+func (s *schemaCache) get(
 	ctx context.Context, query func(context.Context, juno.Query) (juno.Rows, error),
 ) (juno.Schema, error) {
 	s.init.Do(func() {
@@ -72,10 +78,13 @@ func (s *schemas) get(
 			Name: row[0].Text, Columns: []juno.ColumnInfo{column}, Key: []string{column.Name},
 		})
 	}
+	if err := rows.Err(); err != nil {
+		return schema, err
+	}
 	schema.Tables = tables
 	maps.DeleteFunc(s.byScope, func(_ scope.Scope, kept askedSchema) bool {
 		return time.Since(kept.asked) >= schemaLasts
 	})
 	s.byScope[scope.From(ctx)] = askedSchema{time.Now(), schema}
-	return schema, rows.Err()
+	return schema, nil
 }

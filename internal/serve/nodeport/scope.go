@@ -15,7 +15,9 @@ var _ optional.ScopedLedger = (*Port)(nil)
 
 // AsReader gives package rpc the scope of a session. Members and administrators have none.
 func (p *Port) AsReader(ctx context.Context, key juno.PublicKey) (context.Context, error) {
-	reader, err := p.ledger.AsReader(ctx, key.ID())
+	id := key.ID()
+	ctx = context.WithValue(ctx, readerKey{}, id)
+	reader, err := p.ledger.AsReader(ctx, id)
 	if err != nil || scope.From(reader) != scope.Nothing() {
 		return reader, err
 	}

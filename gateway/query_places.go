@@ -1,0 +1,38 @@
+package gateway
+
+import "sync"
+
+// queryPlaces limits concurrent queries. One token may take all places. A running query cannot give
+// its place back, so another token then gets its equal share on top: the second half as many, the
+// third a third.
+type queryPlaces struct {
+	limit int
+
+	mu      sync.Mutex
+	taken   int
+	byToken map[string]int // without zeros
+}
+
+func newQueryPlaces(limit int) *queryPlaces {
+	return &queryPlaces{limit: limit, byToken: map[string]int{}}
+}
+
+// take takes a place until done, or refuses.
+func (p *queryPlaces) take(token string) (done func(), _ error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.taken >= p.limit && p.byToken[token]*len(p.byToken) >= p.limit {
+		return nil, tooManyAtOnce("queries")
+	}
+	p.taken++
+	p.byToken[token]++
+	return func() {
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		p.taken--
+		p.byToken[token]--
+		if p.byToken[token] == 0 {
+			delete(p.byToken, token)
+		}
+	}, nil
+}
