@@ -386,7 +386,8 @@ func (l *Ledger) useLog(log *wal.Log, o wal.Options) {
 	l.log = &clusterLog{
 		log: log, options: o, dir: l.dir, settings: &l.settings,
 		fatal: l.fatal, warn: l.warn, damage: &l.damage,
-		ownEngine: l.settings.Engine == datadir.OwnEngine, readBack: readBack{Ledger: l},
+		ownEngine: l.settings.Engine == datadir.OwnEngine,
+		readBack:  readBack{Ledger: l, requests: make(chan *confirmation, 1)},
 	}
 	l.witnessed = witness.NewLedger(l.fsys, l.dir.WitnessesPath(), l.cluster,
 		witnessedHistory{l})
@@ -413,7 +414,7 @@ func (l *Ledger) startNode(o *Options) error {
 	for _, text := range l.guard.Warnings() {
 		l.warn(text)
 	}
-	if err := l.guard.Begin(l.log.wal().LastIndex(), o.intent); err != nil {
+	if err := l.guard.Begin(l.log.wal().LastIndex()); err != nil {
 		return err
 	}
 	if err := l.finishKeyChanges(prefix.Keyring()); err != nil {

@@ -31,6 +31,9 @@ type readBack struct {
 	reading sync.Mutex
 	options archive.Options // remember the files that were read
 	problem string          // the newest one that was reported
+
+	requests   chan *confirmation // for watchArchive
+	confirming *confirmation      // the newest, which belongs to the writer of the log
 }
 
 // Certified implements archive.Ledger without the node, which may not run yet.
@@ -106,11 +109,16 @@ func (r *readBack) note(ctx context.Context) error {
 // reach, until ctx ends. The goroutine that writes the log drops entries when it is next idle.
 func (l *clusterLog) watchArchive(ctx context.Context) {
 	seen, next := juno.Index(0), time.Now().Add(consultEvery)
-	for l.consultsArchive() {
+	for l.settings.LogKept == datadir.KeepUnarchived {
 		select {
 		case <-ctx.Done():
 			return
+		case c := <-l.readBack.requests:
+			l.confirm(ctx, c)
 		case <-time.After(pathCheckEvery):
+		}
+		if !l.consultsArchive() {
+			continue
 		}
 		needless := juno.Index(l.certified.Load())
 		wanted := needless != seen && needless > l.archived()

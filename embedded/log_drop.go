@@ -113,6 +113,9 @@ func (l *clusterLog) drop() error {
 	if index = min(index, held); index <= db.LogBehind {
 		return nil
 	}
+	if index = l.confirmed(index-db.LogBehind) + db.LogBehind; index == db.LogBehind {
+		return nil
+	}
 	// The snapshot and the epochs can be read even if the sync of their names has failed.
 	for _, dir := range []string{l.dir.SnapshotsPath(), l.dir.Path} {
 		if err := l.options.FS.SyncDir(dir); err != nil {

@@ -2,6 +2,7 @@ package embedded
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -31,7 +32,9 @@ const (
 
 // retainIfNeeded must succeed before the whole log is deleted.
 func (l *clusterLog) retainIfNeeded() error {
-	if !l.mustRetain() {
+	ctx, cancel := context.WithTimeout(context.Background(), consultEvery)
+	defer cancel()
+	if !l.mustRetain() && (!l.confirms() || l.archiveHolds(ctx, l.lastProven())) {
 		return nil
 	}
 	last := l.wal().LastIndex() // other engines write only committed entries

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 
 	"juno"
+	"juno/internal/sys/inside"
 	"juno/vfs"
 )
 
@@ -305,4 +306,10 @@ func (l *Log) closeClean() error {
 		return l.fail(err)
 	}
 	return nil
+}
+
+// InternalDroppable returns the index of Start after a Drop. It is for Juno's own programs.
+func (l *Log) InternalDroppable(_ inside.Key, before juno.Index) juno.Index {
+	v := l.view.Load()
+	return v.segments[v.oldestFor(before)-v.segments[0].number()].header.base.Index
 }

@@ -49,6 +49,7 @@ func TestOperatorEvents(t *testing.T) {
 		"first-write failing-scrub":     operator.Embedded,
 		"old-import retirement":         operator.Embedded,
 		"lost-file unmount":             operator.Embedded,
+		"lost-before-drop cut-file":     operator.Embedded,
 		"lost-rotation failover":        operator.OneNode,
 		"halt halt":                     operator.OneNode,
 		"lost-first-file lost-log":      operator.OneNode,

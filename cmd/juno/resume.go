@@ -28,7 +28,8 @@ voided or captured. DIR is the clients' directory of a cluster, or an embedded l
 process has open. Administrators approve; in a ledger that has none, the key of its node does.
 
 On a ledger of one node, it also makes DIR the only writer: a backup, a standby or a restored ledger
-takes over, and after the next round of juno archive every other directory refuses to write.
+takes over, and after the next round of juno archive the other directories that can read the archive
+refuse to write. Only a copy of DIR that is made or updated later still takes over by a write.
 `,
 	Args:  "DIR",
 	Setup: setupMode(false),

@@ -195,6 +195,11 @@ func (v *verifyCall) check(
 	}
 	if dir, err := datadir.Open(path); err == nil && verdict.Verified() {
 		warnOfKeys(ctx, c, dir)
+		if verdict.Start.Index > 0 {
+			if err := checkCoverage(ctx, c, path); err != nil {
+				return refuse(c, path, err, v.format)
+			}
+		}
 		warnOutdated(c, path)
 	}
 	return report(c, path, kind, verdict, v.format, time.Since(started))

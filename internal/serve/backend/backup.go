@@ -13,6 +13,7 @@ import (
 	"juno/internal/command/typed"
 	"juno/internal/query"
 	"juno/internal/storage/takeover"
+	"juno/internal/sys/inside"
 	"juno/vfs"
 )
 
@@ -84,11 +85,16 @@ func (l *Local) copyFacts() []juno.Fact {
 	if !IsBackup(dir.Path) {
 		return nil
 	}
+	found := l.Internal(inside.Key{}).Guard().Last()
 	text := "a backup, passive until its first write or juno resume"
 	if _, err := dir.NodePublic(); err != nil {
 		text = "a backup, passive: it has no node key"
 	} else if takeover.CheckVoter(vfs.OS{}, dir.Path, l.Membership(), l.NodeID()) != nil {
 		text = "a backup of a cluster's voter, passive: it never votes"
+	} else if found.Replaced() {
+		text = "a backup, passive: another copy has taken over, so it refuses to write"
+	} else if found.NeedsResume() {
+		text = "a backup, passive until juno resume"
 	}
 	return []juno.Fact{juno.TextFact("copy", text)}
 }

@@ -66,7 +66,8 @@ func (t *Tracker) SurveyAndMark(
 		t.Warn(fmt.Sprintf("the archive %s was found empty, and is begun again", at))
 		return t.change(func(a *Answer) { *a = Answer{Archive: a.Archive} })
 	}
-	if err := t.change(func(a *Answer) { a.Restarted = true }); err != nil {
+	err := t.change(func(a *Answer) { a.Restarted, a.Unavailable = true, nil })
+	if err != nil {
 		return err
 	}
 	name := fmt.Sprint(t.Dir.Genesis.ID(), restartedMarker, time.Now().UnixMilli())

@@ -1,7 +1,6 @@
 package coverage
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -18,13 +17,22 @@ import (
 // PageFiles is how many files one request to a bucket lists.
 const PageFiles = 1000
 
+// Address returns the archive that a node can read, if any. Without the setting archive, only the
+// archiver need have the credentials of a bucket.
+func (t *Tracker) Address() string {
+	if recorded := t.Last().Archive; t.Archive == "" && !archivefile.IsBucket(recorded) {
+		return recorded
+	}
+	return t.Archive
+}
+
 // Ask lists the archive of a log that begins after an entry, and updates the answer. The last one
 // stays if the archive has more than filesMax files, unless that is 0.
 func (t *Tracker) Ask(ctx context.Context, dropped juno.Index, filesMax int) error {
-	address := cmp.Or(t.Archive, t.Last().Archive)
+	address := t.Address()
 	unneeded := dropped == 0 && t.LogKept != datadir.KeepUnarchived
-	if address == "" || unneeded || t.Archive == "" && archivefile.IsBucket(address) {
-		return nil // without the setting, only the archiver need have credentials
+	if address == "" || unneeded {
+		return nil
 	}
 	store, err := archivefile.Open(address)
 	if err != nil {
@@ -39,18 +47,30 @@ func (t *Tracker) Ask(ctx context.Context, dropped juno.Index, filesMax int) err
 	if err != nil || !complete {
 		return err
 	}
+	if len(l.Parts) == 0 {
+		return t.change(func(a *Answer) {
+			a.Unavailable = Ranges{}.With(Range{1, dropped})
+			// Otherwise the archive need never have had them.
+			if t.LogKept != datadir.KeepUnarchived || len(t.Dir.Genesis.Recoveries) > 0 {
+				a.Unavailable = a.Unavailable.Within(a.Had)
+			}
+		})
+	}
 	return t.Survey(ctx, store, l, dropped)
 }
 
 // Survey updates the answer from a complete listing, before which the log began after an entry. An
-// empty one changes nothing: the archive may only be unmounted, which the guard reports.
+// empty one changes nothing: the archive may only be unmounted, which Ask reports.
 func (t *Tracker) Survey(
 	ctx context.Context, at objects.Store, l *archivefile.Listing, dropped juno.Index,
 ) error {
 	if len(l.Parts) == 0 {
 		return nil
 	}
-	s := &survey{at: at, known: t.Last().Bases, bases: map[string]juno.Index{}}
+	s := &survey{at: at, last: t.Last(), dropped: dropped, bases: map[string]juno.Index{}}
+	if address := t.Address(); !archivefile.IsBucket(address) {
+		s.folder = address
+	}
 	own, err := s.entriesOf(ctx, l)
 	if err != nil {
 		return err
@@ -72,14 +92,22 @@ func (t *Tracker) Survey(
 		if t.LogKept == datadir.KeepUncertified && len(own) > 0 { // old history may expire
 			a.Had = a.Had.Without(Ranges{{1, own[0].First - 1}})
 		}
+		a.Unavailable, a.Damaged, a.Modified = nil, s.damaged, s.modified
 		a.Gone, a.Missing = a.Had.Without(has), needed.Without(has)
 	})
 }
 
 // survey finds the entries of listed files.
 type survey struct {
-	at           objects.Store
-	known, bases map[string]juno.Index // see Answer.Bases
+	at      objects.Store
+	folder  string // empty: files count by their names
+	dropped juno.Index
+	last    Answer
+
+	// These become the fields of the next Answer.
+	bases    map[string]juno.Index
+	damaged  []string
+	modified int64
 }
 
 func (s *survey) entriesOf(ctx context.Context, l *archivefile.Listing) (Ranges, error) {
@@ -93,13 +121,18 @@ func (s *survey) entriesOf(ctx context.Context, l *archivefile.Listing) (Ranges,
 			}
 			all[i].First, s.bases[p.Name] = base+1, base
 		}
+		if damaged, err := s.isDamaged(ctx, p); err != nil {
+			return nil, err
+		} else if damaged {
+			all[i].Last = 0
+		}
 	}
 	return all.With(), nil
 }
 
 // baseOf returns the index of the snapshot that a file begins with, which its name does not tell.
 func (s *survey) baseOf(ctx context.Context, p archivefile.Part) (juno.Index, error) {
-	if base, ok := s.known[p.Name]; ok {
+	if base, ok := s.last.Bases[p.Name]; ok {
 		return base, nil
 	}
 	_, base, err := relay.Peek(func(to relay.Receiver) error { return p.Read(ctx, s.at, to, nil) })

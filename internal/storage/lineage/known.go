@@ -21,11 +21,18 @@ type Known struct {
 	// Archive is the location that the other fields are about.
 	Archive   string `json:"archive,omitempty"`
 	Successor string `json:"successor,omitempty"`
+	// Seen says that the archive has had files of the ledger.
+	Seen bool `json:"seen,omitempty"`
+	// Fence is the writer whose fence file has fenced the directory.
+	Fence string `json:"fence,omitempty"`
 	// Writers, Fork and Proven are those of the comparison that has fenced the directory.
 	Writers string     `json:"writers,omitempty"`
 	Fork    juno.Index `json:"fork,omitempty"`
 	Proven  juno.Index `json:"proven,omitempty"`
 }
+
+// ForgetFence clears the fields that fence the directory.
+func (k *Known) ForgetFence() { k.Fence, k.Writers, k.Fork, k.Proven = "", "", 0, 0 }
 
 // ReadKnown returns what a directory remembers.
 func ReadKnown(fsys vfs.FS, dir string) (k Known) {

@@ -166,6 +166,21 @@ func (ws Writers) Confirming(writer Writer) Writers {
 	})
 }
 
+// LastResumed returns the newest writer that an operator has resumed, or zero.
+func (ws Writers) LastResumed() Writer {
+	for _, w := range slices.Backward(ws) {
+		if w.Resumed {
+			return w
+		}
+	}
+	return Writer{}
+}
+
+// MayInclude reports whether a writer is among those of a directory, or too old for it to remember.
+func (ws Writers) MayInclude(w Writer) bool {
+	return slices.Contains(ws, w) || len(ws) >= writersMax && w.First <= ws[0].First
+}
+
 // UpTo returns the writers of the entries up to one.
 func (ws Writers) UpTo(last juno.Index) Writers {
 	return slices.DeleteFunc(slices.Clone(ws), func(w Writer) bool { return w.First > last })

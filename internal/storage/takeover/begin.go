@@ -32,23 +32,22 @@ func (g *Guard) Admit(ctx context.Context) error {
 	if err := ctx.Err(); err != nil { // an interrupt is no outage of the archive
 		return err
 	}
-	_, err := g.next(c, facts{}, nil)
+	_, err := g.next(c, facts{ordered: g.ordered()}, nil)
 	return err
 }
 
 // Readmit is Admit after an attempt to append the later entries, which may have failed. It does not
 // ask the archive again, because an outage must not undo what was proven.
 func (g *Guard) Readmit(failure error) error {
-	_, err := g.next(g.Last(), facts{tried: true}, failure)
+	_, err := g.next(g.Last(), facts{ordered: g.ordered(), tried: true}, failure)
 	return err
 }
 
 // Begin is the last step before a node starts on a log that ends with an entry. A copy then ceases
 // to be one.
-func (g *Guard) Begin(last juno.Index, intent Intent) error {
+func (g *Guard) Begin(last juno.Index) error {
 	g.comparing.Store(g.Archive != "" && !g.Alone())
-	ordered := intent == Resume || copymark.Read(g.FS, g.Dir).Resumed
-	if err := g.drawWriter(last+1, ordered); err != nil {
+	if err := g.drawWriter(last+1, g.ordered()); err != nil {
 		return err
 	}
 	if err := g.forgetFence(); err != nil {
@@ -57,6 +56,8 @@ func (g *Guard) Begin(last juno.Index, intent Intent) error {
 	// After a crash before the mark is gone, the next takeover replaces the writer.
 	return copymark.Clear(g.FS, g.Dir)
 }
+
+func (g *Guard) ordered() bool { return g.Intent != Ordinary || copymark.Read(g.FS, g.Dir).Resumed }
 
 // Confirm is the resume of a directory whose node runs, and writes the entries from first on.
 func (g *Guard) Confirm(first juno.Index) error { return g.drawWriter(first, true) }
@@ -91,7 +92,7 @@ func (g *Guard) forgetFence() error {
 	if k.Proven == 0 {
 		return nil
 	}
-	k.Writers, k.Fork, k.Proven = "", 0, 0
+	k.ForgetFence()
 	return k.Write(g.FS, g.Dir)
 }
 
@@ -103,7 +104,7 @@ func (g *Guard) next(c *Comparison, f facts, failure error) (step, error) {
 	}
 	f.barred, f.several, f.copied = bar != nil, !g.Alone(), copymark.IsSet(g.FS, g.Dir)
 	f.fenced, f.forked = c.fenced(), c.Fork > 0
-	f.listed, f.behind, f.unreadable = c.Claimed > c.Tip, c.Behind(), c.undelivered > c.Tip
+	f.listed, f.behind, f.confirmed = c.Claimed > c.Tip, c.Behind(), c.NeedsResume()
 	f.otherWriter, f.lacksOwn = c.Other.First > 0, c.Other.First > c.Tip+1
 	switch next := decide(f); {
 	case next == catchUp:
@@ -114,10 +115,14 @@ func (g *Guard) next(c *Comparison, f facts, failure error) (step, error) {
 		return refuse, bar
 	case f.fenced, f.otherWriter && f.behind:
 		return refuse, fmt.Errorf("%w: %s", juno.ErrReadOnly, c.Describe())
+	case f.confirmed && !f.ordered:
+		return refuse, fmt.Errorf("%w: juno resume has made another directory the only writer "+
+			"since %s was copied. To replace that one, stop it and run: juno resume %[2]s",
+			juno.ErrReadOnly, c.dir)
 	}
 	cause := cmp.Or(failure, c.Err, errors.New("the archive has stopped answering"))
 	return refuse, fmt.Errorf("%w: %s lacks entries %d to %d of the archive %s, and cannot append "+
 		"them: %v. Correct that and repeat the command, or name another source with juno scrub "+
-		"--from. To give the entries up, remove the setting archive", juno.ErrReadOnly, c.dir,
-		c.Tip+1, c.Claimed, c.archive, cause)
+		"--from. To give the entries up, move their files out of the archive, or remove the "+
+		"setting archive", juno.ErrReadOnly, c.dir, c.Tip+1, c.Claimed, c.archive, cause)
 }

@@ -81,6 +81,9 @@ func (g *Guard) compare(ctx context.Context, address string, thorough bool) *Com
 			s.judge(ctx, p)
 		}
 	}
+	if c.alone && !c.fenced() {
+		s.findFence(ctx, l.Markers)
+	}
 	if err == nil && !s.silent {
 		s.findRelatives(ctx)
 	}

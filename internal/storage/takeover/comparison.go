@@ -31,7 +31,7 @@ type Comparison struct {
 	halts         halt.Archive
 	own           lineage.Writers // of the directory
 	ahead         *evidence       // of entries after Tip, or nil
-	undelivered   juno.Index      // the end of a listed file that could not be fetched
+	fencedBy      lineage.Writer  // of a signed fence file, or zero
 	successor     juno.ClusterID  // that has superseded the ledger, or zero
 	missing       error           // why the entries of a predecessor cannot be read
 }
@@ -58,11 +58,23 @@ func (c *Comparison) overtaken() bool { return c.alone && c.Behind() && c.Other.
 // superseded reports whether a copy has taken over from a directory that is itself a writer.
 func (c *Comparison) superseded() bool { return c.overtaken() && !c.copied }
 
-func (c *Comparison) differs() bool { return c.Fork > 0 || c.superseded() }
+func (c *Comparison) differs() bool { return c.Fork > 0 || c.superseded() || c.fencedBy.First > 0 }
+
+// NeedsResume reports whether an operator has resumed another directory since a copy was made.
+func (c *Comparison) NeedsResume() bool {
+	w := c.writers.UpTo(c.Proven).LastResumed()
+	return c.copied && w.First > 0 && w.First >= c.Tip && !slices.Contains(c.own, w)
+}
+
+// Replaced reports whether another writer has taken the place of a copy's original.
+func (c *Comparison) Replaced() bool { return c.fenced() || c.overtaken() }
 
 // fenced reports whether the archive's other history is that of a writer whom an operator has
 // resumed since the directory's own began, or since the fork.
 func (c *Comparison) fenced() bool {
+	if c.fencedBy.First > 0 {
+		return true
+	}
 	if !c.alone || c.Fork == 0 && !c.overtaken() {
 		return false
 	}
@@ -87,14 +99,20 @@ func (c *Comparison) Problem() string {
 // Describe says how the two differ, and what to do; nothing if they agree.
 func (c *Comparison) Describe() string {
 	switch {
+	case c.fencedBy.First > 0:
+		return fmt.Sprintf("another copy has taken over with juno resume at entry %d, and could "+
+			"not archive its entries, so do not write to %s. Send its later commands to that copy "+
+			"again. Only if that copy was a mistake: stop it, and remove the file fence-%s from "+
+			"the archive %s", c.fencedBy.First, c.dir, c.fencedBy, c.archive)
 	case c.Fork > 0:
 		return fmt.Sprintf("forked from the archive %s: entries %d to %d here differ from its "+
 			"entries %d to %d. %s", c.archive, c.Fork, c.Tip, c.Fork, c.Claimed, c.waysOut())
 	case c.Behind() && c.Other.First > 0:
 		return fmt.Sprintf("another copy has taken over: the archive %s has entries %d to %d of "+
-			"writer %s, and %s ends with entry %d. %s. To keep the archive's, stop that copy and "+
-			"run, before any write here: juno scrub %s --from %s", c.archive, c.Other.First,
-			c.Claimed, c.Other, c.dir, c.Tip, keep(c.Other.First), c.dir, c.archive)
+			"writer %s, and %s ends with entry %d. To continue here with those entries, stop that "+
+			"copy, archive it, and run: juno scrub %[5]s --from %[1]s && juno resume %[5]s, then "+
+			"juno archive. Only if that copy was a mistake: %[7]s", c.archive, c.Other.First,
+			c.Claimed, c.Other, c.dir, c.Tip, keep(c.Other.First))
 	case c.Behind():
 		return fmt.Sprintf("%s ends with entry %d, and the archive of the settings has entries up "+
 			"to %d", c.dir, c.Tip, c.Claimed)
@@ -122,7 +140,8 @@ func (c *Comparison) waysOut() string {
 	}
 	if c.fenced() {
 		return "Another copy has taken over with juno resume, so do not write here. To fail " +
-			"back, stop that copy: " + adopt + ". Only if that copy was a mistake: " + keep
+			"back, stop that copy: " + adopt + " && juno resume NEWDIR, then juno archive. Only " +
+			"if that copy was a mistake: " + keep
 	}
 	return keep + ". To keep the archive's: " + adopt
 }

@@ -10,9 +10,9 @@ type facts struct {
 	fenced  bool // the archive has entries of a writer that an operator has resumed in its place
 	forked  bool // the archive is proven to have other entries at its indexes
 
+	confirmed   bool // an operator has resumed its original since it was copied
 	listed      bool // the archive has files that are named for later entries
 	behind      bool // a certificate proves a later entry
-	unreadable  bool // the storage has failed to deliver one of those files
 	otherWriter bool // another directory has written some of the later entries
 	lacksOwn    bool // its own writer has written the first of them
 	tried       bool // it has already tried to append them
@@ -36,14 +36,14 @@ func decide(f facts) step {
 		return refuse
 	case f.several:
 		return write
-	case f.fenced:
+	case f.fenced, f.confirmed && !f.ordered:
 		return refuse
 	case f.forked, !f.listed:
 	case !f.otherWriter && !f.tried:
 		return catchUp
 	case f.otherWriter && !f.copied && !f.lacksOwn:
 		// It has all that it ever acknowledged, and a stray copy must not stop it.
-	case f.behind, f.unreadable && f.copied:
+	case f.behind, f.copied:
 		return refuse
 	}
 	switch {

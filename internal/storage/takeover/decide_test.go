@@ -14,7 +14,7 @@ func TestDecisionOverAllFacts(t *testing.T) {
 	var f facts
 	all := []*bool{
 		&f.barred, &f.several, &f.ordered, &f.copied, &f.fenced, &f.forked, &f.listed, &f.behind,
-		&f.unreadable, &f.otherWriter, &f.lacksOwn, &f.tried,
+		&f.confirmed, &f.otherWriter, &f.lacksOwn, &f.tried,
 	}
 	for bits := range 1 << len(all) {
 		for i, fact := range all {
@@ -24,20 +24,21 @@ func TestDecisionOverAllFacts(t *testing.T) {
 		writes, alone := next != refuse && next != catchUp, !f.several && !f.barred
 		lacks := alone && f.listed && !f.forked
 		onlyStray := f.otherWriter && !f.lacksOwn && !f.copied
-		evidence := f.fenced || lacks && (f.behind || f.unreadable && f.copied)
+		fenced := f.fenced || f.confirmed && !f.ordered
+		evidence := fenced || lacks && (f.behind || f.copied)
 		for rule, broken := range map[string]bool{
 			"a barred directory does nothing": f.barred && next != refuse,
-			"a fenced directory does nothing": alone && f.fenced && next != refuse,
+			"a fenced directory does nothing": alone && fenced && next != refuse,
 			"a cluster needs no writer id":    f.several && !f.barred && next != write,
 			"no proven entry is overwritten":  lacks && f.behind && !onlyStray && writes,
-			"a copy waits for a listed file":  lacks && f.copied && f.unreadable && writes,
+			"a copy waits for a listed file":  lacks && f.copied && writes,
 			"only evidence stops a ledger":    alone && !evidence && next == refuse,
-			"a stray copy stops no original":  alone && onlyStray && !f.fenced && !writes,
+			"a stray copy stops no original":  alone && onlyStray && !fenced && !writes,
 			"exactly a resume fences":         alone && writes && f.ordered != (next == fence),
 			"a copy draws an id":              alone && f.copied && next == write,
 			"an original keeps its id":        !f.copied && next == takeOver,
 			"its writer's entries are tried once": (next == catchUp) !=
-				(lacks && !f.fenced && !f.otherWriter && !f.tried),
+				(lacks && !fenced && !f.otherWriter && !f.tried),
 		} {
 			if broken {
 				t.Fatalf("%s: step %d for %+v", rule, next, f)

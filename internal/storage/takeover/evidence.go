@@ -2,14 +2,12 @@ package takeover
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"sort"
 
 	"juno"
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/relay"
-	"juno/snapshot"
 )
 
 // hashesMax bounds the memory for one file, at several times the entries that an archiver puts in.
@@ -66,9 +64,6 @@ func (s *search) read(ctx context.Context, p archivefile.Part) (*evidence, error
 	t.Ended = func(end juno.EpochChange) { _ = members.ExtendAll([]juno.EpochChange{end}) }
 	if err := p.Read(ctx, s.store, t, nil); err != nil {
 		s.silent = ctx.Err() != nil
-		if !errors.Is(err, snapshot.ErrCorrupt) {
-			s.undelivered = max(s.undelivered, p.To-1)
-		}
 		return nil, err
 	}
 	if t.Proven.Index != p.To-1 {

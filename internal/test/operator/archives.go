@@ -120,11 +120,65 @@ func (l *life) lose(f file) {
 	case 1:
 		l.whileStopped(n, func() { l.run("scrub", n.path).exits(cli.ExitVerify).says(missing) })
 	case 2:
-		l.run("verify", n.path, "--hash-only").says(missing)
+		l.run("verify", n.path, "--hash-only").exits(cli.ExitVerify).says(missing)
 	default:
 		l.wantNoDrop(n, n.Dropped())
 	}
 	l.check(os.Rename(kept, f.path))
+	l.wantWhole()
+}
+
+// loseBeforeDrop takes a file away after the archiver has permitted the node to drop its entries.
+func (l *life) loseBeforeDrop() {
+	for _, emptied := range []bool{true, false} {
+		l.archive()
+		n, kept, end := l.nodes[0], l.newPath("kept"), l.archiveEnd()
+		for range 4 {
+			l.fill()
+		}
+		l.stop(n)
+		l.must("archive", n.path, "--to", l.vault)
+		f := l.files(fmt.Sprintf("%012d-*", end+1))[0]
+		l.check(os.Rename(f.path, kept))
+		if emptied {
+			l.check(os.WriteFile(f.path, nil, 0o600))
+		}
+		l.check(l.start(n))
+		l.fill()
+		if n.Dropped() > end {
+			l.Fatalf("entries %d to %d are nowhere", end+1, n.Dropped())
+		}
+		l.check(os.Rename(kept, f.path))
+		l.wantWhole()
+	}
+}
+
+// cutFile truncates the only copy of some entries, and then hides the whole archive.
+func (l *life) cutFile() {
+	n, share := l.nodes[0], l.newPath("share")
+	for len(l.onlyCopies(n)) == 0 {
+		l.age()
+	}
+	f := oneOf(l.Rand, l.onlyCopies(n)...)
+	whole, err := os.ReadFile(f.path)
+	l.check(err)
+	l.whileStopped(n, func() {
+		missing := fmt.Sprintf("entries %d to %d are in neither", f.first, f.last)
+		for _, size := range []int{len(whole) / 2, 0} {
+			l.check(os.Truncate(f.path, int64(size)))
+			for _, verb := range []string{"verify", "status", "scrub"} {
+				l.run(verb, n.path).exits(cli.ExitVerify).says(missing)
+			}
+			l.run("archive", n.path, "--to", l.vault).exits(1).says(missing)
+		}
+		l.check(os.WriteFile(f.path, whole, 0o600))
+		l.must("scrub", n.path)
+		l.check(os.Rename(l.vault, share))
+		for _, verb := range []string{"status", "scrub"} {
+			l.run(verb, n.path).exits(cli.ExitVerify).says(`entries 1 to \d+ are in neither`)
+		}
+		l.check(os.Rename(share, l.vault))
+	})
 	l.wantWhole()
 }
 

@@ -61,6 +61,8 @@ var events = []event{
 	{"old-import", single, (*life).importOld},
 	{"retirement", Embedded, (*life).retire},
 	{"lost-file", anywhere, (*life).loseFile},
+	{"lost-before-drop", Embedded, (*life).loseBeforeDrop},
+	{"cut-file", Embedded, (*life).cutFile},
 	{"unmount", anywhere, (*life).unmount},
 	{"given-up", Embedded, (*life).giveUp},
 	{"halt", clusters, (*life).halt},

@@ -1,0 +1,46 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"juno/internal/storage/archivefile"
+	"juno/internal/storage/lineage"
+	"juno/vfs"
+)
+
+// fenceAfter explains the failure of a single node's round, and fences the other directories all
+// the same if this one was resumed.
+func (a *archiver) fenceAfter(ctx context.Context, failure error) error {
+	failure = cmp.Or(a.guard.Dispute(ctx, a.to.address), failure)
+	fenced, err := a.guard.Fence(ctx, a.to.address, a.to.dir.NodeKey)
+	if err != nil {
+		return errors.Join(failure, fmt.Errorf("this round has fenced no other directory: %w", err))
+	} else if fenced {
+		fmt.Fprintf(a.c.Err, "note: %s records the takeover by %s, so other directories are "+
+			"fenced\n", a.o.To, a.to.dir.Path)
+	}
+	return failure
+}
+
+// checkFenceable fails before the first round after a takeover if the original's archive is empty.
+// That may be its mount point, where the original never sees the new entries.
+func (a *archiver) checkFenceable(ctx context.Context) error {
+	path := a.to.dir.Path
+	known := lineage.ReadKnown(vfs.OS{}, path)
+	resumed := lineage.Read(vfs.OS{}, path).Takeovers().LastResumed()
+	if a.tracker == nil || len(a.tracker.Last().Had) > 0 || !known.Seen ||
+		!a.to.is(known.Archive) || resumed.First == 0 {
+		return nil
+	}
+	first := func(l *archivefile.Listing, _ archivefile.Part) bool { return len(l.Parts) == 0 }
+	l, err := archivefile.ListWhile(ctx, a.o.To, a.o.ID, 0, first)
+	if err != nil || len(l.Parts) > 0 {
+		return nil // the round itself reports an outage
+	}
+	return fmt.Errorf("the archive %s was found empty, so the original is NOT fenced. Mount the "+
+		"archive and repeat the command. If it is lost for good, keep the original stopped; "+
+		"later rounds continue the new one", a.o.To)
+}

@@ -1,0 +1,125 @@
+package embedded
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"juno"
+	"juno/archive"
+	"juno/datadir"
+	"juno/internal/storage/archivefile"
+	"juno/internal/sys/inside"
+	"juno/wal"
+)
+
+// The note of a read-back may be days old, and the archive may have lost a file since. So a node
+// reads entries back once more just before it deletes them.
+
+// confirmWithin is how long the writer of the log waits for that. A slow archive must not hold up
+// payments, so a later result is used by the next drop, unless it is older than consultEvery.
+const confirmWithin = 100 * time.Millisecond
+
+// confirmation is one such read-back. Its result may be read once done is closed.
+type confirmation struct {
+	last, noted juno.Index // the last entry to be deleted, and that of the note
+	done        chan struct{}
+
+	held bool
+	at   time.Time
+}
+
+// confirmed returns the entry up to which the log may be dropped now: at most index; 0 for none.
+func (l *clusterLog) confirmed(index juno.Index) juno.Index {
+	last := l.wal().InternalDroppable(inside.Key{}, index+1)
+	if last <= l.Start().Index || !l.confirms() {
+		return index
+	}
+	c := l.readBack.confirming
+	if c == nil || isDone(c.done) && l.outdated(c) {
+		c = &confirmation{last: last, noted: l.archived(), done: make(chan struct{})}
+		l.readBack.confirming = c
+		if isDone(l.readBack.started) {
+			l.readBack.requests <- c // it has room, because the one before is done
+		} else {
+			l.confirm(l.readBack.derived.ctx, c)
+		}
+		select {
+		case <-c.done:
+		case <-time.After(confirmWithin):
+		}
+	}
+	if !isDone(c.done) || !c.held {
+		return 0
+	}
+	l.readBack.confirming = nil
+	return min(index, c.last)
+}
+
+func (l *clusterLog) outdated(c *confirmation) bool {
+	return time.Since(c.at) > consultEvery || !c.held && c.noted != l.archived()
+}
+
+func isDone(done <-chan struct{}) bool {
+	select {
+	case <-done:
+		return true
+	default:
+		return false
+	}
+}
+
+// confirms reports whether the log depends on an archive that this process can read.
+func (l *clusterLog) confirms() bool {
+	return l.settings.LogKept == datadir.KeepUnarchived && l.readBack.coverage.Address() != ""
+}
+
+func (l *clusterLog) confirm(ctx context.Context, c *confirmation) {
+	c.held = l.archiveHolds(ctx, c.last)
+	c.at = time.Now()
+	close(c.done)
+}
+
+// archiveHolds reports whether the archive gives back the log up to an entry now, and warns if not.
+func (l *clusterLog) archiveHolds(ctx context.Context, last juno.Index) bool {
+	err := l.readBackUpTo(ctx, last)
+	if err != nil && ctx.Err() == nil {
+		l.warn(fmt.Sprintf("entries are kept until the archive gives them back: %v", err))
+	}
+	return err == nil
+}
+
+func (l *clusterLog) readBackUpTo(ctx context.Context, last juno.Index) (err error) {
+	if last <= l.Start().Index {
+		return nil
+	}
+	tracker := l.readBack.coverage
+	prefix := logPrefix{l.readBack.Ledger, l.wal(), last}
+	o := archive.Options{Ledger: prefix, ID: l.dir.Genesis.ID()}
+	if o.To, err = archivefile.Open(tracker.Address()); err != nil {
+		return err
+	}
+	o.InternalTrack(inside.Key{}, tracker)
+	o.InternalResume(inside.Key{}, last, time.Now())
+	after, to, err := archive.Held(ctx, &o)
+	if held := max(after, to.Index); err == nil && held < last {
+		return fmt.Errorf("%s has no intact file with entry %d; run juno archive", o.To, held+1)
+	}
+	return err
+}
+
+// logPrefix shows archive.Held a log up to an entry.
+type logPrefix struct {
+	*Ledger
+	entries *wal.Log
+	last    juno.Index
+}
+
+// Certified implements archive.Ledger.
+func (p logPrefix) Certified(context.Context) (juno.Index, error) { return p.last, nil }
+
+// Dropped implements archive.Ledger.
+func (p logPrefix) Dropped() juno.Index { return p.entries.Start().Index }
+
+// Position implements archive.Ledger.
+func (p logPrefix) Position(index juno.Index) (juno.Pos, error) { return p.entries.Pos(index) }

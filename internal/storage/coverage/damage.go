@@ -1,0 +1,41 @@
+package coverage
+
+import (
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"juno/internal/storage/archivefile"
+	"juno/internal/storage/relay"
+	"juno/snapshot"
+)
+
+// isDamaged reads a file with dropped entries if it was modified since the last survey, or was
+// damaged then. The objects of a bucket are written whole, and count by their names.
+func (s *survey) isDamaged(ctx context.Context, p archivefile.Part) (bool, error) {
+	if s.folder == "" {
+		return false, nil
+	}
+	info, err := os.Stat(filepath.Join(s.folder, p.Name))
+	if err != nil {
+		return false, err
+	}
+	modified := info.ModTime().UnixNano()
+	s.modified = max(s.modified, modified)
+	suspect := modified >= s.last.Modified || info.Size() == 0 ||
+		slices.Contains(s.last.Damaged, p.Name)
+	if p.From > s.dropped || !suspect {
+		return false, nil
+	}
+	switch err := p.Read(ctx, s.at, relay.Trace(nil), nil); {
+	case errors.Is(err, snapshot.ErrCorrupt):
+		s.damaged = append(s.damaged, p.Name)
+		return true, nil
+	case archivefile.IsCold(err):
+		return false, nil
+	default:
+		return false, err
+	}
+}

@@ -1,0 +1,101 @@
+package takeover
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/storage/archivefile"
+	"juno/internal/storage/lineage"
+)
+
+// The archived entries of a resumed writer fence the others. If the archive cannot take them, as
+// after a late round of the original, a fence file does. It is named LEDGER/fence-WRITER, and holds
+// the node's signature of fenceMessage, so write access to the archive is not enough to make one.
+
+func (g *Guard) fencePrefix() string { return g.Ledger.String() + "/fence-" }
+
+func fenceMessage(name string) []byte { return []byte("juno fence 1\n" + name) }
+
+// Fence follows a failed round. It stores a fence file if an operator has resumed the directory and
+// the archive lacks its entries, and reports whether the archive has that file.
+func (g *Guard) Fence(
+	ctx context.Context, address string, nodeKey func() (juno.PrivateKey, error),
+) (bool, error) {
+	w := lineage.Read(g.FS, g.Dir).LastResumed()
+	if w.First == 0 || Outdated(g.FS, g.Dir) != "" {
+		return false, nil
+	}
+	c := g.Compare(ctx, address)
+	atFork, _ := c.writers.Of(c.Fork)
+	archived := slices.Contains(c.writers, w) && c.Proven >= w.First && atFork != w
+	if c.copied || c.fenced() || archived {
+		return false, nil
+	}
+	store, errStore := archivefile.Open(address)
+	key, err := nodeKey()
+	if err = cmp.Or(errStore, err); err != nil {
+		return false, err
+	}
+	name := g.fencePrefix() + w.String()
+	signature := key.Sign(fenceMessage(name))
+	if signature == (juno.Signature{}) { // files never change, so it must not be stored
+		return false, errors.New("the agent with the node's key has not signed")
+	}
+	if err := archivefile.Put(ctx, store, name, signature[:]); err != nil {
+		return false, err
+	}
+	signed, err := (&search{guard: g, store: store}).isSigned(ctx, name)
+	if err == nil && !signed {
+		err = fmt.Errorf("%s is damaged: remove it", name)
+	}
+	return signed, err
+}
+
+// findFence looks for the fence file of a writer that is not part of the directory's history.
+func (s *search) findFence(ctx context.Context, markers []string) {
+	// The writers are read again, since a running directory may have been resumed meanwhile.
+	own := lineage.Read(s.guard.FS, s.guard.Dir)
+	for _, name := range markers {
+		text, ok := strings.CutPrefix(name, s.guard.fencePrefix())
+		w := lineage.Parse(text).LastResumed()
+		archived := s.copied && slices.Contains(s.writers, w) && w.First <= s.Proven
+		if !ok || w.First == 0 || own.MayInclude(w) || archived {
+			continue
+		}
+		signed, err := s.isSigned(ctx, name)
+		s.Err = cmp.Or(s.Err, err)
+		if signed {
+			s.fencedBy = w
+			return
+		}
+	}
+}
+
+func (s *search) isSigned(ctx context.Context, name string) (bool, error) {
+	ctx, cancel := context.WithTimeout(ctx, archivefile.AnswerWithin)
+	defer cancel()
+	var signature juno.Signature
+	file, err := s.store.Open(ctx, name, int64(len(signature)))
+	if errors.As(err, new(interface{ TooLong() })) {
+		return false, nil
+	} else if err != nil {
+		return false, err
+	}
+	defer file.Close()
+	if size, err := file.Size(); err != nil || size < int64(len(signature)) {
+		return false, err
+	}
+	if n, err := file.ReadAt(signature[:], 0); n < len(signature) {
+		return false, err
+	}
+	public, err := s.guard.NodeKey()
+	if err != nil { // without a node key the directory cannot write anyway
+		return false, nil
+	}
+	return juno.VerifySignature(public, fenceMessage(name), signature), nil
+}
