@@ -258,6 +258,8 @@ func (a *assembler) journalCommand(text string, more bool) ([]unit, int, error) 
 	readsAsMemo := strings.Contains(u.text, juno.CodeMark) &&
 		juno.CommandLanguage(u.text) != juno.LanguageJournal
 	switch {
+	case c.Open && u.invalid != nil && markIsText(text):
+		return []unit{u}, len(text), nil // it is refused, like any other unclosed string
 	case !ok || readsAsMemo && (u.invalid == nil || c.Open):
 		return nil, 0, fmt.Errorf("the command from line %d is not complete before its %s",
 			a.begins, juno.CodeMark)
