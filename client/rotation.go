@@ -190,7 +190,7 @@ func (c *Client) useCredential(k *credential) {
 	c.links, c.queue = make(map[juno.NodeID]*link), nil
 	for _, l := range old {
 		l.gone, l.problem = true, ErrNotAdmitted
-		c.breakCalls(l, l.problem)
+		c.loseCalls(l)
 	}
 	c.relink()
 	c.announce()
@@ -207,6 +207,9 @@ func (c *Client) endKey(problem error) {
 	defer c.mu.Unlock()
 	c.keyEnded.Store(&problem)
 	c.abandon(fmt.Errorf("%w: %s", juno.ErrUnknown, problem.Error()))
+	for _, l := range c.links {
+		c.loseCalls(l)
+	}
 	c.announce()
 }
 

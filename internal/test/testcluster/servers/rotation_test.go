@@ -1,6 +1,8 @@
 package servers
 
 import (
+	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -24,6 +26,9 @@ func TestKeyChangesUnderLoad(t *testing.T) {
 		ctx := r.Context()
 		c := Start(r, 4, datadir.Options{Clients: []string{"bank", "shop"}})
 		c.Stop(1) // its directory has the clients' keys, and a rotation locks it
+		for id := range juno.NodeID(4) {
+			testcluster.NetworkOf(r.T).Delay(testcluster.Clients, id+1, 50*time.Millisecond)
+		}
 		gateway, err := backend.Connect(ctx, backend.Options{Err: io.Discard}, c.Paths[0], "shop")
 		r.check(err)
 		defer gateway.Close()
@@ -38,6 +43,7 @@ func TestKeyChangesUnderLoad(t *testing.T) {
 		var done atomic.Bool
 		var payers sync.WaitGroup
 		text := func() string { return fmt.Sprint("CreateAccount a", sent.Add(1)) }
+		r.check(applied(gateway.Submit(ctx, []string{text()}, juno.Single, nil)))
 		for _, mode := range []juno.Mode{juno.Single, juno.Batch, juno.Atomic} {
 			pause := r.upTo(200 * time.Millisecond)
 			payers.Go(func() {
@@ -51,6 +57,20 @@ func TestKeyChangesUnderLoad(t *testing.T) {
 				}
 			})
 		}
+		// Reads at a fixed index are always on their way to a voter, and ask the next one later.
+		readUntil := func(stop func() bool) (err error) {
+			within, cancel := context.WithTimeout(ctx, time.Minute)
+			defer cancel()
+			for ; err == nil && !stop(); <-time.After(5 * time.Millisecond) {
+				_, err = number(gateway.Query(within, juno.Query{Text: "SELECT 1", At: 1}))
+			}
+			return cmp.Or(within.Err(), err)
+		}
+		payers.Go(func() {
+			if err := readUntil(done.Load); err != nil {
+				r.Errorf("a read during a rotation: %v", err)
+			}
+		})
 		for range 2 {
 			<-time.After(r.upTo(time.Second))
 			old := gateway.KeyID()
@@ -64,12 +84,14 @@ func TestKeyChangesUnderLoad(t *testing.T) {
 			r.Errorf("%d commands in the log (%v), want %d", got, err, sent.Load())
 		}
 
+		inFlight := make(chan error, 1)
+		go func() { inFlight <- readUntil(func() bool { return false }) }()
 		_, err = keys.Revoke(ctx, gateway.KeyID())
 		r.check(err)
 		<-time.After(5 * time.Second)
 		_, errRead := gateway.Query(ctx, count)
 		errWrite := applied(gateway.Submit(ctx, []string{text()}, juno.Single, nil))
-		for _, err := range []error{errRead, errWrite} {
+		for _, err := range []error{errRead, errWrite, <-inFlight} {
 			if !errors.Is(err, juno.ErrSigner) || !strings.Contains(err.Error(), "revoked") {
 				r.Errorf("with a revoked key: %v", err)
 			}
