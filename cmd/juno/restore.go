@@ -15,6 +15,7 @@ import (
 	"juno/internal/cli"
 	"juno/internal/recovery/restore"
 	"juno/internal/recovery/salvage"
+	"juno/internal/sys/inside"
 	"juno/snapshot"
 	"juno/verify"
 )
@@ -33,6 +34,9 @@ var restoreVerb = cli.Verb{
 SOURCE is a backup, a node's directory, an archive or an export, and is not changed. DIR must be
 absent or empty. The history is verified and executed, so DIR is ready to be queried. The command
 prints the last entry, its time, and the pending entries that are overdue now.
+
+After a kill or Ctrl-C, repeat the command. It verifies all of SOURCE again, and continues the
+execution where it was, if that was of the same history.
 
 --update makes DIR, or brings it up to date if it is a backup or a restored copy. It checks the new
 entries as juno verify does, against the copy's own state in TMPDIR, and only then appends them. A
@@ -172,6 +176,9 @@ func runRestore(ctx context.Context, c cli.Console, path string, o restore.Optio
 			r.overdue, err = findOverdue(ctx, c, l)
 		}
 		return err
+	}
+	if !o.Sandbox { // each attempt at a sandbox has another identity
+		o.Import.InternalResumable(inside.Key{})
 	}
 	r.Result, err = restore.Run(ctx, path, o)
 	progress.stop()

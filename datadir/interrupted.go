@@ -1,0 +1,29 @@
+package datadir
+
+import (
+	"errors"
+	"path/filepath"
+
+	"juno"
+	"juno/internal/storage/interim"
+	"juno/internal/sys/inside"
+	"juno/vfs"
+)
+
+// InternalBeginImport is Begin, but the state that an interrupted import has computed stays. It may
+// be of any history, so the caller must compare it with the log.
+func InternalBeginImport(_ inside.Key, path string, genesis *juno.Genesis) (*Directory, error) {
+	return beginOn(vfs.OS{}, path, genesis, interim.WholeName)
+}
+
+// InternalSuspend is Abandon, but a computed state stays for the next import, in a directory that
+// is still unfinished.
+func (d *Directory) InternalSuspend(inside.Key) error {
+	m := d.making
+	_, err := d.fsys.Stat(filepath.Join(d.Path, interim.WholeName))
+	if m == nil || err != nil {
+		return d.Abandon()
+	}
+	d.making = nil
+	return errors.Join(m.clear(interim.WholeName), m.lock.Close())
+}

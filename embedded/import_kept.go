@@ -1,0 +1,96 @@
+package embedded
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+
+	"juno"
+	"juno/db"
+	"juno/internal/storage/walport"
+	"juno/internal/sys/inside"
+)
+
+// Execution is most of an import, so the state of an interrupted one is kept. The log is not: the
+// next import may have another source or end, and verifies all of it. A state is a function of its
+// base and its entries, so it is the right one if the new log has both.
+
+// reviewKeptState removes the state of an interrupted import unless this one can continue it. If it
+// can, o.checkpoints is told the state hashes at the checkpoints that will not be executed again.
+func (i *importer) reviewKeptState(o Options) error {
+	path := i.Dir.StatePath()
+	info, err := os.Lstat(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	if !info.IsDir() { // a link would have the state written elsewhere
+		return os.Remove(path)
+	}
+	l, err := ledgerIn(i.Dir, &o)
+	if err != nil {
+		return err
+	}
+	defer l.derived.cancel()
+	if err := l.openLog(); err != nil {
+		return errors.Join(err, l.release())
+	}
+	points, unfit := i.keptPoints(l)
+	checkpoints := walport.Checkpoints(l.log.wal(), i.Start.Index, 0)
+	if err := cmp.Or(l.release(), i.ctx.Err()); err != nil {
+		return err
+	}
+	if unfit != nil {
+		l.warn(fmt.Sprintf("the state of an interrupted restore is not used: %v", unfit))
+		return os.RemoveAll(path)
+	}
+	for _, k := range checkpoints {
+		o.checkpoints.Add(k)
+	}
+	for _, p := range points {
+		o.checkpoints.Reached(p.Pos, p.StateHash)
+	}
+	return nil
+}
+
+// keptPoints returns the sync points of a kept state at the checkpoints that it has passed, or why
+// it cannot be continued. Only the log of l is open.
+func (i *importer) keptPoints(l *Ledger) (points []db.Point, err error) {
+	// This refuses a state of another ledger or history, and one that is ahead of the log.
+	kept, err := db.Open(l.dbOptions())
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = cmp.Or(err, kept.Close()) }()
+	if base := kept.FirstEntry() - 1; base != i.Start.Index {
+		return nil, fmt.Errorf("it begins after entry %d, and the source after entry %d", base,
+			i.Start.Index)
+	}
+	if i.base != nil {
+		p, err := pointAt(kept, i.Start.Index)
+		if err != nil || p.StateHash != i.base.StateHash {
+			return nil, cmp.Or(err, errors.New("it begins with another snapshot than the source"))
+		}
+	}
+	for _, k := range walport.Checkpoints(l.log.wal(), i.Start.Index, kept.Applied()+1) {
+		p, err := pointAt(kept, k.Index)
+		if err != nil {
+			return nil, err
+		}
+		points = append(points, p)
+	}
+	// Nobody has scrubbed it since, and the execution reads only a part of it.
+	return points, kept.Check(i.ctx)
+}
+
+// pointAt returns the sync point at an index, or db.ErrNoPoint.
+func pointAt(s *db.Ledger, at juno.Index) (db.Point, error) {
+	p, found, err := s.InternalPointAt(inside.Key{}, at)
+	if err == nil && !found {
+		err = fmt.Errorf("%w: %d", db.ErrNoPoint, at)
+	}
+	return p, err
+}
