@@ -43,6 +43,9 @@ func (i *importer) reviewKeptState(o Options) error {
 	if err := cmp.Or(l.release(), i.ctx.Err()); err != nil {
 		return err
 	}
+	if errors.Is(unfit, db.ErrLocked) {
+		return unfit
+	}
 	if unfit != nil {
 		l.warn(fmt.Sprintf("the state of an interrupted restore is not used: %v", unfit))
 		return os.RemoveAll(path)

@@ -39,7 +39,7 @@ After a kill or Ctrl-C, repeat the command. It verifies all of SOURCE again, and
 execution where it was, if that was of the same history.
 
 --update makes DIR, or brings it up to date if it is a backup or a restored copy. It checks the new
-entries as juno verify does, against the copy's own state in TMPDIR, and only then appends them. A
+entries as juno verify does, and only then appends them; an existing copy needs TMPDIR for that. A
 source that is forged, forked or shorter appends nothing, and gives exit code 3.
 
 --connect takes the place of SOURCE, for a client that may read everything. A quorum names the head,
