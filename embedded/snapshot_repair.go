@@ -14,7 +14,6 @@ import (
 
 	"juno"
 	"juno/db"
-	"juno/db/state"
 	"juno/internal/storage/stored"
 	"juno/snapshot"
 	"juno/vfs"
@@ -192,25 +191,18 @@ func (l *Ledger) manifestAgain(s *snapshot.Listed) (*snapshot.Manifest, error) {
 	if s.Index < l.log.Start().Index || s.Index > from.Applied() {
 		return nil, nil
 	}
-	var hash state.SetHash
-	for e, err := range from.Elements(s.Index) {
-		if errors.Is(err, db.ErrNoPoint) {
-			return nil, nil
-		} else if err != nil {
-			return nil, err
-		}
-		hash.Add(e.Key, e.Value)
-	}
-	head, err := from.HeadAt(s.Index)
-	if err != nil {
+	point, err := pointAt(from, s.Index) // reading its elements checks the hash
+	if errors.Is(err, db.ErrNoPoint) {
+		return nil, nil
+	} else if err != nil {
 		return nil, err
 	}
-	if old := s.Manifest; old != nil && old.Pos == head.Pos && old.StateHash == hash.Hash() {
+	if old := s.Manifest; old != nil && old.Pos == point.Pos && old.StateHash == point.StateHash {
 		m := *old
 		m.Node = l.id
 		return &m, nil
 	}
-	m, err := l.manifestAt(db.Point{Pos: head.Pos, Time: head.Time, StateHash: hash.Hash()})
+	m, err := l.manifestAt(point)
 	for r, errRecord := range l.log.wal().Records(juno.RecordCheckpoint, s.Index, s.Index+1) {
 		if errRecord == nil {
 			m.Checkpoint = r.Bytes

@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/cluster"
+	"juno/datadir"
 	"juno/db"
 	"juno/snapshot"
 )
@@ -22,6 +23,8 @@ type snapshotter struct {
 	done   chan struct{}
 	beside sync.WaitGroup // what must not hold up the others
 	ledger *Ledger
+	// awaitedMax is snapshotAwaitedBytesMax, unless a test changes it.
+	awaitedMax int64
 	// The goroutine of work has these: see wanted.
 	rested time.Time  // when the next automatic snapshot may begin
 	last   juno.Index // of the newest one
@@ -31,9 +34,14 @@ type snapshotter struct {
 // disk is slower than that, some are left out.
 const snapshotsWaiting = 4
 
+// snapshotAwaitedBytesMax is the largest state/ whose snapshot may delay a stop without need. That
+// is about 400,000 payments, and a second or two.
+const snapshotAwaitedBytesMax = 128 << 20
+
 // prepare makes room for what the node will ask for before start.
 func (s *snapshotter) prepare(l *Ledger) {
 	s.ledger, s.work = l, make(chan func(context.Context), snapshotsWaiting+1)
+	s.awaitedMax = snapshotAwaitedBytesMax
 	if newest, found := l.log.newestBefore(juno.RecordCheckpoint, 0); found {
 		s.put(func(ctx context.Context) { s.report(ctx, s.makeUp(ctx, newest)) })
 	}
@@ -140,13 +148,12 @@ func (l *Ledger) certifySnapshot(k *juno.CheckpointCertificate) error {
 	return err
 }
 
-// stopNode stops the snapshots and the node. The only voter of a ledger may never run for longer
-// than a command, so it finishes those that are due. Any other node leaves them to its next start.
+// stopNode stops the snapshots and the node. The next start makes up for an unfinished one.
 func (l *Ledger) stopNode() error {
 	if l.node == nil {
 		return nil
 	}
-	if len(l.Membership().Voters) > 1 || l.node.Err() != nil {
+	if !l.awaitsSnapshots() {
 		l.snapshots.stop()
 		return l.node.Stop()
 	}
@@ -155,6 +162,16 @@ func (l *Ledger) stopNode() error {
 	l.snapshots.drain() // its certificate has come by now
 	l.snapshots.stop()
 	return err
+}
+
+// awaitsSnapshots reports whether a stop finishes the snapshots that are due. The only voter of a
+// ledger may never run for longer than a command, and without snapshots it drops no entries. If it
+// keeps all entries, nothing depends on a snapshot, so it finishes only small ones.
+func (l *Ledger) awaitsSnapshots() bool {
+	if len(l.Membership().Voters) > 1 || l.node.Err() != nil {
+		return false
+	}
+	return l.settings.LogKept != datadir.KeepAll || l.stateScrubBytes() <= l.snapshots.awaitedMax
 }
 
 // drain waits for the work that was asked for so far.

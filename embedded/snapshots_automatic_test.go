@@ -1,6 +1,7 @@
 package embedded
 
 import (
+	"context"
 	"errors"
 	"os"
 	"slices"
@@ -86,5 +87,36 @@ func TestAStartMakesUpForACheckpoint(t *testing.T) {
 	_, first := shortRun(t, path, 2)
 	if _, second := shortRun(t, path, 2); first <= missed || second != first {
 		t.Errorf("snapshots at %d and %d, want one after entry %d", first, second, missed)
+	}
+}
+
+// The snapshot of this test ends when it is cancelled, or when a stop has queued up behind it.
+func TestAStopAwaitsALargeSnapshotOnlyToDropEntries(t *testing.T) {
+	for _, c := range []struct {
+		kept        string
+		large, want bool
+	}{{"all", false, true}, {"all", true, false}, {"certified", true, true}} {
+		lookup := func(name string) (string, bool) { return c.kept, name == "JUNO_LOG_KEPT" }
+		l, err := Open(newLedger(t, true), Options{Lookup: lookup})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if c.large {
+			l.snapshots.awaitedMax = -1
+		}
+		begun, awaited := make(chan struct{}), false
+		l.snapshots.put(func(ctx context.Context) {
+			close(begun)
+			select {
+			case <-ctx.Done():
+			case next := <-l.snapshots.work:
+				awaited = true
+				next(ctx)
+			}
+		})
+		<-begun
+		if err := l.Close(); err != nil || awaited != c.want {
+			t.Errorf("%+v: the stop has waited: %t, %v", c, awaited, err)
+		}
 	}
 }
