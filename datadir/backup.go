@@ -17,6 +17,7 @@ import (
 	"juno/internal/storage/held"
 	"juno/internal/storage/lineage"
 	"juno/internal/storage/walport"
+	"juno/internal/sys/inside"
 	"juno/vfs"
 	"juno/wal"
 )
@@ -28,7 +29,19 @@ func Backup(from, to string) (*Directory, juno.Index, error) {
 	return backupOn(vfs.OS{}, from, to)
 }
 
+// InternalBackup is Backup. It tells progress how many bytes it has written.
+func InternalBackup(
+	_ inside.Key, from, to string, progress func(bytes int64),
+) (*Directory, juno.Index, error) {
+	return backupCounting(vfs.OS{}, &countingFS{FS: vfs.OS{}, progress: progress}, from, to)
+}
+
 func backupOn(fsys vfs.FS, from, to string) (*Directory, juno.Index, error) {
+	return backupCounting(fsys, fsys, from, to)
+}
+
+// backupCounting copies the large folders through counted, which wraps fsys.
+func backupCounting(fsys, counted vfs.FS, from, to string) (*Directory, juno.Index, error) {
 	source, err := openOn(fsys, from)
 	if err != nil {
 		return nil, 0, err
@@ -37,7 +50,7 @@ func backupOn(fsys vfs.FS, from, to string) (*Directory, juno.Index, error) {
 	if err != nil {
 		return nil, 0, fmt.Errorf("back up %s to %s: %w", from, to, err)
 	}
-	last, err := d.fill(source)
+	last, err := d.fill(source, counted)
 	// The backup of a cluster's voter that has never run has forgotten no vote, and may run.
 	_, errLog := fsys.Stat(d.LogPath())
 	if err == nil && (last > 0 || errLog == nil && recovery.Alone(d.Genesis)) {
@@ -55,7 +68,7 @@ func backupOn(fsys vfs.FS, from, to string) (*Directory, juno.Index, error) {
 }
 
 // fill copies what is in another directory.
-func (d *Directory) fill(source *Directory) (last juno.Index, err error) {
+func (d *Directory) fill(source *Directory, counted vfs.FS) (last juno.Index, err error) {
 	if err := d.fsys.Remove(filepath.Join(d.Path, settingsName)); err != nil {
 		return 0, err
 	}
@@ -71,7 +84,7 @@ func (d *Directory) fill(source *Directory) (last juno.Index, err error) {
 	if err := d.noteArchiveOf(source); err != nil {
 		return 0, err
 	}
-	if err := d.copyAll(source, keysName); err != nil {
+	if err := d.copyAll(d.fsys, source, keysName); err != nil {
 		return 0, err
 	}
 	// Before the log, which a running node has written up to there.
@@ -79,11 +92,12 @@ func (d *Directory) fill(source *Directory) (last juno.Index, err error) {
 	if _, err := d.fsys.Stat(source.LogPath()); errors.Is(err, fs.ErrNotExist) {
 		return 0, checkReaches(0, known)
 	}
-	if err := d.copyAll(source, witnessesName); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	err = d.copyAll(d.fsys, source, witnessesName)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return 0, err
 	}
 	source.awaitProof()
-	start, tip, err := wal.Copy(d.fsys, source.LogPath(), d.LogPath(), d.Genesis.ID())
+	start, tip, err := wal.Copy(counted, source.LogPath(), d.LogPath(), d.Genesis.ID())
 	if err == nil {
 		err = checkReaches(tip.Index, known)
 	}
@@ -92,7 +106,7 @@ func (d *Directory) fill(source *Directory) (last juno.Index, err error) {
 	}
 	if start.Index > 0 {
 		// The state cannot be computed from what is left of the log alone.
-		if err := d.copyAll(source, snapshotsName); err != nil {
+		if err := d.copyAll(counted, source, snapshotsName); err != nil {
 			return 0, err
 		}
 	}
@@ -172,12 +186,12 @@ func (d *Directory) copyChangedKeys(source *Directory) error {
 
 // copyAll copies the files in a folder of another directory. One that is removed meanwhile is an
 // old snapshot that nobody needs any more.
-func (d *Directory) copyAll(source *Directory, name string) error {
+func (d *Directory) copyAll(fsys vfs.FS, source *Directory, name string) error {
 	from, to := filepath.Join(source.Path, name), filepath.Join(d.Path, name)
-	return folder.Copy(d.fsys, from, to, func(from, to string) error {
-		info, err := d.fsys.Stat(from)
+	return folder.Copy(fsys, from, to, func(from, to string) error {
+		info, err := fsys.Stat(from)
 		if err == nil && !info.IsDir && filepath.Base(from) != lockName {
-			err = vfs.Copy(d.fsys, from, to)
+			err = vfs.Copy(fsys, from, to)
 		}
 		if errors.Is(err, fs.ErrNotExist) {
 			return nil

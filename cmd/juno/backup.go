@@ -12,6 +12,7 @@ import (
 	"juno/internal/keys/inventory"
 	"juno/internal/storage/coverage"
 	"juno/internal/storage/takeover"
+	"juno/internal/sys/inside"
 	"juno/vfs"
 )
 
@@ -30,7 +31,11 @@ be rebuilt by replay. juno restore makes a ledger of it again.
 
 func backup(ctx context.Context, c cli.Console, words []string) error {
 	warnOfRemote(c, words[1])
-	d, last, err := datadir.Backup(words[0], words[1])
+	progress := phases{console: c}
+	d, last, err := datadir.InternalBackup(inside.Key{}, words[0], words[1], func(bytes int64) {
+		progress.report("MiB copied", int(bytes>>20), 0)
+	})
+	progress.stop()
 	if err != nil {
 		return err
 	}
