@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"path/filepath"
 	"slices"
 
 	"juno"
@@ -14,16 +15,14 @@ import (
 // provenSnapshot opens the newest snapshot whose state others can prove; nil if there is none yet,
 // and all history is held. It passes over one from which today's reports cannot be computed, if the
 // log allows that.
-func (l *Ledger) provenSnapshot(ctx context.Context) (*snapshot.Snapshot, error) {
+func (l *Ledger) provenSnapshot(ctx context.Context, o exportOptions) (*snapshot.Snapshot, error) {
 	dir := l.dir.SnapshotsPath()
 	if len(l.Membership().Voters) == 1 && l.signs() && l.Head().Index <= l.provable() {
-		if _, _, err := l.secret(); err != nil {
+		taken, err := l.takeSnapshotToExport(ctx, o)
+		if err != nil {
 			return nil, err
 		}
-		if _, err := l.takeSnapshot(ctx, nil); err != nil {
-			return nil, err
-		}
-		dir = l.snapshotsPath()
+		dir = filepath.Dir(taken.Path)
 	}
 	all, err := l.provenSnapshots(dir)
 	if err != nil {
@@ -46,6 +45,25 @@ func (l *Ledger) provenSnapshot(ctx context.Context) (*snapshot.Snapshot, error)
 	return snapshot.Open(ctx, all[len(all)-1], nil)
 }
 
+// takeSnapshotToExport signs the current state. A reader tries TMPDIR first, because the disk of
+// the output may have room for just the export, which is much smaller.
+func (l *Ledger) takeSnapshotToExport(
+	ctx context.Context, o exportOptions,
+) (juno.SnapshotInfo, error) {
+	if _, _, err := l.secret(); err != nil {
+		return juno.SnapshotInfo{}, err
+	}
+	taken, err := l.takeSnapshot(ctx, l.snapshotsPath(), o.snapshotting)
+	if err == nil || l.reader == nil || ctx.Err() != nil || l.db().Err() != nil {
+		return taken, err
+	}
+	if o.spare == "" {
+		return taken, fmt.Errorf("%w; set TMPDIR to a disk with room for a snapshot", err)
+	}
+	l.warn(fmt.Sprintf("TMPDIR cannot take the snapshot, so it is written to %s: %v", o.spare, err))
+	return l.takeSnapshot(ctx, o.spare, o.snapshotting)
+}
+
 // oldestSnapshot is provenSnapshot for an archive, which is to get as much of the log as it can.
 func (l *Ledger) oldestSnapshot(ctx context.Context) (*snapshot.Snapshot, error) {
 	switch all, err := l.provenSnapshots(l.dir.SnapshotsPath()); {
@@ -56,7 +74,7 @@ func (l *Ledger) oldestSnapshot(ctx context.Context) (*snapshot.Snapshot, error)
 	case l.logOnly():
 		return nil, errors.New("export: the snapshots have changed: open the ledger again")
 	}
-	return l.provenSnapshot(ctx)
+	return l.provenSnapshot(ctx, exportOptions{})
 }
 
 // provable returns the newest entry whose state could be proven.

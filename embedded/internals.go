@@ -1,7 +1,9 @@
 package embedded
 
 import (
+	"context"
 	"fmt"
+	"io"
 	"math/rand/v2"
 	"sync/atomic"
 
@@ -32,6 +34,23 @@ func (i internals) Coverage() *coverage.Tracker { return i.l.coverage }
 // Follow brings a reader up to a position that the directory's node has executed. The log may have
 // no certificate of it yet (N9c).
 func (i internals) Follow(executed juno.Pos) error { return i.l.followNode(executed) }
+
+// Export is Ledger.Export with progress: snapshotting is told the elements of a new snapshot, and
+// writing the elements and entries of the export.
+func (i internals) Export(
+	ctx context.Context, path string, whole bool, snapshotting, writing juno.Progress,
+) (ExportInfo, error) {
+	o := exportOptions{whole: whole, snapshotting: snapshotting, writing: writing}
+	return i.l.exportFile(ctx, path, o)
+}
+
+// ExportTo is the same for Ledger.ExportTo.
+func (i internals) ExportTo(
+	ctx context.Context, w io.Writer, whole bool, snapshotting, writing juno.Progress,
+) (ExportInfo, error) {
+	o := exportOptions{whole: whole, snapshotting: snapshotting, writing: writing}
+	return i.l.exportTo(ctx, w, o)
+}
 
 // Prefix returns the keys and request numbers of a reader that has just been opened.
 func (i internals) Prefix() (*state.Prefix, error) { return state.LoadPrefix(i.l.db().State()) }

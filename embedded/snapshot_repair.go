@@ -82,7 +82,7 @@ func (l *Ledger) replaceMissingBase(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if _, err := l.writeSnapshot(ctx, point, nil); err != nil {
+	if _, err := l.writeSnapshot(ctx, point); err != nil {
 		return err
 	}
 	l.damage.noteRepair(dir, fmt.Sprintf("snapshot %d replaces the missing one", point.Pos.Index))
@@ -176,7 +176,7 @@ func (l *Ledger) repairSnapshot(ctx context.Context, s *snapshot.Listed, damage 
 			return err
 		}
 	}
-	if _, err := l.writeSnapshot(ctx, point, nil); err != nil {
+	if _, err := l.writeSnapshot(ctx, point); err != nil {
 		return err
 	}
 	l.damage.noteRepair(s.Path, fmt.Sprintf("snapshot %d is set aside as %s, and replaced by "+

@@ -45,12 +45,12 @@ func (l *Ledger) Snapshot(ctx context.Context, progress juno.Progress) (juno.Sna
 	if l.readOnly && !signsPassively {
 		return juno.SnapshotInfo{}, l.notWritable()
 	}
-	return l.takeSnapshot(ctx, progress)
+	return l.takeSnapshot(ctx, l.snapshotsPath(), progress)
 }
 
-// takeSnapshot writes a snapshot of the state as it is now; who only reads, to a place of its own.
+// takeSnapshot writes a snapshot of the state as it is now to a folder.
 func (l *Ledger) takeSnapshot(
-	ctx context.Context, progress juno.Progress,
+	ctx context.Context, dir string, progress juno.Progress,
 ) (juno.SnapshotInfo, error) {
 	l.snapshots.mu.Lock()
 	defer l.snapshots.mu.Unlock()
@@ -58,12 +58,16 @@ func (l *Ledger) takeSnapshot(
 	if err != nil {
 		return juno.SnapshotInfo{}, err
 	}
-	return l.writeSnapshot(ctx, point, progress)
+	return l.writeSnapshotTo(ctx, dir, point, progress)
 }
 
 // writeSnapshot writes a snapshot of the state at a sync point. The caller holds l.snapshots.mu.
-func (l *Ledger) writeSnapshot(
-	ctx context.Context, point db.Point, progress juno.Progress,
+func (l *Ledger) writeSnapshot(ctx context.Context, point db.Point) (juno.SnapshotInfo, error) {
+	return l.writeSnapshotTo(ctx, l.snapshotsPath(), point, nil)
+}
+
+func (l *Ledger) writeSnapshotTo(
+	ctx context.Context, dir string, point db.Point, progress juno.Progress,
 ) (juno.SnapshotInfo, error) {
 	if l.node != nil {
 		if err := l.node.Flush(ctx); err != nil { // so that there is a certificate to go along
@@ -74,7 +78,6 @@ func (l *Ledger) writeSnapshot(
 	if err != nil {
 		return juno.SnapshotInfo{}, err
 	}
-	dir := l.snapshotsPath()
 	elements := l.elementsAt(point.Pos.Index, progress)
 	made, err := snapshot.Create(ctx, dir, m, elements, l.signSnapshot)
 	if err != nil {

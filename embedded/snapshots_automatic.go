@@ -79,7 +79,7 @@ func (s *snapshotter) due(point db.Point) {
 		if wanted {
 			begun := time.Now()
 			var info juno.SnapshotInfo
-			info, err = s.ledger.writeSnapshot(ctx, point, nil)
+			info, err = s.ledger.writeSnapshot(ctx, point)
 			s.rested = time.Now().Add(restAfter(info.Elements, time.Since(begun)))
 			s.last = max(s.last, info.Index)
 		}
@@ -120,7 +120,7 @@ func (s *snapshotter) makeUp(ctx context.Context, checkpoint juno.Record) error 
 		return err
 	}
 	point := db.Point{Pos: m.Pos, Time: m.Time, StateHash: m.StateHash}
-	if _, err := l.writeSnapshot(ctx, point, nil); err != nil {
+	if _, err := l.writeSnapshot(ctx, point); err != nil {
 		return err
 	}
 	return l.certifySnapshot(k)

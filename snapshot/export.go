@@ -8,6 +8,7 @@ import (
 	"iter"
 
 	"juno"
+	"juno/internal/sys/inside"
 )
 
 // recordBytesMax bounds a record: a certificate, or a membership with one.
@@ -39,6 +40,13 @@ type Cargo struct {
 // and makes the file durable. Entries and records may be reused between two steps. After an error
 // what was written is no carrier: it has no end.
 func Export(ctx context.Context, w io.Writer, c Cargo) error {
+	return InternalExport(ctx, inside.Key{}, w, c, func(uint64) {})
+}
+
+// InternalExport is Export. It tells progress how many elements and entries are written.
+func InternalExport(
+	ctx context.Context, _ inside.Key, w io.Writer, c Cargo, progress func(n uint64),
+) error {
 	magic := carrierMagic
 	if c.Fenced || c.Genesis.Contracts >= juno.RulesJournal {
 		magic = carrierMagic3
@@ -47,7 +55,7 @@ func Export(ctx context.Context, w io.Writer, c Cargo) error {
 	if err != nil {
 		return fmt.Errorf("export: %w", err)
 	}
-	e := &exporter{ctx: ctx, frames: f, next: c.After + 1}
+	e := &exporter{ctx: ctx, frames: f, progress: progress, next: c.After + 1}
 	if c.Snapshot != nil && c.Snapshot.Manifest.Cluster != c.Genesis.ID() {
 		err = fmt.Errorf("snapshot of ledger %s, genesis of %s",
 			c.Snapshot.Manifest.Cluster.Short(), c.Genesis.ID().Short())
@@ -79,6 +87,7 @@ func Export(ctx context.Context, w io.Writer, c Cargo) error {
 type exporter struct {
 	ctx          context.Context
 	frames       *frameWriter
+	progress     func(uint64)
 	buffer       []byte
 	next         juno.Index // of the next entry
 	elementCount uint64
@@ -92,6 +101,7 @@ func (e *exporter) flush(t frameType, last bool) error {
 	}
 	err := errors.Join(e.ctx.Err(), e.frames.write(t, e.buffer))
 	e.buffer = e.buffer[:0]
+	e.progress(e.elementCount + e.entryCount)
 	return err
 }
 

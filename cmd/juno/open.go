@@ -47,6 +47,26 @@ func openBooks(c cli.Console, path string) (*embedded.Ledger, error) {
 	if err != nil {
 		return nil, err
 	}
+	return warnOfBooks(c, ledger)
+}
+
+// openBooksShowing is openBooks for a long task, which shows the replay of a backup in a pipe too.
+func openBooksShowing(c cli.Console, path string) (*embedded.Ledger, error) {
+	if err := backend.WantEntries(path); err != nil {
+		return nil, err
+	}
+	progress := phases{console: c}
+	o := embedded.Options{Warn: warnTo(c), Progress: progress.of("replaying the log")}
+	ledger, err := embedded.OpenReader(path, o)
+	progress.stop()
+	if err != nil {
+		return nil, err
+	}
+	return warnOfBooks(c, ledger)
+}
+
+// warnOfBooks returns a reader after its warnings, or closes it.
+func warnOfBooks(c cli.Console, ledger *embedded.Ledger) (*embedded.Ledger, error) {
 	backend.WarnStale(backendOptions(c), ledger)
 	if _, err := backend.WarnOverdue(backendOptions(c), ledger); err != nil {
 		return nil, errors.Join(err, ledger.Close())

@@ -12,6 +12,7 @@ import (
 	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/serve/backend"
+	"juno/internal/sys/inside"
 	"juno/shell"
 )
 
@@ -145,13 +146,16 @@ func pruneSnapshots(c cli.Console, path string, keep int) error {
 }
 
 func exportLedger(ctx context.Context, c cli.Console, path, file string, whole bool) (err error) {
-	ledger, err := openBooks(c, path)
+	ledger, err := openBooksShowing(c, path)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, ledger.Close()) }()
+	exporter, progress := ledger.Internal(inside.Key{}), phases{console: c}
+	snapshotting, writing := progress.of("writing a snapshot"), progress.of("exporting")
 	if !isThere(c, file) {
-		info, err := ledger.Export(ctx, file, whole)
+		info, err := exporter.Export(ctx, file, whole, snapshotting, writing)
+		progress.stop()
 		if err == nil {
 			printExport(c, c.Out, file, info)
 		}
@@ -161,7 +165,8 @@ func exportLedger(ctx context.Context, c cli.Console, path, file string, whole b
 	if err != nil {
 		return err
 	}
-	info, err := ledger.ExportTo(ctx, out, whole)
+	info, err := exporter.ExportTo(ctx, out, whole, snapshotting, writing)
+	progress.stop()
 	if err = out.end(err); err == nil {
 		printExport(c, out.messages, file, info)
 	}
