@@ -44,6 +44,9 @@ type watcher struct {
 	clockOff     bool
 	progressTold time.Time
 	fetchBegan   time.Time
+
+	committed juno.Index // at the last look
+	fetched   uint64     // likewise
 }
 
 // news is what an operator wants to be told at once when it changes.
@@ -197,11 +200,7 @@ func (w *watcher) look(now time.Time, wallMillis int64, s *cluster.Status, free 
 		}
 	}
 	w.looked, w.wall = now, wallMillis
-	if !w.lost && !w.alone.IsZero() && now.Sub(w.alone) >= quorumLostAfter {
-		w.lost = true
-		w.error(EventQuorumLost, "too few voters are reachable: nothing can be committed",
-			"voters", len(s.Config.Voters))
-	}
+	w.lookAtQuorum(now, s)
 	if slow := s.DiskWait > diskSlowAfter; slow && !w.hanging {
 		w.hanging = true
 		w.error(EventDiskSlow, "the disk does not answer: a write or sync hangs", "seconds",
@@ -219,6 +218,22 @@ func (w *watcher) look(now time.Time, wallMillis int64, s *cluster.Status, free 
 	}
 	w.lookAtLag(now, s)
 	w.lookAtOffset(s)
+}
+
+// lookAtQuorum tells when too few voters have been reachable for a while. A node that joins cannot
+// verify their votes before it has reached their epoch, so catching up does not count.
+func (w *watcher) lookAtQuorum(now time.Time, s *cluster.Status) {
+	catchesUp := s.Committed.Index > w.committed || s.Fetched > w.fetched
+	w.committed, w.fetched = s.Committed.Index, s.Fetched
+	switch {
+	case w.lost || w.alone.IsZero():
+	case catchesUp:
+		w.alone = now
+	case now.Sub(w.alone) >= quorumLostAfter:
+		w.lost = true
+		w.error(EventQuorumLost, "too few voters are reachable: nothing can be committed",
+			"voters", len(s.Config.Voters))
+	}
 }
 
 // lookAtOffset tells when the times of new entries and the clock of this machine part.

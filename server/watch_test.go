@@ -66,6 +66,8 @@ func TestWatcher(t *testing.T) {
 		{func() { s.Term, s.Leader, s.TermKnown = 5, 2, true }, "leader"},
 		{func() { s.Reachable = true }, "quorum_reached"},
 		{func() { s.Reachable = false }, ""},
+		{func() { s.Committed.Index++; pass(quorumLostAfter) }, ""}, // it catches up
+		{func() { s.Fetched++; pass(quorumLostAfter) }, ""},
 		{func() { pass(quorumLostAfter) }, "quorum_lost"},
 		{func() { s.Reachable = true }, "quorum_reached"},
 		{func() { s.Observing = true }, "not_voting"},
