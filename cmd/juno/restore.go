@@ -212,6 +212,8 @@ func explainRestore(c cli.Console, source, path string, err error) error {
 		return fmt.Errorf("%w; --memory raises that", err)
 	case errors.Is(err, datadir.ErrExists):
 		return fmt.Errorf("%w; name a new directory, or move %s away", err, path)
+	case errors.Is(err, context.Canceled):
+		return fmt.Errorf("%w; repeat the command to go on", err)
 	case isFull(err):
 		return fmt.Errorf("%w\nnothing was restored: free space for %s, or use another disk, and "+
 			"repeat the command", err, path)
