@@ -11,6 +11,7 @@ import (
 	"juno/db/state"
 	"juno/embedded"
 	"juno/internal/sys/inside"
+	"juno/internal/test/testenv"
 	"juno/snapshot"
 	"juno/verify/files"
 )
@@ -39,6 +40,7 @@ func TestANewStandbyExecutesInPlace(t *testing.T) {
 }
 
 func TestANewStandbyRefusesWhatVerifyRefuses(t *testing.T) {
+	testenv.Slow(t)
 	b := newBooks(t)
 	b.post(1)
 	must(b.Snapshot(t.Context(), nil))
