@@ -8,12 +8,18 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgtype"
+
+	"juno/datadir"
 )
 
 // warned returns a connection to a shop, and what takes the warnings that it has got.
 func warned(t *testing.T) (*pgx.Conn, func() string) {
 	ledger, alice := shop(t)
-	config, err := pgx.ParseConfig(listen(t, ledger, Options{Sign: alice}))
+	return warnedAt(t, listen(t, ledger, Options{Sign: alice}))
+}
+
+func warnedAt(t *testing.T, url string) (*pgx.Conn, func() string) {
+	config, err := pgx.ParseConfig(url)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -126,6 +132,38 @@ func TestSkippingOtherContentWarns(t *testing.T) {
 			}
 			if got := warnings(); !fits(got, want) {
 				t.Errorf("%s: got %q, want %q", texts, got, want)
+			}
+		}
+	}
+}
+
+func TestSkippingAnotherClientsIDWarns(t *testing.T) {
+	ledger := open(t, func(o *datadir.Options) { o.Clients = []string{"alice", "zeta"} })
+	zeta, err := ledger.Client("zeta")
+	if err != nil {
+		t.Fatal(err)
+	}
+	conn, warnings := warnedAt(t, listen(t, ledger, Options{Sign: zeta}))
+	wantAnswer(t, conn, `CALL Open "c"`, "…")
+	ledger.send(t, "AdjustAccount c 100 USD")
+	for i, form := range []string{
+		"[%s]", "[%s, %[1]s]", "BEGIN; [%s]; COMMIT", "BEGIN; [%s]; [%[1]s]; COMMIT",
+	} {
+		insert := func(id string) string {
+			return strings.NewReplacer("]", " ON CONFLICT DO NOTHING", "[",
+				"INSERT INTO transfers (source, target, amount, currency, payment_id) VALUES ").
+				Replace(fmt.Sprintf(form, "('c', 'bob', 1, 'USD', '"+id+"')"))
+		}
+		own, other := fmt.Sprint("own-", i), fmt.Sprint("other-", i)
+		ledger.send(t, fmt.Sprintf(`Post id %q debit "alice" 2 USD, credit "bob" 2 USD`, other))
+		for _, c := range [][2]string{
+			{own, ""},
+			{own, ""},
+			{other, `row 1 was skipped, and is not paid: its id "` + other + `" is in use…`},
+		} {
+			wantAnswer(t, conn, insert(c[0]), "…INSERT 0 …")
+			if got := warnings(); !fits(got, c[1]) {
+				t.Errorf("%s: got %q, want %q", insert(c[0]), got, c[1])
 			}
 		}
 	}

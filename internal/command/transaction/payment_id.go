@@ -2,7 +2,6 @@ package transaction
 
 import (
 	"context"
-	"fmt"
 
 	"juno"
 	"juno/internal/query"
@@ -22,15 +21,6 @@ func (it *item) skips(o juno.Outcome, repeats bool) bool {
 	}
 	// The ledger answers a repeated payment before it looks at the id.
 	return it.conflict != idColumn || repeats && it.id != ""
-}
-
-// warnOfSkipped is told of an item that ON CONFLICT skips, and that is no replay. The ledger
-// compares content only under a reference, and only that of a whole entry.
-func (s *Session) warnOfSkipped(it *item) {
-	if it.entry != nil && !it.unnamed && !it.incomplete() {
-		s.skipped = append(s.skipped, fmt.Sprintf("row %d was skipped, and is not paid: its "+
-			"reference %q or its id was used for other content", it.rows[0]+1, it.entry.Reference))
-	}
 }
 
 // repeatsEarlier reports whether an item has the reference and the content of an earlier one.

@@ -56,7 +56,7 @@ type Session struct {
 
 	locksForbidden bool
 
-	skipped []string // the warnings of ON CONFLICT in the running statement
+	skipped skipped
 }
 
 // block is what begins and ends with a transaction block.

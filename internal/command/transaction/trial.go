@@ -73,7 +73,7 @@ func (s *Session) admit(ctx context.Context, b *buffer) (replays []finding, err 
 		b.tried = r.upto
 		for _, f := range r.findings { // those that are refused were skipped
 			if isRefused(f.Outcome) && !f.repeats && !b.repeatsEarlier(f.item) {
-				s.warnOfSkipped(f.item)
+				s.skipped.add(f.item, f.Outcome, b.usesID(f.item))
 			}
 		}
 	}

@@ -74,9 +74,9 @@ func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error
 	}
 	defer func() {
 		if r != nil {
-			r.Notes, r.Warnings = notes, append(r.Warnings, s.skipped...)
+			r.Notes, r.Warnings = notes, append(r.Warnings, s.warningsOfSkipped(ctx)...)
 		}
-		s.skipped = nil
+		s.skipped = skipped{}
 	}()
 	switch {
 	case len(st.Texts) == 0:

@@ -74,7 +74,7 @@ func (s *Session) writeRows(ctx context.Context, st *Statement, items []*item) (
 		if !it.skips(o, outcomes[i].Replayed) {
 			r.add(it, o, 0, s.ledger.Client())
 		} else if !outcomes[i].Replayed {
-			s.warnOfSkipped(it)
+			s.skipped.add(it, o, false)
 		}
 	}
 	return r.sorted(), nil

@@ -1,0 +1,77 @@
+package transaction
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+)
+
+// idsPerQuery bounds the arguments of one lookup. A lookup for each row would take a round trip
+// each on a cluster.
+const idsPerQuery = 500
+
+// skipped is the rows that ON CONFLICT has left out of the running statement, and that may not be
+// retries. For example, two clients both call a payment INV-1.
+type skipped struct {
+	warnings []string
+	usedIDs  []*item // only their ids are known to be used
+}
+
+// add is told of a skipped item that is no replay. The ledger compares content only under a
+// reference, and only that of a whole entry. uncommitted says that its id is the transaction's own.
+func (s *skipped) add(it *item, o juno.Outcome, uncommitted bool) {
+	switch {
+	case it.entry == nil || it.incomplete():
+	case !it.unnamed:
+		s.warnings = append(s.warnings, fmt.Sprintf("row %d was skipped, and is not paid: its "+
+			"reference %q or its id was used for other content", it.rows[0]+1, it.entry.Reference))
+	case o.Result.Code == juno.CodeID && !uncommitted:
+		s.usedIDs = append(s.usedIDs, it)
+	}
+}
+
+// usesID reports whether an earlier item of the buffer has the id of an item.
+func (b *buffer) usesID(it *item) bool {
+	return it.entry != nil && b.summarize().used[uniqueName{name: it.entry.ID, id: true}] != nil
+}
+
+// warningsOfSkipped returns the warnings of ON CONFLICT for the running statement. It asks for the
+// client's own payments, because a limited client does not see those of others.
+func (s *Session) warningsOfSkipped(ctx context.Context) []string {
+	warnings := s.skipped.warnings
+	for items := range slices.Chunk(s.skipped.usedIDs, idsPerQuery) {
+		own, err := s.ownIDs(ctx, items)
+		if err != nil { // the ledger may begin after them, and the statement has succeeded
+			continue
+		}
+		for _, it := range items {
+			if !own[it.entry.ID] {
+				warnings = append(warnings, fmt.Sprintf("row %d was skipped, and is not paid: its "+
+					"id %q is in use, but not by a payment of client %q", it.rows[0]+1, it.entry.ID,
+					s.ledger.Client()))
+			}
+		}
+	}
+	return warnings
+}
+
+// ownIDs returns the ids of some items that name payments of the session's client.
+func (s *Session) ownIDs(ctx context.Context, items []*item) (map[string]bool, error) {
+	values := []juno.Value{juno.TextValue(s.ledger.Client())}
+	for _, it := range items {
+		values = append(values, juno.TextValue(it.entry.ID))
+	}
+	rows, _, err := s.ask(ctx, juno.Query{
+		Text: "SELECT payment_id FROM transfers WHERE actor = ? AND payment_id IN (?" +
+			strings.Repeat(", ?", len(items)-1) + ")",
+		Args: juno.Args(values...),
+	})
+	own := make(map[string]bool, len(rows))
+	for _, row := range rows {
+		own[row[0].Text] = true
+	}
+	return own, err
+}
