@@ -9,6 +9,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"juno"
 	"juno/db/sql"
@@ -60,6 +61,22 @@ func TestFullDiskStopsTheLedger(t *testing.T) {
 	}
 	m := newModel(t, w.genesis, false)
 	m.apply(t, w.log.entries...)
+	checkHash(t, again, m)
+
+	// With free space the lock is released, for a process that has other ledgers and goes on.
+	o.Dir = l.store.Dir()
+	for poll := time.Tick(50 * time.Millisecond); ; <-poll {
+		if again, err = Open(o); !errors.Is(err, ErrLocked) {
+			break
+		}
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer again.Close()
+	if err := again.Replay(t.Context(), 200, nil); err != nil {
+		t.Fatal(err)
+	}
 	checkHash(t, again, m)
 }
 

@@ -4,7 +4,10 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"sync"
+
+	"github.com/dgraph-io/badger/v4"
 
 	"juno/vfs"
 )
@@ -21,6 +24,18 @@ func lockStore(dir string) (unlock func() error, err error) {
 		return nil, fmt.Errorf("db: lock: %w", err)
 	}
 	return sync.OnceValue(lock.Close), nil // a damaged store is closed twice
+}
+
+// unlockIfIdle releases a store that was moved, and so cannot be closed. A badger that has nothing
+// to flush or compact never writes again, so the store can be opened at its new path.
+func (s *Store) unlockIfIdle() error {
+	due := slices.ContainsFunc(s.badger.Levels(), func(l badger.LevelInfo) bool {
+		return l.Score >= 1
+	})
+	if due || s.audit.committing.Load() || s.tables.flushes.Load() != s.tables.settled.Load() {
+		return nil
+	}
+	return s.unlock()
 }
 
 // Remove deletes the directory of a store, unless it is in use.

@@ -59,6 +59,13 @@ func (s *Store) awaitRoom() {
 	_ = s.awaitDescriptor() // the audit finds a table that could not be created
 }
 
+// AwaitFreeSpace waits until the store could be closed without filling the disk.
+func (s *Store) AwaitFreeSpace() {
+	for errors.Is(s.room(), ErrFull) {
+		time.Sleep(time.Second)
+	}
+}
+
 // awaitDescriptor waits until the process can open a file. Badger may have to, for its next table,
 // and if it cannot then, it ends the process at the write after that. Package os would make seven
 // system calls of these two.

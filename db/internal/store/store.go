@@ -269,7 +269,7 @@ func (s *Store) Close() error {
 		return s.badger.Close()
 	}
 	if err := s.CheckPath(); err != nil {
-		return fmt.Errorf("db: close %s: %w", s.dir, err)
+		return fmt.Errorf("db: close %s: %w", s.dir, errors.Join(err, s.unlockIfIdle()))
 	}
 	gaveUp := func(err error) error {
 		if errors.Is(err, ErrDamaged) { // badger itself is sound, and the store is marked
