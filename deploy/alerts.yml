@@ -1,11 +1,12 @@
 # What an operator of a Juno cluster is woken for. Each node is scraped at /metrics of its gateway
 # (juno server DIR --gateway ADDRESS). The gateways of the cluster are in the same job, with the
-# label part="gateway". docs/METRICS.md says what to do about each.
+# label part="gateway". The series of juno gateway --books have the label book.
+# docs/METRICS.md says what to do about each.
 groups:
   - name: juno
     rules:
       - alert: JunoNoQuorum
-        expr: max by (job) (juno_has_quorum) == 0
+        expr: max by (job, book) (juno_has_quorum) == 0
         for: 1m
         labels: { severity: page }
         annotations:
@@ -15,11 +16,11 @@ groups:
       - alert: JunoNotWritable
         expr: |
           (
-            max by (job) (juno_writable) == 0
-            or count by (job) (juno_is_voter == 1 and (juno_writable == 0 or juno_voting == 0))
-              > max by (job) (juno_failures_tolerated)
-            or max by (job) (up{job=~"juno.*"}) == 0
-          ) unless max by (job) (juno_halted) == 1
+            max by (job, book) (juno_writable) == 0
+            or count by (job, book) (juno_is_voter == 1 and (juno_writable == 0 or juno_voting == 0))
+              > max by (job, book) (juno_failures_tolerated)
+            or max by (job, book) (up{job=~"juno.*"}) == 0
+          ) unless max by (job, book) (juno_halted) == 1
         for: 1m
         labels: { severity: page }
         annotations:
@@ -31,7 +32,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is a voter and does not vote."
       - alert: JunoNodeStalled
-        expr: juno_writable == 0 and on (job) max by (job) (juno_writable) == 1
+        expr: juno_writable == 0 and on (job, book) max by (job, book) (juno_writable) == 1
         for: 10m
         labels: { severity: ticket }
         annotations:
@@ -59,7 +60,9 @@ groups:
         annotations:
           summary: The nodes of {{ $labels.job }} work, but no gateway completes writes.
       - alert: JunoNodeBehind
-        expr: max by (job) (juno_commit_index) - on (job) group_right () juno_applied_index > 100000
+        expr: |
+          max by (job, book) (juno_commit_index)
+          - on (job, book) group_right () juno_applied_index > 100000
         for: 10m
         labels: { severity: ticket }
         annotations:
@@ -75,12 +78,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has proof that a node contradicts itself."
       - alert: JunoHalted
-        expr: max by (job) (juno_halted) == 1
+        expr: max by (job, book) (juno_halted) == 1
         labels: { severity: ticket }
         annotations:
           summary: Administrators have halted {{ $labels.job }}.
       - alert: JunoDeadlinesHeld
-        expr: max by (job) (juno_deadlines_held) == 1
+        expr: max by (job, book) (juno_deadlines_held) == 1
         labels: { severity: ticket }
         annotations:
           summary: Scheduled payments of {{ $labels.job }} are not made until juno resume.
@@ -164,3 +167,15 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "Statements at {{ $labels.instance }} keep waiting for a {{ $labels.reason }}."
+      # Lower the threshold if tokens are valid for less than a week.
+      - alert: JunoTokenExpires
+        expr: juno_token_expiry_seconds < 7 * 86400
+        labels: { severity: ticket }
+        annotations:
+          summary: "A token of {{ $labels.instance }} expires within a week."
+      - alert: JunoBookUnavailable
+        expr: juno_book_open == 0
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $labels.instance }} cannot open the book {{ $labels.book }}."

@@ -201,3 +201,26 @@ tests:
           - exp_labels: { severity: ticket, job: juno, instance: g1, reason: lock }
             exp_annotations:
               summary: Statements at g1 keep waiting for a lock.
+  # The books of one gateway are separate ledgers.
+  - interval: 1m
+    input_series:
+      - { series: 'juno_commit_index{job="juno",instance="g",book="a"}', values: '900000x20' }
+      - { series: 'juno_applied_index{job="juno",instance="g",book="b"}', values: '5x20' }
+      - { series: 'juno_book_open{job="juno",instance="g",book="c"}', values: '0x20' }
+      - series: 'juno_token_expiry_seconds{job="juno",instance="g",book="a"}'
+        values: '605100-60x20'
+    alert_rule_test:
+      - { eval_time: 15m, alertname: JunoNodeBehind, exp_alerts: [] }
+      - { eval_time: 4m, alertname: JunoTokenExpires, exp_alerts: [] }
+      - eval_time: 6m
+        alertname: JunoTokenExpires
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: juno, instance: g, book: a }
+            exp_annotations:
+              summary: A token of g expires within a week.
+      - eval_time: 6m
+        alertname: JunoBookUnavailable
+        exp_alerts:
+          - exp_labels: { severity: page, job: juno, instance: g, book: c }
+            exp_annotations:
+              summary: g cannot open the book c.

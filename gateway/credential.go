@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"net/http"
 	"strings"
+	"time"
 
 	"juno/internal/access/caller"
 	"juno/internal/access/proxy"
@@ -32,7 +33,7 @@ func (g *Gateway) credentialOf(r *http.Request) credential {
 	return credential{}
 }
 
-// lookup returns the credential's line, or one that allows nothing.
+// lookup returns the credential's line, or one that allows nothing. An expired line keeps its name.
 func (c credential) lookup(all []token) token {
 	switch {
 	case c == credential{}:
@@ -44,6 +45,9 @@ func (c credential) lookup(all []token) token {
 	if c.cookie { // a browser sends it with whatever a page makes it ask for
 		found.role = min(found.role, RoleRead)
 	}
+	if found.expired() {
+		found.role = RoleNone
+	}
 	return found
 }
 
@@ -51,7 +55,7 @@ func (c credential) lookup(all []token) token {
 // rights differ, the user gets neither.
 func findUser(all []token, name string) (found token) {
 	for _, one := range all {
-		if one.name != name {
+		if one.name != name || one.expired() {
 			continue
 		}
 		if found.name != "" && !found.sameRights(one) {
@@ -66,12 +70,19 @@ func findUser(all []token, name string) (found token) {
 func (c credential) caller(r *http.Request, name string) *caller.Caller {
 	return &caller.Caller{
 		Token: name, Port: "http", Address: proxy.OriginOf(r).Address,
-		Cookie: c.cookie, Secret: c.secret, Log: caller.LogOf(caller.ConnFrom(r.Context())),
+		Cookie: c.cookie, Secret: c.secret, Log: caller.LogOf(r.Context()),
 	}
 }
 
-// reject logs and refuses a credential that selects no line.
-func (c credential) reject(r *http.Request) *problem {
+// reject logs and refuses a credential whose lookup has found nothing, or an expired line.
+func (c credential) reject(r *http.Request, found token) *problem {
+	if found.expired() {
+		c.caller(r, found.name).LogFailedLogin("expired token")
+		return &problem{
+			Status: http.StatusUnauthorized,
+			Title:  "The token expired at " + found.until.Format(time.RFC3339),
+		}
+	}
 	// The wrong secret is left out, or masking it in the reason would show a short one.
 	who := credential{}.caller(r, c.user)
 	if c.user != "" {
@@ -79,7 +90,7 @@ func (c credential) reject(r *http.Request) *problem {
 		return &problem{
 			Status: http.StatusForbidden,
 			Title:  "The gateway does not know the user " + clip(c.user),
-			Hint:   "Its token file needs exactly one line with this name.",
+			Hint:   "Its token file needs exactly one line with this name that has not expired.",
 		}
 	}
 	if c != (credential{}) {

@@ -65,6 +65,7 @@ type Gateway struct {
 	ledger  Ledger
 	options Options
 	id      string // of the ledger
+	book    string // its name, if the process serves several ledgers
 	handler http.Handler
 	metrics *metrics
 
@@ -84,7 +85,9 @@ type Gateway struct {
 }
 
 // New returns a gateway over a ledger.
-func New(ledger Ledger, o Options) *Gateway {
+func New(ledger Ledger, o Options) *Gateway { return newGateway("", ledger, o) }
+
+func newGateway(book string, ledger Ledger, o Options) *Gateway {
 	if o.QueriesMax <= 0 {
 		o.QueriesMax = queriesMaxDefault
 	}
@@ -95,7 +98,7 @@ func New(ledger Ledger, o Options) *Gateway {
 		o.StuckAfter = stuckAfterDefault
 	}
 	g := &Gateway{
-		ledger: ledger, options: o, id: ledger.Genesis().ID().String(),
+		ledger: ledger, options: o, book: book, id: ledger.Genesis().ID().String(),
 		queries: newQueryPlaces(o.QueriesMax), followers: make(chan struct{}, o.FollowersMax),
 		tail: newTail(ledger, lineForm{}), reports: make(chan struct{}, reportsMax),
 		journalTail:  newTail(ledger, lineForm{allJournal: true}),
@@ -198,13 +201,7 @@ func (g *Gateway) route(r route) http.Handler {
 		started := time.Now()
 		out := &response{ResponseWriter: w, status: http.StatusOK}
 		defer func() { g.metrics.served(r.pattern, out.status, time.Since(started)) }()
-		out.Header().Set("Cache-Control", "no-store")
-		out.Header().Set("X-Content-Type-Options", "nosniff")
-		request.Body = http.MaxBytesReader(out, request.Body, r.bodyLimit())
-		err := checkSite(request, &r)
-		if err == nil {
-			err = g.admit(request, r.role)
-		}
+		err := g.receive(out, request, &r)
 		if err == nil {
 			var done func()
 			request, done, err = g.identify(request, r.role)
@@ -247,12 +244,27 @@ func (g *Gateway) route(r route) http.Handler {
 		if cause := endedBy(out.request); cause != nil {
 			err, out.request = cause, nil
 		}
-		if r.refuse != nil {
-			r.refuse(out, request, problemOf(err))
-			return
-		}
-		refuse(out, problemOf(err))
+		r.fail(out, request, err)
 	})
+}
+
+// receive begins every answer, and reports whether the request is admitted.
+func (g *Gateway) receive(w http.ResponseWriter, request *http.Request, r *route) error {
+	w.Header().Set("Cache-Control", "no-store")
+	w.Header().Set("X-Content-Type-Options", "nosniff")
+	request.Body = http.MaxBytesReader(w, request.Body, r.bodyLimit())
+	if err := checkSite(request, r); err != nil {
+		return err
+	}
+	return g.admit(request, r.role)
+}
+
+func (r *route) fail(w http.ResponseWriter, request *http.Request, err error) {
+	if r.refuse != nil {
+		r.refuse(w, request, problemOf(err))
+		return
+	}
+	refuse(w, problemOf(err))
 }
 
 func logRead(r *http.Request, q juno.Query) {

@@ -439,6 +439,8 @@ func TestWatching(t *testing.T) {
 	for _, c := range []prometheus.Collector{
 		m.requests, m.seconds, m.commands, &nodeCollector{}, &postgresCollector{},
 		&queryCollector{},
+		expiryCollector{},
+		bookCollector{},
 	} {
 		c.Describe(all)
 	}

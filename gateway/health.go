@@ -104,6 +104,10 @@ func (g *Gateway) ready(w http.ResponseWriter, r *http.Request) error {
 			reasons = append(reasons, "the gateway cannot sign: "+err.Error())
 		}
 	}
+	return answerReadiness(w, reasons)
+}
+
+func answerReadiness(w http.ResponseWriter, reasons []string) error {
 	status := http.StatusOK
 	if len(reasons) > 0 {
 		status = http.StatusServiceUnavailable

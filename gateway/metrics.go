@@ -44,16 +44,28 @@ func newMetrics(g *Gateway) *metrics {
 			Help: "Commands handed on by this gateway, by what became of them.",
 		}, []string{"outcome", "code"}),
 	}
-	m.registry.MustRegister(m.requests, m.seconds, m.commands, &nodeCollector{g},
-		&queryCollector{g}, collectors.NewGoCollector(),
-		collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
+	var own prometheus.Registerer = m.registry
+	if g.book == "" {
+		own.MustRegister(runtimeCollectors()...)
+	} else { // the figures of the process would tell a tenant about the others
+		own = prometheus.WrapRegistererWith(prometheus.Labels{"book": g.book}, own)
+	}
+	own.MustRegister(m.requests, m.seconds, m.commands, &nodeCollector{g},
+		&queryCollector{gateway: g, process: g.book == ""}, expiryCollector{g.options.Tokens})
 	if g.options.Postgres != nil {
-		m.registry.MustRegister(&postgresCollector{g.options.Postgres})
+		own.MustRegister(&postgresCollector{g.options.Postgres})
 	}
 	m.handler = promhttp.HandlerFor(m.registry, promhttp.HandlerOpts{
 		ErrorHandling: promhttp.HTTPErrorOnError,
 	})
 	return m
+}
+
+func runtimeCollectors() []prometheus.Collector {
+	return []prometheus.Collector{
+		collectors.NewGoCollector(),
+		collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}),
+	}
 }
 
 func (m *metrics) serve(w http.ResponseWriter, r *http.Request) error {

@@ -25,6 +25,7 @@ func TestMetricsTable(t *testing.T) {
 	g := &Gateway{}
 	g.options.Postgres = func() juno.PostgresReport { return juno.PostgresReport{} }
 	rows := metricRows(t, newMetrics(g).registry)
+	maps.Copy(rows, metricRows(t, bookCollector{}))
 	// The metrics of the runtime depend on the system, and the page only names their prefixes.
 	maps.DeleteFunc(rows, func(name string, _ []string) bool {
 		return strings.HasPrefix(name, "go_") || strings.HasPrefix(name, "process_")

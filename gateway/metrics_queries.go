@@ -7,7 +7,10 @@ import (
 )
 
 // queryCollector has the metrics of the registry, and of the budgets of the process.
-type queryCollector struct{ gateway *Gateway }
+type queryCollector struct {
+	gateway *Gateway // nil: without the registry
+	process bool     // with the budgets
+}
 
 var (
 	queryDuration = prometheus.NewDesc("juno_query_duration_seconds",
@@ -44,14 +47,18 @@ func (c *queryCollector) Collect(to chan<- prometheus.Metric) {
 	counter := func(d *prometheus.Desc, value int64) {
 		to <- prometheus.MustNewConstMetric(d, prometheus.CounterValue, float64(value))
 	}
-	s := c.gateway.registry.Summary()
-	to <- prometheus.MustNewConstHistogram(queryDuration, s.Ended, s.Seconds, s.Within)
-	gauge(queryRunning, float64(s.Running))
-	gauge(queryOldest, s.Oldest.Seconds())
-	gauge(queryWaiting, float64(s.AwaitingLock), "lock")
-	gauge(queryWaiting, float64(budget.Waiting.Load()), "slot")
-	gauge(queryMemory, float64(budget.Used()), "execution")
-	gauge(queryMemory, float64(budget.ResultBytes.Load()), "results")
-	counter(querySpills, budget.Spills.Load())
-	counter(querySpilled, budget.SpilledBytes.Load())
+	if c.gateway != nil {
+		s := c.gateway.registry.Summary()
+		to <- prometheus.MustNewConstHistogram(queryDuration, s.Ended, s.Seconds, s.Within)
+		gauge(queryRunning, float64(s.Running))
+		gauge(queryOldest, s.Oldest.Seconds())
+		gauge(queryWaiting, float64(s.AwaitingLock), "lock")
+	}
+	if c.process {
+		gauge(queryWaiting, float64(budget.Waiting.Load()), "slot")
+		gauge(queryMemory, float64(budget.Used()), "execution")
+		gauge(queryMemory, float64(budget.ResultBytes.Load()), "results")
+		counter(querySpills, budget.Spills.Load())
+		counter(querySpilled, budget.SpilledBytes.Load())
+	}
 }

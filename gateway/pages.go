@@ -18,14 +18,17 @@ func (g *Gateway) pages() []route {
 	if g.options.Sign != nil {
 		signs = g.options.Sign.Name()
 	}
-	site := explorer.New(limited{g}, signs)
+	site := new(explorer.Explorer) // which has only its static files and its bare errors
+	if g.ledger != nil {
+		site = explorer.New(limited{g}, signs)
+	}
 	refusePage := func(w http.ResponseWriter, r *http.Request, p *problem) {
 		if !strings.Contains(r.Header.Get("Accept"), "text/html") {
 			refuse(w, p)
 			return
 		}
 		shown := explorer.Problem{
-			Status: p.Status, Title: p.Title, Hint: p.Hint, Bare: !g.mayRead(r),
+			Status: p.Status, Title: p.Title, Hint: p.Hint, Bare: g.ledger == nil || !g.mayRead(r),
 		}
 		if stale := w.Header().Get(warningHeader); stale != "" && p.Status == http.StatusNotFound {
 			shown.Title += "; " + stale

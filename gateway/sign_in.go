@@ -14,12 +14,14 @@ func (g *Gateway) signIn(w http.ResponseWriter, r *http.Request) error {
 	if err := r.ParseForm(); err != nil {
 		return bad("The form cannot be read", "")
 	}
-	given := credential{secret: strings.TrimSpace(r.PostForm.Get("token")), cookie: true}
+	given := formCredential(r)
 	if g.options.Tokens != nil {
 		found := given.lookup(g.options.Tokens.current())
 		if found.role == RoleNone {
-			p := given.reject(r)
-			p.Title, p.Hint = "The gateway does not know this token", ""
+			p := given.reject(r, found)
+			if !found.expired() {
+				p.Title, p.Hint = "The gateway does not know this token", ""
+			}
 			return p
 		}
 		given.caller(r, found.name).LogLogin()
@@ -27,6 +29,10 @@ func (g *Gateway) signIn(w http.ResponseWriter, r *http.Request) error {
 	http.SetCookie(w, g.cookie(r, given.secret))
 	http.Redirect(w, r, proxy.OriginOf(r).Prefix+requestedPage(r), http.StatusSeeOther)
 	return nil
+}
+
+func formCredential(r *http.Request) credential {
+	return credential{secret: strings.TrimSpace(r.PostForm.Get("token")), cookie: true}
 }
 
 // signOut is POST /sign-out.
@@ -47,7 +53,13 @@ func (g *Gateway) cookie(r *http.Request, secret string) *http.Cookie {
 }
 
 // cookieName differs from ledger to ledger: a browser keeps one jar for all ports of a machine.
-func (g *Gateway) cookieName() string { return "juno-" + g.id[:8] }
+// A book is known by its name also while its ledger is not open.
+func (g *Gateway) cookieName() string {
+	if g.book != "" || g.ledger == nil {
+		return "juno-book-" + g.book
+	}
+	return "juno-" + g.id[:8]
+}
 
 // requestedPage returns the path and parameters that a reader has asked for, without the prefix.
 // The sign-in form carries them along. Whatever it sends, the result stays within the gateway.

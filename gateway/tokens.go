@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"juno/internal/access/caller"
 	"juno/internal/access/scope"
@@ -45,6 +46,7 @@ type token struct {
 	verifier string
 	accounts scope.Scope
 	monitor  bool
+	until    time.Time // zero: it does not expire
 }
 
 func (t token) sameRights(other token) bool {
@@ -52,9 +54,11 @@ func (t token) sameRights(other token) bool {
 }
 
 // ReadTokens reads a file of tokens: a line for each, with a name, the SHA-256 of the token in
-// hexadecimal digits, optionally monitor or the accounts= and the client= that it is limited to,
-// and read or submit. For other protocols than HTTP a line can end with what they check the token
-// against. Empty lines and those that begin with # are left out.
+// hexadecimal digits, optionally until=TIME, optionally monitor or the accounts= and the client=
+// that it is limited to, and read or submit. For other protocols than HTTP a line can end with what
+// they check the token against. Empty lines and those that begin with # are left out.
+//
+// A token is refused from its time of expiry on. The next Replace ends its running reads.
 func ReadTokens(r io.Reader) (*Tokens, error) {
 	t := &Tokens{}
 	lines := textfile.NewScanner(r, tokenLineBytesMax)
@@ -75,9 +79,14 @@ func ReadTokens(r io.Reader) (*Tokens, error) {
 		if err != nil {
 			return nil, fmt.Errorf("tokens, line %d: %w", n, err)
 		}
-		if before, twice := seen[one.hash]; twice && !before.sameRights(one) {
+		before, twice := seen[one.hash]
+		if twice && !before.sameRights(one) {
 			return nil, fmt.Errorf("tokens, line %d: the token has another role or "+
 				"limit on an earlier line: keep one line", n)
+		}
+		if twice && !before.until.Equal(one.until) {
+			return nil, fmt.Errorf("tokens, line %d: the token has another expiry on an earlier "+
+				"line: keep one line", n)
 		}
 		seen[one.hash] = one
 		t.all = append(t.all, one)
@@ -97,8 +106,8 @@ func parseToken(fields []string) (t token, err error) {
 	}
 	// A limit after the role, also with a typing error, must not pass for a verifier.
 	if at == len(fields) || at+2 < len(fields) || misplacedLimit.MatchString(t.verifier) {
-		return t, errors.New("want NAME SHA256 [accounts=PREFIX,… [client=NAME] | monitor] " +
-			"read|submit [VERIFIER]")
+		return t, errors.New("want NAME SHA256 [until=TIME] [accounts=PREFIX,… [client=NAME] | " +
+			"monitor] read|submit [VERIFIER]")
 	}
 	hash, err := hex.DecodeString(fields[1])
 	if err != nil || len(hash) != sha256.Size {
@@ -106,21 +115,25 @@ func parseToken(fields []string) (t token, err error) {
 	}
 	t.name, t.hash = fields[0], [sha256.Size]byte(hash)
 	t.role = Role(slices.Index(roleNames, fields[at]))
-	t.monitor = slices.Contains(fields[2:at], caller.MonitorMark)
+	limit := fields[2:at]
+	if t.until, limit, err = cutExpiry(limit); err != nil {
+		return t, err
+	}
+	t.monitor = slices.Contains(limit, caller.MonitorMark)
 	if t.monitor {
-		if at > 3 {
+		if len(limit) > 1 {
 			err = errors.New("a monitor sees the statements of all tokens, and cannot be limited")
 		}
 		return t, err
 	}
-	t.accounts, err = caller.ParseLimit(strings.Join(fields[2:at], " "))
+	t.accounts, err = caller.ParseLimit(strings.Join(limit, " "))
 	if err == nil && t.role == RoleSubmit && t.accounts.Limited() && t.accounts.Client() == "" {
 		err = errors.New("a limited token that submits needs client=NAME after its accounts")
 	}
 	return t, err
 }
 
-var misplacedLimit = regexp.MustCompile(`^(?i:-*(account|client|monitor$))`)
+var misplacedLimit = regexp.MustCompile(`^(?i:-*(account|client|until|monitor$))`)
 
 const tokenLineBytesMax = 64 << 10
 
@@ -134,23 +147,25 @@ type Login struct {
 	Monitor  bool   // it sees and ends the sessions of all tokens
 }
 
-// Logins returns the tokens that are not limited to some accounts.
+// Logins returns the tokens that are not limited to some accounts, and do not expire.
 func (t *Tokens) Logins() []Login { return t.logins(false) }
 
-// LimitedLogins returns the other tokens. Whoever admits them must enforce Login.Limit.
+// LimitedLogins returns the other tokens that do not expire. Whoever admits them must enforce
+// Login.Limit.
 func (t *Tokens) LimitedLogins() []Login { return t.logins(true) }
 
 func (t *Tokens) logins(limited bool) []Login {
 	all := []Login{}
 	for _, one := range t.current() {
-		if one.accounts.Limited() == limited {
-			all = append(all, Login{
-				one.name, one.hash, one.verifier, one.role, caller.FormatLimit(one.accounts),
-				one.monitor,
-			})
+		if one.accounts.Limited() == limited && one.until.IsZero() {
+			all = append(all, one.login())
 		}
 	}
 	return all
+}
+
+func (t token) login() Login {
+	return Login{t.name, t.hash, t.verifier, t.role, caller.FormatLimit(t.accounts), t.monitor}
 }
 
 func (t *Tokens) current() []token {
@@ -179,12 +194,13 @@ func (g *Gateway) admit(r *http.Request, needs Role) error {
 		return g.checkHost(r)
 	}
 	given := g.credentialOf(r)
-	role := given.lookup(g.options.Tokens.current()).role
+	found := given.lookup(g.options.Tokens.current())
+	role := found.role
 	switch {
 	case role >= needs:
 		return nil
 	case role == RoleNone:
-		return given.reject(r)
+		return given.reject(r, found)
 	}
 	return &problem{
 		Status: http.StatusForbidden,

@@ -52,18 +52,21 @@ func Verifier(password string) (string, error) {
 	if _, err := rand.Read(salt[:]); err != nil {
 		return "", err
 	}
+	return verifierWith(password, scram.KeyFactors{Salt: string(salt[:]), Iters: iterations})
+}
+
+func verifierWith(password string, factors scram.KeyFactors) (string, error) {
 	client, err := scram.SHA256.NewClient("", password, "")
 	if err != nil {
 		return "", err
 	}
-	c, err := client.GetStoredCredentialsWithError(
-		scram.KeyFactors{Salt: string(salt[:]), Iters: iterations})
+	c, err := client.GetStoredCredentialsWithError(factors)
 	if err != nil {
 		return "", err
 	}
 	text := base64.StdEncoding.EncodeToString
-	return fmt.Sprintf("%s$%d:%s$%s:%s", mechanism, iterations, text(salt[:]), text(c.StoredKey),
-		text(c.ServerKey)), nil
+	return fmt.Sprintf("%s$%d:%s$%s:%s", mechanism, factors.Iters, text([]byte(factors.Salt)),
+		text(c.StoredKey), text(c.ServerKey)), nil
 }
 
 // errVerifier says what a verifier looks like.
@@ -120,22 +123,22 @@ func (s *session) mayLock() bool {
 }
 
 // authenticate has the client show that it is who it says.
-func (s *session) authenticate() error {
+func (s *session) authenticate() (err error) {
 	logins, user := *s.server.logins.Load(), s.parameters["user"]
-	login, known := logins[user]
-	s.login = login
-	s.submits = logins == nil || login.Writes
-	s.writes = s.submits && s.server.options.Sign != nil
-	if logins == nil {
-		return nil
-	}
-	if known { // an unknown name may be a token in the wrong field, and is not logged
+	own := logins[user]
+	if len(own) > 0 { // an unknown name may be a token in the wrong field, and is not logged
 		s.caller.Token = user
 	}
-	if known && login.Verifier == "" {
-		return s.askPassword(user, &login)
+	switch {
+	case logins == nil:
+	case slices.ContainsFunc(own, func(l Login) bool { return l.Verifier == "" }):
+		s.login, err = s.askPassword(user, own)
+	default:
+		s.login, err = s.askProof(user, own)
 	}
-	return s.askProof(user, &login)
+	s.submits = logins == nil || s.login.Writes
+	s.writes = s.submits && s.server.options.Sign != nil
+	return err
 }
 
 // logLogin logs the result of authentication. A client that hangs up has not failed: psql does so
@@ -173,66 +176,65 @@ func (s *session) answerTo(m pgproto3.BackendMessage) ([]byte, error) {
 	return body, err
 }
 
-// askPassword lets a client send its password, where nobody else can read it.
-func (s *session) askPassword(user string, login *Login) error {
+// askPassword lets a client send its password, where nobody else can read it. It returns the login
+// that has this password.
+func (s *session) askPassword(user string, logins []Login) (Login, error) {
 	address, isTCP := s.raw.RemoteAddr().(*net.TCPAddr)
 	if !s.secure() && isTCP && !address.IP.IsLoopback() {
-		return fail("28000", "user %q would send the password for everybody to read", user).
+		refusal := fail("28000", "user %q would send the password for everybody to read", user)
+		return Login{}, refusal.
 			advise("Connect with sslmode=require, or give the token a verifier: juno help token.")
 	}
 	body, err := s.answerTo(&pgproto3.AuthenticationCleartextPassword{})
 	if err != nil {
-		return err
+		return Login{}, err
 	}
 	given := sha256.Sum256([]byte(strings.TrimSuffix(string(body), "\x00")))
-	if subtle.ConstantTimeCompare(given[:], login.Password[:]) != 1 {
-		return refusePassword(user)
-	}
-	return nil
-}
-
-// askProof is SCRAM. Whoever asks for a user that there is none of sees no difference.
-func (s *session) askProof(user string, login *Login) error {
-	credentials := s.server.nobody(user)
-	if login.Verifier != "" {
-		var err error
-		if credentials, err = readVerifier(login.Verifier); err != nil {
-			return err
+	for _, login := range logins {
+		if subtle.ConstantTimeCompare(given[:], login.Password[:]) == 1 {
+			return login, nil
 		}
 	}
-	server, err := scram.SHA256.NewServer(func(string) (scram.StoredCredentials, error) {
-		return credentials, nil
-	})
-	if err != nil {
-		return err
-	}
-	talk, offered := server.NewConversation(), []string{mechanism}
+	return Login{}, refusePassword(user)
+}
+
+// askProof is SCRAM. It returns the login whose password the client knows. Whoever asks for a user
+// that there is none of sees no difference.
+func (s *session) askProof(user string, logins []Login) (Login, error) {
+	var binding scram.ChannelBinding
+	offered := []string{mechanism}
 	if conn, secure := s.in.conn.(*encrypted); secure && conn.binding.IsSupported() {
-		talk = server.NewConversationWithChannelBinding(conn.binding)
-		offered = []string{mechanismBound, mechanism}
+		binding, offered = conn.binding, []string{mechanismBound, mechanism}
+	}
+	talks, err := scramConversations(logins, s.server.nobody(s.decoyName()), binding)
+	if err != nil {
+		return Login{}, err
 	}
 	body, err := s.answerTo(&pgproto3.AuthenticationSASL{AuthMechanisms: offered})
 	if err != nil {
-		return err
+		return Login{}, err
 	}
 	var first pgproto3.SASLInitialResponse
 	if err := first.Decode(body); err != nil {
-		return malformed(err)
+		return Login{}, malformed(err)
 	}
-	challenge, err := talk.Step(string(first.Data))
-	if err != nil {
-		return fail("28P01", "SCRAM: %v", err)
+	var challenge string // the same in all conversations
+	for _, talk := range talks {
+		if challenge, err = talk.Step(string(first.Data)); err != nil {
+			return Login{}, fail("28P01", "SCRAM: %v", err)
+		}
 	}
 	body, err = s.answerTo(&pgproto3.AuthenticationSASLContinue{Data: []byte(challenge)})
 	if err != nil {
-		return err
+		return Login{}, err
 	}
-	final, err := talk.Step(string(body))
-	if err != nil || !talk.Valid() || login.Verifier == "" {
-		return refusePassword(user)
+	for i, talk := range talks {
+		if final, err := talk.Step(string(body)); err == nil && talk.Valid() && len(logins) > 0 {
+			s.out.send(&pgproto3.AuthenticationSASLFinal{Data: []byte(final)})
+			return logins[i], nil
+		}
 	}
-	s.out.send(&pgproto3.AuthenticationSASLFinal{Data: []byte(final)})
-	return nil
+	return Login{}, refusePassword(user)
 }
 
 // secure reports whether nobody but the client reads what is said.

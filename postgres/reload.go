@@ -3,11 +3,13 @@ package postgres
 import (
 	"context"
 	"crypto/tls"
+	"slices"
 
 	"github.com/xdg-go/scram"
 
 	"juno/internal/access/caller"
 	"juno/internal/access/scope"
+	"juno/internal/sys/inside"
 )
 
 // errRevoked ends a session whose login has changed. Pools reconnect after this SQLSTATE.
@@ -18,6 +20,19 @@ var errRevoked = fail("57P01", "terminating connection: %v", caller.ErrRevoked).
 // password, may no longer write or have lost accounts; a write that has been submitted is answered
 // first.
 func (s *Server) SetLogins(logins map[string]Login) {
+	var all map[string][]Login
+	if logins != nil {
+		all = make(map[string][]Login, len(logins))
+	}
+	for name, login := range logins { // order: each by itself
+		all[name] = []Login{login}
+	}
+	s.InternalSetLogins(inside.Key{}, all)
+}
+
+// InternalSetLogins is SetLogins for users that may have several passwords. Their logins must pass
+// InternalCheckLogins. It is for Juno's own programs.
+func (s *Server) InternalSetLogins(_ inside.Key, logins map[string][]Login) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.logins.Store(&logins)
@@ -41,11 +56,12 @@ func (s *session) terminate(cause error) {
 // stillAdmitted reports whether the current logins allow all that the session was given.
 func (s *session) stillAdmitted() bool {
 	logins := *s.server.logins.Load()
-	now, known := logins[s.parameters["user"]]
-	accounts, err := caller.ParseLimit(now.Limit)
-	return logins == nil || known && err == nil && caller.Within(s.scope, accounts) &&
-		now.Password == s.login.Password && (now.Monitor || !s.monitors()) &&
-		now.Verifier == s.login.Verifier && (now.Writes || !s.submits)
+	return logins == nil || slices.ContainsFunc(logins[s.parameters["user"]], func(now Login) bool {
+		accounts, err := caller.ParseLimit(now.Limit)
+		return err == nil && caller.Within(s.scope, accounts) &&
+			now.Password == s.login.Password && (now.Monitor || !s.monitors()) &&
+			now.Verifier == s.login.Verifier && (now.Writes || !s.submits)
+	})
 }
 
 // context returns the context in which the session's statements run. Every call to the ledger has

@@ -8,6 +8,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"iter"
 	"net"
 	"runtime/debug"
 	"sync"
@@ -28,12 +29,13 @@ type Server struct {
 	registry       *activity.Registry
 	coordinator    *transaction.Coordinator
 	catalogs       catalogs
-	publicCatalogs catalogs // without the tables of contracts
-	logins         atomic.Pointer[map[string]Login]
+	publicCatalogs catalogs                           // without the tables of contracts
+	logins         atomic.Pointer[map[string][]Login] // a name has one for each of its secrets
 	identity       atomic.Pointer[identity]
 	decoy          [sha256.Size]byte // makes salts for users that there are none of
 	rules          typed.Rules
 	draining       atomic.Bool
+	databases      iter.Seq2[string, *Server] // nil: every name stands for the ledger
 
 	life context.Context // of all sessions, also during their login
 	stop context.CancelCauseFunc
@@ -53,7 +55,7 @@ func New(ledger Ledger, o Options) *Server {
 		sessions: make(map[uint32]*session), registry: new(activity.Registry),
 	}
 	s.life, s.stop = context.WithCancelCause(context.Background())
-	s.logins.Store(&o.Logins)
+	s.SetLogins(o.Logins)
 	s.identity.Store(&identity{o.TLS, bindingOf(o.TLS)})
 	s.coordinator = new(transaction.Coordinator)
 	if signer, ok := o.Sign.(transaction.Coordinated); ok {
@@ -86,16 +88,19 @@ func (s *Server) Serve(l net.Listener) error {
 		if !s.track(conn) {
 			return errors.Join(net.ErrClosed, conn.Close())
 		}
-		s.wait.Go(func() {
-			defer s.forget(conn)
-			defer s.survive(conn)
-			traffic := s.options.Traffic
-			traffic.accepted.Add(1)
-			traffic.open.Add(1)
-			defer traffic.open.Add(-1)
-			s.serve(conn)
-		})
+		go s.run(conn, func() { s.serve(conn) })
 	}
+}
+
+// run counts a tracked connection while it is served, and then closes it.
+func (s *Server) run(conn net.Conn, serve func()) {
+	defer s.forget(conn)
+	defer s.survive(conn)
+	traffic := s.options.Traffic
+	traffic.accepted.Add(1)
+	traffic.open.Add(1)
+	defer traffic.open.Add(-1)
+	serve()
 }
 
 // survive ends one connection, and not the process, if its answer panics: nothing that somebody
@@ -115,6 +120,7 @@ func (s *Server) track(conn net.Conn) bool {
 	defer s.mu.Unlock()
 	if !s.closing {
 		s.conns[conn] = struct{}{}
+		s.wait.Add(1)
 	}
 	return !s.closing
 }
@@ -124,6 +130,7 @@ func (s *Server) forget(conn net.Conn) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	delete(s.conns, conn)
+	s.wait.Done()
 }
 
 // Close ends all statements and connections, and waits for them.
@@ -197,6 +204,11 @@ const cancelRequestBytes = 4 + secretBytes
 func (s *Server) cancel(request []byte) {
 	if len(request) != cancelRequestBytes {
 		return
+	}
+	if s.databases != nil {
+		for _, database := range s.databases {
+			database.cancel(request)
+		}
 	}
 	s.mu.Lock()
 	of := s.sessions[binary.BigEndian.Uint32(request)]

@@ -73,7 +73,7 @@ func newSession(
 			conn: conn, stuckAfter: s.options.StuckAfter, traffic: s.options.Traffic,
 		},
 		caller: &caller.Caller{
-			Port: "postgres", Address: raw.RemoteAddr().String(), Log: caller.LogOf(raw),
+			Port: "postgres", Address: raw.RemoteAddr().String(), Log: caller.LogOf(s.life),
 		},
 		texts: &s.texts, catalogs: &s.catalogs,
 		parameters: parameters, settings: newSettings(s.options.Version),
@@ -89,6 +89,9 @@ func (s *session) begin() bool {
 	s.in.strict = true
 	err := s.authenticate()
 	s.in.strict = false
+	if err == nil && s.server.ledger == nil {
+		err = errUnavailable
+	}
 	if err == nil {
 		err = s.limit()
 	}

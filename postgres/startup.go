@@ -57,6 +57,15 @@ func (s *Server) serve(conn net.Conn) {
 	if parameters == nil {
 		return
 	}
+	if database := s.databaseOf(parameters); database == nil {
+		s.converse(conn, secure, parameters)
+	} else if database.track(conn) {
+		database.run(conn, func() { database.converse(conn, secure, parameters) })
+	}
+}
+
+// converse serves a client that has said who it is.
+func (s *Server) converse(conn, secure net.Conn, parameters map[string]string) {
 	session := newSession(s, conn, secure, parameters)
 	defer session.end()
 	if !session.begin() {

@@ -1,7 +1,6 @@
 package postgres
 
 import (
-	"cmp"
 	"context"
 	"strings"
 	"time"
@@ -50,7 +49,7 @@ func (p *prepared) place(err error) error {
 func (s *session) statementSettings() query.Settings {
 	with := query.Settings{
 		User:     strings.ToValidUTF8(s.parameters["user"], "?"),
-		Database: strings.ToValidUTF8(cmp.Or(s.parameters["database"], s.parameters["user"]), "?"),
+		Database: strings.ToValidUTF8(databaseName(s.parameters), "?"),
 	}
 	if s.settings.dialect == juno.DialectJuno {
 		with.Dialect = juno.DialectJuno

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"log/slog"
 	"strings"
 
 	"juno/embedded"
@@ -21,6 +22,7 @@ var gatewayVerb = cli.Verb{
 	Help: `  juno gateway books --sign-as alice
   curl localhost:7180/v1/accounts
   juno gateway --connect town            a cluster; no single node is trusted
+  juno gateway --books tenants           each ledger in a directory, below /NAME/
   juno gateway --scratch bank,alice      a temporary ledger for tests
 
 The same address serves the web UI. While it runs, juno shell and juno import on DIR write through
@@ -35,6 +37,9 @@ to standard error with the name of its token; --access-log adds reads and logins
 Behind a reverse proxy, --trusted-proxy takes the client's address, the scheme and a path prefix
 from the proxy's headers. docs/HTTP.md has a configuration for nginx.
 
+With --books it serves each subdirectory while that has a file named tokens: below /NAME/, and as
+the database NAME. --sign-as names a client of each ledger, and --tokens only guards /metrics.
+
 With --scratch it prints its address as JSON. A line such as "advance 7 days" on standard input
 moves the ledger's clock, and the end of the input deletes the ledger.
 `,
@@ -47,11 +52,19 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 	set.StringVar(&o.HTTP, "listen", serve.HTTPAddress, "`host:port` to listen on")
 	far := set.String("connect", "", "serve the cluster of this client `directory`")
 	clients := set.String("scratch", "", "serve a temporary ledger with these `clients`")
+	books := set.String("books", "", "serve each ledger in this `directory`")
 	o.Add(set)
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		o.HTTP = cmp.Or(o.HTTP, ":0") // as net.Listen reads an empty address
 		o.Err, o.Log, o.Reload = c.Err, service.EventLog(c), serve.Hangups()
-		if given := givenFlags(set); given["scratch"] {
+		given := givenFlags(set)
+		if given["books"] {
+			if len(words) > 0 || given["connect"] || given["scratch"] {
+				return cli.Usagef("--books: leave out DIR, --connect and --scratch")
+			}
+			return gatewayToBooks(ctx, c, *books, o)
+		}
+		if given["scratch"] {
 			if len(words) > 0 || given["connect"] {
 				return cli.Usagef("--scratch creates its own ledger: leave out DIR and --connect")
 			}
@@ -71,36 +84,58 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 	}
 }
 
-// gatewayToDirectory serves an embedded ledger. The node of a backup starts with the first write.
-func gatewayToDirectory(
-	ctx context.Context, c cli.Console, path string, o serve.Options,
-) (err error) {
+// gatewayToDirectory serves an embedded ledger.
+func gatewayToDirectory(ctx context.Context, c cli.Console, path string, o serve.Options) error {
+	if !backend.IsBackup(path) {
+		backend.AskForLock(path)
+	}
+	ledger, closeLedger, err := openServed(ctx, path, backendOptions(c), o.Log)
+	if err != nil {
+		return err
+	}
+	return errors.Join(runGateway(ctx, c, ledger, o), closeLedger())
+}
+
+// gatewayToBooks serves the embedded ledgers in a directory.
+func gatewayToBooks(ctx context.Context, c cli.Console, root string, o serve.Options) error {
+	ports, err := serve.StartBooks(root, openServed, o)
+	if err != nil {
+		return err
+	}
+	return runPorts(ctx, c, ports, "each book in "+root)
+}
+
+// openServed is a serve.Opener. The node of a backup starts with the first write.
+func openServed(
+	ctx context.Context, path string, o backend.Options, log *slog.Logger,
+) (_ backend.Backend, close func() error, _ error) {
 	attach := func(ledger *embedded.Ledger) (detach func()) {
-		unshare, unwitness := service.Share(o.Log, ledger), keepWitnessed(ctx, c, ledger)
+		unshare := service.Share(log, ledger)
+		unwitness := keepWitnessed(ctx, cli.Console{Err: o.Err}, ledger)
 		return func() {
 			unwitness()
 			unshare()
 		}
 	}
 	if backend.IsBackup(path) {
-		standby, err := backend.OpenStandby(backendOptions(c), path, attach)
+		standby, err := backend.OpenStandby(o, path, attach)
 		if err != nil {
-			return err
+			return nil, nil, err
 		}
-		fmt.Fprintf(c.Err, "note: %s is a backup, and is served passively: no pending entry "+
+		fmt.Fprintf(o.Err, "note: %s is a backup, and is served passively: no pending entry "+
 			"expires or is captured before it takes over\n", path)
-		return errors.Join(runGateway(ctx, c, standby, o), standby.Close())
+		return standby, standby.Close, nil
 	}
-	backend.AskForLock(path)
-	ledger, err := openLedger(c, path)
+	ledger, err := backend.OpenLedger(o, path)
 	if err != nil {
-		return err
+		return nil, nil, err
 	}
-	defer func() { err = errors.Join(err, ledger.Close()) }()
-	defer attach(ledger)()
-	node := backend.NewNode(backendOptions(c), ledger, ledger.Report)
-	defer node.Disconnect()
-	return runGateway(ctx, c, node, o)
+	detach, node := attach(ledger), backend.NewNode(o, ledger, ledger.Report)
+	return node, func() error {
+		node.Disconnect()
+		detach()
+		return ledger.Close()
+	}, nil
 }
 
 // gatewayToCluster serves the cluster of a client directory. Without a quorum it serves all the
@@ -126,7 +161,11 @@ func runGateway(ctx context.Context, c cli.Console, b backend.Backend, o serve.O
 	if err != nil {
 		return err
 	}
-	ports.Announce(c.Out, "ledger "+b.Genesis().ID().Short())
+	return runPorts(ctx, c, ports, "ledger "+b.Genesis().ID().Short())
+}
+
+func runPorts(ctx context.Context, c cli.Console, ports *serve.Server, subject string) error {
+	ports.Announce(c.Out, subject)
 	service.Ready()
 	return errors.Join(ports.Wait(ctx), ports.Shutdown())
 }

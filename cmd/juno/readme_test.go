@@ -84,6 +84,15 @@ func TestAuditSession(t *testing.T) {
 	typeSession(t, filepath.Join("..", "..", "docs", "AUDIT.md"))
 }
 
+// TestTenantsSession does so with the page on many books.
+func TestTenantsSession(t *testing.T) {
+	testenv.Long(t)
+	for _, program := range []string{"curl", "psql", "flock"} {
+		testenv.Need(t, program)
+	}
+	typeSession(t, filepath.Join("..", "..", "docs", "TENANTS.md"))
+}
+
 // TestHTTPSession does so with the examples of the HTTP API.
 func TestHTTPSession(t *testing.T) {
 	testenv.Long(t)

@@ -1,17 +1,24 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/sha256"
 	"flag"
 	"fmt"
+	"io"
+	"os"
 	"strings"
+	"time"
 
 	"juno"
+	"juno/gateway"
 	"juno/internal/access/caller"
 	"juno/internal/access/scope"
 	"juno/internal/cli"
+	"juno/internal/command/journal"
+	"juno/internal/sys/inside"
 	"juno/postgres"
 )
 
@@ -22,11 +29,13 @@ var tokenVerb = cli.Verb{
   juno token report read --accounts shop --accounts 'Accounts payable:shop' >> tokens
   juno token till submit --accounts shop --client shop >> tokens
   juno token ops read --monitor >> tokens
+  juno token auditor read --until 2031-03-31 >> tokens
   juno gateway books --listen 0.0.0.0:7180 --tokens tokens
 
 The token is printed once, on standard error. Standard output gets the line for the tokens file,
 which contains no secret. HTTP callers send the token with each request. On the --pg port, alice is
-the user name and the token is the password.
+the user name and the token is the password. To rotate a token, add a second one with the same name
+and rights, and delete the first line once no program uses it.
 
 With --accounts, the token sees only the accounts with that name and those below it: shop covers
 shop and shop:eu, but not shop2. With --client it also sees all commands of that client, and
@@ -34,45 +43,65 @@ writes only as that client. Both need a SetScope that limits the client to the t
 `,
 	Args: "NAME read|submit",
 	Setup: func(set *flag.FlagSet) cli.Action {
-		var prefixes []string
+		var t tokenFlags
 		set.Func("accounts", "limit the token to the accounts under this `prefix`; may be repeated",
 			func(prefix string) error {
-				prefixes = append(prefixes, prefix)
+				t.prefixes = append(t.prefixes, prefix)
 				return nil
 			})
-		client := set.String("client", "", "`name` of the client that a limited token acts as")
-		monitor := set.Bool("monitor", false,
+		set.StringVar(&t.client, "client", "", "`name` of the client that a limited token acts as")
+		set.BoolVar(&t.monitor, "monitor", false,
 			"let the token see and end the sessions of all tokens, as in pg_stat_activity")
+		set.StringVar(&t.until, "until", "",
+			"let the token expire at this `time`, or at the end of this date in UTC")
+		set.StringVar(&t.file, "tokens", "",
+			"`file` that the line is for, if standard output is not appended to it")
 		return func(_ context.Context, c cli.Console, words []string) error {
-			return makeToken(c, words[0], words[1], prefixes, *client, *monitor)
+			if err := refuseEmpty(set, "until"); err != nil {
+				return err
+			}
+			return t.create(c, words[0], words[1])
 		}
 	},
 }
 
-func makeToken(
-	c cli.Console, name, role string, prefixes []string, client string, monitor bool,
-) error {
+// tokenFlags are the flags of juno token.
+type tokenFlags struct {
+	prefixes            []string
+	client, until, file string
+	monitor             bool
+}
+
+func (t *tokenFlags) create(c cli.Console, name, role string) error {
 	if role != "read" && role != "submit" {
 		return cli.Usagef("%.40q: want read or submit", role)
 	}
 	if name == "" || strings.ContainsAny(name, " \t\r\n#\x00") {
 		return cli.Usagef("%.40q: a name has no spaces and no #", name)
 	}
-	if monitor && (prefixes != nil || client != "") {
+	if t.monitor && (t.prefixes != nil || t.client != "") {
 		return cli.Usagef("--monitor shows the statements of all tokens, and cannot be limited")
 	}
-	limit, err := limitOf(role, prefixes, client)
+	limit, err := limitOf(role, t.prefixes, t.client)
 	if err != nil {
 		return err
 	}
 	if limit.Limited() {
 		role = caller.FormatLimit(limit) + " " + role
 	}
-	if monitor {
+	if t.monitor {
 		role = caller.MonitorMark + " " + role
 	}
+	validity := ""
+	if t.until != "" {
+		until, err := parseExpiry(t.until)
+		if err != nil {
+			return err
+		}
+		role, validity = caller.UntilMark+until+" "+role, ", valid until "+until
+	}
 	token := rand.Text()
-	verifier, err := postgres.Verifier(token)
+	verifier, err := t.verifier(c.Out, name, token)
 	if err != nil {
 		return err
 	}
@@ -80,8 +109,66 @@ func makeToken(
 		verifier); err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(c.Err, "token of %s, shown only now: %s\n", name, token)
+	_, err = fmt.Fprintf(c.Err, "token of %s%s, shown only now: %s\n", name, validity, token)
 	return err
+}
+
+// parseExpiry returns the first time at which a token with this --until is refused.
+func parseExpiry(text string) (string, error) {
+	at, err := journal.ParseTime(text)
+	if _, notDate := journal.ParseDate(text); notDate == nil {
+		at, err = journal.ParseTime(text + "T23:59:59.9999Z") // which is rounded up
+	}
+	switch {
+	case err != nil:
+		return "", cli.Usagef("--until %.40q: want a date or a time with its zone, such as "+
+			"2031-03-31 or 2031-03-31T18:00:00Z", text)
+	case !at.Time().After(time.Now()):
+		return "", cli.Usagef("--until: %s has passed", text)
+	}
+	return journal.FormatTime(at), nil
+}
+
+// verifier returns the verifier of a new token. If the token file has the name already, it takes
+// the salt from there: only then can the PostgreSQL port accept both secrets.
+func (t *tokenFlags) verifier(out io.Writer, name, token string) (string, error) {
+	others, err := readLogins(cmp.Or(t.file, redirection(out)))
+	if err != nil && t.file != "" { // standard output can be any file
+		return "", fmt.Errorf("--tokens: %w", err)
+	}
+	for _, other := range others {
+		if other.Name == name && postgres.CheckVerifier(other.Verifier) == nil {
+			return postgres.InternalVerifierBeside(inside.Key{}, other.Verifier, token)
+		}
+	}
+	return postgres.Verifier(token)
+}
+
+// redirection returns a path of the regular file that out writes to, or "". Linux lets a program
+// open it again for reading.
+func redirection(out io.Writer) string {
+	file := cli.File(out)
+	if file == nil {
+		return ""
+	}
+	if info, err := file.Stat(); err != nil || !info.Mode().IsRegular() {
+		return ""
+	}
+	return fmt.Sprint("/proc/self/fd/", file.Fd())
+}
+
+func readLogins(path string) ([]gateway.Login, error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	tokens, err := gateway.ReadTokens(file)
+	if err != nil {
+		return nil, err
+	}
+	valid, _ := tokens.InternalValid(inside.Key{})
+	return valid, nil
 }
 
 // limitOf returns the scope that the flags of a token name.

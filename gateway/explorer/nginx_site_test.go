@@ -44,19 +44,27 @@ func nginxOfManual(t *testing.T) (config, signOn string) {
 	return blocks[0][1], blocks[1][1]
 }
 
-// behindNginx changes only the ports and the directory of a configuration.
+// behindNginx serves the scene.
 func behindNginx(t *testing.T, config string, flags ...string) *proxied {
 	if !*browserFlag {
 		t.Skip("only with -browser: make test-clients")
 	}
-	p, books := &proxied{T: t, dir: t.TempDir()}, serve(t, gateway.Options{}).ledger
-	p.must(books.Close())
+	books := serve(t, gateway.Options{}).ledger
+	if err := books.Close(); err != nil {
+		t.Fatal(err)
+	}
+	return proxyOf(t, config, append([]string{books.Directory().Path}, flags...)...)
+}
+
+// proxyOf changes only the ports and the directory of a configuration.
+func proxyOf(t *testing.T, config string, args ...string) *proxied {
+	p := &proxied{T: t, dir: t.TempDir()}
 	p.writeCertificate()
 	p.write("tokens", fmt.Appendf(nil, "ann %x submit\n", sha256.Sum256([]byte(proxiedToken))))
 	p.gateway = p.command(testenv.Juno(t), append([]string{
-		"gateway", books.Directory().Path, "--listen", "127.0.0.1:0", "--sign-as", "alice",
-		"--tokens", "tokens", "--trusted-proxy", "127.0.0.1",
-	}, flags...)...)
+		"gateway", "--listen", "127.0.0.1:0", "--sign-as", "alice", "--tokens", "tokens",
+		"--trusted-proxy", "127.0.0.1",
+	}, args...)...)
 	p.gateway.Env = append(p.gateway.Env, "TMPDIR="+p.dir+"/missing") // so that it cannot spool
 	upstream := p.start(p.gateway, " is served at ")
 

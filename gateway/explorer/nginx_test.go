@@ -69,6 +69,23 @@ func TestNginxClients(t *testing.T) {
 	p := behindNginx(t, manual)
 	p.ask("/v1/accounts/"+url.PathEscape(scriptName), "")               // which has a slash
 	p.ask("/v1/query", strings.Repeat(" ", 1<<20)+`{"sql":"SELECT 1"}`) // above nginx's default
+	p.followWithLibraries()
+
+	var delivered strings.Builder
+	hook := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		_, _ = io.Copy(&delivered, r.Body)
+	}))
+	p.write("token", []byte(proxiedToken))
+	out, err := p.command(testenv.Juno(t), "feed", p.url, "--token", "token", "--to", hook.URL,
+		"--cursor", "cursor", "--once").CombinedOutput()
+	hook.Close()
+	if err != nil || !strings.Contains(delivered.String(), "Rent for March") {
+		t.Errorf("juno feed has delivered %d bytes: %v: %s", delivered.Len(), err, out)
+	}
+}
+
+// followWithLibraries has each client library verify the first entry of the feed.
+func (p *proxied) followWithLibraries() {
 	for library, run := range map[string][]string{
 		"python": {"/usr/bin/python3", "-Bc", `import juno
 ledger = juno.Ledger(%q, token=%q)
@@ -82,20 +99,8 @@ print(juno.verify(ledger.receipt(next(iter(ledger.follow()))["index"]), ledger.h
 		c := p.command(run[0], run[1], fmt.Sprintf(run[2], p.url+"/", proxiedToken))
 		c.Dir = "../../clients/" + library
 		if out, err := c.CombinedOutput(); err != nil || !strings.Contains(string(out), "proven") {
-			t.Errorf("%s: %v: %s", library, err, out)
+			p.Errorf("%s: %v: %s", library, err, out)
 		}
-	}
-
-	var delivered strings.Builder
-	hook := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
-		_, _ = io.Copy(&delivered, r.Body)
-	}))
-	p.write("token", []byte(proxiedToken))
-	out, err := p.command(testenv.Juno(t), "feed", p.url, "--token", "token", "--to", hook.URL,
-		"--cursor", "cursor", "--once").CombinedOutput()
-	hook.Close()
-	if err != nil || !strings.Contains(delivered.String(), "Rent for March") {
-		t.Errorf("juno feed has delivered %d bytes: %v: %s", delivered.Len(), err, out)
 	}
 }
 

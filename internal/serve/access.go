@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"sync/atomic"
 
-	"juno/gateway"
 	"juno/internal/cli"
 	"juno/postgres"
 )
@@ -18,8 +17,7 @@ type access struct {
 	options Options
 	files   []*watched
 
-	tokens   *gateway.Tokens // nil: no authentication
-	logins   map[string]postgres.Login
+	tokens   *tokenFile                      // nil: no authentication
 	pair     atomic.Pointer[tls.Certificate] // nil: no TLS
 	postgres *postgres.Server                // nil: not served, or not yet
 }
@@ -31,14 +29,13 @@ func newAccess(o Options) (*access, error) {
 	if o.RequireTLS && o.Cert == "" {
 		return nil, cli.Usagef("--require-tls needs --tls-cert and --tls-key")
 	}
-	if o.Trust.UserHeader != "" && (len(o.Trust.Proxies) == 0 || o.Tokens == "") {
+	if o.Trust.UserHeader != "" && (len(o.Trust.Proxies) == 0 || !o.authenticates()) {
 		return nil, cli.Usagef("--user-header needs --trusted-proxy and --tokens")
 	}
 	a := &access{options: o}
 	if o.Tokens != "" {
-		a.tokens = &gateway.Tokens{}
-		a.files = append(a.files,
-			&watched{what: "tokens", paths: []string{o.Tokens}, apply: a.setTokens})
+		a.tokens = newTokenFile(o)
+		a.files = append(a.files, &a.tokens.watched)
 	}
 	if o.Cert != "" {
 		a.files = append(a.files,
@@ -50,26 +47,6 @@ func newAccess(o Options) (*access, error) {
 		}
 	}
 	return a, nil
-}
-
-// setTokens gives both ports the tokens of a file, or neither.
-func (a *access) setTokens(contents [][]byte) error {
-	tokens, err := gateway.ReadTokens(bytes.NewReader(contents[0]))
-	if err != nil {
-		return fmt.Errorf("%s: %w", a.options.Tokens, err)
-	}
-	if a.options.Postgres != "" {
-		all, err := logins(tokens)
-		if err != nil {
-			return err
-		}
-		a.logins = all
-	}
-	a.tokens.Replace(tokens)
-	if a.postgres != nil {
-		a.postgres.SetLogins(a.logins)
-	}
-	return nil
 }
 
 // setCertificate gives both ports a certificate and its key.
@@ -99,6 +76,15 @@ func (a *access) tlsConfig() *tls.Config {
 	}}
 }
 
+// postgresTLS is tlsConfig with the certificate by value, because SCRAM binds to it.
+func (a *access) postgresTLS() *tls.Config {
+	pair := a.pair.Load()
+	if pair == nil {
+		return nil
+	}
+	return &tls.Config{Certificates: []tls.Certificate{*pair}}
+}
+
 // WatchCertificate returns TLS settings for another server, with the certificate that o names,
 // which is reloaded until stop is called. They are nil if o names none.
 func WatchCertificate(o Options) (_ *tls.Config, stop func(), _ error) {
@@ -107,24 +93,4 @@ func WatchCertificate(o Options) (_ *tls.Config, stop func(), _ error) {
 		return nil, nil, err
 	}
 	return a.tlsConfig(), watch(a.files, o.Reload, o.Log), nil
-}
-
-// logins are tokens as users with passwords.
-func logins(tokens *gateway.Tokens) (map[string]postgres.Login, error) {
-	all := make(map[string]postgres.Login)
-	for _, l := range append(tokens.Logins(), tokens.LimitedLogins()...) {
-		if _, twice := all[l.Name]; twice {
-			return nil, fmt.Errorf("tokens: %s is there twice: no user has two passwords", l.Name)
-		}
-		if l.Verifier != "" {
-			if err := postgres.CheckVerifier(l.Verifier); err != nil {
-				return nil, fmt.Errorf("tokens: %s: %w", l.Name, err)
-			}
-		}
-		all[l.Name] = postgres.Login{
-			Password: l.Hash, Verifier: l.Verifier, Writes: l.Role >= gateway.RoleSubmit,
-			Limit: l.Limit, Monitor: l.Monitor,
-		}
-	}
-	return all, nil
 }

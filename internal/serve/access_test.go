@@ -103,7 +103,7 @@ func TestRevocationAnswersSubmittedWrites(t *testing.T) {
 		w.must(w.Close())
 		var err error
 		w.Server, err = Start(interrupted{backend.NewLocal(w.ledger), func() {
-			if err := w.access.setTokens(empty); err != nil {
+			if err := w.access.tokens.setTokens(empty); err != nil {
 				t.Error(err)
 			}
 		}}, o)
@@ -148,7 +148,8 @@ func TestBadTokensKeepThePrevious(t *testing.T) {
 	open := w.session("shop")
 	other := tokenLines(t, "other submit")
 	for _, text := range []string{
-		other + "shop 12", other[:len(other)-20], other + other, secret("pasted") + "\n",
+		other + "shop 12", other[:len(other)-20], other + tokenLines(t, "other read"),
+		secret("pasted") + "\n",
 	} {
 		w.reload("tokens", text, "reload_failed")
 		w.wantHTTP("shop", "", http.StatusOK)

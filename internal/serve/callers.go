@@ -2,7 +2,6 @@ package serve
 
 import (
 	"crypto/tls"
-	"log/slog"
 	"net"
 	"net/http"
 	"sync"
@@ -20,7 +19,6 @@ const callersMax = 8192
 type Callers struct {
 	net.Listener
 	max, eachMax int
-	accessLog    *slog.Logger // nil: none
 
 	mu       sync.Mutex
 	open     map[*connection]struct{}
@@ -47,9 +45,6 @@ type connection struct {
 
 	unfinished atomic.Bool // an HTTP/1.0 response is under way
 }
-
-// AccessLog implements caller.Logged.
-func (c *connection) AccessLog() *slog.Logger { return c.of.accessLog }
 
 // withoutTLS returns a connection as the listener has accepted it.
 func withoutTLS(conn net.Conn) net.Conn {
@@ -124,17 +119,17 @@ func (c *connection) Close() error {
 
 // Note is told by a server of HTTP what its connections do.
 func (l *Callers) Note(conn net.Conn, state http.ConnState) {
-	l.NoteIdle(conn, state == http.StateIdle)
+	noteIdle(conn, state == http.StateIdle)
 }
 
-// NoteIdle is told by a server when a connection begins to be idle, and when it no longer is.
-func (l *Callers) NoteIdle(conn net.Conn, idle bool) {
+// noteIdle is told by a server when a connection begins to be idle, and when it no longer is.
+func noteIdle(conn net.Conn, idle bool) {
 	c, ok := withoutTLS(conn).(*connection)
 	if !ok {
 		return
 	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
+	c.of.mu.Lock()
+	defer c.of.mu.Unlock()
 	c.idle = time.Time{}
 	if idle {
 		c.idle = time.Now()

@@ -12,7 +12,7 @@ import (
 // A serializable commit on the PostgreSQL port succeeds only if no other write comes between its
 // check and its entry. So the writes of the HTTP port wait for it, too.
 
-// coordinatedSigner gives the PostgreSQL port the coordinator of the server.
+// coordinatedSigner gives the PostgreSQL port the coordinator of the book.
 type coordinatedSigner struct {
 	postgres.Signer
 	optional.KeyChecker
@@ -23,19 +23,19 @@ type coordinatedSigner struct {
 func (s coordinatedSigner) Coordinator() *transaction.Coordinator { return s.coordinator }
 
 // postgresSigner returns the signer of the PostgreSQL port, nil if there is none.
-func (s *Server) postgresSigner() postgres.Signer {
-	if s.signer == nil {
+func (b *book) postgresSigner() postgres.Signer {
+	if b.signer == nil {
 		return nil
 	}
-	return coordinatedSigner{s.signer, s.keyCheck, &s.coordinator}
+	return coordinatedSigner{b.signer, b.keyCheck, &b.coordinator}
 }
 
 // httpSigner returns the signer of the HTTP port, nil if there is none.
-func (s *Server) httpSigner() postgres.Signer {
-	if s.signer == nil {
+func (b *book) httpSigner() postgres.Signer {
+	if b.signer == nil {
 		return nil
 	}
-	return admittedSigner{s.signer, s.keyCheck, &s.coordinator}
+	return admittedSigner{b.signer, b.keyCheck, &b.coordinator}
 }
 
 // admittedSigner waits for serializable commits before it writes.

@@ -4,6 +4,7 @@
 // Tokens and certificates are reloaded when their files change, and every write is logged with the
 // name of its token.
 //
-// A port that fails ends [Server.Wait], and so the program. The package does not open the ledger,
-// and leaves it open.
+// A port that fails ends [Server.Wait], and so the program. Start does not open the ledger, and
+// leaves it open. [StartBooks] serves all ledgers in a directory on the same ports, and opens and
+// closes them as they come and go.
 package serve

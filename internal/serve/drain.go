@@ -28,6 +28,7 @@ var errStopping = fmt.Errorf("nothing was sent: the server is stopping: %w", jun
 // drain is the state of a planned stop.
 type drain struct {
 	begun, ended atomic.Bool
+	requests     atomic.Int64 // over HTTP, that are under way
 	writes       atomic.Int64 // that are under way, on all ports
 	wrote        atomic.Bool  // one has ended since the last look
 }
@@ -42,10 +43,12 @@ func (d *drain) endWrite() {
 func (s *Server) Shutdown() error {
 	began := time.Now()
 	s.closing.Store(true)
-	s.drain.begun.Store(true)
+	all := append(s.books.freeze(), s.book)
 	if s.postgres != nil {
 		_ = s.postgres.listener.Close() // Close reports what fails
-		s.access.postgres.InternalDrain(inside.Key{})
+	}
+	for _, b := range all {
+		b.beginDrain()
 	}
 	if s.http != nil {
 		stopHandshakes(s.http.listener.Listener)
@@ -56,16 +59,41 @@ func (s *Server) Shutdown() error {
 		_ = s.http.listener.Close()
 		s.web.SetKeepAlivesEnabled(false) // which closes the idle connections
 	}
-	for wrote := began; s.http.inUse() || s.postgres.inUse(); <-time.After(drainPoll) {
-		if s.drain.writes.Load() > 0 || s.drain.wrote.Swap(false) {
-			wrote = time.Now()
+	finishDrain(all, began, func() bool { return s.http.inUse() || s.postgres.inUse() })
+	return s.Close()
+}
+
+// retire is Shutdown for one book of a server that goes on.
+func (b *book) retire() {
+	b.beginDrain()
+	finishDrain([]*book{b}, time.Now(), func() bool {
+		return b.drain.requests.Load() > 0 || b.traffic.Report().Open > 0
+	})
+	_ = b.close() // it has no listener, so it cannot fail
+}
+
+func (b *book) beginDrain() {
+	b.drain.begun.Store(true)
+	if b.sessions != nil {
+		b.sessions.InternalDrain(inside.Key{})
+	}
+}
+
+// finishDrain waits for the callers of some books, and then refuses their writes.
+func finishDrain(all []*book, began time.Time, inUse func() bool) {
+	for wrote := began; inUse(); <-time.After(drainPoll) {
+		for _, b := range all {
+			if b.drain.writes.Load() > 0 || b.drain.wrote.Swap(false) {
+				wrote = time.Now()
+			}
 		}
 		if time.Since(wrote) >= httpClosesWithin || time.Since(began) >= backend.DrainWithin {
 			break
 		}
 	}
-	s.drain.ended.Store(true)
-	return s.Close()
+	for _, b := range all {
+		b.drain.ended.Store(true)
+	}
 }
 
 // inUse reports whether a port, which may be nil, has connections.
@@ -94,6 +122,8 @@ func (l *Callers) expectsRequest() bool {
 // because it may read the ledger for long before it submits a command.
 func (d *drain) guard(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		d.requests.Add(1)
+		defer d.requests.Add(-1)
 		if d.begun.Load() && r.URL.Path != "/livez" {
 			refuseStopping(w, r)
 			return

@@ -4,38 +4,27 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net"
 	"net/http"
-	"strings"
 	"time"
 
-	"juno"
-	"juno/client"
-	"juno/dataset"
-	"juno/db/sql"
-	"juno/gateway"
 	"juno/internal/access/caller"
 	"juno/internal/access/proxy"
-	"juno/internal/serve/backend"
-	"juno/internal/sys/inside"
 )
 
 // httpClosesWithin is how long running requests have to end. Feed streams are cut off, and their
 // readers resume where they were.
 const httpClosesWithin = 2 * time.Second
 
-func (s *Server) startHTTP() (*port, error) {
+func (s *Server) startHTTP(handler http.Handler) (*port, error) {
 	socket, err := s.listen("", s.options.HTTP)
 	if err != nil {
 		return nil, err
 	}
-	listener := s.callers(socket)
-	handler := gateway.New(s.logged(backend.Gateway(s.backend)), s.gatewayOptions())
-	handler.InternalUseRegistry(inside.Key{}, &s.registry)
-	requests, cancelRequests := context.WithCancel(context.Background())
+	listener := Limit(socket)
+	requests, cancelRequests := context.WithCancel(s.context(context.Background()))
 	server := &http.Server{
-		Handler:           abortUnfinished(s.drain.guard(handler)),
+		Handler:           abortUnfinished(handler),
 		BaseContext:       func(net.Listener) context.Context { return requests },
 		ReadHeaderTimeout: 10 * time.Second, ReadTimeout: time.Minute,
 		IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 64 << 10, ConnState: listener.Note,
@@ -70,32 +59,4 @@ func (s *Server) startHTTP() (*port, error) {
 		}
 		return nil
 	}}, nil
-}
-
-func (s *Server) gatewayOptions() gateway.Options {
-	o := gateway.Options{
-		Version: s.options.Version, Tokens: s.access.tokens, Sign: s.httpSigner(),
-		Parquet: s.parquet, ParseWrite: sql.ParseWrite, NumbersSpread: client.NumbersSpread,
-		QueryReceipt: backend.Guard(s.backend).QueryReceipt,
-	}
-	if s.options.Hosts != "" {
-		o.Hosts = strings.Split(s.options.Hosts, ",")
-	}
-	if s.options.Postgres != "" {
-		o.Postgres = s.traffic.Report
-	}
-	return o
-}
-
-// parquet writes an answer as juno export writes tables.
-func (s *Server) parquet(ctx context.Context, w io.Writer, rows juno.Rows) error {
-	scale, err := backend.FixedScale(ctx, s.backend, rows.Head().Index)
-	if err != nil {
-		return err
-	}
-	_, err = dataset.WriteParquet(w, dataset.Table{
-		Name: "query", Ledger: s.backend.Genesis().ID(), Decimals: scale,
-		Software: s.options.Version,
-	}, rows)
-	return err
 }

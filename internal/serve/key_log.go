@@ -1,23 +1,26 @@
 package serve
 
-import "time"
+import (
+	"time"
 
-// logKeyChanges logs when the key of --sign-as is replaced or ends, until the server closes.
-func (s *Server) logKeyChanges() {
-	log := s.options.Log.With("file", "keys/"+s.options.SignAs+".key")
-	before, _ := s.keyCheck() // a key that has ended is logged below
-	for tick, failing := time.Tick(pollEvery), false; ; {
-		<-tick
-		if s.closing.Load() {
-			return
-		}
-		key, err := s.keyCheck()
-		switch {
-		case err != nil && !failing:
+	"juno"
+)
+
+// logKeyChanges logs when the key of --sign-as is replaced or ends, until the book is closed.
+func (b *book) logKeyChanges() {
+	log := b.options.Log.With("file", "keys/"+b.options.SignAs+".key")
+	var before juno.PublicKey
+	failing := false
+	for tick := time.Tick(pollEvery); !b.closed.Load(); <-tick {
+		key, err := b.keyCheck() // a failed check may return no key
+		if err != nil && !failing {
 			log.Error("cannot sign", "event", "reload_failed", "why", err.Error())
-		case err == nil && key.Public() != before.Public():
+		}
+		if err == nil && (failing || before != juno.PublicKey{} && before != key.Public()) {
 			log.Info("signs with key "+key.Public().ID().String(), "event", "reloaded")
 		}
-		before, failing = key, err != nil
+		if failing = err != nil; !failing {
+			before = key.Public()
+		}
 	}
 }

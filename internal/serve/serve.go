@@ -9,17 +9,17 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"slices"
+	"sync"
 	"sync/atomic"
 
 	"juno/client"
-	"juno/internal/access/activity"
+	"juno/gateway"
 	"juno/internal/access/scope"
 	"juno/internal/cli"
-	"juno/internal/command/transaction"
 	"juno/internal/serve/backend"
 	"juno/internal/sys/inside"
 	"juno/internal/sys/network"
-	"juno/postgres"
 )
 
 // The default addresses. PostgreSQL's own port is 5432.
@@ -43,24 +43,22 @@ type Options struct {
 	Log *slog.Logger
 	// Reload makes the server read its tokens and certificate at once; see Hangups. It may be nil.
 	Reload <-chan os.Signal
+
+	books bool // see StartBooks
 }
 
-// Server is the ports of a ledger.
+// authenticates reports whether every caller needs a token.
+func (o *Options) authenticates() bool { return o.Tokens != "" || o.books }
+
+// Server is the ports of one ledger, or of the ledgers in a directory.
 type Server struct {
-	backend backend.Backend
-	options Options
+	// book answers what names no other: it is the only ledger, or with StartBooks has none.
+	*book
 	access  *access
-	signer  postgres.Signer // nil: nothing is signed here
-	traffic postgres.Traffic
+	books   *bookSet   // nil with one ledger
 	failed  chan error // has room for an error of each port
 	closing atomic.Bool
-	drain   drain
 	unwatch func()
-
-	coordinator transaction.Coordinator // of the writes of both ports
-	registry    activity.Registry       // of their sessions
-	shared      sharedKey
-	keyCheck    backend.KeyCheck // of signer
 
 	http, postgres *port // nil: not served
 	web            *http.Server
@@ -74,63 +72,62 @@ type port struct {
 }
 
 // Start opens the ports that o names, which may be none. If it fails, none stays open.
-func Start(b backend.Backend, o Options) (_ *Server, err error) {
+func Start(b backend.Backend, o Options) (*Server, error) {
+	s, err := newServer(b, o)
+	if err != nil || o.HTTP == "" && o.Postgres == "" {
+		return s, err
+	}
+	if s.access, err = newAccess(s.options); err != nil {
+		return nil, err
+	}
+	if err := s.prepare(s.access.tokens, s.access.postgresTLS()); err != nil {
+		return nil, err
+	}
+	if err := s.openPorts(s.drain.guard(s.gateway)); err != nil {
+		return nil, err
+	}
+	s.warnOfLimitedKey()
+	s.unwatch = watch(s.access.files, o.Reload, s.options.Log)
+	return s, nil
+}
+
+func newServer(b backend.Backend, o Options) (*Server, error) {
 	if o.Err == nil {
 		o.Err = io.Discard
 	}
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
-	s := &Server{backend: b, options: o, unwatch: func() {}, failed: make(chan error, 2)}
 	if o.LogSlow < 0 {
 		return nil, cli.Usagef("--log-slow %s: want a positive duration, or 0", o.LogSlow)
 	}
-	s.registry.Log, s.registry.Slow = o.Log, o.LogSlow
-	if node, ok := b.(*backend.Local); ok {
-		node.Internal(inside.Key{}).Registry().Store(&s.registry)
-	}
-	if o.HTTP == "" && o.Postgres == "" {
-		return s, nil
-	}
-	if o.WriteTimeout < 0 {
+	if o.WriteTimeout < 0 && (o.HTTP != "" || o.Postgres != "") {
 		return nil, cli.Usagef("--write-timeout %s: want a positive duration, or 0", o.WriteTimeout)
 	}
-	if node, ok := b.(*backend.Local); ok && o.WriteTimeout > 0 {
-		node.QuorumWithin = o.WriteTimeout
+	return &Server{book: newBook("", b, o), unwatch: func() {}, failed: make(chan error, 2)}, nil
+}
+
+func (s *Server) openPorts(handler http.Handler) (err error) {
+	if s.options.HTTP != "" {
+		s.http, err = s.startHTTP(handler)
 	}
-	if s.access, err = newAccess(o); err != nil {
-		return nil, err
-	}
-	if o.SignAs != "" {
-		var signer backend.Signer
-		signer, err = backend.Guard(b).Signer(o.SignAs)
-		s.shared.client = o.SignAs
-		s.signer = markingSigner{loggedSigner{signer, s}, &s.shared}
-		if err == nil {
-			s.keyCheck, err = backend.NewKeyCheck(b, o.SignAs)
-		}
-	}
-	if err == nil && o.HTTP != "" {
-		s.http, err = s.startHTTP()
-	}
-	if err == nil && o.Postgres != "" {
+	if err == nil && s.options.Postgres != "" {
 		s.postgres, err = s.startPostgres()
 	}
 	if err != nil {
-		return nil, errors.Join(err, s.Close())
+		return errors.Join(err, s.Close())
 	}
-	s.warnOfLimitedKey()
-	s.unwatch = watch(s.access.files, o.Reload, o.Log)
-	if s.signer != nil {
-		go s.logKeyChanges()
-	}
-	return s, nil
+	return nil
 }
 
 // warnOfLimitedKey warns if there are unlimited tokens whose reads will be refused.
 func (s *Server) warnOfLimitedKey() {
 	k, remote := s.backend.(*backend.Remote)
-	if !remote || s.access.tokens == nil || len(s.access.tokens.Logins()) == 0 {
+	if !remote || s.access.tokens == nil {
+		return
+	}
+	valid, _ := s.access.tokens.tokens.InternalValid(inside.Key{})
+	if !slices.ContainsFunc(valid, func(l gateway.Login) bool { return l.Limit == "" }) {
 		return
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), backend.StatusWithin)
@@ -151,21 +148,12 @@ func (s *Server) listen(flag, address string) (net.Listener, error) {
 	if err != nil {
 		return nil, err
 	}
-	if at := listener.Addr().(*net.TCPAddr); !at.IP.IsLoopback() && s.options.Tokens == "" {
+	if at := listener.Addr().(*net.TCPAddr); !at.IP.IsLoopback() && !s.options.authenticates() {
 		return nil, errors.Join(listener.Close(), cli.Usagef("%s%s can be reached from other "+
 			"machines, and every node shows the whole ledger: say with --tokens who may read it",
 			flag, at))
 	}
 	return listener, nil
-}
-
-// callers returns the listener of a port.
-func (s *Server) callers(socket net.Listener) *Callers {
-	l := Limit(socket)
-	if s.options.AccessLog {
-		l.accessLog = s.options.Log
-	}
-	return l
 }
 
 // URL returns the address of the HTTP port, which must be served.
@@ -182,33 +170,42 @@ func (s *Server) Announce(out io.Writer, subject string) {
 	if s.postgres != nil {
 		fmt.Fprintf(out, "psql %s\n", s.PostgresURL())
 	}
-	if s.postgres != nil && s.signer != nil {
+	if s.postgres != nil && s.options.SignAs != "" {
 		s.warn("whoever may write there speaks for " + s.options.SignAs)
 	}
 }
 
-func (s *Server) warn(text string) { fmt.Fprintf(s.options.Err, "warning: %s\n", text) }
-
-// Wait returns nil when ctx ends, or the error with which a port or the ledger has failed.
+// Wait returns nil when ctx ends, or the error with which a port or the only ledger has failed.
 func (s *Server) Wait(ctx context.Context) error {
+	var failed <-chan struct{}
+	if s.backend != nil {
+		failed = s.backend.Failed()
+	}
 	select {
 	case <-ctx.Done():
 		return nil
-	case <-s.backend.Failed():
+	case <-failed:
 		return s.backend.Err()
 	case err := <-s.failed:
 		return err
 	}
 }
 
-// Close closes the ports. The backend stays open.
+// Close closes the ports, and the ledgers that StartBooks has opened. The backend of Start stays
+// open.
 func (s *Server) Close() (err error) {
 	s.closing.Store(true)
 	s.unwatch()
+	var closing sync.WaitGroup
+	for _, b := range s.books.freeze() { // the port waits for their sessions, too
+		closing.Go(func() { _ = b.close() }) // it has no listener, so it cannot fail
+	}
+	err = s.close()
+	closing.Wait()
 	for _, p := range []*port{s.postgres, s.http} {
 		if p != nil {
 			err = errors.Join(err, p.close())
 		}
 	}
-	return err
+	return errors.Join(err, s.books.close())
 }

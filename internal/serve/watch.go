@@ -24,6 +24,8 @@ type watched struct {
 	paths []string
 	// apply parses the contents, and puts them into effect only if they are valid.
 	apply func(contents [][]byte) error
+	// poll, unless nil, does at every check what time alone makes due.
+	poll func(*slog.Logger)
 
 	piped    map[string][]byte // what can be read only once, as in --tokens <(…)
 	handled  reading           // applied, or reported as invalid
@@ -85,6 +87,9 @@ func special(path string) bool {
 
 // check applies the files if they have changed and settled, or in any case if forced.
 func (w *watched) check(log *slog.Logger, forced bool) {
+	if w.poll != nil {
+		defer w.poll(log)
+	}
 	now := w.read()
 	settled := now.equal(w.previous)
 	if w.previous = now; !forced && (!settled || now.equal(w.handled)) {
@@ -108,22 +113,30 @@ func watch(all []*watched, signals <-chan os.Signal, log *slog.Logger) (stop fun
 	if len(all) == 0 {
 		return func() {}
 	}
+	return poll(signals, func(forced bool) { checkAll(all, log, forced) })
+}
+
+func checkAll(all []*watched, log *slog.Logger, forced bool) {
+	for _, w := range all {
+		w.check(log, forced)
+	}
+}
+
+// poll calls check regularly, and forced at each signal, until stop is called.
+func poll(signals <-chan os.Signal, check func(forced bool)) (stop func()) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	running.Go(func() {
 		tick := time.NewTicker(pollEvery)
 		defer tick.Stop()
 		for {
-			forced := false
 			select {
 			case <-tick.C:
+				check(false)
 			case <-signals:
-				forced = true
+				check(true)
 			case <-ctx.Done():
 				return
-			}
-			for _, w := range all {
-				w.check(log, forced)
 			}
 		}
 	})

@@ -79,7 +79,7 @@ func TestPipeIsReadOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	a.files[0].check(slog.New(slog.DiscardHandler), true)
-	if got := a.tokens.Logins(); len(got) != 1 {
+	if got := a.tokens.tokens.Logins(); len(got) != 1 {
 		t.Errorf("the tokens are %v", got)
 	}
 }

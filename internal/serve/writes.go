@@ -21,7 +21,7 @@ import (
 // loggedSigner is what both ports sign with. It refuses revoked callers, and logs every write.
 type loggedSigner struct {
 	postgres.Signer
-	server *Server
+	book *book
 }
 
 // Submit implements postgres.Signer.
@@ -43,13 +43,13 @@ func (s loggedSigner) SubmitAt(
 	})
 }
 
-// write is Server.write for commands that the server's own key signs.
+// write is book.write for commands that the server's own key signs.
 func (s loggedSigner) write(
 	ctx context.Context, send func(context.Context) ([]juno.Outcome, error),
 ) ([]juno.Outcome, error) {
-	return s.server.write(ctx, s.Name(), func(ctx context.Context) ([]juno.Outcome, error) {
+	return s.book.write(ctx, s.Name(), func(ctx context.Context) ([]juno.Outcome, error) {
 		outcomes, err := send(ctx)
-		key := sync.OnceValue(func() error { return s.server.keyCheck.CheckKey(ctx) })
+		key := sync.OnceValue(func() error { return s.book.keyCheck.CheckKey(ctx) })
 		check := func(context.Context) error { return key() }
 		for i := range outcomes {
 			outcomes[i].Err = submit.ExplainByKey(ctx, outcomes[i].Err, check)
@@ -59,8 +59,8 @@ func (s loggedSigner) write(
 }
 
 // logged returns a ledger that does the same for commands that their clients have signed.
-func (s *Server) logged(ledger gateway.Ledger) gateway.Ledger {
-	l := loggedLedger{ledger, s}
+func (b *book) logged(ledger gateway.Ledger) gateway.Ledger {
+	l := loggedLedger{ledger, b}
 	if cluster, ok := ledger.(backend.GatewayCluster); ok {
 		return loggedCluster{l, cluster}
 	}
@@ -77,7 +77,7 @@ type loggedReplica struct {
 
 type loggedLedger struct {
 	gateway.Ledger
-	server *Server
+	book *book
 }
 
 // Guards implements caller.Guarded: the ledger is a view of package backend.
@@ -93,13 +93,13 @@ func (l loggedLedger) Submit(ctx context.Context, payload []byte) (o juno.Outcom
 	if err != nil {
 		return o, err
 	}
-	release, err := l.server.coordinator.Admit(ctx)
+	release, err := l.book.coordinator.Admit(ctx)
 	if err != nil {
 		return o, err
 	}
 	defer release()
-	_, err = l.server.write(ctx, client, func(ctx context.Context) (_ []juno.Outcome, err error) {
-		o, err = l.server.shared.relay(ctx, l.Ledger, client, payload)
+	_, err = l.book.write(ctx, client, func(ctx context.Context) (_ []juno.Outcome, err error) {
+		o, err = l.book.shared.relay(ctx, l.Ledger, client, payload)
 		o.Request = request
 		return []juno.Outcome{o}, err
 	})
@@ -118,24 +118,24 @@ func (l loggedCluster) KnownHead() juno.Head { return l.cluster.KnownHead() }
 
 // Reading implements gateway.Cluster.
 func (l loggedCluster) Reading(how gateway.Reading) gateway.Ledger {
-	return loggedLedger{l.cluster.Reading(how), l.server}
+	return loggedLedger{l.cluster.Reading(how), l.book}
 }
 
 // write calls submit unless the caller has been revoked, and logs one line for the call. The line
 // has no command text and no message of a refusal: the ledger has those, under the index.
-func (s *Server) write(
+func (b *book) write(
 	ctx context.Context, client string, submit func(context.Context) ([]juno.Outcome, error),
 ) (outcomes []juno.Outcome, err error) {
-	s.drain.writes.Add(1)
-	defer s.drain.endWrite()
+	b.drain.writes.Add(1)
+	defer b.drain.endWrite()
 	who := caller.From(ctx)
-	if limit := s.options.WriteTimeout; limit > 0 {
+	if limit := b.options.WriteTimeout; limit > 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = backend.WithWriteTimeout(ctx, limit)
 		defer cancel()
-		err = backend.AwaitWritable(ctx, s.backend)
+		err = backend.AwaitWritable(ctx, b.backend)
 	}
-	if s.drain.ended.Load() {
+	if b.drain.ended.Load() {
 		err = errStopping
 	}
 	if err == nil {
@@ -158,7 +158,7 @@ func (s *Server) write(
 	default:
 		fields = appendBatch(fields, outcomes)
 	}
-	s.options.Log.LogAttrs(ctx, slog.LevelInfo, "write", fields...)
+	b.options.Log.LogAttrs(ctx, slog.LevelInfo, "write", fields...)
 	return outcomes, err
 }
 

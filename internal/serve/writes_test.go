@@ -68,7 +68,7 @@ func TestLogLineOfSeveralOutcomes(t *testing.T) {
 		"index=0 outcome=failed why=":            {{Err: juno.ErrHalted}},
 	} {
 		var line strings.Builder
-		s := Server{options: Options{Log: slog.New(slog.NewTextHandler(&line, nil))}}
+		s := book{options: Options{Log: slog.New(slog.NewTextHandler(&line, nil))}}
 		_, err := s.write(t.Context(), "alice",
 			func(context.Context) ([]juno.Outcome, error) { return outcomes, nil })
 		if err != nil || !strings.Contains(line.String(), want) {

@@ -21,6 +21,10 @@ const (
 // MonitorMark takes the place of a limit for a token that sees and ends all sessions.
 const MonitorMark = "monitor"
 
+// UntilMark begins the word with the time at which a token expires. Earlier releases refuse a line
+// that has it, so none takes the token for a permanent one.
+const UntilMark = "until="
+
 // FormatLimit returns the words that stand for a scope in a token file: its prefixes, separated by
 // commas, and its client if it has one. It is empty if the scope is unlimited.
 func FormatLimit(s scope.Scope) string {

@@ -14,18 +14,17 @@ import (
 // queue that it shares with the write log.
 const fieldBytesMax = 8 << 10
 
-// Logged is a connection whose reads and logins are logged.
-type Logged interface {
-	// AccessLog returns the log, or nil if there is none.
-	AccessLog() *slog.Logger
+type logKey struct{}
+
+// WithLog returns a context whose reads and logins are logged.
+func WithLog(ctx context.Context, log *slog.Logger) context.Context {
+	return context.WithValue(ctx, logKey{}, log)
 }
 
-// LogOf returns the access log of a connection, or nil. The connection may be nil.
-func LogOf(conn net.Conn) *slog.Logger {
-	if logged, ok := conn.(Logged); ok {
-		return logged.AccessLog()
-	}
-	return nil
+// LogOf returns the access log of a context, or nil.
+func LogOf(ctx context.Context) *slog.Logger {
+	log, _ := ctx.Value(logKey{}).(*slog.Logger)
+	return log
 }
 
 type connKey struct{}

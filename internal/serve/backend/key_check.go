@@ -16,7 +16,7 @@ type KeyCheck func() (juno.PrivateKey, error)
 
 var _ optional.KeyChecker = KeyCheck(nil)
 
-// NewKeyCheck returns the check of the key with which b signs as a client.
+// NewKeyCheck returns the check of the key with which b signs as a client, or nil if b has none.
 func NewKeyCheck(b Backend, client string) (KeyCheck, error) {
 	switch b := b.(type) {
 	case *Local:
@@ -29,7 +29,7 @@ func NewKeyCheck(b Backend, client string) (KeyCheck, error) {
 	case *Remote:
 		return func() (juno.PrivateKey, error) { return b.InternalKey(inside.Key{}) }, nil
 	}
-	return func() (_ juno.PrivateKey, _ error) { return }, nil
+	return nil, nil
 }
 
 // clientKey is the KeyCheck of a standby that had the key first at its start. A takeover reads the
@@ -48,6 +48,9 @@ func (s *Standby) clientKey(client string, first juno.PrivateKey) (juno.PrivateK
 
 // CheckKey implements optional.KeyChecker. It also asks the SSH agent that holds the key.
 func (c KeyCheck) CheckKey(context.Context) error {
+	if c == nil {
+		return nil
+	}
 	key, err := c()
 	if err == nil && key.External() {
 		return keyfile.CheckAgent(key.Public())

@@ -1,0 +1,61 @@
+package gateway
+
+import (
+	"net/http"
+	"slices"
+	"time"
+
+	"juno/internal/sys/inside"
+)
+
+var errUnavailable = &problem{
+	Status: http.StatusServiceUnavailable, Title: "The ledger is not open", after: time.Second,
+	Hint: "Nothing was sent. The gateway's log says why, and it keeps trying to open the ledger.",
+}
+
+// InternalNewBook is New for one of several ledgers of a process, or with an empty name for the
+// only one. Without a ledger it answers 503 to the callers that it admits. It is for Juno's own
+// programs.
+func InternalNewBook(_ inside.Key, name string, ledger Ledger, o Options) *Gateway {
+	if ledger != nil {
+		return newGateway(name, ledger, o)
+	}
+	g := &Gateway{book: name, options: o}
+	routes := slices.Concat(g.routes(), g.pages())
+	for i := range routes {
+		if r := &routes[i]; r.role != RoleNone || r.pattern == "GET /readyz" {
+			r.role = max(r.role, RoleRead)
+			r.serve = func(http.ResponseWriter, *http.Request) error { return errUnavailable }
+		}
+	}
+	g.serveWithoutLedger(routes)
+	return g
+}
+
+func (g *Gateway) serveWithoutLedger(routes []route) {
+	mux := http.NewServeMux()
+	for _, r := range routes {
+		mux.HandleFunc(r.pattern, func(w http.ResponseWriter, request *http.Request) {
+			err := g.receive(w, request, &r)
+			if err == nil {
+				err = r.serve(w, request)
+			}
+			if err != nil {
+				r.fail(w, request, err)
+			}
+		})
+	}
+	g.handler = mux
+}
+
+// InternalKnows reports whether the gateway's tokens have a line for the sender of a request. It is
+// for Juno's own programs.
+func (g *Gateway) InternalKnows(_ inside.Key, r *http.Request) bool {
+	given := g.credentialOf(r)
+	if r.Method == http.MethodPost && r.URL.Path == "/token" {
+		r.Body = http.MaxBytesReader(nil, r.Body, bodyBytesMax)
+		_ = r.ParseForm() // a form that cannot be read has no token
+		given = formCredential(r)
+	}
+	return given.lookup(g.options.Tokens.current()).name != ""
+}

@@ -1,0 +1,76 @@
+package gateway
+
+import (
+	"net/http"
+	"sync"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/promhttp"
+
+	"juno/internal/access/scope"
+	"juno/internal/sys/inside"
+)
+
+// InternalNewOverview returns the routes of a process that serves several books: its probes, and
+// for the operators' tokens the metrics of all books. It is for Juno's own programs.
+func InternalNewOverview(_ inside.Key, operators *Tokens, books func() []*Gateway) http.Handler {
+	g := &Gateway{options: Options{Tokens: operators}}
+	process := prometheus.NewRegistry()
+	process.MustRegister(runtimeCollectors()...)
+	process.MustRegister(&queryCollector{process: true}, expiryCollector{operators},
+		bookCollector{books})
+	metrics := func(w http.ResponseWriter, r *http.Request) error {
+		if g.credentialOf(r).lookup(operators.current()).accounts.Limited() {
+			return scope.Forbid("GET /metrics")
+		}
+		all := append(gatherBooks(books()), process)
+		promhttp.HandlerFor(all, promhttp.HandlerOpts{}).ServeHTTP(w, r)
+		return nil
+	}
+	// A book that has failed must not take the others out of a load balancer.
+	ready := func(w http.ResponseWriter, _ *http.Request) error {
+		return answerReadiness(w, []string{})
+	}
+	noBook := func(http.ResponseWriter, *http.Request) error {
+		return &problem{
+			Status: http.StatusNotFound, Title: "This gateway serves several books",
+			Hint: "Begin the path with the name of a book, as in /north/v1/head.",
+		}
+	}
+	g.serveWithoutLedger([]route{
+		{"GET /livez", RoleNone, g.live, nil, false},
+		{"GET /readyz", RoleNone, ready, nil, false},
+		{"GET /metrics", RoleRead, metrics, nil, true},
+		{"/", RoleNone, noBook, nil, true},
+	})
+	return g
+}
+
+// gatherBooks reads the metrics of all open books at once, since each may take reportWithin.
+func gatherBooks(books []*Gateway) (all prometheus.Gatherers) {
+	for _, b := range books {
+		if b.ledger != nil {
+			gather := sync.OnceValues(b.metrics.registry.Gather)
+			go func() { _, _ = gather() }()
+			all = append(all, prometheus.GathererFunc(gather))
+		}
+	}
+	return all
+}
+
+// bookCollector says which books are open.
+type bookCollector struct{ books func() []*Gateway }
+
+var bookOpen = prometheus.NewDesc("juno_book_open",
+	"1 if the ledger of a book is open; only with --books.", []string{"book"}, nil)
+
+// Describe implements prometheus.Collector.
+func (c bookCollector) Describe(to chan<- *prometheus.Desc) { to <- bookOpen }
+
+// Collect implements prometheus.Collector.
+func (c bookCollector) Collect(to chan<- prometheus.Metric) {
+	for _, b := range c.books() {
+		to <- prometheus.MustNewConstMetric(bookOpen, prometheus.GaugeValue, yes(b.ledger != nil),
+			b.book)
+	}
+}

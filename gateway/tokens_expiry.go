@@ -1,0 +1,67 @@
+package gateway
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"juno/internal/access/caller"
+	"juno/internal/command/journal"
+	"juno/internal/sys/inside"
+)
+
+// cutExpiry takes until=TIME from the words before a line's role.
+func cutExpiry(words []string) (until time.Time, rest []string, _ error) {
+	at := slices.IndexFunc(words, func(w string) bool {
+		return strings.HasPrefix(w, caller.UntilMark)
+	})
+	if at < 0 {
+		return until, words, nil
+	}
+	millis, err := journal.ParseTime(words[at][len(caller.UntilMark):])
+	if err != nil {
+		return until, nil, fmt.Errorf("%s%w", caller.UntilMark, err)
+	}
+	return millis.Time(), slices.Concat(words[:at], words[at+1:]), nil
+}
+
+// expired compares with the wall clock, since until has no monotonic reading.
+func (t token) expired() bool { return !t.until.IsZero() && !time.Now().Before(t.until) }
+
+// InternalValid returns all tokens that have not expired, and the earliest time at which one of
+// them does; zero: none does. It is for Juno's own programs.
+func (t *Tokens) InternalValid(inside.Key) (valid []Login, earliest time.Time) {
+	for _, one := range t.current() {
+		if one.expired() {
+			continue
+		}
+		valid = append(valid, one.login())
+		if !one.until.IsZero() && (earliest.IsZero() || one.until.Before(earliest)) {
+			earliest = one.until
+		}
+	}
+	return valid, earliest
+}
+
+// expiryCollector has the metric of the earliest expiry.
+type expiryCollector struct{ tokens *Tokens }
+
+var tokenExpiry = prometheus.NewDesc("juno_token_expiry_seconds",
+	"Time until the next token expires; absent if none will.", nil, nil)
+
+// Describe implements prometheus.Collector.
+func (c expiryCollector) Describe(to chan<- *prometheus.Desc) { to <- tokenExpiry }
+
+// Collect implements prometheus.Collector.
+func (c expiryCollector) Collect(to chan<- prometheus.Metric) {
+	if c.tokens == nil {
+		return
+	}
+	if _, earliest := c.tokens.InternalValid(inside.Key{}); !earliest.IsZero() {
+		to <- prometheus.MustNewConstMetric(tokenExpiry, prometheus.GaugeValue,
+			time.Until(earliest).Seconds())
+	}
+}

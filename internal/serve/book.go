@@ -1,0 +1,165 @@
+package serve
+
+import (
+	"context"
+	"crypto/tls"
+	"fmt"
+	"io"
+	"strings"
+	"sync"
+	"sync/atomic"
+
+	"juno"
+	"juno/client"
+	"juno/dataset"
+	"juno/db/sql"
+	"juno/gateway"
+	"juno/internal/access/activity"
+	"juno/internal/access/caller"
+	"juno/internal/command/transaction"
+	"juno/internal/serve/backend"
+	"juno/internal/sys/budget"
+	"juno/internal/sys/inside"
+	"juno/postgres"
+)
+
+// book is all that the ports keep for one ledger, such as that of the tenant north. Two books share
+// no session, lock, cache or counter.
+type book struct {
+	name    string          // empty for the only ledger of a server
+	backend backend.Backend // nil: none is open
+	options Options
+	signer  postgres.Signer // nil: nothing is signed here
+	share   *budget.Client  // of the process's query slots and memory; nil: all of them
+	traffic postgres.Traffic
+	drain   drain
+	closed  atomic.Bool
+
+	coordinator transaction.Coordinator // of the writes of both ports
+	registry    activity.Registry       // of their sessions
+	shared      sharedKey
+	keyCheck    backend.KeyCheck // of signer
+
+	gateway  *gateway.Gateway // nil without an HTTP port
+	sessions *postgres.Server // nil without a PostgreSQL port
+	close    func() error     // ends the sessions; it may be called again
+}
+
+func newBook(name string, ledger backend.Backend, o Options) *book {
+	b := &book{name: name, backend: ledger, options: o}
+	b.registry.Log, b.registry.Slow = o.Log, o.LogSlow
+	if node, ok := ledger.(*backend.Local); ok {
+		node.Internal(inside.Key{}).Registry().Store(&b.registry)
+	}
+	if name != "" {
+		b.share = budget.NewClient()
+	}
+	b.close = sync.OnceValue(func() error {
+		b.closed.Store(true)
+		if b.sessions == nil {
+			return nil
+		}
+		return b.sessions.Close()
+	})
+	return b
+}
+
+// prepare creates what serves the book on each port. Tokens and TLS may be nil.
+func (b *book) prepare(tokens *tokenFile, config *tls.Config) error {
+	o := &b.options
+	if node, ok := b.backend.(*backend.Local); ok && o.WriteTimeout > 0 {
+		node.QuorumWithin = o.WriteTimeout
+	}
+	if b.backend != nil && o.SignAs != "" {
+		signer, err := backend.Guard(b.backend).Signer(o.SignAs)
+		if err != nil {
+			return err
+		}
+		if b.keyCheck, err = backend.NewKeyCheck(b.backend, o.SignAs); err != nil {
+			return err
+		}
+		b.shared.client = o.SignAs
+		b.signer = markingSigner{loggedSigner{signer, b}, &b.shared}
+	}
+	if b.keyCheck != nil {
+		go b.logKeyChanges()
+	}
+	if o.HTTP != "" {
+		b.gateway = b.newGateway(tokens)
+	}
+	if o.Postgres != "" {
+		b.sessions = b.newSessions(config)
+		if tokens != nil {
+			tokens.attach(b.sessions)
+		}
+	}
+	return nil
+}
+
+// context returns the context of the book's callers.
+func (b *book) context(ctx context.Context) context.Context {
+	if b.options.AccessLog {
+		ctx = caller.WithLog(ctx, b.options.Log)
+	}
+	if b.share != nil {
+		ctx = budget.WithClient(ctx, b.share)
+	}
+	return ctx
+}
+
+func (b *book) newGateway(tokens *tokenFile) *gateway.Gateway {
+	o := gateway.Options{Version: b.options.Version}
+	if tokens != nil {
+		o.Tokens = tokens.tokens
+	}
+	if b.options.Hosts != "" {
+		o.Hosts = strings.Split(b.options.Hosts, ",")
+	}
+	if b.backend == nil {
+		return gateway.InternalNewBook(inside.Key{}, b.name, nil, o)
+	}
+	o.Sign, o.ParseWrite, o.NumbersSpread = b.httpSigner(), sql.ParseWrite, client.NumbersSpread
+	o.Parquet, o.QueryReceipt = b.parquet, backend.Guard(b.backend).QueryReceipt
+	if b.options.Postgres != "" {
+		o.Postgres = b.traffic.Report
+	}
+	g := gateway.InternalNewBook(inside.Key{}, b.name, b.logged(backend.Gateway(b.backend)), o)
+	g.InternalUseRegistry(inside.Key{}, &b.registry)
+	return g
+}
+
+func (b *book) newSessions(config *tls.Config) *postgres.Server {
+	var ledger postgres.Ledger
+	if b.backend != nil {
+		ledger = backend.Postgres(b.backend)
+	}
+	sessions := postgres.New(ledger, postgres.Options{
+		Version: b.options.Version,
+		Sign:    b.postgresSigner(),
+		TLS:     config,
+		Idle:    noteIdle,
+		Traffic: &b.traffic,
+		Warn:    b.warn,
+
+		RequireTLS:   b.options.RequireTLS,
+		Transactions: string(b.options.Transactions),
+	})
+	sessions.InternalUseRegistry(inside.Key{}, &b.registry)
+	sessions.InternalUseContext(inside.Key{}, b.context(context.Background()))
+	return sessions
+}
+
+// parquet writes an answer as juno export writes tables.
+func (b *book) parquet(ctx context.Context, w io.Writer, rows juno.Rows) error {
+	scale, err := backend.FixedScale(ctx, b.backend, rows.Head().Index)
+	if err != nil {
+		return err
+	}
+	_, err = dataset.WriteParquet(w, dataset.Table{
+		Name: "query", Ledger: b.backend.Genesis().ID(), Decimals: scale,
+		Software: b.options.Version,
+	}, rows)
+	return err
+}
+
+func (b *book) warn(text string) { fmt.Fprintf(b.options.Err, "warning: %s\n", text) }

@@ -1,0 +1,85 @@
+package serve
+
+import (
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"juno/gateway"
+	"juno/internal/access/proxy"
+	"juno/internal/sys/inside"
+	"juno/postgres"
+)
+
+// router gives a request for /north/v1/head to the book north, as one for /v1/head. A name is only
+// ever a key of a map, and never a path.
+type router struct {
+	books *bookSet
+	// overview answers /livez, /readyz and /metrics.
+	overview http.Handler
+	// unknown admits nobody. It answers for a name that is no book, and for a book that does not
+	// know the caller's token, so that the two cannot be told apart.
+	unknown http.Handler
+}
+
+// prepareRoutes makes the server's own book hand its callers to the others, and returns the handler
+// of the HTTP port.
+func (s *Server) prepareRoutes() http.Handler {
+	if s.options.Postgres != "" {
+		s.sessions = s.newSessions(s.access.postgresTLS())
+		s.sessions.InternalRoute(inside.Key{}, func(yield func(string, *postgres.Server) bool) {
+			for name, b := range *s.books.served.Load() {
+				if !yield(name, b.sessions) {
+					return
+				}
+			}
+		})
+	}
+	nobody := newTokenFile(s.options)
+	operators := nobody
+	if s.access.tokens != nil {
+		operators = s.access.tokens
+	}
+	overview := gateway.InternalNewOverview(inside.Key{}, operators.tokens, s.books.gateways)
+	return router{s.books, s.drain.guard(overview), s.drain.guard(s.newGateway(nobody))}
+}
+
+func (s *bookSet) gateways() (all []*gateway.Gateway) {
+	for _, b := range *s.served.Load() {
+		all = append(all, b.gateway)
+	}
+	return all
+}
+
+// ServeHTTP implements http.Handler.
+func (t router) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	segment, rest, below := strings.Cut(strings.TrimPrefix(r.URL.EscapedPath(), "/"), "/")
+	name, _ := url.PathUnescape(segment) // EscapedPath is valid
+	resolved, err := proxy.Resolve(r)
+	own := !below && slices.Contains([]string{"livez", "readyz", "metrics"}, name)
+	if err != nil || own || !bookName.MatchString(name) {
+		t.overview.ServeHTTP(w, r) // which also reports the mistake of a proxy
+		return
+	}
+	r = proxy.Below(resolved, name)
+	if !below {
+		home := url.URL{Path: "/", RawQuery: r.URL.RawQuery}
+		http.Redirect(w, r, proxy.OriginOf(r).Prefix+home.String(), http.StatusTemporaryRedirect)
+		return
+	}
+	within := *r.URL
+	within.Path, within.RawPath = strings.TrimPrefix(r.URL.Path, "/"+name), "/"+rest
+	r.URL = &within
+	b := (*t.books.served.Load())[name]
+	if b == nil {
+		t.unknown.ServeHTTP(w, r)
+		return
+	}
+	r = r.WithContext(b.context(r.Context()))
+	if !b.gateway.InternalKnows(inside.Key{}, r) {
+		t.unknown.ServeHTTP(w, r)
+		return
+	}
+	b.drain.guard(b.gateway).ServeHTTP(w, r)
+}

@@ -1,0 +1,84 @@
+package serve
+
+import (
+	"bytes"
+	"fmt"
+	"log/slog"
+	"time"
+
+	"juno/gateway"
+	"juno/internal/sys/inside"
+	"juno/postgres"
+)
+
+// tokenFile is the tokens of one ledger, for both ports. Once they are served, only the goroutine
+// that watches the file uses it.
+type tokenFile struct {
+	watched
+	forPostgres bool
+	tokens      *gateway.Tokens
+	expiry      time.Time        // of the next token; zero: none expires
+	sessions    *postgres.Server // nil: not served, or not yet
+}
+
+// newTokenFile admits nobody until the file is loaded.
+func newTokenFile(o Options) *tokenFile {
+	f := &tokenFile{forPostgres: o.Postgres != "", tokens: &gateway.Tokens{}}
+	f.watched = watched{
+		what: "tokens", paths: []string{o.Tokens}, apply: f.setTokens, poll: f.revokeExpired,
+	}
+	return f
+}
+
+// setTokens gives both ports the tokens of a file, or neither.
+func (f *tokenFile) setTokens(contents [][]byte) error {
+	tokens, err := gateway.ReadTokens(bytes.NewReader(contents[0]))
+	if err != nil {
+		return fmt.Errorf("%s: %w", f.paths[0], err)
+	}
+	users, _ := logins(tokens)
+	for name, own := range users {
+		if err := postgres.InternalCheckLogins(inside.Key{}, own); err != nil && f.forPostgres {
+			return fmt.Errorf("tokens: %s: %w", name, err)
+		}
+	}
+	f.admit(tokens)
+	return nil
+}
+
+// admit ends the reads and sessions of all tokens but the valid ones of a file.
+func (f *tokenFile) admit(tokens *gateway.Tokens) {
+	var users map[string][]postgres.Login
+	users, f.expiry = logins(tokens) // first, so that no token expires unnoticed in between
+	f.tokens.Replace(tokens)
+	if f.sessions != nil {
+		f.sessions.InternalSetLogins(inside.Key{}, users)
+	}
+}
+
+// attach makes the tokens the users of a PostgreSQL server, from now on.
+func (f *tokenFile) attach(sessions *postgres.Server) {
+	f.sessions = sessions
+	f.admit(f.tokens)
+}
+
+func (f *tokenFile) revokeExpired(log *slog.Logger) {
+	if expiry := f.expiry; !expiry.IsZero() && !time.Now().Before(expiry) {
+		f.admit(f.tokens)
+		log.Warn("a token has expired", "event", "token_expired", "file", f.paths[0],
+			"until", expiry)
+	}
+}
+
+// logins returns the valid tokens as users with passwords, and when the next one expires.
+func logins(tokens *gateway.Tokens) (map[string][]postgres.Login, time.Time) {
+	valid, expiry := tokens.InternalValid(inside.Key{})
+	users := make(map[string][]postgres.Login)
+	for _, l := range valid {
+		users[l.Name] = append(users[l.Name], postgres.Login{
+			Password: l.Hash, Verifier: l.Verifier, Writes: l.Role >= gateway.RoleSubmit,
+			Limit: l.Limit, Monitor: l.Monitor,
+		})
+	}
+	return users, expiry
+}

@@ -1,0 +1,53 @@
+package postgres
+
+import (
+	"cmp"
+	"context"
+	"iter"
+
+	"juno/internal/sys/inside"
+)
+
+// errUnavailable refuses the users of a server without a ledger. Pools retry after this SQLSTATE.
+var errUnavailable = fail("57P03", "the ledger is not open").
+	advise("The gateway's log says why. It keeps trying to open it.")
+
+// InternalRoute makes the server hand each connection, after TLS and the startup message, to the
+// server of its database. An unknown database then fails like a wrong password. It precedes Serve,
+// and is for Juno's own programs.
+func (s *Server) InternalRoute(_ inside.Key, databases iter.Seq2[string, *Server]) {
+	s.databases = databases
+	s.SetLogins(map[string]Login{})
+}
+
+// InternalUseContext gives the values of a context to all sessions. It precedes the first, and is
+// for Juno's own programs.
+func (s *Server) InternalUseContext(_ inside.Key, ctx context.Context) {
+	s.life, s.stop = context.WithCancelCause(ctx)
+}
+
+func databaseName(parameters map[string]string) string {
+	return cmp.Or(parameters["database"], parameters["user"])
+}
+
+// databaseOf returns the server that InternalRoute gives a connection to, or nil.
+func (s *Server) databaseOf(parameters map[string]string) *Server {
+	if s.databases == nil {
+		return nil
+	}
+	for name, database := range s.databases {
+		if name == databaseName(parameters) {
+			return database
+		}
+	}
+	return nil
+}
+
+// decoyName decides the salt of an unknown user. It differs between unknown databases, as it does
+// between known ones.
+func (s *session) decoyName() string {
+	if s.server.databases == nil {
+		return s.parameters["user"]
+	}
+	return s.parameters["user"] + "\x00" + databaseName(s.parameters)
+}
