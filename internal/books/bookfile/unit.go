@@ -2,6 +2,7 @@ package bookfile
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"math/big"
@@ -41,6 +42,15 @@ func ParseUnit(text string) (Unit, error) {
 // Unit returns that of the file's amounts, and whether an option gave it.
 func (f *File) Unit() (_ Unit, given bool) {
 	return cmp.Or(f.options.unit, WholeUnit), f.options.unit != ""
+}
+
+// HeaderDigest identifies the columns of a table, which the files of one export job share.
+func (f *File) HeaderDigest() string {
+	h := sha256.New()
+	for i := range f.columns {
+		fmt.Fprintf(h, "%q", fold(f.columns[i].name))
+	}
+	return fmt.Sprintf("%x", h.Sum(nil)[:4])
 }
 
 func (f *File) isScaled() bool { return f.options.unit != "" && f.options.unit != WholeUnit }

@@ -19,6 +19,7 @@ type bench struct {
 	*embedded.Ledger
 	t    testing.TB
 	last string // the id of the last import
+	name string // of the next file
 	// decisions, if not empty, is the edited plan that imports apply.
 	decisions string
 	// send, if not nil, stands between the importer and the ledger.
@@ -286,7 +287,7 @@ func TestApplyRetries(t *testing.T) {
 // read reads a text with options that are written as for run.
 func (b *bench) read(text, options string) (*bookfile.File, Options) {
 	b.t.Helper()
-	o := Options{As: "bank"}
+	o := Options{As: "bank", Name: b.name}
 	for item := range strings.SplitSeq("currency USD; "+options, "; ") {
 		if name, value, _ := strings.Cut(item, " "); name != "" && o.Set(name, value) != nil {
 			b.t.Fatalf("option %q", item)

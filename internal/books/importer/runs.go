@@ -23,6 +23,7 @@ type run struct {
 	index      int64 // of its first record
 	statements []journal.BankStatement
 	unit       bookfile.Unit
+	header     string // the digest of a table with a unit other than 1
 	undone     bool
 	known      int64      // rows that it found in the ledger
 	batches    [][2]int64 // the first and the last log index of each
@@ -77,7 +78,7 @@ func (b *books) readRuns(statements string) error {
 			known: row[8].Integer, index: row[9].Integer,
 			statements: journal.ParseBankStatements(row[10].Text),
 		}
-		r.selection, r.unit = cutUnit(row[5].Text)
+		r.selection, r.unit, r.header = cutUnit(row[5].Text)
 		err := json.Unmarshal([]byte(row[7].Text), &r.batches)
 		b.runs = append(b.runs, r)
 		for _, span := range r.batches {

@@ -16,8 +16,9 @@ import (
 // A row's content, and so its reference, has the converted amounts. So every import records its
 // unit, and later ones look for their rows in the other units too (ADR 0123).
 
-// unitMark precedes a unit other than 1 at the end of a record's selection, which is in lower case.
-const unitMark = "UNIT "
+// A record's selection is in lower case. A unit other than 1 follows it, with the table's header,
+// as in UNIT minor HEADER 5ad3c7f2.
+const unitMark, headerMark = "UNIT ", " HEADER "
 
 // selection returns what a record says about how the file was read.
 func (p *Plan) selection() string {
@@ -25,17 +26,19 @@ func (p *Plan) selection() string {
 	if unit == bookfile.WholeUnit {
 		return p.file.Selection()
 	}
-	return strings.TrimPrefix(p.file.Selection()+" "+unitMark, " ") + string(unit)
+	return strings.TrimPrefix(p.file.Selection()+" "+unitMark, " ") + string(unit) + headerMark +
+		p.file.HeaderDigest()
 }
 
 // cutUnit is the inverse of Plan.selection. Any client can write a record, with any text.
-func cutUnit(recorded string) (selection string, _ bookfile.Unit) {
+func cutUnit(recorded string) (selection string, _ bookfile.Unit, header string) {
 	selection, text, _ := strings.Cut(recorded, unitMark)
+	text, header, _ = strings.Cut(text, headerMark)
 	unit, err := bookfile.ParseUnit(text)
 	if err != nil {
-		return recorded, bookfile.WholeUnit
+		return recorded, bookfile.WholeUnit, ""
 	}
-	return strings.TrimSuffix(selection, " "), unit
+	return strings.TrimSuffix(selection, " "), unit, header
 }
 
 // checkUnit refuses a table whose unit is in doubt, or reports it if the amounts may be right.
@@ -47,9 +50,10 @@ func (c *checker) checkUnit() error {
 	if given || !c.file.IsTable() {
 		return nil
 	}
-	doubt := c.file.UnitDoubt
+	doubt, header := c.file.UnitDoubt, c.file.HeaderDigest()
 	for _, r := range c.books.runs {
-		sameJob := doubt != nil || r.file == c.options.Name && r.signer == c.client
+		sameJob := doubt != nil ||
+			r.signer == c.client && (r.file == c.options.Name || r.header == header)
 		if sameJob && !r.undone && r.account == c.account && r.unit != unit {
 			return fmt.Errorf("import %s read %.60q with --unit %s: give that flag again, or "+
 				"--unit 1 to post the amounts as they are written", r.id, r.file, r.unit)

@@ -32,6 +32,25 @@ func TestUnits(t *testing.T) {
 		"-10.25 1500")
 }
 
+// A later file of the same table has no row that the ledger knows, and may have any name.
+func TestLaterFileKeepsTheUnit(t *testing.T) {
+	b := newBench(t)
+	month := func(m string) string {
+		return "date,from,to,amount,currency\n2026-" + m + "-01,world,ann,2550,USD\n"
+	}
+	b.name = "jan.csv"
+	b.want(month("01"), walletOptions+"; unit minor", "1 added")
+	b.name = "feb.csv"
+	b.want(month("02"), walletOptions, `"jan.csv" with --unit minor: give that`)
+	b.wantCells(annsBalances, "25.5")
+	b.name = "feb.csv"
+	b.want(month("02"), walletOptions+"; unit 1", "1 added")
+	b.name = "other.csv"
+	b.want(strings.Replace(month("03"), "from,to", "source,target", 1),
+		walletOptions, "1 added")
+	b.wantCells(annsBalances, "5125.5")
+}
+
 // Balances, totals, fees and the shares of a rule have the unit of the file, and --balance has not.
 func TestStatementInAUnit(t *testing.T) {
 	const statement = "Opening balance,10000\nDate,Text,Amount,Fee,VAT,Balance,Currency\n" +
