@@ -21,7 +21,11 @@ func markIsText(text string) bool {
 
 // checkCommand refuses a text of which the ledger would run a string or a comment.
 func (a *assembler) checkCommand(command string) error {
-	if markIsText(command) && !a.reader.Detect(command).Command {
+	// The prompt goes on after an error, so there a line can be the rest of any statement.
+	memo, _, marked := strings.Cut(command, juno.CodeMark)
+	doubtful := a.escapes && marked && !strings.HasPrefix(memo, "(") && syntax.EndsInString(memo) &&
+		syntax.EndsInString(command)
+	if doubtful || markIsText(command) && !a.reader.Detect(command).Command {
 		return fmt.Errorf("%q is not a command: %s", clip(command), quotedMarkHint)
 	}
 	return checkComments(command)

@@ -174,6 +174,8 @@ func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 		u.kind, u.text, u.bulk = unitBulk, line, b
 	case a.beginsJournal(line):
 		return a.journalCommand(text, more)
+	case a.beginsParenthesizedQuery(text):
+		return a.statements(text, more)
 	case verb != "", a.reader.Detect(line).Command:
 		return a.command(line, more)
 	case describing.MatchString(line):
@@ -193,6 +195,11 @@ func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 		return a.statements(withCalledVerb(text), more)
 	}
 	return []unit{u}, len(line), nil
+}
+
+// beginsParenthesizedQuery looks beyond the first line, which may have only the parenthesis.
+func (a *assembler) beginsParenthesizedQuery(text string) bool {
+	return text[0] == '(' && syntax.BeginsSQL(text) && !a.reader.Detect(text).Command
 }
 
 // afterSemicolons returns the SQL after semicolons that end nothing. Anything else after them is
@@ -285,6 +292,10 @@ func (a *assembler) goOn(line string) ([]unit, error) {
 		if err != nil {
 			return nil, err
 		}
+		return a.take(text, true)
+	}
+	if a.beginsParenthesizedQuery(text) {
+		a.clear()
 		return a.take(text, true)
 	}
 	if a.reader.Detect(text).Open {

@@ -47,6 +47,7 @@ type session struct {
 	history    *history
 	editor     editor
 	assembler  assembler // of the prompt
+	unclosed   string    // see discardsRest
 	provable   provable  // for \receipt
 	lastQuery  string    // for \watch and \e
 	bindings   *bindings // of --arg and \bind
@@ -239,6 +240,7 @@ func (s *session) talk(ctx context.Context) int {
 		switch {
 		case errors.Is(err, errInterrupted):
 			s.assembler.clear()
+			s.unclosed = ""
 			continue
 		case errors.Is(err, io.EOF):
 			if ctx.Err() != nil {
@@ -285,10 +287,12 @@ func (s *session) takePreset() string {
 // entered takes what a person entered: one line, or the lines of a paste. It reports whether the
 // shell is to end.
 func (s *session) entered(ctx context.Context, entry string) (quit bool) {
-	before := s.assembler.pending
+	if s.discardsRest(entry) {
+		return false
+	}
+	whole := strings.TrimPrefix(s.assembler.pending+"\n"+entry, "\n")
 	defer func() {
 		if !s.assembler.open() {
-			whole := strings.TrimPrefix(before+"\n"+entry, "\n")
 			s.remember(strings.TrimRight(whole, " \t\n"))
 		}
 	}()
@@ -313,6 +317,7 @@ func (s *session) entered(ctx context.Context, entry string) (quit bool) {
 				if u.kind != unitBackslash {
 					s.assembler.clear()
 				}
+				s.noteFailed(whole)
 				return false
 			}
 		}
@@ -320,6 +325,7 @@ func (s *session) entered(ctx context.Context, entry string) (quit bool) {
 			s.txn.Fail() // a mistyped write must not be left out of a commit
 			s.problem(unit{}, refused)
 			s.assembler.clear()
+			s.noteFailed(whole)
 			return false
 		}
 	}
@@ -373,7 +379,7 @@ func (s *session) prompt() string {
 		p += fmt.Sprintf(" as of %d", s.asOf.index)
 	}
 	p += marks[s.txn.State()] + "> "
-	if s.assembler.open() {
+	if s.assembler.open() || s.unclosed != "" {
 		return strings.Repeat(" ", max(0, len(p)-5)) + "...> "
 	}
 	return s.screen.outStyle.bold(p)

@@ -33,8 +33,18 @@ var codeBeforeQuote = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`(?i)(^\.[a-z].*|=|\|\||<>|\b(memo|ref)|\b(values|in)\s*\(.*)\s*$`)
 })
 
+// parenthesizedQuery matches the beginning of (SELECT …) UNION (SELECT …). A program has no such
+// functions, and its form (with RECORD …) has no AS.
+var parenthesizedQuery = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`(?i)^[(\s]+((select|values|table)([\s(*'"]|$)|` +
+		`with\s+(recursive\s+)?[^\s()]+\s*(\([^()]*\)\s*)?\bas\b)`)
+})
+
 // BeginsSQL reports whether a text begins as a statement of SQL does.
 func BeginsSQL(text string) bool {
+	if strings.HasPrefix(text, "(") {
+		return parenthesizedQuery().MatchString(text)
+	}
 	start := strings.ToLower(text[:min(len(text), len("show juno."))])
 	for _, prefix := range []string{"--", "/*", "show juno.", "show time"} {
 		if strings.HasPrefix(start, prefix) {
@@ -58,6 +68,12 @@ func MarkIsText(text string) (is, closed bool) {
 	word := firstWord(strings.TrimLeft(text, "("+blanks))
 	return slices.Contains(sqlWords, word) || slices.Contains(lineWords, word) ||
 		RelaxedVerb(word) != "" || codeBeforeQuote().MatchString(text[:start]), false
+}
+
+// EndsInString reports whether a text has a quote at the start of a token that nothing closes.
+func EndsInString(text string) bool {
+	start, end := stringAround(text, len(text))
+	return start >= 0 && end < 0
 }
 
 // stringAround returns the bounds of the string that contains an offset. The start is -1 if there

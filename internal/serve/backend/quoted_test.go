@@ -48,6 +48,7 @@ var otherForms = []string{
 	"SELECT @;", "SELECT@;", "SELECT 'a' LIKE@;", "SELECT 1 AS ^;", "SELECT 'it''s', @ \\g",
 	`SET STATEMENT scope = '"shop"' FOR SELECT count(*) FROM journal WHERE memo = @;`,
 	"SET juno.request = @;", "SET TIME ZONE@;", "COPY (SELECT @) TO STDOUT;", "TABLE ^;",
+	"(\nSELECT @);", "((WITH a AS (SELECT @) TABLE a));",
 	"(SELECT @);", "VALUES (@);", "START TRANSACTION; SELECT @; COMMIT;", "/* a */ SELECT @;",
 	"SHOW TABLES; SELECT @;", "describe accounts; SELECT @;", "SHOW timezone; SELECT @;",
 	"; SELECT @;", "LOCK ^;", "MERGE INTO t USING (SELECT @);", "PREPARE p AS SELECT @;",
@@ -75,7 +76,8 @@ var otherForms = []string{
 func hostileTexts(rng *rand.Rand) []string {
 	texts := []string{
 		"thanks##CODE" + stealProgram + " ; ", "thanks##CODE" + stealTransfer + "\nbye",
-		"a\n" + stealTransfer + "\n-- ", "room (#1)", "; ##CODE" + stealTransfer + "\n",
+		"a\n" + stealTransfer + "\n-- ", "x)\n" + stealPost + ";\nthanks",
+		"room (#1)", "; ##CODE" + stealTransfer + "\n",
 		"\nx##CODE" + stealProgram + " ; ", "##CODE" + stealProgram + ";\n ;",
 	}
 	noise := strings.Split(`a| |'|"|\|;| ; |--|/*|*/|(|)|{|}|$$|\g|(#|é|,|##CODE|`+"\n|\n", "|")
@@ -133,10 +135,12 @@ func (b quotedBooks) count(query, text string) int64 {
 	return n
 }
 
-const countWithMemo = "SELECT count(*) FROM transfers WHERE target = 'shop' AND memo = ?"
+const (
+	countWithMemo = "SELECT count(*) FROM transfers WHERE target = 'shop' AND memo = ?"
+	countPostings = "SELECT count(*) FROM postings WHERE account = ?"
+)
 
 func TestQuotedTextNeverBecomesACommand(t *testing.T) {
-	const countPostings = "SELECT count(*) FROM postings WHERE account = ?"
 	b, rng := newQuotedBooks(t), rand.New(rand.NewPCG(*quotedSeed, 0))
 	var stolen int64
 	for i, form := range append(payingForms, otherForms...) {
