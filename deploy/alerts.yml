@@ -173,6 +173,12 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "A token of {{ $labels.instance }} expires within a week."
+      - alert: JunoTokenFileInvalid
+        expr: juno_token_file_invalid == 1
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $labels.instance }} cannot read a token file, so no token is added or revoked."
       - alert: JunoBookUnavailable
         expr: juno_book_open == 0
         for: 5m

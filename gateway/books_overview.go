@@ -17,7 +17,7 @@ func InternalNewOverview(_ inside.Key, operators *Tokens, books func() []*Gatewa
 	g := &Gateway{options: Options{Tokens: operators}}
 	process := prometheus.NewRegistry()
 	process.MustRegister(runtimeCollectors()...)
-	process.MustRegister(&queryCollector{process: true}, expiryCollector{operators},
+	process.MustRegister(&queryCollector{process: true}, tokenCollector{operators},
 		bookCollector{books})
 	metrics := func(w http.ResponseWriter, r *http.Request) error {
 		if g.credentialOf(r).lookup(operators.current()).accounts.Limited() {

@@ -439,7 +439,7 @@ func TestWatching(t *testing.T) {
 	for _, c := range []prometheus.Collector{
 		m.requests, m.seconds, m.commands, &nodeCollector{}, &postgresCollector{},
 		&queryCollector{},
-		expiryCollector{},
+		tokenCollector{},
 		bookCollector{},
 	} {
 		c.Describe(all)

@@ -51,7 +51,7 @@ func newMetrics(g *Gateway) *metrics {
 		own = prometheus.WrapRegistererWith(prometheus.Labels{"book": g.book}, own)
 	}
 	own.MustRegister(m.requests, m.seconds, m.commands, &nodeCollector{g},
-		&queryCollector{gateway: g, process: g.book == ""}, expiryCollector{g.options.Tokens})
+		&queryCollector{gateway: g, process: g.book == ""}, tokenCollector{g.options.Tokens})
 	if g.options.Postgres != nil {
 		own.MustRegister(&postgresCollector{g.options.Postgres})
 	}

@@ -37,6 +37,7 @@ type Tokens struct {
 	mu      sync.Mutex
 	all     []token // never changed in place
 	running map[*running]struct{}
+	invalid bool // their file could not be read, so they may be outdated
 }
 
 type token struct {

@@ -6,8 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
-
 	"juno/internal/access/caller"
 	"juno/internal/command/journal"
 	"juno/internal/sys/inside"
@@ -44,24 +42,4 @@ func (t *Tokens) InternalValid(inside.Key) (valid []Login, earliest time.Time) {
 		}
 	}
 	return valid, earliest
-}
-
-// expiryCollector has the metric of the earliest expiry.
-type expiryCollector struct{ tokens *Tokens }
-
-var tokenExpiry = prometheus.NewDesc("juno_token_expiry_seconds",
-	"Time until the next token expires; absent if none will.", nil, nil)
-
-// Describe implements prometheus.Collector.
-func (c expiryCollector) Describe(to chan<- *prometheus.Desc) { to <- tokenExpiry }
-
-// Collect implements prometheus.Collector.
-func (c expiryCollector) Collect(to chan<- prometheus.Metric) {
-	if c.tokens == nil {
-		return
-	}
-	if _, earliest := c.tokens.InternalValid(inside.Key{}); !earliest.IsZero() {
-		to <- prometheus.MustNewConstMetric(tokenExpiry, prometheus.GaugeValue,
-			time.Until(earliest).Seconds())
-	}
 }

@@ -1,8 +1,8 @@
 package postgres
 
 import (
+	"cmp"
 	"crypto/rand"
-	"errors"
 
 	"github.com/xdg-go/scram"
 
@@ -22,28 +22,23 @@ func InternalVerifierBeside(_ inside.Key, other, password string) (string, error
 	return verifierWith(password, c.KeyFactors)
 }
 
-// InternalCheckLogins returns why one user cannot have these logins. It is for Juno's own programs.
-func InternalCheckLogins(_ inside.Key, logins []Login) error {
-	salts := make(map[scram.KeyFactors]bool)
+// InternalUsable returns those logins of one user that can be told apart in one exchange: all but
+// the ones whose salt differs from the first. It is for Juno's own programs.
+func InternalUsable(_ inside.Key, logins []Login) (usable []Login, _ error) {
+	var first scram.KeyFactors
 	for _, l := range logins {
-		first := logins[0]
-		if l.Writes != first.Writes || l.Limit != first.Limit || l.Monitor != first.Monitor {
-			return errors.New("its lines differ in their rights, and a user has one set of them")
+		if l.Verifier != "" {
+			c, err := readVerifier(l.Verifier)
+			if err != nil {
+				return nil, err
+			}
+			if first = cmp.Or(first, c.KeyFactors); c.KeyFactors != first {
+				continue
+			}
 		}
-		if l.Verifier == "" {
-			continue
-		}
-		c, err := readVerifier(l.Verifier)
-		if err != nil {
-			return err
-		}
-		salts[c.KeyFactors] = true
+		usable = append(usable, l)
 	}
-	if len(salts) > 1 {
-		return errors.New("its lines have different salts: delete the new one, and create it " +
-			"with juno token --tokens FILE")
-	}
-	return nil
+	return usable, nil
 }
 
 // scramConversations returns a conversation for each login, or one with the decoy if there is

@@ -148,8 +148,7 @@ func TestBadTokensKeepThePrevious(t *testing.T) {
 	open := w.session("shop")
 	other := tokenLines(t, "other submit")
 	for _, text := range []string{
-		other + "shop 12", other[:len(other)-20], other + tokenLines(t, "other read"),
-		secret("pasted") + "\n",
+		other + "shop 12", other[:len(other)-20], secret("pasted") + "\n",
 	} {
 		w.reload("tokens", text, "reload_failed")
 		w.wantHTTP("shop", "", http.StatusOK)

@@ -16,6 +16,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"juno"
 	"juno/internal/cli"
 	"juno/internal/serve/backend"
 )
@@ -44,6 +45,7 @@ type bookSet struct {
 	root    string
 	options Options
 	open    Opener
+	names   ledgerNames
 
 	capacity, opening chan struct{} // a slot for each ledger that is open, and that is being opened
 	ctx               context.Context
@@ -105,6 +107,7 @@ func StartBooks(root string, open Opener, o Options) (*Server, error) {
 func newBookSet(root string, open Opener, o Options, files uint64) *bookSet {
 	s := &bookSet{
 		root: root, options: o, open: open, tenants: map[string]*tenant{},
+		names:    ledgerNames{root: root, known: map[juno.ClusterID]string{}},
 		capacity: make(chan struct{}, min(booksMax, files/2/filesPerBook)),
 		// A replay takes much memory, and after a crash every ledger has one.
 		opening: make(chan struct{}, max(4, runtime.GOMAXPROCS(0))),

@@ -173,6 +173,27 @@ func TestBooksComeAndGo(t *testing.T) {
 	}
 }
 
+// The names of the copy and the link come first, and a restart must not prefer them.
+func TestCopyOfABookIsNotServed(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	h := newHosted(t, "north")
+	h.must(os.CopyFS(h.path(".copy"), os.DirFS(h.path("north"))))
+	h.start().furnish("north")
+	h.must(os.Rename(h.path(".copy"), h.path("a-copy")))
+	h.must(os.Symlink("north", h.path("a-link")))
+	for starts := 1; starts <= 2; starts++ {
+		for _, name := range []string{"a-copy", "a-link"} {
+			h.awaitLog("book=" + name + ` event=book_failed why="the book north has the same`)
+			h.awaitHead("503", name, "north")
+		}
+		h.awaitHead("200", "north", "north")
+		h.must(h.gateway.Stop())
+		h.must(os.Remove(h.log))
+		h.start()
+	}
+}
+
 func TestFailedBookStopsNoOther(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
@@ -196,6 +217,10 @@ func TestFailedBookStopsNoOther(t *testing.T) {
 	h.want(h.ask("operator", "GET /metrics"), "200", `juno_book_open{book="locked"} 0`,
 		`juno_book_open{book="mistyped"} 1`)
 	h.want(h.ask("mistyped", "GET /mistyped/v1/head"), "401")
+	testcluster.Await(t, "the metric of the token file", func() bool {
+		metrics := h.ask("operator", "GET /metrics")
+		return strings.Contains(metrics, `juno_token_file_invalid{book="mistyped"} 1`)
+	})
 	h.must(lock.Close())
 	h.awaitHead("200", "locked", "locked")
 }

@@ -15,17 +15,17 @@ import (
 // that watches the file uses it.
 type tokenFile struct {
 	watched
-	forPostgres bool
-	tokens      *gateway.Tokens
-	expiry      time.Time        // of the next token; zero: none expires
-	sessions    *postgres.Server // nil: not served, or not yet
+	options  Options
+	tokens   *gateway.Tokens
+	expiry   time.Time        // of the next token; zero: none expires
+	sessions *postgres.Server // nil: not served, or not yet
 }
 
 // newTokenFile admits nobody until the file is loaded.
 func newTokenFile(o Options) *tokenFile {
-	f := &tokenFile{forPostgres: o.Postgres != "", tokens: &gateway.Tokens{}}
+	f := &tokenFile{options: o, tokens: &gateway.Tokens{}}
 	f.watched = watched{
-		what: "tokens", paths: []string{o.Tokens}, apply: f.setTokens, poll: f.revokeExpired,
+		what: "tokens", paths: []string{o.Tokens}, apply: f.setTokens, onCheck: f.poll,
 	}
 	return f
 }
@@ -38,8 +38,14 @@ func (f *tokenFile) setTokens(contents [][]byte) error {
 	}
 	users, _ := logins(tokens)
 	for name, own := range users {
-		if err := postgres.InternalCheckLogins(inside.Key{}, own); err != nil && f.forPostgres {
+		usable, err := postgres.InternalUsable(inside.Key{}, own)
+		if err != nil && f.options.Postgres != "" {
 			return fmt.Errorf("tokens: %s: %w", name, err)
+		}
+		if len(usable) < len(own) && f.options.Postgres != "" {
+			fmt.Fprintf(f.options.Err, "warning: %s: a later secret of %s has another salt, so the "+
+				"PostgreSQL port refuses it while the first is valid: create it with juno token "+
+				"--tokens FILE\n", f.paths[0], name)
 		}
 	}
 	f.admit(tokens)
@@ -51,9 +57,13 @@ func (f *tokenFile) admit(tokens *gateway.Tokens) {
 	var users map[string][]postgres.Login
 	users, f.expiry = logins(tokens) // first, so that no token expires unnoticed in between
 	f.tokens.Replace(tokens)
-	if f.sessions != nil {
-		f.sessions.InternalSetLogins(inside.Key{}, users)
+	if f.sessions == nil {
+		return
 	}
+	for name, own := range users {
+		users[name], _ = postgres.InternalUsable(inside.Key{}, own) // setTokens has read them
+	}
+	f.sessions.InternalSetLogins(inside.Key{}, users)
 }
 
 // attach makes the tokens the users of a PostgreSQL server, from now on.
@@ -62,7 +72,9 @@ func (f *tokenFile) attach(sessions *postgres.Server) {
 	f.admit(f.tokens)
 }
 
-func (f *tokenFile) revokeExpired(log *slog.Logger) {
+// poll revokes the tokens that have expired, and tells the metrics about the file.
+func (f *tokenFile) poll(log *slog.Logger) {
+	f.tokens.InternalNoteInvalid(inside.Key{}, f.failed)
 	if expiry := f.expiry; !expiry.IsZero() && !time.Now().Before(expiry) {
 		f.admit(f.tokens)
 		log.Warn("a token has expired", "event", "token_expired", "file", f.paths[0],

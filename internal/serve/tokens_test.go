@@ -114,7 +114,9 @@ func TestTwoSecretsForOneName(t *testing.T) {
 	login := func(name, parameters string) (*pgconn.PgConn, error) {
 		return w.login("shop", parameters+"&password="+secret(name))
 	}
-	w.reload("tokens", first+second(postgres.Verifier(secret("next"))), "reload_failed")
+	w.reload("tokens", first+second(postgres.Verifier(secret("next"))), "reloaded")
+	w.wantHTTP("next", "", http.StatusOK)
+	w.wantSQL(w.session("shop"), "SELECT 1", "") // the other salt locks nobody out
 	beside := second(postgres.InternalVerifierBeside(inside.Key{}, verifiers["shop"],
 		secret("next")))
 	for _, next := range []string{second("", nil), beside} {

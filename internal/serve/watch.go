@@ -24,12 +24,13 @@ type watched struct {
 	paths []string
 	// apply parses the contents, and puts them into effect only if they are valid.
 	apply func(contents [][]byte) error
-	// poll, unless nil, does at every check what time alone makes due.
-	poll func(*slog.Logger)
+	// onCheck, unless nil, is called after every check.
+	onCheck func(*slog.Logger)
 
 	piped    map[string][]byte // what can be read only once, as in --tokens <(…)
 	handled  reading           // applied, or reported as invalid
 	previous reading
+	failed   bool // handled was not applied
 }
 
 // reading is the contents of files at one time, or why they could not be read.
@@ -87,8 +88,8 @@ func special(path string) bool {
 
 // check applies the files if they have changed and settled, or in any case if forced.
 func (w *watched) check(log *slog.Logger, forced bool) {
-	if w.poll != nil {
-		defer w.poll(log)
+	if w.onCheck != nil {
+		defer w.onCheck(log)
 	}
 	now := w.read()
 	settled := now.equal(w.previous)
@@ -100,7 +101,7 @@ func (w *watched) check(log *slog.Logger, forced bool) {
 	if err == nil {
 		err = w.apply(now.contents)
 	}
-	if err != nil {
+	if w.failed = err != nil; w.failed {
 		log.Error("cannot reload the "+w.what+"; the previous settings stay in effect",
 			"event", "reload_failed", "file", w.paths[0], "why", err.Error())
 		return

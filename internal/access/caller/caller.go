@@ -14,7 +14,7 @@ import (
 )
 
 // ErrRevoked refuses a caller whose token was removed or has lost a permission.
-var ErrRevoked = errors.New("the token was revoked, or its permissions were reduced")
+var ErrRevoked = errors.New("the token was revoked, has expired, or has lost permissions")
 
 // Caller is one HTTP request or one PostgreSQL session. It is safe for concurrent use.
 type Caller struct {
