@@ -29,7 +29,7 @@ type orderedRows struct {
 
 // openOrdered returns nil unless a scan should be read along the index of references.
 func (r *run) openOrdered(t *tableInfo, s *scan, page *execute.Page) (reader, error) {
-	if page == nil || page.Wanted == 0 || r.limits.AmongMin == 0 ||
+	if page == nil || page.Wanted == 0 || !t.ofLog() || r.limits.AmongMin == 0 ||
 		s.To < s.From+r.limits.EntriesMin ||
 		page.NullsFirst && s.references == (keyRange{}) {
 		return nil, nil

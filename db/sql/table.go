@@ -75,6 +75,7 @@ const (
 	pushTagValue
 	pushParty  // an account of a pending entry
 	pushState  // of a pending entry
+	pushPlaced // the entry that placed it: no condition narrows, but a page may follow its order
 	pushDate   // bounds the accounting date
 	pushCovers // bounds the first entry of what is attested, from above
 	pushAsOf   // which moment is read
@@ -104,6 +105,7 @@ type scan struct {
 	rare                 bool // only rows with a value in the column of rareColumns are wanted
 	cut                  bool // entries that are asked for are not held
 	needs                needs
+	page                 *execute.Page // may be nil
 }
 
 // argumentsMax is the most arguments that a table-valued function takes.

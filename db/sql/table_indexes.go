@@ -39,7 +39,7 @@ func (t *tableInfo) describe() *tableInfo {
 			Parameter: c.push == pushAsOf || c.push == pushArg,
 			Required:  t.name == "trial" && (c.push == pushAccount || c.push == pushClient),
 			Historic:  slices.Contains(changeColumns, c.name),
-			Pages:     c.push == pushReference && t.takesPrefix(i),
+			Pages:     c.push == pushReference && t.takesPrefix(i) || c.push == pushPlaced,
 			Unlisted:  c.push == pushParty || c.push == pushState,
 		}
 		if c.push == pushName && t.ofLog() {
@@ -67,7 +67,7 @@ func (t *tableInfo) operators(column int) string {
 		return "=<l"
 	case t.name == "transfers" && (c.push == pushSource || c.push == pushTarget):
 		return "=|"
-	case c.push != pushNone:
+	case c.push != pushNone && c.push != pushPlaced:
 		return "="
 	}
 	return ""

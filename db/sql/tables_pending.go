@@ -19,9 +19,20 @@ func openPending(v View, s *scan) (Cursor[books.Pending], error) {
 	return byPrefix(s, reference, func(from string) (Cursor[books.Pending], error) {
 		return b.PendingEntries(books.PendingScan{
 			Keys: s.keysFrom(from), NoTags: s.omits(needTags), Account: s.account,
-			Open: s.state == "pending",
+			Open: s.state == "pending", Page: s.pendingPage(),
 		})
 	})
+}
+
+// pendingPage returns nil unless the rows are for a page in the order of log_index.
+func (s *scan) pendingPage() *books.PendingPage {
+	page := s.page
+	if page == nil || page.Wanted == 0 || s.prefix.text != "" {
+		return nil
+	}
+	return &books.PendingPage{
+		Descending: page.Descending, Enough: func() bool { return page.Found >= page.Wanted },
+	}
 }
 
 const (
@@ -49,7 +60,7 @@ func pendingEntriesTable() *tableInfo {
 			func(o *result, r *row) { o.text(r.Memo) }),
 		needing(needTags, f("tags", kindText, pushNone, tagsDoc,
 			func(o *result, r *row) { o.text(string(journal.AppendTagsJSON(nil, r.Tags))) })),
-		f("log_index", kindIndex, pushNone, pendingIndexDoc,
+		f("log_index", kindIndex, pushPlaced, pendingIndexDoc,
 			func(o *result, r *row) { o.index(r.Index) }),
 		f("committed_at", kindInstant, pushNone, "commit time of that entry",
 			func(o *result, r *row) { o.time(r.Time) }),
@@ -144,7 +155,7 @@ func pendingPostingsTable() *tableInfo {
 	}
 	fields = append(fields,
 		pendingAmountFields(func(r *row) books.PendingPosting { return r.PendingPosting })...)
-	fields = append(fields, f("log_index", kindIndex, pushNone, pendingIndexDoc,
+	fields = append(fields, f("log_index", kindIndex, pushPlaced, pendingIndexDoc,
 		func(o *result, r *row) { o.index(r.entry.Index) }))
 	return table(tableInfo{
 		name: "pending_postings", doc: "the debits and credits of pending entries",

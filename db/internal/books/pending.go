@@ -16,6 +16,15 @@ type PendingScan struct {
 	// those that have not ended. A scan may return others too.
 	Account string
 	Open    bool
+	// Page, if not nil, allows another order.
+	Page *PendingPage
+}
+
+// PendingPage allows a scan to return the entries in the order of the log, and to end between two
+// log entries once Enough reports true. Those of one log entry keep their order.
+type PendingPage struct {
+	Descending bool
+	Enough     func() bool
 }
 
 // Pending is a pending entry, which may have ended. A posting that the reader may not see has only

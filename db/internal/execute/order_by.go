@@ -6,6 +6,7 @@ import (
 
 	"juno/internal/sql/resolve"
 	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
 )
 
 // output is the last part of a SELECT: its results, DISTINCT and ORDER BY.
@@ -99,6 +100,8 @@ func (c *compiler) orderByScan(o *output) {
 		key := cmp.Or(resolve.SortKeyOf(term.Expr), term.Expr)
 		if t.owns(key) && t.table.Columns[key.Index].Pages {
 			t.page = &Page{Descending: term.Descending, NullsFirst: term.NullsFirst}
+		}
+		if t.page != nil && key.Type != types.Int8 {
 			t.on = slices.Clone(t.on)
 			for i, e := range t.on { // the sort gives the warning instead
 				t.on[i] = resolve.WithoutTextWatches(e)

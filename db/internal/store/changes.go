@@ -14,7 +14,7 @@ import (
 )
 
 // indirectSpaces are the first bytes of keys that are read only through other records, or through
-// the history of balances.
+// the history of balances. The secondary indexes are an exception.
 var indirectSpaces = []byte{
 	spaceSpill, spaceChunk, history.SpaceLinks, history.SpacePages, history.SpaceUnsealed,
 	spaceLastChunk,
@@ -84,8 +84,9 @@ func (c *Changes) Next() bool {
 			c.Key = nil
 			return false
 		}
-		if space := c.it.Item().Key()[0]; bytes.IndexByte(indirectSpaces, space) >= 0 {
-			c.it.Seek([]byte{space + 1})
+		key := c.it.Item().Key()
+		if bytes.IndexByte(indirectSpaces, key[0]) >= 0 && !bytes.HasPrefix(key, secondaryPrefix) {
+			c.it.Seek([]byte{key[0] + 1})
 			continue
 		}
 		c.Err = c.load(c.it.Item())

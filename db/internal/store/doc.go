@@ -33,6 +33,12 @@
 //	G key 0 h(8) n(8) offsets (1 each) of the entries with a tag whose value has the hash h; the
 //	                 labels of transfers have the empty key; that of a Tag follows the byte 1
 //	H key index      a change of an element that is overwritten often (spill.go)
+//	H 0 a h(8) index the entry may have changed the existing account whose name has the hash h
+//	H 0 c index      the entry is a command with cosigners
+//	H 0 i            these secondary indexes are complete, at sync points (secondary.go)
+//	H 0 n index      the entry made an account
+//	H 0 o level(1) n(8) a node of the tree of open pending entries (package views)
+//	H 0 p h(8) index reference 0 client: the entry placed that pending entry, with that account
 //	I                A, D and G are complete, at sync points
 //	L                lanes of the state hash, at sync points
 //	M                version (1: 4; migrate.go has the older ones), cluster (32), base position

@@ -34,10 +34,12 @@ func (v *View) fieldChanges(
 	if r.From = max(r.From, a.Created); err != nil || !found || r.From >= r.To {
 		return rowsOf[books.FieldChange](v, nil, err)
 	}
-	entries, err := v.alteringEntries(r, name, a.Created)
+	held := span{v.firstEntry(r.From), r.To}
+	entries, err := v.alteringEntries(name, held)
 	if err != nil {
 		return nil, err
 	}
+	entries = append(entries, span{a.Created, a.Created + 1}).normalize().intersect(spans{held})
 	return rowsOfEntries(v, &spanScan{v: v, r: r, rest: entries}, r.Descending, c.ofEntry), nil
 }
 

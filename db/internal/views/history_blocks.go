@@ -1,8 +1,6 @@
 package views
 
 import (
-	"slices"
-
 	"juno"
 	"juno/db/internal/columns"
 	"juno/db/sql"
@@ -24,8 +22,8 @@ type blockChanges struct {
 // blockChangesOf returns nil if the log is to be read.
 func (c *changeRows) blockChangesOf(r sql.Range) (sql.Cursor[sql.AccountChangeRow], error) {
 	v := c.v
-	// The accounts are read for their creations, which only a long range pays for.
-	if !c.NoDetails || r.Descending || r.To <= r.From+min(v.at/creationsShare, 8*stretchEntries) {
+	const shortShare = 16 // a shorter part of the log does not pay for opening the blocks
+	if !c.NoDetails || r.Descending || r.To <= r.From+min(v.at/shortShare, 8*stretchEntries) {
 		return nil, nil
 	}
 	plan, err := v.planOps(r, "", &lookup{})
@@ -40,7 +38,7 @@ func (c *changeRows) blockChangesOf(r sql.Range) (sql.Cursor[sql.AccountChangeRo
 	postings.wanted = 1<<columns.LogIndex | 1<<columns.Account | 1<<columns.Currency |
 		1<<columns.Side | 1<<columns.Amount | 1<<columns.Actor | 1<<columns.CommittedAt
 	b := &blockChanges{changeRows: c, postings: postings}
-	made, err := v.creations(r.To)
+	made, err := v.creatingEntries(span{r.From, r.To})
 	if err == nil {
 		b.ahead, err = postings.next()
 	}
@@ -48,8 +46,7 @@ func (c *changeRows) blockChangesOf(r sql.Range) (sql.Cursor[sql.AccountChangeRo
 		b.close()
 		return nil, err
 	}
-	b.made = slices.Concat(made.all, spans{{made.through + 1, r.To}})
-	b.made = b.made.normalize().intersect(plan.found)
+	b.made = made.intersect(plan.found)
 	rows := cursor[sql.AccountChangeRow]{ctx: v.ctx, next: b.next, end: b.close}
 	return &blockCursor[sql.AccountChangeRow]{cursor: rows, rows: postings}, nil
 }

@@ -101,8 +101,31 @@ func (p *pendingSource) addResult(step int, result *juno.Result, annotated bool)
 	}
 }
 
+// addPlaced adds the index records of the pending entries that the uncommitted entries place.
+func (p *pendingSource) addPlaced() error {
+	for _, r := range p.overlay.Records {
+		name, ok := bytes.CutPrefix(r.Key, []byte(journal.PendingPrefix))
+		if !ok {
+			continue
+		}
+		entry, err := journal.ParsePending(r.Value)
+		if err != nil {
+			return err
+		}
+		if entry.Index == store.IndexOf(r.Version) {
+			for _, placed := range appendPlaced(nil, name, &entry, entry.Index) {
+				p.addRecord(placed)
+			}
+		}
+	}
+	return nil
+}
+
 // extend makes the ledger that ends with the uncommitted entries. It has only what views read.
 func (p *pendingSource) extend(ctx context.Context, l *Ledger) error {
+	if err := p.addPlaced(); err != nil {
+		return err
+	}
 	p.overlay.Sort()
 	last := p.log.LastIndex()
 	p.next = &Ledger{
@@ -123,16 +146,9 @@ func (p *pendingSource) extend(ctx context.Context, l *Ledger) error {
 	p.next.earlyTags.Store(l.earlyTags.Load())
 	p.next.features.held.Store(l.features.held.Load())
 	p.next.features.annotations.Store(l.features.annotations.Load())
-	if known := l.rare.Load(); known != nil && known.through <= p.log.head {
-		p.next.rare.Store(known)
-	}
-	p.next.ownHolds = &uncommittedHolds{before: l, at: p.log.head}
+	p.next.secondary = secondaryIndexes{l.secondary.first, min(l.secondary.last, p.log.head)}
 	for i := range p.overlay.Records {
-		key := p.overlay.Records[i].Key
-		p.next.features.note(key)
-		if name, ok := bytes.CutPrefix(key, []byte(journal.PendingPrefix)); ok {
-			p.next.ownHolds.keys = append(p.next.ownHolds.keys, string(name))
-		}
+		p.next.features.note(p.overlay.Records[i].Key)
 	}
 	elements := len(p.overlay.Records)
 	for _, block := range slices.Compact(p.annotated) {

@@ -20,11 +20,11 @@ func (v *View) PendingChanges(
 	if isSingle(r) {
 		return rowsOfSingle(v, r, v.pendingChanges), nil
 	}
-	plan, err := v.planOps(r, "", &lookup{EntryScan: books.EntryScan{Captures: reference}})
-	if err == nil && account != "" && !v.fromLog {
-		err = plan.narrow(func(*lookup) (spans, error) { return v.byParty(account, &plan) })
+	if account != "" && reference == "" && v.indexesPending() {
+		return v.changesOfAccount(r, account), nil
 	}
-	if err != nil && err != errTooMany {
+	plan, err := v.planOps(r, "", &lookup{EntryScan: books.EntryScan{Captures: reference}})
+	if err != nil {
 		return nil, err
 	}
 	if len(plan.found) == 1 && !v.fromLog {
@@ -47,17 +47,32 @@ func mayChangePending(text string) bool {
 	})
 }
 
-// byParty returns the entries that changed a pending entry of an account, or errTooMany.
-func (v *View) byParty(account string, p *opPlan) (found spans, _ error) {
-	keys, ok, err := v.pendingKeys(&books.PendingScan{Account: account})
-	if err == nil && (!ok || uint64(len(keys))*PointCost > p.candidates()) {
-		return nil, errTooMany
+// changesOfAccount reads the log until it has read all names of the account beside it, and from
+// then on only the entries that changed those.
+func (v *View) changesOfAccount(r sql.Range, account string) sql.Cursor[books.PendingChange] {
+	search := v.newNameSearch(&books.PendingScan{Account: account}, span{1, r.To})
+	var changes spans
+	find := func(part span) (spans, error) {
+		err := search.read(max(namesFirst, int(part.to-part.from)/entriesPerName))
+		if !search.complete {
+			return spans{part}, err
+		}
+		for ; len(search.names) > 0 && err == nil; search.names = search.names[1:] {
+			changes, err = v.addChanges(changes, []byte(journal.PendingPrefix+search.names[0]))
+		}
+		changes = changes.normalize()
+		return changes.intersect(spans{part}), err
 	}
-	for i := 0; i < len(keys) && err == nil; i++ {
-		found, err = v.addChanges(found, []byte(journal.PendingPrefix+keys[i]))
-	}
-	return found, err
+	rows := rowsOfRare(v, r, depthPending, find, v.pendingChanges)
+	return &cursor[books.PendingChange]{ctx: v.ctx, next: rows.Next, end: func() {
+		rows.Close()
+		search.close()
+	}}
 }
+
+// entriesPerName is how many entries are read in a row in the time that the changes of one pending
+// entry are looked up.
+const entriesPerName = 2 * PointCost
 
 // PendingChanges returns the changes of the accounts in the scope.
 func (l *limitedView) PendingChanges(

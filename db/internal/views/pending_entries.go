@@ -15,35 +15,35 @@ import (
 )
 
 // PendingEntries returns the pending entries of a range of references, also those that have ended,
-// in byte order of reference and client.
+// in byte order of reference and client, unless the scan has a page.
 func (v *View) PendingEntries(scan books.PendingScan) (sql.Cursor[books.Pending], error) {
 	rules, err := v.Rules()
 	if err != nil {
 		return nil, err
 	}
-	w := v.walkKeys([]byte(journal.PendingPrefix), scan.Keys, v.at)
-	advance, err := v.pendingSteps(w, &scan)
-	if err != nil {
-		w.Close()
-		return nil, err
+	var entries interface {
+		next() (name string, _ journal.Pending, _ error)
+		close()
+	}
+	if scan.Page != nil && scan.Keys == (books.Keys{}) && v.indexesPending() {
+		entries = v.newPendingPage(&scan)
+	} else {
+		entries = v.walkPending(&scan)
 	}
 	var row books.Pending
 	next := func() (*books.Pending, error) {
-		if more, err := advance(); !more {
-			return nil, err
-		}
-		p, err := v.parsePending(w)
-		if err != nil {
+		name, p, err := entries.next()
+		if name == "" || err != nil {
 			return nil, err
 		}
 		row = books.Pending{Pending: p, Rules: rules}
-		row.Reference, row.Actor, _ = strings.Cut(string(w.rest()), "\x00")
+		row.Reference, row.Actor, _ = strings.Cut(name, "\x00")
 		if !scan.NoTags {
 			row.Tags, _, err = v.tagsOf(row.Reference, row.Actor, p.Tags)
 		}
 		return &row, err
 	}
-	return &cursor[books.Pending]{ctx: v.ctx, next: next, end: w.Close}, nil
+	return &cursor[books.Pending]{ctx: v.ctx, next: next, end: entries.close}, nil
 }
 
 func (v *View) parsePending(w *keyWalk) (journal.Pending, error) {

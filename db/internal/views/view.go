@@ -19,7 +19,6 @@ import (
 func (l *Ledger) NewView(ctx context.Context, at juno.Index) *View {
 	v := &View{l: l, ctx: ctx, at: at, memory: budget.AccountOf(ctx)}
 	v.keysHeld, v.programsHeld, v.tailHeld = v.buffer(), v.buffer(), v.buffer()
-	v.holdsHeld = v.buffer()
 	return v
 }
 
@@ -34,8 +33,8 @@ type View struct {
 	onSkip  func(first juno.Index) // may be nil
 
 	memory *budget.Account // of the statement; may be nil
-	// What keys, machine, tail and the keys of pending entries take of it.
-	keysHeld, programsHeld, tailHeld, holdsHeld budget.Buffer
+	// What keys, machine and tail take of it.
+	keysHeld, programsHeld, tailHeld budget.Buffer
 
 	machine *state.Machine // of trials and calls
 	loaded  map[string]int // the modules that it has read, and their lengths
@@ -44,8 +43,6 @@ type View struct {
 	keys    map[string][]juno.KeyRecord // of clients, by name
 	// attested is the stretch that the last certificate read covers.
 	attested sql.Range
-	// rareMisses counts the entries that were read because rareEntries lacked them.
-	rareMisses juno.Index
 
 	closes    books.Closes // nil until they are read
 	closing   closingTags
@@ -69,7 +66,6 @@ func (v *View) Close() {
 	v.keysHeld.Release()
 	v.windows.keep(0)
 	v.tailHeld.Release()
-	v.holdsHeld.Release()
 	v.later.held.Release()
 	v.closing.held.Release()
 	v.programsHeld.Release()

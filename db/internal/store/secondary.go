@@ -1,0 +1,75 @@
+package store
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"slices"
+
+	"juno"
+)
+
+// The secondary indexes find pending entries, changes of accounts and cosigned commands. Their keys
+// begin with H and 0, which is the length of no spilled key. Earlier releases neither read nor
+// compare those, so they still open and verify the store, and it needs no newer version.
+const (
+	IndexAltered  = 'a' // account | index (8): the entry may have changed that existing account
+	IndexCosigned = 'c' // index (8): the entry is a command with cosigners
+	indexComplete = 'i' // the others are complete, at sync points
+	IndexCreated  = 'n' // index (8): the entry made an account
+	IndexOpen     = 'o' // level (1) | number (8): counts of open pending entries
+	IndexPlaced   = 'p' // account | index (8) | reference | 0 | client: a pending entry
+)
+
+// AnyAccount is the name under which an index has the records of all accounts once more.
+const AnyAccount = ""
+
+// accountDigestBytes is how much of the hash of an account is in a key. Readers compare the names
+// themselves, so a collision only costs time.
+const accountDigestBytes = 8
+
+var secondaryPrefix = []byte{spaceSpill, 0}
+
+// IndexPrefix returns how the keys of a secondary index begin.
+func IndexPrefix(index byte) []byte { return []byte{spaceSpill, 0, index} }
+
+// AccountPrefix returns how the keys of one account begin there.
+func AccountPrefix(index byte, account string) []byte {
+	sum := sha256.Sum256([]byte(account))
+	return slices.Concat(IndexPrefix(index), sum[:accountDigestBytes])
+}
+
+// SecondaryIndexOf returns the secondary index that a key is of, 0 for none.
+func SecondaryIndexOf(key []byte) byte {
+	if len(key) <= len(secondaryPrefix) || !bytes.HasPrefix(key, secondaryPrefix) {
+		return 0
+	}
+	return key[len(secondaryPrefix)]
+}
+
+// KeyComplete is the key of the record that says how far the secondary indexes reach.
+var KeyComplete = IndexPrefix(indexComplete)
+
+const completeVersion = 1
+
+// CompleteRecord says that the secondary indexes are complete up to a sync point; those that are
+// made from the log, from the entry first on. Bytes: version (1), first (8).
+func CompleteRecord(first, at juno.Index) Record {
+	return RecordAt(KeyComplete, juno.AppendU64([]byte{completeVersion}, uint64(first)), at)
+}
+
+// Complete returns what the newest CompleteRecord up to an entry says; zeros if there is none.
+func (s *Store) Complete(upto juno.Index) (first, at juno.Index, _ error) {
+	value, version, err := s.Get(KeyComplete, Version(upto))
+	if err != nil || value == nil {
+		return 0, 0, err
+	}
+	d := juno.NewDecoder(value)
+	d.Version(completeVersion, "record of the secondary indexes")
+	if first = juno.Index(d.U64()); first == 0 {
+		d.Fail("the secondary indexes begin with entry 0")
+	}
+	if err := d.Done(); err != nil {
+		return 0, 0, s.Damaged(err)
+	}
+	return first, IndexOf(version), nil
+}

@@ -1,0 +1,134 @@
+package views
+
+import (
+	"cmp"
+	"slices"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/internal/command/journal"
+)
+
+const (
+	// pageNames is the most names that a backward read takes from a range without halving it.
+	pageNames = 32
+	// entriesPerPageLookup says when a page whose conditions few rows meet scans the rest: after
+	// namesFirst lookups, and one for so many entries of the log.
+	entriesPerPageLookup = 64
+)
+
+// placedName is a record of the index of pending entries.
+type placedName struct {
+	index juno.Index
+	name  string
+}
+
+// pendingPage reads pending entries in the order of the log, until its reader has enough. Those of
+// one log entry come in the order of their names, as from a scan. It must be closed.
+type pendingPage struct {
+	v      *View
+	scan   books.PendingScan
+	cursor *indexCursor
+	unread span       // the entries that no row was returned of
+	last   juno.Index // of the last row
+	left   int        // lookups
+	rest   *pendingWalk
+
+	// The index is read forward only, so a backward read halves a range until its end is short.
+	ranges []span       // that are left, ascending
+	ready  []placedName // after those, in the order in which they are returned
+}
+
+func (v *View) newPendingPage(scan *books.PendingScan) *pendingPage {
+	all := span{1, v.at + 1}
+	return &pendingPage{
+		v: v, scan: *scan, cursor: v.placedCursor(scan, all), unread: all, ranges: []span{all},
+		left: namesFirst + int(v.at/entriesPerPageLookup),
+	}
+}
+
+func (p *pendingPage) close() {
+	p.cursor.close()
+	if p.rest != nil {
+		p.rest.close()
+	}
+}
+
+// next returns the next pending entry and its name, which is empty at the end.
+func (p *pendingPage) next() (name string, entry journal.Pending, _ error) {
+	if p.rest != nil {
+		return p.nextOfRest()
+	}
+	n, err := p.nextName()
+	if err != nil || n.name == "" || n.index != p.last && p.scan.Page.Enough() {
+		p.ranges, p.ready = nil, nil
+		p.cursor.restart(span{})
+		return "", entry, err
+	}
+	if p.left--; p.left < 0 && n.index != p.last {
+		p.rest = p.v.walkPending(&p.scan)
+		return p.nextOfRest()
+	}
+	if p.last = n.index; p.scan.Page.Descending {
+		p.unread.to = n.index
+	} else {
+		p.unread.from = n.index + 1
+	}
+	entry, err = p.v.placedEntry(n.name)
+	return n.name, entry, err
+}
+
+func (p *pendingPage) nextOfRest() (name string, entry journal.Pending, _ error) {
+	for {
+		name, entry, err := p.rest.next()
+		err = cmp.Or(err, p.v.ctx.Err())
+		if name == "" || err != nil || p.unread.from <= entry.Index && entry.Index < p.unread.to {
+			return name, entry, err
+		}
+	}
+}
+
+func (p *pendingPage) nextName() (n placedName, _ error) {
+	if !p.scan.Page.Descending {
+		more, err := p.cursor.next()
+		if more {
+			n = placedName{p.cursor.index, string(p.cursor.name)}
+		}
+		return n, err
+	}
+	for len(p.ready) == 0 {
+		if len(p.ranges) == 0 {
+			return n, nil
+		}
+		if err := p.readLast(); err != nil {
+			return n, err
+		}
+	}
+	n, p.ready = p.ready[0], p.ready[1:]
+	return n, nil
+}
+
+// readLast replaces the last range by its names, or by its halves.
+func (p *pendingPage) readLast() error {
+	in := p.ranges[len(p.ranges)-1]
+	p.ranges = p.ranges[:len(p.ranges)-1]
+	c := p.cursor
+	c.restart(in)
+	for {
+		more, err := c.next()
+		switch {
+		case !more:
+			slices.SortStableFunc(p.ready, func(a, b placedName) int {
+				return cmp.Compare(b.index, a.index)
+			})
+			return err
+		case len(p.ready) < pageNames || c.index == p.ready[0].index:
+			p.ready = append(p.ready, placedName{c.index, string(c.name)})
+		default:
+			first := p.ready[0].index
+			middle := first + (in.to-first)/2
+			p.ranges, p.ready = append(p.ranges, span{first, middle}, span{middle, in.to}), nil
+			return nil
+		}
+	}
+}

@@ -1,0 +1,153 @@
+package views
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno/db/internal/books"
+	"juno/db/internal/store"
+	"juno/internal/command/journal"
+	"juno/internal/sys/budget"
+)
+
+// The index has pending entries in the order of the log, and rows come in that of references. So
+// all names must be read before the first row, which would delay a query that wants a few rows of a
+// busy account. A scan therefore begins without the index, reads some of it with every row, and
+// uses it once it has all. That costs about twice as much as the better of the two ways.
+
+const (
+	// namesFirst is how many names are read before the first row, and namesPerRow with each row.
+	namesFirst, namesPerRow = 1024, 8
+	// namesFree is how many need no budget.
+	namesFree = 1 << 14
+	// nameBytes is about what a name takes in a slice, besides its text.
+	nameBytes = 48
+)
+
+// placedCursor returns at least the pending entries of a range that a scan wants.
+func (v *View) placedCursor(scan *books.PendingScan, in span) *indexCursor {
+	c := v.newIndexCursor(store.AccountPrefix(store.IndexPlaced, scan.Account), in)
+	if scan.Open {
+		c.open = &openReader{store: v.l.store, at: min(v.at, v.l.secondary.last)}
+	}
+	return c
+}
+
+// indexesPending reports whether the view can read the index of pending entries.
+func (v *View) indexesPending() bool { return v.l.secondary.first != 0 && !v.fromLog }
+
+// placedEntry returns the pending entry that the index has under a name.
+func (v *View) placedEntry(name string) (journal.Pending, error) {
+	key := []byte(journal.PendingPrefix + name)
+	p, found, err := store.Parsed(v.l.store, key, v.at, journal.ParsePending)
+	if err == nil && !found {
+		err = v.l.store.Damaged(fmt.Errorf("the index has %.80q, which the state lacks", key))
+	}
+	return p, err
+}
+
+// nameSearch collects the names of a cursor, a part at a time. It must be closed.
+type nameSearch struct {
+	cursor   *indexCursor // nil once it has all, or lacks the memory
+	names    []string     // sorted once it has all
+	complete bool
+	bytes    int64
+	held     budget.Buffer
+}
+
+func (v *View) newNameSearch(scan *books.PendingScan, in span) *nameSearch {
+	return &nameSearch{cursor: v.placedCursor(scan, in), held: v.buffer()}
+}
+
+// read reads up to n more names.
+func (s *nameSearch) read(n int) error {
+	for ; n > 0 && s.cursor != nil; n-- {
+		more, err := s.cursor.next()
+		if err != nil {
+			return err
+		}
+		if !more {
+			s.cursor.close()
+			s.cursor, s.complete = nil, true
+			slices.Sort(s.names)
+			break
+		}
+		s.names = append(s.names, string(s.cursor.name))
+		s.bytes += nameBytes + int64(len(s.cursor.name))
+		if len(s.names) >= namesFree && reserve(&s.held, int(s.bytes)) != nil {
+			s.close()
+		}
+	}
+	return nil
+}
+
+func (s *nameSearch) close() {
+	if s.cursor != nil {
+		s.cursor.close()
+	}
+	s.cursor, s.names = nil, nil
+	s.held.Release()
+}
+
+// pendingWalk walks at least the pending entries that a scan wants. It must be closed.
+type pendingWalk struct {
+	*keyWalk
+	v      *View
+	search *nameSearch // nil if all are wanted
+	ahead  int         // how many names are read before the next step
+}
+
+func (v *View) walkPending(scan *books.PendingScan) *pendingWalk {
+	w := &pendingWalk{v: v, keyWalk: v.walkKeys([]byte(journal.PendingPrefix), scan.Keys, v.at)}
+	byReference := scan.From != "" && scan.Keys == books.Only(scan.From)
+	if (scan.Account != "" || scan.Open) && !byReference && v.indexesPending() {
+		w.search, w.ahead = v.newNameSearch(scan, span{1, v.at + 1}), namesFirst
+	}
+	return w
+}
+
+func (w *pendingWalk) close() {
+	if w.search != nil {
+		w.search.close()
+	}
+	w.Close()
+}
+
+// next returns the next pending entry and its name, which is empty at the end.
+func (w *pendingWalk) next() (name string, entry journal.Pending, _ error) {
+	if more, err := w.step(); !more {
+		return "", entry, err
+	}
+	entry, err := w.v.parsePending(w.keyWalk)
+	return string(w.rest()), entry, err
+}
+
+// step goes to the next entry, and reports whether there is one.
+func (w *pendingWalk) step() (bool, error) {
+	s := w.search
+	if s == nil {
+		return w.advance()
+	}
+	if err := s.read(w.ahead); err != nil {
+		return false, err
+	}
+	if w.ahead = namesPerRow; !s.complete {
+		return w.advance()
+	}
+	for len(s.names) > 0 && (s.names[0] < w.names.From || s.names[0] <= string(w.rest())) {
+		s.names = s.names[1:]
+	}
+	if len(s.names) == 0 {
+		return false, nil
+	}
+	reference, _, _ := strings.Cut(s.names[0], "\x00")
+	for steps := 0; ; steps++ {
+		if (w.Key == nil || steps == stepsPerSeek) && reference > string(w.rest()) {
+			w.skipTo(max(reference, w.names.From))
+		}
+		if more, err := w.advance(); !more || string(w.rest()) >= s.names[0] {
+			return more, err
+		}
+	}
+}

@@ -1,0 +1,132 @@
+package views
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/db/internal/store"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
+)
+
+// The state shows neither cosignatures nor a setting that a group has changed and put back. So the
+// secondary indexes of both are made from the commands and their results.
+
+var setAccountWord = []byte(journal.SetAccount.String())
+
+// present is the value of a record whose key says all.
+var present = []byte{1}
+
+// AppendRare appends the index records of an entry that is cosigned or may have changed an existing
+// account. Commands and effects spell out the words that it looks for, so it parses few of them.
+func AppendRare(all []store.Record, e *juno.Entry, r *juno.Result) ([]store.Record, error) {
+	if e.Type != juno.EntryCommand {
+		return all, nil
+	}
+	const formAt, formWithCosigners = 1, 2 // see docs/FORMATS.md
+	alters := r.Status == juno.StatusOK && (bytes.Contains(e.Payload, setAccountWord) ||
+		strings.Contains(r.Program, string(hopper.OpRotate)))
+	if !alters && (len(e.Payload) <= formAt || e.Payload[formAt] != formWithCosigners) {
+		return all, nil
+	}
+	c, malformed := juno.ParseCommand(e.Payload)
+	if len(c.Cosigners) > 0 {
+		all = append(all, entryRecord(store.IndexPrefix(store.IndexCosigned), e.Index))
+	}
+	if !alters || malformed != nil || c.Language != juno.LanguageJournal && r.Gas == 0 {
+		return all, nil
+	}
+	statements, err := effects.AppliedBy(&c, r, verbOf)
+	if err != nil {
+		return nil, fmt.Errorf("entry %d: %w", e.Index, err)
+	}
+	for _, account := range withAnyAccount(alteredBy(statements)) {
+		all = append(all, entryRecord(store.AccountPrefix(store.IndexAltered, account), e.Index))
+	}
+	return all, nil
+}
+
+// entryRecord returns the record that names an entry under a prefix.
+func entryRecord(prefix []byte, index juno.Index) store.Record {
+	return store.RecordAt(juno.AppendU64(prefix, uint64(index)), present, index)
+}
+
+func createdRecord(index juno.Index) store.Record {
+	return entryRecord(store.IndexPrefix(store.IndexCreated), index)
+}
+
+func alteredBy(statements []effects.Applied) (accounts []string) {
+	for i := range statements {
+		st := &statements[i]
+		if st.Verb == journal.SetAccount {
+			accounts = append(accounts, st.Account.Name)
+		}
+		for j := range st.Ops {
+			if o := &st.Ops[j]; o.Kind == hopper.OpRotate {
+				accounts = append(accounts, o.Account)
+			}
+		}
+	}
+	return accounts
+}
+
+// withAnyAccount returns the names under which something of some accounts is indexed.
+func withAnyAccount(accounts []string) []string {
+	if len(accounts) == 0 {
+		return nil
+	}
+	accounts = append(accounts, store.AnyAccount)
+	slices.Sort(accounts)
+	return slices.Compact(accounts)
+}
+
+// rareMax bounds the ranges that are read from an index at a time.
+const rareMax = 1 << 20
+
+// rareEntries returns at least the entries of a range that are under a prefix, in an index that
+// begins with the entry first.
+func (v *View) rareEntries(prefix []byte, first juno.Index, in span) (found spans, _ error) {
+	indexed := span{max(in.from, first), min(in.to, v.l.secondary.last+1)}
+	c := v.newIndexCursor(prefix, indexed)
+	defer c.close()
+	for {
+		more, err := c.next()
+		if more && len(found) < rareMax {
+			found = found.add(c.index)
+			continue
+		}
+		if more {
+			indexed.to = c.index
+		}
+		found = append(found, span{in.from, indexed.from}, span{indexed.to, in.to})
+		return found.normalize().intersect(spans{in}), err
+	}
+}
+
+// creatingEntries returns at least the entries of a range that make an account. In an open ledger
+// any payment can be one.
+func (v *View) creatingEntries(in span) (spans, error) {
+	return v.rareEntries(store.IndexPrefix(store.IndexCreated), 1, in)
+}
+
+// alteringEntries returns at least the entries of a range that change an existing account.
+func (v *View) alteringEntries(account string, in span) (spans, error) {
+	return v.rareEntries(store.AccountPrefix(store.IndexAltered, account), v.l.secondary.first, in)
+}
+
+// changingEntries returns at least the entries of a range that make or change any account.
+func (v *View) changingEntries(in span) (spans, error) {
+	made, errMade := v.creatingEntries(in)
+	altered, err := v.alteringEntries(store.AnyAccount, in)
+	return append(made, altered...), cmp.Or(errMade, err)
+}
+
+// cosignedEntries returns at least the entries of a range that have a cosignature.
+func (v *View) cosignedEntries(in span) (spans, error) {
+	return v.rareEntries(store.IndexPrefix(store.IndexCosigned), v.l.secondary.first, in)
+}
