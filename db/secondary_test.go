@@ -5,6 +5,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
+	"iter"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -303,6 +305,34 @@ func TestSecondaryIndexesOfAShortenedLog(t *testing.T) {
 	}
 	o.Log = archivedLog{w.log, o.Log.Start()}
 	checkIndexedQueries(t, mustOpen(t, o), r)
+}
+
+// unreadableLog cannot read its first entry.
+type unreadableLog struct{ *memoryLog }
+
+func (u unreadableLog) Entries(from, to juno.Index) iter.Seq2[juno.Entry, error] {
+	if from > 1 {
+		return u.memoryLog.Entries(from, to)
+	}
+	return func(yield func(juno.Entry, error) bool) { yield(juno.Entry{}, io.ErrUnexpectedEOF) }
+}
+
+func TestAnUnreadableLogPostponesSecondaryIndexes(t *testing.T) {
+	w := holdBooks(6, 600)
+	want := secondaryRecords(t, applyAll(t, mustOpen(t, w.options(t.TempDir()))))
+	o, warnings := w.options(t.TempDir()), 0
+	l := mustOpen(t, o)
+	if err := l.Replay(t.Context(), 300, nil); err != nil {
+		t.Fatal(err)
+	}
+	closeUnindexed(t, l, 0)
+	o.Log, o.Warn, o.noColumns = unreadableLog{w.log}, func(string) { warnings++ }, true
+	if err := applyAll(t, mustOpen(t, o)).Close(); err != nil || warnings != 1 {
+		t.Fatalf("%v, and %d warnings", err, warnings)
+	}
+	if got := secondaryRecords(t, mustOpen(t, w.options(o.Dir))); !sameRecords(got, want) {
+		t.Errorf("%d records were built, want %d others", len(got), len(want))
+	}
 }
 
 func TestProcessBuildingSecondaryIndexes(t *testing.T) {

@@ -3,7 +3,6 @@ package store
 import (
 	"bytes"
 	"crypto/sha256"
-	"slices"
 
 	"juno"
 )
@@ -32,10 +31,18 @@ var secondaryPrefix = []byte{spaceSpill, 0}
 // IndexPrefix returns how the keys of a secondary index begin.
 func IndexPrefix(index byte) []byte { return []byte{spaceSpill, 0, index} }
 
+// AccountPrefixBytes is the length of an AccountPrefix.
+const AccountPrefixBytes = 3 + accountDigestBytes
+
 // AccountPrefix returns how the keys of one account begin there.
 func AccountPrefix(index byte, account string) []byte {
+	return AppendAccountPrefix(nil, index, account)
+}
+
+// AppendAccountPrefix appends an AccountPrefix.
+func AppendAccountPrefix(b []byte, index byte, account string) []byte {
 	sum := sha256.Sum256([]byte(account))
-	return slices.Concat(IndexPrefix(index), sum[:accountDigestBytes])
+	return append(append(b, spaceSpill, 0, index), sum[:accountDigestBytes]...)
 }
 
 // SecondaryIndexOf returns the secondary index that a key is of, 0 for none.

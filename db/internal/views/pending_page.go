@@ -43,7 +43,7 @@ func (v *View) newPendingPage(scan *books.PendingScan) *pendingPage {
 	all := span{1, v.at + 1}
 	return &pendingPage{
 		v: v, scan: *scan, cursor: v.placedCursor(scan, all), unread: all, ranges: []span{all},
-		left: namesFirst + int(v.at/entriesPerPageLookup),
+		left: namesFirst + int(v.newest()/entriesPerPageLookup),
 	}
 }
 
@@ -65,11 +65,13 @@ func (p *pendingPage) next() (name string, entry journal.Pending, _ error) {
 		p.cursor.restart(span{})
 		return "", entry, err
 	}
-	if p.left--; p.left < 0 && n.index != p.last {
+	p.left--
+	if p.left < 0 && n.index != p.last {
 		p.rest = p.v.walkPending(&p.scan)
 		return p.nextOfRest()
 	}
-	if p.last = n.index; p.scan.Page.Descending {
+	p.last = n.index
+	if p.scan.Page.Descending {
 		p.unread.to = n.index
 	} else {
 		p.unread.from = n.index + 1

@@ -19,6 +19,8 @@ import (
 const (
 	// namesFirst is how many names are read before the first row, and namesPerRow with each row.
 	namesFirst, namesPerRow = 1024, 8
+	// stepsPerLookup is how many entries a scan reads in the time of one that is looked up.
+	stepsPerLookup = 6
 	// namesFree is how many need no budget.
 	namesFree = 1 << 14
 	// nameBytes is about what a name takes in a slice, besides its text.
@@ -90,19 +92,24 @@ func (s *nameSearch) close() {
 	s.held.Release()
 }
 
-// pendingWalk walks at least the pending entries that a scan wants. It must be closed.
+// pendingWalk returns at least the pending entries that a scan wants. It must be closed.
 type pendingWalk struct {
-	*keyWalk
 	v      *View
+	walk   *keyWalk
 	search *nameSearch // nil if all are wanted
-	ahead  int         // how many names are read before the next step
+	ahead  int         // how many names are read before the next row
+	// saved is how many steps of the walk the lookups of its rows so far would have cost more.
+	saved   int
+	looksUp bool
 }
 
 func (v *View) walkPending(scan *books.PendingScan) *pendingWalk {
-	w := &pendingWalk{v: v, keyWalk: v.walkKeys([]byte(journal.PendingPrefix), scan.Keys, v.at)}
+	w := &pendingWalk{v: v, walk: v.walkKeys([]byte(journal.PendingPrefix), scan.Keys, v.at)}
 	byReference := scan.From != "" && scan.Keys == books.Only(scan.From)
 	if (scan.Account != "" || scan.Open) && !byReference && v.indexesPending() {
-		w.search, w.ahead = v.newNameSearch(scan, span{1, v.at + 1}), namesFirst
+		w.search = v.newNameSearch(scan, span{1, v.at + 1})
+		// One step of the walk may pass over all that was placed after the view.
+		w.ahead = namesFirst + int(v.newest()-v.at)
 	}
 	return w
 }
@@ -111,43 +118,55 @@ func (w *pendingWalk) close() {
 	if w.search != nil {
 		w.search.close()
 	}
-	w.Close()
+	w.walk.Close()
 }
 
 // next returns the next pending entry and its name, which is empty at the end.
-func (w *pendingWalk) next() (name string, entry journal.Pending, _ error) {
-	if more, err := w.step(); !more {
+func (w *pendingWalk) next() (name string, entry journal.Pending, err error) {
+	if s := w.search; s != nil {
+		if err := s.read(w.ahead); err != nil {
+			return "", entry, err
+		}
+		w.ahead = namesPerRow
+		if s.complete && w.prefersLookups() {
+			return w.lookUp()
+		}
+	}
+	if more, err := w.walk.advance(); !more {
 		return "", entry, err
 	}
-	entry, err := w.v.parsePending(w.keyWalk)
-	return string(w.rest()), entry, err
+	w.saved--
+	entry, err = w.v.parsePending(w.walk)
+	return string(w.walk.rest()), entry, err
 }
 
-// step goes to the next entry, and reports whether there is one.
-func (w *pendingWalk) step() (bool, error) {
+// prefersLookups drops the names that the walk has passed. It goes on while many of its rows are
+// wanted.
+func (w *pendingWalk) prefersLookups() bool {
 	s := w.search
-	if s == nil {
-		return w.advance()
+	for ; len(s.names) > 0 && !w.looksUp; s.names = s.names[1:] {
+		if s.names[0] < w.walk.names.From {
+			continue
+		}
+		if s.names[0] > string(w.walk.rest()) {
+			break
+		}
+		w.saved += stepsPerLookup
 	}
-	if err := s.read(w.ahead); err != nil {
-		return false, err
-	}
-	if w.ahead = namesPerRow; !s.complete {
-		return w.advance()
-	}
-	for len(s.names) > 0 && (s.names[0] < w.names.From || s.names[0] <= string(w.rest())) {
-		s.names = s.names[1:]
-	}
+	w.looksUp = w.looksUp || w.saved <= 0 || len(s.names) == 0
+	return w.looksUp
+}
+
+func (w *pendingWalk) lookUp() (name string, entry journal.Pending, err error) {
+	s := w.search
 	if len(s.names) == 0 {
-		return false, nil
+		return "", entry, nil
 	}
-	reference, _, _ := strings.Cut(s.names[0], "\x00")
-	for steps := 0; ; steps++ {
-		if (w.Key == nil || steps == stepsPerSeek) && reference > string(w.rest()) {
-			w.skipTo(max(reference, w.names.From))
-		}
-		if more, err := w.advance(); !more || string(w.rest()) >= s.names[0] {
-			return more, err
-		}
+	name, s.names = s.names[0], s.names[1:]
+	if reference, _, _ := strings.Cut(name, "\x00"); w.walk.names.EndsBefore(reference) {
+		s.names = nil
+		return "", entry, nil
 	}
+	entry, err = w.v.placedEntry(name)
+	return name, entry, err
 }

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"container/heap"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -19,6 +20,9 @@ import (
 // builtRecords is how many records are written at a time.
 const builtRecords = 16 << 10
 
+// ErrNotBuilt wraps an error of the log, after which the store is as usable as before.
+var ErrNotBuilt = errors.New("the indexes of pending entries and account changes were not built")
+
 // builder writes the secondary indexes of a store that lacks them, with the records that its writer
 // would have written. So it can do so again after a crash, or after an earlier release has written.
 type builder struct {
@@ -27,6 +31,8 @@ type builder struct {
 	records  []store.Record
 	open     *openWriter
 	ends     endQueue // of the pending entries that are open at the entry that it has come to
+	// read and swept count the entries that addCommands and addOpen have passed.
+	read, swept juno.Index
 }
 
 // BuildSecondary writes the secondary indexes up to a sync point: those of commands from the entry
@@ -37,21 +43,22 @@ func (l *Ledger) BuildSecondary(first, at juno.Index, progress juno.Progress) er
 	}
 	defer b.v.Close()
 	for _, step := range []func() error{
-		b.addPlaced, b.write, b.addOpen, b.addCreated,
-		func() error { return b.addCommands(first) }, b.write,
+		func() error { return b.addCommands(first) }, b.addCreated, b.addPlaced, b.write,
+		b.addOpen, b.write,
 	} {
 		if err := step(); err != nil {
 			return err
 		}
 	}
-	b.report(at + 1)
+	b.read, b.swept = at-l.base, at-l.base
+	b.report()
 	return nil
 }
 
-// report counts the entries of the last step. The others cannot tell how much is left.
-func (b *builder) report(next juno.Index) {
-	if base := b.v.l.base; b.progress != nil && b.v.at > base {
-		b.progress(int(max(next-1, base)-base), int(b.v.at-base))
+// report counts the entries of two steps, each as half. The others cannot tell how much is left.
+func (b *builder) report() {
+	if total := b.v.at - b.v.l.base; b.progress != nil && total > 0 {
+		b.progress(int((b.read+b.swept)/2), int(total))
 	}
 }
 
@@ -68,7 +75,7 @@ func (b *builder) writeIfFull() error {
 	if len(b.records) < builtRecords {
 		return nil
 	}
-	b.report(1)
+	b.report()
 	return b.write()
 }
 
@@ -129,6 +136,7 @@ func (b *builder) addOpen() error {
 		if !more {
 			return b.advance(b.v.at + 1)
 		}
+		b.swept = c.index - 1 - b.v.l.base
 		p, err := b.v.placedEntry(string(c.name))
 		if err == nil {
 			err = b.advance(c.index)
@@ -185,10 +193,14 @@ func (b *builder) addCommands(first juno.Index) error {
 	}
 	defer entries.close()
 	for entries.From < entries.To {
-		b.report(entries.From)
+		b.read = entries.From - 1 - b.v.l.base
+		b.report()
 		stretch, err := entries.load()
-		if err != nil {
+		if errors.Is(err, store.ErrDamaged) {
 			return err
+		}
+		if err != nil {
+			return fmt.Errorf("%w: %w", ErrNotBuilt, err)
 		}
 		for i := range stretch {
 			e := &stretch[i]
@@ -197,10 +209,8 @@ func (b *builder) addCommands(first juno.Index) error {
 			}
 		}
 		entries.decoder.spare = stretch
-		if len(b.records) >= builtRecords {
-			if err := b.write(); err != nil {
-				return err
-			}
+		if err := b.writeIfFull(); err != nil {
+			return err
 		}
 	}
 	return nil

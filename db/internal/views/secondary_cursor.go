@@ -27,10 +27,13 @@ type indexCursor struct {
 
 func (v *View) newIndexCursor(prefix []byte, in span) *indexCursor {
 	// The key bounds the entries. A walk at the view's own index would step over all later ones.
-	walk := v.l.store.NewWalk(prefix, max(v.at, v.l.Applied()))
+	walk := v.l.store.NewWalk(prefix, v.newest())
 	in.to = min(in.to, v.at+1)
 	return &indexCursor{v: v, walk: walk, prefix: slices.Clip(prefix), in: in}
 }
+
+// newest returns the last entry of the ledger, which may be later than that of the view.
+func (v *View) newest() juno.Index { return max(v.at, v.l.Applied()) }
 
 func (c *indexCursor) close() { c.walk.Close() }
 
@@ -66,7 +69,8 @@ func (c *indexCursor) take() (err error) {
 		return c.v.l.store.Damaged(fmt.Errorf("index record %.80q", c.walk.Key))
 	}
 	c.index, c.name = juno.Index(binary.BigEndian.Uint64(rest)), rest[8:]
-	if c.in.from = max(c.in.from, c.index); c.open != nil {
+	c.in.from = max(c.in.from, c.index)
+	if c.open != nil {
 		c.in.from, err = c.open.next(c.in.from)
 	}
 	if err != nil {

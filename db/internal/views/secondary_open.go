@@ -110,7 +110,8 @@ func (w *openWriter) flush(all []store.Record, at juno.Index) ([]store.Record, e
 				count := &node[children[0]%openFanout]
 				sum := int(*count) + added[children[0]]
 				children = children[1:]
-				if *count = uint32(sum); sum < 0 {
+				*count = uint32(sum)
+				if sum < 0 {
 					return nil, w.store.FailDamaged(fmt.Errorf(
 						"the index of open entries lacks one that ends by entry %d", at))
 				}
@@ -176,7 +177,8 @@ func (r *openReader) next(from juno.Index) (juno.Index, error) {
 			level++
 			continue
 		}
-		if from = min(end, max(from, (from>>shift+juno.Index(skipped))<<shift)); level == 0 {
+		from = min(end, max(from, (from>>shift+juno.Index(skipped))<<shift))
+		if level == 0 {
 			break
 		}
 		level--

@@ -119,12 +119,8 @@ func AppendPending(b []byte, p *Pending) []byte {
 // ParsePending reads what AppendPending wrote.
 func ParsePending(value []byte) (p Pending, err error) {
 	d := juno.NewDecoder(value)
-	version := takeVersion(d, value, pendingLinesVersion, "pending entry")
-	p.State, p.Scheduled, p.Holder = State(d.U8()), d.Bool(), d.Name()
-	if p.State < StatePending || p.State > StateExpired {
-		d.Fail("state %d", p.State)
-	}
-	p.Index, p.Time = juno.Index(d.Uvarint()), juno.Millis(d.Uvarint())
+	version := p.readHead(d, value)
+	p.Time = juno.Millis(d.Uvarint())
 	p.Expires, p.Ended = juno.Millis(d.Uvarint()), juno.Index(d.Uvarint())
 	p.Code, p.Memo = juno.Code(d.Text(codeBytesMax)), d.Text(juno.CommandTextBytesMax)
 	p.Tags, p.Postings = decodeTags(d), decodePostings(d)
@@ -142,6 +138,23 @@ func ParsePending(value []byte) (p Pending, err error) {
 		d.Fail("version %d without any of its fields", version)
 	}
 	return p, named(d.Done(), "pending entry")
+}
+
+// ParsePendingHead is ParsePending for the fields up to Index, which costs far less.
+func ParsePendingHead(value []byte) (p Pending, err error) {
+	d := juno.NewDecoder(value)
+	p.readHead(d, value)
+	return p, named(d.Err(), "pending entry")
+}
+
+func (p *Pending) readHead(d *juno.Decoder, value []byte) (version uint8) {
+	version = takeVersion(d, value, pendingLinesVersion, "pending entry")
+	p.State, p.Scheduled, p.Holder = State(d.U8()), d.Bool(), d.Name()
+	if p.State < StatePending || p.State > StateExpired {
+		d.Fail("state %d", p.State)
+	}
+	p.Index = juno.Index(d.Uvarint())
+	return version
 }
 
 func named(err error, what string) error {
