@@ -1,6 +1,7 @@
 package metamorphic
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -18,7 +19,7 @@ const latestPostings = "SELECT log_index, date, reference, side, amount, balance
 
 // everydayCalls are commands, paths and queries of a payment service. WHO is a wallet, and then a
 // busy shop; NEW is an unused name.
-var everydayCalls = []string{
+var everydayCalls = append([]string{
 	`Post ref "NEW" debit "w1" 7 USD, credit "shop" 7 USD`,
 	`Group key "NEW" { Post debit "w1" 7 USD, credit "shop" 7 USD }`,
 	"/v1/journal?reference=p100", "/v1/journal?reference=c101", "/v1/journal?reference=NEW",
@@ -26,18 +27,29 @@ var everydayCalls = []string{
 	"/metrics", "/readyz",
 	"SELECT amount FROM transfers WHERE reference = 'p100'",
 	"SELECT log_index FROM journal_tags WHERE key = 'order' AND value = '100'",
-	"SELECT reference FROM pending_entries WHERE state = 'pending' ORDER BY log_index LIMIT 1",
-	"SELECT reference, amount FROM pending_postings WHERE account = 'WHO' AND state = 'pending'",
 	"SELECT * FROM transfers ORDER BY log_index DESC LIMIT 20",
 	"SELECT amount FROM transfers WHERE source = 'WHO' OR target = 'WHO' " +
 		"ORDER BY log_index DESC, op DESC LIMIT 20",
 	latestPostings + "log_index DESC, op DESC LIMIT 20",
 	latestPostings + "committed_at DESC LIMIT 20",
 	latestPostings + "date DESC, log_index DESC LIMIT 20",
+}, indexedCalls...)
+
+// indexedCalls are those that are also measured as the first query of a process.
+var indexedCalls = []string{
+	"SELECT reference FROM pending_entries WHERE state = 'pending' ORDER BY log_index LIMIT 1",
+	"SELECT reference, amount FROM pending_postings WHERE account = 'WHO' AND state = 'pending'",
+	"SELECT * FROM pending_entries WHERE source = 'bea'",
+	"SELECT * FROM pending_entries AS OF 5119 WHERE target = 'WHO' AND state = 'pending'",
+	"SELECT * FROM pending_entries ORDER BY log_index DESC LIMIT 20",
+	"SELECT * FROM pending_entries WHERE target = 'WHO' ORDER BY log_index DESC LIMIT 20",
+	"SELECT * FROM pending_changes WHERE account = 'bea'",
+	"SELECT * FROM account_changes WHERE account = 'WHO'",
 }
 
 // TestGrowthOfCalls asks, writes ten times the history in the same process, and asks again. So it
-// also sees structures in memory that are only fast while they are new.
+// also sees structures in memory that are only fast while they are new. A reader beside it sees
+// those that a process has to fill first.
 func TestGrowthOfCalls(t *testing.T) {
 	testenv.Long(t)
 	const payments, slackKiB = 10_000, 256
@@ -46,7 +58,10 @@ func TestGrowthOfCalls(t *testing.T) {
 		must(datadir.Create(w.home, datadir.Options{Clients: []string{operator}}))
 		l := must(embedded.Open(w.home, embedded.Options{}))
 		w.nodes = []*node{{Ledger: l, close: l.Close, path: w.home}}
-		setup := []string{"CreateCurrency USD 2", `Open "shop"`, `Open "ann"`}
+		setup := []string{
+			"CreateCurrency USD 2", `Open "shop"`, `Open "ann"`, `Open "bea" floor none`,
+			`Post ref "b" pending debit "bea" 1 USD, credit "ann" 1 USD`, `Capture "b"`,
+		}
 		for i := range 101 {
 			setup = append(setup, fmt.Sprintf(`Open "w%d" floor none`, i))
 		}
@@ -91,6 +106,13 @@ func (w *world) payByCard(from, to int) {
 // rounds, because the counts include the work in the background.
 func (w *world) workOfCalls() map[string]int {
 	least := map[string]int{}
+	note := func(call string, before work) {
+		after := workSoFar()
+		used := after.read - before.read + after.allocated - before.allocated
+		if known, ok := least[call]; !ok || used < known {
+			least[call] = used
+		}
+	}
 	for round := range 16 {
 		for _, call := range everydayCalls {
 			call = strings.ReplaceAll(call, "WHO", []string{"ann", "shop"}[round%2])
@@ -104,11 +126,20 @@ func (w *world) workOfCalls() map[string]int {
 			default:
 				check(w.submit(operator, []string{text}, juno.Single))
 			}
-			after := workSoFar()
-			used := after.read - before.read + after.allocated - before.allocated
-			if known, ok := least[call]; !ok || used < known {
-				least[call] = used
+			note(call, before)
+		}
+	}
+	for round := range 4 {
+		for _, call := range indexedCalls {
+			call = strings.ReplaceAll(call, "WHO", []string{"ann", "shop"}[round%2])
+			reader := must(embedded.OpenReader(w.home, embedded.Options{}))
+			before := workSoFar()
+			rows := must(reader.Query(w.ctx, juno.Query{Text: call}))
+			for _, more := rows.Next(); more; _, more = rows.Next() {
+				continue
 			}
+			note("at first, "+call, before)
+			check(errors.Join(rows.Err(), rows.Close(), reader.Close()))
 		}
 	}
 	return least

@@ -26,6 +26,9 @@ const (
 	onePayment   = ` «Post ref "x" debit "bank" 1 EUR, credit "fees" 1 EUR»`
 	oneStatement = " DIR STATEMENT --account savings --currency EUR"
 	addNode      = "node add SERVED NEW --address PORT"
+
+	lastHolds          = " «SELECT * FROM pending_entries ORDER BY log_index DESC LIMIT 20»"
+	oneAccountsChanges = " «SELECT * FROM account_changes WHERE account = 'fees'»"
 )
 
 // wholeHistory are the uses that need all of the history, or all of the state, which has every
@@ -62,6 +65,8 @@ var recentHistory = []use{
 	{"shell, a payment", "shell DIR -c" + onePayment},
 	{"shell, beside a gateway", "shell LIVE -c" + oneBalance},
 	{"shell, a payment through the socket", "shell LIVE -c" + onePayment},
+	{"shell, the last holds", "shell DIR -c" + lastHolds},
+	{"shell, the changes of an account", "shell LIVE -c" + oneAccountsChanges},
 	{"shell, in a cluster", "shell --connect SERVED -c" + oneBalance},
 	{"server", "server DIR"},
 	{"gateway", "gateway DIR --listen PORT"},
