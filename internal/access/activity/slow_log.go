@@ -85,7 +85,7 @@ func (s *Session) log(event, text string, took time.Duration, more ...any) {
 	c := s.Caller
 	fields := append([]any{
 		"event", event, "token", c.Token, "port", c.Port, "address", c.Address, "pid", s.Process,
-		"seconds", took.Round(time.Millisecond).Seconds(),
+		"seconds", float64(took.Milliseconds()) / 1000,
 	}, more...)
 	if c.Port == ClientPort {
 		fields = append(fields, "client", s.User)
