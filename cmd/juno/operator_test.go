@@ -43,6 +43,11 @@ func TestOperatorEvents(t *testing.T) {
 	testenv.Slow(t)
 	for plan, where := range map[string]operator.Topology{
 		"failover failback":             operator.Embedded,
+		"stale-fork":                    operator.Embedded,
+		"stale-resume":                  operator.Embedded,
+		"every-told":                    operator.Embedded,
+		"told-running":                  operator.Embedded,
+		"forked-failback":               operator.Embedded,
 		"every-failing-takeover":        operator.Embedded,
 		"given-up old-receipt":          operator.Embedded,
 		"stale-reader unwritable-notes": operator.Embedded,

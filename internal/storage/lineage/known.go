@@ -23,6 +23,8 @@ type Known struct {
 	Successor string `json:"successor,omitempty"`
 	// Seen says that the archive has had files of the ledger.
 	Seen bool `json:"seen,omitempty"`
+	// Resumed is the writer that an operator has resumed since the directory was copied.
+	Resumed string `json:"resumed,omitempty"`
 	// Fence is the writer whose fence file has fenced the directory.
 	Fence string `json:"fence,omitempty"`
 	// Writers, Fork and Proven are those of the comparison that has fenced the directory.

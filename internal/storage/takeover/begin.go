@@ -117,8 +117,8 @@ func (g *Guard) next(c *Comparison, f facts, failure error) (step, error) {
 		return refuse, fmt.Errorf("%w: %s", juno.ErrReadOnly, c.Describe())
 	case f.confirmed && !f.ordered:
 		return refuse, fmt.Errorf("%w: juno resume has made another directory the only writer "+
-			"since %s was copied. To replace that one, stop it and run: juno resume %[2]s",
-			juno.ErrReadOnly, c.dir)
+			"since %s was copied. To replace that one, %s", juno.ErrReadOnly, c.dir,
+			c.switchOver(c.dir))
 	}
 	cause := cmp.Or(failure, c.Err, errors.New("the archive has stopped answering"))
 	return refuse, fmt.Errorf("%w: %s lacks entries %d to %d of the archive %s, and cannot append "+

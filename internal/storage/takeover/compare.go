@@ -17,6 +17,7 @@ import (
 	"juno/internal/storage/lineage"
 	"juno/internal/text/redact"
 	"juno/objects"
+	"juno/verify"
 	"juno/vfs"
 )
 
@@ -40,6 +41,8 @@ type search struct {
 	start    juno.Index
 	agreed   string // the note of an earlier search, or empty
 	thorough bool   // it relies on no such note
+
+	members *verify.Memberships // of the directory, and of the files that were read
 
 	seen, tries int  // files of the listing, and those that were read and have decided nothing
 	exact       bool // the entry before Fork is proven to agree
@@ -81,6 +84,9 @@ func (g *Guard) compare(ctx context.Context, address string, thorough bool) *Com
 			s.judge(ctx, p)
 		}
 	}
+	if c.alone && (c.Fork > 0 || c.Behind()) {
+		s.proveWriters(ctx, l.Parts)
+	}
 	if c.alone && !c.fenced() {
 		s.findFence(ctx, l.Markers)
 	}
@@ -88,6 +94,35 @@ func (g *Guard) compare(ctx context.Context, address string, thorough bool) *Com
 		s.findRelatives(ctx)
 	}
 	return c
+}
+
+// proveWriters reads a file of the archive's newest writer. A writer counts only from a proven
+// entry on, and the files beside the end of an old log prove none of a later takeover.
+func (s *search) proveWriters(ctx context.Context, parts []archivefile.Part) {
+	newest, _ := s.writers.Of(s.Claimed)
+	var failure error
+	prove := func(p archivefile.Part) bool {
+		if s.silent || s.Proven >= newest.First {
+			return false
+		}
+		e, err := s.read(ctx, p)
+		if failure = err; err == nil {
+			s.Proven = max(s.Proven, e.last())
+		}
+		return true
+	}
+	for _, p := range slices.Backward(parts[max(0, len(parts)-triesMax):]) {
+		if p.To-1 > s.Proven && !prove(p) {
+			break
+		}
+	}
+	// Those files may be of a later membership, which only the files before them prove.
+	for _, p := range parts {
+		if p.To > cmp.Or(s.Fork, s.Tip+1) && (!prove(p) || failure != nil) {
+			break
+		}
+	}
+	s.Err = cmp.Or(s.Err, failure)
 }
 
 // findRelatives looks for the predecessors that a shortened log needs, and for the successor that

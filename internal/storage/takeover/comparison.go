@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"juno"
 	"juno/internal/storage/halt"
@@ -32,6 +33,7 @@ type Comparison struct {
 	own           lineage.Writers // of the directory
 	ahead         *evidence       // of entries after Tip, or nil
 	fencedBy      lineage.Writer  // of a signed fence file, or zero
+	resumed       lineage.Writer  // that an earlier comparison has proven, or zero
 	successor     juno.ClusterID  // that has superseded the ledger, or zero
 	missing       error           // why the entries of a predecessor cannot be read
 }
@@ -62,12 +64,17 @@ func (c *Comparison) differs() bool { return c.Fork > 0 || c.superseded() || c.f
 
 // NeedsResume reports whether an operator has resumed another directory since a copy was made.
 func (c *Comparison) NeedsResume() bool {
-	w := c.writers.UpTo(c.Proven).LastResumed()
+	w := cmp.Or(c.writers.UpTo(c.Proven).LastResumed(), c.resumed)
 	return c.copied && w.First > 0 && w.First >= c.Tip && !slices.Contains(c.own, w)
 }
 
 // Replaced reports whether another writer has taken the place of a copy's original.
 func (c *Comparison) Replaced() bool { return c.fenced() || c.overtaken() }
+
+// stopped reports whether a takeover keeps the directory from writing, also after a resume.
+func (c *Comparison) stopped() bool {
+	return c.fenced() || c.overtaken() && c.Fork == 0 && (c.copied || c.Other.First > c.Tip+1)
+}
 
 // fenced reports whether the archive's other history is that of a writer whom an operator has
 // resumed since the directory's own began, or since the fork.
@@ -109,10 +116,10 @@ func (c *Comparison) Describe() string {
 			"entries %d to %d. %s", c.archive, c.Fork, c.Tip, c.Fork, c.Claimed, c.waysOut())
 	case c.Behind() && c.Other.First > 0:
 		return fmt.Sprintf("another copy has taken over: the archive %s has entries %d to %d of "+
-			"writer %s, and %s ends with entry %d. To continue here with those entries, stop that "+
-			"copy, archive it, and run: juno scrub %[5]s --from %[1]s && juno resume %[5]s, then "+
-			"juno archive. Only if that copy was a mistake: %[7]s", c.archive, c.Other.First,
-			c.Claimed, c.Other, c.dir, c.Tip, keep(c.Other.First))
+			"writer %s, and %s ends with entry %d. To continue here with those entries, %s. Only "+
+			"if that copy was a mistake: %s", c.archive, c.Other.First, c.Claimed, c.Other, c.dir,
+			c.Tip, c.switchOver(c.dir, "juno scrub "+c.dir+" --from "+c.archive),
+			keep(c.Other.First))
 	case c.Behind():
 		return fmt.Sprintf("%s ends with entry %d, and the archive of the settings has entries up "+
 			"to %d", c.dir, c.Tip, c.Claimed)
@@ -129,19 +136,29 @@ func keep(before juno.Index) string {
 		"to a new location, set archive to that and restart", before)
 }
 
+// switchOver is the remedy that makes a directory the writer, after commands that give it the
+// archive's entries. It begins with a round of the other writer, whose newest ones are only there.
+func (c *Comparison) switchOver(dir string, fetch ...string) string {
+	const archive = "juno archive %s --to %s"
+	steps := slices.Concat([]string{fmt.Sprintf(archive, "OTHER", c.archive)}, fetch,
+		[]string{"juno resume " + dir, fmt.Sprintf(archive, dir, c.archive)})
+	return "stop the other writer, whose directory is OTHER, and run: " +
+		strings.Join(steps, " && ")
+}
+
 func (c *Comparison) waysOut() string {
 	keep := keep(cmp.Or(c.Fork, c.Tip+1))
 	adopt := "juno restore " + c.archive + " NEWDIR --keys " + c.dir
 	if w, taken := c.writers.Of(c.Fork); taken && len(c.writers.Confirming(w)) == 0 {
 		adopt += " --writer " + w.String()
 	}
+	adopt = c.switchOver("NEWDIR", adopt)
 	if !c.alone {
 		adopt = "juno recover, with the archive as the only source"
 	}
 	if c.fenced() {
 		return "Another copy has taken over with juno resume, so do not write here. To fail " +
-			"back, stop that copy: " + adopt + " && juno resume NEWDIR, then juno archive. Only " +
-			"if that copy was a mistake: " + keep
+			"back, " + adopt + ". Only if that copy was a mistake: " + keep
 	}
 	return keep + ". To keep the archive's: " + adopt
 }

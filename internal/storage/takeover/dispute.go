@@ -8,12 +8,33 @@ import (
 	"juno/internal/storage/archivefile"
 )
 
-// Dispute describes a proven fork from an archive, and returns nil if there is none. If the
-// archive's entries are of a copy that no operator has resumed, it records the fork there. A
+func (g *Guard) isOwn(address string) bool {
+	return g.Archive != "" && archivefile.Same(location(address), location(g.Archive))
+}
+
+// CheckRound fails if a replaced directory would begin its archive again, as in the empty mount
+// point. That archive would agree with it, and with all its copies.
+func (g *Guard) CheckRound(ctx context.Context, address string) error {
+	if !g.isOwn(address) || g.readKnown(g.Dir).Proven == 0 {
+		return nil
+	}
+	if c := g.Check(ctx); c.Err != nil && c.stopped() {
+		return errors.Join(errors.New(c.Describe()), c.Err)
+	}
+	return nil
+}
+
+// Dispute describes a proven fork or takeover in an archive, and returns nil if there is none. If
+// the archive's entries are of a copy that no operator has resumed, it records the fork there. A
 // restore after the loss of this directory would otherwise take test payments for real ones.
 func (g *Guard) Dispute(ctx context.Context, address string) error {
-	c := g.Compare(ctx, address)
-	if c.Fork == 0 {
+	var c *Comparison
+	if g.isOwn(address) {
+		c = g.Scrub(ctx)
+	} else {
+		c = g.Compare(ctx, address)
+	}
+	if c.Fork == 0 && !c.overtaken() {
 		return nil
 	}
 	fork := errors.New(c.Describe())

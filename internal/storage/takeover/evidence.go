@@ -50,7 +50,10 @@ func (s *search) read(ctx context.Context, p archivefile.Part) (*evidence, error
 		ctx, cancel = context.WithTimeout(ctx, within)
 		defer cancel()
 	}
-	members, err := s.guard.Members()
+	var err error
+	if s.members == nil {
+		s.members, err = s.guard.Members()
+	}
 	e := &evidence{}
 	t := relay.Trace(e.add)
 	if from := max(p.From-1, s.start); err == nil && from <= s.Tip {
@@ -61,7 +64,7 @@ func (s *search) read(ctx context.Context, p archivefile.Part) (*evidence, error
 		return nil, err
 	}
 	// A certificate of an unproven epoch fails below.
-	t.Ended = func(end juno.EpochChange) { _ = members.ExtendAll([]juno.EpochChange{end}) }
+	t.Ended = func(end juno.EpochChange) { _ = s.members.ExtendAll([]juno.EpochChange{end}) }
 	if err := p.Read(ctx, s.store, t, nil); err != nil {
 		s.silent = ctx.Err() != nil
 		return nil, err
@@ -69,7 +72,7 @@ func (s *search) read(ctx context.Context, p archivefile.Part) (*evidence, error
 	if t.Proven.Index != p.To-1 {
 		return nil, fmt.Errorf("%s: its certificate is not that of its last entry", p.Name)
 	}
-	if _, err := members.Position(t.Proof, nil); err != nil {
+	if _, err := s.members.Position(t.Proof, nil); err != nil {
 		return nil, fmt.Errorf("%s: %w", p.Name, err)
 	}
 	if t.At == t.Proven && e.last() == t.At.Index {

@@ -51,6 +51,10 @@ var events = []event{
 	{"rehearse", anywhere, (*life).rehearse},
 	{"failover", single, (*life).failOver},
 	{"failback", single, (*life).failBack},
+	{"told", single, func(l *life) { l.tell(oneOf(l.Rand, messengers...)) }},
+	{"stale-fork", Embedded, (*life).forkStaleBackup},
+	{"stale-resume", single, (*life).resumeBesideBackup},
+	{"forked-failback", Embedded, (*life).failBackForked},
 	{"failing-takeover", single, (*life).failingTakeover},
 	{"failing-scrub", single, (*life).failingScrub},
 	{"unwritable-notes", Embedded, (*life).blockNotes},
@@ -70,6 +74,8 @@ var events = []event{
 	{"forged-halt", clusters, (*life).forgeHalt},
 	{"lost-voter", FourNodes, (*life).loseVoter},
 	{"lost-first-file", 0, (*life).loseFirstFile},
+	{"every-told", 0, (*life).tellByAll},
+	{"told-running", 0, (*life).tellRunning},
 	{"every-failing-takeover", 0, (*life).everyFailingTakeover},
 }
 

@@ -1,0 +1,134 @@
+package operator
+
+import (
+	"os"
+	"strings"
+
+	"juno/embedded"
+	"juno/internal/cli"
+)
+
+// whileUnmounted leaves the empty mount point in the place of the archive.
+func (l *life) whileUnmounted(f func()) {
+	l.Log("unmount")
+	share := l.newPath("share")
+	l.check(os.Rename(l.vault, share))
+	f()
+	l.check(os.RemoveAll(l.vault))
+	l.check(os.Rename(share, l.vault))
+}
+
+// replaceWriter fails over to a new backup, and leaves the original to the caller, unopened.
+func (l *life) replaceWriter() {
+	c := replica{l.behindCopy(0), len(l.paid), l.nodes[0].Head().Index}
+	l.archive()
+	l.stop(l.nodes[0])
+	l.resume(c)
+	l.pay()
+	l.archive()
+}
+
+// writeStray appends an entry that the ledger must never have.
+func (l *life) writeStray(path string) {
+	ledger, err := embedded.Open(path, embedded.Options{})
+	l.check(err)
+	text, c := payment(l.newName("stray")), *l
+	c.nodes = []*node{{Ledger: ledger}}
+	l.check(c.submit(text))
+	l.check(ledger.Close())
+}
+
+// messengers are the ways in which a directory learns of a takeover.
+var messengers = []string{"write", "status", "archive", "scrub", "resume"}
+
+func (l *life) tellByAll() {
+	for _, messenger := range messengers {
+		l.tell(messenger)
+	}
+}
+
+// tell lets an original and an old backup learn of a takeover, which no outage may undo.
+func (l *life) tell(messenger string) {
+	replaced := []string{l.nodes[0].path, l.behindCopy(2)}
+	l.replaceWriter()
+	for _, path := range replaced {
+		switch messenger {
+		case "write":
+			l.wantFenced(path)
+		case "archive":
+			l.run("archive", path, "--to", l.vault).exits(1).says("has taken over")
+		default:
+			l.run(messenger, path)
+		}
+		l.whileUnmounted(func() {
+			l.wantFenced(path)
+			l.run("archive", path, "--to", l.vault).exits(1)
+			l.wantFenced(path)
+		})
+	}
+}
+
+// tellRunning lets only the archiver of a running original learn of a takeover. The original goes
+// on beyond the end of the archive before it looks again.
+func (l *life) tellRunning() {
+	old, c := l.nodes[0], l.behindCopy(0)
+	l.archive()
+	l.must("resume", c)
+	l.must("archive", c, "--to", l.vault)
+	l.run("archive", old.path, "--to", l.vault).exits(1).says("has taken over")
+	l.whileUnmounted(func() {
+		l.fill()
+		l.stop(old)
+		l.wantFenced(old.path)
+	})
+	l.nodes[0], l.copies = &node{path: c}, nil
+	l.check(l.start(l.nodes[0]))
+}
+
+// forkStaleBackup writes to an old backup during an outage, files before a takeover.
+func (l *life) forkStaleBackup() {
+	backup := l.behindCopy(2)
+	l.fill()
+	l.replaceWriter()
+	l.whileUnmounted(func() { l.writeStray(backup) })
+	l.wantFenced(backup)
+	l.whileUnmounted(func() { l.wantFenced(backup) })
+}
+
+// resumeBesideBackup resumes the original files after a backup, which no write may then start.
+func (l *life) resumeBesideBackup() {
+	backup, n := l.behindCopy(2), l.nodes[0]
+	l.whileStopped(n, func() { l.must("resume", n.path) })
+	l.copies = nil // those made with cp are fenced
+	l.pay()
+	l.archive()
+	l.wantFenced(backup)
+	l.whileUnmounted(func() { l.wantFenced(backup) })
+}
+
+// failBackForked follows the remedy of a forked original, while the archive lacks payments.
+func (l *life) failBackForked() {
+	original, next := l.nodes[0].path, l.newPath("back")
+	l.replaceWriter()
+	l.whileUnmounted(func() { l.writeStray(original) })
+	l.pay()
+	other := l.nodes[0]
+	r := l.run("status", original).exits(cli.ExitVerify)
+	l.stop(other)
+	const command = `juno (archive \S+ --to \S+[^.\s]|restore \S+ \S+ --keys \S+( --writer \S+)?|` +
+		`scrub \S+ --from \S+|resume \S+[^\s,.])`
+	const remedy = command + "( && " + command + ")+"
+	names := strings.NewReplacer("OTHER", other.path, "NEWDIR", next)
+	for step := range strings.SplitSeq(r.says(remedy).find(remedy), " && ") {
+		args := strings.Fields(names.Replace(step))
+		l.must(args[1:]...)
+		if args[1] == "resume" {
+			l.nodes[0] = &node{path: args[2]}
+		}
+	}
+	l.copies = nil
+	l.check(l.start(l.nodes[0]))
+	l.wantPayments(l.nodes[0].Ledger, l.paid)
+	l.archive()
+	l.wantFenced(other.path)
+}
