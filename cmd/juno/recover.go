@@ -145,6 +145,9 @@ func inspectSources(ctx context.Context, c cli.Console, words []string) error {
 		}
 		printSources(c, current)
 		printHead(c, dir, best.Head, current)
+		if !successor.ModeOf(best, current).Rewound {
+			warnOfArchived(ctx, c, best.Pos.Index, current, words[1:])
+		}
 	}
 	return lost
 }
@@ -172,6 +175,9 @@ func setupApprove(set *flag.FlagSet) cli.Action {
 			return err
 		}
 		printRecovery(c, dir, plan, sources)
+		if err := confirmHead(ctx, c, plan, sources, from); err != nil {
+			return err
+		}
 		keys, err := cosign.AdminKeys(dir.Path, words(*by), plan.Head.Members)
 		if err != nil {
 			return err

@@ -99,8 +99,8 @@ func warnOfOldClients(c cli.Console, mode recovery.Mode) {
 	if mode == (recovery.Mode{}) {
 		return
 	}
-	fmt.Fprintf(c.Err, "warning: upgrade all clients and verifiers first: only releases with "+
-		"rules version %d can read this genesis\n", juno.RulesHold)
+	fmt.Fprint(c.Err, "note: releases before 0.5.0 cannot read this genesis: upgrade all clients "+
+		"and verifiers first that are so old\n")
 	var flags []string
 	if mode.Halted {
 		flags = append(flags, "with --resume")

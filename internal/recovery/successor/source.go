@@ -10,6 +10,7 @@ import (
 	"juno"
 	"juno/internal/recovery"
 	"juno/internal/recovery/salvage"
+	"juno/internal/storage/archivefile"
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/halt"
 	"juno/internal/storage/lineage"
@@ -22,7 +23,9 @@ import (
 type Source struct {
 	salvage.Extent
 	// Engine is that of a directory's settings. Exports and archives do not record one.
-	Engine  string
+	Engine string
+	// Archive is that of a directory's settings, or empty.
+	Archive string
 	notes   copymark.Notes // of a directory
 	halt    halt.State
 	history *salvage.History
@@ -61,13 +64,24 @@ func openSource(
 	if dir := h.Dir; dir != nil {
 		settings, _ := dir.Settings(os.LookupEnv) // bad ones name no engine
 		s.notes, s.Engine = copymark.Read(vfs.OS{}, dir.Path), settings.Engine
-		archive := lineage.HistoryArchive(vfs.OS{}, dir.Path, settings.Archive, g)
-		if err := marks.Consult(ctx, archive, g.ID()); err != nil {
+		s.Archive = lineage.HistoryArchive(vfs.OS{}, dir.Path, settings.Archive, g)
+		if err := marks.Consult(ctx, s.Archive, g.ID()); err != nil {
 			warn(err.Error())
 		}
 	}
 	s.halt = marks.Halt(ctx, s.Members)
 	return s, err
+}
+
+// Archived returns the last entry of the Archive by the names of its files, if it is not before
+// the source's head.
+func (s *Source) Archived(ctx context.Context) (juno.Index, error) {
+	store, err := archivefile.Open(s.Archive)
+	if err != nil {
+		return 0, err
+	}
+	l, err := archivefile.ListAround(ctx, store, s.history.Ledger, s.Pos.Index)
+	return l.Last(), err
 }
 
 // Best returns the source with the highest head, of at least one. It reads that source again, to
