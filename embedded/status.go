@@ -9,6 +9,7 @@ import (
 	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/internal/storage/copymark"
+	"juno/internal/storage/takeover"
 	"juno/vfs"
 )
 
@@ -30,6 +31,9 @@ func (l *Ledger) notWritable() error {
 	}
 	if err := l.checkVoter(); err != nil && l.repairs {
 		return err
+	}
+	if err := takeover.CheckRetired(l.fsys, l.dir.Path); err != nil {
+		return fmt.Errorf("%w: %w", ErrReadOnly, err)
 	}
 	return fmt.Errorf("%w: this directory has no node key", ErrReadOnly)
 }

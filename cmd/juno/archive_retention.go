@@ -22,7 +22,7 @@ func (a *archiver) checkRegular() bool {
 	if objection == "" && a.tracker == nil {
 		a.tracker = &coverage.Tracker{
 			FS: vfs.OS{}, Dir: a.to.dir, Archive: a.to.address, LogKept: a.to.settings.LogKept,
-			Stores: func() bool { return true }, Warn: warnTo(a.c),
+			Stores: func() bool { return true },
 		}
 		a.o.InternalTrack(inside.Key{}, a.tracker)
 	}

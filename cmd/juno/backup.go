@@ -77,7 +77,9 @@ func warnOutdated(c cli.Console, path string) {
 		return
 	}
 	settings, _ := dir.Settings(os.LookupEnv) // bad ones name no archive
-	tracker := coverage.Tracker{FS: vfs.OS{}, Dir: dir, Archive: settings.Archive}
+	tracker := coverage.Tracker{
+		FS: vfs.OS{}, Dir: dir, Archive: settings.Archive, LogKept: settings.LogKept,
+	}
 	if text := cmp.Or(tracker.Loss(), tracker.Doubt()); text != "" {
 		warnTo(c)(text)
 	}

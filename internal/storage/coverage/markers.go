@@ -62,11 +62,12 @@ func (t *Tracker) SurveyAndMark(
 		}
 		return t.mark(ctx, at, l, lostMarker, t.Last().Lost())
 	}
-	if t.LogKept != datadir.KeepUnarchived { // the log does not depend on it
-		t.Warn(fmt.Sprintf("the archive %s was found empty, and is begun again", at))
-		return t.change(func(a *Answer) { *a = Answer{Archive: a.Archive} })
-	}
-	err := t.change(func(a *Answer) { a.Restarted, a.Unavailable = true, nil })
+	err := t.change(func(a *Answer) {
+		if t.LogKept != datadir.KeepUnarchived { // the log does not depend on it
+			*a = Answer{Archive: a.Archive}
+		}
+		a.Restarted, a.Unavailable = true, nil
+	})
 	if err != nil {
 		return err
 	}

@@ -114,6 +114,10 @@ func (l *life) lose(f file) {
 	}
 	l.wantLoss(n, missing)
 	l.run("verify", l.vault, "--hash-only").exits(cli.ExitVerify).says(missing)
+	if l.topology == Embedded {
+		l.run("restore", l.vault, l.newPath("partial"), "--partial", "--keys", n.path).
+			lacks("add --from|juno scrub")
+	}
 	switch l.IntN(4) {
 	case 0:
 		l.run("status", n.path).exits(cli.ExitVerify).says(missing)
@@ -174,6 +178,7 @@ func (l *life) cutFile() {
 		l.check(os.WriteFile(f.path, whole, 0o600))
 		l.must("scrub", n.path)
 		l.check(os.Rename(l.vault, share))
+		l.must("verify", n.path).says(`entries 1 to \d+ are in neither`)
 		for _, verb := range []string{"status", "scrub"} {
 			l.run(verb, n.path).exits(cli.ExitVerify).says(`entries 1 to \d+ are in neither`)
 		}

@@ -250,6 +250,7 @@ func (l *life) retire() {
 	l.must("recover", "continue", before, next)
 	ledger := l.must("genesis", next).find(`[0-9a-f]{64}`)
 	l.must("recover", "adopt", old, filepath.Join(next, "genesis"), "--ledger", ledger)
+	l.run("shell", old, "-c", payment("retired")).exits(1).says("not written: .* is retired")
 	night, again := l.newPath("night"), l.newPath("again")
 	l.must("backup", old, night).says("is retired")
 	l.must("verify", night, "--hash-only").says("is retired")
