@@ -106,7 +106,8 @@ func (s *search) proveWriters(ctx context.Context, parts []archivefile.Part) {
 			return false
 		}
 		e, err := s.read(ctx, p)
-		if failure = err; err == nil {
+		failure = err
+		if err == nil {
 			s.Proven = max(s.Proven, e.last())
 		}
 		return true

@@ -25,7 +25,9 @@ func (l *life) replaceWriter() {
 	l.stop(l.nodes[0])
 	l.resume(c)
 	l.pay()
-	l.archive()
+	l.settle()
+	l.must("archive", c.path, "--to", l.vault) // a round that fails would fence with a file
+	l.archived = len(l.paid)
 }
 
 // writeStray appends an entry that the ledger must never have.
