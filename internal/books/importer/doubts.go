@@ -106,12 +106,13 @@ func (c *checker) noteEach(all []*evidence, what, rest, remedy string) {
 	}
 }
 
-// remedy says how to change a verdict. byHand is for a ledger that cannot undo an import.
+// remedy says how to change a verdict. byHand is for a ledger that cannot undo an import, and
+// for a file with payment ids, which an undo does not free.
 func (c *checker) remedy(byHand string) string {
 	switch {
 	case c.options.DryRun:
 		return planRemedy
-	case c.atomic:
+	case c.atomic && !c.hasPaymentIDs():
 		return "run " + c.undoLine(&run{id: c.id, signer: c.client}) + ", " + planRemedy
 	}
 	return byHand

@@ -88,7 +88,9 @@ func (c *checker) findRebooked() (all []*evidence, _ error) {
 		c.statement(e, &st)
 		row := entry{date: journal.Date(e.Date), memo: e.Memo, postings: st.Entry.Postings}
 		for _, trait := range c.traits(&row, days) {
-			if other := free[trait]; other != nil {
+			other := free[trait]
+			// A new payment id is a new payment, unless the entry was imported without any id.
+			if other != nil && (e.PaymentID == "" || bookfile.IsDerived(other.reference)) {
 				all = append(all, &evidence{
 					rows:    []*line{{rowAt: rowAt{n, e.DateCell}}},
 					entries: []*item{itemOf(other, "")}, reason: rebooked,

@@ -64,3 +64,19 @@ func TestManyPaymentIDs(t *testing.T) {
 	}
 	b.wantCells("SELECT count(*) FROM transfers WHERE payment_id = reference", "1200")
 }
+
+// An application's entries often share their day and description.
+func TestNewPaymentIDIsNoCorrection(t *testing.T) {
+	b := newBench(t)
+	b.do("CreateCurrency USD 2", `Open "w:a" floor none`, `Open "w:b"`)
+	journal := func(column, id string, amount int) string {
+		return fmt.Sprintf("%s,date,account,debit,credit,description\n"+
+			"%s,2026-03-01,w:a,%d,0,Top-up\n%[2]s,2026-03-01,w:b,0,%[3]d,Top-up\n", column, id, amount)
+	}
+	b.want(journal("payment_id", "txn-1", 25), walletOptions, "1 added")
+	b.want(journal("payment_id", "txn-2", 30), walletOptions, "0 changed; ; 0 matched")
+	// An entry without an id may be the same payment, but --undo would not free the id.
+	b.want("date,from,to,amount,description\n2026-03-02,w:a,w:b,7,Fee\n", walletOptions, "1 added")
+	b.want(strings.ReplaceAll(journal("payment_id", "txn-3", 7), "03-01", "03-03"), walletOptions,
+		"1 added…may be entry…reverse one entry of each pair")
+}
