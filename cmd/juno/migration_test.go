@@ -41,26 +41,30 @@ func TestMigrationGuide(t *testing.T) {
 		"cat > switch.sql":                func(string) { m.stopWrites() },
 	}
 	page := filepath.Join("..", "..", "docs", "MIGRATION.md")
-	for _, s := range typist.Steps(strings.Join(typist.Blocks(t, page, "console"), "")) {
+	steps := typist.Steps(strings.Join(typist.Blocks(t, page, "console"), ""))
+	switchStart := 0
+	for n, s := range steps {
 		for prefix, event := range before {
 			if strings.HasPrefix(s.Command, prefix) {
 				event(s.Command)
 				delete(before, prefix)
 			}
 		}
-		if got := m.run(s.Command); !typist.Matches(s.Want, got) {
-			t.Fatalf("$ %s\nprinted\n%s\nwant %q", s.Command, got, s.Want)
+		m.follow(s)
+		if strings.HasPrefix(s.Command, "cat > switch.sql") {
+			switchStart = n
 		}
 		if strings.Contains(s.Command, "read_csv") {
 			m.findsDifferences(s.Command)
 			m.run("juno shell books --as app -f switch.juno") // as after a crash
+			m.switchesAgain(steps[switchStart : n+1])
 		}
 	}
 	if len(before) > 0 {
 		t.Fatalf("the guide lacks %d of the commands that the test waits for", len(before))
 	}
 	m.run("juno shell books --as app -f owners.juno")
-	m.run("cat switch.juno owners.juno | juno shell short --as app")
+	m.run("cat first.juno owners.juno | juno shell short --as app")
 	for _, ledger := range []string{"books", "short"} {
 		m.same(ledger, "SELECT name, balance_minor FROM accounts WHERE balance <> 0",
 			"SELECT name, balance_cents FROM accounts WHERE balance_cents <> 0")
@@ -117,6 +121,31 @@ func (m *migration) run(line string, args ...string) string {
 		m.t.Fatalf("$ %s %q: %v\n%.3000s", line, args, err, out)
 	}
 	return string(out)
+}
+
+func (m *migration) follow(steps ...typist.Step) {
+	m.t.Helper()
+	for _, s := range steps {
+		if got := m.run(s.Command); !typist.Matches(s.Want, got) {
+			m.t.Fatalf("$ %s\nprinted\n%s\nwant %q", s.Command, got, s.Want)
+		}
+	}
+}
+
+// switchesAgain lets the old system resume twice: it places a hold, and then ends it.
+func (m *migration) switchesAgain(steps []typist.Step) {
+	m.run("cp switch.juno first.juno")
+	for _, change := range []string{
+		"INSERT INTO holds VALUES (99, 'acme', 'world', 5, 'USD', NULL, 'open'); " +
+			"UPDATE accounts SET held_cents = held_cents + 5 WHERE name = 'acme'",
+		"UPDATE holds SET state = 'voided' WHERE id = 99; " +
+			"UPDATE accounts SET held_cents = held_cents - 5 WHERE name = 'acme'",
+	} {
+		m.run(`psql -Atc "$1" | juno shell books --as app`, "SELECT DISTINCT format("+
+			"'SetAccount %s currencies any floor none', to_json(name)::text) FROM accounts")
+		m.run(`psql -v ON_ERROR_STOP=1 -c "$1"`, change)
+		m.follow(steps...)
+	}
 }
 
 // connect starts a session of the old system, and waits for the first row of its statements.
