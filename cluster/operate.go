@@ -176,14 +176,22 @@ func (n *Node) deliverAgain() error {
 // endSuperseded ends the proposals of a node that is halted permanently. Those that are in a log
 // may be in the successor's.
 func (n *Node) endSuperseded() {
+	for _, p := range n.dropUnfinished() {
+		p.giveUp(consensus.ErrSuperseded)
+	}
+}
+
+// dropUnfinished takes the proposals that are not final out of the pool, and returns them.
+func (n *Node) dropUnfinished() (all []*Proposal) {
 	committed := n.core.Status().Committed.Index
 	for _, p := range n.pool.all() {
 		if p.stage == stageNone || p.stage == stagePlaced && p.last() <= committed {
 			continue // it is final
 		}
 		n.pool.drop(p)
-		p.giveUp(consensus.ErrSuperseded)
+		all = append(all, p)
 	}
+	return all
 }
 
 // enterQuarantine reports to the operator, once, that the node is quarantined.

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -9,6 +10,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
+	"juno/internal/health"
 )
 
 // Status is the state of a node for operators.
@@ -204,6 +206,9 @@ func (n *Node) publish() {
 		Quarantine: n.quarantine, Evidence: n.alarms.evidence, Alarms: n.alarms.all,
 		Fetching: n.transfer.index(),
 	}
+	if n.removed {
+		s.Stalled = health.Removed
+	}
 	s.Observing = n.observing || s.Forgotten
 	old := n.status.Load()
 	s.Reachable = n.peers.reachable(&s, n.ticks)
@@ -233,7 +238,7 @@ func (n *Node) Status() Status {
 	if since := n.writer.since.Load(); since != 0 {
 		s.DiskWait = time.Since(time.UnixMilli(since))
 	}
-	s.Stalled = s.progress.stall(time.Now(), s.DiskWait)
+	s.Stalled = cmp.Or(s.Stalled, s.progress.stall(time.Now(), s.DiskWait))
 	s.Fetched, s.Work = n.arrived.Load(), n.work.report()
 	s.QueuedWrites, s.QueuedJobs = n.writes.len(), n.jobs.len()
 	return s

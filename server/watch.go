@@ -58,6 +58,7 @@ type news struct {
 	halted     bool
 	observing  bool
 	forgotten  bool
+	removed    bool
 	quarantine string
 	evidence   int
 	alarm      cluster.AlarmStatus // the newest
@@ -68,7 +69,7 @@ func newsOf(s *cluster.Status) news {
 	n := news{
 		role: s.Role, term: s.Term, reachable: s.Reachable, halted: s.Halted,
 		observing: s.Observing, forgotten: s.Forgotten, quarantine: s.Quarantine,
-		evidence: s.Evidence, fetching: s.Fetching,
+		evidence: s.Evidence, fetching: s.Fetching, removed: s.Stalled == health.Removed,
 	}
 	if s.TermKnown {
 		n.leader = s.Leader
@@ -129,6 +130,9 @@ func (w *watcher) changed(at time.Time, s *cluster.Status) {
 	} else if now.observing && !before.observing {
 		w.warn(EventNotVoting, "the membership names another key for this node: it follows, and "+
 			"does not vote")
+	}
+	if now.removed && !before.removed {
+		w.warn(EventNotVoting, health.Removed+": it refuses writes, and can be stopped")
 	}
 	if now.evidence > before.evidence {
 		w.error(EventEvidence, "a member contradicts itself: see the table evidence", "count",
@@ -226,7 +230,7 @@ func (w *watcher) lookAtQuorum(now time.Time, s *cluster.Status) {
 	catchesUp := s.Committed.Index > w.committed || s.Fetched > w.fetched
 	w.committed, w.fetched = s.Committed.Index, s.Fetched
 	switch {
-	case w.lost || w.alone.IsZero():
+	case w.lost || w.alone.IsZero() || s.Stalled == health.Removed:
 	case catchesUp:
 		w.alone = now
 	case now.Sub(w.alone) >= quorumLostAfter:

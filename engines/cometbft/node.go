@@ -20,6 +20,7 @@ import (
 	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/embedded"
+	"juno/internal/health"
 )
 
 // Node is a validator. All methods are safe for concurrent use; what they do is said at those of
@@ -127,6 +128,10 @@ func (n *Node) enter(k transactionKey, tx []byte, p *cluster.Proposal) bool {
 	defer n.mu.Unlock()
 	if n.isInLog(p) {
 		go n.recollect(p)
+		return false
+	}
+	if n.removed() {
+		p.Finish(nil, health.ErrRemoved)
 		return false
 	}
 	all, errs := n.read([][]byte{tx})

@@ -50,6 +50,7 @@ type notary struct {
 	states    checkpoints
 	replies   []reply
 	closed    bool
+	removed   bool          // see noteMembers
 	news      chan struct{} // closed when there is another proof
 }
 

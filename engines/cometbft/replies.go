@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/health"
 	"juno/internal/sys/optional"
 )
 
@@ -28,7 +29,7 @@ func (n *notary) whenStored(index juno.Index, send func(error)) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.replies = append(n.replies, reply{index, send})
-	if index <= n.self.executed || n.closed { // otherwise its block is not sealed yet
+	if index <= n.self.executed || n.closed || n.removed { // or its block is not sealed yet
 		n.release()
 	}
 }
@@ -40,6 +41,8 @@ func (n *notary) release() {
 		switch {
 		case r.index <= stored:
 			r.send(nil)
+		case n.removed:
+			r.send(health.ErrRemovedInDoubt)
 		case n.closed || r.index+repliesEntriesMax < n.self.executed:
 			r.send(juno.ErrUnknown)
 		default:

@@ -1,6 +1,7 @@
 package cometbft
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -12,6 +13,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/consensus"
+	"juno/internal/health"
 )
 
 // blockWithin is how long a block may take, with the turns of proposers that are down.
@@ -28,6 +30,10 @@ func (n *Node) setStatus(height int64) {
 	s.Role = consensus.Observer
 	if m, votes := config.Voter(s.ID); votes && m.Public == n.keys.of(s.ID, config).Public() {
 		s.Role = consensus.Follower // nobody leads for longer than a block
+	}
+	if n.notary.noteMembers(config) {
+		s.Stalled = health.Removed
+		n.endRemoved()
 	}
 	n.status.Store(s)
 	n.wakeWatchers()
@@ -53,7 +59,7 @@ func (n *Node) Status() cluster.Status {
 	s.Peers, s.Reachable = n.peers(s.Config)
 	s.Recalling = n.syncing(s.Config)
 	s.Behind = s.Reachable && (s.Recalling || n.notary.progress.behind())
-	s.Stalled, s.Fetching = n.stalled(), juno.Index(n.fetching.Load())
+	s.Stalled, s.Fetching = cmp.Or(s.Stalled, n.stalled()), juno.Index(n.fetching.Load())
 	// An observer decides no block, so it only needs the entries.
 	if s.Reachable && s.Stalled == "" && (s.Role != consensus.Observer || s.Behind) {
 		s.Stalled = apart(s.Config, s.ID, n.voterHeights())

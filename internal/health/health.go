@@ -43,6 +43,9 @@ func Works(r *juno.NodeReport) bool { return len(faults(r)) == 0 }
 
 // faults returns the obstacles other than a halt, which is deliberate.
 func faults(r *juno.NodeReport) []string {
+	if r.Stalled == Removed {
+		return []string{Removed}
+	}
 	all := []string{}
 	if !r.Reachable {
 		all = append(all, "no quorum of voters is reachable")

@@ -1,0 +1,40 @@
+package cometbft
+
+import (
+	"juno"
+	"juno/internal/health"
+)
+
+// noteMembers reports whether a membership has removed this node. If so, it ends the replies that
+// wait: the others no longer tell it what they have stored.
+func (n *notary) noteMembers(config *juno.EpochConfig) (removed bool) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	_, _, member := newestOf(n.options, config).Member(n.options.ID)
+	if n.removed = !member && n.wasMember(); n.removed {
+		n.release()
+	}
+	return n.removed
+}
+
+// wasMember reports whether the last proven membership with the node's number names a key of it. A
+// node that joins also passes through memberships that lack it, or that have an earlier node.
+func (n *notary) wasMember() bool {
+	for epoch := int64(n.members.Newest().Config().Epoch); epoch >= 0; epoch-- {
+		if m, _, ok := n.members.Of(uint32(epoch)).Config().Member(n.options.ID); ok {
+			_, has := n.keys.secret(m.Public)
+			return has
+		}
+	}
+	return false
+}
+
+// removed reports whether the node knows that it is no member any more.
+func (n *Node) removed() bool { return n.status.Load().Stalled == health.Removed }
+
+// endRemoved ends the proposals that are in no block yet. The caller holds mu.
+func (n *Node) endRemoved() {
+	for k := range n.waiting {
+		n.waiting.end(k, health.ErrRemovedInDoubt)
+	}
+}
