@@ -6,6 +6,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"juno"
@@ -172,27 +175,68 @@ func (l keyLedger) Record(ctx context.Context, id juno.KeyID) (*juno.KeyRecord, 
 	if err == nil {
 		return record, nil
 	}
-	dir := l.k.keys.Dir
-	var e *ReachError
-	if errors.As(err, &e) && e.KeyRefused {
-		for _, f := range submit.ReplacedKeys(dir, l.k.keys.Name) {
-			if key, failed := f.Key(); failed != nil {
-				err = errors.Join(err, failed)
-			} else if record, failed := l.recordWith(ctx, key, id); failed == nil {
-				l.k.former = &key
-				return record, nil
-			}
+	e, unreached := errors.AsType[*ReachError](err)
+	if next, missing := l.k.keys.Dir.NextKey(l.k.keys.Name); missing == nil {
+		record, failed := l.recordWith(ctx, next, id)
+		if failed == nil {
+			return record, nil
 		}
+		err = fmt.Errorf("with the key in use: %w\nwith the next one: %w", err, failed)
 	}
-	next, missing := dir.NextKey(l.k.keys.Name)
-	if missing != nil {
+	if !unreached || !e.KeyRefused {
 		return nil, err
 	}
-	record, failed := l.recordWith(ctx, next, id)
-	if failed != nil {
-		return nil, fmt.Errorf("with the key in use: %w\nwith the next one: %w", err, failed)
+	former, unreadable := l.k.admittedReplacedKey(ctx)
+	if former == nil {
+		return nil, errors.Join(err, unreadable)
 	}
-	return record, nil
+	l.k.former = former
+	return l.recordWith(ctx, *former, id)
+}
+
+// replacedKeysAtOnce bounds the connections that look for a valid key among the replaced ones.
+const replacedKeysAtOnce = 16
+
+// admittedReplacedKey returns the replaced key that the nodes admit, or nil. It tries the keys
+// concurrently, because a refusal is believed only after refusedWithin.
+func (k *Keys) admittedReplacedKey(ctx context.Context) (_ *juno.PrivateKey, unreadable error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	var admitted atomic.Pointer[juno.PrivateKey]
+	replaced := submit.ReplacedKeys(k.keys.Dir, k.keys.Name)
+	for files := range slices.Chunk(replaced, replacedKeysAtOnce) {
+		var tries sync.WaitGroup
+		for _, f := range files {
+			if ctx.Err() != nil {
+				break
+			}
+			key, err := f.Key() // in this goroutine, since it may ask for a passphrase
+			if err != nil {
+				unreadable = errors.Join(unreadable, err)
+				continue
+			}
+			tries.Go(func() {
+				if k.admits(ctx, key) {
+					admitted.Store(&key)
+					cancel()
+				}
+			})
+		}
+		tries.Wait()
+	}
+	return admitted.Load(), unreadable
+}
+
+// admits reports whether a quorum of voters answers under a key.
+func (k *Keys) admits(ctx context.Context, key juno.PrivateKey) bool {
+	o := k.options
+	o.Key = &key
+	c, err := Connect(ctx, k.path, o)
+	if err != nil {
+		return false
+	}
+	defer c.Close()
+	return k.await(ctx, c) == nil
 }
 
 func (l keyLedger) recordWith(

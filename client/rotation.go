@@ -18,6 +18,9 @@ const (
 	// keySilence is how long all nodes may leave a request unanswered before the key is doubted.
 	// They ignore a key that has ended, and say so only to a new connection.
 	keySilence = time.Second
+	// keyGrace is how long the commands under way wait for a successor of a key that has ended: an
+	// operator may be copying it from another machine.
+	keyGrace = 10 * time.Second
 )
 
 // credential is a key with the means to connect under it.
@@ -201,11 +204,14 @@ func (c *Client) useCredential(k *credential) {
 	}
 }
 
-// endKey makes calls fail at once, because no node will answer them.
+// endKey makes calls fail, because no node will answer them. See awaitSuccessor for those that have
+// sent commands.
 func (c *Client) endKey(problem error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.keyEnded.Store(&problem)
+	if c.keyEnded.Swap(&problem) == nil {
+		c.keyEndedAt = time.Now()
+	}
 	c.abandon(fmt.Errorf("%w: %s", juno.ErrUnknown, problem.Error()))
 	for _, l := range c.links {
 		c.loseCalls(l)
@@ -224,5 +230,27 @@ func (c *Client) keyAfter(ctx context.Context, refused bool) juno.PublicKey {
 			_ = c.await(ctx, func() bool { return c.credential.Load() != before })
 		}
 	}
+	c.awaitSuccessor(ctx)
 	return c.credential.Load().key.Public()
+}
+
+// awaitSuccessor waits while the key has ended less than keyGrace ago. Only a valid key can find
+// out what became of the commands that were under way.
+func (c *Client) awaitSuccessor(ctx context.Context) {
+	for c.keyProblem() != nil {
+		c.mu.Lock()
+		ended, changed, left := c.keyProblem() != nil, c.changed, keyGrace-time.Since(c.keyEndedAt)
+		c.mu.Unlock()
+		if !ended || left <= 0 {
+			return
+		}
+		select {
+		case <-changed:
+		case <-time.After(left):
+		case <-ctx.Done():
+			return
+		case <-c.stop.Done():
+			return
+		}
+	}
 }
