@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/datadir"
 )
 
 // ClockOffsetMax is how far a clock may be from the time of new entries without a warning: half of
@@ -85,8 +86,14 @@ type Cluster struct {
 // OfCluster judges a cluster by the reports of the voters that answer.
 func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
 	voting, working, accepting, halted, held := 0, 0, 0, 0, 0
-	example := ""
+	comet, ahead, example := 0, 0, ""
 	for _, r := range voters {
+		if r.Engine != "" && r.Engine != datadir.OwnEngine {
+			comet++
+		}
+		if r.Epoch > config.Epoch {
+			ahead++
+		}
 		if r.Halted {
 			halted++
 		}
@@ -106,10 +113,13 @@ func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
 			example = fmt.Sprintf("%s: %s", r.Node, all[0])
 		}
 	}
-	all, needed := len(config.Voters), config.Quorum()
-	c := Cluster{Quorum: voting >= needed, Halted: halted > all-needed}
-	c.DeadlinesHeld = held > all-needed
+	all, needed := len(config.Voters), Quorum(config, comet > config.Faulty())
+	c := Cluster{Quorum: voting >= needed, Halted: halted > all-config.Quorum()}
+	c.DeadlinesHeld = held > all-config.Quorum()
 	switch {
+	case working < needed && ahead > config.Faulty(): // a count of its voters would mislead
+		c.Stalled = fmt.Sprintf("the membership of epoch %d has changed, and too few voters work "+
+			"to prove the next one: start those that are down", config.Epoch)
 	case len(voters) < needed:
 		c.Stalled = fmt.Sprintf("%d of %d voters answer, %d are needed", len(voters), all, needed)
 	case voting < needed:

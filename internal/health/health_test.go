@@ -40,6 +40,23 @@ func TestOfCluster(t *testing.T) {
 	}
 }
 
+// TestOfClusterAfterARemoval: two of three voters run on CometBFT, which needs all three. Whoever
+// still knows the four of before is told so.
+func TestOfClusterAfterARemoval(t *testing.T) {
+	running := &juno.NodeReport{Role: "follower", Engine: "cometbft", Epoch: 1}
+	removed := &juno.NodeReport{Role: "observer", Engine: "cometbft", Epoch: 1, Stalled: Removed}
+	after := &juno.EpochConfig{Epoch: 1, Voters: make([]juno.Member, 3)}
+	got := OfCluster(after, []*juno.NodeReport{running, running})
+	if want := "2 of 3 voters answer, 3 are needed"; got.Stalled != want || got.Quorum {
+		t.Errorf("got %+v, want %q", got, want)
+	}
+	before := &juno.EpochConfig{Voters: make([]juno.Member, 4)}
+	got = OfCluster(before, []*juno.NodeReport{removed, running, running})
+	if want := "the membership of epoch 0 has changed"; !strings.Contains(got.Stalled, want) {
+		t.Errorf("got %+v, want %q", got, want)
+	}
+}
+
 // TestLag: one peer that claims a high commit index does not make a node look behind.
 func TestLag(t *testing.T) {
 	r := &juno.NodeReport{
