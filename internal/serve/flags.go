@@ -25,7 +25,8 @@ type Flags struct {
 	AccessLog bool
 	// LogSlow is how long a statement or a lock wait lasts before it is logged; 0: none is.
 	LogSlow time.Duration
-	// WriteTimeout limits how long a write waits for a quorum and for its outcome; 0: no limit.
+	// WriteTimeout limits how long a write waits for a quorum and for its outcome; 0: no limit,
+	// or client.DefaultTimeout for a gateway that connects to a cluster.
 	WriteTimeout time.Duration
 }
 
@@ -51,7 +52,8 @@ func (f *Flags) Add(set *flag.FlagSet) {
 	set.DurationVar(&f.LogSlow, "log-slow", 5*time.Second,
 		"log statements and lock waits that last longer than this `duration`; 0 logs none")
 	set.DurationVar(&f.WriteTimeout, "write-timeout", 0,
-		"end a write after this `duration`, and send none without a quorum; 0 is no limit")
+		"end a write after this `duration`, and send none without a quorum; 0 is no limit, or "+
+			"30s with --connect")
 }
 
 // AddToNode defines the flags of a node, which serves HTTP only where --gateway says.
