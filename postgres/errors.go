@@ -15,6 +15,7 @@ import (
 	"juno/internal/access/scope"
 	"juno/internal/command/outcome"
 	"juno/internal/command/transaction"
+	"juno/internal/health"
 	"juno/internal/query"
 	"juno/postgres/dialect"
 )
@@ -70,6 +71,7 @@ var states = []struct {
 	{juno.ErrReused, "23505", "SHOW juno.request says which number is next."},
 	{juno.ErrHalted, "57P03", ""},
 	{juno.ErrReadOnly, "25006", "Ask a server that has the key of its node."},
+	{health.ErrRemoved, "57P03", ""},
 	{transaction.ErrNoWriteQuorum, "57P03", "Writes need a quorum. See juno status."},
 	{juno.ErrNoQuorum, "57P03", "SET juno.read = 'local' asks one node. Writes need a quorum."},
 	{juno.ErrMissing, "02000", ""},

@@ -99,7 +99,8 @@ func TestRemovalUnderLoad(t *testing.T) {
 			<-time.After(10 * time.Second)
 			report, err := node.Report(ctx)
 			r.check(err)
-			if all := health.Obstacles(report); len(all) != 1 || !strings.Contains(all[0], "removed") {
+			all := health.Obstacles(report)
+			if len(all) != 1 || !strings.Contains(all[0], "removed") {
 				r.Errorf("not ready because of %q", all)
 			}
 			c.Stop(id)

@@ -26,7 +26,8 @@ type sharedKey struct {
 }
 
 func newSharedKey(r run) *sharedKey {
-	s := &sharedKey{run: r, cluster: Start(r, 4, datadir.Options{Clients: []string{"bank", "shop"}})}
+	options := datadir.Options{Clients: []string{"bank", "shop"}}
+	s := &sharedKey{run: r, cluster: Start(r, 4, options)}
 	for id := range juno.NodeID(4) {
 		testcluster.NetworkOf(r.T).Delay(testcluster.Clients, id+1, 50*time.Millisecond)
 	}
@@ -113,7 +114,8 @@ func TestRotationOfASharedKey(t *testing.T) {
 			<-time.After(r.upTo(time.Second))
 		}
 		s.rotate(s.paths[0], keyOfShop(elsewhere))
-		testcluster.Await(r, "the new key", func() bool { return second.KeyID() == key.Public().ID() })
+		id := key.Public().ID()
+		testcluster.Await(r, "the new key", func() bool { return second.KeyID() == id })
 		s.rotate(s.paths[1], keyOfShop(elsewhere))
 		done.Store(true)
 		payers.Wait()
