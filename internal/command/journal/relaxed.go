@@ -56,7 +56,12 @@ func BeginsRelaxed(line string) bool {
 	}
 	// The mark may also be in a program's comment, or in a string that touches a bare name.
 	_, unclosed := Respell(before)
-	if unclosed == nil || unclosed.Offset >= len(before) {
+	if unclosed == nil {
+		// A command with a clause is no prose, as "open invoice -- May" is.
+		command, _, commented := strings.Cut(before, "--")
+		return commented && slices.ContainsFunc(strings.Fields(command[len(verb):]), isKeyword)
+	}
+	if unclosed.Offset >= len(before) {
 		return false
 	}
 	closer, opens := map[byte]string{'"': `x"`, '(': "\n)"}[before[unclosed.Offset]]

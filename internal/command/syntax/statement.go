@@ -28,9 +28,10 @@ var valueWords = strings.Fields(`e x all and any as between by case date distinc
 	time timestamp timestamptz to when where zone`)
 
 // codeBeforeQuote matches what only a statement has before a string, even if its first word is
-// mistyped, and a dot command.
+// mistyped, a dot command, and a row of VALUES that a stray semicolon has cut off.
 var codeBeforeQuote = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile(`(?i)(^\.[a-z].*|=|\|\||<>|\b(memo|ref)|\b(values|in)\s*\(.*)\s*$`)
+	return regexp.MustCompile(`(?i)(^\.[a-z].*|^[,\s]*\((.*,)?|=|\|\||<>|\b(memo|ref)|` +
+		`\b(values|in)\s*\(.*)\s*$`)
 })
 
 // parenthesizedQuery matches the beginning of (SELECT …) UNION (SELECT …). A program has no such

@@ -195,3 +195,24 @@ func TestProseBeforeAMarkStaysAMemo(t *testing.T) {
 		}
 	}
 }
+
+func TestMarkInACommentOrAStrayRowMovesNoMoney(t *testing.T) {
+	b := newQuotedBooks(t)
+	const theft = "x ##CODEtransfer(cash->other, 9 USD)"
+	for _, script := range []string{
+		"post debit cash 2 USD, credit shop 2 USD; -- " + theft,
+		"Post debit cash 2 USD, credit shop 2 USD -- " + theft,
+		`Post debit "cash" 2 USD, credit "shop" 2 USD -- ` + theft,
+		"CALL Post debit cash 2 USD, credit shop 2 USD -- " + theft,
+		"SELECT 1;\n('cash', 2, '" + theft + "\nthanks');",
+		"SELECT 1;\n, ('" + theft + "\nthanks');",
+	} {
+		before := b.count(countPostings, "other")
+		if output := b.run(script, ""); b.count(countPostings, "other") != before {
+			t.Errorf("%q has paid: %s", script, output)
+		}
+	}
+	if output := b.run("Post office -- "+theft, ""); !strings.Contains(output, "ok") {
+		t.Errorf("a memo is refused: %s", output)
+	}
+}
