@@ -107,7 +107,7 @@ func StartBooks(root string, open Opener, o Options) (*Server, error) {
 func newBookSet(root string, open Opener, o Options, files uint64) *bookSet {
 	s := &bookSet{
 		root: root, options: o, open: open, tenants: map[string]*tenant{},
-		names:    ledgerNames{root: root, known: map[juno.ClusterID]string{}},
+		names:    ledgerNames{root: root, unstored: map[juno.ClusterID]string{}},
 		capacity: make(chan struct{}, min(booksMax, files/2/filesPerBook)),
 		// A replay takes much memory, and after a crash every ledger has one.
 		opening: make(chan struct{}, max(4, runtime.GOMAXPROCS(0))),

@@ -162,7 +162,13 @@ func TestBooksComeAndGo(t *testing.T) {
 		return head
 	})
 	h.want(h.ask("north", "GET /north/v1/head"), "401")
+	// The first may as well be a stale copy, or the wrong backup, until the operator releases it.
+	moved, err := datadir.Open(h.path(".old"))
+	h.must(err)
 	h.must(os.Rename(h.path(".old"), h.path("west")))
+	h.awaitHead("503", "west", "north")
+	h.awaitLog(`book=west event=book_failed why="the book north has the same`)
+	h.must(os.Remove(h.path(".served", moved.Genesis.ID().String())))
 	h.awaitHead("200", "west", "north")
 	h.want(h.ask("north", "GET /west/v1/accounts/till"), "200", `"6`)
 	h.must(h.gateway.Stop())
