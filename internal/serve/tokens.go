@@ -43,9 +43,9 @@ func (f *tokenFile) setTokens(contents [][]byte) error {
 			return fmt.Errorf("tokens: %s: %w", name, err)
 		}
 		if len(usable) < len(own) && f.options.Postgres != "" {
-			fmt.Fprintf(f.options.Err, "warning: %s: a later secret of %s has another salt, so the "+
-				"PostgreSQL port refuses it while the first is valid: create it with juno token "+
-				"--tokens FILE\n", f.paths[0], name)
+			fmt.Fprintf(f.options.Err, "warning: %s: a later secret of %s has another salt, so "+
+				"the PostgreSQL port refuses it while the first is valid: create it with juno "+
+				"token --tokens FILE\n", f.paths[0], name)
 		}
 	}
 	f.admit(tokens)
