@@ -110,7 +110,7 @@ type HistoryReport struct {
 	LogKept, Archive string
 	// Verified is the newest entry that was read back from an archive; 0: none was.
 	Verified Index
-	// ArchiveProblem says why the archive cannot be read, or which ledger is missing there.
+	// ArchiveProblem says why the archive cannot be read, what it lacks, or names a successor.
 	ArchiveProblem string
 }
 

@@ -94,10 +94,11 @@ func (l *Ledger) reportRounds(r *juno.NodeReport) {
 
 // historyReport says which entries the node holds.
 func (l *Ledger) historyReport() juno.HistoryReport {
+	found := l.guard.Last()
 	h := juno.HistoryReport{
 		LogFrom: l.Dropped() + 1, From: l.FirstEntry(), LogKept: string(l.settings.LogKept),
 		Archive:        salvage.NameOf(archivefile.Absolute(l.settings.Archive)),
-		ArchiveProblem: cmp.Or(l.guard.Last().Unreadable(), l.coverage.Doubt()),
+		ArchiveProblem: cmp.Or(found.Unreadable(), l.coverage.Doubt(), found.Superseded()),
 	}
 	if l.isInterim(l.db()) {
 		h.Rebuild = fmt.Sprintf("at entry %d of %d", l.backfill.reached.Load(), l.Head().Index)

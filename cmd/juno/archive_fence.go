@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 
+	"juno"
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/lineage"
 	"juno/vfs"
@@ -25,14 +26,27 @@ func (a *archiver) fenceAfter(ctx context.Context, failure error) error {
 	return failure
 }
 
+// noteRound follows a successful round. Archiving needs no key, so a failure is only a warning.
+func (a *archiver) noteRound(ctx context.Context, last juno.Index) {
+	if err := a.guard.NoteRound(ctx, a.o.To, a.to.address, last, a.to.dir.NodeKey); err != nil {
+		warnTo(a.c)(fmt.Sprintf("no fence file was stored, so only the archived entries fence "+
+			"other directories: %v", err))
+	}
+}
+
 // checkFenceable fails before the first round after a takeover if the original's archive is empty.
 // That may be its mount point, where the original never sees the new entries.
 func (a *archiver) checkFenceable(ctx context.Context) error {
-	path := a.to.dir.Path
+	if a.tracker == nil {
+		return nil
+	}
+	a.tracker.TakesOver = false
+	path, had := a.to.dir.Path, a.tracker.Last().Had
 	known := lineage.ReadKnown(vfs.OS{}, path)
 	resumed := lineage.Read(vfs.OS{}, path).Takeovers().LastResumed()
-	if a.tracker == nil || len(a.tracker.Last().Had) > 0 || !known.Seen ||
-		!a.to.is(known.Archive) || resumed.First == 0 {
+	archived := len(had) > 0 && had[len(had)-1].Last >= resumed.First
+	seen := known.Seen && a.to.is(known.Archive)
+	if resumed.First == 0 || archived || !seen && !a.to.is(known.Original) {
 		return nil
 	}
 	first := func(l *archivefile.Listing, _ archivefile.Part) bool { return len(l.Parts) == 0 }
@@ -40,6 +54,12 @@ func (a *archiver) checkFenceable(ctx context.Context) error {
 	if err != nil || len(l.Parts) > 0 {
 		return nil // the round itself reports an outage
 	}
+	if !seen {
+		warnTo(a.c)(fmt.Sprintf("the archive %s was found empty. Is it mounted? Unless nothing "+
+			"was archived yet, the original is NOT fenced", a.o.To))
+		return nil
+	}
+	a.tracker.TakesOver = true
 	return fmt.Errorf("the archive %s was found empty, so the original is NOT fenced. Mount the "+
 		"archive and repeat the command. If it is lost for good, keep the original stopped; "+
 		"later rounds continue the new one", a.o.To)

@@ -96,6 +96,19 @@ func (g *Guard) forgetFence() error {
 	return k.Write(g.FS, g.Dir)
 }
 
+// BeyondGap returns the ways to go on without the archive's entries from first on, and names all
+// that each gives up. The log takes none of the entries before a gap by itself.
+func (c *Comparison) BeyondGap(first juno.Index) string {
+	all := fmt.Sprintf("To give up all entries from %d to %d, remove the setting archive",
+		c.Tip+1, c.Claimed)
+	if first <= c.Tip+1 {
+		return all
+	}
+	return fmt.Sprintf("To keep the entries up to %d, and give up %d to %d: juno restore %s COPY "+
+		"--from %s --to %[1]d && juno recover continue COPY NEWDIR. %[6]s", first-1, first,
+		c.Claimed, c.dir, c.archive, all)
+}
+
 // next completes the facts and decides. Unless the directory may write, the error says why not.
 func (g *Guard) next(c *Comparison, f facts, failure error) (step, error) {
 	bar := g.CheckVoter()

@@ -55,7 +55,7 @@ func (g *Guard) compare(ctx context.Context, address string, thorough bool) *Com
 		return &uncompared
 	}
 	c := &Comparison{
-		dir: g.Dir, archive: redact.Location(address), alone: g.Alone(),
+		ledger: g.Ledger, dir: g.Dir, archive: redact.Location(address), alone: g.Alone(),
 		copied: copymark.IsSet(g.FS, g.Dir), own: lineage.Read(g.FS, g.Dir),
 	}
 	s := &search{Comparison: c, guard: g, thorough: thorough}

@@ -26,6 +26,7 @@ type Comparison struct {
 	// Err says why the archive could not be compared.
 	Err error
 
+	ledger        juno.ClusterID
 	dir, archive  string
 	alone, copied bool
 	writers       lineage.Writers // of the archive
@@ -33,6 +34,7 @@ type Comparison struct {
 	own           lineage.Writers // of the directory
 	ahead         *evidence       // of entries after Tip, or nil
 	fencedBy      lineage.Writer  // of a signed fence file, or zero
+	lost          bool            // the archive has had the entries of that writer
 	resumed       lineage.Writer  // that an earlier comparison has proven, or zero
 	successor     juno.ClusterID  // that has superseded the ledger, or zero
 	missing       error           // why the entries of a predecessor cannot be read
@@ -107,17 +109,18 @@ func (c *Comparison) Problem() string {
 func (c *Comparison) Describe() string {
 	switch {
 	case c.fencedBy.First > 0:
-		return fmt.Sprintf("another copy has taken over with juno resume at entry %d, and could "+
-			"not archive its entries, so do not write to %s. Send its later commands to that copy "+
-			"again. Only if that copy was a mistake: stop it, and remove the file fence-%s from "+
-			"the archive %s", c.fencedBy.First, c.dir, c.fencedBy, c.archive)
+		return fmt.Sprintf("another copy has taken over with juno resume at entry %d, and the "+
+			"archive lacks its entries, so do not write to %s. Run juno archive beside that copy, "+
+			"and send it the later commands again. Only if that copy was a mistake or is lost: "+
+			"stop it, and remove the file fence-%s* from the archive %s", c.fencedBy.First, c.dir,
+			c.fencedBy, c.archive)
 	case c.Fork > 0:
 		return fmt.Sprintf("forked from the archive %s: entries %d to %d here differ from its "+
 			"entries %d to %d. %s", c.archive, c.Fork, c.Tip, c.Fork, c.Claimed, c.waysOut())
 	case c.Behind() && c.Other.First > 0:
 		return fmt.Sprintf("another copy has taken over: the archive %s has entries %d to %d of "+
 			"writer %s, and %s ends with entry %d. To continue here with those entries, %s. Only "+
-			"if that copy was a mistake: %s", c.archive, c.Other.First, c.Claimed, c.Other, c.dir,
+			"if that copy was a mistake, %s", c.archive, c.Other.First, c.Claimed, c.Other, c.dir,
 			c.Tip, c.switchOver(c.dir, "juno scrub "+c.dir+" --from "+c.archive),
 			keep(c.Other.First))
 	case c.Behind():
@@ -132,8 +135,8 @@ func (c *Comparison) Describe() string {
 
 // keep is the remedy that keeps this history, which the archive has before an entry.
 func keep(before juno.Index) string {
-	return fmt.Sprintf("To keep this history, copy the archive's files that end before entry %d "+
-		"to a new location, set archive to that and restart", before)
+	return fmt.Sprintf("copy the archive's files that end before entry %d to a new location, "+
+		"set archive to that and restart", before)
 }
 
 // switchOver is the remedy that makes a directory the writer, after commands that give it the
@@ -158,7 +161,7 @@ func (c *Comparison) waysOut() string {
 	}
 	if c.fenced() {
 		return "Another copy has taken over with juno resume, so do not write here. To fail " +
-			"back, " + adopt + ". Only if that copy was a mistake: " + keep
+			"back, " + adopt + ". Only if that copy was a mistake, " + keep
 	}
-	return keep + ". To keep the archive's: " + adopt
+	return "To keep this history, " + keep + ". To keep the archive's: " + adopt
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"juno/internal/storage/archivefile"
+	"juno/objects"
 )
 
 func (g *Guard) isOwn(address string) bool {
@@ -13,12 +14,15 @@ func (g *Guard) isOwn(address string) bool {
 }
 
 // CheckRound fails if a replaced directory would begin its archive again, as in the empty mount
-// point. That archive would agree with it, and with all its copies.
-func (g *Guard) CheckRound(ctx context.Context, address string) error {
-	if !g.isOwn(address) || g.readKnown(g.Dir).Proven == 0 {
+// point, or write in place of a lost takeover. That archive would agree with it and its copies.
+func (g *Guard) CheckRound(ctx context.Context, at objects.Store, address string) error {
+	if !g.isOwn(address) {
 		return nil
 	}
-	if c := g.Check(ctx); c.Err != nil && c.stopped() {
+	if g.readKnown(g.Dir).Proven == 0 && (!g.Alone() || !g.mayBeReplaced(ctx, at)) {
+		return nil
+	}
+	if c := g.Check(ctx); c.lost || c.Err != nil && c.stopped() {
 		return errors.Join(errors.New(c.Describe()), c.Err)
 	}
 	return nil

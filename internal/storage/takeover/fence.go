@@ -11,13 +11,14 @@ import (
 	"juno"
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/lineage"
+	"juno/objects"
 )
 
 // The archived entries of a resumed writer fence the others. If the archive cannot take them, as
 // after a late round of the original, a fence file does. It is named LEDGER/fence-WRITER, and holds
 // the node's signature of fenceMessage, so write access to the archive is not enough to make one.
 
-func (g *Guard) fencePrefix() string { return g.Ledger.String() + "/fence-" }
+func fencePrefix(ledger juno.ClusterID) string { return ledger.String() + "/fence-" }
 
 func fenceMessage(name string) []byte { return []byte("juno fence 1\n" + name) }
 
@@ -36,17 +37,12 @@ func (g *Guard) Fence(
 	if c.copied || c.fenced() || archived {
 		return false, nil
 	}
-	store, errStore := archivefile.Open(address)
-	key, err := nodeKey()
-	if err = cmp.Or(errStore, err); err != nil {
+	store, err := archivefile.Open(address)
+	if err != nil {
 		return false, err
 	}
-	name := g.fencePrefix() + w.String()
-	signature := key.Sign(fenceMessage(name))
-	if signature == (juno.Signature{}) { // files never change, so it must not be stored
-		return false, errors.New("the agent with the node's key has not signed")
-	}
-	if err := archivefile.Put(ctx, store, name, signature[:]); err != nil {
+	name := fencePrefix(g.Ledger) + w.String()
+	if err := putSigned(ctx, store, name, nodeKey); err != nil {
 		return false, err
 	}
 	signed, err := (&search{guard: g, store: store}).isSigned(ctx, name)
@@ -56,24 +52,51 @@ func (g *Guard) Fence(
 	return signed, err
 }
 
+func putSigned(
+	ctx context.Context, at objects.Store, name string, nodeKey func() (juno.PrivateKey, error),
+) error {
+	key, err := nodeKey()
+	if err != nil {
+		return err
+	}
+	signature := key.Sign(fenceMessage(name))
+	if signature == (juno.Signature{}) { // files never change, so it must not be stored
+		return errors.New("the agent with the node's key has not signed")
+	}
+	return archivefile.Put(ctx, at, name, signature[:])
+}
+
 // findFence looks for the fence file of a writer that is not part of the directory's history.
 func (s *search) findFence(ctx context.Context, markers []string) {
 	// The writers are read again, since a running directory may have been resumed meanwhile.
 	own := lineage.Read(s.guard.FS, s.guard.Dir)
 	for _, name := range markers {
-		text, ok := strings.CutPrefix(name, s.guard.fencePrefix())
+		text, ok := strings.CutPrefix(name, fencePrefix(s.guard.Ledger))
 		w := lineage.Parse(text).LastResumed()
 		archived := s.copied && slices.Contains(s.writers, w) && w.First <= s.Proven
 		if !ok || w.First == 0 || own.MayInclude(w) || archived {
 			continue
 		}
-		signed, err := s.isSigned(ctx, name)
-		s.Err = cmp.Or(s.Err, err)
-		if signed {
-			s.fencedBy = w
+		if s.obey(ctx, name, w) {
 			return
 		}
 	}
+	for _, t := range s.lostTakeovers(own, markers) {
+		if s.obey(ctx, t.name, t.Writer) {
+			s.lost = true
+			return
+		}
+	}
+}
+
+// obey reports whether the fence file of a writer is signed, which fences the directory.
+func (s *search) obey(ctx context.Context, name string, w lineage.Writer) bool {
+	signed, err := s.isSigned(ctx, name)
+	s.Err = cmp.Or(s.Err, err)
+	if signed {
+		s.fencedBy = w
+	}
+	return signed
 }
 
 func (s *search) isSigned(ctx context.Context, name string) (bool, error) {

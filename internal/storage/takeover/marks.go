@@ -55,11 +55,17 @@ func hasLeft(path, archive string) bool {
 	return err == nil && !archivefile.Same(location(settings.Archive), archive)
 }
 
-// InheritMarks gives a copy the fence of a directory that it is made from. It also gets the
-// retirement, unless an operator has brought a node key to continue the superseded ledger.
+// InheritMarks gives a copy the fence of a directory that it is made from, and tells it whether the
+// archive has had files. It also gets the retirement, unless an operator has brought a node key to
+// continue the superseded ledger.
 func (g *Guard) InheritMarks(source string, writable bool) error {
 	if k := g.readKnown(source); k.Proven > 0 {
 		if err := g.writeKnown(k); err != nil {
+			return err
+		}
+	} else if own := g.readKnown(g.Dir); k.Seen {
+		own.Seen = true
+		if err := g.writeKnown(own); err != nil {
 			return err
 		}
 	}

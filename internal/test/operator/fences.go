@@ -1,9 +1,11 @@
 package operator
 
 import (
+	"errors"
 	"os"
 	"strings"
 
+	"juno"
 	"juno/embedded"
 	"juno/internal/cli"
 )
@@ -70,8 +72,8 @@ func (l *life) tell(messenger string) {
 	}
 }
 
-// tellRunning lets only the archiver of a running original learn of a takeover. The original goes
-// on beyond the end of the archive before it looks again.
+// tellRunning lets only the archiver of a running original learn of a takeover. The original may
+// go on beyond the end of the archive before it sees what the archiver has stored.
 func (l *life) tellRunning() {
 	old, c := l.nodes[0], l.behindCopy(0)
 	l.archive()
@@ -79,7 +81,10 @@ func (l *life) tellRunning() {
 	l.must("archive", c, "--to", l.vault)
 	l.run("archive", old.path, "--to", l.vault).exits(1).says("has taken over")
 	l.whileUnmounted(func() {
-		l.fill()
+		late := []string{payment(l.newName("late")), payment(l.newName("late"))}
+		if err := l.submit(late...); !errors.Is(err, juno.ErrRefused) {
+			l.check(err)
+		}
 		l.stop(old)
 		l.wantFenced(old.path)
 	})

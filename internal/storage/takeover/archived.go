@@ -1,0 +1,123 @@
+package takeover
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/storage/archivefile"
+	"juno/internal/storage/copymark"
+	"juno/internal/storage/lineage"
+	"juno/objects"
+)
+
+// The file with a takeover may get lost, and the name of a writer proves nothing. So a round that
+// has archived a takeover also stores the fence file LEDGER/fence-WRITER-HASH, with the chain hash
+// of the writer's first entry. It counts only where the archive's entries no longer do.
+
+// archivedTakeover is what the name of such a file says.
+type archivedTakeover struct {
+	lineage.Writer
+	hash juno.Hash
+	name string
+}
+
+func archivedTakeovers(ledger juno.ClusterID, markers []string) (all []archivedTakeover) {
+	for _, name := range markers {
+		text, ok := strings.CutPrefix(name, fencePrefix(ledger))
+		cut := strings.LastIndex(text, "-")
+		if !ok || cut < 0 {
+			continue
+		}
+		w := lineage.Parse(text[:cut]).LastResumed()
+		if hash, err := juno.ParseHash(text[cut+1:]); err == nil && w.First > 0 {
+			all = append(all, archivedTakeover{w, hash, name})
+		}
+	}
+	return all
+}
+
+// NoteRound follows a successful round of the only voter, up to an entry. The directory, and so its
+// later copies, remember that the archive has files, and the archive gets the newest takeover.
+func (g *Guard) NoteRound(
+	ctx context.Context, at objects.Store, address string, last juno.Index,
+	nodeKey func() (juno.PrivateKey, error),
+) error {
+	if !g.isOwn(address) || !g.Alone() || last == 0 || copymark.IsSet(g.FS, g.Dir) {
+		return nil
+	}
+	if k := g.readKnown(g.Dir); !k.Seen {
+		k.Seen = true
+		_ = g.writeKnown(k) // an archiver needs no write access
+	}
+	w := lineage.Read(g.FS, g.Dir).Takeovers().LastResumed()
+	if w.First == 0 || w.First > last || w == g.signed {
+		return nil
+	}
+	first, err := g.Pos(w.First)
+	if err != nil { // the log has dropped it, so many later files prove the takeover
+		return nil
+	}
+	name := fmt.Sprintf("%s%s-%s", fencePrefix(g.Ledger), w, first.Hash)
+	l, err := archivefile.List(ctx, at, g.Ledger, archivefile.OnlyMarkers)
+	if err == nil && !slices.Contains(l.Markers, name) {
+		err = putSigned(ctx, at, name, func() (juno.PrivateKey, error) {
+			key, err := nodeKey()
+			if err != nil { // an archiver without the key is told once
+				g.signed = w
+			}
+			return key, err
+		})
+	}
+	if err == nil {
+		g.signed = w
+	}
+	return err
+}
+
+// lostTakeovers returns the fence files of takeovers that the archive has lost, and that are not
+// part of the directory's history.
+func (s *search) lostTakeovers(own lineage.Writers, markers []string) []archivedTakeover {
+	writer, _ := own.Of(s.Tip + 1)
+	return slices.DeleteFunc(archivedTakeovers(s.guard.Ledger, markers),
+		func(t archivedTakeover) bool {
+			if own.MayInclude(t.Writer) {
+				return true
+			} else if t.First > s.Tip {
+				return t.First <= s.Claimed
+			}
+			at, err := s.guard.Pos(t.First)
+			if err == nil && at.Hash != t.hash {
+				return false
+			}
+			// Two writers can begin with the same entry, but a copy may just not know its writer.
+			return t.First <= s.Claimed || s.copied || writer.First >= t.First
+		})
+}
+
+// mayBeReplaced reports whether an archive names a takeover that the directory does not know of.
+func (g *Guard) mayBeReplaced(ctx context.Context, at objects.Store) bool {
+	l, _ := archivefile.List(ctx, at, g.Ledger, archivefile.OnlyMarkers) // the round reports it
+	own := lineage.Read(g.FS, g.Dir)
+	return slices.ContainsFunc(archivedTakeovers(g.Ledger, l.Markers),
+		func(t archivedTakeover) bool { return !own.MayInclude(t.Writer) })
+}
+
+// LostTakeover describes a takeover that an archive has had after its last entry, or returns "".
+// Like the other markers, the name is enough for an alarm.
+func LostTakeover(
+	ctx context.Context, at objects.Store, ledger juno.ClusterID, last juno.Index,
+) (string, error) {
+	l, err := archivefile.List(ctx, at, ledger, last+1)
+	for _, t := range slices.Backward(archivedTakeovers(ledger, l.Markers)) {
+		if t.First > max(last, l.Last()) { // a round may have added files since they were read
+			return fmt.Sprintf("it has lost the entries from %d on, at least up to the takeover "+
+				"at entry %d. Put the files back, or run juno archive beside writer %s. To give "+
+				"the entries up, stop that writer and remove %s", last+1, t.First, t.Writer,
+				t.name), err
+		}
+	}
+	return "", err
+}
