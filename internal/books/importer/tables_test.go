@@ -71,7 +71,8 @@ func TestNewPaymentIDIsNoCorrection(t *testing.T) {
 	b.do("CreateCurrency USD 2", `Open "w:a" floor none`, `Open "w:b"`)
 	journal := func(column, id string, amount int) string {
 		return fmt.Sprintf("%s,date,account,debit,credit,description\n"+
-			"%s,2026-03-01,w:a,%d,0,Top-up\n%[2]s,2026-03-01,w:b,0,%[3]d,Top-up\n", column, id, amount)
+			"%s,2026-03-01,w:a,%d,0,Top-up\n%[2]s,2026-03-01,w:b,0,%[3]d,Top-up\n",
+			column, id, amount)
 	}
 	b.want(journal("payment_id", "txn-1", 25), walletOptions, "1 added")
 	b.want(journal("payment_id", "txn-2", 30), walletOptions, "0 changed; ; 0 matched")
