@@ -53,6 +53,7 @@ func TestOperatorEvents(t *testing.T) {
 		"stale-reader unwritable-notes": operator.Embedded,
 		"first-write failing-scrub":     operator.Embedded,
 		"old-import retirement":         operator.Embedded,
+		"failback lost-file":            operator.Embedded,
 		"lost-file unmount":             operator.Embedded,
 		"lost-before-drop cut-file":     operator.Embedded,
 		"lost-rotation failover":        operator.OneNode,
