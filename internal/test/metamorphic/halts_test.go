@@ -59,6 +59,9 @@ func (w *world) copyWhileHalted() {
 		w.juno("restore", export, updated, "--update")
 		behind := &node{path: made("behind-its-archive", "backup", older), retention: "archived"}
 		w.configure(behind)
+		if !want {
+			w.resumeFenced(behind.path)
+		}
 		rewound := made("rewound", "restore", archive, "--keys", older, "--to", "2")
 		for _, path := range []string{
 			made("backup", "backup", w.home), made("standby", "backup", standby),
@@ -77,6 +80,15 @@ func (w *world) copyWhileHalted() {
 		w.wantHalted(made("sandbox", "restore", w.home, "--sandbox"), false, order)
 		w.administer("resume", w.home)
 	}
+}
+
+// resumeFenced takes over on a copy from before a resume of its original, which a start alone must
+// not do.
+func (w *world) resumeFenced(path string) {
+	if _, err := embedded.Open(path, embedded.Options{}); !errors.Is(err, juno.ErrReadOnly) {
+		haltLasts.failf("%s starts without its own resume: %v", filepath.Base(path), err)
+	}
+	w.juno("resume", path)
 }
 
 // wantHalted starts a directory twice, since the first start removes the mark of a copy. If it is
