@@ -197,6 +197,9 @@ func TestFeedIsBounded(t *testing.T) {
 			t.Fatal(r[0])
 		}
 	}
+	if err := l.Flush(t.Context()); err != nil { // the projector fills the feed
+		t.Fatal(err)
+	}
 	if m := l.columns.feed.shared; len(m.records) > feedBytesMax || m.from == 1 {
 		t.Errorf("the feed has %d bytes from entry %d on", len(m.records), m.from)
 	}
