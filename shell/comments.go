@@ -19,13 +19,15 @@ func markIsText(text string) bool {
 	return is
 }
 
+// isCommand reports whether a line is a command, and not the start of a string with the mark.
+func (a *assembler) isCommand(line string) bool {
+	found := a.reader.Detect(line).Command
+	return found && (markIsText(line) || !syntax.MarkIsTextBefore(line, a.following))
+}
+
 // checkCommand refuses a text of which the ledger would run a string or a comment.
 func (a *assembler) checkCommand(command string) error {
-	// The prompt goes on after an error, so there a line can be the rest of any statement.
-	memo, _, marked := strings.Cut(command, juno.CodeMark)
-	doubtful := a.escapes && marked && !strings.HasPrefix(memo, "(") && syntax.EndsInString(memo) &&
-		syntax.EndsInString(command)
-	if doubtful || markIsText(command) && !a.reader.Detect(command).Command {
+	if syntax.MarkIsTextBefore(command, a.following) && !a.isCommand(command) {
 		return fmt.Errorf("%q is not a command: %s", clip(command), quotedMarkHint)
 	}
 	return checkComments(command)

@@ -2,6 +2,7 @@ package shell
 
 import (
 	"fmt"
+	"iter"
 	"strconv"
 	"strings"
 
@@ -50,6 +51,9 @@ type assembler struct {
 	ahead bool
 	// piped says that ahead depends on the speed of another program.
 	piped bool
+	// following yields the lines after the one that is added, as far as they can be read without
+	// waiting. It is nil at the prompt, which goes on after an error: there any line may follow.
+	following iter.Seq[string]
 
 	line    int    // how many lines were added
 	pending string // what is not complete yet

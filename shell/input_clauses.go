@@ -1,10 +1,7 @@
 package shell
 
 import (
-	"bufio"
-	"bytes"
 	"fmt"
-	"io"
 	"strings"
 
 	"juno/internal/command/journal"
@@ -56,38 +53,8 @@ func (a *assembler) continuedBy(line string) bool {
 	case a.beginsJournal(line):
 		return journal.Continues(a.pending, line)
 	case strings.IndexAny(line, "\\;#/\ufeff") == 0, isBulk(line), isDot(line),
-		verb != "", describing.MatchString(line), a.reader.Detect(line).Command:
+		verb != "", describing.MatchString(line), a.isCommand(line):
 		return false
 	}
 	return strings.HasPrefix(line, "--") || !syntax.BeginsSQL(line)
 }
-
-// lookahead hands out its input a line at a time, and so knows whether more has arrived.
-type lookahead struct {
-	in     *bufio.Reader
-	stored bool // the input is a file or a text, so reading it never waits
-}
-
-func newLookahead(r io.Reader) *lookahead {
-	l := &lookahead{in: bufio.NewReader(r)}
-	if s, ok := r.(io.Seeker); ok {
-		_, err := s.Seek(0, io.SeekCurrent)
-		l.stored = err == nil
-	}
-	return l
-}
-
-// Read implements io.Reader.
-func (l *lookahead) Read(p []byte) (int, error) {
-	if _, err := l.in.Peek(1); err != nil {
-		return 0, err
-	}
-	arrived, _ := l.in.Peek(l.in.Buffered()) // which cannot fail
-	if i := bytes.IndexByte(arrived, '\n'); i >= 0 && !l.stored {
-		arrived = arrived[:i+1]
-	}
-	return l.in.Discard(copy(p, arrived))
-}
-
-// more reports whether the next line, or the end, can be read without waiting.
-func (l *lookahead) more() bool { return l.stored || l.in.Buffered() > 0 }

@@ -141,16 +141,15 @@ func (s *session) include(ctx context.Context, name string) error {
 
 // run reads lines and runs what they say, until something fails.
 func (s *session) run(ctx context.Context, r io.Reader) error {
-	source := newLookahead(r)
-	a := assembler{reader: s.ledger, piped: !source.stored}
-	in := newLines(source)
+	in := newScriptLines(r)
+	a := assembler{reader: s.ledger, piped: !in.source.stored, following: in.following}
 	for {
 		line, err := s.awaitInput(in.next)
 		var units []unit
 		var refused error
 		switch {
 		case err == nil:
-			a.lineEnd, a.ahead = in.Before(), source.more()
+			a.lineEnd, a.ahead = in.current().before, in.current().ahead
 			units, refused = a.add(line)
 		case errors.Is(err, io.EOF):
 			units, refused = a.end()

@@ -1,6 +1,7 @@
 package syntax
 
 import (
+	"iter"
 	"regexp"
 	"slices"
 	"strings"
@@ -69,6 +70,33 @@ func MarkIsText(text string) (is, closed bool) {
 	word := firstWord(strings.TrimLeft(text, "("+blanks))
 	return slices.Contains(sqlWords, word) || slices.Contains(lineWords, word) ||
 		RelaxedVerb(word) != "" || codeBeforeQuote().MatchString(text[:start]), false
+}
+
+// MarkIsTextBefore is MarkIsText for a line whose string a following line may close, as in
+// "mmeo 'x##CODE…" before "thanks';". If following is nil, any line may follow.
+func MarkIsTextBefore(line string, following iter.Seq[string]) bool {
+	if is, _ := MarkIsText(line); is {
+		return true
+	}
+	start, end := stringAround(line, strings.Index(line, Mark))
+	if start < 0 || end >= 0 || line[0] == '(' { // in a program, ' quotes a form
+		return false
+	}
+	if following == nil {
+		return true
+	}
+	quote := line[start : start+1]
+	for next := range following {
+		end := stringEnd(quote+next, 0, quote == `"` || lastWord(line[:start]) == "e")
+		if end < 0 {
+			continue
+		}
+		// The quote may also be that line's own: an apostrophe, or the start of a string.
+		rest := next[end-1:]
+		return firstWord(rest) == "" && strings.Count(rest, quote)%2 == 0 &&
+			!strings.Contains(rest, Mark)
+	}
+	return false
 }
 
 // EndsInString reports whether a text has a quote at the start of a token that nothing closes.

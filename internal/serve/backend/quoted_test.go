@@ -70,6 +70,8 @@ var otherForms = []string{
 	"SELECT * FROM journal;\nWHERE memo IN ('a', @);", "SELECT 1;\n AND memo LIKE @;",
 	"ISNERT INTO transfers (memo) VALUES (@);", "CALL psot memo @;", "CALL f(1 2, @);",
 	"CALL post debit cash 1,200 USD memo @;", "Post debit cash 1,200 USD memo ~",
+	"mmeo @;", "mmeo @ ref 'r';", "mmeo ~", "post debit cash 1 USD, credit shop 1 USD\n mmeo @",
+	"SELCT @;", "SELECT 1;\n LIKE @;",
 }
 
 // hostileTexts returns texts that have paid, and generated ones.
@@ -192,6 +194,20 @@ func TestProseBeforeAMarkStaysAMemo(t *testing.T) {
 			memo+`##CODE(transfer! "cash" "shop" "USD" 1.0)`, "")
 		if got := b.count(countWithMemo, memo); got != 2 {
 			t.Errorf("%s: %d payments, want 2: %s", memo, got, output)
+		}
+	}
+}
+
+func TestApostropheOpensNoStringOfALaterLine(t *testing.T) {
+	b := newQuotedBooks(t)
+	const pay = "##CODEtransfer(cash->shop, 1 USD)\n"
+	for i, rest := range []string{
+		"", "SELECT 1;\nSELECT 'a';", "SELECT '%a', '';", "Rent Feb '26" + pay, "-- it's paid",
+		"Start of the Smiths' lease" + pay, "SELECT 1;\r\nSELECT '-' \\g",
+	} {
+		output := b.run("Rent Jan '26"+pay+rest, "")
+		if got := b.count(countWithMemo, "Rent Jan '26"); got != int64(i+1) {
+			t.Fatalf("not paid before %q: %s", rest, output)
 		}
 	}
 }
