@@ -59,14 +59,17 @@ var errOtherState = errors.New("the history leads to another state than this nod
 // interimSource is an interim state as SQL sees it.
 type interimSource struct {
 	*db.Ledger
-	backfill *backfill
+	l *Ledger
 }
 
 var _ optional.RebuildingSource = interimSource{}
 
 // Rebuilding implements optional.RebuildingSource.
 func (s interimSource) Rebuilding() error {
-	b := s.backfill
+	if !s.l.awaitsHistory(s.Ledger) {
+		return nil
+	}
+	b := &s.l.backfill
 	err := sqlquery.NoEntriesYet(s.FirstEntry()-1, juno.Index(b.reached.Load()))
 	if problem := b.problem.Load(); problem != nil {
 		err.Message += "; " + (*problem).Error()
@@ -78,14 +81,20 @@ func (s interimSource) Rebuilding() error {
 // rebuilding returns the error of a read that needs the result of an entry that the backfill has
 // yet to provide, and otherwise nil.
 func (l *Ledger) rebuilding(index juno.Index) error {
-	if s := l.db(); l.isInterim(s) && index < s.FirstEntry() {
-		return interimSource{s, &l.backfill}.Rebuilding()
+	if s := l.db(); index < s.FirstEntry() {
+		return interimSource{s, l}.Rebuilding()
 	}
 	return nil
 }
 
 // isInterim reports whether a state lacks history that the archive has.
 func (l *Ledger) isInterim(s *db.Ledger) bool { return l.archive != nil && s.FirstEntry() > 1 }
+
+// awaitsHistory reports whether a state is an interim one whose history is not given up. Otherwise
+// it serves like any state that begins with a snapshot, until the missing entries are archived.
+func (l *Ledger) awaitsHistory(s *db.Ledger) bool {
+	return l.isInterim(s) && len(l.coverage.Last().GivenUp) == 0
+}
 
 // noteCheckpoint remembers where the node has made a sync point for a snapshot.
 func (b *backfill) noteCheckpoint(index juno.Index) {
@@ -100,7 +109,7 @@ func (l *Ledger) beginBackfill(progress juno.Progress) {
 	l.backfill.control.Lock()
 	defer l.backfill.control.Unlock()
 	l.publishBackfill("") // that of an earlier run
-	if l.isInterim(l.db()) && (!l.networked || l.readOnly) {
+	if l.awaitsHistory(l.db()) && (!l.networked || l.readOnly) {
 		l.noteBackfill(l.attemptBackfill(context.Background(), progress))
 	}
 	if !l.readOnly {
@@ -115,14 +124,19 @@ func (l *Ledger) startBackfill() {
 	if b.cancel != nil || !l.isInterim(l.db()) {
 		return
 	}
-	l.warn(fmt.Sprintf("rebuilding the history of entries 1 to %d from the archive %s",
-		l.db().FirstEntry()-1, l.settings.Archive))
+	if l.awaitsHistory(l.db()) {
+		l.warn(fmt.Sprintf("rebuilding the history of entries 1 to %d from the archive %s",
+			l.db().FirstEntry()-1, l.settings.Archive))
+	}
 	var ctx context.Context
 	ctx, b.cancel = context.WithCancel(context.Background())
 	b.done = make(chan struct{})
 	go func() {
 		defer close(b.done)
 		for pause := backfillPauseMin; ; pause = min(2*pause, backfillPauseMax) {
+			if l.waitWhileGivenUp(ctx) != nil {
+				return
+			}
 			began, before := time.Now(), b.reached.Load()
 			err := l.attemptBackfill(ctx, nil)
 			if ctx.Err() != nil {
@@ -143,6 +157,18 @@ func (l *Ledger) startBackfill() {
 			}
 		}
 	}()
+}
+
+// waitWhileGivenUp returns when the archive has the entries that were given up, or ctx has ended.
+func (l *Ledger) waitWhileGivenUp(ctx context.Context) error {
+	for !l.awaitsHistory(l.db()) {
+		select {
+		case <-time.After(backfillPauseMax):
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+	return nil
 }
 
 // stop ends the backfill; the next one continues at its last sync point. The caller holds control.
@@ -166,7 +192,7 @@ func (l *Ledger) noteBackfill(err error) {
 	}
 	l.backfill.failedAt.Store(l.backfill.reached.Load())
 	if before := l.backfill.problem.Swap(&err); before == nil || (*before).Error() != err.Error() {
-		l.warn(fmt.Sprintf("rebuilding the history: %v", err))
+		l.warn("rebuilding the history: " + l.withGivingUp(err))
 		l.publishBackfill(err.Error())
 	}
 }
@@ -196,10 +222,16 @@ func (l *Ledger) recallBackfill() {
 // backfillDamage says why the history cannot be rebuilt, or is empty.
 func (l *Ledger) backfillDamage() string {
 	problem := l.backfill.problem.Load()
-	if problem == nil || !l.isInterim(l.db()) {
+	if problem == nil || !l.awaitsHistory(l.db()) {
 		return ""
 	}
-	return fmt.Sprintf("the history cannot be rebuilt: %v", *problem)
+	return "the history cannot be rebuilt: " + l.withGivingUp(*problem)
+}
+
+// withGivingUp adds the last resort to a problem of the backfill.
+func (l *Ledger) withGivingUp(problem error) string {
+	return fmt.Sprintf("%v. If no copy of some entries is left, give them up with %s", problem,
+		l.coverage.AcceptCommand())
 }
 
 // attemptBackfill executes the history into state/, and makes that the state that serves.

@@ -100,7 +100,7 @@ func (l *Ledger) historyReport() juno.HistoryReport {
 		Archive:        salvage.NameOf(archivefile.Absolute(l.settings.Archive)),
 		ArchiveProblem: cmp.Or(found.Unreadable(), l.coverage.Doubt(), found.Superseded()),
 	}
-	if l.isInterim(l.db()) {
+	if l.awaitsHistory(l.db()) {
 		h.Rebuild = fmt.Sprintf("at entry %d of %d", l.backfill.reached.Load(), l.Head().Index)
 	}
 	noted, _ := l.dir.Archived() // a damaged note says nothing

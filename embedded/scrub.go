@@ -63,7 +63,7 @@ func (l *Ledger) scrubLog(
 // awaitHistory ends a pass only when it is known whether the archive can restore the history.
 func (l *Ledger) awaitHistory(_ context.Context, _ []byte, pace scrub.Pace) ([]byte, error) {
 	poll := time.Tick(backfillPauseMin / 10)
-	for ; l.isInterim(l.db()) && l.backfill.problem.Load() == nil; <-poll {
+	for ; l.awaitsHistory(l.db()) && l.backfill.problem.Load() == nil; <-poll {
 		if err := pace(0); err != nil {
 			return nil, err
 		}

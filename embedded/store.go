@@ -141,7 +141,7 @@ func (l *Ledger) newView(opened *db.Ledger) (v *view, err error) {
 	v = &view{state: opened}
 	var source sql.Source = opened
 	if l.isInterim(opened) {
-		source = interimSource{opened, &l.backfill}
+		source = interimSource{opened, l}
 	}
 	v.engine, err = sql.New(source, sql.Options{
 		RowsMax: l.settings.QueryRowsMax,

@@ -17,7 +17,6 @@ import (
 	"juno/internal/sql/heap"
 	"juno/internal/sql/resolve"
 	"juno/internal/sys/budget"
-	"juno/internal/sys/optional"
 )
 
 // Options are the limits of an engine. Zero fields take the default.
@@ -338,7 +337,7 @@ func (e *Engine) begin(
 		transit: b.transit, limits: &e.limits, written: b.written, provisional: b.pending,
 	}
 	r.low, _ = e.source.Held()
-	r.rebuilding, _ = e.source.(optional.RebuildingSource)
+	r.rebuilding = rebuildingError(e.source)
 	r.indexHint = p.indexHint
 	for _, text := range p.warnings {
 		r.doubts.Warn(text)
@@ -382,7 +381,7 @@ func (e *Engine) headOf(q *juno.Query) (juno.Head, error) {
 	}
 	r := run{source: e.source, head: head}
 	r.low, _ = e.source.Held()
-	r.rebuilding, _ = e.source.(optional.RebuildingSource)
+	r.rebuilding = rebuildingError(e.source)
 	if _, err := r.heldIndex(int64(q.At)); err != nil {
 		return head, err
 	}

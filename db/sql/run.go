@@ -47,8 +47,8 @@ type run struct {
 	// skippedTo is where a scan found the log to begin. It is after first if retention has dropped
 	// entries during the statement.
 	skippedTo atomic.Uint64
-	// rebuilding is set if those entries are yet to come. Then no answer may lack them.
-	rebuilding optional.RebuildingSource
+	// rebuilding is set if those entries are yet to come. It is the error of an answer without them.
+	rebuilding error
 	views      []*openView
 	moments    map[int64]juno.Index // recent results of heldIndex, which a join asks for each row
 	allowance
@@ -91,10 +91,18 @@ func (r *run) held() string {
 	return fmt.Sprintf("indexes %d to %d can be read", r.low, r.head.Index)
 }
 
+// rebuildingError returns why a source lacks its early entries for now, or nil.
+func rebuildingError(source Source) error {
+	if s, ok := source.(optional.RebuildingSource); ok {
+		return s.Rebuilding()
+	}
+	return nil
+}
+
 // lacks is the error of a statement that needs entries that are not held.
 func (r *run) lacks() error {
 	if r.rebuilding != nil {
-		return r.rebuilding.Rebuilding()
+		return r.rebuilding
 	}
 	return query.NoEntries(r.first-1,
 		fmt.Sprintf("log_index >= %d asks for those that are held; %s", r.first, query.ArchiveHint))

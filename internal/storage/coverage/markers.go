@@ -86,11 +86,12 @@ func (t *Tracker) Accept(
 	if err != nil {
 		return nil, err
 	}
-	lost := t.Last().Lost()
-	if err := t.mark(ctx, at, l, acceptedMarker, lost); err != nil {
+	last := t.Last()
+	if err := t.mark(ctx, at, l, acceptedMarker, last.Lost()); err != nil {
 		return nil, err
 	}
-	return lost, t.change(func(a *Answer) {
+	return last.Missing.Without(last.GivenUp), t.change(func(a *Answer) {
+		a.GivenUp = a.Missing
 		a.Had, a.Gone, a.Restarted, a.Restarts = a.Had.Without(a.Gone), nil, false, restarts(l)
 	})
 }

@@ -90,10 +90,12 @@ func (t *Tracker) Survey(
 		})
 		a.Had, a.Bases = a.Had.With(has...), s.bases
 		if t.LogKept == datadir.KeepUncertified && len(own) > 0 { // old history may expire
-			a.Had = a.Had.Without(Ranges{{1, own[0].First - 1}})
+			expired := Range{1, own[0].First - 1}
+			a.Had, a.GivenUp = a.Had.Without(Ranges{expired}), a.GivenUp.With(expired)
 		}
 		a.Unavailable, a.Damaged, a.Modified = nil, s.damaged, s.modified
 		a.Gone, a.Missing = a.Had.Without(has), needed.Without(has)
+		a.GivenUp = a.GivenUp.Within(a.Missing)
 	})
 }
 

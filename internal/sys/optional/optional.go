@@ -173,7 +173,8 @@ type WatchedLog interface {
 
 // RebuildingSource is a sql.Source that is yet to get the history before its first entry.
 type RebuildingSource interface {
-	// Rebuilding returns the error of a statement that needs that history.
+	// Rebuilding returns the error of a statement that needs that history, or nil if the
+	// source no longer expects it.
 	Rebuilding() error
 }
 
