@@ -229,7 +229,15 @@ func (n *notary) connect(t cluster.Transport) {
 }
 
 // others returns those to speak to.
-func (n *notary) others() *juno.EpochConfig { return newestOf(n.options, n.config) }
+func (n *notary) others() *juno.EpochConfig {
+	newest, leaving := newestOf(n.options, n.config), n.leaving()
+	if len(leaving) == 0 {
+		return newest
+	}
+	all := *newest
+	all.Observers = slices.Concat(newest.Observers, leaving)
+	return &all
+}
 
 // newestOf returns the membership of the log, or a newer one that the directory has proof of.
 func newestOf(o *embedded.EngineOptions, logged *juno.EpochConfig) *juno.EpochConfig {
@@ -477,8 +485,12 @@ func (n *notary) holds(e *juno.EpochChange) bool {
 
 // end notes the proven end of an epoch.
 func (n *notary) end(e *juno.EpochChange) error {
+	leaving := n.leaving()
 	if n.members.Extend(e) != nil {
 		return nil
+	}
+	if n.transport != nil && !slices.Equal(leaving, n.leaving()) {
+		n.transport.SetMembers(n.others())
 	}
 	n.ends = append(n.ends, *e)
 	n.own = slices.DeleteFunc(n.own, func(v juno.SignedVote) bool {

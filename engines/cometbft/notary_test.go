@@ -62,7 +62,7 @@ func newAssembly(t *testing.T) *assembly {
 func (a *assembly) drive(path string) *driven {
 	a.t.Helper()
 	d := drive(a.t, path, nil)
-	d.node.options.Connect = a.lines.Connect
+	d.node.options.Connect = a.connect
 	if err := d.node.connect(); err != nil {
 		a.t.Fatal(err)
 	}

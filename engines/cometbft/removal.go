@@ -17,6 +17,20 @@ func (n *notary) noteMembers(config *juno.EpochConfig) (removed bool) {
 	return n.removed
 }
 
+// leaving returns the removed voters of the epoch whose end is not proven yet. They stay connected,
+// because its certificate may need their votes, and no later certificate can be made without it.
+func (n *notary) leaving() (voters []juno.Member) {
+	if !n.missesEnd() || newestOf(n.options, n.config) != n.config {
+		return nil
+	}
+	for _, m := range n.members.Newest().Config().Voters {
+		if _, _, stays := n.config.Member(m.ID); !stays {
+			voters = append(voters, m)
+		}
+	}
+	return voters
+}
+
 // wasMember reports whether the last proven membership with the node's number names a key of it. A
 // node that joins also passes through memberships that lack it, or that have an earlier node.
 func (n *notary) wasMember() bool {
