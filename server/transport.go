@@ -145,6 +145,10 @@ func (w *transport) listen() error {
 // explainListen adds advice to the failure to listen on the address in the membership.
 func (w *transport) explainListen(address string, err error) error {
 	if address == "" {
+		if _, _, member := w.config.Member(w.link.ID); !member {
+			return fmt.Errorf("%w; this node is not in the newest membership that it knows. If it "+
+				"was removed, leave it stopped; if it is new, add --listen HOST:PORT", err)
+		}
 		return fmt.Errorf("%w; the membership gives this node no address: add --listen HOST:PORT, "+
 			"or serve the directory with juno gateway", err)
 	}
