@@ -1,9 +1,11 @@
 package archive
 
 import (
+	"context"
 	"strings"
 	"testing"
 
+	"juno"
 	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/vfs"
@@ -73,5 +75,23 @@ func TestConflictingHistories(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+// unproven is a node that has not stored the certificate of its last entry yet.
+type unproven struct{ Ledger }
+
+func (u unproven) Certified(ctx context.Context) (juno.Index, error) {
+	last, err := u.Ledger.Certified(ctx)
+	return last - 1, err
+}
+
+// A node that has the archive's last entry is no old copy, although another node proved it first.
+func TestArchiveAheadByACertificate(t *testing.T) {
+	b, to := openBooks(t), storeOf(t, vfs.NewMem())
+	want, o := b.update(to), b.options(to)
+	o.Ledger = unproven{b}
+	if last, err := Update(t.Context(), o); err != nil || last != want {
+		t.Errorf("archived up to %d, want %d: %v", last, want, err)
 	}
 }

@@ -138,6 +138,8 @@ func (o *Options) continues(at juno.Pos, certified juno.Index) error {
 	switch {
 	case at.Index == 0:
 		return nil
+	case at.Index > certified && o.holds(at): // another node has stored the certificate first
+		return nil
 	case at.Index > certified: // rule: archive-ahead
 		return fmt.Errorf("%w: %s goes up to entry %d, the ledger is proven up to %d: is it an "+
 			"old copy, or behind another node that archives there?", ErrAhead, o.To, at.Index,
@@ -159,4 +161,10 @@ func (o *Options) continues(at juno.Pos, certified juno.Index) error {
 			at.Hash, here.Hash)
 	}
 	return nil
+}
+
+// holds reports whether the ledger has an entry, with or without its certificate.
+func (o *Options) holds(at juno.Pos) bool {
+	here, err := o.Ledger.Position(at.Index)
+	return err == nil && here == at
 }
