@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"juno/internal/command/calltag"
+	"juno/internal/sys/inside"
 	"juno/internal/sys/sha"
 )
 
@@ -185,6 +186,12 @@ func ParseCommand(payload []byte) (Command, error) {
 func ParseCommandHead(payload []byte) (Command, error) {
 	c, _, err := parseCommand(payload)
 	return c, err
+}
+
+// InternalMayHaveCosigners is for Juno's own packages. It reads only the form of a command, and is
+// false only if the payload has no cosigners.
+func InternalMayHaveCosigners(_ inside.Key, payload []byte) bool {
+	return len(payload) > 1 && payload[1] == formSeveral
 }
 
 // parseCommand reads everything but the text, which aliases the payload.

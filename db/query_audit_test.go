@@ -201,7 +201,7 @@ func TestFastPathsKeepRows(t *testing.T) {
 	}
 }
 
-// The ledger keeps the reversed entries from one statement to the next.
+// Each statement sees the reversals up to its own index.
 func TestFastPathsKeepReversedRows(t *testing.T) {
 	w := auditBooks(1, 300)
 	const postings = `debit "expenses:e01" 1 USD, credit "assets:bank:0" 1 USD`

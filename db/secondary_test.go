@@ -150,6 +150,7 @@ func rowsOfQuery(ctx context.Context, t *testing.T, e *sql.Engine, q juno.Query)
 
 var secondaryIndexes = []byte{
 	store.IndexAltered, store.IndexCosigned, store.IndexCreated, store.IndexOpen, store.IndexPlaced,
+	store.IndexReversed,
 }
 
 // secondaryRecords returns every version of every record of the secondary indexes.

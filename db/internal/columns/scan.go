@@ -28,39 +28,45 @@ type Column uint8
 
 // The columns. Those of one table alone say so.
 const (
-	LogIndex    Column = iota // Ints
-	Op                        // Ints
-	Entry                     // Ints: the place of the journal entry in its command, from 0
-	CommittedAt               // Ints: a juno.Millis
-	Date                      // Ints: a journal.Date, never 0
-	TransferOp                // Ints, of Postings: the Op of its transfer, or -1
-	SourceName                // Codes, of Transfers
-	TargetName                // Codes, of Transfers
-	Kind                      // Codes, of Transfers
-	Account                   // Codes, of Postings
-	Side                      // Codes, of Postings: "D" or "C"
-	Currency                  // Codes
-	Actor                     // Codes
-	Reference                 // Texts
-	Memo                      // Texts
-	ID                        // Texts, of Transfers: empty if its statement has none
-	TagsJSON                  // Texts, of Journal
-	Reverses                  // Texts, of Journal: the reference of the entry that it reverses
-	Captures                  // Texts, of Journal: that of the pending entry that it captures
-	Mark                      // Texts, of Journal: an effects.Mark as one byte, or empty
-	TagKey                    // Texts, of Tags
-	TagValue                  // Texts, of Tags
-	Status                    // Codes, of Commands
-	ErrorCode                 // Texts, of Commands
-	Amount                    // Amounts
-	Count                     // the number of columns
+	LogIndex      Column = iota // Ints
+	Op                          // Ints
+	Entry                       // Ints: the place of the journal entry in its command, from 0
+	CommittedAt                 // Ints: a juno.Millis
+	Date                        // Ints: a journal.Date, never 0
+	TransferOp                  // Ints, of Postings: the Op of its transfer, or -1
+	SourceName                  // Codes, of Transfers
+	TargetName                  // Codes, of Transfers
+	Kind                        // Codes, of Transfers
+	Account                     // Codes, of Postings
+	Side                        // Codes, of Postings: "D" or "C"
+	Currency                    // Codes
+	Actor                       // Codes
+	Reference                   // Texts
+	Memo                        // Texts
+	ID                          // Texts, of Transfers: empty if its statement has none
+	TagsJSON                    // Texts, of Journal
+	Reverses                    // Texts, of Journal: the reference of the entry that it reverses
+	Captures                    // Texts, of Journal: that of the pending entry that it captures
+	Mark                        // Texts, of Journal: an effects.Mark as one byte, or empty
+	TagKey                      // Texts, of Tags
+	TagValue                    // Texts, of Tags
+	Status                      // Codes, of Commands
+	ErrorCode                   // Texts, of Commands
+	Amount                      // Amounts
+	ReversesIndex               // Ints, of Journal: the log index of the entry that it reverses, or 0
+	ReversedBy                  // Ints, of Journal: that of the entry that reverses it, or 0
+	Count                       // the number of columns
 )
 
 // Set is a set of columns: bit c stands for Column c.
 type Set uint64
 
-// All is the set of all columns.
-const All Set = 1<<Count - 1
+const (
+	// Links are the columns that a Source looks up in the state. A table shows their 0 as NULL.
+	Links Set = 1<<ReversesIndex | 1<<ReversedBy
+	// All is the set of all other columns.
+	All Set = (1<<Count - 1) &^ Links
+)
 
 // Has reports whether c is in the set.
 func (s Set) Has(c Column) bool { return s&(1<<c) != 0 }

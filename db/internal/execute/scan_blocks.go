@@ -122,6 +122,8 @@ func (b *blockReader) loadFields(fields []*field, row uint32) {
 			*f.slot = textOrNull(b.dictionaries[c].Text(batch.Codes[c][row]))
 		case c <= columns.Entry:
 			*f.slot = integer(batch.Ints[c][row])
+		case columns.Links.Has(c):
+			*f.slot = integerOrNull(batch.Ints[c][row])
 		case c == columns.Date:
 			*f.slot = value{&tags[tagDate], batch.Ints[c][row]}
 		case c == columns.Amount:
@@ -132,6 +134,13 @@ func (b *blockReader) loadFields(fields []*field, row uint32) {
 			*f.slot = b.textOf(c, stringOf(batch.Texts[c].At(int(row))))
 		}
 	}
+}
+
+func integerOrNull(n int64) value {
+	if n == 0 {
+		return value{}
+	}
+	return integer(n)
 }
 
 func textOrNull(s string) value {

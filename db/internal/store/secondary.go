@@ -7,9 +7,10 @@ import (
 	"juno"
 )
 
-// The secondary indexes find pending entries, changes of accounts and cosigned commands. Their keys
-// begin with H and 0, which is the length of no spilled key. Earlier releases neither read nor
-// compare those, so they still open and verify the store, and it needs no newer version.
+// The secondary indexes find pending and reversed entries, changes of accounts and cosigned
+// commands. Their keys begin with H and 0, which is the length of no spilled key. Earlier releases
+// neither read nor compare those, so they still open and verify the store, and it needs no newer
+// version.
 const (
 	IndexAltered  = 'a' // account | index (8): the entry may have changed that existing account
 	IndexCosigned = 'c' // index (8): the entry is a command with cosigners
@@ -17,6 +18,7 @@ const (
 	IndexCreated  = 'n' // index (8): the entry made an account
 	IndexOpen     = 'o' // level (1) | number (8): counts of open pending entries
 	IndexPlaced   = 'p' // account | index (8) | reference | 0 | client: a pending entry
+	IndexReversed = 'r' // index (8): a journal entry or the group of the entry was reversed
 )
 
 // AnyAccount is the name under which an index has the records of all accounts once more.

@@ -12,6 +12,7 @@ func TestSecondaryIndexBytes(t *testing.T) {
 		"480070e3b0c44298fc1c14": AccountPrefix(IndexPlaced, AnyAccount),
 		"480061ca978112ca1bbdca": AccountPrefix(IndexAltered, "a"),
 		"480063":                 IndexPrefix(IndexCosigned), "48006e": IndexPrefix(IndexCreated),
+		"480072": IndexPrefix(IndexReversed),
 	} {
 		if hex.EncodeToString(got) != want {
 			t.Errorf("got %x, want %s", got, want)

@@ -21,7 +21,7 @@ var tables = map[string]table{
 	"postings": {columns.Postings, named(`log_index op entry committed_at date account side currency
 		actor reference memo amount`)},
 	"journal": {columns.Journal, named(`log_index entry committed_at date actor reference memo tags
-		reverses_reference captures_reference`)},
+		reverses_reference captures_reference reverses reversed_by`)},
 	"journal_tags": {columns.Tags, named("log_index entry key value")},
 	"commands":     {columns.Commands, named("log_index committed_at client status error_code")},
 }
@@ -41,6 +41,7 @@ func named(list string) map[string]columns.Column {
 		"tags": columns.TagsJSON, "reverses_reference": columns.Reverses,
 		"captures_reference": columns.Captures, "key": columns.TagKey, "value": columns.TagValue,
 		"client": columns.Actor, "status": columns.Status, "error_code": columns.ErrorCode,
+		"reverses": columns.ReversesIndex, "reversed_by": columns.ReversedBy,
 	}
 	own := words(list)
 	maps.DeleteFunc(all, func(name string, _ columns.Column) bool { return !own[name] })
@@ -61,7 +62,8 @@ const (
 	textual columns.Set = 1<<columns.Reference | 1<<columns.Memo | 1<<columns.TagsJSON |
 		1<<columns.Reverses | 1<<columns.Captures | 1<<columns.TagKey | 1<<columns.TagValue |
 		1<<columns.ErrorCode
-	counted = columns.All &^ (coded | textual) // integers that are ordered as their values are
+	// counted are integers that are ordered as their values are. Unlike links, none is NULL.
+	counted = columns.All &^ (coded | textual)
 )
 
 // IsCoded reports whether a column has a dictionary.

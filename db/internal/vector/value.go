@@ -51,6 +51,13 @@ func (w *worker) column(c columns.Column) scalar {
 		return func(r row) types.Value { return types.Str(w.text(c, r)) }
 	case textual.Has(c):
 		return func(r row) types.Value { return textOf(w.text(c, r)) }
+	case columns.Links.Has(c):
+		return func(r row) (v types.Value) {
+			if n := w.ints[c][r]; n != 0 {
+				v = types.Int(n)
+			}
+			return v
+		}
 	}
 	var last types.Value
 	var lastN int64

@@ -107,7 +107,7 @@ func (c *blockCursor[Row]) Narrow(read columns.Set, sieve func(columns.Scan) col
 	if b.carries {
 		return
 	}
-	b.wanted, b.sifted = read|c.always, b.reader
+	b.wanted, b.sifted = read&^columns.Links|c.always, b.reader // always has those that rows need
 	if sieve == nil {
 		return
 	}

@@ -43,6 +43,9 @@ func (v *View) columns(
 	default:
 		scan, err = v.newTagScan(stored, table, to-min(from, to))
 	}
+	if scan != nil && table == columns.Journal {
+		scan = linkScan{scan, v}
+	}
 	if scan == nil || reader == nil {
 		return scan, err
 	}

@@ -3,7 +3,6 @@ package views
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	"juno"
 	"juno/db/internal/books"
@@ -103,8 +102,8 @@ func (v *View) LostTag(key string) (books.LostTag, error) {
 			return books.LostTag{}, nil
 		}
 	}
-	reversed, known, err := v.reversedFrom(1, searchedMax)
-	some := !known || len(reversed) > 0 && slices.Min(reversed) < first
+	reversed, err := v.targetsOfReversals()
+	some := len(reversed) > 0 && reversed[0].from < first
 	return books.LostTag{MayHave: true, MayBeReversed: some}, err
 }
 

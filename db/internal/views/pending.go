@@ -121,9 +121,29 @@ func (p *pendingSource) addPlaced() error {
 	return nil
 }
 
+// addReversed adds the index records of the entries that the uncommitted entries reverse.
+func (p *pendingSource) addReversed() error {
+	for _, r := range p.overlay.Records {
+		if !hasReference(r.Key) {
+			continue
+		}
+		ref, err := journal.ParseReferenceHead(r.Value)
+		if err != nil {
+			return err
+		}
+		for _, reversed := range appendReversed(nil, &ref, store.IndexOf(r.Version)) {
+			p.addRecord(reversed)
+		}
+	}
+	return nil
+}
+
 // extend makes the ledger that ends with the uncommitted entries. It has only what views read.
 func (p *pendingSource) extend(ctx context.Context, l *Ledger) error {
 	if err := p.addPlaced(); err != nil {
+		return err
+	}
+	if err := p.addReversed(); err != nil {
 		return err
 	}
 	p.overlay.Sort()
@@ -137,9 +157,6 @@ func (p *pendingSource) extend(ctx context.Context, l *Ledger) error {
 	if l.columns != nil {
 		own := columns.Uncommitted{From: p.log.head + 1, To: last + 1, Read: p.next.AddRows}
 		p.next.UseColumns(l.columns.With(own), l.blockEntries)
-	}
-	if known := l.reversed.Load(); known != nil && known.through <= p.log.head {
-		p.next.reversed.Store(known)
 	}
 	p.next.signers.Store(l.signers.Load())
 	p.next.epochs.Store(l.epochs.Load())

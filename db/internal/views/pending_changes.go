@@ -20,7 +20,7 @@ func (v *View) PendingChanges(
 	if isSingle(r) {
 		return rowsOfSingle(v, r, v.pendingChanges), nil
 	}
-	if account != "" && reference == "" && v.indexesPending() {
+	if account != "" && reference == "" && v.hasSecondary() {
 		return v.changesOfAccount(r, account), nil
 	}
 	plan, err := v.planOps(r, "", &lookup{EntryScan: books.EntryScan{Captures: reference}})

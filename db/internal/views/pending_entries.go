@@ -25,7 +25,7 @@ func (v *View) PendingEntries(scan books.PendingScan) (sql.Cursor[books.Pending]
 		next() (name string, _ journal.Pending, _ error)
 		close()
 	}
-	if scan.Page != nil && scan.Keys == (books.Keys{}) && v.indexesPending() {
+	if scan.Page != nil && scan.Keys == (books.Keys{}) && v.hasSecondary() {
 		entries = v.newPendingPage(&scan)
 	} else {
 		entries = v.walkPending(&scan)

@@ -36,9 +36,6 @@ func (v *View) placedCursor(scan *books.PendingScan, in span) *indexCursor {
 	return c
 }
 
-// indexesPending reports whether the view can read the index of pending entries.
-func (v *View) indexesPending() bool { return v.l.secondary.first != 0 && !v.fromLog }
-
 // placedEntry returns the pending entry that the index has under a name.
 func (v *View) placedEntry(name string) (journal.Pending, error) {
 	key := []byte(journal.PendingPrefix + name)
@@ -106,7 +103,7 @@ type pendingWalk struct {
 func (v *View) walkPending(scan *books.PendingScan) *pendingWalk {
 	w := &pendingWalk{v: v, walk: v.walkKeys([]byte(journal.PendingPrefix), scan.Keys, v.at)}
 	byReference := scan.From != "" && scan.Keys == books.Only(scan.From)
-	if (scan.Account != "" || scan.Open) && !byReference && v.indexesPending() {
+	if (scan.Account != "" || scan.Open) && !byReference && v.hasSecondary() {
 		w.search = v.newNameSearch(scan, span{1, v.at + 1})
 		// One step of the walk may pass over all that was placed after the view.
 		w.ahead = namesFirst + int(v.newest()-v.at)

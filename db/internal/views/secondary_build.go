@@ -21,7 +21,7 @@ import (
 const builtRecords = 16 << 10
 
 // ErrNotBuilt wraps an error of the log, after which the store is as usable as before.
-var ErrNotBuilt = errors.New("the indexes of pending entries and account changes were not built")
+var ErrNotBuilt = errors.New("the secondary indexes were not built")
 
 // builder writes the secondary indexes of a store that lacks them, with the records that its writer
 // would have written. So it can do so again after a crash, or after an earlier release has written.
@@ -43,8 +43,8 @@ func (l *Ledger) BuildSecondary(first, at juno.Index, progress juno.Progress) er
 	}
 	defer b.v.Close()
 	for _, step := range []func() error{
-		func() error { return b.addCommands(first) }, b.addCreated, b.addPlaced, b.write,
-		b.addOpen, b.write,
+		func() error { return b.addCommands(first) }, b.addCreated, b.addReversed, b.addPlaced,
+		b.write, b.addOpen, b.write,
 	} {
 		if err := step(); err != nil {
 			return err

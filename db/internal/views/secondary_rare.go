@@ -12,6 +12,7 @@ import (
 	"juno/db/internal/store"
 	"juno/internal/command/effects"
 	"juno/internal/command/journal"
+	"juno/internal/sys/inside"
 )
 
 // The state shows neither cosignatures nor a setting that a group has changed and put back. So the
@@ -28,10 +29,9 @@ func AppendRare(all []store.Record, e *juno.Entry, r *juno.Result) ([]store.Reco
 	if e.Type != juno.EntryCommand {
 		return all, nil
 	}
-	const formAt, formWithCosigners = 1, 2 // see docs/FORMATS.md
 	alters := r.Status == juno.StatusOK && (bytes.Contains(e.Payload, setAccountWord) ||
 		strings.Contains(r.Program, string(hopper.OpRotate)))
-	if !alters && (len(e.Payload) <= formAt || e.Payload[formAt] != formWithCosigners) {
+	if !alters && !juno.InternalMayHaveCosigners(inside.Key{}, e.Payload) {
 		return all, nil
 	}
 	c, malformed := juno.ParseCommand(e.Payload)

@@ -46,8 +46,8 @@ type View struct {
 
 	closes    books.Closes // nil until they are read
 	closing   closingTags
+	targets   reversalTargets
 	later     laterTags
-	reversals reversalSearch
 	listed    directoryUse
 	day       dayText
 	windows   windows
@@ -67,6 +67,7 @@ func (v *View) Close() {
 	v.windows.keep(0)
 	v.tailHeld.Release()
 	v.later.held.Release()
+	v.targets.held.Release()
 	v.closing.held.Release()
 	v.programsHeld.Release()
 }

@@ -183,6 +183,36 @@ func decodePostings(d *juno.Decoder) (all []Posting) {
 // ParseReference reads what AppendReference wrote.
 func ParseReference(value []byte) (r Reference, err error) {
 	d := juno.NewDecoder(value)
+	r.readHead(d, value)
+	if copy(r.Content[:], d.Fixed(len(r.Content))); d.Bool() {
+		r.Group = new(Digest)
+		copy(r.Group[:], d.Fixed(len(r.Group)))
+	}
+	r.Value, r.Postings = d.Text(juno.ResultTextBytesMax), decodePostings(d)
+	for _, of := range r.Refunds {
+		if of.From > of.To || of.To > len(r.Lines()) {
+			d.Fail("a refund of the postings [%d,%d) of %d", of.From, of.To, len(r.Lines()))
+		}
+	}
+	if d.Err() == nil && d.Rest() > 0 {
+		if r.Code = juno.Code(d.Text(codeBytesMax)); r.Code == "" {
+			d.Fail("empty code")
+		}
+	}
+	if err := d.Done(); err != nil {
+		return r, fmt.Errorf("reference: %w", err)
+	}
+	return r, nil
+}
+
+// ParseReferenceHead is ParseReference for the fields up to ReversedBy, which costs far less.
+func ParseReferenceHead(value []byte) (r Reference, err error) {
+	d := juno.NewDecoder(value)
+	r.readHead(d, value)
+	return r, named(d.Err(), "reference")
+}
+
+func (r *Reference) readHead(d *juno.Decoder, value []byte) {
 	version := takeVersion(d, value, referenceRefundsVersion, "reference")
 	if version >= referenceRefundsVersion {
 		r.Unnamed = decodePostings(d)
@@ -205,23 +235,4 @@ func ParseReference(value []byte) (r Reference, err error) {
 	}
 	r.Index, r.Time = juno.Index(d.Uvarint()), juno.Millis(d.Uvarint())
 	r.Statement, r.ReversedBy = d.Count(juno.CommandTextBytesMax), juno.Index(d.Uvarint())
-	if copy(r.Content[:], d.Fixed(len(r.Content))); d.Bool() {
-		r.Group = new(Digest)
-		copy(r.Group[:], d.Fixed(len(r.Group)))
-	}
-	r.Value, r.Postings = d.Text(juno.ResultTextBytesMax), decodePostings(d)
-	for _, of := range r.Refunds {
-		if of.From > of.To || of.To > len(r.Lines()) {
-			d.Fail("a refund of the postings [%d,%d) of %d", of.From, of.To, len(r.Lines()))
-		}
-	}
-	if d.Err() == nil && d.Rest() > 0 {
-		if r.Code = juno.Code(d.Text(codeBytesMax)); r.Code == "" {
-			d.Fail("empty code")
-		}
-	}
-	if err := d.Done(); err != nil {
-		return r, fmt.Errorf("reference: %w", err)
-	}
-	return r, nil
 }

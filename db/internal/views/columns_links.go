@@ -1,0 +1,219 @@
+package views
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/internal/columns"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
+	"juno/internal/sys/budget"
+)
+
+// Blocks have only the name of what an entry reverses, and are older than its own reversal. A scan
+// adds columns.Links from the state when it reads a block. The block tells which of its few rows to
+// look up for one column, and the index of reversed entries for the other, so nothing is cached.
+
+// linkScan is a scan of Journal with columns.Links.
+type linkScan struct {
+	columns.Scan
+	v *View
+}
+
+// NewReader implements columns.Scan.
+func (s linkScan) NewReader() columns.Reader {
+	return &linkReader{Reader: s.Scan.NewReader(), scan: s, held: s.v.buffer()}
+}
+
+// linkReader runs beside others of its view, so it uses none of the view's caches.
+type linkReader struct {
+	columns.Reader
+	scan linkScan
+	held budget.Buffer
+
+	batch columns.Batch
+	// known are the columns of the block linked-1 that reverses and reversedBy have.
+	linked               int
+	known                columns.Set
+	reverses, reversedBy []int64
+
+	log    rangeScan
+	logged *decoded           // the last entry that was read, or nil
+	group  *journal.Reference // of that entry, as for View.fillReversed
+}
+
+// Read implements columns.Reader.
+func (r *linkReader) Read(block int, set columns.Set) (*columns.Batch, error) {
+	if set&columns.Links == 0 {
+		return r.Reader.Read(block, set)
+	}
+	if r.linked != block+1 {
+		r.linked, r.known = block+1, 0
+	}
+	missing, stored := set&columns.Links&^r.known, set&^columns.Links
+	if missing.Has(columns.ReversesIndex) {
+		stored |= entryKey | 1<<columns.Actor | 1<<columns.Reverses | 1<<columns.Mark
+	}
+	var reversed spans
+	var err error
+	if missing.Has(columns.ReversedBy) {
+		s := r.scan.Summary(block)
+		in := span{juno.Index(s.Min[columns.LogIndex]), juno.Index(s.Max[columns.LogIndex]) + 1}
+		reversed, err = r.scan.v.reversedEntries(in, anyNumber)
+	}
+	if len(reversed) > 0 {
+		stored |= entryKey | 1<<columns.Actor | 1<<columns.Reference
+	}
+	b, errRead := r.Reader.Read(block, stored)
+	if err = cmp.Or(err, errRead); err == nil && missing.Has(columns.ReversesIndex) {
+		err = r.linkReversals(b)
+	}
+	if err == nil && missing.Has(columns.ReversedBy) {
+		err = r.linkReversed(b, reversed)
+	}
+	if err != nil {
+		return nil, err
+	}
+	r.known, r.batch = r.known|missing, *b
+	r.batch.Ints[columns.ReversesIndex], r.batch.Ints[columns.ReversedBy] = r.reverses, r.reversedBy
+	return &r.batch, r.held.Grow(int64(8 * (cap(r.reverses) + cap(r.reversedBy))))
+}
+
+func zeros(memory []int64, n int) []int64 { return append(memory[:0], make([]int64, n)...) }
+
+// linkReversals computes r.reverses.
+func (r *linkReader) linkReversals(b *columns.Batch) error {
+	r.reverses = zeros(r.reverses, b.Rows)
+	for row := range b.Rows {
+		if markOf(b.Texts[columns.Mark].At(row)).Has(effects.ReversesOther) {
+			entry, err := r.readLog(b, row)
+			if err != nil {
+				return err
+			}
+			r.reverses[row] = int64(entry.Reverses)
+		} else if len(b.Texts[columns.Reverses].At(row)) > 0 {
+			reversed, err := r.reference(b, columns.Reverses, row)
+			if err != nil {
+				return err
+			}
+			r.reverses[row] = int64(reversed.Entry())
+		}
+	}
+	return nil
+}
+
+// linkReversed computes r.reversedBy, given the entries that may be reversed.
+func (r *linkReader) linkReversed(b *columns.Batch, reversed spans) error {
+	r.reversedBy = zeros(r.reversedBy, b.Rows)
+	indexes := b.Ints[columns.LogIndex]
+	for _, in := range reversed {
+		row, _ := slices.BinarySearch(indexes, int64(in.from))
+		for ; row < b.Rows && indexes[row] < int64(in.to); row++ {
+			own, err := r.reference(b, columns.Reference, row)
+			// One without a reference has an id, or is reversed with its group.
+			if len(own.Postings) == 0 && err == nil {
+				var entry books.Entry
+				entry, err = r.readLog(b, row)
+				own.ReversedBy = entry.ReversedBy
+			}
+			if err != nil {
+				return err
+			}
+			r.reversedBy[row] = int64(own.ReversedBy)
+		}
+	}
+	return nil
+}
+
+// reference returns what the actor of a row used the reference in a column for.
+func (r *linkReader) reference(
+	b *columns.Batch, c columns.Column, row int,
+) (journal.Reference, error) {
+	if err := r.scan.v.ctx.Err(); err != nil {
+		return journal.Reference{}, err
+	}
+	actor := r.scan.Dictionary(columns.Actor).Text(b.Codes[columns.Actor][row])
+	return r.scan.v.reference(string(b.Texts[c].At(row)), actor)
+}
+
+// readLog returns the links of a row whose names only the log has.
+func (r *linkReader) readLog(b *columns.Batch, row int) (links books.Entry, err error) {
+	v, index := r.scan.v, juno.Index(b.Ints[columns.LogIndex][row])
+	if r.log.decoder == nil {
+		r.log = rangeScan{ctx: v.ctx, decoder: v.newDecoder(depthOps), held: v.buffer()}
+	}
+	if r.logged == nil || r.logged.Index != index {
+		r.log.From, r.log.To, r.log.size, r.group = index, index+1, 1, nil
+		r.logged, err = r.log.next()
+	}
+	if e := r.logged; e != nil {
+		i, found := slices.BinarySearchFunc(e.moves, int(b.Ints[columns.Entry][row]),
+			func(m effects.Entry, place int) int { return cmp.Compare(m.Place, place) })
+		if found {
+			errReverses := v.fillReverses(&links, &e.moves[i], e)
+			err = v.fillReversed(&links, &e.moves[i], &r.group, e)
+			return links, cmp.Or(errReverses, err)
+		}
+	}
+	return links, cmp.Or[error](err, &columns.Mismatch{File: "state", From: index, To: index + 1})
+}
+
+// Close implements columns.Reader.
+func (r *linkReader) Close() {
+	r.Reader.Close()
+	r.log.close()
+	r.held.Release()
+}
+
+// reversalTargets are the entries that the reversals up to a view name. Any other is not reversed.
+type reversalTargets struct {
+	once  sync.Once
+	found spans
+	err   error
+	held  budget.Buffer
+}
+
+// targetsOfReversals returns at least those entries, also the ones that are not held. It reads all
+// blocks once for the view. Any goroutine may call it.
+func (v *View) targetsOfReversals() (spans, error) {
+	t := &v.targets
+	t.once.Do(func() {
+		t.held = v.buffer()
+		t.found, t.err = v.readTargets(&t.held)
+	})
+	return t.found, t.err
+}
+
+func (v *View) readTargets(held *budget.Buffer) (found spans, _ error) {
+	const spanBytes = 16
+	every := spans{{1, v.at + 1}}
+	if v.l.columns == nil || v.fromLog {
+		return every, nil
+	}
+	first := min(v.l.FirstEntry(), v.at+1)
+	scan, err := v.l.columns.Scan(v.ctx, columns.Journal, first, v.at+1, 2*columns.BlockEntriesMax)
+	if scan == nil {
+		return every, err
+	}
+	defer scan.Close()
+	reader := linkScan{scan, v}.NewReader()
+	defer reader.Close()
+	for block := range scan.Blocks() {
+		b, err := reader.Read(block, 1<<columns.ReversesIndex)
+		if err != nil {
+			return nil, err
+		}
+		for _, index := range b.Ints[columns.ReversesIndex] {
+			if index != 0 {
+				found = found.add(juno.Index(index))
+			}
+		}
+		if hold(held, spanBytes*int64(cap(found))) != nil {
+			return every, nil
+		}
+	}
+	return found.normalize(), nil
+}

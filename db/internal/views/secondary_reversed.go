@@ -1,0 +1,111 @@
+package views
+
+import (
+	"bytes"
+	"fmt"
+
+	"juno"
+	"juno/db/internal/store"
+	"juno/internal/command/journal"
+)
+
+// The state says under an entry's reference what has reversed it. The secondary index says which
+// entries are worth asking for. A record stays when a refund comes back, so it has too many at
+// worst, and serves every AS OF.
+
+// hasReference reports whether the key of an element is that of a journal.Reference.
+func hasReference(key []byte) bool {
+	return store.IsReference(key) && !bytes.HasPrefix(key, []byte(journal.IDPrefix))
+}
+
+// appendReversed appends the records for a reference as an entry has written it.
+func appendReversed(all []store.Record, ref *journal.Reference, at juno.Index) []store.Record {
+	if ref.ReversedBy != at {
+		return all
+	}
+	key := juno.AppendU64(store.IndexPrefix(store.IndexReversed), uint64(ref.Entry()))
+	return append(all, store.RecordAt(key, present, at))
+}
+
+// addReversed adds the records of appendReversed for all versions of all references.
+func (b *builder) addReversed() error {
+	l, w := b.v.l, b.v.l.store.NewWalk([]byte{journal.ReferenceKind}, b.v.at)
+	defer w.Close()
+	for {
+		more, err := w.Next()
+		if !more || err != nil || !hasReference(w.Key) {
+			return err
+		}
+		for value, at := w.Value, w.Changed; value != nil && at > l.base; {
+			ref, err := journal.ParseReferenceHead(value)
+			if err != nil {
+				return l.store.Damaged(fmt.Errorf("reference %.80q: %w", w.Key, err))
+			}
+			b.records = appendReversed(b.records, &ref, at)
+			if at <= ref.Index {
+				break
+			}
+			if value, at, err = l.store.Element(w.Key, at-1); err != nil {
+				return err
+			}
+		}
+		if err := b.writeIfFull(); err != nil {
+			return err
+		}
+	}
+}
+
+// reversedEntries returns at least the entries of a range of which a journal entry or the group is
+// reversed. It gives up with errTooMany once it has read limit records.
+func (v *View) reversedEntries(in span, limit int) (found spans, _ error) {
+	if !v.hasSecondary() {
+		targets, err := v.targetsOfReversals()
+		return spans{in}.intersect(targets), err
+	}
+	c := v.newIndexCursor(store.IndexPrefix(store.IndexReversed), in)
+	defer c.close()
+	for range limit {
+		if more, err := c.next(); !more {
+			return found, err
+		}
+		found = found.add(c.index)
+	}
+	return nil, errTooMany
+}
+
+// byReverses returns the entries that may reverse those of one command: each has changed their
+// references.
+func (v *View) byReverses(q *lookup) (found spans, _ error) {
+	if q.Reverses > v.at {
+		return nil, nil
+	}
+	if q.Reverses < v.l.FirstEntry() { // only the command has the references
+		return nil, errTooMany
+	}
+	e, err := v.entryAt(depthOps, q.Reverses)
+	if err != nil {
+		return nil, err
+	}
+	names := []string{e.groupReference()}
+	for i := range e.moves {
+		names = append(names, e.storedName(&e.moves[i]))
+	}
+	for i := 0; i < len(names) && err == nil; i++ {
+		if names[i] != "" {
+			found, err = v.addChanges(found, journal.AppendReferenceKey(nil, names[i], e.actor))
+		}
+	}
+	return found, err
+}
+
+// addChanges adds the retained entries that wrote an element.
+func (v *View) addChanges(found spans, key []byte) (spans, error) {
+	for at := v.at; at > v.l.base && v.ctx.Err() == nil; {
+		value, changed, err := v.l.store.Element(key, at)
+		if value == nil || changed <= v.l.base || err != nil {
+			return found, err
+		}
+		found, at = found.add(changed), changed-1
+	}
+	return found, v.ctx.Err()
+}
