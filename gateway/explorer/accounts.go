@@ -203,15 +203,22 @@ func (a *accountPage) balances(v *visit, name string, sign int64, atomic bool) e
 // bookSign returns what turns the stored amounts of an account into book amounts: 1 or -1. With
 // its subaccounts, the first of them that has a kind decides, as in account_statement.
 func (v *visit) bookSign(name string, subaccounts bool) (int64, error) {
-	text, args := "name = ?", []juno.Value{juno.TextValue(name)}
+	text := "SELECT kind FROM accounts WHERE name = ? LIMIT 1"
+	args := []juno.Value{juno.TextValue(name)}
 	if subaccounts {
-		text, args = within("name", name)+" AND kind IS NOT NULL ORDER BY name", nil
+		text, args = firstKindSQL(name), nil
 	}
-	row, err := v.one("SELECT kind FROM accounts WHERE "+text+" LIMIT 1", args...)
+	row, err := v.one(text, args...)
 	if row != nil && (row[0].Text == "asset" || row[0].Text == "expense") {
 		return -1, err
 	}
 	return 1, err
+}
+
+// firstKindSQL reads the kind of the first account with one, of an account and those below it.
+func firstKindSQL(name string) string {
+	return "SELECT kind FROM accounts WHERE " + within("name", name) +
+		" AND kind IS NOT NULL ORDER BY name LIMIT 1"
 }
 
 // chart chooses the currency that is asked for, or the one that changed most often.

@@ -8,6 +8,7 @@ import (
 	"html"
 	"net/http"
 	"net/url"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -15,6 +16,7 @@ import (
 
 	"juno"
 	"juno/contracts"
+	"juno/embedded"
 	"juno/gateway"
 	"juno/internal/test/testenv"
 	"juno/verify"
@@ -359,5 +361,48 @@ func TestOverviewOmitsTermStarts(t *testing.T) {
 	if strings.Contains(r.text("/"), "term-start") ||
 		!strings.Contains(r.text("/entries"), "term-start") {
 		t.Errorf("the overview:\n%s\nthe entries:\n%s", r.text("/"), r.text("/entries"))
+	}
+}
+
+// The summary comes from sums, unless lines are to be hidden. These books have none to hide.
+func TestStatementSummaryAgreesWithLines(t *testing.T) {
+	r := serveBooks(t)
+	checkSummaries(t, r, "", "&from=2025-02-11", "&from=2025-03-01&to=2025-03-01",
+		"&currency=USD&at=7")
+
+	// A copy from a snapshot has only the sums of the postings that were dated ahead.
+	r.site.submit(t, "bank", `Post date 2026-01-20 debit "assets:bank" 3 USD, credit "income:sales" 3 USD`)
+	export, copied := filepath.Join(t.TempDir(), "export"), filepath.Join(t.TempDir(), "copy")
+	if _, err := r.site.ledger.Export(t.Context(), export, false); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := embedded.Import(t.Context(), export, copied, embedded.ImportOptions{}); err != nil {
+		t.Fatal(err)
+	}
+	shortened := &site{}
+	shortened.clock.Store(r.site.clock.Load())
+	shortened.serve(t, copied, gateway.Options{})
+	r = &reader{t: t, site: shortened}
+	checkSummaries(t, r, "&from=2026-01-15")
+	if got := r.text("/statement?account=income&from=2026-01-15"); !strings.Contains(got,
+		"USD 1,000.00 0.00 3.00 1,003.00") || !strings.Contains(got, "not retained") {
+		t.Error(got)
+	}
+}
+
+func checkSummaries(t *testing.T, r *reader, filters ...string) {
+	t.Helper()
+	summary := func(path string) string {
+		_, page, _ := r.get(path)
+		return regexp.MustCompile(`(?s)<table.*?</table>|Nothing is posted`).FindString(page)
+	}
+	for _, account := range []string{"assets", "assets:bank", "income:sales", "expenses:unused"} {
+		for _, filter := range filters {
+			path := "/statement?account=" + account + filter
+			got, want := words(summary(path)), words(summary(path+"&reversed=hidden"))
+			if got != want || got == "" {
+				t.Errorf("%s:\n got %s\nwant %s", path, got, want)
+			}
+		}
 	}
 }

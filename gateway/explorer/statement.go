@@ -19,7 +19,8 @@ type statementPage struct {
 	Chart   *chartPlace
 	Lines   Table
 
-	bank bankView
+	bank   bankView
+	parent bool // there are accounts below it
 }
 
 // Heading returns the title of the page.
@@ -39,6 +40,16 @@ const (
 		"fixed(total(debit), currency) AS debits, fixed(total(credit), currency) AS credits, " +
 		"fixed(total(iif(line = 'closing', book_balance, NULL)), currency) AS closing " +
 		"FROM %s GROUP BY currency ORDER BY currency LIMIT ?"
+	// sumsSQL has the rows of summarySQL without sorting the lines, of which the opening balances
+	// are the first. It takes their source, the conditions on postings, and the sign of a credit.
+	sumsSQL = "SELECT currency, fixed(total(opening), currency) AS opening, " +
+		"fixed(total(debit), currency) AS debits, fixed(total(credit), currency) AS credits, " +
+		"fixed(total(opening) + %[3]d * (total(credit) - total(debit)), currency) AS closing " +
+		"FROM (SELECT currency, book_balance AS opening, NULL AS debit, NULL AS credit " +
+		"FROM (SELECT line, currency, book_balance FROM %[1]s LIMIT ?1) f WHERE line = 'opening' " +
+		"UNION ALL SELECT currency, NULL, iif(side = 'D', sum(amount), NULL), " +
+		"iif(side = 'C', sum(amount), NULL) FROM postings p%[2]s GROUP BY currency, side) u " +
+		"GROUP BY currency ORDER BY currency LIMIT ?1"
 	// linesSQL takes the counterparties and the source of the lines.
 	linesSQL = "SELECT s.date, s.line, s.log_index, s.reference, s.memo, s.account,\n" +
 		"  %s AS counterparties,\n" +
@@ -68,9 +79,13 @@ func (s *statementPage) read(v *visit, account string) (err error) {
 	s.Summary.Stack = true
 	v.prefetch(accountExistsSQL, juno.TextValue(account))
 	v.prefetch(childSQL, childRange(account)...)
+	v.prefetch(firstKindSQL(account))
 	var c conditions
 	c.compare("s.currency =", s.filter[paramCurrency])
 	if s.bank, err = v.bankView(s.filter); err != nil {
+		return err
+	}
+	if s.parent, err = v.isParent(account); err != nil {
 		return err
 	}
 	if s.bank.hides {
@@ -78,9 +93,7 @@ func (s *statementPage) read(v *visit, account string) (err error) {
 	}
 	source := s.bank.source("account_statement(" + quoted(account) + ", " +
 		quotedOrNull(s.filter[paramFrom]) + ", " + quotedOrNull(s.filter[paramTo]) + ")")
-	_, err = v.table(&s.Summary, partsMax, fmt.Sprintf(summarySQL, source+c.where()),
-		juno.IntegerValue(partsMax))
-	if err != nil {
+	if err := s.summary(v, account, source+c.where()); err != nil {
 		return err
 	}
 	if s.Tabs, err = v.accountTabs(account); err != nil {
@@ -99,17 +112,51 @@ func (s *statementPage) read(v *visit, account string) (err error) {
 		currencies = append(currencies, row[0].Text)
 	}
 	s.Chart = v.chartOf("statement", s.filter, currencies)
-	return s.lines(v, account, source+append(c, "s.line = 'posting'").where())
+	return s.lines(v, source+append(c, "s.line = 'posting'").where())
 }
 
-// lines reads one page of the postings.
-func (s *statementPage) lines(v *visit, account, source string) error {
-	parent, err := v.isParent(account)
+// summary reads the totals of each currency. Only the lines can tell them if some are hidden, or
+// stand for postings that the ledger does not hold.
+func (s *statementPage) summary(v *visit, account, lines string) error {
+	if !s.bank.hides {
+		sums := s.Summary
+		err := s.readSums(v, &sums, account, lines)
+		if err == nil && sums.Lacks == 0 {
+			s.Summary = sums
+			return nil
+		}
+		if err := unlessRefused(err); err != nil {
+			return err
+		}
+	}
+	_, err := v.table(&s.Summary, partsMax, fmt.Sprintf(summarySQL, lines),
+		juno.IntegerValue(partsMax))
+	return err
+}
+
+func (s *statementPage) readSums(v *visit, t *Table, account, lines string) error {
+	sign, err := v.bookSign(account, true)
 	if err != nil {
 		return err
 	}
+	var c conditions
+	if s.parent {
+		c.within("p.account", account)
+	} else {
+		c.compare("p.account =", account)
+	}
+	c.compare("p.currency =", s.filter[paramCurrency])
+	c.compare("p.date >=", s.filter[paramFrom])
+	c.compare("p.date <=", s.filter[paramTo])
+	_, err = v.table(t, partsMax, fmt.Sprintf(sumsSQL, lines, c.where(), sign),
+		juno.IntegerValue(partsMax))
+	return err
+}
+
+// lines reads one page of the postings.
+func (s *statementPage) lines(v *visit, source string) error {
 	own := ""
-	if parent {
+	if s.parent {
 		own = "s.account, "
 	}
 	read := func(cleared string) error {
@@ -117,7 +164,7 @@ func (s *statementPage) lines(v *visit, account, source string) error {
 		return v.paged(&s.Lines, s.filter, fmt.Sprintf(shownLinesSQL,
 			lineCounterparties("json_group_array"), source, own, cleared))
 	}
-	err = read(s.bank.clearedColumn(s.filter))
+	err := read(s.bank.clearedColumn(s.filter))
 	if err != nil && unlessRefused(err) == nil && s.bank.imported {
 		err = read("") // the nodes' release may lack open_items
 	}
