@@ -5,6 +5,7 @@ import (
 	"juno/db/internal/books"
 	"juno/db/internal/columns"
 	"juno/db/internal/vector"
+	"juno/internal/command/journal"
 	"juno/internal/sql/types"
 )
 
@@ -49,4 +50,35 @@ func (r *reportSource) EachTurnover(
 		}
 	}
 	return true, r.run.tick()
+}
+
+// postingsPerBalance is how many postings are summed in the time that a stored balance is read.
+const postingsPerBalance = 32
+
+// PrefersTurnovers implements books.Source. A dated balance reads every stored one, and the blocks
+// in which the commit days and the dates lie on different sides of its day.
+func (r *reportSource) PrefersTurnovers(p books.Period) bool {
+	source, ok := r.view.View.(columns.Source)
+	if !ok || r.at < r.run.limits.EntriesMin {
+		return false
+	}
+	scan, _ := source.Columns(columns.Postings, 1, r.at+1) // the balances meet an error again
+	if scan == nil {
+		return false
+	}
+	defer scan.Close()
+	saved, last := postingsPerBalance*scan.Dictionary(columns.Account).Len(), int64(p.To)
+	day := func(millis int64) int64 { return int64(journal.DateOf(juno.Millis(millis))) }
+	for block := range scan.Blocks() {
+		s := scan.Summary(block)
+		first, end := s.Min[columns.Date], s.Max[columns.Date]
+		if first <= last && day(s.Max[columns.CommittedAt]) > last ||
+			end > last && day(s.Min[columns.CommittedAt]) <= last {
+			saved += s.Rows
+		}
+		if first <= last && end >= int64(p.From) {
+			saved -= s.Rows
+		}
+	}
+	return saved >= 0
 }

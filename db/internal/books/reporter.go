@@ -85,7 +85,7 @@ func (r *Reporter) sheet(year Period) ([]Balance, error) {
 }
 
 func (r *Reporter) income(p Period) ([]Balance, error) {
-	all, errChanges := changes(p, r.ledger.Results)
+	all, errChanges := r.ledger.resultChanges(p)
 	closing, err := r.reopened(p, isResult)
 	for _, m := range closing {
 		all = append(all, m.Balance)

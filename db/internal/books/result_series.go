@@ -2,6 +2,7 @@ package books
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"sort"
 
@@ -45,19 +46,11 @@ func (l *reportLedger) readSeries(periods []Column) error {
 	if len(periods) <= 2 || l.First > 1 || l.At < l.EntriesMin {
 		return nil
 	}
-	s, kinds := &resultSeries{}, map[string]journal.Kind{}
+	s, before, fits := &resultSeries{}, l.taken, l.fitting()
 	for _, p := range periods {
 		s.ends = append(s.ends, p.To)
 	}
-	before, bytesMax := l.taken, l.BytesMax/statementPartShare
-	fits := func(text string) bool { return l.taken-before < bytesMax && l.keep(len(text)) == nil }
-	complete, scan := true, BalanceScan{Date: DayBefore(l.span.From)}
-	err := l.Source.EachKind(func(account string, kind journal.Kind) {
-		if IsResult(kind) && complete {
-			kinds[account], complete = kind, fits(account)
-			scan.From, scan.To = cmp.Or(scan.From, account), Only(account).To
-		}
-	})
+	kinds, complete, err := l.resultKinds(fits)
 	if err == nil && complete {
 		complete, err = s.readChanges(l, kinds, fits)
 	}
@@ -65,9 +58,33 @@ func (l *reportLedger) readSeries(periods []Column) error {
 		l.giveBack(l.taken - before)
 		return err
 	}
+	scan := BalanceScan{Date: DayBefore(l.span.From)}
+	if names := slices.Sorted(maps.Keys(kinds)); len(names) > 0 {
+		scan.From, scan.To = names[0], Only(names[len(names)-1]).To
+	}
 	s.balances, err = l.readBalances(scan, IsResult)
 	s.ends, l.series = append(s.ends, scan.Date), s
 	return err
+}
+
+// fitting returns a function that takes memory for a row with a text, as long as all such rows fit
+// into a part of the statement's memory.
+func (l *reportLedger) fitting() func(text string) bool {
+	before, bytesMax := l.taken, l.BytesMax/statementPartShare
+	return func(text string) bool { return l.taken-before < bytesMax && l.keep(len(text)) == nil }
+}
+
+// resultKinds returns the accounts of income and expenses, as long as they fit.
+func (l *reportLedger) resultKinds(
+	fits func(string) bool,
+) (kinds map[string]journal.Kind, complete bool, _ error) {
+	kinds, complete = map[string]journal.Kind{}, true
+	err := l.Source.EachKind(func(account string, kind journal.Kind) {
+		if IsResult(kind) && complete {
+			kinds[account], complete = kind, fits(account)
+		}
+	})
+	return kinds, complete, err
 }
 
 // readChanges sums the postings of some accounts by period, as long as they fit.

@@ -23,6 +23,9 @@ type Source interface {
 	// EachTurnover calls use with a posting for each sum, and the number of its terms. If ok is
 	// false, it has not called it, and the caller reads postings.
 	EachTurnover(scan TurnoverScan, use func(sum *Posting, terms int64) error) (ok bool, _ error)
+	// PrefersTurnovers reports whether EachTurnover probably reads less for a period than Balances
+	// does for its ends.
+	PrefersTurnovers(p Period) bool
 	// LostAfter returns the sums of the postings with a later date whose entries are not held, in
 	// order of date, or an error if they are unknown.
 	LostAfter(scan BalanceScan) (Cursor[Sums], error)

@@ -134,6 +134,9 @@ func (c *datedBalances) Close() {
 
 // EachKind calls use for every account.
 func (v *View) EachKind(use func(string, journal.Kind)) error {
+	if listed, err := v.eachListedKind(use); listed || err != nil {
+		return err
+	}
 	return v.eachKind(books.Keys{}, use)
 }
 

@@ -3,6 +3,8 @@ package views
 import (
 	"cmp"
 	"fmt"
+	"maps"
+	"slices"
 	"sync"
 	"sync/atomic"
 
@@ -89,17 +91,12 @@ func (k *directoryKeeper) find(u *directoryUse, at juno.Index, offered *director
 // store. The directory is read only as far as the lookups so far have paid for it.
 func (v *View) ListedAccount(name string) (_ journal.Kind, tags string, listed bool, _ error) {
 	const lookupsMin, accountsPerLookup = 4, 8
-	u, keeper := &v.listed, &v.l.directory
+	u := &v.listed
 	u.asked++
-	if u.directory == nil && u.asked >= max(u.next, lookupsMin) && !v.fromLog &&
-		v.l.balances != nil {
+	if u.directory == nil && u.asked >= max(u.next, lookupsMin) {
 		u.next = 4 * u.asked
-		if keeper.find(u, v.at, nil) && u.directory == nil {
-			d, err := v.readDirectory(accountsPerLookup * u.asked)
-			if err != nil {
-				return 0, "", false, err
-			}
-			keeper.find(u, v.at, d)
+		if err := v.seekDirectory(accountsPerLookup * u.asked); err != nil {
+			return 0, "", false, err
 		}
 	}
 	if u.directory == nil || u.changed[name] {
@@ -109,6 +106,44 @@ func (v *View) ListedAccount(name string) (_ journal.Kind, tags string, listed b
 		return u.accounts[code].kind, u.tags.Text(u.accounts[code].tags), true, nil
 	}
 	return 0, "", true, nil
+}
+
+// seekDirectory gives the view the ledger's directory, or a new one of at most limit accounts.
+func (v *View) seekDirectory(limit int) error {
+	u, keeper := &v.listed, &v.l.directory
+	if u.directory != nil || v.fromLog || v.l.balances == nil ||
+		!keeper.find(u, v.at, nil) || u.directory != nil {
+		return nil
+	}
+	d, err := v.readDirectory(limit)
+	if err == nil {
+		keeper.find(u, v.at, d)
+	}
+	return err
+}
+
+// eachListedKind is EachKind from the directory, if the view can have one.
+func (v *View) eachListedKind(use func(string, journal.Kind)) (listed bool, _ error) {
+	u := &v.listed
+	if err := v.seekDirectory(anyNumber); err != nil || u.directory == nil {
+		return false, err
+	}
+	code := uint32(0)
+	useWhile := func(before func(name string) bool) {
+		for ; int(code) < len(u.accounts) && before(u.names.Text(code)); code++ {
+			if name := u.names.Text(code); !u.changed[name] {
+				use(name, u.accounts[code].kind)
+			}
+		}
+	}
+	for _, changed := range slices.Sorted(maps.Keys(u.changed)) {
+		useWhile(func(name string) bool { return name < changed })
+		if err := v.eachKind(books.Only(changed), use); err != nil {
+			return true, err
+		}
+	}
+	useWhile(func(string) bool { return true })
+	return true, v.ctx.Err()
 }
 
 // readDirectory returns nil if there are more accounts than a limit.

@@ -1,0 +1,91 @@
+package books
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"juno/internal/command/journal"
+)
+
+// In books that were entered after their dates, a dated balance sums all earlier postings. The
+// result of a period is then taken from its own postings, so it costs the same at any age.
+
+// resultChanges returns amounts that add up to the change of each balance of income and expenses
+// in a period. They have each currency in which such a balance is not zero at either end.
+func (l *reportLedger) resultChanges(p Period) ([]Balance, error) {
+	_, known := l.byDate[balancesKey{p.To, false}]
+	if !known && l.series == nil && l.First <= 1 && l.Source.PrefersTurnovers(p) {
+		before := l.taken
+		all, ok, err := l.resultTurnovers(p)
+		l.giveBack(l.taken - before)
+		if ok && err == nil { // the balances meet an error again, unless only a turnover overflows
+			return all, nil
+		}
+	}
+	return changes(p, l.Results)
+}
+
+// resultTurnovers is resultChanges from the postings of the period. It requires that all entries
+// are held. It gives up if the accounts take much memory.
+func (l *reportLedger) resultTurnovers(p Period) (all []Balance, ok bool, _ error) {
+	kinds, ok, err := l.resultKinds(l.fitting())
+	if !ok || err != nil {
+		return nil, false, err
+	}
+	nets := map[place]Balance{}
+	ok, err = l.Source.EachTurnover(TurnoverScan{
+		From: DateText(p.From), To: DateText(p.To),
+		Wants:  func(account string) bool { return kinds[account] != 0 },
+		Period: func(string) string { return DateText(p.To) },
+	}, func(sum *Posting, _ int64) error {
+		at := place{strings.Clone(sum.Account), strings.Clone(sum.Currency)}
+		net := Balance{at.account, at.currency, kinds[at.account], nets[at].Stored}
+		err := addPosting(&net.Stored, sum)
+		nets[at] = net
+		return cmp.Or(err, l.keep(len(at.account)))
+	})
+	if !ok || err != nil {
+		return nil, false, err
+	}
+	changed := map[string]bool{}
+	for _, at := range slices.SortedFunc(maps.Keys(nets), comparePlaces) {
+		if net := nets[at]; net.Stored.Sign() != 0 {
+			all, changed[at.currency] = append(all, net), true
+		}
+	}
+	idle, err := l.idleResults(p, kinds, changed)
+	return append(all, idle...), true, err
+}
+
+// idleResults returns a zero for each balance of some accounts in a currency that a period has not
+// changed, because a statement shows a result of zero there. Only those need a dated balance.
+func (l *reportLedger) idleResults(
+	p Period, kinds map[string]journal.Kind, changed map[string]bool,
+) (zeros []Balance, _ error) {
+	scan := BalanceScan{Date: p.eve()}
+	for _, account := range slices.Sorted(maps.Keys(kinds)) {
+		rows, err := l.Source.Accounts(AccountScan{Name: account, NoUpdated: true, NoEmpty: true})
+		err = ForEach(rows, err, func(a *Account) error {
+			if a.Currency != "" && !changed[a.Currency] {
+				scan.From, scan.To = cmp.Or(scan.From, account), Only(account).To
+			}
+			return nil
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	if scan.From == "" {
+		return nil, nil
+	}
+	err := l.eachBalance(scan, func(b *Balance) error {
+		if isResult(*b) && !changed[b.Currency] {
+			zeros = append(zeros, Balance{Account: b.Account, Currency: b.Currency, Kind: b.Kind})
+			return l.keep(len(b.Account))
+		}
+		return nil
+	})
+	return zeros, err
+}
