@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/db/internal/books"
+	"juno/internal/test/reference"
 	"juno/internal/test/testenv"
 )
 
@@ -103,5 +104,23 @@ func TestAJoinedReportIsNotComputedForEachRow(t *testing.T) {
 		if n := entriesRead(t, e, &log.readLog, text, true); n > 6*once {
 			t.Errorf("%s reads %d entries, and one report %d", text, n, once)
 		}
+	}
+}
+
+// A lookup by two accounts reads all entries of one, and mostly finds nothing. It must pay for
+// them, or the join goes on looking up long after a hash table would have been cheaper.
+func TestLookupsPayForTheEntriesTheyRead(t *testing.T) {
+	testenv.Slow(t)
+	reference.Exempt(t)
+	w, rng := newWriter(), rand.New(rand.NewSource(1))
+	for range 6000 {
+		w.transfer(fmt.Sprint("a", rng.Intn(200)), fmt.Sprint("a", rng.Intn(200)), 1)
+	}
+	_, e, log := countedLedger(t, w)
+	query(t, e, "SELECT count(*) FROM postings") // which waits for the blocks
+	const text = "SELECT count(*) FROM transfers a JOIN transfers b " +
+		"ON b.source = a.target AND b.target = a.source"
+	if n := entriesRead(t, e, &log.readLog, text, false); n > 1000 {
+		t.Errorf("%d entries are read", n)
 	}
 }

@@ -46,7 +46,8 @@ type run struct {
 	lacking     bool        // the answer lacks those before first
 	// skippedTo is where a scan found the log to begin. It is after first if retention has dropped
 	// entries during the statement.
-	skippedTo atomic.Uint64
+	skippedTo      atomic.Uint64
+	scatteredReads int // see ScatteredReads
 	// rebuilding is set if those entries are yet to come. It is the error of an answer without them.
 	rebuilding error
 	views      []*openView
@@ -190,6 +191,10 @@ func (r *run) view(at juno.Index) (*openView, error) {
 	}
 	if own, ok := opened.(interface{ OnSkip(func(juno.Index)) }); ok {
 		own.OnSkip(func(first juno.Index) { r.skippedTo.Store(uint64(first)) })
+	}
+	// The view of a limited reader counts none, since its plans must not depend on hidden entries.
+	if own, ok := opened.(interface{ CountScatteredReads(*int) }); ok {
+		own.CountScatteredReads(&r.scatteredReads)
 	}
 	v := &openView{View: opened, at: at, uses: 1}
 	if len(r.views) < viewsMax || oldest < 0 {

@@ -49,6 +49,8 @@ type Database interface {
 	Open(*Request) (Rows, error)
 	// Blocks returns the column blocks of the log range of a request, or nil if there are none.
 	Blocks(*Request) columns.Scan
+	// ScatteredReads counts how often the statement's scans have read the log at a new place.
+	ScatteredReads() int
 	// Prefix returns the text that a condition matches against a pattern, and the value of a bound
 	// with the operator HasPrefix. Each is nil if the call has none.
 	Prefix(condition *tree.Expr) (text, prefix *tree.Expr)

@@ -84,6 +84,9 @@ func (v *View) entryOf(d depth, index juno.Index, n int, descending bool) (*deco
 		n = max(n, min(2*len(w.all), stretchEntries))
 	} else {
 		w = v.freeWindow(d)
+		if v.scattered != nil {
+			*v.scattered++
+		}
 	}
 	if !v.memory.Spare() {
 		v.windows.keep(1)

@@ -28,9 +28,10 @@ type View struct {
 	ctx context.Context
 	at  juno.Index
 	// fromLog keeps the view from column blocks.
-	fromLog bool
-	transit bool                   // see effects.Movements
-	onSkip  func(first juno.Index) // may be nil
+	fromLog   bool
+	transit   bool                   // see effects.Movements
+	onSkip    func(first juno.Index) // may be nil
+	scattered *int                   // see CountScatteredReads; may be nil
 
 	memory *budget.Account // of the statement; may be nil
 	// What keys, machine and tail take of it.
@@ -203,3 +204,6 @@ func (v *View) UseTransit() { v.transit = true }
 // OnSkip makes the view call f whenever a scan leaves out the entries before the first one that the
 // log holds.
 func (v *View) OnSkip(f func(first juno.Index)) { v.onSkip = f }
+
+// CountScatteredReads makes the view count how often it reads the log far from its last reads.
+func (v *View) CountScatteredReads(count *int) { v.scattered = count }
