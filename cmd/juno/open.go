@@ -130,7 +130,8 @@ func withHistory(
 	progress := phases{console: c}
 	defer progress.stop()
 	o.Open = embedded.Options{Warn: warnTo(c), Progress: progress.of("executing")}
-	return unpack.With(ctx, &salvage.History{Source: source}, o, func(l *embedded.Ledger) error {
+	history := &salvage.History{Source: source}
+	return unpack.With(ctx, history, o, "", func(l *embedded.Ledger) error {
 		progress.stop()
 		return use(l)
 	})

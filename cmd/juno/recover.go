@@ -7,6 +7,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"path/filepath"
 	"time"
 
 	"juno"
@@ -170,6 +171,7 @@ func setupApprove(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
+		mode.spare = filepath.Dir(args[1])
 		plan, sources, err := planRecovery(ctx, c, dir.Genesis, from, members, *with, mode)
 		if err != nil {
 			return err

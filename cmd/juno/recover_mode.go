@@ -15,7 +15,11 @@ import (
 )
 
 // recoveryMode has the flags that say how a recovered ledger begins.
-type recoveryMode struct{ hold, resume bool }
+type recoveryMode struct {
+	hold, resume bool
+	// spare, unless it is empty, is a folder for a temporary copy that TMPDIR cannot take.
+	spare string
+}
 
 func recoveryModeFlags(set *flag.FlagSet) *recoveryMode {
 	m := &recoveryMode{}
@@ -32,7 +36,7 @@ func (m *recoveryMode) choose(
 	mode := successor.ModeOf(best, all)
 	mode.HoldDeadlines = mode.HoldDeadlines || m.hold
 	var refusal error
-	err = best.Inspect(ctx, func(l *embedded.Ledger) (err error) {
+	err = best.Inspect(ctx, m.spare, func(l *embedded.Ledger) (err error) {
 		if mode.HoldDeadlines {
 			refusal = restore.CheckHold(ctx, l)
 		}

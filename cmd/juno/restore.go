@@ -5,16 +5,15 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"syscall"
 
 	"juno"
 	"juno/datadir"
-	"juno/db"
 	"juno/db/audit"
 	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/recovery/restore"
 	"juno/internal/recovery/salvage"
+	"juno/internal/recovery/unpack"
 	"juno/internal/sys/inside"
 	"juno/snapshot"
 	"juno/verify"
@@ -214,16 +213,11 @@ func explainRestore(c cli.Console, source, path string, err error) error {
 		return fmt.Errorf("%w; name a new directory, or move %s away", err, path)
 	case errors.Is(err, context.Canceled):
 		return fmt.Errorf("%w; repeat the command to go on", err)
-	case isFull(err):
+	case unpack.IsFull(err):
 		return fmt.Errorf("%w\nnothing was restored: free space for %s, or use another disk, and "+
 			"repeat the command", err, path)
 	}
 	return err
-}
-
-func isFull(err error) bool {
-	return errors.Is(err, syscall.ENOSPC) || errors.Is(err, db.ErrFull) ||
-		errors.Is(err, embedded.ErrNoRoom)
 }
 
 func refuseSource(c cli.Console, source string, err error) error {

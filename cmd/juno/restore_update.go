@@ -12,6 +12,7 @@ import (
 	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/recovery/salvage"
+	"juno/internal/recovery/unpack"
 	"juno/snapshot"
 	"juno/verify"
 )
@@ -19,7 +20,7 @@ import (
 // explainUpdate is explainRestore for a copy that stays.
 func explainUpdate(c cli.Console, source, path string, err error) error {
 	switch {
-	case isFull(err):
+	case unpack.IsFull(err):
 		return fmt.Errorf("%w\n%s is intact, and may lack entries: free space, and repeat the "+
 			"command", err, path)
 	case errors.Is(err, db.ErrDamaged):

@@ -29,10 +29,12 @@ func HaltOf(all []*Source) (newest halt.State) {
 	return newest
 }
 
-// Inspect calls inspect with the committed state of a source.
-func (s *Source) Inspect(ctx context.Context, inspect func(*embedded.Ledger) error) error {
+// Inspect calls inspect with the committed state of a source. spare is as for unpack.With.
+func (s *Source) Inspect(
+	ctx context.Context, spare string, inspect func(*embedded.Ledger) error,
+) error {
 	o := embedded.ImportOptions{Open: embedded.Options{Lookup: unpack.Unlimited}}
-	return unpack.With(ctx, s.history, o, func(l *embedded.Ledger) error {
+	return unpack.With(ctx, s.history, o, spare, func(l *embedded.Ledger) error {
 		_, number, err := l.Halted(ctx) // a successor inherits a logged halt without being told
 		if err != nil {
 			return err

@@ -9,17 +9,21 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"path/filepath"
+	"syscall"
 
+	"juno/db"
 	"juno/embedded"
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/relay"
 	"juno/internal/sys/tempdir"
 )
 
-// With calls use with a reader of a history.
+// With calls use with a reader of a history. spare, unless it is empty, is a folder for a copy that
+// TMPDIR cannot take.
 func With(
-	ctx context.Context, h *salvage.History, o embedded.ImportOptions,
+	ctx context.Context, h *salvage.History, o embedded.ImportOptions, spare string,
 	use func(*embedded.Ledger) error,
 ) error {
 	open := Restore
@@ -27,6 +31,11 @@ func With(
 		open = inPlace
 	}
 	l, done, err := open(ctx, h, o)
+	lacksSpace := errors.Is(err, errNoScratch) || IsFull(err)
+	if lacksSpace && spare != "" && h.Kind != salvage.Directory {
+		inSpare := func() (*tempdir.Dir, error) { return tempdir.NewIn(spare) }
+		l, done, err = restoreIn(ctx, h, o, inSpare)
+	}
 	if err != nil {
 		return err
 	}
@@ -46,10 +55,25 @@ func inPlace(
 func Restore(
 	ctx context.Context, h *salvage.History, o embedded.ImportOptions,
 ) (l *embedded.Ledger, done func() error, err error) {
+	return restoreIn(ctx, h, o, tempdir.New)
+}
+
+var errNoScratch = errors.New("no temporary copy")
+
+// IsFull reports whether a restore has failed for lack of disk space.
+func IsFull(err error) bool {
+	return errors.Is(err, syscall.ENOSPC) || errors.Is(err, db.ErrFull) ||
+		errors.Is(err, embedded.ErrNoRoom)
+}
+
+func restoreIn(
+	ctx context.Context, h *salvage.History, o embedded.ImportOptions,
+	newDir func() (*tempdir.Dir, error),
+) (l *embedded.Ledger, done func() error, err error) {
 	o.Open.Context = ctx
-	scratch, err := tempdir.New()
+	scratch, err := newDir()
 	if err != nil {
-		return nil, nil, err
+		return nil, nil, fmt.Errorf("%w: %w", errNoScratch, err)
 	}
 	path := filepath.Join(scratch.Path, "ledger")
 	err = h.Use(ctx, func(read relay.Reader) error {

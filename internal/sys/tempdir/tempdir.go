@@ -34,8 +34,12 @@ type Dir struct {
 }
 
 // New makes a directory, and removes the abandoned ones.
-func New() (*Dir, error) {
-	base := os.TempDir()
+func New() (*Dir, error) { return newIn(os.TempDir(), "TMPDIR") }
+
+// NewIn is New in another folder, for what TMPDIR cannot take.
+func NewIn(base string) (*Dir, error) { return newIn(base, base) }
+
+func newIn(base, name string) (*Dir, error) {
 	if left, err := fs.Glob(os.DirFS(base), prefix+"*"); err == nil {
 		for _, name := range left {
 			removeAbandoned(filepath.Join(base, name))
@@ -43,7 +47,7 @@ func New() (*Dir, error) {
 	}
 	path, err := os.MkdirTemp(base, prefix)
 	if err != nil {
-		return nil, fmt.Errorf("create a directory in TMPDIR: %w", err)
+		return nil, fmt.Errorf("create a directory in %s: %w", name, err)
 	}
 	lock, err := vfs.OS{}.Lock(path)
 	if err != nil {
