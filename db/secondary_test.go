@@ -68,7 +68,7 @@ func holdBooks(seed uint64, entries int) *writer {
 }
 
 // indexedQueries have $t for AS OF, and $a for an account. $s and $n follow a text and a number;
-// they are empty, or keep the planner from using an index.
+// they are empty, or keep the planner from using an index. $g is a table of some numbers.
 const indexedQueries = `SELECT * FROM pending_entries $t WHERE source $s = $a
 SELECT * FROM pending_entries $t WHERE target $s = $a AND state $s = 'pending'
 SELECT * FROM pending_entries $t WHERE state $s = 'pending'
@@ -81,6 +81,13 @@ SELECT * FROM pending_entries $t WHERE state $s = 'pending' ORDER BY log_index $
 SELECT * FROM pending_entries $t WHERE state = 'voided' ORDER BY log_index $n DESC, 2 DESC LIMIT 999
 SELECT * FROM pending_entries $t WHERE state = 'expired' ORDER BY log_index $n LIMIT 999
 SELECT * FROM pending_postings $t WHERE account $s = $a ORDER BY log_index $n DESC LIMIT 3
+SELECT * FROM pending_entries $t WHERE log_index $n BETWEEN 620 AND 660
+SELECT * FROM pending_entries $t WHERE log_index $n > last_index() - 40.5 AND state $s = 'pending'
+SELECT * FROM pending_entries $t WHERE log_index $n IN (699, 5, 6, 7, 698, 697, 8)
+SELECT * FROM pending_entries $t WHERE log_index $n < 650 ORDER BY log_index $n DESC LIMIT 41
+SELECT * FROM pending_postings $t WHERE log_index $n >= 333 ORDER BY log_index $n LIMIT 5
+SELECT n, (SELECT count(*) FROM pending_postings $t WHERE log_index $n = n) FROM $g
+SELECT n, (SELECT max(log_index $n) FROM pending_entries $t WHERE log_index $n < n) FROM $g
 SELECT * FROM pending_changes $t WHERE account $s = $a
 SELECT * FROM pending_changes $t WHERE account $s = $a ORDER BY log_index DESC LIMIT 20
 SELECT * FROM account_changes $t WHERE account $s = $a`
@@ -111,6 +118,7 @@ func checkIndexedQueries(t *testing.T, l *Ledger, r *rand.Rand) {
 			ask := func(text, number string, fromLog bool) string {
 				q := sqlquery.Request{FromLog: fromLog, Query: juno.Query{Text: strings.NewReplacer(
 					"$t", c.moment, "$a", "'"+c.account+"'", "$s", text, "$n", number,
+					"$g", "(SELECT 4 + 97 * value AS n FROM generate_series(0, 7))",
 				).Replace(pattern)}}.Encode()
 				if c.writes != "" {
 					q = sqlquery.Attach(q, "alice", c.writes)

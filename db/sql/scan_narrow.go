@@ -80,7 +80,7 @@ func (s *scan) narrow(c *columnInfo, op byte, v types.Value) error {
 		s.none = true // nothing is equal to NULL, or less, or more
 	case c.push == pushTime:
 		return s.narrowTime(s.run, op, v)
-	case c.push == pushIndex:
+	case c.push == pushIndex, c.push == pushPlaced:
 		s.narrowIndex(op, v)
 	case c.push == pushCovers:
 		s.narrowCovers(v)

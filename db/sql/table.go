@@ -75,7 +75,7 @@ const (
 	pushTagValue
 	pushParty  // an account of a pending entry
 	pushState  // of a pending entry
-	pushPlaced // the entry that placed it: no condition narrows, but a page may follow its order
+	pushPlaced // the entry that placed it, which is not the order of the rows unless they are a page
 	pushDate   // bounds the accounting date
 	pushCovers // bounds the first entry of what is attested, from above
 	pushAsOf   // which moment is read

@@ -18,7 +18,7 @@ var selectivities = map[push]execute.Selectivity{
 	pushRequest: execute.SomeRows, pushTagValue: execute.SomeRows, pushReverses: execute.SomeRows,
 	pushCaptures: execute.SomeRows, pushSource: execute.ManyRows, pushTarget: execute.ManyRows,
 	pushAccount: execute.ManyRows, pushParty: execute.ManyRows, pushDate: execute.ManyRows,
-	pushTagKey: execute.ManyRows,
+	pushTagKey: execute.ManyRows, pushPlaced: execute.ManyRows,
 }
 
 // describe completes a table with what the executor needs to know of it.
@@ -40,7 +40,7 @@ func (t *tableInfo) describe() *tableInfo {
 			Required:  t.name == "trial" && (c.push == pushAccount || c.push == pushClient),
 			Historic:  slices.Contains(changeColumns, c.name),
 			Pages:     c.push == pushReference && t.takesPrefix(i) || c.push == pushPlaced,
-			Unlisted:  c.push == pushParty || c.push == pushState,
+			Unlisted:  c.push == pushParty || c.push == pushState || c.push == pushPlaced,
 		}
 		if c.push == pushName && t.ofLog() {
 			column.Index = execute.ManyRows
@@ -61,13 +61,14 @@ func (t *tableInfo) operators(column int) string {
 		return string(execute.NotNull)
 	case t.takesPrefix(column):
 		return "=<>lg^"
-	case c.push == pushIndex, c.push == pushTime, c.push == pushName, c.push == pushDate:
+	case c.push == pushIndex, c.push == pushTime, c.push == pushName, c.push == pushDate,
+		c.push == pushPlaced:
 		return "=<>lg"
 	case c.push == pushCovers:
 		return "=<l"
 	case t.name == "transfers" && (c.push == pushSource || c.push == pushTarget):
 		return "=|"
-	case c.push != pushNone && c.push != pushPlaced:
+	case c.push != pushNone:
 		return "="
 	}
 	return ""

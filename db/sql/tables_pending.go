@@ -20,6 +20,7 @@ func openPending(v View, s *scan) (Cursor[books.Pending], error) {
 		return b.PendingEntries(books.PendingScan{
 			Keys: s.keysFrom(from), NoTags: s.omits(needTags), Account: s.account,
 			Open: s.state == "pending", Page: s.pendingPage(),
+			Placed: books.Range{From: s.From, To: s.To},
 		})
 	})
 }

@@ -16,6 +16,8 @@ type PendingScan struct {
 	// those that have not ended. A scan may return others too.
 	Account string
 	Open    bool
+	// Placed has the log entries that placed the wanted ones, unless it is zero.
+	Placed Range
 	// Page, if not nil, allows another order.
 	Page *PendingPage
 }

@@ -40,7 +40,7 @@ type pendingPage struct {
 }
 
 func (v *View) newPendingPage(scan *books.PendingScan) *pendingPage {
-	all := span{1, v.at + 1}
+	all := v.placedIn(scan)
 	return &pendingPage{
 		v: v, scan: *scan, cursor: v.placedCursor(scan, all), unread: all, ranges: []span{all},
 		left: namesFirst + int(v.newest()/entriesPerPageLookup),

@@ -36,6 +36,14 @@ func (v *View) placedCursor(scan *books.PendingScan, in span) *indexCursor {
 	return c
 }
 
+// placedIn returns the entries of the log that may have placed what a scan wants.
+func (v *View) placedIn(scan *books.PendingScan) span {
+	if scan.Placed == (books.Range{}) {
+		return span{1, v.at + 1}
+	}
+	return span{scan.Placed.From, min(scan.Placed.To, v.at+1)}
+}
+
 // placedEntry returns the pending entry that the index has under a name.
 func (v *View) placedEntry(name string) (journal.Pending, error) {
 	key := []byte(journal.PendingPrefix + name)
@@ -103,8 +111,10 @@ type pendingWalk struct {
 func (v *View) walkPending(scan *books.PendingScan) *pendingWalk {
 	w := &pendingWalk{v: v, walk: v.walkKeys([]byte(journal.PendingPrefix), scan.Keys, v.at)}
 	byReference := scan.From != "" && scan.Keys == books.Only(scan.From)
-	if (scan.Account != "" || scan.Open) && !byReference && v.hasSecondary() {
-		w.search = v.newNameSearch(scan, span{1, v.at + 1})
+	in := v.placedIn(scan)
+	narrows := scan.Account != "" || scan.Open || in != span{1, v.at + 1}
+	if narrows && !byReference && v.hasSecondary() {
+		w.search = v.newNameSearch(scan, in)
 		// One step of the walk may pass over all that was placed after the view.
 		w.ahead = namesFirst + int(v.newest()-v.at)
 	}
