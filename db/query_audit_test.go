@@ -291,6 +291,15 @@ var oddQueries = []string{
 	"SELECT h.balance, h.delta, h.change, h.log_index FROM accounts a " +
 		"CROSS JOIN accounts_history h WHERE h.name = a.name",
 	"SELECT h.name, h.balance, j.memo FROM accounts_history h JOIN journal j USING (log_index)",
+	"SELECT (SELECT min(k.reference) FROM journal k WHERE k.reference > j.reference) FROM journal j",
+	"SELECT (SELECT max(p.reference) FROM postings p WHERE p.reference <= j.reference " +
+		"AND p.log_index % 3 = j.log_index % 3) FROM journal j",
+	"SELECT (SELECT min(reference) FROM postings p WHERE p.op < j.log_index % 4) FROM journal j",
+	"SELECT (SELECT p.op || p.account FROM postings p WHERE p.reference < j.reference " +
+		"ORDER BY p.reference DESC, p.amount LIMIT 1 OFFSET 2) FROM journal j",
+	"SELECT j.log_index, (SELECT k.log_index FROM journal k WHERE k.date = j.date " +
+		"ORDER BY k.reference NULLS LAST LIMIT 1) FROM journal j",
+	"SELECT * FROM postings WHERE date = (SELECT min(date) FROM journal)",
 	"SELECT * FROM journal_tags",
 	"SELECT * FROM journal_tags WHERE key = 'k1' AND value >= 'v1' ORDER BY log_index DESC",
 	"SELECT log_index, key, value FROM journal_tags WHERE value > '1' ORDER BY log_index DESC",
@@ -382,6 +391,10 @@ func TestAuditQueriesReadLittleOfTheLog(t *testing.T) {
 		{"SELECT memo FROM journal WHERE reference > 'inv' ORDER BY reference LIMIT 20", true},
 		{"SELECT reference FROM postings WHERE (reference, op) > ('5', 0) ORDER BY 1 " +
 			"LIMIT 9", true},
+		{"SELECT (SELECT min(k.reference) FROM journal k WHERE k.reference > j.reference) " +
+			"FROM journal j WHERE j.reference LIKE 'INV-00012%'", true},
+		{"SELECT (SELECT k.memo FROM journal k WHERE k.reference < j.reference " +
+			"ORDER BY k.reference DESC LIMIT 1) FROM journal j WHERE j.reference LIKE 'INV-00012%'", true},
 		{"SELECT * FROM account_changes WHERE account = 'expenses:e07'", true},
 		{"SELECT date FROM journal WHERE memo REGEXP '(?i)travel 1' OR tags LIKE '%p2%'", false},
 		{"SELECT reference FROM journal WHERE reversed_by IS NOT NULL", false},

@@ -132,7 +132,9 @@ func (j *join) lookUp() bool {
 	defer j.scanned.pause()
 	rows := j.lookup
 	rows.cost = 0
-	rows.open(rows.request(rows.varying))
+	r := rows.request(rows.varying)
+	r.Page = cmp.Or(r.Page, j.side.lookupPage)
+	rows.open(r)
 	if !rows.isOpen() { // a key such as NULL reads nothing, and so is no reason to hash the table
 		return true
 	}

@@ -33,7 +33,7 @@ type side struct {
 	// ordered says that the query relies on the order of one scan.
 	ordered, descending bool
 	limit               *limit // a hint; may be nil
-	page                *Page  // may be nil
+	page, lookupPage    *Page  // of its scan, and of each lookup; may be nil
 	// sortBy is an order that a hash table may give the rows, and presorted says that they have it.
 	sortBy    []tree.Order
 	presorted bool

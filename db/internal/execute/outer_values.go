@@ -1,9 +1,11 @@
 package execute
 
 import (
+	"cmp"
 	"slices"
 
 	"juno/db/internal/vector"
+	"juno/internal/sql/resolve"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -71,6 +73,23 @@ func (c *compiler) presort(order []tree.Order) *side {
 	}
 	t.sortBy = order
 	return t
+}
+
+// pageLookups lets each lookup of a repeated query follow the index of its first key, and end with
+// enough rows, so that "the next reference" reads a few entries and not all later ones. It requires
+// one table that is read in one part, and a consumer that sorts or compares the rows itself and
+// counts them in the page. It returns nil otherwise. A hash table still gets all rows.
+func (c *compiler) pageLookups(first tree.Order) *Page {
+	f := c.level.from
+	if !c.repeated || len(f.sides) != 1 || f.last != nil || c.plan.collates {
+		return nil
+	}
+	t, key := f.sides[0], cmp.Or(resolve.SortKeyOf(first.Expr), first.Expr)
+	if t.table != nil && !t.ordered && !c.isSplit(t) && t.owns(key) &&
+		t.table.Columns[key.Index].Pages {
+		t.lookupPage = &Page{Descending: first.Descending, NullsFirst: first.NullsFirst}
+	}
+	return t.lookupPage
 }
 
 // isPresorted reports whether the current rows of a side come in the order of presort. t may be

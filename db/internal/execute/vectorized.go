@@ -206,7 +206,10 @@ func (v *vectorized) entries(next step) step {
 func (c *compiler) filterByColumns(rows *cursor, next step) step {
 	t := rows.side
 	isBalance := func(i int) bool { return t.source.Columns[i].Name == "balance_after" }
-	if rows.sieve == nil || rows.sieved <= len(rows.bounds) || c.level.query.Limit != nil ||
+	// A balance is carried over the postings of all dates, so bounds on them alone save nothing.
+	isDate := func(b bound) bool { return t.source.Columns[b.Column].Type == types.Date }
+	bounded := rows.sieved <= len(rows.bounds) && !every(rows.bounds, isDate)
+	if rows.sieve == nil || bounded || c.level.query.Limit != nil ||
 		c.Last < int64(c.Limits.EntriesMin) || !slices.ContainsFunc(rows.columns, isBalance) {
 		return func() bool { return rows.each(next) }
 	}
