@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 
 	"juno/internal/command/calltag"
-	"juno/internal/sys/inside"
+	"juno/internal/command/form"
 	"juno/internal/sys/sha"
 )
 
@@ -29,13 +29,6 @@ const (
 const CommandTextBytesMax = 64 << 10
 
 const commandVersion = 1
-
-// form says where the signature of a command is.
-const (
-	formSigned  = 0 // the last 64 bytes of the command itself
-	formBatched = 1 // in the BatchHead before it, over all commands of the batch
-	formSeveral = 2 // after the command, one of each signer
-)
 
 // Command is one request of a client. (client, Request) names it for ever: sent twice it is
 // executed once, and answered twice with the first result.
@@ -99,18 +92,18 @@ func (c *Command) SignedBody() []byte {
 }
 
 func (c *Command) appendBody(b []byte) []byte {
-	form := byte(formSigned)
+	signing := byte(form.Signed)
 	if c.Batched {
-		form = formBatched
+		signing = form.Batched
 	} else if c.several() {
-		form = formSeveral
+		signing = form.Several
 	}
-	b = append(b, commandVersion, form)
+	b = append(b, commandVersion, signing)
 	b = append(b, c.Key[:]...)
 	b = AppendUvarint(b, uint64(c.Request))
 	b = AppendUvarint(b, uint64(c.Expires))
 	b = append(b, byte(c.Language))
-	if b = AppendText(b, c.Text); form == formSeveral {
+	if b = AppendText(b, c.Text); signing == form.Several {
 		b = c.appendCosigners(b)
 	}
 	return b
@@ -172,7 +165,7 @@ func SameRequest(first, again *Entry) bool {
 
 // IsBatched reports whether a payload, if it is a command, is one of a batch, without reading the
 // rest.
-func IsBatched(payload []byte) bool { return len(payload) > 1 && payload[1] == formBatched }
+func IsBatched(payload []byte) bool { return form.Is(payload, form.Batched) }
 
 // ParseCommand reads the payload of an entry of type EntryCommand.
 func ParseCommand(payload []byte) (Command, error) {
@@ -188,17 +181,11 @@ func ParseCommandHead(payload []byte) (Command, error) {
 	return c, err
 }
 
-// InternalMayHaveCosigners is for Juno's own packages. It reads only the form of a command, and is
-// false only if the payload has no cosigners.
-func InternalMayHaveCosigners(_ inside.Key, payload []byte) bool {
-	return len(payload) > 1 && payload[1] == formSeveral
-}
-
 // parseCommand reads everything but the text, which aliases the payload.
 func parseCommand(payload []byte) (c Command, text []byte, err error) {
 	d := Decoder{b: payload}
 	d.Version(commandVersion, "command")
-	form := d.U8()
+	signing := d.U8()
 	copy(c.Key[:], d.Fixed(KeyIDBytes))
 	c.Request, c.Expires = RequestID(d.Uvarint()), Index(d.Uvarint())
 	c.Language = Language(d.U8())
@@ -207,14 +194,14 @@ func parseCommand(payload []byte) (c Command, text []byte, err error) {
 		d.Fail("text is not UTF-8")
 	}
 	switch {
-	case form == formBatched:
+	case signing == form.Batched:
 		c.Batched = true
-	case form == formSigned:
+	case signing == form.Signed:
 		copy(c.Signature[:], d.Fixed(SignatureBytes))
-	case form == formSeveral:
+	case signing == form.Several:
 		d.cosigners(&c)
 	default:
-		d.Fail("form %d", form)
+		d.Fail("form %d", signing)
 	}
 	if c.Request == 0 {
 		d.Fail("request id 0")
@@ -284,7 +271,7 @@ func (d *Decoder) cosigners(c *Command) {
 		copy(c.Cosigners[i].Signature[:], d.Fixed(SignatureBytes))
 	}
 	if d.err == nil && !c.several() {
-		d.fail("form %d without gas and cosigners", formSeveral)
+		d.fail("form %d without gas and cosigners", form.Several)
 	}
 	if err := c.checkCosigners(); d.err == nil && err != nil {
 		d.fail("%v", errCosigners)

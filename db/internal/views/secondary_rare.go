@@ -11,8 +11,8 @@ import (
 	"juno/db/hopper"
 	"juno/db/internal/store"
 	"juno/internal/command/effects"
+	"juno/internal/command/form"
 	"juno/internal/command/journal"
-	"juno/internal/sys/inside"
 )
 
 // The state shows neither cosignatures nor a setting that a group has changed and put back. So the
@@ -31,7 +31,7 @@ func AppendRare(all []store.Record, e *juno.Entry, r *juno.Result) ([]store.Reco
 	}
 	alters := r.Status == juno.StatusOK && (bytes.Contains(e.Payload, setAccountWord) ||
 		strings.Contains(r.Program, string(hopper.OpRotate)))
-	if !alters && !juno.InternalMayHaveCosigners(inside.Key{}, e.Payload) {
+	if !alters && !form.Is(e.Payload, form.Several) {
 		return all, nil
 	}
 	c, malformed := juno.ParseCommand(e.Payload)

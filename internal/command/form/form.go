@@ -1,0 +1,16 @@
+// Package form says where the signature of an encoded command is, without decoding it. The comment
+// of juno.Command has the whole encoding. The package is pure.
+package form
+
+// The forms.
+const (
+	Signed  = 0 // the last 64 bytes of the command itself
+	Batched = 1 // in the BatchHead before it, over all commands of the batch
+	Several = 2 // after the command, one of each signer
+)
+
+// Is reports whether the payload of a command has a form.
+func Is(payload []byte, form byte) bool {
+	const at = 1 // after the version
+	return len(payload) > at && payload[at] == form
+}
