@@ -291,7 +291,8 @@ var oddQueries = []string{
 	"SELECT h.balance, h.delta, h.change, h.log_index FROM accounts a " +
 		"CROSS JOIN accounts_history h WHERE h.name = a.name",
 	"SELECT h.name, h.balance, j.memo FROM accounts_history h JOIN journal j USING (log_index)",
-	"SELECT (SELECT min(k.reference) FROM journal k WHERE k.reference > j.reference) FROM journal j",
+	"SELECT (SELECT min(k.reference) FROM journal k WHERE k.reference > j.reference) " +
+		"FROM journal j",
 	"SELECT (SELECT max(p.reference) FROM postings p WHERE p.reference <= j.reference " +
 		"AND p.log_index % 3 = j.log_index % 3) FROM journal j",
 	"SELECT (SELECT min(reference) FROM postings p WHERE p.op < j.log_index % 4) FROM journal j",
@@ -394,7 +395,8 @@ func TestAuditQueriesReadLittleOfTheLog(t *testing.T) {
 		{"SELECT (SELECT min(k.reference) FROM journal k WHERE k.reference > j.reference) " +
 			"FROM journal j WHERE j.reference LIKE 'INV-00012%'", true},
 		{"SELECT (SELECT k.memo FROM journal k WHERE k.reference < j.reference " +
-			"ORDER BY k.reference DESC LIMIT 1) FROM journal j WHERE j.reference LIKE 'INV-00012%'", true},
+			"ORDER BY k.reference DESC LIMIT 1) FROM journal j " +
+			"WHERE j.reference LIKE 'INV-00012%'", true},
 		{"SELECT * FROM account_changes WHERE account = 'expenses:e07'", true},
 		{"SELECT date FROM journal WHERE memo REGEXP '(?i)travel 1' OR tags LIKE '%p2%'", false},
 		{"SELECT reference FROM journal WHERE reversed_by IS NOT NULL", false},

@@ -37,7 +37,8 @@ func reversalBooks(rules, entries int) *writer {
 		`Reverse "$e" of "alice" ref "$n"`, `Reverse "$e" of "bob" ref "$n"`,
 	}
 	for n := 0; len(w.log.entries) < entries; n++ {
-		moves := fmt.Sprintf(`debit %q 4 USD, credit "cy" 4 USD`, []string{"ann", "shop"}[r.IntN(2)])
+		payer := []string{"ann", "shop"}[r.IntN(2)]
+		moves := fmt.Sprintf(`debit %q 4 USD, credit "cy" 4 USD`, payer)
 		text := strings.NewReplacer("$n", fmt.Sprint(n), "$m", moves,
 			"$e", fmt.Sprint(n-1-r.IntN(1+[]int{6, n}[r.IntN(4)/3])),
 		).Replace(shapes[r.IntN(len(shapes))])
@@ -135,7 +136,8 @@ func TestLinksAfterASnapshot(t *testing.T) {
 		t.Errorf("a store with the whole history: %+v", f)
 	}
 	lost := want[slices.IndexFunc(want, func(r store.Record) bool {
-		return store.SecondaryIndexOf(r.Key) == store.IndexReversed && r.Version > store.Version(200)
+		return store.SecondaryIndexOf(r.Key) == store.IndexReversed &&
+			r.Version > store.Version(200)
 	})]
 	lost.Value = []byte{2}
 	if forged, s := forgedCopy(t, o, lost); s.Close() != nil || compared(t, forged).OK {

@@ -44,8 +44,8 @@ func TestResultsFromTurnovers(t *testing.T) {
 			if n%2 == 0 {
 				to = from
 			}
-			text := fmt.Sprintf("SELECT * FROM %s('%s', '%s')",
-				[]string{"income_statement", "trial_balance_for"}[n%5/4], min(from, to), max(from, to))
+			report := []string{"income_statement", "trial_balance_for"}[n%5/4]
+			text := fmt.Sprintf("SELECT * FROM %s('%s', '%s')", report, min(from, to), max(from, to))
 			ctx, writes := someReader(t.Context(), rng)
 			if writes != "" {
 				writes = `Post date ` + to + ` debit "assets:bank:0" 4 EUR, credit "income" 4 EUR`

@@ -72,8 +72,8 @@ func firstCallCosts(t *testing.T, holds int) map[string]int64 {
 	for name, scan := range map[string]books.PendingScan{
 		"the holds of a wallet": {Account: "ann"}, "its open holds": {Account: "ann", Open: true},
 		"those of the shop": {Account: "shop", Open: true}, "all open holds": {Open: true},
+		"the last holds": {Page: page}, "the shop's last holds": {Account: "shop", Page: page},
 		"those of some entries": {Placed: books.Range{From: 50, To: 90}},
-		"the last holds":        {Page: page}, "the shop's last holds": {Account: "shop", Page: page},
 	} {
 		l := mustOpen(t, asReader(t, o))
 		for moment, at := range []juno.Index{l.Applied(), 100, l.Applied() / 2} {

@@ -75,7 +75,7 @@ const (
 	pushTagValue
 	pushParty  // an account of a pending entry
 	pushState  // of a pending entry
-	pushPlaced // the entry that placed it, which is not the order of the rows unless they are a page
+	pushPlaced // the entry that placed it, in whose order only the rows of a page are
 	pushDate   // bounds the accounting date
 	pushCovers // bounds the first entry of what is attested, from above
 	pushAsOf   // which moment is read

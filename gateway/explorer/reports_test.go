@@ -371,12 +371,14 @@ func TestStatementSummaryAgreesWithLines(t *testing.T) {
 		"&currency=USD&at=7")
 
 	// A copy from a snapshot has only the sums of the postings that were dated ahead.
-	r.site.submit(t, "bank", `Post date 2026-01-20 debit "assets:bank" 3 USD, credit "income:sales" 3 USD`)
+	r.site.submit(t, "bank",
+		`Post date 2026-01-20 debit "assets:bank" 3 USD, credit "income:sales" 3 USD`)
 	export, copied := filepath.Join(t.TempDir(), "export"), filepath.Join(t.TempDir(), "copy")
 	if _, err := r.site.ledger.Export(t.Context(), export, false); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := embedded.Import(t.Context(), export, copied, embedded.ImportOptions{}); err != nil {
+	_, err := embedded.Import(t.Context(), export, copied, embedded.ImportOptions{})
+	if err != nil {
 		t.Fatal(err)
 	}
 	shortened := &site{}

@@ -46,9 +46,9 @@ const (
 		"fixed(total(debit), currency) AS debits, fixed(total(credit), currency) AS credits, " +
 		"fixed(total(opening) + %[3]d * (total(credit) - total(debit)), currency) AS closing " +
 		"FROM (SELECT currency, book_balance AS opening, NULL AS debit, NULL AS credit " +
-		"FROM (SELECT line, currency, book_balance FROM %[1]s LIMIT ?1) f WHERE line = 'opening' " +
+		"FROM (SELECT line, currency, book_balance FROM %[1]s LIMIT ?1) a WHERE line = 'opening' " +
 		"UNION ALL SELECT currency, NULL, iif(side = 'D', sum(amount), NULL), " +
-		"iif(side = 'C', sum(amount), NULL) FROM postings p%[2]s GROUP BY currency, side) u " +
+		"iif(side = 'C', sum(amount), NULL) FROM postings p%[2]s GROUP BY currency, side) b " +
 		"GROUP BY currency ORDER BY currency LIMIT ?1"
 	// linesSQL takes the counterparties and the source of the lines.
 	linesSQL = "SELECT s.date, s.line, s.log_index, s.reference, s.memo, s.account,\n" +

@@ -53,8 +53,8 @@ const (
 	Status                      // Codes, of Commands
 	ErrorCode                   // Texts, of Commands
 	Amount                      // Amounts
-	ReversesIndex               // Ints, of Journal: the log index of the entry that it reverses, or 0
-	ReversedBy                  // Ints, of Journal: that of the entry that reverses it, or 0
+	ReversesIndex               // Ints, of Journal: the log index of what it reverses, or 0
+	ReversedBy                  // Ints, of Journal: that of what reverses it, or 0
 	Count                       // the number of columns
 )
 
