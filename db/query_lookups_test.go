@@ -120,7 +120,7 @@ func TestLookupsPayForTheEntriesTheyRead(t *testing.T) {
 	query(t, e, "SELECT count(*) FROM postings") // which waits for the blocks
 	const text = "SELECT count(*) FROM transfers a JOIN transfers b " +
 		"ON b.source = a.target AND b.target = a.source"
-	if n := entriesRead(t, e, &log.readLog, text, false); n > 1000 {
+	if n := entriesRead(t, e, &log.readLog, text, false); n > 150 {
 		t.Errorf("%d entries are read", n)
 	}
 }
