@@ -45,7 +45,8 @@ func TestResultsFromTurnovers(t *testing.T) {
 				to = from
 			}
 			report := []string{"income_statement", "trial_balance_for"}[n%5/4]
-			text := fmt.Sprintf("SELECT * FROM %s('%s', '%s')", report, min(from, to), max(from, to))
+			text := fmt.Sprintf("SELECT * FROM %s('%s', '%s')",
+				report, min(from, to), max(from, to))
 			ctx, writes := someReader(t.Context(), rng)
 			if writes != "" {
 				writes = `Post date ` + to + ` debit "assets:bank:0" 4 EUR, credit "income" 4 EUR`
