@@ -55,8 +55,9 @@ const (
 	// A list without paramState has the open entries; anyState asks for all.
 	openState, anyState = "pending", "all"
 
-	// All three take a WHERE clause on the entries e.
-	pendingReachSQL   = "SELECT e.reference FROM pending_entries e%s ORDER BY e.reference LIMIT ?3"
+	// All three take a WHERE clause on e, and the first takes its table before that.
+	pendingReferencesSQL = "SELECT DISTINCT e.reference FROM %s e%s ORDER BY e.reference LIMIT ?3"
+
 	pendingEntriesSQL = "SELECT e.reference, e.log_index, e.actor, e.holder, e.memo, e.state, " +
 		"e.error_code, e.ended_index, e.expires_at, e.scheduled FROM pending_entries e%s " +
 		"ORDER BY e.reference, e.log_index LIMIT ?3"
@@ -99,7 +100,14 @@ func buildPending(v *visit) (any, error) {
 			c.compare("e.state =", state)
 		}
 		c.compare("e.reference =", p.filter[paramReference])
+		// Postings have the columns of these conditions too, and an index by account.
+		table, search := "pending_entries", slices.Clone(c)
 		if account := p.filter[paramAccount]; account != "" {
+			posts, err := v.posts("e.account", account)
+			if err != nil {
+				return err
+			}
+			table, search = "pending_postings", append(search, posts)
 			c = append(c, "EXISTS (SELECT 1 FROM pending_postings p WHERE "+samePending+
 				"\n    AND "+within("p.account", account)+")")
 		}
@@ -108,13 +116,13 @@ func buildPending(v *visit) (any, error) {
 		if err != nil {
 			return err
 		}
-		return p.read(v, c)
+		return p.read(v, table, search, c)
 	})
 }
 
 // read reads one page of the entries. The table is ordered by reference only, which several clients
-// may share, so it first finds how far the page can reach.
-func (p *pendingPage) read(v *visit, c conditions) (err error) {
+// may share, so it first searches a table for the references that the page can have.
+func (p *pendingPage) read(v *visit, table string, search, c conditions) (err error) {
 	after, in := v.values.Get(paramAfter), juno.Index(0)
 	if after != "" {
 		if in, err = entryNumber(v.values.Get(paramIn)); err != nil {
@@ -122,17 +130,18 @@ func (p *pendingPage) read(v *visit, c conditions) (err error) {
 		}
 		p.Pager.Newer = v.here()
 	}
-	c = append(c, "e.reference >= ?1 AND (e.reference > ?1 OR e.log_index > ?2)")
+	const later = "(e.reference > ?1 OR e.log_index > ?2)"
+	search = append(search, "e.reference >= ?1", later)
 	args := []juno.Value{
 		juno.TextValue(after), juno.IntegerValue(int64(in)), juno.IntegerValue(listRows + 1),
 	}
-	var reach string
-	err = v.each(fmt.Sprintf(pendingReachSQL, c.where()),
-		func(row []juno.Value) { reach = row[0].Text }, args...)
-	if err != nil || reach == "" {
+	var references []string
+	err = v.each(fmt.Sprintf(pendingReferencesSQL, table, search.where()),
+		func(row []juno.Value) { references = append(references, quoted(row[0].Text)) }, args...)
+	if err != nil || references == nil {
 		return err
 	}
-	c = append(c, "e.reference <= ?4")
+	c = append(c, "e.reference IN ("+strings.Join(references, ", ")+")", later)
 	var names []pendingName
 	err = v.each(fmt.Sprintf(pendingEntriesSQL, c.where()), func(row []juno.Value) {
 		if len(names) == listRows {
@@ -148,7 +157,7 @@ func (p *pendingPage) read(v *visit, c conditions) (err error) {
 			Deadline:  cellOf(&juno.Column{Kind: juno.Instant}, &row[8]),
 			Scheduled: row[9].Integer != 0,
 		})
-	}, append(args, juno.TextValue(reach))...)
+	}, args...)
 	if err != nil {
 		return err
 	}

@@ -94,7 +94,7 @@ func (r *resolver) wrapQueryOrder(q *tree.Query) {
 			key = q.Select.Results[at]
 		}
 		r.watchTimeOrder(key)
-		chooses := i == 0 && q.Limit != nil
+		chooses := i == 0 && q.Limit != nil && (o.Descending || !isPagedByReference(key))
 		switch {
 		case !r.mayBeNumber(key) && !r.mayBeNumber(e) && !(chooses && isSerial(key)):
 		case at < 0 && e == o.Expr:

@@ -53,6 +53,13 @@ func isSerial(e *tree.Expr) bool {
 	return isStoredAs(e, "", "reference") && !isStoredAs(e, "entry_references", "reference")
 }
 
+// isPagedByReference reports whether a text is the reference of a pending entry. Their tables have
+// that order, so a page reads only its own rows unless a warning needs all of them.
+func isPagedByReference(e *tree.Expr) bool {
+	return isStoredAs(e, "pending_entries", "reference") ||
+		isStoredAs(e, "pending_postings", "reference")
+}
+
 // isReferenceBound reports whether a reference is compared with a constant. Two references are
 // compared to list each pair once, in any order.
 func isReferenceBound(pair []*tree.Expr) bool {
