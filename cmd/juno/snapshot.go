@@ -157,7 +157,7 @@ func exportLedger(ctx context.Context, c cli.Console, path, file string, whole b
 		info, err := exporter.Export(ctx, file, whole, snapshotting, writing)
 		progress.stop()
 		if err == nil {
-			printExport(c, c.Out, file, info)
+			printExport(c, c.Out, file, whole, info)
 		}
 		return err
 	}
@@ -168,12 +168,12 @@ func exportLedger(ctx context.Context, c cli.Console, path, file string, whole b
 	info, err := exporter.ExportTo(ctx, out, whole, snapshotting, writing)
 	progress.stop()
 	if err = out.end(err); err == nil {
-		printExport(c, out.messages, file, info)
+		printExport(c, out.messages, file, whole, info)
 	}
 	return err
 }
 
-func printExport(c cli.Console, w io.Writer, file string, info embedded.ExportInfo) {
+func printExport(c cli.Console, w io.Writer, file string, whole bool, info embedded.ExportInfo) {
 	what := fmt.Sprintf("entries %d to %d", info.From, info.To-1)
 	if info.To <= info.From {
 		what = "no entries"
@@ -185,5 +185,7 @@ func printExport(c cli.Console, w io.Writer, file string, info embedded.ExportIn
 	if info.State > 0 {
 		fmt.Fprintf(c.Err, "note: it has no history up to entry %d, such as the journal; --whole "+
 			"exports that too\n", info.State)
+	} else if !whole && info.To > info.From {
+		fmt.Fprintln(c.Err, "note: it has the whole history, because no snapshot is certified yet")
 	}
 }

@@ -95,6 +95,9 @@ func Explain(path string) error {
 	case err != nil:
 		return err
 	case info.IsDir():
+		if _, err := datadir.Open(path); errors.As(err, new(interface{ Unfinished() })) {
+			return fmt.Errorf("%w: %s", ErrKind, err.Error())
+		}
 		return fmt.Errorf("%s is %w: name the directory that has the file genesis, or the one "+
 			"that juno archive has written to", path, ErrKind)
 	case KindOf(path) == Snapshot:
