@@ -48,7 +48,7 @@ type run struct {
 	// entries during the statement.
 	skippedTo      atomic.Uint64
 	scatteredReads int // see ScatteredReads
-	// rebuilding is set if those entries are yet to come. It is the error of an answer without them.
+	// rebuilding is the error of an answer without those entries, if they are yet to come.
 	rebuilding error
 	views      []*openView
 	moments    map[int64]juno.Index // recent results of heldIndex, which a join asks for each row
