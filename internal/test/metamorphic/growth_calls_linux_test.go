@@ -24,7 +24,8 @@ var everydayCalls = append([]string{
 	`Group key "NEW" { Post debit "w1" 7 USD, credit "shop" 7 USD }`,
 	"/v1/journal?reference=p100", "/v1/journal?reference=c101", "/v1/journal?reference=NEW",
 	"/v1/pending?reference=p101", "/v1/entries/500/receipt", "/v1/balances?account=WHO",
-	"/metrics", "/readyz", "/pending?state=all&account=bea", "/pending?state=all&account=shop",
+	"/metrics", "/readyz", "/pending?state=all&account=bea",
+	"SELECT DISTINCT reference FROM pending_postings WHERE account = 'WHO' ORDER BY 1 LIMIT 20",
 	"SELECT * FROM pending_entries ORDER BY reference LIMIT 20",
 	"SELECT amount FROM transfers WHERE reference = 'p100'",
 	"SELECT log_index FROM journal_tags WHERE key = 'order' AND value = '100'",
@@ -134,13 +135,19 @@ func (w *world) workOfCalls() map[string]int {
 		for _, call := range indexedCalls {
 			call = strings.ReplaceAll(call, "WHO", []string{"ann", "shop"}[round%2])
 			reader := must(embedded.OpenReader(w.home, embedded.Options{}))
-			before := workSoFar()
-			rows := must(reader.Query(w.ctx, juno.Query{Text: call}))
-			for _, more := rows.Next(); more; _, more = rows.Next() {
-				continue
+			ask := func(text string) {
+				rows := must(reader.Query(w.ctx, juno.Query{Text: text}))
+				for _, more := rows.Next(); more; _, more = rows.Next() {
+					continue
+				}
+				check(errors.Join(rows.Err(), rows.Close()))
 			}
+			// This uses none of the indexes, and waits for the work that the opening has begun.
+			ask("SELECT sum(amount) FROM postings")
+			before := workSoFar()
+			ask(call)
 			note("at first, "+call, before)
-			check(errors.Join(rows.Err(), rows.Close(), reader.Close()))
+			check(reader.Close())
 		}
 	}
 	return least
