@@ -71,7 +71,10 @@ func (p *payments) runFaulty(t *testing.T, dir string) (err error) {
 	}()
 	release := l.store.HoldCompactions()
 	sysfault.Phase("flush")
-	if err = p.payUntil(t, l, store.LevelZeroTables); err == nil {
+	if err = mergeSortedFiles(t, l); err == nil {
+		err = p.payUntil(t, l, store.LevelZeroTables)
+	}
+	if err == nil {
 		_, err = l.Checkpoint(t.Context()) // so that no sync point is being made meanwhile
 		l.store.AwaitFiles()
 	}
@@ -101,6 +104,21 @@ func (p *payments) runFaulty(t *testing.T, dir string) (err error) {
 		return nil
 	}
 	return CopyTables(dir, dir+copySuffix)
+}
+
+// mergeSortedFiles makes both sets merge, however many entries fill a table. Each sync point adds a
+// file to each set, and all but the first are of similar size.
+func mergeSortedFiles(t *testing.T, l *Ledger) error {
+	const syncPoints, entries = 6, 20 // so many entries have one new hold
+	for range syncPoints {
+		if err := l.Replay(t.Context(), l.Applied()+entries, nil); err != nil {
+			return err
+		}
+		if _, err := l.Checkpoint(t.Context()); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // copySuffix names the copy that a reader makes after a repair, beside the store.
