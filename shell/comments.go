@@ -20,6 +20,7 @@ func markIsText(text string) bool {
 }
 
 // isCommand reports whether a line is a command, and not the start of a string with the mark.
+// Detect knows the strings that the line itself shows, and only the shell sees the following lines.
 func (a *assembler) isCommand(line string) bool {
 	found := a.reader.Detect(line).Command
 	return found && (markIsText(line) || !syntax.MarkIsTextBefore(line, a.following))
