@@ -118,15 +118,6 @@ func serve(b *testing.B, program, dir string) *gateway {
 	return g
 }
 
-// buildIndexes has the ledger build the indexes that it keeps in memory, as the peers have built
-// theirs before they are measured.
-func (g *gateway) buildIndexes() {
-	for _, condition := range []string{"", " AND state = 'pending'"} {
-		_, err := g.rows("SELECT 1 FROM pending_entries WHERE source = 'none'" + condition)
-		must(g.b, err)
-	}
-}
-
 func (g *gateway) measure(q Query) (float64, []string, error) {
 	if q.Shape == Limited {
 		return measure(g.limited, q.Shape, q.Text)

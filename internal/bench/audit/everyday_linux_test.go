@@ -24,7 +24,6 @@ func BenchmarkEveryday(b *testing.B) {
 	must(b, openLedger(b, dir+"-tenth", tenth).Close())
 	small := serve(b, ownProgram(b), dir+"-tenth")
 	s := sides{serve(b, ownProgram(b), dir), peer, openDuckDB(b, dir, peer)}
-	s.ours.buildIndexes()
 	queries, names := books().Everyday()
 	smallQueries, _ := tenth.Everyday()
 	for i, q := range queries {

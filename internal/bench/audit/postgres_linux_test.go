@@ -78,7 +78,6 @@ var tables = []struct{ name, columns, indexes string }{
 func BenchmarkAgainstPostgres(b *testing.B) {
 	dir, peer := loadBoth(b)
 	ours, duck := serve(b, ownProgram(b), dir), openDuckDB(b, dir, peer)
-	ours.buildIndexes()
 	var results stats.Results
 	queries := slices.Collect(slices.Chunk(books().Queries(*seed, *count), *count / *sets))
 	for i, set := range queries {
