@@ -61,6 +61,14 @@ func (r record) Mean(key string) string {
 // Note prints the note of a result.
 func (r record) Note(key string) string { return cmp.Or(r.Find(key).Note, stats.Missing) }
 
+// Least prints the least sample of a result.
+func (r record) Least(key string) string {
+	if samples := r.Find(key).Samples; len(samples) > 0 {
+		return figure(slices.Min(samples))
+	}
+	return stats.Missing
+}
+
 // Greatest prints the greatest sample of a result.
 func (r record) Greatest(key string) string {
 	if samples := r.Find(key).Samples; len(samples) > 0 {
