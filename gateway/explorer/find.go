@@ -2,64 +2,76 @@ package explorer
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"juno"
 	"juno/internal/access/scope"
 )
 
-// exactMatchesSQL looks a text up in the indexes. A match without a log index is an account.
-const exactMatchesSQL = "SELECT DISTINCT 'Account', name, NULL FROM accounts WHERE name = ?1 " +
-	"UNION ALL SELECT 'Payment id', payment_id, log_index FROM transfers WHERE payment_id = ?1"
+// The statements return the kind of a match, its name, and its log index unless it is an account.
+const (
+	exactMatchesSQL = "SELECT DISTINCT 'Account', name, NULL FROM accounts WHERE name = ?1 " +
+		"UNION ALL SELECT 'Payment id', payment_id, log_index FROM transfers " +
+		"WHERE payment_id = ?1 UNION ALL "
+	referenceMatchesSQL = "SELECT 'Reference', reference, log_index FROM entry_references " +
+		"WHERE reference = ?1"
+	// A limited reader may lack entry_references, or see only some of its entries in there.
+	limitedMatchesSQL = "SELECT 'Reference', reference, log_index FROM journal " +
+		"WHERE reference = ?1 UNION ALL SELECT '" + pendingMatch + "', reference, log_index " +
+		"FROM pending_entries WHERE reference = ?1"
+	nameMatchesSQL = "SELECT DISTINCT 'Account', name, NULL FROM accounts " +
+		"WHERE instr(lower(name), lower(?)) > 0 ORDER BY name LIMIT ?"
 
-// referenceTables returns the tables in which the reader can look a reference up.
-func (v *visit) referenceTables() []string {
-	if scope.From(v.ctx).Limited() {
-		return []string{"pending_entries", "journal"}
-	}
-	return []string{"entry_references"}
-}
+	pendingMatch = "Pending entry"
+)
 
 // buildFind answers the search box. It leads to the only match, and otherwise lists the matches.
-// Parts of names count only if nothing matches exactly, since finding them reads all accounts.
 func buildFind(v *visit) (any, error) {
 	text := strings.TrimSpace(strings.ToValidUTF8(v.values.Get("q"), ""))
 	t := Table{
 		Caption: "Matches for " + juno.Clean(text),
-		Columns: []Heading{{Text: "Found"}, {Text: "Name"}},
+		Columns: []Heading{{Text: "Found"}, {Text: "Name"}, {"Entry", classNumber}},
 		Empty:   "No entry, reference, payment id or account matches.",
 	}
-	add := func(kind, name, href string) {
+	add := func(kind, name, index, href string) {
 		if !slices.ContainsFunc(t.Rows, func(row []Cell) bool { return row[1].Href == href }) {
 			link := Cell{Text: juno.Clean(name), Href: href, Class: classParty}
-			t.Rows = append(t.Rows, []Cell{{Text: kind}, link})
+			t.Rows = append(t.Rows, []Cell{{Text: kind}, link, {Text: index, Class: classNumber}})
 		}
 	}
+	// The number of an entry and the whole name of an account are parts of many names.
+	named := false
 	addRow := func(row []juno.Value) {
-		href := toAccount(v, row[1].Text)
-		if row[2].Kind != juno.Null {
-			href = toEntry(v, row[2].Plain())
+		switch kind, name, index := row[0].Text, row[1].Text, row[2].Plain(); {
+		case row[2].Kind == juno.Null:
+			named = true
+			add(kind, name, "", toAccount(v, name))
+		case kind == pendingMatch:
+			// The page of its log entry needs the command, which a limited reader may not see.
+			add(kind, name, index, v.Link("/pending", paramState, anyState, paramReference, name))
+		default:
+			add(kind, name, index, toEntry(v, index))
 		}
-		add(row[0].Text, row[1].Text, href)
 	}
 	if index, err := entryNumber(strings.TrimPrefix(text, "#")); err == nil && index <= v.At {
-		add("Entry", text, toEntry(v, strconv.FormatUint(uint64(index), 10)))
+		named = true
+		add("Entry", text, indexText(index), toEntry(v, indexText(index)))
 	}
-	exact := exactMatchesSQL
-	for _, table := range v.referenceTables() {
-		exact += " UNION ALL SELECT 'Reference', reference, log_index FROM " + table +
-			" WHERE reference = ?1"
+	references := referenceMatchesSQL
+	if scope.From(v.ctx).Limited() {
+		references = limitedMatchesSQL
 	}
-	err := v.each(exact, addRow, juno.TextValue(text))
-	if err == nil && t.Rows == nil {
-		err = v.each("SELECT DISTINCT 'Account', name, NULL FROM accounts "+
-			"WHERE instr(lower(name), lower(?)) > 0 ORDER BY name LIMIT ?", addRow,
-			juno.TextValue(text), juno.IntegerValue(listRows+1))
+	err := v.each(exactMatchesSQL+references, addRow, juno.TextValue(text))
+	if err == nil && !named {
+		err = v.each(nameMatchesSQL, addRow, juno.TextValue(text), juno.IntegerValue(listRows+1))
 	}
-	page := &tables{
-		Further: v.Link("/journal", paramText, text), FurtherText: "Search in memos and tags",
-	}
+	page := &tables{Further: []NavLink{
+		{Title: "Search in memos and tags", Href: v.Link("/journal", paramText, text)},
+		{
+			Title: "Search in memos of pending entries",
+			Href:  v.Link("/pending", paramState, anyState, paramText, text),
+		},
+	}}
 	switch {
 	case err != nil:
 		return nil, err

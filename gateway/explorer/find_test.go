@@ -3,6 +3,7 @@ package explorer_test
 import (
 	"fmt"
 	"net/http"
+	"strings"
 	"testing"
 
 	"juno/gateway"
@@ -22,8 +23,35 @@ func TestFind(t *testing.T) {
 		}
 	}
 	r.says(map[string][]string{
-		"/find?q=7":    {"Entry 7 Reference 7"},
+		"/find?q=7":    {fmt.Sprint("Entry 7 7 Reference 7 ", r.site.ledger.Head().Index)},
 		"/find?q=sh":   {"Account cash Account shop"},
 		"/find?q=a%25": {"No entry, reference", "Search in memos"},
 	})
+}
+
+// A payer chooses its references, so they must not hide the names of accounts.
+func TestFindReferenceHidesNoAccount(t *testing.T) {
+	r := servePending(t, gateway.Options{})
+	r.site.submit(t, "bank", `Post ref "hop" debit "ann" 1 USD, credit "shop" 1 USD`)
+	r.says(map[string][]string{"/find?q=hop": {"Reference hop", "Account shop"}})
+}
+
+func TestFindMemoOfPendingEntry(t *testing.T) {
+	r := servePending(t, gateway.Options{})
+	const lines = ` pending debit "ann" 1 USD, credit "shop" 1 USD`
+	others := make([]string, 120) // more than a page, with earlier references
+	for i := range others {
+		others[i] = fmt.Sprintf(`Post ref "a%d"`, i) + lines
+	}
+	r.site.submit(t, "bank", "Group { "+strings.Join(others, "; ")+" }")
+	r.site.submit(t, "bank", `Post ref "zoo" memo "An Okapi"`+lines)
+	const search = "/pending?state=all&text=okapi"
+	if _, page, _ := r.get("/find?q=okapi"); !strings.Contains(page, "state=all&amp;text=okapi") {
+		t.Errorf("no link to %s in\n%s", search, page)
+	}
+	want := []string{"zoo An Okapi pending", "!a0 pending"}
+	r.says(map[string][]string{search: want, search + "&account=shop": want})
+	if rows := r.download(search); len(rows) != 2 {
+		t.Errorf("the file has %q, want the two postings of zoo", rows)
+	}
 }

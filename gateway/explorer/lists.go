@@ -10,9 +10,7 @@ import (
 type tables struct {
 	Intro   string
 	Tables  []Table
-	Further string // where there is more
-	// FurtherText says what that is.
-	FurtherText string
+	Further []NavLink // where there is more
 }
 
 func buildCurrencies(v *visit) (any, error) {
@@ -50,10 +48,11 @@ func buildKeys(v *visit) (any, error) {
 		"coalesce(error_code, status) AS status FROM commands WHERE client = ? AND log_index > ? "+
 		"ORDER BY log_index DESC LIMIT ?", juno.TextValue(client), juno.IndexValue(from),
 		juno.IntegerValue(listRows))
+	all := v.Link("/sql", "sql", "SELECT log_index, committed_at, body, status\n"+
+		"FROM commands WHERE client = "+quoted(client)+"\nORDER BY log_index DESC LIMIT 100")
 	return &tables{
-		Tables: []Table{keys, commands}, FurtherText: "All its commands, in SQL",
-		Further: v.Link("/sql", "sql", "SELECT log_index, committed_at, body, status\n"+
-			"FROM commands WHERE client = "+quoted(client)+"\nORDER BY log_index DESC LIMIT 100"),
+		Tables:  []Table{keys, commands},
+		Further: []NavLink{{Title: "All its commands, in SQL", Href: all}},
 	}, err
 }
 

@@ -90,7 +90,7 @@ func buildPending(v *visit) (any, error) {
 	for _, s := range pendingStates {
 		p.Tabs = append(p.Tabs, NavLink{capital(s), v.here(paramState, s), s == state})
 	}
-	return p, p.run(v, []string{paramAccount, paramReference}, func() (err error) {
+	return p, p.run(v, []string{paramAccount, paramReference, paramText}, func() (err error) {
 		p.Fields = append(p.Fields, filterField{Name: paramState, Type: "hidden", Value: state})
 		if has, err := v.atomicRules(); !has {
 			return err
@@ -110,6 +110,11 @@ func buildPending(v *visit) (any, error) {
 			table, search = "pending_postings", append(search, posts)
 			c = append(c, "EXISTS (SELECT 1 FROM pending_postings p WHERE "+samePending+
 				"\n    AND "+within("p.account", account)+")")
+		}
+		if text := p.filter[paramText]; text != "" {
+			// Postings have no memo, so the search reads the entries.
+			c = append(c, contains("e.memo", text))
+			table, search = "pending_entries", slices.Clone(c)
 		}
 		p.Export, err = v.export("pending",
 			juno.Query{Text: fmt.Sprintf(pendingExportSQL, c.where())})

@@ -178,7 +178,7 @@ func TestPendingPagesOfLimitedToken(t *testing.T) {
 		"/find?q=top":        {"No entry, reference"},
 		"/find?q=4.0":        {"No entry, reference"},
 		"/find?q=nn":         {"No entry, reference"},
-		"/find?q=auth":       {"pending/shop/USD"},
+		"/find?q=auth":       {"captured in 8", "credit shop 65.00 USD", "!ann"},
 		"/pending?at=7":      {"credit shop 40.00 USD 30.00 USD", "!ann"},
 		"/account?name=shop": {"1,255.00 4.00 1,255.00"},
 		"/entries":           {"noop: captured rent"},
