@@ -287,8 +287,11 @@ func childRange(name string) []juno.Value {
 
 // contains returns the condition that a column contains a text, in upper or lower case.
 func contains(column, text string) string {
-	return "regexp(" + quoted("(?i)"+regexp.QuoteMeta(text)) + ", " + column + ")"
+	return "regexp(" + quoted(anyCase(text)) + ", " + column + ")"
 }
+
+// anyCase returns the regular expression that finds a text in upper or lower case.
+func anyCase(text string) string { return "(?i)" + regexp.QuoteMeta(text) }
 
 // quoted returns a text as SQL writes it.
 func quoted(s string) string { return "'" + strings.ReplaceAll(s, "'", "''") + "'" }

@@ -15,12 +15,12 @@ const (
 		"WHERE payment_id = ?1 UNION ALL "
 	referenceMatchesSQL = "SELECT 'Reference', reference, log_index FROM entry_references " +
 		"WHERE reference = ?1"
-	// A limited reader may lack entry_references, or see only some of its entries in there.
+	// A limited reader finds only some references in entry_references, and none without a client.
 	limitedMatchesSQL = "SELECT 'Reference', reference, log_index FROM journal " +
 		"WHERE reference = ?1 UNION ALL SELECT '" + pendingMatch + "', reference, log_index " +
 		"FROM pending_entries WHERE reference = ?1"
 	nameMatchesSQL = "SELECT DISTINCT 'Account', name, NULL FROM accounts " +
-		"WHERE instr(lower(name), lower(?)) > 0 ORDER BY name LIMIT ?"
+		"WHERE regexp(?, name) ORDER BY name LIMIT ?"
 
 	pendingMatch = "Pending entry"
 )
@@ -39,12 +39,9 @@ func buildFind(v *visit) (any, error) {
 			t.Rows = append(t.Rows, []Cell{{Text: kind}, link, {Text: index, Class: classNumber}})
 		}
 	}
-	// The number of an entry and the whole name of an account are parts of many names.
-	named := false
 	addRow := func(row []juno.Value) {
 		switch kind, name, index := row[0].Text, row[1].Text, row[2].Plain(); {
 		case row[2].Kind == juno.Null:
-			named = true
 			add(kind, name, "", toAccount(v, name))
 		case kind == pendingMatch:
 			// The page of its log entry needs the command, which a limited reader may not see.
@@ -54,7 +51,6 @@ func buildFind(v *visit) (any, error) {
 		}
 	}
 	if index, err := entryNumber(strings.TrimPrefix(text, "#")); err == nil && index <= v.At {
-		named = true
 		add("Entry", text, indexText(index), toEntry(v, indexText(index)))
 	}
 	references := referenceMatchesSQL
@@ -62,8 +58,9 @@ func buildFind(v *visit) (any, error) {
 		references = limitedMatchesSQL
 	}
 	err := v.each(exactMatchesSQL+references, addRow, juno.TextValue(text))
-	if err == nil && !named {
-		err = v.each(nameMatchesSQL, addRow, juno.TextValue(text), juno.IntegerValue(listRows+1))
+	if err == nil {
+		err = v.each(nameMatchesSQL, addRow, juno.TextValue(anyCase(text)),
+			juno.IntegerValue(listRows+1))
 	}
 	page := &tables{Further: []NavLink{
 		{Title: "Search in memos and tags", Href: v.Link("/journal", paramText, text)},

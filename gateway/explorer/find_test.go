@@ -3,6 +3,7 @@ package explorer_test
 import (
 	"fmt"
 	"net/http"
+	"net/url"
 	"strings"
 	"testing"
 
@@ -29,11 +30,16 @@ func TestFind(t *testing.T) {
 	})
 }
 
-// A payer chooses its references, so they must not hide the names of accounts.
-func TestFindReferenceHidesNoAccount(t *testing.T) {
+func TestFindHidesNoAccount(t *testing.T) {
 	r := servePending(t, gateway.Options{})
-	r.site.submit(t, "bank", `Post ref "hop" debit "ann" 1 USD, credit "shop" 1 USD`)
-	r.says(map[string][]string{"/find?q=hop": {"Reference hop", "Account shop"}})
+	r.site.submit(t, "bank", `Group { Open "Room 12"; Open "petty cash"; Open "ΟΔΟΣ"; `+
+		`Post ref "hop" debit "ann" 1 USD, credit "shop" 1 USD }`)
+	r.says(map[string][]string{
+		"/find?q=hop":                        {"Reference hop", "Account shop"},
+		"/find?q=12":                         {"Entry 12 12 Account Room 12"},
+		"/find?q=cash":                       {"Account cash Account petty cash"},
+		"/find?q=" + url.QueryEscape("οδος"): {"ΟΔΟΣ"},
+	})
 }
 
 func TestFindMemoOfPendingEntry(t *testing.T) {
