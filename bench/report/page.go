@@ -51,28 +51,20 @@ func (r record) Interval(key string) string { return stats.Interval(r.Find(key).
 func (r record) Median(key string, unit float64) string { return figure(r.Find(key).Median() / unit) }
 
 // Mean prints the geometric mean of a result.
-func (r record) Mean(key string) string {
-	if samples := r.Find(key).Samples; len(samples) > 0 {
-		return figure(stats.GeometricMean(samples))
-	}
-	return stats.Missing
-}
+func (r record) Mean(key string) string { return r.summary(key, stats.GeometricMean) }
 
 // Note prints the note of a result.
 func (r record) Note(key string) string { return cmp.Or(r.Find(key).Note, stats.Missing) }
 
 // Least prints the least sample of a result.
-func (r record) Least(key string) string {
-	if samples := r.Find(key).Samples; len(samples) > 0 {
-		return figure(slices.Min(samples))
-	}
-	return stats.Missing
-}
+func (r record) Least(key string) string { return r.summary(key, slices.Min) }
 
 // Greatest prints the greatest sample of a result.
-func (r record) Greatest(key string) string {
+func (r record) Greatest(key string) string { return r.summary(key, greatest) }
+
+func (r record) summary(key string, of func([]float64) float64) string {
 	if samples := r.Find(key).Samples; len(samples) > 0 {
-		return figure(greatest(samples))
+		return figure(of(samples))
 	}
 	return stats.Missing
 }

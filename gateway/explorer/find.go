@@ -11,8 +11,7 @@ import (
 // The statements return the kind of a match, its name, and its log index unless it is an account.
 const (
 	exactMatchesSQL = "SELECT DISTINCT 'Account', name, NULL FROM accounts WHERE name = ?1 " +
-		"UNION ALL SELECT 'Payment id', payment_id, log_index FROM transfers " +
-		"WHERE payment_id = ?1 UNION ALL "
+		"UNION ALL SELECT 'Payment id', payment_id, log_index FROM transfers WHERE payment_id = ?1"
 	referenceMatchesSQL = "SELECT 'Reference', reference, log_index FROM entry_references " +
 		"WHERE reference = ?1"
 	// A limited reader finds only some references in entry_references, and none without a client.
@@ -40,12 +39,13 @@ func buildFind(v *visit) (any, error) {
 		}
 	}
 	addRow := func(row []juno.Value) {
-		switch kind, name, index := row[0].Text, row[1].Text, row[2].Plain(); {
+		kind, name, index := row[0].Text, row[1].Text, row[2].Plain()
+		switch {
 		case row[2].Kind == juno.Null:
 			add(kind, name, "", toAccount(v, name))
 		case kind == pendingMatch:
 			// The page of its log entry needs the command, which a limited reader may not see.
-			add(kind, name, index, v.Link("/pending", paramState, anyState, paramReference, name))
+			add(kind, name, index, toPending(v, name))
 		default:
 			add(kind, name, index, toEntry(v, index))
 		}
@@ -57,7 +57,7 @@ func buildFind(v *visit) (any, error) {
 	if scope.From(v.ctx).Limited() {
 		references = limitedMatchesSQL
 	}
-	err := v.each(exactMatchesSQL+references, addRow, juno.TextValue(text))
+	err := v.each(exactMatchesSQL+" UNION ALL "+references, addRow, juno.TextValue(text))
 	if err == nil {
 		err = v.each(nameMatchesSQL, addRow, juno.TextValue(anyCase(text)),
 			juno.IntegerValue(listRows+1))
