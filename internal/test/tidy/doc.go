@@ -14,7 +14,7 @@
 //     iteration order of a map.
 //   - Evidence (evidence.go): only the rooms that decide what is proven, and the protocol, ask how
 //     many voters are a quorum.
-//   - Shape (shape.go): lines of a file, lines of a function, columns of a line.
+//   - Shape (shape.go): code lines of a file, code lines of a function, columns of a line.
 //   - Idioms (idioms.go): no unrelated statement inside an if, and no matching of error messages,
 //     except the cases in testdata/idioms.txt.
 //   - Words on exports (docs.go): a package comment for every package, a doc comment for every

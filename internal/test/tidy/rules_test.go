@@ -210,12 +210,12 @@ func TestPurityRule(t *testing.T) {
 func TestShapeRule(t *testing.T) {
 	body := strings.Repeat("\tprintln()\n", funcLinesMax-2)
 	fine := "package wal\n\nfunc f() {\n" + body + "}\n"
-	long := "package wal\n\nfunc f() { // want `func f has 71 lines, at most 70`\n" +
+	long := "package wal\n\nfunc f() { // want `func f has 71 lines of code, at most 70`\n" +
 		"\tprintln()\n" + body + "}\n"
 	wide := "package wal\n\n// " + strings.Repeat("é", columnsMax-3) + "\n" +
 		"//\t" + strings.Repeat("x", columnsMax) + " want `columns, at most 100`\n" +
 		"// https://" + strings.Repeat("x", columnsMax) + "\n"
-	lines := func(n int) string { return "package wal\n" + strings.Repeat("\n", n-1) }
+	lines := func(n int) string { return "package wal\n" + strings.Repeat("var _ int\n", n-1) }
 	for _, test := range []struct{ name, file, text string }{
 		{"a function as long as allowed", "wal/a.go", fine},
 		{"a function one line too long", "wal/a.go", long},
@@ -240,6 +240,37 @@ func TestShapeRule(t *testing.T) {
 	used := make(map[string]bool)
 	if got := Shape(parse(t, "wal/a.go", long), used); len(got) != 0 || !used["wal/a.go f"] {
 		t.Errorf("got %v and used %v, want no fault and the excuse used", got, used)
+	}
+}
+
+func TestShapeCountsOnlyCode(t *testing.T) {
+	for _, test := range []struct {
+		name, text string
+		codeLines  int
+	}{
+		{"a comment", "\t// A reason.\n", 0},
+		{"a blank line", "\n", 0},
+		{"a block comment", "\t/*\n\tprintln()\n\t*/\n", 0},
+		{"code before a comment", "\tprintln() // A reason.\n", 1},
+		{"code before a block comment", "\tprintln() /*\n\t*/\n", 1},
+		{"code after a block comment", "\t/*\n\t*/ println()\n", 1},
+		{"a raw string", "\tprintln(`\n\n// text\n`)\n", 4},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			// faults checks a file with a function, each of which has so many lines of code.
+			faults := func(funcLines, fileLines int) int {
+				text := "package wal\nfunc f() {\n" + test.text +
+					strings.Repeat("\tprintln()\n", funcLines-2-test.codeLines) + "}\n" +
+					strings.Repeat("var _ int\n", fileLines-1-funcLines)
+				return len(Shape(parse(t, "wal/a.go", text), nil))
+			}
+			if got := faults(funcLinesMax, fileLinesMax); got != 0 {
+				t.Errorf("at both limits: got %d faults, want none", got)
+			}
+			if got := faults(funcLinesMax+1, fileLinesMax+1); got != 2 {
+				t.Errorf("one line beyond both limits: got %d faults, want 2", got)
+			}
+		})
 	}
 }
 

@@ -3,12 +3,15 @@ package tidy
 import (
 	"fmt"
 	"go/ast"
+	"go/scanner"
+	"go/token"
 	"strings"
 	"unicode/utf8"
 )
 
-// Shape reports files, functions and lines that are too long. Names of excuses that were used
-// are added to used, which may be nil.
+// Shape reports files, functions and lines that are too long. The length of a file or function
+// is its number of code lines, so that no limit is a reason to leave out an explanation.
+// The keys of longFuncs that exempted a function are added to used, which may be nil.
 func Shape(s *Source, used map[string]bool) []Fault {
 	var faults []Fault
 	lines := strings.Split(strings.TrimSuffix(s.Text, "\n"), "\n")
@@ -16,10 +19,11 @@ func Shape(s *Source, used map[string]bool) []Fault {
 	if s.Test {
 		most = testFileLinesMax
 	}
-	if len(lines) > most {
+	code := findCodeLines(s)
+	if n := code.count(1, len(lines)); n > most {
 		faults = append(faults, Fault{
 			File: s.Path, Line: len(lines),
-			What: fmt.Sprintf("%d lines, at most %d", len(lines), most),
+			What: fmt.Sprintf("%d lines of code, at most %d", n, most),
 			Fix:  "split it, so that each file has one topic",
 		})
 	}
@@ -41,7 +45,7 @@ func Shape(s *Source, used map[string]bool) []Fault {
 		if !ok {
 			continue
 		}
-		n := s.line(fn.End()) - s.line(fn.Pos()) + 1
+		n := code.count(s.line(fn.Pos()), s.line(fn.End()))
 		if n <= funcLinesMax {
 			continue
 		}
@@ -54,9 +58,44 @@ func Shape(s *Source, used map[string]bool) []Fault {
 		}
 		faults = append(faults, s.fault(fn.Pos(),
 			"keep the branches in the parent and move the loops into leaves",
-			"func %s has %d lines, at most %d", fn.Name.Name, n, funcLinesMax))
+			"func %s has %d lines of code, at most %d", fn.Name.Name, n, funcLinesMax))
 	}
 	return faults
+}
+
+// codeLines is the set of the numbers, from 1, of a file's lines that hold code.
+type codeLines map[int]bool
+
+// findCodeLines returns the lines that hold a token or part of one. Every line of a raw string
+// is code, even if it is blank or looks like a comment.
+func findCodeLines(s *Source) codeLines {
+	file := token.NewFileSet().AddFile(s.Path, -1, len(s.Text))
+	var tokens scanner.Scanner
+	tokens.Init(file, []byte(s.Text), nil, 0)
+	code := make(codeLines)
+	for {
+		pos, kind, text := tokens.Scan()
+		if kind == token.EOF {
+			return code
+		}
+		if kind == token.SEMICOLON && text == "\n" {
+			continue // The scanner inserted this semicolon; it is not in the file.
+		}
+		for i := range strings.Count(text, "\n") + 1 {
+			code[file.Line(pos)+i] = true
+		}
+	}
+}
+
+// count returns the number of code lines from line first to line last, both included.
+func (c codeLines) count(first, last int) int {
+	n := 0
+	for line := first; line <= last; line++ {
+		if c[line] {
+			n++
+		}
+	}
+	return n
 }
 
 // columns is the width of a line on a screen.

@@ -172,9 +172,9 @@ var floatFiles = map[string]string{
 
 // Limits of shape.
 const (
-	fileLinesMax     = 600 // lines of a file; median aim is 150
+	fileLinesMax     = 600 // code lines of a file; median aim is 150
 	testFileLinesMax = 900 // tests are tables, and tables are long
-	funcLinesMax     = 70  // lines of a function, signature and braces included; aim is 10 to 30
+	funcLinesMax     = 70  // code lines of a function, with signature and braces; aim is 10 to 30
 	columnsMax       = 100 // columns of a line; a tab counts as tabColumns
 	tabColumns       = 4
 )
