@@ -15,7 +15,7 @@ import (
 // rows of other sides, or of an enclosing query.
 func (c *compiler) access(t *side, conditions []*tree.Expr, repeated bool, next step) step {
 	isChoice := func(e *tree.Expr) bool { return e.Op == tree.OpOr || e.Op == tree.OpIn }
-	if t.ordered || !slices.ContainsFunc(conditions, isChoice) {
+	if t.ordered || !slices.ContainsFunc(conditions, isChoice) || c.isComputedAnew(t) {
 		return c.accessByLists(t, conditions, repeated, next)
 	}
 	or, operands, _ := c.alternativesOf(t, conditions, repeated)
@@ -39,6 +39,13 @@ func (c *compiler) access(t *side, conditions []*tree.Expr, repeated bool, next 
 		parts[i] = c.accessByLists(t, own, repeated, next)
 	}
 	return a.timing(inTurn(parts))
+}
+
+// isComputedAnew reports whether a side that is no table must run again for each outer row, so that
+// its rows cannot be stored for the parts of an OR.
+func (c *compiler) isComputedAnew(t *side) bool {
+	f := c.sourceFacts(t.source)
+	return t.table == nil && (f.has(hasEffects) || f.has(isVolatile) && f.isCorrelated())
 }
 
 func without(list []*tree.Expr, e *tree.Expr) []*tree.Expr {

@@ -66,7 +66,7 @@ func (c *compiler) cached(f *facts, compute eval, operands ...*value) eval {
 	switch {
 	case !f.isCorrelated():
 		return once(compute)
-	case !f.isPure():
+	case !f.isPure(), c.plan.effects:
 		return compute
 	}
 	columns, key := compileAll(f.columns, c.deferred), make([]value, len(f.columns)+len(operands))
@@ -91,12 +91,36 @@ func (c *compiler) cached(f *facts, compute eval, operands ...*value) eval {
 	}
 }
 
+// countingRuns compiles a query or a join. If that is volatile, its runs are counted for watch.
+func (c *compiler) countingRuns(f *facts, compile func() step) step {
+	if !f.has(isVolatile) {
+		return compile()
+	}
+	defer func(runs *int) { c.runs = runs }(c.runs)
+	runs := new(int)
+	c.runs = runs
+	run := compile()
+	return func() bool {
+		*runs++
+		return run()
+	}
+}
+
 // watch returns a function that reports whether some rows may have changed since its last call.
+// Correlated rows that are volatile are computed once for each run of the query around them.
 func (c *compiler) watch(f *facts) (changed func() bool) {
 	columns, last := compileAll(f.columns, c.deferred), make([]value, len(f.columns))
-	first, always := true, f.has(changesUnseen) || f.has(isVolatile) && f.isCorrelated()
+	first, always := true, f.has(changesUnseen)
+	var runs *int
+	if f.has(isVolatile) && f.isCorrelated() {
+		runs, always = c.runs, c.runs == nil
+	}
+	lastRun := 0
 	return func() (changed bool) {
 		changed, first = first || always, false
+		if runs != nil && *runs != lastRun {
+			changed, lastRun = true, *runs
+		}
 		for i, column := range columns {
 			if v := column(); !identical(v, last[i]) {
 				changed, last[i] = true, v

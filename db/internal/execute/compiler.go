@@ -1,6 +1,8 @@
 package execute
 
 import (
+	"slices"
+
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -19,6 +21,10 @@ type compiler struct {
 	repeated bool
 	// inCache says that the result of an enclosing expression is cached.
 	inCache bool
+	// shared is set while the operands of an expression with effects are compiled.
+	shared *sharedCalls
+	// runs counts how often the innermost volatile query or join has started. It may be nil.
+	runs *int
 	// long says that some source may have many rows.
 	long  bool
 	lines []line
@@ -67,7 +73,11 @@ type computed struct {
 }
 
 func (c *compiler) slotIn(list *computed, call *tree.Expr) *value {
-	if i := c.indexOf(list.calls, call); i >= 0 {
+	// Two aggregates that look the same are both computed if they have effects.
+	i := slices.IndexFunc(list.calls, func(other *tree.Expr) bool {
+		return c.equal(call, other) && (call.Offset == other.Offset || !c.hasEffects(call))
+	})
+	if i >= 0 {
 		return list.slots[i]
 	}
 	list.calls, list.slots = append(list.calls, call), append(list.slots, new(value))

@@ -29,7 +29,9 @@ func (c *compiler) expr(e *tree.Expr) eval {
 	}
 	f := c.factsOf(e)
 	switch {
-	case !f.has(hasCall) || !f.isPure() || f.has(hasQuery):
+	case f.has(hasEffects):
+		return c.operationWithEffects(e)
+	case !f.has(hasCall) || !f.isPure() || f.has(hasQuery) || c.plan.effects:
 	case len(f.columns) == 0:
 		return once(c.operation(e))
 	case len(f.columns) == 1 && repeatsValues(f.columns[0]) && c.level.groups == nil && !c.inCache:

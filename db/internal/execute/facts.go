@@ -30,6 +30,9 @@ const (
 	hasCall
 	readsGroup // an aggregate or a key of a grouping set
 	readsWindow
+	// hasEffects says that it contains a call with types.HasEffects. Unlike isVolatile, it also
+	// holds for an uncorrelated subquery with such a call, which has one value.
+	hasEffects
 
 	// changesUnseen are the traits of whatever can change while its columns stay the same.
 	changesUnseen = readsGroup | readsWindow | readsWorkingRow
@@ -42,7 +45,7 @@ func (f *facts) isFixed() bool { return len(f.columns) == 0 && f.isPure() }
 
 // isPure reports whether an expression is a function of its columns.
 func (f *facts) isPure() bool {
-	return f.traits&^(hasQuery|hasCorrelatedQuery|hasCall) == 0 && f.setDepth == 0
+	return f.traits&^(hasQuery|hasCorrelatedQuery|hasCall|hasEffects) == 0 && f.setDepth == 0
 }
 
 // isCorrelated reports whether a query can have other rows each time it is reached.
@@ -144,12 +147,14 @@ func (a *analysis) factsOf(e *tree.Expr) *facts {
 			inner := *a.queryFacts(e.Query)
 			inner.traits |= hasQuery | hasCorrelatedQuery
 			if !inner.isCorrelated() { // it runs once
-				inner.traits = hasQuery
+				inner.traits = hasQuery | inner.traits&hasEffects
 			}
 			a.include(f, &inner)
 		case e.Op != tree.OpCall:
 		case e.Func.Rows != nil:
 			f.setDepth++
+		case isCallWithEffects(e):
+			f.traits |= isVolatile | hasEffects
 		case e.Func.Flags&types.Volatile != 0:
 			f.traits |= isVolatile
 		default:
@@ -179,7 +184,7 @@ func (a *analysis) queryFacts(q *tree.Query) *facts {
 			isOwn := func(id tree.SelectID) bool { return id == s.ID }
 			f.owners = slices.DeleteFunc(f.owners, isOwn)
 		}
-		f.traits, f.setDepth = f.traits&(isVolatile|readsWorkingRow), 0
+		f.traits, f.setDepth = f.traits&(isVolatile|hasEffects|readsWorkingRow), 0
 		if len(f.owners) > 0 {
 			f.traits |= readsGroup
 		}

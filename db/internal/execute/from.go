@@ -25,7 +25,12 @@ func (c *compiler) afterFirstSide(f *from, next step) (measured step) {
 		defer a.wrap(&measured)
 		c.note(a, "SCAN CONSTANT ROW")
 	}
-	next = c.filter(f.last, c.confirm(f.written, next))
+	// A condition with effects comes after all others, and after their errors.
+	effects, others := partition(f.last, c.hasEffects)
+	if effects != nil {
+		next = when(c.expr(allTrue(effects)), next)
+	}
+	next = c.filter(others, c.confirm(f.written, next))
 	for i := len(f.sides) - 1; i > 0; i-- {
 		if t := f.sides[i]; t.optional {
 			next = c.leftJoin(t, true, c.filter(t.where, next))
@@ -114,7 +119,8 @@ func (c *compiler) stream(t *side, conditions []*tree.Expr, next step) (measured
 	case t.stored != nil:
 		return func() bool { return t.stored.replay(t.stored.slots, next) }
 	case s.Join != nil && (s.Join.Kind == "RIGHT" || s.Join.Kind == "FULL"):
-		return c.rightJoin(s.Join, conditions, next)
+		return c.countingRuns(c.sourceFacts(s),
+			func() step { return c.rightJoin(s.Join, conditions, next) })
 	case s.Join != nil:
 		movable, _ := partition(conditions, c.canAdvance)
 		return c.joined(c.planFrom(s, nil, movable, nil))(next)
@@ -131,7 +137,7 @@ func (c *compiler) stream(t *side, conditions []*tree.Expr, next step) (measured
 			load(out, row)
 			return next()
 		}
-	case s.Lateral && s.Query.Values == nil &&
+	case s.Lateral && s.Query.Values == nil && !c.sourceFacts(s).has(hasEffects) &&
 		(s.Query.Select == nil || s.Query.Select.From != nil):
 		return c.lateral(s.Query, out, next)
 	}

@@ -12,6 +12,8 @@ type materialized struct {
 	// slots are the columns that some reader needs; the others are nil.
 	slots   []*value
 	refresh func()
+	// lazy takes the place of rows and refresh if computing the rows has effects.
+	lazy *lazyRows
 	// inLogOrder is the table that the rows come from, if they ascend by log index. It may be nil.
 	inLogOrder *side
 }
@@ -20,6 +22,10 @@ type materialized struct {
 func (c *compiler) complete(m *materialized, f *facts, input producer) {
 	defer c.repeating(false)()
 	slots := appendUsed(nil, m.slots)
+	if f.has(hasEffects) {
+		m.lazy = c.newLazyRows(f, slots, input)
+		return
+	}
 	var add step
 	m.rows = c.newSpool()
 	m.refresh = c.refresher(f, func() bool {
@@ -103,6 +109,9 @@ func (c *compiler) materialize(t *side, conditions []*tree.Expr) (end func()) {
 
 // replay loads the rows into some slots, and computes them first if need be.
 func (m *materialized) replay(slots []*value, next step) bool {
+	if m.lazy != nil {
+		return m.lazy.replay(slots, next)
+	}
 	m.refresh()
 	return m.rows.replay(slots, next)
 }

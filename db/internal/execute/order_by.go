@@ -28,7 +28,8 @@ type output struct {
 }
 
 func (c *compiler) newOutput(q *tree.Query, out []*value, l *limit) *output {
-	o := &output{exprs: slices.Clip(q.Select.Results), slots: slices.Clone(out), limit: l}
+	o := &output{exprs: slices.Clip(q.Select.Results), limit: l}
+	o.slots = c.withEffects(o.exprs, out)
 	if q.Select.Distinct && q.Select.DistinctOn == nil {
 		o.slots = completed(out)
 	}
@@ -123,22 +124,42 @@ func (c *compiler) deliver(o *output, rows producer) producer {
 		o.limit.slots, o.limit.ties = compacted(o.slots, keys)
 		o.limit.last = make([]value, len(o.limit.slots))
 	}
+	var late []*value
+	switch {
+	case on == nil && !s.Distinct && sorts && q.Limit != nil:
+		return c.topRows(o, keys, rows)
+	case on != nil, sorts && !s.Distinct:
+		late = c.postponeEffects(o, slices.Concat(keys, on))
+	}
+	if late == nil {
+		return c.arrange(o, o.slots, keys, on, rows)
+	}
+	return func(next step) step {
+		next = c.project(o.exprs, late, false, next)
+		return c.arrange(o, slices.Concat(o.slots, c.visibleSlots()), keys, on, rows)(next)
+	}
+}
+
+// arrange computes the results, and applies DISTINCT and ORDER BY to them. carried are the slots of
+// the output, followed by any others that the consumer reads.
+func (c *compiler) arrange(
+	o *output, carried []*value, keys, on []sortKey, rows producer,
+) producer {
+	s := c.level.query.Select
 	results := producer(func(next step) step {
 		return rows(c.results(o, slices.Concat(keys, on), next))
 	})
 	switch {
 	case on != nil:
-		results = c.distinctOn(o.slots, on, keys, results)
+		results = c.distinctOn(carried, on, keys, results)
 	case s.Distinct:
 		results = c.distinctByColumns(o, c.distinct(s.Results, o.slots, results))
-	case sorts && q.Limit != nil:
-		return c.topRows(o, keys, rows)
 	}
-	if !sorts {
+	if o.sorted >= len(o.order) {
 		return results
 	}
 	return c.noted("SORT", func(next step) step {
-		s := c.newOrderBy(o, o.slots, keys, next)
+		s := c.newOrderBy(o, carried, keys, next)
 		return s.around(results(s.add))
 	})
 }
@@ -160,12 +181,20 @@ func (c *compiler) results(o *output, keys []sortKey, next step) step {
 	switch {
 	case !o.defers, s.Distinct && s.DistinctOn == nil:
 		compared = o.slots
-	case keys == nil:
+	case keys == nil && !c.plan.effects:
 		return c.project(o.exprs, others, true, next)
 	default:
 		next = c.project(o.exprs, others, true, next)
 	}
-	next = c.project(o.exprs, compared, false, next)
+	return c.guarded(o, c.project(o.exprs, compared, false, next))
+}
+
+// guarded passes on the rows that the conditions of the reader may accept. A condition that fails
+// accepts its row, but must not let effects happen for it.
+func (c *compiler) guarded(o *output, next step) step {
+	if c.plan.effects {
+		next = c.confirm(o.guards, next)
+	}
 	for _, e := range slices.Backward(o.guards) {
 		next = when(c.deferred(e), next)
 	}

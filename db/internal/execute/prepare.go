@@ -16,7 +16,9 @@ type Plan struct {
 	working   map[*tree.Source]*tree.Query
 	// collates says that some text has a collation.
 	collates bool
-	bytes    int
+	// effects says that some call has effects.
+	effects bool
+	bytes   int
 }
 
 // Bytes returns about how much memory the plan takes.
@@ -30,6 +32,8 @@ type preparer struct {
 	columns       map[*tree.Source][]*tree.Expr
 	readers       map[*tree.CTE][]*tree.Source
 	ctes          []*tree.CTE
+	// exists are the queries of EXISTS.
+	exists []*tree.Query
 }
 
 // Prepare takes a statement over, and simplifies it. wholeLedger says that it reads a ledger of
@@ -48,6 +52,9 @@ func Prepare(s *tree.Statement, wholeLedger bool) (_ *Plan, err error) {
 		OnExpr: p.noteExpr,
 	}
 	w.Query(s.Query)
+	for i := 0; plan.effects && i < len(p.exists); i++ {
+		p.dropResultsOfExists(p.exists[i])
+	}
 	p.inlineCTEs()
 	for _, q := range p.queries {
 		q.With = slices.DeleteFunc(slices.Clone(q.With),
@@ -104,7 +111,10 @@ const argumentsMax = 999
 func (p *preparer) noteExpr(e *tree.Expr) bool {
 	p.plan.bytes += exprBytes + len(e.Value.Text)
 	p.noteColumn(e)
+	p.plan.effects = p.plan.effects || isCallWithEffects(e)
 	switch a := e.Aggregate; {
+	case e.Op == tree.OpExists:
+		p.exists = append(p.exists, e.Query)
 	case e.Op == tree.OpCall && len(e.Args) > argumentsMax:
 		failAt(e.Offset, types.Errorf("54023", "cannot pass more than %d arguments to a function",
 			argumentsMax))
@@ -130,8 +140,11 @@ func (p *preparer) noteColumn(e *tree.Expr) {
 func (p *preparer) inlineCTEs() {
 	for _, cte := range p.ctes {
 		readers := p.readers[cte]
-		if len(readers) == 1 && !cte.Materialized &&
-			(cte.Recursive || !p.queryFacts(cte.Query).has(isVolatile)) {
+		if len(readers) != 1 || cte.Materialized {
+			continue
+		}
+		if f := p.queryFacts(cte.Query); !f.has(hasEffects) &&
+			(cte.Recursive || !f.has(isVolatile)) {
 			readers[0].Query, readers[0].CTE = cte.Query, nil
 			delete(p.readers, cte)
 		}
@@ -187,7 +200,8 @@ func (p *preparer) onlyFilters(q *tree.Query) bool {
 	}
 	p.known = nil // earlier merges have changed expressions
 	return p.factsOf(s.Where).isPure() && every(s.Results, func(e *tree.Expr) bool {
-		return p.factsOf(e).isPure() && p.factsOf(e).size <= mergedSizeMax
+		f := p.factsOf(e)
+		return f.isPure() && !f.has(hasEffects) && f.size <= mergedSizeMax
 	})
 }
 
@@ -215,7 +229,7 @@ func (p *preparer) sortOutside(q *tree.Query) {
 			}
 		}
 	}
-	if q.Limit == nil || q.WithTies || p.plan.collates ||
+	if q.Limit == nil || q.WithTies || p.plan.collates || p.plan.effects ||
 		!p.factsOf(q.Limit).isPure() || !p.factsOf(q.Offset).isPure() {
 		return
 	}

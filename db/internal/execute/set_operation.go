@@ -37,10 +37,11 @@ func (c *compiler) setOperation(
 		})
 	}
 	right, left := operand(op.Right, 1), operand(op.Left, 0)
+	rightHasEffects := c.queryFacts(op.Right).has(hasEffects)
 	return func() bool {
 		defer rows.reset()
 		left()
-		if op.Op != "UNION" && rows.isEmpty() {
+		if op.Op != "UNION" && rows.isEmpty() && !rightHasEffects {
 			return true
 		}
 		right()

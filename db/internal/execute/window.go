@@ -24,6 +24,9 @@ type window struct {
 	// prepares compute the offsets of the frames.
 	prepares []func()
 
+	// batchRowsMax bounds how far overOrdered reads ahead.
+	batchRowsMax int
+
 	pull func() []value
 	rows partitionRows
 	// ahead is the first row of the next partition. ended says that this one has no more.
@@ -68,6 +71,10 @@ func (c *compiler) withWindows(input producer) producer {
 
 func (c *compiler) newWindow(calls computed, order []tree.Order, partitions int) *window {
 	w := &window{machine: c.machine, slots: c.visibleSlots(), results: calls.slots}
+	w.batchRowsMax = chunkRows
+	if c.plan.effects { // a row that is read ahead may never be returned
+		w.batchRowsMax = 1
+	}
 	var keys []sortKey
 	for _, o := range order {
 		keys = append(keys,
@@ -150,7 +157,7 @@ func (w *window) overOrdered(input producer, next step) step {
 		w.pull = func() []value {
 			if read == batch.rows {
 				batch.reset()
-				held.used, read, size = 0, 0, min(size+1, chunkRows)
+				held.used, read, size = 0, 0, min(size+1, w.batchRowsMax)
 				resume()
 			}
 			if batch.rows == 0 {

@@ -27,12 +27,12 @@ func backendFunctions() (l list) {
 			}
 			return types.ArrayOf(types.Int4, all...), nil
 		})
-	l.reads("pg_cancel_backend(int4) bool", "cancels the statement of a session", types.Volatile,
+	l.reads("pg_cancel_backend(int4) bool", "cancels the statement of a session", withEffects,
 		func(s *Session, _ *types.Call, a []value) (value, error) {
 			return types.Boolean(s.Backends.Cancel(int32(a[0].Int))), nil
 		})
 	l.reads("pg_terminate_backend(int4 int8?) bool",
-		"ends a session, and waits up to some milliseconds for that", types.Volatile, terminate)
+		"ends a session, and waits up to some milliseconds for that", withEffects, terminate)
 	return l
 }
 

@@ -10,6 +10,9 @@ import (
 	"juno/internal/sql/types"
 )
 
+// withEffects are the flags of a function that is called for what it does.
+const withEffects = types.Volatile | types.HasEffects
+
 func sessionFunctions() (l list) {
 	fact := func(declarations, doc string, f func(*Session) value) {
 		for declaration := range strings.SplitSeq(declarations, ", ") {
@@ -51,8 +54,8 @@ func sessionFunctions() (l list) {
 		})
 	l.reads("current_setting(text bool?) text", "the value of a setting", 0, currentSetting)
 	l.reads("set_config(text text bool) text", "changes a setting, and returns its new value",
-		types.TakesNull|types.Volatile, setConfig)
-	l.reads("pg_sleep(float8) void", "waits for some seconds", types.Volatile, sleep)
+		types.TakesNull|withEffects, setConfig)
+	l.reads("pg_sleep(float8) void", "waits for some seconds", withEffects, sleep)
 	l.view("pg_show_all_settings", "pg_settings", `name text setting text unit text category text
 		short_desc text extra_desc text context text vartype text source text min_val text
 		max_val text enumvals _text boot_val text reset_val text sourcefile text sourceline int4

@@ -118,6 +118,9 @@ const (
 	ReadsCatalog
 	// ReadsLedger functions need the ledger.
 	ReadsLedger
+	// HasEffects says that a Volatile function does something besides returning a value, as
+	// set_config does. The executor neither skips nor repeats its calls.
+	HasEffects
 )
 
 // Column is a column of a set-returning function.
