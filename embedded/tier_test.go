@@ -454,7 +454,16 @@ func TestRebuildWaitsForEntriesFromTheArchive(t *testing.T) {
 		t.Fatal(err)
 	}
 	spoilFiles(t, filepath.Join(l.statePath(), "*.sst"), "flip")
-	if r := scrubDerived(t, l); r.Damage != "" || query(t, l, past) != want {
+	scrubDerived(t, l)
+	if got := query(t, l, past); got != want {
+		t.Errorf("the past is\n%swant\n%s", got, want)
+	}
+	// The rebuild goes on as soon as the log has the archive's entries in memory. The repairer
+	// rewrites the segment in its own goroutine, and until then the log is rightly called damaged.
+	testcluster.Await(t, "the repairs of the state and the log", func() bool {
+		return l.storageReport().Repaired >= 2
+	})
+	if r := l.storageReport(); r.Damage != "" || r.Found != 2 || r.Repaired != 2 {
 		t.Errorf("%+v", r)
 	}
 }
