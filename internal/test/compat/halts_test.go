@@ -75,3 +75,31 @@ func TestRememberedArchives(t *testing.T) {
 		}
 	})
 }
+
+// From dc40885 on, an archive has a signed order beside each unsigned marker of a halt or resume.
+func TestSignedHalts(t *testing.T) {
+	eachOf(t, withIndexes, func(t *testing.T, r release) {
+		now, top := current(t), r.unpack(t, "halts")
+		at := func(name string) string { return filepath.Join(top, name) }
+		archived := filepath.Dir(onlyFile(t, top, "vault/*/order-halt-3-*"))
+		for _, marker := range []string{"halt-1", "resume-2", "halt-3"} {
+			check(t, os.Remove(filepath.Join(archived, marker)))
+		}
+		check(t, os.WriteFile(filepath.Join(archived, "resume-4"), []byte("4\n"), 0o600))
+		restore := now.try(t, "restore", at("vault"), at("halted"))
+		check(t, restore.err)
+		if !isHalted(t, at("halted")) || strings.Contains(restore.stderr, "signature of") {
+			t.Errorf("the signed halt does not outlast an unsigned resume: %s", restore.stderr)
+		}
+
+		check(t, os.Remove(onlyFile(t, top, "earlier/*/resume-2")))
+		now.run(t, "restore", at("earlier"), at("resumed"))
+		if isHalted(t, at("resumed")) {
+			t.Error("the signed resume does not end the halt")
+		}
+
+		// Only the node's file halt has the signatures from which a new archive gets the order.
+		now.run(t, "archive", at("town/node2"), "--to", at("other"))
+		onlyFile(t, top, "other/*/order-halt-3-*")
+	})
+}

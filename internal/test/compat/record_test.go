@@ -66,6 +66,9 @@ func TestRecord(t *testing.T) {
 		"backup": &f.Backup, "held": &f.Held, "rewound": &f.Rewound, "continued": &f.Continued,
 		"second": &f.Second, "standby": &f.Standby, "auditor": &f.Auditor, "sandbox": &f.Sandbox,
 	}
+	ledgers := map[string]*hashes{
+		"indexes": &f.Indexes, "unfinished": &f.Unfinished, "units": &f.Units,
+	}
 	for _, file := range rowFiles {
 		if !r.has(file.fixture + ".tar.gz") {
 			continue
@@ -99,6 +102,9 @@ func TestRecord(t *testing.T) {
 			queries, f.Halts = withHalts[0].expected(t, file.name), hashesOf(t, p, dir)
 		case file.fixture == "joins":
 			queries, f.Joins = withHalts[0].expected(t, file.name), hashesOf(t, p, dir)
+		case ledgers[file.fixture] != nil:
+			queries = withIndexes[0].expected(t, file.name)
+			*ledgers[file.fixture] = hashesOf(t, p, dir)
 		default:
 			queries, f.Recovered = booksQueries, hashesOf(t, p, dir)
 			f.Founded.Ledger = ledgerHash.FindString(p.run(t, "genesis", r.file("founded.genesis")))

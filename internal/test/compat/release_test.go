@@ -21,19 +21,19 @@ type release string
 
 // releases lists every release, oldest first.
 var releases = []release{
-	"5d3b088", "ddd072e", "eb8a9c4", "64830f6", "d5df7d8", "52fd91d", "010412a",
+	"5d3b088", "ddd072e", "eb8a9c4", "64830f6", "d5df7d8", "52fd91d", "010412a", "dc40885",
 }
 
 // releasedNumbers has the number by which the manual names each release.
 var releasedNumbers = map[release]string{
 	"5d3b088": "0.1.0", "ddd072e": "0.2.0", "eb8a9c4": "0.3.0", "64830f6": "0.4.0",
-	"d5df7d8": "0.5.0", "52fd91d": "0.6.0", "010412a": "0.7.0",
+	"d5df7d8": "0.5.0", "52fd91d": "0.6.0", "010412a": "0.7.0", "dc40885": "0.8.0",
 }
 
 // releasedRules has the newest rules version of each release.
 var releasedRules = map[release]uint8{
 	"5d3b088": 0, "ddd072e": 2, "eb8a9c4": 3, "64830f6": 4, "d5df7d8": 5, "52fd91d": 6,
-	"010412a": 6,
+	"010412a": 6, "dc40885": 6,
 }
 
 var withReleases = flag.Bool("releases", false,
@@ -185,6 +185,35 @@ func (r release) unpack(t *testing.T, name string) string {
 	return filepath.Join(to, name)
 }
 
+// unpackInPlace is unpack for a fixture that names its archives by absolute paths. make.sh has
+// replaced its own directory by /srv/example in them, and this puts the copy's directory there.
+func (r release) unpackInPlace(t *testing.T, name string) string {
+	t.Helper()
+	top := r.unpack(t, name)
+	check(t, filepath.WalkDir(top, func(path string, d fs.DirEntry, err error) error {
+		if err != nil || !strings.HasPrefix(d.Name(), "archive.") {
+			return err
+		}
+		text, err := os.ReadFile(path)
+		if err != nil {
+			return err
+		}
+		moved := strings.ReplaceAll(string(text), "/srv/example", filepath.Dir(top))
+		return os.WriteFile(path, []byte(moved), 0o600)
+	}))
+	return top
+}
+
+// onlyFile returns the one file that matches a pattern in an unpacked fixture.
+func onlyFile(t *testing.T, dir, pattern string) string {
+	t.Helper()
+	files, _ := filepath.Glob(filepath.Join(dir, pattern))
+	if len(files) != 1 {
+		t.Fatalf("%s matches %q, want one file", pattern, files)
+	}
+	return files[0]
+}
+
 // load decodes one of the release's JSON files.
 func (r release) load(t *testing.T, name string, into any) {
 	t.Helper()
@@ -220,6 +249,10 @@ type facts struct {
 	// From 010412a on.
 	Halts hashes `json:"halts,omitzero"`
 	Joins hashes `json:"joins,omitzero"`
+	// From dc40885 on.
+	Indexes    hashes `json:"indexes,omitzero"`
+	Unfinished hashes `json:"unfinished,omitzero"`
+	Units      hashes `json:"units,omitzero"`
 }
 
 type hashes struct {

@@ -55,6 +55,9 @@ var rowFiles = []struct{ name, fixture, inside string }{
 	{"sandbox-expected.json", "sites", "sandbox"},
 	{"halts-expected.json", "halts", "backup"},
 	{"joins-expected.json", "joins", "."},
+	{"indexes-expected.json", "indexes", "."},
+	{"unfinished-expected.json", "unfinished", "backup"},
+	{"units-expected.json", "units", "."},
 }
 
 // corrections returns the release's corrections, oldest first.

@@ -34,7 +34,12 @@ history() {
 		refused alice '(do (transfer! "alice" "bob" "USD" 5) (transfer! "alice" "bob" "USD" 9000))'
 	fi
 }
-pack() { tar --owner=0 --group=0 --sparse -czf "$out/$1.tar.gz" "$1"; }
+# Some files name an archive by its absolute path. The tests put their own directory in the place of /srv/example.
+pack() {
+	find "$1" -type f \( -name 'archive*' -o -name juno.conf \) -exec sed -i "s|$work|/srv/example|g" {} +
+	if grep -rlF "$work" "$1"; then exit 1; fi
+	tar --owner=0 --group=0 --sparse -czf "$out/$1.tar.gz" "$1"
+}
 
 at=(single)
 "$juno" init single --clients bank,alice,bob
@@ -592,10 +597,207 @@ joins() {
 	pack joins
 }
 
+# Each stored index: holds in every state, over more than one node of the tree that counts them, changes of accounts,
+# cosigned commands and reversals. The last commands follow the snapshot.
+indexes() {
+	at=(indexes)
+	local n far='until "2199-01-01T00:00:00Z"'
+	pay() { echo "debit \"$1\" $3 USD, credit \"$2\" $3 USD"; }
+	"$juno" init indexes --clients bank,ann,ben
+	as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "ann" owner "ann"' 'Open "ben" owner "ben"' \
+		'Open "shop"' 'Open "shop:eu"' 'Open "idle"' "Post ref \"top-up\" date 2026-08-01 $(pay cash ann 100)"
+	for n in {1..300}; do
+		echo "Post ref \"h$n\" pending $far $(pay cash "$([ $((n % 20)) = 0 ] && echo shop:eu || echo shop)" $n)"
+	done >holds.txt
+	for n in {1..300}; do
+		case $((n % 7)) in
+		0 | 1) ;;
+		2) echo "Adjust \"h$n\" amount 1 USD" ;;
+		3 | 4) echo "Void \"h$n\"" ;;
+		*) echo "Capture \"h$n\" ref \"c$n\" date 2026-08-02" ;;
+		esac
+	done >>holds.txt
+	"$juno" shell indexes --as bank -f holds.txt >/dev/null
+	as bank 'SetAccount "idle" status frozen' 'SetAccount "shop:eu" tag "region" "eu"' 'Reverse "c5" ref "r5" date 2026-08-03' \
+		'Reverse "c6" ref "r6" date 2026-08-03 amount 1 USD'
+	"$juno" shell indexes --as ann --cosign ben -c "Post ref \"swap\" date 2026-08-04 $(pay ann ben 3), $(pay ben cash 1)"
+	"$juno" snapshot create indexes
+	as bank "Post ref \"late\" pending $far $(pay cash shop:eu 7)" 'Void "h140"' 'Reverse "c12" ref "r12" date 2026-08-05' 'Open "new"'
+	"$juno" receipt indexes -o "$out/indexes-receipt.json" \
+		--query "SELECT reference, amount FROM pending_postings WHERE account = 'shop:eu' ORDER BY log_index"
+	pack indexes
+}
+
+# Each record of a takeover. In "lost", the archive has lost the takeover's entries, and only the signed fence-WRITER-HASH tells.
+# In "late", the original's last round came after the resume, which left fence-WRITER. In both, "old" has not looked yet.
+# In "routine", the original itself was resumed, and "backup" has stored that; its archive is deleted.
+fences() {
+	pay() { "$juno" shell "$1" --as bank -c "Post ref \"$2\" date 2026-08-01 debit \"cash\" $3 USD, credit \"shop\" $3 USD"; }
+	local name
+	mkdir fences; cd fences
+	for name in lost late routine; do
+		mkdir $name
+		at=($name/old)
+		"$juno" init $name/old --clients bank
+		as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "shop"'
+		pay $name/old one 1
+		"$juno" archive $name/old --to $name/vault
+		echo 'archive = ../vault' >>$name/old/juno.conf
+	done
+
+	"$juno" restore lost/old lost/new --update
+	"$juno" resume lost/new
+	pay lost/new two 2
+	"$juno" archive lost/new --to lost/vault
+	rm "$(ls lost/vault/*/*.juno | tail -1)"
+	ls lost/vault/*/fence-*-resumed-*
+
+	"$juno" restore late/old late/new --update
+	"$juno" resume late/new
+	pay late/new two 2
+	pay late/old stray 70000
+	"$juno" archive late/old --to late/vault
+	if "$juno" archive late/new --to late/vault; then exit 1; fi
+	ls late/vault/*/fence-*-resumed
+	cp -a late/old late/told
+	if pay late/told more 4; then exit 1; fi
+	grep '"fence"' late/told/archive.known
+
+	"$juno" resume routine/old
+	"$juno" archive routine/old --to routine/vault
+	"$juno" backup routine/old routine/backup
+	"$juno" resume routine/old
+	pay routine/old two 2
+	"$juno" archive routine/old --to routine/vault
+	"$juno" status routine/backup || true
+	grep '"resumed"' routine/backup/archive.known
+	rm -r routine/vault
+	cd ..
+	pack fences
+}
+
+# Two ledgers whose log begins with a snapshot. The archive of "lost" has lost its first file, which is kept in "found",
+# and in "accepted" that loss was given up. "emptied" has its whole log, and an archive that was begun again.
+losses() {
+	pay() { "$juno" shell "$1" --as bank -c "Post ref \"$2\" date 2026-08-01 debit \"cash\" $3 USD, credit \"shop\" $3 USD"; }
+	local name
+	mkdir losses; cd losses
+	for name in lost accepted; do
+		mkdir $name
+		at=(whole)
+		"$juno" init whole --clients bank
+		as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "shop"'
+		pay whole one 1
+		"$juno" archive whole --to $name/vault
+		pay whole two 2
+		"$juno" snapshot create whole
+		"$juno" archive whole --to $name/vault
+		"$juno" snapshot export whole tail.juno
+		"$juno" restore tail.juno $name/ledger --keys whole
+		"$juno" resume $name/ledger
+		"$juno" archive $name/ledger --to $name/vault
+		echo 'archive = ../vault' >>$name/ledger/juno.conf
+		pay $name/ledger three 4
+		"$juno" archive $name/ledger --to $name/vault
+		rm -r whole tail.juno
+	done
+	mkdir lost/found; mv lost/vault/*/000000000001-000000000006.juno lost/found
+	rm accepted/vault/*/000000000001-000000000006.juno
+	for name in lost accepted; do
+		if "$juno" archive $name/ledger --to $name/vault; then exit 1; fi
+	done
+	"$juno" archive accepted/ledger --to accepted/vault --accept-loss
+	mkdir emptied
+	"$juno" init emptied/ledger --clients bank
+	"$juno" shell emptied/ledger -c 'Open "cash"'
+	"$juno" archive emptied/ledger --to emptied/vault
+	rm -r emptied/vault/*
+	"$juno" archive emptied/ledger --to emptied/vault
+	ls lost/vault/*/lost-1-6 accepted/vault/*/loss-accepted-1-6 emptied/vault/*/restarted-*
+	grep '"gone"' lost/ledger/archive.coverage
+	grep '"given_up"' accepted/ledger/archive.coverage
+	grep '"restarted"' emptied/ledger/archive.coverage
+	cd ..
+	pack losses
+}
+
+# A restore that was killed while it executed, with its source. The programs are slow and small.
+unfinished() {
+	at=(slow)
+	local n pid
+	mkdir unfinished
+	"$juno" init slow --clients bank --checkpoint-every 10
+	as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "shop"'
+	for n in {1..100}; do
+		echo "Post ref \"p$n\" date 2026-08-01 debit \"cash\" $n USD, credit \"shop\" $n USD"
+		echo "(fold (lambda (a k) (fold + a (range 0 5000))) $n (range 0 40))"
+	done >slow.txt
+	"$juno" shell slow --as bank --gas 5000000 -f slow.txt >/dev/null
+	"$juno" backup slow unfinished/backup
+	for n in {3..60}; do # a longer wait each time, until the state has a part of the entries
+		rm -rf unfinished/target
+		"$juno" restore unfinished/backup unfinished/target &>/dev/null & pid=$!
+		until [ -e unfinished/target/state/MANIFEST ]; do sleep 0.02; done
+		sleep "$((n * n / 10)).$((n * n % 10))"
+		kill -KILL $pid; wait $pid || true
+		if grep -qsa p10 unfinished/target/state/*; then break; fi
+	done
+	ls unfinished/target/UNFINISHED
+	pack unfinished
+}
+
+# The root of a gateway --books. "north" has a token of each kind, and "north.old" is a copy that .served keeps out.
+# The file "secrets" has a line for each token: a label, the name and the secret.
+tenants() {
+	local name
+	token() {
+		local label=$1 file=$2; shift 2
+		echo "$label $1 $("$juno" token "$@" 2>&1 >>"$file" | sed 's/.* //')" >>tenants/secrets
+	}
+	mkdir -p tenants/root
+	for name in north south; do
+		at=(tenants/root/$name)
+		"$juno" init tenants/root/$name --clients app,till
+		as app 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "shop"' 'SetScope "till" "shop"' \
+			"Post id \"inv-1\" memo \"$name\" debit \"cash\" 5 USD, credit \"shop\" 5 USD"
+		token $name tenants/root/$name/tokens web submit
+	done
+	name=tenants/root/north/tokens
+	token second $name web submit
+	token monitor $name ops read --monitor
+	token expiring $name auditor read --until 2199-03-31
+	token limited $name report read --accounts shop --until 2199-03-31T18:00:00Z
+	token expired $name guest read --until "$(date -u -d '20 seconds' +%Y-%m-%dT%H:%M:%SZ)"
+	token operator tenants/operators prometheus read
+	"$juno" gateway --books tenants/root --tokens tenants/operators --sign-as app --listen "127.0.0.1:$port" &>gateway.log &
+	for _ in {1..60}; do [ "$(ls tenants/root/.served 2>/dev/null | wc -l)" = 2 ] && break; sleep 1; done
+	sleep 20
+	kill $!; wait
+	[ "$(ls tenants/root/.served | wc -l)" = 2 ]
+	cp -a tenants/root/north tenants/root/north.old
+	pack tenants
+}
+
+# Records of imports with --unit, one of them undone, and tags from columns.
+units() {
+	at=(units)
+	"$juno" init units --clients bank
+	printf '%s\n' 'id,created_at,source,target,amount_cents,currency,metadata' \
+		't1,1785578400000000,cash,ann,2550,USD,"{""order"":17,""id"":""x"",""gift"":true}"' \
+		't2,1785664800000000,cash,ben,2550,JPY,{}' 't3,1785751200000000,ann,ben,5,USD,' >units/cents.csv
+	printf '%s\n' Date,Description,Amount '2026-08-05,Grant,12.5' '2026-08-06,Roof,-3' >units/thousands.csv
+	"$juno" import units units/cents.csv --create --unit minor --payments wallets --columns created_at=date,created_at=tag,metadata=tags
+	"$juno" import units units/thousands.csv --create --account assets:bank --currency USD --unit 100
+	"$juno" import units --undo "$(value "SELECT id FROM imports WHERE file_name = 'thousands.csv'")"
+	"$juno" import units units/thousands.csv --account assets:bank --currency USD --unit 1000
+	pack units
+}
+
 if has import; then books; fi
 if has recover; then consortium; fi
 if has audit; then payments; tiered; fi
 if [[ $("$juno" help restore 2>&1) == *--hold-deadlines* ]]; then quarters; copies; fi
 if [[ $("$juno" help restore 2>&1) == *--sandbox* ]]; then parties; sites; fi
 if [[ $("$juno" help shell 2>&1) == *--cancel* ]]; then halts; memories; joins; fi
+if [[ $("$juno" help token 2>&1) == *--until* ]]; then indexes; fences; losses; unfinished; tenants; units; fi
 chmod 644 "$out"/*
