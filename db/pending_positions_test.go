@@ -136,8 +136,11 @@ func TestProvisionalPositionsInResults(t *testing.T) {
 
 func TestJoinWithEvidenceWarns(t *testing.T) {
 	_, e := exampleBooks(t)
-	for table, want := range map[string]int{"commands": 1, "log": 1, "journal": 0} {
-		q := juno.Query{Text: "SELECT 1 FROM transfers JOIN " + table + " USING (log_index)"}
+	for table, want := range map[string]int{
+		"commands USING (log_index)": 1, "log USING (log_index)": 1,
+		"journal USING (log_index, entry)": 0,
+	} {
+		q := juno.Query{Text: "SELECT 1 FROM transfers JOIN " + table}
 		rows, err := e.Query(t.Context(), sqlquery.Attach(q, "alice", `Open "new"`))
 		if err != nil {
 			t.Fatal(err)

@@ -78,9 +78,15 @@ func addTags(t *testing.T, ledger *embedded.Ledger) {
 // dialects differ.
 func cells(t *testing.T, ledger *embedded.Ledger, q juno.Query) (o outcome, warned bool) {
 	reference.Check(t.Context(), t, ledger, q, reference.Large)
+	o, warnings := cellsAndWarnings(t, ledger, q)
+	return o, len(warnings) > 0
+}
+
+// cellsAndWarnings is cells without the comparison with the reference executor.
+func cellsAndWarnings(t *testing.T, ledger *embedded.Ledger, q juno.Query) (o outcome, _ []string) {
 	rows, err := ledger.Query(t.Context(), q)
 	if err != nil {
-		return outcome{code: "error", message: err.Error()}, false
+		return outcome{code: "error", message: err.Error()}, nil
 	}
 	defer rows.Close()
 	for values, ok := rows.Next(); ok; values, ok = rows.Next() {
@@ -96,7 +102,7 @@ func cells(t *testing.T, ledger *embedded.Ledger, q juno.Query) (o outcome, warn
 		o.rows = append(o.rows, row)
 	}
 	if err := rows.Err(); err != nil {
-		return outcome{code: "error", message: err.Error()}, false
+		return outcome{code: "error", message: err.Error()}, nil
 	}
-	return o, len(query.Wrap(rows).Warnings()) > 0
+	return o, query.Wrap(rows).Warnings()
 }

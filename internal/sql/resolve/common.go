@@ -93,6 +93,9 @@ func (r *resolver) caseExpr(e *parse.Expr, sc *scope) value {
 	var conditions []value
 	if e.Base != nil {
 		conditions = append([]value{r.expr(e.Base, sc)}, r.list(e.Whens, sc)...)
+		for _, when := range conditions[1:] {
+			r.watchNull("=", conditions[0], when)
+		}
 		if !r.LooseTypes {
 			conditions[0] = r.typed(conditions[0])
 		}

@@ -44,7 +44,11 @@ func (r *resolver) reuse(o operand) operand {
 func (r *resolver) compareWritten(operator string, at int, a, b *parse.Expr, sc *scope) value {
 	left := r.operand(a, sc)
 	if left.row && b.Op == parse.OpQuery {
-		right := operand{values: r.columnsOf(r.subquery(b.Query, sc), b.Start), row: true}
+		rel := r.subquery(b.Query, sc)
+		for i := range min(len(left.values), len(rel.outputs)) {
+			r.rejectSelfComparison([]value{left.values[i], rel.outputs[i].value})
+		}
+		right := operand{values: r.columnsOf(rel, b.Start), row: true}
 		return r.compareOperands(operator, at, left, right)
 	}
 	if !left.row && b.Op == parse.OpBytes {
@@ -136,6 +140,7 @@ func (r *resolver) compare(operator string, at int, a, b value) value {
 		a = r.typed(a)
 		return comparison(operator, at, a, null(a.Type, at))
 	}
+	r.watchComparison(operator, a, b)
 	pair := []value{a, b}
 	r.printAlike(operator, pair)
 	if v, ok := r.orderByValue(operator, at, pair); ok {
@@ -149,6 +154,7 @@ func (r *resolver) compare(operator string, at int, a, b value) value {
 // unifyCompared converts values that are compared with each other to one type. It converts
 // constants and parameters rather than columns, so that scans can use the comparison.
 func (r *resolver) unifyCompared(operator string, at int, values []value) {
+	r.rejectSelfComparison(values)
 	r.watchEquality(operator, values)
 	r.printAlike(operator, values)
 	r.inferIndexes(values...)

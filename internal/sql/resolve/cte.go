@@ -62,8 +62,10 @@ func (r *resolver) findCTE(w *cteScope, name parse.Ident) (unresolved *cte) {
 				return e
 			case r.ledgerTable(strings.ToLower(name.Text)) != nil:
 			case r.LooseNames:
+				r.warnOfNewerTable(name)
 				return e
 			case unresolved == nil && !strings.HasPrefix(name.Text, "pg_"):
+				r.warnOfNewerTable(name)
 				unresolved = e
 			}
 		}
@@ -181,5 +183,6 @@ func (r *resolver) readCTE(
 		c.file = c.file || strings.HasPrefix(name.Text, parse.FilePrefix)
 	}
 	r.rename(it, e.def.Columns, e.def.Name)
+	r.addOmitted(it, rel)
 	return source, it
 }

@@ -20,6 +20,7 @@ func (r *resolver) expr(e *parse.Expr, sc *scope) value {
 		v.Type == types.Regrole || v.Type == types.Regprocedure {
 		r.needCatalog(e.Start, v.Type.String())
 	}
+	r.rejectSelfCall(v)
 	return v
 }
 
@@ -73,7 +74,7 @@ func (r *resolver) operation(e *parse.Expr, sc *scope) value {
 				return r.wholeRow(it, e.Start)
 			}
 		}
-		return r.record(r.star(e, sc), e.Start)
+		return r.record(r.visible(r.star(e, sc), e.Start), e.Start)
 	case parse.OpWord:
 		return r.word(e)
 	case parse.OpUnary:
@@ -92,6 +93,7 @@ func (r *resolver) operation(e *parse.Expr, sc *scope) value {
 		v, _ := r.scalarQuery(e, sc)
 		return v
 	case parse.OpExists:
+		r.unread[r.flatten(e.Query).Body] = true
 		return r.queryNode(tree.OpExists, types.Bool, e, r.subquery(e.Query, sc))
 	case parse.OpRow:
 		return r.record(r.rowFields(e, sc), e.Start)

@@ -38,6 +38,7 @@ func (r *resolver) source(s *parse.Source, sc *scope) (source *tree.Source) {
 		rel := r.settled(r.withNewer(r.query(s.Query, outer, sc.ctes, nil)))
 		source = &tree.Source{Query: rel.query, Lateral: sc.references > before}
 		it = r.derive(rel, source, sc, s.Start)
+		r.addOmitted(it, rel)
 	case s.Call != nil:
 		source, it = r.function(s, sc)
 	default:
@@ -111,7 +112,7 @@ func (r *resolver) derive(rel *relation, source *tree.Source, sc *scope, at int)
 	it.columns = it.columns[:len(rel.outputs)]
 	for i, c := range it.columns {
 		c.facts, c.release = rel.outputs[i].facts, rel.outputs[i].release
-		c.collation = c.collation.ofColumn()
+		c.collation, c.passesOn = c.collation.ofColumn(), rel.outputs[i].passesOn
 		r.deriveCurrency(c, rel, i)
 	}
 	if r.LooseNames {

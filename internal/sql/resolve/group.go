@@ -123,10 +123,7 @@ func (r *resolver) groupKeys(e *parse.Expr, rel *relation) (keys []int) {
 	}
 	sc := rel.scope
 	r.refuseParameter(e, "GROUP BY")
-	i := -1
-	if e.Op != parse.OpName || len(e.Names) == 1 && r.lookup(e, sc) == nil {
-		i = r.findOutput(e, rel, "GROUP BY")
-	}
+	i := r.groupedOutput(e, rel)
 	var v value
 	if i >= 0 {
 		r.admit(sc, rel.outputs[i].calls, e.Start, rel.outputs[i].name)
@@ -144,6 +141,28 @@ func (r *resolver) groupKeys(e *parse.Expr, rel *relation) (keys []int) {
 		i, sc.keys = len(sc.keys), append(sc.keys, v.Expr)
 	}
 	return []int{i}
+}
+
+// groupedOutput returns the result that an item of GROUP BY names or numbers, or -1. Unlike in
+// ORDER BY, a column of the SELECT's tables takes precedence over a result of the same name.
+func (r *resolver) groupedOutput(e *parse.Expr, rel *relation) int {
+	if e.Op != parse.OpName {
+		return r.findOutput(e, rel, "GROUP BY")
+	}
+	if len(e.Names) > 1 {
+		return -1
+	}
+	c, newer := r.lookup(e, rel.scope)
+	if c != nil {
+		return -1
+	}
+	i := r.findOutput(e, rel, "GROUP BY")
+	if i >= 0 {
+		r.noteAlias(e, reference{
+			meaning: rel.outputs[i].Expr, scope: rel.scope, ignored: newer, ignoredIn: rel.scope,
+		})
+	}
+	return i
 }
 
 // groupingCall resolves GROUPING(…), whose arguments checkGroups looks up.

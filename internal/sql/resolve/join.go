@@ -80,9 +80,12 @@ func (r *resolver) using(
 		if !s.Natural || c.hidden || !r.has(c.release) {
 			continue
 		}
-		if other := r.findColumn(right, c.name, s.Start); other != nil && !other.hidden {
+		if other, _ := r.findColumn(right, c.name, s.Start); other != nil && !other.hidden {
 			names = append(names, parse.Ident{Text: c.name, Start: s.Right.Start})
 		}
+	}
+	if s.Natural {
+		r.checkNatural(s.Start, len(names), left, right)
 	}
 	var merged []*column
 	var conditions []value
@@ -119,20 +122,24 @@ func (r *resolver) using(
 	return merged
 }
 
-func (r *resolver) joinColumn(columns []*column, name parse.Ident) (c *column) {
-	if r.LooseNames { // the first one counts
+// joinColumn returns the column of one side of a join that USING names.
+func (r *resolver) joinColumn(columns []*column, name parse.Ident) *column {
+	if r.LooseNames { // The first one counts, so those after it cannot be ambiguous.
 		r.search(name.Start, name.Text, len(columns))
-		i := slices.IndexFunc(columns,
+		first := slices.IndexFunc(columns,
 			func(c *column) bool { return r.sameName(c.name, name.Text) && r.has(c.release) })
-		if i >= 0 {
-			return columns[i]
-		}
-	} else if c = r.findColumn(columns, name.Text, name.Start); c != nil {
-		return c
+		columns = columns[:first+1]
 	}
-	r.fail(stateNoColumn, name.Start, "", "USING (%.60s): both sides need a column of that name",
-		name.Text)
-	return nil
+	c, newer := r.findColumn(columns, name.Text, name.Start)
+	if c == nil {
+		r.fail(stateNoColumn, name.Start, "",
+			"USING (%.60s): both sides need a column of that name", name.Text)
+	}
+	if newer != nil {
+		r.warn("USING (" + clip(name.Text) + ") ignores the newer column of that name in another " +
+			"table of the join: write the condition with ON")
+	}
+	return c
 }
 
 // mergeColumns returns the one column that USING makes of two values; left is that of x.

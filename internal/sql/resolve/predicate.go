@@ -43,6 +43,7 @@ func (r *resolver) predicate(e *parse.Expr, sc *scope) value {
 func (r *resolver) is(e *parse.Expr, sc *scope) value {
 	v := r.expr(e.Args[0], sc)
 	if e.Text == "null" {
+		r.nulls.optional = r.nulls.optional || v.Op == tree.OpConst && v.Value.IsNull()
 		return r.nullTest(v, e.Not)
 	}
 	truth, operator := null(types.Bool, e.At), "IS"

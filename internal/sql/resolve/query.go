@@ -16,7 +16,7 @@ type relation struct {
 	query *tree.Query
 	// outputs are the results of a SELECT; those of other queries are OpOutput.
 	outputs     []output
-	newer       []output  // see withNewer
+	newer       []output  // columns of later releases that * has not shown; see withNewer
 	scope       *scope    // of a SELECT
 	left, right *relation // of a set operation
 	columns     [][]value // of VALUES
@@ -38,6 +38,8 @@ type output struct {
 	value
 	calls   calls          // in its expression
 	release schema.Release // of a column that * stands for
+	// passesOn becomes column.passesOn where another query reads the relation.
+	passesOn *reference
 }
 
 // query resolves a query. defining is the WITH query that it is, if that may refer to itself.

@@ -13,7 +13,9 @@ import (
 // A new column could hide an alias or the column of an outer query, make a name ambiguous, or join
 // a NATURAL JOIN. So a statement means what it means in the first release, in the order of
 // schema.Precedence, whose tables and columns resolve all of it. The columns of later releases
-// cannot be named there, but * shows them after all other results.
+// cannot be named there, but * shows them after all other results. A statement warns wherever that
+// departs from SQL's rules (newer_columns.go), and a release in which its meaning would be of no
+// use does not count (pointless.go).
 
 // Statement resolves a parsed query, which it does not change. Whether that fails does not depend
 // on Options.Rules.
@@ -69,17 +71,22 @@ func (r *resolver) addResults(rel *relation, results []output) {
 }
 
 // withNewer appends the results that were set aside, unless they would change the rows or repeat a
-// name. It is for relations whose readers accept any number of columns.
+// name. Those stay in rel.newer. It is for relations whose readers accept any number of columns.
 func (r *resolver) withNewer(rel *relation) *relation {
 	if s := rel.query.Select; s == nil || s.Distinct || s.Grouped {
 		return rel
 	}
+	var omitted []output
 	for _, o := range rel.newer {
-		r.search(o.Offset, o.name, len(rel.outputs))
+		r.search(-1, o.name, len(rel.outputs))
 		taken := func(other output) bool { return r.sameName(other.name, o.name) }
-		if len(rel.outputs) < ColumnsMax && !slices.ContainsFunc(rel.outputs, taken) {
+		hasValue := o.Expr != nil // A subquery may have left the column out already.
+		if hasValue && len(rel.outputs) < ColumnsMax && !slices.ContainsFunc(rel.outputs, taken) {
 			rel.outputs = append(rel.outputs, o)
+		} else {
+			omitted = append(omitted, o)
 		}
 	}
+	rel.newer = omitted
 	return rel
 }

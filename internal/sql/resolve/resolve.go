@@ -82,6 +82,7 @@ func inRelease(
 		owners: map[*tree.Source]*scope{}, made: map[string]*types.Signature{},
 		arrayCasts: map[*types.Signature]bool{}, watches: newWatches(),
 		subqueries: map[*tree.Query]string{}, outerAggregates: map[*tree.Expr]bool{},
+		references: map[*parse.Expr]reference{}, unread: map[*parse.Body]bool{},
 	}
 	r.env.Budget, r.env.Doubts = &r.budget, new(types.Doubts)
 	r.bindParameters()
@@ -89,6 +90,8 @@ func inRelease(
 	r.refuseMixed(result)
 	all := r.partsOf(result.query)
 	r.watchAccountJoins(all)
+	r.watchEntryJoins(all)
+	r.warnOfNulls()
 	r.watchAmounts(all)
 	r.watchKeys(all)
 	r.convertNativeArguments(result.query)
@@ -119,6 +122,13 @@ type resolver struct {
 
 	askedRules bool // see followsRules
 
+	// references has the meaning of each column name, and ignoresNewer says that one of those names
+	// ignores a newer column. See newer_columns.go.
+	references   map[*parse.Expr]reference
+	ignoresNewer bool
+	// unread has the queries of EXISTS, whose results do not matter.
+	unread map[*parse.Body]bool
+
 	arguments map[*parse.Expr]int // of the parameters
 	declared  []types.Type        // of the arguments; 0 if the settings have none
 	owners    map[*tree.Source]*scope
@@ -129,6 +139,7 @@ type resolver struct {
 	subqueries map[*tree.Query]string    // the texts of those in expressions
 	arrayCasts map[*types.Signature]bool // those of made that convert arrays
 	unlike     unlike
+	nulls      nullTests
 	selects    tree.SelectID // the last id that was given
 	asOfUses   int           // references to a hidden column as_of
 	// collates says that the statement has named one of SQLite's collations so far.

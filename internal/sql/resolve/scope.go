@@ -68,6 +68,10 @@ type column struct {
 	source   *tree.Source
 	position int
 	expr     *tree.Expr // instead of source and position
+	// omitted marks a newer column that the * of a subquery has left out; see addOmitted.
+	omitted bool
+	// passesOn is set if a subquery fills the column from a name that ignores a newer column.
+	passesOn *reference
 }
 
 func (r *resolver) sameName(a, b string) bool {
@@ -94,25 +98,40 @@ func columnOf(s *tree.Source, i, at int) *tree.Expr {
 // name resolves a column, and returns how it is spelled where it is defined.
 func (r *resolver) name(e *parse.Expr, sc *scope) (value, string) {
 	last := e.Names[len(e.Names)-1].Text
+	var ref reference
+	useAlias := func(a *output, in *scope) (value, string) {
+		ref.meaning, ref.scope = a.Expr, in
+		r.noteAlias(e, ref)
+		return r.again(a.value), a.name
+	}
 	for s := sc; s != nil; s = s.outer {
-		if c := r.lookup(e, s); c != nil {
+		c, newer := r.lookup(e, s)
+		ref.ignore(newer, s)
+		if c != nil {
 			s.references++
-			return r.use(c, e.Start), c.name
+			v := r.use(c, e.Start)
+			ref.meaning, ref.scope = v.Expr, s
+			r.noteColumn(e, c, ref)
+			return v, c.name
 		}
 		if len(e.Names) > 1 || !r.LooseNames && !r.aliasHidesOuter(last, s) {
 			continue
 		}
 		if a := r.alias(e, s); a != nil {
-			return r.again(a.value), a.name
+			return useAlias(a, s)
 		}
 	}
 	if len(e.Names) == 1 {
 		if it, s := r.findItem(e.Names, sc); it != nil {
 			s.references++
+			if ref.ignored != nil {
+				r.warnOfIgnored(r.written(e), "the whole row of a table", ref,
+					"write the table's name before the column, or choose another alias")
+			}
 			return r.wholeRow(it, e.Start), last
 		}
 		if a := r.alias(e, sc); a != nil { // PostgreSQL would fail
-			return r.again(a.value), a.name
+			return useAlias(a, sc)
 		}
 	}
 	if r.out.ByRules && !r.LooseNames && r.followsSQLite() {
@@ -136,19 +155,19 @@ func (r *resolver) alias(e *parse.Expr, s *scope) *output {
 	return nil
 }
 
-// lookup finds a column in one scope.
-func (r *resolver) lookup(e *parse.Expr, s *scope) *column {
+// lookup finds a column in one scope. Its results are those of findColumn.
+func (r *resolver) lookup(e *parse.Expr, s *scope) (found, newer *column) {
 	n := len(e.Names)
 	if n == 1 {
 		return r.findColumn(s.columns[s.firstColumn:], e.Names[0].Text, e.Start)
 	}
-	var found *column
 	r.search(e.Start, e.Names[n-2].Text, len(s.items))
 	for _, it := range s.items[s.firstItem:] {
 		if !r.isNamed(it, e.Names[:n-1]) {
 			continue
 		}
-		c := r.findColumn(it.columns, e.Names[n-1].Text, e.Start)
+		c, ignored := r.findColumn(it.columns, e.Names[n-1].Text, e.Start)
+		newer = cmp.Or(newer, ignored)
 		switch {
 		case c == nil && !r.LooseNames:
 			r.failName(e, s)
@@ -158,16 +177,22 @@ func (r *resolver) lookup(e *parse.Expr, s *scope) *column {
 			found = c
 		}
 	}
-	return found
+	return found, newer
 }
 
-// findColumn returns the column of a name, or nil. A hidden column yields to a visible one.
-func (r *resolver) findColumn(columns []*column, name string, at int) (found *column) {
+// findColumn returns the column of a name, or nil. A hidden column yields to a visible one. It also
+// returns a column of a later release that the name would mean instead, or that would make the name
+// ambiguous, or nil.
+func (r *resolver) findColumn(columns []*column, name string, at int) (found, newer *column) {
 	r.search(at, name, len(columns))
 	ambiguous := false
 	for _, c := range columns {
 		switch {
-		case !r.sameName(c.name, name), !r.has(c.release):
+		case !r.sameName(c.name, name):
+		case !r.has(c.release):
+			if newer == nil || newer.hidden {
+				newer = c
+			}
 		case found == nil, found.hidden && !c.hidden:
 			found, ambiguous = c, false
 		case found.hidden == c.hidden:
@@ -177,7 +202,10 @@ func (r *resolver) findColumn(columns []*column, name string, at int) (found *co
 	if ambiguous {
 		r.failAmbiguous(name, at)
 	}
-	return found
+	if found != nil && !found.hidden && newer != nil && newer.hidden {
+		return found, nil // The newer column would yield too.
+	}
+	return found, newer
 }
 
 func (r *resolver) failAmbiguous(name string, at int) {
@@ -240,22 +268,24 @@ func (r *resolver) wholeRow(it *item, at int) value {
 func (r *resolver) visible(columns []*column, at int) (shown []output) {
 	r.visit(at, len(columns))
 	for _, c := range columns {
-		if !c.hidden {
-			shown = append(shown, output{name: c.name, value: r.use(c, at), release: c.release})
+		if !c.hidden && !c.omitted {
+			shown = append(shown, output{
+				name: c.name, value: r.use(c, at), release: c.release, passesOn: c.passesOn,
+			})
 		}
 	}
 	return shown
 }
 
-// star returns the columns of * or table.*.
-func (r *resolver) star(e *parse.Expr, sc *scope) []output {
+// star returns the columns of the tables that * or table.* stands for.
+func (r *resolver) star(e *parse.Expr, sc *scope) []*column {
 	if len(e.Names) == 0 {
 		if len(sc.items) == 0 {
 			r.fail(stateSyntax, e.Start, "",
 				"%s", r.wording("* without a FROM",
 					"SELECT * with no tables specified is not valid"))
 		}
-		return r.visible(sc.columns, e.Start)
+		return sc.columns
 	}
 	it, s := r.findItem(e.Names, sc)
 	if it == nil {
@@ -263,7 +293,7 @@ func (r *resolver) star(e *parse.Expr, sc *scope) []output {
 			e.Names[len(e.Names)-1].Text)
 	}
 	s.references++
-	return r.visible(it.columns, e.Start)
+	return it.columns
 }
 
 const missingTable = "missing FROM-clause entry for table %.80q"

@@ -21,10 +21,19 @@ func (r *resolver) selection(
 	sc.clause = clause{name: "SELECT", aggregates: true, windows: true, sets: true}
 	for _, result := range s.Results {
 		r.addResults(rel, r.result(result, sc))
+		if result.Expr.Op == parse.OpStar {
+			rel.inheritOmitted(r.star(result.Expr, sc))
+		}
 		r.checkWidth(b.Start, len(rel.outputs))
 		sc.bare = sc.bare || r.LooseNames && result.Expr.Op == parse.OpStar
 	}
 	sc.bare = sc.bare || r.LooseNames && len(sc.extrema) > 0
+	if !r.unread[b] {
+		r.rejectOuterResults(s.Results, sc)
+	}
+	if s.Distinct && !r.unread[b] {
+		r.warnOfOmitted(rel, "DISTINCT")
+	}
 	sc.aliases = rel.outputs
 	if s.Where != nil {
 		sc.clause = clause{name: "WHERE"}
@@ -66,6 +75,7 @@ func (r *resolver) result(result parse.Result, sc *scope) []output {
 		r.visit(e.Start, 1)
 		o.value, o.name = r.name(e, sc)
 		o.src = e
+		o.passesOn = r.passedOn(e, sc)
 	case parse.OpQuery:
 		o.value, o.name = r.scalarQuery(e, sc)
 		o.src = e
@@ -92,7 +102,7 @@ func isStar(e *parse.Expr) bool {
 // starColumns returns the columns of an expression for which isStar holds.
 func (r *resolver) starColumns(e *parse.Expr, sc *scope) []output {
 	if e.Op == parse.OpStar {
-		return r.star(e, sc)
+		return r.visible(r.star(e, sc), e.Start)
 	}
 	record := r.expr(e.Args[0], sc)
 	var outputs []output

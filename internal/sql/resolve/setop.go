@@ -31,6 +31,9 @@ func (r *resolver) setOperation(
 		r.fail(stateSyntax, b.Right.Start, "",
 			"SELECTs to the left and right of %s have %d and %d columns", b.SetOp, left, right)
 	}
+	r.warnOfOmitted(rel.left, b.SetOp)
+	r.warnOfOmitted(rel.right, b.SetOp)
+	rel.newer = rel.left.newer
 	if rel.outputs = rel.left.outputs; !r.LooseTypes {
 		r.unifyAll(rel)
 	}
