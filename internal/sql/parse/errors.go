@@ -50,17 +50,40 @@ func Catch(err *error) {
 
 // FailHere complains about the next token where want was expected.
 func (p *Parser) FailHere(want string) {
-	t := p.Peek()
+	t, hint := p.Peek(), p.foreignSyntaxHint()
 	switch near := cut(p.Source(t)); {
 	case t.Kind == TokenEnd && p.sqlite:
 		Fail(SyntaxError, t.Start, "", "the statement ends where %s is expected", want)
 	case t.Kind == TokenEnd:
 		Fail(SyntaxError, t.Start, "", "syntax error at end of input: expected %s", want)
 	case p.sqlite:
-		Fail(SyntaxError, t.Start, "", "syntax error near %.60q: expected %s", p.Source(t), want)
+		Fail(SyntaxError, t.Start, hint, "syntax error near %.60q: expected %s", p.Source(t), want)
 	default:
-		Fail(SyntaxError, t.Start, "", "syntax error at or near %q: expected %s", near, want)
+		Fail(SyntaxError, t.Start, hint, "syntax error at or near %q: expected %s", near, want)
 	}
+}
+
+// TopHint is the advice for SELECT TOP n, which SQL Server has.
+const TopHint = "there is no TOP: end the query with LIMIT, as in ORDER BY amount DESC LIMIT 10"
+
+const qualifyHint = "there is no QUALIFY: compute the window function in a subquery, and filter " +
+	"outside, as in SELECT * FROM (SELECT …, row_number() OVER (…) AS n FROM …) s WHERE n = 1"
+
+// foreignSyntaxHint returns advice if a syntax error at the next token comes from a clause of
+// another database, and otherwise "". The clause's keyword is an ordinary name in Juno, so the
+// parser may have taken it for a column or an alias, and fails only at the token after it.
+func (p *Parser) foreignSyntaxHint() string {
+	before := func(n int, word string) bool {
+		return p.pos >= n && p.IsWord(-n, word)
+	}
+	startsList := func(n int) bool { return before(n, "select") || before(n, "distinct") }
+	switch {
+	case p.IsWord(0, "qualify"), before(1, "qualify"):
+		return qualifyHint
+	case before(1, "top") && startsList(2):
+		return TopHint
+	}
+	return ""
 }
 
 // cut shortens a text for a message, between characters.

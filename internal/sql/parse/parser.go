@@ -272,6 +272,6 @@ func (p *Parser) End() {
 	case t != semicolon:
 		Fail(SyntaxError, semicolon.Start, "", "one statement at a time")
 	default:
-		Fail(SyntaxError, t.Start, "", "syntax error near %.60q", p.Source(t))
+		Fail(SyntaxError, t.Start, p.foreignSyntaxHint(), "syntax error near %.60q", p.Source(t))
 	}
 }

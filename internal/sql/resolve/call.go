@@ -157,6 +157,10 @@ func (r *resolver) call(e *parse.Expr, sc *scope) value {
 		!r.isDefaultSchema(s) {
 		r.fail(stateNoFunction, e.Start, "", "function %.80s.%.80s does not exist", s, name)
 	}
+	if hint := unitFunctions[name]; hint != "" {
+		r.fail(stateNoFunction, at, hint,
+			r.wording("no such function: %s", "function %s does not exist"), name)
+	}
 	if v, ok := r.specialCall(e, name, sc); ok {
 		return v
 	}

@@ -55,8 +55,22 @@ var equivalents = map[string]string{
 	"isnull": "coalesce(x, y)", "len": "length(x)", "getdate": "now()",
 }
 
+// unitFunctions are functions of other databases whose first argument may be a bare unit, as in
+// datediff(day, a, b). They are refused before that word is looked up as a column.
+var unitFunctions = map[string]string{
+	"datediff":      daysHint,
+	"date_diff":     daysHint,
+	"timestampdiff": daysHint,
+	"dateadd":       "add an interval, as in t + interval '3 days'",
+}
+
+const daysHint = "subtract the dates, as in later::date - earlier::date, for a number of days"
+
 // nearestFunction returns a hint for the name of a function that does not exist.
 func (r *resolver) nearestFunction(name string) string {
+	if name == "top" {
+		return parse.TopHint
+	}
 	if same := equivalents[name]; same != "" {
 		return "write " + same
 	}
