@@ -161,18 +161,12 @@ func typeSession(t *testing.T, page string) {
 }
 
 // TestClientsProgram runs the Go program of docs/CLIENTS.md and compares its output with its
-// comment.
+// comment. A second run finds the ledger of the first, and must print the same.
 func TestClientsProgram(t *testing.T) {
 	testenv.Long(t)
 	for _, program := range typist.Blocks(t, clientsPage, "go") {
 		built := filepath.Join(t.TempDir(), "program")
 		buildHere(t, program, built)
-		cmd := exec.Command(built)
-		cmd.Dir = t.TempDir()
-		got, err := cmd.CombinedOutput()
-		if err != nil {
-			t.Fatalf("run: %v\n%s", err, got)
-		}
 		_, comment, _ := strings.Cut(program, "// Output:\n")
 		var want strings.Builder
 		for line := range strings.Lines(comment) {
@@ -180,8 +174,17 @@ func TestClientsProgram(t *testing.T) {
 				want.WriteString(text + "\n")
 			}
 		}
-		if string(got) != want.String() {
-			t.Errorf("the program prints\n%s, want\n%s", got, want.String())
+		dir := t.TempDir()
+		for _, which := range []string{"first", "second"} {
+			cmd := exec.Command(built)
+			cmd.Dir = dir
+			got, err := cmd.CombinedOutput()
+			if err != nil {
+				t.Fatalf("%s run: %v\n%s", which, err, got)
+			}
+			if string(got) != want.String() {
+				t.Errorf("the %s run prints\n%s, want\n%s", which, got, want.String())
+			}
 		}
 	}
 }
