@@ -108,12 +108,16 @@ func EndsInString(text string) bool {
 // stringAround returns the bounds of the string that contains an offset. The start is -1 if there
 // is none, and the end if it is not closed.
 func stringAround(text string, offset int) (start, end int) {
+	// A comment that begins after the last end of its kind is not closed. Searching for an end at
+	// each of many such comments would take quadratic time.
+	lastBlockEnd := strings.LastIndex(text[:max(offset, 0)], "*/")
+	lastLineEnd := strings.LastIndexByte(text[:max(offset, 0)], '\n')
 	for i := 0; i < offset; i++ {
 		switch rest := text[i:offset]; {
-		case strings.HasPrefix(rest, "/*"):
+		case i < lastBlockEnd && strings.HasPrefix(rest, "/*"):
 			i += strings.Index(rest, "*/") + 1
-		case strings.HasPrefix(rest, "--"):
-			i += max(strings.IndexByte(rest, '\n'), 0)
+		case i < lastLineEnd && strings.HasPrefix(rest, "--"):
+			i += strings.IndexByte(rest, '\n')
 		case rest[0] == '\'' || rest[0] == '"':
 			word := lastWord(text[:i])
 			if word != "" && !slices.Contains(valueWords, word) {
