@@ -198,7 +198,7 @@ test-sql-clients: setup-clients clients/postgres/node_modules
 
 test-other-clients: setup-clients clients/typescript/node_modules clients/dataset/node_modules
 	npm --prefix clients/typescript test
-	.ci/test one ./cmd/juno -test.run 'Test(Alerts|Dashboard)$$' -promtool
+	.ci/test one ./cmd/juno -test.run 'Test(Alerts$$|Dashboard)' -promtool
 	.ci/test one ./gateway/explorer -test.run 'Test(Browser|Nginx)' -browser
 	.ci/test one ./gateway -test.run 'TestClients' -clients
 	.ci/test one ./dataset -test.run 'TestClients' -clients
