@@ -105,8 +105,11 @@ func (t *tokenFlags) create(c cli.Console, name, role string) error {
 	if err != nil {
 		return err
 	}
-	if _, err := fmt.Fprintf(c.Out, "%s %x %s %s\n", name, sha256.Sum256([]byte(token)), role,
-		verifier); err != nil {
+	line := fmt.Sprintf("%s %x %s %s\n", name, sha256.Sum256([]byte(token)), role, verifier)
+	if t.continuesLine(c.Out) {
+		line = "\n" + line
+	}
+	if _, err := io.WriteString(c.Out, line); err != nil {
 		return err
 	}
 	_, err = fmt.Fprintf(c.Err, "token of %s%s, shown only now: %s\n", name, validity, token)
@@ -142,6 +145,25 @@ func (t *tokenFlags) verifier(out io.Writer, name, token string) (string, error)
 		}
 	}
 	return postgres.Verifier(token)
+}
+
+// continuesLine reports whether the token file may lack its final line end, as some editors leave
+// it. The new line would then become a part of the last one. A file that cannot be read counts as
+// such a file, since an empty line does no harm.
+func (t *tokenFlags) continuesLine(out io.Writer) bool {
+	path := cmp.Or(t.file, redirection(out))
+	if path == "" {
+		return false
+	}
+	text, err := os.ReadFile(path)
+	if err == nil {
+		return len(text) > 0 && text[len(text)-1] != '\n'
+	}
+	if redirection(out) == "" {
+		return false
+	}
+	info, err := cli.File(out).Stat()
+	return err != nil || info.Size() > 0
 }
 
 // redirection returns a path of the regular file that out writes to, or "". Linux lets a program
