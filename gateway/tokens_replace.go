@@ -58,6 +58,9 @@ func (g *Gateway) identify(r *http.Request, needs Role) (_ *http.Request, done f
 		return r, func() {}, caller.ErrRevoked
 	}
 	who.Token, this.sees = found.name, found.accounts
+	who.Rights = caller.Rights{
+		Scope: found.accounts, Submits: found.role >= RoleSubmit, Monitor: found.monitor,
+	}
 	ctx, this.cancel = context.WithCancelCause(scope.With(ctx, found.accounts))
 	if t.running == nil {
 		t.running = make(map[*running]struct{})

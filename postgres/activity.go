@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/internal/access/activity"
+	"juno/internal/access/caller"
 	"juno/internal/command/outcome"
 	"juno/internal/command/transaction"
 	"juno/internal/sys/inside"
@@ -19,8 +20,9 @@ func (s *Server) InternalUseRegistry(_ inside.Key, r *activity.Registry) { s.reg
 
 // register enters the session into the registry, which gives it its process id.
 func (s *session) register() {
+	s.caller.Rights = caller.Rights{Scope: s.scope, Submits: s.submits, Monitor: s.monitors()}
 	s.activity = s.server.registry.Open(activity.Client{
-		Caller: s.caller, User: s.parameters["user"], Monitor: s.monitors(),
+		Caller: s.caller, User: s.parameters["user"],
 		Locks: s.tx.Locks, Blockers: s.tx.Blockers,
 		Terminate: func() { s.terminate(errTerminated) },
 		Cancel:    s.cancelStatement,

@@ -24,9 +24,8 @@ const ClientPort = "client"
 
 // Client is what a port says of a new session.
 type Client struct {
-	Caller  *caller.Caller
-	User    string
-	Monitor bool
+	Caller *caller.Caller
+	User   string
 	// Cancel ends the running statement, and Terminate the session. Neither waits, and both let a
 	// write that has been sent get its outcome.
 	Cancel, Terminate func()

@@ -11,6 +11,8 @@ import (
 	"errors"
 	"log/slog"
 	"sync"
+
+	"juno/internal/access/scope"
 )
 
 // ErrRevoked refuses a caller whose token was removed or has lost a permission.
@@ -24,11 +26,26 @@ type Caller struct {
 	Cookie  bool   // the token came from a browser that has signed in
 	Secret  string // the token, if the port knows it; the access log masks it
 
+	Rights Rights // of the token; set with its name
+
 	Log *slog.Logger // of reads and logins; nil: none
 
 	mu      sync.Mutex
 	ended   error // why it may do no more
 	writing bool  // the current request has begun a write
+}
+
+// Rights say what a token may do. The token "till submit --accounts shop --client
+// shop" has Submits, and a Scope with the prefix and the client shop.
+type Rights struct {
+	Scope            scope.Scope
+	Submits, Monitor bool
+}
+
+// Include reports whether r allows everything that other allows.
+func (r Rights) Include(other Rights) bool {
+	return Within(other.Scope, r.Scope) && (r.Submits || !other.Submits) &&
+		(r.Monitor || !other.Monitor)
 }
 
 type key struct{}
