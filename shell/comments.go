@@ -28,7 +28,8 @@ func (a *assembler) isCommand(line string) bool {
 
 // checkCommand refuses a text of which the ledger would run a string or a comment.
 func (a *assembler) checkCommand(command string) error {
-	if syntax.MarkIsTextBefore(command, a.following) && !a.isCommand(command) {
+	plain := a.withoutApostrophe(command)
+	if syntax.MarkIsTextBefore(plain, a.following) && !a.isCommand(plain) {
 		return fmt.Errorf("%q is not a command: %s", clip(command), quotedMarkHint)
 	}
 	return checkComments(command)

@@ -54,6 +54,10 @@ type assembler struct {
 	// following yields the lines after the one that is added, as far as they can be read without
 	// waiting. It is nil at the prompt, which goes on after an error: there any line may follow.
 	following iter.Seq[string]
+	// findApostrophe is scriptLines.openApostrophe. It is nil at the prompt.
+	findApostrophe func(line string) int
+	// apostrophe is the offset of a quote that opens no string in the current command, or 0.
+	apostrophe int
 
 	line    int    // how many lines were added
 	pending string // what is not complete yet
@@ -162,6 +166,7 @@ func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 	line, _, _ := strings.Cut(text, "\n")
 	u := unit{line: a.begins}
 	verb, _ := cutLineVerb(line)
+	a.apostrophe = 0
 	switch {
 	case text[0] == ';':
 		return nil, len(line) - len(a.afterSemicolons(line)), nil
@@ -176,6 +181,8 @@ func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 			return nil, 0, err
 		}
 		u.kind, u.text, u.bulk = unitBulk, line, b
+	case a.beginsMemo(text, line):
+		return a.command(line, more)
 	case a.beginsJournal(line):
 		return a.journalCommand(text, more)
 	case a.beginsParenthesizedQuery(text):
@@ -245,7 +252,7 @@ func (a *assembler) command(typed string, more bool) ([]unit, int, error) {
 	if err := a.checkCommand(line); err != nil {
 		return nil, 0, err
 	}
-	if more && a.reader.Detect(line).Open {
+	if more && a.reader.Detect(a.withoutApostrophe(line)).Open {
 		a.pending, a.program = line, true
 		return nil, 0, nil
 	}
@@ -302,7 +309,7 @@ func (a *assembler) goOn(line string) ([]unit, error) {
 		a.clear()
 		return a.take(text, true)
 	}
-	if a.reader.Detect(text).Open {
+	if a.reader.Detect(a.withoutApostrophe(text)).Open {
 		a.pending = text
 		return nil, nil
 	}

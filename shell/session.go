@@ -142,7 +142,10 @@ func (s *session) include(ctx context.Context, name string) error {
 // run reads lines and runs what they say, until something fails.
 func (s *session) run(ctx context.Context, r io.Reader) error {
 	in := newScriptLines(r)
-	a := assembler{reader: s.ledger, piped: !in.source.stored, following: in.following}
+	a := assembler{
+		reader: s.ledger, piped: !in.source.stored, following: in.following,
+		findApostrophe: in.openApostrophe,
+	}
 	for {
 		line, err := s.awaitInput(in.next)
 		var units []unit

@@ -85,18 +85,47 @@ func MarkIsTextBefore(line string, following iter.Seq[string]) bool {
 	if following == nil {
 		return true
 	}
-	quote := line[start : start+1]
-	for next := range following {
-		end := stringEnd(quote+next, 0, quote == `"` || lastWord(line[:start]) == "e")
-		if end < 0 {
-			continue
-		}
-		// The quote may also be that line's own: an apostrophe, or the start of a string.
-		rest := next[end-1:]
-		return firstWord(rest) == "" && strings.Count(rest, quote)%2 == 0 &&
-			!strings.Contains(rest, Mark)
+	rest, found := afterNextQuote(line, start, following)
+	// The quote may also be that line's own: an apostrophe, or the start of a string.
+	return found && firstWord(rest) == "" && strings.Count(rest, line[start:start+1])%2 == 0 &&
+		!strings.Contains(rest, Mark)
+}
+
+// OpenApostrophe returns the offset of a single quote that MarkIsText takes for the start of a
+// string only because of the line's first word, as in "Credit note Jan '26##CODE…". It returns -1
+// if there is no such quote, or if one of the following lines may close it. following must yield
+// all the rest of the input.
+func OpenApostrophe(line string, following iter.Seq[string]) int {
+	start, end := stringAround(line, strings.Index(line, Mark))
+	if start < 0 || end >= 0 || line[start] != '\'' || line[0] == '(' {
+		return -1
 	}
-	return false
+	word := firstWord(line)
+	if !slices.Contains(lineWords, word) && RelaxedVerb(word) == "" ||
+		codeBeforeQuote().MatchString(line[:start]) {
+		return -1
+	}
+	rest, found := afterNextQuote(line, start, following)
+	// The line resembles a statement, so a later quote counts as that line's own only if a word
+	// follows it, and the line is a memo too or has a quote that pairs with it.
+	if found && (firstWord(rest) == "" ||
+		strings.Count(rest, "'")%2 == 0 && !strings.Contains(rest, Mark)) {
+		return -1
+	}
+	return start
+}
+
+// afterNextQuote finds the first of the following lines with a quote that could close the string
+// that begins at an offset of a line. It returns the part of that line after the quote.
+func afterNextQuote(line string, start int, following iter.Seq[string]) (rest string, found bool) {
+	quote := line[start : start+1]
+	escapes := quote == `"` || lastWord(line[:start]) == "e"
+	for next := range following {
+		if end := stringEnd(quote+next, 0, escapes); end >= 0 {
+			return next[end-1:], true
+		}
+	}
+	return "", false
 }
 
 // EndsInString reports whether a text has a quote at the start of a token that nothing closes.
