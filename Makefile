@@ -220,7 +220,7 @@ clients/%/node_modules: clients/%/package-lock.json | setup-clients
 	@touch $@
 
 # Where .ci/setup installs the programs that Debian does not have.
-test-services test-kubernetes lint-scripts: export SERVICES_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/juno/services
+test-services test-kubernetes test-psql lint-scripts: export SERVICES_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/juno/services
 # Test against MinIO on loopback, and run the Helm chart's pods as processes.
 test-services:
 	@.ci/setup services
@@ -228,6 +228,10 @@ test-services:
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./archive -test.run Cold -services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./embedded -test.run Tier -services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./internal/test/chart -helm
+
+# Run the describing commands of the newest psql, or of the program that PSQL names.
+test-psql: $(if $(PSQL),setup,setup-psql)
+	.ci/test one ./clients/postgres -test.run TestDescribingCommands -psql "$(or $(PSQL),$$SERVICES_DIR-psql/bin/psql)"
 
 # Install and upgrade the Helm chart on a Kubernetes API server on loopback.
 test-kubernetes:
@@ -484,6 +488,9 @@ setup:
 
 setup-cc:
 	@.ci/setup cc
+
+setup-psql:
+	@.ci/setup psql
 
 setup-clients:
 	@.ci/setup clients

@@ -31,7 +31,7 @@ func textOfBinary(t types.Type, data []byte) (string, error) {
 	case types.Int8:
 		return strconv.FormatInt(int64(big.Uint64(data)), 10), nil
 	case types.Oid, types.Regclass, types.Regtype, types.Regproc, types.Regnamespace, types.Regrole,
-		types.Regprocedure:
+		types.Regprocedure, types.Regoperator:
 		return strconv.FormatUint(uint64(big.Uint32(data)), 10), nil
 	case types.Float4:
 		return numbers.FormatFloat(float64(math.Float32frombits(big.Uint32(data))), 32), nil

@@ -68,7 +68,7 @@ var sizes = map[uint32]int16{
 	catalog.Timestamp: 8, catalog.Date: 4, catalog.Name: 64, catalog.Regproc: 4,
 	catalog.Regclass: 4, catalog.Regtype: 4, catalog.UUID: 16, catalog.Time: 8,
 	catalog.Interval: 16, uint32(types.Regnamespace): 4, uint32(types.Regrole): 4,
-	uint32(types.Regprocedure): 4,
+	uint32(types.Regprocedure): 4, uint32(types.Regoperator): 4,
 }
 
 // describe returns the message that names columns.

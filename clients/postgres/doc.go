@@ -16,6 +16,8 @@
 // pg_dump's output has to restore into PostgreSQL with the same rows, and Django's inspectdb has to
 // make the same models of both servers.
 //
+// make test-psql runs all describing commands of the newest psql against Juno alone.
+//
 // The programs in the directory programs write, in transactions. Each runs the scenarios of
 // transactions_test.go against PostgreSQL with testdata/shop.sql, and against Juno in two modes.
 // Balances and exceptions have to be equal, except for the deviations in differences_test.go.

@@ -79,6 +79,8 @@ func TestPublicQueries(t *testing.T) {
 		"SELECT has_column_privilege('juno', $holds, 1::int2, 'SELECT')",
 		"SELECT has_schema_privilege('hold', 'USAGE')",
 		"SELECT obj_description(n) FROM generate_series(1, 9) n",
+		"SELECT pg_describe_object(1259, n, 0) FROM generate_series(1, 9) n",
+		"SELECT conname FROM pg_constraint WHERE contype = 'p'",
 	} {
 		if public(text) {
 			t.Errorf("%s is taken for public", text)

@@ -123,12 +123,11 @@ func tables(s *tree.Source) []*tree.Source {
 func (c *confinement) condition(e *tree.Expr, filtered []*tree.Source) (tied []*tree.Source) {
 	tie := func(owner, to *tree.Expr) {
 		owner = uncast(owner)
-		if owner.Op != tree.OpColumn || owner.Source.Table == nil ||
-			!slices.Contains(filtered, owner.Source) ||
-			!slices.Contains(ownersOf(owner.Source), columnName(owner)) {
+		if owner.Op != tree.OpColumn || len(ownersOf(owner.Source)) == 0 ||
+			!slices.Contains(filtered, owner.Source) {
 			return
 		}
-		if by, ok := public(to, owner.Type == types.Oid); ok {
+		if by, ok := confines(owner, to); ok {
 			c.follow[by], tied = append(c.follow[by], owner.Source), append(tied, owner.Source)
 		}
 	}
@@ -146,6 +145,19 @@ func (c *confinement) condition(e *tree.Expr, filtered []*tree.Source) (tied []*
 		tie(e.Args[0], &tree.Expr{Op: tree.OpConst, Value: types.Int(0)})
 	}
 	return tied
+}
+
+// confines reports whether only rows about public objects have a value in a column, provided that
+// the table which it returns is confined.
+func confines(column, value *tree.Expr) (by *tree.Source, ok bool) {
+	name := columnName(column)
+	if name == "contype" { // psql's \d asks for foreign keys, and no table of a contract has one
+		return nil, value.Op == tree.OpConst && value.Value.Text == "f"
+	}
+	if !slices.Contains(ownersOf(column.Source), name) {
+		return nil, false
+	}
+	return public(value, column.Type == types.Oid)
 }
 
 // columnName returns the name that a column of a relation has in the catalog, whatever its alias.
@@ -220,6 +232,9 @@ func (c *confinement) lookup(e *tree.Expr) {
 	case len(e.Args) == 0 || e.Op != tree.OpCall && e.Op != tree.OpRelabel:
 	case isCast(e) && isObject(e.Type):
 		_, ok := public(e, true)
+		c.failed = c.failed || !ok
+	case e.Op == tree.OpCall && e.Func.Name == pgcatalog.DescribeObject:
+		_, ok := public(e.Args[1], true)
 		c.failed = c.failed || !ok
 	case isObject(e.Type) || e.Op == tree.OpCall && pgcatalog.LooksUp(e.Func.Name):
 		of := e.Args[0]

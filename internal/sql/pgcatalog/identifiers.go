@@ -62,7 +62,7 @@ func codecs() []*types.Codec {
 			return null, types.Unsupported("the xid %.40q", text)
 		},
 		Output: func(e *types.Env, v value) (string, error) { return e.Output(types.Oid, v) },
-	}, {Type: types.Regprocedure, Input: readProcedure, Output: showProcedure}}
+	}, {Type: types.Regprocedure, Input: readProcedure, Output: showProcedure}, operatorCodec()}
 	for _, t := range identifierTypes {
 		all = append(all, &types.Codec{
 			Type: t,
@@ -103,7 +103,7 @@ func casts() (all []*types.Cast) {
 			return c.Input(types.Regclass, a[0].Text)
 		})
 	}
-	return all
+	return append(all, operatorCasts()...)
 }
 
 func readIdentifier(e *types.Env, t types.Type, text string) (value, error) {

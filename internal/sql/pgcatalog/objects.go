@@ -10,6 +10,7 @@ import (
 )
 
 // LooksUp reports whether a function reads the catalog about the object in its first argument.
+// DescribeObject is such a function too, but has the object in its second argument.
 func LooksUp(name string) bool { return lookups()[name] }
 
 var lookups = sync.OnceValue(func() map[string]bool {
@@ -45,9 +46,10 @@ func objectFunctions() (l list) {
 		})
 	l.reads("col_description(oid int4) text", "the comment on a column", 0,
 		func(s *Session, _ *types.Call, a []value) (value, error) {
-			const classOID = 1259 // of pg_class
-			return s.description(a[0], types.Int(classOID), a[1].Int), nil
+			return s.description(a[0], types.Int(relationClass), a[1].Int), nil
 		})
+	l.reads(DescribeObject+"(oid oid int4) text", "the kind and the name of an object", 0,
+		describeObject)
 	l.reads("pg_table_is_visible(oid) bool", "whether a table needs no schema in its name", 0,
 		visibility(kinds[types.Regclass]))
 	l.reads("pg_type_is_visible(oid) bool", "whether a type needs no schema in its name", 0,

@@ -171,5 +171,13 @@ func constantFunctions() (l list) {
 	all(types.Str(""), "always empty", "pg_tablespace_location(oid) text")
 	all(types.Str(""), "does nothing: there are no advisory locks", "pg_advisory_unlock_all() void")
 	all(types.Str("UTF8"), "always UTF8", "getdatabaseencoding() name, pg_client_encoding() name")
+	none := func(declaration, namesAndTypes string) {
+		l.rows(declaration, "no rows: no table is partitioned", columns(namesAndTypes),
+			func(*types.Call, []value) ([][]value, error) { return nil, nil })
+		l[len(l)-1].Flags |= types.ReadsCatalog
+	}
+	none("pg_partition_ancestors(regclass) regclass", "relid regclass")
+	none("pg_partition_tree(regclass) record",
+		"relid regclass parentrelid regclass isleaf bool level int4")
 	return l
 }

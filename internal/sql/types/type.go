@@ -57,6 +57,7 @@ const (
 	Regnamespace Type = 4089
 	Regrole      Type = 4096
 	Regprocedure Type = 2202
+	Regoperator  Type = 2204
 
 	// Unknown is the type of a quoted literal, of NULL and of a parameter before its context has
 	// given it one. No resolved expression has it.
@@ -117,6 +118,7 @@ var infos = []info{
 	{Regnamespace, "regnamespace", "", 'N', false, 4090},
 	{Regrole, "regrole", "", 'N', false, 4097},
 	{Regprocedure, "regprocedure", "", 'N', false, 2207},
+	{Regoperator, "regoperator", "", 'N', false, 2209},
 	{Unknown, "unknown", "", 'X', false, 0},
 	{Dynamic, "dynamic", "", 'U', false, 0},
 	{Any, "any", `"any"`, 'P', false, 0},
