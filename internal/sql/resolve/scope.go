@@ -146,13 +146,29 @@ func (r *resolver) alias(e *parse.Expr, s *scope) *output {
 	name := e.Names[0].Text
 	r.search(e.Start, name, len(s.aliases))
 	for i, a := range s.aliases {
-		if r.sameName(a.name, name) {
+		if r.sameName(a.name, name) && !r.yieldsToNearer(a, e, s) {
 			s.references++
 			r.admit(s, a.calls, e.Start, name)
 			return &s.aliases[i]
 		}
 	}
 	return nil
+}
+
+// yieldsToNearer reports whether a result of a scope is just a column of an outer query, as f.name
+// is, and a query in between has a column of that name too. Such a result has no alias, so the name
+// means the nearer column.
+func (r *resolver) yieldsToNearer(result output, name *parse.Expr, s *scope) bool {
+	owner := r.references[result.src].scope
+	if result.aliased || owner == nil || owner == s {
+		return false
+	}
+	for between := s.outer; between != nil && between != owner; between = between.outer {
+		if c, newer := r.lookup(name, between); c != nil || newer != nil {
+			return true
+		}
+	}
+	return false
 }
 
 // lookup finds a column in one scope. Its results are those of findColumn.
