@@ -316,9 +316,9 @@ generate: setup
 	for package in $(ASSEMBLY); do $(ASMGEN) > $(ASMFILE); done
 
 # One package at a time, because two of them write the same page.
-references: setup ## write the manual's tables of functions, metrics, routes, shell commands, settings and limits
+references: setup ## write the manual's tables of functions, columns, metrics, routes, shell commands, settings and limits
 	go test -p 1 ./internal/sql/resolve ./gateway ./shell ./datadir ./internal/test/tidy \
-		-run '^Test((Functions|Metrics|Routes|Settings)Table|CommandTables|Limits)$$' -rewrite
+		-run '^Test((Functions|NewerColumns|Metrics|Routes|Settings)Table|CommandTables|Limits)$$' -rewrite
 
 fmt-check: setup
 	@unformatted=$$(go tool gofumpt -l .); \
@@ -432,7 +432,7 @@ heal: setup
 
 # Compare QUERIES generated statements with PostgreSQL (make sql-differential QUERIES=200000).
 sql-differential: setup-clients
-	go test -count=1 -timeout 0 -v -run 'Test(Generated|Guards)$$' ./internal/sql/oracle -queries $(QUERIES) -seed $(SEED)
+	go test -count=1 -timeout 0 -v -run 'Test(Generated|Guards|CollidingNames)$$' ./internal/sql/oracle -queries $(QUERIES) -seed $(SEED)
 
 # Compare QUERIES generated statements with the reference executor, and as many with SQLite.
 sql-reference: setup

@@ -36,6 +36,8 @@ type collision struct {
 	// implicit says that the statement also uses columns without naming them, through * or a
 	// NATURAL JOIN. Only the other statements name hidden columns.
 	implicit bool
+	// bare says that even the qualified form has a name without a table, which may mean an alias.
+	bare bool
 }
 
 var nearestTable = regexp.MustCompile(`\{(t\d+\.)\}`)
@@ -49,10 +51,10 @@ type collider struct {
 	ledger, files []table
 	values        map[string][]string // literals that occur in the ledger's columns, by their names
 	// focus are a few columns whose names the statement prefers, so that they collide often.
-	focus    []field
-	with     []table
-	implicit bool
-	tables   int // how many aliases have been given
+	focus          []field
+	with           []table
+	implicit, bare bool // see collision
+	tables         int  // how many aliases have been given
 }
 
 func choose[T any](r *rand.Rand, list []T) T { return list[r.IntN(len(list))] }
@@ -80,7 +82,7 @@ func (g *collider) statement() collision {
 	if definitions != nil {
 		text = "WITH " + strings.Join(definitions, ", ") + " " + text
 	}
-	return collision{text, g.implicit}
+	return collision{text, g.implicit, g.bare}
 }
 
 func (g *collider) nameable(t table) []field {
@@ -193,7 +195,8 @@ func (g *collider) from(levels []*level, depth int) string {
 	case n < 6:
 		text += g.one(" JOIN ", " JOIN ", " LEFT JOIN ") + add(g.source(outer, depth))
 		name := choose(g.Rand, g.focus).name
-		if n == 2 && has(g.nameable(l.tables[0]), name) && has(g.nameable(l.tables[1]), name) {
+		shows := func(t table) bool { return has(t.fields, name) && !hasHidden(t, name) }
+		if n == 2 && shows(l.tables[0]) && shows(l.tables[1]) {
 			return text + " USING (" + name + ")"
 		}
 		return text + " ON " + g.test(levels, -1)
@@ -231,8 +234,11 @@ func (g *collider) selection(outer []*level, depth int, types ...string) (string
 		text += " WHERE " + g.test(levels, depth)
 	}
 	switch {
+	case grouped && (g.IntN(2) == 0 || g.meetsHidden(levels, fields[0].name)):
+		text += " GROUP BY 1"
 	case grouped:
-		text += " GROUP BY " + g.one("1", fields[0].name)
+		// The position keeps the statement valid if the name means a column and not the result.
+		text, g.bare = text+" GROUP BY "+fields[0].name+", 1", true
 	case g.IntN(6) == 0:
 		key, _ := g.column(levels, choose(g.Rand, g.focus).typ)
 		key = g.one("coalesce("+key+") NULLS LAST", fields[0].name+" DESC NULLS LAST")
@@ -275,12 +281,45 @@ func (g *collider) column(levels []*level, typ string) (string, field) {
 			continue
 		}
 		f := choose(g.Rand, fields)
-		if l != levels[len(levels)-1] && g.IntN(3) > 0 || g.IntN(4) == 0 {
+		// An ambiguous name usually fails on both sides, and so hides the rest of the statement.
+		wantsAmbiguity := g.IntN(8) == 0
+		if occurrences(f.name, t) > 1 && !wantsAmbiguity {
+			continue
+		}
+		isAmbiguous := slices.ContainsFunc(levels,
+			func(l *level) bool { return occurrences(f.name, l.tables...) > 1 })
+		isOuter := l != levels[len(levels)-1]
+		qualifies := (isAmbiguous && !wantsAmbiguity) || (isOuter && g.IntN(3) > 0) || g.IntN(8) == 0
+		if qualifies || g.meetsHidden(levels, f.name) {
 			return t.text + "." + f.name, f
 		}
-		return g.nearest(levels, f.name) + f.name, f
+		nearest := g.nearest(levels, f.name)
+		g.bare = g.bare || nearest == ""
+		return nearest + f.name, f
 	}
 	return g.literal(field{typ: typ}), field{typ: typ}
+}
+
+// meetsHidden reports whether a name could mean a hidden column that PostgreSQL's copy lacks.
+func (g *collider) meetsHidden(levels []*level, name string) bool {
+	return g.implicit && slices.ContainsFunc(levels, func(l *level) bool {
+		return slices.ContainsFunc(l.tables, func(t table) bool { return hasHidden(t, name) })
+	})
+}
+
+func hasHidden(t table, name string) bool {
+	return slices.ContainsFunc(t.fields, func(f field) bool { return f.name == name && f.hidden })
+}
+
+func occurrences(name string, tables ...table) (n int) {
+	for _, t := range tables {
+		for _, f := range t.fields {
+			if f.name == name {
+				n++
+			}
+		}
+	}
+	return n
 }
 
 // nearest returns the first table of the innermost level that has a name, in braces. It returns ""

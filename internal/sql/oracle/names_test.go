@@ -57,8 +57,8 @@ func TestCollidingNames(t *testing.T) {
 	n := *queries / 3
 	t.Logf("%d statements: %d with PostgreSQL's rows, %d with a warning, %d different",
 		n, c.same, c.warned, c.different)
-	if 3*c.same < n || 50*c.warned < n {
-		t.Errorf("want a third with PostgreSQL's rows, and a fiftieth with a warning")
+	if 2*c.same < n || 100*c.warned < n {
+		t.Errorf("want half with PostgreSQL's rows, and a hundredth with a warning")
 	}
 }
 
@@ -205,6 +205,7 @@ func (c *collisionTest) check(s collision) {
 		c.warned++
 	case got.code != "" && want.code != "":
 	case want.code == "42702" && !s.implicit && c.mayBeHidden(want.message):
+	case want.code == "42883" && c.acceptsQualified(s, got):
 	case same(got, want, false):
 		c.same++
 	default:
@@ -214,7 +215,7 @@ func (c *collisionTest) check(s collision) {
 		got, warned = c.askJuno(text, dialect)
 		want, stillWarned := c.askJuno(s.qualified(), dialect)
 		switch {
-		case stillWarned && !s.implicit && !strings.Contains(text, "GROUP BY"):
+		case stillWarned && !s.implicit && !s.bare:
 			c.differs("by a warning", s.qualified(), want, outcome{})
 		case warned, stillWarned, got.code != "", want.code != "":
 		case !same(got, want, false):
@@ -223,14 +224,18 @@ func (c *collisionTest) check(s collision) {
 	}
 }
 
+// acceptsQualified reports whether the qualified form has the same rows. Then it is not because of
+// a name that Juno accepts what PostgreSQL refuses: it compares a text column with an integer.
+func (c *collisionTest) acceptsQualified(s collision, got outcome) bool {
+	qualified, _ := c.askJuno(s.qualified(), juno.DialectPostgres)
+	return same(got, qualified, false)
+}
+
 // mayBeHidden reports whether PostgreSQL's message about an ambiguous name quotes a hidden column.
 // In Juno such a column yields to a visible one, which a plain table cannot imitate.
 func (c *collisionTest) mayBeHidden(message string) bool {
-	return slices.ContainsFunc(c.tables, func(t table) bool {
-		return slices.ContainsFunc(t.fields, func(f field) bool {
-			return f.hidden && strings.Contains(message, `"`+f.name+`"`)
-		})
-	})
+	name := strings.Split(message, `"`)[1]
+	return slices.ContainsFunc(c.tables, func(t table) bool { return hasHidden(t, name) })
 }
 
 func (c *collisionTest) differs(how, text string, got, want outcome) {
