@@ -169,11 +169,11 @@ type AnswerSheet struct {
 	// Legacy selects version 2, of release 5d3b088. It omits a program's gas, place and effects.
 	Legacy bool
 
-	place, sheets int
-	path          []Hash
-	leaf          Hash // of the body, as it was signed or read
-	Key           KeyID
-	Signature     Signature
+	leafIndex, sheets int
+	path              []Hash
+	leaf              Hash // of the body, as it was signed or read
+	Key               KeyID
+	Signature         Signature
 }
 
 const (
@@ -248,7 +248,7 @@ func SignAnswers(key PrivateKey, cluster ClusterID, sheets []*AnswerSheet) {
 		}
 		body = s.appendBody(body[:0])
 		leaves[i] = MerkleLeaf(body)
-		s.leaf, s.place, s.sheets = leaves[i], i, len(sheets)
+		s.leaf, s.leafIndex, s.sheets = leaves[i], i, len(sheets)
 	}
 	root := merklePaths(leaves, func(i int, path []Hash) { sheets[i].path = path })
 	e := Seal(key, cluster, KindAnswers, sheets[0].signedBody(root))
@@ -264,7 +264,7 @@ func (s *AnswerSheet) signedBody(root Hash) []byte {
 
 // Envelope returns the sheet as a statement to be opened by a Keyring. Its signer must be Node.
 func (s *AnswerSheet) Envelope() Envelope {
-	root, ok := climb(s.leaf, s.place, s.sheets, s.path)
+	root, ok := rootFromPath(s.leaf, s.leafIndex, s.sheets, s.path)
 	if !ok {
 		root = Hash{} // a path of the wrong length leads nowhere, and nobody has signed that
 	}
@@ -277,7 +277,7 @@ func (s *AnswerSheet) Envelope() Envelope {
 // AppendAnswerSheet appends the canonical bytes of s, which was signed.
 func AppendAnswerSheet(b []byte, s *AnswerSheet) []byte {
 	b = s.appendBody(b)
-	b = AppendUvarint(AppendUvarint(b, uint64(s.place)), uint64(s.sheets))
+	b = AppendUvarint(AppendUvarint(b, uint64(s.leafIndex)), uint64(s.sheets))
 	b = AppendUvarint(b, uint64(len(s.path)))
 	for i := range s.path {
 		b = append(b, s.path[i][:]...)
@@ -294,9 +294,9 @@ func (d *Decoder) AnswerSheet() *AnswerSheet {
 		return s
 	}
 	s.leaf = MerkleLeaf(d.b[from:d.off])
-	s.place, s.sheets = d.Count(AnswerSheetsMax), d.Count(AnswerSheetsMax)
-	if d.err == nil && s.place >= s.sheets {
-		d.fail("sheet %d of %d", s.place, s.sheets)
+	s.leafIndex, s.sheets = d.Count(AnswerSheetsMax), d.Count(AnswerSheetsMax)
+	if d.err == nil && s.leafIndex >= s.sheets {
+		d.fail("sheet %d of %d", s.leafIndex, s.sheets)
 	}
 	for range d.Count(answerPathMax) {
 		s.path = append(s.path, d.Hash())

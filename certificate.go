@@ -76,9 +76,9 @@ type History interface {
 
 // detachedHistory is the stretch of log that a certificate carries.
 type detachedHistory struct {
-	first  Index // index of links[0]
-	hashes []Hash
-	links  []EntryHeader
+	first   Index // index of links[0]
+	hashes  []Hash
+	headers []EntryHeader
 }
 
 func (h *detachedHistory) HashAt(i Index) (Hash, bool) {
@@ -89,10 +89,10 @@ func (h *detachedHistory) HashAt(i Index) (Hash, bool) {
 }
 
 func (h *detachedHistory) HeaderAt(i Index) (EntryHeader, bool) {
-	if i < h.first || i-h.first >= Index(len(h.links)) {
+	if i < h.first || i-h.first >= Index(len(h.headers)) {
 		return EntryHeader{}, false
 	}
-	return h.links[i-h.first], true
+	return h.headers[i-h.first], true
 }
 
 // history rolls the chain through the links that the certificate carries.
@@ -102,7 +102,7 @@ func (c *QuorumCertificate) history() History {
 	for i, l := range append([]EntryHeader{c.Head}, c.Headers...) {
 		prev = l.Chain(prev, c.Pos.Index+Index(i))
 		h.hashes = append(h.hashes, prev)
-		h.links = append(h.links, l)
+		h.headers = append(h.headers, l)
 	}
 	return h
 }

@@ -350,9 +350,9 @@ func (d *Decoder) Amount() Amount {
 
 // smallAmount reads parts of at most seven bytes, and reports whether they are in lowest terms.
 func smallAmount(num, den []byte, negative bool) (Amount, bool) {
-	u, d := short(num), uint64(1)
+	u, d := readShort(num), uint64(1)
 	if len(den) > 0 {
-		if d = short(den); d == 1 || lowestTerms(int64(u), int64(d)).den != int64(d) {
+		if d = readShort(den); d == 1 || lowestTerms(int64(u), int64(d)).den != int64(d) {
 			return Amount{}, false
 		}
 	}
@@ -363,7 +363,7 @@ func smallAmount(num, den []byte, negative bool) (Amount, bool) {
 	return Amount{num: n, den: int64(d)}, true
 }
 
-func short(b []byte) (u uint64) {
+func readShort(b []byte) (u uint64) {
 	for _, c := range b {
 		u = u<<8 | uint64(c)
 	}

@@ -67,8 +67,8 @@ type Command struct {
 // commandHeadBytesMax is the longest that the fields before the text can be, with its length.
 const commandHeadBytesMax = 1 + 1 + KeyIDBytes + 2*binary.MaxVarintLen64 + 1 + 3
 
-// several reports whether the command needs the form that says more.
-func (c *Command) several() bool { return !c.Batched && (c.Gas != 0 || len(c.Cosigners) > 0) }
+// needsLongForm reports whether the command needs the form that says more.
+func (c *Command) needsLongForm() bool { return !c.Batched && (c.Gas != 0 || len(c.Cosigners) > 0) }
 
 // Check reports whether the command can be in a log: whether ParseCommand reads its payload.
 func (c *Command) Check() error {
@@ -95,7 +95,7 @@ func (c *Command) appendBody(b []byte) []byte {
 	signing := byte(form.Signed)
 	if c.Batched {
 		signing = form.Batched
-	} else if c.several() {
+	} else if c.needsLongForm() {
 		signing = form.Several
 	}
 	b = append(b, commandVersion, signing)
@@ -270,7 +270,7 @@ func (d *Decoder) cosigners(c *Command) {
 	for i := range c.Cosigners {
 		copy(c.Cosigners[i].Signature[:], d.Fixed(SignatureBytes))
 	}
-	if d.err == nil && !c.several() {
+	if d.err == nil && !c.needsLongForm() {
 		d.fail("form %d without gas and cosigners", form.Several)
 	}
 	if err := c.checkCosigners(); d.err == nil && err != nil {

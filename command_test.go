@@ -527,7 +527,7 @@ func TestAnswerSheetForged(t *testing.T) {
 		"value":   func(a *AnswerSheet) { a.Items[0].Result.Value = "7" },
 		"message": func(a *AnswerSheet) { a.Items[1].Result.Message = "alice has 4" },
 		"left":    func(a *AnswerSheet) { a.Items = a.Items[:1] },
-		"place":   func(a *AnswerSheet) { a.place = 0 },
+		"place":   func(a *AnswerSheet) { a.leafIndex = 0 },
 		"sheets":  func(a *AnswerSheet) { a.sheets = 4 },
 		"path":    func(a *AnswerSheet) { a.path = a.path[:1] },
 		"longer":  func(a *AnswerSheet) { a.path = append(a.path, Hash{}) },

@@ -85,14 +85,14 @@ func (o *KeyOp) Approve(admin PrivateKey, cluster ClusterID) {
 
 // Approvals returns the signatures of administrators, ascending by key id.
 func (o *KeyOp) Approvals() []Approval {
-	if !o.second() {
+	if !o.isVersion2() {
 		return nil
 	}
 	return NewDecoder([]byte(o.approvals)).approvals(approvalsMax)
 }
 
-// second reports whether the change has version 2.
-func (o *KeyOp) second() bool { return o.approvals != "" }
+// isVersion2 reports whether the change has version 2.
+func (o *KeyOp) isVersion2() bool { return o.approvals != "" }
 
 func (o *KeyOp) approvedBody() []byte {
 	return o.appendKeys(append([]byte(keyApprovalTag), byte(o.Action)))
@@ -100,7 +100,7 @@ func (o *KeyOp) approvedBody() []byte {
 
 func (o *KeyOp) body() []byte {
 	b := append(make([]byte, 0, 320), keyOpVersion, byte(o.Action))
-	if o.second() {
+	if o.isVersion2() {
 		b[0] = keyOpApprovedVersion
 	}
 	return o.appendKeys(AppendUvarint(append(b, o.Key[:]...), uint64(o.Request)))
@@ -116,7 +116,7 @@ func (o *KeyOp) appendKeys(b []byte) []byte {
 // change made by NewKeyOp, which has its proof already.
 func (o *KeyOp) Sign(signer PrivateKey, newKey *PrivateKey, cluster ClusterID) {
 	o.Key = signer.Public().ID()
-	if !o.second() {
+	if !o.isVersion2() {
 		o.Public, o.Possessed = PublicKey{}, Signature{}
 	}
 	if newKey != nil {
@@ -141,9 +141,9 @@ func (o *KeyOp) Envelope() Envelope {
 // ParseKeyOp reads the payload of an entry of type EntryKeyOp.
 func ParseKeyOp(payload []byte) (KeyOp, error) {
 	d := NewDecoder(payload)
-	version, other := uint8(keyOpVersion), KeyReplace // other is the action that it has not
+	version, excluded := uint8(keyOpVersion), KeyReplace // other is the action that it has not
 	if len(payload) > 0 && payload[0] >= keyOpApprovedVersion {
-		version, other = keyOpApprovedVersion, KeyRotate
+		version, excluded = keyOpApprovedVersion, KeyRotate
 	}
 	d.Version(version, "key change")
 	o := KeyOp{Action: KeyAction(d.U8())}
@@ -158,7 +158,7 @@ func ParseKeyOp(payload []byte) (KeyOp, error) {
 	copy(o.Signature[:], d.Fixed(SignatureBytes))
 	registers, ends := o.Action != KeyRevoke, o.Action != KeyRegister
 	switch {
-	case o.Action < KeyRegister || o.Action > KeyReplace || o.Action == other:
+	case o.Action < KeyRegister || o.Action > KeyReplace || o.Action == excluded:
 		d.Fail("unknown key action %d", o.Action)
 	case o.Request == 0:
 		d.Fail("request id 0")
@@ -195,7 +195,7 @@ func (o *KeyOp) VerifyUnder(p KeyPolicy, ring *Keyring, index Index) (Verified, 
 	if err != nil {
 		return Verified{}, err
 	}
-	if o.second() && p.Members == nil { // rule: key-rules
+	if o.isVersion2() && p.Members == nil { // rule: key-rules
 		return v, fmt.Errorf("%s %s: this key change needs rules version %d: an administrator "+
 			"raises the ledger to it with juno upgrade", o.Action, o.Subject, RulesJournal)
 	}
@@ -210,10 +210,10 @@ func (o *KeyOp) VerifyUnder(p KeyPolicy, ring *Keyring, index Index) (Verified, 
 
 // checkSubject checks that the change fits the keys that its subject has and had.
 func (o *KeyOp) checkSubject(ring *Keyring, index Index) error {
-	had := ring.bySubject[o.Subject]
+	records := ring.bySubject[o.Subject]
 	if o.Action == KeyRegister {
 		switch {
-		case o.second() && len(had) > 0: // rule: key-first
+		case o.isVersion2() && len(records) > 0: // rule: key-first
 			return fmt.Errorf("register %s: %w: the name is taken; juno key replace gives its "+
 				"client another key", o.Subject, ErrKeyExists)
 		case len(ring.Current(o.Subject, index)) > 0:
@@ -232,15 +232,15 @@ func (o *KeyOp) checkSubject(ring *Keyring, index Index) error {
 // only rotations lie between Ends and it: so a thief cannot outrun the administrators by rotating,
 // and their approval expires with any other new key of the subject.
 func (o *KeyOp) ending(ring *Keyring) *KeyRecord {
-	if !o.second() {
+	if !o.isVersion2() {
 		return ring.byID[o.Ends]
 	}
-	had := ring.bySubject[o.Subject]
-	for i := len(had) - 1; i >= 0; i-- {
-		if had[i].ID == o.Ends {
-			return had[len(had)-1]
+	records := ring.bySubject[o.Subject]
+	for i := len(records) - 1; i >= 0; i-- {
+		if records[i].ID == o.Ends {
+			return records[len(records)-1]
 		}
-		if i > 0 && had[i].IntroducedBy != had[i-1].ID { // rule: key-stale
+		if i > 0 && records[i].IntroducedBy != records[i-1].ID { // rule: key-stale
 			break
 		}
 	}
@@ -273,7 +273,7 @@ func (o *KeyOp) checkAuthority(p KeyPolicy, ring *Keyring, signer KeyRecord) err
 	case signer.Role != RoleOperator: // rule: key-operator
 		return fmt.Errorf("%s %s: %s is no operator", o.Action, o.Subject, signer.Subject)
 	}
-	if what, verb := o.reserved(ring); p.ProtectClients && what != "" { // rule: key-protected
+	if what, verb := o.needsApproval(ring); p.ProtectClients && what != "" { // rule: key-protected
 		return fmt.Errorf("%s %s: %w: this ledger protects its clients, so administrators must "+
 			"approve %s: use juno key %s with --by", o.Action, o.Subject, ErrNotApproved, what,
 			verb)
@@ -281,9 +281,9 @@ func (o *KeyOp) checkAuthority(p KeyPolicy, ring *Keyring, signer KeyRecord) err
 	return nil
 }
 
-// reserved returns what the change does, and the subcommand for it, if client protection forbids it
+// needsApproval returns what the change does, and its subcommand, if client protection forbids it
 // to an operator alone.
-func (o *KeyOp) reserved(ring *Keyring) (what, verb string) {
+func (o *KeyOp) needsApproval(ring *Keyring) (what, verb string) {
 	switch {
 	case o.Action == KeyRevoke:
 		if o.ending(ring).Role == RoleOperator {
@@ -306,7 +306,7 @@ func (o *KeyOp) checkNewKey(ring *Keyring) error {
 		return fmt.Errorf("%s %s: key %s: %w", o.Action, o.Subject, o.Public.ID(), ErrKeyExists)
 	}
 	message := AppendSigningBytes(nil, KindProof, ring.Cluster(), o.body())
-	if o.second() {
+	if o.isVersion2() {
 		r := KeyRequest{Name: o.Subject, Role: o.Role, Public: o.Public}
 		message = AppendSigningBytes(nil, KindProof, ClusterID{}, r.body())
 	}

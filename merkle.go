@@ -86,12 +86,12 @@ func MerklePath(leaves []Hash, i int) []Hash {
 // CheckMerklePath reports whether path leads from leaf i of n leaves to root (RFC 9162 §2.1.3.2).
 // It takes log2(n) hashes, whatever the length of path.
 func CheckMerklePath(leaf Hash, i, n int, path []Hash, root Hash) bool {
-	h, ok := climb(leaf, i, n, path)
+	h, ok := rootFromPath(leaf, i, n, path)
 	return ok && h == root
 }
 
-// climb returns the root that path leads to from leaf i of n, if it has the right length.
-func climb(h Hash, i, n int, path []Hash) (Hash, bool) {
+// rootFromPath returns the root that path leads to from leaf i of n, if it has the right length.
+func rootFromPath(h Hash, i, n int, path []Hash) (Hash, bool) {
 	if i < 0 || i >= n {
 		return Hash{}, false
 	}
@@ -114,20 +114,20 @@ func climb(h Hash, i, n int, path []Hash) (Hash, bool) {
 
 // merklePaths hands out the audit path of every leaf, in one pass over the tree, and returns the
 // root. It overwrites leaves.
-func merklePaths(leaves []Hash, give func(i int, path []Hash)) Hash {
+func merklePaths(leaves []Hash, emit func(i int, path []Hash)) Hash {
 	paths := make([][]Hash, len(leaves))
-	at := 0 // how many levels are folded
+	height := 0 // how many levels are folded
 	for n := len(leaves); n > 1; n = (n + 1) / 2 {
 		for i := range paths {
-			if sibling := i>>at ^ 1; sibling < n {
+			if sibling := i>>height ^ 1; sibling < n {
 				paths[i] = append(paths[i], leaves[sibling])
 			}
 		}
 		foldLevel(leaves[:n])
-		at++
+		height++
 	}
 	for i := range paths {
-		give(i, paths[i])
+		emit(i, paths[i])
 	}
 	return leaves[0]
 }

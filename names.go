@@ -167,12 +167,12 @@ var ErrAddress = errors.New("unusable address")
 // address: the host is one IP address or a DNS name (RFC 1123), and the port is 1 to 65535. It
 // looks no name up.
 func CheckAddress(address string) error {
-	_, err := placeOf(address)
+	_, err := normalizeAddress(address)
 	return err
 }
 
-// placeOf returns the address in a form in which equal places are equal.
-func placeOf(address string) (string, error) {
+// normalizeAddress returns the address in a form in which equal places are equal.
+func normalizeAddress(address string) (string, error) {
 	host, port, ok := cutPort(address)
 	bad := func(why string) (string, error) {
 		return "", fmt.Errorf("%w %.80q: %s", ErrAddress, address, why)
@@ -259,8 +259,8 @@ func (c *EpochConfig) checkAddresses(before *EpochConfig) error {
 	for _, m := range all {
 		if before != nil {
 			if old, _, ok := before.Member(m.ID); ok && old.Address == m.Address {
-				if place, err := placeOf(m.Address); err == nil {
-					owner[place] = m.ID
+				if normalized, err := normalizeAddress(m.Address); err == nil {
+					owner[normalized] = m.ID
 				}
 				continue
 			}
@@ -271,14 +271,14 @@ func (c *EpochConfig) checkAddresses(before *EpochConfig) error {
 		if m.Address == "" {
 			continue
 		}
-		place, err := placeOf(m.Address)
+		normalized, err := normalizeAddress(m.Address)
 		if err != nil {
 			return fmt.Errorf("%s: %w", m.ID, err)
 		}
-		if other := owner[place]; other != 0 {
+		if other := owner[normalized]; other != 0 {
 			return fmt.Errorf("%s: %w %s: it is that of %s", m.ID, ErrAddress, m.Address, other)
 		}
-		owner[place] = m.ID
+		owner[normalized] = m.ID
 	}
 	return nil
 }

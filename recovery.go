@@ -73,14 +73,14 @@ func (r *Recovery) Halt() *ModeChange {
 	}
 }
 
-func (r *Recovery) approved() []byte {
+func (r *Recovery) signedBody() []byte {
 	id := r.Pos().Hash
 	return append([]byte{recoveryVersion}, id[:]...)
 }
 
 // Approve adds the two signatures of an administrator of the predecessor.
 func (r *Recovery) Approve(admin PrivateKey) {
-	r.Approvals = addApproval(r.Approvals, admin, r.Change.Predecessor, KindConfig, r.approved())
+	r.Approvals = addApproval(r.Approvals, admin, r.Change.Predecessor, KindConfig, r.signedBody())
 	halt := r.Halt()
 	halt.Approve(admin, r.Change.Predecessor)
 	r.Halts = halt.Approvals
@@ -89,14 +89,14 @@ func (r *Recovery) Approve(admin PrivateKey) {
 // CheckApprovals requires both signatures of enough administrators of the membership at the head.
 // A ledger without administrators can only be rewound, and its voters approve that.
 func (r *Recovery) CheckApprovals(present *EpochConfig) error {
-	of, check := r.Change.Predecessor, checkApprovals
+	predecessor, check := r.Change.Predecessor, checkApprovals
 	if present.AdminThreshold == 0 && r.Change.Rewound {
 		check = checkVoters
 	}
-	if err := check(present, of, KindConfig, r.approved(), r.Approvals); err != nil {
+	if err := check(present, predecessor, KindConfig, r.signedBody(), r.Approvals); err != nil {
 		return err
 	}
-	return check(present, of, KindMode, r.Halt().body(), r.Halts)
+	return check(present, predecessor, KindMode, r.Halt().body(), r.Halts)
 }
 
 func appendRecovery(b []byte, r *Recovery) []byte {

@@ -150,7 +150,7 @@ const (
 	// ResultTextBytesMax bounds Value and Message, each.
 	ResultTextBytesMax = 64 << 10
 	codeBytesMax       = 32
-	placeBytesMax      = 128
+	sourcePosBytesMax  = 128
 )
 
 // Result reads what AppendResult wrote.
@@ -171,7 +171,7 @@ func (d *Decoder) resultOf(version byte) (r Result) {
 	}
 	r.Code, r.Value = Code(d.Text(codeBytesMax)), d.Text(ResultTextBytesMax)
 	if version == programVersion {
-		r.Gas, r.At, r.Effects = d.Uvarint(), d.Text(placeBytesMax), d.Hash()
+		r.Gas, r.At, r.Effects = d.Uvarint(), d.Text(sourcePosBytesMax), d.Hash()
 		if d.err == nil && r.Gas == 0 {
 			d.fail("result of a program that cost no gas")
 		}

@@ -228,21 +228,21 @@ func (v *BatchVerifier) Verify() []bool {
 		return nil
 	}
 	v.deriveFactors()
-	answers := make([]bool, len(v.items))
+	valid := make([]bool, len(v.items))
 	todo := make([]int, 0, min(len(v.items), batchPointsMax)) // indices of decoded items
 	for i := range v.items {
 		if v.items[i].decoded {
 			todo = append(todo, i)
 		}
 		if len(todo) == batchPointsMax || (i == len(v.items)-1 && len(todo) > 0) {
-			v.judgeAll(todo, answers)
+			v.verifyAll(todo, valid)
 			todo = todo[:0]
 		}
 	}
 	clear(v.items) // lets go of the keys
 	v.items = v.items[:0]
 	v.transcript.Reset()
-	return answers
+	return valid
 }
 
 // deriveFactors sets every z_i to 128 bits of SHA-512(SHA-512(transcript) | number), four per
@@ -264,29 +264,29 @@ func (v *BatchVerifier) deriveFactors() {
 	}
 }
 
-// judgeAll fills in the answers of the given items.
-func (v *BatchVerifier) judgeAll(items []int, answers []bool) {
+// verifyAll fills in the answers of the given items.
+func (v *BatchVerifier) verifyAll(items []int, valid []bool) {
 	if len(items) <= batchSingleMax {
-		v.judgeEach(items, answers)
+		v.verifyEach(items, valid)
 		return
 	}
 	budget := batchTermsFactor * len(items)
 	sum := v.equation.sum(v.items, items)
-	v.judge(items, &sum, answers, &budget)
+	v.bisect(items, &sum, valid, &budget)
 }
 
-// judge fills in the answers of the given items, whose equation has that sum.
-func (v *BatchVerifier) judge(
-	items []int, sum *curve.EdwardsPoint, answers []bool, budget *int,
+// bisect fills in the answers of the given items, whose equation has that sum.
+func (v *BatchVerifier) bisect(
+	items []int, sum *curve.EdwardsPoint, valid []bool, budget *int,
 ) {
 	if sum.IsSmallOrder() {
 		for _, i := range items {
-			answers[i] = true
+			valid[i] = true
 		}
 		return
 	}
 	if len(items) <= batchSingleMax || *budget < 0 {
-		v.judgeEach(items, answers)
+		v.verifyEach(items, valid)
 		return
 	}
 	left, right := items[:len(items)/2], items[len(items)/2:]
@@ -294,17 +294,17 @@ func (v *BatchVerifier) judge(
 	*budget -= len(left) + len(v.equation.keyPoints)
 	var rightSum curve.EdwardsPoint
 	rightSum.Sub(sum, &leftSum)
-	v.judge(left, &leftSum, answers, budget)
-	v.judge(right, &rightSum, answers, budget)
+	v.bisect(left, &leftSum, valid, budget)
+	v.bisect(right, &rightSum, valid, budget)
 }
 
-// judgeEach checks items one by one.
-func (v *BatchVerifier) judgeEach(items []int, answers []bool) {
+// verifyEach checks items one by one.
+func (v *BatchVerifier) verifyEach(items []int, valid []bool) {
 	for _, i := range items {
 		b := &v.items[i]
 		var difference curve.EdwardsPoint
 		difference.ExpandedTripleScalarMulBasepointVartime(&b.k, &b.key.negative, &b.s, &b.r)
-		answers[i] = difference.IsSmallOrder()
+		valid[i] = difference.IsSmallOrder()
 	}
 }
 
@@ -449,7 +449,7 @@ func ClientEnvelope(e *Entry) (Envelope, bool, error) {
 		if err != nil || c.Batched {
 			return Envelope{}, false, err
 		}
-		if c.several() {
+		if c.needsLongForm() {
 			c.Text = string(text)
 			return c.Envelope(), true, nil
 		}

@@ -156,18 +156,18 @@ func (w *Write) Tag(applied int) string {
 // the same numbers, or pays twice.
 func Unanswered(outcomes []Outcome) error {
 	var failed error
-	stands := false
+	anyInLog := false
 	for i := range outcomes {
 		switch err := outcomes[i].Err; {
 		case err == nil:
-			stands = true
+			anyInLog = true
 		case errors.Is(err, ErrUnknown):
 			return fmt.Errorf("row %d: %w", i+1, err)
 		case failed == nil:
 			failed = fmt.Errorf("row %d: %w", i+1, err)
 		}
 	}
-	if failed != nil && stands {
+	if failed != nil && anyInLog {
 		return fmt.Errorf("%w, and other rows are in the ledger: %w", failed, ErrUnknown)
 	}
 	return failed
