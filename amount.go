@@ -12,8 +12,8 @@ import (
 
 // Limits of an Amount.
 const (
-	// AmountBitsMax bounds numerator and denominator, each. Without a bound a few squarings
-	// make numbers of megabits; 512 bits hold any sum of money that is meant.
+	// AmountBitsMax limits the numerator and the denominator separately. Without a limit, a few
+	// squarings would make numbers of megabits. 512 bits hold any realistic sum of money.
 	AmountBitsMax = 512
 	// MinorScaleMax is the finest scale a currency can fix: 10^18 is the largest power of ten in
 	// an int64.
@@ -35,9 +35,9 @@ var ErrDivideByZero = errors.New("amount: division by zero")
 //
 // Numbers that fit int64/int64 cost no allocation, nor does arithmetic on them as long as the
 // result and the products on the way to it fit too; larger ones are held as a big.Rat.
-type Amount struct {
-	num int64    // never MinInt64, so that it has an absolute value
-	den int64    // > 0; 0 stands for 1 in the zero value
+type Amount struct { // The numerator. It is never MinInt64, whose negation overflows.
+	num int64    // The denominator, > 0. In the zero value it is 0, which stands for 1.
+	den int64    // Set only if num/den cannot hold the number; num and den are then 0.
 	big *big.Rat // set only where num/den does not fit; then num and den are 0
 }
 
@@ -72,7 +72,8 @@ func tooLarge(r *big.Rat) bool {
 	return r.Num().BitLen() > AmountBitsMax || r.Denom().BitLen() > AmountBitsMax
 }
 
-// fromRat takes r over.
+// fromRat converts r to an amount, or returns ErrAmountRange. The amount may keep r, so the caller
+// must not change r afterwards.
 func fromRat(r *big.Rat) (Amount, error) {
 	if tooLarge(r) {
 		return Amount{}, ErrAmountRange
@@ -84,8 +85,8 @@ func fromRat(r *big.Rat) (Amount, error) {
 	return Amount{big: r}, nil
 }
 
-// lowestTerms wants den not to be 0 and neither to be MinInt64, so that both have an absolute
-// value.
+// lowestTerms returns num/den as a reduced fraction. den must not be 0, and neither argument may be
+// MinInt64, whose negation overflows.
 func lowestTerms(num, den int64) Amount {
 	if den < 0 {
 		num, den = -num, -den
@@ -93,8 +94,9 @@ func lowestTerms(num, den int64) Amount {
 	if den == 1 {
 		return Amount{num: num, den: 1}
 	}
-	// A division takes as long as the rest of an addition, and decimals need none: the compiler
-	// turns one by a constant into a multiplication.
+	// A division takes as long as all the rest of an addition. Decimal amounts avoid it: their only
+	// common factors are 2 and 5, and the compiler turns a division by a constant into a
+	// multiplication. Only other denominators need the greatest common divisor.
 	twos := bits.TrailingZeros64(uint64(num | den))
 	num, den = num>>twos, den>>twos
 	for num%5 == 0 && den%5 == 0 {
@@ -132,7 +134,7 @@ func gcd(a, b uint64) uint64 {
 	return a
 }
 
-// denominator undoes the convention that lets the zero value be 0.
+// denominator returns den, or 1 for the zero Amount, whose den is 0.
 func (a Amount) denominator() int64 {
 	if a.den == 0 {
 		return 1
@@ -148,7 +150,7 @@ func (a Amount) Rat() *big.Rat {
 	return big.NewRat(a.num, a.denominator())
 }
 
-// view is Rat without the copy, for reading only.
+// view is like Rat, but does not copy a large amount. The caller must not change the result.
 func (a Amount) view() *big.Rat {
 	if a.big != nil {
 		return a.big
@@ -274,7 +276,8 @@ func (a Amount) Quo(b Amount) (Amount, error) {
 	return fromRat(new(big.Rat).Quo(a.view(), b.view()))
 }
 
-// addSmall adds two amounts that are not big, if the way there fits 64 bits.
+// addSmall adds two amounts that use num and den. It returns false if an intermediate result does
+// not fit 64 bits.
 func addSmall(a, b Amount) (Amount, bool) {
 	x, y, den := a.num, b.num, a.denominator()
 	if other := b.denominator(); other != den {
@@ -287,6 +290,8 @@ func addSmall(a, b Amount) (Amount, bool) {
 		}
 	}
 	sum := x + y
+	// The sum has overflowed if two terms of the same sign give the other sign. MinInt64 is
+	// excluded too, because num must have a negation.
 	if (x > 0 && y > 0 && sum < 0) || (x < 0 && y < 0 && (sum >= 0 || sum == math.MinInt64)) {
 		return Amount{}, false
 	}
@@ -306,7 +311,7 @@ func mul64(a, b int64) (int64, bool) {
 	return int64(lo), true
 }
 
-// powersOfTen are those that fit an int64.
+// powersOfTen lists the powers of ten that fit an int64, by exponent.
 var powersOfTen = [MinorScaleMax + 1]int64{
 	1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17,
 	1e18,
@@ -320,7 +325,8 @@ func (a Amount) Minor(scale uint8) (int64, bool) {
 	}
 	unit := powersOfTen[scale]
 	if a.big == nil {
-		// In lowest terms, so only a divisor of the unit can leave a whole number.
+		// The fraction is in lowest terms, so the result is whole only if its denominator divides
+		// unit.
 		if units, whole := unitsIn(a.denominator(), int(scale)); whole {
 			if m, ok := mul64(a.num, units); ok {
 				return m, true
@@ -353,16 +359,17 @@ func (a Amount) Fraction() (num, den int64, ok bool) {
 	return a.num, a.denominator(), a.big == nil
 }
 
-// Limits of an amount that a command moves. Numerators of sums are below 2^(60+256+196) for up to
-// 2^60 amounts, so they fit AmountBitsMax: whatever others did, any balance can take any payment.
+// Limits of an amount that a command moves. A sum of up to 2^60 such amounts has a numerator below
+// 2^(60+256+196), which fits AmountBitsMax. So no earlier payments can leave a balance so large or
+// so finely divided that it cannot take another payment.
 const (
-	movableBitsMax = 256 // of the whole part
-	// movableParts says into how many parts a unit of money can be split. It takes thirds, 365ths
-	// and all decimals that a currency can fix.
+	movableBitsMax = 256 // applies to the integer part
+	// movableParts is the number of parts into which a unit of money can be split, as the text for
+	// messages. It allows thirds, 365ths and all decimals that a currency can fix.
 	movableParts = "10^18·lcm(1..100)"
 )
 
-// parts is movableParts, a number of 196 bits.
+// parts is the value of movableParts, a number of 196 bits.
 var parts = func() *big.Int {
 	lcm := big.NewInt(1)
 	for i := int64(2); i <= 100; i++ {
@@ -372,8 +379,8 @@ var parts = func() *big.Int {
 	return lcm.Mul(lcm, big.NewInt(powersOfTen[MinorScaleMax]))
 }()
 
-// Movable returns why no command may move such an amount of any currency, with the code of the
-// refusal. The code is empty if one may.
+// Movable checks whether a command may move the amount, whatever its currency. It returns the code
+// and the message of the refusal, or two empty strings if the amount is allowed.
 func (a Amount) Movable() (code Code, message string) {
 	if a.big == nil && a.HasScale(MinorScaleMax) {
 		return "", ""
@@ -418,7 +425,8 @@ func (a Amount) String() string {
 	return r.FloatString(places)
 }
 
-// smallDecimal prints a fraction whose decimal digits fit an int64 together.
+// smallDecimal prints a fraction as a decimal without using big numbers. It returns false unless
+// the decimal is finite and all its digits together fit an int64.
 func (a Amount) smallDecimal() (string, bool) {
 	twos, fives, _ := twosAndFives(a.den)
 	places := min(max(twos, fives), MinorScaleMax)
@@ -429,6 +437,8 @@ func (a Amount) smallDecimal() (string, bool) {
 	}
 	var b [24]byte
 	at := len(b)
+	// Write the digits from the right. The loop also runs while places >= 0, so that 1/20 gets its
+	// leading zeros: "0.05".
 	for ; digits > 0 || places >= 0; digits, places = digits/10, places-1 {
 		if places == 0 {
 			at--
@@ -464,9 +474,10 @@ func decimalPlaces(den *big.Int) (int, bool) {
 }
 
 // ParseAmount reads "3", "-3", "12.50", "1%3" and "-10%1". It accepts more spellings than String
-// prints ("12.50", "2%4", "+3", "007"), because people write them; signed bytes hold the spelling
-// as it came. Digits are ASCII; there are no spaces, exponents or separators. The error wraps
-// ErrDivideByZero or ErrAmountRange where it is one of them.
+// prints ("12.50", "2%4", "+3", "007"), because people write them; a signed command keeps the
+// spelling that its author used. Digits are ASCII; there are no spaces, exponents or separators.
+// The error wraps ErrDivideByZero for a zero denominator, and ErrAmountRange for a number that is
+// too large.
 func ParseAmount(s string) (Amount, error) {
 	body, negative := strings.CutPrefix(s, "-")
 	if !negative {
@@ -492,7 +503,8 @@ func ParseAmount(s string) (Amount, error) {
 	return a, nil
 }
 
-// parseParts reads whole.rest, whole%rest, or whole where kind is 0. All are digits.
+// parseParts reads whole.rest if kind is '.', whole%rest if kind is '%', and whole if kind is 0.
+// Both strings consist of digits.
 func parseParts(whole, rest string, kind byte) (Amount, error) {
 	if kind != '%' && len(whole)+len(rest) <= MinorScaleMax {
 		return lowestTerms(appendDigits(appendDigits(0, whole), rest), powersOfTen[len(rest)]), nil
@@ -523,7 +535,8 @@ func parseParts(whole, rest string, kind byte) (Amount, error) {
 	return fromRat(new(big.Rat).SetFrac(num, d))
 }
 
-// appendDigits returns the number that is written as n and then some digits. It must fit.
+// appendDigits returns the number whose decimal digits are the digits of n followed by digits. The
+// caller ensures that it fits an int64.
 func appendDigits(n int64, digits string) int64 {
 	for i := range len(digits) {
 		n = 10*n + int64(digits[i]-'0')

@@ -7,20 +7,21 @@ import (
 	"juno/internal/sys/sha"
 )
 
-// Answer is a node's signed word on a command (CMDR): what it gave and where it stands in the
-// log. A client believes f+1 equal answers of different nodes.
+// Answer is a node's signed statement of a command's result and of its position in the log. A
+// client accepts a result when f+1 different nodes have given equal answers.
 //
 // Signed bytes: version (1), node (4), client (text), request (8), command id (32), position (40),
 // result hash (32). Canonical bytes: the same with the whole result in place of its hash, then the
-// key id (8) and the signature (64). The message of the result is not signed: it is words.
+// key id (8) and the signature (64). The result's Message, which is prose for people, is not
+// signed.
 type Answer struct {
 	Node      NodeID
 	Client    string
 	Request   RequestID
 	Command   Hash // CommandID
-	Pos       Pos  // of the entry that holds the command
+	Pos       Pos  // the position of the entry that holds the command
 	Result    Result
-	Key       KeyID
+	Key       KeyID // the node's key
 	Signature Signature
 }
 
@@ -48,7 +49,7 @@ func (a *Answer) Envelope() Envelope {
 	return Envelope{Kind: KindResult, Key: a.Key, Body: a.signedBody(), Signature: a.Signature}
 }
 
-// Agrees reports whether two answers say the same of the same command.
+// Agrees reports whether two answers give the same position and result for the same command.
 func (a *Answer) Agrees(b *Answer) bool {
 	return a.Client == b.Client && a.Request == b.Request && a.Command == b.Command &&
 		a.Pos == b.Pos && a.Result.Hash() == b.Result.Hash()
@@ -78,21 +79,25 @@ func (d *Decoder) Answer() (a Answer) {
 // KindAnswers is the kind of a node's signature over the answers of one apply step.
 const KindAnswers Kind = 17
 
-// Ask is what a client asked for, without the signature: two entries of one client with the same
-// number ask for the same thing exactly if their hashes are equal, see SameRequest.
+// Ask identifies what a client requested, independently of how the request was signed. A client
+// compares it with a node's answer to tell whether the answer is for its own command, or for
+// another command with the same request id. SameRequest is the full test of a retry.
 type Ask struct {
-	Key     KeyID // that signed it
+	Key     KeyID // the key that signed the request
 	Request RequestID
-	Hash    Hash // of type, language and text; of the whole payload if the entry is no command
+	// Hash covers the entry type, the language and the text of a command. For a key change it
+	// covers the entry type and the whole payload.
+	Hash Hash
 }
 
 const askTag = "juno1/ask"
 
-// askBytes is how long a text can be and still be hashed without an allocation.
+// askBytes is the length of the longest text that askHash hashes without an allocation.
 const askBytes = 512
 
-// AskOf returns what an entry asks for; false if no client asked for it, or if it is the head of a
-// batch, whose commands follow. Only Type and Payload are looked at.
+// AskOf returns the Ask of a command or a key change. It returns false for a malformed payload and
+// for all other entry types, including the head of a batch, whose commands are entries of their
+// own. It reads only e.Type and e.Payload.
 func AskOf(e *Entry) (Ask, bool) {
 	switch e.Type {
 	case EntryCommand:
@@ -121,16 +126,16 @@ func askHash(t EntryType, l Language, text []byte) Hash {
 	return sha.Sum(nil, append(b, text...))
 }
 
-// AnswerItem is what became of one command, as a node says.
+// AnswerItem is one node's report of the outcome of one command.
 type AnswerItem struct {
 	Request RequestID
-	Asked   Hash // Ask.Hash
-	Index   Index
-	Time    Millis // of the entry
+	Asked   Hash   // the command's Ask.Hash
+	Index   Index  // the index of the command's entry
+	Time    Millis // the time of that entry
 	Result  Result
 }
 
-// Agrees reports whether two nodes say the same of a command. Words do not count.
+// Agrees reports whether two nodes report the same outcome of a command. It ignores Result.Message.
 func (a *AnswerItem) Agrees(b *AnswerItem) bool {
 	return a.Request == b.Request && a.Asked == b.Asked && a.Index == b.Index &&
 		a.Time == b.Time && a.Result.Agrees(&b.Result)
@@ -138,40 +143,44 @@ func (a *AnswerItem) Agrees(b *AnswerItem) bool {
 
 // Limits of an AnswerSheet.
 const (
-	// AnswersMax bounds the answers of one sheet: a client has no more requests under way than its
-	// window holds.
+	// AnswersMax limits the answers of one sheet. A client's window allows no more requests in
+	// flight than this.
 	AnswersMax = 4096
 	// AnswerSheetsMax bounds the sheets under one signature.
 	AnswerSheetsMax = 1 << 20
 	answerPathMax   = 20 // log2(AnswerSheetsMax)
 )
 
-// AnswerSheet is a node's word on many commands of one client. One signature covers all sheets of
-// an apply step, whoever they are for: a node that executes thousands of commands at once signs
-// once, and a client checks one signature for all of its own. A client believes an item that f+1
-// nodes have; sheets of different nodes need not be cut alike.
+// AnswerSheet holds one node's answers to many commands of one client. One signature covers all
+// sheets of an apply step, for all clients. So a node that executes thousands of commands at once
+// signs once, and a client checks one signature for all its commands. A client accepts an item when
+// f+1 nodes have reported it. Different nodes may divide the items into sheets differently.
 //
-// Body: version (1), node (4), term (8), client's key id (8), position (40), number of items, then
-// the items in runs, as long as they can be: what follows each other in request id and index, of
-// one time and with one result. Of each run its first request id, first index, time, length
-// (uvarint each), the result (see AppendResult), and asked of each of its items (32). Signed bytes,
-// of kind KindAnswers: version (1), node (4), number of sheets (uvarint), Merkle root over the
-// bodies (32, RFC 6962 §2.1). Canonical bytes: body, place among the sheets (uvarint), number of
-// sheets (uvarint), path (count, then 32 each), key id (8), signature (64).
+// The body is: version (1), node (4), term (8), client's key id (8), position (40), number of
+// items, then the items in runs. A run is a longest sequence of items with consecutive request ids
+// and indexes, the same time and the same result. It is encoded as its first request id, first
+// index, time and length (uvarint each), the result (see AppendResult), and Asked of each item
+// (32).
+//
+// Signed bytes, of kind KindAnswers: version (1), node (4), number of sheets (uvarint), Merkle root
+// over the bodies (32, RFC 6962 §2.1). Canonical bytes: body, position among the sheets (uvarint),
+// number of sheets (uvarint), path (count, then 32 each), key id (8), signature (64).
 //
 // The version is 3. Version 2 has only status (1), code, value and message (text each) of a result.
 type AnswerSheet struct {
 	Node   NodeID
-	Term   Term  // the node is in; with it, whom it takes for the leader
+	Term   Term  // the node's current term, which also tells whom it takes for the leader
 	Client KeyID // the key whose commands these are
 	Upto   Pos   // the newest entry that the node has executed
 	Items  []AnswerItem
-	// Legacy selects version 2, of release 5d3b088. It omits a program's gas, place and effects.
+	// Legacy selects version 2, of release 5d3b088. It omits a result's Gas, At and Effects.
 	Legacy bool
 
+	// These fields link the sheet to the signed Merkle root. The sheet is leaf number leafIndex,
+	// from 0, of a tree with sheets leaves, and path is its audit path.
 	leafIndex, sheets int
 	path              []Hash
-	leaf              Hash // of the body, as it was signed or read
+	leaf              Hash // the leaf hash of the body as it was signed or decoded
 	Key               KeyID
 	Signature         Signature
 }
@@ -223,7 +232,7 @@ func (s *AnswerSheet) appendBody(b []byte) []byte {
 		b = AppendUvarint(AppendUvarint(b, uint64(a.Time)), uint64(n))
 		at := len(b)
 		if b = AppendResult(b, &a.Result); s.Legacy {
-			b = slices.Delete(b, at, at+1) // there a result has no version of its own
+			b = slices.Delete(b, at, at+1) // in version 2, a result has no version byte
 		}
 		for i := range rest[:n] {
 			b = append(b, rest[i].Asked[:]...)
@@ -266,7 +275,7 @@ func (s *AnswerSheet) signedBody(root Hash) []byte {
 func (s *AnswerSheet) Envelope() Envelope {
 	root, ok := rootFromPath(s.leaf, s.leafIndex, s.sheets, s.path)
 	if !ok {
-		root = Hash{} // a path of the wrong length leads nowhere, and nobody has signed that
+		root = Hash{} // The path has the wrong length. No signature covers this root.
 	}
 	return Envelope{
 		Kind: KindAnswers, Key: s.Key, Body: s.signedBody(root),
@@ -316,7 +325,7 @@ func (d *Decoder) answerSheetBody() *AnswerSheet {
 	if d.err == nil && (s.Node == 0 || count == 0) {
 		d.fail("%d answers of %s", count, s.Node)
 	}
-	// What is left bounds what is allocated, whatever the count says.
+	// Allocate no more items than the remaining bytes can hold, whatever the count claims.
 	s.Items = make([]AnswerItem, 0, min(count, d.Rest()/HashBytes))
 	for len(s.Items) < count && d.err == nil {
 		s.Items = d.answerRun(s.Items, count, s.Legacy)
@@ -324,7 +333,8 @@ func (d *Decoder) answerSheetBody() *AnswerSheet {
 	return s
 }
 
-// answerRun appends the items of a run to those before it, of count in all.
+// answerRun decodes one run and appends its items to items. count is the number of items in the
+// whole sheet.
 func (d *Decoder) answerRun(items []AnswerItem, count int, legacy bool) []AnswerItem {
 	var a AnswerItem
 	a.Request, a.Index = RequestID(d.Uvarint()), Index(d.Uvarint())
@@ -340,6 +350,8 @@ func (d *Decoder) answerRun(items []AnswerItem, count int, legacy bool) []Answer
 		a.Request+last < a.Request || a.Index+Index(last) < a.Index) {
 		d.fail("answers to %d requests from %d at %d", n, a.Request, a.Index)
 	}
+	// The encoder makes each run as long as possible, so a run that continues the previous one is
+	// not canonical.
 	if len(items) > 0 && a.follows(&items[len(items)-1]) {
 		d.fail("the answer to request %d continues the run before it", a.Request)
 	}
@@ -358,18 +370,18 @@ func (d *Decoder) answerRun(items []AnswerItem, count int, legacy bool) []Answer
 // KindReading is the kind of a node's signature over the answer to a read.
 const KindReading Kind = 18
 
-// Reading is a node's signed word on what it answered to a read: to which question, at which
-// position of the log, and the hash of the answer. Two readings of one question at one position
-// with different hashes show that one of the two nodes is wrong.
+// Reading is a node's signed statement of the result of a read: it names the request, the position
+// of the log at which the node read, and the hash of the result. Two readings of the same request
+// at the same position with different hashes prove that one of the two nodes is wrong.
 //
 // Signed bytes: version (1), node (4), term (8), asked (32), position (40), answer (32). Canonical
 // bytes: the same, key id (8), signature (64).
 type Reading struct {
 	Node      NodeID
-	Term      Term // the node is in
-	Asked     Hash // of the question, with whatever makes it fresh
-	At        Pos
-	Answer    Hash
+	Term      Term // the node's current term
+	Asked     Hash // the hash of the request, including whatever makes the request unique
+	At        Pos  // the position at which the node read
+	Answer    Hash // the hash of the result
 	Key       KeyID
 	Signature Signature
 }

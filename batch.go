@@ -10,8 +10,8 @@ import (
 // one AppendEntries of 4,096 entries (docs/SPECIFICATION.md, N1).
 const BatchCommandsMax = 4095
 
-// The limits of an atomic batch: its commands, and the bytes of their texts together. With them it
-// fits one message between nodes.
+// The limits of an atomic batch: the number of its commands, and the total bytes of their texts.
+// Within these limits, a batch fits one message between nodes.
 const (
 	AtomicCommandsMax  = 110_000
 	AtomicTextBytesMax = 15 << 20
@@ -32,10 +32,10 @@ const batchVersion, atomicVersion = 1, 2
 //	32      Merkle root (RFC 6962 §2.1) over the payloads of the commands
 //	64      signature over everything before it
 type BatchHead struct {
-	Key          KeyID
-	FirstRequest RequestID
-	Count        int
-	Root         Hash
+	Key          KeyID     // the client's key
+	FirstRequest RequestID // the request id of the first command
+	Count        int       // the number of commands
+	Root         Hash      // the Merkle root over their payloads
 	Signature    Signature
 	// Atomic says that all commands are applied, or none. It needs RulesAtomic.
 	Atomic bool
@@ -63,7 +63,8 @@ func (h *BatchHead) signedBody() []byte {
 	return append(b, h.Root[:]...)
 }
 
-// numbered reports whether there are commands, and request ids from 1 on for all of them.
+// numbered reports whether Count is within its limits, and all the batch's request ids are at least
+// 1 and do not overflow.
 func (h *BatchHead) numbered() bool {
 	return h.Count >= 1 && h.Count <= h.countMax() && h.FirstRequest >= 1 &&
 		uint64(h.FirstRequest) <= math.MaxUint64-uint64(h.Count)
@@ -80,6 +81,8 @@ func (h *BatchHead) Envelope() Envelope {
 // ParseBatchHead reads the payload of an entry of type EntryBatchHead.
 func ParseBatchHead(payload []byte) (BatchHead, error) {
 	d := NewDecoder(payload)
+	// Any version from atomicVersion on is compared with atomicVersion, so that an unknown one
+	// gives ErrNewer and names the newest known version.
 	h := BatchHead{Atomic: len(payload) > 0 && payload[0] >= atomicVersion}
 	d.Version(h.version(), "batch head")
 	copy(h.Key[:], d.Fixed(KeyIDBytes))
@@ -95,9 +98,10 @@ func ParseBatchHead(payload []byte) (BatchHead, error) {
 	return h, nil
 }
 
-// SignBatch numbers commands from first, marks them as batched under key, and returns their
-// signed head and their payloads. It panics unless there are 1 to BatchCommandsMax and first is
-// at least 1. Whoever takes the texts from outside calls Check on each command first.
+// SignBatch numbers commands from first, marks them as batched under key, and returns their signed
+// head and their payloads. It modifies the commands in place. It panics unless there are 1 to
+// BatchCommandsMax commands and first is at least 1. If the texts come from outside, call Check on
+// each command first.
 func SignBatch(
 	key PrivateKey, cluster ClusterID, first RequestID, commands []Command,
 ) (BatchHead, [][]byte) {
@@ -125,6 +129,8 @@ func (h BatchHead) sign(
 	for i := range commands {
 		size += commandHeadBytesMax + len(commands[i].Text)
 	}
+	// All payloads share one allocation. Each is clipped, so that appending to it cannot overwrite
+	// the next.
 	all := make([]byte, 0, size)
 	for i := range commands {
 		c := &commands[i]
@@ -138,8 +144,8 @@ func (h BatchHead) sign(
 	return h, payloads
 }
 
-// CheckBatch reports whether payloads are exactly the commands that h is about. It does not check
-// the signature of h.
+// CheckBatch returns an error unless payloads are exactly the commands that h covers, in order. It
+// does not check the signature of h.
 func (h *BatchHead) CheckBatch(payloads [][]byte) error {
 	if len(payloads) != h.Count {
 		return fmt.Errorf("batch of %s from %d: head names %d commands, %d follow",

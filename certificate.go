@@ -8,10 +8,11 @@ import (
 // CertificateKind says what a quorum attests.
 type CertificateKind uint8
 
-// The kinds of certificates. The numbers are part of the format.
+// The kinds of certificates, and what each proves of its position. The numbers are part of the
+// format.
 const (
-	Prepare CertificateKind = 1 // a quorum accepted the position: no other one of that term can win
-	Commit  CertificateKind = 2 // a quorum prepared the position: it is final
+	Prepare CertificateKind = 1 // a quorum accepted it: nothing conflicting can commit in the term
+	Commit  CertificateKind = 2 // a quorum prepared it: it is committed
 )
 
 // String returns "prepare" or "commit".
@@ -25,23 +26,26 @@ func (k CertificateKind) String() string {
 	return fmt.Sprintf("certificate(%d)", uint8(k))
 }
 
-// certificateHeadersMax bounds how far ahead of the position its votes may be: the entries that can
-// be in flight at once (docs/SPECIFICATION.md, N1).
+// certificateHeadersMax limits how far a vote may be ahead of the certificate's position. It is the
+// number of entries that can be in flight at once (docs/SPECIFICATION.md, N1).
 const certificateHeadersMax = 65536
 
-// QuorumCertificate is the proof that a quorum of one term stands behind a position (a QC). With it
-// anyone who knows the epoch's members can check, alone, that the position was accepted (Prepare)
-// or is final (Commit), and with it everything before.
+// QuorumCertificate (a QC) proves that a quorum of voters supported a position in one term. With
+// it, anyone who knows the epoch's members can check offline that the position, and everything
+// before it, was accepted (Prepare) or is committed (Commit).
 //
-// A vote may be for a later position on the same chain. Whoever holds the log checks that from
-// the log; for everybody else Detached carries the links that lead there.
+// A vote may be for a later position on the same chain. A verifier that holds the log checks this
+// against the log. For any other verifier, a detached certificate carries the entry headers that
+// lead from the certificate's position to the votes.
 type QuorumCertificate struct {
 	Term  Term
 	Pos   Pos
 	Kind  CertificateKind
 	Votes []SignedVote
-	// Detached is set where the verifier holds no log. Head is the entry at Pos, by which its
-	// term is known; Headers are those of the entries from Pos.Index+1 on, up to the furthest vote.
+	// Detached is set if the certificate carries the three fields below, so that it can be checked
+	// without a log. PrevHash is the chain hash before Pos. Head is the header of the entry at Pos,
+	// which shows that entry's term. Headers are the headers of the entries from Pos.Index+1 up to
+	// the furthest vote.
 	Detached bool
 	PrevHash Hash
 	Head     EntryHeader
@@ -49,7 +53,8 @@ type QuorumCertificate struct {
 }
 
 // Rank orders certificates (F2 of docs/SPECIFICATION.md): by term, and by index within a term,
-// never by index alone. The index of a later term can be lower, where that term abandoned a tail.
+// never by index alone. A certificate of a later term can have a lower index, if that term
+// abandoned the tail of the log.
 type Rank struct {
 	Term  Term
 	Index Index
@@ -66,17 +71,18 @@ func (r Rank) Compare(other Rank) int {
 // Rank returns the rank of the certificate.
 func (c *QuorumCertificate) Rank() Rank { return Rank{Term: c.Term, Index: c.Pos.Index} }
 
-// History is what a verifier knows of a log: its own, or what a Detached certificate brings.
+// History is the part of a log that a verifier knows: its own log, or the headers that a Detached
+// certificate carries.
 type History interface {
-	// HashAt returns the chain hash at index, and whether the history reaches there.
+	// HashAt returns the chain hash at index, and whether the history includes that index.
 	HashAt(index Index) (Hash, bool)
 	// HeaderAt returns the entry at index without its payload, and whether it is known.
 	HeaderAt(index Index) (EntryHeader, bool)
 }
 
-// detachedHistory is the stretch of log that a certificate carries.
+// detachedHistory is the range of the log that a detached certificate carries.
 type detachedHistory struct {
-	first   Index // index of links[0]
+	first   Index // the index of hashes[0] and headers[0]
 	hashes  []Hash
 	headers []EntryHeader
 }
@@ -95,7 +101,7 @@ func (h *detachedHistory) HeaderAt(i Index) (EntryHeader, bool) {
 	return h.headers[i-h.first], true
 }
 
-// history rolls the chain through the links that the certificate carries.
+// history computes the chain hashes of the entry headers that a detached certificate carries.
 func (c *QuorumCertificate) history() History {
 	h := &detachedHistory{first: c.Pos.Index}
 	prev := c.PrevHash
@@ -107,8 +113,8 @@ func (c *QuorumCertificate) history() History {
 	return h
 }
 
-// Detach returns the certificate with the links that its votes need, so that it can be checked
-// without a log. log must be the one that it was made from.
+// Detach returns the certificate with the entry headers that its votes need, so that it can be
+// checked without a log. log must be the log that the certificate was made from.
 func (c *QuorumCertificate) Detach(log History) (*QuorumCertificate, error) {
 	if c.Detached {
 		return c, nil
@@ -139,11 +145,13 @@ func (c *QuorumCertificate) Detach(log History) (*QuorumCertificate, error) {
 	return d, nil
 }
 
-// support returns the lowest position of the vote that can support the certificate, which is the
-// one that needs the fewest links; the zero Pos if there is none.
+// support returns the lowest position in the vote that can support the certificate, because that
+// position needs the fewest headers. It returns the zero Pos if there is none.
 func (c *QuorumCertificate) support(v *SignedVote) Pos {
 	var found Pos
 	for _, p := range []*Pos{v.Prepared, v.Accepted} {
+		// A prepared position supports either kind of certificate. An accepted position supports
+		// only a prepare certificate.
 		counts := p != nil && p.Index >= c.Pos.Index && (p == v.Prepared || c.Kind == Prepare)
 		if counts && (found.Index == 0 || p.Index < found.Index) {
 			found = *p
@@ -152,10 +160,10 @@ func (c *QuorumCertificate) support(v *SignedVote) Pos {
 	return found
 }
 
-// Check verifies everything but the signatures: a quorum of distinct voters of cfg, all of the
-// certificate's term, each on the certificate's chain at or beyond its position, and the term
-// match rule: the entry at the position is of the certificate's own term, or ends its epoch
-// (docs/SPECIFICATION.md §3.3). log may be nil if the certificate is Detached.
+// Check verifies everything but the signatures. The votes must come from a quorum of distinct
+// voters of cfg. Each must be of the certificate's term, and for its position or a later one on the
+// same chain. The entry at the position must satisfy [TermMatch] (docs/SPECIFICATION.md §3.3). log
+// may be nil if the certificate is Detached.
 func (c *QuorumCertificate) Check(cfg *EpochConfig, log History) error {
 	if c.Detached {
 		log = c.history()
@@ -183,6 +191,8 @@ func (c *QuorumCertificate) Check(cfg *EpochConfig, log History) error {
 	return nil
 }
 
+// checkPosition checks that the certificate belongs to cfg's epoch, and that log has its position,
+// with an entry that satisfies TermMatch.
 func (c *QuorumCertificate) checkPosition(cfg *EpochConfig, log History) error {
 	if c.Term.Epoch() != cfg.Epoch || (c.Kind != Prepare && c.Kind != Commit) {
 		return fmt.Errorf("%s certificate of term %s, want one of epoch %d",
@@ -225,7 +235,7 @@ func (c *QuorumCertificate) covers(v *SignedVote, log History) bool {
 	return on(v.Prepared) || (c.Kind == Prepare && on(v.Accepted))
 }
 
-// Verify is Check, and the signatures under the keys of the epoch.
+// Verify does Check, and also verifies the signatures. ring must hold the keys of cfg.
 func (c *QuorumCertificate) Verify(cfg *EpochConfig, ring *Keyring, log History) error {
 	if err := c.Check(cfg, log); err != nil {
 		return err
@@ -249,8 +259,8 @@ const (
 )
 
 // AppendCertificate appends the canonical bytes: version (1), kind (1), flags (1: bit 0 detached),
-// term (8), position (40), votes (count, then signed votes); if detached the previous hash (32),
-// the head link (49) and the other links (count, then 49 each).
+// term (8), position (40), votes (count, then signed votes). A detached certificate continues with
+// PrevHash (32), Head (49) and Headers (count, then 49 each).
 func AppendCertificate(b []byte, c *QuorumCertificate) []byte {
 	flags := byte(0)
 	if c.Detached {
@@ -301,21 +311,21 @@ func (d *Decoder) Certificate() *QuorumCertificate {
 	return c
 }
 
-// Vote is what a node says of its log in one term, for everybody to hear (AER). Votes are
-// cumulative: whoever accepted a position accepted everything before it.
+// Vote is a node's report of its log in one term, which it sends to all other nodes. Votes are
+// cumulative: a node that accepted a position accepted everything before it.
 //
 // Canonical bytes: version (1), term (8), node (4), flags (1: bit 0 Accepted is there, bit 1
 // Prepared is there), Accepted (40, if there), Prepared (40, if there), Committed (40).
 type Vote struct {
 	Term Term
 	Node NodeID
-	// Accepted is the end of the chain that the node took from the leader of Term and has on
-	// disk; nil if it has taken none in that term.
+	// Accepted is the end of the chain that the node received from the leader of Term and has on
+	// disk. It is nil if the node has accepted nothing in that term.
 	Accepted *Pos
-	// Prepared is a position of Term that the node knows a quorum has accepted, the certificate
-	// being on its disk; nil if there is none.
+	// Prepared is a position of Term for which the node has a prepare certificate on disk. It is
+	// nil if there is none.
 	Prepared *Pos
-	// Committed is the newest position that the node knows to be final.
+	// Committed is the newest position that the node knows to be committed.
 	Committed Pos
 }
 
@@ -399,15 +409,15 @@ func (d *Decoder) SignedVote() SignedVote {
 	return c
 }
 
-// Checkpoint is what a voter signs after it executed an entry that all nodes take a snapshot at
-// (a checkpoint message of PBFT §4.3).
+// Checkpoint is what a voter signs after executing an entry at which all nodes take a snapshot (a
+// checkpoint message of PBFT §4.3).
 //
 // Signed bytes: version (1), epoch (4), index (8), chain hash (32), state root (32), node (4).
 type Checkpoint struct {
-	Epoch     uint32 // of the entry's term
+	Epoch     uint32 // the epoch of the entry's term
 	Index     Index
 	Hash      Hash // chain hash at Index
-	StateRoot Hash // of everything that execution up to Index gave
+	StateRoot Hash // the hash of the state after executing entry Index
 	Node      NodeID
 }
 
@@ -436,8 +446,8 @@ func (d *Decoder) Checkpoint() Checkpoint {
 	return p
 }
 
-// CheckpointCertificate proves a state: a quorum of an epoch computed the same one. It is the
-// signature under the cluster's snapshot at its index.
+// CheckpointCertificate proves that a quorum of an epoch's voters computed the same state. It
+// authenticates the cluster's snapshot at its index. Its first four fields are as in [Checkpoint].
 //
 // Canonical bytes: version (1), epoch (4), index (8), chain hash (32), state root (32), votes
 // (count, then node (4), key id (8), signature (64) each, ascending by node).
@@ -456,7 +466,7 @@ type CheckpointVote struct {
 	Signature Signature
 }
 
-// Pos returns the position that the state is of.
+// Pos returns the position of the last entry that the state includes.
 func (k *CheckpointCertificate) Pos() Pos { return Pos{Index: k.Index, Hash: k.Hash} }
 
 // Checkpoint returns what the node of a vote has signed.
@@ -484,7 +494,7 @@ func (k *CheckpointCertificate) Check(cfg *EpochConfig) error {
 	return nil
 }
 
-// Verify is Check, and the signatures under the keys of the epoch.
+// Verify does Check, and also verifies the signatures. ring must hold the keys of cfg.
 func (k *CheckpointCertificate) Verify(cfg *EpochConfig, ring *Keyring) error {
 	if err := k.Check(cfg); err != nil {
 		return err
@@ -533,7 +543,7 @@ func (d *Decoder) CheckpointCertificate() *CheckpointCertificate {
 	return k
 }
 
-// Record returns what a log keeps of it.
+// Record returns the certificate as a record for the log to store.
 func (k *CheckpointCertificate) Record() Record {
 	return Record{
 		Kind: RecordCheckpoint, Index: k.Index, Bytes: AppendCheckpointCertificate(nil, k),

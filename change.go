@@ -8,11 +8,12 @@ import (
 	"slices"
 )
 
-// ErrNotApproved: a change lacks the approvals that its membership asks for, or has bad ones.
+// ErrNotApproved means that a change lacks the approvals that the membership requires, or has
+// invalid ones.
 var ErrNotApproved = errors.New("not approved")
 
-// Approval is the signature of one key under a change: an administrator's consent, or a new
-// key's proof that somebody has its secret.
+// Approval is the signature of one key over a change. It is either an administrator's consent, or a
+// proof of possession, which shows that someone holds the secret of a new key.
 type Approval struct {
 	Key       KeyID
 	Signature Signature
@@ -48,7 +49,8 @@ func (d *Decoder) approvals(most int) []Approval {
 	return all
 }
 
-// addApproval puts the approval of key into its place, replacing an earlier one.
+// addApproval signs body with key and inserts the approval into all, which stays sorted by key id.
+// It replaces an earlier approval by the same key.
 func addApproval(all []Approval, key PrivateKey, cluster ClusterID, kind Kind, body []byte,
 ) []Approval {
 	e := Seal(key, cluster, kind, body)
@@ -66,7 +68,9 @@ func addApproval(all []Approval, key PrivateKey, cluster ClusterID, kind Kind, b
 	return all
 }
 
-// checkApprovals wants every approval to be of an admin of cfg, and enough of them.
+// checkApprovals requires at least cfg.AdminThreshold approvals of body, all of them valid
+// signatures by administrators of cfg. It does not look for duplicates: Decoder.approvals and
+// addApproval keep the keys distinct.
 func checkApprovals(cfg *EpochConfig, cluster ClusterID, kind Kind, body []byte, all []Approval,
 ) error {
 	if cfg.AdminThreshold == 0 {
@@ -98,7 +102,7 @@ func checkApprovals(cfg *EpochConfig, cluster ClusterID, kind Kind, body []byte,
 
 const configTag = "juno1/config"
 
-// Hash returns the name of a membership: SHA-256 of "juno1/config" and its canonical bytes.
+// Hash identifies a membership. It is the SHA-256 of "juno1/config" and the canonical bytes.
 func (c *EpochConfig) Hash() Hash { return sha256.Sum256(AppendConfig([]byte(configTag), c)) }
 
 // publicKeys returns the keys of all members and admins, under their ids.
@@ -120,20 +124,21 @@ func (c *EpochConfig) publicKeys() map[KeyID]PublicKey {
 // M1).
 //
 // Canonical bytes, the payload of an entry of type EntryConfig: version (1), hash of the present
-// membership (32), the next membership (AppendConfig), proofs of possession (count, then key id
-// (8) and signature (64) each: one of every key that the present membership does not know),
-// approvals of present administrators (likewise). Both lists ascend by key id; the signed bytes
-// are everything before the first list.
+// membership (32), the next membership (AppendConfig), Possessed (count, then key id (8) and
+// signature (64) each), Approvals (likewise). Both lists ascend by key id; the signed bytes are
+// everything before the first list.
 //
 // The change of a Recovery has version 2, and the predecessor (32) and its head (40) in place of
 // the two lists. Version 3 is version 2 with flags (1, not 0) at the end: 1 for Halted, 2 for
-// HoldDeadlines, 4 for Rewound and 8 for Sandbox. With the last, Clients follow as in a Genesis.
+// HoldDeadlines, 4 for Rewound and 8 for Sandbox. With Sandbox, Clients follow, encoded as in a
+// Genesis.
 type ConfigChange struct {
 	Previous  Hash // EpochConfig.Hash of the membership that it ends
 	Next      EpochConfig
-	Possessed []Approval
-	Approvals []Approval
-	// Predecessor is zero, except in a Recovery: there it is the ledger that ends at Head.
+	Possessed []Approval // a proof of possession for each key that is new in Next
+	Approvals []Approval // the approvals of the present administrators
+	// Predecessor and Head are zero, except in a Recovery. There Predecessor identifies the ledger
+	// that is continued, and Head is the position at which that ledger ends.
 	Predecessor ClusterID
 	Head        Pos
 	// Halted and HoldDeadlines make the successor of a Recovery begin in that mode. They have no
@@ -141,8 +146,8 @@ type ConfigChange struct {
 	Halted, HoldDeadlines bool
 	// Rewound says that a point-in-time restore chose Head, and left any later entries behind.
 	Rewound bool
-	// Sandbox says that a copy for tests begins, which nobody has approved and which does not
-	// succeed Predecessor. All keys of clients end, and Clients take their place.
+	// Sandbox says that the new ledger is a copy for tests. Nobody has approved it, and it does not
+	// succeed Predecessor. All client keys end, and the keys in Clients replace them.
 	Sandbox bool
 	Clients []ClientKey
 }
@@ -193,7 +198,7 @@ func (c *ConfigChange) Payload() []byte {
 	return b
 }
 
-// Recovers reports whether the change is that of a Recovery.
+// Recovers reports whether the change belongs to a Recovery.
 func (c *ConfigChange) Recovers() bool { return c.Predecessor != ClusterID{} }
 
 // ParseConfigChange reads the payload of an entry of type EntryConfig.
@@ -230,8 +235,9 @@ func ParseConfigChange(payload []byte) (*ConfigChange, error) {
 	return c, nil
 }
 
-// Verify checks a change against the membership in force: that it follows it, that enough of its
-// administrators approve, and that every new key is in somebody's possession.
+// Verify checks a change against the present membership. The change must name that membership and
+// the next epoch, enough of the present administrators must approve it, and every new key must have
+// a proof of possession. The change of a Recovery gives ErrRecovery.
 func (c *ConfigChange) Verify(present *EpochConfig, cluster ClusterID) error {
 	if c.Recovers() {
 		return ErrRecovery
@@ -243,6 +249,8 @@ func (c *ConfigChange) Verify(present *EpochConfig, cluster ClusterID) error {
 	if err := checkApprovals(present, cluster, KindConfig, c.body(), c.Approvals); err != nil {
 		return err
 	}
+	// Remove from fresh the keys that have a valid proof, and then the keys that are already
+	// members. Any key that remains is new and unproven.
 	known, fresh := present.publicKeys(), c.Next.publicKeys()
 	message := AppendSigningBytes(nil, KindProof, cluster, c.body())
 	for _, p := range c.Possessed {
@@ -265,20 +273,19 @@ func (c *ConfigChange) Verify(present *EpochConfig, cluster ClusterID) error {
 	return nil
 }
 
-// modeReasonBytesMax bounds the words that go with a halt.
+// modeReasonBytesMax limits ModeChange.Reason.
 const modeReasonBytesMax = 1024
 
 // ModeChange halts or resumes the ledger (docs/SPECIFICATION.md, H1).
 //
 // Canonical bytes, the payload of an entry of type EntryMode: version (1), halted (1), nonce
-// (uvarint, above that of every mode change before it), reason (text), approvals of
-// administrators (count, then key id (8) and signature (64) each, ascending by key id, over
-// everything before the count). An upgrade has version 2, and Rules (1) in place of halted. A
-// change of client protection has version 3, and ProtectClients (1) in place of halted. A resume
-// with HoldDeadlines has version 4, and nothing in place of halted.
+// (uvarint), reason (text), approvals of administrators (count, then key id (8) and signature (64)
+// each, ascending by key id, over everything before the count). An upgrade has version 2, and Rules
+// (1) in place of halted. A change of client protection has version 3, and ProtectClients (1) in
+// place of halted. A resume with HoldDeadlines has version 4, and nothing in place of halted.
 type ModeChange struct {
-	Halted    bool
-	Nonce     uint64
+	Halted    bool   // true halts the ledger; false resumes it, unless a field below says otherwise
+	Nonce     uint64 // must exceed the nonce of the previous change, which prevents replays
 	Reason    string // for people; may be empty
 	Approvals []Approval
 	// Rules, if not 0, makes the change an upgrade to that rules version, at least RulesJournal.
@@ -291,8 +298,9 @@ type ModeChange struct {
 	// begin nor end a halt. It is ignored if Halted or Rules is set.
 	ProtectClients *bool
 	// HoldDeadlines makes a resume hold the deadlines of pending entries, until a resume without
-	// it: none expires or is captured by time, and commands are judged by the time of the last
-	// command before the hold. It needs RulesHold, and is ignored unless the change is a resume.
+	// it. Meanwhile no pending entry expires or is captured by time, and commands are checked
+	// against deadlines as of the last command before the hold. It needs RulesHold, and is ignored
+	// unless the change is a resume.
 	HoldDeadlines bool
 }
 
@@ -350,8 +358,8 @@ func ParseModeChange(payload []byte) (*ModeChange, error) {
 	return m, nil
 }
 
-// Verify checks a change of the mode against the membership in force and the nonce of the change
-// before it in the same sequence.
+// Verify checks a mode change against the present membership. newest is the nonce of the previous
+// change in the same sequence, which m.Nonce must exceed.
 func (m *ModeChange) Verify(present *EpochConfig, cluster ClusterID, newest uint64) error {
 	if m.Nonce <= newest {
 		return fmt.Errorf("mode change %d: change %d was made already; use a higher number",
@@ -361,14 +369,16 @@ func (m *ModeChange) Verify(present *EpochConfig, cluster ClusterID, newest uint
 		return fmt.Errorf("upgrade to rules version %d, this program knows %d; it is %w", m.Rules,
 			RulesVersion(), ErrNewer)
 	}
+	// In a ledger without administrators, the voters approve an upgrade or a resume. A halt or a
+	// change of client protection goes on to checkApprovals, which refuses it.
 	if present.AdminThreshold == 0 && !m.Halted && (m.Rules != 0 || m.ProtectClients == nil) {
 		return checkVoters(present, cluster, KindMode, m.body(), m.Approvals)
 	}
 	return checkApprovals(present, cluster, KindMode, m.body(), m.Approvals)
 }
 
-// checkVoters wants the approval of every voter and of nobody else. It takes the place of
-// checkApprovals where a ledger without administrators is upgraded, resumed or rewound.
+// checkVoters requires the approval of every voter and of nobody else. It replaces checkApprovals
+// when a ledger without administrators is upgraded, resumed or rewound.
 func checkVoters(cfg *EpochConfig, cluster ClusterID, kind Kind, body []byte, all []Approval,
 ) error {
 	message := AppendSigningBytes(nil, kind, cluster, body)

@@ -12,12 +12,12 @@ import (
 	"juno/internal/text/newer"
 )
 
-// ErrMalformed marks bytes that no formatter of ours can have written.
+// ErrMalformed marks bytes that none of Juno's encoders can have written.
 var ErrMalformed = errors.New("malformed bytes")
 
 // ErrNewer marks input that names a later version of a format, or of the rules, than this program
-// knows. It is no evidence of a forgery, and proves nothing either: a forger can name any version.
-// The error of a parser is also an ErrMalformed.
+// knows. It is no evidence of a forgery, but no evidence against one either: a forger can name any
+// version. When a parser returns it, the error also wraps ErrMalformed.
 var ErrNewer = newer.Err
 
 // Decoder reads canonical bytes strictly: integers are big-endian or minimal LEB128, lengths are
@@ -40,7 +40,8 @@ func (d *Decoder) fail(format string, args ...any) {
 	}
 }
 
-// failUnknown is fail for a version or a type. One above the newest is an ErrNewer.
+// failUnknown is like fail, for an unknown version or type. If got is above newest, the highest
+// value that this program knows, the error also wraps ErrNewer.
 func (d *Decoder) failUnknown(got, newest uint8, format string, args ...any) {
 	if d.err != nil {
 		return
@@ -64,7 +65,7 @@ func (d *Decoder) Offset() int { return d.off }
 // Rest returns how many bytes are left.
 func (d *Decoder) Rest() int { return len(d.b) - d.off }
 
-// Done returns the first error, or one if bytes are left over.
+// Done returns the first error. If there was none but bytes are left over, that is an error too.
 func (d *Decoder) Done() error {
 	if d.err == nil && d.off != len(d.b) {
 		d.fail("%d bytes left over", len(d.b)-d.off)
@@ -72,7 +73,8 @@ func (d *Decoder) Done() error {
 	return d.err
 }
 
-// parseWhole reads the one thing that b holds. what names it in errors.
+// parseWhole decodes one value with read, and requires it to fill b. what names the value in
+// errors.
 func parseWhole[T any](b []byte, what string, read func(*Decoder) *T) (*T, error) {
 	d := NewDecoder(b)
 	t := read(d)
@@ -97,7 +99,7 @@ func (d *Decoder) Fixed(n int) []byte {
 // U8 reads one byte.
 func (d *Decoder) U8() uint8 {
 	if d.err != nil || d.off >= len(d.b) {
-		d.Fixed(1)
+		d.Fixed(1) // records the error
 		return 0
 	}
 	d.off++
@@ -126,11 +128,12 @@ func (d *Decoder) Uvarint() uint64 {
 		return 0
 	}
 	b := d.b[d.off:]
-	if len(b) > 0 && b[0] < 0x80 { // most are that short
+	if len(b) > 0 && b[0] < 0x80 { // fast path: most numbers take one byte
 		d.off++
 		return uint64(b[0])
 	}
 	v, n := binary.Uvarint(b)
+	// A last byte of 0 adds nothing to the number, so a shorter form exists.
 	if n <= 0 || b[n-1] == 0 {
 		d.fail("bad or overlong number")
 		return 0
@@ -139,7 +142,7 @@ func (d *Decoder) Uvarint() uint64 {
 	return v
 }
 
-// Count reads a number of things and refuses more than most.
+// Count reads a uvarint, such as the length of a list, and refuses a value above most.
 func (d *Decoder) Count(most int) int {
 	v := d.Uvarint()
 	if v > uint64(most) {
@@ -149,10 +152,11 @@ func (d *Decoder) Count(most int) int {
 	return int(v)
 }
 
-// Bytes reads a length and that many bytes, at most most. The result aliases the input.
+// Bytes reads a length, which must not exceed most, and that many bytes. The result aliases the
+// input.
 func (d *Decoder) Bytes(most int) []byte {
 	if b := d.b[d.off:]; d.err == nil && len(b) > 0 {
-		if n := int(b[0]); n < 0x80 && n <= most && n < len(b) { // most are that short
+		if n := int(b[0]); n < 0x80 && n <= most && n < len(b) { // fast path: a length of one byte
 			d.off += 1 + n
 			return b[1 : 1+n : 1+n]
 		}
@@ -160,7 +164,7 @@ func (d *Decoder) Bytes(most int) []byte {
 	return d.Fixed(d.Count(most))
 }
 
-// Text reads a length and that many bytes of UTF-8, at most most bytes.
+// Text reads a length, which must not exceed most, and that many bytes of UTF-8.
 func (d *Decoder) Text(most int) string {
 	b := d.Bytes(most)
 	if !utf8.Valid(b) {
@@ -199,11 +203,11 @@ func (d *Decoder) Hash() (h Hash) {
 // Pos reads an index (8 bytes) and a hash.
 func (d *Decoder) Pos() Pos { return Pos{Index: Index(d.U64()), Hash: d.Hash()} }
 
-// Version reads a version byte and refuses any but want, naming what it belongs to. A higher
-// one is an ErrNewer.
+// Version reads a version byte and refuses any value but want. what names the format in the error.
+// A higher version gives an error that wraps ErrNewer.
 func (d *Decoder) Version(want uint8, what string) {
 	if v := d.U8(); d.err == nil && v != want {
-		d.off--
+		d.off-- // so that the error names the offset of the version byte
 		d.failUnknown(v, want, "%s has version %d, this program knows %d", what, v, want)
 	}
 }
@@ -240,14 +244,15 @@ func AppendPos(b []byte, p Pos) []byte {
 	return append(AppendU64(b, uint64(p.Index)), p.Hash[:]...)
 }
 
-// AppendSum appends the SHA-256 of a tag and b (32). By it CutSum notices a file that is damaged or
-// of another kind. It is no proof: whoever writes files can make it, too.
+// AppendSum appends a checksum of 32 bytes, the SHA-256 of tag and b. With it, CutSum detects a
+// file that is damaged or of another kind. It does not authenticate the file: anyone who can write
+// the file can compute the checksum.
 func AppendSum(b []byte, tag string) []byte {
 	sum := sumOf(b, tag)
 	return append(b, sum[:]...)
 }
 
-// CutSum takes off what AppendSum has appended, and reports whether that is right.
+// CutSum removes the checksum that AppendSum appended, and reports whether it matches.
 func CutSum(b []byte, tag string) (body []byte, ok bool) {
 	if len(b) < HashBytes {
 		return nil, false
@@ -348,7 +353,8 @@ func (d *Decoder) Amount() Amount {
 	return a
 }
 
-// smallAmount reads parts of at most seven bytes, and reports whether they are in lowest terms.
+// smallAmount converts a numerator and a denominator of at most seven bytes each, and reports
+// whether they are in lowest terms. An empty den stands for 1.
 func smallAmount(num, den []byte, negative bool) (Amount, bool) {
 	u, d := readShort(num), uint64(1)
 	if len(den) > 0 {
@@ -363,6 +369,7 @@ func smallAmount(num, den []byte, negative bool) (Amount, bool) {
 	return Amount{num: n, den: int64(d)}, true
 }
 
+// readShort decodes what appendShort wrote.
 func readShort(b []byte) (u uint64) {
 	for _, c := range b {
 		u = u<<8 | uint64(c)
@@ -370,6 +377,7 @@ func readShort(b []byte) (u uint64) {
 	return u
 }
 
+// largeAmount is like smallAmount, for parts of any length.
 func largeAmount(num, den []byte, negative bool) (Amount, bool) {
 	n, d, one := new(big.Int).SetBytes(num), big.NewInt(1), big.NewInt(1)
 	if len(den) > 0 {

@@ -22,7 +22,7 @@ const (
 	LanguageAdmin   Language = 0 // CreateAccount, AdjustAccount, ObserveAccount(s), …
 	LanguageHoplite Language = 1 // transfer(A->B, 1%1) and the prototype's programs
 	LanguageHopper  Language = 2 // contracts
-	LanguageJournal Language = 3 // Open, Post, Group and the other verbs of the journal
+	LanguageJournal Language = 3 // Open, Post, Group and the other journal commands
 )
 
 // CommandTextBytesMax bounds the text of one command.
@@ -30,18 +30,18 @@ const CommandTextBytesMax = 64 << 10
 
 const commandVersion = 1
 
-// Command is one request of a client. (client, Request) names it for ever: sent twice it is
-// executed once, and answered twice with the first result.
+// Command is one request of a client. The client's name and Request identify it permanently: a
+// command that is sent twice is executed once, and both times answered with the first result.
 //
 // Canonical bytes, which are the payload of an entry of type EntryCommand:
 //
 //	size    field
 //	1       version, 1
-//	1       form: 0 signed by itself, 1 signed by the BatchHead before it, 2 as 0 and by others,
-//	        or with a limit of gas
+//	1       form: 0 signed by itself, 1 signed by the BatchHead before it, 2 signed by itself
+//	        and with cosigners or a gas limit (the long form)
 //	8       key id
 //	uvarint request id, from 1
-//	uvarint last index at which it may still be committed; 0 for ever
+//	uvarint last index at which it may still be committed; 0 for no limit
 //	1       language
 //	uvarint length of the text, then the text, UTF-8
 //	uvarint gas; only in form 2
@@ -49,28 +49,31 @@ const commandVersion = 1
 //	64      signature over everything before it; not in form 1
 //	64 each signatures of the cosigners over the same bytes; only in form 2
 type Command struct {
-	Key       KeyID
+	Key       KeyID // the sender's key
 	Request   RequestID
-	Expires   Index
+	Expires   Index // the last index at which it may be committed; 0 means no limit
 	Language  Language
 	Text      string
-	Batched   bool
+	Batched   bool      // true if a BatchHead signs it
 	Signature Signature // zero if Batched
 
 	// Gas limits what a program may cost; 0 is the limit of the ledger. Not for batched commands.
 	Gas uint64
-	// Cosigners sign the command too, for accounts that several have to open. They are named in
-	// what is signed, in the order of their ids, and sign before Key. Not for batched commands.
+	// Cosigners sign the command too, for accounts that require several signatures. The signed
+	// bytes name them, in ascending order of key id, and they sign before the sender does. Not for
+	// batched commands.
 	Cosigners []Cosignature
 }
 
-// commandHeadBytesMax is the longest that the fields before the text can be, with its length.
+// commandHeadBytesMax is the most bytes that precede the text in a payload, including the text's
+// length.
 const commandHeadBytesMax = 1 + 1 + KeyIDBytes + 2*binary.MaxVarintLen64 + 1 + 3
 
-// needsLongForm reports whether the command needs the form that says more.
+// needsLongForm reports whether the command needs form 2, which has gas and cosigners.
 func (c *Command) needsLongForm() bool { return !c.Batched && (c.Gas != 0 || len(c.Cosigners) > 0) }
 
-// Check reports whether the command can be in a log: whether ParseCommand reads its payload.
+// Check returns an error unless the command can be in a log, that is, unless ParseCommand would
+// accept its payload.
 func (c *Command) Check() error {
 	switch {
 	case c.Request == 0:
@@ -85,8 +88,9 @@ func (c *Command) Check() error {
 	return c.checkCosigners()
 }
 
-// SignedBody returns the bytes that the client signs, or in a batch those whose leaf hash is
-// under the batch's root.
+// SignedBody returns the canonical bytes without any signature. Cosigners sign these bytes, and so
+// does the sender of a command without cosigners. For a batched command they are the whole payload,
+// which is a leaf of the batch's Merkle tree.
 func (c *Command) SignedBody() []byte {
 	return c.appendBody(make([]byte, 0, commandHeadBytesMax+len(c.Text)))
 }
@@ -121,16 +125,17 @@ func (c *Command) appendPayload(b []byte) []byte {
 	return c.appendCosignatures(b)
 }
 
-// Sign signs a single command with key and fills in Key and Signature. Whoever takes the text
-// from outside calls Check first: no node can read a command that fails it. The sender signs last,
-// because it signs what the cosigners have signed, too.
+// Sign signs a single command with key and fills in Key and Signature. If the text comes from
+// outside, call Check first: no node can read a command that fails it. The sender signs last,
+// because its signature also covers the cosigners' signatures.
 func (c *Command) Sign(key PrivateKey, cluster ClusterID) {
 	c.Key, c.Batched = key.Public().ID(), false
 	c.Signature = Seal(key, cluster, KindCommand, c.senderBody()).Signature
 }
 
-// senderBody returns what the sender signs: the body, with the signatures of all cosigners.
-// Otherwise any node could spoil one of those on the way, and have the command refused.
+// senderBody returns what the sender signs: the body and the signatures of all cosigners. If it did
+// not cover those signatures, any node could corrupt one in transit and so have the command
+// refused.
 func (c *Command) senderBody() []byte { return c.appendCosignatures(c.SignedBody()) }
 
 // Envelope returns the single command as a statement to be opened by a Keyring.
@@ -138,13 +143,14 @@ func (c *Command) Envelope() Envelope {
 	return Envelope{Kind: KindCommand, Key: c.Key, Body: c.senderBody(), Signature: c.Signature}
 }
 
-// SameRequest reports whether two entries that go by the same request number of the same client
-// ask for the same thing: then the later one is a replay, and the first result is its answer.
-// Otherwise the client has used the number for two things, which is an error. How a command is
-// signed does not matter, nor until when it was to be committed: a client may send a command of a
+// SameRequest reports whether two entries with the same client and request number ask for the same
+// thing. If so, the later entry is a retry, and is answered with the first result. If not, the
+// client has used one number for two things, which is an error.
+//
+// How a command is signed does not matter, nor does its expiry: a client may send a command of a
 // batch again by itself, or under its next key. The exception is a later command whose Expires is
-// from 2^52 to 2^53-1: that marks one call of a program, and repeats only one of that program
-// (docs/COMMANDS.md, "Request numbers").
+// from 2^52 to 2^53-1. Such a value identifies the client session that picked the request number,
+// and the command can only repeat a command of that session (docs/COMMANDS.md, "Request numbers").
 func SameRequest(first, again *Entry) bool {
 	if first.Type != again.Type {
 		return false
@@ -163,8 +169,8 @@ func SameRequest(first, again *Entry) bool {
 		})
 }
 
-// IsBatched reports whether a payload, if it is a command, is one of a batch, without reading the
-// rest.
+// IsBatched reports whether the payload of a command belongs to a batch. It does not check the rest
+// of the payload.
 func IsBatched(payload []byte) bool { return form.Is(payload, form.Batched) }
 
 // ParseCommand reads the payload of an entry of type EntryCommand.
@@ -181,7 +187,8 @@ func ParseCommandHead(payload []byte) (Command, error) {
 	return c, err
 }
 
-// parseCommand reads everything but the text, which aliases the payload.
+// parseCommand decodes a payload, but leaves c.Text empty. It returns the text separately, as bytes
+// that alias the payload.
 func parseCommand(payload []byte) (c Command, text []byte, err error) {
 	d := Decoder{b: payload}
 	d.Version(commandVersion, "command")
@@ -212,8 +219,8 @@ func parseCommand(payload []byte) (c Command, text []byte, err error) {
 	return c, text, nil
 }
 
-// CommandID is the hash that names a command in answers and messages: of its payload, as in
-// EntryHeader.
+// CommandID returns the hash that identifies a command in answers and messages. It is the hash of
+// the payload, and equals EntryHeader.PayloadHash.
 func CommandID(payload []byte) Hash { return sha.Sum(nil, payload) }
 
 // CosignersMax bounds the signatures of a command besides its sender's.
@@ -225,7 +232,7 @@ type Cosignature struct {
 	Signature Signature
 }
 
-// errCosigners is what Check and ParseCommand say of cosigners that cannot be.
+// errCosigners is the error of Check and ParseCommand for an invalid list of cosigners.
 var errCosigners = errors.New("cosigners stand in the order of their key ids, each once, without " +
 	"the sender")
 
@@ -278,8 +285,9 @@ func (d *Decoder) cosigners(c *Command) {
 	}
 }
 
-// NameCosigners says who signs the command besides key, before anybody does. The order does not
-// matter; the error says that one is named twice, or that there are too many.
+// NameCosigners sets the sender to key and the cosigners to others. Call it before anyone signs.
+// The order of others does not matter. It returns an error if a key is named twice, or if there are
+// too many.
 func (c *Command) NameCosigners(key KeyID, others ...KeyID) error {
 	c.Key, c.Cosigners = key, nil
 	slices.SortFunc(others, func(a, b KeyID) int { return bytes.Compare(a[:], b[:]) })
@@ -289,13 +297,15 @@ func (c *Command) NameCosigners(key KeyID, others ...KeyID) error {
 	return c.checkCosigners()
 }
 
-// Begin signs a command that others are to sign next: so its sender knows it again. When all have
-// signed it, Sign makes it one that nodes take.
+// Begin signs a command before it is passed to the cosigners, so that the sender can recognize it
+// when it comes back (see BegunBy). Nodes do not accept this signature: after all cosigners have
+// signed, the sender calls Sign.
 func (c *Command) Begin(key PrivateKey, cluster ClusterID) {
 	c.Signature = Seal(key, cluster, KindCommand, c.SignedBody()).Signature
 }
 
-// BegunBy reports whether the command is as the owner of a public key has begun it.
+// BegunBy reports whether the owner of public called Begin on the command, and its body is
+// unchanged since.
 func (c *Command) BegunBy(public PublicKey, cluster ClusterID) bool {
 	return c.Key == public.ID() && VerifySignature(public,
 		AppendSigningBytes(nil, KindCommand, cluster, c.SignedBody()), c.Signature)
@@ -313,7 +323,7 @@ func (c *Command) Cosign(key PrivateKey, cluster ClusterID) error {
 	return fmt.Errorf("cosign a command: key %s is not one of those that the command names", id)
 }
 
-// CosignedBy reports whether a cosigner's signature is one of a public key over the command.
+// CosignedBy reports whether cosigner i is the key public, and has validly signed the command.
 func (c *Command) CosignedBy(i int, public PublicKey, cluster ClusterID) bool {
 	s := &c.Cosigners[i]
 	message := AppendSigningBytes(nil, KindCommand, cluster, c.SignedBody())

@@ -15,7 +15,8 @@
 // or a [RefusalError] with a [Code]. A [BalanceQuery] reads balances, and a [Query] runs SQL and
 // returns [Rows]. docs/CLIENTS.md has examples.
 //
-// The sections below are for authors of verifiers, and for Juno's maintainers.
+// The sections below are for authors of verifiers, and for Juno's maintainers. In the source, read
+// entry.go first, then command.go, signature.go and certificate.go.
 //
 // # Concepts
 //
@@ -35,19 +36,21 @@
 // function of the term.
 //
 // A node reports its progress in a [Vote]. A [QuorumCertificate] holds the votes of a quorum in one
-// term. One of kind [Prepare] proves that no other position can be committed in that term. One of
-// kind [Commit] proves that its position, and everything before it, is final.
+// term. A certificate of kind [Prepare] proves that no conflicting position can be committed in
+// that term. A certificate of kind [Commit] proves that its position, and everything before it, is
+// committed and can never change.
 //
-// Every statement that counts is signed. An [Envelope] holds its [Kind], the key, the signed bytes
-// and the signature. A [Keyring] knows whose key is valid at which index. Only a Keyring makes a
-// [Verified], which has no encoding and so cannot be received from outside. A [BatchVerifier]
-// checks many signatures together at a fraction of the cost.
+// A statement is anything that a client, a node or an administrator signs. An [Envelope] holds a
+// statement's [Kind], the key id, the signed bytes and the signature. To open an envelope is to
+// verify its signature, and the [Keyring] does that, because it knows whose key is valid at which
+// index. Only a Keyring makes a [Verified], which has no encoding and so cannot be received from
+// outside. A [BatchVerifier] checks many signatures together at a fraction of the cost.
 //
-// A command is identified for ever by the owner of its key and its [RequestID]. A client may sign
-// many commands at once with a [BatchHead]. The outcome of a command is its [Result], which is
-// equal on all nodes. An [Answer] is a node's signature over a result; f+1 equal answers include
-// one of a correct node. A [Receipt] holds all this in one file. It proves, to a reader who has
-// nothing else, that an entry is committed.
+// A command is identified permanently by the owner of its key and its [RequestID]. A client may
+// sign many commands at once with a [BatchHead]. The outcome of a command is its [Result], which is
+// equal on all nodes. An [Answer] is a node's signature over a result; of f+1 equal answers, at
+// least one comes from a correct node. A [Receipt] holds all this in one file. It proves, to a
+// reader who has nothing else, that an entry is committed.
 //
 // An [Amount] is an exact rational number. Floating point occurs only where a [Query] calls a
 // function that is inexact by name.
@@ -80,8 +83,8 @@
 //	Amount        AppendAmount       Decoder.Amount
 //	Receipt       FormatReceipt      ParseReceipt
 //
-// The payload of [EntryTermStart] is the hash of the proof that its leader was elected; that of
-// [EntryNoop] is empty.
+// The payload of [EntryTermStart] is the hash of the proof that its leader was elected. The payload
+// of [EntryNoop] is empty.
 //
 // Everything that is hashed or signed begins with a tag that says what it is:
 //
@@ -89,7 +92,7 @@
 //	juno1/entry    chain hash: | h_{i-1} | index (8) | term (8) | time (8) | type (1) |
 //	               SHA-256(payload)
 //	juno1/config   EpochConfig.Hash: | membership
-//	juno1/result   Result.Hash: | status, code and value of a result, as encoded
+//	juno1/result   Result.Hash: | the result as encoded, without its message
 //	juno1          signatures: | Kind (1) | ClusterID (32) | body
 //	00, 01         leaves and nodes of Merkle trees, RFC 6962 §2.1
 //
@@ -110,8 +113,9 @@
 // committed (cluster/consensus), or where anything is stored (wal, db and snapshot). It does not
 // protect secrets: a [PrivateKey] lies in memory as it is and is not erased.
 //
-// A certificate proves what a quorum signed. That is the truth as long as at most f voters of its
-// epoch are Byzantine, which with fewer than four voters means none. With the old keys of a quorum
-// a history can be forged that departs from the true one in their epoch. Where that matters, pin a
-// recent position or the membership.
+// A certificate proves what a quorum signed. The signed statement is true as long as at most f
+// voters of its epoch are Byzantine; with fewer than four voters, f is 0. Someone who obtains the
+// old keys of a quorum can forge a history that departs from the true one in their epoch. Where
+// that matters, pin a recent position or the membership: give the verifier a copy from a source
+// that you trust.
 package juno

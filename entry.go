@@ -52,8 +52,8 @@ func ParseEntryType(s string) (EntryType, error) {
 	return 0, fmt.Errorf("type %.40q of an entry is not known", s)
 }
 
-// EntryPayloadBytesMax bounds one entry: the largest program is 256 KiB, the largest membership far
-// smaller; twice that leaves room for framing.
+// EntryPayloadBytesMax limits the payload of one entry. The largest program is 256 KiB, and the
+// largest membership is far smaller; twice that size leaves space for framing.
 const EntryPayloadBytesMax = 512 << 10
 
 // Entry is one step of the log. It never changes once it is committed.
@@ -74,8 +74,8 @@ type Chained struct {
 // Pos returns the position of the entry.
 func (c *Chained) Pos() Pos { return Pos{Index: c.Index, Hash: c.Hash} }
 
-// EntryHeader is an entry as the chain sees it, 49 bytes: enough to roll the hash past the entry
-// without its payload.
+// EntryHeader is an entry with the hash of its payload in place of the payload. Its 49 bytes and
+// the index are enough to compute the entry's chain hash from the previous one.
 type EntryHeader struct {
 	Term        Term
 	Time        Millis
@@ -116,7 +116,7 @@ func (l EntryHeader) Chain(prev Hash, index Index) Hash {
 // entryHeaderBytes is what an encoded entry takes without its payload and the payload's length.
 const entryHeaderBytes = 8 + 8 + 8 + 1
 
-// EntryBytesMin is how long the canonical bytes of an entry are at least: those without payload.
+// EntryBytesMin is the length of the canonical bytes of an entry with an empty payload.
 const EntryBytesMin = entryHeaderBytes + 1
 
 // AppendEntry appends the canonical bytes of e: index, term, time (eight bytes each, big-endian),
@@ -163,11 +163,11 @@ func (d *Decoder) EntryHeader() EntryHeader {
 	return l
 }
 
-// Index is the place of an entry in the log. The first entry has index 1; 0 means "none".
+// Index is the number of an entry in the log. The first entry has index 1; 0 means "none".
 type Index uint64
 
-// Term numbers the reigns of leaders. The upper 32 bits are the epoch (the generation of the
-// membership), the lower 32 bits the round within it; round 0 of an epoch needs no election.
+// Term identifies a period with one leader. The upper 32 bits are the epoch (the generation of the
+// membership), and the lower 32 bits the round within it. Round 0 of an epoch needs no election.
 type Term uint64
 
 // TermOf returns the term of a round in an epoch.
@@ -197,7 +197,7 @@ func ParseTerm(s string) (Term, error) {
 	return t, nil
 }
 
-// NodeID names a node for ever: an identity that lost its disk never comes back under the same
+// NodeID identifies a node permanently: a node that lost its disk never comes back under the same
 // number. 0 means "none".
 type NodeID uint32
 
@@ -282,11 +282,12 @@ func parseHex(b []byte, s string) error {
 func upperCase(r rune) bool { return 'A' <= r && r <= 'F' }
 
 // ClusterID is the hash of the genesis configuration. It is h_0 of the chain and part of every
-// signature, so nothing that was said in one cluster means anything in another.
+// signature, so nothing that was signed for one cluster is valid in another. A recovery gives a
+// ledger a new ClusterID; see [Genesis.ID].
 type ClusterID = Hash
 
-// Pos is one place in one history: the index of an entry and the chain hash at it.
-// Two equal positions have equal histories behind them.
+// Pos is a position in one history: the index of an entry and the chain hash at it. If two
+// positions are equal, so are all entries up to them.
 type Pos struct {
 	Index Index
 	Hash  Hash

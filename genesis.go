@@ -6,7 +6,7 @@ import (
 	"fmt"
 )
 
-// ClientKey is a client that the ledger knows from its first moment.
+// ClientKey is a client that is registered in the genesis.
 type ClientKey struct {
 	Name   string
 	Role   Role // RoleClient or RoleOperator
@@ -16,17 +16,18 @@ type ClientKey struct {
 // genesisClientsMax bounds the clients that a ledger can start with; more are registered later.
 const genesisClientsMax = 10_000
 
-// Genesis is what a ledger starts from. Its hash is the cluster's name in every signature and
-// the chain hash before the first entry, so two ledgers can never be mixed up. That of a recovered
-// ledger is the genesis of its first predecessor, and the recoveries since.
+// Genesis is the configuration that a ledger starts from. Its hash is the ClusterID, which is part
+// of every signature and is the chain hash before the first entry, so two ledgers can never be
+// confused. The genesis of a recovered ledger consists of the genesis of the original ledger and
+// all recoveries since.
 type Genesis struct {
 	Created Millis
 	Nonce   Hash // drawn at random, so that no two ledgers are equal
-	// Open is the prototype's way: accounts are made by being paid, anyone may debit them, there
-	// is no overdraft limit, and anyone may adjust a balance.
+	// Open selects the behavior of the Juno prototype: a payment creates the accounts that it pays,
+	// anyone may debit an account, there is no overdraft limit, and anyone may adjust a balance.
 	Open    bool
-	Config  EpochConfig
-	Clients []ClientKey // in this order; every name once
+	Config  EpochConfig // the membership of epoch 0
+	Clients []ClientKey // the order is part of the hash; names are unique
 	// Contracts is the rules version that the ledger begins with; ModeChange.Rules raises it. With
 	// 0 the ledger runs no programs until an operator enables them, which gives version 1.
 	Contracts uint8
@@ -40,14 +41,16 @@ type Genesis struct {
 
 const (
 	genesisVersion = 1
-	// programsVersion is that of a genesis with contracts, which end it.
+	// programsVersion is the encoding version of a genesis whose Contracts is not 0, which adds a
+	// last byte.
 	programsVersion = 2
-	// recoveredVersion is that of a genesis with recoveries.
+	// recoveredVersion is the encoding version of a genesis with recoveries.
 	recoveredVersion = 3
 	// ContractsVersion is the rules version that introduced genesis version 2. New ledgers get
 	// RulesVersion.
 	ContractsVersion = 2
-	// ContractsMovable is the version since which no amount moves that is not Movable.
+	// ContractsMovable is the rules version since which a command moves only amounts that pass
+	// [Amount.Movable].
 	ContractsMovable = 2
 	// RulesJournal is the rules version since which a ledger executes LanguageJournal.
 	RulesJournal = 3
@@ -73,7 +76,7 @@ const rulesTag = "juno1/rules"
 // protectTag follows the rules version in the nonce of a genesis with ProtectClients.
 const protectTag = "/protect"
 
-// nonce returns the nonce as it is encoded.
+// nonce returns Nonce as it is encoded: from RulesJournal on, the tags overwrite its first bytes.
 func (g *Genesis) nonce() Hash {
 	nonce := g.Nonce
 	if g.Contracts >= RulesJournal {
@@ -91,7 +94,7 @@ func (g *Genesis) taggedProtect() bool {
 		string(g.Nonce[len(rulesTag)+1:][:len(protectTag)]) == protectTag
 }
 
-// checkProtect reports what is wrong with ProtectClients.
+// checkProtect checks that ProtectClients agrees with the nonce, and that its requirements are met.
 func (g *Genesis) checkProtect() error {
 	switch {
 	case !g.ProtectClients && g.taggedProtect():
@@ -192,6 +195,8 @@ func (d *Decoder) origin(version uint8) *Genesis {
 		if g.Contracts = d.U8(); g.Contracts == 0 || g.Contracts > ContractsVersion {
 			d.fail("contracts of version %d, this program knows 1 and 2", g.Contracts)
 		}
+		// From RulesJournal on, the last byte stays at ContractsVersion, and the nonce holds the
+		// real rules version. See rulesTag.
 		if rules, ok := g.taggedRules(); ok && g.Contracts == ContractsVersion {
 			g.Contracts = rules
 			g.ProtectClients = g.taggedProtect()
@@ -216,6 +221,7 @@ func (g *Genesis) Check() error {
 		return fmt.Errorf("genesis: epoch %d created at %d, want epoch 0 and a time after 1970",
 			g.Config.Epoch, g.Created)
 	}
+	// ParseGenesis would take the rules version from this nonce, and so return a different genesis.
 	if rules, ok := g.taggedRules(); ok && g.Contracts == ContractsVersion {
 		return fmt.Errorf("genesis: rules version %d, and a nonce that says %d", g.Contracts, rules)
 	}
@@ -231,7 +237,7 @@ func (g *Genesis) Check() error {
 	return g.checkRecoveries()
 }
 
-// ID returns the cluster's name: its Origin, or the chain hash of its last recovery.
+// ID returns the ledger's ClusterID: its Origin, or the chain hash of its last recovery.
 func (g *Genesis) ID() ClusterID {
 	if n := len(g.Recoveries); n > 0 {
 		return g.Recoveries[n-1].Pos().Hash

@@ -5,8 +5,9 @@ import (
 	"time"
 )
 
-// The types of the methods Post, Reverse, OpenAccount, SetAccount, Balances and Lookup, which the
-// clients of packages embedded and client have. They need rules version 3. Dates are YYYY-MM-DD.
+// The following types are the arguments and results of the methods Post, Reverse, OpenAccount,
+// SetAccount, Balances and Lookup of the clients in packages embedded and client. They need rules
+// version 3. Dates are YYYY-MM-DD.
 
 // JournalEntry is a set of postings that sum to zero in each currency, applied atomically.
 type JournalEntry struct {
@@ -45,10 +46,10 @@ const (
 // PostedEntry is a journal entry in the ledger.
 type PostedEntry struct {
 	JournalEntry
-	Index       Index  // of its command in the log
+	Index       Index  // the log index of its command
 	Client      string // who signed it
 	Reverses    string // the reference of the entry that it reverses, if any
-	ReversedBy  Index  // of the command that reversed it; 0: none
+	ReversedBy  Index  // the index of the command that reversed it; 0: none
 	CommittedAt Millis
 	// Life has the pending entry, the captures and the refunds that belong to the same payment, in
 	// the order of the log. It is empty for a payment that was only posted.
@@ -103,9 +104,9 @@ type BalanceQuery struct {
 // BalancePage holds about 1,000 balances in order of account and currency, never only some of an
 // account's.
 type BalancePage struct {
-	Index    Index // the entry at which it was read: At of the next page
+	Index    Index // the entry at which the page was read; pass it as At for the next page
 	Balances []Balance
-	Next     string // After of the next page; empty on the last one
+	Next     string // pass it as After for the next page; empty on the last page
 }
 
 // Balance is what an account holds in one currency.
@@ -114,7 +115,7 @@ type Balance struct {
 	Kind        string // empty if the account has none
 	Currency    string
 	Balance     Amount // credits less debits
-	BookBalance Amount // its negation for assets and expenses, as reports show it
+	BookBalance Amount // Balance, negated for assets and expenses, as reports show it
 }
 
 // RefusalError says that a command changed nothing, and why. If the Outcome that comes with it has
@@ -127,18 +128,19 @@ type RefusalError struct {
 // Error returns the code and the message.
 func (e *RefusalError) Error() string { return string(e.Code) + " " + e.Message }
 
-// The types of the methods PostPending, Capture, Adjust, Void, Refund, Tag, LookupPending and
-// Funds, which the clients of packages embedded and client have. They need rules version 4.
+// The following types are the arguments and results of the methods PostPending, Capture, Adjust,
+// Void, Refund, Tag, LookupPending and Funds of the clients in packages embedded and client. They
+// need rules version 4.
 
-// ErrPending says that a reference is that of a pending entry, which has moved no money under it.
-// LookupPending returns its state.
+// ErrPending says that a reference belongs to a pending entry, so no money has moved under that
+// reference. LookupPending returns the entry's state.
 var ErrPending = errors.New("the reference is that of a pending entry")
 
 // Hold says how a pending entry ends. With the zero value it stays until its sender captures or
 // voids it.
 type Hold struct {
 	Holder string // the client that captures or voids it; empty: the sender
-	// Until or For, which counts whole seconds from the commit, is the deadline.
+	// The deadline is either Until, or For after the commit. For counts whole seconds.
 	Until time.Time
 	For   time.Duration
 	// Scheduled captures the entry at its deadline. Otherwise it expires then.
@@ -155,13 +157,13 @@ type Amendment struct {
 	// Reference makes a retry safe, as in a JournalEntry. It is the amendment's own.
 	Reference string
 	Memo      string
-	// ID, Date and Tags are those of the journal entry of a Capture or a Refund.
+	// ID, Date and Tags go to the journal entry that a Capture or a Refund posts.
 	ID   string
 	Date string
 	Tags map[string]string
 
-	// Amount with Currency, for an entry of one debit and one credit, or else Postings, is what a
-	// Capture or a Refund posts, or what an Adjust leaves pending.
+	// These fields give what a Capture or a Refund posts, or what an Adjust leaves pending. Set
+	// Amount and Currency for an entry of one debit and one credit, and Postings otherwise.
 	Amount   Amount
 	Currency string
 	Postings []Posting
@@ -176,8 +178,8 @@ type Amendment struct {
 	Force bool
 	// ByID says that a Refund names the earlier entry by its ID. It needs rules version 5.
 	ByID bool
-	// Index is that of the earlier entry in the log. In a Refund or a Void it takes the place of an
-	// Of that a limited client may not see. It needs rules version 6.
+	// Index is the log index of the earlier entry. A Refund or a Void can give it instead of Of,
+	// which a limited client may not be allowed to see. It needs rules version 6.
 	Index Index
 }
 
@@ -192,9 +194,9 @@ type PendingEntry struct {
 	Memo        string
 	Tags        map[string]string
 	Postings    []PendingPosting
-	Index       Index // of the command that placed it
+	Index       Index // the log index of the command that placed it
 	CommittedAt Millis
-	EndedIndex  Index // of the log entry that ended it; 0: none
+	EndedIndex  Index // the index of the log entry that ended it; 0: none
 	Code        Code  // why a scheduled payment expired instead of being captured
 	// Life is as in a PostedEntry, and begins with the event placed.
 	Life []PaymentEvent

@@ -99,9 +99,11 @@ func (r *NodeReport) UnmarshalJSON(data []byte) error {
 	return err
 }
 
-// jsonMembers is an object that jsonObject.fields wrote, such as {"node":"node2","heard_ms":40}.
+// jsonMembers holds the members of an object that jsonObject.fields wrote, such as
+// {"node":"node2","heard_ms":40}.
 type jsonMembers map[string]json.RawMessage
 
+// decode sets each of fields from the member of the same name, if there is one.
 func (m jsonMembers) decode(fields []reportField) error {
 	for _, f := range fields {
 		data := m[strings.ReplaceAll(f.name, " ", "_")]

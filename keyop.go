@@ -10,7 +10,7 @@ const (
 	KeyRegister KeyAction = 1 // an operator introduces a client and its first key
 	KeyRotate   KeyAction = 2 // a client's key introduces the next one and ends itself
 	KeyRevoke   KeyAction = 3 // a client's own key, or an operator's, ends a key
-	KeyReplace  KeyAction = 4 // somebody else gives a client a new key; the one it has ends
+	KeyReplace  KeyAction = 4 // another client gives a client a new key, and its old key ends
 )
 
 // String returns "register", "rotate", "revoke" or "replace".
@@ -28,8 +28,8 @@ func (a KeyAction) String() string {
 	return fmt.Sprintf("key-action(%d)", uint8(a))
 }
 
-// KeyOp changes the keyring, with effect from the entry after its own. It has a request id of its
-// signer like a command, so that it cannot be replayed.
+// KeyOp changes the keyring, with effect from the entry after its own. Like a command, it has a
+// request id of its signer, so that it cannot be replayed.
 //
 // Canonical bytes, the payload of an entry of type EntryKeyOp: version (1), action (1), key id of
 // the signer (8), request id (uvarint), subject (text), role (1), new public key (32, zero for a
@@ -43,18 +43,20 @@ func (a KeyAction) String() string {
 // KindKeyOp, over "juno1/key-approval", the action, and the four fields from the subject on.
 type KeyOp struct {
 	Action  KeyAction
-	Key     KeyID // who signs
+	Key     KeyID // the sender's key
 	Request RequestID
 	Subject string // the client whose key it is
 	Role    Role
 	Public  PublicKey // the new key
-	// Ends is the key that ends. In version 2 it may have ended already or been rotated: the key
-	// that its rotations led to ends, if it is still valid.
+	// Ends is the key that the change ends. In version 2 that key may have ended already, or have
+	// been rotated. The change then ends the key that the rotations led to, if it is still valid.
 	Ends      KeyID
-	Possessed Signature
-	Signature Signature
+	Possessed Signature // the new key's proof of possession
+	Signature Signature // the sender's signature
 
-	approvals string // encoded, so that a KeyOp stays comparable; empty in version 1
+	// approvals holds the encoded list of approvals. It is a string so that a KeyOp stays
+	// comparable. It is empty in version 1; in version 2 it has at least the count.
+	approvals string
 }
 
 const (
@@ -63,8 +65,8 @@ const (
 	keyApprovalTag       = "juno1/key-approval"
 )
 
-// NewKeyOp returns the change that enrols the key of a request: as the first key of a new client if
-// old is zero, and otherwise in place of that key of the client.
+// NewKeyOp returns the change that enrols the key of a request. If old is zero, the change
+// registers a new client. Otherwise it replaces the client's key old.
 func NewKeyOp(r *KeyRequest, old KeyID) KeyOp {
 	o := KeyOp{
 		Action: KeyRegister, Subject: r.Name, Role: r.Role, Public: r.Public, Ends: old,
@@ -91,9 +93,10 @@ func (o *KeyOp) Approvals() []Approval {
 	return NewDecoder([]byte(o.approvals)).approvals(approvalsMax)
 }
 
-// isVersion2 reports whether the change has version 2.
+// isVersion2 reports whether the change has the encoding with approvals.
 func (o *KeyOp) isVersion2() bool { return o.approvals != "" }
 
+// approvedBody returns what an administrator signs. It leaves out the sender and the request id.
 func (o *KeyOp) approvedBody() []byte {
 	return o.appendKeys(append([]byte(keyApprovalTag), byte(o.Action)))
 }
@@ -141,7 +144,8 @@ func (o *KeyOp) Envelope() Envelope {
 // ParseKeyOp reads the payload of an entry of type EntryKeyOp.
 func ParseKeyOp(payload []byte) (KeyOp, error) {
 	d := NewDecoder(payload)
-	version, excluded := uint8(keyOpVersion), KeyReplace // other is the action that it has not
+	// Version 1 has no KeyReplace, and version 2 has no KeyRotate.
+	version, excluded := uint8(keyOpVersion), KeyReplace
 	if len(payload) > 0 && payload[0] >= keyOpApprovedVersion {
 		version, excluded = keyOpApprovedVersion, KeyRotate
 	}
@@ -156,6 +160,7 @@ func ParseKeyOp(payload []byte) (KeyOp, error) {
 		o.approvals = string(appendApprovals(nil, d.approvals(adminsMax)))
 	}
 	copy(o.Signature[:], d.Fixed(SignatureBytes))
+	// Every action but a revocation brings a new key, and every action but a registration ends one.
 	registers, ends := o.Action != KeyRevoke, o.Action != KeyRegister
 	switch {
 	case o.Action < KeyRegister || o.Action > KeyReplace || o.Action == excluded:
@@ -175,21 +180,22 @@ func ParseKeyOp(payload []byte) (KeyOp, error) {
 	return o, nil
 }
 
-// KeyPolicy is what decides on a KeyOp besides the keyring. The zero value is that of a ledger with
-// rules before RulesJournal.
+// KeyPolicy holds the facts, other than the keyring, that decide whether a KeyOp is allowed. The
+// zero value describes a ledger whose rules are older than RulesJournal.
 type KeyPolicy struct {
 	// Members is the membership in force; nil unless the ledger follows RulesJournal.
 	Members        *EpochConfig
 	ProtectClients bool
 }
 
-// Verify is VerifyUnder the zero KeyPolicy.
+// Verify calls VerifyUnder with the zero KeyPolicy.
 func (o *KeyOp) Verify(ring *Keyring, index Index) (Verified, error) {
 	return o.VerifyUnder(KeyPolicy{}, ring, index)
 }
 
-// VerifyUnder checks a key change that is to stand at index against the keyring before it: all
-// signatures, and that the signers may do this. It changes nothing; Apply does.
+// VerifyUnder checks a key change that will have the given index, against the keyring before that
+// entry. It checks all signatures, and that the signers are allowed to make the change. It does not
+// modify the keyring; Apply does.
 func (o *KeyOp) VerifyUnder(p KeyPolicy, ring *Keyring, index Index) (Verified, error) {
 	v, err := ring.Open(o.Envelope(), index)
 	if err != nil {
@@ -222,15 +228,18 @@ func (o *KeyOp) checkSubject(ring *Keyring, index Index) error {
 		return nil
 	}
 	old := o.ending(ring)
+	// Only a replacement may name a key that has already ended: it also serves a client whose last
+	// key was revoked.
 	if old == nil || old.Subject != o.Subject || o.Action != KeyReplace && !old.ValidAt(index) {
 		return fmt.Errorf("%s key %s of %s: %w", o.Action, o.Ends, o.Subject, ErrKeyNotValid)
 	}
 	return nil
 }
 
-// ending returns the key that the change ends, or nil. In version 2 it is the subject's newest, if
-// only rotations lie between Ends and it: so a thief cannot outrun the administrators by rotating,
-// and their approval expires with any other new key of the subject.
+// ending returns the key that the change ends, or nil if there is none. In version 1 that is the
+// key Ends. In version 2 it is the subject's newest key, provided that only rotations lead from
+// Ends to it. So a thief cannot escape the administrators by rotating the stolen key, and their
+// approval expires when the subject gets a new key in any other way.
 func (o *KeyOp) ending(ring *Keyring) *KeyRecord {
 	if !o.isVersion2() {
 		return ring.byID[o.Ends]
@@ -240,6 +249,7 @@ func (o *KeyOp) ending(ring *Keyring) *KeyRecord {
 		if records[i].ID == o.Ends {
 			return records[len(records)-1]
 		}
+		// A key comes from a rotation if its predecessor introduced it.
 		if i > 0 && records[i].IntroducedBy != records[i-1].ID { // rule: key-stale
 			break
 		}
@@ -251,10 +261,11 @@ func (o *KeyOp) ending(ring *Keyring) *KeyRecord {
 func (o *KeyOp) checkAuthority(p KeyPolicy, ring *Keyring, signer KeyRecord) error {
 	own := signer.Subject == o.Subject
 	if o.Action == KeyReplace && own { // rule: key-replace-own
-		// Afterwards it could not be told from a rotation.
+		// The new key would be introduced by the old one, so ending would take it for a rotation.
 		return fmt.Errorf("replace the key of %s: another client must send that; its own key can "+
 			"rotate", o.Subject)
 	}
+	// Valid approvals of administrators authorize the change, whoever sends it.
 	if all := o.Approvals(); len(all) > 0 {
 		err := checkApprovals(p.Members, ring.Cluster(), KindKeyOp, o.approvedBody(), all)
 		if err != nil { // rule: key-approvals
@@ -281,8 +292,8 @@ func (o *KeyOp) checkAuthority(p KeyPolicy, ring *Keyring, signer KeyRecord) err
 	return nil
 }
 
-// needsApproval returns what the change does, and its subcommand, if client protection forbids it
-// to an operator alone.
+// needsApproval describes the change if client protection forbids an operator to make it alone, and
+// returns the subcommand of juno key that makes it. For other changes both results are empty.
 func (o *KeyOp) needsApproval(ring *Keyring) (what, verb string) {
 	switch {
 	case o.Action == KeyRevoke:
@@ -297,7 +308,8 @@ func (o *KeyOp) needsApproval(ring *Keyring) (what, verb string) {
 	return "", ""
 }
 
-// checkNewKey checks that the new key is new, and in somebody's possession.
+// checkNewKey checks that the new key is well formed, is not in the keyring yet, and has a valid
+// proof of possession.
 func (o *KeyOp) checkNewKey(ring *Keyring) error {
 	if err := o.Public.Check(); err != nil {
 		return fmt.Errorf("%s %s: %w", o.Action, o.Subject, err)
@@ -307,6 +319,7 @@ func (o *KeyOp) checkNewKey(ring *Keyring) error {
 	}
 	message := AppendSigningBytes(nil, KindProof, ring.Cluster(), o.body())
 	if o.isVersion2() {
+		// The proof was copied from a KeyRequest, which belongs to no ledger.
 		r := KeyRequest{Name: o.Subject, Role: o.Role, Public: o.Public}
 		message = AppendSigningBytes(nil, KindProof, ClusterID{}, r.body())
 	}
@@ -316,13 +329,14 @@ func (o *KeyOp) checkNewKey(ring *Keyring) error {
 	return nil
 }
 
-// Apply makes the change, which VerifyUnder allowed at the same index.
+// Apply makes the change to the keyring. VerifyUnder must have allowed it at the same index.
 func (o *KeyOp) Apply(ring *Keyring, index Index) error {
 	if o.Action != KeyRegister {
 		old := o.ending(ring)
 		if old == nil {
 			return fmt.Errorf("revoke key %s: %w", o.Ends, ErrUnknownKey)
 		}
+		// The key that a replacement names may have ended already.
 		if o.Action != KeyReplace || old.Until == 0 {
 			if err := ring.Revoke(old.ID, o.Key, index); err != nil {
 				return err
@@ -341,8 +355,8 @@ func (o *KeyOp) Apply(ring *Keyring, index Index) error {
 // KeyRequest asks for a key to be enrolled under a name and a role. It holds no secret and belongs
 // to no ledger, so it can be made before the genesis.
 //
-// Its proof shows that the key's holder chose these fields. It does not show who the holder is:
-// whoever accepts a request compares the key with its owner over a channel that both trust.
+// Its proof shows that the key's holder chose these fields. It does not show who the holder is, so
+// before accepting a request, compare the key with its owner over a channel that both trust.
 type KeyRequest struct {
 	Name    string
 	Role    Role

@@ -15,7 +15,7 @@ type Role uint8
 const (
 	RoleClient   Role = 1 // submits commands on its own behalf
 	RoleOperator Role = 2 // a client that may also issue money and define currencies
-	RoleNode     Role = 3 // a node's: votes, results, snapshots
+	RoleNode     Role = 3 // a node, which signs votes, results and snapshots
 	RoleAdmin    Role = 4 // changes membership, keys and mode
 )
 
@@ -40,9 +40,9 @@ func ParseRole(s string) (Role, error) {
 	return 0, fmt.Errorf("role %.40q: want client, operator, node or admin", s)
 }
 
-// KeyRecord is one key, whose it is, and the entries it is valid for: the half-open range
-// [From, Until) of log indices, where Until 0 means "still valid". A key never comes back: once
-// ended it can sign nothing any more, and its id cannot be used again.
+// KeyRecord describes a key, its owner, and the entries that it is valid for. Those are the log
+// indexes in [From, Until), where Until 0 means "still valid". A key that has ended never becomes
+// valid again, and its id cannot be reused.
 type KeyRecord struct {
 	ID           KeyID
 	Subject      string // a client's name, or a node's ("node3")
@@ -60,29 +60,31 @@ func (r KeyRecord) ValidAt(index Index) bool {
 
 // Errors of Keyring.Open and of key changes.
 var (
-	// ErrUnknownKey: the cluster has never heard of the key.
+	// ErrUnknownKey means that the key is not in the keyring.
 	ErrUnknownKey = errors.New("unknown key")
-	// ErrKeyNotValid: the key is known, but not valid at that index (rotated or revoked).
+	// ErrKeyNotValid means that the key is known, but not valid at that index, for example because
+	// it was rotated or revoked.
 	ErrKeyNotValid = errors.New("key not valid at this index")
-	// ErrBadSignature: the signature is not one of this key over these bytes in this cluster.
+	// ErrBadSignature means that the key did not sign these bytes for this cluster.
 	ErrBadSignature = errors.New("bad signature")
-	// ErrKeyExists: the key, or another one with its id, is already in the keyring.
+	// ErrKeyExists means that the key, or another key with its id, is already in the keyring.
 	ErrKeyExists = errors.New("key exists already")
 )
 
-// Keyring knows which key is valid at which index. It is a fold over the log, so all correct
-// nodes hold the same one at the same index, and it can be taken back to an earlier index.
-// It is not safe for concurrent use while it changes.
+// Keyring knows which key is valid at which index. It is computed from the log, so all correct
+// nodes hold the same keyring at the same index, and TruncateTo can take it back to an earlier
+// index. It is not safe for concurrent use while it changes.
 type Keyring struct {
 	cluster   ClusterID
 	byID      map[KeyID]*KeyRecord
-	bySubject map[string][]*KeyRecord // as introduced
-	order     []*KeyRecord            // as introduced
-	changes   []keyChange             // by at, newest last; undone by TruncateTo
-	forgotten Index                   // changes at or below it cannot be undone any more
+	bySubject map[string][]*KeyRecord // each subject's keys, oldest first
+	order     []*KeyRecord            // all keys, oldest first
+	changes   []keyChange             // the undo log for TruncateTo, in the order of the log
+	forgotten Index                   // changes at or below this index cannot be undone
 }
 
-// keyChange is one of two things: a record was added, or one ended.
+// keyChange records that the entry at index at added a key or ended one. Exactly one of added and
+// revoked is set.
 type keyChange struct {
 	at             Index
 	added, revoked *KeyRecord
@@ -114,7 +116,8 @@ func (k *Keyring) insert(r KeyRecord) (*KeyRecord, error) {
 			old.Subject)
 	}
 	if r.ID == (KeyID{}) {
-		// 2^64 hashes find such a key, and formats write "no key" that way.
+		// Formats write the zero id for "no key", and about 2^64 hashes would find a key with that
+		// id.
 		return nil, fmt.Errorf("key %s of %s: the id 0 means no key", r.Public, r.Subject)
 	}
 	record := &r
@@ -168,7 +171,8 @@ func (k *Keyring) Signer(id KeyID, index Index) (KeyRecord, error) {
 	return *r, nil
 }
 
-// Open checks a statement that is to stand at index, and returns it with its signer.
+// Open verifies a statement for the entry at index: its key must be valid there, and its signature
+// must be right. It returns the statement with its signer.
 func (k *Keyring) Open(e Envelope, index Index) (Verified, error) {
 	r, err := k.Signer(e.Key, index)
 	if err != nil {
@@ -181,7 +185,7 @@ func (k *Keyring) Open(e Envelope, index Index) (Verified, error) {
 	return Verified{envelope: e, signer: r}, nil
 }
 
-// Opened is one answer of OpenAll: a statement, or why it was refused.
+// Opened is one result of OpenAll: a verified statement, or the reason why it was refused.
 type Opened struct {
 	Verified Verified
 	Err      error
@@ -203,9 +207,9 @@ func (k *Keyring) OpenAll(all []Envelope, index Index) []Opened {
 	return k.OpenAllWith(NewBatchVerifier(len(all)), all, index)
 }
 
-// OpenAllWith is OpenAll with an empty batch of the caller's, who keeps it for the next time: it
-// remembers the keys it has seen. Several goroutines, each with a batch of its own, may open with
-// one keyring that does not change meanwhile.
+// OpenAllWith is like OpenAll, but uses the caller's batch, which must be empty. Reusing a batch is
+// faster, because it caches the keys that it has seen. Several goroutines, each with its own batch,
+// may share one keyring while the keyring does not change.
 func (k *Keyring) OpenAllWith(batch *BatchVerifier, all []Envelope, index Index) []Opened {
 	opened := make([]Opened, len(all))
 	added := make([]int, 0, len(all))
@@ -271,8 +275,8 @@ func (k *Keyring) Revoke(id, by KeyID, at Index) error {
 	return nil
 }
 
-// TruncateTo undoes every change that came with an entry above index. It panics below an index
-// that was given to Forget: what is committed is never taken back.
+// TruncateTo undoes every change made by an entry above index. It panics if index is below one that
+// was given to Forget, because committed entries are never undone.
 func (k *Keyring) TruncateTo(index Index) {
 	if index < k.forgotten {
 		panic(fmt.Sprintf("keyring: truncate to %d, committed is %d", index, k.forgotten))
@@ -345,7 +349,7 @@ type RecordKind uint8
 
 // Kinds of state: the newest record of a kind replaces the older ones.
 const (
-	RecordHardState RecordKind = 0x10 // term, led term, halted, …: what a voter must not forget
+	RecordHardState RecordKind = 0x10 // what a voter must not forget: term, halt, …
 	RecordAccepted  RecordKind = 0x11 // the newest position accepted from a leader, and its term
 	RecordHighQC    RecordKind = 0x12 // the highest prepare certificate
 	RecordHeaders   RecordKind = 0x13 // headers of the uncommitted AppendEntries, to relay
@@ -356,7 +360,7 @@ const (
 	RecordProof      RecordKind = 0x20 // commit certificate; index: the position that it proves
 	RecordEpoch      RecordKind = 0x21 // EpochRecord; index: the Config entry
 	RecordCheckpoint RecordKind = 0x22 // CheckpointCertificate; index: the checkpoint's
-	RecordEvidence   RecordKind = 0x23 // contradicting messages; index: what was final then
+	RecordEvidence   RecordKind = 0x23 // contradicting messages; index: the commit index then
 )
 
 // RecordKindMin and RecordKindMax bound all kinds; those from RecordHistoryMin on are history.
@@ -386,17 +390,17 @@ func (k RecordKind) String() string {
 	return fmt.Sprintf("record(%#02x)", uint8(k))
 }
 
-// Record is something that must not be forgotten, in canonical bytes. Consensus and verify know
-// what it says; the log keeps it beside the entries.
+// Record is a fact that must survive a restart, in canonical bytes. The log stores it beside the
+// entries without interpreting it; packages consensus and verify do that.
 type Record struct {
 	Kind RecordKind
-	// Index is what the record speaks about. Within a kind of history it never decreases; two
-	// records of a kind may have the same.
+	// Index is the entry that the record concerns. Within a kind of history it never decreases, but
+	// two records may have the same index.
 	Index Index
 	Bytes []byte
 }
 
-// Record returns what a log keeps of a commit certificate.
+// Record returns a commit certificate as a record for the log to store.
 func (c *QuorumCertificate) Record() Record {
 	return Record{Kind: RecordProof, Index: c.Pos.Index, Bytes: AppendCertificate(nil, c)}
 }
@@ -409,20 +413,20 @@ func ParseProof(b []byte) (*QuorumCertificate, error) {
 // recordVersion is the format version of an epoch record's body.
 const recordVersion = 1
 
-// EpochRecord says that an epoch ended, how, and which members the next one has. It is an
-// EpochChange in the form that a log keeps.
+// EpochRecord proves that an epoch ended, and names the members of the next one. It is an
+// EpochChange in the form that a log stores.
 //
 // Canonical bytes: version (1), payload of the Config entry (length-prefixed), certificate
 // (AppendCertificate).
 type EpochRecord struct {
-	// Payload is that of the Config entry, a ConfigChange; the head of the certificate holds its
-	// hash.
+	// Payload is the payload of the Config entry, an encoded ConfigChange. Its hash is
+	// Certificate.Head.PayloadHash.
 	Payload     []byte
-	Next        *EpochConfig       // as in Payload
+	Next        *EpochConfig       // decoded from Payload
 	Certificate *QuorumCertificate // of kind Commit, detached
 }
 
-// Change returns the same proof with the entry itself.
+// Change returns the same proof as an EpochChange, whose entry it rebuilds from the certificate.
 func (e *EpochRecord) Change() EpochChange {
 	c := e.Certificate
 	return EpochChange{
@@ -440,7 +444,7 @@ func AppendEpochRecord(b []byte, e *EpochRecord) []byte {
 	return AppendCertificate(b, e.Certificate)
 }
 
-// Record returns what a log keeps of it.
+// Record returns e as a record for the log to store.
 func (e *EpochRecord) Record() Record {
 	return Record{
 		Kind: RecordEpoch, Index: e.Certificate.Pos.Index, Bytes: AppendEpochRecord(nil, e),

@@ -8,7 +8,7 @@ import (
 	"juno/internal/command/syntax"
 )
 
-// CodeMark stands between the data of a command and its program: "data##CODEprogram".
+// CodeMark separates the data of a command, such as a memo, from its program: "data##CODEprogram".
 const CodeMark = "##CODE"
 
 // Blanks are the characters that may stand between words; a command is one line.
@@ -51,8 +51,9 @@ func CommandLanguage(text string) Language {
 	return DetectLanguage(text)
 }
 
-// marksAreText reports whether every CodeMark of s is in a string or a comment, and all strings and
-// parentheses are closed. Outside of parentheses only a program has comments.
+// marksAreText reports whether every CodeMark of s is inside a string or a comment, and all strings
+// and parentheses are closed. program says whether s is a program. A semicolon outside all
+// parentheses begins a comment only in a program.
 func marksAreText(s string, program bool) bool {
 	depth, quoted, comment := 0, false, false
 	for i := 0; i < len(s); i++ {
@@ -64,6 +65,7 @@ func marksAreText(s string, program bool) bool {
 		case c == '"':
 			quoted = !quoted
 		case quoted:
+			// Any other character inside a string has no meaning.
 		case c == ';':
 			comment = program || depth > 0
 		case c == '(':
@@ -77,8 +79,8 @@ func marksAreText(s string, program bool) bool {
 	return !quoted && depth == 0
 }
 
-// DetectLanguage returns the language of a text as rules versions 0 to 2 define it, for ever. To
-// sign a command, use CommandLanguage.
+// DetectLanguage returns the language of a text as rules versions 0 to 2 define it. Those rules are
+// frozen, so its results never change. To sign a command, use CommandLanguage.
 func DetectLanguage(text string) Language {
 	trimmed := syntax.SkipBlanks(text)
 	if strings.HasPrefix(trimmed, VerbTransfer) {
@@ -99,8 +101,8 @@ func DetectLanguage(text string) Language {
 	return LanguageHopper
 }
 
-// hasPrimitive reports whether a list anywhere in a program begins with an atom that begins with
-// '#', which is how Hoplite calls what is built in. Strings and comments do not count.
+// hasPrimitive reports whether a program calls a Hoplite primitive, that is, has a list whose first
+// atom begins with '#'. It skips strings and comments.
 func hasPrimitive(s string) bool {
 	for i := 0; i < len(s); i++ {
 		switch s[i] {
@@ -124,11 +126,12 @@ func hasPrimitive(s string) bool {
 	return false
 }
 
-// The texts of commands that programs make. A value never becomes a part of the command around it:
-// the ledger reads back exactly what went in, or there is an error here, before anything is signed.
+// The following functions build the texts of commands. No value can inject syntax into the command
+// around it: either the ledger reads back exactly the given values, or the function returns an
+// error before anything is signed.
 
 // TransferText returns the command that moves an amount, "memo##CODEtransfer(source->target, 12.5
-// USD)". An empty memo is none.
+// USD)". If memo is empty, the CodeMark is left out too.
 func TransferText(source, target string, a Amount, currency, memo string) (string, error) {
 	if err := checkTransfer(source, target, a, currency); err != nil {
 		return "", err
@@ -170,17 +173,20 @@ func checkCurrency(currency string) error {
 	return nil
 }
 
-// withMemo puts a memo before a transfer. What stands there is read before anything else, so a memo
-// cannot be the beginning of another command.
+// withMemo puts a memo and the CodeMark before a transfer. The memo is not quoted, and the start of
+// a text decides its language, so withMemo refuses a memo that begins like a command.
 func withMemo(memo, transfer string) (string, error) {
 	text := memo + CodeMark + transfer
 	if syntax.OpensCode(memo) && CommandLanguage(text) == DetectLanguage(text) {
-		// No mistyped program has the transfer on a line of its own, so this has one reading.
+		// The memo looks like a program or a journal command with an unbalanced quote or
+		// parenthesis. Front ends suspect a typing error in such a text unless a line break follows
+		// the mark, so add one.
 		text = memo + CodeMark + "\n" + transfer
 	}
 	if CommandLanguage(text) != DetectLanguage(text) {
-		// The memo reads as a program or a journal command, and the transfer as its comment:
-		// "(March); rent". A line break ends that comment, and leaves a parenthesis over.
+		// CommandLanguage takes the memo for a program or a journal command, and the transfer for
+		// its comment, as in "(March); rent". A line break ends that comment. The closing
+		// parenthesis after it is then unbalanced, so the text is read as a transfer.
 		text = strings.TrimSuffix(text, ")") + "\n)"
 	}
 	data, _, _ := strings.Cut(text, CodeMark)
@@ -218,7 +224,7 @@ func AccountText(name string) (string, error) {
 	return VerbCreateAccount + " " + QuoteName(name), nil
 }
 
-// checkAccount refuses what cannot be the name of an account.
+// checkAccount returns an error unless name can be an account's name in a command.
 func checkAccount(name string) error {
 	if strings.Contains(name, CodeMark) {
 		return fmt.Errorf("name %.80q: %s is no part of a name", name, CodeMark)
@@ -226,8 +232,8 @@ func checkAccount(name string) error {
 	return CheckName(name)
 }
 
-// QuoteName writes the name of an account as commands take it, in quotes where it would be read as
-// something else without.
+// QuoteName returns the name of an account as it is written in a command. It adds quotes only if
+// the bare name would be misread.
 func QuoteName(name string) string {
 	if strings.ContainsAny(name, " \"(),") || strings.Contains(name, "->") ||
 		strings.HasSuffix(name, "-") {

@@ -10,8 +10,8 @@ import (
 
 // Limits of a membership.
 const (
-	// VotersMax bounds a cluster: votes cost n² messages, and beyond a hundred voters another
-	// way of collecting them is needed (docs/SPECIFICATION.md §2.4).
+	// VotersMax limits the voters of a cluster. Voting costs n² messages, so more than a hundred
+	// voters would need another way of collecting votes (docs/SPECIFICATION.md §2.4).
 	VotersMax       = 100
 	observersMax    = 1000
 	adminsMax       = 100
@@ -44,11 +44,11 @@ type EpochConfig struct {
 	CheckpointEvery uint64
 }
 
-// Quorum returns q = ceil((n+f+1)/2) for n voters: two sets of q meet in at least f+1 voters,
-// so in a correct one (docs/SPECIFICATION.md, F3).
+// Quorum returns q = ceil((n+f+1)/2) for n voters. Any two sets of q voters share at least f+1, and
+// therefore a correct voter (docs/SPECIFICATION.md, F3).
 func Quorum(n int) int { return (n + Faulty(n) + 2) / 2 }
 
-// Faulty returns f = floor((n-1)/3), how many of n voters may do anything at all.
+// Faulty returns f = floor((n-1)/3), the number of Byzantine voters that n voters tolerate.
 func Faulty(n int) int { return max(0, (n-1)/3) }
 
 // Quorum returns the number of voters that decide in this epoch.
@@ -57,11 +57,12 @@ func (c *EpochConfig) Quorum() int { return Quorum(len(c.Voters)) }
 // Faulty returns how many Byzantine voters this epoch survives.
 func (c *EpochConfig) Faulty() int { return Faulty(len(c.Voters)) }
 
-// Leader returns who leads a term: the voters take turns, from FirstLeader on. It is a function,
-// so nobody can nominate himself (docs/SPECIFICATION.md, F6).
+// Leader returns the leader of a term. Leadership rotates through the voters, one round each,
+// starting with FirstLeader. The leader is a function of the term, so no node can nominate itself
+// (docs/SPECIFICATION.md, F6).
 func (c *EpochConfig) Leader(t Term) NodeID {
 	first := uint64(max(0, c.voterIndex(c.FirstLeader)))
-	// In 64 bits: on a machine with 32-bit ints a large round would be negative.
+	// Compute in 64 bits: on a machine with 32-bit ints, a large round would be negative.
 	return c.Voters[(first+uint64(t.Round()))%uint64(len(c.Voters))].ID
 }
 
@@ -89,8 +90,8 @@ func (c *EpochConfig) Member(id NodeID) (m Member, voting, ok bool) {
 	return c.Observers[i], false, true
 }
 
-// Keyring returns the keys of this epoch's nodes and admins, valid at every index: which epoch
-// a statement belongs to, its term says.
+// Keyring returns the keys of this epoch's nodes and administrators. They are valid at every index,
+// because a statement's term, not its index, decides which epoch it belongs to.
 func (c *EpochConfig) Keyring(cluster ClusterID) (*Keyring, error) {
 	var records []KeyRecord
 	add := func(subject string, role Role, p PublicKey) {
@@ -134,7 +135,7 @@ func (c *EpochConfig) Check() error {
 	if err := c.checkNames(); err != nil {
 		return fmt.Errorf("membership: %w", err)
 	}
-	_, err := c.Keyring(ClusterID{}) // no key twice
+	_, err := c.Keyring(ClusterID{}) // fails if a key occurs twice
 	return err
 }
 
@@ -156,8 +157,8 @@ func (c *EpochConfig) checkNames() error {
 	return nil
 }
 
-// checkKeys reports the first key that no honest key generator can have made, see
-// PublicKey.Check. Check leaves this out: it costs 10 µs a key, and once is enough for a key.
+// checkKeys reports the first key that fails PublicKey.Check. EpochConfig.Check does not call it,
+// because it costs 10 µs for each key, and a key needs checking only once.
 func (c *EpochConfig) checkKeys() error {
 	for _, m := range slices.Concat(c.Voters, c.Observers) {
 		if err := m.Public.Check(); err != nil {
@@ -254,15 +255,16 @@ func (d *Decoder) members(most int) []Member {
 	return all
 }
 
-// ConfigEdit makes one change to the membership that is to come next.
+// ConfigEdit makes one change to the next membership; see [EpochConfig.Draft].
 type ConfigEdit func(next *EpochConfig) error
 
-// Draft returns a change from this membership to the next, which must be sound, with new addresses
-// that can be used (CheckAddress). It takes effect
+// Draft returns the change from this membership to the one that edit makes of a copy. The new
+// membership must pass Check, and its new addresses must pass CheckAddress. The change takes effect
 // when enough administrators have approved it (ConfigChange.Approve), the holder of each new key
-// has shown that it has the secret (Possess), and the change is in the log.
+// has proven possession (ConfigChange.Possess), and the change is in the log.
 //
-// A new voter should be an observer first, until it has caught up; the cluster waits for nobody.
+// A new voter should be an observer first, until it has caught up: the cluster does not wait for
+// it.
 func (c *EpochConfig) Draft(edit ConfigEdit) (*ConfigChange, error) {
 	next := *c
 	next.Epoch++
@@ -363,7 +365,8 @@ func MoveMember(id NodeID, address string) ConfigEdit {
 	}
 }
 
-// moveLead names another first leader where the one named does not vote any more.
+// moveLead picks another FirstLeader if the present one is gone, the node that has stopped voting.
+// It returns an error if no voter is left.
 func moveLead(next *EpochConfig, gone NodeID) error {
 	if len(next.Voters) == 0 {
 		return errors.New("a cluster needs a voter")
@@ -385,8 +388,8 @@ func withoutMember(all []Member, id NodeID) []Member {
 	return slices.DeleteFunc(all, func(m Member) bool { return m.ID == id })
 }
 
-// Differences says for people what another membership changes, as in "node5 joins as an observer at
-// 10.0.0.5:7101, node2 gets another key"; empty if it changes nothing.
+// Differences describes for people how next differs from c, as in "node5 joins as an observer at
+// 10.0.0.5:7101, node2 gets another key". It returns "" if nothing differs.
 func (c *EpochConfig) Differences(next *EpochConfig) string {
 	var all []string
 	add := func(format string, args ...any) { all = append(all, fmt.Sprintf(format, args...)) }
@@ -434,7 +437,8 @@ func AppendEpochChange(b []byte, e *EpochChange) []byte {
 	return AppendCertificate(b, e.Certificate)
 }
 
-// EpochChange reads what AppendEpochChange wrote. It checks the form only: Next checks the proof.
+// EpochChange reads what AppendEpochChange wrote. It checks the form only: package verify checks
+// the proof.
 func (d *Decoder) EpochChange() (e EpochChange) {
 	e.Prev, e.Entry = d.Hash(), d.Entry()
 	e.Certificate = d.Certificate()
@@ -446,7 +450,7 @@ const (
 	epochChangesMax     = 1 << 16
 )
 
-// AppendEpochChanges appends the canonical bytes of a list of ends of epochs: version (1), count
+// AppendEpochChanges appends the canonical bytes of a list of epoch changes: version (1), count
 // (uvarint), then each change (AppendEpochChange).
 func AppendEpochChanges(b []byte, all []EpochChange) []byte {
 	b = AppendUvarint(append(b, epochChangesVersion), uint64(len(all)))

@@ -7,7 +7,7 @@ import (
 	"juno/internal/sys/shabatch"
 )
 
-// What the hashed bytes of leaves and of inner nodes begin with, RFC 6962 §2.1.
+// These prefixes keep the hashes of leaves apart from the hashes of inner nodes, RFC 6962 §2.1.
 var leafPrefix, nodePrefix = []byte{0}, []byte{1}
 
 // MerkleLeaf returns SHA-256(0x00 | data), RFC 6962 §2.1.
@@ -37,11 +37,11 @@ func children(left, right *Hash) (b [2 * HashBytes]byte) {
 	return b
 }
 
-// MerkleRoot returns the root over leaves, which it overwrites. Of no leaves it is the hash of
-// nothing, RFC 6962 §2.1.
+// MerkleRoot returns the root over leaves, which it overwrites. The root of an empty tree is the
+// hash of the empty string, RFC 6962 §2.1.
 //
-// Folding level by level, an odd node going up as it is, gives the same tree as the RFC's
-// recursive split at the largest power of two.
+// It hashes the tree level by level, and an unpaired last node moves up unchanged. That gives the
+// same tree as the RFC's recursive split at the largest power of two.
 func MerkleRoot(leaves []Hash) Hash {
 	if len(leaves) == 0 {
 		return sha256.Sum256(nil)
@@ -52,7 +52,7 @@ func MerkleRoot(leaves []Hash) Hash {
 	return leaves[0]
 }
 
-// foldLevel writes the parents of level to its front.
+// foldLevel overwrites the first half of level, rounded up, with the parents of its nodes.
 func foldLevel(level []Hash) {
 	i := 0
 	for ; i+3 < len(level); i += 4 {
@@ -90,7 +90,8 @@ func CheckMerklePath(leaf Hash, i, n int, path []Hash, root Hash) bool {
 	return ok && h == root
 }
 
-// rootFromPath returns the root that path leads to from leaf i of n, if it has the right length.
+// rootFromPath returns the root that path leads to from leaf i of n, whose hash is h. It returns
+// false if i is out of range or the path has the wrong length.
 func rootFromPath(h Hash, i, n int, path []Hash) (Hash, bool) {
 	if i < 0 || i >= n {
 		return Hash{}, false
@@ -112,11 +113,11 @@ func rootFromPath(h Hash, i, n int, path []Hash) (Hash, bool) {
 	return h, len(path) == 0
 }
 
-// merklePaths hands out the audit path of every leaf, in one pass over the tree, and returns the
-// root. It overwrites leaves.
+// merklePaths calls emit with the audit path of every leaf, and returns the root. It hashes the
+// tree only once, and overwrites leaves.
 func merklePaths(leaves []Hash, emit func(i int, path []Hash)) Hash {
 	paths := make([][]Hash, len(leaves))
-	height := 0 // how many levels are folded
+	height := 0 // the number of levels folded so far
 	for n := len(leaves); n > 1; n = (n + 1) / 2 {
 		for i := range paths {
 			if sibling := i>>height ^ 1; sibling < n {
@@ -132,15 +133,16 @@ func merklePaths(leaves []Hash, emit func(i int, path []Hash)) Hash {
 	return leaves[0]
 }
 
-// MerkleTree computes the root over leaves that come one after the other. It keeps a hash for each
-// complete subtree at the end of the tree, log2(n) at most. The zero value has no leaves.
+// MerkleTree computes the root over leaves that are added one at a time. It keeps only the roots of
+// the complete subtrees that make up the tree, about log2(n) at most. The zero value has no leaves.
 type MerkleTree struct {
 	count    uint64
-	subtrees []Hash // one for each bit of count, the largest first
+	subtrees []Hash // one root for each set bit of count, the largest subtree first
 }
 
 // Add adds a leaf (MerkleLeaf) at the end.
 func (t *MerkleTree) Add(leaf Hash) {
+	// As in adding 1 to a binary number, each carry merges two subtrees of equal size.
 	for n := t.count; n&1 == 1; n >>= 1 {
 		last := len(t.subtrees) - 1
 		leaf = merkleNode(&t.subtrees[last], &leaf)

@@ -20,8 +20,8 @@ const NameBytesMax = 256
 // characters, so that a name fits one line of every table and sends nothing to a terminal.
 // Names are compared byte by byte; nothing is folded or normalized.
 //
-// Every node agrees on this rule for ever. What a new name has to be besides is said by
-// [CheckNewName].
+// This rule is part of consensus, and never changes. [CheckNewName] has the additional rules for
+// new names.
 func CheckName(s string) error {
 	if s == "" || len(s) > NameBytesMax {
 		return fmt.Errorf("name %.80q: %d bytes, want 1 to %d", s, len(s), NameBytesMax)
@@ -33,7 +33,7 @@ func CheckName(s string) error {
 const CurrencyBytesMax = 32
 
 // ValidCurrency reports whether b can be the code of a currency: a capital letter, then capital
-// letters and digits. A code can thus never be taken for an amount or the other way round.
+// letters and digits. So a code and an amount can never be mistaken for each other.
 func ValidCurrency[T string | []byte](b T) bool {
 	if len(b) == 0 || len(b) > CurrencyBytesMax {
 		return false
@@ -51,7 +51,7 @@ func ValidCurrency[T string | []byte](b T) bool {
 // listed here and not looked up, because Unicode tables change from one Go release to the next.
 func checkLine(s string) error {
 	if isPlain(s) {
-		return nil // nearly all
+		return nil // fast path for nearly all names
 	}
 	if !utf8.ValidString(s) {
 		return fmt.Errorf("name %.80q: not UTF-8", s)
@@ -64,7 +64,7 @@ func checkLine(s string) error {
 	return nil
 }
 
-// isPlain reports whether s is of printable ASCII characters.
+// isPlain reports whether s consists of printable ASCII characters.
 func isPlain(s string) bool {
 	for i := range len(s) {
 		if s[i] < 0x20 || s[i] >= 0x7f {
@@ -74,15 +74,18 @@ func isPlain(s string) bool {
 	return true
 }
 
-// CheckNewName reports whether a person may give that name to something new: a name that CheckName
-// accepts, that reads on a screen as its bytes are, and that nobody else can write in other bytes.
-// So it has only characters that are seen, and the blank: none that Unicode calls format (among
-// them those that turn the direction of writing), default-ignorable, private or unassigned, and no
-// other space. It is in normalization form C, and not in the quotation marks of a word processor,
-// which somebody meant for the quotes of a command.
+// CheckNewName returns an error unless s is suitable as the name of something new. Its rules ensure
+// that a name shows all its characters on a screen, and has only one encoding:
+//   - The name must pass CheckName.
+//   - It may contain only visible characters and the ASCII space. This excludes other spaces, and
+//     the characters that Unicode calls format (such as those that change the direction of
+//     writing), default-ignorable, private or unassigned.
+//   - It must be in normalization form C.
+//   - It must not be enclosed in typographic quotation marks, which were probably meant as the
+//     quotes of a command.
 //
-// Programs ask before they sign. Nodes do not: what is unassigned changes with Unicode, and names
-// that are in a log stay valid.
+// Clients call it before they sign. Nodes do not, because the unassigned characters change with
+// each version of Unicode, and names that are in a log must stay valid.
 func CheckNewName(s string) error {
 	if err := CheckName(s); err != nil {
 		return err
@@ -111,7 +114,7 @@ func CheckNewName(s string) error {
 // change how text around them looks (bidirectional controls, zero-width and tag characters) are
 // written as escapes, as Go writes them in a string literal. Other text stays as it is.
 //
-// Whatever a file, a node or a client sent goes through here before a person sees it.
+// Pass any text from a file, a node or a client through Clean before showing it to a person.
 func Clean(s string) string {
 	if !strings.ContainsFunc(s, hidden) && utf8.ValidString(s) {
 		return s
@@ -156,11 +159,11 @@ func hidden(r rune) bool {
 }
 
 // An address says where a node listens for the other members and for clients: "10.0.0.5:7101",
-// "[2001:db8::5]:7101", "node5.example.com:7101". A membership keeps it as it was written. What was
-// accepted once stays readable, so the rules below are those for new members and for moves, and
-// parsing a membership does not apply them.
+// "[2001:db8::5]:7101", "node5.example.com:7101". A membership keeps it as it was written. A
+// membership that was once accepted must stay readable, so the rules below apply only to new
+// members and to moves, not to parsing.
 
-// ErrAddress: no other machine can reach a node at that address.
+// ErrAddress means that no other machine can reach a node at the given address.
 var ErrAddress = errors.New("unusable address")
 
 // CheckAddress returns an error that wraps ErrAddress unless other machines could connect to the
@@ -171,7 +174,8 @@ func CheckAddress(address string) error {
 	return err
 }
 
-// normalizeAddress returns the address in a form in which equal places are equal.
+// normalizeAddress checks an address as CheckAddress describes, and returns it in a form in which
+// different spellings compare equal: "LOCALHOST:7101" becomes "127.0.0.1:7101".
 func normalizeAddress(address string) (string, error) {
 	host, port, ok := cutPort(address)
 	bad := func(why string) (string, error) {
@@ -207,7 +211,8 @@ func normalizeAddress(address string) (string, error) {
 	return netip.AddrPortFrom(ip, uint16(number)).String(), nil
 }
 
-// cutPort splits host:port. An IPv6 address is in brackets, and nothing else is.
+// cutPort splits host:port. It requires brackets around an IPv6 address, and refuses them around
+// any other host.
 func cutPort(address string) (host, port string, ok bool) {
 	at := strings.LastIndexByte(address, ':')
 	if at <= 0 {
@@ -249,9 +254,9 @@ func checkHostName(host string) string {
 	return ""
 }
 
-// checkAddresses wants the addresses that are not in the membership before to be usable, and each
-// to be of one member only. A membership of one node may have none, and so may nodes that are
-// connected by something else than a network.
+// checkAddresses requires each address that is new or changed since the membership before to be
+// usable, and to belong to only one member. If before is nil, all addresses are new. An empty
+// address is allowed: a single node needs none, nor do nodes that are not connected by a network.
 func (c *EpochConfig) checkAddresses(before *EpochConfig) error {
 	all := slices.Concat(c.Voters, c.Observers)
 	owner := make(map[string]NodeID, len(all))
@@ -283,13 +288,13 @@ func (c *EpochConfig) checkAddresses(before *EpochConfig) error {
 	return nil
 }
 
-// CheckAddresses reports the first address of a new ledger's members at which no other machine can
-// reach the node, or that two of them have. The error wraps ErrAddress. Draft does the same for
-// later members.
+// CheckAddresses checks the addresses of a new ledger's members. It reports the first address that
+// no other machine can reach, or that two members share. The error wraps ErrAddress. Draft does the
+// same for later members.
 func (c *EpochConfig) CheckAddresses() error { return c.checkAddresses(nil) }
 
-// Transport is how the nodes and clients of a cluster reach each other. All of a cluster use the
-// same one. It changes nothing that the ledger holds.
+// Transport is how the nodes and clients of a cluster reach each other. They must all use the same
+// transport. It has no effect on the ledger's contents.
 type Transport string
 
 // The transports. A new cluster uses ZeroMQ unless it is told otherwise.

@@ -13,13 +13,14 @@ type Query struct {
 	Args []Arg
 	// RowsMax stops the statement with an error after that many rows; 0 means the server's limit.
 	RowsMax int
-	// At is the index that the statement is read at, as if it were the newest; 0: the newest. An
-	// `AS OF` of its own goes before it.
+	// At makes the statement read the ledger as if that entry were the newest; 0 means the newest.
+	// An `AS OF` in the statement takes precedence.
 	At Index
-	// Whole refuses an answer that would lack entries whose history this ledger does not hold.
+	// Whole refuses a result that would be incomplete because this ledger does not retain the
+	// history of some entries.
 	Whole bool
-	// Shared refuses, with ErrLocal, a statement whose answer depends on the node: others are asked
-	// the same, and the answers are compared.
+	// Shared refuses, with ErrLocal, a statement whose result depends on the node. Set it when
+	// several nodes run the statement and their results are compared.
 	Shared bool
 	// Dialect is DialectJuno, the default, or DialectPostgres.
 	Dialect string
@@ -35,28 +36,30 @@ const (
 	DialectPostgres = "postgres"
 )
 
-// Column names one column of an answer. Kind is known before the first row; it is Null where the
-// cells are of different kinds, or nothing tells: JSON, or a column of nothing but NULL. A cell is
-// NULL or of Kind.Cells(); in a column of Float it may be an Integer, too.
+// Column describes one column of a result. Kind is known before the first row. It is Null if the
+// cells have different kinds or their kind cannot be inferred, as for JSON or a column of only
+// NULLs. A cell is NULL or of Kind.Cells(); in a column of Float it may be an Integer, too.
 type Column struct {
 	Name string
 	Kind ValueKind
 }
 
-// Head is the newest entry that an answer saw: everything at or before it, nothing after it.
+// Head is the newest entry that a query saw. The result reflects all entries up to it, and none
+// after it.
 type Head struct {
 	Pos
 	Time Millis // commit time of that entry, milliseconds since 1970
 }
 
-// Rows is an answer that is read row by row. It is not safe for concurrent use.
+// Rows is a query result that is read row by row. It is not safe for concurrent use.
 type Rows interface {
-	// Columns returns the shape of the answer; the caller must not change it.
+	// Columns describes the result's columns; the caller must not change the slice.
 	Columns() []Column
-	// Next returns the next row, or false at the end or on an error; then Err says which.
-	// The row is the caller's until the next call.
+	// Next returns the next row, or false at the end or on an error; then Err says which. The row
+	// is valid until the next call.
 	Next() ([]Value, bool)
-	// Err returns what ended the answer early: a *QueryError, a context error, a limit.
+	// Err returns the error that ended the result early, such as a *QueryError, a context error or
+	// an exceeded limit.
 	Err() error
 	// Head returns the position of the log that the whole statement was read at.
 	Head() Head
@@ -64,11 +67,11 @@ type Rows interface {
 	Close() error
 }
 
-// FixedRows is an answer that is all in memory. It implements Rows.
+// FixedRows is a query result that is entirely in memory. It implements Rows.
 type FixedRows struct {
 	Shape []Column  // what Columns returns
-	Cells [][]Value // of the rows, in their order
-	At    Head
+	Cells [][]Value // the rows, in order
+	At    Head      // what Head returns
 	next  int
 }
 
@@ -96,10 +99,10 @@ func (r *FixedRows) Head() Head { return r.At }
 // Close implements Rows.
 func (*FixedRows) Close() error { return nil }
 
-// QueryError is a statement that was refused, with the place for a caret.
+// QueryError says why a statement was refused, and where in its text.
 type QueryError struct {
 	Message string
-	Offset  int    // byte offset into Query.Text, -1 where there is no single place
+	Offset  int    // byte offset into Query.Text; -1 if the error has no single position
 	Hint    string // what the user can write instead; may be empty
 	Code    string // the SQLSTATE, such as "22012"; may be empty
 }
@@ -112,20 +115,20 @@ func (e *QueryError) Error() string {
 	return e.Message + " (" + e.Hint + ")"
 }
 
-// Limits of the arguments of one query, here and on the network alike: what works on a ledger in
-// this process works on one far away.
+// Limits of the arguments of one query. They also apply without a network, so that a query that
+// works on an embedded ledger works on a remote one.
 const (
-	// ArgsMax bounds their number; a list that is longer is joined from VALUES or json_each.
+	// ArgsMax limits the number of arguments. For a longer list, use VALUES or json_each.
 	ArgsMax = 1000
-	// WriteArgsMax is ArgsMax for a Write, whose arguments go no further than to the commands that
-	// are made of them. It is what drivers of databases are used to.
+	// WriteArgsMax replaces ArgsMax for a Write, whose arguments only go into the commands that are
+	// made from them. It is the limit that database drivers expect.
 	WriteArgsMax = 65535
-	// ArgsBytesMax bounds their names and values together: as much as a query itself may have on
-	// the network.
+	// ArgsBytesMax limits the total size of the names and values. The text of a query has the same
+	// limit on the network.
 	ArgsBytesMax = 64 << 10
 	// ArgNameBytesMax bounds a name.
 	ArgNameBytesMax = 64
-	// argFixedBytes is what a value counts that is no text and no bytes.
+	// argFixedBytes is the size at which a value counts unless it is a text, an amount or bytes.
 	argFixedBytes = 8
 )
 
@@ -214,7 +217,7 @@ func argError(format string, args ...any) error {
 	return &QueryError{Message: fmt.Sprintf(format, args...), Offset: -1}
 }
 
-// bytes is what the argument counts against ArgsBytesMax.
+// bytes returns the size at which the argument counts against ArgsBytesMax.
 func (a *Arg) bytes() int {
 	switch a.Value.Kind {
 	case Text, Exact:
@@ -232,7 +235,7 @@ func (a *Arg) called() string {
 	return "is called " + a.Name
 }
 
-// label names the argument at place i, from 0.
+// label names the argument in errors: by its name, or else by its number. i counts from 0.
 func (a *Arg) label(i int) string {
 	if a.Name != "" {
 		return a.Name
@@ -249,7 +252,7 @@ type Statement struct {
 	Complete bool
 }
 
-// Schema is what a statement can name.
+// Schema lists the tables and functions that a statement can use.
 type Schema struct {
 	Tables    []TableInfo
 	Functions []FunctionInfo
@@ -259,11 +262,12 @@ type Schema struct {
 type TableInfo struct {
 	Name     string
 	Doc      string // one line: what a row is
-	Usage    string // of a table-valued function: its arguments; empty for a table
-	Function bool
+	Usage    string // the arguments of a table-valued function; empty for a table
+	Function bool   // true for a table-valued function
 	Columns  []ColumnInfo
-	// Key are the columns that tell the rows apart at any one moment; none of them is ever NULL.
-	// Unique does the same where a column may be NULL. Both are nil where there is no such thing.
+	// Key lists columns that identify a row at any one point in time, and are never NULL. Unique
+	// also lists identifying columns, but they may be NULL. Each is nil if the table has no such
+	// columns.
 	Key, Unique []string
 }
 
@@ -272,7 +276,7 @@ type ColumnInfo struct {
 	Name string
 	Kind ValueKind // Null where rows differ
 	Doc  string    // one line; may be empty
-	// NotNull says that the column never is.
+	// NotNull says that the column is never NULL.
 	NotNull bool
 }
 
@@ -296,8 +300,8 @@ func (m *ModeChange) Envelopes() []Envelope {
 	return all
 }
 
-// CutTrial takes the statement "EXPLAIN CALL command [AS client, …]" apart, which says what a
-// command would do. Of other statements ok is false. The command is no SQL: nothing in it is read.
+// CutTrial parses the statement "EXPLAIN CALL command [AS client, …]", which reports what a command
+// would do. For other statements ok is false. The command is not SQL, and is returned unparsed.
 func CutTrial(statement string) (command string, clients []string, ok bool) {
 	rest := statement
 	for _, word := range []string{"EXPLAIN", "CALL"} {
@@ -309,6 +313,8 @@ func CutTrial(statement string) (command string, clients []string, ok bool) {
 		rest = rest[len(word):]
 	}
 	command = strings.TrimRight(strings.TrimSpace(rest), ";"+Blanks)
+	// Find the last AS. It belongs to the command, not to a list of clients, if a double quote or a
+	// closing bracket follows it.
 	i := len(command) - len(" AS ")
 	for i > 0 && !beginsWithAs(command[i:]) {
 		i--
@@ -325,7 +331,8 @@ func CutTrial(statement string) (command string, clients []string, ok bool) {
 	return strings.TrimSpace(command[:i]), clients, true
 }
 
-// beginsWithAs reports whether four or more bytes begin with the word AS between blanks.
+// beginsWithAs reports whether text begins with the word AS between two blanks. text must have at
+// least four bytes.
 func beginsWithAs(text string) bool {
 	return strings.EqualFold(text[1:3], "AS") && strings.Trim(text[:1]+text[3:4], Blanks) == ""
 }

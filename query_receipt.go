@@ -30,14 +30,14 @@ const (
 // checks it. Until then, every field is only a claim.
 type QueryReceipt struct {
 	Genesis *Genesis
-	Epochs  []EpochChange // of epochs 0, 1, …, up to the one before that of the signers
+	Epochs  []EpochChange // the ends of all epochs before the signers' epoch, from epoch 0
 
 	SQL string // without the prefix SET STATEMENT … FOR
-	// Settings are those of the prefix by name, such as "dialect" and "timezone". One that is
-	// absent has its default.
+	// Settings are the settings of that prefix by name, such as "dialect" and "timezone". An absent
+	// setting has its default.
 	Settings map[string]string
 	Args     []Arg
-	At       Index // the entry that the statement was asked at
+	At       Index // the entry at which the statement was asked to read
 
 	Columns []Column
 	Rows    [][]Value
@@ -49,9 +49,10 @@ type QueryReceipt struct {
 	Header EntryHeader
 
 	Readings  []Reading     // the signatures
-	Witnessed *WitnessProof // of entry Index; nil if the receipt has none
+	Witnessed *WitnessProof // the witnesses' proof for entry Index; nil if there is none
 
-	// Warnings are those of the statement when the receipt was made. They are not in its text.
+	// Warnings are the statement's warnings when the receipt was made. They are not in the
+	// receipt's text.
 	Warnings []string
 }
 
@@ -60,7 +61,8 @@ func (r *QueryReceipt) Head() Head {
 	return Head{Pos{r.Index, r.Header.Chain(r.Prev, r.Index)}, r.Header.Time}
 }
 
-// queryReceiptJSON is the text of a query receipt. FormatQueryReceipt has the order of its fields.
+// queryReceiptJSON is used to decode a query receipt, except for its rows. QueryReceipt.format
+// writes the fields, and decides their order.
 type queryReceiptJSON struct {
 	Format    string               `json:"format"`
 	Query     queryReceiptQuery    `json:"query"`
@@ -107,7 +109,7 @@ func FormatQueryReceipt(r *QueryReceipt) ([]byte, error) {
 	return text, err
 }
 
-// format returns the text, whose expected length is size.
+// format returns the text of the receipt. size is its expected length in bytes, or 0 if unknown.
 func (r *QueryReceipt) format(size int) ([]byte, error) {
 	if err := r.checkForm(); err != nil {
 		return nil, receiptError("%w", err)
@@ -142,7 +144,8 @@ func (r *QueryReceipt) format(size int) ([]byte, error) {
 	return w.end(), nil
 }
 
-// checkForm refuses what has no text, or one that would be read as something else.
+// checkForm refuses a receipt that cannot be written as text, or whose text would be read back
+// differently.
 func (r *QueryReceipt) checkForm() error {
 	if r.Genesis == nil {
 		return fmt.Errorf("%w: the genesis is missing", ErrMalformed)
@@ -210,7 +213,8 @@ func (w *objectWriter) value(v any, prefix, indent string) {
 	}
 }
 
-// text writes a string of valid UTF-8. Few cells need an escape, and so an encoder.
+// text writes a string of valid UTF-8. It avoids the cost of an encoder unless the string needs an
+// escape, which few cells do.
 func (w *objectWriter) text(s string) {
 	for _, c := range s {
 		if c == '"' || c == '\\' || (c < ' ' || c > '~') && hidden(c) {
@@ -273,6 +277,8 @@ func ParseQueryReceipt(text []byte) (*QueryReceipt, error) {
 	if err != nil {
 		return nil, receiptError("%w: %w", ErrMalformed, err)
 	}
+	// The reader took only the essential fields. Writing the receipt again and comparing checks all
+	// the others, and refuses unknown ones.
 	canonical, err := r.format(len(text))
 	if err == nil {
 		err = queryReceiptSyntax.same(text, got, canonical)
@@ -283,7 +289,8 @@ func ParseQueryReceipt(text []byte) (*QueryReceipt, error) {
 	return r, nil
 }
 
-// readQueryReceipt takes from parsed JSON the fields that the others follow from.
+// readQueryReceipt builds a receipt from parsed JSON. It ignores the fields that can be computed
+// from the others.
 func readQueryReceipt(values any) (*QueryReceipt, error) {
 	object, _ := values.(map[string]any)
 	if format := formatOf(values); format != queryReceiptFormat {
@@ -292,7 +299,7 @@ func readQueryReceipt(values any) (*QueryReceipt, error) {
 	}
 	var w queryReceiptJSON
 	rows := object["rows"]
-	object["rows"] = nil // they are large, and are read in place
+	object["rows"] = nil // the rows are large, so readRows reads them without re-encoding
 	err := setFields(&w, object)
 	if object["rows"] = rows; err != nil {
 		return nil, err
@@ -345,12 +352,12 @@ type typedValue struct {
 	Name  string  `json:"name,omitempty"`
 	Type  string  `json:"type"`
 	Value *string `json:"value,omitempty"`
-	Hex   string  `json:"hex,omitempty"` // instead of Value, of a text that is not UTF-8
+	Hex   string  `json:"hex,omitempty"` // replaces Value for a text that is not UTF-8
 }
 
 const (
 	nullType  = "null"
-	nanPrefix = "NaN:" // the 64 bits follow
+	nanPrefix = "NaN:" // followed by the 64 bits in hexadecimal
 )
 
 func describeValue(v Value) typedValue {
@@ -444,7 +451,8 @@ func readValue(kind ValueKind, text string) (v Value, err error) {
 	return v, nil
 }
 
-// plainKind returns the kind of the cells of a column that are written as a bare string.
+// plainKind returns the kind of the column's cells that are written as a bare string. A cell of any
+// other kind, except NULL, is written as a typedValue.
 func plainKind(c Column) ValueKind {
 	if c.Kind == Boolean {
 		return Boolean

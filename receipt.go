@@ -5,10 +5,10 @@ import (
 	"fmt"
 )
 
-// Limits of a receipt: what a stranger's file can make a reader do.
+// Limits of a receipt. They bound the memory and work that an untrusted file can cause.
 const (
-	// ReceiptBytesMax bounds the text of a receipt: the longest chains of links that are allowed,
-	// in hexadecimal, and room for the rest.
+	// ReceiptBytesMax limits the text of a receipt. It fits the longest allowed chains of entry
+	// headers in hexadecimal, with space for the other fields.
 	ReceiptBytesMax = 32 << 20
 	// receiptHeadersMax bounds the entries between the one that is proven and the certificate. A
 	// ledger keeps a certificate for every batch, so a handful is normal. The first command of an
@@ -16,54 +16,56 @@ const (
 	receiptHeadersMax = 2 * certificateHeadersMax
 	// ReceiptEpochsMax bounds the membership changes that a receipt can go through.
 	ReceiptEpochsMax = 4096
-	// receiptFieldsMax bounds the fields of its text, with those in lists: the longest chains of
-	// links and epochs, and room for the rest. An empty one takes three bytes of text, and up to a
-	// hundred in memory.
+	// receiptFieldsMax limits the fields and list elements in a receipt's text. It allows for the
+	// longest chains of headers and epochs, and for the other fields. The size of the text is not
+	// limit enough: an empty field takes three bytes of text, but up to a hundred in memory.
 	receiptFieldsMax = receiptHeadersMax + certificateHeadersMax
-	// witnessPathMax is the longest path to the root over as many entries as there can be.
+	// witnessPathMax is the length of the longest audit path, in a tree over 2^64 entries.
 	witnessPathMax = 64
 )
 
-// EpochChange proves that an epoch ended, and with it who the members of the next one are: the
-// entry of type EntryConfig, the chain hash before it, and the certificate of its own epoch's
-// quorum, detached, at that entry (docs/SPECIFICATION.md §3.10).
+// EpochChange proves that an epoch ended, and who the members of the next one are
+// (docs/SPECIFICATION.md §3.10).
 type EpochChange struct {
-	Prev        Hash
-	Entry       Entry
-	Certificate *QuorumCertificate
+	Prev        Hash               // the chain hash before Entry
+	Entry       Entry              // of type EntryConfig
+	Certificate *QuorumCertificate // a detached commit certificate for Entry, by the ending epoch
 }
 
-// BatchProof proves that a batched command is one of those that its client signed with Head. Its
-// place among them is its request id less the head's first one.
+// BatchProof proves that a batched command is among the commands that its client signed with Head.
+// The command's position in the batch is its request id minus Head.FirstRequest.
 type BatchProof struct {
 	Head BatchHead
 	Path []Hash // from the command's leaf to Head.Root, RFC 6962 §2.1.1
 }
 
-// Receipt proves, to somebody who has nothing else, that an entry is committed in a ledger, who
-// signed it, and, if enough nodes said so, what came of it (docs/SPECIFICATION.md §3.10). It needs
-// no server and no trust in whoever hands it over. Package verify says what exactly is proven.
+// Receipt proves, to a reader who has nothing else, that an entry is committed in a ledger and who
+// signed it. If enough nodes have signed the result, it proves the result too
+// (docs/SPECIFICATION.md §3.10). It needs no server, and no trust in whoever hands it over. Package
+// verify says what exactly is proven.
 //
 // A receipt is made with NewReceipt, and AddBatch for a batched command; Result and Answers are
 // set as they are known. Its text is JSON, see FormatReceipt.
 type Receipt struct {
 	Genesis *Genesis
-	Epochs  []EpochChange // of epochs 0, 1, …, up to the one before the certificate's
+	Epochs  []EpochChange // the ends of all epochs before the certificate's, from epoch 0
 	// Prev is the chain hash before Entry; from it the hash of Entry follows.
 	Prev  Hash
 	Entry Entry
-	// Headers are the entries after Entry and before the certificate's position, both exclusive.
+	// Headers are the headers of the entries between Entry and the certificate's position, both
+	// excluded.
 	Headers     []EntryHeader
 	Certificate *QuorumCertificate // of kind Commit, detached, at Entry or later
-	// who signed Entry; zero where entries of its type have no signer
+	// Signer is the key that signed Entry. It is zero for entry types that have no signer.
 	Signer PublicKey
-	// Cosigners are the keys of those cosigners of a command that did sign it, in their order.
+	// Cosigners are the keys of the command's cosigners who actually signed it, in the command's
+	// order.
 	Cosigners []PublicKey
 
 	Batch   *BatchProof // for a batched command, and only for that
-	Result  *Result     // what came of it, as claimed; nil if nothing is claimed
-	Answers []Answer    // nodes that say so too, signed
-	// Witnessed is what witnesses have seen of the entry; nil if the receipt does not say.
+	Result  *Result     // the claimed result; nil if none is claimed
+	Answers []Answer    // the nodes' signatures over that result
+	// Witnessed shows which witnesses have seen the entry. It is nil if the receipt does not say.
 	Witnessed *WitnessProof
 }
 
@@ -74,10 +76,10 @@ func receiptError(format string, args ...any) error {
 	return fmt.Errorf("%w: %w", errReceipt, fmt.Errorf(format, args...))
 }
 
-// NewReceipt puts together what proves that entry is committed: log is the history that holds it,
-// and certificate one of kind Commit at it or later, detached or made from log. signer is the key
-// that signed the entry; zero for entries that no client signed. For batched commands AddBatch
-// has to follow.
+// NewReceipt assembles the proof that entry is committed. log is the history that holds the entry.
+// certificate is a commit certificate for the entry or a later one, either detached or made from
+// log. signer is the key that signed the entry, or zero if no client signed it. For a batched
+// command, call AddBatch afterwards.
 func NewReceipt(g *Genesis, epochs []EpochChange, log History, entry Entry,
 	certificate *QuorumCertificate, signer PublicKey,
 ) (*Receipt, error) {
@@ -107,8 +109,8 @@ func NewReceipt(g *Genesis, epochs []EpochChange, log History, entry Entry,
 	return r, nil
 }
 
-// AddBatch adds the proof that the entry is one of a batch: the head and the payloads of all its
-// commands.
+// AddBatch adds the proof that the entry belongs to a batch, given the batch's head and the
+// payloads of all its commands.
 func (r *Receipt) AddBatch(head BatchHead, payloads [][]byte) error {
 	c, err := ParseCommand(r.Entry.Payload)
 	if err != nil {
@@ -130,7 +132,8 @@ func (r *Receipt) AddBatch(head BatchHead, payloads [][]byte) error {
 	return nil
 }
 
-// Place returns the place of a command in the batch, from 0, if it can be in it.
+// Place returns the position of a command in the batch, from 0. It returns false if the command is
+// not batched, or if its key or request id does not fit the head.
 func (h *BatchHead) Place(c *Command) (int, bool) {
 	if !c.Batched || c.Key != h.Key || c.Request < h.FirstRequest ||
 		uint64(c.Request-h.FirstRequest) >= uint64(h.Count) {

@@ -11,8 +11,8 @@ import (
 	"juno/internal/text/newer"
 )
 
-// A receipt names its format, whose number is the version. One that says what
-// witnesses have seen has version 2, which adds the last field, and all others have version 1.
+// The field "format" of a receipt names its version. Version 2 adds the field "witnessed". Version
+// 3 marks a deal, which is a cosigned command with a deadline. All other receipts have version 1.
 const (
 	receiptFormat          = "juno receipt 1"
 	receiptFormatWitnessed = "juno receipt 2"
@@ -20,10 +20,10 @@ const (
 	receiptFormatDeal = "juno receipt 3"
 )
 
-// The text of a receipt is one JSON object with the fields below, in any order. What is proven
-// stands in the fields named bytes, head, path, links, previous_hash, genesis, signer: canonical
-// bytes in lower-case hexadecimal. The others say the same in words, for people; they are written
-// from the bytes and compared with them when a receipt is read, so they cannot lie.
+// receiptJSON is the text of a receipt: one JSON object with these fields, in any order. The proof
+// is in the fields named bytes, head, path, links, previous_hash, genesis and signer, which hold
+// canonical bytes in lower-case hexadecimal. The other fields repeat those bytes in readable form.
+// ParseReceipt computes them again from the bytes and compares, so they cannot mislead a reader.
 type receiptJSON struct {
 	Format      string             `json:"format"`
 	Cluster     string             `json:"cluster"`
@@ -80,7 +80,8 @@ type receiptResult struct {
 	Value   string `json:"value"`
 	Message string `json:"message"`
 
-	Gas     uint64 `json:"gas,omitempty"` // of a program, and the two below
+	// Gas, At and Effects are present only in the result of a program.
+	Gas     uint64 `json:"gas,omitempty"`
 	At      string `json:"at,omitempty"`
 	Effects string `json:"effects,omitempty"`
 }
@@ -139,7 +140,7 @@ func FormatReceipt(r *Receipt) ([]byte, error) {
 		w.Result = &receiptResult{
 			Status: res.Status.String(), Code: res.Code, Value: res.Value, Message: res.Message,
 		}
-		if res.Gas != 0 { // no node signs the place and the effects of anything but a program
+		if res.Gas != 0 { // At and Effects are signed only in the result of a program
 			w.Result.Gas, w.Result.At, w.Result.Effects = res.Gas, res.At, res.Effects.String()
 		}
 	}
@@ -270,6 +271,8 @@ func ParseReceipt(text []byte) (*Receipt, error) {
 	if err != nil {
 		return nil, receiptError("%w", err)
 	}
+	// read took only the essential fields. Writing the receipt again and comparing checks all the
+	// others, and refuses unknown ones.
 	canonical, err := FormatReceipt(r)
 	if err == nil {
 		err = entryReceiptSyntax.same(text, got, canonical)
@@ -280,18 +283,18 @@ func ParseReceipt(text []byte) (*Receipt, error) {
 	return r, nil
 }
 
-// formatOf returns the field format of parsed JSON, whatever the other fields are.
+// formatOf returns the field "format" of parsed JSON, or "" if it is missing or not a string.
 func formatOf(values any) string {
 	object, _ := values.(map[string]any)
 	format, _ := object["format"].(string)
 	return format
 }
 
-// setFields fills a struct from a result of receiptSyntax.values.
+// setFields fills the struct that w points to from a result of receiptSyntax.values.
 func setFields(w, values any) error {
 	var text bytes.Buffer
 	encoder := json.NewEncoder(&text)
-	encoder.SetEscapeHTML(false) // it would make a text of < six times as long
+	encoder.SetEscapeHTML(false) // escaping would turn each < into six bytes
 	if err := encoder.Encode(values); err != nil {
 		return err
 	}
@@ -375,6 +378,7 @@ func (w *receiptResult) read(f *hexFields) *Result {
 			r.Status = s
 		}
 	}
+	// Encode and decode the result, to apply the decoder's checks of status, code and lengths.
 	d := NewDecoder(AppendResult(nil, r))
 	if d.Result(); d.Done() != nil {
 		f.fail("result", d.Err())
@@ -391,7 +395,8 @@ func (f *hexFields) fail(name string, err error) {
 	}
 }
 
-// field reads one field of hexadecimal digits with a reader of Decoder's.
+// field decodes the hexadecimal digits of one field, and reads all of the bytes with read. It
+// records a failure in f under name, and does nothing if f has failed already.
 func field[T any](f *hexFields, name, digits string, read func(*Decoder) T) (value T) {
 	if f.err != nil {
 		return value

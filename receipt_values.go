@@ -29,8 +29,8 @@ const (
 
 // receiptSyntax is the JSON that one kind of receipt may have.
 type receiptSyntax struct {
-	fieldsMax int
-	nulls     bool
+	fieldsMax int  // the most fields and list elements
+	nulls     bool // whether null is allowed
 }
 
 var (
@@ -39,7 +39,8 @@ var (
 	queryReceiptSyntax = receiptSyntax{receiptFieldsMax + 2*QueryReceiptCellsMax, true}
 )
 
-// same requires a text, whose values are got, to have the values of the canonical text.
+// same returns an error unless text has the same JSON values as canonical. got holds the parsed
+// values of text.
 func (s receiptSyntax) same(text []byte, got any, canonical []byte) error {
 	if bytes.Equal(text, canonical) {
 		return nil
@@ -60,6 +61,7 @@ func (s receiptSyntax) values(text []byte) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	// Count before parsing, so that a text of many tiny fields cannot exhaust memory.
 	if n := countFields(text); n > s.fieldsMax {
 		return nil, fmt.Errorf("%d fields, at most %d", n, s.fieldsMax)
 	}
@@ -145,7 +147,7 @@ func checkSurrogates(text []byte) error {
 		}
 		switch first := unit(i); {
 		case !utf16.IsSurrogate(first):
-			i++
+			i++ // skip the escaped character, which may be a backslash
 		case utf16.DecodeRune(first, unit(i+escapeBytes)) == unicode.ReplacementChar:
 			return fmt.Errorf("unpaired surrogate %s", text[i:i+escapeBytes])
 		default:
@@ -158,10 +160,13 @@ func checkSurrogates(text []byte) error {
 // valueReader reads the values of a text that json.Valid has accepted. json.Unmarshal would hide
 // duplicate keys, and json.Decoder.Token takes ten times as long.
 type valueReader struct {
-	text     string
-	at       int
-	nulls    bool
-	elements []any // of the arrays that are being read, so that each array is allocated once
+	text string
+	// at is the offset in text of the next byte to read.
+	at    int
+	nulls bool
+	// elements is a stack of the elements of all unfinished arrays. It lets array allocate each
+	// result once, at its final size.
+	elements []any
 }
 
 // peek returns the first byte of the next token. Separators carry no information in valid JSON.
@@ -268,6 +273,7 @@ func exactInteger(number string) (uint64, error) {
 	if digits == "" || digits == "-" {
 		return 0, nil
 	}
+	// The value is digits followed by some zeros. A negative number of zeros means a fraction.
 	power, err := strconv.ParseInt(exponent, 10, 16)
 	if zeros := int(power) + len(whole) - len(digits); err == nil && zeros >= 0 {
 		if n, err := strconv.ParseUint(digits+strings.Repeat("0", zeros), 10, 64); err == nil {
@@ -277,8 +283,9 @@ func exactInteger(number string) (uint64, error) {
 	return 0, fmt.Errorf("%s is not an integer from 0 to 2^64-1", number)
 }
 
-// valueDifference names the first place at which two results of receiptSyntax.values differ; "" if
-// they are equal. path names the values themselves, as jq does.
+// valueDifference returns the path of the first difference between two results of
+// receiptSyntax.values, or "" if they are equal. path is the path of got and want themselves, in
+// the notation of jq.
 func valueDifference(path string, got, want any) string {
 	switch want := want.(type) {
 	case map[string]any:

@@ -8,9 +8,11 @@ import (
 )
 
 // Recovery continues a ledger that has lost its quorum, with new voters and under a new identity
-// (docs/SPECIFICATION.md, D1). The chain goes on with one Config entry after the head of the
-// predecessor. No quorum commits that entry: its chain hash is the identity of the successor, so it
-// counts only for those who pin the successor. Package verify checks what a recovery proves.
+// (docs/SPECIFICATION.md, D1). The old ledger is the predecessor, its last entry is the head, and
+// the new ledger is the successor. The chain continues with one Config entry after the head. No
+// quorum commits that entry. Instead, its chain hash is the ClusterID of the successor, so the
+// entry counts only for those who trust that ClusterID. Package verify checks what a recovery
+// proves.
 //
 // Canonical bytes: Epochs (count, then AppendEpochChange each), term (8), time (8), the payload of
 // the entry (length-prefixed), certificate (0, or 1 and AppendCertificate), Approvals and Halts
@@ -18,29 +20,30 @@ import (
 type Recovery struct {
 	// Epochs are the ends of the predecessor's epochs since its own genesis, up to the head.
 	Epochs []EpochChange
-	Term   Term // of the entry
-	Time   Millis
+	Term   Term   // the term of the Config entry
+	Time   Millis // the time of the Config entry
 	// Change is the payload of the entry. It names the predecessor and its head.
 	Change ConfigChange
-	// Certificate, detached and of either kind, is for the head or for a Config entry right after
-	// it. It is nil if the head is where its epoch begins.
+	// Certificate is a detached prepare or commit certificate for the head, or for a Config entry
+	// right after it. It is nil if the head is where its epoch begins.
 	Certificate *QuorumCertificate
-	// Approvals are those of the administrators at the head. With Halts the same administrators
-	// halt the predecessor permanently.
+	// Approvals are the signatures by which the administrators at the head approve the recovery.
+	// Halts are their signatures over the order that halts the predecessor permanently.
 	Approvals, Halts []Approval
 }
 
 const (
-	// recoveryVersion is that of the ConfigChange of a recovery, and recoveryFlagsVersion that of
-	// one with flags.
+	// recoveryVersion is the encoding version of a recovery's ConfigChange, and
+	// recoveryFlagsVersion is the version of such a change with flags.
 	recoveryVersion, recoveryFlagsVersion = 2, 3
 	// recoveriesMax bounds how often a ledger can be recovered.
 	recoveriesMax = 64
-	// FinalNonce is the number of the halt of a ledger that has a successor. Nothing can follow it.
+	// FinalNonce is the nonce of the halt of a ledger that has a successor. No nonce is higher, so
+	// nothing can resume that ledger.
 	FinalNonce = math.MaxUint64
 )
 
-// ErrRecovery: a recovery was shown to a ledger whose genesis does not name it.
+// ErrRecovery means that a recovery was presented to a ledger whose genesis does not include it.
 var ErrRecovery = errors.New("a recovery begins another ledger, and does not extend this one")
 
 // Entry returns the first entry after the predecessor's head.
@@ -73,6 +76,8 @@ func (r *Recovery) Halt() *ModeChange {
 	}
 }
 
+// signedBody returns what an administrator signs to approve the recovery: the successor's
+// ClusterID, which covers the whole Config entry.
 func (r *Recovery) signedBody() []byte {
 	id := r.Pos().Hash
 	return append([]byte{recoveryVersion}, id[:]...)
@@ -167,8 +172,9 @@ func (g *Genesis) checkRecoveries() error {
 	return nil
 }
 
-// Epochs returns the ends of epochs from epoch 0 on: those that the ledger inherits, and after them
-// the later ones of known, which begins with epoch 0 too and may be nil.
+// Epochs returns the ends of all epochs from epoch 0 on. First come the epochs that the ledger
+// inherits from its predecessors, and then the later epochs in known. known also begins with epoch
+// 0, and may be nil.
 func (g *Genesis) Epochs(known []EpochChange) (all []EpochChange) {
 	for i := range g.Recoveries {
 		all = append(append(all, g.Recoveries[i].Epochs...), g.Recoveries[i].End())
@@ -176,8 +182,8 @@ func (g *Genesis) Epochs(known []EpochChange) (all []EpochChange) {
 	return append(all, known[min(len(all), len(known)):]...)
 }
 
-// IDOf returns the identity under which everything in an epoch is signed: the ledger's own, or for
-// an epoch that it inherits that of a predecessor.
+// IDOf returns the ClusterID under which everything in an epoch is signed. For an inherited epoch
+// that is a predecessor's ClusterID, and otherwise the ledger's own.
 func (g *Genesis) IDOf(epoch uint32) ClusterID {
 	for i := range g.Recoveries {
 		if r := &g.Recoveries[i]; epoch <= r.Term.Epoch() {
@@ -187,8 +193,8 @@ func (g *Genesis) IDOf(epoch uint32) ClusterID {
 	return g.ID()
 }
 
-// FirstConfig returns the first membership under the ledger's own identity: Config, or that which
-// its last recovery names. It must not be changed.
+// FirstConfig returns the first membership under the ledger's own ClusterID: Config, or the
+// membership that its last recovery names. The caller must not change it.
 func (g *Genesis) FirstConfig() *EpochConfig {
 	if n := len(g.Recoveries); n > 0 {
 		return &g.Recoveries[n-1].Change.Next

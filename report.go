@@ -7,25 +7,26 @@ import (
 	"strings"
 )
 
-// NodeReport is what a node says of itself to operators. No other node vouches for it. It travels
-// as facts (Facts, ReadNodeReport), so that programs of different versions understand each other: a
-// fact that one side does not know is left out.
+// NodeReport is the status that a node reports to operators. No other node confirms it. It is sent
+// as a list of named facts (see Facts and ReadNodeReport), so that different releases understand
+// each other: the reader ignores facts that it does not know.
 //
 // The names of the facts, with underscores for spaces, are those of juno status --format json, and
 // do not change. docs/METRICS.md explains them.
 type NodeReport struct {
 	Node    NodeID
-	Version string // of its program
-	Address string // that it listens on
+	Version string // the version of its program
+	Address string // the address that it listens on
 	Role    string // "leader", "follower", "candidate", …
 	Term    Term
-	Leader  NodeID // of that term
+	Leader  NodeID // the leader of Term
 	Epoch   uint32
-	// Observing says that the node does not vote, though the membership has a voter of its number:
-	// its key is another one, or has signed what the node's log does not know (Forgotten).
+	// Observing says that the node does not vote, although the membership has a voter with its id.
+	// Either that voter has another key, or Forgotten is set: the node's key has signed something
+	// that is missing from its log.
 	Observing, Forgotten bool
-	// Recalling says that the node has just started, and does not vote before a quorum has told it
-	// what it has signed.
+	// Recalling says that the node has just started, and does not vote until a quorum has told it
+	// what it signed before.
 	Recalling bool
 
 	Last      Index // newest entry of the log
@@ -33,15 +34,15 @@ type NodeReport struct {
 	Executed  Index
 	// ExecutedTime is the time of the newest executed entry; Clock is the node's own time.
 	ExecutedTime, Clock Millis
-	StateAt             Index // the entry that State is the hash after
-	State               Hash
+	StateAt             Index // the entry that State refers to
+	State               Hash  // the hash of the state after entry StateAt
 	Certified           Index // newest snapshot that a quorum has signed
 	Fetching            Index // checkpoint whose state is being fetched; 0: none
 
 	Reachable  bool // the node hears from a quorum of voters
 	Halted     bool
-	ModeChange uint64 // number of the newest change of the mode
-	Evidence   int    // how often others were caught lying in this run
+	ModeChange uint64 // the nonce of the newest mode change
+	Evidence   int    // how often other nodes were proven faulty in this run
 	Quarantine string // why the node has stopped voting; empty: it has not
 
 	CommandsWaiting int64
@@ -61,20 +62,21 @@ type NodeReport struct {
 	// Programs that know only versions up to 2 report neither.
 	Rules, RulesMax int
 
-	// Stalled says why writes do not complete at this node; empty: they do, or the program is of a
-	// release that does not report it. A halt is no stall.
+	// Stalled says why writes do not complete at this node. It is empty if they do, or if the
+	// node's release does not report it. A halt does not count as a stall.
 	Stalled string
 	// Voter says that the node's membership lists it as a voter. Voters and Quorum are the sizes of
 	// that membership and of its quorum; 0: not reported.
 	Voter          bool
 	Voters, Quorum int
 
-	// Witnesses is how many the settings name, and WitnessProblem why some did not cosign when they
-	// were last asked.
+	// Witnesses is the number of witnesses in the node's settings. WitnessProblem says why some of
+	// them did not cosign when they were last asked.
 	Witnesses      int
 	WitnessProblem string
-	// Cosigned and Archived are the newest entries that a witness has cosigned and that juno
-	// archive has stored. The ages are those of the last success; -1: there was none.
+	// Cosigned is the newest entry that a witness has cosigned, and Archived the newest that juno
+	// archive has stored. The ages are the times since the last success of each; -1: there was
+	// none.
 	Cosigned, Archived                   Index
 	CosignedAgeMillis, ArchivedAgeMillis int64
 
@@ -110,7 +112,8 @@ type HistoryReport struct {
 	LogKept, Archive string
 	// Verified is the newest entry that was read back from an archive; 0: none was.
 	Verified Index
-	// ArchiveProblem says why the archive cannot be read, what it lacks, or names a successor.
+	// ArchiveProblem says why the archive cannot be read or what it lacks, or names a successor of
+	// the ledger.
 	ArchiveProblem string
 }
 
@@ -129,8 +132,8 @@ type StorageReport struct {
 	ScrubbedBytes, ScrubBytes int64
 }
 
-// InboundReport is what others use of a node's port, and what was refused there since it was
-// opened.
+// InboundReport counts the connections to a node's port, and what the node has refused there since
+// the port was opened.
 type InboundReport struct {
 	Newcomers, NewcomersMax int // connections without a valid hello
 	Clients, ClientsMax     int // connections of clients
@@ -138,20 +141,20 @@ type InboundReport struct {
 
 	Handshakes uint64 // refused: no CURVE handshake, or a key that is not admitted
 	Hellos     uint64 // refused: malformed, for another cluster, or of another identity
-	Silent     uint64 // connections closed that had no valid hello in time, or were too many
+	Silent     uint64 // connections closed for a late or missing hello, or as too many
 	Conns      uint64 // refused: too many connections of one key, or of all
 	Frames     uint64 // refused: too long, over the rate of their key, or unauthorized
 }
 
-// PostgresReport is what the clients of PostgreSQL have done at their port since it was opened.
+// PostgresReport counts the activity at the PostgreSQL port since it was opened.
 type PostgresReport struct {
-	Open       int64  // connections that there are
-	Accepted   uint64 // connections that there were
-	Refused    uint64 // of them, those that nobody was let in by
-	Statements uint64 // that were executed
-	Errors     uint64 // that clients were told, refusals of connections left out
-	Received   uint64 // bytes of clients that were let in
-	Sent       uint64 // bytes
+	Open       int64  // connections that are open
+	Accepted   uint64 // connections accepted in total
+	Refused    uint64 // accepted connections that did not log in
+	Statements uint64 // statements executed
+	Errors     uint64 // errors sent to clients, not counting refused connections
+	Received   uint64 // bytes received from clients that logged in
+	Sent       uint64 // bytes sent
 }
 
 // Refused returns the number of all refusals.
@@ -159,26 +162,27 @@ func (i InboundReport) Refused() uint64 {
 	return i.Handshakes + i.Hellos + i.Silent + i.Conns + i.Frames
 }
 
-// WorkReport is how much a node has done since it started: what commands cost, beside time.
+// WorkReport counts a node's work since it started. It shows what commands cost, independently of
+// the machine's speed.
 type WorkReport struct {
-	Syncs       uint64 // of the log, after which votes and answers may leave
-	Messages    uint64 // to other members
-	SyncReplies uint64 // of the messages: entries that another member asked for
+	Syncs       uint64 // syncs of the log, which must precede votes and answers
+	Messages    uint64 // messages sent to other members
+	SyncReplies uint64 // the part of Messages that carried entries requested by a member
 	Signed      uint64 // signatures made
 	Verified    uint64 // signatures checked
 }
 
-// PeerReport is what a node says of another member.
+// PeerReport is one node's view of another member, its peer.
 type PeerReport struct {
 	Node      NodeID
-	Connected bool   // this node reaches it
-	Problem   string // why it does not
-	Version   string // of its program
-	// HeardMillis is the age of its newest vote, by which this node knows that the other one
-	// reaches it; -1: none in this run.
+	Connected bool   // whether this node reaches the peer
+	Problem   string // why it does not reach the peer
+	Version   string // the version of the peer's program
+	// HeardMillis is the age of the peer's newest vote, which shows that the peer reaches this
+	// node; -1: no vote has arrived in this run.
 	HeardMillis int64
-	Committed   Index // that the vote named
-	Refused     uint64
+	Committed   Index  // the commit index in that vote
+	Refused     uint64 // how many of the peer's messages were refused
 	Refusal     string // why its newest refused message was refused
 	// RoundTripMicros is how long its answers to probes take; 0: it has not answered lately.
 	RoundTripMicros int64
@@ -190,11 +194,11 @@ type AlarmReport struct {
 	Text string
 }
 
-// DiskLowBytes is how little free space is worth a warning: a node stops when 128 MiB are left, and
-// an operator needs time.
+// DiskLowBytes is the amount of free space below which a node warns. A node stops when 128 MiB are
+// left, and an operator needs time to react before then.
 const DiskLowBytes = 1 << 30
 
-// reportPeersMax bounds a report: all voters, and some observers.
+// reportPeersMax limits the peers in a report. It allows for all voters and some observers.
 const reportPeersMax = 2 * VotersMax
 
 // reportField is a field of a report with its name.
@@ -203,7 +207,7 @@ type reportField struct {
 	at   any // pointer to the field
 }
 
-// fields lists all but the lists, in the order to be shown.
+// fields lists all fields except Peers and Alarms, in the order in which they are shown.
 func (r *NodeReport) fields() []reportField {
 	return slices.Concat([]reportField{
 		{"node", &r.Node},
@@ -316,7 +320,7 @@ func (a *AlarmReport) fields() []reportField {
 	return []reportField{{"time", &a.Time}, {"text", &a.Text}}
 }
 
-// value returns a field as a fact has it: numbers as they are, everything else as text.
+// value returns the field as the value of a fact: an Integer for a number, and otherwise a Text.
 func (f *reportField) value() Value {
 	switch at := f.at.(type) {
 	case *bool:
@@ -351,8 +355,8 @@ func (f *reportField) value() Value {
 	panic(fmt.Sprintf("field %q of a report has type %T", f.name, f.at))
 }
 
-// set takes what value returned. What cannot be read leaves the field as it is: a node may say
-// anything.
+// set is the inverse of value. A text that does not parse leaves the field unchanged, because the
+// reporting node is not trusted.
 func (f *reportField) set(v *Value) {
 	switch at := f.at.(type) {
 	case *bool:
@@ -416,8 +420,8 @@ func ReadNodeReport(facts []Fact) *NodeReport {
 	r := &NodeReport{DiskFreeBytes: -1, CosignedAgeMillis: -1, ArchivedAgeMillis: -1}
 	r.Storage.ScrubAgeMillis = -1
 	own := byName(r.fields())
-	var element map[string]reportField // the newest one of a list
-	var newest string
+	var element map[string]reportField // the fields of the peer or alarm that is being read
+	var newest string                  // identifies that peer or alarm, such as "peer1"
 	for i := range facts {
 		name, v := facts[i].Name, facts[i].Value
 		v.Text = Clean(v.Text)
@@ -514,7 +518,7 @@ func (o *jsonObject) add(name string, value any) {
 
 func (o *jsonObject) end() json.RawMessage { return append(o.b, '}') }
 
-// Finding is the outcome of one check over the entries [From, To).
+// Finding is the outcome of one check, such as an audit makes, over the entries [From, To).
 type Finding struct {
 	Check    string // "chain", "signatures", "proofs", "state", "balances", …
 	From, To Index
@@ -526,7 +530,7 @@ type Finding struct {
 	Detail   string
 }
 
-// String is one line for people.
+// String describes the finding in one line, for people.
 func (f *Finding) String() string {
 	if f.OK {
 		return fmt.Sprintf("%s of entries %d to %d: %d checked, ok. %s", f.Check, f.From, f.To-1,
@@ -543,7 +547,8 @@ func orNothing(s string) string {
 	return s
 }
 
-// Fail notes a fault at an entry, unless there is one at an earlier entry.
+// Fail records a fault at an entry, unless a fault at the same or an earlier entry is recorded
+// already.
 func (f *Finding) Fail(at Index, expected, actual, detail string) {
 	if !f.OK && f.FirstBad <= at {
 		return

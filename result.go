@@ -12,7 +12,7 @@ import (
 // Status says what became of a command.
 type Status uint8
 
-// The fates of a command that is in the log. The numbers are part of the format.
+// The statuses of a command that is in the log. The numbers are part of the format.
 const (
 	StatusOK      Status = 1 // executed
 	StatusRefused Status = 2 // executed nothing; Code says why
@@ -29,30 +29,32 @@ func (s Status) String() string {
 	return fmt.Sprintf("status(%d)", uint8(s))
 }
 
-// Result is what executing a command gave. It is a function of the log, so equal on all nodes.
+// Result is the outcome of executing a command. It is a function of the log, so it is equal on all
+// nodes.
 type Result struct {
 	Status Status
 	Code   Code   // why it was refused; empty for StatusOK, and only then
 	Value  string // the answer of an observing command; empty for most
-	// Message is Code for people, with the names and amounts in question. It is not part of
-	// Hash: prose may get better in a later version without splitting a cluster.
+	// Message explains Code to people, with the names and amounts concerned. It is not part of
+	// Hash, so that nodes whose releases word it differently still agree.
 	Message string
 
-	// What a program did; zero for all other commands.
+	// The remaining fields describe the run of a program, and are zero for all other commands. Gas
+	// is what the program cost.
 	Gas uint64
 	At  string // where it was refused: source, line and column, "escrow@3:14:7"
-	// Effects is the hash of its operations and changes, in their order.
+	// Effects is the hash of the program's operations and changes, in their order.
 	Effects Hash
-	// Program holds those (package hopper, AppendEffects) where the result is stored beside its
-	// entry. It is not part of the canonical bytes.
+	// Program holds those operations and changes (see AppendEffects in package hopper) when the
+	// result is stored beside its entry. It is not part of the canonical bytes.
 	Program string
 }
 
 // Code names a refusal, "E-FUNDS". Codes are part of what nodes agree on.
 type Code string
 
-// wellFormed reports whether c is empty or of the form E-WORD-WORD, in capitals and digits. People
-// see codes as they are, so nothing else may be in one.
+// wellFormed reports whether c is empty or of the form E-WORD-WORD, in capitals and digits. Codes
+// are shown without escaping, so they may contain nothing else.
 func (c Code) wellFormed() bool {
 	if c == "" {
 		return true
@@ -120,12 +122,12 @@ const CodeWithdrawn Code = "E-WITHDRAWN"
 
 const (
 	resultVersion  = 1
-	programVersion = 2 // of the result of a program
+	programVersion = 2 // the encoding version of a program's result
 )
 
 // AppendResult appends the canonical bytes of r: version (1), status (1), code (text), value
-// (text), message (text). Those of a program have version 2, and before the message gas (uvarint),
-// place (text) and effects (32).
+// (text), message (text). The result of a program has version 2, and Gas (uvarint), At (text) and
+// Effects (32) before the message.
 func AppendResult(b []byte, r *Result) []byte {
 	return AppendText(appendAgreed(b, r), r.Message)
 }
@@ -144,8 +146,8 @@ func appendAgreed(b []byte, r *Result) []byte {
 	return b
 }
 
-// Limits of a result: what it can make a reader allocate. Whoever executes commands refuses, with
-// CodeSize, what would answer with more: a longer result could not be read back.
+// Limits of a result, which bound what a decoder allocates. The state machine refuses with CodeSize
+// a command whose result would be longer, because that result could not be read back.
 const (
 	// ResultTextBytesMax bounds Value and Message, each.
 	ResultTextBytesMax = 64 << 10
@@ -183,7 +185,8 @@ func (d *Decoder) resultOf(version byte) (r Result) {
 	return r
 }
 
-// Agrees reports whether two nodes say the same of a command: whether the hashes of both are equal.
+// Agrees reports whether two results are equal in the fields that nodes must agree on. It ignores
+// Message and Program.
 func (r *Result) Agrees(s *Result) bool {
 	return r.Status == s.Status && r.Code == s.Code && r.Value == s.Value && r.Gas == s.Gas &&
 		r.At == s.At && r.Effects == s.Effects
@@ -191,39 +194,41 @@ func (r *Result) Agrees(s *Result) bool {
 
 const resultTag = "juno1/result"
 
-// Hash returns the hash of status, code and value, under the tag "juno1/result".
+// Hash returns the hash of the canonical bytes without the message, under the tag "juno1/result".
 func (r *Result) Hash() Hash {
 	return sha256.Sum256(appendAgreed([]byte(resultTag), r))
 }
 
-// The errors of what is handed to a ledger, whether the ledger is open in this process or is kept
-// by the nodes of a cluster. They concern a whole submission. A command that is in the log and was
-// refused there is no error: its [Result] says so.
+// The errors of a submission to a ledger, whether embedded or a cluster. They concern the whole
+// submission. A command that is in the log and was refused there gives no error: its [Result]
+// reports the refusal.
 var (
-	// ErrBusy: too much is waiting already. Nothing was accepted.
+	// ErrBusy means that too many requests are waiting already. Nothing was accepted.
 	ErrBusy = errors.New("busy: too much is waiting; try again in a moment")
-	// ErrUnknown: the submission may be in the log, or get there later. Sending it again with the
-	// same reference or request number applies it once. Test for it first: such an error also
-	// wraps its cause, such as ErrHalted.
+	// ErrUnknown means that the submission may be in the log, or get there later. Sending it again
+	// with the same reference or request number applies it once. Test for this error first, because
+	// it also wraps its cause, such as ErrHalted.
 	ErrUnknown = outcome.ErrUnknown
-	// ErrReused: the log holds another command under this request number.
+	// ErrReused means that the log holds another command under this request number.
 	ErrReused = errors.New("request number was used for another command")
-	// ErrTooOld: nothing is in the log under the request number, and it is too far below the newest
-	// one of the client to be used any more. It is an ErrReused to errors.Is: take another number.
+	// ErrTooOld means that nothing is in the log under the request number, but the number is too
+	// far below the client's newest to be used. errors.Is matches it with ErrReused, because the
+	// remedy is the same: take another number.
 	ErrTooOld error = tooOld{}
-	// ErrRefused: the submission is not in the log and never will be. Its signature, key or
-	// approvals do not suffice, or it cannot follow what is in the log.
+	// ErrRefused means that the submission is not in the log and never will be. Its signature, key
+	// or approvals do not suffice, or it cannot follow what is in the log.
 	ErrRefused = errors.New("refused")
-	// ErrHalted: administrators have halted the ledger. It can still be read.
+	// ErrHalted means that administrators have halted the ledger. It can still be read.
 	ErrHalted = errors.New("the ledger is halted")
-	// ErrMissing: the log holds no such request or entry.
+	// ErrMissing means that the log holds no such request or entry.
 	ErrMissing = errors.New("not in the log")
-	// ErrLocal: the statement reads what each node has of its own, and several nodes were to agree
-	// on it.
+	// ErrLocal means that several nodes were to agree on the result of a statement, but the
+	// statement reads tables that differ from node to node.
 	ErrLocal = errors.New("each node has tables of its own there: ask one node")
-	// ErrReadOnly: the ledger is here to be read, and no node runs that could go on with it.
+	// ErrReadOnly means that the ledger is open only for reading: no node runs that could append to
+	// it.
 	ErrReadOnly = errors.New("the ledger can be read here, not written")
-	// ErrNoQuorum: too few nodes of a cluster answer to know.
+	// ErrNoQuorum means that too few nodes of a cluster respond to establish the result.
 	ErrNoQuorum = errors.New("too few nodes answer")
 )
 
@@ -254,8 +259,8 @@ const (
 	Atomic
 )
 
-// Progress is told how much of a long task is done. total is 0 where it is not known yet. It may
-// be called from any goroutine, and must return at once.
+// Progress is a callback that reports how much of a long task is done. total is 0 while it is
+// unknown. The callback may be called from any goroutine, and must return at once.
 type Progress func(done, total int)
 
 // Outcome is what became of one command.
@@ -266,11 +271,11 @@ type Outcome struct {
 	Err     error
 	Request RequestID // the number that the command was sent under
 	Index   Index
-	Time    Millis // of the entry
+	Time    Millis // the time of the command's entry
 	Result  Result
 	// Replayed says that the command was in the log already, under its request number or its
-	// reference: Index, Time and Result are those of the first time, and nothing was executed now.
-	// The Result of a repeated reference has the first value, without gas and effects.
+	// reference. Nothing was executed this time, and Index, Time and Result describe the first
+	// execution. The Result of a repeated reference has the first value, without gas and effects.
 	Replayed bool
 }
 
@@ -295,8 +300,8 @@ func IntegerFact(name string, n int64) Fact {
 type SnapshotInfo struct {
 	Index     Index
 	StateHash Hash
-	Time      Millis // of the entry
-	Created   Millis // of the file; 0 where it is not known
+	Time      Millis // the time of entry Index
+	Created   Millis // when the file was created; 0 if unknown
 	Elements  uint64
 	Bytes     int64
 	Signer    string // the node that wrote it

@@ -17,19 +17,21 @@ import (
 	voi "github.com/oasisprotocol/curve25519-voi/primitives/ed25519"
 )
 
-// This file alone knows the signature library. Keys and signatures are those of RFC 8032, and of
-// crypto/ed25519, which takes one and a half times as long for them. Verification is by ZIP-215
-// (https://zips.z.cash/zip-0215), single and batch alike, so that no two nodes can ever disagree
-// about a signature: A and R may be any encoding that decodes to a point of the curve, S must be
-// below the order L of the base point, and 8·S·B = 8·R + 8·k·A must hold with k =
-// SHA-512(R | A | message). The Verify of crypto/ed25519 must not be used: it refuses some
-// signatures that a batch accepts.
+// Only this file uses the signature library. Keys and signatures follow RFC 8032, and are the same
+// as with crypto/ed25519, which takes 1.5 times as long.
+//
+// Verification follows ZIP-215 (https://zips.z.cash/zip-0215), for single signatures and batches
+// alike, so that no two nodes can ever disagree about a signature. A and R may be any encoding that
+// decodes to a point of the curve, S must be below the order L of the base point, and 8·S·B = 8·R +
+// 8·k·A must hold with k = SHA-512(R | A | message). The Verify of crypto/ed25519 must not be used:
+// it refuses some signatures that a batch accepts.
 
-// PrivateKey signs. It prints as its public key, never as itself. The zero PrivateKey is none:
-// using it panics.
+// PrivateKey is a signing key. Printing it shows the id of its public key, never the secret.
+// Signing with the zero PrivateKey panics.
 type PrivateKey struct {
-	// A function, because fmt cannot look into one: where a PrivateKey is an unexported field it
-	// calls no methods, and would print what it finds.
+	// reveal returns the secret. It is a function because fmt cannot print a function's contents.
+	// When a PrivateKey is an unexported field of a struct, fmt calls none of its methods, and
+	// would print a plain field.
 	reveal   func() voi.PrivateKey
 	external *externalKey // instead of reveal; see NewSignerKey
 }
@@ -40,7 +42,7 @@ func NewPrivateKey(seed [SeedBytes]byte) PrivateKey {
 	return PrivateKey{reveal: func() voi.PrivateKey { return key }}
 }
 
-// ed25519Public returns the key of a crypto.Signer.
+// ed25519Public converts and checks the public key of a crypto.Signer.
 func ed25519Public(key crypto.PublicKey) (PublicKey, error) {
 	b, ok := key.(ed25519.PublicKey)
 	if !ok || len(b) != PublicKeyBytes {
@@ -69,7 +71,7 @@ func (k PrivateKey) Public() (p PublicKey) {
 	return p
 }
 
-// String returns the public half, so that a log line never holds a secret.
+// String names the key by its id, so that a log line never holds a secret.
 func (k PrivateKey) String() string {
 	if k.reveal == nil && k.external == nil {
 		return "no private key"
@@ -77,13 +79,13 @@ func (k PrivateKey) String() string {
 	return "private key of " + k.Public().ID().String()
 }
 
-// Format prints String for every verb: %x and %d of a key would be the secret otherwise.
+// Format prints String for every formatting verb, so that %x and %d cannot show the secret either.
 func (k PrivateKey) Format(f fmt.State, _ rune) { _, _ = io.WriteString(f, k.String()) }
 
-// Sign signs message as it is, in about 17 µs. Everything of Juno's goes through
-// AppendSigningBytes first, so that a signature says what kind of thing it signs, and in which
-// cluster. If an external signer fails, the result is the zero signature, which is never valid;
-// [PrivateKey.Try] returns the reason.
+// Sign signs message as it is, in about 17 µs. Juno builds all its messages with
+// AppendSigningBytes, so that a signature covers the kind of statement and the cluster. If an
+// external signer fails, the result is the zero signature, which is never valid; [PrivateKey.Try]
+// returns the reason.
 func (k PrivateKey) Sign(message []byte) (s Signature) {
 	if k.external != nil {
 		s, _ = k.external.sign(message)
@@ -130,18 +132,19 @@ func VerifySignature(public PublicKey, message []byte, s Signature) bool {
 
 // Limits of a BatchVerifier.
 const (
-	// batchKeysMax bounds the keys that are kept decompressed from one batch to the next, twice:
-	// see keyCache. One takes about 1.5 KiB.
+	// batchKeysMax limits the decompressed keys in each of the two generations of a keyCache. One
+	// key takes about 1.5 KiB.
 	batchKeysMax = 1024
 	// batchPointsMax is how many signatures are checked in one equation. Beyond it the price per
 	// signature falls no further, because the library's widest window is 8 bits.
 	batchPointsMax = 4096
-	// batchSingleMax is the size up to which signatures are checked one by one: the equation of
-	// four costs as much as four signatures.
+	// batchSingleMax is the size up to which signatures are checked one by one: an equation over
+	// four signatures costs as much as checking them separately.
 	batchSingleMax = 4
-	// batchTermsFactor bounds the halving of a batch by the work that it takes, in terms of the
-	// equation per signature. Two find one bad signature among thousands, or a dozen among a
-	// thousand; a batch of nothing but bad ones costs half as much again as one by one.
+	// batchTermsFactor limits the work of bisecting a failed batch, in equation terms per
+	// signature. A factor of 2 is enough to find one bad signature among thousands, or a dozen
+	// among a thousand. A batch of only bad signatures then costs 1.5 times as much as checking
+	// them one by one.
 	batchTermsFactor = 2
 )
 
@@ -158,22 +161,23 @@ const (
 // z (Bernstein et al., "High-speed high-security signatures", §5; with the cofactor 8 on both
 // sides there is no term of small order left that could cancel by chance).
 //
-// The z_i are not drawn but derived: SHA-512 over k_i's digest and S_i of the whole batch, and
-// the digest holds R_i, A_i and the message. Whoever makes the signatures must know all of them
-// before he knows any z_i, and every change of any of them changes every z_i, so all he can do
-// is try 2^128 batches. A node's answer is a function of its input that way, and needs no
+// The z_i are derived, not drawn at random. They come from SHA-512 over the digest of k_i and over
+// S_i, for the whole batch, and that digest covers R_i, A_i and the message. A forger must fix all
+// signatures before learning any z_i, and changing any signature changes every z_i, so the best
+// attack is to try 2^128 batches. This makes a node's verdict a function of its input, and needs no
 // entropy.
 //
-// Where the equation fails, the batch is halved until the bad signatures are found: the sum over
-// the right half is the whole sum less that over the left one, so a level costs half a batch.
-// After too many halves, as an attacker would want, the rest is checked one by one.
+// If the equation fails, the batch is bisected until the bad signatures are found. The sum over the
+// right half is the whole sum minus the sum over the left half, so each level costs half a batch.
+// An attacker could force many bisections, so beyond a budget the remaining signatures are checked
+// one by one.
 type BatchVerifier struct {
 	keys       keyCache
 	items      []batchItem
-	transcript hash.Hash // over all items, for the z_i
-	hram       hash.Hash // for k_i
+	transcript hash.Hash // hashes all items, to derive the z_i
+	hram       hash.Hash // computes k_i = SHA-512(R | A | message)
 	equation   equation
-	scratch    struct { // what would escape to the heap once per signature
+	scratch    struct { // buffers that would otherwise be allocated for each signature
 		point  curve.CompressedEdwardsY
 		bytes  [SignatureBytes]byte
 		public PublicKey
@@ -189,7 +193,7 @@ type batchItem struct {
 	decoded bool // A and R are points and S is below L
 }
 
-// NewBatchVerifier returns an empty batch with room for n signatures; it grows beyond that.
+// NewBatchVerifier returns an empty batch with capacity for n signatures; it grows beyond that.
 func NewBatchVerifier(n int) *BatchVerifier {
 	return &BatchVerifier{
 		keys:       newKeyCache(),
@@ -222,7 +226,7 @@ func (v *BatchVerifier) Add(public PublicKey, message []byte, s Signature) {
 }
 
 // Verify reports for every signature, in the order of Add, whether it is valid, and empties the
-// batch. Its answers are those of VerifySignature.
+// batch. Each result equals the result of VerifySignature.
 func (v *BatchVerifier) Verify() []bool {
 	if len(v.items) == 0 {
 		return nil
@@ -239,7 +243,7 @@ func (v *BatchVerifier) Verify() []bool {
 			todo = todo[:0]
 		}
 	}
-	clear(v.items) // lets go of the keys
+	clear(v.items) // so that keys that left the cache can be garbage collected
 	v.items = v.items[:0]
 	v.transcript.Reset()
 	return valid
@@ -264,7 +268,7 @@ func (v *BatchVerifier) deriveFactors() {
 	}
 }
 
-// verifyAll fills in the answers of the given items.
+// verifyAll sets valid[i] for each i in items, which are indexes into v.items.
 func (v *BatchVerifier) verifyAll(items []int, valid []bool) {
 	if len(items) <= batchSingleMax {
 		v.verifyEach(items, valid)
@@ -275,10 +279,12 @@ func (v *BatchVerifier) verifyAll(items []int, valid []bool) {
 	v.bisect(items, &sum, valid, &budget)
 }
 
-// bisect fills in the answers of the given items, whose equation has that sum.
+// bisect sets valid[i] for each i in items, given the sum of their equation. It deducts the terms
+// that it computes from budget, and stops bisecting once the budget is spent.
 func (v *BatchVerifier) bisect(
 	items []int, sum *curve.EdwardsPoint, valid []bool, budget *int,
 ) {
+	// The order is small exactly if 8·sum is zero, that is, if the equation holds.
 	if sum.IsSmallOrder() {
 		for _, i := range items {
 			valid[i] = true
@@ -346,7 +352,7 @@ func (e *equation) sum(all []batchItem, items []int) (sum curve.EdwardsPoint) {
 	// The library chooses Straus below 190 terms, where the tables of the keys help, and
 	// Pippenger above.
 	sum.ExpandedMultiscalarMulVartime(e.keyScalars, e.keyPoints, e.scalars, e.points)
-	// The cache decides how long a key lives.
+	// Drop the references to the keys, so that only the cache keeps them alive.
 	clear(e.keys)
 	clear(e.keyPoints)
 	return sum
@@ -355,13 +361,14 @@ func (e *equation) sum(all []batchItem, items []int) (sum curve.EdwardsPoint) {
 // batchKey is a public key, decompressed.
 type batchKey struct {
 	negative curve.ExpandedEdwardsPoint // -A and a table of its multiples
-	valid    bool                       // the key is a point
-	counted  bool                       // factor belongs to the sum that is being built
-	factor   scalar.Scalar
+	valid    bool                       // whether the key decodes to a point
+	counted  bool                       // whether the key is in the sum that is being built
+	factor   scalar.Scalar              // the key's coefficient in that sum
 }
 
-// keyCache keeps the keys of the last batches: at least the batchKeysMax last seen ones, at most
-// twice that. Two generations do it without a list to keep in order.
+// keyCache keeps the decompressed keys of recent batches: at least the batchKeysMax most recently
+// used, and at most twice as many. Two generations approximate an LRU cache without the cost of an
+// ordered list.
 type keyCache struct{ recent, older map[PublicKey]*batchKey }
 
 func newKeyCache() keyCache {
@@ -403,20 +410,20 @@ type Kind uint8
 const (
 	KindCommand    Kind = 1  // a client's single command
 	KindBatch      Kind = 2  // a client's BatchHead over many commands
-	KindVote       Kind = 3  // a node's Vote (AER)
-	KindAppend     Kind = 4  // a leader's AppendEntries header (AE)
-	KindTermChange Kind = 5  // a node's wish for a term (RV)
-	KindNewTerm    Kind = 6  // a node's signed state for a new term (RVR)
-	KindResult     Kind = 7  // a node's signed result of a command (CMDR)
-	KindSnapshot   Kind = 8  // a node's snapshot manifest or checkpoint (CKPT), of another length
+	KindVote       Kind = 3  // a node's Vote
+	KindAppend     Kind = 4  // a leader's AppendEntries header
+	KindTermChange Kind = 5  // a node's request to move to a new term
+	KindNewTerm    Kind = 6  // a node's signed state for a new term
+	KindResult     Kind = 7  // a node's signed result of a command
+	KindSnapshot   Kind = 8  // a node's snapshot manifest or checkpoint; lengths differ
 	KindConfig     Kind = 9  // an administrator's approval of a membership
 	KindKeyOp      Kind = 10 // a change of a client key
 	KindMode       Kind = 11 // an administrator's halt or resume
-	KindSync       Kind = 12 // a node's request for what it misses (SYNCREQ)
-	KindReply      Kind = 13 // a node's answer to that (SYNCRESP)
-	KindLeave      Kind = 14 // a node leaves because its history is contradicted (LEAVE)
+	KindSync       Kind = 12 // a node's request for what it misses
+	KindReply      Kind = 13 // a node's reply to that request
+	KindLeave      Kind = 14 // a node leaves because its history is contradicted
 	KindProof      Kind = 15 // proof of possession of a new key
-	KindDataset    Kind = 20 // what somebody has written for other programs to read
+	KindDataset    Kind = 20 // the manifest of a dataset (package dataset)
 )
 
 // signingTag begins all signed bytes of Juno; its digit is the version of the whole format.
@@ -430,8 +437,8 @@ func AppendSigningBytes(b []byte, kind Kind, cluster ClusterID, body []byte) []b
 	return append(b, body...)
 }
 
-// Envelope is a statement with its signature, not checked yet. The key is named by its id only;
-// which public key that is, and whether it was valid at some index, the Keyring knows.
+// Envelope is a statement with its signature, not checked yet. It names the key only by its id. The
+// Keyring knows the public key, and the indexes at which it is valid.
 type Envelope struct {
 	Kind      Kind
 	Key       KeyID
@@ -439,9 +446,9 @@ type Envelope struct {
 	Signature Signature
 }
 
-// ClientEnvelope returns the statement by which a client signed an entry, and false for entries
-// that carry none: those of other types, and the commands of a batch, which its head speaks for.
-// The body may be a part of the payload.
+// ClientEnvelope returns the signed statement of a single command or a batch head. It returns false
+// for entries of other types, and for the commands of a batch, which their head signs. The body may
+// alias the payload.
 func ClientEnvelope(e *Entry) (Envelope, bool, error) {
 	switch e.Type {
 	case EntryCommand:
@@ -464,7 +471,7 @@ func ClientEnvelope(e *Entry) (Envelope, bool, error) {
 	return Envelope{}, false, nil
 }
 
-// signedEnd returns the statement of a payload that ends with the signature over all before it.
+// signedEnd splits a payload into a body and the final signature over that body.
 func signedEnd(kind Kind, key KeyID, payload []byte) Envelope {
 	end := len(payload) - SignatureBytes
 	return Envelope{
@@ -478,8 +485,9 @@ func Seal(key PrivateKey, cluster ClusterID, kind Kind, body []byte) Envelope {
 	return Envelope{Kind: kind, Key: key.Public().ID(), Body: body, Signature: key.Sign(message)}
 }
 
-// Verified is a statement whose signature was checked, and who made it. Only a Keyring makes one;
-// it has no encoding, so trust cannot arrive from outside. The zero Verified is of nobody.
+// Verified is a statement whose signature was checked, with its signer. Only a Keyring makes one.
+// It has no encoding, so no input from outside can pose as verified. The zero Verified has no
+// signer.
 type Verified struct {
 	envelope Envelope
 	signer   KeyRecord
@@ -529,8 +537,8 @@ func ParseKeyID(s string) (k KeyID, err error) {
 // String returns 64 hexadecimal digits.
 func (p PublicKey) String() string { return hex.EncodeToString(p[:]) }
 
-// ParsePublicKey reads what PublicKey.String prints. It does not check that the point is on the
-// curve: a key that is not simply never verifies anything.
+// ParsePublicKey reads what PublicKey.String prints. It does not check that the key is a point of
+// the curve: no signature verifies under a key that is not.
 func ParsePublicKey(s string) (p PublicKey, err error) {
 	if err := parseHex(p[:], s); err != nil {
 		return PublicKey{}, fmt.Errorf("public key %.80q: %w", s, err)

@@ -44,7 +44,7 @@ func NewSignerKey(signer crypto.Signer) (PrivateKey, error) {
 
 // signWith returns a verified signature, or the zero signature and an error.
 func signWith(signer crypto.Signer, public PublicKey, message []byte) (s Signature, err error) {
-	defer func() { // it may run in a goroutine that the application cannot guard
+	defer func() { // signing may run in a goroutine where the application cannot recover
 		if r := recover(); r != nil {
 			s, err = Signature{}, fmt.Errorf("the signer panicked: %v", r)
 		}

@@ -10,12 +10,13 @@ import (
 	"unicode/utf8"
 )
 
-// ValueKind says what a value is: a cell of an answer, a column of one, an argument of a query.
+// ValueKind is the type of a cell or a column of a query result, or of an argument.
 type ValueKind uint8
 
-// The kinds. Amounts are a kind of their own, so that whoever prints them can align them as
-// numbers and still never turn them into floating point. Cells have the kinds up to Blob; a column
-// or an argument can say more, see ValueKind.Cells. The numbers are part of the protocol.
+// The kinds of values. Amounts are a kind of their own, so that a program can align them as numbers
+// without converting them to floating point. A cell has one of the kinds up to Blob. A column or an
+// argument may also have one of the more specific kinds after it; see ValueKind.Cells. The numbers
+// are part of the protocol.
 const (
 	Null ValueKind = iota // of a column: any kind, or not known
 	Integer
@@ -66,7 +67,7 @@ func (k ValueKind) Cells() ValueKind {
 	return k
 }
 
-// Value is one cell of an answer, or the value of an argument. The zero Value is SQL NULL.
+// Value is one cell of a query result, or the value of an argument. The zero Value is SQL NULL.
 type Value struct {
 	Kind    ValueKind
 	Integer int64 // Integer, Boolean (0 or 1), LogIndex and Instant (milliseconds since 1970)
@@ -84,7 +85,7 @@ func TextValue(s string) Value { return Value{Kind: Text, Text: s} }
 // AmountValue returns an exact amount.
 func AmountValue(a Amount) Value { return Value{Kind: Exact, Text: a.String()} }
 
-// FloatValue returns a floating-point number: the only way to one.
+// FloatValue returns a floating-point number. No other constructor makes an inexact value.
 func FloatValue(x float64) Value { return Value{Kind: Float, Float: x} }
 
 // BytesValue returns bytes, which it does not copy.
@@ -105,8 +106,8 @@ func IndexValue(i Index) Value { return Value{Kind: LogIndex, Integer: int64(i)}
 // TimeValue returns a time, as an argument.
 func TimeValue(m Millis) Value { return Value{Kind: Instant, Integer: int64(m)} }
 
-// Plain returns the value as text for programs: nothing is changed, bytes are hexadecimal, NULL is
-// empty.
+// Plain returns a cell as text for programs, without escaping or rounding. Bytes are hexadecimal,
+// and NULL is empty.
 func (v Value) Plain() string {
 	switch v.Kind {
 	case Integer:
@@ -140,7 +141,7 @@ func floatText(f float64) string {
 	return s + ".0"
 }
 
-// checkArg reports whether a value can be bound.
+// checkArg returns an error unless the value can be bound to a parameter.
 func (v *Value) checkArg() error {
 	switch v.Kind {
 	case Null, Integer, Blob:
@@ -159,7 +160,7 @@ func (v *Value) checkArg() error {
 			err = fmt.Errorf("amount %.80q: want its canonical text, %s", v.Text, a)
 		}
 		return err
-	case Float: // SQLite makes NULL of what is no number
+	case Float: // SQLite would turn a NaN into NULL
 		if math.IsNaN(v.Float) || math.IsInf(v.Float, 0) {
 			return fmt.Errorf("%v is not a finite number", v.Float)
 		}

@@ -15,53 +15,55 @@ import (
 	"juno/internal/command/written"
 )
 
-// Write is a statement of SQL that changes the ledger: an INSERT, or a CALL of a contract. Each of
-// its rows stands for one command, which a client signs and the ledger judges by itself: some may
-// be refused, and the others stand.
+// Write is a SQL statement that changes the ledger: an INSERT, or a CALL of a contract. Each of its
+// rows becomes one command, which a client signs and the ledger validates separately, so some rows
+// may be refused while the others are applied.
 //
-// Whoever runs a Write reads the rows of Rows, if there is such a query, and hands each to Add;
-// submits Texts, several as a Batch; and answers with Row for each outcome, or with Tag. The text
-// of a row of postings is a Post of that one posting: those of one entry have to be joined.
+// A front end runs a Write in three steps. If Rows is set, it runs that query and passes each row
+// to Add. It then submits Texts, as a Batch if there are several. Finally it answers with Row for
+// each outcome, or with Tag. For the table postings, each text is a Post of a single posting, and
+// the front end has to join the postings of one entry.
 type Write struct {
 	// Into is the table of an INSERT, one of WrittenTables; it is empty for a CALL.
 	Into string
 	// Columns are the columns of that table that the cells of a row go into.
 	Columns []string
-	// Rows is the query that the rows come from: of INSERT … SELECT, and where values have to be
-	// computed. It is nil where Texts are complete.
+	// Rows is the query that produces the rows, for INSERT … SELECT and for values that have to be
+	// computed. It is nil if Texts is complete.
 	Rows *Query
-	// Texts are the commands, one of each row, in the order of the rows.
+	// Texts are the commands, one for each row, in the order of the rows.
 	Texts []string
-	// Parameters says what the value of each parameter that goes by position is used as; Null where
-	// it may be anything.
+	// Parameters gives the kind that each positional parameter is used as, or Null if any kind will
+	// do.
 	Parameters []ValueKind
-	// Returning are the columns of the answer. Without any the answer is a tag.
+	// Returning lists the columns of the RETURNING clause. If there are none, the result is a
+	// command tag; see Tag.
 	Returning []Returned
 	// SkipConflicts is ON CONFLICT DO NOTHING: a row whose reference, payment_id or name is taken
 	// is left out.
 	SkipConflicts bool
 
-	given       [][]Value // the rows, if the answer shows something of them
+	given       [][]Value // the inserted rows, kept only if Returning is not empty
 	writtenRows           //lint:ignore U1000 Package written calls its methods.
 }
 
 // writtenRows has the fields of each of Texts, so that no front end has to parse them.
 type writtenRows = written.Rows[Amount]
 
-// Returned is one column of the answer to a Write.
+// Returned is one column of the result of a Write.
 type Returned struct {
-	Column        // as it is called in the answer
+	Column        // the column's name and kind in the result
 	Of     string // what it shows: one of ReturnedColumns, or a column of the table
 }
 
-// WrittenColumn is a column that an INSERT gives.
+// WrittenColumn is a column for which an INSERT can give a value.
 type WrittenColumn struct {
 	Name     string
 	Kind     ValueKind
 	Optional bool
 }
 
-// WrittenTables are the tables that an INSERT can name, and what it gives of their rows.
+// WrittenTables lists the tables that an INSERT can name, and the columns that it can give.
 var WrittenTables = map[string][]WrittenColumn{
 	"accounts": {
 		{Name: "name", Kind: Text},
@@ -96,7 +98,8 @@ var WrittenTables = map[string][]WrittenColumn{
 	},
 }
 
-// ReturnedColumns says what is known of a row of a Write after it was submitted.
+// ReturnedColumns lists the columns that RETURNING can name in addition to the table's. They
+// describe the outcome of a row's command.
 var ReturnedColumns = []ColumnInfo{
 	{Name: "log_index", Kind: LogIndex, Doc: "entry of its command"},
 	{Name: "status", Kind: Text, Doc: "applied or refused; otherwise it is not in the log"},
@@ -108,8 +111,8 @@ var ReturnedColumns = []ColumnInfo{
 	{Name: "replayed", Kind: Boolean, Doc: "it was in the ledger already: nothing ran now"},
 }
 
-// Add makes a command of one row. The error is a *CellError where one of its values cannot be what
-// it stands for; then nothing of the statement may be submitted.
+// Add turns one row into a command, and appends it to Texts. The error is a *CellError if a value
+// is invalid for its column. After an error, no row of the statement may be submitted.
 func (w *Write) Add(row []Value) error {
 	if len(row) != len(w.Columns) {
 		return fmt.Errorf("row of %d values for %d columns", len(row), len(w.Columns))
@@ -128,7 +131,7 @@ func (w *Write) Add(row []Value) error {
 		return err
 	}
 	rows := written.Of[Amount](w)
-	if len(*rows) == cap(*rows) { // append adds a quarter, and would copy each row five times
+	if len(*rows) == cap(*rows) { // double the capacity: append adds a quarter, and copies more
 		*rows = slices.Grow(*rows, len(*rows)+1)
 	}
 	w.Texts, *rows = append(w.Texts, r.Text), append(*rows, r.Row)
@@ -142,8 +145,8 @@ func (w *Write) Add(row []Value) error {
 	return nil
 }
 
-// Tag returns what an answer without rows says, in PostgreSQL's words: "INSERT 0 3" for three rows
-// that were applied, "CALL".
+// Tag returns PostgreSQL's command tag for the statement: "INSERT 0 3" if three rows were applied,
+// or "CALL".
 func (w *Write) Tag(applied int) string {
 	if w.Into == "" {
 		return "CALL"
@@ -151,9 +154,9 @@ func (w *Write) Tag(applied int) string {
 	return "INSERT 0 " + strconv.Itoa(applied)
 }
 
-// Unanswered returns why some rows of a Write have no outcome, nil if all have one. If others are
-// in the log, or may be, it wraps ErrUnknown: whoever sends all of them again has to do so under
-// the same numbers, or pays twice.
+// Unanswered returns the reason why some rows of a Write have no result, or nil if all have one. If
+// any row is in the log, or may be, the error wraps ErrUnknown. A caller that sends all rows again
+// must then use the same request numbers, or it pays twice.
 func Unanswered(outcomes []Outcome) error {
 	var failed error
 	anyInLog := false
@@ -173,7 +176,7 @@ func Unanswered(outcomes []Outcome) error {
 	return failed
 }
 
-// Row returns the answer for row i, from 0.
+// Row returns the RETURNING row for row i, from 0, whose command had the outcome o.
 func (w *Write) Row(i int, o *Outcome) []Value {
 	row := make([]Value, len(w.Returning))
 	for n := range w.Returning {
@@ -223,7 +226,7 @@ func (w *Write) cell(i int, o *Outcome, of string) Value {
 	return Value{}
 }
 
-// CellError is a value that cannot be in the column that it was given for.
+// CellError says that a value is invalid for its column.
 type CellError struct {
 	Column string
 	Err    error
@@ -246,7 +249,8 @@ type writtenRow struct {
 	written.Row[Amount]
 	into    string
 	columns []WrittenColumn // of that table
-	journal bool            // the row has one of journalColumns
+	journal bool            // whether the row must become a journal command, a Post or an Open
+	// clauses holds the value of each of journalColumns as command text, or "" for NULL.
 	clauses [len(journalColumns)]string
 }
 
@@ -255,7 +259,8 @@ func (r *writtenRow) clauseOf(column string) *string {
 	return &r.clauses[slices.Index(journalColumns[:], column)]
 }
 
-// returned gives a value the kind of its column: an amount may have come as an integer or a text.
+// returned converts a given value for RETURNING to the kind of its column. For example, an amount
+// may have been given as an integer or a text.
 func (r *writtenRow) returned(column string, given Value) Value {
 	switch {
 	case column == "amount":
@@ -267,11 +272,12 @@ func (r *writtenRow) returned(column string, given Value) Value {
 		if a, err := given.amount(); err == nil {
 			return AmountValue(a)
 		}
-		return Value{} // none
+		return Value{} // the limit is 'none'
 	}
 	return given
 }
 
+// set stores the value of one column in the row. Its error is a *CellError.
 func (r *writtenRow) set(column string, v *Value) (err error) {
 	text := r.text(column)
 	switch {
@@ -301,6 +307,7 @@ func (r *writtenRow) set(column string, v *Value) (err error) {
 	return nil
 }
 
+// command returns the text of the row's command.
 func (r *writtenRow) command() (string, error) {
 	switch {
 	case r.into == "accounts" && r.journal:
@@ -314,12 +321,12 @@ func (r *writtenRow) command() (string, error) {
 	}
 	text, err := TransferText(r.Source, r.Target, r.Amount, r.Currency, r.Memo)
 	if cell, ok := errors.AsType[*CellError](err); ok && cell.Column == "memo" {
-		return r.post() // it quotes its memo, so it takes any
+		return r.post() // a Post quotes its memo, so it accepts memos that a transfer cannot
 	}
 	return text, err
 }
 
-// text returns where the text of a column goes.
+// text returns the field that holds a text column, or nil for any other column.
 func (r *writtenRow) text(column string) *string {
 	switch column {
 	case "source":
@@ -338,8 +345,8 @@ func (r *writtenRow) text(column string) *string {
 	return nil
 }
 
-// amount reads a value as an exact amount. A floating-point number is none: its last digits are an
-// accident.
+// amount converts a value to an exact amount. It refuses a floating-point number, whose last digits
+// are rounding errors.
 func (v *Value) amount() (Amount, error) {
 	switch v.Kind {
 	case Integer:
@@ -367,7 +374,7 @@ var journalColumns = [...]string{
 
 var accountKinds = []string{"asset", "liability", "equity", "income", "expense"}
 
-// clause keeps the value of one of journalColumns, as a command has it.
+// clause stores the value of one of journalColumns as command text.
 func (r *writtenRow) clause(column string, v *Value) error {
 	r.journal = true
 	if v.Kind == Null {
@@ -428,8 +435,8 @@ func tagClauses(object string) (string, error) {
 	return text.String(), err
 }
 
-// currencyList returns a JSON array of currencies, or currencies between commas, as a command has
-// them.
+// currencyList converts a JSON array of currencies, or a comma-separated list, to the sorted list
+// that a command takes.
 func currencyList(text string) (string, error) {
 	var codes []string
 	if json.Unmarshal([]byte(text), &codes) != nil {
@@ -536,6 +543,7 @@ func (r *writtenRow) open() (string, error) {
 				return "", err
 			}
 			text += " " + r.Currency
+		// Only a floor of 0 can do without a currency: it applies to all currencies.
 		case limit != "floor" || amount != "0":
 			return "", &CellError{limit, errors.New("an amount needs the column currency")}
 		}
