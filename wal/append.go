@@ -10,13 +10,14 @@ import (
 )
 
 // Append writes a batch after the last one, in one write. Readers see it at once; it is durable
-// after the next Sync. An empty batch is nothing.
+// after the next Sync. An empty batch writes nothing.
 //
-// ErrBatch and ErrFloor refuse it before anything is written, and the log goes on. Any other
-// error is ErrFailed, and final.
+// ErrBatch and ErrFloor refuse the batch without appending it, and the log stays usable. So does a
+// failure to read the position to truncate to. A failed write gives ErrFailed, which is permanent.
 func (l *Log) Append(b *Batch) error {
 	if l.options.Tolerant && b.Truncate {
-		// Before the lock: damage that is met here is isolated, and checkCut reports what is left.
+		// Read the position before taking the lock, because isolating new damage takes the lock
+		// too. checkCut reports the error if the position remains unknown.
 		_, _ = l.Pos(b.TruncateTo)
 	}
 	l.writing.Lock()
@@ -30,7 +31,7 @@ func (l *Log) Append(b *Batch) error {
 		return err
 	}
 	b = l.withoutOvertaken(v, b)
-	newest := l.newest
+	newest := l.newest // a copy, so that a refused batch leaves l.newest unchanged
 	bytesMax, err := checkBatch(b, v.tip, &newest)
 	if err != nil {
 		return err
@@ -39,11 +40,14 @@ func (l *Log) Append(b *Batch) error {
 		return refuseTip(b, v.tip)
 	}
 	if l.encoder.end+bytesMax > l.options.SegmentBytes && l.encoder.end > l.firstBatchEnd {
-		// Before the batch is encoded: it must know at which offset of which segment it stands.
+		// Begin the next segment before encoding, because the checksums depend on the segment and
+		// the offset. A segment that has only its first batch takes any batch, however long.
 		if err := l.roll(v.last().header.oldest); err != nil {
 			return l.fail(err)
 		}
 	}
+	// The new tip is known only after encoding, so keep the encoder's state to undo a refused
+	// batch.
 	before := l.encoder
 	buf := l.encoder.batch(slices.Grow(l.buf[:0], int(bytesMax)), b, cut, l.durableEnd)
 	l.buf = buf[:0]
@@ -59,9 +63,11 @@ func (l *Log) Append(b *Batch) error {
 	return nil
 }
 
-// withoutOvertaken leaves out the certificates that are older than one which the log has held, once
-// it has met damage. A writer that could not read the newer one reaches them again, and the indices
-// of records must not decrease: the summary of a damaged segment may still name it.
+// withoutOutdated returns b without the proof and checkpoint records that are older than a record
+// which the log has held. It does so only after damage was found. A node that could not read its
+// newest certificates restarts from an older commit index, and so writes older certificates again.
+// But the indexes of records must not decrease, and the summary of a damaged segment may still name
+// the newer one.
 func (l *Log) withoutOvertaken(v *view, b *Batch) *Batch {
 	overtaken := func(r juno.Record) bool {
 		if r.Kind != juno.RecordProof && r.Kind != juno.RecordCheckpoint {
@@ -78,7 +84,7 @@ func (l *Log) withoutOvertaken(v *view, b *Batch) *Batch {
 	return &rest
 }
 
-// refuseTip says so if the caller expects another position after the batch.
+// refuseTip returns ErrBatch if b.Tip is set and differs from tip.
 func refuseTip(b *Batch, tip juno.Pos) error {
 	if b.Tip == (juno.Pos{}) || b.Tip == tip {
 		return nil
@@ -87,7 +93,8 @@ func refuseTip(b *Batch, tip juno.Pos) error {
 		ErrBatch, tip.Index, tip.Hash, b.Tip.Index, b.Tip.Hash)
 }
 
-// checkCut returns the position to which the batch cuts back the log, the tip if it does not.
+// checkCut returns the position to which the batch truncates the log, or the tip if the batch does
+// not truncate.
 func (l *Log) checkCut(v *view, b *Batch) (juno.Pos, error) {
 	switch to, floor := b.TruncateTo, juno.Index(l.floor.Load()); {
 	case !b.Truncate:
@@ -107,14 +114,14 @@ func (l *Log) checkCut(v *view, b *Batch) (juno.Pos, error) {
 	}
 }
 
-// write puts a batch into the file, into space that was allocated before.
+// write writes an encoded batch at offset, and first preallocates space if necessary.
 func (l *Log) write(b []byte, offset int64) error {
 	end := offset + int64(len(b))
 	if end > l.allocated {
 		size := (end + l.allocateBytes() - 1) / l.allocateBytes() * l.allocateBytes()
 		err := l.file.file.Allocate(size)
 		if errors.Is(err, vfs.ErrNoSpace) {
-			size = end // perhaps the disk holds this one
+			size = end // the disk may still have space for this batch alone
 			err = l.file.file.Allocate(size)
 		}
 		if err != nil {
@@ -129,7 +136,7 @@ func (l *Log) write(b []byte, offset int64) error {
 // allocateBytes is how much space is allocated at a time: no more than a segment needs.
 func (l *Log) allocateBytes() int64 { return min(allocateBytes, l.options.SegmentBytes) }
 
-// publish lets readers see what the encoder has written, and the newest state.
+// publish replaces the view with one that includes the batch just written.
 func (l *Log) publish(b *Batch) {
 	v := *l.view.Load()
 	if b.Truncate && l.options.Tolerant {
@@ -140,11 +147,11 @@ func (l *Log) publish(b *Batch) {
 	l.view.Store(&v)
 }
 
-// grow makes the view end where the encoder does.
+// grow updates the view's spans, index and tip to e, the state of its last segment.
 func (v *view) grow(e *encoder) {
 	number, closed := v.last().number(), len(e.index.closed)
 	for i := len(v.index.closed); i < closed; i++ {
-		// The run that was open in v, and runs that began and ended since.
+		// These are the run that was open in v, and the runs that have begun and ended since.
 		r := &e.index.closed[i]
 		v.spans = appendSpan(v.spans, span{r.first, r.last, number, i})
 	}
@@ -158,8 +165,8 @@ func (v *view) grow(e *encoder) {
 	v.index, v.tip, v.end = e.index, e.tip, e.end
 }
 
-// busySyncs is for how many syncs a node counts as busy, from one with several entries on. Of a
-// node with a few clients not each sync has several.
+// busySyncs is the number of syncs for which a node counts as busy after a sync that covered
+// several entries. It is more than one because, with a few clients, only some syncs cover several.
 const busySyncs = 32
 
 // Sync makes everything that was appended durable, with one fdatasync. Its error is ErrFailed.
@@ -182,10 +189,13 @@ func (l *Log) syncAppended() error {
 	return nil
 }
 
+// sync syncs the last segment, and records the new durable position. The caller holds writing.
 func (l *Log) sync() error {
 	if l.encoder.tip.Index > l.durable.Load().Index+1 {
 		l.busySyncs = busySyncs
 	}
+	// SyncParked saves wakeups on a nearly idle node, but on a busy one it notices late that the
+	// sync has ended.
 	sync := vfs.SyncParked
 	if l.busySyncs > 0 {
 		l.busySyncs--
@@ -194,14 +204,16 @@ func (l *Log) sync() error {
 	if err := sync(l.file.file); err != nil {
 		return err
 	}
-	// After the sync: what is acknowledged was in the log at some moment after it was written.
+	// Check the path after the sync, not before. That proves that the file was still part of the
+	// log at some moment after the acknowledged batches were written.
 	if err := checkPath(l.options.FS, l.file.file); err != nil {
 		return err
 	}
 	l.durableEnd = l.encoder.end
 	tip := l.encoder.tip
 	l.durable.Store(&tip)
-	// Not synced: it is evidence for the case that only the process dies.
+	// TIP and DURABLE are written but not synced. If only the process dies, the kernel still writes
+	// them, and they then prove how far the log was synced.
 	if err := l.writeTip(false); err != nil {
 		return err
 	}
@@ -216,9 +228,9 @@ func (l *Log) AppendSync(b *Batch) error {
 	return l.Sync()
 }
 
-// MarkDurable syncs the note in DURABLE of how far the log was synced. Call it when there was
-// nothing to append for a second or so: from then on even a power failure leaves evidence that
-// damage to the last batch is damage. Its error is ErrFailed.
+// MarkDurable syncs the log, and then the file DURABLE, which records how far the log is synced.
+// Call it when there was nothing to append for a second or so. From then on, even after a power
+// failure, damage to the last batch cannot be mistaken for a torn tail. Its error is ErrFailed.
 func (l *Log) MarkDurable() error {
 	l.writing.Lock()
 	defer l.writing.Unlock()
@@ -235,12 +247,12 @@ func (l *Log) markDurable() error {
 	return nil
 }
 
-// SetFloor says that the entries up to i are committed: Append refuses to cut below it. It never
-// goes down. The log does not remember it; the caller sets it again after Open. One goroutine may
-// call it while another one writes.
+// SetFloor says that the entries up to i are committed, so Append refuses to truncate below i. The
+// floor never goes down. It is not stored; the caller sets it again after Open. One goroutine may
+// call SetFloor while another one writes.
 func (l *Log) SetFloor(i juno.Index) { l.floor.Store(max(l.floor.Load(), uint64(i))) }
 
-// usable returns why the log can not be written.
+// usable returns the reason why the log cannot be written, or nil if it can.
 func (l *Log) usable() error {
 	switch {
 	case l.closed:
@@ -251,7 +263,8 @@ func (l *Log) usable() error {
 	return l.failed
 }
 
-// change calls f as the writer. Its error is final.
+// change calls f with the writing lock held, if the log is usable. An error of f fails the log
+// permanently.
 func (l *Log) change(f func() error) error {
 	l.writing.Lock()
 	defer l.writing.Unlock()
@@ -264,7 +277,7 @@ func (l *Log) change(f func() error) error {
 	return l.failed
 }
 
-// fail makes err the answer to every writing call from now on.
+// fail wraps err in ErrFailed, and makes every later writing call return it.
 func (l *Log) fail(err error) error {
 	l.failed = fmt.Errorf("%w: %w", ErrFailed, err)
 	return l.failed

@@ -6,17 +6,17 @@ import (
 	"juno"
 )
 
-// blockWalk reads entries from a checkpoint on, without what stands before it in the segment.
+// blockWalk reads entries from a checkpoint on. It needs none of the segment's earlier bytes.
 type blockWalk struct {
 	seed       seed
 	checkpoint checkpoint
-	hash       bool // roll the chain too, and verify it at the end of every batch
+	hash       bool // also compute the chain hashes, and verify them against each trailer
 }
 
-// walk reads b, which stands at the checkpoint's offset and ends where a record ends, until visit
-// returns false. It verifies the checksum of everything that it passes. The entry is visit's
-// during the call; its payload aliases b. Without w.hash the hash given to visit is that before
-// the checkpoint.
+// walk calls visit for each entry in b, until visit returns false. b begins at the checkpoint's
+// offset and ends at the end of a record. walk verifies every checksum that it passes. The entry is
+// valid only during the call, and its payload aliases b. Unless w.hash is set, h is always the hash
+// before the checkpoint.
 func (w *blockWalk) walk(b []byte, visit func(e *juno.Entry, h juno.Hash) bool) error {
 	tip := juno.Pos{Index: w.checkpoint.index - 1, Hash: w.checkpoint.before}
 	var e juno.Entry
@@ -32,6 +32,7 @@ func (w *blockWalk) walk(b []byte, visit func(e *juno.Entry, h juno.Hash) bool) 
 			continue
 		}
 		kind, body, n, err := parseRecord(b[at:], w.seed, offset)
+		// State and history records are skipped.
 		if err == nil && (kind < byte(juno.RecordKindMin) || kind > byte(juno.RecordKindMax)) {
 			if err = parseEntryRecord(&e, kind, body); err == nil {
 				tip.Index++
@@ -52,8 +53,8 @@ func (w *blockWalk) walk(b []byte, visit func(e *juno.Entry, h juno.Hash) bool) 
 	return nil
 }
 
-// between passes the trailer of a batch or the header of the next, and returns their length, or
-// 0 where a record stands.
+// between verifies the batch trailer or batch header at the start of b, and returns its length. It
+// returns 0 if b begins with a record.
 func (w *blockWalk) between(b []byte, offset int64, hash juno.Hash) (int, error) {
 	switch b[0] {
 	case markTrailer:
@@ -70,7 +71,8 @@ func (w *blockWalk) between(b []byte, offset int64, hash juno.Hash) (int, error)
 	return 0, nil
 }
 
-// parseEntryRecord reads an entry into e, which is the entry before it.
+// parseEntryRecord reads an entry record into e. On the call, e must hold the previous entry, from
+// which the short form takes its term and time.
 func parseEntryRecord(e *juno.Entry, kind byte, body []byte) error {
 	if !isEntry(kind) {
 		return fmt.Errorf("record of type %#02x where an entry is expected", kind)

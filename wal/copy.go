@@ -9,12 +9,13 @@ import (
 	"juno/vfs"
 )
 
-// copiesMax bounds how often Copy begins anew.
+// copiesMax limits the attempts of Copy.
 const copiesMax = 5
 
-// Copy copies a log that may be open elsewhere to a directory that does not exist. In the copy,
-// whose ends are returned, is everything that was durable before. What is written meanwhile does no
-// harm; where the log's owner cuts it or drops its beginning, it is copied again.
+// Copy copies a log, which another process may be writing, to a directory that does not exist. It
+// returns the start and the tip of the copy, which holds everything that was durable before the
+// call. Concurrent appends do no harm. If a concurrent truncate or Drop spoils the copy, Copy
+// starts again.
 func Copy(fsys vfs.FS, from, to string, cluster juno.ClusterID) (start, tip juno.Pos, err error) {
 	for range copiesMax {
 		if start, tip, err = copyOnce(fsys, from, to, cluster); err == nil {
@@ -33,8 +34,8 @@ func copyOnce(
 	if err := vfs.MkdirAllSync(fsys, to); err != nil {
 		return start, tip, err
 	}
-	// First what says how much is durable: with one that is newer than the segments, their end
-	// would count as missing.
+	// Copy DURABLE first. If it were newer than the copied segments, their end would count as
+	// missing.
 	err = vfs.Copy(fsys, filepath.Join(from, markerName), filepath.Join(to, markerName))
 	if err != nil {
 		return start, tip, err
@@ -58,8 +59,8 @@ func copyOnce(
 	return r.Start(), r.Tip(), r.Close()
 }
 
-// cutToStored cuts off the end of a copy that a power failure would take from the original, which
-// would then go on with other entries.
+// cutToStored truncates the copy to the bytes that are on the original's device. A power failure
+// could take the others from the original, which would then continue with different entries.
 func cutToStored(fsys vfs.FS, from, to string, cluster juno.ClusterID) error {
 	c, err := load(fsys, to, cluster)
 	if err != nil {

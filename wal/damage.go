@@ -13,20 +13,21 @@ import (
 // Damage is a part of a log that cannot be read. See "Damage and repair" in the package doc.
 type Damage struct {
 	File   string // path of the file
-	Offset int64  // of the first byte that could not be understood
+	Offset int64  // the offset of the first byte that could not be parsed
 	Reason string
-	// First and Last are the entries that cannot be read, both included. They are 0 where no entry
-	// that counts is affected: the damage is in framing, in an index, in records, or in entries
-	// that were truncated. The range shrinks as Offer proves entries, and as the log is truncated.
+	// First and Last are the entries that cannot be read, both included. They are 0 if no live
+	// entry is affected: the damage is in framing, in an index, in records, or in truncated
+	// entries. The range shrinks as Offer proves entries, and as the log is truncated.
 	First, Last juno.Index
 	// Proof is the nearest position at or after Last whose chain hash the log knows. The entries
-	// between the two can be read, but Pos and Chain fail from First up to before Proof.
+	// after Last can be read, but Pos and Chain fail for the indexes in [First, Proof.Index).
 	Proof juno.Pos
 	// History says which history records may have been lost.
 	History []HistoryGap
 }
 
-// HistoryGap says that records of a kind about First to Last, both included, may be missing.
+// HistoryGap says that records of a kind with indexes from First to Last, both included, may be
+// missing.
 type HistoryGap struct {
 	Kind        juno.RecordKind
 	First, Last juno.Index
@@ -46,35 +47,35 @@ func (d Damage) String() string {
 	return fmt.Sprintf("%s at byte %d (%s): %s", d.File, d.Offset, lost, d.Reason)
 }
 
-// Patch is what one source has of the things that a log lacks.
+// Patch holds entries and records from one source, as replacements for damaged ones.
 type Patch struct {
 	// Source names who sent it: a peer, an archive. It need not be trusted.
 	Source string
 	// Entries are ascending; there may be gaps. Those that the log can read are ignored.
 	Entries []juno.Entry
-	// Before, unless zero, is what the source says the chain hash before Entries[0] is. With it the
+	// Before, unless zero, is the source's claim of the chain hash before Entries[0]. With it, the
 	// end of a damaged range can be proven without its beginning.
 	Before juno.Hash
-	// Records are history records that the caller has verified; the log cannot. Those outside
-	// every HistoryGap are ignored, and so are those with the kind and index of one that it has.
+	// Records are history records that the caller has verified, which the log cannot do. A record
+	// is ignored if it is outside every HistoryGap, or if the log has one with its kind and index.
 	Records []juno.Record
-	// Known are positions that the caller is certain were on this log. They prove the beginning of
-	// a damaged range whose end no source has.
+	// Known lists positions that the caller is certain were in this log. They can prove the
+	// beginning of a damaged range whose end no source has.
 	Known []juno.Pos
 }
 
-// Damage returns the damage that Open, reads and Scrub have found and that is not repaired, by
-// file. It reads nothing and is cheap while there is none. Any goroutine may call it.
+// Damage returns the unrepaired damage that Open, reads and Scrub have found, by file. It does no
+// I/O, and is cheap while there is no damage. Any goroutine may call it.
 func (l *Log) Damage() []Damage { return l.view.Load().damage() }
 
 // Offer gives a Tolerant log entries and records for its damaged ranges: in any order, in parts of
 // any size, from any number of sources. The log keeps them in a temporary file, or in memory if it
-// is from OpenReadOnly. As soon as some choice among them leads to a chain hash that it knows, they
-// are proven: they can be read, and Damage leaves them out. They are durable only after Repair.
-// Offer returns the sources that it now knows to have sent other entries than the log had; that may
-// be one of an earlier call.
+// is from OpenReadOnly. As soon as some combination of the entries leads to a chain hash that the
+// log knows, they are proven: they can be read, and Damage leaves them out. They are durable only
+// after Repair.
 //
-// Any goroutine may call it, beside the writer. An error leaves the log as it was.
+// Offer returns the sources that turned out to have sent wrong entries, in this call or an earlier
+// one. Any goroutine may call it, concurrently with the writer. An error leaves the log as it was.
 func (l *Log) Offer(p Patch) (wrong []string, err error) {
 	err = l.repair(func(v *view) error {
 		named, err := l.offer(v, p)
@@ -86,7 +87,7 @@ func (l *Log) Offer(p Patch) (wrong []string, err error) {
 }
 
 func (l *Log) offer(v *view, p Patch) (wrong []string, _ error) {
-	// Backward: what is proven of a region gives the hash at the end of the one before.
+	// Go backward, because what is proven of a region gives the hash at the end of the one before.
 	for _, r := range slices.Backward(v.regions()) {
 		part := p
 		part.Records = v.fitting(r, p.Records)
@@ -102,7 +103,7 @@ func (l *Log) offer(v *view, p Patch) (wrong []string, _ error) {
 	return wrong, nil
 }
 
-// repair calls f under the rules of tolerate, while no other repair runs and the log stays open.
+// repair calls f through tolerate, and holds the lock that excludes other repairs and Close.
 func (l *Log) repair(f func(*view) error) error {
 	l.repairing.Lock()
 	defer l.repairing.Unlock()
@@ -120,11 +121,13 @@ func (l *Log) repair(f func(*view) error) error {
 
 var errNotTolerant = fmt.Errorf("%w: the log was not opened as Tolerant", ErrOptions)
 
-// Repair rewrites every damaged file whose entries can all be read, and returns the damage that is
-// gone, with the ranges as they were found. Lost history records are given up, unless they were
-// offered or are among keep. Only keep is safe for a record that must stay, since Repair may itself
-// find the damage that has taken it. A file with no entry missing needs no Offer. A crash leaves
-// each file as it was, or repaired.
+// Repair rewrites every damaged file whose entries can all be read, and returns the damage that it
+// has repaired, with the ranges as they were first found. A file with no entry missing needs no
+// Offer. A crash leaves each file as it was, or repaired.
+//
+// Lost history records are given up, unless they were offered or are in keep. Pass a record that
+// must survive in keep: an earlier Offer is not enough, because Repair may itself find the damage
+// that has destroyed the record.
 //
 // Any goroutine may call it. The writer waits only while files are renamed. After an error that is
 // not ErrFailed the log goes on, and Repair can be called again.
@@ -147,14 +150,14 @@ func (l *Log) Repair(keep ...juno.Record) (repaired []Damage, err error) {
 	return repaired, err
 }
 
-// Scrub rereads one segment of a Tolerant log, from the device where the file system allows it, and
-// verifies every checksum and the hash chain; with the last segment also DURABLE and TIP. What it
-// finds goes to Damage and Options.Observer, and is no error.
+// Scrub rereads one segment of a Tolerant log, bypassing the page cache if the file system allows
+// it, and verifies every checksum and the hash chain. With the last segment it also checks DURABLE
+// and TIP. Damage is reported through Damage and Options.Observer, not as an error.
 //
-// The segment is the first whose number is from or above. next is what to pass to go on, also after
-// a restart; it is 0 after the last segment, and 0 begins a pass. pace, unless nil, is called with
-// the length of each piece that was read, at most 1 MiB; it may wait, and its error ends the call.
-// Any goroutine may call Scrub, beside the writer.
+// It scrubs the first segment whose number is from or above; 0 begins a pass. To continue, even
+// after a restart, pass next as from. next is 0 after the last segment. pace, unless nil, is called
+// with the length of each piece that was read, at most 1 MiB. It may wait, and its error ends the
+// call. Any goroutine may call Scrub, concurrently with the writer.
 func (l *Log) Scrub(from uint64, pace func(bytes int64) error) (next uint64, err error) {
 	if !l.options.Tolerant {
 		return from, errNotTolerant
@@ -176,6 +179,7 @@ func (l *Log) Scrub(from uint64, pace func(bytes int64) error) (next uint64, err
 		}
 		return l.scrub(v, v.segment(number), pace)
 	})
+	// An error does not matter if the segment was dropped meanwhile.
 	if err != nil && number >= l.view.Load().segments[0].number() {
 		return from, err
 	}
@@ -200,12 +204,12 @@ func (l *Log) ScrubBytes(from uint64) (bytes int64) {
 
 // TailLost reports whether the log may lack entries and state records that were synced, without
 // knowing which. If it is false, Tip and Newest are what they were at the last sync, whatever is
-// damaged. If it is true they are the newest that could be found, and a voter must not act as if
-// it had promised no more. It stays true, across restarts and repairs, until AcceptTailLoss.
+// damaged. If it is true, they are only the newest that could be found, and a voter must assume
+// that it may have promised more. It stays true, across restarts and repairs, until AcceptTailLoss.
 func (l *Log) TailLost() bool { return l.tailLost.Load() }
 
-// AcceptTailLoss durably ends TailLost. The caller has made up for what may be lost, and has
-// synced that. Only the goroutine that appends may call it. Its error is ErrFailed.
+// AcceptTailLoss durably resets TailLost. Call it after compensating for what may be lost, and
+// syncing the result. Only the goroutine that appends may call it. Its error is ErrFailed.
 func (l *Log) AcceptTailLoss() error {
 	return l.change(func() error {
 		err := l.options.FS.Remove(filepath.Join(l.options.Dir, tailLostName))

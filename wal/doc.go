@@ -11,22 +11,27 @@
 // each of them optional. A batch takes effect as a whole or not at all, and costs one write and one
 // sync.
 //
-// An entry is a [juno.Entry]. The log checks its place in the hash chain. A [Record] has a kind, an
-// index that it is about, and bytes, whose meaning the log does not know. Records of a kind below
-// [HistoryKindMin] are state: the newest of a kind replaces the older ones. Records of the other
-// kinds are history: all are kept and can be found by their index.
+// An entry is a [juno.Entry]. The log checks that it continues the hash chain. A [juno.Record] has
+// a kind, the index of an entry that it concerns, and bytes that the log does not interpret.
+// Records of a kind below [juno.RecordHistoryMin] are state records: the newest of a kind replaces
+// the older ones. Records of the other kinds are history records: all are kept, and can be found by
+// their index. A proof record is the history record that holds a commit certificate.
 //
 // The tip is the position (index and chain hash) of the newest entry. The start is the position
 // before the first entry: {0, cluster id} for a ledger from its beginning, and the position of a
-// snapshot for one that was imported.
+// snapshot for an imported ledger.
+//
+// A truncate, also called a cut, discards the uncommitted entries after some index. It is written
+// as a record and erases nothing, so a segment may contain dead entries, which a later truncate has
+// discarded. The other entries are live.
 //
 // # Writing
 //
 // Only one goroutine may call [Log.Append], [Log.Sync], [Log.AppendSync], [Log.MarkDurable],
 // [Log.Drop] and [Log.Close]. Appended entries can be read at once; they are durable when Sync has
-// returned. A truncation is a record like any other: after a crash it is there with its whole
-// batch, or not at all. A log is never truncated below the floor ([Log.SetFloor]), up to which the
-// caller knows the entries to be committed.
+// returned. A truncate is a record like any other: after a crash it is there with its whole batch,
+// or not at all. A log is never truncated below the floor ([Log.SetFloor]), the index up to which
+// the caller knows the entries to be committed.
 //
 // A sync fails if the segment is no longer at its path, see [Log.CheckPath].
 //
@@ -60,9 +65,9 @@
 //     waiting. If the process is killed the kernel still writes it; Close and MarkDurable sync it.
 //     So it can be out of date only after a power failure within seconds of the batch.
 //   - The caller says so: a log that ends before [Options.Held] is refused.
-//   - Its shape says so. What a crash tears is missing: sectors that were never written read as
-//     zeros, or the end was never written. A batch that has its last byte, and no empty sector
-//     where the damage is, was written as a whole and changed later.
+//   - Its shape says so. A crash leaves parts of a batch missing: sectors that were never written
+//     read as zeros, or the end was never written. A batch that has its last byte, and no empty
+//     sector where the damage is, was written as a whole and changed later.
 //
 // Open rewrites the batches that it keeps after the offset in DURABLE before it syncs them: after
 // a failed sync the kernel serves them from its cache, and would never write them to the disk.
@@ -74,26 +79,28 @@
 //
 // # Damage and repair
 //
-// With [Options.Tolerant] a log opens whatever is damaged in it, and lists that in [Log.Damage],
-// with what reads and [Log.Scrub] find later. [Log.Offer] takes entries from anywhere, and accepts
-// those that lead to a chain hash that the log holds. [Log.Repair] then rewrites the segment.
-// Framing, indexes, DURABLE and entries that were truncated need no source. Nothing is appended to
-// a damaged segment: the next one is begun.
+// With [Options.Tolerant], a log opens even if it is damaged. [Log.Damage] lists the damage that
+// Open found, and what reads and [Log.Scrub] find later. [Log.Offer] takes replacement entries from
+// any source, and accepts them if they lead to a chain hash that the log holds: such entries are
+// proven. [Log.Repair] then rewrites the segment. Damage to framing, indexes, DURABLE or dead
+// entries needs no source. Nothing is appended to a damaged segment: the log begins the next one.
 //
-// A record that fails its checksum costs that record. An entry takes with it those in the short
-// form after it, at most 31, which cannot be read until it is offered. Entries carry no index, so
-// those after a hole are placed by the segment's index, its summary, or the one index at which a
-// batch gives its chain hash. Where the summary is lost, a hole may hide a truncate. Then the
-// entries between the last proof record and the hole count as damaged too: the writer must never
-// truncate below a proof record, or below [Options.Held].
+// A record that fails its checksum is lost. A lost entry also makes the short-form entries after it
+// unreadable, at most 31, until it is offered, because they take their term and time from it. A
+// hole is a range of bytes that cannot be read. Entries carry no index, so the indexes of the
+// entries after a hole must be worked out: from the segment's index, from its summary, or by
+// finding the one index at which a batch gives its chain hash. If the summary is lost, a hole may
+// hide a truncate. The entries between the last proof record and the hole then count as damaged
+// too. This relies on the writer never truncating below a proof record, or below [Options.Held].
 //
-// After each sync the file TIP gets a copy of the last segment's header and summary and of the
-// state records, without waiting. So a log whose last segment is destroyed knows its tip and its
-// state, and its lost entries are a range like any other. The copy is certainly the newest if the
-// log was closed, or the operating system has run since ([Options.Boot]). After a power failure it
-// is true only of a beginning of the segment. If damage then reaches the last batch known, or may
-// hide a state record after the copy, [Log.TailLost] is true. The first of the two cases above
-// remains: batches that neither file has noted, and that vanish without a trace, look unwritten.
+// After each sync, the file TIP gets a copy of the last segment's header and summary and of the
+// state records. TIP itself is not synced then. So a log whose last segment is destroyed still
+// knows its tip and its state, and its lost entries are a damaged range like any other. The copy is
+// certainly current if the log was closed, or if the operating system has not restarted since
+// ([Options.Boot]). After a power failure the copy may describe only a prefix of the segment. If
+// damage then reaches the last known batch, or may hide a state record written after the copy,
+// [Log.TailLost] is true. The first undecidable case above remains: batches that neither TIP nor
+// DURABLE has recorded, and that vanish without a trace, look as if they were never written.
 //
 // # Files
 //
@@ -104,7 +111,7 @@
 //	00000001.wal   segments, numbered without gaps; a new one is written under the name
 //	               00000002.wal.tmp, synced, and renamed
 //
-// All numbers are big-endian, save uvarint, which is minimal LEB128. Checksums are CRC-32C. The
+// All numbers are big-endian, except uvarint, which is minimal LEB128. Checksums are CRC-32C. The
 // seed of a checksum at offset x of a segment is the checksum of its salt, plus x modulo 2^32: a
 // sector that belongs elsewhere does not pass. A zero byte begins nothing: it is space that was
 // never written.
@@ -177,10 +184,10 @@
 //	          4 checksum of body and length
 //	          1 0xFE
 //
-// A run is a stretch of entries without a truncate between them. Its first index tells how far
-// the log had been cut back before it.
+// A run is a sequence of entries in one segment without a truncate between them. Its first index
+// tells how far the log had been truncated before it.
 //
-// DURABLE has a slot at offset 0 and one at 512, written in turn:
+// DURABLE has a slot at offset 0 and one at 512, which are written alternately:
 //
 //	offset size field
 //	     0    7 "JUNODUR"
@@ -205,8 +212,9 @@
 //
 // # Guarantees
 //
-// What was synced is there after any crash, or Open reports that it is not. Of what was not synced,
-// a prefix of whole batches is there, or nothing. Nothing appears that was not appended.
+// Everything that was synced is there after any crash, or Open reports that it is missing. Of the
+// batches that were not synced, a prefix of whole batches is there, or nothing. Nothing appears
+// that was not appended.
 //
 // # What it does not do
 //
@@ -214,4 +222,16 @@
 // protect against an attacker who can write to the disk and recomputes every checksum and hash;
 // commit certificates and signatures do, see [Verify]. It reads no clock and starts goroutines only
 // to verify.
+//
+// # Reading the source
+//
+// Read log.go first: a view is the immutable state that readers see. Then follow one of these
+// paths:
+//   - Writing: append.go, encode.go, and roll.go, which seals a segment and begins the next.
+//   - Reading: read.go and index.go. A span says which entries of a run are live.
+//   - Opening: load.go reads the directory, torn.go tells a torn tail from damage, and recover.go
+//     prepares the log for writing.
+//   - Damage: region.go. A region stands in for damaged segments, with one slot for each entry.
+//     survey.go builds it from what is left of the files, offer.go and prove.go fill it, and
+//     rewrite.go turns it into segments again.
 package wal

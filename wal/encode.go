@@ -9,23 +9,25 @@ import (
 	"juno/internal/storage/headers"
 )
 
-// encoder turns batches into bytes. It is what a segment is at its end: the tip, the index so
-// far, and the offset of the next batch.
+// encoder turns batches into bytes. Its fields are the state of a segment after its last batch: the
+// tip, the index so far, and the offset of the next batch.
 type encoder struct {
 	seed  seed
 	end   int64 // offset in the file where the next batch begins
 	tip   juno.Pos
 	index segmentIndex
 
-	term juno.Term   // of the entry before, in this batch
-	time juno.Millis // the same
-	any  bool        // there is an entry before in this batch
+	term juno.Term   // the term of the previous entry in this batch
+	time juno.Millis // the time of that entry
+	any  bool        // whether this batch has a previous entry
 	head [16]byte    // scratch for the fixed part of a body
 }
 
-// batch appends the bytes of a batch to buf, which stands at e.end, and moves e after it. cut is
-// the position to cut back to, or the tip. The caller has checked the batch.
+// batch appends the bytes of a batch to buf, whose end corresponds to offset e.end, and advances e
+// past the batch. cut is the position to truncate to, or the tip if there is no truncate. durable
+// is the offset up to which the file is synced. The caller has checked the batch.
 func (e *encoder) batch(buf []byte, b *Batch, cut juno.Pos, durable int64) []byte {
+	// base is the file offset of buf[0]. The header is filled in last, when the length is known.
 	base := e.end - int64(len(buf))
 	from := len(buf)
 	buf = append(buf, make([]byte, batchHeaderBytes)...)
@@ -73,8 +75,9 @@ func (e *encoder) long(term juno.Term, time juno.Millis) bool {
 	return !e.any || term != e.term || time < e.time
 }
 
-// checkBatch says why a batch cannot follow tip, before anything is encoded, or how many bytes it
-// takes at most. newest holds the index of the newest history record of each kind, and is moved.
+// checkBatch checks that a batch can follow tip, and returns an upper bound of its encoded size.
+// newest holds the index of the newest history record of each kind, and checkBatch advances it past
+// the batch's records.
 func checkBatch(b *Batch, tip juno.Pos, newest *[historyKinds]juno.Index) (int64, error) {
 	next, bodyBytes := tip.Index+1, recordBytesAtMost(truncateBodyBytes)
 	if b.Truncate {
@@ -140,9 +143,9 @@ func checkRecord(r juno.Record, newest *[historyKinds]juno.Index) error {
 
 // recordBytesAtMost bounds what a record takes in a batch, whatever its form.
 func recordBytesAtMost(payloadBytes int) int {
-	const framing = 1 + 5 + 16 + checksumBytes
+	const framing = 1 + 5 + 16 + checksumBytes // type, length, the longest fixed part, checksum
 	return payloadBytes + framing
 }
 
-// Offsets are stored in four bytes: a segment and one more batch must stay below that.
+// This fails to compile unless every offset in a segment fits the four bytes that store it.
 const _ = uint(math.MaxUint32 - segmentFileBytesMax)

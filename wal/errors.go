@@ -8,33 +8,33 @@ import (
 )
 
 var (
-	// ErrCorrupt marks bytes that no crash of ours can have left. The error is a *CorruptError.
+	// ErrCorrupt marks bytes that no crash can have left. The error is a *CorruptError.
 	ErrCorrupt = errors.New("wal: corrupt")
-	// ErrVersion is a directory written by a newer program: use that one.
+	// ErrVersion means that a newer release wrote the directory, and is needed to read it.
 	ErrVersion = errors.New("wal: written by a newer version of Juno")
-	// ErrCluster is a directory that belongs to another cluster than the caller said.
+	// ErrCluster means that the directory belongs to another cluster than the caller named.
 	ErrCluster = errors.New("wal: belongs to another cluster")
-	// ErrOptions is returned by Create and Open for options that make no sense.
+	// ErrOptions is returned by Create and Open for invalid options.
 	ErrOptions = errors.New("wal: options refused")
-	// ErrExists is returned by Create where there is a log.
+	// ErrExists is returned by Create if the directory holds a log.
 	ErrExists = errors.New("wal: directory holds a log already")
-	// ErrNoLog is returned by Open where there is no log.
+	// ErrNoLog is returned by Open if the directory holds no log.
 	ErrNoLog = errors.New("wal: directory holds no log")
-	// ErrDiverged is returned by Open where the log ends before Options.Held, or has another chain
-	// hash there than the caller: it is an older copy, its end is lost, or the two belong to
-	// different histories.
+	// ErrDiverged is returned by Open if the log ends before Options.Held, or has another chain
+	// hash there. Either the log is an older copy, or its end is lost, or it belongs to another
+	// history than the caller's state.
 	ErrDiverged = errors.New("wal: history differs from the one that the caller holds")
-	// ErrFailed is the first failed write or sync, returned by every writing call after it. The
+	// ErrFailed wraps the first failed write or sync. Every later writing call returns it too. The
 	// process must stop.
 	ErrFailed = errors.New("wal: failed, stop the process")
 	// ErrReadOnly is returned by every writing call on a log that was opened for reading, or that
-	// was not mended yet.
+	// is still waiting for Mend.
 	ErrReadOnly = errors.New("wal: opened for reading")
-	// ErrBatch is a batch that cannot be appended, for a mistake of the caller. Nothing happened.
+	// ErrBatch means that a batch is invalid, by a mistake of the caller. Nothing was written.
 	ErrBatch = errors.New("wal: batch refused")
-	// ErrFloor is a batch that would cut back what is committed. Nothing happened.
+	// ErrFloor means that a batch would truncate committed entries. Nothing was written.
 	ErrFloor = errors.New("wal: cut below the committed floor refused")
-	// ErrOutOfRange is an index that the log does not hold: before its start or after its tip.
+	// ErrOutOfRange means that an index is before the log's first entry or after its tip.
 	ErrOutOfRange = errors.New("wal: index out of range")
 	// ErrNoRecord is returned where there is no record of the kind at or above an index.
 	ErrNoRecord = errors.New("wal: no such record")
@@ -45,8 +45,8 @@ var (
 // CorruptError says where the damage is. errors.Is(err, ErrCorrupt) holds for it.
 type CorruptError struct {
 	File   string     // path of the file
-	Offset int64      // of the first byte that could not be understood
-	Index  juno.Index // entry that was expected there or next; 0 if that is not known
+	Offset int64      // the offset of the first byte that could not be parsed
+	Index  juno.Index // the entry that was expected there or next; 0 if unknown
 	Reason string     // what was expected and what was found
 }
 
@@ -62,8 +62,9 @@ func (e *CorruptError) Error() string {
 // Unwrap returns ErrCorrupt.
 func (e *CorruptError) Unwrap() error { return ErrCorrupt }
 
-// Remedy returns what helps where only this copy of the log is left and nobody relies on its end,
-// as others do on that of a voter's. It is empty if nothing does.
+// Remedy returns advice for an operator, or "" if there is none. The advice applies only if this is
+// the last copy of the log, and nobody relies on its end in the way that other nodes rely on the
+// end of a voter's log.
 func (e *CorruptError) Remedy() string {
 	if e.Reason != errMarkerMissing.Error() {
 		return ""

@@ -7,15 +7,16 @@ import (
 	"juno/vfs"
 )
 
-// filesOpenMax is how many segments are kept open for reading, with their indexes: some 35 MiB
-// of memory, and few enough file descriptors for any machine.
+// filesOpenMax is how many segments are kept open for reading, with their indexes. That takes about
+// 35 MiB of memory, and few enough file descriptors for any machine.
 const filesOpenMax = 64
 
-// indexesWritten is how many of the newest sealed segments keep the index that their writer had.
-// The others have one in memory only from a read until the next segment is sealed.
+// indexesWritten is how many of the newest sealed segments keep the writer's index in memory. An
+// older segment's index is loaded by a read, and dropped when the next segment is sealed.
 const indexesWritten = 2
 
-// files keeps the segments open that are read. It is safe for concurrent use.
+// files is a cache of open segment files, which evicts the least recently used. It is safe for
+// concurrent use.
 type files struct {
 	fsys vfs.FS
 
@@ -23,7 +24,8 @@ type files struct {
 	open   map[uint64]*handle
 	clock  uint64 // counts uses
 	closed bool
-	// editions has the segments that were replaced, and how often.
+	// editions counts, by segment number, how often Repair has replaced the file. acquire refuses a
+	// segment of an older edition, whose offsets would not match the file.
 	editions map[uint64]int
 }
 
@@ -31,7 +33,7 @@ type files struct {
 type handle struct {
 	number uint64
 	file   vfs.File
-	refs   int    // whoever uses it, the writer included; it is closed at 0 only
+	refs   int    // the number of users, including the writer; never closed above 0
 	used   uint64 // clock at the last use
 
 	mu    sync.Mutex    // guards index
@@ -69,8 +71,8 @@ func (f *files) acquire(s *segment) (*handle, error) {
 	return h, nil
 }
 
-// adopt takes over a file that the caller has opened for writing, in place of one that may be
-// open for reading, and acquires it.
+// adopt adds a file that the caller has opened for writing, in place of any handle for reading, and
+// acquires it.
 func (f *files) adopt(number uint64, file vfs.File) (*handle, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -84,7 +86,8 @@ func (f *files) adopt(number uint64, file vfs.File) (*handle, error) {
 	return h, err
 }
 
-// release gives a handle back. Nothing was written through it that a failed close could lose.
+// release gives a handle back, and closes it if it has left the cache and has no other user. An
+// error from closing is ignored, because it could lose no write.
 func (f *files) release(h *handle) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -107,12 +110,12 @@ func (f *files) evict() error {
 		}
 	}
 	if oldest == nil {
-		return nil // all are being read: rather one more open file than a reader that waits
+		return nil // all are in use; exceed the limit rather than make a reader wait
 	}
 	return f.forget(oldest)
 }
 
-// forget drops a file, and closes it if nobody uses it. The caller holds mu.
+// forget removes a handle from the cache, and closes it if nobody uses it. The caller holds mu.
 func (f *files) forget(h *handle) error {
 	delete(f.open, h.number)
 	if h.refs > 0 {
@@ -131,8 +134,8 @@ func (f *files) drop(number uint64) error {
 	return nil
 }
 
-// replace refuses from now on to open a segment that is about to be replaced, and returns the
-// edition of the new one. Readers that have the old file keep it.
+// replace makes acquire refuse the present edition of a segment that is about to be replaced, and
+// returns the new edition. Readers that have the old file open keep it.
 func (f *files) replace(number uint64) int {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -185,7 +188,7 @@ func (h *handle) indexOf(s *segment) (*segmentIndex, error) {
 	return h.index, nil
 }
 
-// setIndex gives the index of a segment that was just sealed.
+// setIndex sets the cached index of a sealed segment; nil drops it.
 func (h *handle) setIndex(x *segmentIndex) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -7,8 +7,8 @@ import (
 	"juno"
 )
 
-// appendFooter appends index and summary as they stand at the end of a sealed segment; b[0]
-// stands at offset base.
+// appendFooter appends the index and the summary that end a sealed segment. base is the offset of
+// b[0] in the segment. The package comment has the layout.
 func appendFooter(b []byte, s seed, base int64, x *segmentIndex, tip juno.Pos) []byte {
 	from := len(b)
 	b = append(b, markIndex, 0, 0, 0, 0)
@@ -116,7 +116,7 @@ func parseSummaryFrame(b []byte) (bodyBytes int, err error) {
 	return int(binary.BigEndian.Uint32(b)), nil
 }
 
-// parseSummary reads a summary, body and frame, that stands at offset.
+// parseSummary reads a summary with its frame. offset is the offset of b[0] in the segment.
 func parseSummary(b []byte, s seed, offset int64) (*summary, error) {
 	n := len(b) - summaryFrameBytes
 	if n < 0 {
@@ -140,7 +140,7 @@ func parseSummary(b []byte, s seed, offset int64) (*summary, error) {
 	return sum, nil
 }
 
-// parseSummaryBody reads the body of a summary that stands at offset.
+// parseSummaryBody reads the body of a summary that begins at offset in its segment.
 func parseSummaryBody(d *juno.Decoder, offset int64) *summary {
 	sum := &summary{indexOffset: int64(d.U32()), tip: d.Pos()}
 	if sum.indexOffset > offset {
@@ -195,7 +195,8 @@ func parseHistoryRanges(d *juno.Decoder, sum *summary) {
 	}
 }
 
-// parseIndex reads the index of a sealed segment, which stands at sum.indexOffset.
+// parseIndex reads the index of a sealed segment. b holds the bytes from sum.indexOffset up to the
+// summary.
 func parseIndex(b []byte, s seed, sum *summary) (*segmentIndex, error) {
 	n := len(b) - checksumBytes
 	if n < indexFrameBytes || b[0] != markIndex ||
@@ -226,7 +227,7 @@ func parseIndex(b []byte, s seed, sum *summary) (*segmentIndex, error) {
 	return x, nil
 }
 
-// checkpointBytesMin is the least that a checkpoint takes in an index.
+// checkpointBytesMin is the smallest size of a checkpoint in an index.
 const checkpointBytesMin = 2 + juno.HashBytes
 
 func parseCheckpoints(d *juno.Decoder, r *run) []checkpoint {
@@ -237,6 +238,7 @@ func parseCheckpoints(d *juno.Decoder, r *run) []checkpoint {
 		c.index += juno.Index(d.Uvarint())
 		c.offset += int64(d.Uvarint())
 		c.before = d.Hash()
+		// The first checkpoint must be the run's first entry, and the others must ascend.
 		good := c.index > r.first && c.offset > r.start
 		if len(list) == 0 {
 			good = c.index == r.first && c.offset == r.start

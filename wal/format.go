@@ -24,8 +24,8 @@ const (
 	checksumBytes      = 4
 )
 
-// Marks begin what stands at a batch boundary. They differ from each other in many bits, so that
-// one flipped bit makes none out of another.
+// Marks are the first or last byte of a batch, a trailer or a footer. They differ from each other
+// in several bits, so that one flipped bit cannot turn one into another.
 const (
 	markBatch      = 0xB5
 	markIndex      = 0xEA
@@ -37,13 +37,14 @@ const (
 // Types of records; state and history records have their Kind as the type.
 const (
 	typeTruncate  = 0x01
-	typeShort     = 0x40 // | EntryType
-	typeLong      = 0x80 // | EntryType
+	typeShort     = 0x40 // combined with the EntryType
+	typeLong      = 0x80 // combined with the EntryType
 	typeEntryMask = 0x1f
 )
 
-// A checkpoint is where reading may begin. Closer ones make the index larger, ones further apart
-// make Pos hash more entries: 32 cost 5 µs on average and one byte per entry.
+// A checkpoint is an entry at which reading can begin. One is due after this many entries or bytes.
+// Closer checkpoints make the index larger, and more distant ones make Pos hash more entries. A
+// distance of 32 costs Pos 5 µs on average, and the index one byte per entry.
 const (
 	checkpointEntries = 32
 	checkpointBytes   = 8 << 10
@@ -54,29 +55,31 @@ const truncateBodyBytes = 8 + juno.HashBytes
 // bodyBytesMax bounds the body of any record in a batch.
 const bodyBytesMax = RecordBytesMax + binary.MaxVarintLen64
 
-// An entry must fit where a record fits.
+// This fails to compile unless the largest entry fits within the limit of a record.
 const _ = uint(RecordBytesMax - juno.EntryPayloadBytesMax - 16)
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// seed makes the checksums of one segment unlike those of all others.
+// seed is the initial value of a segment's checksums. It comes from the segment's salt, so bytes
+// from another segment fail their checksum.
 type seed uint32
 
 func seedOf(salt uint64) seed {
 	return seed(crc32.Checksum(binary.BigEndian.AppendUint64(nil, salt), castagnoli))
 }
 
-// sum returns the checksum of b, which stands at offset in the segment.
+// sum returns the checksum of b, which is at offset in the segment.
 func (s seed) sum(offset int64, b []byte) uint32 {
 	return crc32.Update(uint32(s)+uint32(offset), castagnoli, b)
 }
 
-// appendSum appends the checksum of what b holds from from on; b[0] stands at offset base.
+// appendSum appends the checksum of b[from:]. base is the offset of b[0] in the segment.
 func (s seed) appendSum(b []byte, from int, base int64) []byte {
 	return juno.AppendU32(b, s.sum(base+int64(from), b[from:]))
 }
 
-// check compares the checksum after b[:n] with the one computed. b stands at offset.
+// check verifies the checksum of b[:n], which is stored at b[n:]. offset is the offset of b[0] in
+// the segment.
 func (s seed) check(offset int64, b []byte, n int) error {
 	stored := binary.BigEndian.Uint32(b[n:])
 	if got := s.sum(offset, b[:n]); got != stored {
@@ -88,11 +91,11 @@ func (s seed) check(offset int64, b []byte, n int) error {
 // segmentHeader is the beginning of a segment file.
 type segmentHeader struct {
 	number  uint64
-	oldest  uint64
+	oldest  uint64 // the oldest segment of the log when this one was begun
 	cluster juno.ClusterID
 	base    juno.Pos // the tip when the segment was begun
 	salt    uint64
-	fenced  bool
+	fenced  bool // whether the segment has format 2; see Log.Fence
 }
 
 func (h *segmentHeader) version() byte {
@@ -114,8 +117,8 @@ func appendSegmentHeader(b []byte, h *segmentHeader) []byte {
 	return juno.AppendU32(b, crc32.Checksum(b[from:], castagnoli))
 }
 
-// parseSegmentHeader reads the beginning of a segment file. An error that is not ErrVersion says
-// what is wrong with the bytes.
+// parseSegmentHeader reads the beginning of a segment file. The error is ErrVersion for a newer
+// format; any other error describes damage.
 func parseSegmentHeader(b []byte) (h segmentHeader, err error) {
 	if len(b) < segmentHeaderBytes {
 		return h, fmt.Errorf("segment of %d bytes, its header alone has %d",
@@ -125,6 +128,7 @@ func parseSegmentHeader(b []byte) (h segmentHeader, err error) {
 	if string(b[:7]) != segmentMagic {
 		return h, fmt.Errorf("segment begins with %q, want %q", b[:7], segmentMagic)
 	}
+	// Check the version first, because a newer format may keep its checksum elsewhere.
 	if v := b[7]; v > fencedVersion {
 		return h, fmt.Errorf("%w: format %d, this program knows %d", ErrVersion, v, fencedVersion)
 	}
@@ -177,7 +181,7 @@ func putBatchHeader(b []byte, s seed, offset int64, h batchHeader) {
 	binary.BigEndian.PutUint32(b[9:], s.sum(offset, b[:9]))
 }
 
-// parseBatchHeader reads the header at b[0], which stands at offset.
+// parseBatchHeader reads the header at the start of b, which is at offset in the segment.
 func parseBatchHeader(b []byte, s seed, offset int64) (h batchHeader, err error) {
 	if len(b) < batchHeaderBytes {
 		return h, fmt.Errorf("batch header of %d bytes, %d are left", batchHeaderBytes, len(b))
@@ -206,7 +210,7 @@ func appendTrailer(b []byte, s seed, base int64, tip juno.Hash) []byte {
 	return append(s.appendSum(b, from, base), markBatchEnd)
 }
 
-// parseTrailer reads the trailer at b[0], which stands at offset.
+// parseTrailer reads the trailer at the start of b, which is at offset in the segment.
 func parseTrailer(b []byte, s seed, offset int64) (tip juno.Hash, err error) {
 	if len(b) < trailerBytes {
 		return tip, fmt.Errorf("batch trailer of %d bytes, %d are left", trailerBytes, len(b))
@@ -231,9 +235,9 @@ func appendRecord(b []byte, s seed, base int64, kind byte, head, tail []byte) []
 	return s.appendSum(b, from, base)
 }
 
-// parseRecord reads the record at b[0], which stands at offset: its type, its body, which
-// aliases b, and the bytes it takes. If b ends before the record does, n is how many bytes the
-// record takes, as far as that can be known, and there is an error too.
+// parseRecord reads the record at the start of b, which is at offset in the segment. It returns the
+// record's type, its body, which aliases b, and its total length n. If b ends before the record
+// does, it returns an error, and n is the length needed, as far as it is known.
 func parseRecord(b []byte, s seed, offset int64) (kind byte, body []byte, n int, err error) {
 	if body, n, err = frameRecord(b); err != nil {
 		return 0, nil, n, err
@@ -244,7 +248,7 @@ func parseRecord(b []byte, s seed, offset int64) (kind byte, body []byte, n int,
 	return b[0], body, n, nil
 }
 
-// frameRecord is parseRecord without the checksum.
+// frameRecord is like parseRecord, but does not verify the checksum.
 func frameRecord(b []byte) (body []byte, n int, err error) {
 	if len(b) < 2 {
 		return nil, 2, fmt.Errorf("record cut off after %d bytes", len(b))

@@ -8,15 +8,17 @@ import (
 
 // recordHole is a hole that may hide history records.
 type recordHole struct {
-	cause int32
-	// next is, for each kind, how many records of the region stand before the hole.
+	cause int32 // an index into region.causes
+	// next holds, for each kind, the number of the region's history records before the hole.
 	next [historyKinds]int
-	// within is what the index or the summary says of the records in it; nil if neither is there.
+	// within holds, for each kind, the range of records that may be in the hole, according to the
+	// segment's index or summary. It is nil if neither is available.
 	within *[historyKinds]historyRange
-	exact  bool // it is from the index
+	exact  bool // within is from the index, and so describes the hole alone
 }
 
-// noteHole remembers a hole for findGaps. covered says that the summary tells of it.
+// noteHole remembers a hole for findGaps. covered says that the segment's summary covers the hole.
+// index is the segment's index, or nil if that is lost.
 func (s *survey) noteHole(h item, cause int32, covered bool, index *segmentIndex) {
 	hole := recordHole{cause: cause, exact: index != nil}
 	for k := range hole.next {
@@ -41,7 +43,9 @@ func (s *survey) noteHole(h item, cause int32, covered bool, index *segmentIndex
 	s.holes = append(s.holes, hole)
 }
 
-// findGaps works out which history records each hole may hide: those between its neighbours.
+// findGaps works out which history records each hole may hide. For each kind, those are the indexes
+// between the nearest readable records on both sides. after holds the segments that follow the
+// region.
 func (s *survey) findGaps(after []*segment) {
 	for _, h := range s.holes {
 		for k, notes := range s.notes {
@@ -57,6 +61,8 @@ func (s *survey) findGaps(after []*segment) {
 			if n := h.next[k]; n < len(notes) {
 				next, more = notes[n].index, true
 			}
+			// Without an index or a summary, assume that the hole may hide any kind that Juno
+			// defines, or that the log is seen to use.
 			possible := seen || more || g.Kind <= juno.RecordEvidence
 			if h.within != nil {
 				w := h.within[k]
@@ -74,8 +80,9 @@ func (s *survey) findGaps(after []*segment) {
 	}
 }
 
-// fitting returns the history records that belong after those before a region, and before those
-// after it.
+// fitting returns those of records that may go into a region without breaking the order of history
+// records. Their index must be above the records of their kind before the region, and below the
+// records after it.
 func (v *view) fitting(r *region, records []juno.Record) (fit []juno.Record) {
 	from := r.first() - v.segments[0].number()
 	before, after := v.segments[:from], v.segments[from+uint64(len(r.segments)):]
@@ -96,8 +103,8 @@ func (v *view) fitting(r *region, records []juno.Record) (fit []juno.Record) {
 	return fit
 }
 
-// oldestNote returns the index of the oldest history record of a kind in segments that are sealed
-// or in a region.
+// oldestHistory returns the index of the oldest history record of kind number k in segments that
+// are sealed or in a region. If there is none, it returns the highest index and false.
 func oldestNote(segments []*segment, k int) (juno.Index, bool) {
 	for _, s := range segments {
 		if s.region != nil {

@@ -6,16 +6,18 @@ import (
 	"juno/internal/sys/shabatch"
 )
 
-// hashAhead computes the chain hashes of entries that are read one by one. With each payload it
-// hashes those of the next records, because several at a time are faster. These records are not
-// checked yet, so a hash is used only for the very bytes that it was computed of.
+// hashAhead computes the chain hashes of entries that are read one by one. It hashes the payloads
+// of the next few records along with the present one, because hashing several at a time is faster.
+// Those records are not verified yet, so a hash is used only if the caller later presents the same
+// memory as a payload.
 type hashAhead struct {
 	hashes   shabatch.Queue
 	payloads [8][]byte
-	next     int
+	next     int // the element of payloads that the next call should present
 }
 
-// chain is Entry.ChainHash. rest is the bytes after the entry's record, which must not change.
+// chain returns e.ChainHash(prev). rest holds the bytes after the entry's record, and must not
+// change.
 func (h *hashAhead) chain(e *juno.Entry, prev juno.Hash, rest []byte) juno.Hash {
 	if h.next == h.hashes.Len() || !sameMemory(h.payloads[h.next], e.Payload) {
 		h.refill(e.Payload, rest)
@@ -35,7 +37,8 @@ func (h *hashAhead) refill(payload, rest []byte) {
 	}
 }
 
-// peekPayload returns the payload of the entry that b seems to begin with, and what follows it.
+// peekPayload returns the payload of the entry record at the start of b, and the bytes after that
+// record. It does not verify the checksum.
 func peekPayload(b []byte) (payload, rest []byte, found bool) {
 	if len(b) == 0 || !isEntry(b[0]) {
 		return nil, nil, false

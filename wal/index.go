@@ -7,22 +7,24 @@ import (
 	"juno"
 )
 
-// checkpoint is a place in a segment where reading may begin: an entry in the long form.
+// checkpoint is an entry in the long form at which reading a segment can begin. The bytes from one
+// checkpoint to the next are a block.
 type checkpoint struct {
 	index  juno.Index
 	offset int64
 	before juno.Hash // chain hash at index-1
 }
 
-// run is a stretch of entries in a segment without a truncate between them.
+// run is a sequence of entries in a segment without a truncate between them.
 type run struct {
-	first, last juno.Index
-	start, end  int64 // offsets of the first entry, and after the last
-	// checkpoints is append-only; the first is at first. Empty in a run known from a summary.
+	first, last juno.Index // both included
+	start, end  int64      // offsets of the first entry, and after the last
+	// checkpoints is append-only, and begins with the entry first. It is empty in a run that was
+	// read from a summary.
 	checkpoints []checkpoint
 }
 
-// mark is where a history record stands.
+// mark locates a history record: the record's Index, and its offset in the segment.
 type mark struct {
 	index  juno.Index
 	offset int64
@@ -33,16 +35,17 @@ const (
 	historyKinds = int(juno.RecordKindMax-juno.RecordHistoryMin) + 1
 )
 
-// segmentIndex is the index of a segment while it is written or scanned, and after it was read
-// from a sealed one. A copy of the struct is a snapshot: what its slices hold does not change.
+// segmentIndex locates the entries and records of one segment. It is built while the segment is
+// written or parsed, or read from the footer of a sealed one. Its slices are append-only, so a copy
+// of the struct is a snapshot.
 type segmentIndex struct {
-	closed  []run // runs that a truncate ended
-	open    run   // the newest run; open.first is 0 if there is none
-	states  [stateKinds]int64
-	history [historyKinds][]mark
+	closed  []run                // runs that a truncate ended
+	open    run                  // the newest run; open.first is 0 if there is none
+	states  [stateKinds]int64    // the offset of the newest state record of each kind; 0 if none
+	history [historyKinds][]mark // the history records of each kind, in order
 }
 
-// due reports whether the entry that will stand at offset must be a checkpoint.
+// due reports whether the entry with that index, to be written at offset, must be a checkpoint.
 func (x *segmentIndex) due(index juno.Index, offset int64) bool {
 	if x.open.first == 0 {
 		return true
@@ -51,7 +54,8 @@ func (x *segmentIndex) due(index juno.Index, offset int64) bool {
 	return index-last.index >= checkpointEntries || offset-last.offset >= checkpointBytes
 }
 
-// entry notes the entry at [offset, end), and a checkpoint if due said so.
+// entry adds the entry at the bytes [offset, end), and makes it a checkpoint if due is set. before
+// is the chain hash before the entry.
 func (x *segmentIndex) entry(due bool, index juno.Index, offset, end int64, before juno.Hash) {
 	if x.open.first == 0 {
 		x.open = run{first: index, start: offset}
@@ -71,7 +75,7 @@ func (x *segmentIndex) truncate() {
 	}
 }
 
-// record notes a state or history record.
+// record adds a state or history record.
 func (x *segmentIndex) record(kind juno.RecordKind, index juno.Index, offset int64) {
 	if kind.History() {
 		at := &x.history[kind-juno.RecordHistoryMin]
@@ -97,8 +101,9 @@ func (x *segmentIndex) at(i int) *run {
 	return &x.open
 }
 
-// liveRun returns the run that holds the entry at index, which is below the tip, or false if the
-// segment does not hold it: among runs that overlap, the newest is the one that counts.
+// liveRun returns the run that holds the entry at index, which must be below the tip. It returns
+// false if the segment does not hold that entry. If several runs have the index, the newest has the
+// live entry.
 func (x *segmentIndex) liveRun(index juno.Index) (*run, bool) {
 	for i := len(x.closed); i >= 0; i-- {
 		r := x.at(i)
@@ -109,14 +114,14 @@ func (x *segmentIndex) liveRun(index juno.Index) (*run, bool) {
 	return nil, false
 }
 
-// find returns the number of the checkpoint that index is read from.
+// find returns the number of the last checkpoint at or before index.
 func (r *run) find(index juno.Index) int {
 	return sort.Search(len(r.checkpoints), func(i int) bool {
 		return r.checkpoints[i].index > index
 	}) - 1
 }
 
-// blockEnd returns the offset up to which to read what begins at checkpoint i.
+// blockEnd returns the offset at which the block of checkpoint i ends.
 func (r *run) blockEnd(i int) int64 {
 	if i+1 < len(r.checkpoints) {
 		return r.checkpoints[i+1].offset
@@ -124,22 +129,23 @@ func (r *run) blockEnd(i int) int64 {
 	return r.end
 }
 
-// summary is what Open needs to know of a sealed segment.
+// summary holds what Open needs to know of a sealed segment, without reading its index.
 type summary struct {
-	indexOffset int64
+	indexOffset int64 // where the index begins, which is where the batches end
 	tip         juno.Pos
-	runs        []run // without checkpoints
-	states      [stateKinds]int64
+	runs        []run             // without checkpoints
+	states      [stateKinds]int64 // as in segmentIndex
 	history     [historyKinds]historyRange
 }
 
-// historyRange says which records of a kind a segment holds.
+// historyRange gives the indexes of the first and last history record of one kind in a segment.
 type historyRange struct {
 	present     bool
 	first, last juno.Index
 }
 
-// summarize returns the summary of a segment whose index will stand at indexOffset.
+// summarize returns the summary of a segment that ends at tip, and whose index will begin at
+// indexOffset.
 func (x *segmentIndex) summarize(indexOffset int64, tip juno.Pos) *summary {
 	s := &summary{indexOffset: indexOffset, tip: tip, states: x.states}
 	for _, r := range x.runs() {

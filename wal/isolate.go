@@ -7,10 +7,13 @@ import (
 	"syscall"
 )
 
-// isolate returns the segments with the one at n, and the neighbours that share its fate, made a
-// region. cause is what was found, for the case that the survey finds nothing.
+// isolate surveys the damaged segment segments[n], and returns a copy of segments in which it
+// belongs to a region. The region also takes in the neighbours that cannot be understood without
+// it. cause is the damage that the caller met. It is recorded only if the survey finds none.
 func isolate(o *Options, segments []*segment, n int, cause Damage) ([]*segment, *survey, error) {
-	joined := func(n int) bool { // with the one before
+	// joined reports whether segment n must share a region with its predecessor: its base is
+	// unknown, or they share one already.
+	joined := func(n int) bool {
 		s := segments[n]
 		return s.header.base.Hash == noHash || s.region != nil && s.region.first() != s.number()
 	}
@@ -27,9 +30,12 @@ func isolate(o *Options, segments []*segment, n int, cause Damage) ([]*segment, 
 			return nil, nil, err
 		}
 		if s.slots[0].hash == noHash {
-			// A truncate is lost, and only the entries before it lead to the hash at which it cut.
+			// A truncate is lost, and only the entries before the region can give the hash at its
+			// target.
 			s.reach = min(s.reach, s.lo)
 		}
+		// The uncertainty reaches into earlier segments. Extend the region over them, and survey
+		// again.
 		if from > 0 && s.reach < segments[from].header.base.Index {
 			for from--; from > 0 && s.reach < segments[from].header.base.Index; {
 				from--
@@ -49,7 +55,8 @@ func isolate(o *Options, segments []*segment, n int, cause Damage) ([]*segment, 
 	}
 }
 
-// damageIn returns what an error of a read says about a file, if it is about damage that is new.
+// damageIn returns the damage that the error of a read reports. It returns false for other errors,
+// and for damage that is known already.
 func damageIn(err error) (Damage, bool) {
 	var corrupt *CorruptError
 	var path *fs.PathError
@@ -63,11 +70,13 @@ func damageIn(err error) (Damage, bool) {
 	return Damage{}, false
 }
 
-// tolerate calls read with a view. If that meets new damage in a Tolerant log, or a segment that
-// was replaced, it calls read again with a view that knows.
+// tolerate calls read with the view v. In a Tolerant log, if read meets new damage, tolerate
+// isolates the damage and calls read again with the new view. It does the same if a segment was
+// replaced meanwhile.
 func (l *Log) tolerate(v *view, read func(*view) error) error {
 	err := read(v)
-	// A device that fails now and then must not keep a reader here for ever.
+	// Limit the retries, so that a device with intermittent errors cannot keep a reader here
+	// forever.
 	for tries := 2*len(v.segments) + 4; err != nil && l.options.Tolerant && tries > 0; tries-- {
 		cause, damaged := damageIn(err)
 		if !damaged && !errors.Is(err, errReplaced) {
@@ -86,8 +95,8 @@ func (l *Log) tolerate(v *view, read func(*view) error) error {
 	return err
 }
 
-// found isolates damage that was met through a view, unless the segments have changed since, and
-// tells the owner.
+// handleDamage isolates damage that a reader met through v, and notifies the Observer. If the
+// segments have changed since v, it does nothing, and the reader tries the newer view.
 func (l *Log) found(v *view, cause Damage) error {
 	l.writing.Lock()
 	var news []Damage
@@ -98,6 +107,7 @@ func (l *Log) found(v *view, cause Damage) error {
 		news, err = l.isolate(cause)
 	}
 	l.writing.Unlock()
+	// Notify without the lock, so that a slow Observer does not block the writer.
 	l.tell(news)
 	return err
 }
@@ -110,8 +120,8 @@ func (l *Log) tell(news []Damage) {
 	}
 }
 
-// isolate makes a region of the segment in which damage was found, and returns the damage that is
-// new. The caller holds writing.
+// isolate makes a region of the segment in which damage was found, publishes the new view, and
+// returns the damage that was not listed before. The caller holds writing.
 func (l *Log) isolate(cause Damage) ([]Damage, error) {
 	v := l.view.Load()
 	n := slices.IndexFunc(v.segments, func(s *segment) bool {
@@ -123,12 +133,15 @@ func (l *Log) isolate(cause Damage) ([]Damage, error) {
 	segments := v.segments
 	switch last := v.last(); {
 	case n < len(segments)-1 || last.region != nil:
+		// The segment is sealed, or in a region already.
 	case l.unmended != nil:
+		// The log is not writable, so its last segment cannot be sealed.
 		segments = v.summarized(n, l.unmended.batchesEnd)
 	case l.failed != nil:
 		return nil, l.failed
 	default:
-		// Nothing is appended to a damaged segment, and the seal writes down the index.
+		// Nothing may be appended to a damaged segment, so begin the next. Sealing also writes the
+		// index, which helps the survey.
 		if err := l.roll(last.header.oldest); err != nil {
 			return nil, l.fail(err)
 		}
@@ -141,7 +154,7 @@ func (l *Log) isolate(cause Damage) ([]Damage, error) {
 	}
 	old := v.damage()
 	for _, member := range s.segments {
-		// An open file may be one that has lost its name.
+		// Close the cached file: it may have been removed or replaced since it was opened.
 		if member.number() != v.last().number() {
 			err = errors.Join(err, l.files.drop(member.number()))
 		}
@@ -156,8 +169,8 @@ func (l *Log) isolate(cause Damage) ([]Damage, error) {
 	}), err
 }
 
-// summarized returns the segments of a view. If the one at n is the last, whose batches end at an
-// offset, it is given a summary.
+// summarized returns the view's segments for a survey of segment n. If that is the last segment, it
+// gets a summary made from the index in memory. end is the offset at which its batches end.
 func (v *view) summarized(n int, end int64) []*segment {
 	if n < len(v.segments)-1 {
 		return v.segments
@@ -167,13 +180,14 @@ func (v *view) summarized(n int, end int64) []*segment {
 	return append(slices.Clone(v.segments[:n]), &last)
 }
 
-// settleFound proves what a new region can prove by itself, and notes what is left.
+// proveNewRegion proves what can be proven of a new region without any offer, and records the
+// remaining damage in r.found.
 func (l *Log) settleFound(v *view, r *region) {
 	_, _ = l.settle(v, r) // what fails here fails again at the next Offer or Repair
 	r.found = r.damage(v.live(r))
 }
 
-// replaceView publishes a view with other segments, and retires the regions that it lacks.
+// replaceView publishes a view with other segments, and retires the regions that are not in it.
 func (l *Log) replaceView(next *view) {
 	old, kept := l.view.Load().regions(), next.regions()
 	l.view.Store(next)

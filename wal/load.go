@@ -10,22 +10,24 @@ import (
 	"juno/vfs"
 )
 
-// contents is what a directory holds, before anything in it is changed.
+// contents is what load found in a directory, before anything in it was changed.
 type contents struct {
 	segments  []*segment // all but the last are sealed, and the last too if parser.sealed
-	parser    *parser    // has read the last one
-	spans     []span     // of the sealed segments: what was live when the last one was begun
+	parser    *parser    // the parser that has read the last segment
+	spans     []span     // the entries that were live when the last segment was begun
 	temporary []string   // files that a crash left, to be removed
-	dropped   []uint64   // segments that a Drop did not come to remove
-	bytes     int64      // length of the last one's file
-	tornBytes int64      // at its end, to be cut
+	dropped   []uint64   // segments that an interrupted Drop has left, to be removed
+	bytes     int64      // the file size of the last segment
+	tornBytes int64      // the length of its torn tail, to be removed
 	marker    *marker
-	unsynced  []byte // the end of the last one, up to parser.end, that is not known to be durable
+	// unsynced is a copy of the last segment's bytes from durableEnd to parser.end, which are not
+	// known to be durable.
+	unsynced []byte
 
-	batchesEnd int64         // of the last one, before its footer if it has one
-	states     []juno.Record // if the last one is damaged
-	sideDamage []Damage
-	tailLost   bool
+	batchesEnd int64         // where the last segment's batches end, before any footer
+	states     []juno.Record // the newest state records, if the last segment is damaged
+	sideDamage []Damage      // damage to DURABLE
+	tailLost   bool          // see Log.TailLost
 }
 
 // load reads the directory of a log.
@@ -36,7 +38,7 @@ func (o *Options) load() (*contents, error) {
 	return load(o.FS, o.Dir, o.Cluster)
 }
 
-// durableEnd returns up to where the last segment is known to be durable.
+// durableEnd returns the offset up to which the last segment is known to be durable.
 func (c *contents) durableEnd() int64 {
 	end := c.parser.firstBatchEnd
 	if c.marker.segment == c.last().number() {
@@ -45,7 +47,7 @@ func (c *contents) durableEnd() int64 {
 	return min(end, c.parser.end)
 }
 
-// view returns the log as readers are to see it. The newest state is in the last segment.
+// view returns the first view of the log. The last segment holds the newest state records.
 func (c *contents) view() *view {
 	base := c.segments[0].header.base
 	v := &view{start: base, spans: c.spans, segments: c.segments, sideDamage: c.sideDamage}
@@ -55,7 +57,8 @@ func (c *contents) view() *view {
 	return v
 }
 
-// newest returns the index of the newest record of a kind of history, 0 if there is none.
+// newest returns the index of the newest history record of kind number k, counted from
+// juno.RecordHistoryMin. It returns 0 if there is none.
 func (v *view) newest(k int) juno.Index {
 	if marks := v.index.history[k]; len(marks) > 0 {
 		return marks[len(marks)-1].index
@@ -95,6 +98,7 @@ func load(fsys vfs.FS, dir string, cluster juno.ClusterID) (*contents, error) {
 		return nil, fmt.Errorf("%w: %s is a log of %v, want %v",
 			ErrCluster, dir, h.cluster, cluster)
 	}
+	// Segments below the oldest one that the last header names are left over from a Drop.
 	for numbers[0] < h.oldest {
 		c.dropped = append(c.dropped, numbers[0])
 		numbers = numbers[1:]
@@ -102,6 +106,7 @@ func load(fsys vfs.FS, dir string, cluster juno.ClusterID) (*contents, error) {
 	if err := c.readSealed(fsys, dir, numbers); err != nil {
 		return nil, err
 	}
+	// DURABLE names a later segment than the last file, so the end of the log is missing.
 	if c.marker.segment > number {
 		return nil, missingSegment(dir, number+1)
 	}
@@ -134,7 +139,8 @@ func (c *contents) openLast(fsys vfs.FS, path string, number uint64) error {
 	return nil
 }
 
-// readSealed reads the segments before the last, and sees to it that none is missing.
+// readSealed reads the headers and summaries of the segments before the last. It checks that none
+// is missing, and that each begins where the previous one ends.
 func (c *contents) readSealed(fsys vfs.FS, dir string, numbers []uint64) error {
 	last := c.last()
 	cluster, base := last.header.cluster, last.header.base
@@ -171,7 +177,8 @@ func missingSegment(dir string, number uint64) error {
 	return corruptAt(segmentPath(dir, number), 0, errors.New("the file is missing"))
 }
 
-// readLast reads the batches of the last segment, and decides about what follows them.
+// readLast parses the batches of the last segment. If anything follows the last good batch, it
+// either records that as a torn tail or returns a CorruptError.
 func (c *contents) readLast() error {
 	p, s := c.parser, c.last()
 	t := tail{b: p.b, seed: p.seed}

@@ -13,13 +13,15 @@ import (
 	"juno"
 )
 
-// segmentsMissingMax is how many files of a log may be missing. With more, a stray file with a high
-// number is the likelier explanation.
+// segmentsMissingMax is how many files of a log may be missing. If more seem to be, a stray file
+// with a high number is the likelier explanation.
 const segmentsMissingMax = 1 << 16
 
-// loadTolerant is load for a Tolerant log: damaged segments become regions.
+// loadTolerant loads a Tolerant log. It tries the ordinary load first. If that fails or TIP
+// contradicts it, loadDamaged turns the damaged segments into regions.
 func loadTolerant(o *Options) (*contents, error) {
-	tip, err := readTipCopy(o) // first: beside a writer it must not be newer than the segments
+	// Read TIP first. If a writer is running, the copy must not be newer than the segments.
+	tip, err := readTipCopy(o)
 	if err != nil {
 		return nil, err
 	}
@@ -27,8 +29,11 @@ func loadTolerant(o *Options) (*contents, error) {
 	_, damaged := damageIn(err)
 	switch {
 	case err == nil && !c.contradicts(tip):
+		// The log loaded as an undamaged one.
 	case err == nil, damaged, errors.Is(err, ErrVersion), errors.Is(err, ErrCluster),
 		errors.Is(err, ErrNoLog) && tip != nil:
+		// A damaged header can also look like a newer version or another cluster, and lost files
+		// like no log at all. loadDamaged decides.
 		if c, err = loadDamaged(o, tip, err); err != nil {
 			return nil, err
 		}
@@ -42,7 +47,8 @@ func loadTolerant(o *Options) (*contents, error) {
 	return c, err
 }
 
-// contradicts reports whether TIP knows of more than was loaded, or of another last segment.
+// contradicts reports whether TIP describes more than was loaded, or another last segment. A TIP of
+// another cluster or of an earlier segment contradicts nothing.
 func (c *contents) contradicts(t *tipCopy) bool {
 	h := &c.parser.header
 	if t == nil || t.header.cluster != h.cluster || t.header.number < h.number {
@@ -51,12 +57,12 @@ func (c *contents) contradicts(t *tipCopy) bool {
 	return t.header != *h || t.summary.indexOffset > c.parser.end
 }
 
-// damagedLoad is the loading of a log that load has refused.
+// damagedLoad holds the state of loading a log that the ordinary load has refused.
 type damagedLoad struct {
 	*contents
 	options *Options
 	tip     *tipCopy // nil if there is none
-	refusal error    // of load
+	refusal error    // the error of load; nil if only TIP contradicted it
 }
 
 func loadDamaged(o *Options, tip *tipCopy, refusal error) (*contents, error) {
@@ -80,12 +86,13 @@ func loadDamaged(o *Options, tip *tipCopy, refusal error) (*contents, error) {
 			return nil, err
 		}
 	}
+	// Isolate each segment that has lost its header or summary, or does not lead to the next one.
 	for n := 0; n < len(d.segments)-1; n++ {
 		s, next := d.segments[n], d.segments[n+1]
 		if s.region != nil || !s.headless && s.summary != nil && s.summary.tip == next.header.base {
 			continue
 		}
-		// The last segment is surveyed with those before it whose end is not known.
+		// If no later segment has a known base, readEnd surveys this one together with the last.
 		if !slices.ContainsFunc(d.segments[n+1:], (*segment).hasBase) {
 			break
 		}
@@ -99,7 +106,8 @@ func loadDamaged(o *Options, tip *tipCopy, refusal error) (*contents, error) {
 
 func (s *segment) hasBase() bool { return s.header.base.Hash != noHash }
 
-// readHeaders makes the list of segments, with the headers that are intact.
+// readHeaders works out which segments the log has, and lists them in d.segments. A segment whose
+// header is damaged or whose file is missing gets a made-up header, and is marked headerLost.
 func (d *damagedLoad) readHeaders(numbers []uint64) error {
 	o, last := d.options, d.marker.segment
 	headers := map[uint64]segmentHeader{}
@@ -115,6 +123,7 @@ func (d *damagedLoad) readHeaders(numbers []uint64) error {
 		last = max(last, number)
 	}
 	cluster, fenced := cmp.Or(o.Cluster, newest.cluster), false
+	// Ignore a TIP of another cluster. Otherwise TIP can supply the last segment's header.
 	if t := d.tip; t != nil && cluster != noHash && cluster != t.header.cluster {
 		d.tip = nil
 	} else if t != nil && t.header.number >= last {
@@ -124,6 +133,7 @@ func (d *damagedLoad) readHeaders(numbers []uint64) error {
 	if newest.number != last && len(numbers) > 0 {
 		oldest = max(oldest, numbers[0]) // the last segment may be the one that dropped the others
 	}
+	// Give up if nothing shows that these files are the caller's log, or which segments it has.
 	if newest.number == 0 && (o.Cluster == noHash || !errors.Is(d.refusal, ErrCorrupt)) ||
 		oldest == 0 || last-oldest > uint64(len(numbers))+segmentsMissingMax {
 		return cmp.Or(d.refusal, missingSegment(o.Dir, last))
@@ -144,7 +154,8 @@ func (d *damagedLoad) readHeaders(numbers []uint64) error {
 	return nil
 }
 
-// readHeader reads the header of a segment, and reports whether it is intact and that segment's.
+// readHeader reads the header of a segment, and reports whether it is intact and has the right
+// number. last says that this is the last file. A header of a newer format gives ErrVersion.
 func (d *damagedLoad) readHeader(number uint64, last bool) (h segmentHeader, ok bool, err error) {
 	path := segmentPath(d.options.Dir, number)
 	f, err := d.options.FS.Open(path)
@@ -162,8 +173,10 @@ func (d *damagedLoad) readHeader(number uint64, last bool) (h segmentHeader, ok 
 	if !errors.Is(err, ErrVersion) {
 		return h, err == nil && h.number == number, nil
 	}
-	// A newer format may have its checksum elsewhere. It is damage if the checksum is right for a
-	// format that is known, or if the log goes on in one.
+	// The version byte names a newer format, but the byte may itself be damaged. It is, if a known
+	// version in its place makes the checksum right. Otherwise the format is newer if the checksum
+	// is right as it is. A newer format may also keep its checksum elsewhere, so the last file
+	// counts as newer too, unless TIP knows that segment or a later one.
 	sumAt := segmentHeaderBytes - checksumBytes
 	newer := crc32.Checksum(b[:sumAt], castagnoli) == binary.BigEndian.Uint32(b[sumAt:])
 	for b[7] = formatVersion; b[7] <= fencedVersion; b[7]++ {
@@ -177,7 +190,8 @@ func (d *damagedLoad) readHeader(number uint64, last bool) (h segmentHeader, ok 
 	return h, false, nil
 }
 
-// readSummaries reads the summaries that are intact, and works out what lost headers have held.
+// readSummaries reads the summaries that are intact. A segment whose header is lost takes its base
+// from the summary of the previous segment.
 func (d *damagedLoad) readSummaries([]uint64) error {
 	for _, s := range d.segments {
 		if s.headless {
@@ -196,7 +210,7 @@ func (d *damagedLoad) readSummaries([]uint64) error {
 		before, s := d.segments[n-1], d.segments[n]
 		if before.summary != nil && s.summary != nil && !s.headless && d.segments[n+1].hasBase() &&
 			before.summary.tip != s.header.base && s.summary.tip != d.segments[n+1].header.base {
-			// It fits at neither end: it is from another copy of the log.
+			// The segment fits neither of its neighbours, so it is from another copy of the log.
 			s.headless, s.seedless, s.summary = true, true, nil
 		}
 		if s.headless {
@@ -227,8 +241,9 @@ func (d *damagedLoad) readSummary(s *segment) error {
 	return err
 }
 
-// findSeed looks for the seed of a segment whose header is lost: in what is left of the salt, and
-// in the checksums of the first batch header and of the summary. Two checksums must agree with it.
+// findSeed looks for the checksum seed of a segment whose header is lost. It tries what is left of
+// the salt, and the seeds that the checksums of the first batch header and of the summary imply. A
+// seed is accepted only if two checksums agree with it.
 func (d *damagedLoad) findSeed(s *segment) error {
 	b, err := readRemains(d.options.FS, s.path)
 	const first = segmentHeaderBytes
@@ -249,6 +264,8 @@ func (d *damagedLoad) findSeed(s *segment) error {
 	} else {
 		summaryAt = len(b)
 	}
+	// A seed that belongs to an intact header, in this file or another, shows that these are the
+	// bytes of another segment.
 	foreign, errForeign := parseSegmentHeader(b)
 	for _, sum := range seeds {
 		taken := func(o *segment) bool { return !o.headless && o.seed == sum }
@@ -300,6 +317,7 @@ func (d *damagedLoad) findStart([]uint64) error {
 			return nil
 		}
 	}
+	// Only a first segment that begins with entry 1 has a base that is known without a header.
 	if s.number() > 1 || s.header.base.Index > 0 {
 		return s.corrupt(0, fmt.Errorf("the header is damaged, and neither the index nor %s says "+
 			"where the log begins", tipName))

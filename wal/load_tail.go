@@ -11,19 +11,22 @@ import (
 )
 
 // readEnd reads the last segment of a damaged log, and decides whether the tip and the state are
-// known.
+// known. If they may be incomplete, it sets tailLost.
 func (d *damagedLoad) readEnd() error {
 	s := d.last()
 	b, err := readRemains(d.options.FS, s.path)
 	if err != nil {
 		return err
 	}
+	// A TIP that describes another segment says nothing about this one.
 	if d.tip != nil && d.tip.header != s.header {
 		d.tip = nil
 	}
 	d.bytes = int64(len(b))
-	// Without both, nothing tells that the end of the file, or a file after it, is missing.
+	// If both TIP and DURABLE are lost, nothing would reveal that the end of this file, or a later
+	// file, is missing.
 	d.tailLost = d.tip == nil && len(d.sideDamage) > 0
+	// The damage may be confined to earlier segments. If the last one is intact, load it as usual.
 	if p, err := newParser(b, visitor{}); err == nil && !s.headless && p.header == s.header {
 		d.parser = p
 		if d.readLast() == nil && !d.contradicts(d.tip) {
@@ -46,6 +49,7 @@ func (d *damagedLoad) readEnd() error {
 		found.endAtKnown()
 	}
 	d.states = d.newestStates(found)
+	// Make up the parser state that the callers expect, from what the survey found.
 	d.parser = &parser{header: s.header, b: b}
 	d.parser.tip = juno.Pos{Index: found.hi, Hash: found.slot(found.hi).hash}
 	d.parser.end = min(s.reach, d.bytes)
@@ -57,10 +61,12 @@ func (d *damagedLoad) readEnd() error {
 	return found.err
 }
 
-// measure sets how far the last segment reaches, without a torn tail. It reports whether that is
-// certainly its end, and no state record is lost.
+// measure sets s.dataEnd to the end of the last segment's batches, without a torn tail. b holds the
+// file's bytes. It reports whether that is certainly the end, and no state record is lost.
 func (d *damagedLoad) measure(s *segment, b []byte) (sure bool) {
 	s.reach = segmentHeaderBytes
+	// copied is the offset up to which TIP describes the segment. fresh says that nothing was
+	// synced beyond it.
 	copied, fresh := s.reach, false
 	if d.tip != nil {
 		copied, fresh = d.tip.summary.indexOffset, d.tip.fresh(d.options, d.marker)
@@ -68,6 +74,8 @@ func (d *damagedLoad) measure(s *segment, b []byte) (sure bool) {
 	if s.seedless {
 		return false
 	}
+	// The segment reaches at least as far as TIP, DURABLE or any intact batch header says that it
+	// was durable.
 	items := scan(b, s.seed, int64(len(b)))
 	s.reach = copied
 	if d.marker.segment == s.number() {
@@ -85,17 +93,22 @@ func (d *damagedLoad) measure(s *segment, b []byte) (sure bool) {
 	}
 	items = scan(b, s.seed, s.reach)
 	hides := func(it item) bool { return it.mark == 0 && !it.plain }
+	// A hole beyond the part that TIP describes may hide a newer state record.
 	if slices.ContainsFunc(items, func(it item) bool { return hides(it) && it.end > copied }) {
 		return false
 	}
-	// Damage that reaches the last batch known may have taken later ones, too.
+	// Unless TIP is current, damage that reaches the last known batch may have destroyed later
+	// batches too.
 	return fresh || len(items) > 0 && !hides(items[len(items)-1])
 }
 
-// passUnproven moves reach past the batches that nothing proves to be synced, up to a torn tail. It
-// returns false if what follows them is not torn, and has no header to tell its length.
+// passUnproven advances s.dataEnd over the batches that nothing proves to be synced, and stops at a
+// torn tail. It returns false if it meets a damaged batch header that does not look torn, because
+// the length of that batch is then unknown. fresh says that TIP is current, so nothing after
+// s.dataEnd was synced.
 func (s *segment) passUnproven(b []byte, items []item, fresh bool) bool {
 	for s.reach < int64(len(b)) && b[s.reach] != markIndex {
+		// The first batch cannot be torn: it was synced before the file got its name.
 		first := s.reach == segmentHeaderBytes
 		t := tail{b: b, seed: s.seed, start: s.reach}
 		h, err := parseBatchHeader(b[s.reach:], s.seed, s.reach)
@@ -103,6 +116,7 @@ func (s *segment) passUnproven(b []byte, items []item, fresh bool) bool {
 			return fresh || !first && t.looksTorn()
 		}
 		end := s.reach + batchHeaderBytes + int64(h.bodyBytes) + trailerBytes
+		// Find the first hole in or after this batch.
 		for len(items) > 0 && (items[0].mark != 0 || items[0].end <= s.reach) {
 			items = items[1:]
 		}
@@ -118,8 +132,8 @@ func (s *segment) passUnproven(b []byte, items []item, fresh bool) bool {
 	return true
 }
 
-// endAtKnown ends the last region of a log whose tail is lost at the newest position that is known.
-// That may be the one that the caller holds.
+// endAtKnown ends the last region of a log whose tail is lost at the newest position whose hash is
+// known. That may be Options.Held.
 func (s *survey) endAtKnown() {
 	for s.hi > s.lo && s.slot(s.hi).hash == noHash {
 		s.slots, s.hi = s.slots[:len(s.slots)-1], s.hi-1
@@ -130,15 +144,16 @@ func (s *survey) endAtKnown() {
 	}
 }
 
-// newestStates returns the newest state records that are left: in the segment before the last, in
-// TIP, and in the last segment after what TIP knows. Later ones replace earlier ones.
+// newestStates collects the state records that are left, oldest source first, so that later records
+// replace earlier ones. With TIP, the sources are TIP and the part of the last segment after it.
+// Without TIP, they are the previous segment and the damaged region.
 func (d *damagedLoad) newestStates(found *survey) (states []juno.Record) {
 	copied := int64(0)
 	if n := len(d.segments) - 2; d.tip != nil {
 		states, copied = d.tip.states, d.tip.summary.indexOffset
 	} else if n >= 0 && d.segments[n].summary != nil {
 		s := d.segments[n]
-		b, _ := readRemains(d.options.FS, s.path) // the tail is lost anyway if these are needed
+		b, _ := readRemains(d.options.FS, s.path) // if this fails, the tail counts as lost anyway
 		for _, offset := range s.summary.states {
 			if offset > 0 && itemBytes(b, s.seed, offset) > 0 && isNote(b[offset]) {
 				kind, body, _, _ := parseRecord(b[offset:], s.seed, offset)
@@ -156,7 +171,8 @@ func (d *damagedLoad) newestStates(found *survey) (states []juno.Record) {
 	return states
 }
 
-// mendDamaged ends a last segment that is damaged, and begins the next.
+// recoverDamaged removes the torn tail of a damaged last segment, makes the rest durable, and
+// begins the next segment.
 func (l *Log) mendDamaged(c *contents) error {
 	o, v := &l.options, l.view.Load()
 	s, end := v.last(), c.parser.end
@@ -171,6 +187,7 @@ func (l *Log) mendDamaged(c *contents) error {
 	if err := f.Truncate(end); err != nil {
 		return err
 	}
+	// Write the unsynced bytes again, for the reason given in recoverLast.
 	if len(c.unsynced) > 0 {
 		if _, err := f.WriteAt(c.unsynced, c.durableEnd()); err != nil {
 			return err
@@ -183,8 +200,9 @@ func (l *Log) mendDamaged(c *contents) error {
 	if err := l.beginAfter(s, s.header.oldest); err != nil {
 		return err
 	}
-	// TIP is about to be overwritten. What it knows of the segment stays, as a footer without an
-	// index; only now, since the next Open would take that for garbage in the last segment.
+	// TIP will no longer describe the damaged segment, so save its summary in the file, as a footer
+	// without an index, and restore the header. This must wait until the next segment exists: Open
+	// would take such a footer for garbage in the last segment.
 	if s.summary == nil || s.summary.tip != v.tip || s.reach > s.summary.indexOffset {
 		return nil
 	}
@@ -198,7 +216,8 @@ func (l *Log) mendDamaged(c *contents) error {
 	return f.Sync()
 }
 
-// noteDamage does what must be durable before a damaged log is changed.
+// noteDamage makes two changes that must be durable before recovery changes a damaged log. It
+// creates TAIL_LOST if the tail is lost, and replaces a damaged DURABLE with an empty one.
 func (l *Log) noteDamage(c *contents) error {
 	o := &l.options
 	if c.tailLost {

@@ -18,63 +18,73 @@ import (
 type Log struct {
 	options Options
 	cluster juno.ClusterID
-	lock    io.Closer
+	lock    io.Closer // the directory's lock; nil in a read-only log
 	files   *files
-	view    atomic.Pointer[view] // what readers see; replaced, never changed
-	durable atomic.Pointer[juno.Pos]
-	floor   atomic.Uint64 // index up to which entries are committed
+	view    atomic.Pointer[view]     // what readers see; replaced, never changed
+	durable atomic.Pointer[juno.Pos] // the tip as of the last sync
+	floor   atomic.Uint64            // index up to which entries are committed
 
-	tailLost   atomic.Bool
-	mendedOnce atomic.Bool
-	repairing  sync.Mutex // held by Offer, Repair and Close; taken before writing
+	tailLost   atomic.Bool // see TailLost
+	mendedOnce atomic.Bool // whether Mend has succeeded; readable without a lock
+	repairing  sync.Mutex  // held by Offer, Repair and Close; taken before writing
 
-	// writing guards the rest, and the replacing of view. Beside the writer, whoever finds or
-	// repairs damage takes it.
-	writing       sync.Mutex
-	tipFile       vfs.File // nil unless the log is Tolerant
-	tipBuf        []byte   // what was written there last
-	tipSynced     bool
-	encoder       encoder
-	file          *handle // the last segment
-	marker        *marker
-	buf           []byte // of the batch that is written
-	allocated     int64  // length of the file of the last segment
-	firstBatchEnd int64  // up to where the last segment was synced before it had a name
-	durableEnd    int64  // up to where it is known to be durable
-	busySyncs     int    // how many of the next syncs are those of a busy node
-	newest        [historyKinds]juno.Index
-	recovery      Recovery
-	unmended      *contents // what Mend has still to do; nil after it
-	failed        error     // sticky; wraps ErrFailed
-	closed        bool
+	// writing guards the fields below, and the replacement of view. The writer takes it, and so
+	// does any goroutine that finds or repairs damage.
+	writing   sync.Mutex
+	tipFile   vfs.File // nil unless the log is Tolerant
+	tipBuf    []byte   // the bytes last written to tipFile
+	tipSynced bool     // whether those bytes are synced
+	encoder   encoder  // the state at the end of the last segment
+	file      *handle  // the last segment
+	marker    *marker  // the file DURABLE
+	buf       []byte   // reused to encode each batch
+	allocated int64    // the file size of the last segment, with preallocated space
+	// firstBatchEnd is the end of the last segment's first batch, which was synced before the file
+	// got its name.
+	firstBatchEnd int64
+	// durableEnd is the offset up to which the last segment is known to be durable.
+	durableEnd int64
+	// busySyncs is the number of coming syncs that assume a busy node; see Log.sync.
+	busySyncs int
+	// newest holds the index of the newest history record of each kind.
+	newest   [historyKinds]juno.Index
+	recovery Recovery
+	// unrecovered is the loaded directory that Mend has yet to recover. It is nil after Mend, and
+	// never nil in a log from OpenReadOnly.
+	unmended *contents
+	failed   error // sticky; wraps ErrFailed
+	closed   bool
 }
 
 // Recovery says what Open had to do.
 type Recovery struct {
-	TornBytes int64 // what a crash left of batches that were not promised, and Open cut
-	Segments  int
+	TornBytes int64 // bytes of unsynced batches that a crash left, and Open removed
+	Segments  int   // the number of segments that Open found
 }
 
-// view is a state of the log as readers see it. Nothing that it refers to changes.
+// view is a state of the log as readers see it. The writer publishes a changed copy instead of
+// changing a view, so readers need no lock. Only the regions of damaged segments change, under
+// their own locks.
 type view struct {
 	start, tip juno.Pos
-	spans      []span     // live entries; the last one of the last segment is in growing
-	growing    span       // first is 0 if there is none
-	segments   []*segment // ascending; all but the last are sealed
-	index      segmentIndex
-	end        int64 // of the last segment: where its last batch ends
-	states     [stateKinds]juno.Record
+	spans      []span                  // the live entries, ascending, except for growing
+	growing    span                    // the run being appended to; first is 0 if there is none
+	segments   []*segment              // ascending; all but the last are sealed
+	index      segmentIndex            // the index of the last segment
+	end        int64                   // the offset at which the last segment's last batch ends
+	states     [stateKinds]juno.Record // the newest state record of each kind
 	hasState   [stateKinds]bool
-	sideDamage []Damage // in DURABLE and TIP
-	cuts       *cutList
-	edition    int // counts how often segments were found damaged or replaced
+	sideDamage []Damage // damage to DURABLE and TIP
+	cuts       *cutList // the truncates since Open; only in a Tolerant log
+	edition    int      // counts how often segments were found damaged or replaced
 }
 
 func (v *view) last() *segment { return v.segments[len(v.segments)-1] }
 
 // Create makes an empty log that begins after start: {0, cluster id} for a new ledger, or the
-// position of the snapshot that the caller has. The directory is made if it is not there. It is
-// durable when Create returns. A crash before leaves no log; Create can be called again.
+// position of the caller's snapshot. It creates the directory if necessary. The log is durable when
+// Create returns. After a crash during Create, either the empty log exists or Create can be called
+// again.
 func Create(o Options, start juno.Pos) (*Log, error) {
 	if err := o.complete(); err != nil {
 		return nil, err
@@ -106,13 +116,14 @@ func create(o *Options, start juno.Pos) error {
 		return err
 	}
 	if _, err := load(o.FS, o.Dir, juno.ClusterID{}); !errors.Is(err, ErrNoLog) {
-		// Whatever is there, and be it damaged, is not to be replaced by an empty log.
+		// Never replace existing files with an empty log, even if they are damaged.
 		return fmt.Errorf("%w: %s", ErrExists, o.Dir)
 	}
 	if err := removeAll(o, temporary); err != nil {
 		return err
 	}
-	// DURABLE first: a log is there as soon as its first segment has a name.
+	// Create DURABLE first. The log exists as soon as its first segment has its name, and a log
+	// without DURABLE counts as damaged.
 	if err := createMarker(o.FS, o.Dir); err != nil {
 		return err
 	}
@@ -138,8 +149,8 @@ func Open(o Options) (*Log, error) {
 	return l.mended()
 }
 
-// OpenUnmended is Open for a caller who may find a reason not to go on: it changes nothing on the
-// disk, and neither does Close, until Mend was called. Before that the log can only be read.
+// OpenUnmended is like Open, for a caller that may still decide not to use the log. Neither it nor
+// Close changes anything on the disk until Mend is called. Until then the log can only be read.
 func OpenUnmended(o Options) (*Log, error) {
 	if err := o.complete(); err != nil {
 		return nil, err
@@ -154,7 +165,8 @@ func OpenUnmended(o Options) (*Log, error) {
 	return open(&o, lock)
 }
 
-// open loads what the directory holds, and verifies it. It takes over the lock.
+// open loads and verifies the directory, without changing it. It takes ownership of the lock, and
+// releases it on an error.
 func open(o *Options, lock io.Closer) (*Log, error) {
 	c, err := o.load()
 	if err != nil {
@@ -171,7 +183,8 @@ func open(o *Options, lock io.Closer) (*Log, error) {
 	return l, nil
 }
 
-// mended returns the log ready to be written.
+// recoverOrClose calls Mend and returns the log, ready for writing. It closes the log if Mend
+// fails.
 func (l *Log) mended() (*Log, error) {
 	if err := l.Mend(); err != nil {
 		return nil, errors.Join(err, l.Close())

@@ -17,18 +17,20 @@ const (
 	markerSlotBytes   = 36
 	markerSlotSpacing = 512 // one sector each: writing one cannot tear the other
 	markerFileBytes   = markerSlotSpacing + markerSlotBytes
-	// what is read of a file that should have markerFileBytes, to say how many it has
+	// markerReadBytesMax limits the read of DURABLE. It is generous, so that the error for a file
+	// of the wrong size can state that size.
 	markerReadBytesMax = 1 << 20
 )
 
-// marker is the file DURABLE: the evidence that a batch at the end of the log was synced.
+// marker is the open file DURABLE, which records how far the log was synced. It is the evidence
+// that a batch at the end of the log is not a torn tail.
 type marker struct {
 	file    vfs.File
-	number  uint64 // of the newest slot
-	segment uint64
-	offset  int64
-	synced  bool // the newest slot is durable
-	buf     [markerSlotBytes]byte
+	number  uint64                // counts the writes; its parity selects the slot
+	segment uint64                // the segment that the newest slot names
+	offset  int64                 // the offset up to which that segment is durable
+	synced  bool                  // whether the newest slot is synced
+	buf     [markerSlotBytes]byte // the bytes of the newest slot
 }
 
 func appendMarkerSlot(b []byte, number, segment uint64, offset int64) []byte {
@@ -56,17 +58,18 @@ func parseMarkerSlot(b []byte) (number, segment uint64, offset int64, ok bool) {
 	return number, segment, offset, offset >= 0
 }
 
-// errMarkerMissing is a log without a DURABLE: somebody removed it, or copied the segments alone.
+// errMarkerMissing describes a log without DURABLE: someone removed the file, or copied only the
+// segments.
 var errMarkerMissing = errors.New("the file is missing: it says how far the log was synced")
 
-// createMarker makes a DURABLE that says nothing yet, durably.
+// createMarker durably creates a DURABLE with two empty slots.
 func createMarker(fsys vfs.FS, dir string) error {
 	return vfs.WriteFile(fsys, filepath.Join(dir, markerName), make([]byte, markerFileBytes))
 }
 
-// readMarker returns what DURABLE says: the newest of its slots that can be read. Where both were
-// torn by a power failure it says nothing, which is segment 0. The marker has no open file. An
-// error that is fs.ErrNotExist says that there is no such file.
+// readMarker returns the newest readable slot of DURABLE. If neither slot is readable, as when a
+// power failure has torn both, the result has segment 0 and proves nothing. The returned marker has
+// no open file. If the file is missing, the error wraps fs.ErrNotExist.
 func readMarker(fsys vfs.FS, path string) (*marker, error) {
 	b, err := vfs.ReadFile(fsys, path, markerReadBytesMax)
 	if err != nil {
@@ -87,7 +90,7 @@ func readMarker(fsys vfs.FS, path string) (*marker, error) {
 	return m, nil
 }
 
-// write notes a position, without waiting for it to be durable.
+// write records a position in the other slot, unless it is the newest already. It does not sync.
 func (m *marker) write(segment uint64, offset int64) error {
 	if m.segment == segment && m.offset == offset {
 		return nil
@@ -95,7 +98,8 @@ func (m *marker) write(segment uint64, offset int64) error {
 	return m.rewrite(segment, offset)
 }
 
-// rewrite is write that does not trust the newest slot to be on the disk: its sync may have failed.
+// rewrite is like write, but writes even an unchanged position. An earlier process may have failed
+// to sync that slot, so it may not be on the disk.
 func (m *marker) rewrite(segment uint64, offset int64) error {
 	if m.segment != segment || m.offset != offset {
 		m.number++
@@ -106,11 +110,11 @@ func (m *marker) rewrite(segment uint64, offset int64) error {
 	return err
 }
 
-// sync makes the position noted last durable.
+// sync makes the newest slot durable.
 func (m *marker) sync() error {
 	if m.synced {
 		return nil
 	}
-	m.synced = true // an error is final, see ErrFailed
+	m.synced = true // even on an error, which fails the log permanently
 	return vfs.SyncParked(m.file)
 }

@@ -11,19 +11,19 @@ import (
 	"juno/vfs"
 )
 
-// offersMax is of how many sources a region keeps entries that are not proven. Every subset of them
-// may have to be tried.
+// offersMax limits the sources whose unproven entries a region keeps. The proof may have to try
+// every subset of them.
 const offersMax = 8
 
-// offer is what one source has sent for a region, and is not proven yet.
+// offer holds the unproven entries that one source has sent for a region.
 type offer struct {
 	source  string
 	entries map[juno.Index]candidate
-	before  map[juno.Index]juno.Hash // what it says the chain hash at an index is
-	named   bool                     // it was reported as wrong since it last sent something
+	before  map[juno.Index]juno.Hash // the source's claims of the chain hash at an index
+	named   bool                     // whether it was reported as wrong since it last sent an entry
 }
 
-// candidate is an entry that may be the one that a slot lacks.
+// candidate is an entry that may belong in a slot, but is not proven.
 type candidate struct {
 	header juno.EntryHeader
 	extent
@@ -34,17 +34,19 @@ type spill struct {
 	fsys  vfs.FS
 	file  vfs.File
 	end   int64
-	taken map[string]int64 // bytes, by source
+	taken map[string]int64 // the bytes that each source has written
 }
 
 const spillSeed seed = 0
 
-// spillPath names a spill file so that every Open removes it.
+// spillPath returns the path of a region's spill file. It has the suffix of a temporary segment, so
+// the next Open removes it.
 func spillPath(s *segment) string {
 	return strings.TrimSuffix(s.path, segmentSuffix) + ".offered" + segmentSuffix + temporarySuffix
 }
 
-// spillFS returns where spill files go. A log that is only read writes nothing to its disk.
+// spillFS returns the file system for spill files. A read-only log uses memory, because it writes
+// nothing to its disk.
 func (l *Log) spillFS() vfs.FS {
 	if l.lock != nil {
 		return l.options.FS
@@ -61,13 +63,14 @@ func createAnew(fsys vfs.FS, path string) (vfs.File, error) {
 	return fsys.Create(path)
 }
 
-// remove is of no consequence if it fails: the next Open does it.
+// remove deletes the spill file. A failure is harmless, because the next Open removes the file.
 func (s *spill) remove() {
 	_ = s.file.Close()
 	_ = s.fsys.Remove(s.file.Name())
 }
 
-// take keeps what a region lacks of a patch. Its entries count up to live.
+// take stores the entries and records of a patch that the region lacks. live is the region's last
+// live entry. It does not prove the entries; proveRegion does.
 func (r *region) take(fsys vfs.FS, p *Patch, live juno.Index) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -89,6 +92,8 @@ func (r *region) take(fsys vfs.FS, p *Patch, live juno.Index) error {
 		b = appendRecord(b, spillSeed, base, kind, head, tail)
 		return extent{offset: base + int64(at), bytes: int32(len(b) - at), spilled: true}
 	}
+	// Collect the new entries and records on the side. They join the region only after the spill
+	// file has taken their bytes.
 	entries := map[juno.Index]candidate{}
 	for i := range p.Entries {
 		e := &p.Entries[i]
@@ -96,6 +101,7 @@ func (r *region) take(fsys vfs.FS, p *Patch, live juno.Index) error {
 			checkEntry(e, e.Index) != nil {
 			continue
 		}
+		// Skip an entry that this source has already sent.
 		if header := e.Header(); from.entries[e.Index].header != header {
 			head := juno.AppendU64(juno.AppendU64(nil, uint64(e.Term)), uint64(e.Time))
 			entries[e.Index] = candidate{header, add(typeLong|byte(e.Type), head, e.Payload)}
@@ -124,6 +130,7 @@ func (r *region) take(fsys vfs.FS, p *Patch, live juno.Index) error {
 		}
 	}
 	if len(from.entries)+len(from.before) > 0 && !slices.Contains(r.offers, from) {
+		// At offersMax sources, forget the oldest.
 		r.offers = append(r.offers[max(0, len(r.offers)+1-offersMax):], from)
 	}
 	return nil
@@ -140,8 +147,9 @@ func (r *region) offerOf(source string) *offer {
 	}
 }
 
-// lacks reports whether a record is in a gap and not among notes; and where it belongs, among them
-// and among the segments.
+// lacks reports whether a record falls in one of the region's gaps, and is not yet in notes. It
+// also returns the record's position in the list of its kind, and the segment that it belongs to,
+// as an index into r.segments.
 func (r *region) lacks(notes *[historyKinds][]note, record juno.Record) (int, int32, bool) {
 	g := slices.IndexFunc(r.gaps, func(g gap) bool {
 		return g.Kind == record.Kind && g.First <= record.Index && record.Index <= g.Last
@@ -156,7 +164,8 @@ func (r *region) lacks(notes *[historyKinds][]note, record juno.Record) (int, in
 	return n, int32(file), !has
 }
 
-// write appends to the spill file. A source that keeps sending other entries cannot fill the disk.
+// write appends b to the spill file. It limits the bytes of each source, so that a source that
+// keeps sending different entries cannot fill the disk.
 func (r *region) write(fsys vfs.FS, source string, b []byte) error {
 	if len(b) == 0 {
 		return nil

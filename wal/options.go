@@ -18,12 +18,12 @@ const (
 	// each of its workers.
 	SegmentBytesMax = 256 << 20
 
-	// segmentFileBytesMax bounds a segment file: what it may hold, one batch more, and an index,
-	// which is shorter than what it is about.
+	// segmentFileBytesMax limits the size of a segment file. It allows for the largest segment, one
+	// more batch, and an index, which is smaller than the batches that it describes.
 	segmentFileBytesMax = 2 * (SegmentBytesMax + BatchBytesMax)
 
-	// allocateBytes is how much disk space the writer takes at a time: a sync into space that is
-	// there already takes half the time of one that lengthens the file.
+	// allocateBytes is how much disk space the writer preallocates at a time. A sync into allocated
+	// space takes half the time of a sync that extends the file.
 	allocateBytes = 1 << 20
 )
 
@@ -39,34 +39,39 @@ type Options struct {
 	// SegmentBytes is the length at which a segment is sealed, 0 for SegmentBytesDefault. A
 	// batch is never split: one that is longer makes a segment longer.
 	SegmentBytes int64
-	// Entropy salts the checksums, eight bytes a segment; nil for crypto/rand. The simulator
-	// gives a seeded reader.
+	// Entropy supplies the salt of the checksums, eight bytes for each segment; nil means
+	// crypto/rand. The simulator gives a seeded reader.
 	Entropy io.Reader
 	// Held, unless zero, is a position at which the caller holds the state of the ledger, in a
-	// snapshot for instance. Open then verifies the hash chain only of segments with entries
-	// after it; a log that ends before it, or has another hash there, is ErrDiverged. Create
+	// snapshot for instance. Open then verifies the hash chain only in the segments with entries
+	// after it. A log that ends before Held, or has another hash there, gives ErrDiverged. Create
 	// ignores it.
 	Held juno.Pos
-	// Fenced gives format 2 to every segment that is begun, see Log.Fence.
+	// Fenced gives format 2 to every new segment; see Log.Fence.
 	Fenced bool
-	// Tolerant opens a damaged log, and lets it be scrubbed and repaired: see Log.Damage. Only a
-	// read that needs what is damaged fails, with a *CorruptError for the first such entry. Records
-	// yields one for each HistoryGap in its range, and goes on if the caller does. Append refuses
-	// with one, and writes nothing, a truncation to an entry whose chain hash is not known, unless
-	// the batch has TruncateHash. Once damage was found, Append leaves out a proof or checkpoint
-	// record that is older than one which the log has held.
-	// A Tolerant writer keeps a second copy of its tip and state records in the file TIP.
+	// Tolerant opens a damaged log, and lets it be scrubbed and repaired: see Log.Damage. A
+	// Tolerant log differs in these ways:
+	//   - Only a read that needs damaged data fails, with a *CorruptError for the first such entry.
+	//   - Records yields a *CorruptError for each HistoryGap in its range, and continues if the
+	//     caller does.
+	//   - Append refuses to truncate to an entry whose chain hash is not known, unless the batch
+	//     has TruncateHash. It returns a *CorruptError and writes nothing.
+	//   - Once damage was found, Append leaves out a proof or checkpoint record that is older than
+	//     one which the log has held.
+	//   - The writer keeps a second copy of its tip and state records in the file TIP.
 	Tolerant bool
-	// Observer, unless nil, is told of damage when it is found, by the goroutine that found it:
-	// in Open, a read, Scrub or Repair. It must not wait for, or call, Offer or Repair. It is no
-	// function, so that Options can be compared.
+	// Observer, unless nil, is notified of damage by the goroutine that found it: in Open, a read,
+	// Scrub or Repair. It must not wait for, or call, Offer or Repair. It is an interface rather
+	// than a function so that Options stays comparable.
 	Observer interface{ Damaged(Damage) }
-	// Boot tells one run of the operating system from another. A log that was written under the
-	// same one has seen no power failure, so its TIP is up to date. Empty stands for the boot id of
-	// Linux if FS is vfs.OS, and for "not known" otherwise. The simulator counts power failures.
+	// Boot identifies the present run of the operating system. A log that was written during the
+	// same run has seen no power failure, so its TIP is up to date. If Boot is empty, it is Linux's
+	// boot id when FS is vfs.OS, and unknown otherwise. The simulator uses its count of power
+	// failures.
 	Boot string
 }
 
+// complete checks the options and fills in their defaults.
 func (o *Options) complete() error {
 	if o.FS == nil || o.Dir == "" {
 		return fmt.Errorf("%w: no file system or no directory", ErrOptions)

@@ -9,9 +9,9 @@ import (
 	"juno"
 )
 
-// visitor is told what a segment holds, in order. A nil function is not called. Returning an
-// error ends the parsing with that error. Bytes alias the segment; the entry is the visitor's
-// during the call.
+// visitor holds the callbacks to which a parser reports a segment's contents, in order. A nil
+// function is not called. An error ends the parsing. All bytes alias the segment, and the entry is
+// valid only during the call.
 type visitor struct {
 	entry    func(e *juno.Entry, h juno.Hash) error
 	record   func(r juno.Record) error
@@ -21,32 +21,33 @@ type visitor struct {
 // parser reads the bytes of one segment from its beginning, builds its index as the writer did,
 // and accepts exactly what the writer writes. It verifies every checksum and the hash chain.
 type parser struct {
-	encoder        // the state after what was read
+	encoder        // the writer's state after the bytes read so far
 	b       []byte // the whole segment
 	header  segmentHeader
 	visit   visitor
 	ahead   hashAhead
-	entry   juno.Entry // the newest; visitors are given this one, again and again
-	entries int64
-	batches int
-	// where the first batch ends
+	entry   juno.Entry // the newest entry; reused for every call of the visitor
+	entries int64      // the number of entries read, live or dead
+	batches int        // the number of good batches read
+	// firstBatchEnd is the offset at which the first batch ends.
 	firstBatchEnd int64
 	sealed        bool // the footer was read; end is after it
 	footerBytes   int64
-	// truncates to before the segment, whose hashes the segment alone cannot check
+	// cuts lists the truncates to a position before this segment. The segment alone cannot check
+	// their hashes; verifier.checkCuts does.
 	cuts []outerCut
 }
 
-// outerCut is a truncate to before its segment.
+// outerCut is a truncate, at offset, to a position before its segment.
 type outerCut struct {
 	to     juno.Pos
 	offset int64
 }
 
-// parseError is what parser found at an offset of the segment.
+// parseError is a fault that the parser found at an offset of the segment.
 type parseError struct {
 	offset int64
-	index  juno.Index // of the next entry
+	index  juno.Index // the index of the next entry
 	err    error
 }
 
@@ -60,7 +61,7 @@ func (p *parser) fail(offset int64, format string, args ...any) error {
 	return &parseError{offset: offset, index: p.tip.Index + 1, err: fmt.Errorf(format, args...)}
 }
 
-// visitError marks an error of a visitor, which is not about the bytes.
+// visitError wraps an error of a visitor, so that it is not mistaken for damage.
 type visitError struct{ err error }
 
 // Error returns the visitor's error.
@@ -77,9 +78,9 @@ func newParser(b []byte, visit visitor) (*parser, error) {
 	return p, nil
 }
 
-// segment reads all batches, and the footer if there is one. It returns nil where the rest of
-// the segment is empty or there is no rest; p.end is where it stopped. After an error p.end, p.tip
-// and p.index are what they were before the batch in which it happened.
+// segment reads all batches, and the footer if there is one. It returns nil if it reaches the
+// footer's end, the end of the bytes, or a rest of only zeros; p.end is where it stopped. After an
+// error, p.end, p.tip and p.index are as they were before the faulty batch.
 func (p *parser) segment() error {
 	for !p.sealed && p.end < int64(len(p.b)) {
 		rest := p.b[p.end:]
@@ -104,7 +105,7 @@ func (p *parser) segment() error {
 	return nil
 }
 
-// batch reads the batch at rest[0], which stands at p.end.
+// batch reads the batch at the start of rest, which is at offset p.end.
 func (p *parser) batch(rest []byte) error {
 	start := p.end
 	h, err := parseBatchHeader(rest, p.seed, start)
@@ -147,7 +148,7 @@ func (p *parser) batch(rest []byte) error {
 	return nil
 }
 
-// place is how far a batch has come: truncate, then entries, then records.
+// batchPhase enforces the order within a batch: a truncate, then entries, then other records.
 type place uint8
 
 const (
@@ -156,7 +157,7 @@ const (
 	placeRecords
 )
 
-// record takes in one record of a batch, which stands at [at, end).
+// record processes the record at the bytes [at, end) in the phase now, and returns the next phase.
 func (p *parser) record(now place, kind byte, body []byte, at, end int64) (place, error) {
 	switch {
 	case kind == typeTruncate:
@@ -182,6 +183,7 @@ func (p *parser) takeEntry(kind byte, body []byte, at, end int64) error {
 	}
 	e.Index = p.tip.Index + 1
 	due := p.index.due(e.Index, at)
+	// Accept only the form that the writer would have chosen, so that the encoding is canonical.
 	if long := kind&^typeEntryMask == typeLong; long != (due || p.long(e.Term, e.Time)) {
 		return fmt.Errorf("entry %d in the wrong form, %#02x", e.Index, kind)
 	}
@@ -197,8 +199,8 @@ func (p *parser) takeEntry(kind byte, body []byte, at, end int64) error {
 
 const longHeadBytes = 8 + 8
 
-// parseEntry reads the body of an entry record into e. term and time are those of the entry
-// before it, for the short form. The index is left to the caller.
+// parseEntry reads the body of an entry record into e, except for the index, which the caller sets.
+// term and time are the previous entry's, which the short form needs.
 func parseEntry(e *juno.Entry, kind byte, body []byte, term juno.Term, time juno.Millis) error {
 	e.Type = juno.EntryType(kind & typeEntryMask)
 	if !e.Type.Valid() {
@@ -241,7 +243,7 @@ func (p *parser) note(kind juno.RecordKind, body []byte, at int64) error {
 	return visited(p.visit.record(r))
 }
 
-// parseNote reads the body of a state or history record.
+// parseRecordBody reads the body of a state or history record.
 func parseNote(kind juno.RecordKind, body []byte) (juno.Record, error) {
 	index, n := uvarint(body)
 	if n == 0 || len(body)-n > RecordBytesMax {
@@ -275,8 +277,8 @@ func (p *parser) historyOf(kind juno.RecordKind) []mark {
 	return p.index.history[kind-juno.RecordHistoryMin]
 }
 
-// cut takes in a truncate. Where it leads into this segment its hash is checked here; what leads
-// before the segment is left to whoever knows the segments before, in p.cuts.
+// cut processes a truncate. If its target is in this segment, or is the segment's base, cut checks
+// the hash. An earlier target goes to p.cuts, for a caller that knows the earlier segments.
 func (p *parser) cut(body []byte, at int64) error {
 	d := juno.NewDecoder(body)
 	to := d.Pos()
@@ -309,7 +311,7 @@ func (p *parser) cut(body []byte, at int64) error {
 	return visited(p.visit.truncate(to))
 }
 
-// hashAt rolls the chain to an entry of a run that was read before.
+// hashAt computes the chain hash at an entry of a run that was parsed earlier.
 func (p *parser) hashAt(r *run, index juno.Index) (hash juno.Hash, err error) {
 	c := r.find(index)
 	from, to := r.checkpoints[c].offset, r.blockEnd(c)
@@ -328,8 +330,8 @@ func visited(err error) error {
 	return &visitError{err}
 }
 
-// footer reads index and summary at rest[0], and compares them with what was found in the
-// segment: they must be, to the byte, what the writer would have written.
+// footer checks the index and the summary at the start of rest. They must equal, byte for byte, the
+// footer that the writer would write for the batches parsed.
 func (p *parser) footer(rest []byte) error {
 	want := appendFooter(nil, p.seed, p.end, &p.index, p.tip)
 	n := min(len(want), len(rest))

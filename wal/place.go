@@ -2,14 +2,17 @@ package wal
 
 import "juno"
 
-// place finds the position before intact items that follow a hole and hold no truncate. Its hash
-// may be unknown.
+// place works out the position just before items, which are intact, follow a hole, and include no
+// truncate. The position's hash may be unknown. It tries, in this order, whether the hole holds no
+// entry, the offsets that an index or summary records, a search by chain hash, and the count of
+// entries in the hole.
 func (s *survey) place(items []item) (at juno.Pos, ok bool) {
 	top := juno.Pos{Index: s.hi, Hash: s.slot(s.hi).hash}
 	batches := s.batchesOf(items)
 	if len(batches) > 0 && top.Hash != noHash && s.leads(top, batches[0].items, batches[0].after) {
 		return top, true // the hole holds no entry
 	}
+	// A trailer with no entry before it states the hash at the wanted position.
 	if len(batches) > 0 && batches[0].entries == 0 {
 		at.Hash = batches[0].after
 	}
@@ -23,7 +26,9 @@ func (s *survey) place(items []item) (at juno.Pos, ok bool) {
 	return at, s.counted
 }
 
-// placeByOffset looks for an item of which the index, the summary or the next segment tells.
+// placeByOffset finds the index before items from an item whose index is recorded elsewhere: a
+// checkpoint in the segment's index, the first or last entry of a run in its summary, or a trailer
+// with the hash at which the next segment begins.
 func (s *survey) placeByOffset(items []item) (juno.Index, bool) {
 	entries := juno.Index(0)
 	for _, it := range items {
@@ -52,11 +57,11 @@ func (s *survey) placeByOffset(items []item) (juno.Index, bool) {
 	return 0, false
 }
 
-// batchItems is the items up to a trailer.
+// batchItems holds the items before a trailer, back to the previous trailer or hole.
 type batchItems struct {
 	items   []item
-	entries juno.Index
-	after   juno.Hash
+	entries juno.Index // the number of entries among items
+	after   juno.Hash  // the chain hash in the trailer
 }
 
 func (s *survey) batchesOf(items []item) (all []batchItems) {
@@ -72,7 +77,8 @@ func (s *survey) batchesOf(items []item) (all []batchItems) {
 	return all
 }
 
-// headers returns those of the entries among items; false if the first is in the short form.
+// headers returns the headers of the entries among items. It returns false if an entry does not
+// parse, or if the first is in the short form, which depends on an earlier entry.
 func (s *survey) headers(items []item) (all []juno.EntryHeader, ok bool) {
 	var e juno.Entry
 	for _, it := range items {
@@ -88,11 +94,14 @@ func (s *survey) headers(items []item) (all []juno.EntryHeader, ok bool) {
 	return all, true
 }
 
+// leads reports whether the entries among items extend the chain from the position from to the hash
+// to.
 func (s *survey) leads(from juno.Pos, items []item, to juno.Hash) bool {
 	headers, ok := s.headers(items)
 	return ok && roll(from, headers) == to
 }
 
+// chainHash returns the chain hash after appending entries with these headers to from.
 func roll(from juno.Pos, headers []juno.EntryHeader) juno.Hash {
 	for _, h := range headers {
 		from.Index++
@@ -102,14 +111,15 @@ func roll(from juno.Pos, headers []juno.EntryHeader) juno.Hash {
 }
 
 const (
-	// entryRecordBytesMin is the least that an entry takes in a segment.
+	// entryRecordBytesMin is the smallest size of an entry in a segment.
 	entryRecordBytesMin = 3 + checksumBytes
 	// placeHashesMax bounds the search for the index of a batch: about a second.
 	placeHashesMax = 1 << 22
 )
 
-// placeByHash takes the shortest batch between two trailers, and tries the indexes at which it can
-// stand: the index is part of the chain hash.
+// placeByHash finds the index before batches by trial. It takes the shortest batch with entries
+// between two trailers, whose hashes before and after are therefore known. The index is part of the
+// chain hash, so only the right index leads from the one hash to the other.
 func (s *survey) placeByHash(batches []batchItems) (juno.Index, bool) {
 	best, before, entries := 0, juno.Index(0), juno.Index(0)
 	for n, b := range batches {
@@ -126,7 +136,9 @@ func (s *survey) placeByHash(batches []batchItems) (juno.Index, bool) {
 		from := juno.Pos{Index: base + before, Hash: batches[best-1].after}
 		return roll(from, headers) == batches[best].after
 	}
-	// A lost truncate makes it lower, and a lost file higher by more than the bytes passed tell.
+	// Search outward from s.hi in both directions, because a lost truncate makes the index lower.
+	// Upward, the bytes passed limit the number of lost entries, unless a file is lost; then the
+	// end of the region does.
 	up := juno.Index(s.passed / entryRecordBytesMin)
 	if s.end.Index > s.hi {
 		up = max(up, s.end.Index-s.hi)

@@ -7,14 +7,15 @@ import (
 	"juno"
 )
 
-// settle proves what can be proven of a region with what it has and was offered, and returns the
-// sources that were wrong.
+// proveRegion makes readable all entries of a region that can be proven from its intact entries and
+// the offers. An entry is proven if it is on a chain that leads to a known hash. It returns the
+// sources that turned out to be wrong.
 func (l *Log) settle(v *view, r *region) (wrong []string, err error) {
 	live := v.live(r)
 	if live == r.lo {
 		return nil, nil
 	}
-	// The neighbours may know the hashes at its ends.
+	// The neighbouring segments may know the hashes at the region's ends.
 	start, _ := l.posIn(v, r.lo)
 	end := l.hashBefore(v, live+1)
 	r.mu.Lock()
@@ -26,6 +27,8 @@ func (l *Log) settle(v *view, r *region) (wrong []string, err error) {
 	if r.slot(live).hash == noHash {
 		r.slot(live).hash = end
 	}
+	// Go backward through the ranges (from, to] between known hashes. Skip a range that is a single
+	// readable entry with both hashes known.
 	p := proof{region: r, log: l}
 	for to := live; to > r.lo && p.err == nil; {
 		from := to - 1
@@ -42,8 +45,9 @@ func (l *Log) settle(v *view, r *region) (wrong []string, err error) {
 	return p.wrong, p.err
 }
 
-// hashBefore returns the chain hash before the first entry of a span, or at the tip, as what comes
-// after it states it; zero if that is damaged too.
+// hashBefore returns the chain hash before entry i, as the segment or region of entry i states it.
+// i must be the first entry of a span, or follow the tip. It returns zero if that place is damaged
+// too.
 func (l *Log) hashBefore(v *view, i juno.Index) juno.Hash {
 	if i > v.tip.Index {
 		return v.tip.Hash
@@ -60,23 +64,27 @@ func (l *Log) hashBefore(v *view, i juno.Index) juno.Hash {
 	return at.run.checkpoints[0].before
 }
 
-// proof proves stretches of a region, whose lock is held.
+// prover proves ranges of a region's entries. The caller holds the region's lock. A set of sources
+// is a bit mask over region.offers.
 type proof struct {
 	*region
 	log   *Log
-	own   map[juno.Index]juno.EntryHeader // of the entries in the segments, once they were read
-	wrong []string
-	err   error
+	own   map[juno.Index]juno.EntryHeader // caches the headers of entries read from the segments
+	wrong []string                        // the sources found to be wrong
+	err   error                           // the first error of a read
 }
 
-// stretch tries to prove the entries (from, to]. The hash at to is known, and none between the two.
+// proveRange tries to prove the entries (from, to]. The hash at to is known, and no hash between
+// from and to is.
 func (p *proof) stretch(from, to juno.Index) {
 	p.own = map[juno.Index]juno.EntryHeader{}
 	start := juno.Pos{Index: from, Hash: p.slot(from).hash}
 	if start.Hash != noHash && p.search(start, to) {
 		return
 	}
-	// A chain that leads to a known hash proves the hash at which it begins, too.
+	// The whole range cannot be proven, so try its end. A chain that leads to a known hash also
+	// proves the hash at which it begins, so a source's claim can serve as the start. Work
+	// backward, from the highest claim.
 	var claims []juno.Pos
 	for _, o := range p.offers {
 		for i, hash := range o.before {
@@ -93,7 +101,9 @@ func (p *proof) stretch(from, to juno.Index) {
 	}
 }
 
-// search tries every set of sources, the largest first, since one that is wrong hides the others.
+// search looks for a set of sources whose entries lead from the position from to the known hash at
+// to, and accepts that chain. It tries the largest set first. Smaller sets are needed too, because
+// the entries of a wrong source can hide the right entries of the others.
 func (p *proof) search(from juno.Pos, to juno.Index) bool {
 	all := uint(1)<<len(p.offers) - 1
 	for size := len(p.offers); size >= 0; size-- {
@@ -105,6 +115,7 @@ func (p *proof) search(from juno.Pos, to juno.Index) bool {
 				p.accept(set, from, to)
 				return true
 			}
+			// Blame a single source only if the starting hash is known, not merely claimed.
 			if size == 1 && p.err == nil && p.slot(from.Index).hash == from.Hash {
 				p.blame(p.offers[bits.TrailingZeros(set)], from.Index, to)
 			}
@@ -113,7 +124,8 @@ func (p *proof) search(from juno.Pos, to juno.Index) bool {
 	return false
 }
 
-// choose returns the entry that the first source of a set has for an index.
+// choose returns entry i from the first source in the set that has it. It returns false if none
+// has, or if the entry is readable already.
 func (p *proof) choose(set uint, i juno.Index) (candidate, bool) {
 	for n, o := range p.offers {
 		if c, ok := o.entries[i]; ok && set>>n&1 == 1 && p.slot(i).state != slotReadable {
@@ -128,6 +140,7 @@ func (p *proof) covers(set uint, from, to juno.Index) bool {
 	for i := to; i > from; i-- {
 		state := p.slot(i).state
 		_, ok := p.choose(set, i)
+		// A short-form entry at the start has no predecessor to take its term and time from.
 		if !ok && (state == slotLost || state == slotRelative && i == from+1) {
 			return false
 		}
@@ -135,8 +148,9 @@ func (p *proof) covers(set uint, from, to juno.Index) bool {
 	return true
 }
 
-// chain returns the hash at to, with the entries of a set of sources and else those of the
-// segments. visit, unless nil, is given each of them and the position after it.
+// chain computes the hash at to, starting from the position at. It takes each entry from the set of
+// sources if possible, and otherwise from the segments. visit, unless nil, is called with each
+// entry and its position.
 func (p *proof) chain(
 	set uint, at juno.Pos, to juno.Index, visit func(candidate, juno.Pos),
 ) juno.Hash {
@@ -170,7 +184,7 @@ func (p *proof) header(i juno.Index) juno.EntryHeader {
 	return header
 }
 
-// accept makes a proven chain readable, and names the sources that have sent another.
+// accept makes a proven chain readable, and reports the sources that have sent different entries.
 func (p *proof) accept(set uint, from juno.Pos, to juno.Index) {
 	p.slot(from.Index).hash = from.Hash
 	p.chain(set, from, to, func(c candidate, at juno.Pos) {
@@ -192,7 +206,8 @@ func (p *proof) accept(set uint, from juno.Pos, to juno.Index) {
 	})
 }
 
-// blame names a source whose entries alone have failed to lead from one known hash to the next.
+// blame reports a source whose entries have failed to lead from one known hash to the next. It does
+// so only if the source sent an entry, and all other entries in the range are certain.
 func (p *proof) blame(o *offer, from, to juno.Index) {
 	sent := false
 	for i := from + 1; i <= to; i++ {

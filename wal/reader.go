@@ -10,10 +10,10 @@ import (
 	"juno/vfs"
 )
 
-// OpenReadOnly opens a log for reading as it is now, beside whoever has it open. It takes no lock,
-// and writes no byte, so it works on a medium that cannot be written, and for any user who may read
-// the files. Everything that it shows is durable; after a failed sync of the writer that takes
-// Linux and a file system with direct I/O. The errors are those of Open.
+// OpenReadOnly opens a log for reading as it is now, even while another process writes it. It takes
+// no lock and writes nothing, so it works on a read-only medium, and for any user who may read the
+// files. Everything that it shows is durable. After a failed sync of the writer, that guarantee
+// needs Linux and a file system with direct I/O. It returns the same errors as Open.
 func OpenReadOnly(o Options) (*Log, error) {
 	if err := o.complete(); err != nil {
 		return nil, err
@@ -26,13 +26,13 @@ func OpenReadOnly(o Options) (*Log, error) {
 	return l, nil
 }
 
-// look reads the log as it is now.
+// reload reads the log as it is now, and publishes its view.
 func (l *Log) look() error {
 	c, err := l.options.load()
 	if err != nil {
 		return err
 	}
-	// A power failure must not take back what somebody was shown.
+	// Show only durable batches: a power failure must not take back what a reader has seen.
 	if err := c.keepStored(l.options.FS); err != nil {
 		return err
 	}
@@ -41,10 +41,9 @@ func (l *Log) look() error {
 	return l.show(c)
 }
 
-// Refresh shows what was written since to a log from OpenReadOnly, and reports whether there was
-// anything. held is a position that the caller holds, and that the log must still go through.
-// Nobody may be reading meanwhile. It costs a read of DURABLE, and one of the last segment if that
-// has changed.
+// Refresh makes a log from OpenReadOnly show what was written since, and reports whether there was
+// anything. held is a position that the caller holds, and that the log must still pass through. No
+// read may run concurrently. It reads DURABLE, and loads the log again only if that has changed.
 func (l *Log) Refresh(held juno.Pos) (news bool, err error) {
 	if l.closed || l.lock != nil {
 		return false, ErrClosed
@@ -58,13 +57,14 @@ func (l *Log) Refresh(held juno.Pos) (news bool, err error) {
 	return true, err
 }
 
-// looksMax bounds how often beside looks. One look takes some milliseconds, and a writer begins a
-// segment every 32 MiB.
+// loadAttemptsMax limits the attempts of retryLoad. An attempt takes a few milliseconds, and a
+// writer begins a segment only every 32 MiB.
 const looksMax = 10
 
-// beside looks at a log that somebody may be writing, who may begin, seal or drop a segment between
-// two steps of the look. Then it looks like damage; but damage is there at the next look, too, and
-// at the same place.
+// retryLoad calls attempt, which loads a log that another process may be writing. The writer may
+// begin, seal or drop a segment between two steps of the load, which then looks like damage. Real
+// damage gives the same error again, so retryLoad repeats the load until it succeeds or an error
+// recurs.
 func beside(look func() error) error {
 	before := ""
 	for n := 1; ; n++ {
@@ -85,16 +85,17 @@ func loadBeside(fsys vfs.FS, dir string, cluster juno.ClusterID) (c *contents, e
 	return c, err
 }
 
-// Reader reads a log that nobody needs to have open. It changes nothing in the directory, takes no
-// lock, and sees the log as it was when it was opened. One goroutine uses it.
+// Reader reads a log, whether or not another process has it open. It changes nothing in the
+// directory, takes no lock, and sees the log as it was when it was opened. It is not safe for
+// concurrent use.
 type Reader struct {
 	log       *Log
 	cluster   juno.ClusterID
 	tornBytes int64
 }
 
-// OpenReader reads the last segment of the log in dir, and the headers of the others. The errors
-// are those of Verify. Close must be called.
+// OpenReader reads the last segment of the log in dir, and the headers and summaries of the others.
+// It returns the same errors as Verify. The caller must call Close.
 func OpenReader(fsys vfs.FS, dir string, cluster juno.ClusterID) (*Reader, error) {
 	c, err := loadBeside(fsys, dir, cluster)
 	if err != nil {
@@ -107,7 +108,7 @@ func OpenReader(fsys vfs.FS, dir string, cluster juno.ClusterID) (*Reader, error
 	return r, nil
 }
 
-// Close lets go of the files.
+// Close closes the files.
 func (r *Reader) Close() error { return r.log.files.close() }
 
 // Start returns the position before the first entry of the log.
@@ -116,7 +117,7 @@ func (r *Reader) Start() juno.Pos { return r.log.view.Load().start }
 // Tip returns the position of the last entry.
 func (r *Reader) Tip() juno.Pos { return r.log.view.Load().tip }
 
-// Records returns the records of a kind of history that speak about [lo, hi), as Log.Records.
+// Records returns the history records of a kind whose indexes are in [lo, hi), as Log.Records does.
 func (r *Reader) Records(k juno.RecordKind, lo, hi juno.Index) iter.Seq2[juno.Record, error] {
 	return r.log.Records(k, lo, hi)
 }
@@ -126,13 +127,13 @@ func (r *Reader) Chain(lo, hi juno.Index) iter.Seq2[juno.Chained, error] {
 	return r.log.Chain(lo, hi)
 }
 
-// HashAt implements juno.History. An entry that cannot be read is not held.
+// HashAt implements juno.History. It returns false for an entry that cannot be read.
 func (r *Reader) HashAt(index juno.Index) (juno.Hash, bool) {
 	pos, err := r.log.Pos(index)
 	return pos.Hash, err == nil
 }
 
-// HeaderAt implements juno.History. An entry that cannot be read is not held.
+// HeaderAt implements juno.History. It returns false for an entry that cannot be read.
 func (r *Reader) HeaderAt(index juno.Index) (juno.EntryHeader, bool) {
 	e, err := r.log.Entry(index)
 	if err != nil {

@@ -2,27 +2,27 @@ package wal
 
 import "juno"
 
-// RecordBytesMax bounds the bytes of a record: the largest is a certificate of some hundred
-// voters with its links. It also bounds what a damaged length can make a reader allocate.
+// RecordBytesMax limits the bytes of a record. The largest record is a detached certificate of
+// about a hundred voters. The limit also bounds what a damaged length can make a reader allocate.
 const RecordBytesMax = 4 << 20
 
-// BatchBytesMax bounds the encoded records of a batch. Most are near 1 MiB. The largest take the
-// place of a long tail that did not become final, which must happen in one step: 128 MiB of
-// entries, as much as the core keeps without a proof, with their overhead.
+// BatchBytesMax limits the encoded records of a batch. Most batches are near 1 MiB. The largest
+// replace a long uncommitted tail, which must happen atomically. That is up to 128 MiB of entries,
+// the most that the consensus core keeps without a commit certificate, plus their overhead.
 const BatchBytesMax = 192 << 20
 
-// Batch is what one step of the core wants durable together.
+// Batch holds the changes that one step of the consensus core makes durable atomically.
 type Batch struct {
-	// Truncate cuts the log back to TruncateTo first: that entry is the last to stay.
+	// If Truncate is set, the batch first discards all entries after TruncateTo.
 	Truncate   bool
 	TruncateTo juno.Index
 	// Entries follow the tip, or TruncateTo, without a gap. The log does not keep the payloads.
 	Entries []juno.Entry
 	Records []juno.Record
-	// Tip, unless zero, is where the caller knows the chain to be after the batch. The batch is
-	// refused with ErrBatch if the log comes to another result.
+	// Tip, unless zero, is the position that the caller expects after the batch. The batch is
+	// refused with ErrBatch if the log computes another one.
 	Tip juno.Pos
-	// TruncateHash, unless zero, is the chain hash at TruncateTo. It counts only where damage hides
+	// TruncateHash, unless zero, is the chain hash at TruncateTo. It is used only if damage hides
 	// that hash in a Tolerant log.
 	TruncateHash juno.Hash
 }

@@ -10,8 +10,8 @@ import (
 	"juno"
 )
 
-// Newest returns the newest record of a kind of state that was appended, durable or not, and
-// whether there is one. It costs no reading. The bytes are shared and must not be changed.
+// Newest returns the newest state record of a kind, durable or not, and whether there is one. It
+// does no I/O. The bytes are shared and must not be changed.
 func (l *Log) Newest(k juno.RecordKind) (juno.Record, bool) {
 	if !k.Valid() || k.History() {
 		return juno.Record{}, false
@@ -20,9 +20,9 @@ func (l *Log) Newest(k juno.RecordKind) (juno.Record, bool) {
 	return v.states[k-juno.RecordKindMin], v.hasState[k-juno.RecordKindMin]
 }
 
-// Find returns the first record of a kind of history that speaks about i or an index above, or
-// ErrNoRecord. For proofs that is the one that covers entry i. It costs one pread in a segment
-// whose index is in memory, one more for a segment whose is not.
+// Find returns the first history record of a kind whose index is i or above, or ErrNoRecord. For
+// proof records, that is the certificate that covers entry i. It costs one pread, and one more if
+// the segment's index is not in memory.
 func (l *Log) Find(k juno.RecordKind, i juno.Index) (juno.Record, error) {
 	for r, err := range l.Records(k, i, 0) {
 		return r, err
@@ -30,9 +30,10 @@ func (l *Log) Find(k juno.RecordKind, i juno.Index) (juno.Record, error) {
 	return juno.Record{}, fmt.Errorf("%w: %v at %d or above", ErrNoRecord, k, i)
 }
 
-// Records returns the records of a kind of history that speak about [lo, hi), ascending, those
-// with the same index in the order in which they were appended; hi 0 is no end. After an error,
-// which is the last pair, there are no more. It sees the log as it is at the call.
+// Records returns the history records of a kind whose indexes are in [lo, hi), ascending; hi 0
+// means no upper limit. Records with the same index come in the order in which they were appended.
+// An error ends the sequence, except for the gaps of a Tolerant log (see Options.Tolerant). It sees
+// the log as it is at the call.
 func (l *Log) Records(k juno.RecordKind, lo, hi juno.Index) iter.Seq2[juno.Record, error] {
 	v := l.view.Load()
 	return func(yield func(juno.Record, error) bool) {
@@ -40,7 +41,8 @@ func (l *Log) Records(k juno.RecordKind, lo, hi juno.Index) iter.Seq2[juno.Recor
 			yield(juno.Record{}, fmt.Errorf("%w: %v is no kind of history", ErrNoRecord, k))
 			return
 		}
-		// After new damage the records are visited again, from the index of the last one on.
+		// If it meets new damage, tolerate repeats the read. The repeat resumes at from, the index
+		// of the last record yielded, and skips the seen records with that index.
 		from, seen := lo, 0
 		err := l.tolerate(v, func(v *view) error {
 			skip := seen
@@ -64,8 +66,8 @@ func (l *Log) Records(k juno.RecordKind, lo, hi juno.Index) iter.Seq2[juno.Recor
 	}
 }
 
-// records visits the records of a kind that speak about lo or above, and the gaps among them below
-// hi, until visit returns false.
+// records calls visit for the records of a kind with index lo or above, and with an error for each
+// gap among them that begins below hi, until visit returns false.
 func (l *Log) records(
 	v *view, k juno.RecordKind, lo, hi juno.Index, visit func(juno.Record, error) bool,
 ) (err error) {
@@ -75,6 +77,7 @@ func (l *Log) records(
 		case r != nil && r.first() == s.number():
 			done, err = r.records(l, k, lo, hi, visit)
 		case r != nil:
+			// The region was visited at its first segment.
 		case s == v.last() || s.summary.history[k-juno.RecordHistoryMin].reaches(lo):
 			done, err = l.segmentRecords(v, s, k, lo, func(r juno.Record) bool {
 				return visit(r, nil)
@@ -89,8 +92,8 @@ func (l *Log) records(
 
 func (h historyRange) reaches(i juno.Index) bool { return h.present && h.last >= i }
 
-// segmentRecords visits the records of a segment that speak about lo or above, until visit
-// returns false.
+// segmentRecords calls visit for a segment's records of a kind with index lo or above. It stops,
+// and sets done, when visit returns false.
 func (l *Log) segmentRecords(
 	v *view, s *segment, k juno.RecordKind, lo juno.Index, visit func(juno.Record) bool,
 ) (done bool, err error) {
@@ -124,16 +127,19 @@ func (l *Log) segmentRecords(
 	return false, nil
 }
 
-// recordReadBytes is what is read of a record whose length is not known yet: most are shorter.
+// recordReadBytes is the size of the first read of a record, whose length is not known yet. Most
+// records are shorter.
 const recordReadBytes = 2 << 10
 
-// readRecord reads the record at offset. Batches of the segment end at end.
+// readRecord reads the record of kind k at offset. end is the offset at which the segment's batches
+// end.
 func (s *segment) readRecord(h *handle, k juno.RecordKind, offset, end int64) (juno.Record, error) {
 	b, err := readRange(h.file, offset, min(offset+recordReadBytes, end))
 	if err != nil {
 		return juno.Record{}, err
 	}
 	kind, body, n, err := parseRecord(b, s.seed, offset)
+	// The record is longer than the first read, so read it again in full.
 	if n > len(b) && int64(n) <= end-offset {
 		if b, err = readRange(h.file, offset, offset+int64(n)); err != nil {
 			return juno.Record{}, err
@@ -153,7 +159,7 @@ func (s *segment) readRecord(h *handle, k juno.RecordKind, offset, end int64) (j
 	return r, nil
 }
 
-// noteStates keeps the newest state records of a batch.
+// noteStates copies the state records among records into the view, replacing older ones.
 func (v *view) noteStates(records []juno.Record) {
 	for _, r := range records {
 		if !r.Kind.History() {

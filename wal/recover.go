@@ -11,7 +11,8 @@ import (
 	"juno"
 )
 
-// show verifies what was loaded as far as Options.Held asks, and makes it what readers see.
+// publishLoaded verifies the loaded contents as far as Options.Held asks, and publishes their view
+// to readers.
 func (l *Log) show(c *contents) error {
 	c.batchesEnd = c.parser.end - c.parser.footerBytes
 	v, err := l.verifyTolerating(c)
@@ -22,16 +23,17 @@ func (l *Log) show(c *contents) error {
 	l.tailLost.Store(c.tailLost)
 	l.durable.Store(&v.tip)
 	if l.lock != nil {
-		// Kept, not read again: the kernel may evict pages that never reached the disk.
+		// Keep a copy for Mend to write again. Reading the bytes later would not do, because the
+		// kernel may evict pages that never reached the disk.
 		c.unsynced = bytes.Clone(c.parser.b[c.durableEnd():c.parser.end])
 	}
-	c.parser.b, c.parser.entry = nil, juno.Entry{} // 32 MiB and more, which Mend does not need
+	c.parser.b, c.parser.entry = nil, juno.Entry{} // free 32 MiB or more that Mend does not need
 	l.unmended = c
 	return nil
 }
 
-// verifyTolerating returns the view of what was loaded, after verifyHeld. In a Tolerant log the
-// segments in which that finds damage become regions.
+// verifyTolerating runs verifyHeld and returns the view of the loaded contents. In a Tolerant log,
+// it turns each segment in which that finds damage into a region, and tries again.
 func (l *Log) verifyTolerating(c *contents) (*view, error) {
 	v := c.view()
 	sound := &sync.Map{}
@@ -51,14 +53,16 @@ func (l *Log) verifyTolerating(c *contents) (*view, error) {
 		}
 		v = v.with(segments)
 	}
+	// Go backward, because what is proven of a region gives the hash at the end of the one before.
 	for _, r := range slices.Backward(v.regions()) {
 		l.settleFound(v, r)
 	}
 	return v, nil
 }
 
-// verifyHeld verifies the hash chain as far as Options.Held asks, and compares what the caller
-// holds. It changes nothing on the disk. sound has the numbers of the segments that were verified.
+// verifyHeld verifies the hash chain of the segments with entries after Options.Held, and checks
+// that the log passes through that position. It changes nothing on the disk. verified collects the
+// numbers of the good segments, which a repeated call skips.
 func (l *Log) verifyHeld(c *contents, v *view, sound *sync.Map) error {
 	held := l.options.Held
 	if held.Index > v.tip.Index {
@@ -83,9 +87,10 @@ func (l *Log) verifyHeld(c *contents, v *view, sound *sync.Map) error {
 		return located(c.last().path, err)
 	}
 	if held == (juno.Pos{}) || held.Index < v.start.Index {
-		return nil // nothing here to compare it with
+		return nil // the log has no position to compare
 	}
 	got, err := l.posIn(v, held.Index)
+	// Known damage hides the hash, so it cannot be compared.
 	if errors.As(err, new(knownError)) {
 		return nil
 	}
@@ -99,9 +104,9 @@ func (l *Log) verifyHeld(c *contents, v *view, sound *sync.Map) error {
 	return nil
 }
 
-// Mend makes a log from OpenUnmended ready to be written. It removes what a crash left, and makes
-// durable what it kept: batches that a killed process wrote and did not sync are about to be built
-// upon. After an error the log can only be closed.
+// Mend makes a log from OpenUnmended ready for writing. It removes temporary files and a torn tail,
+// and makes the remaining batches durable: a killed process may have written them without syncing,
+// and new batches are about to follow them. After an error the log can only be closed.
 func (l *Log) Mend() error {
 	l.writing.Lock()
 	defer l.writing.Unlock()
@@ -149,6 +154,7 @@ func (l *Log) mend(c *contents) error {
 	if err := l.openMarker(c); err != nil {
 		return err
 	}
+	// The previous process sealed the last segment, but did not begin the next.
 	if c.parser.sealed && v.last().region == nil {
 		if err := l.begin(v.last().header.oldest); err != nil {
 			return err
@@ -157,21 +163,23 @@ func (l *Log) mend(c *contents) error {
 	return l.openTip()
 }
 
-// mendLast makes the last segment the one that is written.
+// recoverLast removes the torn tail of an undamaged last segment, makes the rest durable, and opens
+// it for appending.
 func (l *Log) mendLast(c *contents) error {
 	o, p := &l.options, c.parser
 	if err := l.openForWriting(c.last(), p.encoder, c.bytes); err != nil {
 		return err
 	}
 	if c.tornBytes > 0 || p.sealed && c.bytes > p.end {
-		// Bytes after the end must be gone before others are written there: they could be
-		// taken for the remains of those.
+		// Remove the bytes after the end before new batches are written there. After another crash,
+		// the old bytes could be taken for remains of the new batches.
 		if err := l.file.file.Truncate(p.end); err != nil {
 			return err
 		}
 		l.allocated = p.end
 	}
-	// After a failed sync these bytes are readable, but no sync writes them until they are dirty.
+	// If the previous process's sync failed, these bytes are readable from the page cache, but no
+	// sync will write them until they are dirty again.
 	if len(c.unsynced) > 0 {
 		if _, err := l.file.file.WriteAt(c.unsynced, c.durableEnd()); err != nil {
 			return err
@@ -187,6 +195,7 @@ func (l *Log) mendLast(c *contents) error {
 	return nil
 }
 
+// openMarker opens DURABLE for writing, and durably records the recovered end of the log.
 func (l *Log) openMarker(c *contents) error {
 	f, err := l.options.FS.OpenReadWrite(filepath.Join(l.options.Dir, markerName))
 	if err != nil {

@@ -10,79 +10,88 @@ import (
 	"juno"
 )
 
-// region is one damaged segment, or several whose borders are lost, and what can be read of them.
-// It stands in for their indexes until Repair has rewritten them.
+// region describes a damaged segment, and what can still be read of it. It covers several
+// consecutive segments if the positions at their borders are lost or uncertain. Reads use the
+// region instead of the segments' indexes until Repair has rewritten them.
 type region struct {
-	segments []*segment // as they were known before they were surveyed
-	// It holds the entries (lo, hi] as they were at its end. Later segments may have cut them back.
+	segments []*segment // copies without the field region, as known before the survey
+	// The region holds the entries (lo, hi], as of the end of its last segment. Later segments may
+	// have truncated some of them; see view.live.
 	lo, hi juno.Index
-	causes []Damage // without ranges
-	gaps   []gap
+	causes []Damage // each fault found, without First, Last, Proof and History
+	gaps   []gap    // the history records that may be lost
 
-	mu      sync.RWMutex // guards the fields below
-	slots   []slot       // slots[i] is about entry lo+i; the first has only a hash
-	notes   [historyKinds][]note
-	found   []Damage // as of the survey
-	listed  []Damage // what damage(listedAt) returned; nil after a change
+	mu      sync.RWMutex         // guards the fields below
+	slots   []slot               // slots[i] describes entry lo+i; slots[0] has only a hash
+	notes   [historyKinds][]note // the readable history records of each kind, in order
+	found   []Damage             // the damage when the region was made, which Repair reports
+	listed  []Damage             // caches the result of damage(listAt); nil after a change
 	listAt  juno.Index
-	spill   *spill
-	offers  []*offer
-	retired bool // it is in no current view
+	spill   *spill   // the file for offered data; nil until it is needed
+	offers  []*offer // the unproven offers, one for each source, oldest first
+	retired bool     // whether the region has left the current view
 }
 
 // slotState says how much is known of an entry.
 type slotState uint8
 
 const (
+	// slotLost means that the entry's bytes are damaged or missing.
 	slotLost slotState = iota
-	// slotRelative is intact, but has its term and time from an entry that is lost.
+	// slotRelative means that the entry is intact, but is in the short form and takes its term and
+	// time from a lost entry.
 	slotRelative
-	// slotDoubted is intact, but a truncate that is lost may have replaced it.
+	// slotSuspect means that the entry is intact, but may not be the live one: a lost truncate may
+	// have discarded it, or it does not lead to a stated chain hash.
 	slotDoubted
+	// slotReadable means that the entry can be returned. Its chain hash may still be unknown.
 	slotReadable
 )
 
-// extent is where a record stands: in a segment of the region, or in its spill file.
+// extent locates a record, in a segment of the region or in its spill file.
 type extent struct {
 	offset  int64
 	bytes   int32
-	file    int32 // which segment of the region it is in, or belongs into
-	spilled bool
+	file    int32 // an index into region.segments: where the record is, or belongs
+	spilled bool  // whether offset refers to the spill file
 }
 
-// slot is what a region knows of one entry.
+// slot holds what a region knows of one entry.
 type slot struct {
 	extent
-	hash  juno.Hash // chain hash at it; zero if that is not known
+	hash  juno.Hash // the chain hash at the entry; zero if unknown
 	term  juno.Term
-	time  juno.Millis // of a relative one: since the entry before
-	cause int32       // why it cannot be read
+	time  juno.Millis // in slotRelative, the milliseconds since the previous entry
+	cause int32       // an index into region.causes, unless the entry is readable
 	state slotState
-	// doubted says of an entry in slotRelative what slotDoubted says of others.
+	// suspect is set if an entry in slotRelative also qualifies for slotSuspect.
 	doubted bool
 }
 
-// note is a history record of a region.
+// recordRef locates a history record of a region.
 type note struct {
 	extent
 	index juno.Index
 }
 
-// gap is a HistoryGap and its cause.
+// gap is a HistoryGap with its cause, an index into region.causes.
 type gap struct {
 	HistoryGap
 	cause int32
 }
 
+// noHash stands for an unknown chain hash.
 var noHash juno.Hash
 
-// knownError is the error of a read in a range that is known to be damaged.
+// knownError is the error of a read in a range that is already known to be damaged. Unlike a plain
+// CorruptError, it does not start another survey.
 type knownError struct{ *CorruptError }
 
 // Unwrap returns the CorruptError.
 func (e knownError) Unwrap() error { return e.CorruptError }
 
-// errReplaced is the error of a read through a view whose segment was surveyed or rewritten since.
+// errReplaced is the error of a read through an outdated view, whose segment has since been
+// surveyed or rewritten. tolerate then retries with the current view.
 var errReplaced = errors.New("wal: the segment was replaced while it was read")
 
 func (r *region) first() uint64 { return r.segments[0].number() }
@@ -94,7 +103,8 @@ func (r *region) corrupt(cause int32, i juno.Index) error {
 	return knownError{&CorruptError{File: d.File, Offset: d.Offset, Index: i, Reason: d.Reason}}
 }
 
-// entry returns an entry of the region, with its chain hash if that is wanted.
+// entry returns an entry of the region. If hash is set, it fails unless the chain hash is known
+// too.
 func (r *region) entry(l *Log, i juno.Index, hash bool) (c juno.Chained, err error) {
 	r.mu.RLock()
 	defer r.mu.RUnlock()
@@ -107,7 +117,7 @@ func (r *region) entry(l *Log, i juno.Index, hash bool) (c juno.Chained, err err
 	return c, err
 }
 
-// pos returns the position of an entry of the region, which may be known although it is lost.
+// pos returns the position of an entry of the region. It may be known even if the entry is lost.
 func (r *region) pos(i juno.Index) (juno.Pos, error) {
 	r.mu.RLock()
 	defer r.mu.RUnlock()
@@ -117,7 +127,8 @@ func (r *region) pos(i juno.Index) (juno.Pos, error) {
 	return juno.Pos{}, r.unreadable(i)
 }
 
-// unreadable returns the error for an entry that cannot be read, or whose hash one before it hides.
+// unreadable returns the error for an entry that cannot be read, or whose chain hash is unknown. In
+// the second case, the error names the nearest unreadable entry before it. The caller holds mu.
 func (r *region) unreadable(i juno.Index) error {
 	if r.retired {
 		return errReplaced
@@ -171,7 +182,7 @@ func (r *region) record(l *Log, at extent, parse func(kind byte, body []byte) er
 	return nil
 }
 
-// readNote reads a history record.
+// readHistory reads a history record.
 func (r *region) readNote(l *Log, n note) (record juno.Record, err error) {
 	r.mu.RLock()
 	defer r.mu.RUnlock()
@@ -182,15 +193,15 @@ func (r *region) readNote(l *Log, n note) (record juno.Record, err error) {
 	return record, err
 }
 
-// notesOf returns the records of a kind of history. The slice is not changed afterwards.
+// historyOf returns the region's history records of a kind. The slice is not changed afterwards.
 func (r *region) notesOf(k juno.RecordKind) []note {
 	r.mu.RLock()
 	defer r.mu.RUnlock()
 	return r.notes[k-juno.RecordHistoryMin]
 }
 
-// records visits the records of a kind about lo or above, and the gaps among them below hi, until
-// visit returns false.
+// records calls visit for the region's records of a kind with index lo or above, and with an error
+// for each gap among them that begins below hi. It stops, and sets done, when visit returns false.
 func (r *region) records(
 	l *Log, k juno.RecordKind, lo, hi juno.Index, visit func(juno.Record, error) bool,
 ) (done bool, err error) {
@@ -219,13 +230,15 @@ func (r *region) records(
 	return false, nil
 }
 
-// damage lists the damage of a region whose entries count up to live.
+// damage lists the region's damage, given its last live entry. Each cause gets one Damage for each
+// range of entries that it makes unreadable, or one without a range if there is none.
 func (r *region) damage(live juno.Index) []Damage {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.listed != nil && r.listAt == live {
 		return r.listed
 	}
+	// Go backward, so that proof is always the nearest known position at or after entry i.
 	ranges := make([][]Damage, len(r.causes))
 	var proof juno.Pos
 	for i := live; i > r.lo; i-- {
@@ -263,7 +276,7 @@ func (r *region) damage(live juno.Index) []Damage {
 	return r.listed
 }
 
-// retire ends a region that no current view has, and removes its spill file.
+// retire marks a region that has left the current view, and removes its spill file.
 func (r *region) retire() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -285,12 +298,14 @@ func regionsOf(segments []*segment) (all []*region) {
 	return all
 }
 
-// regionOf returns the region that holds an entry between start and tip, nil if it is in none.
+// regionOf returns the region that holds entry i, or nil if its segment is not damaged. The entry
+// must be in the view.
 func (v *view) regionOf(i juno.Index) *region { return v.segment(v.spanOf(i).segment).region }
 
 func (v *view) segment(number uint64) *segment { return v.segments[number-v.segments[0].number()] }
 
-// liveBefore returns the last entry that counts in the segments below a number.
+// liveBefore returns the last live entry in the segments below a number, or the log's start if they
+// have none.
 func (v *view) liveBefore(number uint64) juno.Index {
 	last := v.start.Index
 	for _, s := range v.spans {
@@ -301,7 +316,8 @@ func (v *view) liveBefore(number uint64) juno.Index {
 	return last
 }
 
-// live returns up to which entry those of a region count; r.lo if none does.
+// live returns the last live entry of a region, or r.lo if it has none. layout attributes all of a
+// region's entries to its first segment.
 func (v *view) live(r *region) juno.Index { return max(r.lo, v.liveBefore(r.first()+1)) }
 
 // layout returns the spans of segments that are all sealed or in a region.
@@ -319,7 +335,8 @@ func layout(segments []*segment) (spans []span) {
 	return spans
 }
 
-// with returns a view of the same log in which other segments stand for some.
+// with returns a view of the same entries with another list of segments, in which some are newly
+// damaged or repaired.
 func (v *view) with(segments []*segment) *view {
 	w := *v
 	w.segments, w.index, w.edition = segments, segmentIndex{}, v.edition+1
@@ -333,8 +350,8 @@ func (v *view) with(segments []*segment) *view {
 	return &w
 }
 
-// newestNote returns the index of the newest history record of a kind in segments that are sealed
-// or in a region.
+// newestHistory returns the index of the newest history record of a kind in segments that are
+// sealed or in a region.
 func newestNote(segments []*segment, k juno.RecordKind) (juno.Index, bool) {
 	for _, s := range slices.Backward(segments) {
 		if s.region != nil {

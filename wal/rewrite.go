@@ -10,23 +10,26 @@ import (
 	"juno/vfs"
 )
 
-// rewriteBatchBytes is the length of the batches of a rewritten segment. Each ends with a chain
-// hash, which bounds what later damage costs.
+// rewriteBatchBytes is the length of the batches in a rewritten segment. Each batch ends with a
+// chain hash, so short batches limit the reach of later damage.
 const rewriteBatchBytes = 32 << 10
 
-// share is what goes into one rewritten segment.
+// share is the content of one rewritten segment.
 type share struct {
-	old   *segment
-	last  juno.Index // its entries end there
-	notes []note     // of its region
+	old   *segment   // the segment that it replaces
+	last  juno.Index // its last entry; it begins after the previous share's
+	notes []note     // its history records, if old is in a region
 }
 
-// repairable returns the first segments of a view that can be rewritten, with what each is to hold.
-// Entries that were truncated are left out. If the end of a region is among them, the segments up
-// to the truncate begin at a position that will be gone, and are rewritten too.
+// repairable finds the first region that can be rewritten, and returns a share for each segment to
+// rewrite, or nil. A rewritten segment leaves out dead entries. If a region ends with dead entries,
+// the following segments, up to the one with the truncate, begin at positions that will be gone, so
+// they are rewritten too.
 func (v *view) repairable(segmentBytes int64) []share {
 	for _, r := range v.regions() {
 		var shares []share
+		// whole says that every region so far is complete. live says that segment n begins at a
+		// live entry, so the rewrite can stop before it.
 		whole, live := true, true
 		for n := r.first(); whole && (n == r.first() || !live) && n <= v.last().number(); {
 			s := v.segment(n)
@@ -47,13 +50,16 @@ func (v *view) repairable(segmentBytes int64) []share {
 	return nil
 }
 
-// shares divides a region among its segments; nil if it lacks an entry or a hash. What is intact in
-// a segment stays in it, so that a crash between two renames loses nothing.
+// shares divides a region's live entries and records among its segments. It returns nil if an entry
+// or a hash is still missing. An entry that is intact in a segment stays in that segment, so that a
+// crash between two renames loses nothing.
 func (r *region) shares(v *view, segmentBytes int64) []share {
 	r.mu.RLock()
 	defer r.mu.RUnlock()
 	live, total := v.live(r), int64(0)
-	limit := make([]int32, live-r.lo+2) // the segment of the next entry that is intact in one
+	// limit[i-r.lo] is the last segment that entry i may go to: the segment of the first entry from
+	// i on that is intact in a file.
+	limit := make([]int32, live-r.lo+2)
 	limit[live-r.lo+1] = int32(len(r.segments) - 1)
 	for i := live; i > r.lo; i-- {
 		s := r.slot(i)
@@ -66,6 +72,8 @@ func (r *region) shares(v *view, segmentBytes int64) []share {
 			limit[i-r.lo] = limit[i-r.lo+1]
 		}
 	}
+	// An offered entry goes into the present segment until that is full, and then into the next, as
+	// far as limit allows.
 	shares := make([]share, len(r.segments))
 	segmentBytes = max(segmentBytes, total/int64(len(shares)))
 	file, filled := int32(0), int64(0)
@@ -78,6 +86,7 @@ func (r *region) shares(v *view, segmentBytes int64) []share {
 		filled += int64(r.slot(i).bytes)
 		shares[file].last = i
 	}
+	// A segment that got no entry ends where the previous one does.
 	last := v.liveBefore(r.first())
 	for n := range shares {
 		last = max(last, shares[n].last)
@@ -89,8 +98,9 @@ func (r *region) shares(v *view, segmentBytes int64) []share {
 	return shares
 }
 
-// shareNotes gives the records of one kind to segments, in their order: one that was offered goes
-// to the segment with its entry, as far as its neighbours allow.
+// shareHistory distributes the history records of one kind among the shares, keeping their order.
+// An intact record stays in its segment. An offered record goes to the segment that has its entry,
+// as far as the neighbouring records allow.
 func shareNotes(shares []share, notes []note) {
 	files, limit := make([]int32, len(notes)), int32(len(shares)-1)
 	for n, at := range slices.Backward(notes) {
@@ -112,8 +122,8 @@ func shareNotes(shares []share, notes []note) {
 	}
 }
 
-// repairOne rewrites the first segments that can be, and returns their damage; nil if there are
-// none.
+// repairOne rewrites the segments that repairable returns, and returns their damage. It returns nil
+// if nothing can be rewritten.
 func (l *Log) repairOne(v *view, keep []juno.Record) (repaired []Damage, err error) {
 	if _, err := l.offer(v, Patch{Records: keep}); err != nil {
 		return nil, err
@@ -122,6 +132,7 @@ func (l *Log) repairOne(v *view, keep []juno.Record) (repaired []Damage, err err
 	if shares == nil {
 		return nil, nil
 	}
+	// The last segment cannot be replaced while it is appended to, so seal it first.
 	if shares[len(shares)-1].old == v.last() {
 		roll := func() error { return l.roll(l.view.Load().last().header.oldest) }
 		if err := l.change(roll); err != nil {
@@ -133,7 +144,8 @@ func (l *Log) repairOne(v *view, keep []juno.Record) (repaired []Damage, err err
 	defer func() {
 		for _, s := range fresh {
 			if err != nil {
-				_ = l.options.FS.Remove(s.path + temporarySuffix) // or the next Open does
+				// if this fails, the next Open removes it
+				_ = l.options.FS.Remove(s.path + temporarySuffix)
 			}
 		}
 	}()
@@ -156,8 +168,9 @@ func (l *Log) repairOne(v *view, keep []juno.Record) (repaired []Damage, err err
 	return repaired, l.install(shares, fresh)
 }
 
-// install puts rewritten segments in the place of the old ones, from the last to the first: a
-// segment whose successor begins below its end counts as truncated there, and as damaged.
+// install renames the rewritten segments over the old ones, from the last to the first. That order
+// is safe against a crash in between: an old segment whose successor begins below its end counts as
+// truncated there, and as damaged.
 func (l *Log) install(shares []share, fresh []*segment) error {
 	l.writing.Lock()
 	defer l.writing.Unlock()
@@ -165,6 +178,7 @@ func (l *Log) install(shares []share, fresh []*segment) error {
 		return err
 	}
 	v, fsys := l.view.Load(), l.options.FS
+	// Start over if the segments have changed while they were rewritten.
 	from := slices.Index(v.segments, shares[0].old)
 	for n, sh := range shares {
 		if from < 0 || v.segments[from+n] != sh.old {
@@ -186,8 +200,8 @@ func (l *Log) install(shares []share, fresh []*segment) error {
 	return nil
 }
 
-// rewrite writes a sealed segment that begins at base and holds a share, under its temporary name.
-// The entries before it count up to after.
+// rewrite writes a share as a sealed segment that begins at base, under its temporary name. after
+// is the last live entry before the share. If it is below base, the segment begins with a truncate.
 func (l *Log) rewrite(v *view, sh share, base juno.Pos, after juno.Index) (*segment, error) {
 	records, err := l.recordsOf(v, sh)
 	if err != nil {
@@ -201,7 +215,7 @@ func (l *Log) rewrite(v *view, sh share, base juno.Pos, after juno.Index) (*segm
 	}
 	h := sh.old.header
 	h.base = base
-	l.writing.Lock() // the writer draws from the same source
+	l.writing.Lock() // the writer reads from the same Options.Entropy
 	h.salt, err = l.options.salt()
 	l.writing.Unlock()
 	if err != nil {
@@ -235,7 +249,7 @@ func (l *Log) cutAt(v *view, i juno.Index) (juno.Pos, error) {
 	return l.posIn(v, i)
 }
 
-// recordsOf returns the history records of a share, by index.
+// recordsOf reads the history records of a share, sorted by index.
 func (l *Log) recordsOf(v *view, sh share) (all []juno.Record, err error) {
 	for _, n := range sh.notes {
 		r, err := sh.old.region.readNote(l, n)
@@ -246,7 +260,7 @@ func (l *Log) recordsOf(v *view, sh share) (all []juno.Record, err error) {
 	}
 	for k := juno.RecordHistoryMin; k <= juno.RecordKindMax && sh.old.region == nil; k++ {
 		_, err := l.segmentRecords(v, sh.old, k, 0, func(r juno.Record) bool {
-			r.Bytes = slices.Clone(r.Bytes) // it would keep kilobytes alive
+			r.Bytes = slices.Clone(r.Bytes) // do not keep the whole read buffer alive
 			all = append(all, r)
 			return true
 		})
@@ -261,10 +275,10 @@ func (l *Log) recordsOf(v *view, sh share) (all []juno.Record, err error) {
 // segmentWriter writes a whole segment from entries and history records.
 type segmentWriter struct {
 	file    vfs.File
-	records []juno.Record // that are still to be written
+	records []juno.Record // the records still to be written, by index
 	encoder encoder
-	entries []juno.Entry // of the next batch
-	bytes   int          // the same
+	entries []juno.Entry // the entries of the next batch
+	bytes   int          // an upper bound of their encoded size
 	buf     []byte
 	err     error
 }
@@ -294,7 +308,7 @@ func (w *segmentWriter) add(c juno.Chained) bool {
 	return w.err == nil
 }
 
-// flush writes the entries, and the records about an index or below.
+// flush writes the collected entries, and the records with an index of at most upTo.
 func (w *segmentWriter) flush(upTo juno.Index) {
 	for {
 		n, size := 0, 0

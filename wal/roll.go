@@ -10,15 +10,17 @@ import (
 	"juno/vfs"
 )
 
-// began is a segment that was just created, and what the writer needs to go on in it.
+// newSegment is a segment that was just created, with the state that the writer needs to append to
+// it.
 type began struct {
 	segment   *segment
 	encoder   encoder
 	allocated int64
 }
 
-// createSegment makes a segment with its first batch, the newest state. It has its name only
-// when all of it is durable: a crash before leaves a temporary file, which Open removes.
+// createSegment creates a segment whose first batch holds the given state records. The file gets
+// its name only when all of it is durable. A crash before that leaves a temporary file, which Open
+// removes.
 func createSegment(o *Options, h *segmentHeader, states []juno.Record) (*began, error) {
 	path := segmentPath(o.Dir, h.number)
 	g := &began{segment: &segment{path: path, header: *h, seed: seedOf(h.salt)}}
@@ -51,8 +53,8 @@ func createSegment(o *Options, h *segmentHeader, states []juno.Record) (*began, 
 	return g, o.FS.SyncDir(o.Dir)
 }
 
-// roll seals the last segment and begins the next. oldest is the first segment that is still
-// part of the log then.
+// roll seals the last segment and begins the next. oldest goes into the new header as the oldest
+// segment of the log; Drop raises it.
 func (l *Log) roll(oldest uint64) error {
 	if l.durableEnd != l.encoder.end {
 		if err := l.sync(); err != nil {
@@ -69,28 +71,29 @@ func (l *Log) roll(oldest uint64) error {
 	return l.begin(oldest)
 }
 
-// seal writes index and summary after the last batch. A crash leaves all batches, and perhaps
-// some of what is after them, which Open cuts; or it leaves a sealed segment without a
-// successor, which Open begins.
+// seal writes the footer, which is the index and the summary, after the last batch. A crash during
+// seal leaves all batches and perhaps part of the footer, which Open removes. A crash after seal
+// leaves a sealed segment without a successor, and Open then begins one.
 func (l *Log) seal() error {
 	end := l.encoder.end
 	footer := appendFooter(nil, l.encoder.seed, end, &l.encoder.index, l.encoder.tip)
 	if _, err := l.file.file.WriteAt(footer, end); err != nil {
 		return err
 	}
-	// What was allocated and not needed goes back.
+	// Free the preallocated space: readers find the summary at the end of the file.
 	if err := l.file.file.Truncate(end + int64(len(footer))); err != nil {
 		return err
 	}
 	return l.file.file.Sync()
 }
 
-// begin creates the segment after the last, which is sealed, and writes there from now on.
+// begin creates the segment after the last one, which is sealed, and directs writes to it.
 func (l *Log) begin(oldest uint64) error {
 	last := l.view.Load().last()
 	sealed, err := readSealed(l.options.FS, last.path)
 	if l.options.Tolerant && l.unmended == nil && (err != nil || sealed.header != last.header) {
-		// The header was damaged while the segment was written. A scrub will find that.
+		// The sealed file does not read back as it was written. Take its summary from the encoder
+		// instead, so that writing can continue. A scrub will find the damage.
 		sealed, err = last.sealedBy(&l.encoder), nil
 	}
 	if err != nil {
@@ -103,7 +106,8 @@ func (l *Log) begin(oldest uint64) error {
 	return l.beginAfter(sealed, oldest)
 }
 
-// sealedBy returns a segment as it is after the seal.
+// sealedBy returns a copy of s as it is after sealing, computed from the encoder without reading
+// the file.
 func (s *segment) sealedBy(e *encoder) *segment {
 	sealed := *s
 	sealed.summary = e.index.summarize(e.end, e.tip)
@@ -112,7 +116,7 @@ func (s *segment) sealedBy(e *encoder) *segment {
 	return &sealed
 }
 
-// beginAfter is begin after a last segment that is sealed, or damaged.
+// beginAfter does the work of begin, given the last segment, which is sealed or damaged.
 func (l *Log) beginAfter(sealed *segment, oldest uint64) error {
 	v := *l.view.Load()
 	salt, err := l.options.salt()
@@ -127,6 +131,8 @@ func (l *Log) beginAfter(sealed *segment, oldest uint64) error {
 	if err != nil {
 		return err
 	}
+	// Keep the sealed segment's index in memory. There is no open file if the segment was found
+	// damaged at Open.
 	if l.file != nil {
 		index := l.encoder.index
 		l.file.setIndex(&index)
@@ -138,7 +144,7 @@ func (l *Log) beginAfter(sealed *segment, oldest uint64) error {
 	}
 	l.firstBatchEnd, l.durableEnd = g.encoder.end, g.encoder.end
 
-	// The array of segments is shared with older views: it is replaced, not changed.
+	// Older views share the slice of segments, so build a new one.
 	segments := make([]*segment, 0, len(v.segments)+1)
 	segments = append(segments, v.segments[:len(v.segments)-1]...)
 	v.segments = append(segments, sealed, g.segment)
@@ -148,11 +154,13 @@ func (l *Log) beginAfter(sealed *segment, oldest uint64) error {
 	v.index = segmentIndex{}
 	v.grow(&l.encoder)
 	l.view.Store(&v)
-	// Synced: without it, the loss of the new file would look like a crash before it had a name.
+	// Sync TIP, which names the new segment. Otherwise the loss of the new file would look like a
+	// crash before the file had its name.
 	return l.storeTip(false)
 }
 
-// openForWriting makes s, whose state is e, the segment that is written.
+// openForWriting makes s the segment that is appended to. e is the state at its end, and allocated
+// is the size of its file.
 func (l *Log) openForWriting(s *segment, e encoder, allocated int64) error {
 	f, err := l.options.FS.OpenReadWrite(s.path)
 	if err != nil {
@@ -163,9 +171,9 @@ func (l *Log) openForWriting(s *segment, e encoder, allocated int64) error {
 	return err
 }
 
-// Drop removes the segments that hold only entries below before, with the history records in
-// them, and makes the start of the log the position before the oldest entry that is left, which
-// may be below before. Only committed entries are dropped: before is at most the floor plus one.
+// Drop removes the segments that hold only entries below before, with the history records in them.
+// The log then starts at the position before its oldest remaining entry, which may be below before.
+// Only committed entries can be dropped: before must not exceed the floor plus one.
 func (l *Log) Drop(before juno.Index) error {
 	l.writing.Lock()
 	defer l.writing.Unlock()
@@ -180,8 +188,8 @@ func (l *Log) Drop(before juno.Index) error {
 	if oldest == l.view.Load().segments[0].number() {
 		return nil
 	}
-	// The new segment says which is the oldest. Once it has its name, the files of older ones
-	// are litter, and Open removes what is left of them.
+	// The commit point is the creation of a new segment, whose header names the oldest segment.
+	// After a crash from then on, Open removes the older files that remain.
 	if err := l.roll(oldest); err != nil {
 		return l.fail(err)
 	}
@@ -208,23 +216,23 @@ func (l *Log) Drop(before juno.Index) error {
 	return nil
 }
 
-// tolerates reports whether an error is only that a file of a Tolerant log is missing.
+// tolerates reports whether err only says that a file is missing, and the log is Tolerant.
 func (l *Log) tolerates(err error) bool {
 	return l.options.Tolerant && errors.Is(err, fs.ErrNotExist)
 }
 
-// oldestFor returns the last segment at which a log can begin that still has the entries from
-// before on: the entries that count are below its base in the segments before it, and above it
-// in the others. A later truncate to below the base would have moved the border.
+// oldestFor returns the newest segment at which the log can begin and still hold the entries from
+// before on. A segment qualifies only if its base is the last live entry of the segments before it.
+// That is not so if a later truncate went below its base.
 func (v *view) oldestFor(before juno.Index) uint64 {
 	oldest := v.segments[0].number()
 	for _, s := range v.segments[1:] {
 		base := s.header.base.Index
 		if s.region != nil && s.region.first() != s.number() {
-			continue // a region goes as a whole
+			continue // a region is dropped as a whole or not at all
 		}
 		if base >= before {
-			continue // not the end: after a truncate a base can be lower than one before it
+			continue // keep looking: after a truncate, a later base can be lower
 		}
 		if v.liveBefore(s.number()) == base {
 			oldest = s.number()
@@ -233,9 +241,9 @@ func (v *view) oldestFor(before juno.Index) uint64 {
 	return oldest
 }
 
-// Close syncs, notes durably how far, gives back what was allocated and not used, and unlocks the
-// directory. Readers get ErrClosed from then on. After a failure it only closes, and returns that
-// failure; a log that was only read it only closes, too.
+// Close syncs the log and DURABLE, frees the preallocated space, and unlocks the directory. Readers
+// get ErrClosed from then on. If the log has failed, Close writes nothing and returns that failure.
+// It also writes nothing to a log that was only read.
 func (l *Log) Close() error {
 	l.repairing.Lock()
 	defer l.repairing.Unlock()
@@ -276,8 +284,8 @@ func (l *Log) closeFiles() error {
 	return err
 }
 
-// sealOnCloseBytes is from what length on Close seals the last segment: Open reads all of a segment
-// that is not sealed.
+// sealOnCloseBytes is the length from which Close seals the last segment. That keeps the next Open
+// fast, because Open reads all of an unsealed segment.
 const sealOnCloseBytes = 4 << 20
 
 func (l *Log) closeClean() error {
@@ -287,7 +295,7 @@ func (l *Log) closeClean() error {
 	if l.encoder.end-l.firstBatchEnd >= sealOnCloseBytes {
 		err := l.roll(l.view.Load().last().header.oldest)
 		if errors.Is(err, vfs.ErrNoSpace) {
-			return nil // all batches are durable, and Open removes what follows them
+			return nil // all batches are durable, and Open removes an unfinished footer
 		}
 		if err != nil {
 			return l.fail(err)
@@ -308,7 +316,8 @@ func (l *Log) closeClean() error {
 	return nil
 }
 
-// InternalDroppable returns the index of Start after a Drop. It is for Juno's own programs.
+// InternalDroppable returns the index that Start would have after Drop(before). It is for Juno's
+// own programs.
 func (l *Log) InternalDroppable(_ inside.Key, before juno.Index) juno.Index {
 	v := l.view.Load()
 	return v.segments[v.oldestFor(before)-v.segments[0].number()].header.base.Index

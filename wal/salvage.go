@@ -7,9 +7,9 @@ import (
 	"juno"
 )
 
-// Salvage gives Visit the entries before the first damage, of a log that is so damaged that Verify
-// cannot begin, and returns that damage; nil if there is none. Of the options it takes FS, Dir,
-// Cluster and Visit. What a later segment cut back is visited, too.
+// Salvage reads a log that is too damaged for Verify to begin. It passes the entries before the
+// first damage to Visit, and returns that damage, or nil if there is none. It uses only the options
+// FS, Dir, Cluster and Visit. Entries that a later segment has truncated are visited too.
 func Salvage(o VerifyOptions) error {
 	numbers, _, err := listSegments(o.FS, o.Dir)
 	if err != nil {
@@ -34,8 +34,8 @@ func Salvage(o VerifyOptions) error {
 	return nil
 }
 
-// salvageSegment returns what a segment holds before its first damage; a nil parser if it cannot be
-// read at all.
+// salvageSegment returns the entries of a segment before its first damage, and that damage. The
+// parser is nil if the segment cannot be read at all.
 func salvageSegment(o VerifyOptions, path string) (*parser, []juno.Chained, error) {
 	f, err := o.FS.Open(path)
 	if err != nil {
@@ -67,7 +67,7 @@ func salvageSegment(o VerifyOptions, path string) (*parser, []juno.Chained, erro
 	return p, upTo(entries, p.tip.Index), damage
 }
 
-// upTo returns the entries without those at the end that have a higher index.
+// upTo removes the entries with an index above last from the end of entries.
 func upTo(entries []juno.Chained, last juno.Index) []juno.Chained {
 	for len(entries) > 0 && entries[len(entries)-1].Index > last {
 		entries = entries[:len(entries)-1]

@@ -14,8 +14,8 @@ import (
 type item struct {
 	offset, end int64
 	mark        byte // its first byte; 0 for a hole
-	// A hole is plain if it is known to be one batch header, one trailer or one entry: it hides no
-	// truncate and no record.
+	// A hole is plain if it is known to be exactly one batch header, one trailer or one entry, so
+	// that it hides no truncate and no state or history record. oneEntry says that it is one entry.
 	plain, oneEntry bool
 }
 
@@ -28,10 +28,12 @@ func isNote(mark byte) bool { return juno.RecordKind(mark).Valid() }
 
 func isRecord(mark byte) bool { return isEntry(mark) || isNote(mark) || mark == typeTruncate }
 
-// scan finds what is intact in the bytes of a segment, of which [0, end) count. b may be shorter.
+// scan divides a damaged segment, from its header up to the offset end, into intact items and
+// holes. If b is shorter than end, the missing bytes are part of a hole.
 func scan(b []byte, s seed, end int64) []item {
 	b = b[:min(end, int64(len(b)))]
 	var items []item
+	// trailerAt is where the last intact batch header says that its trailer is.
 	at, trailerAt := int64(segmentHeaderBytes), int64(0)
 	for at < end {
 		n := itemBytes(b, s, at)
@@ -86,12 +88,13 @@ func itemBytes(b []byte, s seed, at int64) int64 {
 	return int64(n)
 }
 
-// resumeNoteBytesMax is the longest state or history record at which a scan resumes. Trying longer
-// ones would make the search through garbage take minutes.
+// resumeRecordBytesMax is the length of the longest state or history record at which a scan resumes
+// after a hole. Trying longer ones would make the search through garbage take minutes.
 const resumeNoteBytesMax = 64 << 10
 
-// resumesAt reports whether a hole ends at an offset. One checksum among millions of attempts is
-// right by chance, so a record needs an intact item after it.
+// resumesAt reports whether intact data resumes at an offset, so that a hole ends there. Among
+// millions of attempts one checksum is right by chance, so a record counts only if an intact item
+// follows it.
 func resumesAt(b []byte, s seed, at int64) bool {
 	mark := b[at]
 	if !isRecord(mark) {
@@ -118,6 +121,8 @@ func isOneEntry(b []byte, s seed, hole item) bool {
 		1+int64(head)+int64(length)+checksumBytes != hole.end-hole.offset {
 		return false
 	}
+	// The damaged byte may be the type itself. Try the checksum with each type of record that is
+	// not an entry.
 	for r[0] = typeTruncate; r[0] <= byte(juno.RecordKindMax); r[0]++ {
 		if _, _, _, err := parseRecord(r, s, hole.offset); err == nil {
 			return false
@@ -126,7 +131,8 @@ func isOneEntry(b []byte, s seed, hole item) bool {
 	return true
 }
 
-// seedFrom returns the seed under which b, at an offset, has a checksum. A CRC can be run backward.
+// seedFrom returns the seed under which b, at an offset of its segment, has the checksum sum. It
+// runs the CRC backward.
 func seedFrom(b []byte, offset int64, sum uint32) seed {
 	var byTop [256]byte
 	for i, v := range castagnoli {
@@ -143,8 +149,8 @@ func seedFrom(b []byte, offset int64, sum uint32) seed {
 // pageBytes is the unit in which a device fails to read.
 const pageBytes = 4 << 10
 
-// readRemains returns what is left of a segment file: nothing if it is missing, and zeros where the
-// device cannot read it.
+// readRemains returns what is left of a file: nothing if it is missing, and zeros for the pages
+// that the device cannot read.
 func readRemains(fsys vfs.FS, path string) ([]byte, error) {
 	f, err := fsys.Open(path)
 	if errors.Is(err, fs.ErrNotExist) {

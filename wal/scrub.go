@@ -29,7 +29,8 @@ func (l *Log) scrub(v *view, s *segment, pace func(int64) error) error {
 	return located(s.path, check.verifyBytes(b))
 }
 
-// readStored reads the first bytes of a segment from the device, or all of it.
+// readStored reads the first size bytes of a segment, bypassing the page cache if possible. If all
+// is set, the file must have exactly that size.
 func (l *Log) readStored(s *segment, size int64, all bool, pace func(int64) error) ([]byte, error) {
 	f, err := l.options.FS.Open(s.path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -65,7 +66,8 @@ func (l *Log) readStored(s *segment, size int64, all bool, pace func(int64) erro
 	return b, nil
 }
 
-// syncedView returns the view after a sync: what is not on the device yet cannot be scrubbed.
+// syncedView syncs a writable log and returns its view. Bytes that are not on the device yet cannot
+// be scrubbed.
 func (l *Log) syncedView() (*view, error) {
 	l.writing.Lock()
 	defer l.writing.Unlock()
@@ -106,7 +108,7 @@ func (l *Log) scrubSideFiles() (news []Damage, err error) {
 	return news, nil
 }
 
-// repairSideFiles writes DURABLE and TIP anew, if one of them is damaged.
+// repairSideFiles rewrites DURABLE and TIP if either is damaged.
 func (l *Log) repairSideFiles() (repaired []Damage, err error) {
 	if len(l.view.Load().sideDamage) == 0 {
 		return nil, nil
@@ -115,7 +117,8 @@ func (l *Log) repairSideFiles() (repaired []Damage, err error) {
 		if err := l.syncAppended(); err != nil {
 			return err
 		}
-		// TIP first, and DURABLE with its position: one of the two always says how far.
+		// Rewrite TIP first, and then DURABLE with its position already in it. After a crash at any
+		// point, one of the two says how far the log was synced.
 		old := l.tipFile
 		if err := errors.Join(l.openTip(), old.Close()); err != nil {
 			return err

@@ -8,24 +8,26 @@ import (
 	"juno/vfs"
 )
 
-// storedReader is a file that can be read past the page cache.
+// storedReader is a file that can be read from the device, bypassing the page cache.
 type storedReader interface {
 	ReadStoredAt(p []byte, offset int64) (int, error)
 }
 
-// storedEnd syncs a segment, and returns up to where it holds the last one of c durably.
+// storedEnd syncs the file at path, which is c's last segment or the original of it. It returns the
+// offset up to which the device holds that segment's bytes.
 //
-// A successful sync does not prove that. If the writer's sync has failed, the batches after DURABLE
-// are readable and clean, and only Mend writes them again. They cannot simply be left out either:
-// after a power failure DURABLE is behind what was acknowledged. So they are compared with the
-// device. Where that cannot be read, the sync has to do.
+// A successful sync does not prove that it holds them all. If the writer's sync has failed, the
+// batches after the offset in DURABLE are readable and their pages clean, and only Mend writes them
+// again. Nor can those batches simply be left out: after a power failure, DURABLE lags behind what
+// was acknowledged. So they are compared with the device. If the device cannot be read directly,
+// the sync has to suffice.
 func (c *contents) storedEnd(fsys vfs.FS, path string) (int64, error) {
 	f, err := fsys.Open(path)
 	if err != nil {
 		return 0, err
 	}
 	defer func() { _ = f.Close() }() // only read from
-	// A file system that is only read refuses to sync.
+	// A read-only file system refuses to sync.
 	err = f.Sync()
 	if err != nil && !errors.Is(err, syscall.EINVAL) && !errors.Is(err, syscall.EROFS) {
 		return 0, err
@@ -53,7 +55,8 @@ func (c *contents) storedEnd(fsys vfs.FS, path string) (int64, error) {
 	return from + int64(same), nil
 }
 
-// keepStored leaves out the batches that a power failure would take back.
+// keepStored removes from c the batches that are not on the device, which a power failure would
+// take back.
 func (c *contents) keepStored(fsys vfs.FS) error {
 	if c.last().region != nil {
 		return nil

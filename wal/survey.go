@@ -8,40 +8,44 @@ import (
 	"juno"
 )
 
-// survey builds a region from what is left of its segments. Entries do not carry their index, so
-// those after a hole must be placed; and a hole may hide a truncate, so those before it may be
+// survey builds a region by reading what is left of its segments, in order. It has two problems to
+// solve. Entries do not carry their index, so the entries after a hole must be placed, which means
+// finding their indexes (place.go). And a hole may hide a truncate, so the entries before it may be
 // dead.
 type survey struct {
 	*region
 	options *Options
-	before  []*segment // of the log, before the region
-	end     juno.Pos   // where the region must end; zero if that is not known
+	before  []*segment // the log's segments before the region
+	end     juno.Pos   // the base of the segment after the region; zero if there is none
 
-	// The segment that is read.
-	file    int32
-	b       []byte
-	seed    seed
-	summary *summary // nil if it is lost; it may cover only the beginning of the last segment
-	runs    []run    // of the summary, that have not begun yet
-	known   map[int64]checkpoint
+	// These fields describe the segment that is being read.
+	file int32 // its index in region.segments
+	b    []byte
+	seed seed
+	// summary is nil if it is lost. In the last segment it may cover only a prefix.
+	summary *summary
+	runs    []run                // the summary's runs that have not begun yet
+	known   map[int64]checkpoint // the checkpoints of its index, by offset; nil if that is lost
 
-	placed bool // the last slot is the entry before the next item
-	timed  bool // its term and time are known
-	// blind says that a hole since the last placed item may hide a truncate, though not to below
-	// committed.
+	placed bool // whether the next entry's index is known to be hi+1
+	timed  bool // whether the term and time of entry hi are known
+	// truncateLost says that a hole since the last placed item may hide a truncate. Such a truncate
+	// cannot have gone below the entry committed.
 	blind     bool
 	committed juno.Index
-	passed    int64 // bytes since the last placed item
-	counted   bool  // those are plain holes, with so many entries
-	entries   juno.Index
+	passed    int64      // the bytes since the last placed item
+	counted   bool       // whether all holes in those bytes are plain, so entries is exact
+	entries   juno.Index // the entries counted in those bytes
 
-	reach  juno.Index // entries after it are in doubt, also in the segments before
-	holes  []recordHole
-	states []stateAt
+	// certainUpTo is the last entry that no lost truncate can have discarded. If it is below the
+	// region's base, isolate extends the region backward.
+	reach  juno.Index
+	holes  []recordHole // the holes that may hide history records
+	states []stateAt    // the newest state record of each kind
 	err    error
 }
 
-// stateAt is a state record and where it stands.
+// stateAt is a state record with its location.
 type stateAt struct {
 	juno.Record
 	extent
@@ -82,7 +86,7 @@ func surveyRegion(o *Options, segments []*segment, from, to int) (*survey, error
 	return s, s.err
 }
 
-// segment takes in one segment.
+// segment surveys one segment of the region.
 func (s *survey) segment(member *segment) (err error) {
 	if s.b, err = readRemains(s.options.FS, member.path); err != nil {
 		return err
@@ -97,6 +101,7 @@ func (s *survey) segment(member *segment) (err error) {
 	if member.reach > 0 {
 		end = member.reach
 	}
+	// Without a seed or any bytes, the whole segment is one hole.
 	items := []item{{offset: segmentHeaderBytes, end: end}}
 	if !member.seedless && len(s.b) > 0 {
 		items = scan(s.b, s.seed, end)
@@ -104,8 +109,10 @@ func (s *survey) segment(member *segment) (err error) {
 			s.cause(0, "the header is damaged")
 		}
 	}
+	// A segment that is not the last must have had a footer. If none was found and the file ends
+	// with an intact item, an empty hole stands for the missing rest.
 	if s.summary == nil && member.reach == 0 && (len(items) == 0 || items[len(items)-1].mark != 0) {
-		items = append(items, item{offset: end, end: end}) // the file was cut between two items
+		items = append(items, item{offset: end, end: end})
 	}
 	for len(items) > 0 {
 		n := 1
@@ -150,14 +157,16 @@ func (s *survey) readFooter(member *segment) *segmentIndex {
 	return x
 }
 
-// cause notes damage in the segment that is read. Entries that are found lost are put down to it.
+// cause records a fault in the segment that is being read, and returns its index in causes. The
+// entries found lost from then on are attributed to it.
 func (s *survey) cause(offset int64, reason string) int32 {
 	d := Damage{File: s.segments[s.file].path, Offset: offset, Reason: reason}
 	s.causes = append(s.causes, d)
 	return int32(len(s.causes) - 1)
 }
 
-// lastCause returns the newest cause.
+// lastCause returns the index of the newest cause. If there is none yet, the entries are missing
+// although all bytes are intact, and it records that as the cause.
 func (s *survey) lastCause() int32 {
 	if len(s.causes) == 0 {
 		s.cause(0, "the segment does not end where the next one begins")
@@ -165,10 +174,12 @@ func (s *survey) lastCause() int32 {
 	return int32(len(s.causes) - 1)
 }
 
-// hole passes bytes that cannot be read.
+// hole records a range of bytes that cannot be read, and what it may hide. index is the segment's
+// index, or nil if that is lost.
 func (s *survey) hole(h item, index *segmentIndex) {
 	s.follow(h.offset)
 	size := int64(len(s.b))
+	// A hole from an index mark after a batch to the end of the file is only a damaged footer.
 	footer := s.summary == nil && h.offset < size && s.b[h.offset] == markIndex && h.end == size &&
 		s.b[h.offset-1] == markBatchEnd
 	offset, reason := h.offset, fmt.Sprintf("%d bytes fail their checksums", h.end-h.offset)
@@ -197,6 +208,7 @@ func (s *survey) hole(h item, index *segmentIndex) {
 	if h.plain {
 		return
 	}
+	// A summary lists every run, so a hole that it covers hides no unknown truncate.
 	covered := s.summary != nil && h.end <= s.summary.indexOffset
 	if !covered {
 		s.follow(h.end)
@@ -207,8 +219,8 @@ func (s *survey) hole(h item, index *segmentIndex) {
 	}
 }
 
-// turnBlind notes that a truncate may be lost here. None goes below a proof, or below what the
-// caller holds.
+// assumeTruncateLost records that a hole may hide a truncate, and works out how far back that could
+// go. No truncate goes below a proof record, or below Options.Held.
 func (s *survey) turnBlind() {
 	s.placed = false
 	if s.blind {
@@ -224,11 +236,13 @@ func (s *survey) turnBlind() {
 	}
 }
 
+// holds reports whether the region is known to pass through the position p.
 func (s *survey) holds(p juno.Pos) bool {
 	return p.Hash != noHash && s.lo <= p.Index && p.Index <= s.hi && s.slot(p.Index).hash == p.Hash
 }
 
-// follow does what the summary says has happened up to an offset.
+// follow applies what the summary says about the bytes up to offset: it resumes before each run
+// that begins there, and at the segment's tip once offset reaches the index.
 func (s *survey) follow(offset int64) {
 	placed := s.placed
 	for ; len(s.runs) > 0 && s.runs[0].start <= offset; s.runs = s.runs[1:] {
@@ -243,9 +257,11 @@ func (s *survey) follow(offset int64) {
 	}
 }
 
-// resume goes on at a position, whose hash may be unknown: entries after it are dead, and those
-// that are missing before it are lost.
+// resume continues the survey at a position, whose hash may be unknown. It drops the slots after
+// that position, which are dead, and adds lost slots if entries before it are missing.
 func (s *survey) resume(at juno.Pos) {
+	// If the position's hash matches what the region has there, no lost truncate has changed the
+	// entries up to it. Otherwise all uncommitted entries are suspect.
 	if s.blind && !s.holds(at) {
 		s.reach = min(s.reach, s.committed)
 		s.doubt(s.committed)
@@ -267,7 +283,8 @@ func (s *survey) resume(at juno.Pos) {
 	s.anchor(at.Hash)
 }
 
-// anchor notes the chain hash that the segment states for the last slot.
+// anchor sets the hash of the last slot to one that the segment states, unless that is zero. If the
+// entries gave another hash, all entries of the region become suspect.
 func (s *survey) anchor(hash juno.Hash) {
 	if hash == noHash {
 		return
@@ -279,7 +296,8 @@ func (s *survey) anchor(hash juno.Hash) {
 	s.slot(s.hi).hash = hash
 }
 
-// doubt takes back what is known of the entries after an index.
+// markSuspect forgets the hashes of the entries after an index, and makes those entries unreadable
+// until they are proven.
 func (s *survey) doubt(after juno.Index) {
 	for i := max(after, s.lo) + 1; i <= s.hi; i++ {
 		at := s.slot(i)
@@ -290,10 +308,12 @@ func (s *survey) doubt(after juno.Index) {
 	}
 }
 
-// section takes in intact items without a hole between them.
+// section processes intact items with no hole between them. After a hole, it first tries to place
+// them.
 func (s *survey) section(items []item) {
 	s.follow(items[0].offset)
 	if !s.placed {
+		// A truncate states its own position, so only the items before it need placing.
 		n := 0
 		for n < len(items) && items[n].mark != typeTruncate {
 			n++
@@ -310,7 +330,8 @@ func (s *survey) section(items []item) {
 	}
 }
 
-// take takes in an intact item. Its error is for one that the writer cannot have written.
+// take processes one intact item. It returns an error if the writer cannot have written the item,
+// which then counts as a hole.
 func (s *survey) take(it item) error {
 	at := extent{offset: it.offset, bytes: int32(it.end - it.offset), file: s.file}
 	if !s.placed {

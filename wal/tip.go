@@ -22,13 +22,14 @@ const (
 	tailLostName   = "TAIL_LOST"
 )
 
-// tipCopy is what the file TIP holds: a second copy of all that only the last segment knows. Synced
-// bytes never change, so a copy that is out of date is still true of the segment's beginning.
+// tipCopy is the content of the file TIP: a second copy of everything that only the last segment
+// knows. Synced bytes never change, so an outdated copy still describes a prefix of that segment
+// correctly.
 type tipCopy struct {
-	closed  bool   // the log was closed, and not opened for writing since
-	boot    string // Options.Boot of the writer
-	start   juno.Pos
-	header  segmentHeader
+	closed  bool          // the log was closed, and not opened for writing since
+	boot    string        // Options.Boot of the writer
+	start   juno.Pos      // the start of the log
+	header  segmentHeader // the last segment's header
 	states  []juno.Record
 	summary *summary // its indexOffset is where the synced batches end
 }
@@ -49,8 +50,8 @@ func appendTipCopy(b []byte, t *tipCopy) []byte {
 	return juno.AppendU32(b, crc32.Checksum(b, castagnoli))
 }
 
-// parseTipCopy returns nil for bytes that are torn or damaged. Those after the checksum are left
-// from a longer copy.
+// parseTipCopy returns nil for bytes that are torn or damaged. It ignores the bytes after the
+// checksum, which are left over from a longer copy.
 func parseTipCopy(b []byte) *tipCopy {
 	const fixed = tipFrameBytes + 1 + segmentHeaderBytes
 	if len(b) < fixed || !bytes.HasPrefix(b, []byte(tipMagic)) {
@@ -86,14 +87,15 @@ func readTipCopy(o *Options) (*tipCopy, error) {
 	return parseTipCopy(b), err
 }
 
-// fresh reports whether nothing can have been synced after the copy was written.
+// fresh reports whether nothing can have been synced after the copy was written. That holds if
+// DURABLE is not ahead of the copy, and either the log was closed or the machine has not restarted.
 func (t *tipCopy) fresh(o *Options, m *marker) bool {
 	behind := m.segment > t.header.number ||
 		m.segment == t.header.number && m.offset > t.summary.indexOffset
 	return !behind && (t.closed || t.boot != "" && t.boot == o.Boot)
 }
 
-// bootID returns what tells this run of the operating system from others, "" if nothing does.
+// bootID returns the identifier of this run of the operating system, or "" if there is none.
 func bootID(fsys vfs.FS) string {
 	if _, machine := fsys.(vfs.OS); !machine {
 		return ""
@@ -104,11 +106,12 @@ func bootID(fsys vfs.FS) string {
 	}
 	defer func() { _ = f.Close() }() // only read from
 	b := make([]byte, bootIDBytesMax)
-	n, _ := f.ReadAt(b, 0) // the file is shorter
+	n, _ := f.ReadAt(b, 0) // a short read is expected
 	return strings.TrimSpace(string(b[:n]))
 }
 
-// writeTip copies the tip and the state into TIP, without waiting. All that was appended is synced.
+// writeTip copies the tip and the state records into TIP, without syncing it. Everything that was
+// appended must be synced already.
 func (l *Log) writeTip(closed bool) error {
 	if l.tipFile == nil {
 		return nil
@@ -129,7 +132,7 @@ func (l *Log) syncTip() error {
 	if l.tipFile == nil || l.tipSynced {
 		return nil
 	}
-	l.tipSynced = true // an error is final, see ErrFailed
+	l.tipSynced = true // even on an error, which fails the log permanently
 	return vfs.SyncParked(l.tipFile)
 }
 
@@ -141,8 +144,8 @@ func (l *Log) storeTip(closed bool) error {
 	return l.syncTip()
 }
 
-// openTip opens TIP, or creates it, and brings it up to date durably: a copy that says "closed"
-// must not outlive the next append.
+// openTip opens or creates TIP, and durably brings it up to date. It must sync, because a copy that
+// says "closed" would be taken as current even after later appends.
 func (l *Log) openTip() error {
 	o := &l.options
 	if !o.Tolerant {

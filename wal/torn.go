@@ -5,7 +5,7 @@ import (
 	"fmt"
 )
 
-// sectorBytes is the least that a disk writes as a whole or not at all.
+// sectorBytes is the smallest unit that a disk writes atomically.
 const sectorBytes = 512
 
 // tail is the end of the last segment: what follows the last good batch.
@@ -13,14 +13,16 @@ type tail struct {
 	b       []byte // the whole segment
 	seed    seed
 	start   int64       // where the last good batch ends
-	batches int         // good batches before
-	cause   *parseError // what was found at start or after it; nil if the rest is empty
-	// up to where DURABLE says that this segment is durable; 0 if it does not say
+	batches int         // the number of good batches before start
+	cause   *parseError // the parse error at or after start; nil if the rest is empty
+	// durable is the offset up to which DURABLE says that this segment is durable, or 0 if it names
+	// another segment.
 	durable int64
 }
 
-// damage decides whether the tail is what a crash leaves of batches that were not synced. It
-// returns "" if so, and otherwise the evidence that it is damage, see the package doc.
+// damage decides whether the tail is torn, that is, what a crash leaves of batches that were not
+// synced. It returns "" if so. Otherwise it returns the evidence that the tail is damage; see
+// "Recovery" in the package comment.
 func (t *tail) damage() string {
 	switch {
 	case t.batches == 0:
@@ -32,18 +34,20 @@ func (t *tail) damage() string {
 	if at, durable := t.laterHeader(); durable > t.start {
 		return fmt.Sprintf("the batch at byte %d was begun when byte %d was durable", at, durable)
 	}
+	// An unfinished footer is not damage: a crash interrupted the seal, and all batches are intact.
 	if t.cause != nil && t.b[t.start] != markIndex && !t.looksTorn() {
 		return "the batch was written to its end, and changed later"
 	}
 	return ""
 }
 
-// laterHeader searches for batch headers after the tail's first batch, and returns the furthest
-// durable offset that one of them knows of, and where that header stands.
+// laterHeader searches for intact batch headers after the tail's first batch. It returns the
+// highest durable offset that any of them records, and the offset at of that header.
 func (t *tail) laterHeader() (at, durable int64) {
 	from := t.start + 1
 	if h, err := parseBatchHeader(t.b[t.start:], t.seed, t.start); err == nil {
-		// Bytes of clients, which could look like a header to whoever knew the salt.
+		// Skip the batch's body. It holds bytes from clients, and a client that knew the salt could
+		// make them look like a header.
 		from = t.start + batchHeaderBytes + int64(h.bodyBytes) + trailerBytes
 	}
 	for from < int64(len(t.b)) {
@@ -61,12 +65,12 @@ func (t *tail) laterHeader() (at, durable int64) {
 	return at, durable
 }
 
-// looksTorn reports whether something of the tail's first batch can be missing, rather than
-// changed: a sector of it is empty where it is bad, or its end is.
+// looksTorn reports whether part of the tail's first batch may be missing, rather than changed.
+// That is so if the batch's end is missing or zero, or if a sector from the fault on is empty.
 func (t *tail) looksTorn() bool {
 	h, err := parseBatchHeader(t.b[t.start:], t.seed, t.start)
 	if err != nil {
-		// Torn inside the header: what follows it, the type of a record, is missing too.
+		// If the write was torn inside the header, the next byte, a record's type, is missing too.
 		end := t.start + batchHeaderBytes
 		return end >= int64(len(t.b)) || t.b[end] == 0 || t.emptySector(t.start, end)
 	}

@@ -10,7 +10,7 @@ import (
 	"juno/vfs"
 )
 
-// VerifyOptions say what to verify, and who looks on.
+// VerifyOptions name the log to verify, and the callbacks that receive its contents.
 type VerifyOptions struct {
 	FS  vfs.FS
 	Dir string
@@ -18,14 +18,15 @@ type VerifyOptions struct {
 	Cluster juno.ClusterID
 	// Workers is how many segments are verified at once, 0 for one per core.
 	Workers int
-	// Visit is given the entries of the log, some hundred at a time: in order within a segment,
-	// concurrently for different segments, which are begun in order. Entries that were cut back
-	// later are verified, but not visited. The slice and the payloads are valid during the call.
-	// An error ends the verification.
+	// Visit, unless nil, receives the live entries of the log, a few hundred at a time. The calls
+	// for one segment are in order. Segments are begun in order, but verified concurrently.
+	// Truncated entries are verified, but not visited. The slice and the payloads are valid only
+	// during the call. An error ends the verification.
 	Visit func(entries []juno.Chained) error
-	// Record is given the records of history, under the same rules. May be nil, as Visit may.
+	// Record, unless nil, receives the history records, under the same rules.
 	Record func(juno.Record) error
-	// Progress is told how many bytes were verified; it is called by one worker at a time.
+	// Progress, unless nil, receives the number of bytes verified. Only one worker calls it at a
+	// time.
 	Progress func(done, total int64)
 }
 
@@ -34,19 +35,18 @@ type Report struct {
 	Cluster     juno.ClusterID
 	Start, Tip  juno.Pos
 	Segments    int
-	Entries     int64 // that count
-	DeadEntries int64 // that were cut back later
+	Entries     int64 // live entries
+	DeadEntries int64 // entries that a later truncate has discarded
 	Bytes       int64
-	// TornBytes is what a crash left at the end, of batches that were never promised; Open
-	// will cut it.
+	// TornBytes is the length of the torn tail, which the next Open will remove.
 	TornBytes int64
 }
 
-// Verify verifies a whole log that nobody needs to have open, and changes nothing: every byte of
-// every segment, the hash chain through all of them, and the indexes. It returns the first
-// damage, by segment and offset, as a *CorruptError with file, offset and index; or the error of
-// Visit or Record in the lowest segment in which there was one. A log that is written meanwhile
-// may seem to have a torn tail.
+// Verify verifies every byte of every segment of a log, the hash chain through all of them, and the
+// indexes. It changes nothing, and does not need the log to be open. It returns the first damage,
+// by segment and offset, as a *CorruptError with file, offset and index. If Visit or Record fails,
+// it returns the error from the lowest segment that had one. A log that is being written may seem
+// to have a torn tail.
 func Verify(o VerifyOptions) (Report, error) {
 	r, err := OpenReader(o.FS, o.Dir, o.Cluster)
 	if err != nil {
@@ -56,8 +56,8 @@ func Verify(o VerifyOptions) (Report, error) {
 	return report, errors.Join(err, r.Close())
 }
 
-// Verify verifies the log as it was when it was opened, as the function does. It does not look at
-// FS, Dir and Cluster of the options.
+// Verify is like the function Verify, for the log as it was when the Reader was opened. It ignores
+// the options FS, Dir and Cluster.
 func (r *Reader) Verify(o VerifyOptions) (Report, error) {
 	v := r.log.view.Load()
 	w := verifier{
@@ -71,7 +71,8 @@ func (r *Reader) Verify(o VerifyOptions) (Report, error) {
 	}, err
 }
 
-// Check verifies all of an open log, as far as it was appended at the call, beside its writer.
+// Check verifies everything that was appended to an open log before the call. It may run
+// concurrently with the writer.
 func (l *Log) Check(progress func(done, total int64)) error {
 	v := l.view.Load()
 	if all := v.damage(); len(all) > 0 {
@@ -89,13 +90,13 @@ type verifier struct {
 	visit    func([]juno.Chained) error
 	record   func(juno.Record) error
 	progress func(done, total int64)
-	sound    *sync.Map // unless nil, is given the numbers of the segments without an error
+	sound    *sync.Map // unless nil, collects the numbers of the good segments
 
 	mu            sync.Mutex // guards the fields below
 	next          int        // segment to begin next
 	done, total   int64      // bytes
-	entries, dead int64
-	failedAt      int // lowest segment with an error, len(segments) if none
+	entries, dead int64      // the numbers of live and dead entries
+	failedAt      int        // lowest segment with an error, len(segments) if none
 	err           error
 }
 
@@ -125,7 +126,8 @@ func (w *verifier) bytesOf(s *segment) int64 {
 	return s.bytes
 }
 
-// work verifies segments until there are no more, or one before them was found bad.
+// work verifies one segment after another. It stops when none is left, or when an earlier segment
+// has failed.
 func (w *verifier) work(segments []*segment) {
 	for {
 		w.mu.Lock()
@@ -163,9 +165,9 @@ type segmentVerifier struct {
 	*verifier
 	segment *segment
 	parser  *parser
-	live    []span
-	dead    int64
-	entries []juno.Chained
+	live    []span         // the segment's spans that the parser has not passed yet
+	dead    int64          // the number of dead entries seen
+	entries []juno.Chained // the entries for the next call of visit
 }
 
 func (v *segmentVerifier) verify() error {
@@ -209,7 +211,7 @@ func (v *segmentVerifier) read() ([]byte, error) {
 	return readRange(h.file, 0, v.bytesOf(v.segment))
 }
 
-// isLive reports whether the entry that was just parsed counts.
+// isLive reports whether the entry that was just parsed is live, and counts it if it is dead.
 func (v *segmentVerifier) isLive(index juno.Index) bool {
 	run := len(v.parser.index.closed)
 	for len(v.live) > 0 && v.live[0].run < run {
@@ -247,7 +249,8 @@ func (v *segmentVerifier) flush() error {
 	return err
 }
 
-// flushSound shows the entries before damage: they may be all that is left.
+// flushIntact visits the entries of the good batches before a fault, because they may be all that
+// is left. It does nothing if err came from a callback.
 func (v *segmentVerifier) flushSound(err error) error {
 	var visit *visitError
 	if errors.As(err, &visit) {
@@ -264,9 +267,8 @@ func (v *segmentVerifier) record(r juno.Record) error {
 	return v.verifier.record(r)
 }
 
-// join compares what the segment was found to be with what Open took it for from its header and
-// summary, and checks what only the segments before it can tell: the hashes to which it was cut
-// back beyond its beginning.
+// crossCheck compares the parsed segment with what the view took from its header and summary. It
+// also checks the truncates to positions before the segment, which need the earlier segments.
 func (v *segmentVerifier) join() error {
 	p, s := v.parser, v.segment
 	if s == v.view.last() {
@@ -286,15 +288,15 @@ func (v *segmentVerifier) join() error {
 	return v.checkCuts(s, p)
 }
 
-// checkCuts compares the truncates to before a segment with the chain as it was when the segment
-// was begun.
+// checkCuts checks the hash of each truncate to a position before segment s, against the chain as
+// it was when s was begun.
 func (w *verifier) checkCuts(s *segment, p *parser) error {
 	if len(p.cuts) == 0 {
 		return nil
 	}
 	at := view{start: w.view.start, tip: s.header.base}
 	n := s.number() - w.view.segments[0].number()
-	// s is the last of this view, where nothing is looked for.
+	// Build the view as it was then. s is its last segment, and has no entries in it.
 	at.segments, at.spans = w.view.segments[:n+1], layout(w.view.segments[:n])
 	l := Log{files: w.files}
 	for _, cut := range p.cuts {
