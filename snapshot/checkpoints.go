@@ -11,15 +11,15 @@ import (
 	"juno"
 )
 
-// The checkpoint certificates of a carrier are in a skippable frame (RFC 8878, 3.1.2) before its
-// compressed contents. Earlier releases refuse an unknown record, and pass over such a frame. It
-// also lets a reader know the checkpoints before it executes their entries.
+// The checkpoint certificates of an export file are in a skippable zstd frame (RFC 8878, 3.1.2)
+// before its compressed contents. Earlier releases would refuse an unknown record, but they skip
+// such a frame. The position also gives a reader the checkpoints before it executes their entries.
 const (
 	checkpointsMagic   = 0x184d2a5a
 	checkpointsVersion = 1
 	// checkpointsBytesMax holds 25,000 certificates of four voters.
 	checkpointsBytesMax = 8 << 20
-	// checkpointsOverhead is the version and the checksum.
+	// checkpointsOverhead is the size of the version and the checksum.
 	checkpointsOverhead = 5
 )
 
@@ -45,8 +45,9 @@ func appendCheckpoints(b []byte, all []*juno.CheckpointCertificate) []byte {
 	return juno.AppendU32(b, crc32.Checksum(b[start:], castagnoli))
 }
 
-// readCheckpoints reads the frame, if r begins with one. Any of the 16 magic numbers of skippable
-// frames begins it, so that the checksum finds a flipped bit there too.
+// readCheckpoints reads the frame, if r begins with one. It accepts all 16 magic numbers of
+// skippable frames. Otherwise zstd would silently skip a frame with a flipped bit in its magic
+// number, which the checksum detects.
 func readCheckpoints(r *bufio.Reader) (all []*juno.CheckpointCertificate, err error) {
 	const headBytes = 8
 	head, err := r.Peek(headBytes)

@@ -27,24 +27,26 @@ const (
 // Signer signs a manifest's body as juno.KindSnapshot.
 type Signer func(body []byte) (juno.KeyID, juno.Signature)
 
-// Create writes a snapshot to dir, durably. m says what it is of; Elements, FileBytes, FileHash,
-// Key and Signature are filled in here. elements come in the order of their keys and may be
-// reused between two steps. If ctx ends, or anything fails, no snapshot is left behind. A
-// snapshot of the same index is replaced. Memory is bounded whatever the size of the state.
+// Create durably writes a snapshot to dir, and replaces any snapshot of the same index. m describes
+// the state; Create fills in Elements, FileBytes, FileHash, Key and Signature. elements must come
+// in key order, and the iterator may reuse their memory. If ctx ends, or anything fails, no
+// snapshot is left behind. Memory use is bounded whatever the size of the state.
 //
-// The file has pages of 4 KiB, unless m already has the FileBytes and FileHash of one with the same
-// elements and another usual page size.
+// The file has pages of 4 KiB. The exception reproduces a snapshot from a machine with another page
+// size: if m already has FileBytes and FileHash, and another usual page size gives exactly that
+// file, Create uses that size.
 //
-// One Create at a time may work in a directory; readers may list and read the others meanwhile.
-// An error of writing or syncing means that the disk is not to be relied on: stop.
+// Only one Create at a time may work in a directory; readers may list and read other snapshots
+// meanwhile. After an error in writing or syncing, the disk is unreliable and the process should
+// stop.
 func Create(
 	ctx context.Context, dir string, m Manifest, elements iter.Seq2[Element, error], sign Signer,
 ) (*Manifest, error) {
 	return create(ctx, vfs.OS{}, dir, m, elements, sign)
 }
 
-// create works on a file system that a test can make fail. bbolt opens its file by itself, so the
-// paths have to be those of the machine.
+// create takes a file system so that tests can inject faults. bbolt opens its file directly, so
+// fsys must still use the operating system's paths.
 func create(ctx context.Context, fsys vfs.FS, dir string, m Manifest,
 	elements iter.Seq2[Element, error], sign Signer,
 ) (*Manifest, error) {
@@ -78,12 +80,13 @@ func create(ctx context.Context, fsys vfs.FS, dir string, m Manifest,
 	return &m, nil
 }
 
-// publish gives a state that is written and synced its name, and then its manifest.
+// publish renames the synced state file part to its final name, and then writes its manifest.
 func publish(fsys vfs.FS, dir, part string, m *Manifest) error {
 	manifest := manifestPath(dir, m.Pos.Index)
 	switch err := fsys.Remove(manifest); {
 	case err == nil:
-		// The manifest that is being replaced must not be found with the new state.
+		// Make the removal durable first, so that no crash can pair the old manifest with the new
+		// state.
 		if err := fsys.SyncDir(dir); err != nil {
 			return err
 		}
@@ -101,9 +104,9 @@ func publish(fsys vfs.FS, dir, part string, m *Manifest) error {
 	return vfs.WriteFile(fsys, manifest, m.Bytes())
 }
 
-// Certify puts what a cluster has signed about a snapshot into its manifest, which the node signs
-// anew, atomically. checkpoint is kept as it is, see Manifest.Checkpoint. One Create or Certify at
-// a time may work in a directory.
+// Certify atomically adds a checkpoint certificate to a snapshot's manifest, and signs the manifest
+// again. It stores checkpoint without verifying it; see Manifest.Checkpoint. Only one Create or
+// Certify at a time may work in a directory.
 func Certify(
 	dir string, index juno.Index, ring *juno.Keyring, checkpoint []byte, sign Signer,
 ) (*Manifest, error) {
@@ -124,7 +127,7 @@ func Certify(
 	return m, nil
 }
 
-// baseName is how the files of a snapshot are named, without what tells them apart.
+// baseName returns the name of a snapshot's files, without the suffix.
 func baseName(index juno.Index) string { return fmt.Sprintf("%020d", index) }
 
 func statePath(dir string, index juno.Index) string {

@@ -3,15 +3,19 @@
 //
 // # Concepts
 //
-// A snapshot is the state right after one entry of the log: all elements, keys with values, in the
-// order of the keys, in one bbolt file. Its Manifest holds the position of that entry, the state
-// hash, and the SHA-256 of the bbolt file, and is signed by the node. The commit certificate in the
-// manifest ties the state to an entry that a quorum committed. Once a quorum has signed the state
-// hash too, its checkpoint certificate is added.
+// A snapshot is the state right after one entry of the log. The state is a set of elements, each a
+// key with a value, and a snapshot stores them in key order in one bbolt file. Its [Manifest] holds
+// the position of that entry, the state hash, and the SHA-256 of the bbolt file, and is signed by
+// the node. The commit certificate in the manifest ties the state to an entry that a quorum
+// committed. Once a quorum has signed the state hash too, its checkpoint certificate is added.
 //
-// A carrier is one portable file. It holds the genesis of a ledger, a snapshot if it leaves out the
-// history before that snapshot, the entries that follow, and their proofs. One that continues
-// another begins where that ended, without a state (see [Continue]).
+// An export file is one portable file with a ledger's genesis, its entries and their proofs. If it
+// leaves out the early history, it holds a snapshot, and the entries follow that snapshot. An
+// incremental export has no snapshot, and begins where an earlier export ended (see [Continue]).
+// The format's magic string calls an export file a carrier.
+//
+// In the source, read manifest.go and create.go first for snapshots, and export.go for export
+// files.
 //
 // # Files
 //
@@ -23,9 +27,11 @@
 // First the state is written, synced and renamed into place, then the manifest. A snapshot exists
 // if and only if its manifest does; a crash at any step leaves at most files that the next Create
 // removes. When a snapshot of the same index is replaced, its manifest is removed first. A crash in
-// between loses that snapshot and no other. No byte of a state file is interpreted before its
-// SHA-256 has been compared with the manifest, so a damaged B+tree is never read. A hostile one
-// that its node has signed is: bbolt writes the file, but does not read it (see tree).
+// between loses that snapshot and no other.
+//
+// No byte of a state file is interpreted before its SHA-256 has been compared with the manifest, so
+// a damaged B+tree is never read. But a Byzantine node can sign a malformed one. For that reason
+// bbolt only writes the file, and this package reads it with its own code (tree.go).
 //
 // # Manifest, to the byte
 //
@@ -45,7 +51,7 @@
 //	8       key id
 //	64      signature, as juno.KindSnapshot, over everything before the key id
 //
-// # Carrier, to the byte
+// # Export file, to the byte
 //
 // The 16 bytes "juno carrier 2\n\x00" (3 in place of 2 if it is fenced, see [Cargo]),
 // then one zstd stream. If there are checkpoints, it begins with a skippable frame: 0x184D2A5A and
@@ -62,29 +68,29 @@
 //	3     elements: each uvarint length and key, uvarint length and value; many frames
 //	4     entries: juno.AppendEntry, one after the other; many frames
 //	5     record: kind (1), index (8), bytes; commit certificates and epochs, among the
-//	      entries, each after the entry that it speaks of
+//	      entries, each after the entry that it concerns
 //	6     end: number of elements (8), of entries (8), SHA-256 over all frames before it (32)
 //
 // Version 1, "juno carrier 1\n\x00", is still read: it has no frames of type 7, and all records
-// stand after all entries.
+// come after all entries.
 //
-// No frame is empty. Elements ascend by key, across frames too, and their number is that in the
-// manifest. Entries begin right after the position in the manifest, or with 1, without gaps.
+// No frame is empty. Elements ascend by key, across frames too, and their number equals the
+// manifest's. Entries begin right after the position in the manifest, or with 1, without gaps.
 // Nothing follows the end. The writer chooses how it divides the contents into frames, and the
 // level of compression.
 //
 // # Guarantees
 //
-// What Open returns is, byte for byte, what the node signed. What Import returns before End may
-// still prove to be cut off or damaged later in the file, so a receiver keeps it apart until End.
-// Both need memory for one frame or page only. Their errors name the file or offset, what was found
-// and what was expected.
+// The snapshot that Open returns is, byte for byte, what the node signed. Import delivers data as
+// it reads, and the file may later turn out to be truncated or damaged, so a receiver must not rely
+// on anything before End. Both need memory for only one frame or page. Their errors name the file
+// or offset, what was found and what was expected.
 //
 // # What it does not do
 //
 // The package does not know what elements mean: the caller supplies the Hasher that computes the
 // state hash (Snapshot.Verify). It does not decide which keys to trust: the caller supplies them.
-// Import checks only the form of a carrier, not the chain, the signatures or the state hash of its
-// contents. A snapshot by itself does not prove that its node computed the state correctly; the
-// checkpoint certificate of a quorum does, or replaying the log.
+// Import checks only the form of an export file, not the chain, the signatures or the state hash of
+// its contents. A snapshot by itself does not prove that its node computed the state correctly; the
+// checkpoint certificate of a quorum does, and so does replaying the log.
 package snapshot

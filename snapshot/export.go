@@ -14,16 +14,16 @@ import (
 // recordBytesMax bounds a record: a certificate, or a membership with one.
 const recordBytesMax = certificateBytesMax
 
-// Cargo is what goes into a carrier.
+// Cargo holds the contents of an export file.
 type Cargo struct {
 	Genesis *juno.Genesis
-	// Epochs are the ends of all epochs up to the last entry, in order: with them whoever reads the
-	// carrier knows whose signatures count, without believing the state in it.
+	// Epochs are the ends of all epochs up to the last entry, in order. They tell a reader whose
+	// signatures count, so that it need not trust the exported state for that.
 	Epochs []juno.EpochChange
-	// Snapshot is the state that the entries continue; nil if they begin with entry 1, or continue
-	// another carrier.
+	// Snapshot is the state that the entries continue. It is nil if they begin with entry 1, or
+	// continue another export.
 	Snapshot *Snapshot
-	// After is the last entry of the carrier that this one continues; 0 for one that stands alone.
+	// After is the last entry of the export that this one continues; 0 if it stands alone.
 	After   juno.Index
 	Entries iter.Seq2[juno.Entry, error]
 	// Records are in the order of their indexes.
@@ -36,14 +36,15 @@ type Cargo struct {
 	Checkpoints []*juno.CheckpointCertificate
 }
 
-// Export writes a carrier to w. It writes much and in small pieces; the caller brings the buffer
-// and makes the file durable. Entries and records may be reused between two steps. After an error
-// what was written is no carrier: it has no end.
+// Export writes an export file to w. It makes many small writes, so the caller should buffer w, and
+// must make the file durable. The iterators may reuse the memory of entries and records. After an
+// error, the output has no end frame, and Import refuses it.
 func Export(ctx context.Context, w io.Writer, c Cargo) error {
 	return InternalExport(ctx, inside.Key{}, w, c, func(uint64) {})
 }
 
-// InternalExport is Export. It tells progress how many elements and entries are written.
+// InternalExport is like Export, and reports to progress how many elements and entries it has
+// written.
 func InternalExport(
 	ctx context.Context, _ inside.Key, w io.Writer, c Cargo, progress func(n uint64),
 ) error {
@@ -88,13 +89,13 @@ type exporter struct {
 	ctx          context.Context
 	frames       *frameWriter
 	progress     func(uint64)
-	buffer       []byte
-	next         juno.Index // of the next entry
+	buffer       []byte     // the body of the frame that is being filled
+	next         juno.Index // the index that the next entry must have
 	elementCount uint64
 	entryCount   uint64
 }
 
-// flush writes what has collected, once it is enough, or in any case if last.
+// flush writes the buffer as a frame of type t, if it has reached the target size or last is set.
 func (e *exporter) flush(t frameType, last bool) error {
 	if len(e.buffer) == 0 || (!last && len(e.buffer) < frameBytesTarget) {
 		return nil
@@ -123,7 +124,8 @@ func (e *exporter) snapshot(s *Snapshot) error {
 	return e.flush(frameElements, true)
 }
 
-// entries writes entries, and after each piece of them the records that speak of it.
+// entries writes the entries. After each frame of entries, it writes the records that concern the
+// entries so far. record pulls the next record.
 func (e *exporter) entries(
 	all iter.Seq2[juno.Entry, error], record func() (juno.Record, error, bool),
 ) error {
@@ -149,6 +151,7 @@ func (e *exporter) entries(
 		if err := e.flush(frameEntries, false); err != nil {
 			return err
 		}
+		// An empty buffer means that a frame was just written.
 		if len(e.buffer) == 0 {
 			if err := records(); err != nil {
 				return err

@@ -17,12 +17,13 @@ import (
 
 // Limits of elements and of how they are written.
 const (
-	// elementBytesMax bounds a value, and what a damaged length can make a reader allocate
-	// (db/state: names of 256 bytes, memberships of a thousand nodes, windows of requests).
+	// elementBytesMax limits a value, and so what a damaged length can make a reader allocate. It
+	// allows for the large values of db/state, such as a membership of a thousand nodes or a
+	// client's window of requests.
 	elementBytesMax = 1 << 20
-	// elementsPerTx and bytesPerTx bound the memory of a bbolt transaction, which keeps all that
-	// is put into it until it ends. They are part of the format: an import writes the file again,
-	// and must get the bytes that were signed.
+	// elementsPerTx and bytesPerTx limit the memory of a bbolt transaction, which keeps all its
+	// data until it ends. They are part of the format: an import writes the file again, and must
+	// get the bytes that were signed.
 	elementsPerTx = 20_000
 	bytesPerTx    = 8 << 20
 	// openTimeout is how long bbolt waits for the lock of a file that nobody else should have.
@@ -36,10 +37,11 @@ var otherPageBytes = []int{16 << 10, 64 << 10, 8 << 10, 32 << 10}
 
 var elementsBucket = []byte("elements")
 
-// Element is one element of the state. What it means only package state knows.
+// Element is one key and value of the state. Only package db/state interprets them.
 type Element struct{ Key, Value []byte }
 
-// checkElement wants an element to be one that can be kept, and to come after the last one.
+// checkElement checks that an element is within the limits, and that its key sorts after last, the
+// previous key.
 func checkElement(e Element, last []byte) error {
 	if len(e.Key) == 0 || len(e.Key) > bolt.MaxKeySize || len(e.Value) > elementBytesMax {
 		return fmt.Errorf("element with %d bytes of key and %d of value, at most %d and %d",
@@ -51,7 +53,8 @@ func checkElement(e Element, last []byte) error {
 	return nil
 }
 
-// fill writes elements into a new bbolt file and syncs it.
+// fill writes elements into a new bbolt file with the given page size, syncs it, and returns their
+// number.
 func fill(
 	ctx context.Context, path string, page int, elements iter.Seq2[Element, error],
 ) (n uint64, err error) {
@@ -62,7 +65,7 @@ func fill(
 	if err != nil {
 		return 0, err
 	}
-	db.NoSync = true // one sync at the end: an unfinished file is worth nothing anyway
+	db.NoSync = true // sync once at the end: an unfinished file is useless anyway
 	w := &filler{db: db}
 	for e, err := range elements {
 		if err == nil {
@@ -81,8 +84,9 @@ func fill(
 	return w.n, errors.Join(db.Sync(), db.Close())
 }
 
-// refill looks for a page size with which the elements of a file give the one that a manifest
-// names, and then replaces the file. Otherwise it leaves the file as it is.
+// refill tries to reproduce the file that want describes, by writing the elements of the file at
+// path with other page sizes. If one gives want.FileHash, refill replaces the file and updates
+// made. Otherwise it leaves the file as it is.
 func refill(ctx context.Context, path string, made, want *Manifest) (err error) {
 	f, err := vfs.OS{}.Open(path)
 	if err != nil {
@@ -106,7 +110,8 @@ func refill(ctx context.Context, path string, made, want *Manifest) (err error) 
 	return err
 }
 
-// fillsTo writes a file anew, and reports whether it has a hash.
+// fillsTo writes the elements to a new file at path, and reports whether that file has the hash
+// want.
 func fillsTo(
 	ctx context.Context, path string, page int, elements iter.Seq2[Element, error], want juno.Hash,
 ) (bool, error) {
@@ -125,9 +130,9 @@ type filler struct {
 	db     *bolt.DB
 	tx     *bolt.Tx
 	bucket *bolt.Bucket
-	n      uint64
-	last   []byte
-	// of the transaction:
+	n      uint64 // the number of elements written
+	last   []byte // the previous key
+	// These fields describe the open transaction. values holds copies of its values.
 	elements, bytes int
 	values          []byte
 }
@@ -142,7 +147,7 @@ func (w *filler) put(e Element) error {
 		}
 	}
 	w.last = append(w.last[:0], e.Key...)
-	// bbolt copies keys, and keeps values until the commit.
+	// bbolt copies the key, but only refers to the value until the commit, so copy the value.
 	w.values = append(w.values, e.Value...)
 	if err := w.bucket.Put(e.Key, w.values[len(w.values)-len(e.Value):]); err != nil {
 		return err
@@ -168,7 +173,8 @@ func (w *filler) begin() (err error) {
 	return nil
 }
 
-// commit ends a transaction; the first one makes the bucket, also of an empty state.
+// commit commits the open transaction, if there is one. For an empty state it commits a transaction
+// that only creates the bucket.
 func (w *filler) commit() error {
 	if w.tx == nil && w.n > 0 {
 		return nil

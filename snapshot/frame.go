@@ -17,9 +17,9 @@ import (
 	"juno/internal/text/newer"
 )
 
-// carrierMagic begins every carrier; the digit is the version of the format. Version 1, which is
-// still read, has no frames of epochs, and all records after all entries. Version 3 has the
-// layout of version 2, see Cargo.Fenced.
+// An export file begins with one of these strings, whose digit is the version of the format.
+// Version 1, which is still read, has no frames of epochs, and all records after all entries.
+// Version 3 has the layout of version 2; see Cargo.Fenced.
 const (
 	carrierMagic  = "juno carrier 2\n\x00"
 	carrierMagic3 = "juno carrier 3\n\x00"
@@ -53,10 +53,10 @@ func (t frameType) String() string {
 }
 
 const (
-	// frameBytesTarget is when a frame of many things is closed.
+	// frameBytesTarget is the size at which a frame of elements or entries is closed.
 	frameBytesTarget = 256 << 10
-	// frameBytesMax bounds what a damaged length can make a reader allocate: the largest thing is
-	// a genesis or a manifest, or a target-sized frame that ends with the largest entry.
+	// frameBytesMax limits what a damaged length can make a reader allocate. The largest frame is a
+	// genesis, a manifest, or a frame of the target size that ends with the largest entry.
 	frameBytesMax = 8 << 20
 	// windowBytesMax bounds what a hostile zstd stream can make a reader allocate.
 	windowBytesMax = 8 << 20
@@ -64,7 +64,7 @@ const (
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// frameWriter writes the frames of a carrier.
+// frameWriter writes the frames of an export file.
 type frameWriter struct {
 	zstd *zstd.Encoder
 	sum  hash.Hash // over all frames
@@ -97,9 +97,9 @@ func (w *frameWriter) write(t frameType, body []byte) error {
 	return nil
 }
 
-// abort lets go of the encoder where the stream cannot be completed.
+// abort releases the encoder of a stream that cannot be completed.
 func (w *frameWriter) abort() {
-	w.zstd.Reset(io.Discard) // so that closing writes nothing more to the carrier
+	w.zstd.Reset(io.Discard) // so that closing writes nothing more to the file
 	_ = w.zstd.Close()
 }
 
@@ -112,15 +112,15 @@ func (w *frameWriter) end(elements, entries uint64) error {
 	return w.zstd.Close()
 }
 
-// frameReader reads the frames of a carrier.
+// frameReader reads the frames of an export file.
 type frameReader struct {
 	r      *bufio.Reader
 	zstd   *zstd.Decoder
 	sum    hash.Hash
-	offset int64  // of the frame that was read last, in the uncompressed stream
-	length int64  // of that frame
-	before []byte // the sum over all frames before the one that was read last
-	// version is that of the format.
+	offset int64  // the offset of the last frame read, in the uncompressed stream
+	length int64  // the length of that frame
+	before []byte // the SHA-256 of all frames before it
+	// version is the layout of the file: 1, or 2 for the formats 2 and 3.
 	version     int
 	checkpoints []*juno.CheckpointCertificate
 }
@@ -164,7 +164,7 @@ func (r *frameReader) corrupt(format string, args ...any) error {
 		fmt.Errorf(format, args...))
 }
 
-// next returns the next frame. The body is the caller's.
+// next returns the next frame. The caller owns the body.
 func (r *frameReader) next() (frameType, []byte, error) {
 	r.before = r.sum.Sum(nil)
 	r.offset, r.length = r.offset+r.length, 0
@@ -192,7 +192,7 @@ func (r *frameReader) next() (frameType, []byte, error) {
 	return t, body, nil
 }
 
-// checkEnd compares the end frame with what was read, and wants nothing after it.
+// checkEnd compares the end frame with what was read, and checks that nothing follows it.
 func (r *frameReader) checkEnd(body []byte, elements, entries uint64) error {
 	d := juno.NewDecoder(body)
 	wantElements, wantEntries, sum := d.U64(), d.U64(), d.Hash()

@@ -10,29 +10,29 @@ import (
 	"juno"
 )
 
-// Receiver takes in what a carrier holds, in this order. What it is given is checked in form only:
-// whether manifest, elements, chain and certificates belong together is the receiver's to say. Any
-// error ends the import.
+// Receiver receives the contents of an export file, in the order of its methods. Import checks only
+// their form. The receiver must check that manifest, elements, chain and certificates belong
+// together. Any error ends the import.
 type Receiver interface {
 	// Genesis comes first.
 	Genesis(g *juno.Genesis) error
-	// Epoch comes for the end of every epoch, in order. Its proof was not checked. Carriers of
-	// version 1 have none: there it is in the records, as far as it is there.
+	// Epoch is called for the end of every epoch, in order. Its proof is not checked. For a file of
+	// version 1 it is never called, and the ends of epochs, if any, come as records.
 	Epoch(e *juno.EpochChange) error
 	// Manifest comes next, if the entries do not begin with 1. Its signature was not checked.
 	Manifest(m *Manifest) error
-	// Element comes for every element of the state, in the order of their keys. Key and value may
-	// be kept.
+	// Element is called for every element of the state, in key order. The receiver may keep the key
+	// and the value.
 	Element(e Element) error
-	// ManifestEnd comes after the last element, if there was a manifest and as many elements as
-	// it says. Their state hash was not computed.
+	// ManifestEnd is called after the last element, if there was a manifest and the number of
+	// elements matches it. The state hash is not checked.
 	ManifestEnd() error
-	// Entries come in order, each one the next, some at a time. They may be kept.
+	// Entries is called with consecutive entries, several at a time. The receiver may keep them.
 	Entries(all []juno.Entry) error
-	// Record comes for every record, after the entry that it speaks of; in carriers of version 1
+	// Record is called for every record, after the entry that it concerns; in a file of version 1,
 	// after all entries.
 	Record(r juno.Record) error
-	// End comes when the carrier was complete and its hash right.
+	// End is called if the file was complete and its hash is right.
 	End() error
 }
 
@@ -41,15 +41,16 @@ type checkpointReceiver interface {
 	Checkpoint(k *juno.CheckpointCertificate)
 }
 
-// Import reads a carrier. progress, which may be nil, is told how many elements and entries came.
-// Everything that is not exactly as Export writes it is ErrCorrupt, with the offset in the
-// contents. Memory is bounded by one frame.
+// Import reads an export file, and passes its contents to a Receiver. progress, unless nil,
+// receives the number of elements and entries read so far. Anything that Export would not have
+// written gives ErrCorrupt, with the offset in the uncompressed contents. Import needs memory for
+// only one frame.
 func Import(ctx context.Context, r io.Reader, to Receiver, progress func(n uint64)) error {
 	return Continue(ctx, r, 0, to, progress)
 }
 
-// Continue is Import of a carrier whose entries continue those of another one, which ended with the
-// entry after.
+// Continue is like Import, for a file whose entries continue an earlier export. after is the last
+// entry of that export.
 func Continue(
 	ctx context.Context, r io.Reader, after juno.Index, to Receiver, progress func(n uint64),
 ) error {
@@ -79,17 +80,19 @@ type importer struct {
 	frames   *frameReader
 	to       Receiver
 	progress func(uint64)
-	last     frameType
-	manifest *Manifest // between Manifest and ManifestEnd
+	last     frameType // the type of the previous frame; 0 at the start
+	manifest *Manifest // set from Manifest until ManifestEnd
 	lastKey  []byte
 	elements uint64
 	entries  uint64
 	cluster  juno.ClusterID
-	next     juno.Index
+	next     juno.Index // the index that the next entry must have
 	done     bool
 }
 
-// rank is the place of a type of frame in the order in which frames come.
+// rank orders the types of frames: no frame may have a lower rank than the one before. Ranks are
+// twice the type's number, which leaves a rank for epochs between the genesis and the manifest.
+// From version 2 on, records have the rank of entries, so that the two can alternate.
 func (i *importer) rank(t frameType) int {
 	switch {
 	case t == frameEpoch && i.frames.version == 1:
@@ -102,8 +105,7 @@ func (i *importer) rank(t frameType) int {
 	return 2 * int(t)
 }
 
-// step takes one frame. Frames come in the order of their types, epochs before the manifest, and
-// records among the entries.
+// step reads one frame, checks that it is in order, and passes it to the receiver.
 func (i *importer) step() error {
 	t, body, err := i.frames.next()
 	if err != nil {
@@ -121,6 +123,7 @@ func (i *importer) step() error {
 		return i.frames.corrupt("%s frame with nothing in it", t)
 	}
 	i.last = t
+	// The first frame after the elements ends the snapshot.
 	if i.manifest != nil && i.rank(t) > i.rank(frameElements) {
 		if want := i.manifest.Elements; i.elements != want {
 			return i.frames.corrupt("%d elements came, the manifest says %d", i.elements, want)

@@ -15,7 +15,7 @@ import (
 // manifestBytesMax bounds a manifest file.
 const manifestBytesMax = 2*certificateBytesMax + 1024
 
-// Listed is one snapshot in a directory: its manifest, or why it is not to be trusted.
+// Listed is one snapshot in a directory. If Err is set, it says why the snapshot cannot be used.
 type Listed struct {
 	Index    juno.Index
 	Path     string // of the state file
@@ -23,10 +23,10 @@ type Listed struct {
 	Err      error
 }
 
-// List returns the snapshots in dir, oldest first. It reads and checks the signed manifests and
-// looks at the length of the states, but does not read them: a Listed without an Err may still
-// turn out to be damaged when it is opened. A directory that is not there holds none. With a nil
-// ring the caller checks who signed.
+// List returns the snapshots in dir, oldest first. It checks the signed manifests and the sizes of
+// the state files, but does not read those files: a Listed without an Err may still turn out to be
+// damaged when it is opened. A missing directory holds no snapshots. If ring is nil, the signatures
+// are not checked, and the caller must do that.
 func List(dir string, ring *juno.Keyring) ([]Listed, error) {
 	names, err := vfs.OS{}.List(dir)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -79,7 +79,7 @@ func readManifest(path string, index juno.Index, ring *juno.Keyring) (*Manifest,
 	return m, nil
 }
 
-// checkLength finds missing and cut-off states without reading them.
+// checkLength detects a missing or truncated state file without reading it.
 func checkLength(path string, m *Manifest) error {
 	info, err := vfs.OS{}.Stat(path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -97,14 +97,14 @@ func checkLength(path string, m *Manifest) error {
 type History interface {
 	// Start returns the position after which the log begins.
 	Start() juno.Pos
-	// HashAt returns the chain hash at an index, and false where the log does not reach.
+	// HashAt returns the chain hash at an index, or false if the log does not include that index.
 	HashAt(index juno.Index) (juno.Hash, bool)
 }
 
-// Prune removes all but the newest keep snapshots, at least one, and those without which the log
-// would lose its beginning (see judge). Snapshots that are on no entry of the log, of a future that
-// was abandoned, stay, and do not count; damaged ones do not count either. The manifest goes first,
-// so that no half of a snapshot is ever taken for one. A snapshot that is open stays readable.
+// Prune removes all but the newest keep snapshots; keep must be at least 1. If the log begins after
+// entry 1, Prune also keeps the oldest snapshot on the log, and the oldest certified one. Snapshots
+// of entries that are not in the log are kept, and do not count toward keep. Damaged snapshots do
+// not count either. A snapshot that is open stays readable.
 func Prune(dir string, keep int, ring *juno.Keyring, log History) error {
 	if keep < 1 {
 		return fmt.Errorf("prune snapshots: keep %d, at least 1: the log before the newest one "+
@@ -124,7 +124,7 @@ func Prune(dir string, keep int, ring *juno.Keyring, log History) error {
 				continue
 			}
 		case keep > 0:
-			continue // damaged, and perhaps worth a look; it goes when newer ones have come
+			continue // keep a damaged one for inspection until enough newer ones exist
 		}
 		if err := remove(vfs.OS{}, dir, all[i].Index); err != nil {
 			return fmt.Errorf("prune snapshots: %w", err)
@@ -133,8 +133,8 @@ func Prune(dir string, keep int, ring *juno.Keyring, log History) error {
 	return nil
 }
 
-// Forget removes the snapshots of a future that was abandoned: at their index the log has another
-// entry. One that the log does not reach stays, because the log may be the one that is wrong.
+// Forget removes the snapshots of an abandoned history: those at whose index the log has another
+// entry. A snapshot outside the log's range stays, because it may be the log that is wrong.
 func Forget(dir string, ring *juno.Keyring, log History) error {
 	all, err := List(dir, ring)
 	if err != nil {
@@ -155,10 +155,11 @@ func Forget(dir string, ring *juno.Keyring, log History) error {
 	return nil
 }
 
-// judge compares snapshots with the log. Abandoned ones are on no entry of it. Where the log begins
-// after entry 1, and means nothing without a state that it goes on from, two are needed: the
-// oldest that it goes through, from which all history that is held can be computed, and the oldest
-// of those that a quorum has certified, which proves that state to others.
+// classify compares snapshots with the log. A snapshot is abandoned if its entry is not in the log,
+// although it is not older than the log's start. A log that begins after entry 1 is useless without
+// a state to continue from, so two snapshots are then needed. The oldest one on the log lets all
+// retained history be replayed, and the oldest one that a quorum has certified proves its state to
+// others.
 func judge(all []Listed, log History) (abandoned, needed []bool) {
 	abandoned, needed = make([]bool, len(all)), make([]bool, len(all))
 	start := log.Start().Index
@@ -179,10 +180,11 @@ func judge(all []Listed, log History) (abandoned, needed []bool) {
 	return abandoned, needed
 }
 
-// remove removes a snapshot. A crash after the first step leaves a state without a manifest,
-// which the next Create removes.
+// remove removes a snapshot, the manifest first, so that no crash leaves a manifest without its
+// state. A state without a manifest is removed by the next Create.
 func remove(fsys vfs.FS, dir string, index juno.Index) error {
-	// The snapshot that makes this one needless can be listed even if its last sync has failed.
+	// Sync first. The newer snapshot that makes this one unnecessary can be listed without being
+	// durable, if its last sync failed.
 	if err := fsys.SyncDir(dir); err != nil {
 		return err
 	}
@@ -195,8 +197,8 @@ func remove(fsys vfs.FS, dir string, index juno.Index) error {
 	return ignoreMissing(fsys.Remove(statePath(dir, index)))
 }
 
-// removeParts removes what an interrupted Create or Prune left, and nothing else: somebody may
-// keep other files in the directory.
+// removeParts removes the files that an interrupted Create or Prune has left. It removes nothing
+// else, because an operator may keep other files in the directory.
 func removeParts(fsys vfs.FS, dir string) error {
 	names, err := fsys.List(dir)
 	if err != nil {
@@ -213,6 +215,7 @@ func removeParts(fsys vfs.FS, dir string) error {
 			ours = ours && !have[baseName(index)+manifestSuffix]
 		case stateSuffix + partSuffix, stateSuffix + partSuffix + otherSuffix,
 			manifestSuffix + temporarySuffix:
+			// These temporary files are always removed.
 		default:
 			continue
 		}

@@ -8,30 +8,31 @@ import (
 	"juno"
 )
 
-// ErrCorrupt marks a snapshot or carrier whose bytes are not what was written.
+// ErrCorrupt marks a snapshot or an export file whose bytes are not what was written.
 var ErrCorrupt = errors.New("snapshot: corrupt")
 
 const manifestVersion = 1
 
-// certificateBytesMax bounds each certificate of a manifest: a hundred votes and their links.
+// certificateBytesMax limits each certificate of a manifest. It allows for a hundred votes and
+// their entry headers.
 const certificateBytesMax = 4 << 20
 
-// Manifest says what a snapshot is of, and who says so.
+// Manifest describes a snapshot, and is signed by the node that made it.
 type Manifest struct {
 	Cluster   juno.ClusterID
-	Pos       juno.Pos // the newest entry that is in the state
-	Term      juno.Term
-	Time      juno.Millis
-	StateHash juno.Hash // of the elements, as db/state computes it
-	Elements  uint64    // how many
-	FileBytes uint64    // length of the state file
-	FileHash  juno.Hash // SHA-256 of the state file
-	Node      juno.NodeID
-	// Certificate is the commit certificate of Pos or a later entry, detached, in canonical bytes;
-	// empty if the node had none at hand.
+	Pos       juno.Pos    // the newest entry that is in the state
+	Term      juno.Term   // the term of that entry
+	Time      juno.Millis // the time of that entry
+	StateHash juno.Hash   // the hash of the elements, as db/state computes it
+	Elements  uint64      // the number of elements
+	FileBytes uint64      // length of the state file
+	FileHash  juno.Hash   // SHA-256 of the state file
+	Node      juno.NodeID // the node that signed the manifest
+	// Certificate is a detached commit certificate of Pos or a later entry, in canonical bytes. It
+	// is empty if the node had none.
 	Certificate []byte
-	// Checkpoint is what a quorum signed about the state hash at Pos, in the canonical bytes of
-	// cluster/consensus; empty until there is one. Certify adds it.
+	// Checkpoint is the juno.CheckpointCertificate for the state at Pos, in canonical bytes. It is
+	// empty until Certify adds it.
 	Checkpoint []byte
 	Key        juno.KeyID
 	Signature  juno.Signature
@@ -84,8 +85,8 @@ func ParseManifest(b []byte) (*Manifest, error) {
 	return m, nil
 }
 
-// Check opens the manifest's signature with the keys of the epoch's nodes, and wants it to be of
-// the ledger that ring belongs to.
+// Check verifies that the manifest belongs to the ledger of ring, and that Node has signed it with
+// a node key in ring.
 func (m *Manifest) Check(ring *juno.Keyring) error {
 	if m.Cluster != ring.Cluster() {
 		return fmt.Errorf("snapshot at %s: of ledger %s, want %s", m.Pos, m.Cluster.Short(),

@@ -10,8 +10,8 @@ import (
 	"juno/vfs"
 )
 
-// Snapshot is an open snapshot whose file is what its manifest says, byte for byte. It may be read
-// by many goroutines at once.
+// Snapshot is an open snapshot whose state file has the hash that its manifest states. It is safe
+// for concurrent reads.
 type Snapshot struct {
 	Manifest *Manifest
 	file     vfs.File
@@ -44,7 +44,7 @@ func Open(
 // Close closes the file.
 func (s *Snapshot) Close() error { return s.file.Close() }
 
-// errStop ends a walk whose reader has seen enough.
+// errStop ends readTree when the consumer of Elements stops early.
 var errStop = errors.New("stop")
 
 // Elements yields all elements in the order of their keys, each key once. Keys and values are valid
@@ -76,12 +76,13 @@ type Hasher interface {
 	Hash() juno.Hash
 }
 
-// progressEvery is after how many elements progress is told.
+// progressEvery is the number of elements between two calls of progress.
 const progressEvery = 4096
 
-// Verify computes the state hash of a snapshot anew, with an empty hasher, and compares it with
-// the manifest's. Open has found every damage of the file already; this finds a node that signed a
-// state which is not the one of its manifest. progress, in elements, may be nil.
+// Verify computes the state hash of the elements with h, which must be empty, and compares it with
+// the manifest's. Open has already detected any damage to the file. Verify detects a node that
+// signed a manifest whose state hash does not match its own file. progress, in elements, may be
+// nil.
 func (s *Snapshot) Verify(ctx context.Context, h Hasher, progress func(done, total uint64)) error {
 	n := uint64(0)
 	for e, err := range s.Elements() {

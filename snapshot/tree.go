@@ -14,43 +14,48 @@ const (
 	treeMagic   = 0xed0cdaed
 	treeVersion = 2
 
-	pageHeadBytes    = 16 // id (8), flags (2), count (2), further pages that it takes (4)
+	pageHeadBytes    = 16 // id (8), flags (2), count (2), overflow pages (4)
 	pageBranch       = 0x01
 	pageLeaf         = 0x02
-	pageElementBytes = 16 // of a leaf: flags (4), place (4), lengths of key and value (4, 4)
+	pageElementBytes = 16 // in a leaf: flags, offset, key length, value length (4 each)
 	metaBytes        = 64 // magic (4), version (4), page size (4), …, root (8), …, transaction (8)
 	metaRoot         = 16
 	metaTransaction  = 48
-	bucketHeadBytes  = 16 // root (8), sequence (8); a small bucket follows in place of a root
+	bucketHeadBytes  = 16 // root (8), sequence (8); if root is 0, an inline leaf follows
 	leafBucket       = 0x01
 )
 
 const (
-	// treeDepthMax is far more than the tree of any state has: every page leads to many.
+	// treeDepthMax is far more than the depth of any state's tree, because every branch page has
+	// many children.
 	treeDepthMax = 32
-	// treePageBytesMax bounds a page: bbolt puts up to four elements into one, however long.
+	// treePageBytesMax limits a page with its overflow pages. bbolt puts up to four elements into
+	// one page, however long they are.
 	treePageBytesMax = 5 * (elementBytesMax + bolt.MaxKeySize)
 )
 
 var order = binary.NativeEndian
 
 // tree reads the elements of a state file from the B+tree that bbolt has written. bbolt itself
-// believes what its files say: it follows every page number and every length, in memory that it
-// maps. A file that a lying node has made and signed could end the process, or keep it busy for
-// ever. Here a number that leads nowhere is an error, no page is read twice, and an element comes
-// after the one before: the state hash is a sum, and does not notice what is in it 65,536 times.
+// trusts its files: it follows every page number and every length in mapped memory. A file that a
+// Byzantine node has made and signed could therefore crash the process, or keep it busy forever.
+//
+// This reader checks every page number and length, and reads no more pages than the file has. It
+// also requires keys to ascend, because the state hash is a sum, and would not notice an element
+// that was added 65,536 times.
 type tree struct {
 	file      io.ReaderAt
 	pageBytes uint64
-	pages     uint64 // of the file,
-	left      uint64 // that were not read yet
-	buffers   [treeDepthMax][]byte
-	last      []byte // key of the last element
-	yield     func(Element) error
+	pages     uint64 // the number of pages in the file
+	left      uint64 // how many more pages may be read; this stops cycles
+	// one for each level, so that a child does not overwrite its parent
+	buffers [treeDepthMax][]byte
+	last    []byte // key of the last element
+	yield   func(Element) error
 }
 
-// readTree calls yield with every element of a state file of that length. The element is valid
-// until the next one. An error of yield ends it.
+// readTree calls yield with every element of a state file of the given length, until yield returns
+// an error. An element is valid only during its call.
 func readTree(file io.ReaderAt, length uint64, yield func(Element) error) error {
 	t := &tree{file: file, yield: yield}
 	root, err := t.root(length)
@@ -73,17 +78,19 @@ func readTree(file io.ReaderAt, length uint64, yield func(Element) error) error 
 		return fmt.Errorf("%w: page %d: want the bucket %s, found %.40q", ErrCorrupt, root,
 			elementsBucket, key)
 	}
+	// A small bucket has no root page: its leaf is stored inline, after the bucket's header.
 	if root := order.Uint64(bucket); root != 0 {
 		return t.walk(root, 1)
 	}
 	return t.leaf(bucket[bucketHeadBytes:])
 }
 
-// root returns the page that the newest transaction names. The file is whole, so both of the pages
-// that take turns in that are good.
+// root reads the two meta pages, which bbolt writes alternately, and returns the root page of the
+// newer transaction. The file is complete, so both meta pages must be valid.
 func (t *tree) root(length uint64) (root uint64, err error) {
 	newest := uint64(0)
-	t.pageBytes = pageHeadBytes + metaBytes // until it is known
+	// the smallest possible size, until the first meta page gives it
+	t.pageBytes = pageHeadBytes + metaBytes
 	for i := range uint64(2) {
 		b := make([]byte, metaBytes)
 		if _, err := t.file.ReadAt(b, int64(i*t.pageBytes+pageHeadBytes)); err != nil {
@@ -103,7 +110,7 @@ func (t *tree) root(length uint64) (root uint64, err error) {
 	return root, nil
 }
 
-// page reads a page, which may take several places in the file.
+// page reads a page with its overflow pages.
 func (t *tree) page(id uint64, depth int) ([]byte, error) {
 	if depth == treeDepthMax {
 		return nil, fmt.Errorf("%w: page %d: it is %d pages below the root", ErrCorrupt, id, depth)
@@ -122,7 +129,7 @@ func (t *tree) page(id uint64, depth int) ([]byte, error) {
 	return b, nil
 }
 
-// read reads some places of the file into the buffer of a depth.
+// read reads count pages, starting at page id, into the buffer of the given depth.
 func (t *tree) read(id, places uint64, depth int) ([]byte, error) {
 	if id >= t.pages || places > t.left || places*t.pageBytes > treePageBytesMax {
 		return nil, fmt.Errorf("%w: page %d of %d takes %d, and %d were not read yet", ErrCorrupt,
@@ -136,7 +143,7 @@ func (t *tree) read(id, places uint64, depth int) ([]byte, error) {
 	return b, nil
 }
 
-// walk yields what is below a page.
+// walk yields the elements in the subtree of a page.
 func (t *tree) walk(id uint64, depth int) error {
 	b, err := t.page(id, depth)
 	if err != nil {
@@ -185,7 +192,8 @@ func (t *tree) leaf(b []byte) error {
 	return nil
 }
 
-// leafElement returns element i of a leaf. Its place is counted from where it is described.
+// leafElement returns element i of a leaf page. The offset of its key counts from the element's own
+// header.
 func leafElement(b []byte, i int) (flags uint32, key, value []byte, err error) {
 	at := uint64(pageHeadBytes + i*pageElementBytes)
 	if at+pageElementBytes <= uint64(len(b)) {
