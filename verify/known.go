@@ -7,15 +7,16 @@ import (
 	"juno/internal/known"
 )
 
-// Known requires the receipt to lead from its entry to one that the caller knows. That entry is
-// then in the caller's history, whoever has the keys of the voters.
+// Known requires the receipt's chain to lead from its entry to at, a position that the caller
+// trusts. The entry is then in the caller's history, whoever has the keys of the voters.
 func (r *Report) Known(at juno.Pos) error { return r.place.leadsTo(at) }
 
-// Known requires the newest entry that the statement saw to be one that the caller knows. The rows
-// still rest on the signatures.
+// Known requires the newest entry that the statement saw to be at, a position that the caller
+// trusts. The rows still depend on the voters' signatures.
 func (r *QueryReport) Known(at juno.Pos) error { return r.place.leadsTo(at) }
 
-// leadsTo accepts no earlier entry, since anything can be invented after that.
+// leadsTo requires at to be on the receipt's chain. A known position before the entry is not
+// accepted, because anything can be invented after it.
 func (p *place) leadsTo(at juno.Pos) error {
 	last := p.index + juno.Index(len(p.chain)) - 1
 	chain := known.Log(p.index, last,

@@ -15,17 +15,18 @@ type Recovery struct {
 	Predecessor, Successor juno.ClusterID
 	Head                   juno.Pos    // the last entry that is inherited
 	Time                   juno.Millis // as the administrators dated it
-	// Administrators approved it. They are those of Epoch, in which Head lies or which it begins.
+	// Administrators are the names of the administrators who approved it. They belong to Epoch, the
+	// last epoch of the predecessor.
 	Administrators []string
 	Epoch          uint32
 	// Rewound says that a point-in-time restore chose Head. If the ledger has no administrators,
 	// its voters approved.
 	Rewound bool
 	// SandboxOf, unless zero, is the ledger of which Successor is a copy for tests. Nobody has
-	// approved that, and Predecessor is zero.
+	// approved such a copy, and Predecessor is zero.
 	SandboxOf juno.ClusterID
 
-	end *juno.QuorumCertificate // of the recovery's entry, without votes
+	end *juno.QuorumCertificate // the certificate of the recovery's entry, without votes
 	// committed is the index up to which the predecessor is known to have committed the inherited
 	// entries. Later ones were only prepared, and it may have committed others in their place.
 	committed juno.Index
@@ -52,10 +53,11 @@ func (r Recovery) String() string {
 		"that %s", r.Successor, r.Predecessor, r.Head.Index, r.Head.Hash, r.Time, approval)
 }
 
-// Recoveries are those of one ledger, oldest first.
+// Recoveries are the recoveries of one ledger, oldest first.
 type Recoveries []Recovery
 
-// String says in sentences what is proven and what is not, one a line; empty without a recovery.
+// String says what is proven and what is not, one sentence on each line. It is empty if there is no
+// recovery.
 func (all Recoveries) String() string {
 	var b strings.Builder
 	for _, r := range all {
@@ -99,8 +101,9 @@ func (all Recoveries) Records() (records []RecoveryRecord) {
 	return records
 }
 
-// Recoveries returns those of the genesis. Those of a sandbox begin with its own, because it does
-// not continue the predecessors of its original either.
+// Recoveries returns the recoveries in the genesis. For a sandbox, the list begins with the
+// recovery that made the sandbox, because a sandbox does not continue its original's predecessors
+// either.
 func (m *Memberships) Recoveries() (all Recoveries) {
 	for _, of := range m.all {
 		if of.recovery.isSandbox() {
@@ -114,17 +117,18 @@ func (m *Memberships) Recoveries() (all Recoveries) {
 }
 
 var (
-	// ErrLost: a receipt is genuine, and a successor of its ledger has not inherited its entry.
+	// ErrLost means that a receipt is genuine, but a successor of its ledger has not inherited its
+	// entry.
 	ErrLost = errors.New("lost in the recovery")
-	// ErrUndecided: a receipt is genuine, and only the successor's log can show whether it has
-	// inherited the entry.
+	// ErrUndecided means that a receipt is genuine, but only the successor's log can show whether
+	// it has inherited the entry.
 	ErrUndecided = errors.New("the genesis does not show whether the entry is inherited")
 )
 
 // Inheritance says that a ledger has the entry of a receipt that one of its predecessors issued.
 type Inheritance struct {
 	Successor juno.ClusterID
-	Pinned    bool // it is the successor that the caller expected
+	Pinned    bool // whether it is the successor that the caller expected
 }
 
 // InheritanceRecord is the JSON form of an Inheritance.
@@ -150,9 +154,10 @@ func (i *Inheritance) describe(line func(string, ...any), entry juno.Index) {
 	}
 }
 
-// InheritedBy requires the entry to be in the history of the ledger with that genesis, a successor
-// of the receipt's ledger or that ledger itself: ErrLost or ErrUndecided otherwise. pinned is the
-// successor that the caller expects, or zero; it pins the receipt's ledger too.
+// InheritedBy requires the entry to be in the history of the ledger with that genesis, which is a
+// successor of the receipt's ledger, or that ledger itself. Otherwise it returns ErrLost or
+// ErrUndecided. pinned is the successor that the caller expects, or zero; it pins the receipt's
+// ledger too.
 func (r *Report) InheritedBy(successor *juno.Genesis, pinned juno.ClusterID) error {
 	m, err := r.place.inheritedBy(successor, pinned)
 	if err == nil {
@@ -172,20 +177,22 @@ func (r *QueryReport) InheritedBy(successor *juno.Genesis, pinned juno.ClusterID
 	return err
 }
 
-// place is where a receipt proves a committed entry to be.
+// provenEntry is what a receipt proves of its entry's position in a ledger.
 type place struct {
 	members *Memberships
 	index   juno.Index
-	term    juno.Term   // of the entry
-	chain   []juno.Hash // of the entry and the later ones that the receipt proves
-	// committedIn is the term of the certificate, or anyTerm.
+	term    juno.Term   // the term of the entry
+	chain   []juno.Hash // the chain hashes from the entry on, as far as the receipt proves
+	// committedIn is the term of the commit certificate, or anyTerm for a query receipt, which has
+	// no certificate.
 	committedIn juno.Term
-	known       juno.Index // the entry of chain that the caller knows, or 0
+	known       juno.Index // the index in chain that the caller knows; 0 if none
 }
 
 const anyTerm juno.Term = math.MaxUint64
 
-// inheritedBy returns the memberships of a ledger that has the entry.
+// inheritedBy checks that the ledger with the genesis g has the entry, and returns that ledger's
+// memberships.
 func (p *place) inheritedBy(g *juno.Genesis, pinned juno.ClusterID) (*Memberships, error) {
 	m, err := FromGenesis(g, pinned)
 	if err != nil {
@@ -195,7 +202,8 @@ func (p *place) inheritedBy(g *juno.Genesis, pinned juno.ClusterID) (*Membership
 	if m.Cluster() == ledger {
 		return m, nil
 	}
-	// Later recoveries keep all that the first one has inherited.
+	// Only the recovery that ended the receipt's ledger matters: later recoveries keep everything
+	// that it has inherited.
 	for _, r := range m.Recoveries() {
 		if r.Predecessor != ledger {
 			continue
@@ -212,7 +220,8 @@ func (p *place) inheritedBy(g *juno.Genesis, pinned juno.ClusterID) (*Membership
 		ErrPin, ledger, m.Cluster())
 }
 
-// fate returns nil if a recovery of the receipt's ledger has inherited the entry.
+// checkInherited returns nil if the recovery r of the receipt's ledger has inherited the entry,
+// ErrLost if it has not, and ErrUndecided if the evidence does not tell.
 func (p *place) fate(r *Recovery) error {
 	head := r.Head
 	lost := fmt.Errorf("%w: the receipt proves entry %d of ledger %s, and ledger %s does not have "+
@@ -221,6 +230,7 @@ func (p *place) fate(r *Recovery) error {
 	if p.index > head.Index || p.term > r.end.Term {
 		return lost
 	}
+	// If the receipt's chain reaches the recovery's head, comparing the hashes there may decide.
 	reaches := head.Index-p.index < juno.Index(len(p.chain))
 	switch {
 	case reaches && p.chain[head.Index-p.index] == head.Hash:
@@ -228,7 +238,8 @@ func (p *place) fate(r *Recovery) error {
 	case p.index == head.Index:
 		return lost
 	case p.index <= r.committed, !reaches && p.committedIn <= r.end.Term:
-		return nil // a certificate extends all that was committed in its term or before
+		// The head's certificate extends everything that was committed in its term or before.
+		return nil
 	}
 	return fmt.Errorf("%w: the entries after %d were only prepared when ledger %s was recovered; "+
 		"verify the successor's directory or export with --known %d/%s", ErrUndecided, r.committed,

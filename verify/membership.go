@@ -8,22 +8,23 @@ import (
 	"juno"
 )
 
-// ErrEvidence: evidence that everything else rests upon is wrong.
+// ErrEvidence means that evidence on which everything else depends, such as a recovery in the
+// genesis, is wrong.
 var ErrEvidence = errors.New("wrong evidence")
 
-// ErrPin: the evidence is of another ledger than the caller pinned.
+// ErrPin means that the evidence belongs to another ledger than the caller pinned.
 var ErrPin = errors.New("another ledger")
 
 // ProvenMembership is the membership of one epoch, proven from the genesis. It is never changed.
 type ProvenMembership struct {
-	cluster juno.ClusterID // under which the epoch signs
+	cluster juno.ClusterID // the ledger id under which the epoch signs
 	config  *juno.EpochConfig
 	ring    *juno.Keyring
-	// begin is the entry that began the epoch, the last of the one before: the epoch's own entries
-	// lie after it. {0, origin} for epoch 0.
+	// begin is the entry that began the epoch, which is the last entry of the previous epoch. The
+	// epoch's own entries lie after it. For epoch 0 it is {0, origin}.
 	begin juno.Pos
-	time  juno.Millis // of that entry
-	// recovery is that entry, if it is one.
+	time  juno.Millis // the time of that entry
+	// recovery is set if that entry is a recovery.
 	recovery *Recovery
 }
 
@@ -43,7 +44,7 @@ func newMembership(
 	return &ProvenMembership{cluster: cluster, config: c, ring: ring, begin: begin, time: t}, nil
 }
 
-// next proves the membership that follows, from the end of this epoch.
+// next proves the membership of the next epoch from e, the end of this one.
 func (m *ProvenMembership) next(e *juno.EpochChange) (*ProvenMembership, error) {
 	if e.Certificate == nil {
 		return nil, fmt.Errorf("the entry that ends epoch %d has no certificate", m.config.Epoch)
@@ -93,8 +94,8 @@ func (m *ProvenMembership) next(e *juno.EpochChange) (*ProvenMembership, error) 
 // Limits of the memberships of one ledger that are kept in memory.
 const (
 	epochsMax = 1 << 16
-	// membersMax bounds the voters, observers and administrators of all epochs together: half a KiB
-	// each. Whoever has made a genesis can make as many epochs of it as he likes.
+	// membersMax limits the voters, observers and administrators of all epochs together. Each takes
+	// half a KiB, and the creator of a genesis can produce any number of valid epochs.
 	membersMax = 1 << 19
 )
 
@@ -107,9 +108,9 @@ type Memberships struct {
 	members int // of all epochs together
 }
 
-// FromGenesis begins with the membership of a genesis, and proves its recoveries. pinned is the
-// ledger that the caller expects, ErrPin otherwise; zero stands for any, and Pinned says so. It
-// costs 10 µs for each key.
+// FromGenesis returns the memberships that a genesis proves: epoch 0, and the epochs that its
+// recoveries inherit or begin. If pinned is not zero, it is the ledger that the caller expects, and
+// any other gives ErrPin. It costs 10 µs for each key.
 func FromGenesis(g *juno.Genesis, pinned juno.ClusterID) (*Memberships, error) {
 	if err := g.Check(); err != nil {
 		return nil, err
@@ -176,8 +177,8 @@ func (m *Memberships) add(next *ProvenMembership) error {
 	return nil
 }
 
-// ExtendAll proves memberships from the ends of epochs, in order. Those that are proven already are
-// passed over if they are the same, and refused if they are not.
+// ExtendAll proves memberships from the ends of epochs, in order. The end of an epoch that is
+// proven already is skipped if it is the same, and refused if it differs.
 func (m *Memberships) ExtendAll(all []juno.EpochChange) error {
 	for i := range all {
 		e := &all[i]
@@ -205,8 +206,8 @@ func (m *Memberships) Cluster() juno.ClusterID { return m.cluster }
 // origin returns the position before the first entry.
 func (m *Memberships) origin() juno.Pos { return m.all[0].begin }
 
-// Pinned reports whether the caller expected this very ledger. If not, the evidence is about some
-// ledger with that genesis: anybody can make one.
+// Pinned reports whether the caller expected exactly this ledger. If not, the evidence is only
+// about some ledger with that genesis, and anyone can create a genesis.
 func (m *Memberships) Pinned() bool { return m.pinned }
 
 // Newest returns the membership of the newest epoch that is proven.
@@ -220,8 +221,8 @@ func (m *Memberships) Of(epoch uint32) *ProvenMembership {
 	return m.all[epoch]
 }
 
-// At returns the membership whose epoch an entry at index belongs to, as far as ends of epochs are
-// proven: the entry that ends an epoch is the last of that epoch.
+// At returns the membership of the epoch that holds the entry at index, as far as the ends of
+// epochs are proven. The entry that ends an epoch belongs to that epoch.
 func (m *Memberships) At(index juno.Index) *ProvenMembership {
 	for i := len(m.all) - 1; i > 0; i-- {
 		if m.all[i].begin.Index < index {
@@ -231,8 +232,8 @@ func (m *Memberships) At(index juno.Index) *ProvenMembership {
 	return m.all[0]
 }
 
-// inForce wants a position to lie in the epoch: after the entry that began it, at or before the
-// one that ended it, if that is proven.
+// inForce returns the membership of an epoch, and checks that the position lies in that epoch:
+// after the entry that began it, and not after the entry that ended it, if its end is proven.
 func (m *Memberships) inForce(epoch uint32, at juno.Pos) (*ProvenMembership, error) {
 	of := m.Of(epoch)
 	if of == nil {
@@ -253,11 +254,11 @@ func (m *Memberships) inForce(epoch uint32, at juno.Pos) (*ProvenMembership, err
 	return of, nil
 }
 
-// ErrNoMembership: evidence is of an epoch whose membership is not proven.
+// ErrNoMembership means that evidence belongs to an epoch whose membership is not proven.
 var ErrNoMembership = errors.New("no proven membership")
 
-// NodeKeys returns the keys of all nodes of all proven epochs. Whatever one of them signed is a
-// claim of that node, no more.
+// NodeKeys returns the keys of the nodes and administrators of all proven epochs. A statement
+// signed by one of these keys is only that signer's claim.
 func (m *Memberships) NodeKeys() (*juno.Keyring, error) {
 	var records []juno.KeyRecord
 	known := make(map[juno.KeyID]bool)
@@ -272,7 +273,7 @@ func (m *Memberships) NodeKeys() (*juno.Keyring, error) {
 	return juno.NewKeyring(m.cluster, records)
 }
 
-// Clone returns memberships that can be extended while others read these.
+// Clone returns a copy that can be extended while other goroutines read m.
 func (m *Memberships) Clone() *Memberships {
 	c := *m
 	c.all = append(make([]*ProvenMembership, 0, len(m.all)+1), m.all...)

@@ -16,14 +16,15 @@ import (
 	"juno"
 )
 
-// Notes are texts with signatures, as transparency logs and their witnesses use them. Their
-// formats are those of c2sp.org: signed-note, tlog-checkpoint and tlog-cosignature.
+// A note is a text with signatures, as transparency logs and their witnesses use it. A checkpoint,
+// in this file, is a note in which a log states its size and Merkle root. The formats are specified
+// at c2sp.org: signed-note, tlog-checkpoint and tlog-cosignature.
 
 // NoteKind is the type of a signature under a note.
 type NoteKind byte
 
 const (
-	// NoteByLog is that of a log under its own checkpoint: Ed25519 over the text.
+	// NoteByLog is a log's signature over its own checkpoint: Ed25519 over the text.
 	NoteByLog NoteKind = 1
 	// NoteByWitness is a cosignature: Ed25519 over a time and the text.
 	NoteByWitness NoteKind = 4
@@ -36,7 +37,7 @@ const (
 type NoteKey struct {
 	name   string
 	kind   NoteKind
-	public string // its bytes
+	public string // the raw bytes of the public key
 }
 
 var _ note.Verifier = (*NoteKey)(nil)
@@ -138,10 +139,10 @@ func (k *NoteKey) Verify(text, signature []byte) bool {
 		juno.VerifySignature(public, text, juno.Signature(signature))
 }
 
-// cosignedAtMax is the last second of the year 9999: no later one can be written down.
+// cosignedAtMax is the last second of the year 9999. A later time cannot be formatted.
 const cosignedAtMax = 253402300799
 
-// cosignedAt takes the time off a cosignature, in seconds since 1970.
+// cosignedAt splits a cosignature into its time, in seconds since 1970, and the signature proper.
 func cosignedAt(signature []byte) (at uint64, rest []byte, ok bool) {
 	if len(signature) < 8 {
 		return 0, nil, false
@@ -150,20 +151,23 @@ func cosignedAt(signature []byte) (at uint64, rest []byte, ok bool) {
 	return at, signature[8:], at <= cosignedAtMax
 }
 
-// CosignedBytes returns what a witness signs of the text of a checkpoint, at a time in seconds.
+// CosignedBytes returns the message that an Ed25519 witness signs for the text of a checkpoint, at
+// a time in seconds.
 func CosignedBytes(text string, at uint64) []byte {
 	return fmt.Appendf(nil, "cosignature/v1\ntime %d\n%s", at, text)
 }
 
-// TreeHead is the text of a checkpoint: a log had so many entries, and they gave this root.
+// TreeHead is the text of a checkpoint: the number of a log's entries, and the Merkle root over
+// them.
 type TreeHead struct {
 	Origin string // names the log
 	Size   uint64
 	Root   juno.Hash
 }
 
-// OriginOf returns the name that a ledger has among logs. It begins with other bytes than anything
-// else that nodes sign ("juno1"), so that no signature under a checkpoint is one of another thing.
+// OriginOf returns a ledger's name in checkpoints. Everything else that nodes sign begins with
+// "juno1", and this name does not, so a signature over a checkpoint is never valid for anything
+// else.
 func OriginOf(ledger juno.ClusterID) string { return "juno/" + ledger.String() }
 
 // String returns the three lines that are signed.
@@ -172,11 +176,11 @@ func (h TreeHead) String() string {
 		base64.StdEncoding.EncodeToString(h.Root[:]))
 }
 
-// treeSizeMax is the largest number of a tree's entries that others read.
+// treeSizeMax is the largest tree size that other implementations read.
 const treeSizeMax = 1<<63 - 1
 
-// ParseTreeHead reads the text of a checkpoint. Lines after the third are the log's own affair, and
-// say nothing here.
+// ParseTreeHead reads the text of a checkpoint. It ignores the lines after the third, whose meaning
+// each log defines for itself.
 func ParseTreeHead(text string) (h TreeHead, err error) {
 	lines := strings.Split(text, "\n")
 	if len(lines) < 4 || lines[len(lines)-1] != "" {
@@ -197,7 +201,7 @@ func ParseTreeHead(text string) (h TreeHead, err error) {
 	return h, nil
 }
 
-// ParseTreeSize reads a number of entries, written in the one way there is.
+// ParseTreeSize reads a number of entries. It accepts only canonical decimal form.
 func ParseTreeSize(text string) (uint64, error) {
 	n, err := strconv.ParseUint(text, 10, 64)
 	if err != nil || n > treeSizeMax || strconv.FormatUint(n, 10) != text {
@@ -215,25 +219,28 @@ func ParseTreeHash(text string) (h juno.Hash, err error) {
 	return juno.Hash(b), nil
 }
 
-// checkpointBytesMax bounds a checkpoint with its signatures; those of later kinds are long.
+// checkpointBytesMax limits a checkpoint with its signatures. It allows for long signatures, such
+// as ML-DSA's.
 const checkpointBytesMax = 64 << 10
 
-// ErrNote: a text is no signed note, or a key that counts did not make the signature of its name.
+// ErrNote means that a text is not a signed note, or has an invalid signature under the name of one
+// of the caller's keys.
 var ErrNote = errors.New("no good signed note")
 
-// Checkpoint is a checkpoint whose form was checked, with those signatures that count.
+// Checkpoint is a well-formed checkpoint, with the verified signatures of the caller's keys.
 type Checkpoint struct {
 	TreeHead
 	Text string // without signatures
-	// By are the keys that did sign it, each once.
+	// By lists the keys that signed it, each once. Times and Lines are in the same order.
 	By []*NoteKey
-	// Times are when they did, in seconds since 1970; 0 for a log's own signature.
+	// Times holds the time of each signature, in seconds since 1970; 0 for a log's own signature.
 	Times []uint64
-	Lines []string // their signatures, as they stand under the note
+	Lines []string // the signature lines, as they appear under the note
 }
 
-// OpenCheckpoint reads a checkpoint, and checks the signatures of some keys. One of another key is
-// passed over; a wrong one of a key that counts is ErrNote. That nobody signed it is no error.
+// OpenCheckpoint reads a checkpoint, and verifies its signatures by the given keys. An invalid one
+// gives ErrNote. Signatures by other keys are ignored, and it is no error if none of the keys has
+// signed.
 func OpenCheckpoint(signed []byte, keys ...*NoteKey) (*Checkpoint, error) {
 	if len(signed) > checkpointBytesMax {
 		return nil, fmt.Errorf("%w: %d bytes, at most %d", ErrNote, len(signed), checkpointBytesMax)
@@ -267,8 +274,8 @@ func OpenCheckpoint(signed []byte, keys ...*NoteKey) (*Checkpoint, error) {
 	return c, nil
 }
 
-// checkSignatureLines wants signatures to be written in the one way there is. The decoder of a note
-// takes others, and those in other languages take others again.
+// checkSignatureLines requires canonical base64 in the signatures. Package note accepts other
+// spellings, and libraries in other languages accept yet others, so verifiers could disagree.
 func checkSignatureLines(signed string) error {
 	for line := range strings.Lines(signed[strings.LastIndex(signed, "\n\n")+1:]) {
 		text := strings.TrimSuffix(line[strings.LastIndex(line, " ")+1:], "\n")

@@ -29,7 +29,8 @@ func (k *NoteKey) Cosigned(text string, at uint64) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	// With time 0 it would not say that the tree was the witness's newest.
+	// A cosignature with time 0 would not state that the tree was the newest that the witness had
+	// seen.
 	if len(head.Origin) > noteNameBytesMax || at == 0 {
 		return nil, fmt.Errorf("an ML-DSA-44 cosignature needs a time and an origin of at most %d "+
 			"bytes", noteNameBytesMax)

@@ -11,8 +11,8 @@ import (
 type ProvenPosition struct {
 	members *ProvenMembership
 	pos     juno.Pos
-	entry   juno.EntryHeader // at pos
-	nodes   []juno.NodeID
+	entry   juno.EntryHeader // the header of the entry at pos
+	nodes   []juno.NodeID    // the voters who signed the certificate
 }
 
 // Pos returns the position.
@@ -39,8 +39,8 @@ type Attestation struct {
 func (a *Attestation) Pos() juno.Pos { return a.certificate.Pos }
 
 // Attest checks a commit certificate against the membership of the epoch in which its position
-// lies, and against the log that it speaks of; log may be nil if the certificate is detached. What
-// is left are the signatures, which Prove checks, many at a time.
+// lies, and against the log. log may be nil if the certificate is detached. Attest leaves out only
+// the signatures, so that Prove can check many of them in one batch.
 func (m *Memberships) Attest(c *juno.QuorumCertificate, log juno.History) (*Attestation, error) {
 	if c.Kind != juno.Commit { // rule: commit
 		return nil, fmt.Errorf("%s certificate at %s: want a commit certificate", c.Kind, c.Pos)
@@ -58,6 +58,7 @@ func (m *Memberships) Attest(c *juno.QuorumCertificate, log juno.History) (*Atte
 	switch r := m.recoveryOf(of); {
 	case r == nil:
 	case c.Pos == r.end.Pos && sameCertificate(c, r.end):
+		// The entry of a recovery has no votes: the genesis proves it.
 		return &Attestation{members: of, certificate: c, entry: c.Head}, nil
 	case c.Term > r.end.Term: // rule: recovery-term
 		// The head of a recovery may be only prepared, and a later term may have abandoned it.
@@ -85,8 +86,7 @@ func (m *Memberships) Attest(c *juno.QuorumCertificate, log juno.History) (*Atte
 	return a, err
 }
 
-// checkHeaders wants neither terms nor times to go back along the entries of a detached
-// certificate.
+// checkHeaders applies CheckOrder to the entry headers of a detached certificate.
 func checkHeaders(c *juno.QuorumCertificate) error {
 	last := c.Head
 	for i, h := range c.Headers {
@@ -98,8 +98,8 @@ func checkHeaders(c *juno.QuorumCertificate) error {
 	return nil
 }
 
-// CheckOrder wants the next entry of a chain, which has an index, to follow the one before: neither
-// term nor time goes back, and a new epoch begins after a Config entry and nowhere else.
+// CheckOrder checks that the entry next, at index, can follow the entry before. Neither term nor
+// time may decrease, and the epoch must advance after a Config entry and nowhere else.
 func CheckOrder(before, next juno.EntryHeader, index juno.Index) error {
 	epoch := before.Term.Epoch()
 	if before.Type == juno.EntryConfig {
@@ -119,15 +119,15 @@ func CheckOrder(before, next juno.EntryHeader, index juno.Index) error {
 	return nil
 }
 
-// Outcome is what came of one attestation: a proven position, or why not.
+// Outcome is the result of Prove for one attestation: a proven position, or an error.
 type Outcome struct {
 	Position *ProvenPosition
 	Err      error
 }
 
-// Prove checks the signatures of attestations, in one batch for each epoch. batch, which is empty,
-// is the caller's: it remembers keys from one call to the next. Several goroutines, each with a
-// batch of its own, may prove at the same time.
+// Prove checks the signatures of attestations, in one batch for each run of the same epoch. batch
+// must be empty. Reusing it is faster, because it caches keys. Several goroutines, each with its
+// own batch, may call Prove at the same time.
 func Prove(batch *juno.BatchVerifier, all []*Attestation) []Outcome {
 	out := make([]Outcome, len(all))
 	for from := 0; from < len(all); {

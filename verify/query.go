@@ -18,14 +18,15 @@ type QueryReport struct {
 	Pinned  bool // as in Report
 
 	SQL      string
-	Settings map[string]string // one that is absent has its default
+	Settings map[string]string // an absent setting has its default
 	Args     []juno.Arg
-	At       juno.Index // the entry that the statement was asked at
+	At       juno.Index // the entry at which the statement was asked to read
 	Head     juno.Head  // the newest entry that it saw
 	Columns  []juno.Column
 	Rows     [][]juno.Value
 
-	// Signers are voters of Epoch, which has so many Voters. They are more than Faulty.
+	// Signers are the voters of Epoch who signed the result. Epoch has Voters voters and tolerates
+	// Faulty Byzantine ones; there are more than Faulty signers.
 	Signers []juno.NodeID
 	Epoch   uint32
 	Voters  int
@@ -94,8 +95,8 @@ func verifyQuery(r *juno.QueryReceipt, pinned juno.ClusterID) (*QueryReport, err
 	return report, nil
 }
 
-// checkQuestion refuses questions that correct nodes sign, but whose answers are not facts of the
-// ledger or would be reported with the wrong settings.
+// checkStatement refuses statements that correct nodes would sign, but whose results are not facts
+// of the ledger, or would be reported with the wrong settings.
 func checkQuestion(r *juno.QueryReceipt) error {
 	// Without an index, a node also answers from the tables that describe only itself.
 	if r.At == 0 { // rule: query-at
@@ -114,8 +115,8 @@ func checkQuestion(r *juno.QueryReceipt) error {
 	return nil
 }
 
-// checkRows refuses rows that have the hash of other rows: it separates cells by their kinds, and
-// rows by their width.
+// checkRows refuses rows that could have the same hash as other rows. The hash relies on the kinds
+// of the cells to separate cells, and on the fixed width to separate rows.
 func checkRows(r *juno.QueryReceipt) error {
 	for i, row := range r.Rows {
 		if len(row) != len(r.Columns) { // rule: query-width
@@ -150,7 +151,8 @@ func (m *Memberships) checkQueryPosition(r *juno.QueryReceipt) error {
 	return nil
 }
 
-// checkReadings returns the voters of this epoch that signed the receipt, who must be more than f.
+// checkReadings verifies the signatures of a query receipt, and returns the signers. They must be
+// more than f distinct voters of this epoch.
 func (m *ProvenMembership) checkReadings(r *juno.QueryReceipt) ([]juno.NodeID, error) {
 	want, err := reading.Of(r)
 	if err != nil {

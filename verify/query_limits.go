@@ -6,8 +6,9 @@ import (
 	"strings"
 )
 
-// Verifiers have no parser of SQL: they point out what is easily overlooked, and the reader judges
-// the rest. The libraries in Python and TypeScript have the same rules.
+// A signed result proves little if its statement is misleading, for example if it reads no table of
+// the ledger. Verifiers have no SQL parser. They point out what is easily overlooked, and leave the
+// rest to the reader. The libraries in Python and TypeScript have the same rules.
 var (
 	// sqlToken matches a comment, a string, a quoted name, a word, or any other character.
 	sqlToken = regexp.MustCompile(`(?s)--[^\n]*|/\*.*?(?:\*/|$)|'[^']*'|"[^"]*"|[eE]'|[uU]&|` +
@@ -24,7 +25,7 @@ var ledgerTables = strings.Fields(`
 	pending_changes pending_entries pending_postings postings prices proofs settings statement
 	transfers trial_balance trial_balance_for open_items closing_postings restatements conversions`)
 
-// limits returns sentences about what a reader could take for proven, and is not.
+// limits returns warnings, as sentences, about what a reader could wrongly take as proven.
 func (r *QueryReport) limits() (said []string) {
 	if scope := r.Settings["scope"]; scope != "" {
 		said = append(said, "not proven: anything about accounts outside the scope "+
@@ -46,7 +47,8 @@ func (r *QueryReport) limits() (said []string) {
 	return said
 }
 
-// sqlWords returns the tokens but comments, in lower case, and whether one is unclear.
+// sqlWords returns the tokens of a statement in lower case, without comments. unclear is set if a
+// token matches unclearToken, or the statement is an EXPLAIN.
 func sqlWords(sql string) (words []string, unclear bool) {
 	for _, token := range sqlToken.FindAllString(sql, -1) {
 		unclear = unclear || unclearToken.MatchString(token)
@@ -58,8 +60,9 @@ func sqlWords(sql string) (words []string, unclear bool) {
 	return words, unclear || len(words) > 0 && words[0] == "explain"
 }
 
-// outline returns the names that WITH defines, and those that the statement reads, also through
-// them. The name of a function ends with a parenthesis.
+// outline returns in own the names that WITH defines. used holds the names that the statement
+// reads, directly or through a WITH query that it reads. The name of a function ends with an
+// opening parenthesis.
 func outline(words []string) (own []string, used map[string]bool) {
 	at := func(i int) string {
 		if i < 0 || i >= len(words) {
@@ -68,16 +71,20 @@ func outline(words []string) (own []string, used map[string]bool) {
 		return words[i]
 	}
 	type level struct {
-		owner   string // the WITH query that it is a part of
-		selects bool   // FROM begins a clause here, unlike in extract(year FROM x)
+		owner   string // the enclosing WITH query; "" for the main query
+		selects bool   // whether FROM begins a clause here, unlike in extract(year FROM x)
 	}
+	// levels has one element for each open parenthesis. opened is the position in words of the last
+	// ordinary opening parenthesis, and defined is the position of the name before the last AS.
 	levels, opened, defined := []level{{}}, 0, 0
 	var mentions [][2]string // an owner, and what it reads
 	for i, word := range words {
 		top, before := &levels[len(levels)-1], at(i-1)
 		switch {
 		case slices.Contains([]string{".", ":", "@", "#"}, before) && word != "(" && word != ")":
+			// A word after one of these signs is a column or a parameter, and not a keyword.
 		case word == "as" && before == ")":
+			// In name(columns) AS (…), the name precedes the parenthesis.
 			defined = opened - 1
 		case word == "as":
 			defined = i - 1

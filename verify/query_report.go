@@ -13,7 +13,7 @@ import (
 	"juno"
 )
 
-// queryAssumption is what the rows of a query receipt rest upon, with witnesses as without.
+// queryAssumption is the assumption behind the rows of a query receipt. Witnesses do not remove it.
 const queryAssumption = "nobody has the keys of a third or more of the voters of any epoch, " +
 	"however old: whoever has can sign any rows, at an entry of that epoch or an invented one"
 
@@ -120,7 +120,7 @@ func (r *QueryReport) describeRows(line func(string, ...any)) {
 	}
 }
 
-// shown returns a value for people.
+// shown formats a value for people.
 func shown(v juno.Value) string {
 	switch v.Kind {
 	case juno.Null:
@@ -149,8 +149,8 @@ func quoted(s string) string {
 	return `"` + unmistakable(juno.Clean(s)) + `"`
 }
 
-// MarshalJSON returns the report for programs. Its fields query, columns and rows are those of the
-// receipt's text.
+// MarshalJSON returns the report for programs. Its fields query, columns and rows are written as in
+// the receipt's text.
 func (r *QueryReport) MarshalJSON() ([]byte, error) {
 	text, err := juno.FormatQueryReceipt(&juno.QueryReceipt{
 		Genesis: &juno.Genesis{}, SQL: r.SQL, Settings: r.Settings, Args: r.Args, At: r.At,

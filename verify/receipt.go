@@ -9,29 +9,29 @@ import (
 	"juno/internal/command/deal"
 )
 
-// Report is what a receipt proves, no more. Verified says whether that is all that the receipt
-// states.
+// Report holds what a receipt proves, and nothing more. Verified says whether that covers
+// everything that the receipt states.
 type Report struct {
 	Cluster juno.ClusterID
-	// Pinned says that the ledger is the one that the caller expected. If not, the receipt is about
-	// some ledger with that genesis: anyone can make one.
+	// Pinned says that the ledger is the one that the caller expected. If not, the receipt is only
+	// about some ledger with that genesis, and anyone can create a genesis.
 	Pinned bool
-	Pos    juno.Pos // of the entry
+	Pos    juno.Pos // Pos, Term, Time and Type describe the entry
 	Term   juno.Term
 	Time   juno.Millis
 	Type   juno.EntryType
-	// Epoch is that of the certificate; Voters of that epoch could vote, Faulty of them could lie
-	// without anything false being certified, and Attested did vote for Certified, which is the
-	// entry or a later one on the same chain.
+	// Epoch is the epoch of the commit certificate. It has Voters voters, and tolerates Faulty
+	// Byzantine ones. Certified is the certificate's position, which is the entry or a later one on
+	// the same chain. Attested lists the voters who signed the certificate.
 	Epoch     uint32
 	Voters    int
 	Faulty    int
 	Certified juno.Pos
 	Attested  []juno.NodeID
-	// Signer is the key that signed the entry; zero where entries of its type have none.
+	// Signer is the key that signed the entry. It is zero for entry types that have no signer.
 	Signer juno.PublicKey
-	// Client is whose key it is, if the genesis says so; otherwise the voters attest only that
-	// the key was valid there, by having committed the entry.
+	// Client is the owner of that key, if the genesis lists the key. Otherwise it is empty, and the
+	// voters attest only that the key was valid at the entry, by having committed it.
 	Client string
 	// Cosigners are the keys that the command names besides its signer's.
 	Cosigners []Cosigner
@@ -44,19 +44,21 @@ type Report struct {
 	Result   *juno.Result
 	claimed  *juno.Result  // the result that the receipt states, if it is not proven
 	Answered []juno.NodeID // voters of AnswerEpoch who signed the receipt's result
-	// AnswerEpoch is the epoch whose voters answer: that of the certificate, or a later one.
-	AnswerEpoch uint32
-	// AnswerFaulty of its voters can lie, so that among one more equal answers is that of a correct
+	// AnswerEpoch is the epoch whose voters sign the result: the certificate's epoch, or a later
 	// one.
+	AnswerEpoch uint32
+	// AnswerFaulty is the number of Byzantine voters that AnswerEpoch tolerates. Any AnswerFaulty+1
+	// equal answers include one from a correct voter.
 	AnswerFaulty int
 
-	// Witnesses have seen the entry in the one history that they know. Witness sets it: which
-	// witnesses count is for the caller to say.
+	// Witnesses lists the witnesses that have seen the entry in the only history that they know.
+	// The method Witness sets it, because the caller decides which witnesses count.
 	Witnesses []Seen
 	witnessed *juno.WitnessProof // nil: the receipt says nothing of witnesses
 
-	// Recoveries are those by which the ledger continues others. If Attested is empty, Certified is
-	// the entry of one of them. InheritedBy sets Inherited, and adds the successor's recoveries.
+	// Recoveries lists the recoveries by which the ledger continues other ledgers. If Attested is
+	// empty, Certified is the entry of one of them. InheritedBy sets Inherited, and adds the
+	// successor's recoveries.
 	Recoveries Recoveries
 	Inherited  *Inheritance
 	place      place
@@ -65,14 +67,14 @@ type Report struct {
 // Cosigner is a key that a command names besides its signer's.
 type Cosigner struct {
 	Key juno.KeyID
-	// Signed says that the key did sign the command. Voters commit a command all the same if not,
-	// and refuse it when they execute it.
+	// Signed says that the key has signed the command. Voters commit a command even without that
+	// signature, and then refuse it when they execute it.
 	Signed bool
-	Client string // as that of the signer
+	Client string // the key's owner, as in Report.Client
 }
 
-// ResultProven reports whether at least one correct node signed the result, if no more than
-// AnswerFaulty voters are Byzantine: f+1 equal answers.
+// ResultProven reports whether f+1 voters have signed the same result. At least one of them is then
+// correct, provided that at most AnswerFaulty voters are Byzantine.
 func (r *Report) ResultProven() bool {
 	return r.Result != nil && len(r.Answered) > r.AnswerFaulty
 }
@@ -94,7 +96,7 @@ func (r *Report) Problem() string {
 var ErrReceipt = errors.New("receipt")
 
 // Receipt checks everything in a receipt, offline, and reports what it proves. pinned is the ledger
-// that the caller expects; zero if he knows none, and then the report says so.
+// that the caller expects. If it is zero, any ledger is accepted, and the report says so.
 //
 // A nil error means that the report is true, not that all of r is: r.Result may lack signatures,
 // and then Report.Result is nil and Report.Verified is false. Read the result from the report.
@@ -140,7 +142,8 @@ func verifyReceipt(r *juno.Receipt, pinned juno.ClusterID) (*Report, error) {
 	return report, nil
 }
 
-// receiptMemberships proves the memberships that a receipt brings.
+// receiptMemberships proves the memberships in a receipt. The ends of inherited epochs must equal
+// those in the genesis, which FromGenesis has proven.
 func receiptMemberships(
 	g *juno.Genesis, epochs []juno.EpochChange, pinned juno.ClusterID,
 ) (*Memberships, error) {
@@ -175,7 +178,8 @@ type receiptVerifier struct {
 	members *Memberships
 }
 
-// chain rolls the hash from the entry to the certificate.
+// chain checks that the hash chain leads from the entry, through the receipt's headers, to the
+// certificate.
 func (v *receiptVerifier) chain() error {
 	r, e, c := v.receipt, &v.receipt.Entry, v.receipt.Certificate
 	if e.Index == 0 || !e.Type.Valid() || e.Time < 0 ||
@@ -259,7 +263,7 @@ func (v *receiptVerifier) signedUnder() juno.ClusterID {
 	return v.receipt.Genesis.IDOf(v.receipt.Entry.Term.Epoch())
 }
 
-// clientOf returns whose key it is, if the genesis says so.
+// clientOf returns the owner of a key that the genesis lists, and otherwise "".
 func (v *receiptVerifier) clientOf(key juno.PublicKey) string {
 	for _, c := range v.receipt.Genesis.Clients {
 		if c.Public == key {
@@ -269,7 +273,8 @@ func (v *receiptVerifier) clientOf(key juno.PublicKey) string {
 	return ""
 }
 
-// cosigners checks the signatures of a command besides its sender's.
+// cosigners checks the cosignatures of a command. The receipt has public keys only for the
+// cosigners who signed, in the command's order.
 func (v *receiptVerifier) cosigners() error {
 	keys, report := v.receipt.Cosigners, v.report
 	if c := report.Command; c != nil {
@@ -334,6 +339,8 @@ func (v *receiptVerifier) signed() (*juno.Envelope, error) {
 	return &e, nil
 }
 
+// signedBatch checks that a command belongs to the receipt's batch, and returns the batch's signed
+// head.
 func (v *receiptVerifier) signedBatch(c *juno.Command) (*juno.Envelope, error) {
 	r := v.receipt
 	if r.Batch == nil {
@@ -354,7 +361,8 @@ func (v *receiptVerifier) signedBatch(c *juno.Command) (*juno.Envelope, error) {
 	return &e, nil
 }
 
-// result wants every answer to say the same of the same entry as the claimed result.
+// result checks that every answer states the claimed result, for this entry. The step answers
+// checks their signatures.
 func (v *receiptVerifier) result() error {
 	r, report := v.receipt, v.report
 	if r.Result == nil {
@@ -368,9 +376,11 @@ func (v *receiptVerifier) result() error {
 		return fmt.Errorf("result: %w", d.Err())
 	}
 	request := report.Request
+	// An entry without a client has a result only if it has ended pending entries. Its index then
+	// serves as the request id.
 	step := r.Entry.Type == juno.EntryNoop || r.Entry.Type == juno.EntryTermStart
 	if step && r.Result.Gas != 0 {
-		request = juno.RequestID(r.Entry.Index) // it has ended pending entries
+		request = juno.RequestID(r.Entry.Index)
 	}
 	if request == 0 {
 		return fmt.Errorf("a result is claimed of an entry of type %s", r.Entry.Type)
@@ -393,8 +403,9 @@ func (v *receiptVerifier) result() error {
 	return nil
 }
 
-// message requires the message of the result to be that of one of the answers. Nodes do not sign
-// it, so this detects an edit of the text and proves nothing: the report leaves the message out.
+// message requires the result's message to equal the message of one of the answers. Nodes do not
+// sign messages, so this only detects a careless edit, and proves nothing. The report leaves the
+// message out.
 func (v *receiptVerifier) message() error {
 	r := v.receipt
 	same := func(a juno.Answer) bool { return a.Result.Message == r.Result.Message }
@@ -404,7 +415,7 @@ func (v *receiptVerifier) message() error {
 	return nil
 }
 
-// signedPart returns what the signature of an answer covers of a result.
+// signedPart returns the fields of a result that the signature of an answer covers.
 func signedPart(r *juno.Result) *juno.Result {
 	signed := &juno.Result{Status: r.Status, Code: r.Code, Value: r.Value}
 	if r.Gas != 0 {
@@ -413,9 +424,9 @@ func signedPart(r *juno.Result) *juno.Result {
 	return signed
 }
 
-// answers checks the signatures of the answers: distinct voters of one epoch, each with its own
-// key. It is the newest epoch that the receipt proves: what an old entry gave, the voters of today
-// can still say, who have executed it too.
+// answers checks that distinct voters of one epoch have signed the answers, each with its own key.
+// That epoch is the newest one that the receipt proves: today's voters have executed an old entry
+// too, so they can sign its result.
 func (v *receiptVerifier) answers() error {
 	r, of := v.receipt, v.members.Newest()
 	v.report.AnswerEpoch, v.report.AnswerFaulty = of.config.Epoch, of.config.Faulty()
@@ -452,8 +463,8 @@ func (v *receiptVerifier) answers() error {
 	return nil
 }
 
-// witnessed wants the entry to be in the tree that is said to be cosigned. Who did cosign it,
-// Witness says.
+// witnessed checks that the entry is in the tree of the receipt's witness checkpoint.
+// Report.Witness checks who has cosigned that checkpoint.
 func (v *receiptVerifier) witnessed() error {
 	v.report.witnessed = v.receipt.Witnessed
 	return checkWitnessed(v.receipt.Witnessed, v.report.Cluster, v.report.Pos)
@@ -470,8 +481,8 @@ func checkWitnessed(p *juno.WitnessProof, ledger juno.ClusterID, at juno.Pos) er
 	return c.inTree(at, p.Path)
 }
 
-// Witness wants enough witnesses to have seen the entry. Then it is in the history that they show
-// to everybody, even if the keys of all voters are in the hands of a thief.
+// Witness requires enough witnesses to have seen the entry. It is then in the history that they
+// show to everyone, even if the keys of all voters were stolen.
 func (r *Report) Witness(w *Witnesses) (err error) {
 	r.Witnesses, err = w.seen(r.witnessed, r.Cluster, r.Pos.Index)
 	return err

@@ -23,7 +23,7 @@ func (m *Memberships) inherit(r *juno.Recovery) error {
 	if r.Change.Previous != present.config.Hash() { // rule: recovery-previous
 		return fmt.Errorf("it does not follow the membership of epoch %d", present.config.Epoch)
 	}
-	if !r.Change.Sandbox { // anybody may make one, since it succeeds nothing
+	if !r.Change.Sandbox { // anyone may make a sandbox, since it succeeds no ledger
 		if err := r.CheckApprovals(present.config); err != nil { // rule: recovery-approvals
 			return err
 		}
@@ -51,7 +51,8 @@ func provenRecovery(r *juno.Recovery, present *ProvenMembership) *Recovery {
 		}
 	}
 	if c := r.Certificate; c != nil && c.Kind == juno.Prepare {
-		// Each voter says what it knows to be committed, and one of any f+1 is correct.
+		// The head is only prepared. Each vote states a commit index, and any f+1 voters include a
+		// correct one, so the (f+1)th highest index is committed.
 		known := make([]juno.Index, len(c.Votes))
 		for i := range c.Votes {
 			known[i] = c.Votes[i].Committed.Index
@@ -88,8 +89,9 @@ func (m *Memberships) checkHead(r *juno.Recovery) error {
 	return nil
 }
 
-// HeadOf returns the position at which a detached certificate lets a recovery continue: its own,
-// or the one before a Config entry, which may be the last of its epoch without being committed.
+// HeadOf returns the position after which a detached certificate lets a recovery continue. That is
+// the certificate's own position, unless it is a Config entry. Then it is the position before,
+// because a Config entry may be the last of its epoch without being committed.
 func HeadOf(c *juno.QuorumCertificate) juno.Pos {
 	if c.Head.Type == juno.EntryConfig {
 		return juno.Pos{Index: c.Pos.Index - 1, Hash: c.PrevHash}

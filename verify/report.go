@@ -8,7 +8,7 @@ import (
 	"juno"
 )
 
-// String says in sentences what is proven and what is not, one a line.
+// String says what is proven and what is not, one sentence on each line.
 func (r *Report) String() string {
 	var b strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
@@ -113,8 +113,8 @@ func (r *Report) describeResult(line func(string, ...any)) {
 	}
 }
 
-// Unchecked reports whether the receipt says that witnesses have seen the entry, and nobody has
-// asked which (Witness).
+// Unchecked reports whether the receipt claims that witnesses have seen the entry, but Witness has
+// not confirmed any.
 func (r *Report) Unchecked() bool { return r.witnessed != nil && len(r.Witnesses) == 0 }
 
 func (r *Report) describeWitnesses(line func(string, ...any)) {
@@ -135,7 +135,7 @@ func names(ids []juno.NodeID) []string {
 	return all
 }
 
-// ReportRecord is the JSON form of a report. Every text in it is Clean.
+// ReportRecord is the JSON form of a report. Every text in it has passed through juno.Clean.
 type ReportRecord struct {
 	Verified     bool         `json:"verified"`
 	Ledger       string       `json:"ledger"`
@@ -169,7 +169,7 @@ type SeenRecord struct {
 	Time string `json:"time"`
 }
 
-// assumed returns what the place of the entry in the one history rests upon.
+// assumed returns the assumption under which the entry is in the ledger's only history.
 func (r *Report) assumed() string {
 	if len(r.Witnesses) > 0 {
 		return witnessAssumption

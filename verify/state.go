@@ -7,17 +7,17 @@ import (
 	"juno"
 )
 
-// ProvenState is the hash of what the ledger held right after an entry.
+// ProvenState is the proven hash of the ledger's state right after an entry.
 type ProvenState struct {
 	pos  juno.Pos
 	hash juno.Hash
 	how  string
-	// unlinked: the state is a predecessor's, of entries that its recovery may have replaced. Only
-	// a chain from it to a proven position shows that it is the successor's too.
+	// unlinked is set for a predecessor's state at an entry that its recovery may have replaced.
+	// Only a chain from that entry to a proven position shows that the successor has the state too.
 	unlinked bool
 }
 
-// Pos returns the entry that the state is right after.
+// Pos returns the last entry that the state includes.
 func (s *ProvenState) Pos() juno.Pos { return s.pos }
 
 // Hash returns the state hash; zero for the genesis, whose state follows from the genesis itself.
@@ -31,20 +31,21 @@ func (m *Memberships) Genesis() *ProvenState {
 	return &ProvenState{pos: m.origin(), how: "the genesis"}
 }
 
-// StateClaim is what a node says that the state after an entry is.
+// StateClaim is a node's claim of the state hash after an entry.
 type StateClaim struct {
 	Pos   juno.Pos
 	Hash  juno.Hash
-	Epoch uint32 // of the entry at Pos
-	// Node signed the claim: Envelope holds Pos and Hash in the bytes that it signed.
+	Epoch uint32 // the epoch of the entry at Pos
+	// Node signed the claim. The caller ensures that the signed bytes in Envelope hold Pos and
+	// Hash.
 	Node     juno.NodeID
 	Envelope juno.Envelope
-	// Checkpoint is what a quorum signed about the state at Pos; nil if there is nothing.
+	// Checkpoint is a checkpoint certificate for the state at Pos; nil if there is none.
 	Checkpoint *juno.CheckpointCertificate
 }
 
-// ClaimError says that something is the word of one node, and no more. It is not the evidence that
-// is wrong: it is not enough.
+// ClaimError says that something is only the unverified claim of one node. The evidence is not
+// wrong, but insufficient.
 type ClaimError struct {
 	What string // "the state at 4711/3fa0…"
 	By   juno.NodeID
@@ -56,8 +57,8 @@ func (e *ClaimError) Error() string {
 	return fmt.Sprintf("%s is signed only by %s: want %s", e.What, e.By, e.Want)
 }
 
-// State proves a state: by its checkpoint certificate, or, where the epoch that the entry lies in
-// has a single voter, by that voter's signature. A ClaimError says that neither is there.
+// State proves a state by its checkpoint certificate, or, if the entry's epoch has a single voter,
+// by that voter's signature. If the claim has neither, the error is a *ClaimError.
 func (m *Memberships) State(s *StateClaim) (*ProvenState, error) {
 	if s.Checkpoint == nil {
 		return m.single(s)
@@ -98,11 +99,14 @@ func (m *Memberships) Checkpoint(k *juno.CheckpointCertificate) (*ProvenState, e
 	}, nil
 }
 
-// single proves a state by the signature of the only voter.
+// bySingleVoter proves a state by the signature of the only voter. It returns a *ClaimError if the
+// epoch has several voters, or if another node may have had reason to sign.
 func (m *Memberships) single(s *StateClaim) (*ProvenState, error) {
 	of := m.At(s.Pos.Index)
+	// A sandbox's own voters vouch for the states that it has copied. That proves nothing about its
+	// original.
 	for _, later := range m.all[of.config.Epoch+1:] {
-		if later.recovery.isSandbox() { // it proves nothing of its original
+		if later.recovery.isSandbox() {
 			of = later
 		}
 	}
@@ -151,8 +155,8 @@ func (m *Memberships) signedByMember(s *StateClaim) bool {
 	return err == nil && ring.OpenAll([]juno.Envelope{s.Envelope}, 0)[0].By(s.Node) == nil
 }
 
-// Replayed is the state that executing the entries from s to a proven position gave. The caller has
-// executed them, all of them and nothing else.
+// Replayed returns the state with the given hash, which the caller has computed by executing
+// exactly the entries after s up to the position to.
 func (s *ProvenState) Replayed(to *ProvenPosition, hash juno.Hash) *ProvenState {
 	return &ProvenState{
 		pos: to.pos, hash: hash, how: fmt.Sprintf("replay from %s (%s)", s.pos, s.how),

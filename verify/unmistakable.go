@@ -6,9 +6,10 @@ import (
 	"strings"
 )
 
-// A statement about "vat" and an invisible character, or with a Cyrillic "a", proves nothing about
-// "vat". Reports therefore show only characters that are known to look like no others. They are
-// listed and not looked up, so that the three verifiers agree.
+// A statement about "vat" with an invisible character, or with a Cyrillic "a", proves nothing about
+// "vat". Reports therefore escape every character that is not known to be distinguishable. The
+// characters are listed here, and not looked up in Unicode tables, so that the verifiers in Go,
+// Python and TypeScript agree.
 const (
 	// plainCharacters are ASCII, signs, accented Latin letters, kana, ideographs and Hangul.
 	plainCharacters = `\n -~£¥§°€À-ÖØ-öø-İĴ-ķĹ-ľŁ-ňŊ-žȘ-țぁ-ゖァ-ヺ一-鿿가-힣`

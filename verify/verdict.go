@@ -7,46 +7,48 @@ import (
 	"juno/internal/known"
 )
 
-// Assumption is what every proof rests upon, of a ledger as of one entry. Of the history up to an
-// entry that the verifier knows it need not be true.
+// Assumption is what every proof depends on, whether of a whole ledger or of one entry. It is not
+// needed for the history up to an entry that the verifier already knows.
 const Assumption = "nobody has the keys of a third or more of the voters of any epoch, however " +
 	"old: whoever has can write another history from there on, and only an entry that you know " +
 	"shows it"
 
-// witnessAssumption is what is assumed instead of a history that witnesses have cosigned.
+// witnessAssumption replaces Assumption for a history that witnesses have cosigned.
 const witnessAssumption = "one of these witnesses is honest, and has forgotten nothing: " +
 	"whoever has the keys of all of them can show another history"
 
-// Verdict is what the verification of a directory, an export or a snapshot came to.
+// Verdict is the result of verifying a directory, an export or a snapshot.
 type Verdict struct {
 	Ledger juno.ClusterID
-	Pinned bool // it is the ledger that the caller expected
-	// Start is the position before the first entry that is held, Held that of the last one.
+	Pinned bool // whether it is the ledger that the caller expected
+	// Start is the position before the first entry in the files, and Held is the position of the
+	// last entry.
 	Start, Held juno.Pos
 	// Proven is the newest position that a commit certificate proves; nil if none does.
 	Proven *ProvenPosition
 	// Base is the proven state that the execution began with; nil if there is none.
 	Base *ProvenState
-	// Missing is why something that everything else rests upon is not proven; nil if it is. It is a
-	// ClaimError where it is the word of a node.
+	// Missing says why something on which everything else depends, such as the base state, is not
+	// proven; nil if nothing is missing. It is a *ClaimError if that thing is only one node's
+	// claim.
 	Missing error
 	// Findings has one record for each check.
 	Findings []juno.Finding
 	// Known says that the history goes through an entry that the caller knows.
 	Known bool
-	// Witnessed is the newest entry that enough of the witnesses have seen whom the caller named;
-	// nil if he named none, or if a finding says why they are not enough.
+	// Witnessed is the newest entry that enough of the caller's witnesses have seen, and Witnesses
+	// lists them. It is nil if the caller named none, or if a finding says why they are not enough.
 	Witnessed *juno.Pos
 	Witnesses []Seen
 	// Skipped names what was not checked, mostly because the caller did not want it.
 	Skipped []string
-	// Recoveries are those by which the ledger continues others.
+	// Recoveries lists the recoveries by which the ledger continues other ledgers.
 	Recoveries Recoveries
 }
 
-// Head returns the newest position that is proven to be committed, the end of what the verdict is
-// about: of a certificate, or of the proven state that it begins with. Where witnesses are wanted
-// it is not behind what they have seen.
+// Head returns the newest position that is proven to be committed, by a certificate or by the base
+// state. The verdict covers the entries up to it. If the caller asked for witnesses, Head is no
+// later than the entry that they have seen.
 func (v *Verdict) Head() juno.Pos {
 	head := juno.Pos{Hash: v.Ledger}
 	if v.Start.Index == 0 && v.Start.Hash != (juno.Hash{}) {
@@ -64,13 +66,12 @@ func (v *Verdict) Head() juno.Pos {
 	return head
 }
 
-// Unproven returns how many of the entries that are held lie after the proven head.
+// Unproven returns the number of entries in the files after Head.
 func (v *Verdict) Unproven() uint64 {
 	return uint64(v.Held.Index - min(v.Head().Index, v.Held.Index))
 }
 
-// Verified reports whether nothing wrong was found, and whether what is said about the entries up
-// to Head is proven.
+// Verified reports whether no check has failed, and the entries up to Head are proven.
 func (v *Verdict) Verified() bool { return v.Problem() == "" }
 
 // Problem says in one line why the verdict is not "verified"; empty if it is.
@@ -144,8 +145,8 @@ func (v *Verdict) byRecovery() bool {
 	return v.Proven != nil && v.Proven.pos == v.Head() && len(v.Proven.nodes) == 0
 }
 
-// Assumed returns what the verdict rests upon, for people; empty if nothing is verified, or if the
-// caller knows an entry.
+// Assumed returns the assumption behind the verdict, for people. It is empty if the verdict is not
+// "verified", or if the caller knows an entry.
 func (v *Verdict) Assumed() string {
 	switch {
 	case v.Known || !v.Verified():
@@ -177,7 +178,7 @@ type PosRecord struct {
 
 func posRecord(p juno.Pos) PosRecord { return PosRecord{p.Index, p.Hash.String()} }
 
-// VerdictRecord is the JSON form of a verdict. Every text in it is Clean.
+// VerdictRecord is the JSON form of a verdict. Every text in it has passed through juno.Clean.
 type VerdictRecord struct {
 	Verified bool      `json:"verified"`
 	Problem  string    `json:"problem,omitempty"`
@@ -192,13 +193,13 @@ type VerdictRecord struct {
 	Unproven  uint64       `json:"held_not_proven"`
 	// Base says how the state that the execution began with is proven; empty if it is not.
 	Base string `json:"base"`
-	// ClaimedBy is the node whose word the base state is, where it is no more than that.
+	// ClaimedBy is the node that claims the base state, if that state is only a claim.
 	ClaimedBy  string        `json:"claimed_by,omitempty"`
 	NotChecked []string      `json:"not_checked"`
 	Assumed    string        `json:"assumed,omitempty"`
 	Checks     []CheckRecord `json:"checks"`
-	// Recoveries are those by which the ledger continues others. ByRecovery says that one of them
-	// proves the head, and no voter does.
+	// Recoveries lists the recoveries by which the ledger continues other ledgers. ByRecovery says
+	// that one of them proves the head, and no voter does.
 	Recoveries []RecoveryRecord `json:"recoveries,omitempty"`
 	ByRecovery bool             `json:"proven_by_recovery,omitempty"`
 }

@@ -8,18 +8,19 @@ import (
 	"juno"
 )
 
-// Witnesses are those whose cosignatures somebody counts. A witness is somebody else's process that
-// cosigns the head of a ledger only if that continues the one that it has seen before. So whoever
-// wants enough of them is shown one history, even if all keys of the ledger's nodes were stolen.
+// Witnesses names the witnesses whose cosignatures a verifier requires. A witness is a third
+// party's process that cosigns the head of a ledger only if it extends the head that the witness
+// saw before. So a verifier that requires enough witnesses sees only one history, even if all keys
+// of the ledger's nodes were stolen.
 type Witnesses struct {
 	Keys  []*NoteKey
-	Least int // so many have to have cosigned
+	Least int // the minimum number that must have cosigned
 }
 
-// ErrWitnesses: fewer witnesses than wanted have cosigned what evidence is about.
+// ErrWitnesses means that fewer witnesses than required have cosigned the evidence.
 var ErrWitnesses = errors.New("not enough witnesses")
 
-// Check wants keys of different witnesses, and no more cosignatures than there are keys.
+// Check requires distinct witness keys, and Least to be between 1 and their number.
 func (w *Witnesses) Check() error {
 	if w.Least < 1 || w.Least > len(w.Keys) { // rule: witness-least
 		return fmt.Errorf("cosignatures of %d of %d witnesses: want from 1 to all of them", w.Least,
@@ -78,7 +79,8 @@ func (w *Witnesses) Tree(signed string, ledger juno.ClusterID) (*WitnessedTree, 
 	return t, nil
 }
 
-// openCheckpointOf is OpenCheckpoint for that of a certain ledger.
+// openCheckpointOf is like OpenCheckpoint, and also requires the checkpoint to belong to the given
+// ledger.
 func openCheckpointOf(
 	ledger juno.ClusterID, signed string, keys ...*NoteKey,
 ) (*Checkpoint, error) {
@@ -92,7 +94,8 @@ func openCheckpointOf(
 	return c, nil
 }
 
-// Matches wants the first entries of a ledger to give the root that the witnesses have cosigned.
+// Matches checks that root, the Merkle root over a ledger's first Size entries, is the one that the
+// witnesses have cosigned.
 func (t *WitnessedTree) Matches(root juno.Hash) error {
 	if t.head.Root != root { // rule: witness-root
 		return fmt.Errorf("the first %d entries have the root %s, %s cosigned %s: this is another "+
@@ -101,12 +104,12 @@ func (t *WitnessedTree) Matches(root juno.Hash) error {
 	return nil
 }
 
-// Holds wants an entry to be in the tree, by its audit path.
+// Holds checks by its audit path that an entry is in the tree.
 func (t *WitnessedTree) Holds(at juno.Pos, path []juno.Hash) error {
 	return t.head.inTree(at, path)
 }
 
-// inTree wants an entry to be in the tree of a checkpoint.
+// inTree checks by its audit path that an entry is in the tree of a checkpoint.
 func (h *TreeHead) inTree(at juno.Pos, path []juno.Hash) error {
 	leaf, place := juno.MerkleLeaf(at.Hash[:]), int(at.Index)-1
 	leads := juno.CheckMerklePath(leaf, place, int(h.Size), path, h.Root)

@@ -15,7 +15,7 @@ import (
 	"juno/verify"
 )
 
-// cacheShare is how many times smaller than the memory of a verification its cache is.
+// The executor's cache gets 1/cacheShare of the memory of a verification.
 const cacheShare = 32
 
 // cacheBytes returns the size of the executor's cache.
@@ -28,15 +28,16 @@ const cacheBytesMax = 1 << 30
 
 // startState is the state that an audit begins with.
 type startState struct {
-	// memory has the elements that admit commands, and all others too if there is no ledger to
-	// execute on.
+	// memory holds the elements that decide whether a command is admitted, such as the clients'
+	// keys. If the temporary ledger cannot be opened, it holds all other elements too.
 	memory *audit.Memory
-	ledger *db.Ledger // may be nil
+	ledger *db.Ledger // the temporary ledger that executes the entries; may be nil
 }
 
-// loadState reads a snapshot, or the genesis if base is nil. With execute it opens the executor of
-// a node. Where TMPDIR is missing, read-only or full, as in many containers, the state stays in
-// memory. The error is db.ErrBase if the elements are not a state.
+// loadState loads the base, or the genesis if base is nil. If execute is set, it opens a temporary
+// ledger, so that entries are executed as in a node. If TMPDIR is missing, read-only or full, as in
+// many containers, the state stays in memory instead. The error is db.ErrBase if the elements are
+// not a valid state.
 func (o *Options) loadState(g *juno.Genesis, base *db.Base, execute bool) (*startState, error) {
 	s := &startState{memory: audit.NewMemory(o.roomFor(nil))}
 	elements := genesisElements(g)
@@ -56,6 +57,8 @@ func (o *Options) loadState(g *juno.Genesis, base *db.Base, execute bool) (*star
 	if execute {
 		s.ledger, errOpen = db.OpenTemporary(options)
 	}
+	// The elements of an export can be read only once. If the ledger has begun to read them, there
+	// is no falling back to memory.
 	if read {
 		failed = cmp.Or(failed, errOpen)
 	} else {
@@ -67,7 +70,8 @@ func (o *Options) loadState(g *juno.Genesis, base *db.Base, execute bool) (*star
 	return s, nil
 }
 
-// read yields elements, and keeps all of them in memory or those that admit commands.
+// read passes elements to yield, and copies into s.memory either all of them, or only those that
+// admit commands.
 func (s *startState) read(
 	elements iter.Seq2[state.Element, error], all bool, yield func(state.Element, error) bool,
 ) error {
@@ -96,7 +100,7 @@ func genesisElements(g *juno.Genesis) iter.Seq2[state.Element, error] {
 	}
 }
 
-// give lets an audit begin with the state.
+// configure sets the options of an audit so that it begins with this state.
 func (s *startState) give(to *audit.Options, o *Options, checkpoints *executor.Checkpoints) {
 	given := executor.State{View: s.memory, Checkpoints: checkpoints}
 	if s.ledger != nil {
@@ -105,7 +109,7 @@ func (s *startState) give(to *audit.Options, o *Options, checkpoints *executor.C
 	to.State, to.StateBytesMax = given, o.roomFor(s.memory)
 }
 
-// close removes the files of the executor. The state may be nil.
+// close removes the files of the temporary ledger. s may be nil.
 func (s *startState) close() error {
 	if s == nil || s.ledger == nil {
 		return nil
@@ -113,7 +117,7 @@ func (s *startState) close() error {
 	return s.ledger.Close()
 }
 
-// badState is the finding of elements that give their hash, and yet are not the state of an entry.
+// badState returns the finding for a snapshot whose elements are not a valid state.
 func badState(at juno.Index, err error) juno.Finding {
 	return bad(checkSnapshot, at, "elements of a state", "other bytes", err)
 }

@@ -12,11 +12,12 @@ import (
 	"juno/wal"
 )
 
-// intactBytes is what a finding about damage in the log expects.
+// intactBytes is the field Expected of every finding about damage in the log, and identifies such a
+// finding.
 const intactBytes = "bytes that their checksums confirm"
 
-// listDamage follows the finding about the first damage in a log, at which the verification has
-// stopped, with one for every damaged range.
+// listDamage adds a finding for each damaged range that a tolerant open of the log finds. The
+// verification itself stops at the first damage, and these findings follow the one for that.
 func listDamage(path string, v *verify.Verdict) {
 	damaged := func(f juno.Finding) bool { return f.Expected == intactBytes }
 	n := slices.IndexFunc(v.Findings, damaged)
@@ -29,7 +30,7 @@ func listDamage(path string, v *verify.Verdict) {
 		Tolerant: true,
 	})
 	if err != nil {
-		return // the first finding says what there is to say
+		return // the finding of the first damage has to suffice
 	}
 	defer log.Close()
 	var all []juno.Finding

@@ -19,15 +19,18 @@ import (
 	"juno/wal"
 )
 
-// Directory verifies a ledger's directory from its files alone: no key, no node, no trust in
-// whoever kept it. The ledger may be open elsewhere; then what was written last is left out. The
-// error says that the verification could not be carried out, or is verify.ErrPin.
+// Directory verifies a ledger's directory from its files alone. It needs no key, no node, and no
+// trust in whoever kept the files. The ledger may be open in another process; then its newest
+// writes are left out. Faults in the files are findings of the verdict. An error means that the
+// verification could not be carried out, or is verify.ErrPin.
 func Directory(ctx context.Context, path string, o Options) (*verify.Verdict, error) {
 	for n := 1; ; n++ {
 		before := filesOf(path)
 		v, err := look(ctx, path, o)
 		missing := errors.Is(err, fs.ErrNotExist) || errors.Is(err, wal.ErrOutOfRange) ||
 			err == nil && v.Problem() != ""
+		// A running node may have dropped old segments or snapshots meanwhile. That is no fault, so
+		// start again.
 		moved := errors.Is(err, errMoved) || missing && anyGone(before, filesOf(path))
 		if !moved && err == nil {
 			listDamage(path, v)
@@ -38,13 +41,13 @@ func Directory(ctx context.Context, path string, o Options) (*verify.Verdict, er
 	}
 }
 
-// errMoved says that the log began elsewhere when it was read than just before. Its node moves the
-// beginning first, and then removes the files.
+// errMoved says that the start of the log has advanced during the verification. A node advances the
+// start before it removes the files, so this can happen while no file is missing yet.
 var errMoved = errors.New("the beginning of the log moves all the time: verify a copy of the " +
 	"directory, or stop its node")
 
-// looksMax bounds how often a directory is verified whose node removes the beginning of the log, or
-// old snapshots, meanwhile: what is missing then is no damage. A node does so once in a checkpoint.
+// attemptsMax limits how often Directory starts again because the node has removed the beginning of
+// the log, or old snapshots. A node does so once for each checkpoint.
 const looksMax = 20
 
 // filesOf returns the names of the files of the log and of the snapshots, in order.
@@ -59,7 +62,7 @@ func filesOf(path string) (all [2][]string) {
 	return all
 }
 
-// anyGone reports whether a file is no longer there.
+// anyGone reports whether a file in before is missing from now.
 func anyGone(before, now [2][]string) bool {
 	for i, names := range before {
 		for _, name := range names {
@@ -71,7 +74,7 @@ func anyGone(before, now [2][]string) bool {
 	return false
 }
 
-// look verifies a directory once.
+// verifyOnce makes one attempt to verify a directory.
 func look(ctx context.Context, path string, o Options) (_ *verify.Verdict, err error) {
 	d, m, err := open(path, o.Pinned)
 	if err != nil {
@@ -82,7 +85,8 @@ func look(ctx context.Context, path string, o Options) (_ *verify.Verdict, err e
 		Ledger: m.Cluster(), Pinned: m.Pinned(), Skipped: o.skipped(), Recoveries: m.Recoveries(),
 	}
 	if _, err := os.Stat(d.StatePath()); err == nil {
-		// Whoever gives a ledger away may have written there what he likes.
+		// Queries are answered from state/, and whoever supplied the directory can have written
+		// anything there. It counts as unchecked unless the method tables compares it.
 		r.verdict.Skipped = append(r.verdict.Skipped, skippedTables)
 	}
 	defer func() { err = errors.Join(err, r.close()) }()
@@ -121,7 +125,7 @@ func look(ctx context.Context, path string, o Options) (_ *verify.Verdict, err e
 	return r.verdict, nil
 }
 
-// open reads a directory's genesis, and what its file of epochs proves.
+// open reads a directory's genesis, and the memberships that its file of epochs proves.
 func open(path string, pinned juno.ClusterID) (*datadir.Directory, *verify.Memberships, error) {
 	d, err := datadir.Open(path)
 	if err != nil {
@@ -131,7 +135,7 @@ func open(path string, pinned juno.ClusterID) (*datadir.Directory, *verify.Membe
 	return d, m, err
 }
 
-// directory verifies one directory.
+// directory holds the state of one attempt to verify a directory.
 type directory struct {
 	ctx     context.Context
 	dir     *datadir.Directory
@@ -140,16 +144,17 @@ type directory struct {
 	verdict *verify.Verdict
 	log     *wal.Reader // nil if it cannot be read
 	states  *States
-	read    []*contents // the snapshots
-	base    *contents   // where the execution begins, nil for the genesis
+	read    []*contents // the snapshots, oldest first
+	base    *contents   // the snapshot that the replay begins with; nil if none
 	known   knownEntries
 
 	witnessed   *witnessed
 	checkpoints executor.Checkpoints
-	execution   *execution // nil unless the comparison of state/ executes for the audit too
+	execution   *execution // set if one replay serves both the audit and CompareState
 }
 
-// begin reads where the log begins, and the ends of epochs that are in it.
+// begin opens the log, looks up the known positions, and proves the memberships from the log's
+// epoch records.
 func (d *directory) begin() (err error) {
 	r, err := wal.OpenReader(vfs.OS{}, d.dir.LogPath(), d.members.Cluster())
 	if err != nil {
@@ -193,7 +198,8 @@ func (d *directory) close() error {
 	return d.log.Close()
 }
 
-// newest proves the head of the log by the newest certificate in it.
+// newest proves the head of the log by its newest valid certificate. It looks only at the last
+// unprovenMax entries.
 func (d *directory) newest(r *wal.Reader) error {
 	tip, from := r.Tip().Index, r.Start().Index+1
 	if tip > from+unprovenMax {
@@ -225,7 +231,8 @@ func (d *directory) newest(r *wal.Reader) error {
 	return nil
 }
 
-// hashOnly reads the log on all cores; the log checks its own chain.
+// hashOnly verifies the log's checksums and hash chain on all cores, and collects the Config
+// entries for checkEnds.
 func (d *directory) hashOnly() error {
 	var (
 		mu   sync.Mutex
@@ -261,8 +268,8 @@ func (d *directory) hashOnly() error {
 	return d.judgeBase()
 }
 
-// judgeBase wants a snapshot where the log does not begin with the genesis. Then it is part of the
-// ledger, and a copy without it is no ledger.
+// checkBase requires a usable snapshot if the log does not begin with entry 1. Such a ledger cannot
+// be opened without one.
 func (d *directory) judgeBase() error {
 	if d.verdict.Start.Index == 0 {
 		return nil
@@ -278,7 +285,7 @@ func (d *directory) judgeBase() error {
 	return nil
 }
 
-// judgeEnds wants every Config entry up to the proven head to be the one that ended its epoch.
+// checkEnds requires every Config entry up to the proven head to be the proven end of its epoch.
 func (d *directory) judgeEnds(ends []juno.Chained) {
 	v := d.verdict
 	for i := range ends {

@@ -12,7 +12,7 @@ import (
 	"juno/wal"
 )
 
-// whole verifies the snapshots and the log.
+// verifyAll verifies the snapshots, and audits the log.
 func (d *directory) whole() error {
 	v, o := d.verdict, d.options
 	if err := d.snapshots(); err != nil {
@@ -24,6 +24,7 @@ func (d *directory) whole() error {
 	}
 	d.chooseBase(&options)
 	progress := o.Progress
+	// The comparison of state/ replays the whole log anyway, so the audit need not.
 	if options.Replay && o.From == 0 && o.To == 0 && o.CompareState && d.hasTables() {
 		d.execution = newExecution(d, options)
 		options.Replay, progress = false, d.execution.read
@@ -41,7 +42,9 @@ func (d *directory) whole() error {
 	return nil
 }
 
-// startState gives an audit the state that it needs, if any. The caller closes it.
+// startState loads the state that an audit needs, if any, and puts it into the options. The caller
+// closes it. If the base is not a valid state, it adds a finding, and turns off the checks that
+// need a state.
 func (d *directory) startState(o *audit.Options) (*startState, error) {
 	if !o.Signatures && !o.Replay {
 		return nil, nil
@@ -93,6 +96,7 @@ func (d *directory) audit(
 	if err = errors.Join(err, errFinish); err != nil {
 		return nil, nil, err
 	}
+	// Give the auditor's finding of the damage the file and the offset.
 	for i := range findings {
 		if f := &findings[i]; corrupt != nil && f.Detail == corrupt.Error() {
 			damage(f, corrupt)
@@ -120,17 +124,18 @@ func (d *directory) snapshots() error {
 			return err
 		}
 		d.read = append(d.read, c)
+		// Take the oldest snapshot that is proven. Until one is found, take the oldest that is only
+		// claimed.
 		if begins && c.manifest != nil && (d.base == nil || c.state != nil) {
-			// The oldest that is proven; before there is one, the oldest that is claimed.
 			d.base = c
 		}
 	}
 	return nil
 }
 
-// holds reports whether the log goes through an entry, and does not begin with the genesis: then a
-// snapshot of the entry can be where the execution begins. One of an entry that is not held says
-// nothing about the entries that are.
+// holds reports whether a snapshot of the entry at index can be the base. The log must begin after
+// entry 1, and pass through that entry before Options.To. A snapshot of an entry outside the log
+// says nothing about the entries in it.
 func (d *directory) holds(index juno.Index) bool {
 	v, to := d.verdict, d.options.To
 	if index > v.Held.Index || to > 0 && index >= to { // rule: base-held
@@ -139,7 +144,7 @@ func (d *directory) holds(index juno.Index) bool {
 	return v.Start.Index > 0 && index >= v.Start.Index
 }
 
-// noBase says that there is nothing from which the state could be computed.
+// noBase returns the error for a log that begins after entry 1 and has no snapshot to replay from.
 func (d *directory) noBase() error {
 	return fmt.Errorf("the log begins after entry %d, and there is no snapshot of that entry or a "+
 		"later one in %s: the ledger cannot be opened, and client signatures and states cannot be "+
@@ -147,9 +152,9 @@ func (d *directory) noBase() error {
 		d.verdict.Start.Index, d.dir.SnapshotsPath())
 }
 
-// chooseBase tells the audit where the execution begins: with the genesis, or with the oldest
-// proven snapshot that the log goes through. The chain must go through all of them, and the
-// execution give their states.
+// chooseBase tells the audit where the replay begins: at the genesis, or at d.base. It also gives
+// the audit the positions of all good snapshots, which the chain must pass through, and their state
+// hashes, which the replay must reproduce.
 func (d *directory) chooseBase(o *audit.Options) {
 	v := d.verdict
 	for _, c := range d.read {

@@ -10,13 +10,13 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// execution takes the finding audit.CheckState from the replay that state/ is compared with, so
-// that the log is executed once.
+// execution derives the finding audit.CheckState from the replay that state/ is compared with, so
+// that the log is executed only once.
 type execution struct {
 	directory *directory
-	options   audit.Options // of an audit that would execute the log itself
-	place     int           // of the finding
-	logBytes  int64
+	options   audit.Options // the options of an audit that would execute the log itself
+	place     int           // where the finding belongs in Verdict.Findings
+	logBytes  int64         // the size of the log, for progress
 	// reached has the positions and state hashes that the replay has reported.
 	reached map[juno.Index]standing
 }
@@ -33,7 +33,8 @@ func newExecution(d *directory, o audit.Options) *execution {
 	return &execution{directory: d, options: o, reached: make(map[juno.Index]standing)}
 }
 
-// read reports the progress of the audit, which is the first of two readings of the log.
+// read reports progress. The log is read twice, by the audit and by the replay, so the total is
+// twice its size.
 func (x *execution) read(done, total int64) {
 	x.logBytes = total
 	if progress := x.directory.options.Progress; progress != nil {
@@ -48,14 +49,14 @@ func (x *execution) Executed(index juno.Index) {
 	x.read(x.logBytes+int64(min(share, 1)*float64(x.logBytes)), x.logBytes)
 }
 
-// audited notes the findings of the audit. It does nothing if x is nil.
+// audited records that the finding belongs after the audit's findings. It does nothing if x is nil.
 func (x *execution) audited(findings []juno.Finding) {
 	if x != nil {
 		x.place = len(findings)
 	}
 }
 
-// covers reports whether the state after an entry is among the audited ones.
+// covers reports whether the replay passes through the state after the entry at index.
 func (x *execution) covers(index juno.Index) bool {
 	return x.options.StateAt.Index <= index && index <= x.directory.verdict.Held.Index
 }
@@ -77,7 +78,8 @@ func (x *execution) Reached(pos juno.Pos, state juno.Hash) {
 	x.directory.checkpoints.Reached(pos, state)
 }
 
-// confirmed returns the finding, if the replay has met every recorded state hash.
+// confirmed returns a successful finding, and whether it holds: whether the replay has reproduced
+// every recorded state hash, and has ended at the last entry.
 func (x *execution) confirmed() (juno.Finding, bool) {
 	base, held := x.options.StateAt.Index, x.directory.verdict.Held
 	differs := func(r audit.RecordedState) bool {
@@ -96,8 +98,9 @@ func (x *execution) confirmed() (juno.Finding, bool) {
 	return f, end.pos == held && !slices.ContainsFunc(x.options.Recorded, differs)
 }
 
-// concludeExecution adds the finding of the execution, if that was left to the comparison. In a
-// directory that is not in order the comparison ends early or does not run, and the audit executes.
+// concludeExecution adds the finding of the execution, if that was left to the comparison of
+// state/. In a faulty directory the comparison ends early or does not run. A second audit then
+// executes the log, and its findings are used.
 func (d *directory) concludeExecution() error {
 	x := d.execution
 	if x == nil {
@@ -111,7 +114,7 @@ func (d *directory) concludeExecution() error {
 		if err != nil {
 			return err
 		}
-		findings = all[1:] // the chain has its finding
+		findings = all[1:] // skip the finding of the chain, which the first audit has made
 	}
 	d.verdict.Findings = slices.Insert(d.verdict.Findings, x.place, findings...)
 	return nil

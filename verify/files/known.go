@@ -14,8 +14,8 @@ import (
 // hash that the history has at its index.
 type knownEntry struct {
 	want  juno.Pos
-	found juno.Hash
-	held  bool
+	found juno.Hash // the hash that the history has at want.Index
+	held  bool      // whether the history includes that index
 }
 
 type knownEntries []knownEntry
@@ -29,7 +29,7 @@ func (o *Options) knownEntries() (all knownEntries) {
 	return all
 }
 
-// pass notes a position of the history.
+// observe records the hash of a position, if the caller knows that index.
 func (all knownEntries) pass(at juno.Pos) {
 	for i := range all {
 		if k := &all[i]; k.want.Index == at.Index {
@@ -38,7 +38,8 @@ func (all knownEntries) pass(at juno.Pos) {
 	}
 }
 
-// judge requires the history to go through every position.
+// check adds a finding for each known position, which the history must pass through, and sets
+// v.Known.
 func (all knownEntries) judge(v *verify.Verdict) {
 	v.Known = len(all) > 0
 	for _, k := range all {
@@ -57,14 +58,16 @@ func (all knownEntries) judge(v *verify.Verdict) {
 
 var errSandbox = errors.New("this is a sandbox, and does not continue the ledger of that entry")
 
-// isOfOriginal reports whether an entry would vouch for a sandbox that the caller has not pinned.
+// isOfOriginal reports whether at is an entry that an unpinned sandbox has copied from its
+// original. Such an entry would make the sandbox look like the original.
 func isOfOriginal(v *verify.Verdict, at juno.Pos) bool {
 	return !v.Pinned && slices.ContainsFunc(v.Recoveries, func(r verify.Recovery) bool {
 		return r.SandboxOf != juno.ClusterID{} && at.Index <= r.Head.Index
 	})
 }
 
-// describe says what the history has in the place of the entry.
+// describe returns the hash that the history has at the known index, or else the range of entries
+// that it has.
 func (k *knownEntry) describe(v *verify.Verdict) string {
 	if k.held {
 		return k.found.String()

@@ -12,52 +12,57 @@ import (
 
 // Options say what is verified.
 type Options struct {
-	// Pinned is the ledger that the files must be of; zero stands for any, and the verdict says so.
+	// Pinned is the ledger that the files must belong to. Zero accepts any ledger, and the verdict
+	// says so.
 	Pinned juno.ClusterID
-	// Known is a position that the caller knows to be of the ledger, such as the head that an
-	// earlier verdict named; zero for none. The history has to go through it: then nobody can have
-	// cut it off before, or written it anew, whichever keys he has.
+	// Known, unless zero, is a position that the caller knows to be in the ledger, such as the head
+	// of an earlier verdict. The history must pass through it. Nobody can then have truncated or
+	// rewritten the history up to that position, even with all the keys.
 	Known juno.Pos
 	// AlsoKnown are further positions that the history has to go through.
 	AlsoKnown []juno.Pos
-	// Witnesses are whose cosignatures the caller wants; nil for none. Then the verdict ends with
-	// the newest entry that they have seen, whoever has the keys of the ledger's nodes.
+	// Witnesses, unless nil, names the witnesses whose cosignatures the caller requires. The
+	// verdict then ends at the newest entry that they have seen, and does not depend on the keys of
+	// the ledger's nodes.
 	Witnesses *verify.Witnesses
-	// Checkpoints are what they may have cosigned: what the ledger keeps (witness.Checkpoints), or
-	// better what the witnesses themselves show.
+	// Checkpoints are the signed notes that may carry their cosignatures. They can come from the
+	// ledger (witness.Checkpoints), or better from the witnesses themselves.
 	Checkpoints []string
-	// SkipSignatures and SkipReplay leave out the client signatures, and the execution of the log
-	// with the state hashes. The chain, the certificates and every change of the membership are
-	// always checked; the verdict names what was not.
+	// SkipSignatures leaves out the client signatures. SkipReplay leaves out the execution of the
+	// log, and the state hashes. The chain, the certificates and every membership change are always
+	// checked. The verdict names what was skipped.
 	SkipSignatures, SkipReplay bool
-	// HashOnly is both, on all cores: the chain, the memberships, and a certificate of its head.
+	// HashOnly implies both, and uses all cores. It checks only the chain, the memberships, and a
+	// certificate of the head.
 	HashOnly bool
-	// From and To bound what is reported, [From, To); 0 stands for the ends.
+	// From and To limit the report to the entries [From, To); 0 means no limit.
 	From, To juno.Index
-	// StateBytesMax is the memory of the verification; 0 stands for StateBytesDefault. The state is
-	// computed in the directory for temporary files, with a cache of a 32nd of this. The keys of
-	// clients must fit, and the whole state if that directory cannot be written. Unless it is 0, it
-	// also bounds the state in an export: a small file may unpack into a huge one.
+	// StateBytesMax limits the memory of the verification; 0 means StateBytesDefault. The state is
+	// computed in the directory for temporary files, with a cache of 1/32 of this size. The
+	// clients' keys must fit in memory, and so must the whole state if that directory cannot be
+	// written. Unless it is 0, it also limits the state in an export, because a small file may
+	// decompress to a huge state.
 	StateBytesMax int64
 	// StateKept says that the caller keeps the state of an export, so that StateBytesMax bounds it
 	// even if nothing is executed.
 	StateKept bool
-	// CompareState has Directory compare state/, from which queries are answered, with a replay in
-	// the directory for temporary files. Without it the verdict says that state/ was not checked.
-	// HashOnly excludes it.
+	// CompareState makes Directory compare state/, from which queries are answered, with a replay
+	// in the directory for temporary files. Without it, the verdict says that state/ was not
+	// checked. HashOnly turns it off.
 	CompareState bool
-	// Progress is told how many bytes were read, of how many; 0 where that is not known. With
-	// CompareState the log is read twice. May be nil.
+	// Progress, unless nil, receives the number of bytes read and their total, which is 0 if
+	// unknown. With CompareState the log is read twice.
 	Progress func(done, total int64)
 }
 
-// StateBytesDefault is the memory that a verification may take where the caller does not say.
+// StateBytesDefault is the default of Options.StateBytesMax.
 const StateBytesDefault = 4 << 30
 
 // executes reports whether a state is needed: to execute entries, or to know whose keys were valid.
 func (o *Options) executes() bool { return !o.HashOnly && !(o.SkipSignatures && o.SkipReplay) }
 
-// roomFor returns how much memory is left for a state beside another one, which may be nil.
+// memoryLeft returns the bytes of memory that remain when beside, which may be nil, is subtracted
+// from the limit.
 func (o *Options) roomFor(beside *audit.Memory) int64 {
 	room := o.StateBytesMax
 	if room <= 0 {
@@ -69,10 +74,11 @@ func (o *Options) roomFor(beside *audit.Memory) int64 {
 	return max(room, 1)
 }
 
-// ErrRange: none of the entries that a report was asked for are held, or the last ones are not.
+// ErrRange means that the files hold none of the entries [From, To), or end before To.
 var ErrRange = errors.New("no such entries")
 
-// checkRange wants some of the entries [From, To) to be held, and To not to lie beyond the log.
+// checkRange returns ErrRange unless the entries (start, held] include some of [From, To), and
+// reach To.
 func (o *Options) checkRange(start, held juno.Index) error {
 	from, to := max(o.From, start+1), o.To
 	if to == 0 {
@@ -114,11 +120,12 @@ const (
 	checkRecords  = "records"
 )
 
-// unprovenMax is the longest stretch without a certificate that a crash can leave: what may be in
-// flight, an atomic batch, and the certificates that a node holds back meanwhile.
+// unprovenMax is the most entries without a certificate that a crash can leave at the end of a log:
+// the entries in flight, an atomic batch, and the entries whose certificates a node holds back
+// meanwhile.
 const unprovenMax = 65_536 + 1 + juno.AtomicCommandsMax + 64
 
-// damage puts a damaged log into a finding, and reports whether err is that.
+// damage reports whether err is a wal.CorruptError, and if so records it in f.
 func damage(f *juno.Finding, err error) bool {
 	var corrupt *wal.CorruptError
 	if !errors.As(err, &corrupt) {
@@ -130,7 +137,7 @@ func damage(f *juno.Finding, err error) bool {
 	return true
 }
 
-// bad returns a finding that says what is wrong.
+// bad returns a failed finding for one entry.
 func bad(check string, at juno.Index, expected, actual string, err error) juno.Finding {
 	return juno.Finding{
 		Check: check, From: at, To: at + 1, FirstBad: at, Expected: expected, Actual: actual,
@@ -138,9 +145,9 @@ func bad(check string, at juno.Index, expected, actual string, err error) juno.F
 	}
 }
 
-// judgeTail looks at the entries after the proven head. Anybody who can write the files can write
-// entries there; that the clients' signatures are good says nothing about what is missing between
-// them.
+// checkTail refuses more entries after the proven head than a crash can leave. Anyone who can write
+// the files can append entries there. Even valid client signatures do not show that no entries are
+// missing between them.
 func judgeTail(v *verify.Verdict) {
 	if v.Unproven() > unprovenMax { // rule: tail
 		from := v.Head().Index + 1
@@ -179,8 +186,8 @@ func endOf(r juno.Record) (*juno.EpochChange, error) {
 	return &change, nil
 }
 
-// records shows the records of a log to an auditor, and remembers the first that does not hold what
-// it says: a file may have millions.
+// records passes the records of a log to an auditor. It keeps a finding only for the first
+// malformed record, because a file may have millions.
 type records struct{ lie *juno.Finding }
 
 func (s *records) show(a *audit.Auditor, r juno.Record) {

@@ -14,8 +14,9 @@ import (
 	"juno/verify"
 )
 
-// Snapshot verifies one snapshot, named by its state or its manifest file, in the directory of its
-// ledger or in one beside a file "genesis" and, where the members have changed, "epochs".
+// Snapshot verifies one snapshot, given the path of its state file or its manifest. The ledger's
+// genesis must be in the parent of the snapshot's directory, as in a ledger's directory, or beside
+// the snapshot. If the members have changed, the file "epochs" must be there too.
 func Snapshot(ctx context.Context, path string, o Options) (*verify.Verdict, error) {
 	folder := filepath.Dir(path)
 	_, m, err := open(filepath.Dir(folder), o.Pinned)
@@ -49,7 +50,8 @@ func Snapshot(ctx context.Context, path string, o Options) (*verify.Verdict, err
 		known := o.knownEntries()
 		known.pass(v.Held)
 		known.judge(v)
-		o.witnessed(m.Cluster()).judge(v) // it has no entries that they could have seen
+		// a snapshot has no entries that witnesses could have seen
+		o.witnessed(m.Cluster()).judge(v)
 		return v, nil
 	}
 	return nil, fmt.Errorf("%s: no snapshot with a manifest: %w", path, os.ErrNotExist)

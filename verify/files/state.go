@@ -14,7 +14,7 @@ import (
 	"juno/verify"
 )
 
-// claimOf returns what a manifest says of the state, in the bytes that its node signed.
+// claimOf returns a manifest's claim of the state, with the bytes that its node signed.
 func claimOf(m *snapshot.Manifest) (*verify.StateClaim, error) {
 	c := &verify.StateClaim{
 		Pos: m.Pos, Hash: m.StateHash, Epoch: m.Term.Epoch(), Node: m.Node, Envelope: m.Envelope(),
@@ -29,14 +29,16 @@ func claimOf(m *snapshot.Manifest) (*verify.StateClaim, error) {
 	return c, nil
 }
 
-// States judges what snapshots say of the state.
+// States proves the states that snapshots claim.
 type States struct {
 	members *verify.Memberships
-	// points are the checkpoint certificates in a log: a snapshot may be older than its own.
+	// checkpoints holds the checkpoint certificates of a log, by index. A manifest lacks its
+	// certificate if it was written before the certificate existed.
 	points map[juno.Index]*juno.CheckpointCertificate
 }
 
-// NewStates returns the judge of the snapshots beside a log, with the memberships that are proven.
+// NewStates returns a States for the snapshots that belong to a log, whose checkpoint certificates
+// it reads. m holds the proven memberships.
 func NewStates(m *verify.Memberships, log interface {
 	Records(kind juno.RecordKind, lo, hi juno.Index) iter.Seq2[juno.Record, error]
 },
@@ -53,7 +55,7 @@ func NewStates(m *verify.Memberships, log interface {
 	return s, nil
 }
 
-// InternalStates is NewStates for checkpoint certificates from anywhere.
+// InternalStates is like NewStates, but takes the checkpoint certificates directly.
 func InternalStates(
 	_ inside.Key, m *verify.Memberships, all []*juno.CheckpointCertificate,
 ) *States {
@@ -65,7 +67,8 @@ func InternalStates(
 }
 
 // Prove proves the state that a manifest names: by the checkpoint certificate in it, by one in the
-// log, or by the signature of the only voter. A verify.ClaimError says that it is a node's word.
+// log, or by the signature of the only voter. A *verify.ClaimError says that the state is only one
+// node's claim.
 func (s *States) Prove(of *snapshot.Manifest) (*verify.ProvenState, error) {
 	claim, err := claimOf(of)
 	if err != nil {
@@ -77,17 +80,18 @@ func (s *States) Prove(of *snapshot.Manifest) (*verify.ProvenState, error) {
 	return s.members.State(claim)
 }
 
-// contents is a snapshot that was read: its elements give the state hash that its manifest names.
+// checkedSnapshot is the result of verifying one snapshot.
 type contents struct {
 	listed   snapshot.Listed
-	manifest *snapshot.Manifest
-	state    *verify.ProvenState // nil if it is only claimed
-	claim    error               // why it is
+	manifest *snapshot.Manifest  // nil if the snapshot is faulty
+	state    *verify.ProvenState // nil unless the state is proven
+	claim    error               // why the state is only claimed
 	finding  juno.Finding
 }
 
 // readSnapshot verifies a snapshot's signature, its file, its elements against its state hash, and
-// how its state is proven. The error says that it could not be carried out.
+// the proof of its state. A fault becomes the result's finding. An error means that the
+// verification could not be carried out.
 func (s *States) readSnapshot(ctx context.Context, l snapshot.Listed) (*contents, error) {
 	c := &contents{listed: l}
 	if l.Err == nil {
@@ -136,8 +140,9 @@ func (s *States) readSnapshot(ctx context.Context, l snapshot.Listed) (*contents
 	return c, nil
 }
 
-// checkSigner wants a manifest to be signed by the node that it names. The key of a node of an
-// epoch that is not proven here is not known: whoever signed then, it is a claim.
+// checkSigner checks that a manifest is signed by the node that it names. An unknown key is
+// accepted if the state is unproven anyway: it may belong to a node of an epoch that is not proven
+// here, and the state then counts only as a claim.
 func (s *States) checkSigner(of *snapshot.Manifest) error {
 	ring, err := s.members.NodeKeys()
 	if err != nil {
@@ -146,7 +151,7 @@ func (s *States) checkSigner(of *snapshot.Manifest) error {
 	err = of.Check(ring)
 	if errors.Is(err, juno.ErrUnknownKey) {
 		if _, proof := s.Prove(of); proof != nil {
-			return nil // and the finding says that nothing proves the state
+			return nil // the finding will say that nothing proves the state
 		}
 	}
 	return err

@@ -17,10 +17,11 @@ import (
 	"juno/wal"
 )
 
-// skippedTables is what a verdict says where state/ was not compared with the replay.
+// skippedTables is the element of Verdict.Skipped that says that state/ was not compared with a
+// replay.
 const skippedTables = "state/, the tables computed from the log"
 
-// ErrNotCompared is the Missing of a verdict where Options.CompareState could not be carried out.
+// ErrNotCompared is wrapped by Verdict.Missing if Options.CompareState could not be carried out.
 var ErrNotCompared = errors.New("state/ could not be compared with the replay")
 
 // hasTables reports whether there is a state/ that is not known to be empty.
@@ -29,7 +30,8 @@ func (d *directory) hasTables() bool {
 	return slices.Contains(d.verdict.Skipped, skippedTables) && (err != nil || len(names) > 0)
 }
 
-// tables compares state/ with a replay of the log, which has been verified.
+// tables compares state/ with a replay of the log, if the caller asked for that and no other check
+// has failed.
 func (d *directory) tables() error {
 	v := d.verdict
 	at := slices.Index(v.Skipped, skippedTables)
@@ -61,6 +63,7 @@ func (d *directory) tables() error {
 		v.Findings[len(v.Findings)-1].Detail += "; on CometBFT run juno-comet reset instead, " +
 			"because its files may have the wrong state hash too"
 	}
+	// A successful comparison names in Detail what it has left out.
 	if err == nil && f.OK && f.Detail != "" {
 		v.Skipped = append(v.Skipped, f.Detail)
 		v.Findings[len(v.Findings)-1].Detail = "except " + f.Detail
@@ -73,6 +76,8 @@ func (d *directory) onAnotherEngine() bool {
 	return err == nil && settings.Engine != datadir.OwnEngine
 }
 
+// compare replays the log up to the proven head in a temporary directory, and compares the result
+// with state/.
 func (d *directory) compare() (_ juno.Finding, err error) {
 	scratch, err := tempdir.New()
 	if err != nil {
@@ -131,7 +136,8 @@ func (d *directory) replayBase() *db.Base {
 	return &db.Base{Pos: m.Pos, StateHash: m.StateHash, Elements: elements}
 }
 
-// entryLog is the log of a replay, which stores nothing about certificates or the ends of epochs.
+// entryLog is the db.Log of a replay. It offers only entries, because a replay stores nothing about
+// certificates or the ends of epochs.
 type entryLog struct{ *wal.Log }
 
 // watchedLog is an optional.WatchedLog.

@@ -13,10 +13,10 @@ const checkWitnesses = "witnesses"
 
 // witnessed compares the first entries of a log with what witnesses have cosigned.
 type witnessed struct {
-	tree   *verify.WitnessedTree // nil: there is none that enough have cosigned,
-	err    error                 // and why
-	leaves juno.MerkleTree
-	at     juno.Pos // the last entry among the leaves
+	tree   *verify.WitnessedTree // the largest tree that enough have cosigned; nil if none
+	err    error                 // the reason, if tree is nil
+	leaves juno.MerkleTree       // the tree over the entries observed so far
+	at     juno.Pos              // the last entry among the leaves
 }
 
 // witnessed returns nil where the caller asks for no witnesses.
@@ -35,7 +35,8 @@ func (o *Options) witnessed(ledger juno.ClusterID) *witnessed {
 	return w
 }
 
-// pass takes the entries of a log from the first one on.
+// observe adds the next entry to the tree, up to the cosigned size. It ignores a history that does
+// not begin with entry 1.
 func (w *witnessed) pass(at juno.Pos) {
 	if w == nil || w.tree == nil || at.Index != w.at.Index+1 || at.Index > w.tree.Size() {
 		return
@@ -44,7 +45,7 @@ func (w *witnessed) pass(at juno.Pos) {
 	w.at = at
 }
 
-// read passes the entries of a log on.
+// read observes the entries of a log that the cosigned tree covers.
 func (w *witnessed) read(r *wal.Reader) error {
 	if w == nil || w.tree == nil || r.Start().Index > 0 {
 		return nil
@@ -52,7 +53,7 @@ func (w *witnessed) read(r *wal.Reader) error {
 	for c, err := range r.Chain(1, min(w.tree.Size(), r.Tip().Index)+1) {
 		var corrupt *wal.CorruptError
 		if errors.As(err, &corrupt) {
-			return nil // it will be found again, and said where it is
+			return nil // the verification of the chain will report it
 		}
 		if err != nil {
 			return err
@@ -62,7 +63,8 @@ func (w *witnessed) read(r *wal.Reader) error {
 	return nil
 }
 
-// judge comes last: a verdict is about what witnesses have seen, if somebody asks for them.
+// check adds the finding about the witnesses, if the caller asked for any. It must follow the
+// checks that use v.Head, because it limits the head to the entry that the witnesses have seen.
 func (w *witnessed) judge(v *verify.Verdict) {
 	if w == nil {
 		return
