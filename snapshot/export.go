@@ -48,9 +48,9 @@ func Export(ctx context.Context, w io.Writer, c Cargo) error {
 func InternalExport(
 	ctx context.Context, _ inside.Key, w io.Writer, c Cargo, progress func(n uint64),
 ) error {
-	magic := carrierMagic
+	magic := exportMagic
 	if c.Fenced || c.Genesis.Contracts >= juno.RulesJournal {
-		magic = carrierMagic3
+		magic = exportMagic3
 	}
 	f, err := newFrameWriter(w, string(appendCheckpoints([]byte(magic), c.Checkpoints)))
 	if err != nil {

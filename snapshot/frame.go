@@ -21,9 +21,9 @@ import (
 // Version 1, which is still read, has no frames of epochs, and all records after all entries.
 // Version 3 has the layout of version 2; see Cargo.Fenced.
 const (
-	carrierMagic  = "juno carrier 2\n\x00"
-	carrierMagic3 = "juno carrier 3\n\x00"
-	carrierMagic1 = "juno carrier 1\n\x00"
+	exportMagic  = "juno carrier 2\n\x00"
+	exportMagic3 = "juno carrier 3\n\x00"
+	exportMagic1 = "juno carrier 1\n\x00"
 )
 
 type frameType uint8
@@ -126,20 +126,20 @@ type frameReader struct {
 }
 
 func newFrameReader(r io.Reader) (*frameReader, error) {
-	magic := make([]byte, len(carrierMagic))
+	magic := make([]byte, len(exportMagic))
 	_, err := io.ReadFull(r, magic)
 	version := 2
 	switch {
-	case err == nil && (string(magic) == carrierMagic || string(magic) == carrierMagic3):
-	case err == nil && string(magic) == carrierMagic1:
+	case err == nil && (string(magic) == exportMagic || string(magic) == exportMagic3):
+	case err == nil && string(magic) == exportMagic1:
 		version = 1
 	default:
-		name, newest := strings.TrimRight(string(magic), "\n\x00"), carrierMagic3[:len(magic)-2]
+		name, newest := strings.TrimRight(string(magic), "\n\x00"), exportMagic3[:len(magic)-2]
 		if err := newer.Format(name, newest); err != nil {
 			return nil, fmt.Errorf("%w: %w", ErrCorrupt, err)
 		}
 		return nil, fmt.Errorf("%w: not a Juno export: it begins with %q, want %q", ErrCorrupt,
-			magic, carrierMagic)
+			magic, exportMagic)
 	}
 	buffered := bufio.NewReader(r)
 	checkpoints, err := readCheckpoints(buffered)

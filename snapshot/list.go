@@ -114,7 +114,7 @@ func Prune(dir string, keep int, ring *juno.Keyring, log History) error {
 	if err != nil {
 		return err
 	}
-	abandoned, needed := judge(all, log)
+	abandoned, needed := classify(all, log)
 	for i := len(all) - 1; i >= 0; i-- {
 		switch {
 		case abandoned[i]:
@@ -160,7 +160,7 @@ func Forget(dir string, ring *juno.Keyring, log History) error {
 // a state to continue from, so two snapshots are then needed. The oldest one on the log lets all
 // retained history be replayed, and the oldest one that a quorum has certified proves its state to
 // others.
-func judge(all []Listed, log History) (abandoned, needed []bool) {
+func classify(all []Listed, log History) (abandoned, needed []bool) {
 	abandoned, needed = make([]bool, len(all)), make([]bool, len(all))
 	start := log.Start().Index
 	oldest, certified := start == 0, start == 0 // found already, or not needed

@@ -119,23 +119,23 @@ func (t *tree) page(id uint64, depth int) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	places := 1 + uint64(order.Uint32(b[12:]))
-	if places > 1 {
-		if b, err = t.read(id, places, depth); err != nil {
+	count := 1 + uint64(order.Uint32(b[12:]))
+	if count > 1 {
+		if b, err = t.read(id, count, depth); err != nil {
 			return nil, err
 		}
 	}
-	t.left -= places
+	t.left -= count
 	return b, nil
 }
 
 // read reads count pages, starting at page id, into the buffer of the given depth.
-func (t *tree) read(id, places uint64, depth int) ([]byte, error) {
-	if id >= t.pages || places > t.left || places*t.pageBytes > treePageBytesMax {
+func (t *tree) read(id, count uint64, depth int) ([]byte, error) {
+	if id >= t.pages || count > t.left || count*t.pageBytes > treePageBytesMax {
 		return nil, fmt.Errorf("%w: page %d of %d takes %d, and %d were not read yet", ErrCorrupt,
-			id, t.pages, places, t.left)
+			id, t.pages, count, t.left)
 	}
-	b := slices.Grow(t.buffers[depth][:0], int(places*t.pageBytes))[:places*t.pageBytes]
+	b := slices.Grow(t.buffers[depth][:0], int(count*t.pageBytes))[:count*t.pageBytes]
 	t.buffers[depth] = b
 	if _, err := t.file.ReadAt(b, int64(id*t.pageBytes)); err != nil {
 		return nil, fmt.Errorf("%w: page %d: %w", ErrCorrupt, id, err)

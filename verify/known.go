@@ -9,15 +9,15 @@ import (
 
 // Known requires the receipt's chain to lead from its entry to at, a position that the caller
 // trusts. The entry is then in the caller's history, whoever has the keys of the voters.
-func (r *Report) Known(at juno.Pos) error { return r.place.leadsTo(at) }
+func (r *Report) Known(at juno.Pos) error { return r.entry.leadsTo(at) }
 
 // Known requires the newest entry that the statement saw to be at, a position that the caller
 // trusts. The rows still depend on the voters' signatures.
-func (r *QueryReport) Known(at juno.Pos) error { return r.place.leadsTo(at) }
+func (r *QueryReport) Known(at juno.Pos) error { return r.entry.leadsTo(at) }
 
 // leadsTo requires at to be on the receipt's chain. A known position before the entry is not
 // accepted, because anything can be invented after it.
-func (p *place) leadsTo(at juno.Pos) error {
+func (p *provenEntry) leadsTo(at juno.Pos) error {
 	last := p.index + juno.Index(len(p.chain)) - 1
 	chain := known.Log(p.index, last,
 		func(index juno.Index) (juno.Hash, bool) { return p.chain[index-p.index], true })
@@ -36,7 +36,7 @@ func (p *place) leadsTo(at juno.Pos) error {
 	return nil
 }
 
-func (p *place) describeKnown(line func(string, ...any)) {
+func (p *provenEntry) describeKnown(line func(string, ...any)) {
 	if p.known != 0 {
 		line("proven: entry %d is in the history that leads to the entry %d that you know", p.index,
 			p.known)

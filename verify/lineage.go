@@ -159,7 +159,7 @@ func (i *Inheritance) describe(line func(string, ...any), entry juno.Index) {
 // ErrUndecided. pinned is the successor that the caller expects, or zero; it pins the receipt's
 // ledger too.
 func (r *Report) InheritedBy(successor *juno.Genesis, pinned juno.ClusterID) error {
-	m, err := r.place.inheritedBy(successor, pinned)
+	m, err := r.entry.inheritedBy(successor, pinned)
 	if err == nil {
 		r.Inherited = &Inheritance{m.Cluster(), m.Pinned()}
 		r.Recoveries, r.Pinned = m.Recoveries(), r.Pinned || m.Pinned()
@@ -169,7 +169,7 @@ func (r *Report) InheritedBy(successor *juno.Genesis, pinned juno.ClusterID) err
 
 // InheritedBy is Report.InheritedBy for the newest entry that the statement saw.
 func (r *QueryReport) InheritedBy(successor *juno.Genesis, pinned juno.ClusterID) error {
-	m, err := r.place.inheritedBy(successor, pinned)
+	m, err := r.entry.inheritedBy(successor, pinned)
 	if err == nil {
 		r.Inherited = &Inheritance{m.Cluster(), m.Pinned()}
 		r.Recoveries, r.Pinned = m.Recoveries(), r.Pinned || m.Pinned()
@@ -178,7 +178,7 @@ func (r *QueryReport) InheritedBy(successor *juno.Genesis, pinned juno.ClusterID
 }
 
 // provenEntry is what a receipt proves of its entry's position in a ledger.
-type place struct {
+type provenEntry struct {
 	members *Memberships
 	index   juno.Index
 	term    juno.Term   // the term of the entry
@@ -193,7 +193,7 @@ const anyTerm juno.Term = math.MaxUint64
 
 // inheritedBy checks that the ledger with the genesis g has the entry, and returns that ledger's
 // memberships.
-func (p *place) inheritedBy(g *juno.Genesis, pinned juno.ClusterID) (*Memberships, error) {
+func (p *provenEntry) inheritedBy(g *juno.Genesis, pinned juno.ClusterID) (*Memberships, error) {
 	m, err := FromGenesis(g, pinned)
 	if err != nil {
 		return nil, fmt.Errorf("the successor's genesis: %w", err)
@@ -214,7 +214,7 @@ func (p *place) inheritedBy(g *juno.Genesis, pinned juno.ClusterID) (*Membership
 					"and at %s in the genesis", ErrEvidence, epoch-1, ours, theirs)
 			}
 		}
-		return m, p.fate(&r)
+		return m, p.checkInherited(&r)
 	}
 	return nil, fmt.Errorf("%w: the receipt is of ledger %s, which ledger %s does not continue",
 		ErrPin, ledger, m.Cluster())
@@ -222,7 +222,7 @@ func (p *place) inheritedBy(g *juno.Genesis, pinned juno.ClusterID) (*Membership
 
 // checkInherited returns nil if the recovery r of the receipt's ledger has inherited the entry,
 // ErrLost if it has not, and ErrUndecided if the evidence does not tell.
-func (p *place) fate(r *Recovery) error {
+func (p *provenEntry) checkInherited(r *Recovery) error {
 	head := r.Head
 	lost := fmt.Errorf("%w: the receipt proves entry %d of ledger %s, and ledger %s does not have "+
 		"it: that one continues after entry %d/%s", ErrLost, p.index, r.Predecessor, r.Successor,

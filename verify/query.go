@@ -39,7 +39,7 @@ type QueryReport struct {
 	// Recoveries and Inherited are as in Report.
 	Recoveries Recoveries
 	Inherited  *Inheritance
-	place      place
+	entry      provenEntry
 }
 
 // QueryReceipt checks a query receipt, offline. If the error is nil, all of it is proven. pinned is
@@ -63,7 +63,7 @@ func verifyQuery(r *juno.QueryReceipt, pinned juno.ClusterID) (*QueryReport, err
 	if err != nil {
 		return nil, err
 	}
-	if err := errors.Join(checkQuestion(r), checkRows(r), m.checkQueryPosition(r)); err != nil {
+	if err := errors.Join(checkStatement(r), checkRows(r), m.checkQueryPosition(r)); err != nil {
 		return nil, err
 	}
 	of := m.Newest()
@@ -71,7 +71,7 @@ func verifyQuery(r *juno.QueryReceipt, pinned juno.ClusterID) (*QueryReport, err
 		Cluster: m.Cluster(), Pinned: m.Pinned(), SQL: r.SQL, Settings: maps.Clone(r.Settings),
 		At: r.At, Head: r.Head(), Columns: slices.Clone(r.Columns), witnessed: r.Witnessed,
 		Epoch: of.config.Epoch, Voters: len(of.config.Voters), Faulty: of.config.Faulty(),
-		Recoveries: m.Recoveries(), place: place{
+		Recoveries: m.Recoveries(), entry: provenEntry{
 			members: m, index: r.Index, term: r.Header.Term, chain: []juno.Hash{r.Head().Hash},
 			committedIn: anyTerm,
 		},
@@ -97,7 +97,7 @@ func verifyQuery(r *juno.QueryReceipt, pinned juno.ClusterID) (*QueryReport, err
 
 // checkStatement refuses statements that correct nodes would sign, but whose results are not facts
 // of the ledger, or would be reported with the wrong settings.
-func checkQuestion(r *juno.QueryReceipt) error {
+func checkStatement(r *juno.QueryReceipt) error {
 	// Without an index, a node also answers from the tables that describe only itself.
 	if r.At == 0 { // rule: query-at
 		return errors.New("the statement was not asked at an entry")

@@ -26,25 +26,25 @@ var ledgerTables = strings.Fields(`
 	transfers trial_balance trial_balance_for open_items closing_postings restatements conversions`)
 
 // limits returns warnings, as sentences, about what a reader could wrongly take as proven.
-func (r *QueryReport) limits() (said []string) {
+func (r *QueryReport) limits() (all []string) {
 	if scope := r.Settings["scope"]; scope != "" {
-		said = append(said, "not proven: anything about accounts outside the scope "+
+		all = append(all, "not proven: anything about accounts outside the scope "+
 			quoted(scope)+"; the statement was answered as if they did not exist")
 	}
 	words, unclear := sqlWords(r.SQL)
 	own, used := outline(words)
 	if unclear || !readsLedger(own, used) {
-		said = append(said, "not proven: that the rows say anything about the ledger; "+
+		all = append(all, "not proven: that the rows say anything about the ledger; "+
 			"the statement does not plainly read one of its tables")
 	}
 	if len(own) > 0 {
-		said = append(said, "not proven: that these are tables of the ledger, since the statement "+
+		all = append(all, "not proven: that these are tables of the ledger, since the statement "+
 			"defines them itself: "+quoted(strings.Join(own, ", ")))
 	}
 	if zone := r.Settings["timezone"]; zone != "" && zone != "UTC" && !strings.Contains(zone, "@") {
-		said = append(said, "not proven: which version of the time zone data the nodes used")
+		all = append(all, "not proven: which version of the time zone data the nodes used")
 	}
-	return said
+	return all
 }
 
 // sqlWords returns the tokens of a statement in lower case, without comments. unclear is set if a

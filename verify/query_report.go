@@ -64,7 +64,7 @@ func (r *QueryReport) String() string {
 	if r.witnessed != nil && len(r.Witnesses) == 0 {
 		line("not checked: which witnesses have seen that entry; name their keys with --witness")
 	}
-	r.place.describeKnown(line)
+	r.entry.describeKnown(line)
 	r.Inherited.describe(line, r.Head.Index)
 	b.WriteString(r.Recoveries.String())
 	describeFaulty(line, r.Voters, r.Faulty)

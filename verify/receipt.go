@@ -61,7 +61,7 @@ type Report struct {
 	// successor's recoveries.
 	Recoveries Recoveries
 	Inherited  *Inheritance
-	place      place
+	entry      provenEntry
 }
 
 // Cosigner is a key that a command names besides its signer's.
@@ -127,7 +127,7 @@ func verifyReceipt(r *juno.Receipt, pinned juno.ClusterID) (*Report, error) {
 		Cluster: m.Cluster(), Pinned: m.Pinned(), Term: r.Entry.Term, Time: r.Entry.Time,
 		Type: r.Entry.Type, Certified: at.Pos(), Attested: at.Attested(),
 		Epoch: of.Epoch, Voters: len(of.Voters), Faulty: of.Faulty(), Recoveries: m.Recoveries(),
-		place: place{
+		entry: provenEntry{
 			members: m, index: r.Entry.Index, term: r.Entry.Term, committedIn: r.Certificate.Term,
 		},
 	}
@@ -193,7 +193,7 @@ func (v *receiptVerifier) chain() error {
 	}
 	hash := e.ChainHash(r.Prev)
 	v.report.Pos = juno.Pos{Index: e.Index, Hash: hash}
-	hashes := &v.report.place.chain
+	hashes := &v.report.entry.chain
 	*hashes = []juno.Hash{hash}
 	_, err := v.members.inForce(e.Term.Epoch(), v.report.Pos)
 	if err != nil { // rule: receipt-epoch

@@ -28,7 +28,7 @@ func (r *Report) String() string {
 	r.describeSigner(line)
 	r.describeResult(line)
 	r.describeWitnesses(line)
-	r.place.describeKnown(line)
+	r.entry.describeKnown(line)
 	r.Inherited.describe(line, r.Pos.Index)
 	b.WriteString(r.Recoveries.String())
 	describeFaulty(line, r.Voters, r.Faulty)

@@ -61,7 +61,7 @@ func (e *ClaimError) Error() string {
 // by that voter's signature. If the claim has neither, the error is a *ClaimError.
 func (m *Memberships) State(s *StateClaim) (*ProvenState, error) {
 	if s.Checkpoint == nil {
-		return m.single(s)
+		return m.bySingleVoter(s)
 	}
 	k := s.Checkpoint
 	if k.Pos() != s.Pos || k.StateRoot != s.Hash { // rule: checkpoint-state
@@ -101,7 +101,7 @@ func (m *Memberships) Checkpoint(k *juno.CheckpointCertificate) (*ProvenState, e
 
 // bySingleVoter proves a state by the signature of the only voter. It returns a *ClaimError if the
 // epoch has several voters, or if another node may have had reason to sign.
-func (m *Memberships) single(s *StateClaim) (*ProvenState, error) {
+func (m *Memberships) bySingleVoter(s *StateClaim) (*ProvenState, error) {
 	of := m.At(s.Pos.Index)
 	// A sandbox's own voters vouch for the states that it has copied. That proves nothing about its
 	// original.

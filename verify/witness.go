@@ -111,8 +111,8 @@ func (t *WitnessedTree) Holds(at juno.Pos, path []juno.Hash) error {
 
 // inTree checks by its audit path that an entry is in the tree of a checkpoint.
 func (h *TreeHead) inTree(at juno.Pos, path []juno.Hash) error {
-	leaf, place := juno.MerkleLeaf(at.Hash[:]), int(at.Index)-1
-	leads := juno.CheckMerklePath(leaf, place, int(h.Size), path, h.Root)
+	leaf, leafIndex := juno.MerkleLeaf(at.Hash[:]), int(at.Index)-1
+	leads := juno.CheckMerklePath(leaf, leafIndex, int(h.Size), path, h.Root)
 	if !leads { // rule: witness-path
 		return fmt.Errorf("no path leads from entry %d to the root over %d entries", at.Index,
 			h.Size)

@@ -30,7 +30,7 @@ func (l *Log) Append(b *Batch) error {
 	if err != nil {
 		return err
 	}
-	b = l.withoutOvertaken(v, b)
+	b = l.withoutOutdated(v, b)
 	newest := l.newest // a copy, so that a refused batch leaves l.newest unchanged
 	bytesMax, err := checkBatch(b, v.tip, &newest)
 	if err != nil {
@@ -68,19 +68,19 @@ func (l *Log) Append(b *Batch) error {
 // newest certificates restarts from an older commit index, and so writes older certificates again.
 // But the indexes of records must not decrease, and the summary of a damaged segment may still name
 // the newer one.
-func (l *Log) withoutOvertaken(v *view, b *Batch) *Batch {
-	overtaken := func(r juno.Record) bool {
+func (l *Log) withoutOutdated(v *view, b *Batch) *Batch {
+	outdated := func(r juno.Record) bool {
 		if r.Kind != juno.RecordProof && r.Kind != juno.RecordCheckpoint {
 			return false
 		}
 		k := int(r.Kind - juno.RecordHistoryMin)
 		return r.Index < max(l.newest[k], v.newest(k)) // a repair may have brought a newer one
 	}
-	if v.edition == 0 || !slices.ContainsFunc(b.Records, overtaken) {
+	if v.edition == 0 || !slices.ContainsFunc(b.Records, outdated) {
 		return b
 	}
 	rest := *b
-	rest.Records = slices.DeleteFunc(slices.Clone(b.Records), overtaken)
+	rest.Records = slices.DeleteFunc(slices.Clone(b.Records), outdated)
 	return &rest
 }
 
@@ -257,7 +257,7 @@ func (l *Log) usable() error {
 	switch {
 	case l.closed:
 		return ErrClosed
-	case l.unmended != nil:
+	case l.unrecovered != nil:
 		return ErrReadOnly
 	}
 	return l.failed

@@ -94,7 +94,7 @@ func (l *Log) offer(v *view, p Patch) (wrong []string, _ error) {
 		if err := r.take(l.spillFS(), &part, v.live(r)); err != nil {
 			return wrong, err
 		}
-		named, err := l.settle(v, r)
+		named, err := l.proveRegion(v, r)
 		wrong = append(wrong, named...)
 		if err != nil {
 			return wrong, err
@@ -110,7 +110,7 @@ func (l *Log) repair(f func(*view) error) error {
 	if !l.options.Tolerant {
 		return errNotTolerant
 	}
-	if l.lock != nil && !l.mendedOnce.Load() {
+	if l.lock != nil && !l.recovered.Load() {
 		return ErrReadOnly
 	}
 	if l.closed {
@@ -187,7 +187,7 @@ func (l *Log) Scrub(from uint64, pace func(bytes int64) error) (next uint64, err
 		return number + 1, nil
 	}
 	news, err := l.scrubSideFiles()
-	l.tell(news)
+	l.notify(news)
 	return 0, err
 }
 

@@ -113,7 +113,7 @@ func fuzzFrame(p *parser, input []byte) (frame, rest []byte) {
 	dry.any = false
 	dry.visit = visitor{}
 	dry.b = append(bytes.Clone(p.b), frame...)
-	at, now := start+batchHeaderBytes, placeTruncate
+	at, now := start+batchHeaderBytes, phaseTruncate
 	for at < int64(len(dry.b)) {
 		kind, body, n, err := parseRecord(dry.b[at:], dry.seed, at)
 		if err == nil {

@@ -22,7 +22,7 @@ type recordHole struct {
 func (s *survey) noteHole(h item, cause int32, covered bool, index *segmentIndex) {
 	hole := recordHole{cause: cause, exact: index != nil}
 	for k := range hole.next {
-		hole.next[k] = len(s.notes[k])
+		hole.next[k] = len(s.history[k])
 	}
 	switch {
 	case index != nil:
@@ -48,16 +48,16 @@ func (s *survey) noteHole(h item, cause int32, covered bool, index *segmentIndex
 // region.
 func (s *survey) findGaps(after []*segment) {
 	for _, h := range s.holes {
-		for k, notes := range s.notes {
+		for k, notes := range s.history {
 			g := HistoryGap{Kind: juno.RecordHistoryMin + juno.RecordKind(k), Last: s.hi}
-			previous, seen := newestNote(s.before, g.Kind)
+			previous, seen := newestHistory(s.before, g.Kind)
 			if n := h.next[k]; n > 0 {
 				previous, seen = notes[n-1].index, true
 			}
 			if seen {
 				g.First = previous + 1
 			}
-			next, more := oldestNote(after, k)
+			next, more := oldestHistory(after, k)
 			if n := h.next[k]; n < len(notes) {
 				next, more = notes[n].index, true
 			}
@@ -91,8 +91,8 @@ func (v *view) fitting(r *region, records []juno.Record) (fit []juno.Record) {
 			continue
 		}
 		k := int(record.Kind - juno.RecordHistoryMin)
-		previous, seen := newestNote(before, record.Kind)
-		next, _ := oldestNote(after, k)
+		previous, seen := newestHistory(before, record.Kind)
+		next, _ := oldestHistory(after, k)
 		if marks := v.index.history[k]; len(marks) > 0 {
 			next = min(next, marks[0].index)
 		}
@@ -105,10 +105,10 @@ func (v *view) fitting(r *region, records []juno.Record) (fit []juno.Record) {
 
 // oldestHistory returns the index of the oldest history record of kind number k in segments that
 // are sealed or in a region. If there is none, it returns the highest index and false.
-func oldestNote(segments []*segment, k int) (juno.Index, bool) {
+func oldestHistory(segments []*segment, k int) (juno.Index, bool) {
 	for _, s := range segments {
 		if s.region != nil {
-			notes := s.region.notesOf(juno.RecordHistoryMin + juno.RecordKind(k))
+			notes := s.region.historyOf(juno.RecordHistoryMin + juno.RecordKind(k))
 			if len(notes) > 0 {
 				return notes[0].index, true
 			}

@@ -32,12 +32,12 @@ func isolate(o *Options, segments []*segment, n int, cause Damage) ([]*segment, 
 		if s.slots[0].hash == noHash {
 			// A truncate is lost, and only the entries before the region can give the hash at its
 			// target.
-			s.reach = min(s.reach, s.lo)
+			s.certainUpTo = min(s.certainUpTo, s.lo)
 		}
 		// The uncertainty reaches into earlier segments. Extend the region over them, and survey
 		// again.
-		if from > 0 && s.reach < segments[from].header.base.Index {
-			for from--; from > 0 && s.reach < segments[from].header.base.Index; {
+		if from > 0 && s.certainUpTo < segments[from].header.base.Index {
+			for from--; from > 0 && s.certainUpTo < segments[from].header.base.Index; {
 				from--
 			}
 			continue
@@ -82,7 +82,7 @@ func (l *Log) tolerate(v *view, read func(*view) error) error {
 		if !damaged && !errors.Is(err, errReplaced) {
 			break
 		}
-		if failed := l.found(v, cause); failed != nil {
+		if failed := l.handleDamage(v, cause); failed != nil {
 			return errors.Join(err, failed)
 		}
 		next := l.view.Load()
@@ -97,7 +97,7 @@ func (l *Log) tolerate(v *view, read func(*view) error) error {
 
 // handleDamage isolates damage that a reader met through v, and notifies the Observer. If the
 // segments have changed since v, it does nothing, and the reader tries the newer view.
-func (l *Log) found(v *view, cause Damage) error {
+func (l *Log) handleDamage(v *view, cause Damage) error {
 	l.writing.Lock()
 	var news []Damage
 	var err error
@@ -108,11 +108,11 @@ func (l *Log) found(v *view, cause Damage) error {
 	}
 	l.writing.Unlock()
 	// Notify without the lock, so that a slow Observer does not block the writer.
-	l.tell(news)
+	l.notify(news)
 	return err
 }
 
-func (l *Log) tell(news []Damage) {
+func (l *Log) notify(news []Damage) {
 	for _, d := range news {
 		if l.options.Observer != nil {
 			l.options.Observer.Damaged(d)
@@ -134,9 +134,9 @@ func (l *Log) isolate(cause Damage) ([]Damage, error) {
 	switch last := v.last(); {
 	case n < len(segments)-1 || last.region != nil:
 		// The segment is sealed, or in a region already.
-	case l.unmended != nil:
+	case l.unrecovered != nil:
 		// The log is not writable, so its last segment cannot be sealed.
-		segments = v.summarized(n, l.unmended.batchesEnd)
+		segments = v.summarized(n, l.unrecovered.batchesEnd)
 	case l.failed != nil:
 		return nil, l.failed
 	default:
@@ -160,7 +160,7 @@ func (l *Log) isolate(cause Damage) ([]Damage, error) {
 		}
 	}
 	next := v.with(segments)
-	l.settleFound(next, s.region)
+	l.proveNewRegion(next, s.region)
 	l.replaceView(next)
 	return slices.DeleteFunc(slices.Clone(s.found), func(d Damage) bool {
 		return slices.ContainsFunc(old, func(o Damage) bool {
@@ -182,8 +182,8 @@ func (v *view) summarized(n int, end int64) []*segment {
 
 // proveNewRegion proves what can be proven of a new region without any offer, and records the
 // remaining damage in r.found.
-func (l *Log) settleFound(v *view, r *region) {
-	_, _ = l.settle(v, r) // what fails here fails again at the next Offer or Repair
+func (l *Log) proveNewRegion(v *view, r *region) {
+	_, _ = l.proveRegion(v, r) // what fails here fails again at the next Offer or Repair
 	r.found = r.damage(v.live(r))
 }
 

@@ -63,7 +63,7 @@ func (v *view) newest(k int) juno.Index {
 	if marks := v.index.history[k]; len(marks) > 0 {
 		return marks[len(marks)-1].index
 	}
-	index, _ := newestNote(v.segments, juno.RecordHistoryMin+juno.RecordKind(k))
+	index, _ := newestHistory(v.segments, juno.RecordHistoryMin+juno.RecordKind(k))
 	return index
 }
 

@@ -25,7 +25,7 @@ func loadTolerant(o *Options) (*contents, error) {
 	if err != nil {
 		return nil, err
 	}
-	c, err := loadBeside(o.FS, o.Dir, o.Cluster)
+	c, err := loadWithRetry(o.FS, o.Dir, o.Cluster)
 	_, damaged := damageIn(err)
 	switch {
 	case err == nil && !c.contradicts(tip):
@@ -89,7 +89,8 @@ func loadDamaged(o *Options, tip *tipCopy, refusal error) (*contents, error) {
 	// Isolate each segment that has lost its header or summary, or does not lead to the next one.
 	for n := 0; n < len(d.segments)-1; n++ {
 		s, next := d.segments[n], d.segments[n+1]
-		if s.region != nil || !s.headless && s.summary != nil && s.summary.tip == next.header.base {
+		if s.region != nil ||
+			!s.headerLost && s.summary != nil && s.summary.tip == next.header.base {
 			continue
 		}
 		// If no later segment has a known base, readEnd surveys this one together with the last.
@@ -147,7 +148,7 @@ func (d *damagedLoad) readHeaders(numbers []uint64) error {
 		}
 		fenced = h.fenced
 		d.segments = append(d.segments, &segment{
-			path: segmentPath(o.Dir, number), header: h, seed: seedOf(h.salt), headless: !ok,
+			path: segmentPath(o.Dir, number), header: h, seed: seedOf(h.salt), headerLost: !ok,
 		})
 	}
 	d.dropped = slices.DeleteFunc(slices.Clone(numbers), func(n uint64) bool { return n >= oldest })
@@ -194,12 +195,12 @@ func (d *damagedLoad) readHeader(number uint64, last bool) (h segmentHeader, ok 
 // from the summary of the previous segment.
 func (d *damagedLoad) readSummaries([]uint64) error {
 	for _, s := range d.segments {
-		if s.headless {
+		if s.headerLost {
 			if err := d.findSeed(s); err != nil {
 				return err
 			}
 		}
-		if s == d.last() || s.seedless {
+		if s == d.last() || s.seedLost {
 			continue
 		}
 		if err := d.readSummary(s); err != nil {
@@ -208,15 +209,16 @@ func (d *damagedLoad) readSummaries([]uint64) error {
 	}
 	for n := 1; n < len(d.segments); n++ {
 		before, s := d.segments[n-1], d.segments[n]
-		if before.summary != nil && s.summary != nil && !s.headless && d.segments[n+1].hasBase() &&
+		if before.summary != nil && s.summary != nil && !s.headerLost &&
+			d.segments[n+1].hasBase() &&
 			before.summary.tip != s.header.base && s.summary.tip != d.segments[n+1].header.base {
 			// The segment fits neither of its neighbours, so it is from another copy of the log.
-			s.headless, s.seedless, s.summary = true, true, nil
+			s.headerLost, s.seedLost, s.summary = true, true, nil
 		}
-		if s.headless {
+		if s.headerLost {
 			s.header.base = juno.Pos{}
 		}
-		if s.headless && before.summary != nil {
+		if s.headerLost && before.summary != nil {
 			s.header.base = before.summary.tip
 		}
 	}
@@ -247,7 +249,7 @@ func (d *damagedLoad) readSummary(s *segment) error {
 func (d *damagedLoad) findSeed(s *segment) error {
 	b, err := readRemains(d.options.FS, s.path)
 	const first = segmentHeaderBytes
-	if s.seedless = true; err != nil || len(b) < first+batchHeaderBytes+trailerBytes {
+	if s.seedLost = true; err != nil || len(b) < first+batchHeaderBytes+trailerBytes {
 		return err
 	}
 	from := func(offset, end int) seed {
@@ -268,13 +270,13 @@ func (d *damagedLoad) findSeed(s *segment) error {
 	// bytes of another segment.
 	foreign, errForeign := parseSegmentHeader(b)
 	for _, sum := range seeds {
-		taken := func(o *segment) bool { return !o.headless && o.seed == sum }
+		taken := func(o *segment) bool { return !o.headerLost && o.seed == sum }
 		if errForeign == nil && sum == seedOf(foreign.salt) ||
 			slices.ContainsFunc(d.segments, taken) {
 			continue
 		}
 		if confirms(b, sum, int64(summaryAt)) {
-			s.seed, s.seedless = sum, false
+			s.seed, s.seedLost = sum, false
 			break
 		}
 	}
@@ -298,7 +300,7 @@ func confirms(b []byte, sum seed, summaryAt int64) bool {
 // findStart works out where the log begins, if the header of its oldest segment is lost.
 func (d *damagedLoad) findStart([]uint64) error {
 	s, o := d.segments[0], d.options
-	if !s.headless {
+	if !s.headerLost {
 		return nil
 	}
 	if d.tip != nil && d.tip.header.oldest == s.number() {

@@ -27,7 +27,7 @@ func (d *damagedLoad) readEnd() error {
 	// file, is missing.
 	d.tailLost = d.tip == nil && len(d.sideDamage) > 0
 	// The damage may be confined to earlier segments. If the last one is intact, load it as usual.
-	if p, err := newParser(b, visitor{}); err == nil && !s.headless && p.header == s.header {
+	if p, err := newParser(b, visitor{}); err == nil && !s.headerLost && p.header == s.header {
 		d.parser = p
 		if d.readLast() == nil && !d.contradicts(d.tip) {
 			d.spans = layout(d.segments[:len(d.segments)-1])
@@ -52,7 +52,7 @@ func (d *damagedLoad) readEnd() error {
 	// Make up the parser state that the callers expect, from what the survey found.
 	d.parser = &parser{header: s.header, b: b}
 	d.parser.tip = juno.Pos{Index: found.hi, Hash: found.slot(found.hi).hash}
-	d.parser.end = min(s.reach, d.bytes)
+	d.parser.end = min(s.dataEnd, d.bytes)
 	d.parser.firstBatchEnd = min(segmentHeaderBytes, d.parser.end)
 	d.tornBytes, d.spans = 0, layout(d.segments)
 	if d.parser.tip.Hash == noHash {
@@ -64,34 +64,34 @@ func (d *damagedLoad) readEnd() error {
 // measure sets s.dataEnd to the end of the last segment's batches, without a torn tail. b holds the
 // file's bytes. It reports whether that is certainly the end, and no state record is lost.
 func (d *damagedLoad) measure(s *segment, b []byte) (sure bool) {
-	s.reach = segmentHeaderBytes
+	s.dataEnd = segmentHeaderBytes
 	// copied is the offset up to which TIP describes the segment. fresh says that nothing was
 	// synced beyond it.
-	copied, fresh := s.reach, false
+	copied, fresh := s.dataEnd, false
 	if d.tip != nil {
 		copied, fresh = d.tip.summary.indexOffset, d.tip.fresh(d.options, d.marker)
 	}
-	if s.seedless {
+	if s.seedLost {
 		return false
 	}
 	// The segment reaches at least as far as TIP, DURABLE or any intact batch header says that it
 	// was durable.
 	items := scan(b, s.seed, int64(len(b)))
-	s.reach = copied
+	s.dataEnd = copied
 	if d.marker.segment == s.number() {
-		s.reach = max(s.reach, d.marker.offset)
+		s.dataEnd = max(s.dataEnd, d.marker.offset)
 	}
 	for _, it := range items {
 		if it.mark == markBatch {
 			h, _ := parseBatchHeader(b[it.offset:], s.seed, it.offset) // the scan has parsed it
-			s.reach = max(s.reach, h.durable)
+			s.dataEnd = max(s.dataEnd, h.durable)
 		}
 	}
 	if !s.passUnproven(b, items, fresh) {
-		s.reach = max(s.reach, int64(len(b)))
+		s.dataEnd = max(s.dataEnd, int64(len(b)))
 		return false
 	}
-	items = scan(b, s.seed, s.reach)
+	items = scan(b, s.seed, s.dataEnd)
 	hides := func(it item) bool { return it.mark == 0 && !it.plain }
 	// A hole beyond the part that TIP describes may hide a newer state record.
 	if slices.ContainsFunc(items, func(it item) bool { return hides(it) && it.end > copied }) {
@@ -107,17 +107,17 @@ func (d *damagedLoad) measure(s *segment, b []byte) (sure bool) {
 // the length of that batch is then unknown. fresh says that TIP is current, so nothing after
 // s.dataEnd was synced.
 func (s *segment) passUnproven(b []byte, items []item, fresh bool) bool {
-	for s.reach < int64(len(b)) && b[s.reach] != markIndex {
+	for s.dataEnd < int64(len(b)) && b[s.dataEnd] != markIndex {
 		// The first batch cannot be torn: it was synced before the file got its name.
-		first := s.reach == segmentHeaderBytes
-		t := tail{b: b, seed: s.seed, start: s.reach}
-		h, err := parseBatchHeader(b[s.reach:], s.seed, s.reach)
+		first := s.dataEnd == segmentHeaderBytes
+		t := tail{b: b, seed: s.seed, start: s.dataEnd}
+		h, err := parseBatchHeader(b[s.dataEnd:], s.seed, s.dataEnd)
 		if err != nil {
 			return fresh || !first && t.looksTorn()
 		}
-		end := s.reach + batchHeaderBytes + int64(h.bodyBytes) + trailerBytes
+		end := s.dataEnd + batchHeaderBytes + int64(h.bodyBytes) + trailerBytes
 		// Find the first hole in or after this batch.
-		for len(items) > 0 && (items[0].mark != 0 || items[0].end <= s.reach) {
+		for len(items) > 0 && (items[0].mark != 0 || items[0].end <= s.dataEnd) {
 			items = items[1:]
 		}
 		t.cause = &parseError{offset: int64(len(b))}
@@ -127,7 +127,7 @@ func (s *segment) passUnproven(b []byte, items []item, fresh bool) bool {
 		if t.cause.offset < end && !first && (fresh || t.looksTorn()) {
 			break
 		}
-		s.reach = end
+		s.dataEnd = end
 	}
 	return true
 }
@@ -139,7 +139,7 @@ func (s *survey) endAtKnown() {
 		s.slots, s.hi = s.slots[:len(s.slots)-1], s.hi-1
 	}
 	if held := s.options.Held; held.Index > s.hi {
-		s.turnBlind()
+		s.assumeTruncateLost()
 		s.resume(held)
 	}
 }
@@ -155,9 +155,9 @@ func (d *damagedLoad) newestStates(found *survey) (states []juno.Record) {
 		s := d.segments[n]
 		b, _ := readRemains(d.options.FS, s.path) // if this fails, the tail counts as lost anyway
 		for _, offset := range s.summary.states {
-			if offset > 0 && itemBytes(b, s.seed, offset) > 0 && isNote(b[offset]) {
+			if offset > 0 && itemBytes(b, s.seed, offset) > 0 && isStateOrHistory(b[offset]) {
 				kind, body, _, _ := parseRecord(b[offset:], s.seed, offset)
-				if r, err := parseNote(juno.RecordKind(kind), body); err == nil {
+				if r, err := parseRecordBody(juno.RecordKind(kind), body); err == nil {
 					states = append(states, r)
 				}
 			}
@@ -173,7 +173,7 @@ func (d *damagedLoad) newestStates(found *survey) (states []juno.Record) {
 
 // recoverDamaged removes the torn tail of a damaged last segment, makes the rest durable, and
 // begins the next segment.
-func (l *Log) mendDamaged(c *contents) error {
+func (l *Log) recoverDamaged(c *contents) error {
 	o, v := &l.options, l.view.Load()
 	s, end := v.last(), c.parser.end
 	f, err := o.FS.OpenReadWrite(s.path)
@@ -203,7 +203,7 @@ func (l *Log) mendDamaged(c *contents) error {
 	// TIP will no longer describe the damaged segment, so save its summary in the file, as a footer
 	// without an index, and restore the header. This must wait until the next segment exists: Open
 	// would take such a footer for garbage in the last segment.
-	if s.summary == nil || s.summary.tip != v.tip || s.reach > s.summary.indexOffset {
+	if s.summary == nil || s.summary.tip != v.tip || s.dataEnd > s.summary.indexOffset {
 		return nil
 	}
 	at := s.summary.indexOffset

@@ -24,9 +24,9 @@ type Log struct {
 	durable atomic.Pointer[juno.Pos] // the tip as of the last sync
 	floor   atomic.Uint64            // index up to which entries are committed
 
-	tailLost   atomic.Bool // see TailLost
-	mendedOnce atomic.Bool // whether Mend has succeeded; readable without a lock
-	repairing  sync.Mutex  // held by Offer, Repair and Close; taken before writing
+	tailLost  atomic.Bool // see TailLost
+	recovered atomic.Bool // whether Mend has succeeded; readable without a lock
+	repairing sync.Mutex  // held by Offer, Repair and Close; taken before writing
 
 	// writing guards the fields below, and the replacement of view. The writer takes it, and so
 	// does any goroutine that finds or repairs damage.
@@ -51,9 +51,9 @@ type Log struct {
 	recovery Recovery
 	// unrecovered is the loaded directory that Mend has yet to recover. It is nil after Mend, and
 	// never nil in a log from OpenReadOnly.
-	unmended *contents
-	failed   error // sticky; wraps ErrFailed
-	closed   bool
+	unrecovered *contents
+	failed      error // sticky; wraps ErrFailed
+	closed      bool
 }
 
 // Recovery says what Open had to do.
@@ -107,7 +107,7 @@ func Create(o Options, start juno.Pos) (*Log, error) {
 	if err != nil {
 		return nil, err
 	}
-	return l.mended()
+	return l.recoverOrClose()
 }
 
 func create(o *Options, start juno.Pos) error {
@@ -146,7 +146,7 @@ func Open(o Options) (*Log, error) {
 	if err != nil {
 		return nil, err
 	}
-	return l.mended()
+	return l.recoverOrClose()
 }
 
 // OpenUnmended is like Open, for a caller that may still decide not to use the log. Neither it nor
@@ -176,16 +176,16 @@ func open(o *Options, lock io.Closer) (*Log, error) {
 		options: *o, cluster: c.parser.header.cluster, lock: lock, files: newFiles(o.FS),
 		recovery: Recovery{TornBytes: c.tornBytes, Segments: len(c.segments)},
 	}
-	if err := l.show(c); err != nil {
+	if err := l.publishLoaded(c); err != nil {
 		return nil, errors.Join(err, l.closeFiles(), lock.Close())
 	}
-	l.tell(l.Damage())
+	l.notify(l.Damage())
 	return l, nil
 }
 
 // recoverOrClose calls Mend and returns the log, ready for writing. It closes the log if Mend
 // fails.
-func (l *Log) mended() (*Log, error) {
+func (l *Log) recoverOrClose() (*Log, error) {
 	if err := l.Mend(); err != nil {
 		return nil, errors.Join(err, l.Close())
 	}

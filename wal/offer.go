@@ -17,10 +17,10 @@ const offersMax = 8
 
 // offer holds the unproven entries that one source has sent for a region.
 type offer struct {
-	source  string
-	entries map[juno.Index]candidate
-	before  map[juno.Index]juno.Hash // the source's claims of the chain hash at an index
-	named   bool                     // whether it was reported as wrong since it last sent an entry
+	source   string
+	entries  map[juno.Index]candidate
+	before   map[juno.Index]juno.Hash // the source's claims of the chain hash at an index
+	reported bool                     // it was reported as wrong since it last sent an entry
 }
 
 // candidate is an entry that may belong in a slot, but is not proven.
@@ -107,22 +107,22 @@ func (r *region) take(fsys vfs.FS, p *Patch, live juno.Index) error {
 			entries[e.Index] = candidate{header, add(typeLong|byte(e.Type), head, e.Payload)}
 		}
 	}
-	notes := r.notes
+	notes := r.history
 	for _, record := range p.Records {
 		if n, file, ok := r.lacks(&notes, record); ok {
 			head := juno.AppendUvarint(nil, uint64(record.Index))
 			at := add(byte(record.Kind), head, record.Bytes)
 			at.file = file
 			list := &notes[record.Kind-juno.RecordHistoryMin]
-			*list = slices.Insert(slices.Clip(*list), n, note{at, record.Index})
+			*list = slices.Insert(slices.Clip(*list), n, recordRef{at, record.Index})
 		}
 	}
 	if err := r.write(fsys, p.Source, b); err != nil {
 		return err
 	}
-	r.notes = notes
+	r.history = notes
 	for i, c := range entries {
-		from.entries[i], from.named = c, false
+		from.entries[i], from.reported = c, false
 	}
 	if len(p.Entries) > 0 && p.Before != noHash {
 		if i := p.Entries[0].Index - 1; r.lo <= i && i < live {
@@ -150,7 +150,7 @@ func (r *region) offerOf(source string) *offer {
 // lacks reports whether a record falls in one of the region's gaps, and is not yet in notes. It
 // also returns the record's position in the list of its kind, and the segment that it belongs to,
 // as an index into r.segments.
-func (r *region) lacks(notes *[historyKinds][]note, record juno.Record) (int, int32, bool) {
+func (r *region) lacks(notes *[historyKinds][]recordRef, record juno.Record) (int, int32, bool) {
 	g := slices.IndexFunc(r.gaps, func(g gap) bool {
 		return g.Kind == record.Kind && g.First <= record.Index && record.Index <= g.Last
 	})
@@ -158,7 +158,7 @@ func (r *region) lacks(notes *[historyKinds][]note, record juno.Record) (int, in
 		return 0, 0, false
 	}
 	n, has := slices.BinarySearchFunc(notes[record.Kind-juno.RecordHistoryMin], record.Index,
-		func(n note, i juno.Index) int { return int(int64(n.index - i)) })
+		func(n recordRef, i juno.Index) int { return int(int64(n.index - i)) })
 	path := r.causes[r.gaps[g].cause].File
 	file := slices.IndexFunc(r.segments, func(s *segment) bool { return s.path == path })
 	return n, int32(file), !has

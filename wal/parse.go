@@ -121,11 +121,11 @@ func (p *parser) batch(rest []byte) error {
 		return p.fail(start, "batch of %d bytes, %d are left", h.bodyBytes, len(rest))
 	}
 	p.any = false
-	place := placeTruncate
+	phase := phaseTruncate
 	for at < bodyEnd {
 		kind, body, n, err := parseRecord(p.b[at:bodyEnd], p.seed, at)
 		if err == nil {
-			place, err = p.record(place, kind, body, at, at+int64(n))
+			phase, err = p.record(phase, kind, body, at, at+int64(n))
 		}
 		if err != nil {
 			var visit *visitError
@@ -149,29 +149,29 @@ func (p *parser) batch(rest []byte) error {
 }
 
 // batchPhase enforces the order within a batch: a truncate, then entries, then other records.
-type place uint8
+type batchPhase uint8
 
 const (
-	placeTruncate place = iota
-	placeEntries
-	placeRecords
+	phaseTruncate batchPhase = iota
+	phaseEntries
+	phaseRecords
 )
 
 // record processes the record at the bytes [at, end) in the phase now, and returns the next phase.
-func (p *parser) record(now place, kind byte, body []byte, at, end int64) (place, error) {
+func (p *parser) record(now batchPhase, kind byte, body []byte, at, end int64) (batchPhase, error) {
 	switch {
 	case kind == typeTruncate:
-		if now != placeTruncate {
+		if now != phaseTruncate {
 			return 0, errors.New("truncate that is not first in its batch")
 		}
-		return placeEntries, p.cut(body, at)
+		return phaseEntries, p.cut(body, at)
 	case kind >= byte(juno.RecordKindMin) && kind <= byte(juno.RecordKindMax):
-		return placeRecords, p.note(juno.RecordKind(kind), body, at)
+		return phaseRecords, p.takeRecord(juno.RecordKind(kind), body, at)
 	case isEntry(kind):
-		if now > placeEntries {
+		if now > phaseEntries {
 			return 0, errors.New("entry after other records of its batch")
 		}
-		return placeEntries, p.takeEntry(kind, body, at, end)
+		return phaseEntries, p.takeEntry(kind, body, at, end)
 	}
 	return 0, fmt.Errorf("record of unknown type %#02x", kind)
 }
@@ -227,8 +227,8 @@ func parseEntry(e *juno.Entry, kind byte, body []byte, term juno.Term, time juno
 	return nil
 }
 
-func (p *parser) note(kind juno.RecordKind, body []byte, at int64) error {
-	r, err := parseNote(kind, body)
+func (p *parser) takeRecord(kind juno.RecordKind, body []byte, at int64) error {
+	r, err := parseRecordBody(kind, body)
 	if err != nil {
 		return err
 	}
@@ -244,7 +244,7 @@ func (p *parser) note(kind juno.RecordKind, body []byte, at int64) error {
 }
 
 // parseRecordBody reads the body of a state or history record.
-func parseNote(kind juno.RecordKind, body []byte) (juno.Record, error) {
+func parseRecordBody(kind juno.RecordKind, body []byte) (juno.Record, error) {
 	index, n := uvarint(body)
 	if n == 0 || len(body)-n > RecordBytesMax {
 		return juno.Record{}, fmt.Errorf("%v record with a bad index or %d bytes", kind, len(body))
@@ -260,7 +260,7 @@ func (p *parser) states() []juno.Record {
 			continue
 		}
 		kind, body, _, err := parseRecord(p.b[offset:], p.seed, offset)
-		r, noteErr := parseNote(juno.RecordKind(kind), body)
+		r, noteErr := parseRecordBody(juno.RecordKind(kind), body)
 		if err != nil || noteErr != nil || r.Kind != juno.RecordKindMin+juno.RecordKind(k) {
 			panic(fmt.Sprintf("wal: record at byte %d was parsed and is gone: %v, %v",
 				offset, err, noteErr))

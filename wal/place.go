@@ -39,7 +39,7 @@ func (s *survey) placeByOffset(items []item) (juno.Index, bool) {
 			continue
 		}
 		entries++
-		if c, ok := s.known[it.offset]; ok {
+		if c, ok := s.checkpoints[it.offset]; ok {
 			return c.index - entries, true
 		}
 		if s.summary == nil {
@@ -98,11 +98,11 @@ func (s *survey) headers(items []item) (all []juno.EntryHeader, ok bool) {
 // to.
 func (s *survey) leads(from juno.Pos, items []item, to juno.Hash) bool {
 	headers, ok := s.headers(items)
-	return ok && roll(from, headers) == to
+	return ok && chainHash(from, headers) == to
 }
 
 // chainHash returns the chain hash after appending entries with these headers to from.
-func roll(from juno.Pos, headers []juno.EntryHeader) juno.Hash {
+func chainHash(from juno.Pos, headers []juno.EntryHeader) juno.Hash {
 	for _, h := range headers {
 		from.Index++
 		from.Hash = h.Chain(from.Hash, from.Index)
@@ -134,7 +134,7 @@ func (s *survey) placeByHash(batches []batchItems) (juno.Index, bool) {
 	headers, ok := s.headers(batches[best].items)
 	fits := func(base juno.Index) bool {
 		from := juno.Pos{Index: base + before, Hash: batches[best-1].after}
-		return roll(from, headers) == batches[best].after
+		return chainHash(from, headers) == batches[best].after
 	}
 	// Search outward from s.hi in both directions, because a lost truncate makes the index lower.
 	// Upward, the bytes passed limit the number of lost entries, unless a file is lost; then the

@@ -10,7 +10,7 @@ import (
 // proveRegion makes readable all entries of a region that can be proven from its intact entries and
 // the offers. An entry is proven if it is on a chain that leads to a known hash. It returns the
 // sources that turned out to be wrong.
-func (l *Log) settle(v *view, r *region) (wrong []string, err error) {
+func (l *Log) proveRegion(v *view, r *region) (wrong []string, err error) {
 	live := v.live(r)
 	if live == r.lo {
 		return nil, nil
@@ -29,7 +29,7 @@ func (l *Log) settle(v *view, r *region) (wrong []string, err error) {
 	}
 	// Go backward through the ranges (from, to] between known hashes. Skip a range that is a single
 	// readable entry with both hashes known.
-	p := proof{region: r, log: l}
+	p := prover{region: r, log: l}
 	for to := live; to > r.lo && p.err == nil; {
 		from := to - 1
 		for from > r.lo && r.slot(from).hash == noHash {
@@ -38,7 +38,7 @@ func (l *Log) settle(v *view, r *region) (wrong []string, err error) {
 		last := r.slot(to)
 		if last.hash != noHash && (from < to-1 || last.state != slotReadable ||
 			r.slot(from).hash == noHash) {
-			p.stretch(from, to)
+			p.proveRange(from, to)
 		}
 		to = from
 	}
@@ -66,7 +66,7 @@ func (l *Log) hashBefore(v *view, i juno.Index) juno.Hash {
 
 // prover proves ranges of a region's entries. The caller holds the region's lock. A set of sources
 // is a bit mask over region.offers.
-type proof struct {
+type prover struct {
 	*region
 	log   *Log
 	own   map[juno.Index]juno.EntryHeader // caches the headers of entries read from the segments
@@ -76,7 +76,7 @@ type proof struct {
 
 // proveRange tries to prove the entries (from, to]. The hash at to is known, and no hash between
 // from and to is.
-func (p *proof) stretch(from, to juno.Index) {
+func (p *prover) proveRange(from, to juno.Index) {
 	p.own = map[juno.Index]juno.EntryHeader{}
 	start := juno.Pos{Index: from, Hash: p.slot(from).hash}
 	if start.Hash != noHash && p.search(start, to) {
@@ -104,7 +104,7 @@ func (p *proof) stretch(from, to juno.Index) {
 // search looks for a set of sources whose entries lead from the position from to the known hash at
 // to, and accepts that chain. It tries the largest set first. Smaller sets are needed too, because
 // the entries of a wrong source can hide the right entries of the others.
-func (p *proof) search(from juno.Pos, to juno.Index) bool {
+func (p *prover) search(from juno.Pos, to juno.Index) bool {
 	all := uint(1)<<len(p.offers) - 1
 	for size := len(p.offers); size >= 0; size-- {
 		for set := range all + 1 {
@@ -126,7 +126,7 @@ func (p *proof) search(from juno.Pos, to juno.Index) bool {
 
 // choose returns entry i from the first source in the set that has it. It returns false if none
 // has, or if the entry is readable already.
-func (p *proof) choose(set uint, i juno.Index) (candidate, bool) {
+func (p *prover) choose(set uint, i juno.Index) (candidate, bool) {
 	for n, o := range p.offers {
 		if c, ok := o.entries[i]; ok && set>>n&1 == 1 && p.slot(i).state != slotReadable {
 			return c, true
@@ -136,7 +136,7 @@ func (p *proof) choose(set uint, i juno.Index) (candidate, bool) {
 }
 
 // covers reports whether the sources of a set and the segments have all of (from, to].
-func (p *proof) covers(set uint, from, to juno.Index) bool {
+func (p *prover) covers(set uint, from, to juno.Index) bool {
 	for i := to; i > from; i-- {
 		state := p.slot(i).state
 		_, ok := p.choose(set, i)
@@ -151,7 +151,7 @@ func (p *proof) covers(set uint, from, to juno.Index) bool {
 // chain computes the hash at to, starting from the position at. It takes each entry from the set of
 // sources if possible, and otherwise from the segments. visit, unless nil, is called with each
 // entry and its position.
-func (p *proof) chain(
+func (p *prover) chain(
 	set uint, at juno.Pos, to juno.Index, visit func(candidate, juno.Pos),
 ) juno.Hash {
 	var before juno.EntryHeader
@@ -173,7 +173,7 @@ func (p *proof) chain(
 	return at.Hash
 }
 
-func (p *proof) header(i juno.Index) juno.EntryHeader {
+func (p *prover) header(i juno.Index) juno.EntryHeader {
 	header, ok := p.own[i]
 	if !ok && p.err == nil {
 		var e juno.Entry
@@ -185,7 +185,7 @@ func (p *proof) header(i juno.Index) juno.EntryHeader {
 }
 
 // accept makes a proven chain readable, and reports the sources that have sent different entries.
-func (p *proof) accept(set uint, from juno.Pos, to juno.Index) {
+func (p *prover) accept(set uint, from juno.Pos, to juno.Index) {
 	p.slot(from.Index).hash = from.Hash
 	p.chain(set, from, to, func(c candidate, at juno.Pos) {
 		s := p.slot(at.Index)
@@ -198,7 +198,7 @@ func (p *proof) accept(set uint, from juno.Pos, to juno.Index) {
 		}
 		for _, o := range p.offers {
 			if other, ok := o.entries[at.Index]; ok && other.header != c.header {
-				p.name(o)
+				p.reportWrong(o)
 			}
 			delete(o.entries, at.Index)
 			delete(o.before, at.Index-1)
@@ -208,24 +208,24 @@ func (p *proof) accept(set uint, from juno.Pos, to juno.Index) {
 
 // blame reports a source whose entries have failed to lead from one known hash to the next. It does
 // so only if the source sent an entry, and all other entries in the range are certain.
-func (p *proof) blame(o *offer, from, to juno.Index) {
+func (p *prover) blame(o *offer, from, to juno.Index) {
 	sent := false
 	for i := from + 1; i <= to; i++ {
 		_, ok := o.entries[i]
 		s := p.slot(i)
-		if sure := s.state == slotReadable || s.state == slotRelative && !s.doubted; !ok && !sure {
+		if sure := s.state == slotReadable || s.state == slotRelative && !s.suspect; !ok && !sure {
 			return
 		}
 		sent = sent || ok
 	}
 	if sent {
-		p.name(o)
+		p.reportWrong(o)
 	}
 }
 
-func (p *proof) name(o *offer) {
-	if !o.named {
-		o.named = true
+func (p *prover) reportWrong(o *offer) {
+	if !o.reported {
+		o.reported = true
 		p.wrong = append(p.wrong, o.source)
 	}
 }

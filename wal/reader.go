@@ -19,15 +19,15 @@ func OpenReadOnly(o Options) (*Log, error) {
 		return nil, err
 	}
 	l := &Log{options: o, files: newFiles(o.FS)}
-	if err := beside(l.look); err != nil {
+	if err := retryLoad(l.reload); err != nil {
 		return nil, errors.Join(err, l.files.close())
 	}
-	l.tell(l.Damage())
+	l.notify(l.Damage())
 	return l, nil
 }
 
 // reload reads the log as it is now, and publishes its view.
-func (l *Log) look() error {
+func (l *Log) reload() error {
 	c, err := l.options.load()
 	if err != nil {
 		return err
@@ -38,7 +38,7 @@ func (l *Log) look() error {
 	}
 	l.cluster = c.parser.header.cluster
 	l.recovery = Recovery{TornBytes: c.tornBytes, Segments: len(c.segments)}
-	return l.show(c)
+	return l.publishLoaded(c)
 }
 
 // Refresh makes a log from OpenReadOnly show what was written since, and reports whether there was
@@ -49,36 +49,36 @@ func (l *Log) Refresh(held juno.Pos) (news bool, err error) {
 		return false, ErrClosed
 	}
 	m, err := readMarker(l.options.FS, filepath.Join(l.options.Dir, markerName))
-	if before := l.unmended.marker; err == nil && m.number == before.number {
+	if before := l.unrecovered.marker; err == nil && m.number == before.number {
 		return false, nil
 	}
 	l.options.Held = held
-	err = beside(l.look)
+	err = retryLoad(l.reload)
 	return true, err
 }
 
 // loadAttemptsMax limits the attempts of retryLoad. An attempt takes a few milliseconds, and a
 // writer begins a segment only every 32 MiB.
-const looksMax = 10
+const loadAttemptsMax = 10
 
 // retryLoad calls attempt, which loads a log that another process may be writing. The writer may
 // begin, seal or drop a segment between two steps of the load, which then looks like damage. Real
 // damage gives the same error again, so retryLoad repeats the load until it succeeds or an error
 // recurs.
-func beside(look func() error) error {
+func retryLoad(attempt func() error) error {
 	before := ""
 	for n := 1; ; n++ {
-		err := look()
-		moves := errors.Is(err, ErrCorrupt) || errors.Is(err, fs.ErrNotExist)
-		if !moves || err.Error() == before || n == looksMax {
+		err := attempt()
+		mayBeRace := errors.Is(err, ErrCorrupt) || errors.Is(err, fs.ErrNotExist)
+		if !mayBeRace || err.Error() == before || n == loadAttemptsMax {
 			return err
 		}
 		before = err.Error()
 	}
 }
 
-func loadBeside(fsys vfs.FS, dir string, cluster juno.ClusterID) (c *contents, err error) {
-	err = beside(func() error {
+func loadWithRetry(fsys vfs.FS, dir string, cluster juno.ClusterID) (c *contents, err error) {
+	err = retryLoad(func() error {
 		c, err = load(fsys, dir, cluster)
 		return err
 	})
@@ -97,7 +97,7 @@ type Reader struct {
 // OpenReader reads the last segment of the log in dir, and the headers and summaries of the others.
 // It returns the same errors as Verify. The caller must call Close.
 func OpenReader(fsys vfs.FS, dir string, cluster juno.ClusterID) (*Reader, error) {
-	c, err := loadBeside(fsys, dir, cluster)
+	c, err := loadWithRetry(fsys, dir, cluster)
 	if err != nil {
 		return nil, err
 	}

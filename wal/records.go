@@ -151,7 +151,7 @@ func (s *segment) readRecord(h *handle, k juno.RecordKind, offset, end int64) (j
 	}
 	var r juno.Record
 	if err == nil {
-		r, err = parseNote(k, body)
+		r, err = parseRecordBody(k, body)
 	}
 	if err != nil {
 		return juno.Record{}, s.corrupt(offset, err)

@@ -13,7 +13,7 @@ import (
 
 // publishLoaded verifies the loaded contents as far as Options.Held asks, and publishes their view
 // to readers.
-func (l *Log) show(c *contents) error {
+func (l *Log) publishLoaded(c *contents) error {
 	c.batchesEnd = c.parser.end - c.parser.footerBytes
 	v, err := l.verifyTolerating(c)
 	if err != nil {
@@ -28,7 +28,7 @@ func (l *Log) show(c *contents) error {
 		c.unsynced = bytes.Clone(c.parser.b[c.durableEnd():c.parser.end])
 	}
 	c.parser.b, c.parser.entry = nil, juno.Entry{} // free 32 MiB or more that Mend does not need
-	l.unmended = c
+	l.unrecovered = c
 	return nil
 }
 
@@ -36,9 +36,9 @@ func (l *Log) show(c *contents) error {
 // it turns each segment in which that finds damage into a region, and tries again.
 func (l *Log) verifyTolerating(c *contents) (*view, error) {
 	v := c.view()
-	sound := &sync.Map{}
+	verified := &sync.Map{}
 	for {
-		err := l.verifyHeld(c, v, sound)
+		err := l.verifyHeld(c, v, verified)
 		cause, damaged := damageIn(err)
 		n := slices.IndexFunc(v.segments, func(s *segment) bool { return s.path == cause.File })
 		if err == nil {
@@ -55,7 +55,7 @@ func (l *Log) verifyTolerating(c *contents) (*view, error) {
 	}
 	// Go backward, because what is proven of a region gives the hash at the end of the one before.
 	for _, r := range slices.Backward(v.regions()) {
-		l.settleFound(v, r)
+		l.proveNewRegion(v, r)
 	}
 	return v, nil
 }
@@ -63,7 +63,7 @@ func (l *Log) verifyTolerating(c *contents) (*view, error) {
 // verifyHeld verifies the hash chain of the segments with entries after Options.Held, and checks
 // that the log passes through that position. It changes nothing on the disk. verified collects the
 // numbers of the good segments, which a repeated call skips.
-func (l *Log) verifyHeld(c *contents, v *view, sound *sync.Map) error {
+func (l *Log) verifyHeld(c *contents, v *view, verified *sync.Map) error {
 	held := l.options.Held
 	if held.Index > v.tip.Index {
 		return fmt.Errorf("%w: the log in %s ends at entry %d, the caller holds entry %d",
@@ -72,14 +72,14 @@ func (l *Log) verifyHeld(c *contents, v *view, sound *sync.Map) error {
 	// The last segment was verified when it was loaded.
 	var jobs []*segment
 	for _, s := range v.segments[:len(v.segments)-1] {
-		if _, done := sound.Load(s.number()); done || s.region != nil {
+		if _, done := verified.Load(s.number()); done || s.region != nil {
 			continue
 		}
 		if held.Index == 0 || s.summary.tip.Index > held.Index {
 			jobs = append(jobs, s)
 		}
 	}
-	w := verifier{files: l.files, view: v, sound: sound}
+	w := verifier{files: l.files, view: v, verified: verified}
 	if err := w.run(jobs); err != nil {
 		return err
 	}
@@ -110,7 +110,7 @@ func (l *Log) verifyHeld(c *contents, v *view, sound *sync.Map) error {
 func (l *Log) Mend() error {
 	l.writing.Lock()
 	defer l.writing.Unlock()
-	c := l.unmended
+	c := l.unrecovered
 	switch {
 	case l.closed:
 		return ErrClosed
@@ -119,15 +119,15 @@ func (l *Log) Mend() error {
 	case c == nil:
 		return nil
 	}
-	if err := l.mend(c); err != nil {
+	if err := l.recoverFiles(c); err != nil {
 		return err
 	}
-	l.unmended = nil
-	l.mendedOnce.Store(true)
+	l.unrecovered = nil
+	l.recovered.Store(true)
 	return nil
 }
 
-func (l *Log) mend(c *contents) error {
+func (l *Log) recoverFiles(c *contents) error {
 	o := &l.options
 	if err := removeAll(o, c.temporary); err != nil {
 		return err
@@ -144,11 +144,11 @@ func (l *Log) mend(c *contents) error {
 	for k := range l.newest {
 		l.newest[k] = v.newest(k)
 	}
-	mendLast := l.mendLast
+	recoverLast := l.recoverLast
 	if v.last().region != nil {
-		mendLast = l.mendDamaged
+		recoverLast = l.recoverDamaged
 	}
-	if err := mendLast(c); err != nil {
+	if err := recoverLast(c); err != nil {
 		return err
 	}
 	if err := l.openMarker(c); err != nil {
@@ -165,7 +165,7 @@ func (l *Log) mend(c *contents) error {
 
 // recoverLast removes the torn tail of an undamaged last segment, makes the rest durable, and opens
 // it for appending.
-func (l *Log) mendLast(c *contents) error {
+func (l *Log) recoverLast(c *contents) error {
 	o, p := &l.options, c.parser
 	if err := l.openForWriting(c.last(), p.encoder, c.bytes); err != nil {
 		return err

@@ -21,11 +21,11 @@ type region struct {
 	causes []Damage // each fault found, without First, Last, Proof and History
 	gaps   []gap    // the history records that may be lost
 
-	mu      sync.RWMutex         // guards the fields below
-	slots   []slot               // slots[i] describes entry lo+i; slots[0] has only a hash
-	notes   [historyKinds][]note // the readable history records of each kind, in order
-	found   []Damage             // the damage when the region was made, which Repair reports
-	listed  []Damage             // caches the result of damage(listAt); nil after a change
+	mu      sync.RWMutex              // guards the fields below
+	slots   []slot                    // slots[i] describes entry lo+i; slots[0] has only a hash
+	history [historyKinds][]recordRef // the readable history records of each kind, in order
+	found   []Damage                  // the damage when the region was made, which Repair reports
+	listed  []Damage                  // caches the result of damage(listAt); nil after a change
 	listAt  juno.Index
 	spill   *spill   // the file for offered data; nil until it is needed
 	offers  []*offer // the unproven offers, one for each source, oldest first
@@ -43,7 +43,7 @@ const (
 	slotRelative
 	// slotSuspect means that the entry is intact, but may not be the live one: a lost truncate may
 	// have discarded it, or it does not lead to a stated chain hash.
-	slotDoubted
+	slotSuspect
 	// slotReadable means that the entry can be returned. Its chain hash may still be unknown.
 	slotReadable
 )
@@ -65,11 +65,11 @@ type slot struct {
 	cause int32       // an index into region.causes, unless the entry is readable
 	state slotState
 	// suspect is set if an entry in slotRelative also qualifies for slotSuspect.
-	doubted bool
+	suspect bool
 }
 
 // recordRef locates a history record of a region.
-type note struct {
+type recordRef struct {
 	extent
 	index juno.Index
 }
@@ -183,21 +183,21 @@ func (r *region) record(l *Log, at extent, parse func(kind byte, body []byte) er
 }
 
 // readHistory reads a history record.
-func (r *region) readNote(l *Log, n note) (record juno.Record, err error) {
+func (r *region) readHistory(l *Log, n recordRef) (record juno.Record, err error) {
 	r.mu.RLock()
 	defer r.mu.RUnlock()
 	err = r.record(l, n.extent, func(kind byte, body []byte) (err error) {
-		record, err = parseNote(juno.RecordKind(kind), body)
+		record, err = parseRecordBody(juno.RecordKind(kind), body)
 		return err
 	})
 	return record, err
 }
 
 // historyOf returns the region's history records of a kind. The slice is not changed afterwards.
-func (r *region) notesOf(k juno.RecordKind) []note {
+func (r *region) historyOf(k juno.RecordKind) []recordRef {
 	r.mu.RLock()
 	defer r.mu.RUnlock()
-	return r.notes[k-juno.RecordHistoryMin]
+	return r.history[k-juno.RecordHistoryMin]
 }
 
 // records calls visit for the region's records of a kind with index lo or above, and with an error
@@ -208,7 +208,7 @@ func (r *region) records(
 	gaps := slices.DeleteFunc(slices.Clone(r.gaps), func(g gap) bool {
 		return g.Kind != k || g.Last < lo || hi != 0 && g.First >= hi
 	})
-	for _, n := range r.notesOf(k) {
+	for _, n := range r.historyOf(k) {
 		if n.index < lo {
 			continue
 		}
@@ -217,7 +217,7 @@ func (r *region) records(
 				return true, nil
 			}
 		}
-		record, err := r.readNote(l, n)
+		record, err := r.readHistory(l, n)
 		if err != nil || !visit(record, nil) {
 			return err == nil, err
 		}
@@ -352,10 +352,10 @@ func (v *view) with(segments []*segment) *view {
 
 // newestHistory returns the index of the newest history record of a kind in segments that are
 // sealed or in a region.
-func newestNote(segments []*segment, k juno.RecordKind) (juno.Index, bool) {
+func newestHistory(segments []*segment, k juno.RecordKind) (juno.Index, bool) {
 	for _, s := range slices.Backward(segments) {
 		if s.region != nil {
-			if notes := s.region.notesOf(k); len(notes) > 0 {
+			if notes := s.region.historyOf(k); len(notes) > 0 {
 				return notes[len(notes)-1].index, true
 			}
 		} else if s.summary != nil && s.summary.history[k-juno.RecordHistoryMin].present {

@@ -16,9 +16,9 @@ const rewriteBatchBytes = 32 << 10
 
 // share is the content of one rewritten segment.
 type share struct {
-	old   *segment   // the segment that it replaces
-	last  juno.Index // its last entry; it begins after the previous share's
-	notes []note     // its history records, if old is in a region
+	old     *segment    // the segment that it replaces
+	last    juno.Index  // its last entry; it begins after the previous share's
+	history []recordRef // its history records, if old is in a region
 }
 
 // repairable finds the first region that can be rewritten, and returns a share for each segment to
@@ -92,8 +92,8 @@ func (r *region) shares(v *view, segmentBytes int64) []share {
 		last = max(last, shares[n].last)
 		shares[n].old, shares[n].last = v.segment(r.first()+uint64(n)), last
 	}
-	for _, notes := range r.notes {
-		shareNotes(shares, notes)
+	for _, notes := range r.history {
+		shareHistory(shares, notes)
 	}
 	return shares
 }
@@ -101,7 +101,7 @@ func (r *region) shares(v *view, segmentBytes int64) []share {
 // shareHistory distributes the history records of one kind among the shares, keeping their order.
 // An intact record stays in its segment. An offered record goes to the segment that has its entry,
 // as far as the neighbouring records allow.
-func shareNotes(shares []share, notes []note) {
+func shareHistory(shares []share, notes []recordRef) {
 	files, limit := make([]int32, len(notes)), int32(len(shares)-1)
 	for n, at := range slices.Backward(notes) {
 		if !at.spilled {
@@ -118,7 +118,7 @@ func shareNotes(shares []share, notes []note) {
 	file := int32(0)
 	for n, at := range notes {
 		file = max(file, files[n])
-		shares[file].notes = append(shares[file].notes, at)
+		shares[file].history = append(shares[file].history, at)
 	}
 }
 
@@ -251,8 +251,8 @@ func (l *Log) cutAt(v *view, i juno.Index) (juno.Pos, error) {
 
 // recordsOf reads the history records of a share, sorted by index.
 func (l *Log) recordsOf(v *view, sh share) (all []juno.Record, err error) {
-	for _, n := range sh.notes {
-		r, err := sh.old.region.readNote(l, n)
+	for _, n := range sh.history {
+		r, err := sh.old.region.readHistory(l, n)
 		if err != nil {
 			return nil, err
 		}

@@ -12,7 +12,7 @@ import (
 
 // newSegment is a segment that was just created, with the state that the writer needs to append to
 // it.
-type began struct {
+type newSegment struct {
 	segment   *segment
 	encoder   encoder
 	allocated int64
@@ -21,9 +21,9 @@ type began struct {
 // createSegment creates a segment whose first batch holds the given state records. The file gets
 // its name only when all of it is durable. A crash before that leaves a temporary file, which Open
 // removes.
-func createSegment(o *Options, h *segmentHeader, states []juno.Record) (*began, error) {
+func createSegment(o *Options, h *segmentHeader, states []juno.Record) (*newSegment, error) {
 	path := segmentPath(o.Dir, h.number)
-	g := &began{segment: &segment{path: path, header: *h, seed: seedOf(h.salt)}}
+	g := &newSegment{segment: &segment{path: path, header: *h, seed: seedOf(h.salt)}}
 	g.encoder = encoder{seed: g.segment.seed, end: segmentHeaderBytes, tip: h.base}
 	b := appendSegmentHeader(nil, h)
 	b = g.encoder.batch(b, &Batch{Records: states}, h.base, 0)
@@ -91,7 +91,7 @@ func (l *Log) seal() error {
 func (l *Log) begin(oldest uint64) error {
 	last := l.view.Load().last()
 	sealed, err := readSealed(l.options.FS, last.path)
-	if l.options.Tolerant && l.unmended == nil && (err != nil || sealed.header != last.header) {
+	if l.options.Tolerant && l.unrecovered == nil && (err != nil || sealed.header != last.header) {
 		// The sealed file does not read back as it was written. Take its summary from the encoder
 		// instead, so that writing can continue. A scrub will find the damage.
 		sealed, err = last.sealedBy(&l.encoder), nil
@@ -253,7 +253,7 @@ func (l *Log) Close() error {
 		return ErrClosed
 	}
 	err := l.failed
-	if err == nil && l.unmended == nil {
+	if err == nil && l.unrecovered == nil {
 		err = l.closeClean()
 		if err == nil {
 			err = l.storeTip(true)

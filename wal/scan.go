@@ -24,9 +24,11 @@ func isEntry(mark byte) bool {
 	return (form == typeShort || form == typeLong) && juno.EntryType(mark&typeEntryMask).Valid()
 }
 
-func isNote(mark byte) bool { return juno.RecordKind(mark).Valid() }
+func isStateOrHistory(mark byte) bool { return juno.RecordKind(mark).Valid() }
 
-func isRecord(mark byte) bool { return isEntry(mark) || isNote(mark) || mark == typeTruncate }
+func isRecord(mark byte) bool {
+	return isEntry(mark) || isStateOrHistory(mark) || mark == typeTruncate
+}
 
 // scan divides a damaged segment, from its header up to the offset end, into intact items and
 // holes. If b is shorter than end, the missing bytes are part of a hole.
@@ -90,7 +92,7 @@ func itemBytes(b []byte, s seed, at int64) int64 {
 
 // resumeRecordBytesMax is the length of the longest state or history record at which a scan resumes
 // after a hole. Trying longer ones would make the search through garbage take minutes.
-const resumeNoteBytesMax = 64 << 10
+const resumeRecordBytesMax = 64 << 10
 
 // resumesAt reports whether intact data resumes at an offset, so that a hole ends there. Among
 // millions of attempts one checksum is right by chance, so a record counts only if an intact item
@@ -102,7 +104,7 @@ func resumesAt(b []byte, s seed, at int64) bool {
 	}
 	length, head := uvarint(b[at+1:])
 	if head == 0 || length > juno.EntryPayloadBytesMax+longHeadBytes ||
-		!isEntry(mark) && length > resumeNoteBytesMax {
+		!isEntry(mark) && length > resumeRecordBytesMax {
 		return false
 	}
 	next := at + 1 + int64(head) + int64(length) + checksumBytes

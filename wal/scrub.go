@@ -71,7 +71,7 @@ func (l *Log) readStored(s *segment, size int64, all bool, pace func(int64) erro
 func (l *Log) syncedView() (*view, error) {
 	l.writing.Lock()
 	defer l.writing.Unlock()
-	if l.unmended != nil && !l.closed {
+	if l.unrecovered != nil && !l.closed {
 		return l.view.Load(), nil
 	}
 	err := l.syncAppended()

@@ -23,26 +23,26 @@ type survey struct {
 	b    []byte
 	seed seed
 	// summary is nil if it is lost. In the last segment it may cover only a prefix.
-	summary *summary
-	runs    []run                // the summary's runs that have not begun yet
-	known   map[int64]checkpoint // the checkpoints of its index, by offset; nil if that is lost
+	summary     *summary
+	runs        []run                // the summary's runs that have not begun yet
+	checkpoints map[int64]checkpoint // the checkpoints of its index, by offset; nil if that is lost
 
 	placed bool // whether the next entry's index is known to be hi+1
 	timed  bool // whether the term and time of entry hi are known
 	// truncateLost says that a hole since the last placed item may hide a truncate. Such a truncate
 	// cannot have gone below the entry committed.
-	blind     bool
-	committed juno.Index
-	passed    int64      // the bytes since the last placed item
-	counted   bool       // whether all holes in those bytes are plain, so entries is exact
-	entries   juno.Index // the entries counted in those bytes
+	truncateLost bool
+	committed    juno.Index
+	passed       int64      // the bytes since the last placed item
+	counted      bool       // whether all holes in those bytes are plain, so entries is exact
+	entries      juno.Index // the entries counted in those bytes
 
 	// certainUpTo is the last entry that no lost truncate can have discarded. If it is below the
 	// region's base, isolate extends the region backward.
-	reach  juno.Index
-	holes  []recordHole // the holes that may hide history records
-	states []stateAt    // the newest state record of each kind
-	err    error
+	certainUpTo juno.Index
+	holes       []recordHole // the holes that may hide history records
+	states      []stateAt    // the newest state record of each kind
+	err         error
 }
 
 // stateAt is a state record with its location.
@@ -59,7 +59,7 @@ func surveyRegion(o *Options, segments []*segment, from, to int) (*survey, error
 	base := segments[from].header.base
 	s := &survey{
 		region:  &region{lo: base.Index, hi: base.Index, slots: []slot{{hash: base.Hash}}},
-		options: o, before: segments[:from], placed: true, reach: base.Index,
+		options: o, before: segments[:from], placed: true, certainUpTo: base.Index,
 	}
 	if to < len(segments) {
 		s.end = segments[to].header.base
@@ -91,19 +91,19 @@ func (s *survey) segment(member *segment) (err error) {
 	if s.b, err = readRemains(s.options.FS, member.path); err != nil {
 		return err
 	}
-	s.seed, s.summary, s.runs, s.known = member.seed, member.summary, nil, nil
+	s.seed, s.summary, s.runs, s.checkpoints = member.seed, member.summary, nil, nil
 	end := max(int64(len(s.b)), segmentHeaderBytes)
 	var index *segmentIndex
 	if s.summary != nil {
 		end, s.runs = s.summary.indexOffset, s.summary.runs
 		index = s.readFooter(member)
 	}
-	if member.reach > 0 {
-		end = member.reach
+	if member.dataEnd > 0 {
+		end = member.dataEnd
 	}
 	// Without a seed or any bytes, the whole segment is one hole.
 	items := []item{{offset: segmentHeaderBytes, end: end}}
-	if !member.seedless && len(s.b) > 0 {
+	if !member.seedLost && len(s.b) > 0 {
 		items = scan(s.b, s.seed, end)
 		if h, err := parseSegmentHeader(s.b); err != nil || h != member.header {
 			s.cause(0, "the header is damaged")
@@ -111,7 +111,8 @@ func (s *survey) segment(member *segment) (err error) {
 	}
 	// A segment that is not the last must have had a footer. If none was found and the file ends
 	// with an intact item, an empty hole stands for the missing rest.
-	if s.summary == nil && member.reach == 0 && (len(items) == 0 || items[len(items)-1].mark != 0) {
+	if s.summary == nil && member.dataEnd == 0 &&
+		(len(items) == 0 || items[len(items)-1].mark != 0) {
 		items = append(items, item{offset: end, end: end})
 	}
 	for len(items) > 0 {
@@ -148,10 +149,10 @@ func (s *survey) readFooter(member *segment) *segmentIndex {
 		}
 		return nil
 	}
-	s.known = map[int64]checkpoint{}
+	s.checkpoints = map[int64]checkpoint{}
 	for _, r := range x.runs() {
 		for _, c := range r.checkpoints {
-			s.known[c.offset] = c
+			s.checkpoints[c.offset] = c
 		}
 	}
 	return x
@@ -186,7 +187,7 @@ func (s *survey) hole(h item, index *segmentIndex) {
 	switch {
 	case size == 0:
 		offset, reason = 0, "the file is missing or empty"
-	case s.segments[s.file].seedless:
+	case s.segments[s.file].seedLost:
 		offset, reason = 0, "the file is not recognized as this segment"
 	case footer:
 		reason = "index or summary is damaged"
@@ -212,7 +213,7 @@ func (s *survey) hole(h item, index *segmentIndex) {
 	covered := s.summary != nil && h.end <= s.summary.indexOffset
 	if !covered {
 		s.follow(h.end)
-		s.turnBlind()
+		s.assumeTruncateLost()
 	}
 	if !footer {
 		s.noteHole(h, cause, covered, index)
@@ -221,14 +222,14 @@ func (s *survey) hole(h item, index *segmentIndex) {
 
 // assumeTruncateLost records that a hole may hide a truncate, and works out how far back that could
 // go. No truncate goes below a proof record, or below Options.Held.
-func (s *survey) turnBlind() {
+func (s *survey) assumeTruncateLost() {
 	s.placed = false
-	if s.blind {
+	if s.truncateLost {
 		return
 	}
-	s.blind = true
-	s.committed, _ = newestNote(s.before, juno.RecordProof)
-	if proofs := s.notes[juno.RecordProof-juno.RecordHistoryMin]; len(proofs) > 0 {
+	s.truncateLost = true
+	s.committed, _ = newestHistory(s.before, juno.RecordProof)
+	if proofs := s.history[juno.RecordProof-juno.RecordHistoryMin]; len(proofs) > 0 {
 		s.committed = proofs[len(proofs)-1].index
 	}
 	if held := s.options.Held; s.holds(held) {
@@ -247,7 +248,7 @@ func (s *survey) follow(offset int64) {
 	placed := s.placed
 	for ; len(s.runs) > 0 && s.runs[0].start <= offset; s.runs = s.runs[1:] {
 		r := &s.runs[0]
-		s.resume(juno.Pos{Index: r.first - 1, Hash: s.known[r.start].before})
+		s.resume(juno.Pos{Index: r.first - 1, Hash: s.checkpoints[r.start].before})
 		s.placed, s.counted = placed || r.start == offset, false
 	}
 	if s.summary != nil && offset >= s.summary.indexOffset {
@@ -262,11 +263,11 @@ func (s *survey) follow(offset int64) {
 func (s *survey) resume(at juno.Pos) {
 	// If the position's hash matches what the region has there, no lost truncate has changed the
 	// entries up to it. Otherwise all uncommitted entries are suspect.
-	if s.blind && !s.holds(at) {
-		s.reach = min(s.reach, s.committed)
-		s.doubt(s.committed)
+	if s.truncateLost && !s.holds(at) {
+		s.certainUpTo = min(s.certainUpTo, s.committed)
+		s.markSuspect(s.committed)
 	}
-	s.blind, s.placed = false, true
+	s.truncateLost, s.placed = false, true
 	switch {
 	case at.Index < s.lo:
 		s.lo, s.slots = at.Index, []slot{{}}
@@ -291,19 +292,19 @@ func (s *survey) anchor(hash juno.Hash) {
 	}
 	if have := s.slot(s.hi).hash; have != noHash && have != hash {
 		s.cause(0, fmt.Sprintf("its entries do not lead to the chain hash at entry %d", s.hi))
-		s.doubt(s.lo)
+		s.markSuspect(s.lo)
 	}
 	s.slot(s.hi).hash = hash
 }
 
 // markSuspect forgets the hashes of the entries after an index, and makes those entries unreadable
 // until they are proven.
-func (s *survey) doubt(after juno.Index) {
+func (s *survey) markSuspect(after juno.Index) {
 	for i := max(after, s.lo) + 1; i <= s.hi; i++ {
 		at := s.slot(i)
-		at.hash, at.doubted = noHash, at.state == slotRelative
+		at.hash, at.suspect = noHash, at.state == slotRelative
 		if at.state == slotReadable {
-			at.state, at.cause = slotDoubted, s.lastCause()
+			at.state, at.cause = slotSuspect, s.lastCause()
 		}
 	}
 }
@@ -347,8 +348,8 @@ func (s *survey) take(it item) error {
 			return err
 		}
 		s.resume(to)
-	case isNote(it.mark):
-		return s.takeNote(it, at)
+	case isStateOrHistory(it.mark):
+		return s.takeRecord(it, at)
 	case isEntry(it.mark) && s.placed:
 		return s.takeEntry(it, at)
 	case isEntry(it.mark):
@@ -364,8 +365,8 @@ func (s *survey) body(it item) []byte {
 	return s.b[it.offset+1+int64(head) : it.end-checksumBytes]
 }
 
-func (s *survey) takeNote(it item, at extent) error {
-	r, err := parseNote(juno.RecordKind(it.mark), s.body(it))
+func (s *survey) takeRecord(it item, at extent) error {
+	r, err := parseRecordBody(juno.RecordKind(it.mark), s.body(it))
 	if err != nil {
 		return err
 	}
@@ -375,16 +376,16 @@ func (s *survey) takeNote(it item, at extent) error {
 		s.states = append(s.states, stateAt{r, at})
 		return nil
 	}
-	notes := &s.notes[r.Kind-juno.RecordHistoryMin]
+	notes := &s.history[r.Kind-juno.RecordHistoryMin]
 	if n := len(*notes); n > 0 && (*notes)[n-1].index > r.Index {
 		return errors.New("record out of order")
 	}
-	*notes = append(*notes, note{at, r.Index})
+	*notes = append(*notes, recordRef{at, r.Index})
 	return nil
 }
 
 func (s *survey) takeEntry(it item, at extent) error {
-	s.anchor(s.known[it.offset].before)
+	s.anchor(s.checkpoints[it.offset].before)
 	before := s.slot(s.hi)
 	e := juno.Entry{Index: s.hi + 1}
 	if s.timed {

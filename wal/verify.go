@@ -90,7 +90,7 @@ type verifier struct {
 	visit    func([]juno.Chained) error
 	record   func(juno.Record) error
 	progress func(done, total int64)
-	sound    *sync.Map // unless nil, collects the numbers of the good segments
+	verified *sync.Map // unless nil, collects the numbers of the good segments
 
 	mu            sync.Mutex // guards the fields below
 	next          int        // segment to begin next
@@ -140,8 +140,8 @@ func (w *verifier) work(segments []*segment) {
 		}
 		v := segmentVerifier{verifier: w, segment: segments[n]}
 		err := v.verify()
-		if err == nil && w.sound != nil {
-			w.sound.Store(segments[n].number(), true)
+		if err == nil && w.verified != nil {
+			w.verified.Store(segments[n].number(), true)
 		}
 		w.mu.Lock()
 		w.entries += v.parser.entries - v.dead
@@ -194,12 +194,12 @@ func (v *segmentVerifier) verifyBytes(b []byte) (err error) {
 		return err
 	}
 	if err := v.parser.segment(); err != nil {
-		return errors.Join(err, v.flushSound(err))
+		return errors.Join(err, v.flushIntact(err))
 	}
 	if err := v.flush(); err != nil {
 		return err
 	}
-	return v.join()
+	return v.crossCheck()
 }
 
 func (v *segmentVerifier) read() ([]byte, error) {
@@ -251,7 +251,7 @@ func (v *segmentVerifier) flush() error {
 
 // flushIntact visits the entries of the good batches before a fault, because they may be all that
 // is left. It does nothing if err came from a callback.
-func (v *segmentVerifier) flushSound(err error) error {
+func (v *segmentVerifier) flushIntact(err error) error {
 	var visit *visitError
 	if errors.As(err, &visit) {
 		return nil
@@ -269,7 +269,7 @@ func (v *segmentVerifier) record(r juno.Record) error {
 
 // crossCheck compares the parsed segment with what the view took from its header and summary. It
 // also checks the truncates to positions before the segment, which need the earlier segments.
-func (v *segmentVerifier) join() error {
+func (v *segmentVerifier) crossCheck() error {
 	p, s := v.parser, v.segment
 	if s == v.view.last() {
 		if p.end != v.view.end || p.tip != v.view.tip {

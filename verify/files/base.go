@@ -20,7 +20,7 @@ const cacheShare = 32
 
 // cacheBytes returns the size of the executor's cache.
 func (o *Options) cacheBytes() int {
-	return int(min(max(o.roomFor(nil)/cacheShare, budget.CacheBytesMin), cacheBytesMax))
+	return int(min(max(o.memoryLeft(nil)/cacheShare, budget.CacheBytesMin), cacheBytesMax))
 }
 
 // cacheBytesMax holds some 25 million balances, and fits an int on every platform.
@@ -39,7 +39,7 @@ type startState struct {
 // many containers, the state stays in memory instead. The error is db.ErrBase if the elements are
 // not a valid state.
 func (o *Options) loadState(g *juno.Genesis, base *db.Base, execute bool) (*startState, error) {
-	s := &startState{memory: audit.NewMemory(o.roomFor(nil))}
+	s := &startState{memory: audit.NewMemory(o.memoryLeft(nil))}
 	elements := genesisElements(g)
 	options := db.Options{Genesis: g, CacheBytes: o.cacheBytes()}
 	read := false
@@ -101,12 +101,12 @@ func genesisElements(g *juno.Genesis) iter.Seq2[state.Element, error] {
 }
 
 // configure sets the options of an audit so that it begins with this state.
-func (s *startState) give(to *audit.Options, o *Options, checkpoints *executor.Checkpoints) {
+func (s *startState) configure(to *audit.Options, o *Options, checkpoints *executor.Checkpoints) {
 	given := executor.State{View: s.memory, Checkpoints: checkpoints}
 	if s.ledger != nil {
 		given.Executor = s.ledger
 	}
-	to.State, to.StateBytesMax = given, o.roomFor(s.memory)
+	to.State, to.StateBytesMax = given, o.memoryLeft(s.memory)
 }
 
 // close removes the files of the temporary ledger. s may be nil.

@@ -26,7 +26,7 @@ import (
 func Directory(ctx context.Context, path string, o Options) (*verify.Verdict, error) {
 	for n := 1; ; n++ {
 		before := filesOf(path)
-		v, err := look(ctx, path, o)
+		v, err := verifyOnce(ctx, path, o)
 		missing := errors.Is(err, fs.ErrNotExist) || errors.Is(err, wal.ErrOutOfRange) ||
 			err == nil && v.Problem() != ""
 		// A running node may have dropped old segments or snapshots meanwhile. That is no fault, so
@@ -35,7 +35,7 @@ func Directory(ctx context.Context, path string, o Options) (*verify.Verdict, er
 		if !moved && err == nil {
 			listDamage(path, v)
 		}
-		if !moved || n == looksMax {
+		if !moved || n == attemptsMax {
 			return v, err
 		}
 	}
@@ -48,7 +48,7 @@ var errMoved = errors.New("the beginning of the log moves all the time: verify a
 
 // attemptsMax limits how often Directory starts again because the node has removed the beginning of
 // the log, or old snapshots. A node does so once for each checkpoint.
-const looksMax = 20
+const attemptsMax = 20
 
 // filesOf returns the names of the files of the log and of the snapshots, in order.
 func filesOf(path string) (all [2][]string) {
@@ -75,7 +75,7 @@ func anyGone(before, now [2][]string) bool {
 }
 
 // verifyOnce makes one attempt to verify a directory.
-func look(ctx context.Context, path string, o Options) (_ *verify.Verdict, err error) {
+func verifyOnce(ctx context.Context, path string, o Options) (_ *verify.Verdict, err error) {
 	d, m, err := open(path, o.Pinned)
 	if err != nil {
 		return nil, err
@@ -104,13 +104,13 @@ func look(ctx context.Context, path string, o Options) (_ *verify.Verdict, err e
 	if err == nil && o.HashOnly {
 		err = r.hashOnly()
 	} else if err == nil {
-		err = r.whole()
+		err = r.verifyAll()
 	}
 	if err != nil {
 		return nil, err
 	}
-	judgeTail(r.verdict)
-	r.known.judge(r.verdict)
+	checkTail(r.verdict)
+	r.known.check(r.verdict)
 	if err := r.tables(); err != nil {
 		return nil, err
 	}
@@ -120,7 +120,7 @@ func look(ctx context.Context, path string, o Options) (_ *verify.Verdict, err e
 	if err := r.concludeExecution(); err != nil {
 		return nil, err
 	}
-	r.witnessed.judge(r.verdict)
+	r.witnessed.check(r.verdict)
 	addCheckpoints(r.verdict, m, &r.checkpoints)
 	return r.verdict, nil
 }
@@ -144,8 +144,8 @@ type directory struct {
 	verdict *verify.Verdict
 	log     *wal.Reader // nil if it cannot be read
 	states  *States
-	read    []*contents // the snapshots, oldest first
-	base    *contents   // the snapshot that the replay begins with; nil if none
+	read    []*checkedSnapshot // the snapshots, oldest first
+	base    *checkedSnapshot   // the snapshot that the replay begins with; nil if none
 	known   knownEntries
 
 	witnessed   *witnessed
@@ -264,13 +264,13 @@ func (d *directory) hashOnly() error {
 		return err
 	}
 	v.Findings = append([]juno.Finding{f}, v.Findings...)
-	d.judgeEnds(ends)
-	return d.judgeBase()
+	d.checkEnds(ends)
+	return d.checkBase()
 }
 
 // checkBase requires a usable snapshot if the log does not begin with entry 1. Such a ledger cannot
 // be opened without one.
-func (d *directory) judgeBase() error {
+func (d *directory) checkBase() error {
 	if d.verdict.Start.Index == 0 {
 		return nil
 	}
@@ -286,7 +286,7 @@ func (d *directory) judgeBase() error {
 }
 
 // checkEnds requires every Config entry up to the proven head to be the proven end of its epoch.
-func (d *directory) judgeEnds(ends []juno.Chained) {
+func (d *directory) checkEnds(ends []juno.Chained) {
 	v := d.verdict
 	for i := range ends {
 		e := &ends[i]

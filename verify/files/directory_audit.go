@@ -13,7 +13,7 @@ import (
 )
 
 // verifyAll verifies the snapshots, and audits the log.
-func (d *directory) whole() error {
+func (d *directory) verifyAll() error {
 	v, o := d.verdict, d.options
 	if err := d.snapshots(); err != nil {
 		return err
@@ -56,7 +56,7 @@ func (d *directory) startState(o *audit.Options) (*startState, error) {
 		return nil, nil
 	}
 	if err == nil {
-		s.give(o, &d.options, &d.checkpoints)
+		s.configure(o, &d.options, &d.checkpoints)
 	}
 	return s, err
 }
@@ -83,7 +83,7 @@ func (d *directory) audit(
 			return d.ctx.Err()
 		},
 		Record: func(r juno.Record) error {
-			seen.show(a, r)
+			seen.feed(a, r)
 			return nil
 		},
 	})
@@ -105,8 +105,8 @@ func (d *directory) audit(
 	if r.Start.Index > d.verdict.Start.Index {
 		return nil, nil, errMoved
 	}
-	if seen.lie != nil && o.Proofs {
-		d.verdict.Findings = append(d.verdict.Findings, *seen.lie)
+	if seen.firstBad != nil && o.Proofs {
+		d.verdict.Findings = append(d.verdict.Findings, *seen.firstBad)
 	}
 	return a, findings, nil
 }
@@ -171,7 +171,7 @@ func (d *directory) chooseBase(o *audit.Options) {
 			Where: fmt.Sprintf("snapshot %d", c.manifest.Pos.Index),
 		})
 	}
-	for _, k := range d.states.points {
+	for _, k := range d.states.checkpoints {
 		d.checkpoints.Add(k)
 	}
 	switch {

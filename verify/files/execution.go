@@ -15,13 +15,13 @@ import (
 type execution struct {
 	directory *directory
 	options   audit.Options // the options of an audit that would execute the log itself
-	place     int           // where the finding belongs in Verdict.Findings
+	findingAt int           // where the finding belongs in Verdict.Findings
 	logBytes  int64         // the size of the log, for progress
 	// reached has the positions and state hashes that the replay has reported.
-	reached map[juno.Index]standing
+	reached map[juno.Index]reachedState
 }
 
-type standing struct {
+type reachedState struct {
 	pos   juno.Pos
 	state juno.Hash
 }
@@ -30,7 +30,7 @@ var _ optional.WatchedLog = (*execution)(nil)
 
 func newExecution(d *directory, o audit.Options) *execution {
 	o.Signatures, o.Proofs = false, false
-	return &execution{directory: d, options: o, reached: make(map[juno.Index]standing)}
+	return &execution{directory: d, options: o, reached: make(map[juno.Index]reachedState)}
 }
 
 // read reports progress. The log is read twice, by the audit and by the replay, so the total is
@@ -52,7 +52,7 @@ func (x *execution) Executed(index juno.Index) {
 // audited records that the finding belongs after the audit's findings. It does nothing if x is nil.
 func (x *execution) audited(findings []juno.Finding) {
 	if x != nil {
-		x.place = len(findings)
+		x.findingAt = len(findings)
 	}
 }
 
@@ -64,7 +64,7 @@ func (x *execution) covers(index juno.Index) bool {
 // Stops implements optional.WatchedLog.
 func (x *execution) Stops() []juno.Index {
 	d := x.directory
-	stops := slices.AppendSeq([]juno.Index{d.verdict.Held.Index}, maps.Keys(d.states.points))
+	stops := slices.AppendSeq([]juno.Index{d.verdict.Held.Index}, maps.Keys(d.states.checkpoints))
 	for _, r := range x.options.Recorded {
 		stops = append(stops, r.Index)
 	}
@@ -74,7 +74,7 @@ func (x *execution) Stops() []juno.Index {
 
 // Reached implements optional.WatchedLog.
 func (x *execution) Reached(pos juno.Pos, state juno.Hash) {
-	x.reached[pos.Index] = standing{pos, state}
+	x.reached[pos.Index] = reachedState{pos, state}
 	x.directory.checkpoints.Reached(pos, state)
 }
 
@@ -116,6 +116,6 @@ func (d *directory) concludeExecution() error {
 		}
 		findings = all[1:] // skip the finding of the chain, which the first audit has made
 	}
-	d.verdict.Findings = slices.Insert(d.verdict.Findings, x.place, findings...)
+	d.verdict.Findings = slices.Insert(d.verdict.Findings, x.findingAt, findings...)
 	return nil
 }

@@ -30,7 +30,7 @@ func (o *Options) knownEntries() (all knownEntries) {
 }
 
 // observe records the hash of a position, if the caller knows that index.
-func (all knownEntries) pass(at juno.Pos) {
+func (all knownEntries) observe(at juno.Pos) {
 	for i := range all {
 		if k := &all[i]; k.want.Index == at.Index {
 			k.found, k.held = at.Hash, true
@@ -40,7 +40,7 @@ func (all knownEntries) pass(at juno.Pos) {
 
 // check adds a finding for each known position, which the history must pass through, and sets
 // v.Known.
-func (all knownEntries) judge(v *verify.Verdict) {
+func (all knownEntries) check(v *verify.Verdict) {
 	v.Known = len(all) > 0
 	for _, k := range all {
 		log := known.Log(v.Start.Index, v.Held.Index,

@@ -63,15 +63,15 @@ func (o *Options) executes() bool { return !o.HashOnly && !(o.SkipSignatures && 
 
 // memoryLeft returns the bytes of memory that remain when beside, which may be nil, is subtracted
 // from the limit.
-func (o *Options) roomFor(beside *audit.Memory) int64 {
-	room := o.StateBytesMax
-	if room <= 0 {
-		room = StateBytesDefault
+func (o *Options) memoryLeft(beside *audit.Memory) int64 {
+	left := o.StateBytesMax
+	if left <= 0 {
+		left = StateBytesDefault
 	}
 	if beside != nil {
-		room -= beside.Bytes()
+		left -= beside.Bytes()
 	}
-	return max(room, 1)
+	return max(left, 1)
 }
 
 // ErrRange means that the files hold none of the entries [From, To), or end before To.
@@ -148,7 +148,7 @@ func bad(check string, at juno.Index, expected, actual string, err error) juno.F
 // checkTail refuses more entries after the proven head than a crash can leave. Anyone who can write
 // the files can append entries there. Even valid client signatures do not show that no entries are
 // missing between them.
-func judgeTail(v *verify.Verdict) {
+func checkTail(v *verify.Verdict) {
 	if v.Unproven() > unprovenMax { // rule: tail
 		from := v.Head().Index + 1
 		v.Findings = append(v.Findings, juno.Finding{
@@ -188,9 +188,9 @@ func endOf(r juno.Record) (*juno.EpochChange, error) {
 
 // records passes the records of a log to an auditor. It keeps a finding only for the first
 // malformed record, because a file may have millions.
-type records struct{ lie *juno.Finding }
+type records struct{ firstBad *juno.Finding }
 
-func (s *records) show(a *audit.Auditor, r juno.Record) {
+func (s *records) feed(a *audit.Auditor, r juno.Record) {
 	var err error
 	switch r.Kind {
 	case juno.RecordProof:
@@ -204,9 +204,9 @@ func (s *records) show(a *audit.Auditor, r juno.Record) {
 			a.Epoch(e)
 		}
 	}
-	if err != nil && s.lie == nil {
+	if err != nil && s.firstBad == nil {
 		f := bad(checkRecords, r.Index, fmt.Sprintf("a %s record of entry %d", r.Kind, r.Index),
 			"another", err)
-		s.lie = &f
+		s.firstBad = &f
 	}
 }

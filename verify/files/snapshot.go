@@ -48,10 +48,10 @@ func Snapshot(ctx context.Context, path string, o Options) (*verify.Verdict, err
 			v.Start, v.Held = c.manifest.Pos, c.manifest.Pos
 		}
 		known := o.knownEntries()
-		known.pass(v.Held)
-		known.judge(v)
+		known.observe(v.Held)
+		known.check(v)
 		// a snapshot has no entries that witnesses could have seen
-		o.witnessed(m.Cluster()).judge(v)
+		o.witnessed(m.Cluster()).check(v)
 		return v, nil
 	}
 	return nil, fmt.Errorf("%s: no snapshot with a manifest: %w", path, os.ErrNotExist)

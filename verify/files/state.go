@@ -34,7 +34,7 @@ type States struct {
 	members *verify.Memberships
 	// checkpoints holds the checkpoint certificates of a log, by index. A manifest lacks its
 	// certificate if it was written before the certificate existed.
-	points map[juno.Index]*juno.CheckpointCertificate
+	checkpoints map[juno.Index]*juno.CheckpointCertificate
 }
 
 // NewStates returns a States for the snapshots that belong to a log, whose checkpoint certificates
@@ -49,7 +49,7 @@ func NewStates(m *verify.Memberships, log interface {
 			return nil, err
 		}
 		if k, err := juno.ParseCheckpointCertificate(record.Bytes); err == nil {
-			s.points[k.Index] = k
+			s.checkpoints[k.Index] = k
 		}
 	}
 	return s, nil
@@ -61,7 +61,7 @@ func InternalStates(
 ) *States {
 	s := &States{m, make(map[juno.Index]*juno.CheckpointCertificate)}
 	for _, k := range all {
-		s.points[k.Index] = k
+		s.checkpoints[k.Index] = k
 	}
 	return s
 }
@@ -75,13 +75,13 @@ func (s *States) Prove(of *snapshot.Manifest) (*verify.ProvenState, error) {
 		return nil, err
 	}
 	if claim.Checkpoint == nil {
-		claim.Checkpoint = s.points[of.Pos.Index]
+		claim.Checkpoint = s.checkpoints[of.Pos.Index]
 	}
 	return s.members.State(claim)
 }
 
 // checkedSnapshot is the result of verifying one snapshot.
-type contents struct {
+type checkedSnapshot struct {
 	listed   snapshot.Listed
 	manifest *snapshot.Manifest  // nil if the snapshot is faulty
 	state    *verify.ProvenState // nil unless the state is proven
@@ -92,8 +92,8 @@ type contents struct {
 // readSnapshot verifies a snapshot's signature, its file, its elements against its state hash, and
 // the proof of its state. A fault becomes the result's finding. An error means that the
 // verification could not be carried out.
-func (s *States) readSnapshot(ctx context.Context, l snapshot.Listed) (*contents, error) {
-	c := &contents{listed: l}
+func (s *States) readSnapshot(ctx context.Context, l snapshot.Listed) (*checkedSnapshot, error) {
+	c := &checkedSnapshot{listed: l}
 	if l.Err == nil {
 		l.Err = s.checkSigner(l.Manifest)
 	}

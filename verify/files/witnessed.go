@@ -37,7 +37,7 @@ func (o *Options) witnessed(ledger juno.ClusterID) *witnessed {
 
 // observe adds the next entry to the tree, up to the cosigned size. It ignores a history that does
 // not begin with entry 1.
-func (w *witnessed) pass(at juno.Pos) {
+func (w *witnessed) observe(at juno.Pos) {
 	if w == nil || w.tree == nil || at.Index != w.at.Index+1 || at.Index > w.tree.Size() {
 		return
 	}
@@ -58,14 +58,14 @@ func (w *witnessed) read(r *wal.Reader) error {
 		if err != nil {
 			return err
 		}
-		w.pass(c.Pos())
+		w.observe(c.Pos())
 	}
 	return nil
 }
 
 // check adds the finding about the witnesses, if the caller asked for any. It must follow the
 // checks that use v.Head, because it limits the head to the entry that the witnesses have seen.
-func (w *witnessed) judge(v *verify.Verdict) {
+func (w *witnessed) check(v *verify.Verdict) {
 	if w == nil {
 		return
 	}
