@@ -297,7 +297,7 @@ func (c *EpochConfig) CheckAddresses() error { return c.checkAddresses(nil) }
 // transport. It has no effect on the ledger's contents.
 type Transport string
 
-// The transports. A new cluster uses ZeroMQ unless it is told otherwise.
+// The transports. A new cluster uses ZeroMQ by default.
 const (
 	TransportZeroMQ Transport = "zmq"
 	TransportTLS    Transport = "tls"

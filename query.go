@@ -137,7 +137,7 @@ const (
 //
 // A statement has parameters of one style: ? stands for the next argument; ?1 and $1 for the first;
 // :name, @name and $name for the argument of that name, whichever of the three signs is before it.
-// A parameter may stand wherever an expression may, also after AS OF. Every parameter wants an
+// A parameter may stand wherever an expression may, also after AS OF. Every parameter needs an
 // argument, and every argument a parameter.
 type Arg struct {
 	// Name is without the sign: one to ArgNameBytesMax letters, digits and underscores, and no

@@ -11,8 +11,8 @@ import (
 // as a list of named facts (see Facts and ReadNodeReport), so that different releases understand
 // each other: the reader ignores facts that it does not know.
 //
-// The names of the facts, with underscores for spaces, are those of juno status --format json, and
-// do not change. docs/METRICS.md explains them.
+// The names of the facts, with underscores for spaces, are the keys of juno status --format json,
+// and do not change. docs/METRICS.md explains them.
 type NodeReport struct {
 	Node    NodeID
 	Version string // the version of its program

@@ -79,7 +79,7 @@ func (k PrivateKey) String() string {
 	return "private key of " + k.Public().ID().String()
 }
 
-// Format prints String for every formatting verb, so that %x and %d cannot show the secret either.
+// Format prints String whatever the format string, so that %x and %d cannot show the secret either.
 func (k PrivateKey) Format(f fmt.State, _ rune) { _, _ = io.WriteString(f, k.String()) }
 
 // Sign signs message as it is, in about 17 µs. Juno builds all its messages with
@@ -149,8 +149,8 @@ const (
 )
 
 // BatchVerifier checks many signatures at a lower price each: about 8 µs in a batch of 1024 with
-// few signers. Its answers are exactly those of VerifySignature. It is not safe for concurrent
-// use. Kept from batch to batch, it remembers the keys it has seen.
+// few signers. It always agrees with VerifySignature. It is not safe for concurrent use. When it is
+// reused, it caches the keys that it has seen.
 //
 // With random z_i of 128 bits it checks one equation instead of n,
 //

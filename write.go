@@ -248,7 +248,7 @@ func (e *CellError) Unwrap() error { return e.Err }
 type writtenRow struct {
 	written.Row[Amount]
 	into    string
-	columns []WrittenColumn // of that table
+	columns []WrittenColumn // the columns of the table into
 	journal bool            // whether the row must become a journal command, a Post or an Open
 	// clauses holds the value of each of journalColumns as command text, or "" for NULL.
 	clauses [len(journalColumns)]string

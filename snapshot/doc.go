@@ -12,7 +12,7 @@
 // An export file is one portable file with a ledger's genesis, its entries and their proofs. If it
 // leaves out the early history, it holds a snapshot, and the entries follow that snapshot. An
 // incremental export has no snapshot, and begins where an earlier export ended (see [Continue]).
-// The format's magic string calls an export file a carrier.
+// The format's magic string calls an export file a "carrier".
 //
 // In the source, read manifest.go and create.go first for snapshots, and export.go for export
 // files.

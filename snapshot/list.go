@@ -18,7 +18,7 @@ const manifestBytesMax = 2*certificateBytesMax + 1024
 // Listed is one snapshot in a directory. If Err is set, it says why the snapshot cannot be used.
 type Listed struct {
 	Index    juno.Index
-	Path     string // of the state file
+	Path     string // the path of the state file
 	Manifest *Manifest
 	Err      error
 }

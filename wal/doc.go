@@ -168,11 +168,11 @@
 //	index   0 1 0xEA
 //	        1 4 length of the body
 //	          m body: the checkpoints of each run: for each run, number of checkpoints (uvarint)
-//	            and for each: index and offset (uvarint each, less that of the one before, in
+//	            and for each: index and offset (uvarint each, minus the previous one in
 //	            the run) and the chain hash before its entry (32);
 //	            then the history records: number of kinds (uvarint), for each kind, ascending:
 //	            kind (1), number of records (uvarint), for each: index and offset (uvarint each,
-//	            less that of the one before in the kind)
+//	            minus the previous one of the kind)
 //	          4 checksum of all before
 //	summary   m body: offset of the index (4), index and chain hash of the tip (8, 32),
 //	            number of runs (uvarint) and for each, first and last index and offset of its

@@ -80,7 +80,7 @@ func (s *survey) findGaps(after []*segment) {
 	}
 }
 
-// fitting returns those of records that may go into a region without breaking the order of history
+// fitting returns the records that may go into a region without breaking the order of history
 // records. Their index must be above the records of their kind before the region, and below the
 // records after it.
 func (v *view) fitting(r *region, records []juno.Record) (fit []juno.Record) {

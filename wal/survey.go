@@ -242,8 +242,8 @@ func (s *survey) holds(p juno.Pos) bool {
 	return p.Hash != noHash && s.lo <= p.Index && p.Index <= s.hi && s.slot(p.Index).hash == p.Hash
 }
 
-// follow applies what the summary says about the bytes up to offset: it resumes before each run
-// that begins there, and at the segment's tip once offset reaches the index.
+// follow applies what the summary says about the bytes up to offset. It resumes before each run
+// that begins at or before offset, and at the segment's tip once offset reaches the index.
 func (s *survey) follow(offset int64) {
 	placed := s.placed
 	for ; len(s.runs) > 0 && s.runs[0].start <= offset; s.runs = s.runs[1:] {
