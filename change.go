@@ -205,7 +205,7 @@ func (c *ConfigChange) Recovers() bool { return c.Predecessor != ClusterID{} }
 func ParseConfigChange(payload []byte) (*ConfigChange, error) {
 	d := NewDecoder(payload)
 	flagged := len(payload) > 0 && payload[0] == recoveryFlagsVersion
-	recovers := flagged || len(payload) > 0 && payload[0] == recoveryVersion
+	recovers := flagged || (len(payload) > 0 && payload[0] == recoveryVersion)
 	if recovers {
 		d.Version(payload[0], "recovery")
 	} else {
@@ -371,7 +371,8 @@ func (m *ModeChange) Verify(present *EpochConfig, cluster ClusterID, newest uint
 	}
 	// In a ledger without administrators, the voters approve an upgrade or a resume. A halt or a
 	// change of client protection goes on to checkApprovals, which refuses it.
-	if present.AdminThreshold == 0 && !m.Halted && (m.Rules != 0 || m.ProtectClients == nil) {
+	upgradesOrResumes := !m.Halted && (m.Rules != 0 || m.ProtectClients == nil)
+	if present.AdminThreshold == 0 && upgradesOrResumes {
 		return checkVoters(present, cluster, KindMode, m.body(), m.Approvals)
 	}
 	return checkApprovals(present, cluster, KindMode, m.body(), m.Approvals)

@@ -230,7 +230,7 @@ func (o *KeyOp) checkSubject(ring *Keyring, index Index) error {
 	old := o.ending(ring)
 	// Only a replacement may name a key that has already ended: it also serves a client whose last
 	// key was revoked.
-	if old == nil || old.Subject != o.Subject || o.Action != KeyReplace && !old.ValidAt(index) {
+	if old == nil || old.Subject != o.Subject || (o.Action != KeyReplace && !old.ValidAt(index)) {
 		return fmt.Errorf("%s key %s of %s: %w", o.Action, o.Ends, o.Subject, ErrKeyNotValid)
 	}
 	return nil
@@ -276,7 +276,7 @@ func (o *KeyOp) checkAuthority(p KeyPolicy, ring *Keyring, signer KeyRecord) err
 	switch {
 	case o.Action == KeyRotate && (signer.ID != o.Ends || signer.Role != o.Role):
 		return fmt.Errorf("rotate key %s: only that key itself can, to its own role", o.Ends)
-	case o.Action == KeyRotate || o.Action == KeyRevoke && own:
+	case o.Action == KeyRotate || (o.Action == KeyRevoke && own):
 		return nil
 	case o.Action == KeyRevoke && signer.Role != RoleOperator:
 		return fmt.Errorf("revoke key of %s: %s is neither that nor an operator",

@@ -112,8 +112,8 @@ func (i *importer) step() error {
 		return err
 	}
 	many := t == frameElements || t == frameEntries || t == frameRecord || t == frameEpoch
-	if i.rank(t) < i.rank(i.last) || (t == i.last && !many) ||
-		(i.last == 0) != (t == frameGenesis) {
+	genesisMisplaced := (i.last == 0) != (t == frameGenesis)
+	if i.rank(t) < i.rank(i.last) || (t == i.last && !many) || genesisMisplaced {
 		return i.frames.corrupt("%s after %s", t, i.last)
 	}
 	if t == frameElements && i.manifest == nil {

@@ -89,8 +89,8 @@ func loadDamaged(o *Options, tip *tipCopy, refusal error) (*contents, error) {
 	// Isolate each segment that has lost its header or summary, or does not lead to the next one.
 	for n := 0; n < len(d.segments)-1; n++ {
 		s, next := d.segments[n], d.segments[n+1]
-		if s.region != nil ||
-			!s.headerLost && s.summary != nil && s.summary.tip == next.header.base {
+		leadsToNext := !s.headerLost && s.summary != nil && s.summary.tip == next.header.base
+		if s.region != nil || leadsToNext {
 			continue
 		}
 		// If no later segment has a known base, readEnd surveys this one together with the last.
@@ -135,8 +135,9 @@ func (d *damagedLoad) readHeaders(numbers []uint64) error {
 		oldest = max(oldest, numbers[0]) // the last segment may be the one that dropped the others
 	}
 	// Give up if nothing shows that these files are the caller's log, or which segments it has.
-	if newest.number == 0 && (o.Cluster == noHash || !errors.Is(d.refusal, ErrCorrupt)) ||
-		oldest == 0 || last-oldest > uint64(len(numbers))+segmentsMissingMax {
+	unidentified := newest.number == 0 && (o.Cluster == noHash || !errors.Is(d.refusal, ErrCorrupt))
+	tooManyMissing := last-oldest > uint64(len(numbers))+segmentsMissingMax
+	if unidentified || oldest == 0 || tooManyMissing {
 		return cmp.Or(d.refusal, missingSegment(o.Dir, last))
 	}
 	cluster = cmp.Or(cluster, newest.cluster)
@@ -185,7 +186,8 @@ func (d *damagedLoad) readHeader(number uint64, last bool) (h segmentHeader, ok 
 			return segmentHeader{}, false, nil
 		}
 	}
-	if newer || last && (d.tip == nil || d.tip.header.number < number) {
+	knownToTip := d.tip != nil && d.tip.header.number >= number
+	if newer || (last && !knownToTip) {
 		return h, false, corruptAt(path, 0, err)
 	}
 	return h, false, nil
@@ -209,8 +211,9 @@ func (d *damagedLoad) readSummaries([]uint64) error {
 	}
 	for n := 1; n < len(d.segments); n++ {
 		before, s := d.segments[n-1], d.segments[n]
-		if before.summary != nil && s.summary != nil && !s.headerLost &&
-			d.segments[n+1].hasBase() &&
+		bothEndsKnown := before.summary != nil && s.summary != nil && !s.headerLost &&
+			d.segments[n+1].hasBase()
+		if bothEndsKnown &&
 			before.summary.tip != s.header.base && s.summary.tip != d.segments[n+1].header.base {
 			// The segment fits neither of its neighbours, so it is from another copy of the log.
 			s.headerLost, s.seedLost, s.summary = true, true, nil

@@ -36,8 +36,8 @@ func (l *Log) proveRegion(v *view, r *region) (wrong []string, err error) {
 			from--
 		}
 		last := r.slot(to)
-		if last.hash != noHash && (from < to-1 || last.state != slotReadable ||
-			r.slot(from).hash == noHash) {
+		complete := from == to-1 && last.state == slotReadable && r.slot(from).hash != noHash
+		if last.hash != noHash && !complete {
 			p.proveRange(from, to)
 		}
 		to = from
@@ -213,7 +213,8 @@ func (p *prover) blame(o *offer, from, to juno.Index) {
 	for i := from + 1; i <= to; i++ {
 		_, ok := o.entries[i]
 		s := p.slot(i)
-		if sure := s.state == slotReadable || s.state == slotRelative && !s.suspect; !ok && !sure {
+		certain := s.state == slotReadable || (s.state == slotRelative && !s.suspect)
+		if !ok && !certain {
 			return
 		}
 		sent = sent || ok

@@ -58,8 +58,9 @@ func scan(b []byte, s seed, end int64) []item {
 		if hole.end <= int64(len(b)) {
 			boundary := len(items) == 0 || items[len(items)-1].mark == markTrailer
 			hole.oneEntry = !boundary && at != trailerAt && isOneEntry(b, s, hole)
-			hole.plain = hole.oneEntry || boundary && hole.end-at == batchHeaderBytes ||
-				at == trailerAt && hole.end-at == trailerBytes && b[hole.end-1] != 0
+			oneHeader := boundary && hole.end-at == batchHeaderBytes
+			oneTrailer := at == trailerAt && hole.end-at == trailerBytes && b[hole.end-1] != 0
+			hole.plain = hole.oneEntry || oneHeader || oneTrailer
 		}
 		items = append(items, hole)
 		at = hole.end

@@ -111,8 +111,8 @@ func (s *survey) segment(member *segment) (err error) {
 	}
 	// A segment that is not the last must have had a footer. If none was found and the file ends
 	// with an intact item, an empty hole stands for the missing rest.
-	if s.summary == nil && member.dataEnd == 0 &&
-		(len(items) == 0 || items[len(items)-1].mark != 0) {
+	endsWithHole := len(items) > 0 && items[len(items)-1].mark == 0
+	if s.summary == nil && member.dataEnd == 0 && !endsWithHole {
 		items = append(items, item{offset: end, end: end})
 	}
 	for len(items) > 0 {

@@ -91,8 +91,9 @@ func readTipCopy(o *Options) (*tipCopy, error) {
 // DURABLE is not ahead of the copy, and either the log was closed or the machine has not restarted.
 func (t *tipCopy) fresh(o *Options, m *marker) bool {
 	behind := m.segment > t.header.number ||
-		m.segment == t.header.number && m.offset > t.summary.indexOffset
-	return !behind && (t.closed || t.boot != "" && t.boot == o.Boot)
+		(m.segment == t.header.number && m.offset > t.summary.indexOffset)
+	sameBoot := t.boot != "" && t.boot == o.Boot
+	return !behind && (t.closed || sameBoot)
 }
 
 // bootID returns the identifier of this run of the operating system, or "" if there is none.

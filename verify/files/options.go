@@ -84,7 +84,8 @@ func (o *Options) checkRange(start, held juno.Index) error {
 	if to == 0 {
 		to = held + 1
 	}
-	if o.From == 0 && o.To == 0 || from < to && to <= held+1 {
+	wholeLog := o.From == 0 && o.To == 0
+	if wholeLog || (from < to && to <= held+1) {
 		return nil
 	}
 	return fmt.Errorf("%w: asked for [%d,%d), held are [%d,%d)", ErrRange, from, to, start+1,
