@@ -7,8 +7,8 @@ import (
 	"juno"
 )
 
-// verifyBatchMax is how many signatures are checked together. A larger batch is not cheaper per
-// signature, and all of it waits for its last one.
+// verifyBatchMax is how many signatures admission verifies together. A larger batch is no cheaper
+// per signature, and would delay its first proposals.
 const verifyBatchMax = 512
 
 // admission checks the signatures of proposals, outside the loop. While it verifies one batch the
@@ -16,10 +16,11 @@ const verifyBatchMax = 512
 type admission struct {
 	in  chan *Proposal
 	out chan<- []*Proposal
-	// batch verifies signatures and caches the keys of earlier ones. It belongs to run.
+	// batch verifies signatures, and caches the public keys that it has used. Only the goroutine of
+	// run uses it.
 	batch *juno.BatchVerifier
-	// ring is a recent keyring; a stored keyring is never changed. The core's validator checks
-	// every entry again, against the keyring at its own index.
+	// ring is a recent copy of the client keyring, and is immutable. It may be out of date, because
+	// the core's validator checks every entry again, against the keyring at the entry's index.
 	ring atomic.Pointer[juno.Keyring]
 	// tip is a recent index of the end of the log.
 	tip atomic.Uint64
@@ -57,9 +58,10 @@ func (a *admission) run(stop <-chan struct{}, reason func() error) {
 	}
 }
 
-// gather adds to waiting the proposals that can be had without waiting. A signature in a batch of
-// sixteen costs a third of one by itself, so other goroutines that are about to submit, such as
-// clients that were just answered, get the processor first. If there are none, that takes no time.
+// gather appends to waiting the proposals that are available without blocking. In a batch of
+// sixteen, a signature costs a third of what it costs alone. So gather yields the CPU once before
+// it gives up: goroutines that are about to submit, such as clients that were just answered, can
+// then join the batch. If there are none, yielding takes no time.
 func (a *admission) gather(waiting []*Proposal) []*Proposal {
 	for yielded := false; len(waiting) < verifyBatchMax; {
 		select {
@@ -119,9 +121,9 @@ func (a *admission) verify(waiting []*Proposal) []*Proposal {
 	return good
 }
 
-// known reports whether a client's signature was verified before, under a key that is still valid:
-// its command came twice, from the client itself or through other nodes. The hash is the
-// signature's name in seen.
+// known reports whether a client's signature was verified before, and its key is still valid at the
+// index at. That happens when a command arrives twice, from the client or through other nodes. hash
+// is the key of the signature in the cache seen.
 func (a *admission) known(
 	e *juno.Envelope, ring *juno.Keyring, at juno.Index,
 ) (hash juno.Hash, known bool) {
@@ -160,6 +162,7 @@ func (a *admission) drain(reason error) {
 	}
 }
 
+// turnAway ends the tickets of proposals with an error.
 func turnAway(all []*Proposal, err error) {
 	for _, p := range all {
 		p.ticket.finish(nil, err)

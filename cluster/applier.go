@@ -13,58 +13,64 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// applier executes final entries, outside the loop, and completes the tickets with their outcomes.
+// applier is the goroutine that executes committed entries, takes checkpoints, and ends tickets
+// with their outcomes.
 type applier struct {
 	machine Machine
-	states  States // nil: no checkpoints
+	states  States // nil if the node takes no checkpoints
 	log     Log
 	in      *queue[job]
-	applied func(juno.Pos)
+	applied func(juno.Pos) // is called with each newly executed position
 	// answer, if not nil, is called with executed entries and their results.
 	answer func(upto juno.Pos, entries []juno.Entry, results []juno.Result)
 	// executed is called with the state root after every entry that is a checkpoint.
 	executed func(index juno.Index, root juno.Hash)
 	fail     func(error)
 	stopped  <-chan struct{}   // closed when the node has failed
-	config   *juno.EpochConfig // in force at index
-	index    juno.Index        // everything up to here is executed
-	hash     juno.Hash         // of the chain at index
-	later    []job             // replays of entries that are not executed yet
-	failed   bool              // the machine failed; nothing is executed any more
-	batchEnd juno.Index        // last entry of the newest client batch
+	config   *juno.EpochConfig // the membership in force at index
+	index    juno.Index        // the newest executed entry
+	hash     juno.Hash         // the chain hash at index
+	later    []job             // replays that wait for entries which are not executed yet
+	failed   bool              // the machine has failed, so nothing more is executed
+	batchEnd juno.Index        // the last entry of the newest client batch
 	due      bool              // a checkpoint is due, and waits for the end of a batch
 
-	// stepping sums up the nanoseconds that noops take.
+	// stepping accumulates the execution time of noops, in nanoseconds. See deadlines.took.
 	stepping      *atomic.Int64
-	batchDeadline *atomic.Pointer[time.Time] // of the Node
+	batchDeadline *atomic.Pointer[time.Time] // points to Node.batchDeadline
 
-	// replays, if not nil, are answered by a goroutine of their own, which holds reading meanwhile.
+	// replays, if not nil, is the queue of a separate goroutine that answers replays. That
+	// goroutine holds reading while it reads results, so that install cannot replace the state
+	// meanwhile.
 	replays *queue[job]
 	reading sync.Mutex
 }
 
 var errMachineStopped = errors.New("the state machine has stopped")
 
-// job is a stretch of final entries with the proposals in it; or a request that is in the log
-// already and needs its first result; or a checkpoint that a quorum has signed; or a state that was
-// fetched from others.
+// job is one request to the applier. Each group of fields below is one kind of job, and a job uses
+// only one group.
 type job struct {
+	// committed holds entries to execute, and proposals are the proposals that end in them.
 	committed *consensus.Committed
-	proposals []*Proposal // by their index in the log
+	proposals []*Proposal // sorted by log index
 
+	// replay is a proposal whose request numbers the log has already used. It is answered with the
+	// first results.
 	replay *Proposal
 	client string
-	at     []juno.Index // indices of its commands; 0 is for Machine.Find, see also notInLog
-	needs  juno.Index   // the entry that must be executed before it is answered
+	at     []juno.Index // the log index of each command; see Node.partInLog
+	needs  juno.Index   // the entry that must be executed before the answer
 
-	truncated *juno.Index // the log has lost the entries above
+	truncated *juno.Index // the log has lost the entries above this index
 
-	certified *juno.CheckpointCertificate
+	certified *juno.CheckpointCertificate // a quorum has signed this checkpoint
 
-	install *installation
+	install *installation // a state fetched from peers replaces the current one
 }
 
-// run works until the queue is closed and empty, or the machine fails.
+// run processes jobs until the queue is closed and empty. After the machine has failed, it only
+// ends the tickets of the remaining jobs.
 func (a *applier) run() {
 	if _, concurrent := a.machine.(optional.BoundedMachine); concurrent {
 		a.replays = newQueue[job]()
@@ -101,6 +107,7 @@ func giveUp(j job, err error) {
 	}
 }
 
+// do performs one job. An error stops the node.
 func (a *applier) do(j job) error {
 	switch {
 	case a.failed:
@@ -124,6 +131,7 @@ func (a *applier) do(j job) error {
 	for len(entries) > 0 && entries[0].Index <= a.index {
 		entries = entries[1:]
 	}
+	// The loop runs at least once, so that the tickets end even if no entry is left to execute.
 	for done := false; !done; done = len(entries) == 0 {
 		results, upto, err := a.execute(entries, j.committed.Pos)
 		if err != nil {
@@ -143,6 +151,7 @@ func (a *applier) do(j job) error {
 		}
 	}
 	a.batchDeadline.Store(nil)
+	// Answer the replays whose entries are executed now. The others return to a.later.
 	waiting := a.later
 	a.later = nil
 	for _, r := range waiting {
@@ -151,8 +160,9 @@ func (a *applier) do(j job) error {
 	return nil
 }
 
-// execute applies the first of the entries up to end: until a checkpoint, or as many as the machine
-// takes at a time. It returns their results and the position of the last one.
+// execute executes a prefix of entries, whose last entry is at the position end. The prefix ends at
+// the next checkpoint, between noops and other entries, or where the machine chooses to stop. It
+// returns the results of the prefix and the position of its last entry.
 func (a *applier) execute(entries []juno.Entry, end juno.Pos) ([]juno.Result, juno.Pos, error) {
 	if len(entries) == 0 {
 		return nil, end, nil
@@ -173,8 +183,8 @@ func (a *applier) execute(entries []juno.Entry, end juno.Pos) ([]juno.Result, ju
 	return results, end, a.checkpoint(entries[:len(results)], end)
 }
 
-// posAfter returns the position of the last of the entries that follow the executed ones. It hashes
-// them only if the log is damaged there.
+// posAfter returns the position of the last of entries, which must directly follow a.index. It
+// computes the chain hash itself only if the log is damaged there.
 func (a *applier) posAfter(entries []juno.Entry) juno.Pos {
 	index := entries[len(entries)-1].Index
 	hash, held := a.log.HashAt(index)
@@ -210,10 +220,12 @@ func (a *applier) untilCheckpoint(entries []juno.Entry) int {
 	return len(entries)
 }
 
-// checkpoint handles a change of the membership or a checkpoint at the last executed entry. The
-// entries before it in run can only have made a checkpoint due.
+// checkpoint is called after the entries in run were executed, the last of them at the position at.
+// It follows a membership change, and takes a checkpoint if one is due. Only the last entry can
+// need either, because untilCheckpoint ends a run there.
 func (a *applier) checkpoint(run []juno.Entry, at juno.Pos) error {
 	e := &run[len(run)-1]
+	// A checkpoint becomes due when the run reaches or crosses a multiple of the interval.
 	a.due = a.due || uint64(e.Index)/a.config.CheckpointEvery >
 		uint64(run[0].Index-1)/a.config.CheckpointEvery
 	if e.Type == juno.EntryConfig {
@@ -228,7 +240,7 @@ func (a *applier) checkpoint(run []juno.Entry, at juno.Pos) error {
 	}
 	root, ok, err := a.states.Checkpoint(at)
 	if err != nil || !ok {
-		return err // inside a batch: it is still due
+		return err // inside a client batch the checkpoint stays due
 	}
 	a.due = false
 	a.executed(e.Index, root)
@@ -253,8 +265,9 @@ func (a *applier) complete(
 	return all
 }
 
-// collect adds to a proposal the outcomes of those of its commands that are among the executed
-// entries.
+// collect appends to p.outcomes the outcomes of the commands of p that have been executed since the
+// last call. entries and results are from the newest execution. Older outcomes are read back from
+// the log and the machine.
 func (a *applier) collect(p *Proposal, entries []juno.Entry, results []juno.Result) (err error) {
 	n := len(p.commands())
 	p.outcomes = slices.Grow(p.outcomes, n-len(p.outcomes))

@@ -5,8 +5,8 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// incompleteBytes returns how much has come of a peer's next frame on the lanes of entries and
-// commands; 0 if the transport cannot tell.
+// incompleteBytes returns how many bytes have arrived of a peer's next frame on the lanes of
+// entries and commands. It returns 0 if the transport does not report that.
 func incompleteBytes(t Transport, peer juno.NodeID) uint64 {
 	if t, ok := t.(optional.ProgressTransport); ok {
 		return t.Incomplete(peer)
@@ -14,11 +14,12 @@ func incompleteBytes(t Transport, peer juno.NodeID) uint64 {
 	return 0
 }
 
-// arrivals is the incomplete bytes of each peer at the last look.
+// arrivals holds the result of incompleteBytes for each peer at the previous check.
 type arrivals map[juno.NodeID]uint64
 
-// grows reports whether a frame that was incomplete at the last look is longer now. Frames that
-// come between two looks do not count: nothing waits behind them.
+// grows reports whether a frame of the peer was incomplete at the previous check and has more bytes
+// now. Frames that arrive entirely between two checks do not count, because they delay no other
+// frame.
 func (a *arrivals) grows(t Transport, peer juno.NodeID) bool {
 	before, now := (*a)[peer], incompleteBytes(t, peer)
 	if now == 0 {
@@ -32,8 +33,9 @@ func (a *arrivals) grows(t Transport, peer juno.NodeID) bool {
 	return before > 0 && now > before
 }
 
-// noteArrivals tells the core whose messages are arriving. Meanwhile the node does not rest, which
-// would delay its next request.
+// noteArrivals tells the core which peers are in the middle of sending a large message, so that it
+// does not take them for silent. It also keeps the node from resting, which would delay its next
+// sync request.
 func (n *Node) noteArrivals() {
 	if n.transport == nil {
 		return

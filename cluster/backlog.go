@@ -12,7 +12,8 @@ const (
 	waitingCommandsMax = 1 << 18
 	// waitingBytesMax bounds the same by payload.
 	waitingBytesMax = 256 << 20
-	// keyCommandsMax and keyBytesMax are the part of both that one key can take.
+	// keyCommandsMax and keyBytesMax are the shares of those two limits that one client key may
+	// use.
 	keyCommandsMax, keyBytesMax = waitingCommandsMax / 2, waitingBytesMax / 4
 )
 
@@ -21,14 +22,16 @@ type load struct{ commands, bytes int }
 
 func (l load) plus(m load) load { return load{l.commands + m.commands, l.bytes + m.bytes} }
 
-// backlog counts the commands of this node's clients that have no answer yet.
+// backlog counts the unanswered commands of this node's clients, in total and for each key. It is
+// safe for concurrent use.
 type backlog struct {
 	mu    sync.Mutex
 	all   load
 	byKey map[juno.KeyID]load
 }
 
-// take adds commands of a key, unless that exceeds a limit.
+// take adds l to the load of a key. If that would exceed a limit, it changes nothing and returns
+// false.
 func (b *backlog) take(key juno.KeyID, l load) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()

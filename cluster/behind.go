@@ -6,19 +6,24 @@ import (
 	"juno"
 )
 
-// behindTicks is how long a node may take to execute what others have committed.
+// behindTicks is how long a node may take to execute the entries that others have committed before
+// it reports that it is behind.
 const behindTicks = 300
 
-// pursuit tells a node that is behind from one that follows a busy ledger: both lack entries at any
-// moment, but only the first lacks the same ones for long. It belongs to the loop.
+// pursuit distinguishes a node that is behind from one that keeps up with a busy ledger. Both lack
+// some entries at any moment, but only the first lacks the same entries for long. So the node sets
+// itself a target, the commit index of the others, and measures how long it takes to get there.
+// Only the loop uses it.
 type pursuit struct {
-	target juno.Index // a correct voter had committed it at the tick since
-	since  uint64
-	// current says that the node has reached a target in time since it last lacked a quorum.
+	target juno.Index // an index that the other voters had committed
+	since  uint64     // the tick at which target was set
+	// current says that the node has a quorum and keeps up: it reached its previous target within
+	// behindTicks, or had nothing to catch up with.
 	current bool
 }
 
-// behind reports whether the node has not executed what others committed a while ago.
+// behind updates the target, and reports whether the node is behind. It returns false while no
+// quorum is reachable, because the node then cannot know.
 func (p *pursuit) behind(s *Status, applied juno.Index, now uint64) bool {
 	if !s.Reachable {
 		*p = pursuit{}
@@ -35,7 +40,9 @@ func (p *pursuit) behind(s *Status, applied juno.Index, now uint64) bool {
 	return !p.current
 }
 
-// committedByOthers ignores as many of the highest claims as voters may be faulty.
+// committedByOthers returns the highest commit index that the other voters report, after discarding
+// the n-q highest reports, which may come from faulty voters. n is the number of voters and q the
+// quorum.
 func committedByOthers(s *Status) juno.Index {
 	claims := make([]juno.Index, 0, juno.VotersMax)
 	for i := range s.Peers {

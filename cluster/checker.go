@@ -9,18 +9,20 @@ import (
 	"juno/cluster/consensus"
 )
 
-// incoming is a verified message of a peer, for the loop.
+// incoming is what a checker passes to the loop for one frame: a verified message, or the reason
+// why there is none.
 type incoming struct {
 	from    juno.NodeID
 	message consensus.Checked
-	// behind says instead that the peer speaks in an epoch that is not known here.
+	// behind says that the message is of an epoch that this node does not know yet.
 	behind bool
-	// refused says instead why its bytes or signatures are bad.
+	// refused, if not nil, is the reason why the frame could not be decoded or verified.
 	refused error
 }
 
-// checker decodes and verifies frames, outside the loop: votes and evidence on one goroutine,
-// entries and commands on another, so that a decision never waits for a batch.
+// checker decodes frames and verifies their signatures, outside the loop. Votes and evidence are
+// checked on one goroutine, and entries and commands on another, so that a vote never waits for the
+// verification of a large batch.
 type checker struct {
 	node *Node
 	seen *seen
@@ -65,7 +67,9 @@ func (c *checker) checkAll(v *verifier, all []arrival) {
 	var checks []check
 	add := func(from juno.NodeID, m consensus.Message) {
 		var g collector
-		checked, _ := consensus.Check(m, &g) // g accepts everything, see run
+		// g only collects the statements. v.run verifies them below, before the message is passed
+		// on.
+		checked, _ := consensus.Check(m, &g)
 		var err error
 		checks, err = v.prepare(checks, g.all, len(pending))
 		pending = append(pending, pendingCheck{from, checked, err})
@@ -84,10 +88,11 @@ func (c *checker) checkAll(v *verifier, all []arrival) {
 				continue
 			}
 			if m.Node == a.from {
-				votes.take(a.from) // it is older
+				votes.take(a.from) // discard the skipped vote, which is older than m
 			}
 		case *consensus.SyncRequest:
-			// The answer may have to say what the peer has signed.
+			// The peer may be asking for its own newest vote (H3). If that vote was skipped, the
+			// core must see it before the request.
 			if vote := votes.take(a.from); vote != nil {
 				add(a.from, vote)
 			}
@@ -129,6 +134,7 @@ func (c *checker) runBulk() {
 	}
 }
 
+// takeBulk handles one frame from the lanes of entries and commands.
 func (c *checker) takeBulk(v *verifier, a arrival) {
 	switch frameKind(a.frame[0]) {
 	case frameMessage:
@@ -170,7 +176,7 @@ func (c *checker) checkEntries(v *verifier, a arrival) {
 	case *consensus.Append:
 		c.verifyClients(m.Entries)
 	case *consensus.SyncReply:
-		c.verifyPart(c.clientChecks(m.Entries)) // there is no hurry: one processor is enough
+		c.verifyPart(c.clientChecks(m.Entries)) // this is not urgent, so one core is enough
 	}
 	c.pass(incoming{from: a.from, message: checked})
 }
@@ -178,13 +184,13 @@ func (c *checker) checkEntries(v *verifier, a arrival) {
 const (
 	// clientChunkMin is how many signatures are worth a goroutine of their own.
 	clientChunkMin = 256
-	// clientChunkMax is how many go into one equation, which takes a few milliseconds. A signature
-	// costs a quarter more in one of 256.
+	// clientChunkMax is how many signatures are verified in one batch, which takes a few
+	// milliseconds. In a batch of 256, each signature costs a quarter more.
 	clientChunkMax = 1024
 )
 
-// verifyClients verifies the clients' signatures of entries, so that the validator finds them in
-// seen.
+// verifyClients verifies the client signatures of entries on all CPU cores, so that the validator
+// later finds them in the cache seen.
 func (c *checker) verifyClients(entries []juno.Entry) {
 	checks := c.clientChecks(entries)
 	chunk := max(clientChunkMin, (len(checks)+runtime.GOMAXPROCS(0)-1)/runtime.GOMAXPROCS(0))
@@ -198,11 +204,12 @@ func (c *checker) verifyClients(entries []juno.Entry) {
 	wg.Wait()
 }
 
-// verifyPart verifies signatures chunk by chunk: on a node with one processor or less the loop must
-// not wait for a whole batch before it can send a heartbeat or a vote.
+// verifyPart verifies signatures in chunks of equal size, and yields the CPU after each. On a node
+// with one core or less, the loop could otherwise send no heartbeat or vote until a whole batch is
+// verified.
 func (c *checker) verifyPart(checks []check) {
 	if len(checks) == 0 {
-		return // a heartbeat
+		return // a heartbeat, for example, has no entries
 	}
 	v := c.node.verifiers.Get().(*verifier)
 	defer c.node.verifiers.Put(v)
@@ -214,8 +221,8 @@ func (c *checker) verifyPart(checks []check) {
 	}
 }
 
-// clientChecks returns the signatures among entries that were not verified before. A key that the
-// keyring does not know yet is left to the validator.
+// clientChecks returns a check for each client signature in entries that is not in the cache. A
+// signature by a key that admission's keyring does not know yet is left to the validator.
 func (c *checker) clientChecks(entries []juno.Entry) []check {
 	ring := c.node.admission.ring.Load()
 	var checks []check

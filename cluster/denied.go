@@ -6,8 +6,9 @@ import (
 	"juno"
 )
 
-// noteRefusedNumber tells Config.Denied of a proposal that has ended because of its request number.
-// The pool, the validator and the applier all refuse numbers; admission reports the rest.
+// noteRefusedNumber calls Config.Denied if a proposal has ended because its request number was
+// reused or too old. It runs when the ticket ends, because the pool, the validator and the applier
+// can each refuse a number. Admission reports bad keys and signatures itself.
 func (n *Node) noteRefusedNumber(p *Proposal) {
 	err := p.ticket.err
 	if n.cfg.Denied != nil && (errors.Is(err, juno.ErrReused) || errors.Is(err, juno.ErrTooOld)) {

@@ -1,57 +1,82 @@
-// Package cluster is the node around the consensus core: it feeds the core, carries out its Readies
-// in the order that their contract demands, and answers clients.
+// Package cluster runs one node of a Juno cluster. The consensus core (package consensus) is a pure
+// state machine. This package gives it messages, clock ticks and client commands, carries out the
+// writes and sends that it asks for, and answers clients. Applications use the packages embedded,
+// server and client, which are built on this one.
+//
+// Read loop.go first, and then node.go. docs/PROTOCOL.md explains the protocol. Names such as N16
+// or Y5 are rules of docs/SPECIFICATION.md.
+//
+// # Terms
+//
+//   - A proposal is the unit that one signature covers on its way into the log: a command, a client
+//     batch, or a change of keys, membership or mode. Its ticket is the handle on which the
+//     submitter waits for the outcome.
+//   - The pool holds proposals from their admission until they are committed.
+//   - A Ready is one batch of output of the core: entries and records to write, messages to send,
+//     and committed entries to execute. See consensus.Ready.
+//   - A tick is 10 ms. All timers of the core and of the loop count ticks.
+//   - A position (juno.Pos) is a log index with the chain hash at that index.
+//   - An epoch is the period during which one membership is in force. After a disaster recovery,
+//     the epochs of the ledger that was recovered are called inherited (D1).
+//   - A proof is a commit certificate: the signed votes of a quorum that commit a position. Some
+//     names call a committed entry final.
+//   - A checkpoint is a log index at which every node signs the hash of its state. It is certified
+//     once a quorum has signed the same hash.
+//   - A frame is one message between two nodes, as the transport carries it.
 //
 // # Goroutines
 //
-// One goroutine, the loop, owns the core, the pool and the validator. Other goroutines do the work
-// that takes time, each fed by a queue:
+// One goroutine, the loop, owns the core, the pool and the validator. Other goroutines do the slow
+// work, and each of them reads from a queue:
 //
-//	clients → admission → loop ⇄ writer      admission checks signatures, batched
+//	clients → admission → loop ⇄ writer      admission verifies signatures in batches
 //	  peers → checkers ↗    ↓                checkers decode and verify what members send
 //	                      applier → tickets  writer makes Readies durable, one sync for all
-//	                                         applier executes final entries
+//	                                         applier executes committed entries
 //
-// While the writer waits for the disk, admission and loop already work on the next batch, and the
-// applier executes the one before. Batches grow with the load by themselves.
+// While the writer waits for the disk, admission and the loop already work on the next batch, and
+// the applier executes the previous one. Batches therefore grow with the load, without any tuning.
 //
 // # Many nodes
 //
-// A Transport carries frames between the members; Switch is one for nodes of one process. Frames
-// wait in an inbox that is bounded for every peer by itself: of votes the newest stay, of the rest
-// the oldest. Votes and evidence are verified on one goroutine, entries and commands on another;
-// the signatures of clients in a batch are verified together, on all processors. No signature is
-// verified twice on a node: good ones are stored as a hash over key, message and signature, the
-// node's own included. The core receives an entry only if its client's signature was verified on
-// this node (validator.go).
+// A Transport carries frames between the members. Switch is a Transport for nodes in one process.
+// Incoming frames wait in an inbox that has separate limits for each peer. A full inbox drops the
+// oldest vote, but the newest frame of any other kind. Votes and evidence are verified on one
+// goroutine, and entries and commands on another. The client signatures in an append are verified
+// in batches, on all CPU cores. A cache of verified signatures, which includes the node's own,
+// avoids verifying a signature twice (seen.go). The core accepts an entry only if its client's
+// signature was verified on this node (validator.go).
 //
-// A node that does not lead forwards its clients' proposals to the leader, and to all voters once
-// they are overdue; these forward them to the leader only. The tickets end when the entries are
-// executed on this node, whichever leader put them into the log.
+// A follower forwards its clients' proposals to the leader. If they are overdue, it forwards them
+// to all voters, which pass them on to the leader only. A ticket ends when its entries are executed
+// on this node, whichever leader put them into the log.
 //
-// A node that is too far behind for the log fetches the state of a certified checkpoint from the
-// others (transfer.go). A node with no key of the membership observes, and begins to vote when a
-// membership names one of its keys.
+// A node that needs entries which its peers have dropped fetches the state of a certified
+// checkpoint from them instead (transfer.go). A node that has no key of the membership is an
+// observer. It begins to vote when a membership names one of its keys.
 //
-// What a damaged log has lost is fetched from the others as well (repair.go), while the node works
-// or, if its start needs it, before.
+// Entries and records that a damaged log has lost are fetched from the peers too (repair.go). This
+// happens while the node runs, or before it starts if the start needs them.
 //
 // # Guarantees
 //
-// A ticket ends with an outcome only after its entries are final, on this node's disk, and
-// executed. No message that promises durability leaves before its sync; the table of
-// docs/SPECIFICATION.md §3.4 is asserted on every message.
+// A ticket ends with an outcome only after its entries are committed, on this node's disk, and
+// executed. A message that promises durability is never sent before the sync. The node asserts the
+// table of docs/SPECIFICATION.md §3.4 for every message.
 //
-// A node whose machine or a write fails stops at once and ends every ticket with juno.ErrUnknown.
-// It never tries again, because after a failed sync the contents of the disk are unknown.
+// If the state machine or a write fails, the node stops at once. Tickets whose entries may be in a
+// log end with juno.ErrUnknown. The node never retries, because after a failed sync the contents of
+// the disk are unknown.
 //
-// A request that is in the log already is answered with its first result; nothing is executed
-// twice. The same request number with another command is juno.ErrReused. A command that is on its
-// way already waits for the first one, also if that is in a batch. A batch of which only a part is
-// in the log or on its way is never taken, and its ticket ends with juno.ErrUnknown: its commands
-// can be sent one by one.
+// A request that is already in the log is answered with its first result, so nothing is executed
+// twice. The same request number with another command fails with juno.ErrReused. A retry of a
+// command that is still in the pool waits for the first copy, also if that copy is part of a batch.
+// A batch is never accepted if only some of its commands are in the log or in the pool. Its ticket
+// then ends with juno.ErrUnknown, and the client can send the commands one by one.
 //
 // # What it does not do
 //
-// It opens no files and no sockets: Log, Machine, Validator, States and Transport are ports. It
-// signs no answers for clients: package rpc does, with the results that Config.Answer gets.
+// The package opens no files and no sockets. The caller supplies the interfaces Log, Machine,
+// Validator, States and Transport. It also signs no answers for clients: package rpc does that,
+// with the results that Config.Answer receives.
 package cluster

@@ -10,29 +10,35 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// Deadlines pass without a caller, so the leader appends noop entries for them: the steps of rule
-// N16. Only execution shows whether more is due, so one round of steps is under way at a time.
+// A pending entry can have a deadline, at which it expires or is captured. No client sends a
+// command for that, so the leader appends noop entries, whose execution handles the deadlines that
+// have passed. Rule N16 calls such an entry a step, and the steps that are proposed together a
+// round. Only execution shows whether more deadlines are due, so only one round is in progress at a
+// time.
 
-// deadlines is what a node knows of the steps. The loop owns all but the atomic fields.
+// deadlines is the node's state for proposing steps, and for noticing that the leader fails to. The
+// loop owns all fields but the atomic ones.
 type deadlines struct {
-	machine optional.DueMachine // nil: nothing is ever due
+	machine optional.DueMachine // nil if the machine has no deadlines
 
-	awaited atomic.Bool  // the loop wants to know when more is executed
-	took    atomic.Int64 // nanoseconds that the steps of the newest round took to execute
+	awaited atomic.Bool  // a round is in progress, so the applier must wake the loop
+	took    atomic.Int64 // the execution time of the newest round, in nanoseconds
 
-	step     juno.Index  // the newest entry of the log that is a step
-	stepTime juno.Millis // its time
-	round    int         // steps in the newest round; 0 once nothing was due
+	step     juno.Index  // the index of the newest step in the log
+	stepTime juno.Millis // the time of that step
+	round    int         // the number of steps in the newest round; 0 once nothing is due
 
-	// time is that of the newest committed entry, and timeTick when it was committed here.
+	// time is the time of the newest committed entry, and timeTick is the tick at which this node
+	// committed it.
 	time     juno.Millis
 	timeTick uint64
-	// late says that a deadline had passed when the entry lateAfter was the newest committed one.
+	// late says that a follower has seen a deadline pass. lateAfter is the newest committed entry
+	// at that moment.
 	late      bool
 	lateAfter juno.Index
 }
 
-// beginDeadlines follows the execution of the entries that were committed before the start.
+// beginDeadlines initializes n.due at the start. It must run after catchUp, which sets n.delivered.
 func (n *Node) beginDeadlines() error {
 	n.due.machine, _ = n.cfg.Machine.(optional.DueMachine)
 	if n.due.machine == nil || n.delivered < n.cfg.Log.First() {
@@ -43,7 +49,7 @@ func (n *Node) beginDeadlines() error {
 	return err
 }
 
-// noteSteps follows the changes of the log that a Ready makes.
+// noteSteps updates n.due from the entries that a Ready truncates, appends and commits.
 func (n *Node) noteSteps(rd *consensus.Ready) {
 	d := &n.due
 	d.step = min(d.step, rd.Tip.Index)
@@ -62,14 +68,16 @@ func (n *Node) noteSteps(rd *consensus.Ready) {
 	}
 }
 
-// serveDeadlines puts a round of steps into the pool of a leader if one is due, and reports whether
-// it did. Any other node notes for how long the leader has not.
+// serveDeadlines adds a round of steps to the pool if this node leads and a deadline has passed,
+// and reports whether it did. On any other node it tracks for how long the leader has failed to do
+// so.
 func (n *Node) serveDeadlines() bool {
 	d := &n.due
 	if d.machine == nil {
 		return false
 	}
-	// In this order: the deadline must not be older than the index.
+	// Read the index first. The deadline must come from a state that is at least as new as the
+	// index, or it could be one that the entries up to the index have already handled.
 	applied := n.applied.Load().Index
 	at, pending := d.machine.Due()
 	s := n.status.Load()
@@ -81,6 +89,7 @@ func (n *Node) serveDeadlines() bool {
 		return false
 	}
 	n.watchLeader(false, applied)
+	// Wait until the previous round is proposed and executed.
 	if n.pool.steps > 0 || applied < d.step {
 		return false
 	}
@@ -90,11 +99,11 @@ func (n *Node) serveDeadlines() bool {
 		return false
 	}
 	switch {
-	case at > d.stepTime: // the last round left nothing behind
+	case at > d.stepTime: // the previous round handled everything that was due at its time
 		d.round = 1
 	case n.storesSteps():
 		return false
-	default:
+	default: // a backlog remains, so size the round by the duration of the previous one
 		d.round = cost.NextSteps(d.round, time.Duration(d.took.Load()))
 	}
 	d.took.Store(0)
@@ -103,8 +112,8 @@ func (n *Node) serveDeadlines() bool {
 	return true
 }
 
-// storesSteps reports whether the writes of the last round wait for the disk in such numbers that
-// more would hold up the commands of clients.
+// storesSteps reports whether the writes of the previous round are not stored yet, and so many
+// bytes wait for the disk that another round would delay the commands of clients.
 func (n *Node) storesSteps() bool {
 	m, ok := n.cfg.Machine.(optional.BoundedMachine)
 	if !ok {
@@ -114,16 +123,18 @@ func (n *Node) storesSteps() bool {
 	return bytes >= lagBytesMin && stored < n.due.step
 }
 
-// earliestTime returns a time that a correct leader has reached. The node's clock alone would not
-// do: if it is ahead, it would have the node depose one leader after the other.
+// earliestTime returns a time that the clock of a correct leader has reached. It is the time of the
+// newest committed entry plus the ticks since then, limited by this node's clock. The clock alone
+// would not do: if it is ahead, the node would ask to replace one leader after another.
 func (n *Node) earliestTime() juno.Millis {
 	d := &n.due
 	passed := juno.Millis(n.ticks-d.timeTick) * juno.Millis(tickEvery.Milliseconds())
 	return max(d.time, min(d.time+passed, n.cfg.Clock()))
 }
 
-// watchLeader gives a missing step an age, like a request (P3). It begins once the node has
-// executed what was committed when the deadline passed, which may have removed it.
+// watchLeader gives a missing step an age, like a waiting request (P3). passed says that a deadline
+// has passed. The age starts only when the node has executed all entries that were committed at
+// that moment, because one of them may have removed the deadline.
 func (n *Node) watchLeader(passed bool, applied juno.Index) {
 	d := &n.due
 	switch {
@@ -136,7 +147,7 @@ func (n *Node) watchLeader(passed bool, applied juno.Index) {
 	}
 }
 
-// appendSteps adds the waiting steps to what the core is given, if they fit.
+// appendSteps appends as many of the waiting steps to out as fit within entriesMax entries.
 func (p *pool) appendSteps(out []juno.Entry, entriesMax int) []juno.Entry {
 	for ; p.steps > 0 && len(out) < entriesMax; p.steps-- {
 		out = append(out, juno.Entry{Type: juno.EntryNoop})
@@ -144,8 +155,8 @@ func (p *pool) appendSteps(out []juno.Entry, entriesMax int) []juno.Entry {
 	return out
 }
 
-// sameKind returns how many of the first entries are all noops, or all something else. Noops are
-// executed by themselves, so that their cost can be measured.
+// sameKind returns the length of the longest prefix of entries that has either only noops or no
+// noops. Noops are executed separately, so that their execution time can be measured.
 func sameKind(entries []juno.Entry) int {
 	for i := range entries {
 		if (entries[i].Type == juno.EntryNoop) != (entries[0].Type == juno.EntryNoop) {

@@ -2,22 +2,22 @@ package cluster
 
 import "juno"
 
-// What stands here is for an engine that takes the place of Node, with the same proposals and
-// tickets: see embedded.Options.
+// The methods in this file are for another consensus engine that replaces Node and uses the same
+// proposals and tickets. See embedded.Options.
 
-// Entries returns what the proposal wants to bring into the log, all or nothing. The entries have
-// type and payload only, and must not be changed.
+// Entries returns the entries of the proposal, which must be appended to the log atomically. Only
+// their type and payload are set, and they must not be changed.
 func (p *Proposal) Entries() []juno.Entry { return p.entries }
 
-// Request returns the client's key and its first request number; the zero key for what
-// administrators have signed.
+// Request returns the client's key and the first request number of the proposal. The key is zero if
+// the administrators have signed the proposal.
 func (p *Proposal) Request() (juno.KeyID, juno.RequestID) { return p.key, p.request }
 
 // Envelope returns the statement that the client has signed, and false for a proposal that
 // administrators have signed.
 func (p *Proposal) Envelope() (juno.Envelope, bool) { return p.envelope, !p.byAdmins() }
 
-// Ticket returns where the outcomes are waited for.
+// Ticket returns the ticket on which the submitter waits for the outcomes.
 func (p *Proposal) Ticket() *Ticket { return p.ticket }
 
 // Finish gives the proposal its outcomes, one for each command, or an error. It is called once, by

@@ -15,36 +15,41 @@ import (
 const (
 	// pieceRetry is the pause after a peer that could not send a piece.
 	pieceRetry = 100 * time.Millisecond
-	// fetchRounds is how often all members are asked in vain before a fetch may fail. The core asks
-	// for it again.
+	// fetchRounds is how many times all peers must fail to send a piece before a fetch may give up.
+	// The core then asks for a state again.
 	fetchRounds = 3
 )
 
-// fetcher fetches one state. It keeps what it has received from one run to the next, until close.
-// One goroutine at a time uses it.
+// fetcher downloads the state of one checkpoint from the peers, piece by piece. transfer.go
+// describes the protocol. The fetcher keeps the part that it has received from one call of run to
+// the next, until close. It is not safe for concurrent use.
 type fetcher struct {
 	node    *Node
 	wanted  *consensus.SnapshotRequest
 	asker   *asker
 	sources *ranking
-	// accuse is called with the peers that sent a wrong state, or of which one did.
+	// accuse is called with the peers that contributed to a wrong state. If there are several, at
+	// least one of them is at fault.
 	accuse func(peers []juno.NodeID, err error)
 
 	attempt
-	// alone says that all of the state must come from one peer, because one that several sent was
-	// wrong. refuted is what they sent.
+	// alone says that the whole state must come from a single peer, because a state that several
+	// peers had sent turned out to be wrong. refuted records which peer sent which part of that
+	// state.
 	alone   bool
 	refuted []contribution
 	failure error // why the last attempt was dropped
 }
 
-// attempt is the part of the state that has been received.
+// attempt is the part of the state that has been received so far. It is discarded if the state
+// turns out to be wrong.
 type attempt struct {
-	in    Incoming // nil before the first piece
-	after []byte   // the last key
-	sent  []contribution
-	audit audit // of refuted
-	// fetched counts the bytes. At doubtAt others are asked whether they agree.
+	in    Incoming       // nil before the first piece
+	after []byte         // the key of the last element received
+	sent  []contribution // which peer sent which range of keys
+	audit audit          // compares this attempt with fetcher.refuted
+	// fetched counts the bytes received. When it reaches doubtAt, other voters are asked to confirm
+	// a piece.
 	fetched, doubtAt int
 }
 
@@ -57,13 +62,15 @@ func newFetcher(n *Node, r *consensus.SnapshotRequest, peers []juno.NodeID) *fet
 	}
 }
 
-// run returns the Validator of the state. After errNoSource another run goes on where this one was.
+// run fetches the state, and returns the Validator as of that state. If it returns errNoSource,
+// another call continues with the part that has been kept.
 func (f *fetcher) run(ctx context.Context) (Validator, error) {
 	f.sources.begin()
 	answered, lacking := time.Now(), make(map[juno.NodeID]bool)
 	for rounds := 0; len(f.sources.peers) > 0; {
 		peer := f.sources.current
 		after := f.after
+		// If the state must come from one peer, a new peer has to start from the first key.
 		if f.alone && peer != f.sender() {
 			after = nil
 		}
@@ -74,12 +81,12 @@ func (f *fetcher) run(ctx context.Context) (Validator, error) {
 			}
 		}
 		switch {
-		case peer != f.sources.current: // it has been excluded
+		case peer != f.sources.current: // take has rejected a piece, and another peer was chosen
 		case p.usable():
 			rounds, answered = 0, time.Now()
 			clear(lacking)
 			f.sources.received(p.bytes(), f.seekTime(), f.alone)
-		default:
+		default: // the peer did not answer, or its answer was of no use
 			if p != nil {
 				lacking[peer] = true
 			}
@@ -95,31 +102,36 @@ func (f *fetcher) run(ctx context.Context) (Validator, error) {
 	return nil, f.failure
 }
 
-// hopeless reports whether to give up, given how many peers do not hold the state and for how long
-// none has sent a piece. What has arrived is worth waiting for: the next offer may be of another
-// state.
+// hopeless reports whether to give up. lacking is the number of peers that answered without a
+// usable piece, and silence is the time since the last usable piece. A partly received state is
+// worth waiting for, because the next offer may be for another state, which would have to be
+// fetched from the beginning.
 func (f *fetcher) hopeless(lacking int, silence time.Duration) bool {
 	if lacking > f.wanted.Config.Faulty() {
-		f.close() // or the last key is a wrong one, beyond the end of the state
+		// More than f peers cannot continue, so a correct one is among them. Either the state is no
+		// longer held, or the last key received is a false one, beyond the end of the state.
+		f.close()
 	}
 	return f.in == nil || silence > holdTime
 }
 
-// seekBytesPerSecond is how fast a peer is expected to pass over the part of a state that others
-// have sent.
+// seekBytesPerSecond is how fast a peer is expected to skip the part of a state that other peers
+// have already sent.
 const seekBytesPerSecond = 16 << 20
 
+// seekTime estimates how long a new peer needs to skip the part that has been received.
 func (f *fetcher) seekTime() time.Duration {
 	return time.Duration(f.fetched/(seekBytesPerSecond/1000)) * time.Millisecond
 }
 
-// patience returns how long a peer is waited for. It doubles with each round without a piece.
+// patience returns the timeouts for a request to a peer. They double with each round in which no
+// peer sent a piece.
 func (f *fetcher) patience(peer juno.NodeID, rounds int) patience {
 	p := patience{silence: pieceSilence, whole: max(pieceOverdue, 2*f.asker.took)}
 	if peer != f.sender() {
 		p.silence, p.whole = p.silence+f.seekTime(), p.whole+f.seekTime()
 	} else if f.alone {
-		rounds += 2 // another peer would have to begin anew
+		rounds += 2 // wait longer, because another peer would have to start from the first key
 	}
 	shift := min(rounds, fetchRounds)
 	return patience{p.silence << shift, p.whole << shift}
@@ -133,12 +145,15 @@ func (f *fetcher) sender() juno.NodeID {
 	return f.sent[len(f.sent)-1].peer
 }
 
-// take adds what a piece has beyond the last key, however late it comes, and reports whether the
-// state is complete. A wrong state is no error: the fetch goes on with other peers.
+// take adds the elements of a piece that follow the last key received, even if the piece comes
+// late. It reports whether the state is complete, and then returns its Validator. A wrong state is
+// not an error: the fetch continues with other peers.
 func (f *fetcher) take(ctx context.Context, p *piece) (_ Validator, done bool, err error) {
 	if ctx.Err() != nil || !p.usable() || !slices.Contains(f.sources.peers, p.from) {
 		return nil, false, ctx.Err()
 	}
+	// If the state must come from one peer, accept another peer only if it is the chosen one and
+	// starts from the first key. Its piece then replaces the attempt.
 	if f.alone && p.from != f.sender() {
 		if p.from != f.sources.current || len(p.after) > 0 {
 			return nil, false, nil
@@ -146,6 +161,7 @@ func (f *fetcher) take(ctx context.Context, p *piece) (_ Validator, done bool, e
 		f.close()
 	}
 	fresh := p.beyond(f.after)
+	// Ignore a piece that would leave a gap, or that has nothing new and is not the last.
 	if bytes.Compare(p.after, f.after) > 0 || len(fresh) == 0 && p.what == pieceMore {
 		return nil, false, nil
 	}
@@ -171,6 +187,7 @@ func (f *fetcher) take(ctx context.Context, p *piece) (_ Validator, done bool, e
 	return validator, done, nil
 }
 
+// put passes elements to the incoming state, and records who sent them.
 func (f *fetcher) put(from juno.NodeID, elements []Element) error {
 	if from != f.sender() {
 		f.sent = append(f.sent, newContribution(from, f.after))
@@ -184,11 +201,12 @@ func (f *fetcher) put(from juno.NodeID, elements []Element) error {
 		f.audit.add(e)
 		f.after = e.Key
 	}
-	f.after = bytes.Clone(f.after) // which would keep its piece in memory
+	f.after = bytes.Clone(f.after) // the key would otherwise keep its whole piece in memory
 	return nil
 }
 
-// finish checks the whole state. A right one shows who sent the wrong part of an earlier one.
+// finish checks the complete state against the checkpoint. If the state is right, a comparison with
+// an earlier wrong state shows which peers sent the wrong parts.
 func (f *fetcher) finish() (_ Validator, done bool) {
 	validator, err := f.in.Finish()
 	if err != nil {
@@ -215,7 +233,9 @@ func (f *fetcher) senders() (all []juno.NodeID) {
 	return all
 }
 
-// reject drops an attempt that one of some peers has spoiled. A single one is not asked again.
+// reject handles wrong data that came from at least one of peers. It discards the attempt if those
+// peers contributed to it. A single peer is certainly at fault, and is not asked again. Of several
+// peers the faulty one is unknown, so the next attempts use one peer at a time.
 func (f *fetcher) reject(peers []juno.NodeID, err error) {
 	f.accuse(peers, err)
 	f.failure = fmt.Errorf("no member sent one that is accepted: %w", err)

@@ -14,7 +14,9 @@ import (
 // peers may have the remaining entries.
 var errLogContinued = errors.New("the archive has continued the log")
 
-// fetchEntriesOrState fetches a state, unless the archive has the entries after a position (Y6).
+// fetchEntriesOrState first tries to continue the log after the position committed with entries
+// from the archive (Y6), and returns errLogContinued if that succeeds. Otherwise it fetches the
+// state.
 func (n *Node) fetchEntriesOrState(
 	ctx context.Context, f *fetcher, committed juno.Pos,
 ) (Validator, error) {
@@ -38,7 +40,8 @@ func (n *Node) fetchEntriesOrState(
 	return f.run(ctx)
 }
 
-// adoptArchived verifies and commits entries like those of a peer. It waits for their execution,
+// adoptArchived passes archived entries and their commit certificate to the core as a sync reply,
+// so that they are verified and committed like the entries of a peer. It waits for their execution,
 // which bounds the entries in memory.
 func (n *Node) adoptArchived(
 	ctx context.Context, entries []juno.Entry, proof *juno.QuorumCertificate,

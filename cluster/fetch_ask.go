@@ -10,40 +10,44 @@ import (
 )
 
 const (
-	// pieceTime is how long a piece should take: round trips then cost little of the link.
+	// pieceTime is the intended transfer time of one piece. It is long enough that the round trips
+	// between pieces waste little of the link's capacity.
 	pieceTime = time.Second
 	// pieceSilence is how long a peer may send no byte before another one is asked.
 	pieceSilence = 2 * time.Second
-	// pieceOverdue is the same for a whole piece, which a Byzantine peer can send byte by byte.
+	// pieceOverdue is how long a peer may take for a whole piece. Without it, a Byzantine peer
+	// could delay the fetch by sending one byte at a time.
 	pieceOverdue = 8 * time.Second
-	// arrivalLook is the interval at which a waiting fetcher looks for bytes.
+	// arrivalLook is the interval at which a waiting fetcher checks whether bytes are arriving.
 	arrivalLook = 100 * time.Millisecond
-	// piecesOwedMax bounds the pieces that are taken from a peer without another request.
+	// piecesOwedMax is how many unanswered requests to one peer are remembered, and so how many
+	// pieces are accepted from that peer without another request.
 	piecesOwedMax = 2
 )
 
 // asker requests the pieces of a state, one at a time.
 type asker struct {
 	transport Transport
-	index     juno.Index
+	index     juno.Index // the checkpoint whose state is fetched
 	peers     []juno.NodeID
-	pieces    chan *piece
-	size      int           // of the next piece
-	took      time.Duration // by the last one
+	pieces    chan *piece   // the answers, from deliver to ask
+	size      int           // the size to request for the next piece, in bytes
+	took      time.Duration // how long the last piece took to arrive
 	announced time.Time     // when all peers were last told of the fetch
 
-	mu   sync.Mutex
+	mu   sync.Mutex // guards owed
 	owed map[juno.NodeID]debt
 }
 
-// debt is the unanswered requests to a peer, and the key and time of the newest.
+// debt describes the unanswered requests to one peer.
 type debt struct {
-	pieces int
-	after  []byte
-	asked  time.Time
+	pieces int       // the number of unanswered requests
+	after  []byte    // the key after which the newest request starts
+	asked  time.Time // when the newest request was sent
 }
 
-// patience is how long a peer may be silent, and how long it has for a piece.
+// patience holds the two timeouts of a request: how long the peer may send no byte, and how long it
+// may take for the whole piece.
 type patience struct{ silence, whole time.Duration }
 
 func newAsker(t Transport, index juno.Index, peers []juno.NodeID) *asker {
@@ -70,8 +74,8 @@ func (a *asker) deliver(p *piece) {
 	}
 }
 
-// ask returns the piece of a peer after a key, or nil if it does not come, and the answers to
-// earlier requests that came meanwhile.
+// ask requests from a peer the piece that follows the key after, and waits for it. p is nil if the
+// piece does not arrive in time. late holds the answers to earlier requests that arrived meanwhile.
 func (a *asker) ask(
 	ctx context.Context, peer juno.NodeID, after []byte, within patience,
 ) (p *piece, late []*piece) {
@@ -99,11 +103,13 @@ func (a *asker) ask(
 			return nil, nil
 		}
 	}
+	// The link may be too slow for a piece of this size.
 	a.size = max(a.size/4, pieceBytesMin)
 	return nil, late
 }
 
-// request asks for a piece unless that one is arriving, and reports whether it may come.
+// request sends the request for a piece, unless the same piece is already arriving. It returns
+// false if the transport has dropped the request.
 func (a *asker) request(peer juno.NodeID, after []byte) bool {
 	incomplete := incompleteBytes(a.transport, peer) > 0
 	a.mu.Lock()
@@ -117,7 +123,7 @@ func (a *asker) request(peer juno.NodeID, after []byte) bool {
 		a.transport.Send(peer, LaneCommands, askFrame(a.index, after))
 }
 
-// resize makes the next piece take about pieceTime.
+// resize adjusts the size of the next piece to the rate of p, so that it takes about pieceTime.
 func (a *asker) resize(p *piece) {
 	if p.what != pieceMore || !p.usable() {
 		return
@@ -126,14 +132,14 @@ func (a *asker) resize(p *piece) {
 	a.size, a.took = int(min(max(fits, pieceBytesMin), pieceBytes)), p.took
 }
 
-// announce keeps all peers from dropping the entries that follow the state: any of them may be
-// asked for those.
+// announce tells all peers of the fetch, at most once in announceEvery. They then retain the
+// entries that follow the state (log_hold.go), which this node may request from any of them.
 func (a *asker) announce() {
 	if time.Since(a.announced) < announceEvery {
 		return
 	}
 	a.announced = time.Now()
 	for _, peer := range a.peers {
-		a.transport.Send(peer, LaneCommands, sizeFrame(a.index, a.size)) // it is repeated
+		a.transport.Send(peer, LaneCommands, sizeFrame(a.index, a.size)) // if lost, it is repeated
 	}
 }

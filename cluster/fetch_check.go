@@ -12,10 +12,12 @@ import (
 	"juno"
 )
 
-// Only the whole state can be checked against its checkpoint. This file has what can be checked
-// before, and what finds the peer that sent the wrong part of a state.
+// Only a complete state can be checked against its checkpoint. This file has the checks that are
+// possible on single pieces, and the comparison that finds which peer sent the wrong part of a
+// state.
 
-// doubtBytes is how much a node sends before others are asked whether they have the same.
+// doubtBytes is how many bytes of a state are accepted before other voters are first asked to
+// confirm a piece.
 const doubtBytes = 64 << 20
 
 var (
@@ -23,7 +25,8 @@ var (
 	errOutOfOrder    = errors.New("its elements are not in order")
 )
 
-// check returns an error for a piece that its sender must know to be wrong.
+// check returns an error for a piece that no correct peer sends: its keys do not ascend, or more
+// than f voters have other elements in its place.
 func (f *fetcher) check(ctx context.Context, p *piece) error {
 	after := p.after
 	for _, e := range p.elements {
@@ -38,8 +41,8 @@ func (f *fetcher) check(ctx context.Context, p *piece) error {
 	return nil
 }
 
-// usable reports whether a piece is the last one, or has as much as one that others follow must
-// have. So nobody can keep a node busy with next to nothing. A nil piece is not usable.
+// usable reports whether a piece is the last one, or has at least the minimum size. The minimum
+// keeps a peer from prolonging the fetch with tiny pieces. A nil piece is not usable.
 func (p *piece) usable() bool {
 	return p != nil && (p.what == pieceLast || p.what == pieceMore &&
 		(len(p.elements) >= pieceElementsMax || p.bytes() >= pieceBytesMin))
@@ -61,9 +64,10 @@ func (p *piece) beyond(key []byte) []Element {
 	return elements
 }
 
-// doubted counts a piece, and reports whether others should confirm it. Nothing that is signed says
-// how long a state is, and a liar could send one without end: so that is asked again whenever about
-// twice as much has come, at a piece that the sender cannot guess.
+// doubted adds the size of a piece to f.fetched, and reports whether other voters should confirm
+// the piece. The size of a state is not signed, so a Byzantine peer could send elements without
+// end. A confirmation is therefore due each time the received part has about doubled, at a random
+// piece that the sender cannot predict.
 func (f *fetcher) doubted(p *piece) bool {
 	f.fetched += p.bytes()
 	if f.fetched < f.doubtAt {
@@ -73,8 +77,9 @@ func (f *fetcher) doubted(p *piece) bool {
 	return true
 }
 
-// contradicted reports whether so many voters have something else in the place of a piece that one
-// of them is correct.
+// contradicted asks the voters for the same range of keys as p. It reports whether more than f of
+// them have other elements, so that at least one correct voter does. It stops asking once more than
+// f voters agree or disagree.
 func (f *fetcher) contradicted(ctx context.Context, p *piece) bool {
 	faulty := f.wanted.Config.Faulty()
 	agree, others := 0, 0
@@ -100,7 +105,9 @@ func (f *fetcher) contradicted(ctx context.Context, p *piece) bool {
 	return others > faulty
 }
 
-// agrees reports whether two pieces that begin in the same place can be of the same state.
+// agrees reports whether two pieces that start after the same key can belong to the same state. One
+// must be a prefix of the other, and neither may continue beyond a piece that claims to be the
+// last.
 func (p *piece) agrees(q *piece) bool {
 	n := min(len(p.elements), len(q.elements))
 	return (p.what == pieceMore || len(q.elements) <= n) &&
@@ -110,12 +117,12 @@ func (p *piece) agrees(q *piece) bool {
 		})
 }
 
-// contribution is the elements that one peer sent in a row: those after a key, up to where the next
-// contribution begins.
+// contribution describes a range of elements that one peer sent without interruption. The range
+// starts after the key after, and ends where the next contribution starts.
 type contribution struct {
 	peer  juno.NodeID
 	after []byte
-	sum   hash.Hash
+	sum   hash.Hash // hashes the elements of the range
 }
 
 func newContribution(peer juno.NodeID, after []byte) contribution {
@@ -130,10 +137,11 @@ func (c *contribution) add(e Element) {
 	c.sum.Write(e.Value)
 }
 
-// audit cuts a state where the contributions to a wrong one began, to compare them.
+// audit finds the peers that sent the wrong parts of an earlier state. It splits the state that is
+// being received into the same key ranges, and hashes each range for comparison.
 type audit struct {
-	refuted, found []contribution
-	at             int
+	refuted, found []contribution // the ranges of the wrong state, and of the new state
+	at             int            // the index of the range that is being received
 }
 
 func newAudit(refuted []contribution) audit {
@@ -154,7 +162,8 @@ func (a *audit) add(e Element) {
 	a.found[a.at].add(e)
 }
 
-// wrong returns the peers whose contributions differ from the state.
+// wrong returns the peers whose contributions differ from the new state. The result is meaningful
+// only once the new state is complete and verified.
 func (a *audit) wrong() (peers []juno.NodeID) {
 	for i, c := range a.refuted {
 		same := bytes.Equal(c.sum.Sum(nil), a.found[i].sum.Sum(nil))

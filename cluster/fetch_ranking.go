@@ -7,32 +7,34 @@ import (
 	"juno"
 )
 
-// A Byzantine peer that sends slowly looks like a slow link. So the peers are compared: each serves
-// for a turn, and then the fastest one does for as long as no other has been much faster.
+// A Byzantine peer that sends slowly cannot be told from a slow link, except by comparison. So each
+// peer serves the fetch for one turn while its rate is measured. After that the fastest peer
+// serves, until another one has a much higher rate.
 
 const (
 	// turnTime is how long a peer serves before its rate is compared, besides the time to seek.
 	turnTime = 4 * time.Second
-	// rateEnough is the rate, in bytes per second, at which no other peer is tried: that one would
-	// have to seek first.
+	// rateEnough is the rate, in bytes per second, from which no other peer is tried. A change of
+	// peer has a cost, because the new peer must first seek to the current key.
 	rateEnough = 8 << 20
-	// ratesKeptMin is the least time for which the rates of other peers are believed. It grows with
-	// the time that the fetch has taken.
+	// ratesKeptMin is the minimum time after which all peers are measured again. The actual
+	// interval grows with the duration of the fetch.
 	ratesKeptMin = 30 * time.Second
 )
 
 // ranking chooses the peer that a state is fetched from.
 type ranking struct {
-	peers   []juno.NodeID // that may be asked
-	current juno.NodeID
-	// rates are in bytes per second, of the last turn of each peer; 0 for one that failed.
+	peers   []juno.NodeID // the peers that may be asked
+	current juno.NodeID   // the peer whose turn it is
+	// rates holds the rate of each peer's last turn, in bytes per second. It is 0 for a peer that
+	// failed, and absent for a peer that has to be measured.
 	rates           map[juno.NodeID]int64
-	began, forgetAt time.Time
+	began, forgetAt time.Time // when the fetch began, and when the rates expire
 
-	// The present turn.
-	since time.Time
-	lasts time.Duration
-	bytes int64
+	// These fields describe the current turn.
+	since time.Time     // when the turn began
+	lasts time.Duration // its planned duration; 0 until the first piece has arrived
+	bytes int64         // the bytes received in it
 }
 
 func newRanking(peers []juno.NodeID) *ranking {
@@ -47,15 +49,17 @@ func (r *ranking) begin() {
 	r.choose()
 }
 
-// keep postpones the next trial of all peers.
+// keep postpones the time at which all peers are measured again.
 func (r *ranking) keep() { r.forgetAt = time.Now().Add(max(ratesKeptMin, 2*time.Since(r.began))) }
 
-// choose begins a turn of a peer that has no rate, or else of the fastest.
+// choose begins the turn of the peer that best returns.
 func (r *ranking) choose() {
 	r.current, _ = r.best()
 	r.since, r.lasts, r.bytes = time.Now(), 0, 0
 }
 
+// best returns a peer that has not been measured, with known false. If all are measured, it returns
+// the fastest.
 func (r *ranking) best() (peer juno.NodeID, known bool) {
 	for _, p := range r.peers {
 		rate, known := r.rates[p]
@@ -69,8 +73,9 @@ func (r *ranking) best() (peer juno.NodeID, known bool) {
 	return peer, true
 }
 
-// received counts a piece of the current peer, and ends its turn when the time has come. seek is
-// what a change of the peer would take now, and restarts says that it would drop what has come.
+// received counts a piece of the current peer. When the turn is over, it records the peer's rate
+// and chooses the next peer. seek is the time that another peer would need to reach the current
+// key. restarts says that a change of peer would discard the received part.
 func (r *ranking) received(bytes int, seek time.Duration, restarts bool) {
 	if r.bytes += int64(bytes); r.lasts == 0 {
 		r.lasts = turnTime + 2*seek
@@ -89,6 +94,8 @@ func (r *ranking) received(bytes int, seek time.Duration, restarts bool) {
 	}
 	r.rates[current] = rate
 	best, known := r.best()
+	// Stay with the current peer if it is fast enough, or if no other peer is more than margin
+	// times as fast.
 	if r.choose(); rate >= rateEnough || known && r.rates[best] <= margin*rate {
 		r.current = current
 	}

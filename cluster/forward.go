@@ -15,27 +15,32 @@ import (
 var ErrNotLeader = errors.New("not the leader")
 
 const (
-	// forwardRoundBytes bounds the proposals that are forwarded at a time; the rest follows.
+	// forwardRoundBytes bounds the payload bytes that are forwarded again in one round. Later
+	// rounds send the rest.
 	forwardRoundBytes = 8 << 20
 	// forwardShiftMax is how often the pause between two copies of a proposal doubles.
 	forwardShiftMax = 2
-	// forwardedMax bounds the waiting commands of one peer, so that no peer can fill the pool.
+	// forwardedMax bounds the unfinished commands that one peer has forwarded to this node, so that
+	// no peer can fill the pool.
 	forwardedMax = 1 << 16
-	// forwardedUnitBytes of payload count as one more command, which makes that 32 MiB.
+	// forwardedUnitBytes is the amount of payload that counts as one more command towards
+	// forwardedMax. A peer can thus occupy at most 32 MiB.
 	forwardedUnitBytes = 512
 )
 
 // Receive takes a frame from another member. The transport calls it, from any goroutine.
 func (n *Node) Receive(from juno.NodeID, frame []byte) { n.inbox.put(from, frame) }
 
-// route is the way of proposals to the leader. When it changes, those in transit may be lost.
+// route is the path on which proposals are forwarded to the leader. When the route changes, the
+// proposals in transit may have been lost.
 type route struct {
 	term        juno.Term
-	leader, via juno.NodeID // via is another voter while there is no connection to the leader
-	connection  uint64      // to via; see optional.ReconnectingTransport
+	leader, via juno.NodeID // via is the leader, or another voter if the leader is unreachable
+	connection  uint64      // identifies the connection to via; see optional.ReconnectingTransport
 }
 
-// findRoute returns the zero route if this node leads, or knows no leader.
+// findRoute returns the current route to the leader. It returns the zero route if this node leads,
+// or if the term has no elected leader yet.
 func (n *Node) findRoute() route {
 	s := n.status.Load()
 	if !s.TermKnown || s.Leader == n.cfg.ID {
@@ -57,7 +62,8 @@ func (n *Node) findRoute() route {
 	return direct
 }
 
-// forwardNew forwards proposals at once: the new ones, or all of them if the route is new.
+// forwardNew forwards the newly admitted proposals to the leader. If the route has changed, it
+// forwards the oldest waiting proposals instead, because their earlier copies may be lost.
 func (n *Node) forwardNew() {
 	all, r := n.unforwarded, n.findRoute()
 	if r != n.route && r.via != 0 {
@@ -72,16 +78,17 @@ func (n *Node) forwardNew() {
 	}
 }
 
-// forwardSoon has forwardNew forward a proposal, unless this node leads.
+// forwardSoon queues a proposal for the next call of forwardNew, unless this node leads.
 func (n *Node) forwardSoon(p *Proposal, now *consensus.Status) {
 	if now.Role != consensus.Leader {
 		n.unforwarded = append(n.unforwarded, p)
 	}
 }
 
-// forwardOverdue sends proposals to all voters that are not in transit (see package transit), and
-// not in the log either. If the link to the leader is broken, the others get them there. If the
-// leader ignores them, enough voters notice that to replace it (P3).
+// forwardOverdue sends the waiting proposals that should have reached the log by now to all voters.
+// If the link to the leader is broken, the other voters pass them on. If the leader ignores them,
+// enough voters notice that to replace it (P3). A proposal that may still be in transit (N17) is
+// not overdue.
 func (n *Node) forwardOverdue() {
 	var overdue []*Proposal
 	queued := 0
@@ -103,8 +110,8 @@ func (n *Node) forwardOverdue() {
 	}
 }
 
-// forward sends waiting proposals to a voter. Those that came from another node go to the leader
-// only, so that none goes round in a circle (L7).
+// forward sends waiting proposals to a voter. A proposal that came from another node is sent only
+// to the leader, so that it cannot travel in a circle (L7).
 func (n *Node) forward(to juno.NodeID, all []*Proposal) {
 	var send []*Proposal
 	for _, p := range all {
@@ -129,7 +136,8 @@ func (n *Node) forward(to juno.NodeID, all []*Proposal) {
 }
 
 // takeForwarded submits proposals that another node has forwarded. No client waits for them here:
-// the other node sees them in the log.
+// the other node learns the outcome from the log. If the sender's quota or the admission queue is
+// full, the remaining proposals are dropped, and the sender forwards them again later.
 func (n *Node) takeForwarded(from juno.NodeID, all []*Proposal) {
 	if !n.status.Load().votes() {
 		return
@@ -150,12 +158,15 @@ func (n *Node) takeForwarded(from juno.NodeID, all []*Proposal) {
 	}
 }
 
-// quotas count the waiting commands of each peer.
+// quotas counts the unfinished commands that each peer has forwarded. It is safe for concurrent
+// use.
 type quotas struct {
 	mu   sync.Mutex
 	used map[juno.NodeID]int
 }
 
+// take charges n commands to a peer, and reports whether its quota allows that. A peer that has
+// nothing charged may exceed the quota, so that a proposal of any size can be forwarded.
 func (q *quotas) take(from juno.NodeID, n int) bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -169,14 +180,15 @@ func (q *quotas) take(from juno.NodeID, n int) bool {
 	return true
 }
 
+// give undoes take.
 func (q *quotas) give(from juno.NodeID, n int) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	q.used[from] -= n
 }
 
-// dropForwarded drops forwarded proposals because another node leads now. The nodes of their
-// clients forward them again, and one copy is enough.
+// dropForwarded drops the proposals that other nodes have forwarded and that are not in the log
+// yet. The nodes of their clients forward them again to the new leader, and one copy is enough.
 func (p *pool) dropForwarded() {
 	for _, q := range p.known {
 		if (q.stage == stageHeld || q.stage == stageWaiting) && q.from != 0 {

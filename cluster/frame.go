@@ -7,15 +7,17 @@ import (
 	"juno/cluster/consensus"
 )
 
-// A frame is one message from a node to another: kind (1), then by kind:
+// frameKind is the first byte of a frame, which is one message from a node to another. The body
+// that follows depends on the kind:
 //
 //	kind  body
-//	1     a message of the consensus: consensus.Encode
+//	1     a consensus message: see consensus.Encode
 //	2     proposals for the leader: count (uvarint), then for each the number of its entries
 //	      (uvarint) and each as type (1) and payload (length-prefixed)
-//	3     a question for a piece of a state, 4 the answer: see transfer.go
+//	3, 4  a request for a piece of a state, and its answer: see transfer.go
+//	5, 6  a probe and its echo: see probe.go
 //
-// Nothing but the canonical bytes is accepted.
+// Only the canonical encoding is accepted.
 type frameKind byte
 
 const (
@@ -25,7 +27,7 @@ const (
 	framePiece     frameKind = 4
 )
 
-// FrameBytesMax bounds a frame: the largest message of the consensus.
+// FrameBytesMax is the size of the largest frame: the kind and the largest consensus message.
 const FrameBytesMax = consensus.MessageBytesMax + 1
 
 // messageFrame encodes a message of the consensus.
@@ -44,8 +46,9 @@ func laneOf(k consensus.MessageKind) Lane {
 	return LaneEvidence
 }
 
-// laneOfFrame returns the lane of a frame, and whether it is a vote, of which the newest counts. It
-// reads the first bytes only.
+// laneOfFrame returns the lane of a frame, and whether the frame is a vote. It reads only the first
+// three bytes. ok is false if the frame has an invalid size, or a kind that the inbox does not
+// hold.
 func laneOfFrame(frame []byte) (lane Lane, vote, ok bool) {
 	if len(frame) < 3 || len(frame) > FrameBytesMax {
 		return 0, false, false

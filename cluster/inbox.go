@@ -8,34 +8,34 @@ import (
 	"juno/cluster/consensus"
 )
 
-// Limits of the frames of one peer that wait. Further frames are dropped: messages that matter are
-// repeated.
+// These constants limit the frames of one peer that wait in the inbox. Further frames are dropped,
+// which is safe because the protocol repeats the messages that matter.
 const (
-	// inboxVotesMax keeps the newest votes. Votes are cumulative, but the newest may name entries
-	// that are not here yet (F11).
+	// inboxVotesMax is how many of a peer's newest votes are kept. Votes are cumulative, but one
+	// would not be enough: the newest vote may name entries that have not arrived yet (F11).
 	inboxVotesMax = 4
 	// inboxUrgentMax bounds everything else on the lanes of votes and evidence.
 	inboxUrgentMax = 64
-	// inboxFramesMax and inboxBytesMax bound entries and commands: several batches in flight, and a
-	// sync reply.
+	// inboxFramesMax and inboxBytesMax bound the frames with entries or commands. They allow for
+	// several batches in flight and one sync reply.
 	inboxFramesMax = 256
 	inboxBytesMax  = 32 << 20
 	// inboxPeersMax bounds the peers: the highest possible number of voters and observers.
 	inboxPeersMax = 1100
 )
 
-// arrival is a frame of a peer.
+// arrival is a received frame with its authenticated sender.
 type arrival struct {
 	from  juno.NodeID
 	frame []byte
 }
 
-// inbox holds frames that were not looked at yet, bounded for every peer by itself, so that no peer
-// can displace the frames of another.
+// inbox holds the received frames that no checker has decoded yet. Each peer has its own limits, so
+// that no peer can displace the frames of another. It is safe for concurrent use.
 type inbox struct {
 	mu     sync.Mutex
 	peers  map[juno.NodeID]*mailbox
-	order  []*mailbox
+	order  []*mailbox    // the values of peers, in the order of their first frames
 	urgent chan struct{} // one token while votes or evidence may be waiting
 	bulk   chan struct{} // the same for entries and commands
 }
@@ -44,11 +44,11 @@ type inbox struct {
 type mailbox struct {
 	from     juno.NodeID
 	votes    [][]byte
-	evidence [][]byte
+	evidence [][]byte // all other frames on LaneVotes and LaneEvidence
 	entries  [][]byte
 	commands [][]byte
-	bytes    int // of entries and commands
-	dropped  uint64
+	bytes    int    // the total size of the frames in entries and commands
+	dropped  uint64 // the number of frames that were dropped
 }
 
 func newInbox() *inbox {
@@ -86,6 +86,8 @@ func (b *inbox) put(from juno.NodeID, frame []byte) {
 	}
 }
 
+// put queues a frame, and reports whether there was space for it. A vote always fits, because it
+// displaces the oldest one.
 func (m *mailbox) put(lane Lane, vote bool, frame []byte) bool {
 	switch {
 	case vote:
@@ -103,6 +105,8 @@ func (m *mailbox) put(lane Lane, vote bool, frame []byte) bool {
 		return true
 	}
 	full := len(m.entries)+len(m.commands) >= inboxFramesMax
+	// An empty mailbox accepts a frame of any size. Otherwise a frame larger than inboxBytesMax
+	// could never be received.
 	if (full || m.bytes+len(frame) > inboxBytesMax) && m.bytes > 0 {
 		return false
 	}
@@ -115,9 +119,9 @@ func (m *mailbox) put(lane Lane, vote bool, frame []byte) bool {
 	return true
 }
 
-// takeUrgent returns all votes and evidence: first the votes, those of each peer in the order in
-// which it sent them. A vote after a newer one would look as if another process used the peer's
-// key, and the core would send the peer what it has signed (H3).
+// takeUrgent removes and returns all votes, followed by all other urgent frames. The votes of each
+// peer stay in the order in which it sent them. An older vote after a newer one would look as if a
+// second process used the peer's key, and the core would send the peer its newest vote (H3).
 func (b *inbox) takeUrgent() []arrival {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -136,8 +140,8 @@ func (b *inbox) takeUrgent() []arrival {
 	return all
 }
 
-// takeBulk returns the oldest entries of every peer, and the commands of those that have no
-// entries waiting.
+// takeBulk removes and returns at most one frame of each peer: its oldest frame with entries or, if
+// there is none, its oldest frame on the lane of commands.
 func (b *inbox) takeBulk() []arrival {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -170,17 +174,21 @@ func (b *inbox) dropped() uint64 {
 	return n
 }
 
-// voteSampling stores when each peer's vote was last verified, and the newest one that was not: a
-// peer that has lost it may ask what it has signed (H3). One goroutine uses it.
+// voteSampling supports Node.addsNothing, which skips the verification of redundant votes. Only the
+// goroutine that verifies votes uses it.
 type voteSampling struct {
-	last    map[juno.NodeID]time.Time
+	// last is when a redundant vote of each peer was last chosen for verification.
+	last map[juno.NodeID]time.Time
+	// skipped is the newest vote of each peer, if it was not verified. It is kept because the peer
+	// may restart from an old copy of its log, and then asks what it has signed (H3).
 	skipped map[juno.NodeID]*consensus.Vote
 }
 
 // sampleEvery is how often a vote is verified although it adds nothing: every few heartbeats.
 const sampleEvery = 200 * time.Millisecond
 
-// due reports whether the next vote of a peer should be verified.
+// due reports whether a redundant vote of a peer should be verified anyway, and if so starts the
+// next interval.
 func (h *voteSampling) due(from juno.NodeID) bool {
 	now := time.Now()
 	if h.last == nil {
@@ -193,7 +201,8 @@ func (h *voteSampling) due(from juno.NodeID) bool {
 	return true
 }
 
-// skip keeps a vote that is not verified. Others may send votes in a voter's name.
+// skip keeps a vote that is not going to be verified. It ignores a vote that names another node
+// than its sender, because any peer can send such a vote.
 func (h *voteSampling) skip(from juno.NodeID, v *consensus.Vote) {
 	if v.Node != from {
 		return
@@ -204,7 +213,7 @@ func (h *voteSampling) skip(from juno.NodeID, v *consensus.Vote) {
 	h.skipped[from] = v
 }
 
-// take returns the newest vote of a peer if it was skipped, or nil.
+// take removes and returns the newest vote of a peer if it was skipped. Otherwise it returns nil.
 func (h *voteSampling) take(from juno.NodeID) *consensus.Vote {
 	v := h.skipped[from]
 	delete(h.skipped, from)

@@ -7,7 +7,8 @@ import (
 	"juno"
 )
 
-// keys are the secret keys of the node: the one in force, and others that may be in force later.
+// keys holds the secret keys of the node: the one in force, and others that a membership may name.
+// It is safe for concurrent use.
 type keys struct {
 	mu  sync.Mutex
 	all []juno.PrivateKey
@@ -19,7 +20,7 @@ func (k *keys) add(all ...juno.PrivateKey) {
 	k.all = append(k.all, all...)
 }
 
-// secret returns the key with that public half.
+// secret returns the secret key that belongs to a public key, if the node has it.
 func (k *keys) secret(public juno.PublicKey) (juno.PrivateKey, bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -61,9 +62,9 @@ func (n *Node) findKey(config *juno.EpochConfig) {
 	}
 }
 
-// Secret returns the key that the membership in force gives the node, with which it signs. If the
-// node does not have that key it can only send sync requests; these are signed with the newest key,
-// which may be the one of a later membership.
+// Secret returns the key with which the node signs, which is the key that the membership in force
+// names. A node that lacks that key can only send sync requests. For those, Secret returns the
+// newest key, which a later membership may name.
 func (n *Node) Secret() juno.PrivateKey {
 	if m, _, ok := n.admission.config.Load().Member(n.cfg.ID); ok {
 		if key, ok := n.keys.secret(m.Public); ok {
@@ -73,9 +74,9 @@ func (n *Node) Secret() juno.PrivateKey {
 	return n.keys.newest()
 }
 
-// mustObserve reports whether the node may not vote in a membership, because it does not have the
-// key that the membership names: another process signs with it, or it was lost together with the
-// promises made under it (docs/SPECIFICATION.md §3.4).
+// mustObserve reports whether the node is a voter of a membership but may not vote, because it
+// lacks the key that the membership names. Either another process signs with that key, or the key
+// was lost together with the promises made under it (docs/SPECIFICATION.md §3.4).
 func (n *Node) mustObserve(config *juno.EpochConfig) bool {
 	m, voting, ok := n.members.acting(config).Member(n.cfg.ID)
 	if !ok || !voting {
@@ -93,7 +94,7 @@ func (n *Node) Sign(kind juno.Kind, body []byte) (juno.KeyID, juno.Signature) {
 	s := key.Sign(message)
 	n.work.signed.Add(1)
 	if n.transport != nil {
-		n.seen.add(signatureHash(public, message, s)) // it comes back in certificates
+		n.seen.add(signatureHash(public, message, s)) // the signature will return in certificates
 	}
 	return public.ID(), s
 }

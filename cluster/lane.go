@@ -9,20 +9,25 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// Entries are executed in log order, so execution is shared when they get their place: the
-// proposals of one client are held back while those before them, in the pool or in the log and not
-// yet executed, could cost more than cost.Budget. Every node does so with its own pool, so that
-// followers neither forward nor wait for more than a leader would take.
+// This file shares execution time fairly between clients. Entries are executed in log order, so the
+// sharing must happen before they enter the log. Each client has a lane, which holds its next
+// proposal back while that proposal and the client's earlier unexecuted ones could together cost
+// more than cost.Budget. Every node applies the same rule to its own pool, so that a follower
+// neither forwards nor waits for more proposals than a leader would take.
+//
+// These lanes are unrelated to the type Lane, which is the priority of a frame.
 
 const (
 	// overQuotaBytesPerTick is the rate, 4 KiB/s, at which a client whose quota is exhausted still
 	// gets commands into the log, where they are refused.
 	overQuotaBytesPerTick = 41
-	// rotationKeysPerTick spaces the key changes of a client that is no operator. Each copies the
-	// keyring and makes it longer, so the pause after one is a tick for so many keys.
+	// rotationKeysPerTick limits the rate of key changes by a client that is not an operator. Each
+	// change copies the keyring and makes it longer. So after a change, the client must wait one
+	// tick for every rotationKeysPerTick keys in the keyring.
 	rotationKeysPerTick = 64
-	// lagBytesMin is from how many unstored bytes on the cost of programs stays in their lane until
-	// their writes are stored. Otherwise a slow disk would hold up the execution of all clients.
+	// lagBytesMin is the amount of executed but unstored writes at which the disk counts as
+	// lagging. The cost of a program then stays in its lane until its writes are stored. Otherwise
+	// one client could, on a slow disk, delay the execution for all clients.
 	lagBytesMin = 1 << 20
 )
 
@@ -30,14 +35,16 @@ const (
 type lane struct {
 	client   string
 	operator bool
-	held     []spot // oldest first
-	cost     int64  // of the released proposals that are not executed
-	blocked  bool   // it is in lanes.blocked
+	held     []spot // the proposals in stageHeld, oldest first
+	cost     int64  // the total cost of the released proposals that are not executed
+	blocked  bool   // the lane is listed in lanes.blocked
 
-	quotaPause, rotationPause uint64 // ticks at which they end
+	// quotaPause is the tick before which a client that is over its quota gets no further command
+	// released. rotationPause is the same for key changes.
+	quotaPause, rotationPause uint64
 
-	// The age of its requests counts from the tick excused at the earliest (P3). served is the cost
-	// of what was committed for the client since then.
+	// excused is the earliest tick from which the ages of the client's requests count (P3). served
+	// is the cost of the client's commands that were committed since then.
 	excused uint64
 	served  int64
 }
@@ -45,20 +52,20 @@ type lane struct {
 // lanes is the part of the pool that shares the execution.
 type lanes struct {
 	byClient  map[string]*lane
-	blocked   []*lane  // those with held proposals
-	executing []refund // by index
-	storing   []refund // by index: of programs that are executed
+	blocked   []*lane  // the lanes that have held proposals
+	executing []refund // for committed proposals that are not executed, by index
+	storing   []refund // for executed programs whose writes may not be stored, by index
 }
 
-// refund is a cost that leaves its lane when an entry is executed.
+// refund is a cost to subtract from a lane once the entry at index is executed.
 type refund struct {
 	lane  *lane
 	cost  int64
 	index juno.Index
-	large bool // its writes may be
+	large bool // the proposal has a variable cost, so its writes may be large
 }
 
-// estimate returns the most that commands under one signature can cost.
+// estimate returns an upper bound of the execution cost of the commands of one proposal.
 func estimate(commands []juno.Entry) (e cost.Estimate) {
 	for i := range commands {
 		if c, err := juno.ParseCommand(commands[i].Payload); err == nil {
@@ -68,7 +75,8 @@ func estimate(commands []juno.Entry) (e cost.Estimate) {
 	return e
 }
 
-// hold adds a proposal to the lane of its client. None of its requests may be known.
+// hold adds a new proposal to the pool, in the lane of its client. The pool must hold no proposal
+// with any of its request numbers.
 func (p *pool) hold(q *Proposal, signer *juno.KeyRecord) {
 	l := p.byClient[signer.Subject]
 	if l == nil {
@@ -85,8 +93,8 @@ func (p *pool) hold(q *Proposal, signer *juno.KeyRecord) {
 	}
 }
 
-// refund takes the cost of a proposal out of its lane: once the entry at an index is executed, or
-// at once if that is 0.
+// refund subtracts the cost of a proposal from its lane once the entry at the index at is executed.
+// If at is 0, it subtracts the cost at once.
 func (p *pool) refund(q *Proposal, at juno.Index) {
 	switch {
 	case !q.charged:
@@ -108,13 +116,15 @@ func (n *Node) wakeLanes() {
 	}
 }
 
-// releaseAll lets those held proposals wait for the log that fit into their lanes.
+// releaseAll moves held proposals to the waiting stage, as far as the budgets of their lanes allow.
 func (n *Node) releaseAll() {
 	p := n.pool
 	if len(p.blocked) == 0 {
 		return
 	}
-	n.holding.Store(true) // before applied is read, or an execution could go unnoticed
+	// Set the flag before settleRefunds reads n.applied. Otherwise the applier could advance in
+	// between without waking the loop.
+	n.holding.Store(true)
 	n.settleRefunds()
 	now := n.core.Status()
 	p.blocked = slices.DeleteFunc(p.blocked, func(l *lane) bool {
@@ -128,7 +138,8 @@ func (n *Node) releaseAll() {
 	n.holding.Store(len(p.blocked) > 0)
 }
 
-// settleRefunds takes what is done out of the lanes.
+// settleRefunds subtracts the cost of executed proposals from their lanes. While the disk lags, the
+// cost of a program is subtracted only when its writes are stored.
 func (n *Node) settleRefunds() {
 	p, done := n.pool, n.applied.Load().Index
 	for ; len(p.executing) > 0 && p.executing[0].index <= done; p.executing = p.executing[1:] {
@@ -148,7 +159,8 @@ func (n *Node) settleRefunds() {
 	}
 }
 
-// release moves the first proposal of a lane on, and reports whether it could.
+// release tries to move the oldest held proposal of a lane to the waiting stage. It reports whether
+// the proposal has left the lane, which it also does if a halt ends it.
 func (n *Node) release(q *Proposal, now *consensus.Status) bool {
 	l := q.lane
 	if now.Halted && q.isCommand() {
@@ -156,6 +168,7 @@ func (n *Node) release(q *Proposal, now *consensus.Status) bool {
 		q.giveUp(juno.ErrHalted)
 		return true
 	}
+	// An empty lane releases a proposal of any cost, or an expensive one would never run.
 	if l.cost > 0 && l.cost+q.cost > cost.Budget {
 		return false
 	}
@@ -188,9 +201,10 @@ func (n *Node) aging() bool {
 		n.ticks-n.pool.admitted[0].tick >= n.cfg.Limits.ForwardTicks
 }
 
-// excuseServed restarts the age of a client's requests when half a budget of its other commands has
-// been committed. The leader may have them in another order than this node, and then holds the
-// oldest one here back for a good reason.
+// excuseServed restarts the ages of a client's requests each time half a budget of the client's
+// commands has been committed. The leader may have received the requests in another order than this
+// node. It then rightly holds back the request that is oldest here, and must not be replaced for
+// that (P3).
 func (n *Node) excuseServed(committed []juno.Entry) {
 	if !n.aging() {
 		return
@@ -214,7 +228,8 @@ func (n *Node) excuseServed(committed []juno.Entry) {
 	}
 }
 
-// excuseOverQuota restarts the age of the requests that a leader holds back for a quota.
+// excuseOverQuota restarts the ages of the requests of clients that are over their quota, because a
+// correct leader holds those requests back.
 func (n *Node) excuseOverQuota() {
 	if !n.aging() {
 		return

@@ -6,7 +6,8 @@ import (
 	"time"
 )
 
-// latencies are the times that the newest proposals took. They are safe for concurrent use.
+// latencies is a ring buffer with the durations of the newest proposals, from Submit to their
+// outcome. It is safe for concurrent use.
 type latencies struct {
 	count  atomic.Uint64
 	newest [32]atomic.Int64
@@ -16,7 +17,7 @@ func (l *latencies) add(d time.Duration) {
 	l.newest[(l.count.Add(1)-1)%uint64(len(l.newest))].Store(int64(d))
 }
 
-// median returns 0 if there was no proposal.
+// median returns the median of the recorded durations, or 0 if there is none.
 func (l *latencies) median() time.Duration {
 	var all [len(l.newest)]int64
 	known := all[:min(l.count.Load(), uint64(len(all)))]

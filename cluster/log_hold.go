@@ -19,14 +19,15 @@ const (
 	holdTimeMax = time.Hour
 )
 
-// logHolds are the entries that peers need. It is safe for concurrent use.
+// logHolds records which log entries must be retained for peers that are fetching a state. It is
+// safe for concurrent use.
 type logHolds struct {
 	mu    sync.Mutex
 	all   map[juno.NodeID]logHold
-	since time.Time // from when on entries have been retained; zero: none are
+	since time.Time // since when the holds have kept entries from being dropped, or zero
 }
 
-// logHold retains the entries after an index.
+// logHold retains the entries after an index, until it expires.
 type logHold struct {
 	after juno.Index
 	until time.Time
@@ -42,7 +43,8 @@ func (h *logHolds) hold(peer juno.NodeID, state juno.Index) {
 	h.all[peer] = logHold{state, time.Now().Add(holdTime)}
 }
 
-// advance moves the hold of a peer, if it has one, to what it has committed.
+// advance moves the hold of a peer forward to the peer's commit index, and renews it. It does
+// nothing if the peer has no hold, or has not reached the index of its hold.
 func (h *logHolds) advance(peer juno.NodeID, committed juno.Index) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -51,7 +53,8 @@ func (h *logHolds) advance(peer juno.NodeID, committed juno.Index) {
 	}
 }
 
-// droppable returns the index up to which entries may be dropped, of those up to most.
+// droppable returns the highest index, at most most, up to which the holds allow entries to be
+// dropped. Once holds have prevented that for holdTimeMax, they are ignored for one call.
 func (h *logHolds) droppable(most juno.Index) juno.Index {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -10,7 +10,8 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// requestLater makes the loop run a function after its present work.
+// requestLater is like request, but never blocks, so the loop itself may call it. The function runs
+// after the loop has finished its current work.
 func (n *Node) requestLater(run func()) {
 	select {
 	case n.requests <- run:
@@ -19,7 +20,8 @@ func (n *Node) requestLater(run func()) {
 	}
 }
 
-// request makes the loop run a function, unless the node ends before.
+// request queues a function for the loop to run. It blocks while the queue is full. If the loop
+// ends first, the function never runs.
 func (n *Node) request(run func()) {
 	select {
 	case n.requests <- run:
@@ -44,20 +46,21 @@ func (n *Node) executed(index juno.Index, root juno.Hash) {
 	n.request(func() { n.core.Executed(index, root) })
 }
 
-// Halt stops the ledger on every node that the message reaches, without a vote (H1). Enough
-// administrators must have signed it. The error says why it did not take effect on this node.
+// Halt makes every node that the order reaches stop accepting commands, without a vote (H1). Enough
+// administrators must have signed the order. An error says why it did not take effect on this node.
 func (n *Node) Halt(change *juno.ModeChange) error {
 	if !change.Halted {
 		return fmt.Errorf("halt %d: it is a resume, which goes through the log", change.Nonce)
 	}
 	err := n.stepSigned(&consensus.Halt{Change: change})
-	if errors.Is(err, consensus.ErrObeyed) { // another node was faster
+	if errors.Is(err, consensus.ErrObeyed) { // another node has already passed the order on
 		return nil
 	}
 	return err
 }
 
-// Revolution asks for another leader in the name of administrators (E6), here and at all members.
+// Revolution delivers the administrators' signed demand for another leader (E6) to this node's
+// core, and then sends it to all other members.
 func (n *Node) Revolution(r *consensus.Revolution) error {
 	if err := n.stepSigned(r); err != nil {
 		return err
@@ -85,7 +88,8 @@ func (n *Node) Resign(ctx context.Context) error {
 		return errors.New("the ledger has one voter, so no other node can lead")
 	}
 	err := n.call(func() error {
-		if !n.status.Load().Reachable { // the request would take effect at some later time
+		// Without a quorum the term change would stay pending, and take effect at some later time.
+		if !n.status.Load().Reachable {
 			return fmt.Errorf("%w: %s hears too few voters for an election", juno.ErrNoQuorum,
 				n.cfg.ID)
 		}
@@ -112,8 +116,9 @@ func (n *Node) stepSigned(m consensus.Message) error {
 	return n.call(func() error { return n.stepCore(checked) })
 }
 
-// stepCore passes a message to the core, and the order of the halt in force to the log. The core
-// does not look at who has signed one that it obeys already.
+// stepCore passes a message to the core. If the message is a halt that the core obeys, it also
+// gives the signed order to the log to keep. It verifies the order itself first, because the core
+// does not check who has signed a halt that it already obeys.
 func (n *Node) stepCore(m consensus.Checked) error {
 	err := n.core.Step(m)
 	h, isHalt := m.Message().(*consensus.Halt)
@@ -128,13 +133,14 @@ func (n *Node) stepCore(m consensus.Checked) error {
 	return err
 }
 
-// restartCore makes a new core on what is on disk, because the right to vote has changed: the node
-// has received the key of a membership, or has lost it. All earlier promises hold: they are in the
-// log.
+// restartCore replaces the core by a new one that starts from the contents of the log. This is
+// needed when the node gains or loses the right to vote, because it now has, or lacks, the key that
+// the membership names. The new core keeps all promises of the old one, since they are in the log.
 func (n *Node) restartCore() {
 	if n.mustObserve(n.config) == n.observing {
 		return
 	}
+	// Wait for the writer, so that the log holds every Ready of the old core.
 	job := writeJob{flushed: make(chan struct{})}
 	n.writes.put(job)
 	select {
@@ -142,7 +148,7 @@ func (n *Node) restartCore() {
 	case <-n.failed:
 		return
 	}
-	n.coreNumber++ // later reports of the writer are of the old core
+	n.coreNumber++ // persisted ignores later reports about the old core's Readies
 	n.unsynced = nil
 	st, err := n.cfg.Log.Stored()
 	if err == nil {
@@ -157,8 +163,9 @@ func (n *Node) restartCore() {
 	}
 }
 
-// deliverAgain passes final entries to the applier that the old core did not deliver, because they
-// were not on disk yet. The new core counts everything as delivered that is final when it begins.
+// deliverAgain hands the applier the committed entries that the old core had not delivered, because
+// they were not on disk yet. The new core will not deliver them: it takes everything that is
+// committed at its start as delivered.
 func (n *Node) deliverAgain() error {
 	for final := n.core.Status().Committed.Index; n.delivered < final; {
 		hi := min(n.delivered+1+catchUpEntries, final+1)
@@ -173,20 +180,21 @@ func (n *Node) deliverAgain() error {
 	return nil
 }
 
-// endSuperseded ends the proposals of a node that is halted permanently. Those that are in a log
-// may be in the successor's.
+// endSuperseded ends the uncommitted proposals of a node that is halted permanently (D1). A
+// proposal that has reached a log may be in the successor's log, so its outcome is unknown.
 func (n *Node) endSuperseded() {
 	for _, p := range n.dropUnfinished() {
 		p.giveUp(consensus.ErrSuperseded)
 	}
 }
 
-// dropUnfinished takes the proposals that are not final out of the pool, and returns them.
+// dropUnfinished removes the uncommitted proposals from the pool, and returns them. The caller must
+// end their tickets.
 func (n *Node) dropUnfinished() (all []*Proposal) {
 	committed := n.core.Status().Committed.Index
 	for _, p := range n.pool.all() {
 		if p.stage == stageNone || p.stage == stagePlaced && p.last() <= committed {
-			continue // it is final
+			continue // it is committed
 		}
 		n.pool.drop(p)
 		all = append(all, p)
@@ -200,6 +208,7 @@ func (n *Node) enterQuarantine() {
 		return
 	}
 	n.quarantine = "the history or the state of this node is contradicted by others"
+	// The core raises an alarm with the reason when it quarantines the node.
 	if k := len(n.alarms.all); k > 0 {
 		n.quarantine = n.alarms.all[k-1].Text
 	}

@@ -15,7 +15,7 @@ func (n *Node) Key(id juno.KeyID) (juno.KeyRecord, bool) {
 	return n.admission.ring.Load().Lookup(id)
 }
 
-// Highest returns the highest request number of a client that is in the log, final or not.
+// Highest returns the highest request number of a client that is in the log, committed or not.
 func (n *Node) Highest(client string) (highest juno.RequestID, err error) {
 	err = n.call(func() error {
 		highest = n.cfg.Validator.Highest(client)
@@ -24,7 +24,8 @@ func (n *Node) Highest(client string) (highest juno.RequestID, err error) {
 	return highest, err
 }
 
-// Flush waits until the certificate of everything that is final now is in the log, and on disk.
+// Flush waits until the writer has finished its queued writes and has synced the commit certificate
+// that it was deferring.
 func (n *Node) Flush(ctx context.Context) error {
 	job := writeJob{flushed: make(chan struct{})}
 	n.writes.put(job)
@@ -40,8 +41,8 @@ func (n *Node) Flush(ctx context.Context) error {
 	}
 }
 
-// Stamp returns the newest entry of the log, final or not. If this node leads, every entry after it
-// has a time at or after that of the call, by the node's clock.
+// Stamp returns the index of the newest entry of the log, committed or not. If this node leads,
+// every later entry has a time at or after the time of the call, by this node's clock.
 func (n *Node) Stamp() (last juno.Index, err error) {
 	err = n.call(func() error {
 		n.core.Propose(n.cfg.Clock())

@@ -11,51 +11,56 @@ import (
 	"juno/internal/sys/transit"
 )
 
-// requestKey names a proposal: the key that signed it and its first request number. Proposals of
-// administrators have no key of a client; their number is the beginning of their hash.
+// requestKey identifies a proposal by the client key that signed it and its first request number. A
+// proposal of the administrators has the zero key, and its number comes from changeNumber.
 type requestKey struct {
 	key     juno.KeyID
 	request juno.RequestID
 }
 
-// stage is the place of a proposal.
+// stage says how far a proposal has come on its way into the log.
 type stage uint8
 
 const (
-	stageNone    stage = iota
-	stageHeld          // until earlier proposals of its client are executed; see lane
-	stageWaiting       // for a place in the log
-	stageTaken         // by the core, which leads
-	stagePlaced        // in the log, not final
+	stageNone    stage = iota // not in the pool: new, committed or dropped
+	stageHeld                 // held back until earlier proposals of its client are executed
+	stageWaiting              // waiting for a leader to propose it
+	stageTaken                // taken by this node's core, which leads, but not yet appended
+	stagePlaced               // in the log, but not committed
 )
 
-// spot is a proposal in a list. It is valid only while the proposal is in the stage of the list and
-// has not left it since: a proposal that leaves a list in the middle stays in it until the list is
-// walked.
+// spot is an element of the list of one stage. A proposal that leaves a stage is not removed from
+// the middle of the list. Its spot becomes stale instead, and is discarded when the list is next
+// traversed. See spot.in.
 type spot struct {
 	proposal *Proposal
-	move     uint64
+	move     uint64 // the value of proposal.move when the spot was created
 }
 
-// pool holds the proposals that wait for their place in the log, and those that have one until they
-// are executed. It implements consensus.Pool; only the core's goroutine uses it.
+// pool holds the proposals that this node has admitted, until they are committed or dropped. It
+// implements consensus.Pool. Only the loop uses it.
+//
+// A client's proposal passes through the stages held (lane.go), waiting, taken and placed. On a
+// follower it goes directly from waiting to placed, when the leader's append arrives.
 type pool struct {
 	now      func() uint64              // ticks since the node started
-	waiting  []spot                     // oldest first
-	taken    []spot                     // oldest first
-	placed   []spot                     // by index
-	known    map[requestKey]*Proposal   // by the first request
-	batches  map[juno.KeyID][]*Proposal // the batches among known, in the order of their numbers
-	singles  int                        // number of others among known
-	counts   [stagePlaced + 1]int       // proposals in each stage
-	entries  int                        // of the waiting ones
-	moves    uint64
-	admitted []age
-	refused  func(p *Proposal, reason error)
+	waiting  []spot                     // the proposals in stageWaiting, oldest first
+	taken    []spot                     // the proposals in stageTaken, oldest first
+	placed   []spot                     // the proposals in stagePlaced, by log index
+	known    map[requestKey]*Proposal   // all proposals in the pool
+	batches  map[juno.KeyID][]*Proposal // the batches in known, sorted by request number
+	singles  int                        // how many proposals in known are not batches
+	counts   [stagePlaced + 1]int       // the number of proposals in each stage
+	entries  int                        // the number of entries of the waiting proposals
+	moves    uint64                     // counts all changes of stage; see spot
+	admitted []age                      // when each proposal began to wait, oldest first
+	// refused ends a proposal that the Validator has refused.
+	refused func(p *Proposal, reason error)
 	lanes
 
-	// steps wait for the log since the tick stepsAdded. stepsMissed is the tick since which the
-	// leader owes one; 0 if it does not. See deadlines.
+	// steps is the number of noops for deadlines that wait to be proposed, and stepsAdded is the
+	// tick at which they were added. On a follower, stepsMissed is the tick since which the leader
+	// should have proposed such a noop, or 0. See due.go.
 	steps                   int
 	stepsAdded, stepsMissed uint64
 }
@@ -74,13 +79,14 @@ func newPool(now func() uint64) *pool {
 	}
 }
 
-// add adds a proposal. None of its requests may be known.
+// add adds a proposal directly to the waiting stage. The pool must hold no proposal with any of its
+// request numbers.
 func (p *pool) add(proposal *Proposal) {
 	p.enter(proposal)
 	p.admit(proposal)
 }
 
-// admit lets a known proposal wait for its place in the log.
+// admit moves a proposal that is already in the pool to the waiting stage, and starts its age.
 func (p *pool) admit(proposal *Proposal) {
 	p.admitted = append(p.admitted, age{proposal, p.now()})
 	proposal.admitted = p.now()
@@ -102,7 +108,8 @@ func (p *pool) move(q *Proposal, to stage) spot {
 	return spot{q, p.moves}
 }
 
-// in reports whether the proposal is still in the stage, and there because of this spot.
+// in reports whether the spot is current: its proposal is in the stage at, and has not moved since
+// the spot was created.
 func (s spot) in(at stage) bool { return s.proposal.stage == at && s.proposal.move == s.move }
 
 // Len implements consensus.Pool.
@@ -119,6 +126,8 @@ func (p *pool) Next(entriesMax, bytesMax int) []juno.Entry {
 		}
 		q := s.proposal
 		full := len(out)+len(q.entries) > entriesMax || size+q.bytes() > bytesMax
+		// The first proposal is taken even if it exceeds the limits. Noops for deadlines keep their
+		// place in the queue: proposals that were admitted after them wait.
 		if full && len(out) > 0 || p.steps > 0 && q.admitted > p.stepsAdded {
 			break
 		}
@@ -135,8 +144,9 @@ func (p *pool) Next(entriesMax, bytesMax int) []juno.Entry {
 	return p.appendSteps(out, entriesMax)
 }
 
-// Requeue implements consensus.Pool. The core hands back all entries that lost their place, those
-// of other nodes' clients too.
+// Requeue implements consensus.Pool. The core returns all client entries that were truncated from
+// its log. Entries that belong to no proposal in this pool are ignored, because they came from the
+// clients of other nodes.
 func (p *pool) Requeue(entries []juno.Entry) {
 	var back []spot
 	for i := range entries {
@@ -150,7 +160,7 @@ func (p *pool) Requeue(entries []juno.Entry) {
 	}
 }
 
-// owner returns the proposal that begins with e, or nil.
+// owner returns the proposal in the pool whose first entry is e, or nil.
 func (p *pool) owner(e *juno.Entry) *Proposal {
 	if len(p.known) == 0 {
 		return nil
@@ -164,6 +174,8 @@ func (p *pool) owner(e *juno.Entry) *Proposal {
 	return q
 }
 
+// samePayload reports whether two entries share the memory of their payload. It is a cheap test for
+// entries that the core took from this pool.
 func samePayload(a, b *juno.Entry) bool {
 	return len(a.Payload) == len(b.Payload) && len(a.Payload) > 0 && &a.Payload[0] == &b.Payload[0]
 }
@@ -179,15 +191,16 @@ func (p *pool) Reject(entries []juno.Entry, reason error) {
 	}
 }
 
-// drop removes a proposal that is in no log.
+// drop removes an uncommitted proposal from the pool. The caller must end its ticket.
 func (p *pool) drop(q *Proposal) {
 	p.move(q, stageNone)
 	p.forget(q)
 	p.refund(q, 0)
 }
 
-// OldestTicks implements consensus.Pool. The time that a proposal and those before it may be in
-// transit does not count.
+// OldestTicks implements consensus.Pool. The age decides when a follower asks for another leader
+// (P3). So it leaves out the time that a client's proposal, and the proposals before it, may need
+// to reach the leader (N17), and the time before the client's lane last restarted its ages.
 func (p *pool) OldestTicks() (uint64, bool) {
 	oldest, queued := cmp.Or(p.stepsMissed, p.now()), 0
 	for _, a := range p.admitted {
@@ -195,8 +208,8 @@ func (p *pool) OldestTicks() (uint64, bool) {
 			break
 		}
 		switch l := a.proposal.lane; {
-		case !p.knows(a.proposal):
-		case l == nil:
+		case !p.knows(a.proposal): // it has left the pool
+		case l == nil: // it is a proposal of the administrators
 			oldest = a.tick
 		default:
 			queued += a.proposal.size
@@ -206,8 +219,8 @@ func (p *pool) OldestTicks() (uint64, bool) {
 	return p.now() - oldest, len(p.admitted) > 0 || p.stepsMissed > 0
 }
 
-// forget removes a proposal, and the ages that are not needed any more: otherwise, if OldestTicks
-// is never called, they would keep every proposal in memory.
+// forget removes a proposal from the lookup tables. It also discards the obsolete elements at the
+// front of admitted, which would otherwise keep every proposal in memory.
 func (p *pool) forget(proposal *Proposal) {
 	if p.knows(proposal) {
 		p.leave(proposal)
@@ -218,7 +231,8 @@ func (p *pool) forget(proposal *Proposal) {
 	}
 }
 
-// dropAges is what forget leaves undone behind a proposal that waits for long.
+// dropAges discards all obsolete elements of admitted. forget cannot reach those that follow a
+// proposal which waits for a long time.
 func (p *pool) dropAges() {
 	p.admitted = slices.DeleteFunc(p.admitted, func(a age) bool { return !p.knows(a.proposal) })
 }
@@ -227,7 +241,8 @@ func (p *pool) knows(proposal *Proposal) bool {
 	return p.known[requestKey{proposal.key, proposal.request}] == proposal
 }
 
-// appended records which proposals got their place with entries that the core put into the log.
+// appended is called with the entries that the core has appended to the log. It moves the proposals
+// that they belong to into stagePlaced.
 func (p *pool) appended(entries []juno.Entry) {
 	defer p.trim()
 	for i := 0; i < len(entries); i++ {
@@ -242,7 +257,8 @@ func (p *pool) appended(entries []juno.Entry) {
 	}
 }
 
-// trim removes proposals from the front of the queue that left it in another way than by Next.
+// trim discards the stale spots at the front of the waiting list. On a follower Next is not called,
+// so nothing else would discard them.
 func (p *pool) trim() {
 	for len(p.waiting) > 0 && !p.waiting[0].in(stageWaiting) {
 		p.waiting[0] = spot{}
@@ -250,8 +266,8 @@ func (p *pool) trim() {
 	}
 }
 
-// appendedBy finds the proposal that e begins: the next one that the core took, or one that another
-// leader put into the log.
+// appendedBy returns the proposal whose first entry is e, or nil. On a leader that is usually the
+// oldest proposal that the core has taken, which is found without parsing e.
 func (p *pool) appendedBy(e *juno.Entry) *Proposal {
 	for len(p.taken) > 0 && !p.taken[0].in(stageTaken) {
 		p.taken = p.taken[1:]
@@ -265,7 +281,8 @@ func (p *pool) appendedBy(e *juno.Entry) *Proposal {
 	return p.owner(e)
 }
 
-// requestOf reads which request an entry begins.
+// requestOf returns the key of the proposal that begins with an entry. It returns false if no
+// proposal can begin with it, as for a command inside a batch.
 func requestOf(e *juno.Entry) (requestKey, bool) {
 	switch e.Type {
 	case juno.EntryCommand:
@@ -283,13 +300,15 @@ func requestOf(e *juno.Entry) (requestKey, bool) {
 	return requestKey{}, false
 }
 
-// changeNumber names a change of administrators.
+// changeNumber derives a request number from the payload of a membership or mode change, which has
+// no number of its own. The result is never 0.
 func changeNumber(payload []byte) juno.RequestID {
 	h := sha256.Sum256(payload)
 	return juno.RequestID(binary.BigEndian.Uint64(h[:]) | 1)
 }
 
-// truncated takes the places above index back. Proposals that the core has not requeued wait again.
+// truncated is called when the log has lost its entries above index. The proposals that were placed
+// there, and that the core has not requeued itself, return to the front of the waiting list.
 func (p *pool) truncated(index juno.Index) {
 	var back []spot
 	for n := len(p.placed); n > 0; n = len(p.placed) {
@@ -307,8 +326,8 @@ func (p *pool) truncated(index juno.Index) {
 	}
 }
 
-// committed removes and returns the proposals all of whose entries are at or below index. They
-// stay known until forget, so that a retry finds them.
+// committed removes from the placed list, and returns, the proposals whose entries are all at or
+// below index. They remain in the lookup tables until the caller calls forget.
 func (p *pool) committed(index juno.Index) []*Proposal {
 	var done []*Proposal
 	n := 0
@@ -329,10 +348,11 @@ func (p *pool) committed(index juno.Index) []*Proposal {
 	return done
 }
 
-// idle reports whether no proposal is on its way through the core.
+// idle reports whether no proposal is taken by the core or uncommitted in the log.
 func (p *pool) idle() bool { return p.counts[stageTaken] == 0 && p.counts[stagePlaced] == 0 }
 
-// oldestWaiting returns waiting proposals until they have so many bytes.
+// oldestWaiting returns the oldest waiting proposals, up to and including the one that reaches
+// bytesMax bytes of payload.
 func (p *pool) oldestWaiting(bytesMax int) []*Proposal {
 	var all []*Proposal
 	for _, s := range p.waiting {
@@ -348,7 +368,7 @@ func (p *pool) oldestWaiting(bytesMax int) []*Proposal {
 	return all
 }
 
-// all returns every proposal that is not executed.
+// all returns every proposal in the pool, in no particular order.
 func (p *pool) all() []*Proposal {
 	all := make([]*Proposal, 0, len(p.known))
 	for _, q := range p.known {

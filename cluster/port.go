@@ -13,41 +13,45 @@ import (
 // contents of the disk are unknown.
 type Log interface {
 	consensus.Log
-	// Write appends one group, of which recovery keeps everything or nothing. It may be read at
-	// once, and is durable after the next Sync. A group with Reset replaces the whole log, and
-	// is durable when Write returns.
+	// Write appends one group atomically: after a crash the log has all of it or none of it. The
+	// group can be read at once, and is durable after the next Sync. A group with Reset replaces
+	// the whole log, and is durable when Write returns.
 	Write(g Group) error
 	// Sync makes everything durable that was written before.
 	Sync() error
 	// Entry returns one entry that was written.
 	Entry(index juno.Index) (juno.Entry, error)
-	// Committed notes that everything up to index is final and will never be truncated.
+	// Committed tells the log that all entries up to index are committed, and will never be
+	// truncated.
 	Committed(index juno.Index)
 	// Idle is called when nothing was written for a while, and before a clean end.
 	Idle() error
-	// Certified notes that a quorum has signed the state at index: a node behind it does not need
-	// the entries up to there (Y4). The log may drop them, or keep them for auditors. It is called
-	// by the goroutine that calls Write.
+	// Certified tells the log that a quorum has signed the state at index. A node that is further
+	// behind can fetch that state instead of the entries up to index (Y4), so the log may drop
+	// them, or keep them for auditors. Certified is called by the goroutine that calls Write.
 	Certified(index juno.Index) error
-	// Stored returns the input of a new core, as of the newest write.
+	// Stored returns the contents of the log as of the newest write, for starting a new core.
 	Stored() (*consensus.Stored, error)
 }
 
-// Group is written together: first the reset or the truncation, then entries, then records.
+// Group is one atomic write to the log. The reset or the truncation is applied first, then the
+// entries, then the records.
 type Group struct {
-	Reset    *juno.Pos   // begin anew after this position; nil goes on
-	Truncate *juno.Index // last index to keep; nil keeps all
+	Reset    *juno.Pos   // if not nil, drop the log and continue after this position
+	Truncate *juno.Index // if not nil, the last index to keep
 	Entries  []juno.Entry
-	Tip      juno.Pos // end of the chain after them; zero: not stated
+	Tip      juno.Pos // the end of the chain after Entries, or zero if not stated
 	Records  []juno.Record
 	// TruncateHash is the chain hash at Truncate, which a damaged log may not know.
 	TruncateHash juno.Hash
 }
 
-// Machine executes final entries. The node calls it from one goroutine.
+// Machine is the state machine, which executes committed entries. The node calls Apply from one
+// goroutine.
 type Machine interface {
 	// Apply executes entries, which continue where the last call ended, and returns one result for
-	// each. It may block while its projection is behind. An error stops the node.
+	// each. It may block while the writes of earlier entries wait to be stored. An error stops the
+	// node.
 	Apply(entries []juno.Entry) ([]juno.Result, error)
 	// Result returns the result of an entry that was executed, also before the last restart.
 	Result(index juno.Index) (juno.Result, error)
@@ -56,7 +60,8 @@ type Machine interface {
 	Find(client string, request juno.RequestID) (juno.Index, bool, error)
 }
 
-// applySome executes the first of some entries, and returns one result for each of those.
+// applySome executes a prefix of entries, and returns one result for each entry of that prefix. An
+// optional.BoundedMachine chooses the length of the prefix. Any other machine executes all entries.
 func applySome(m Machine, entries []juno.Entry) ([]juno.Result, error) {
 	if b, ok := m.(optional.BoundedMachine); ok {
 		return b.ApplySome(entries)
@@ -76,36 +81,40 @@ type Validator interface {
 	Lookup(client string, request juno.RequestID) (index juno.Index, used bool)
 	// Highest returns the highest request number that a client used in the log, 0 for none.
 	Highest(client string) juno.RequestID
-	// Committed allows the Validator to drop what undoing entries up to index needs.
+	// Committed tells the Validator that the entries up to index will never be truncated, so it may
+	// drop its undo information for them.
 	Committed(index juno.Index)
 }
 
-// States keeps copies of the executed state: nodes sign the state at every checkpoint together, and
-// a node that is too far behind for the log takes it over (Y4, Y5).
+// States keeps copies of the executed state. All nodes sign the hash of their state at every
+// checkpoint (Y4), and a node that is too far behind to catch up from the log fetches such a copy
+// (Y5).
 type States interface {
 	// Checkpoint is called right after the entry at pos was executed, by the goroutine that calls
-	// Machine.Apply. It returns the hash of the state there, and keeps the state until a newer one
-	// is certified. It returns false inside a client's batch, as on all nodes.
+	// Machine.Apply. It returns the hash of the state at pos, and keeps that state until a newer
+	// one is certified. If pos is inside a client batch, it returns false, as it does on every
+	// node.
 	Checkpoint(pos juno.Pos) (root juno.Hash, ok bool, err error)
 	// Certified notes that a quorum has signed the state of a checkpoint. The log may be dropped up
 	// to the checkpoint before it.
 	Certified(k *juno.CheckpointCertificate)
 	// Elements yields the state at a certified checkpoint in the order of its keys.
 	Elements(index juno.Index) (iter.Seq2[Element, error], error)
-	// Receive begins to receive the state of a checkpoint, and proves the checkpoint anew from the
-	// genesis on.
+	// Receive prepares to receive the state of a checkpoint. It verifies the checkpoint's
+	// certificate again, through all memberships from the genesis on.
 	Receive(wanted *consensus.SnapshotRequest) (Incoming, error)
-	// Install makes a received state the one from which Machine goes on. The log begins after it
-	// already. It is called by the goroutine that calls Machine.Apply.
+	// Install makes Machine continue from a received state. The log has already been reset to begin
+	// after that state. Install is called by the goroutine that calls Machine.Apply.
 	Install(at juno.Pos) error
 }
 
-// Element is one element of a state.
+// Element is one key-value pair of a state.
 type Element struct{ Key, Value []byte }
 
 // Incoming is a state that is being received.
 type Incoming interface {
-	// Put takes the next element. Keys ascend. It keeps neither slice.
+	// Put adds the next element. Elements arrive in ascending order of their keys. Put must not
+	// retain the slices of e.
 	Put(e Element) error
 	// Finish checks the state against the checkpoint, makes it durable, and returns the
 	// Validator as of that state.

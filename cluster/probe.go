@@ -9,9 +9,11 @@ import (
 	"juno"
 )
 
-// A probe measures the round trip to a peer, and asks how far the log can be committed
-// (docs/SPECIFICATION.md §3.9). The transport authenticates both frames, and nobody else is shown
-// them, so they have no signature. Nodes up to release 0.5.0 drop them.
+// A probe measures the round trip to a peer, and asks for the peer's bound: an index at or after
+// every committed entry that the peer has voted to be prepared. ReadIndex needs the bounds of a
+// quorum (docs/SPECIFICATION.md §3.9). The answer to a probe is its echo. Neither frame is signed,
+// because the transport authenticates them and no third node sees them. Nodes up to release 0.5.0
+// drop them.
 //
 //	kind  body
 //	5     a probe: run (8), stamp (8)
@@ -22,18 +24,20 @@ const (
 )
 
 const (
-	// probeEvery is the interval of probes without reads: that of votes at rest.
+	// probeEvery is the interval between probes while no read waits. It equals the interval between
+	// the votes of an idle node.
 	probeEvery = time.Second
-	// probeAgain is the interval while a read waits, whose probes may have been lost.
+	// probeAgain is the interval between probes while a read waits, because a probe may have been
+	// lost.
 	probeAgain = 250 * time.Millisecond
 	// probePause bounds the rate of probes and echoes. Reads that begin meanwhile share a probe.
 	probePause = time.Millisecond
-	// echoLasts is how long a peer counts as answering.
+	// echoLasts is how long after its last echo a peer counts as responsive.
 	echoLasts = 5 * time.Second
 )
 
-// probe identifies a question. run is random, so that no echo to an earlier process counts, and
-// stamp is the time since that run began.
+// probe identifies one probe, and its echo repeats it. run is a random number of this process, so
+// that an echo to an earlier process is ignored. stamp is the time since prober.began.
 type probe struct {
 	run   uint64
 	stamp time.Duration
@@ -43,25 +47,26 @@ func (p probe) frame(kind frameKind) []byte {
 	return juno.AppendU64(juno.AppendU64([]byte{byte(kind)}, p.run), uint64(p.stamp))
 }
 
-// prober holds the probes of a node. It is safe for concurrent use.
+// prober holds the state of the probes that a node sends and answers. It is safe for concurrent
+// use.
 type prober struct {
 	run   uint64
 	began time.Time
-	wake  chan struct{} // capacity 1
+	wake  chan struct{} // wakes runProbes; its capacity is 1
 
 	mu     sync.Mutex
-	sent   time.Duration         // stamp of the newest probe
-	wanted bool                  // a read has begun since
-	asked  map[juno.NodeID]probe // the newest of each peer, whose echo serves its older ones too
+	sent   time.Duration         // the stamp of the newest probe
+	wanted bool                  // a read has begun since the newest probe
+	asked  map[juno.NodeID]probe // the newest unanswered probe of each peer
 	peers  map[juno.NodeID]*probed
-	reads  map[*quorumRead]struct{}
+	reads  map[*quorumRead]struct{} // the calls of ReadIndex that are waiting
 }
 
-// probed is what is known of one peer. Its times count from prober.began.
+// probed is the state of the probes sent to one peer. Its times count from prober.began.
 type probed struct {
-	sent, echoed time.Duration // stamps
-	heard        time.Duration
-	roundTrips   [4]time.Duration // the newest first
+	sent, echoed time.Duration    // the stamps of the newest probe sent, and the newest echoed
+	heard        time.Duration    // when the newest echo arrived
+	roundTrips   [4]time.Duration // the newest first; 0 if not measured yet
 }
 
 func (q *probed) answers(now time.Duration) bool { return q.echoed != 0 && now-q.heard < echoLasts }
@@ -83,7 +88,8 @@ func (n *Node) deliver(from juno.NodeID, frame []byte) {
 	}
 }
 
-// take takes a probe or an echo, and reports whether a read may be complete now.
+// take processes a probe or an echo from a peer, and reports whether a waiting read may now be
+// complete.
 func (p *prober) take(from juno.NodeID, frame []byte) bool {
 	d := juno.NewDecoder(frame[1:])
 	of := probe{d.U64(), time.Duration(d.U64())}
@@ -94,12 +100,15 @@ func (p *prober) take(from juno.NodeID, frame []byte) bool {
 			p.asked = make(map[juno.NodeID]probe)
 		}
 		if d.Done() == nil {
+			// A newer probe replaces an unanswered one, because its echo serves the peer's older
+			// reads too.
 			p.asked[from] = of
 			p.ring()
 		}
 		return false
 	}
 	bound, q := juno.Index(d.U64()), p.peers[from]
+	// Ignore an echo that is malformed, old or duplicated, or whose probe was never sent.
 	if d.Done() != nil || q == nil || of.run != p.run || of.stamp <= q.echoed || of.stamp > q.sent {
 		return false
 	}
@@ -114,6 +123,7 @@ func (p *prober) take(from juno.NodeID, frame []byte) bool {
 	return len(p.reads) > 0
 }
 
+// ring wakes runProbes.
 func (p *prober) ring() {
 	select {
 	case p.wake <- struct{}{}:
@@ -133,7 +143,9 @@ func (n *Node) runProbes() {
 			return
 		}
 		asked := n.prober.takeAsked()
-		s := n.status.Load() // only now: a bound must not be older than its probe
+		// Load the status after takeAsked, because a bound must not be older than the probe that it
+		// answers.
+		s := n.status.Load()
 		for from, of := range asked {
 			echo := juno.AppendU64(of.frame(frameEcho), uint64(s.bound()))
 			n.transport.Send(from, LaneVotes, echo)
@@ -153,11 +165,12 @@ func (p *prober) takeAsked() (asked map[juno.NodeID]probe) {
 	return asked
 }
 
-// due returns the next probe and the peers that are to get it. Observers do not probe each other:
-// there may be a thousand.
+// due returns the next probe and the peers to which it must be sent now. Observers do not probe
+// each other, because there may be a thousand of them.
 func (p *prober) due(s *Status) (_ probe, peers []juno.NodeID) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	// Stamps must increase strictly, even if the clock has not advanced.
 	now := max(time.Since(p.began), p.sent+1)
 	_, voter := s.Config.Voter(s.ID)
 	for i := range s.Peers {
@@ -171,7 +184,8 @@ func (p *prober) due(s *Status) (_ probe, peers []juno.NodeID) {
 		switch {
 		case !peer.Voting && !voter:
 			continue
-		case peer.Voting && p.wanted && q.answers(now): // probes for a silent one would pile up
+		// A new read probes the voters at once, except for silent ones, whose probes would pile up.
+		case peer.Voting && p.wanted && q.answers(now):
 			every = 0
 		case peer.Voting && len(p.reads) > 0:
 			every = probeAgain
@@ -184,8 +198,8 @@ func (p *prober) due(s *Status) (_ probe, peers []juno.NodeID) {
 	return probe{p.run, now}, peers
 }
 
-// addRoundTrips gives each peer the least of its recent round trips: a probe may have waited for a
-// connection or a processor.
+// addRoundTrips sets the RoundTrip of each responsive peer to the shortest of its recent round
+// trips. The longer ones may include a wait for a connection or for CPU time.
 func (p *prober) addRoundTrips(peers []PeerStatus) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

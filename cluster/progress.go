@@ -20,38 +20,43 @@ const (
 	overdueTicks = 100
 )
 
-// progress holds the newest evidence that writes complete. It knows no causes: whatever stops
-// writes also stops the evidence. The loop renews it, and readers compare it with their own clock,
-// so a loop that hangs shows as a stall too.
+// progress records when the node last saw evidence that writes complete. It does not look for
+// causes, since anything that stops writes also stops the evidence. The loop updates it, and
+// readers compare it with their own clock, so a loop that hangs shows as a stall too.
 type progress struct {
-	// committing is when a command last committed, or when nothing was left to commit and a quorum
-	// voted for the end of the log in the present term. Zero: not since the start.
+	// committing is the last time at which an entry was committed, or at which nothing was left to
+	// commit and a quorum was voting in the current term. It is zero if neither has happened since
+	// the start.
 	committing time.Time
 	// executing is when execution last advanced, or had nothing left to do.
 	executing time.Time
 
+	// committed and applied are the commit index and the executed index at the last observation.
 	committed, applied juno.Index
-	// overdue is the result of the newest search of the pool, and searchNext the tick of the next.
+	// overdue caches the result of pool.overdue until the tick searchNext.
 	overdue    bool
 	searchNext uint64
 }
 
-// observation is what the loop knows at one moment.
+// observation is the input of progress.observe: the state of the loop at one moment.
 type observation struct {
 	core    *consensus.Status
 	applied juno.Index
 	overdue bool // see pool.overdue
 	quorum  bool // see peers.current
-	batch   bool // the machine executes a batch, and is within batchCommandTime
+	batch   bool // the machine is executing a client batch that is not late yet
 }
 
+// observe updates the times in p that an observation gives evidence for.
 func (p *progress) observe(now time.Time, o observation) {
 	s := o.core
-	// Every election commits the first entry of its term, also if the term commits nothing else.
+	// Every election commits the first entry of its term, even if the term commits nothing else.
+	// That commit alone is therefore no evidence of progress.
 	advanced := s.Committed.Index > p.committed
 	election := s.Committed.Index == p.committed+1 && s.Committed.Index == s.Base.Index+1
 	unfinished := o.overdue || s.Accepted != nil && s.Accepted.Index > s.Committed.Index
-	// The leader holds a client's proposals back until its batch is executed.
+	// Unfinished work is to be expected while a batch is executed, because the leader holds the
+	// client's later proposals back until then.
 	expected := !unfinished || o.batch
 	if advanced && !election || expected && o.quorum || s.Excused {
 		p.committing = now
@@ -80,10 +85,13 @@ func (p *progress) stall(now time.Time, diskWait time.Duration) string {
 	return ""
 }
 
-// observeProgress renews the evidence from a status that is about to be published.
+// observeProgress updates n.progress from a status that is about to be published, and copies it
+// into that status.
 func (n *Node) observeProgress(s *Status) {
 	now, applied := time.Now(), n.applied.Load().Index
-	if n.progress.executing.IsZero() { // the first status: what the log holds is no evidence
+	// This is the first status. Entries that were committed before the start are no evidence, but
+	// the only voter needs nobody else to commit.
+	if n.progress.executing.IsZero() {
 		n.progress = progress{executing: now, committed: s.Committed.Index, applied: applied}
 		if len(n.config.Voters) == 1 && s.votes() {
 			n.progress.committing = now
@@ -100,8 +108,8 @@ func (n *Node) observeProgress(s *Status) {
 	s.progress = n.progress
 }
 
-// expectBatch notes by when the newest batch must be executed, if the applier has not reached its
-// end.
+// expectBatch sets the time by which the newest client batch must be executed, unless the applier
+// has already reached its end.
 func (a *applier) expectBatch(now time.Time) {
 	if a.batchEnd > a.index {
 		a.batchDeadline.Store(new(now.Add(time.Duration(a.batchEnd-a.index) * batchCommandTime)))
@@ -119,12 +127,12 @@ func (s *Status) votes() bool {
 	return s.Role != consensus.Observer && s.Role != consensus.Quarantined && !s.Recalling
 }
 
-// standing is the furthest vote of a peer that accepts a leader's chain. Older votes, which anyone
-// can send again, do not change it.
+// standing records the most advanced vote in which a peer has accepted a leader's entries. Older
+// votes do not change it, because anyone can send them again.
 type standing struct {
 	term  juno.Term
-	index juno.Index
-	tick  uint64 // when it last arrived
+	index juno.Index // the higher of the vote's accepted and committed indices
+	tick  uint64     // when such a vote last arrived
 	known bool
 }
 
@@ -138,8 +146,9 @@ func (s *standing) note(v *juno.Vote, tick uint64) {
 	}
 }
 
-// current reports whether a quorum has lately voted in this node's term for all that is committed.
-// A vote leaves a node only through its log writer, so such a quorum can commit the next entry.
+// current reports whether a quorum has recently voted, in this node's term, for all entries that
+// are committed. A node sends a vote only after its log writer has processed it, so such a quorum
+// can also commit the next entry.
 func (p *peers) current(s *Status, now uint64) bool {
 	return p.quorum(s, s.votes() && s.Accepted != nil, func(q *peer) bool {
 		at := &q.standing

@@ -11,11 +11,13 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// repairsMax bounds the patches that wait for the log. Each peer has one request outstanding.
+// repairsMax bounds the repair jobs that wait for the log. Each peer has only one request
+// outstanding.
 const repairsMax = 64
 
-// repairer is the log as the core sees it, if it survives damage. It works beside the loop, since
-// it hashes entries and rewrites files.
+// repairer wraps a repairable log for the core. It passes reads through, and queues the core's
+// repair requests for a goroutine of its own. They must not run in the loop, because they hash
+// entries and rewrite files.
 type repairer struct {
 	consensus.Log
 	log   optional.RepairableLog
@@ -23,12 +25,12 @@ type repairer struct {
 	alarm func(text string)
 }
 
-// repairJob is a call of the log. It returns the peers that have sent wrong entries.
+// repairJob is one queued call of the log. It returns the peers that have sent wrong entries.
 type repairJob func() (wrong []juno.NodeID, err error)
 
 var _ optional.RepairPort = (*repairer)(nil)
 
-// newRepairer returns nil for a log that survives no damage.
+// newRepairer returns a repairer for the log, or nil if the log cannot be repaired.
 func newRepairer(log Log, alarm func(string)) *repairer {
 	repairable, ok := log.(optional.RepairableLog)
 	if !ok {
@@ -45,14 +47,16 @@ func (r *repairer) RequestOffer(p optional.Patch) {
 	r.put(func() ([]juno.NodeID, error) { return r.log.Offer(p) })
 }
 
-// RequestRepair implements optional.RepairPort. It comes after every offer, or not at all: it gives
-// up the records that the log has not been offered.
+// RequestRepair implements optional.RepairPort. A repair gives up the lost records that the log has
+// not been offered, so it must run after all earlier offers or not at all. It is therefore skipped
+// while the queue is so full that an offer may have been dropped.
 func (r *repairer) RequestRepair(keep []juno.Record) {
 	if len(r.jobs) < repairsMax/2 {
 		r.put(func() ([]juno.NodeID, error) { return nil, r.log.Repair(keep) })
 	}
 }
 
+// put queues a job, or drops it if the queue is full. The core repeats its requests.
 func (r *repairer) put(job repairJob) {
 	select {
 	case r.jobs <- job:
@@ -71,7 +75,8 @@ func (r *repairer) run(quit <-chan struct{}) {
 	}
 }
 
-// do reports errors and goes on: the core asks again, and a log that has failed stops its writer.
+// do runs a job. An error only raises an alarm: the core asks again, and if the log has failed, the
+// next write stops the node.
 func (r *repairer) do(job repairJob) {
 	wrong, err := job()
 	for _, id := range wrong {
@@ -87,10 +92,11 @@ func (n *Node) raise(text string) {
 	n.request(func() { n.alarms.add(n.cfg.Clock(), text) })
 }
 
-// Repair takes the place of Start while a start needs what the log has lost (X3). It connects to
-// the other members, serves them what is intact, fetches what is not, and promises nothing. It
-// returns nil when the start is worth another attempt. Of cfg it needs neither Machine, Validator
-// nor States; the Log must be that of package embedded.
+// Repair is called instead of Start if the start needs entries or records that the log has lost
+// (X3). It connects to the other members, serves them the intact entries, and fetches the damaged
+// ones. It makes no promise, such as a vote. It returns nil when the start is worth another
+// attempt. cfg needs no Machine, Validator or States, and its Log must be the implementation of
+// package embedded.
 func Repair(ctx context.Context, cfg Config, alarm func(text string)) (err error) {
 	n := newNode(cfg)
 	n.repairOnly, n.repairer = true, newRepairer(cfg.Log, alarm)
@@ -126,7 +132,8 @@ func Repair(ctx context.Context, cfg Config, alarm func(text string)) (err error
 	return nil
 }
 
-// stepSync gives the core the sync requests and replies among some frames.
+// stepSync passes the sync requests and sync replies among the frames to the core, and drops all
+// other frames.
 func (n *Node) stepSync(v *verifier, all []arrival) {
 	for _, a := range all {
 		if frameKind(a.frame[0]) != frameMessage {
@@ -141,7 +148,7 @@ func (n *Node) stepSync(v *verifier, all []arrival) {
 			continue
 		}
 		if checked, err := consensus.Check(m, v); err == nil {
-			_ = n.core.Step(checked) // a request is repeated, and so is one whose answer is useless
+			_ = n.core.Step(checked) // an unanswered or useless request is repeated
 		}
 	}
 }

@@ -8,12 +8,13 @@ import (
 	"juno"
 )
 
-// A client may send a command again that it has no answer for, and in other company: a command of a
-// batch by itself, or a batch of commands that it had sent one by one. Commands in the log are
-// answered from there. This file is about commands on their way: a request number stands for one
-// proposal at a time, so that of two signatures for one command only one can reach the log.
+// A client that has no answer for a command may send it again, and may group it differently: a
+// command of a batch alone, or a batch of commands that it had sent one by one. If the commands are
+// in the log, replay.go answers the retry. This file handles commands that are still in the pool.
+// There each request number belongs to only one proposal at a time, so that only one of two
+// signatures for the same command can reach the log.
 
-// end returns the request number after the last one.
+// end returns the request number that follows the proposal's last one.
 func (p *Proposal) end() juno.RequestID {
 	return p.request + juno.RequestID(len(p.commands()))
 }
@@ -21,9 +22,9 @@ func (p *Proposal) end() juno.RequestID {
 // isBatch reports whether the proposal begins with the head of a client's batch.
 func (p *Proposal) isBatch() bool { return p.entries[0].Type == juno.EntryBatchHead }
 
-// find returns a proposal that is not executed yet and shares a request number with of, or nil. It
-// takes a lookup in one table for a proposal, and in a second one while there are batches; for a
-// batch, while single commands are on their way, also one lookup for each of its commands.
+// find returns a proposal in the pool that shares a request number with of, or nil. It costs one
+// map lookup, and a binary search if the key has batches in the pool. If of is a batch and the pool
+// holds single commands, it also costs one lookup for each command of the batch.
 func (p *pool) find(of *Proposal) *Proposal {
 	if q := p.known[requestKey{of.key, of.request}]; q != nil {
 		return q
@@ -45,8 +46,8 @@ func (p *pool) find(of *Proposal) *Proposal {
 	return nil
 }
 
-// endsBehind orders batches that share no number around a request number: those that end at or
-// before it come first.
+// endsBehind is the comparison function for a binary search among batches with disjoint request
+// numbers. The search finds the first batch that holds request or a higher number.
 func endsBehind(b *Proposal, request juno.RequestID) int {
 	if b.end() <= request {
 		return -1
@@ -54,7 +55,8 @@ func endsBehind(b *Proposal, request juno.RequestID) int {
 	return 1
 }
 
-// enter adds a proposal to the tables of find. None of its numbers may be there.
+// enter adds a proposal to the lookup tables that find uses. They must hold none of its request
+// numbers.
 func (p *pool) enter(q *Proposal) {
 	p.known[requestKey{q.key, q.request}] = q
 	if !q.isBatch() {
@@ -82,9 +84,11 @@ func (p *pool) leave(q *Proposal) {
 	p.batches[q.key] = batches
 }
 
-// follow makes a proposal wait for one that shares a number with it, if that holds the same
-// commands. A batch of which only a part is on its way can never be taken: its signature covers all
-// of it.
+// follow handles a new proposal p that shares a request number with same, a proposal in the pool.
+// If same contains all commands of p, the ticket of p ends together with it. If a shared number has
+// another command, p fails with juno.ErrReused. If p is a batch that is only partly in the pool, it
+// fails with juno.ErrUnknown: its signature covers all its commands, so the rest cannot be proposed
+// alone.
 func (n *Node) follow(p, same *Proposal) {
 	commands := p.commands()
 	within := same.request <= p.request && p.end() <= same.end()
@@ -97,7 +101,8 @@ func (n *Node) follow(p, same *Proposal) {
 			continue
 		}
 		if !repeats(&q.commands()[request-q.request], &commands[i]) {
-			// Clients tell this from a number in the log by the last words.
+			// Clients distinguish this case from a number that is used in the log by the last words
+			// of the message.
 			p.ticket.finish(nil, fmt.Errorf("%w: it is on its way", juno.ErrReused))
 			return
 		}
@@ -108,7 +113,7 @@ func (n *Node) follow(p, same *Proposal) {
 		return
 	}
 	if p.from == 0 {
-		same.from = 0 // its client waits here now
+		same.from = 0 // a client of this node now waits for it, so it must not be dropped
 	}
 	lo := int(p.request - same.request)
 	same.ticket.follow(share{
@@ -123,21 +128,21 @@ func repeats(first, again *juno.Entry) bool {
 		juno.SameRequest(first, again)
 }
 
-// share is the part [lo, hi) of a proposal's outcomes that a waiting proposal gets.
+// share is the ticket of a retry, which receives the outcomes [lo, hi) of the original proposal.
 type share struct {
 	ticket *Ticket
 	lo, hi int
-	alike  bool // same commands: an error of one is an error of the other
+	alike  bool // both have the same commands, so an error of one applies to both
 }
 
-// finish gives the waiting proposal its part.
+// finish ends the retry's ticket, given the outcomes or the error of the original proposal.
 func (s *share) finish(outcomes []juno.Outcome, err error) {
 	switch {
 	case err == nil:
 		s.ticket.finish(replayed(outcomes[s.lo:s.hi]), nil)
 	case s.alike:
 		s.ticket.finish(nil, err)
-	default: // the reason may be another command
+	default: // the error may have been caused by another command of the batch
 		s.ticket.finish(nil, fmt.Errorf("%w: it was on its way in a batch (%w)", juno.ErrUnknown,
 			err))
 	}

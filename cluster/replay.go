@@ -12,7 +12,8 @@ import (
 // Only a ledger whose rules have no batch budget can reach it.
 const effectsBytesMax = 16 << 20
 
-// boundEffects returns an outcome, having counted it towards effectsBytesMax.
+// boundEffects adds the size of the outcome's Result.Program to the counter effects, and returns
+// the outcome. It omits Result.Program if the counter exceeds effectsBytesMax.
 func boundEffects(o juno.Outcome, effects *int) juno.Outcome {
 	if *effects += len(o.Result.Program); *effects > effectsBytesMax {
 		o.Result.Program = ""
@@ -20,7 +21,7 @@ func boundEffects(o juno.Outcome, effects *int) juno.Outcome {
 	return o
 }
 
-// outcome reads an outcome back.
+// outcome reads the outcome of an executed entry from the log and the machine.
 func (a *applier) outcome(index juno.Index) (juno.Outcome, error) {
 	e, err := a.log.Entry(index)
 	if err != nil {
@@ -30,8 +31,9 @@ func (a *applier) outcome(index juno.Index) (juno.Outcome, error) {
 	return juno.Outcome{Index: index, Time: e.Time, Result: r}, err
 }
 
-// replay answers a request that is in the log with its first result, once it is executed. Reading
-// results back takes time and waits for the store, so it is done beside the execution if possible.
+// replay answers a retry of a request that is in the log with its first result, or postpones it
+// until the entry is executed. Reading results back is slow and may wait for the store, so a
+// separate goroutine does it if the machine allows that.
 func (a *applier) replay(j job) {
 	switch {
 	case j.needs > a.index:
@@ -66,12 +68,16 @@ func (a *applier) answerReplays() {
 	}
 }
 
-// firstOutcomes reads the outcomes of a replay whose entries are executed.
+// firstOutcomes returns the original outcomes of the commands of a replay, whose entries must be
+// executed. It fails if a request number was used by another command, or if only a part of a batch
+// is in the log.
 func (a *applier) firstOutcomes(j job) ([]juno.Outcome, error) {
 	commands := j.replay.commands()
 	outcomes := make([]juno.Outcome, len(commands))
 	missing, effects := -1, 0
-	head := juno.Index(0) // of the same atomic batch, whose commands need not be found one by one
+	// head is the index of the batch head, once the log is found to hold the very same atomic
+	// batch. Its commands follow the head, and need not be located and compared one by one.
+	head := juno.Index(0)
 	for i := range commands {
 		if j.at[i] == notInLog {
 			missing = i
@@ -105,7 +111,7 @@ func (a *applier) firstOutcomes(j job) ([]juno.Outcome, error) {
 	return outcomes, nil
 }
 
-// isHead reports whether the entry at an index is the head of a proposal that is an atomic batch.
+// isHead reports whether p is an atomic batch whose head is the log entry at index.
 func (a *applier) isHead(p *Proposal, index juno.Index) bool {
 	if !p.atomic || index < a.log.First() {
 		return false
@@ -115,6 +121,8 @@ func (a *applier) isHead(p *Proposal, index juno.Index) bool {
 		bytes.Equal(e.Payload, p.entries[0].Payload)
 }
 
+// locate returns the log index of command i of a replay. If the validator no longer knew the index,
+// it searches the executed state.
 func (a *applier) locate(j job, i int) (juno.Index, error) {
 	if j.at[i] != 0 {
 		return j.at[i], nil
@@ -134,8 +142,9 @@ func (a *applier) locate(j job, i int) (juno.Index, error) {
 	return index, nil
 }
 
-// sameCommand returns an error unless the entry at index, which has the request's number, holds the
-// same command.
+// sameCommand returns an error unless the entry at index holds the same command as again, which is
+// command i of the replay. The error is juno.ErrReused if the request number belongs to another
+// command, and juno.ErrUnknown if the entry cannot be read or has been replaced.
 func (a *applier) sameCommand(
 	j job, i int, index juno.Index, again *juno.Entry,
 ) error {

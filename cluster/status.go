@@ -16,8 +16,8 @@ import (
 // Status is the state of a node for operators.
 type Status struct {
 	consensus.Status
-	Applied juno.Pos // newest executed entry
-	Waiting int64    // commands that are not answered yet
+	Applied juno.Pos // the newest executed entry
+	Waiting int64    // the number of commands that are not answered yet
 	// Certified is the newest checkpoint that a quorum has signed, as far as this run knows.
 	Certified juno.Index
 	// Peers are the other members, by id.
@@ -29,7 +29,7 @@ type Status struct {
 	Observing bool
 	// Quarantine is the reason why the node is quarantined; empty if it is not (H2).
 	Quarantine string
-	// Evidence counts the evidence that the log holds, also that of earlier runs.
+	// Evidence is the number of proofs of misbehaviour in the log, including earlier runs (F16).
 	Evidence int
 	// Alarms are the newest alarms, oldest first.
 	Alarms []AlarmStatus
@@ -37,7 +37,7 @@ type Status struct {
 	Dropped uint64
 	// Fetching is the checkpoint whose state is being fetched from others, 0 for none.
 	Fetching juno.Index
-	// DiskWait is how long the write or sync that is under way has taken.
+	// DiskWait is how long the log write or sync in progress has taken so far, or 0.
 	DiskWait time.Duration
 	// Fetched counts the elements of the state that is being fetched.
 	Fetched uint64
@@ -48,8 +48,8 @@ type Status struct {
 	// Stalled says why writes do not complete at this node, whatever the cause; empty if they do.
 	// A halt is no stall.
 	Stalled string
-	// Behind says that the node has not executed what other voters committed seconds ago, or while
-	// it had no quorum.
+	// Behind says that the node has not yet executed entries that other voters committed seconds
+	// ago, or that they committed while this node reached no quorum.
 	Behind bool
 	// CommitLatency is the median time from Submit to the outcome, over the newest proposals; 0 if
 	// there was none.
@@ -58,19 +58,19 @@ type Status struct {
 	progress progress
 }
 
-// PeerStatus is the state of another member, as known here.
+// PeerStatus is this node's view of another member.
 type PeerStatus struct {
 	Node    juno.NodeID
 	Address string
 	Voting  bool
 	// Heard is the age of its last vote in milliseconds; -1 if there was none in this run.
 	Heard int64
-	// Term, Accepted and Committed are those of that vote.
+	// Term, Accepted and Committed are taken from that vote.
 	Term      juno.Term
 	Accepted  juno.Index
 	Committed juno.Index
-	// State is the state after the entry StateAt, the newest that it has signed in this run; zero
-	// if there was none.
+	// State is the newest state hash that the peer has signed in this run, and StateAt is the index
+	// of that checkpoint. Both are zero if there was none.
 	State   juno.Hash
 	StateAt juno.Index
 	// Refused counts its refused messages, and Refusal is the reason for the newest.
@@ -91,7 +91,8 @@ type AlarmStatus struct {
 // alarmsMax bounds the alarms that are kept.
 const alarmsMax = 100
 
-// alarms are the alarms of this run, and how much evidence there is. They belong to the loop.
+// alarms holds the newest alarms of this run, and counts the evidence in the log. It belongs to the
+// loop.
 type alarms struct {
 	all      []AlarmStatus
 	evidence int
@@ -111,14 +112,14 @@ func (a *alarms) add(now juno.Millis, text string) {
 type peers struct{ all map[juno.NodeID]*peer }
 
 type peer struct {
-	heard     uint64 // tick of the last vote
-	ever      bool
-	vote      juno.Vote
+	heard     uint64    // the tick at which its last vote arrived
+	ever      bool      // a vote has arrived in this run, so heard is valid
+	vote      juno.Vote // its last vote
 	standing  standing
-	state     juno.Checkpoint
-	refusals  uint64
-	refusal   string
-	lostCount uint64
+	state     juno.Checkpoint // its newest signed checkpoint
+	refusals  uint64          // the number of its messages that were refused
+	refusal   string          // the reason for the newest refusal
+	lostCount uint64          // the number of frames for it that the transport dropped
 }
 
 func (p *peers) get(id juno.NodeID) *peer {
@@ -152,11 +153,11 @@ func (p *peers) refused(id juno.NodeID, why error) {
 
 func (p *peers) lost(id juno.NodeID) { p.get(id).lostCount++ }
 
-// reachTicks is how long a voter may be silent and count as reachable. At rest it repeats its vote
-// only at every twentieth heartbeat.
+// reachTicks is how long a voter may be silent and still count as reachable. It must be long,
+// because an idle voter repeats its vote only at every twentieth heartbeat.
 const reachTicks = 300
 
-// list returns the status of the members.
+// list returns the status of all members but the node id, sorted by node id.
 func (p *peers) list(id juno.NodeID, config *juno.EpochConfig, now uint64) []PeerStatus {
 	members := slices.Concat(config.Voters, config.Observers)
 	all := make([]PeerStatus, 0, len(members))
@@ -188,7 +189,8 @@ func (p *peers) reachable(s *Status, now uint64) bool {
 	return p.quorum(s, s.votes(), func(q *peer) bool { return q.ever && now-q.heard <= reachTicks })
 }
 
-// quorum reports whether a quorum of voters counts; self says whether this node does.
+// quorum reports whether a quorum of voters meets a condition. counts tests the condition for a
+// peer, and self says whether this node meets it.
 func (p *peers) quorum(s *Status, self bool, counts func(*peer) bool) bool {
 	n := 0
 	for _, m := range s.Config.Voters {
@@ -199,7 +201,8 @@ func (p *peers) quorum(s *Status, self bool, counts func(*peer) bool) bool {
 	return n >= s.Config.Quorum()
 }
 
-// publish publishes the state of the core and the validator to other goroutines.
+// publish makes the loop's current state available to other goroutines as a Status, and wakes the
+// callers of Watch.
 func (n *Node) publish() {
 	s := Status{
 		Status: n.core.Status(), Certified: n.certified,
@@ -215,7 +218,7 @@ func (n *Node) publish() {
 	n.observeProgress(&s)
 	if old != nil && n.transport != nil && n.ticks < n.listNext && old.Config == s.Config &&
 		old.Reachable == s.Reachable {
-		// Figures that are a little old will do.
+		// Reuse the figures that are costly to compute. They are at most publishTicks old.
 		s.Peers, s.Behind, s.CommitLatency = old.Peers, old.Behind, old.CommitLatency
 	} else {
 		n.listNext = n.ticks + publishTicks
@@ -301,10 +304,11 @@ func (w *watchers) wake() {
 	w.waiting.Store(false)
 }
 
-// addsNothing reports that a vote need not be verified: this node follows the same term, and has
-// certificates of everything that the vote accepts, prepares or calls final. To the protocol the
-// vote is one that was lost on its way. Every peer's vote is verified now and then all the same, so
-// that a peer that contradicts this node, or is ahead, is noticed.
+// addsNothing reports whether a vote can be dropped without verification. That is so if this node
+// is a follower in the vote's term, and has already prepared or committed everything that the vote
+// could help to prepare or commit. To the protocol, the vote is then a lost message. One such vote
+// of each peer is still verified every sampleEvery, so that the node notices a peer that
+// contradicts it or is ahead.
 func (n *Node) addsNothing(from juno.NodeID, v *consensus.Vote) bool {
 	s := n.status.Load()
 	final := s.Committed.Index

@@ -11,19 +11,23 @@ import (
 const (
 	// sweepMax bounds the proposals that sweep looks at.
 	sweepMax = 4096
-	// sweepCommandsMax bounds their commands: each costs a lookup in a table, twice a second.
+	// sweepCommandsMax bounds the commands of those proposals. Each costs a map lookup, twice a
+	// second.
 	sweepCommandsMax = 1 << 16
 )
 
-// sweep ends waiting proposals that cannot get into the log any more: their request is used there,
-// perhaps by another variant that the client signed, their key has ended, the ledger is halted, or
-// no correct leader would propose them. They would wait for ever, and cause term changes without
-// end (C4).
+// sweep ends the waiting proposals that can no longer get into the log. They would otherwise wait
+// for ever, and make the node ask for one term change after another (C4). That happens if:
+//
+//   - the log has used the request number, perhaps for another variant that the client signed;
+//   - the client's key is no longer valid;
+//   - the ledger is halted; or
+//   - the validator refuses the proposal, so that no correct leader would propose it.
 func (n *Node) sweep() {
 	ring := n.validator.Keyring()
 	now := n.core.Status()
 	if now.Inherited {
-		return // the validator judges by the predecessor's identity yet
+		return // the validator still verifies under the predecessor's identity
 	}
 	tip := now.Last.Index
 	commands := 0
@@ -61,13 +65,14 @@ func (n *Node) sweep() {
 	}
 }
 
-// sweepPause is a tick for every 80 KiB: a large batch holds the loop up, so it has its turn less
-// often.
+// sweepPause returns the additional ticks between two validations of a proposal by sweep, one for
+// every 80 KiB. Validating a large batch blocks the loop, so it is done less often.
 func (p *Proposal) sweepPause() uint64 { return uint64(p.size / (80 << 10)) }
 
-// noteMisfit records why a proposal does not fit after the last entry, nil if it fits, and ends
-// the proposal once that entry is final. Until then another chain may replace the entry that is in
-// its way; and the entry may come from the proposal itself, if it was forwarded.
+// noteMisfit records the result of validating a proposal after the last entry of the log. wrong is
+// the reason why the proposal is invalid there, or nil. An invalid proposal is ended only once that
+// last entry is committed. Until then another chain may replace the conflicting entry, and that
+// entry may even be a forwarded copy of the proposal itself.
 func (n *Node) noteMisfit(p *Proposal, now *consensus.Status, wrong error) {
 	if wrong == nil {
 		p.misfitAt = juno.Pos{}
@@ -81,7 +86,7 @@ func (n *Node) noteMisfit(p *Proposal, now *consensus.Status, wrong error) {
 	if p.misfitAt.Index < now.Committed.Index {
 		hash, _ := n.cfg.Log.HashAt(p.misfitAt.Index)
 		if final = hash == p.misfitAt.Hash; !final {
-			p.misfitAt = now.Last // another entry is at that place
+			p.misfitAt = now.Last // the recorded entry was replaced, so start again
 		}
 	}
 	if final {
@@ -90,7 +95,7 @@ func (n *Node) noteMisfit(p *Proposal, now *consensus.Status, wrong error) {
 	}
 }
 
-// validateNext validates a proposal as the next entries of the log.
+// validateNext validates a proposal as the entries after tip, and then restores the validator.
 func (n *Node) validateNext(p *Proposal, tip juno.Index) error {
 	defer n.validator.TruncateTo(tip)
 	for i := range p.entries {
@@ -112,7 +117,8 @@ func (n *Node) reject(p *Proposal, reason error) {
 			return
 		}
 	}
-	// A halt ends, and an election may remove the uncommitted entry that is in the way.
+	// The refusal may be temporary, since a halt can end and an election can remove the uncommitted
+	// entry that conflicts. If another node has a copy, that copy could then still commit.
 	now := n.core.Status()
 	if p.shared && (errors.Is(reason, juno.ErrHalted) || now.Last != now.Committed) {
 		p.giveUp(reason)

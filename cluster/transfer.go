@@ -14,11 +14,15 @@ import (
 	"juno/cluster/consensus"
 )
 
-// A node that is too far behind for the log fetches the state of a certified checkpoint, element by
-// element, in the order of the keys (Y5). The state is the same on all nodes, so another node can
-// go on where one stopped answering. The hash over all elements, which a quorum has signed, shows
-// whether the state is right. If it is not, each node is asked alone, so that a correct one is
-// found in the end.
+// A node that needs entries which its peers have dropped fetches the state of a certified
+// checkpoint instead (Y5). The state is a list of key-value elements, and is transferred in pieces,
+// in the order of the keys. It is the same on all nodes, so one peer can continue where another
+// stopped answering. The hash over all elements, which a quorum has signed, shows whether the state
+// is right. If it is wrong, the state is fetched from one peer at a time, until a correct peer is
+// found.
+//
+// This file has the frames, the loop's part of a transfer, and the serving side. fetch.go has the
+// fetching side. The frames are:
 //
 //	ask    index (8), key after which to go on (length-prefixed, empty: from the beginning)
 //	size   an ask with an empty key, then the bytes of the next piece (uvarint). It has no answer,
@@ -26,7 +30,7 @@ import (
 //	piece  index (8), key it goes on after (length-prefixed), what comes (1: pieceMore, pieceLast
 //	       or pieceNone), elements (count, then key and value, each length-prefixed)
 
-// What follows a piece.
+// These are the values of piece.what.
 const (
 	pieceMore = 0 // more pieces follow
 	pieceLast = 1 // it is the last piece
@@ -34,11 +38,11 @@ const (
 )
 
 const (
-	// pieceBytes bounds the elements of a piece; one element may be bigger.
+	// pieceBytes is the largest size that a piece is filled to. Its last element may exceed it.
 	pieceBytes = 1 << 20
 	// pieceBytesFirst and pieceBytesMin are the first and the least size that is asked for.
 	pieceBytesFirst, pieceBytesMin = 64 << 10, 16 << 10
-	// pieceElementsMax bounds the elements of a piece.
+	// pieceElementsMax bounds the number of elements in a piece.
 	pieceElementsMax = 1 << 16
 	// elementKeyMax and elementValueMax bound what a peer can make this node allocate.
 	elementKeyMax   = 16 << 10
@@ -47,14 +51,14 @@ const (
 	asksWaiting = 64
 )
 
-// piece is a stretch of a state.
+// piece is a range of consecutive elements of a state, and the answer to one request.
 type piece struct {
-	from     juno.NodeID
-	index    juno.Index
-	after    []byte
-	what     byte
+	from     juno.NodeID // the sender; not part of the frame
+	index    juno.Index  // the checkpoint of the state
+	after    []byte      // the key that the elements follow; empty at the beginning
+	what     byte        // pieceMore, pieceLast or pieceNone
 	elements []Element
-	took     time.Duration // since it was asked for
+	took     time.Duration // the time from the request to the arrival; not part of the frame
 }
 
 func askFrame(index juno.Index, after []byte) []byte {
@@ -66,7 +70,7 @@ func sizeFrame(index juno.Index, size int) []byte {
 	return juno.AppendUvarint(askFrame(index, nil), uint64(size))
 }
 
-// parseAsk reads an ask, for which size is 0, or a size.
+// parseAsk parses an ask frame or a size frame. size is 0 for an ask frame.
 func parseAsk(frame []byte) (index juno.Index, after []byte, size int, err error) {
 	d := juno.NewDecoder(frame[1:])
 	index, after = juno.Index(d.U64()), d.Bytes(elementKeyMax)
@@ -104,20 +108,21 @@ func parsePiece(frame []byte) (*piece, error) {
 	return p, d.Done()
 }
 
-// transfer is the state of a fetch. It belongs to the loop.
+// transfer is the loop's view of a state transfer to this node. The zero value means that there is
+// none.
 type transfer struct {
-	fetcher *fetcher                   // it stays after a run that found no source; nil: none
-	wanted  *consensus.SnapshotRequest // nil unless the fetcher runs
-	core    int                        // number of the core that wants it
+	fetcher *fetcher                   // kept after errNoSource, to be resumed
+	wanted  *consensus.SnapshotRequest // the core's request; nil unless the fetcher runs
+	core    int                        // the Node.coreNumber of the core that asked
 	cancel  context.CancelFunc
 	ended   chan struct{} // closed when the run has ended
 }
 
 // installation is a fetched state on its way to the machine.
 type installation struct {
-	at     juno.Pos
-	config *juno.EpochConfig
-	// durable is closed when the log begins after it.
+	at     juno.Pos          // the position of the state
+	config *juno.EpochConfig // the membership in force there
+	// durable is closed when the log has been reset to begin after the state.
 	durable <-chan struct{}
 }
 
@@ -129,7 +134,9 @@ func (t *transfer) index() juno.Index {
 	return t.wanted.Checkpoint.Index
 }
 
-// fetch fetches a state: it goes on with what has come of it, or else ends the fetch of another.
+// fetch starts to fetch the state that the core asks for, in a goroutine of its own. If a part of
+// the same state was received earlier, the fetch continues from there. A fetch of another state is
+// cancelled.
 func (n *Node) fetch(r *consensus.SnapshotRequest) {
 	if n.cfg.States == nil || n.transport == nil {
 		n.requestLater(n.core.NotInstalled)
@@ -157,6 +164,7 @@ func (n *Node) fetch(r *consensus.SnapshotRequest) {
 		cancel()
 		close(ended)
 		n.request(func() {
+			// Ignore the result if the fetch was cancelled or replaced meanwhile.
 			if n.transfer.fetcher == f {
 				n.fetched(validator, err)
 			}
@@ -164,7 +172,7 @@ func (n *Node) fetch(r *consensus.SnapshotRequest) {
 	})
 }
 
-// endFetch ends the fetch, if there is one, and drops what has come.
+// endFetch cancels the fetch, if there is one, and discards the received part.
 func (n *Node) endFetch() {
 	if t := n.transfer; t.fetcher != nil {
 		t.cancel()
@@ -177,7 +185,8 @@ func (n *Node) endFetch() {
 	n.asker.Store(nil)
 }
 
-// endNeedlessFetch ends the fetch of a state that the log has reached.
+// endNeedlessFetch cancels the fetch if the node has meanwhile committed the log up to the state's
+// checkpoint.
 func (n *Node) endNeedlessFetch() {
 	if t := n.transfer; t.fetcher != nil && n.delivered >= t.fetcher.wanted.Checkpoint.Index {
 		if n.endFetch(); t.wanted != nil && t.core == n.coreNumber {
@@ -211,7 +220,8 @@ func (n *Node) sources(first juno.NodeID) []juno.NodeID {
 	return all
 }
 
-// fetched installs a fetched state, if it is still needed.
+// fetched handles the end of a fetch in the loop. It has the core install the state, unless the
+// fetch has failed or the state is no longer needed.
 func (n *Node) fetched(validator Validator, err error) {
 	r, stale := n.transfer.wanted, n.transfer.core != n.coreNumber
 	if n.transfer.wanted = nil; !errors.Is(err, errNoSource) {
@@ -233,8 +243,9 @@ func (n *Node) fetched(validator Validator, err error) {
 	n.installing = r.Config
 }
 
-// reset restarts the log, the machine and the pool after an installed state. The writer comes
-// first: the log determines the position of the node.
+// reset handles a Ready that restarts the log after a fetched state. It queues the installation for
+// the applier, and returns the channel that the writer closes once the log is reset. The applier
+// waits for that, because after a crash the log determines the position of the node.
 func (n *Node) reset(rd *consensus.Ready) (durable chan struct{}) {
 	durable = make(chan struct{})
 	n.jobs.put(job{install: &installation{at: *rd.Reset, config: n.installing, durable: durable}})
@@ -259,7 +270,7 @@ type stateServer struct {
 	node *Node
 	asks chan arrival
 	open map[juno.NodeID]*serving
-	// sizes are those of the next pieces, for the peers that have named one.
+	// sizes holds the requested size of the next piece, for each peer that has sent a size frame.
 	sizes map[juno.NodeID]int
 }
 
@@ -270,11 +281,12 @@ func newStateServer(n *Node) stateServer {
 	}
 }
 
-// serving is the position of a peer in a state that it fetches.
+// serving is an open iterator over the state that one peer is fetching. It is kept between
+// requests, so that the next piece needs no seek.
 type serving struct {
-	index   juno.Index
-	after   []byte
-	pending *Element // read already, did not fit
+	index   juno.Index // the checkpoint of the state
+	after   []byte     // the key of the last element sent
+	pending *Element   // the element that the seek has read ahead, or nil
 	next    func() (Element, error, bool)
 	stop    func()
 }
@@ -295,6 +307,8 @@ func (s *stateServer) run(quit <-chan struct{}) {
 	}
 }
 
+// answer handles an ask frame or a size frame. Either one makes the node retain the log entries
+// after the state for the peer.
 func (s *stateServer) answer(a arrival) {
 	index, after, size, err := parseAsk(a.frame)
 	if err != nil {
@@ -319,7 +333,8 @@ func (s *stateServer) answer(a arrival) {
 	s.node.transport.Send(a.from, LaneEntries, pieceFrame(p))
 }
 
-// at returns the serving of a peer at a key, and begins a new one if necessary.
+// at returns a peer's iterator, positioned after a key. It reuses the open iterator if that is at
+// the key, and otherwise opens a new one and seeks. It returns nil if the state cannot be read.
 func (s *stateServer) at(peer juno.NodeID, index juno.Index, after []byte) *serving {
 	if v := s.open[peer]; v != nil && v.index == index && bytes.Equal(v.after, after) {
 		return v
@@ -356,7 +371,8 @@ func (s *stateServer) close(peer juno.NodeID) {
 	}
 }
 
-// fill puts the next elements into a piece, and reports whether the serving can go on.
+// fill adds the next elements to a piece until it has at least most bytes, and sets p.what. It
+// returns false after a read error.
 func (v *serving) fill(p *piece, most int) bool {
 	size := 0
 	for len(p.elements) < pieceElementsMax && size < most {
@@ -382,7 +398,7 @@ func (v *serving) fill(p *piece, most int) bool {
 	return true
 }
 
-// install switches the machine to a fetched state.
+// install switches the machine to a fetched state, after the log has been reset. See Node.reset.
 func (a *applier) install(i *installation) error {
 	select {
 	case <-i.durable:

@@ -2,11 +2,12 @@ package cluster
 
 import "juno"
 
-// Lane is the urgency of a frame. Frames on a lower lane go first.
+// Lane is the priority of a frame. Frames on a lower lane are sent first.
 type Lane uint8
 
-// The lanes. Votes decide, evidence ends terms, entries are what both are about, and commands can
-// always be sent again.
+// These are the lanes. Votes come first because they commit entries, and evidence next because it
+// ends the term of a faulty leader. Forwarded commands come last, because they can always be sent
+// again.
 const (
 	LaneVotes    Lane = 0
 	LaneEvidence Lane = 1
@@ -33,8 +34,8 @@ type TransportConfig struct {
 	Cluster juno.ClusterID
 	// Config is the newest known membership, perhaps newer than those in the log.
 	Config *juno.EpochConfig
-	// Secret returns the node's own key with that public half, if it has it. The membership
-	// determines which key is in force; it changes when the key is rotated.
+	// Secret returns the node's secret key for a public key, if the node has it. The membership
+	// determines which key is in force, and that changes when the key is rotated.
 	Secret func(juno.PublicKey) (juno.PrivateKey, bool)
 	// Keys returns all keys of the node, beginning with the newest.
 	Keys func() []juno.PrivateKey

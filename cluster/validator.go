@@ -7,9 +7,9 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// signatureValidator is the Validator that the core sees: it refuses entries whose client signature
-// was not verified on this node. Signatures that admission or the checker verified are known by
-// their hash; the others are verified here, one by one.
+// signatureValidator wraps the Validator for the core, and additionally refuses an entry whose
+// client signature is invalid. Signatures that admission or a checker has verified are found in the
+// cache. The others are verified here, one by one.
 type signatureValidator struct {
 	Validator
 	node    *Node
@@ -17,8 +17,11 @@ type signatureValidator struct {
 }
 
 // clientEnvelope returns the statement by which a client signed an entry. It returns false for
-// entries without one: those of other types, which the Validator checks completely, the commands of
-// a batch, which the head's signature covers, and malformed entries, which the Validator refuses.
+// three kinds of entries:
+//
+//   - types that no client signs, which the Validator checks completely;
+//   - the commands of a batch, which the signature of the batch head covers;
+//   - malformed entries, which the Validator refuses.
 func clientEnvelope(e *juno.Entry) (juno.Envelope, bool) {
 	if e.Type == juno.EntryCommand && juno.IsBatched(e.Payload) {
 		return juno.Envelope{}, false
@@ -37,7 +40,8 @@ func (j *signatureValidator) Append(e *juno.Entry) error {
 
 var _ optional.ModeValidator = (*signatureValidator)(nil)
 
-// Halted passes the mode on to the core, if the Validator knows it.
+// Halted returns the mode that the wrapped Validator reports, if it implements
+// optional.ModeValidator.
 func (j *signatureValidator) Halted() (halted bool, nonce uint64) {
 	if v, ok := j.Validator.(optional.ModeValidator); ok {
 		return v.Halted()
@@ -47,7 +51,8 @@ func (j *signatureValidator) Halted() (halted bool, nonce uint64) {
 
 var _ optional.StateRebuilder = (*signatureValidator)(nil)
 
-// RebuildState passes the core's verdict on to States, if that can rebuild.
+// RebuildState asks States to rebuild the state, because other voters agree on a different hash at
+// a position. It returns false if States cannot rebuild.
 func (j *signatureValidator) RebuildState(at juno.Pos, own, agreed juno.Hash) bool {
 	states, ok := j.node.cfg.States.(optional.StateRebuilder)
 	return ok && states.RebuildState(at, own, agreed)
@@ -58,7 +63,7 @@ func (j *signatureValidator) verifyClient(e *juno.Entry) error {
 	if !signed {
 		return nil
 	}
-	ring := j.Keyring() // it has the identity that the ledger has at the entry
+	ring := j.Keyring() // it has the ledger's identity as of this entry
 	record, known := ring.Lookup(envelope.Key)
 	if !known {
 		return nil // the Validator refuses it

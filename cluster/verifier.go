@@ -9,13 +9,15 @@ import (
 	"juno/cluster/consensus"
 )
 
-// members knows the keys of every epoch since the genesis. It grows while others read.
+// members holds the keyring of the members of every epoch since the genesis. The loop adds epochs
+// while other goroutines read them.
 type members struct {
 	cluster juno.ClusterID
 	ledger  *juno.Genesis // see consensus.Stored
-	// founders are the members of the first epoch that the ledger does not inherit.
+	// founders is the membership of the ledger's first own epoch. That is epoch 0, or the epoch
+	// that the last disaster recovery began.
 	founders *juno.EpochConfig
-	rings    atomic.Pointer[[]*juno.Keyring] // by epoch; never changed once it is stored here
+	rings    atomic.Pointer[[]*juno.Keyring] // indexed by epoch; a stored slice is immutable
 }
 
 func newMembers(cluster juno.ClusterID, st *consensus.Stored) (*members, error) {
@@ -27,7 +29,8 @@ func newMembers(cluster juno.ClusterID, st *consensus.Stored) (*members, error) 
 	return m, m.add(st.Genesis)
 }
 
-// idOf returns the identity under which an epoch signs.
+// idOf returns the cluster identity under which the signatures of an epoch are made. An inherited
+// epoch has the identity that the ledger had at that time.
 func (m *members) idOf(epoch uint32) juno.ClusterID {
 	if epoch >= m.founders.Epoch {
 		return m.cluster
@@ -35,8 +38,9 @@ func (m *members) idOf(epoch uint32) juno.ClusterID {
 	return m.ledger.IDOf(epoch)
 }
 
-// acting returns the membership that decides the node's key, peers and administrators while config
-// is in force: an inherited one has none of them (D1).
+// acting returns the membership that determines the node's key, peers and administrators while
+// config is in force. That is config itself, unless config is inherited from the ledger's
+// predecessor. Then it is the membership of the founders (D1).
 func (m *members) acting(config *juno.EpochConfig) *juno.EpochConfig {
 	if config.Epoch < m.founders.Epoch {
 		return m.founders
@@ -44,7 +48,7 @@ func (m *members) acting(config *juno.EpochConfig) *juno.EpochConfig {
 	return config
 }
 
-// add adds the next membership. A known one changes nothing.
+// add adds the membership of the next epoch. It does nothing if the epoch is already known.
 func (m *members) add(config *juno.EpochConfig) error {
 	rings := *m.rings.Load()
 	switch n := uint32(len(rings)); {
@@ -57,18 +61,20 @@ func (m *members) add(config *juno.EpochConfig) error {
 	if err != nil {
 		return err
 	}
+	// The limited capacity forces a copy, because readers may hold the old slice.
 	all := append(rings[:len(rings):len(rings)], ring)
 	m.rings.Store(&all)
 	return nil
 }
 
-// verifier is a consensus.Verifier that stores verified signatures. One goroutine may use it.
+// verifier is a consensus.Verifier that skips the signatures in the cache seen, and adds those that
+// it verifies. It is not safe for concurrent use.
 type verifier struct {
 	members *members
 	seen    *seen
 	batch   *juno.BatchVerifier
-	count   *atomic.Uint64 // of signatures checked
-	message []byte
+	count   *atomic.Uint64 // counts the verified signatures, for the status
+	message []byte         // a buffer for the signed bytes
 }
 
 func (n *Node) newVerifier() *verifier {
@@ -83,8 +89,8 @@ type check struct {
 	public    juno.PublicKey
 	cluster   juno.ClusterID
 	envelope  *juno.Envelope
-	hash      juno.Hash
-	statement int // number of its message, if there are several
+	hash      juno.Hash // the key of the signature in seen
+	statement int       // the index of its message, if several are verified together
 }
 
 // Verify implements consensus.Verifier.
@@ -101,7 +107,8 @@ func (v *verifier) Verify(all []consensus.Statement) error {
 	return nil
 }
 
-// prepare finds the keys of statements, and adds the signatures that must be verified.
+// prepare looks up the key of each statement, and appends a check for each signature that is not in
+// the cache. of is stored in the checks, and identifies the message that holds the statements.
 func (v *verifier) prepare(checks []check, all []consensus.Statement, of int) ([]check, error) {
 	for i := range all {
 		s := &all[i]
@@ -123,7 +130,8 @@ func (v *verifier) prepare(checks []check, all []consensus.Statement, of int) ([
 	return checks, nil
 }
 
-// run verifies signatures as one batch, and stores the good ones.
+// run verifies signatures as one batch, adds the valid ones to the cache, and reports for each
+// check whether it is valid.
 func (v *verifier) run(checks []check) []bool {
 	for i := range checks {
 		c := &checks[i]
@@ -176,6 +184,8 @@ func (v *verifier) signer(s *consensus.Statement) (juno.KeyRecord, error) {
 	return r, isBy(s, &r)
 }
 
+// isBy returns an error unless signer is the node that the statement names. Node 0 stands for any
+// administrator.
 func isBy(s *consensus.Statement, signer *juno.KeyRecord) error {
 	switch {
 	case s.Node == 0 && signer.Role != juno.RoleAdmin:
@@ -188,8 +198,8 @@ func isBy(s *consensus.Statement, signer *juno.KeyRecord) error {
 	return nil
 }
 
-// collector is a consensus.Verifier that accepts everything, and collects the statements. Its user
-// verifies them before the message is used.
+// collector is a consensus.Verifier that verifies nothing, and only collects the statements. The
+// caller must verify them before the message is used.
 type collector struct{ all []consensus.Statement }
 
 // Verify implements consensus.Verifier.

@@ -1,8 +1,9 @@
-// Package traffic measures consensus messages, alike for a node and for the simulator.
+// Package traffic measures the size of consensus messages, in the same way for a node and for the
+// simulator.
 //
-// A node bounds by these sizes how much it gives the core in one step, and the simulator counts by
-// them what a node has fetched. Only entries count: the rest of a message is small. The package
-// encodes nothing; package consensus has the wire format.
+// A node uses these sizes to limit how much it gives the core in one step, and the simulator uses
+// them to count how much a node has fetched. Only entries count, because the rest of a message is
+// small. The package encodes nothing. Package consensus has the wire format.
 package traffic
 
 import (
