@@ -8,7 +8,9 @@ import (
 	"juno/internal/command/cost"
 )
 
-// accept accepts the entries if they continue the node's chain (N3 to N6).
+// accept accepts the entries of an append of the current term if they continue the node's chain (N3
+// to N6). An append that may become acceptable later is buffered. hashes are the chain hashes of
+// the entries.
 func (c *Core) accept(ae *Append, hashes []juno.Hash) error {
 	if c.mayNotAccept() {
 		return fmt.Errorf("append of term %s: this node is muted in it", ae.Term)
@@ -34,7 +36,8 @@ func (c *Core) accept(ae *Append, hashes []juno.Hash) error {
 	return c.acceptMore(ae, hashes)
 }
 
-// refusesCommands is H1: a halted node accepts no commands. Not voting never hurts safety.
+// refusesCommands reports whether the node is halted and the append has entries that a halt stops
+// (H1). Refusing them is always safe, because not voting cannot commit anything wrong.
 func (c *Core) refusesCommands(ae *Append) bool {
 	if !c.hard.Halted {
 		return false
@@ -53,24 +56,30 @@ func movesMoney(t juno.EntryType) bool {
 	return t == juno.EntryCommand || t == juno.EntryBatchHead || t == juno.EntryNoop
 }
 
-// beyondWindow reports entries that are further ahead of the commit index than a correct leader
-// lets them be (N1). The node's commit index may be behind the leader's, so the limit is doubled.
-// Beyond it a Byzantine leader could fill the memory with entries that never become final.
+// beyondWindow reports whether an append reaches further beyond the commit index than a correct
+// leader would propose (N1). Without this limit, a Byzantine leader could fill the memory with
+// entries that are never committed. The limit is two windows, because this node's commit index may
+// lag behind the leader's.
 func (c *Core) beyondWindow(ae *Append) bool {
 	if ae.Count == 1 && ae.Prev == c.term.base {
-		return false // only the start of a term can commit a base that fills the window
+		// The term-start is exempt. If the base already fills the window, only the commit of a
+		// term-start can free it.
+		return false
 	}
 	entriesMax := 2*c.limits.WindowEntriesMax + max(appendEntriesMax, ae.Count)
 	return ae.Count > 0 && (ae.Last.Index > c.commit.Index+juno.Index(entriesMax) ||
 		c.log.unfinal > 2*c.limits.WindowBytesMax)
 }
 
-// acceptFirst is the first accept of the term: the chain must begin at the base (N4, N6), or
-// continue a position that the term itself has committed.
+// acceptFirst handles an append while the node has accepted nothing in the current term. The append
+// must begin at the base (N4, N6), or at a position that the term itself has committed. Accepting
+// it truncates any entries of older terms above the base.
 func (c *Core) acceptFirst(ae *Append, hashes []juno.Hash) error {
+	// prefix, if not nil, holds fetched entries that lead from the log to the base.
 	from, prefix := ae.Prev, (*fragment)(nil)
 	switch {
 	case ae.Prev == c.term.base && c.log.has(ae.Prev):
+		// The usual case: the log holds the base.
 	case ae.Prev == c.term.base:
 		if prefix = c.fragmentTo(c.term.base); prefix == nil {
 			c.buffer(ae, hashes)
@@ -79,6 +88,7 @@ func (c *Core) acceptFirst(ae *Append, hashes []juno.Hash) error {
 		}
 		from = prefix.start
 	case c.committedInTerm(ae.Prev):
+		// The node has caught up by fetching, and joins the term in the middle.
 	default:
 		if ae.Count > 0 {
 			c.buffer(ae, hashes)
@@ -103,6 +113,8 @@ func (c *Core) acceptFirst(ae *Append, hashes []juno.Hash) error {
 	if err := c.replace(from.Index, entries, hashes); err != nil {
 		return c.replaceFailed(ae, err)
 	}
+	// If the truncation has removed the position of HighQC, the certificate of the base replaces
+	// it. The log must always hold that position (F4).
 	if !c.log.has(c.highQC.Pos) {
 		c.raise(c.baseCertificate())
 	}
@@ -110,9 +122,9 @@ func (c *Core) acceptFirst(ae *Append, hashes []juno.Hash) error {
 	return nil
 }
 
-// committedInTerm reports a position of the present term that is final on the log. A node that
-// knows one may accept its successors without having accepted from the base on: everything that
-// older terms decided lies before it (Lemma 3).
+// committedInTerm reports whether p is a committed position of the log whose entry is of the
+// current term. The node may accept the entries after such a position without having accepted from
+// the base on, because everything that older terms committed lies before it (Lemma 3).
 func (c *Core) committedInTerm(p juno.Pos) bool {
 	e, ok := c.log.entry(p.Index)
 	return ok && e.Term == c.hard.Term && p.Index <= c.commit.Index && c.log.has(p)
@@ -127,8 +139,8 @@ func (c *Core) baseCertificate() HighQC {
 	return HighQC{Rank: top.Rank, Pos: top.Pos, Certificate: c.term.election.Base}
 }
 
-// confirmsEpochEnd reports whether a base is the entry that ends the epoch: then an empty append is
-// accepted as a vote for it (N6).
+// confirmsEpochEnd reports whether an empty append after the position base is a seal (N6): base is
+// the base of the term, and its entry ends the epoch. A seal is accepted, unlike a heartbeat.
 func (c *Core) confirmsEpochEnd(base juno.Pos, prefix *fragment) bool {
 	if base != c.term.base {
 		return false
@@ -145,12 +157,13 @@ func (c *Core) endsEpoch(index juno.Index) bool {
 	return ok && c.isEpochEnd(&e)
 }
 
+// isEpochEnd reports whether e is a config entry of the current epoch.
 func (c *Core) isEpochEnd(e *juno.Entry) bool {
 	return e.Type == juno.EntryConfig && e.Term.Epoch() == c.epoch.config.Epoch
 }
 
-// acceptMore is a later accept of the term (N5): it must extend the accepted chain, which a node
-// never leaves within a term (R1).
+// acceptMore handles an append after the node has accepted something in the current term (N5). The
+// append must extend the accepted chain, because a node accepts only one chain in a term (R1).
 func (c *Core) acceptMore(ae *Append, hashes []juno.Hash) error {
 	accepted := c.accepted.Pos
 	switch {
@@ -161,12 +174,13 @@ func (c *Core) acceptMore(ae *Append, hashes []juno.Hash) error {
 		return fmt.Errorf("append of term %s from %s: this log ends at %s",
 			ae.Term, ae.Prev, c.log.tip())
 	case ae.Prev.Index+1 < c.log.lowest():
-		return nil // too old to be compared
+		return nil // the append begins before the log, so it cannot be compared
 	case c.log.differs(ae.Prev):
 		return c.refuseConflict(ae)
 	case !c.log.has(ae.Prev):
-		return nil // damaged here, so it cannot be compared either
+		return nil // the log is damaged there, so it cannot be compared either
 	}
+	// The append may overlap the accepted entries, but must not contradict them.
 	for i := range hashes {
 		p := juno.Pos{Index: ae.Entries[i].Index, Hash: hashes[i]}
 		if p.Index <= accepted.Index && c.log.differs(p) {
@@ -177,7 +191,7 @@ func (c *Core) acceptMore(ae *Append, hashes []juno.Hash) error {
 		return nil // a duplicate, or a heartbeat
 	}
 	if ae.Count == 0 {
-		return nil // committed, but not accepted in this term
+		return nil // a heartbeat at an entry that was committed here without being accepted
 	}
 	if err := c.checkContent(ae, nil); err != nil {
 		return c.accuseInvalid(ae, err)
@@ -202,13 +216,13 @@ func (c *Core) afterAccept(ae *Append) {
 // entries and this record go to disk before the vote leaves.
 func (c *Core) setAccepted(pos juno.Pos) {
 	if !c.stalled() {
-		c.timers.commit = c.ticks // from now on there is something to commit (P2)
+		c.timers.commit = c.ticks // the timer P2 starts, since there is something to commit
 	}
 	c.accepted, c.everAccepted = Accepted{Term: c.hard.Term, Pos: pos}, true
 	c.out.dirtyAccepted, c.out.dirtyVote = true, true
 	if c.epoch.alone() {
-		// The node is a quorum by itself: its accept is all that a prepare certificate would prove,
-		// and it goes to disk in this group. So one sync covers both promises.
+		// The node is a quorum by itself, so its own accept proves as much as a prepare
+		// certificate. Preparing at once lets one sync cover both promises.
 		c.raise(HighQC{Rank: juno.Rank{Term: c.hard.Term, Index: pos.Index}, Pos: pos})
 	}
 }
@@ -216,9 +230,9 @@ func (c *Core) setAccepted(pos juno.Pos) {
 // hasAccepted reports whether something was accepted in the present term.
 func (c *Core) hasAccepted() bool { return c.everAccepted && c.accepted.Term == c.hard.Term }
 
-// keepsAccepted reports whether the accepted position of the present term is on the log. A position
-// before the log counts: a node that switches to another chain than the accepted one, or restarts
-// its log behind a snapshot, is muted.
+// keepsAccepted reports whether the log still holds the accepted position. A position before the
+// log, or in a damaged part, is assumed to be held. That is safe because a node that switches to
+// another chain, or restarts its log after a snapshot, is muted.
 func (c *Core) keepsAccepted() bool {
 	return c.archived(c.accepted.Pos) || c.log.has(c.accepted.Pos)
 }
@@ -228,11 +242,12 @@ func (c *Core) mayNotAccept() bool {
 	return c.hard.EverMuted && c.hard.Muted == c.hard.Term
 }
 
-// errInvalid is content that no correct leader proposes.
+// errInvalid reports entries that no correct leader proposes.
 var errInvalid = errors.New("invalid entry")
 
-// checkContent checks the order and the terms of entries (N3): everything that does not depend on
-// the payloads. prefix holds the entries before them if these are not on the log.
+// checkContent checks the terms, types and times of an append's entries, and that its client
+// batches are whole (N3). The validator checks the payloads later. prefix holds the preceding
+// entries if they are not in the log.
 func (c *Core) checkContent(ae *Append, prefix *fragment) error {
 	if ae.Count == 0 {
 		return nil
@@ -259,7 +274,8 @@ func (c *Core) checkContent(ae *Append, prefix *fragment) error {
 	return checkGroups(ae.Entries)
 }
 
-// checkPlace checks one entry of the term by its index.
+// checkPlace checks the term, the type and the size of one entry. A term-start must come right
+// after the base and nowhere else, and a config entry must be the last of its append.
 func (c *Core) checkPlace(e *juno.Entry, last bool) error {
 	opens := e.Index == c.term.base.Index+1
 	switch {
@@ -281,8 +297,8 @@ func (c *Core) checkPlace(e *juno.Entry, last bool) error {
 	return nil
 }
 
-// validate passes an entry to the validator, after checking the parts that the core itself must
-// understand later.
+// validate passes an entry to the validator. For a config entry it first checks that the entry
+// names the next epoch and the current membership, because enterEpoch relies on that.
 func (c *Core) validate(e *juno.Entry) error {
 	if e.Type == juno.EntryConfig {
 		change, err := juno.ParseConfigChange(e.Payload)
@@ -298,8 +314,8 @@ func (c *Core) validate(e *juno.Entry) error {
 	return c.validator.Append(e)
 }
 
-// checkGroups checks that no client batch is cut in two: its signature covers all of it, so all of
-// it must be validated at once (docs/SPECIFICATION.md §3.2).
+// checkGroups checks that every client batch in entries is complete and within its size limit. One
+// signature covers the whole batch, so it must be validated at once (docs/SPECIFICATION.md §3.2).
 func checkGroups(entries []juno.Entry) error {
 	for i := 0; i < len(entries); {
 		size, want, bytesMax := 0, 1, cost.BatchBytesMax
@@ -329,17 +345,18 @@ func checkGroups(entries []juno.Entry) error {
 	return nil
 }
 
-// A client batch is validated as a whole (docs/SPECIFICATION.md §3.2), so it must be decided as a
-// whole: no term can begin in the middle of a batch, because the rest of the batch could not follow
-// the start of the term. Correct nodes accept whole batches only. But a quorum is counted by
-// positions, and a Byzantine vote for a position inside a batch could make it the highest one that
-// a quorum reached. Hence the rule (N9, E4, Y3): certificates, bases and commits count at the ends
-// of batches only; positions between are rounded down, or refused. The argument of
-// docs/SPECIFICATION.md §2.2 holds for these certificates: a chain that a quorum voted for holds
-// the rounded position.
+// A client batch is validated as a whole (docs/SPECIFICATION.md §3.2), so it must also be committed
+// as a whole. If a term began in the middle of a batch, the rest of the batch could not follow the
+// term-start.
+//
+// Correct nodes accept only whole batches. But a Byzantine vote for a position inside a batch could
+// make that position the highest one that a quorum has reached. So certificates, bases and commits
+// count only at the ends of batches, and other positions are rounded down or refused (N9, E4, Y3).
+// The safety proof in docs/SPECIFICATION.md §2.2 still holds, because a vote for a position is also
+// a vote for the rounded one.
 
-// wholeTo returns the highest index, not above the given one, at which the log does not end inside
-// a batch. Everything final is whole.
+// wholeTo rounds an index of the log down to the nearest index that does not split a client batch.
+// A committed index is returned unchanged.
 func (c *Core) wholeTo(index juno.Index) juno.Index {
 	if index <= c.commit.Index {
 		return index
@@ -349,12 +366,15 @@ func (c *Core) wholeTo(index juno.Index) juno.Index {
 			return max(b.head-1, c.commit.Index)
 		}
 	}
-	// This is asked for every vote, so it looks back no further than other batches reach.
+	// This runs for every vote, so it must not search far. The long batches were handled above, and
+	// no other batch has more than juno.BatchCommandsMax commands.
 	before := max(c.commit.Index, index-min(index, juno.BatchCommandsMax))
 	return before + juno.Index(uncut(c.log.slice(before+1, index+1)))
 }
 
-// isWhole reports whether a position on the log, or on a fragment, is at the end of a batch.
+// isWhole reports whether a position splits no client batch. The position is looked up in the
+// fragment f, or in the log if f is nil or begins later. For a position that the log lacks, it
+// returns true.
 func (c *Core) isWhole(p juno.Pos, f *fragment) bool {
 	if f == nil || p.Index <= f.start.Index {
 		return !c.log.has(p) || c.wholeTo(p.Index) == p.Index
@@ -363,8 +383,8 @@ func (c *Core) isWhole(p juno.Pos, f *fragment) bool {
 	return uncut(f.entries[:n]) == n
 }
 
-// groupSize returns the number of entries that are decided together with e: a batch head and its
-// commands.
+// groupSize returns the number of entries in the group that e begins. That is 1, unless e is a
+// batch head, whose group includes its commands.
 func groupSize(e *juno.Entry) int {
 	if e.Type == juno.EntryBatchHead {
 		if head, err := juno.ParseBatchHead(e.Payload); err == nil {
@@ -374,7 +394,7 @@ func groupSize(e *juno.Entry) int {
 	return 1
 }
 
-// groupLen returns how many of entries are decided together with the first.
+// groupLen is groupSize for the first of entries, limited to the number of entries present.
 func groupLen(entries []juno.Entry) int {
 	if len(entries) == 0 {
 		return 0
@@ -382,8 +402,8 @@ func groupLen(entries []juno.Entry) int {
 	return min(groupSize(&entries[0]), len(entries))
 }
 
-// uncut returns how many of entries, which begin with a whole group, come before a batch that is
-// cut at their end. It looks back no further than a batch can reach.
+// uncut returns the length of entries without an incomplete client batch at its end. entries must
+// begin at the start of a group. The search goes back no further than the longest possible batch.
 func uncut(entries []juno.Entry) int {
 	lowest := max(0, len(entries)-juno.AtomicCommandsMax)
 	for n := len(entries) - 1; n >= lowest; n-- {

@@ -7,9 +7,9 @@ import (
 	"juno"
 )
 
-// stepSyncReply processes the answer to a sync request (Y2). The sender is not trusted: entries
-// count if they lead to a commit certificate (Y3), to a requested position, or to a position that a
-// leader signed (N4, N5).
+// stepSyncReply processes a sync reply (Y2). The sender is not trusted. Its entries count only if
+// they lead to a commit certificate (Y3), to a position that this node asked for, or to a position
+// that a leader has signed (N4, N5).
 func (c *Core) stepSyncReply(m *SyncReply) error {
 	if done, err := c.stepRecall(m); done {
 		return err
@@ -34,7 +34,9 @@ func (c *Core) stepSyncReply(m *SyncReply) error {
 	return err
 }
 
-// stepEntries processes an answer that offers no snapshot.
+// stepEntries processes a reply to the request a that offers no snapshot. It adds the entries to
+// the sender's fragment, commits those that the reply's certificate proves, and accepts those that
+// the leader's headers cover.
 func (c *Core) stepEntries(m *SyncReply, a *peerRequest) error {
 	before := c.reach()
 	f, err := c.receive(m)
@@ -60,7 +62,8 @@ func (c *Core) stepEntries(m *SyncReply, a *peerRequest) error {
 	return err
 }
 
-// answeredBy returns the request that a reply answers, and notes the answer.
+// answeredBy returns the outstanding request that a reply answers, marks it as answered, and
+// updates the measurements of the link.
 func (c *Core) answeredBy(m *SyncReply) (*peerRequest, error) {
 	i := c.peer(m.Node)
 	if i < 0 || c.sync.peers[i].nonce != m.Nonce {
@@ -68,22 +71,26 @@ func (c *Core) answeredBy(m *SyncReply) (*peerRequest, error) {
 	}
 	a := &c.sync.peers[i]
 	if a.short && len(m.Entries) == 1 {
-		a.first = a.tick // the first request was lost, which says nothing of the peer's latency
+		// The reply answers the repetition, so the first request was lost. Measure the latency from
+		// the repetition.
+		a.first = a.tick
 	}
 	a.answered(c.ticks)
 	c.resize(a, m)
 	return a, nil
 }
 
-// leadsNowhere reports that a peer has committed more than this node, and has no entries that
-// continue its fragment: the fragment belongs to a term that is over. The next request begins at
-// the commit index.
+// leadsNowhere reports whether a peer has committed more than this node, yet has sent nothing that
+// continues the fragment. The fragment then belongs to a term that is over, and is dropped so that
+// the next request starts at the commit index. It is kept if a candidate may need it for its
+// election, or if it holds a base that the log lacks.
 func (c *Core) leadsNowhere(f *fragment, m *SyncReply) bool {
 	return len(m.Entries) == 0 && m.Proof == nil && m.Commit.Index > c.commit.Index &&
 		c.role != Candidate && (c.log.has(c.term.base) || !f.has(c.term.base))
 }
 
-// stepHint processes a commit certificate that was not requested: it may end the present epoch.
+// stepHint processes a sync reply that nobody requested. It carries a commit certificate, usually
+// the one that ends the current epoch.
 func (c *Core) stepHint(m *SyncReply) error {
 	if m.Proof == nil || m.Proof.Term.Epoch() != c.epoch.config.Epoch {
 		return fmt.Errorf("hint of %s without a certificate of epoch %d", m.Node,
@@ -99,7 +106,8 @@ func (c *Core) stepHint(m *SyncReply) error {
 	return c.adoptProof(m.Proof, nil)
 }
 
-// checkCommit checks that a certificate proves a position of the present epoch to be final.
+// checkCommit checks that proof is a valid commit certificate of the current epoch. A certificate
+// that the genesis names as the end of an inherited epoch needs no further check (D1).
 func (c *Core) checkCommit(proof *juno.QuorumCertificate) error {
 	if proof.Kind != juno.Commit || proof.Term.Epoch() != c.epoch.config.Epoch {
 		return fmt.Errorf("%s certificate of term %s: want a commit certificate of epoch %d",
@@ -111,15 +119,16 @@ func (c *Core) checkCommit(proof *juno.QuorumCertificate) error {
 	return c.checkCertificate(proof)
 }
 
-// adoptReached adopts the certificate of a reply, or keeps it until the fragment reaches it. Peers
-// of earlier releases send the entries up to one certificate together with the next certificate.
+// adoptReached adopts the certificate of a reply, or keeps it in f.ahead until the fragment reaches
+// it. Keeping it is necessary because peers of earlier releases send the entries up to one
+// certificate together with the next certificate.
 func (c *Core) adoptReached(proof *juno.QuorumCertificate, f *fragment) error {
 	if err := c.adoptProof(proof, f); err != nil || proof.Pos.Index <= c.commit.Index {
 		return err
 	}
 	kept := f.ahead
 	if kept != nil && kept.Pos.Index > f.last().Index {
-		return nil
+		return nil // keep the earlier certificate, which the fragment has yet to reach
 	}
 	f.ahead = proof
 	if kept == nil {
@@ -128,14 +137,16 @@ func (c *Core) adoptReached(proof *juno.QuorumCertificate, f *fragment) error {
 	return c.adoptProof(kept, f)
 }
 
-// adoptProof commits what a commit certificate proves (Y3). f holds the entries, if they are not on
-// the log.
+// adoptProof commits the position that a commit certificate proves (Y3), if the log or the fragment
+// f holds it. f may be nil. If the entries are not here yet, it does nothing and returns nil.
 func (c *Core) adoptProof(proof *juno.QuorumCertificate, f *fragment) error {
 	if err := c.checkCommit(proof); err != nil {
 		return err
 	}
 	switch {
 	case proof.Pos.Index <= c.commit.Index:
+		// The index is already committed here. Another hash there means that a quorum contradicts
+		// this node's history (H2).
 		if c.log.differs(proof.Pos) && proof.Pos.Index >= c.log.lowest() {
 			c.leaveContradicted(proof.Pos, nil, proof)
 		}
@@ -160,9 +171,9 @@ func (c *Core) adoptProof(proof *juno.QuorumCertificate, f *fragment) error {
 	return c.adoptChain(proof, f)
 }
 
-// adoptChain switches to the chain that a commit certificate proves. An accepted position on
-// another chain cannot become final any more; the node may accept nothing more in the present term
-// (F10).
+// adoptChain replaces the end of the log by the entries of a fragment up to a commit certificate,
+// and commits them. If that drops the position that the node accepted in the current term, the node
+// is muted, because it may accept only one chain in a term (F10).
 func (c *Core) adoptChain(proof *juno.QuorumCertificate, f *fragment) error {
 	entries, hashes := f.followedBy(proof.Pos.Index, nil, nil)
 	if err := c.replace(f.start.Index, entries, hashes); err != nil {
@@ -175,6 +186,8 @@ func (c *Core) adoptChain(proof *juno.QuorumCertificate, f *fragment) error {
 	}
 	c.enterTermOf(proof)
 	c.advanceAccepted(proof)
+	// The log must hold the position of HighQC (F4), so the commit certificate replaces a HighQC
+	// that is not on it.
 	if !c.log.has(c.highQC.Pos) || c.sync.incomplete {
 		c.raise(HighQC{Rank: proof.Rank(), Pos: proof.Pos, Certificate: proof})
 	}
@@ -189,7 +202,8 @@ func (c *Core) adoptFailed(proof *juno.QuorumCertificate, err error) error {
 		c.leaveContradicted(proof.Pos, nil, proof)
 		return err
 	}
-	// A quorum accepted an entry that the validator here refuses: the nodes run different programs.
+	// A quorum has committed an entry that this node's validator refuses, so the nodes run
+	// different programs.
 	c.alarm("Y3: %s is final, and the validator of this node refuses it: %v", proof.Pos, err)
 	c.quarantine(&Leave{
 		Node: c.id, Epoch: c.epoch.config.Epoch, Mine: c.commit, Theirs: proof.Pos,
@@ -198,16 +212,16 @@ func (c *Core) adoptFailed(proof *juno.QuorumCertificate, err error) error {
 	return err
 }
 
-// enterTermOf enters the term of a commit certificate: a node that knows a decision of a later term
-// must not act in an earlier one.
+// enterTermOf enters the term of a commit certificate, if it is later. A node that knows of a
+// commit in a later term must not act in an earlier one.
 func (c *Core) enterTermOf(proof *juno.QuorumCertificate) {
 	if proof.Term > c.hard.Term {
 		c.enterTerm(proof.Term)
 	}
 }
 
-// advanceAccepted counts a chain as accepted that the present term has committed and that extends
-// the accepted chain (Y3).
+// advanceAccepted moves the accepted position forward to a commit certificate of the current term
+// that extends the accepted chain (Y3).
 func (c *Core) advanceAccepted(proof *juno.QuorumCertificate) {
 	if c.hasAccepted() && !c.mayNotAccept() && proof.Term == c.hard.Term &&
 		proof.Pos.Index > c.accepted.Pos.Index && c.keepsAccepted() {
@@ -215,7 +229,8 @@ func (c *Core) advanceAccepted(proof *juno.QuorumCertificate) {
 	}
 }
 
-// relay processes the signed headers of a reply as if the leader had sent them.
+// relay rebuilds appends from the leader's signed headers in a reply, and processes them as if the
+// leader had sent them. It returns the first error.
 func (c *Core) relay(m *SyncReply, f *fragment) error {
 	var first error
 	for i := range m.Headers {
@@ -235,8 +250,8 @@ func (c *Core) relay(m *SyncReply, f *fragment) error {
 	return first
 }
 
-// between collects the entries (prev, last] from the log and a fragment. If one is missing, or is
-// of another chain, the hashes do not match.
+// between collects the entries (prev, last] from a fragment and the log. It returns nil if one is
+// missing. The entries may belong to another chain, which stepAppend detects by their hashes.
 func (c *Core) between(prev, last juno.Index, f *fragment) []juno.Entry {
 	if last < prev || last-prev > atomicEntriesMax {
 		return nil

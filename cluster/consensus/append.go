@@ -9,7 +9,8 @@ import (
 	"juno/internal/storage/headers"
 )
 
-// AppendHeader is the signed part of an append (AppendEntries): a stretch of a chain.
+// AppendHeader is the signed part of an Append, which corresponds to Raft's AppendEntries. It names
+// a run of entries by the positions at its two ends, whose hashes cover the entries.
 //
 // Signed bytes: version (1), term (8), leader (4), position before the first entry (40), position
 // of the last entry (40), count (4).
@@ -22,7 +23,8 @@ type AppendHeader struct {
 	signed
 }
 
-// Append carries entries from the leader of a term, or none: a heartbeat, or the seal (N6).
+// Append carries entries from the leader of a term. Without entries it is a heartbeat, or the seal
+// of an epoch (N6).
 type Append struct {
 	AppendHeader
 	Entries []juno.Entry
@@ -71,8 +73,8 @@ func (ae *Append) appendTo(b []byte) []byte {
 	return appendOptionalElection(b, ae.Election)
 }
 
-// The bounds of the entries of one append: a batch head and all its commands. The second holds only
-// for an append that is one atomic batch.
+// These constants bound the entries of one append to a batch head and all its commands.
+// atomicEntriesMax applies only to an append that is exactly one atomic batch.
 const appendEntriesMax, atomicEntriesMax = juno.BatchCommandsMax + 1, juno.AtomicCommandsMax + 1
 
 func decodeAppendHeader(d *juno.Decoder) (h AppendHeader) {
@@ -111,8 +113,8 @@ func decodeEntries(d *juno.Decoder, n int) []juno.Entry {
 	return entries
 }
 
-// stepAppend processes an append of a leader, received directly or relayed: the leader's signature
-// makes both equally good (N2 to N6).
+// stepAppend processes a leader's append (N2 to N6). It makes no difference whether the append came
+// directly or was relayed by a peer, because the leader has signed it.
 func (c *Core) stepAppend(ae *Append) error {
 	if err := c.ofEpoch(ae.Term, ae.Leader); err != nil {
 		return err
@@ -131,14 +133,16 @@ func (c *Core) stepAppend(ae *Append) error {
 		return err
 	}
 	if ae.Leader == c.id && c.role == Leader {
-		return nil // an own append, relayed back
+		return nil // this node's own append, which a peer has relayed
 	}
 	c.timers.leaderHeard = c.ticks
 	c.measureOffset(ae)
 	return c.accept(ae, hashes)
 }
 
-// ofEpoch returns an error for a message of another epoch, and helps the node that is behind (N2).
+// ofEpoch returns an error unless the term t of a message is in the current epoch (N2). If the
+// sender is behind, it is sent the end of its epoch. If it is ahead, this node starts to fetch from
+// it.
 func (c *Core) ofEpoch(t juno.Term, from juno.NodeID) error {
 	switch present := c.epoch.config.Epoch; {
 	case t.Epoch() < present:
@@ -183,7 +187,8 @@ func (ae *Append) roll() ([]juno.Hash, error) {
 // errElection reports an append of a term whose election certificate is not known.
 var errElection = errors.New("no proof that the leader was elected")
 
-// admitTerm checks that the leader may lead, and enters its term (N2).
+// admitTerm checks the election certificate of an append, enters its term, and records the term's
+// base (N2). It does nothing if that base is already known.
 func (c *Core) admitTerm(ae *Append) error {
 	if ae.Term == c.hard.Term && c.term.known {
 		return nil
@@ -224,16 +229,18 @@ func (c *Core) setBase(base juno.Pos, e *ElectionCertificate) {
 	c.timers.leaderHeard = c.ticks
 }
 
-// checkFits checks the base of a term against the commit index. A base below it is possible only if
-// the term itself committed the entries above (Lemma 3).
+// checkFits checks the base of term t against the commit index. A base below the commit index is
+// valid only if term t itself has committed the entries above the base (Lemma 3).
 func (c *Core) checkFits(base juno.Pos, t juno.Term) error {
 	if base.Index > c.commit.Index || base == c.commit {
-		return nil // whether the base leads through commit is checked when its chain is here
+		return nil // replace checks that a higher base holds c.commit, once its chain is here
 	}
 	newest, ok := c.log.entry(c.commit.Index)
 	if ok && newest.Term == t && base.Index < c.commit.Index {
 		return nil
 	}
+	// An election of a later term must hold everything that is committed. An election of an older
+	// term is merely late, and is no reason for an alarm.
 	if ok && t > newest.Term {
 		c.alarm("N2: term %s begins at %s, but %s of term %s is final: more nodes are Byzantine "+
 			"than can be tolerated", t, base, c.commit, newest.Term)
@@ -247,7 +254,8 @@ type buffered struct {
 	hashes []juno.Hash
 }
 
-// buffer keeps an append until its predecessors are here, or its time has come.
+// buffer keeps an append that cannot be accepted yet, for drainBuffered to try again. It ignores
+// duplicates, and drops the oldest append if the buffer is full.
 func (c *Core) buffer(ae *Append, hashes []juno.Hash) {
 	for _, w := range c.term.buffered {
 		if w.append.Prev == ae.Prev && w.append.Last == ae.Last {
@@ -260,15 +268,16 @@ func (c *Core) buffer(ae *Append, hashes []juno.Hash) {
 	c.term.buffered = append(c.term.buffered, buffered{ae, hashes})
 }
 
-// waits reports whether an append must wait on: its predecessors are not here. This is asked about
-// every waiting append after every message, and a node that is behind has many of them all the
-// time, so it must cost next to nothing.
+// waits reports whether a buffered append still lacks its predecessors, so that trying it again is
+// pointless. It must be very cheap: it is called for every buffered append after every message, and
+// a node that is behind always has many.
 func (c *Core) waits(w buffered) bool {
 	ae := w.append
 	return ae.Term == c.hard.Term && ae.Prev.Index > c.log.tip().Index && ae.Prev != c.term.base
 }
 
-// drainBuffered processes buffered appends again, as long as one of them is accepted.
+// drainBuffered tries the buffered appends again, and repeats that for as long as one of them is
+// accepted. It drops the appends of earlier terms.
 func (c *Core) drainBuffered() {
 	for again := true; again; {
 		again = false
@@ -284,7 +293,7 @@ func (c *Core) drainBuffered() {
 				c.term.buffered = append(c.term.buffered, w)
 			case w.append.Term == c.hard.Term:
 				c.overrule(w.append, all)
-				_ = c.accept(w.append, w.hashes) // otherwise it is buffered again, or of no use
+				_ = c.accept(w.append, w.hashes) // on error it is buffered again, or useless
 			}
 			if again = c.accepted != before; again {
 				c.term.buffered = append(c.term.buffered, all[i+1:]...)
@@ -294,8 +303,9 @@ func (c *Core) drainBuffered() {
 	}
 }
 
-// keepHeader keeps a header of entries that are not final, so that it can be shown to nodes that
-// the leader does not send to.
+// keepHeader keeps the signed header of an accepted append until its entries are committed. The
+// node can then relay the append to peers that the leader does not serve (Y1), and has evidence if
+// the leader contradicts it.
 func (c *Core) keepHeader(h AppendHeader) {
 	c.term.headers = append(c.term.headers, h)
 	c.pruneHeaders()
@@ -305,10 +315,11 @@ func (c *Core) keepHeader(h AppendHeader) {
 	c.out.dirtyHeaders = true
 }
 
-// headersMax bounds the kept headers: those of a window of entries. A follower that misses older
-// ones gets them from the leader or by a commit certificate.
+// headersMax bounds the headers that are kept. A follower that misses older appends gets their
+// entries from the leader, or later with a commit certificate.
 const headersMax = 64
 
+// pruneHeaders drops the headers of committed appends.
 func (c *Core) pruneHeaders() {
 	n := 0
 	for n < len(c.term.headers) && c.term.headers[n].Last.Index <= c.commit.Index {
@@ -317,9 +328,9 @@ func (c *Core) pruneHeaders() {
 	c.term.headers = c.term.headers[n:]
 }
 
-// headersRecord keeps the headers of entries that are accepted and not final, so that the node can
-// show them after a restart. No message waits for the record: without it the leader, or another
-// node, shows them.
+// headersRecord returns the record that stores the headers of accepted, uncommitted appends, so
+// that the node can still relay them after a restart. No message waits for the record: if it is
+// lost, the leader or another node supplies the headers.
 //
 // Canonical bytes: version (1), headers (count, then each with its signature).
 func headersRecord(headers []AppendHeader, at juno.Index) juno.Record {

@@ -8,7 +8,7 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// Checkpoint is a voter's signature of the state at a checkpoint (CKPT, Y4).
+// Checkpoint is a voter's signature of its state hash at a checkpoint (Y4).
 type Checkpoint struct {
 	juno.Checkpoint
 	signed
@@ -39,30 +39,30 @@ func decodeCheckpoint(d *juno.Decoder) Message {
 	return p
 }
 
-// checkpointState holds the signed states of all nodes.
+// checkpointState collects the signed checkpoints from which certificates are formed.
 type checkpointState struct {
-	newest *juno.CheckpointCertificate
-	mine   []*Checkpoint // the newest of this node, at most checkpointsKept
-	votes  []*Checkpoint // of all voters, at most checkpointsKept of each
-	late   []juno.NodeID // voters that have sent the newest checkpoint once since it was certified
+	newest *juno.CheckpointCertificate // the newest certified checkpoint, or nil
+	mine   []*Checkpoint               // this node's newest checkpoints, at most checkpointsKept
+	votes  []*Checkpoint               // uncertified, at most checkpointsKept per voter
+	late   []juno.NodeID               // voters whose next repetition is answered
 }
 
-// checkpointsKept is how many of a voter's checkpoints wait for a quorum. The nodes execute at
-// their own pace, but hardly ever a whole interval apart.
+// checkpointsKept is how many checkpoints of each voter are kept while they wait for a quorum. The
+// nodes execute at their own pace, but are hardly ever a whole interval apart.
 const checkpointsKept = 2
 
-// Executed notes the state root after the execution of the entry at index. The host calls it at
-// every checkpoint, in order: at the first entry at or after each multiple of the epoch's
-// CheckpointEvery that does not split a client's batch.
+// Executed reports the state root after the execution of the entry at index. The host calls it at
+// every checkpoint, in order. A checkpoint is the first entry, at or after each multiple of the
+// epoch's CheckpointEvery, that does not split a client batch.
 func (c *Core) Executed(index juno.Index, stateRoot juno.Hash) {
 	e, ok := c.log.entry(index)
 	if !ok || index > c.commit.Index || e.Term.Epoch() != c.epoch.config.Epoch ||
 		c.role == Quarantined {
-		return // the epoch is over: the next checkpoint will do
+		return // skip this checkpoint, usually because its epoch is over
 	}
 	pos, ok := c.posAt(index)
 	if !ok {
-		return // damaged
+		return // the log is damaged there
 	}
 	p := &Checkpoint{Checkpoint: juno.Checkpoint{
 		Epoch: c.epoch.config.Epoch, Index: index, Hash: pos.Hash, StateRoot: stateRoot, Node: c.id,
@@ -75,14 +75,14 @@ func (c *Core) Executed(index juno.Index, stateRoot juno.Hash) {
 		c.sendCheckpoint(p)
 	}
 	if k := c.checkpoints.newest; k != nil && k.Index == index {
-		c.compareCertified(k) // certified before this node executed it
+		c.compareCertified(k) // it was certified before this node had executed it
 		return
 	}
 	c.compareStates()
 }
 
 func (c *Core) sendCheckpoint(p *Checkpoint) {
-	own := *p // the host signs it
+	own := *p // a copy, because the host writes its signature into it
 	c.sendAfter(c.epoch.peers, &own, true)
 }
 
@@ -116,9 +116,10 @@ func (c *Core) stepCheckpoint(p *Checkpoint) error {
 	return nil
 }
 
-// answerLate sends this node's signature again to a voter that repeats a certified checkpoint,
-// because that voter has missed it. Only every second message is answered: the first is usually the
-// slowest voter's, and two nodes that have the certificate must not answer each other for ever.
+// answerLate sends this node's signature again to a voter that repeats a checkpoint which is
+// already certified here, because that voter must have missed the signature. Only every second such
+// message is answered. The first is usually just the slowest voter's original, and two nodes that
+// both have the certificate must not answer each other for ever.
 func (c *Core) answerLate(p *Checkpoint) {
 	k := &c.checkpoints
 	mine := slices.IndexFunc(k.mine, p.agrees)
@@ -131,7 +132,7 @@ func (c *Core) answerLate(p *Checkpoint) {
 		return
 	}
 	k.late = slices.Delete(k.late, seen, seen+1)
-	own := *k.mine[mine] // the host signs it
+	own := *k.mine[mine] // a copy, because the host writes its signature into it
 	c.sendAfter([]juno.NodeID{p.Node}, &own, false)
 }
 
@@ -200,9 +201,9 @@ func (c *Core) compareCertified(k *juno.CheckpointCertificate) {
 	}
 }
 
-// compareStates quarantines this node if f+1 nodes computed one state that this node did not (H2).
-// Two states with f+1 nodes each mean that execution is not deterministic: then no state can be
-// trusted, and the node halts.
+// compareStates quarantines this node if f+1 voters have signed one state that differs from this
+// node's (H2). If two states have f+1 voters each, correct nodes disagree, so execution is not
+// deterministic. No state can then be trusted, and the node halts.
 func (c *Core) compareStates() {
 	for _, mine := range c.checkpoints.mine {
 		for _, o := range c.checkpoints.votes {
@@ -224,6 +225,7 @@ func (c *Core) compareStates() {
 	}
 }
 
+// countStates returns how many voters have signed the same checkpoint as p.
 func (c *Core) countStates(p *Checkpoint) int {
 	n := 0
 	for _, o := range c.checkpoints.votes {
@@ -234,7 +236,9 @@ func (c *Core) countStates(p *Checkpoint) int {
 	return n
 }
 
-// quarantineForState leaves, unless the host rebuilds the state (H4). Votes need only the log.
+// quarantineForState handles a state that other voters contradict. If the host can rebuild its
+// state (H4), the node keeps voting, because votes depend only on the log. Otherwise it is
+// quarantined.
 func (c *Core) quarantineForState(mine *Checkpoint, theirs juno.Hash) {
 	pos := juno.Pos{Index: mine.Index, Hash: mine.Hash}
 	host, ok := c.validator.(optional.StateRebuilder)

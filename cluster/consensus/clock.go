@@ -6,9 +6,10 @@ import (
 	"juno"
 )
 
-// The time of an entry decides deadlines, so a node compares it with its own clock before it votes:
-// entries that are too far ahead (N12) or behind (N14) wait. They are no evidence, because the
-// node's own clock may be the wrong one, and for the same reason other voters can outvote it.
+// The time of an entry decides which deadlines have passed, so a node compares it with its own
+// clock before it votes. Entries whose time is too far ahead (N12) or behind (N14) wait. They are
+// no evidence against the leader, because the node's own clock may be the wrong one. For the same
+// reason, the node accepts them once enough other voters have (N15).
 
 const (
 	// tickMillis is the length of a tick.
@@ -16,33 +17,38 @@ const (
 	// clockBehindMax is how far the time of an entry may be behind the node's clock. It covers the
 	// error of two clocks and the delay of the append.
 	clockBehindMax juno.Millis = 10_000
-	// offsetTicks is how long a measured offset is reported: the clock may have been corrected.
+	// offsetTicks is for how long a measured offset is reported. After that the clock may have been
+	// corrected.
 	offsetTicks = 6000
 )
 
-// termClock is what a node knows of the times in the present term.
+// termClock is the state of the checks of entry times in the current term.
 type termClock struct {
-	// waiting is the last entry of the newest append that waits for its time, and off how far that
-	// time is ahead of the node's clock. It is negative for one that is behind.
+	// waiting is the last index of the newest append that waits because of its time. No append
+	// waits if it is at or below the commit index. off is how far that time is ahead of the node's
+	// clock, and is negative if it is behind.
 	waiting juno.Index
 	off     juno.Millis
-	// overruled ends an append that enough other voters have accepted.
+	// overruled is the last position of an append that is exempt from the checks, because enough
+	// other voters have accepted it (N15).
 	overruled juno.Pos
 
-	// shown is the end of the leader's log at the tick shownAt, if following is set; 0 stands for
-	// the base.
+	// shown is the highest index that the leader's appends have named, where 0 stands for the base.
+	// shownAt is the tick of the newest append. following says that shown was the end of the
+	// leader's log at that tick.
 	following bool
 	shown     juno.Index
 	shownAt   uint64
 }
 
-// offset is how far the time of a new entry was ahead of the node's clock at a tick.
+// offset is one measurement of how far the time of a new entry was ahead of the node's clock.
 type offset struct {
 	millis juno.Millis
-	at     uint64
+	at     uint64 // the tick of the measurement
 }
 
-// waitsForTime reports whether an append must wait because of its times.
+// waitsForTime reports whether an append must wait because its times are too far from the node's
+// clock. If so, it records the wait for the status and for the timer P2.
 func (c *Core) waitsForTime(ae *Append) bool {
 	t, entries := &c.term.clock, c.undecided(ae)
 	if len(entries) == 0 || ae.Last == t.overruled {
@@ -58,7 +64,7 @@ func (c *Core) waitsForTime(ae *Append) bool {
 		return false
 	}
 	if t.waiting <= c.commit.Index && !c.stalled() {
-		c.timers.commit = c.ticks // from now on there is something to commit (P2)
+		c.timers.commit = c.ticks // the timer P2 starts, since there is something to commit
 	}
 	t.waiting = ae.Last.Index
 	return true
@@ -73,28 +79,29 @@ func (c *Core) undecided(ae *Append) []juno.Entry {
 	return ae.Entries[min(known, ae.Last.Index)-ae.Prev.Index:]
 }
 
-// tooEarly reports entries whose time is far ahead of the node's clock (N12). But entries that are
-// not newer than the one before them never wait: the leader cannot go back in time, even if all
-// clocks did.
+// tooEarly reports whether the time of an append is too far ahead of the node's clock (N12).
+// Entries that are no newer than the entry before them are exempt, because a leader cannot go back
+// in time even if all clocks have been set back.
 func (c *Core) tooEarly(ae *Append) bool {
 	n := len(ae.Entries)
 	if ae.Entries[n-1].Time-c.now <= c.limits.ClockAheadMax {
 		return false
 	}
 	if before, known := c.timeAt(ae.Prev); !known || ae.Entries[n-1].Time <= before {
-		return false // if it is not known, the entries wait for the one before them
+		return false // if it is unknown, the append waits for its predecessor anyway
 	}
 	return true
 }
 
-// tooLate reports entries whose time is far behind the node's clock (N14). A batch has the time at
-// which its leader began to validate it, and may then have been in transit.
+// tooLate reports whether the time of entries is too far behind the node's clock (N14). Their
+// transit time is allowed in addition, because a batch has the time at which its leader began to
+// validate it.
 func (c *Core) tooLate(entries []juno.Entry) bool {
 	excess := c.now - entries[0].Time - clockBehindMax
 	return excess > 0 && excess > juno.Millis(c.transitTicks(entriesBytes(entries)))*tickMillis
 }
 
-// timeAt returns the time of the entry at a position, if its chain is here.
+// timeAt returns the time of the entry at a position, if the log or a fragment holds it.
 func (c *Core) timeAt(p juno.Pos) (t juno.Millis, known bool) {
 	if c.log.has(p) {
 		e, _ := c.log.entry(p.Index)
@@ -106,9 +113,10 @@ func (c *Core) timeAt(p juno.Pos) (t juno.Millis, known bool) {
 	return 0, false
 }
 
-// overrule lets a waiting append pass if enough voters have accepted it (N15). Half of them include
-// one that is correct and has a right clock. A time that is ahead needs more than half, because the
-// ledger can never go back from it.
+// overrule exempts a waiting append from the time checks if enough voters have accepted it (N15).
+// Half of the voters are enough for a time that is behind: unless half are Byzantine or have wrong
+// clocks, one of them has checked it against a right clock. A time that is ahead needs more than
+// half, because the ledger's time can never go back.
 func (c *Core) overrule(ae *Append, waiting []buffered) {
 	if c.term.clock.waiting <= c.commit.Index || ae.Count == 0 {
 		return
@@ -131,8 +139,8 @@ func (c *Core) overrule(ae *Append, waiting []buffered) {
 	}
 }
 
-// continuations returns a position and the ends of the waiting appends whose chains hold it: one
-// vote may cover several appends.
+// continuations returns the position from and the last positions of all waiting appends whose
+// chains hold it. A vote for any of these also accepts from.
 func continuations(from juno.Pos, waiting []buffered) []juno.Pos {
 	ends := []juno.Pos{from}
 	for i := 0; i < len(ends); i++ {
@@ -152,8 +160,9 @@ func (w buffered) holds(p juno.Pos) bool {
 		w.hashes[p.Index-prev.Index-1] == p.Hash
 }
 
-// timeDisputed reports whether entries wait for their time and the others have not committed them
-// either (P2). Entries that a lagging node receives late are no fault of the leader.
+// timeDisputed reports whether entries wait for their time, and fewer than f+1 other voters have
+// committed them (P2). If the others have, this node has merely received the entries late or has a
+// wrong clock, which is no fault of the leader.
 func (c *Core) timeDisputed() bool {
 	waiting := c.term.clock.waiting
 	if waiting <= c.commit.Index {
@@ -163,8 +172,9 @@ func (c *Core) timeDisputed() bool {
 	return waiting > committed
 }
 
-// measureOffset compares the time of an append with the clock, if the leader's log ended right
-// before it a moment ago. Other entries may have waited anywhere.
+// measureOffset records the difference between the time of an append and the node's clock, for the
+// status. It measures only an append that is known to be fresh: the leader's log ended right before
+// it a moment ago, and it is not a slow batch. Any other append may have been delayed.
 func (c *Core) measureOffset(ae *Append) {
 	t := &c.term.clock
 	end := max(t.shown, c.term.base.Index)
@@ -172,7 +182,8 @@ func (c *Core) measureOffset(ae *Append) {
 		c.ticks-t.shownAt <= c.termTimeout() && !c.excused() && !c.isLarge(ae.Entries) {
 		c.offset = offset{ae.Entries[ae.Count-1].Time - c.now, c.ticks}
 	}
-	// A heartbeat names the end of the log; other appends may be old ones that are sent again.
+	// Only a heartbeat shows where the leader's log ends. An append with entries may be a
+	// retransmission.
 	t.following = t.following && c.ticks-t.shownAt <= c.termTimeout() || ae.Count == 0
 	t.shown, t.shownAt = max(end, ae.Last.Index), c.ticks
 }

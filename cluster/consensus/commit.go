@@ -8,7 +8,8 @@ import (
 	"juno"
 )
 
-// evaluate computes what the votes prove (N9).
+// evaluate counts the stored votes, and advances the prepared and the committed position as far as
+// they allow (N9).
 func (c *Core) evaluate() {
 	if c.hasAccepted() && !c.mayNotAccept() {
 		c.evaluatePrepare()
@@ -19,7 +20,8 @@ func (c *Core) evaluate() {
 	c.evaluateCommitIndexes()
 }
 
-// evaluatePrepare is N9a: a position that a quorum has accepted in the present term is prepared.
+// evaluatePrepare prepares the highest position that a quorum has accepted in the current term
+// (N9a).
 func (c *Core) evaluatePrepare() {
 	term := c.hard.Term
 	index, ok := c.quorumIndex(term, juno.Prepare)
@@ -32,7 +34,8 @@ func (c *Core) evaluatePrepare() {
 	}
 }
 
-// evaluateCommit is N9b: a position that a quorum has prepared in any one term is final.
+// evaluateCommit commits the highest position that a quorum has prepared in one term, which need
+// not be the current term (N9b).
 func (c *Core) evaluateCommit(term juno.Term) {
 	if index, ok := c.quorumIndex(term, juno.Commit); ok && index > c.commit.Index {
 		cert := c.certificate(term, index, juno.Commit)
@@ -42,8 +45,9 @@ func (c *Core) evaluateCommit(term juno.Term) {
 	}
 }
 
-// evaluateCommitIndexes is N9c: a position that f+1 nodes call final is final, because one of them
-// is correct. The end of an epoch needs a certificate, because the next epoch builds on it.
+// evaluateCommitIndexes commits the highest position that f+1 voters report as committed, because
+// at least one of them is correct (N9c). It does not commit the end of an epoch in this way,
+// because the next epoch needs that entry's certificate.
 func (c *Core) evaluateCommitIndexes() {
 	reached := c.scratchIndices[:0]
 	for i := range c.votes {
@@ -68,7 +72,8 @@ func (c *Core) evaluateCommitIndexes() {
 	c.commitTo(pos, nil)
 }
 
-// committedOnLog returns the highest position of the log, not below atLeast, that votes call final.
+// committedOnLog returns the highest index at which a vote in the ring reports a position of this
+// log as committed. It returns 0 if there is none at or above atLeast.
 func (c *Core) committedOnLog(r *ring, atLeast juno.Index) (best juno.Index) {
 	if r.top < atLeast {
 		return 0
@@ -81,9 +86,11 @@ func (c *Core) committedOnLog(r *ring, atLeast juno.Index) (best juno.Index) {
 	return best
 }
 
-// votedTerms returns the terms whose votes can prove anything new, ascending.
+// votedTerms returns the terms that have votes above the commit index, in ascending order.
 func (c *Core) votedTerms() []juno.Term {
-	var terms []juno.Term // not the scratch slice: a commit in between may come back here
+	// This must be a new slice and no shared buffer, because a commit during the caller's loop may
+	// call evaluate again.
+	var terms []juno.Term
 	for i := range c.votes {
 		for j := range c.votes[i].rings {
 			if r := &c.votes[i].rings[j]; r.top > c.commit.Index {
@@ -124,7 +131,8 @@ func (c *Core) quorumIndex(term juno.Term, kind juno.CertificateKind) (juno.Inde
 	return index, index > c.commit.Index
 }
 
-// counted returns the rings of a voter that count for a term: those of that term only (S1).
+// counted returns the rings of a voter that count for a term. That is only the ring of the same
+// term, because votes of different terms must never be added up (S1).
 func (c *Core) counted(voter int, term juno.Term) []ring {
 	v := &c.votes[voter]
 	at, found := v.search(term)
@@ -134,8 +142,9 @@ func (c *Core) counted(voter int, term juno.Term) []ring {
 	return v.rings[at : at+1]
 }
 
-// covers returns the highest and the lowest position of a vote that counts for kind, lies on the
-// log, and is not below atLeast.
+// covers returns the highest and the lowest index among the positions of a vote that count for a
+// certificate of a kind. A position counts if it is in the log, is at or above atLeast, and matches
+// the vote's term (F1). Both results are 0 if none counts.
 func (c *Core) covers(v *juno.SignedVote, kind juno.CertificateKind, atLeast juno.Index,
 ) (high, low juno.Index) {
 	positions := [2]*juno.Pos{v.Prepared}
@@ -154,12 +163,17 @@ func (c *Core) covers(v *juno.SignedVote, kind juno.CertificateKind, atLeast jun
 	return high, low
 }
 
-// certificateHeadersMax is the most that juno.Decoder reads, and fits a record of the log.
+// certificateHeadersMax bounds the entry headers in a certificate. It is the most that juno.Decoder
+// reads, and such a certificate still fits into one record of the log.
 const certificateHeadersMax = 65_536
 
-// certificate builds the proof that a quorum reached index: of each voter the vote closest to it,
-// of those the q closest, with the headers that lead to the furthest. It returns nil if those are
-// too many, as across a long atomic batch: then the votes at its end decide.
+// certificate builds the certificate for an index that quorumIndex has returned. The votes may name
+// higher positions, so the certificate includes the entry headers that lead from index to the
+// furthest of them. To keep those few, it takes each voter's closest vote, and of those the q
+// closest.
+//
+// It returns nil if there would still be too many headers, as across a long atomic batch. The votes
+// for the end of that batch then form the next certificate.
 func (c *Core) certificate(
 	term juno.Term, index juno.Index, kind juno.CertificateKind,
 ) *juno.QuorumCertificate {
@@ -207,7 +221,9 @@ func (c *Core) certificate(
 	return cert
 }
 
-// commitTo makes everything up to pos final. proof is nil if f+1 nodes called it final (N9c).
+// commitTo advances the commit index to pos, which must be in the log. proof is the commit
+// certificate of pos. It is nil if the commit rests on the reports of f+1 voters (N9c) or on a
+// certified checkpoint (Y5).
 func (c *Core) commitTo(pos juno.Pos, proof *juno.QuorumCertificate) {
 	if pos.Index <= c.commit.Index || !c.log.has(pos) {
 		panic(fmt.Sprintf("commit %s after %s on a log that ends at %s",
@@ -217,19 +233,20 @@ func (c *Core) commitTo(pos juno.Pos, proof *juno.QuorumCertificate) {
 	c.commit = pos
 	c.log.finalized(before.Index, pos.Index)
 	c.refillExcuse(before.Index, pos.Index)
-	// Most nodes compute what is final by themselves. So it is told with the next vote, or else
-	// after a pause: telling it at once would make three rounds of votes out of two.
+	// Most peers compute the commit index for themselves. So the new index is reported with the
+	// next vote, or else after a pause. Reporting it at once would add a third round of votes.
 	c.voteSchedule.dueWithin(c.voteSchedule.timeout(&c.limits) - 1)
 	if proof != nil {
 		c.writeLazily(proof.Record())
 		c.proofs, c.newestProof = append(c.proofs, proof), proof
 		if c.highQC.Certificate == nil && c.highQC.Pos == pos && c.highQC.Rank.Term == proof.Term {
-			// A node that is a quorum by itself prepared before its vote was signed. Now there is a
-			// certificate that it can show to others. A restart finds it as newestProof.
+			// A node that is a quorum by itself has prepared without a certificate. Now it has one
+			// that it can show to others. It need not be written as HighQC, because a restart finds
+			// it as newestProof.
 			c.highQC.Certificate = proof
 		}
 	} else {
-		c.out.lazyHard = true
+		c.out.lazyHard = true // without a certificate, only this hint records the commit
 	}
 	head, _ := c.log.entry(pos.Index)
 	c.voteSchedule.noteDecision(c.ticks - c.timers.commit)
@@ -242,7 +259,7 @@ func (c *Core) commitTo(pos juno.Pos, proof *juno.QuorumCertificate) {
 		c.leading.capacity.measure(c.leading.batches[0], c.ticks, &c.limits)
 		c.leading.batches = c.leading.batches[1:]
 		if len(c.leading.batches) == 0 && !c.epoch.alone() {
-			commands := pos.Index - max(before.Index, c.term.base.Index+1) // after the term-start
+			commands := pos.Index - max(before.Index, c.term.base.Index+1) // not the term-start
 			c.leading.delay.begin(int(commands)+c.pool.Len(), c.ticks, &c.limits)
 		}
 	}
@@ -251,11 +268,12 @@ func (c *Core) commitTo(pos juno.Pos, proof *juno.QuorumCertificate) {
 		c.enterEpoch(pos, &head, proof)
 	}
 	c.propose()
-	c.checkTermChanges()
+	c.checkTermChanges() // a single voter postpones a term change until this commit; see leaveFor
 }
 
-// deliver passes entries to the host that are final and on the node's own disk, so that execution
-// never runs ahead of what a crash leaves.
+// deliver passes committed entries to the host, but only those that are on the node's own disk.
+// Otherwise a crash could leave a state that is ahead of the log. It then drops old delivered
+// entries from memory.
 func (c *Core) deliver() {
 	limit := min(c.commit.Index, c.out.durable)
 	for len(c.proofs) > 0 && c.proofs[0].Pos.Index <= limit {

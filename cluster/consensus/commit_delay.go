@@ -1,27 +1,28 @@
 package consensus
 
-// commitDelay makes a leader wait a moment after a commit for the clients that it answers, because
-// most of them send their next command at once. If it proposed the first of these by itself, the
-// others would wait for that batch, and with many clients one half would always wait while the
-// other half is decided: twice as many batches for the same commands. Databases know the delay by
-// this name; PostgreSQL has it for syncs of its log.
+// commitDelay makes a leader wait briefly after a commit, because most of the clients that it has
+// just answered send their next command at once. If the leader proposed the first of those commands
+// alone, the others would wait for that batch. With many clients, one half would then always wait
+// while the other half is committed, which doubles the number of batches. PostgreSQL has a delay of
+// the same name before it syncs its log.
 //
-// Whoever sends a command just after others have left waits up to DelayTicks for them. So after
-// each time that was in vain the leader proposes at once for more and more commits.
+// The delay has a cost: a command may wait up to DelayTicks for others that never come. So after
+// each wait that was in vain, the leader skips the delay for exponentially more commits.
 type commitDelay struct {
-	expected int    // entries that are worth waiting for; 0: none
-	since    uint64 // tick of the commit
-	waited   bool   // since then something did wait
-	atOnce   int    // so many commits the leader does not wait after
-	failures int    // in a row, at most delayFailuresMax
+	expected int    // the number of entries to wait for; 0 if there is no delay
+	since    uint64 // the tick of the commit
+	waited   bool   // entries have been held back since that commit
+	atOnce   int    // the number of coming commits after which there is no delay
+	failures int    // the number of useless waits in a row, at most delayFailuresMax
 }
 
-// delayFailuresMax bounds the commits between two tries to 2^6 - 1: where clients are always late
-// one batch in many is held up.
+// delayFailuresMax limits the commits between two attempts to 2^6 - 1. Where clients are always
+// late, only one batch in 64 is delayed.
 const delayFailuresMax = 6
 
-// begin starts the delay after a commit that leaves nothing in flight. known is how many entries
-// were committed or wait: one for each client that sends one command after the other.
+// begin starts the delay after a commit that leaves nothing in flight. known is the number of
+// entries that were just committed or are waiting. It estimates the number of clients, if each
+// sends one command at a time.
 func (d *commitDelay) begin(known int, tick uint64, l *Limits) {
 	d.expected, d.since, d.waited = 0, tick, false
 	switch {
@@ -29,12 +30,14 @@ func (d *commitDelay) begin(known int, tick uint64, l *Limits) {
 	case d.atOnce > 0:
 		d.atOnce--
 	default:
-		// The last ones are not worth the others' time. Enough for a batch in flight is enough.
+		// Do not delay everybody for the slowest eighth of the clients. BatchTarget entries are
+		// enough in any case, since they would be proposed even with a batch in flight.
 		d.expected = min(known-known/8, l.BatchTarget)
 	}
 }
 
-// holds reports whether the entries that wait must wait on.
+// holds reports whether the waiting entries must be held back at this tick. Otherwise it ends the
+// delay, and records whether the wait was useful.
 func (d *commitDelay) holds(waiting int, tick uint64, l *Limits) bool {
 	switch {
 	case waiting >= d.expected:
@@ -46,7 +49,7 @@ func (d *commitDelay) holds(waiting int, tick uint64, l *Limits) bool {
 		return true
 	case d.waited:
 		d.failures = min(d.failures+1, delayFailuresMax)
-		d.atOnce = 1 << d.failures // the commit of what waited is the first
+		d.atOnce = 1 << d.failures // this includes the commit of the entries that waited
 	}
 	d.expected, d.waited = 0, false
 	return false

@@ -6,8 +6,8 @@ import (
 	"juno"
 )
 
-// Config is the host's configuration of a node. Durations are in ticks, which the host makes every
-// 10 ms; a test may shrink every number.
+// Config is the host's configuration of a core. Durations are in ticks, which the host makes every
+// 10 ms. Tests may use smaller numbers for all limits.
 type Config struct {
 	ID      juno.NodeID
 	Cluster juno.ClusterID
@@ -16,8 +16,9 @@ type Config struct {
 	// disk was lost does not know what it has promised: it must run as an observer until a new
 	// membership gives it another key (docs/SPECIFICATION.md §3.4).
 	Observe bool
-	// Recall makes a voter ask the others what it has signed before it signs anything (H3). A host
-	// sets it unless it knows that the log is the newest one: whoever starts a process does not.
+	// Recall makes a voter ask its peers what it has signed before it signs anything (H3). A host
+	// must set it unless it knows that the log is the newest copy. A newly started process cannot
+	// know that.
 	Recall bool
 	// Known, if not nil, is a membership that is proven to have come into force. A node that is not
 	// a member of an earlier epoch also fetches from the members of this one.
@@ -30,24 +31,25 @@ type Config struct {
 
 // Limits are the constants of the protocol. The zero value is invalid; start from DefaultLimits.
 type Limits struct {
-	// InFlightMax is M of rule N1: the number of batches that are proposed and not committed. More
-	// batches hide the round trips, fewer make the batches bigger under load.
+	// InFlightMax is how many batches may be proposed and not yet committed (N1). More batches hide
+	// the round trips, and fewer make the batches bigger under load.
 	InFlightMax int
-	// WindowEntriesMax and WindowBytesMax are W of rule N1: how far the log may run ahead of
-	// the commit index. They bound the memory of every node.
+	// WindowEntriesMax and WindowBytesMax are the window W of rule N1: how far a leader's log may
+	// run ahead of the commit index. They bound the memory of every node.
 	WindowEntriesMax int
 	WindowBytesMax   int
-	// BatchEntriesMax and BatchBytesMax bound one append. A client batch that is bigger than
-	// BatchBytesMax by itself still goes as one, see cost.BatchBytesMax.
+	// BatchEntriesMax and BatchBytesMax bound one append. A client batch that exceeds them is still
+	// sent as one append; see cost.BatchBytesMax.
 	BatchEntriesMax int
 	BatchBytesMax   int
 	// BatchTarget is how many waiting entries make a leader propose while a batch is in flight.
 	BatchTarget int
 	// DelayTicks is how long a leader waits after a commit for the next commands of the clients
-	// that it answers; 0: it does not. Shorter than two ticks is too short on a busy machine.
+	// that it has just answered. 0 disables the delay. On a busy machine, less than two ticks is
+	// too short.
 	DelayTicks uint64
-	// CacheEntriesMax is how many committed entries stay in memory for followers that are a little
-	// after; older ones are read through Log.
+	// CacheEntriesMax is how many committed entries stay in memory for followers that are slightly
+	// behind. Older entries are read through Log.
 	CacheEntriesMax int
 
 	HeartbeatTicks uint64 // Thb: interval of the leader's empty appends and of repeated votes
@@ -55,24 +57,24 @@ type Limits struct {
 	BackoffMax     int    // how often Te doubles
 	ForwardTicks   uint64 // Tfwd: age at which a waiting request is forwarded to the leader
 	ComplainTicks  uint64 // Tcomplain: age at which a waiting request causes a term change
-	SyncTicks      uint64 // F15: least distance of two sync requests to the same peer
+	SyncTicks      uint64 // F15: minimum time between two sync requests to the same peer
 
 	RingVotes int // F11: votes kept per voter and term
-	RingTerms int // terms kept per voter
-	BufferMax int // appends that wait for their predecessors
-	// SyncBytesMax bounds the entries of one SyncReply. The node that answers reads them between
-	// two steps, so a large answer delays its votes.
+	RingTerms int // F11: terms for which a voter's votes are kept
+	BufferMax int // appends that may wait for their predecessors or their time
+	// SyncBytesMax bounds the bytes of entries in one SyncReply. The serving node reads them inside
+	// Step, so a large reply delays its votes.
 	SyncBytesMax int
-	// ClockAheadMax is how far an entry's time may be ahead of the node's clock; a later entry
-	// waits.
+	// ClockAheadMax is how far the time of an entry may be ahead of the node's clock. An entry with
+	// a later time waits (N12).
 	ClockAheadMax juno.Millis
 
 	// RotateEvery makes a leader resign after that many committed entries (E7); 0 means never.
 	RotateEvery uint64
 	// Revolution allows administrators to depose a leader (E6).
 	Revolution bool
-	// SearchTimeouts is how long, in units of Te, the offer of a state waits for peers that may
-	// have the entries instead (Y6); 0 accepts the first offer.
+	// SearchTimeouts is how long, in units of Te, a node that was offered a snapshot keeps asking
+	// other peers for the entries instead (Y6). With 0 it accepts the first offer.
 	SearchTimeouts uint64
 }
 
@@ -136,16 +138,17 @@ func (l *Limits) Check() error {
 	return nil
 }
 
-// Validator decides whether an entry may follow the log before it: rule C1. It is a fold over the
-// log prefix with undo, so that all correct nodes decide alike about the same entry, however far
-// each has executed.
+// Validator decides whether an entry may follow the log before it (C1). Its state depends only on
+// the entries that it has been given, and not on execution. All correct nodes therefore reach the
+// same decision about an entry, however far each of them has executed.
 //
-// The core calls it in log order from one goroutine. It must be deterministic.
+// The core calls it in log order, from one goroutine. It must be deterministic.
 type Validator interface {
-	// Append validates e, the entry right after all that were appended before, and folds it in.
-	// After an error nothing is folded in. It validates payloads: signatures, request ids, expiry,
-	// authorisation, mode, and that a batch head is followed by exactly its commands. The core
-	// validates chain, term, time and the order of entry types.
+	// Append validates e, which directly follows the entries appended before, and adds it to the
+	// Validator's state. After an error the state is unchanged. Append validates the payload:
+	// signatures, request ids, expiry, authorisation, mode, and that a batch head is followed by
+	// exactly its commands. The core validates the chain, the term, the time and the order of entry
+	// types.
 	Append(e *juno.Entry) error
 	// TruncateTo undoes every entry above index, which is never below the commit index.
 	TruncateTo(index juno.Index)
@@ -154,18 +157,19 @@ type Validator interface {
 // Pool holds the entries that wait for a place in the log. The core removes entries while it leads.
 // Calls come from the core's goroutine only.
 type Pool interface {
-	// Next removes and returns the oldest waiting entries, at most entriesMax and bytesMax (of
-	// payload), fewer if no more wait. Only Type and Payload are set. A batch head comes with all
-	// its commands after it or not at all. If the first batch is bigger than the limits it is
-	// returned alone, because otherwise it could never be proposed.
+	// Next removes and returns the oldest waiting entries, up to entriesMax entries and bytesMax
+	// bytes of payload. Only their Type and Payload are set. A batch head is returned with all its
+	// commands or not at all. If the first batch exceeds the limits, it is returned alone, because
+	// it could otherwise never be proposed.
 	Next(entriesMax, bytesMax int) []juno.Entry
 	// Len returns how many entries wait.
 	Len() int
-	// Requeue puts entries that lost their place back to the front, in their order. They were in
-	// the log of a leader that was replaced before they committed.
+	// Requeue puts entries back at the front of the pool, in their order. Either they were
+	// truncated from the log before they were committed, or the core took them and cannot propose
+	// them yet.
 	Requeue(entries []juno.Entry)
-	// Reject returns entries that the Validator refused: one entry, or a batch head with its
-	// commands. They are dropped unless the host keeps them.
+	// Reject reports entries from Next that the core cannot propose: one entry, or a batch head
+	// with its commands. The core does not keep them.
 	Reject(entries []juno.Entry, reason error)
 	// OldestTicks returns the age of the oldest admitted request that is neither committed nor
 	// refused, whether or not it was taken or forwarded; false if there is none.
@@ -173,19 +177,20 @@ type Pool interface {
 }
 
 // Log reads entries that earlier Readies made durable and that the core no longer keeps in memory.
-// The core asks only for indices at or below the last one reported by Persisted. Answers must be
-// what was appended: they are inputs like any other. What is damaged is left out (X1).
+// The core asks only for indices that Persisted has covered. The answers must be exactly the
+// entries that were appended, because the core's determinism depends on them. Damaged entries are
+// left out (X1).
 type Log interface {
 	// First returns the lowest index that can be read; 1 unless the log begins at a snapshot.
 	First() juno.Index
 	// HashAt returns the chain hash at index, for any index from First()-1 on.
 	HashAt(index juno.Index) (juno.Hash, bool)
-	// Entries returns the entries [lo, hi), cut short once they take more than bytesMax of
-	// payload, but never to none; and before a damaged entry.
+	// Entries returns the entries [lo, hi). It stops early when their payloads exceed bytesMax, but
+	// returns at least one. It also stops before a damaged entry, and may then return none.
 	Entries(lo, hi juno.Index, bytesMax int) []juno.Entry
-	// Certificate returns the stored commit certificate with the lowest position at or above
-	// index, or false. Those of records of kind juno.RecordProof are stored, but a host may leave
-	// out any that a newer one follows.
+	// Certificate returns the stored commit certificate with the lowest position at or above index,
+	// or false. The certificates come from the records of kind juno.RecordProof. A host may leave
+	// out a certificate if a newer one follows it.
 	Certificate(index juno.Index) (*juno.QuorumCertificate, bool)
 }
 

@@ -8,7 +8,7 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// Ports are what the core needs from its host.
+// Ports are the interfaces through which the core calls its host.
 type Ports struct {
 	Validator Validator
 	Pool      Pool
@@ -16,9 +16,8 @@ type Ports struct {
 	Rand      Rand
 }
 
-// Core is the consensus of one node: a deterministic function of the inputs New, Step, Tick,
-// Propose, Persisted, Behind, Arriving, Executed, Installed and Resign, and of what the ports
-// answer. It is not safe for concurrent use.
+// Core is the consensus state machine of one node. Its behaviour is a deterministic function of the
+// calls of its methods and of the answers of its Ports. It is not safe for concurrent use.
 type Core struct {
 	id        juno.NodeID
 	cluster   juno.ClusterID
@@ -28,73 +27,79 @@ type Core struct {
 	pool      Pool
 	rand      Rand
 
-	now    juno.Millis // of the host's clock, which may leap in both directions
-	ticks  uint64
-	offset offset
+	now    juno.Millis // the host's clock, which may jump in both directions
+	ticks  uint64      // the number of calls of Tick; all timers count these
+	offset offset      // the newest difference between an entry's time and now
 
-	epoch *epoch
-	past  []*juno.EpochRecord // all epoch records known, oldest first; the last one began epoch
-	// heritage is empty unless the ledger was recovered.
+	epoch *epoch              // the current epoch
+	past  []*juno.EpochRecord // the records that ended all earlier epochs, oldest first
+	// heritage describes the epochs inherited from a predecessor. It is empty unless the ledger was
+	// created by a disaster recovery (D1).
 	heritage heritage
 	known    *juno.EpochConfig // see Config.Known
 
-	// Durable state, docs/SPECIFICATION.md §3.4.
+	// These fields are the durable state; see docs/SPECIFICATION.md §3.4.
 	hard         HardState
-	accepted     Accepted // counts only if accepted.Term == hard.Term and everAccepted is set
-	everAccepted bool     // something was accepted from some leader
+	accepted     Accepted // valid for the current term only if hasAccepted
+	everAccepted bool     // accepted is set, for this term or an earlier one
 	highQC       HighQC
 	log          *chain
-	tail         damagedTail
-	tailLost     bool // see Stored.TailLost
+	tail         damagedTail // the unreadable end of the log on disk, if any (X4)
+	tailLost     bool        // see Stored.TailLost
 
 	role     Role
-	prepared *juno.Pos // in this term; proven by highQC
+	prepared *juno.Pos // the position prepared in this term, or nil; highQC proves it
 	term     termState
 
+	// commit is the newest committed position. It never moves back.
 	commit juno.Pos
 	// newestProof is the newest commit certificate; it may be behind commit.
 	newestProof *juno.QuorumCertificate
-	delivered   juno.Index                // newest index handed to the host
-	proofs      []*juno.QuorumCertificate // of positions in (delivered, commit]
+	delivered   juno.Index                // the newest index passed on in Ready.Committed
+	proofs      []*juno.QuorumCertificate // commit certificates in (delivered, commit], ascending
 
-	requestedTerms []juno.Term  // newest term that each voter asked for
-	votes          []voterVotes // of each voter
-	leading        leading
+	// requestedTerms, votes and reportedHalts have one element for each of epoch.voters.
+	requestedTerms []juno.Term  // the highest term that each voter has asked for
+	votes          []voterVotes // the recent votes of each voter
+	leading        leading      // used only while this node leads
 	timers         timers
 	sync           syncing
 	checkpoints    checkpointState
-	lastHalt       *Halt               // the order in force, if this process has received it
-	reportedHalts  []uint64            // highest number that each voter has reported
-	accused        map[accusation]bool // in the present epoch; never iterated
+	lastHalt       *Halt               // the signed order of the halt in force, or nil
+	reportedHalts  []uint64            // the highest halt number that each voter has reported
+	accused        map[accusation]bool // the evidence kept in this epoch; never iterated
 	recall         recall
 	repair         repairing
 	voteSchedule   voteSchedule
 	out            outbox
 
-	scratchIndices []juno.Index
+	scratchIndices []juno.Index // a buffer for counting votes
 }
 
-// termState is what a node knows of the present term. All of it is volatile.
+// termState is the node's knowledge of the current term. It is reset when a term begins. Only
+// headers survives a restart.
 type termState struct {
-	// known says that the base of the term is known: always in round 0, otherwise by a valid
-	// election certificate. The chain of the term begins at base.
+	// known says that the base of the term is known. In round 0 it always is, and in a later round
+	// it needs a valid election certificate. The entries of the term follow base.
 	known    bool
 	base     juno.Pos
 	election *ElectionCertificate // nil in round 0
-	// endsEpoch says that base ends the epoch: the term can only confirm it (N6).
+	// endsEpoch says that this node leads, and that base is the config entry that ends the epoch.
+	// The term can then only commit base, and can append nothing (N6).
 	endsEpoch bool
-	newTerms  []*NewTerm     // received as designated leader, by node
-	headers   []AppendHeader // accepted from the leader and not committed, in order
-	buffered  []buffered     // appends whose predecessors are missing, or that wait for their time
-	commits   uint64         // entries committed in the term, for rotation
-	exposed   bool           // evidence for which the term must end was sent to the peers
+	newTerms  []*NewTerm     // the messages received as candidate, sorted by node
+	headers   []AppendHeader // the headers of accepted, uncommitted appends, in order
+	buffered  []buffered     // appends that cannot be accepted yet
+	commits   uint64         // the number of entries committed in this term (E7)
+	exposed   bool           // evidence that ends this term was sent to the peers
 	excuse    excuse
 	clock     termClock
 }
 
-// New starts a core on the contents of a log. now is the clock of the host.
+// New creates a core from the contents of a log. now is the time on the host's clock.
 //
-// The Validator must have folded in exactly the entries of the log, or those before Stored.Unread.
+// The Validator must have been given exactly the entries of the log, or the entries before
+// Stored.Unread.
 func New(cfg Config, st *Stored, ports Ports, now juno.Millis) (*Core, error) {
 	if err := cfg.Limits.Check(); err != nil {
 		return nil, err
@@ -129,6 +134,8 @@ func (c *Core) Step(in Checked) error {
 	if done, err := c.stepRepair(in.message); done {
 		return err
 	}
+	// A node in one of these three states takes no part in the protocol, and handles only a few
+	// kinds of messages.
 	switch {
 	case c.superseded():
 		return c.stepSuperseded(in.message)
@@ -138,7 +145,7 @@ func (c *Core) Step(in Checked) error {
 		return errRecalling
 	}
 	err := c.step(in.message)
-	c.drainBuffered()
+	c.drainBuffered() // the message may have made a buffered append acceptable
 	return err
 }
 
@@ -193,7 +200,7 @@ func (c *Core) Tick(now juno.Millis) {
 		}
 		return
 	}
-	c.drainBuffered() // an entry's time may have come
+	c.drainBuffered() // the time of a buffered entry may have come
 	c.tickExcuse()
 	c.tickTimers()
 	if c.ticks%c.limits.HeartbeatTicks == 0 {
@@ -209,8 +216,8 @@ func (c *Core) Tick(now juno.Millis) {
 	c.propose()
 }
 
-// Propose proposes what the pool holds. A host that has just put entries into the pool need not
-// wait for a tick.
+// Propose makes a leader propose the entries in the pool, as far as rule N1 allows. The host calls
+// it after adding entries, so that they need not wait for the next tick.
 func (c *Core) Propose(now juno.Millis) {
 	c.now = now
 	c.propose()

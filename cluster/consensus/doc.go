@@ -1,15 +1,47 @@
-// Package consensus is the consensus of Juno: Raft hardened against Byzantine nodes ("Juno-2P"), as
-// a deterministic state machine without clock, goroutine, entropy or I/O of its own.
+// Package consensus is Juno's consensus protocol: Raft, hardened against Byzantine nodes
+// ("Juno-2P"). It is a deterministic state machine without a clock, goroutines, randomness or I/O
+// of its own. The program around it, called the host, supplies those. The hosts are package cluster
+// and the simulator, package sim.
 //
-// # Concepts
+// Read docs/PROTOCOL.md first, and then core.go. The names of rules in the comments, such as N5, E3
+// and Y3, are defined in docs/SPECIFICATION.md.
 //
-// A Core processes messages whose signatures were verified (Step), ticks (Tick), a notice that
-// entries wait to be proposed (Propose), and a notice that a Ready is on disk (Persisted). It
-// answers with Readies: what to write, what to send before and after the sync, and what is final.
-// Nodes vote twice on every position, once to accept it and once to prepare it. A quorum of the
-// second vote is a certificate that anyone can check alone.
+// # How a host uses the core
 //
-// # Glossary
+// The host gives a Core messages whose signatures it has verified (Step) and clock ticks (Tick). It
+// also reports that entries wait to be proposed (Propose), and that a write is on disk (Persisted).
+// The core answers with Readies. A Ready lists the entries and records to write, the messages to
+// send before and after the sync, and the newly committed entries.
+//
+// # Terms
+//
+//   - An epoch is the period during which one membership is in force. Of its n voters, f = (n-1)/3,
+//     rounded down, may be Byzantine. A quorum is q = (n+f+1)/2 voters, rounded up.
+//   - A term is an epoch and a round. Each term has one leader, and the leadership rotates.
+//   - A position (juno.Pos) is a log index with the chain hash at that index, and so identifies a
+//     whole history. A chain is such a history, and it holds every position on it. The tip is the
+//     position of the last entry of a log.
+//   - Nodes vote twice on every position. A node accepts a position when it has stored the leader's
+//     entries up to there. It prepares the position when it has seen a quorum accept it. The
+//     position is committed when a quorum has prepared it. Some names and messages say final for
+//     committed.
+//   - A certificate is the signed votes of a quorum, which anyone can verify. A prepare certificate
+//     shows that a quorum accepted a position. A commit certificate, also called a proof, shows
+//     that a quorum prepared it. Certificates are ranked by term, then by index.
+//   - HighQC is the highest-ranked prepare certificate that a node knows.
+//   - The base of a term is the position after which its leader appends. The term's election
+//     certificate proves it.
+//   - A promise is state that must be on disk before a message is sent, so that the node cannot
+//     contradict the message after a crash.
+//   - A node is muted for the rest of a term once it has given up the chain that it accepted in
+//     that term. It then accepts and prepares nothing (F10).
+//   - A client batch is a batch head and the commands that its signature covers. A group is one
+//     client batch or one other entry, and is never split. A leader's batch is the groups that it
+//     proposes in one append.
+//   - A fragment is a run of fetched entries that no certificate has proven yet.
+//   - A tick is 10 ms. Te is the election timeout, Limits.ElectionTicks.
+//
+// # The same terms in other protocols
 //
 //	Juno                 PBFT                    HotStuff              Raft
 //	term                 view                    view                  term
@@ -28,30 +60,36 @@
 //	sync request         state transfer          catch-up              AppendEntries retry
 //	epoch                configuration           -                     configuration
 //
-// PBFT and HotStuff decide each position by itself; a vote of Juno, like an acknowledgement of
-// Raft, covers the whole chain up to its position. A TermChange is a message of its own, as in
-// DiemBFT: f+1 make a node join, and a quorum ends the term.
+// PBFT and HotStuff decide each position separately. A vote in Juno, like an acknowledgement in
+// Raft, covers the whole chain up to its position. A TermChange is a separate message, as in
+// DiemBFT: f+1 of them make a node ask for the term too, and a quorum of them ends the current
+// term.
 //
 // # Guarantees
 //
-// With at most f Byzantine voters of n, f = (n-1)/3 rounded down, no two correct nodes ever call
-// different entries final. The host must keep the order that Ready documents: no message leaves
-// before what it promises is synced. The rules that comments name (N5, E3, Y3, …) are those of
-// docs/SPECIFICATION.md.
+// With at most f Byzantine voters, no two correct nodes ever commit different entries at the same
+// index. For that, the host must keep the order that Ready documents, and send no message before
+// its promises are synced.
 //
-// # Where to begin
+// # Files
 //
-// core.go lists all state and dispatches messages. append.go and accept.go are the follower's part
-// of normal operation, propose.go the leader's; clock.go checks times; vote.go sends and keeps
-// votes, commit.go counts them. termchange.go ends a term, election.go begins the next one.
-// sync.go, fetch.go, source.go and adopt.go catch up, and state_transfer.go where the log is too
-// short; checkpoint.go, epoch.go, halt.go and evidence.go are what their names say. inherit.go
-// fetches the history of a recovered ledger, and supersede.go stops its predecessor. record.go
-// holds what is on disk, restore.go reads it, ready.go is the interface to the host. repair.go
-// and repair_serve.go mend a damaged log, and tail.go is about damage above the commit index.
+//   - core.go declares the state and dispatches messages. config.go and ready.go are the interface
+//     to the host. record.go defines the durable state, and restore.go reads it at a start.
+//   - propose.go is the leader's part of normal operation, and append.go and accept.go are the
+//     follower's. clock.go checks the times of entries. vote.go sends and stores votes, and
+//     commit.go counts them.
+//   - termchange.go ends a term, and election.go begins the next one.
+//   - fetch.go, source.go and adopt.go fetch missing entries, and sync.go serves them.
+//     state_transfer.go asks for a snapshot if the peers have dropped the entries.
+//   - checkpoint.go certifies states, epoch.go changes the membership, halt.go halts the ledger or
+//     quarantines the node, and evidence.go proves misbehaviour. recall.go detects a log that was
+//     restored from an old copy.
+//   - inherit.go fetches the history of a recovered ledger, and supersede.go stops its predecessor.
+//   - repair.go and repair_serve.go repair a damaged log, and tail.go handles damage above the
+//     commit index.
 //
 // # What it does not do
 //
-// It verifies no signatures, opens no files and knows nothing of accounts: a Validator validates
-// payloads, a Log reads what was written, and the host does the rest.
+// The core verifies no signatures, opens no files and knows nothing of accounts. A Validator
+// validates payloads, a Log reads back what was written, and the host does the rest.
 package consensus

@@ -8,18 +8,18 @@ import (
 	"juno"
 )
 
-// NewTerm is a node's message to the leader of a term that it has just entered (RVR): the highest
-// prepare certificate that the node knows. After it the node signs nothing for older terms (R4). It
-// is the NEW-VIEW message of HotStuff, and the VIEW-CHANGE message of PBFT.
+// NewTerm is the message that a node sends to the leader of a term that it has just entered. It
+// names the highest prepare certificate that the node knows. After sending it, the node signs
+// nothing for older terms (R4). It corresponds to NEW-VIEW in HotStuff, and to VIEW-CHANGE in PBFT.
 //
 // Signed bytes: version (1), term (8), node (4), candidate (4), term of the certificate (8), its
 // position (40).
 type NewTerm struct {
 	Term      juno.Term
 	Node      juno.NodeID
-	Candidate juno.NodeID // leader of Term
-	Rank      juno.Rank   // of the highest certificate
-	Pos       juno.Pos    // its position; Rank.Index is Pos.Index
+	Candidate juno.NodeID // the leader of Term
+	Rank      juno.Rank   // the rank of the sender's highest certificate
+	Pos       juno.Pos    // that certificate's position; Rank.Index equals Pos.Index
 	signed
 	// Certificate proves Rank and Pos. It is nil if Pos is the base of the epoch.
 	Certificate *juno.QuorumCertificate
@@ -39,7 +39,7 @@ func (r *NewTerm) body() []byte {
 	return juno.AppendPos(juno.AppendU64(b, uint64(r.Rank.Term)), r.Pos)
 }
 
-// own appends the statement of the message itself, without those of its certificate.
+// own appends the signed statement of the message itself, without the votes in its certificate.
 func (r *NewTerm) own(all []Statement) []Statement {
 	return append(all, Statement{
 		Epoch: r.Term.Epoch(), Node: r.Node,
@@ -97,16 +97,17 @@ func decodeOptionalCertificate(d *juno.Decoder) *juno.QuorumCertificate {
 	return d.Certificate()
 }
 
-// ElectionCertificate proves that the leader of a term may lead, and from where (EC): a quorum of
-// new-term messages, and the certificate of the highest of them. The chain of the term begins
-// there.
+// ElectionCertificate proves that the leader of a term may lead, and where the term's chain begins.
+// It holds a quorum of new-term messages, and the certificate that the highest-ranked of them
+// names. The position of that certificate is the base of the term.
 //
 // Canonical bytes: term (8), new-term messages (count, then each without its certificate),
 // certificate of the base (flag, then the certificate).
 type ElectionCertificate struct {
 	Term     juno.Term
 	NewTerms []*NewTerm // q, by distinct voters, in the order of their ids, without certificates
-	// Base proves the highest of the messages. It is nil if that is the base of the epoch.
+	// Base is the certificate that the highest message names. It is nil if that message names the
+	// base of the epoch.
 	Base *juno.QuorumCertificate
 }
 
@@ -181,9 +182,9 @@ func (c *Core) wantNewTerm() {
 	c.out.dirtyNewTerm = true
 }
 
-// sendNewTerm sends the highest known certificate to the leader of the present term (RVR), until
-// the base of the term is known. Like a vote it is made when the host takes a Ready, so that it
-// agrees with the records that go to disk before it.
+// sendNewTerm sends the node's HighQC to the leader of the current term, unless the base of the
+// term is already known. Like a vote, the message is built only when the host takes a Ready, so
+// that it agrees with the records that are written before it is sent.
 func (c *Core) sendNewTerm() {
 	if !c.out.dirtyNewTerm {
 		return
@@ -230,7 +231,8 @@ func (c *Core) stepNewTerm(r *NewTerm) error {
 	return nil
 }
 
-// insertNewTerm keeps the messages in the order of the nodes, the newest of each.
+// insertNewTerm adds a message to a list that is sorted by node. It replaces an earlier message of
+// the same node.
 func insertNewTerm(all []*NewTerm, r *NewTerm) []*NewTerm {
 	i, found := slices.BinarySearchFunc(all, r.Node, func(o *NewTerm, n juno.NodeID) int {
 		return int(int64(o.Node) - int64(n))
@@ -260,10 +262,10 @@ func (c *Core) checkNewTerm(r *NewTerm, t juno.Term) error {
 // checkProven checks that a certificate proves a rank and a position.
 func (c *Core) checkProven(rank juno.Rank, pos juno.Pos, cert *juno.QuorumCertificate) error {
 	if pos == c.epoch.base && rank == c.epoch.baseRank {
-		return nil // proven by the end of the epoch before
+		return nil // the certificate that ended the previous epoch proves it
 	}
 	if c.epoch.alone() && pos == c.highQC.Pos && rank == c.highQC.Rank {
-		return nil // proven by the node's own disk, on which damage may have taken the certificate
+		return nil // the only voter's own disk proves it; damage may have taken the certificate
 	}
 	if cert == nil {
 		return fmt.Errorf("certificate of term %s at %s: it is missing", rank.Term, pos)
@@ -275,8 +277,9 @@ func (c *Core) checkProven(rank juno.Rank, pos juno.Pos, cert *juno.QuorumCertif
 	return c.checkCertificate(cert)
 }
 
-// checkCertificate checks a certificate of the present epoch that came from outside. It must be
-// detached, because the node's log may not reach its position.
+// checkCertificate checks a received certificate against the current membership. The certificate
+// must be detached, which means that it carries its own entry headers, because this node's log may
+// not reach its position.
 func (c *Core) checkCertificate(cert *juno.QuorumCertificate) error {
 	if !cert.Detached {
 		return fmt.Errorf("certificate of term %s at %s: it holds no head", cert.Term, cert.Pos)
@@ -284,7 +287,8 @@ func (c *Core) checkCertificate(cert *juno.QuorumCertificate) error {
 	return cert.Check(c.epoch.config, nil)
 }
 
-// checkElection checks an election certificate of term t (validEC).
+// checkElection checks an election certificate of term t (docs/SPECIFICATION.md §3.3). Its
+// signatures are already verified.
 func (c *Core) checkElection(e *ElectionCertificate, t juno.Term) error {
 	if e.Term != t || len(e.NewTerms) < c.epoch.quorum {
 		return fmt.Errorf("election of term %s with %d new-term messages: want %d of term %s",
@@ -306,7 +310,8 @@ func (c *Core) checkElection(e *ElectionCertificate, t juno.Term) error {
 	return nil
 }
 
-// tryLead opens the term once the messages of a quorum are here whose chains the node holds (E4).
+// tryLead opens the term if this candidate has the new-term messages of a quorum, and holds the
+// chains that they name (E4). It asks the senders for the chains that it lacks.
 func (c *Core) tryLead() {
 	if c.role != Candidate || c.mayNotSign() || c.hasLed(c.hard.Term) {
 		return
@@ -328,7 +333,8 @@ func (c *Core) tryLead() {
 	if len(held) < c.epoch.quorum {
 		return
 	}
-	// Any quorum is valid. The highest messages drop the fewest entries.
+	// Any quorum of messages is valid. Choose the highest-ranked ones, which drop the fewest
+	// entries.
 	slices.SortStableFunc(held, func(a, b *NewTerm) int {
 		switch {
 		case b.Rank.Less(a.Rank):
@@ -350,17 +356,18 @@ func (c *Core) tryLead() {
 	c.openTerm(e)
 }
 
-// isFarBehind is E8: a node that lacks more entries than a leader may have in flight does not lead.
-// All others would wait until it has fetched them. At least f+1 correct voters hold whatever has a
-// certificate, so one that is not far behind has its turn soon.
+// isFarBehind reports whether the log lacks more entries up to index than a leader may have in
+// flight. Such a candidate gives up its term, because all others would wait while it fetched them
+// (E8). At least f+1 correct voters hold any position that has a certificate, so one of them soon
+// has its turn.
 func (c *Core) isFarBehind(index juno.Index) bool {
 	inFlight := c.limits.InFlightMax * c.limits.BatchEntriesMax
 	return index > c.log.tip().Index+juno.Index(inFlight)
 }
 
-// archived reports a position before the log or in its damage, of which only the index can be
-// compared. Everything there is final: as the base of a term it does not fit, and otherwise its
-// chain is not needed.
+// archived reports whether a position lies before the log or in a damaged part of it, where its
+// hash cannot be compared. All entries there are committed. So the chain to such a position is
+// never needed: if the position is the base of a term, checkFits refuses it.
 func (c *Core) archived(p juno.Pos) bool {
 	return p.Index+1 < c.log.lowest() || c.log.unreadable(p.Index)
 }
@@ -376,6 +383,8 @@ func (c *Core) openTerm(e *ElectionCertificate) {
 		return
 	}
 	c.setBase(base, e)
+	// If the truncation has removed the position of HighQC, the certificate of the base replaces
+	// it. The log must always hold that position (F4).
 	if !c.log.has(c.highQC.Pos) {
 		c.raise(c.baseCertificate())
 	}

@@ -7,22 +7,24 @@ import (
 	"juno"
 )
 
-// epoch is one generation of the membership, as seen by this node.
+// epoch is one membership, with the values that this node derives from it.
 type epoch struct {
 	config *juno.EpochConfig
-	voters []juno.NodeID // sorted
-	peers  []juno.NodeID // voters and observers without this node, sorted
-	quorum int
-	faulty int
-	me     int // place of this node among the voters, or -1
-	// base is where the epoch begins: the Config entry before it, or the genesis. Its rank is
-	// the term of that entry, which is of an older epoch: the lowest. It is not the term of the
-	// certificate that ended the epoch, of which there may be several.
+	voters []juno.NodeID // sorted by id
+	peers  []juno.NodeID // the voters and observers other than this node, sorted by id
+	quorum int           // q
+	faulty int           // f
+	me     int           // this node's index in voters, or -1 if it may not vote
+	// base is the position after which the epoch begins: the config entry that ended the previous
+	// epoch, or the genesis. baseRank has the term of that entry, so it ranks below every
+	// certificate of this epoch. It does not use the term of the certificate that ended the
+	// previous epoch, because there may be several such certificates, of different terms.
 	base     juno.Pos
 	baseRank juno.Rank
-	// record ended the epoch before; nil in epoch 0.
+	// record is the record that ended the previous epoch. It is nil in epoch 0.
 	record *juno.EpochRecord
-	// end is the end of an inherited epoch, and nil in one of the ledger's own (D1).
+	// end is the entry and the certificate that end this epoch, if it is inherited from a
+	// predecessor (D1). It is nil in the ledger's own epochs.
 	end *juno.EpochChange
 }
 
@@ -41,12 +43,15 @@ func (c *Core) newEpoch(config *juno.EpochConfig, base juno.Pos, r *juno.EpochRe
 	if e.end == nil {
 		e.peers = c.othersOf(config)
 	} else {
-		e.peers = c.othersOf(c.heritage.members)
+		e.peers = c.othersOf(c.heritage.members) // in an inherited epoch, fetch from the successor
 	}
+	// A node that is joining also fetches from the newest membership that it was told of; see
+	// Config.Known.
 	_, _, member := config.Member(c.id)
 	if k := c.known; k != nil && k.Epoch > config.Epoch && (!member || e.end != nil) {
 		e.peers = union(e.peers, c.othersOf(k))
 	}
+	// A node never votes in an inherited epoch, or after the permanent halt (D1).
 	stops := e.end != nil || c.hard.FinalHalt != ""
 	if e.me = e.voter(c.id); c.observe || c.lostVote(config) || stops {
 		e.me = -1
@@ -65,10 +70,10 @@ func (c *Core) othersOf(config *juno.EpochConfig) (others []juno.NodeID) {
 	return others
 }
 
-// baseQC returns the highest certificate of a node that knows nothing else of the epoch.
+// baseQC returns the HighQC of a node that knows no certificate of this epoch.
 func (e *epoch) baseQC() HighQC { return HighQC{Rank: e.baseRank, Pos: e.base} }
 
-// voter returns the place of a node among the voters, or -1.
+// voter returns the index of a node in voters, or -1.
 func (e *epoch) voter(id juno.NodeID) int {
 	if i, found := slices.BinarySearch(e.voters, id); found {
 		return i
@@ -76,7 +81,7 @@ func (e *epoch) voter(id juno.NodeID) int {
 	return -1
 }
 
-// votes reports whether this node is a voter.
+// votes reports whether this node may vote in the epoch.
 func (e *epoch) votes() bool { return e.me >= 0 }
 
 // alone reports whether this node is a quorum by itself.
@@ -110,6 +115,7 @@ func (c *Core) enterEpoch(pos juno.Pos, head *juno.Entry, proof *juno.QuorumCert
 	}
 	c.out.ready.Epochs = append(c.out.ready.Epochs, r.Next)
 	c.closeGate() // nothing of the new epoch leaves before its record is on disk
+	// Tell the members of both epochs that the old one has ended (M2).
 	hint := &SyncReply{Node: c.id, Proof: proof, Commit: c.commit}
 	if all := union(before.peers, c.epoch.peers); len(all) > 0 {
 		c.send(all, hint)
@@ -117,7 +123,7 @@ func (c *Core) enterEpoch(pos juno.Pos, head *juno.Entry, proof *juno.QuorumCert
 	c.takeRole()
 }
 
-// startEpoch drops all state of the epoch before.
+// startEpoch makes e the current epoch, and resets all state that belongs to the previous one.
 func (c *Core) startEpoch(e *epoch) {
 	c.epoch = e
 	c.forgetKey()
@@ -126,8 +132,8 @@ func (c *Core) startEpoch(e *epoch) {
 	c.highQC = e.baseQC()
 	c.out.dirtyHighQC = true
 	c.prepared = nil
-	// Which states can be trusted depends on who may vote, so the checkpoints of the epoch before
-	// are of no use.
+	// Drop the uncertified checkpoints of the previous epoch. They were signed by its voters, who
+	// cannot certify anything in this one.
 	c.checkpoints = checkpointState{newest: c.checkpoints.newest}
 	clear(c.accused)
 	c.leading = leading{}
@@ -135,13 +141,15 @@ func (c *Core) startEpoch(e *epoch) {
 	c.timers = timers{}
 	c.timers.start(c)
 	c.openRound0()
+	// A recall that is unfinished, or was postponed until the node votes, starts again with the new
+	// voters (H3).
 	if c.recall.asking || c.recall.later {
 		c.startRecall()
 	}
 }
 
-// openRound0 notes that the first round of an epoch needs no election: its base is the end of the
-// epoch before (docs/SPECIFICATION.md §3.1).
+// openRound0 resets the state of the term. In round 0 it also sets the base, because that round
+// needs no election: its base is the end of the previous epoch (docs/SPECIFICATION.md §3.1).
 func (c *Core) openRound0() {
 	c.term = termState{}
 	if c.hard.Term.Round() == 0 && c.epoch.end == nil {
@@ -149,7 +157,8 @@ func (c *Core) openRound0() {
 	}
 }
 
-// resetPeers makes room for the messages of the members of the epoch.
+// resetPeers allocates the per-member state for the current epoch, and drops the state of all sync
+// requests.
 func (c *Core) resetPeers() {
 	c.requestedTerms = make([]juno.Term, len(c.epoch.voters))
 	c.votes = make([]voterVotes, len(c.epoch.voters))
@@ -163,7 +172,9 @@ func (c *Core) resetPeers() {
 	}
 }
 
-// takeRole decides between follower, candidate and, in round 0, leader.
+// takeRole chooses the node's role in the current term. The term's designated leader must follow
+// instead if it has already led or accepted in this term (F8), or may not sign yet. Otherwise it
+// leads at once in round 0, and is a candidate in later rounds.
 func (c *Core) takeRole() {
 	switch {
 	case !c.epoch.votes():

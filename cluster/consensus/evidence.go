@@ -34,18 +34,19 @@ func (k EvidenceKind) String() string {
 	return fmt.Sprintf("evidence(%d)", uint8(k))
 }
 
-// Evidence is what a node signed that no correct node signs: two statements that contradict each
-// other, or one that contradicts the rules. Anyone who knows the node's key can check it.
+// Evidence is proof that a node has signed something that no correct node signs: two statements
+// that contradict each other, or one that breaks the rules. Anyone who knows the node's public key
+// can check it.
 //
 // Canonical bytes: version (1), kind (1), then by kind: two append headers, each with its
 // signature, and the entry headers of the second (count, then 49 each); or an append header and its
 // entries; or two signed votes.
 type Evidence struct {
 	What         EvidenceKind
-	Headers      []AppendHeader     // two, or one
-	EntryHeaders []juno.EntryHeader // of the entries of the second header
-	Entries      []juno.Entry       // of the header
-	Votes        []juno.SignedVote  // two
+	Headers      []AppendHeader     // two for EvidenceTwoChains, one for EvidenceInvalid
+	EntryHeaders []juno.EntryHeader // EvidenceTwoChains: the entries of Headers[1], if needed
+	Entries      []juno.Entry       // EvidenceInvalid: the entries of Headers[0]
+	Votes        []juno.SignedVote  // two for EvidenceTwoVotes
 }
 
 const evidenceVersion = 1
@@ -64,8 +65,9 @@ func (e *Evidence) Accused() (juno.NodeID, juno.Term) {
 	return e.Headers[0].Leader, e.Headers[0].Term
 }
 
-// Statements returns the canonical bytes, with their signatures, of the two statements that
-// contradict each other. Of invalid entries the second is the entries, which the first one signs.
+// Statements returns the canonical bytes of the two statements that contradict each other, with
+// their signatures. For EvidenceInvalid, a is the signed header and b is the entries that it
+// covers.
 func (e *Evidence) Statements() (a, b []byte) {
 	switch e.What {
 	case EvidenceTwoVotes:
@@ -164,8 +166,9 @@ func (e *Evidence) Check() error {
 	return nil
 }
 
-// checkChains looks for an index at which the two append headers, with the entry headers, name two
-// hashes.
+// checkChains returns nil if the two append headers prove two chains. It looks for an index at
+// which one end of the first append has another hash than the second append has there. The entry
+// headers supply the hashes inside the second append.
 func (e *Evidence) checkChains() error {
 	a, b := &e.Headers[0], &e.Headers[1]
 	if a.Leader != b.Leader || a.Term != b.Term {
@@ -193,8 +196,10 @@ func (e *Evidence) checkChains() error {
 
 func differs(a, b juno.Pos) bool { return a.Index == b.Index && a.Hash != b.Hash }
 
-// votesConflict reports whether two votes of a voter in one term name two chains. The accepted
-// position may contradict the committed one: that is so at a muted node (F10).
+// votesConflict reports whether two votes of one voter in one term name two different chains. It
+// compares accepted and prepared positions with each other, and committed positions with each
+// other, but never across. A correct node that is muted has committed another chain than it
+// accepted (F10).
 func votesConflict(a, b *juno.SignedVote) bool {
 	for _, p := range [2]*juno.Pos{a.Accepted, a.Prepared} {
 		for _, q := range [2]*juno.Pos{b.Accepted, b.Prepared} {
@@ -206,9 +211,9 @@ func votesConflict(a, b *juno.SignedVote) bool {
 	return differs(a.Committed, b.Committed)
 }
 
-// accusation is a kind of misbehaviour of a node. Of each one piece of evidence is kept in an
-// epoch: it convicts the node, and a second one would add nothing. Terms are not part of it,
-// because a node can contradict itself in as many terms as there are numbers.
+// accusation is one kind of misbehaviour of one node. Only the first evidence for each accusation
+// is kept in an epoch, since it already convicts the node (F16). The term is not part of the key,
+// because a node could fill the disk by contradicting itself in billions of terms.
 type accusation struct {
 	node juno.NodeID
 	what EvidenceKind
@@ -221,7 +226,8 @@ func (c *Core) refuseConflict(ae *Append) error {
 		e := &Evidence{
 			What: EvidenceTwoChains, Headers: []AppendHeader{c.term.headers[i], ae.AppendHeader},
 		}
-		// Those of a long atomic batch fit no record: there the ends must contradict each other.
+		// The entry headers of a long atomic batch would not fit into a record. For such a batch
+		// the evidence works only if the ends of the appends contradict each other.
 		for j := 0; j < ae.Count && ae.Count <= appendEntriesMax; j++ {
 			e.EntryHeaders = append(e.EntryHeaders, ae.Entries[j].Header())
 		}
@@ -272,8 +278,8 @@ func (c *Core) checkDoubleVote(voter int, vote *juno.SignedVote) {
 }
 
 // accuse stores evidence and sends it to all peers, if it is the first of its kind against the node
-// in this epoch. Evidence that ends the present term is sent in any case, once in a term: the
-// others may need it to leave a leader that was convicted before.
+// in this epoch. Evidence that ends the current term is sent once in each term even if it is not
+// the first, because the others may need it to leave a leader that was convicted before.
 func (c *Core) accuse(e *Evidence) {
 	node, _ := e.Accused()
 	a := accusation{node, e.What}
@@ -291,8 +297,8 @@ func (c *Core) accuse(e *Evidence) {
 	}
 }
 
-// endsTerm reports evidence for which the present term must end: its leader led it to two places,
-// or to an invalid one.
+// endsTerm reports whether evidence shows that the leader of the current term has signed two chains
+// or invalid entries in this term.
 func (c *Core) endsTerm(e *Evidence) bool {
 	node, term := e.Accused()
 	return e.What != EvidenceTwoVotes && term == c.hard.Term &&
@@ -301,8 +307,8 @@ func (c *Core) endsTerm(e *Evidence) bool {
 
 // keepEvidence adds evidence to the log.
 func (c *Core) keepEvidence(e *Evidence) {
-	// The same group writes the commit index, so that after a restart it is not behind the index of
-	// this record: indices of records must never decrease.
+	// Write the commit index in the same group, so that after a restart it is not below the index
+	// of this record. The indices of records must never decrease.
 	c.out.lazyHard = true
 	c.writeLazily(juno.Record{
 		Kind: juno.RecordEvidence, Index: min(c.commit.Index, c.out.durable),
@@ -311,7 +317,8 @@ func (c *Core) keepEvidence(e *Evidence) {
 	c.out.ready.Evidence = append(c.out.ready.Evidence, e)
 }
 
-// restoreEvidence notes what the log holds against the members of the present epoch.
+// restoreEvidence marks the accusation of an evidence record as made, if it belongs to the current
+// epoch.
 func (c *Core) restoreEvidence(b []byte) error {
 	e, err := ParseEvidence(b)
 	if err != nil {
@@ -334,13 +341,14 @@ func (c *Core) stepEvidence(e *Evidence) error {
 		if len(e.Headers) != 1 {
 			return errors.New("evidence of invalid entries without their header")
 		}
+		// The node validates the entries itself, and makes its own accusation if they are invalid.
 		return c.stepAppend(&Append{AppendHeader: e.Headers[0], Entries: e.Entries})
 	}
 	if err := e.Check(); err != nil {
 		return err
 	}
 	if node == c.id && c.epoch.votes() {
-		// Another process has the key of this node (H3).
+		// This node signed no such thing as far as it knows, so another process has its key (H3).
 		if e.What == EvidenceTwoVotes {
 			c.stopVoting(term, reachOf(&e.Votes[1]), e.Votes)
 		} else {

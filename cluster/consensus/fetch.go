@@ -10,50 +10,53 @@ import (
 
 // syncing is the state of catching up (Y1 to Y3, N10).
 type syncing struct {
-	peers     []peerRequest // parallel to epoch.peers
-	fragments []*fragment
-	// lagging is the peer that requests go to, as long as its answers help; 0 for none.
+	peers     []peerRequest // one element for each of epoch.peers
+	fragments []*fragment   // at most one for each peer, oldest first
+	// lagging is the peer to which this node, while it lags, sends its sync requests. It is 0 if
+	// there is none.
 	lagging juno.NodeID
 	source  source
 	search  search
-	// hinted says that since the last heartbeat a peer seemed to be ahead in a way that its votes
-	// do not show.
+	// hinted says that since the last heartbeat a message has suggested that a peer is ahead,
+	// although its votes do not show that.
 	hinted bool
-	stuck  int // heartbeats in a row with others ahead and no progress here
-	// needless counts requests in a row whose answer came too late to be of use.
+	stuck  int // heartbeats in a row at which others were ahead and this node did not move
+	// needless counts the consecutive replies that came too late to be of use. See lagLimit.
 	needless int
-	tip      juno.Index
-	commit   juno.Index // both at the heartbeat before
-	restsAt  juno.Index // the commit index at the last call of askProof
-	offered  *SnapshotOffer
+	tip      juno.Index     // the end of the log at the previous heartbeat
+	commit   juno.Index     // the commit index at the previous heartbeat
+	restsAt  juno.Index     // the commit index at the last call of askProof
+	offered  *SnapshotOffer // the offer whose state the host is fetching, or nil
 	// offeredAt is the tick since which the host has been fetching a state.
 	offeredAt uint64
-	// replyBytes is the size of the next request; 0 before the first answer.
+	// replyBytes is how many bytes of entries the next request asks for. It is 0 before the first
+	// reply.
 	replyBytes int
-	// appendDue is the tick up to which a message of the leader is taken to be arriving.
+	// appendDue is the tick until which a message of the leader is assumed to be arriving.
 	appendDue    uint64
-	othersCommit juno.Index // at the answer before
+	othersCommit juno.Index // the other voters' commit index at the previous reply
 	lending      lending
 	// served holds the nonce of the newest large reply to a node. It is never iterated.
 	served map[juno.NodeID]uint64
-	// incomplete says that the log, installed from a snapshot, does not yet reach the highest known
-	// certificate.
+	// incomplete says that the log was restarted after a snapshot, and does not yet reach the
+	// position of HighQC.
 	incomplete bool
-	// paused says that the host has enough to do with what is final already.
+	// paused says that the host is behind with execution, and wants no more entries fetched.
 	paused      bool
-	rest        uint64     // tick up to which nothing is asked for
-	gap         juno.Index // entries that were missing after the answer before
-	answered    throttle   // ticks at which requests of a node were answered
-	epochHinted throttle   // ticks at which a node was sent the end of its epoch
-	leaveNoted  throttle   // ticks at which the leaving of a node was reported
-	reminded    throttle   // ticks at which a node was sent its own newest vote
+	rest        uint64     // the tick before which tickSync sends no request
+	gap         juno.Index // how many committed entries were missing after the previous reply
+	answered    throttle   // limits the answers to a node's sync requests
+	epochHinted throttle   // limits sending a node the end of its epoch, or the permanent halt
+	leaveNoted  throttle   // limits the alarms that a node has left
+	reminded    throttle   // limits sending a node its own newest vote
 }
 
-// throttle remembers when something was last done for a node. It is never iterated.
+// throttle limits how often an action is taken for each node. It holds the tick of the last action,
+// and is never iterated.
 type throttle map[juno.NodeID]uint64
 
-// due reports whether something may be done for a node now, and then notes it: not if it was done
-// less than the given number of ticks ago.
+// due reports whether at least ticks have passed since the last action for a node. If so, it
+// records a new action at the tick now.
 func (o throttle) due(id juno.NodeID, now, ticks uint64) bool {
 	if last, ok := o[id]; ok && now-last < ticks {
 		return false
@@ -68,39 +71,44 @@ func (o throttle) due(id juno.NodeID, now, ticks uint64) bool {
 // throttleMax bounds the number of nodes in a throttle.
 const throttleMax = 4096
 
-// peerRequest is the newest request to a peer (F15: one at a time, some ticks apart).
+// peerRequest is the state of this node's newest sync request to one peer. Only one request to a
+// peer is outstanding at a time (F15).
 type peerRequest struct {
-	// nonce is 0 once the request was answered. Until then repetitions have the same one, so that
-	// an answer counts however late it is.
+	// nonce identifies the outstanding request, and is 0 once that is answered. A repetition keeps
+	// the nonce, so that a reply counts however late it comes.
 	nonce uint64
-	first uint64 // tick at which it was first sent
-	tick  uint64 // tick at which it was last sent
-	ever  bool
-	short bool  // it was repeated, for one entry
-	at    reach // position of this node when it asked
-	// began and heard are the first and the newest tick at which the answer was arriving; 0: none.
+	first uint64 // the tick at which the request was first sent
+	tick  uint64 // the tick at which it was last sent
+	ever  bool   // a request has been sent to this peer, so tick is valid
+	short bool   // it was repeated to the source, and asks for only one entry
+	at    reach  // how far this node had come when it last sent the request
+	// began and heard are the first and the last tick at which bytes of the reply were arriving;
+	// see Core.Arriving. They are 0 if none were.
 	began, heard uint64
-	// quiet is the tick up to which the peer is not asked, because it has only an offer.
+	// quiet is the tick before which the peer is not asked, because it can only offer a snapshot.
 	quiet uint64
-	// lacks is the entry in place of which the peer has last offered a state.
+	// lacks is the index of the entry instead of which the peer last offered a snapshot (Y6).
 	lacks juno.Index
-	// took is how many ticks the peer's answers take, smoothed; 0 before there was one.
+	// took is the moving average of the peer's reply time, in ticks. It is 0 before the first
+	// reply.
 	took uint64
-	// claim waits for the peer's links, in an inherited epoch.
+	// claim is the peer's certificate that waits to be linked to the end of an inherited epoch, or
+	// nil. See inherit.go.
 	claim *claim
 }
 
 // syncTimeoutTicks is the least age at which a request is repeated, or another peer is asked.
 const syncTimeoutTicks = 25
 
-// lost reports whether a request that was sent at a tick counts as lost: not before twice the time
-// that the peer's answers take, or every one would be asked for again on a busy machine. There is a
-// limit to that, most, so that a peer that takes its time is not waited for as long as it likes.
+// lost reports whether a request that was sent at the tick sent counts as lost. The timeout is
+// twice the peer's usual reply time, so that requests are not all repeated on a busy machine. It is
+// at least syncTimeoutTicks, and otherwise at most most, so that a slow peer cannot make the node
+// wait for as long as it likes.
 func (a *peerRequest) lost(sent, now, most uint64) bool {
 	return now-sent >= min(max(2*a.took, syncTimeoutTicks), max(most, syncTimeoutTicks))
 }
 
-// answered notes an answer.
+// answered marks the request as answered, and updates the average reply time.
 func (a *peerRequest) answered(now uint64) {
 	if took := now - a.first; a.took == 0 {
 		a.took = took
@@ -110,22 +118,25 @@ func (a *peerRequest) answered(now uint64) {
 	a.nonce = 0
 }
 
-// fragment is a stretch of a chain that is not on the log: it begins after a position that is, and
-// no certificate proves it yet.
+// fragment is a run of entries that were fetched from one peer and are not in the log, because
+// nothing proves them yet (Y2). It starts after a position that was in the log when the fragment
+// was created.
 type fragment struct {
 	peer    juno.NodeID
-	start   juno.Pos
+	start   juno.Pos // the position before entries[0]
 	entries []juno.Entry
-	hashes  []juno.Hash
-	bytes   int
-	// ahead is a valid commit certificate that the entries had not reached when it came.
+	hashes  []juno.Hash // the chain hash at each of entries
+	bytes   int         // the total size of entries
+	// ahead is a valid commit certificate that the entries had not reached when it arrived, or nil.
 	ahead *juno.QuorumCertificate
-	// lender is the peer whose fragment this one began as; 0 if all of it came from peer.
+	// lender is the peer whose fragment was copied to begin this one. It is 0 if all entries came
+	// from peer.
 	lender juno.NodeID
 }
 
-// fragmentWindows bounds the size of unproven entries, in windows (W of N1). A peer can have one
-// window of entries that are not final; the second leaves room beside what a Byzantine peer sent.
+// fragmentWindows bounds the total size of all fragments, in windows (N1). A correct peer can have
+// one window of uncommitted entries. The second window leaves space for those beside the entries
+// that a Byzantine peer has sent.
 const fragmentWindows = 2
 
 // last returns the end of the fragment.
@@ -195,10 +206,11 @@ func (c *Core) fragmentTo(p juno.Pos) *fragment {
 	return nil
 }
 
-// holds reports whether the chain that leads to p is here.
+// holds reports whether the log or a fragment has the chain that leads to p.
 func (c *Core) holds(p juno.Pos) bool { return c.log.has(p) || c.fragmentTo(p) != nil }
 
-// requestFrom sends a sync request to a peer at the next tick.
+// requestFrom notes that a peer seems to be ahead. Unless another peer is already being asked, this
+// one gets a sync request at the next tick.
 func (c *Core) requestFrom(peer juno.NodeID) {
 	if c.sync.lagging == 0 {
 		c.sync.lagging = peer
@@ -206,12 +218,12 @@ func (c *Core) requestFrom(peer juno.NodeID) {
 	c.sync.hinted = true
 }
 
-// Behind notes that a peer speaks in an epoch whose members are not known (ErrUnknownEpoch). The
-// peer's answer to a sync request will show whether the epoch exists.
+// Behind reports that a peer has sent a message of an epoch whose members are unknown
+// (ErrUnknownEpoch). The peer's reply to a sync request will show whether that epoch exists.
 func (c *Core) Behind(peer juno.NodeID) { c.requestFrom(peer) }
 
-// ask sends a SyncRequest, unless one to the same peer is unanswered or was sent just now (F15).
-// want is nil, or the position whose chain is needed.
+// ask sends a sync request to a peer. It does nothing if the previous request is too recent, or is
+// unanswered and not yet lost (F15). want is nil, or the position whose chain is needed.
 func (c *Core) ask(peer juno.NodeID, want *juno.Pos) {
 	i := c.peer(peer)
 	if i < 0 || (c.recall.asking && !c.recall.over) || c.ticks < c.sync.peers[i].quiet {
@@ -229,6 +241,8 @@ func (c *Core) ask(peer juno.NodeID, want *juno.Pos) {
 	if want == nil && a.claim == nil {
 		c.lendFragment(peer)
 	}
+	// Continue the peer's fragment if it can still be of use. Otherwise start again after the
+	// commit index.
 	from := c.commit.Index + 1
 	if f := c.fragmentOf(peer); f != nil && f.mayLeadTo(want) && c.log.has(f.start) &&
 		f.last().Index >= c.commit.Index {
@@ -246,8 +260,8 @@ func (c *Core) ask(peer juno.NodeID, want *juno.Pos) {
 	c.send([]juno.NodeID{peer}, m)
 }
 
-// mayLeadTo reports whether the fragment can still become the chain to a position. If it turns out
-// to be another chain it is dropped then.
+// mayLeadTo reports whether further entries could extend the fragment to the position p, which may
+// be nil. If the fragment turns out to be another chain, it is dropped later.
 func (f *fragment) mayLeadTo(p *juno.Pos) bool { return p == nil || p.Index > f.last().Index }
 
 func (c *Core) fragmentOf(peer juno.NodeID) *fragment {
@@ -259,6 +273,8 @@ func (c *Core) fragmentOf(peer juno.NodeID) *fragment {
 	return nil
 }
 
+// dropFragment discards the fragment of a peer. If that began as a copy of another peer's fragment,
+// the copied part may be wrong, so no more copies are made until the next commit.
 func (c *Core) dropFragment(peer juno.NodeID) {
 	if f := c.fragmentOf(peer); f != nil && f.lender != 0 {
 		c.sync.lending.resumes = c.commit.Index + 1
@@ -268,8 +284,9 @@ func (c *Core) dropFragment(peer juno.NodeID) {
 	})
 }
 
-// receive adds the entries of a reply to the fragment of its sender. The reply may answer an older
-// request than the newest: what has arrived since is left out.
+// receive adds the entries of a reply to the fragment of its sender, and starts a new fragment if
+// they do not continue the old one. It skips the entries that the node already has, because the
+// reply may answer an older request.
 func (c *Core) receive(m *SyncReply) (*fragment, error) {
 	entries := m.Entries
 	f := c.fragmentOf(m.Node)
@@ -289,8 +306,8 @@ func (c *Core) receive(m *SyncReply) (*fragment, error) {
 	return f, nil
 }
 
-// boundFragments drops the oldest fragments while all together are too large, even the last one: a
-// peer that proves nothing within two windows proves nothing at all.
+// boundFragments drops the oldest fragments until their total size is within the limit. It drops
+// even the last one, because a correct peer would have proven its entries within two windows.
 func (c *Core) boundFragments() {
 	size := 0
 	for _, f := range c.sync.fragments {
@@ -302,7 +319,8 @@ func (c *Core) boundFragments() {
 	}
 }
 
-// pruneFragments drops what has become part of the log, or lies before it.
+// pruneFragments removes the committed entries from all fragments. It drops the fragments that have
+// nothing left, or that no longer start in the log.
 func (c *Core) pruneFragments() {
 	for _, f := range c.sync.fragments {
 		f.trim(c.commit)
@@ -312,17 +330,20 @@ func (c *Core) pruneFragments() {
 	})
 }
 
-// Pause stops asking for missing entries, or goes on with it. A host calls it while it has more
-// final entries than it can execute soon, which would pile up in its memory.
+// Pause stops or resumes the fetching of missing entries. A host pauses while it has more committed
+// entries than it can execute soon, which would otherwise pile up in its memory.
 func (c *Core) Pause(paused bool) { c.sync.paused = paused }
 
 // tickSync sends the next sync request, if one is needed.
 func (c *Core) tickSync() {
 	switch {
 	case len(c.epoch.peers) == 0 || c.sync.paused || c.ticks < c.sync.rest || c.receivesAnswer():
+		// There is nobody to ask, or the node must wait.
 	case c.sync.source.peer != 0:
 		c.ask(c.sync.source.peer, nil)
 	case c.missesBase() && (c.sync.lagging == 0 || c.rand.Uint64()%2 == 0):
+		// The voters that named the base may all be Byzantine, and a peer that is ahead may have
+		// more by now. So the two are asked equally often.
 		base := c.term.base
 		c.ask(c.holderOf(base), &base)
 	case c.sync.lagging != 0:
@@ -330,16 +351,15 @@ func (c *Core) tickSync() {
 	}
 }
 
-// missesBase reports whether the base of the term is known and its chain is not here. The voters
-// that named the base may all be Byzantine, and another peer that is ahead may hold more by now, so
-// both are asked equally often.
+// missesBase reports whether the node knows the base of the term, but lacks the entries that lead
+// to it.
 func (c *Core) missesBase() bool {
 	return c.term.known && !c.hasAccepted() && c.role != Leader && !c.holds(c.term.base) &&
 		c.term.base.Index > c.commit.Index
 }
 
-// holderOf returns a node that should hold the chain to the base of the term: a sender of a
-// new-term message that names it, chosen at random, or the leader.
+// holderOf chooses at random a node that should hold the chain to the base of the term: the leader,
+// or the sender of a new-term message that names the base.
 func (c *Core) holderOf(base juno.Pos) juno.NodeID {
 	holders := []juno.NodeID{c.epoch.config.Leader(c.hard.Term)}
 	if e := c.term.election; e != nil {
@@ -359,10 +379,11 @@ const (
 	lagHeartbeatsMax = 32
 )
 
-// lagLimit returns how many heartbeats to wait for entries that others have already. It grows with
-// every answer whose entries had arrived by themselves: entries are larger than votes, so in a busy
-// cluster every node seems to be behind all the time, and answers would make it busier. It is
-// longest while an append may be arriving.
+// lagLimit returns how many heartbeats to wait before fetching entries that others already have.
+// Entries are larger than votes and arrive later, so in a busy cluster every node always seems to
+// be behind, and sync replies would only add to the load. The limit therefore doubles with each
+// reply whose entries had already arrived from the leader. It is longest while an append may be
+// arriving.
 func (c *Core) lagLimit() int {
 	if c.ticks < c.sync.appendDue {
 		return int(sourceTimeoutsMax * c.limits.ElectionTicks / c.limits.HeartbeatTicks)
@@ -370,7 +391,9 @@ func (c *Core) lagLimit() int {
 	return min(lagHeartbeats<<c.sync.needless, lagHeartbeatsMax)
 }
 
-// noteAnswer records whether an answer was of use, given the positions before and after it.
+// noteAnswer updates needless, given how far the node had come before and after it processed a
+// reply. A reply was needless if it brought nothing, and the node has advanced without it since the
+// request.
 func (s *syncing) noteAnswer(a *peerRequest, before, after reach) {
 	switch {
 	case after != before:
@@ -380,21 +403,24 @@ func (s *syncing) noteAnswer(a *peerRequest, before, after reach) {
 	}
 }
 
-// reach is how far a node has come.
+// reach is how far a node has come: the end of its log, and its commit index.
 type reach struct{ tip, commit juno.Index }
 
 func (c *Core) reach() reach { return reach{c.log.tip().Index, c.commit.Index} }
 
-// checkLag picks a random voter that is ahead, if f+1 are and this node makes no progress (N10).
-// One of them is correct, and repeated random choices find it. If fewer voters seem to be ahead,
-// these may all be Byzantine, and the others may be in an epoch whose votes cannot be verified yet:
-// then any peer is picked.
+// checkLag runs at every heartbeat, and chooses the peer to fetch from if this node is behind and
+// makes no progress (N10). If f+1 voters are ahead, it picks one of them at random. At least one is
+// correct, and repeated choices will find it. If fewer seem to be ahead, those may all be
+// Byzantine, while the others may be in an epoch whose votes this node cannot verify. It then picks
+// any peer.
 func (c *Core) checkLag() {
 	s := &c.sync
 	moved := c.log.tip().Index != s.tip || c.commit.Index != s.commit
 	s.tip, s.commit = c.log.tip().Index, c.commit.Index
 	entries, commits := c.othersReach()
-	entries = max(entries, c.term.clock.shown) // a heartbeat arrives after what was not lost
+	// The leader's heartbeat arrives after all its appends that were not lost, so it also shows
+	// missing entries.
+	entries = max(entries, c.term.clock.shown)
 	behind := entries > s.tip || commits > s.commit || len(c.term.buffered) > 0 || c.logIncomplete()
 	told := s.hinted
 	s.hinted = false
@@ -402,14 +428,15 @@ func (c *Core) checkLag() {
 	case c.checkSource():
 		s.stuck = 0
 		return
-	case c.epoch.end != nil: // there is always more, and no vote says who has it
+	// An inherited epoch always has more to fetch, and no votes show who has it.
+	case c.epoch.end != nil:
 		if !moved || s.lagging == 0 {
 			s.lagging = c.randomPeer()
 		}
 		return
 	case c.leaderSilent() || told && c.role == Leader:
-		// No leader is heard, or messages of an unknown epoch arrive (a leader hears no other
-		// leader): there may be a new membership.
+		// The others may have moved to a new membership. A follower suspects that when it hears no
+		// leader. A leader never hears one, so it goes by messages of an unknown epoch.
 		s.lagging = c.randomPeer()
 		return
 	case !behind:
@@ -429,8 +456,8 @@ func (c *Core) checkLag() {
 	}
 }
 
-// awaitsAnswer reports whether a peer may still answer a request in time. Until then nobody
-// else is asked: each answer costs the peer and this node the same work.
+// awaitsAnswer reports whether a request to a peer is outstanding and not yet lost. Until then no
+// other peer is asked, because a second reply would cost both sides the same work again.
 func (c *Core) awaitsAnswer(peer juno.NodeID) bool {
 	i := c.peer(peer)
 	if i < 0 {
@@ -453,8 +480,8 @@ func (c *Core) randomPeer() juno.NodeID {
 	return 0
 }
 
-// othersReach returns log end and commit index that f+1 other voters have reached by their votes,
-// so that at least one correct node has.
+// othersReach returns the log end and the commit index that f+1 other voters have reached according
+// to their votes, so that at least one correct node has reached each.
 func (c *Core) othersReach() (entries, commits juno.Index) {
 	var tips, finals []juno.Index
 	for i := range c.votes {

@@ -2,34 +2,37 @@ package consensus
 
 import "juno"
 
-// A leader measures its links by the time from a proposal to its commit (N1). It keeps no more in
-// flight than they deliver in Te/2, so that a payment does not wait behind seconds of an import.
-// Where a commit takes long because of distance, it spreads its batches over that time.
+// A leader measures its links by the time from a proposal to its commit (N1). It keeps no more
+// bytes in flight than the links deliver in Te/2, so that a payment does not wait for seconds
+// behind a bulk import. If commits are slow because the peers are far away, it spreads its batches
+// evenly over the commit time.
 
 const (
-	// flightBytesMin is the least limit of the bytes in flight, and the first of a term.
+	// flightBytesMin is the lowest limit on the bytes in flight, and the limit at the start of a
+	// term.
 	flightBytesMin = 128 << 10
-	// distantTicks is the least commit time from which batches are spread. Below it, waiting for
-	// the commit costs little, and makes fewer and larger batches.
+	// distantTicks is the commit time from which the leader spreads its batches. Below it, waiting
+	// for the commit costs little, and results in fewer and larger batches.
 	distantTicks = 5
 )
 
 // flight is a batch that is proposed and not committed.
 type flight struct {
-	last  juno.Index
-	since uint64 // tick of the proposal
-	bytes int    // of its payloads, and of those in flight before it
+	last  juno.Index // the index of its last entry
+	since uint64     // the tick at which it was proposed
+	bytes int        // the payload bytes of this batch and of the earlier ones in flight then
 }
 
-// capacity is what a leader has measured. For example, at 3 Mbit/s and with three followers that
-// are 100 ms away, fastest is 16 ticks and bytes about 80,000.
+// capacity holds the leader's measurements of its links. For example, at 3 Mbit/s and with three
+// followers that are 100 ms away, fastest is 16 ticks and bytes is about 80,000.
 type capacity struct {
-	fastest uint64 // least ticks from a proposal to its commit, rounded up; 0 before the first
-	bytes   int    // that commit within Te/2 more
+	fastest uint64 // the shortest commit time of the term in ticks, rounded up; 0 if none
+	bytes   int    // how many bytes commit within fastest + Te/2
 }
 
-// measure takes in a batch that has just committed. A small batch that commits soon says nothing
-// against a larger one.
+// measure updates the measurements with a batch that has just committed. A batch that committed in
+// time can only raise the estimate, because a small batch does not show that a larger one would
+// have been late.
 func (m *capacity) measure(f flight, now uint64, l *Limits) {
 	took := now - f.since + 1
 	if m.fastest == 0 || took < m.fastest {
@@ -42,7 +45,7 @@ func (m *capacity) measure(f flight, now uint64, l *Limits) {
 	}
 }
 
-// flightBytes returns from how many uncommitted bytes on nothing more is proposed.
+// flightBytes returns the number of uncommitted bytes at which the leader stops proposing.
 func (m *capacity) flightBytes() int { return max(m.bytes, flightBytesMin) }
 
 // mayOverlap reports whether a batch may be proposed while others are in flight.

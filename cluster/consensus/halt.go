@@ -8,9 +8,9 @@ import (
 	"juno"
 )
 
-// Halt stops the ledger (H1): enough administrators signed that it shall take no commands. It takes
-// effect at once on every node that receives it, without consensus, because not voting never hurts
-// safety. Resuming is an entry of the log.
+// Halt is the administrators' signed order that the ledger shall accept no commands (H1). It takes
+// effect at once on every node that receives it. It needs no consensus, because not voting never
+// hurts safety. Only a mode entry in the log ends a halt.
 //
 // Canonical bytes: version (1), the mode change (length-prefixed, juno.ModeChange.Payload).
 type Halt struct {
@@ -28,8 +28,8 @@ func (*Halt) Kind() MessageKind { return KindHalt }
 // Sender implements Message. It does not matter which node relays a halt.
 func (*Halt) Sender() juno.NodeID { return 0 }
 
-// statements does not say who the administrators are: checkAdmins takes those of the epoch in
-// force.
+// statements accepts the signature of an administrator of any epoch. checkAdmins later counts only
+// the administrators of the current epoch.
 func (h *Halt) statements(all []Statement) []Statement {
 	for _, e := range h.Change.Envelopes() {
 		all = append(all, Statement{Anywhere: true, Envelope: e})
@@ -59,7 +59,8 @@ func decodeHalt(d *juno.Decoder) Message {
 	return h
 }
 
-// ErrObeyed refuses a halt that took effect already: every node relays a halt, so copies arrive.
+// ErrObeyed reports a halt that is already in force. Every node relays a halt, so copies of it are
+// expected.
 var ErrObeyed = errors.New("it is in force already")
 
 // stepHalt applies a halt that is newer than every mode change before, and relays it once.
@@ -67,7 +68,8 @@ func (c *Core) stepHalt(h *Halt) error {
 	if h.Change.Nonce == c.hard.ModeNonce && c.hard.Halted {
 		return fmt.Errorf("halt %d: %w", h.Change.Nonce, ErrObeyed)
 	}
-	final := h.Change.Nonce == juno.FinalNonce // not even a resume with that number comes later
+	// The permanent halt overrides even a resume that has the same number (D1).
+	final := h.Change.Nonce == juno.FinalNonce
 	if h.Change.Nonce <= c.hard.ModeNonce && !final {
 		return fmt.Errorf("halt %d: mode change %d came later", h.Change.Nonce, c.hard.ModeNonce)
 	}
@@ -81,11 +83,14 @@ func (c *Core) stepHalt(h *Halt) error {
 	c.obeyHalt(h.Change.Nonce)
 	c.lastHalt = h
 	if len(c.epoch.peers) > 0 {
-		c.sendAfter(c.epoch.peers, h, false) // it acknowledges the halt, so it waits for the disk
+		// The relayed halt shows that this node obeys it, so it must wait for the disk.
+		c.sendAfter(c.epoch.peers, h, false)
 	}
 	return nil
 }
 
+// obeyHalt halts the node. A leader with uncommitted commands also asks for the next term, because
+// halted followers will not accept those commands.
 func (c *Core) obeyHalt(nonce uint64) {
 	c.setMode(true, nonce)
 	if c.role == Leader && c.hasCommandsInFlight() {
@@ -93,10 +98,11 @@ func (c *Core) obeyHalt(nonce uint64) {
 	}
 }
 
-// refuseWhileHalted refuses commands on a halted node. It sends the halt to the leader, which may
-// not have received it, and asks for the next term. Without that the halt could never end: the
-// entry that ends it stands after commands that no node accepts. The next term begins at the
-// prepared position, and its leader, halted too, proposes no commands.
+// refuseWhileHalted reacts to an append with commands on a halted node. It sends the halt to the
+// leader, which may not have received it, and asks for the next term. Without a new term the halt
+// could never end, because the mode entry that ends it would follow commands that no node accepts.
+// The next term begins at the highest prepared position, and its leader, which is halted too,
+// proposes no commands.
 func (c *Core) refuseWhileHalted(ae *Append) {
 	if c.lastHalt != nil && ae.Leader != c.id {
 		c.sendAfter([]juno.NodeID{ae.Leader}, c.lastHalt, false)
@@ -104,7 +110,9 @@ func (c *Core) refuseWhileHalted(ae *Append) {
 	c.requestTerm(c.hard.Term+1, CauseHalt)
 }
 
-// checkAdmins checks that enough different administrators approve. Their signatures are verified.
+// checkAdmins checks that enough distinct administrators of the current epoch have approved. Check
+// has already verified the signatures. The approvals must be sorted by key, so that duplicates are
+// adjacent.
 func (c *Core) checkAdmins(all []juno.Approval) error {
 	config := c.epoch.config
 	count := 0
@@ -128,7 +136,8 @@ func (c *Core) setMode(halted bool, nonce uint64) {
 	c.out.dirtyHard = true
 }
 
-// hasCommandsInFlight reports whether this leader proposed commands that are not final.
+// hasCommandsInFlight reports whether the uncommitted part of the log has entries that a halt
+// stops.
 func (c *Core) hasCommandsInFlight() bool {
 	for _, e := range c.log.slice(max(c.commit.Index+1, c.log.first), c.log.tip().Index+1) {
 		if movesMoney(e.Type) {
@@ -138,7 +147,9 @@ func (c *Core) hasCommandsInFlight() bool {
 	return false
 }
 
-// obeyModes applies the mode changes among the entries (after, last], which have become final.
+// obeyModes applies the mode changes among the entries (after, last], which have just been
+// committed. It ignores a change of client protection, which has its own sequence of numbers and
+// leaves a halt as it is (H1).
 func (c *Core) obeyModes(after, last juno.Index) {
 	for _, e := range c.log.slice(max(after+1, c.log.first), last+1) {
 		if e.Type != juno.EntryMode {
@@ -157,8 +168,9 @@ func (c *Core) obeyModes(after, last juno.Index) {
 	}
 }
 
-// Revolution asks for another leader in the name of administrators (E6). At each node that receives
-// it, it has the effect of a timeout: f+1 nodes must receive it, and it cannot affect safety.
+// Revolution is the administrators' signed demand for another leader (E6). At each node that
+// receives it, it has the effect of a timeout. So f+1 nodes must receive it, and it cannot affect
+// safety.
 //
 // Signed bytes: version (1), term (8), leader (4). Attached: the approvals (count, then key id (8)
 // and signature (64) each, ascending by key id).
@@ -233,7 +245,7 @@ func (c *Core) stepRevolution(r *Revolution) error {
 	if err := c.checkAdmins(r.Approvals); err != nil {
 		return fmt.Errorf("revolution in term %s: %w", r.Term, err)
 	}
-	c.requestTerm(c.hard.Term+1, CauseRevolution) // a second one changes nothing
+	c.requestTerm(c.hard.Term+1, CauseRevolution) // a repeated revolution changes nothing
 	return nil
 }
 
@@ -332,8 +344,9 @@ func decodeLeave(d *juno.Decoder) Message {
 	return l
 }
 
-// checkContradiction is H2 for votes: a quorum of one term calls a position final that contradicts
-// what is final here. Either this node is wrong, or more nodes are Byzantine than can be tolerated.
+// checkContradiction quarantines this node if a quorum of votes of one term report committed
+// positions that contradict its own committed history (H2). Then either this node is wrong, or more
+// nodes are Byzantine than can be tolerated.
 func (c *Core) checkContradiction(v *Vote) {
 	p := v.Committed
 	if p.Index > c.commit.Index || p.Index < c.log.lowest() || !c.log.differs(p) {
@@ -355,7 +368,8 @@ func (c *Core) checkContradiction(v *Vote) {
 	}
 }
 
-// leaveContradicted leaves because other nodes have another history.
+// leaveContradicted raises an alarm and quarantines this node, because a quorum has another
+// history. theirs is the contradicting position, and votes or proof show it.
 func (c *Core) leaveContradicted(
 	theirs juno.Pos, votes []juno.SignedVote, proof *juno.QuorumCertificate,
 ) {
@@ -367,7 +381,8 @@ func (c *Core) leaveContradicted(
 	})
 }
 
-// quarantine sends the leave message and nothing more. Only an operator can bring the node back.
+// quarantine sends the leave message, and then stops the node from processing and signing anything.
+// Only an operator can bring it back.
 func (c *Core) quarantine(l *Leave) {
 	if c.role == Quarantined {
 		return
@@ -379,8 +394,8 @@ func (c *Core) quarantine(l *Leave) {
 	c.become(Quarantined)
 }
 
-// leaveTicks is the least distance of two reports to the operator that the same node left: a
-// Byzantine node may repeat its leave message without end.
+// leaveTicks is the minimum time between two alarms that the same node has left. A Byzantine node
+// may repeat its leave message without end.
 const leaveTicks = 6000
 
 // stepLeave reports to the operator that another node has left.

@@ -7,15 +7,15 @@ import (
 	"juno"
 )
 
-// A halt is in no log, so a node that was away, restored or added must learn it from its peers
-// (H1). The administrators' order alone cannot teach it: their keys may have been replaced since,
-// and a replaced key must not halt anything. So halted nodes also report the halt under their own
-// keys, and the reports of f+1 voters count like the order.
+// A halt is not an entry of the log, so a node that was offline, restored or newly added must learn
+// of it from its peers (H1). The administrators' signed order is not always enough for that: their
+// keys may have been replaced since, and a replaced key must not halt anything. So halted voters
+// also report the halt under their own keys, and the reports of f+1 voters count like the order.
 
 // kindHaltReport is unknown to releases before 0.7.0, which drop such a message.
 const kindHaltReport MessageKind = 13
 
-// haltReport says that a node obeys the halt with a number.
+// haltReport says that a node obeys the halt with the number nonce.
 //
 // Signed bytes, as a statement of kind juno.KindLeave: 2 (1), node (4), epoch (4), number (8). A
 // leave begins with 1.
@@ -59,8 +59,9 @@ func decodeHaltReport(d *juno.Decoder) Message {
 	return r
 }
 
-// reportHalt tells peers that this voter is halted. A voter that has not reported the same halt
-// also gets the order, which convinces it without a second report.
+// reportHalt sends peers a halt report if this voter is halted. A voter that has not reported the
+// same halt is also sent the signed order, if this node has it, because the order needs no f+1
+// reports.
 func (c *Core) reportHalt(to ...juno.NodeID) {
 	if !c.hard.Halted || !c.epoch.votes() || len(to) == 0 {
 		return
@@ -75,8 +76,9 @@ func (c *Core) reportHalt(to ...juno.NodeID) {
 	}
 }
 
-// stepHaltReport obeys the highest number that f+1 voters have reached. A correct voter obeys a
-// halt with at least that number, so the resume that ends its halt also ends this one.
+// stepHaltReport records a report, and obeys the highest halt number that f+1 voters have reported
+// or exceeded. At least one correct voter obeys a halt with that number or a higher one, so the
+// resume that ends its halt also ends this one.
 func (c *Core) stepHaltReport(r *haltReport) error {
 	voter := c.epoch.voter(r.node)
 	// The keys of a membership that is known to have ended may have been stolen.

@@ -11,19 +11,22 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// A recovered ledger inherits the epochs of its predecessors (D1). A node whose log ends in one of
-// them only fetches, and from the members of the successor. The certificates of such an epoch prove
-// too little: the predecessor may have gone on after the head, it may have abandoned a head that
-// was only prepared, and its keys are on lost disks. So a position counts only if the hash chain
-// leads from it to the end of its epoch, which the genesis names. The node follows that chain
-// backwards by the headers of the entries, and then fetches the entries forwards.
+// After a disaster recovery, the new ledger (the successor) inherits the epochs of the old one (its
+// predecessor) up to an entry called the head (D1). A node whose log ends in an inherited epoch
+// only fetches, and does so from the members of the successor.
+//
+// The certificates of such an epoch prove too little. The predecessor may have continued after the
+// head, it may have abandoned a head that was only prepared, and its keys are on lost disks and may
+// be stolen. So a position counts only if the hash chain leads from it to the end of its epoch,
+// which the genesis names. The node follows that chain backwards through the headers of the
+// entries, called links, and then commits the entries forwards.
 
-// heritage is what a node knows of the chain that its ledger inherits.
+// heritage is the node's knowledge of the chain that its ledger inherits.
 type heritage struct {
-	ends    []juno.EpochChange // of the inherited epochs, by epoch
-	members *juno.EpochConfig  // of the epoch after them
-	// anchors are positions that are known to be on the chain, ascending: the ends of the epochs,
-	// and some of those that links have led to.
+	ends    []juno.EpochChange // the end of each inherited epoch, indexed by epoch
+	members *juno.EpochConfig  // the membership of the ledger's first own epoch
+	// anchors are positions that are known to be on the inherited chain, in ascending order. They
+	// are the ends of the epochs, and a sample of the positions that links have led to.
 	anchors []juno.Pos
 }
 
@@ -47,7 +50,8 @@ func (h *heritage) end(epoch uint32) *juno.EpochChange {
 	return &h.ends[epoch]
 }
 
-// above returns the place of the lowest anchor at or above index; len(anchors) if there is none.
+// above returns the index in anchors of the lowest anchor at or above a log index, or len(anchors)
+// if there is none.
 func (h *heritage) above(index juno.Index) int {
 	at, _ := slices.BinarySearchFunc(h.anchors, index, func(p juno.Pos, i juno.Index) int {
 		return cmp.Compare(p.Index, i)
@@ -55,7 +59,8 @@ func (h *heritage) above(index juno.Index) int {
 	return at
 }
 
-// anchor keeps a position of the chain that is below an anchor, unless one is closer than gap.
+// anchor adds a position of the inherited chain to the anchors, unless an anchor is less than gap
+// entries away. The position must be at or below the last anchor.
 func (h *heritage) anchor(p juno.Pos, gap juno.Index) {
 	at := h.above(p.Index)
 	if h.anchors[at].Index-p.Index >= gap && (at == 0 || p.Index-h.anchors[at-1].Index >= gap) {
@@ -63,12 +68,12 @@ func (h *heritage) anchor(p juno.Pos, gap juno.Index) {
 	}
 }
 
-// anchorBytes of Limits.SyncBytesMax stand for one entry between two anchors: 1,024 entries by
-// default, so that the links between two anchors usually fit into one reply.
+// anchorBytes sets the distance between anchors to Limits.SyncBytesMax/anchorBytes entries, which
+// is 1,024 by default. The links between two anchors then usually fit into one reply.
 const anchorBytes = 1024
 
-// Links are a stretch of a chain without its payloads. They answer a SyncRequest of an inherited
-// epoch that wants a position, and end at that position.
+// Links are the headers of consecutive entries, which prove their chain without the payloads. They
+// answer a SyncRequest that wants a position in an inherited epoch, and end at that position.
 //
 // Canonical bytes: the position before the first entry (40), headers (count, then 49 each).
 type Links struct {
@@ -107,8 +112,9 @@ func (l *Links) last() juno.Pos {
 // linksPerRead is how many entries are read at a time for their headers.
 const linksPerRead = 64
 
-// links returns the headers up to a position, as far back towards from as the entries fit into
-// budget; nil if the log does not hold them.
+// links returns the headers of the entries that end at the position to. It goes back towards the
+// index from until the entries that it has read exceed budget bytes. It returns nil if the log does
+// not hold them.
 func (c *Core) links(from juno.Index, to juno.Pos, budget int) *Links {
 	from = max(from, c.log.lowest())
 	if from > to.Index || !c.log.has(to) {
@@ -132,17 +138,20 @@ func (c *Core) links(from juno.Index, to juno.Pos, budget int) *Links {
 	return l
 }
 
-// claim is a position that a peer has certified and that is not known to be on the chain yet.
+// claim is a position in an inherited epoch for which a peer has sent a certificate, and that is
+// not yet known to be on the inherited chain. Links move at down from the end of the epoch, until
+// it reaches the index of pos and the two can be compared.
 type claim struct {
 	pos   juno.Pos
-	reply *SyncReply // with the certificate or the offer, and without entries
-	at    juno.Pos   // the lowest position known to be on the chain that is not below pos
+	reply *SyncReply // holds the certificate or the offer to act on, and no entries
+	at    juno.Pos   // the lowest position at or above pos that is known to be on the chain
 }
 
 // errInherited refuses everything but fetching in an inherited epoch.
 var errInherited = errors.New("this node still fetches the history of the ledger's predecessor")
 
-// stepInherited processes a message in an inherited epoch.
+// stepInherited processes a message while the log ends in an inherited epoch. Only replies to this
+// node's sync requests count. Any other message merely shows a peer that can be asked.
 func (c *Core) stepInherited(in Message) error {
 	m, ok := in.(*SyncReply)
 	if !ok || m.Nonce == 0 {
@@ -177,7 +186,7 @@ func (c *Core) stepInherited(in Message) error {
 	return err
 }
 
-// followLinks moves a claim down the chain.
+// followLinks checks that links lead to k.at, and moves k.at down to their beginning.
 func (c *Core) followLinks(k *claim, l *Links) error {
 	if k == nil || l.Prev.Index < k.pos.Index || l.Prev.Index >= k.at.Index || l.last() != k.at {
 		return fmt.Errorf("links after %s: they do not lead to the position asked for", l.Prev)
@@ -206,7 +215,9 @@ func (c *Core) claimEntries(m *SyncReply) (*claim, error) {
 	}, nil
 }
 
-// claimOffer returns a claim for an inherited checkpoint. One of the ledger's own needs none.
+// claimOffer returns a claim for the offer of a checkpoint in an inherited epoch. Other offers need
+// no claim and go to stepOffer at once: a checkpoint of the ledger's own epochs, or one that is no
+// newer than the state being fetched.
 func (c *Core) claimOffer(m *SyncReply) (*claim, error) {
 	k := m.Snapshot.Checkpoint
 	end := c.heritage.end(k.Epoch)
@@ -222,7 +233,8 @@ func (c *Core) claimOffer(m *SyncReply) (*claim, error) {
 	}, nil
 }
 
-// settle acts on a peer's claim, if the chain is known down to its index.
+// settle decides a peer's claim once the inherited chain is known down to its index. If the hashes
+// agree, it adopts the certificate or the offer. Otherwise it returns an error.
 func (c *Core) settle(a *peerRequest) error {
 	k, h := a.claim, &c.heritage
 	if at := h.above(k.pos.Index); at < len(h.anchors) && h.anchors[at].Index < k.at.Index {
@@ -242,7 +254,8 @@ func (c *Core) settle(a *peerRequest) error {
 	}
 }
 
-// askLinks makes a request one for the links that the peer's claim needs, if it has one.
+// askLinks turns m into a request for the links that the peer's claim needs, if there is a claim.
+// It drops a claim that the commit index has passed.
 func (c *Core) askLinks(a *peerRequest, m *SyncRequest) {
 	if a.claim != nil && a.claim.pos.Index <= c.commit.Index {
 		a.claim = nil
@@ -252,16 +265,17 @@ func (c *Core) askLinks(a *peerRequest, m *SyncRequest) {
 	}
 }
 
-// names reports whether the genesis has this very certificate as the end of an epoch. It is the
-// only way in which the certificate of a recovery, which has no votes, can count.
+// names reports whether the genesis contains exactly this certificate as the end of an epoch. The
+// certificate of a recovery has no votes, and can count in no other way.
 func (h *heritage) names(cert *juno.QuorumCertificate) bool {
 	end := h.end(cert.Term.Epoch())
 	return end != nil && cert.Pos == end.Certificate.Pos &&
 		bytes.Equal(juno.AppendCertificate(nil, cert), juno.AppendCertificate(nil, end.Certificate))
 }
 
-// checkEnd checks a certificate that is at the end of an epoch, or says that it is: an inherited
-// epoch ends where the genesis says, and a recovery has no other certificate than that one.
+// checkEnd checks a certificate for a config entry in an inherited epoch, and accepts all other
+// certificates. The entry must be the end of the epoch that the genesis names. If that end is a
+// recovery, only the certificate in the genesis is valid.
 func (h *heritage) checkEnd(cert *juno.QuorumCertificate) error {
 	end := h.end(cert.Term.Epoch())
 	if end == nil || cert.Head.Type != juno.EntryConfig || h.names(cert) {
@@ -274,10 +288,13 @@ func (h *heritage) checkEnd(cert *juno.QuorumCertificate) error {
 	return nil
 }
 
-// adoptMode takes the mode from the validator, which is at the commit index, after entries that
-// this node has not committed one by one. With overrule the node has obeyed no halt from outside
-// the log, and the validator's mode counts even if its number is lower: a recovery ends the
-// permanent halt of its predecessor.
+// adoptMode takes the mode, halted or not, from the validator, which must be at the commit index.
+// It is needed after entries that this node has not committed one by one, such as those covered by
+// a snapshot.
+//
+// Normally the validator's mode counts only if its number is higher. overrule makes it count in any
+// case. The caller sets it when the node was in an inherited epoch: the node has obeyed no halt
+// from outside the log there, and a recovery ends its predecessor's permanent halt.
 func (c *Core) adoptMode(overrule bool) {
 	v, ok := c.validator.(optional.ModeValidator)
 	if !ok {

@@ -10,9 +10,9 @@ import (
 // as Verify; calls of Verify may.
 type Keys struct {
 	cluster juno.ClusterID
-	rings   []*juno.Keyring // by epoch, from first on
+	rings   []*juno.Keyring // indexed by epoch, starting at the epoch first
 	first   uint32
-	ledger  *juno.Genesis // nil: every epoch signs under cluster
+	ledger  *juno.Genesis // if nil, every epoch signs under cluster
 }
 
 // NewKeys returns a Verifier that knows one membership.
@@ -24,8 +24,8 @@ func NewKeys(cluster juno.ClusterID, config *juno.EpochConfig) (*Keys, error) {
 	return &Keys{cluster: cluster, rings: []*juno.Keyring{ring}, first: config.Epoch}, nil
 }
 
-// NewLedgerKeys returns a Verifier that knows epoch 0 of a ledger, and under which identity each
-// epoch signs.
+// NewLedgerKeys returns a Verifier that knows epoch 0 of a ledger. For later epochs it takes from
+// the genesis the identity under which each of them signs, which changes at a disaster recovery.
 func NewLedgerKeys(g *juno.Genesis) (*Keys, error) {
 	k := &Keys{cluster: g.ID(), ledger: g}
 	return k, k.Add(&g.Config)
@@ -108,7 +108,8 @@ func (k *Keys) ring(s *Statement) (*juno.Keyring, error) {
 	return k.rings[s.Epoch-k.first], nil
 }
 
-// verifyAnywhere looks for the key in the ledger's own memberships, the newest first.
+// verifyAnywhere verifies a statement with Anywhere set. It searches the memberships for the key,
+// newest first, and stops at the first one that is inherited from a predecessor.
 func (k *Keys) verifyAnywhere(s *Statement) error {
 	err := fmt.Errorf("key %s: %w", s.Envelope.Key, juno.ErrUnknownKey)
 	for i := len(k.rings) - 1; i >= 0 && k.rings[i].Cluster() == k.cluster; i-- {

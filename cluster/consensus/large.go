@@ -11,8 +11,9 @@ func isAtomic(entries []juno.Entry) bool {
 	return err == nil && head.Atomic && 1+head.Count == len(entries)
 }
 
-// isLarge reports whether entries are an atomic batch that exceeds the limits of an append. It
-// cannot be cut, and the leader sends nothing while it validates it.
+// isLarge reports whether entries are an atomic batch that exceeds the limits of an append. Such a
+// batch cannot be split, and the leader sends nothing while it validates it, so the peers must be
+// warned (N13). Without peers no batch counts as large.
 func (c *Core) isLarge(entries []juno.Entry) bool {
 	if len(c.epoch.peers) == 0 || !isAtomic(entries) {
 		return false
@@ -24,23 +25,26 @@ func (c *Core) isLarge(entries []juno.Entry) bool {
 	return len(entries) > c.limits.BatchEntriesMax || size > c.limits.BatchBytesMax
 }
 
-// large is the leader's newest large batch. It is in flight alone: the certificate for a position
-// before it would otherwise need the headers of all its entries.
+// large is the state of the leader's newest large batch. Such a batch is in flight alone, because a
+// certificate for a position before it could otherwise need the headers of all its entries.
 type large struct {
-	announced bool       // and not proposed yet
-	last      juno.Index // 0 until it is proposed
-	since     uint64     // tick of the announcement
+	announced bool       // a notice was sent, and the batch is not proposed yet
+	last      juno.Index // the index of its last entry; 0 until it is proposed
+	since     uint64     // the tick of the first notice
 }
 
-// holdsBack reports whether nothing may be proposed because of a large batch. The first notice has
-// a tick to leave before the leader is busy.
+// holdsBack reports whether a large batch forbids proposing now. That is so while the batch is
+// uncommitted, and while an announced batch waits for the earlier batches to commit. An announced
+// batch also waits for the next tick, so that the notice is sent before the leader is busy with
+// validation.
 func (c *Core) holdsBack() bool {
 	b := &c.leading.large
 	return c.commit.Index < b.last ||
 		b.announced && (len(c.leading.batches) > 0 || c.ticks == b.since)
 }
 
-// proposeNext proposes what the pool has given. A large batch goes back to it the first time.
+// proposeNext proposes entries from the pool. The first time that it sees a large batch, it only
+// announces the batch and returns it to the pool.
 func (c *Core) proposeNext(entries []juno.Entry) {
 	b, before := &c.leading.large, c.log.tip().Index
 	isLarge := c.isLarge(entries)
@@ -57,6 +61,6 @@ func (c *Core) proposeNext(entries []juno.Entry) {
 	if tip := c.log.tip().Index; isLarge && tip > before && c.role == Leader {
 		b.last = tip
 	} else if announced {
-		c.leading.slow = slowBatch{} // it was invalid, or has left the pool
+		c.leading.slow = slowBatch{} // the announced batch was invalid, or has left the pool
 	}
 }

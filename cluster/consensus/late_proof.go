@@ -2,23 +2,25 @@ package consensus
 
 import "juno"
 
-// A node that commits by N9c has no certificate for that position. The next commit usually brings
-// one, but an idle ledger has no next commit, and the node's backups, exports and archive would
-// omit acknowledged entries.
+// A node that commits on the reports of f+1 voters (N9c) has no certificate for that position. The
+// next commit usually brings one. But an idle ledger has no next commit, and the node's backups,
+// exports and archive would then omit acknowledged entries. So the node asks a peer for the
+// certificate.
 
-// proofNonce marks the request for such a certificate. All other nonces are odd. It need not be
-// secret, because only the certificate in the answer counts.
+// proofNonce is the nonce of the request for such a certificate. The nonces of all other requests
+// are odd. It need not be secret, because only the certificate in the reply counts.
 const proofNonce = 2
 
-// lacksProof reports whether the commit index is an entry of the log that has no certificate here.
+// lacksProof reports whether the node has no commit certificate for its commit index, and should
+// fetch one.
 func (c *Core) lacksProof() bool {
 	at := c.commit.Index
 	return at > c.epoch.base.Index && at >= c.log.lowest() && c.epoch.end == nil &&
 		(c.newestProof == nil || c.newestProof.Pos.Index < at)
 }
 
-// askProof is called once in an election timeout. It asks the next peer for the certificate of a
-// commit index that has not moved since the last call (N9).
+// askProof is called once in every Te. If the commit index has no certificate and has not moved
+// since the last call, it asks a peer for the certificate, each peer in turn (N9).
 func (c *Core) askProof() {
 	moved := c.sync.restsAt != c.commit.Index
 	c.sync.restsAt = c.commit.Index
@@ -28,7 +30,8 @@ func (c *Core) askProof() {
 	i := c.ticks / c.limits.ElectionTicks % uint64(len(c.epoch.peers))
 	a := &c.sync.peers[i]
 	before, readable := c.posAt(c.commit.Index - 1)
-	if !readable || a.ever && c.ticks-a.tick < c.limits.SyncTicks { // F15
+	// Requests to one peer must be SyncTicks apart (F15).
+	if !readable || a.ever && c.ticks-a.tick < c.limits.SyncTicks {
 		return
 	}
 	a.tick, a.ever = c.ticks, true

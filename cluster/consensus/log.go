@@ -10,16 +10,18 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// chain is the node's log: a window in memory that reaches from somewhere at or below the commit
-// index to the tip, and Log for what is older. Everything that is not on disk yet is in the window.
+// chain is the node's log. Its end is in memory, from an index at or below the commit index up to
+// the tip. Older entries are read from the host's Log. Every entry that is not on disk yet is in
+// memory.
 type chain struct {
-	first   juno.Index // of entries[0]
-	prev    juno.Hash  // chain hash at first-1
+	first   juno.Index // the index of entries[0]
+	prev    juno.Hash  // the chain hash at first-1
 	entries []juno.Entry
-	hashes  []juno.Hash // at each of entries
-	// unfinal is the payload bytes of the entries that are not final.
+	hashes  []juno.Hash // the chain hash at each of entries
+	// unfinal is the total payload size of the uncommitted entries, in bytes.
 	unfinal int
-	// long are the batches in memory that have more than juno.BatchCommandsMax commands.
+	// long lists the client batches in memory that have more than juno.BatchCommandsMax commands.
+	// wholeTo uses it, so that it never has to search far back for a batch head.
 	long  []span
 	store Log
 	// anchor holds index, term, time and type of the entry right before the whole log, if the log
@@ -27,10 +29,10 @@ type chain struct {
 	anchor *juno.Entry
 }
 
-// span is the entries of a batch.
+// span is the index range of a client batch, from its head to its last command inclusive.
 type span struct{ head, last juno.Index }
 
-// note counts an entry that is appended.
+// note updates unfinal and long for an entry that is being appended.
 func (l *chain) note(e *juno.Entry) {
 	l.unfinal += len(e.Payload)
 	if n := groupSize(e); n > appendEntriesMax {
@@ -45,7 +47,8 @@ func (l *chain) trimLong() {
 	})
 }
 
-// anchored keeps the head of a certificate at whose position the log begins.
+// anchored sets the anchor from a certificate for the position after which the log begins. Only a
+// detached certificate has the header of that entry.
 func (l *chain) anchored(cert *juno.QuorumCertificate) {
 	if cert != nil && cert.Detached {
 		l.anchor = &juno.Entry{
@@ -82,7 +85,7 @@ func (l *chain) tip() juno.Pos {
 	return juno.Pos{Index: l.first + juno.Index(n) - 1, Hash: l.hashes[n-1]}
 }
 
-// append adds the entry after the tip.
+// append adds an entry after the tip. payloadHash is the hash of its payload.
 func (l *chain) append(e juno.Entry, payloadHash juno.Hash) {
 	tip := l.tip()
 	if e.Index != tip.Index+1 {
@@ -105,11 +108,12 @@ func (l *chain) appendAll(entries []juno.Entry, hashes []juno.Hash) {
 	}
 }
 
-// reserve makes room for n more entries.
+// reserve allocates capacity for n more entries.
 func (l *chain) reserve(n int) { l.entries, l.hashes = roomFor(l.entries, n), roomFor(l.hashes, n) }
 
-// roomFor makes room for n more elements. The log grows at its end and shrinks at its beginning for
-// ever, and append alone, which adds a quarter of the length, would copy each entry several times.
+// roomFor returns the slice with capacity for n more elements, and at least doubles it when it has
+// to grow. The log grows at its end and shrinks at its beginning for ever. The built-in append,
+// which grows a large slice by a quarter, would copy each entry several times.
 func roomFor[T any](all []T, n int) []T {
 	if cap(all)-len(all) < n {
 		all = slices.Grow(all, len(all)+n)
@@ -128,8 +132,8 @@ func (l *chain) retract() {
 	l.trimLong()
 }
 
-// truncate makes index the tip. Slices that were given out stay as they were: the next append
-// allocates anew.
+// truncate makes index the tip. Slices that were handed out earlier stay valid, because the
+// capacity is cut too and the next append must allocate.
 func (l *chain) truncate(index juno.Index) {
 	if index+1 < l.first || index > l.tip().Index {
 		panic(fmt.Sprintf("truncate to %d a log in memory from %d to %s", index, l.first, l.tip()))
@@ -142,7 +146,7 @@ func (l *chain) truncate(index juno.Index) {
 	l.trimLong()
 }
 
-// finalized notes that the entries (after, last] are final.
+// finalized notes that the entries (after, last] are committed.
 func (l *chain) finalized(after, last juno.Index) {
 	for _, e := range l.slice(max(after+1, l.first), last+1) {
 		l.unfinal -= len(e.Payload)
@@ -180,14 +184,15 @@ func (l *chain) has(p juno.Pos) bool {
 	return ok && h == p.Hash
 }
 
-// differs reports whether the log is known to have another hash at the index of a position. One
-// that cannot be read contradicts nothing (X1).
+// differs reports whether the log is known to have another hash at the index of a position. It is
+// not the opposite of has: a hash that cannot be read contradicts nothing (X1).
 func (l *chain) differs(p juno.Pos) bool {
 	h, ok := l.HashAt(p.Index)
 	return ok && h != p.Hash
 }
 
-// unreadable reports a committed index of the log whose hash is hidden by damage.
+// unreadable reports whether index is in the part of the log that is only on disk, and damage makes
+// its hash unreadable. All such entries are committed.
 func (l *chain) unreadable(index juno.Index) bool {
 	if index+1 >= l.first || index+1 < l.lowest() {
 		return false
@@ -226,8 +231,8 @@ func (l *chain) HeaderAt(index juno.Index) (juno.EntryHeader, bool) {
 	return e.Header(), true
 }
 
-// matches reports whether votes of term count at index (F1, juno.TermMatch), without hashing the
-// payload. It is the rule that makes the protocol safe.
+// matches reports whether votes of term count at index. This is the rule of term match, on which
+// the safety of the protocol depends (F1; see juno.TermMatch). It avoids hashing the payload.
 func (l *chain) matches(index juno.Index, term juno.Term) bool {
 	e, ok := l.entry(index)
 	return ok && juno.TermMatch(juno.EntryHeader{Term: e.Term, Type: e.Type}, term)
@@ -262,8 +267,8 @@ func (l *chain) read(lo, hi juno.Index, bytesMax int) []juno.Entry {
 	return entries[:cutAt(entries, bytesMax)]
 }
 
-// readOn adds to entries from disk the following ones in memory, as far as they fit: a cut where
-// the two meet could be in the middle of a client batch.
+// readOn extends entries that were read from disk with the following entries in memory, as far as
+// they fit into bytesMax. To stop where the disk part ends could split a client batch.
 func (l *chain) readOn(entries []juno.Entry, hi juno.Index, bytesMax int) []juno.Entry {
 	n := len(entries)
 	if n == 0 || entries[n-1].Index+1 != l.first || l.first >= hi {
@@ -298,14 +303,17 @@ func (r *refusedEntry) Error() string { return fmt.Sprintf("entry %d: %v", r.ind
 
 func (r *refusedEntry) Unwrap() error { return r.err }
 
-// replace makes entries, with their chain hashes, follow the entry at from, all or nothing. Entries
-// that are on the log already and final entries stay; everything else above from goes. If it
-// returns errFinal or a refusedEntry it has changed nothing.
+// replace atomically makes the log continue with entries after the index from. hashes are their
+// chain hashes. Entries that the log already has, and committed entries, are kept. All other
+// entries above from are truncated. If replace returns an error, such as errFinal or a
+// refusedEntry, it has changed nothing.
 func (c *Core) replace(from juno.Index, entries []juno.Entry, hashes []juno.Hash) error {
+	// Count the entries that the log already has.
 	n := 0
 	for n < len(entries) {
 		h, ok := c.log.HashAt(entries[n].Index)
-		// Below the log and in damage there is no hash to compare; the next one decides.
+		// There is no hash to compare before the start of the log, or where it is damaged. The next
+		// known hash decides, because it covers all entries before it.
 		if unknown := !ok && entries[n].Index < c.log.first; !unknown && h != hashes[n] {
 			break
 		}
@@ -314,9 +322,10 @@ func (c *Core) replace(from juno.Index, entries []juno.Entry, hashes []juno.Hash
 	if n > 0 && n == len(entries) && c.log.unreadable(entries[n-1].Index) {
 		return fmt.Errorf("chain to entry %d: %w there", entries[n-1].Index, optional.ErrDamaged)
 	}
+	// fork is the last index that the old and the new chain share.
 	fork, tip := from+juno.Index(n), c.log.tip().Index
 	if n == len(entries) {
-		fork = max(fork, min(tip, c.commit.Index)) // final entries stay
+		fork = max(fork, min(tip, c.commit.Index)) // committed entries are kept
 	}
 	if fork < c.commit.Index {
 		return fmt.Errorf("chain that forks off at %d: %w: %s", fork, errFinal, c.commit)
@@ -332,8 +341,8 @@ func (c *Core) replace(from juno.Index, entries []juno.Entry, hashes []juno.Hash
 	return nil
 }
 
-// refold takes the validator back to fork and lets it validate entries. If it refuses one, the old
-// entries are folded in again.
+// refold rewinds the validator to fork, and then validates entries. If the validator refuses one of
+// them, refold restores its previous state by giving it the log's entries again.
 func (c *Core) refold(fork juno.Index, entries []juno.Entry) error {
 	tip := c.log.tip().Index
 	if fork < tip {
@@ -357,7 +366,9 @@ func (c *Core) refold(fork juno.Index, entries []juno.Entry) error {
 	return nil
 }
 
-// replaceFailed handles a leader's chain that could not be adopted.
+// replaceFailed handles an error of replace for a leader's append. An invalid entry inside the
+// append is evidence against the leader. An invalid entry before it belongs to the base of the
+// term, which a quorum has accepted, and so raises an alarm.
 func (c *Core) replaceFailed(ae *Append, err error) error {
 	var refused *refusedEntry
 	if errors.As(err, &refused) && refused.index > ae.Prev.Index {
@@ -369,8 +380,8 @@ func (c *Core) replaceFailed(ae *Append, err error) error {
 	return err
 }
 
-// cut truncates the log to index, in memory and in the next Ready. The validator is there already.
-// Requests that lose their place go back to the pool.
+// cut truncates the log to index, in memory and in the next Ready. The caller must already have
+// rewound the validator. The clients' entries that are removed return to the pool.
 func (c *Core) cut(index juno.Index) {
 	tip := c.log.tip().Index
 	c.requeue(c.log.slice(index+1, tip+1))
@@ -393,8 +404,8 @@ func (c *Core) truncateDisk(index juno.Index) {
 	}
 }
 
-// requeue returns the clients' entries that lose their place to the pool. Steps are not among
-// them: the next leader sees in the state what is still due.
+// requeue returns truncated entries to the pool. It leaves out term-start entries and noops,
+// because the next leader sees in its state which deadlines are still due (N16).
 func (c *Core) requeue(entries []juno.Entry) {
 	var lost []juno.Entry
 	for _, e := range entries {

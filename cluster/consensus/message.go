@@ -57,22 +57,23 @@ type Message interface {
 	appendTo(b []byte) []byte
 }
 
-// Statement is a signature in a message, with the node that must have made it.
+// Statement is one signature in a message, with the signer that it must come from.
 type Statement struct {
-	// Epoch is the membership whose key must have made the signature, and Node the member. Node 0
-	// stands for any administrator.
+	// Epoch and Node name the member whose key must have made the signature. Node 0 stands for any
+	// administrator.
 	Epoch uint32
 	Node  juno.NodeID
-	// Anywhere allows a key of any epoch that the verifier knows and the ledger does not inherit: a
-	// node that is far behind, or joins, sends requests under the newest key that it has.
+	// Anywhere allows a key of any known epoch, except for epochs inherited from a predecessor. A
+	// node that is far behind, or is joining, signs its requests with the newest key that it has.
 	Anywhere bool
-	// Members, if not nil, is the membership of Epoch as the message itself proves it; otherwise
-	// the verifier must know it. Its keys count for this message only.
+	// Members, if not nil, is the membership of Epoch as the message itself proves it. Its keys
+	// count for this message only. If Members is nil, the verifier must know the epoch.
 	Members  *juno.EpochConfig
 	Envelope juno.Envelope
 }
 
-// Verifier knows the keys of the epochs. The host implements it, see Keys.
+// Verifier verifies signatures with the keys of the epochs. The host supplies it. Keys is an
+// implementation.
 type Verifier interface {
 	// Verify returns nil if every statement was signed by the node that it names. The error wraps
 	// ErrUnknownEpoch if the membership of a statement is not known.
@@ -89,15 +90,16 @@ type Signer interface {
 // The host calls Core.Behind.
 var ErrUnknownEpoch = errors.New("unknown epoch")
 
-// Checked is a message whose signatures are all verified. Only Check and Sign make one; it has no
-// encoding, so it cannot arrive from outside.
+// Checked is a message whose signatures are all verified. Only Check and Sign create one. It has no
+// encoding, so it cannot arrive from the network.
 type Checked struct{ message Message }
 
 // Message returns the message itself. It must not be changed.
 func (c Checked) Message() Message { return c.message }
 
-// Check verifies every signature in a message from outside, also those of its attachments. It may
-// run anywhere, and for several messages at a time; the core checks the rest.
+// Check verifies every signature in a received message, including the signatures in its
+// attachments. It does not use the Core, so it may run on any goroutine and for several messages at
+// a time. Core.Step checks the contents.
 func Check(m Message, v Verifier) (Checked, error) {
 	if err := v.Verify(m.statements(nil)); err != nil {
 		return Checked{}, fmt.Errorf("%s of %s: %w", m.Kind(), m.Sender(), err)
@@ -111,7 +113,7 @@ func Sign(m Message, s Signer) Checked {
 	return Checked{m}
 }
 
-// signed is the signature of a node under a message of its own.
+// signed is the sender's signature, which most message types embed.
 type signed struct {
 	Key       juno.KeyID
 	Signature juno.Signature

@@ -28,11 +28,11 @@ const (
 	MutantAfterConfig            // go on after the entry that ends the epoch
 	MutantNoSeal                 // never certify the end of an epoch in a later term
 	MutantCountMessages          // count votes by message, not by signer
-	MutantNoElection             // believe the leader's base without a proof
+	MutantNoElection             // trust the leader's base without a proof
 	MutantLosePrepare            // do not store the prepare certificate
 	MutantVoteAfterLeave         // go on voting in a term after leaving it
-	MutantUnverifiedClaim        // believe a report without its certificate
-	MutantMaxByIndex             // the highest certificate is the one of the highest index
+	MutantUnverifiedClaim        // trust a new-term message without its certificate
+	MutantMaxByIndex             // rank certificates by index instead of by term first
 	MutantKeepHighQC             // keep a certificate whose chain was dropped
 	MutantVoteEarly              // send votes before they are on disk
 	MutantAdoptUnchecked         // adopt a commit certificate without checking it
@@ -44,16 +44,16 @@ const (
 	MutantLeaveAlone             // leave the term without a quorum
 	MutantNewestOnly             // keep only the newest vote of each voter
 	MutantUnthrottled            // ask and answer for missing entries without pause
-	MutantOpenGate               // speak in a new epoch before its record is on disk
+	MutantOpenGate               // send in a new epoch before its record is on disk
 	MutantStay                   // go on although a quorum has another history
-	MutantAskHolders             // ask for a base only those who say that they have it
-	MutantKeepStale              // keep what a peer gave and does not continue
+	MutantAskHolders             // ask for a base only the nodes that claim to have it
+	MutantKeepStale              // keep a fragment that its peer does not continue
 	MutantBaseOnly               // begin a term at its base only, whatever it has decided
-	MutantNewTermEarly           // report at once, not when the host asks what to do
+	MutantNewTermEarly           // build a new-term message at once, not in Ready
 	MutantAccuseAgain            // keep evidence of every term
 	MutantClockAlone             // let entries wait for the clock although they are no newer
-	MutantTrustLog               // believe that the log is the newest one
-	MutantLeadBehind             // lead although others have to wait for that
+	MutantTrustLog               // assume that the log is the newest copy
+	MutantLeadBehind             // lead although the others must wait for it to catch up
 	MutantClockRunaway           // let entries be newer than the one before, whatever the clock
 	MutantClockLag               // accept entries whose time is far behind the clock
 	MutantClockStubborn          // trust the own clock against the votes of the others
@@ -247,7 +247,7 @@ func (c *Core) evaluateOldTerm() {
 	c.sendAfter(c.epoch.peers, old, true)
 }
 
-// admitBlindly is what MutantNoElection does with a leader that proves nothing.
+// admitBlindly is how MutantNoElection admits a leader that has no election certificate.
 func (c *Core) admitBlindly(ae *Append) error {
 	if ae.Term > c.hard.Term {
 		c.enterTerm(ae.Term)
@@ -256,7 +256,8 @@ func (c *Core) admitBlindly(ae *Append) error {
 	return nil
 }
 
-// misdeed returns what a node is accused of: for MutantAccuseAgain something else in every term.
+// misdeed returns the kind of misbehaviour that a node is accused of. For MutantAccuseAgain the
+// kind differs in every term, so that the evidence of every term is kept.
 func (c *Core) misdeed(e *Evidence) EvidenceKind {
 	_, term := e.Accused()
 	if c.broken(MutantAccuseAgain) {
@@ -265,8 +266,8 @@ func (c *Core) misdeed(e *Evidence) EvidenceKind {
 	return e.What
 }
 
-// leeway returns how much newer than the one before an entry may be that is ahead of the clock: not
-// at all (N12).
+// leeway returns how much newer than its predecessor an entry may be, if it is far ahead of the
+// clock. Without a mutant that is 0 (N12).
 func (c *Core) leeway() juno.Millis {
 	switch c.mutant() {
 	case MutantClockAlone:

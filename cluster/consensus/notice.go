@@ -7,35 +7,40 @@ import (
 	"juno/internal/sys/transit"
 )
 
-// While a leader validates a large batch, or sends any batch over a slow link, its heartbeats wait
-// behind it and nothing commits, which is what a failed leader looks like. So the leader says that
-// a batch is coming, on the connection of the votes, and the timers P1 to P3 stand still meanwhile
-// (N13). Nobody can check that claim before the batch is there, so each term has a budget of such
-// time, which only committed bytes refill in earnest.
+// While a leader validates a large batch, or sends any batch over a slow link, its heartbeats are
+// delayed and nothing commits. To the followers it looks like a failed leader. So the leader sends
+// a notice that a batch is coming, on the connection of the votes, and the followers grant it a
+// grace period during which the timers P1 to P3 are paused (N13).
+//
+// Nobody can check a notice before the batch arrives. Each term therefore has a budget for grace
+// periods, which refills very slowly unless entries are actually committed.
 
-// Times of a slow batch, in units of Te.
+// These durations are in units of Te.
 const (
-	// noticeTimeouts is how long a notice holds: the leader sends none while it validates.
+	// noticeTimeouts is the length of the grace period after one notice. It must be long, because
+	// the leader sends no notices while it validates.
 	noticeTimeouts = 3
-	// excusedTimeoutsMax is the budget of a term, unless earlier terms have overrun theirs.
+	// excusedTimeoutsMax is a term's budget for grace periods. It doubles if earlier terms have
+	// timed out during a slow batch; see timers.overruns.
 	excusedTimeoutsMax = 48
 )
 
-// excusedRefillTicks is after how many ticks one returns to the budget: a correct leader also
-// spends some on batches that turn out to be invalid.
+// excusedRefillTicks is the number of ticks after which one tick returns to the budget. The refill
+// is needed because a correct leader also spends some of the budget on batches that turn out to be
+// invalid.
 const excusedRefillTicks = 64
 
 // kindNotice is unknown to releases before 0.3.0, which drop such a message.
 const kindNotice MessageKind = 12
 
-// notice says that the next append of a leader takes long.
+// notice announces that the leader's next append will take long.
 //
 // Signed bytes, as a statement of kind juno.KindAppend: 2 (1), term (8), leader (4), index before
 // the batch (8). An append header begins with 1.
 type notice struct {
 	term   juno.Term
 	leader juno.NodeID
-	after  juno.Index
+	after  juno.Index // the index of the entry before the slow batch
 	signed
 }
 
@@ -72,12 +77,12 @@ func decodeNotice(d *juno.Decoder) Message {
 	return n
 }
 
-// excuse is how a node holds its timers for the leader of the present term.
+// excuse is the state of the grace period that this node grants the leader of the current term.
 type excuse struct {
-	after  juno.Index // it ends when the commit index passes this one
+	after  juno.Index // the grace period ends when the commit index passes this index
 	until  uint64     // or at this tick
-	spent  uint64     // ticks of the budget
-	waited uint64     // ticks for which requests that are old now have been excused
+	spent  uint64     // the ticks of the term's budget that are used up
+	waited uint64     // the ticks of grace that do not count towards the age of requests (P3)
 }
 
 // stepNotice processes a notice (N13).
@@ -90,7 +95,8 @@ func (c *Core) stepNotice(n *notice) error {
 	return nil
 }
 
-// excuseLeader holds the timers for some ticks, or until an entry after an index is committed.
+// excuseLeader starts or extends the grace period. It lasts for the given ticks, or until an entry
+// above the index after is committed.
 func (c *Core) excuseLeader(after juno.Index, ticks uint64) {
 	e := &c.term.excuse
 	if c.commit.Index > e.after {
@@ -101,6 +107,7 @@ func (c *Core) excuseLeader(after juno.Index, ticks uint64) {
 	}
 }
 
+// excuseBudget returns the term's budget for grace periods, in ticks.
 func (c *Core) excuseBudget() uint64 {
 	return excusedTimeoutsMax * c.limits.ElectionTicks << c.timers.overruns
 }
@@ -108,15 +115,17 @@ func (c *Core) excuseBudget() uint64 {
 // transitTicks returns how long the leader of this term may take to send so many bytes.
 func (c *Core) transitTicks(bytes int) uint64 { return transit.Ticks(bytes, c.timers.overruns) }
 
-// excused reports whether a notice holds, and the budget is not used up.
+// excused reports whether a grace period is running, and the budget is not used up.
 func (c *Core) excused() bool {
 	e := &c.term.excuse
 	return c.ticks < e.until && c.commit.Index <= e.after && e.spent < c.excuseBudget()
 }
 
-// tickExcuse keeps the present tick from counting for P1 to P3, if it is excused.
+// tickExcuse runs at every tick. During a grace period it charges the tick to the budget, and keeps
+// it from counting for the timers P1 to P3. Otherwise it slowly refills the budget.
 func (c *Core) tickExcuse() {
 	e, budget := &c.term.excuse, c.excuseBudget()
+	// Once no old request is left, new requests must not profit from past grace periods.
 	if e.waited > 0 {
 		if age, _ := c.pool.OldestTicks(); age <= c.limits.ForwardTicks {
 			e.waited = 0
@@ -133,7 +142,8 @@ func (c *Core) tickExcuse() {
 	t.leaderHeard, t.commit = min(t.leaderHeard+1, c.ticks), min(t.commit+1, c.ticks)
 }
 
-// refillExcuse returns to the budget the time that the entries (after, last] may take.
+// refillExcuse returns to the budget the transit time of the entries (after, last], which were just
+// committed.
 func (c *Core) refillExcuse(after, last juno.Index) {
 	if e := &c.term.excuse; e.spent > 0 {
 		entries := c.log.slice(max(after+1, c.log.first), last+1)
@@ -141,16 +151,18 @@ func (c *Core) refillExcuse(after, last juno.Index) {
 	}
 }
 
-// slowBatch is the newest batch of which a leader gives notice.
+// slowBatch is the newest batch for which the leader sends notices.
 type slowBatch struct {
-	after juno.Index // the entry before it
-	until uint64     // tick from which its size does not explain the delay
+	after juno.Index // the index of the entry before the batch
+	until uint64     // the tick from which the batch's size no longer explains the delay
 }
 
-// sendNotices tells the nodes that have not committed a slow batch, as long as they may be
-// receiving it. What an observer has is not known.
+// sendNotices sends a notice to the peers that have not committed the slow batch, for as long as
+// they may still be receiving it. Observers do not report their progress, so the leader's own
+// commit index stands in for theirs.
 func (c *Core) sendNotices() {
 	b, l := &c.leading.slow, &c.limits
+	// A batch of any size becomes slow when it has been in flight for Te/2.
 	if all := c.leading.batches; len(all) > 0 && c.ticks-all[0].since > l.ElectionTicks/2 {
 		if c.commit.Index > b.after {
 			*b = slowBatch{after: c.commit.Index}
@@ -160,7 +172,7 @@ func (c *Core) sendNotices() {
 	if c.ticks >= b.until {
 		return
 	}
-	c.excuseLeader(b.after, noticeTimeouts*l.ElectionTicks)
+	c.excuseLeader(b.after, noticeTimeouts*l.ElectionTicks) // the leader's own timers pause too
 	var to []juno.NodeID
 	for i, id := range c.epoch.peers {
 		committed := c.leading.peers[i].commit

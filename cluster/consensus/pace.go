@@ -2,28 +2,29 @@ package consensus
 
 import "juno"
 
-// A reply may take seconds on a slow link, and messages of a connection arrive in order. So a node
-// asks for nothing while a reply is arriving, and sizes its requests by the measured rate (F15).
+// A sync reply may take seconds on a slow link, and the messages on a connection arrive in order.
+// So a node sends no request while a reply is arriving, and sizes its requests by the measured rate
+// (F15).
 
 const (
-	// replyBytesFirst is the size of the first request, and replyBytesMin the least. They take 8 Te
-	// at 128 and at 32 kbit/s.
+	// replyBytesFirst is how many bytes the first request asks for, and replyBytesMin is the
+	// minimum for later ones. They take 8 Te at 128 kbit/s and at 32 kbit/s respectively.
 	replyBytesFirst = 128 << 10
 	replyBytesMin   = 32 << 10
 	// repeatedBytesMax bounds the entries of a reply that is sent again for a repeated request.
 	repeatedBytesMax = 4 << 10
 )
 
-// Arriving notes that more bytes of an incomplete message of a peer have come, on the connection
-// that carries appends and sync replies. A host that cannot tell need not call it: its node then
-// repeats requests on a slow link.
+// Arriving reports that more bytes of an incomplete message from a peer have arrived, on the
+// connection that carries appends and sync replies. A host that cannot observe this need not call
+// it. Its node then repeats requests needlessly on a slow link.
 func (c *Core) Arriving(peer juno.NodeID) {
 	i := c.peer(peer)
 	if i < 0 {
 		return
 	}
 	if c.term.known && peer == c.epoch.config.Leader(c.hard.Term) {
-		c.timers.leaderHeard = c.ticks // its heartbeats wait behind the message
+		c.timers.leaderHeard = c.ticks // the leader's heartbeats are queued behind the message
 		c.sync.appendDue = c.ticks + c.stallTicks()
 		c.excuseLeader(c.commit.Index, syncTimeoutTicks)
 	}
@@ -60,8 +61,9 @@ func (c *Core) receivesAnswer() bool {
 	return false
 }
 
-// requestBytes returns how many bytes of entries to ask for. The answer to the first request is
-// probably on its way when it is repeated; if not, the source needs to send only one entry.
+// requestBytes returns how many bytes of entries to ask for. A repeated request asks for little,
+// because the reply to the first one is probably on its way. If it is not, one entry is enough to
+// keep the source going.
 func (c *Core) requestBytes(a *peerRequest, repeated bool) int {
 	size := c.sync.replyBytes
 	switch {
@@ -75,13 +77,15 @@ func (c *Core) requestBytes(a *peerRequest, repeated bool) int {
 	return min(size, c.limits.SyncBytesMax)
 }
 
-// resize makes the next reply take about Te, given one that has just come. A small reply that
-// comes soon says nothing against a larger one.
+// resize sets the size of the next request from the rate of a reply that has just arrived, so that
+// the next reply takes about Te. A reply that came in time never lowers the size, because a small
+// reply does not show that a larger one would have been late.
 func (c *Core) resize(a *peerRequest, m *SyncReply) {
 	s, timeout := &c.sync, c.limits.ElectionTicks
 	if len(m.Entries) == 0 {
 		if m.Proof == nil && m.Snapshot == nil {
-			s.replyBytes = c.limits.SyncBytesMax // an append is relayed whole, or not at all
+			// The next append may not have fitted, since an append is relayed whole or not at all.
+			s.replyBytes = c.limits.SyncBytesMax
 		}
 		return
 	}
@@ -93,9 +97,10 @@ func (c *Core) resize(a *peerRequest, m *SyncReply) {
 	s.replyBytes = max(fits, replyBytesMin)
 }
 
-// restAfter makes the node rest for as long as an answer took, at most Te, and so leave half of the
-// time to live traffic on a shared machine. Time on the wire does not count. A node that gets no
-// closer to the others does not rest, nor does one whose peers commit nothing.
+// restAfter pauses the fetching for as long as the reply to a took, at most Te. A machine that is
+// shared with live traffic thus spends only half of its time on catching up. The time in which the
+// reply was arriving does not count. The node does not pause if it is getting no closer to the
+// others, or if they are committing nothing new.
 func (c *Core) restAfter(a *peerRequest) {
 	s := &c.sync
 	_, commits := c.othersReach()
@@ -111,9 +116,9 @@ func (c *Core) restAfter(a *peerRequest) {
 	s.gap, s.othersCommit = gap, commits
 }
 
-// answerRepetition answers without entries if the same request was answered with many, and reports
-// whether it did. The first reply is ahead of this one on the connection. If it was lost, this one
-// makes the peer ask anew.
+// answerRepetition handles a repetition of a request that was already answered with many entries,
+// and reports whether m is one. It replies with only a certificate. Either the first reply is ahead
+// of this one on the connection, or it was lost, and this one makes the peer send a new request.
 func (c *Core) answerRepetition(m *SyncRequest, r *SyncReply) bool {
 	if nonce, ok := c.sync.served[m.Node]; !ok || nonce != m.Nonce {
 		return false
@@ -141,11 +146,13 @@ func entriesBytes(entries []juno.Entry) (size int) {
 	return size
 }
 
-// resentShare is the share of a full append up to which a leader sends committed entries again.
+// resentShare limits the committed entries that a leader sends again to BatchBytesMax/resentShare
+// bytes, which is 64 KiB by default.
 const resentShare = 16
 
-// lacksMuch reports whether a follower lacks more committed entries than are sent again (N11). It
-// fetches them at the rate of its link, which the leader does not know.
+// lacksMuch reports whether a follower lacks more committed entries than the leader sends again
+// (N11). Such a follower fetches them itself, at the rate of its link, which the leader does not
+// know.
 func (c *Core) lacksMuch(p *progress) bool {
 	budget := c.limits.BatchBytesMax / resentShare
 	if p.reached() >= c.commit.Index {
@@ -162,9 +169,10 @@ func (c *Core) lacksMuch(p *progress) bool {
 // reached returns the last entry that a follower is known to have.
 func (p *progress) reached() juno.Index { return max(p.accepted, p.commit) }
 
-// noteFetched lets the leader send entries again to a follower that fetches, once it accepts
-// appends or would fetch the rest within Te/4: no more than that arrives twice. Any other follower
-// that lacks much is fetching, also if it is back before its appends count as lost.
+// noteFetched updates p.fetches from a vote that shows progress. The leader resumes sending entries
+// once the follower accepts appends, or would fetch the rest within Te/4, so that little arrives
+// twice. Any other follower that lacks much is taken to be fetching, even if it has returned before
+// its appends counted as lost.
 func (c *Core) noteFetched(p *progress, v *Vote) {
 	reached, accepts := v.Committed.Index, false
 	if v.Accepted != nil && v.Accepted.Index > reached {
@@ -175,6 +183,7 @@ func (c *Core) noteFetched(p *progress, v *Vote) {
 	}
 	gained, took := uint64(reached-p.reached()), c.ticks-p.advanced
 	lacks := uint64(c.commit.Index - min(reached, c.commit.Index))
+	// At the rate of gained entries in took ticks, the rest takes lacks*took/gained ticks.
 	if accepts || 4*lacks*took <= gained*c.limits.ElectionTicks {
 		p.fetches = false
 	} else if !p.fetches && p.next <= c.commit.Index {

@@ -9,9 +9,9 @@ import (
 	"juno/internal/storage/headers"
 )
 
-// propose takes batches from the pool while rule N1 allows it: at once if nothing is in flight or
-// much is waiting, otherwise on the next commit, or a little later (commitDelay). So batches grow
-// with the load by themselves.
+// propose takes batches from the pool and proposes them, for as long as rule N1 allows it. A batch
+// is proposed at once if nothing is in flight or many entries wait. Otherwise it is proposed at the
+// next commit, or a little later (see commitDelay). Batches therefore grow with the load.
 func (c *Core) propose() {
 	for c.mayPropose() {
 		if len(c.leading.batches) == 0 &&
@@ -27,7 +27,8 @@ func (c *Core) propose() {
 	}
 }
 
-// mayPropose is N1.
+// mayPropose reports whether this node leads, has entries to propose, and is within the limits of
+// rule N1.
 func (c *Core) mayPropose() bool {
 	if c.role != Leader || c.leading.draining || c.term.endsEpoch || c.holdsBack() {
 		return false
@@ -41,7 +42,9 @@ func (c *Core) mayPropose() bool {
 	return true
 }
 
-// proposeBatch appends what the validator allows of entries as one batch.
+// proposeBatch appends the valid groups of entries to the log and sends them as one batch. It
+// rejects the invalid groups. Entries that follow a config entry return to the pool, because a
+// config entry ends the epoch.
 func (c *Core) proposeBatch(entries []juno.Entry) {
 	before := c.log.tip()
 	for len(entries) > 0 && !c.leading.draining {
@@ -59,7 +62,8 @@ func (c *Core) proposeBatch(entries []juno.Entry) {
 	}
 }
 
-// proposeGroup appends one group, all or nothing.
+// proposeGroup appends a single entry or a whole client batch to the log. After an error the log
+// and the validator are unchanged.
 func (c *Core) proposeGroup(group []juno.Entry) error {
 	kind := group[0].Type
 	if c.hard.Halted && movesMoney(kind) {
@@ -85,7 +89,8 @@ func (c *Core) proposeGroup(group []juno.Entry) error {
 	return nil
 }
 
-// proposeEntry makes the next entry of the present term.
+// proposeEntry validates a new entry of the current term and appends it to the log. Its time is
+// never below the time of the previous entry, even if the clock has gone back.
 func (c *Core) proposeEntry(kind juno.EntryType, payload []byte, payloadHash juno.Hash) error {
 	e := juno.Entry{
 		Index: c.log.tip().Index + 1, Term: c.hard.Term,
@@ -101,8 +106,8 @@ func (c *Core) proposeEntry(kind juno.EntryType, payload []byte, payloadHash jun
 	return nil
 }
 
-// proposed makes the entries after the position before a batch in flight: it accepts them and sends
-// them to all.
+// proposed finishes a batch, which is the entries after the position before. It records the batch
+// as in flight, accepts it, and sends it to the peers.
 func (c *Core) proposed(before juno.Pos) {
 	tip := c.log.tip()
 	c.leading.batches = append(c.leading.batches, flight{tip.Index, c.ticks, c.log.unfinal})
@@ -111,7 +116,9 @@ func (c *Core) proposed(before juno.Pos) {
 	c.broadcast(before)
 }
 
-// lead opens the present term on its base. A node must not lead a term before that is on disk (F8).
+// lead makes this node the leader of the current term, and proposes the term's first entry. The log
+// must end at the base of the term. No message is sent until the disk records that the node has led
+// the term, so that it never leads the term again after a restart (F8).
 func (c *Core) lead() {
 	c.become(Leader)
 	c.hard.Led, c.hard.EverLed = c.hard.Term, true
@@ -140,8 +147,9 @@ func (c *Core) lead() {
 	c.propose()
 }
 
-// confirmEpochEnd asks for votes of the present term for the entry that ends the epoch: no entry
-// may follow it, so the term cannot have a TermStart (N6, F12).
+// confirmEpochEnd opens a term whose base is the config entry that ends the epoch. No entry may
+// follow that one (F12), not even a term-start. So the leader sends an empty append, the seal, to
+// collect votes of this term for the base itself (N6).
 func (c *Core) confirmEpochEnd(base juno.Pos) {
 	c.setAccepted(base)
 	c.sendEntries(c.epoch.peers, base, base.Index, c.term.election)
@@ -150,35 +158,37 @@ func (c *Core) confirmEpochEnd(base juno.Pos) {
 
 // leading is the leader's state of its term.
 type leading struct {
-	batches  []flight
+	batches  []flight // the batches in flight, oldest first
 	capacity capacity
-	draining bool // a Config entry was proposed: nothing may follow it (M2)
+	draining bool // a config entry was proposed, and nothing may follow it (M2)
 	delay    commitDelay
 	large    large
 	slow     slowBatch
-	lastTime juno.Millis // of the newest entry
-	peers    []progress  // parallel to epoch.peers
+	lastTime juno.Millis // the time of the newest entry
+	peers    []progress  // one element for each of epoch.peers
 }
 
-// progress is the position of a peer.
+// progress is the leader's view of one peer's log, like Progress in Raft.
 type progress struct {
-	next      juno.Index // first entry that was not sent yet
-	accepted  juno.Index // by its vote of this term, and on the log; 0 if none
-	commit    juno.Index // by its votes, and on the log
-	knowsTerm bool       // has voted in this term, so it knows the election
+	next      juno.Index // the first entry that has not been sent to the peer
+	accepted  juno.Index // the highest index of this log that it accepted in this term, or 0
+	commit    juno.Index // the highest index of this log that it has committed
+	knowsTerm bool       // it has voted in this term, so it needs no election certificate
 	unacked   int        // appends sent since the last vote that advanced accepted
-	sent      uint64     // tick of the last append with entries
-	// A busy peer answers late: an answer that is missing is not lost yet.
-	since   uint64 // tick since which an answer is due
-	latency uint64 // longest recent time to an answer, in ticks
+	sent      uint64     // the tick at which entries were last sent
+	// The next fields decide when entries count as lost. A busy peer answers late, so a missing
+	// answer alone does not show a loss.
+	since   uint64 // the tick since which an answer is due
+	latency uint64 // the longest recent time to an answer, in ticks
 	resent  int    // how often entries were sent again since the last answer
 	transit appendsInTransit
-	// fetches says that the peer is sent no committed entries, because it asks for them (N10).
+	// fetches says that the peer is catching up by sync requests (N10), so the leader sends it no
+	// committed entries.
 	fetches  bool
-	advanced uint64 // tick of the newest vote that showed more entries
+	advanced uint64 // the tick of the newest vote that showed more entries
 }
 
-// startProgress assumes that every peer has the base.
+// startProgress initializes the progress of all peers, on the assumption that they have the base.
 func (c *Core) startProgress() {
 	c.leading.peers = make([]progress, len(c.epoch.peers))
 	for i := range c.leading.peers {
@@ -189,9 +199,11 @@ func (c *Core) startProgress() {
 	}
 }
 
-// broadcast sends the entries after the position before to all peers that have everything up to
-// there. The other peers get them when they have caught up.
+// broadcast sends the entries after the position before to the peers that have been sent all
+// entries up to there, and that have not too many appends unanswered. The other peers get the
+// entries from feed when they have caught up.
 func (c *Core) broadcast(before juno.Pos) {
+	// The peers in knowing need no election certificate. The peers in others get it attached.
 	var knowing, others []juno.NodeID
 	tip, opening := c.log.tip().Index, before == c.term.base
 	for i, id := range c.epoch.peers {
@@ -201,7 +213,9 @@ func (c *Core) broadcast(before juno.Pos) {
 		}
 		p.sending(c.ticks)
 		p.next = tip + 1
-		observes := c.epoch.voter(id) < 0 // an observer does not vote; it asks for what it misses
+		// An observer sends no votes, so none are awaited. It fetches the entries that it misses,
+		// and is sent the election certificate only with the term's first append.
+		observes := c.epoch.voter(id) < 0
 		if !observes {
 			p.unacked++
 		}
@@ -215,7 +229,8 @@ func (c *Core) broadcast(before juno.Pos) {
 	c.sendEntries(others, before, tip, c.term.election)
 }
 
-// sendEntries sends (prev, last] to some peers.
+// sendEntries sends the entries (prev, last] to some peers, with the election certificate e
+// attached if that is not nil.
 func (c *Core) sendEntries(
 	to []juno.NodeID, prev juno.Pos, last juno.Index, e *ElectionCertificate,
 ) {
@@ -234,13 +249,14 @@ func (c *Core) sendEntries(
 		ae.Entries = c.log.read(prev.Index+1, last+1, math.MaxInt)
 	}
 	if !ok || len(ae.Entries) != ae.Count {
-		return // damaged: the peers fetch the entries from others
+		return // the log is damaged here, so the peers must fetch the entries from others
 	}
 	c.noteInTransit(to, ae)
 	c.send(to, ae)
 }
 
-// feed sends a peer the next entries that it lacks, as one append that cuts no batch.
+// feed sends the peer at index i of epoch.peers the next entries that it lacks, as one append that
+// splits no client batch.
 func (c *Core) feed(i int) {
 	p := &c.leading.peers[i]
 	tip := c.log.tip().Index
@@ -251,11 +267,11 @@ func (c *Core) feed(i int) {
 	hi := min(tip+1, p.next+juno.Index(c.limits.BatchEntriesMax))
 	entries := c.log.read(p.next, hi, c.limits.BatchBytesMax)
 	n := uncut(entries)
-	if n == 0 && len(entries) > 0 { // the first batch is bigger than that
+	if n == 0 && len(entries) > 0 { // the first client batch exceeds the limits, so send it whole
 		n = groupSize(&entries[0])
 	}
 	if n == 0 || c.log.tip().Index < prev.Index+juno.Index(n) {
-		return // archived: the peer must send a sync request
+		return // the entries cannot be read here, so the peer must send a sync request
 	}
 	var e *ElectionCertificate
 	if !p.knowsTerm {
@@ -267,9 +283,11 @@ func (c *Core) feed(i int) {
 	p.unacked++
 }
 
-// fetchesItself reports whether a peer lacks more final entries than a leader ever has on their way
-// to it. Such a peer sends sync requests, because it needs the certificates (N10), and would get
-// every entry twice. Entries on disk are only counted: reading them would delay the votes.
+// fetchesItself reports whether a peer is left to fetch its missing committed entries by sync
+// requests. That is so if it lacks more of them than a leader ever has in flight to one peer. Such
+// a peer sends sync requests anyway, because it needs the certificates (N10), and would receive
+// every entry twice. Entries that are only on disk are counted but not measured, because reading
+// them would delay the votes.
 func (c *Core) fetchesItself(p *progress) bool {
 	if p.next > c.commit.Index {
 		return false
@@ -285,7 +303,8 @@ func (c *Core) fetchesItself(p *progress) bool {
 	return cutAt(cached, batches*c.limits.BatchBytesMax) < len(cached)
 }
 
-// acknowledged records a voter's progress, and sends it the next entries.
+// acknowledged updates a voter's progress from its vote, if this node leads the vote's term. If the
+// voter has accepted more, it is sent its next entries.
 func (c *Core) acknowledged(v *Vote) {
 	i := c.peer(v.Node)
 	if c.role != Leader || i < 0 || v.Term != c.hard.Term {
@@ -312,12 +331,13 @@ func (c *Core) acknowledged(v *Vote) {
 	}
 }
 
-// peer returns the place of a node among the peers, or -1.
+// peer returns the index of a node in epoch.peers, or -1.
 func (c *Core) peer(id juno.NodeID) int { return slices.Index(c.epoch.peers, id) }
 
-// retransmit is the leader's part of a heartbeat (N11): an empty append for every peer, and the
-// entries again for peers that seem to have lost them. A follower that has not accepted anything in
-// the term starts at its commit index, which is always common, or at the base.
+// retransmit is the leader's part of a heartbeat (N11). It sends every peer an empty append, and
+// sends entries again to the voters that seem to have lost them. For a follower that has accepted
+// nothing in this term, it starts after the follower's commit index, which is on every correct
+// chain, or after the base if that is higher.
 func (c *Core) retransmit() {
 	c.sendNotices()
 	tip := c.log.tip()
@@ -339,7 +359,7 @@ func (c *Core) retransmit() {
 			p.next = max(p.commit, c.term.base.Index) + 1
 		}
 		if p.fetches = c.lacksMuch(p); p.fetches {
-			p.sent = c.ticks // or the log would be read at every heartbeat
+			p.sent = c.ticks // otherwise lacksMuch would read the log at every heartbeat
 		}
 		c.feed(i)
 	}
@@ -350,11 +370,11 @@ func (c *Core) retransmit() {
 	c.sendEntries(others, tip, tip.Index, c.term.election)
 }
 
-// restBeats is how many heartbeats of a leader one stands for where nothing happens.
+// restBeats is the factor by which an idle leader lengthens the interval of its heartbeats.
 const restBeats = 4
 
-// restsNow reports whether a leader may leave this heartbeat out: everything is final, and has been
-// for Te. Followers still hear of the leader four times in Te.
+// restsNow reports whether an idle leader may skip this heartbeat. It is idle if its whole log has
+// been committed for longer than Te. Followers still hear from it at least four times in Te.
 func (c *Core) restsNow() bool {
 	l := &c.limits
 	every := min(restBeats, l.ElectionTicks/(4*l.HeartbeatTicks))

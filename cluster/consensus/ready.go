@@ -2,7 +2,7 @@ package consensus
 
 import "juno"
 
-// Ready lists what the host must do, in one group commit. The order is:
+// Ready lists what the host must do next. The host must keep this order:
 //
 //  1. write Truncate, Append and Records to the log as one group, of which recovery keeps
 //     everything or nothing;
@@ -10,30 +10,34 @@ import "juno"
 //  3. if Sync, sync the log, and call Core.Persisted(Seq); without Sync call Persisted at once;
 //  4. sign and send After, and pass messages with Out.Self to Core.Step.
 //
-// Readies are written and persisted in the order of Seq. The next one may be written before this
-// one is synced, and one sync may serve several: Persisted(seq) covers all up to seq. A Ready
-// belongs to the host, but entries and payloads are shared and must not be changed.
+// Readies must be written and persisted in the order of Seq. The next one may be written before
+// this one is synced, and one sync may serve several, because Persisted(seq) covers all Readies up
+// to seq. A Ready belongs to the host, but its entries and payloads are shared and must not be
+// changed.
 type Ready struct {
+	// Seq numbers the Readies of a core, from 1.
 	Seq uint64
 	// Truncate, if not nil, is the last index of the log on disk to keep.
 	Truncate *juno.Index
 	// TruncateHash is the chain hash there, which a damaged log may not know.
 	TruncateHash juno.Hash
-	// Append are the entries that follow.
+	// Append holds the entries to append after the truncation.
 	Append []juno.Entry
-	// Tip is the end of the chain after Truncate and Append. It is zero while the log on disk goes
-	// on in a damaged tail (X4), when there is neither.
+	// Tip is the end of the chain after Truncate and Append. It is zero while the log on disk
+	// continues in a damaged tail (X4). Such a Ready has neither Truncate nor Append.
 	Tip juno.Pos
 	// Records are hard state and certificates, to be written after the entries.
 	Records []juno.Record
 	// Sync says that messages wait until this group is on disk. Without it the records, if any, may
 	// be written lazily, with the next group.
 	Sync bool
-	// After must not leave before the group is on disk.
+	// After holds the messages that must not be sent before this group and all earlier ones are on
+	// disk.
 	After []Out
-	// Now may leave at once.
+	// Now holds the messages that may be sent at once.
 	Now []Out
-	// Committed are final entries, in order, all of them on this node's disk already.
+	// Committed holds the newly committed entries, in order. All of them are already on this node's
+	// disk.
 	Committed []Committed
 	// Forward, if not 0, is the leader to which requests older than Limits.ForwardTicks are
 	// forwarded.
@@ -44,12 +48,13 @@ type Ready struct {
 	// Certified, if not nil, proves the newest checkpoint; it is in Records too. The log below the
 	// checkpoint before it is no longer needed to catch up (Y4).
 	Certified *juno.CheckpointCertificate
-	// Snapshot, if not nil, asks for a state that is ahead of everything the log can provide (Y5).
+	// Snapshot, if not nil, asks the host to fetch a state, because the peers no longer have the
+	// entries that this node needs (Y5).
 	Snapshot *SnapshotRequest
 	// Reset, if not nil, makes the log drop all its entries and begin anew after this position,
 	// before anything else of this Ready: a snapshot was installed (Y5).
 	Reset *juno.Pos
-	// Evidence was found and must be kept; it is in Records too.
+	// Evidence holds new proofs of misbehaviour. They are in Records too.
 	Evidence []*Evidence
 	// Alarms are conditions that an operator must see.
 	Alarms []Alarm
@@ -64,12 +69,13 @@ type Out struct {
 	Message Message
 }
 
-// Committed is a stretch of the log that is final.
+// Committed is a run of consecutive committed entries.
 type Committed struct {
 	Entries []juno.Entry
-	Pos     juno.Pos // of the last one
-	// Certificate proves Pos and all entries before. It is nil if f+1 nodes say that they committed
-	// Pos (N9c); a later stretch brings a certificate.
+	Pos     juno.Pos // the position of the last entry
+	// Certificate proves Pos, and so all entries before it. It is nil if the node has committed Pos
+	// without one, usually because f+1 voters report it as committed (N9c). A later run then brings
+	// a certificate.
 	Certificate *juno.QuorumCertificate
 }
 
@@ -117,27 +123,27 @@ type Status struct {
 	Role          Role
 	Term          juno.Term
 	Leader        juno.NodeID
-	Cause         Cause     // of the newest change of the term that was asked for; 0: none yet
-	RequestedTerm juno.Term // newest term asked for; not above Term if none
-	Last          juno.Pos
-	Accepted      *juno.Pos // in this term
-	Prepared      *juno.Pos // in this term
+	Cause         Cause     // why a term change was last asked for; 0 if never
+	RequestedTerm juno.Term // the highest term that this node has asked for
+	Last          juno.Pos  // the end of the log
+	Accepted      *juno.Pos // the position accepted in this term, or nil
+	Prepared      *juno.Pos // the position prepared in this term, or nil
 	Committed     juno.Pos
-	HighRank      juno.Rank
-	HighPos       juno.Pos
-	TermKnown     bool     // the base of the term is known
-	Base          juno.Pos // where the chain of the term begins, if TermKnown
+	HighRank      juno.Rank // the rank of the highest prepare certificate
+	HighPos       juno.Pos  // the position of that certificate
+	TermKnown     bool      // the base of the term is known
+	Base          juno.Pos  // where the chain of the term begins, if TermKnown
 	Halted        bool
-	ModeNonce     uint64 // of the newest mode change that was obeyed
+	ModeNonce     uint64 // the number of the newest mode change that was obeyed
 	Config        *juno.EpochConfig
 	// ClockAhead is how far the leader's newest entries are ahead of this node's clock, if they are
-	// so far ahead that they wait for it (N12); otherwise 0.
+	// so far ahead that they must wait (N12). Otherwise it is 0.
 	ClockAhead juno.Millis
-	// Recalling says that the node has started and asks the others what it has signed. Until enough
-	// have answered it signs nothing (H3).
+	// Recalling says that the node has just started, and is asking its peers what it has signed. It
+	// signs no votes until enough of them have answered (H3).
 	Recalling bool
-	// Forgotten says that the node has signed votes that its log does not know: it does not vote
-	// until a membership gives it another key (H3).
+	// Forgotten says that the node's key has signed votes of which its log has no record. The node
+	// does not vote until a membership gives it another key (H3).
 	Forgotten bool
 	// Inherited says that the log ends in an epoch of the ledger's predecessor: the node only
 	// fetches (D1).
@@ -148,40 +154,42 @@ type Status struct {
 	// ClockOffset is how far the time of the newest entry was ahead of this node's clock when it
 	// arrived; negative if it was behind. It is 0 if no new entry has arrived for a minute.
 	ClockOffset juno.Millis
-	// Unread, if not 0, is a damaged entry above the commit index. Last is the entry before it, and
-	// the node does not vote in the term in which it accepted it (X4).
+	// Unread, if not 0, is the index of a damaged entry above the commit index. Last is the entry
+	// before it. The node does not vote in the term in which it accepted the damaged entry (X4).
 	Unread juno.Index
-	// Repaired says that a core with Config.RepairOnly has regained something: the start is worth
-	// another attempt.
+	// Repaired says that a core with Config.RepairOnly has recovered some lost data, so that the
+	// start is worth another attempt.
 	Repaired bool
-	// Excused says that the leader is sending a slow batch, and that the election timers wait for
-	// it (N13).
+	// Excused says that the leader is sending a slow batch and is within its grace period, during
+	// which the election timers are paused (N13).
 	Excused bool
 }
 
-// outbox collects the contents of the next Ready, and knows what is on disk.
+// outbox collects the contents of the next Ready, and tracks which Readies are on disk.
 type outbox struct {
-	seq       uint64 // of the newest Ready
-	persisted uint64
-	// gate is the Ready that must be on disk before any message leaves: it records that the node
-	// leads the term, or that an epoch ended (docs/SPECIFICATION.md §3.4). Until then Now stays
-	// empty.
+	seq       uint64 // the Seq of the newest Ready
+	persisted uint64 // the highest Seq that Persisted has reported
+	// gate is the Seq of a Ready that must be on disk before any message is sent, because it
+	// records that the node leads the term or that an epoch has ended (docs/SPECIFICATION.md §3.4).
+	// While persisted < gate, the gate is closed and Ready.Now stays empty.
 	gate  uint64
-	gated int // messages that wait for it
+	gated int // the number of calls of send while the gate was closed
 
-	handed  juno.Index // entries up to here were in some Ready
-	durable juno.Index // entries up to here are on disk
-	written []written  // Readies that are not on disk yet
+	handed  juno.Index // the entries up to this index were passed on in Ready.Append
+	durable juno.Index // the entries up to this index are on disk
+	written []written  // the Readies with Sync that are not on disk yet
 
-	truncate     *juno.Index
+	truncate     *juno.Index // the Truncate of the next Ready
 	truncateHash juno.Hash
-	// What changed since the last Ready.
+	// These flags say that a record must be written in the next Ready.
 	dirtyHard, dirtyAccepted, dirtyHighQC bool
-	dirtyVote, dirtyNewTerm               bool
-	dirtyHeaders                          bool
-	lazyHard                              bool // a hint changed; no message waits for it
+	// These flags say that a vote or a new-term message must be sent in the next Ready.
+	dirtyVote, dirtyNewTerm bool
+	// dirtyHeaders and lazyHard ask for records that need no sync.
+	dirtyHeaders bool
+	lazyHard     bool // only the hint HardState.Committed has changed
 
-	critical bool // messages may wait for the records
+	critical bool // the next Ready needs a sync, because messages may depend on its records
 	records  []juno.Record
 	ready    Ready
 	role     *RoleChange
@@ -190,7 +198,7 @@ type outbox struct {
 // written is a Ready on its way to the disk.
 type written struct {
 	seq  uint64
-	last juno.Index // newest entry that will be durable with it
+	last juno.Index // the newest entry that is durable once this Ready is
 }
 
 // send puts a message into Now, or into After while the gate is closed.
@@ -206,7 +214,8 @@ func (c *Core) send(to []juno.NodeID, m Message) {
 }
 
 // gatedMax bounds the messages that wait behind a closed gate, where a slow disk could let them
-// pile up. All of them are of kinds that are repeated if they matter.
+// pile up. Further messages are dropped, which is safe because the protocol repeats those that
+// matter.
 const gatedMax = 64
 
 // sendAfter puts a message into After: it leaves only when everything that changed so far is on
@@ -218,19 +227,21 @@ func (c *Core) sendAfter(to []juno.NodeID, m Message, self bool) {
 // closeGate holds all messages back until everything that changed so far is on disk.
 func (c *Core) closeGate() { c.out.gate = c.out.seq + 1 }
 
-// writeSynced adds a record that messages may wait for.
+// writeSynced adds a record to the next Ready, and makes that Ready ask for a sync.
 func (c *Core) writeSynced(r juno.Record) {
 	c.out.records = append(c.out.records, r)
 	c.out.critical = true
 }
 
-// writeLazily adds a record that no message waits for.
+// writeLazily adds a record on which no message depends, so it causes no sync.
 func (c *Core) writeLazily(r juno.Record) { c.out.records = append(c.out.records, r) }
 
-// Ready returns what the host must do, if there is anything. The host calls it until it returns
-// false.
+// Ready returns the host's next task, or false if there is none. After every input, the host calls
+// it until it returns false.
 func (c *Core) Ready() (Ready, bool) {
 	c.commitOffered()
+	// The new-term message and the vote are built only now, so that they agree with the records
+	// that this Ready writes before they are sent.
 	c.sendNewTerm()
 	c.vote()
 	c.deliver()
@@ -270,13 +281,14 @@ func (r *Ready) isEmpty() bool {
 		r.Certified == nil && r.Reset == nil && r.Role == nil
 }
 
-// stateRecords adds the records of the state that changed.
+// stateRecords adds a record for each part of the durable state that has changed.
 func (c *Core) stateRecords() {
 	o := &c.out
 	o.critical = o.critical || o.dirtyHard || o.dirtyAccepted || o.dirtyHighQC
 	if o.dirtyHard || o.lazyHard {
 		c.hard.Committed = c.commit
-		if c.commit.Index > o.durable { // a hint must not point beyond what a crash leaves
+		// The hint must not name an entry that a crash could lose.
+		if c.commit.Index > o.durable {
 			c.hard.Committed, _ = c.posAt(o.durable)
 		}
 		o.records = append(o.records, c.hard.Record())
@@ -294,14 +306,14 @@ func (c *Core) stateRecords() {
 	o.dirtyHard, o.lazyHard, o.dirtyAccepted, o.dirtyHighQC = false, false, false, false
 }
 
-// posAt returns the position of an index on the log.
+// posAt returns the position of an index of the log, or false if its hash is unknown.
 func (c *Core) posAt(index juno.Index) (juno.Pos, bool) {
 	h, ok := c.log.HashAt(index)
 	return juno.Pos{Index: index, Hash: h}, ok
 }
 
-// Persisted notes that the Ready seq, and every one before it, is on disk. It releases nothing by
-// itself: the host sends After, and passes the core's own messages to Step.
+// Persisted reports that the Ready seq, and every one before it, is on disk. It sends nothing: the
+// host must then send the messages in Ready.After, and pass the core's own ones to Step.
 func (c *Core) Persisted(seq uint64) {
 	o := &c.out
 	o.persisted = max(o.persisted, seq)

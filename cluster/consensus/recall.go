@@ -6,25 +6,25 @@ import (
 	"juno"
 )
 
-// A voter must never contradict what it has signed, also under a log that was put back from an
-// older copy, or beside another process with the same key (H3). Its own disk cannot tell it: the
-// others can, because they keep the votes that they received.
+// A voter must never contradict what it has signed (H3). That must hold even if its log was
+// restored from an older copy, or if another process uses the same key. The node's own disk cannot
+// reveal either case. Its peers can, because they keep the votes that they have received.
 
-// recall is the question of a voter that has started: what have I signed? Until the voters that
-// make a quorum with it have answered, it changes nothing that it may have promised.
+// recall is the state of a voter that has started and asks its peers for its own newest vote. Until
+// a quorum, including itself, has answered, the voter makes and changes no promises.
 type recall struct {
-	asking bool
-	// later says that the node did not vote when it started: it asks once it does. Its log may be a
-	// copy of the time before it became a voter.
+	asking bool // the node is waiting for answers
+	// later says that the node was no voter when it started, and must ask when it becomes one. Its
+	// log may be a copy from the time before its promotion.
 	later  bool
-	nonces []uint64 // of the questions, by voter; 0 for those that have answered
-	// over says that the epoch of the question has ended: the node follows, and asks in the next
-	// one.
+	nonces []uint64 // the nonce of the request to each voter; 0 once it has answered
+	// over says that the epoch in which the node asked has ended. The node fetches the log up to
+	// the next epoch, and asks again there.
 	over bool
 }
 
-// startRecall draws the questions, if there is anybody to ask. They leave with the next heartbeat,
-// or with askRecall.
+// startRecall begins a recall and draws its nonces, if the node votes and has other voters to ask.
+// askRecall sends the requests, at the latest at the next heartbeat.
 func (c *Core) startRecall() {
 	c.recall = recall{later: !c.epoch.votes()}
 	if !c.epoch.votes() || c.epoch.alone() {
@@ -38,9 +38,9 @@ func (c *Core) startRecall() {
 	}
 }
 
-// askRecall asks the voters that have not answered. The question is a sync request for nothing,
-// which nodes answer that know no such question, too. While messages wait for the disk it is not
-// repeated, or else they would all leave at once.
+// askRecall sends the request to the voters that have not answered. It is a sync request for 0
+// bytes, so that even nodes of releases without recalls answer it. It is not repeated while the
+// gate is closed, because the repetitions would pile up and be sent all at once.
 func (c *Core) askRecall() {
 	if !c.recall.asking || c.recall.over || c.out.persisted < c.out.gate {
 		return
@@ -55,20 +55,23 @@ func (c *Core) askRecall() {
 	}
 }
 
-// errRecalling refuses messages until the node knows what it has signed. They are repeated.
+// errRecalling refuses a message until the node knows what it has signed. The sender will repeat
+// the message.
 var errRecalling = errors.New("this node does not know yet what it has signed")
 
-// heedsWhileRecalling reports messages that cannot make the node forget even more.
+// heedsWhileRecalling reports whether a node processes messages of a kind during a recall. These
+// kinds cannot make it change its term or its accepted position.
 func heedsWhileRecalling(k MessageKind) bool {
 	return k == KindSyncRequest || k == KindSyncReply || k == KindHalt || k == kindHaltReport ||
 		k == KindLeave
 }
 
-// mayNotSign reports whether the node may not sign anything yet that binds it: it does not know
-// what it has signed, or its log does not reach the highest certificate.
+// mayNotSign reports whether the node may not yet sign votes or new-term messages, or lead. Either
+// it does not know what it has signed (H3), or its log does not reach its HighQC (Y5).
 func (c *Core) mayNotSign() bool { return c.recall.asking || c.logIncomplete() }
 
-// answerRecall sends a voter the newest vote of it that this node holds.
+// answerRecall answers a recall with the asking voter's most advanced vote that this node holds. A
+// voter in an older epoch is sent the end of that epoch instead.
 func (c *Core) answerRecall(m *SyncRequest) {
 	if m.Term.Epoch() < c.epoch.config.Epoch {
 		c.sendEpochEnd(m.Node, m.Term.Epoch())
@@ -103,7 +106,8 @@ func (c *Core) newestVote(id juno.NodeID) (newest *juno.SignedVote) {
 	return newest
 }
 
-// promisesMore compares two votes of a node.
+// promisesMore reports whether vote a is more advanced than vote b of the same node. It compares
+// the terms, then the accepted indices, then the prepared indices.
 func promisesMore(a, b *juno.SignedVote) bool {
 	if a.Term != b.Term {
 		return a.Term > b.Term
@@ -113,7 +117,7 @@ func promisesMore(a, b *juno.SignedVote) bool {
 	return accepted > otherAccepted || accepted == otherAccepted && prepared > otherPrepared
 }
 
-// promised returns what a vote accepts and prepares, 0 for nothing.
+// promised returns the accepted and the prepared index of a vote, or 0 where it has none.
 func promised(v *juno.SignedVote) (accepted, prepared juno.Index) {
 	if v.Accepted != nil {
 		accepted = v.Accepted.Index
@@ -124,8 +128,9 @@ func promised(v *juno.SignedVote) (accepted, prepared juno.Index) {
 	return accepted, prepared
 }
 
-// stepRecall processes what a sync reply says of this node's own votes, and the answer to a
-// question. done is false if the reply is about something else.
+// stepRecall processes the parts of a sync reply that concern a recall: a vote of this node in
+// m.Signed, which may arrive at any time, and the answer to a recall request. done is false if the
+// caller must process the reply as an ordinary one.
 func (c *Core) stepRecall(m *SyncReply) (done bool, err error) {
 	if v := m.Signed; v != nil && v.Node == c.id && c.epoch.votes() && c.forgot(v) {
 		c.stopVoting(v.Term, reachOf(v), []juno.SignedVote{*v})
@@ -135,7 +140,8 @@ func (c *Core) stepRecall(m *SyncReply) (done bool, err error) {
 		return m.Signed != nil, nil
 	}
 	if m.Nonce == 0 && m.Proof != nil && m.Proof.Head.Type == juno.EntryConfig {
-		// The present epoch is over. Nothing is signed in it any more; the next one is asked about.
+		// The current epoch is over, so the node will sign nothing more in it. It may fetch the
+		// rest of the epoch, and asks again in the next one.
 		c.recall.over = c.recall.over || c.checkCommit(m.Proof) == nil
 	}
 	voter := c.epoch.voter(m.Node)
@@ -159,9 +165,9 @@ func (c *Core) stepRecall(m *SyncReply) (done bool, err error) {
 	return true, nil
 }
 
-// forgot reports whether a vote of this node promises more than the node knows. Everything that a
-// vote promises was on the node's disk before the vote left, so either the disk holds an older log,
-// or another process signs with the node's key.
+// forgot reports whether a vote of this node promises more than the node's durable state shows.
+// Everything that a vote promises was on disk before the vote was sent. So either the disk holds an
+// older copy of the log, or another process signs with the node's key.
 func (c *Core) forgot(v *juno.SignedVote) bool {
 	switch {
 	case v.Term != c.hard.Term:
@@ -171,7 +177,7 @@ func (c *Core) forgot(v *juno.SignedVote) bool {
 	case !c.hasAccepted() || v.Accepted.Index > c.accepted.Pos.Index:
 		return true
 	case c.mayNotAccept():
-		return false // the chain that it accepted is gone (F10)
+		return false // the node is muted, and no longer has the chain to compare (F10)
 	case c.log.differs(*v.Accepted):
 		return true
 	}
@@ -187,8 +193,8 @@ func reachOf(v *juno.SignedVote) juno.Pos {
 	return v.Committed
 }
 
-// stopVoting makes the node an observer until a membership gives it another key: with this one it
-// has signed what it does not know, up to theirs (H3).
+// stopVoting makes the node an observer until a membership gives it another key (H3). Its key has
+// signed the position theirs in term t, and its log has no record of that.
 func (c *Core) stopVoting(t juno.Term, theirs juno.Pos, votes []juno.SignedVote) {
 	if !c.epoch.votes() || c.role == Quarantined {
 		return
@@ -215,9 +221,10 @@ func (c *Core) lostVote(config *juno.EpochConfig) bool {
 	return c.hard.EverForgotten && ok && m.Public.ID() == c.hard.Forgotten
 }
 
-// remind sends a voter its newest vote if it has just said less. One process never does that but
-// for messages that overtake each other, which do no harm: it knows the vote. Of two processes with
-// one key, the one that is behind does not.
+// remind sends a voter its most advanced vote if it has just sent a less advanced one (H3). With a
+// single process that happens only when messages overtake each other, and the reminder is harmless,
+// because the process knows the vote. If two processes share a key, the one that is behind does not
+// know it, and stops voting.
 func (c *Core) remind(v *Vote) {
 	newest := c.newestVote(v.Node)
 	if newest == nil || v.Node == c.id || !promisesMore(newest, &v.SignedVote) ||

@@ -13,11 +13,12 @@ type Stored struct {
 	// Ledger is the whole genesis, which the host has verified. It may be nil unless it has
 	// recoveries.
 	Ledger *juno.Genesis
-	// Start is the position before the first entry of the log, Last that of its last entry.
-	// Both zero: the log is empty and begins at the ledger's origin.
+	// Start is the position before the first entry of the log, and Last is the position of its last
+	// entry. Both are zero if the log is empty and begins at the ledger's origin.
 	Start, Last juno.Pos
-	// Records are, in any order between kinds, the newest HardState, Accepted, HighQC and Headers,
-	// the newest Proof and Checkpoint, and all Epoch and Evidence records as they were written.
+	// Records holds the newest record of each of the kinds HardState, Accepted, HighQC, Headers,
+	// Proof and Checkpoint, and all Epoch and Evidence records in the order in which they were
+	// written. The order between different kinds does not matter.
 	Records []juno.Record
 	// Unread, if not 0, is the damaged entry before which the Validator has stopped (X4).
 	Unread juno.Index
@@ -25,7 +26,7 @@ type Stored struct {
 	TailLost bool
 }
 
-// Format versions of the records' bodies.
+// recordVersion is the format version of the records' bodies.
 const recordVersion = 1
 
 // HardState is the durable state of a node besides its log and its certificates.
@@ -43,14 +44,14 @@ type HardState struct {
 	// Muted is the newest term in which the node may not accept any more, if EverMuted (F10).
 	Muted     juno.Term
 	EverMuted bool
-	// Forgotten is the key under which the node has signed what it does not know, if EverForgotten.
-	// It never votes with it again (H3).
+	// Forgotten, if EverForgotten is set, is a key with which the node may have signed votes of
+	// which its log has no record. The node never votes with that key again (H3).
 	Forgotten     juno.KeyID
 	EverForgotten bool
 	Halted        bool   // H1: no commands are proposed or accepted
-	ModeNonce     uint64 // of the newest mode change that was applied
-	// Committed is a position known to be final. It is a hint that saves fetching; it is written
-	// lazily.
+	ModeNonce     uint64 // the number of the newest mode change that was applied
+	// Committed is a position that is known to be committed. It is only a hint that saves fetching
+	// after a restart, so it is written lazily and may be old.
 	Committed juno.Pos
 	// FinalHalt is the payload of the permanent halt, if the node has received one (D1).
 	FinalHalt string
@@ -164,9 +165,10 @@ func ParseAccepted(b []byte) (a Accepted, err error) {
 type HighQC struct {
 	Rank juno.Rank
 	Pos  juno.Pos
-	// Certificate proves it. It is nil at the base of an epoch, which the epoch's own certificate
-	// proves, and if the node is a quorum by itself: then its own accept, on its own disk, is all
-	// that a prepare certificate would prove.
+	// Certificate proves Rank and Pos. It is nil at the base of an epoch, which the certificate
+	// that ended the previous epoch proves. It is also nil if the node is a quorum by itself,
+	// because the accepted position on its own disk then proves as much as a prepare certificate
+	// would.
 	Certificate *juno.QuorumCertificate
 }
 
@@ -199,17 +201,17 @@ func ParseHighQC(b []byte) (h HighQC, err error) {
 	return h, nil
 }
 
-// promise is one row of the table of docs/SPECIFICATION.md §3.4: what must be on disk before a
-// message of a kind may leave, because a node that forgot it after a crash could contradict the
-// message.
+// promise is one row of the table in docs/SPECIFICATION.md §3.4. It names state that must be on
+// disk before a message of some kind is sent, because a node that lost that state in a crash could
+// contradict the message.
 type promise struct {
 	message MessageKind
-	needs   string
-	kept    func(d *Durable, m Message) bool
+	needs   string                           // describes the state, for the error message
+	kept    func(d *Durable, m Message) bool // reports whether the state is on disk
 }
 
-// promises is that table. Term changes, sync messages and checkpoints promise nothing of the kind;
-// the last row applies to them too.
+// promises is the table in docs/SPECIFICATION.md §3.4. Term changes, sync messages and checkpoints
+// have no row of their own, and are subject only to the last row.
 var promises = []promise{
 	{KindNewTerm, "HardState.Term = the new-term message's", func(d *Durable, m Message) bool {
 		return d.hard.Term >= m.(*NewTerm).Term
@@ -245,16 +247,16 @@ var promises = []promise{
 
 const anyKind MessageKind = 0
 
-// Durable tracks what a node has on disk, and checks that no message leaves too early. The host
-// asserts the promises of the core with it, and the simulator checks every message.
+// Durable tracks the state that a node has on disk, and checks that no message is sent before the
+// state that it promises. Package cluster and the simulator check every message with it.
 type Durable struct {
 	id       juno.NodeID
 	hard     HardState
 	accepted Accepted
 	highQC   HighQC
-	last     juno.Index
-	epoch    uint32
-	baseRank juno.Rank
+	last     juno.Index // the last entry on disk
+	epoch    uint32     // the newest epoch that the records on disk have begun
+	baseRank juno.Rank  // the rank of that epoch's base
 }
 
 // NewDurable returns what is on disk when a node starts.
@@ -265,7 +267,8 @@ func NewDurable(id juno.NodeID, st *Stored) (*Durable, error) {
 			return nil, err
 		}
 	}
-	if d.hard == (HardState{}) { // a log that the node was given: its epoch records say the term
+	// An imported or seeded log has no hard state. Its epoch records determine the term.
+	if d.hard == (HardState{}) {
 		d.hard.Term = juno.TermOf(d.epoch, 0)
 	}
 	return d, nil
@@ -319,7 +322,7 @@ func (d *Durable) Check(m Message) error {
 	return nil
 }
 
-// messageEpoch returns the epoch that a message belongs to, 0 if to none.
+// messageEpoch returns the epoch that a message belongs to, or 0 if it belongs to none.
 func messageEpoch(m Message) uint32 {
 	switch m := m.(type) {
 	case *Vote:

@@ -10,48 +10,50 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// A node fetches what its log has lost from the other members (X2). The log proves the entries by
-// its own chain hashes, so the core only collects them. Each peer is led through the gaps by
-// itself: none can hold up another.
+// A node fetches the entries and records that its log has lost from the other members (X2). The log
+// lists them as gaps. It verifies fetched entries against its own chain hashes, so the core only
+// collects them and offers them to the log. Each peer is asked for all gaps in turn, which is
+// called a pass. The passes of the peers are independent, so that no peer can delay another.
 
 // repairing is the state of a repair. All of it is volatile.
 type repairing struct {
-	port    optional.RepairPort // nil if the log survives no damage
+	port    optional.RepairPort // nil if the log cannot be repaired
 	only    bool                // see Config.RepairOnly
 	genesis *juno.EpochConfig
-	entered uint32 // see enteredEpoch
+	entered uint32 // the newest epoch that the log had entered; see enteredEpoch
 
-	gaps    []optional.Gap // by kind and index
-	changed uint64         // tick at which they became what they are
-	passes  []repairPass   // parallel to epoch.peers
-	// renew is the tick from which on the node offers its memory again, rewrite that from which on
-	// it has files rewritten again.
+	gaps    []optional.Gap // sorted by kind, then by index
+	changed uint64         // the tick at which gaps last changed
+	passes  []repairPass   // one element for each of epoch.peers
+	// renew is the tick at which offerMemory runs next. rewrite is the tick from which the log may
+	// next be asked to rewrite its damaged files.
 	renew, rewrite uint64
-	reported       bool // that no peer has the entries
-	gained         bool // the log has regained something
-	answered       throttle
+	reported       bool     // the alarm that no peer has the entries was raised
+	gained         bool     // the log has recovered some lost data
+	answered       throttle // limits the answers to a peer's repair requests
 }
 
-// repairPass is the way of one peer through the gaps.
+// repairPass is the progress of one peer through the gaps.
 type repairPass struct {
-	// kind and next are the first thing that the peer was not asked for yet.
+	// kind and next are the kind of gap and the first index that the peer has not answered yet.
 	kind juno.RecordKind
 	next juno.Index
-	// nonce is that of the request for asked, 0 once it was answered. Repetitions keep it, so that
-	// an answer counts however late it is.
+	// nonce identifies the outstanding request, which is for the gap asked, and is 0 once that is
+	// answered. A repetition keeps the nonce, so that a reply counts however late it comes.
 	nonce uint64
 	asked optional.Gap
-	due   uint64 // tick before which nothing is sent
-	late  int    // how often the timeout has doubled, and the size of an answer halved
-	ended int    // passes since the gaps changed
-	stale bool   // the gaps changed during this pass
+	due   uint64 // the tick before which no request is sent
+	late  int    // how often the timeout was doubled, and the requested size halved
+	ended int    // the number of passes completed since the gaps changed
+	stale bool   // the gaps changed during this pass, so the next one starts at once
 }
 
 const (
-	// repairBackoffMax is how often the pause between two passes, Te at first, doubles.
+	// repairBackoffMax is how often the pause between two passes doubles, starting from Te. It also
+	// limits repairPass.late.
 	repairBackoffMax = 3
-	// repairCertificatesMax bounds the certificates that are fetched for a gap. Each takes a
-	// request, and any later one proves the same entries.
+	// repairCertificatesMax bounds the certificates that are fetched for one gap. Each needs its
+	// own request, and any later certificate proves the same entries.
 	repairCertificatesMax = 64
 )
 
@@ -112,7 +114,8 @@ func (c *Core) tickRepair() {
 	c.reportLoss()
 }
 
-// noteGaps looks at the log. If its gaps have changed, every peer is worth asking again.
+// noteGaps reads the list of gaps from the log. If it has changed, every peer is worth asking
+// again.
 func (c *Core) noteGaps() {
 	r := &c.repair
 	gaps := c.splitGaps(r.port.Gaps())
@@ -138,16 +141,18 @@ func (c *Core) noteGaps() {
 	}
 }
 
-// knownPositions returns the positions of the log that the node's records name. A gap may end in
-// entries that no other node has, and these prove the part of it that matters.
+// knownPositions returns the positions of the log whose hashes the core knows from its records. A
+// gap may end in entries that no other node has. These positions then still prove the part of the
+// gap that matters.
 func (c *Core) knownPositions() []juno.Pos {
-	if c.tailLost { // the log may be newer than HighQC
+	if c.tailLost { // the entries may be newer than the HighQC record that survived
 		return []juno.Pos{c.commit}
 	}
 	return []juno.Pos{c.commit, c.highQC.Pos}
 }
 
-// splitGaps returns a copy of gaps in which none reaches across a known position.
+// splitGaps returns a copy of gaps that is split at the known positions. The part up to a known
+// position has that position as its proof.
 func (c *Core) splitGaps(gaps []optional.Gap) []optional.Gap {
 	gaps = slices.Clone(gaps)
 	for i := 0; i < len(gaps); i++ {
@@ -164,7 +169,8 @@ func (c *Core) splitGaps(gaps []optional.Gap) []optional.Gap {
 	return gaps
 }
 
-// beginPasses lets the peers begin one after the other: one answer is usually enough.
+// beginPasses schedules the first passes of the peers Te/2 apart, beginning with a random peer. One
+// peer's answers are usually enough.
 func (c *Core) beginPasses() {
 	n := uint64(len(c.epoch.peers))
 	c.repair.passes = make([]repairPass, n)
@@ -174,7 +180,7 @@ func (c *Core) beginPasses() {
 	}
 }
 
-// offerMemory offers the log what the core still has in memory.
+// offerMemory offers the log the lost entries and the records that the core still has in memory.
 func (c *Core) offerMemory() {
 	own := optional.Patch{From: c.id, Known: c.knownPositions(), Records: c.recordsInMemory()}
 	for _, g := range c.repair.gaps {
@@ -186,8 +192,9 @@ func (c *Core) offerMemory() {
 	c.repair.port.RequestOffer(own)
 }
 
-// recordsInMemory returns the history records that the core has. They do not depend on the gaps:
-// the log may know of more damage by the time it gets them.
+// recordsInMemory returns the records of the newest commit certificate, the newest checkpoint and
+// all epochs. It includes them whether or not they are in a gap, because the log may have found
+// more damage by the time that it receives them.
 func (c *Core) recordsInMemory() (all []juno.Record) {
 	if c.newestProof != nil {
 		all = append(all, c.newestProof.Record())
@@ -204,8 +211,9 @@ func (c *Core) recordsInMemory() (all []juno.Record) {
 // lacksEpoch reports whether the record that ended the present epoch is lost.
 func (c *Core) lacksEpoch() bool { return c.repair.entered > c.epoch.config.Epoch }
 
-// enteredEpoch returns the newest epoch that a log which ends at last is known to have entered. One
-// that the node was given has no hard state, but the genesis says where inherited epochs end.
+// enteredEpoch returns the newest epoch that the node is known to have entered, given the last
+// index of its log. The hard state shows it, even if epoch records are lost. A seeded log has no
+// hard state, but there the genesis says at which index each inherited epoch ends.
 func (c *Core) enteredEpoch(last juno.Index) uint32 {
 	entered := max(c.hard.Term.Epoch(), c.accepted.Term.Epoch())
 	lost := func(g optional.Gap) bool { return g.Kind == juno.RecordEpoch }
@@ -218,8 +226,8 @@ func (c *Core) enteredEpoch(last juno.Index) uint32 {
 	return entered
 }
 
-// fetches reports whether peers are asked for a gap. The next checkpoint replaces a lost one, and
-// evidence is not needed to go on.
+// fetches reports whether peers are asked for the contents of a gap. Checkpoints and evidence are
+// not fetched: the next checkpoint replaces a lost one, and the node can continue without evidence.
 func (c *Core) fetches(g optional.Gap) bool {
 	return g.HasEntries() || g.Kind == juno.RecordProof ||
 		g.Kind == juno.RecordEpoch && c.lacksEpoch()
@@ -238,6 +246,7 @@ func (c *Core) askRepair(peer juno.NodeID, p *repairPass) {
 	if g.Kind != p.kind || p.next < g.First {
 		p.kind, p.next = g.Kind, g.First
 	}
+	// An unanswered request is being repeated. Wait longer, and ask for less.
 	if p.nonce != 0 {
 		p.late = min(p.late+1, repairBackoffMax)
 	}
@@ -257,7 +266,8 @@ func (c *Core) askRepair(peer juno.NodeID, p *repairPass) {
 	c.send([]juno.NodeID{peer}, m)
 }
 
-// endPass lets a peer rest, longer each time, and the next one begin.
+// endPass ends a peer's pass, and schedules its next one after a pause that doubles each time. It
+// also brings forward the first pass of one peer that has not begun.
 func (c *Core) endPass(p *repairPass) {
 	if p.stale {
 		*p = repairPass{due: c.ticks + 1}
@@ -273,14 +283,14 @@ func (c *Core) endPass(p *repairPass) {
 	}
 }
 
-// stepRepairReply passes an answer on to the log, and moves the pass behind it.
+// stepRepairReply offers the contents of a reply to the log, and advances the peer's pass.
 func (c *Core) stepRepairReply(m *SyncReply, p *repairPass) error {
 	g, from := p.asked, p.next
 	if p.late > 0 && c.ticks+c.limits.ElectionTicks<<(p.late-1) < p.due {
-		p.late-- // it came so soon that a larger one will come in time
+		p.late-- // the reply came within half the timeout, so a larger one will be in time
 	}
 	p.nonce, p.due = 0, c.ticks+c.limits.SyncTicks
-	p.next = g.Last + 1 // unless the answer shows that the peer has more
+	p.next = g.Last + 1 // skip the rest of the gap, unless the reply shows that the peer has more
 	switch {
 	case g.HasEntries():
 		if last := c.offerEntries(m, from, g.Last); last != 0 {
@@ -294,6 +304,7 @@ func (c *Core) stepRepairReply(m *SyncReply, p *repairPass) error {
 	case m.Proof.Pos.Index < from || m.Proof.Pos.Index > g.Last:
 		return nil
 	}
+	// Skip ahead, so that the gap takes about repairCertificatesMax requests at most.
 	p.next = m.Proof.Pos.Index + 1 + (g.Last-g.First)/repairCertificatesMax
 	if err := c.checkOwnProof(m.Proof); err != nil {
 		return fmt.Errorf("repair by %s: %w", m.Node, err)
@@ -304,8 +315,8 @@ func (c *Core) stepRepairReply(m *SyncReply, p *repairPass) error {
 	return nil
 }
 
-// offerEntries offers the first run of an answer's entries in [lo, hi], and returns its last index;
-// 0 if there is none.
+// offerEntries offers the log the leading entries of a reply that are consecutive and within [lo,
+// hi]. It returns the index of the last of them, or 0 if there is none.
 func (c *Core) offerEntries(m *SyncReply, lo, hi juno.Index) juno.Index {
 	n := 0
 	for n < len(m.Entries) && m.Entries[n].Index >= lo && m.Entries[n].Index <= hi &&
@@ -315,6 +326,8 @@ func (c *Core) offerEntries(m *SyncReply, lo, hi juno.Index) juno.Index {
 	if n == 0 {
 		return 0
 	}
+	// Mark the entries that both nodes have committed. If those turn out to be wrong, the sender is
+	// at fault. Uncommitted entries may differ between correct nodes.
 	final := 0
 	for final < n && m.Entries[final].Index <= min(c.commit.Index, m.Commit.Index) {
 		final++
@@ -330,7 +343,8 @@ func (c *Core) offerEntries(m *SyncReply, lo, hi juno.Index) juno.Index {
 	return m.Entries[n-1].Index
 }
 
-// checkOwnProof checks that a certificate commits a position of this log.
+// checkOwnProof checks that proof is a valid commit certificate for a committed position of this
+// log. It may be of an earlier epoch.
 func (c *Core) checkOwnProof(proof *juno.QuorumCertificate) error {
 	if proof.Kind != juno.Commit || !proof.Detached || proof.Pos.Index > c.commit.Index ||
 		!c.log.has(proof.Pos) {
@@ -343,7 +357,8 @@ func (c *Core) checkOwnProof(proof *juno.QuorumCertificate) error {
 	return c.checkOffered(proof, config)
 }
 
-// offerEpoch offers the record that ended the present epoch, which its certificate proves.
+// offerEpoch rebuilds the record that ended the current epoch from the config entry and the
+// certificate in a reply, checks it, and offers it to the log.
 func (c *Core) offerEpoch(m *SyncReply) error {
 	if len(m.Entries) != 1 {
 		return fmt.Errorf("repair by %s: %d entries end the epoch", m.Node, len(m.Entries))
@@ -359,7 +374,8 @@ func (c *Core) offerEpoch(m *SyncReply) error {
 	return nil
 }
 
-// peersTried returns how many peers have ended some passes, or do not answer.
+// peersTried returns how many peers have completed at least that many passes, or have not answered
+// even at the longest timeout.
 func (c *Core) peersTried(passes int) (n int) {
 	for _, p := range c.repair.passes {
 		if p.ended >= passes || p.late == repairBackoffMax && p.nonce != 0 {
@@ -369,8 +385,8 @@ func (c *Core) peersTried(passes int) (n int) {
 	return n
 }
 
-// recordsTried reports whether lost records may be given up: certificates once a correct peer was
-// asked, the end of an epoch never.
+// recordsTried reports whether the records that are still lost may be given up. Certificates may
+// once f+1 peers, and so a correct one, have been asked. The record that ended an epoch never may.
 func (c *Core) recordsTried() bool {
 	proofs := slices.ContainsFunc(c.repair.gaps, func(g optional.Gap) bool {
 		return g.Kind == juno.RecordProof
@@ -394,7 +410,9 @@ func (c *Core) reportLoss() {
 	}
 }
 
-// repaired is Status.Repaired. While more entries may follow soon, a start would only fail again.
+// repaired returns Status.Repaired. While entries are still missing, it waits until the gaps have
+// been unchanged for Te. More entries may be about to arrive, and a start before that would only
+// fail again.
 func (c *Core) repaired() bool {
 	r := &c.repair
 	return r.only && r.gained && (c.ticks-r.changed >= c.limits.ElectionTicks ||

@@ -7,8 +7,9 @@ import (
 	"juno"
 )
 
-// A repair request is a sync request without a commit position (X2). Nodes of earlier releases
-// answer it like any other (Y1), which serves for all but the record of an epoch.
+// A repair request is a sync request whose commit position is zero (X2). Nodes of earlier releases
+// answer it like any other sync request (Y1), which is sufficient for everything but the record of
+// an epoch.
 
 // endOfEpoch, as the first index of a repair request, asks for the entry that ended the epoch of
 // the request, with its certificate.
@@ -16,8 +17,9 @@ const endOfEpoch juno.Index = math.MaxInt64
 
 func isRepairRequest(m *SyncRequest) bool { return m.Commit == juno.Pos{} && m.BytesMax > 0 }
 
-// serveRepair answers with what is intact here: entries up to a wanted position, or else the next
-// certificate.
+// serveRepair answers a repair request from the intact part of this node's log. It sends entries if
+// the request wants a position, the end of an epoch if it asks for that, and otherwise the next
+// commit certificate.
 func (c *Core) serveRepair(m *SyncRequest) error {
 	if m.Node == c.id || !c.repair.answered.due(m.Node, c.ticks, 1) {
 		return fmt.Errorf("repair request of %s: one was answered in this tick", m.Node)
@@ -35,8 +37,10 @@ func (c *Core) serveRepair(m *SyncRequest) error {
 	return nil
 }
 
-// intactRun returns the first readable entries from an index on that may lead to a position. Those
-// that are not committed count too: they may be the only intact copy.
+// intactRun returns the first run of readable entries at or after the index from, up to the
+// position to and at most budget bytes. It returns nil if this log contradicts that position.
+// Uncommitted entries are included, even from a damaged tail, because they may be the only intact
+// copy.
 func (c *Core) intactRun(from juno.Index, to juno.Pos, budget int) []juno.Entry {
 	if to.Hash != (juno.Hash{}) && c.log.differs(to) {
 		return nil
@@ -52,7 +56,7 @@ func (c *Core) intactRun(from juno.Index, to juno.Pos, budget int) []juno.Entry 
 			entries = c.log.store.Entries(from, hi, budget)
 		}
 		if len(entries) > 0 {
-			return entries[:cutAt(entries, budget)] // Log counts only the payloads
+			return entries[:cutAt(entries, budget)] // Log.Entries has counted only the payloads
 		}
 		from = c.afterGap(from)
 	}

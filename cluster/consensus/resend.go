@@ -7,16 +7,17 @@ import (
 	"juno/internal/sys/transit"
 )
 
-// appendsInTransit are the appends that a voter has not answered, and that may still be on the
-// connection to it. They are not sent again (N11; package transit has the rule).
+// appendsInTransit lists the appends that a voter has not answered, and that may still be on the
+// connection to it. They are not sent again while they are in transit (N11, N17).
 type appendsInTransit struct {
 	appends []sentAppend // oldest first
-	nonce   uint64       // of the voter's newest sync request
+	nonce   uint64       // the nonce of the voter's newest sync request
 }
 
+// sentAppend is one append in appendsInTransit.
 type sentAppend struct {
-	last  juno.Index
-	bytes int // 0 once it is known to have left the connection
+	last  juno.Index // the index of its last entry
+	bytes int        // the size of its entries; 0 once it is known to have left the connection
 	// followed says that the reply to the voter's newest sync request was sent after it.
 	followed bool
 }
@@ -36,9 +37,10 @@ func (t *appendsInTransit) forget(index juno.Index) {
 	t.appends = slices.DeleteFunc(t.appends, func(a sentAppend) bool { return a.last <= index })
 }
 
-// noteRequest is how a leader learns of a loss, wherever it happened. A follower that lacks entries
-// asks for them, and draws a new nonce only once it has the reply. Replies and appends share a
-// connection, so all appends before that reply have left it.
+// noteRequest lets a leader conclude from a sync request that appends are no longer in transit,
+// wherever they were lost. A follower that lacks entries asks for them, and draws a new nonce only
+// once it has the reply. Replies and appends share one connection. So a new nonce shows that all
+// appends that were sent before the previous reply have left the connection.
 func (c *Core) noteRequest(m *SyncRequest) {
 	i := c.peer(m.Node)
 	if c.role != Leader || i < 0 || c.leading.peers[i].transit.nonce == m.Nonce {
@@ -70,9 +72,10 @@ func (p *progress) answered(now uint64) {
 	p.transit.forget(p.accepted)
 }
 
-// lost reports whether entries for the peer are sent again: the oldest is not in transit, and has
-// been unanswered for two heartbeats, or longer if the peer is slow, and longer every time. In a
-// busy cluster every copy makes all peers slower.
+// lost reports whether the peer's unanswered entries should be sent again. The timeout is two
+// heartbeats, or twice the peer's latency if that is longer, but at most Te. It doubles with each
+// retransmission, and the transit time of the oldest unanswered append is added. The caution is
+// needed because in a busy cluster every needless copy slows all peers down.
 func (c *Core) lost(p *progress) bool {
 	l := &c.limits
 	patience := min(max(2*l.HeartbeatTicks, 2*p.latency), l.ElectionTicks)
@@ -86,6 +89,6 @@ func (c *Core) lost(p *progress) bool {
 	return c.ticks >= due
 }
 
-// resentShiftMax is how often the resend timeout of a peer doubles. A peer that really lacks
-// entries sends a sync request long before (N10).
+// resentShiftMax is how often the resend timeout of a peer doubles. A long timeout does little
+// harm, because a peer that really lacks entries sends a sync request much sooner (N10).
 const resentShiftMax = 3

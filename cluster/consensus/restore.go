@@ -8,8 +8,9 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// restore rebuilds the durable state from the log. A node that restarts is merely slow: everything
-// that it sent was on disk before (docs/SPECIFICATION.md §2.2).
+// restore rebuilds the durable state from the log. A restart makes a node merely slow, and never
+// faulty, because every promise that it made was on disk before it was sent (docs/SPECIFICATION.md
+// §2.2).
 func (c *Core) restore(st *Stored, store Log) error {
 	if err := st.Genesis.Check(); err != nil {
 		return err
@@ -22,12 +23,15 @@ func (c *Core) restore(st *Stored, store Log) error {
 	if last == (juno.Pos{}) {
 		start, last = genesis, genesis
 	}
+	// Restore the epochs first, because the other records are read relative to the last epoch.
 	c.epoch = c.newEpoch(st.Genesis, genesis, nil)
 	if err := c.restoreEpochs(st.Records); err != nil {
 		return err
 	}
 	c.hard.Term, c.highQC = c.epoch.firstTerm(), c.epoch.baseQC()
 	c.accused = make(map[accusation]bool)
+	// The commit index is the highest of the epoch's base, the start of the log, the newest commit
+	// certificate and the hint in the hard state.
 	c.commit = c.epoch.base
 	if start.Index > c.commit.Index {
 		c.commit = start
@@ -42,6 +46,7 @@ func (c *Core) restore(st *Stored, store Log) error {
 	}
 	c.hard.Committed = c.commit
 	c.repair.entered = c.enteredEpoch(last.Index)
+	// A core that only repairs reads no entries, since those that a start needs may be lost.
 	if c.repair.only {
 		c.log = &chain{first: last.Index + 1, prev: last.Hash, store: store}
 		c.delivered, c.out.handed, c.out.durable = last.Index, last.Index, last.Index
@@ -111,11 +116,13 @@ func (c *Core) restoreRecord(r *juno.Record) (err error) {
 	return err
 }
 
-// restoreLog opens the log and keeps the end of it in memory. Of the committed entries it needs
-// only the newest (X3).
+// restoreLog reads the end of the log into memory. If unread is not 0, it stops before that damaged
+// entry, and records the rest as the damaged tail (X4).
 func (c *Core) restoreLog(store Log, start, last juno.Pos, unread juno.Index) (err error) {
 	end := last.Index
 	if unread != 0 {
+		// The start must wait for a repair if the entry is committed, or if the node is a quorum by
+		// itself (X3).
 		if unread <= c.commit.Index || c.epoch.alone() {
 			return fmt.Errorf("%w: entry %d cannot be read", optional.ErrDamaged, unread)
 		}
@@ -126,6 +133,7 @@ func (c *Core) restoreLog(store Log, start, last juno.Pos, unread juno.Index) (e
 	}
 	c.log, err = c.readWindow(store, start, end, c.cached())
 	if errors.Is(err, optional.ErrDamaged) {
+		// The older committed entries are only a cache. The newest one is enough (X3).
 		c.log, err = c.readWindow(store, start, end, 1)
 	}
 	if err == nil && unread == 0 && c.log.tip() != last {
@@ -150,7 +158,8 @@ func (c *Core) readWindow(store Log, from juno.Pos, end, keep juno.Index) (*chai
 // decision depends on a read that may fail (X1).
 func (c *Core) cached() juno.Index { return juno.Index(max(c.limits.CacheEntriesMax, 1)) }
 
-// checkRestored checks that the state fits the log, and derives what is not stored.
+// checkRestored checks that the restored records agree with the log, and derives the state that is
+// not stored.
 func (c *Core) checkRestored() error {
 	switch {
 	case c.hard.Term.Epoch() != c.epoch.config.Epoch:
@@ -180,14 +189,15 @@ func (c *Core) checkRestored() error {
 	tip := c.log.tip().Index
 	c.out.handed, c.out.durable = tip, tip
 	if c.tail.exists() {
-		c.out.durable = c.wholeTo(tip) // execution must not stop where damage has cut a batch
+		c.out.durable = c.wholeTo(tip) // execution must not stop inside a batch that damage has cut
 	}
 	return nil
 }
 
-// begin begins to work on the restored state. With recalls the node first asks the others what it
-// has signed.
+// begin starts the protocol on the restored state. If recalls is set, the node first asks its peers
+// what it has signed (H3).
 func (c *Core) begin(recalls bool) {
+	// openRound0 resets c.term. Keep the restored headers that still belong to the accepted chain.
 	headers := c.term.headers
 	c.resetPeers()
 	c.openRound0()
@@ -198,7 +208,7 @@ func (c *Core) begin(recalls bool) {
 	}
 	c.pruneHeaders()
 	if c.commit == c.log.tip() {
-		c.adoptMode(false) // a log that the node was given has no hard state
+		c.adoptMode(false) // an imported or seeded log has no hard state that holds the mode
 	}
 	if recalls {
 		c.startRecall()
@@ -215,9 +225,10 @@ func (c *Core) resume() {
 	c.takeRole()
 	switch {
 	case c.mayNotSign():
+		// Do nothing yet. The end of a recall calls resume again.
 	case c.role == Follower && c.hard.EverLed && c.hard.Led == c.hard.Term:
-		// The node led this term before it stopped, and the newest proposals may be lost: never
-		// lead a term twice (F8). Ask for the next term.
+		// The node led this term before it stopped, and may have sent entries that it has not
+		// stored. It must never lead a term twice (F8), so it asks for the next one.
 		c.requestTerm(c.hard.Term+1, CauseResign)
 	case c.role == Candidate && c.epoch.alone():
 		// The node stopped between entering the term and opening it. A single voter has no
@@ -226,11 +237,13 @@ func (c *Core) resume() {
 	}
 }
 
-// AloneRecords returns the hard state with which a single voter goes on after a log that it was
-// given, for instance by an import. The log ends at the entry that proof, a commit certificate,
-// proves. Everything up to there is final, and the term of proof will not be led again. This is
-// correct for a cluster of one voter only: with more voters a node must never use an identity whose
-// earlier messages it does not know (docs/SPECIFICATION.md §3.4).
+// AloneRecords returns the records with which a single voter can continue a log that it did not
+// write, for instance an imported one. The log must end at the position of proof, a commit
+// certificate. The records say that the whole log is committed, and that the term of proof must not
+// be led again.
+//
+// This is correct only for a cluster with one voter. With more voters, a node must never use an
+// identity whose earlier messages it does not know (docs/SPECIFICATION.md §3.4).
 func AloneRecords(proof *juno.QuorumCertificate) []juno.Record {
 	hard := HardState{Term: proof.Term, Led: proof.Term, EverLed: true, Committed: proof.Pos}
 	accepted := Accepted{Term: proof.Term, Pos: proof.Pos}

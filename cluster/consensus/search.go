@@ -6,14 +6,16 @@ import (
 	"juno"
 )
 
-// search is the attempt to get entries from the other peers after one has offered a state (Y6).
-// Peers retain different ranges, and a state would leave a gap in this node's history.
+// search is the attempt to get entries from the other peers after one peer has offered a snapshot
+// instead (Y6). Peers retain different ranges of the log, and a snapshot would leave a gap in this
+// node's history.
 type search struct {
-	target juno.Index // the checkpoint that was offered first
+	target juno.Index // the checkpoint that was offered first; the search ends there
 	began  uint64     // the tick of that offer
-	next   juno.Index // the entry that is looked for
-	// rounds counts the periods of Te that began with an offer and did not bring that entry. Time
-	// without offers does not count, since this node may have been cut off from all peers.
+	next   juno.Index // the index of the entry that is being looked for
+	// rounds counts the periods of Te that began with an offer and did not bring that entry, and
+	// roundEnds is the tick at which the current one ends. Time without offers does not count,
+	// because this node may have been cut off from all peers.
 	rounds    uint64
 	roundEnds uint64
 }
@@ -22,8 +24,8 @@ type search struct {
 // of the entries, and send them slowly.
 const searchTimeoutsMax = 3600
 
-// searchEntries notes that a peer has offered a state, and asks the peers that may still have the
-// next entry. It reports whether the offer must wait for them.
+// searchEntries notes that a peer has offered a snapshot, and asks the peers that may still have
+// the next entry. It reports whether the offer must wait for their replies.
 func (c *Core) searchEntries(offerer juno.NodeID, checkpoint juno.Index) (waits bool) {
 	s, timeout := &c.sync.search, c.limits.ElectionTicks
 	if c.commit.Index >= s.target {
@@ -38,7 +40,8 @@ func (c *Core) searchEntries(offerer juno.NodeID, checkpoint juno.Index) (waits 
 	if s.rounds > c.limits.SearchTimeouts || c.ticks-s.began >= searchTimeoutsMax*timeout {
 		return false
 	}
-	// The offer answers a request that may be older than the commit index.
+	// The offer shows only that the peer lacks the entry that was requested. The commit index may
+	// have advanced since that request.
 	request := &c.sync.peers[c.peer(offerer)]
 	request.lacks = request.at.commit + 1
 	for i, peer := range c.epoch.peers {
@@ -50,8 +53,9 @@ func (c *Core) searchEntries(offerer juno.NodeID, checkpoint juno.Index) (waits 
 	return waits
 }
 
-// stepArchived processes entries that the host has read from an archive, and passes as a hint in
-// this node's name (Y6). Nothing depends on the sender: they count only with their certificate.
+// stepArchived processes entries that the host has read from an archive, and passes in as a sync
+// reply in this node's own name (Y6). The name earns them no trust: they count only with their
+// commit certificate.
 func (c *Core) stepArchived(m *SyncReply) error {
 	defer c.dropFragment(m.Node)
 	f, err := c.receive(m)

@@ -7,24 +7,27 @@ import (
 	"juno"
 )
 
-// source is the one peer that a node fetches from while it is more than a reply behind (N10). Each
-// peer has its own fragment, so whatever a second peer sent meanwhile would be a duplicate.
+// source is the only peer that a node fetches from while it is more than one reply behind (N10).
+// Each peer has its own fragment, so entries from a second peer would be duplicates.
 type source struct {
-	peer  juno.NodeID // 0 for none
-	since uint64      // tick at which it was chosen
+	peer  juno.NodeID // 0 if there is no source
+	since uint64      // the tick at which it was chosen
 }
 
-// A Byzantine source can answer slowly, or with entries that no certificate will prove, and looks
-// like a slow link. So sources are drawn anew after some time, which is given in units of Te.
+// A Byzantine source can answer slowly, or with entries that no certificate will prove, and cannot
+// be told from a slow link. So a new source is drawn at random after some time. These times are in
+// units of Te.
 const (
-	// sourceTimeouts is the time after which a source ends with a reply, where that is free.
+	// sourceTimeouts is the age from which a source is replaced at its next reply, if that loses no
+	// fetched entries.
 	sourceTimeouts = 4
-	// sourceTimeoutsMax is the time after which it ends in any case.
+	// sourceTimeoutsMax is the age at which a source is replaced in any case.
 	sourceTimeoutsMax = 8
 )
 
-// hasMore reports whether a reply brought entries that lead towards a certificate of the present
-// epoch beyond the commit index before it, and was too small for all that its sender has committed.
+// hasMore reports whether a reply was useful and its sender has committed more than fitted into it.
+// A useful reply has entries, and a certificate of the current epoch above before, which is the
+// commit index before the reply.
 func (c *Core) hasMore(m *SyncReply, before juno.Index) bool {
 	n := len(m.Entries)
 	return n > 0 && m.Commit.Index > m.Entries[n-1].Index && m.Proof != nil &&
@@ -47,12 +50,14 @@ func (c *Core) noteSource(peer juno.NodeID, more bool, before juno.Index) {
 		c.chooseSource(peer)
 	case s.peer == peer && (c.commit.Index > before || c.lends()) &&
 		c.sourceOlderThan(sourceTimeouts):
+		// The change loses nothing: the entries were committed, or the next source gets a copy of
+		// the fragment.
 		c.chooseSource(c.randomPeer())
 	}
 }
 
-// checkSource gives up a source that does not answer, and replaces one whose time is over. It
-// reports whether there is a source then.
+// checkSource gives up a source that is silent, and replaces one that has reached the maximum age.
+// It reports whether there is a source afterwards.
 func (c *Core) checkSource() bool {
 	s := &c.sync.source
 	switch {
@@ -65,8 +70,9 @@ func (c *Core) checkSource() bool {
 	return s.peer != 0
 }
 
-// sourceSilent reports whether nothing of the source's answer has come for Te, or for twice the
-// time that its answers take. That is more than other peers get: its answers are large.
+// sourceSilent reports whether no byte of the source's reply has arrived for Te, or for twice its
+// usual reply time if that is longer, up to 4 Te. A source gets more time than other peers, because
+// its replies are large.
 func (c *Core) sourceSilent() bool {
 	s := &c.sync.source
 	a := &c.sync.peers[c.peer(s.peer)]
@@ -83,15 +89,17 @@ func (c *Core) sourceOlderThan(timeouts uint64) bool {
 	return c.ticks-c.sync.source.since >= timeouts*c.limits.ElectionTicks
 }
 
-// lending lets a peer go on where the source before it stopped: on a slow link the entries up to
-// one certificate may take longer than a source lasts.
+// lending lets a peer continue where the previous source stopped, by giving it a copy of that
+// source's fragment. On a slow link, the entries up to one certificate may take longer than a
+// source lasts.
 type lending struct {
-	from juno.NodeID // the source that answered last
-	// resumes is the commit index from which on fragments are lent again, after one was dropped.
-	// The lender may be Byzantine, and must not spoil the entries of every other peer.
+	from juno.NodeID // the source that answered last, whose fragment is copied
+	// resumes is the commit index from which fragments are copied again, after a copy was dropped.
+	// The original sender may be Byzantine, and must not spoil the fragments of all other peers.
 	resumes juno.Index
 }
 
+// lends reports whether fragments may be copied at present.
 func (c *Core) lends() bool { return c.commit.Index >= c.sync.lending.resumes }
 
 // lendFragment gives a peer a copy of the last source's fragment, if that is longer than its own.
@@ -102,6 +110,7 @@ func (c *Core) lendFragment(peer juno.NodeID) {
 	}
 	f := *lent
 	f.peer, f.lender = peer, lent.peer
+	// The two fragments share their memory, so the copy must not append in place.
 	f.entries, f.hashes = slices.Clip(f.entries), slices.Clip(f.hashes)
 	others := slices.DeleteFunc(c.sync.fragments, func(g *fragment) bool { return g == own })
 	c.sync.fragments = append(others, &f)

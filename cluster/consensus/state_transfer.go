@@ -7,26 +7,28 @@ import (
 	"juno"
 )
 
-// SnapshotOffer names the point from which a node can go on that lags behind the oldest entry of
-// the sender's log (Y1, Y5): a certified checkpoint, with proofs that lead there step by step from
-// the receiver's epoch.
+// SnapshotOffer is the reply to a node that needs entries which the sender's log no longer has (Y1,
+// Y5). It names a certified checkpoint from which that node can continue, with the proofs that lead
+// there, epoch by epoch, from the receiver's epoch.
 //
 // Canonical bytes: epochs (count, then each juno.EpochRecord), checkpoint certificate, proof (flag,
 // then the certificate).
 type SnapshotOffer struct {
-	// Epochs ended, one after the other, at or below the checkpoint, beginning with the receiver's.
+	// Epochs holds the records of the epochs that ended at or below the checkpoint, in order,
+	// beginning with the receiver's epoch.
 	Epochs     []*juno.EpochRecord
 	Checkpoint *juno.CheckpointCertificate
-	// Proof is a commit certificate at or beyond the checkpoint. It becomes the highest certificate
-	// of the receiver, which does not vote until its log reaches there. It is nil if the checkpoint
-	// is the end of an epoch, whose record proves as much.
+	// Proof is a commit certificate at or beyond the checkpoint. It becomes the receiver's HighQC,
+	// and the receiver does not vote until its log reaches that position. Proof is nil if the
+	// checkpoint is the end of an epoch, because that epoch's record has such a certificate.
 	Proof *juno.QuorumCertificate
 }
 
-// SnapshotRequest asks the host to fetch the state of a certified checkpoint, in any way, to check
-// it against StateRoot, to install it, and to call Core.Installed; or else Core.NotInstalled.
+// SnapshotRequest asks the host to fetch the state of a certified checkpoint, by any means. The
+// host must check the state against StateRoot, install it, and call Core.Installed. If it fails, it
+// must call Core.NotInstalled.
 type SnapshotRequest struct {
-	From       juno.NodeID // sender of the offer; other nodes may have the state too
+	From       juno.NodeID // the sender of the offer; other nodes may have the state too
 	Checkpoint *juno.CheckpointCertificate
 	// Epochs are the ends of the epochs that the offer bridges, in order.
 	Epochs []*juno.EpochRecord
@@ -34,8 +36,9 @@ type SnapshotRequest struct {
 	Config *juno.EpochConfig
 }
 
-// statements requires of every epoch the keys that the epoch before it has named. The core checks
-// that the first epoch is its own, and that each names the next.
+// statements appends the signatures in an offer. The signatures of each epoch must be made with the
+// keys that the previous epoch's record names. checkOffer later checks that the first epoch is the
+// receiver's own, and that the epochs are consecutive.
 func (o *SnapshotOffer) statements(all []Statement) []Statement {
 	if o == nil {
 		return all
@@ -55,6 +58,8 @@ func (o *SnapshotOffer) statements(all []Statement) []Statement {
 	return memberStatements(all, o.Proof, members)
 }
 
+// memberStatements appends the votes of a certificate. If members has their epoch, they are to be
+// verified with that membership.
 func memberStatements(
 	all []Statement, c *juno.QuorumCertificate, members map[uint32]*juno.EpochConfig,
 ) []Statement {
@@ -97,7 +102,8 @@ func decodeOptionalOffer(d *juno.Decoder) *SnapshotOffer {
 	return o
 }
 
-// offer makes an offer to a peer whose next entry is no longer in the log.
+// offer builds the offer for a peer whose next entry is no longer in the log. It returns nil if
+// this node has no newer checkpoint that it can prove to the peer.
 func (c *Core) offer(m *SyncRequest) *SnapshotOffer {
 	k := c.checkpoints.newest
 	if k == nil || k.Index <= m.Commit.Index {
@@ -121,9 +127,9 @@ func (c *Core) offer(m *SyncRequest) *SnapshotOffer {
 	return o
 }
 
-// offerTimeouts is the time, in units of Te, in which the offer of a newer state replaces the one
-// that the host fetches. Later ones wait, or a transfer that takes longer than the interval of
-// checkpoints would never end.
+// offerTimeouts is the time, in units of Te, during which the offer of a newer state replaces the
+// one that the host is fetching. Later offers are ignored. Otherwise a transfer that takes longer
+// than the interval between checkpoints would never end.
 const offerTimeouts = 2
 
 // stepOffer checks an offer and asks the host for the state (Y5).
@@ -137,13 +143,14 @@ func (c *Core) stepOffer(m *SyncReply) error {
 	case old == nil:
 		c.sync.offeredAt = c.ticks
 	case c.ticks-c.sync.offeredAt >= offerTimeouts*timeout:
-		c.sync.peers[c.peer(m.Node)].quiet = c.ticks + timeout // offers take from the link
+		// Ask this peer less often, because its offers use the link that the transfer needs.
+		c.sync.peers[c.peer(m.Node)].quiet = c.ticks + timeout
 		return nil
 	case old.Checkpoint.Index >= o.Checkpoint.Index:
 		return nil // the host fetches that state already
 	}
 	if o.Checkpoint.Index < c.tail.end.Index {
-		return nil // the damaged tail may hold the highest certificate beyond it (X4)
+		return nil // the damaged tail may hold the position of HighQC beyond the checkpoint (X4)
 	}
 	if c.sync.offered == nil && c.searchEntries(m.Node, o.Checkpoint.Index) {
 		return nil
@@ -155,10 +162,10 @@ func (c *Core) stepOffer(m *SyncReply) error {
 	return nil
 }
 
-// commitOffered commits up to the offered checkpoint if the highest certificate lies beyond it on
-// the log, so that the state is not installed. That would drop the certificate, and with it the
-// promise of the node's vote, on which others may have committed (R5). Every Ready checks it,
-// because the certificate may rise while the state is fetched.
+// commitOffered commits up to the offered checkpoint if the log already holds it, and also holds
+// the position of HighQC beyond it. The host then does not install the state. An installation would
+// drop that certificate, and so break the promise of this node's vote, on which others may have
+// committed (R5). Every Ready checks this, because HighQC may rise while the state is fetched.
 func (c *Core) commitOffered() {
 	if c.sync.offered == nil || c.role == Quarantined || c.superseded() {
 		return
@@ -169,8 +176,8 @@ func (c *Core) commitOffered() {
 	}
 }
 
-// checkOffer follows the epochs from the present one to the checkpoint, and returns the membership
-// there.
+// checkOffer verifies the chain of epochs from the current one to an offered checkpoint, and then
+// the certificates of the offer. It returns the membership that is in force after the checkpoint.
 func (c *Core) checkOffer(o *SnapshotOffer) (*juno.EpochConfig, error) {
 	config, before := c.epoch.config, c.epoch.config
 	at := c.commit
@@ -219,9 +226,10 @@ func (c *Core) checkOffered(cert *juno.QuorumCertificate, config *juno.EpochConf
 // NotInstalled notes that the state of the newest SnapshotRequest could not be fetched.
 func (c *Core) NotInstalled() { c.sync.offered = nil }
 
-// Installed notes that the state of the newest SnapshotRequest is installed and durable, and that
-// the Validator is the one of that state. No Ready may wait to be taken, because it might hold a
-// newer request. The log begins anew after the checkpoint: the next Ready says so in Reset.
+// Installed reports that the state of the newest SnapshotRequest is installed and durable, and that
+// the Validator now reflects that state. The host must have taken all Readies before the call,
+// because one of them could hold a newer request. The log restarts after the checkpoint, which the
+// next Ready says in Reset.
 func (c *Core) Installed() error {
 	o := c.sync.offered
 	c.sync.offered = nil
@@ -231,19 +239,20 @@ func (c *Core) Installed() error {
 	pos := o.Checkpoint.Pos()
 	c.restartLog(pos)
 	if newest := c.checkpoints.newest; newest == nil || newest.Index < pos.Index {
-		// Otherwise a newer one was certified while the state was fetched.
+		// The condition protects a newer checkpoint that was certified during the fetch.
 		c.checkpoints.newest = o.Checkpoint
 		c.writeSynced(o.Checkpoint.Record())
 	}
 	if c.hasAccepted() {
-		// The accepted position of this term cannot be compared with any chain any more.
+		// The restarted log cannot show whether a chain extends the position that the node accepted
+		// in this term. So the node must accept nothing more in it (R1).
 		c.hard.Muted, c.hard.EverMuted = c.hard.Term, true
 		c.out.dirtyHard = true
 	}
 	entered, inherited := c.epoch.config.Epoch, c.epoch.end != nil
 	for _, r := range o.Epochs {
 		if r.Next.Epoch <= entered {
-			continue // entered while the state was fetched
+			continue // the node has entered this epoch during the fetch
 		}
 		c.past = append(c.past, r)
 		c.writeSynced(r.Record())
@@ -258,7 +267,7 @@ func (c *Core) Installed() error {
 		c.highQC = HighQC{Rank: o.Proof.Rank(), Pos: o.Proof.Pos, Certificate: o.Proof}
 		c.out.dirtyHighQC = true
 		if o.Proof.Term > c.hard.Term {
-			c.sync.incomplete = true // so that enterTerm takes no role yet
+			c.sync.incomplete = true // so that enterTerm does not make the node lead
 			c.enterTerm(o.Proof.Term)
 		}
 		if o.Proof.Pos == pos {
@@ -274,7 +283,7 @@ func (c *Core) Installed() error {
 	return nil
 }
 
-// restartLog makes the log begin after pos.
+// restartLog discards the log, and makes it begin after pos, in memory and in the next Ready.
 func (c *Core) restartLog(pos juno.Pos) {
 	store := c.log.store
 	c.log = &chain{first: pos.Index + 1, prev: pos.Hash, store: store}

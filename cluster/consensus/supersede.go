@@ -6,20 +6,22 @@ import (
 	"juno"
 )
 
-// A halt with the number juno.FinalNonce says that the ledger has a successor (D1). Nothing can
-// follow it, so the node need not help to commit a resume: it stops altogether, and does nothing
-// but pass the halt on, lest the remaining nodes form a second history.
+// A halt with the number juno.FinalNonce is permanent, and says that the ledger has a successor
+// (D1). After an ordinary halt a node keeps voting, so that a resume can be committed. No resume
+// can follow this one. So the node stops altogether and only passes the halt on, which keeps the
+// remaining nodes from forming a second history.
 
 // ErrSuperseded refuses everything on a node that is halted permanently.
 var ErrSuperseded = fmt.Errorf("%w permanently: another ledger continues it", juno.ErrHalted)
 
-// superseded reports whether the ledger is halted permanently. In an inherited epoch that halt is
-// the predecessor's.
+// superseded reports whether the ledger is halted permanently. In an inherited epoch it returns
+// false, because a permanent halt there stopped only the predecessor.
 func (c *Core) superseded() bool {
 	return c.hard.Halted && c.hard.ModeNonce == juno.FinalNonce && c.epoch.end == nil
 }
 
-// supersede obeys a permanent halt, and keeps it for the peers.
+// supersede obeys a permanent halt, stores it so that it can be sent to peers later, and sends it
+// to all of them.
 func (c *Core) supersede(m *juno.ModeChange) {
 	c.setMode(true, m.Nonce)
 	c.hard.FinalHalt = string(m.Payload())
@@ -28,14 +30,14 @@ func (c *Core) supersede(m *juno.ModeChange) {
 	c.spreadHalt(c.epoch.peers)
 }
 
-// retire ends the node's part in the term.
+// retire makes the node an observer, and drops its work in the current term.
 func (c *Core) retire() {
 	c.epoch.me, c.recall, c.leading, c.term.buffered = -1, recall{}, leading{}, nil
 	c.become(Observer)
 }
 
-// spreadHalt sends the permanent halt. A node that was halted by a state, or under an earlier
-// program, does not have it.
+// spreadHalt sends the permanent halt to peers, if the node has the signed order. It lacks the
+// order if it learned of the halt from a snapshot, or under an earlier release.
 func (c *Core) spreadHalt(to []juno.NodeID) {
 	if m, err := juno.ParseModeChange([]byte(c.hard.FinalHalt)); err == nil && len(to) > 0 {
 		c.sendAfter(to, &Halt{Change: m}, false)

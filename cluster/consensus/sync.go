@@ -6,20 +6,20 @@ import (
 	"juno"
 )
 
-// SyncRequest asks a peer for missing entries (SYNCREQ).
+// SyncRequest asks a peer for missing entries (Y1).
 //
 // Signed bytes: version (1), node (4), nonce (8), term (8), commit (40), first index (8), wanted
 // position (flag, then 40), bytes (uvarint).
 type SyncRequest struct {
 	Node   juno.NodeID
-	Nonce  uint64 // the answer repeats it
+	Nonce  uint64 // the reply repeats it
 	Term   juno.Term
-	Commit juno.Pos   // of the requester, which has everything up to it
-	From   juno.Index // first entry that is needed
-	// Want, if not nil, asks for the chain that leads to this position, final or not. In an
-	// inherited epoch it asks for its Links.
+	Commit juno.Pos   // the requester's committed position; zero in a repair request (X2)
+	From   juno.Index // the first entry that is needed
+	// Want, if not nil, asks for the chain that leads to this position, committed or not. In an
+	// inherited epoch it asks for the Links that lead there.
 	Want     *juno.Pos
-	BytesMax int // 0 asks for no entries, but for the newest vote of the requester (H3)
+	BytesMax int // limits the entries; 0 asks for the requester's newest vote instead (H3)
 	signed
 }
 
@@ -69,13 +69,17 @@ func decodeSyncRequest(d *juno.Decoder) Message {
 	return s
 }
 
-// syncBytesMax bounds the size of a request, and so what a reply can make a node allocate.
+// syncBytesMax bounds SyncRequest.BytesMax, and so the memory that a reply can make a node
+// allocate.
 const syncBytesMax = 16 << 20
 
-// SyncReply answers a SyncRequest (SYNCRESP). Its sender does not sign it: the contents prove
-// themselves, and the nonce ties it to the request. With nonce 0 it is a hint that was not
-// requested: a commit certificate, usually the one that ended the receiver's epoch. A hint in
-// the receiver's own name also has the entries up to it, which its host has read from an archive.
+// SyncReply answers a SyncRequest. Its sender does not sign it, because the contents carry their
+// own proofs, and the nonce ties it to the request.
+//
+// A reply with nonce 0 is a hint that nobody requested. It holds a commit certificate, usually the
+// one that ended the receiver's epoch, or a vote in Signed. A hint in the receiver's own name comes
+// from its host, and also holds the entries up to the certificate, which the host has read from an
+// archive.
 //
 // Canonical bytes: version (1), node (4), nonce (8), entries (count, then each), proof (flag, then
 // the certificate), election (flag, then the election), headers (count, then each with its
@@ -84,20 +88,20 @@ const syncBytesMax = 16 << 20
 type SyncReply struct {
 	Node    juno.NodeID
 	Nonce   uint64
-	Entries []juno.Entry            // without gap, from SyncRequest.From on
-	Proof   *juno.QuorumCertificate // commit certificate of a position in or beyond the entries
-	// Election and Headers are of the sender's term: the signed headers of entries that are not
-	// final yet. Headers without an election are of round 0.
+	Entries []juno.Entry            // consecutive, from SyncRequest.From on
+	Proof   *juno.QuorumCertificate // a commit certificate within or beyond Entries
+	// Election and Headers belong to the sender's current term. Headers are the leader's signed
+	// headers of uncommitted appends. In round 0 they come without an election.
 	Election *ElectionCertificate
 	Headers  []AppendHeader
-	Commit   juno.Pos // of the sender
-	// Snapshot is there instead of the entries if the sender no longer has them.
+	Commit   juno.Pos // the sender's committed position
+	// Snapshot is sent instead of entries if the sender no longer has them.
 	Snapshot *SnapshotOffer
-	// Signed answers a request for nothing (BytesMax 0): the newest vote of the requester that the
-	// sender holds, if there is one (H3). Only such an answer has version 2.
+	// Signed is the receiver's own most advanced vote that the sender holds, if there is one (H3).
+	// It answers a request with BytesMax 0. Only a reply with Signed has version 2.
 	Signed *juno.SignedVote
-	// Links are there instead of the entries if a node in an inherited epoch wants a position (D1).
-	// Only such an answer has version 3.
+	// Links is sent instead of entries if a node in an inherited epoch wants a position (D1). Only
+	// a reply with Links has version 3.
 	Links *Links
 }
 
@@ -181,8 +185,8 @@ func decodeSyncReply(d *juno.Decoder) Message {
 	return s
 }
 
-// stepSyncRequest answers a peer that misses entries (Y1): at most one request per peer and tick,
-// and no more bytes than this node would request itself.
+// stepSyncRequest answers a peer that lacks entries (Y1). It answers at most one request of each
+// peer in a tick, and sends no more bytes than this node would request itself.
 func (c *Core) stepSyncRequest(m *SyncRequest) error {
 	if m.Node == c.id {
 		return fmt.Errorf("sync request of this node itself")
@@ -191,7 +195,8 @@ func (c *Core) stepSyncRequest(m *SyncRequest) error {
 		return fmt.Errorf("sync request of %s: one was answered in this tick", m.Node)
 	}
 	c.noteRequest(m)
-	c.reportHalt(m.Node) // a node that starts or returns must know it before it takes commands
+	// A node that starts or returns must learn of a halt before it accepts commands.
+	c.reportHalt(m.Node)
 	if m.BytesMax == 0 {
 		c.answerRecall(m)
 		return nil
@@ -211,8 +216,8 @@ func (c *Core) stepSyncRequest(m *SyncRequest) error {
 	if c.answerRepetition(m, r) {
 		return nil
 	}
-	// What is final comes first, with its proof, also on the way to a wanted position: so every
-	// answer brings the node further, and it never holds much that nothing proves.
+	// Send committed entries and their certificate first, even if the peer wants a later position.
+	// Every reply then advances the peer's commit index, and it never holds many unproven entries.
 	r.Entries, r.Proof = c.provenRun(m.From, c.lastFor(m.Term.Epoch()), budget)
 	switch {
 	case m.Want == nil && m.Term.Epoch() == c.epoch.config.Epoch:
@@ -225,8 +230,8 @@ func (c *Core) stepSyncRequest(m *SyncRequest) error {
 	return nil
 }
 
-// lastFor returns the last index that a node of an epoch can use: that of the entry that ended the
-// epoch, or the commit index.
+// lastFor returns the highest committed index that a node in an epoch can use. That is the index of
+// the entry that ended the epoch or, if the epoch has not ended, the commit index.
 func (c *Core) lastFor(epoch uint32) juno.Index {
 	if r := c.recordEnding(epoch); r != nil {
 		return r.Certificate.Pos.Index
@@ -244,9 +249,10 @@ func (c *Core) recordEnding(epoch uint32) *juno.EpochRecord {
 	return nil
 }
 
-// provenRun returns final entries from an index on, up to the last certificate that they reach
-// within the budget, and that certificate; or, if not even the entries up to the first certificate
-// fit, their beginning and that certificate. So the requester commits at every certificate.
+// provenRun returns committed entries that start at the index from, and a commit certificate at or
+// below end. The entries stop at the last certificate that they reach within budget bytes, so that
+// the requester can commit them all. If not even the entries up to the first certificate fit, it
+// returns as many of those as fit, together with that certificate.
 func (c *Core) provenRun(from, end juno.Index, budget int) ([]juno.Entry, *juno.QuorumCertificate) {
 	var entries []juno.Entry
 	var proven *juno.QuorumCertificate
@@ -256,7 +262,7 @@ func (c *Core) provenRun(from, end juno.Index, budget int) ([]juno.Entry, *juno.
 			break
 		}
 		more := c.log.read(next, min(proof.Pos.Index+1, from+syncEntriesMax/2), budget)
-		more = more[:cutAt(more, budget)] // Log counts only the payloads
+		more = more[:cutAt(more, budget)] // Log.Entries has counted only the payloads
 		for i := range more {
 			budget -= juno.EntryBytes(&more[i])
 		}
@@ -271,9 +277,9 @@ func (c *Core) provenRun(from, end juno.Index, budget int) ([]juno.Entry, *juno.
 	return entries, proven
 }
 
-// proofFrom returns the commit certificate with the lowest position in [from, end] that is known
-// here, or nil. The ends of epochs have theirs in their records, which are never left out: a member
-// that missed one can go on only from there.
+// proofFrom returns the known commit certificate with the lowest position in [from, end], or nil.
+// It also searches the epoch records, whose certificates a host never leaves out. A member that has
+// missed the end of an epoch can continue only with that certificate.
 func (c *Core) proofFrom(from, end juno.Index) *juno.QuorumCertificate {
 	var lowest *juno.QuorumCertificate
 	consider := func(p *juno.QuorumCertificate) {
@@ -292,9 +298,10 @@ func (c *Core) proofFrom(from, end juno.Index) *juno.QuorumCertificate {
 	return lowest
 }
 
-// addTermState adds the headers that the leader of the present term has signed beyond the commit
-// index. With them the requester can accept and vote, even if the leader does not send to it
-// (docs/SPECIFICATION.md §2.3).
+// addTermState adds to a reply the election of the current term, and the leader's uncommitted
+// appends as signed headers with their entries. With those the requester can accept and vote even
+// if the leader sends it nothing (docs/SPECIFICATION.md §2.3). An append is added whole or not at
+// all.
 func (c *Core) addTermState(r *SyncReply, m *SyncRequest, budget int) {
 	if !c.term.known || m.Term > c.hard.Term {
 		return
@@ -305,7 +312,7 @@ func (c *Core) addTermState(r *SyncReply, m *SyncRequest, budget int) {
 	}
 	next := m.From + juno.Index(len(r.Entries))
 	if next <= c.commit.Index {
-		return // final entries come first
+		return // the requester must get the committed entries first
 	}
 	size := entriesBytes(r.Entries)
 	for i := range c.term.headers {
@@ -326,10 +333,11 @@ func (c *Core) addTermState(r *SyncReply, m *SyncRequest, budget int) {
 	}
 }
 
-// sendEpochEnd sends the end of its epoch to a node that does not know it yet (M2).
+// sendEpochEnd sends the certificate that ended an epoch to a node that is still in that epoch
+// (M2). It sends nothing for an inherited epoch, in which no member of this ledger takes part.
 func (c *Core) sendEpochEnd(peer juno.NodeID, epoch uint32) {
 	r := c.recordEnding(epoch)
-	if r == nil || peer == c.id || c.heritage.end(epoch) != nil || // no member speaks in that one
+	if r == nil || peer == c.id || c.heritage.end(epoch) != nil ||
 		!c.sync.epochHinted.due(peer, c.ticks, c.limits.HeartbeatTicks) {
 		return
 	}

@@ -3,18 +3,19 @@ package consensus
 import "juno"
 
 // A node that starts with a damaged entry above its commit index keeps its promises, and holds in
-// memory only the entries before that one (X4). The rest stays on disk, because its intact entries
-// may be the only copies of what others have committed.
+// memory only the entries before the damaged one (X4). The rest of the log, the damaged tail, stays
+// on disk, because its intact entries may be the only copies of entries that others have committed.
 
-// damagedTail is the end of the log on disk that is not in memory; zero if there is none.
+// damagedTail describes the end of the log on disk that is not in memory. It is zero if there is no
+// such end.
 type damagedTail struct {
-	end  juno.Pos
-	term juno.Term // in which the node last accepted
+	end  juno.Pos  // the last position of the log on disk
+	term juno.Term // the term in which the node last accepted
 }
 
 func (t *damagedTail) exists() bool { return t.end.Index != 0 }
 
-// unread is Status.Unread.
+// unread returns Status.Unread.
 func (c *Core) unread() juno.Index {
 	if !c.tail.exists() {
 		return 0
@@ -22,19 +23,22 @@ func (c *Core) unread() juno.Index {
 	return c.log.tip().Index + 1
 }
 
-// abstains reports whether the node may neither accept nor vote in the present term: it cannot tell
-// whether a chain extends the one that it has accepted (R1).
+// abstains reports whether a damaged tail forbids the node to accept or vote in the current term.
+// The node cannot tell whether a chain extends the one that it has accepted in this term (R1).
 func (c *Core) abstains() bool { return c.tail.exists() && c.hasAccepted() }
 
-// awaitsTail reports whether a commit certificate must wait, because the tail may continue its
-// chain: adopting it would drop entries that are prepared or committed.
+// awaitsTail reports whether a commit certificate must not be adopted yet, because the damaged tail
+// may continue its chain. Adopting it would truncate the tail, and so could drop entries that are
+// prepared or committed. A certificate is safe if it reaches the end of the tail, is of a later
+// term, or contradicts the entries before the damage (X4).
 func (c *Core) awaitsTail(proof *juno.QuorumCertificate, f *fragment) bool {
 	tip := c.log.tip()
 	return proof.Pos.Index < c.tail.end.Index && proof.Term <= c.tail.term &&
 		proof.Pos.Index > tip.Index && f.has(tip)
 }
 
-// dropTail truncates the log on disk to the one in memory.
+// dropTail gives up the damaged tail, if there is one, by truncating the log on disk to the end of
+// the log in memory.
 func (c *Core) dropTail() {
 	if c.tail.exists() {
 		c.tail = damagedTail{}
@@ -42,8 +46,8 @@ func (c *Core) dropTail() {
 	}
 }
 
-// readTail takes the tail into memory once all of it can be read. It is written again, in one group
-// with its truncation, so that the host sees it like any other entries.
+// readTail reads the tail into memory once all of it has been repaired. The next Ready truncates
+// the tail and appends it again in one group, so that the host sees its entries like any others.
 func (c *Core) readTail() {
 	if !c.tail.exists() || c.superseded() {
 		return
@@ -68,8 +72,9 @@ func (c *Core) readTail() {
 	}
 }
 
-// reenterEpoch replaces promises that are older than the newest epoch record: the end of the log
-// was lost with those of the new epoch, and only the record has survived or been repaired (X5).
+// reenterEpoch resets the term and HighQC if they are older than the newest epoch record. That
+// happens if the end of the log was lost together with the promises of the new epoch, and only the
+// epoch record has survived or been repaired (X5).
 func (c *Core) reenterEpoch() {
 	if c.tailLost && c.hard.Term.Epoch() < c.epoch.config.Epoch {
 		c.hard.Term, c.highQC = c.epoch.firstTerm(), c.epoch.baseQC()
@@ -78,7 +83,8 @@ func (c *Core) reenterEpoch() {
 }
 
 // finishEpoch enters the next epoch if the log was cut between the certificate of a membership
-// change and its epoch record (X5). No peer would send an entry again that is committed here.
+// change and its epoch record (X5). The node must do this itself, because no peer sends it an entry
+// that it has already committed.
 func (c *Core) finishEpoch() {
 	head, ok := c.log.entry(c.commit.Index)
 	if proof := c.newestProof; ok && c.isEpochEnd(&head) && proof != nil && proof.Pos == c.commit {
@@ -86,21 +92,23 @@ func (c *Core) finishEpoch() {
 	}
 }
 
-// lacksAccepted reports whether the log at a start does not lead to the accepted position.
+// lacksAccepted reports whether the log that was read at the start lacks the accepted position, and
+// neither muting nor a damaged tail explains that.
 func (c *Core) lacksAccepted() bool {
 	return c.hasAccepted() && !c.mayNotAccept() && !c.keepsAccepted() && !c.tail.exists()
 }
 
-// muteIfCut gives up an accepted chain that went with the end of the log (X5, F10). That happens
-// if a truncation has survived, and not all that was written after it.
+// muteIfCut mutes the node if the accepted chain was lost with the end of the log (X5, F10). That
+// happens if a truncation has survived, and some of the writes after it have not.
 func (c *Core) muteIfCut() {
 	if c.tailLost && c.lacksAccepted() {
 		c.hard.Muted, c.hard.EverMuted, c.out.dirtyHard = c.hard.Term, true, true
 	}
 }
 
-// forgetKey is X5: a node that may have lost promises does not vote with the key that the
-// membership in force gives it. The record outlasts a log that a state transfer replaces.
+// forgetKey records that a node which may have lost promises must not vote with the key that the
+// current membership gives it (X5). The record is needed because Stored.TailLost does not outlast a
+// log that a state transfer replaces.
 func (c *Core) forgetKey() {
 	me, voting, _ := c.epoch.config.Member(c.id)
 	if c.tailLost && voting && !c.lostVote(c.epoch.config) {

@@ -35,9 +35,9 @@ func (c Cause) String() string {
 	return fmt.Sprintf("cause(%d)", uint8(c))
 }
 
-// TermChange asks for a later term (RV). Its sender works on in the present term until a quorum
-// asks too (E1), so a single node can disturb no term. It is the timeout message of DiemBFT without
-// a certificate; NewTerm carries that.
+// TermChange asks for a later term. Its sender keeps working in the current term until a quorum
+// asks too (E1), so a single node cannot disturb a term. It corresponds to the timeout message of
+// DiemBFT, but has no certificate, which NewTerm carries instead.
 //
 // Signed bytes: version (1), term (8), node (4), cause (1).
 type TermChange struct {
@@ -81,7 +81,8 @@ func decodeTermChange(d *juno.Decoder) Message {
 	return w
 }
 
-// requestTerm asks for term w, for one of the causes of E5, and works on in the present term (E1).
+// requestTerm asks for the term w, for one of the causes of E5. The node keeps working in the
+// current term until a quorum asks too (E1).
 func (c *Core) requestTerm(w juno.Term, cause Cause) {
 	if !c.mayVote() || w <= c.requestedTerms[c.epoch.me] || w <= c.hard.Term {
 		return
@@ -101,7 +102,7 @@ func (c *Core) sendTermChange() {
 	}
 }
 
-// mayVote reports whether the node is a voter that may send messages.
+// mayVote reports whether the node's role allows it to vote. See also mayNotSign and abstains.
 func (c *Core) mayVote() bool { return c.role != Observer && c.role != Quarantined }
 
 // stepTermChange processes a term change (E2).
@@ -121,7 +122,7 @@ func (c *Core) stepTermChange(w *TermChange) error {
 	}
 	c.noteTermChange(voter, w.Term)
 	if w.Cause == CauseResign && c.rotationDue() {
-		c.requestTerm(c.hard.Term+1, CauseResign) // E7
+		c.requestTerm(c.hard.Term+1, CauseResign) // the leader's turn is over here too (E7)
 	}
 	if c.leaderResigns(w) {
 		c.requestTerm(w.Term, CauseJoin)
@@ -136,8 +137,9 @@ func (c *Core) noteTermChange(voter int, w juno.Term) {
 	}
 }
 
-// checkTermChanges is E2: f+1 term changes hold one of a correct node, so this node joins; a quorum
-// of term changes ends the term.
+// checkTermChanges acts on the terms that the voters ask for (E2). If f+1 voters ask for a term, at
+// least one of them is correct, so this node asks for it too. If a quorum asks for a term, the node
+// enters it.
 func (c *Core) checkTermChanges() {
 	if !c.mayVote() {
 		return
@@ -145,7 +147,7 @@ func (c *Core) checkTermChanges() {
 	own := max(c.requestedTerms[c.epoch.me], c.hard.Term)
 	if w := c.nthRequestedTerm(c.epoch.faulty + 1); w > own {
 		c.requestTerm(w, CauseJoin)
-		return // requestTerm came back here
+		return // requestTerm has called checkTermChanges again
 	}
 	if w := c.nthRequestedTerm(c.epoch.quorum); w > c.hard.Term {
 		c.leaveFor(w)
@@ -161,14 +163,15 @@ func (c *Core) nthRequestedTerm(n int) juno.Term {
 // leaveFor enters term t because a quorum asks for it.
 func (c *Core) leaveFor(t juno.Term) {
 	if c.epoch.alone() && c.hasAccepted() && c.commit.Index < c.accepted.Pos.Index {
-		return // first commit what was accepted; the commit comes back here
+		return // commit the accepted entries first; commitTo then checks the term changes again
 	}
 	c.enterTerm(t)
 	c.term.clock = termClock{following: true, shownAt: c.ticks}
 	c.wantNewTerm()
 }
 
-// enterTerm leaves the present term for t (E3). After the sync nothing is signed for older terms.
+// enterTerm leaves the current term for t (E3). From now on the node signs nothing for older terms.
+// The new term is on disk before any vote or new-term message for it is sent.
 func (c *Core) enterTerm(t juno.Term) {
 	if t <= c.hard.Term {
 		panic(fmt.Sprintf("enter term %s from term %s", t, c.hard.Term))
@@ -189,25 +192,40 @@ func (c *Core) Resign() {
 	}
 }
 
-// leaderResigns reports whether a term change is that of the present leader, which is about to
-// stop. Joining it gives a leader no more power than being silent does.
+// leaderResigns reports whether a term change comes from the current leader, and says that it is
+// about to stop. A node joins such a term change without waiting for f+1 of them. That gives the
+// leader no new power, since it could end its term by being silent.
 func (c *Core) leaderResigns(w *TermChange) bool {
 	return w.Cause == CauseEnd && w.Node == c.epoch.config.Leader(c.hard.Term) &&
 		w.Term == c.hard.Term+1
 }
 
-// timers are the timers that cause term changes (E5). All are in ticks.
+// timers holds the timers that cause term changes (E5). All times are tick counts.
 type timers struct {
-	leaderHeard uint64 // last message of the leader, or when the base of the term became known
-	entered     uint64 // when the term was entered
-	commit      uint64 // last advance of the commit index, or start of a wait for one
-	backoff     int    // how often the timeouts are doubled
-	kept        int    // the part of backoff that a commit does not reset: terms that timed out
-	needed      uint64 // last tick at which the backoff kept a timer from firing
-	overruns    int    // the part of kept that is terms whose leader was sending a slow batch (N13)
-	jitter      uint64 // of this term, so that not all nodes time out at once
-	cause       Cause  // of the node's term change
-	root        Cause  // of the newest term change, of any node, that did not join another one
+	// leaderHeard is when the leader was last heard, or when the base of the term became known
+	// (P1).
+	leaderHeard uint64
+	// entered is when the term was entered (P4).
+	entered uint64
+	// commit is when the commit index last advanced, or when the node began to wait for that (P2).
+	commit uint64
+	// backoff is how many times the timeouts are doubled. Each new term adds one.
+	backoff int
+	// kept is the part of backoff that a commit does not reset. It counts the terms that ended by a
+	// timeout.
+	kept int
+	// needed is the last tick at which the backoff was needed to keep a timer from firing.
+	needed uint64
+	// overruns is the part of kept that counts terms which timed out while their leader was sending
+	// a slow batch. Each doubles the grace budget and the transit times (N13).
+	overruns int
+	// jitter is the random part of this term's timeouts, so that the nodes do not all time out at
+	// once.
+	jitter uint64
+	// cause is the cause of this node's newest term change.
+	cause Cause
+	// root is the cause of the newest term change of any node, apart from CauseJoin.
+	root Cause
 }
 
 // noteCause remembers for the status why the term is about to change.
@@ -217,10 +235,12 @@ func (t *timers) noteCause(cause Cause) {
 	}
 }
 
-// enter starts the timers of a new term, while c.term is still that of the old one.
+// enter increases the backoff and restarts the timers for a new term. It must be called while
+// c.term still describes the old term.
 func (t *timers) enter(c *Core) {
 	t.backoff = min(t.backoff+1, c.limits.BackoffMax)
-	// Any voter can claim another cause, but not hide that a timer of this node has fired.
+	// Any voter can overwrite root by claiming another cause. So check cause too, which shows that
+	// a timer of this node has fired.
 	if t.root == CauseTimeout || t.cause == CauseTimeout {
 		t.kept = min(t.kept+1, t.backoff)
 		if c.term.excuse.spent > noticeTimeouts*c.limits.ElectionTicks {
@@ -236,8 +256,10 @@ func (t *timers) start(c *Core) {
 	t.jitter = c.rand.Uint64() % (c.limits.ElectionTicks/4 + 1)
 }
 
-// committed restarts the timers: the term makes progress. That does not show that the timeouts are
-// long enough, because a leader commits its term-start before the batch on which the last failed.
+// committed restarts the timer P2 after a commit. A commit of the current term also resets the
+// backoff, except for the part that timeouts have caused. The commit does not show that the
+// timeouts are long enough: a new leader commits its term-start first, and only then proposes the
+// batch on which the previous leader timed out.
 func (t *timers) committed(c *Core, inTerm bool) {
 	t.commit = c.ticks
 	if inTerm {
@@ -250,7 +272,8 @@ func (c *Core) termTimeout() uint64 {
 	return c.limits.ElectionTicks<<c.timers.backoff + c.timers.jitter
 }
 
-// tickTimers checks the timers P1 to P4.
+// tickTimers asks for the next term if one of the timers P1 to P4 has fired. It also ends a backoff
+// that has not been needed for a long time.
 func (c *Core) tickTimers() {
 	if !c.mayVote() || c.recall.asking || c.epoch.alone() {
 		return // in a cluster of one no other node can lead
@@ -261,18 +284,21 @@ func (c *Core) tickTimers() {
 		t.needed = c.ticks
 		c.requestTerm(c.hard.Term+1, CauseTimeout)
 	case t.backoff == 0:
+		// There is no backoff to end.
 	case c.timedOut(0) || c.excused():
+		// Without the backoff a timer would have fired, or a grace period hides whether it would.
 		t.needed = c.ticks
 	case c.ticks-t.needed > backoffTimeouts*c.termTimeout():
 		t.backoff, t.kept, t.overruns = 0, 0, 0
 	}
 }
 
-// backoffTimeouts is for how many timeouts a backoff stays after it was last needed. That time
-// grows with the backoff, since a client may take long to bring its batch to the next leader.
+// backoffTimeouts is for how many timeouts a backoff is kept after it was last needed. That time
+// grows with the backoff, because a client may take long to send its batch to the next leader.
 const backoffTimeouts = 8
 
-// timedOut reports whether one of the timers fires if the timeouts are doubled so often.
+// timedOut reports whether one of the timers P1 to P4 has expired, if the timeouts are doubled
+// backoff times.
 func (c *Core) timedOut(backoff int) bool {
 	t := &c.timers
 	patience := c.limits.ElectionTicks<<backoff + t.jitter
@@ -287,13 +313,13 @@ func (c *Core) stalled() bool {
 	return c.hasAccepted() && c.accepted.Pos.Index > c.commit.Index
 }
 
-// requestOverdue is P3: a request that was forwarded to the leader long ago is still not committed.
-// Every leader gets the full time, counted from the beginning of its term: a request that can never
-// be committed must not depose one leader after the other.
+// requestOverdue is the timer P3. It reports whether a request has waited too long for its commit.
+// The age counts from the beginning of the term at the earliest, so every leader gets the full
+// time. Otherwise a request that can never be committed would depose leaders in quick succession.
 func (c *Core) requestOverdue(backoff int) bool {
 	age, ok := c.pool.OldestTicks()
 	age = min(age, c.ticks-c.timers.entered)
-	age -= min(age, c.term.excuse.waited) // N13
+	age -= min(age, c.term.excuse.waited) // grace periods do not count (N13)
 	return ok && !c.hard.Halted && age > c.limits.ComplainTicks<<backoff
 }
 

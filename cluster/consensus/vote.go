@@ -8,8 +8,9 @@ import (
 	"juno"
 )
 
-// Vote states what a node accepted, prepared and committed in a term (AER). Every node receives
-// every vote, so every node computes by itself what is final.
+// Vote states the positions that a node has accepted and prepared in a term, and its committed
+// position. It corresponds to Raft's AppendEntries response. Every node receives every vote, and so
+// computes the commit index for itself.
 type Vote struct {
 	juno.SignedVote
 }
@@ -32,8 +33,9 @@ func (v *Vote) appendTo(b []byte) []byte { return juno.AppendSignedVote(b, &v.Si
 
 func decodeVote(d *juno.Decoder) Message { return &Vote{d.SignedVote()} }
 
-// raise records a new highest certificate. If it is of the present term, its position is prepared:
-// the certificate goes to disk before the vote leaves (R3).
+// raise replaces HighQC. If the certificate is of the current term, and the node has accepted in
+// this term and is not muted, its position becomes prepared. The certificate is on disk before that
+// vote is sent (R3).
 func (c *Core) raise(h HighQC) {
 	c.highQC = h
 	c.out.dirtyHighQC = true
@@ -44,8 +46,8 @@ func (c *Core) raise(h HighQC) {
 	}
 }
 
-// vote sends the node's vote to all peers, if it changed (N7). The node counts its own vote once
-// the host passes it to Step, which is after the sync.
+// vote adds the node's vote to the next Ready, if it has changed or is due to be repeated (N7). The
+// node counts its own vote only when the host passes it to Step, which is after the sync.
 func (c *Core) vote() {
 	if !c.out.dirtyVote {
 		return
@@ -68,24 +70,25 @@ func (c *Core) vote() {
 	c.sendAfter(c.epoch.peers, v, true)
 }
 
-// voteSchedule is the newest vote of this node, and when it is due again. A vote may be lost, so it
-// is repeated. But each repetition of the same vote is worth less, and in an idle cluster
-// repetitions are all the traffic, n² of them. In a busy cluster an answer is late, not lost.
+// voteSchedule decides when the node repeats its newest vote. A vote must be repeated because it
+// may be lost. But the intervals grow: in an idle cluster the n² repetitions are all the traffic,
+// and in a busy cluster a missing answer is more often late than lost.
 type voteSchedule struct {
-	body    []byte
-	beats   int    // heartbeats since it changed
-	next    int    // the heartbeat, counted likewise, at which it is due
-	latency uint64 // longest recent time from accept to commit, in ticks
+	body    []byte // the signed bytes of the newest vote
+	beats   int    // the number of heartbeats since the vote changed
+	next    int    // the value of beats at which the vote is repeated next
+	latency uint64 // the longest recent time from accept to commit, in ticks
 }
 
-// A vote is repeated after some heartbeats, after the double of that, and so on, and then at a
-// fixed interval, in heartbeats.
+// The interval between the repetitions of a vote doubles until it reaches a limit. These are the
+// limits, in heartbeats.
 const (
-	repeatAtRest  = 20 // everything accepted is final
-	repeatInDoubt = 2  // or twice as many as a decision takes
+	repeatAtRest  = 20 // when everything accepted is committed
+	repeatInDoubt = 2  // otherwise; voteSchedule.timeout raises it if commits are slow
 )
 
-// noteVote records a vote that is sent now.
+// noteVote records a vote that is being sent. If it differs from the previous one, its first
+// repetition is due after first heartbeats.
 func (s *voteSchedule) noteVote(vote *juno.Vote, first int) {
 	if body := vote.Body(); !bytes.Equal(body, s.body) {
 		s.body, s.beats, s.next = body, 0, first
@@ -95,13 +98,15 @@ func (s *voteSchedule) noteVote(vote *juno.Vote, first int) {
 // noteDecision records the time from accept to commit.
 func (s *voteSchedule) noteDecision(ticks uint64) { s.latency = max(ticks, s.latency-s.latency/4) }
 
-// timeout returns after how many heartbeats a vote is repeated that may help a decision.
+// timeout returns the number of heartbeats after which a vote is repeated while a commit may depend
+// on it. That is twice the recent commit time, but at most Te/2 and at least repeatInDoubt.
 func (s *voteSchedule) timeout(l *Limits) int {
 	usual := min(2*s.latency, l.ElectionTicks/2)
 	return max(repeatInDoubt, int(usual/max(1, l.HeartbeatTicks)))
 }
 
-// due reports whether the vote is repeated at this heartbeat.
+// due counts a heartbeat, and reports whether the vote must be repeated now. most limits the
+// interval to the next repetition.
 func (s *voteSchedule) due(most int) bool {
 	s.beats++
 	if s.beats < s.next {
@@ -114,8 +119,8 @@ func (s *voteSchedule) due(most int) bool {
 // dueWithin makes a vote due after at most that many heartbeats.
 func (s *voteSchedule) dueWithin(beats int) { s.next = min(s.next, s.beats+beats) }
 
-// repeatSoon makes a vote due at the next heartbeat, if it has been the same for a while: the vote
-// of another node shows that it may not know it.
+// repeatSoon makes the vote due at the next heartbeat, unless it has changed very recently. It is
+// called when a peer's vote shows that the peer may have missed this node's vote.
 func (s *voteSchedule) repeatSoon() {
 	if s.beats >= repeatInDoubt {
 		s.dueWithin(1)
@@ -159,23 +164,23 @@ func (c *Core) stepVote(v *Vote) error {
 	return nil
 }
 
-// voterVotes are the newest votes of one voter. Votes that are ahead of the log cannot be evaluated
-// yet, and the older ones may be the last that can: so a ring of votes is kept, not the newest one
-// only (F11).
+// voterVotes holds the recent votes of one voter. The newest vote alone would not do: it may be
+// ahead of this node's log and so cannot be counted yet, while an older vote can (F11).
 type voterVotes struct {
-	rings []ring // by term, ascending
+	rings []ring // one for each recent term, ascending
 }
 
-// ring is the newest votes of one voter in one term.
+// ring is a ring buffer with the newest votes of one voter in one term.
 type ring struct {
 	term  juno.Term
 	votes []juno.SignedVote
 	tops  []juno.Index // the highest index that each of votes names
-	top   juno.Index   // at least the highest of tops; skips most rings
-	next  int          // where the next one goes, once the ring is full
+	top   juno.Index   // an upper bound of tops, which lets searches skip most rings
+	next  int          // the slot to overwrite next, once the ring is full
 }
 
-// add stores a vote, at most votesMax per term and termsMax terms. The oldest go.
+// add stores a vote. It keeps at most votesMax votes for each of termsMax terms, and drops the
+// oldest.
 func (v *voterVotes) add(vote juno.SignedVote, votesMax, termsMax int) {
 	i, found := v.search(vote.Term)
 	if !found {
@@ -207,13 +212,14 @@ func (r *ring) add(vote juno.SignedVote, votesMax int) {
 		return
 	}
 	if saysAll(&r.votes[r.next], &vote) {
-		return // anyone can send an old vote again, and must not drive out newer ones (H3)
+		return // anyone can replay an old vote, which must not displace a newer one (H3)
 	}
 	r.votes[r.next], r.tops[r.next] = vote, top
 	r.next = (r.next + 1) % votesMax
 }
 
-// saysAll reports whether a vote reaches as far as another one of the same term in every way.
+// saysAll reports whether vote a reaches at least as far as vote b in its accepted, prepared and
+// committed indices. Both must be of the same term.
 func saysAll(a, b *juno.SignedVote) bool {
 	accepted, prepared := promised(a)
 	otherAccepted, otherPrepared := promised(b)
@@ -249,9 +255,10 @@ func (v *voterVotes) newest() *juno.SignedVote {
 	return &r.votes[(r.next+len(r.votes)-1)%len(r.votes)]
 }
 
-// most returns the vote that promises the most. There is at least one.
+// most returns the vote that promises the most; see promisesMore. The ring must not be empty.
 func (r *ring) most() *juno.SignedVote {
-	at := (r.next + len(r.votes) - 1) % len(r.votes) // the newest: it rarely is another one
+	// Start with the newest vote, which is nearly always the result.
+	at := (r.next + len(r.votes) - 1) % len(r.votes)
 	accepted, _ := promised(&r.votes[at])
 	for i, top := range r.tops {
 		if top >= accepted && promisesMore(&r.votes[i], &r.votes[at]) {
