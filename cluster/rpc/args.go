@@ -7,11 +7,12 @@ import (
 	"juno/internal/query"
 )
 
-// argBytesMin is how long an argument is at least: no name, and the kind of NULL.
+// argBytesMin is the size of the shortest encoded argument: an empty name and the kind NULL.
 const argBytesMin = 2
 
-// decodeArgs reads what reading.AppendArgs wrote, if query.CheckArgs accepts it: the last
-// argument may hold the writes of a transaction, beyond the limits of the rest.
+// decodeArgs decodes the arguments that reading.AppendArgs wrote, and fails unless query.CheckArgs
+// accepts them. The last argument may hold the buffered writes of a transaction, and then has a
+// separate, larger size limit.
 func decodeArgs(d *juno.Decoder) []juno.Arg {
 	n := d.Count(juno.ArgsMax + 1)
 	if n*argBytesMin > d.Rest() {
@@ -21,7 +22,7 @@ func decodeArgs(d *juno.Decoder) []juno.Arg {
 		return nil
 	}
 	args := make([]juno.Arg, n)
-	left := juno.ArgsBytesMax // for names, texts and bytes; CheckArgs counts all
+	left := juno.ArgsBytesMax // bytes left for names, texts and blobs; CheckArgs counts all
 	for i := 0; i < n && d.Err() == nil; i++ {
 		a := &args[i]
 		a.Name = d.Text(juno.ArgNameBytesMax)

@@ -1,50 +1,62 @@
-// Package rpc is the protocol between clients and nodes: the messages, their bytes, and the
-// server side over ports.
+// Package rpc is the protocol between clients and nodes. It defines the messages and their
+// encodings, and implements the server side on top of the interface Ledger. Applications use
+// package client, which implements the other side.
 //
-// # Concepts
+// Read frame.go first for the list of messages, and then server.go.
 //
-// A client speaks to every node over a connection of its own, which the transport has
-// authenticated: the node knows the client's key, the client the node's. What travels are frames,
-// whole or not at all, in order as long as a connection lives. Any frame may be lost with its
-// connection; nothing here depends on a frame arriving.
+// # Sessions and requests
 //
-// A session is one connection of one running client, named by a number that the client draws.
-// Any request opens it or keeps it open; SessionLease without one ends it, and everything it has
-// under way. To an open session the node sends, unasked, the AnswerSheets of all commands signed
-// by its key, as it executes them: whoever took the command in, every node answers. A session that
-// hands in a command again, also one that somebody else has signed, gets its first answer as well.
+// A client has a separate connection to every node. The transport (package wire) has authenticated
+// it, so each side knows the other's key. The connection carries frames, which arrive whole or not
+// at all, and in order for as long as the connection lasts. Any frame may be lost with its
+// connection, and the protocol never depends on a frame arriving.
 //
-// Every request has a number that the client counts; answers to it carry the same, and what comes
-// unasked carries 0. Commands and their answers are tied by the request ids in them, not by these
-// numbers, so that they outlive a connection.
+// A session is the state that a node keeps for one running client. It is identified by the client's
+// key and a random number that the client chooses. Any request opens the session or keeps it open.
+// After SessionLease without a request, the node closes it and cancels its requests.
+//
+// The client numbers its requests, and a response carries the number of its request. A response
+// that was not requested carries 0. These numbers are unrelated to the request ids inside commands
+// (juno.RequestID). A command and its result are matched by the request id, which outlives a
+// connection.
+//
+// # Results of commands
+//
+// As a node executes commands, it sends their results to the open sessions of the keys that signed
+// them, without being asked. Every node does that, whichever node received the command. A result
+// travels in a juno.AnswerSheet, a signed list of results for one key. A session that submits a
+// command again gets the original result, which is called a replay, even if another key signed the
+// command. A command that the node does not accept gets a Verdict instead.
 //
 // # Frames
 //
 // A request is version (1), kind (1), session (8), number (uvarint), timeout in milliseconds
-// (uvarint, 0: the server's), body. A response is version (1), kind (1), session (8), number
-// (uvarint), body. Integers are big-endian or minimal LEB128, texts and bytes have their length
-// before them. The body of each message is with its type. Parsers accept exactly what the
-// formatters emit.
+// (uvarint, 0: the server's default), body. A response is version (1), kind (1), session (8),
+// number (uvarint), body. The figures are sizes in bytes. Integers are big-endian or minimal
+// LEB128, and texts and byte strings are prefixed with their length. The comment of each message
+// type describes its body. Parsers accept exactly what the encoders emit.
 //
-// What a version has is never changed, only added to: a kind of request that a node does not know
-// it answers with CodeMalformed, and what its client then asks for instead is with that kind.
+// An existing message is never changed, but new kinds may be added. A node answers a kind of
+// request that it does not know with CodeMalformed. The comment of that kind says which older
+// request the client then sends instead.
 //
-// A request that is longer than FrameBytesMax travels in several frames: see Part.
+// A request that is longer than FrameBytesMax travels in several frames; see Part.
 //
 // # Streams
 //
-// Rows, receipts and exports come as a stream: frames of at most about StreamFrameBytes,
-// counted from 0, then an End or an Error. The server sends as many frames as it has been granted
-// with Credit, CreditFirst to begin with. A gap in the count means that a frame was lost, and the
-// client asks again. Cancel ends a stream early.
+// Rows, receipts and exports are sent as a stream of frames of about StreamFrameBytes, numbered
+// from 0. A stream of Rows ends with an End, and a stream of Chunks with a Chunk that has Last set.
+// An Error can end either. The server sends CreditFirst frames, and further ones only as the client
+// grants them with Credit. A gap in the numbers means that a frame was lost, and the client repeats
+// the request. Cancel ends a stream early.
 //
 // # Trust
 //
-// Answers to commands are juno.AnswerSheets and answers to reads carry a juno.Reading, both
-// signed: a client may keep them as evidence. Errors and status are the word of one node.
+// The results of commands (juno.AnswerSheet) and of reads (juno.Reading) are signed, so a client
+// can keep them as evidence. Errors and status reports are the unverified claims of one node.
 //
 // # What it does not do
 //
-// It opens no connection and signs no command. It does not decide what to believe: package client
-// does.
+// The package opens no connection and signs no command. It does not decide which answers to trust:
+// package client does that.
 package rpc

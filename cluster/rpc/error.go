@@ -18,21 +18,21 @@ type Code uint8
 
 // The codes. The numbers are part of the protocol.
 const (
-	CodeBusy        Code = 1  // too much is waiting; nothing was taken; try again in a moment
-	CodeNoLeader    Code = 2  // nobody leads just now; nothing was taken; try again
-	CodeUnknown     Code = 3  // it may or may not be in the log; ask again
-	CodeRefused     Code = 4  // bad signature, key or approval: it is not taken, and will not be
+	CodeBusy        Code = 1  // too much is waiting; nothing was accepted; retry in a moment
+	CodeNoLeader    Code = 2  // there is no leader at present; nothing was accepted; retry
+	CodeUnknown     Code = 3  // the command may or may not be in the log; ask again
+	CodeRefused     Code = 4  // bad signature, key or approval; it will never be accepted
 	CodeReused      Code = 5  // the request id was used for another command
 	CodeTooOld      Code = 6  // the request id has left the client's window
 	CodeMissing     Code = 7  // there is no such request, entry or snapshot
-	CodeDeadline    Code = 8  // the time that the request had is over
-	CodeCanceled    Code = 9  // the client gave the request up
-	CodeMalformed   Code = 10 // the frame is none of this protocol
-	CodeUnsupported Code = 11 // this node does not do that
-	CodeQuery       Code = 12 // the SQL statement is refused: Offset and Hint
+	CodeDeadline    Code = 8  // the request has timed out
+	CodeCanceled    Code = 9  // the client has cancelled the request
+	CodeMalformed   Code = 10 // the frame is not valid in this protocol
+	CodeUnsupported Code = 11 // this node does not support the request
+	CodeQuery       Code = 12 // the SQL statement is refused; see Offset and Hint
 	CodeHalted      Code = 13 // administrators have halted the ledger; it can be read
-	CodeFailed      Code = 14 // the node could not do it; its text says why
-	CodeLocal       Code = 15 // each node has an answer of its own to the SQL statement: ask one
+	CodeFailed      Code = 14 // the node failed for another reason, which Text gives
+	CodeLocal       Code = 15 // the statement's result differs between nodes; ask one node
 )
 
 var codeTexts = [...]string{
@@ -64,22 +64,23 @@ func (c Code) String() string {
 	return fmt.Sprintf("code(%d)", uint8(c))
 }
 
-// Error is a request that failed, and, as a response, the end of it.
+// Error is the response to a request that has failed. No further response follows it.
 //
 // Body: code (1), text (text), offset + 1 (uvarint), hint (text), which may end with a SQLSTATE.
 type Error struct {
 	Code   Code
 	Text   string
-	Offset int    // byte offset into the statement, for CodeQuery; -1 where there is none
+	Offset int    // the byte offset in the statement, for CodeQuery; -1 if there is none
 	Hint   string // what the user can write instead; may be empty
 }
 
-// Errors that a port may return besides those of the vocabulary, wrapped or not.
+// A Ledger may return these errors, wrapped or not, in addition to the errors of package juno that
+// ErrorOf maps to codes.
 var (
 	ErrNoLeader    = newError(CodeNoLeader)
 	ErrTooOld      = newError(CodeTooOld)
 	ErrUnsupported = newError(CodeUnsupported)
-	// ErrMalformed is what a node says of a frame that its version of the protocol does not have.
+	// ErrMalformed is a node's answer to a frame that is invalid in its version of the protocol.
 	ErrMalformed = newError(CodeMalformed)
 )
 
@@ -87,26 +88,27 @@ func newError(c Code) *Error { return &Error{Code: c, Text: c.String(), Offset: 
 
 func malformed(text string) *Error { return &Error{Code: CodeMalformed, Text: text, Offset: -1} }
 
-// errorCode is an error of a port and its code.
+// errorCode pairs an error that a Ledger may return with its code.
 type errorCode struct {
 	err  error
 	code Code
 }
 
-// vocabulary are the errors that a code stands for on both sides. Of several that an error wraps
-// the first counts.
+// vocabulary lists the errors that survive the trip to the client: the server maps each to its
+// code, and Error.Unwrap maps the code back. If an error wraps several of them, the first in this
+// list wins.
 var vocabulary = []errorCode{
 	{juno.ErrUnknown, CodeUnknown},
 	{juno.ErrHalted, CodeHalted},
 	{juno.ErrBusy, CodeBusy},
-	{juno.ErrTooOld, CodeTooOld}, // before ErrReused, which it is, too
+	{juno.ErrTooOld, CodeTooOld}, // before ErrReused, which ErrTooOld also matches
 	{juno.ErrReused, CodeReused},
 	{juno.ErrRefused, CodeRefused},
 	{juno.ErrMissing, CodeMissing},
 	{juno.ErrLocal, CodeLocal},
 }
 
-// reasons are more errors that have a code; the code does not tell which of them it was.
+// reasons lists further errors that the server maps to a code. The client cannot map these back.
 var reasons = []errorCode{
 	{context.DeadlineExceeded, CodeDeadline},
 	{context.Canceled, CodeCanceled},
@@ -118,7 +120,7 @@ var reasons = []errorCode{
 	{juno.ErrNotApproved, CodeRefused},
 }
 
-// Error returns the text, made safe to show: another node may have written it.
+// Error returns the text, made safe to display, because it may come from an untrusted node.
 func (e *Error) Error() string { return juno.Clean(e.Text) }
 
 // Is reports whether target is an Error with the same code.
@@ -127,7 +129,8 @@ func (e *Error) Is(target error) bool {
 	return ok && t.Code == e.Code
 }
 
-// Unwrap returns the error of the vocabulary that the code stands for; nil if there is none.
+// Unwrap returns the error that the code stands for, such as juno.ErrBusy for CodeBusy. It returns
+// nil if there is none.
 func (e *Error) Unwrap() error {
 	if _, state := cutState(e.Hint); e.Code == CodeQuery && state == scope.StateForbidden {
 		return scope.ErrForbidden
@@ -140,7 +143,8 @@ func (e *Error) Unwrap() error {
 	return nil
 }
 
-// AsQuery returns the error as the refusal of a statement, if it is one.
+// AsQuery converts an error with CodeQuery to a *juno.QueryError. It returns any other error
+// unchanged.
 func (e *Error) AsQuery() error {
 	if e.Code != CodeQuery {
 		return e
@@ -155,7 +159,8 @@ func (e *Error) AsQuery() error {
 	return q
 }
 
-// The SQLSTATE of a statement ends its hint, where clients of earlier releases merely show it.
+// stateInHint matches the SQLSTATE at the end of a hint. The frame has no field for it, and clients
+// of earlier releases simply display it as part of the hint.
 var stateInHint = regexp.MustCompile(`(?:^|; )SQLSTATE ([0-9A-Z]{5})$`)
 
 func withState(hint, state string) string {
@@ -173,12 +178,14 @@ func cutState(hint string) (rest, state string) {
 	return strings.TrimSuffix(hint, found[0]), found[1]
 }
 
-// ErrorOf gives an error of a port its code.
+// ErrorOf converts an error of a Ledger to the Error that is sent to the client.
 func ErrorOf(err error) *Error {
 	var own *Error
 	var query *juno.QueryError
 	switch {
-	case outcome.IsUnknown(err): // whatever its cause is
+	// An unknown outcome must be reported as CodeUnknown, whichever other errors it wraps. The loop
+	// below does that.
+	case outcome.IsUnknown(err):
 	case errors.As(err, &own):
 		e := *own
 		e.Text = err.Error()

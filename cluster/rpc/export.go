@@ -7,10 +7,10 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// Export asks for the entries after After, up to the first commit certificate of Upto or a later
-// entry, once the node has executed that. The answer is a stream of Chunks: a carrier of package
-// snapshot that continues After. If After is 0 and the node lacks entry 1, it begins with a state.
-// A client with a scope is refused.
+// Export asks for the entries after After, up to the first commit certificate at or beyond Upto.
+// The node waits until it has executed that far. The response is a stream of Chunks that form an
+// export file (see package snapshot) which continues after After. If After is 0 and the node lacks
+// entry 1, the file begins with a state. A client whose reads are limited to a scope is refused.
 //
 // Body: After (uvarint), Upto (uvarint).
 type Export struct{ After, Upto juno.Index }
@@ -44,13 +44,14 @@ func (h *requestHandler) export(e *Export) error {
 // chunkWriter sends bytes as a stream. Every Chunk but the last has StreamFrameBytes.
 type chunkWriter struct {
 	handler *requestHandler
-	place   int
-	unsent  []byte
+	place   int    // the number of the next Chunk in the stream
+	unsent  []byte // the bytes that are not sent yet
 }
 
 // Write implements io.Writer.
 func (w *chunkWriter) Write(b []byte) (int, error) {
 	w.unsent = append(w.unsent, b...)
+	// Keep up to a whole frame back, so that Close has a Chunk to mark as the last.
 	for len(w.unsent) > StreamFrameBytes {
 		if err := w.send(StreamFrameBytes); err != nil {
 			return 0, err

@@ -17,7 +17,7 @@ const (
 	KindHello      RequestKind = 1
 	KindSubmit     RequestKind = 2
 	KindAsk        RequestKind = 3
-	KindPlainQuery RequestKind = 4 // of programs older than KindQuery
+	KindPlainQuery RequestKind = 4 // sent by clients that are older than KindQuery
 	KindCredit     RequestKind = 5
 	KindCancel     RequestKind = 6
 	KindPosition   RequestKind = 7
@@ -29,7 +29,7 @@ const (
 	KindQuery      RequestKind = 13
 	KindPart       RequestKind = 14
 	KindScrub      RequestKind = 15
-	KindNotedQuery RequestKind = 16 // a client asks older nodes with KindQuery
+	KindNotedQuery RequestKind = 16 // if a node does not know it, the client sends KindQuery
 	KindExport     RequestKind = 17
 )
 
@@ -50,7 +50,7 @@ const (
 	KindFacts        ResponseKind = 10
 	KindDone         ResponseKind = 11
 	KindSnapshotList ResponseKind = 12
-	KindNotedEnd     ResponseKind = 13 // only to a KindNotedQuery
+	KindNotedEnd     ResponseKind = 13 // sent only in response to KindNotedQuery
 )
 
 // Request is what a client sends: *Hello, *Submit, *Ask, *Query, *Credit, *Cancel, *Position,
@@ -67,11 +67,13 @@ type Response interface {
 	appendTo(b []byte) []byte
 }
 
-// Header is what every request begins with. Responses carry Session and Number of theirs.
+// Header is the beginning of every request. A response repeats the Session and Number of its
+// request.
 type Header struct {
 	Session uint64
-	Number  uint64 // from 1; 0 in a response that nobody asked for
-	// Timeout is sent in whole milliseconds, at most TimeoutMax; 0: the server's own limit.
+	Number  uint64 // counts from 1; 0 in a response that was not requested
+	// Timeout is sent in whole milliseconds, and is at most TimeoutMax. 0 means the server's
+	// default.
 	Timeout time.Duration
 }
 
@@ -184,7 +186,8 @@ var responseDecoders = map[ResponseKind]func(*juno.Decoder) Response{
 	KindNotedEnd:     func(d *juno.Decoder) Response { return decodeNotedEnd(d) },
 }
 
-// clip makes words fit a frame: valid UTF-8, and not too many of them.
+// clip makes a text fit for a frame. It replaces invalid UTF-8, and cuts the text to textBytesMax
+// bytes at a character boundary.
 func clip(s string) string {
 	s = strings.ToValidUTF8(s, "?")
 	if len(s) <= textBytesMax {

@@ -6,10 +6,11 @@ import "juno"
 //
 // Body: known epochs (4), genesis wanted (1).
 type Hello struct {
-	// Epochs is how many ends of epochs the client holds proofs of: it knows the members of
-	// epochs 0 to Epochs.
+	// Epochs is the number of epoch changes that the client has proofs of. The client thus knows
+	// the members of the epochs 0 to Epochs.
 	Epochs uint32
-	// Genesis asks for the genesis, for a client who knows only its hash, which is the ledger's id.
+	// Genesis asks for the genesis. It is for a client that knows only the hash of the genesis,
+	// which is the ledger's id.
 	Genesis bool
 }
 
@@ -21,24 +22,25 @@ func (h *Hello) appendTo(b []byte) []byte {
 
 func decodeHello(d *juno.Decoder) *Hello { return &Hello{Epochs: d.U32(), Genesis: d.Bool()} }
 
-// Info is what a node says of itself and of the membership. The membership proves itself from the
-// genesis on; the rest is the node's word.
+// Info is the response to Hello, and describes the node and the membership. The client can verify
+// the membership from the genesis on. The rest is the node's unverified claim.
 //
 // Body: node (4), term (8), head (position (40), time (8)), client (text), next request
 // (uvarint), genesis (0, or 1 and its canonical bytes), present epoch (4), ends of epochs (count,
 // then juno.AppendEpochChange each).
 type Info struct {
 	Node juno.NodeID
-	Term juno.Term // the node is in
+	Term juno.Term // the node's current term
 	Head juno.Head // the newest entry that it has executed
-	// Client is whose key the session's is, at the node's end of the log; empty if nobody's.
+	// Client is the name of the client that owns the session's key, as of the end of the node's
+	// log. It is empty if no client owns the key.
 	Client string
-	// Next is above every request id of Client in the node's log, whether final or not.
+	// Next is above every request id of Client in the node's log, committed or not.
 	Next    juno.RequestID
-	Genesis *juno.Genesis // if it was asked for
-	Epoch   uint32        // the node is in
-	// Epochs are the ends of epochs from the one that the client asked from, in order. If they do
-	// not reach Epoch yet, the client asks again.
+	Genesis *juno.Genesis // nil unless Hello.Genesis was set
+	Epoch   uint32        // the node's current epoch
+	// Epochs holds the epoch changes that follow those which the client has, in order. If they do
+	// not reach Epoch, the client sends another Hello.
 	Epochs []juno.EpochChange
 }
 

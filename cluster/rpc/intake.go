@@ -8,25 +8,26 @@ import (
 )
 
 const (
-	// smallFrameBytes is what is parsed and hashed at once: that takes less than changing to
-	// another goroutine would delay it.
+	// smallFrameBytes is the size up to which a frame is parsed and hashed on the caller's
+	// goroutine. That takes less time than handing it to another goroutine.
 	smallFrameBytes = 16 << 10
-	// keyFramesBytesMax bounds what one key has waiting to be parsed: as much as one session may
-	// have under way.
+	// keyFramesBytesMax bounds the frames of one key that wait to be parsed. It equals the bytes of
+	// commands that one session may have in progress.
 	keyFramesBytesMax = sessionBytesMax
 )
 
-// intake hands on the frames of clients, those of each key in their order. Whoever brings them also
-// brings the votes of peers, which do not wait until megabytes of commands are parsed and hashed.
+// intake moves the parsing of large client frames off the transport's goroutine, and keeps the
+// frames of each key in order. That goroutine also delivers the votes of peers, which must not wait
+// while megabytes of commands are parsed and hashed.
 type intake struct {
 	handle func(*frameIn)
-	turns  chan struct{} // one for each processor that may be busy with frames
+	turns  chan struct{} // a semaphore that limits how many frames are parsed at a time
 
 	mu      sync.Mutex
-	waiting map[juno.PublicKey]*frameQueue // of keys that have some
+	waiting map[juno.PublicKey]*frameQueue // only keys that have queued frames
 }
 
-// frameIn is a frame of a client.
+// frameIn is a frame received from a client, with the function that replies on its connection.
 type frameIn struct {
 	client juno.PublicKey
 	frame  []byte
@@ -34,12 +35,14 @@ type frameIn struct {
 	legacy bool // see ServeLegacy
 }
 
+// frameQueue holds the frames of one key that wait to be parsed.
 type frameQueue struct {
 	frames []*frameIn
-	bytes  int
+	bytes  int // the total size, including the frame that is being handled
 }
 
-// newIntake leaves a half of the processors to the rest of the node.
+// newIntake returns an intake that uses at most half of the CPU cores, and leaves the others to the
+// rest of the node.
 func newIntake(handle func(*frameIn)) *intake {
 	return &intake{
 		handle: handle, turns: make(chan struct{}, max(1, runtime.GOMAXPROCS(0)/2)),
@@ -47,12 +50,13 @@ func newIntake(handle func(*frameIn)) *intake {
 	}
 }
 
-// put takes a frame, and reports whether there is room for it. start runs a function in a goroutine
-// of its own.
+// put handles a frame at once, or queues it. It returns false if the key's queue is full. start
+// must run a function in a new goroutine.
 func (i *intake) put(f *frameIn, start func(func())) bool {
 	i.mu.Lock()
 	q := i.waiting[f.client]
 	switch {
+	// A small frame may skip the queue only if no earlier frame of its key is waiting.
 	case q == nil && len(f.frame) <= smallFrameBytes:
 		i.mu.Unlock()
 		i.handle(f)
@@ -71,7 +75,7 @@ func (i *intake) put(f *frameIn, start func(func())) bool {
 	return true
 }
 
-// run hands on the frames of a key until there is none.
+// run handles the queued frames of a key until the queue is empty.
 func (i *intake) run(client juno.PublicKey, q *frameQueue) {
 	for {
 		i.mu.Lock()

@@ -6,17 +6,18 @@ import (
 	"juno"
 )
 
-// ServeLegacy is Serve for a client of release 5d3b088. Its requests are those of later clients,
-// but it reads only answers of version 2, and fewer forms of receipts. It takes any other frame for
-// evidence against the node, and so do clients of ddd072e with version 2: the caller must tell the
-// two apart by their connection.
+// ServeLegacy is Serve for a client of release 5d3b088. Such a client sends the same requests as
+// later ones, but reads only answer sheets of version 2, and fewer forms of receipts. It treats any
+// other frame as evidence against the node. Clients of release ddd072e do the same with a sheet of
+// version 2, so no version suits both, and the caller must distinguish them by their connection.
 func (s *Server) ServeLegacy(client juno.PublicKey, frame []byte, reply func([]byte)) {
 	s.serve(&frameIn{client: client, frame: frame, reply: reply, legacy: true})
 }
 
-// legacyReceipt returns as much of a receipt as a client of release 5d3b088 can verify. That
-// release wants the certificate and the answers to be of the last epoch in the receipt, and knows
-// neither programs nor witnesses. The entry stays proven; a result that cannot be is left out.
+// legacyReceipt reduces a receipt to the parts that a client of release 5d3b088 can verify. That
+// release requires the certificate and the answers to belong to the last epoch in the receipt, and
+// knows neither programs nor witnesses. The entry stays proven. A result that the client could not
+// verify is left out.
 func legacyReceipt(text []byte) ([]byte, error) {
 	r, err := juno.ParseReceipt(text)
 	if err != nil {

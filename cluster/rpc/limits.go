@@ -7,45 +7,47 @@ const Version = 1
 
 // Limits of the protocol. A frame that breaks one is refused as malformed.
 const (
-	// FrameBytesMax bounds every frame: a batch of 1 MiB of commands fits with its head, and so
-	// does the genesis with the most clients, or the largest end of an epoch.
+	// FrameBytesMax bounds every frame. It is enough for a batch with 1 MiB of commands, for a
+	// genesis with the maximum number of clients, and for the largest epoch change.
 	FrameBytesMax = 4 << 20
-	// RequestBytesMax bounds a request that comes in parts: the largest atomic batch fits, and so
-	// does a query with the writes of a transaction.
+	// RequestBytesMax bounds a request that is sent in parts. It is enough for the largest atomic
+	// batch, and for a query with the writes of a transaction.
 	RequestBytesMax = 24 << 20
-	// PartBytes is how much of it one Part holds. Other requests wait behind PartsAhead of them.
+	// PartBytes is the number of bytes in one Part. A client sends at most PartsAhead unanswered
+	// parts, so its other requests wait behind no more than that.
 	PartBytes, PartsAhead = 256 << 10, 4
-	// SubmitItemsMax bounds the things that one frame submits.
+	// SubmitItemsMax bounds the submissions in one Submit.
 	SubmitItemsMax = 4096
 	// AskRequestsMax bounds the requests that one frame asks about.
 	AskRequestsMax = 4096
-	// QueryBytesMax bounds a query: what one command may have.
+	// QueryBytesMax bounds the text of a query. It equals the limit for the text of a command.
 	QueryBytesMax = 64 << 10
-	// CellBytesMax bounds one cell of an answer, and with it a row of few columns.
+	// CellBytesMax bounds one cell of a query result.
 	CellBytesMax = 1 << 20
-	// ColumnsMax is SQLite's limit for the columns of an answer.
+	// ColumnsMax bounds the columns of a query result. It equals SQLite's limit.
 	ColumnsMax = 2000
-	// rowsMax bounds the rows of one frame; StreamFrameBytes is reached long before.
+	// rowsMax bounds the rows of one frame. A frame reaches StreamFrameBytes long before that.
 	rowsMax = 1 << 16
-	// StreamFrameBytes is how much a frame of a stream holds, if no row is larger.
+	// StreamFrameBytes is the size of the data in one frame of a stream, unless a single row is
+	// larger.
 	StreamFrameBytes = 64 << 10
 	// CreditFirst is how many frames a stream may send before its first Credit.
 	CreditFirst = 8
-	// CreditMax bounds what may be granted ahead.
+	// CreditMax bounds the frames that a stream may be granted and not have sent yet.
 	CreditMax = 1024
 	// NamesMax bounds the names of one completion.
 	NamesMax = 1000
-	// EpochsMax bounds the ends of epochs in one Info.
+	// EpochsMax bounds the epoch changes in one Info.
 	EpochsMax = 64
-	// epochsBytesMax is where a server stops adding ends of epochs to an Info.
+	// epochsBytesMax is the size at which a server stops adding epoch changes to an Info.
 	epochsBytesMax = 256 << 10
-	// textBytesMax bounds words for people, and names of facts.
+	// textBytesMax bounds error messages, hints, warnings, and the names of columns and facts.
 	textBytesMax = 16 << 10
 	// factsMax bounds the facts of a status.
 	factsMax = 4096
 	// snapshotsMax bounds the snapshots of a list.
 	snapshotsMax = 1000
-	// adminBytesMax bounds what administrators hand in.
+	// adminBytesMax bounds the payload of an Admin request.
 	adminBytesMax = 1 << 20
 	// TimeoutMax bounds how long a request may take, whatever its client says.
 	TimeoutMax = 10 * time.Minute
@@ -53,13 +55,13 @@ const (
 	SessionLease = 15 * time.Second
 )
 
-// Limits of what one session can have under way.
+// These constants limit the sessions, and the work that one session can have in progress.
 const (
-	// sessionRequestsMax bounds the requests of a session that are being answered, streams
-	// included: what a shell, or a program with a few threads, has at once.
+	// sessionRequestsMax bounds the requests of a session that are being answered, including
+	// streams. It is enough for a shell, or for a program with a few threads.
 	sessionRequestsMax = 32
-	// sessionCommandsMax bounds the commands of a session that have no outcome: the request window
-	// of a client, and a few batches that come again.
+	// sessionCommandsMax bounds the commands of a session that have no outcome yet. It is enough
+	// for a client's window of request ids, and for a few batches that are sent again.
 	sessionCommandsMax = 16 << 10
 	// sessionBytesMax bounds the bytes of those commands.
 	sessionBytesMax = 16 << 20
@@ -69,22 +71,25 @@ const (
 	sessionsMax = 4096
 )
 
-// What a server answers at once, commands apart. Each request is a goroutine, and most of them are
-// a statement of SQL, which may take all the time that it has. So what takes none has slots of its
-// own, and so do administrators: they have to halt a ledger whose clients use up everything.
+// These constants limit the requests, other than Submit, that a server answers at a time. Each has
+// a goroutine, and most are SQL statements, which may run until their timeout. So the brief
+// requests have separate slots. So do administrators, who must be able to halt a ledger whose
+// clients have used up all other slots.
 const (
-	requestsMax      = 256 // of all clients
-	keyRequestsMax   = 64  // of one key, in all of its sessions
-	briefMax         = 256 // that only look at what the node has at hand
-	keyBriefMax      = 32
-	adminRequestsMax = 64 // of administrators
+	requestsMax      = 256 // for all clients together
+	keyRequestsMax   = 64  // for one key, in all of its sessions
+	briefMax         = 256 // for the brief requests of all clients; see slotsFor
+	keyBriefMax      = 32  // for the brief requests of one key
+	adminRequestsMax = 64  // for all administrators together
 )
 
-// Limits of the requests that come in parts, from the first part until they are answered.
+// These constants limit the memory of requests that arrive in parts. A request counts from its
+// first part until it is answered.
 const (
-	keyPartsBytesMax = 2 * RequestBytesMax // of one key, in all of its sessions
-	partsBytesMax    = 8 * RequestBytesMax // of all keys
-	// keyPartRate is how many bytes of one key's parts are answered in a second: half of the rate
-	// at which a transport ends the connections of that key.
+	keyPartsBytesMax = 2 * RequestBytesMax // for one key, in all of its sessions
+	partsBytesMax    = 8 * RequestBytesMax // for all keys together
+	// keyPartRate is how many bytes of one key's parts are acknowledged per second. Delaying the
+	// acknowledgements slows the client down to half of the rate at which the transport would close
+	// its connections (wire.RequestRateDefault).
 	keyPartRate = 32 << 20
 )

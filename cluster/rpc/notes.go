@@ -8,16 +8,16 @@ import (
 // warningsMax bounds the warnings of an answer.
 const warningsMax = 16
 
-// Notes say why an answer may mislead. They are the word of one node, and not signed: releases that
-// agree on the rows may differ in them.
+// Notes say why a query result may be misleading. They are the unverified claim of one node. They
+// are not signed, because releases that agree on the rows may differ in their notes.
 //
 // Body: last entry that is lacking (uvarint), warnings (count, then a text each).
 type Notes struct {
-	Lacks    juno.Index // the answer is without the entries up to this one; 0: it is whole
+	Lacks    juno.Index // the result omits the entries up to this index; 0 if it is complete
 	Warnings []string
 }
 
-// notesOf returns the notes of an answer that has ended, or nil if it has none.
+// notesOf returns the notes of a result that has been read to its end, or nil if it has none.
 func notesOf(answer juno.Rows) *Notes {
 	rows := query.Wrap(answer)
 	warnings := rows.Warnings()

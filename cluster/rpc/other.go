@@ -8,26 +8,27 @@ import (
 	"juno/internal/query/reading"
 )
 
-// Position asks how far the node's log is known to be agreed on, for a read that misses nothing
-// that was acknowledged before it began.
+// Position asks for the node's committed position and its highest certificate. A client asks a
+// quorum in order to read at an index that misses no command which was acknowledged before the read
+// began (docs/SPECIFICATION.md §3.9).
 //
 // Body: nonce (32).
 type Position struct {
-	Nonce juno.Hash // makes the answer fresh
+	Nonce juno.Hash // signed into the response, so that an old one cannot be replayed
 }
 
 func (*Position) requestKind() RequestKind { return KindPosition }
 
 func (p *Position) appendTo(b []byte) []byte { return append(b, p.Nonce[:]...) }
 
-// Positioned is the answer to Position. Reading is signed over the nonce, the newest final
-// position and CertificateHash.
+// Positioned is the response to Position. Reading signs the nonce, the newest committed position
+// and CertificateHash(Certificate).
 //
 // Body: reading (juno.AppendReading), certificate (0, or 1 and juno.AppendCertificate).
 type Positioned struct {
 	Reading juno.Reading
-	// Certificate is the highest that the node holds, detached, of either kind. Positions that it
-	// does not prove do not count.
+	// Certificate is the highest prepare or commit certificate that the node holds, in detached
+	// form. The client ignores a position that the certificate does not prove.
 	Certificate *juno.QuorumCertificate
 }
 
@@ -43,7 +44,7 @@ func decodePositioned(d *juno.Decoder) *Positioned {
 
 const positionTag = "juno1/position"
 
-// CertificateHash is what the Reading of a Positioned signs as its answer.
+// CertificateHash returns the hash that the Reading of a Positioned signs as its answer.
 func CertificateHash(c *juno.QuorumCertificate) juno.Hash {
 	return sha256.Sum256(appendCertificate([]byte(positionTag), c))
 }
@@ -92,8 +93,7 @@ func decodeNames(d *juno.Decoder) *Names {
 	return n
 }
 
-// Receipt asks for the proof of an entry. It comes as a stream of Chunks, its JSON text, with a
-// Done.
+// Receipt asks for the proof of an entry. The response is its JSON text, as a stream of Chunks.
 //
 // Body: index (uvarint).
 type Receipt struct{ Index juno.Index }
@@ -102,12 +102,12 @@ func (*Receipt) requestKind() RequestKind { return KindReceipt }
 
 func (r *Receipt) appendTo(b []byte) []byte { return juno.AppendUvarint(b, uint64(r.Index)) }
 
-// Chunk is one frame of bytes.
+// Chunk is one frame of a stream of bytes.
 //
 // Body: place in the stream (uvarint), last (1), data (bytes).
 type Chunk struct {
-	Place int
-	Last  bool
+	Place int  // the number of this frame in the stream, from 0
+	Last  bool // this frame ends the stream
 	Data  []byte
 }
 
@@ -123,7 +123,7 @@ func decodeChunk(d *juno.Decoder) *Chunk {
 	}
 }
 
-// Status asks for what an operator wants to know. It has no body.
+// Status asks for the node's status report. It has no body.
 type Status struct{}
 
 func (*Status) requestKind() RequestKind { return KindStatus }
@@ -156,13 +156,13 @@ func decodeFacts(d *juno.Decoder) *Facts {
 	return f
 }
 
-// Admin hands in what administrators have signed: a change of the membership or of the mode, or a
-// demand for another leader. The answer is Done or an Error.
+// Admin submits an order that the administrators have signed: a change of the membership or of the
+// mode, or a demand for another leader. The response is Done or an Error.
 //
 // Body: kind (1), payload (bytes).
 type Admin struct {
 	Kind    juno.Kind // KindConfig, KindMode or KindRevolution
-	Payload []byte    // as juno.ConfigChange.Payload and its like give it
+	Payload []byte    // the signed encoding, such as the result of juno.ConfigChange.Payload
 }
 
 func (*Admin) requestKind() RequestKind { return KindAdmin }
@@ -181,8 +181,8 @@ func decodeAdmin(d *juno.Decoder) *Admin {
 	return a
 }
 
-// Done says that the node has taken what was handed in; when it takes effect the log will tell.
-// It has no body.
+// Done says that the node has accepted a request. The log shows when it takes effect. Done has no
+// body.
 type Done struct{}
 
 func (*Done) responseKind() ResponseKind { return KindDone }

@@ -7,12 +7,13 @@ import (
 	"juno"
 )
 
-// Part carries some bytes of a request that is too long for a frame. The parts of one request have
-// one number, which is not that of the request, and come in order. The node answers each with Done,
-// or with an Error that ends them all. After the last one it handles the request as if it had come
-// in a frame. Cancel gives the parts up.
+// Part carries a piece of a request that is too long for one frame. All parts of a request have the
+// same header number, which differs from the number of the request inside them, and are sent in
+// order. The node answers each part with Done, or with an Error that abandons the whole request.
+// After the last part it handles the request as if it had arrived in one frame. Cancel discards the
+// parts.
 //
-// A client sends the first part alone, and then at most PartsAhead that have no answer.
+// A client sends the first part alone, and after that has at most PartsAhead parts unanswered.
 //
 // Body: length of the whole request (uvarint), offset in it (uvarint), data (bytes): PartBytes of
 // them, or the rest.
@@ -37,36 +38,39 @@ func decodePart(d *juno.Decoder) *Part {
 	return p
 }
 
-// assembler puts requests together from their parts. The whole length of one counts from its first
-// part until it is answered, so two requests never wait for each other's memory.
+// assembler joins parts into requests. It reserves the whole length of a request at the first part
+// and keeps it until the request is answered. So two incomplete requests can never deadlock by
+// waiting for each other's memory.
 type assembler struct {
 	mu    sync.Mutex
-	open  map[assemblyName]*assembly
-	keys  map[juno.PublicKey]*keyParts
-	bytes int
+	open  map[assemblyName]*assembly   // the incomplete requests
+	keys  map[juno.PublicKey]*keyParts // only keys that have reserved memory
+	bytes int                          // the bytes reserved by all keys
 }
 
+// assemblyName identifies a request in parts by its session and the header number of its parts.
 type assemblyName struct {
 	session sessionName
 	number  uint64
 }
 
-// assembly is the beginning of a request. The capacity of its frame is the length of all.
+// assembly is an incomplete request.
 type assembly struct {
-	frame []byte
-	heard time.Time
+	frame []byte    // the bytes so far; the capacity is the length of the whole request
+	heard time.Time // when the newest part arrived
 }
 
-// keyParts is what the long requests of one key have together.
+// keyParts is the state that all requests in parts of one key share.
 type keyParts struct {
-	bytes int
-	due   time.Time // of the answer to its newest part
+	bytes int       // the bytes that the key has reserved
+	due   time.Time // when its newest part is acknowledged; see keyPartRate
 }
 
 var errPartOrder = &Error{Code: CodeMissing, Text: "the part before it is missing", Offset: -1}
 
-// add takes a part. It returns how long its answer must wait, and after the last one the request,
-// for which release must follow.
+// add adds a part to its request. It returns how long the acknowledgement of the part must be
+// delayed. After the last part it also returns the whole request, whose memory the caller must free
+// with release.
 func (a *assembler) add(name assemblyName, p *Part) (whole []byte, wait time.Duration, no *Error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -93,7 +97,8 @@ func (a *assembler) add(name assemblyName, p *Part) (whole []byte, wait time.Dur
 	return x.frame, wait, nil
 }
 
-// reserve reports whether a key may have that many bytes more. The caller holds mu.
+// reserve reserves memory for a key, and reports whether the limits allow that. The caller holds
+// mu.
 func (a *assembler) reserve(client juno.PublicKey, bytes int) bool {
 	k := a.keys[client]
 	if k == nil {
@@ -115,7 +120,7 @@ func (a *assembler) free(client juno.PublicKey, bytes int) {
 	}
 }
 
-// drop forgets the beginning of a request, if there is one. The caller holds mu.
+// drop discards an incomplete request, if there is one. The caller holds mu.
 func (a *assembler) drop(name assemblyName) {
 	if x := a.open[name]; x != nil {
 		delete(a.open, name)

@@ -7,58 +7,61 @@ import (
 )
 
 // Ledger is the node as the server sees it. Its methods are called from several goroutines at a
-// time. Errors that wrap one of this package's keep their code; see ErrorOf for the others.
+// time. An error that wraps an *Error keeps its code. ErrorOf assigns the codes of other errors.
 //
-// To serve clients that have a scope it also needs the method AsReader(context.Context,
-// juno.PublicKey) (context.Context, error); see embedded.Ledger.AsReader.
+// To serve clients whose reads are limited to a scope, it also needs the method
+// AsReader(context.Context, juno.PublicKey) (context.Context, error); see embedded.Ledger.AsReader.
 type Ledger interface {
-	// Genesis returns what the ledger started from. It never changes.
+	// Genesis returns the ledger's genesis, which never changes.
 	Genesis() *juno.Genesis
-	// Epochs returns the proofs of all ends of epochs from that of epoch from on, in order; the
-	// caller does not change them.
+	// Epochs returns the proofs of all epoch changes in order, beginning with the one that ended
+	// the epoch from. The caller must not change them.
 	Epochs(from uint32) ([]juno.EpochChange, error)
-	// State returns where the node is. It is called for every frame of answers and must be cheap.
+	// State returns the node's current term and newest executed entry. It is called for most
+	// requests, and must be cheap.
 	State() State
-	// Client returns whose key that is at the end of the node's log, "" if nobody's, and a number
-	// above every request id of that client in the log, final or not.
+	// Client returns the name of the client that owns a key at the end of the node's log, or "" if
+	// none does. next is above every request id of that client in the log, committed or not.
 	Client(key juno.KeyID) (name string, next juno.RequestID)
 
-	// Submit hands a submission to the node and returns at once; the node takes submissions in the
-	// order of the calls. done is called exactly once, from any goroutine, with one outcome for
-	// each command, or with why the submission is not in the log, or ErrUnknown. The payloads do
-	// not change afterwards.
+	// Submit hands a submission to the node and returns at once. The node accepts submissions in
+	// the order of the calls. done is called exactly once, from any goroutine. It gets one outcome
+	// for each command, or the reason why the submission is not in the log, or ErrUnknown. The
+	// payloads do not change after the call.
 	//
-	// What was executed for the first time is answered when the node calls Server.Executed; of the
-	// outcomes only those that are Replayed are sent.
+	// The server sends only the outcomes that have Replayed set. A command that is executed for the
+	// first time is answered when the node calls Server.Executed.
 	Submit(s Submission, done func([]juno.Outcome, error))
-	// Find returns the entry of a request of the client whose key that is, and its result;
-	// ErrMissing if it is not among the executed ones.
+	// Find returns the entry and the result of a request of the client that owns a key. The error
+	// is ErrMissing if the request is not among the executed entries.
 	Find(ctx context.Context, key juno.KeyID, request juno.RequestID) (
 		juno.Entry, juno.Result, error)
 
-	// Query starts a statement once the node has executed index at, and reads it at that index
-	// unless it has an AS OF of its own; at 0 stands for whatever is executed.
+	// Query waits until the node has executed the index at, and then starts a statement that reads
+	// at that index, unless it has its own AS OF. If at is 0, it reads at the newest executed
+	// index.
 	Query(ctx context.Context, q juno.Query, at juno.Index) (juno.Rows, error)
-	// Proof returns a detached commit certificate at index or later, or nil if none is at hand.
+	// Proof returns a detached commit certificate at index or later, or nil if the node has none.
 	Proof(ctx context.Context, index juno.Index) (*juno.QuorumCertificate, error)
-	// Position returns the newest final position, and the highest certificate that the node holds
-	// of either kind, detached; nil if it holds none.
+	// Position returns the newest committed position, and the highest prepare or commit certificate
+	// that the node holds, in detached form. The certificate is nil if it holds none.
 	Position(ctx context.Context) (juno.Pos, *juno.QuorumCertificate, error)
 
 	// Accounts returns at most limit names of accounts that begin with prefix, in byte order.
 	Accounts(ctx context.Context, prefix string, limit int) ([]string, error)
 	// Receipt returns the proof of an entry as JSON.
 	Receipt(ctx context.Context, index juno.Index) ([]byte, error)
-	// Status returns what an operator wants to know first, in the order to be shown.
+	// Status returns the node's status report, in the order in which it is displayed.
 	Status(ctx context.Context) ([]juno.Fact, error)
-	// Admin takes what administrators have signed, and returns once it is on its way.
+	// Admin submits an order that the administrators have signed. It may return before the order
+	// takes effect.
 	Admin(ctx context.Context, kind juno.Kind, payload []byte) error
 	// Snapshots returns the snapshots that the node holds, oldest first.
 	Snapshots(ctx context.Context) ([]juno.SnapshotInfo, error)
 }
 
-// State is where a node is.
+// State is the progress of a node.
 type State struct {
-	Term juno.Term // with it the epoch, and who leads
+	Term juno.Term // the current term, which determines the epoch and the leader
 	Head juno.Head // the newest executed entry
 }

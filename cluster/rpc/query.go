@@ -9,24 +9,28 @@ import (
 	"juno/internal/query/reading"
 )
 
-// Query asks for the rows of one SQL statement. They come as a stream of Rows with an End.
+// Query asks for the rows of one SQL statement. The response is a stream of Rows, followed by an
+// End.
 //
 // Body: text (text), most rows (uvarint), index (8), only the end (1), arguments
-// (reading.AppendArgs). A plain one, which has a kind of request of its own, has no arguments: it
-// is how programs ask that are older than arguments and the kinds of columns after juno.Blob, and
-// it is answered with juno.ValueKind.Cells in their place, so that all nodes sign the same,
-// whatever their version.
+// (reading.AppendArgs).
+//
+// Clients that are older than arguments, and than the column kinds after juno.Blob, send a plain
+// query (KindPlainQuery), whose body has no arguments. Its columns are reported with the older
+// kinds that juno.ValueKind.Cells returns, so that nodes of all releases sign the same result.
 type Query struct {
-	Text    string     // `AS OF` is part of it
+	Text    string     // the statement, including any AS OF clause
 	Args    []juno.Arg // none if Plain
 	RowsMax int        // 0: the server's limit
-	// At is the index that the statement is read at, unless its own AS OF says another: the node
-	// waits until it has executed that far. 0: whatever the node has executed.
+	// At is the index at which the statement reads, unless it has its own AS OF. The node waits
+	// until it has executed that far. 0 means the newest index that the node has executed.
 	At juno.Index
-	// EndOnly asks for the End alone, to compare its hash with another node's.
+	// EndOnly asks for the End without the rows, so that the client can compare its hash with the
+	// rows of another node.
 	EndOnly bool
 	Plain   bool
-	// Noted accepts an End with Notes, unless it is Plain. The body and the hash are the same.
+	// Noted says that the client accepts an End with Notes. It is ignored if Plain is set. It
+	// changes only the kind of the request, and neither its body nor its hash.
 	Noted bool
 }
 
@@ -51,11 +55,12 @@ func (q *Query) appendQuestion(b []byte) []byte {
 	return reading.AppendQuestion(b, q.Text, q.RowsMax, q.At)
 }
 
-// plainQueryTag neither begins nor continues the tag of reading.Asked.
+// plainQueryTag is the domain tag for the hash of a plain query. Neither it nor the tag of
+// reading.Asked is a prefix of the other, so the two hashes never have the same input.
 const plainQueryTag = "juno1/query"
 
-// Hash names the question in a juno.Reading: its text, its limit, its index and its arguments. An
-// answer to the same text with other arguments is an answer to another question.
+// Hash identifies the query in a juno.Reading. It covers the text, the row limit, the index and the
+// arguments, so a signed result cannot be passed off as the result for other arguments.
 func (q *Query) Hash() juno.Hash {
 	if q.Plain {
 		return sha256.Sum256(q.appendQuestion([]byte(plainQueryTag)))
@@ -74,7 +79,7 @@ func decodeQuery(d *juno.Decoder, plain bool) *Query {
 	return q
 }
 
-// columns returns the columns of the answer as the question wants them told.
+// columns returns the columns of the result as they are reported to this query's client.
 func (q *Query) columns(all []juno.Column) []juno.Column {
 	if !q.Plain {
 		return all
@@ -90,8 +95,8 @@ func (q *Query) columns(all []juno.Column) []juno.Column {
 //
 // Body: number of the request (uvarint), frames (uvarint).
 type Credit struct {
-	Of     uint64
-	Frames int
+	Of     uint64 // the number of the stream's request
+	Frames int    // how many more frames it may send
 }
 
 func (*Credit) requestKind() RequestKind { return KindCredit }
@@ -104,8 +109,8 @@ func decodeCredit(d *juno.Decoder) *Credit {
 	return &Credit{Of: d.Uvarint(), Frames: d.Count(CreditMax)}
 }
 
-// Cancel gives a request up. There is no answer, nor one to the request any more, except what is
-// under way.
+// Cancel abandons the request with the number Of. Cancel itself gets no response. The client may
+// still receive frames of that request, and must ignore them.
 //
 // Body: number of the request (uvarint).
 type Cancel struct{ Of uint64 }
@@ -114,17 +119,17 @@ func (*Cancel) requestKind() RequestKind { return KindCancel }
 
 func (c *Cancel) appendTo(b []byte) []byte { return juno.AppendUvarint(b, c.Of) }
 
-// Rows is one frame of an answer.
+// Rows is one frame of a query result.
 //
 // Body: place in the stream (uvarint), columns (count, then name (text), kind (1) each; none
 // unless the place is 0), cells of a row (uvarint), rows (count, then the cells of each). A cell is
 // its kind (1), at most juno.Blob, then for integers eight bytes in two's complement, for floats
 // the eight bytes of IEEE 754, for texts, exact amounts and blobs their bytes.
 type Rows struct {
-	Place   int
-	Columns []juno.Column
-	Width   int // cells of a row: the number of columns of the whole stream
-	Cells   []juno.Value
+	Place   int           // the number of this frame in the stream, from 0
+	Columns []juno.Column // set only in frame 0
+	Width   int           // the number of cells in a row
+	Cells   []juno.Value  // the cells of all rows, row by row
 }
 
 func (*Rows) responseKind() ResponseKind { return KindRows }
@@ -171,12 +176,13 @@ func decodeRows(d *juno.Decoder) *Rows {
 	}
 	r.Width = d.Count(ColumnsMax)
 	n := d.Count(rowsMax)
+	// Only frame 0 has columns, one for each cell of a row, and rows need at least one cell.
 	if d.Err() == nil && ((len(r.Columns) > 0) != (r.Place == 0 && r.Width > 0) ||
 		(r.Place == 0 && len(r.Columns) != r.Width) || (r.Width == 0 && n > 0)) {
 		d.Fail("frame %d has %d columns and %d rows of %d cells", r.Place, len(r.Columns), n,
 			r.Width)
 	}
-	// A cell takes a byte at least, so what is left bounds what is allocated.
+	// A cell takes at least one byte, so the remaining bytes bound the allocation.
 	cells := n * r.Width
 	if cells > d.Rest() {
 		d.Fail("%d rows of %d cells in %d bytes", n, r.Width, d.Rest())
@@ -204,7 +210,8 @@ func decodeValue(d *juno.Decoder) (v juno.Value) {
 	case juno.Float:
 		v.Float = math.Float64frombits(d.U64())
 	case juno.Text, juno.Exact:
-		// SQLite does not promise UTF-8 for what a statement makes of blobs.
+		// A text cell is not checked for valid UTF-8, because SQLite does not guarantee that for a
+		// text that a statement makes from a blob.
 		v.Text = string(d.Bytes(CellBytesMax))
 	case juno.Blob:
 		v.Blob = d.Bytes(CellBytesMax)
@@ -212,11 +219,12 @@ func decodeValue(d *juno.Decoder) (v juno.Value) {
 	return v
 }
 
-// RowsHash is the hash of an answer as it comes, whatever its frames: "juno1/rows", the columns,
-// then of each row a 1 and the cells, and the number of rows (8) with a 0 before it.
+// RowsHash computes the hash of a query result row by row. The hash does not depend on how the rows
+// are split into frames. Its input is "juno1/rows", the columns, a 1 and the cells for each row,
+// and finally a 0 and the number of rows (8).
 type RowsHash struct{ hash reading.RowsHash }
 
-// NewRowsHash returns the hash of an answer of these columns without rows.
+// NewRowsHash returns the hash state for a result with these columns, before any row is added.
 func NewRowsHash(columns []juno.Column) *RowsHash {
 	return &RowsHash{reading.NewRowsHash(clipNames(columns))}
 }
@@ -230,20 +238,21 @@ func (h *RowsHash) Count() uint64 { return h.hash.Count() }
 // Sum returns the hash. Nothing may be added afterwards.
 func (h *RowsHash) Sum() juno.Hash { return h.hash.Sum() }
 
-// End is the end of a stream that came to it. Reading is signed over the question, the head and
-// RowsHash.
+// End is the last frame of a query result that was sent completely. Reading signs Query.Hash, the
+// position of Head, and the RowsHash of the result.
 //
 // Body: frames (uvarint), rows (uvarint), head (position (40), time (8)), reading
 // (juno.AppendReading), certificate (0, or 1 and juno.AppendCertificate).
 type End struct {
-	Frames  int    // of the stream before it
-	Rows    uint64 // in all of them
-	Head    juno.Head
+	Frames  int       // the number of Rows frames before it
+	Rows    uint64    // the total number of rows
+	Head    juno.Head // the entry at which the statement read
 	Reading juno.Reading
-	// Certificate proves that the head, or a later position, is final; nil where the node has
-	// none at hand.
+	// Certificate proves that Head, or a later position, is committed. It is nil if the node has no
+	// such certificate.
 	Certificate *juno.QuorumCertificate
-	// Notes follow in a frame of KindNotedEnd; nil if there are none, or none were asked for.
+	// Notes is nil if there are none, or the query did not ask for them. Otherwise the frame has
+	// the kind KindNotedEnd, and the notes follow the body.
 	Notes *Notes
 }
 

@@ -17,13 +17,15 @@ import (
 type requestHandler struct {
 	server  *Server
 	session *session
-	number  uint64
+	number  uint64 // the number of the request
 	ctx     context.Context
-	under   *request
-	// unlimited is ctx without the scope of the session; nil if the request reads nothing.
+	under   *request // the session's record of the request, with its credit
+	// unlimited is ctx without the session's scope. It is nil if the request is not subject to a
+	// scope; see limit.
 	unlimited context.Context
 }
 
+// answer sends the responses to a request. If it returns an error, the caller sends that instead.
 func (h *requestHandler) answer(r Request) error {
 	if err := h.limit(r); err != nil {
 		return err
@@ -100,13 +102,16 @@ func (h *requestHandler) info(hello *Hello) (*Info, error) {
 	return i, nil
 }
 
-// foundTogether is how many requests that were found are answered under one signature.
+// foundTogether is how many results of an Ask are collected before they are sent under one
+// signature.
 const foundTogether = 256
 
-// foundDelayMax is how long a slow lookup holds back what it has found. A client that hears nothing
-// for 400 ms asks again, and the lookup would begin anew.
+// foundDelayMax is how long a slow lookup may hold back the results that it has found. A client
+// that hears nothing for 400 ms asks again, and the lookup would then start from the beginning.
 const foundDelayMax = 100 * time.Millisecond
 
+// find answers an Ask. It sends the original result of each request that the node has executed, and
+// a verdict with CodeMissing for each of the others.
 func (h *requestHandler) find(r *Ask) error {
 	upto := h.server.cfg.Ledger.State().Head.Index
 	var asks []juno.Ask
@@ -119,7 +124,7 @@ func (h *requestHandler) find(r *Ask) error {
 	defer flush()
 	for _, request := range r.Requests {
 		if err := h.ctx.Err(); err != nil {
-			return err // the client has what it wanted, or asks again
+			return err // the client has cancelled the request, or will repeat it
 		}
 		e, result, err := h.server.cfg.Ledger.Find(h.ctx, h.session.key, request)
 		if errors.Is(err, juno.ErrMissing) {
@@ -134,7 +139,7 @@ func (h *requestHandler) find(r *Ask) error {
 		if !ok || ask.Request != request {
 			return fmt.Errorf("entry %d is not request %d", e.Index, request)
 		}
-		ask.Key = h.session.key // which may be newer than the one that signed it
+		ask.Key = h.session.key // the session's key may be newer than the key that signed the entry
 		asks = append(asks, ask)
 		outcomes = append(outcomes, juno.Outcome{
 			Index: e.Index, Time: e.Time, Result: result, Replayed: true,
@@ -156,10 +161,12 @@ func (h *requestHandler) await() error {
 	}
 }
 
-// While a result is sent, a row is in memory for its hash, in its frame and in that frame's
-// encoding, and a short cell takes several times its length.
+// These factors estimate the memory needed to send a result. A row is in memory three times: for
+// its hash, in its frame, and in the frame's encoding. A short cell in a frame takes several times
+// its encoded length.
 const rowCopies, cellFactor = 3, 8
 
+// query runs a statement, streams its rows unless EndOnly is set, and sends the signed End.
 func (h *requestHandler) query(q *Query) error {
 	rows, err := h.server.cfg.Ledger.Query(
 		h.ctx,
@@ -220,7 +227,8 @@ func (h *requestHandler) query(q *Query) error {
 	return h.end(q, &End{Frames: frames, Rows: sum.Count()}, rows, sum.Sum())
 }
 
-// end signs an answer. A limited one whose head has no hash comes without a certificate.
+// end signs a query result and sends its End. The result of a reader with a scope may have a head
+// without a hash, and then gets no certificate.
 func (h *requestHandler) end(q *Query, e *End, rows juno.Rows, sum juno.Hash) (err error) {
 	e.Head = rows.Head()
 	if q.Noted {
@@ -238,7 +246,7 @@ func (h *requestHandler) end(q *Query, e *End, rows juno.Rows, sum juno.Hash) (e
 	return h.send(e)
 }
 
-// rowBytes returns about how long a row is, or that a frame cannot hold it.
+// rowBytes estimates the encoded size of a row. It returns an error if a frame cannot hold the row.
 func rowBytes(row []juno.Value) (int, error) {
 	n := 0
 	for i := range row {
@@ -260,7 +268,7 @@ func rowBytes(row []juno.Value) (int, error) {
 	return n, nil
 }
 
-// appendRow copies a row: it is ours only until the next one.
+// appendRow appends a deep copy of a row, because the row is valid only until the next one is read.
 func appendRow(cells, row []juno.Value) []juno.Value {
 	for _, v := range row {
 		v.Blob = bytes.Clone(v.Blob)
@@ -269,7 +277,7 @@ func appendRow(cells, row []juno.Value) []juno.Value {
 	return cells
 }
 
-// reading signs an answer, in the epoch that the node is in.
+// reading signs the hash of a result with the node's key in its current epoch.
 func (h *requestHandler) reading(
 	asked juno.Hash, at juno.Pos, answer juno.Hash,
 ) (juno.Reading, error) {

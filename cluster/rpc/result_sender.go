@@ -10,54 +10,57 @@ import (
 )
 
 const (
-	// sheetBytesMax is where a sheet is cut, if a single answer does not take more: a frame holds
-	// it with the longest answer.
+	// sheetBytesMax is the size at which a new answer sheet is begun, unless a single result is
+	// larger. A frame is large enough for such a sheet plus the longest result.
 	sheetBytesMax = 1 << 20
-	// answersWaitingMax bounds the entries whose answers are not signed yet. Beyond it they are
-	// dropped, and the client asks again: nodes do not wait for clients.
+	// answersWaitingMax bounds the executed entries whose results are not signed yet. The results
+	// of further entries are dropped, and their clients ask again, because execution must never
+	// wait for clients.
 	answersWaitingMax = 1 << 18
-	// answerUnitBytes of a result count as one more entry, which makes that 32 MiB.
+	// answerUnitBytes is the size of a result that counts as one more entry towards
+	// answersWaitingMax. The waiting results thus take at most about 32 MiB.
 	answerUnitBytes = 128
 )
 
-// resultSender signs and sends the answers to commands, in one goroutine: what was executed while
-// it signs is answered under one signature next time.
+// resultSender is the goroutine that signs and sends the results of commands. All results that
+// arrive while it signs are sent under one signature in the next round.
 type resultSender struct {
 	server *Server
 	wake   chan struct{}
 
 	mu       sync.Mutex
-	steps    []step
-	waiting  int // entries in steps
+	steps    []step // the results of newly executed entries
+	waiting  int    // the size of steps, in the units of answersWaitingMax
 	replays  []replay
 	verdicts []refusal
-	term     juno.Term // of the newest step
-	upto     juno.Pos
+	term     juno.Term // the node's term at the newest call of Executed
+	upto     juno.Pos  // the newest executed position
 }
 
-// step is what was executed together.
+// step holds the entries and results of one call of Executed.
 type step struct {
 	entries []juno.Entry
 	results []juno.Result
 }
 
-// replay is a request that was in the log before.
+// replay is the original result of a request that was already in the log, for one session.
 type replay struct {
 	to     *session
-	key    juno.KeyID // that signed it: a session may hand on what others have signed
-	number uint64
+	key    juno.KeyID // the key that signed it, which need not be the session's key
+	number uint64     // the number of the Submit or Ask that it answers
 	item   juno.AnswerItem
 }
 
-// refusal is a verdict on its way.
+// refusal is a verdict that waits to be sent to a session.
 type refusal struct {
 	to      *session
 	number  uint64
 	verdict Verdict
 }
 
-// Executed tells that the node, in term, has executed entries with these results, the last of
-// which is at upto. It returns at once. Neither slice may change afterwards.
+// Executed reports that the node has executed entries with these results, so that the server sends
+// them to the clients. term is the node's current term, and upto is the position of the last entry.
+// Executed returns at once. Neither slice may change afterwards.
 func (s *Server) Executed(
 	term juno.Term, upto juno.Pos, entries []juno.Entry, results []juno.Result,
 ) {
@@ -91,6 +94,7 @@ func (a *resultSender) ring() {
 	}
 }
 
+// refuse queues a verdict for a session.
 func (a *resultSender) refuse(to *session, number uint64, v Verdict) {
 	a.mu.Lock()
 	a.verdicts = append(a.verdicts, refusal{to, number, v})
@@ -98,7 +102,8 @@ func (a *resultSender) refuse(to *session, number uint64, v Verdict) {
 	a.ring()
 }
 
-// replay answers those of the outcomes that were in the log before.
+// replay queues for a session the outcomes that have Replayed set. The other outcomes reach the
+// session through Executed.
 func (a *resultSender) replay(
 	to *session, number uint64, asks []juno.Ask, outcomes []juno.Outcome,
 ) {
@@ -146,7 +151,7 @@ func (a *resultSender) run() {
 	}
 }
 
-// sendVerdicts sends what belongs to one request in one frame.
+// sendVerdicts sends verdicts. Consecutive verdicts for the same request share one frame.
 func (a *resultSender) sendVerdicts(all []refusal, upto juno.Index) {
 	for len(all) > 0 {
 		first, n := &all[0], 1
@@ -161,19 +166,20 @@ func (a *resultSender) sendVerdicts(all []refusal, upto juno.Index) {
 	}
 }
 
-// sheetBatch is what is signed together.
+// sheetBatch collects the answer sheets of one round of resultSender, which share one signature.
 type sheetBatch struct {
 	server *Server
 	term   juno.Term
 	upto   juno.Pos
 	sheets []*juno.AnswerSheet
-	to     []sheetTarget
-	open   map[openSheet]int // the sheet that is not full yet
-	bytes  []int             // about how long each is
-	spare  []juno.AnswerItem // empty, for the first sheet
+	to     []sheetTarget     // the recipients of each of sheets
+	open   map[openSheet]int // the index of the sheet being filled; -1: drop the results
+	bytes  []int             // the approximate size of each of sheets
+	spare  []juno.AnswerItem // an empty slice from recycle, for the first sheet
 }
 
-// openSheet is whose answers are put together: of a key for its sessions, or of one request.
+// openSheet identifies the results that can share a sheet. New results are grouped by key and
+// audience, and have a nil to. Replays are grouped by key, session and request number.
 type openSheet struct {
 	key      juno.KeyID
 	audience calltag.Audience
@@ -181,6 +187,7 @@ type openSheet struct {
 	number   uint64
 }
 
+// sheetTarget names the sessions that receive a sheet, and the request that it answers, or 0.
 type sheetTarget struct {
 	sessions []*session
 	number   uint64
@@ -201,13 +208,14 @@ func (b *sheetBatch) addStep(s *step) {
 	}
 }
 
-// audienceOf returns which sessions of its key are sent the result of an entry. Another session
-// that waits under the same number and text would take the result for its own.
+// audienceOf returns which sessions of the signing key are sent the result of an entry. A tagged
+// command names its session. Another session that waits for the same request id and text would
+// otherwise mistake the result for its own (docs/PROTOCOL.md#request-tags).
 func audienceOf(e *juno.Entry) calltag.Audience {
 	if e.Type != juno.EntryCommand {
 		return 0
 	}
-	c, _ := juno.ParseCommandHead(e.Payload) // AskOf has read it
+	c, _ := juno.ParseCommandHead(e.Payload) // it cannot fail, because AskOf has parsed it
 	return calltag.AudienceOf(uint64(c.Expires))
 }
 
@@ -215,7 +223,8 @@ func (b *sheetBatch) addReplay(r *replay) {
 	b.add(openSheet{key: r.key, to: r.to, number: r.number}, r.item)
 }
 
-// add puts an item on the sheet of its addressee, if anybody listens.
+// add adds a result to the sheet that o identifies, and begins a new sheet if that is full. It
+// drops the result if no session would receive it, or if the batch has too many sheets.
 func (b *sheetBatch) add(o openSheet, item juno.AnswerItem) {
 	if b.open == nil {
 		b.open = make(map[openSheet]int)
@@ -228,7 +237,7 @@ func (b *sheetBatch) add(o openSheet, item juno.AnswerItem) {
 	if known && len(b.sheets[at].Items) < juno.AnswersMax && b.bytes[at]+size <= sheetBytesMax {
 		items := b.sheets[at].Items
 		if len(items) == cap(items) {
-			items = slices.Grow(items, len(items)+1) // append alone adds a quarter
+			items = slices.Grow(items, len(items)+1) // double it; append adds only a quarter
 		}
 		b.sheets[at].Items = append(items, item)
 		b.bytes[at] += size
@@ -258,7 +267,7 @@ func (b *sheetBatch) send() {
 	}
 	key, ok := b.server.cfg.Key(b.term.Epoch())
 	if !ok {
-		return // between two epochs: clients ask again
+		return // the node is between two epochs, and the clients will ask again
 	}
 	b.sendVersion(key, false)
 	b.sendVersion(key, true)
@@ -289,8 +298,9 @@ func (b *sheetBatch) sendVersion(key juno.PrivateKey, legacy bool) {
 	}
 }
 
-// recycle returns the memory of the longest sheet, which was sent, for the next batch: a client
-// that sends thousands of commands at a time has thousands of answers on one sheet, every time.
+// recycle returns the memory of the longest sheet for reuse in the next batch. The sheets must have
+// been sent. It pays off for a client that sends thousands of commands at a time, and so needs such
+// a sheet in every batch.
 func (b *sheetBatch) recycle() []juno.AnswerItem {
 	longest := b.spare
 	for _, s := range b.sheets {
@@ -302,8 +312,9 @@ func (b *sheetBatch) recycle() []juno.AnswerItem {
 	return longest[:0]
 }
 
-// asksOf returns the first request id of a submission, and what each of its commands asks for. A
-// refused batch names all of its requests as well as its head can be read.
+// asksOf returns the first request id of a submission, and the juno.Ask of each of its commands.
+// With an error it still returns as much as it could parse, so that the verdict can name all
+// requests of a refused batch.
 func asksOf(s *Submission) (juno.RequestID, []juno.Ask, error) {
 	if s.Type != juno.EntryBatchHead {
 		ask, ok := juno.AskOf(&juno.Entry{Type: s.Type, Payload: s.Payload})

@@ -9,8 +9,9 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// asReader returns a context with the current scope of a session. If the Ledger cannot tell it, the
-// database refuses the reads of a client that has one.
+// asReader returns a context that carries the current scope of a session. A scope is the set of
+// accounts that a limited client may read. If the Ledger cannot resolve scopes, the context makes
+// the database refuse the reads of any client that has one.
 func (s *Server) asReader(ctx context.Context, c *session) (context.Context, error) {
 	if l, ok := s.cfg.Ledger.(optional.ScopedLedger); ok {
 		return l.AsReader(ctx, c.name.client)
@@ -21,7 +22,8 @@ func (s *Server) asReader(ctx context.Context, c *session) (context.Context, err
 // limit puts the scope of the session into the context of a request.
 func (h *requestHandler) limit(r Request) (err error) {
 	switch r.(type) {
-	case *Hello, *Position, *Admin, *Ask: // positions, members, and the client's own results
+	// These requests reveal only positions, the membership and the client's own results.
+	case *Hello, *Position, *Admin, *Ask:
 		return nil
 	}
 	h.unlimited = h.ctx
@@ -31,8 +33,8 @@ func (h *requestHandler) limit(r Request) (err error) {
 
 var errScopeChanged = fmt.Errorf("%w: the scope of the client has changed", juno.ErrBusy)
 
-// send sends a response, unless the scope of the session has changed since the request began: the
-// response may be of entries after that change.
+// send sends a response, unless the scope of the session has changed since the request began. The
+// response could then contain data from after that change, filtered by the old scope.
 func (h *requestHandler) send(r Response) error {
 	if h.unlimited != nil {
 		now, err := h.server.asReader(h.unlimited, h.session)
@@ -47,15 +49,15 @@ func (h *requestHandler) send(r Response) error {
 	return nil
 }
 
-// checkSigners refuses commands of other clients from a limited session, which would be sent their
-// results.
+// checkSigners returns an error if a session with a limited scope submits a command of another
+// client. The session would otherwise be sent that command's result as a replay.
 func (s *Server) checkSigners(c *session, asks []juno.Ask) *Error {
 	for i := range asks {
 		if asks[i].Key == c.key || i > 0 && asks[i].Key == asks[i-1].Key {
 			continue
 		}
 		now, cancel := context.WithCancel(s.stop)
-		cancel() // frames do not wait
+		cancel() // asReader must not block the handling of frames
 		ctx, err := s.asReader(now, c)
 		if err != nil {
 			return newError(CodeBusy)

@@ -7,8 +7,8 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// Scrub asks the node to reread its files now. It has no body. The answer is Facts with the one
-// fact "scrubs": the pass is complete when the node's report counts that many.
+// Scrub asks the node to read and check its files now. It has no body. The response is Facts with
+// the single fact "scrubs". The pass is complete when the node's status reports that many scrubs.
 type Scrub struct{}
 
 func (*Scrub) requestKind() RequestKind { return KindScrub }

@@ -11,15 +11,15 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// requestTimeout is how long a request may take that brings no timeout of its own.
+// requestTimeout is the timeout of a request whose header has none.
 const requestTimeout = 30 * time.Second
 
-// ServerConfig is what a Server is made of.
+// ServerConfig configures a Server.
 type ServerConfig struct {
 	Cluster juno.ClusterID
 	Node    juno.NodeID
-	// Key returns the node's key in an epoch, which signs answers; false if the node is not in
-	// that epoch now. Then what is asked is not answered, and the client asks again.
+	// Key returns the key with which the node signs results in an epoch. It returns false if the
+	// node is not in that epoch now. The result is then not sent, and the client asks again.
 	Key    func(epoch uint32) (juno.PrivateKey, bool)
 	Ledger Ledger
 	// Admin, if not nil, reports whether a key is an administrator's.
@@ -29,19 +29,20 @@ type ServerConfig struct {
 // Server answers clients on behalf of one node. It is safe for concurrent use.
 type Server struct {
 	cfg          ServerConfig
-	stop         context.Context
-	halt         context.CancelFunc
-	wait         sync.WaitGroup
+	stop         context.Context    // cancelled by Close
+	halt         context.CancelFunc // cancels stop
+	wait         sync.WaitGroup     // waits for all goroutines of the server
 	intake       *intake
 	parts        assembler
 	resultSender resultSender
-	signed       atomic.Uint64
+	signed       atomic.Uint64 // see Signed
 
+	// These limit the ordinary, the brief and the administrators' requests; see slotsFor.
 	slots, brief, admins *slots
 
 	mu       sync.Mutex
 	sessions map[sessionName]*session
-	byKey    map[juno.KeyID][]*session
+	byKey    map[juno.KeyID][]*session // a stored slice is never changed within its length
 	closed   bool
 }
 
@@ -63,8 +64,8 @@ func NewServer(cfg ServerConfig) *Server {
 	return s
 }
 
-// Close gives up everything that is under way and waits until all of it has ended. What Serve and
-// Executed bring afterwards is dropped.
+// Close cancels all requests in progress and waits until they have ended. Later calls of Serve and
+// Executed do no work.
 func (s *Server) Close() {
 	s.mu.Lock()
 	s.closed = true
@@ -73,10 +74,12 @@ func (s *Server) Close() {
 	s.wait.Wait()
 }
 
-// Serve takes one frame of a client whose key the transport has authenticated. reply sends a frame
-// to the connection that this one came from, or drops it if there is no such connection any more;
-// it is kept and called later, from other goroutines, and must not block. Serve returns at once;
-// the frame is the server's from then on.
+// Serve handles one frame of a client whose key the transport has authenticated. It returns at
+// once, and the server owns the frame from then on.
+//
+// reply must send a frame on the connection that this frame came from, or drop it if that
+// connection is gone. The server keeps reply and calls it later from other goroutines. It must not
+// block.
 func (s *Server) Serve(client juno.PublicKey, frame []byte, reply func([]byte)) {
 	s.serve(&frameIn{client: client, frame: frame, reply: reply})
 }
@@ -103,7 +106,8 @@ func (s *Server) handle(f *frameIn) {
 	s.dispatch(c, h, r, func() {})
 }
 
-// dispatch begins to answer a request. It calls release when the server is done with its bytes.
+// dispatch begins to answer a request. It calls release when the server no longer needs the
+// request's bytes.
 func (s *Server) dispatch(c *session, h Header, r Request, release func()) {
 	switch r := r.(type) {
 	case *Submit:
@@ -122,7 +126,8 @@ func (s *Server) dispatch(c *session, h Header, r Request, release func()) {
 	release()
 }
 
-// session returns the session of that name, opened if need be, and notes that it was heard of.
+// session returns the session with a name, and opens it if necessary. It renews the session's
+// lease, and directs its responses to the connection of f.
 func (s *Server) session(name sessionName, f *frameIn) (*session, *Error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -132,6 +137,8 @@ func (s *Server) session(name sessionName, f *frameIn) (*session, *Error) {
 	c := s.sessions[name]
 	if c == nil {
 		key, admin := name.client.ID(), s.cfg.Admin != nil && s.cfg.Admin(name.client)
+		// Administrators are exempt from the limit on all sessions, so that they can always halt
+		// the ledger.
 		full := len(s.sessions) >= sessionsMax && !admin
 		if full || len(s.byKey[key]) >= clientSessionsMax && !s.evict(key) {
 			return nil, &Error{Code: CodeBusy, Text: "busy: too many sessions", Offset: -1}
@@ -149,7 +156,7 @@ func (s *Server) session(name sessionName, f *frameIn) (*session, *Error) {
 	return c, nil
 }
 
-// Signed returns how many signatures the server has made.
+// Signed returns how many signatures the server has made for the results of commands.
 func (s *Server) Signed() uint64 { return s.signed.Load() }
 
 // listeners returns the sessions of a key.
@@ -159,7 +166,7 @@ func (s *Server) listeners(key juno.KeyID) []*session {
 	return s.byKey[key]
 }
 
-// sweep closes the sessions of clients that have vanished.
+// sweep periodically closes the sessions whose lease has expired, and discards incomplete requests.
 func (s *Server) sweep() {
 	tick := time.NewTicker(SessionLease / 3)
 	defer tick.Stop()
@@ -176,7 +183,7 @@ func (s *Server) sweep() {
 	}
 }
 
-// expired takes the sessions out that nothing was heard of for too long.
+// expired removes and returns the sessions that have sent nothing for SessionLease.
 func (s *Server) expired(now time.Time) []*session {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -194,9 +201,9 @@ func (s *Server) expired(now time.Time) []*session {
 	return gone
 }
 
-// evict removes the idle session of a key that was heard of least recently, if there is one. A
-// program that has ended leaves its session for a whole lease, and one that still runs opens its
-// session again with its next frame. The caller holds mu.
+// evict removes the least recently used idle session of a key, and reports whether there was one. A
+// program that has exited leaves its session behind for a whole lease. Evicting the session of a
+// running program is harmless, because its next frame opens the session again. The caller holds mu.
 func (s *Server) evict(key juno.KeyID) bool {
 	var oldest *session
 	var heard time.Time
@@ -213,10 +220,10 @@ func (s *Server) evict(key juno.KeyID) bool {
 	return oldest != nil
 }
 
-// remove takes a session out. The caller holds mu.
+// remove removes a session from the server. The caller holds mu.
 func (s *Server) remove(c *session) {
 	delete(s.sessions, c.name)
-	// A new slice: listeners has handed out the old one.
+	// Make a new slice, because listeners may have handed out the old one.
 	left := slices.DeleteFunc(slices.Clone(s.byKey[c.key]), func(o *session) bool { return o == c })
 	if s.byKey[c.key] = left; len(left) == 0 {
 		delete(s.byKey, c.key)
@@ -259,7 +266,8 @@ func (s *Server) start(c *session, h Header, r Request, release func()) {
 	})
 }
 
-// submit hands commands to the node.
+// submit hands the submissions of a request to the node. It sends a verdict for each one that is
+// not accepted.
 func (s *Server) submit(c *session, number uint64, r *Submit) {
 	for i := range r.Items {
 		item := &r.Items[i]

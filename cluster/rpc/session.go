@@ -8,33 +8,35 @@ import (
 	"juno"
 )
 
-// sessionName tells sessions apart: nobody can speak in the session of another key.
+// sessionName identifies a session. It includes the authenticated key, so that nobody can use the
+// session of another key.
 type sessionName struct {
 	client juno.PublicKey
 	id     uint64
 }
 
-// session is one running client.
+// session is the server's state of one running client.
 type session struct {
 	name   sessionName
 	key    juno.KeyID
-	admin  bool // of an administrator
+	admin  bool // the key is an administrator's
 	legacy bool // see ServeLegacy
 
 	mu       sync.Mutex
-	reply    func([]byte) // of the newest request: where the client is now
-	heard    time.Time
-	requests map[uint64]*request
-	commands int // under way
-	bytes    int // under way
-	// oversized counts the batches under way that are not in those two.
+	reply    func([]byte)        // sends on the connection of the newest request
+	heard    time.Time           // when the newest request arrived
+	requests map[uint64]*request // the requests in progress, by their number
+	commands int                 // the number of commands that have no outcome yet
+	bytes    int                 // the size of those commands
+	// oversized counts the batches in progress that exceed the session's limits by themselves, and
+	// are not included in commands and bytes. It is 0 or 1.
 	oversized int
 }
 
-// request is one request that is being answered, apart from commands.
+// request is a request that is being answered in a goroutine of its own.
 type request struct {
 	cancel context.CancelFunc
-	credit chan struct{} // one for every frame that may be sent
+	credit chan struct{} // holds one token for each frame that may be sent
 }
 
 // send sends a response. It is dropped if the client is gone.
@@ -49,7 +51,8 @@ func (s *session) sendFrame(frame []byte) {
 	reply(frame)
 }
 
-// begin enters a request, or reports that there are too many, or one of that number already.
+// begin registers a request. It returns false if the session has too many requests, or already has
+// one with that number.
 func (s *session) begin(number uint64, cancel context.CancelFunc) (*request, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -76,7 +79,7 @@ func (s *session) find(number uint64) *request {
 	return s.requests[number]
 }
 
-// grant gives a stream more frames; beyond CreditMax they are lost.
+// grant allows a stream to send more frames. Credit beyond CreditMax is discarded.
 func (s *session) grant(c *Credit) {
 	r := s.find(c.Of)
 	if r == nil {
@@ -97,7 +100,7 @@ func (s *session) cancel(number uint64) {
 	}
 }
 
-// cancelAll gives up everything that is under way.
+// cancelAll cancels all requests in progress.
 func (s *session) cancelAll() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -106,8 +109,9 @@ func (s *session) cancelAll() {
 	}
 }
 
-// take accounts for commands under way until give is called, or reports that there are too many. A
-// session may have one atomic batch that exceeds its limits, besides what they allow.
+// take charges commands to the session until give is called. It returns false if that would exceed
+// the session's limits. In addition to those limits, a session may have one atomic batch that
+// exceeds them by itself.
 func (s *session) take(commands, bytes int) (give func(), ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -127,5 +131,5 @@ func (s *session) take(commands, bytes int) (give func(), ok bool) {
 	}, true
 }
 
-// idle reports whether nothing is under way. The caller holds mu.
+// idle reports whether the session has no request or command in progress. The caller holds mu.
 func (s *session) idle() bool { return len(s.requests) == 0 && s.commands+s.oversized == 0 }

@@ -7,19 +7,20 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// slots counts requests that are being answered, in all and for each key.
+// slots limits the requests that are being answered, in total and for each key. It is safe for
+// concurrent use.
 type slots struct {
-	all, ofKey int // bounds
+	all, ofKey int // the limits for all keys together, and for one key
 
 	mu    sync.Mutex
 	used  int
 	byKey map[juno.PublicKey]*keySlots
 }
 
-// keySlots is what the requests of one key have together.
+// keySlots is the state that the requests of one key share.
 type keySlots struct {
 	used  int
-	share *budget.Client // of the memory and the cores that statements use
+	share *budget.Client // the key's share of the memory and CPU time for statements
 }
 
 func newSlots(all, ofKey int) *slots {
@@ -60,7 +61,7 @@ func (s *slots) give(key juno.PublicKey) {
 	}
 }
 
-// slotsFor returns the slots that a request needs one of.
+// slotsFor returns the pool of slots from which a request needs one.
 func (s *Server) slotsFor(c *session, r Request) *slots {
 	if c.admin {
 		return s.admins

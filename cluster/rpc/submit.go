@@ -2,16 +2,16 @@ package rpc
 
 import "juno"
 
-// Submission is what one signature covers: a command or a key change by itself, or the head of a
-// batch with the payloads of its commands.
+// Submission is the unit that one signature covers: a single command, a key change, or the head of
+// a batch with the payloads of its commands.
 type Submission struct {
 	Type     juno.EntryType // EntryCommand, EntryKeyOp or EntryBatchHead
 	Payload  []byte
 	Commands [][]byte // for a batch
 }
 
-// Submit hands in commands, in this order. The node answers only for those that it does not take,
-// with Verdicts; the others are answered, by every node, when they are executed.
+// Submit submits commands, in this order. The node responds with Verdicts for those that it does
+// not accept. The results of the others are sent by every node when it has executed them.
 //
 // Body: number of submissions (uvarint), then for each its entry type (1), payload (bytes), and if
 // it is a batch the number of commands (uvarint) and their payloads (bytes each).
@@ -27,7 +27,7 @@ func (s *Submit) appendTo(b []byte) []byte {
 	return b
 }
 
-// AppendSubmission appends one submission as Submit has it.
+// AppendSubmission appends one submission in the encoding of Submit.
 func AppendSubmission(b []byte, s *Submission) []byte {
 	b = juno.AppendBytes(append(b, byte(s.Type)), s.Payload)
 	if s.Type != juno.EntryBatchHead {
@@ -40,7 +40,7 @@ func AppendSubmission(b []byte, s *Submission) []byte {
 	return b
 }
 
-// SubmissionBytes returns how many bytes AppendSubmission takes at most.
+// SubmissionBytes returns an upper bound of the number of bytes that AppendSubmission appends.
 func SubmissionBytes(s *Submission) int {
 	n := 1 + 4 + len(s.Payload) + 4
 	for _, c := range s.Commands {
@@ -49,7 +49,7 @@ func SubmissionBytes(s *Submission) int {
 	return n
 }
 
-// submissionBytesMin is what the shortest submission takes.
+// submissionBytesMin is the size of the shortest encoded submission.
 const submissionBytesMin = 2
 
 func decodeSubmit(d *juno.Decoder) *Submit {
@@ -83,7 +83,7 @@ func decodeSubmission(d *juno.Decoder) (s Submission) {
 	return s
 }
 
-// Answers is what a node says of commands that it has executed.
+// Answers carries the signed results of commands that a node has executed.
 //
 // Body: juno.AppendAnswerSheet.
 type Answers struct{ Sheet *juno.AnswerSheet }
@@ -92,16 +92,17 @@ func (*Answers) responseKind() ResponseKind { return KindAnswers }
 
 func (a *Answers) appendTo(b []byte) []byte { return juno.AppendAnswerSheet(b, a.Sheet) }
 
-// Verdict says of the requests [First, First+Count) why the node did not take them, or, of an Ask,
-// that they are not in its log.
+// Verdict gives the reason why the node did not accept the requests [First, First+Count). In
+// response to an Ask, it says that a request is not in the node's log.
 type Verdict struct {
 	First juno.RequestID
-	Count int // 1, or of a batch all its commands
+	Count int // 1, or the number of commands of a batch
 	Code  Code
 	Text  string
 }
 
-// Verdicts answers a Submit or an Ask, once or several times, and not for everything.
+// Verdicts responds to a Submit or an Ask. A request may get several such frames or none, since
+// they cover only the commands that have a Verdict.
 //
 // Body: the newest index that the node has executed (8), number of verdicts (uvarint), then for
 // each first request (uvarint), count (uvarint), code (1), text (text).
@@ -138,8 +139,9 @@ func decodeVerdicts(d *juno.Decoder) *Verdicts {
 	return v
 }
 
-// Ask asks what became of requests of the session's client. The node answers with Answers for
-// those that it has executed, and a Verdict, CodeMissing, for each of the others.
+// Ask asks for the results of earlier requests of the session's client. The node responds with
+// Answers for those that it has executed, and with a Verdict with CodeMissing for each of the
+// others.
 //
 // Body: count (uvarint), then the request ids (uvarint each).
 type Ask struct{ Requests []juno.RequestID }
