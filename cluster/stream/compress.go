@@ -12,11 +12,11 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// Where the handshake has negotiated compression, a frame that begins with zstd's magic number is a
-// zstd frame that states its content size. Any other frame is plain.
+// If the handshake has negotiated compression, a frame that begins with zstd's magic number is a
+// zstd frame that states its content size. Any other frame is uncompressed.
 
-// compressBytesMin is from which length on a frame is compressed. Shorter ones are mostly hashes
-// and signatures.
+// compressBytesMin is the minimum length of a frame that is compressed. Shorter frames consist
+// mostly of hashes and signatures, which do not compress.
 const compressBytesMin = 4 << 10
 
 var zstdMagic = []byte{0x28, 0xb5, 0x2f, 0xfd}
@@ -51,6 +51,8 @@ func (t *transport) compress(c Channel) Channel {
 
 // Write implements Channel.
 func (c compressed) Write(frame []byte) error {
+	// An uncompressed frame that happens to begin with the magic number would be misread, so it is
+	// always compressed.
 	ambiguous := bytes.HasPrefix(frame, zstdMagic)
 	if ambiguous || len(frame) >= compressBytesMin {
 		if packed := c.cache.pack(frame); ambiguous || len(packed) < len(frame) {
@@ -80,8 +82,9 @@ func (c compressed) Read(most int) ([]byte, error) {
 	return plain, nil
 }
 
-// compressCache lets the connections of a leader share the work for an append, which they all get
-// as the same slice. Its pointers are weak, so that it keeps no frame in memory.
+// compressCache lets a leader compress an append once for all its connections, which all receive
+// the same slice. Frames are identified by their address. The pointers are weak, so the cache keeps
+// no frame in memory.
 type compressCache struct {
 	mu     sync.Mutex
 	recent [8]weak.Pointer[compression]

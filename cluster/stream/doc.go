@@ -1,19 +1,22 @@
-// Package stream is what the transports over TCP have in common: it listens, connects, and moves
-// frames. Package wire says what a transport is. A [Protocol], such as that of package cluster/tls,
-// encrypts the connections and proves the keys.
+// Package stream holds the code that the transports over TCP share. It listens, connects, and moves
+// frames, and so implements wire.Transport. A [Protocol], from package cluster/tls or cluster/zmq,
+// encrypts the connections and authenticates the keys. Package wire defines the other terms, such
+// as endpoint, link and hello.
 //
-// # Concepts
+// Read transport.go first. listener.go handles inbound connections, and outbound.go outbound ones.
 //
-//	here      | elsewhere
-//	----------|-------------------------------------------------------------------------
-//	channel   | a connection that is encrypted, and carries frames
-//	executor  | a monitor: a mutex around all state of an endpoint
-//	pulse     | the common clock of heartbeats
+// # Terms
+//
+//   - A [Channel] is an encrypted connection that carries frames.
+//   - The executor runs one function at a time, and so guards all state of an endpoint. It is a
+//     mutex rather than a goroutine.
+//   - The pulse is the common clock on which all connections of a transport send their heartbeats.
 //
 // # Guarantees
 //
-// Those of package wire. The bytes of a frame are received by the goroutine that then has it
-// handled: a frame waits for no other goroutine but those that handle frames at that moment. Room
-// is made for a frame as its bytes arrive. Both ends hear something every two seconds, and close a
-// connection on which nothing has arrived for five, or on which heartbeats come in masses.
+// The guarantees of package wire hold. The goroutine that reads a frame also runs its handler, so a
+// frame waits only for the handlers that are running at that moment. Memory for a frame is
+// allocated as its bytes arrive. Both ends receive a frame or a heartbeat every two seconds. They
+// close a connection on which nothing has arrived for five seconds, or on which far too many
+// heartbeats arrive.
 package stream

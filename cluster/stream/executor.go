@@ -6,19 +6,19 @@ import (
 	"sync/atomic"
 )
 
-// executor runs one function at a time: those that were posted, and those that goroutines of
-// connections run with do. Whatever it guards needs no lock of its own.
+// executor runs one function at a time: the functions that were posted, and the functions that the
+// goroutines of connections pass to do. State that only these functions use needs no other lock.
 type executor struct {
-	ctx     context.Context // ends with the executor
+	ctx     context.Context // cancelled when the executor ends
 	cancel  context.CancelFunc
-	running sync.WaitGroup // of all goroutines
+	running sync.WaitGroup // waits for all goroutines of the transport
 
 	mu    sync.Mutex // held while a function runs
 	ended bool
 
 	postMu  sync.Mutex // guards the fields below, and is never held while a function runs
 	posted  []func()
-	waiting atomic.Bool // something was posted that has not run
+	waiting atomic.Bool // posted is not empty
 	closing bool
 }
 
@@ -42,11 +42,11 @@ func (e *executor) Post(f func()) bool {
 	return true
 }
 
-// serve runs what was posted.
+// serve runs the posted functions.
 func (e *executor) serve() { e.do(func() {}) }
 
-// do runs what was posted before, and then f. It returns false, and f is not called, once the
-// executor has ended.
+// do runs all posted functions and then f, on the caller's goroutine. Once the executor has ended,
+// it returns false and does not call f.
 func (e *executor) do(f func()) bool {
 	e.mu.Lock()
 	defer e.mu.Unlock()

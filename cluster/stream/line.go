@@ -7,20 +7,20 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// answersMax is how many answers to hellos may wait: a connection says one hello, unless that is
-// refused.
+// answersMax is how many answers to hellos may wait to be sent. A connection sends only one hello,
+// unless that is refused.
 const answersMax = 8
 
-// line is how a listener speaks to a connection. It implements wire.Line.
+// line is the sending side of an inbound connection. It implements wire.Line.
 type line struct {
 	wake    Wake
 	socket  *socket
 	session *wire.Session // nil until the hello is accepted; belongs to the executor
-	legacy  bool          // what the channel says of the other end, if it has a method Legacy
+	legacy  bool          // the result of the channel's method Legacy, if it has one
 
 	mu      sync.Mutex
 	answers [][]byte
-	replies *wire.Session // what next looks for replies in
+	replies *wire.Session // a copy of session for the writing goroutine
 }
 
 // Answer implements wire.Line.
@@ -35,7 +35,7 @@ func (l *line) Answer(frame []byte) {
 
 var _ optional.LegacyChannel = (*line)(nil)
 
-// Legacy tells the listener whose connection this is; see wire.Config.ServeLegacy.
+// Legacy reports whether the client is of release 5d3b088; see wire.Config.ServeLegacy.
 func (l *line) Legacy() bool { return l.legacy }
 
 var _ optional.ProgressLine = (*line)(nil)
@@ -55,7 +55,7 @@ func (l *line) accept(s *wire.Session) {
 	l.Schedule()
 }
 
-// next returns the frame that is sent next.
+// next returns the next frame to send. Answers to hellos come before replies.
 func (l *line) next() (frame []byte, ok bool) {
 	l.mu.Lock()
 	if len(l.answers) > 0 {

@@ -16,10 +16,10 @@ import (
 )
 
 const (
-	// acceptPause follows an accept that failed, as for want of a descriptor.
+	// acceptPause is the pause after a failed accept, for example for lack of a file descriptor.
 	acceptPause = 10 * time.Millisecond
-	// lingerTime is how long a connection whose handshake failed may go on sending. Closed at once,
-	// it would be reset, and the other end would not learn why.
+	// lingerTime is how long a connection whose handshake failed is still read. If it were closed
+	// at once, TCP would reset it, and the other end would not learn the reason.
 	lingerTime = time.Second
 )
 
@@ -28,7 +28,7 @@ type listener struct {
 	*wire.Listener
 	t      *transport
 	socket net.Listener
-	timer  *time.Timer // of wire.Listener
+	timer  *time.Timer // calls wire.Listener.Tick at the time given to WakeAt
 }
 
 var errNotAdmitted = errors.New("the key is not admitted here")
@@ -40,7 +40,7 @@ func (t *transport) listen(door *wire.Listener) (address string, err error) {
 	if err != nil {
 		return "", err
 	}
-	options := net.ListenConfig{KeepAlive: -1} // there are heartbeats
+	options := net.ListenConfig{KeepAlive: -1} // the heartbeats make TCP keepalives unnecessary
 	if l.socket, err = network.Listen(t.ctx, options, kind, address); err != nil {
 		return "", fmt.Errorf("%w; does the node run already, and is this an address of this "+
 			"machine?", err)
@@ -56,7 +56,8 @@ func (t *transport) listen(door *wire.Listener) (address string, err error) {
 	return l.socket.Addr().String(), nil
 }
 
-// localAddress returns what to listen on for "host:port". The host may be an interface's name.
+// localAddress returns the network and the address to listen on for "host:port". The host may be
+// the name of a network interface.
 func localAddress(listen string) (kind, address string, err error) {
 	host, port, err := net.SplitHostPort(listen)
 	if err != nil {
@@ -67,7 +68,7 @@ func localAddress(listen string) (kind, address string, err error) {
 	}
 	named, err := net.InterfaceByName(host)
 	if err != nil {
-		return "tcp", listen, nil // it is an address, or the name of one
+		return "tcp", listen, nil // the host is an IP address or a host name
 	}
 	all, err := named.Addrs()
 	if err != nil {
@@ -98,13 +99,14 @@ func (l *listener) run() {
 	}
 }
 
-// serve reads a connection until it ends.
+// serve performs the handshake of an inbound connection, starts its writing goroutine, and then
+// reads its frames until it ends.
 func (l *listener) serve(conn net.Conn) {
 	defer conn.Close()
 	defer context.AfterFunc(l.t.ctx, func() { _ = conn.Close() })()
 	remote, err := netip.ParseAddrPort(conn.RemoteAddr().String())
 	if err != nil {
-		return // every TCP connection has one
+		return // this cannot happen for a TCP connection
 	}
 	var ended atomic.Bool
 	c := &wire.Inbound{
@@ -154,11 +156,12 @@ func (l *listener) admit(proof wire.HandshakeKey) error {
 func dismiss(conn net.Conn) {
 	if tcp, ok := conn.(*net.TCPConn); ok && tcp.CloseWrite() == nil &&
 		tcp.SetReadDeadline(time.Now().Add(lingerTime)) == nil {
-		_, _ = io.CopyN(io.Discard, tcp, 1<<20) // ends in time, or by itself
+		_, _ = io.CopyN(io.Discard, tcp, 1<<20) // the deadline or the limit ends this
 	}
 }
 
-// read has the frames of a connection handled until it ends.
+// read passes the frames of a connection to the wire.Listener until the connection ends. Until a
+// hello is accepted, each frame is taken for a hello.
 func (l *listener) read(
 	c *wire.Inbound, channel Channel, line *line, proof wire.HandshakeKey,
 ) {

@@ -13,18 +13,18 @@ import (
 	"juno/internal/sys/network"
 )
 
-// outbound is a connection that this side makes, and makes again when it breaks. One goroutine does
-// so, and reads; another one writes. The executor owns the fields after wake.
+// outbound is an outbound connection, which is reconnected when it breaks. One goroutine connects
+// and reads, and another one writes. The executor owns the fields after wake.
 type outbound struct {
 	*wire.Link
 	t      *transport
-	ctx    context.Context // ends with Close
+	ctx    context.Context // cancelled by Close
 	cancel context.CancelFunc
-	wake   Wake // the outbox has frames
+	wake   Wake // signals that the outbox has frames
 
 	closed bool
-	paused bool               // between two attempts
-	hurry  context.CancelFunc // ends a pause, or the attempt to reach the address; nil: neither
+	paused bool               // hurry would end a pause, and not a dial
+	hurry  context.CancelFunc // ends the pause or the dial in progress; nil if there is none
 }
 
 // Start implements wire.Outbound.
@@ -36,8 +36,9 @@ func (c *outbound) Start() {
 // Schedule implements wire.Outbound.
 func (c *outbound) Schedule() { c.wake.Signal() }
 
-// RetryNow implements wire.Outbound. An attempt that began before the peer was up may hang or fail,
-// so another one follows at once, but only once.
+// RetryNow implements wire.Outbound. It ends a pause. It also abandons a dial in progress, because
+// one that began before the peer was up may hang or fail. It does that only once, so that the dial
+// which follows can finish.
 func (c *outbound) RetryNow() {
 	if c.hurry != nil && (c.paused || !c.PeerUp) {
 		c.Pause = 0
@@ -57,7 +58,7 @@ func (c *outbound) Close(err error) {
 	c.Link.Close(err)
 }
 
-// run makes the connection until Close.
+// run connects again and again, with a backoff, until Close.
 func (c *outbound) run() {
 	for c.ctx.Err() == nil {
 		hurried := false
@@ -82,8 +83,8 @@ func (c *outbound) run() {
 	}
 }
 
-// patiently calls wait with a context that ends if there is a reason for another attempt at once,
-// and reports whether there was.
+// patiently calls wait with a context that RetryNow or Close can cancel, and reports whether that
+// happened. paused says whether wait is the pause between two attempts.
 func (c *outbound) patiently(paused bool, wait func(ctx context.Context)) (hurried bool) {
 	ctx, cancel := context.WithCancel(c.ctx)
 	defer cancel()
@@ -93,8 +94,8 @@ func (c *outbound) patiently(paused bool, wait func(ctx context.Context)) (hurri
 	return ctx.Err() != nil
 }
 
-// attempt connects, and returns why there is no connection any more. hurried is set where another
-// attempt takes the place of this one.
+// attempt connects and carries frames until the connection breaks, and returns the reason why it
+// failed or broke. It sets hurried if the dial was abandoned for an immediate new attempt.
 func (c *outbound) attempt(hurried *bool) error {
 	var conn net.Conn
 	var err error
@@ -107,7 +108,7 @@ func (c *outbound) attempt(hurried *bool) error {
 		return fmt.Errorf("%w: %w; is the address right, and does the node run?",
 			wire.ErrUnreachable, causeOf(err))
 	}
-	*hurried = false // it is there
+	*hurried = false // the dial has succeeded anyway
 	defer conn.Close()
 	defer context.AfterFunc(c.ctx, func() { _ = conn.Close() })()
 	s := newSocket(conn)
@@ -123,8 +124,8 @@ func (c *outbound) attempt(hurried *bool) error {
 	return c.carry(s, channel)
 }
 
-// causeOf returns an error of the network without its addresses: the port on this side is another
-// one at every attempt, and a problem that stays the same is told once.
+// causeOf strips the addresses from a network error. The local port differs at every attempt, so
+// the same problem would otherwise look new each time and be reported again.
 func causeOf(err error) error {
 	if op := (*net.OpError)(nil); errors.As(err, &op) {
 		return op.Err
@@ -132,7 +133,8 @@ func causeOf(err error) error {
 	return err
 }
 
-// handshake encrypts a connection, and proves both keys.
+// handshake encrypts a connection and authenticates both keys. It translates a failure into one of
+// the errors of package wire.
 func (c *outbound) handshake(conn net.Conn) (Channel, error) {
 	channel, err := c.t.own.Connect(c.ctx, conn, c.wake, c.Server)
 	switch {
@@ -162,14 +164,14 @@ func (c *outbound) refused() error {
 		"client there?%s", wire.ErrNotAdmitted, c.Hello.Key.ID(), release)
 }
 
-// errSilent is a remote end that says nothing in time.
+// errSilent reports a remote end that does not answer in time.
 var errSilent = fmt.Errorf("%w: the remote end accepted the connection but did not answer "+
 	"within %s; is it stopped, overloaded, or not a Juno node?", wire.ErrUnreachable,
 	wire.HandshakeTimeout)
 
-// greet says hello, and handles the answer.
+// greet sends the hello, and handles the answer.
 func (c *outbound) greet(s *socket, channel Channel) error {
-	_ = channel.Write(wire.AppendHello(nil, &c.Hello)) // where it fails, Read says why
+	_ = channel.Write(wire.AppendHello(nil, &c.Hello)) // if this fails, Read returns the reason
 	_ = channel.Flush()
 	answer, readErr := channel.Read(wire.HelloBytesMax)
 	switch no := (*FrameError)(nil); {
@@ -203,7 +205,7 @@ func (c *outbound) carry(s *socket, channel Channel) error {
 	defer func() {
 		close(done)
 		_ = s.Close()
-		<-written // or two would take frames from the outbox
+		<-written // the next attempt's writer must not compete for the outbox
 	}()
 	c.t.running.Go(func() {
 		defer close(written)

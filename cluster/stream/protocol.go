@@ -12,49 +12,52 @@ import (
 	"juno/cluster/wire"
 )
 
-// Protocol encrypts TCP connections, proves the keys of both ends, and says where frames begin.
+// Protocol encrypts TCP connections, authenticates the keys of both ends, and delimits frames.
 type Protocol struct {
 	Name     juno.Transport
 	Identify wire.Identify
-	// Own prepares what all handshakes under a key have in common. Identify has accepted the key.
+	// Own returns the Handshaker for a local key, which Identify has already accepted.
 	Own func(juno.PrivateKey) (Handshaker, error)
 }
 
-// Handshaker shakes hands under one key. The caller bounds the time, and closes the connection.
-// What it reads and writes goes past Go's scheduler, so the connection must be used as it is given.
+// Handshaker performs handshakes with one local key. The caller limits their duration, and closes
+// the connection. The connection's reads and writes bypass Go's scheduler, so it must be used as it
+// is given.
 type Handshaker interface {
-	// Accept shakes hands on a connection that others have made. It returns the key that they have
-	// proven, which admit has accepted. If admit returns an error, the other end is told that its
-	// key is refused.
+	// Accept performs the handshake on an inbound connection. It returns the key that the other end
+	// has proven and that admit has accepted. If admit returns an error, the other end is notified
+	// that its key is refused.
 	Accept(
 		ctx context.Context, conn net.Conn, wake Wake, admit func(wire.HandshakeKey) error,
 	) (Channel, wire.HandshakeKey, error)
-	// Connect shakes hands on a connection to the holder of a key. The error wraps wire.ErrWrongKey
-	// if the other end is somebody else, and ErrRefused if that refuses the key of this side.
+	// Connect performs the handshake on an outbound connection to the holder of the key server. The
+	// error wraps wire.ErrWrongKey if the other end has another key, and ErrRefused if it refuses
+	// the local key.
 	Connect(
 		ctx context.Context, conn net.Conn, wake Wake, server wire.HandshakeKey,
 	) (Channel, error)
 }
 
-// Channel carries frames over a connection. One goroutine reads, another one calls the other
-// methods. One that is an io.Closer is closed when its connection ends.
+// Channel carries frames over a connection. One goroutine calls Read, and another one calls the
+// other methods. A Channel that is an io.Closer is closed when its connection ends.
 type Channel interface {
-	// Read returns the next frame, an empty one for a heartbeat. The error is a *FrameError if the
-	// other end has sent what is none, and wraps ErrRefused if it refuses the key of this side.
+	// Read returns the next frame, or an empty frame for a heartbeat. most limits its size. The
+	// error is a *FrameError if the other end has sent an invalid frame, and wraps ErrRefused if it
+	// refuses the local key.
 	Read(most int) ([]byte, error)
-	// Write takes a frame, and may keep it until Flush. It does not change it.
+	// Write sends a frame, or buffers it until Flush. It does not change the frame.
 	Write(frame []byte) error
-	// Beat tells the other end, with the next Flush, that this one lives, unless the other end asks
-	// for that.
+	// Beat adds a heartbeat to the next Flush. It may omit the heartbeat if the channel already
+	// answers the heartbeats of the other end.
 	Beat() error
-	// Flush sends what waits.
+	// Flush sends the buffered data.
 	Flush() error
 }
 
-// ErrRefused is a remote end that does not admit the key of this side.
+// ErrRefused means that the remote end does not admit the local key.
 var ErrRefused = errors.New("the remote end refused the key")
 
-// FrameError is what is no frame, or too long.
+// FrameError reports received bytes that are not a valid frame, or a frame that is too long.
 type FrameError struct{ Problem string }
 
 // TooLong returns the error for a frame beyond the limit.
@@ -65,8 +68,8 @@ func TooLong(length uint64, most int) error {
 // Error says what is wrong.
 func (e *FrameError) Error() string { return e.Problem }
 
-// growBytes is how much room a frame gets before any of it has arrived. More follows as its bytes
-// do, so that a length alone takes no memory.
+// growBytes is how much memory is allocated for a frame before any of it has arrived. The buffer
+// grows as the bytes arrive, so that a false length alone cannot use up memory.
 const growBytes = 256 << 10
 
 // ReadBytes returns the next n bytes.
@@ -88,15 +91,15 @@ func ReadBytes(r io.Reader, n int) ([]byte, error) {
 // heartbeatsMax is how many heartbeats may come within HeartbeatTTL. Both ends together send five.
 const heartbeatsMax = 100
 
-// frames reads a channel, without its heartbeats.
+// frames wraps a channel, and filters out its heartbeats.
 type frames struct {
 	Channel
-	beats int
-	since time.Time // when beats was 0
+	beats int       // the number of heartbeats since the time below
+	since time.Time // when the current interval of HeartbeatTTL began
 }
 
-// Read returns the next frame that is not empty. Heartbeats in masses are an error: they count
-// towards no rate.
+// Read returns the next frame that is not a heartbeat. More than heartbeatsMax heartbeats in one
+// interval are an error, because no rate limit covers them.
 func (f *frames) Read(most int) ([]byte, error) {
 	for {
 		frame, err := f.Channel.Read(most)
@@ -113,7 +116,7 @@ func (f *frames) Read(most int) ([]byte, error) {
 	}
 }
 
-// release closes a channel that holds more than memory.
+// release closes a channel if it implements io.Closer.
 func release(c Channel) {
 	if closer, holds := c.(io.Closer); holds {
 		_ = closer.Close() // the connection has ended anyway
@@ -126,7 +129,8 @@ type Wake chan struct{}
 // NewWake returns a Wake.
 func NewWake() Wake { return make(chan struct{}, 1) }
 
-// Signal wakes the goroutine. One that is awake looks again before it sleeps.
+// Signal wakes the goroutine. If it is already awake, it checks for work once more before it
+// sleeps.
 func (w Wake) Signal() {
 	select {
 	case w <- struct{}{}:

@@ -9,8 +9,9 @@ import (
 	"juno/internal/sys/rawconn"
 )
 
-// socket is a TCP connection. Until it is live, all has to happen within HandshakeTimeout. Then a
-// read fails that waits longer than HeartbeatTTL.
+// socket is a TCP connection with deadlines. Until setLive is called, all reads and writes must
+// finish within HandshakeTimeout of its creation. Afterwards a read fails if it waits longer than
+// HeartbeatTTL.
 type socket struct {
 	net.Conn
 	live atomic.Bool
@@ -20,11 +21,11 @@ type socket struct {
 
 // newSocket returns a socket that reads and writes as cheaply as the system allows.
 func newSocket(conn net.Conn) *socket {
-	_ = conn.SetDeadline(time.Now().Add(wire.HandshakeTimeout)) // fails where reads do, too
+	_ = conn.SetDeadline(time.Now().Add(wire.HandshakeTimeout)) // if this fails, so do the reads
 	return &socket{Conn: rawconn.Wrap(conn)}
 }
 
-// setLive replaces the time of the handshake by that of heartbeats.
+// setLive replaces the deadline of the handshake by the heartbeat timeout.
 func (s *socket) setLive() {
 	_ = s.SetDeadline(time.Time{}) // as in newSocket
 	s.live.Store(true)
@@ -42,7 +43,8 @@ func (s *socket) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// measured is a channel that tells its socket where frames end.
+// measured wraps a channel, and resets its socket's count of incomplete bytes at the end of each
+// frame.
 type measured struct {
 	Channel
 	socket *socket
@@ -55,8 +57,9 @@ func (m measured) Read(most int) ([]byte, error) {
 	return frame, err
 }
 
-// pulse is when the connections of a transport send their heartbeats: all at the same moments, so
-// that a node with many connections wakes up once for all of them, and so does its peer.
+// pulse is the clock on which all connections of a transport send their heartbeats. They send them
+// at the same moments, so that a node with many connections wakes up once for all of them, and so
+// does its peer.
 type pulse struct{ began time.Time }
 
 // next returns the time until the next heartbeat.
@@ -64,8 +67,8 @@ func (p pulse) next() time.Duration {
 	return wire.HeartbeatEvery - time.Since(p.began)%wire.HeartbeatEvery
 }
 
-// write writes what next returns, whenever there is something, and heartbeats, until done or until
-// the connection breaks.
+// write is the writing goroutine of a connection. It writes the frames that next returns, and the
+// heartbeats, until done is closed or the connection breaks.
 func write(
 	c Channel, wake Wake, done <-chan struct{}, p pulse, next func() (frame []byte, ok bool),
 ) {
@@ -80,7 +83,8 @@ func write(
 			if c.Write(frame) != nil {
 				return
 			}
-			select { // there may always be another frame
+			// Send heartbeats here too, because on a busy connection this loop may never end.
+			select {
 			case <-beat.C:
 				if tell() != nil {
 					return

@@ -41,8 +41,8 @@ type transport struct {
 	protocol      *Protocol
 	own           Handshaker
 	pulse         pulse
-	frameBytesMax int                // of the frames of a client's node
-	outbound      map[*outbound]bool // that were started
+	frameBytesMax int                // limits the frames that a client receives from its node
+	outbound      map[*outbound]bool // the connections that were started and not closed
 	compressed    compressCache
 }
 

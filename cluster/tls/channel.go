@@ -18,7 +18,8 @@ import (
 
 const (
 	lengthBytes = 4
-	// writeBytes is how much is encrypted and written at once where frames are short: a record.
+	// writeBytes is the size of the write buffer, and of one TLS record. Short frames are collected
+	// in it and encrypted together.
 	writeBytes = 16 << 10
 	readBytes  = 4 << 10
 )
@@ -51,12 +52,12 @@ func (h *handshaker) Accept(
 	}))
 	err := c.HandshakeContext(ctx)
 	if foreign := (tls.RecordHeaderError{}); errors.As(err, &foreign) {
-		_, _ = conn.Write(wire.TLSRefusal) // it may be gone
+		_, _ = conn.Write(wire.TLSRefusal) // the other end may already be gone
 	}
 	return newChannel(c), proof, err
 }
 
-// errOtherKey is a remote end that has proven another key than ours expects.
+// errOtherKey is the hint for a remote end that has proven another key than the expected one.
 var errOtherKey = errors.New("do address and key belong to the same node?")
 
 // Connect implements stream.Handshaker.
@@ -107,8 +108,9 @@ func (c *channel) Read(most int) ([]byte, error) {
 	return stream.ReadBytes(c.in, int(n))
 }
 
-// refusal recognizes the alert that refuses our key. In TLS 1.3 the listening side looks at it
-// after our handshake has ended.
+// refusal turns the alert that refuses the local key into stream.ErrRefused. The alert arrives at
+// the first read, because in TLS 1.3 the server checks the client's key after the client's
+// handshake has ended.
 func refusal(err error) error {
 	if remote := (*net.OpError)(nil); errors.As(err, &remote) && remote.Op == "remote error" {
 		return fmt.Errorf("%w: %w", stream.ErrRefused, err)

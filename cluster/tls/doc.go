@@ -1,31 +1,29 @@
 // Package tls is the transport over TLS 1.3 between the nodes of a cluster, and between clients and
-// nodes. Package wire says what a transport is, and package stream opens the connections and moves
-// the frames. This one proves the keys, and says where frames begin.
-//
-// # Concepts
-//
-//	here      | elsewhere
-//	----------|-------------------------------------------------------------------------
-//	identity  | a self-signed certificate whose key is pinned (RFC 7250 without its extension)
+// nodes. Package wire defines what a transport does, and package stream opens the connections and
+// moves the frames. This package authenticates the keys (identity.go) and delimits the frames
+// (channel.go).
 //
 // # Keys
 //
-// The key of a certificate is the ed25519 key of the node or client itself, and the other end looks
-// at nothing else: no name, no date, no authority. A certificate is made when a program starts, and
-// proves nothing; the handshake signs with the key (CertificateVerify, RFC 8446 §4.4.3). What it
-// signs begins with 64 spaces and a text of TLS; everything that Juno signs begins with a domain
-// tag of its own, so neither can be taken for the other. There are no session tickets: a key that
-// has ended cannot be resumed.
+// Each side presents a self-signed certificate whose key is the ed25519 key of the node or client
+// itself. The other side pins that key, like a raw public key of RFC 7250 but without its
+// extension, and ignores names, dates and authorities. The certificate is created when the program
+// starts, and proves nothing. The proof is the handshake's signature with the key
+// (CertificateVerify, RFC 8446 §4.4.3).
+//
+// The bytes that TLS signs begin with 64 spaces and a context string, and everything that Juno
+// signs begins with a domain tag of its own. So neither kind of signature can be mistaken for the
+// other. Session tickets are disabled, so that a removed key cannot resume a session.
 //
 // # Format
 //
-// A frame is its length in four bytes, big-endian, and its bytes. The length is checked before room
-// is made for the frame: 512 bytes before the hello is accepted, then what the configuration says.
-// An empty frame is a heartbeat. Each side sends one every two seconds, and closes a connection on
-// which nothing has arrived for five.
+// A frame is its length in four bytes, big-endian, followed by its bytes. The length is checked
+// before memory is allocated. The limit is 512 bytes until the hello is accepted, and the
+// configured one afterwards. An empty frame is a heartbeat. Each side sends one every two seconds,
+// and closes a connection on which nothing has arrived for five.
 //
 // # Non-goals
 //
-// The package makes no use of the certificates of others, and cannot be put behind a proxy that
-// ends TLS. One that passes bytes on is fine.
+// The package does not use certificates from an authority, and cannot run behind a proxy that
+// terminates TLS. A proxy that only passes bytes on works.
 package tls

@@ -18,7 +18,8 @@ func identify(key juno.PublicKey) (wire.HandshakeKey, error) {
 	return wire.HandshakeKey(key), key.Check()
 }
 
-// newCertificate returns a certificate of a key, with the key. It says nothing else.
+// newCertificate returns a self-signed certificate for a key, together with the private key. The
+// certificate contains no other information.
 func newCertificate(key juno.PrivateKey) (tls.Certificate, error) {
 	seed := key.Seed()
 	private := ed25519.NewKeyFromSeed(seed[:])
@@ -31,15 +32,15 @@ func newCertificate(key juno.PrivateKey) (tls.Certificate, error) {
 	return tls.Certificate{Certificate: [][]byte{cert}, PrivateKey: private}, nil
 }
 
-// newConfig returns the configuration of one side, which has a certificate. admit decides on the
-// key that the other side has proven; its error ends the handshake.
+// newConfig returns the TLS configuration for one side, with its own certificate. admit is called
+// with the key that the other side has proven. If it returns an error, the handshake fails.
 func newConfig(own tls.Certificate, admit func(wire.HandshakeKey) error) *tls.Config {
 	return &tls.Config{
 		Certificates: []tls.Certificate{own},
 		MinVersion:   tls.VersionTLS13,
 		NextProtos:   []string{compressedProtocol},
 		ClientAuth:   tls.RequireAnyClientCert,
-		// Names, dates and authorities say nothing here. VerifyConnection pins the key.
+		// Names, dates and authorities are irrelevant here, because VerifyConnection pins the key.
 		InsecureSkipVerify:          true,
 		SessionTicketsDisabled:      true,
 		DynamicRecordSizingDisabled: true, // a frame is of use only once it is whole

@@ -8,20 +8,21 @@ import (
 	"juno"
 )
 
-// HandshakeKey is the key that the handshake of a transport proves. It follows from the ed25519 key
-// of a node or a client.
+// HandshakeKey is the public key that a transport's handshake authenticates. It is derived from the
+// ed25519 key of a node or a client. With TLS it is that key itself, and with ZeroMQ it is the
+// corresponding X25519 key.
 type HandshakeKey [32]byte
 
-// Identify returns the key that the handshake proves for an ed25519 key, or an error if the key is
-// unusable: with a point of small order anybody could complete the handshake.
+// Identify returns the HandshakeKey for an ed25519 key. It returns an error if the key is unusable,
+// such as a point of small order, with which anybody could complete the handshake.
 type Identify func(juno.PublicKey) (HandshakeKey, error)
 
-// principal is what one ed25519 key is allowed to connect as. A key may be that of a peer, a client
-// and an administrator at once.
+// principal lists the roles in which one ed25519 key may connect. A key may belong to a peer, a
+// client and an administrator at once.
 type principal struct {
-	proof  HandshakeKey
-	guest  HandshakeKey // what the handshake proves if the key is external; see guestKey
-	node   juno.NodeID  // 0: not a peer
+	proof  HandshakeKey // the key's own HandshakeKey
+	guest  HandshakeKey // the HandshakeKey used with an external signer; see guestKey
+	node   juno.NodeID  // 0 if the key is not a peer's
 	client bool
 	admin  bool
 }
@@ -29,19 +30,19 @@ type principal struct {
 // serves reports whether the key may send requests.
 func (p principal) serves() bool { return p.client || p.admin }
 
-// allowlist holds the keys that may connect. The handshake looks up the key that it proves, because
-// it may know no other; the hello looks up the ed25519 key.
+// allowlist holds the keys that may connect. It is indexed twice: the handshake knows only the
+// HandshakeKey, and the hello then names the ed25519 key. It is safe for concurrent use.
 //
-// Over ZeroMQ two ed25519 keys, P and -P, share one key of the handshake. Registering -P gains an
-// attacker nothing: the handshake needs the secret of P. The owner of P could send a hello as -P,
-// an identity that another client registered and cannot use.
+// Over ZeroMQ two ed25519 keys, P and -P, have the same HandshakeKey. An attacker gains nothing by
+// registering -P, because the handshake needs the secret of P. The owner of P could send a hello as
+// -P, but that is an identity which another client has registered and cannot use.
 type allowlist struct {
 	identify   Identify
 	cluster    juno.ClusterID
-	node       juno.PublicKey // of the listener
+	node       juno.PublicKey // the key of the listening node
 	mu         sync.RWMutex
 	principals map[juno.PublicKey]principal
-	proofs     map[HandshakeKey]bool // true for a guest key
+	proofs     map[HandshakeKey]bool // all allowed handshake keys; true for a guest key
 }
 
 // allows reports whether the key of a handshake may connect.
@@ -59,7 +60,9 @@ func (a *allowlist) isGuest(k HandshakeKey) bool {
 	return a.proofs[k]
 }
 
-// proves reports whether a handshake and its hello prove the hello's key, whose principal is p.
+// proves reports whether the sender of a hello holds the key that the hello names, whose principal
+// is p. Either the handshake has used that key, or it has used the guest key and the hello is
+// signed.
 func (a *allowlist) proves(p principal, proof HandshakeKey, h *Hello) bool {
 	switch {
 	case p == (principal{}):
@@ -100,8 +103,9 @@ func (a *allowlist) setAdmins(keys []juno.PublicKey) error {
 	return a.setRole("administrators", keys, func(p *principal, i int) { p.admin = i >= 0 })
 }
 
-// setRole gives a role to keys, and takes it from all others. set notes the role of the key of that
-// number in a principal, or with -1 that there is none.
+// setRole gives a role to keys, and takes it from all other keys. set(p, i) must record in p that
+// keys[i] has the role, and set(p, -1) must remove the role from p. A key that is left without any
+// role is removed from the list.
 func (a *allowlist) setRole(role string, keys []juno.PublicKey, set func(*principal, int)) error {
 	var err error
 	proofs := make([]principal, len(keys))
@@ -140,8 +144,8 @@ func (a *allowlist) setRole(role string, keys []juno.PublicKey, set func(*princi
 	return err
 }
 
-// proofsOf returns a principal with the keys of the handshake. It converts only keys that are not
-// in the list yet: long lists are set often, with few changes.
+// proofsOf returns a principal that has the handshake keys for a key. It derives them only for a
+// key that is not in the list yet, because long lists are set often and with few changes.
 func (a *allowlist) proofsOf(key juno.PublicKey) (p principal, err error) {
 	if p = a.lookup(key); p != (principal{}) {
 		return p, nil

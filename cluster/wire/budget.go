@@ -2,37 +2,40 @@ package wire
 
 import "fmt"
 
-// Budgets of connections that others make. They are smaller where the process may open few files;
-// see budgetOf.
+// These constants limit inbound connections. The actual limits are lower if the process may open
+// only few files; see budgetOf.
 const (
 	// ClientConnsMax bounds the connections of all clients to one endpoint. One costs about 50 KiB.
 	ClientConnsMax = 1024
 	// ConnsPerClientMax bounds the connections of one client to one endpoint. Several programs may
 	// share a key, and a client may reconnect before its old connection times out.
 	ConnsPerClientMax = 16
-	// AdminConnsMax bounds the connections of all administrators. Those of clients do not count.
+	// AdminConnsMax bounds the connections of all administrators, in addition to the clients'.
 	AdminConnsMax = 32
-	// NewcomersMax bounds the connections that have not said a valid hello yet.
+	// NewcomersMax bounds the newcomers, which are the connections that have not sent a valid hello
+	// yet.
 	NewcomersMax = 256
-	// NewcomersPerAddressMax bounds those of one address: a building behind one address may start
-	// its programs at the same moment.
+	// NewcomersPerAddressMax bounds the newcomers from one address. It is high because many
+	// programs behind one address may start at the same moment.
 	NewcomersPerAddressMax = 64
 
-	// peerDescriptors is what a peer takes at most: two connections each way, and one for each of
-	// ours that asks what the peer speaks (CheckTransport).
+	// peerDescriptors is the most connections that one peer needs: two in each direction, and a
+	// CheckTransport probe for each of the two outbound ones.
 	peerDescriptors = 6
-	// filesMax is how many descriptors belong to the log, the store and the snapshots.
+	// filesMax is the number of descriptors reserved for the log, the store and the snapshots.
 	filesMax = 512
-	// descriptorsMin is what must be left for connections from outside.
+	// descriptorsMin is the minimum number of connections that must be left for newcomers, clients
+	// and administrators.
 	descriptorsMin = 32
 )
 
 // budget is how many connections of each kind an endpoint accepts.
 type budget struct{ newcomers, perAddress, clients, admins int }
 
-// budgetOf divides the descriptors that a process may have: at most half are for files, then come
-// the peers. Of the rest a quarter is nobody's, because a connection is accepted before the gate
-// can refuse it. A connection takes each descriptors. It returns an error if too few are left.
+// budgetOf divides the file descriptors that the process may open. Up to half are reserved for
+// files, and then the peers get theirs. A quarter of the rest stays unassigned, because a
+// connection must be accepted before the gate can refuse it. each is the number of descriptors that
+// one connection uses. budgetOf returns an error if too few are left.
 func budgetOf(descriptors, each, peers int) (budget, error) {
 	left := (descriptors-min(filesMax, descriptors/2))/each - peers*peerDescriptors
 	if left < descriptorsMin {
@@ -47,5 +50,6 @@ func budgetOf(descriptors, each, peers int) (budget, error) {
 	return b, nil
 }
 
-// unlimitedDescriptors stands for the limit of a system that tells none: all such allow more.
+// unlimitedDescriptors is the limit that is assumed if the system reports none. All such systems
+// allow more.
 const unlimitedDescriptors = 2 * filesMax

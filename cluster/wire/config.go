@@ -11,13 +11,15 @@ import (
 
 // Limits and times.
 const (
-	// FrameBytesDefault is the longest frame unless Config says otherwise: the longest message
-	// of the consensus core has 24 MiB.
+	// FrameBytesDefault is the default limit for the size of a frame. The longest message of the
+	// consensus core has 24 MiB.
 	FrameBytesDefault = 25 << 20
-	// RequestRateDefault is several times what the fastest node can take in.
+	// RequestRateDefault is the default for Config.RequestRateMax, in bytes per second. It is
+	// several times the rate that the fastest node can process.
 	RequestRateDefault = 64 << 20
 
-	// laneFramesMax bounds a lane in frames: short frames cost more than their bytes.
+	// laneFramesMax bounds the number of frames in a lane, because a short frame takes more memory
+	// than its bytes.
 	laneFramesMax = 1 << 16
 	// disconnectedBytesMax bounds a lane of a peer that is not connected. Most of its frames
 	// are obsolete by the time the peer is back; the newest few may still be useful.
@@ -25,17 +27,17 @@ const (
 	// replyBytesMax bounds the queued replies of one session. Replies beyond it are dropped.
 	replyBytesMax = 16 << 20
 
-	// Times that all transports keep.
-	BackoffMin       = 10 * time.Millisecond // before the first retry; doubles up to BackoffMax
+	// All transports use these times.
+	BackoffMin       = 10 * time.Millisecond // the first pause before a retry; it doubles
 	BackoffMax       = time.Second
-	ConnectTimeout   = 2 * time.Second // of TCP, and of a lookup with its probe
+	ConnectTimeout   = 2 * time.Second // for the TCP connection, and for CheckTransport
 	HandshakeTimeout = 5 * time.Second // from connect to the answer to the hello
-	HeartbeatEvery   = 2 * time.Second // the connecting side shows that it is there
-	HeartbeatTTL     = 5 * time.Second // either side closes when it has heard nothing
+	HeartbeatEvery   = 2 * time.Second // the interval between heartbeats
+	HeartbeatTTL     = 5 * time.Second // either side closes after this much silence
 )
 
-// laneBytesDefault bounds the lanes. A vote has a few hundred bytes, an AppendEntries with a full
-// batch a few MiB, and a message that lets a node catch up at most 16 MiB.
+// laneBytesDefault holds the default size limit of each lane. A vote has a few hundred bytes, an
+// append with a full batch has a few MiB, and a sync reply has at most 16 MiB of entries.
 var laneBytesDefault = [LaneCount]int{1 << 20, 8 << 20, 64 << 20, 32 << 20}
 
 // Peer is another node of the cluster.
@@ -64,20 +66,21 @@ type Config struct {
 	// nothing once the client has disconnected. A response must not change afterwards. If Serve
 	// is nil, clients are refused.
 	Serve func(client juno.PublicKey, request []byte, reply func(response []byte))
-	// ServeLegacy, if not nil, takes the place of Serve for clients that connect as those of
-	// release 5d3b088 do: their Line has a method Legacy that returns true.
+	// ServeLegacy, if not nil, is called instead of Serve for clients that connect in the way of
+	// release 5d3b088. The Line of such a client has a method Legacy that returns true.
 	ServeLegacy func(client juno.PublicKey, request []byte, reply func(response []byte))
-	// OnChange, if not nil, is called when both connections to a peer are up, when one breaks,
-	// and when one fails for another reason than before; from the goroutine of Deliver.
+	// OnChange, if not nil, is called when both connections to a peer are up, when one breaks, and
+	// when one fails for a new reason. It is called from the goroutine of Deliver.
 	OnChange func(PeerStatus)
 
-	FrameBytesMax int // 0: FrameBytesDefault; a longer frame ends its connection
-	// RequestBytesMax is the same for frames of clients; 0: FrameBytesMax.
+	FrameBytesMax int // 0 means FrameBytesDefault; a longer frame ends its connection
+	// RequestBytesMax is the same limit for the frames of clients. 0 means FrameBytesMax.
 	RequestBytesMax int
-	// RequestRateMax is how many bytes the clients of one key may send in a second, and at once
-	// after a pause; more ends their connections. 0: RequestRateDefault.
+	// RequestRateMax is how many bytes per second the clients of one key may send, and also the
+	// largest burst after a pause. A connection that exceeds it is closed. 0 means
+	// RequestRateDefault.
 	RequestRateMax int
-	LaneBytesMax   [LaneCount]int // 0: a default of 1 to 64 MiB
+	LaneBytesMax   [LaneCount]int // 0 means the lane's default, from 1 to 64 MiB
 }
 
 // prepare checks a configuration, and replaces limits that are 0 by their defaults.
@@ -124,8 +127,8 @@ func withDefaults(frame int, lanes [LaneCount]int) (int, [LaneCount]int) {
 	return frame, lanes
 }
 
-// Reasons why there is no connection. The errors that wrap them name the peer, its address, what
-// was expected, what was found, and what to do.
+// These errors give the reason why there is no connection. The errors that wrap them name the peer,
+// its address, what was expected, what was found, and what to do.
 var (
 	// ErrUnreachable: there is no TCP connection, or the remote end is not a Juno node.
 	ErrUnreachable = errors.New("unreachable")
@@ -161,12 +164,12 @@ type DialConfig struct {
 	// Receive is called with every frame of the node, always from the same goroutine, and must
 	// return soon. Receive owns the frame.
 	Receive func(frame []byte)
-	// OnChange, if not nil, is called with nil when the connection is up, and with the reason
-	// when it is not; from the goroutine of Receive.
+	// OnChange, if not nil, is called with nil when the connection comes up, and with the reason
+	// when it is down. It is called from the goroutine of Receive.
 	OnChange func(problem error)
 
-	FrameBytesMax int // 0: FrameBytesDefault
-	QueueBytesMax int // of queued requests; 0: 32 MiB
+	FrameBytesMax int // 0 means FrameBytesDefault
+	QueueBytesMax int // limits the queued requests; 0 means 32 MiB
 }
 
 // PeerStatus is the state of the connections to a peer. Its counts begin when SetPeers adds or
@@ -177,7 +180,7 @@ type PeerStatus struct {
 	Since       time.Time // when Connected last changed
 	Problem     error     // nil if Connected; wraps one of the errors of this package
 	Software    string    // name of the peer's program; empty before its first answer
-	Twice       time.Time // when two processes with its key were last noticed; zero: never
+	Twice       time.Time // when two processes with its key were last noticed, or zero
 	FramesOut   uint64    // handed to the connection
 	BytesOut    uint64
 	FramesIn    uint64

@@ -20,9 +20,9 @@ type Conn struct {
 	problem error
 }
 
-// Dial begins to connect to a node and returns at once. Conn.Err returns the state. open returns
-// the transport for frames of at most so many bytes, under cfg.TransportKey; the connection closes
-// it.
+// Dial begins to connect to a node and returns at once. Conn.Err reports the state of the
+// connection. open must return a transport that uses the key cfg.TransportKey and accepts frames of
+// at most frameBytesMax bytes. The Conn closes that transport.
 func Dial(
 	cfg DialConfig, identify Identify, open func(frameBytesMax int) (Transport, error),
 ) (*Conn, error) {

@@ -1,75 +1,81 @@
-// Package wire is what all transports between the nodes of a cluster, and between clients and
-// nodes, have in common: lanes, budgets, the hello, who may connect, what is reported. It opens no
-// socket and does not interpret frames. Package cluster/stream opens connections and moves frames,
-// packages cluster/zmq and cluster/tls encrypt them, and package wiretest has the tests that every
-// transport must pass.
+// Package wire holds the logic that all transports share, between the nodes of a cluster and
+// between clients and nodes: send queues, connection limits, the hello, authorization and status.
+// It opens no socket and does not interpret frames. Package cluster/stream opens the connections
+// and moves the frames, and packages cluster/zmq and cluster/tls encrypt them. Package wiretest has
+// the tests that every transport must pass. Applications use these packages through the packages
+// server and client.
 //
-// # Concepts
+// Read endpoint.go first. listener.go is the inbound side, and link.go the outbound side.
 //
-// An [Endpoint] is a node's listener and its connections to peers. It listens on one port for
-// peers and clients, and makes two connections to every peer: an urgent one for votes and
-// evidence, and a bulk one for entries and commands. So a vote never queues behind megabytes of
-// entries in a socket buffer. The sender names the [Lane] of a frame; within a connection lower
-// lanes go first. Node A's connections to B carry frames of A only; B makes its own. A [Conn] is a
-// client's connection to one node: it carries requests, and the responses to them.
+// # Terms
 //
-//	here         | elsewhere
-//	-------------|-------------------------------------------------------------------
-//	lane         | traffic class, priority queue
-//	session      | connection that was accepted
-//	link         | connection that this side makes, with its backoff
-//	hello, answer| handshake of the application, after that of the transport
-//	allowlist    | pinned public keys
-//	executor     | event loop, reactor; or a mutex around the state
+//   - A frame is one message. It arrives whole or not at all.
+//   - An [Endpoint] is a node's listener together with its connections to its peers.
+//   - A [Conn] is a client's connection to one node. It carries requests and their responses.
+//   - A [Lane] is a priority class of frames, with its own send queue.
+//   - A [Link] is an outbound connection, which is reconnected with a backoff.
+//   - The handshake is the transport's own, such as the TLS handshake. The [Hello] and its [Answer]
+//     follow it, and identify the cluster, the node and the purpose of the connection.
+//   - A newcomer is an inbound connection whose hello has not been accepted yet. A [Session] is one
+//     whose hello was accepted.
+//   - The allowlist holds the public keys that may connect.
+//   - The executor is the transport's event loop. It runs one function at a time, so the state that
+//     it owns needs no lock.
+//
+// An endpoint listens on one port for peers and clients. It makes two connections to every peer: an
+// urgent one for votes and evidence, and a bulk one for entries and commands. A vote therefore
+// never waits behind megabytes of entries in a socket buffer. Within a connection, lower lanes are
+// sent first. The connections from node A to node B carry only A's frames, and B makes its own
+// connections to A.
 //
 // # Admission
 //
-// The handshake of the transport proves a key, and admits those of peers and of the clients given
-// to [Endpoint.SetClients] and of the administrators given to [Endpoint.SetAdmins]. A connection
-// under any other key is closed before it can send a frame. That key, and not the content of a
-// frame, decides which node or client sent it.
+// The handshake authenticates a key. It admits the keys of peers, of the clients given to
+// [Endpoint.SetClients] and of the administrators given to [Endpoint.SetAdmins]. A connection with
+// any other key is closed before it can send a frame. That key, and not the content of a frame,
+// determines which node or client sent the frame.
 //
-// A client whose key is held by an external signer shakes hands under a guest key, which is derived
-// from its public key, and signs its hello for this node instead. Its connection counts as one
-// without a hello until then, and gets one hello only.
+// A client whose key is held by an external signer performs the handshake with a guest key, which
+// is derived from its public key, and signs its hello for this node instead. Its connection counts
+// as a newcomer until then, and may send only one hello.
 //
 // # Budgets
 //
-// What others may use of an endpoint is bounded for everybody by itself, so that nobody can use up
-// what others need; [Endpoint.Inbound] has the counts, and what was refused.
+// Each kind of caller has separate limits, so that none can use up the resources that the others
+// need. [Endpoint.Inbound] reports the current counts and the refusals.
 //
-//	who                    | bound
+//	who                    | limit
 //	-----------------------|-----------------------------------------------------------------
 //	a connection           | five seconds until a valid hello; one more after a refused one
-//	an address             | 64 connections without a hello: the oldest is closed
-//	all addresses          | 256 of them: the oldest of the address with most is closed
+//	an address             | 64 newcomers; then the oldest is closed
+//	all addresses          | 256 newcomers; then the oldest of the busiest address is closed
 //	a client's key         | ConnsPerClientMax, RequestBytesMax a frame, RequestRateMax a second
 //	all clients            | ClientConnsMax
-//	all administrators     | AdminConnsMax, beside those of clients
-//	peers                  | two connections each, which count for none of these
+//	all administrators     | AdminConnsMax, in addition to the connections of clients
+//	peers                  | two connections each, which count towards none of these
 //
-// Where the process may open few files there are fewer; see budgetOf.
+// The limits are lower if the process may open only few files; see budgetOf.
 //
 // # Format
 //
-// The first frame of the connecting side is the hello; the first frame of the listening side is the
-// answer. See [AppendHello] and [AppendAnswer] for the bytes. All later frames belong to the
+// The first frame of the connecting side is the hello, and the first frame of the listening side is
+// the answer. See [AppendHello] and [AppendAnswer] for the bytes. All later frames belong to the
 // caller, with one exception: a node sends a peer a second answer when it no longer admits the
-// peer's key; the peer reconnects, and learns the reason.
+// peer's key. The peer then reconnects, and learns the reason.
 //
 // # Guarantees
 //
-// Frames of one lane arrive in order, at most once, unchanged, and from the node named. Frames are
-// lost when a connection breaks, when a lane is full (Send returns false) and when newer votes
-// push out older ones; the caller repeats what must arrive. Nothing blocks the caller: a peer that
-// is slow, stopped or gone fills only its own lanes. All send queues are bounded in frames and
-// bytes. A broken connection is made again after 10 ms at first, and after a second at most. A
-// dead peer is noticed within about five seconds.
+// The frames of one lane arrive in order, at most once, unchanged, and from the node that is named
+// as their sender. Frames are lost when a connection breaks, when a lane is full (Send returns
+// false), and when newer votes displace older ones. The caller must repeat the frames that have to
+// arrive. Nothing blocks the caller: a peer that is slow, stopped or gone fills only its own lanes.
+// All send queues are bounded in frames and in bytes. A broken connection is retried after 10 ms at
+// first, and after a second at most. A dead peer is noticed within about five seconds.
 //
 // # Non-goals
 //
-// The package does not repeat, persist or order frames across connections. Connections that are too
-// many are closed, but each was accepted, for a moment; a firewall that lets only known addresses
-// in saves that. The local key cannot change while an endpoint is open: close the endpoint and
-// listen again.
+// The package does not repeat, persist or order frames across connections. Excess connections are
+// closed, but each of them is first accepted for a moment. A firewall that admits only known
+// addresses avoids that. The local key cannot change while an endpoint is open: close the endpoint
+// and listen again.
 package wire

@@ -12,12 +12,13 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// Transport is what an endpoint, or a client's connection, needs of a transport.
+// Transport is the interface through which an Endpoint or a Conn uses a transport.
 type Transport interface {
 	// Post makes the executor call f soon. It returns false, and f is not called, once Close was
 	// called. The executor calls one function at a time, those that handle frames included.
 	Post(f func()) bool
-	// Connect returns a connection for a link, which Start begins to make.
+	// Connect returns the outbound connection for a link. It does not connect until Start is
+	// called.
 	Connect(l *Link) Outbound
 	// Close ends all connections, and waits until all goroutines have ended.
 	Close()
@@ -34,9 +35,9 @@ type Endpoint struct {
 	peers atomic.Pointer[map[juno.NodeID]*peer]
 }
 
-// NewEndpoint returns an endpoint that has begun to connect to its peers, with a listener whose
-// transport listens on an address. It admits only peers until SetClients. After an error the
-// transport is closed.
+// NewEndpoint returns an endpoint that has begun to connect to its peers. The transport t must
+// already listen on address for the listener l. The endpoint admits only peers until SetClients is
+// called. After an error the transport is closed.
 func NewEndpoint(l *Listener, address string, t Transport) (*Endpoint, error) {
 	n := &Endpoint{listener: l, transport: t, address: address}
 	n.peers.Store(&map[juno.NodeID]*peer{})
@@ -62,8 +63,9 @@ func (n *Endpoint) Send(to juno.NodeID, lane Lane, frame []byte) bool {
 	return p.link(lane).send(lane, frame)
 }
 
-// Incomplete returns how many bytes have come of a peer's next frame on the lanes of entries and
-// commands, as they are on the wire; 0 if the transport cannot tell. It is cheap.
+// Incomplete returns how many bytes have arrived of a peer's next frame on the lanes of entries and
+// commands, counted as they are on the wire. It returns 0 if the transport does not report that. It
+// is cheap.
 func (n *Endpoint) Incomplete(from juno.NodeID) uint64 {
 	p := (*n.peers.Load())[from]
 	if p == nil {
@@ -90,7 +92,8 @@ func (n *Endpoint) SetPeers(peers []Peer) error {
 	var added, removed []*peer
 	for _, p := range others {
 		switch before := old[p.ID]; {
-		case n.listener.allowlist.lookup(p.Key).node != p.ID: // unusable, or another peer's key too
+		// The key is unusable, or another peer has the same key.
+		case n.listener.allowlist.lookup(p.Key).node != p.ID:
 			err = cmp.Or(err, fmt.Errorf(
 				"set peers: %s has the key of another peer; expected one key each", p.ID))
 		case next[p.ID] != nil:
@@ -132,8 +135,8 @@ func (n *Endpoint) SetClients(keys []juno.PublicKey) error {
 	return err
 }
 
-// SetAdmins replaces the keys of the administrators. They are served as clients are, on connections
-// that no client can use up. Unusable keys are as in SetClients.
+// SetAdmins replaces the keys of the administrators. They are served like clients, but have their
+// own connection limit, which clients cannot use up. Unusable keys are handled as in SetClients.
 func (n *Endpoint) SetAdmins(keys []juno.PublicKey) error {
 	n.setMu.Lock()
 	defer n.setMu.Unlock()
@@ -152,7 +155,7 @@ func (n *Endpoint) Status() []PeerStatus {
 	return all
 }
 
-// Inbound returns what others use of the endpoint.
+// Inbound returns the numbers of inbound connections, their limits, and the counts of refusals.
 func (n *Endpoint) Inbound() juno.InboundReport { return n.listener.Gate.inbound() }
 
 // Close closes all connections and waits until all goroutines have ended. Queued frames are lost.

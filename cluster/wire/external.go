@@ -9,19 +9,21 @@ import (
 	"juno/internal/keys/signing"
 )
 
-// An external signer reveals no seed, so its key cannot take part in a CURVE handshake. Such a
-// client shakes hands under its guest key, and proves its identity by a signature in the hello.
+// An external signer does not reveal its secret, so its key cannot take part in a CURVE handshake.
+// Such a client performs the handshake with its guest key, and proves its identity by a signature
+// in the hello.
 //
-// A guest key is derived from public values and proves only that the client knows a key that the
-// node admits. That lets the handshake refuse other keys as it always has. The handshake still
-// authenticates the node and encrypts under ephemeral keys, so only that node sees the signature,
-// and it is valid at no other.
+// A guest key is derived from public values, and proves only that the client knows a public key
+// that the node admits. That still lets the handshake refuse all other keys. The handshake also
+// still authenticates the node and encrypts with ephemeral keys. So only that node sees the
+// signature, and the signature is valid at no other node.
 const (
 	guestTag = "juno guest key 1\x00"
 	helloTag = "juno hello 1\x00" // no other signed message begins like this
 )
 
-// guestKey returns the key under which a client with an external signer shakes hands with a node.
+// guestKey returns the key with which a client that has an external signer performs the handshake
+// with a node.
 func guestKey(cluster juno.ClusterID, node, client juno.PublicKey) juno.PrivateKey {
 	b := append([]byte(guestTag), cluster[:]...)
 	return juno.NewPrivateKey(sha256.Sum256(append(append(b, node[:]...), client[:]...)))
@@ -33,8 +35,8 @@ func helloMessage(h *Hello, node juno.PublicKey) []byte {
 	return append(append(b, node[:]...), h.Key[:]...)
 }
 
-// TransportKey returns the key that the transport shakes hands with. It is Key, unless that is
-// external; it always has a seed.
+// TransportKey returns the key with which the transport performs the handshake. That is Key, or the
+// guest key if an external signer holds Key. The result always has a seed.
 func (c *DialConfig) TransportKey() juno.PrivateKey {
 	if c.Key.External() {
 		return guestKey(c.Cluster, c.Server, c.Key.Public())
@@ -42,8 +44,9 @@ func (c *DialConfig) TransportKey() juno.PrivateKey {
 	return c.Key
 }
 
-// signHello starts the link once its hello is signed, and reports the signer's failures until then.
-// The signature serves every later attempt, so a reconnection needs no signer.
+// signHello has the external signer sign the hello, and then starts the link. While the signer
+// fails, it reports the failure and retries. The signature serves every later attempt, so
+// reconnecting needs no signer.
 func (c *Conn) signHello(ctx context.Context, cfg *DialConfig, message []byte) {
 	for failed := false; ; failed = true {
 		var s juno.Signature

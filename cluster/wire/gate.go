@@ -12,7 +12,8 @@ import (
 	"juno/internal/sys/libzmq"
 )
 
-// addressBits6 is how much of an IPv6 address counts: one customer has 2^64 addresses at least.
+// addressBits6 is the length of the IPv6 prefix that counts as one address for the limits. One
+// customer usually has at least 2^64 addresses.
 const addressBits6 = 64
 
 // refusedGrace is how long a connection stays open after the answer that refuses its hello, so that
@@ -20,28 +21,28 @@ const addressBits6 = 64
 const refusedGrace = time.Second
 
 // Inbound is a connection that somebody has made to the listener. The transport sets the exported
-// fields. HangUp and Open are called from any goroutine, and call nothing of this package.
+// fields. HangUp and Open may be called from any goroutine, and must not call into this package.
 type Inbound struct {
 	Remote netip.AddrPort
-	HangUp func()      // ends the connection, soon
-	Open   func() bool // reports whether it has not ended
+	HangUp func()      // closes the connection soon
+	Open   func() bool // reports whether the connection is still open
 
 	due     time.Time     // when it is closed unless its hello is accepted
-	place   *list.Element // among the newcomers
+	place   *list.Element // its element in Gate.newcomers
 	role    role
 	session atomic.Pointer[Session]
 
-	lastHello bool // no further hello is read; the executor owns it
+	lastHello bool // no further hello is accepted; the executor owns this field
 }
 
 // Session returns the session of the connection; nil if no hello was accepted.
 func (c *Inbound) Session() *Session { return c.session.Load() }
 
-// role is what a connection counts as.
+// role says which limit a connection counts towards.
 type role uint8
 
 const (
-	roleClosing  role = iota // it counts no longer
+	roleClosing  role = iota // it is closed or closing, and counts towards none
 	roleNewcomer             // no valid hello yet
 	rolePeer
 	roleClient
@@ -49,27 +50,28 @@ const (
 	roleCount
 )
 
-// Gate bounds the connections that others make to the listener.
+// Gate limits the inbound connections. It is safe for concurrent use.
 //
-// Who has said no valid hello is a newcomer. Where there are too many of them, the one that has
-// waited longest is closed, of the address that has most: a handshake takes milliseconds, so those
-// who only hold a connection open go, and peers, administrators and clients get in.
+// A connection that has not sent a valid hello is a newcomer. If there are too many newcomers, the
+// gate closes the oldest one of the address that has the most. A real handshake takes milliseconds,
+// so this evicts the callers that merely hold connections open, and lets peers, administrators and
+// clients in.
 type Gate struct {
 	mu        sync.Mutex
 	budget    budget
 	newcomers *list.List         // of *Inbound, the oldest first
-	addresses map[netip.Addr]int // newcomers by address
-	counts    [roleCount]int     // open connections
+	addresses map[netip.Addr]int // the number of newcomers of each address
+	counts    [roleCount]int     // the number of connections in each role
 	refusals  [refusalCount]uint64
 }
 
-// refusalKind says which budget refused something.
+// refusalKind is the reason why a connection or a frame was refused.
 type refusalKind uint8
 
 const (
 	refusedHandshake refusalKind = iota // no handshake, or a key that is not admitted
 	refusedHello                        // malformed, for another cluster, or of another identity
-	refusedNewcomer                     // too many without a hello, or one that waited too long
+	refusedNewcomer                     // too many newcomers, or one that waited too long
 	refusedConns                        // too many connections of one key, or of all
 	refusedFrame                        // too long, or over the rate of its key
 	refusalCount
@@ -79,7 +81,8 @@ func newGate(b budget) *Gate {
 	return &Gate{budget: b, newcomers: list.New(), addresses: make(map[netip.Addr]int)}
 }
 
-// accounted returns the part of an address that counts.
+// accounted returns the address under which a connection counts: an IPv4 address itself, or the
+// prefix of an IPv6 address.
 func accounted(a netip.Addr) netip.Addr {
 	if a.Is6() {
 		if p, err := a.Prefix(addressBits6); err == nil {
@@ -89,7 +92,8 @@ func accounted(a netip.Addr) netip.Addr {
 	return a
 }
 
-// Enter adds a connection that was accepted, and returns when it is looked at again.
+// Enter adds a newly accepted connection as a newcomer, and evicts another newcomer if a limit is
+// exceeded. It returns the deadline for the hello, which the caller must pass to Listener.LookAt.
 func (g *Gate) Enter(c *Inbound, now time.Time) (due time.Time) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -115,8 +119,8 @@ func (g *Gate) Closing(c *Inbound) bool {
 	return c.role == roleClosing
 }
 
-// crowded returns the address that has most newcomers; of several the least, so that the order of
-// the map does not matter.
+// crowded returns the address that has the most newcomers. In a tie it returns the lowest address,
+// so that the result does not depend on the order of the map.
 func (g *Gate) crowded() (most netip.Addr) {
 	n := 0
 	for a, count := range g.addresses {
@@ -138,7 +142,8 @@ func (g *Gate) evict(from netip.Addr) {
 	}
 }
 
-// Shortage is called when no connection could be accepted for want of a descriptor.
+// Shortage closes one newcomer. The transport calls it when it could not accept a connection,
+// usually for lack of a file descriptor.
 func (g *Gate) Shortage() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -147,7 +152,7 @@ func (g *Gate) Shortage() {
 	}
 }
 
-// close hangs up.
+// close closes a connection. The caller holds mu.
 func (g *Gate) close(c *Inbound) {
 	if c.role != roleClosing {
 		g.enter(c, roleClosing)
@@ -155,7 +160,7 @@ func (g *Gate) close(c *Inbound) {
 	}
 }
 
-// enter gives a connection another role.
+// enter gives a connection another role, and updates the counts. The caller holds mu.
 func (g *Gate) enter(c *Inbound, r role) {
 	if c.role == roleNewcomer {
 		g.newcomers.Remove(c.place)
@@ -183,12 +188,12 @@ func (g *Gate) Refused() { g.refuse(refusedHandshake, nil, 0) }
 func (g *Gate) welcome(c *Inbound, r role) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if c.role == roleNewcomer { // or it was closed just now
+	if c.role == roleNewcomer { // otherwise it has just been closed
 		g.enter(c, r)
 	}
 }
 
-// refuse counts a refusal. The connection, if there is one, is closed after a grace.
+// refuse counts a refusal. If c is not nil, that newcomer is closed after the time grace.
 func (g *Gate) refuse(kind refusalKind, c *Inbound, grace time.Duration) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -205,7 +210,7 @@ func (g *Gate) end(c *Inbound) {
 	g.close(c)
 }
 
-// room returns how many connections there are of a role, and how many there may be.
+// room returns the current and the maximum number of connections of clients or of administrators.
 func (g *Gate) room(r role) (now, most int) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -229,7 +234,8 @@ func (g *Gate) inbound() juno.InboundReport {
 	}
 }
 
-// tick closes the newcomers whose time is over, and returns when the next one's is; zero: none.
+// tick closes the newcomers whose deadline has passed. It returns the earliest remaining deadline,
+// or zero if there is none.
 func (g *Gate) tick(now time.Time) (next time.Time) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -247,7 +253,8 @@ func (g *Gate) tick(now time.Time) (next time.Time) {
 	return next
 }
 
-// setPeers divides the descriptors anew. Where too few are left, the budget stays as it was.
+// setPeers computes the limits again for a new number of peers. If too few descriptors are left, it
+// keeps the old limits and returns an error.
 func (g *Gate) setPeers(peers int) error {
 	b, err := budgetOf(descriptorLimit(), libzmq.Descriptors, peers)
 	if err != nil {

@@ -12,10 +12,10 @@ const (
 	// SoftwareBytesMax bounds the name of a program: enough for a name and a version.
 	SoftwareBytesMax = 64
 	reasonBytesMax   = 256 // a sentence for the operator
-	HelloBytesMax    = 512 // of a hello or an answer: the sum of their fields, rounded up
+	HelloBytesMax    = 512 // bounds a hello or an answer: the sum of their fields, rounded up
 )
 
-// Purpose is what a connection carries.
+// Purpose says which frames a connection carries.
 type Purpose uint8
 
 const (
@@ -31,11 +31,11 @@ type Hello struct {
 	Purpose  Purpose
 	Cluster  juno.ClusterID
 	From     juno.NodeID    // 0 for a client
-	To       juno.NodeID    // 0 for any node, which a client sends
+	To       juno.NodeID    // 0 means any node; a client sends 0
 	Key      juno.PublicKey // the ed25519 key of the connecting side
 	Software string
-	// Signature proves Key where the handshake has not, because a client's key is external; see
-	// DialConfig.TransportKey. It is zero otherwise.
+	// Signature proves that the sender holds Key, if an external signer holds it and the handshake
+	// has used a guest key; see DialConfig.TransportKey. Otherwise it is zero.
 	Signature juno.Signature
 }
 
@@ -53,8 +53,8 @@ func AppendHello(b []byte, h *Hello) []byte {
 	return b
 }
 
-// ParseHello is the inverse of AppendHello. Of another version it returns only the number; 0 means
-// that there is none.
+// ParseHello is the inverse of AppendHello. For a hello of another protocol version it returns only
+// the version. The version is 0 if the frame is not a hello of any version.
 func ParseHello(b []byte) (h Hello, version uint8, err error) {
 	d := juno.NewDecoder(b)
 	version = parsePrefix(d)

@@ -8,9 +8,9 @@ type Lane uint8
 // The lanes. Votes and evidence have a connection of their own, entries and commands another;
 // each connection empties its lower lane first.
 const (
-	LaneVotes    Lane = iota // short, obsolete once newer ones follow: a full lane drops its oldest
-	LaneEvidence             // proofs and accusations
-	LaneEntries              // the log, and what lets a node catch up
+	LaneVotes    Lane = iota // short, and soon obsolete, so a full lane drops its oldest frames
+	LaneEvidence             // evidence, and all other short messages
+	LaneEntries              // appends, sync replies and pieces of a state
 	LaneCommands             // commands for the leader
 	LaneCount                // number of lanes
 )
@@ -29,7 +29,7 @@ func (l Lane) String() string {
 type Queue struct {
 	frames [][]byte // frames[head:] are queued
 	head   int
-	Bytes  int // of the queued frames
+	Bytes  int // the total size of the queued frames
 }
 
 // Len returns how many frames are queued.
@@ -70,12 +70,13 @@ type Outbox struct {
 	mu        sync.Mutex
 	lanes     [LaneCount]Queue
 	BytesMax  [LaneCount]int
-	connected bool
+	connected bool   // the transport has been asked to send the queued frames
 	scheduled bool   // the loop will flush the connection
 	dropped   uint64 // frames that were refused, dropped or lost
 }
 
-// fits reports whether a lane has room for n bytes. An empty lane has room for any frame.
+// fits reports whether a lane has space for a frame of n bytes. An empty lane accepts a frame of
+// any size.
 func (o *Outbox) fits(lane Lane, n int) bool {
 	bytesMax := o.BytesMax[lane]
 	if !o.connected {
@@ -85,7 +86,8 @@ func (o *Outbox) fits(lane Lane, n int) bool {
 	return q.Len() == 0 || (q.Bytes+n <= bytesMax && q.Len() < laneFramesMax)
 }
 
-// push queues a frame. If mustSchedule is true, the caller schedules the connection.
+// Push queues a frame, and reports whether the lane accepted it. If mustSchedule is true, the
+// caller must call Outbound.Schedule.
 func (o *Outbox) Push(lane Lane, frame []byte) (accepted, mustSchedule bool) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -102,7 +104,8 @@ func (o *Outbox) Push(lane Lane, frame []byte) (accepted, mustSchedule bool) {
 	return true, mustSchedule
 }
 
-// pop removes the first frame of the lowest lane. Without one the outbox is no longer scheduled.
+// Pop removes the first frame of the lowest lane that has one. If there is none, the outbox is no
+// longer scheduled, and the next Push asks for that again.
 func (o *Outbox) Pop() (frame []byte, ok bool) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -115,7 +118,7 @@ func (o *Outbox) Pop() (frame []byte, ok bool) {
 	return nil, false
 }
 
-// setConnected lifts the limits of a disconnected outbox. mustSchedule is as in push.
+// SetConnected lifts the lower limits of a disconnected outbox. mustSchedule is as in Push.
 func (o *Outbox) SetConnected() (mustSchedule bool) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -128,8 +131,9 @@ func (o *Outbox) SetConnected() (mustSchedule bool) {
 	return mustSchedule
 }
 
-// setDisconnected drops the frames queued for a connection that broke. They will be obsolete when
-// the next connection is up, and the protocol above repeats what it needs.
+// SetDisconnected drops the frames that were queued for a connection that broke. They would be
+// obsolete by the time the next connection is up, and the protocol above repeats the frames that it
+// needs.
 func (o *Outbox) SetDisconnected() {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -143,7 +147,8 @@ func (o *Outbox) SetDisconnected() {
 	}
 }
 
-// addCounts adds the queued frames and bytes of each lane, and returns the dropped frames.
+// AddCounts adds the queued frames and bytes of each lane to the arrays, and returns the number of
+// dropped frames.
 func (o *Outbox) AddCounts(frames, bytes *[LaneCount]int) (dropped uint64) {
 	o.mu.Lock()
 	defer o.mu.Unlock()

@@ -8,52 +8,52 @@ import (
 	"juno"
 )
 
-// Outbound is a connection that this side makes, and makes again when it breaks. Only the executor
-// calls its methods, but for Schedule.
+// Outbound is the transport's part of an outbound connection, which it reconnects when it breaks.
+// Only the executor calls its methods, except for Schedule.
 type Outbound interface {
 	// Start begins the first attempt.
 	Start()
-	// RetryNow connects without a further pause, because the peer has just connected to this node.
-	// The peer receives no frame of this node before there is a connection; if a quorum needs the
-	// peer, it would have to fetch every entry.
+	// RetryNow skips the backoff and connects at once. It is called when the peer has just
+	// connected to this node, and so is up. Until the connection exists the peer receives no frame
+	// from this node, and if a quorum needed that peer, it would have to fetch every entry.
 	RetryNow()
-	// Schedule is called when the link's Outbox has frames that the transport has not been told of.
-	// Any goroutine may call it.
+	// Schedule asks the transport to send the frames in the link's Outbox. Any goroutine may call
+	// it.
 	Schedule()
 	// Close ends the connection for good, because of err, and calls Link.Close.
 	Close(err error)
 }
 
-// Link is what all transports have in common of an outbound connection. The executor owns all
-// fields but the outbox and the counters.
+// Link is the state of an outbound connection that does not depend on the transport. The executor
+// owns all fields except for the outbox and the counters.
 type Link struct {
 	Address string
-	Server  HandshakeKey       // what the remote end must prove
-	Hello   Hello              // is the first frame of every attempt
-	OnFrame func(frame []byte) // called with received frames; nil for a peer, which sends none
-	Outbox  Outbox             // what is to be sent
+	Server  HandshakeKey       // the key that the remote end must prove
+	Hello   Hello              // the first frame of every attempt
+	OnFrame func(frame []byte) // receives the frames; nil on a link to a peer, which sends none
+	Outbox  Outbox             // the frames to send
 	PeerUp  bool               // the peer has connected to this node during the attempt
-	Pause   time.Duration      // the newest between two attempts
+	Pause   time.Duration      // the newest pause between two attempts
 	UpSince time.Time          // when the newest connection came up
 
 	name      string      // for messages: "node3 at 127.0.0.1:7003"
-	node      juno.NodeID // 0: any
+	node      juno.NodeID // the node that must answer; 0 for any
 	onChange  func()      // called after up or problem has changed
 	out       Outbound
 	framesOut atomic.Uint64
 	bytesOut  atomic.Uint64
-	up        bool
-	problem   error  // nil when up
+	up        bool   // the remote end has accepted the hello
+	problem   error  // why the link is down; nil while it is up
 	software  string // name of the remote program; empty before its first answer
 }
 
-// Name returns what messages call the remote end.
+// Name returns the name of the remote end for use in error messages.
 func (l *Link) Name() string { return l.name }
 
 // Up reports whether the remote end has accepted the hello.
 func (l *Link) Up() bool { return l.up }
 
-// connecting notes that there was no attempt yet.
+// connecting sets the initial problem, which says that the first attempt has not ended.
 func (l *Link) connecting() { l.problem = fmt.Errorf("%s: %w", l.name, ErrConnecting) }
 
 // Accept handles the first frame of the remote end, the answer to the hello. Without an error the
@@ -75,7 +75,7 @@ func (l *Link) Accept(frame []byte) error {
 	return nil
 }
 
-// Established lets queued frames out, and tells that the link is up.
+// Established lets the transport send the queued frames, and reports the change of state.
 func (l *Link) Established() {
 	if l.Outbox.SetConnected() {
 		l.out.Schedule()
@@ -83,8 +83,8 @@ func (l *Link) Established() {
 	l.onChange()
 }
 
-// Rejected returns what a frame of a peer after its first answer means, which ends the connection.
-// A peer may only send another answer, which refuses the session.
+// Rejected returns the error with which to end the connection when a peer sends a frame after its
+// first answer. The only valid such frame is a second answer, which revokes the session.
 func (l *Link) Rejected(frame []byte) error {
 	a, _, err := ParseAnswer(frame)
 	if err != nil || a.Code == CodeOK {
@@ -121,8 +121,8 @@ func (l *Link) Sent(frame []byte) {
 // Down ends an attempt or a connection, drops its frames, and returns the pause before the next
 // attempt.
 func (l *Link) Down() time.Duration {
-	// A connection that ends at once, again and again, is not made faster and faster: another
-	// process may have the same key, and each replaces the other's.
+	// Reset the backoff only after a connection that has lasted. Two processes with the same key
+	// replace each other's connections at once, and must not do so at full speed.
 	if l.up && time.Since(l.UpSince) >= BackoffMax {
 		l.Pause = 0
 	}
@@ -135,7 +135,7 @@ func (l *Link) Down() time.Duration {
 	return l.Pause
 }
 
-// Problem notes why there is no connection, and tells of it if that is another reason than before.
+// Problem records why there is no connection, and reports the change if the reason is a new one.
 func (l *Link) Problem(err error) {
 	problem := fmt.Errorf("%s: %w", l.name, err)
 	changed := l.problem == nil || l.problem.Error() != problem.Error()

@@ -9,16 +9,17 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// lastAnswers is how long a client whose key has ended stays connected: it may have ended the key
-// itself, and waits for the answer. Its requests are not served any more.
+// lastAnswers is how long a client stays connected after its key has been removed. The client may
+// have revoked the key itself, and be waiting for that command's result. Its further requests are
+// not served.
 const lastAnswers = 10 * time.Second
 
-// Listener decides who may connect to an endpoint, and what becomes of the frames that arrive. It
-// is the part of a listener that all transports share: they accept connections and read frames.
-// The executor of the endpoint calls its methods, but for those of Gate and Allows.
+// Listener decides who may connect to an endpoint, and dispatches the frames that arrive. It is the
+// part of a listener that all transports share, while the transport accepts connections and reads
+// frames. Only the executor may call its methods, except for Allows and the methods of Gate.
 type Listener struct {
 	Gate *Gate
-	// WakeAt is called with a time at which the transport calls Tick, at the latest.
+	// WakeAt asks the transport to call Tick at the given time, or earlier. The transport sets it.
 	WakeAt func(time.Time)
 
 	cfg       Config
@@ -26,8 +27,8 @@ type Listener struct {
 	peers     map[juno.NodeID]*peer
 	sessions  map[*Session]bool
 	uses      keyUses
-	leaving   []*Session // of clients without authorization, in the order of their time
-	tickAt    time.Time  // when the next newcomer has waited too long; zero: none
+	leaving   []*Session // clients whose key was removed, in the order of Session.until
+	tickAt    time.Time  // the next deadline of a newcomer or a leaving client, or zero
 }
 
 // NewListener checks a configuration, and returns a listener that admits nobody yet.
@@ -49,13 +50,13 @@ func NewListener(cfg Config, identify Identify) (*Listener, error) {
 	}, nil
 }
 
-// Config returns the configuration, with limits in the place of zeros.
+// Config returns the configuration, in which limits of 0 are replaced by their defaults.
 func (l *Listener) Config() *Config { return &l.cfg }
 
 // Allows reports whether a key that a handshake has proven may connect.
 func (l *Listener) Allows(proof HandshakeKey) bool { return l.allowlist.allows(proof) }
 
-// LookAt makes the listener look for those that have waited too long, at a time or before.
+// LookAt makes sure that Tick checks the deadlines of connections no later than at.
 func (l *Listener) LookAt(at time.Time) {
 	if l.tickAt.IsZero() || at.Before(l.tickAt) {
 		l.tickAt = at
@@ -63,7 +64,8 @@ func (l *Listener) LookAt(at time.Time) {
 	}
 }
 
-// Tick closes newcomers that have waited too long, and clients that were to leave.
+// Tick closes the newcomers that have waited too long, and the clients whose key was removed
+// lastAnswers ago.
 func (l *Listener) Tick(now time.Time) {
 	if !l.tickAt.IsZero() && !now.Before(l.tickAt) {
 		l.tickAt = l.Gate.tick(now)
@@ -74,7 +76,8 @@ func (l *Listener) Tick(now time.Time) {
 	}
 }
 
-// FrameMax returns how many bytes a frame of a session may have; nil: before the hello is accepted.
+// FrameMax returns the size limit for the next frame of a session. s is nil before the hello is
+// accepted.
 func (l *Listener) FrameMax(s *Session) int {
 	switch {
 	case s == nil:
@@ -85,11 +88,13 @@ func (l *Listener) FrameMax(s *Session) int {
 	return l.cfg.FrameBytesMax
 }
 
-// Receive handles a frame of a session; nil stands for what is no frame.
+// Receive handles a frame of a session. The transport passes a nil frame if it has received bytes
+// that are not a valid frame.
 func (l *Listener) Receive(s *Session, frame []byte) {
 	n := len(frame)
 	switch {
 	case s.purpose == PurposeClient && !s.authorized:
+		// The client's key was removed. It stays connected only for its last results.
 	case s.purpose == PurposeClient:
 		if frame == nil || n > l.cfg.RequestBytesMax || !s.use.spend(n, time.Now()) {
 			l.Gate.refuse(refusedFrame, nil, 0)
@@ -111,11 +116,12 @@ func (l *Listener) Receive(s *Session, frame []byte) {
 	}
 }
 
-// Greet handles the first frame of a connection, whose handshake has proven a key. It returns the
-// session; nil if the hello was refused.
+// Greet handles the hello, which is the first frame of a connection. proof is the key that the
+// handshake has authenticated. Greet returns the new session, or nil if the hello was refused.
 func (l *Listener) Greet(c *Inbound, line Line, frame []byte, proof HandshakeKey) *Session {
-	// Whoever knows a client's public key can get this far under its guest key. One hello is all
-	// that such a connection gets: each costs a verification and would prolong its time.
+	// Anybody who knows a client's public key can get this far with its guest key. Such a
+	// connection may send only one hello, because each one costs a signature verification and would
+	// postpone the connection's deadline.
 	if c.lastHello {
 		l.Gate.end(c)
 		return nil
@@ -123,6 +129,7 @@ func (l *Listener) Greet(c *Inbound, line Line, frame []byte, proof HandshakeKey
 	c.lastHello = l.allowlist.isGuest(proof) || !l.allowlist.allows(proof)
 	now := time.Now()
 	h, version, err := ParseHello(frame)
+	// A frame that is no hello of any version, or a malformed one, gets no answer.
 	if version == 0 || (err != nil && version == ProtocolVersion) {
 		l.Gate.refuse(refusedHello, c, refusedGrace)
 		l.LookAt(now.Add(refusedGrace))
@@ -149,7 +156,8 @@ func (l *Listener) Greet(c *Inbound, line Line, frame []byte, proof HandshakeKey
 	return s
 }
 
-// check decides on a hello, and returns a reason if it refuses. The handshake has proven a key.
+// check decides whether to accept a hello, and returns a reason if it refuses. proof is the key
+// that the handshake has authenticated.
 func (l *Listener) check(h *Hello, proof HandshakeKey, now time.Time) (AnswerCode, string) {
 	p := l.allowlist.lookup(h.Key)
 	switch {
@@ -173,7 +181,7 @@ func (l *Listener) check(h *Hello, proof HandshakeKey, now time.Time) (AnswerCod
 	return CodeOK, ""
 }
 
-// roomFor returns why a client may not have another connection now; "" if it may.
+// roomFor returns the reason why a client may not have another connection now, or "" if it may.
 func (l *Listener) roomFor(key juno.PublicKey, admin bool, now time.Time) string {
 	u := l.uses.of(key, l.cfg.RequestRateMax, now)
 	if u.conns >= ConnsPerClientMax {
@@ -198,7 +206,7 @@ func (l *Listener) roomFor(key juno.PublicKey, admin bool, now time.Time) string
 	return ""
 }
 
-// add enters a connection whose hello was accepted.
+// add creates the session for a connection whose hello was accepted.
 func (l *Listener) add(c *Inbound, line Line, h *Hello) *Session {
 	s := &Session{
 		line: line, conn: c, purpose: h.Purpose, key: h.Key, node: h.From,
@@ -214,7 +222,8 @@ func (l *Listener) add(c *Inbound, line Line, h *Hello) *Session {
 			r = roleAdmin
 		}
 	} else {
-		// A node has one connection for each purpose, so an older one is dead, or of a copy.
+		// A node has only one connection for each purpose. So an older one is dead, or belongs to a
+		// second process with the same key (see rivals.go).
 		for old := range l.sessions { // order: there is at most one
 			if old.node == h.From && old.purpose == h.Purpose {
 				if old.conn.Open() {
@@ -261,9 +270,9 @@ func (l *Listener) Remove(s *Session) {
 	s.close()
 }
 
-// reauthorize decides anew whether the frames of a session are accepted. A client that has lost its
-// authorization is disconnected, after a time. A node is sent an answer that says so, and
-// reconnects then.
+// reauthorize decides again whether the frames of a session are accepted. A client that has lost
+// its authorization is disconnected after lastAnswers. A node that has lost it is sent an answer
+// that says so, and then reconnects.
 func (l *Listener) reauthorize(s *Session) {
 	p, before := l.allowlist.lookup(s.key), s.authorized
 	if s.purpose == PurposeClient {

@@ -11,29 +11,32 @@ import (
 	"juno/internal/sys/network"
 )
 
-// ErrTransport: the remote node speaks another transport, as ZeroMQ where ours is TLS.
+// ErrTransport means that the remote node uses another transport, such as ZeroMQ instead of TLS.
 var ErrTransport = errors.New("other transport")
 
 // zmtpSignature begins every connection of ZeroMQ, at both ends (ZeroMQ RFC 23).
 const zmtpSignature = "\xff\x00\x00\x00\x00\x00\x00\x00\x01\x7f"
 
-// TLSRefusal is what a listener over TLS writes where what has come is not TLS: the fatal alert
-// protocol_version (RFC 8446 §6). It begins as no message of ZeroMQ does.
+// TLSRefusal is the fatal alert protocol_version (RFC 8446 §6). A TLS listener sends it if the
+// bytes that it has received are not TLS. No ZeroMQ message begins with its first byte, so
+// CheckTransport can tell the two apart.
 var TLSRefusal = []byte{tlsAlert, 3, 3, 0, 2, 2, 70}
 
 const tlsAlert = 21
 
-// signatureTimeout is how long a node has to say its first byte once it has accepted a connection.
+// signatureTimeout is how long CheckTransport waits for the first byte from a node that has
+// accepted the connection.
 const signatureTimeout = time.Second
 
-// CheckTransport asks what listens at an address, and returns an error that wraps ErrTransport if
-// that speaks another transport than ours. It returns nil if the answer says nothing.
+// CheckTransport connects to an address to find out which transport listens there. It returns an
+// error that wraps ErrTransport if that is not the transport ours. It returns nil if it is, or if
+// the probe is inconclusive.
 func CheckTransport(ctx context.Context, address string, ours juno.Transport) error {
 	ctx, cancel := context.WithTimeout(ctx, ConnectTimeout)
 	defer cancel()
 	conn, err := network.Dial(ctx, 0, address)
 	if err != nil {
-		return nil // whoever asks finds that out
+		return nil // the caller's own attempt to connect reports this
 	}
 	defer conn.Close()
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()

@@ -16,7 +16,7 @@ type peer struct {
 	onChange func(PeerStatus)
 	framesIn atomic.Uint64
 	bytesIn  atomic.Uint64
-	bulk     atomic.Pointer[Session] // its connection for entries and commands; nil: none
+	bulk     atomic.Pointer[Session] // its inbound connection for entries and commands, or nil
 	rivals   rivals                  // belongs to the executor
 
 	mu        sync.Mutex // guards the fields that the executor writes and Status reads
@@ -76,7 +76,8 @@ func (p *peer) update() {
 	connected, problem := true, error(nil)
 	for _, l := range p.links {
 		connected = connected && l.up
-		// A problem that was found says more than an attempt that still runs.
+		// Prefer an actual error to ErrConnecting, which only says that an attempt is still
+		// running.
 		if problem == nil || (errors.Is(problem, ErrConnecting) && l.problem != nil) {
 			problem = l.problem
 		}

@@ -6,18 +6,19 @@ import (
 	"juno"
 )
 
-// Refusals counts the voters that cannot be spoken to because of a key. One voter alone may lie, or
-// may not have heard of a change yet. Where more than f voters agree, at least one of them is
-// correct: then memberships or keys have come into force of which one side has not heard.
+// Refusals counts the voters that cannot be reached because of a key or the transport. A single
+// voter may be Byzantine, or may not have learned of a change yet. If more than f voters agree, at
+// least one of them is correct. Then the membership or a key has changed, and one side does not
+// know it.
 type Refusals struct {
 	NotAdmitted int // voters that do not admit our key (ErrNotAdmitted)
 	WrongKey    int // voters with another key than the membership gives them (ErrWrongKey)
 	Transport   int // voters that speak another transport (ErrTransport)
-	faulty      int // f of the membership
+	faulty      int // f, the number of Byzantine voters that the membership tolerates
 }
 
-// CountRefusals counts the refusals among the voters of a membership. problem returns the state of
-// the connection to a voter, nil where it is up.
+// CountRefusals counts the refusals among the voters of a membership. problem returns the error of
+// the connection to a voter, or nil if it is up.
 func CountRefusals(config *juno.EpochConfig, problem func(juno.NodeID) error) Refusals {
 	r := Refusals{faulty: config.Faulty()}
 	for _, v := range config.Voters {
@@ -42,5 +43,5 @@ func (r Refusals) MembersChanged() bool { return r.WrongKey > r.faulty }
 // OtherTransport reports whether a correct voter speaks another transport.
 func (r Refusals) OtherTransport() bool { return r.Transport > r.faulty }
 
-// Any reports whether a key is refused, here or there.
+// Any reports whether KeyRefused or MembersChanged does.
 func (r Refusals) Any() bool { return r.KeyRefused() || r.MembersChanged() }

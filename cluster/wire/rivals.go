@@ -2,16 +2,17 @@ package wire
 
 import "time"
 
-// Two processes with one node's key replace each other's connections, for ever: a node has one for
-// each purpose, and each of the two makes it anew. A process that starts again, and one whose line
-// broke, replace a connection too, but one that has been silent.
+// This file detects two processes that run with one node's key. A node may have only one connection
+// for each purpose, and both processes reconnect, so they replace each other's connections for
+// ever. A node that restarts, or whose connection broke, also replaces its old connection. The
+// difference is that its old connection has been silent.
 
 const (
-	// rivalWithin is how lately a connection has spoken that is alive: less than HeartbeatTTL,
-	// after which the other end gives it up by itself.
+	// rivalWithin is how recently a connection must have sent a frame to count as alive. It is less
+	// than HeartbeatTTL, after which the other end closes a silent connection by itself.
 	rivalWithin = 2 * time.Second
-	// RivalsMin is how many live connections are replaced, each rivalsWithin after the one before,
-	// until that is no accident.
+	// RivalsMin is how many live connections of a node must be replaced, each within rivalsWithin
+	// of the previous one, before two processes are reported.
 	RivalsMin    = 3
 	rivalsWithin = 30 * time.Second
 )
@@ -22,8 +23,8 @@ type rivals struct {
 	last  time.Time
 }
 
-// replaced notes that a connection was replaced that has spoken last at heard, and reports whether
-// two processes must have the key.
+// replaced records the replacement of a connection whose last frame arrived at the time heard. It
+// reports whether there have been enough replacements to conclude that two processes have the key.
 func (r *rivals) replaced(heard, now time.Time) bool {
 	if now.Sub(heard) >= rivalWithin {
 		return false
@@ -35,7 +36,8 @@ func (r *rivals) replaced(heard, now time.Time) bool {
 	return r.count >= RivalsMin
 }
 
-// giveWay notes that a session of a node gives way to a newer one. The executor calls it.
+// giveWay records that a newer session replaces this session of a node. If that reveals two
+// processes, it sets PeerStatus.Twice and reports the change. The executor calls it.
 func (s *Session) giveWay() {
 	now := time.Now()
 	if s.peer == nil || !s.peer.rivals.replaced(s.heard, now) {

@@ -7,12 +7,13 @@ import (
 	"juno"
 )
 
-// Line is how a transport speaks to a connection that has said hello.
+// Line is the transport's sending side of an inbound connection.
 type Line interface {
-	// Answer sends an answer to the hello, before replies that wait, if there is room for it.
+	// Answer sends an answer to the hello, ahead of any queued replies. It may drop the answer if
+	// too many are waiting.
 	Answer(frame []byte)
-	// Schedule is called when replies wait that the transport has not been told of: it takes them
-	// with Session.First and Session.Pop. Any goroutine may call it.
+	// Schedule asks the transport to send the queued replies, which it takes with Session.First and
+	// Session.Pop. Any goroutine may call it.
 	Schedule()
 }
 
@@ -23,23 +24,24 @@ type Session struct {
 	conn       *Inbound
 	purpose    Purpose
 	key        juno.PublicKey
-	use        *keyUse     // of a client's key; nil for a node
+	use        *keyUse     // the shared limits of a client's key; nil for a node
 	node       juno.NodeID // 0 for a client
 	peer       *peer       // nil for a client, and for a node that is not a peer any more
 	legacy     bool        // see Config.ServeLegacy
-	authorized bool        // frames are accepted
+	authorized bool        // its frames are accepted
 	until      time.Time   // when a client without authorization is disconnected
-	heard      time.Time   // when the newest frame of a node came
+	heard      time.Time   // when the newest frame of a node arrived
 
 	frameBytesMax int
 
 	mu        sync.Mutex
 	replies   Queue
-	scheduled bool // the transport will send the replies
+	scheduled bool // the transport has been asked to send the replies
 	closed    bool
 }
 
-// reply queues a frame for a client. Any goroutine may call it.
+// reply queues a frame for a client. It drops the frame if it is empty or too long, or if the queue
+// is full or closed. Any goroutine may call it.
 func (s *Session) reply(response []byte) {
 	if len(response) == 0 || len(response) > s.frameBytesMax {
 		return
@@ -59,7 +61,8 @@ func (s *Session) reply(response []byte) {
 	}
 }
 
-// First returns the first queued reply. Without one the session is no longer scheduled.
+// First returns the first queued reply. If there is none, the session is no longer scheduled, and
+// the next reply calls Line.Schedule again.
 func (s *Session) First() (frame []byte, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

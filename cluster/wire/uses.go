@@ -6,26 +6,29 @@ import (
 	"juno"
 )
 
-// keysIdleMax is how many keys without a connection the listener keeps in mind.
+// keysIdleMax is how many keys without a connection the listener remembers, in addition to
+// ClientConnsMax.
 const keysIdleMax = 1024
 
-// keyUse is what the connections of one client's key use together.
+// keyUse holds the resources that all connections of one client key share: their number, and a
+// token bucket that limits their request rate.
 type keyUse struct {
 	conns  int
-	rate   int       // bytes that may be sent in a second, and at once after a pause
-	credit int       // bytes that may be sent now; less than 0 where too many came
-	filled time.Time // when credit was last raised
+	rate   int       // bytes per second, and also the size of the bucket
+	credit int       // the bytes that may be sent now; negative after an excess
+	filled time.Time // when credit was last refilled
 }
 
-// fill raises the credit by what has been earned since the last time.
+// fill adds the credit that has accrued since the last call.
 func (u *keyUse) fill(now time.Time) {
 	passed := min(now.Sub(u.filled), time.Minute)
 	u.credit = min(u.rate, u.credit+int(passed.Seconds()*float64(u.rate)))
 	u.filled = now
 }
 
-// spend takes a request from the credit, and reports whether there was enough. If not, there is
-// none for the next second, so that the key is told why when it connects again.
+// spend subtracts the size of a request from the credit, and reports whether there was enough. If
+// not, the credit stays negative for a second, so that a client which reconnects at once is refused
+// with the reason.
 func (u *keyUse) spend(bytes int, now time.Time) bool {
 	if u.credit < bytes {
 		u.fill(now)
@@ -38,10 +41,11 @@ func (u *keyUse) spend(bytes int, now time.Time) bool {
 	return true
 }
 
-// keyUses are those of all keys.
+// keyUses holds the keyUse of each client key.
 type keyUses map[juno.PublicKey]*keyUse
 
-// of returns what a key uses. It forgets idle keys where there are many.
+// of returns the keyUse of a key, and creates it if necessary. If the map is full, it first removes
+// all keys that have no connection.
 func (all keyUses) of(key juno.PublicKey, rate int, now time.Time) *keyUse {
 	u := all[key]
 	if u == nil {

@@ -16,13 +16,13 @@ import (
 	"juno/cluster/wire"
 )
 
-// Flags of a frame of ZMTP, and of what it has sealed (ZeroMQ RFC 37).
+// These are the flags of a ZMTP frame, and of the encrypted message inside it (ZeroMQ RFC 37).
 const (
 	flagMore    = 1 // another part follows
 	flagLong    = 2 // the length takes eight bytes instead of one
 	flagCommand = 4
 
-	sealedCommand = 2 // in the place of flagLong, within
+	sealedCommand = 2 // marks a command inside an encrypted message
 )
 
 const (
@@ -30,15 +30,16 @@ const (
 	ping     = "\x04PING"
 	pong     = "\x04PONG"
 	ttlBytes = 2
-	// contextBytesMax bounds what a heartbeat carries, and its answer gives back.
+	// contextBytesMax bounds the context of a PING, which the PONG echoes.
 	contextBytesMax = 16
 
-	// overheadBytes is what a message has beside its frame: name, number, authenticator and flags.
+	// overheadBytes is the size that a message adds to its frame: name, nonce, authenticator and
+	// flags.
 	overheadBytes = len(message) + shortNonce + box.Overhead + 1
 
 	writeBytes = 16 << 10
 	readBytes  = 4 << 10
-	// keptBytes is the most memory that a channel keeps from one frame to the next, twice.
+	// keptBytes is the largest buffer that a channel keeps from one frame to the next.
 	keptBytes = 64 << 10
 )
 
@@ -59,18 +60,19 @@ type channel struct {
 	out        *bufio.Writer
 	wake       stream.Wake
 	side       side
-	shared     curveKey // of this connection alone
+	shared     curveKey // the encryption key of this connection
 	legacy     bool     // the other end has greeted as libzmq does
 	compresses bool     // the other end has offered compression
 
-	sent     uint64 // number of the last message to the other end
-	received uint64 // and of the last one from there
-	// Memory that is used again, of the reading side and of the writing one.
+	sent     uint64 // the nonce of the last message sent
+	received uint64 // the nonce of the last message received
+	// These buffers are reused. sealed belongs to the reading goroutine, and plain and box to the
+	// writing one.
 	sealed     []byte
 	plain, box []byte
-	// asked is the context of a heartbeat that was not answered.
+	// asked is the context of a PING that Flush has yet to answer, or nil.
 	asked    atomic.Pointer[[]byte]
-	answered bool // one was, since the last Beat
+	answered bool // a PING was answered since the last call of Beat
 }
 
 func newChannel(conn net.Conn, wake stream.Wake, s side) *channel {
@@ -94,8 +96,8 @@ func (c *channel) readHeader() (flags byte, length uint64, err error) {
 	return flags &^ flagLong, binary.BigEndian.Uint64(b[:]), err
 }
 
-// readCommand returns what a command of the handshake carries. With its name it has from least to
-// most bytes.
+// readCommand reads the handshake command with a name, and returns its body. Including the name,
+// the command must have between least and most bytes.
 func (c *channel) readCommand(name string, least, most int) ([]byte, error) {
 	flags, length, err := c.readHeader()
 	if err != nil {
@@ -171,7 +173,8 @@ func (c *channel) readLength(most int) (uint64, error) {
 	return length, nil
 }
 
-// readMessage returns what the next message has sealed: flags and a frame.
+// readMessage reads and decrypts the next message. It returns the flags byte followed by the frame.
+// The nonce must increase, so that a message cannot be replayed.
 func (c *channel) readMessage(most int) ([]byte, error) {
 	length, err := c.readLength(most)
 	if err != nil {
@@ -237,9 +240,10 @@ func (c *channel) write(flags byte, parts ...[]byte) error {
 	return err
 }
 
-// Beat implements stream.Channel. The connecting end asks, and says for how long the other one may
-// wait for the next question. The listening end answers. So a connection costs two messages. Where
-// no question comes, as behind a long frame, the listening end speaks by itself.
+// Beat implements stream.Channel. The connecting end sends a PING, which says how long the other
+// end should wait for the next one, and the listening end answers with a PONG. So each interval
+// costs two messages. If no PING has arrived, for example because it is queued behind a long frame,
+// the listening end sends a PONG anyway.
 func (c *channel) Beat() error {
 	if c.side == serverSide {
 		if c.answered {

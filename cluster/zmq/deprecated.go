@@ -2,7 +2,7 @@ package zmq
 
 import "juno/cluster/wire"
 
-// Names of release 5d3b088. See docs/UPGRADING.md.
+// This file keeps the names of release 5d3b088 working. See docs/UPGRADING.md.
 
 // Deprecated: use [wire.Config].
 type Config = wire.Config

@@ -1,19 +1,21 @@
 // Package zmq is the transport over the protocol of ZeroMQ (ZMTP 3.1, RFC 37) between the nodes of
-// a cluster, and between clients and nodes. Package wire says what a transport is, and package
-// stream opens the connections and moves the frames. This one proves the keys, encrypts, and says
-// where frames begin. It speaks as libzmq does, which is the other end in its tests.
+// a cluster, and between clients and nodes. Package wire defines what a transport does, and package
+// stream opens the connections and moves the frames. This package authenticates the keys
+// (handshake.go, to be read first), and encrypts and delimits the frames (channel.go). It
+// implements the protocol itself, and is tested against libzmq.
 //
-// With the build tag libzmq, which needs cgo and Linux, libzmq itself proves the keys and encrypts:
-// each connection is relayed to a socket of its own, a DEALER also on the listening side.
+// With the build tag libzmq, which needs cgo and Linux, libzmq does the authentication and the
+// encryption instead. Each connection is then relayed to a libzmq socket of its own, which is a
+// DEALER even on the listening side.
 //
-// # Concepts
+// # Terms
 //
-//	here            | elsewhere
+//	here            | in ZeroMQ
 //	----------------|-----------------------------------------------------------
 //	frame           | a ZeroMQ message of one part
 //	connecting side | DEALER socket, CURVE client
 //	listening side  | ROUTER socket, CURVE server with its ZAP handler (RFC 27)
-//	command         | what the handshake consists of, and heartbeats (PING, PONG)
+//	command         | a message of the handshake, or a heartbeat (PING, PONG)
 //
 // # Keys
 //
@@ -41,8 +43,8 @@
 // for Ed25519 and an X25519 based KEM", IACR ePrint 2021/509). The keys P and -P have the same u;
 // the allowlist of package wire says why that is harmless.
 //
-// The keys that encrypt are drawn for each connection and forgotten with it, so whoever steals a
-// node's key later cannot read what was recorded.
+// The encryption keys are generated for each connection and discarded with it. So a node's key that
+// is stolen later does not decrypt recorded traffic.
 //
 // # Difference from RFC 26
 //

@@ -48,11 +48,12 @@ func newGreeting(server byte) (g [greetingBytes]byte) {
 	return g
 }
 
-// errForeign is a remote end that does not speak ZeroMQ, or not with CURVE.
+// errForeign reports a remote end that does not use ZeroMQ, or does not use CURVE.
 var errForeign = errors.New("it does not speak ZeroMQ 4 with CURVE encryption")
 
-// greet exchanges the greetings. The server listens first: libzmq sends its signature alone and
-// waits for that of the other end, and this package sends its greeting in one write.
+// greet exchanges the greetings. The server reads before it writes, so that it can recognize
+// libzmq: libzmq sends only its signature and then waits for the other end's signature, while this
+// package sends its whole greeting in one write.
 func (c *channel) greet(conn net.Conn) (err error) {
 	var theirs [greetingBytes]byte
 	have, ours := 0, newGreeting(0)
@@ -70,7 +71,8 @@ func (c *channel) greet(conn net.Conn) (err error) {
 			return err
 		}
 	}
-	if theirs[0] != ours[0] { // whoever speaks something else may say no more
+	// Check the first byte alone, because a client of another protocol may send no more.
+	if theirs[0] != ours[0] {
 		return errForeign
 	}
 	if _, err := io.ReadFull(conn, theirs[have:]); err != nil {
@@ -86,11 +88,11 @@ func (c *channel) greet(conn net.Conn) (err error) {
 var _ optional.LegacyChannel = (*channel)(nil)
 
 // Legacy reports whether the client connected through libzmq. Release 5d3b088 is the only one that
-// does, and nothing else that its clients send tells them from those of ddd072e.
+// does. Nothing else that its clients send distinguishes them from the clients of release ddd072e.
 func (c *channel) Legacy() bool { return c.legacy }
 
-// The commands of the handshake, each after the length of its name, and their lengths (ZeroMQ
-// RFC 26). What they carry is
+// These are the names of the handshake commands, each preceded by its length, and the sizes of the
+// commands (ZeroMQ RFC 26). Their bodies are:
 //
 //	hello    | version 1.0, 72 zeros, C', nonce, Box[64 zeros](C'->S)
 //	welcome  | long nonce, Box[S', cookie](S->C')
@@ -98,7 +100,8 @@ func (c *channel) Legacy() bool { return c.legacy }
 //	ready    | nonce, Box[metadata](S'->C')
 //	error    | the length of a reason, and the reason
 //
-// where C and S are the keys of client and server, and C' and S' those of this connection.
+// C and S are the long-term keys of the client and the server. C' and S' are their transient keys
+// for this connection.
 const (
 	commandHello    = "\x05HELLO"
 	commandWelcome  = "\x07WELCOME"
@@ -115,11 +118,11 @@ const (
 
 	helloBytes   = len(commandHello) + 2 + paddingBytes + keyBytes + shortNonce + box.Overhead + 64
 	welcomeBytes = len(commandWelcome) + longNonce + box.Overhead + keyBytes + cookieBytes
-	// The last two are without the metadata.
+	// initiateBytes and readyBytes do not include the metadata.
 	initiateBytes = len(commandInitiate) + cookieBytes + shortNonce + box.Overhead + keyBytes +
 		vouchBytes
 	readyBytes = len(commandReady) + shortNonce + box.Overhead
-	// commandBytesMax leaves room for metadata.
+	// commandBytesMax bounds a handshake command, including its metadata.
 	commandBytesMax = 1024
 )
 
@@ -145,7 +148,7 @@ func random(n int) []byte {
 	return b
 }
 
-// pair is a key of one connection.
+// pair is the transient key pair of one connection.
 type pair struct{ public, secret *curveKey }
 
 func newPair() (pair, error) {
@@ -153,13 +156,15 @@ func newPair() (pair, error) {
 	return pair{(*curveKey)(public), (*curveKey)(secret)}, err
 }
 
-// openSecret is what everybody shares with a point of small order.
+// openSecret is the shared key that results from a public key of small order. Everybody can compute
+// it.
 var openSecret = func() (shared curveKey) {
 	box.Precompute((*[32]byte)(&shared), new([32]byte), new([32]byte))
 	return shared
 }()
 
-// agree returns the key that two ends share. It is an error if others know it, too.
+// agree computes the key that two ends share. It returns an error if their public key has small
+// order, because the shared key would then be public.
 func agree(theirs, ours *curveKey) (shared curveKey, err error) {
 	box.Precompute((*[32]byte)(&shared), (*[32]byte)(theirs), (*[32]byte)(ours))
 	if shared == openSecret {
@@ -176,15 +181,15 @@ func open(sealed []byte, n nonce, shared *curveKey) (plain []byte, ok bool) {
 	return box.OpenAfterPrecomputation(nil, sealed, &n, (*[32]byte)(shared))
 }
 
-// sealNext appends the next number of this end, and what it seals. No two boxes under a key may
-// have the same number, so all that have one are made here.
+// sealNext appends this end's next nonce, and plain encrypted with it. A nonce must never be used
+// twice with one key, so this is the only function that makes boxes with a counted nonce.
 func (c *channel) sealNext(to, plain []byte, prefix string, shared *curveKey) []byte {
 	c.sent++
 	n := number(c.sent)
 	return seal(append(to, n...), plain, numbered(prefix, n), shared)
 }
 
-// openNumbered opens what sealNext of the other end has made, and returns its number, too.
+// openNumbered decrypts the output of the other end's sealNext, and also returns its nonce.
 func openNumbered(b []byte, prefix string, shared *curveKey) (plain []byte, n uint64, ok bool) {
 	plain, ok = open(b[shortNonce:], numbered(prefix, b[:shortNonce]), shared)
 	return plain, binary.BigEndian.Uint64(b), ok
@@ -193,7 +198,7 @@ func openNumbered(b []byte, prefix string, shared *curveKey) (plain []byte, n ui
 // handshaker implements stream.Handshaker.
 type handshaker struct {
 	public, secret curveKey
-	offers         [][2]string // properties beyond those of ZeroMQ
+	offers         [][2]string // the metadata properties to send in addition to ZeroMQ's own
 }
 
 func own(key juno.PrivateKey) (stream.Handshaker, error) {
@@ -201,7 +206,7 @@ func own(key juno.PrivateKey) (stream.Handshaker, error) {
 	return &handshaker{public, curveSecret(key), [][2]string{compression}}, err
 }
 
-// errBox is a command that was not made for this end, or by the end that it names.
+// errBox reports a command that was not encrypted for this end, or not by the key that it names.
 var errBox = errors.New("the encryption does not match the keys")
 
 // Accept implements stream.Handshaker.
@@ -233,7 +238,8 @@ func (h *handshaker) Accept(
 	if err != nil {
 		return nil, curveKey{}, err
 	}
-	// The cookie lets a server forget the handshake until the client answers. This one remembers.
+	// In RFC 26 the cookie lets a server forget the handshake until the client answers. This server
+	// keeps its state, so a random cookie is enough.
 	cookie, n := random(cookieBytes), random(longNonce)
 	welcome := seal(n, append(ours.public[:], cookie...), numbered("WELCOME-", n), &shared)
 	if err := c.writeCommand(commandWelcome, welcome); err != nil {
@@ -258,7 +264,8 @@ func (c *channel) readInitiate(
 	if err != nil {
 		return curveKey{}, err
 	}
-	// Only now: a stranger who repeats the hello of another gets less work done.
+	// Compute the shared key only now, so that an attacker who merely replays a recorded HELLO
+	// causes less work.
 	if c.shared, err = agree(theirs, ours.secret); err != nil {
 		return curveKey{}, err
 	}
@@ -352,8 +359,8 @@ func (h *handshaker) initiate(
 	return c.sealNext(cookie, plain, "CurveZMQINITIATE", &c.shared), nil
 }
 
-// wrongKey returns the error for a server that does not show that it holds the expected key. One
-// that cannot read our first command closes the connection.
+// wrongKey returns the error for a server that has not proven the expected key. An EOF counts too,
+// because a server that cannot decrypt the HELLO closes the connection.
 func wrongKey(err error) error {
 	if !errors.Is(err, errBox) && !errors.Is(err, io.EOF) {
 		return err

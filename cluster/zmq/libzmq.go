@@ -27,12 +27,13 @@ func implementation(key juno.PrivateKey) (stream.Handshaker, error) {
 type library handshaker
 
 const (
-	// queuedBytesMax is how much may wait in libzmq, where lanes have no priority, before another
-	// frame is added.
+	// queuedBytesMax is how many bytes may wait inside libzmq before Write blocks. It is small
+	// because libzmq's queue does not respect the priority of lanes.
 	queuedBytesMax = 64 << 10
-	// A frame as short as a heartbeat may yield no message: libzmq answers heartbeats by itself,
-	// and keeps the parts of an unfinished message. unansweredMax bounds such frames within
-	// HeartbeatTTL, and idleFramesMax in a row: three days of heartbeats, or 16 MiB of parts.
+	// A frame as short as a heartbeat may yield no message, because libzmq answers heartbeats by
+	// itself and holds back the parts of an unfinished message. unansweredMax bounds such frames
+	// within HeartbeatTTL. idleFramesMax bounds them in a row, to three days of heartbeats or 16
+	// MiB of parts.
 	unansweredMax = 100
 	idleFramesMax = 1 << 18
 )
@@ -43,24 +44,25 @@ type relay struct {
 	*libzmq.Socket
 	ctx          context.Context
 	conn         net.Conn
-	outer, inner *channel // the frames of conn and of the socket's pipe; neither has keys
+	outer, inner *channel // read and write the raw frames of conn and of the socket's pipe
 
 	queued  atomic.Int64  // bytes that Write has given to libzmq, and conn has not taken
-	drained stream.Wake   // queued has fallen
+	drained stream.Wake   // signals that queued has fallen
 	ended   chan struct{} // closed when forward returns
-	cause   error         // why it did
+	cause   error         // why forward returned
 
-	// These belong to Read.
+	// These fields belong to the goroutine that calls Read.
 	peeking    bool       // a goroutine waits for the next byte of conn
-	arrived    chan error // its result
-	long       bool       // libzmq has a frame that can only be a message
-	unanswered int        // frames that libzmq got since the time below, less the messages it gave
+	arrived    chan error // receives the result of that goroutine
+	long       bool       // libzmq was given a frame too long to be a heartbeat
+	unanswered int        // frames given to libzmq since the time below, minus messages returned
 	since      time.Time
-	idle       int // frames since the last message
+	idle       int // frames given to libzmq since it last returned a message
 }
 
-// open exchanges the greetings with the remote end, and then with a new socket. So the remote end
-// sees the greeting of a current release, and one of release 5d3b088 is recognised.
+// open exchanges the greetings with the remote end, and then separately with a new libzmq socket.
+// The remote end thus sees the greeting of a current release instead of libzmq's, and a client of
+// release 5d3b088 can be recognized. server is nil on the listening side.
 func (l *library) open(ctx context.Context, conn net.Conn, server *curveKey) (*relay, error) {
 	own := clientSide
 	if server == nil {
@@ -161,7 +163,7 @@ func (r *relay) begin(err *error) {
 	go r.forward()
 }
 
-// forward copies what libzmq sends to the remote end, until either has closed.
+// forward copies libzmq's output to the remote end, until one of them has closed.
 func (r *relay) forward() {
 	defer close(r.ended)
 	for b := make([]byte, writeBytes); ; r.drained.Signal() {
@@ -179,8 +181,8 @@ func (r *relay) forward() {
 	}
 }
 
-// Read implements stream.Channel. It gives libzmq a frame only when the last long one has come out
-// as a message, so a sender cannot fill libzmq's queue.
+// Read implements stream.Channel. After a long frame, it gives libzmq the next frame only when that
+// one has come out as a message. So a sender cannot fill libzmq's queue.
 func (r *relay) Read(most int) ([]byte, error) {
 	for {
 		switch frame, more, err := r.Receive(); {
@@ -273,7 +275,7 @@ func (r *relay) Flush() error { return nil }
 
 var _ optional.LegacyChannel = (*relay)(nil)
 
-// Legacy is as for a channel.
+// Legacy reports whether the client connected through libzmq; see channel.Legacy.
 func (r *relay) Legacy() bool { return r.outer.legacy }
 
 // Close releases the socket, and closes the connection.

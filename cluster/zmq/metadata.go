@@ -21,7 +21,8 @@ var peerTypes = map[string][]string{
 	router: {"REQ", dealer, router},
 }
 
-// compression is the property by which an end offers compressed frames.
+// compression is the metadata property, as name and value, by which an end offers compressed
+// frames.
 var compression = [2]string{"X-Compression", "zstd"}
 
 var _ optional.CompressingChannel = (*channel)(nil)
@@ -29,7 +30,8 @@ var _ optional.CompressingChannel = (*channel)(nil)
 // Compresses implements optional.CompressingChannel.
 func (c *channel) Compresses() bool { return c.compresses }
 
-// metadata returns what an end says of its socket.
+// metadata encodes the properties that an end sends in the handshake: its socket type, an empty
+// identity, and offers.
 func metadata(socketType string, offers ...[2]string) []byte {
 	var b []byte
 	properties := [][2]string{{"Socket-Type", socketType}, {"Identity", ""}}
