@@ -33,7 +33,7 @@ type asker struct {
 	pieces    chan *piece   // the answers, from deliver to ask
 	size      int           // the size to request for the next piece, in bytes
 	took      time.Duration // how long the last piece took to arrive
-	announced time.Time     // when all peers were last told of the fetch
+	announced time.Time     // when the fetch was last announced to all peers
 
 	mu   sync.Mutex // guards owed
 	owed map[juno.NodeID]debt

@@ -40,7 +40,7 @@ const (
 	MutantAcceptAfter            // as a follower, accept entries after the end of the epoch
 	MutantAnyBase                // accept a term from any entry on, not from its base
 	MutantLeadTwice              // lead a term again after a restart
-	MutantOverwrite              // replace what is final
+	MutantOverwrite              // replace committed entries
 	MutantLeaveAlone             // leave the term without a quorum
 	MutantNewestOnly             // keep only the newest vote of each voter
 	MutantUnthrottled            // ask and answer for missing entries without pause
