@@ -6,12 +6,12 @@ import (
 	"juno"
 )
 
-// admin holds the keys of the administrators: now and then they change the membership, or halt the
-// ledger. They are honest, and slow.
+// admin is the state of the administrators, who occasionally change the membership or halt the
+// ledger. They are honest.
 type admin struct {
-	nonce  uint64   // of the newest change of the mode
-	change *request // the newest change of the membership
-	asked  []*juno.EpochConfig
+	nonce  uint64              // the number of the newest mode change
+	change *request            // the newest change of the membership
+	asked  []*juno.EpochConfig // all memberships that were proposed
 }
 
 // proposeEpoch proposes another membership: other voters, another leader, a new key for a node.
@@ -42,8 +42,8 @@ func (w *World) submit(r *request) {
 	}
 }
 
-// drawMembership draws the next membership: a node may join, a node may leave, and at most f of the
-// voters are the adversary's, or without a disk.
+// drawMembership draws the next membership. Nodes may join or leave the voters, as long as at most
+// f of the voters are faulty.
 func (w *World) drawMembership(now *juno.EpochConfig) *juno.EpochConfig {
 	next := *now
 	next.Epoch++
@@ -76,7 +76,7 @@ func (w *World) drawMembership(now *juno.EpochConfig) *juno.EpochConfig {
 	return &next
 }
 
-// bearable reports whether a set of voters is large enough for the faults among it.
+// bearable reports whether a set of voters tolerates the number of faulty nodes that it contains.
 func (w *World) bearable(voting []juno.NodeID) bool {
 	faulty := 0
 	for _, id := range voting {
@@ -107,7 +107,8 @@ func (w *World) faulty() int {
 	return w.plan.Byzantine
 }
 
-// drawKeys gives one or no node another key, first of all one that lost its disk.
+// drawKeys draws the new node keys for the next epoch, with nil for an unchanged key. A node that
+// has lost its disk always gets one, and one other node may.
 func (w *World) drawKeys(now *juno.EpochConfig) []*secretKey {
 	fresh := make([]*secretKey, len(w.parties))
 	lucky := juno.NodeID(1 + w.rng.IntN(3*len(w.parties)))

@@ -19,18 +19,18 @@ type adversary struct {
 	rng *rand.Rand
 	ids []juno.NodeID // its nodes, sorted
 
-	votes     []juno.SignedVote    // of all nodes, the newest votesSeen
-	newTerms  []*consensus.NewTerm // likewise
+	votes     []juno.SignedVote    // the newest votes of all nodes, at most votesSeen
+	newTerms  []*consensus.NewTerm // the newest new-term messages, at most newTermsSeen
 	certs     []*juno.QuorumCertificate
 	elections []*consensus.ElectionCertificate
 	packets   []*packet // to be replayed
 	requests  []*request
 	forks     []*fork
 	asks      []*ask
-	client    *secretKey // of a client of its own
-	fresh     juno.RequestID
-	newest    juno.Term             // that any correct node speaks in
-	styles    map[juno.NodeID]style // of its nodes
+	client    *secretKey            // the key of the adversary's own client
+	fresh     juno.RequestID        // that client's last request id
+	newest    juno.Term             // the newest term in which any correct node has sent a message
+	styles    map[juno.NodeID]style // the style of each of its nodes
 	contacts  map[*node]uint64      // which parties each of its processes talks to
 }
 
@@ -40,7 +40,7 @@ type ask struct {
 	request *consensus.SyncRequest
 }
 
-// How many of each kind the adversary keeps.
+// These constants say how many messages of each kind the adversary keeps.
 const (
 	votesSeen    = 512
 	newTermsSeen = 64
@@ -74,7 +74,7 @@ func (a *adversary) unleash() {
 	a.reconnect()
 }
 
-// again plans a move, at exponential distances, for ever.
+// again schedules a move to be repeated for ever, at exponentially distributed intervals.
 func (a *adversary) again(m move) {
 	after := Micros(float64(m.every)*a.rng.ExpFloat64()) + 1
 	a.w.queue.plan(a.w.now+min(after, 10*m.every), func() {
@@ -86,12 +86,12 @@ func (a *adversary) again(m move) {
 // remember adds to a list that drops its oldest elements.
 func remember[T any](all []T, x T, most int) []T {
 	if len(all) == most {
-		all = all[1:] // append moves the rest when it runs out of room
+		all = all[1:] // append copies the rest when the capacity is used up
 	}
 	return append(all, x)
 }
 
-// pick draws one of a memory, the newer ones more often; ok is false if there is none.
+// pick draws an element of a list, and favours the later ones. ok is false if the list is empty.
 func pick[T any](rng *rand.Rand, all []T) (x T, ok bool) {
 	if len(all) == 0 {
 		return x, false
@@ -169,7 +169,7 @@ func (a *adversary) say(id juno.NodeID, epoch uint32, m consensus.Message, to []
 	}
 }
 
-// launch sends bytes past all partitions.
+// launch sends a packet of the adversary, regardless of all partitions.
 func (a *adversary) launch(p *packet, to []juno.NodeID) {
 	a.w.count(Lies)
 	for _, id := range to {

@@ -59,7 +59,7 @@ type snapshot struct {
 	results map[juno.Index]juno.Result
 }
 
-// app executes final entries: the state machine of package db/state over a map.
+// app executes committed entries with the state machine of package db/state, on a state in a map.
 type app struct {
 	machine *state.Machine
 	view    *elements
@@ -68,7 +68,8 @@ type app struct {
 	fx      state.Effects
 	index   juno.Index
 	atomic  execution
-	// results are those of commands. They are durable at once: package db has its own tests.
+	// results holds the result of each command. They count as durable at once, because package db
+	// has its own tests for that.
 	results map[juno.Index]juno.Result
 }
 
@@ -101,7 +102,7 @@ func (a *app) apply(e *juno.Entry) juno.Result {
 	return result
 }
 
-// progress returns what the state says of itself.
+// progress returns the progress record that the state contains.
 func (a *app) progress() state.Progress {
 	p, err := state.ParseProgress(a.view.values[string(state.ProgressKey())])
 	if err != nil {

@@ -9,8 +9,9 @@ import (
 	"juno/internal/recovery"
 )
 
-// archive is everything that correct nodes certified, in a ledger and its predecessors, whether a
-// recovery kept it or not. Successors are seeded from it, and the adversary has all of it.
+// archive holds everything that correct nodes have certified in a ledger and its predecessors,
+// whether or not a recovery kept it. Successors are seeded from it, and the adversary knows all of
+// it.
 type archive struct {
 	proofs      []*juno.QuorumCertificate
 	checkpoints []*juno.CheckpointCertificate
@@ -37,7 +38,7 @@ func (a *archive) addCheckpoint(k *juno.CheckpointCertificate, s *snapshot) {
 	}
 }
 
-// onChain reports whether a position is on the one history.
+// onChain reports whether a position is in the committed history.
 func (o *oracle) onChain(p juno.Pos) bool {
 	return int(p.Index) < len(o.golden) && o.golden[p.Index].pos == p
 }

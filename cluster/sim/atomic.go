@@ -7,8 +7,8 @@ import (
 	"juno/db/state"
 )
 
-// atomicEvery is of how many requests of a client one is an atomic batch, on ledgers that
-// have them.
+// atomicEvery makes one in that many requests of a client an atomic batch, on ledgers that support
+// them.
 const atomicEvery = 6
 
 // atomicBatch returns the commands of an atomic batch, which may be larger than an append. Every
@@ -61,12 +61,12 @@ func (a *app) money() juno.Hash {
 	_ = a.view.Scan([]byte{byte(state.KindBalance)}, nil, func(key, value []byte) bool {
 		h.Add(key, value)
 		return true
-	}) // a map can be read
+	}) // scanning a map cannot fail
 	return h.Hash()
 }
 
-// wholeOrNothing is I19, checked after the last command of an atomic batch: all commands are
-// applied, or one has a refusal of its own, the others are aborted, and no balance has changed.
+// wholeOrNothing checks I19 after the last command of an atomic batch. Either all commands are
+// applied, or one is refused, the others are aborted, and no balance has changed.
 func (o *oracle) wholeOrNothing(n *node) {
 	b := &n.app.atomic
 	if b.count == 0 || n.app.index != b.first+juno.Index(b.count)-1 {

@@ -8,16 +8,17 @@ import (
 	"juno/cluster/consensus"
 )
 
-// With a bandwidth, each party has one bottleneck: for all that it receives, or with Net.uplinks
-// for all that it sends. As over TCP, a sender has one connection for entries and one for the rest
-// to each receiver, a connection is a FIFO queue, and the connections share the bottleneck equally.
+// In a plan with a limited bandwidth, each party has one bottleneck for everything that it
+// receives, or with Net.uplinks for everything that it sends. As over TCP, a sender has two
+// connections to each receiver, one for entries and one for other messages. A connection is a FIFO
+// queue, and the connections share the bottleneck equally.
 
 const (
 	// segmentTime is how long a connection has the bottleneck before the next one does.
 	segmentTime = 2 * millisecond
 	// queueBytesMax bounds the queue of a connection, as in package wire.
 	queueBytesMax = 64 << 20
-	// bandwidthEvery is how many seeds there are for one with a bandwidth and long commands.
+	// bandwidthEvery gives one in that many seeds a limited bandwidth and long commands.
 	bandwidthEvery = 6
 )
 

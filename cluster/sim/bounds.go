@@ -4,9 +4,9 @@ import (
 	"juno/cluster/consensus"
 )
 
-// This file is I12: neither the messages of a node nor its memory grow without bound.
+// This file checks I12: the messages that nodes send do not grow without bound.
 
-// rate counts the messages of a node in a stretch of time.
+// rate counts the messages that a node has sent since a point in time.
 type rate struct {
 	since Micros
 	said  int
@@ -14,8 +14,8 @@ type rate struct {
 
 const (
 	rateSpan = 10 * tickEvery
-	// rateMax bounds the messages of a node in rateSpan, each counted once for every recipient.
-	// Beyond it nodes have begun to make each other talk (F15). A tenth of it is usual.
+	// rateMax bounds the messages that a node sends within rateSpan. A higher rate means that nodes
+	// provoke each other's messages in a loop (F15). A tenth of it is usual.
 	rateMax = 600
 	// inFlightMax bounds the messages on their way in the whole cluster.
 	inFlightMax = 50_000

@@ -34,14 +34,14 @@ const (
 	atomic   Verb = "atomic"   // an atomic batch, which is not in the history: see wholeOrNothing
 )
 
-// client sends one command after the other and believes an answer that enough nodes give.
+// client sends one command at a time, and accepts a result once enough nodes agree on it.
 type client struct {
 	w       *World
 	number  int
-	seal    *secretKey
-	keys    uint32 // that it had before this one
+	seal    *secretKey // its current key
+	keys    uint32     // how often it has rotated its key
 	next    juno.RequestID
-	op      *Operation // on its way; nil while the client thinks
+	op      *Operation // the operation in progress; nil between operations
 	request *request
 	command juno.Hash
 	heard   []answerFrom
@@ -56,9 +56,10 @@ type answerFrom struct {
 }
 
 const (
-	clientTimeout = 150 * millisecond // then it asks all nodes
+	clientTimeout = 150 * millisecond // after this time a client sends its request to all nodes
 	clientRepeat  = 400 * millisecond
-	// Accounts is how many accounts clients use: few, so that they meet.
+	// Accounts is how many accounts the clients use. There are few, so that their operations
+	// conflict.
 	Accounts = 3
 )
 
@@ -168,7 +169,7 @@ func (c *client) entries(op *Operation) []juno.Entry {
 	if op.Verb == Exhaust {
 		command.Gas = exhaustGas
 	}
-	if w.rng.IntN(8) != 0 || command.Gas != 0 { // which no batch has
+	if w.rng.IntN(8) != 0 || command.Gas != 0 { // a command in a batch cannot have a gas limit
 		return c.sign(c.next, []juno.Command{command})
 	}
 	w.count(Batches)
@@ -258,7 +259,7 @@ func (c *client) answered(from juno.NodeID, command juno.Hash, at juno.Index, r 
 	c.w.queue.plan(c.w.now+between(c.w.rng, millisecond, 20*millisecond), c.act)
 }
 
-// believed is I13: an answer that a client believes agrees with the one history.
+// believed checks I13: a result that a client accepts agrees with the committed history.
 func (o *oracle) believed(c *client, said answerFrom) {
 	if int(said.at) >= len(o.golden) {
 		o.fail("I13", "client %d believes that its command is at %d, the history ends at %d",

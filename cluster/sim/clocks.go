@@ -2,8 +2,8 @@ package sim
 
 import "juno"
 
-// This file is about clocks that are wrong: they leap, by up to an hour, and are set right when all
-// faults end. What the ledger took over from them stays.
+// This file simulates wrong clocks. They jump by up to an hour, and are corrected at the healing.
+// The times that the ledger has taken from them remain.
 
 // leapMax is how far a clock may leap.
 const leapMax = 3600 * second
@@ -37,8 +37,8 @@ func (w *World) setClocks() {
 	}
 }
 
-// timed is I15: the time of the ledger is ahead of the clocks of correct nodes by no more than
-// Limits.ClockAheadMax, whoever led.
+// timed checks I15: whoever leads, the time of the ledger is at most Limits.ClockAheadMax ahead of
+// the clocks of the correct nodes.
 func (o *oracle) timed(e *juno.Entry) {
 	if most := o.w.latest + o.w.plan.Limits.ClockAheadMax; e.Time > most {
 		o.fail("I15", "entry %d is of %s, and no clock was beyond %s", e.Index, e.Time, o.w.latest)

@@ -65,7 +65,7 @@ func (c *client) drawContract(op *Operation) {
 			op.Verb = Void
 		}
 		op.Hold = max(0, w.holds-1-rng.IntN(3))
-		if rng.IntN(4) > 0 { // otherwise it often is somebody who may not
+		if rng.IntN(4) > 0 { // otherwise the account is often one that is not allowed to do it
 			op.Account = w.payees[op.Hold]
 		}
 	}

@@ -7,10 +7,10 @@ import (
 	"juno/cluster/consensus"
 )
 
-// This file is about disks that are copied: a backup is put back into a voter's place, or a copy is
-// started beside it, with the same key. Both come when all faults have ended, so that the others
-// have received what the voter signed. It must not contradict that (I3, I5): it asks them first
-// (H3).
+// This file simulates copied disks. Either a backup replaces a voter's disk, or a second process
+// with the same key is started on a copy. Both happen after the healing, so that the other nodes
+// have received the voter's votes. The voter must not contradict those votes (I3, I5), and avoids
+// that by asking the others first (H3).
 
 // backup is a copy of what a crash leaves of a process.
 type backup struct {
@@ -32,8 +32,9 @@ const (
 	// repeated its newest vote.
 	copiesAfter = 2 * second
 	copiesRetry = 20 * millisecond
-	// copiesWithin is the time for that. A node that has entered a term alone may not vote for
-	// long, and a cluster of two cannot do without either: then nothing is copied.
+	// copiesWithin is how long the simulator tries to use a copy before it gives up. A node that
+	// has entered a term alone may not vote for a long time, and a cluster of two cannot do without
+	// either node.
 	copiesWithin = 10 * second
 )
 
@@ -54,8 +55,8 @@ func (w *World) planCopies() {
 	w.queue.plan(w.plan.Chaos+copiesAfter, func() { w.putBack(n, b) })
 }
 
-// hasGoneOn reports whether a node has accepted more than a copy of its disk holds, and has said so
-// if it votes: until then the copy knows everything that the node has promised.
+// hasGoneOn reports whether a node has accepted more entries than a copy of its disk holds and, if
+// it votes, has voted for them. Until then the copy knows everything that the node has promised.
 func (w *World) hasGoneOn(n *node, b *backup) bool {
 	tip := b.disk.tip().Index
 	if n.seen.Last.Index <= tip {

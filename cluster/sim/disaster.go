@@ -11,14 +11,15 @@ import (
 	"juno/verify"
 )
 
-// This file is about the loss of a quorum (D1). At some moment all nodes stop. Administrators
-// choose a head from the disks that are left and from backups, and found a successor, which is a
-// World of its own. The nodes that were taken for lost return, and go on until they hear the halt.
+// This file simulates the loss of a quorum (D1). At some moment all nodes stop. The administrators
+// choose a head from the remaining disks and from backups, and found a successor, which is a
+// separate World. The nodes that were presumed lost then return, and run until they receive the
+// permanent halt.
 
 // Disaster is the loss of a quorum, and what follows it.
 type Disaster struct {
 	At Micros
-	// All loses every disk; otherwise so many that the rest is no quorum.
+	// All says that every disk is lost. Otherwise just enough are lost that the rest is no quorum.
 	All bool
 	// Halted says that an earlier attempt to recover put a permanent halt into the log.
 	Halted bool
@@ -35,8 +36,8 @@ const (
 	haltWithin = 5 * second
 )
 
-// fillDisaster draws a disaster, and the plan of the successor. It has a generator of its own, so
-// that the plan without it stays what it was.
+// fillDisaster draws a disaster, and the plan of the successor. It has its own random generator, so
+// that it does not change the rest of the plan of a seed.
 func (p *Plan) fillDisaster(again bool) {
 	rng := rand.New(rand.NewPCG(p.Seed, 0x64697361))
 	next := Plan{Seed: rng.Uint64(), Limit: p.Limit}.fill(rng, []int{4, 4, 4, 1, 5, 7}[rng.IntN(6)])
@@ -142,9 +143,10 @@ func (w *World) salvage() (heads []*recovery.Head, current uint64) {
 	return append(heads, empty), current
 }
 
-// kept is I16: a recovery keeps what any source proves to be committed, and every command of an
-// epoch of which more than n-q correct voters have survived with their disks. A voter that is a
-// quorum by itself answers before it has written a certificate, and needs no recovery.
+// kept checks I16: a recovery keeps everything that any source proves to be committed, and every
+// command of an epoch of which more than n-q correct voters have survived with their disks. A voter
+// that is a quorum by itself is exempt: it answers before it has written a certificate, and needs
+// no recovery.
 func (o *oracle) kept(chain *block, heads []*recovery.Head, current uint64) {
 	for _, h := range heads {
 		if !chain.holds(o.must(0, h.Committed, "is proven at")) {
@@ -213,7 +215,8 @@ func (w *World) found(g *juno.Genesis, chain *block) *World {
 	return next
 }
 
-// inherit makes the chain up to a recovery the one history, with what executing it gave.
+// inherit makes the chain up to a recovery the committed history, and copies the results of its
+// execution from the predecessor's oracle.
 func (o *oracle) inherit(before *oracle, recovered *block) {
 	for _, e := range recovered.entriesAfter(o.tree.root) {
 		b := o.tree.grow(o.golden[len(o.golden)-1], &e)
@@ -316,8 +319,9 @@ func (w *World) sendHalt(n *node, halt *juno.ModeChange) {
 	})
 }
 
-// stopped is I17 for the status: a node that is halted permanently stays so, and takes and commits
-// no entry. And H1: no node is behind the mode that its log has.
+// stopped checks the status of a node against I17: once halted permanently, it stays halted, and
+// appends and commits no entry. It also checks H1: the node has obeyed the newest mode change in
+// its log.
 func (o *oracle) stopped(n *node, before, now *consensus.Status) {
 	moved := now.Committed != before.Committed || now.Last != before.Last
 	if (before.Superseded || n.spread) && (!now.Superseded || moved) ||
@@ -330,8 +334,8 @@ func (o *oracle) stopped(n *node, before, now *consensus.Status) {
 	}
 }
 
-// silent is I17 for messages: a node takes no part in an inherited epoch, nor after it has passed
-// on the permanent halt.
+// silent checks a message against I17: a node takes no part in an inherited epoch, or in any epoch
+// after it has passed on the permanent halt.
 func (o *oracle) silent(n *node, m consensus.Message) {
 	var t juno.Term
 	switch m := m.(type) {
@@ -357,8 +361,9 @@ func (o *oracle) silent(n *node, m consensus.Message) {
 // pinsChecked bounds the certificates of each kind that pinned checks: they need real signatures.
 const pinsChecked = 3
 
-// pinned is I18: nothing of a successor verifies for those who pin its predecessor, and of the
-// predecessor only what the recovery kept verifies for those who pin the successor.
+// pinned checks I18. No certificate of a successor verifies for a party that trusts the
+// predecessor's identity. Of the predecessor's certificates, only those that the recovery kept
+// verify for a party that trusts the successor's identity.
 func (w *World) pinned() {
 	o, old := w.oracle, w.before
 	mine, err := verify.FromGenesis(w.genesis, w.book.cluster)

@@ -12,7 +12,7 @@ import (
 // disk is the durable log of a node. It distinguishes written and synced data.
 type disk interface {
 	consensus.Log
-	// write appends a Ready as one group, of which a crash leaves all or nothing.
+	// write appends a Ready as one group, which a crash keeps or loses atomically.
 	write(rd *consensus.Ready)
 	// sync makes the n oldest groups durable that are not durable yet.
 	sync(n int)
@@ -25,9 +25,10 @@ type disk interface {
 	stored(genesis *juno.EpochConfig) *consensus.Stored
 	// tip returns the end of the log as it was written.
 	tip() juno.Pos
-	// damage flips a bit of a disk that is not in use, if there is a log whose reader must notice.
+	// damage flips a bit on a disk that is no longer in use, and checks that opening the log
+	// notices it. It does nothing on a disk without real files.
 	damage(w *World)
-	// begins returns the lowest index after which a crash may leave the log to begin.
+	// begins returns the lowest index after which the log may begin following a crash.
 	begins() juno.Index
 }
 
@@ -40,10 +41,10 @@ type image struct {
 	history []juno.Record
 }
 
-// group is what one write appended.
+// group is one write.
 type group struct {
 	ready *consensus.Ready
-	drop  juno.Index // instead: entries below it go
+	drop  juno.Index // if ready is nil, the entries below this index are dropped
 }
 
 // memDisk is a disk in memory: fast, and as unreliable as a disk may be.
@@ -73,8 +74,8 @@ func (d *memDisk) sync(n int) {
 	d.unsynced = slices.Delete(d.unsynced, 0, n)
 }
 
-// crash keeps some of the groups that were not synced, in their order: the last one that a torn
-// write begins is cut by its checksum, so a group survives as a whole or not at all.
+// crash keeps a prefix of the unsynced groups. The real log detects a torn write by its checksum
+// and cuts it off, so a group survives whole or not at all.
 func (d *memDisk) crash(rng *rand.Rand, power bool) disk {
 	kept := len(d.unsynced)
 	if power && kept > 0 {
@@ -191,8 +192,9 @@ func (d *memDisk) Entries(lo, hi juno.Index, bytesMax int) []juno.Entry {
 	return all[:len(all):len(all)]
 }
 
-// leavesOut reports whether a disk leaves a certificate out. A host may leave out all but the
-// newest; these leave out the ends of epochs, which a member that is behind cannot do without.
+// leavesOut reports whether a simulated disk hides a certificate from the core. A host may leave
+// out all but the newest. These disks leave out the ends of epochs, which a lagging member cannot
+// do without, so that the core must find them in its epoch records.
 func leavesOut(c *juno.QuorumCertificate) bool { return c.Head.Type == juno.EntryConfig }
 
 // Certificate implements consensus.Log.

@@ -1,8 +1,8 @@
 package sim
 
-// This file is about a process that gets no processor for a while: it does nothing, and its
-// messages wait in its inbox. Then it processes all of them before it asks its core for a Ready, so
-// the core gets at once what was sent seconds apart.
+// This file simulates a process that gets no CPU time for a while. It does nothing, and its
+// messages wait in its inbox. Afterwards it processes all of them before it asks its core for a
+// Ready, so the core gets at once messages that were sent seconds apart.
 
 // freezeMax bounds how long a process is frozen: long enough for the others to go on to the next
 // term and the one after.
@@ -30,7 +30,7 @@ func (n *node) thaw() {
 	n.w.note(n, "thaw", "with %d messages", len(n.inbox))
 	inbox, held, life := n.inbox, n.postponed, n.life
 	n.frozen, n.inbox, n.postponed = false, nil, nil
-	n.advancing = true // not before the last message
+	n.advancing = true // take no Ready before the last message is processed
 	for _, p := range inbox {
 		n.receive(p)
 	}

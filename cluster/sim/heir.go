@@ -51,7 +51,7 @@ func (a *adversary) impersonate(id juno.NodeID, q *consensus.SyncRequest) {
 	a.launch(newPacket(id, l), a.some())
 }
 
-// links returns the true links, or those of any chain that was ever certified.
+// links returns the true links, or the links of any chain that was ever certified.
 func (a *adversary) links(q *consensus.SyncRequest) *consensus.Links {
 	last := a.w.oracle.tree.at(*q.Want)
 	if c, ok := pick(a.rng, a.w.archive.proofs); ok && a.rng.IntN(3) == 0 {

@@ -5,8 +5,8 @@ import (
 	"juno/cluster/consensus"
 )
 
-// This file does what package cluster does around a core, without goroutines: the order of write,
-// sync, send and execute is the contract of consensus.Ready.
+// This file does for a core what package cluster does, but without goroutines. It writes, syncs,
+// sends and executes in the order that consensus.Ready demands.
 
 // advance carries out the Readies of the core after an input.
 func (n *node) advance() {
@@ -151,8 +151,8 @@ func (n *node) persisted(upTo uint64) {
 	n.release()
 }
 
-// release carries out Readies that need no sync, with none before them that does. Those that write
-// something stay until the next sync.
+// release sends the After messages of the Readies that need no sync and follow no Ready that does.
+// A Ready that has written something stays pending until the next sync.
 func (n *node) release() {
 	at := life(n.life)
 	for i := 0; i < len(n.pending) && !n.pending[i].Sync; i++ {
@@ -194,7 +194,7 @@ func (n *node) send(all []consensus.Out, at life) {
 	}
 }
 
-// commit executes final entries.
+// commit executes committed entries.
 func (n *node) commit(c *consensus.Committed) {
 	if tip := n.disk.tip(); c.Pos.Index > tip.Index {
 		n.w.oracle.fail("I6", "%s is handed %s for execution, its log ends at %s", n.id, c.Pos, tip)
@@ -240,8 +240,8 @@ func (n *node) execute(entries []juno.Entry, fresh bool) {
 	}
 }
 
-// checkpoint keeps the state and tells the core its hash. Inside a client batch there is none, on
-// no node.
+// checkpoint keeps the state and reports its hash to the core. No node takes a checkpoint inside a
+// client batch.
 func (n *node) checkpoint(at juno.Index) {
 	if n.app.progress().BatchLeft > 0 {
 		return

@@ -15,7 +15,7 @@ type secretKey struct {
 	private juno.PrivateKey
 	public  juno.PublicKey
 	id      juno.KeyID
-	secret  uint64 // of the fast signatures
+	secret  uint64 // the key of the fast signatures
 }
 
 // rings caches the keys that all runs share: making one takes longer than a hundred events.
@@ -76,8 +76,9 @@ func mixBytes(h uint64, b []byte) uint64 {
 
 // keyBook knows the public keys of a run, and makes and checks signatures.
 //
-// The fast signatures are a keyed hash. They cannot be forged because no code tries: the adversary
-// is only given the secret keys of its own nodes. With real set they are ed25519.
+// A fast signature is a keyed hash. It is not secure, but no code tries to forge one, and the
+// adversary is given only the secret keys of its own nodes. If real is set, the signatures are
+// ed25519.
 type keyBook struct {
 	cluster juno.ClusterID
 	real    bool

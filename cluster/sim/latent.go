@@ -7,15 +7,15 @@ import (
 	"juno/cluster/consensus"
 )
 
-// This file is I7, the strongest of the invariants. It does not wait for a fork: after every
-// signature it checks whether the adversary could now put together certificates that contradict
-// each other, counting every vote that any correct node ever signed, sent or not, and giving the
-// adversary all its own votes for free.
+// This file checks I7, the strongest of the invariants. It does not wait for a fork to happen.
+// After every signature it checks whether the adversary could now assemble certificates that
+// contradict each other. It counts every vote that any correct node has ever signed, sent or not,
+// and assumes any vote of the adversary's nodes.
 
 // termVotes is what correct nodes signed in one term.
 type termVotes struct {
-	// prepared are the lowest and the highest block of which a prepare certificate can exist,
-	// final the highest of which a commit certificate can.
+	// lowest and prepared are the lowest and the highest block for which a prepare certificate can
+	// exist. final is the highest block for which a commit certificate can exist.
 	lowest, prepared, final *block
 	newTerms                []highClaim
 }
@@ -59,7 +59,7 @@ func (o *oracle) count(id juno.NodeID, t juno.Term, b *block, prepared bool) {
 			s.prepared |= bit
 		}
 		if *s == before {
-			break // and so it is below
+			break // the vote is already counted for all lower blocks
 		}
 		if s.accepted != before.accepted && count(s.accepted) == enough {
 			newlyPrepared = append(newlyPrepared, at)

@@ -10,7 +10,7 @@ import (
 // move is something that the adversary does now and then.
 type move struct {
 	name  string
-	every Micros // mean distance
+	every Micros // the mean interval
 	make  func(a *adversary)
 }
 
@@ -37,7 +37,8 @@ var moves = []move{
 	{confess, 5 * millisecond, (*adversary).confess},
 }
 
-// confess is drawn by itself, after all else, so that plans without it stay what they were.
+// confess is drawn separately, after everything else, so that it does not change the rest of the
+// plan of a seed.
 const confess = "confess"
 
 func moveNames() []string {
@@ -286,7 +287,7 @@ func (a *adversary) garbage() {
 	a.launch(&packet{from: a.one(), bytes: b, hash: mixBytes(0, b)}, a.some())
 }
 
-// claimCommit claims that something is final: the tip of anything (N9c).
+// claimCommit sends votes that falsely report a position as committed (N9c).
 func (a *adversary) claimCommit() {
 	c, ok := pick(a.rng, a.votes)
 	if !ok || c.Accepted == nil {
@@ -331,7 +332,8 @@ func (a *adversary) accuse() {
 	a.launch(newPacket(a.one(), e), a.some())
 }
 
-// confess proves that a node voted for two chains, in any term that there is: without end.
+// confess sends true evidence that one of the adversary's nodes has voted for two chains, in a
+// random term each time. Correct nodes must not keep all of it (F16).
 func (a *adversary) confess() {
 	id, t := a.one(), a.newest+juno.Term(a.rng.Uint32N(1<<20))
 	e := &consensus.Evidence{What: consensus.EvidenceTwoVotes}

@@ -29,8 +29,8 @@ func newCore(m Mutant, cfg consensus.Config, st *consensus.Stored, ports consens
 	return consensus.NewMutant(m.Mutant, cfg, st, ports, now)
 }
 
-// harmfulMutants returns the mutants of which nodes of the adversary may be. Those behind
-// consensus.MutantStay hurt only the node that breaks the rule.
+// harmfulMutants returns the mutants that the adversary's nodes may run. The mutants after
+// consensus.MutantStay harm only the node that breaks the rule.
 func harmfulMutants() []Mutant {
 	all := consensus.Mutants()[:consensus.MutantStay]
 	harmful := make([]Mutant, len(all))

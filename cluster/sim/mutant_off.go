@@ -34,8 +34,8 @@ func newCore(_ Mutant, cfg consensus.Config, st *consensus.Stored, ports consens
 	return consensus.New(cfg, st, ports, now)
 }
 
-// harmfulMutants returns the mutants of which nodes of the adversary may be: here these keep all
-// rules of the core, and do harm in other ways only.
+// harmfulMutants returns the mutants that the adversary's nodes may run. In this build they keep
+// all rules of the core, and do harm only in other ways.
 func harmfulMutants() []Mutant { return []Mutant{NoMutant} }
 
 func (Mutant) breaksTermMatch() bool { return false }

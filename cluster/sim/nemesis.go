@@ -9,12 +9,12 @@ import (
 	"juno/cluster/consensus"
 )
 
-// This file does harm to correct nodes: crashes, partitions, and an adversarial scheduler that
-// strikes at the worst moments. With faults at random moments only, several broken rules are not
-// noticed in thousands of runs; if a node is cut off right after it has signed a prepare, they are
-// noticed within tens.
+// This file injects faults into correct nodes: crashes, partitions, and an adversarial scheduler
+// that strikes at the worst moments. With faults only at random moments, several broken rules go
+// unnoticed in thousands of runs. If a node is cut off right after it has signed a prepared vote,
+// they are noticed within tens of runs.
 
-// every runs a function again and again, at exponential distances, until the run is healed.
+// every runs a function repeatedly, at exponentially distributed intervals, until the healing.
 func (w *World) every(mean Micros, run func()) {
 	if mean == 0 {
 		return
@@ -235,8 +235,8 @@ func (w *World) isolate(id juno.NodeID, friends uint64, during Micros) {
 	}
 }
 
-// deafen blocks all messages to a node except for those of a set of others, which alone receive its
-// messages.
+// deafen blocks all messages to a node, and blocks its own messages except those to the parties in
+// friends.
 func (w *World) deafen(id juno.NodeID, friends uint64, during Micros) {
 	for _, p := range w.parties {
 		w.links.block(p.id, id, w.now+during)
@@ -311,8 +311,9 @@ func (w *World) toggleHalt() {
 	w.carry(p, juno.NodeID(1+w.rng.IntN(len(w.parties))))
 }
 
-// unprotect sets client protection, with a number above that of every halt and resume: a node that
-// took it for one of them would obey no later one. It is off, because clients upgrade modules.
+// unprotect sends a mode change that turns client protection off, which the clients need in order
+// to upgrade modules. Its number is above the number of every halt and resume, so a node that
+// mistook it for one of those would obey no later one.
 func (w *World) unprotect() {
 	change := &juno.ModeChange{ProtectClients: new(false), Nonce: 1<<32 + w.admin.nonce}
 	change.Approve(secretKeyOf(holderAdmin, 0).private, w.book.cluster)
@@ -337,7 +338,7 @@ func (w *World) resume() {
 	w.submit(newRequest(juno.Entry{Type: juno.EntryMode, Payload: change.Payload()}))
 }
 
-// fresh returns a generator for something that must not disturb the rest of the run.
+// fresh returns a separate random generator, for draws that must not change the rest of the run.
 func (w *World) fresh(salt uint64) *rand.Rand {
 	return rand.New(rand.NewPCG(w.plan.Seed, salt))
 }

@@ -21,33 +21,33 @@ type party struct {
 	hosts     []*node
 }
 
-// node is a process: a core with what package cluster puts around it, and a disk of its own.
+// node is one simulated process: a core, the parts of package cluster around it, and its own disk.
 type node struct {
 	w      *World
 	party  *party
 	id     juno.NodeID
-	twin   int // number among the hosts of the party
+	twin   int // its index in party.hosts
 	rng    *rand.Rand
 	mutant Mutant
-	skew   Micros // of its clock
-	drift  Micros // of its ticks
-	leap   Micros // of its clock, besides; it may be negative
+	skew   Micros // the constant error of its clock
+	drift  Micros // how much longer each of its ticks takes
+	leap   Micros // the additional error from a jump of its clock; it may be negative
 
-	entryBytes int // of all entries that reached it in messages, useful or not
+	entryBytes int // the size of all entries that it has received, useful or not
 
-	// The state that a crash leaves.
+	// These fields survive a crash.
 	disk      disk
 	snapshots []*snapshot // by index
 	results   map[juno.Index]juno.Result
 	observe   bool       // it lost its disk and may not vote under its key
 	corrupt   juno.Index // its states are wrong from this entry on; 0 for never
-	copied    bool       // its disk was put back, or has a copy that runs
+	copied    bool       // its disk was replaced by an older copy, or a copy of it is running
 	lostKey   juno.PublicKey
 	lostIn    uint32 // newest epoch in which it may have made a promise that it lost
 	spread    bool   // it has passed on the permanent halt
 	backup    *recovery.Source
 
-	// The state that a crash takes.
+	// These fields are lost in a crash.
 	up        bool
 	life      int // number of the incarnation, so that events of older ones are ignored
 	core      *consensus.Core
@@ -60,21 +60,21 @@ type node struct {
 	ticks     uint64
 	executed  juno.Index
 	certified juno.Index
-	wrongAt   juno.Index // first checkpoint after healing at which its state was wrong
-	doubtAt   Micros
+	wrongAt   juno.Index // the first checkpoint after healing at which its state was wrong
+	doubtAt   Micros     // when it reached that checkpoint
 	wanted    *consensus.SnapshotRequest
 	pending   []consensus.Ready // not persisted, or waiting for those that are not
 	installed bool              // its log began after a snapshot at least once
-	written   int               // groups of pending that went to the disk, not synced yet
+	written   int               // the groups that were written and are not synced yet
 	syncing   bool
 	advancing bool
 	repairing bool      // its start waits for a repair
-	frozen    bool      // it gets no processor
-	inbox     []*packet // messages that arrived meanwhile
-	postponed []func()  // other work of the meantime
+	frozen    bool      // it gets no CPU time; see freeze.go
+	inbox     []*packet // the messages that arrived while it was frozen
+	postponed []func()  // the other events that became due while it was frozen
 	rate      rate
 	states    stateCheck
-	seen      consensus.Status // after the last input
+	seen      consensus.Status // the status after the last input
 }
 
 // newNode returns a process that is not running.
@@ -190,7 +190,7 @@ func (n *node) makeCore(st *consensus.Stored) {
 	}
 }
 
-// check stops the run: a correct process met an impossible error.
+// check panics if err is not nil. It is for errors that a correct process can never meet.
 func (n *node) check(err error) {
 	if err != nil {
 		panic(fmt.Sprintf("%s: %v", n.id, err))
@@ -218,7 +218,7 @@ func (n *node) read(lo, hi juno.Index) []juno.Entry {
 	return all
 }
 
-// crash ends the process at once. With power its machine goes down, too, and what was not synced
+// crash ends the process at once. If power is set, its machine loses power too, and unsynced writes
 // may be lost.
 func (n *node) crash(power bool) {
 	if !n.up {
@@ -256,10 +256,11 @@ func (n *node) guard(run func()) {
 	run()
 }
 
-// broke stops a process of the adversary for a while; it loses everything.
+// broke handles a panic in a process of the adversary. The process loses its disk, and restarts
+// after a second.
 func (n *node) broke(why any) {
 	if v, ok := why.(*Violation); ok {
-		panic(v) // a correct node was called in between
+		panic(v) // the violation is a correct node's, so the run must fail
 	}
 	n.w.note(n, "broke", "%v", why)
 	n.up, n.life, n.advancing = false, n.life+1, false

@@ -20,15 +20,15 @@ type Violation struct {
 // Error implements error.
 func (v *Violation) Error() string { return fmt.Sprintf("%s at %s: %s", v.Rule, v.At, v.Text) }
 
-// oracle sees everything and checks the invariants. It looks at what correct nodes sign, commit and
-// execute, never at how they decide.
+// oracle checks the invariants. It observes the messages that correct nodes sign and the entries
+// that they commit and execute, and never how they decide.
 type oracle struct {
 	w    *World
 	tree *tree
-	// golden is the one history, by index: what any correct node ever committed.
+	// golden is the committed history, by index: every entry that any correct node has committed.
 	golden    []*block
-	traces    []juno.Hash // of the state after each entry, by index; zero where no node executed it
-	results   []juno.Hash // of executing each entry, by index
+	traces    []juno.Hash // the state's trace after each entry; zero if no node executed it
+	results   []juno.Hash // the hash of each entry's result, by index
 	requests  map[requestName]juno.Index
 	configs   []*juno.EpochConfig // by epoch
 	bases     []juno.Pos          // by epoch
@@ -36,7 +36,8 @@ type oracle struct {
 	terms     []juno.Term              // keys of termVotes, ascending
 	promises  []promises               // by node
 	roots     map[juno.Index]juno.Hash // states that a quorum signed
-	// loose says that votes count at entries of older terms: the rule of the mutant.
+	// loose says that votes count at entries of older terms, because the plan's mutant breaks term
+	// match.
 	loose bool
 }
 
@@ -112,7 +113,7 @@ func (o *oracle) enough(c *juno.EpochConfig) int {
 	return o.quorum(c) - o.w.byzantineIn(c)
 }
 
-// committed is I1: correct nodes commit one history.
+// committed checks I1: correct nodes commit one history. It extends that history up to b.
 func (o *oracle) committed(id juno.NodeID, b *block) {
 	i := int(b.pos.Index)
 	if i < len(o.golden) {
@@ -134,7 +135,8 @@ func (o *oracle) committed(id juno.NodeID, b *block) {
 	}
 }
 
-// covered checks that a quorum, with the adversary, can have prepared what a node calls final.
+// covered checks that a quorum, including the adversary, can have prepared a block that a node has
+// committed.
 func (o *oracle) covered(id juno.NodeID, b *block) {
 	for i := len(o.terms) - 1; i >= 0; i-- {
 		if tip := o.termVotes[o.terms[i]].final; tip != nil {
@@ -147,7 +149,7 @@ func (o *oracle) covered(id juno.NodeID, b *block) {
 	o.fail("I7", "%s committed %s, and no quorum prepared it", id, b.pos)
 }
 
-// extended checks an entry that has become final: I8, and the memberships.
+// extended checks a newly committed entry against I8 and I15, and records a new membership.
 func (o *oracle) extended(b *block) {
 	o.timed(&b.entry)
 	switch e := &b.entry; e.Type {
@@ -171,7 +173,8 @@ func (o *oracle) extended(b *block) {
 	}
 }
 
-// entered is I10: all correct nodes begin an epoch at the same entry.
+// entered checks I10: all correct nodes begin an epoch with the membership that the history gives
+// it.
 func (o *oracle) entered(id juno.NodeID, config *juno.EpochConfig, base juno.Pos) {
 	e := int(config.Epoch)
 	if e >= len(o.configs) || o.configs[e].Hash() != config.Hash() {
@@ -179,7 +182,7 @@ func (o *oracle) entered(id juno.NodeID, config *juno.EpochConfig, base juno.Pos
 	}
 }
 
-// executed is I9: the state after an entry is the same everywhere.
+// executed checks I9: the state after an entry is the same on all correct nodes.
 func (o *oracle) executed(id juno.NodeID, at juno.Index, trace, result juno.Hash) {
 	if o.traces[at] == (juno.Hash{}) {
 		o.traces[at], o.results[at] = trace, result
@@ -236,7 +239,7 @@ func (o *oracle) proven(id juno.NodeID, c *consensus.Committed) {
 	}
 }
 
-// certified is I9 for checkpoints: a quorum signs only the state that correct nodes computed.
+// certified checks I9 for checkpoints: only one state is certified at each index.
 func (o *oracle) certified(k *juno.CheckpointCertificate) {
 	if known, ok := o.roots[k.Index]; ok && known != k.StateRoot {
 		o.fail("I9", "two states are certified at %d: %s and %s", k.Index, known.Short(),
@@ -245,8 +248,8 @@ func (o *oracle) certified(k *juno.CheckpointCertificate) {
 	o.roots[k.Index] = k.StateRoot
 }
 
-// damaged is H2: a correct node whose state a quorum contradicts must leave. This is checked only
-// if it received the checkpoints of the quorum, after healing.
+// damaged checks H2: a correct node whose state a quorum contradicts must be quarantined. It checks
+// only a node that has had a second, after the healing, to receive the quorum's checkpoints.
 func (o *oracle) damaged(n *node) {
 	_, known := o.roots[n.wrongAt]
 	if n.corrupt == 0 || n.wrongAt == 0 || !known || o.w.now < n.doubtAt+second {
@@ -258,8 +261,8 @@ func (o *oracle) damaged(n *node) {
 	}
 }
 
-// accused is I11: evidence convicts the adversary only; and I14: a node keeps one piece of a kind
-// against a node in an epoch, however often it is shown one.
+// accused checks I11: evidence convicts only the adversary's nodes. It also checks I14: a node
+// keeps one piece of evidence of a kind against a node in an epoch, however often it is shown one.
 func (o *oracle) accused(n *node, e *consensus.Evidence) {
 	o.w.count(Convictions)
 	node, term := e.Accused()
@@ -283,8 +286,8 @@ func (o *oracle) accused(n *node, e *consensus.Evidence) {
 	}
 }
 
-// alarmed checks the alarms of a node. No alarm is right in a run, except that one of the
-// adversary's nodes left, or one with a damaged state.
+// alarmed fails the run for an alarm of a correct node, unless an injected fault or the adversary
+// explains the alarm.
 func (o *oracle) alarmed(id juno.NodeID, a consensus.Alarm) {
 	if o.w.adversary.left(a.Text) || o.w.fenced && strings.HasPrefix(a.Text, "D1: ") {
 		return

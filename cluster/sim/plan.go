@@ -13,15 +13,15 @@ import (
 // change it. A run is a function of its plan alone.
 type Plan struct {
 	Seed   uint64
-	Mutant Mutant // rule that every correct node breaks; NoMutant but in tests of the rules
+	Mutant Mutant // the rule that every correct node breaks; usually NoMutant
 
-	Voters    int // of epoch 0
-	Spares    int // observers of epoch 0, which may become voters
-	Byzantine int // nodes of the adversary, all of them voters of epoch 0
+	Voters    int // the number of voters in epoch 0
+	Spares    int // the number of observers in epoch 0, which may become voters
+	Byzantine int // the number of the adversary's nodes, all voters of epoch 0
 	Clients   int
 
-	Chaos Micros // duration of faults; then everything heals
-	Limit Micros // time in which the cluster must make progress after that
+	Chaos Micros // the time of the healing, at which the faults end
+	Limit Micros // the time within which the cluster must then make progress
 
 	Limits          consensus.Limits
 	CheckpointEvery uint64
@@ -29,32 +29,32 @@ type Plan struct {
 	WAL             bool // package wal on a disk in memory instead of the fast one
 	Recall          bool // nodes ask what they have signed when they start (H3)
 	Contracts       bool // clients also deploy and call a contract
-	Credulous       bool // clients believe the first answer (B8); for a test of the checks
+	Credulous       bool // clients accept the first answer (B8); tests the checks
 
 	Net    Net
 	Disk   Disk
 	Faults Faults
-	Moves  []string // of the adversary, besides the styles
-	Styles []style  // of the nodes of the adversary
+	Moves  []string // the names of the adversary's moves
+	Styles []style  // the style of each of the adversary's nodes
 	// Disaster, if not nil, ends the run of this ledger before it heals.
 	Disaster *Disaster
 
 	atomic bool // clients also send atomic batches; it needs the rules that come with Contracts
 
-	textBytesMax int // to which clients pad their commands; 0 for not at all
-	// rotEvery is the mean distance of damage to the logs, which then are those of package wal.
+	textBytesMax int // the length up to which clients pad their commands; 0 for none
+	// rotEvery is the mean interval between two damages to the logs, which then use package wal.
 	rotEvery Micros
 }
 
 // Net configures the network.
 type Net struct {
 	DelayMin, DelayMax Micros
-	SlowPermille       int    // of messages that take up to SlowMax
-	SlowMax            Micros // so they overtake each other, and arrive in other terms
+	SlowPermille       int    // how many messages in a thousand take up to SlowMax
+	SlowMax            Micros // long enough that they are overtaken and arrive in later terms
 	LossPermille       int
 	DupPermille        int
-	// CrowdPermille of the messages find more of them waiting behind: the host asks the core for a
-	// Ready only after the last.
+	// CrowdPermille is how many messages in a thousand are not followed by a Ready at once, so that
+	// the core processes several messages before the next Ready.
 	CrowdPermille int
 
 	bytesPerSecond int  // that a party can receive from the others; 0 for no limit
@@ -68,7 +68,8 @@ type Disk struct {
 	SyncMin, SyncMax Micros
 }
 
-// Faults configures the faults of correct nodes, as mean distances in time; 0 is never.
+// Faults configures the faults of correct nodes. A field whose name ends in Every is a mean
+// interval, and 0 means never.
 type Faults struct {
 	CrashEvery     Micros
 	PartitionEvery Micros
@@ -77,8 +78,8 @@ type Faults struct {
 	CutPermille int
 	EpochEvery  Micros // changes of the membership
 	HaltEvery   Micros // halts, and resumes
-	FreezeEvery Micros // processes that get no processor for a while
-	ClockSkew   Micros // between the clocks of two nodes
+	FreezeEvery Micros // processes that get no CPU time for a while
+	ClockSkew   Micros // the largest difference between the clocks of two nodes
 	LeapEvery   Micros // clocks that leap; all are right after healing
 	Late        Micros // when one node starts for the first time; the others do at once
 	// LoseDisk lets one node that the adversary does not own lose its disk, Corrupt lets one
@@ -134,7 +135,7 @@ func (p Plan) fill(rng *rand.Rand, n int) Plan {
 	p.fillNet(rng)
 	p.fillFaults(rng)
 	p.fillAdversary(rng)
-	if rng.IntN(4) == 0 { // drawn last, so that plans without it stay what they were
+	if rng.IntN(4) == 0 { // drawn last, so that it changes no earlier draw
 		p.Faults.FreezeEvery = between(rng, 200*millisecond, 2*second)
 	}
 	if rng.IntN(4) == 0 && p.Byzantine > 0 {
@@ -233,7 +234,7 @@ func (p *Plan) fillFaults(rng *rand.Rand) {
 		p.Faults.LoseDisk = rng.IntN(2) == 0
 		p.Faults.Corrupt = !p.Faults.LoseDisk
 		p.WAL = p.WAL || p.Faults.LoseDisk && rng.IntN(3) == 0 // some disks are damaged, not gone
-		p.CheckpointEvery = min(p.CheckpointEvery, 32)         // so that damage comes to light
+		p.CheckpointEvery = min(p.CheckpointEvery, 32)         // so that a wrong state is detected
 	}
 }
 

@@ -34,7 +34,7 @@ func (p *Plan) fillNodeFault() {
 	f := &p.Faults
 	f.LoseDisk, f.Corrupt, f.PutBack, f.Twin = false, false, false, false
 	p.WAL, p.rotEvery = false, 0
-	p.CheckpointEvery = min(p.CheckpointEvery, 32) // so that damage comes to light
+	p.CheckpointEvery = min(p.CheckpointEvery, 32) // so that a wrong state is detected
 	nodeFaults[share](p)
 	if f.LoseDisk { // only a new membership gives the node its vote back
 		f.EpochEvery = cmp.Or(f.EpochEvery, 500*millisecond)

@@ -114,7 +114,7 @@ func (p *pool) find(e *juno.Entry) *request {
 	return p.known[sha256.Sum256(e.Payload)]
 }
 
-// done forgets the requests that entries belong to: they are final, or refused.
+// done removes the requests that entries belong to, because they are committed or refused.
 func (p *pool) done(entries []juno.Entry) {
 	if len(p.known) == 0 {
 		return

@@ -21,7 +21,7 @@ type instant struct {
 	tick uint64
 }
 
-// word is what a correct node signed in one term.
+// word records the votes and appends that a correct node has signed in one term.
 type word struct {
 	accepted, prepared *block
 	muted              bool   // it does not vote to accept any more
@@ -54,8 +54,8 @@ func (o *oracle) signed(n *node, m consensus.Message, to []juno.NodeID) {
 	}
 }
 
-// left is I5: after a new-term message for a term nothing is signed for an older one, restarts or
-// not.
+// left checks I5: after a new-term message for a term, a node signs nothing for an older one, even
+// across restarts.
 func (o *oracle) left(id juno.NodeID, t juno.Term, m consensus.Message) {
 	if newest := o.promises[id-1].newTerm; t < newest {
 		o.fail("I5", "%s left for term %s and signs: %s", id, newest, consensus.Describe(m))
@@ -119,8 +119,8 @@ func (o *oracle) led(id juno.NodeID, ae *consensus.Append) {
 	}
 }
 
-// rooted is the rest of I3: what a node accepts in a term is a chain of entries of that term that
-// begins right above the base that it knows, and nothing on it follows the end of the epoch.
+// rooted checks the rest of I3. The entries that a node accepts in a term must be of that term,
+// must begin right above the base, and must not follow the end of the epoch.
 func (o *oracle) rooted(n *node, t juno.Term, accepted, before *block) {
 	at := accepted
 	for ; at != before && at.parent != nil && at.entry.Term == t; at = at.parent {
@@ -141,8 +141,8 @@ func (o *oracle) rooted(n *node, t juno.Term, accepted, before *block) {
 		t, st.Base, at.pos)
 }
 
-// enteredTerm is E2: a node does not leave a term alone; a quorum must ask for the next one, the
-// adversary included, before the first correct node enters it.
+// enteredTerm checks E2: a correct node enters a term only after a quorum, including the adversary,
+// has asked for it.
 func (o *oracle) enteredTerm(n *node, st *consensus.Status) {
 	p := &o.promises[n.id-1]
 	p.requested = max(p.requested, st.RequestedTerm)
@@ -169,7 +169,7 @@ func (o *oracle) enteredTerm(n *node, st *consensus.Status) {
 // may have waited for the disk, or for the beginning of an epoch.
 const asksMax = 3
 
-// asked is F15: a node sends sync requests to the same node only some ticks apart.
+// asked checks F15: a node sends only few sync requests to the same node within a tick.
 func (o *oracle) asked(n *node, to []juno.NodeID) {
 	p := &o.promises[n.id-1]
 	if now := (instant{n.life, n.ticks}); p.asking != now || p.asked == nil {

@@ -14,11 +14,14 @@ import (
 	"juno/wal"
 )
 
-// This file damages the files of the logs of all correct nodes, running or not (X1 to X5). Damage
-// is tried on a copy first, and is left out if it would take the last intact copy of something.
+// This file damages the log files of all correct nodes, whether they are running or not (X1 to X5).
+// The code calls such damage rot, and one instance of it a blow. Each blow is first tried on a copy
+// of the disk, and is skipped if it would destroy the last intact copy of an entry or of an epoch
+// record.
 
-// fillRot draws whether logs are damaged. It has a generator of its own, so that the plan without
-// it stays what it was. Runs on the real log are the slowest, so all of those have damage.
+// fillRot draws whether logs are damaged. It has its own random generator, so that it does not
+// change the rest of the plan of a seed. Runs on the real log are the slowest, so all of them get
+// damage too.
 func (p *Plan) fillRot(always bool) {
 	rng := rand.New(rand.NewPCG(p.Seed, 0x726f74))
 	if rng.IntN(5) == 0 || p.WAL || always {
@@ -29,8 +32,8 @@ func (p *Plan) fillRot(always bool) {
 	}
 }
 
-// rots reports whether logs are damaged. They are not where other faults copy or read whole disks,
-// or make a node leave that may have the last copy.
+// rots reports whether the plan damages logs. It does not if other faults copy or read whole disks,
+// or quarantine a node that may have the last intact copy.
 func (p *Plan) rots() bool {
 	f := &p.Faults
 	return p.rotEvery > 0 && p.Disaster == nil && !f.PutBack && !f.Twin && !f.Corrupt
@@ -283,7 +286,8 @@ func (w *World) loseTail(n *node) {
 // wholeWithin is the time for finding and repairing all damage once the cluster is otherwise well.
 const wholeWithin = 8 * second
 
-// whole reports whether that has happened. It is asked only while the cluster is otherwise well.
+// whole reports whether all damage is repaired, and fails the run if that takes longer than
+// wholeWithin. It is called only while the cluster is otherwise well.
 func (w *World) whole() bool {
 	if w.wellAt == 0 {
 		w.wellAt = w.now
@@ -310,7 +314,8 @@ func (w *World) beyondRepair() bool {
 	})
 }
 
-// verifyLogs is I21: in the end every correct node has an intact log, with the ends of its epochs.
+// verifyLogs checks I21: in the end every correct node has an intact log, with the records of all
+// its epochs.
 func (w *World) verifyLogs() {
 	for _, n := range w.honest {
 		d, ok := n.disk.(*walDisk)

@@ -11,13 +11,13 @@ import (
 type Result struct {
 	Plan      Plan
 	Violation *Violation  // nil if every invariant held and the cluster made progress
-	Digest    uint64      // of everything that happened; equal plans have equal digests
-	History   []Operation // of the clients
-	Trace     []string    // if requested
+	Digest    uint64      // a hash of all events; equal plans have equal digests
+	History   []Operation // the operations of the clients
+	Trace     []string    // nil unless it was requested
 	Stats     Stats
 }
 
-// Run carries out a plan. With trace it also describes what happened.
+// Run carries out a plan. If trace is set, the result also describes every event.
 func Run(p Plan, trace bool) (r Result) {
 	w := newWorld(p)
 	w.logging = trace
@@ -46,10 +46,10 @@ func Run(p Plan, trace bool) (r Result) {
 	return r
 }
 
-// more is how many entries must become final after healing.
+// more is how many further entries must be committed after healing.
 const more = 10
 
-// run runs the cluster until it is well again after all the faults, or the disaster comes.
+// run runs the cluster until it has recovered from all faults, or until the disaster happens.
 func (w *World) run() {
 	for _, n := range w.nodes {
 		n.guard(n.start)
@@ -75,7 +75,7 @@ func (w *World) run() {
 	}
 }
 
-// runUntil runs events until done, or up to a time: then it returns false.
+// runUntil runs events until done returns true. It returns false if the time end passes first.
 func (w *World) runUntil(end Micros, done func() bool) bool {
 	for !done() {
 		e, ok := w.queue.next()
@@ -107,15 +107,15 @@ func (w *World) heal() {
 	w.checkedAt = w.now
 }
 
-// isWell reports, from time to time, whether every correct node has committed enough, and every
-// earlier command was answered.
+// isWell reports whether every correct node has executed enough entries, every command from before
+// the healing was answered, and all damage is repaired. It checks at most once in 5 ms.
 func (w *World) isWell() bool {
 	if w.now-w.checkedAt < 5*millisecond {
 		return false
 	}
 	w.checkedAt = w.now
 	if w.plan.Faults.Corrupt && w.now < w.plan.Chaos+3*second {
-		return false // until the damage must have come to light
+		return false // wait until the wrong state must have been detected
 	}
 	if !w.copied && (w.plan.Faults.PutBack || w.plan.Faults.Twin) {
 		return false
@@ -133,7 +133,7 @@ func (w *World) isWell() bool {
 	return w.whole()
 }
 
-// stragglers describes what is still missing.
+// stragglers describes the nodes and clients that have not made progress, for an error message.
 func (w *World) stragglers() string {
 	text := fmt.Sprintf("history to %d, wanted %d;", len(w.oracle.golden)-1, w.target)
 	for _, n := range w.honest {

@@ -6,81 +6,82 @@ import (
 	"juno"
 )
 
-// Count is something that runs count, so that a campaign can show what it went through.
+// Count is a kind of event that runs count, so that a campaign of many runs can show which faults
+// it has covered.
 type Count int
 
-// What is counted.
+// These are the events that are counted.
 const (
 	Events Count = iota
 	Messages
-	Commits        // entries of the one history
-	Terms          // in which a correct node signed a vote or a new-term message
-	Epochs         // beyond the first
+	Commits        // entries of the committed history
+	Terms          // terms in which a correct node signed a vote or a new-term message
+	Epochs         // epochs after the first
 	MembersChanged // epochs with other voters than the one before
 	KeysChanged    // epochs in which a node has another key than in the one before
-	Kills          // of a process, its machine going on
-	PowerFailures  // of a machine
+	Kills          // processes that were killed while their machine kept running
+	PowerFailures  // power failures of a machine
 	WritesLost     // power failures amid a write: what was not synced may be gone
-	DisksLost      // whole ones
-	BitsFlipped    // in a log, which must be found at the next start
-	StatesDamaged  // of nodes that executed wrongly from some entry on
+	DisksLost      // disks that were lost entirely
+	BitsFlipped    // bits flipped in a log, which the next start must detect
+	StatesDamaged  // nodes that executed wrongly from some entry on
 	Reborn         // nodes that lost a disk and got another key
 	Quarantines    // nodes that found themselves contradicted
-	Partitions     // and cut links
-	Strikes        // of the adversarial scheduler
+	Partitions     // partitions and cut links
+	Strikes        // strikes of the adversarial scheduler
 	Halted         // nodes that a halt reached
 	Resumed        // nodes that went on after that
-	Certified      // checkpoints, once for each node
+	Certified      // certified checkpoints, once for each node
 	Dropped        // logs cut below a checkpoint
 	Installed      // states that a node took from another one
-	Freezes        // processes that got no processor for a while
-	Leaps          // of clocks
+	Freezes        // processes that got no CPU time for a while
+	Leaps          // jumps of clocks
 	PutBacks       // voters whose disk was replaced by an older copy
 	Twins          // processes that were started on a copy of a voter's disk
 	Crowds         // messages that came while more were waiting
 	Lies           // messages that one of the adversary's nodes made up
 	Convictions    // pieces of evidence that correct nodes found
-	Answers        // believed by a client
-	Batches        // of clients
-	KeyOps         // of clients: another key
+	Answers        // results that a client accepted
+	Batches        // client batches
+	KeyOps         // key rotations of clients
 	Observed       // entries that nodes without a vote executed
-	Deployed       // modules of contracts
-	Upgraded       // to another version
-	Called         // functions of modules that only read
-	Placed         // holds of money
-	Captured       // holds, mostly in part
-	Voided         // holds
-	Failed         // programs, after they had moved money
-	Exhausted      // programs that ran out of gas, likewise
+	Deployed       // contract modules that were deployed
+	Upgraded       // modules that were upgraded to another version
+	Called         // calls of module functions that only read
+	Placed         // holds that were placed
+	Captured       // holds that were captured, mostly in part
+	Voided         // holds that were voided
+	Failed         // programs that failed after they had moved money
+	Exhausted      // programs that ran out of gas after they had moved money
 	TwinRuns       // runs with two processes that share a key
 	WALRuns        // runs on package wal
 	RealRuns       // runs with ed25519
 	counts
 )
 
-// What is counted of disasters, atomic batches and damage. The length of Stats.Counts is part of
-// the API, so these are kept beside it.
+// These count disasters, atomic batches and damage. The length of Stats.Counts is part of the
+// released API, so they are stored in a separate array.
 const (
-	recoveries     = counts + iota // after the loss of a quorum
-	entriesLost                    // that were committed, in recoveries with too few survivors
+	recoveries     = counts + iota // recoveries after the loss of a quorum
+	entriesLost                    // committed entries that recoveries have lost
 	seededStates                   // nodes of a successor that began with an inherited state
 	joiners                        // nodes of a successor that began with an empty log
 	misleads                       // answers of the adversary to nodes in an inherited epoch
 	retries                        // requests that were sent to a ledger and to its successor
-	atomicApplied                  // atomic batches, once for each node
-	atomicRefused                  // likewise
+	atomicApplied                  // applied atomic batches, once for each node
+	atomicRefused                  // refused atomic batches, once for each node
 	rotRuns                        // runs in which logs are damaged
-	rotFlipped                     // bits
-	rotZeroed                      // runs of sectors
-	rotCut                         // files
-	rotMisdirected                 // runs of sectors
-	stoppedDamaged                 // of those, to a node that was not running
+	rotFlipped                     // flipped bits
+	rotZeroed                      // zeroed runs of sectors
+	rotCut                         // truncated files
+	rotMisdirected                 // misdirected runs of sectors
+	stoppedDamaged                 // damage to a node that was not running
 	tailsLost                      // logs that lost their end and the promises
 	waits                          // starts that waited for a repair
 	tailsDamaged                   // starts with damage above the commit index
-	patches                        // that peers sent
-	liarsNamed                     // by a repair
-	repairs                        // places in files
+	patches                        // repair data that peers sent
+	liarsNamed                     // Byzantine nodes that a repair has named
+	repairs                        // damaged places in files that were repaired
 	statesFound                    // wrong states that the comparison has found
 	allCounts
 )
@@ -146,7 +147,7 @@ func (s *Stats) at(c Count) *int {
 	return &s.disasters[c-counts]
 }
 
-// Add sums up, but takes the longest of the spans.
+// Add adds the counts of o to s, and keeps the longer of each duration.
 func (s *Stats) Add(o *Stats) {
 	for c := range allCounts {
 		*s.at(c) += *o.at(c)

@@ -5,8 +5,8 @@ import (
 	"juno/cluster/consensus"
 )
 
-// block is an entry at its place in one history. Every block that was ever made is kept, so that
-// positions can be compared by their histories.
+// block is one entry in the tree of all histories. Every block that was ever created is kept, so
+// that the oracle can tell whether one position holds another.
 type block struct {
 	pos     juno.Pos
 	parent  *block
@@ -41,7 +41,7 @@ func (t *tree) at(p juno.Pos) *block {
 	return b
 }
 
-// grow adds an entry behind a block.
+// grow adds an entry after a block, and returns its block.
 func (t *tree) grow(parent *block, e *juno.Entry) *block {
 	hash := e.ChainHash(parent.pos.Hash)
 	if b := t.byHash[hash]; b != nil {
@@ -52,8 +52,8 @@ func (t *tree) grow(parent *block, e *juno.Entry) *block {
 	return b
 }
 
-// growAll adds entries behind a position, and returns the last block; nil if the position is
-// unknown or the entries are not numbered from there.
+// growAll adds entries after a position, and returns the last block. It returns nil if the position
+// is unknown, or the indices of the entries do not follow it.
 func (t *tree) growAll(prev juno.Pos, entries []juno.Entry) *block {
 	b := t.at(prev)
 	for i := range entries {
@@ -76,7 +76,7 @@ func (b *block) behind(i juno.Index) *block {
 // holds reports whether p lies in the history that ends with b.
 func (b *block) holds(p *block) bool { return b.behind(p.pos.Index) == p }
 
-// entriesAfter returns the entries behind a block of the same history, up to b.
+// entriesAfter returns the entries after the block from, up to and including b. b must hold from.
 func (b *block) entriesAfter(from *block) []juno.Entry {
 	n := int(b.pos.Index - from.pos.Index)
 	all := make([]juno.Entry, n)
@@ -92,7 +92,7 @@ func (b *block) endsEpoch(t juno.Term) bool {
 	return b.entry.Type == juno.EntryConfig && b.entry.Term.Epoch() == t.Epoch()
 }
 
-// supportIn returns the support in a term, making room for it.
+// supportIn returns the block's support in a term, and creates it if necessary.
 func (b *block) supportIn(t juno.Term) *support {
 	for i := range b.support {
 		if b.support[i].term == t {

@@ -97,9 +97,9 @@ func (d *walDisk) write(rd *consensus.Ready) {
 	}
 }
 
-// restart begins another log after a snapshot: with the records of the old one and those of the
-// core's Ready in one batch. Without the core's own records the old ones would name positions that
-// the new log does not hold.
+// restart begins a new log after a snapshot. It writes the records of the old log and the records
+// of the core's Ready in one batch, because the old records alone would name positions that the new
+// log does not hold.
 func (d *walDisk) restart(start juno.Pos, first *wal.Batch) {
 	var carried []juno.Record
 	for _, k := range []juno.RecordKind{
@@ -144,12 +144,13 @@ func (d *walDisk) entered() uint32 {
 	return hard.Term.Epoch()
 }
 
-// drop leaves the log as it is: it is a few segments long, and a core may always get more than it
-// needs.
+// drop does nothing. The log is only a few segments long, and a host may always keep more entries
+// than the core needs.
 func (d *walDisk) drop(juno.Index) {}
 
-// crash only kills the process where a power failure would, with damage, cost the log its end or
-// more entries: the plan has not allowed for that.
+// crash simulates a power failure or a killed process. If a power failure would make a damaged log
+// lose its end or further entries, it only kills the process, because the plan has not allowed for
+// that loss.
 func (d *walDisk) crash(rng *rand.Rand, power bool) disk {
 	after := *d
 	after.fs = d.fs.Clone()
@@ -245,7 +246,7 @@ func (d *walDisk) Entries(lo, hi juno.Index, bytesMax int) []juno.Entry {
 	return all
 }
 
-// excuses reports whether an error is that of damage which was done.
+// excuses reports whether an error is explained by damage that the simulator has injected.
 func (d *walDisk) excuses(err error) bool { return d.hurt && errors.Is(err, wal.ErrCorrupt) }
 
 // Certificate implements consensus.Log.

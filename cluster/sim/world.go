@@ -19,38 +19,38 @@ type World struct {
 	genesis *juno.Genesis
 	initial *snapshot // the state before the first entry
 	book    *keyBook
-	began   juno.Millis // what a right clock shows at time 0
+	began   juno.Millis // the time on a correct clock when the run starts
 
 	before   *World   // the predecessor; nil unless the ledger was recovered
 	founded  int      // the first epoch that is not inherited
-	keeper   *node    // a correct node that was seeded, and keeps its disk and state
+	keeper   *node    // a correct node that was seeded, and never loses its disk or state
 	archive  *archive // nil in a run without a disaster
-	archived int      // proofs in the archive when this ledger had stopped
-	struck   bool     // the disaster has come
-	doomed   *node    // it will lose the end of its log; nil unless logs are damaged
+	archived int      // the number of proofs in the archive when this ledger had stopped
+	struck   bool     // the disaster has happened
+	doomed   *node    // the node that will lose the end of its log, or nil
 	fenced   bool     // administrators have sent a permanent halt
 
-	parties   []*party // by id-1
-	nodes     []*node  // all processes, those of the adversary too
-	honest    []*node  // those of correct parties, by id
+	parties   []*party // indexed by node id - 1
+	nodes     []*node  // all processes, including the adversary's
+	honest    []*node  // the processes of the correct parties, sorted by id
 	links     links
 	oracle    *oracle
 	adversary *adversary
 	clients   []*client
 	admin     admin
 
-	latest    juno.Millis // that the clock of any correct node has shown
+	latest    juno.Millis // the latest time that the clock of any correct node has shown
 	inFlight  int
 	healed    bool
-	copied    bool       // what the plan says of copied disks has happened
-	wellAt    Micros     // since when nothing but repairs is missing; 0 before
+	copied    bool       // the fault PutBack or Twin has happened, or was given up
+	wellAt    Micros     // since when only repairs are outstanding; 0 before that
 	checkedAt Micros     // time of the last check by isWell
-	target    juno.Index // that every correct node has to commit after healing
+	target    juno.Index // the index that every correct node must execute after healing
 	history   []Operation
-	holds     int        // names of holds that were used
-	payees    [Holds]int // accounts that holds are for
-	digest    uint64     // of everything that happened
-	log       []string   // of everything that happened, in words; nil unless wanted
+	holds     int        // the number of hold names that were used
+	payees    [Holds]int // the payee account of each hold
+	digest    uint64     // a hash of everything that has happened
+	log       []string   // the trace; nil unless logging is set
 	logging   bool
 	Stats     Stats
 }
@@ -76,7 +76,7 @@ func newEmptyWorld(p Plan) *World {
 	return w
 }
 
-// clock returns the right time.
+// clock returns the correct time.
 func (w *World) clock() juno.Millis { return w.began + juno.Millis(w.now/millisecond) }
 
 // populate makes the network, the adversary and the nodes.
@@ -166,7 +166,7 @@ func (w *World) byzantineIn(c *juno.EpochConfig) int {
 	return n
 }
 
-// hash folds what happens into the digest of the run.
+// hash folds an event into the digest of the run.
 func (w *World) hash(words ...uint64) {
 	w.digest = mix(w.digest, uint64(w.now))
 	for _, word := range words {

@@ -25,7 +25,7 @@ func pong(b *testing.B, tr Transport, f func(w *world, frame []byte)) *world {
 	return w
 }
 
-// BenchmarkRoundTrip measures a small frame and its echo on an idle loopback.
+// benchRoundTrip measures a small frame and its echo on an idle loopback.
 func benchRoundTrip(b *testing.B, tr Transport) {
 	back := make(chan struct{}, 1)
 	var w *world
@@ -50,7 +50,7 @@ func benchRoundTrip(b *testing.B, tr Transport) {
 	b.ReportMetric(float64(times[len(times)*99/100].Microseconds()), "p99-µs")
 }
 
-// BenchmarkStream measures one node that sends as fast as the other receives.
+// benchStream measures one node that sends as fast as the other receives.
 func benchStream(b *testing.B, tr Transport) {
 	for _, test := range []struct {
 		lane wire.Lane

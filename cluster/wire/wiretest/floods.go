@@ -72,7 +72,7 @@ func testConnsOfOneKey(t *testing.T, tr Transport) {
 	if got.Clients != wire.ConnsPerClientMax || got.Admins != 1 || got.Conns != 1 {
 		t.Errorf("%+v", got)
 	}
-	// There is room again as soon as one has ended.
+	// The key may connect again as soon as one of its connections has ended.
 	if err := all[0].Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -120,7 +120,7 @@ func testFloodOfOneKey(t *testing.T, tr Transport) {
 		cuts := 0
 		for _, problem := range c.problems {
 			if errors.Is(problem, wire.ErrLost) || errors.Is(problem, wire.ErrTooManyConns) {
-				cuts++ // one that connects again within a second is told that it sent too much
+				cuts++ // a client that reconnects within a second is refused for its rate
 			}
 		}
 		return cuts > 1

@@ -6,8 +6,8 @@ import (
 	"juno/cluster/wire"
 )
 
-// TestTwoProcesses runs a node a second time, from a copy of its keys. The other node notices that.
-// It does not where the node only starts again, however often.
+// testTwoProcesses runs a node a second time, from a copy of its keys, and checks that the other
+// node notices. A node that merely restarts, however often, must not be reported.
 func testTwoProcesses(t *testing.T, tr Transport) {
 	w := newWorld(t, tr, 2, nil)
 	w.connected(1, 2)

@@ -1,9 +1,11 @@
-// Package wiretest tests transports (package wire): every one of them runs the same tests.
+// Package wiretest is the conformance test suite for transports; see package wire. Every transport
+// runs the same tests, by calling Run.
 //
-// There are worlds of endpoints in one process, which exchange frames, restart, and change peers
-// and keys; clients that are served and refused; and hostile peers: strangers, floods, half
-// handshakes, wrong keys, frames that are too long, slow readers, two processes with one key. Close
-// must leave no descriptor and no goroutine behind. The tests wait for events, never for a time.
+// The tests create worlds, which are groups of endpoints in one process. The endpoints exchange
+// frames, restart, and change their peers and keys. Clients are served and refused. Hostile callers
+// use unknown or wrong keys, flood the endpoint, abandon handshakes, send frames that are too long,
+// read slowly, or run two processes with one key. Close must leave no descriptor and no goroutine
+// behind. The tests wait for events, and never for a fixed time.
 package wiretest
 
 import (
@@ -13,18 +15,18 @@ import (
 	"juno/cluster/wire"
 )
 
-// Transport is what is tested.
+// Transport describes the transport under test.
 type Transport struct {
 	Listen func(wire.Config) (*wire.Endpoint, error)
 	Dial   func(wire.DialConfig) (*wire.Conn, error)
-	// Connect connects to a node with a key, and says nothing yet. The test closes the connection.
+	// Connect connects to a node with a key, and sends no hello. The test closes the connection.
 	Connect func(t testing.TB, address string, server juno.PublicKey, key juno.PrivateKey) Raw
 	// Accept listens with the key of a node, and admits everybody. next returns a connection that
 	// was made, and its first frame.
 	Accept func(t testing.TB, key juno.PrivateKey) (address string, next func() (Raw, []byte))
-	// Greeting is how a connection begins, before anything is encrypted.
+	// Greeting holds the first, unencrypted bytes of a connection.
 	Greeting string
-	// Garbage are bytes that are nearly right.
+	// Garbage holds byte strings that are nearly a valid beginning of a connection.
 	Garbage []string
 }
 

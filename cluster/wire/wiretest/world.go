@@ -173,8 +173,8 @@ func (w *world) send(from, to juno.NodeID, lane wire.Lane, frame string) {
 	}
 }
 
-// reaches sends a frame in a lane until it arrives. Frames are lost when a connection breaks, and
-// one that a node has just been told about may be about to.
+// reaches sends a frame on a lane repeatedly until it arrives. Frames are lost when a connection
+// breaks, which may happen just after the peers have changed.
 func (w *world) reaches(from, to juno.NodeID, lane wire.Lane, frame string) {
 	w.t.Helper()
 	settles(w.t, fmt.Sprintf("frames missing that %s sent to %s", from, to), 0, func() int {
