@@ -50,7 +50,7 @@ func (a *admission) run(stop <-chan struct{}, reason func() error) {
 			select {
 			case a.out <- good:
 			case <-stop:
-				turnAway(good, reason())
+				refuseAll(good, reason())
 				a.drain(reason())
 				return
 			}
@@ -162,8 +162,8 @@ func (a *admission) drain(reason error) {
 	}
 }
 
-// turnAway ends the tickets of proposals with an error.
-func turnAway(all []*Proposal, err error) {
+// refuseAll ends the tickets of proposals with an error.
+func refuseAll(all []*Proposal, err error) {
 	for _, p := range all {
 		p.ticket.finish(nil, err)
 	}

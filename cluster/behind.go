@@ -10,11 +10,11 @@ import (
 // it reports that it is behind.
 const behindTicks = 300
 
-// pursuit distinguishes a node that is behind from one that keeps up with a busy ledger. Both lack
-// some entries at any moment, but only the first lacks the same entries for long. So the node sets
-// itself a target, the commit index of the others, and measures how long it takes to get there.
-// Only the loop uses it.
-type pursuit struct {
+// lagTracker distinguishes a node that is behind from one that keeps up with a busy ledger. Both
+// lack some entries at any moment, but only the first lacks the same entries for long. So the node
+// sets itself a target, the commit index of the others, and measures how long it takes to get
+// there. Only the loop uses it.
+type lagTracker struct {
 	target juno.Index // an index that the other voters had committed
 	since  uint64     // the tick at which target was set
 	// current says that the node has a quorum and keeps up: it reached its previous target within
@@ -24,9 +24,9 @@ type pursuit struct {
 
 // behind updates the target, and reports whether the node is behind. It returns false while no
 // quorum is reachable, because the node then cannot know.
-func (p *pursuit) behind(s *Status, applied juno.Index, now uint64) bool {
+func (p *lagTracker) behind(s *Status, applied juno.Index, now uint64) bool {
 	if !s.Reachable {
-		*p = pursuit{}
+		*p = lagTracker{}
 		return false
 	}
 	late := now-p.since > behindTicks

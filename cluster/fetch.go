@@ -48,9 +48,9 @@ type attempt struct {
 	after []byte         // the key of the last element received
 	sent  []contribution // which peer sent which range of keys
 	audit audit          // compares this attempt with fetcher.refuted
-	// fetched counts the bytes received. When it reaches doubtAt, other voters are asked to confirm
-	// a piece.
-	fetched, doubtAt int
+	// fetched counts the bytes received. When it reaches confirmAt, other voters are asked to
+	// confirm a piece.
+	fetched, confirmAt int
 }
 
 var errNoSource = errors.New("no member could send it")
@@ -74,7 +74,7 @@ func (f *fetcher) run(ctx context.Context) (Validator, error) {
 		if f.alone && peer != f.sender() {
 			after = nil
 		}
-		p, late := f.asker.ask(ctx, peer, after, f.patience(peer, rounds))
+		p, late := f.asker.ask(ctx, peer, after, f.timeouts(peer, rounds))
 		for _, q := range append(late, p) {
 			if validator, done, err := f.take(ctx, q); done || err != nil {
 				return validator, err
@@ -93,7 +93,7 @@ func (f *fetcher) run(ctx context.Context) (Validator, error) {
 			if f.sources.failed() {
 				rounds++
 			}
-			if rounds >= fetchRounds && f.hopeless(len(lacking), time.Since(answered)) {
+			if rounds >= fetchRounds && f.shouldGiveUp(len(lacking), time.Since(answered)) {
 				return nil, errNoSource
 			}
 			pause(ctx, pieceRetry)
@@ -102,11 +102,11 @@ func (f *fetcher) run(ctx context.Context) (Validator, error) {
 	return nil, f.failure
 }
 
-// hopeless reports whether to give up. lacking is the number of peers that answered without a
+// shouldGiveUp reports whether to give up. lacking is the number of peers that answered without a
 // usable piece, and silence is the time since the last usable piece. A partly received state is
 // worth waiting for, because the next offer may be for another state, which would have to be
 // fetched from the beginning.
-func (f *fetcher) hopeless(lacking int, silence time.Duration) bool {
+func (f *fetcher) shouldGiveUp(lacking int, silence time.Duration) bool {
 	if lacking > f.wanted.Config.Faulty() {
 		// More than f peers cannot continue, so a correct one is among them. Either the state is no
 		// longer held, or the last key received is a false one, beyond the end of the state.
@@ -124,17 +124,17 @@ func (f *fetcher) seekTime() time.Duration {
 	return time.Duration(f.fetched/(seekBytesPerSecond/1000)) * time.Millisecond
 }
 
-// patience returns the timeouts for a request to a peer. They double with each round in which no
+// timeouts returns the timeouts for a request to a peer. They double with each round in which no
 // peer sent a piece.
-func (f *fetcher) patience(peer juno.NodeID, rounds int) patience {
-	p := patience{silence: pieceSilence, whole: max(pieceOverdue, 2*f.asker.took)}
+func (f *fetcher) timeouts(peer juno.NodeID, rounds int) pieceTimeouts {
+	p := pieceTimeouts{silence: pieceSilence, whole: max(pieceOverdue, 2*f.asker.took)}
 	if peer != f.sender() {
 		p.silence, p.whole = p.silence+f.seekTime(), p.whole+f.seekTime()
 	} else if f.alone {
 		rounds += 2 // wait longer, because another peer would have to start from the first key
 	}
 	shift := min(rounds, fetchRounds)
-	return patience{p.silence << shift, p.whole << shift}
+	return pieceTimeouts{p.silence << shift, p.whole << shift}
 }
 
 // sender returns the peer that sent the last element, or 0.
@@ -170,7 +170,7 @@ func (f *fetcher) take(ctx context.Context, p *piece) (_ Validator, done bool, e
 			f.in = nil
 			return nil, false, err
 		}
-		f.doubtAt, f.audit = doubtBytes, newAudit(f.refuted)
+		f.confirmAt, f.audit = confirmBytes, newAudit(f.refuted)
 	}
 	if err := f.check(ctx, p); err != nil {
 		f.reject([]juno.NodeID{p.from}, err)

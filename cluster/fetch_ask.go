@@ -36,24 +36,25 @@ type asker struct {
 	announced time.Time     // when the fetch was last announced to all peers
 
 	mu   sync.Mutex // guards owed
-	owed map[juno.NodeID]debt
+	owed map[juno.NodeID]openRequests
 }
 
-// debt describes the unanswered requests to one peer.
-type debt struct {
+// openRequests describes the unanswered requests to one peer.
+type openRequests struct {
 	pieces int       // the number of unanswered requests
 	after  []byte    // the key after which the newest request starts
 	asked  time.Time // when the newest request was sent
 }
 
-// patience holds the two timeouts of a request: how long the peer may send no byte, and how long it
-// may take for the whole piece.
-type patience struct{ silence, whole time.Duration }
+// pieceTimeouts holds the two timeouts of a request: how long the peer may send no byte, and how
+// long it may take for the whole piece.
+type pieceTimeouts struct{ silence, whole time.Duration }
 
 func newAsker(t Transport, index juno.Index, peers []juno.NodeID) *asker {
 	return &asker{
 		transport: t, index: index, peers: peers, size: pieceBytesFirst,
-		pieces: make(chan *piece, piecesOwedMax*len(peers)), owed: make(map[juno.NodeID]debt),
+		pieces: make(chan *piece, piecesOwedMax*len(peers)),
+		owed:   make(map[juno.NodeID]openRequests),
 	}
 }
 
@@ -77,7 +78,7 @@ func (a *asker) deliver(p *piece) {
 // ask requests from a peer the piece that follows the key after, and waits for it. p is nil if the
 // piece does not arrive in time. late holds the answers to earlier requests that arrived meanwhile.
 func (a *asker) ask(
-	ctx context.Context, peer juno.NodeID, after []byte, within patience,
+	ctx context.Context, peer juno.NodeID, after []byte, within pieceTimeouts,
 ) (p *piece, late []*piece) {
 	a.announce()
 	if !a.request(peer, after) {
@@ -116,7 +117,7 @@ func (a *asker) request(peer juno.NodeID, after []byte) bool {
 	d := a.owed[peer]
 	arriving := incomplete && d.pieces > 0 && bytes.Equal(d.after, after)
 	if !arriving {
-		a.owed[peer] = debt{min(d.pieces+1, piecesOwedMax), after, time.Now()}
+		a.owed[peer] = openRequests{min(d.pieces+1, piecesOwedMax), after, time.Now()}
 	}
 	a.mu.Unlock()
 	return arriving || a.transport.Send(peer, LaneCommands, sizeFrame(a.index, a.size)) &&

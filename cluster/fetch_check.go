@@ -16,9 +16,9 @@ import (
 // possible on single pieces, and the comparison that finds which peer sent the wrong part of a
 // state.
 
-// doubtBytes is how many bytes of a state are accepted before other voters are first asked to
+// confirmBytes is how many bytes of a state are accepted before other voters are first asked to
 // confirm a piece.
-const doubtBytes = 64 << 20
+const confirmBytes = 64 << 20
 
 var (
 	errOtherElements = errors.New("it has elements that other members do not have")
@@ -35,7 +35,7 @@ func (f *fetcher) check(ctx context.Context, p *piece) error {
 		}
 		after = e.Key
 	}
-	if f.doubted(p) && f.contradicted(ctx, p) {
+	if f.needsConfirmation(p) && f.contradicted(ctx, p) {
 		return errOtherElements
 	}
 	return nil
@@ -64,16 +64,16 @@ func (p *piece) beyond(key []byte) []Element {
 	return elements
 }
 
-// doubted adds the size of a piece to f.fetched, and reports whether other voters should confirm
-// the piece. The size of a state is not signed, so a Byzantine peer could send elements without
-// end. A confirmation is therefore due each time the received part has about doubled, at a random
-// piece that the sender cannot predict.
-func (f *fetcher) doubted(p *piece) bool {
+// needsConfirmation adds the size of a piece to f.fetched, and reports whether other voters should
+// confirm the piece. The size of a state is not signed, so a Byzantine peer could send elements
+// without end. A confirmation is therefore due each time the received part has about doubled, at a
+// random piece that the sender cannot predict.
+func (f *fetcher) needsConfirmation(p *piece) bool {
 	f.fetched += p.bytes()
-	if f.fetched < f.doubtAt {
+	if f.fetched < f.confirmAt {
 		return false
 	}
-	f.doubtAt = f.fetched + f.fetched/2 + rand.IntN(f.fetched)
+	f.confirmAt = f.fetched + f.fetched/2 + rand.IntN(f.fetched)
 	return true
 }
 
@@ -89,7 +89,7 @@ func (f *fetcher) contradicted(ctx context.Context, p *piece) bool {
 		}
 		q := p
 		if peer != p.from {
-			q, _ = f.asker.ask(ctx, peer, p.after, f.patience(peer, 2))
+			q, _ = f.asker.ask(ctx, peer, p.after, f.timeouts(peer, 2))
 		}
 		switch {
 		case q == nil || q.what == pieceNone:

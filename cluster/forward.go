@@ -47,8 +47,8 @@ func (n *Node) findRoute() route {
 		return route{}
 	}
 	direct := route{term: s.Term, leader: s.Leader, via: s.Leader}
-	t, tells := n.transport.(optional.ReconnectingTransport)
-	if !tells {
+	t, ok := n.transport.(optional.ReconnectingTransport)
+	if !ok {
 		return direct
 	}
 	if direct.connection = t.Connection(s.Leader); direct.connection != 0 {
@@ -94,11 +94,11 @@ func (n *Node) forwardOverdue() {
 	queued := 0
 	for _, p := range n.pool.oldestWaiting(forwardRoundBytes) {
 		queued += p.size
-		patience := n.cfg.Limits.ForwardTicks << min(p.resent, forwardShiftMax)
+		timeout := n.cfg.Limits.ForwardTicks << min(p.resent, forwardShiftMax)
 		if p.inTransit {
-			patience += transit.Ticks(queued, p.resent)
+			timeout += transit.Ticks(queued, p.resent)
 		}
-		if n.ticks-p.sent >= patience {
+		if n.ticks-p.sent >= timeout {
 			p.resent++
 			overdue = append(overdue, p)
 		}

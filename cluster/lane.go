@@ -43,9 +43,9 @@ type lane struct {
 	// released. rotationPause is the same for key changes.
 	quotaPause, rotationPause uint64
 
-	// excused is the earliest tick from which the ages of the client's requests count (P3). served
+	// ageFrom is the earliest tick from which the ages of the client's requests count (P3). served
 	// is the cost of the client's commands that were committed since then.
-	excused uint64
+	ageFrom uint64
 	served  int64
 }
 
@@ -201,11 +201,11 @@ func (n *Node) aging() bool {
 		n.ticks-n.pool.admitted[0].tick >= n.cfg.Limits.ForwardTicks
 }
 
-// excuseServed restarts the ages of a client's requests each time half a budget of the client's
-// commands has been committed. The leader may have received the requests in another order than this
-// node. It then rightly holds back the request that is oldest here, and must not be replaced for
-// that (P3).
-func (n *Node) excuseServed(committed []juno.Entry) {
+// restartAgesIfServed restarts the ages of a client's requests each time half a budget of the
+// client's commands has been committed. The leader may have received the requests in another order
+// than this node. It then rightly holds back the request that is oldest here, and must not be
+// replaced for that (P3).
+func (n *Node) restartAgesIfServed(committed []juno.Entry) {
 	if !n.aging() {
 		return
 	}
@@ -223,20 +223,20 @@ func (n *Node) excuseServed(committed []juno.Entry) {
 		var e cost.Estimate
 		e.Add(&c)
 		if l.served += e.Total(); l.served >= cost.Budget/2 {
-			l.excused, l.served = n.ticks, 0
+			l.ageFrom, l.served = n.ticks, 0
 		}
 	}
 }
 
-// excuseOverQuota restarts the ages of the requests of clients that are over their quota, because a
-// correct leader holds those requests back.
-func (n *Node) excuseOverQuota() {
+// restartAgesOverQuota restarts the ages of the requests of clients that are over their quota,
+// because a correct leader holds those requests back.
+func (n *Node) restartAgesOverQuota() {
 	if !n.aging() {
 		return
 	}
 	for _, l := range n.pool.byClient {
 		if l.cost > 0 && n.overQuota(l.client) {
-			l.excused = n.ticks
+			l.ageFrom = n.ticks
 		}
 	}
 }

@@ -236,7 +236,7 @@ func TestServedClientsDoNotDeposeTheLeader(t *testing.T) {
 		age  uint64
 	}{{"CreateAccount b", 400}, {"ObserveAccounts", 0}} {
 		for range cost.Budget / 2 / cost.Program {
-			n.excuseServed(h.command(1, c.text).entries)
+			n.restartAgesIfServed(h.command(1, c.text).entries)
 		}
 		if got, _ := n.pool.OldestTicks(); got != c.age {
 			t.Errorf("after ten times %s the age is %d, want %d", c.text, got, c.age)

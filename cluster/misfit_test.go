@@ -77,7 +77,7 @@ func TestMisfit(t *testing.T) {
 		}
 		n.pool.add(p)
 		for _, s := range c.steps {
-			n.noteMisfit(p, &consensus.Status{Last: s.last, Committed: s.committed}, s.wrong)
+			n.noteValidation(p, &consensus.Status{Last: s.last, Committed: s.committed}, s.wrong)
 		}
 		select {
 		case <-p.ticket.done:

@@ -167,8 +167,8 @@ func (n *Node) restartCore() {
 // they were not on disk yet. The new core will not deliver them: it takes everything that is
 // committed at its start as delivered.
 func (n *Node) deliverAgain() error {
-	for final := n.core.Status().Committed.Index; n.delivered < final; {
-		hi := min(n.delivered+1+catchUpEntries, final+1)
+	for committed := n.core.Status().Committed.Index; n.delivered < committed; {
+		hi := min(n.delivered+1+catchUpEntries, committed+1)
 		entries := n.cfg.Log.Entries(n.delivered+1, hi, catchUpBytes)
 		if len(entries) == 0 {
 			return fmt.Errorf("entry %d is final: the log does not hold it", n.delivered+1)

@@ -213,7 +213,7 @@ func (p *pool) OldestTicks() (uint64, bool) {
 			oldest = a.tick
 		default:
 			queued += a.proposal.size
-			oldest = min(oldest, max(a.tick+transit.Ticks(queued, 0), l.excused))
+			oldest = min(oldest, max(a.tick+transit.Ticks(queued, 0), l.ageFrom))
 		}
 	}
 	return p.now() - oldest, len(p.admitted) > 0 || p.stepsMissed > 0

@@ -74,7 +74,7 @@ func FuzzProbeFrames(f *testing.F) {
 }
 
 func TestWhenANodeIsBehind(t *testing.T) {
-	var p pursuit
+	var p lagTracker
 	for _, c := range []struct {
 		name            string
 		tick            uint64

@@ -30,7 +30,7 @@ func (p *pool) find(of *Proposal) *Proposal {
 		return q
 	}
 	if batches := p.batches[of.key]; len(batches) > 0 {
-		i, _ := slices.BinarySearchFunc(batches, of.request, endsBehind)
+		i, _ := slices.BinarySearchFunc(batches, of.request, compareEnd)
 		if i < len(batches) && batches[i].request < of.end() {
 			return batches[i]
 		}
@@ -46,9 +46,9 @@ func (p *pool) find(of *Proposal) *Proposal {
 	return nil
 }
 
-// endsBehind is the comparison function for a binary search among batches with disjoint request
+// compareEnd is the comparison function for a binary search among batches with disjoint request
 // numbers. The search finds the first batch that holds request or a higher number.
-func endsBehind(b *Proposal, request juno.RequestID) int {
+func compareEnd(b *Proposal, request juno.RequestID) int {
 	if b.end() <= request {
 		return -1
 	}
@@ -64,7 +64,7 @@ func (p *pool) enter(q *Proposal) {
 		return
 	}
 	batches := p.batches[q.key]
-	i, _ := slices.BinarySearchFunc(batches, q.request, endsBehind)
+	i, _ := slices.BinarySearchFunc(batches, q.request, compareEnd)
 	p.batches[q.key] = slices.Insert(batches, i, q)
 }
 
@@ -76,7 +76,7 @@ func (p *pool) leave(q *Proposal) {
 		return
 	}
 	batches := p.batches[q.key]
-	i, _ := slices.BinarySearchFunc(batches, q.request, endsBehind)
+	i, _ := slices.BinarySearchFunc(batches, q.request, compareEnd)
 	if batches = slices.Delete(batches, i, i+1); len(batches) == 0 {
 		delete(p.batches, q.key)
 		return

@@ -224,7 +224,7 @@ func (n *Node) publish() {
 		n.listNext = n.ticks + publishTicks
 		s.Peers = n.peers.list(n.cfg.ID, n.config, n.ticks)
 		n.prober.addRoundTrips(s.Peers)
-		s.Behind = n.pursuit.behind(&s, n.applied.Load().Index, n.ticks)
+		s.Behind = n.lag.behind(&s, n.applied.Load().Index, n.ticks)
 		s.CommitLatency = n.latencies.median()
 	}
 	n.status.Store(&s)
@@ -311,13 +311,13 @@ func (w *watchers) wake() {
 // contradicts it or is ahead.
 func (n *Node) addsNothing(from juno.NodeID, v *consensus.Vote) bool {
 	s := n.status.Load()
-	final := s.Committed.Index
-	prepared := final
+	committed := s.Committed.Index
+	prepared := committed
 	if s.Prepared != nil {
 		prepared = max(prepared, s.Prepared.Index)
 	}
-	known := v.Term == s.Term && s.Role == consensus.Follower && v.Committed.Index <= final &&
+	known := v.Term == s.Term && s.Role == consensus.Follower && v.Committed.Index <= committed &&
 		(v.Accepted == nil || v.Accepted.Index <= prepared) &&
-		(v.Prepared == nil || v.Prepared.Index <= final)
+		(v.Prepared == nil || v.Prepared.Index <= committed)
 	return known && !n.voteSampling.due(from)
 }

@@ -42,14 +42,14 @@ func (n *Node) sweep() {
 		}
 		if p.byAdmins() { // another change may have made it stale
 			if n.ticks-p.admitted >= n.cfg.Limits.ForwardTicks {
-				n.noteMisfit(p, &now, n.validateNext(p, tip))
+				n.noteValidation(p, &now, n.validateNext(p, tip))
 			}
 			continue
 		}
 		commands += len(p.entries)
 		signer, known := ring.Lookup(p.key)
 		if !known || !signer.ValidAt(tip+1) {
-			n.noteMisfit(p, &now, fmt.Errorf("key %s: %w", p.key, juno.ErrKeyNotValid))
+			n.noteValidation(p, &now, fmt.Errorf("key %s: %w", p.key, juno.ErrKeyNotValid))
 			continue
 		}
 		if at, used := n.partInLog(p, signer.Subject); used {
@@ -60,7 +60,7 @@ func (n *Node) sweep() {
 			p.giveUp(juno.ErrHalted)
 		} else if n.ticks-max(p.admitted, p.checked) >= n.cfg.Limits.ForwardTicks+p.sweepPause() {
 			p.checked = n.ticks
-			n.noteMisfit(p, &now, n.validateNext(p, tip))
+			n.noteValidation(p, &now, n.validateNext(p, tip))
 		}
 	}
 }
@@ -69,27 +69,27 @@ func (n *Node) sweep() {
 // every 80 KiB. Validating a large batch blocks the loop, so it is done less often.
 func (p *Proposal) sweepPause() uint64 { return uint64(p.size / (80 << 10)) }
 
-// noteMisfit records the result of validating a proposal after the last entry of the log. wrong is
-// the reason why the proposal is invalid there, or nil. An invalid proposal is ended only once that
-// last entry is committed. Until then another chain may replace the conflicting entry, and that
-// entry may even be a forwarded copy of the proposal itself.
-func (n *Node) noteMisfit(p *Proposal, now *consensus.Status, wrong error) {
+// noteValidation records the result of validating a proposal after the last entry of the log. wrong
+// is the reason why the proposal is invalid there, or nil. An invalid proposal is ended only once
+// that last entry is committed. Until then another chain may replace the conflicting entry, and
+// that entry may even be a forwarded copy of the proposal itself.
+func (n *Node) noteValidation(p *Proposal, now *consensus.Status, wrong error) {
 	if wrong == nil {
-		p.misfitAt = juno.Pos{}
+		p.invalidAt = juno.Pos{}
 		return
 	}
 	// An election may have removed the recorded entry, and an idle log never grows beyond it.
-	if p.misfitAt == (juno.Pos{}) || now.Last == now.Committed {
-		p.misfitAt = now.Last
+	if p.invalidAt == (juno.Pos{}) || now.Last == now.Committed {
+		p.invalidAt = now.Last
 	}
-	final := p.misfitAt == now.Committed
-	if p.misfitAt.Index < now.Committed.Index {
-		hash, _ := n.cfg.Log.HashAt(p.misfitAt.Index)
-		if final = hash == p.misfitAt.Hash; !final {
-			p.misfitAt = now.Last // the recorded entry was replaced, so start again
+	committed := p.invalidAt == now.Committed
+	if p.invalidAt.Index < now.Committed.Index {
+		hash, _ := n.cfg.Log.HashAt(p.invalidAt.Index)
+		if committed = hash == p.invalidAt.Hash; !committed {
+			p.invalidAt = now.Last // the recorded entry was replaced, so start again
 		}
 	}
-	if final {
+	if committed {
 		n.pool.drop(p)
 		p.ticket.finish(nil, wrong)
 	}
