@@ -43,16 +43,16 @@ func (c *Core) refusesCommands(ae *Append) bool {
 		return false
 	}
 	for i := range ae.Entries {
-		if movesMoney(ae.Entries[i].Type) {
+		if stoppedByHalt(ae.Entries[i].Type) {
 			return true
 		}
 	}
 	return false
 }
 
-// movesMoney reports whether a halt stops entries of a type: clients' commands, and the noops that
-// capture and expire pending entries.
-func movesMoney(t juno.EntryType) bool {
+// stoppedByHalt reports whether a halt stops entries of a type: clients' commands, and the noops
+// that capture and expire pending entries.
+func stoppedByHalt(t juno.EntryType) bool {
 	return t == juno.EntryCommand || t == juno.EntryBatchHead || t == juno.EntryNoop
 }
 
@@ -68,7 +68,7 @@ func (c *Core) beyondWindow(ae *Append) bool {
 	}
 	entriesMax := 2*c.limits.WindowEntriesMax + max(appendEntriesMax, ae.Count)
 	return ae.Count > 0 && (ae.Last.Index > c.commit.Index+juno.Index(entriesMax) ||
-		c.log.unfinal > 2*c.limits.WindowBytesMax)
+		c.log.uncommittedBytes > 2*c.limits.WindowBytesMax)
 }
 
 // acceptFirst handles an append while the node has accepted nothing in the current term. The append

@@ -198,7 +198,7 @@ func (c *Core) adoptChain(proof *juno.QuorumCertificate, f *fragment) error {
 
 // adoptFailed handles a proven chain that could not be adopted.
 func (c *Core) adoptFailed(proof *juno.QuorumCertificate, err error) error {
-	if errors.Is(err, errFinal) {
+	if errors.Is(err, errCommitted) {
 		c.leaveContradicted(proof.Pos, nil, proof)
 		return err
 	}

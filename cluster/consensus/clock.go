@@ -179,7 +179,7 @@ func (c *Core) measureOffset(ae *Append) {
 	t := &c.term.clock
 	end := max(t.shown, c.term.base.Index)
 	if t.following && ae.Count > 0 && ae.Prev.Index == end &&
-		c.ticks-t.shownAt <= c.termTimeout() && !c.excused() && !c.isLarge(ae.Entries) {
+		c.ticks-t.shownAt <= c.termTimeout() && !c.inGrace() && !c.isLarge(ae.Entries) {
 		c.offset = offset{ae.Entries[ae.Count-1].Time - c.now, c.ticks}
 	}
 	// Only a heartbeat shows where the leader's log ends. An append with entries may be a

@@ -231,8 +231,8 @@ func (c *Core) commitTo(pos juno.Pos, proof *juno.QuorumCertificate) {
 	}
 	before := c.commit
 	c.commit = pos
-	c.log.finalized(before.Index, pos.Index)
-	c.refillExcuse(before.Index, pos.Index)
+	c.log.markCommitted(before.Index, pos.Index)
+	c.refillGrace(before.Index, pos.Index)
 	// Most peers compute the commit index for themselves. So the new index is reported with the
 	// next vote, or else after a pause. Reporting it at once would add a third round of votes.
 	c.voteSchedule.dueWithin(c.voteSchedule.timeout(&c.limits) - 1)

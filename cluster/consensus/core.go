@@ -92,7 +92,7 @@ type termState struct {
 	buffered  []buffered     // appends that cannot be accepted yet
 	commits   uint64         // the number of entries committed in this term (E7)
 	exposed   bool           // evidence that ends this term was sent to the peers
-	excuse    excuse
+	grace     gracePeriod
 	clock     termClock
 }
 
@@ -141,7 +141,7 @@ func (c *Core) Step(in Checked) error {
 		return c.stepSuperseded(in.message)
 	case c.epoch.end != nil:
 		return c.stepInherited(in.message)
-	case c.recall.asking && !heedsWhileRecalling(in.message.Kind()):
+	case c.recall.asking && !allowedDuringRecall(in.message.Kind()):
 		return errRecalling
 	}
 	err := c.step(in.message)
@@ -201,7 +201,7 @@ func (c *Core) Tick(now juno.Millis) {
 		return
 	}
 	c.drainBuffered() // the time of a buffered entry may have come
-	c.tickExcuse()
+	c.tickGrace()
 	c.tickTimers()
 	if c.ticks%c.limits.HeartbeatTicks == 0 {
 		c.heartbeat()
@@ -234,7 +234,7 @@ func (c *Core) Status() Status {
 		Recalling: c.recall.asking,
 		Forgotten: c.lostVote(c.epoch.config), Inherited: c.epoch.end != nil,
 		Superseded: c.superseded(), Unread: c.unread(), Repaired: c.repaired(),
-		Excused: c.excused(),
+		Excused: c.inGrace(),
 	}
 	s.ClockAhead, s.ClockOffset = c.clockStatus()
 	if c.epoch.votes() {

@@ -35,7 +35,7 @@ type syncing struct {
 	// appendDue is the tick until which a message of the leader is assumed to be arriving.
 	appendDue    uint64
 	othersCommit juno.Index // the other voters' commit index at the previous reply
-	lending      lending
+	handover     handover
 	// served holds the nonce of the newest large reply to a node. It is never iterated.
 	served map[juno.NodeID]uint64
 	// incomplete says that the log was restarted after a snapshot, and does not yet reach the
@@ -129,9 +129,9 @@ type fragment struct {
 	bytes   int         // the total size of entries
 	// ahead is a valid commit certificate that the entries had not reached when it arrived, or nil.
 	ahead *juno.QuorumCertificate
-	// lender is the peer whose fragment was copied to begin this one. It is 0 if all entries came
-	// from peer.
-	lender juno.NodeID
+	// copiedFrom is the peer whose fragment was copied to begin this one. It is 0 if all entries
+	// came from peer.
+	copiedFrom juno.NodeID
 }
 
 // fragmentWindows bounds the total size of all fragments, in windows (N1). A correct peer can have
@@ -239,7 +239,7 @@ func (c *Core) ask(peer juno.NodeID, want *juno.Pos) {
 		a.nonce, a.first, a.began, a.heard = c.rand.Uint64()|1, c.ticks, 0, 0
 	}
 	if want == nil && a.claim == nil {
-		c.lendFragment(peer)
+		c.copyFragment(peer)
 	}
 	// Continue the peer's fragment if it can still be of use. Otherwise start again after the
 	// commit index.
@@ -276,8 +276,8 @@ func (c *Core) fragmentOf(peer juno.NodeID) *fragment {
 // dropFragment discards the fragment of a peer. If that began as a copy of another peer's fragment,
 // the copied part may be wrong, so no more copies are made until the next commit.
 func (c *Core) dropFragment(peer juno.NodeID) {
-	if f := c.fragmentOf(peer); f != nil && f.lender != 0 {
-		c.sync.lending.resumes = c.commit.Index + 1
+	if f := c.fragmentOf(peer); f != nil && f.copiedFrom != 0 {
+		c.sync.handover.resumes = c.commit.Index + 1
 	}
 	c.sync.fragments = slices.DeleteFunc(c.sync.fragments, func(f *fragment) bool {
 		return f.peer == peer
@@ -422,7 +422,7 @@ func (c *Core) checkLag() {
 	// missing entries.
 	entries = max(entries, c.term.clock.shown)
 	behind := entries > s.tip || commits > s.commit || len(c.term.buffered) > 0 || c.logIncomplete()
-	told := s.hinted
+	hinted := s.hinted
 	s.hinted = false
 	switch {
 	case c.checkSource():
@@ -434,7 +434,7 @@ func (c *Core) checkLag() {
 			s.lagging = c.randomPeer()
 		}
 		return
-	case c.leaderSilent() || told && c.role == Leader:
+	case c.leaderSilent() || hinted && c.role == Leader:
 		// The others may have moved to a new membership. A follower suspects that when it hears no
 		// leader. A leader never hears one, so it goes by messages of an unknown epoch.
 		s.lagging = c.randomPeer()
@@ -483,29 +483,29 @@ func (c *Core) randomPeer() juno.NodeID {
 // othersReach returns the log end and the commit index that f+1 other voters have reached according
 // to their votes, so that at least one correct node has reached each.
 func (c *Core) othersReach() (entries, commits juno.Index) {
-	var tips, finals []juno.Index
+	var tips, committedIndexes []juno.Index
 	for i := range c.votes {
 		if i == c.epoch.me {
 			continue
 		}
-		tip, final := c.votes[i].reach()
-		tips, finals = append(tips, tip), append(finals, final)
+		tip, committed := c.votes[i].reach()
+		tips, committedIndexes = append(tips, tip), append(committedIndexes, committed)
 	}
 	n := c.epoch.faulty + 1
 	if len(tips) < n {
 		return 0, 0
 	}
 	slices.Sort(tips)
-	slices.Sort(finals)
-	return tips[len(tips)-n], finals[len(finals)-n]
+	slices.Sort(committedIndexes)
+	return tips[len(tips)-n], committedIndexes[len(committedIndexes)-n]
 }
 
 // votersAhead returns the voters whose votes are ahead of this node.
 func (c *Core) votersAhead() []juno.NodeID {
 	var ahead []juno.NodeID
 	for i, id := range c.epoch.voters {
-		tip, final := c.votes[i].reach()
-		if id != c.id && (tip > c.log.tip().Index || final > c.commit.Index) {
+		tip, committed := c.votes[i].reach()
+		if id != c.id && (tip > c.log.tip().Index || committed > c.commit.Index) {
 			ahead = append(ahead, id)
 		}
 	}

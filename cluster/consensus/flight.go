@@ -51,7 +51,7 @@ func (m *capacity) flightBytes() int { return max(m.bytes, flightBytesMin) }
 // mayOverlap reports whether a batch may be proposed while others are in flight.
 func (c *Core) mayOverlap() bool {
 	l, most := &c.leading, c.limits.InFlightMax
-	if len(l.batches) >= most || c.log.unfinal >= l.capacity.flightBytes() {
+	if len(l.batches) >= most || c.log.uncommittedBytes >= l.capacity.flightBytes() {
 		return false
 	}
 	fastest, pause := l.capacity.fastest, c.ticks-l.batches[len(l.batches)-1].since

@@ -140,7 +140,7 @@ func (c *Core) setMode(halted bool, nonce uint64) {
 // stops.
 func (c *Core) hasCommandsInFlight() bool {
 	for _, e := range c.log.slice(max(c.commit.Index+1, c.log.first), c.log.tip().Index+1) {
-		if movesMoney(e.Type) {
+		if stoppedByHalt(e.Type) {
 			return true
 		}
 	}

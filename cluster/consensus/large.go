@@ -50,7 +50,7 @@ func (c *Core) proposeNext(entries []juno.Entry) {
 	isLarge := c.isLarge(entries)
 	if isLarge && !b.announced {
 		*b = large{announced: true, since: c.ticks}
-		c.leading.slow = slowBatch{after: before, until: c.ticks + c.excuseBudget()}
+		c.leading.slow = slowBatch{after: before, until: c.ticks + c.graceBudget()}
 		c.pool.Requeue(entries)
 		c.sendNotices()
 		return

@@ -18,8 +18,8 @@ type chain struct {
 	prev    juno.Hash  // the chain hash at first-1
 	entries []juno.Entry
 	hashes  []juno.Hash // the chain hash at each of entries
-	// unfinal is the total payload size of the uncommitted entries, in bytes.
-	unfinal int
+	// uncommittedBytes is the total payload size of the uncommitted entries, in bytes.
+	uncommittedBytes int
 	// long lists the client batches in memory that have more than juno.BatchCommandsMax commands.
 	// wholeTo uses it, so that it never has to search far back for a batch head.
 	long  []span
@@ -32,9 +32,9 @@ type chain struct {
 // span is the index range of a client batch, from its head to its last command inclusive.
 type span struct{ head, last juno.Index }
 
-// note updates unfinal and long for an entry that is being appended.
+// note updates uncommittedBytes and long for an entry that is being appended.
 func (l *chain) note(e *juno.Entry) {
-	l.unfinal += len(e.Payload)
+	l.uncommittedBytes += len(e.Payload)
 	if n := groupSize(e); n > appendEntriesMax {
 		l.long = append(l.long, span{e.Index, e.Index + juno.Index(n) - 1})
 	}
@@ -91,8 +91,9 @@ func (l *chain) append(e juno.Entry, payloadHash juno.Hash) {
 	if e.Index != tip.Index+1 {
 		panic(fmt.Sprintf("append entry %d after %s", e.Index, tip))
 	}
-	l.entries = append(roomFor(l.entries, 1), e)
-	l.hashes = append(roomFor(l.hashes, 1), headers.With(&e, payloadHash).Chain(tip.Hash, e.Index))
+	l.entries = append(withCapacity(l.entries, 1), e)
+	l.hashes = append(withCapacity(l.hashes, 1),
+		headers.With(&e, payloadHash).Chain(tip.Hash, e.Index))
 	l.note(&e)
 }
 
@@ -101,20 +102,22 @@ func (l *chain) appendAll(entries []juno.Entry, hashes []juno.Hash) {
 	if len(entries) > 0 && entries[0].Index != l.tip().Index+1 {
 		panic(fmt.Sprintf("append entry %d after %s", entries[0].Index, l.tip()))
 	}
-	l.entries = append(roomFor(l.entries, len(entries)), entries...)
-	l.hashes = append(roomFor(l.hashes, len(hashes)), hashes...)
+	l.entries = append(withCapacity(l.entries, len(entries)), entries...)
+	l.hashes = append(withCapacity(l.hashes, len(hashes)), hashes...)
 	for i := range entries {
 		l.note(&entries[i])
 	}
 }
 
 // reserve allocates capacity for n more entries.
-func (l *chain) reserve(n int) { l.entries, l.hashes = roomFor(l.entries, n), roomFor(l.hashes, n) }
+func (l *chain) reserve(n int) {
+	l.entries, l.hashes = withCapacity(l.entries, n), withCapacity(l.hashes, n)
+}
 
-// roomFor returns the slice with capacity for n more elements, and at least doubles it when it has
-// to grow. The log grows at its end and shrinks at its beginning for ever. The built-in append,
+// withCapacity returns the slice with capacity for n more elements, and at least doubles it when it
+// has to grow. The log grows at its end and shrinks at its beginning for ever. The built-in append,
 // which grows a large slice by a quarter, would copy each entry several times.
-func roomFor[T any](all []T, n int) []T {
+func withCapacity[T any](all []T, n int) []T {
 	if cap(all)-len(all) < n {
 		all = slices.Grow(all, len(all)+n)
 	}
@@ -127,7 +130,7 @@ func (l *chain) newest() *juno.Entry { return &l.entries[len(l.entries)-1] }
 // retract removes the newest entry, which was not sent or written yet.
 func (l *chain) retract() {
 	n := len(l.entries) - 1
-	l.unfinal -= len(l.entries[n].Payload)
+	l.uncommittedBytes -= len(l.entries[n].Payload)
 	l.entries, l.hashes = l.entries[:n], l.hashes[:n]
 	l.trimLong()
 }
@@ -140,16 +143,16 @@ func (l *chain) truncate(index juno.Index) {
 	}
 	n := int(index + 1 - l.first)
 	for _, e := range l.entries[n:] {
-		l.unfinal -= len(e.Payload)
+		l.uncommittedBytes -= len(e.Payload)
 	}
 	l.entries, l.hashes = l.entries[:n:n], l.hashes[:n:n]
 	l.trimLong()
 }
 
-// finalized notes that the entries (after, last] are committed.
-func (l *chain) finalized(after, last juno.Index) {
+// markCommitted notes that the entries (after, last] are committed.
+func (l *chain) markCommitted(after, last juno.Index) {
 	for _, e := range l.slice(max(after+1, l.first), last+1) {
-		l.unfinal -= len(e.Payload)
+		l.uncommittedBytes -= len(e.Payload)
 	}
 }
 
@@ -290,8 +293,8 @@ func cutAt(entries []juno.Entry, bytesMax int) int {
 	return len(entries)
 }
 
-// errFinal reports a chain that contradicts the commit index.
-var errFinal = errors.New("contradicts a committed entry")
+// errCommitted reports a chain that contradicts the commit index.
+var errCommitted = errors.New("contradicts a committed entry")
 
 // refusedEntry reports an entry that the validator refuses.
 type refusedEntry struct {
@@ -305,7 +308,7 @@ func (r *refusedEntry) Unwrap() error { return r.err }
 
 // replace atomically makes the log continue with entries after the index from. hashes are their
 // chain hashes. Entries that the log already has, and committed entries, are kept. All other
-// entries above from are truncated. If replace returns an error, such as errFinal or a
+// entries above from are truncated. If replace returns an error, such as errCommitted or a
 // refusedEntry, it has changed nothing.
 func (c *Core) replace(from juno.Index, entries []juno.Entry, hashes []juno.Hash) error {
 	// Count the entries that the log already has.
@@ -328,7 +331,7 @@ func (c *Core) replace(from juno.Index, entries []juno.Entry, hashes []juno.Hash
 		fork = max(fork, min(tip, c.commit.Index)) // committed entries are kept
 	}
 	if fork < c.commit.Index {
-		return fmt.Errorf("chain that forks off at %d: %w: %s", fork, errFinal, c.commit)
+		return fmt.Errorf("chain that forks off at %d: %w: %s", fork, errCommitted, c.commit)
 	}
 	if err := c.refold(fork, entries[n:]); err != nil {
 		return err

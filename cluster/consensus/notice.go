@@ -20,15 +20,15 @@ const (
 	// noticeTimeouts is the length of the grace period after one notice. It must be long, because
 	// the leader sends no notices while it validates.
 	noticeTimeouts = 3
-	// excusedTimeoutsMax is a term's budget for grace periods. It doubles if earlier terms have
+	// graceTimeoutsMax is a term's budget for grace periods. It doubles if earlier terms have
 	// timed out during a slow batch; see timers.overruns.
-	excusedTimeoutsMax = 48
+	graceTimeoutsMax = 48
 )
 
-// excusedRefillTicks is the number of ticks after which one tick returns to the budget. The refill
+// graceRefillTicks is the number of ticks after which one tick returns to the budget. The refill
 // is needed because a correct leader also spends some of the budget on batches that turn out to be
 // invalid.
-const excusedRefillTicks = 64
+const graceRefillTicks = 64
 
 // kindNotice is unknown to releases before 0.3.0, which drop such a message.
 const kindNotice MessageKind = 12
@@ -77,8 +77,9 @@ func decodeNotice(d *juno.Decoder) Message {
 	return n
 }
 
-// excuse is the state of the grace period that this node grants the leader of the current term.
-type excuse struct {
+// gracePeriod is the state of the grace period that this node grants the leader of the current
+// term.
+type gracePeriod struct {
 	after  juno.Index // the grace period ends when the commit index passes this index
 	until  uint64     // or at this tick
 	spent  uint64     // the ticks of the term's budget that are used up
@@ -91,14 +92,14 @@ func (c *Core) stepNotice(n *notice) error {
 		return fmt.Errorf("notice of %s in term %s: this node is in term %s", n.leader, n.term,
 			c.hard.Term)
 	}
-	c.excuseLeader(n.after, noticeTimeouts*c.limits.ElectionTicks)
+	c.grantGrace(n.after, noticeTimeouts*c.limits.ElectionTicks)
 	return nil
 }
 
-// excuseLeader starts or extends the grace period. It lasts for the given ticks, or until an entry
+// grantGrace starts or extends the grace period. It lasts for the given ticks, or until an entry
 // above the index after is committed.
-func (c *Core) excuseLeader(after juno.Index, ticks uint64) {
-	e := &c.term.excuse
+func (c *Core) grantGrace(after juno.Index, ticks uint64) {
+	e := &c.term.grace
 	if c.commit.Index > e.after {
 		e.until = 0
 	}
@@ -107,32 +108,32 @@ func (c *Core) excuseLeader(after juno.Index, ticks uint64) {
 	}
 }
 
-// excuseBudget returns the term's budget for grace periods, in ticks.
-func (c *Core) excuseBudget() uint64 {
-	return excusedTimeoutsMax * c.limits.ElectionTicks << c.timers.overruns
+// graceBudget returns the term's budget for grace periods, in ticks.
+func (c *Core) graceBudget() uint64 {
+	return graceTimeoutsMax * c.limits.ElectionTicks << c.timers.overruns
 }
 
 // transitTicks returns how long the leader of this term may take to send so many bytes.
 func (c *Core) transitTicks(bytes int) uint64 { return transit.Ticks(bytes, c.timers.overruns) }
 
-// excused reports whether a grace period is running, and the budget is not used up.
-func (c *Core) excused() bool {
-	e := &c.term.excuse
-	return c.ticks < e.until && c.commit.Index <= e.after && e.spent < c.excuseBudget()
+// inGrace reports whether a grace period is running, and the budget is not used up.
+func (c *Core) inGrace() bool {
+	e := &c.term.grace
+	return c.ticks < e.until && c.commit.Index <= e.after && e.spent < c.graceBudget()
 }
 
-// tickExcuse runs at every tick. During a grace period it charges the tick to the budget, and keeps
+// tickGrace runs at every tick. During a grace period it charges the tick to the budget, and keeps
 // it from counting for the timers P1 to P3. Otherwise it slowly refills the budget.
-func (c *Core) tickExcuse() {
-	e, budget := &c.term.excuse, c.excuseBudget()
+func (c *Core) tickGrace() {
+	e, budget := &c.term.grace, c.graceBudget()
 	// Once no old request is left, new requests must not profit from past grace periods.
 	if e.waited > 0 {
 		if age, _ := c.pool.OldestTicks(); age <= c.limits.ForwardTicks {
 			e.waited = 0
 		}
 	}
-	if !c.excused() {
-		if e.spent > 0 && c.ticks%excusedRefillTicks == 0 {
+	if !c.inGrace() {
+		if e.spent > 0 && c.ticks%graceRefillTicks == 0 {
 			e.spent--
 		}
 		return
@@ -142,10 +143,10 @@ func (c *Core) tickExcuse() {
 	t.leaderHeard, t.commit = min(t.leaderHeard+1, c.ticks), min(t.commit+1, c.ticks)
 }
 
-// refillExcuse returns to the budget the transit time of the entries (after, last], which were just
+// refillGrace returns to the budget the transit time of the entries (after, last], which were just
 // committed.
-func (c *Core) refillExcuse(after, last juno.Index) {
-	if e := &c.term.excuse; e.spent > 0 {
+func (c *Core) refillGrace(after, last juno.Index) {
+	if e := &c.term.grace; e.spent > 0 {
 		entries := c.log.slice(max(after+1, c.log.first), last+1)
 		e.spent -= min(e.spent, c.transitTicks(entriesBytes(entries)))
 	}
@@ -172,7 +173,7 @@ func (c *Core) sendNotices() {
 	if c.ticks >= b.until {
 		return
 	}
-	c.excuseLeader(b.after, noticeTimeouts*l.ElectionTicks) // the leader's own timers pause too
+	c.grantGrace(b.after, noticeTimeouts*l.ElectionTicks) // the leader's own timers pause too
 	var to []juno.NodeID
 	for i, id := range c.epoch.peers {
 		committed := c.leading.peers[i].commit

@@ -26,7 +26,7 @@ func (c *Core) Arriving(peer juno.NodeID) {
 	if c.term.known && peer == c.epoch.config.Leader(c.hard.Term) {
 		c.timers.leaderHeard = c.ticks // the leader's heartbeats are queued behind the message
 		c.sync.appendDue = c.ticks + c.stallTicks()
-		c.excuseLeader(c.commit.Index, syncTimeoutTicks)
+		c.grantGrace(c.commit.Index, syncTimeoutTicks)
 	}
 	a := &c.sync.peers[i]
 	if a.nonce == 0 {

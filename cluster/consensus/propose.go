@@ -36,7 +36,7 @@ func (c *Core) mayPropose() bool {
 	switch {
 	case c.pool.Len() == 0, len(c.leading.batches) > 0 && !c.mayOverlap(),
 		c.log.tip().Index-c.commit.Index >= juno.Index(c.limits.WindowEntriesMax),
-		c.log.unfinal >= c.limits.WindowBytesMax:
+		c.log.uncommittedBytes >= c.limits.WindowBytesMax:
 		return false
 	}
 	return true
@@ -66,7 +66,7 @@ func (c *Core) proposeBatch(entries []juno.Entry) {
 // and the validator are unchanged.
 func (c *Core) proposeGroup(group []juno.Entry) error {
 	kind := group[0].Type
-	if c.hard.Halted && movesMoney(kind) {
+	if c.hard.Halted && stoppedByHalt(kind) {
 		return juno.ErrHalted
 	}
 	if kind == juno.EntryTermStart || !kind.Valid() {
@@ -110,7 +110,8 @@ func (c *Core) proposeEntry(kind juno.EntryType, payload []byte, payloadHash jun
 // as in flight, accepts it, and sends it to the peers.
 func (c *Core) proposed(before juno.Pos) {
 	tip := c.log.tip()
-	c.leading.batches = append(c.leading.batches, flight{tip.Index, c.ticks, c.log.unfinal})
+	c.leading.batches = append(c.leading.batches,
+		flight{tip.Index, c.ticks, c.log.uncommittedBytes})
 	c.offset = offset{c.leading.lastTime - c.now, c.ticks}
 	c.setAccepted(tip)
 	c.broadcast(before)

@@ -59,9 +59,9 @@ func (c *Core) askRecall() {
 // the message.
 var errRecalling = errors.New("this node does not know yet what it has signed")
 
-// heedsWhileRecalling reports whether a node processes messages of a kind during a recall. These
+// allowedDuringRecall reports whether a node processes messages of a kind during a recall. These
 // kinds cannot make it change its term or its accepted position.
-func heedsWhileRecalling(k MessageKind) bool {
+func allowedDuringRecall(k MessageKind) bool {
 	return k == KindSyncRequest || k == KindSyncReply || k == KindHalt || k == kindHaltReport ||
 		k == KindLeave
 }

@@ -328,13 +328,13 @@ func (c *Core) offerEntries(m *SyncReply, lo, hi juno.Index) juno.Index {
 	}
 	// Mark the entries that both nodes have committed. If those turn out to be wrong, the sender is
 	// at fault. Uncommitted entries may differ between correct nodes.
-	final := 0
-	for final < n && m.Entries[final].Index <= min(c.commit.Index, m.Commit.Index) {
-		final++
+	committed := 0
+	for committed < n && m.Entries[committed].Index <= min(c.commit.Index, m.Commit.Index) {
+		committed++
 	}
 	for _, p := range []optional.Patch{
-		{From: m.Node, Entries: m.Entries[:final], Committed: true},
-		{From: m.Node, Entries: m.Entries[final:n]},
+		{From: m.Node, Entries: m.Entries[:committed], Committed: true},
+		{From: m.Node, Entries: m.Entries[committed:n]},
 	} {
 		if len(p.Entries) > 0 {
 			c.repair.port.RequestOffer(p)

@@ -56,8 +56,8 @@ func TestReplaceBelowTheLog(t *testing.T) {
 	for i := 8; i < 20; i++ {
 		other[i][0] ^= 1
 	}
-	if err := c.replace(5, entries[5:18], other[5:18]); !errors.Is(err, errFinal) {
-		t.Errorf("another chain: got %v, want %v", err, errFinal)
+	if err := c.replace(5, entries[5:18], other[5:18]); !errors.Is(err, errCommitted) {
+		t.Errorf("another chain: got %v, want %v", err, errCommitted)
 	}
 }
 

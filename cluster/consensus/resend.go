@@ -78,8 +78,8 @@ func (p *progress) answered(now uint64) {
 // needed because in a busy cluster every needless copy slows all peers down.
 func (c *Core) lost(p *progress) bool {
 	l := &c.limits
-	patience := min(max(2*l.HeartbeatTicks, 2*p.latency), l.ElectionTicks)
-	due := p.sent + patience<<min(p.resent, resentShiftMax)
+	timeout := min(max(2*l.HeartbeatTicks, 2*p.latency), l.ElectionTicks)
+	due := p.sent + timeout<<min(p.resent, resentShiftMax)
 	if all := p.transit.appends; len(all) > 0 {
 		takes := transit.Ticks(all[0].bytes, p.resent+c.timers.overruns)
 		if takes > 0 {

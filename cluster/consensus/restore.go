@@ -185,7 +185,7 @@ func (c *Core) checkRestored() error {
 		c.prepared = &p
 	}
 	c.delivered = c.commit.Index
-	c.log.finalized(0, c.commit.Index)
+	c.log.markCommitted(0, c.commit.Index)
 	tip := c.log.tip().Index
 	c.out.handed, c.out.durable = tip, tip
 	if c.tail.exists() {

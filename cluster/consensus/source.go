@@ -39,7 +39,7 @@ func (c *Core) hasMore(m *SyncReply, before juno.Index) bool {
 func (c *Core) noteSource(peer juno.NodeID, more bool, before juno.Index) {
 	s := &c.sync.source
 	if more && (s.peer == 0 || s.peer == peer) {
-		c.sync.lending.from = peer
+		c.sync.handover.from = peer
 	}
 	switch {
 	case !more:
@@ -48,7 +48,7 @@ func (c *Core) noteSource(peer juno.NodeID, more bool, before juno.Index) {
 		}
 	case s.peer == 0:
 		c.chooseSource(peer)
-	case s.peer == peer && (c.commit.Index > before || c.lends()) &&
+	case s.peer == peer && (c.commit.Index > before || c.mayCopyFragment()) &&
 		c.sourceOlderThan(sourceTimeouts):
 		// The change loses nothing: the entries were committed, or the next source gets a copy of
 		// the fragment.
@@ -89,27 +89,28 @@ func (c *Core) sourceOlderThan(timeouts uint64) bool {
 	return c.ticks-c.sync.source.since >= timeouts*c.limits.ElectionTicks
 }
 
-// lending lets a peer continue where the previous source stopped, by giving it a copy of that
+// handover lets a peer continue where the previous source stopped, by giving it a copy of that
 // source's fragment. On a slow link, the entries up to one certificate may take longer than a
 // source lasts.
-type lending struct {
+type handover struct {
 	from juno.NodeID // the source that answered last, whose fragment is copied
 	// resumes is the commit index from which fragments are copied again, after a copy was dropped.
 	// The original sender may be Byzantine, and must not spoil the fragments of all other peers.
 	resumes juno.Index
 }
 
-// lends reports whether fragments may be copied at present.
-func (c *Core) lends() bool { return c.commit.Index >= c.sync.lending.resumes }
+// mayCopyFragment reports whether fragments may be copied at present.
+func (c *Core) mayCopyFragment() bool { return c.commit.Index >= c.sync.handover.resumes }
 
-// lendFragment gives a peer a copy of the last source's fragment, if that is longer than its own.
-func (c *Core) lendFragment(peer juno.NodeID) {
-	lent, own := c.fragmentOf(c.sync.lending.from), c.fragmentOf(peer)
-	if lent == nil || !c.lends() || own != nil && own.last().Index >= lent.last().Index {
+// copyFragment gives a peer a copy of the last source's fragment, if that is longer than its own.
+func (c *Core) copyFragment(peer juno.NodeID) {
+	original, own := c.fragmentOf(c.sync.handover.from), c.fragmentOf(peer)
+	if original == nil || !c.mayCopyFragment() ||
+		own != nil && own.last().Index >= original.last().Index {
 		return
 	}
-	f := *lent
-	f.peer, f.lender = peer, lent.peer
+	f := *original
+	f.peer, f.copiedFrom = peer, original.peer
 	// The two fragments share their memory, so the copy must not append in place.
 	f.entries, f.hashes = slices.Clip(f.entries), slices.Clip(f.hashes)
 	others := slices.DeleteFunc(c.sync.fragments, func(g *fragment) bool { return g == own })
@@ -119,9 +120,9 @@ func (c *Core) lendFragment(peer juno.NodeID) {
 
 // misleads returns the error of a fragment that does not hold a committed position.
 func (f *fragment) misleads(p juno.Pos) error {
-	if f.lender != 0 {
+	if f.copiedFrom != 0 {
 		return fmt.Errorf("sync replies of %s, then of %s: their entries do not lead to %s",
-			f.lender, f.peer, p)
+			f.copiedFrom, f.peer, p)
 	}
 	return fmt.Errorf("sync reply of %s: its entries do not lead to %s", f.peer, p)
 }

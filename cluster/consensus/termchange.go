@@ -243,7 +243,7 @@ func (t *timers) enter(c *Core) {
 	// a timer of this node has fired.
 	if t.root == CauseTimeout || t.cause == CauseTimeout {
 		t.kept = min(t.kept+1, t.backoff)
-		if c.term.excuse.spent > noticeTimeouts*c.limits.ElectionTicks {
+		if c.term.grace.spent > noticeTimeouts*c.limits.ElectionTicks {
 			t.overruns = min(t.overruns+1, t.kept)
 		}
 	}
@@ -285,7 +285,7 @@ func (c *Core) tickTimers() {
 		c.requestTerm(c.hard.Term+1, CauseTimeout)
 	case t.backoff == 0:
 		// There is no backoff to end.
-	case c.timedOut(0) || c.excused():
+	case c.timedOut(0) || c.inGrace():
 		// Without the backoff a timer would have fired, or a grace period hides whether it would.
 		t.needed = c.ticks
 	case c.ticks-t.needed > backoffTimeouts*c.termTimeout():
@@ -301,10 +301,10 @@ const backoffTimeouts = 8
 // backoff times.
 func (c *Core) timedOut(backoff int) bool {
 	t := &c.timers
-	patience := c.limits.ElectionTicks<<backoff + t.jitter
-	return !c.term.known && c.ticks-t.entered > patience || // P4
-		c.term.known && c.role != Leader && c.ticks-t.leaderHeard > patience || // P1
-		c.ticks-t.commit > 2*patience && (c.stalled() || c.timeDisputed()) || // P2
+	timeout := c.limits.ElectionTicks<<backoff + t.jitter
+	return !c.term.known && c.ticks-t.entered > timeout || // P4
+		c.term.known && c.role != Leader && c.ticks-t.leaderHeard > timeout || // P1
+		c.ticks-t.commit > 2*timeout && (c.stalled() || c.timeDisputed()) || // P2
 		c.requestOverdue(backoff) // P3
 }
 
@@ -319,7 +319,7 @@ func (c *Core) stalled() bool {
 func (c *Core) requestOverdue(backoff int) bool {
 	age, ok := c.pool.OldestTicks()
 	age = min(age, c.ticks-c.timers.entered)
-	age -= min(age, c.term.excuse.waited) // grace periods do not count (N13)
+	age -= min(age, c.term.grace.waited) // grace periods do not count (N13)
 	return ok && !c.hard.Halted && age > c.limits.ComplainTicks<<backoff
 }
 

@@ -83,8 +83,8 @@ type voteSchedule struct {
 // The interval between the repetitions of a vote doubles until it reaches a limit. These are the
 // limits, in heartbeats.
 const (
-	repeatAtRest  = 20 // when everything accepted is committed
-	repeatInDoubt = 2  // otherwise; voteSchedule.timeout raises it if commits are slow
+	repeatIdle        = 20 // when everything accepted is committed
+	repeatUncommitted = 2  // otherwise; voteSchedule.timeout raises it if commits are slow
 )
 
 // noteVote records a vote that is being sent. If it differs from the previous one, its first
@@ -99,10 +99,10 @@ func (s *voteSchedule) noteVote(vote *juno.Vote, first int) {
 func (s *voteSchedule) noteDecision(ticks uint64) { s.latency = max(ticks, s.latency-s.latency/4) }
 
 // timeout returns the number of heartbeats after which a vote is repeated while a commit may depend
-// on it. That is twice the recent commit time, but at most Te/2 and at least repeatInDoubt.
+// on it. That is twice the recent commit time, but at most Te/2 and at least repeatUncommitted.
 func (s *voteSchedule) timeout(l *Limits) int {
 	usual := min(2*s.latency, l.ElectionTicks/2)
-	return max(repeatInDoubt, int(usual/max(1, l.HeartbeatTicks)))
+	return max(repeatUncommitted, int(usual/max(1, l.HeartbeatTicks)))
 }
 
 // due counts a heartbeat, and reports whether the vote must be repeated now. most limits the
@@ -122,7 +122,7 @@ func (s *voteSchedule) dueWithin(beats int) { s.next = min(s.next, s.beats+beats
 // repeatSoon makes the vote due at the next heartbeat, unless it has changed very recently. It is
 // called when a peer's vote shows that the peer may have missed this node's vote.
 func (s *voteSchedule) repeatSoon() {
-	if s.beats >= repeatInDoubt {
+	if s.beats >= repeatUncommitted {
 		s.dueWithin(1)
 	}
 }
@@ -131,7 +131,7 @@ func (s *voteSchedule) repeatSoon() {
 func (c *Core) repeatVote() {
 	most := c.voteSchedule.timeout(&c.limits)
 	if c.hasAccepted() && !c.stalled() {
-		most = repeatAtRest
+		most = repeatIdle
 	}
 	if c.voteSchedule.due(most) {
 		c.out.dirtyVote = true
@@ -211,16 +211,16 @@ func (r *ring) add(vote juno.SignedVote, votesMax int) {
 		r.votes, r.tops = append(r.votes, vote), append(r.tops, top)
 		return
 	}
-	if saysAll(&r.votes[r.next], &vote) {
+	if subsumes(&r.votes[r.next], &vote) {
 		return // anyone can replay an old vote, which must not displace a newer one (H3)
 	}
 	r.votes[r.next], r.tops[r.next] = vote, top
 	r.next = (r.next + 1) % votesMax
 }
 
-// saysAll reports whether vote a reaches at least as far as vote b in its accepted, prepared and
+// subsumes reports whether vote a reaches at least as far as vote b in its accepted, prepared and
 // committed indices. Both must be of the same term.
-func saysAll(a, b *juno.SignedVote) bool {
+func subsumes(a, b *juno.SignedVote) bool {
 	accepted, prepared := promised(a)
 	otherAccepted, otherPrepared := promised(b)
 	return accepted >= otherAccepted && prepared >= otherPrepared &&
@@ -270,14 +270,14 @@ func (r *ring) most() *juno.SignedVote {
 }
 
 // reach returns the log end and the commit index of the voter's newest vote.
-func (v *voterVotes) reach() (tip, final juno.Index) {
+func (v *voterVotes) reach() (tip, committed juno.Index) {
 	vote := v.newest()
 	if vote == nil {
 		return 0, 0
 	}
-	tip, final = vote.Committed.Index, vote.Committed.Index
+	tip, committed = vote.Committed.Index, vote.Committed.Index
 	if vote.Accepted != nil {
 		tip = max(tip, vote.Accepted.Index)
 	}
-	return tip, final
+	return tip, committed
 }

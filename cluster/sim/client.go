@@ -242,7 +242,7 @@ func (c *client) answered(from juno.NodeID, command juno.Hash, at juno.Index, r 
 	case agree <= c.w.faulty():
 		return
 	default:
-		c.w.oracle.believed(c, said)
+		c.w.oracle.resultAccepted(c, said)
 		c.op.at = c.w.oracle.golden[at].pos
 	}
 	c.op.Return, c.op.Code, c.op.Value = c.w.now, r.Code, r.Value
@@ -259,8 +259,8 @@ func (c *client) answered(from juno.NodeID, command juno.Hash, at juno.Index, r 
 	c.w.queue.plan(c.w.now+between(c.w.rng, millisecond, 20*millisecond), c.act)
 }
 
-// believed checks I13: a result that a client accepts agrees with the committed history.
-func (o *oracle) believed(c *client, said answerFrom) {
+// resultAccepted checks I13: a result that a client accepts agrees with the committed history.
+func (o *oracle) resultAccepted(c *client, said answerFrom) {
 	if int(said.at) >= len(o.golden) {
 		o.fail("I13", "client %d believes that its command is at %d, the history ends at %d",
 			c.number, said.at, len(o.golden)-1)

@@ -292,9 +292,9 @@ func (w *World) supersede(halt *juno.ModeChange) {
 	w.runUntil(w.now+w.plan.Disaster.Unnoticed, func() bool { return false })
 	w.fenced = true
 	w.heal()
-	told := w.honest[w.rng.IntN(len(w.honest))]
-	w.note(told, "button", "the permanent halt")
-	w.queue.plan(w.now, func() { w.sendHalt(told, halt) })
+	receiver := w.honest[w.rng.IntN(len(w.honest))]
+	w.note(receiver, "button", "the permanent halt")
+	w.queue.plan(w.now, func() { w.sendHalt(receiver, halt) })
 	runs := func(n *node) bool {
 		return !n.spread && n.corrupt == 0 && !n.seen.Inherited && len(w.parties) > 1
 	}

@@ -258,7 +258,7 @@ func (n *node) checkpoint(at juno.Index) {
 		s.root[0] ^= 1
 		// A node that is late may not get the checkpoints of a quorum before the next one.
 		if _, late := n.w.oracle.roots[at]; n.w.healed && n.wrongAt == 0 && !late {
-			n.wrongAt, n.doubtAt = at, n.w.now
+			n.wrongAt, n.wrongSince = at, n.w.now
 		}
 	}
 	n.core.Executed(at, s.root)

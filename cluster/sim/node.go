@@ -48,33 +48,33 @@ type node struct {
 	backup    *recovery.Source
 
 	// These fields are lost in a crash.
-	up        bool
-	life      int // number of the incarnation, so that events of older ones are ignored
-	core      *consensus.Core
-	durable   *consensus.Durable
-	prefix    *state.Prefix
-	app       *app
-	pool      *pool
-	verifier  *verifier
-	config    *juno.EpochConfig
-	ticks     uint64
-	executed  juno.Index
-	certified juno.Index
-	wrongAt   juno.Index // the first checkpoint after healing at which its state was wrong
-	doubtAt   Micros     // when it reached that checkpoint
-	wanted    *consensus.SnapshotRequest
-	pending   []consensus.Ready // not persisted, or waiting for those that are not
-	installed bool              // its log began after a snapshot at least once
-	written   int               // the groups that were written and are not synced yet
-	syncing   bool
-	advancing bool
-	repairing bool      // its start waits for a repair
-	frozen    bool      // it gets no CPU time; see freeze.go
-	inbox     []*packet // the messages that arrived while it was frozen
-	postponed []func()  // the other events that became due while it was frozen
-	rate      rate
-	states    stateCheck
-	seen      consensus.Status // the status after the last input
+	up         bool
+	life       int // number of the incarnation, so that events of older ones are ignored
+	core       *consensus.Core
+	durable    *consensus.Durable
+	prefix     *state.Prefix
+	app        *app
+	pool       *pool
+	verifier   *verifier
+	config     *juno.EpochConfig
+	ticks      uint64
+	executed   juno.Index
+	certified  juno.Index
+	wrongAt    juno.Index // the first checkpoint after healing at which its state was wrong
+	wrongSince Micros     // when it reached that checkpoint
+	wanted     *consensus.SnapshotRequest
+	pending    []consensus.Ready // not persisted, or waiting for those that are not
+	installed  bool              // its log began after a snapshot at least once
+	written    int               // the groups that were written and are not synced yet
+	syncing    bool
+	advancing  bool
+	repairing  bool      // its start waits for a repair
+	frozen     bool      // it gets no CPU time; see freeze.go
+	inbox      []*packet // the messages that arrived while it was frozen
+	postponed  []func()  // the other events that became due while it was frozen
+	rate       rate
+	states     stateCheck
+	seen       consensus.Status // the status after the last input
 }
 
 // newNode returns a process that is not running.

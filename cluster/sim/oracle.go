@@ -252,7 +252,7 @@ func (o *oracle) certified(k *juno.CheckpointCertificate) {
 // only a node that has had a second, after the healing, to receive the quorum's checkpoints.
 func (o *oracle) damaged(n *node) {
 	_, known := o.roots[n.wrongAt]
-	if n.corrupt == 0 || n.wrongAt == 0 || !known || o.w.now < n.doubtAt+second {
+	if n.corrupt == 0 || n.wrongAt == 0 || !known || o.w.now < n.wrongSince+second {
 		return
 	}
 	if st := n.core.Status(); st.Role != consensus.Quarantined {

@@ -37,7 +37,7 @@ func (d *walDisk) RequestOffer(p optional.Patch) {
 		w.count(patches)
 	}
 	for _, id := range wrong {
-		w.count(liarsNamed)
+		w.count(byzantineNamed)
 		if !w.isByzantine(id) {
 			w.oracle.fail("I20", "%s says that %s sent wrong entries", d.id, id)
 		}

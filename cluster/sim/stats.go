@@ -80,7 +80,7 @@ const (
 	waits                          // starts that waited for a repair
 	tailsDamaged                   // starts with damage above the commit index
 	patches                        // repair data that peers sent
-	liarsNamed                     // Byzantine nodes that a repair has named
+	byzantineNamed                 // Byzantine nodes that a repair has named
 	repairs                        // damaged places in files that were repaired
 	statesFound                    // wrong states that the comparison has found
 	allCounts
@@ -114,7 +114,7 @@ var countNames = [allCounts]string{
 	rotMisdirected: "damage: sectors misdirected", stoppedDamaged: "damage to stopped nodes",
 	tailsLost: "ends of logs lost", waits: "starts that waited for a repair",
 	tailsDamaged: "starts with a damaged tail", patches: "patches from peers",
-	liarsNamed: "liars named by a repair", repairs: "places repaired",
+	byzantineNamed: "liars named by a repair", repairs: "places repaired",
 	statesFound: "wrong states found",
 }
 

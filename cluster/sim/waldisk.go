@@ -230,7 +230,7 @@ func (d *walDisk) First() juno.Index { return d.log.FirstIndex() }
 // HashAt implements consensus.Log.
 func (d *walDisk) HashAt(i juno.Index) (juno.Hash, bool) {
 	p, err := d.log.Pos(i)
-	if errors.Is(err, wal.ErrOutOfRange) || d.excuses(err) {
+	if errors.Is(err, wal.ErrOutOfRange) || d.expectsError(err) {
 		return juno.Hash{}, false
 	}
 	must(err)
@@ -240,14 +240,14 @@ func (d *walDisk) HashAt(i juno.Index) (juno.Hash, bool) {
 // Entries implements consensus.Log.
 func (d *walDisk) Entries(lo, hi juno.Index, bytesMax int) []juno.Entry {
 	all, err := walport.Entries(d.log, lo, hi, bytesMax)
-	if !d.excuses(err) {
+	if !d.expectsError(err) {
 		must(err)
 	}
 	return all
 }
 
-// excuses reports whether an error is explained by damage that the simulator has injected.
-func (d *walDisk) excuses(err error) bool { return d.hurt && errors.Is(err, wal.ErrCorrupt) }
+// expectsError reports whether an error is explained by damage that the simulator has injected.
+func (d *walDisk) expectsError(err error) bool { return d.hurt && errors.Is(err, wal.ErrCorrupt) }
 
 // Certificate implements consensus.Log.
 func (d *walDisk) Certificate(index juno.Index) (*juno.QuorumCertificate, bool) {
