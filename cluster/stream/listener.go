@@ -34,9 +34,9 @@ type listener struct {
 var errNotAdmitted = errors.New("the key is not admitted here")
 
 // listen begins to accept, and returns the "host:port" that is listened on.
-func (t *transport) listen(door *wire.Listener) (address string, err error) {
-	l := &listener{Listener: door, t: t}
-	kind, address, err := localAddress(door.Config().Listen)
+func (t *transport) listen(admission *wire.Listener) (address string, err error) {
+	l := &listener{Listener: admission, t: t}
+	kind, address, err := localAddress(admission.Config().Listen)
 	if err != nil {
 		return "", err
 	}
@@ -46,7 +46,7 @@ func (t *transport) listen(door *wire.Listener) (address string, err error) {
 			"machine?", err)
 	}
 	l.timer = time.AfterFunc(time.Hour, func() { t.Post(func() { l.Tick(time.Now()) }) })
-	door.WakeAt = func(at time.Time) { l.timer.Reset(time.Until(at)) }
+	admission.WakeAt = func(at time.Time) { l.timer.Reset(time.Until(at)) }
 	t.running.Go(l.run)
 	// Closing the transport waits for this goroutine, so that the port is free afterwards.
 	t.running.Go(func() {
@@ -125,7 +125,7 @@ func (l *listener) serve(conn net.Conn) {
 		return
 	}
 	defer release(channel)
-	if old, tells := channel.(optional.LegacyChannel); tells {
+	if old, ok := channel.(optional.LegacyChannel); ok {
 		line.legacy = old.Legacy()
 	}
 	channel = &frames{Channel: measured{l.t.compress(channel), socket}}

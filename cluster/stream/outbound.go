@@ -73,7 +73,7 @@ func (c *outbound) run() {
 			}
 		})
 		if !hurried {
-			c.patiently(true, func(ctx context.Context) {
+			c.interruptibly(true, func(ctx context.Context) {
 				select {
 				case <-ctx.Done():
 				case <-time.After(pause):
@@ -83,9 +83,9 @@ func (c *outbound) run() {
 	}
 }
 
-// patiently calls wait with a context that RetryNow or Close can cancel, and reports whether that
-// happened. paused says whether wait is the pause between two attempts.
-func (c *outbound) patiently(paused bool, wait func(ctx context.Context)) (hurried bool) {
+// interruptibly calls wait with a context that RetryNow or Close can cancel, and reports whether
+// that happened. paused says whether wait is the pause between two attempts.
+func (c *outbound) interruptibly(paused bool, wait func(ctx context.Context)) (hurried bool) {
 	ctx, cancel := context.WithCancel(c.ctx)
 	defer cancel()
 	c.t.do(func() { c.paused, c.hurry = paused, cancel })
@@ -99,7 +99,7 @@ func (c *outbound) patiently(paused bool, wait func(ctx context.Context)) (hurri
 func (c *outbound) attempt(hurried *bool) error {
 	var conn net.Conn
 	var err error
-	*hurried = c.patiently(false, func(ctx context.Context) {
+	*hurried = c.interruptibly(false, func(ctx context.Context) {
 		ctx, cancel := context.WithTimeout(ctx, wire.ConnectTimeout)
 		defer cancel()
 		conn, err = network.Dial(ctx, uint32(c.Hello.From), c.Address)

@@ -74,7 +74,7 @@ func write(
 ) {
 	beat := time.NewTimer(p.next())
 	defer beat.Stop()
-	tell := func() error {
+	sendBeat := func() error {
 		beat.Reset(p.next())
 		return c.Beat()
 	}
@@ -86,7 +86,7 @@ func write(
 			// Send heartbeats here too, because on a busy connection this loop may never end.
 			select {
 			case <-beat.C:
-				if tell() != nil {
+				if sendBeat() != nil {
 					return
 				}
 			default:
@@ -98,7 +98,7 @@ func write(
 		select {
 		case <-wake:
 		case <-beat.C:
-			if tell() != nil {
+			if sendBeat() != nil {
 				return
 			}
 		case <-done:

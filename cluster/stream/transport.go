@@ -12,7 +12,7 @@ import (
 // Listen returns an endpoint that listens and has begun to connect to its peers. It admits only
 // peers until SetClients.
 func Listen(p *Protocol, cfg wire.Config) (*wire.Endpoint, error) {
-	door, err := wire.NewListener(cfg, p.Identify)
+	admission, err := wire.NewListener(cfg, p.Identify)
 	if err != nil {
 		return nil, err
 	}
@@ -20,12 +20,12 @@ func Listen(p *Protocol, cfg wire.Config) (*wire.Endpoint, error) {
 	if err != nil {
 		return nil, err
 	}
-	address, err := t.listen(door)
+	address, err := t.listen(admission)
 	if err != nil {
 		t.Close()
 		return nil, fmt.Errorf("listen on %s: %w", cfg.Listen, err)
 	}
-	return wire.NewEndpoint(door, address, t)
+	return wire.NewEndpoint(admission, address, t)
 }
 
 // Dial begins to connect to a node and returns at once. Conn.Err returns the state.

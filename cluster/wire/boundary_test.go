@@ -44,13 +44,13 @@ func TestConnectionBoundaries(t *testing.T) {
 		e, now := newEnds(fullBudget(t)), time.Now()
 		l := &Listener{Gate: e.Gate, cfg: Config{RequestRateMax: 1}, uses: keyUses{}}
 		for n := 1; n <= limit+1; n++ {
-			reason := l.roomFor(juno.PublicKey{byte(n), byte(n >> 8)}, r == roleAdmin, now)
+			reason := l.checkLimits(juno.PublicKey{byte(n), byte(n >> 8)}, r == roleAdmin, now)
 			if (reason == "") != (n <= limit) {
 				t.Fatalf("connection %d of %d: %q", n, limit, reason)
 			}
 			e.welcome(e.connect(n, "10.0.0.1", now), r)
 		}
-		if reason := l.roomFor(juno.PublicKey{}, r != roleAdmin, now); reason != "" {
+		if reason := l.checkLimits(juno.PublicKey{}, r != roleAdmin, now); reason != "" {
 			t.Errorf("the other role is refused: %s", reason)
 		}
 	}
@@ -61,7 +61,7 @@ func TestKeyBoundaries(t *testing.T) {
 	l := &Listener{Gate: newGate(fullBudget(t)), uses: keyUses{}}
 	u := l.uses.of(key, RequestRateDefault, now)
 	for _, u.conns = range []int{15, 16} {
-		if reason := l.roomFor(key, false, now); (reason == "") != (u.conns < 16) {
+		if reason := l.checkLimits(key, false, now); (reason == "") != (u.conns < 16) {
 			t.Errorf("connection %d of a key: %q", u.conns+1, reason)
 		}
 	}

@@ -72,7 +72,7 @@ func (n *Endpoint) Incomplete(from juno.NodeID) uint64 {
 		return 0
 	}
 	if s := p.bulk.Load(); s != nil {
-		if line, tells := s.line.(optional.ProgressLine); tells {
+		if line, ok := s.line.(optional.ProgressLine); ok {
 			return line.Incomplete()
 		}
 	}

@@ -210,8 +210,8 @@ func (g *Gate) end(c *Inbound) {
 	g.close(c)
 }
 
-// room returns the current and the maximum number of connections of clients or of administrators.
-func (g *Gate) room(r role) (now, most int) {
+// usage returns the current and the maximum number of connections of clients or of administrators.
+func (g *Gate) usage(r role) (now, most int) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if r == roleAdmin {

@@ -174,15 +174,15 @@ func (l *Listener) check(h *Hello, proof HandshakeKey, now time.Time) (AnswerCod
 		return CodeIdentity, fmt.Sprintf("key %s is not the key of a client here", h.Key.ID())
 	}
 	if h.Purpose == PurposeClient {
-		if reason := l.roomFor(h.Key, p.admin, now); reason != "" {
+		if reason := l.checkLimits(h.Key, p.admin, now); reason != "" {
 			return CodeTooManyConns, reason
 		}
 	}
 	return CodeOK, ""
 }
 
-// roomFor returns the reason why a client may not have another connection now, or "" if it may.
-func (l *Listener) roomFor(key juno.PublicKey, admin bool, now time.Time) string {
+// checkLimits returns the reason why a client may not have another connection now, or "" if it may.
+func (l *Listener) checkLimits(key juno.PublicKey, admin bool, now time.Time) string {
 	u := l.uses.of(key, l.cfg.RequestRateMax, now)
 	if u.conns >= ConnsPerClientMax {
 		l.removeEnded(key)
@@ -191,7 +191,7 @@ func (l *Listener) roomFor(key juno.PublicKey, admin bool, now time.Time) string
 	if admin {
 		of, r = "administrators", roleAdmin
 	}
-	all, most := l.Gate.room(r)
+	all, most := l.Gate.usage(r)
 	u.fill(now)
 	switch {
 	case u.conns >= ConnsPerClientMax:
@@ -214,8 +214,8 @@ func (l *Listener) add(c *Inbound, line Line, h *Hello) *Session {
 	}
 	r := rolePeer
 	if h.Purpose == PurposeClient {
-		old, tells := line.(optional.LegacyChannel)
-		s.legacy = tells && old.Legacy() && l.cfg.ServeLegacy != nil
+		old, ok := line.(optional.LegacyChannel)
+		s.legacy = ok && old.Legacy() && l.cfg.ServeLegacy != nil
 		s.use = l.uses[h.Key]
 		s.use.conns++
 		if r = roleClient; l.allowlist.lookup(h.Key).admin {

@@ -56,17 +56,17 @@ func testCutHandshakes(t *testing.T, tr Transport) {
 	}
 	// reaches reports whether a client gets through.
 	reaches := func(up, down int64) bool {
-		told := make(chan error, 9)
+		problems := make(chan error, 9)
 		c, err := tr.Dial(wire.DialConfig{
 			Cluster: testCluster, Address: cutAfter(t, e.Address(), up, down),
 			Server: testKey(1).Public(), Key: key, Receive: func([]byte) {},
-			OnChange: func(problem error) { told <- problem },
+			OnChange: func(problem error) { problems <- problem },
 		})
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer c.Close()
-		return <-told == nil
+		return <-problems == nil
 	}
 	reaches(math.MaxInt64, math.MaxInt64) // opens descriptors that the runtime keeps
 	settles(t, "clients", 0, func() int { return e.Inbound().Clients })

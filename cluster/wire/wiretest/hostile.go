@@ -117,7 +117,7 @@ func testOversizeFrame(t *testing.T, tr Transport) {
 	w.send(2, 1, wire.LaneEntries, strings.Repeat("x", 1001))
 	t.Log(w.problem(2, 1, wire.ErrLost))
 	w.mu.Lock()
-	delete(w.told[2], 1)
+	delete(w.reported[2], 1)
 	w.mu.Unlock()
 	w.send(3, 1, wire.LaneEntries, "short")
 	w.await("3's frame", func() bool { return len(w.got[1]) > 0 })
@@ -141,7 +141,7 @@ func testGarbageOnTheWire(t *testing.T, tr Transport) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := c.SetDeadline(time.Now().Add(patience)); err != nil {
+		if err := c.SetDeadline(time.Now().Add(waitTimeout)); err != nil {
 			t.Fatal(err)
 		}
 		if _, err := io.WriteString(c, garbage); err != nil {
@@ -207,7 +207,9 @@ func testRefusedAnswers(t *testing.T, tr Transport) {
 				}
 			}
 			if test.late {
-				w.await("hello accepted", func() bool { return w.told[1][2].Software == "other" })
+				w.await("hello accepted", func() bool {
+					return w.reported[1][2].Software == "other"
+				})
 			}
 			if err := urgent.Send(test.frame); err != nil {
 				t.Fatal(err)

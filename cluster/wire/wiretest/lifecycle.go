@@ -29,7 +29,7 @@ func OpenFiles(t testing.TB) int {
 // for a moment.
 func settles(t testing.TB, what string, most int, count func() int) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
 	defer cancel()
 	if err := testcluster.Poll(ctx, func() error {
 		if n := count(); n > most {
@@ -68,8 +68,8 @@ func testCloseLeavesNothing(t *testing.T, tr Transport) {
 			w.problem(1, 4, wire.ErrUnreachable)
 			start := time.Now()
 			w.shut(1)
-			if took := time.Since(start); took > patience {
-				t.Errorf("close took %s, want at most %s", took, patience)
+			if took := time.Since(start); took > waitTimeout {
+				t.Errorf("close took %s, want at most %s", took, waitTimeout)
 			}
 			c.problem(t, wire.ErrLost)
 		})
@@ -139,10 +139,10 @@ func testListenErrors(t *testing.T, tr Transport) {
 func testPeerChangesItsKey(t *testing.T, tr Transport) {
 	var replaced atomic.Bool
 	w := newWorld(t, tr, 3, func(c *wire.Config) {
-		tell := c.OnChange
+		report := c.OnChange
 		c.OnChange = func(s wire.PeerStatus) {
 			if c.ID != 2 || !replaced.Load() {
-				tell(s)
+				report(s)
 			}
 		}
 	})
@@ -152,7 +152,7 @@ func testPeerChangesItsKey(t *testing.T, tr Transport) {
 	defer func() { _ = old.Close() }()
 	replaced.Store(true)
 	w.mu.Lock()
-	delete(w.told, 2) // from here on the fresh one reports
+	delete(w.reported, 2) // from here on the fresh one reports
 	w.mu.Unlock()
 
 	w.adapt = func(c *wire.Config) {
@@ -169,7 +169,7 @@ func testPeerChangesItsKey(t *testing.T, tr Transport) {
 		}
 		if id != 2 {
 			w.await("connected to the new one", func() bool {
-				s := w.told[id][2]
+				s := w.reported[id][2]
 				return s.Connected && s.Key != before.Key
 			})
 		}

@@ -56,9 +56,9 @@ func testPeerRestarts(t *testing.T, tr Transport) {
 	for round := range 3 {
 		address := w.nodes[2].Address()
 		w.shut(2)
-		w.await("1 loses 2", func() bool { return !w.told[1][2].Connected })
+		w.await("1 loses 2", func() bool { return !w.reported[1][2].Connected })
 		w.mu.Lock()
-		delete(w.told, 2)
+		delete(w.reported, 2)
 		w.mu.Unlock()
 		w.open(2, address)
 		w.connected(1, 2)
@@ -131,11 +131,11 @@ func testReplacedKeyIsRejected(t *testing.T, tr Transport) {
 		t.Fatal(err)
 	}
 	w.await("node3 is not admitted", func() bool {
-		return errors.Is(w.told[3][1].Problem, wire.ErrNotAdmitted)
+		return errors.Is(w.reported[3][1].Problem, wire.ErrNotAdmitted)
 	})
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if p := w.told[3][2]; !p.Connected || p.Problem != nil {
+	if p := w.reported[3][2]; !p.Connected || p.Problem != nil {
 		t.Errorf("status of node2 at node3: got %+v, want connected", p)
 	}
 }

@@ -16,11 +16,11 @@ func testTwoProcesses(t *testing.T, tr Transport) {
 		w.send(2, 1, wire.LaneVotes, "here I am")
 		w.await("a frame", func() bool { return len(w.got[1]) > before })
 		w.shut(2)
-		w.await("a broken connection", func() bool { return !w.told[1][2].Connected })
+		w.await("a broken connection", func() bool { return !w.reported[1][2].Connected })
 		w.open(2, w.peers[1].Address)
 		w.connected(1, 2)
 	}
-	w.await("no word of two processes", func() bool { return w.told[1][2].Twice.IsZero() })
+	w.await("no word of two processes", func() bool { return w.reported[1][2].Twice.IsZero() })
 	first := w.nodes[2]
 	defer func() {
 		if err := first.Close(); err != nil {
@@ -32,6 +32,6 @@ func testTwoProcesses(t *testing.T, tr Transport) {
 	w.await("a node that runs twice", func() bool {
 		first.Send(1, wire.LaneVotes, []byte("here I am"))
 		second.Send(1, wire.LaneVotes, []byte("here I am"))
-		return !w.told[1][2].Twice.IsZero()
+		return !w.reported[1][2].Twice.IsZero()
 	})
 }

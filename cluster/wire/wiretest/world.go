@@ -14,8 +14,8 @@ import (
 	"juno/internal/test/testcluster"
 )
 
-// patience bounds the wait for an event that must happen. A test that passes waits much less.
-const patience = time.Minute
+// waitTimeout bounds the wait for an event that must happen. A test that passes waits much less.
+const waitTimeout = time.Minute
 
 func testKey(n int) juno.PrivateKey {
 	var seed [juno.SeedBytes]byte
@@ -40,18 +40,18 @@ type world struct {
 	peers []wire.Peer
 	adapt func(*wire.Config) // changes the wire.Config of a node before it is opened
 
-	mu   sync.Mutex
-	cond *sync.Cond
-	got  map[juno.NodeID][]delivery
-	told map[juno.NodeID]map[juno.NodeID]wire.PeerStatus
+	mu       sync.Mutex
+	cond     *sync.Cond
+	got      map[juno.NodeID][]delivery
+	reported map[juno.NodeID]map[juno.NodeID]wire.PeerStatus
 }
 
 // newWorld opens nodes 1 to n and makes them peers of each other.
 func newWorld(t testing.TB, tr Transport, n int, adapt func(*wire.Config)) *world {
 	w := &world{
 		t: t, tr: tr, nodes: make(map[juno.NodeID]*wire.Endpoint), adapt: adapt,
-		got:  make(map[juno.NodeID][]delivery),
-		told: make(map[juno.NodeID]map[juno.NodeID]wire.PeerStatus),
+		got:      make(map[juno.NodeID][]delivery),
+		reported: make(map[juno.NodeID]map[juno.NodeID]wire.PeerStatus),
 	}
 	w.cond = sync.NewCond(&w.mu)
 	t.Cleanup(w.close)
@@ -100,10 +100,10 @@ func (w *world) deliver(to, from juno.NodeID, frame []byte) {
 func (w *world) change(at juno.NodeID, s wire.PeerStatus) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.told[at] == nil {
-		w.told[at] = make(map[juno.NodeID]wire.PeerStatus)
+	if w.reported[at] == nil {
+		w.reported[at] = make(map[juno.NodeID]wire.PeerStatus)
 	}
-	w.told[at][s.ID] = s
+	w.reported[at][s.ID] = s
 	w.cond.Broadcast()
 }
 
@@ -118,7 +118,7 @@ func (w *world) await(what string, holds func() bool) {
 func awaitCond(t testing.TB, cond *sync.Cond, what string, holds func() bool) {
 	t.Helper()
 	late := false
-	timer := time.AfterFunc(patience, func() {
+	timer := time.AfterFunc(waitTimeout, func() {
 		cond.L.Lock()
 		defer cond.L.Unlock()
 		late = true
@@ -129,7 +129,7 @@ func awaitCond(t testing.TB, cond *sync.Cond, what string, holds func() bool) {
 	defer cond.L.Unlock()
 	for !holds() {
 		if late {
-			t.Fatalf("not within %s: %s", patience, what)
+			t.Fatalf("not within %s: %s", waitTimeout, what)
 		}
 		cond.Wait()
 	}
@@ -142,7 +142,7 @@ func (w *world) connected(ids ...juno.NodeID) {
 		for _, b := range ids {
 			if a != b {
 				w.await(fmt.Sprintf("%s connected to %s", a, b), func() bool {
-					return w.told[a][b].Connected
+					return w.reported[a][b].Connected
 				})
 			}
 		}
@@ -153,7 +153,7 @@ func (w *world) connected(ids ...juno.NodeID) {
 func (w *world) problem(at, with juno.NodeID, kind error) (problem error) {
 	w.t.Helper()
 	w.await(fmt.Sprintf("%s: %s with %s", at, kind, with), func() bool {
-		problem = w.told[at][with].Problem
+		problem = w.reported[at][with].Problem
 		return errors.Is(problem, kind)
 	})
 	return problem
