@@ -161,8 +161,9 @@ func (f *fetcher) take(ctx context.Context, p *piece) (_ Validator, done bool, e
 		f.close()
 	}
 	fresh := p.beyond(f.after)
-	// Ignore a piece that would leave a gap, or that has nothing new and is not the last.
-	if bytes.Compare(p.after, f.after) > 0 || len(fresh) == 0 && p.what == pieceMore {
+	leavesGap := bytes.Compare(p.after, f.after) > 0
+	addsNothing := len(fresh) == 0 && p.what == pieceMore
+	if leavesGap || addsNothing {
 		return nil, false, nil
 	}
 	if f.in == nil {

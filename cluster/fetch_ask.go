@@ -120,7 +120,10 @@ func (a *asker) request(peer juno.NodeID, after []byte) bool {
 		a.owed[peer] = openRequests{min(d.pieces+1, piecesOwedMax), after, time.Now()}
 	}
 	a.mu.Unlock()
-	return arriving || a.transport.Send(peer, LaneCommands, sizeFrame(a.index, a.size)) &&
+	if arriving {
+		return true
+	}
+	return a.transport.Send(peer, LaneCommands, sizeFrame(a.index, a.size)) &&
 		a.transport.Send(peer, LaneCommands, askFrame(a.index, after))
 }
 

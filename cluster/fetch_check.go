@@ -44,8 +44,13 @@ func (f *fetcher) check(ctx context.Context, p *piece) error {
 // usable reports whether a piece is the last one, or has at least the minimum size. The minimum
 // keeps a peer from prolonging the fetch with tiny pieces. A nil piece is not usable.
 func (p *piece) usable() bool {
-	return p != nil && (p.what == pieceLast || p.what == pieceMore &&
-		(len(p.elements) >= pieceElementsMax || p.bytes() >= pieceBytesMin))
+	if p == nil {
+		return false
+	}
+	if p.what == pieceMore {
+		return len(p.elements) >= pieceElementsMax || p.bytes() >= pieceBytesMin
+	}
+	return p.what == pieceLast
 }
 
 func (p *piece) bytes() (n int) {

@@ -94,9 +94,8 @@ func (r *ranking) received(bytes int, seek time.Duration, restarts bool) {
 	}
 	r.rates[current] = rate
 	best, known := r.best()
-	// Stay with the current peer if it is fast enough, or if no other peer is more than margin
-	// times as fast.
-	if r.choose(); rate >= rateEnough || known && r.rates[best] <= margin*rate {
+	noneMuchFaster := known && r.rates[best] <= margin*rate
+	if r.choose(); rate >= rateEnough || noneMuchFaster {
 		r.current = current
 	}
 }

@@ -122,7 +122,8 @@ func (n *Node) stepSigned(m consensus.Message) error {
 func (n *Node) stepCore(m consensus.Checked) error {
 	err := n.core.Step(m)
 	h, isHalt := m.Message().(*consensus.Halt)
-	if !isHalt || err != nil && !errors.Is(err, consensus.ErrObeyed) {
+	obeyed := isHalt && (err == nil || errors.Is(err, consensus.ErrObeyed))
+	if !obeyed {
 		return err
 	}
 	log, keeps := n.cfg.Log.(optional.HaltLog)
@@ -193,7 +194,7 @@ func (n *Node) endSuperseded() {
 func (n *Node) dropUnfinished() (all []*Proposal) {
 	committed := n.core.Status().Committed.Index
 	for _, p := range n.pool.all() {
-		if p.stage == stageNone || p.stage == stagePlaced && p.last() <= committed {
+		if p.stage == stageNone || (p.stage == stagePlaced && p.last() <= committed) {
 			continue // it is committed
 		}
 		n.pool.drop(p)

@@ -128,7 +128,8 @@ func (p *pool) Next(entriesMax, bytesMax int) []juno.Entry {
 		full := len(out)+len(q.entries) > entriesMax || size+q.bytes() > bytesMax
 		// The first proposal is taken even if it exceeds the limits. Noops for deadlines keep their
 		// place in the queue: proposals that were admitted after them wait.
-		if full && len(out) > 0 || p.steps > 0 && q.admitted > p.stepsAdded {
+		afterSteps := p.steps > 0 && q.admitted > p.stepsAdded
+		if (full && len(out) > 0) || afterSteps {
 			break
 		}
 		out = append(out, q.entries...)
@@ -167,8 +168,10 @@ func (p *pool) owner(e *juno.Entry) *Proposal {
 	}
 	k, ok := requestOf(e)
 	q := p.known[k]
-	if !ok || q == nil || !samePayload(&q.entries[0], e) &&
-		!bytes.Equal(q.entries[0].Payload, e.Payload) {
+	if !ok || q == nil {
+		return nil
+	}
+	if !samePayload(&q.entries[0], e) && !bytes.Equal(q.entries[0].Payload, e.Payload) {
 		return nil
 	}
 	return q

@@ -81,7 +81,9 @@ func newProber() *prober {
 // deliver takes a frame from the transport. Probes bypass the inbox, where many reads could
 // displace a term change.
 func (n *Node) deliver(from juno.NodeID, frame []byte) {
-	if len(frame) == 0 || frameKind(frame[0]) != frameProbe && frameKind(frame[0]) != frameEcho {
+	forProber := len(frame) > 0 &&
+		(frameKind(frame[0]) == frameProbe || frameKind(frame[0]) == frameEcho)
+	if !forProber {
 		n.Receive(from, frame)
 	} else if n.prober.take(from, frame) {
 		n.watchers.wake()

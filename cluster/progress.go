@@ -54,11 +54,11 @@ func (p *progress) observe(now time.Time, o observation) {
 	// That commit alone is therefore no evidence of progress.
 	advanced := s.Committed.Index > p.committed
 	election := s.Committed.Index == p.committed+1 && s.Committed.Index == s.Base.Index+1
-	unfinished := o.overdue || s.Accepted != nil && s.Accepted.Index > s.Committed.Index
+	unfinished := o.overdue || (s.Accepted != nil && s.Accepted.Index > s.Committed.Index)
 	// Unfinished work is to be expected while a batch is executed, because the leader holds the
 	// client's later proposals back until then.
 	expected := !unfinished || o.batch
-	if advanced && !election || expected && o.quorum || s.Excused {
+	if (advanced && !election) || (expected && o.quorum) || s.Excused {
 		p.committing = now
 	}
 	if o.applied != p.applied || o.applied >= s.Committed.Index || o.batch {
@@ -141,7 +141,7 @@ func (s *standing) note(v *juno.Vote, tick uint64) {
 		return
 	}
 	index := max(v.Accepted.Index, v.Committed.Index)
-	if v.Term > s.term || v.Term == s.term && index >= s.index {
+	if v.Term > s.term || (v.Term == s.term && index >= s.index) {
 		*s = standing{v.Term, index, tick, true}
 	}
 }

@@ -124,8 +124,8 @@ func (n *Node) follow(p, same *Proposal) {
 
 // repeats reports whether two entries hold the same command.
 func repeats(first, again *juno.Entry) bool {
-	return first.Type == again.Type && bytes.Equal(first.Payload, again.Payload) ||
-		juno.SameRequest(first, again)
+	identical := first.Type == again.Type && bytes.Equal(first.Payload, again.Payload)
+	return identical || juno.SameRequest(first, again)
 }
 
 // share is the ticket of a retry, which receives the outcomes [lo, hi) of the original proposal.

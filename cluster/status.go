@@ -194,7 +194,8 @@ func (p *peers) reachable(s *Status, now uint64) bool {
 func (p *peers) quorum(s *Status, self bool, counts func(*peer) bool) bool {
 	n := 0
 	for _, m := range s.Config.Voters {
-		if q := p.all[m.ID]; m.ID == s.ID && self || m.ID != s.ID && q != nil && counts(q) {
+		q, isSelf := p.all[m.ID], m.ID == s.ID
+		if (isSelf && self) || (!isSelf && q != nil && counts(q)) {
 			n++
 		}
 	}

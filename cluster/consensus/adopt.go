@@ -85,7 +85,8 @@ func (c *Core) answeredBy(m *SyncReply) (*peerRequest, error) {
 // the next request starts at the commit index. It is kept if a candidate may need it for its
 // election, or if it holds a base that the log lacks.
 func (c *Core) leadsNowhere(f *fragment, m *SyncReply) bool {
-	return len(m.Entries) == 0 && m.Proof == nil && m.Commit.Index > c.commit.Index &&
+	empty, peerAhead := len(m.Entries) == 0 && m.Proof == nil, m.Commit.Index > c.commit.Index
+	return empty && peerAhead &&
 		c.role != Candidate && (c.log.has(c.term.base) || !f.has(c.term.base))
 }
 

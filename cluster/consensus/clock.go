@@ -156,8 +156,8 @@ func continuations(from juno.Pos, waiting []buffered) []juno.Pos {
 // holds reports whether the append begins at a position, or leads through it.
 func (w buffered) holds(p juno.Pos) bool {
 	prev := w.append.Prev
-	return p == prev || p.Index > prev.Index && p.Index <= w.append.Last.Index &&
-		w.hashes[p.Index-prev.Index-1] == p.Hash
+	within := p.Index > prev.Index && p.Index <= w.append.Last.Index
+	return p == prev || (within && w.hashes[p.Index-prev.Index-1] == p.Hash)
 }
 
 // timeDisputed reports whether entries wait for their time, and fewer than f+1 other voters have
@@ -178,13 +178,14 @@ func (c *Core) timeDisputed() bool {
 func (c *Core) measureOffset(ae *Append) {
 	t := &c.term.clock
 	end := max(t.shown, c.term.base.Index)
-	if t.following && ae.Count > 0 && ae.Prev.Index == end &&
-		c.ticks-t.shownAt <= c.termTimeout() && !c.inGrace() && !c.isLarge(ae.Entries) {
+	endIsRecent := t.following && c.ticks-t.shownAt <= c.termTimeout()
+	followsEnd := ae.Count > 0 && ae.Prev.Index == end
+	if endIsRecent && followsEnd && !c.inGrace() && !c.isLarge(ae.Entries) {
 		c.offset = offset{ae.Entries[ae.Count-1].Time - c.now, c.ticks}
 	}
 	// Only a heartbeat shows where the leader's log ends. An append with entries may be a
 	// retransmission.
-	t.following = t.following && c.ticks-t.shownAt <= c.termTimeout() || ae.Count == 0
+	t.following = endIsRecent || ae.Count == 0
 	t.shown, t.shownAt = max(end, ae.Last.Index), c.ticks
 }
 

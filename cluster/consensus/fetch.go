@@ -230,7 +230,8 @@ func (c *Core) ask(peer juno.NodeID, want *juno.Pos) {
 		return
 	}
 	a := &c.sync.peers[i]
-	waits := a.nonce != 0 && !a.lost(a.tick, c.ticks, c.limits.ElectionTicks) || c.arriving(a)
+	outstanding := a.nonce != 0 && !a.lost(a.tick, c.ticks, c.limits.ElectionTicks)
+	waits := outstanding || c.arriving(a)
 	if a.ever && (c.ticks-a.tick < c.limits.SyncTicks || waits) {
 		return
 	}
@@ -434,7 +435,7 @@ func (c *Core) checkLag() {
 			s.lagging = c.randomPeer()
 		}
 		return
-	case c.leaderSilent() || hinted && c.role == Leader:
+	case c.leaderSilent() || (hinted && c.role == Leader):
 		// The others may have moved to a new membership. A follower suspects that when it hears no
 		// leader. A leader never hears one, so it goes by messages of an unknown epoch.
 		s.lagging = c.randomPeer()

@@ -221,7 +221,8 @@ func (c *Core) claimEntries(m *SyncReply) (*claim, error) {
 func (c *Core) claimOffer(m *SyncReply) (*claim, error) {
 	k := m.Snapshot.Checkpoint
 	end := c.heritage.end(k.Epoch)
-	if old := c.sync.offered; end == nil || old != nil && old.Checkpoint.Index >= k.Index {
+	fetchingAsNew := c.sync.offered != nil && c.sync.offered.Checkpoint.Index >= k.Index
+	if end == nil || fetchingAsNew {
 		return nil, c.stepOffer(m)
 	}
 	if _, err := c.checkOffer(m.Snapshot); err != nil {

@@ -39,8 +39,9 @@ type large struct {
 // validation.
 func (c *Core) holdsBack() bool {
 	b := &c.leading.large
-	return c.commit.Index < b.last ||
-		b.announced && (len(c.leading.batches) > 0 || c.ticks == b.since)
+	inFlight := c.commit.Index < b.last
+	waitsForTurn := b.announced && (len(c.leading.batches) > 0 || c.ticks == b.since)
+	return inFlight || waitsForTurn
 }
 
 // proposeNext proposes entries from the pool. The first time that it sees a large batch, it only

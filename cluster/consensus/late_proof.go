@@ -30,8 +30,8 @@ func (c *Core) askProof() {
 	i := c.ticks / c.limits.ElectionTicks % uint64(len(c.epoch.peers))
 	a := &c.sync.peers[i]
 	before, readable := c.posAt(c.commit.Index - 1)
-	// Requests to one peer must be SyncTicks apart (F15).
-	if !readable || a.ever && c.ticks-a.tick < c.limits.SyncTicks {
+	tooSoon := a.ever && c.ticks-a.tick < c.limits.SyncTicks // see F15
+	if !readable || tooSoon {
 		return
 	}
 	a.tick, a.ever = c.ticks, true

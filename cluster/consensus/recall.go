@@ -114,7 +114,7 @@ func promisesMore(a, b *juno.SignedVote) bool {
 	}
 	accepted, prepared := promised(a)
 	otherAccepted, otherPrepared := promised(b)
-	return accepted > otherAccepted || accepted == otherAccepted && prepared > otherPrepared
+	return accepted > otherAccepted || (accepted == otherAccepted && prepared > otherPrepared)
 }
 
 // promised returns the accepted and the prepared index of a vote, or 0 where it has none.

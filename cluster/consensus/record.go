@@ -218,7 +218,7 @@ var promises = []promise{
 	}},
 	{KindNewTerm, "HighQC = the new-term message's", func(d *Durable, m Message) bool {
 		r := m.(*NewTerm)
-		return d.highQC.Rank == r.Rank && d.highQC.Pos == r.Pos || r.Rank == d.baseRank
+		return (d.highQC.Rank == r.Rank && d.highQC.Pos == r.Pos) || r.Rank == d.baseRank
 	}},
 	{KindVote, "HardState.Term = the vote's", func(d *Durable, m Message) bool {
 		return d.hard.Term >= m.(*Vote).Term

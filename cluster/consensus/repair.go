@@ -230,13 +230,14 @@ func (c *Core) enteredEpoch(last juno.Index) uint32 {
 // not fetched: the next checkpoint replaces a lost one, and the node can continue without evidence.
 func (c *Core) fetches(g optional.Gap) bool {
 	return g.HasEntries() || g.Kind == juno.RecordProof ||
-		g.Kind == juno.RecordEpoch && c.lacksEpoch()
+		(g.Kind == juno.RecordEpoch && c.lacksEpoch())
 }
 
 // askRepair asks a peer for the next part of the gaps, or ends its pass.
 func (c *Core) askRepair(peer juno.NodeID, p *repairPass) {
 	at := slices.IndexFunc(c.repair.gaps, func(g optional.Gap) bool {
-		return c.fetches(g) && (g.Kind > p.kind || g.Kind == p.kind && g.Last >= p.next)
+		remains := g.Kind > p.kind || (g.Kind == p.kind && g.Last >= p.next)
+		return c.fetches(g) && remains
 	})
 	if at < 0 {
 		c.endPass(p)
@@ -378,7 +379,8 @@ func (c *Core) offerEpoch(m *SyncReply) error {
 // even at the longest timeout.
 func (c *Core) peersTried(passes int) (n int) {
 	for _, p := range c.repair.passes {
-		if p.ended >= passes || p.late == repairBackoffMax && p.nonce != 0 {
+		silent := p.late == repairBackoffMax && p.nonce != 0
+		if p.ended >= passes || silent {
 			n++
 		}
 	}

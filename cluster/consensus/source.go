@@ -105,8 +105,10 @@ func (c *Core) mayCopyFragment() bool { return c.commit.Index >= c.sync.handover
 // copyFragment gives a peer a copy of the last source's fragment, if that is longer than its own.
 func (c *Core) copyFragment(peer juno.NodeID) {
 	original, own := c.fragmentOf(c.sync.handover.from), c.fragmentOf(peer)
-	if original == nil || !c.mayCopyFragment() ||
-		own != nil && own.last().Index >= original.last().Index {
+	if original == nil || !c.mayCopyFragment() {
+		return
+	}
+	if own != nil && own.last().Index >= original.last().Index {
 		return
 	}
 	f := *original

@@ -302,10 +302,10 @@ const backoffTimeouts = 8
 func (c *Core) timedOut(backoff int) bool {
 	t := &c.timers
 	timeout := c.limits.ElectionTicks<<backoff + t.jitter
-	return !c.term.known && c.ticks-t.entered > timeout || // P4
-		c.term.known && c.role != Leader && c.ticks-t.leaderHeard > timeout || // P1
-		c.ticks-t.commit > 2*timeout && (c.stalled() || c.timeDisputed()) || // P2
-		c.requestOverdue(backoff) // P3
+	noElection := !c.term.known && c.ticks-t.entered > timeout                          // P4
+	leaderSilent := c.term.known && c.role != Leader && c.ticks-t.leaderHeard > timeout // P1
+	noCommit := c.ticks-t.commit > 2*timeout && (c.stalled() || c.timeDisputed())       // P2
+	return noElection || leaderSilent || noCommit || c.requestOverdue(backoff)          // P3
 }
 
 // stalled reports whether something was accepted that is not committed (P2).

@@ -176,9 +176,11 @@ func decodeRows(d *juno.Decoder) *Rows {
 	}
 	r.Width = d.Count(ColumnsMax)
 	n := d.Count(rowsMax)
-	// Only frame 0 has columns, one for each cell of a row, and rows need at least one cell.
-	if d.Err() == nil && ((len(r.Columns) > 0) != (r.Place == 0 && r.Width > 0) ||
-		(r.Place == 0 && len(r.Columns) != r.Width) || (r.Width == 0 && n > 0)) {
+	// Only frame 0 has columns, one for each cell of a row.
+	misplacedColumns := (len(r.Columns) > 0) != (r.Place == 0 && r.Width > 0)
+	wrongWidth := r.Place == 0 && len(r.Columns) != r.Width
+	emptyRows := r.Width == 0 && n > 0
+	if d.Err() == nil && (misplacedColumns || wrongWidth || emptyRows) {
 		d.Fail("frame %d has %d columns and %d rows of %d cells", r.Place, len(r.Columns), n,
 			r.Width)
 	}

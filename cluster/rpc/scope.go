@@ -53,7 +53,8 @@ func (h *requestHandler) send(r Response) error {
 // client. The session would otherwise be sent that command's result as a replay.
 func (s *Server) checkSigners(c *session, asks []juno.Ask) *Error {
 	for i := range asks {
-		if asks[i].Key == c.key || i > 0 && asks[i].Key == asks[i-1].Key {
+		checkedBefore := i > 0 && asks[i].Key == asks[i-1].Key
+		if asks[i].Key == c.key || checkedBefore {
 			continue
 		}
 		now, cancel := context.WithCancel(s.stop)

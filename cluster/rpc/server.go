@@ -140,7 +140,7 @@ func (s *Server) session(name sessionName, f *frameIn) (*session, *Error) {
 		// Administrators are exempt from the limit on all sessions, so that they can always halt
 		// the ledger.
 		full := len(s.sessions) >= sessionsMax && !admin
-		if full || len(s.byKey[key]) >= clientSessionsMax && !s.evict(key) {
+		if full || (len(s.byKey[key]) >= clientSessionsMax && !s.evict(key)) {
 			return nil, &Error{Code: CodeBusy, Text: "busy: too many sessions", Offset: -1}
 		}
 		c = &session{

@@ -32,7 +32,7 @@ func (s *slots) take(key juno.PublicKey) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	k := s.byKey[key]
-	if s.used >= s.all || k != nil && k.used >= s.ofKey {
+	if s.used >= s.all || (k != nil && k.used >= s.ofKey) {
 		return false
 	}
 	if k == nil {
