@@ -7,7 +7,7 @@ import (
 	"juno/cluster/consensus"
 )
 
-// statusAmongFour is that of node 1, which has committed up to an index.
+// statusAmongFour returns the status of node 1, which has committed up to an index.
 func statusAmongFour(committed juno.Index) *Status {
 	s := &Status{Reachable: true}
 	s.ID, s.Role, s.Committed.Index = 1, consensus.Follower, committed

@@ -34,7 +34,7 @@ func (c *Core) stepSyncReply(m *SyncReply) error {
 	return err
 }
 
-// stepEntries processes a reply to the request a that offers no snapshot. It adds the entries to
+// stepEntries processes a reply without a snapshot offer, to the request a. It adds the entries to
 // the sender's fragment, commits those that the reply's certificate proves, and accepts those that
 // the leader's headers cover.
 func (c *Core) stepEntries(m *SyncReply, a *peerRequest) error {

@@ -87,7 +87,7 @@ func (a *adversary) cert(c *juno.QuorumCertificate) {
 	}
 }
 
-// someTerm returns a term near those of the others.
+// someTerm returns a term close to the other nodes' terms.
 func (a *adversary) someTerm() juno.Term {
 	t := juno.Term(0)
 	for _, n := range a.c.w.nodes {

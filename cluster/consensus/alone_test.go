@@ -56,7 +56,7 @@ type counter uint64
 
 func (c *counter) Uint64() uint64 { *c += 0x9e3779b97f4a7c15; return uint64(*c) }
 
-// cheapSigner makes signatures that only the cheapVerifier believes.
+// cheapSigner makes signatures that only the cheapVerifier accepts.
 type cheapSigner juno.NodeID
 
 func (s cheapSigner) Sign(kind juno.Kind, body []byte) (k juno.KeyID, sig juno.Signature) {

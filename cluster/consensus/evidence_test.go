@@ -75,8 +75,8 @@ func TestEvidenceWithoutEnd(t *testing.T) {
 	}
 }
 
-// TestEvidenceStorm sends the lies all at once, to all nodes. The liar falls silent, and so must
-// the others.
+// TestEvidenceStorm sends the lies all at once, to all nodes. The Byzantine node then stops
+// sending, and the other nodes must stop too.
 func TestEvidenceStorm(t *testing.T) {
 	for _, voters := range []int{4, 7, 10} {
 		w := startLiar(t, voters)

@@ -192,7 +192,7 @@ func (s *script) forgeAppend(leader juno.NodeID, t juno.Term, d *datadriven.Test
 	return ae, err
 }
 
-// forgeReply answers the newest request of a node with entries that nobody decided on, and a
+// forgeReply answers the newest request of a node with entries that were never committed, and a
 // certificate that only the liar signed.
 func (s *script) forgeReply(node juno.NodeID, d *datadriven.TestData) (consensus.Message, error) {
 	to := number(d, "to", 0)
@@ -279,7 +279,7 @@ func (s *script) forgeCertificate(
 }
 
 // elections returns the elections that can be made from the new-term messages that were ever on the
-// wire; of those of the nodes in election=1/2/3, if the script names them.
+// wire. If the script has election=1/2/3, it uses only the messages of these nodes.
 func (s *script) elections(d *datadriven.TestData) map[juno.Term]*consensus.ElectionCertificate {
 	chosen := strings.Split(arg(d, "election", ""), "/")
 	all := make(map[juno.Term]*consensus.ElectionCertificate)

@@ -15,7 +15,7 @@ import (
 type rules struct {
 	world *world
 	told  []told // of every entry
-	// strict rules are not those of the others: they refuse what begins with "odd".
+	// strict rules differ from the other nodes' rules: they refuse what begins with "odd".
 	strict bool
 	// careless rules accept everything, in constant time.
 	careless bool

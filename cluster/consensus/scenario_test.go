@@ -505,7 +505,7 @@ func (s *script) halt(d *datadriven.TestData) error {
 	return nil
 }
 
-// nonce reads the number of a mode change; final is that of the permanent halt.
+// nonce reads the nonce of a mode change. The argument final selects the permanent halt.
 func nonce(d *datadriven.TestData) uint64 {
 	if d.HasArg("final") {
 		return juno.FinalNonce

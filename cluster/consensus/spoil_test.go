@@ -7,8 +7,8 @@ import (
 	"juno/cluster/consensus"
 )
 
-// spoil takes something that was said before, by whomever, changes some bytes of it, and says it
-// in the liar's own name: so it is well signed, and almost right.
+// spoil takes an earlier message of any node, changes some of its bytes, and sends it in the
+// Byzantine node's own name. The result is validly signed, and almost correct.
 func (a *adversary) spoil() {
 	w := a.c.w
 	if len(w.sent) == 0 {
@@ -27,7 +27,8 @@ func (a *adversary) spoil() {
 	a.say(m)
 }
 
-// rename makes a message one of the liar's. A reply answers what somebody asked the liar.
+// rename makes the Byzantine node the sender of a message. A reply is made to answer a request that
+// this node has received.
 func (a *adversary) rename(m consensus.Message, to int) {
 	me := juno.NodeID(a.id)
 	switch m := m.(type) {

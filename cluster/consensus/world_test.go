@@ -115,7 +115,7 @@ func (s scribe) Sign(kind juno.Kind, body []byte) (juno.KeyID, juno.Signature) {
 	return s.key.ID(), seal(s.world.cluster, s.key, kind, body)
 }
 
-// verifier believes what scribes signed, under the memberships that one node knows.
+// verifier accepts what scribes signed, under the memberships that one node knows.
 type verifier struct{ node *node }
 
 func (v verifier) Verify(all []consensus.Statement) error {

@@ -184,7 +184,7 @@ func samples() []sample {
 	return append(all, laterSamples(h)...)
 }
 
-// laterSamples are frames that came to the protocol after those of samples.
+// laterSamples returns frames that were added to the protocol later than the frames in samples.
 func laterSamples(h Header) []sample {
 	var columns []juno.Column
 	for k := juno.Null; k.Valid(); k++ {

@@ -63,7 +63,8 @@ func TestCatchUpOverASlowLink(t *testing.T) {
 	}
 }
 
-// run returns the bytes that the node received, those of the entries that it needed, and the time.
+// run returns the bytes that the node received, the size of the entries that it needed, and the
+// time that it took.
 func (l slowLink) run(seed uint64) (received, needed int, took Micros) {
 	w := newWorld(Plan{
 		Seed: seed, Voters: 4, Limit: 200 * second, Limits: consensus.DefaultLimits(),

@@ -8,7 +8,7 @@ import (
 	"juno"
 )
 
-// fullBudget is that of a node with a high open-file limit.
+// fullBudget returns the budget of a node with a high open-file limit.
 func fullBudget(t *testing.T) budget {
 	b, err := budgetOf(65536, 1, 3)
 	if err != nil {

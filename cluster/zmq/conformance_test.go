@@ -19,7 +19,7 @@ import (
 	"juno/internal/test/testcluster"
 )
 
-// greeting is that of a CURVE client.
+// greeting is the ZMTP greeting of a CURVE client.
 const greeting = "\xff\x00\x00\x00\x00\x00\x00\x00\x01\x7f\x03\x00CURVE"
 
 // builtin returns the protocol of a build without the tag libzmq.

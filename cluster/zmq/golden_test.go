@@ -14,7 +14,7 @@ import (
 )
 
 // golden is all that a node with testKey(1) and a client with testKey(2) say to each other. The
-// random bytes of the client are ones, then twos; those of the node threes, fours and fives. It was
+// client's random bytes are ones, then twos; the node's are threes, fours and fives. The data was
 // made with libsodium from the tables in RFC 37 and RFC 26 of ZeroMQ, without this package.
 var golden = []struct{ name, hex string }{
 	{"greeting of the client", "" +

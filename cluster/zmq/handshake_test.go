@@ -55,7 +55,7 @@ func TestMetadata(t *testing.T) {
 	}
 }
 
-// HELLO's padding and box are zeros, and its nonce is below that of INITIATE, which is 2.
+// HELLO's padding and box are zeros, and its nonce is below INITIATE's nonce, which is 2.
 func TestHello(t *testing.T) {
 	var client pair
 	withSeries(0, func() { client, _ = newPair() })

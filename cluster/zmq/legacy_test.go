@@ -11,7 +11,7 @@ import (
 )
 
 // TestLegacyClients: the requests of a client whose libzmq has the TCP connection, as in release
-// 5d3b088, go to ServeLegacy, and those of both kinds of this package's clients to Serve.
+// 5d3b088, go to ServeLegacy, and requests from both kinds of this package's clients go to Serve.
 func TestLegacyClients(t *testing.T) {
 	kinds := map[string]*stream.Protocol{"builtin": builtin(), "libzmq": protocol}
 	for name, kind := range kinds {

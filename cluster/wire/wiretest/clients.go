@@ -11,6 +11,7 @@ import (
 	"juno/cluster/wire"
 )
 
+// clientSeed is the number of the first client's testKey. Nodes use their IDs.
 const clientSeed = 1000
 
 // caller is a client with the frames and problems that it received.
@@ -19,7 +20,7 @@ type caller struct {
 	mu       sync.Mutex
 	cond     *sync.Cond
 	got      []string
-	problems []error
+	problems []error // every call of OnChange; nil means that the client has connected
 }
 
 // dial connects a client to a node.
@@ -109,7 +110,8 @@ func testClientAsks(t *testing.T, tr Transport) {
 	}
 }
 
-// A client ends its own key, and gets the answer that says so. Nothing else is served under it.
+// A client that revokes its own key still receives the answer to that request. No other request is
+// served under the key.
 func testAnEndedKeyGetsItsAnswer(t *testing.T, tr Transport) {
 	requests, replies := make(chan string, 4), make(chan func([]byte), 4)
 	w := newWorld(t, tr, 1, func(c *wire.Config) {
@@ -164,7 +166,7 @@ func testClientSurvivesNode(t *testing.T, tr Transport) {
 	c.await(t, "both responses", func() bool { return len(c.got) == 2 })
 }
 
-// A client that ends a connection itself, because of what the node has sent, says what that was.
+// A client that closes a connection because the node sent too long a frame reports that reason.
 func testClientGetsTooMuch(t *testing.T, tr Transport) {
 	address, next := tr.Accept(t, testKey(1))
 	w := newWorld(t, tr, 1, nil)

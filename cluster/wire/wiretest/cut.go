@@ -12,8 +12,8 @@ import (
 	"juno/cluster/wire"
 )
 
-// cutAfter returns an address where one connection is passed on to a node, until so many bytes have
-// gone up to it or have come down from it.
+// cutAfter starts a proxy for one connection to a node, and returns its address. The proxy closes
+// the connection after up bytes to the node or down bytes from the node.
 func cutAfter(t testing.TB, node string, up, down int64) string {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
@@ -44,7 +44,8 @@ func cutAfter(t testing.TB, node string, up, down int64) string {
 	return l.Addr().String()
 }
 
-// step returns how many more bytes get through the next time. Every run takes others.
+// step returns how many more bytes the next attempt lets through. It is random, so that different
+// runs cut at different bytes.
 func step() int64 { return 1 + rand.Int64N(3) }
 
 // A connection that breaks after any byte of a handshake leaves nothing behind, at either end.

@@ -85,7 +85,8 @@ func testExternalKeyIsRefused(t *testing.T, tr Transport) {
 	}
 }
 
-// A guest key admits nobody without a signature for this cluster, node and key, and gets one try.
+// A connection under a guest key is admitted only if its hello has a signature for this cluster,
+// node and client key. It is closed after one invalid hello.
 func testSignedHellos(t *testing.T, tr Transport) {
 	w, _, peer := mallory(t, tr)
 	key, _ := externalKey(t, clientSeed)

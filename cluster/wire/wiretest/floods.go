@@ -11,8 +11,8 @@ import (
 	"juno/cluster/wire"
 )
 
-// A client's key opens as many connections as it likes and never says hello. The endpoint closes
-// them, and admits others meanwhile.
+// A client opens many connections and never sends a hello. The endpoint closes them, and admits
+// other connections meanwhile.
 func testSilentClient(t *testing.T, tr Transport) {
 	w := newWorld(t, tr, 1, func(c *wire.Config) { c.Serve = echo })
 	e, key := w.nodes[1], testKey(clientSeed)
@@ -33,8 +33,8 @@ func testSilentClient(t *testing.T, tr Transport) {
 	settles(t, "newcomers", 0, func() int { return e.Inbound().Newcomers })
 }
 
-// One key may have so many connections, and another one gets in beside it. The refusal names the
-// limit, and its connection is closed.
+// A key may have wire.ConnsPerClientMax connections. One more is refused with the code for that
+// limit, and closed. Another key can still connect.
 func testConnsOfOneKey(t *testing.T, tr Transport) {
 	w := newWorld(t, tr, 1, func(c *wire.Config) { c.Serve = echo })
 	e := w.nodes[1]
@@ -131,7 +131,8 @@ func testFloodOfOneKey(t *testing.T, tr Transport) {
 	}
 }
 
-// Heartbeats cost a client nothing of its rate. One that sends them in masses is disconnected.
+// Heartbeats do not count against a client's rate, but a client that floods the node with them is
+// disconnected.
 func testFloodOfHeartbeats(t *testing.T, tr Transport) {
 	w := newWorld(t, tr, 1, func(c *wire.Config) { c.Serve = echo })
 	e, key := w.nodes[1], testKey(clientSeed)
@@ -156,7 +157,7 @@ func testFloodOfHeartbeats(t *testing.T, tr Transport) {
 	}
 }
 
-// Connections that say nothing at all, or half of a handshake, end by themselves.
+// The endpoint closes connections that send nothing, or only a part of the handshake.
 func testHalfHandshakes(t *testing.T, tr Transport) {
 	w := newWorld(t, tr, 1, nil)
 	greeting := tr.Greeting

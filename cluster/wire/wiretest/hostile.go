@@ -187,8 +187,8 @@ func testRefusedAnswers(t *testing.T, tr Transport) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			// The status shows the software of the urgent connection, and tells of it once both are
-			// up.
+			// The status shows the software of the urgent connection, and is reported once both
+			// connections are up.
 			var urgent Raw
 			for range 2 {
 				fake, first := next()

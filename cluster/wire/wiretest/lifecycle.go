@@ -152,7 +152,7 @@ func testPeerChangesItsKey(t *testing.T, tr Transport) {
 	defer func() { _ = old.Close() }()
 	replaced.Store(true)
 	w.mu.Lock()
-	delete(w.reported, 2) // from here on the fresh one reports
+	delete(w.reported, 2) // from here on, only the new endpoint reports
 	w.mu.Unlock()
 
 	w.adapt = func(c *wire.Config) {

@@ -28,7 +28,7 @@ func testTwoProcesses(t *testing.T, tr Transport) {
 		}
 	}()
 	second := w.open(2, "127.0.0.1:0")
-	// Both speak whenever something has changed, as when one of them is connected again.
+	// Both processes send a frame after every change, for example when one of them reconnects.
 	w.await("a node that runs twice", func() bool {
 		first.Send(1, wire.LaneVotes, []byte("here I am"))
 		second.Send(1, wire.LaneVotes, []byte("here I am"))

@@ -11,8 +11,8 @@ import (
 	"juno/cluster/wire"
 )
 
-// slowly passes connections on to a node, and what they say to it no faster than a number of bytes
-// in a second.
+// slowly starts a proxy to a node, and returns its address. The proxy passes at most rate bytes per
+// second from each connection to the node.
 func slowly(t testing.TB, node string, rate int) string {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
@@ -48,7 +48,7 @@ func slowly(t testing.TB, node string, rate int) string {
 	return l.Addr().String()
 }
 
-// A frame that takes longer than a connection may be silent arrives all the same.
+// A frame arrives even if its transfer takes longer than wire.HeartbeatTTL.
 func testSlowLink(t *testing.T, tr Transport) {
 	t.Parallel() // it waits
 	const rate = 1 << 20

@@ -31,8 +31,9 @@ type delivery struct {
 	frame []byte
 }
 
-// world is endpoints in one process, with the frames and changes that they reported. It is no
-// testcluster.Cluster, because an endpoint has no directory or log, and two may have one identity.
+// world is a group of endpoints in one process, with the frames and changes that they reported. It
+// does not use testcluster.Cluster, because an endpoint has no directory or log, and two endpoints
+// may have the same identity.
 type world struct {
 	t     testing.TB
 	tr    Transport
@@ -42,8 +43,8 @@ type world struct {
 
 	mu       sync.Mutex
 	cond     *sync.Cond
-	got      map[juno.NodeID][]delivery
-	reported map[juno.NodeID]map[juno.NodeID]wire.PeerStatus
+	got      map[juno.NodeID][]delivery                      // by recipient
+	reported map[juno.NodeID]map[juno.NodeID]wire.PeerStatus // by reporting node, then by peer
 }
 
 // newWorld opens nodes 1 to n and makes them peers of each other.
@@ -183,7 +184,7 @@ func (w *world) reaches(from, to juno.NodeID, lane wire.Lane, frame string) {
 		}) {
 			return 0
 		}
-		w.nodes[from].Send(to, lane, []byte(frame)) // it may be full of those before
+		w.nodes[from].Send(to, lane, []byte(frame)) // earlier attempts may fill the lane
 		return 1
 	})
 }
