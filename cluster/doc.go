@@ -1,7 +1,7 @@
-// Package cluster runs one node of a Juno cluster. The consensus core (package consensus) is a pure
-// state machine. This package gives it messages, clock ticks and client commands, carries out the
-// writes and sends that it asks for, and answers clients. Applications use the packages embedded,
-// server and client, which are built on this one.
+// Package cluster runs one node of a Juno cluster. The consensus core (package consensus) is a
+// deterministic state machine. This package gives it messages, clock ticks and client commands,
+// carries out the writes and sends that it asks for, and answers clients. Applications use the
+// packages embedded, server and client, which are built on this one.
 //
 // Read loop.go first, and then node.go. docs/PROTOCOL.md explains the protocol. Names such as N16
 // or Y5 are rules of docs/SPECIFICATION.md.
