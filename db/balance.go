@@ -9,10 +9,12 @@ import (
 	"juno/internal/access/scope"
 )
 
-// Balance returns what an account held of a currency right after the entry at index, zero if it
-// held none or was not there yet. It is one or two reads of the store, some microseconds; beyond
-// what is projected it waits. The error is ErrRange for an index whose state is not held. An
-// index inside an atomic batch stands for its end.
+// Balance returns the balance of an account in a currency right after the entry at. The balance is
+// zero if the account had none or did not exist yet. An index inside an atomic batch stands for the
+// end of that batch. The error is ErrRange if the state at the index is not retained.
+//
+// Balance waits until the entry is projected. It then takes one or two reads of the store, a few
+// microseconds.
 func (l *Ledger) Balance(
 	ctx context.Context, account, currency string, at juno.Index,
 ) (juno.Amount, error) {

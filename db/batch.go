@@ -8,46 +8,67 @@ import (
 )
 
 const (
-	// batchEntriesMin is from how many entries on a batch is handed to the projector while more
-	// are being applied: enough that the store's price per batch disappears.
+	// batchEntriesMin is the number of entries at which a batch is handed to the projector while
+	// Apply still has entries to execute. It makes the store's fixed cost per batch negligible.
 	batchEntriesMin = 2048
-	// batchBytesMax is from how many bytes on it is handed over even inside a client's batch.
+	// batchBytesMax is the size at which a batch is handed over even inside a client's batch.
 	batchBytesMax = 2 << 20
-	// batchArenaMin and batchArenaMax bound the memory that a batch takes at once: what one entry
-	// needs, and what a transfer for each of that many does.
+	// batchArenaMin and batchArenaMax bound the size of one allocation for a batch's arena. The
+	// minimum is enough for one entry, and the maximum for batchEntriesMin transfers.
 	batchArenaMin = 1 << 10
 	batchArenaMax = batchEntriesMin * 160
 )
 
-// batch is what a run of entries did: made by the applying goroutine, consumed by the projector.
+// batch holds the effects of consecutive entries. The applying goroutine fills it, and the
+// projector writes it to the store. It is not a client's batch: it may hold many client batches, or
+// a part of one.
 type batch struct {
+	// first and last are the indexes of the first and the last entry.
 	first, last juno.Index
-	time        juno.Millis // of the last entry
-	quiet       bool        // the last entry is not inside a client's batch
-	partial     bool        // the last entry is inside an atomic batch
-	exempt      bool        // it does not count as lag; see tentative.commit
-	bytes       int         // of the writes, results and moves
-	gas         uint64      // of the results
+	// time is the commit time of the last entry.
+	time juno.Millis
+	// quiet is true if no client's batch continues after the last entry.
+	quiet bool
+	// partial is true if an atomic batch continues after the last entry.
+	partial bool
+	// exempt is true if the batch does not count towards the projector's lag (see
+	// tentative.commit).
+	exempt bool
+	// bytes is the size of the writes, results and moves.
+	bytes int
+	// gas is the total gas of the results.
+	gas uint64
 
-	writes  []state.Write  // of elements that are no session elements, in order
-	indexes []juno.Index   // of the entry of each write
-	others  []store.Record // results, request anchors
-	times   []juno.Millis  // one per entry
+	// writes are the changes of all elements but session elements, in order. The entry indexes[i]
+	// made writes[i].
+	writes  []state.Write
+	indexes []juno.Index
+	// others are records that are not elements, such as results and request anchors.
+	others []store.Record
+	// times has the commit time of each entry.
+	times []juno.Millis
 
-	annotated []uint64        // the blocks with entries for the indexes, ascending
-	moves     decoded.Records // for the indexes and the column blocks
+	// annotated has the numbers of the blocks (store.BlockOf) in which an entry needs records in
+	// the indexes of dates and tags, in ascending order.
+	annotated []uint64
+	// moves has the encoded journal entries, for those indexes and for the column blocks.
+	moves decoded.Records
 
-	touched  []*session      // while it is filled
-	sessions []state.Element // touched ones, with their values at the end of the batch
+	// touched are the session elements that have changed while the batch is being filled.
+	touched []*session
+	// sessions are the same elements, with their values at the end of the batch.
+	sessions []state.Element
 
-	// sample, if not nil, makes this an empty batch that asks for the state hash.
+	// sample, if not nil, marks an empty batch that only asks for the state hash. The projector
+	// calls it after it has projected all earlier batches.
 	sample func(juno.Pos, juno.Hash)
 
-	arena []byte // what the slices above point to
+	// arena holds the keys and values that writes and sessions point to.
+	arena []byte
 }
 
-// successor returns an empty batch with room for a little more than b has. Lists that grow from
-// nothing would allocate five times their size.
+// successor returns an empty batch with a little more capacity than b has used. Slices that grew
+// from nothing would allocate five times their final size.
 func (b *batch) successor() *batch {
 	return &batch{
 		writes: roomLike(b.writes), indexes: roomLike(b.indexes), times: roomLike(b.times),
@@ -55,6 +76,7 @@ func (b *batch) successor() *batch {
 	}
 }
 
+// roomLike returns an empty slice with capacity for an eighth more elements than list has.
 func roomLike[T any](list []T) []T { return make([]T, 0, len(list)*9/8) }
 
 // entries returns how many entries are in the batch.
@@ -73,10 +95,10 @@ func (b *batch) reset() {
 	}
 }
 
-// keep copies p into the arena.
+// keep copies p into the arena, and returns the copy.
 func (b *batch) keep(p []byte) []byte {
 	if cap(b.arena)-len(b.arena) < len(p) {
-		// What was handed out goes on pointing to the old arena.
+		// Earlier copies stay valid, because they keep pointing to the old arena.
 		b.arena = make([]byte, 0,
 			max(batchArenaMin, min(2*cap(b.arena), batchArenaMax), len(p)))
 	}
@@ -86,7 +108,7 @@ func (b *batch) keep(p []byte) []byte {
 	return b.arena[start:len(b.arena):len(b.arena)]
 }
 
-// write notes a changed element.
+// write adds a copy of a write that the entry at index made.
 func (b *batch) write(w *state.Write, index juno.Index) {
 	kept := state.Write{Key: b.keep(w.Key), After: b.keep(w.After)}
 	if w.Before != nil {
@@ -96,7 +118,8 @@ func (b *batch) write(w *state.Write, index juno.Index) {
 	b.indexes = append(b.indexes, index)
 }
 
-// entry ends the effects of an entry.
+// entry adds the time and the result of an entry, after its writes. The plain accepted result is
+// not stored.
 func (b *batch) entry(e *juno.Entry, r *juno.Result) {
 	if len(b.times) == 0 {
 		b.first = e.Index
@@ -110,7 +133,7 @@ func (b *batch) entry(e *juno.Entry, r *juno.Result) {
 	}
 }
 
-// session notes the value of a session element at the end of the batch.
+// session adds the value that a session element has at the end of the batch.
 func (b *batch) session(key string, value []byte) {
 	b.sessions = append(b.sessions, state.Element{
 		Key: b.keep([]byte(key)), Value: b.keep(value),

@@ -6,19 +6,20 @@ import (
 	"juno"
 )
 
-// largeBatchCommands is from how many commands on reports do not wait for an atomic batch.
+// largeBatchCommands is the number of commands at which an atomic batch counts as large. Projected
+// and Rules do not wait for a large batch, but answer from the state before it.
 const largeBatchCommands = gatherEntries
 
-// beforeBatch is the state before a large atomic batch. The projector has no state hash inside one,
-// and a probe that waited for its end would time out on all nodes at once.
+// beforeBatch is the state before a large atomic batch. The projector has no state hash inside such
+// a batch, and a probe that waited for its end would time out on all nodes at once.
 type beforeBatch struct {
 	pos  juno.Pos
 	hash juno.Hash
-	last juno.Index // of the batch
+	last juno.Index // the last entry of the batch
 }
 
-// noteBeforeBatch records the present state, which a batch up to an entry is about to change. All
-// executed entries are handed over.
+// noteBeforeBatch records the current state, before a large atomic batch that ends with the entry
+// last. All executed entries must have been handed to the projector.
 func (l *Ledger) noteBeforeBatch(last juno.Index) error {
 	pos, hash, err := l.standing(context.Background(), l.executed)
 	if err == nil {

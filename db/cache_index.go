@@ -8,22 +8,28 @@ import (
 )
 
 const (
-	// A bucket is one line of the processor's cache. A full cache has bucketLoad records in each on
-	// average.
+	// A bucket fills one line of the CPU cache, and has bucketWays positions for records, called
+	// ways. In a full cache, bucketLoad of them are used on average.
 	bucketWays, bucketLoad, bucketBytes = 12, 10, 64
-	ringPerBucket                       = bucketLoad * 4 * recordUnitBytes // a short balance's
+	// ringPerBucket is the number of bytes in the ring for each bucket. It assumes records of four
+	// units, the size of a balance with a short name.
+	ringPerBucket = bucketLoad * 4 * recordUnitBytes
 	// A cache begins with at most bucketsFirst buckets, and multiplies them by bucketsGrowth as it
-	// fills: a lookup takes as long as it waits for memory, and less memory is nearer.
+	// fills. A lookup mostly waits for memory, and a small table stays in the CPU cache.
 	bucketsFirst, bucketsGrowth = 1 << 10, 4
 )
 
-// bucket finds the records whose hashes begin alike. A record whose bucket is full goes into the
-// next one with a free way.
+// bucket is a part of the hash table that finds the records of the ring. The high bits of a key's
+// hash choose its first bucket. If that bucket is full, the record goes into the next bucket with a
+// free way.
 type bucket struct {
-	tags [bucketWays]byte // 8 bits of the hash; 0 for a free way
-	// passed counts the records that found this bucket full. A lookup ends where there are none.
+	// tags has 8 bits of the hash of each way's key, or 0 for a free way.
+	tags [bucketWays]byte
+	// passed counts the records that found this bucket full and went on to a later one. A lookup
+	// ends at a bucket where the count is 0.
 	passed uint32
-	at     [bucketWays]uint32 // positions in the ring, in units
+	// at has the offset of each way's record in the ring, in units of recordUnitBytes.
+	at [bucketWays]uint32
 }
 
 // home returns the first bucket and the tag for the hash of a key.
@@ -44,7 +50,8 @@ func (c *cache) find(key []byte) record {
 	return r
 }
 
-// search is find that also returns the bucket and the way.
+// search returns the record of a key, the number of its bucket and its way. The record is nil if
+// the key is not found.
 func (c *cache) search(key []byte, hash uint64) (r record, i, way int) {
 	i, tag := c.home(hash)
 	for range c.buckets {
@@ -63,7 +70,8 @@ func (c *cache) search(key []byte, hash uint64) (r record, i, way int) {
 	return nil, 0, 0
 }
 
-// waysOf returns a bit for each way that has a tag.
+// waysOf returns a mask with bit i set if way i has the given tag. It compares the twelve tags as
+// two overlapping words.
 func (b *bucket) waysOf(tag byte) uint {
 	const ones, last = 0x0101_0101_0101_0101, bucketWays - 8
 	tags := ones * uint64(tag)
@@ -71,11 +79,12 @@ func (b *bucket) waysOf(tag byte) uint {
 		zeroBytes(binary.LittleEndian.Uint64(b.tags[last:])^tags)<<last
 }
 
-// zeroBytes returns a bit for each byte of a word that is zero.
+// zeroBytes returns a mask with bit i set if byte i of a word is zero.
 func zeroBytes(word uint64) uint {
 	const low = 0x7f7f_7f7f_7f7f_7f7f
 	tops := ^(word&low + low | word | low)
-	return uint(tops * 0x0002_0408_1020_4081 >> 56) // which gathers the top bit of each byte
+	// The multiplication gathers the top bit of each byte in the highest byte.
+	return uint(tops * 0x0002_0408_1020_4081 >> 56)
 }
 
 // link adds the record at an offset to the buckets.
@@ -90,7 +99,7 @@ func (c *cache) link(key []byte, at int) {
 	}
 }
 
-// unlink undoes link.
+// unlink removes a key from the buckets. The key must be present.
 func (c *cache) unlink(key []byte) {
 	hash := maphash.Bytes(c.seed, key)
 	_, found, way := c.search(key, hash)
@@ -100,7 +109,8 @@ func (c *cache) unlink(key []byte) {
 	}
 }
 
-// reserveWay makes room in the buckets for one more record.
+// reserveWay makes sure that the buckets can take one more record. It enlarges the table while it
+// may grow, and otherwise evicts records.
 func (c *cache) reserveWay() {
 	if len(c.buckets) < c.bucketsMax && c.held >= len(c.buckets)*bucketWays*2/3 {
 		c.grow()
@@ -110,6 +120,7 @@ func (c *cache) reserveWay() {
 	}
 }
 
+// grow replaces the buckets by a larger table, and links all live records again.
 func (c *cache) grow() {
 	c.buckets = make([]bucket, min(bucketsGrowth*len(c.buckets), c.bucketsMax))
 	preferHugePages(c.buckets)
@@ -121,9 +132,9 @@ func (c *cache) grow() {
 	}
 }
 
-// touch brings the records of some keys, given by their hashes, into the processor's cache. No load
-// of a loop depends on another of that loop, so they wait for the memory together. It overwrites
-// the hashes. The cache is not empty.
+// touch loads the records of some keys, given by their hashes, into the CPU cache. Within each of
+// its loops no load depends on another, so the loads wait for memory in parallel. It overwrites the
+// hashes. The cache must not be empty.
 func (c *cache) touch(hashes []uint64) {
 	var sum byte
 	for _, hash := range hashes {

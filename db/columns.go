@@ -10,21 +10,24 @@ import (
 	"juno/db/internal/store"
 )
 
-// columnsRoomBytes must be free on the disk for a block to be written, so that the store keeps the
-// space that it needs.
+// columnsRoomBytes is the free disk space that writing a column block requires. It leaves the store
+// the space that it needs.
 const columnsRoomBytes = store.RoomBytes + 64<<20
 
-// columnBlocks builds the column blocks of a ledger behind the projector, in a goroutine of its
-// own. Nothing that goes wrong here stops the ledger: queries read the log instead.
+// columnBlocks builds the column blocks of a ledger in its own goroutine, which follows the
+// projector. No failure here stops the ledger: queries read the log instead of a missing block.
 type columnBlocks struct {
 	*columns.Store
-	l       *Ledger
-	feed    feed
-	entries juno.Index    // of a block
-	due     atomic.Uint64 // the projected entry at which the goroutine has work again
-	nudge   chan struct{} // capacity 1
-	cancel  context.CancelFunc
-	done    chan struct{}
+	l    *Ledger
+	feed feed
+	// entries is the number of log entries that one block covers.
+	entries juno.Index
+	// due is the projected index at which the goroutine is woken next.
+	due atomic.Uint64
+	// nudge wakes the goroutine. Its capacity is 1.
+	nudge  chan struct{}
+	cancel context.CancelFunc
+	done   chan struct{}
 }
 
 func newColumnBlocks(l *Ledger) *columnBlocks {
@@ -54,7 +57,8 @@ func (l *Ledger) startColumns() {
 	go c.run(ctx)
 }
 
-// projected tells the goroutine the newest projected entry. It does not block.
+// projected wakes the goroutine if the projector has advanced far enough: by half a block since the
+// last time. It does not block.
 func (c *columnBlocks) projected(head juno.Index) {
 	if c == nil || uint64(head) < c.due.Load() {
 		return
@@ -71,7 +75,8 @@ func (c *columnBlocks) run(ctx context.Context) {
 	for {
 		select {
 		case <-c.nudge:
-			_ = c.Build(ctx, c.l.projector.projected()+1) // the next time tries again
+			// After an error, the next wake-up tries again.
+			_ = c.Build(ctx, c.l.projector.projected()+1)
 		case <-c.l.stopped:
 			return
 		case <-ctx.Done():
@@ -80,7 +85,8 @@ func (c *columnBlocks) run(ctx context.Context) {
 	}
 }
 
-// stop ends the goroutine. The rows that are in no file are read from the log after the next start.
+// stop ends the goroutine. After the next start, the rows that are in no file yet are read from the
+// log.
 func (c *columnBlocks) stop() {
 	if c != nil {
 		c.cancel()
@@ -88,6 +94,7 @@ func (c *columnBlocks) stop() {
 	}
 }
 
+// writable returns an error if no block may be written now.
 func (c *columnBlocks) writable() error {
 	if err := c.l.Err(); err != nil {
 		return err

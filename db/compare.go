@@ -16,21 +16,22 @@ import (
 // CheckTables is the name of the finding of CompareWithReplay.
 const CheckTables = "tables"
 
-// compareCacheBytes is the cache of the stored ledgers of a comparison, which execute little. The
-// replay gets that of a node, unless memory is scarce.
+// compareCacheBytes is the cache size of the stored ledgers in a comparison, which execute few
+// entries. The replay gets the default cache size of a node, unless memory is scarce.
 const compareCacheBytes = 32 << 20
 
 // CompareWithReplay compares the store in a directory with one that it rebuilds from the log: every
 // version of every element, the results, the times, the indexes, the sync points and the column
 // blocks. It works on copies in scratch, an empty directory, so the store may be open elsewhere.
 //
-// open is called after the store was copied, so that the log is not behind the copy. It returns
-// Genesis, Log, Base and FreeBytes. The replay goes to the entry head, or as far as the store does.
+// open is called after the store was copied, so that the log is not behind the copy. It must return
+// options with Genesis, Log, Base and FreeBytes. The replay continues up to the entry head, or as
+// far as the store reaches.
 //
 // The finding begins after entry 1 if the store has versions that the log cannot reproduce, because
-// it no longer has their entries. The Detail of one that is OK names what else could not be
-// confirmed. The error says that the comparison could not be carried out; with ErrBehind no query
-// would read the store, because opening the ledger rebuilds it.
+// the log no longer has their entries. If the finding is OK, its Detail names anything else that
+// could not be confirmed. An error means that the comparison could not be carried out. With
+// ErrBehind no query would read the store, because opening the ledger rebuilds it.
 func CompareWithReplay(
 	ctx context.Context, dir, scratch string, head juno.Index, open func() (Options, error),
 ) (f juno.Finding, err error) {
@@ -95,7 +96,8 @@ func (l comparedLedger) Discard() error {
 	return nil
 }
 
-// wholeLog is the log of a ledger that is replayed as far as necessary before its entries are read.
+// wholeLog gives the comparison of column blocks the bounds of the whole log, and not only of its
+// projected part. The ledger is replayed as far as necessary before entries are read.
 type wholeLog struct{ *columnBlocks }
 
 // Bounds implements columns.Log.

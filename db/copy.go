@@ -9,16 +9,17 @@ import (
 	"juno/vfs"
 )
 
-// CopyTables copies a store that may be open elsewhere to a directory that is not there yet, and
-// writes nothing to the first. What is only in the memory of the process that has it open is left
-// out: the copy is the state as it was some seconds ago, and Open and Replay bring it forward. A
-// store that is not there, or changes faster than it can be copied, gives an error; then the state
-// has to be computed.
+// CopyTables copies a store, which may be open in another process, to a directory that does not
+// exist yet. It writes nothing to the source. The copy lacks what that process has only in memory,
+// so it is the state of a few seconds ago, and Open and Replay bring it up to date.
+//
+// CopyTables returns an error if the store does not exist, or changes faster than it can be copied.
+// The caller must then rebuild the state from the log.
 func CopyTables(from, to string) error {
 	if err := store.Copy(from, to); err != nil {
 		return err
 	}
-	// Column blocks that are missing or cut short are made again from the log.
+	// Errors are ignored here, because missing or truncated column blocks are rebuilt from the log.
 	names, _ := vfs.OS{}.List(from)
 	for _, name := range columns.Files(names) {
 		if store.CopyFile(filepath.Join(from, name), filepath.Join(to, name)) != nil {

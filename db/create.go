@@ -12,18 +12,19 @@ import (
 	"juno/db/state"
 )
 
-// Base is a state to begin with: a snapshot, which may come from a stranger. What it says of
-// itself is checked against its elements.
+// Base is a snapshot with which a new store begins. It may come from an untrusted source: its
+// index, and its state hash unless that is zero, are checked against its elements.
 type Base struct {
 	Pos       juno.Pos
 	StateHash juno.Hash
-	// Elements yields all elements of the state in the order of their keys, session elements
-	// included. Keys and values are used only until the next one.
+	// Elements yields all elements of the state in key order, including the session elements. Each
+	// key and value needs to stay valid only until the next element is yielded.
 	Elements iter.Seq2[state.Element, error]
 }
 
-// fence makes earlier releases refuse the store of a ledger whose rules they do not know. They
-// would take it for damaged and delete it, with the history that a shortened log cannot give back.
+// fence raises the version of the store to match the ledger's rules version, so that releases that
+// do not know these rules refuse the store. Otherwise they would consider it damaged and delete it,
+// together with the history that a shortened log cannot rebuild.
 func (l *Ledger) fence() error {
 	rules, err := state.Rules((*liveView)(l))
 	if err != nil || rules < juno.RulesAtomic {
@@ -42,11 +43,12 @@ func (l *Ledger) fence() error {
 	return l.store.Raise(held, store.IdentityVersionFenced)
 }
 
-// createRecords is how many elements are written at a time.
+// createRecords is the largest number of elements that create writes at a time.
 const createRecords = 16 << 10
 
-// create fills an empty store with the state that the log begins with. A crash in between leaves
-// no sync point, and Open begins again with an empty store.
+// create fills an empty store with the state that the log begins with, and returns its identity and
+// its first sync point. Those two records are written last. If a crash interrupts create, the next
+// Open finds no sync point and begins again with an empty store.
 func create(
 	s *store.Store, o *Options, cluster juno.ClusterID,
 ) (*store.Identity, store.Point, error) {
@@ -115,7 +117,8 @@ func create(
 	return s.Settle(id, store.Point{Pos: base.Pos, Time: progress.Time, StateHash: hash.Hash()})
 }
 
-// beginning returns the state that the log begins with.
+// beginning returns the state that the log begins with: the genesis, or the snapshot from
+// Options.Base.
 func beginning(o *Options) (*Base, error) {
 	start := o.Log.Start()
 	if start.Index == 0 {
@@ -149,7 +152,8 @@ func beginning(o *Options) (*Base, error) {
 	return base, nil
 }
 
-// checkElement parses the key of an element, and notes the progress.
+// checkElement returns an error if an element has a malformed key or an empty value. If the element
+// is the progress, checkElement returns it decoded. Otherwise it returns its argument progress.
 func checkElement(e *state.Element, progress *state.Progress) (*state.Progress, error) {
 	k, err := state.ParseKey(e.Key)
 	if err != nil {
@@ -165,7 +169,8 @@ func checkElement(e *state.Element, progress *state.Progress) (*state.Progress, 
 	return &p, err
 }
 
-// checkBase reports what is wrong with a base whose elements were all seen.
+// checkBase returns an ErrBase if a base does not match the progress and the hash of its elements.
+// It is called after the last element.
 func checkBase(base *Base, progress *state.Progress, hash *state.SetHash) error {
 	switch {
 	case progress == nil:

@@ -14,44 +14,56 @@ import (
 	"juno/internal/sys/shabatch"
 )
 
-// prepared is the command of an entry, as it is decoded ahead of execution.
+// prepared is the command of an entry, decoded ahead of its execution.
 type prepared struct {
 	decoded.Command[state.Statement]
-	route [2]string // memory for the accounts of a verb
-	// elements are the balances that it names. Execution will probably read their slots.
+	// route provides the memory for the account names of a built-in command.
+	route [2]string
+	// elements are the balances that the command names. Execution will probably read their slots.
 	elements []element
-	unused   unusedReferences
+	// unused are the references of the command that were looked up ahead and not found.
+	unused unusedReferences
 }
 
-// element is a key, with its hash in the cache.
+// element is the key of a balance that a command names, with the key's hash in the cache.
 type element struct {
 	key  []byte
 	hash uint64
-	date journal.Date // of the posting; 0 for the commit day
+	// date is the accounting date of the posting, or 0 for the day of the commit.
+	date journal.Date
 }
 
-// commandKeptBytes is the longest text whose memory a command keeps for the next one.
+// commandKeptBytes is the length of the longest command whose memory is reused for the next one.
 const commandKeptBytes = 512
 
-// release lets go of the memory of a long command, which may be many times its text.
+// release frees the memory of a long command, which may be many times the size of its text.
 func (c *prepared) release() {
 	if len(c.Text) > commandKeptBytes || cap(c.Journal.Statements) > 2 {
 		*c = prepared{}
 	}
 }
 
-// decoder decodes commands. They point into its memory until it is reset.
+// decoder decodes commands. The decoded commands point into the decoder's memory, and are valid
+// until it is reset.
 type decoder struct {
-	rules   uint8
-	seed    maphash.Seed // of the cache
-	noMoves bool         // the ledger answers no queries
+	// rules is the rules version under which journal commands are parsed.
+	rules uint8
+	// seed is the hash seed of the cache.
+	seed maphash.Seed
+	// noMoves is true if the ledger answers no queries, and so needs no encoded journal entries.
+	noMoves bool
 
+	// These buffers hold the encoded journal entries, the balance keys and the elements of all
+	// commands since the last reset.
 	moves, keys []byte
 	elements    []element
 
+	// digests collects contents that finish hashes together. The i-th digest is copied to
+	// digested[i].
 	digests  shabatch.Queue
-	digested []*journal.Digest // where each of them belongs
+	digested []*journal.Digest
 
+	// The remaining fields are scratch memory for one command.
 	content    []byte
 	statements []effects.Applied
 	movements  effects.Movements
@@ -63,7 +75,8 @@ func (d *decoder) reset() {
 	d.moves, d.keys, d.elements = d.moves[:0], d.keys[:0], d.elements[:0]
 }
 
-// decode fills c in, except for what finish does. It reads nothing but the entry.
+// decode fills in c from an entry, except for the digests, which finish adds. It does not read the
+// state. It reports no error: execution parses a malformed command again, and refuses it.
 func (d *decoder) decode(c *prepared, e *juno.Entry) {
 	c.Index, c.Parsed, c.Moved, c.Moves, c.elements = 0, false, false, nil, nil
 	c.Captures = false
@@ -85,6 +98,7 @@ func (d *decoder) decode(c *prepared, e *juno.Entry) {
 	c.Moves, c.elements = d.moves[moves:], d.elements[elements:]
 }
 
+// decodeVerb parses a command that is not in the journal language, such as a transfer.
 func (d *decoder) decodeVerb(c *prepared) {
 	var refusal *state.Refusal
 	if c.Verb, refusal = state.ParseInto(c.Language, c.Text, c.route[:]); refusal != nil {
@@ -98,6 +112,8 @@ func (d *decoder) decodeVerb(c *prepared) {
 	}
 }
 
+// decodeJournal parses a command in the journal language. If its journal entries follow from its
+// text alone, decodeJournal also encodes them.
 func (d *decoder) decodeJournal(c *prepared) {
 	j := &c.Journal
 	if j.ParseUnder(d.rules, c.Text) != nil {
@@ -126,7 +142,7 @@ func (d *decoder) decodeJournal(c *prepared) {
 	d.addMoves(d.statements)
 }
 
-// addMoves appends the journal entries of some statements to d.moves.
+// addMoves encodes the journal entries of some statements, and appends them to d.moves.
 func (d *decoder) addMoves(statements []effects.Applied) {
 	entries := d.movements.Of(statements)
 	for i := range entries {
@@ -137,14 +153,16 @@ func (d *decoder) addMoves(statements []effects.Applied) {
 	}
 }
 
-// statementsKept is for how many statements a decoder keeps memory.
+// statementsKept is the largest number of statements for which a decoder retains its memory.
 const statementsKept = 1024
 
-// pairedPostingsMax bounds the postings of an entry that are paired before it is known to apply.
-// Pairing more can take much longer than reading them.
+// pairedPostingsMax is the largest number of postings of a journal entry that are paired into
+// payments before the entry is known to apply. Pairing more postings can take much longer than
+// reading them.
 const pairedPostingsMax = 64
 
-// needsLog reports whether the blocks and the indexes get a statement from the log, if it applies.
+// needsLog reports whether the effects of a statement are not encoded ahead. If such a statement
+// applies, the column blocks and the indexes read its entry from the log.
 func needsLog(st *journal.Statement) bool {
 	if !st.Pays() {
 		return st.Verb == journal.Annotate
@@ -157,7 +175,8 @@ func needsLog(st *journal.Statement) bool {
 	return unbalanced != "" || err != nil
 }
 
-// digest queues the digests that the references and the key of a command stand for.
+// digest queues the contents whose digests are stored with the references and the idempotency key
+// of a command.
 func (d *decoder) digest(c *prepared) {
 	queue := func(to *journal.Digest, content []byte) {
 		d.digests.Add(content)
@@ -180,7 +199,8 @@ func (d *decoder) digest(c *prepared) {
 	}
 }
 
-// finish gives the decoded commands their digests, which are those of journal.DigestOf.
+// finish computes the queued digests and copies them into the decoded commands. They equal the
+// results of journal.DigestOf.
 func (d *decoder) finish() {
 	for i, sum := range d.digests.Sums() {
 		copy(d.digested[i][:], sum[:])
@@ -190,6 +210,7 @@ func (d *decoder) finish() {
 	d.digested = d.digested[:0]
 }
 
+// resolveStatement adds the balances that a journal statement names to d.elements.
 func (d *decoder) resolveStatement(st *journal.Statement) {
 	if st.Verb == journal.Do {
 		verb, refusal := state.Parse(juno.CommandLanguage(st.Text), st.Text)
@@ -202,13 +223,14 @@ func (d *decoder) resolveStatement(st *journal.Statement) {
 	}
 }
 
+// resolveVerb adds the balances that a built-in command names to d.elements.
 func (d *decoder) resolveVerb(st *state.Statement) {
 	for _, name := range st.Accounts {
 		d.resolve(name, st.Currency, 0)
 	}
 }
 
-// resolve notes the balance of an account in a currency.
+// resolve adds the balance of an account in a currency to d.elements.
 func (d *decoder) resolve(name, currency string, date journal.Date) {
 	start := len(d.keys)
 	d.keys = state.AppendBalanceKey(d.keys, name, currency)

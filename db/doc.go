@@ -1,48 +1,64 @@
 // Package db applies the committed log to the state, keeps the state at every index, and supplies
 // the rows of the SQL tables.
 //
+// Read ledger.go first, for the types. Then follow an entry through apply.go, projector.go,
+// project.go and point.go. open.go has the start of a ledger, and its recovery after a crash.
+//
 // # Concepts
 //
-// Everything that this package stores is computed from the log. If its directory is lost it is
-// computed again.
+// Everything that this package stores is computed from the log. If its directory is lost, it is
+// rebuilt by replaying the log.
 //
 // The state is a set of elements, which are keys with values (package state). Applying an entry
-// changes some of them. Session elements change with every entry or command: they are the progress
-// and the request windows of clients. Their past is not kept.
+// changes some of them. Session elements are the progress and the request windows of clients. They
+// change with every entry or command, so they are stored only at sync points. References are the
+// elements that record which payment references and idempotency keys a client has used. The base is
+// the oldest index whose state is stored: 0, or the index of an imported snapshot.
 //
-// Package internal/store keeps every version of every element, and has the format. Package
-// internal/views makes the rows of SQL from the store and the log, and internal/compare compares a
-// store with a replay.
+// Package internal/store keeps every version of every element, and documents the format. It uses
+// the key-value store badger, and sorted files for references and pending entries. Package
+// internal/views makes the rows of SQL from the store and the log. Long scans read column blocks,
+// which are files with the transfers and postings of a range of entries (columns.go). Package
+// internal/compare compares a store with a replay.
 //
-// Applying and projecting are separate. [Ledger.Apply] executes entries in memory and returns their
-// results. One goroutine, the projector, writes the changes to the store afterwards, in order. If
-// it is lagEntriesMax entries or lagBytesMax bytes behind, Apply waits for it. One large atomic
-// batch may come on top. A reader of an index waits until that index is projected.
-// The cache holds what was executed and is not yet projected, and also what was
-// read or written recently; prefetch.go fills it ahead of execution. Views have a cache of their
-// own, of balances. A cached balance also has what a payment needs of its account (slots.go), and
-// an atomic batch changes the cache before it is known to apply (tentative.go).
+// Applying an entry and projecting it are separate steps. [Ledger.Apply] executes entries in memory
+// and returns their results. One goroutine, the projector, writes their effects to the store
+// afterwards, in order. An entry is projected once that is done, and a reader of an index waits
+// until then. If the projector is lagEntriesMax entries or lagBytesMax bytes behind, not counting
+// one large atomic batch, Apply waits for it.
 //
-// A sync point ([Point]) is an index whose whole state is on the disk. The session elements and the
-// lanes of the state hash are written at its version, the history of balances is saved, every file
-// of badger is synced, and then a record says so. Open begins at the newest sync point, and
-// [Ledger.Replay] applies the log from there, through the same Apply.
+// The word batch has two meanings. A client's batch is a group of commands that a client has
+// submitted together, and an atomic batch is a client's batch whose commands apply all or not at
+// all. The type batch is the unit in which effects are handed to the projector.
+//
+// The cache holds the values that are executed but not yet projected, and values that were read or
+// written recently (cache.go). Commands are decoded and the cache is filled ahead of execution
+// (lookahead.go, prefetch.go). A slot is a cached balance together with the properties of its
+// account that a payment checks (slots.go). An atomic batch changes the cache before it is known to
+// apply (tentative.go). Views have their own cache of balances.
+//
+// A sync point ([Point]) is an index whose whole state is durable. To make one, the projector
+// writes the session elements and the lanes of the state hash (its internal state, see
+// state.SetHash), saves the history of balances, syncs every file of badger, and then writes a
+// record that names the point. Open begins at the newest sync point, and [Ledger.Replay] applies
+// the log from there, through the same code as Apply.
 //
 // An overlay is one uncommitted entry in memory, on top of the state at an index. Statements inside
 // a SQL transaction read through one; nothing of it is written or cached.
 //
 // # What a crash leaves
 //
-// A killed process leaves everything that was written. A power failure leaves what was synced, and
-// any part of the rest. In both cases everything up to the newest sync point is there. Versions
-// above it may be there or not. Those that are there were written by entries of the log that will
-// be applied again, with the same result: applying is a function of the log, so writing them again
-// changes nothing. Until then nothing reads these versions, because a reader names the version that
-// it wants, and Apply reads at the version of the entry before.
+// After a process is killed, everything that it wrote is still there. After a power failure,
+// everything that was synced is there, and any part of the rest. In both cases the state up to the
+// newest sync point is complete. Versions above it may or may not exist. They come from entries of
+// the log that will be applied again, and applying an entry always gives the same result, so
+// writing them again changes nothing. Nothing reads these versions before then, because a reader
+// names the version that it wants, and Apply reads at the version of the previous entry.
 //
-// This requires that the store is never ahead of the log. Callers apply only entries that are
-// durable in the log. Before each batch the position that it reaches is noted. Open compares this
-// note and the sync point with the log; ErrDiverged means that one of the two comes from a backup.
+// This requires that the store is never ahead of the log, so callers apply only entries that are
+// durable in the log. Before each batch, the projector records the position at which the batch
+// ends. Open compares that position and the sync point with the log. ErrDiverged means that the
+// store or the log comes from a backup.
 //
 // # Guarantees
 //

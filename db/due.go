@@ -8,9 +8,10 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Due returns a time before which no pending entry ends by itself, as of the newest applied entry,
-// and false if none ever does. From that time on, a leader appends entries of the type
-// juno.EntryNoop until it has moved on. Any goroutine may call it.
+// Due returns a time before which no pending entry reaches its deadline, as of the newest applied
+// entry. It returns false if no pending entry will ever reach one. From that time on, a leader
+// appends entries of the type juno.EntryNoop until Due returns a later time. Any goroutine may call
+// it.
 func (l *Ledger) Due() (juno.Millis, bool) {
 	p, err := state.ParseProgress(l.views.Progress())
 	if err != nil {
@@ -26,4 +27,5 @@ func (l *Ledger) DeadlinesHeld() bool {
 	return err == nil && p.DeadlinesHeld()
 }
 
+// isQueued reports whether a key belongs to the queue of deadlines.
 func isQueued(key []byte) bool { return bytes.HasPrefix(key, []byte(journal.QueuePrefix)) }

@@ -7,35 +7,41 @@ import (
 )
 
 var (
-	// ErrCluster is a directory that holds the ledger of another cluster. Nothing was changed.
+	// ErrCluster means that the directory holds the ledger of another cluster. Nothing was changed.
 	ErrCluster = store.ErrCluster
-	// ErrVersion is a directory written by a newer program: use that one, or delete the directory.
+	// ErrVersion means that a newer release has written the directory. Use that release, or delete
+	// the directory.
 	ErrVersion = store.ErrVersion
-	// ErrDiverged is a directory whose state is not one that the log leads to: the log is shorter,
-	// or has another hash where the state stands. One of the two was put back from a backup.
+	// ErrDiverged means that the state in the directory does not result from the log: the log is
+	// shorter than the state, or has another hash at the state's position. One of the two was
+	// restored from a backup.
 	ErrDiverged = store.ErrDiverged
-	// ErrBehind is a state that the log cannot bring forward: the entries after it are not held.
+	// ErrBehind means that the log no longer has the entries that follow the stored state.
 	ErrBehind = store.ErrBehind
-	// ErrDamaged is a directory that cannot be read. Rebuild makes it again, without the history
-	// of entries that the log no longer has. If only access to a file was denied, the error is
-	// also fs.ErrPermission. A shortage of descriptors, memory or space is never ErrDamaged.
+	// ErrDamaged means that the directory cannot be read. Rebuild creates it again, without the
+	// history of entries that the log no longer has. If only access to a file was denied, the error
+	// is also fs.ErrPermission. A shortage of descriptors, memory or space is never ErrDamaged.
 	ErrDamaged = store.ErrDamaged
-	// ErrLocked is a directory that another process, or another Ledger of this one, holds open.
+	// ErrLocked means that another process, or another Ledger in this process, has the directory
+	// open.
 	ErrLocked = store.ErrLocked
-	// ErrNoBase is returned where the log does not begin with the genesis and no snapshot is given
-	// that it continues.
+	// ErrNoBase means that the log does not begin with the genesis, and that Options.Base gave no
+	// snapshot.
 	ErrNoBase = errors.New("db: the log does not begin with the genesis, and there is no " +
 		"snapshot of where it begins: put the folder snapshots back from where the log comes from")
-	// ErrBase is a snapshot whose elements are not the state that it names.
+	// ErrBase means that a snapshot does not match its own elements, or that the log does not
+	// continue it.
 	ErrBase = errors.New("db: snapshot refused")
-	// ErrFailed is the first failed write, returned by every call that writes after it. The
-	// process must stop; what was acknowledged is in the log.
+	// ErrFailed wraps the first failure of a ledger, such as a failed write. Every later call that
+	// writes returns it. The process must stop. All acknowledged entries are in the log.
 	ErrFailed = store.ErrFailed
-	// ErrFull is a disk without enough room to go on writing. It comes under ErrFailed.
+	// ErrFull means that the disk has too little free space to go on writing. For an open ledger it
+	// is wrapped in ErrFailed.
 	ErrFull = store.ErrFull
-	// ErrRange is an index whose state is not there yet, or not held any more.
+	// ErrRange means that the state at an index does not exist yet, or is no longer retained.
 	ErrRange = store.ErrRange
-	// ErrNoPoint is an index that Elements cannot read: only sync points have session elements.
+	// ErrNoPoint means that Elements was given an index that is not a sync point. Only sync points
+	// have session elements.
 	ErrNoPoint = store.ErrNoPoint
 	// ErrClosed is returned by every call on a ledger that was closed.
 	ErrClosed = store.ErrClosed

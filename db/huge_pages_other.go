@@ -2,4 +2,5 @@
 
 package db
 
+// preferHugePages does nothing outside Linux.
 func preferHugePages[T any]([]T) {}

@@ -7,8 +7,8 @@ import (
 	"juno/db/state"
 )
 
-// Key returns what the newest applied entry left of a client's key, and whether there is such a
-// key. It waits until that entry is projected.
+// Key returns the record of a client's key after the newest applied entry, and whether the key is
+// registered. It waits until that entry is projected.
 func (l *Ledger) Key(ctx context.Context, id juno.KeyID) (r juno.KeyRecord, known bool, err error) {
 	at := l.Applied()
 	if err := l.projector.await(ctx, at); err != nil {

@@ -9,10 +9,11 @@ import (
 	"juno/internal/command/journal"
 )
 
-// unusedReferences are references of one command that no entry had used up to a projected one.
+// unusedReferences are the references of one command that the store did not have as of the
+// projected entry upto.
 type unusedReferences struct {
 	upto juno.Index
-	keys [][]byte // ascending
+	keys [][]byte // in ascending order
 }
 
 func (u *unusedReferences) has(key []byte) bool {
@@ -20,22 +21,25 @@ func (u *unusedReferences) has(key []byte) bool {
 	return found
 }
 
-// finder looks references up beside execution. Its results point into its memory until it begins
-// again.
+// finder looks up references in the store while earlier entries are executed. Its results point
+// into its memory, and are valid until the next call of begin.
 type finder struct {
-	l     *Ledger
-	upto  juno.Index
+	l *Ledger
+	// upto is the projected entry as of which the references are looked up.
+	upto juno.Index
+	// arena holds the bytes of keys.
 	arena []byte
 	keys  [][]byte
 	sieve references.Sieve
 }
 
+// begin empties the finder, and makes it read the newest projected state.
 func (f *finder) begin(l *Ledger) {
 	*f = finder{l, l.projector.projected(), f.arena[:0], f.keys[:0], f.sieve}
 }
 
-// find looks up the references, the ids and the idempotency keys that decoded commands would use.
-// It is called once after begin.
+// find looks up the references, ids and idempotency keys that decoded commands would use, and sets
+// the field unused of each command. It is called once after begin.
 func (f *finder) find(commands []prepared) {
 	for i := range commands {
 		c, first := &commands[i], len(f.keys)
@@ -44,6 +48,7 @@ func (f *finder) find(commands []prepared) {
 		}
 		c.unused = unusedReferences{f.upto, f.keys[first:]}
 	}
+	// The filters of the sorted files exclude most unused keys without a read.
 	excluded := f.l.store.ExcludeReferences(&f.sieve, f.keys, f.upto)
 	for i := range commands {
 		u := &commands[i].unused
@@ -52,8 +57,9 @@ func (f *finder) find(commands []prepared) {
 	}
 }
 
-// untilUsed returns the keys of a command before the first that is used, which ends the command.
-// Execution reads that again, and meets any error again.
+// untilUsed returns the keys of a command that precede the first used one, at which execution of
+// the command will stop. It also stops at an error without reporting it: execution reads that key
+// again, and gets the error itself.
 func (f *finder) untilUsed(keys [][]byte, excluded []bool) [][]byte {
 	for i, key := range keys {
 		if excluded[i] {
@@ -66,9 +72,11 @@ func (f *finder) untilUsed(keys [][]byte, excluded []bool) [][]byte {
 	return keys
 }
 
-// name adds the keys of a journal command, in the order in which execution reads them.
+// name adds the keys that a journal command will look up, in the order in which execution reads
+// them.
 func (f *finder) name(c *prepared) {
-	client, _ := f.l.views.Signer(c.Command.Command.Key) // if wrong, execution asks for other keys
+	// A wrong client is harmless: execution then asks for other keys than the ones found here.
+	client, _ := f.l.views.Signer(c.Command.Command.Key)
 	j := &c.Journal
 	if j.Key != "" {
 		f.add(journal.AppendReferenceKey(f.arena, journal.KeyPrefix+j.Key, client))
@@ -87,7 +95,7 @@ func (f *finder) name(c *prepared) {
 	}
 }
 
-// add notes the key that was appended to the arena.
+// add takes the arena with one more key appended to it, and adds that key to f.keys.
 func (f *finder) add(arena []byte) {
 	f.arena, f.keys = arena, append(f.keys, arena[len(f.arena):])
 }

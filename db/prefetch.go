@@ -13,36 +13,43 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Execution is serial, and a read of the store costs more than a transfer. So while the cache
-// misses often, elements are read before they are needed, by batch and in key order. Nothing
-// here changes a result.
+// Execution is serial, and a read of the store costs more than a transfer. While the cache misses
+// often, elements are therefore read before they are needed, in two ways. prefetch reads the
+// elements that the next entries name, in parallel. warm reads all accounts in key order, a few at
+// a time. Nothing in this file changes a result.
 const (
-	// prefetchEntriesMin is how many entries are worth a goroutine.
+	// prefetchEntriesMin is the smallest number of entries that is worth a goroutine.
 	prefetchEntriesMin = 32
-	// prefetchEvery is how many entries may go by for each miss before prefetching stops: it looks
-	// each element up a second time.
+	// Prefetching runs only while there is more than one miss in prefetchEvery entries, because it
+	// looks up each element a second time.
 	prefetchEvery = 8
-	// prefetchBytesMax bounds what one goroutine holds.
+	// prefetchBytesMax bounds the bytes that one goroutine reads ahead.
 	prefetchBytesMax = 256 << 10
-	// An element that is read in key order costs a fraction of a miss. After warmMisses misses,
-	// warmElements are read for each, until the cache has all slots or is nearly full of them.
+	// Reading an element in key order costs a fraction of a miss. Once there have been warmMisses
+	// misses, warm reads warmElements elements for each of them. It stops for good when the cache
+	// has all slots, or is nearly full of them.
 	warmMisses, warmElements = 512, 32
 )
 
-// prefetcher is what the applying goroutine knows of its misses.
+// prefetcher counts the cache misses of the applying goroutine, and tracks the progress of warm.
 type prefetcher struct {
-	misses, entries int    // since the last call of prefetch
-	sumMisses       int    // likewise, of daily sums
-	cold            int    // misses since the last slice of warm
-	unread          []byte // the key of the next account to warm; nil at the end
-	warmed          int    // bytes of the slots that warm has read
+	// misses and entries count the cache misses and the entries since the last call of prefetch.
+	misses, entries int
+	// sumMisses counts the misses of daily sums in the same period.
+	sumMisses int
+	// cold counts the misses since warm last read anything.
+	cold int
+	// unread is the key of the next account that warm will read, or nil once warm has finished.
+	unread []byte
+	// warmed is the total size in bytes of the slots that warm has read.
+	warmed int
 }
 
-// touchedElements is from how many elements on the cache is larger than the processor's.
+// touchedElements is the number of elements at which the ledger's cache outgrows the CPU cache.
 const touchedElements = 16 << 10
 
-// touch brings some commands and their elements into the processor's cache, so that the waits for
-// memory overlap. For the elements that pays only where they are too many to be there already.
+// touch loads some commands and their elements into the CPU cache, so that the waits for memory
+// overlap. It skips the elements if the ledger's cache is small enough to be there already.
 func (l *Ledger) touch(commands []prepared) {
 	references := make([][]byte, 0, touchEntries)
 	for i := range commands {
@@ -69,8 +76,8 @@ func (l *Ledger) touch(commands []prepared) {
 	l.cache.touch(hashes)
 }
 
-// touch loads the parts of a command that execution reads first. Another core has written them. The
-// result only keeps the compiler from dropping the loads.
+// touch loads the parts of a command that execution reads first, and that another core has written.
+// The result only keeps the compiler from dropping the loads.
 func (c *prepared) touch() (sum byte) {
 	const lineBytes, textBytesMax = 64, 256
 	for i := 0; i < min(len(c.Text), textBytesMax); i += lineBytes {
@@ -91,11 +98,12 @@ func newPrefetcher() prefetcher {
 	return prefetcher{unread: []byte{byte(state.KindAccount)}}
 }
 
-// note counts a read of the store. That of a daily sum always counts, since most are new.
+// note counts a read of the store as a miss if counts is true. A read of a dated daily sum always
+// counts, even if it found nothing, because most such sums are new.
 func (p *prefetcher) note(key []byte, counts bool) {
 	switch {
 	case bytes.HasPrefix(key, []byte(journal.DailyPrefix)):
-		if key[len(key)-1] != 0 { // it has a date
+		if key[len(key)-1] != 0 { // the key has a date
 			p.sumMisses++
 		}
 	case counts:
@@ -103,7 +111,8 @@ func (p *prefetcher) note(key []byte, counts bool) {
 	}
 }
 
-// prefetch prepares the cache for the entries that are executed next, at about that time.
+// prefetch fills the cache for the entries that are executed next. The time now is approximately
+// their commit time.
 func (l *Ledger) prefetch(entries []prepared, now juno.Millis) error {
 	p := &l.prefetcher
 	missing, sums := p.misses*prefetchEvery > p.entries, p.sumMisses*prefetchEvery > p.entries
@@ -130,20 +139,27 @@ func (l *Ledger) prefetch(entries []prepared, now juno.Millis) error {
 	return err
 }
 
-// prefetchReader reads the elements that some entries name and the cache lacks. The cache does not
-// change meanwhile, and what it lacks is projected.
+// prefetchReader reads the elements that some entries name and that the cache lacks. The cache does
+// not change while the readers run, and the store has the newest value of every element that the
+// cache lacks.
 type prefetchReader struct {
-	l     *Ledger
-	sums  bool // daily sums are read too
+	l *Ledger
+	// sums is true if daily sums are read too.
+	sums  bool
 	today journal.Date
+	// found has the elements that were read from the store, by key. A nil value means that the
+	// element does not exist.
 	found map[string][]byte
 	slots []prefetchedSlot
+	// bytes is the size of found and slots.
 	bytes int
 	err   error
 }
 
+// prefetchedSlot is the key of a balance, with the values of its account and of the balance itself.
 type prefetchedSlot struct{ key, account, balance []byte }
 
+// read reads the slots of some commands, and their daily sums if r.sums is set.
 func (r *prefetchReader) read(commands []prepared) {
 	for i := range commands {
 		for j := range commands[i].elements {
@@ -169,7 +185,7 @@ func (r *prefetchReader) readSlot(key []byte) bool {
 	return len(account) > 0
 }
 
-// fill adds what was read to the cache, when no reader runs any more.
+// fill adds what was read to the cache. All readers must have ended.
 func (r *prefetchReader) fill() {
 	for _, s := range r.slots {
 		r.l.fillSlot(s.key, s.account, s.balance)
@@ -178,6 +194,7 @@ func (r *prefetchReader) fill() {
 		if key[0] == journal.BooksKind {
 			r.l.cache.fill([]byte(key), value)
 		}
+		// The read still counts as a miss. Otherwise successful prefetching would turn itself off.
 		r.l.prefetcher.note([]byte(key), true)
 	}
 }
@@ -196,7 +213,9 @@ func (r *prefetchReader) readSums(balance *element) {
 	}
 }
 
-// element reads an element if need be. It reports false if it could not.
+// element returns an element from the cache, from r.found or from the store. It reports false if it
+// did not read the element: after an error, beyond the memory limit, or for a key that was never
+// written.
 func (r *prefetchReader) element(key []byte) (value []byte, known bool) {
 	value, known = r.l.cache.peek(key)
 	if !known {
@@ -213,8 +232,9 @@ func (r *prefetchReader) element(key []byte) (value []byte, known bool) {
 	return value, true
 }
 
-// warm reads the slots of the next accounts into the cache, if misses have made that worthwhile.
-// Accounts and balances have the same order, so it reads them side by side.
+// warm reads the slots of the next accounts into the cache, if there were enough misses to make
+// that worthwhile. Accounts and balances are sorted in the same order, so it scans both side by
+// side.
 func (l *Ledger) warm() error {
 	p := &l.prefetcher
 	if p.cold < warmMisses || p.unread == nil {
@@ -232,6 +252,7 @@ func (l *Ledger) warm() error {
 			return false
 		}
 		left--
+		// The cache may have a version of the account that is not projected yet.
 		if newer, cached := l.cache.peek(key); cached {
 			account = bytes.Clone(newer)
 		} else if !l.cache.nearlyFull() {

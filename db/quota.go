@@ -14,7 +14,7 @@ func (l *Ledger) OverQuota(client string) bool {
 	return over
 }
 
-// noticeQuota keeps OverQuota up to date with an element, if that is a quota.
+// noticeQuota updates the answer of OverQuota if an element is a quota, and ignores other elements.
 func (l *Ledger) noticeQuota(key, value []byte) error {
 	client, ok := bytes.CutPrefix(key, []byte(journal.QuotaPrefix))
 	if !ok {
@@ -29,6 +29,7 @@ func (l *Ledger) noticeQuota(key, value []byte) error {
 	return err
 }
 
+// loadQuotas initializes the answers of OverQuota from the state at a sync point.
 func (l *Ledger) loadQuotas(at juno.Index) error {
 	var failed error
 	prefix := []byte(journal.QuotaPrefix)

@@ -8,8 +8,10 @@ import (
 	"juno/db/state"
 )
 
-// anchor notes where a client's request ids enter a new stretch of anchorRequests. Ids below the
-// highest one that are used later get no record: they are found after the next one.
+// anchor adds a request anchor to the batch when a client's highest request id enters a new range
+// of store.AnchorRequests ids. The anchor records the index of the entry, and Find searches the log
+// from there. A lower id that the client uses later gets no anchor: it is found after the next
+// higher one.
 func (l *Ledger) anchor(s *session, w *state.Write, index juno.Index) error {
 	after, err := state.ParseWindow(w.After)
 	if err != nil {
@@ -34,7 +36,7 @@ func (l *Ledger) anchor(s *session, w *state.Write, index juno.Index) error {
 }
 
 // Find returns the applied entry that holds a client's request, and whether there is one. It reads
-// one stretch of the log, as long as the client needed for a few hundred requests.
+// one range of the log, in which the client has made a few hundred requests.
 func (l *Ledger) Find(client string, request juno.RequestID) (juno.Index, bool, error) {
 	index, err := l.views.Find(context.Background(), client, request, l.Applied()+1)
 	return index, index != 0 && err == nil, err

@@ -10,7 +10,9 @@ import (
 func (l *Ledger) Rules(ctx context.Context) (uint8, error) {
 	at := l.Applied()
 	if b := l.unprojectedBatch(); b != nil {
-		at = b.pos.Index // only a change of mode raises rules that have batches
+		// Do not wait for a large batch. It cannot change the version: rules that have atomic
+		// batches are raised only by an entry that changes the mode.
+		at = b.pos.Index
 	}
 	if err := l.projector.await(ctx, at); err != nil {
 		return 0, err
@@ -18,7 +20,8 @@ func (l *Ledger) Rules(ctx context.Context) (uint8, error) {
 	return state.Rules(l.store.StateAt(at))
 }
 
-// ProtectNonce is state.ProtectNonce after the newest applied entry. It waits like Rules.
+// ProtectNonce returns the result of state.ProtectNonce after the newest applied entry. It waits
+// until that entry is projected.
 func (l *Ledger) ProtectNonce(ctx context.Context) (uint64, error) {
 	at := l.Applied()
 	if err := l.projector.await(ctx, at); err != nil {

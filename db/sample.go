@@ -5,8 +5,10 @@ import (
 	"juno/internal/sys/inside"
 )
 
-// InternalSample is StateHash without the waiting: the projector calls tell when it has reached the
-// newest applied entry. Only the goroutine that applies may call it. It is for Juno's own programs.
+// InternalSample asks for the state hash after the newest applied entry, without waiting for it.
+// The projector calls tell when it has reached that entry, unless the entry is inside an atomic
+// batch or its position cannot be read. Only the goroutine that applies entries may call
+// InternalSample. It is for Juno's own programs.
 func (l *Ledger) InternalSample(_ inside.Key, tell func(juno.Pos, juno.Hash)) {
 	select {
 	case l.projector.queue <- &batch{sample: tell}:
@@ -20,7 +22,8 @@ func (l *Ledger) InternalReject(_ inside.Key, cause error) {
 	_ = l.fail(l.store.FailDamaged(cause))
 }
 
-// projectAndSample projects batches, of which the last may ask for a sample instead.
+// projectAndSample projects batches. The last of them may be a request for a sample, which is
+// answered after the others are projected.
 func (p *projector) projectAndSample(batches []*batch) error {
 	last := len(batches) - 1
 	tell := batches[last].sample
@@ -32,7 +35,7 @@ func (p *projector) projectAndSample(batches []*batch) error {
 			return err
 		}
 	}
-	// A position that the log cannot give costs only this sample.
+	// If the log cannot give the position, only this sample is lost.
 	if at, err := p.standing(); err == nil && !p.partial {
 		tell(at.Pos, at.StateHash)
 	}

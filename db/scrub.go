@@ -11,8 +11,9 @@ import (
 	"juno/db/state"
 )
 
-// The parts of a scrub. A cursor is the part (1), what that part keeps, and a checksum: a
-// damaged cursor must not make a sound store look damaged.
+// These are the parts of a scrub, which run in the order tables, references, pending entries,
+// elements, columns. A cursor consists of the part (1 byte), the fields that are listed below, and
+// a checksum. Without the checksum, a damaged cursor could make a sound store look damaged.
 const (
 	scrubTables     = 1 + iota // numbers of the last table read and the last to read (8 each)
 	scrubElements              // sync point, next key and hash so far (length, bytes each)
@@ -23,7 +24,7 @@ const (
 	scrubTag = "juno1/scrub"
 )
 
-// ScrubBytes estimates how many bytes a whole scrub reports to its pace function.
+// ScrubBytes estimates how many bytes a whole pass of Scrub reports to its pace function.
 func (l *Ledger) ScrubBytes() int64 {
 	bytes, _ := l.store.StoredFiles()
 	bytes += l.store.TableBytes() + l.store.ElementBytes()
@@ -33,14 +34,15 @@ func (l *Ledger) ScrubBytes() int64 {
 	return bytes
 }
 
-// Scrub takes one step of a pass that rereads every table of the store, its sorted files and every
-// column block from the disk, and computes the state hash of a sync point again from its elements.
-// A pass begins with a nil cursor, and has ended when next is nil. A cursor stays valid across
-// restarts; one that cannot be used begins the pass, or its part, again.
+// Scrub takes one step of a pass over the store. A pass rereads every table, sorted file and column
+// block from the disk, and recomputes the state hash of a sync point from its elements. It begins
+// with a nil cursor, continues with the returned one, and has ended when next is nil. A cursor
+// stays valid across restarts. An unusable cursor begins the pass, or its current part, again.
 //
-// A step reads a few megabytes, beside everything else, and holds no table. It calls pace with what
-// it reads, and ends with its error. A damaged column block is rebuilt (Options.Rebuilding). Damage
-// to the store stops the ledger, and the error is ErrDamaged with the name of the file.
+// A step reads a few megabytes while the ledger is in use, and does not keep a table from being
+// deleted. It calls pace with the number of bytes that it reads, and stops if pace returns an
+// error. A damaged column block is rebuilt (Options.Rebuilding). Damage to the store stops the
+// ledger, and the error is ErrDamaged with the name of the file.
 func (l *Ledger) Scrub(
 	ctx context.Context, cursor []byte, pace func(bytes int64) error,
 ) (next []byte, err error) {
@@ -64,6 +66,7 @@ func (l *Ledger) Scrub(
 	case scrubColumns:
 		next, err = l.scrubColumns(ctx, juno.Index(d.U64()), pace)
 	default:
+		// A new pass begins.
 		var newest uint64
 		newest, err = l.store.ScrubManifest()
 		next = tablesCursor(0, newest)
@@ -82,7 +85,8 @@ func columnsCursor(from juno.Index) []byte {
 	return juno.AppendU64([]byte{scrubColumns}, uint64(from))
 }
 
-// scrubTable leaves out the tables that were written during the pass, so that it ends.
+// scrubTable rereads the first table whose number is in (after, upto], and returns the next cursor.
+// The bound upto leaves out the tables that were written during the pass, so that the pass ends.
 func (l *Ledger) scrubTable(after, upto uint64, pace func(int64) error) ([]byte, error) {
 	read, err := l.store.ScrubTable(after, upto, pace)
 	if read == 0 {
@@ -98,6 +102,7 @@ func filesCursor(f store.FileSet, p *references.Place) []byte {
 	return juno.AppendU64(juno.AppendU64(b, uint64(p.Last)), p.Partition)
 }
 
+// scrubFiles rereads the next part of a set of sorted files, and returns the next cursor.
 func (l *Ledger) scrubFiles(
 	f store.FileSet, d *juno.Decoder, pace func(int64) error,
 ) ([]byte, error) {
@@ -115,6 +120,7 @@ func (l *Ledger) scrubFiles(
 	return filesCursor(f, &p), pace(read)
 }
 
+// scrubElements hashes the next elements of a sync point, and returns the next cursor.
 func (l *Ledger) scrubElements(d *juno.Decoder, pace func(int64) error) ([]byte, error) {
 	e, err := l.resumeElements(d)
 	if err != nil {
@@ -131,7 +137,8 @@ func (l *Ledger) scrubElements(d *juno.Decoder, pace func(int64) error) ([]byte,
 	return juno.AppendBytes(juno.AppendBytes(next, e.Next), e.Hash.AppendBytes(nil)), nil
 }
 
-// resumeElements begins at the newest sync point unless the store has that of the cursor.
+// resumeElements decodes the progress of the elements' scrub from a cursor. If the cursor has none,
+// or the store lacks the cursor's sync point, the scrub begins at the newest sync point.
 func (l *Ledger) resumeElements(d *juno.Decoder) (*store.ElementScrub, error) {
 	point, errPoint := store.ParsePoint(d.Bytes(d.Rest()))
 	next := slices.Clone(d.Bytes(d.Rest()))
@@ -146,6 +153,8 @@ func (l *Ledger) resumeElements(d *juno.Decoder) (*store.ElementScrub, error) {
 	return &store.ElementScrub{Point: point, Hash: &state.SetHash{}}, err
 }
 
+// scrubColumns rereads the column blocks from an entry on. It returns the next cursor, or nil at
+// the end of the pass.
 func (l *Ledger) scrubColumns(
 	ctx context.Context, from juno.Index, pace func(int64) error,
 ) ([]byte, error) {

@@ -11,32 +11,40 @@ import (
 	"juno/db/state"
 )
 
-// A slot is the cached record of a balance with the number of its account's class. A class is all
-// that a payment needs of an account: its owner, guard, status and limits. Most accounts share a
-// few, which are decoded once. So a posting costs one lookup, and the element of its account need
-// not be in memory. The numbers are local to the process (ADR 0088).
+// A slot is the cached record of a balance, together with the number of its account's class. A
+// class is everything that a payment needs to know of an account: its owner, guard, status and
+// limits. Most accounts share a few classes, which are decoded once. A posting therefore costs one
+// lookup, and the element of its account need not be in memory. The class numbers are local to the
+// process (ADR 0088).
 const (
-	// classUnknown is that of a balance whose account was not read since it last changed.
+	// classUnknown marks a balance whose account has not been read since the account last changed.
 	classUnknown = 0
-	// classNone is that of a balance beyond the limits below. A payment reads its account.
+	// classNone marks a balance that has no class, because a limit below was reached. A payment
+	// then reads the element of the account.
 	classNone = math.MaxUint16
 
-	// classesShare is how many times smaller than the cache the memory of the classes is.
+	// The classes may take 1/classesShare of the cache size, in addition to the cache.
 	classesShare = 32
-	// A decoded class takes about classBytes, and classGrowth times its encoded length.
+	// A decoded class is estimated to take classBytes, plus classGrowth times its encoded length.
 	classBytes, classGrowth = 256, 8
-	// slotCurrenciesMax bounds the lookups that a change of an account costs.
+	// slotCurrenciesMax is the largest number of currencies that have slots. A change of an account
+	// costs one lookup for each of them (see cacheWrite).
 	slotCurrenciesMax = 256
 )
 
-// classes numbers the classes of accounts. None is dropped before the ledger is closed.
+// classes numbers the classes of accounts. No class is dropped before the ledger is closed.
 type classes struct {
-	numbers    map[string]uint16 // by decoded.AppendClass
-	accounts   []*state.Account  // by number
-	daily      []bool            // by number: the first posting of each day reads the account
-	currencies []string          // of the slots
-	bytesLeft  int
-	scratch    []byte
+	// numbers maps the encoding of a class (decoded.AppendClass) to its number.
+	numbers map[string]uint16
+	// accounts has each decoded class, by number.
+	accounts []*state.Account
+	// daily is true, by number, if the first posting of each day reads the element of the account.
+	daily []bool
+	// currencies are the currencies in which there may be slots.
+	currencies []string
+	// bytesLeft is the memory that remains for further classes.
+	bytesLeft int
+	scratch   []byte
 }
 
 func newClasses(cacheBytes int) classes {
@@ -47,8 +55,9 @@ func newClasses(cacheBytes int) classes {
 	}
 }
 
-// number returns the class for a balance, given the element of its account. It returns classNone
-// for a malformed element, which execution then reads and reports.
+// number returns the class number for a balance, given the value of its account and its currency.
+// It adds the class if that is new. It returns classNone beyond the limits, and for a malformed
+// account, which execution then reads and reports.
 func (c *classes) number(account, currency []byte) uint16 {
 	if !slices.Contains(c.currencies, string(currency)) {
 		if len(c.currencies) == slotCurrenciesMax {
@@ -77,7 +86,7 @@ func (c *classes) number(account, currency []byte) uint16 {
 	return n
 }
 
-// class returns the class of a record, which may be nil.
+// class returns the class number of a record, or classUnknown for a nil record.
 func (r record) class() uint16 {
 	if r == nil {
 		return classUnknown
@@ -109,6 +118,7 @@ func (v *liveView) Slot(key []byte) (class *state.Account, balance []byte, err e
 	return v.classes.accounts[r.class()], balance, nil
 }
 
+// loadSlot reads the balance with a key, and its account, into the cache.
 func (v *liveView) loadSlot(key []byte) error {
 	start := len(v.scratch)
 	v.scratch = decoded.AppendAccountKey(v.scratch, key)
@@ -123,9 +133,8 @@ func (v *liveView) loadSlot(key []byte) error {
 	return err
 }
 
-// fillSlot caches a balance, given the newest element of its account, which is not the cache's own
-// bytes. A value of the balance that is cached already stays. Programs read the element of the
-// account too, so it is cached while that evicts nothing, and always if daily sums need it.
+// fillSlot caches a balance as a slot, given the newest value of its account. That value must not
+// point into the cache. If the cache already has the balance, its value stays.
 func (l *Ledger) fillSlot(key, account, balance []byte) {
 	class := uint16(classNone)
 	if len(account) > 0 {
@@ -136,14 +145,16 @@ func (l *Ledger) fillSlot(key, account, balance []byte) {
 			r.markUsed()
 		}
 	}
+	// Cache the account too if execution needs it: for a balance without a class, and for daily
+	// sums. Programs also read accounts, so cache it as well while that evicts nothing.
 	if class == classNone || l.classes.daily[class] || !l.cache.nearlyFull() {
 		var memory [1 + juno.NameBytesMax]byte
 		l.cache.fill(decoded.AppendAccountKey(memory[:0], key), account)
 	}
 }
 
-// cacheWrite is the one way in which execution changes the cache, because the slots of an account
-// lose their class when it changes.
+// cacheWrite puts a write into the cache. Execution must make all its writes through this function,
+// because a change of an account has to clear the class of the account's slots.
 func (l *Ledger) cacheWrite(key, value []byte, index juno.Index) {
 	l.cache.put(key, value, index)
 	if state.KindOf(key) != state.KindAccount {

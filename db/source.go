@@ -10,8 +10,8 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// Head returns the newest applied entry; a view of it waits until it is projected. Its Hash is
-// zero if the log cannot be read.
+// Head returns the position and the time of the newest applied entry. A view of that entry waits
+// until it is projected. The Hash of the position is zero if the log cannot be read.
 func (l *Ledger) Head() juno.Head { return l.views.Head() }
 
 // HeadAt implements sql.Source.
@@ -24,7 +24,8 @@ func (l *Ledger) HeadAt(at juno.Index) (juno.Head, error) {
 	if err != nil {
 		return juno.Head{}, fmt.Errorf("db: head at %d: %w", at, err)
 	}
-	if at <= l.base { // the log begins after it
+	// The log may not have the entry of the base, so its time comes from the store.
+	if at <= l.base {
 		t, err := l.times.At(at)
 		return juno.Head{Pos: pos, Time: t}, err
 	}
@@ -37,8 +38,8 @@ func (l *Ledger) HeadAt(at juno.Index) (juno.Head, error) {
 
 var _ optional.BatchSource = (*Ledger)(nil)
 
-// BatchEnd returns the last entry of the atomic batch that an applied entry is inside of, or else
-// that entry. Unlike HeadAt it does not read the log.
+// BatchEnd returns the last entry of the atomic batch that an applied entry is inside of. For any
+// other entry it returns at. Unlike HeadAt, it does not read the log.
 func (l *Ledger) BatchEnd(at juno.Index) (juno.Index, error) {
 	return l.whole(context.Background(), at)
 }
@@ -51,8 +52,8 @@ func (l *Ledger) Held() (lo, hi juno.Index) {
 // FirstEntry returns the first entry that is in the log and whose result is known.
 func (l *Ledger) FirstEntry() juno.Index { return l.views.FirstEntry() }
 
-// IndexAt returns the last entry that was committed at or before t, 0 if all that are held came
-// later.
+// IndexAt returns the last entry that was committed at or before t. It returns 0 if all retained
+// entries were committed later.
 func (l *Ledger) IndexAt(ctx context.Context, t juno.Millis) (juno.Index, error) {
 	lo, hi := l.Held()
 	if lo >= hi {
@@ -68,8 +69,8 @@ func (l *Ledger) IndexAt(ctx context.Context, t juno.Millis) (juno.Index, error)
 	return index, err
 }
 
-// View opens the state right after an entry, and waits until it is projected. It shows what the
-// reader of ctx may see.
+// View opens the state right after an entry, and waits until that entry is projected. The view
+// shows only what the reader in ctx may see.
 func (l *Ledger) View(ctx context.Context, at juno.Index) (sql.View, error) {
 	if at < l.base || at > l.Applied() {
 		return nil, l.outside(at)

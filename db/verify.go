@@ -19,16 +19,17 @@ import (
 	"juno/verify"
 )
 
-// verifyStretch is how many entries are handed to an auditor at a time.
+// verifyStretch is the largest number of entries that are handed to an auditor at a time.
 const verifyStretch = 1024
 
-// SnapshotRecord is what a snapshot says of itself, after its file and signatures were verified.
+// SnapshotRecord is the position and the state hash that a snapshot claims, after its file and its
+// signatures were verified.
 type SnapshotRecord struct {
 	Pos       juno.Pos
 	StateHash juno.Hash
 }
 
-// Verify returns a cursor that does the check when its first row is asked for.
+// Verify returns a cursor over the findings of Audit. The check runs when the first row is read.
 func (l *Ledger) Verify(
 	ctx context.Context, request sql.VerifyRequest,
 ) (sql.Cursor[juno.Finding], error) {
@@ -51,11 +52,13 @@ func (l *Ledger) Verify(
 	}), nil
 }
 
-// Audit carries a check out. It calls progress, which may be nil, with how many entries are done
-// and how many there are. The error says that the check could not be carried out.
+// Audit carries out a check and returns its findings. It calls progress, which may be nil, with the
+// number of checked entries and their total. An error means that the check could not be carried
+// out.
 //
-// Signatures and proofs are verified with the keys and members as they were at the newest sync
-// point before the range; all else begins with what the history begins with.
+// A check of signatures or proofs alone begins at the newest sync point before the range, with the
+// keys and members of that state. A check that needs the balances begins with the oldest retained
+// state.
 func (l *Ledger) Audit(
 	ctx context.Context, r sql.VerifyRequest, progress func(done, total juno.Index),
 ) ([]juno.Finding, error) {
@@ -76,7 +79,9 @@ func (l *Ledger) Audit(
 	if err := l.projector.await(ctx, r.To-1); err != nil {
 		return nil, err
 	}
-	if r.Kind == sql.VerifyBalances || r.Kind == sql.VerifyAll { // no state is inside a batch
+	// These checks compare the state at the end of the range, and readers see no state inside an
+	// atomic batch. Extend the range to the end of the batch.
+	if r.Kind == sql.VerifyBalances || r.Kind == sql.VerifyAll {
 		last, err := l.whole(ctx, r.To-1)
 		if err := cmp.Or(err, l.projector.await(ctx, last)); err != nil {
 			return nil, err
@@ -98,6 +103,7 @@ func (l *Ledger) Audit(
 		sql.VerifySignatures: audit.CheckSignatures, sql.VerifyProofs: audit.CheckProofs,
 		sql.VerifyBalances: audit.CheckBalances,
 	}
+	// Return the finding that was asked for, and any other that has failed.
 	if name := wanted[r.Kind]; name != "" {
 		findings = slices.DeleteFunc(findings, func(f juno.Finding) bool {
 			return f.Check != name && f.OK
@@ -143,7 +149,7 @@ func (l *Ledger) auditOptions(ctx context.Context, r sql.VerifyRequest) (*audit.
 	return o, l.auditFrom(o, start)
 }
 
-// members proves who voted in every epoch, from the genesis on.
+// members returns the verified memberships of all epochs, from the genesis on.
 func (l *Ledger) members() (*verify.Memberships, error) {
 	m, err := verify.FromGenesis(l.options.Genesis, l.cluster)
 	if err != nil {
@@ -159,10 +165,12 @@ func (l *Ledger) members() (*verify.Memberships, error) {
 	return m, nil
 }
 
-// auditFrom lets an audit begin at a sync point. At the genesis it needs nothing from the store.
+// auditFrom makes an audit begin at the sync point start. At the genesis the audit needs nothing
+// from the store.
 func (l *Ledger) auditFrom(o *audit.Options, start juno.Index) (err error) {
 	if dropped := l.FirstEntry() - 1; start < dropped {
-		// The log has dropped entries since, so begin at the first point that it continues.
+		// The log has dropped entries after start. Begin at the oldest sync point that the log
+		// still continues. Versions returns the newest first.
 		points, err := l.store.Versions(nil, store.KeyPoint, dropped, o.To, nil)
 		if err != nil {
 			return err
@@ -181,7 +189,7 @@ func (l *Ledger) auditFrom(o *audit.Options, start juno.Index) (err error) {
 	return nil
 }
 
-// balancesAt returns the balances right after an entry.
+// balancesAt returns a function that yields all balances right after an entry.
 func (l *Ledger) balancesAt(
 	at juno.Index,
 ) func(func(account, currency string, amount juno.Amount) bool) error {
@@ -206,8 +214,8 @@ func (l *Ledger) balancesAt(
 	}
 }
 
-// recorded returns the state hashes that this node recorded of entries before to: those of its
-// sync points and its snapshots.
+// recorded returns the state hashes that this node has recorded in its sync points and snapshots,
+// for the entries before to.
 func (l *Ledger) recorded(ctx context.Context, to juno.Index) ([]audit.RecordedState, error) {
 	points, err := l.store.Versions(nil, store.KeyPoint, l.base, to, nil)
 	if err != nil {
@@ -239,7 +247,8 @@ func (l *Ledger) recorded(ctx context.Context, to juno.Index) ([]audit.RecordedS
 	return all, err
 }
 
-// audit feeds an auditor.
+// audit runs an auditor over the log, within the memory limits of the caller, and returns its
+// findings.
 func (l *Ledger) audit(
 	ctx context.Context, o *audit.Options, progress func(done, total juno.Index),
 ) ([]juno.Finding, error) {
@@ -264,6 +273,8 @@ func (l *Ledger) audit(
 	return findings, err
 }
 
+// feed passes the entries after o.Start and before o.To to an auditor, in chunks of bounded size,
+// with their certificates if proofs are checked.
 func (l *Ledger) feed(
 	ctx context.Context, a *audit.Auditor, o *audit.Options, progress func(done, total juno.Index),
 ) error {
@@ -276,6 +287,7 @@ func (l *Ledger) feed(
 		stretch, bytes := make([]juno.Chained, 0, to-from), 0
 		for e, err := range log.Chain(from, to) {
 			if err != nil {
+				// An entry that cannot be read is a finding of the audit, not an error.
 				a.Entries(stretch)
 				a.Damage(from+juno.Index(len(stretch)), err)
 				return nil
@@ -301,6 +313,7 @@ func (l *Ledger) feed(
 	return nil
 }
 
+// feedProofs passes the commit certificates of the entries [from, to) to an auditor.
 func (l *Ledger) feedProofs(a *audit.Auditor, from, to juno.Index) error {
 	if from >= to {
 		return nil
@@ -314,7 +327,7 @@ func (l *Ledger) feedProofs(a *audit.Auditor, from, to juno.Index) error {
 	return nil
 }
 
-// auditChain checks the chain on all cores.
+// auditChain checks the hash chain of the entries [from, to), with several goroutines.
 func (l *Ledger) auditChain(
 	ctx context.Context, from, to juno.Index, progress func(done, total juno.Index),
 ) ([]juno.Finding, error) {
@@ -326,7 +339,7 @@ func (l *Ledger) auditChain(
 	chain := audit.NewChain(start, to)
 	var (
 		group sync.WaitGroup
-		next  atomic.Uint64 // first entry that nobody reads yet
+		next  atomic.Uint64 // the first entry that no goroutine has claimed
 		mu    sync.Mutex
 		done  juno.Index
 	)
@@ -340,7 +353,7 @@ func (l *Ledger) auditChain(
 			}
 			hi := min(lo+chainStretch, to)
 			stretch, bytes := make([]juno.Chained, 0, hi-lo), 0
-			first := lo // of stretch
+			first := lo // the index of the chunk's first entry
 			for e, err := range log.Chain(lo, hi) {
 				if err != nil {
 					chain.Damage(first+juno.Index(len(stretch)), err)
@@ -370,10 +383,11 @@ func (l *Ledger) auditChain(
 	return []juno.Finding{chain.Finish()}, nil
 }
 
-// chainStretch is how many entries one goroutine reads at a time.
+// chainStretch is the number of entries that one goroutine of auditChain claims at a time.
 const chainStretch = 8192
 
-// auditSnapshot checks a snapshot, and that the log leads to its state.
+// auditSnapshot verifies the snapshot at an index, and checks that replaying the log gives its
+// state.
 func (l *Ledger) auditSnapshot(
 	ctx context.Context, index juno.Index, progress func(done, total juno.Index),
 ) ([]juno.Finding, error) {

@@ -11,13 +11,17 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// auditing has an element while an audit for a client runs outside the budget of its statement.
+// auditing is a semaphore of capacity 1. It is held while a client's audit runs outside the memory
+// budget of its statement.
 var auditing = make(chan struct{}, 1)
 
-// limitAudit bounds an audit for a client of a node, until release. It needs a cache and buffers,
-// and so more than any statement: so audits run one at a time, in a quarter of the heap's limit.
-// Where memory is scarce it counts against the budget of its statement instead.
-// Whoever opens a directory audits with all that the machine has.
+// limitAudit sets the memory limits of an audit that a client of a node has asked for. The caller
+// must call release when the audit has ended.
+//
+// An audit needs a cache and buffers, and so more memory than any statement may use. Audits
+// therefore run one at a time, within a quarter of the heap's limit. Where memory is scarce, an
+// audit counts against the budget of its statement instead. A program that opens the directory
+// itself is no client, and audits without a limit.
 func limitAudit(ctx context.Context, o *audit.Options) (release func(), err error) {
 	if budget.ClientOf(ctx) == nil {
 		return func() {}, nil
@@ -44,8 +48,9 @@ func limitAudit(ctx context.Context, o *audit.Options) (release func(), err erro
 	return release, o.Reserve(views.ProgramBytes + 4*views.StretchBytesMax)
 }
 
-// openReplay returns the ledger that an audit executes on. Without one it executes in memory: where
-// that counts against the budget of its statement, and where TMPDIR cannot be written.
+// openReplay returns the temporary ledger on which an audit executes the entries. It returns nil if
+// the audit does not replay, or must execute in memory: when its memory counts against the budget
+// of its statement, or when TMPDIR cannot be written.
 func (l *Ledger) openReplay(o *audit.Options) *Ledger {
 	if !o.Replay || o.Reserve != nil {
 		return nil

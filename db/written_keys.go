@@ -7,22 +7,27 @@ import (
 	"juno/db/state"
 )
 
-// writtenKeys is a Bloom filter of the keys of all elements but references and session elements.
-// The store takes longer to find that it lacks a new account or daily sum than the rest of the
-// entry takes. Only a ledger that has executed every entry itself, as in a rebuild or a
-// verification, knows all keys; the zero value passes any. Like the cache, it is changed by the
-// applying goroutine alone.
+// writtenKeys is a Bloom filter of the keys of all elements except references and session elements.
+// It saves reads of keys that do not exist: the store takes longer to find that it lacks a new
+// account or daily sum than the rest of the entry takes.
+//
+// Only a ledger that has executed every entry itself, as in a rebuild or a verification, knows all
+// keys. Any other ledger has the zero value, which excludes no key. As with the cache, only the
+// applying goroutine changes the filter.
 type writtenKeys struct {
-	seed            maphash.Seed
-	words           []uint64
+	seed maphash.Seed
+	// words are the bits of the filter. Each key sets up to three bits of one word.
+	words []uint64
+	// added counts the keys in the filter, and wordsMax is the length at which words stops growing.
 	added, wordsMax int
 }
 
 const (
-	// writtenKeysShare is how many times smaller than the cache the filter is.
+	// The filter takes at most 1/writtenKeysShare of the cache size.
 	writtenKeysShare = 16
-	// It grows twice by writtenKeysGrowth, so that a small ledger takes little memory. The share of
-	// the bits that are set stays, so it grows while there are writtenKeysWords for each key.
+	// The filter begins small, so that a small ledger takes little memory, and grows twice by the
+	// factor writtenKeysGrowth. Growing does not lower the share of set bits, so it must happen
+	// early: as soon as there are fewer than writtenKeysWords words for each key.
 	writtenKeysGrowth, writtenKeysWords = 16, 4
 )
 
@@ -32,7 +37,7 @@ func newWrittenKeys(cacheBytes int) writtenKeys {
 	return writtenKeys{seed: maphash.MakeSeed(), words: make([]uint64, n), wordsMax: n * growth}
 }
 
-// loadWrittenKeys begins the filter if the ledger begins with the genesis.
+// loadWrittenKeys creates the filter if the ledger is opened at the genesis.
 func (l *Ledger) loadWrittenKeys() error {
 	if l.executed > 0 {
 		return nil
@@ -45,6 +50,7 @@ func (l *Ledger) loadWrittenKeys() error {
 	return err
 }
 
+// place returns the word and the bits that stand for a key.
 func (w *writtenKeys) place(key []byte) (word *uint64, mask uint64) {
 	hash := maphash.Bytes(w.seed, key)
 	at, _ := bits.Mul64(hash, uint64(len(w.words)))
@@ -64,7 +70,8 @@ func (w *writtenKeys) add(key []byte) {
 	*word |= mask
 }
 
-// grow copies each word to all places that its keys may have afterwards.
+// grow enlarges the filter. The keys are not known any more, so it copies each word to all
+// positions that the word's keys may have in the larger filter.
 func (w *writtenKeys) grow() {
 	words := make([]uint64, len(w.words)*writtenKeysGrowth)
 	for i := range words {
@@ -73,7 +80,7 @@ func (w *writtenKeys) grow() {
 	w.words = words
 }
 
-// lacks reports whether a key is known to be that of no element.
+// lacks reports whether it is certain that no element has a key.
 func (w *writtenKeys) lacks(key []byte) bool {
 	if w.words == nil {
 		return false
