@@ -17,31 +17,40 @@ import (
 	"juno/internal/command/journal"
 )
 
-// builtRecords is how many records are written at a time.
+// builtRecords is the number of records at which the builder writes them to the store.
 const builtRecords = 16 << 10
 
-// ErrNotBuilt wraps an error of the log, after which the store is as usable as before.
+// ErrNotBuilt wraps an error in reading the log. The store is as usable after it as before, without
+// the indexes.
 var ErrNotBuilt = errors.New("the secondary indexes were not built")
 
-// builder writes the secondary indexes of a store that lacks them, with the records that its writer
-// would have written. So it can do so again after a crash, or after an earlier release has written.
+// builder writes the secondary indexes of a store that lacks them. It writes exactly the records
+// that the store's writer would have written, with the same versions. So a build can be repeated
+// after a crash, or after an earlier release has written to the store.
 type builder struct {
+	// v is the view at the sync point up to which the indexes are built.
 	v        *View
 	progress juno.Progress // may be nil
-	records  []store.Record
-	open     *openWriter
-	ends     endQueue // of the pending entries that are open at the entry that it has come to
-	// read and swept count the entries that addCommands and addOpen have passed.
+	// records are the records that are not written yet.
+	records []store.Record
+	open    *openWriter
+	// ends has the pending entries that are open at the entry that addOpen has reached, and that
+	// have ended by the sync point.
+	ends endQueue
+	// read and swept count the entries after the base that addCommands and addOpen have passed.
+	// They serve only to report progress.
 	read, swept juno.Index
 }
 
-// BuildSecondary writes the secondary indexes up to a sync point: those of commands from the entry
-// first on, which the log must hold. It calls progress, which may be nil, often.
+// BuildSecondary writes the secondary indexes up to the sync point at. It builds the indexes of
+// commands from the entry first on, which the log must have. It does not sync the store. It calls
+// progress, which may be nil, often.
 func (l *Ledger) BuildSecondary(first, at juno.Index, progress juno.Progress) error {
 	b := &builder{
 		v: l.NewView(context.Background(), at), progress: progress, open: newOpenWriter(l.store),
 	}
 	defer b.v.Close()
+	// addOpen reads the records of addPlaced from the store, so they must be written in between.
 	for _, step := range []func() error{
 		func() error { return b.addCommands(first) }, b.addCreated, b.addReversed, b.addPlaced,
 		b.write, b.addOpen, b.write,
@@ -55,13 +64,15 @@ func (l *Ledger) BuildSecondary(first, at juno.Index, progress juno.Progress) er
 	return nil
 }
 
-// report counts the entries of two steps, each as half. The others cannot tell how much is left.
+// report reports the progress, to which addCommands and addOpen each contribute half. The other
+// steps cannot tell how much work they have left.
 func (b *builder) report() {
 	if total := b.v.at - b.v.l.base; b.progress != nil && total > 0 {
 		b.progress(int((b.read+b.swept)/2), int(total))
 	}
 }
 
+// write writes the collected records to the store, in key order.
 func (b *builder) write() error {
 	slices.SortFunc(b.records, func(x, y store.Record) int { return bytes.Compare(x.Key, y.Key) })
 	b.v.l.store.AwaitCompaction(nil)
@@ -79,7 +90,8 @@ func (b *builder) writeIfFull() error {
 	return b.write()
 }
 
-// addPlaced adds all pending entries, and the tree of those that were open at the base.
+// addPlaced adds the index records of all pending entries. It also adds the first version of the
+// tree, with the pending entries that were open at the base.
 func (b *builder) addPlaced() error {
 	base, w := b.v.l.base, b.v.walkKeys([]byte(journal.PendingPrefix), books.Keys{}, b.v.at)
 	defer w.Close()
@@ -96,6 +108,8 @@ func (b *builder) addPlaced() error {
 		if err == nil && p.Index <= base {
 			err = b.place(w.Key, &p)
 		}
+		// A pending entry from before the base gets the version of the base, like every element of
+		// the snapshot.
 		b.records = appendPlaced(b.records, w.rest(), &p, max(p.Index, base))
 		if err = cmp.Or(err, b.writeIfFull()); err != nil {
 			return err
@@ -103,10 +117,13 @@ func (b *builder) addPlaced() error {
 	}
 }
 
-// place adds a pending entry to the tree, and its end to the queue.
+// place counts a pending entry in the tree, and queues its end if it has ended. It does neither for
+// a pending entry that had ended by the base, or that ended in the entry that placed it. The
+// argument key is the key of its element.
 func (b *builder) place(key []byte, p *journal.Pending) error {
 	ended, since := p.Ended, max(p.Index, b.v.l.base)
-	// A forced capture after an expiry has replaced the index of that.
+	// A forced capture after the expiry has replaced the index of the expiry in p.Ended. The
+	// pending entry was open only until it expired, which its previous version shows.
 	if p.State == journal.StateCaptured && p.Expires != 0 && ended > since {
 		before, _, err := store.Parsed(b.v.l.store, key, ended-1, journal.ParsePending)
 		if err != nil {
@@ -123,7 +140,9 @@ func (b *builder) place(key []byte, p *journal.Pending) error {
 	return nil
 }
 
-// addOpen adds the versions of the tree after the base.
+// addOpen adds the versions of the tree after the base. It visits the pending entries in the order
+// in which they were placed, and takes their ends from b.ends in between. So the tree sees the
+// changes in the order of the log, as it does under an Indexer.
 func (b *builder) addOpen() error {
 	c := b.v.newIndexCursor(store.AccountPrefix(store.IndexPlaced, store.AnyAccount),
 		span{b.v.l.base + 1, b.v.at + 1})
@@ -150,7 +169,8 @@ func (b *builder) addOpen() error {
 	}
 }
 
-// advance ends the pending entries that end before an entry, and goes to its block.
+// advance removes from the tree the pending entries that ended before the entry at index. It then
+// moves the tree's writer to the block of that entry.
 func (b *builder) advance(index juno.Index) (err error) {
 	for err == nil && len(b.ends) > 0 && b.ends[0].to < index {
 		end, _ := heap.Pop(&b.ends).(span)
@@ -164,7 +184,7 @@ func (b *builder) advance(index juno.Index) (err error) {
 	return cmp.Or(err, b.writeIfFull())
 }
 
-// addCreated adds the entries that made accounts.
+// addCreated adds a record for each entry after the base that created an account.
 func (b *builder) addCreated() error {
 	w := b.v.walkKeys([]byte{byte(state.KindAccount)}, books.Keys{}, b.v.at)
 	defer w.Close()
@@ -185,7 +205,8 @@ func (b *builder) addCreated() error {
 	}
 }
 
-// addCommands adds the records of AppendRare.
+// addCommands reads the entries from first on with their results, and adds the records that
+// AppendRare returns for them.
 func (b *builder) addCommands(first juno.Index) error {
 	entries := rangeScan{
 		Range: sql.Range{From: first, To: b.v.at + 1}, ctx: b.v.ctx, size: stretchEntries,
@@ -196,6 +217,8 @@ func (b *builder) addCommands(first juno.Index) error {
 		b.read = entries.From - 1 - b.v.l.base
 		b.report()
 		stretch, err := entries.load()
+		// Damage to the store is fatal. Any other error comes from the log, and the ledger can
+		// start without the indexes.
 		if errors.Is(err, store.ErrDamaged) {
 			return err
 		}
@@ -208,6 +231,7 @@ func (b *builder) addCommands(first juno.Index) error {
 				return b.v.l.store.Damaged(fmt.Errorf("its result does not fit the log: %w", err))
 			}
 		}
+		// The next load reuses this memory.
 		entries.decoder.spare = stretch
 		if err := b.writeIfFull(); err != nil {
 			return err
@@ -216,7 +240,8 @@ func (b *builder) addCommands(first juno.Index) error {
 	return nil
 }
 
-// endQueue is a heap of the entries in which pending entries are open, by their end.
+// endQueue is a heap of pending entries, with the earliest end first. Each span is the range in
+// which one of them is open: from the entry that placed it to the entry that ended it.
 type endQueue []span
 
 // Len implements heap.Interface.

@@ -9,35 +9,45 @@ import (
 	"juno/db/internal/store"
 )
 
-// stepsPerSeek is over how many records a walk steps before it seeks.
+// stepsPerSeek is the number of unwanted records that a cursor steps over before it seeks instead.
 const stepsPerSeek = 8
 
-// indexCursor reads the records of a secondary index whose keys are a prefix, an entry of a range
-// and maybe a name, in that order. It must be closed.
+// indexCursor reads the records of a secondary index for a range of entries, in ascending order.
+// Their keys consist of a prefix, the index of an entry (8 bytes) and, in some indexes, a name. The
+// cursor must be closed.
 type indexCursor struct {
 	v      *View
 	walk   *store.Walk
 	prefix []byte
-	in     span        // what is left
-	open   *openReader // if not nil, only the entries that it has are wanted
+	// in is the part of the range that remains to be read.
+	in span
+	// open, if not nil, limits the cursor to the entries that may have placed a pending entry that
+	// is still open.
+	open *openReader
 
+	// index is the entry of the current record.
 	index juno.Index
-	name  []byte // until the next step
+	// name is the rest of the current key, and is valid until the next step. It is nil before the
+	// first step and after restart, which makes next seek.
+	name []byte
 }
 
+// newIndexCursor returns a cursor over the records with a prefix, for the entries of a range up to
+// the view's index.
 func (v *View) newIndexCursor(prefix []byte, in span) *indexCursor {
-	// The key bounds the entries. A walk at the view's own index would step over all later ones.
+	// The index in the key already limits the entries, so the walk reads the newest version of the
+	// store. A walk at the view's own index would step over all later records, one by one.
 	walk := v.l.store.NewWalk(prefix, v.newest())
 	in.to = min(in.to, v.at+1)
 	return &indexCursor{v: v, walk: walk, prefix: slices.Clip(prefix), in: in}
 }
 
-// newest returns the last entry of the ledger, which may be later than that of the view.
+// newest returns the last applied entry of the ledger, or the view's entry if that is later.
 func (v *View) newest() juno.Index { return max(v.at, v.l.Applied()) }
 
 func (c *indexCursor) close() { c.walk.Close() }
 
-// restart goes on with another part of the range.
+// restart makes the cursor continue with another range.
 func (c *indexCursor) restart(in span) { c.in, c.name = in, nil }
 
 // next goes to the next record, and reports whether there is one.
@@ -62,7 +72,8 @@ func (c *indexCursor) next() (more bool, err error) {
 	return false, nil
 }
 
-// take reads the key, and moves the range to the first entry that is wanted from there on.
+// take decodes the current key into c.index and c.name. It moves the beginning of the range to the
+// first wanted entry at or after c.index.
 func (c *indexCursor) take() (err error) {
 	rest := c.walk.Key[len(c.prefix):]
 	if len(rest) < 8 {

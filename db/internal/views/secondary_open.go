@@ -9,24 +9,33 @@ import (
 	"juno/db/internal/store"
 )
 
-// The store removes no record, so a list of the open pending entries would keep the ended ones. A
-// tree over the log's indexes says instead which entries have placed any that are still open. A
-// leaf counts those of each of 64 entries, and a node above it has 1 for each child that is not
-// empty. Changed nodes are written with the last entry of each block, so they are a function of the
-// log, and every version of the tree can be read.
+// This file has the index that finds open pending entries. The store never removes a record, so a
+// plain list of them would also keep all that have ended. The index is instead a tree over the
+// indexes of the log, which tells which entries have placed a pending entry that is still open.
+//
+// A leaf covers 64 consecutive entries, and has the number of open pending entries that each of
+// them has placed. A node above the leaves has 64 children, and has 1 for each child that is not
+// empty. For example, a hold that entry 130 has placed counts in position 2 of leaf 2, and so
+// position 2 of the first node of level 1 is 1.
+//
+// The changed nodes are written once for each block of entries (store.BlockOf), with the version of
+// the block's last entry. The records are therefore a function of the log, and the tree can be read
+// as of any index.
 
 const (
 	openBits   = 6
 	openFanout = 1 << openBits
 	// openLevels is enough for 2^48 entries.
 	openLevels = 8
-	// openNodesKept bounds the nodes that the writer keeps in memory from one write to the next.
+	// openNodesKept is the largest number of nodes that the writer keeps in memory from one write
+	// to the store to the next.
 	openNodesKept = 1 << 13
 )
 
+// openNode has one count for each child of a node, or for each entry of a leaf.
 type openNode [openFanout]uint32
 
-// openPlace names a node. Leaves have level 0.
+// openPlace identifies a node by its level and its number within that level. Leaves have level 0.
 type openPlace struct {
 	level  uint8
 	number uint64
@@ -36,8 +45,8 @@ func (p openPlace) key() []byte {
 	return juno.AppendU64(append(store.IndexPrefix(store.IndexOpen), p.level), p.number)
 }
 
-// appendOpenNode appends the canonical bytes: a bit for each count that is not 0, the lowest for
-// the first (8), and those counts (uvarints).
+// appendOpenNode appends the canonical bytes of a node. They are a mask (8 bytes) whose bit i is
+// set if count i is not 0, followed by the counts that are not 0 (uvarints).
 func appendOpenNode(b []byte, n *openNode) []byte {
 	var used uint64
 	for i, count := range n {
@@ -67,12 +76,16 @@ func parseOpenNode(b []byte) (n openNode, _ error) {
 	return n, d.Done()
 }
 
-// openWriter changes the tree. It is told of the entries in order.
+// openWriter updates the tree. It must be given the changes in the order of the log.
 type openWriter struct {
 	store *store.Store
-	block uint64         // of the changes
-	added map[uint64]int // by the entry that placed them
-	// nodes has the newest version of all that may not be in the store yet, and of some others.
+	// block is the block of entries whose changes are being collected.
+	block uint64
+	// added has the net change of each count in that block, by the index of the entry that placed
+	// the pending entries.
+	added map[uint64]int
+	// nodes has the newest version of every node that may not be in the store yet, and caches some
+	// other nodes.
 	nodes map[openPlace]*openNode
 }
 
@@ -80,10 +93,12 @@ func newOpenWriter(s *store.Store) *openWriter {
 	return &openWriter{store: s, added: map[uint64]int{}, nodes: map[openPlace]*openNode{}}
 }
 
-// add notes that an entry of the current block has placed (1) or ended (-1) a pending entry.
+// add records that an entry of the current block has placed (n is 1) or ended (n is -1) a pending
+// entry. The argument placed is the index of the entry that placed it.
 func (w *openWriter) add(placed juno.Index, n int) { w.added[uint64(placed)] += n }
 
-// advance makes the block of an entry the current one, and appends the records of the one before.
+// advance makes the block of the entry at index the current block. If that is another block, it
+// first appends the records of the previous one.
 func (w *openWriter) advance(all []store.Record, index juno.Index) (_ []store.Record, err error) {
 	if block := store.BlockOf(index); block != w.block {
 		all, err = w.flush(all, store.BlockStart(w.block+1)-1)
@@ -92,15 +107,20 @@ func (w *openWriter) advance(all []store.Record, index juno.Index) (_ []store.Re
 	return all, err
 }
 
-// flush appends the nodes that have changed, as versions of an entry.
+// flush applies the collected changes to the tree, and appends a record for each changed node, with
+// the version of the entry at.
 func (w *openWriter) flush(all []store.Record, at juno.Index) ([]store.Record, error) {
 	added := w.added
 	defer clear(w.added)
+	// Work from the leaves up. On each level, added has the changes of the counts. above collects
+	// the changes for the next level: 1 for a node that was empty and is not any more, and -1 for
+	// the reverse.
 	for level := uint8(0); level < openLevels && len(added) > 0; level++ {
 		maps.DeleteFunc(added, func(_ uint64, n int) bool { return n == 0 })
 		above := map[uint64]int{}
 		for children := slices.Sorted(maps.Keys(added)); len(children) > 0; {
 			place := openPlace{level, children[0] >> openBits}
+			// Read the version before at, because a crash may have left this flush's own records.
 			node, err := w.node(place, at-1)
 			if err != nil {
 				return nil, err
@@ -124,7 +144,7 @@ func (w *openWriter) flush(all []store.Record, at juno.Index) ([]store.Record, e
 	return all, nil
 }
 
-// used returns what the node counts as in its parent.
+// used returns the count that a node has in its parent: 0 if it is empty, and otherwise 1.
 func (n *openNode) used() int {
 	if *n == (openNode{}) {
 		return 0
@@ -132,6 +152,8 @@ func (n *openNode) used() int {
 	return 1
 }
 
+// node returns the newest version of a node, which the caller may change. A node that is not in
+// memory is read from the store as of the entry at, and is empty if the store lacks it.
 func (w *openWriter) node(place openPlace, at juno.Index) (*openNode, error) {
 	if known := w.nodes[place]; known != nil {
 		return known, nil
@@ -141,26 +163,29 @@ func (w *openWriter) node(place openPlace, at juno.Index) (*openNode, error) {
 	return &node, err
 }
 
-// written says that all records so far are in the store.
+// written tells the writer that all records so far are in the store, so that it may drop its nodes.
 func (w *openWriter) written() {
 	if len(w.nodes) > openNodesKept {
 		clear(w.nodes)
 	}
 }
 
-// openReader reads one version of the tree.
+// openReader reads the tree as of the entry at.
 type openReader struct {
 	store *store.Store
 	at    juno.Index
-	// path has the node of each level that was read last, and numbers its number plus one.
+	// path has the node that was last read on each level. numbers has the number of that node plus
+	// one, so that 0 means none.
 	path    [openLevels]openNode
 	numbers [openLevels]uint64
 }
 
-// next returns the first entry from one on whose pending entries may be open. The tree lacks the
-// block that is not complete, so that may be any entry there.
+// next returns the first entry at or after from that may have placed a pending entry that is still
+// open. The tree does not cover the incomplete block, so every entry from the beginning of that
+// block on qualifies.
 func (r *openReader) next(from juno.Index) (juno.Index, error) {
 	end := store.BlockStart(store.BlockOf(r.at + 1))
+	// Climb while the rest of a node is empty, and descend into the first child that is not.
 	for level := uint8(0); from < end && level < openLevels; {
 		shift := openBits * level
 		place, first := openPlace{level, uint64(from) >> shift >> openBits}, from>>shift%openFanout

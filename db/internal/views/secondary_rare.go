@@ -15,20 +15,24 @@ import (
 	"juno/internal/command/journal"
 )
 
-// The state shows neither cosignatures nor a setting that a group has changed and put back. So the
-// secondary indexes of both are made from the commands and their results.
+// The state shows neither cosignatures, nor an account setting that a group has changed and then
+// changed back. The secondary indexes of cosigned commands and altered accounts are therefore
+// computed from the commands and their results. This file also has the queries for those two
+// indexes and for the index of created accounts.
 
 var setAccountWord = []byte(journal.SetAccount.String())
 
-// present is the value of a record whose key says all.
+// present is the value of an index record, whose key has all the information.
 var present = []byte{1}
 
 // AppendRare appends the index records of an entry that is cosigned or may have changed an existing
-// account. Commands and effects spell out the words that it looks for, so it parses few of them.
+// account. It appends nothing for other entries.
 func AppendRare(all []store.Record, e *juno.Entry, r *juno.Result) ([]store.Record, error) {
 	if e.Type != juno.EntryCommand {
 		return all, nil
 	}
+	// Few entries need to be parsed. A change of an account spells out its verb in the command, or
+	// its operation in the effects of a program. Cosigners show in the form of the payload.
 	alters := r.Status == juno.StatusOK && (bytes.Contains(e.Payload, setAccountWord) ||
 		strings.Contains(r.Program, string(hopper.OpRotate)))
 	if !alters && !form.Is(e.Payload, form.Several) {
@@ -38,6 +42,7 @@ func AppendRare(all []store.Record, e *juno.Entry, r *juno.Result) ([]store.Reco
 	if len(c.Cosigners) > 0 {
 		all = append(all, entryRecord(store.IndexPrefix(store.IndexCosigned), e.Index))
 	}
+	// Outside the journal language, only a program can change an account, and its result has gas.
 	if !alters || malformed != nil || c.Language != juno.LanguageJournal && r.Gas == 0 {
 		return all, nil
 	}
@@ -51,7 +56,7 @@ func AppendRare(all []store.Record, e *juno.Entry, r *juno.Result) ([]store.Reco
 	return all, nil
 }
 
-// entryRecord returns the record that names an entry under a prefix.
+// entryRecord returns the record whose key is a prefix followed by the index of an entry.
 func entryRecord(prefix []byte, index juno.Index) store.Record {
 	return store.RecordAt(juno.AppendU64(prefix, uint64(index)), present, index)
 }
@@ -60,6 +65,7 @@ func createdRecord(index juno.Index) store.Record {
 	return entryRecord(store.IndexPrefix(store.IndexCreated), index)
 }
 
+// alteredBy returns the accounts whose settings some statements set, or whose guards they rotate.
 func alteredBy(statements []effects.Applied) (accounts []string) {
 	for i := range statements {
 		st := &statements[i]
@@ -75,7 +81,9 @@ func alteredBy(statements []effects.Applied) (accounts []string) {
 	return accounts
 }
 
-// withAnyAccount returns the names under which something of some accounts is indexed.
+// withAnyAccount returns the names under which an entry about some accounts is indexed: each
+// account once, and store.AnyAccount. It returns nil for no accounts. It may overwrite its
+// argument.
 func withAnyAccount(accounts []string) []string {
 	if len(accounts) == 0 {
 		return nil
@@ -85,11 +93,12 @@ func withAnyAccount(accounts []string) []string {
 	return slices.Compact(accounts)
 }
 
-// rareMax bounds the ranges that are read from an index at a time.
+// rareMax is the largest number of ranges that one call of rareEntries reads from an index.
 const rareMax = 1 << 20
 
-// rareEntries returns at least the entries of a range that are under a prefix, in an index that
-// begins with the entry first.
+// rareEntries returns the entries of a range that have a record under a prefix, in an index that
+// begins with the entry first. The result may have other entries too: it includes every part of the
+// range for which the index was not read.
 func (v *View) rareEntries(prefix []byte, first juno.Index, in span) (found spans, _ error) {
 	indexed := span{max(in.from, first), min(in.to, v.l.secondary.last+1)}
 	c := v.newIndexCursor(prefix, indexed)
@@ -100,6 +109,7 @@ func (v *View) rareEntries(prefix []byte, first juno.Index, in span) (found span
 			found = found.add(c.index)
 			continue
 		}
+		// There are too many ranges. Treat the rest as if it were not indexed.
 		if more {
 			indexed.to = c.index
 		}
@@ -108,25 +118,25 @@ func (v *View) rareEntries(prefix []byte, first juno.Index, in span) (found span
 	}
 }
 
-// creatingEntries returns at least the entries of a range that make an account. In an open ledger
-// any payment can be one.
+// creatingEntries returns a superset of the entries of a range that create an account. In an open
+// ledger any payment can do so.
 func (v *View) creatingEntries(in span) (spans, error) {
 	return v.rareEntries(store.IndexPrefix(store.IndexCreated), 1, in)
 }
 
-// alteringEntries returns at least the entries of a range that change an existing account.
+// alteringEntries returns a superset of the entries of a range that change an existing account.
 func (v *View) alteringEntries(account string, in span) (spans, error) {
 	return v.rareEntries(store.AccountPrefix(store.IndexAltered, account), v.l.secondary.first, in)
 }
 
-// changingEntries returns at least the entries of a range that make or change any account.
+// changingEntries returns a superset of the entries of a range that create or change any account.
 func (v *View) changingEntries(in span) (spans, error) {
 	made, errMade := v.creatingEntries(in)
 	altered, err := v.alteringEntries(store.AnyAccount, in)
 	return append(made, altered...), cmp.Or(errMade, err)
 }
 
-// cosignedEntries returns at least the entries of a range that have a cosignature.
+// cosignedEntries returns a superset of the entries of a range that have a cosignature.
 func (v *View) cosignedEntries(in span) (spans, error) {
 	return v.rareEntries(store.IndexPrefix(store.IndexCosigned), v.l.secondary.first, in)
 }

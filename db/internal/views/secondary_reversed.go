@@ -9,16 +9,19 @@ import (
 	"juno/internal/command/journal"
 )
 
-// The state says under an entry's reference what has reversed it. The secondary index says which
-// entries are worth asking for. A record stays when a refund comes back, so it has too many at
-// worst, and serves every AS OF.
+// The element of a journal entry's reference records which entry has reversed it. The secondary
+// index in this file lists the entries that were ever reversed, so that a query looks up only their
+// references. A record stays even if the refund is itself reversed. At worst the index therefore
+// has too many entries, and it is valid for every AS OF.
 
-// hasReference reports whether the key of an element is that of a journal.Reference.
+// hasReference reports whether the element with a key is a journal.Reference. The ids of payments
+// share the kind of references, but have other values.
 func hasReference(key []byte) bool {
 	return store.IsReference(key) && !bytes.HasPrefix(key, []byte(journal.IDPrefix))
 }
 
-// appendReversed appends the records for a reference as an entry has written it.
+// appendReversed takes a reference as the entry at has written it. If that entry has reversed the
+// reference's journal entry, it appends the index record.
 func appendReversed(all []store.Record, ref *journal.Reference, at juno.Index) []store.Record {
 	if ref.ReversedBy != at {
 		return all
@@ -33,9 +36,12 @@ func (b *builder) addReversed() error {
 	defer w.Close()
 	for {
 		more, err := w.Next()
+		// The ids sort after all references, so the first id ends the walk.
 		if !more || err != nil || !hasReference(w.Key) {
 			return err
 		}
+		// Go through the versions of the reference from the newest back to the one that created it,
+		// or to the base.
 		for value, at := w.Value, w.Changed; value != nil && at > l.base; {
 			ref, err := journal.ParseReferenceHead(value)
 			if err != nil {
@@ -55,8 +61,8 @@ func (b *builder) addReversed() error {
 	}
 }
 
-// reversedEntries returns at least the entries of a range of which a journal entry or the group is
-// reversed. It gives up with errTooMany once it has read limit records.
+// reversedEntries returns a superset of the entries of a range in which a journal entry or the
+// whole group is reversed. It gives up with errTooMany once it has read limit records.
 func (v *View) reversedEntries(in span, limit int) (found spans, _ error) {
 	if !v.hasSecondary() {
 		targets, err := v.targetsOfReversals()
@@ -73,13 +79,14 @@ func (v *View) reversedEntries(in span, limit int) (found spans, _ error) {
 	return nil, errTooMany
 }
 
-// byReverses returns the entries that may reverse those of one command: each has changed their
-// references.
+// byReverses returns the entries that may have reversed a journal entry of the command at
+// q.Reverses. Every such reversal has changed one of that command's references.
 func (v *View) byReverses(q *lookup) (found spans, _ error) {
 	if q.Reverses > v.at {
 		return nil, nil
 	}
-	if q.Reverses < v.l.FirstEntry() { // only the command has the references
+	// The names of the references are only in the command, which the log no longer has.
+	if q.Reverses < v.l.FirstEntry() {
 		return nil, errTooMany
 	}
 	e, err := v.entryAt(depthOps, q.Reverses)
@@ -98,7 +105,7 @@ func (v *View) byReverses(q *lookup) (found spans, _ error) {
 	return found, err
 }
 
-// addChanges adds the retained entries that wrote an element.
+// addChanges adds to found the entries after the base that wrote an element.
 func (v *View) addChanges(found spans, key []byte) (spans, error) {
 	for at := v.at; at > v.l.base && v.ctx.Err() == nil; {
 		value, changed, err := v.l.store.Element(key, at)
