@@ -14,23 +14,27 @@ import (
 
 const accountStateTag = "juno1/account-state"
 
-// stateCost is what "expect state" costs besides the balances that it scans. It is part of
-// juno.RulesAtomic.
+// stateCost is the gas that "expect state" costs in addition to the balances that it scans. It is
+// part of juno.RulesAtomic.
 const stateCost = 100
 
-// AccountState is what the preconditions of a group can say of an account.
+// AccountState is the state of an account, as the preconditions of a group can refer to it.
 type AccountState struct {
 	Exists bool
-	// Digest is the journal.Digest, in hex, of a tag, the name, the account's element (empty if
-	// there is none), the currency and the element of each balance, and the key and the element of
-	// its pending sums, each with its length.
+	// Digest changes whenever the account does. It is the journal.Digest, in hex, of these parts: a
+	// tag, the name, the account's element (empty if there is none), the currency and the element
+	// of each balance, and the key and the element of each pending sum. Each part after the tag has
+	// its length.
 	Digest   string
 	Versions map[string]uint64 // Balance.Changes, by currency
 }
 
-// States calls yield for each of some accounts that a precondition of a client can name and the
-// reader of the view may see, until it returns an error. The view is as for Try. In place of an
-// account it takes a key of Rehearsal.Keys, of which it gives only the digest.
+// States calls yield with the state of each of some accounts, until yield returns an error. It
+// leaves out the accounts that the client's preconditions cannot name, or that the reader of the
+// view may not see. The view is as for Try.
+//
+// In place of an account, States also accepts a key from Rehearsal.Keys. The state of such a key
+// has only a digest.
 func (m *Machine) States(
 	view View, client string, accounts []string, yield func(account string, s AccountState) error,
 ) error {
@@ -57,6 +61,8 @@ func (m *Machine) States(
 		if err != nil {
 			return err
 		}
+		// The digest of a reference covers only the entries in the scope. Mark a digest that was
+		// computed under another scope than the client's own.
 		if !sameScope && k.Lock().Kind() == statekey.Reference {
 			s.Digest = statekey.OtherScope + s.Digest
 		}
@@ -67,8 +73,8 @@ func (m *Machine) States(
 	return nil
 }
 
-// hasState reports whether every movement of an account changes its state. TransitAccount has
-// movements, and no balance.
+// hasState reports whether every movement of an account's money changes its state. That is false
+// for TransitAccount, which has movements but no balance.
 func hasState(account string) bool { return account != TransitAccount }
 
 // stateOf returns the state of an account, which need not exist.
@@ -103,7 +109,8 @@ func stateOf(view View, name string) (s AccountState, err error) {
 	return s, err
 }
 
-// checkState refuses a group that expects another state of an account, or of another key.
+// checkState refuses a group whose "expect state" does not match the state of an account, or of
+// another key of package statekey.
 func (j *journalRun) checkState(e *journal.Expectation) error {
 	k, digest := statekey.Account.Key(e.Account), e.State
 	if j.progress.follows(juno.RulesHold) {
@@ -111,6 +118,7 @@ func (j *journalRun) checkState(e *journal.Expectation) error {
 	}
 	switch {
 	case j.shows(k):
+		// The sender may read this state.
 	case k.Kind() != statekey.Account:
 		return refuse(juno.CodeConflict, "%q has no such state that the sender may read", e.Account)
 	case !j.scope.Covers(e.Account):
@@ -118,7 +126,8 @@ func (j *journalRun) checkState(e *journal.Expectation) error {
 	default:
 		return refuse(juno.CodeReserved, "account %s has no state", e.Account)
 	}
-	if j.cost == 0 { // only the first scan waits for the store
+	// Only the first scan of a command waits for the store, so only the first is charged for that.
+	if j.cost == 0 {
 		j.cost = cost.Scan
 	}
 	s, values, err := j.stateOfKey(k)

@@ -10,8 +10,8 @@ import (
 	"juno/internal/command/replay"
 )
 
-// atomicBytesMax bounds the memory that the writes and results of an atomic batch take while it is
-// decided. It is part of juno.RulesAtomic.
+// atomicBytesMax bounds the memory that the writes and results of an atomic batch take while the
+// batch is decided. It is part of juno.RulesAtomic.
 const atomicBytesMax = 128 << 20
 
 var errAtomicRules = fmt.Errorf("an atomic batch needs rules version %d: an administrator raises "+
@@ -28,25 +28,30 @@ func refuseAtomicBudget(budget uint64) *Refusal {
 	return refuse(juno.CodeBatch, "the atomic batch needs more than its budget of %d gas", budget)
 }
 
-// verdict says whether an atomic batch applies.
+// verdict is the decision whether an atomic batch applies.
 type verdict struct {
-	head    juno.Index
-	budget  uint64
-	decided bool // false while Decide tries the commands
-	// culprit is the entry whose refusal ends the batch; 0 if the batch applies.
+	// head is the entry of the batch's head, and budget is the gas of the whole batch.
+	head   juno.Index
+	budget uint64
+	// decided is false while Decide is trying the commands.
+	decided bool
+	// culprit is the entry whose refusal causes the whole batch to be refused, or 0 if the batch
+	// applies.
 	culprit juno.Index
-	// own is the result of the culprit, and others that of every other command.
+	// own is the result of the culprit, and others is the result of every other command.
 	own, others juno.Result
-	// retry is set once the batch is known to be one, if it restates accounts.
+	// retry is set for the second attempt at a batch that has turned out to be a retry and restates
+	// accounts (atomic_retry.go). It is the first command that repeats an earlier one.
 	retry repetition
-	// deferred is the refusal of the first command that applies only if the batch is a retry.
+	// deferred is the first refusal that does not count if the batch turns out to be a retry, such
+	// as the refusal to create an account that exists.
 	deferred juno.Outcome
 }
 
-// Decide finds out whether an atomic batch applies, by executing it on a copy of what it changes.
-// The entries are its head and its commands, and the view is the state before them. Apply, which
-// then gets the same entries, applies all commands or refuses all. Errors are those of Apply.
-// Decide may read the entries twice.
+// Decide determines whether an atomic batch applies, by executing it on a copy of the elements that
+// it changes. The entries are the head and the commands of the batch, and the view is the state
+// before them. The caller then passes the same entries to Apply, which applies all commands or
+// refuses all. Decide may read the entries twice. It returns the same errors as Apply.
 func (m *Machine) Decide(view View, entries iter.Seq[*juno.Entry]) error {
 	t := attempt{state: newAttemptView(view)}
 	m.verdict = verdict{}
@@ -54,13 +59,15 @@ func (m *Machine) Decide(view View, entries iter.Seq[*juno.Entry]) error {
 	if err != nil || m.verdict.culprit != 0 || !t.restates || t.first.entry == 0 {
 		return err
 	}
-	t.state.discard() // the commands that restate accounts have other results in a retry
+	// The batch is a retry. The commands that restate accounts have other results in a retry, so
+	// execute it again.
+	t.state.discard()
 	m.verdict = verdict{retry: t.first}
 	t = attempt{state: &attemptView{overlay: newOverlay(view)}}
 	return t.decide(m, entries)
 }
 
-// decide executes the entries until the verdict of m is final.
+// decide executes entries until the verdict of m is final.
 func (t *attempt) decide(m *Machine, entries iter.Seq[*juno.Entry]) error {
 	for e := range entries {
 		if err := t.try(m, e); err != nil {
@@ -79,18 +86,26 @@ func (t *attempt) decide(m *Machine, entries iter.Seq[*juno.Entry]) error {
 	return errors.New("decide an atomic batch: its last commands are missing")
 }
 
-// attempt is the execution of an atomic batch that is not decided.
+// attempt is one execution of an atomic batch that is not decided yet.
 type attempt struct {
-	state       *attemptView
-	fx          Effects
-	result      juno.Result // here, so that a keeper can be given its address without an allocation
+	state *attemptView
+	fx    Effects
+	// result is the result of the current entry. It is a field so that its address can be passed to
+	// a batchKeeper without an allocation.
+	result juno.Result
+	// resultBytes is the total size of the results so far.
 	resultBytes int
-	changed     bool       // a command has changed something
-	restates    bool       // a command has restated an account
-	first       repetition // of the first command that repeats an earlier entry
+	// changed is true if a command that neither is a replay nor restates an account has changed an
+	// element.
+	changed bool
+	// restates is true if a command has restated an account.
+	restates bool
+	// first is the first command that is a replay, or zero.
+	first repetition
 }
 
-// try executes the next entry, and notes in the verdict of m if that ends the batch.
+// try executes the next entry. If that causes the batch to be refused, it records this in the
+// verdict of m.
 func (t *attempt) try(m *Machine, e *juno.Entry) error {
 	v := &m.verdict
 	if v.head == 0 {
@@ -119,6 +134,7 @@ func (t *attempt) try(m *Machine, e *juno.Entry) error {
 	first, replayed := replay.First(&result)
 	switch {
 	case replayed && first.Index > v.head:
+		// The command repeats an earlier command of this same batch.
 		v.blame(e.Index, refuseTwice.Result())
 	case result.Status != juno.StatusOK:
 		v.blame(e.Index, result)
@@ -131,12 +147,15 @@ func (t *attempt) try(m *Machine, e *juno.Entry) error {
 	case t.first.entry == 0:
 		t.first = repetition{entry: e.Index, of: first.Index, time: first.Time}
 	}
+	// The batch cannot be a retry if it is refused, if it has changed something, or if it has ended
+	// without any replay. A deferred refusal then counts.
 	noRetry := v.culprit != 0 || t.changed || m.BatchLeft() == 0 && t.first.entry == 0
 	switch {
 	case v.deferred.Index != 0 && noRetry:
 		v.blame(v.deferred.Index, v.deferred.Result)
 	case v.culprit == 0 && t.changed && t.first.entry != 0:
-		// If the batch is a retry, its commands without a reference would be paid a second time.
+		// The batch mixes replays with new commands. If it is a retry, its commands without a
+		// reference would be paid a second time.
 		v.blame(t.first.entry, refuse(juno.CodeReference, "the reference was used by entry %d for "+
 			"the same content, and other commands of the atomic batch are new",
 			t.first.of).Result())
@@ -144,13 +163,15 @@ func (t *attempt) try(m *Machine, e *juno.Entry) error {
 	return nil
 }
 
+// blame refuses the batch because of the entry culprit, which gets the given result.
 func (v *verdict) blame(culprit juno.Index, result juno.Result) {
 	v.culprit, v.own = culprit, result
 	v.others = refuse(juno.CodeAtomic, "not applied: command %d of the atomic batch was refused",
 		culprit-v.head).Result()
 }
 
-// check returns an error unless the verdict is on the batch at head, and allows a result in it.
+// check is an assertion on each entry of an atomic batch. It returns an error if Decide was not
+// called for the batch at head, or if a batch that was decided to apply has a refused command.
 func (v *verdict) check(head juno.Index, r *juno.Result) error {
 	if v.head != head {
 		return fmt.Errorf("the atomic batch at entry %d was not given to Decide", head)
@@ -165,7 +186,8 @@ func (v *verdict) check(head juno.Index, r *juno.Result) error {
 // aborts reports whether the command is in an atomic batch that is refused.
 func (r *run) aborts() bool { return r.progress.atomic && r.m.verdict.culprit != 0 }
 
-// member is statement for a command of an atomic batch.
+// member executes a command of an atomic batch, according to the verdict and within the batch's
+// budget.
 func (r *run) member(c *juno.Command) (juno.Result, error) {
 	v := &r.m.verdict
 	switch {
@@ -181,8 +203,9 @@ func (r *run) member(c *juno.Command) (juno.Result, error) {
 	return result, err
 }
 
-// abort refuses a command of an atomic batch. An idempotency key keeps its meaning: it gives its
-// first result, or it is used up by this refusal.
+// abort returns the result of a command in a refused atomic batch. An idempotency key keeps its
+// meaning: a key that was used before the batch gives its first result, and a new key is used up by
+// this refusal.
 func (r *run) abort(c *juno.Command) (juno.Result, error) {
 	v := &r.m.verdict
 	j := journalRun{run: r}

@@ -5,18 +5,21 @@ import (
 	"juno/internal/command/replay"
 )
 
-// Commands about accounts have no reference. Since juno.RulesParties, one that finds its account as
-// it wants it does not keep an atomic batch from being a replay. Only the other commands tell
-// whether the batch is one, so Decide executes such a retry twice.
+// A client may send an atomic batch again, and the retry is recognized by the references of its
+// commands. But commands that create or configure accounts have no reference. Such a command
+// restates an account if the account already is as the command wants it. Since juno.RulesParties,
+// that does not keep the batch from being a replay. Only the other commands show whether the batch
+// is a retry, so Decide executes such a batch twice.
 
-// repetition is a command that repeats an earlier one, such as entry 20 of entry 12.
+// repetition is a command that repeats an earlier one. If entry 20 repeats entry 12, the field
+// entry is 20, and the field of is 12.
 type repetition struct {
 	entry, of juno.Index
-	time      juno.Millis // of the earlier one
+	time      juno.Millis // the time of the earlier entry
 }
 
-// restate returns the result of a command of an atomic batch that has set run.restated. It clears
-// that if the command does anything else.
+// restate returns the result of a command in an atomic batch that has set run.restated. It clears
+// run.restated if the command also does anything else, or under the rules before juno.RulesParties.
 func (r *run) restate(c *juno.Command, result juno.Result) juno.Result {
 	v, a, parsed := &r.m.verdict, r.restated, r.m.journal.parsed
 	alone := c.Language != juno.LanguageJournal ||
@@ -25,8 +28,11 @@ func (r *run) restate(c *juno.Command, result juno.Result) juno.Result {
 	case !alone || !r.progress.follows(juno.RulesParties):
 		r.restated = nil
 	case v.retry.entry != 0:
+		// The batch is known to be a retry, so the command is a replay. If the account was created
+		// at the same position of the original batch, it replays that entry. Otherwise it names the
+		// same entry as the first replay does.
 		r.fx.Reset()
-		if a.Created+v.retry.entry == v.retry.of+r.entry.Index { // the same place in that batch
+		if a.Created+v.retry.entry == v.retry.of+r.entry.Index {
 			return replay.Result(a.Created, a.Opened, "")
 		}
 		return replay.Result(v.retry.of, v.retry.time, "")
@@ -34,7 +40,8 @@ func (r *run) restate(c *juno.Command, result juno.Result) juno.Result {
 		if v.deferred.Index == 0 {
 			v.deferred = juno.Outcome{Index: r.entry.Index, Result: result}
 		}
-		return accepted // it is provisional: the batch is either refused or executed again
+		// This result is provisional: the batch will be either refused or executed again.
+		return accepted
 	}
 	return result
 }

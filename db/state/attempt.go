@@ -9,23 +9,26 @@ import (
 )
 
 // batchKeeper is a View that takes the effects of an atomic batch while Decide executes it, so that
-// a batch that applies is executed once. Get shows the effects that it has kept, and Scan does not.
+// a batch that applies is executed only once. Its Get must show the effects that it has kept, and
+// its Scan must not.
 type batchKeeper interface {
 	// Keep copies the effects of the next entry, and reports whether it has memory for more.
 	Keep(e *juno.Entry, result *juno.Result, fx *Effects) (more bool, err error)
 	// Kept yields the writes that it has kept, in order, without those of session elements.
 	Kept() iter.Seq[[]Write]
-	// Discard returns to the state before the batch.
+	// Discard restores the state before the batch.
 	Discard()
 }
 
-// attemptView is the state inside an atomic batch that is not decided. Its writes are in a keeper,
-// in an overlay, or in both.
+// attemptView is the state inside an atomic batch that is not decided yet. The writes of the batch
+// are in a keeper, in an overlay, or in both.
 type attemptView struct {
 	*overlay
-	keeper batchKeeper // the base of the overlay; nil if that is none, or has discarded the batch
-	// partial says that the overlay has only the session elements. The other writes would add at
-	// most omitted to its bytes.
+	// keeper is the base of the overlay. It is nil if the base is not a batchKeeper, or has
+	// discarded the batch.
+	keeper batchKeeper
+	// partial is true while the overlay has only the session elements, and the keeper has the other
+	// writes. omitted is an upper bound of the bytes that those would add to the overlay.
 	partial bool
 	omitted int
 }
@@ -49,13 +52,14 @@ func (v *attemptView) add(e *juno.Entry, result *juno.Result, fx *Effects) error
 	}
 	more, err := v.keeper.Keep(e, result, fx)
 	if !more && err == nil {
+		// The keeper is out of memory. Continue in the overlay alone.
 		v.complete()
 		v.discard()
 	}
 	return err
 }
 
-// complete gives the overlay all writes, from now on too.
+// complete copies the keeper's writes into the overlay, which also gets all later writes.
 func (v *attemptView) complete() {
 	if v.partial {
 		for writes := range v.keeper.Kept() {
@@ -65,14 +69,17 @@ func (v *attemptView) complete() {
 	}
 }
 
-// exceeds reports whether an overlay with all writes has more than that many bytes.
+// exceeds reports whether an overlay with all writes would have more than limit bytes.
 func (v *attemptView) exceeds(limit int) bool {
+	// The estimate may be too high, and the verdict must not depend on whether there is a keeper.
+	// So count exactly before refusing.
 	if v.bytes+v.omitted > limit {
 		v.complete()
 	}
 	return v.bytes > limit
 }
 
+// discard makes the keeper, if there is one, forget the batch.
 func (v *attemptView) discard() {
 	if v.keeper != nil {
 		v.keeper.Discard()
@@ -101,6 +108,8 @@ func (v *attemptView) Slot(key []byte) (class *Account, balance []byte, err erro
 		return slots.Slot(key)
 	}
 	var memory [1 + juno.NameBytesMax]byte
+	// If the batch has changed the account, the base's class is out of date. Without a class, the
+	// caller reads the elements instead.
 	if !ok || v.byKey[string(decoded.AppendAccountKey(memory[:0], key))] != nil {
 		return nil, nil, nil
 	}
@@ -121,5 +130,6 @@ func (v *attemptView) Decoded(index juno.Index, rules uint8) *decodedCommand {
 
 // Executed implements decoded.Source.
 func (v *attemptView) Executed(statements []effects.Applied) {
-	v.base.(decodedSource).Executed(statements) // only its commands were decoded
+	// This is called only for a command that the base has decoded.
+	v.base.(decodedSource).Executed(statements)
 }

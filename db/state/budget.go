@@ -7,24 +7,31 @@ import (
 	"juno/internal/command/journal"
 )
 
-// What a command costs besides its gas and one unit for each byte of its text and its value. All
-// of it is part of juno.RulesJournal, and none of it may depend on what a machine has cached.
+// These are the costs of a command in addition to its gas, and to one unit for each byte of its
+// text and its value. They are part of juno.RulesJournal. No cost may depend on what a machine has
+// cached.
 const (
-	writtenBytesPerUnit = 4   // of the keys and values that it writes
-	createdCost         = 60  // of each element that it creates
-	scannedCost         = 25  // of each element that it scans outside of programs
-	postingCost         = 100 // of each posting that Reverse reads; its guards may use as much
+	// writtenBytesPerUnit is how many bytes of written keys and values cost one unit.
+	writtenBytesPerUnit = 4
+	// createdCost is the cost of creating an element.
+	createdCost = 60
+	// scannedCost is the cost of scanning an element outside a program.
+	scannedCost = 25
+	// postingCost is the cost of a posting that Reverse reads. Its guards may use as much gas
+	// again.
+	postingCost = 100
 )
 
-// Package cost may not import the language.
+// Package cost may not import package hopper, and so repeats its limits of gas. This fails to
+// compile if they differ.
 const _ = uint(cost.Program-hopper.GasDefault) + uint(hopper.GasDefault-cost.Program) +
 	uint(cost.ProgramMax-hopper.GasMax) + uint(hopper.GasMax-cost.ProgramMax)
 
 var refuseBatch = refuse(juno.CodeBatch, "not executed: earlier commands of the batch have used "+
 	"its budget of %d gas; send this one again, in a smaller batch", cost.Budget)
 
-// budgeted is statement under juno.RulesJournal: within the budget of the batch and the storage
-// quota of the sender.
+// budgeted executes a command under juno.RulesJournal or later rules: within its sender's scope,
+// the budget of its batch, and its sender's storage quota.
 func (r *run) budgeted(c *juno.Command) (result juno.Result, err error) {
 	if r.progress.scopes {
 		if err := r.loadScope(); err != nil {
@@ -44,6 +51,8 @@ func (r *run) budgeted(c *juno.Command) (result juno.Result, err error) {
 		return result, err
 	}
 	r.limitKept(c, &result)
+	// Test for changes before the idempotency key and the quota are written, which do not count as
+	// changes of the ledger.
 	changed := len(r.fx.Writes) > 0
 	r.recordKey(&result)
 	if c.Batched {
@@ -58,7 +67,7 @@ func (r *run) budgeted(c *juno.Command) (result juno.Result, err error) {
 	return result, err
 }
 
-// costOf returns what a command takes of the budget of its batch.
+// costOf returns the gas that a command takes from the budget of its batch.
 func (r *run) costOf(c *juno.Command, result *juno.Result) uint64 {
 	bytes, created := r.written()
 	used := uint64(r.cost) + result.Gas +
@@ -69,13 +78,15 @@ func (r *run) costOf(c *juno.Command, result *juno.Result) uint64 {
 	return used
 }
 
-// written returns the bytes of the elements that the command has written so far, and how many of
-// them are new.
+// written returns the size in bytes of the elements that the command has written so far, and how
+// many of them are new.
 func (r *run) written() (bytes, created int) {
 	for i := range r.fx.Writes {
 		w := &r.fx.Writes[i]
 		if onlyMarks(w) || r.hidesDaily(w.Key) {
-			continue // it would tell a limited sender of other clients' entries
+			// Whether these are written depends on other clients' entries, which the cost must not
+			// reveal to a limited sender.
+			continue
 		}
 		bytes += r.bytesOf(w)
 		if w.Before == nil && !r.hidesBalance(w.Key) {
@@ -85,7 +96,8 @@ func (r *run) written() (bytes, created int) {
 	return bytes, created
 }
 
-// bytesOf returns the size of a write, which tells a limited sender nothing of a hidden balance.
+// bytesOf returns the size of a write. A balance outside the sender's scope has a fixed size, so
+// that the size reveals nothing about it.
 func (r *run) bytesOf(w *Write) int {
 	if r.hidesBalance(w.Key) {
 		return len(w.Key) + hiddenBalanceBytes
@@ -93,10 +105,12 @@ func (r *run) bytesOf(w *Write) int {
 	return len(w.Key) + len(w.After)
 }
 
-// passes reports whether signers satisfy a guard. All such tests of a command share its allowance.
+// passes reports whether signers satisfy a guard. All such tests of a command share the gas in
+// r.guardGas.
 func (r *run) passes(g *hopper.Guard, signers []hopper.Signer) (bool, error) {
 	env := r.baseEnv()
-	env.Signers, env.Gas = signers, max(r.guardGas, 1) // 0 would be the default
+	// A limit of 0 would mean the default limit.
+	env.Signers, env.Gas = signers, max(r.guardGas, 1)
 	out, err := r.m.programs().TestGuard(r.programState(), &env, g)
 	if err != nil {
 		return false, err
@@ -110,8 +124,9 @@ func (r *run) passes(g *hopper.Guard, signers []hopper.Signer) (bool, error) {
 	return out.Value == hopper.Bool(true), nil
 }
 
-// chargeElement accounts for an element that a statement reads and writes again. A short group
-// could otherwise do so with a large one thousands of times.
+// chargeElement charges for an element that a statement reads and writes again, and refuses the
+// command beyond the budget. Otherwise a short group could rewrite a large element thousands of
+// times.
 func (r *run) chargeElement(value []byte) error {
 	if r.cost += int64(len(value) / writtenBytesPerUnit); r.cost > cost.Budget {
 		return refuse(hopper.CodeGas, "the earlier entries that the command changes need more "+
@@ -120,7 +135,8 @@ func (r *run) chargeElement(value []byte) error {
 	return nil
 }
 
-// chargeReversal accounts for postings that come from the state and not from the text.
+// chargeReversal charges for postings that come from the state and not from the command's text. It
+// also gives their guards more gas.
 func (r *run) chargeReversal(postings []journal.Posting) {
 	n := int64(postingCost * len(postings))
 	r.guardGas, r.cost = r.guardGas+n, r.cost+n

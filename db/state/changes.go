@@ -8,19 +8,22 @@ import (
 	"juno/db/internal/sethash"
 )
 
-// Changes gathers what a run of entries did to the state, so that an element that many of them
-// changed is hashed twice and not twice per entry: its value before the run goes out of the set,
-// its value after the run comes in. The zero Changes is empty and ready.
+// Changes collects the changes that consecutive entries make to the state, for updating a SetHash.
+// An element that many of them change is then hashed twice in all, and not twice per entry: its
+// first value is removed from the set, and its last value is added. The zero value is empty and
+// ready to use.
 //
-// It holds no pointer per element and keeps its memory, so an element that changes only once costs
-// little more than its hashes.
+// Changes holds no pointer per element and reuses its memory, so an element that changes only once
+// costs little more than its hashes.
 type Changes struct {
-	byKey map[uint64]int // the place in list of the newest change, by the fingerprint of its key
+	// byKey maps the fingerprint of a key to the position of its newest change in list.
+	byKey map[uint64]int
 	list  []change
 	arena []byte
 }
 
-// change is one element: its key and its first value lie side by side in the arena.
+// change is the change of one element. Its key is at the offset keyAt of the arena, and its first
+// value follows the key. Its newest value is at afterAt, where there is space for afterCap bytes.
 type change struct {
 	keyAt, afterAt        int
 	keyBytes, beforeBytes int32 // beforeBytes is -1 if there was no element
@@ -30,7 +33,7 @@ type change struct {
 const (
 	changesElementsMax = 128 << 10
 	changesBytesMax    = 8 << 20
-	// changeSlackBytes lets a number in a value grow in place.
+	// changeSlackBytes is extra space after a value, so that a number in it can grow in place.
 	changeSlackBytes = 4
 )
 
@@ -43,8 +46,9 @@ func (c *Changes) Fold(fx *Effects) {
 		w := &fx.Writes[i]
 		id := fingerprint(w.Key)
 		at, known := c.byKey[id]
-		// Of two keys with one fingerprint, the later displaces the earlier, whose next write then
-		// begins another change. The sum is the same: the value in between comes and goes.
+		// If two keys have the same fingerprint, the later one displaces the earlier one from the
+		// map. The next write of the earlier key then begins a second change. The hash is the same,
+		// because the value in between is added and removed again.
 		if !known || !bytes.Equal(c.key(&c.list[at]), w.Key) {
 			at = len(c.list)
 			c.byKey[id] = at
@@ -54,6 +58,7 @@ func (c *Changes) Fold(fx *Effects) {
 	}
 }
 
+// begin appends a change for the element of a write, with the write's old value.
 func (c *Changes) begin(w *Write) {
 	e := change{keyAt: len(c.arena), keyBytes: int32(len(w.Key)), beforeBytes: -1}
 	if w.Before != nil {
@@ -75,8 +80,8 @@ func (c *Changes) setAfter(e *change, value []byte) {
 
 func (c *Changes) key(e *change) []byte { return c.arena[e.keyAt:][:e.keyBytes] }
 
-// fingerprint is a fast hash of a key. Whoever finds collisions gains no more than by changing
-// other elements each time.
+// fingerprint is a fast hash of a key. It need not resist collisions: an attacker gains no more
+// from them than from changing a different element each time.
 func fingerprint(key []byte) uint64 {
 	mix := func(x uint64) uint64 {
 		high, low := bits.Mul64(x, 0x9e37_79b9_7f4a_7c15)
@@ -91,15 +96,15 @@ func fingerprint(key []byte) uint64 {
 	return sum ^ binary.LittleEndian.Uint64(last[:])
 }
 
-// Len returns how many elements changed.
+// Len returns the number of changed elements.
 func (c *Changes) Len() int { return len(c.list) }
 
-// Full reports whether the changes should be flushed, which keeps them to some 20 MiB.
+// Full reports whether the changes should be flushed, which keeps their memory to about 20 MiB.
 func (c *Changes) Full() bool {
 	return len(c.list) >= changesElementsMax || len(c.arena) >= changesBytesMax
 }
 
-// Flush brings h up to date and empties the changes.
+// Flush applies the changes to h, and empties them.
 func (c *Changes) Flush(h *SetHash) {
 	if len(c.list) == 0 {
 		return
@@ -121,7 +126,8 @@ func (c *Changes) Flush(h *SetHash) {
 	*h = *after
 	clear(c.byKey)
 	c.list, c.arena = c.list[:0], c.arena[:0]
-	if cap(c.arena) > 2*changesBytesMax { // after a batch of very large values
+	// Free an arena that very large values have enlarged.
+	if cap(c.arena) > 2*changesBytesMax {
 		c.arena = nil
 	}
 }

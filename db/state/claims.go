@@ -9,20 +9,31 @@ import (
 	"juno/internal/command/lookalike"
 )
 
-// The classes of claims, the second byte of their keys. A claim records who has a right to a name
-// under juno.RulesJournal. Its value is a name.
+// These are the classes of claims, which are the second byte of their keys. A claim is an element
+// that records who has the right to a name. Claims exist since juno.RulesJournal. The value of a
+// claim is a name.
 const (
-	claimAccount = 'a' // by skeleton: the first account whose name has it
-	claimClient  = 'c' // by name: that name, or nameSettled; see claimUnenrolledClients
-	claimGuard   = 'g' // by name: that name; guards referred to it, undefined, before the upgrade
-	claimModule  = 'j' // by name: the client that deployed it last, or deployedByOperator
-	claimLabels  = 'l' // without a name: see keyLabels
-	claimRefunds = 'r' // by refundsName: the payee; see journal_contracted.go
+	// claimAccount maps a skeleton, which is equal for names that look alike (package lookalike),
+	// to the first account whose name has that skeleton.
+	claimAccount = 'a'
+	// claimClient maps the name of a client to itself, or to nameSettled (see
+	// claimUnenrolledClients).
+	claimClient = 'c'
+	// claimGuard maps the name of a guard to itself, if stored guards referred to it before the
+	// upgrade although it was not defined.
+	claimGuard = 'g'
+	// claimModule maps the name of a module to the client that deployed it last, or to
+	// deployedByOperator.
+	claimModule = 'j'
+	// claimLabels has a single element, without a name (see keyLabels).
+	claimLabels = 'l'
+	// claimRefunds maps the name of a contractedPayment to its payee (journal_contracted.go).
+	claimRefunds = 'r'
 	// The class 'u' is taken by journal.UpgradeKey.
 )
 
-// appendClaimKey appends the key of a claim. A skeleton may be longer than a name; then its hash
-// stands for it.
+// appendClaimKey appends the key of a claim. A skeleton may be longer than a name can be. The key
+// then has its hash instead.
 func appendClaimKey(b []byte, class byte, name string) []byte {
 	b = append(b, byte(kindClaim), class)
 	if len(name) <= juno.NameBytesMax {
@@ -32,7 +43,7 @@ func appendClaimKey(b []byte, class byte, name string) []byte {
 	return append(append(b, separator), sum[:]...)
 }
 
-// claim returns the value of a claim, "" if there is none.
+// claim returns the value of a claim, or "" if there is none.
 func (r *run) claim(class byte, name string) (string, error) {
 	value, err := r.view.Get(appendClaimKey(r.m.key[:0], class, name))
 	return string(value), err
@@ -73,9 +84,12 @@ func (r *run) admitAccount(name, owner string) error {
 	return r.claimName(name, owner)
 }
 
-// namespace returns the nearest account that reserves a name, and who may use the name; nil if no
-// account does. An account also reserves the names under those that look like its own. owner is
-// the client that the new account will belong to; "" if a guard decides that.
+// namespace returns the nearest account that reserves a name, and the guard of those who may use
+// the name. For example, the account "shop" may reserve "shop:eu:cash". The guard is nil if no
+// account reserves the name. An account also reserves the names under names that look like its own.
+//
+// The argument owner is the client that the new account will belong to, or "" if a guard will
+// decide that.
 func (r *run) namespace(name, owner string) (g *hopper.Guard, parent string, err error) {
 	for i := strings.LastIndexByte(name, ':'); i > 0; i = strings.LastIndexByte(name[:i], ':') {
 		parent = name[:i]
@@ -89,14 +103,16 @@ func (r *run) namespace(name, owner string) (g *hopper.Guard, parent string, err
 			return nil, "", err
 		}
 		reserves := a != nil && a.terms != nil && a.terms.Namespace
-		if a != nil && !reserves && !reserved(name) { // a protected client's account always does
+		// Under client protection, every account reserves the names under its own.
+		if a != nil && !reserves && !reserved(name) {
 			if reserves, err = r.protected(); err != nil {
 				return nil, "", err
 			}
 		}
 		if reserves {
 			if !r.scope.Covers(parent) {
-				parent = name[:i] // and not the name that looks like it
+				// Do not reveal the name of a look-alike account outside the scope.
+				parent = name[:i]
 			}
 			g, err := r.namespaceGuard(a, owner)
 			return g, parent, err
@@ -105,14 +121,16 @@ func (r *run) namespace(name, owner string) (g *hopper.Guard, parent string, err
 	return nil, "", nil
 }
 
-// claimName refuses the name of a new account if a reader could take it for another, and records
-// it. One owner may have ASCII names that look alike, such as A1 and AI.
+// claimName refuses the name of a new account if a reader could mistake it for another name.
+// Otherwise it claims the name's skeleton. One owner may have ASCII names that look alike, such as
+// A1 and AI.
 func (r *run) claimName(name, owner string) error {
 	if err := lookalike.CheckVisible(name); err != nil {
 		return refuse(juno.CodeName, "%v", err)
 	}
 	if reserved(name) {
-		return nil // a vault or the account of a key: its prefix says whose it is
+		// This is a vault or the account of a key, and its prefix shows whose it is.
+		return nil
 	}
 	skeleton := lookalike.Skeleton(name)
 	if reserved(skeleton) {
@@ -127,7 +145,8 @@ func (r *run) claimName(name, owner string) error {
 		r.m.staged.put(appendClaimKey(r.m.key[:0], claimAccount, skeleton), nil, []byte(name))
 		return nil
 	}
-	a, err := r.account(other) // none yet if this transfer creates both
+	// The other account does not exist yet if the same transfer creates both.
+	a, err := r.account(other)
 	if err != nil ||
 		lookalike.ASCII(name) && lookalike.ASCII(other) && (a == nil || a.Owner == owner) {
 		return err

@@ -10,9 +10,12 @@ import (
 	"juno/internal/command/journal"
 )
 
-// An account has daily sums if it is an asset, and otherwise from its first Assert or its first
-// entry with another date than the commit day. Payments between all other accounts read and write
-// nothing for them (ADR 0056).
+// A daily sum is the net change of a balance on one accounting date. Assert uses them: the balance
+// on a day is the present balance less the sums of all later days.
+//
+// An account has daily sums if it is an asset. Any other account has them from its first Assert, or
+// from its first journal entry that is not dated by its commit day. Payments between the remaining
+// accounts neither read nor write any (ADR 0056).
 
 var keyRaised = []byte(journal.RaisedKey)
 
@@ -21,9 +24,10 @@ func (a *Account) sumsDaily() bool {
 	return a.daily || a.terms != nil && a.terms.Kind == journal.Asset
 }
 
+// today returns the day of the entry's commit.
 func (r *run) today() journal.Date { return journal.DateOf(r.entry.Time) }
 
-// noteRaised writes the element Raised in an upgrade from juno.RulesJournal.
+// noteRaised writes the element journal.Raised, during an upgrade from juno.RulesJournal.
 func (r *run) noteRaised() error {
 	value, err := r.view.Get(keyLatest)
 	if err != nil {
@@ -35,6 +39,8 @@ func (r *run) noteRaised() error {
 	return err
 }
 
+// raised returns the element journal.Raised, which is zero if the ledger never had
+// juno.RulesJournal.
 func (r *run) raised() (journal.Raised, error) {
 	value, err := r.view.Get(keyRaised)
 	if err != nil {
@@ -63,7 +69,7 @@ func (r *run) dailySince(name string, a *Account) (journal.Date, error) {
 	return r.today(), nil
 }
 
-// markDaily makes an account have daily sums from now on, whatever its kind becomes.
+// markDaily gives an account daily sums from now on, whatever its kind becomes.
 func (r *run) markDaily(name string, a *Account) error {
 	if a.daily {
 		return nil
@@ -79,8 +85,9 @@ func (r *run) markDaily(name string, a *Account) error {
 	return err
 }
 
-// undated returns the postings of a balance that are in no daily sum, and whether the state has
-// that element. If it has not, they are all those that made the balance element.
+// undated returns the summary of a balance's postings that are in no daily sum. The argument
+// element is the value of the balance. The result stored tells whether the state has that summary.
+// If it does not, the balance has no daily sum yet, and the summary covers all its postings.
 func (r *run) undated(
 	of journal.BalanceDay, a *Account, element []byte,
 ) (u journal.Undated, stored bool, err error) {
@@ -97,13 +104,16 @@ func (r *run) undated(
 	since, errSince := r.dailySince(of.Account, a)
 	raised, errRaised := r.raised()
 	u = journal.Undated{First: journal.DateOf(a.Opened), Last: since, Sum: balance.Amount}
+	// Under juno.RulesJournal, entries could have any date, which the state did not keep.
 	if raised.HidesDates(a.Created) {
 		u.First, u.Last = 0, max(since, raised.Latest)
 	}
 	return u, false, cmp.Or(errBalance, errSince, errRaised)
 }
 
-// beginDaily prepares the daily sums of a balance, given its element before the first of them.
+// beginDaily prepares the daily sums of a balance: it marks the account, and stores the summary of
+// the earlier postings. The argument element is the value of the balance before its first daily
+// sum.
 func (r *run) beginDaily(of journal.BalanceDay, a *Account, element []byte) error {
 	if !a.sumsDaily() {
 		if err := r.markDaily(of.Account, a); err != nil {
@@ -118,8 +128,9 @@ func (r *run) beginDaily(of journal.BalanceDay, a *Account, element []byte) erro
 	return err
 }
 
-// sumDaily adds a change of a balance, from an element to an amount, to the sum of the entry's
-// date. The caller has found that the account has daily sums, or that run.dated is set.
+// sumDaily adds the change of a balance to the sum of the statement's date. The balance changes
+// from the value element to the amount after. The caller must have found that the account has daily
+// sums, or that run.dated is set.
 func (r *run) sumDaily(account, currency string, element []byte, after juno.Amount) error {
 	r.stage()
 	of := journal.BalanceDay{Date: r.dated, Account: account, Currency: currency}
@@ -130,7 +141,8 @@ func (r *run) sumDaily(account, currency string, element []byte, after juno.Amou
 	if value == nil && err == nil {
 		var a *Account
 		if a, err = r.account(account); a == nil || err != nil {
-			return err // the transit account has no element
+			// The account is nil for TransitAccount, which has no element.
+			return err
 		}
 		err = r.beginDaily(of, a, element)
 	}
@@ -146,7 +158,8 @@ func (r *run) sumDaily(account, currency string, element []byte, after juno.Amou
 	return s.err()
 }
 
-// sumDailyItem is sumDaily for a balance that a program has changed.
+// sumDailyItem updates the daily sum, if there is one to keep, for a balance that a program has
+// changed.
 func (r *run) sumDailyItem(i hopper.Item, element []byte, after juno.Amount) error {
 	if !r.unified() {
 		return nil
@@ -159,20 +172,26 @@ func (r *run) sumDailyItem(i hopper.Item, element []byte, after juno.Amount) err
 	return r.sumDaily(i.Name, i.Part, element, after)
 }
 
-// datedBalance is what the state tells of a balance on a day.
+// datedBalance is what the state knows about a balance on one day.
 type datedBalance struct {
-	element []byte // of the present balance
+	// element is the value of the present balance.
+	element []byte
+	// undated summarizes the postings that are in no daily sum.
 	undated journal.Undated
-	stored  juno.Amount // at the end of the day; the present one if undated hides the day
+	// stored is the balance at the end of the day, with the sign that the state uses. If undated
+	// hides that day, it is the present balance instead.
+	stored juno.Amount
 }
 
-// datedCost is what a balance on a day costs besides the daily sums that it scans.
+// datedCost is the gas for reading a balance on a day, in addition to the daily sums that are
+// scanned.
 const datedCost = 500
 
 var refuseDatedGas = refuse(hopper.CodeGas, "the balances by date that the command reads need "+
 	"more than %d gas: assert fewer in one group", cost.Budget)
 
-// chargeDated accounts for reading balances by date, and refuses what exceeds the budget.
+// chargeDated charges n gas for reading balances by date, and refuses the command beyond the
+// budget.
 func (r *run) chargeDated(n int64) error {
 	if r.cost += n; r.cost > cost.Budget {
 		return refuseDatedGas
@@ -182,7 +201,8 @@ func (r *run) chargeDated(n int64) error {
 
 // balanceOn returns a balance at the end of an accounting date.
 func (r *run) balanceOn(of journal.BalanceDay, a *Account) (b datedBalance, err error) {
-	if r.cost < cost.Scan { // only the first scan waits for the store
+	// Only the first scan of a command waits for the store, so only the first is charged for that.
+	if r.cost < cost.Scan {
 		r.cost += cost.Scan
 	}
 	if err := r.chargeDated(datedCost); err != nil {

@@ -7,19 +7,20 @@ import (
 	"juno"
 )
 
-// While deadlines are held, the time by which they are judged stands still at the last command
-// before the hold. So after an outage or a halt, commands have the outcome that they would have
-// had before it.
+// While deadlines are held, they are compared with the time of the last command before the hold,
+// and not with the current time. After an outage or a halt, commands therefore have the outcome
+// that they would have had before it.
 
 var errHoldRules = fmt.Errorf("holding deadlines needs rules version %d: an administrator raises "+
 	"the ledger to it with juno upgrade", juno.RulesHold)
 
+// isResume reports whether a change of mode resumes the ledger.
 func isResume(c *juno.ModeChange) bool {
 	return !c.Halted && c.Rules == 0 && c.ProtectClients == nil
 }
 
-// checkResume refuses a resume that only juno.RulesHold knows: one that holds deadlines, and one
-// that voters have approved in place of administrators.
+// checkResume refuses, under earlier rules, a resume that needs juno.RulesHold: one that holds
+// deadlines, and one that voters have approved in place of administrators.
 func (p *Prefix) checkResume(c *juno.ModeChange) error {
 	if isResume(c) && p.rules < juno.RulesHold &&
 		(c.HoldDeadlines || p.config.AdminThreshold == 0) {
@@ -28,18 +29,21 @@ func (p *Prefix) checkResume(c *juno.ModeChange) error {
 	return nil
 }
 
-// holdDeadlines begins or ends the hold. One that is in force keeps its time.
+// holdDeadlines begins or ends the hold of deadlines in a mode. A hold that is already in force
+// keeps its time.
 func (r *run) holdDeadlines(m *Mode, held bool) {
 	r.progress.held = held
 	switch {
 	case !held:
 		m.HeldAt, m.HeldSet = 0, 0
 	case m.HeldAt == 0:
+		// HeldAt must not be 0, which means that there is no hold.
 		m.HeldAt, m.HeldSet = cmp.Or(r.progress.lastCommand, r.progress.Time, 1), r.entry.Index
 	}
 }
 
-// hasPassed reports whether a deadline, which is 0 for none, has passed for the running command.
+// hasPassed reports whether a deadline has passed for the current command. The value 0 means no
+// deadline.
 func (r *run) hasPassed(deadline juno.Millis) (bool, error) {
 	passed := deadline != 0 && deadline <= r.entry.Time
 	if !passed || !r.progress.follows(juno.RulesHold) {
@@ -49,7 +53,8 @@ func (r *run) hasPassed(deadline juno.Millis) (bool, error) {
 	return mode.HeldAt == 0 || deadline <= mode.HeldAt, err
 }
 
-// readHeldAt gives programs and guards the time of a hold, since they have deadlines too.
+// readHeldAt sets r.heldAt. Programs and guards have deadlines too, and so see the time of a hold
+// instead of the entry's time.
 func (r *run) readHeldAt() error {
 	if !r.progress.follows(juno.RulesParties) {
 		return nil

@@ -7,8 +7,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// A view may offer the command of an entry already decoded, parsed and digested, and the classes of
-// accounts. Each function here gives the same with them and without them.
+// A view may offer two shortcuts: the entry's command already decoded, parsed and hashed, and the
+// classes of accounts. Each function in this file returns the same with and without them.
 type (
 	decodedCommand = decoded.Command[Statement]
 	decodedSource  = decoded.Source[Statement]
@@ -27,12 +27,12 @@ func (r *run) decode() (c *juno.Command, err error) {
 	return &r.m.decoded, err
 }
 
-// isAhead reports whether c was decoded ahead, which the command of a Do is not.
+// isAhead reports whether c is the command that was decoded ahead. The command inside a Do is not.
 func (r *run) isAhead(c *juno.Command) bool { return r.ahead != nil && c == &r.ahead.Command }
 
 func (r *run) parsedAhead(c *juno.Command) bool { return r.isAhead(c) && r.ahead.Parsed }
 
-// signedLanguage is command.SignedLanguage of a command.
+// signedLanguage returns the result of command.SignedLanguage for a command.
 func (r *run) signedLanguage(c *juno.Command) (juno.Language, error) {
 	if r.isAhead(c) {
 		return r.ahead.Written, r.ahead.Misread
@@ -40,7 +40,7 @@ func (r *run) signedLanguage(c *juno.Command) (juno.Language, error) {
 	return command.SignedLanguage(c.Text)
 }
 
-// parseVerb is Parse of a command.
+// parseVerb returns the result of Parse for a command.
 func (r *run) parseVerb(c *juno.Command) (Statement, *Refusal) {
 	if r.parsedAhead(c) && c.Language != juno.LanguageJournal {
 		return r.ahead.Verb, nil
@@ -52,7 +52,7 @@ func (r *run) parseVerb(c *juno.Command) (Statement, *Refusal) {
 	return st, refusal
 }
 
-// parse parses a command of juno.LanguageJournal.
+// parse parses a journal command into j.parsed.
 func (j *journalRun) parse(c *juno.Command) *journal.Error {
 	rules := j.progress.knownRules()
 	if j.parsedAhead(c) && j.ahead.Rules == rules {
@@ -87,10 +87,13 @@ func (j *journalRun) keyContent() journal.Digest {
 	return j.digest(j.parsed.AppendKeyContent)
 }
 
-// readSlot returns the class of an account (decoded.AppendClass), nil if there is no such account,
-// and the element of one of its balances. The class is valid until the next call.
+// readSlot returns the class of an account, and the value of one of its balances. The class is the
+// part of the account that a payment checks (decoded.AppendClass). It is nil if the account does
+// not exist, and is valid until the next call.
 func (r *run) readSlot(name, currency string) (class *Account, balance []byte, err error) {
 	m, written := r.m, len(r.fx.Writes) > 0 && r.isStaged()
+	// The view's slots do not include the writes of this command. Use them unless the command has
+	// written the account, and prefer a balance that it has written.
 	if r.slots != nil && (!written || m.staged.find(AppendAccountKey(m.key[:0], name)) == nil) {
 		key := AppendBalanceKey(m.key[:0], name, currency)
 		class, balance, err = r.slots.Slot(key)
@@ -111,7 +114,8 @@ func (r *run) readSlot(name, currency string) (class *Account, balance []byte, e
 	if err != nil {
 		return nil, nil, err
 	}
-	account.Owner = m.class.Owner // mostly the same, which saves a copy
+	// The owner is often the same as in the previous call, which saves copying its name.
+	account.Owner = m.class.Owner
 	if account.Owner != string(owner) {
 		account.Owner = string(owner)
 	}

@@ -2,7 +2,7 @@ package state
 
 import "juno"
 
-// Names of release 5d3b088. See docs/UPGRADING.md.
+// These names exist for programs that were written against release 5d3b088 (docs/UPGRADING.md).
 
 // Deprecated: use [juno.CurrencyBytesMax].
 const CurrencyBytesMax = juno.CurrencyBytesMax

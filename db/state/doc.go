@@ -2,20 +2,55 @@
 // balances, currencies, keys and request windows, and whether an entry is valid in the log at all.
 // It reads no clock and no disk: the same log gives the same bytes on every node.
 //
+// Read machine.go first. payment.go then shows how money moves, journal.go how a journal command is
+// executed, and prefix.go how an entry is validated before it is appended.
+//
 // # Concepts
 //
 // The state is a set of [Element] values, each a key and a value. A [Machine] applies one entry to
-// the state right before it, which it reads through a [View], and returns the [Write] values in
-// [Effects]; package db stores them. [SetHash] is a hash of all elements that is updated by the
-// writes. [Changes] makes the update cheap for a run of entries.
+// the state right before it, which it reads through a [View]. It returns the [Write] values in
+// [Effects], and package db stores them. [SetHash] is a hash of all elements that is updated by the
+// writes. [Changes] makes the update cheap for many consecutive entries.
 //
-// A [Prefix] judges entries before they are appended. It depends on the log only and not on the
+// A [Prefix] validates entries before they are appended. It depends only on the log and not on the
 // state, so it can run ahead of execution, and can be rolled back when a leader is replaced.
 //
-// A [Statement] is the parsed text of a command. [juno.DetectLanguage] returns the language of a
-// text, [Parse] parses it, and [Operations] returns the movements of money that follow from it.
-// With Operations the tables of transfers and postings are derived from the log and the results,
-// without executing anything again.
+// A [Statement] is the parsed text of a built-in command, also called a verb. [juno.DetectLanguage]
+// returns the language of a text, [Parse] parses it, and [Operations] returns the movements of
+// money that follow from it. With Operations the tables of transfers and postings are derived from
+// the log and the results, without executing anything again.
+//
+// The comments use these further terms:
+//
+//   - A journal command has one statement, such as Post or Reverse, or is a group of statements
+//     that apply atomically. A journal entry is the balanced postings of one statement. An entry
+//     without further qualification is an entry of the log, except where the text is about
+//     postings.
+//   - A [Refusal] is the result of a command that does not apply. During execution it is passed up
+//     as an error. An error that Apply itself returns stops the ledger.
+//   - A reference is a name that a client gives to a payment. A command that repeats an applied one
+//     under the same reference is a replay: it gets the first result, and moves no money.
+//   - A pending entry is a hold or a scheduled payment. It reserves money until it is captured, is
+//     voided or expires. Its holder is the client who may capture it.
+//   - The signers of a command are its sender and its cosigners. A guard is a condition on the
+//     signers, such as who may debit an account.
+//   - A limited client has a scope: the accounts that it may see and debit. The results of its
+//     commands must reveal nothing about other accounts (scope.go).
+//   - The terms of an account are its kind, status, limits and tags. Its floor is the lowest
+//     balance that a payment may leave, and its ceiling is the highest.
+//   - A claim records who has the right to a name (claims.go).
+//   - Gas measures the work of a command. The commands of a client's batch share a budget of gas
+//     (budget.go).
+//   - A trial executes one command without keeping its effects, and a [Rehearsal] does so for the
+//     commands of a SQL transaction.
+//
+// # Rules versions
+//
+// Each ledger has a rules version, which only an entry of its log can raise. A released version
+// never changes, so that old logs replay to the same hashes. The code therefore keeps the behaviour
+// of every version, and branches on [juno.RulesJournal] (3), [juno.RulesAtomic] (4),
+// [juno.RulesHold] (5) and [juno.RulesParties] (6). A constant that is "part of" a rules version
+// must never be changed. docs/UPGRADING.md lists what each version adds.
 //
 // # Elements
 //
@@ -25,11 +60,15 @@
 //	c | currency                 Currency: scale, issuer, when made
 //	e                            juno.EpochConfig: the membership in force
 //	g                            Ledger: cluster, open or not, when made
+//	h | name                     a named guard
+//	j | name                     a module
 //	k | key id                   juno.KeyRecord
 //	l                            the day through which the books are closed
+//	l | a                        how many days ahead an entry may be dated
 //	l | b | client               the most commands of an atomic batch
 //	l | d                        the latest date that an entry named
 //	l | e | date | balance       an assertion of a balance (account | 0 | currency)
+//	l | f | date | balance       the sums of its postings that were dated in the future
 //	l | n | balance | 0 | date   its net change on a day; without a date, what is in no such sum
 //	l | p | pair | 0 | date      a price
 //	l | q | client               a storage quota: limit, bytes used
@@ -44,11 +83,13 @@
 //	o | s | account | 0 | code   the sums of an account's pending debits and credits
 //	o | t | ref | 0 | client     the tags that an entry was given later
 //	p                            Progress: index, time, trace, place in a client batch; session
+//	r | module | 0 | table | …   a row of a module's table
 //	s | class | name             who has a right to a name
 //	w | client                   Window: the request ids of a client; session
+//	x | name                     a parameter of the ledger, such as its rules version
 //
-// Values are documented to the byte at their Append functions. Session elements change with every
-// entry or command and have no history. Elements are inserted or replaced, never deleted.
+// The Append function of each value documents its bytes. Session elements change with every entry
+// or command, and have no history. Elements are inserted or replaced, but never deleted.
 //
 // # Commands
 //
@@ -72,17 +113,18 @@
 //
 // # What holds after every entry
 //
-//   - All balances of a currency, including that of IssuanceAccount, add up to zero.
-//   - A refused command changed nothing but the progress, and its client's window and quota.
-//   - The pending sums of an account are those of the postings of all open pending entries.
+//   - All balances of a currency, including the balance of IssuanceAccount, add up to zero.
+//   - A refused command has changed nothing but the progress, its client's window and quota, and
+//     the record of its idempotency key.
+//   - The pending sums of an account are the sums of its postings in all open pending entries.
 //   - Only accounts that exist have balances, in currencies that exist, in their scale.
 //   - Two ledgers that ever differed in a result or a write have different values of
 //     Progress.Trace.
 //
 // # What it does not do
 //
-// The package does not verify signatures of clients, except on demand in [Prefix.Verify], and does
-// not know of terms, leaders and chain hashes. It looks elements up by key only. A command that the
-// rules version refused stays refused for ever: a later version begins at an entry that says so,
-// because otherwise replay would change history.
+// The package does not verify the signatures of senders, except on demand in [Prefix.Verify]. It
+// knows nothing of consensus terms and leaders. It finds elements only by their keys. A command
+// that a rules version has refused stays refused for ever: a later version begins at the entry that
+// raises the rules, because otherwise replay would change history.
 package state

@@ -2,11 +2,11 @@ package state
 
 import "juno/internal/command/effects"
 
-// View is the state right before an entry: the elements that all earlier entries left behind.
+// View is the state right before an entry: the elements as all earlier entries have left them.
 type View interface {
-	// Get returns the value of an element, nil if there is none. The bytes stay unchanged until
-	// the effects of the entry have been used; the caller does not change them. An error means
-	// that the store cannot be read: the entry is not applied.
+	// Get returns the value of an element, or nil if there is none. The bytes must stay unchanged
+	// until the effects of the entry have been used, and the caller must not change them. An error
+	// means that the store cannot be read, and the entry is then not applied.
 	Get(key []byte) ([]byte, error)
 	// Scan calls yield for every element whose key begins with prefix and is not below from, in
 	// byte order of the keys, until yield returns false. Key and value are valid during the call
@@ -14,25 +14,29 @@ type View interface {
 	Scan(prefix, from []byte, yield func(key, value []byte) bool) error
 }
 
-// Write is one element that an entry changed or made. Elements never go away.
+// Write is one element that an entry has changed or created. Elements are never deleted.
 type Write struct {
-	Key    []byte
-	Before []byte // nil: there was none; otherwise the bytes that View.Get returned
+	Key []byte
+	// Before is the value that View.Get returned, or nil for a new element.
+	Before []byte
 	After  []byte
 }
 
-// Effects is what applying one entry changes. Its memory is used again for the next entry: who
-// keeps a key or a value copies it.
+// Effects holds the changes of one entry. Its memory is reused for the next entry, so a caller that
+// keeps a key or a value must copy it.
 type Effects struct {
-	// Writes holds every changed element once, those of commands in order of first touch and the
-	// session elements last.
+	// Writes has every changed element once, in the order of their first change. The session
+	// elements come last.
 	Writes []Write
-	// Ops holds the movements of money, in order; they are those of Operations.
+	// Ops has the movements of money in order, as Operations returns them.
 	Ops []Op
 
-	statements []effects.Applied // of a command of juno.LanguageJournal
+	// statements are the executed statements of a journal command, or of an entry that ended
+	// pending entries at their deadlines.
+	statements []effects.Applied
 	movements  effects.Movements // memory for computing Ops
-	arena      []byte
+	// arena holds the keys and the new values of Writes.
+	arena []byte
 }
 
 // Reset empties the effects and keeps their memory.

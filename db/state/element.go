@@ -9,7 +9,7 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Kind is the first byte of an element's key and says what its value is.
+// Kind is the first byte of an element's key, and determines the type of its value.
 type Kind byte
 
 // The kinds of elements. The bytes are part of the format.
@@ -24,14 +24,14 @@ const (
 	KindProgress Kind = 'p' // p: Progress, session
 	KindWindow   Kind = 'w' // w | client: Window, session
 
-	// Of programs. Their values are those of package hopper.
+	// These kinds belong to programs. Package hopper defines their values.
 	KindGuard  Kind = 'h' // h | name: a guard
 	KindModule Kind = 'j' // j | name: a module
-	// r | module | 0 | table | 0 | key: a record, or none where it was deleted
+	// r | module | 0 | table | 0 | key: a record, or the value none if the row was deleted
 	KindRow   Kind = 'r'
 	KindParam Kind = 'x' // x | name: a parameter of the ledger
 
-	// Since juno.RulesJournal.
+	// These kinds exist since juno.RulesJournal.
 	kindBooks     Kind = journal.BooksKind
 	kindReference Kind = journal.ReferenceKind
 	kindClaim     Kind = 's' // s | class (1) | name: see claims.go
@@ -39,14 +39,16 @@ const (
 	kindPending Kind = journal.PendingKind // since juno.RulesAtomic
 )
 
-// Kinds are those of rules version 2, in the order of their keys. AllKinds has those of today.
+// Kinds lists the kinds of rules version 2, in the order of their keys. AllKinds returns the kinds
+// of all versions.
 const Kinds = "abceghjkmprwx"
 
 // AllKinds returns the kinds of elements, in the order of their keys.
 func AllKinds() []Kind { return []Kind("abceghjklmnoprswx") }
 
-// Admits reports whether what may be appended to the log depends on elements of the kind
-// (LoadPrefix). Of the others there can be far more than fit into memory.
+// Admits reports whether elements of the kind decide which entries may be appended to the log, so
+// that LoadPrefix reads them. There can be far more elements of the other kinds than fit into
+// memory.
 func (k Kind) Admits() bool {
 	switch k {
 	case KindConfig, KindLedger, KindKey, KindMode, KindProgress, KindWindow:
@@ -56,8 +58,8 @@ func (k Kind) Admits() bool {
 }
 
 // Session reports whether elements of the kind change with every entry or every command. They are
-// part of the state and of its hash like all others, but nobody asks for them as of a past index:
-// a store keeps their newest value in memory and writes it only with the index it is synced to.
+// part of the state and of its hash like all others, but nobody reads them as of a past index. A
+// store keeps their newest values in memory, and writes them only at its sync points.
 func (k Kind) Session() bool { return k == KindProgress || k == KindWindow }
 
 // KindOf returns the kind of an element from its key, 0 for an empty key.
@@ -68,10 +70,10 @@ func KindOf(key []byte) Kind {
 	return Kind(key[0])
 }
 
-// Names of the system.
+// These names belong to the system.
 const (
-	// IssuanceAccount is the other side of every AdjustAccount: what it owes in a currency is the
-	// supply of that currency, so that all balances of a currency always add up to zero.
+	// IssuanceAccount is the other side of every AdjustAccount. It owes the whole supply of each
+	// currency, so that all balances of a currency always add up to zero.
 	IssuanceAccount = hopper.Issuance
 	// TransitAccount stands for money that a program has taken out of an account and not yet put
 	// into another one. It is empty before and after every command, so it has no element.
@@ -81,8 +83,8 @@ const (
 	DefaultCurrency = "XXX"
 )
 
-// separator ends a name inside a key. Names hold no control characters, so keys are unambiguous
-// and sort like the pairs that they stand for.
+// separator ends a name inside a key. Names contain no control characters, so keys are unambiguous,
+// and sort like the pairs of names that they stand for.
 const separator = 0
 
 // AppendAccountKey appends the key of an account.
@@ -96,7 +98,7 @@ func AppendBalanceKey(b []byte, account, currency string) []byte {
 	return append(AppendBalancePrefix(b, account), currency...)
 }
 
-// AppendBalancePrefix appends what the keys of all balances of one account begin with.
+// AppendBalancePrefix appends the common prefix of the keys of one account's balances.
 func AppendBalancePrefix(b []byte, account string) []byte {
 	return append(append(append(b, byte(KindBalance)), account...), separator)
 }
@@ -126,8 +128,8 @@ func AppendModuleKey(b []byte, name string) []byte {
 	return append(append(b, byte(KindModule)), name...)
 }
 
-// AppendRowPrefix appends what the keys of all rows of a table begin with; the rest is the key of
-// the row.
+// AppendRowPrefix appends the common prefix of the keys of a table's rows. The row's own key
+// follows it.
 func AppendRowPrefix(b []byte, module, table string) []byte {
 	b = append(append(append(b, byte(KindRow)), module...), separator)
 	return append(append(b, table...), separator)
@@ -138,7 +140,7 @@ func AppendParamKey(b []byte, name string) []byte {
 	return append(append(b, byte(KindParam)), name...)
 }
 
-// Keys of the elements that there is one of.
+// These are the keys of the elements that exist only once.
 var (
 	keyConfig   = []byte{byte(KindConfig)}
 	keyLedger   = []byte{byte(KindLedger)}
@@ -158,18 +160,24 @@ func ModeKey() []byte { return bytes.Clone(keyMode) }
 // ProgressKey returns the key of the progress.
 func ProgressKey() []byte { return bytes.Clone(keyProgress) }
 
-// ElementKey is a key taken apart. Only the fields of its kind are set.
+// ElementKey is the parsed key of an element. Only the fields that its kind needs are set.
 type ElementKey struct {
-	Kind     Kind
-	Name     string     // account, client, or account of a balance
-	Currency string     // currency, or currency of a balance
-	Key      juno.KeyID // key record
-	Table    string     // row; Name is its module
-	Row      string     // row; a reference, whose client is Name; or an id
+	Kind Kind
+	// Name is the name of an account, client, guard, module or parameter. For a balance it is the
+	// account, for a row the module, and for a reference the client.
+	Name string
+	// Currency is the code of a currency, or the currency of a balance.
+	Currency string
+	// Key is the id of a key record.
+	Key juno.KeyID
+	// Table is the table of a row.
+	Table string
+	// Row is the key of a row, the text of a reference, or the id of a payment.
+	Row string
 }
 
-// ParseKey takes the key of an element apart. It accepts exactly what the Append functions give
-// for valid names; other bytes are an error that wraps juno.ErrMalformed.
+// ParseKey parses the key of an element. It accepts exactly the keys that the Append functions give
+// for valid names. For other bytes it returns an error that wraps juno.ErrMalformed.
 func ParseKey(key []byte) (k ElementKey, err error) {
 	k.Kind = KindOf(key)
 	rest := key
@@ -198,6 +206,8 @@ func ParseKey(key []byte) (k ElementKey, err error) {
 		}
 		reference, client, found := bytes.Cut(rest, []byte{separator})
 		k.Name, k.Row = string(client), string(reference)
+		// An idempotency key, and a statement that is stored under its id, begin with a marker byte
+		// that is not part of the name.
 		if bytes.IndexAny(reference, journal.KeyPrefix+journal.IDMark) == 0 {
 			reference = reference[1:]
 		}
@@ -221,6 +231,7 @@ func ParseKey(key []byte) (k ElementKey, err error) {
 	return k, nil
 }
 
+// validBooksKey reports whether a key of the kind kindBooks is well formed.
 func validBooksKey(key []byte) bool {
 	var err error
 	switch prefix := string(key[:min(len(key), len(journal.QuotaPrefix))]); prefix {

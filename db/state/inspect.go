@@ -7,7 +7,7 @@ import (
 	"juno/db/hopper"
 )
 
-// ParseRecord reads the row of a module's table; nil if it was deleted.
+// ParseRecord parses a row of a module's table. It returns nil for a row that was deleted.
 func ParseRecord(value []byte) (*hopper.Record, error) {
 	if string(value) == string(valueGone) {
 		return nil, nil
@@ -24,15 +24,15 @@ func ParseRecord(value []byte) (*hopper.Record, error) {
 	return record, nil
 }
 
-// ParseGuard reads a guard that has a name.
+// ParseGuard parses the value of a named guard.
 func ParseGuard(value []byte) (*hopper.Guard, error) {
 	d := juno.NewDecoder(value)
 	g := guard(d)
 	return g, done(d, "guard")
 }
 
-// ItemChange reads what a command changed of an item from the element before and after it. Native
-// verbs leave no other record of it: their elements are it.
+// ItemChange returns the change of an item, given the values of its element before and after a
+// command. For a built-in command, the elements are the only record of that change.
 func ItemChange(i hopper.Item, before, after []byte) (c hopper.Change, err error) {
 	c.Item = i
 	if c.Before, err = describeItem(i, before); err != nil {
@@ -50,8 +50,8 @@ func describeItem(i hopper.Item, value []byte) (hopper.Value, error) {
 	return hopper.Describe(v), err
 }
 
-// Unlimited reports whether the "floor none" of an account would cover a currency in entry e, right
-// after a state.
+// Unlimited reports whether an account's "floor none" would apply to a currency in entry e, right
+// after the state in the view. It applies if the client who set it may issue that currency.
 func (m *Machine) Unlimited(view View, e *juno.Entry, a *Account, currency string) (bool, error) {
 	if a.terms == nil || a.terms.Unlimited == nil {
 		return false, nil

@@ -10,31 +10,40 @@ import (
 	"juno/internal/command/journal"
 )
 
-// journalOpsMax bounds the operations of the programs and reversals of one command: as many as the
-// effects of a result can hold.
+// journalOpsMax bounds the operations of the programs and reversals of one command. It is as many
+// as the effects of a result can hold.
 const journalOpsMax = 10_000
 
-// journalRun is the execution of one command of juno.LanguageJournal.
+// journalRun holds the state of the execution of one journal command.
 type journalRun struct {
 	*run
 	parsed *journal.Command
-	lead   string          // its first reference, which decides whether it is a replay
-	group  *journal.Digest // of the command, if it is a group
-	gas    int64           // for all its programs together
-	did    hopper.Outcome  // of its programs and reversals
-	value  []byte          // of the result
-	notice string          // its message, if it is applied; see notify
+	// lead is the command's first reference, which decides whether the command is a replay. It is
+	// empty if there is none.
+	lead string
+	// group is the digest of the command if that is a group with a reference, and otherwise nil.
+	group *journal.Digest
+	// gas is the limit for all programs of the command together.
+	gas int64
+	// did collects the gas, operations and changes of its programs and reversals.
+	did hopper.Outcome
+	// value is the value of the result.
+	value []byte
+	// notice is the message of the result, if the command is applied (see notify).
+	notice string
 
-	// refunds has, by the place of each Reverse, the entries from which it took money back.
+	// refunds has the entries from which each Reverse took money back, by the number of its
+	// statement.
 	refunds map[int][]journal.Refund
 
-	digested bool // parsed is that of run.ahead
+	// digested is true if parsed comes from run.ahead, which also has its digests.
+	digested bool
 }
 
-// errProgram ends a command whose program failed; journalRun.did says why.
+// errProgram ends a command whose program has failed. journalRun.did has the cause.
 var errProgram = errors.New("the program failed")
 
-// journal executes a command atomically, or refuses it and changes nothing.
+// journal executes a journal command atomically, or refuses it and changes nothing.
 func (r *run) journal(c *juno.Command) (juno.Result, error) {
 	j := &r.m.journal
 	*j = journalRun{run: r, gas: hopper.GasDefault, did: hopper.Outcome{Value: hopper.Unit{}}}
@@ -45,6 +54,8 @@ func (r *run) journal(c *juno.Command) (juno.Result, error) {
 		j.gas = int64(min(c.Gas, hopper.GasMax))
 	}
 	r.stage()
+	// A retry gets the first result, before anything else is checked. An idempotency key takes
+	// precedence over a reference.
 	first, err := j.repeatsKey()
 	if first == nil && err == nil {
 		first, err = j.repeats()
@@ -61,17 +72,20 @@ func (r *run) journal(c *juno.Command) (juno.Result, error) {
 	return j.result(err)
 }
 
-// result returns the result of the command after its statements ended with err.
+// result returns the result of the command, after its statements have ended with err.
 func (j *journalRun) result(err error) (result juno.Result, _ error) {
-	// If there was an error, it is that of the last statement that began.
+	// An error belongs to the last statement that began. The refusal of a group names that
+	// statement.
 	i, located := len(j.fx.statements)-1, err != nil && len(j.parsed.Statements) > 1
 	if err != nil && err != errProgram {
-		j.cost += j.did.Gas // the result has none, but the batch has spent it
+		// A refusal reports no gas, but the batch has spent it.
+		j.cost += j.did.Gas
 		if result, err = j.refused(err); err != nil {
 			return result, err
 		}
 	} else {
-		if j.digested { // whoever decodes ahead has no use for Ops
+		// A view that decodes ahead does not use Ops, and takes the statements instead.
+		if j.digested {
 			j.decoder.Executed(j.fx.statements)
 		} else {
 			j.fx.Ops = appendJournalOps(j.fx.Ops, &j.fx.movements, j.fx.statements)
@@ -89,8 +103,9 @@ func (j *journalRun) result(err error) (result juno.Result, _ error) {
 	return result, nil
 }
 
-// valueBytesMax returns how long the value of the command may be, so that a reference can repeat
-// it. A Do alone has the limit of its command.
+// valueBytesMax returns the longest value that the command may have. The limit lets a reference
+// store the value for a replay. A single Do without a reference has the limit of the command inside
+// it.
 func (j *journalRun) valueBytesMax() int {
 	if all := j.parsed.Statements; j.lead == "" && len(all) == 1 && all[0].Verb == journal.Do {
 		return juno.ResultTextBytesMax
@@ -98,7 +113,7 @@ func (j *journalRun) valueBytesMax() int {
 	return journal.ValueBytesMax
 }
 
-// answer adds the value of the i-th statement to that of the command.
+// answer adds the value of the i-th statement to the value of the command.
 func (j *journalRun) answer(i int, value string) error {
 	if len(j.parsed.Statements) == 1 {
 		j.value = []byte(value)
@@ -111,6 +126,8 @@ func (j *journalRun) answer(i int, value string) error {
 	return nil
 }
 
+// statements checks the preconditions of the command, executes its statements in order, and stores
+// what a replay or a reversal will need.
 func (j *journalRun) statements() error {
 	if err := j.checkExpectations(); err != nil {
 		return err
@@ -122,7 +139,8 @@ func (j *journalRun) statements() error {
 		}
 	}
 	for i := range j.parsed.Statements {
-		j.fx.statements = slices.Grow(j.fx.statements, 1)[:i+1] // in place: a statement is large
+		// A statement is large, so it is filled in place.
+		j.fx.statements = slices.Grow(j.fx.statements, 1)[:i+1]
 		j.fx.statements[i].Statement, j.fx.statements[i].Ops = j.parsed.Statements[i], nil
 		j.fx.statements[i].Refunded = journal.Name{}
 		j.fx.statements[i].Resolved = effects.Resolved{}
@@ -139,7 +157,9 @@ func (j *journalRun) statements() error {
 	return j.keepValue()
 }
 
+// step executes the i-th statement.
 func (j *journalRun) step(i int, st *effects.Applied) error {
+	// A capture without a reference gets a name, under which a Reverse can find it.
 	if st.Verb == journal.Capture && st.Entry.Reference == "" &&
 		j.progress.follows(juno.RulesParties) {
 		st.Stored = journal.CaptureName(st.TargetName(j.client), j.entry.Index, i)
@@ -170,7 +190,7 @@ func (j *journalRun) step(i int, st *effects.Applied) error {
 	return j.book(i, st)
 }
 
-// record adds the operations of a statement to those that the result carries.
+// record adds the operations of the i-th statement to the operations in the result.
 func (j *journalRun) record(i int, ops []hopper.Op) error {
 	j.did.Ops = j.fx.statements[i].AppendHeading(j.did.Ops, i)
 	if j.did.Ops = append(j.did.Ops, ops...); len(j.did.Ops) > journalOpsMax {

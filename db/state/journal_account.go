@@ -13,7 +13,7 @@ import (
 	"juno/internal/command/journal"
 )
 
-// existing returns an account, or refuses its name.
+// existing returns an account. It refuses an account that is outside the scope or does not exist.
 func (j *journalRun) existing(name string) (*Account, error) {
 	if err := within(j.scope, "read or change account", name); err != nil {
 		return nil, err
@@ -28,6 +28,7 @@ func (j *journalRun) existing(name string) (*Account, error) {
 var refuseMarkedName = refuse(juno.CodeName, "%s is not allowed in the name of an account",
 	juno.CodeMark)
 
+// openAccount executes an Open, the i-th statement.
 func (j *journalRun) openAccount(i int, st *effects.Applied) error {
 	s := &st.Account
 	if reserved(s.Name) {
@@ -59,8 +60,8 @@ func (j *journalRun) openAccount(i int, st *effects.Applied) error {
 	return j.configure(&a, s)
 }
 
-// openExisting executes the i-th statement, an Open of an account that exists. "if not exists"
-// requires the same owner, because the sender would go on to pay whoever took the name first.
+// openExisting executes the i-th statement, an Open of an account that exists. Even "if not exists"
+// requires the same owner. Otherwise the sender would go on to pay whoever took the name first.
 func (j *journalRun) openExisting(i int, st *effects.Applied, a *Account) error {
 	s := &st.Account
 	if !s.IfNotExists {
@@ -76,8 +77,8 @@ func (j *journalRun) openExisting(i int, st *effects.Applied, a *Account) error 
 	return j.record(i, nil)
 }
 
-// wouldOwn reports whether an account has the owner that the sender would give it. owner is the one
-// that it names, if any.
+// wouldOwn reports whether an account has the owner that the sender would give it. The argument
+// owner is the owner that the command names, or "".
 func (r *run) wouldOwn(owner string, a *Account) bool {
 	if a.Public {
 		return owner == ""
@@ -85,7 +86,8 @@ func (r *run) wouldOwn(owner string, a *Account) bool {
 	return a.Owner == cmp.Or(owner, r.client)
 }
 
-// refuseExisting refuses to create an account again, and notes whether that may be a retry.
+// refuseExisting returns the refusal to create an account again. If the command may be a retry of
+// the one that created the account, it sets r.restated.
 func (r *run) refuseExisting(name, owner string, a *Account) *Refusal {
 	if r.scope.Covers(name) && r.wouldOwn(owner, a) {
 		r.restated = a
@@ -93,12 +95,12 @@ func (r *run) refuseExisting(name, owner string, a *Account) *Refusal {
 	return refuse(juno.CodeExists, "account %s exists already", name)
 }
 
-// checkClient refuses a name that no key was ever registered under.
+// checkClient refuses a client name under which no key was ever registered.
 func (r *run) checkClient(name string) error {
 	if name == r.client {
 		return nil
 	}
-	// The map only saves the scan: what it says is checked against the view.
+	// The map only saves the scan. Its answer is checked against the view.
 	if id, ok := r.m.clients[name]; ok {
 		if k, err := r.m.signer(r.view, id); err != nil || k != nil && k.Subject == name {
 			return err
@@ -116,10 +118,13 @@ func (r *run) checkClient(name string) error {
 	if err = cmp.Or(err, failed); err != nil || found {
 		return err
 	}
-	r.cost += int64(cost.Scan + scannedCost*keys) // only this scan is never saved
+	// Only a scan that fails is charged. A machine may skip a successful scan because of its map,
+	// and a cost must not depend on that.
+	r.cost += int64(cost.Scan + scannedCost*keys)
 	return refuse(juno.CodeKey, "no client %q; an operator registers it with juno key new", name)
 }
 
+// setAccount executes a SetAccount.
 func (j *journalRun) setAccount(s *journal.Settings) error {
 	if strings.HasPrefix(s.Name, "sys:") || strings.HasPrefix(s.Name, "v:") {
 		return refuseReserved(s.Name)
@@ -137,7 +142,8 @@ func (j *journalRun) setAccount(s *journal.Settings) error {
 	if err := j.checkFloorChange(a, s); err != nil {
 		return err
 	}
-	// Daily sums neither end nor seem older than they are when the kind changes.
+	// When an account becomes or ceases to be an asset, record since when it has daily sums.
+	// Otherwise they would end, or seem older than they are.
 	if was := a.kind(); j.unified() && s.Kind != 0 && s.Kind != was &&
 		(was == journal.Asset || s.Kind == journal.Asset) {
 		if err := j.markDaily(s.Name, a); err != nil {
@@ -155,8 +161,9 @@ func (j *journalRun) setAccount(s *journal.Settings) error {
 	return j.configure(a, s)
 }
 
-// checkMaySet refuses signers who may not change an account so. Operators may change everything.
-// The owner of an open account may close it, and change its tags and limits that no operator set.
+// checkMaySet refuses signers who may not apply some settings to an account. Operators may change
+// everything. The owner of an open account may close it, change its tags, and change its limits
+// unless an operator has set them.
 func (j *journalRun) checkMaySet(a *Account, s *journal.Settings) error {
 	if operator, err := j.authorized(hopper.OperatorGuard()); operator || err != nil {
 		return err
@@ -236,8 +243,8 @@ func (j *journalRun) configure(a *Account, s *journal.Settings) error {
 	return nil
 }
 
-// checkLimits refuses limits that do not fit their currency, and a negative floor without the
-// authority of the issuer: it creates money that can be spent.
+// checkLimits refuses limits that do not fit their currency. It also refuses a negative floor
+// unless the signers may issue the currency, because such a floor creates money that can be spent.
 func (j *journalRun) checkLimits(s *journal.Settings) error {
 	for _, l := range slices.Concat(s.Floors, s.Ceilings) {
 		if err := j.currency(l.Currency, l.Amount.Abs(), false); err != nil {

@@ -6,7 +6,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// annotate executes the verb Tag.
+// annotate executes a Tag statement, which sets or removes a tag of an earlier journal entry or
+// pending entry.
 func (j *journalRun) annotate(t *journal.Target, tag journal.Tag) error {
 	name := t.Name(j.client)
 	if name.Client != j.client {
@@ -37,7 +38,7 @@ func (r *run) annotationsKey(n journal.Name) []byte {
 	return journal.AppendPairKey(r.m.key[:0], journal.AnnotationsPrefix, n.Reference, n.Client)
 }
 
-// annotations returns what Tag has set on an entry, and its element.
+// annotations returns the tags that Tag has set on an entry, and the value of their element.
 func (r *run) annotations(n journal.Name) ([]journal.Annotation, []byte, error) {
 	value, err := r.view.Get(r.annotationsKey(n))
 	if err == nil {
@@ -50,7 +51,8 @@ func (r *run) annotations(n journal.Name) ([]journal.Annotation, []byte, error) 
 	return all, value, err
 }
 
-// checkTaggable refuses a reference of which no table would show the tags.
+// checkTaggable refuses a reference whose tags no table would show. Only a journal entry with
+// postings or a pending entry can be tagged.
 func (j *journalRun) checkTaggable(q journal.Name) error {
 	ref, value, err := j.referenceOf(q.Reference, q.Client)
 	if err == nil {

@@ -8,7 +8,7 @@ import (
 	"juno/internal/command/journal"
 )
 
-// assert executes the verb Assert. It replaces an assertion of the same balance and day.
+// assert executes an Assert statement. It replaces any assertion of the same balance and day.
 func (j *journalRun) assert(asserted *journal.Assertion) error {
 	of := asserted.BalanceDay
 	a, err := j.existing(of.Account)
@@ -40,6 +40,7 @@ func (j *journalRun) assert(asserted *journal.Assertion) error {
 	return j.putSigned(journal.AppendAssertionKey(j.m.key[:0], of), b.stored)
 }
 
+// kind returns the kind of the account, or 0 if it has none.
 func (a *Account) kind() journal.Kind {
 	if a.terms == nil {
 		return 0
@@ -64,6 +65,7 @@ func refuseUndated(of journal.BalanceDay, u *journal.Undated) *Refusal {
 		of.Account, of.Date, why, u.Last, of.Date)
 }
 
+// refuseFalse returns the refusal of an assertion that does not match the stored balance.
 func refuseFalse(asserted *journal.Assertion, kind journal.Kind, stored juno.Amount) *Refusal {
 	actual, advice := kind.Book(stored), ""
 	if kind == 0 && actual.Neg().Equal(asserted.Amount) {
@@ -83,7 +85,7 @@ func refuseFalse(asserted *journal.Assertion, kind journal.Kind, stored juno.Amo
 		asserted.Currency, asserted.Date, asserted.Amount, advice)
 }
 
-// putSigned writes an amount that the sender states.
+// putSigned writes an amount together with the sender who states it and the current index.
 func (j *journalRun) putSigned(key []byte, amount juno.Amount) error {
 	before, err := j.view.Get(key)
 	if err == nil {
@@ -93,7 +95,7 @@ func (j *journalRun) putSigned(key []byte, amount juno.Amount) error {
 	return err
 }
 
-// setPrice executes the verb Price. It replaces a price of the same pair and day.
+// setPrice executes a Price statement. It replaces any price of the same pair and day.
 func (j *journalRun) setPrice(p *journal.Price) error {
 	if ok, err := j.authorized(hopper.OperatorGuard()); err != nil {
 		return err

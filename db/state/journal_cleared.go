@@ -10,13 +10,17 @@ import (
 	"juno/internal/command/journal"
 )
 
-// The state has no postings, so it cannot list open items. An import records the cleared balance
-// beside the book balance, and the first is valid while the second is unchanged (ADR 0090).
+// The cleared balance of an account is the balance that its bank has confirmed. The state has no
+// postings, so it cannot compute that from the open items. Instead an import of a bank statement
+// records the cleared balance beside the book balance. The cleared balance stays valid as long as
+// the book balance of that day is unchanged (ADR 0090).
 
-// The gas for reading a record of an import, and how many of its bytes cost one more.
+// Reading the record of an import costs importRecordCost gas, and one more for every
+// importBytesPerGas bytes.
 const importRecordCost, importBytesPerGas = 40, 256
 
-// importedStatement is a statement with the import that recorded it.
+// importedStatement is a bank statement, with the id, the client and the entry of the import that
+// recorded it.
 type importedStatement struct {
 	journal.BankStatement
 	id, client string
@@ -53,8 +57,9 @@ func (j *journalRun) checkCleared(asserted *journal.Assertion, a *Account) error
 	return nil
 }
 
-// clearedOn returns the last balance that the sender has recorded through a day, unless a statement
-// may have rows between the two days.
+// clearedOn returns the latest cleared balance that the sender has recorded on or before a day. It
+// returns zero if there is none, or if a bank statement may have rows after that balance and up to
+// the day.
 func (j *journalRun) clearedOn(
 	all []importedStatement, day journal.Date,
 ) (last journal.ClearedBalance, _ error) {
@@ -75,8 +80,9 @@ func (j *journalRun) clearedOn(
 	return last, nil
 }
 
-// counts reports whether the importer of a statement speaks for its account. The state has no
-// earlier guards, so today's decides.
+// counts reports whether a bank statement counts. Since juno.RulesParties, a statement that another
+// client has imported counts only if that client may speak for its account (speakers.go). The state
+// does not keep earlier guards, so the account's current guard decides.
 func (j *journalRun) counts(s *importedStatement) (bool, error) {
 	if s.client == j.client || !j.progress.follows(juno.RulesParties) {
 		return true, nil
@@ -99,7 +105,8 @@ func (j *journalRun) counts(s *importedStatement) (bool, error) {
 	return speaks, err
 }
 
-// statementsOf returns the statements of a balance whose imports are not undone, in log order.
+// statementsOf returns the bank statements of a balance, in log order. It leaves out the statements
+// of imports that were undone.
 func (j *journalRun) statementsOf(of journal.BalanceDay) (all []importedStatement, failed error) {
 	prefix := append([]byte{journal.ReferenceKind}, journal.ImportPrefix...)
 	undone := map[[2]string]bool{}

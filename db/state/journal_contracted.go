@@ -11,12 +11,15 @@ import (
 	"juno/internal/command/journal"
 )
 
-// refundingModule is the bundled contract that limits refunds by its own rows. Reverse would not
-// change those, so that each could refund the whole payment. A reference says that it paid through
-// the contract; for payments from before juno.RulesAtomic, the upgrade makes claims that say so.
+// refundingModule is the bundled contract that limits refunds by the rows of its own table. A
+// Reverse would not update those rows, so the contract and the Reverse could each refund the whole
+// payment. Reverse therefore refuses such a payment, which is called contracted.
+//
+// The payment's reference records that it is contracted. For payments from before juno.RulesAtomic,
+// the upgrade records it in claims instead.
 const refundingModule = "reversal"
 
-// contractedPrefix begins the keys of the payments of that contract.
+// contractedPrefix is the common prefix of the keys of that contract's payments.
 var contractedPrefix = AppendRowPrefix(nil, refundingModule, "payments")
 
 // isContracted reports whether a statement paid through that contract.
@@ -26,16 +29,18 @@ func isContracted(st *effects.Applied) bool {
 	})
 }
 
-// contractedPayment is what a row of the contract and a reference both know of a payment.
+// contractedPayment identifies a payment by the two things that both the contract's row and the
+// reference know of it.
 type contractedPayment struct {
 	entry juno.Index
 	payee string
 }
 
-// name returns the name of its claim.
+// name returns the name of the payment's claim.
 func (p contractedPayment) name() string { return fmt.Sprintf("%d %s", p.entry, p.payee) }
 
-// parseContractedPayment reads an element if it is a record Payment of the bundled contract.
+// parseContractedPayment parses an element, and reports whether it is a record Payment of the
+// bundled contract.
 func parseContractedPayment(key, value []byte) (contractedPayment, bool) {
 	const fields, payeeField, entryField = 8, 1, 5
 	if !bytes.HasPrefix(key, contractedPrefix) {
@@ -53,7 +58,8 @@ func parseContractedPayment(key, value []byte) (contractedPayment, bool) {
 	return p, index > 0 && juno.CheckName(p.payee) == nil
 }
 
-// hasContractedPayments reports whether an upgrade has such payments to claim.
+// hasContractedPayments reports whether the contract has any payments, for which an upgrade must
+// make claims.
 func (r *run) hasContractedPayments() (bool, error) {
 	found := false
 	err := r.view.Scan(contractedPrefix, nil, func(_, _ []byte) bool {
@@ -63,7 +69,7 @@ func (r *run) hasContractedPayments() (bool, error) {
 	return found, err
 }
 
-// checkUncontracted refuses to reverse an entry whose refunds the contract counts.
+// checkUncontracted refuses to reverse a journal entry whose refunds the contract counts.
 func (j *journalRun) checkUncontracted(name string, ref *journal.Reference) error {
 	contracted := ref.Contracted
 	for _, p := range ref.Postings {

@@ -12,7 +12,8 @@ var (
 	keyAhead  = []byte(journal.AheadKey)
 )
 
-// date returns a date of the ledger, 0 for none, and its element.
+// date returns the date that the element with a key holds, or 0 if there is none. It also returns
+// the value of the element.
 func (r *run) date(key []byte) (journal.Date, []byte, error) {
 	value, err := r.view.Get(key)
 	if err != nil {
@@ -22,13 +23,15 @@ func (r *run) date(key []byte) (journal.Date, []byte, error) {
 	return day, value, err
 }
 
-// isFuture reports whether the state keeps the sums of the postings with a date, which may be 0.
+// isFuture reports whether a date is after the commit day, so that the state keeps the sums of its
+// postings (see sumFuture). It is false for the date 0, and under the rules before
+// juno.RulesAtomic.
 func (j *journalRun) isFuture(day journal.Date) bool {
 	return day != 0 && j.unified() && day > journal.DateOf(j.entry.Time)
 }
 
-// admitDate refuses the date of an entry if it is in the closed period or too far ahead, and notes
-// the latest one.
+// admitDate refuses the date of a journal entry if it is in the closed period or too far ahead.
+// Otherwise it updates the latest date that any entry has named.
 func (j *journalRun) admitDate(day journal.Date) error {
 	closed, _, err := j.date(keyClosed)
 	if err != nil {
@@ -42,11 +45,14 @@ func (j *journalRun) admitDate(day journal.Date) error {
 		if err := j.checkAhead(day); err != nil {
 			return err
 		}
-		day = journal.DateOf(j.entry.Time) // reports from today on need only the sums
+		// A future date counts as today here, because reports from today on need only the sums of
+		// sumFuture.
+		day = journal.DateOf(j.entry.Time)
 	}
 	return j.noteLatest(day)
 }
 
+// noteLatest raises the latest date that any entry has named to at least day.
 func (r *run) noteLatest(day journal.Date) error {
 	latest, before, err := r.date(keyLatest)
 	if err == nil && day > latest {
@@ -67,8 +73,8 @@ func (j *journalRun) checkAhead(day journal.Date) error {
 		"operator changes that with CloseBooks ahead N days", day, last)
 }
 
-// sumFuture adds postings to the sums of their date. A posting of zero makes an element too, so
-// that a statement can show that there was one.
+// sumFuture adds future postings to the sums of their date. A posting of zero creates an element
+// too, so that an account statement can show that there was one.
 func (j *journalRun) sumFuture(day journal.Date, postings []journal.Posting) error {
 	for _, p := range postings {
 		of := journal.BalanceDay{Date: day, Account: p.Account, Currency: p.Currency}
@@ -90,6 +96,7 @@ func (j *journalRun) sumFuture(day journal.Date, postings []journal.Posting) err
 	return nil
 }
 
+// closeBooks executes a CloseBooks, the i-th statement.
 func (j *journalRun) closeBooks(i int, st *journal.Statement) error {
 	if ok, err := j.authorized(hopper.OperatorGuard()); err != nil {
 		return err

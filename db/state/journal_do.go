@@ -7,7 +7,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// do executes a Do, the i-th statement of a group, as statement executes its text alone.
+// do executes a Do, the i-th statement of a group. The text inside it has the same effect as it
+// would have as a command of its own.
 func (j *journalRun) do(i int, st *effects.Applied) error {
 	c := juno.Command{Language: j.languageOf(st.Text), Text: st.Text}
 	if err := j.checkLanguage(&c); err != nil {
@@ -31,14 +32,15 @@ func (j *journalRun) do(i int, st *effects.Applied) error {
 	}
 	before := j.cost
 	value, err := j.perform(&verb)
-	if j.fx.Ops = j.fx.Ops[:0]; err != nil { // journal computes those of the whole group
+	// The operations are dropped here, because journalRun.result computes them for the whole group.
+	if j.fx.Ops = j.fx.Ops[:0]; err != nil {
 		return err
 	}
 	st.Entry.Memo, st.Ops = verb.Memo, verb.Did()
 	if value == "" {
 		return nil
 	}
-	// A short text can observe many accounts, so several observations share the gas.
+	// A short text can observe many accounts, so the observations of a group share its gas.
 	if j.gas -= j.cost - before; j.gas < j.did.Gas && len(j.parsed.Statements) > 1 {
 		return refuse(hopper.CodeGas, "the observations and programs of the group need more gas "+
 			"than the command has; use SQL to read")
@@ -46,7 +48,7 @@ func (j *journalRun) do(i int, st *effects.Applied) error {
 	return j.answer(i, value)
 }
 
-// verbOf returns the memo and the operations of a Do that is no program.
+// verbOf returns the memo and the operations of a Do with a built-in command.
 func verbOf(text string) (memo string, ops []hopper.Op) {
 	st, _ := Parse(effects.LanguageOfDo(text), text) // it was applied, so it parses
 	return st.Memo, st.Did()

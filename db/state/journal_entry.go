@@ -7,14 +7,15 @@ import (
 	"juno/internal/command/journal"
 )
 
-// book executes the i-th statement of the command, which may have a reference, and completes its
-// postings.
+// book executes the i-th statement, which is of a kind that may have a reference. It fills in the
+// postings of the statement where the text does not list them, and then stores the reference.
 func (j *journalRun) book(i int, st *effects.Applied) error {
 	e := &st.Entry
 	if err := j.checkUnused(i); err != nil {
 		return err
 	}
-	if e.Date != 0 { // the commit day is never closed
+	// An entry without a date is dated by its commit day, which is never closed.
+	if e.Date != 0 {
 		if err := j.admitDate(e.Date); err != nil {
 			return err
 		}
@@ -55,13 +56,15 @@ func (j *journalRun) book(i int, st *effects.Applied) error {
 	}
 	ref := j.newReference(i, st)
 	ref.Content = j.content(i)
-	if e.Reference != j.lead && j.progress.follows(juno.RulesHold) { // it may be sent again alone
+	// The statement may later be sent again on its own, and its replay then needs its own value.
+	if e.Reference != j.lead && j.progress.follows(juno.RulesHold) {
 		ref.Value = string(j.value[valueAt:])
 	}
 	return j.putReference(e.Reference, &ref)
 }
 
-// newReference returns what a later reversal needs of the i-th statement.
+// newReference returns the record of the i-th statement, with the fields that a later reversal
+// needs.
 func (j *journalRun) newReference(i int, st *effects.Applied) journal.Reference {
 	ref := journal.Reference{Statement: i, Date: j.dated, Refunds: j.refunds[i]}
 	if st.Pays() {
@@ -74,7 +77,7 @@ func (j *journalRun) newReference(i int, st *effects.Applied) journal.Reference 
 func (j *journalRun) runProgram(
 	i int, st *effects.Applied, language juno.Language, text string,
 ) error {
-	// A limit of 0 would be the default; no program is as cheap as 1.
+	// A limit of 0 would mean the default limit. No program is cheap enough for a limit of 1.
 	out, err := j.interpret(language, st.Entry.Memo, text, max(j.gas-j.did.Gas, 1))
 	if err != nil {
 		return err
@@ -117,7 +120,8 @@ func checkBalanced(postings []journal.Posting) error {
 		excess.Abs(), currency)
 }
 
-// post applies balanced postings. Limits are checked after all of them.
+// post applies the postings of a journal entry, which must balance. The limits are checked after
+// all of them.
 func (j *journalRun) post(postings []journal.Posting) error {
 	if err := checkBalanced(postings); err != nil {
 		return err
@@ -139,7 +143,8 @@ func (j *journalRun) post(postings []journal.Posting) error {
 	return nil
 }
 
-// apply writes the balance after one posting, and notes the change for the limits.
+// apply writes the balance after one posting, and records the change for the check of the limits.
+// It serves only juno.RulesJournal: later rules use pay.
 func (j *journalRun) apply(p *journal.Posting) error {
 	if reserved(p.Account) {
 		return refuseReserved(p.Account)
@@ -173,7 +178,8 @@ func (j *journalRun) apply(p *journal.Posting) error {
 	return j.putBalance(AppendBalanceKey(j.m.key[:0], p.Account, p.Currency), s.before, after)
 }
 
-// change returns what the entry does to a balance, which it notes on first touch.
+// change returns the journal entry's change of a balance, which it creates at the first call for
+// that balance.
 func (j *journalRun) change(s *slot, currency string) *balanceChange {
 	for i := range j.m.changes {
 		if c := &j.m.changes[i]; c.account == s.name && c.currency == currency {
@@ -187,7 +193,8 @@ func (j *journalRun) change(s *slot, currency string) *balanceChange {
 	return &j.m.changes[len(j.m.changes)-1]
 }
 
-// checkDebit is mayDebit, where a cosigner may be the owner, too.
+// checkDebit refuses signers who may not debit an account. Unlike mayDebit, it also accepts the
+// owner as a cosigner.
 func (r *run) checkDebit(s *slot) error {
 	if s.guard == nil && (s.public || s.owner == r.client) {
 		return nil

@@ -7,7 +7,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// checkExpectations refuses a group whose preconditions on the state before it do not hold.
+// checkExpectations refuses a group if one of its preconditions does not hold in the state before
+// it.
 func (j *journalRun) checkExpectations() error {
 	for i := range j.parsed.Expect {
 		e, check := &j.parsed.Expect[i], j.checkVersion
@@ -24,6 +25,7 @@ func (j *journalRun) checkExpectations() error {
 	return nil
 }
 
+// checkVersion refuses a group unless a balance has had the expected number of changes.
 func (j *journalRun) checkVersion(e *journal.Expectation) error {
 	if _, err := j.existing(e.Account); err != nil {
 		return err
@@ -43,6 +45,7 @@ func (j *journalRun) checkVersion(e *journal.Expectation) error {
 	return nil
 }
 
+// checkUnchanged refuses a group if any command after the entry e.Since has changed the ledger.
 func (j *journalRun) checkUnchanged(e *journal.Expectation) error {
 	last := j.entry.Index - 1
 	if e.Since >= last {
@@ -62,8 +65,8 @@ func (j *journalRun) checkUnchanged(e *journal.Expectation) error {
 	return nil
 }
 
-// lastChange returns the newest command that changed an element. Progress has no history, so for a
-// trial that may be a command after its view.
+// lastChange returns the newest entry that changed an element by a command or at a deadline. The
+// progress has no history, so in a trial that entry may be later than the trial's view.
 func (r *run) lastChange() (juno.Index, error) {
 	if !r.trying {
 		return r.progress.quiet - 1, nil
@@ -76,13 +79,14 @@ func (r *run) lastChange() (juno.Index, error) {
 	return p.quiet - 1, err
 }
 
-// checkMoves refuses a group whose payments are not those that it expects.
+// checkMoves refuses a group whose payments differ from its "expect moves".
 func (j *journalRun) checkMoves() error {
 	if j.parsed.Moves == "" ||
 		j.parsed.Moves == movesDigest(appendJournalOps(nil, &j.fx.movements, j.fx.statements)) {
 		return nil
 	}
-	j.fx.statements = j.fx.statements[:0] // the refusal is of the group, and of none of them
+	// The refusal concerns the whole group, so it must not name a statement.
+	j.fx.statements = j.fx.statements[:0]
 	return refuse(juno.CodeConflict, "the command would move other money than it expects")
 }
 

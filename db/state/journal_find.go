@@ -11,10 +11,11 @@ import (
 	"juno/internal/command/journal"
 )
 
-// A limited payee sees the reference and the log index of a payment, and not its client. Since
-// juno.RulesParties those suffice to name it, and a payment stores nothing more for that.
+// A limited payee sees the reference and the log index of a payment, but not the client who sent
+// it. Since juno.RulesParties those two are enough to name the payment. The functions in this file
+// search the references for it, so a payment stores nothing more.
 
-// findReversed returns the entry that a Reverse names.
+// findReversed returns the journal entry that a Reverse names, or a refusal.
 func (j *journalRun) findReversed(st *effects.Applied) (*storedEntry, error) {
 	e := &st.Entry
 	if e.ReversesID != "" {
@@ -39,6 +40,7 @@ func (j *journalRun) findReversed(st *effects.Applied) (*storedEntry, error) {
 		e.Reverses, advice)
 }
 
+// findByID returns the journal entry that a Reverse names by its payment id, or a refusal.
 func (j *journalRun) findByID(e *journal.Entry) (*storedEntry, error) {
 	found, err := j.entryWithID(e.ReversesID)
 	if err != nil || j.sees(found) && (e.ReversesOf == "" || found.name.Client == e.ReversesOf) {
@@ -48,19 +50,22 @@ func (j *journalRun) findByID(e *journal.Entry) (*storedEntry, error) {
 		"%d is found only by its reference", e.AppendReversed(nil), juno.RulesHold)
 }
 
-// sees reports whether the sender may learn of an entry, which may be nil. A limited sender finds
-// another client's entry only if it has a posting in the scope.
+// sees reports whether the sender may know of a journal entry. It is false for nil. A limited
+// sender finds another client's entry only if one of its postings is in the scope.
 func (j *journalRun) sees(e *storedEntry) bool {
 	covered := func(p journal.Posting) bool { return j.scope.Covers(p.Account) }
 	return e != nil && (!j.hides(e) || slices.ContainsFunc(e.Postings, covered))
 }
 
-// resolve returns the only payment that a Reverse can mean by its reference, or nil. named is the
-// use of that reference by the sender or the given client, or nil.
+// resolve returns the payment that a Reverse means by its reference, or nil if there is none. It
+// refuses a reference that could mean several payments. The argument named is the use of that
+// reference by the client that the Reverse names, or else by the sender. It may be nil.
 func (j *journalRun) resolve(
 	st *effects.Applied, named *storedEntry,
 ) (found *storedEntry, err error) {
 	e := &st.Entry
+	// Without a named client, search the references of all clients if the Reverse gives a log
+	// index, or if a limited sender has no such reference itself.
 	anyClient := e.ReversesOf == "" && (e.OfIndex != 0 || named == nil && j.scope.Limited())
 	var uses []*storedEntry
 	if anyClient {
@@ -80,7 +85,9 @@ func (j *journalRun) resolve(
 			if !j.sees(p) || e.OfIndex != 0 && e.OfIndex != p.Entry() {
 				continue
 			}
-			if found != nil { // also if one is reversed: a retry must not move on to the next
+			// A payment that is already reversed counts too. Otherwise a retry of the Reverse would
+			// move on to the next payment.
+			if found != nil {
 				return nil, refuse(juno.CodeNoEntry, "%q names several payments: add the log "+
 					"index of one, such as index %d or index %d", e.Reverses,
 					min(found.Entry(), p.Entry()), max(found.Entry(), p.Entry()))
@@ -94,9 +101,11 @@ func (j *journalRun) resolve(
 	return found, nil
 }
 
-// paymentsOf returns what a reference stands for: its entry, or for a pending entry the captures
-// without a reference of their own. The captures before a scheduled payment count only if an index
-// tells them from that.
+// paymentsOf returns the payments that a reference stands for. That is its own journal entry or,
+// for a pending entry, the captures that have no reference of their own.
+//
+// A scheduled payment that was made is itself a payment. The captures before it count only if
+// indexed is true, which means that the Reverse gives a log index to tell them apart.
 func (j *journalRun) paymentsOf(use *storedEntry, indexed bool) ([]*storedEntry, error) {
 	own := []*storedEntry{use}
 	if len(use.Postings) > 0 && (use.Posted == 0 || !indexed) {
@@ -112,7 +121,7 @@ func (j *journalRun) paymentsOf(use *storedEntry, indexed bool) ([]*storedEntry,
 	return captures, err
 }
 
-// findPending returns the pending entry that a Capture, an Adjust or a Void names.
+// findPending returns the pending entry that a Capture, an Adjust or a Void names, or a refusal.
 func (j *journalRun) findPending(st *effects.Applied) (*pendingEntry, error) {
 	index := st.Entry.OfIndex
 	if index != 0 && st.Target.Client == "" {
@@ -136,6 +145,7 @@ func (j *journalRun) findPending(st *effects.Applied) (*pendingEntry, error) {
 		return nil, refuse(juno.CodeNoEntry, "entry %d placed no pending entry with the "+
 			"reference %q", index, name.Reference)
 	case st.Target.Client != "":
+		// The statement names a client already, so there is no advice to give.
 	case st.Verb == journal.Void && j.progress.follows(juno.RulesParties):
 		advice = `; name that of another client with of "CLIENT", or with index and its log index`
 	default:
@@ -145,12 +155,13 @@ func (j *journalRun) findPending(st *effects.Applied) (*pendingEntry, error) {
 		name.Client, name.Reference, advice)
 }
 
-// usesOf returns what each client has used a reference for.
+// usesOf returns the use of a reference by each client that has used it.
 func (j *journalRun) usesOf(reference string) ([]*storedEntry, error) {
 	return j.entriesUnder(reference + string(rune(separator)))
 }
 
-// entriesUnder returns the entries whose stored names begin with a text, and charges for them.
+// entriesUnder returns the entries whose stored names begin with a prefix, and charges for reading
+// them.
 func (j *journalRun) entriesUnder(prefix string) (all []*storedEntry, failed error) {
 	j.cost += cost.Scan
 	start := append([]byte{journal.ReferenceKind}, prefix...)

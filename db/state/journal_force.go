@@ -7,7 +7,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// payForced is post for an entry whose payers may pass their floors and the status blocked.
+// payForced applies the postings of a forced journal entry. Its payers may go below their floors,
+// and may have the status blocked.
 func (j *journalRun) payForced(postings []journal.Posting) error {
 	if err := checkBalanced(postings); err != nil {
 		return err
@@ -21,7 +22,8 @@ func (j *journalRun) payForced(postings []journal.Posting) error {
 		if !s.debited {
 			continue
 		}
-		if !j.scope.Covers(s.name) { // a cosigner allows only an ordinary debit
+		// A cosigner can allow only an ordinary debit outside the sender's scope.
+		if !j.scope.Covers(s.name) {
 			return refuse(juno.CodeAuth, "force debits no account outside the sender's scope")
 		}
 		err := j.checkMayLift(s.name, s.currency)
@@ -39,9 +41,10 @@ func (j *journalRun) payForced(postings []journal.Posting) error {
 	return j.writeSlots()
 }
 
-// checkMayLift refuses signers whose SetAccount could not open an account and give it a negative
-// floor. It does not look at the balance, so that missing authority shows with the first payment
-// and not with the first overdraft. The owner's signature is that of the debit.
+// checkMayLift refuses signers who could not, by a SetAccount, open an account and give it a
+// negative floor. It ignores the balance, so that missing authority shows at the first forced
+// payment, and not only at the first overdraft. pay has already checked that the signers may debit
+// the account.
 func (j *journalRun) checkMayLift(name, currency string) error {
 	a, err := j.existing(name)
 	if err != nil {
@@ -60,13 +63,14 @@ func (j *journalRun) checkMayLift(name, currency string) error {
 	return j.checkLimits(&lifted)
 }
 
-// lift removes the floor and the status blocked from a slot. Its account keeps them.
+// lift removes the floors and the status blocked from a slot. The stored account keeps them.
 func (s *slot) lift() {
 	s.floor = false
 	if s.terms == nil {
 		return
 	}
-	s.terms = new(*s.terms) // accounts share their terms
+	// Accounts share their terms, so change a copy.
+	s.terms = new(*s.terms)
 	s.terms.Floors = nil
 	if s.terms.Status == journal.StatusBlocked {
 		s.terms.Status = journal.StatusOpen

@@ -8,7 +8,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// claimID records the id of the i-th statement, if it has one, and refuses one that is in use.
+// claimID records the payment id of the i-th statement, if it has one. It refuses an id that is in
+// use.
 func (j *journalRun) claimID(i int, st *effects.Applied) error {
 	id := st.Entry.ID
 	if id == "" {
@@ -27,13 +28,12 @@ func (j *journalRun) claimID(i int, st *effects.Applied) error {
 		j.m.staged.put(key, nil, journal.AppendIDUse(j.m.value[:0], use))
 		return nil
 	}
-	// The first use may be another client's, so the refusal does not say where it is.
+	// The first use may be another client's, so the refusal does not tell where it is.
 	return refuse(juno.CodeID, "the id %q is in use", id)
 }
 
-// keepByID stores the i-th statement, which has no reference, so that it can be reversed by its id,
-// or by the pending entry that it captures. One whose postings are too large for that applies all
-// the same.
+// keepByID stores the i-th statement, which has no reference, so that a Reverse can find it by its
+// id or through the pending entry that it captures.
 func (j *journalRun) keepByID(i int, st *effects.Applied) error {
 	if st.StoredName() == "" || !j.progress.follows(juno.RulesHold) {
 		return nil
@@ -43,13 +43,16 @@ func (j *journalRun) keepByID(i int, st *effects.Applied) error {
 	for n := 0; n < len(st.Ops) && st.Verb == journal.Do; n++ {
 		ref.Postings = effects.AppendPostings(ref.Postings, &st.Ops[n])
 	}
+	// A statement whose postings are too large to store applies all the same, but cannot be
+	// reversed.
 	if len(journal.AppendReference(j.m.value[:0], &ref)) > referenceBytesMax {
 		ref.Postings, ref.Refunds = nil, nil
 	}
 	return j.writeReference(st.StoredName(), &ref)
 }
 
-// entryWithID returns the entry that was given an id under juno.RulesHold, or nil.
+// entryWithID returns the journal entry with an id, or nil. It finds only entries that were applied
+// under juno.RulesHold or later rules.
 func (j *journalRun) entryWithID(id string) (*storedEntry, error) {
 	value, err := j.view.Get(journal.AppendIDKey(j.m.key[:0], id))
 	if value == nil || err != nil {

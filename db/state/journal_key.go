@@ -5,14 +5,16 @@ import (
 	"juno/internal/command/journal"
 )
 
-// newKey is an idempotency key that the running command is the first to use.
+// newKey is an idempotency key that the current command is the first to use, with the digest of the
+// command's content.
 type newKey struct {
-	name    string // with journal.KeyPrefix; empty for none
+	name    string // begins with journal.KeyPrefix; empty if there is no such key
 	content journal.Digest
 }
 
-// repeatsKey returns the first use of the group's key, if that was for the same content. A use for
-// other content is refused.
+// repeatsKey returns the first use of the group's idempotency key, if that was for the same
+// content. It refuses a key that was used for other content. For a new key it sets j.key and
+// returns nil.
 func (j *journalRun) repeatsKey() (*journal.Reference, error) {
 	if j.parsed.Key == "" {
 		return nil, nil
@@ -30,21 +32,23 @@ func (j *journalRun) repeatsKey() (*journal.Reference, error) {
 	return first, err
 }
 
-// recordKey keeps the result of the command under its new key, if it has one. That includes a
-// refusal: another attempt with the key may still be on its way, and must not apply once the caller
-// was told "refused".
+// recordKey stores the result of the command under its new idempotency key, if it has one. It also
+// stores a refusal. Another attempt with the same key may still be on its way, and must not apply
+// after the caller was told that the command was refused.
 func (r *run) recordKey(result *juno.Result) {
 	if r.key.name == "" {
 		return
 	}
 	first := juno.Outcome{Index: r.entry.Index, Time: r.entry.Time, Result: *result}
+	// If the command is a replay by its reference, the key stands for the original entry.
 	if earlier, ok := journal.Replayed(result); ok {
 		first = earlier
 	}
 	ref := journal.Reference{
 		Index: first.Index, Time: first.Time, Content: r.key.content, Code: result.Code,
 	}
-	if len(first.Result.Value) <= journal.ValueBytesMax { // else only its entry has it
+	// A longer value is not stored here, and remains only in the result of its entry.
+	if len(first.Result.Value) <= journal.ValueBytesMax {
 		ref.Value = first.Result.Value
 	}
 	if result.Status == juno.StatusOK {

@@ -7,9 +7,11 @@ import (
 	"juno/internal/command/journal"
 )
 
-// partOf returns the postings of an entry, which has one for each side, with the amounts that a
-// Reverse, a Capture or an Adjust gives them. What it does not list has the amount zero. name is
-// the reference of that entry.
+// partOf returns the part of an entry that a Reverse, a Capture or an Adjust e names. The argument
+// whole has that entry's postings, with one posting for each side: a debit or a credit of one
+// account in one currency. The result has the same sides, with the amounts that e gives them. A
+// side that e does not list has the amount zero. The argument name is the entry's reference, for
+// refusals.
 func (r *run) partOf(
 	name string, whole []journal.Posting, e *journal.Entry,
 ) ([]journal.Posting, error) {
@@ -40,7 +42,9 @@ func (r *run) partOf(
 		}
 		at, known := places[p.Side()]
 		if !known && p.Amount.Sign() == 0 && moves && r.progress.follows(juno.RulesHold) {
-			continue // linesOf drops it, as it has dropped that of the capture which this refunds
+			// linesOf drops this zero posting. It has also dropped it from the capture that e may
+			// be refunding, so the side can be unknown.
+			continue
 		}
 		if !known {
 			return nil, refuse(juno.CodeExcess, "%q has no %s of %s in %s left", name,
@@ -51,8 +55,9 @@ func (r *run) partOf(
 	return part, sum.err()
 }
 
-// linesOf returns the postings of a Reverse, a Capture or an Adjust whose result of partOf is part.
-// Their order says who pays whom, so since juno.RulesHold those that it lists stay as written.
+// linesOf returns the postings to book for a Reverse, a Capture or an Adjust, given its result of
+// partOf. The order of postings determines who pays whom. Since juno.RulesHold, the postings that
+// the statement lists therefore stay as they were written.
 func (r *run) linesOf(part []journal.Posting, e *journal.Entry) []journal.Posting {
 	if len(e.Postings) > 0 && r.progress.follows(juno.RulesHold) {
 		part = e.Postings
@@ -60,9 +65,11 @@ func (r *run) linesOf(part []journal.Posting, e *journal.Entry) []journal.Postin
 	return journal.WithoutZeros(part)
 }
 
-// deduct takes a result of partOf off the postings that it is a part of. state says what those are.
+// deduct subtracts a result of partOf from the postings whole, in place, and refuses a part that is
+// too large. The word state describes whole in the refusal, such as "pending".
 func deduct(name string, whole, part []journal.Posting, state string) error {
-	for _, debit := range []bool{true, false} { // an amount is refused as its debit
+	// Check the debits first, so that the refusal of too large an amount names its debit.
+	for _, debit := range []bool{true, false} {
 		for i := range whole {
 			if whole[i].Debit != debit {
 				continue

@@ -5,15 +5,16 @@ import (
 	"juno/internal/command/journal"
 )
 
-// referenceBytesMax bounds the element of a reference. Only a program can reach it.
+// referenceBytesMax bounds the value of a reference's element. Only a program can make enough
+// postings to reach it.
 const referenceBytesMax = 128 << 10
 
-// reference returns what the sender used a reference for, nil if for nothing, and its element.
+// reference returns the sender's earlier use of a reference, or nil, and the value of its element.
 func (j *journalRun) reference(name string) (*journal.Reference, []byte, error) {
 	return j.referenceOf(name, j.client)
 }
 
-// referenceOf is reference for any client.
+// referenceOf is like reference, for any client.
 func (r *run) referenceOf(name, client string) (*journal.Reference, []byte, error) {
 	value, err := r.view.Get(journal.AppendReferenceKey(r.m.key[:0], name, client))
 	if value == nil || err != nil {
@@ -23,6 +24,7 @@ func (r *run) referenceOf(name, client string) (*journal.Reference, []byte, erro
 	return &ref, value, err
 }
 
+// digest returns the digest of the bytes that appendContent appends.
 func (j *journalRun) digest(appendContent func([]byte) []byte) journal.Digest {
 	j.m.hashed = appendContent(j.m.hashed[:0])
 	return journal.DigestOf(j.m.hashed)
@@ -34,7 +36,8 @@ func (j *journalRun) putReference(name string, ref *journal.Reference) error {
 	return j.writeReference(name, ref)
 }
 
-// keepValue stores the value of the command under its first reference, for a replay.
+// keepValue stores the value of the command under its first reference, so that a replay can return
+// it.
 func (j *journalRun) keepValue() error {
 	if j.lead == "" || len(j.value) == 0 {
 		return nil
@@ -58,7 +61,7 @@ func (j *journalRun) writeReference(name string, ref *journal.Reference) error {
 	return nil
 }
 
-// rewriteReference changes a reference whose element was before.
+// rewriteReference changes a stored reference, whose element had the value before.
 func (r *run) rewriteReference(name, client string, before []byte, ref *journal.Reference) {
 	r.m.staged.put(journal.AppendReferenceKey(r.m.key[:0], name, client), before,
 		journal.AppendReference(r.m.value[:0], ref))

@@ -10,12 +10,16 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Since juno.RulesHold, what is left to refund of an entry is its postings less what is left of its
-// refunds. So a change of one entry changes, in the other direction, the entry that it refunds, and
-// so on up to the first payment (ADR 0082).
+// Since juno.RulesHold, a refund can itself be reversed. The amount that is left to refund of a
+// journal entry is its postings, less what is left of its refunds. A change of what is left of one
+// entry therefore changes the entry that it refunds in the opposite direction, and so on up to the
+// first payment (ADR 0082).
+//
+// For example, a payment of 100 with a refund of 30 has 70 left. If that refund is reversed, the
+// payment has 100 left again.
 
-// storedEntry is a journal entry or a group with its stored name, and the element that it was read
-// from.
+// storedEntry is the stored record of a journal entry or a group. name is the name that it is
+// stored under, and before is the value that it was read from.
 type storedEntry struct {
 	*journal.Reference
 	name   journal.Name
@@ -31,7 +35,8 @@ func (r *run) storedEntry(q journal.Name) (*storedEntry, error) {
 	return &storedEntry{ref, q, before}, nil
 }
 
-// linkedEntry returns an entry that another names, and charges for it.
+// linkedEntry returns an entry that another stored entry names, and charges for reading it. That
+// entry must exist.
 func (r *run) linkedEntry(q journal.Name) (*storedEntry, error) {
 	e, err := r.storedEntry(q)
 	if e == nil {
@@ -41,7 +46,7 @@ func (r *run) linkedEntry(q journal.Name) (*storedEntry, error) {
 	return e, r.chargeElement(e.before)
 }
 
-// rest returns the postings that a reversal without an amount takes back.
+// rest returns the postings that a Reverse without an amount takes back.
 func (e *storedEntry) rest() []journal.Posting {
 	if len(e.Left) > 0 {
 		return journal.WithoutZeros(e.Reversible())
@@ -49,7 +54,8 @@ func (e *storedEntry) rest() []journal.Posting {
 	return e.Reversible()
 }
 
-// leftByLine returns what is left of each of the entry's lines.
+// leftByLine returns the amount that is left to refund of each of the entry's lines, its postings
+// as they were written.
 func (e *storedEntry) leftByLine(sum *sums) []journal.Posting {
 	lines, left := e.Lines(), e.Reversible()
 	if len(left) == len(lines) {
@@ -58,12 +64,13 @@ func (e *storedEntry) leftByLine(sum *sums) []journal.Posting {
 	if len(left) == 0 {
 		return sum.less(lines, lines)
 	}
-	taken, ok := effects.Deduct(lines, left) // earlier rules kept a sum for each side
+	// Earlier rules have stored one sum for each side, which must be spread over the lines.
+	taken, ok := effects.Deduct(lines, left)
 	sum.overflowed = sum.overflowed || !ok
 	return sum.less(lines, taken)
 }
 
-// less subtracts the amounts of postings from those at the same places.
+// less returns the postings a, with the amount of b[i] subtracted from each a[i].
 func (s *sums) less(a, b []journal.Posting) []journal.Posting {
 	a = slices.Clone(a)
 	for i := range a {
@@ -72,7 +79,8 @@ func (s *sums) less(a, b []journal.Posting) []journal.Posting {
 	return a
 }
 
-// noteRefund notes that the postings [from, to) of the i-th statement refund an entry.
+// noteRefund records that the postings [from, to) of the i-th statement refund the entry with the
+// name of.
 func (j *journalRun) noteRefund(i int, of journal.Name, from, to int) {
 	if !j.progress.follows(juno.RulesHold) {
 		return
@@ -83,8 +91,8 @@ func (j *journalRun) noteRefund(i int, of journal.Name, from, to int) {
 	j.refunds[i] = append(j.refunds[i], journal.Refund{Name: of, From: from, To: to})
 }
 
-// takeBack records that a part of an entry is refunded. left has the sums of the rest, which is all
-// that earlier rules keep.
+// takeBack records that a part of an entry is refunded. The argument left has the remaining sum of
+// each side, which is all that the rules before juno.RulesHold store.
 func (j *journalRun) takeBack(e *storedEntry, part, left []journal.Posting) error {
 	if j.progress.follows(juno.RulesHold) {
 		return j.changeLeft(e, part, false)
@@ -93,6 +101,8 @@ func (j *journalRun) takeBack(e *storedEntry, part, left []journal.Posting) erro
 	return nil
 }
 
+// putLeft stores what is left to refund of an entry or, if reversed is true, that the current entry
+// has reversed all of it.
 func (j *journalRun) putLeft(e *storedEntry, left []journal.Posting, reversed bool) {
 	e.ReversedBy, e.Left = 0, left
 	if reversed {
@@ -108,12 +118,14 @@ var (
 		"entries of a reversed group: balance those of each entry")
 )
 
-// changeLeft lowers what is left of an entry by a part of its postings, or else restores that part.
+// changeLeft lowers what is left to refund of an entry by a part of its postings. If restore is
+// true, it adds that part back instead.
 func (j *journalRun) changeLeft(e *storedEntry, part []journal.Posting, restore bool) error {
 	var sum sums
 	lines, before := e.Lines(), e.leftByLine(&sum)
 	if restore {
-		before = sum.less(lines, before) // the part comes off what was refunded
+		// To restore a part is to deduct it from what was refunded, so work on that amount.
+		before = sum.less(lines, before)
 	}
 	after, ok := effects.Deduct(before, part)
 	if !ok {
@@ -126,10 +138,12 @@ func (j *journalRun) changeLeft(e *storedEntry, part []journal.Posting, restore 
 	if err := sum.err(); err != nil {
 		return err
 	}
+	// A group has no postings of its own, so keep its lines before Left changes.
 	if len(e.Postings) == 0 {
 		e.Unnamed = lines
 	}
 	j.putLeft(e, after, !restore && journal.AllZero(after))
+	// If this entry is itself a refund, pass the change on to the entries that it has refunded.
 	for _, of := range e.Refunds {
 		part := swapped(change[of.From:of.To])
 		if journal.AllZero(part) && !journal.AllZero(lines[of.From:of.To]) {

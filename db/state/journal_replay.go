@@ -8,8 +8,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// repeats returns the outcome of an applied command that this one repeats, or nil if its first
-// reference is new. A use of that reference for other content is refused.
+// repeats returns the outcome of the applied command that this command repeats. It returns nil if
+// the command has no reference, or if its first reference is new. It refuses a command whose first
+// reference was used for other content. It also sets j.lead and j.group.
 func (j *journalRun) repeats() (*journal.Reference, error) {
 	c := j.parsed
 	if j.lead = c.Lead(); j.lead == "" {
@@ -21,7 +22,9 @@ func (j *journalRun) repeats() (*journal.Reference, error) {
 		j.group = new(written)
 	}
 	byStatement := j.progress.follows(juno.RulesHold)
-	if byStatement && len(c.Expect) > 0 { // a retry reads again, and has other preconditions
+	// A retry reads the state again and so has other preconditions. They are therefore left out of
+	// the group's digest.
+	if byStatement && len(c.Expect) > 0 {
 		bare := *c
 		bare.Expect = nil
 		*j.group = j.digest(bare.AppendContent)
@@ -31,6 +34,8 @@ func (j *journalRun) repeats() (*journal.Reference, error) {
 	case first == nil || err != nil:
 		return nil, err
 	case c.Group && first.Group != nil && (*first.Group == *j.group || *first.Group == written):
+		// The same group was applied. Earlier rules have stored its digest as it was written, with
+		// the preconditions.
 		return first, nil
 	case j.deal != nil && j.isWithdrawal(first):
 		return nil, refuse(juno.CodeWithdrawn, "the deal %q was withdrawn by entry %d", j.lead,
@@ -51,9 +56,10 @@ func (j *journalRun) repeats() (*journal.Reference, error) {
 		"a group is compared whole, with its conditions and in its order")
 }
 
-// repeatsStatements returns the outcome of a command each of whose statements was applied before,
-// in whatever groups: their values, at the newest of their entries. lead is the use of the
-// command's first reference.
+// repeatsStatements returns the outcome of a command all of whose statements were applied before,
+// in whatever groups. The outcome has their values, and the newest of their entries. The command is
+// refused if only some statements were applied. The argument lead is the use of the command's first
+// reference.
 func (j *journalRun) repeatsStatements(lead *journal.Reference) (*journal.Reference, error) {
 	var outcome journal.Reference
 	var values []byte
@@ -88,7 +94,8 @@ func (j *journalRun) repeatsStatements(lead *journal.Reference) (*journal.Refere
 	return &outcome, nil
 }
 
-// earlierUse returns the use of a statement's reference, which may be empty, or nil.
+// earlierUse returns the earlier use of a statement's reference, or nil if the reference is new or
+// empty.
 func (j *journalRun) earlierUse(name string, lead *journal.Reference) (*journal.Reference, error) {
 	switch name {
 	case "":
@@ -103,22 +110,23 @@ func (j *journalRun) earlierUse(name string, lead *journal.Reference) (*journal.
 	return first, j.chargeElement(value)
 }
 
-// repeatsStatement returns the first use of the i-th statement's reference, or refuses the
-// statement if it has other content.
+// repeatsStatement compares the i-th statement with first, the first use of its reference. It
+// returns first if the content is the same, and otherwise a refusal.
 func (j *journalRun) repeatsStatement(i int, first *journal.Reference) (*journal.Reference, error) {
 	if first.Content == j.content(i) {
 		return first, nil
 	}
 	st := &j.parsed.Statements[i]
+	// Since juno.RulesAtomic, the same postings in another order count as the same content.
 	if difference := j.difference(st, first); difference != "" || !j.unified() {
 		return nil, j.refuseOther(st.Entry.Reference, first, difference)
 	}
 	return first, nil
 }
 
-// difference says how a statement differs from the first use of its reference, whose digest is
-// another. It returns "" if only the order of the postings does. It shows nothing of the first use,
-// which may be outside the sender's scope.
+// difference describes how a statement differs from the first use of its reference, which has
+// another digest. It returns "" if only the order of the postings differs. It reveals no details of
+// the first use, which may be outside the sender's scope.
 func (j *journalRun) difference(st *journal.Statement, first *journal.Reference) string {
 	switch {
 	case first.Group != nil && *first.Group == first.Content:
@@ -156,7 +164,8 @@ func refuseUsed(name string, first *journal.Reference) *Refusal {
 		first.Index)
 }
 
-// refuseOther is refuseUsed with the difference.
+// refuseOther returns the refusal of a reference that was used for other content. Since
+// juno.RulesAtomic the refusal includes why, which describes the difference.
 func (j *journalRun) refuseOther(name string, first *journal.Reference, why string) *Refusal {
 	if !j.unified() {
 		return refuseUsed(name, first)
@@ -164,14 +173,14 @@ func (j *journalRun) refuseOther(name string, first *journal.Reference, why stri
 	return refuse(juno.CodeReference, "%s: %s", refuseUsed(name, first).Message, why)
 }
 
-// refusePartlyNew refuses a group that would apply only in part.
+// refusePartlyNew returns the refusal of a group of which only some statements were applied before.
 func refusePartlyNew(name string, first *journal.Reference) *Refusal {
 	return refuse(juno.CodeReference, "reference %q was used by entry %d for the same content, "+
 		"and other parts of the group are new or have no ref", name, first.Index)
 }
 
-// checkUnused refuses the reference of a group's i-th statement if it was used. repeats has looked
-// at that of any other command.
+// checkUnused refuses the reference of a group's i-th statement if it was used before. For a
+// command that is not a group, repeats has already checked the reference.
 func (j *journalRun) checkUnused(i int) error {
 	name := j.parsed.Statements[i].Entry.Reference
 	if name == "" || !j.parsed.Group {

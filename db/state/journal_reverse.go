@@ -44,8 +44,9 @@ func (j *journalRun) reverse(i int, st *effects.Applied) error {
 	if err := j.checkReversalScope(name, e.Postings); err != nil {
 		return err
 	}
+	// Only a debit needs anybody's authority. Without one, any client could reverse this entry.
 	if original.name.Client != j.client && !slices.ContainsFunc(e.Postings, isDebit) &&
-		j.progress.follows(juno.RulesParties) { // only a debit needs anybody's authority
+		j.progress.follows(juno.RulesParties) {
 		return refuse(juno.CodeAuth, "%q is the entry of another client, so its reversal must "+
 			"debit an account", name)
 	}
@@ -61,8 +62,8 @@ func (j *journalRun) reverse(i int, st *effects.Applied) error {
 
 func isDebit(p journal.Posting) bool { return p.Debit }
 
-// checkReversalScope refuses postings outside the sender's scope. They may come from the state, so
-// the refusal names none.
+// checkReversalScope refuses postings outside the sender's scope. The postings may come from the
+// state, so the refusal does not name them.
 func (j *journalRun) checkReversalScope(name string, postings []journal.Posting) error {
 	for _, p := range postings {
 		if allowed, err := j.scopeAllows(&p); err != nil {
@@ -74,12 +75,12 @@ func (j *journalRun) checkReversalScope(name string, postings []journal.Posting)
 	return nil
 }
 
-// hides reports whether an entry may have postings that the sender must not learn of.
+// hides reports whether a journal entry may have postings that the sender must not know of.
 func (j *journalRun) hides(e *storedEntry) bool {
 	return j.scope.Limited() && e.name.Client != j.client
 }
 
-// codeNoEntry returns the code of a Reverse that finds nothing to reverse.
+// codeNoEntry returns the error code of a Reverse that finds nothing to reverse.
 func (j *journalRun) codeNoEntry() juno.Code {
 	if j.progress.follows(juno.RulesHold) {
 		return juno.CodeNoEntry
@@ -87,6 +88,8 @@ func (j *journalRun) codeNoEntry() juno.Code {
 	return juno.CodeReference
 }
 
+// checkReversible refuses an entry that is already reversed, is contracted, or has no postings to
+// reverse.
 func (j *journalRun) checkReversible(name string, e *storedEntry) error {
 	if e.ReversedBy != 0 {
 		return j.refuseReversed(name, e)
@@ -123,8 +126,8 @@ func (j *journalRun) refuseIrreversible(name string, q journal.Name) error {
 		"a group that is too large or from before rules version %d", name, juno.RulesAtomic)
 }
 
-// reverseRest takes back all that is left of an entry, or of a group and its members, and returns
-// the postings of the i-th statement.
+// reverseRest takes back all that is left of a journal entry, or of a group and its members. It
+// returns the postings of the Reverse, which is the i-th statement.
 func (j *journalRun) reverseRest(i int, name string, e *storedEntry) ([]journal.Posting, error) {
 	own := e.rest()
 	all := swapped(own)
@@ -136,7 +139,8 @@ func (j *journalRun) reverseRest(i int, name string, e *storedEntry) ([]journal.
 			return nil, err
 		case member.ReversedBy != 0:
 			continue
-		case len(member.Postings) == 0 && journal.VisibleName(reference) == "": // see keepByID
+		case len(member.Postings) == 0 && journal.VisibleName(reference) == "":
+			// keepByID has dropped the postings of this member, because they were too large.
 			return nil, j.refuseIrreversible(name, e.name)
 		}
 		rest := member.rest()
@@ -152,7 +156,7 @@ func (j *journalRun) reverseRest(i int, name string, e *storedEntry) ([]journal.
 	return all, j.takeBack(e, own, nil)
 }
 
-// reversePart takes back the part of an entry that the i-th statement gives, and returns the
+// reversePart takes back the part of a journal entry that the i-th statement gives. It returns the
 // postings of that statement.
 func (j *journalRun) reversePart(
 	i int, name string, e *storedEntry, given *journal.Entry,
@@ -160,12 +164,15 @@ func (j *journalRun) reversePart(
 	if err := j.chargeElement(e.before); err != nil {
 		return nil, err
 	}
-	if len(e.Postings) == 0 { // a part could pair accounts of different entries
+	// This is a group, and a part of it could pair accounts of different journal entries.
+	if len(e.Postings) == 0 {
 		return nil, refuse(juno.CodeAmount, "%q is a group: reverse it whole, or a part of one "+
 			"of its entries by the reference of that", name)
 	}
 	if err := j.checkReversalScope(name, given.Postings); err != nil && j.hides(e) {
-		return nil, err // before an excess could tell the amount of a hidden debit
+		// Refuse now. Otherwise a refusal for too large an amount could reveal the amount of a
+		// hidden debit.
+		return nil, err
 	}
 	j.cost += int64(scannedCost * len(e.Reversible()))
 	left, err := journal.Summed(swapped(e.Reversible()))
@@ -187,6 +194,7 @@ func (j *journalRun) reversePart(
 	return lines, j.takeBack(e, swapped(lines), swapped(left))
 }
 
+// swapped returns a copy of postings with debits and credits exchanged.
 func swapped(postings []journal.Posting) []journal.Posting {
 	postings = slices.Clone(postings)
 	for i := range postings {
@@ -195,8 +203,10 @@ func swapped(postings []journal.Posting) []journal.Posting {
 	return postings
 }
 
-// keepGroup stores under the reference of a group what its reversal needs. A statement with a
-// stored name is only named, so that it is reversed once, alone or with the group.
+// keepGroup stores under the reference of a group what a reversal of the group needs. A statement
+// that is stored under a name of its own is only listed as a member, so that it can be reversed
+// only once, alone or with the group. The postings of the other statements are stored with the
+// group.
 func (j *journalRun) keepGroup() error {
 	if j.parsed.Reference == "" || !j.unified() {
 		return nil
@@ -231,7 +241,8 @@ func (j *journalRun) keepGroup() error {
 	if latest != j.today() {
 		ref.Date = latest
 	}
-	// A group that is too large for this applies all the same, and its value still has room.
+	// A group that is too large to store applies all the same. The test leaves space for the value
+	// that keepValue adds.
 	if len(journal.AppendReference(nil, ref))+len(j.value)+len(j.notice)+8 <= referenceBytesMax {
 		j.rewriteReference(j.parsed.Reference, j.client, before, ref)
 	}

@@ -11,17 +11,18 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Under juno.RulesAtomic a statement that is applied, and is likely a mistake, has warnings as its
-// value. Their texts are part of the rules.
+// Since juno.RulesAtomic, a statement that is applied but is probably a mistake has warnings as its
+// value. The texts of the warnings are part of the rules, and must not be reworded.
 
 const (
-	// warningsMax is how many warnings a statement spells out. It counts the others.
+	// warningsMax is the largest number of warnings that a statement lists. It only counts further
+	// ones.
 	warningsMax = 10
-	// farYears is how far ahead a date is taken for a mistyped year.
+	// farYears is the number of years ahead beyond which a date probably has a mistyped year.
 	farYears = 10
 )
 
-// warn makes some warnings the value of the i-th statement, while the result has room for them.
+// warn makes some warnings the value of the i-th statement, unless the result is already long.
 func (j *journalRun) warn(i int, warnings ...string) error {
 	if len(warnings) == 0 || len(j.value)+len(j.notice) >= noticesBytesMax {
 		return nil
@@ -33,7 +34,8 @@ func (j *journalRun) warn(i int, warnings ...string) error {
 	return j.answer(i, lead+strings.Join(warnings, "\n"+lead))
 }
 
-// warnOfDate questions the date of an entry that runs no program.
+// warnOfDate warns if a reversal is dated before its original, or if another journal entry is dated
+// far ahead. The statement must not run a program.
 func (j *journalRun) warnOfDate(i int, st *effects.Applied) error {
 	if j.dated == 0 && st.Verb != journal.Reverse {
 		return nil
@@ -49,14 +51,15 @@ func (j *journalRun) warnOfDate(i int, st *effects.Applied) error {
 				"reports between these days show only the reversal; Reverse%s date %[2]s would "+
 				"have its date", date, original, st.Entry.AppendReversed(nil)))
 		}
-	} else if date > j.today()+farYears*1_00_00 {
+	} else if date > j.today()+farYears*1_00_00 { // a Date is the number YYYYMMDD
 		return j.warn(i, fmt.Sprintf("the entry is dated %s, more than %d years ahead; CloseBooks "+
 			"ahead 31 days refuses such dates", date, farYears))
 	}
 	return nil
 }
 
-// dateOfReference returns the accounting date of an entry, 0 if the state lacks it.
+// dateOfReference returns the accounting date of a journal entry, or 0 if the state does not know
+// it.
 func (j *journalRun) dateOfReference(q journal.Name) (journal.Date, error) {
 	ref, _, errReference := j.referenceOf(q.Reference, q.Client)
 	raised, err := j.raised()
@@ -66,8 +69,9 @@ func (j *journalRun) dateOfReference(q journal.Name) (journal.Date, error) {
 	return cmp.Or(ref.Date, journal.DateOf(ref.Time)), nil
 }
 
-// warnOfClosing warns of what is still wrong in the period after one day and through another, which
-// the i-th statement closes.
+// warnOfClosing warns of what is still wrong in the period that the i-th statement closes: money in
+// suspense accounts, and false assertions. The period begins after the day after, and ends with the
+// day through.
 func (j *journalRun) warnOfClosing(i int, after, through journal.Date) error {
 	warnings, err := j.suspended(through)
 	if err == nil {
@@ -75,6 +79,7 @@ func (j *journalRun) warnOfClosing(i int, after, through journal.Date) error {
 		falsified, err = j.falsified(after, through)
 		warnings = append(warnings, falsified...)
 	}
+	// Running out of gas for these checks does not prevent the closing.
 	if errors.Is(err, refuseDatedGas) {
 		warnings = append([]string{"not all balances were checked: see the table assertions"},
 			warnings...)
@@ -84,7 +89,8 @@ func (j *journalRun) warnOfClosing(i int, after, through journal.Date) error {
 	return j.warn(i, warnings...)
 }
 
-// gather scans elements while take, which may copy one, says that more can follow.
+// gather scans elements and charges for each, as long as take returns true. take must copy what it
+// keeps.
 func (j *journalRun) gather(
 	prefix, from []byte, take func(key, value []byte) (more bool, err error),
 ) (failed error) {
@@ -97,7 +103,8 @@ func (j *journalRun) gather(
 	return cmp.Or(err, failed)
 }
 
-// bookBalanceOn is balanceOn for an account that exists, with its kind.
+// bookBalanceOn returns the result of balanceOn for an account that must exist, and the account's
+// kind.
 func (j *journalRun) bookBalanceOn(of journal.BalanceDay) (datedBalance, journal.Kind, error) {
 	a, err := j.existing(of.Account)
 	if err != nil {
@@ -107,7 +114,8 @@ func (j *journalRun) bookBalanceOn(of journal.BalanceDay) (datedBalance, journal
 	return b, a.kind(), err
 }
 
-// suspended describes the balances of the account suspense, and of those below it, on a day.
+// suspended returns a warning for each balance that is not zero on a day, in the account suspense
+// and the accounts below it.
 func (j *journalRun) suspended(day journal.Date) (warnings []string, err error) {
 	var all []journal.BalanceDay
 	prefix := append([]byte{byte(KindBalance)}, journal.Suspense...)
@@ -134,11 +142,11 @@ func (j *journalRun) suspended(day journal.Date) (warnings []string, err error) 
 	return warnings, err
 }
 
-// falsified describes the assertions of a period that later entries have made false. Those of
-// earlier periods cannot have changed since these were closed.
+// falsified returns a warning for each assertion in a period that later entries have made false.
+// The assertions of earlier periods cannot have become false since those periods were closed.
 func (j *journalRun) falsified(after, through journal.Date) (warnings []string, err error) {
-	var all []journal.Assertion // with stored balances
-	const afterNames = "\xff"   // no UTF-8 has this byte
+	var all []journal.Assertion // their amounts have the sign that the state uses
+	const afterNames = "\xff"   // sorts after all names, because UTF-8 never has this byte
 	from := journal.AppendAssertionKey(nil, journal.BalanceDay{Date: after, Account: afterNames})
 	err = j.gather([]byte(journal.AssertionPrefix), from, func(key, value []byte) (bool, error) {
 		of, errKey := journal.ParseAssertionKey(key)

@@ -12,11 +12,14 @@ import (
 	"juno/internal/command/statekey"
 )
 
-// From juno.RulesHold on, "expect state" can name every key of package statekey.
+// Since juno.RulesHold, "expect state" can name every key of package statekey, and not only an
+// account. Such a state key names a part of the state that a transaction can depend on, such as one
+// balance or one reference. This file computes the digest of each kind of state key.
 
 const keyStateTag = "juno1/key-state"
 
-// keyLabels is the element of statekey.Labels: the index of the newest transfer with a label.
+// keyLabels is the key of the element for statekey.Labels. Its value is the index of the newest
+// transfer with a label.
 var keyLabels = []byte{byte(kindClaim), claimLabels}
 
 // noteLabel records that the command has made a transfer with a label.
@@ -30,14 +33,16 @@ func (r *run) noteLabel() error {
 	return err
 }
 
-// shows reports whether a key has a state that the sender may read.
+// shows reports whether a state key has a state that the sender may read.
 func (r *run) shows(k statekey.Key) bool {
 	kind, name, _ := k.Parts()
 	switch kind {
 	case statekey.Account, statekey.Settings, statekey.Balance:
 		return hasState(name) && r.scope.Covers(name)
 	case statekey.Reference, statekey.Pending, statekey.ID:
-		return true // the digest leaves out the entries that are hidden
+		// Anybody may ask, because the digest leaves out the entries that are hidden from the
+		// sender.
+		return true
 	case statekey.Row:
 		return validModule(name) && r.scope.CoversModule(name)
 	case statekey.Element:
@@ -49,15 +54,19 @@ func (r *run) shows(k statekey.Key) bool {
 	return false
 }
 
-// keyDigest collects the values under a key.
+// keyDigest collects the values that make up the state of a state key.
 type keyDigest struct {
 	*run
-	bytes  []byte
+	// bytes is the input of the digest.
+	bytes []byte
+	// values measures the work, in scanned elements. A long value counts as several.
 	values int
-	err    error
+	// err is the first error of a read.
+	err error
 }
 
-// stateOfKey returns the state of a key that the run shows, and how many values it has.
+// stateOfKey returns the state of a state key that the sender may read, and the number of values to
+// charge for.
 func (r *run) stateOfKey(k statekey.Key) (AccountState, int, error) {
 	kind, name, part := k.Parts()
 	if kind == statekey.Account {
@@ -68,7 +77,8 @@ func (r *run) stateOfKey(k statekey.Key) (AccountState, int, error) {
 	switch kind {
 	case statekey.Settings:
 		account := bytes.Clone(d.get(AppendAccountKey(nil, name)))
-		if account != nil { // payments set these flags
+		// Payments set these flags, which are not settings.
+		if account != nil {
 			account[accountFlagsAt] &^= accountHolds | accountDaily
 		}
 		d.add(account)
@@ -77,7 +87,8 @@ func (r *run) stateOfKey(k statekey.Key) (AccountState, int, error) {
 		d.add(d.get(journal.AppendPairKey(nil, journal.HeldPrefix, name, part)))
 	case statekey.Reference, statekey.Pending:
 		d.addEntries(name, kind == statekey.Reference)
-	case statekey.ID: // its value would tell of the entry of another client
+	case statekey.ID:
+		// Only whether the id is in use counts. Its value would reveal another client's entry.
 		d.add(strconv.AppendBool(nil, d.get(journal.AppendIDKey(nil, name)) != nil))
 	case statekey.Row:
 		d.addRows(name, part)
@@ -99,7 +110,8 @@ func (d *keyDigest) add(value []byte) {
 	d.values += 1 + len(value)/(scannedCost*writtenBytesPerUnit)
 }
 
-// addRows adds the rows with a key, seeking from one table of the module to the next.
+// addRows adds the rows with the key row from all tables of a module. It seeks from one table to
+// the next.
 func (d *keyDigest) addRows(module, row string) {
 	prefix := append(append([]byte{byte(KindRow)}, module...), separator)
 	for from := prefix; d.err == nil; d.values++ {
@@ -120,8 +132,8 @@ func (d *keyDigest) addRows(module, row string) {
 	}
 }
 
-// addEntries adds the pending entries that any client has under a reference. whole also adds its
-// journal entries and their tags.
+// addEntries adds the pending entries that any client has under a reference. If whole is true, it
+// also adds the journal entries and their tags.
 func (d *keyDigest) addEntries(reference string, whole bool) {
 	var clients []string
 	prefix := journal.AppendReferenceKey(nil, reference, "")
@@ -146,14 +158,16 @@ func (d *keyDigest) addEntries(reference string, whole bool) {
 			all = append(all, append(both, tags...))
 		}
 	}
-	slices.SortFunc(all, bytes.Compare) // the order of the clients would tell of their names
+	// Sort by value, because the order of the clients would reveal something about their names.
+	slices.SortFunc(all, bytes.Compare)
 	for _, value := range all {
 		d.add(value)
 	}
 }
 
 // visiblePending returns the fields of a pending entry that can change and that a limited sender
-// sees, or nil if the entry is hidden. A digest of the element would confirm guesses of the rest.
+// may see. It returns nil if the whole entry is hidden. A digest of the complete element would let
+// the sender confirm guesses about the other fields.
 func (d *keyDigest) visiblePending(client string, value []byte) (b []byte) {
 	if value == nil {
 		return nil
@@ -172,7 +186,7 @@ func (d *keyDigest) visiblePending(client string, value []byte) (b []byte) {
 	return juno.AppendU64(juno.AppendU64(b, uint64(p.Index)), uint64(p.Ended))
 }
 
-// visibleEntry is visiblePending for the element of a reference.
+// visibleEntry does the same as visiblePending for the element of a reference.
 func (d *keyDigest) visibleEntry(client string, value []byte) (b []byte) {
 	if value == nil {
 		return nil

@@ -9,9 +9,10 @@ import (
 	"juno/internal/command/syntax"
 )
 
-// checkLanguage refuses, under juno.RulesAtomic, a text that could be executed as something that
-// its author did not mean: one whose memo would run, or one that is signed with another language
-// than it has. A word that is no verb is refused here too, with what may have been meant.
+// checkLanguage refuses a text that could be executed as something that its author did not mean: a
+// text whose memo would run, or a text that is signed with another language than it is written in.
+// It also refuses an unknown first word, with a suggestion. These checks exist since
+// juno.RulesAtomic.
 func (r *run) checkLanguage(c *juno.Command) error {
 	if !r.unified() {
 		return nil
@@ -43,12 +44,14 @@ var verbsToSuggest = slices.Concat(syntax.Verbs(), []string{
 	juno.VerbObserveAll, juno.VerbTransfer,
 })
 
-// refuseWord refuses a text whose first word is no verb. A later rules version may have the word,
-// unless it is a verb in other capitals.
+// refuseWord returns the refusal of a text whose first word is not a verb. If the word is a verb
+// with other capitals, that is a syntax error. Otherwise it is an error of language, because a
+// later rules version may have the word.
 func refuseWord(text string) *Refusal {
 	word := text[:strings.IndexAny(text+" ", juno.Blanks+`"{(`)]
 	for _, verb := range verbsToSuggest {
-		// Only ASCII is folded: the code must not depend on a version of Unicode.
+		// Equal lengths restrict the comparison to ASCII. The error code must not depend on a
+		// version of Unicode.
 		if bare := strings.TrimSuffix(verb, "("); len(word) == len(bare) &&
 			strings.EqualFold(word, bare) {
 			return refuse(juno.CodeSyntax, "%s is no command: did you mean %s", quoted(word), verb)

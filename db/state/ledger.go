@@ -9,39 +9,44 @@ import (
 	"juno/internal/command/payment"
 )
 
-// slot is one account in one currency, while a statement moves its money.
+// slot is the working copy of one account's balance in one currency, while a statement moves money.
+// writeSlots turns the slots into writes.
 type slot struct {
 	name, currency string
 
+	// exists is true if the account exists. The fields up to daily are copied from the account.
 	exists  bool
-	created bool // by this command
+	created bool // this command has created the account
 	owner   string
 	floor   bool
 	public  bool
-	guard   *hopper.Guard  // instead of owner and public, of accounts that a program made
-	terms   *journal.Terms // may lack the tags
+	guard   *hopper.Guard  // if not nil, it decides who may debit, instead of owner and public
+	terms   *journal.Terms // may be nil, and may lack the tags
 	holds   bool           // the account has had a pending entry
 	daily   bool           // the account has daily sums
 
-	before  []byte      // value of the balance element before the statement
-	initial juno.Amount // its amount
-	balance Balance
-	held    *journal.Held // nil if nothing was ever pending
+	before  []byte        // the value of the balance's element before the statement
+	initial juno.Amount   // the amount before the statement
+	balance Balance       // the current value
+	held    *journal.Held // the pending sums; nil if nothing was ever pending
 
-	// Of pay: the balance before its postings, and the sides that they are on.
+	// start is the amount before the current call of pay. debited and credited tell on which sides
+	// that call has postings of this balance.
 	start             juno.Amount
 	debited, credited bool
-	pays              bool // in any call of pay
-	dip               dip
+	// pays is true if any call of pay has debited the balance.
+	pays bool
+	// dip is the lowest point below zero to which the payments have taken the available balance.
+	dip dip
 }
 
-// change returns a change of the slot's balance.
+// change describes a change of the slot's balance, for checking its limits.
 func (s *slot) change(before, after juno.Amount) *balanceChange {
 	return &balanceChange{s.name, s.currency, before, after, s.floor, s.pays, s.terms, s.held}
 }
 
-// perform carries a statement out and returns its value. After an error the caller discards the
-// effects.
+// perform executes a built-in command and returns its value. After an error the caller must discard
+// the effects.
 func (r *run) perform(st *Statement) (value string, err error) {
 	r.m.slots = r.m.slots[:0]
 	switch st.Verb {
@@ -60,6 +65,7 @@ func (r *run) perform(st *Statement) (value string, err error) {
 	case VerbContracts:
 		err = r.enableContracts()
 	}
+	// Since juno.RulesAtomic, a transfer has already checked its limits in checkPayments.
 	if err == nil && (st.Verb == VerbAdjust || !r.unified()) {
 		err = r.checkSlots()
 	}
@@ -72,8 +78,8 @@ func (r *run) perform(st *Statement) (value string, err error) {
 	return value, r.noteLabel()
 }
 
-// refused discards what the command did, and returns a *Refusal as its result. Any other error is
-// one of the view.
+// refused handles the error of a command. For a *Refusal it discards the effects, and returns the
+// refusal as the result. Any other error comes from the view, and is returned as it is.
 func (r *run) refused(err error) (juno.Result, error) {
 	refusal, ok := errors.AsType[*Refusal](err)
 	if !ok {
@@ -83,7 +89,7 @@ func (r *run) refused(err error) (juno.Result, error) {
 	return refusal.Result(), nil
 }
 
-// writeSlots turns what the command did to accounts into writes.
+// writeSlots writes the balances in the slots, with their daily sums and any new accounts.
 func (r *run) writeSlots() error {
 	for i := range r.m.slots {
 		s := &r.m.slots[i]
@@ -101,6 +107,8 @@ func (r *run) writeSlots() error {
 			}
 		}
 		key := AppendBalanceKey(r.m.key[:0], s.name, s.currency)
+		// A balance that an earlier statement of the command has written counts as changed only
+		// once.
 		if !r.isStaged() || r.m.staged.find(key) == nil {
 			s.balance.Changes++
 			r.fx.write(key, s.before, AppendBalance(r.m.value[:0], s.balance))
@@ -111,11 +119,12 @@ func (r *run) writeSlots() error {
 	return nil
 }
 
+// reserved reports whether an account name belongs to the system.
 func reserved(name string) bool { return payment.IsReserved(name) }
 
 func refuseReserved(name string) *Refusal { return refusalOf(payment.Reserved(name)) }
 
-// findSlot returns the place in r.m.slots of a balance, or -1.
+// findSlot returns the position of a balance in r.m.slots, or -1.
 func (r *run) findSlot(name, currency string) int {
 	for i := range r.m.slots {
 		if s := &r.m.slots[i]; s.name == name && s.currency == currency {
@@ -125,13 +134,15 @@ func (r *run) findSlot(name, currency string) int {
 	return -1
 }
 
-// slot returns the place in r.m.slots of an account, which it reads on first touch.
+// slot returns the position of a balance in r.m.slots. At the first call for a balance, it reads
+// the balance and its account into a new slot, which invalidates pointers to the others.
 func (r *run) slot(name, currency string) (int, error) {
 	if i := r.findSlot(name, currency); i >= 0 {
 		return i, nil
 	}
 	r.m.slots = append(r.m.slots, slot{})
-	s := &r.m.slots[len(r.m.slots)-1] // filled in place, because a slot is large
+	// A slot is large, so it is filled in place.
+	s := &r.m.slots[len(r.m.slots)-1]
 	s.name, s.currency = name, currency
 	account, before, err := r.readSlot(name, currency)
 	if err != nil {
@@ -154,7 +165,8 @@ func (r *run) slot(name, currency string) (int, error) {
 	return len(r.m.slots) - 1, nil
 }
 
-// open reports whether the ledger is open, the prototype's way.
+// open reports whether the ledger is open, which means that it has the permissive rules of the
+// prototype.
 func (r *run) open() (bool, error) {
 	value, err := r.view.Get(keyLedger)
 	if err != nil {
@@ -164,8 +176,9 @@ func (r *run) open() (bool, error) {
 	return l.Open, err
 }
 
-// currency looks a currency up and refuses an amount that is finer than it allows, and signers who
-// issue it and may not.
+// currency checks an amount against its currency. It refuses an unknown currency, and an amount
+// with more decimal places than the currency has. If issues is true, it also refuses signers who do
+// not satisfy the currency's guard.
 func (r *run) currency(code string, amount juno.Amount, issues bool) error {
 	c, err := r.readCurrency(code)
 	if err != nil {
@@ -185,6 +198,7 @@ func (r *run) currency(code string, amount juno.Amount, issues bool) error {
 	return r.movable(code, amount)
 }
 
+// readCurrency returns a currency, or a refusal if it does not exist.
 func (r *run) readCurrency(code string) (Currency, error) {
 	value, err := r.view.Get(AppendCurrencyKey(r.m.key[:0], code))
 	if err != nil {
@@ -196,8 +210,8 @@ func (r *run) readCurrency(code string) (Currency, error) {
 	return r.m.currency.parse(value)
 }
 
-// movable refuses amounts that could make a balance too large for the payments of others, in
-// ledgers that began with this rule.
+// movable refuses an amount that could make a balance too large for the payments of others. This
+// rule applies since the rules version juno.ContractsMovable.
 func (r *run) movable(currency string, amount juno.Amount) error {
 	e := payment.CheckMovable(amount, currency)
 	if e == nil {
@@ -209,7 +223,8 @@ func (r *run) movable(currency string, amount juno.Amount) error {
 	return refusalOf(e)
 }
 
-// transfer moves the amount along the route, hop by hop.
+// transfer moves the amount along the route, hop by hop. All but its first branch is for the rules
+// before juno.RulesAtomic.
 func (r *run) transfer(st *Statement) error {
 	if r.unified() {
 		return r.payRoute(st)
@@ -248,7 +263,8 @@ func (r *run) transfer(st *Statement) error {
 	return nil
 }
 
-// mayDebit refuses signers who may not debit an account.
+// mayDebit refuses signers who may not debit an account. Unlike checkDebit, it accepts an owner
+// only as the sender, and not as a cosigner.
 func (r *run) mayDebit(s *slot) error {
 	if s.guard != nil {
 		if ok, err := r.satisfied(s.guard); ok || err != nil {
@@ -267,8 +283,8 @@ func (r *run) refuseDebit(s *slot) *Refusal {
 	return refusalOf(payment.NotOwner(s.name, s.owner, r.client))
 }
 
-// endpoint returns the slot of one end of a hop. In a ledger that is open, transfer(…) makes the
-// accounts that are missing; #transfer never does.
+// endpoint returns the position of the slot for one end of a hop. In an open ledger, transfer(…)
+// creates a missing account, but #transfer does not.
 func (r *run) endpoint(name string, st *Statement) (int, error) {
 	i, err := r.slot(name, st.Currency)
 	if err != nil || r.m.slots[i].exists {
@@ -287,14 +303,14 @@ func (r *run) endpoint(name string, st *Statement) (int, error) {
 	return i, r.admitAccount(name, r.client)
 }
 
-// create makes the account of a slot, owned by the signer.
+// create marks the account of a slot as new and owned by the sender. writeSlots writes it.
 func (r *run) create(i int, open bool) {
 	s := &r.m.slots[i]
 	s.exists, s.created, s.owner = true, true, r.client
 	s.public, s.floor = open, !open
 }
 
-// move debits one slot and credits another one, which may be the same.
+// move debits one slot and credits another, which may be the same slot.
 func (r *run) move(source, target int, op *Op) error {
 	from := &r.m.slots[source]
 	left, err := from.balance.Amount.Sub(op.Amount)
@@ -360,7 +376,8 @@ func (r *run) adjust(st *Statement) error {
 	return r.move(account, issuance, op)
 }
 
-// operator refuses a signer who is no operator, unless the ledger is open.
+// operator refuses a sender who is not an operator, unless the ledger is open. The text deed names
+// the action in the refusal.
 func (r *run) operator(deed string) error {
 	if r.signer.Role == juno.RoleOperator {
 		return nil

@@ -9,21 +9,24 @@ import (
 	"juno/internal/command/journal"
 )
 
-// balanceChange is what one entry does to one balance, with the limits of its account.
+// balanceChange is the change that one journal entry makes to one balance, with the limits of its
+// account.
 type balanceChange struct {
 	account, currency string
 	before, after     juno.Amount
 	floor             bool           // Account.Floor
-	pays              bool           // it has a debit, whatever the sum of its postings is
+	pays              bool           // the entry has a debit of it, whatever its net change is
 	terms             *journal.Terms // may be nil
 	held              *journal.Held  // may be nil
 }
 
 // checkChange refuses a change that the status or the limits of the account forbid. Every way to
-// move money ends here. A balance that is beyond a limit may move towards it.
+// move money ends with this check. A balance that is already beyond a limit may move towards that
+// limit.
 func (r *run) checkChange(c *balanceChange) error { return r.conceal(c.account, r.checkTerms(c)) }
 
-// conceal leaves only the code of a refusal that is about an account outside the scope.
+// conceal replaces a refusal about an account outside the scope by one that has only its code. It
+// returns any other error unchanged.
 func (r *run) conceal(account string, err error) error {
 	if err != nil && !r.scope.Covers(account) {
 		if refusal, ok := errors.AsType[*Refusal](err); ok {
@@ -33,6 +36,7 @@ func (r *run) conceal(account string, err error) error {
 	return err
 }
 
+// checkTerms does the work of checkChange, without concealing the refusal.
 func (r *run) checkTerms(c *balanceChange) error {
 	direction := c.after.Cmp(c.before)
 	if err := checkStatus(c.account, c.terms, c.pays || direction < 0); err != nil {
@@ -42,7 +46,9 @@ func (r *run) checkTerms(c *balanceChange) error {
 		return err
 	}
 	if direction < 0 {
-		c.floor = c.floor && !r.unified() // the funds were checked at each debit
+		// Since juno.RulesAtomic, checkFunds has checked the floor of zero at each debit. Only a
+		// floor in the terms remains to be checked.
+		c.floor = c.floor && !r.unified()
 		return r.checkFloor(c)
 	}
 	if direction == 0 || c.terms == nil || !r.ceilings.Covers(c.account) {
@@ -56,7 +62,7 @@ func (r *run) checkTerms(c *balanceChange) error {
 	return nil
 }
 
-// checkStatus refuses an account whose status does not let it pay, or else receive.
+// checkStatus refuses an account whose status does not let it pay or, if pays is false, receive.
 func checkStatus(account string, terms *journal.Terms, pays bool) error {
 	if terms != nil && !terms.Status.Allows(pays) {
 		return refuse(juno.CodeStatus, "account %s is %s", account, terms.Status)
@@ -64,8 +70,8 @@ func checkStatus(account string, terms *journal.Terms, pays bool) error {
 	return nil
 }
 
-// checkTakes refuses a currency that an account does not take, unless the change only brings what
-// the account holds of it closer to zero.
+// checkTakes refuses a currency that an account does not take, unless the change only brings the
+// balance closer to zero. The argument direction is the sign of the change.
 func checkTakes(c *balanceChange, direction int) error {
 	if c.terms == nil || c.terms.Takes(c.currency) ||
 		direction < 0 && available(c.after, c.held).Sign() >= 0 ||
@@ -77,6 +83,7 @@ func checkTakes(c *balanceChange, direction int) error {
 }
 
 // checkFloor refuses a balance that, less its pending debits, falls below the floor of its account.
+// A floor in the account's terms takes precedence over the floor of zero.
 func (r *run) checkFloor(c *balanceChange) error {
 	left := available(c.after, c.held)
 	if c.terms != nil {
@@ -91,6 +98,7 @@ func (r *run) checkFloor(c *balanceChange) error {
 		return nil
 	}
 	why := ""
+	// The setting "floor none" applies only to the currencies that the client who set it may issue.
 	if c.terms != nil && c.terms.Unlimited != nil {
 		if ok, err := r.issues(c.terms.Unlimited, c.currency); ok || err != nil {
 			return err
@@ -106,7 +114,7 @@ func (r *run) checkFloor(c *balanceChange) error {
 		c.before, c.currency, heldText(c.held, true), left.Neg(), paid, why)
 }
 
-// issues reports whether a signer alone may issue a currency now.
+// issues reports whether one signer, without cosigners, may issue a currency now.
 func (r *run) issues(s *journal.Signer, currency string) (bool, error) {
 	c, err := r.readCurrency(currency)
 	if err != nil || c.Guard == nil {
@@ -125,7 +133,7 @@ func (r *run) authorized(g *hopper.Guard) (bool, error) {
 	return r.passes(g, env.Signers)
 }
 
-// checkSlots is checkChange for what a transfer or an adjustment did.
+// checkSlots calls checkChange for each balance that a transfer or an adjustment has changed.
 func (r *run) checkSlots() error {
 	for i := range r.m.slots {
 		if err := r.checkSlot(&r.m.slots[i]); err != nil {
@@ -142,8 +150,8 @@ func (r *run) checkSlot(s *slot) error {
 	return r.checkChange(s.change(s.initial, s.balance.Amount))
 }
 
-// termsCache holds parsed terms by their bytes: most accounts of a ledger share a few. They are
-// never changed. A nil cache holds nothing.
+// termsCache holds parsed terms by their encoding, because most accounts of a ledger share a few.
+// The terms in it must not be changed. A nil cache stores nothing.
 type termsCache map[string]*journal.Terms
 
 const (

@@ -14,40 +14,57 @@ import (
 	"juno/internal/sys/sha"
 )
 
-// signersMax bounds the decoded keys that a machine keeps; beyond it, it starts over.
+// signersMax is the largest number of decoded keys that a machine caches. At that number it empties
+// the cache.
 const signersMax = 4096
 
-// Machine applies entries. It holds no state of the ledger, only memory that it uses again and what
-// Decide found: two machines give the same effects for the same view and entries. It is not safe
-// for concurrent use.
+// Machine applies entries. It holds no state of the ledger, only caches, reusable memory and the
+// verdict of Decide. Two machines therefore give the same effects for the same view and entries. A
+// machine is not safe for concurrent use.
 type Machine struct {
+	// signers caches decoded key records.
 	signers map[juno.KeyID]*signer
+	// run and journal are the execution of the current entry.
 	run     run
 	journal journalRun
-	route   []string
-	slots   []slot
-	key     []byte // each key is used up before the next one is made
-	value   []byte // likewise
-	hashed  []byte
+	// route is memory for the account names of a built-in command.
+	route []string
+	// slots are the balances that the current statement moves.
+	slots []slot
+	// key and value are buffers for one encoded key and one encoded value. Their content must be
+	// used or copied before the next key or value is built.
+	key   []byte
+	value []byte
+	// hashed is a buffer for bytes that are about to be hashed.
+	hashed []byte
 
+	// progress, currency and scope cache the last decoded element of their kind.
 	progress knownProgress
-	class    Account // see readSlot
+	// class holds the account that readSlot returned last.
+	class    Account
 	currency knownCurrency
 	scope    knownScope
-	newest   *signer // of the entry before
+	// newest is the signer that was looked up last.
+	newest *signer
 
-	staged  staged
+	// staged is the view through which a command reads its own writes.
+	staged staged
+	// decoded and command hold the current command, unless the view has decoded it ahead.
 	decoded juno.Command
 	command journal.Command
+	// changes are the changes of balances by a journal entry under juno.RulesJournal.
 	changes []balanceChange
 	terms   termsCache
-	clients map[string]juno.KeyID // a key that each of them was seen to have
+	// clients maps a client's name to one key that it was seen to have (see checkClient).
+	clients map[string]juno.KeyID
 
-	interpreter *hopper.Interpreter // made when a program comes
-	verdict     verdict             // on the newest atomic batch
+	// interpreter is created for the first program or guard.
+	interpreter *hopper.Interpreter
+	// verdict is the decision on the newest atomic batch.
+	verdict verdict
 }
 
-// signer is a key record that was decoded before, and the bytes it was decoded from.
+// signer is a decoded key record, with the bytes that it was decoded from.
 type signer struct {
 	value  []byte
 	record juno.KeyRecord
@@ -59,7 +76,7 @@ type knownCurrency struct {
 	currency Currency
 }
 
-// parse is ParseCurrency.
+// parse returns the result of ParseCurrency, and caches it.
 func (k *knownCurrency) parse(value []byte) (Currency, error) {
 	if k.value == nil || !bytes.Equal(k.value, value) {
 		own := bytes.Clone(value)
@@ -72,19 +89,21 @@ func (k *knownCurrency) parse(value []byte) (Currency, error) {
 	return k.currency, nil
 }
 
-// knownProgress is the progress that was encoded last, and its bytes. The next entry begins there.
+// knownProgress is the progress that was encoded last, with its bytes. The next entry reads those
+// same bytes, and need not decode them.
 type knownProgress struct {
 	value    []byte
 	progress Progress
 }
 
-// encode is AppendProgress. The bytes are valid until the next call.
+// encode returns the result of AppendProgress, and remembers it. The bytes are valid until the next
+// call.
 func (k *knownProgress) encode(p *Progress) []byte {
 	k.value, k.progress = AppendProgress(k.value[:0], p), *p
 	return k.value
 }
 
-// parse is ParseProgress.
+// parse returns the result of ParseProgress, from memory if possible.
 func (k *knownProgress) parse(value []byte) (Progress, error) {
 	if k.value != nil && bytes.Equal(k.value, value) {
 		return k.progress, nil
@@ -92,7 +111,8 @@ func (k *knownProgress) parse(value []byte) (Progress, error) {
 	return ParseProgress(value)
 }
 
-// scratchBytes holds all keys and nearly all values; longer ones cost an allocation.
+// scratchBytes is the capacity of the buffers for a key and a value. All keys and nearly all values
+// fit, and a longer one costs an allocation.
 const scratchBytes = 1024
 
 // NewMachine returns a machine.
@@ -106,14 +126,17 @@ func NewMachine() *Machine {
 	}
 }
 
-// Apply executes the entry that follows the view and leaves in fx what it changes. It is a
-// function of the view and the entry: every node gets the same result and the same writes.
+// Apply executes the entry that follows the state in the view, and leaves its changes in fx. It is
+// a function of the view and the entry: every node gets the same result and the same writes. Before
+// the head of an atomic batch, the caller must call Decide.
 //
-// Whatever the payload holds, the outcome is a result; one that is refused changes nothing but
-// session elements. A log that Prefix judged holds no malformed payload, no unknown key and no
-// request twice; met all the same, they are refused. An error means that the view cannot be
-// read, holds malformed elements, or is not the one right before the entry: then the caller
-// must stop, and fx means nothing. Decide precedes the head of an atomic batch.
+// Any payload gives a result. A refused command changes only the session elements, its sender's
+// quota and the record of its idempotency key. A log that Prefix has validated has no malformed
+// payload, unknown key or repeated request id. If Apply meets one all the same, it refuses the
+// entry.
+//
+// An error means that the view cannot be read, has malformed elements, or is not the state right
+// before the entry. The caller must then stop, and must ignore fx.
 func (m *Machine) Apply(view View, e *juno.Entry, fx *Effects) (juno.Result, error) {
 	fx.Reset()
 	before, err := view.Get(keyProgress)
@@ -137,6 +160,7 @@ func (m *Machine) Apply(view View, e *juno.Entry, fx *Effects) (juno.Result, err
 		}
 	}
 	result, err := r.dispatch()
+	// An unfinished upgrade does a part of its work in this entry (upgrade_steps.go).
 	if err == nil && r.stepDue(&progress) {
 		err = r.claimStep(&progress)
 	}
@@ -150,6 +174,7 @@ func (m *Machine) Apply(view View, e *juno.Entry, fx *Effects) (juno.Result, err
 	if r.progress.BatchLeft == 0 {
 		r.progress.spent, r.progress.atomic = 0, false
 	}
+	// The trace covers the writes so far. The session elements are written after it.
 	r.progress.Trace = m.trace(&r.progress, &result, fx)
 	if r.client != "" {
 		fx.write(AppendWindowKey(m.key[:0], r.client), r.windowBefore,
@@ -159,51 +184,72 @@ func (m *Machine) Apply(view View, e *juno.Entry, fx *Effects) (juno.Result, err
 	return result, nil
 }
 
-// BatchLeft returns how many commands of a client's batch are still to come after the entry that
-// was applied last.
+// BatchLeft returns how many commands of a client's batch are still to come after the last applied
+// entry.
 func (m *Machine) BatchLeft() int { return m.run.progress.BatchLeft }
 
-// run is the application of one entry.
+// run holds the state of the execution of one entry.
 type run struct {
-	m        *Machine
-	view     View
-	entry    *juno.Entry
-	ahead    *decodedCommand // of the entry, if the view has it
-	slots    slotSource      // the view, if it is one
-	decoder  decodedSource   // of ahead
-	fx       *Effects
+	m     *Machine
+	view  View
+	entry *juno.Entry
+	// ahead is the entry's command if the view has decoded it ahead, and decoder is then that view.
+	ahead *decodedCommand
+	// slots is the view, if it caches balances with the classes of their accounts.
+	slots   slotSource
+	decoder decodedSource
+	fx      *Effects
+	// progress is the progress before the entry, which the run updates.
 	progress Progress
-	signer   *juno.KeyRecord
-	// cosigners signed the command, too; their signatures were checked.
+	// signer is the key of the sender.
+	signer *juno.KeyRecord
+	// cosigners are the keys that have also signed the command. Their signatures are verified.
 	cosigners []*juno.KeyRecord
-	deal      *deal.Proposal // nil unless the command is a deal
-	scope     scope.Scope    // of the sender, and of whoever asks for a trial
+	// deal is the proposal that the cosigners have signed, or nil if the command is not a deal.
+	deal *deal.Proposal
+	// scope is the scope of the sender. In a trial it is narrowed by the scope of the reader who
+	// asked for the trial.
+	scope scope.Scope
 
-	cost      int64      // of the command, as far as its result and its writes do not show it
-	guardGas  int64      // left for the guards that the command tests outside of programs
-	setsQuota bool       // an operator's SetQuota was executed
-	anonymous bool       // it is the call of a reader that is no client
-	trying    bool       // nothing remains of the run, and progress has only the rules
-	rehearsal *Rehearsal // nil unless the run is part of one
-	key       newKey
-	protects  *bool // Mode.Protected, once it was read
-	// ceilings are the accounts whose ceilings are checked; see Rehearsal.Add.
+	// cost is the part of the command's cost, in gas, that its result and its writes do not show.
+	cost int64
+	// guardGas is the gas that is left for testing guards outside programs.
+	guardGas int64
+	// setsQuota is true once the command has executed a SetQuota.
+	setsQuota bool
+	// anonymous is true if the run is a function call by a reader that is not a client.
+	anonymous bool
+	// trying is true in a trial or a rehearsal. Nothing remains of the run then, and progress has
+	// only the rules version.
+	trying bool
+	// rehearsal is the rehearsal that the run is part of, or nil.
+	rehearsal *Rehearsal
+	// key is the idempotency key that the command is the first to use, if any.
+	key newKey
+	// protects caches Mode.Protected. It is nil until that was read.
+	protects *bool
+	// ceilings are the accounts whose ceilings are checked. The zero value covers all accounts, and
+	// only a rehearsal sets another (see Rehearsal.Add).
 	ceilings scope.Scope
-	// dated is the accounting date of the running statement under juno.RulesAtomic, if that is not
-	// the commit day.
+	// dated is the accounting date of the current statement. It is 0 if that date is the day of the
+	// commit, and under rules before juno.RulesAtomic.
 	dated journal.Date
-	// heldAt is Mode.HeldAt since juno.RulesParties.
+	// heldAt is Mode.HeldAt. It is 0 under rules before juno.RulesParties.
 	heldAt juno.Millis
-	// restated is an account that the command has found as it wants it; see restate.
+	// restated is set if the command wanted to create or configure an account that already is as
+	// the command wants it (see restate).
 	restated *Account
 
-	client       string // whose window changes; empty for none
+	// client is the name of the sender, whose request window changes from windowBefore to
+	// windowAfter. It is empty until the request is admitted.
+	client       string
 	windowBefore []byte
 	windowAfter  Window
 }
 
 var accepted = juno.Result{Status: juno.StatusOK}
 
+// dispatch executes the entry according to its type.
 func (r *run) dispatch() (juno.Result, error) {
 	switch r.entry.Type {
 	case juno.EntryCommand:
@@ -225,14 +271,15 @@ func (r *run) dispatch() (juno.Result, error) {
 	return refuse(juno.CodeLanguage, "entry of unknown %s", r.entry.Type).Result(), nil
 }
 
-// endsDue reports whether an entry without a command ends the pending entries that are due. A term
-// also starts during a halt, and before a hold of deadlines is logged.
+// endsDue reports whether an entry without a command ends the pending entries that are due. Since
+// juno.RulesHold the start of a term does not, because a term also starts during a halt, and before
+// a hold of deadlines is in the log.
 func (r *run) endsDue() bool {
 	return r.entry.Type == juno.EntryNoop || !r.progress.follows(juno.RulesHold)
 }
 
-// admit looks up the signer of a request and marks its id as used. A refusal other than for the
-// id itself leaves the id used: the entry is in the log.
+// admit looks up the signer of a request, and marks the request id as used. The id stays used even
+// if the command is refused afterwards, because its entry is in the log.
 func (r *run) admit(key juno.KeyID, id juno.RequestID) (*Refusal, error) {
 	record, err := r.m.signer(r.view, key)
 	if err != nil {
@@ -264,7 +311,7 @@ func (r *run) admit(key juno.KeyID, id juno.RequestID) (*Refusal, error) {
 	return nil, nil
 }
 
-// signer returns the record of a key, nil if there is none.
+// signer returns the record of a key, or nil if there is none.
 func (m *Machine) signer(view View, id juno.KeyID) (*juno.KeyRecord, error) {
 	value, err := view.Get(AppendKeyKey(m.key[:0], id))
 	if err != nil || value == nil {
@@ -273,6 +320,8 @@ func (m *Machine) signer(view View, id juno.KeyID) (*juno.KeyRecord, error) {
 	if m.newest == nil || m.newest.record.ID != id {
 		m.newest = m.signers[id]
 	}
+	// A cached record is used only if the state still has the same bytes, so the cache cannot
+	// change a result.
 	if m.newest != nil && bytes.Equal(m.newest.value, value) {
 		return &m.newest.record, nil
 	}
@@ -288,6 +337,8 @@ func (m *Machine) signer(view View, id juno.KeyID) (*juno.KeyRecord, error) {
 	return &known.record, nil
 }
 
+// command executes an entry with a command: it admits the request, checks its expiry and its
+// cosigners, and then runs it.
 func (r *run) command() (juno.Result, error) {
 	c, err := r.decode()
 	if err != nil {
@@ -317,7 +368,7 @@ func (r *run) command() (juno.Result, error) {
 	return r.execute(c)
 }
 
-// execute runs a command whose signers are known, by the rules of the ledger.
+// execute runs a command whose signers are known, under the rules version of the ledger.
 func (r *run) execute(c *juno.Command) (juno.Result, error) {
 	if r.progress.Journal() {
 		return r.budgeted(c)
@@ -325,7 +376,8 @@ func (r *run) execute(c *juno.Command) (juno.Result, error) {
 	return r.statement(c)
 }
 
-// statement does what the text of a command says.
+// statement parses the text of a command, and executes it as a journal command, a program or a
+// built-in command.
 func (r *run) statement(c *juno.Command) (juno.Result, error) {
 	if err := r.checkLanguage(c); err != nil {
 		return r.refused(err)
@@ -347,13 +399,15 @@ func (r *run) statement(c *juno.Command) (juno.Result, error) {
 	return result, nil
 }
 
-// read returns the statement of a command that is no journal command, or reports that it is a
-// program, or refuses it.
+// read parses a command that is not a journal command. It returns its statement, or reports that it
+// is a program, or returns a refusal.
 func (r *run) read(c *juno.Command) (st Statement, program bool, err error) {
 	st, refusal := r.parseVerb(c)
 	switch {
-	case refusal == nil && st.Memo == "" && st.Verb != VerbAdjust: // the same under all rules
-	case r.unified(): // checkLanguage has compared the languages
+	case refusal == nil && st.Memo == "" && st.Verb != VerbAdjust:
+		// These commands parse alike under all rules versions.
+	case r.unified():
+		// checkLanguage has already compared the text with the language that it was signed with.
 		if c.Language == juno.LanguageHopper && isProgram(c.Text) {
 			return st, true, nil
 		}
@@ -366,9 +420,11 @@ func (r *run) read(c *juno.Command) (st Statement, program bool, err error) {
 			return st, true, nil
 		}
 	case c.Language == juno.LanguageHoplite && adjustsWithMemo(c.Text):
+		// An AdjustAccount with a memo exists only since juno.RulesJournal.
 		refusal = needsUpgrade
 	case refusal != nil && refusal.Code == juno.CodeLanguage &&
 		juno.CommandLanguage(c.Text) != juno.DetectLanguage(c.Text):
+		// The text is in a language that only juno.RulesJournal detects.
 		refusal = needsUpgrade
 	}
 	if refusal != nil {
@@ -378,11 +434,12 @@ func (r *run) read(c *juno.Command) (st Statement, program bool, err error) {
 	return st, false, nil
 }
 
-// other refuses what Parse has no verb for, unless it is a program and the ledger runs programs.
+// other decides about a text that Parse has refused. It returns nil if the text is a program and
+// the ledger runs programs, and otherwise the refusal.
 func (r *run) other(c *juno.Command, refusal *Refusal) error {
 	if refusal.Code != juno.CodeLanguage || c.Language == juno.LanguageAdmin ||
 		juno.DetectLanguage(c.Text) != c.Language ||
-		c.Language == juno.LanguageHopper && !isProgram(c.Text) { // a word that is no verb
+		c.Language == juno.LanguageHopper && !isProgram(c.Text) { // an unknown word, and no program
 		return refusal
 	}
 	version, err := r.contracts()
@@ -392,23 +449,25 @@ func (r *run) other(c *juno.Command, refusal *Refusal) error {
 	return err
 }
 
-// isProgram reports whether a text begins as a program does.
+// isProgram reports whether a text begins like a program: with a parenthesis or a comment.
 func isProgram(text string) bool {
 	text = strings.TrimLeft(text, juno.Blanks)
 	return strings.HasPrefix(text, "(") || strings.HasPrefix(text, ";")
 }
 
-// needsUpgrade refuses, under earlier rules, what only juno.RulesJournal executes.
+// needsUpgrade is the refusal, under earlier rules, of a command that needs juno.RulesJournal.
 var needsUpgrade = refuse(juno.CodeLanguage, "this command needs rules version %d: an "+
 	"administrator raises the ledger to it with juno upgrade", juno.RulesJournal)
 
+// batchHead executes the head of a client's batch, which only notes the batch in the progress.
 func (r *run) batchHead() (juno.Result, error) {
 	h, err := juno.ParseBatchHead(r.entry.Payload)
 	if err != nil {
 		return refuse(juno.CodeSyntax, "%v", err).Result(), nil
 	}
 	if h.Atomic && !r.progress.follows(juno.RulesAtomic) {
-		return juno.Result{}, errAtomicRules // Prefix keeps it out of the log
+		// Prefix keeps such an entry out of the log.
+		return juno.Result{}, errAtomicRules
 	}
 	r.progress.BatchHead, r.progress.BatchLeft = r.entry.Index, h.Count
 	r.progress.atomic = h.Atomic
@@ -420,7 +479,7 @@ var acceptedHash = accepted.Hash()
 
 // trace returns the trace after the entry: SHA-256("juno1/trace" | trace before | index (8) |
 // result hash (32) | for every write so far: key and value, each length-prefixed). The session
-// elements are not in it: they follow from the log alone.
+// elements are left out, because they follow from the log alone.
 func (m *Machine) trace(p *Progress, result *juno.Result, fx *Effects) juno.Hash {
 	hash := acceptedHash
 	if *result != accepted {
@@ -435,7 +494,7 @@ func (m *Machine) trace(p *Progress, result *juno.Result, fx *Effects) juno.Hash
 	return sha.Sum(nil, b)
 }
 
-// write notes one changed element. It copies key and after; before belongs to the view.
+// write adds a changed element. It copies key and after, but not before, which belongs to the view.
 func (fx *Effects) write(key, before, after []byte) {
 	start := len(fx.arena)
 	fx.arena = append(append(fx.arena, key...), after...)

@@ -6,7 +6,8 @@ import (
 	"juno"
 )
 
-// keyOp makes a change of keys that Prefix judged: the signatures are not checked again.
+// keyOp executes a change of keys. Prefix has validated it, so its signatures are not checked
+// again.
 func (r *run) keyOp() (juno.Result, error) {
 	o, err := juno.ParseKeyOp(r.entry.Payload)
 	if err != nil {
@@ -27,7 +28,7 @@ func (r *run) keyOp() (juno.Result, error) {
 	return r.settleName(&o)
 }
 
-// changeKeys does to the elements what juno.KeyOp.Apply does to a keyring.
+// changeKeys makes the same change to the elements that juno.KeyOp.Apply makes to a keyring.
 func (r *run) changeKeys(o *juno.KeyOp) (*Refusal, error) {
 	fresh := juno.KeyRecord{
 		ID: o.Public.ID(), Subject: o.Subject, Role: o.Role, Public: o.Public,
@@ -64,7 +65,7 @@ func (r *run) changeKeys(o *juno.KeyOp) (*Refusal, error) {
 }
 
 // ending returns the key that a change ends, or nil. Prefix lets only a change of version 2 name a
-// key that has ended; then it is the subject's valid one, if there is any.
+// key that has already ended. Such a change ends the subject's valid key instead, if there is one.
 func (r *run) ending(o *juno.KeyOp) (*juno.KeyRecord, error) {
 	old, err := r.m.signer(r.view, o.Ends)
 	if old == nil || old.Until == 0 || o.Action == juno.KeyRotate || !r.progress.Journal() {
@@ -81,7 +82,7 @@ func (r *run) ending(o *juno.KeyOp) (*juno.KeyRecord, error) {
 	return cmp.Or(valid, old), err
 }
 
-// config puts the next membership in force, which Prefix judged.
+// config puts the next membership in force. Prefix has validated the change.
 func (r *run) config() (juno.Result, error) {
 	c, err := juno.ParseConfigChange(r.entry.Payload)
 	if err != nil {
@@ -98,7 +99,8 @@ func (r *run) config() (juno.Result, error) {
 	return accepted, nil
 }
 
-// mode halts, resumes, upgrades or sets client protection, which Prefix judged.
+// mode halts, resumes or upgrades the ledger, or sets client protection. Prefix has validated the
+// change.
 func (r *run) mode() (juno.Result, error) {
 	c, err := juno.ParseModeChange(r.entry.Payload)
 	if err != nil {

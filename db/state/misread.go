@@ -9,29 +9,29 @@ import (
 	"juno"
 )
 
-// This file explains texts that are no amounts to the person who wrote them. What it returns are
-// words of a refusal, which no node has to agree on; nothing here decides what a command does.
+// This file explains a malformed amount to the person who wrote it. Its functions return only the
+// wording of a refusal. Nothing here decides what a command does.
 
-// written takes an amount apart as people write them: a currency or its sign before or after the
-// digits, which have any separators.
+// written returns the pattern of an amount as people write it: digits with any separators, and a
+// currency code or symbol before or after them. Its groups are a sign, the currency before, another
+// sign, the digits, a fraction bar, the denominator, and the currency after.
 var written = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`^([-+]?)(\pL*|\p{Sc}) ?([-+]?)([0-9.,'_ ]*[0-9][.,]?)` +
 		`(?: ?([%/]) ?([0-9]+))? ?(\pL*|\p{Sc})$`)
 })
 
-// misreadBytesMax is the longest text that is looked at: whoever sends 64 KiB of separators must
-// not keep every node busy with good advice.
+// misreadBytesMax is the length of the longest text that is analysed, so that 64 KiB of separators
+// cannot keep every node busy.
 const misreadBytesMax = 100
 
-// codeLettersMax is how long the codes of currencies are that people write in small letters.
+// codeLettersMax is the length of the longest word in lower case that is taken for a currency code.
 const codeLettersMax = 4
 
-// signs are the signs of currencies whose codes everybody knows.
+// signs maps the symbols of well-known currencies to their codes.
 var signs = map[string]string{"$": "USD", "€": "EUR", "£": "GBP", "¥": "JPY"}
 
-// notAmount says what is wrong with a text that stands where an amount is wanted, shows it as it
-// was written, and gives what to write instead. An amount that can be read in two ways is given in
-// both: to choose one is not for a program.
+// notAmount explains why a text is not an amount. It quotes the text, and suggests what to write
+// instead. If the text can be read in two ways, it suggests both and does not choose.
 func notAmount(text string) string {
 	text = strings.Trim(text, juno.Blanks)
 	if text == "" {
@@ -45,8 +45,8 @@ func notAmount(text string) string {
 		strings.Join(write, " or ")
 }
 
-// misread returns what is wrong with a text that was meant for an amount, and what to write
-// instead; nothing if it cannot be told what was meant.
+// misread returns the mistakes in a text that was meant as an amount, and what to write instead. It
+// returns nothing if it cannot tell what was meant.
 func misread(text string) (why, write []string) {
 	if len(text) > misreadBytesMax {
 		return nil, nil
@@ -73,7 +73,7 @@ func misread(text string) (why, write []string) {
 		code, why = signs[code], append(why, "a sign in place of a currency's code")
 	}
 	if upper := strings.ToUpper(code); upper != code {
-		if len(code) > codeLettersMax { // "dollars"
+		if len(code) > codeLettersMax { // a word such as "dollars"
 			return nil, nil
 		}
 		code, why = upper, append(why, "a currency in small letters")
@@ -98,7 +98,8 @@ func misread(text string) (why, write []string) {
 // amountForms shows every way to write an amount.
 const amountForms = "write it as 12.50 USD, or without a currency as a ratio, 25%2"
 
-// quoted shows a text as it was written; only what cannot be seen is escaped.
+// quoted puts a text in quotes as it was written, and escapes only invisible characters. It
+// shortens a long text.
 func quoted(text string) string {
 	if len(text) > misreadBytesMax {
 		text = strings.ToValidUTF8(text[:misreadBytesMax], "") + "…"
@@ -109,7 +110,7 @@ func quoted(text string) string {
 	return `"` + juno.Clean(text) + `"`
 }
 
-// notUnderstood names the part of a text that is not understood, and what stands before it.
+// notUnderstood names the part of a text that is not understood, and the part before it.
 func notUnderstood(text string) string {
 	s := scanner{rest: text}
 	if _, ok := s.number(true); ok {
@@ -123,14 +124,15 @@ func notUnderstood(text string) string {
 	return quoted(text) + " is not an amount: " + amountForms
 }
 
-// plainRune returns the ASCII character that one from a word processor, a web page or a keyboard of
-// another script stands for.
+// plainRune maps a character from a word processor, a web page or another script to the ASCII
+// character that it stands for. It returns -1 for an invisible formatting character.
 func plainRune(r rune) rune {
 	switch {
 	case r < 0x80:
 		return r
 	case unicode.IsDigit(r):
-		// The digits of a script stand together, from 0 to 9, and sets of them side by side.
+		// Unicode has the digits of a script consecutively from 0 to 9, and such sets may follow
+		// each other directly.
 		n := rune(0)
 		for unicode.IsDigit(r - n - 1) {
 			n++
@@ -154,8 +156,8 @@ func plainRune(r rune) rune {
 	return r
 }
 
-// readings returns the numbers that digits with separators can stand for, none if they make no
-// sense, and what is wrong with them.
+// readings returns the numbers that digits with separators can stand for, and the mistakes in how
+// they are written. It returns no number if they make no sense.
 func readings(digits string) (numbers, why []string) {
 	plain := strings.Trim(strings.NewReplacer(" ", "", "'", "", "_", "").Replace(digits), " ")
 	grouped := plain != digits
@@ -194,8 +196,9 @@ func readings(digits string) (numbers, why []string) {
 	return []string{number}, why
 }
 
-// suggestions returns amounts as they have to be written, those that are amounts: without a
-// currency each as a ratio, and with one as an example.
+// suggestions returns the correct spellings of some numbers as amounts, or nil if one of them is
+// not a valid amount. If there is no currency code, it gives each number both with USD, as an
+// example, and as a ratio.
 func suggestions(sign string, numbers []string, code string) (write []string) {
 	for _, text := range numbers {
 		s := scanner{rest: sign + text}

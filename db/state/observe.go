@@ -9,19 +9,19 @@ import (
 	"juno/internal/command/cost"
 )
 
-// Limits of what an observing command answers; it is kept with the command for ever. Everything
-// else is SQL's.
+// These constants limit the value of an observing command, which is stored with the command for
+// ever. Larger reads are the task of SQL.
 const (
 	observeLinesMax = 1000
 	observeBytesMax = 48 << 10
-	observeMore     = "…\n" // last line of an answer that was cut
+	observeMore     = "…\n" // the last line of a value that was truncated
 )
 
-// A result that is longer could not be read back.
+// This fails to compile if the value could be too long for a result to be read back.
 const _ = uint(juno.ResultTextBytesMax - observeBytesMax - len(observeMore))
 
-// observe answers ObserveAccount: one line per currency, account TAB currency TAB balance. An
-// account that never held anything has the one line of the default currency.
+// observe returns the value of ObserveAccount: one line per currency, with account TAB currency TAB
+// balance. An account that never had a balance has one line, in the default currency.
 func (r *run) observe(name string) (string, error) {
 	if err := within(r.scope, "observe account", name); err != nil {
 		return "", err
@@ -44,8 +44,8 @@ func (r *run) observe(name string) (string, error) {
 	return lines.text.String(), nil
 }
 
-// observeAll answers ObserveAccounts with the lines of all accounts of the scope in byte order,
-// cut at observeLinesMax.
+// observeAll returns the value of ObserveAccounts: the lines of all accounts in the scope, in byte
+// order, truncated at observeLinesMax.
 func (r *run) observeAll() (string, error) {
 	ranges := r.scope.Ranges()
 	names, cut, err := firstAccounts(r.view, ranges)
@@ -68,7 +68,8 @@ func (r *run) observeAll() (string, error) {
 	return lines.text.String(), nil
 }
 
-// firstAccounts returns the names of the first accounts, and whether there are more.
+// firstAccounts returns the names of the first observeLinesMax accounts in some ranges, and whether
+// there are more.
 func firstAccounts(view View, ranges []scope.Range) (names []string, more bool, err error) {
 	for i := 0; i < len(ranges) && err == nil; i++ {
 		err = scanNames(view, KindAccount, ranges[i], func(key, _ []byte) bool {
@@ -81,8 +82,8 @@ func firstAccounts(view View, ranges []scope.Range) (names []string, more bool, 
 	return names, more, err
 }
 
-// scanNames scans the accounts or the balances of a range of accounts. The names of a range of a
-// scope all begin with its first one.
+// scanNames scans the accounts or the balances of a range of account names. A range of a scope is
+// either a single name, or all names that begin with its first name.
 func scanNames(view View, kind Kind, of scope.Range, yield func(key, value []byte) bool) error {
 	prefix := append([]byte{byte(kind)}, of.From...)
 	one := of.To == of.From+"\x00"
@@ -94,14 +95,17 @@ func scanNames(view View, kind Kind, of scope.Range, yield func(key, value []byt
 	})
 }
 
-// answer collects lines up to the limits.
+// answer collects the lines of an observing command, up to the limits.
 type answer struct {
-	text    strings.Builder
-	count   int
-	full    bool
-	waiting []string // accounts of which no line was written yet, in byte order
+	text  strings.Builder
+	count int
+	// full is true once the text has been truncated.
+	full bool
+	// waiting are the accounts that have no line yet, in byte order.
+	waiting []string
 }
 
+// cut ends the text with the mark of truncation, unless it has one.
 func (a *answer) cut() {
 	if !a.full {
 		a.full = true
@@ -109,7 +113,8 @@ func (a *answer) cut() {
 	}
 }
 
-// add writes one line, or the last one. It reports whether there is room for more.
+// add writes one line and reports true. If the line does not fit, it truncates the text and reports
+// false.
 func (a *answer) add(account, currency string, amount juno.Amount) bool {
 	line := account + "\t" + currency + "\t" + amount.String() + "\n"
 	if a.full || a.count == observeLinesMax || a.text.Len()+len(line) > observeBytesMax {
@@ -121,8 +126,8 @@ func (a *answer) add(account, currency string, amount juno.Amount) bool {
 	return true
 }
 
-// balances writes the lines of the balances of a range of accounts, and those of waiting accounts
-// that have none in between.
+// balances writes a line for each balance in a range of accounts. In between, it writes a zero line
+// for each waiting account that has no balance.
 func (a *answer) balances(view View, of scope.Range) error {
 	failed := error(nil)
 	err := scanNames(view, KindBalance, of, func(key, value []byte) bool {
@@ -147,7 +152,8 @@ func (a *answer) balances(view View, of scope.Range) error {
 	return err
 }
 
-// Supply returns how much of a currency is in circulation: what the issuance account owes.
+// Supply returns how much of a currency is in circulation, which is the amount that the issuance
+// account owes.
 func Supply(view View, currency string) (juno.Amount, error) {
 	value, err := view.Get(AppendBalanceKey(nil, IssuanceAccount, currency))
 	if err != nil || value == nil {

@@ -10,7 +10,7 @@ import (
 	"juno/internal/command/journal"
 )
 
-// OpKind says what a movement of money is.
+// OpKind is the kind of a movement of money.
 type OpKind uint8
 
 // The kinds of movements.
@@ -36,26 +36,28 @@ func (k OpKind) String() string {
 // Op is one movement of money: Amount, never negative, from Source to Target. It is a debit of
 // Source and a credit of Target.
 type Op struct {
-	Number   int // place within the command, from 0
+	Number   int // the position within the command, from 0
 	Kind     OpKind
 	Source   string
 	Target   string
 	Currency string
 	Amount   juno.Amount
-	Label    string // reference: the last argument of #transfer, or the prototype's constant
-	Memo     string // what stands before ##CODE
+	Label    string // the reference, the last argument of #transfer, or the prototype's constant
+	Memo     string // the text before ##CODE
 }
 
-// Operations returns the movements of money that a command made, given its result: none if it was
-// refused. Those of a verb follow from its text alone, those of a program stand in its result, so
-// nothing has to be executed again. The strings are parts of the command's text or the result. The
-// command is nil for an entry that has none, which may have captured a scheduled payment.
+// Operations returns the movements of money that a command made, given its result. A refused
+// command made none. Nothing is executed again: the movements of a built-in command follow from its
+// text, and the movements of a program are in its result. The strings in them point into the
+// command's text or the result.
+//
+// The command is nil for an entry without one, which may have captured a scheduled payment.
 func Operations(c *juno.Command, r *juno.Result) []Op {
 	if r.Status != juno.StatusOK {
 		return nil
 	}
 	if c == nil {
-		statements, _ := effects.Due(r) // none after an error
+		statements, _ := effects.Due(r) // there are none after an error
 		return appendJournalOps(nil, new(effects.Movements), statements)
 	}
 	if c.Language == juno.LanguageJournal || r.Gas != 0 {
@@ -95,7 +97,8 @@ func (st *Statement) AppendOps(ops []Op) []Op {
 	return ops
 }
 
-// appendJournalOps appends the payments of the statements of a command. It overwrites m.
+// appendJournalOps appends the payments that the statements of a command made. It uses m as scratch
+// memory.
 func appendJournalOps(ops []Op, m *effects.Movements, statements []effects.Applied) []Op {
 	for _, e := range m.Of(statements) {
 		for i := range e.Payments {
@@ -110,8 +113,8 @@ func appendJournalOps(ops []Op, m *effects.Movements, statements []effects.Appli
 	return ops
 }
 
-// Annotated reports whether the entry, committed at t, has what only an index finds again: a date
-// other than its commit day, a tag, or the label of a transfer.
+// Annotated reports whether the entry, committed at t, has anything that queries need an index to
+// find: a date other than its commit day, a tag, or the label of a transfer.
 func (fx *Effects) Annotated(t juno.Millis) bool {
 	for i := range fx.statements {
 		e := &fx.statements[i].Entry
@@ -130,4 +133,5 @@ func (fx *Effects) Annotated(t juno.Millis) bool {
 	return false
 }
 
+// labelled reports whether an operation is a payment with a label.
 func labelled(o hopper.Op) bool { return o.MovesMoney() && o.Name != "" }

@@ -5,33 +5,37 @@ import (
 	"slices"
 )
 
-// overlay is a View of the state with the writes of many commands over it.
+// overlay is a View of the state with the writes of many commands on top of it.
 type overlay struct {
 	base  View
 	byKey map[string]*Element
-	// sorted and fresh hold every element once. Only a scan sorts, and it merges the two only when
-	// fresh is long: otherwise each of many scans would move all elements.
+	// Each element is in either sorted or fresh. New elements are appended to fresh, which only a
+	// scan sorts. A scan merges the two only when fresh is long, because otherwise each of many
+	// scans would move all elements.
 	sorted, fresh []*Element
-	bytes         int
-	// lasting makes put point the writes at its own copies, which then never change.
+	// bytes estimates the memory of the elements.
+	bytes int
+	// lasting makes put store each value in new memory that never changes, and point the write at
+	// it.
 	lasting bool
 }
 
 const (
-	// overlayFreshMax is from how many unsorted elements on a scan merges them into the others.
+	// overlayFreshMax is the length of fresh beyond which a scan merges it into sorted.
 	overlayFreshMax = 1024
-	// overlayElementBytes is what an element takes besides its key and its value.
+	// overlayElementBytes is the memory that an element takes apart from its key and its value.
 	overlayElementBytes = 128
 )
 
-// overlayKeyBytes returns what an element takes besides its value.
+// overlayKeyBytes returns the memory that an element takes apart from its value.
 func overlayKeyBytes(key []byte) int { return overlayElementBytes + 2*len(key) }
 
 func newOverlay(base View) *overlay {
 	return &overlay{base: base, byKey: make(map[string]*Element)}
 }
 
-// put copies writes into the overlay. What Get returned before may change.
+// put copies writes into the overlay. Unless o.lasting is set, it may overwrite the values that Get
+// has returned.
 func (o *overlay) put(writes []Write) {
 	for i := range writes {
 		w := &writes[i]
@@ -79,10 +83,10 @@ func mergeElements(a, b []*Element) []*Element {
 	return append(all, a...)
 }
 
-// scanFunc is View.Scan.
+// scanFunc has the signature of View.Scan.
 type scanFunc func(prefix, from []byte, yield func(key, value []byte) bool) error
 
-// scanOver returns the scan of base with some elements over it, which ascend by key.
+// scanOver returns a scan of base with the elements over on top of it, which must ascend by key.
 func scanOver(base scanFunc, over []*Element) scanFunc {
 	return func(prefix, from []byte, yield func(key, value []byte) bool) error {
 		start := &Element{Key: prefix}

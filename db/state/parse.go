@@ -6,8 +6,9 @@ import (
 	"juno"
 )
 
-// RouteAccountsMax bounds a route, and with it what one command can write. (The prototype has no
-// bound; a program may make 10,000 movements, but pays for them.)
+// RouteAccountsMax is the largest number of accounts in a route, which bounds what one command can
+// write. The prototype has no such limit. A program may make 10,000 movements, but pays gas for
+// them.
 const RouteAccountsMax = 256
 
 const (
@@ -16,18 +17,21 @@ const (
 	scaleAnyWord      = "any"
 )
 
-// Parse understands the text of a command in the language that it says it is in. What it returns
-// is checked for form only: names, codes and amounts that can be, not such that exist.
+// Parse parses the text of a built-in command in the language that the command claims. It checks
+// only the form: the names, codes and amounts are well formed, but need not exist in the ledger.
 //
-// Differences from the prototype, besides those of TestPrototypeVectors: names and codes are
-// checked; a name may stand in double quotes, and must where blanks, commas, parentheses or arrows
-// are part of it; blanks around an account name never count; an amount may be followed by a
-// currency, and then is a decimal or a plain number too.
+// Parse differs from the prototype in the cases of TestPrototypeVectors, and as follows:
+//
+//   - Names and currency codes are checked.
+//   - A name may be in double quotes, and must be if it contains blanks, commas, parentheses or
+//     arrows.
+//   - Blanks around an account name are always ignored.
+//   - An amount may be followed by a currency, and may then also be a decimal or a whole number.
 func Parse(language juno.Language, text string) (Statement, *Refusal) {
 	return ParseInto(language, text, nil)
 }
 
-// ParseInto is Parse with memory for the accounts that the text names.
+// ParseInto is like Parse, but uses the memory of accounts for the names in the text.
 func ParseInto(language juno.Language, text string, accounts []string) (Statement, *Refusal) {
 	if s := (scanner{text}); s.end() {
 		return Statement{}, refuse(juno.CodeSyntax, "empty command")
@@ -59,11 +63,11 @@ func refuseLanguage(found, signed juno.Language) *Refusal {
 		signed)
 }
 
-// noVerb refuses what only a ledger with contracts may understand; see (*run).other.
+// noVerb is the refusal of a text that only a ledger with contracts may understand (see run.other).
 var noVerb = refuse(juno.CodeLanguage, "no verb of this ledger, and no contract, which stands in "+
 	"parentheses: want CreateAccount, AdjustAccount, ObserveAccount, transfer(A->B, 1%%1), …")
 
-// checkNames refuses names that cannot be.
+// checkNames refuses malformed account names.
 func (st *Statement) checkNames() *Refusal {
 	for _, name := range st.Accounts {
 		if len(name) > juno.NameBytesMax {
@@ -154,7 +158,8 @@ func (st *Statement) parseAdjust(s *scanner) *Refusal {
 	return r
 }
 
-// refuseAdjustment says what is wrong with the amount after a name, or with the name.
+// refuseAdjustment explains a malformed AdjustAccount. Either the amount is wrong, or the name has
+// blanks and lacks quotes.
 func refuseAdjustment(name, amount string) *Refusal {
 	words := strings.Fields(amount)
 	if why, _ := misread(strings.Trim(amount, juno.Blanks)); why == nil {
@@ -178,7 +183,7 @@ func isAmount(text string) bool {
 	return ok && (s.currency() != "" || n.kind == '%') && s.end()
 }
 
-// nameWordsMax is how many words without quotes are taken for a name, to explain a mistake.
+// nameWordsMax is the largest number of unquoted words that refuseAdjustment tries as a name.
 const nameWordsMax = 8
 
 // adjustment takes a number with a sign: "n", "-n", "(-n)%d" or "((-n)%d)".
@@ -201,8 +206,9 @@ func (s *scanner) adjustment() (n number, ok bool) {
 	return n, n.rest != "" && (open == 1 || s.take(")"))
 }
 
-// parseAmountEnd reads an optional currency after the number, then closing, then the end.
-// Without a currency only the prototype's n%d is an amount. written is the text from the number on.
+// parseAmountEnd reads the rest of a command after the number n: an optional currency, the text
+// closing, and the end. Without a currency, only the prototype's form n%d is an amount. The
+// argument written is the text from the number on, for refusals.
 func (st *Statement) parseAmountEnd(s *scanner, n number, written, closing string) *Refusal {
 	s.skip()
 	code := s.currency()
@@ -238,7 +244,7 @@ func (s *scanner) currency() string {
 	return code
 }
 
-// text prints the number as it was written, but for blanks.
+// text returns the number as it was written, without blanks.
 func (n number) text() string {
 	text := n.whole
 	if n.kind != 0 {

@@ -7,8 +7,9 @@ import (
 	"juno/internal/command/syntax"
 )
 
-// parseHoplite reads the two forms of Hoplite that are executed: transfer(…), and the one
-// #transfer whose arguments are all literals. Every other program is refused, not guessed at.
+// parseHoplite parses the two forms of Hoplite that are built-in commands: transfer(…), and a
+// single #transfer whose arguments are all literals. It refuses every other text, which the caller
+// may then run as a program.
 func (st *Statement) parseHoplite(text string) *Refusal {
 	s := scanner{rest: text}
 	if !s.take(juno.VerbTransfer) {
@@ -35,7 +36,7 @@ func adjustsWithMemo(text string) bool {
 	return !whole.take(juno.VerbTransfer) && rest.word() == juno.VerbAdjust
 }
 
-// parseRoute reads what stands after "transfer(".
+// parseRoute parses the text after "transfer(".
 func (st *Statement) parseRoute(s *scanner) *Refusal {
 	for {
 		name, ok := s.routeName()
@@ -73,13 +74,13 @@ func (st *Statement) parseRoute(s *scanner) *Refusal {
 	return st.parseAmountEnd(s, n, amount, ")")
 }
 
-// routeName takes an account name up to an arrow or a comma; blanks around it do not count.
+// routeName takes an account name up to an arrow or a comma, and ignores the blanks around it.
 func (s *scanner) routeName() (string, bool) {
 	s.skip()
 	if strings.HasPrefix(s.rest, `"`) {
 		return s.quoted()
 	}
-	end := 0 // of what is no blank
+	end := 0 // the offset after the last byte that is not a blank
 	for i := 0; i < len(s.rest); i++ {
 		switch c := s.rest[i]; {
 		case c == '"' || c == '(' || c == ')':

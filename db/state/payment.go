@@ -11,22 +11,28 @@ import (
 	"juno/internal/command/payment"
 )
 
-// Under juno.RulesAtomic every command but a program pays through pay and checkPayments, in the
-// order of package payment. A program does the same through paymentView.
+// Since juno.RulesAtomic, every command that is not a program moves money through pay and
+// checkPayments, which make their checks in the order that package payment defines. A program gets
+// the same checks through paymentView.
 
-// unified reports whether all spellings of a payment follow the rules of this file.
+// unified reports whether the ledger follows juno.RulesAtomic or later rules. Every way to write a
+// payment then follows the rules of this file.
 func (r *run) unified() bool { return r.progress.rules >= juno.RulesAtomic }
 
-// refusalOf converts a refusal that is not nil.
+// refusalOf converts a refusal of package payment, which must not be nil.
 func refusalOf(e *payment.Refusal) *Refusal { return refuse(e.Code, "%s", e.Message) }
 
-// dip is the lowest point that the payments of a command take a balance to, if less than nothing is
-// available there, and where it stood before that payment.
+// dip is the lowest point to which the payments of a statement take a balance, if less than zero is
+// available at that point. For example, in the route a->b->a a balance ends where it began, but a
+// must still be able to pay the first hop.
 type dip struct {
+	// before and after are the balance before and after the payment that reaches that point.
 	before, after juno.Amount
 	found         bool
 }
 
+// noteDip records a payment from the slot's balance, if it leaves less than zero available and is
+// the lowest so far.
 func (s *slot) noteDip(before, after juno.Amount) {
 	if available(after, s.held).Sign() < 0 && after.Cmp(before) < 0 &&
 		(!s.dip.found || after.Cmp(s.dip.after) < 0) {
@@ -34,12 +40,14 @@ func (s *slot) noteDip(before, after juno.Amount) {
 	}
 }
 
-// pay applies the balanced postings of one entry, or of one hop of a route, to the slots.
+// pay applies the balanced postings of one journal entry, or of one hop of a route, to the slots.
+// It checks the authority for each posting. The caller must then call checkPayments for the limits.
 func (r *run) pay(postings []journal.Posting) error {
 	for i := range r.m.slots {
 		s := &r.m.slots[i]
 		s.start, s.debited, s.credited = s.balance.Amount, false, false
 	}
+	// circular is true if an account is both debited and credited.
 	circular := false
 	for i := range postings {
 		p := &postings[i]
@@ -67,8 +75,8 @@ func (r *run) pay(postings []journal.Posting) error {
 	return nil
 }
 
-// admitPosting returns the slot of a posting that the signers may make. checked says that its
-// currency and amount were admitted before.
+// admitPosting checks that the signers may make a posting, and returns the slot of its balance. The
+// argument checked is true if the same currency and amount were already checked.
 func (r *run) admitPosting(p *journal.Posting, checked bool) (*slot, error) {
 	if e := payment.CheckAccount(p.Account, ""); e != nil {
 		return nil, refusalOf(e)
@@ -95,7 +103,8 @@ func (r *run) admitPosting(p *journal.Posting, checked bool) (*slot, error) {
 	return s, err
 }
 
-// openParty creates the missing account of a slot if the ledger is open, or else refuses it.
+// openParty handles a posting to a missing account. It creates the account in an open ledger, and
+// otherwise refuses the posting.
 func (r *run) openParty(s *slot) error {
 	switch open, err := r.open(); {
 	case err != nil:
@@ -106,15 +115,19 @@ func (r *run) openParty(s *slot) error {
 		return refuseMarkedName
 	}
 	s.exists, s.public, s.owner = true, true, r.client
-	r.stage() // the account may have postings in other currencies
+	// The account may have postings in other currencies, which must see that it exists.
+	r.stage()
 	return r.createAccount(s.name)
 }
 
-// noteSelfPayments makes an account on both sides of an entry cover what it pays to itself, which
-// is the part of its credits that the funds of the other payers cannot explain. The balances after
-// the entry do not show it: an empty account could book any turnover.
+// noteSelfPayments makes sure that an account on both sides of a journal entry has the funds for
+// what it pays to itself. That is the part of its credits that the funds of the other payers cannot
+// explain. The balances after the entry do not show such a payment, so without this check an empty
+// account could book any turnover.
 func (r *run) noteSelfPayments(postings []journal.Posting) error {
 	var sum sums
+	// debits has the total debit of each slot, and funded the part of it that the slot could pay
+	// from its own funds.
 	debits, funded := make([]juno.Amount, len(r.m.slots)), make([]juno.Amount, len(r.m.slots))
 	for i := range postings {
 		if p := &postings[i]; p.Debit {
@@ -136,6 +149,7 @@ func (r *run) noteSelfPayments(postings []journal.Posting) error {
 		credits := sum.add(sum.sub(s.balance.Amount, s.start), debits[i])
 		others := sum.sub(totals[s.currency], funded[i])
 		if own := sum.sub(credits, others); own.Sign() > 0 {
+			// The account receives what the others can pay, and then pays itself the rest.
 			highest := sum.add(s.start, others)
 			s.noteDip(highest, sum.sub(highest, own))
 		}
@@ -143,7 +157,8 @@ func (r *run) noteSelfPayments(postings []journal.Posting) error {
 	return sum.err()
 }
 
-// funds returns how much of an amount the account could pay before the entry.
+// funds returns how much of an amount the account could pay before the journal entry, counting any
+// overdraft that its terms allow.
 func (s *slot) funds(amount juno.Amount, sum *sums) juno.Amount {
 	funds, unlimited := available(s.start, s.held), !s.floor
 	if s.terms != nil {
@@ -162,7 +177,8 @@ func (s *slot) funds(amount juno.Amount, sum *sums) juno.Amount {
 	return funds
 }
 
-// sums adds amounts, and remembers whether a result was too large.
+// sums adds amounts and remembers whether any result was too large, so that the caller checks only
+// once.
 type sums struct{ overflowed bool }
 
 func (s *sums) add(a, b juno.Amount) juno.Amount {
@@ -183,8 +199,8 @@ func (s *sums) err() error {
 	return nil
 }
 
-// checkPayments refuses what pay did to the slots if the status, the funds or the limits of an
-// account forbid it.
+// checkPayments refuses the changes that pay has made to the slots, if the status, the funds or the
+// limits of an account forbid them.
 func (r *run) checkPayments() error {
 	for i := range r.m.slots {
 		s := &r.m.slots[i]
@@ -200,8 +216,9 @@ func (r *run) checkPayments() error {
 	return nil
 }
 
-// checkFunds refuses a debit of an account that is not open, or that lacks the money at that
-// moment. A floor above zero and a ceiling apply only after the whole entry (checkChange).
+// checkFunds refuses a debit of an account whose status does not allow it, or that lacks the money
+// at that moment. A floor above zero and a ceiling apply only after the whole journal entry (see
+// checkChange).
 func (r *run) checkFunds(c *balanceChange) error {
 	err := checkStatus(c.account, c.terms, true)
 	if err == nil && c.floor && available(c.after, c.held).Sign() < 0 && c.after.Cmp(c.before) < 0 {
@@ -214,7 +231,7 @@ func (r *run) checkFunds(c *balanceChange) error {
 	return err
 }
 
-// payRoute is pay for each hop of a transfer, and checkPayments.
+// payRoute pays each hop of a transfer in turn, and then checks the limits.
 func (r *run) payRoute(st *Statement) error {
 	r.fx.Ops = st.AppendOps(r.fx.Ops)
 	for i := 1; i < len(st.Accounts); i++ {
@@ -229,7 +246,7 @@ func (r *run) payRoute(st *Statement) error {
 	return r.checkPayments()
 }
 
-// payEntry is pay and checkPayments for the postings of a journal entry, which it then writes.
+// payEntry pays the postings of a journal entry, checks the limits, and writes the balances.
 func (r *run) payEntry(postings []journal.Posting) error {
 	r.m.slots = r.m.slots[:0]
 	if err := r.pay(postings); err != nil {
@@ -241,7 +258,7 @@ func (r *run) payEntry(postings []journal.Posting) error {
 	return r.writeSlots()
 }
 
-// refuseSigners refuses signers who do not satisfy the guard of an account.
+// refuseSigners returns the refusal for signers who do not satisfy the guard of an account.
 func (r *run) refuseSigners(account string, g *hopper.Guard) *payment.Refusal {
 	if g.Kind == hopper.GuardClient && g.Name != r.client {
 		return payment.NotOwner(account, g.Name, r.client)

@@ -11,7 +11,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// pendingEntry is a pending entry with its name, and the element that it was read from.
+// pendingEntry is a decoded pending entry. name is the name that it is stored under, and before is
+// the value that it was read from.
 type pendingEntry struct {
 	journal.Pending
 	name   journal.Name
@@ -22,7 +23,8 @@ func (r *run) pendingKey(q journal.Name) []byte {
 	return journal.AppendPairKey(r.m.key[:0], journal.PendingPrefix, q.Reference, q.Client)
 }
 
-// pendingEntry returns a pending entry, nil if there never was one.
+// pendingEntry returns the pending entry with a name, also if it has ended. It returns nil if there
+// never was one.
 func (r *run) pendingEntry(q journal.Name) (*pendingEntry, error) {
 	value, err := r.view.Get(r.pendingKey(q))
 	if value == nil || err != nil {
@@ -37,7 +39,7 @@ func (r *run) putPending(p *pendingEntry) {
 	r.m.staged.put(r.pendingKey(p.name), p.before, journal.AppendPending(r.m.value[:0], &p.Pending))
 }
 
-// lines returns the postings of a capture of all that is pending.
+// lines returns the postings that a capture of the whole pending amount would book.
 func (p *pendingEntry) lines() []journal.Posting {
 	if len(p.Lines) > 0 {
 		return p.Lines
@@ -45,7 +47,8 @@ func (p *pendingEntry) lines() []journal.Posting {
 	return journal.WithoutZeros(p.Postings)
 }
 
-// setLines keeps what is pending as it was written, unless the sums say the same.
+// setLines stores the pending postings as they were written. It stores nothing if the sums in
+// p.Postings have the same sides in the same order, or under the rules before juno.RulesHold.
 func (r *run) setLines(p *pendingEntry, lines []journal.Posting) {
 	same := func(a, b journal.Posting) bool { return a.Side() == b.Side() }
 	p.Lines = nil
@@ -54,12 +57,14 @@ func (r *run) setLines(p *pendingEntry, lines []journal.Posting) {
 	}
 }
 
-// place executes a pending Post, the i-th statement.
+// place executes the i-th statement, a Post that places a pending entry.
 func (j *journalRun) place(i int, e *journal.Entry) error {
 	if err := checkBalanced(e.Postings); err != nil {
 		return err
 	}
-	for _, p := range e.Postings { // a sum may fit its currency although its terms do not
+	// Check each posting, because a sum may fit the scale of its currency although its parts do
+	// not.
+	for _, p := range e.Postings {
 		if err := j.currency(p.Currency, p.Amount, false); err != nil {
 			return err
 		}
@@ -105,7 +110,8 @@ func (j *journalRun) setDeadline(i int, p *pendingEntry, d journal.Deadline) err
 	}
 	p.Expires = at
 	j.enqueue(journal.Place{Time: at, Index: j.entry.Index, Statement: i}, p.name)
-	if j.heldAt != 0 && at > j.entry.Time { // the ledger cannot tell a new quote from a resent one
+	// Only warn, because the ledger cannot tell a new quote from one that was sent again.
+	if j.heldAt != 0 && at > j.entry.Time {
 		return j.warn(i, "deadlines are held, so this one does not pass before juno resume")
 	}
 	return nil
@@ -147,8 +153,8 @@ func (j *journalRun) mayKnow(p *pendingEntry) bool {
 		slices.ContainsFunc(j.cosigners, holds) || slices.ContainsFunc(p.Postings, covered)
 }
 
-// checkHolder refuses signers of whom none is the holder, or satisfies another guard, which may be
-// nil.
+// checkHolder refuses the signers unless they include the holder of a pending entry, or satisfy the
+// guard other, which may be nil. The text deed names the action in the refusal.
 func (j *journalRun) checkHolder(p *pendingEntry, other *hopper.Guard, deed string) error {
 	if p.Holder == j.client {
 		return nil
@@ -166,8 +172,8 @@ func (j *journalRun) checkHolder(p *pendingEntry, other *hopper.Guard, deed stri
 	return refuse(juno.CodeAuth, "only its holder %s may %s %q", p.Holder, deed, p.name.Reference)
 }
 
-// checkOpen refuses an entry that has ended. Its deadline ends it at once, whether or not the
-// ledger has come to release or capture it.
+// checkOpen refuses a pending entry that has ended. Its deadline ends it at once, even before the
+// ledger has released or captured it.
 func (j *journalRun) checkOpen(p *pendingEntry) error {
 	name := p.name.Reference
 	switch over, err := j.hasPassed(p.Expires); {
@@ -195,7 +201,8 @@ func (j *journalRun) void(p *pendingEntry) error {
 	return j.end(p, journal.StateVoided)
 }
 
-// checkMayVoid refuses signers other than the holder, an operator and the sole payee.
+// checkMayVoid refuses signers who are not the holder, an operator or, since juno.RulesParties, the
+// sole payee.
 func (j *journalRun) checkMayVoid(p *pendingEntry) error {
 	err := j.checkHolder(p, hopper.OperatorGuard(), "void")
 	if _, refused := errors.AsType[*Refusal](err); refused &&
@@ -207,8 +214,9 @@ func (j *journalRun) checkMayVoid(p *pendingEntry) error {
 	return err
 }
 
-// isSolePayee reports whether the signers own every account that an entry credits, and none that it
-// debits: a payer could otherwise take back what it has pledged between its own accounts.
+// isSolePayee reports whether the signers own every account that a pending entry credits, and no
+// account that it debits. Without the second condition, a payer could take back money that it has
+// pledged between its own accounts.
 func (j *journalRun) isSolePayee(p *pendingEntry) (receives bool, _ error) {
 	j.chargeReversal(p.Postings)
 	for _, l := range journal.WithoutZeros(p.Postings) {
@@ -224,11 +232,13 @@ func (j *journalRun) isSolePayee(p *pendingEntry) (receives bool, _ error) {
 	return receives, nil
 }
 
-// end releases what is still pending of an entry, and makes its state final.
+// end releases the amount that is still pending, and gives a pending entry its final state.
 func (r *run) end(p *pendingEntry, state journal.State) error {
+	// A forced capture can follow the expiry, which has already released the amount.
 	released := p.State == journal.StateExpired
 	p.State, p.Ended = state, r.entry.Index
-	if state != journal.StateExpired { // no capture can follow
+	// No capture can follow, so the fields that only a capture needs are dropped.
+	if state != journal.StateExpired {
 		p.Lines, p.Unfunded = nil, nil
 	}
 	if released {
@@ -237,16 +247,16 @@ func (r *run) end(p *pendingEntry, state journal.State) error {
 	return r.release(p.Postings)
 }
 
-// exchanges reports whether an entry has postings in several currencies. Its holder could otherwise
-// take one of them without giving the other.
+// exchanges reports whether a pending entry has postings in several currencies. Such an entry can
+// only be captured whole. Otherwise its holder could take one currency without giving the other.
 func (p *pendingEntry) exchanges() bool {
 	return slices.ContainsFunc(p.Postings, func(l journal.Posting) bool {
 		return l.Currency != p.Postings[0].Currency
 	})
 }
 
-// adjustPending executes an Adjust, the i-th statement. What asks more of the payers needs their
-// authority, and what leaves the holder less needs the holder's.
+// adjustPending executes an Adjust, the i-th statement. A change that asks more of the payers needs
+// their authority. A change that leaves the holder with less needs the holder's authority.
 func (j *journalRun) adjustPending(i int, p *pendingEntry, st *journal.Statement) (err error) {
 	wanted := p.Postings
 	if st.Entry.HasPart() {
@@ -258,7 +268,11 @@ func (j *journalRun) adjustPending(i int, p *pendingEntry, st *journal.Statement
 	at := st.Target.Deadline.At(j.entry.Time)
 	moved := at != 0 && at != p.Expires
 	later := moved && p.Expires != 0 && at > p.Expires
+	// The payers must agree to a later deadline, to a higher amount, and to any lower amount in an
+	// exchange.
 	more := later || !journal.AllZero(raised) || !journal.AllZero(lowered) && p.exchanges()
+	// The holder must agree unless the change only asks more of the payers. A later deadline also
+	// delays a scheduled payment, so the holder must agree to that too.
 	if !more || !journal.AllZero(lowered) || moved && (!later || p.Scheduled) {
 		if err := j.checkHolder(p, nil, "lower, shorten or reschedule"); err != nil {
 			return err
@@ -282,7 +296,8 @@ func (j *journalRun) adjustPending(i int, p *pendingEntry, st *journal.Statement
 	return j.setDeadline(i, p, st.Target.Deadline)
 }
 
-// raise reserves more for a pending entry, which needs the authority of every payer in it.
+// raise reserves additional amounts for a pending entry. That needs the authority of every payer in
+// it, so debits of zero are checked too.
 func (j *journalRun) raise(p *pendingEntry, raised []journal.Posting) error {
 	if err := j.checkPayersInScope(p, raised); err != nil {
 		return err
@@ -293,8 +308,8 @@ func (j *journalRun) raise(p *pendingEntry, raised []journal.Posting) error {
 	}))
 }
 
-// checkPayersInScope refuses debits outside the sender's scope. They come from the state, so the
-// refusal names none.
+// checkPayersInScope refuses debits outside the sender's scope. The postings come from the state,
+// so the refusal does not name them.
 func (j *journalRun) checkPayersInScope(p *pendingEntry, postings []journal.Posting) error {
 	for _, l := range postings {
 		if allowed, err := j.scopeAllows(&l); err != nil {
@@ -307,7 +322,8 @@ func (j *journalRun) checkPayersInScope(p *pendingEntry, postings []journal.Post
 	return nil
 }
 
-// risesAndFalls returns by how much each of some postings rises and falls.
+// risesAndFalls compares two lists of postings with the same sides. It returns by how much each
+// posting rises, and by how much it falls.
 func risesAndFalls(from, to []journal.Posting) (raised, lowered []journal.Posting) {
 	raised, lowered = slices.Clone(from), slices.Clone(from)
 	for i := range from {

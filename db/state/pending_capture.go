@@ -45,6 +45,7 @@ func (j *journalRun) capture(i int, p *pendingEntry, st *effects.Applied) (err e
 			return err
 		}
 	case len(p.Lines) > 0:
+		// A part stays pending, and its lines are stored as they were written.
 		left, ok := effects.Deduct(pending, lines)
 		if !ok {
 			return refuseSum
@@ -54,7 +55,8 @@ func (j *journalRun) capture(i int, p *pendingEntry, st *effects.Applied) (err e
 	return j.record(i, st.Recorded())
 }
 
-// checkCapturable is checkHolder and checkOpen, but a forced capture may follow the expiry.
+// checkCapturable refuses signers other than the holder, and a pending entry that has ended. A
+// forced capture may also follow the expiry.
 func (j *journalRun) checkCapturable(p *pendingEntry, force bool) error {
 	if err := j.checkHolder(p, nil, "capture"); err != nil {
 		return err
@@ -66,7 +68,7 @@ func (j *journalRun) checkCapturable(p *pendingEntry, force bool) error {
 	return j.checkOpen(p)
 }
 
-// inheritTags gives a capture the tags that its pending entry has now, besides its own.
+// inheritTags gives a capture the current tags of its pending entry, in addition to its own.
 func (j *journalRun) inheritTags(p *pendingEntry, e *journal.Entry) error {
 	later, _, err := j.annotations(p.name)
 	if err != nil {
@@ -77,7 +79,8 @@ func (j *journalRun) inheritTags(p *pendingEntry, e *journal.Entry) error {
 		tags = journal.MergeTags(tags, []journal.Tag{a.Tag})
 	}
 	e.Tags = journal.MergeTags(tags, e.Tags)
-	// Each of the three sources is bounded. With a bound on all, a payer could prevent the capture.
+	// Since juno.RulesParties the total is not limited, because a payer could use such a limit to
+	// prevent the capture. Each of the three sources of tags has its own limit.
 	if len(e.Tags) > journal.TagsMax && !j.progress.follows(juno.RulesParties) {
 		return refuse(juno.CodeSize, "with those of %q the entry has more than %d tags; "+
 			"tag KEY \"\" leaves one out", p.name.Reference, journal.TagsMax)
@@ -85,9 +88,9 @@ func (j *journalRun) inheritTags(p *pendingEntry, e *journal.Entry) error {
 	return nil
 }
 
-// payPending posts lines whose sums are a part of what is pending. The funds and the room were
-// reserved, so only the status of an account or an unfunded debit can forbid that. After a refusal
-// nothing is written.
+// payPending books the postings lines, whose sums by side are part, and takes them off the pending
+// entry. The entry has reserved the funds and the space below the ceilings. So only the status of
+// an account or an unfunded debit can forbid the payment. After a refusal nothing has been written.
 func (r *run) payPending(p *pendingEntry, part, lines []journal.Posting) error {
 	left := slices.Clone(p.Postings)
 	if err := r.deductPending(p, left, part); err != nil {
@@ -102,7 +105,8 @@ func (r *run) payPending(p *pendingEntry, part, lines []journal.Posting) error {
 			return err
 		}
 		if moves && l.Amount.Sign() == 0 {
-			continue // it reserved nothing, so its account may have been closed
+			// A posting of zero has reserved nothing, so its account may have been closed since.
+			continue
 		}
 		s := &r.m.slots[at]
 		if err := checkStatus(s.name, s.terms, l.Debit); err != nil {
@@ -126,7 +130,8 @@ func (r *run) payPending(p *pendingEntry, part, lines []journal.Posting) error {
 	return r.writeSlots()
 }
 
-// deductPending is deduct, with a refusal that quotes no amount which the sender may not see.
+// deductPending calls deduct, and makes sure that the refusal quotes no amount that the sender may
+// not see.
 func (r *run) deductPending(p *pendingEntry, left, part []journal.Posting) error {
 	err := deduct(p.name.Reference, left, part, "pending")
 	if err == nil || p.name.Client == r.client {
@@ -138,13 +143,14 @@ func (r *run) deductPending(p *pendingEntry, left, part []journal.Posting) error
 			hidden++
 		}
 	}
-	if hidden == 0 || hidden == 1 && len(left) == 2 { // then the other posting has the amount
+	// If one of two postings is hidden, the visible one has the same amount.
+	if hidden == 0 || hidden == 1 && len(left) == 2 {
 		return err
 	}
 	return refuse(juno.CodeExcess, "a posting is more than is pending of %q", p.name.Reference)
 }
 
-// capturedWith returns the captured amounts after one more part.
+// capturedWith returns the captured amount of each posting after one more part.
 func (p *pendingEntry) capturedWith(part []journal.Posting, sum *sums) []juno.Amount {
 	captured := make([]juno.Amount, len(part))
 	for i := range part {
@@ -153,8 +159,9 @@ func (p *pendingEntry) capturedWith(part []journal.Posting, sum *sums) []juno.Am
 	return captured
 }
 
-// checkUnfunded refuses a capture that takes a debit without the credit that was to cover it, if
-// the account has no other funds.
+// checkUnfunded checks the capture of a debit that only a credit of the same pending entry was to
+// cover. It refuses a capture that takes the debit without that credit, unless the account has
+// other funds.
 func (r *run) checkUnfunded(debit *journal.Posting) error {
 	if debit.Amount.Sign() == 0 {
 		return nil
@@ -168,8 +175,9 @@ func (r *run) checkUnfunded(debit *journal.Posting) error {
 	return r.conceal(s.name, r.checkFloor(c))
 }
 
-// forcePending is payPending for a forced capture. That is a payment of its own, which uses up as
-// much of the entry as there is. With keep it cannot exceed the entry: the rest would not balance.
+// forcePending books a forced capture. That is a payment of its own, which uses up as much of the
+// pending entry as there is, and may exceed it. With keep it may not exceed the entry, because the
+// rest would not balance.
 func (j *journalRun) forcePending(p *pendingEntry, part, lines []journal.Posting, keep bool) error {
 	if err := j.checkPayersInScope(p, lines); err != nil {
 		return err
@@ -188,6 +196,7 @@ func (j *journalRun) forcePending(p *pendingEntry, part, lines []journal.Posting
 	if err := sum.err(); err != nil {
 		return err
 	}
+	// An expired entry has already released its amounts.
 	if p.State == journal.StatePending {
 		if err := j.release(covered); err != nil {
 			return err

@@ -12,19 +12,20 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Pending entries end at their deadlines in steps, each of which is an entry without a command. A
-// step either expires some, or captures one scheduled payment: so an entry of the log has at most
-// one client's money, and its work is bounded however many are due.
+// Pending entries end at their deadlines in steps. Each step is a log entry without a command. It
+// either expires some holds, or captures one scheduled payment. So a log entry moves the money of
+// at most one client, and its work is bounded however many deadlines are due.
 
 const (
-	// dueReadMax is how many deadlines a step reads, and dueBytesMax after how many bytes of their
-	// entries it stops. Both are part of juno.RulesAtomic.
+	// A step reads at most dueReadMax deadlines, and stops once their pending entries exceed
+	// dueBytesMax bytes. Both limits are part of juno.RulesAtomic.
 	dueReadMax, dueBytesMax = 256, 256 << 10
-	// dueReadFirst is how many it reads first. A capture needs only the next one.
+	// dueReadFirst is the number of deadlines in a step's first scan. It is small, because a step
+	// that captures a payment needs to see only the next one.
 	dueReadFirst = 4
 )
 
-// enqueue adds a deadline to the queue.
+// enqueue adds a deadline to the queue, and moves Progress.due back to it if necessary.
 func (r *run) enqueue(at journal.Place, q journal.Name) {
 	r.m.staged.put(journal.AppendQueueKey(r.m.key[:0], at), nil,
 		journal.AppendName(r.m.value[:0], q))
@@ -33,7 +34,7 @@ func (r *run) enqueue(at journal.Place, q journal.Name) {
 	}
 }
 
-// takeDue takes a step if one is due, unless the ledger is halted or deadlines are held.
+// takeDue takes a step if a deadline is due, unless the ledger is halted or deadlines are held.
 func (r *run) takeDue() (juno.Result, error) {
 	if due, ok := r.progress.Due(); !ok || due > r.entry.Time {
 		return accepted, nil
@@ -52,14 +53,14 @@ func (r *run) takeDue() (juno.Result, error) {
 	}), nil
 }
 
-// deadline is an element of the queue.
+// deadline is an element of the queue: its position, and the name of its pending entry.
 type deadline struct {
 	journal.Place
 	journal.Name
 }
 
-// walkQueue ends what the step can, and leaves Progress.due at the first deadline that still has an
-// open entry, or where the step ran out of work.
+// walkQueue ends as many due pending entries as one step may. It leaves Progress.due at the first
+// deadline that still has an open entry, or where the step reached its limits.
 func (r *run) walkQueue() error {
 	var next []deadline
 	for read, bytes := 0, 0; ; read, next = read+1, next[1:] {
@@ -80,6 +81,8 @@ func (r *run) walkQueue() error {
 			return cmp.Or(err, fmt.Errorf("%w: the deadline of %q has no entry", juno.ErrMalformed,
 				d.Reference))
 		}
+		// Deadlines stay in the queue. Skip one whose entry has ended, or has been given another
+		// deadline.
 		if bytes += len(p.before); p.State == journal.StatePending && p.Expires == d.Time {
 			if d.Time > r.entry.Time || !r.stepTakes(p) {
 				return nil
@@ -88,11 +91,12 @@ func (r *run) walkQueue() error {
 				return err
 			}
 		}
+		// Move to the first position after this deadline.
 		r.progress.due.Statement++
 	}
 }
 
-// readQueue returns the next n deadlines, or all that there are.
+// readQueue returns the next n deadlines from Progress.due on, or as many as there are.
 func (r *run) readQueue(n int) (all []deadline, _ error) {
 	var failed error
 	from := journal.AppendQueueKey(nil, r.progress.due)
@@ -105,14 +109,15 @@ func (r *run) readQueue(n int) (all []deadline, _ error) {
 	return all, cmp.Or(err, failed)
 }
 
-// stepTakes reports whether the step can end one more entry.
+// stepTakes reports whether the current step can end one more pending entry. A capture must be
+// alone in its step.
 func (r *run) stepTakes(p *pendingEntry) bool {
 	ended := r.fx.statements
 	return len(ended) == 0 || !p.Scheduled && ended[0].Verb == journal.Expire
 }
 
-// endDue captures or releases an entry at its deadline. A scheduled payment that the status of an
-// account forbids expires.
+// endDue captures or releases a pending entry at its deadline. A scheduled payment that is refused,
+// for example for the status of an account, expires instead.
 func (r *run) endDue(p *pendingEntry) error {
 	st, state := effects.Ended(journal.Expire, p.name), journal.StateExpired
 	if p.Scheduled {
@@ -135,9 +140,9 @@ func (r *run) endDue(p *pendingEntry) error {
 	return nil
 }
 
-// payScheduled captures a scheduled payment, and makes e its journal entry.
+// payScheduled captures a scheduled payment, and fills in e as its journal entry.
 func (r *run) payScheduled(p *pendingEntry, e *journal.Entry) (err error) {
-	// Later tags are under its reference already.
+	// Tags that were added later are already stored under the payment's reference.
 	e.Postings, e.Memo, e.Tags = p.lines(), p.Memo, p.Tags
 	if e.Date, err = r.lateDate(p.Expires); err != nil {
 		return err
@@ -154,8 +159,9 @@ func (r *run) payScheduled(p *pendingEntry, e *journal.Entry) (err error) {
 	return r.notePosted(p.name, e)
 }
 
-// lateDate returns the date of a scheduled payment, or 0 for the commit day. Since juno.RulesHold
-// it is the day of the deadline, or the first open day if the books are closed for that.
+// lateDate returns the accounting date of a scheduled payment, or 0 for the commit day. Since
+// juno.RulesHold the date is the day of the deadline. If the books are closed for that day, it is
+// the first open day.
 func (r *run) lateDate(deadline juno.Millis) (journal.Date, error) {
 	day := journal.DateOf(deadline)
 	if day == r.today() || !r.progress.follows(juno.RulesHold) {
@@ -171,7 +177,8 @@ func (r *run) lateDate(deadline juno.Millis) (journal.Date, error) {
 	return day, err
 }
 
-// notePosted makes the reference of a scheduled payment that of its journal entry.
+// notePosted stores the postings of a scheduled payment under its reference, which from then on
+// names the journal entry.
 func (r *run) notePosted(q journal.Name, e *journal.Entry) error {
 	ref, before, err := r.referenceOf(q.Reference, q.Client)
 	if ref == nil || err != nil {

@@ -11,10 +11,11 @@ import (
 	"juno/internal/command/journal"
 )
 
-// The pending sums of an account count against its limits in every payment, so that the money and
-// the room of a pending entry are there when it is captured (ADR 0049).
+// The pending sums of an account are the totals of its debits and of its credits in open pending
+// entries. They count against the account's limits in every payment. So when a pending entry is
+// captured, the payer still has the money, and the payee is still below its ceiling (ADR 0049).
 
-// heldOf returns the pending sums of an account in a currency, nil if it never had any.
+// heldOf returns the pending sums of an account in a currency, or nil if it never had any.
 func (r *run) heldOf(a *Account, name, currency string) (*journal.Held, error) {
 	if !a.holds {
 		return nil, nil
@@ -35,7 +36,7 @@ func available(balance juno.Amount, held *journal.Held) juno.Amount {
 	return beyond(balance, held.Debits.Neg())
 }
 
-// expected returns a balance with its pending credits. held may be nil.
+// expected returns a balance plus its pending credits. held may be nil.
 func expected(balance juno.Amount, held *journal.Held) juno.Amount {
 	if held == nil {
 		return balance
@@ -43,8 +44,8 @@ func expected(balance juno.Amount, held *journal.Held) juno.Amount {
 	return beyond(balance, held.Credits)
 }
 
-// beyond returns a sum. In place of one that no amount can hold it returns the larger term, which
-// is beyond every limit too.
+// beyond returns a+b. If that sum is too large for an amount, it returns the term with the larger
+// magnitude, which is beyond every limit too.
 func beyond(a, b juno.Amount) juno.Amount {
 	sum, err := a.Add(b)
 	switch {
@@ -56,7 +57,8 @@ func beyond(a, b juno.Amount) juno.Amount {
 	return b
 }
 
-// heldText follows a balance in a refusal, if pending debits or credits count against it.
+// heldText returns the words that follow a balance in a refusal, if pending debits or credits count
+// against that balance.
 func heldText(held *journal.Held, debit bool) string {
 	switch {
 	case held == nil || held.Of(debit).Sign() == 0:
@@ -67,9 +69,11 @@ func heldText(held *journal.Held, debit bool) string {
 	return " and " + held.Credits.String() + " pending"
 }
 
-// reserve adds postings of an entry to the pending sums, if the signers could make each of them
-// now, whatever becomes of the others and of all pending entries. Since juno.RulesHold money may
-// also pass through an account without funds, as it may in a Post.
+// reserve adds postings of a pending entry to the pending sums. It refuses them unless the signers
+// could make each posting now, whatever becomes of the other postings and of all pending entries.
+//
+// Since juno.RulesHold, money may also pass through an account without funds, as it may in a Post.
+// Such a debit is called unfunded, and is checked again at the capture.
 func (r *run) reserve(entry *pendingEntry, postings []journal.Posting) error {
 	r.m.slots = r.m.slots[:0]
 	for i := range postings {
@@ -106,14 +110,16 @@ func (r *run) reserve(entry *pendingEntry, postings []journal.Posting) error {
 	if !unfunded {
 		return nil
 	}
-	// Try the payment on the slots, which are not written: money must not begin in such an account.
+	// Money may pass through an account without funds, but must not originate there. To check that,
+	// try the whole payment on the slots, which are not written.
 	if err := r.pay(postings); err != nil {
 		return err
 	}
 	return r.checkPayments()
 }
 
-// passesThrough reports whether summed postings credit an account with at least its debit.
+// passesThrough reports whether summed postings credit the account of a debit with at least the
+// debit's amount.
 func passesThrough(debit journal.Posting, postings []journal.Posting) bool {
 	return slices.ContainsFunc(postings, func(p journal.Posting) bool {
 		return !p.Debit && p.Account == debit.Account && p.Currency == debit.Currency &&
@@ -121,6 +127,7 @@ func passesThrough(debit journal.Posting, postings []journal.Posting) bool {
 	})
 }
 
+// noteUnfunded marks the debit of a side as unfunded.
 func (p *pendingEntry) noteUnfunded(side journal.Side) {
 	at := slices.IndexFunc(p.Postings, func(l journal.Posting) bool { return l.Side() == side })
 	if !slices.Contains(p.Unfunded, at) {
@@ -128,7 +135,7 @@ func (p *pendingEntry) noteUnfunded(side journal.Side) {
 	}
 }
 
-// release takes postings off the pending sums.
+// release subtracts postings from the pending sums.
 func (r *run) release(postings []journal.Posting) error {
 	for i := range postings {
 		if err := r.addHeld(&postings[i], postings[i].Amount.Neg(), true); err != nil {
@@ -138,8 +145,8 @@ func (r *run) release(postings []journal.Posting) error {
 	return nil
 }
 
-// addHeld adds an amount to the pending sum on the side of a posting. marked says that the account
-// is known to have the flag accountHolds.
+// addHeld adds an amount to the pending sum on the side of a posting. The argument marked is true
+// if the account is known to have the flag accountHolds.
 func (r *run) addHeld(p *journal.Posting, amount juno.Amount, marked bool) error {
 	if amount.Sign() == 0 {
 		return nil
@@ -150,6 +157,7 @@ func (r *run) addHeld(p *journal.Posting, amount juno.Amount, marked bool) error
 		had, err = r.mark(p.Account, accountHolds)
 	}
 	key := journal.AppendPairKey(r.m.key[:0], journal.HeldPrefix, p.Account, p.Currency)
+	// An account that did not have the flag has no pending sums to read.
 	if had && err == nil {
 		before, err = r.view.Get(key)
 	}
@@ -168,7 +176,8 @@ func (r *run) addHeld(p *journal.Posting, amount juno.Amount, marked bool) error
 	return nil
 }
 
-// mark sets the flag accountHolds or accountDaily of an account, and reports whether it was set.
+// mark sets the flag accountHolds or accountDaily of an account, and reports whether it was already
+// set.
 func (r *run) mark(name string, flag byte) (bool, error) {
 	key := AppendAccountKey(r.m.key[:0], name)
 	before, err := r.view.Get(key)
@@ -184,12 +193,12 @@ func (r *run) mark(name string, flag byte) (bool, error) {
 // accountFlagsAt is the offset of the flags in the element of an account.
 const accountFlagsAt = 1
 
-// hasHolds returns Account.holds of an element, which may be nil.
+// hasHolds returns Account.holds for the encoded value of an account, which may be nil.
 func hasHolds(account []byte) bool {
 	return len(account) > accountFlagsAt && account[accountFlagsAt]&accountHolds != 0
 }
 
-// onlyMarks reports whether a write does nothing but what mark does.
+// onlyMarks reports whether a write changes nothing but the flags that mark sets.
 func onlyMarks(w *Write) bool {
 	if KindOf(w.Key) != KindAccount || w.Before == nil {
 		return false
@@ -199,7 +208,7 @@ func onlyMarks(w *Write) bool {
 		bytes.Equal(w.Before[accountFlagsAt+1:], w.After[accountFlagsAt+1:])
 }
 
-// checkNothingHeld refuses to close an account that an open pending entry names with an amount.
+// checkNothingHeld refuses to close an account that has a pending sum other than zero.
 func (r *run) checkNothingHeld(a *Account, name string) error {
 	if !a.holds {
 		return nil

@@ -9,66 +9,85 @@ import (
 	"juno/internal/sys/shabatch"
 )
 
-// Why Prefix refuses an entry. Such an entry must not get into the log; errors of the keyring and
-// of the decoders come as they are.
+// These errors are the reasons for which Prefix refuses an entry. Such an entry must not get into
+// the log. Prefix also passes on the errors of the keyring and of the decoders.
 var (
-	// ErrUsed: the client used the request id before, or it is too old to know.
+	// ErrUsed means that the client has used the request id before, or that the id has left its
+	// window.
 	ErrUsed = errors.New("request id used before")
-	// ErrExpired: the command was to be in the log by now or never.
+	// ErrExpired means that the command had to be in the log by an earlier entry.
 	ErrExpired = errors.New("command expired")
-	// ErrBatch: an entry is not the next one of the client batch that it stands in.
+	// ErrBatch means that an entry does not continue the current client batch correctly.
 	ErrBatch = errors.New("broken client batch")
-	// ErrPayload: a payload that its type of entry cannot have.
+	// ErrPayload means that a payload does not fit the type of its entry.
 	ErrPayload = errors.New("bad payload")
 )
 
-// Prefix judges entries by the log before them (docs/SPECIFICATION.md §3.8), however far that is
-// executed: structure and size, the key's validity, request ids, expiry, client batches, changes of
-// keys, membership and mode. It is a fold over the log that can be taken back to any index not yet
-// committed, so that all correct nodes judge the same entry alike.
+// Prefix validates entries against the log before them (docs/SPECIFICATION.md §3.8), however much
+// of that log has been executed. It checks structure and size, the validity of the key, request
+// ids, expiry, client batches, and changes of keys, membership and mode. Its state depends only on
+// the log, so all correct nodes give the same verdict on an entry. It can be rolled back to any
+// index that is not committed yet.
 //
-// Client signatures are the one thing that Append takes for granted: checking them one by one, in
-// order, would cost twenty times as much as everything else. Verify checks those of many entries
-// in one batch; whoever feeds a Prefix calls it, or does the same in its own workers, first.
+// Append does not check the signatures of clients. Checking them one by one would cost twenty times
+// as much as everything else. The caller must first check them with Verify, which takes many
+// entries in one batch, or in its own workers.
 //
 // A Prefix is not safe for concurrent use.
 type Prefix struct {
-	ring    *juno.Keyring
-	config  *juno.EpochConfig
-	mode    Mode
-	rules   uint8 // the rules version; below juno.RulesJournal it may be 0
-	last    juno.Index
+	// ring, config, mode and rules are the keys, the membership, the mode and the rules version
+	// after the last entry. Below juno.RulesJournal, rules may be 0.
+	ring   *juno.Keyring
+	config *juno.EpochConfig
+	mode   Mode
+	rules  uint8
+	// last is the index of the last entry.
+	last juno.Index
+	// clients has the used request ids of each client, by name.
 	clients map[string]*requests
-	batch   *openBatch // nil between batches
+	// batch is the client batch in progress, or nil between batches.
+	batch *openBatch
 
+	// recoveries are the recoveries in the genesis (see Inherit).
 	recoveries []juno.Recovery
 
+	// committed is the newest entry that can no longer be rolled back.
 	committed juno.Index
-	journal   []undo // journal[i] takes back entry committed+1+i
+	// journal[i] rolls back the entry committed+1+i.
+	journal []undo
 }
 
-// openBatch is a client batch of which not all commands are in the log yet.
+// openBatch is a client batch whose commands are not all in the log yet.
 type openBatch struct {
-	at     juno.Index
-	time   juno.Millis // of the head
-	head   juno.BatchHead
-	leaves shabatch.Queue // of the commands so far
+	// at and time are the index and the time of the batch's head.
+	at   juno.Index
+	time juno.Millis
+	head juno.BatchHead
+	// leaves are the Merkle leaves of the commands so far.
+	leaves shabatch.Queue
 }
 
-// undo is what it takes to take one entry back; the keyring keeps a journal of its own.
+// undo has the old values that rolling back one entry restores. The keyring keeps a journal of its
+// own.
 type undo struct {
-	requests *requests // nil if no request was used
+	// requests belongs to the client whose request id the entry has used, and is nil if it has used
+	// none. window is that client's previous window, and index is the previous content of the id's
+	// place.
+	requests *requests
 	request  juno.RequestID
 	window   Window
-	index    juno.Index // what stood in the place of the request's index
+	index    juno.Index
 
-	batch  *openBatch // before the entry
-	leaves int        // of that batch
+	// batch is the batch in progress before the entry, and leaves is the number of its commands
+	// then.
+	batch  *openBatch
+	leaves int
 
-	ring   *juno.Keyring     // nil if it was not replaced
-	config *juno.EpochConfig // nil if unchanged
-	mode   *Mode             // nil if unchanged
-	rules  *uint8            // nil if unchanged
+	// Each of these is nil unless the entry has replaced it.
+	ring   *juno.Keyring
+	config *juno.EpochConfig
+	mode   *Mode
+	rules  *uint8
 }
 
 // NewPrefix returns the prefix before the first entry.
@@ -89,7 +108,7 @@ func NewPrefix(g *juno.Genesis) (*Prefix, error) {
 	return p, nil
 }
 
-// Last returns the index of the entry that the prefix ends with, 0 for none.
+// Last returns the index of the last entry of the prefix, or 0 if it has none.
 func (p *Prefix) Last() juno.Index { return p.last }
 
 // Keyring returns the keys after the last entry. The caller must not change them.
@@ -104,8 +123,8 @@ func (p *Prefix) Rules() uint8 { return p.rules }
 // Mode returns the mode after the last entry.
 func (p *Prefix) Mode() Mode { return p.mode }
 
-// BatchLeft returns how many commands of a client batch must follow, 0 between batches. What a
-// leader sends as one must end between batches (docs/SPECIFICATION.md §3.2).
+// BatchLeft returns how many commands of a client batch must still follow, or 0 between batches.
+// The entries that a leader sends together must end between batches (docs/SPECIFICATION.md §3.2).
 func (p *Prefix) BatchLeft() int {
 	if p.batch == nil {
 		return 0
@@ -113,10 +132,10 @@ func (p *Prefix) BatchLeft() int {
 	return p.batch.head.Count - p.batch.leaves.Len()
 }
 
-// Append judges the entry after the last one and, if it is valid, makes it the last one. After an
-// error the prefix is as before. It panics if the entry is not the next one: the caller skipped
-// something. It costs about a microsecond for a command, and a few signature checks for a change
-// of keys, membership or mode.
+// Append validates the entry that follows the last one and, if it is valid, makes it the last one.
+// After an error the prefix is unchanged. Append panics if the entry does not have the next index.
+// It takes about a microsecond for a command, and a few signature checks for a change of keys,
+// membership or mode.
 func (p *Prefix) Append(e *juno.Entry) error {
 	if e.Index != p.last+1 {
 		panic(fmt.Sprintf("prefix: entry %d after entry %d", e.Index, p.last))
@@ -133,6 +152,7 @@ func (p *Prefix) Append(e *juno.Entry) error {
 	return nil
 }
 
+// judge validates an entry and updates the prefix. It records in u how to roll that back.
 func (p *Prefix) judge(e *juno.Entry, u *undo) error {
 	if len(e.Payload) > juno.EntryPayloadBytesMax {
 		return fmt.Errorf("%w: %d bytes, at most %d",
@@ -148,6 +168,7 @@ func (p *Prefix) judge(e *juno.Entry, u *undo) error {
 		return fmt.Errorf("%w: %d commands of the batch at entry %d are missing",
 			ErrBatch, p.BatchLeft(), p.batch.at)
 	}
+	// The types that have nothing else to check must have a payload of exactly want bytes.
 	want := 0
 	switch e.Type {
 	case juno.EntryBatchHead:
@@ -170,6 +191,7 @@ func (p *Prefix) judge(e *juno.Entry, u *undo) error {
 	return nil
 }
 
+// command validates an entry with a command, and uses up its request id.
 func (p *Prefix) command(e *juno.Entry, u *undo) error {
 	c, err := juno.ParseCommandHead(e.Payload)
 	if err != nil {
@@ -197,7 +219,7 @@ func (p *Prefix) command(e *juno.Entry, u *undo) error {
 	return nil
 }
 
-// fits returns the requests of a client if it may still use the id.
+// fits returns the requests of a client, or ErrUsed if the client may not use the id.
 func (p *Prefix) fits(client string, id juno.RequestID) (*requests, error) {
 	r := p.clients[client]
 	if r == nil {
@@ -221,8 +243,9 @@ func (p *Prefix) use(r *requests, id juno.RequestID, index juno.Index, u *undo) 
 	r.set(id, index)
 }
 
-// continues wants a batched command to be the next one of the open batch, and any other to stand
-// outside of it. With the last command it compares the root that the client signed.
+// continues checks a command against the batch in progress. A batched command must be the next one
+// of that batch, and no other command may be inside a batch. At the last command, continues
+// compares the Merkle root of the commands with the root that the client has signed.
 func (p *Prefix) continues(e *juno.Entry, c *juno.Command) error {
 	b := p.batch
 	if !c.Batched && b == nil {
@@ -237,7 +260,8 @@ func (p *Prefix) continues(e *juno.Entry, c *juno.Command) error {
 		return fmt.Errorf("%w: request %d of key %s, the batch at entry %d goes on with %d of %s",
 			ErrBatch, c.Request, c.Key, b.at, next, b.head.Key)
 	}
-	// Otherwise a time would name a part of the batch.
+	// All entries of an atomic batch have the same time. Otherwise a time could select a part of
+	// the batch.
 	if b.head.Atomic && e.Time != b.time { // rule: atomic-time
 		return fmt.Errorf("%w: request %d has another time than its atomic batch", ErrBatch,
 			c.Request)

@@ -7,8 +7,8 @@ import (
 	"juno"
 )
 
-// keyOp judges a change of keys and makes it. Its signatures are checked here: such changes are
-// rare, and what they allow depends on the keyring right before them.
+// keyOp validates a change of keys and applies it to the keyring. Its signatures are checked here,
+// because such changes are rare, and what they may do depends on the keyring right before them.
 func (p *Prefix) keyOp(e *juno.Entry, u *undo) error {
 	o, err := juno.ParseKeyOp(e.Payload)
 	if err != nil {
@@ -27,7 +27,8 @@ func (p *Prefix) keyOp(e *juno.Entry, u *undo) error {
 		return err
 	}
 	if err := o.Apply(p.ring, e.Index); err != nil {
-		p.ring.TruncateTo(e.Index - 1) // a rotation may have ended the old key already
+		// A failed rotation may already have ended the old key.
+		p.ring.TruncateTo(e.Index - 1)
 		return err
 	}
 	p.use(r, o.Request, e.Index, u)
@@ -49,8 +50,8 @@ func (p *Prefix) configChange(e *juno.Entry, u *undo) error {
 var errProtectRules = fmt.Errorf("client protection needs rules version %d: an administrator "+
 	"raises the ledger to it with juno upgrade", juno.RulesJournal)
 
-// ProtectNonce returns the nonce that a change of client protection must exceed, or an error if
-// the rules of the state have no such change.
+// ProtectNonce returns the nonce that a change of client protection must exceed. It returns an
+// error if the state's rules version has no client protection.
 func ProtectNonce(view View) (uint64, error) {
 	if rules, err := Rules(view); err != nil || rules < juno.RulesJournal {
 		return 0, cmp.Or(err, errProtectRules)
@@ -89,16 +90,17 @@ func (p *Prefix) modeChange(e *juno.Entry, u *undo) error {
 	return nil
 }
 
-// HaltedBy halts the ledger by an order of administrators that the log does not hold, unless it
-// holds a newer one. The caller has checked the order, and says the same on all nodes.
+// HaltedBy halts the ledger by an order of the administrators that is not in the log, unless the
+// log has a newer order. The caller must have verified the order, and must make the same call on
+// all nodes.
 func (p *Prefix) HaltedBy(nonce uint64) {
 	if nonce > p.mode.Nonce {
 		p.mode = p.mode.after(&juno.ModeChange{Halted: true, Nonce: nonce}, p.last)
 	}
 }
 
-// TruncateTo takes back every entry above index. It panics below what Committed was told: that
-// can never be taken back.
+// TruncateTo rolls back every entry above index. It panics if that includes an entry that was
+// passed to Committed.
 func (p *Prefix) TruncateTo(index juno.Index) {
 	if index < p.committed {
 		panic(fmt.Sprintf("prefix: truncate to entry %d, committed is %d", index, p.committed))
@@ -112,6 +114,7 @@ func (p *Prefix) TruncateTo(index juno.Index) {
 	p.ring.TruncateTo(index)
 }
 
+// takeBack rolls back the last entry, except for its changes within the keyring.
 func (p *Prefix) takeBack(u *undo) {
 	if r := u.requests; r != nil {
 		r.window = u.window
@@ -135,7 +138,8 @@ func (p *Prefix) takeBack(u *undo) {
 	}
 }
 
-// Committed allows to forget what taking back entries up to index would need.
+// Committed tells the prefix that the entries up to index will never be rolled back, so that it can
+// free the memory for that.
 func (p *Prefix) Committed(index juno.Index) {
 	if index = min(index, p.last); index <= p.committed {
 		return
@@ -145,8 +149,8 @@ func (p *Prefix) Committed(index juno.Index) {
 	p.ring.Forget(index)
 }
 
-// forget drops the oldest n undos. Where that is most of them the rest moves to the front, so that
-// the journal does not have to grow into new memory for ever.
+// forget drops the oldest n elements of the journal. If that is at least half of them, it moves the
+// rest to the front, so that the journal reuses its memory.
 func (p *Prefix) forget(n int) {
 	rest := p.journal[n:]
 	if len(rest) > n {
@@ -158,8 +162,9 @@ func (p *Prefix) forget(n int) {
 	p.journal = p.journal[:kept]
 }
 
-// Lookup returns the entry that a client's request stands in. Index 0 with used true says that the
-// id was used in an entry that this Prefix has not seen, or is too old to be used.
+// Lookup returns the entry that holds a client's request, and whether the id is used. An index of 0
+// with used true means that the id was used in an entry that this Prefix has not seen, or is too
+// old to be used.
 func (p *Prefix) Lookup(client string, request juno.RequestID) (index juno.Index, used bool) {
 	r := p.clients[client]
 	if r == nil || r.window.Fits(request) {

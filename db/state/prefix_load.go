@@ -10,16 +10,16 @@ import (
 	"juno"
 )
 
-// ErrInsideBatch: a state ends inside of a client batch, and the entries that the batch began with
-// were not given to Recall. A snapshot to start from must be taken between batches.
+// ErrInsideBatch means that a state ends inside a client batch whose earlier entries were not
+// passed to Recall. A snapshot to start from must be taken between batches.
 var ErrInsideBatch = errors.New("state ends inside of a client batch")
 
-// LoadPrefix returns the prefix that ends with the entry that the view stands at. It reads the key
-// records and the request windows.
+// LoadPrefix returns the prefix that ends with the last entry of the state in the view. It reads
+// all key records and request windows.
 //
-// The places of requests are not part of the state: Lookup returns index 0 for them until Recall
-// has seen their entries. A view inside of a client batch needs Recall before anything can be
-// appended.
+// The state does not record which entry holds each request, so Lookup returns index 0 for a request
+// until Recall has seen its entry. If the state ends inside a client batch, the caller must call
+// Recall before it can append anything.
 func LoadPrefix(view View) (*Prefix, error) {
 	p := &Prefix{clients: make(map[string]*requests)}
 	value, err := view.Get(keyProgress)
@@ -70,7 +70,7 @@ func (p *Prefix) loadKeys(view View) error {
 	if err != nil {
 		return err
 	}
-	// The order of the log; among those of one entry any order does that is always the same.
+	// Sort the keys in the order of the log. For the keys of one entry, any fixed order will do.
 	slices.SortFunc(records, func(a, b juno.KeyRecord) int {
 		return cmp.Or(cmp.Compare(a.From, b.From), bytes.Compare(a.ID[:], b.ID[:]))
 	})
@@ -96,9 +96,9 @@ func scan(view View, kind Kind, visit func(key, value []byte) error) error {
 	return cmp.Or(failed, err)
 }
 
-// Recall shows the prefix an entry that it already ends with or after, so that Lookup knows the
-// place of its request. Entries come in ascending order. Those of a batch that the prefix ends
-// inside of must all come, from the head on.
+// Recall shows the prefix an entry that is already part of it, so that Lookup can find that entry's
+// request. Entries must come in ascending order. If the prefix ends inside a batch, all entries of
+// that batch must come, beginning with its head.
 func (p *Prefix) Recall(e *juno.Entry) error {
 	if e.Index > p.last {
 		panic(fmt.Sprintf("prefix: recall entry %d, the last one is %d", e.Index, p.last))
@@ -142,6 +142,7 @@ func (p *Prefix) recallHead(e *juno.Entry) error {
 	return nil
 }
 
+// recallRequest records the entry of a request, if its id is used and still in the client's window.
 func (p *Prefix) recallRequest(key juno.KeyID, id juno.RequestID, index juno.Index) {
 	signer, _ := p.ring.Lookup(key)
 	r := p.clients[signer.Subject]
@@ -150,8 +151,8 @@ func (p *Prefix) recallRequest(key juno.KeyID, id juno.RequestID, index juno.Ind
 	}
 }
 
-// Recalled reports whether anything is missing before entries can be appended: ErrInsideBatch, or
-// nil.
+// Recalled returns ErrInsideBatch if Recall must see more entries before any can be appended, and
+// otherwise nil.
 func (p *Prefix) Recalled() error {
 	b := p.batch
 	if b == nil || (b.head.Count > 0 && b.at+juno.Index(b.leaves.Len()) == p.last) {

@@ -6,7 +6,7 @@ import (
 	"juno"
 )
 
-// SignatureError is an entry whose signature does not verify.
+// SignatureError reports an entry whose signature does not verify.
 type SignatureError struct {
 	Index juno.Index
 	Err   error // wraps juno.ErrBadSignature, juno.ErrUnknownKey or juno.ErrMalformed
@@ -15,12 +15,13 @@ type SignatureError struct {
 // Error names the entry and what is wrong with it.
 func (e *SignatureError) Error() string { return fmt.Sprintf("entry %d: %v", e.Index, e.Err) }
 
-// Unwrap returns what is wrong.
+// Unwrap returns the cause.
 func (e *SignatureError) Unwrap() error { return e.Err }
 
-// Verify checks the client signatures of entries that are about to be appended, all in one batch,
-// about 10 to 20 µs each. It returns a *SignatureError for the first bad one. Whether a key is
-// valid at its entry is Append's to say; keys that an entry of the same run introduces are known.
+// Verify checks the client signatures of entries that are about to be appended. It checks them in
+// one batch, which takes about 10 to 20 µs for each. It returns a *SignatureError for the first bad
+// signature. It also knows the keys that these entries themselves introduce. Whether a key is valid
+// at its entry is left to Append.
 func (p *Prefix) Verify(entries []juno.Entry) error {
 	fresh := newKeys(entries)
 	batch := juno.NewBatchVerifier(len(entries))
@@ -58,7 +59,7 @@ func (p *Prefix) Verify(entries []juno.Entry) error {
 	return nil
 }
 
-// newKeys returns the keys that changes of keys among the entries introduce.
+// newKeys returns the keys that some entries introduce.
 func newKeys(entries []juno.Entry) map[juno.KeyID]juno.PublicKey {
 	keys := make(map[juno.KeyID]juno.PublicKey)
 	for i := range entries {

@@ -12,20 +12,20 @@ import (
 	"juno/internal/command/effects"
 )
 
-// ParamContracts is the parameter that says since when a ledger runs programs, and in which version
-// of the language. Before it is set they are refused, as they were before there were any: a log
-// replays to the same state for ever.
+// ParamContracts is the parameter that holds the rules version of a ledger. Until it is set, the
+// ledger refuses programs, as it did before there were any, so that an old log replays to the same
+// state.
 const ParamContracts = "contracts"
 
-// GuardOperators is the named guard that the operators of a ledger satisfy unless somebody has
-// defined it.
+// GuardOperators is the name of a guard that the operators of a ledger satisfy, unless somebody has
+// defined that name.
 const GuardOperators = "ops"
 
-// enabledVersion is the version that EnableContracts enables. It never changes: a log that has the
-// command replays to the same state.
+// enabledVersion is the rules version that EnableContracts sets. It must never change, so that a
+// log with that command replays to the same state.
 const enabledVersion = 1
 
-// contracts returns the version of the rules by which the ledger runs programs, 0 if it runs none.
+// contracts returns the rules version of the ledger, which is 0 if it runs no programs.
 func (r *run) contracts() (uint8, error) { return Rules(r.view) }
 
 var keyRules = AppendParamKey(nil, ParamContracts)
@@ -48,7 +48,8 @@ func Rules(view View) (uint8, error) {
 	return uint8(version), nil
 }
 
-// enableContracts lets a ledger run programs from here on, which its genesis did not.
+// enableContracts executes EnableContracts. It lets a ledger run programs although its genesis did
+// not.
 func (r *run) enableContracts() error {
 	if err := r.operator("enable contracts"); err != nil {
 		return err
@@ -65,12 +66,13 @@ func (r *run) enableContracts() error {
 	return nil
 }
 
-// contractsValue is the value of ParamContracts.
+// contractsValue returns the value of ParamContracts for a rules version.
 func contractsValue(version uint8) []byte {
 	return hopper.AppendValue(nil, hopper.NewInt(int64(version)))
 }
 
-// program runs what no verb is: a command in Hopper, or a program of the prototype.
+// program runs a command that is a program: in Hopper, or in Hoplite, the language of the
+// prototype.
 func (r *run) program(c *juno.Command) (juno.Result, error) {
 	language, memo, text := r.source(c)
 	out, err := r.interpret(language, memo, text, int64(min(c.Gas, hopper.GasMax)))
@@ -79,6 +81,7 @@ func (r *run) program(c *juno.Command) (juno.Result, error) {
 	}
 	r.fx.Ops = appendJournalOps(r.fx.Ops, &r.fx.movements, effects.OfProgram(out.Ops, memo))
 	result := r.outcome(out)
+	// The notice is the value, unless the program has returned one (see notify).
 	switch notice := r.unclaimedNotice(out); {
 	case notice == "":
 	case result.Value == "":
@@ -89,7 +92,7 @@ func (r *run) program(c *juno.Command) (juno.Result, error) {
 	return result, nil
 }
 
-// source separates a program from its memo.
+// source splits a command into its memo and its program, and returns the program's language.
 func (r *run) source(c *juno.Command) (language juno.Language, memo, text string) {
 	memo, text, found := strings.Cut(c.Text, juno.CodeMark)
 	switch {
@@ -101,7 +104,9 @@ func (r *run) source(c *juno.Command) (language juno.Language, memo, text string
 	return c.Language, memo, text
 }
 
-// interpret runs a program and, unless it fails, stages what it changed.
+// interpret runs a program, checks its changes and writes them to the staged view. A program that
+// fails or is refused has out.Err set, and the caller must then discard the effects. The error is
+// only for a failure of the state.
 func (r *run) interpret(
 	language juno.Language, memo, text string, gas int64,
 ) (out *hopper.Outcome, err error) {
@@ -139,7 +144,8 @@ func (r *run) interpret(
 	return out, err
 }
 
-// env says what a program knows of its entry and of who signed it.
+// env returns the environment of a program or a guard: its entry and its signers. The sender is the
+// first signer.
 func (r *run) env() (*hopper.Env, error) {
 	open, err := r.open()
 	if err != nil {
@@ -164,7 +170,7 @@ func (r *run) env() (*hopper.Env, error) {
 	return env, nil
 }
 
-// satisfied reports whether the signers may do what a guard guards.
+// satisfied reports whether the signers satisfy a guard, under any rules version.
 func (r *run) satisfied(g *hopper.Guard) (bool, error) {
 	if r.progress.Journal() {
 		return r.authorized(g)
@@ -176,7 +182,7 @@ func (r *run) satisfied(g *hopper.Guard) (bool, error) {
 	return r.m.programs().Satisfied(r.programState(), env, g)
 }
 
-// programs returns the interpreter, which few ledgers need.
+// programs returns the interpreter. It is created on demand, because few ledgers need it.
 func (m *Machine) programs() *hopper.Interpreter {
 	if m.interpreter == nil {
 		m.interpreter = hopper.New()
@@ -184,7 +190,8 @@ func (m *Machine) programs() *hopper.Interpreter {
 	return m.interpreter
 }
 
-// outcome turns what a program did into a result. If that is a refusal, it discards the effects.
+// outcome turns the outcome of a program into a result. If that is a refusal, it discards the
+// effects.
 func (r *run) outcome(out *hopper.Outcome) juno.Result {
 	result := juno.Result{Status: juno.StatusOK, Gas: uint64(max(out.Gas, 1))}
 	r.concealDiff(out.Diff)
@@ -218,7 +225,7 @@ func (r *run) outcome(out *hopper.Outcome) juno.Result {
 	return result
 }
 
-// atStart is an error of a program as a whole.
+// atStart returns an error of a program as a whole, which has the position of the program's start.
 func atStart(code juno.Code, message string) *hopper.Error {
 	return &hopper.Error{Code: code, Pos: commandStart, Message: message}
 }
@@ -229,8 +236,8 @@ const valueTooLong = "the value is too long for an answer"
 
 const effectsTag = "juno1/effects"
 
-// errAmount is a balance that the language lets be and a ledger cannot hold: an error of the
-// language, which has the same bound.
+// errAmount means that a program has left a balance that a ledger cannot hold. That is a bug in the
+// interpreter, which enforces the same bound.
 var errAmount = errors.New("a program left a balance beyond its limit")
 
 // ProgramOps appends the payments among the operations of a program.

@@ -8,18 +8,20 @@ import (
 	"juno/db/hopper"
 )
 
-// paymentView is the policyView of a ledger under juno.RulesAtomic.
+// paymentView is the view of programs since juno.RulesAtomic. It adds the methods that make their
+// payments follow the rules of payment.go.
 type paymentView struct{ policyView }
 
 // OpensAccounts reports whether a payment creates the accounts that it names.
 func (v *paymentView) OpensAccounts() (bool, error) { return v.run.open() }
 
-// RefuseDebit returns the refusal of signers who do not satisfy the guard of an account.
+// RefuseDebit returns the refusal for signers who do not satisfy the guard of an account.
 func (v *paymentView) RefuseDebit(account string, g *hopper.Guard) *juno.RefusalError {
 	return v.run.refuseSigners(account, g)
 }
 
-// CheckFunds returns why the status or the funds of an account forbid a debit, or nil.
+// CheckFunds returns an error of the program if the status or the funds of an account forbid a
+// debit, and otherwise nil.
 func (v *paymentView) CheckFunds(
 	account, currency string, floor bool, before, left juno.Amount,
 ) (*hopper.Error, error) {
@@ -47,7 +49,8 @@ func (v *paymentView) PendingDebits(account, currency string) (juno.Amount, erro
 	return available(juno.Amount{}, held).Neg(), err
 }
 
-// programError returns a *Refusal as the error of a program, and any other error as it is.
+// programError converts a *Refusal into an error of a program. It returns any other error as its
+// second result.
 func programError(err error) (*hopper.Error, error) {
 	if refusal, ok := errors.AsType[*Refusal](err); ok {
 		return atStart(refusal.Code, refusal.Message), nil
@@ -55,8 +58,9 @@ func programError(err error) (*hopper.Error, error) {
 	return nil, err
 }
 
-// payerFirst returns why the first of some changes of a program is refused. The changes are sorted
-// by name, and the limits of a payer come before those of a payee.
+// payerFirst chooses the refusal of a program, after changes[0] was refused with the given one. The
+// changes are sorted by name, but the limits of a payer must be reported before the limits of a
+// payee. So it returns the refusal of the first debited balance among the changes, if there is one.
 func (r *run) payerFirst(changes []hopper.Change, refusal error) error {
 	if _, refused := errors.AsType[*Refusal](refusal); !refused || !r.unified() ||
 		changes[0].Item.Kind != hopper.ItemBalance {
@@ -74,10 +78,10 @@ func (r *run) payerFirst(changes []hopper.Change, refusal error) error {
 	return refusal
 }
 
-// amountsOf returns the amounts of a change of a balance.
+// amountsOf returns the amounts before and after the change of a balance.
 func amountsOf(c *hopper.Change) (before, after juno.Amount, err error) {
 	if was, ok := c.Before.(hopper.Rat); ok {
-		before, _ = was.Amount() // it was read from one
+		before, _ = was.Amount() // it was read from an amount, so it fits
 	}
 	if after, err = c.After.(hopper.Rat).Amount(); err != nil {
 		return before, after, errAmount
@@ -91,7 +95,7 @@ var paymentCodes = []juno.Code{
 }
 
 // explain returns the message of a program's error. The refusal of a payment at the very start of a
-// command has no position to add, so it reads as in every other spelling.
+// command gets no position, so that it reads the same as for any other way to write that payment.
 func (r *run) explain(e *hopper.Error) string {
 	if r.unified() && e.Pos == commandStart && slices.Contains(paymentCodes, e.Code) {
 		return e.Message

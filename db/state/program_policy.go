@@ -12,12 +12,12 @@ import (
 )
 
 // bundledModules are the contracts that ship with Juno. Users trust these names, so only operators
-// deploy them. The list is part of juno.RulesJournal.
+// may deploy them. The list is part of juno.RulesJournal.
 var bundledModules = strings.Fields(`approval auction delivery escrow factoring fees hold limits
 	netting recurring reversal savings vesting`)
 
-// policyView is the programView of a ledger under juno.RulesJournal. The interpreter finds its
-// further methods by their names.
+// policyView is the view of programs since juno.RulesJournal. The interpreter detects its
+// additional methods by their names.
 type policyView struct{ programView }
 
 // programState returns the state as a program sees it.
@@ -31,20 +31,23 @@ func (r *run) programState() hopper.State {
 	return &programView{run: r}
 }
 
-// baseEnv returns what every program and guard knows of its entry. The interpreter refuses a state
-// that does not enforce its rules and its scope.
+// baseEnv returns the environment that every program and guard gets, without the signers. It names
+// the rules version and whether there is a scope, because the interpreter refuses a state that does
+// not enforce them.
 func (r *run) baseEnv() hopper.Env {
 	env := hopper.Env{
 		Time: hopper.Time(cmp.Or(r.heldAt, r.entry.Time)) * 1000, Index: r.entry.Index,
 		Rules: r.progress.knownRules(), Limited: r.scope.Limited(),
 	}
 	if !r.progress.Journal() {
-		env.Rules = juno.ContractsMovable // earlier versions differ in AnyAmount alone
+		// Earlier versions differ from this one only in Env.AnyAmount.
+		env.Rules = juno.ContractsMovable
 	}
 	return env
 }
 
-// Reserved returns who may create an item and why, or nil if anybody may.
+// Reserved returns the guard of those who may create an item, and the reason for it. The guard is
+// nil if anybody may.
 func (v *policyView) Reserved(i hopper.Item) (g *hopper.Guard, why string, err error) {
 	switch i.Kind {
 	case hopper.ItemAccount:
@@ -67,7 +70,7 @@ func (v *policyView) Reserved(i hopper.Item) (g *hopper.Guard, why string, err e
 	return nil, "", nil
 }
 
-// MayOverdraw reports whether the floor of an account lets a balance be that negative.
+// MayOverdraw reports whether the floor of an account allows the negative balance left.
 func (v *policyView) MayOverdraw(account, currency string, left juno.Amount) (bool, error) {
 	a, err := v.run.account(account)
 	if a == nil || err != nil {
@@ -88,13 +91,15 @@ func (v *policyView) IsOpen(account string) (bool, error) {
 	return a == nil || a.terms == nil || a.terms.Status.Allows(false), err
 }
 
-// CheckBalance returns why the terms of an account forbid a change of its balance, or nil.
+// CheckBalance returns an error of the program if the terms of an account forbid a change of its
+// balance, and otherwise nil.
 func (v *policyView) CheckBalance(c *hopper.Change) (*hopper.Error, error) {
 	return programError(v.run.checkProgramBalance(c))
 }
 
-// checkItem refuses a change of a program that the rules forbid and that the interpreter cannot
-// know of. text is the program.
+// checkItem refuses a change by a program that breaks a rule of the ledger that the interpreter
+// does not know. It also makes the claims for a new account or a module. The argument text is the
+// program.
 func (r *run) checkItem(c *hopper.Change, text string) error {
 	if !r.progress.Journal() {
 		return nil
@@ -113,6 +118,7 @@ func (r *run) checkItem(c *hopper.Change, text string) error {
 	return nil
 }
 
+// checkProgramBalance refuses a program's change of a balance that the account's terms forbid.
 func (r *run) checkProgramBalance(c *hopper.Change) error {
 	a, err := r.account(c.Item.Name)
 	if err != nil || a == nil || a.terms == nil {
@@ -130,11 +136,13 @@ func (r *run) checkProgramBalance(c *hopper.Change) error {
 	return r.checkChange(&change)
 }
 
-// deployedByOperator is no name of a client.
+// deployedByOperator is the value of a module's claim if an operator has deployed it. No client can
+// have this name.
 const deployedByOperator = "\x00"
 
-// claimModule records who deploys a module. An upgrade keeps the rows and vaults of the version
-// before, so one over another client's version has to name that version by its hash.
+// claimModule records who deploys a module. An upgrade inherits the rows and vaults of the previous
+// version. If another client deployed that version, the program must therefore name it by its hash,
+// unless that client signs too.
 func (r *run) claimModule(name, text string, upgrades bool) error {
 	env, err := r.env()
 	if err != nil {
@@ -167,7 +175,8 @@ func (r *run) claimModule(name, text string, upgrades bool) error {
 	return nil
 }
 
-// pins reports whether a program, which ran, has (use NAME :hash …) before it deploys the module.
+// pins reports whether a program has the form (use NAME :hash …) before it deploys the module NAME.
+// The program has run, so it parses.
 func pins(text, module string) bool {
 	forms, _ := hopper.Read(hopper.CommandSource, text)
 	for _, f := range forms {

@@ -11,28 +11,30 @@ import (
 	"juno/internal/command/journal"
 )
 
-// The bundled contracts keep money for an account that cannot receive it in the vault ~unclaimed,
-// and list it in the table unclaimed. Their types cannot change, so the state machine reports such
-// a payment, also of a module that was deployed under earlier rules or copied under another name.
-// The wording of the notice is part of juno.RulesAtomic (ADR 0050).
+// If an account cannot receive a payment, the bundled contracts keep the money in their vault
+// ~unclaimed, and list it in their table unclaimed. The types of their functions cannot change, so
+// it is the state machine that reports such a payment, in a notice. That also works for a module
+// that was deployed under earlier rules, or copied under another name. The wording of the notice is
+// part of juno.RulesAtomic (ADR 0050).
 
 const (
 	unclaimedTable, unclaimedVault = "unclaimed", "/~unclaimed"
-	// unclaimedListedMax is how many shares a notice lists.
+	// unclaimedListedMax is the largest number of shares that a notice lists.
 	unclaimedListedMax = 8
-	// noticesBytesMax is from which length of a group's value on a notice is only its first word,
-	// so that notices leave room for values.
+	// noticesBytesMax is the length of a group's value and notices at which further notices shrink
+	// to their first word, and further warnings are dropped. That leaves space for the values.
 	noticesBytesMax = 8 << 10
 )
 
-// unclaimedShare is money that a program paid into a vault in place of an account.
+// unclaimedShare is money that a program has paid into a vault instead of an account.
 type unclaimedShare struct {
 	vault, currency string
-	account         string // empty if the sender may not know it, or no row says it
+	account         string // empty if the sender may not know it, or if no row names it
 	amount          juno.Amount
 }
 
-// unclaimedNotice returns which money of a program became unclaimed, in one line; "" if none did.
+// unclaimedNotice returns one line that describes the money that a program has left unclaimed, or
+// "" if there is none.
 func (r *run) unclaimedNotice(out *hopper.Outcome) string {
 	if out.Err != nil || !r.unified() {
 		return ""
@@ -42,6 +44,7 @@ func (r *run) unclaimedNotice(out *hopper.Outcome) string {
 		return ""
 	}
 	var shares []unclaimedShare
+	// Attribute the money to the accounts in the changed rows. What no row explains stays in paid.
 	for i := range out.Diff {
 		s, ok := listedShare(&out.Diff[i])
 		if at := slices.IndexFunc(paid, s.sameBalance); ok && at >= 0 &&
@@ -49,7 +52,7 @@ func (r *run) unclaimedNotice(out *hopper.Outcome) string {
 			shares, paid[at].amount = append(shares, s), beyond(paid[at].amount, s.amount.Neg())
 		}
 	}
-	// Rows come in the order of hashes.
+	// The rows come in the order of their hashes, so sort them by account.
 	slices.SortStableFunc(shares, func(a, b unclaimedShare) int {
 		return strings.Compare(a.account, b.account)
 	})
@@ -80,7 +83,8 @@ func (s unclaimedShare) sameBalance(other unclaimedShare) bool {
 	return s.vault == other.vault && s.currency == other.currency
 }
 
-// paidUnclaimed returns the sums that operations paid into such vaults, by vault and currency.
+// paidUnclaimed returns the sums that some operations have paid into vaults ~unclaimed, by vault
+// and currency.
 func paidUnclaimed(ops []hopper.Op) (all []unclaimedShare) {
 	for i := range ops {
 		o := &ops[i]
@@ -93,7 +97,7 @@ func paidUnclaimed(ops []hopper.Op) (all []unclaimedShare) {
 			strings.Count(s.vault, "/") != 1 || !o.MovesMoney() {
 			continue
 		}
-		s.amount, _ = o.Amount.Amount() // it moved, so a balance could hold it
+		s.amount, _ = o.Amount.Amount() // it was paid, so it fits an amount
 		if at := slices.IndexFunc(all, s.sameBalance); at >= 0 {
 			all[at].amount = beyond(all[at].amount, s.amount)
 		} else if s.amount.Sign() > 0 {
@@ -103,7 +107,8 @@ func paidUnclaimed(ops []hopper.Op) (all []unclaimedShare) {
 	return all
 }
 
-// listedShare returns what a change adds to a row of a table unclaimed.
+// listedShare returns the money that a change adds to a row of a table unclaimed. It reports false
+// for any other change.
 func listedShare(c *hopper.Change) (s unclaimedShare, ok bool) {
 	if c.Item.Kind != hopper.ItemRow || c.Item.Part != unclaimedTable {
 		return s, false
@@ -114,7 +119,8 @@ func listedShare(c *hopper.Change) (s unclaimedShare, ok bool) {
 	return s, s.amount.Sign() > 0 && juno.CheckName(s.account) == nil
 }
 
-// shareOfRow reads a record of account, currency and amount. Any other value is no money.
+// shareOfRow reads a record with the fields account, currency and amount. For any other value it
+// returns a share without money.
 func shareOfRow(v hopper.Value) (s unclaimedShare) {
 	row, _ := v.(*hopper.Record)
 	if row == nil || len(row.Fields) != 3 {
@@ -129,9 +135,9 @@ func shareOfRow(v hopper.Value) (s unclaimedShare) {
 	return s
 }
 
-// notify adds the notice of a program to the outcome of its command, and returns the value of the
-// statement. Callers parse the value that a program returns, so beside one the notice is the
-// message.
+// notify adds the notice of a program to the command's result, and returns the value of the
+// statement. The notice becomes that value if the program has returned none. Otherwise it goes into
+// the result's message, because callers parse the value that a program returns.
 func (j *journalRun) notify(notice, value string) string {
 	if notice != "" && len(j.value)+len(j.notice) >= noticesBytesMax {
 		notice = journal.Unclaimed

@@ -10,16 +10,17 @@ import (
 	"juno/internal/access/scope"
 )
 
-// programView shows the state to a program. The elements of accounts, balances and currencies are
-// those that the verbs use: there is one ledger.
+// programView shows the state to a program. Programs use the same elements for accounts, balances
+// and currencies as the built-in commands do.
 type programView struct{ run *run }
 
-// valueGone is the value of a row that was deleted. Elements never go away.
+// valueGone is the value of a deleted row. Elements themselves are never deleted.
 var valueGone = hopper.AppendValue(nil, hopper.Option{})
 
 // Get implements hopper.State.
 func (v *programView) Get(i hopper.Item) (hopper.Value, error) {
-	// A client may learn whether a payee exists, since it could try to pay it. A reader cannot.
+	// A client may learn whether a payee exists, because it could try to pay it. A reader that is
+	// no client cannot.
 	if v.run.anonymous && i.Kind == hopper.ItemAccount && v.Hides(i) {
 		return nil, scope.Forbid("asking whether an account outside the scope exists")
 	}
@@ -48,7 +49,7 @@ func (v *programView) Rows(module, table, from string, limit int) ([]hopper.Row,
 			return false
 		}
 		row := hopper.Row{Key: string(key[len(prefix):])}
-		row.Record, _ = parsed.(*hopper.Record) // none if it was deleted
+		row.Record, _ = parsed.(*hopper.Record) // nil if the row was deleted
 		rows = append(rows, row)
 		return len(rows) < limit
 	})
@@ -74,7 +75,7 @@ func AppendItemKey(b []byte, i hopper.Item) []byte {
 	return AppendParamKey(b, i.Name)
 }
 
-// parseItem reads the value of an element for a program.
+// parseItem parses the value of an element into the form that a program sees.
 func parseItem(i hopper.Item, value []byte) (hopper.Value, error) {
 	switch i.Kind {
 	case hopper.ItemAccount:
@@ -96,7 +97,7 @@ func parseItem(i hopper.Item, value []byte) (hopper.Value, error) {
 	return v, err
 }
 
-// DebitGuard returns who may debit the account.
+// DebitGuard returns the guard of those who may debit the account.
 func (a *Account) DebitGuard() *hopper.Guard {
 	switch {
 	case a.Guard != nil:
@@ -109,10 +110,10 @@ func (a *Account) DebitGuard() *hopper.Guard {
 	return hopper.ClientGuard(a.Owner)
 }
 
-// IssueGuard returns who may issue the currency.
+// IssueGuard returns the guard of those who may issue the currency.
 func (c *Currency) IssueGuard() *hopper.Guard { return cmp.Or(c.Guard, hopper.OperatorGuard()) }
 
-// writeItem turns a change that a program made into one of an element.
+// writeItem writes a change that a program has made to the element of its item.
 func (r *run) writeItem(c *hopper.Change) error {
 	key := AppendItemKey(r.m.key[:0], c.Item)
 	before, err := r.view.Get(key)
@@ -123,7 +124,8 @@ func (r *run) writeItem(c *hopper.Change) error {
 	switch v := c.After.(type) {
 	case nil:
 		if before == nil {
-			return nil // a row that was made and deleted
+			// The program has created this row and deleted it again.
+			return nil
 		}
 	case *hopper.Account:
 		a := Account{Owner: r.client, Created: r.entry.Index, Opened: r.entry.Time}
@@ -134,7 +136,8 @@ func (r *run) writeItem(c *hopper.Change) error {
 		}
 		a.Guard, a.Floor, a.Vault, a.Public = v.Guard, v.Floor, v.Vault, false
 		if before == nil && !v.Floor && v.Guard.Kind == hopper.GuardAlways {
-			a.Guard, a.Public = nil, true // a payment in an open ledger has created it
+			// A payment in an open ledger has created this account.
+			a.Guard, a.Public = nil, true
 		}
 		after = AppendAccount(nil, &a)
 	case *hopper.Currency:
@@ -159,15 +162,16 @@ func (r *run) writeItem(c *hopper.Change) error {
 	return nil
 }
 
-// validModule reports whether a name can be that of a module.
+// validModule reports whether a name is valid for a module.
 func validModule(name string) bool {
 	return name != "" && len(name) <= 64 &&
 		strings.Trim(name, "abcdefghijklmnopqrstuvwxyz0123456789-/") == ""
 }
 
-// Contracts shows a state as programs see it, for whoever tries them: nothing of what they do
-// remains.
+// Contracts returns a state as programs see it, for trying them out. Nothing that they do changes
+// the view.
 func Contracts(v View) hopper.State {
-	r, _ := NewMachine().trial(v, &juno.Entry{}) // a view that fails will fail the program, too
+	// If the view fails here, it will make the program fail too.
+	r, _ := NewMachine().trial(v, &juno.Entry{})
 	return r.programState()
 }

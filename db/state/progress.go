@@ -7,45 +7,47 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Progress says how far the log is folded into the state.
+// Progress is the session element that tells how much of the log the state includes.
 type Progress struct {
 	Index juno.Index  // the newest entry that is in the state
-	Time  juno.Millis // of that entry, or of the genesis
+	Time  juno.Millis // the time of that entry, or of the genesis
 	// Trace is a rolling hash over the results and the changes of all entries so far. Two ledgers
 	// whose traces agree at an index did the same at every index up to it.
 	Trace juno.Hash
-	// BatchHead is the entry of a client's batch of which BatchLeft commands are still to come;
-	// both 0 between batches.
+	// BatchHead is the head of the client's batch that is in progress, and BatchLeft is the number
+	// of its commands that are still to come. Both are 0 between batches.
 	BatchHead juno.Index
 	BatchLeft int
 
-	// quiet is 1 more than the index of the newest command that changed an element, or of the entry
-	// that brought juno.RulesJournal. It is 0 under earlier rules.
+	// quiet is the first index from which on no command has changed an element. It is 1 more than
+	// the newest entry that changed an element by a command or at a deadline, or that raised the
+	// rules version. It is 0 exactly under the rules before juno.RulesJournal.
 	quiet juno.Index
-	// spent is what the commands of the open batch have cost; 0 between batches.
+	// spent is the gas that the commands of the current batch have cost. It is 0 between batches.
 	spent uint64
-	// quotas is whether SetQuota may have written an element; if not, no command looks for one.
+	// quotas is true if SetQuota may have set a storage quota. Otherwise no command looks for one.
 	quotas bool
-	// scopes is the same for SetScope.
+	// scopes is true if SetScope may have set a scope. Otherwise no command looks for one.
 	scopes bool
-	// atomic is whether the open batch is.
+	// atomic is true if the current batch is atomic.
 	atomic bool
-	// claiming is whether an upgrade has steps to take.
+	// claiming is true while an upgrade has steps left to take (upgrade_steps.go).
 	claiming bool
 	// rules is the rules version from juno.RulesAtomic on, and 0 before.
 	rules uint8
-	// due is a place in the queue of deadlines before which no pending entry is open; none if no
-	// pending entry with a deadline is.
+	// due is a position in the queue of deadlines. No earlier deadline belongs to an open pending
+	// entry. It is zero if no open pending entry has a deadline.
 	due journal.Place
-	// held repeats that Mode.HeldAt is set, so that Due needs no other element.
+	// held is true if Mode.HeldAt is set. It is repeated here so that Due needs no other element.
 	held bool
-	// lastCommand is the time of the newest command since juno.RulesHold, if later entries are no
-	// commands; otherwise 0.
+	// lastCommand is the time of the newest command, if other entries have followed it. It is 0
+	// right after a command, and under the rules before juno.RulesHold.
 	lastCommand juno.Millis
 }
 
-// Due returns a time before which no pending entry ends by itself, and false if none ever does or
-// deadlines are held. From that time on, entries of the type juno.EntryNoop have work to do.
+// Due returns a time before which no pending entry reaches its deadline. It returns false if none
+// ever will, or if deadlines are held. From that time on, entries of the type juno.EntryNoop have
+// work to do.
 func (p *Progress) Due() (juno.Millis, bool) { return p.due.Time, p.due.Time != 0 && !p.held }
 
 // DeadlinesHeld reports whether deadlines are held (juno.ModeChange.HoldDeadlines).
@@ -61,11 +63,11 @@ func (p *Progress) advance(e *juno.Entry) {
 	p.Index, p.Time = e.Index, e.Time
 }
 
-// progressJournalVersion is the version of a progress under juno.RulesJournal. Programs that do not
-// know these rules cannot load a state that has it.
+// progressJournalVersion is the encoding version of a progress under juno.RulesJournal. Releases
+// that do not know these rules cannot load a state that has it.
 const progressJournalVersion = 2
 
-// progressRulesVersion is the version of a progress that names its rules.
+// progressRulesVersion is the encoding version of a progress that includes its rules version.
 const progressRulesVersion = 3
 
 const (
@@ -78,7 +80,8 @@ const (
 	flagLastCommand
 )
 
-// setRules notes a rules version of at least juno.RulesJournal, which applies after an entry.
+// setRules sets a rules version of at least juno.RulesJournal, which applies to the entries after
+// the given one.
 func (p *Progress) setRules(version uint8, after juno.Index) {
 	p.quiet = after + 1
 	if version >= juno.RulesAtomic {
@@ -86,7 +89,8 @@ func (p *Progress) setRules(version uint8, after juno.Index) {
 	}
 }
 
-// follows reports whether the rules are those of a version, from juno.RulesJournal on, or later.
+// follows reports whether the ledger has at least a rules version, which must be juno.RulesJournal
+// or later.
 func (p *Progress) follows(version uint8) bool { return p.knownRules() >= version }
 
 // knownRules returns the rules version, or 0 if that is below juno.RulesJournal.
@@ -184,7 +188,8 @@ func ParseProgress(value []byte) (p Progress, err error) {
 	return p, done(d, "progress")
 }
 
-// readJournal reads the fields that version 2 adds.
+// readJournal reads the fields that encoding version 2 adds. The argument known has the flags that
+// may be set.
 func (p *Progress) readJournal(d *juno.Decoder, known byte) {
 	if p.quiet = juno.Index(d.Uvarint()); p.quiet == 0 {
 		d.Fail("progress of version 2 without an index")

@@ -9,10 +9,10 @@ import (
 	"juno/internal/command/journal"
 )
 
-// This file has every rule that client protection adds to commands (docs/CONCEPTS.md): an operator
-// alone can neither debit another client's account nor gain the right to. The rules for keys are in
-// juno.KeyOp.VerifyUnder. An operator can enrol clients, so no rule may rest on a signer not being
-// an operator.
+// This file has every rule that client protection adds to commands (docs/CONCEPTS.md). Under client
+// protection, an operator alone can neither debit another client's account nor gain the right to do
+// so. The rules for keys are in juno.KeyOp.VerifyUnder. An operator can enrol new clients, so no
+// rule may rely on a signer not being an operator.
 
 // protected reports whether the ledger protects its clients.
 func (r *run) protected() (bool, error) {
@@ -36,7 +36,8 @@ func refuseProtected(code juno.Code, format string, args ...any) *Refusal {
 	return refuse(code, "this ledger protects its clients: "+format, args...)
 }
 
-// checkOwnerSigned refuses a deed unless the signers may debit the account.
+// checkOwnerSigned refuses an action under client protection, unless the signers may debit the
+// account. The text deed names the action in the refusal.
 func (r *run) checkOwnerSigned(a *Account, name, deed string) error {
 	if on, err := r.protected(); !on {
 		return err
@@ -49,14 +50,15 @@ func (r *run) checkOwnerSigned(a *Account, name, deed string) error {
 		"is %s", deed, name, g)
 }
 
-// checkRedemption is for an AdjustAccount that takes money out of an account.
+// checkRedemption applies client protection to an AdjustAccount that takes money out of an account.
 func (r *run) checkRedemption(s *slot) error {
 	a := Account{Owner: s.owner, Public: s.public, Guard: s.guard}
 	return r.checkOwnerSigned(&a, s.name, "redeem money from")
 }
 
-// checkFloorChange is for SetAccount. A guard can let a module debit an account for others, and
-// then the floor bounds what they get.
+// checkFloorChange applies client protection to a SetAccount that changes the floor of an account
+// with a guard. The guard may let a module debit the account for others, and the floor then bounds
+// what they can take.
 func (r *run) checkFloorChange(a *Account, s *journal.Settings) error {
 	if a.Guard == nil || !s.FloorNone && !s.FloorZero && len(s.Floors) == 0 {
 		return nil
@@ -64,8 +66,10 @@ func (r *run) checkFloorChange(a *Account, s *journal.Settings) error {
 	return r.checkOwnerSigned(a, s.Name, "change the floor of")
 }
 
-// namespaceGuard returns who may create an account for owner under the name of parent. Payers take
-// such an account for one of the parent's owner.
+// namespaceGuard returns the guard of those who may create an account for owner under the name of
+// parent. Payers assume that such an account belongs to the parent's owner. Under client
+// protection, an operator may therefore create it only for that owner, and only if the parent has
+// no guard.
 func (r *run) namespaceGuard(parent *Account, owner string) (*hopper.Guard, error) {
 	on, err := r.protected()
 	if on && (parent.Guard != nil || owner != parent.Owner) {
@@ -75,7 +79,8 @@ func (r *run) namespaceGuard(parent *Account, owner string) (*hopper.Guard, erro
 	return &hopper.Guard{Kind: hopper.GuardAny, Parts: parts}, err
 }
 
-// claimedGuard returns who may define a guard that stored guards refer to, and why.
+// claimedGuard returns who may define a guard whose name stored guards already refer to, and the
+// reason for a refusal.
 func (r *run) claimedGuard(name string) (g *hopper.Guard, why string, err error) {
 	why = "the guard " + name + ", which is referred to"
 	if on, err := r.protected(); !on {
@@ -84,8 +89,9 @@ func (r *run) claimedGuard(name string) (g *hopper.Guard, why string, err error)
 	return hopper.NeverGuard(), why + ", while this ledger protects its clients", nil
 }
 
-// checkUpgrade is for the next version of a module, which gets its vaults and the accounts whose
-// guards name it. deployer is the value of its claim, and signed whether that client signed.
+// checkUpgrade applies client protection to the upgrade of a module. The new version gets the
+// module's vaults, and access to the accounts whose guards name the module. The argument deployer
+// is the value of the module's claim, and signed tells whether that client has signed.
 func (r *run) checkUpgrade(module, deployer string, signed bool) error {
 	switch on, err := r.protected(); {
 	case !on:
@@ -101,8 +107,8 @@ func (r *run) checkUpgrade(module, deployer string, signed bool) error {
 	return nil
 }
 
-// checkGuardedClients refuses to store a guard that names a client who was never enrolled: an
-// operator could enrol any key under that name.
+// checkGuardedClients refuses, under client protection, to store a guard that names a client who
+// was never enrolled. An operator could enrol any key under that name.
 func (r *run) checkGuardedClients(v hopper.Value) error {
 	if on, err := r.protected(); !on {
 		return err
@@ -121,12 +127,12 @@ func (r *run) checkGuardedClients(v hopper.Value) error {
 	return nil
 }
 
-// nameSettled is the value of a claimClient that no longer holds. It is no name of a client.
+// nameSettled is the value of a claimClient that has ended. No client can have this name.
 const nameSettled = "\x00"
 
-// claimUnenrolledClients claims the names that stored guards took for clients before protection
-// began, and that have no key. Prefix cannot know them, so an operator can enrol them; but they
-// satisfy no guard until administrators have approved their key.
+// claimUnenrolledClients runs when client protection begins. It claims the client names that stored
+// guards mention and that have no key. Prefix cannot know these names, so an operator can still
+// enrol them. But such a client satisfies no guard until administrators have approved its key.
 func (r *run) claimUnenrolledClients() error {
 	names, err := r.storedGuardNames(hopper.GuardClient)
 	if err != nil {
@@ -152,7 +158,8 @@ func (r *run) claimUnenrolledClients() error {
 	return nil
 }
 
-// guardName returns the name by which guards know a client: none while its name is claimed.
+// guardName returns the name under which guards recognize a client. It is empty while that name is
+// claimed.
 func (r *run) guardName(client string) (string, error) {
 	if on, err := r.protected(); !on {
 		return client, err
@@ -163,8 +170,9 @@ func (r *run) guardName(client string) (string, error) {
 	return client, nil
 }
 
-// settleName returns the result of a change of keys that was made. It ends the claim of the
-// subject's name if administrators approved the new key, or need not.
+// settleName returns the result of a change of keys that was made. If the subject's name is
+// claimed, it ends the claim, provided that administrators have approved the new key or that client
+// protection is off.
 func (r *run) settleName(o *juno.KeyOp) (juno.Result, error) {
 	if !r.progress.Journal() || o.Action == juno.KeyRevoke {
 		return accepted, nil

@@ -7,14 +7,15 @@ import (
 	"juno/internal/command/replay"
 )
 
-// refusalBytes stands for the message of a refusal, on whose wording no state may depend.
+// refusalBytes is the fixed size that the message of a refusal counts for, because the state must
+// not depend on its wording.
 const refusalBytes = 512
 
 func appendQuotaKey(b []byte, client string) []byte {
 	return append(append(b, journal.QuotaPrefix...), client...)
 }
 
-// setQuota executes SetQuota. What the client has used so far stays counted.
+// setQuota executes a SetQuota. The bytes that the client has used so far stay counted.
 func (j *journalRun) setQuota(st *journal.Statement) error {
 	if ok, err := j.authorized(hopper.OperatorGuard()); err != nil {
 		return err
@@ -42,7 +43,8 @@ func (j *journalRun) setQuota(st *journal.Statement) error {
 func (m *Machine) checkBatchQuota(view View, h *juno.BatchHead) (*Refusal, error) {
 	signer, err := m.signer(view, h.Key)
 	if signer == nil || err != nil {
-		return nil, err // its commands are refused for their key
+		// If the key is unknown, the commands of the batch are refused for that.
+		return nil, err
 	}
 	q, value, err := readQuota(view, []byte(journal.BatchQuotaPrefix+signer.Subject))
 	if value == nil || err != nil || uint64(h.Count) <= q.Limit {
@@ -58,7 +60,8 @@ func (r *run) quota(client string) (journal.Quota, []byte, error) {
 	return readQuota(r.view, appendQuotaKey(r.m.key[:0], client))
 }
 
-// readQuota returns a quota and its element, which is nil if none was ever set.
+// readQuota returns a quota and the value of its element. The value is nil if no quota was ever
+// set.
 func readQuota(view View, key []byte) (q journal.Quota, value []byte, err error) {
 	if value, err = view.Get(key); value != nil && err == nil {
 		q, err = journal.ParseQuota(value)
@@ -66,10 +69,9 @@ func readQuota(view View, key []byte) (q journal.Quota, value []byte, err error)
 	return q, value, err
 }
 
-// chargeStorage adds what a command leaves on disk to its sender's quota, and refuses the command
-// if that exceeds the limit. A refused command is in the log too, so its bytes count. The
-// repetition of a reference keeps its result: the sender must learn that it was applied. So does
-// SetQuota, or operators could lock themselves out, and a command of a refused atomic batch.
+// chargeStorage adds the bytes that a command leaves on disk to its sender's quota. If that exceeds
+// the limit, it replaces the result by a refusal. A refused command is in the log too, so its bytes
+// still count.
 func (r *run) chargeStorage(result *juno.Result) error {
 	q, before, err := r.quota(r.client)
 	if before == nil || err != nil {
@@ -79,12 +81,16 @@ func (r *run) chargeStorage(result *juno.Result) error {
 	written, _ := r.written()
 	need := logged + uint64(written+r.resultBytes(result))
 	_, repeated := replay.First(result)
+	// Three kinds of commands keep their result. The sender of a replay must learn that its command
+	// was applied. Without SetQuota, operators could lock themselves out. And a command of a
+	// refused atomic batch already has the result that the verdict gives it.
 	if exempt := repeated || r.setsQuota || r.aborts(); !exempt && q.Used+need > q.Limit {
 		r.fx.Reset()
 		*result = refuse(juno.CodeQuota, "%s has used %d bytes of a storage quota of %d, and "+
 			"the command needs %d; an operator raises it with SetQuota", r.client, q.Used, q.Limit,
 			need).Result()
-		if q, before, err = r.quota(r.client); err != nil { // without what was discarded
+		// Read the quota again, without the discarded writes.
+		if q, before, err = r.quota(r.client); err != nil {
 			return err
 		}
 		r.recordKey(result)

@@ -7,15 +7,16 @@ import (
 	"juno"
 )
 
-// Inherit tells the prefix the recoveries of a genesis, which the caller has verified. Each is then
-// the only valid entry at its index. Any other recovery is invalid everywhere.
+// Inherit gives the prefix the recoveries of a genesis, which the caller must have verified. Each
+// of them is then the only valid entry at its index. Any other recovery is invalid at every index.
 func (p *Prefix) Inherit(g *juno.Genesis) { p.recoveries = g.Recoveries }
 
-// Halted returns the mode after the last entry, for a node that was given entries or a state and
-// has not obeyed their mode changes one by one.
+// Halted returns whether the ledger is halted after the last entry, and the nonce of the newest
+// order. It serves a node that was given entries or a state, and has not processed their changes of
+// mode one by one.
 func (p *Prefix) Halted() (halted bool, nonce uint64) { return p.mode.Halted, p.mode.Nonce }
 
-// recoveryAt returns the recovery whose entry has that index; nil if there is none.
+// recoveryAt returns the recovery whose entry has an index, or nil if there is none.
 func (p *Prefix) recoveryAt(index juno.Index) *juno.Recovery {
 	for i := range p.recoveries {
 		if r := &p.recoveries[i]; r.Change.Head.Index+1 == index {
@@ -25,7 +26,8 @@ func (p *Prefix) recoveryAt(index juno.Index) *juno.Recovery {
 	return nil
 }
 
-// recover judges the entry at the index of a recovery, and switches to the successor's identity.
+// recover validates the entry at the index of a recovery, and switches the prefix to the identity
+// of the successor ledger.
 func (p *Prefix) recover(r *juno.Recovery, e *juno.Entry, u *undo) error {
 	id := r.Pos().Hash
 	if e.ChainHash(r.Change.Head.Hash) != id || p.batch != nil ||
@@ -47,20 +49,21 @@ func (p *Prefix) recover(r *juno.Recovery, e *juno.Entry, u *undo) error {
 	return nil
 }
 
-// recovered returns the mode after a recovery. A halt stays, except the permanent one of a
-// predecessor, which nothing could end.
+// recovered returns the mode after a recovery. A halt stays in force, except for the permanent halt
+// of the predecessor, which nothing else could end.
 func (m Mode) recovered(c *juno.ConfigChange, rules uint8) Mode {
 	index := c.Head.Index + 1
 	if m.Nonce == juno.FinalNonce {
 		m.Halted, m.Nonce, m.Set = false, 0, index
 	}
 	if c.Halted && rules >= juno.RulesHold {
-		m.Halted, m.Nonce, m.Set = true, max(m.Nonce, 1), index // a node obeys no change numbered 0
+		// The nonce is at least 1, because a node obeys no order with the nonce 0.
+		m.Halted, m.Nonce, m.Set = true, max(m.Nonce, 1), index
 	}
 	return m
 }
 
-// recover gives the ledger the identity of its successor.
+// recover executes a recovery, which gives the ledger the identity of its successor.
 func (r *run) recover(c *juno.ConfigChange) error {
 	if c.Sandbox {
 		if err := r.replaceKeys(c); err != nil {
@@ -91,8 +94,8 @@ func (r *run) recover(c *juno.ConfigChange) error {
 	return err
 }
 
-// sandboxKeys returns the keys after the entry that begins a sandbox: the earlier ones, all ended
-// and in the same order, and then its own.
+// sandboxKeys returns the keys after the entry that begins a sandbox. First come the earlier keys
+// in their order, all of them ended. The sandbox's own keys follow.
 func sandboxKeys(before []juno.KeyRecord, c *juno.ConfigChange) (all []juno.KeyRecord) {
 	from := c.Head.Index + 2
 	for _, k := range before {
@@ -107,7 +110,7 @@ func sandboxKeys(before []juno.KeyRecord, c *juno.ConfigChange) (all []juno.KeyR
 	return all
 }
 
-// replaceKeys writes sandboxKeys to the state.
+// replaceKeys ends all valid keys in the state, and adds the keys of a sandbox.
 func (r *run) replaceKeys(c *juno.ConfigChange) error {
 	var valid []juno.KeyRecord
 	err := scan(r.view, KindKey, func(_, value []byte) error {

@@ -7,16 +7,17 @@ import (
 	"juno"
 )
 
-// Codes of refusals that the vocabulary does not name, because only this package gives them.
+// These are the codes of refusals that package juno does not define, because only this package
+// gives them.
 const (
-	CodeUsed   juno.Code = "E-USED" // the request id was used before, or is too old to know
+	CodeUsed   juno.Code = "E-USED" // the request id was used before, or has left the window
 	CodeDivide juno.Code = "E-DIV0" // (% n 0) as an argument of #transfer
 
-	CodeSignature juno.Code = "E-SIG" // a cosigner's signature that is none over the command
+	CodeSignature juno.Code = "E-SIG" // a cosigner's signature does not match the command
 )
 
-// Refusal is a command that executes nothing, and why. It is an error to those who parse, and a
-// result to those who apply.
+// Refusal is the reason for which a command does not apply. The parser returns it as an error, and
+// execution turns it into a result.
 type Refusal struct {
 	Code    juno.Code
 	Message string
@@ -30,14 +31,15 @@ func (r *Refusal) Result() juno.Result {
 	return juno.Result{Status: juno.StatusRefused, Code: r.Code, Message: r.Message}
 }
 
-// messageBytesMax bounds what a refusal says. It is kept with its command for ever, and what a
-// client wrote, 64 KiB of digits for instance, may be in it three times.
+// messageBytesMax bounds the message of a refusal, which is stored with its command for ever. A
+// message may quote the client's text three times, and that text can be 64 KiB of digits.
 const messageBytesMax = 2048
 
-// A result that is longer could not be read back (juno.ResultTextBytesMax).
+// This fails to compile if a message could be too long for a result to be read back.
 const _ = uint(juno.ResultTextBytesMax - messageBytesMax)
 
-// refuse makes a refusal. What the message is made of may be of any length.
+// refuse returns a refusal. It truncates a message that is too long, so the arguments may have any
+// length.
 func refuse(code juno.Code, format string, args ...any) *Refusal {
 	message := fmt.Sprintf(format, args...)
 	if len(message) > messageBytesMax {

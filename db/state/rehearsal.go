@@ -11,21 +11,30 @@ import (
 	"juno/internal/command/replay"
 )
 
-// Rehearsal executes the commands of one sender one after the other, as an atomic batch would.
-// Nothing remains of them. Unlike a batch it can go on after a refusal, which changes nothing.
+// Rehearsal executes the commands of one sender one after the other, as an atomic batch would, but
+// without changing the ledger. SQL transactions use it. Unlike a batch, it can continue after a
+// refusal, which changes nothing.
 type Rehearsal struct {
-	first run // what the run of each command begins as
+	// first is the template from which the run of each command is copied.
+	first run
 	run   run
+	// state has the writes of the commands so far.
 	state *overlay
-	reads recordingView // of state
+	// reads wraps state, and records what the current command reads.
+	reads recordingView
 	fx    Effects
-	// changes are those of the last command, if it has gas.
-	changes       []Change
-	valued        bool // the last command was applied, and has a value
+	// changes are the changes of balances by the last command, if its result has gas.
+	changes []Change
+	// valued is true if the last command was applied and has a value.
+	valued bool
+	// spent is the gas that the commands have used of budget.
 	spent, budget uint64
-	resultBytes   int
-	start         juno.Index    // of the first entry
-	due           journal.Place // where the next step begins in the queue of deadlines
+	// resultBytes is the total size of their results.
+	resultBytes int
+	// start is the index of the first entry of the rehearsal.
+	start juno.Index
+	// due is the position in the queue of deadlines at which the next step begins.
+	due journal.Place
 }
 
 // Change is an amount that is added to a balance.
@@ -34,8 +43,8 @@ type Change struct {
 	Amount            juno.Amount
 }
 
-// Rehearse begins a rehearsal of a number of commands right after a state. It uses the machine
-// until its last command. The view is as for Try.
+// Rehearse begins a rehearsal of the given number of commands, right after the state in the view.
+// The machine must not be used for anything else until the last of them. The view is as for Try.
 func (m *Machine) Rehearse(view View, signer *juno.KeyRecord, commands int) (*Rehearsal, error) {
 	first, err := m.trial(view, nil)
 	if err != nil {
@@ -50,17 +59,18 @@ func (m *Machine) Rehearse(view View, signer *juno.KeyRecord, commands int) (*Re
 	return h, nil
 }
 
-// ForReading makes the keys and the new values that Writes returns stay valid for ever, and lets a
-// command be a replay of an earlier one of the rehearsal, which a batch refuses.
+// ForReading prepares a rehearsal whose state will be queried. The keys and new values that Writes
+// returns then stay valid for ever. A command may also be a replay of an earlier command of the
+// rehearsal, which an atomic batch would refuse.
 func (h *Rehearsal) ForReading() { h.state.lasting = true }
 
-// Bytes returns the memory that the state after the commands so far and their results take.
+// Bytes returns the memory that the writes and the results of the commands so far take.
 func (h *Rehearsal) Bytes() int { return h.state.bytes + h.resultBytes }
 
 // Writes returns the elements that the last call of Execute or Add changed.
 func (h *Rehearsal) Writes() []Write { return h.fx.Writes }
 
-// Annotated is Effects.Annotated of the last command.
+// Annotated returns Effects.Annotated for the last command.
 func (h *Rehearsal) Annotated() bool {
 	return h.run.entry != nil && h.fx.Annotated(h.run.entry.Time)
 }
@@ -68,10 +78,11 @@ func (h *Rehearsal) Annotated() bool {
 // Moves returns the digest of the last command's payments, for "Group expect moves".
 func (h *Rehearsal) Moves() string { return movesDigest(h.fx.Ops) }
 
-// Changes returns what the last command added to each balance that it wrote, if it has a program or
-// a reversal. The text of any other command says that.
+// Changes returns the amount that the last command added to each balance that it wrote, if the
+// command has a program or a reversal. For any other command, the changes follow from its text.
 func (h *Rehearsal) Changes() []Change { return h.changes }
 
+// begin returns a new run for an entry, and clears the outcome of the previous one.
 func (h *Rehearsal) begin(e *juno.Entry) *run {
 	h.fx.Reset()
 	h.reads.reset()
@@ -80,10 +91,11 @@ func (h *Rehearsal) begin(e *juno.Entry) *run {
 	return &h.run
 }
 
-// Execute runs the next command, which is that of entry e. Errors are those of Apply. An entry of
-// the type juno.EntryNoop without a command ends pending entries whose deadline has passed, and is
-// refused if nothing is due. So does a juno.EntryTermStart, if the rules say so. Such entries must
-// precede the commands.
+// Execute runs the next command, c, as if it were in entry e. It returns the same errors as Apply.
+//
+// If c is nil and the entry has the type juno.EntryNoop, Execute ends pending entries whose
+// deadline has passed, and returns a refusal if none is due. A juno.EntryTermStart does the same
+// under the rules before juno.RulesHold. Such entries must precede the commands.
 func (h *Rehearsal) Execute(e *juno.Entry, c *juno.Command) (juno.Result, error) {
 	r := h.begin(e)
 	if c == nil && (e.Type == juno.EntryNoop || e.Type == juno.EntryTermStart) {
@@ -98,7 +110,8 @@ func (h *Rehearsal) Execute(e *juno.Entry, c *juno.Command) (juno.Result, error)
 		result = refuseTwice.Result()
 	}
 	if err != nil || result.Status != juno.StatusOK {
-		h.fx.Reset() // also what its key and its quota would record
+		// This also discards the records of the command's idempotency key and quota.
+		h.fx.Reset()
 		return result, err
 	}
 	h.valued = result.Value != ""
@@ -114,8 +127,8 @@ func (h *Rehearsal) Execute(e *juno.Entry, c *juno.Command) (juno.Result, error)
 	return result, nil
 }
 
-// writerOf names, for a refusal, the entry at an index that has written an element. The indexes of
-// a rehearsal will be those of other entries.
+// writerOf describes, for a refusal, the entry at index that wrote an element. It gives no index
+// for a write of the rehearsal itself, because that index will belong to another entry.
 func (r *run) writerOf(key []byte, index juno.Index) string {
 	if h := r.rehearsal; h != nil && r.progress.follows(juno.RulesHold) {
 		kept, resumed := h.state.base.(*keptWrites)
@@ -127,9 +140,11 @@ func (r *run) writerOf(key []byte, index juno.Index) string {
 	return fmt.Sprint("entry ", uint64(index))
 }
 
+// noteChanges collects the last command's changes of balances in h.changes.
 func (h *Rehearsal) noteChanges() error {
 	for _, w := range h.fx.Writes {
-		// A refund by the payee would tell it the account of the payer.
+		// Leave out hidden balances. Otherwise a payee would learn the payer's account by trying a
+		// refund.
 		hidden := h.run.progress.follows(juno.RulesHold) && h.run.hidesBalance(w.Key)
 		if KindOf(w.Key) != KindBalance || hidden {
 			continue
@@ -152,12 +167,13 @@ func (h *Rehearsal) noteChanges() error {
 	return nil
 }
 
-// Add changes a balance in entry e as payments did that were tried before. It checks only the funds
-// for their sum. In an open ledger it makes a missing account as transfer(…) does.
+// Add changes a balance in entry e by the sum of payments that were tried before. It checks only
+// that the account has the funds for that sum. In an open ledger it creates a missing account, as
+// transfer(…) does.
 //
 // Nothing proves that those payments had funds. With money that it does not have, a limited reader
-// could search for the balance of a hidden account below its ceiling. So from here on no such
-// ceiling is checked, and a hidden balance needs no change.
+// could probe the ceiling of a hidden account, and so find its balance. From here on the ceilings
+// of hidden accounts are therefore not checked, and their balances need not be changed.
 func (h *Rehearsal) Add(e *juno.Entry, c Change) (juno.Result, error) {
 	h.first.ceilings = h.first.scope
 	r := h.begin(e)
@@ -180,7 +196,8 @@ func (r *run) add(c Change) error {
 	}
 	st := Statement{Verb: VerbTransfer, Currency: c.Currency}
 	if reserved(c.Account) {
-		st.Verb = VerbPrimitive // which makes no account
+		// Unlike transfer(…), this verb creates no account.
+		st.Verb = VerbPrimitive
 	}
 	r.m.slots = r.m.slots[:0]
 	i, err := r.endpoint(c.Account, &st)
@@ -199,14 +216,15 @@ func (r *run) add(c Change) error {
 	return r.writeSlots()
 }
 
-// rememberingView keeps what it has read lately. Most commands read the same few elements.
+// rememberingView caches the elements that it has read. Most commands read the same few elements.
 type rememberingView struct {
 	View
 	values map[string][]byte
 	bytes  int
 }
 
-// rememberedBytesMax bounds its memory; beyond it, it starts over.
+// rememberedBytesMax bounds the memory of a rememberingView, which empties its cache beyond that
+// size.
 const rememberedBytesMax = 512 << 10
 
 // Get implements View.

@@ -32,7 +32,7 @@ func (h *Rehearsal) takeDue(r *run) (juno.Result, error) {
 	return result, nil
 }
 
-// findDue finds the place in the queue of deadlines at which the first step begins.
+// findDue finds the position in the queue of deadlines at which the first step begins.
 func (h *Rehearsal) findDue() error {
 	value, err := h.state.Get(ProgressKey())
 	if err != nil {
@@ -41,7 +41,8 @@ func (h *Rehearsal) findDue() error {
 	progress, err := ParseProgress(value)
 	h.due = progress.due
 	if progress.Index >= h.start {
-		// A view of an earlier entry has only the newest progress, so search the whole queue.
+		// The progress has no history, so it is newer than this view of an earlier entry. Search
+		// the whole queue instead.
 		h.due = journal.Place{Time: 1}
 	}
 	return err

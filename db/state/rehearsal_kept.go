@@ -8,27 +8,30 @@ import (
 	"juno/internal/command/journal"
 )
 
-// keptWrites is a View of a state with the writes of earlier rehearsals over it. Those may have run
-// after other entries, so each write is kept with the committed value that it replaced.
+// keptWrites is a View of a state with the writes of earlier rehearsals on top of it. Other entries
+// may have been committed since those rehearsals ran, and may have changed the same elements.
 type keptWrites struct {
 	*overlay
+	// replaced has the committed value that each write replaced, by key, so that such a change can
+	// be detected.
 	replaced map[string][]byte
 }
 
-// errOutdated makes the caller rehearse all commands again.
+// errOutdated tells the caller to rehearse all commands again.
 var errOutdated = &juno.QueryError{
 	Message: "another command has changed an element that the transaction wrote", Offset: -1,
 }
 
-// Resume makes the commands follow the writes that Keep has returned, which it takes over. It
-// precedes the first command. As after Add, nothing proves that those writes still have funds.
+// Resume makes the rehearsal continue after the writes that Keep has returned, and takes ownership
+// of them. It must be called before the first command. As after Add, nothing proves that those
+// writes still have funds, so the ceilings of hidden accounts are not checked.
 func (h *Rehearsal) Resume(kept View) {
 	k := kept.(*keptWrites)
 	k.base, h.state.base, h.first.ceilings = h.state.base, k, h.first.scope
 }
 
-// Keep returns the writes of the commands so far and their memory, for Resume after this rehearsal
-// has ended. Later commands do not change them.
+// Keep returns the writes of the commands so far and their size in bytes, for Resume in a later
+// rehearsal. Later commands do not change them.
 func (h *Rehearsal) Keep() (kept View, size int, _ error) {
 	k, resumed := h.state.base.(*keptWrites)
 	if !resumed {
@@ -72,8 +75,13 @@ func (k *keptWrites) Scan(prefix, from []byte, yield func(key, value []byte) boo
 	return cmp.Or(err, failed)
 }
 
-// rebased returns the own value of a sum plus the committed one minus the replaced one, which are
-// given in this order. Payments commute, so a busy account does not outdate a transaction.
+// rebased returns the value of an element that both the transaction and other entries have changed.
+// The argument values has the transaction's value, the committed value, and the value that the
+// transaction replaced, in this order.
+//
+// If the element is a sum, the result is the first plus the second minus the third. Payments
+// commute, so a busy account does not outdate a transaction. For any other element, rebased returns
+// errOutdated.
 func rebased(key []byte, values [3][]byte) ([]byte, error) {
 	var s sums
 	sum := func(a, b, c juno.Amount) juno.Amount { return s.add(a, s.sub(b, c)) }
@@ -93,7 +101,8 @@ func rebased(key []byte, values [3][]byte) ([]byte, error) {
 			Debits:  sum(v[0].Debits, v[1].Debits, v[2].Debits),
 			Credits: sum(v[0].Credits, v[1].Credits, v[2].Credits),
 		}
-		// A sum is negative if both sides have released the same pending entry.
+		// A sum is negative if the transaction and another entry have both released the same
+		// pending entry.
 		ok = ok && held.Debits.Sign() >= 0 && held.Credits.Sign() >= 0
 		value = journal.AppendHeld(nil, held)
 	case notDaily == nil && day.Date != 0:
@@ -110,6 +119,7 @@ func rebased(key []byte, values [3][]byte) ([]byte, error) {
 	return value, nil
 }
 
+// parseAll parses three values, and sets *ok to whether all are well formed.
 func parseAll[T any](values [3][]byte, parse func([]byte) (T, error), ok *bool) (all [3]T) {
 	var errs [3]error
 	for i, value := range values {

@@ -9,15 +9,16 @@ import (
 	"juno/internal/command/statekey"
 )
 
-// bookkeeping begins the elements that have no key: each changes only together with an element that
-// has one, or with every command.
+// bookkeeping lists the prefixes of the elements that have no state key (package statekey). Each of
+// them changes only together with an element that has one, or with every command.
 var bookkeeping = []string{
 	string(KindProgress), string(KindWindow), string(kindClaim), journal.QuotaPrefix,
 	journal.LatestKey, journal.FuturePrefix, journal.DailyPrefix, journal.DailySincePrefix,
 	journal.QueuePrefix, string(kindReference) + journal.KeyPrefix,
 }
 
-// keyOf returns the key of an element, or "" if it has none.
+// keyOf returns the state key of an element, given the element's key. It returns "" if there is
+// none.
 func keyOf(element []byte) statekey.Key {
 	var name, part string
 	has := func(prefix string) bool {
@@ -49,23 +50,28 @@ func keyOf(element []byte) statekey.Key {
 	return statekey.OfElement(element)
 }
 
-// keyOfScan is keyOf for all elements with a prefix.
+// keyOfScan returns the state key that covers all elements with a prefix.
 func keyOfScan(prefix []byte) statekey.Key {
 	switch k := keyOf(prefix); {
 	case k == "", KindOf(prefix) == KindKey,
 		bytes.HasPrefix(prefix, []byte(journal.AssertionPrefix)):
-		return "" // these decide a refusal or a warning, and no value
+		// Such a scan can decide a refusal or a warning, but no value that the transaction could
+		// depend on.
+		return ""
 	case k.Kind() == statekey.Balance && bytes.IndexByte(prefix, separator) >= 0:
 		return k.Lock()
 	}
 	return statekey.Everything
 }
 
-// recordingView notes the elements that a command reads.
+// recordingView records which elements a command reads.
 type recordingView struct {
 	View
-	keys    []byte
-	ends    []int // of the elements in keys
+	// keys has the keys of the elements that were read, concatenated, and ends has the offset after
+	// each of them.
+	keys []byte
+	ends []int
+	// scanned has a state key for each scan.
 	scanned []statekey.Key
 }
 
@@ -84,8 +90,9 @@ func (v *recordingView) Scan(prefix, from []byte, yield func(key, value []byte) 
 	return v.View.Scan(prefix, from, yield)
 }
 
-// Keys returns the keys of the last command that its sender and the reader may see: those that
-// its value depends on, the unique names that it has taken, and all others that it has changed.
+// Keys returns the state keys of the last command, as far as its sender and the reader may see
+// them. read are the keys that the command's value depends on, created are the unique names that it
+// has taken, and written are all other keys that it has changed.
 func (h *Rehearsal) Keys() (read, created, written []string) {
 	var s statekey.Sets
 	for i := range h.fx.Writes {
@@ -107,6 +114,7 @@ func (h *Rehearsal) Keys() (read, created, written []string) {
 	return h.shown(s.Read), h.shown(s.Created), h.shown(s.Written)
 }
 
+// shown sorts state keys, and leaves out the ones that the sender or the reader may not see.
 func (h *Rehearsal) shown(keys []statekey.Key) (all []string) {
 	for _, k := range statekey.Sorted(keys) {
 		if k == statekey.Everything || k != "" && h.run.shows(k) {

@@ -2,22 +2,23 @@ package state
 
 import "juno"
 
-// Places of request ids are kept in chunks, so that a client with few requests takes little room.
+// The entries of a client's requests are stored in chunks, so that a client with few requests takes
+// little memory.
 const (
 	chunkRequests = 64
 	chunks        = WindowRequests / chunkRequests
 )
 
-// requests is what a Prefix knows of one client's requests: which ids are used, and where.
+// requests records which request ids of one client are used, and in which entries.
 type requests struct {
 	window Window
 	// places[i][j] is the entry of the newest known request whose id modulo WindowRequests is
-	// i*chunkRequests+j, 0 if none is known. Whether it is the one that is asked for, the window
-	// says: no two ids inside of it share a place.
+	// i*chunkRequests+j, or 0 if none is known. No two ids inside the window share a place, so the
+	// window tells whether the place belongs to a given id.
 	places [chunks]*[chunkRequests]juno.Index
 }
 
-// at returns what stands in the place of a request id.
+// at returns the content of a request id's place, which may belong to another id.
 func (r *requests) at(id juno.RequestID) juno.Index {
 	chunk := r.places[id%WindowRequests/chunkRequests]
 	if chunk == nil {

@@ -8,14 +8,14 @@ import (
 	"juno/internal/command/syntax"
 )
 
-// scanner reads a command from left to right. Its methods report success; a refusal is made by
-// the caller, who knows what the words were to mean.
+// scanner reads a command from left to right. Its methods only report success. The caller makes the
+// refusal, because it knows what the words were to mean.
 type scanner struct{ rest string }
 
 // skip passes over blanks.
 func (s *scanner) skip() { s.rest = syntax.SkipBlanks(s.rest) }
 
-// take passes over token if it comes next, after blanks or not.
+// take skips blanks, and then passes over token if that comes next. It reports whether it did.
 func (s *scanner) take(token string) bool {
 	s.skip()
 	rest, ok := strings.CutPrefix(s.rest, token)
@@ -31,7 +31,7 @@ func (s *scanner) end() bool {
 	return s.rest == ""
 }
 
-// word takes what comes next up to a blank; it may be empty.
+// word takes the next text up to a blank, which may be empty.
 func (s *scanner) word() string {
 	s.skip()
 	end := strings.IndexAny(s.rest, juno.Blanks)
@@ -72,7 +72,7 @@ func (s *scanner) quoted() (string, bool) {
 	return "", false
 }
 
-// escaped is quoted for texts with a backslash, which are rare.
+// escaped continues quoted for a text with a backslash, which is rare.
 func (s *scanner) escaped() (string, bool) {
 	var b strings.Builder
 	for i := 0; i < len(s.rest); i++ {
@@ -97,12 +97,12 @@ func (s *scanner) escaped() (string, bool) {
 type number struct {
 	negative bool
 	whole    string
-	rest     string // after the separator
-	kind     byte   // separator: '%', '.' or 0 for none
+	rest     string // the digits after the separator
+	kind     byte   // the separator: '%', '.', or 0 for none
 }
 
-// number takes "n", "n.m" or "n%d", with blanks around the '%' as the prototype has it, and a
-// sign if signed says so.
+// number takes "n", "n.m" or "n%d". As in the prototype, there may be blanks around the '%'. If
+// signed is true, the number may have a minus sign.
 func (s *scanner) number(signed bool) (n number, ok bool) {
 	s.skip()
 	if signed && s.take("-") {
@@ -126,7 +126,7 @@ func (s *scanner) number(signed bool) (n number, ok bool) {
 	return n, n.rest != ""
 }
 
-// digitsFast is how many digits always fit an int64.
+// digitsFast is the largest number of digits that always fit an int64.
 const digitsFast = 18
 
 // amount returns the number in lowest terms.
@@ -154,7 +154,7 @@ func (n number) amount() (juno.Amount, *Refusal) {
 	return a, nil
 }
 
-// ratio is the number as it has to be written where no currency follows it: 12.50 is 25%2.
+// ratio returns the number as it must be written if no currency follows it: 12.50 is 25%2.
 func (n number) ratio() string {
 	a, r := n.amount()
 	if r != nil {
@@ -163,7 +163,7 @@ func (n number) ratio() string {
 	return a.Ratio()
 }
 
-// small is amount for numbers of few digits, which is nearly all of them.
+// small converts a number of at most digitsFast digits, which nearly all numbers are.
 func (n number) small() juno.Amount {
 	num, den := smallInt(n.whole), int64(1)
 	switch n.kind {

@@ -14,15 +14,16 @@ import (
 	"juno/internal/command/payment"
 )
 
-// A command of a limited sender may credit any account, and debit those of its cosigners. All else
-// that it does with an account or a module outside its scope is refused before the state is looked
-// at, and its result says nothing of the accounts outside the scope (docs/PRIVACY.md).
+// A command of a limited sender may credit any account, and may debit the accounts of its
+// cosigners. Anything else that it does with an account or a module outside its scope is refused
+// before the state is read. Its result must reveal nothing about the accounts outside the scope
+// (docs/PRIVACY.md).
 
 func appendScopeKey(b []byte, client string) []byte {
 	return append(append(b, journal.ScopePrefix...), client...)
 }
 
-// loadScope narrows the scope of the run by that of its sender.
+// loadScope narrows the scope of the run to the scope of its sender.
 func (r *run) loadScope() error {
 	s, err := r.scopeOf(r.client)
 	if s.Limited() {
@@ -31,6 +32,7 @@ func (r *run) loadScope() error {
 	return err
 }
 
+// scopeOf returns the scope of a client. The zero scope is unlimited.
 func (r *run) scopeOf(client string) (scope.Scope, error) {
 	value, err := r.view.Get(appendScopeKey(r.m.key[:0], client))
 	if value == nil || err != nil {
@@ -87,7 +89,8 @@ func (j *journalRun) setScope(i int, client string, s scope.Scope) error {
 	return nil
 }
 
-// roleOf reports whether a client has had a key, and whether it has a valid one of an operator.
+// roleOf reports whether a client has ever had a key, and whether it has a valid key with the role
+// operator.
 func (j *journalRun) roleOf(client string) (known, operator bool, err error) {
 	var failed error
 	err = j.view.Scan([]byte{byte(KindKey)}, nil, func(_, value []byte) bool {
@@ -101,7 +104,8 @@ func (j *journalRun) roleOf(client string) (known, operator bool, err error) {
 	return known, operator, cmp.Or(err, failed)
 }
 
-// within refuses to do something with an account outside the scope.
+// within refuses an action on an account outside a scope. The text deed names the action in the
+// refusal.
 func within(s scope.Scope, deed, account string) error {
 	if s.Covers(account) {
 		return nil
@@ -115,8 +119,8 @@ func concealed(code juno.Code) *Refusal {
 	return refuse(code, "an account outside the sender's scope cannot take the payment")
 }
 
-// missing refuses an account that does not exist. The advice is that of the command before
-// juno.RulesAtomic.
+// missing returns the refusal of an account that does not exist. The argument advice is used only
+// under the rules before juno.RulesAtomic, where each command has its own wording.
 func (r *run) missing(account, advice string) *Refusal {
 	if hidden := !r.scope.Covers(account); hidden || r.unified() {
 		return refusalOf(payment.NoAccount(account, hidden))
@@ -124,7 +128,8 @@ func (r *run) missing(account, advice string) *Refusal {
 	return refuse(juno.CodeAccount, "no account %s; %s", account, advice)
 }
 
-// guardText ends a refusal with the guard of a currency, which may name other clients.
+// guardText returns the end of a refusal that shows the guard of a currency. It is empty for a
+// limited sender, because the guard may name other clients.
 func (r *run) guardText(g *hopper.Guard) string {
 	if r.scope.Limited() {
 		return ""
@@ -132,13 +137,14 @@ func (r *run) guardText(g *hopper.Guard) string {
 	return "; its guard is " + g.String()
 }
 
-// hidesBalance reports whether an element is a balance or sums of postings outside the scope.
+// hidesBalance reports whether an element is a balance, a pending sum or a sum of future postings
+// of an account outside the scope.
 func (r *run) hidesBalance(key []byte) bool {
 	if !r.scope.Limited() {
 		return false
 	}
 	if bytes.HasPrefix(key, []byte(journal.FuturePrefix)) {
-		sums, _ := journal.ParseFutureKey(key) // the run wrote it
+		sums, _ := journal.ParseFutureKey(key) // the run wrote this key, so it parses
 		return !r.scope.Covers(sums.Account)
 	}
 	rest, is := strings.CutPrefix(string(key), journal.HeldPrefix)
@@ -149,7 +155,7 @@ func (r *run) hidesBalance(key []byte) bool {
 	return is && !r.scope.Covers(account)
 }
 
-// hidesDaily reports whether an element is of the daily sums of an account outside the scope.
+// hidesDaily reports whether an element belongs to the daily sums of an account outside the scope.
 func (r *run) hidesDaily(key []byte) bool {
 	if !r.scope.Limited() {
 		return false
@@ -162,12 +168,12 @@ func (r *run) hidesDaily(key []byte) bool {
 	return is && !r.scope.Covers(account)
 }
 
-// hiddenBalanceBytes is what a balance outside the scope counts for in quotas and budgets. Its
-// length would tell how many digits it has.
+// hiddenBalanceBytes is the fixed size that a balance outside the scope counts for in quotas and
+// budgets. Its real length would reveal how many digits it has.
 const hiddenBalanceBytes = 16
 
-// concealDiff removes the values of balances outside the scope from the changes of a program. Their
-// hash is in the result, where it would confirm a guess.
+// concealDiff removes the values of balances outside the scope from the changes of a program. The
+// hash of the changes is in the result, where it would let the sender confirm a guess.
 func (r *run) concealDiff(all []hopper.Change) {
 	for i := 0; i < len(all) && r.scope.Limited(); i++ {
 		if c := &all[i]; c.Item.Kind == hopper.ItemBalance && !r.scope.Covers(c.Item.Name) {
@@ -176,9 +182,9 @@ func (r *run) concealDiff(all []hopper.Change) {
 	}
 }
 
-// concealPostings removes the postings outside the scope from the operations that a dry run shows
-// of a Reverse or a Capture, and the client that a Void has found. They come from the state, and
-// would tell a payee who has paid.
+// concealPostings limits what a trial shows to a limited sender. It removes the postings outside
+// the scope from each Reverse and Capture, and the client that a Void has found. Both come from the
+// state, and would tell a payee who has paid.
 func (j *journalRun) concealPostings() {
 	hidden := func(p journal.Posting) bool { return !j.scope.Covers(p.Account) }
 	for i := 0; j.trying && j.scope.Limited() && i < len(j.fx.statements); i++ {
@@ -191,10 +197,10 @@ func (j *journalRun) concealPostings() {
 }
 
 // Concealed reports whether a change in the effects of a result lacks its values, because the
-// balance was outside the sender's scope. The elements have them.
+// balance was outside the sender's scope. The stored elements still have those values.
 func Concealed(c hopper.Change) bool { return c.Item.Kind == hopper.ItemBalance && c.After == nil }
 
-// Hides reports whether an account or a module is outside the scope. The interpreter asks.
+// Hides tells the interpreter whether an account or a module is outside the scope.
 func (v *programView) Hides(i hopper.Item) bool {
 	if i.Kind == hopper.ItemModule {
 		return !v.run.scope.CoversModule(i.Name)
@@ -202,5 +208,5 @@ func (v *programView) Hides(i hopper.Item) bool {
 	return !v.run.scope.Covers(i.Name)
 }
 
-// Limited reports whether Hides is true of anything.
+// Limited reports whether Hides can be true for any item.
 func (v *programView) Limited() bool { return v.run.scope.Limited() }

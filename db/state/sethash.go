@@ -15,15 +15,17 @@ const SetHashBytes = lanes.Bytes
 
 const stateTag = "juno1/state"
 
-// SetHash is a hash of a set of elements that can be brought up to date: an element more or less
-// costs the same, whatever the size of the set. It is LtHash with 1024 lanes of 16 bits
-// (Bellare and Micciancio 1997; Lewi et al., "Securing Update Propagation with Homomorphic
-// Hashing", IACR 2019/227): every element is stretched to 2048 bytes, and those are added up lane
-// by lane. It depends only on which elements are in the set, not on the order or the batches in
-// which they came. The zero SetHash is of the empty set.
+// SetHash is an incremental hash of a set of elements. Adding or removing an element costs the same
+// whatever the size of the set. The hash depends only on which elements are in the set, and not on
+// the order in which they came. The zero value is the hash of the empty set.
 //
-// Removing an element that is not in the set gives a SetHash of no set, and one that is added
-// 65,536 times leaves no trace; nothing can notice. So elements from outside have to come in order.
+// It is LtHash with 1024 lanes of 16 bits (Bellare and Micciancio 1997; Lewi et al., "Securing
+// Update Propagation with Homomorphic Hashing", IACR 2019/227). Every element is hashed to 2048
+// bytes, and those are added up lane by lane.
+//
+// SetHash cannot detect misuse. Removing an element that is not in the set gives a hash of no set,
+// and an element that is added 65,536 times leaves no trace. Elements from an untrusted source must
+// therefore be required to come in strictly ascending order.
 type SetHash struct{ lanes lanes.Sum }
 
 // Add puts an element into the set.
@@ -44,7 +46,7 @@ func (h *SetHash) Hash() juno.Hash {
 	return sha256.Sum256(h.AppendBytes(b))
 }
 
-// Equal reports whether both are of the same set.
+// Equal reports whether two hashes are of the same set.
 func (h *SetHash) Equal(o *SetHash) bool { return h.lanes.Words == o.lanes.Words }
 
 // AppendBytes appends the lanes, 2048 bytes, each lane little-endian.

@@ -8,10 +8,11 @@ import (
 	"juno/internal/access/scope"
 )
 
-// This file has the rule for who may say something about an account: assert its balance, record its
-// statements and links, or call its postings a closing entry (docs/CONCEPTS.md).
+// This file has the rule for who may speak for an account, which means to assert its balance, to
+// record its bank statements and links, or to call its postings a closing entry (docs/CONCEPTS.md).
 
-// speaksFor reports whether the signers are an operator or may debit an account, which may be nil.
+// speaksFor reports whether the signers may speak for an account: it is in the sender's scope, and
+// they include an operator or may debit it. The account is nil if it does not exist.
 func (r *run) speaksFor(name string, a *Account) (bool, error) {
 	if !r.scope.Covers(name) {
 		return false, nil
@@ -22,8 +23,8 @@ func (r *run) speaksFor(name string, a *Account) (bool, error) {
 	return r.authorized(a.DebitGuard())
 }
 
-// SpeaksFor reports whether a command in entry e could assert a balance of an account, if these
-// clients signed it, the first as its sender.
+// SpeaksFor reports whether a command in entry e could assert a balance of an account, if the given
+// keys signed it. The first signer is the sender.
 func (m *Machine) SpeaksFor(
 	view View, e *juno.Entry, signers []*juno.KeyRecord, account string,
 ) (bool, error) {
@@ -38,7 +39,8 @@ func (m *Machine) SpeaksFor(
 	return ok, err
 }
 
-// wouldSpeakFor is speaksFor for other signers than those of the run, which pays for the test.
+// wouldSpeakFor is like speaksFor, but for other signers than the run has. The run pays the gas for
+// the test.
 func (r *run) wouldSpeakFor(signers []*juno.KeyRecord, name string) (bool, error) {
 	other := *r
 	other.signer, other.cosigners, other.client = signers[0], signers[1:], signers[0].Subject

@@ -7,19 +7,22 @@ import (
 	"juno"
 )
 
-// staged is a View of the state with the writes of the running command over it, for commands whose
-// steps see each other. The writes are those of the effects, so resetting them is the rollback.
+// staged is a View of the state with the writes of the current command on top of it, for a command
+// whose steps must see each other's changes. It reads the writes from the effects, so resetting the
+// effects rolls them back.
 type staged struct {
-	base    View
-	fx      *Effects
-	index   map[string]int // of the writes after the first stagedFew
-	indexed int            // writes that find knows of
+	base View
+	fx   *Effects
+	// index maps keys to positions in the writes, except for the first stagedFew writes.
+	index map[string]int
+	// indexed is the position of the first write that index may lack.
+	indexed int
 }
 
-// stagedFew is how many writes are searched without a map.
+// stagedFew is the number of writes that are searched without a map.
 const stagedFew = 8
 
-// stage makes the run read its own writes.
+// stage makes the run read its own writes from now on.
 func (r *run) stage() {
 	if s := &r.m.staged; !r.isStaged() {
 		*s = staged{base: r.view, fx: r.fx, indexed: stagedFew}
@@ -52,7 +55,8 @@ func (s *staged) find(key []byte) *Write {
 	return nil
 }
 
-// put writes an element for which Get returned before.
+// put writes an element, for which Get has returned the value before. If the command has already
+// written the element, put only replaces the new value.
 func (s *staged) put(key, before, after []byte) {
 	if w := s.find(key); w != nil {
 		w.After = bytes.Clone(after)
@@ -81,8 +85,8 @@ func (s *staged) Scan(prefix, from []byte, yield func(key, value []byte) bool) e
 	return scanOver(s.base.Scan, own)(prefix, from, yield)
 }
 
-// putBalance writes a balance for which Get returned before. However often a command does so, it
-// counts as one change.
+// putBalance writes a balance, for which Get has returned the value before. However often a command
+// writes a balance, its counter of changes rises by one.
 func (r *run) putBalance(key, before []byte, amount juno.Amount) error {
 	if w := r.m.staged.find(key); w != nil {
 		before = w.Before
@@ -96,7 +100,7 @@ func (r *run) putBalance(key, before []byte, amount juno.Amount) error {
 	return nil
 }
 
-// balanceOf is ParseBalance, with the zero Balance for an absent element.
+// balanceOf is like ParseBalance, but returns the zero Balance for an absent element.
 func balanceOf(value []byte) (Balance, error) {
 	if value == nil {
 		return Balance{}, nil

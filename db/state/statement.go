@@ -6,7 +6,7 @@ import (
 	"juno"
 )
 
-// Verb says what a statement does.
+// Verb identifies a built-in command.
 type Verb uint8
 
 // The verbs.
@@ -34,18 +34,22 @@ func (v Verb) String() string {
 	return "unknown"
 }
 
-// Statement is the text of a command, understood. Its strings are parts of that text.
+// Statement is the parsed text of a built-in command. Its strings point into that text.
 type Statement struct {
-	Verb     Verb
-	Accounts []string    // the route of a transfer, or the one account; none for ObserveAccounts
-	Currency string      // of Amount, or the one to be made; DefaultCurrency where none is named
+	Verb Verb
+	// Accounts is the route of a transfer, or the one account that the command names, if any.
+	Accounts []string
+	// Currency is the currency of Amount, or the currency to create. It is DefaultCurrency if the
+	// text names none.
+	Currency string
 	Amount   juno.Amount // negative only for VerbAdjust
-	Scale    int8        // VerbCreateCurrency
-	Label    string      // VerbPrimitive
-	Memo     string      // what stands before ##CODE
+	Scale    int8        // only for VerbCreateCurrency
+	Label    string      // only for VerbPrimitive
+	Memo     string      // the text before ##CODE
 }
 
-// String returns the one canonical text of the statement: Parse of it gives the statement again.
+// String returns the canonical text of the statement. Parsing that text gives the same statement
+// again.
 func (st *Statement) String() string {
 	var b strings.Builder
 	if st.Memo != "" {
@@ -83,7 +87,8 @@ func (st *Statement) String() string {
 	return b.String()
 }
 
-// amountText prints the prototype's form for its currency, and decimals for all others.
+// amountText formats an amount: as the prototype's ratio in DefaultCurrency, and otherwise as a
+// number with its currency.
 func amountText(a juno.Amount, currency string) string {
 	if currency == DefaultCurrency {
 		return a.Ratio()

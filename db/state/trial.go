@@ -9,19 +9,23 @@ import (
 	"juno/internal/access/scope"
 )
 
-// Trial is what a command would do.
+// Trial describes what a command would do.
 type Trial struct {
 	Result juno.Result
 	hopper.Effects
-	// Writes are the elements that it would change if it is not refused, without session elements.
+	// Writes are the elements that the command would change, without the session elements. There
+	// are none if it is refused.
 	Writes []Write
-	// Moves is the digest of its payments, for "Group expect moves"; empty if it is refused.
+	// Moves is the digest of the command's payments, for "Group expect moves". It is empty if the
+	// command is refused.
 	Moves string
 }
 
-// Try runs a command right after a state, as if it were in entry e and these clients had signed
-// it, the first as its sender. Nothing remains of it. It says all that Apply would say of the
-// command but for its request id and its signatures.
+// Try executes a command right after the state in the view, as if it were in entry e and the given
+// keys had signed it. The first signer is the sender. Try changes nothing. It makes every check
+// that Apply would make, except the checks of the request id and of the signatures.
+//
+// If the view belongs to a limited reader, the command also runs within that reader's scope.
 func (m *Machine) Try(
 	view View, e *juno.Entry, signers []*juno.KeyRecord, c *juno.Command,
 ) (*Trial, error) {
@@ -39,6 +43,8 @@ func (m *Machine) Try(
 		return t, nil
 	}
 	t.Writes, t.Moves = r.fx.Writes, movesDigest(r.fx.Ops)
+	// The result of a program has its operations and changes. For other commands they are derived
+	// from the text and the writes.
 	if result.Gas != 0 && c.Language != juno.LanguageJournal {
 		did, err := hopper.ParseEffects([]byte(result.Program))
 		if err == nil {
@@ -61,7 +67,8 @@ func (m *Machine) Try(
 		}
 		switch key.Kind {
 		case kindBooks, kindReference, kindClaim, kindPending:
-			continue // no items of programs
+			// Programs have no item for these elements, so a Change cannot describe them.
+			continue
 		}
 		if r.hidesBalance(w.Key) || onlyMarks(w) {
 			continue
@@ -75,8 +82,9 @@ func (m *Machine) Try(
 	return t, nil
 }
 
-// trial returns a run of which nothing remains. Of the session elements, only "expect unchanged"
-// reads one: the progress, which may be that of a later entry.
+// trial returns a run whose effects are not kept. It works on a view of any past entry, which has
+// no session elements of its own. Only "expect unchanged" reads one of them, the progress, which
+// may then belong to a later entry.
 func (m *Machine) trial(view View, e *juno.Entry) (*run, error) {
 	r := &run{m: m, view: view, entry: e, fx: &Effects{}, guardGas: hopper.GasDefault, trying: true}
 	if limited, ok := view.(scope.Reader); ok {
@@ -85,6 +93,7 @@ func (m *Machine) trial(view View, e *juno.Entry) (*run, error) {
 	version, err := r.contracts()
 	if version >= juno.RulesJournal {
 		r.progress.setRules(version, 0)
+		// The run does not read the progress, so it must assume that there are quotas and scopes.
 		r.progress.quotas, r.progress.scopes = true, true
 	}
 	if err != nil {
@@ -93,7 +102,7 @@ func (m *Machine) trial(view View, e *juno.Entry) (*run, error) {
 	return r, r.readHeldAt()
 }
 
-// item returns the item of programs that an element is.
+// item returns the item under which programs know the element.
 func (k *ElementKey) item() hopper.Item {
 	switch k.Kind {
 	case KindAccount:
@@ -112,7 +121,8 @@ func (k *ElementKey) item() hopper.Item {
 	return hopper.Item{Kind: hopper.ItemParam, Name: k.Name}
 }
 
-// Did returns what the statement does if it is not refused, as programs say it.
+// Did returns the operations of the statement if it is not refused, in the form that programs
+// report.
 func (st *Statement) Did() []hopper.Op {
 	switch st.Verb {
 	case VerbCreateAccount:
@@ -130,7 +140,7 @@ func (st *Statement) Did() []hopper.Op {
 	return all
 }
 
-// Call applies a function of a module that only reads to arguments as SQL has them.
+// Call calls a read-only function of a module with SQL values as its arguments.
 func (m *Machine) Call(
 	view View, e *juno.Entry, function string, args []juno.Value,
 ) (juno.Value, error) {
@@ -144,7 +154,8 @@ func (m *Machine) Call(
 		return juno.Value{}, err
 	}
 	if out.Err != nil {
-		brief := *out.Err // the error of a statement is one line
+		// The error of a SQL statement has one line, so leave out the source line.
+		brief := *out.Err
 		brief.Line = ""
 		return juno.Value{}, refuse(brief.Code, "%s",
 			strings.ReplaceAll(brief.Explain(), "\n  ", "; "))

@@ -11,7 +11,8 @@ import (
 	"juno/internal/command/lookalike"
 )
 
-// checkRules stops a program that would compute other balances than the ledger has.
+// checkRules returns an error for a rules version that this release does not know. It would compute
+// other balances than the ledger has.
 func checkRules(version uint8) error {
 	if version > juno.RulesVersion() {
 		return fmt.Errorf("the ledger has rules version %d, this program knows %d; it is %w",
@@ -20,9 +21,11 @@ func checkRules(version uint8) error {
 	return nil
 }
 
-// upgrade raises the rules version, unless the ledger has it already. From below
-// juno.RulesJournal it reads all accounts and rows once, to make the claims that a ledger that
-// began with these rules would have: at once for that version, and in steps for a later one.
+// upgrade raises the rules version, unless the ledger already has it.
+//
+// An upgrade from below juno.RulesJournal reads all accounts and rows once, to make the claims that
+// the ledger would have if it had begun with the new rules. An upgrade to juno.RulesJournal itself
+// does that at once. An upgrade to a later version does it in steps (upgrade_steps.go).
 func (r *run) upgrade(version uint8) error {
 	if err := checkRules(version); err != nil || r.progress.follows(version) {
 		return err
@@ -36,9 +39,12 @@ func (r *run) upgrade(version uint8) error {
 	claimed, unified := r.progress.Journal(), r.unified()
 	r.progress.setRules(version, r.entry.Index)
 	if unified {
-		return nil // later versions need nothing that this state lacks
+		// The versions after juno.RulesAtomic need nothing that this state lacks.
+		return nil
 	}
 	if claimed {
+		// The ledger had juno.RulesJournal, so its names have claims. Only contracted payments lack
+		// them.
 		if err := r.noteRaised(); err != nil {
 			return err
 		}
@@ -55,7 +61,8 @@ func (r *run) upgrade(version uint8) error {
 	return r.claimUndefinedGuards()
 }
 
-// claimAccounts claims the skeleton of every account; of several, for the first in byte order.
+// claimAccounts claims the skeleton of every account's name. If several names have the same
+// skeleton, the first in byte order gets it.
 func (r *run) claimAccounts() error {
 	claimed := make(map[string]bool)
 	return r.view.Scan([]byte{byte(KindAccount)}, nil, func(key, _ []byte) bool {
@@ -69,8 +76,8 @@ func (r *run) claimAccounts() error {
 	})
 }
 
-// claimUndefinedGuards reserves for operators the names that stored guards refer to and that
-// nobody has defined: whoever defined one would satisfy those guards.
+// claimUndefinedGuards reserves for operators the names that stored guards refer to and that nobody
+// has defined. Otherwise anybody could define such a name, and so satisfy those guards.
 func (r *run) claimUndefinedGuards() error {
 	names, err := r.storedGuardNames(hopper.GuardRef)
 	if err != nil {
@@ -88,7 +95,7 @@ func (r *run) claimUndefinedGuards() error {
 	return nil
 }
 
-// storedGuardNames returns the names in all stored guards of one kind.
+// storedGuardNames returns the names that occur in all stored guards of one kind.
 func (r *run) storedGuardNames(of hopper.GuardKind) (map[string]bool, error) {
 	names := make(map[string]bool)
 	for _, kind := range guardedKinds {
@@ -104,7 +111,7 @@ func (r *run) storedGuardNames(of hopper.GuardKind) (map[string]bool, error) {
 	return names, nil
 }
 
-// collectStoredGuards is collectGuardNames for the value of an element.
+// collectStoredGuards calls collectGuardNames for the value of an element.
 func collectStoredGuards(
 	kind Kind, value []byte, of hopper.GuardKind, names map[string]bool,
 ) error {
@@ -115,7 +122,7 @@ func collectStoredGuards(
 	return err
 }
 
-// collectGuardNames adds the names in the guards of one kind that a value holds.
+// collectGuardNames adds to names the name of every guard of one kind inside a value.
 func collectGuardNames(v hopper.Value, of hopper.GuardKind, names map[string]bool) {
 	var parts []hopper.Value
 	switch v := v.(type) {

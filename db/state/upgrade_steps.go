@@ -12,45 +12,53 @@ import (
 	"juno/internal/command/lookalike"
 )
 
-// An upgrade to juno.RulesAtomic makes its claims in steps, so that no command waits for a scan of
-// the whole state. The upgrade takes the first step, and later entries the others. Whoever takes a
-// name before its step gets no more than they could have had just before the upgrade.
+// An upgrade to juno.RulesAtomic or later makes its claims in steps, so that no command has to wait
+// for a scan of the whole state. The entry of the upgrade takes the first step, and later entries
+// take the others. A client that takes a name before its step has claimed it gains no more than it
+// could have just before the upgrade.
 
 const (
-	// stepElements is how many elements a step reads. One counts again for each stepElementBytes.
+	// stepElements is the number of elements that a step reads. An element counts once more for
+	// every stepElementBytes of its value.
 	stepElements, stepElementBytes = 1024, 512
-	// stepMillis is the period of the ledger's time in which commands take one step.
+	// stepMillis is the interval, in the ledger's time, at which entries take a step.
 	stepMillis = 250
 )
 
-// guardedKinds are the elements that can hold a guard, in the order of their keys.
+// guardedKinds are the kinds of elements that can contain a guard, in the order of their keys.
 var guardedKinds = []Kind{KindAccount, KindCurrency, KindGuard, KindModule, KindRow}
 
 var keyUpgrade = []byte(journal.UpgradeKey)
 
-// stepDue reports whether the entry, which was executed after a progress, takes a step.
+// stepDue reports whether the entry that was just executed also takes a step. The argument before
+// is the progress before that entry.
 func (r *run) stepDue(before *Progress) bool {
 	switch {
 	case !r.progress.claiming:
 		return false
 	case before.BatchLeft > 0 || r.progress.atomic:
-		return false // an atomic batch is decided before its head, without the step
+		// Take no step inside a batch: an atomic batch is decided before its head, without the
+		// step.
+		return false
 	case r.entry.Type == juno.EntryMode:
 		return true
 	case r.entry.Type == juno.EntryCommand && len(r.fx.Writes) == 0:
-		return false // a refusal or a replay changes nothing
+		// A refusal or a replay must change nothing.
+		return false
 	}
 	return r.entry.Time/stepMillis != before.Time/stepMillis
 }
 
-// claimStep makes the claims of the next elements, in the entry after a progress.
+// claimStep takes one step: it makes the claims for the next elements, and records where the
+// following step begins. The argument before is the progress before the entry.
 func (r *run) claimStep(before *Progress) error {
 	stored, err := r.view.Get(keyUpgrade)
 	from := string(guardedKinds[0])
 	if stored != nil {
 		from, err = journal.ParseUpgrade(stored)
 	} else if before.Journal() {
-		from = string(contractedPrefix) // the names have their claims
+		// The ledger had juno.RulesJournal, so only contracted payments lack their claims.
+		from = string(contractedPrefix)
 	}
 	if err != nil {
 		return err
@@ -69,14 +77,15 @@ func (r *run) claimStep(before *Progress) error {
 	return nil
 }
 
-// stepNames is what a step has read.
+// stepNames holds the names that one step has read.
 type stepNames struct {
 	accounts []string        // in byte order
-	guards   map[string]bool // that stored guards refer to
+	guards   map[string]bool // the names of the guards that stored guards refer to
 	payments []contractedPayment
-	next     string // the first key that it has not read; empty at the end
+	next     string // the first key that the step has not read; empty at the end
 }
 
+// readStep reads the elements of one step, beginning at the key from.
 func (r *run) readStep(from []byte) (read stepNames, _ error) {
 	read.guards = make(map[string]bool)
 	left := stepElements
@@ -109,9 +118,10 @@ func (r *run) readStep(from []byte) (read stepNames, _ error) {
 	return read, nil
 }
 
-// claimRead claims the names of a step that are free.
+// claimRead makes the claims for the names of a step, except those that are claimed already.
 func (r *run) claimRead(read *stepNames) error {
-	taken := make(map[string]bool) // the view does not show what this entry writes
+	// The view may not show the writes of this entry, so their keys are tracked here.
+	taken := make(map[string]bool)
 	for i := range r.fx.Writes {
 		taken[string(r.fx.Writes[i].Key)] = true
 	}

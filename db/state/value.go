@@ -10,35 +10,45 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Values of elements. Each has one encoding; a parser accepts nothing else. All but Balance begin
-// with a version byte; a balance is written twice per transfer and stays as short as it can be.
+// valueVersion is the first byte of the values of elements. Only a Balance has no version, because
+// it is written twice per transfer and must be short. Each value has exactly one encoding, and its
+// parser accepts no other.
 const valueVersion = 1
 
-// Account is one account.
+// Account is the value of an account's element.
 type Account struct {
-	Owner string // the client that made it; it alone may debit it, unless Public
-	// Floor is whether the balance may not fall below zero, in any currency.
+	// Owner is the client that the account belongs to. Only that client may debit it, unless Public
+	// or Guard is set.
+	Owner string
+	// Floor is true if the balance may not fall below zero in any currency, unless the account's
+	// terms set another limit.
 	Floor bool
-	// Public accounts may be debited by anybody: those of a ledger that is open.
-	Public  bool
-	Created juno.Index  // entry that made it; 0 for those of the genesis
-	Opened  juno.Millis // time of that entry
+	// Public is true if anybody may debit the account, as is usual in an open ledger.
+	Public bool
+	// Created is the entry that created the account, or 0 for an account of the genesis.
+	Created juno.Index
+	// Opened is the time of that entry.
+	Opened juno.Millis
 
-	// Of accounts that a program made or changed: who may debit it, in place of Owner and Public,
-	// and the module whose vault it is.
+	// Guard and Vault are set only for an account that a program has created or changed. Guard then
+	// decides who may debit the account, instead of Owner and Public. Vault names the module whose
+	// money the account holds, if any.
 	Guard *hopper.Guard
 	Vault string
 
-	terms *journal.Terms // set by Open and SetAccount; nil if neither has touched the account
+	// terms is nil until an Open or a SetAccount has touched the account. It may be shared with
+	// other accounts (see termsCache).
+	terms *journal.Terms
 	// holds is set from the account's first pending entry on. Payments of other accounts need not
-	// look for pending sums.
+	// look up pending sums.
 	holds bool
-	// daily is set where the account has daily sums, unless it has always been an asset.
+	// daily is set if the account has daily sums (daily.go). An account that has always been an
+	// asset has them without this flag.
 	daily bool
 }
 
-// Terms returns the kind, status, limits and tags of the account, encoded as docs/FORMATS.md says;
-// nil if neither Open nor SetAccount has touched it.
+// Terms returns the kind, status, limits and tags of the account, encoded as docs/FORMATS.md
+// describes. It returns nil if neither Open nor SetAccount has touched the account.
 func (a *Account) Terms() []byte {
 	if a.terms == nil {
 		return nil
@@ -97,7 +107,8 @@ func ParseAccount(value []byte) (Account, error) {
 	return a, err
 }
 
-// decodeAccount is ParseAccount without a copy of the owner's name: it runs twice per transfer.
+// decodeAccount is like ParseAccount, but returns the owner's name separately and without copying
+// it, because it runs twice per transfer. It takes the terms from known, which may be nil.
 func decodeAccount(value []byte, known termsCache) (a Account, owner []byte, err error) {
 	d := juno.NewDecoder(value)
 	d.Version(valueVersion, "account")
@@ -123,10 +134,12 @@ func decodeAccount(value []byte, known termsCache) (a Account, owner []byte, err
 	return a, owner, done(d, "account")
 }
 
-// Balance is what an account holds in one currency.
+// Balance is the amount that an account holds in one currency.
 type Balance struct {
-	Amount  juno.Amount
-	Changes uint64 // how many entries touched it so far, this value's own included
+	Amount juno.Amount
+	// Changes counts the entries that have written the balance, including the one that wrote this
+	// value.
+	Changes uint64
 }
 
 // AppendBalance appends the canonical bytes of v: amount (juno.AppendAmount), changes (uvarint).
@@ -147,12 +160,15 @@ func ParseBalance(value []byte) (v Balance, err error) {
 // ScaleAny is the scale of a currency whose amounts may be any rational number.
 const ScaleAny int8 = -1
 
-// Currency is one currency. Its supply is not kept twice: it is what IssuanceAccount owes.
+// Currency is the value of a currency's element. It does not include the supply, which is the
+// amount that IssuanceAccount owes.
 type Currency struct {
-	Scale   int8   // decimal places, 0 to juno.MinorScaleMax, or ScaleAny
-	Issuer  string // the client that made it; empty for DefaultCurrency
-	Created juno.Index
-	Guard   *hopper.Guard // who may issue it; nil: operators, as they make it with CreateCurrency
+	Scale   int8       // decimal places, 0 to juno.MinorScaleMax, or ScaleAny
+	Issuer  string     // the client that created it; empty for DefaultCurrency
+	Created juno.Index // the entry that created it
+	// Guard decides who may issue the currency. It is nil for a currency from CreateCurrency, which
+	// operators issue.
+	Guard *hopper.Guard
 }
 
 // AppendCurrency appends the canonical bytes of c: version (1), scale (1: 255 for any), created
@@ -165,7 +181,7 @@ func AppendCurrency(b []byte, c *Currency) []byte {
 	return b
 }
 
-// guard reads the rest of a value, which is a guard.
+// guard decodes the rest of a value as a guard.
 func guard(d *juno.Decoder) *hopper.Guard {
 	v, err := hopper.ParseValue(d.Fixed(d.Rest()))
 	g, ok := v.(*hopper.Guard)
@@ -189,7 +205,8 @@ func ParseCurrency(value []byte) (c Currency, err error) {
 	return c, done(d, "currency")
 }
 
-// Ledger is what the genesis fixed for ever.
+// Ledger holds the constants of a ledger, which come from its genesis. Only a recovery changes
+// Cluster.
 type Ledger struct {
 	Cluster juno.ClusterID
 	Open    bool
@@ -224,27 +241,32 @@ func ParseKeyRecord(value []byte) (r juno.KeyRecord, err error) {
 	return r, done(d, "key record")
 }
 
-// ParseConfig reads the value of the membership, which is juno.AppendConfig's.
+// ParseConfig reads the value of the membership, which juno.AppendConfig wrote.
 func ParseConfig(value []byte) (*juno.EpochConfig, error) {
 	d := juno.NewDecoder(value)
 	c := d.Config()
 	return c, done(d, "membership")
 }
 
-// Mode says whether the ledger takes commands, and whether it protects its clients.
+// Mode tells whether the ledger accepts commands, whether it protects its clients, and whether its
+// deadlines are held.
 type Mode struct {
 	Halted bool
-	Nonce  uint64     // of the newest order; the next one has a higher one
-	Set    juno.Index // entry of that order, 0 for none
+	// Nonce is the nonce of the newest order to halt, resume or upgrade. The next order must have a
+	// higher one.
+	Nonce uint64
+	// Set is the entry of that order, or 0 if there was none.
+	Set juno.Index
 
-	// The same three for client protection (juno.Genesis.ProtectClients).
+	// These three fields are the counterparts of Halted, Nonce and Set for client protection
+	// (juno.Genesis.ProtectClients).
 	Protected    bool
 	ProtectNonce uint64
 	ProtectSet   juno.Index
 
-	// HeldAt is the time by which deadlines are judged while they are held, and otherwise 0.
-	// HeldSet is the entry that began the hold. Only execution changes the two, and Prefix does
-	// not.
+	// HeldAt is the time with which deadlines are compared while they are held, and otherwise 0.
+	// HeldSet is the entry that began the hold. Only execution changes these two fields, and Prefix
+	// does not.
 	HeldAt  juno.Millis
 	HeldSet juno.Index
 }
@@ -296,7 +318,7 @@ func ParseMode(value []byte) (m Mode, err error) {
 	return m, done(d, "mode")
 }
 
-// after returns the mode after a change at index.
+// after returns the mode after the entry at index has made a change.
 func (m Mode) after(c *juno.ModeChange, index juno.Index) Mode {
 	if c.ProtectClients != nil {
 		m.Protected, m.ProtectNonce, m.ProtectSet = *c.ProtectClients, c.Nonce, index
@@ -306,7 +328,7 @@ func (m Mode) after(c *juno.ModeChange, index juno.Index) Mode {
 	return m
 }
 
-// millis reads a time as the log knows it: never before 1970.
+// millis decodes a time of the log, which is never before 1970.
 func millis(d *juno.Decoder) juno.Millis {
 	t := juno.Millis(d.Uvarint())
 	if t < 0 {
@@ -316,7 +338,7 @@ func millis(d *juno.Decoder) juno.Millis {
 	return t
 }
 
-// done ends the reading of a value and names it in the error.
+// done ends the decoding of a value. An error begins with what, the name of the value.
 func done(d *juno.Decoder, what string) error {
 	if err := d.Done(); err != nil {
 		return fmt.Errorf("%s: %w", what, err)

@@ -9,29 +9,30 @@ import (
 	"juno/internal/command/cost"
 )
 
-// WindowRequests is how far back a client's request ids are remembered one by one: ids at or below
-// the highest one minus this are too old to be used, whether they were or not
-// (docs/SPECIFICATION.md, C1).
+// WindowRequests is the number of a client's latest request ids that are remembered one by one. An
+// id that is this much or more below the highest one is too old to be used, whether or not it was
+// used before (docs/SPECIFICATION.md, C1).
 const WindowRequests = cost.WindowRequests
 
 const windowBytesMax = WindowRequests / 8
 
-// Window knows which request ids of one client are used: none above the highest, and below it all
-// but the few that were skipped. A client that counts up has a window of a few bytes.
+// Window records which request ids of one client are used. No id above the highest is used. Below
+// it, all ids are used except those that were skipped. A client that counts up has a window of a
+// few bytes.
 //
-// A Window is a value: nothing changes the bytes that it holds.
+// A Window is immutable: no method changes the bytes that it holds.
 type Window struct {
 	highest juno.RequestID
-	// skipped is a bit string: bit k, counted from the low end of byte 0, says that id highest-k
-	// was not used. It has no zero byte at its end.
+	// skipped is a bit string. Bit k, counted from the low end of byte 0, is set if the id
+	// highest-k was not used. The last byte is never zero.
 	skipped []byte
 }
 
 // Highest returns the highest id that was used, 0 for none.
 func (w Window) Highest() juno.RequestID { return w.highest }
 
-// Fits reports whether a command with that id may still be taken: the id is unused, and not so
-// old that nobody knows any more.
+// Fits reports whether a request with an id may still be accepted: the id is unused, and has not
+// left the window.
 func (w Window) Fits(id juno.RequestID) bool {
 	if id > w.highest {
 		return true
@@ -44,6 +45,7 @@ func (w Window) Old(id juno.RequestID) bool {
 	return id == 0 || (id < w.highest && w.highest-id >= WindowRequests)
 }
 
+// skips reports whether the id highest-k was skipped.
 func (w Window) skips(k juno.RequestID) bool {
 	return k/8 < juno.RequestID(len(w.skipped)) && w.skipped[k/8]>>(k%8)&1 == 1
 }
@@ -62,11 +64,12 @@ func (w Window) Use(id juno.RequestID) Window {
 	return Window{highest: w.highest, skipped: trim(skipped)}
 }
 
-// advance shifts the bit string to a new highest id and notes the ids in between as skipped.
+// advance shifts the bit string to a new highest id, and marks the ids in between as skipped.
 func (w Window) advance(id juno.RequestID) Window {
 	by := min(id-w.highest, WindowRequests)
 	size := min(windowBytesMax, (int(by)+7)/8+len(w.skipped))
-	skipped := make([]byte, size, size+7) // shifted in words
+	// The extra capacity lets the loop below shift whole words.
+	skipped := make([]byte, size, size+7)
 	byteShift, bitShift := int(by/8), by%8
 	copy(skipped[byteShift:], w.skipped)
 	for b, carry := skipped[byteShift:cap(skipped)], uint64(0); len(b) >= 8; b = b[8:] {
