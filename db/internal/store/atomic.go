@@ -7,17 +7,18 @@ import (
 	"juno"
 )
 
-// The commands of an atomic batch are executed and stored one by one, as others are. No reader
-// sees a part of them, because the ledger publishes no position inside such a batch, and reads the
-// end of the batch for an index inside it.
+// The commands of an atomic batch are stored one by one, like other commands. Still no reader sees
+// a part of the batch: the ledger publishes no position inside it, and a read at an index inside it
+// gets the state at its end. The records in this file let the ledger find that end.
 
 // AppendAtomicKey appends the key of the atomic batch that ends with an entry.
 func AppendAtomicKey(b []byte, last juno.Index) []byte {
 	return juno.AppendU64(append(b, spaceAtomic), uint64(last))
 }
 
-// AtomicBatch returns the first atomic batch that ends at or after an entry, among those whose head
-// is at or before upto; zeros if there is none.
+// AtomicBatch returns the head and the last entry of the first atomic batch that ends at or after
+// the entry from. It considers only the batches whose head is at or before upto, and returns zeros
+// if there is none.
 func (s *Store) AtomicBatch(from, upto juno.Index) (head, last juno.Index, err error) {
 	w := s.NewWalk([]byte{spaceAtomic}, upto)
 	defer w.Close()

@@ -9,52 +9,67 @@ import (
 	"sync/atomic"
 )
 
-// When a compaction cannot create one of its tables, badger drops the error, commits the others and
-// deletes the inputs. The records of that table then read as absent: a reference as unused. So
-// every compaction is audited: the tables that it built, which its traces announce, must be those
-// that it adds to the manifest. Compactions run one at a time, since a change set does not name its
-// compactor.
+// When a compaction cannot create one of its tables, badger drops the error, commits the other
+// tables and deletes the inputs. The records of the missing table then read as absent, so a used
+// reference could pay a second time. Every compaction is therefore audited: it must add as many
+// tables to the manifest as its log messages have announced (log.go). Compactions run one at a
+// time, because the manifest does not tell which compactor made a change.
 //
-// Badger appends to the manifest before it shows readers the new tables. So a read that is followed
-// by a manifest without a loss has met none (Store.readWhole). After a loss readers wait until the
-// records are restored (restore.go), and read again.
+// Badger appends to the manifest before it shows the new tables to readers. So if the manifest
+// shows no loss after a read, the read has met none (see Store.readWhole). After a loss, readers
+// wait until the records are restored (restore.go), and then read again.
 
-// A compaction also loses records where an input is damaged. So it must have written as many as its
-// inputs had. It writes fewer without a loss if a crash left some twice: then the inputs are
-// verified.
+// A compaction also loses records if one of its inputs is damaged. So it must have written as many
+// records as its inputs had. It can write fewer without a loss, if some records were written twice
+// around a crash. If the numbers differ, the inputs are therefore verified.
 
-// compactors is how many compactors badger runs. It numbers them from 0. All compactions of a
-// DropPrefix count as one, of dropCompactor.
+// compactors is the number of compactors that badger runs, which it numbers from 0. All compactions
+// of one DropPrefix count as a single compaction, by the compactor dropCompactor.
 const compactors, dropCompactor = 2, -1
 
-// compactionAudit is what a store knows of its compactions.
+// compactionAudit is the state of the audit of a store's compactions.
 type compactionAudit struct {
 	// committing is set from before a compaction commits until it has passed the audit.
 	committing atomic.Bool
-	// harmless is a length of the manifest at which the running compaction had lost nothing.
+	// harmless is a length of the manifest at which the running compaction was found to have lost
+	// nothing. Readers need not read the manifest again while it has that length.
 	harmless atomic.Int64
-	restores atomic.Uint64 // counts the losses that were repaired
+	// restores counts the losses for which restore has run.
+	restores atomic.Uint64
 
-	mu      sync.Mutex
-	running *compaction // nil between compactions
-	audited manifest    // none of its compactions has lost a table, unless doubt says so
+	// mu guards the fields below.
+	mu sync.Mutex
+	// running is the compaction in progress, or nil.
+	running *compaction
+	// audited is the part of the manifest that has passed the audit. None of its compactions has
+	// lost a table, unless doubt is set.
+	audited manifest
 	doubt   doubt
-	mayPin  bool  // badger can make an iterator
-	lost    error // a loss that could not be repaired
+	// mayPin is true while badger can create an iterator, which pinTables needs.
+	mayPin bool
+	// lost is the error of a loss that could not be repaired.
+	lost error
 }
 
-// compaction is the one that is running.
+// compaction describes the compaction that is running.
 type compaction struct {
 	compactor int
-	built     int           // tables that it has tried to create
-	records   uint64        // in those
-	counted   bool          // they were compared with those of its inputs
-	inputs    *pinnedTables // nil if they could not be pinned
-	ended     chan struct{}
+	// built is the number of tables that it has tried to create, and records is the number of
+	// records in them.
+	built   int
+	records uint64
+	// counted is true once records has been compared with the records of the inputs.
+	counted bool
+	// inputs keeps the input tables until the audit has passed. It is nil if they could not be
+	// pinned.
+	inputs *pinnedTables
+	// ended is closed when the compaction has been audited.
+	ended chan struct{}
 }
 
-// awaitTurn waits until no compaction is running, except one of the given compactor. a.mu is held,
-// and released meanwhile.
+// awaitTurn waits until no compaction is running, except one by the given compactor. With the
+// argument compactors, which is no compactor's number, it waits for any compaction. The caller must
+// hold a.mu, which is released during the wait.
 func (a *compactionAudit) awaitTurn(compactor int) {
 	for c := a.running; c != nil && c.compactor != compactor; c = a.running {
 		a.mu.Unlock()
@@ -63,9 +78,9 @@ func (a *compactionAudit) awaitTurn(compactor int) {
 	}
 }
 
-// allowPins says whether badger can make iterators: not while it opens, closes or drops a prefix.
-// Refusing them waits for the running compaction, which may have one. It reports whether they
-// were allowed.
+// allowPins records whether badger can create iterators, which it cannot while it opens, closes or
+// drops a prefix. Before it forbids them, it waits for the running compaction, which may have one.
+// It returns the previous setting.
 func (a *compactionAudit) allowPins(allowed bool) (before bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -76,7 +91,9 @@ func (a *compactionAudit) allowPins(allowed bool) (before bool) {
 	return before
 }
 
-// tableBuilt is called by a compaction before it creates the file of a table.
+// tableBuilt counts a table of a compaction. Badger calls it, through storeLog, before it creates
+// the table's file. The call blocks while another compaction is running, or while the disk is too
+// full.
 func (s *Store) tableBuilt(compactor int, records uint64) {
 	a := &s.audit
 	a.mu.Lock()
@@ -92,38 +109,46 @@ func (s *Store) tableBuilt(compactor int, records uint64) {
 	}
 }
 
-// beforeCommit is called by each part of a compaction when it has announced all its tables.
+// beforeCommit is called by each part of a compaction after it has announced all its tables, and
+// before the compaction changes the manifest.
 func (s *Store) beforeCommit() {
 	a := &s.audit
-	if err := s.followTables(); err != nil { // its inputs are among them
+	// The inputs of the compaction must be among the tables that the store knows.
+	if err := s.followTables(); err != nil {
 		s.log.fail(err)
 	}
+	// A compaction that has found no record has probably skipped damaged inputs.
 	if a.builtNothing() {
-		_ = s.Check() // damage has failed the store
+		_ = s.Check() // on damage, Check fails the store
 	}
 	s.awaitVerified()
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	c := a.running
 	if c == nil || c.compactor == dropCompactor {
-		return // nothing reads the store while a prefix is dropped
+		// There is no compaction to audit, or a prefix is being dropped, when nothing reads the
+		// store.
+		return
 	}
 	if c.inputs == nil && a.mayPin {
 		c.inputs = s.pinTables()
 	}
+	// Record the number of tables first, so that the next start can audit this compaction if the
+	// process crashes after the commit.
 	s.saveAudit(c.built)
 	a.committing.Store(true)
 }
 
-// builtNothing reports whether a compaction that has read its inputs has met no record in them.
+// builtNothing reports whether a compaction has read its inputs without announcing a table.
 func (a *compactionAudit) builtNothing() bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	return a.running == nil && a.mayPin
 }
 
-// countRecords returns an error if a compaction that has committed had a damaged input.
-// s.audit.mu is held.
+// countRecords compares the number of records that a committed compaction has written with the
+// number in its inputs. If they differ, it verifies the inputs, and returns an error if one is
+// damaged. The caller must hold s.audit.mu.
 func (s *Store) countRecords(c *compaction) error {
 	if c.counted || c.compactor == dropCompactor {
 		return s.verifier.err()
@@ -139,8 +164,8 @@ func (s *Store) countRecords(c *compaction) error {
 	return s.verifyTables(inputs, nil)
 }
 
-// compactionEnded audits the compaction of a compactor, and repairs what it lost. One that has
-// failed may have committed nevertheless.
+// compactionEnded audits the compaction of a compactor, and restores the records that it has lost.
+// It is also called for a failed compaction, which may have committed nevertheless.
 func (s *Store) compactionEnded(compactor int) {
 	a := &s.audit
 	a.mu.Lock()
@@ -170,7 +195,8 @@ func (s *Store) compactionEnded(compactor int) {
 		s.tables.forgetReplaced()
 		a.committing.Store(false)
 	}
-	if s.verifier.err() == nil { // a damaged input stays, for the next start to find
+	// After damage the inputs stay pinned, so that the next start finds the damaged one.
+	if s.verifier.err() == nil {
 		c.inputs.close()
 	}
 	a.harmless.Store(0)
@@ -178,8 +204,9 @@ func (s *Store) compactionEnded(compactor int) {
 	close(c.ended)
 }
 
-// missingTables returns the manifest, and how many tables of the running compaction it lacks; none
-// if that has not committed. s.audit.mu is held.
+// missingTables returns the current manifest, and the number of tables of the running compaction
+// that it lacks. That number is 0 if the compaction has not committed. The caller must hold
+// s.audit.mu.
 func (s *Store) missingTables() (now manifest, missing int, err error) {
 	now, err = readManifest(s.dir)
 	if err == nil && now == nil {
@@ -198,7 +225,7 @@ func (s *Store) missingTables() (now manifest, missing int, err error) {
 	return now[:changes.end], missing, err
 }
 
-// awaitWhole waits while the store lacks a table.
+// awaitWhole waits while a compaction has lost a table and its records are not restored yet.
 func (s *Store) awaitWhole() error {
 	a := &s.audit
 	if !a.committing.Load() {
@@ -214,7 +241,8 @@ func (s *Store) awaitWhole() error {
 	}
 	select {
 	case <-c.ended:
-	case <-s.log.stopped: // the repair may be stuck in badger for ever
+	case <-s.log.stopped:
+		// Do not wait for the repair, which may be stuck in badger for ever.
 	}
 	return s.log.err()
 }
@@ -243,7 +271,8 @@ func (s *Store) DropPrefixes(prefixes ...[]byte) error {
 	s.audit.allowPins(false)
 	defer s.audit.allowPins(true)
 	err := s.badger.DropPrefix(prefixes...)
-	s.log.dropping.Store(false) // a failure is not traced
+	// Badger does not log the end of a DropPrefix that has failed.
+	s.log.dropping.Store(false)
 	s.compactionEnded(dropCompactor)
 	errFollow := s.followTables()
 	s.tables.forgetReplaced()

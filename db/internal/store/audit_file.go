@@ -22,8 +22,8 @@ import (
 //	    13    4 tables that the next compaction has built; 0 if none is about to commit
 //	    17    4 CRC-32C of the bytes before
 //
-// It is overwritten in place, which needs neither a free block nor a free inode. A file that is
-// missing, torn or out of date only makes the next start check more.
+// It is overwritten in place, which needs neither a free block nor a free inode. If the file is
+// missing, torn or out of date, the next start only has to check more.
 const (
 	AuditName    = "AUDITED"
 	auditVersion = 1
@@ -52,8 +52,9 @@ func parseAuditRecord(b []byte) (auditRecord, error) {
 	return r, d.Done()
 }
 
-// afterAudit returns the record in the bytes of that file, and the changes that it does not cover.
-// The record is zero unless it is one of this manifest.
+// afterAudit parses the content of the file AuditName. It returns the record, and the changes of
+// the manifest that the record does not cover. If the record is damaged or belongs to another
+// manifest, it returns a zero record and all changes.
 func (m manifest) afterAudit(file []byte) (auditRecord, tableChanges) {
 	r, err := parseAuditRecord(file)
 	if err != nil || r.length > uint64(len(m)) ||
@@ -63,23 +64,28 @@ func (m manifest) afterAudit(file []byte) (auditRecord, tableChanges) {
 	return r, m.changes(int(r.length))
 }
 
-// leavesDoubt reports whether there is a compaction among those changes.
+// leavesDoubt reports whether the changes after the audited part include a compaction. A rewritten
+// manifest shows no compactions, so without a record any table below level 0 counts as one.
 func (r auditRecord) leavesDoubt(later *tableChanges) bool {
 	return later.compactions > 0 || r.length == 0 && len(later.merged) > 0
 }
 
-// doubt is what speaks against a store whose compactions were not all audited, as those of earlier
-// releases are not.
+// doubt describes a store that has had compactions that were not audited, such as all compactions
+// of earlier releases.
 type doubt struct {
-	unaudited    bool
-	unrecorded   bool // there is no record of any audit
-	skippedTable bool // see manifest.skipsTable
+	// unaudited is true if there were such compactions.
+	unaudited bool
+	// unrecorded is true if the store has no file AuditName at all.
+	unrecorded bool
+	// skippedTable is true if the manifest has the trace of a lost table (see manifest.skipsTable).
+	skippedTable bool
 }
 
 // Unaudited reports whether the store has had compactions that were not audited.
 func (s *Store) Unaudited() bool { return s.audit.doubt.unaudited }
 
-// loadAudit audits the compactions since the last process did. Badger is not running yet.
+// loadAudit audits the compactions that the previous process has not. It returns an error for a
+// certain loss, and leaves other cases to SettleDoubt. Badger must not be running yet.
 func (s *Store) loadAudit() error {
 	now, err := readManifest(s.dir)
 	if err != nil {
@@ -90,6 +96,8 @@ func (s *Store) loadAudit() error {
 		return err
 	}
 	r, changes := now.afterAudit(b)
+	// interrupted is true if the previous process ended between the commit of a compaction and its
+	// audit.
 	interrupted := r.built > 0 && changes.compactions == 1
 	switch a := &s.audit; {
 	case interrupted && changes.outputs < int(r.built):
@@ -110,8 +118,8 @@ func (s *Store) loadAudit() error {
 	return nil
 }
 
-// verifyInputs verifies the inputs of a compaction whose audit a crash has prevented. They were
-// pinned, so one that cannot be opened was deleted after the audit.
+// verifyInputs verifies the inputs of a compaction whose audit a crash has prevented. The inputs
+// were pinned until the audit, so an input that cannot be opened was deleted after passing it.
 func verifyInputs(dir string, now manifest, ids []uint64) error {
 	for _, listed := range now.changes(0).listed {
 		if !slices.Contains(ids, listed.id) {
@@ -130,10 +138,11 @@ func lostTables(missing int) error {
 	return fmt.Errorf("a compaction could not create %d of its tables", missing)
 }
 
-// saveAudit makes the audit durable, with the number of tables that are about to be committed.
-// s.audit.mu is held, or badger is not running.
+// saveAudit durably writes the file AuditName, with the number of tables that are about to be
+// committed. The caller must hold s.audit.mu, unless badger is not running.
 func (s *Store) saveAudit(built int) {
 	a := &s.audit
+	// An unchecked or incomplete store must not be recorded as audited.
 	if a.doubt.unaudited || a.lost != nil || s.CheckPath() != nil {
 		return
 	}
@@ -151,10 +160,12 @@ func (s *Store) saveAudit(built int) {
 	}
 }
 
-// SettleDoubt checks a store with compactions that were not audited, or files without fingerprints,
-// before anything executes against it. The state hash proves the newest version of every element.
-// Nothing short of a replay proves results and older versions, so a trace of a loss is enough if
-// the log has all entries.
+// SettleDoubt checks a store that has unaudited compactions or files without fingerprints, before
+// any entry is executed on it. The argument wholeLog tells whether the log begins with entry 1.
+//
+// The state hash proves the newest version of every element. Only a replay could prove the results
+// and the older versions. So if the log has all entries, the mere trace of a loss is reported as
+// ErrDamaged, which leads to a rebuild. With a shortened log it causes a warning.
 func (s *Store) SettleDoubt(point *Point, wholeLog bool) error {
 	a := &s.audit
 	if err := s.checkState(point); err != nil || !a.doubt.unaudited {

@@ -8,14 +8,16 @@ import (
 	"github.com/dgraph-io/badger/v4/y"
 )
 
-// place is a position in badger's order: by key, and then the newest version first. With version 0
-// it is after all records of its key, and with wide set after all that begin with it.
+// place is a position in badger's order of records, which is by key and then with the newest
+// version first. With version 0, the position is after all records of its key. With wide set, it is
+// after all records whose keys begin with key.
 type place struct {
 	key     []byte
 	version uint64
 	wide    bool
 }
 
+// placeOf returns the position of a key as a table stores it, with its version appended.
 func placeOf(
 	stored []byte,
 ) place {
@@ -25,7 +27,9 @@ func placeOf(
 // placeAfter returns the place after all records whose keys have a prefix.
 func placeAfter(prefix []byte) place { return place{key: prefix, wide: true} }
 
-// compare orders a key with its version, as a table has it, relative to the place.
+// compare returns a negative number if a stored key with its version is before the position, and a
+// positive number if it is after it. It returns 0 at the position itself or, if wide is set, for
+// any key with the prefix.
 func (p place) compare(stored []byte) int {
 	key := y.ParseKey(stored)
 	if p.wide {
@@ -37,14 +41,16 @@ func (p place) compare(stored []byte) int {
 	return cmp.Compare(p.version, y.ParseTs(stored))
 }
 
-// blockCursor stands on the next block of a run of tables that a read has not verified.
+// blockCursor points to the next block of a run of tables that a read has not verified yet.
 type blockCursor struct {
-	tables []*tableCheck // the block is in the first; empty at the end
+	// tables is the rest of the run, and is empty at its end. block is the number of the block in
+	// tables[0].
+	tables []*tableCheck
 	block  int
 }
 
-// tablesFrom returns the tables of a run from the one in which badger looks for a place, and none
-// if that begins after end.
+// tablesFrom returns the tables of a run, beginning with the one in which badger looks for the
+// position from. It returns nil if that table begins after end.
 func tablesFrom(run []*tableCheck, from, end place) []*tableCheck {
 	i := sort.Search(len(run), func(i int) bool { return from.compare(run[i].last) >= 0 })
 	if i == len(run) || end.compare(run[i].first) > 0 {
@@ -53,9 +59,9 @@ func tablesFrom(run []*tableCheck, from, end place) []*tableCheck {
 	return run[i:]
 }
 
-// seek goes to the block of the first table in which badger begins to look for a place. The search
-// may pass through damaged entries. Its result is right if the two that enclose the place are
-// sound, and advance verifies both.
+// seek goes to the block of c.tables[0] in which badger begins to look for a position. The binary
+// search reads entries of the table's index without verifying them. Its result is right if the two
+// entries that enclose the position are sound, and advance verifies both.
 func (c *blockCursor) seek(p place) (err error) {
 	t := c.tables[0]
 	defer t.blame(&err)
@@ -67,8 +73,8 @@ func (c *blockCursor) seek(p place) (err error) {
 	return err
 }
 
-// advance verifies the blocks that begin at or before a place. It appends the first key of the next
-// one to b, or nothing at the end of the run.
+// advance verifies the blocks that begin at or before the position upto. It appends the first key
+// of the next block to b, or nothing at the end of the run.
 func (c *blockCursor) advance(upto place, b []byte) (next []byte, err error) {
 	for ; len(c.tables) > 0; c.tables, c.block = c.tables[1:], 0 {
 		if next, err = c.advanceInTable(upto, b); err != nil || len(next) > len(b) {
@@ -78,6 +84,7 @@ func (c *blockCursor) advance(upto place, b []byte) (next []byte, err error) {
 	return b, nil
 }
 
+// advanceInTable does the work of advance within c.tables[0].
 func (c *blockCursor) advanceInTable(upto place, b []byte) (next []byte, err error) {
 	t := c.tables[0]
 	defer t.blame(&err)
@@ -96,10 +103,11 @@ func (c *blockCursor) advanceInTable(upto place, b []byte) (next []byte, err err
 	return b, nil
 }
 
-// keyBytesInline is the length of a key with its version up to which verifying allocates nothing.
+// keyBytesInline is the longest key, with its version, for which verifying allocates no memory.
 const keyBytesInline = 128
 
-// verifyKey verifies all that decides what a lookup of a key at a version finds.
+// verifyKey verifies the Bloom filters, index entries and blocks that decide the result of a lookup
+// of a key at a version.
 func (set *tableSet) verifyKey(key []byte, version uint64) error {
 	at, hash := place{key: key, version: version}, y.Hash(key)
 	var buffer [keyBytesInline]byte
@@ -117,7 +125,8 @@ func (set *tableSet) verifyKey(key []byte, version uint64) error {
 			return err
 		}
 		next, err := c.advance(at, buffer[:0])
-		if err == nil && bytes.Equal(y.ParseKey(next), key) { // the version may begin that block
+		// The wanted version may be the first record of the next block, so verify that block too.
+		if err == nil && bytes.Equal(y.ParseKey(next), key) {
 			_, err = c.advance(placeOf(next), next[len(next):])
 		}
 		if err != nil {

@@ -13,15 +13,17 @@ import (
 	"juno/db/internal/references"
 )
 
-// indirectSpaces are the first bytes of keys that are read only through other records, or through
-// the history of balances. The secondary indexes are an exception.
+// indirectSpaces are the first bytes of the keys that Changes skips, because they are read only
+// through other records or through the history of balances. The secondary indexes share the byte of
+// spilled changes, but are not skipped.
 var indirectSpaces = []byte{
 	spaceSpill, spaceChunk, history.SpaceLinks, history.SpacePages, history.SpaceUnsealed,
 	spaceLastChunk,
 }
 
-// Changes iterates over all changes in a store but those of balances, by key and then newest first.
-// It reads spilled changes as readers do, so the result does not depend on where they lie.
+// Changes iterates over all changes in a store except the changes of balances, by key and then
+// newest first. It returns spilled changes under the key of their element, so the result does not
+// depend on which changes were spilled.
 type Changes struct {
 	s  *Store
 	it *iterator
@@ -30,15 +32,21 @@ type Changes struct {
 	Change
 	Err error
 
-	later  spills     // those after the current record, which come before its own
-	record Change     // the current one; its value is nil once it is returned
-	newer  juno.Index // version of the record before
+	// later reads the spilled changes that are newer than record, and so are returned before it.
+	later spills
+	// record is the current record under the element's own key. Its value is nil once it has been
+	// returned.
+	record Change
+	// newer is the index of the previous record of the same key, or the highest index if there is
+	// none.
+	newer juno.Index
 
-	// files are returned when the iterator has passed the keys before theirs, and then removed.
+	// files are the cursors of the sorted files. Their changes are returned when the iterator has
+	// passed the keys before them. A cursor is removed at its end.
 	files []*references.Cursor
 }
 
-// NewChanges returns the changes of the keys with a prefix. They must be closed.
+// NewChanges returns an iterator over the changes of the keys with a prefix. It must be closed.
 func (s *Store) NewChanges(prefix []byte) *Changes {
 	c := s.newRecordChanges(prefix)
 	for f, set := range s.files {
@@ -49,7 +57,7 @@ func (s *Store) NewChanges(prefix []byte) *Changes {
 	return c
 }
 
-// newRecordChanges returns those that are in badger.
+// newRecordChanges is like NewChanges, but leaves out the sorted files.
 func (s *Store) newRecordChanges(prefix []byte) *Changes {
 	c := &Changes{s: s}
 	c.later.s = s
@@ -101,7 +109,8 @@ func (c *Changes) Next() bool {
 	return true
 }
 
-// nextFiled goes to the next change in the sorted files, if it is their turn and there is one.
+// nextFiled goes to the next change in the sorted files. It reports false if badger still has
+// smaller keys, or if the files have no more changes.
 func (c *Changes) nextFiled() bool {
 	if c.it.Valid() && c.it.Item().Key()[0] < fileSets[0].prefix[0] {
 		return false
@@ -117,6 +126,8 @@ func (c *Changes) nextFiled() bool {
 	return false
 }
 
+// load makes a badger record the current record, and positions c.later at the spilled changes that
+// follow it.
 func (c *Changes) load(item item) error {
 	value, err := c.s.value(item, []byte{})
 	if err != nil || !isPlain(item) {
@@ -127,7 +138,8 @@ func (c *Changes) load(item item) error {
 		c.Key, c.newer = bytes.Clone(item.Key()), math.MaxUint64
 	}
 	c.record = Change{IndexOf(item.Version()), value}
-	if c.record.Index >= c.newer { // written twice, around a crash
+	// Skip a duplicate: the record was written before a crash, and again after it.
+	if c.record.Index >= c.newer {
 		c.record.Value = nil
 		return nil
 	}

@@ -11,30 +11,35 @@ import (
 	"juno/db/internal/history"
 )
 
-// Badger builds a table from values that do not fit one of its blocks in three times their memory,
-// and builds up to 26 tables at a time. A store therefore cuts long values into chunks,
+// Badger needs three times the memory of a value that does not fit one block to build a table with
+// it, and builds up to 26 tables at a time. A store therefore cuts long values into chunks, with
+// the keys
 //
 //	~ | version, inverted (8) | length of the value's key (uvarint) | that key | number (4)
 //
-// at the value's own version. Under its key lies its length (uvarint), marked with chunkedLastMeta.
+// and the version of the value itself. The value's own key holds only its length (uvarint), with
+// chunkedLastMeta as badger's user meta byte, here called the mark.
 //
-// A compaction rewrites all that lies between the first and the last key of a table. Chunks are the
-// last keys, and the newest come first, so that no old chunk lies between the records of one write.
+// A compaction rewrites everything between the first and the last key of a table. Chunks therefore
+// have the highest keys, with the newest first, so that no old chunk lies between the records of
+// one write.
 //
 // Earlier releases know only chunks under V, whose version is not inverted and whose mark is
-// chunkedMeta. There a single table makes a compaction rewrite all older chunks of a level. A store
-// that those releases can open uses that form while it has few chunks. Every store reads all forms.
+// chunkedMeta. In that form a single table makes a compaction rewrite all older chunks of a level.
+// A store that those releases can open uses that form as long as it has few chunks. Every store
+// reads both forms.
 const (
 	chunkBytes                   = 1000
 	chunkedMeta, chunkedLastMeta = 1, 2
 	// wholeBytesMax is the longest value that a store with large memtables does not cut.
 	wholeBytesMax = 16 << 10
-	// innerChunksBytesMax is how much one process writes under V.
+	// innerChunksBytesMax is the number of bytes that one process may write as chunks under V.
 	innerChunksBytesMax = 8 << 20
 )
 
-// chunkable reports whether a record is long. Pages of balances are made to fit a block. A record
-// has the same bytes whenever it is written, so chunks that a crash left fit it.
+// chunkable reports whether a record is to be cut into chunks. Pages of balances are not, because
+// they are made to fit a block. A record has the same bytes whenever it is written, so any chunks
+// that a crash has left are right for it.
 func (s *Store) chunkable(r *Record) bool {
 	return len(r.Value) > chunkBytes && r.Key[0] != history.SpacePages &&
 		(s.memTable <= SmallMemTableBytes || len(r.Value) > wholeBytesMax)
@@ -44,6 +49,7 @@ func isChunked(item item) bool {
 	return item.UserMeta() == chunkedMeta || item.UserMeta() == chunkedLastMeta
 }
 
+// chunkPrefix returns the common prefix of the keys of a value's chunks.
 func chunkPrefix(mark byte, key []byte, version uint64) []byte {
 	if mark == chunkedMeta {
 		return juno.AppendBytes(juno.AppendU64([]byte{spaceChunk}, version), key)
@@ -51,8 +57,9 @@ func chunkPrefix(mark byte, key []byte, version uint64) []byte {
 	return juno.AppendBytes(juno.AppendU64([]byte{spaceLastChunk}, ^version), key)
 }
 
-// chunkMark returns the form in which records are cut. Before the first chunk that earlier releases
-// would miss, it makes them refuse the store.
+// chunkMark returns the mark, and so the form, for the chunks of some records. Before the first
+// chunk under ~, which earlier releases would not find, it raises the store's version so that they
+// refuse it.
 func (s *Store) chunkMark(records []Record) (byte, error) {
 	if s.chunksLast.Load() {
 		return chunkedLastMeta, nil
@@ -68,7 +75,9 @@ func (s *Store) chunkMark(records []Record) (byte, error) {
 	}
 	held, err := s.Identity()
 	if err != nil || held == nil || held.Version < IdentityVersion {
-		return chunkedMeta, err // creation and migration end by writing the identity
+		// The store is being created or migrated. That ends by writing the identity, so the version
+		// cannot be raised now.
+		return chunkedMeta, err
 	}
 	if held.Version < IdentityVersionFenced &&
 		s.innerChunks.Add(int64(bytes)) <= innerChunksBytesMax {
@@ -81,8 +90,9 @@ func (s *Store) chunkMark(records []Record) (byte, error) {
 	return chunkedLastMeta, nil
 }
 
-// writeChunks writes the chunks of those records that this store cuts, and returns all records as
-// they are to be written, with their marks; nil if none is marked.
+// writeChunks writes the chunks of the long records. It returns all records as they must then be
+// written, with a length in place of each long value, and the mark of each. The marks are nil if no
+// record is long.
 func (s *Store) writeChunks(records []Record, mark byte) ([]Record, []byte, error) {
 	var chunks []Record
 	var marks []byte
@@ -107,7 +117,7 @@ func (s *Store) writeChunks(records []Record, mark byte) ([]Record, []byte, erro
 	return records, marks, s.send(chunks, nil)
 }
 
-// valueBytes returns the length of an item's value.
+// valueBytes returns the length of an item's value, also if the value is in chunks.
 func valueBytes(item item) int64 {
 	n := uint64(item.ValueSize())
 	if isChunked(item) {
@@ -117,7 +127,8 @@ func valueBytes(item item) int64 {
 	return int64(min(n, valueBytesMax))
 }
 
-// value returns a copy of an item's value, in the memory of b if that is enough.
+// value returns a copy of an item's value, which it assembles from its chunks if necessary. It uses
+// the memory of b if that is large enough.
 func (s *Store) value(item item, b []byte) ([]byte, error) {
 	if !isChunked(item) {
 		return item.ValueCopy(b)

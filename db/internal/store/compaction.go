@@ -8,22 +8,25 @@ import (
 )
 
 const (
-	// levelZeroSpare is how many tables may arrive while level 0 is compacted: one less than badger
-	// merges among themselves.
+	// levelZeroSpare is the number of tables that may arrive in level 0 while it is being
+	// compacted. With one more, badger would merge them among themselves.
 	levelZeroSpare = 3
-	// compactionLook is how often the levels are looked at, and compactionPatience how long a write
-	// waits for them at most.
+	// compactionLook is the interval at which the levels are checked. compactionPatience is the
+	// longest time that a write waits for a compaction.
 	compactionLook, compactionPatience = 20 * time.Millisecond, 30 * time.Second
 )
 
 // AwaitCompaction holds a write back while level 0 is nearly full and cannot be merged into the
-// level below. Badger would merge all of level 0 into one table instead, in memory.
+// level below. Badger would otherwise merge all of level 0 into one table, in memory. Closing
+// stopped, which may be nil, ends the wait.
 func (s *Store) AwaitCompaction(stopped <-chan struct{}) {
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	for begin := time.Now(); time.Since(s.compacted) >= compactionLook; {
 		levels := s.badger.Levels()
 		tables, behind := levels[0].NumTables, slices.ContainsFunc(levels[1:], overfull)
+		// The write may pass if level 0 has a spare place, unless level 0 is about to be due while
+		// a lower level is overfull too.
 		if tables < LevelZeroTables+levelZeroSpare && (tables < LevelZeroTables-1 || !behind) ||
 			time.Since(begin) > compactionPatience {
 			s.compacted = time.Now()
@@ -37,4 +40,5 @@ func (s *Store) AwaitCompaction(stopped <-chan struct{}) {
 	}
 }
 
+// overfull reports whether a level is due for a compaction.
 func overfull(l badger.LevelInfo) bool { return l.Score >= 1 }

@@ -14,19 +14,19 @@ import (
 	"juno/vfs"
 )
 
-// The files of badger's that hold what is durable: tables that never change, and the list of those
-// that count.
+// These name the files of badger that a copy needs: the tables, which never change, and the
+// manifest, which lists the current ones.
 const (
 	tableSuffix  = ".sst"
 	ManifestName = "MANIFEST"
 )
 
-// copiesMax bounds how often CopyTables begins again. A busy ledger writes a table every second or
-// so, and copying takes less than that unless the state is very large.
+// copiesMax is the largest number of attempts to copy a store. A busy ledger writes a table about
+// every second, and copying takes less than that unless the state is very large.
 const copiesMax = 5
 
-// Copy copies the tables and the references of a store that may be open elsewhere to a new
-// directory.
+// Copy copies the tables and the sorted files of a store to a new directory. The store may be open
+// in another process.
 func Copy(from, to string) error {
 	if err := copyListedTables(from, to); err != nil {
 		return err
@@ -34,7 +34,8 @@ func Copy(from, to string) error {
 	return copyReferences(from, to)
 }
 
-// copyReferences comes last, so that the files reach to every sync point that was copied.
+// copyReferences copies the sorted files. It must run after the tables are copied. Otherwise the
+// tables could contain a newer sync point than the sorted files do.
 func copyReferences(from, to string) error {
 	if err := references.Copy(from, to); err != nil {
 		return fmt.Errorf("db: copy %s: %w", from, errors.Join(err, os.RemoveAll(to)))
@@ -42,6 +43,8 @@ func copyReferences(from, to string) error {
 	return nil
 }
 
+// copyListedTables copies the tables and the manifest to a new directory. It begins again if the
+// manifest changes, or a table disappears, during the copy.
 func copyListedTables(from, to string) error {
 	var err error
 	for range copiesMax {
@@ -56,7 +59,8 @@ func copyListedTables(from, to string) error {
 		} else if same, errList := sameList(from, list); errList != nil {
 			return errList
 		} else if same {
-			// Damage that is found later would be copied again, and never lead to a rebuild.
+			// Make the copy verify all tables when it is opened. Damage that was found only later
+			// would never lead to a rebuild, because the next attempt would copy it again.
 			return demandVerification(to)
 		} else {
 			err = errors.New("it is written faster than it can be copied")
@@ -68,8 +72,9 @@ func copyListedTables(from, to string) error {
 	return fmt.Errorf("db: copy %s: %w", from, err)
 }
 
-// copyTables copies the list before the tables: those that it names are complete, and one that has
-// been merged into others since is missed afterwards.
+// copyTables makes one attempt to copy the tables, and returns the manifest that it has copied. It
+// copies the manifest before the tables, because a table is complete once the manifest lists it. If
+// a compaction deletes a table meanwhile, the caller finds that the manifest has changed.
 func copyTables(from, to string) (list []byte, err error) {
 	if err := checkFiles(from); err != nil {
 		return nil, err
@@ -103,13 +108,13 @@ func copyTables(from, to string) (list []byte, err error) {
 	return list, nil
 }
 
-// sameList reports whether the list of tables is still the one that was copied.
+// sameList reports whether the manifest in a directory still has the content list.
 func sameList(from string, list []byte) (bool, error) {
 	now, err := os.ReadFile(filepath.Join(from, ManifestName))
 	return bytes.Equal(now, list), err
 }
 
-// CopyFile copies a file; where the file system can share the blocks it does.
+// CopyFile copies a file to a new one. The two share their blocks if the file system supports that.
 func CopyFile(from, to string) error {
 	in, err := os.Open(from)
 	if err != nil {
@@ -124,9 +129,10 @@ func CopyFile(from, to string) error {
 	return errors.Join(err, out.Close())
 }
 
-// CopyViews copies a store as its readers see it, which is its tables alone. If it has memtable
-// files, because it is open or its process was killed, a second copy has those too, as its writer
-// sees it.
+// CopyViews copies a store into the directory scratch, and returns the paths of the copies. The
+// first copy is the store as its readers see it, without the memtables. If the store has memtable
+// files, because it is open or its process was killed, a second copy includes them, and is the
+// store as its writer sees it.
 func CopyViews(dir, scratch string) ([]string, error) {
 	tables, all := filepath.Join(scratch, "tables"), filepath.Join(scratch, "all")
 	if err := Copy(dir, tables); err != nil {
@@ -146,8 +152,8 @@ func CopyViews(dir, scratch string) ([]string, error) {
 	return nil, fmt.Errorf("db: copy %s: it is written faster than it can be copied", dir)
 }
 
-// copyWithMemTables reports false if the list of tables changed meanwhile. Otherwise the copy is
-// what a killed process would have left.
+// copyWithMemTables copies a store with its memtable files. It reports false if the list of tables
+// has changed meanwhile. Otherwise the copy is what a killed process would have left.
 func copyWithMemTables(from, to string) (bool, error) {
 	if err := copyListedTables(from, to); err != nil {
 		return false, err

@@ -13,8 +13,8 @@ import (
 	"juno/db/state"
 )
 
-// Element returns the value of an element right after the entry at index, and the index of the
-// entry that gave it that value; nil if it did not exist. The value must not be modified.
+// Element returns the value of an element right after the entry at, and the index of the entry that
+// gave it that value. The value is nil if the element did not exist. It must not be modified.
 func (s *Store) Element(key []byte, at juno.Index) (value []byte, changed juno.Index, err error) {
 	if s.overlay != nil {
 		return s.overlay.element(key, at)
@@ -30,32 +30,35 @@ func (s *Store) Element(key []byte, at juno.Index) (value []byte, changed juno.I
 	if err != nil || value == nil {
 		return nil, 0, err
 	}
+	// Newer changes may have been spilled to keys of their own (spill.go).
 	later := spills{s: s}
 	defer later.close()
 	c, err := later.latest(key, Change{IndexOf(found), value}, at)
 	return c.Value, c.Index, err
 }
 
-// manyVersions is from how many versions of a key on it is cheaper to seek to the next key than to
-// step over them: a seek costs about as much as two dozen steps.
+// manyVersions is the number of versions of a key at which seeking to the next key becomes cheaper
+// than stepping over them. A seek costs about as much as two dozen steps.
 const manyVersions = 24
 
-// Walk iterates over the newest versions of keys at an index, in byte order.
+// Walk iterates over keys in byte order, and returns the newest version of each as of an index.
 //
-// It asks badger for all versions and steps over the older ones itself: otherwise badger would,
-// one by one, even where an element has a thousand of them.
+// It asks badger for all versions and skips the older ones itself. Badger would step over them one
+// by one, even if an element has a thousand versions.
 type Walk struct {
 	s     *Store
 	at    juno.Index
 	it    *iterator
 	later spills
-	// At most one of these is set, in the place of it.
-	merge      *mergeWalk // where the store has an overlay
+	// At most one of these three is set, and the field it is then nil.
+	merge      *mergeWalk // for a store with an overlay
 	balances   *balanceCursor
 	references *references.Cursor
-	// refused is why there is no iterator.
+	// refused is the error that prevented the creation of the iterator.
 	refused error
 
+	// Key and Value are the current record, and are valid until the walk moves. Changed is the
+	// entry that wrote the value.
 	Key     []byte
 	Value   []byte
 	Changed juno.Index
@@ -83,7 +86,8 @@ type balanceCursor struct {
 	*history.Cursor
 }
 
-// NewRecordWalk returns a walk over what badger has under keys that begin with prefix.
+// NewRecordWalk returns a walk over badger's own records whose keys begin with prefix. It ignores
+// the history of balances and the sorted files.
 func (s *Store) NewRecordWalk(prefix []byte, at juno.Index) *Walk {
 	w := &Walk{s: s, at: at}
 	w.later.s = s
@@ -126,7 +130,8 @@ func (w *Walk) Seek(key []byte) (bool, error) {
 	return w.take()
 }
 
-// Next goes to the next key, and reports whether there is one. It begins at the first.
+// Next goes to the next key, and reports whether there is one. On a new walk it goes to the first
+// key.
 func (w *Walk) Next() (bool, error) {
 	if w.merge != nil {
 		return w.merge.next(w)
@@ -146,6 +151,7 @@ func (w *Walk) Next() (bool, error) {
 			return w.take()
 		}
 	}
+	// The key has many versions. Seek to the smallest key after it.
 	return w.Seek(append(bytes.Clone(w.Key), 0))
 }
 
@@ -160,7 +166,7 @@ func (w *Walk) nextBalance() (bool, error) {
 	return c != nil, err
 }
 
-// take reads the item that the iterator stands on.
+// take copies the iterator's current record into the walk, or a newer spilled change of its key.
 func (w *Walk) take() (bool, error) {
 	if !w.it.Valid() {
 		return false, w.it.err
@@ -179,7 +185,8 @@ func (w *Walk) take() (bool, error) {
 	return true, nil
 }
 
-// Scan calls yield for every element under prefix right after the entry at index, in byte order.
+// Scan calls yield for every element with a prefix as of the entry at, in byte order, until yield
+// returns false.
 func (s *Store) Scan(
 	prefix []byte, at juno.Index, yield func(key, value []byte, changed juno.Index) bool,
 ) error {
@@ -193,7 +200,8 @@ func (s *Store) Scan(
 	}
 }
 
-// ScanFrom is scan from a key on, which may stand before the first one with the prefix.
+// ScanFrom is like Scan, but begins at the key from, which may precede the first key with the
+// prefix.
 func (s *Store) ScanFrom(
 	prefix, from []byte, at juno.Index, yield func(key, value []byte) bool,
 ) error {
@@ -206,7 +214,8 @@ func (s *Store) ScanFrom(
 	return err
 }
 
-// Parsed reads an element and parses it; a zero T and false if it did not exist.
+// Parsed reads an element and parses it. It returns a zero T and false if the element did not
+// exist, and ErrDamaged if parse fails.
 func Parsed[T any](
 	s *Store, key []byte, at juno.Index, parse func([]byte) (T, error),
 ) (v T, found bool, err error) {
@@ -220,7 +229,7 @@ func Parsed[T any](
 	return v, true, nil
 }
 
-// KeyOfElement takes the key of an element from the store apart.
+// KeyOfElement parses the key of a stored element. A malformed key is ErrDamaged.
 func (s *Store) KeyOfElement(key []byte) (state.ElementKey, error) {
 	k, err := state.ParseKey(key)
 	if err != nil {
@@ -248,7 +257,7 @@ func (s *Store) KeyRecords(at juno.Index) ([]juno.KeyRecord, error) {
 	return all, err
 }
 
-// State is the state at a sync point.
+// State is the stored state right after an entry. It implements state.View.
 type State struct {
 	store *Store
 	at    juno.Index

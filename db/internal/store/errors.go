@@ -2,8 +2,8 @@ package store
 
 import "errors"
 
-// The errors of package db that the store, its views or a comparison return or look for. Package db
-// documents them.
+// These are the errors of package db that the store, its views or a comparison return or test for.
+// Package db documents them.
 var (
 	ErrCluster  = errors.New("db: belongs to another cluster")
 	ErrVersion  = errors.New("db: written by a newer version of Juno")

@@ -19,25 +19,29 @@ import (
 	"juno/vfs"
 )
 
-// Badger knows a file by its number alone, and numbers begin again after a rebuild. A well-formed
-// file from another time or place would pass all checksums. So the store records a fingerprint of
-// each table and memtable file, and compares them before badger runs. A table that differs is
-// damage. A file that has no fingerprint may be from a crash or an earlier release: then the state
-// must give its hash before it is used (Store.SettleDoubt).
+// Badger identifies a file by its number alone, and the numbers begin again after a rebuild. A
+// well-formed file from another time or another store would pass all checksums. The store therefore
+// records a fingerprint of each table and memtable file, and compares them before badger runs. A
+// table that differs from its fingerprint is damage. A file without a fingerprint may come from a
+// crash or from an earlier release. In that case the state must match its state hash before it is
+// used (see Store.SettleDoubt).
 
-// FingerprintsName is the file with the fingerprints: version (1), the number of tables (4), the
-// fields of a tablePrint for each, those of the memtable files, and a checksum.
+// FingerprintsName is the file with the fingerprints. It has the version (1), the number of tables
+// (4), the fields of a tablePrint for each table, the fingerprints of the memtable files, and a
+// checksum.
 //
-// Like AuditName it is overwritten in place, and one that is missing, torn or out of date only
-// makes the next start check more. It must be copied before the manifest.
+// Like AuditName it is overwritten in place. If it is missing, torn or out of date, the next start
+// only has to check more. It must be copied before the manifest, because a fingerprint of a table
+// that is newer than the manifest counts as damage.
 const (
 	FingerprintsName    = "FINGERPRINTS"
 	fingerprintsVersion = 1
 	fingerprintsTag     = "juno1/fingerprints"
 )
 
-// tablePrint identifies a table. An index does not depend on the values, so it takes the checksums
-// of all blocks too. An opening compares those only if the file has another modification time.
+// tablePrint is the fingerprint of a table. The checksum of the index does not depend on the
+// values, so it also has blocksSum, a checksum of all blocks. That is expensive to compute, and
+// Open compares it only if the file's modification time has changed.
 type tablePrint struct {
 	id, size, modified  uint64
 	indexSum, blocksSum uint32
@@ -58,7 +62,8 @@ func encodeFingerprints(f *fingerprints) []byte {
 	return juno.AppendSum(juno.AppendBytes(b, f.memTables), fingerprintsTag)
 }
 
-// parseFingerprints returns none for bytes that it cannot use.
+// parseFingerprints parses the content of that file. It returns no fingerprints if the content is
+// unusable.
 func parseFingerprints(b []byte) (f fingerprints) {
 	body, whole := juno.CutSum(b, fingerprintsTag)
 	if !whole {
@@ -79,13 +84,14 @@ func parseFingerprints(b []byte) (f fingerprints) {
 // recorder keeps the fingerprints up to date.
 type recorder struct {
 	mu sync.Mutex
-	// unknown are the files that had none when the store was opened. Nothing is recorded until they
-	// have been checked.
+	// unknown are the files that had no matching fingerprint when the store was opened. No
+	// fingerprints are written until the state has been checked (see checkState).
 	unknown []string
-	last    atomic.Pointer[fileEvents]
+	// last describes badger's files at the time when the fingerprints were last written.
+	last atomic.Pointer[fileEvents]
 }
 
-// fileEvents changes whenever badger's files do.
+// fileEvents is a value that changes whenever badger's set of files changes.
 type fileEvents struct {
 	tables           *tableSet
 	flushes, settled uint64
@@ -100,8 +106,8 @@ var (
 	errOldManifest = errors.New("it is older than the store, or belongs to another store")
 )
 
-// checkFingerprints returns an error for a file that is not the recorded one. Badger is not running
-// yet.
+// checkFingerprints returns an error if a table differs from its fingerprint, and notes the files
+// that have none. Badger must not be running yet.
 func (s *Store) checkFingerprints() error {
 	b, err := os.ReadFile(filepath.Join(s.dir, FingerprintsName))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -119,7 +125,8 @@ func (s *Store) checkFingerprints() error {
 			return err
 		}
 	}
-	// The tables alone are an earlier state. With a memtable, none before it may be missing.
+	// The tables without any memtable are a valid earlier state. But if there is a memtable, no
+	// earlier memtable may be missing, so all of them are compared together.
 	paths, memTables, err := memTablePrints(s.dir)
 	if !bytes.Equal(memTables, recorded.memTables) {
 		s.recorder.unknown = append(s.recorder.unknown, paths...)
@@ -127,7 +134,8 @@ func (s *Store) checkFingerprints() error {
 	return err
 }
 
-// byNumber returns the prints of the tables, or an error if the manifest is older than they are.
+// byNumber returns the fingerprints of the tables by their numbers. It returns an error if one of
+// them is newer than every table in the manifest.
 func (f fingerprints) byNumber(dir string, m manifest) (map[uint64]tablePrint, error) {
 	prints, newest := make(map[uint64]tablePrint), slices.Max(append(m.changes(0).created, 0))
 	for _, p := range f.tables {
@@ -139,6 +147,7 @@ func (f fingerprints) byNumber(dir string, m manifest) (map[uint64]tablePrint, e
 	return prints, nil
 }
 
+// checkPrint returns a *tableDamage if the table does not match a fingerprint.
 func (t *tableCheck) checkPrint(p tablePrint) error {
 	if uint64(t.size) != p.size || t.indexSum != p.indexSum {
 		return &tableDamage{t, errOtherTable}
@@ -154,7 +163,8 @@ func (t *tableCheck) checkPrint(p tablePrint) error {
 	return nil
 }
 
-// noteBlocksSum keeps the first sum of a table's blocks, and compares later ones with it.
+// noteBlocksSum records the first checksum of a table's blocks that it is given. It returns an
+// error if a later one differs.
 func (t *tableCheck) noteBlocksSum(sum uint32) error {
 	if !t.blocksSum.CompareAndSwap(nil, &sum) && *t.blocksSum.Load() != sum {
 		return errOtherTable
@@ -162,10 +172,12 @@ func (t *tableCheck) noteBlocksSum(sum uint32) error {
 	return nil
 }
 
-// blockEndBytes covers the checksum of a block and its length.
+// blockEndBytes is a length that covers the checksum at the end of a block, with the length of that
+// checksum.
 const blockEndBytes = 10
 
-// addBlock adds a block to the sum of those before it.
+// addBlock adds a block to the checksum of the blocks before it. An uncompressed block ends with
+// its own checksum, so only that end is added.
 func (t *tableCheck) addBlock(sum uint32, block []byte) uint32 {
 	if t.packedSums == nil {
 		block = block[max(len(block)-blockEndBytes, 0):]
@@ -173,8 +185,8 @@ func (t *tableCheck) addBlock(sum uint32, block []byte) uint32 {
 	return crc32.Update(sum, castagnoli, block)
 }
 
-// sumBlocks reads the file unless the sum of its blocks is known. The mapping would make all of it
-// resident.
+// sumBlocks computes t.blocksSum, unless it is known. It reads the file and not the mapping, which
+// would make the whole table resident in memory.
 func (t *tableCheck) sumBlocks() error {
 	if t.blocksSum.Load() != nil {
 		return nil
@@ -193,11 +205,11 @@ func (t *tableCheck) sumBlocks() error {
 	return t.noteBlocksSum(sum)
 }
 
-// memTableHeadBytes is the header of a memtable file, most of which is random.
+// memTableHeadBytes is the length of a memtable file's header, most of which is random.
 const memTableHeadBytes = 20
 
-// memTablePrints returns the memtable files, and a CRC-32C of each: of the header of the newest,
-// which is still written, and of the content of the others.
+// memTablePrints returns the paths of the memtable files, oldest first, and a CRC-32C of each. The
+// newest file is still being written, so only its header counts.
 func memTablePrints(dir string) (paths []string, prints []byte, err error) {
 	paths, err = filesOf(vfs.OS{}, dir, MemTableSuffix)
 	slices.SortFunc(paths, func(a, b string) int {
@@ -211,7 +223,8 @@ func memTablePrints(dir string) (paths []string, prints []byte, err error) {
 	return paths, prints, err
 }
 
-// sumMemTable stops at the zeros that fill the rest of the file.
+// sumMemTable returns the checksum of a memtable file or of its header. It stops at the zeros that
+// fill the rest of the file.
 func sumMemTable(path string, headOnly bool) (sum uint32, err error) {
 	f, err := os.Open(path)
 	if err != nil {
@@ -235,8 +248,8 @@ func sumMemTable(path string, headOnly bool) (sum uint32, err error) {
 	}
 }
 
-// noticeFiles records the fingerprints if badger's files have changed, unless that is being done.
-// Most calls make no system call.
+// noticeFiles writes the fingerprints if badger's files have changed, unless another goroutine is
+// writing them. Most calls make no system call.
 func (s *Store) noticeFiles() {
 	r := &s.recorder
 	if s.noticeTables() != nil {
@@ -244,21 +257,24 @@ func (s *Store) noticeFiles() {
 	}
 	if last := r.last.Load(); (last == nil || *last != s.tables.events()) && r.mu.TryLock() {
 		defer r.mu.Unlock()
-		_ = s.writeFingerprints() // the next start checks more
+		// After an error, the next start only has to check more.
+		_ = s.writeFingerprints()
 	}
 }
 
-// recordLastFiles makes the fingerprints of a store durable that badger has closed. A memtable file
-// that is still there is not its own.
+// recordLastFiles writes and syncs the fingerprints after badger has closed. It records no memtable
+// file, because any that exists then was not written by this store.
 func (s *Store) recordLastFiles() {
 	s.recorder.mu.Lock()
 	defer s.recorder.mu.Unlock()
 	if s.writeFingerprints() == nil {
-		_ = syncFile(filepath.Join(s.dir, FingerprintsName)) // the next start checks more
+		// After an error, the next start only has to check more.
+		_ = syncFile(filepath.Join(s.dir, FingerprintsName))
 	}
 }
 
-// writeFingerprints does not sync. s.recorder.mu is held.
+// writeFingerprints writes the file FingerprintsName without syncing it. The caller must hold
+// s.recorder.mu.
 func (s *Store) writeFingerprints() (err error) {
 	s.recorder.last.Store(new(s.tables.events()))
 	if s.memory != nil {
@@ -268,7 +284,9 @@ func (s *Store) writeFingerprints() (err error) {
 		return err
 	}
 	var now fingerprints
-	if !s.released.Load() { // before the tables, among which is a memtable that is gone
+	// Read the memtables before the tables. A memtable that is flushed in between is then among the
+	// tables.
+	if !s.released.Load() {
 		if _, now.memTables, err = memTablePrints(s.dir); err != nil {
 			return err
 		}
@@ -290,10 +308,11 @@ func (s *Store) writeFingerprints() (err error) {
 	return errors.Join(err, f.Truncate(int64(n)), f.Close())
 }
 
-// unknownNamed is how many files without a fingerprint an error names.
+// unknownNamed is the largest number of files without a fingerprint that an error names.
 const unknownNamed = 8
 
-// nameUnknown adds to damage that is found while opening the files that may have caused it.
+// nameUnknown adds the files without a fingerprint to an ErrDamaged that was found while opening
+// the store, because they may have caused it.
 func (s *Store) nameUnknown(err error) error {
 	unknown := s.recorder.unknown
 	if !errors.Is(err, ErrDamaged) || len(unknown) == 0 {
@@ -303,8 +322,9 @@ func (s *Store) nameUnknown(err error) error {
 		len(unknown), strings.Join(unknown[max(len(unknown)-unknownNamed, 0):], ", "))
 }
 
-// checkState returns an error if a store that is in doubt does not give the hash of its sync point.
-// Otherwise its files are recorded from now on.
+// checkState recomputes the state hash of the sync point if the store has unaudited compactions or
+// files without a fingerprint. It returns an error if the hash differs. Otherwise the fingerprints
+// of all files are recorded from then on.
 func (s *Store) checkState(point *Point) error {
 	r := &s.recorder
 	if len(r.unknown) == 0 && !s.Unaudited() {
@@ -316,6 +336,7 @@ func (s *Store) checkState(point *Point) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.unknown = nil
-	_ = s.writeFingerprints() // the next start checks more
+	// After an error, the next start only has to check more.
+	_ = s.writeFingerprints()
 	return nil
 }

@@ -16,10 +16,13 @@ type Change struct {
 
 // BalanceHistory iterates over the changes of one balance.
 type BalanceHistory struct {
-	Key        []byte
-	Count      uint64 // of changes
-	committed  *history.Timeline
-	pending    []Record // of an overlay, until they are returned
+	Key []byte
+	// Count is the number of changes in the range.
+	Count     uint64
+	committed *history.Timeline
+	// pending are the uncommitted changes from overlays that have not been returned yet, oldest
+	// first.
+	pending    []Record
 	Descending bool
 }
 
@@ -28,6 +31,7 @@ func (s *Store) NewHistory(
 	key []byte, from, to juno.Index, descending bool,
 ) (*BalanceHistory, error) {
 	h := &BalanceHistory{Key: key, Descending: descending}
+	// Each value of a balance has a change counter, so two reads give the number of changes.
 	if from < to {
 		newest, changed, err := s.Element(key, to-1)
 		if err != nil {
@@ -65,9 +69,12 @@ func (h *BalanceHistory) Next() (c Change, ok bool, err error) {
 	return c, true, nil
 }
 
-// Versions appends the wanted versions in [from, to) of an element that is neither a balance nor in
-// sorted files, newest first. wanted becomes true at most once: what comes after the wanted ones is
-// not read.
+// Versions appends the versions of an element that the entries [from, to) wrote, newest first. The
+// element must be neither a balance nor in sorted files.
+//
+// If wanted is not nil, it selects versions. The wanted versions must be consecutive, because
+// Versions stops at the first unwanted version after a wanted one. Spilled changes are appended
+// without asking wanted.
 func (s *Store) Versions(
 	all []Change, key []byte, from, to juno.Index, wanted func(Change) bool,
 ) ([]Change, error) {
@@ -102,7 +109,7 @@ func (s *Store) Versions(
 		switch {
 		case c.Index < from:
 			return all, it.err
-		case c.Index >= to: // written twice, around a crash
+		case c.Index >= to: // a duplicate, written before a crash and again after it
 		case wanted == nil || wanted(c):
 			met, all = true, append(all, c)
 		case met:

@@ -6,19 +6,20 @@ import (
 	"juno"
 )
 
-// Versions of a store. An older one is migrated when it is opened (migrate.go), and older programs
-// refuse it from then on.
+// These are the versions of a store's format. A store before IdentityVersion is migrated when it is
+// opened (migrate.go). The later versions are set when the store first needs them. A release
+// refuses a store whose version it does not know.
 const (
 	identityVersionFirst = 1
 	IdentityVersion      = 4
 	// IdentityVersionFenced is version 4 that may have chunks under ~, or rules that earlier
-	// releases do not know. See Store.chunkMark and Ledger.fence.
+	// releases do not know. See Store.chunkMark, and Ledger.fence in package db.
 	IdentityVersionFenced = 5
-	// IdentityVersionReferences is version 5 with references, which are in files of their own. A
-	// program that looked for them in badger would take each for unused.
+	// IdentityVersionReferences is version 5 with references in sorted files. A release that looked
+	// for them in badger would consider every reference unused.
 	IdentityVersionReferences = 6
 	// IdentityVersionHold is version 6 under juno.RulesHold (see Ledger.fence), or with pending
-	// entries in files of their own.
+	// entries in sorted files.
 	IdentityVersionHold = 7
 	// IdentityVersionParties is version 7 under juno.RulesParties (see Ledger.fence).
 	IdentityVersionParties = 8
@@ -26,7 +27,8 @@ const (
 	identityVersionNewest = IdentityVersionParties
 )
 
-// Identity says what ledger a store is of. Bytes: version (1), cluster (32), base position (40).
+// Identity is the record that names the format of a store and the ledger that it belongs to. Its
+// bytes are the version (1), the cluster (32) and the position of the base (40).
 type Identity struct {
 	Version byte
 	Cluster juno.ClusterID
@@ -38,7 +40,8 @@ func AppendIdentity(b []byte, id *Identity) []byte {
 	return juno.AppendPos(append(append(b, id.Version), id.Cluster[:]...), id.Base)
 }
 
-// Identity returns what the store is of, nil if it is empty.
+// Identity returns the identity of the store, or nil if the store is empty. It returns ErrVersion
+// for a store of a newer release.
 func (s *Store) Identity() (*Identity, error) {
 	value, _, err := s.Get(KeyIdentity, 1)
 	if err != nil || value == nil {
@@ -60,13 +63,18 @@ func (s *Store) Identity() (*Identity, error) {
 	return id, nil
 }
 
-// upgrade makes a store of an older version one of the newest. It is durable before anything is
-// written in the newer form. A crash before leaves the older version, which is as good. Badger may
-// show the older record again, after it has merged tables: then this is done again, and only an
-// older program would be misled that is used on the store after that.
+// upgrade raises a store of an older version to IdentityVersion. That must be durable before the
+// store depends on records in the newer form. A crash before then leaves the older version, which
+// is still valid.
+//
+// Both identities have the same badger version, so badger may show the older one again after a
+// compaction. The upgrade is then repeated at the next start. Only an older release that opened the
+// store in between would be misled.
 func (s *Store) upgrade(held *Identity) error { return s.Raise(held, IdentityVersion) }
 
-// Raise makes a newer version of the identity durable, so that older programs refuse the store.
+// Raise durably raises the version of the store, so that older releases refuse it. The argument
+// held is the identity as the caller has read it. Raise does nothing if the store already has at
+// least that version.
 func (s *Store) Raise(held *Identity, version byte) error {
 	s.raising.Lock()
 	defer s.raising.Unlock()
@@ -74,7 +82,8 @@ func (s *Store) Raise(held *Identity, version byte) error {
 		return nil
 	}
 	if now, err := s.Identity(); err != nil || now != nil && now.Version >= version {
-		return err // by another goroutine, perhaps further
+		// Another goroutine may have raised the version meanwhile, perhaps further.
+		return err
 	}
 	held.Version = version
 	if err := s.Write([]Record{{KeyIdentity, AppendIdentity(nil, held), 1}}); err != nil {
@@ -83,7 +92,8 @@ func (s *Store) Raise(held *Identity, version byte) error {
 	return s.Sync()
 }
 
-// Settle ends a creation: the identity and the first sync point appear when all else is durable.
+// Settle ends the creation of a store. It writes the identity and the first sync point only after
+// everything else is durable, so a store that has both is complete.
 func (s *Store) Settle(id *Identity, point Point) (*Identity, Point, error) {
 	err := s.Sync()
 	if err == nil {

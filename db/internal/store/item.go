@@ -14,23 +14,25 @@ type item interface {
 	ValueCopy(buffer []byte) ([]byte, error)
 }
 
-// isPlain reports whether a record uses none of badger's features that a store leaves alone.
+// isPlain reports whether a record is of the only kind that a store writes: it has a version above
+// 0, and is not deleted, does not expire and does not discard earlier versions.
 func isPlain(record item) bool {
-	own, ok := record.(*badger.Item) // a cursor returns only plain lent ones
+	// A lentItem is always plain, because runCursor.goTo refuses any other record.
+	own, ok := record.(*badger.Item)
 	return !ok || own.Version() != 0 && !own.IsDeletedOrExpired() && own.ExpiresAt() == 0 &&
 		!own.DiscardEarlierVersions()
 }
 
-// lentItem is a record of a lentTable.
+// lentItem is a record that was read from another store's table (see lentTable).
 type lentItem struct {
 	stored []byte // the key with its version
 	value  y.ValueStruct
 }
 
-// transactionBits are the only flags of badger's that a plain record may have.
+// transactionBits are the only flags of badger that a plain record may have.
 const transactionBits = 3 << 6
 
-// set takes a record as a block has it, and reports whether it is plain.
+// set decodes a record from its key and value in a block, and reports whether it is plain.
 func (r *lentItem) set(stored, value []byte) bool {
 	r.stored = stored
 	r.value.Decode(value)

@@ -8,33 +8,43 @@ import (
 	"github.com/dgraph-io/badger/v4/y"
 )
 
-// rawIterator is an iterator of badger's with its transaction. It skips what is damaged.
+// rawIterator is a badger iterator with its transaction. It silently skips damaged blocks.
 type rawIterator struct {
 	*badger.Iterator
 	txn *badger.Txn
 }
 
-// Close releases both.
+// Close releases the iterator and its transaction.
 func (it *rawIterator) Close() {
 	it.Iterator.Close()
 	it.txn.Discard()
 }
 
-// iterator shows a record only after it has verified the blocks of all tables from where it was
-// sought up to that record, and its end after those up to the end of its prefix. Badger has read
-// each of them by then.
+// iterator is a badger iterator that cannot skip damage unnoticed. Before it shows a record, it
+// verifies the blocks of all tables from the position of the last seek up to that record. Before it
+// reports its end, it verifies the blocks up to the end of its prefix. Badger has read each of
+// these blocks by then.
 type iterator struct {
-	raw     rawIterator
-	s       *Store
-	set     *tableSet
+	raw rawIterator
+	s   *Store
+	// set has the tables that the iterator began with.
+	set *tableSet
+	// version is the newest version that the iterator shows.
 	version uint64
-	end     place
-	err     error      // why it is not valid
-	merge   *loanMerge // nil in a store without a loan
+	// end is the position after the last record that it may show.
+	end place
+	// err is the error that has ended the iteration, or nil.
+	err error
+	// merge adds the records of the store's loan. It is nil in a store without one.
+	merge *loanMerge
 
+	// cursors has the next unverified block of each run of tables.
 	cursors []blockCursor
-	horizon []byte // the least first key of the blocks of the cursors; empty if there is none
+	// horizon is the least first key of those blocks, or empty if there are none. Nothing needs to
+	// be verified until badger reaches it.
+	horizon []byte
 
+	// These arrays save allocations for the cursors, the horizon and a temporary key.
 	inlineCursors [LevelZeroTables + 8]blockCursor
 	inlineKeys    [2][keyBytesInline]byte
 }
@@ -47,15 +57,15 @@ func (s *Store) iterate(version uint64, o badger.IteratorOptions) (*iterator, er
 	})
 }
 
-// iterateKey is iterate over all versions of one key.
+// iterateKey returns an iterator over the versions of one key, up to a version. It must be closed.
 func (s *Store) iterateKey(key []byte, version uint64) (*iterator, error) {
 	return s.iterateBy(place{key: key}, version, true, func(txn *badger.Txn) *badger.Iterator {
 		return txn.NewKeyIterator(key, badger.IteratorOptions{})
 	})
 }
 
-// iterateBy is iterate for an iterator that open makes. An iterator keeps the tables that it began
-// with, so they need to be whole only then.
+// iterateBy wraps the badger iterator that open creates. An iterator keeps the tables that it began
+// with, so they need to be complete only at this moment.
 func (s *Store) iterateBy(
 	end place, version uint64, allVersions bool, open func(*badger.Txn) *badger.Iterator,
 ) (*iterator, error) {
@@ -72,7 +82,9 @@ func (s *Store) iterateBy(
 	}
 	if err != nil {
 		if it.raw.Iterator != nil {
-			it.raw.Iterator.Close() // not the transaction: it may count one that was never made
+			// The transaction is not discarded, because it may have counted an iterator that was
+			// never created.
+			it.raw.Iterator.Close()
 		}
 		return nil, err
 	}
@@ -86,7 +98,8 @@ func (s *Store) iterateBy(
 // Close releases the iterator.
 func (it *iterator) Close() { it.raw.Close() }
 
-// Valid reports whether the iterator stands on a record. If not, err says whether it is at its end.
+// Valid reports whether the iterator is positioned at a record. If it is not, it.err is nil at the
+// regular end.
 func (it *iterator) Valid() bool {
 	if it.merge != nil {
 		return it.err == nil && it.merge.shown != nil
@@ -94,7 +107,7 @@ func (it *iterator) Valid() bool {
 	return it.err == nil && it.raw.Valid()
 }
 
-// Item returns the record, until the iterator moves.
+// Item returns the current record, which is valid until the iterator moves.
 func (it *iterator) Item() item {
 	if it.merge != nil {
 		return it.merge.shown
@@ -115,7 +128,8 @@ func (it *iterator) Seek(key []byte) {
 	if len(key) == 0 {
 		from.key = it.end.key
 	}
-	// The indexes come first, because badger ends the process at some damage to them.
+	// Verify the entries of the tables' indexes before badger seeks, because some damage to them
+	// makes badger end the process.
 	it.cursors = it.cursors[:0]
 	for _, run := range it.set.runs {
 		c := blockCursor{tables: tablesFrom(run, from, it.end)}
@@ -134,7 +148,8 @@ func (it *iterator) Seek(key []byte) {
 	}
 }
 
-// begin seeks with a cursor. An iterator over one key leaves out a table by its Bloom filter.
+// begin positions a cursor at from. For an iterator over one key, it empties the cursor instead if
+// the Bloom filter of the table excludes that key.
 func (it *iterator) begin(c *blockCursor, from place) error {
 	if !it.end.wide {
 		excluded, err := c.tables[0].excludes(y.Hash(it.end.key))
@@ -157,6 +172,7 @@ func (it *iterator) Next() {
 	}
 }
 
+// nextOwn goes to the next record in the store's own badger, ignoring a loan.
 func (it *iterator) nextOwn() {
 	if it.err = cmp.Or(it.err, it.s.verifier.err()); it.err != nil {
 		return
@@ -168,7 +184,7 @@ func (it *iterator) nextOwn() {
 	}
 }
 
-// reached returns up to where badger says that there is no other record.
+// reached returns badger's position. Badger claims that it has skipped no record before it.
 func (it *iterator) reached() place {
 	if !it.raw.Valid() {
 		return it.end
@@ -177,7 +193,8 @@ func (it *iterator) reached() place {
 	return place{key: item.Key(), version: item.Version()}
 }
 
-// verify advances the cursors to where badger stands. After a panic it looks for the cause.
+// verify verifies the blocks up to badger's position, and sets the next horizon. If badger has
+// panicked, it verifies the blocks up to the iterator's end, to find the cause.
 func (it *iterator) verify(panicked error) {
 	upto := it.end
 	if panicked == nil {
@@ -200,8 +217,9 @@ func (it *iterator) verify(panicked error) {
 	}
 }
 
-// passes reports whether a cursor has found nothing. Otherwise it sets err, or moves the cursor
-// past a table that badger has deleted: the iterator would have kept one of its own.
+// passes reports whether the verification by a cursor has found no error. Otherwise it moves the
+// cursor to its next table, and sets it.err unless badger has deleted the table. Badger deletes no
+// table that an iterator uses, so this iterator does not read a deleted one.
 func (it *iterator) passes(c *blockCursor, found error) bool {
 	if found == nil {
 		return true

@@ -14,12 +14,15 @@ import (
 	"github.com/dgraph-io/badger/v4/y"
 )
 
-// lentSet is the open tables of another store, as one manifest lists them. It never changes.
+// lentSet has the open tables of another store, as one version of its manifest lists them. A set is
+// never modified.
 type lentSet struct {
 	manifest manifest
-	prints   map[uint64]tablePrint
-	tables   map[uint64]*lentTable
-	// runs are in badger's order: of equal records, that of the first run counts.
+	// prints and tables have the fingerprints and the open tables, by the number of the table.
+	prints map[uint64]tablePrint
+	tables map[uint64]*lentTable
+	// runs are in badger's order of precedence: of two records with the same key and version, the
+	// one in the earlier run counts.
 	runs [][]*lentTable
 }
 
@@ -31,8 +34,9 @@ var (
 // listingPause is the time between two attempts to open the tables.
 const listingPause = 5 * time.Millisecond
 
-// openLentSet opens the tables of a store, and shares those that an earlier set has. It tries again
-// while the writer is between a compaction and its audit, or removes a table first.
+// openLentSet opens the tables of a store, and reuses the ones that an earlier set has open. It
+// tries again, up to attempts times, if the writer is between a compaction and its audit, or
+// changes the manifest before all tables are open.
 func openLentSet(dir string, earlier *lentSet, attempts int) (*lentSet, error) {
 	for {
 		set := &lentSet{tables: make(map[uint64]*lentTable)}
@@ -54,7 +58,8 @@ func openLentSet(dir string, earlier *lentSet, attempts int) (*lentSet, error) {
 	}
 }
 
-// readLists reads the manifest last, so that the other files describe no later one.
+// readLists reads the fingerprints, the audit record and the manifest. It reads the manifest last,
+// so that the other two files cannot describe a newer manifest.
 func (set *lentSet) readLists(dir string) error {
 	if err := checkFiles(dir); err != nil {
 		return err
@@ -63,7 +68,8 @@ func (set *lentSet) readLists(dir string) error {
 	if err != nil {
 		return err
 	}
-	audit, _ := os.ReadFile(filepath.Join(dir, AuditName)) // without it, nothing is audited
+	// Without this file, no compaction counts as audited.
+	audit, _ := os.ReadFile(filepath.Join(dir, AuditName))
 	if set.manifest, err = readManifest(dir); err != nil {
 		return err
 	}
@@ -77,6 +83,8 @@ func (set *lentSet) readLists(dir string) error {
 	return err
 }
 
+// openTables opens the tables that the manifest lists, compares them with their fingerprints, and
+// groups them into runs.
 func (set *lentSet) openTables(dir string, earlier *lentSet) (err error) {
 	changes := set.manifest.changes(0)
 	for id, listed := range changes.remaining() {
@@ -97,6 +105,8 @@ func (set *lentSet) openTables(dir string, earlier *lentSet) (err error) {
 	}
 	all := slices.SortedFunc(maps.Values(set.tables), compareTables)
 	for i, t := range all {
+		// Each table of level 0 is a run of its own. The tables of any other level form one run,
+		// and must not overlap.
 		if i == 0 || t.level == 0 || t.level != all[i-1].level {
 			set.runs = append(set.runs, nil)
 		} else if y.CompareKeys(all[i-1].last, t.first) >= 0 {
@@ -108,7 +118,8 @@ func (set *lentSet) openTables(dir string, earlier *lentSet) (err error) {
 	return nil
 }
 
-// compareTables orders tables by level: level 0 from the newest on, and the others by their keys.
+// compareTables orders tables by level. Within level 0 the newest table comes first, and within
+// other levels the lowest keys.
 func compareTables(a, b *lentTable) int {
 	if a.level == 0 && b.level == 0 {
 		return cmp.Compare(b.id, a.id)
@@ -116,6 +127,7 @@ func compareTables(a, b *lentTable) int {
 	return cmp.Or(cmp.Compare(a.level, b.level), y.CompareKeys(a.first, b.first))
 }
 
+// closeExcept closes the tables that the set does not share with kept.
 func (set *lentSet) closeExcept(kept *lentSet) {
 	for id, t := range set.tables {
 		if kept.tables[id] != t {
@@ -124,7 +136,8 @@ func (set *lentSet) closeExcept(kept *lentSet) {
 	}
 }
 
-// verify reads all tables, or else those that were modified after their fingerprint was taken.
+// verify reads and verifies whole tables. Unless all is true, it skips the tables that have not
+// been modified since their fingerprint was taken.
 func (set *lentSet) verify(all bool) error {
 	for id, t := range set.tables {
 		p, known := set.prints[id]
@@ -142,7 +155,7 @@ func (set *lentSet) verify(all bool) error {
 	return nil
 }
 
-// first returns the first record between two places, or nil.
+// first returns the first record between two positions, or nil.
 func (set *lentSet) first(from, end place) (least *lentItem, _ error) {
 	var c runCursor
 	for _, run := range set.runs {
@@ -161,7 +174,8 @@ func (set *lentSet) get(key []byte, version uint64) (*lentItem, error) {
 	return set.first(place{key: key, version: version}, place{key: key})
 }
 
-// precedes reports whether the cursor is before a record, which may be nil, and not after a place.
+// precedes reports whether the cursor is at a record that is not after end, and that comes before
+// other, which may be nil.
 func (c *runCursor) precedes(other *lentItem, end place) bool {
 	return len(c.tables) > 0 && end.compare(c.stored) <= 0 &&
 		(other == nil || y.CompareKeys(c.stored, other.stored) < 0)

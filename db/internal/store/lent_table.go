@@ -18,22 +18,29 @@ import (
 	"juno/vfs"
 )
 
-// lentTable reads an uncompressed table that another process may empty at any time. So it maps
-// nothing, and uses only bytes that it has verified in its own memory. tableCheck has the format.
-// It is safe for concurrent use. Bytes with a right checksum and no meaning make it panic.
+// lentTable reads an uncompressed table of another process, which may truncate the file at any
+// time. It therefore maps nothing, and uses only bytes that it has verified in its own memory. The
+// comment of tableCheck describes the format.
+//
+// A lentTable is safe for concurrent use. Malformed bytes with a correct checksum make its methods
+// panic, so they are called through guarded.
 type lentTable struct {
 	listedTable
 	file        *os.File
 	info        os.FileInfo
-	first, last []byte // keys, with versions
-	indexAt     int64
-	indexSum    uint32 // of the file from indexAt on
-	// cachedIndex is weak, because the indexes of all tables grow with the history.
+	first, last []byte // the first and the last key, each with its version
+	// indexAt is the offset of the index, and indexSum is the checksum of the file from there on.
+	indexAt  int64
+	indexSum uint32
+	// cachedIndex is a weak pointer, because the total size of all tables' indexes grows with the
+	// history.
 	cachedIndex atomic.Pointer[weak.Pointer[fb.TableIndex]]
+	// cachedBlock is the block that was read last.
 	cachedBlock atomic.Pointer[lentBlock]
 }
 
-// tableEndBytes covers the length of an index, its checksum, and the length of that.
+// tableEndBytes is a length that covers the end of a table: the length of the index, its checksum,
+// and the length of that checksum.
 const tableEndBytes = 4 + blockEndBytes
 
 func openLentTable(dir string, listed listedTable) (*lentTable, error) {
@@ -51,7 +58,7 @@ func openLentTable(dir string, listed listedTable) (*lentTable, error) {
 	return t, nil
 }
 
-// guarded returns the error or the panic of a read.
+// guarded calls read, and returns its error or its panic.
 func guarded(read func() error) (err error) {
 	if panicked := catch(func() { err = read() }); panicked != nil {
 		return panicked
@@ -59,6 +66,7 @@ func guarded(read func() error) (err error) {
 	return err
 }
 
+// load locates the index from the end of the file, and reads the first and the last key.
 func (t *lentTable) load() (err error) {
 	if t.info, err = t.file.Stat(); err != nil {
 		return err
@@ -102,6 +110,8 @@ func (t *lentTable) read(offset, length int64) ([]byte, error) {
 	return b, nil
 }
 
+// readIndex reads and verifies the index. It also returns the checksum of the file from the index
+// on.
 func (t *lentTable) readIndex() (_ *fb.TableIndex, sum uint32, _ error) {
 	tail, err := t.read(t.indexAt, t.info.Size()-t.indexAt)
 	if err != nil {
@@ -115,6 +125,7 @@ func (t *lentTable) readIndex() (_ *fb.TableIndex, sum uint32, _ error) {
 	return fb.GetRootAsTableIndex(index, 0), crc32.Checksum(tail, castagnoli), nil
 }
 
+// index returns the index, and reads it again if the garbage collector has freed it.
 func (t *lentTable) index() (*fb.TableIndex, error) {
 	if index := t.cachedIndex.Load().Value(); index != nil {
 		return index, nil
@@ -130,6 +141,7 @@ func (t *lentTable) index() (*fb.TableIndex, error) {
 	return index, nil
 }
 
+// block returns the verified block with a number.
 func (t *lentTable) block(index *fb.TableIndex, number int) (*lentBlock, error) {
 	if b := t.cachedBlock.Load(); b != nil && b.number == number {
 		return b, nil
@@ -147,7 +159,7 @@ func (t *lentTable) block(index *fb.TableIndex, number int) (*lentBlock, error) 
 	return b, nil
 }
 
-// verify reads all blocks, and returns their sum for a tablePrint.
+// verify reads and verifies all blocks, and returns the blocksSum of the table's fingerprint.
 func (t *lentTable) verify() (sum uint32, err error) {
 	index, err := t.index()
 	if err != nil {
@@ -163,15 +175,16 @@ func (t *lentTable) verify() (sum uint32, err error) {
 	return sum, nil
 }
 
-// lentBlock is a verified block: its records, their offsets (4 each) and their number (4). A record
-// is how many bytes its key shares with the first one (2), how many follow (2), those bytes, and
-// the value. Badger writes the offsets and those lengths in the byte order of the machine.
+// lentBlock is a verified block. A block consists of its records, their offsets (4 bytes each) and
+// their number (4). A record has the number of bytes that its key shares with the block's first key
+// (2), the number of bytes that follow (2), those bytes, and the value. Badger writes the offsets
+// and these two lengths in the byte order of the machine.
 type lentBlock struct {
 	number                          int
 	stored, data, offsets, firstKey []byte
 }
 
-// parseBlock returns nil if the checksum is wrong.
+// parseBlock parses a block as it is stored. It returns nil if the checksum is wrong.
 func parseBlock(stored []byte, number int) *lentBlock {
 	body, checksum := cutLast(stored)
 	if body == nil || !hasChecksum(body, checksum) {
@@ -187,7 +200,8 @@ func parseBlock(stored []byte, number int) *lentBlock {
 
 func (b *lentBlock) records() int { return len(b.offsets) / 4 }
 
-// record returns a key with its version, in the memory of buffer, and its encoded value.
+// record returns the key of the i-th record with its version, in the memory of buffer, and its
+// encoded value.
 func (b *lentBlock) record(i int, buffer []byte) (key, value []byte) {
 	order, r := binary.NativeEndian, b.data
 	if i+1 < b.records() {
@@ -198,17 +212,20 @@ func (b *lentBlock) record(i int, buffer []byte) (key, value []byte) {
 	return append(append(buffer[:0], b.firstKey[:shared]...), r[4:valueAt]...), r[valueAt:]
 }
 
-// runCursor stands on a record of some tables that do not overlap.
+// runCursor iterates over the records of a run of tables.
 type runCursor struct {
 	lentItem
-	tables []*lentTable // the record is in the first; empty at the end
-	index  *fb.TableIndex
-	block  *lentBlock
-	at     int
+	// tables is the rest of the run, and is empty at its end. The current record is in tables[0].
+	tables []*lentTable
+	// index is the index of that table, block is the current block, and at is the number of the
+	// record in the block.
+	index *fb.TableIndex
+	block *lentBlock
+	at    int
 }
 
-// seek goes to the first record of a run at or after a place. It may go to the end instead if that
-// record is after another place.
+// seek goes to the first record of a run at or after the position from. If that record is after the
+// position end, seek may go to the end of the run instead.
 func (c *runCursor) seek(run []*lentTable, from, end place) (err error) {
 	c.tables = nil
 	run = run[sort.Search(len(run), func(i int) bool { return from.compare(run[i].last) >= 0 }):]
@@ -235,7 +252,8 @@ func (c *runCursor) seek(run []*lentTable, from, end place) (err error) {
 	}))
 }
 
-// goTo goes to a record of the block, or to the one that follows its last.
+// goTo goes to the i-th record of the current block. If the block has only i records, it goes to
+// the first record of the next block, which may be in the next table.
 func (c *runCursor) goTo(i int) (err error) {
 	c.at = i
 	if i == c.block.records() {

@@ -14,29 +14,37 @@ import (
 	"juno/db/internal/references"
 )
 
-// Loan is the state of another store at the newest sync point in its tables, read in place. It
-// needs neither a lock nor write permission, and the writer does not know of it.
+// Loan reads the files of another store in place, as of the newest sync point in that store's
+// tables. It needs neither a lock nor write permission, and the store's writer does not know of it.
 //
-// Sorted files and column blocks are kept open, so that they outlive their names. That does not
-// help with tables, which badger empties before it removes them. But a store never removes a
-// version, so its later tables have all records of its earlier ones. A read that fails goes on in
-// those, and the records above the sync point are ignored.
+// Sorted files and column blocks are kept open, so that they stay readable if the writer removes
+// them. That does not work for tables, which badger truncates before it removes them. But a store
+// never removes a version, so its later tables have all records of its earlier ones. A read that
+// fails therefore continues in the later tables, and ignores the records above the sync point.
 type Loan struct {
 	dir string
-	// registry tells the store from a rebuilt one. While it is open, no other file gets its inode.
+	// registry is a file that badger creates once, and so distinguishes the store from a rebuilt
+	// one. While it is open, no other file can get its inode.
 	registry *os.File
-	files    []*os.File
-	point    *lentItem // the record of the sync point
-	reach    *lentItem // the newest record of KeyReach when the loan began; may be nil
-	unknown  []string  // the tables that had no fingerprint then
+	// files are the open sorted files and column blocks.
+	files []*os.File
+	// point is the record of the sync point.
+	point *lentItem
+	// reach is the newest record of KeyReach when the loan began. It may be nil.
+	reach *lentItem
+	// unknown are the tables that had no fingerprint then.
+	unknown []string
 
-	current   atomic.Pointer[lentSet]
+	// current has the tables that reads use now.
+	current atomic.Pointer[lentSet]
+	// following is held while current is replaced, and guards closed.
 	following sync.Mutex
 	closed    bool
 }
 
-// How often the tables are listed. A loan that cannot begin costs a copy, and one that cannot go on
-// costs a replay.
+// borrowAttempts and followAttempts bound the attempts to open the tables, at the beginning of a
+// loan and during it. The second is higher because failure costs more: a loan that cannot begin is
+// replaced by a copy, but one that cannot continue is replaced by a replay.
 const borrowAttempts, followAttempts = 40, 2000
 
 var (
@@ -44,10 +52,11 @@ var (
 	errReplaced    = errors.New("it was replaced while it was read")
 )
 
-// Borrow begins a loan of the store in a directory, and of those of some other files there that can
-// be opened. After an error the store may still be usable as a Copy.
+// Borrow begins a loan of the store in a directory. It also keeps the files named in others open,
+// as far as they can be opened. After an error the store may still be usable as a Copy.
 func Borrow(dir string, others []string) (*Loan, error) {
-	if runtime.GOOS == "windows" { // the writer could not remove an open file
+	// On Windows the writer could not remove a file that the loan has open.
+	if runtime.GOOS == "windows" {
 		return nil, errors.ErrUnsupported
 	}
 	dir, err := filepath.Abs(dir)
@@ -68,6 +77,7 @@ func Borrow(dir string, others []string) (*Loan, error) {
 	return l, nil
 }
 
+// begin opens the files of the loan, and chooses its sync point.
 func (l *Loan) begin() (err error) {
 	if err := checkFiles(l.dir); err != nil {
 		return err
@@ -83,7 +93,8 @@ func (l *Loan) begin() (err error) {
 	if err := l.read(l.findPoint); err != nil {
 		return err
 	}
-	if l.files, err = references.OpenRuns(l.dir); err != nil { // last, so they reach the point
+	// The sorted files are opened after the sync point is chosen, so that they reach that point.
+	if l.files, err = references.OpenRuns(l.dir); err != nil {
 		return err
 	}
 	return l.checkRegistry()
@@ -105,7 +116,8 @@ func (l *Loan) findPoint(set *lentSet) (err error) {
 	if err := set.checkVersion(); err != nil {
 		return err
 	}
-	for _, prefix := range migratedPrefixes() { // a migration does remove records
+	// A store that is being migrated cannot be borrowed, because a migration does remove records.
+	for _, prefix := range migratedPrefixes() {
 		old, err := set.first(place{key: prefix, version: math.MaxUint64}, placeAfter(prefix))
 		if err != nil || old != nil {
 			return errors.Join(err, errOldFormat)
@@ -120,6 +132,8 @@ func (l *Loan) findPoint(set *lentSet) (err error) {
 	return err
 }
 
+// checkVersion returns an error unless the tables have an identity whose version can be read in
+// place.
 func (set *lentSet) checkVersion() error {
 	switch identity, err := set.get(KeyIdentity, 1); {
 	case err != nil:
@@ -134,6 +148,7 @@ func (set *lentSet) checkVersion() error {
 	return nil
 }
 
+// checkRegistry returns errReplaced if the directory now holds another store.
 func (l *Loan) checkRegistry() error {
 	opened, errOpened := l.registry.Stat()
 	now, err := os.Stat(l.registry.Name())
@@ -143,7 +158,8 @@ func (l *Loan) checkRegistry() error {
 	return nil
 }
 
-// read calls a function with the tables. While it fails, it calls it again with newer ones.
+// read calls a function with the current tables. As long as the function fails and there are newer
+// tables, read calls it again with those.
 func (l *Loan) read(from func(*lentSet) error) error {
 	for {
 		set := l.current.Load()
@@ -157,14 +173,15 @@ func (l *Loan) read(from func(*lentSet) error) error {
 	}
 }
 
-// follow replaces the tables in which a read has failed. If there are no newer ones, the failure is
-// damage.
+// follow replaces the set of tables in which a read has failed by a newer one. If there is no newer
+// one, the failure is damage, and follow returns it.
 func (l *Loan) follow(failed *lentSet, failure error) error {
 	l.following.Lock()
 	defer l.following.Unlock()
 	if l.closed {
 		return ErrClosed
 	}
+	// Another goroutine may have replaced the set already.
 	if l.current.Load() != failed {
 		return nil
 	}
@@ -188,8 +205,8 @@ func (l *Loan) follow(failed *lentSet, failure error) error {
 	}
 }
 
-// checkSuccessor returns an error unless some tables are later ones of the same store. Those of
-// another one divide the same history into other records.
+// checkSuccessor returns an error unless a set has later tables of the same store. The tables of a
+// rebuilt store will not do, because it may divide the same history into different records.
 func (l *Loan) checkSuccessor(set *lentSet) error {
 	if err := l.checkRegistry(); err != nil || l.point == nil {
 		return err
@@ -204,9 +221,10 @@ func (l *Loan) checkSuccessor(set *lentSet) error {
 	return set.checkVersion()
 }
 
-// get returns the newest record of a key up to a version and the sync point, or nil.
+// get returns the newest record of a key that is above neither version nor the sync point, or nil.
 func (l *Loan) get(key []byte, version uint64) (found *lentItem, err error) {
-	// This record alone is shown above the point: it tells a log that has lost entries.
+	// This is the only record that is shown from above the sync point. Open needs it to detect a
+	// log that has lost entries.
 	if l.reach != nil && version >= l.reach.Version() && bytes.Equal(key, KeyReach) {
 		return l.reach, nil
 	}
@@ -217,7 +235,7 @@ func (l *Loan) get(key []byte, version uint64) (found *lentItem, err error) {
 	return found, err
 }
 
-// Close closes the files. It may be called again, and for nil.
+// Close closes the files. It may be called more than once, and on a nil loan.
 func (l *Loan) Close() {
 	if l == nil {
 		return

@@ -12,9 +12,9 @@ import (
 	"juno/vfs"
 )
 
-// lockStore locks the directory of a store. It takes the same flock that badger would, and so
-// excludes earlier releases. Badger's own guard is off, because it releases the lock only by
-// closing its descriptor, of which a forked child may still have a copy.
+// lockStore locks the directory of a store. It takes the same flock that badger would, and so also
+// excludes earlier releases. Badger's own lock is turned off, because badger releases it only by
+// closing its descriptor, of which a forked child process may still have a copy.
 func lockStore(dir string) (unlock func() error, err error) {
 	lock, err := vfs.OS{}.Lock(dir)
 	if errors.Is(err, vfs.ErrLocked) {
@@ -26,8 +26,9 @@ func lockStore(dir string) (unlock func() error, err error) {
 	return sync.OnceValue(lock.Close), nil // a damaged store is closed twice
 }
 
-// unlockIfIdle releases a store that was moved, and so cannot be closed. A badger that has nothing
-// to flush or compact never writes again, so the store can be opened at its new path.
+// unlockIfIdle unlocks a store that was moved, and so cannot be closed. It does so only if badger
+// has nothing to flush or compact. Badger then never writes again, so the store can be opened at
+// its new path.
 func (s *Store) unlockIfIdle() error {
 	due := slices.ContainsFunc(s.badger.Levels(), func(l badger.LevelInfo) bool {
 		return l.Score >= 1

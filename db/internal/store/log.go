@@ -9,17 +9,20 @@ import (
 	"juno/vfs"
 )
 
-// storeLog takes what badger would print. Badger retries a failed flush for ever and leaves out
-// tables that it cannot read; both it only logs. So an error in its log is an error of the store.
-// Its traces are also the only way to follow a compaction, and to hold one back.
+// storeLog is badger's logger. Badger retries a failed flush for ever, and leaves out tables that
+// it cannot read, and it reports both only in its log. An error in that log is therefore an error
+// of the store. The debug messages are also the only way to follow a compaction, and blocking in
+// the logger is the only way to hold one back.
 type storeLog struct {
-	s       *Store
+	s *Store
+	// first is the first error, and stopped is closed when it is set.
 	first   atomic.Pointer[error]
-	stopped chan struct{} // closed at the first error
-	// dropping is set while DropPrefix has stopped the compactors. Some of its own compactions have
-	// the number of one.
+	stopped chan struct{}
+	// dropping is set while DropPrefix has stopped the compactors. It is needed because some
+	// compactions of DropPrefix log the number of a regular compactor.
 	dropping atomic.Bool
-	// noMemTable is why badger could not create a memtable (Store.withMemTable).
+	// noMemTable is the error with which badger failed to create a memtable (see
+	// Store.withMemTable).
 	noMemTable atomic.Pointer[error]
 	// failed, if set, is called with every error, from badger's goroutines.
 	failed atomic.Pointer[func(error)]
@@ -27,12 +30,14 @@ type storeLog struct {
 
 func newStoreLog(s *Store) *storeLog { return &storeLog{s: s, stopped: make(chan struct{})} }
 
-// How the messages begin that errFlush and noMemTable stand for.
+// flushFailed and memTableFailed are the beginnings of badger's messages for errFlush and for
+// storeLog.noMemTable.
 const flushFailed, memTableFailed = "error flushing memtable", "Got error: %v for id"
 
 var errFlush = errors.New("badger: " + flushFailed)
 
-// Errorf keeps the first error. A lack of descriptors is none: badger tries again, and it passes.
+// Errorf fails the store. A shortage of descriptors does not, because it passes and badger tries
+// again.
 func (l *storeLog) Errorf(format string, args ...any) {
 	err := fmt.Errorf("badger: "+strings.TrimSpace(format), args...)
 	switch {
@@ -46,7 +51,8 @@ func (l *storeLog) Errorf(format string, args ...any) {
 	}
 }
 
-// fail stops the ledger, and keeps later processes from using the store.
+// fail records the store's first error, stops the ledger, and keeps later processes from using the
+// store.
 func (l *storeLog) fail(err error) {
 	if l.first.CompareAndSwap(nil, &err) {
 		l.s.markFailed()
@@ -55,18 +61,20 @@ func (l *storeLog) fail(err error) {
 	l.stopLedger(err)
 }
 
+// stopLedger reports an error to the callback of OnFailure, without marking the store as failed.
 func (l *storeLog) stopLedger(err error) {
 	if failed := l.failed.Load(); failed != nil {
 		(*failed)(err)
 	}
 }
 
-// How badger's messages about a compaction begin. Those that begin with a bracket have the number
-// of the compactor as their first argument.
+// These are the beginnings of badger's messages about a compaction. The messages that begin with a
+// bracket have the number of the compactor as their first argument.
 const (
 	// compactionBuilt precedes the creation of each table. Its second argument counts the keys.
 	compactionBuilt = "[%d] LOG Compact. Added %d keys"
-	// compactionRead ends each part of a compaction, which has changed nothing yet.
+	// compactionRead is logged at the end of each part of a compaction, before anything is
+	// committed.
 	compactionRead = "Discard stats"
 	compactionDone = "[Compactor: %d] Compaction for level: %d DONE"
 	// compactionFailed is the only report of a failed write or sync of the manifest, which may have
@@ -74,7 +82,7 @@ const (
 	compactionFailed = "[Compactor: %d] LOG Compact FAILED"
 )
 
-// Warningf drops the other warnings: advice about caches.
+// Warningf handles a failed compaction. It drops all other warnings, which are advice about caches.
 func (l *storeLog) Warningf(format string, args ...any) {
 	if strings.HasPrefix(format, compactionFailed) {
 		l.Errorf("compaction: %v", args[1])
@@ -82,7 +90,7 @@ func (l *storeLog) Warningf(format string, args ...any) {
 	}
 }
 
-// Infof drops progress, except that of DropPrefix.
+// Infof tracks the beginning and the end of DropPrefix, and drops all other messages.
 func (l *storeLog) Infof(format string, _ ...any) {
 	switch {
 	case strings.HasPrefix(format, "Dropping prefix at level"):
@@ -95,7 +103,7 @@ func (l *storeLog) Infof(format string, _ ...any) {
 // memTableFull begins the message that precedes each flush.
 const memTableFull = "Flushing memtable"
 
-// Debugf drops the other traces.
+// Debugf follows flushes and compactions, and drops all other messages.
 func (l *storeLog) Debugf(format string, args ...any) {
 	switch {
 	case strings.HasPrefix(format, compactionBuilt) && args[1].(uint64) > 0:
@@ -109,7 +117,8 @@ func (l *storeLog) Debugf(format string, args ...any) {
 	}
 }
 
-// ended leaves the compactions of DropPrefix to Store.DropPrefixes: not all trace their end.
+// ended audits a compaction that has ended. It leaves the compactions of DropPrefix to
+// Store.DropPrefixes, because not all of them log their end.
 func (l *storeLog) ended(id int) {
 	if l.compactorOf(id) != dropCompactor {
 		l.s.compactionEnded(id)
@@ -117,6 +126,7 @@ func (l *storeLog) ended(id int) {
 	}
 }
 
+// compactorOf returns the compactor for a number in one of badger's messages.
 func (l *storeLog) compactorOf(id int) int {
 	if id >= compactors || l.dropping.Load() {
 		return dropCompactor

@@ -18,9 +18,10 @@ import (
 	"github.com/dgraph-io/badger/v4/y"
 )
 
-// CheckLookups checks, on all cores, that a lookup finds every record in the tables of a closed
-// store. A lookup goes through a table's filter and index, which an iterator does not, so a table
-// with sound checksums could hide a record from queries alone. That is an ErrDamaged.
+// CheckLookups checks that a lookup finds every record in the tables of a closed store, using all
+// cores. A lookup goes through a table's Bloom filter and index, which an iterator does not. So a
+// table with correct checksums could hide a record from lookups alone. The error for that is
+// ErrDamaged.
 func CheckLookups(ctx context.Context, dir string) error {
 	m, err := readManifest(dir)
 	if err != nil {
@@ -48,6 +49,7 @@ func CheckLookups(ctx context.Context, dir string) error {
 	return err
 }
 
+// checkLookupsIn reads one table into memory, and checks its lookups.
 func checkLookupsIn(dir string, listed listedTable) (err error) {
 	t := &tableCheck{file: table.NewFilename(listed.id, dir)}
 	data, err := os.ReadFile(t.file)
@@ -68,9 +70,9 @@ func checkLookupsIn(dir string, listed listedTable) (err error) {
 	return t.checkLookups(opened)
 }
 
-// checkLookups wants the records in order, and each in the filter. The index sends all records from
-// the first key of one block up to that of the next to the same place, so it is enough to look up
-// the first and the last of them.
+// checkLookups checks that the records of a table are in order, and that its Bloom filter has each
+// of them. The index sends all keys from the first key of one block up to the first key of the next
+// to the same block. So it is enough to look up the first and the last record of each block.
 func (t *tableCheck) checkLookups(opened *table.Table) error {
 	all, lookup := opened.NewIterator(0), opened.NewIterator(0)
 	defer all.Close()
@@ -84,7 +86,7 @@ func (t *tableCheck) checkLookups(opened *table.Table) error {
 	}
 	var before []byte
 	block, blocks := 0, t.index.OffsetsLength()
-	first := t.uncheckedEntry(0).key // of that block
+	first := t.uncheckedEntry(0).key // the first key of that block
 	for all.Rewind(); all.Valid(); all.Next() {
 		key := all.Key()
 		begins := bytes.Equal(key, first)

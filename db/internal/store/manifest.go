@@ -17,13 +17,14 @@ import (
 	"juno/vfs"
 )
 
-// Badger's manifest is a header and a list of change sets, each with its length (4), its CRC-32C
-// (4) and a message. A flush appends a set that creates a table, and a compaction one that also
-// deletes its inputs. The first set lists the tables at the time when the file was written: none,
-// until badger rewrites the file when a process has deleted 10,000.
+// Badger's manifest consists of a header and a list of change sets. Each set has its length (4),
+// its CRC-32C (4) and a message. A flush appends a set that creates a table. A compaction appends a
+// set that also deletes its inputs. The first set lists the tables that existed when the file was
+// written. That list is empty until badger rewrites the file, which it does when a process has
+// deleted 10,000 tables.
 const manifestHeadBytes, changeSetHeadBytes = 8, 8
 
-// manifest is the bytes of a manifest. Those of a new store are empty.
+// manifest is the content of a manifest file. It is empty for a new store.
 type manifest []byte
 
 func readManifest(dir string) (m manifest, err error) {
@@ -37,18 +38,23 @@ func readManifest(dir string) (m manifest, err error) {
 	return m, err
 }
 
-// tableChanges sums up consecutive change sets.
+// tableChanges summarizes consecutive change sets.
 type tableChanges struct {
-	end         int // offset after the last complete set
+	// end is the offset after the last complete set.
+	end int
+	// compactions counts the sets that delete a table.
 	compactions int
-	outputs     int      // tables that the compactions created
-	created     []uint64 // numbers of all new tables
-	merged      []uint64 // those of them below level 0, which no flush creates
-	listed      []listedTable
-	deleted     []uint64
+	// outputs counts the tables that those compactions have created.
+	outputs int
+	// created has the numbers of all new tables, and listed describes the same tables.
+	created []uint64
+	// merged has the numbers of the new tables below level 0, which only a compaction creates.
+	merged  []uint64
+	listed  []listedTable
+	deleted []uint64
 }
 
-// listedTable is what the manifest says of a table.
+// listedTable is the manifest's description of a table.
 type listedTable struct {
 	id          uint64
 	level       uint32
@@ -67,8 +73,8 @@ func (c *tableChanges) remaining() map[uint64]listedTable {
 	return all
 }
 
-// changes returns the change sets from an offset on. An incomplete one is still being appended, or
-// was left by a crash, and has no effect.
+// changes summarizes the change sets from the offset from on. It ignores an incomplete last set,
+// which is still being appended or was left by a crash.
 func (m manifest) changes(from int) tableChanges {
 	c := tableChanges{end: min(max(from, manifestHeadBytes), len(m))}
 	for len(m)-c.end >= changeSetHeadBytes {
@@ -86,6 +92,7 @@ func (m manifest) changes(from int) tableChanges {
 	return c
 }
 
+// add adds one change set to the summary.
 func (c *tableChanges) add(set []*pb.ManifestChange) {
 	before := len(c.created)
 	for _, change := range set {
@@ -106,12 +113,13 @@ func (c *tableChanges) add(set []*pb.ManifestChange) {
 	}
 }
 
-// since returns what happened after the manifest was the earlier one. Only a compaction rewrites
-// the file. Its outputs in level 0 are then not counted, as they look like flushes.
+// since summarizes the changes that were made after the manifest had the content earlier.
 func (m manifest) since(earlier manifest) tableChanges {
 	if bytes.HasPrefix(m, earlier) {
 		return m.changes(len(earlier))
 	}
+	// Badger has rewritten the file, which only a compaction does. Its outputs in level 0 cannot be
+	// counted, because they look like flushes.
 	c := m.changes(0)
 	known := slices.Sorted(slices.Values(earlier.changes(0).created))
 	c.compactions, c.outputs = 1, 0
@@ -123,8 +131,8 @@ func (m manifest) since(earlier manifest) tableChanges {
 	return c
 }
 
-// skipsTable reports whether, after an offset, badger gave a number to a table that it never
-// listed. That is the trace of a lost table, but also of a crash during a compaction.
+// skipsTable reports whether, after the offset from, badger has given a number to a table that it
+// never listed. That is the trace of a lost table, but also of a crash during a compaction.
 func (m manifest) skipsTable(from int) bool {
 	if len(m) < manifestHeadBytes+changeSetHeadBytes {
 		return false

@@ -5,7 +5,7 @@ import (
 	"os"
 )
 
-// mapsLazily says that the result of mapFile takes no memory.
+// mapsLazily is false because mapFile reads the whole file into memory.
 const mapsLazily = false
 
 // mapFile reads a file.

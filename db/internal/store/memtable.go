@@ -8,10 +8,12 @@ import (
 	"juno/vfs"
 )
 
-// Badger builds each table in a buffer of twice the size of a table on the disk, enlarges that
-// buffer for a memtable that does not fit, keeps eight buffers and uses up to 26. The small
-// memtable fits the buffer, so that compactions take the same memory in a young and in an old
-// store. The large one has tags rewritten about half as often.
+// These are the two sizes of a memtable.
+//
+// Badger builds each table in a buffer of twice the size of a table on the disk, and enlarges that
+// buffer for a memtable that does not fit. It keeps eight buffers and uses up to 26. A small
+// memtable fits the buffer, so compactions take the same memory in a young store as in an old one.
+// With large memtables, the index of tags is rewritten about half as often.
 const (
 	SmallMemTableBytes = 3 << 20
 	LargeMemTableBytes = 16 << 20
@@ -19,14 +21,16 @@ const (
 	LargeMemTablesFrom = 2 * budget.CacheBytesDefault
 )
 
-// tableBytes is the size of the tables of all levels, unless memory is scarce. Pages of balances
-// stay in tables of the first size, and each table costs a descriptor and time at every start.
+// tableBytes is the size of a table in every level, unless memory is scarce. It is larger than
+// badger's default, because pages of balances stay in tables of the size that they were first
+// written with, and each table costs a descriptor and time at every start.
 const tableBytes = 4 << 20
 
-// Badger wants a value that is not cut into chunks to fit a transaction.
+// This fails to compile if a value that is not cut into chunks could exceed one of badger's
+// transactions.
 const _ = uint(LargeMemTableBytes*15/100 - valueBytesMax)
 
-// MemTableFor returns the size of the tables in memory that goes with a cache.
+// MemTableFor returns the size of a memtable for a ledger with a cache of the given size.
 func MemTableFor(cacheBytes int) int64 {
 	if cacheBytes >= LargeMemTablesFrom {
 		return LargeMemTableBytes
@@ -34,9 +38,10 @@ func MemTableFor(cacheBytes int) int64 {
 	return SmallMemTableBytes
 }
 
-// FlushLargeMemTables opens and closes a store with large memtables if a crash may have left one
-// of them: badger ends the process if the file of a memtable does not fit. It creates such a file
-// with twice the size of the table.
+// FlushLargeMemTables prepares a store for being opened with small memtables. Badger ends the
+// process if a memtable file that a crash has left does not fit a memtable. If such a file may be a
+// large one, FlushLargeMemTables therefore opens the store with large memtables and closes it,
+// which flushes the file. Badger creates the file with twice the size of the memtable.
 func FlushLargeMemTables(
 	dir string, memTable int64, free func(string) (int64, error), warn func(string),
 ) error {
@@ -54,8 +59,8 @@ func FlushLargeMemTables(
 	return s.Close()
 }
 
-// memTableError returns an error once badger has failed to create a memtable. It has none from then
-// on: a write would end the process, and a read would panic.
+// memTableError returns an error once badger has failed to create a memtable. Badger has no
+// memtable from then on: a write would end the process, and a read would panic.
 func (s *Store) memTableError() error {
 	if err := s.log.noMemTable.Load(); err != nil {
 		return *err
@@ -63,7 +68,8 @@ func (s *Store) memTableError() error {
 	return nil
 }
 
-// withMemTable calls what uses the memtable, and returns that error in the place of the panic.
+// withMemTable calls a function that uses the memtable. If badger has none, it returns the error of
+// memTableError instead of the function's panic.
 func (s *Store) withMemTable(read func()) (err error) {
 	defer func() {
 		if err = s.memTableError(); err != nil {

@@ -14,17 +14,18 @@ import (
 	"juno/db/state"
 )
 
-// Up to version 3 a store has each change of a balance as a version of a key:
+// Up to version 3, a store has each change of a balance as a version of one of these keys:
 //
 //	b…          the balance's own key: its changes 1 to 1024, and 1025, 2049, 3073, …
 //	B b… 0 n(4) a bucket: the changes 1024n+2 to 1024n+1024
 //
-// A record is one value, or a run at the version of its first change: runTag, and for each change
-// the entries since the one before (uvarint) and the value (length, bytes).
+// A record is either one value, or a run of changes at the version of its first change. A run
+// begins with RunTag. For each change it has the number of entries since the previous change
+// (uvarint) and the value (length, bytes).
 const (
 	SpaceBucket   = 'B'
 	BucketChanges = 1024
-	RunTag        = 0x80 // begins no balance
+	RunTag        = 0x80 // no value of a balance begins with this byte
 )
 
 // AppendBucketKey appends the key of a bucket of a balance.
@@ -33,24 +34,28 @@ func AppendBucketKey(b, balanceKey []byte, bucket uint64) []byte {
 	return binary.BigEndian.AppendUint32(b, uint32(bucket))
 }
 
-// PartOptions say how balances and references are kept.
+// PartOptions configures the parts of a store that are not plain records: the history of balances
+// and the sorted files.
 type PartOptions struct {
 	Balances   history.Layout
 	References references.Layout
-	// PointEvery returns the entries between two sync points of a store with that many balances.
+	// PointEvery returns the number of entries between two sync points, for a store with the given
+	// number of balances.
 	PointEvery func(balances int) int
-	// Pos returns the position of an entry; a zero one if the log ends before it.
+	// Pos returns the position of an entry, or a zero position if the log ends before that entry.
 	Pos func(juno.Index) (juno.Pos, error)
 	// Migrating, if not nil, is called often while records are converted.
 	Migrating juno.Progress
-	// Stopped ends the waiting of a write for a compaction.
+	// Stopped, once it is closed, ends the wait of a write for a compaction.
 	Stopped <-chan struct{}
 }
 
-// OpenParts opens the balances and the sorted files at a sync point. Those of an older store are
-// converted first, without the log. The old records are removed after the new ones are durable and
-// have the state hash of the sync point, so a crash at any time loses nothing: the next call begins
-// again, or goes on removing.
+// OpenParts opens the history of balances and the sorted files at a sync point. In an older store
+// it first converts them from their old records, without the log.
+//
+// The old records are removed only after the new ones are durable and have the state hash of the
+// sync point. So a crash at any time loses nothing: the next call begins the conversion again, or
+// continues the removal.
 func (s *Store) OpenParts(o *PartOptions, held *Identity, point *Point) (err error) {
 	defer func() { err = s.nameUnknown(err) }()
 	base, at := held.Base.Index, point.Pos.Index
@@ -59,7 +64,8 @@ func (s *Store) OpenParts(o *PartOptions, held *Identity, point *Point) (err err
 	old := migratedPrefixes()
 	migrating := !converted || slices.ContainsFunc(old, s.Holds)
 	if err == nil && migrating {
-		err = s.Check() // badger would skip what is damaged
+		// Verify all tables first, because the conversion would silently skip what is damaged.
+		err = s.Check()
 	}
 	if err == nil && !converted {
 		err = s.convertBalances(o, held, at)
@@ -90,7 +96,7 @@ func (s *Store) OpenParts(o *PartOptions, held *Identity, point *Point) (err err
 	return s.Sync()
 }
 
-// migratedPrefixes returns how the keys begin that only an older store has.
+// migratedPrefixes returns the prefixes of the keys that only an older store has in badger.
 func migratedPrefixes() [][]byte {
 	return [][]byte{
 		{byte(state.KindBalance)},
@@ -99,8 +105,9 @@ func migratedPrefixes() [][]byte {
 	}
 }
 
-// convertFiled writes the elements of a set that an older store has under their own keys to
-// a file, unless that was done. What a crash has left above the sync point is executed again.
+// convertFiled writes the elements of a set, which an older store has in badger, to a sorted file.
+// It does nothing if the sync point already has the set's record. It ignores the changes that a
+// crash has left above the sync point, because their entries will be executed again.
 func (s *Store) convertFiled(f FileSet, o *PartOptions, held *Identity, point juno.Pos) error {
 	mark, _, err := s.FilesAt(f, point.Index)
 	if err != nil || mark.Index != 0 {
@@ -128,6 +135,7 @@ func (s *Store) convertFiled(f FileSet, o *PartOptions, held *Identity, point ju
 	if err != nil || records == nil {
 		return err
 	}
+	// Older releases must refuse the store before it has the record of the new file.
 	if err := s.Raise(held, f.Version()); err != nil {
 		return err
 	}
@@ -140,7 +148,8 @@ func (s *Store) convertFiled(f FileSet, o *PartOptions, held *Identity, point ju
 	return s.Sync()
 }
 
-// eachOldChange visits the changes of a set in badger up to an entry, in their order there.
+// eachOldChange visits the changes of a set that badger has, up to the entry at: by key, and then
+// newest first.
 func (s *Store) eachOldChange(f FileSet, at juno.Index, visit func([]byte, Change) error) error {
 	all := s.newRecordChanges(fileSets[f].prefix)
 	defer all.Close()
@@ -155,7 +164,8 @@ func (s *Store) eachOldChange(f FileSet, at juno.Index, visit func([]byte, Chang
 	return all.Err
 }
 
-// Holds reports whether there may be a record with a prefix: also where a block is damaged.
+// Holds reports whether badger may have a record with a prefix. It also reports true if damage
+// prevents an answer.
 func (s *Store) Holds(prefix []byte) bool {
 	w := s.NewRecordWalk(prefix, ^juno.Index(0)-1)
 	defer w.Close()
@@ -163,6 +173,7 @@ func (s *Store) Holds(prefix []byte) bool {
 	return found || err != nil
 }
 
+// convertBalances writes the history of balances from the records of a store before version 4.
 func (s *Store) convertBalances(o *PartOptions, held *Identity, at juno.Index) error {
 	total := 0
 	err := s.eachOldBalance(at, func([]byte, []Change) error { total++; return nil })
@@ -180,7 +191,9 @@ func (s *Store) convertBalances(o *PartOptions, held *Identity, at juno.Index) e
 		return s.convertBalance(b, key, own, at)
 	})
 	if err == nil {
-		err = s.upgrade(held) // from here on no older program moves the sync point
+		// Raise the version before the history is complete. From then on, no older release can move
+		// the sync point away from the one that the history was built for.
+		err = s.upgrade(held)
 	}
 	if err == nil {
 		err = b.Finish()
@@ -191,7 +204,8 @@ func (s *Store) convertBalances(o *PartOptions, held *Identity, at juno.Index) e
 	return err
 }
 
-// convertBalance adds all changes of a balance, given those under its own key.
+// convertBalance adds all changes of a balance to a builder. The argument own has the changes under
+// the balance's own key, and the others are read from its buckets.
 func (s *Store) convertBalance(b *history.Builder, key []byte, own []Change, at juno.Index) error {
 	var last Change
 	for i := range own {
@@ -225,8 +239,8 @@ func (s *Store) eachOldBalance(at juno.Index, visit func(key []byte, own []Chang
 	return s.eachOldKey([]byte{byte(state.KindBalance)}, at, visit)
 }
 
-// eachOldKey visits the keys with a prefix in order, each with its changes up to an entry,
-// ascending.
+// eachOldKey visits the keys with a prefix in order. It passes each key's changes up to the entry
+// at, oldest first.
 func (s *Store) eachOldKey(
 	prefix []byte, at juno.Index, visit func(key []byte, changes []Change) error,
 ) (err error) {
@@ -239,7 +253,8 @@ func (s *Store) eachOldKey(
 	var changes []Change
 	for w.it.Rewind(); w.it.Valid() && err == nil; {
 		key, changes = append(key[:0], w.it.Item().Key()...), changes[:0]
-		// A crash leaves runs that overlap newer records, which say the same.
+		// After a crash, a run may overlap newer records with the same changes. So each record
+		// counts only up to the beginning of the next newer one.
 		for end := at + 1; w.it.Valid() && bytes.Equal(w.it.Item().Key(), key); w.it.Next() {
 			if changes, err = s.appendOldRecord(changes, w.it.Item(), end); err != nil {
 				return err
@@ -274,7 +289,8 @@ func (s *Store) appendOldRecord(
 	return all, nil
 }
 
-// parseRun returns the changes of a record that begins at an entry, ascending.
+// parseRun returns the changes in a record that has the version of the entry at index, oldest
+// first.
 func parseRun(value []byte, index juno.Index) (all []Change, err error) {
 	if len(value) == 0 || value[0] != RunTag {
 		all = []Change{{index, value}}

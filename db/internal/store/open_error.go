@@ -24,7 +24,8 @@ func openError(dir string, err error) error {
 	return Damaged(dir, err)
 }
 
-// deniedError is a store with a file that this user may not use. A rebuild helps, as with damage.
+// deniedError means that the store has a file that this user may not access. A rebuild helps, as it
+// does with damage.
 type deniedError struct{ error }
 
 // Unwrap returns the cause and the classes of the error.
@@ -41,7 +42,8 @@ func isDenied(err error) bool {
 		causedBy(err, syscall.EPERM)
 }
 
-// causedBy also looks at the text, which is all that badger keeps of a cause.
+// causedBy reports whether an error has a cause. It also searches the error's text, which is all
+// that badger keeps of a cause.
 func causedBy(err error, cause syscall.Errno) bool {
 	return errors.Is(err, cause) || strings.Contains(err.Error(), cause.Error())
 }
@@ -49,10 +51,10 @@ func causedBy(err error, cause syscall.Errno) bool {
 // openFailed begins the message with which badger logs the error that its Open returns.
 const openFailed = "Received err"
 
-// isRefusedOpen reports whether a message of badger's is a failure to open that says nothing about
-// the store's contents, and so must not mark it as failed.
+// isRefusedOpen reports whether an error in badger's log is a failure to open that says nothing
+// about the store's contents. Such an error must not mark the store as failed.
 func (l *storeLog) isRefusedOpen(format string, err error) bool {
-	// No write is lost with the first memtable, which badger creates before its Open returns.
+	// Badger creates the first memtable before its Open returns. If that fails, no write is lost.
 	opening := strings.HasPrefix(format, openFailed) ||
 		strings.HasPrefix(format, memTableFailed) && l.s.badger == nil
 	return opening && (lacksResources(err) || lacksRoom(err) || isDenied(err))

@@ -9,15 +9,16 @@ import (
 	"juno"
 )
 
-// Overlay is what uncommitted entries would write, on top of a store. A store that has one only
-// reads: up to head what is committed, and after it the overlay, whatever was really committed
-// there and later.
+// Overlay holds the writes of uncommitted entries, on top of a store. A store with an overlay is
+// read-only. Up to the entry head it shows the committed state. After head it shows the overlay,
+// and ignores any entries that were really committed there.
 type Overlay struct {
 	committed *Store
 	head      juno.Index
-	Results   map[juno.Index]juno.Result // those that are more than OK
-	// records are all versions of the changed elements under their own keys, and records of the
-	// indexes. After sort they ascend by key and version.
+	// Results has the results of the uncommitted entries, except those that are Accepted.
+	Results map[juno.Index]juno.Result
+	// Records has all versions of the changed elements under their own keys, and records of the
+	// indexes. After Sort they ascend by key and version.
 	Records []Record
 }
 
@@ -29,7 +30,8 @@ func (s *Store) NewOverlay(head juno.Index) *Overlay {
 // Store returns a store that reads through the overlay.
 func (o *Overlay) Store() *Store { return &Store{dir: o.committed.dir, overlay: o} }
 
-// Sort makes the records readable. Of several changes of a balance at one index the last stays.
+// Sort sorts the records, and must be called before the overlay is read. If one entry has changed a
+// balance several times, only the last change is kept.
 func (o *Overlay) Sort() {
 	slices.SortFunc(o.Records, func(a, b Record) int {
 		if order := compareRecords(a, b); order != 0 {
@@ -51,7 +53,7 @@ func compareRecords(a, b Record) int {
 
 func (r *Record) change() Change { return Change{IndexOf(r.Version), r.Value} }
 
-// Search returns the place of the first record at or after a key and an index.
+// Search returns the position in Records of the first record at or after a key and an index.
 func (o *Overlay) Search(key []byte, index juno.Index) int {
 	wanted := Record{Key: key, Version: Version(index)}
 	i, _ := slices.BinarySearchFunc(o.Records, wanted, compareRecords)
@@ -66,7 +68,7 @@ func (o *Overlay) between(key []byte, from, to juno.Index) []Record {
 	return o.Records[o.Search(key, from):o.Search(key, to)]
 }
 
-// element is Store.Element.
+// element implements Store.Element for a store with this overlay.
 func (o *Overlay) element(key []byte, at juno.Index) ([]byte, juno.Index, error) {
 	if at > o.head {
 		if i := o.Search(key, at+1) - 1; i >= 0 && bytes.Equal(o.Records[i].Key, key) {
@@ -76,7 +78,7 @@ func (o *Overlay) element(key []byte, at juno.Index) ([]byte, juno.Index, error)
 	return o.committed.Element(key, min(at, o.head))
 }
 
-// versions is Store.Versions.
+// versions implements Store.Versions for a store with this overlay.
 func (o *Overlay) versions(
 	all []Change, key []byte, from, to juno.Index, wanted func(Change) bool,
 ) ([]Change, error) {
@@ -88,7 +90,7 @@ func (o *Overlay) versions(
 	return o.committed.Versions(all, key, from, min(to, o.head+1), wanted)
 }
 
-// countedResults is Store.CountedResults.
+// countedResults implements Store.CountedResults for a store with this overlay.
 func (o *Overlay) countedResults(
 	from, to juno.Index, count func(bytes int) error,
 ) (map[juno.Index]juno.Result, error) {
@@ -104,7 +106,7 @@ func (o *Overlay) countedResults(
 	return all, err
 }
 
-// newWalk is Store.NewWalk.
+// newWalk implements Store.NewWalk for a store with this overlay.
 func (o *Overlay) newWalk(prefix []byte, at juno.Index) *Walk {
 	if at <= o.head {
 		return o.committed.NewWalk(prefix, at)
@@ -114,19 +116,23 @@ func (o *Overlay) newWalk(prefix []byte, at juno.Index) *Walk {
 	}}
 }
 
-// mergeWalk walks an overlay and the committed keys side by side.
+// mergeWalk merges the keys of an overlay with the committed keys. If both have a key, the
+// overlay's value is shown.
 type mergeWalk struct {
 	*Overlay
 	prefix []byte
 	at     juno.Index
-	under  *Walk
-	begun  bool
-	more   bool     // under stands on a key
-	own    *Record  // of the next key of the overlay; nil at the end
-	rest   []Record // of the keys after it
+	// under is the walk over the committed keys, and more is true while it is positioned at a key.
+	under *Walk
+	begun bool
+	more  bool
+	// own is the overlay's next record to show, or nil at the overlay's end.
+	own *Record
+	// rest are the overlay's records of the keys after own.
+	rest []Record
 }
 
-// seek is Walk.Seek for w.
+// seek implements Walk.Seek, and sets the current record of w.
 func (m *mergeWalk) seek(w *Walk, key []byte) (_ bool, err error) {
 	if bytes.Compare(key, m.prefix) < 0 {
 		key = m.prefix
@@ -140,12 +146,14 @@ func (m *mergeWalk) seek(w *Walk, key []byte) (_ bool, err error) {
 	return m.next(w)
 }
 
-// next is Walk.Next for w.
+// next implements Walk.Next, and sets the current record of w.
 func (m *mergeWalk) next(w *Walk) (_ bool, err error) {
 	if !m.begun {
 		return m.seek(w, m.prefix)
 	}
-	order := 1 // of the next record against the next committed key
+	// order compares the overlay's next key with the next committed key. A side that has ended
+	// counts as the greater.
+	order := 1
 	if m.own != nil {
 		if order = -1; m.more {
 			order = bytes.Compare(m.own.Key, m.under.Key)
@@ -165,7 +173,7 @@ func (m *mergeWalk) next(w *Walk) (_ bool, err error) {
 	return err == nil, err
 }
 
-// advance moves own to the next key that the overlay has at the index of the walk.
+// advance sets m.own to the newest version of the overlay's next key, as of the walk's index.
 func (m *mergeWalk) advance() {
 	for m.own = nil; m.own == nil && len(m.rest) > 0 && bytes.HasPrefix(m.rest[0].Key, m.prefix); {
 		all, n := m.rest, 1

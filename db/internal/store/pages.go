@@ -8,7 +8,8 @@ import (
 // pagesBytes is how many bytes of pages are handed to badger at a time.
 const pagesBytes = 1 << 20
 
-// pages is a store as the history of balances uses it.
+// pages implements history.Store, through which the history of balances reads and writes its
+// records. It buffers the writes.
 type pages struct {
 	s       *Store
 	stopped <-chan struct{}
@@ -16,12 +17,13 @@ type pages struct {
 	bytes   int
 }
 
-// FirstBalances returns what writes the balances with which an empty store begins.
+// FirstBalances returns a builder for the balances with which an empty store begins.
 func (s *Store) FirstBalances(layout history.Layout, base juno.Index) *history.Builder {
 	return history.NewBuilder(&pages{s: s}, layout, base, base, 0, 0)
 }
 
-// LargeImage is History.LargeImage of the balances. stopped ends its waiting for compactions.
+// LargeImage calls History.LargeImage for the balances. Closing stopped ends the waits of the
+// returned function for compactions.
 func (s *Store) LargeImage(stopped <-chan struct{}) func() error {
 	return s.Balances.LargeImage(&pages{s: s, stopped: stopped})
 }

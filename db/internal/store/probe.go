@@ -5,7 +5,8 @@ import (
 	"time"
 )
 
-// Tests that drive a whole ledger are in package db. This file lets them steer and watch badger.
+// The tests that drive a whole ledger are in package db. This file lets them control and observe
+// badger.
 
 // HoldCompactions keeps compactions from creating tables until release is called.
 func (s *Store) HoldCompactions() (release func()) {
@@ -19,10 +20,10 @@ func (s *Store) Flatten() error {
 	return s.badger.Flatten(compactors)
 }
 
-// SuspectLoss makes the store one whose unaudited compactions have skipped a table.
+// SuspectLoss marks the store as having unaudited compactions that have skipped a table.
 func (s *Store) SuspectLoss() { s.audit.doubt = doubt{unaudited: true, skippedTable: true} }
 
-// ExpireRoom makes the next write ask the disk for its free space.
+// ExpireRoom makes the next write check the free space of the disk.
 func (s *Store) ExpireRoom() { s.plenty.Store(new(time.Time)) }
 
 // AwaitFiles waits until no sorted file is being written. No entry may be projected
@@ -33,7 +34,7 @@ func (s *Store) AwaitFiles() {
 	}
 }
 
-// MemTableBytes returns the size of a table in memory.
+// MemTableBytes returns the size of a memtable.
 func (s *Store) MemTableBytes() int64 { return s.memTable }
 
 // FlushedTables counts the tables of level 0.

@@ -12,13 +12,17 @@ import (
 	"juno"
 )
 
-// Get returns the newest version of key that is not above version, and that version. It returns
-// nil if there is none. The value is the caller's.
+// Get returns the value of the newest version of key that is not above version, and the number of
+// that version. It returns nil if there is none. The caller owns the value.
 func (s *Store) Get(key []byte, version uint64) (value []byte, at uint64, err error) {
+	// Reading a mapped table that was truncated must cause a panic, and not end the process.
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	txn := s.begin(version)
 	defer txn.Discard()
 	var newest item
+	// Badger reads first, and then the blocks that decided its result are verified. If verifying
+	// fails in a table that a compaction has deleted meanwhile, that is no damage, and the read is
+	// repeated.
 	for verified := false; !verified; {
 		set, panicked, errWhole := s.readWhole(func() { newest, err = txn.Get(key) })
 		if errWhole != nil {
@@ -32,7 +36,8 @@ func (s *Store) Get(key []byte, version uint64) (value []byte, at uint64, err er
 			return nil, 0, err
 		}
 		if verified = found == nil; !verified {
-			runtime.Gosched() // until the compaction that has deleted the table ends
+			// Let the compaction that has deleted the table finish.
+			runtime.Gosched()
 		}
 	}
 	if errors.Is(err, badger.ErrKeyNotFound) {
@@ -50,13 +55,15 @@ func (s *Store) Get(key []byte, version uint64) (value []byte, at uint64, err er
 	return value, newest.Version(), nil
 }
 
-// begin begins every read. Get and iterator verify what it has read before they return anything.
+// begin returns the transaction for a read. Get and iterator verify what it has read before they
+// return anything.
 func (s *Store) begin(version uint64) *badger.Txn {
 	return s.badger.NewTransactionAt(version, false)
 }
 
-// readWhole calls read, which looks at badger's tables, until it has seen them with nothing
-// missing. It returns a set with all of them, and the panic of read if there was one.
+// readWhole calls read, which looks at badger's tables, and repeats the call until no table was
+// added, removed or lost meanwhile. It returns the set of tables that read may have used. If read
+// panicked, it also returns the panic as an error.
 func (s *Store) readWhole(read func()) (set *tableSet, panicked, err error) {
 	for {
 		if err := s.verifier.err(); err != nil {
@@ -82,7 +89,8 @@ func (s *Store) readWhole(read func()) (set *tableSet, panicked, err error) {
 	}
 }
 
-// catch returns the panic with which badger meets some damage, or a file that was cut short.
+// catch calls read, and returns its panic as an error. Badger panics at some damage, and a mapped
+// file that was truncated causes a panic too.
 func catch(read func()) (panicked error) {
 	defer func() {
 		if r := recover(); r != nil {

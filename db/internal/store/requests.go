@@ -8,15 +8,18 @@ import (
 	"juno/db/state"
 )
 
-// AnchorRequests is how many request ids of a client share one record that says where in the log
-// they begin. Looking a request up reads on from there; an index of every request would cost as
-// much as a third balance per transfer.
+// AnchorRequests is the number of consecutive request ids of a client that share one anchor. An
+// anchor is a record with the entry at which the client first used an id in that range. A lookup of
+// a request reads the log from there. An index of every request would cost as much as a third
+// balance for each transfer.
 const AnchorRequests = 256
 
-// RequestStretch returns the entries [from, until) that a request can be in; from is 0 if it is
-// in none. It begins at the first anchor at or above the request, or after the base if that may be
-// where the anchor is. It ends where the client's window has moved on so far that the id could not
-// be used any more.
+// RequestStretch returns the entries [from, until) that may hold a client's request, among the
+// entries before to. from is 0 if no entry can hold it.
+//
+// The range begins at the first anchor at or above the request's id. It begins right after the base
+// instead if that anchor may predate the base. It ends where the client's window has moved so far
+// that the id could not be used any more.
 func (s *Store) RequestStretch(
 	client string, id juno.RequestID, base, to juno.Index,
 ) (from, until juno.Index, err error) {
@@ -43,6 +46,7 @@ func (s *Store) RequestStretch(
 	return from, until, err
 }
 
+// anchorIndex returns the entry in the anchor at which a walk is positioned.
 func (s *Store) anchorIndex(w *Walk) (juno.Index, error) {
 	d := juno.NewDecoder(w.Value)
 	index := juno.Index(d.Uvarint())

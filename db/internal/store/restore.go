@@ -15,13 +15,14 @@ import (
 )
 
 // pinnedTables is the store as it was before a compaction committed. Badger deletes no table that
-// an iterator has, so what the compaction loses can be copied back.
+// an iterator uses, so the records that the compaction loses can be copied back from this iterator.
 type pinnedTables struct {
 	tables []badger.TableInfo
 	it     rawIterator
 }
 
-// pinTables returns nil if the store cannot be read. It verifies nothing.
+// pinTables pins the current tables, without verifying them. It returns nil if the store cannot be
+// read.
 func (s *Store) pinTables() *pinnedTables {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	p := &pinnedTables{it: rawIterator{txn: s.begin(math.MaxUint64)}}
@@ -45,8 +46,8 @@ func (p *pinnedTables) close() {
 	}
 }
 
-// restore writes the records that a compaction has lost again, and returns when they are in tables.
-// An error wraps ErrDamaged.
+// restore writes the records that a compaction has lost again, and returns when they have been
+// flushed to tables. An error wraps ErrDamaged.
 func (s *Store) restore(c *compaction, missing int) error {
 	loss := lostTables(missing)
 	if c.inputs == nil {
@@ -64,6 +65,7 @@ func (s *Store) restore(c *compaction, missing int) error {
 			err = r.copyMissing(&c.inputs.it, &after.it, gap)
 		}
 	}
+	// Take the count now, because flush adds filler records to it.
 	restored := r.records
 	if err == nil {
 		err = r.flush()
@@ -84,8 +86,9 @@ func (s *Store) restore(c *compaction, missing int) error {
 // keyRange is the keys from first to last, both included.
 type keyRange struct{ first, last []byte }
 
-// lostRanges returns the keys that a compaction's inputs span and its outputs do not. Outputs in
-// level 0 are left out, as they look like flushes.
+// lostRanges returns the ranges of keys that a compaction's inputs span and its outputs do not,
+// given the tables before and after it. Outputs in level 0 are ignored, because they look like
+// flushes.
 func lostRanges(before, after []badger.TableInfo) []keyRange {
 	inputs := tablesNotIn(before, after)
 	if len(inputs) == 0 {
@@ -122,14 +125,17 @@ func tablesNotIn(tables, others []badger.TableInfo) (rest []badger.TableInfo) {
 	return rest
 }
 
-// restorer writes records as they were stored.
+// restorer writes records back exactly as they were stored.
 type restorer struct {
-	s       *Store
-	loader  *badger.KVLoader
-	last    *pb.KV
+	s      *Store
+	loader *badger.KVLoader
+	// last is the record that was written last.
+	last *pb.KV
+	// records and bytes count what was written.
 	records int
 	bytes   int64
-	checkAt int64 // of bytes, when there must be room again
+	// checkAt is the value of bytes at which the free space is checked next.
+	checkAt int64
 }
 
 // copyMissing writes the records in a range that before has and after lacks.
@@ -166,10 +172,12 @@ func compareItems(a, b item) int {
 	return cmp.Or(bytes.Compare(a.Key(), b.Key()), cmp.Compare(b.Version(), a.Version()))
 }
 
+// writeLast writes r.last. At intervals it first checks that badger can take more records.
 func (r *restorer) writeLast() error {
 	if r.bytes >= r.checkAt {
 		r.checkAt = r.bytes + r.s.memTable/8
-		// Badger would stall the write until a compaction, and none runs before this one ends.
+		// Badger would stall the write until the next compaction, which cannot run before this one
+		// ends.
 		if r.s.badger.Levels()[0].NumTables >= levelZeroStall-flushedAfter {
 			return errors.New("too many tables wait for a compaction")
 		}
@@ -182,13 +190,13 @@ func (r *restorer) writeLast() error {
 	return r.s.load(r.loader, r.last)
 }
 
-// flushedAfter is after how many memtables' worth of further writes a record is in a table: badger
-// blocks a write while memTables wait, one is being flushed and one is full, and a memtable can
-// exceed its size by 15 %.
+// flushedAfter is the amount of further writes, in memtables, after which a record is certain to be
+// in a table. Badger blocks a write while memTables memtables wait, one is being flushed and one is
+// full, and a memtable can exceed its size by 15 %.
 const flushedAfter = memTables + 3
 
-// flush brings the restored records into tables, where copies of the store see them too
-// (CopyTables). Badger flushes only full memtables, so it repeats the last record.
+// flush forces the restored records into tables, so that a Copy of the store has them too. Badger
+// flushes only full memtables, so flush fills them by repeating the last record.
 func (r *restorer) flush() error {
 	for end := r.bytes + flushedAfter*r.s.memTable; r.last != nil && r.bytes < end; {
 		if err := r.writeLast(); err != nil {

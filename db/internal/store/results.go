@@ -9,7 +9,7 @@ import (
 	"juno"
 )
 
-// AppendResult appends a result as it is stored: with what a program did.
+// AppendResult appends a result in its stored form, which includes the effects of a program.
 func AppendResult(b []byte, r *juno.Result) []byte {
 	if b = juno.AppendResult(b, r); r.Gas != 0 {
 		b = juno.AppendBytes(b, []byte(r.Program))
@@ -26,7 +26,7 @@ func ReadResult(d *juno.Decoder) juno.Result {
 	return r
 }
 
-// Result reads a result: only those that are more than OK are stored.
+// Result returns the result of an entry. An entry without a stored result has the result Accepted.
 func (s *Store) Result(index juno.Index) (juno.Result, error) {
 	value, _, err := s.Get(AppendResultKey(nil, index), Version(index))
 	if err != nil || value == nil {
@@ -40,12 +40,14 @@ func (s *Store) Result(index juno.Index) (juno.Result, error) {
 	return r, nil
 }
 
-// Results returns the stored results of [from, to): those that are more than OK.
+// Results returns the stored results of the entries [from, to). An entry that is missing from the
+// map has the result Accepted.
 func (s *Store) Results(from, to juno.Index) (map[juno.Index]juno.Result, error) {
 	return s.CountedResults(from, to, func(int) error { return nil })
 }
 
-// CountedResults is results that tells count the length of each, and ends with its error.
+// CountedResults is like Results, but calls count with the size in bytes of each result. It stops
+// if count returns an error.
 func (s *Store) CountedResults(
 	from, to juno.Index, count func(bytes int) error,
 ) (map[juno.Index]juno.Result, error) {
@@ -62,8 +64,9 @@ func (s *Store) CountedResults(
 		}
 		return map[juno.Index]juno.Result{from: r}, count(ResultBytes(&r))
 	}
-	// Not at the version of to-1: the results that follow would be skipped there, one by one to the
-	// end of the log, instead of ending the loop.
+	// Read the newest version, and not the version of to-1. At that version badger would skip all
+	// later results one by one, up to the end of the log, instead of returning one that ends the
+	// loop.
 	it, err := s.iterate(math.MaxUint64, badger.IteratorOptions{Prefix: []byte{SpaceResult}})
 	if err != nil {
 		return nil, err
@@ -94,18 +97,20 @@ func (s *Store) CountedResults(
 	return all, it.err
 }
 
-// Accepted is the result that is not stored.
+// Accepted is the plain result of an accepted command. It is the only result that is not stored.
 var Accepted = juno.Result{Status: juno.StatusOK}
 
 // ResultBytes returns the length of the texts of a result.
 func ResultBytes(r *juno.Result) int { return len(r.Program) + len(r.Value) + len(r.Message) }
 
-// ResultsEnd returns how far from an index on the stored results fit into some bytes: at least one
-// entry, and at most to.
+// ResultsEnd returns the end of a range of entries that begins at from and whose stored results
+// take about the given number of bytes. The range ends with the result that exceeds that number, or
+// at to. It has at least one entry.
 func (s *Store) ResultsEnd(from, to juno.Index, bytes int64) juno.Index {
 	it, err := s.iterate(math.MaxUint64, badger.IteratorOptions{Prefix: []byte{SpaceResult}})
 	if err != nil {
-		return from + 1 // reading that result reports it
+		// The caller gets the error when it reads that one result.
+		return from + 1
 	}
 	defer it.Close()
 	for it.Seek(AppendResultKey(nil, from)); it.Valid(); it.Next() {

@@ -12,19 +12,21 @@ import (
 )
 
 const (
-	// RoomBytes must be free on the disk before a batch is written. Badger writes through mapped
-	// sparse files: on a full disk the kernel answers with SIGBUS, which cannot be caught.
+	// RoomBytes is the disk space that must be free before a batch is written. Badger writes
+	// through mapped sparse files, and on a full disk the kernel then sends SIGBUS, which cannot be
+	// caught.
 	RoomBytes = 3*2*LargeMemTableBytes + 32<<20
-	// roomInodes must be free too: for the tables that a compaction creates at a time, the
-	// memtables and the log.
+	// roomInodes is the number of inodes that must be free too: for the tables that a compaction
+	// creates at a time, the memtables and the log.
 	roomInodes = 64
-	// roomMoment is how long the disk is not asked again where roomPlenty more bytes are free: it
-	// would have to fill at 20 GB a second.
+	// If roomPlenty more bytes are free, the free space is not checked again for the duration
+	// roomMoment. The disk would have to fill at 20 GB a second to run out meanwhile.
 	roomPlenty = 2 << 30
 	roomMoment = 100 * time.Millisecond
 )
 
-// room returns ErrFull before the disk is really full.
+// room returns ErrFull if too little space or too few inodes are free, before the disk is really
+// full.
 func (s *Store) room() error {
 	if s.free == nil || time.Since(*s.plenty.Load()) < roomMoment {
 		return nil
@@ -49,14 +51,15 @@ func (s *Store) room() error {
 	return nil
 }
 
-// awaitRoom holds a compaction back, and stops the ledger, while it could not create a table. The
-// store stays whole.
+// awaitRoom holds a compaction back while the disk has no space for its next table, so that it
+// loses no records. It stops the ledger meanwhile, but does not mark the store as failed.
 func (s *Store) awaitRoom() {
 	for err := s.room(); errors.Is(err, ErrFull); err = s.room() {
 		s.log.stopLedger(err)
 		time.Sleep(time.Second)
 	}
-	_ = s.awaitDescriptor() // the audit finds a table that could not be created
+	// If the table cannot be created after all, the audit finds that.
+	_ = s.awaitDescriptor()
 }
 
 // AwaitFreeSpace waits until the store could be closed without filling the disk.
@@ -66,9 +69,10 @@ func (s *Store) AwaitFreeSpace() {
 	}
 }
 
-// awaitDescriptor waits until the process can open a file. Badger may have to, for its next table,
-// and if it cannot then, it ends the process at the write after that. Package os would make seven
-// system calls of these two.
+// awaitDescriptor waits until the process can open a file. Badger may need a file for its next
+// memtable, and if it cannot open one, it ends the process at the following write.
+//
+// The test uses package syscall, because package os would make seven system calls instead of two.
 func (s *Store) awaitDescriptor() error {
 	err := vfs.Patiently(func() error {
 		f, err := syscall.Open(s.dir, syscall.O_RDONLY|syscall.O_CLOEXEC, 0)

@@ -13,7 +13,7 @@ import (
 	"juno/vfs"
 )
 
-// scrubBytes is how much a scrub reads at a time, and hashes in one step.
+// scrubBytes is the number of bytes that a scrub reads at a time, and that it hashes in one step.
 const scrubBytes = 1 << 20
 
 // TableBytes returns the size of all tables.
@@ -24,7 +24,7 @@ func (s *Store) TableBytes() (sum int64) {
 	return sum
 }
 
-// ElementBytes estimates what ScrubElements reports for a whole state.
+// ElementBytes estimates the total number of bytes that ScrubElements reports for a whole state.
 func (s *Store) ElementBytes() (sum int64) {
 	const balanceBytes = 32
 	for _, t := range s.tables.current.Load().all {
@@ -45,8 +45,8 @@ func (s *Store) StoredFiles() (bytes int64, last juno.Index) {
 	return bytes, last
 }
 
-// ScrubFiles rereads the next part of one set of them from the disk, and returns its bytes; 0 at
-// the end. Damage fails the store.
+// ScrubFiles rereads the next part of a set of sorted files from the disk, and advances p. It
+// returns the number of bytes that it has read, which is 0 at the end. Damage fails the store.
 func (s *Store) ScrubFiles(f FileSet, p *references.Place) (int64, error) {
 	read, err := s.files[f].Scrub(p)
 	return read, s.referenceError(err)
@@ -71,6 +71,7 @@ func (s *Store) ScrubManifest() (newest uint64, err error) {
 	if err := s.followTables(); err != nil {
 		return 0, err
 	}
+	// A difference is no damage if a compaction has rewritten the manifest meanwhile.
 	if rewritten := !bytes.HasPrefix(s.tables.manifest(), known); !rewritten &&
 		!bytes.Equal(found, known) {
 		return 0, s.FailDamaged(manifestDamage(s.dir))
@@ -87,9 +88,9 @@ func (l *tableList) manifest() manifest {
 	return l.known
 }
 
-// ScrubTable rereads from the disk the first table whose number is in (after, upto], and returns
-// that number; 0 if there is none. It does not keep a compaction from deleting the table. Damage
-// fails the store.
+// ScrubTable rereads from the disk the first table whose number is in (after, upto]. It returns
+// that number, or 0 if there is no such table. It does not keep a compaction from deleting the
+// table. Damage fails the store.
 func (s *Store) ScrubTable(after, upto uint64, pace func(bytes int64) error) (uint64, error) {
 	all := s.tables.current.Load().all
 	i := slices.IndexFunc(all, func(t *tableCheck) bool { return t.id > after })
@@ -107,14 +108,17 @@ func (s *Store) ScrubTable(after, upto uint64, pace func(bytes int64) error) (ui
 	return r.table.id, s.judge(found)
 }
 
-// tableReader reads a table from the disk, in ascending order. It opens the file for each part, so
-// that it holds none while it waits.
+// tableReader reads a table from the disk, in ascending order. It opens the file again for each
+// part, so that it holds no file open while pace waits.
 type tableReader struct {
-	table   *tableCheck
-	pace    func(bytes int64) error
-	at      int64
-	part    []byte
-	stopped error // says nothing about the table
+	table *tableCheck
+	pace  func(bytes int64) error
+	// part is the buffer with the bytes from the offset at on.
+	at   int64
+	part []byte
+	// stopped is an error that has ended the reading and is no sign of damage, such as an error of
+	// pace.
+	stopped error
 }
 
 func (r *tableReader) read(offset, length int64) ([]byte, error) {
@@ -146,7 +150,7 @@ func (r *tableReader) fill() error {
 	return nil
 }
 
-// ElementScrub is the state hash of a sync point, while it is computed again in steps. No version
+// ElementScrub is the progress of recomputing the state hash of a sync point in steps. No version
 // is ever removed, so it stays valid across writes, compactions and restarts.
 type ElementScrub struct {
 	Point Point
@@ -154,8 +158,8 @@ type ElementScrub struct {
 	Hash  *state.SetHash
 }
 
-// ScrubElements adds the next elements to the hash, and returns their bytes. After the last one it
-// compares the hash with that of the sync point; a difference fails the store.
+// ScrubElements adds the next elements to the hash, and returns their size in bytes. After the last
+// element it compares the hash with the sync point's. A difference fails the store.
 func (s *Store) ScrubElements(e *ElementScrub) (read int64, done bool, err error) {
 	if len(e.Next) == 0 {
 		e.Next = []byte{spaceElements}

@@ -7,10 +7,12 @@ import (
 	"juno"
 )
 
-// The secondary indexes find pending and reversed entries, changes of accounts and cosigned
-// commands. Their keys begin with H and 0, which is the length of no spilled key. Earlier releases
-// neither read nor compare those, so they still open and verify the store, and it needs no newer
-// version.
+// These bytes name the secondary indexes, which find pending entries, reversed entries, changes of
+// accounts and cosigned commands. Package views computes their records.
+//
+// A key begins with H, 0 and one of these bytes. In the key of a spilled change, H is followed by a
+// length that is never 0. Earlier releases neither read nor compare keys with H and 0, so they can
+// still open and verify the store, and it needs no newer version.
 const (
 	IndexAltered  = 'a' // account | index (8): the entry may have changed that existing account
 	IndexCosigned = 'c' // index (8): the entry is a command with cosigners
@@ -21,22 +23,22 @@ const (
 	IndexReversed = 'r' // index (8): a journal entry or the group of the entry was reversed
 )
 
-// AnyAccount is the name under which an index has the records of all accounts once more.
+// AnyAccount is the name under which an index by account repeats the records of all accounts.
 const AnyAccount = ""
 
-// accountDigestBytes is how much of the hash of an account is in a key. Readers compare the names
-// themselves, so a collision only costs time.
+// accountDigestBytes is the number of bytes of an account's hash in a key. Readers compare the
+// names themselves, so a collision only costs time.
 const accountDigestBytes = 8
 
 var secondaryPrefix = []byte{spaceSpill, 0}
 
-// IndexPrefix returns how the keys of a secondary index begin.
+// IndexPrefix returns the common prefix of the keys of a secondary index.
 func IndexPrefix(index byte) []byte { return []byte{spaceSpill, 0, index} }
 
 // AccountPrefixBytes is the length of an AccountPrefix.
 const AccountPrefixBytes = 3 + accountDigestBytes
 
-// AccountPrefix returns how the keys of one account begin there.
+// AccountPrefix returns the common prefix of one account's keys in a secondary index.
 func AccountPrefix(index byte, account string) []byte {
 	return AppendAccountPrefix(nil, index, account)
 }
@@ -47,7 +49,7 @@ func AppendAccountPrefix(b []byte, index byte, account string) []byte {
 	return append(append(b, spaceSpill, 0, index), sum[:accountDigestBytes]...)
 }
 
-// SecondaryIndexOf returns the secondary index that a key is of, 0 for none.
+// SecondaryIndexOf returns the secondary index that a key belongs to, or 0 if it belongs to none.
 func SecondaryIndexOf(key []byte) byte {
 	if len(key) <= len(secondaryPrefix) || !bytes.HasPrefix(key, secondaryPrefix) {
 		return 0
@@ -60,13 +62,15 @@ var KeyComplete = IndexPrefix(indexComplete)
 
 const completeVersion = 1
 
-// CompleteRecord says that the secondary indexes are complete up to a sync point; those that are
-// made from the log, from the entry first on. Bytes: version (1), first (8).
+// CompleteRecord returns the record that calls the secondary indexes complete up to the sync point
+// at. The indexes that are computed from commands are complete only from the entry first on. The
+// bytes are the version (1) and first (8).
 func CompleteRecord(first, at juno.Index) Record {
 	return RecordAt(KeyComplete, juno.AppendU64([]byte{completeVersion}, uint64(first)), at)
 }
 
-// Complete returns what the newest CompleteRecord up to an entry says; zeros if there is none.
+// Complete returns the arguments of the newest CompleteRecord up to an entry, or zeros if there is
+// none.
 func (s *Store) Complete(upto juno.Index) (first, at juno.Index, _ error) {
 	value, version, err := s.Get(KeyComplete, Version(upto))
 	if err != nil || value == nil {

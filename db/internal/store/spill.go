@@ -13,30 +13,36 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Badger keeps all versions of a key in one table, and builds a table in memory. So the changes of
-// an element that is overwritten often are spilled: each gets a key of its own,
+// Badger keeps all versions of a key in one table, and builds a table in memory. An element that is
+// overwritten often would make that table too large. Its changes are therefore spilled: each change
+// gets a key of its own,
 //
 //	H | length of the element's key (uvarint) | that key | index, inverted (8)
 //
-// and under the element's key lies one record, of spillTag and the value, which says that changes
-// after it, up to the next record there, may be spilled.
+// Before the first spilled change, one change is written under the element's key with spillTag in
+// front of its value. Such a tagged record means that later changes, up to the next record under
+// the element's key, may be spilled.
 //
-// Which changes are spilled is no function of the log. That is safe after a crash: every record of
-// either kind is a true change, and one that the crash left under the element's key is written
-// again with the same tag, so it does not matter which of the two badger shows.
+// Which changes are spilled is not a function of the log. That is safe after a crash, because every
+// record of either kind is a true change. A record that the crash has left under the element's key
+// is written again with the same tag, so it does not matter which of the two copies badger shows.
 const (
-	// spillTag begins the value of no element that can be spilled.
+	// spillTag marks a tagged record. No value of an element that can be spilled begins with this
+	// byte.
 	spillTag = 0xff
-	// SpillBytes is how much of an element's history a process writes under the element's key.
+	// SpillBytes is how many bytes of an element's history one process writes under the element's
+	// key before it spills the changes.
 	SpillBytes = 32 << 10
-	// spillUnitBytes is the unit in which that is counted, and about what a version takes besides
-	// its value.
+	// spillUnitBytes is the unit in which those bytes are counted. It is also about the size of a
+	// version without its value.
 	spillUnitBytes = 32
-	// spillCounters is how many counters all elements share; a collision spills early.
+	// spillCounters is the number of counters, which all elements share by the hash of their keys.
+	// A collision only makes an element spill early.
 	spillCounters = 1 << 20
 )
 
-// spillable reports whether a key is of an element that commands can overwrite without end.
+// spillable reports whether a key belongs to an element that commands can overwrite any number of
+// times.
 func spillable(key []byte) bool {
 	switch state.KindOf(key) {
 	case state.KindAccount, state.KindGuard, state.KindModule, state.KindRow, journal.BooksKind,
@@ -46,7 +52,8 @@ func spillable(key []byte) bool {
 	return false
 }
 
-// tagsSpill reports whether changes after a record may be spilled.
+// tagsSpill reports whether a record is tagged, which means that later changes of its key may be
+// spilled.
 func tagsSpill(key, value []byte) bool {
 	return len(value) > 0 && value[0] == spillTag && spillable(key)
 }
@@ -60,22 +67,30 @@ func AppendSpillKey(b, key []byte, index juno.Index) []byte {
 
 // Spiller decides where the changes of elements other than balances are written.
 type Spiller struct {
-	seed    maphash.Seed
-	written []uint16        // by the hash of a key, in units; nil before the first overwrite
-	tagged  map[string]bool // of the newest record of each key that this stretch overwrites
-	// replayed is the newest entry that a process before this one may have written.
+	seed maphash.Seed
+	// written counts the overwritten bytes by the hash of the key, in units of spillUnitBytes. It
+	// is nil before the first overwrite.
+	written []uint16
+	// tagged tells whether the newest record of a key is tagged, for each key that was overwritten
+	// since BeginStretch. The store may not have these records yet.
+	tagged map[string]bool
+	// Replayed is the newest entry that an earlier process may have written.
 	Replayed juno.Index
 }
 
-// BeginStretch is called before the changes that are written together. Those before are written.
+// BeginStretch must be called before each group of changes that are written together. The records
+// of all earlier changes must be in the store by then.
 func (p *Spiller) BeginStretch() { clear(p.tagged) }
 
-// Record returns the record of a change.
+// Record returns the record for a write of the entry at index: a plain one, a tagged one, or a
+// spilled change.
 func (p *Spiller) Record(s *Store, w *state.Write, index juno.Index) (Record, error) {
 	r := Record{w.Key, w.After, Version(index)}
 	if w.Before == nil || !spillable(w.Key) {
 		return r, nil
 	}
+	// tag is true if this change should be spilled or tagged, and tagged is true if the newest
+	// record under the element's key already has the tag.
 	tag := p.count(w)
 	tagged, known := p.tagged[string(w.Key)]
 	if index <= p.Replayed || tag && !known {
@@ -83,7 +98,8 @@ func (p *Spiller) Record(s *Store, w *state.Write, index juno.Index) (Record, er
 		if err != nil {
 			return r, err
 		}
-		if at == r.Version { // left by a crash
+		// A crash has left this very record. Write it again in the same form.
+		if at == r.Version {
 			tag, tagged = tagsSpill(w.Key, value), false
 		} else if !known {
 			tagged = tagsSpill(w.Key, value)
@@ -98,7 +114,8 @@ func (p *Spiller) Record(s *Store, w *state.Write, index juno.Index) (Record, er
 	return r, nil
 }
 
-// count adds an overwrite, and reports whether the element has reached spillBytes. It stays there.
+// count counts an overwrite, and reports whether the element's counter has reached SpillBytes. A
+// counter never falls.
 func (p *Spiller) count(w *state.Write) bool {
 	if p.written == nil {
 		p.seed, p.written = maphash.MakeSeed(), make([]uint16, spillCounters)
@@ -115,10 +132,11 @@ type spills struct {
 	it      *iterator
 	prefix  []byte
 	after   juno.Index
-	refused error // why there is no iterator
+	refused error // the error that prevented the creation of the iterator
 }
 
-// seek begins with the changes of an element in (after, upto].
+// seek positions the reader at the spilled changes that the entries (after, upto] made to an
+// element.
 func (p *spills) seek(key []byte, after, upto juno.Index) {
 	if p.it == nil {
 		all := badger.IteratorOptions{Prefix: []byte{spaceSpill}}
@@ -130,7 +148,7 @@ func (p *spills) seek(key []byte, after, upto juno.Index) {
 	p.it.Seek(AppendSpillKey(nil, key, upto))
 }
 
-// next returns the next change; its value is nil at the end.
+// next returns the next older change. Its value is nil at the end.
 func (p *spills) next() (c Change, err error) {
 	if p.it == nil {
 		return c, p.refused
@@ -153,7 +171,8 @@ func (p *spills) next() (c Change, err error) {
 	return c, nil
 }
 
-// latest returns the newest change up to the entry at, given the newest record.
+// latest returns the newest change of an element up to the entry at, given the newest record under
+// the element's own key.
 func (p *spills) latest(key []byte, record Change, at juno.Index) (Change, error) {
 	if !tagsSpill(key, record.Value) {
 		return record, nil

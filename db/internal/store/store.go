@@ -20,62 +20,77 @@ import (
 	"juno/vfs"
 )
 
-// Sizes of the store; memtable.go has that of a table in memory.
+// These are the sizes of the store. memtable.go has the size of a memtable.
 const (
-	// memTables is how many full tables in memory may wait to be written.
+	// memTables is the number of full memtables that may wait to be flushed.
 	memTables = 2
-	// Tags are spread over all keys, so each compaction rewrites a whole level. With more
-	// tables at a time and fewer levels than badger's defaults, each is rewritten less often.
+	// LevelZeroTables is the number of tables in level 0 at which they are compacted, and
+	// baseLevelTables is the size of the level below, in memtables. Tags are spread over all keys,
+	// so each compaction rewrites a whole level. With more tables at a time and fewer levels than
+	// badger's defaults, each record is rewritten less often.
 	LevelZeroTables = 12
 	baseLevelTables = 8
-	// levelZeroStall is at how many tables badger stops flushing until a compaction has run.
+	// levelZeroStall is the number of tables in level 0 at which badger stops flushing until a
+	// compaction has run.
 	levelZeroStall = 3 * LevelZeroTables
-	// valueBytesMax is above the longest value, a result, so that all values stay in the tables
-	// and badger's value log is empty.
+	// valueBytesMax is larger than the longest value, which is a result. All values therefore stay
+	// in the tables, and badger's value log is empty.
 	valueBytesMax = 1 << 20
 )
 
-// A result has what a program did, and three texts.
+// This fails to compile if a result could exceed valueBytesMax. A result consists of the effects of
+// a program and three texts.
 const _ = uint(valueBytesMax - hopper.EffectsBytesMax - 3*juno.ResultTextBytesMax - 1024)
 
-// Store is badger with the few operations that a ledger needs. It is safe for concurrent use.
+// Store wraps badger with the few operations that a ledger needs. It is safe for concurrent use.
 type Store struct {
-	dir      string
-	opened   os.FileInfo  // of dir
-	unlock   func() error // of dir, once badger is closed
-	memTable int64        // bytes of a table in memory
+	dir string
+	// opened identifies the directory that was opened (see CheckPath).
+	opened os.FileInfo
+	// unlock releases the lock on the directory. Badger must be closed or idle by then.
+	unlock func() error
+	// memTable is the size of a memtable, in bytes.
+	memTable int64
 	badger   *badger.DB
 	log      *storeLog
 	tables   tableList
 	verifier verifier
-	released atomic.Bool // badger is closed, and the mappings are gone
+	// released is set when badger is closed. The mappings of the tables must not be read after
+	// that.
+	released atomic.Bool
 	audit    compactionAudit
 	recorder recorder
-	// free returns how many bytes can still be written below a directory; nil does not ask.
+	// free returns how many bytes can still be written in a directory. If it is nil, free space is
+	// not checked.
 	free func(dir string) (int64, error)
-	// plenty is when there was last roomPlenty.
+	// plenty is the last time at which the disk had roomPlenty bytes to spare.
 	plenty atomic.Pointer[time.Time]
 	// warning, if not nil, is Options.Warn.
 	warning func(string)
-	// Balances are not among the elements that badger has under their own keys.
+	// Balances has the balances, which are not stored under their own keys in badger. OpenParts
+	// sets it.
 	Balances *history.History
-	// The elements in sorted files are not among them either.
+	// files has the elements in sorted files, which are not in badger at all. OpenParts sets it.
 	files [FileSets]*references.Set
-	// fenced says of each set that the identity is known to have its version.
+	// fenced is true for a set of sorted files once the store's identity is known to have the
+	// version that the set requires.
 	fenced [FileSets]bool
-	// raising is held by Raise.
+	// raising is held during Raise.
 	raising sync.Mutex
-	// writing is held by write and awaitCompaction.
+	// writing is held during Write and AwaitCompaction.
 	writing sync.Mutex
-	// innerChunks counts the bytes that were cut into chunks under V, until chunksLast is set.
+	// innerChunks counts the bytes that this process has written as chunks under V. chunksLast is
+	// set once the store writes its chunks under ~ instead (chunk.go).
 	innerChunks atomic.Int64
 	chunksLast  atomic.Bool
-	// compacted is when the levels were last found in order.
+	// compacted is the time at which AwaitCompaction last let a write pass. writing guards it.
 	compacted time.Time
-	// overlay, if set, answers the reads of views in the place of badger, which is nil.
+	// overlay, if set, answers the reads of views instead of badger, which is then nil.
 	overlay *Overlay
-	fsys    vfs.FS // see FS
-	// Both are nil except in a reader's store (OpenTemporary).
+	// fsys is the file system of the sorted files and column blocks.
+	fsys vfs.FS
+	// loan and memory are nil, except in a reader's store (see OpenTemporary). memory is set if
+	// that store has no files.
 	loan   *Loan
 	memory *memoryUse
 }
@@ -91,12 +106,16 @@ func newStore(
 	return s
 }
 
-// Open opens or creates the store in dir.
+// Open opens or creates the store in dir, with memtables of memTable bytes. The function free
+// returns the free space of a directory, and warn reports a fault that does not stop the store.
+// Both may be nil. The caller must call OpenParts before it reads balances, references or pending
+// entries.
 func Open(
 	dir string, memTable int64, free func(string) (int64, error), warn func(string),
 ) (*Store, error) {
 	s := newStore(dir, memTable, free, warn)
-	s.tables.flushes.Store(1) // of the memtables that a crash has left
+	// Badger will flush any memtables that a crash has left, so reads must watch the manifest.
+	s.tables.flushes.Store(1)
 	err := vfs.OS{}.MkdirAll(dir)
 	if err == nil {
 		s.opened, err = os.Stat(dir)
@@ -119,7 +138,7 @@ func Open(
 	}
 	s.audit.allowPins(true)
 	s.noticeFiles()
-	// Damaged tables that badger finds while opening it leaves out, and only logs that it did.
+	// If badger finds a damaged table while it opens, it leaves the table out and only logs that.
 	if err := errors.Join(s.log.err(), s.keepOwner()); err != nil {
 		_ = s.Close()
 		return nil, err
@@ -148,7 +167,8 @@ func (s *Store) options() badger.Options {
 	return o.WithValueLogFileSize(1 << 20).WithNumCompactors(compactors)
 }
 
-// prepare looks at the files before badger does, and removes what it cannot open.
+// prepare checks the files before badger opens them, removes the empty ones that badger cannot
+// open, and makes badger's logs durable.
 func (s *Store) prepare() error {
 	if err := checkFiles(s.dir); err != nil {
 		return openError(s.dir, err)
@@ -168,8 +188,9 @@ func (s *Store) prepare() error {
 	return nil
 }
 
-// start opens badger. If that cannot flush the memtables that a crash left, it may try for ever:
-// then it is left alone, with the lock, as in close.
+// start opens badger. If badger cannot flush the memtables that a crash has left, it may retry for
+// ever. start then returns an error, and leaves badger running with the directory locked, as Close
+// does.
 func (s *Store) start() error {
 	gaveUp := func(err error) error {
 		if !errors.Is(err, errFlush) {
@@ -186,8 +207,9 @@ func (s *Store) start() error {
 	})
 }
 
-// unlessStuck returns the result of run, or without waiting for it the first error that stuck makes
-// of one in badger's log.
+// unlessStuck calls run in a goroutine and returns its result. Meanwhile it passes each error that
+// badger logs to stuck. If stuck returns an error, unlessStuck returns that at once, and abandons
+// run. It replaces the callback of OnFailure.
 func (s *Store) unlessStuck(stuck func(error) error, run func() error) error {
 	first := make(chan error, 1)
 	report := func(err error) {
@@ -205,7 +227,7 @@ func (s *Store) unlessStuck(stuck func(error) error, run func() error) error {
 	return <-first
 }
 
-// openBadger turns the panics with which badger meets some damaged files into errors.
+// openBadger opens badger, and returns an error instead of the panic that some damaged files cause.
 func openBadger(o badger.Options) (db *badger.DB, err error) {
 	defer func() {
 		if r := recover(); r != nil {
@@ -215,9 +237,8 @@ func openBadger(o badger.Options) (db *badger.DB, err error) {
 	return badger.OpenManaged(o)
 }
 
-// removeEmpty removes the logs of badger's that have no byte. A crash leaves them where badger was
-// making one, or removing it, which it does by cutting it to nothing first; but it cannot open
-// them.
+// removeEmpty removes badger's empty log files, which badger cannot open. A crash leaves such a
+// file if badger was creating it, or was removing it, because badger truncates a file first.
 func removeEmpty(dir string) error {
 	names, err := filesOf(vfs.OS{}, dir, MemTableSuffix, valueLogSuffix)
 	if err != nil {
@@ -246,17 +267,17 @@ func Damaged(dir string, err error) error {
 	return fmt.Errorf("%w: %s: %w", ErrDamaged, dir, err)
 }
 
-// registryName is badger's list of encryption keys. It has none, but must be readable.
+// registryName is the file with badger's encryption keys. It has no keys, but must be readable.
 const registryName = "KEYREGISTRY"
 
-// The ends of the names of the files behind badger's tables in memory, and of its value log.
+// These are the suffixes of the log files of badger's memtables, and of its value log.
 const (
 	MemTableSuffix = ".mem"
 	valueLogSuffix = ".vlog"
 )
 
-// Close flushes and closes badger. Where badger cannot write it would try for ever: then it is left
-// alone, and its files are as a crash leaves them.
+// Close flushes and closes badger. If badger cannot write, it would retry for ever. Close then
+// returns an error and leaves badger running. Its files are in the state that a crash would leave.
 func (s *Store) Close() error {
 	s.verifier.stop()
 	for _, set := range s.files {
@@ -268,11 +289,13 @@ func (s *Store) Close() error {
 	if s.memory != nil {
 		return s.badger.Close()
 	}
+	// Badger closes by writing to its path, which may now belong to another store.
 	if err := s.CheckPath(); err != nil {
 		return fmt.Errorf("db: close %s: %w", s.dir, errors.Join(err, s.unlockIfIdle()))
 	}
 	gaveUp := func(err error) error {
-		if errors.Is(err, ErrDamaged) { // badger itself is sound, and the store is marked
+		// After damage, keep waiting: badger itself works, and the store is marked as failed.
+		if errors.Is(err, ErrDamaged) {
 			return nil
 		}
 		return err
@@ -283,13 +306,17 @@ func (s *Store) Close() error {
 	return nil
 }
 
+// closeBadger closes badger, records the fingerprints of its last files, and unlocks the directory.
 func (s *Store) closeBadger() error {
-	var inputs *pinnedTables // of a compaction that begins while badger closes
+	// Badger may begin a compaction while it closes, and can make no iterator then. So the tables
+	// are pinned now, which keeps the inputs of that compaction.
+	var inputs *pinnedTables
 	if s.audit.allowPins(false) && s.verifier.err() == nil {
 		inputs = s.pinTables()
 	}
 	err := s.badger.Close()
 	s.released.Store(true)
+	// After damage the pinned tables stay on the disk, for the next start to find.
 	if s.verifier.err() == nil {
 		inputs.close()
 	}
@@ -311,7 +338,8 @@ func (s *Store) closeBadger() error {
 	return errors.Join(err, s.unlock())
 }
 
-// Damaged returns an error for a record that is not what was written.
+// Damaged returns an ErrDamaged for a record that is not what was written. Unlike FailDamaged, it
+// does not fail the store.
 func (s *Store) Damaged(err error) error {
 	if s.loan != nil {
 		return Damaged(s.loan.dir, fmt.Errorf("%w; if this recurs, run juno scrub", err))
@@ -325,12 +353,13 @@ func (s *Store) Dir() string { return s.dir }
 // Err returns the first failure of the store, or nil.
 func (s *Store) Err() error { return s.log.err() }
 
-// OnFailure has failed called with every failure from now on, from any goroutine.
+// OnFailure registers a function that is called with every later failure, from any goroutine.
 func (s *Store) OnFailure(failed func(error)) { s.log.failed.Store(&failed) }
 
-// Again empties the store.
+// Again closes the store, deletes its directory, and returns a new empty store there.
 func (s *Store) Again() (*Store, error) {
-	if s.memory != nil { // nothing was left in it
+	// A store in memory has no files of an earlier process.
+	if s.memory != nil {
 		return s, nil
 	}
 	if err := s.Close(); err != nil {

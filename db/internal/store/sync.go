@@ -14,17 +14,19 @@ import (
 	"juno/vfs"
 )
 
-// After a failed sync Linux keeps the pages readable and never writes them. The next process would
-// find a whole store, and build a sync point on files that have holes on the disk. Badger lists a
-// table only after its own sync has succeeded (audit.go is about one that it then omits). The
-// other files are protected twice:
+// failedName is the file that marks a failed store.
+//
+// After a failed sync, Linux keeps the pages readable and never writes them. The next process would
+// find a complete store, and would build a sync point on files that have holes on the disk. Tables
+// are safe, because badger lists a table only after its own sync has succeeded (audit.go deals with
+// a table that it then omits). The other files are protected in two ways:
 //
 //   - a store that has failed gets the file failedName, and is never opened again;
 //   - that may not be possible on a failing disk, and the process may die first. So every start
 //     rewrites those files before badger reads them.
 const failedName = "FAILED"
 
-// Sync makes durable what was written. A failure is final.
+// Sync makes everything durable that was written. If it fails, the store has failed for good.
 func (s *Store) Sync() error {
 	if s.memory != nil {
 		return s.log.err()
@@ -32,17 +34,17 @@ func (s *Store) Sync() error {
 	if err := s.syncFiles(); err != nil {
 		s.log.fail(err)
 	}
-	// Also badger's own failures: a table in memory may be gone although the list of tables that
-	// names its successor is not on the disk.
+	// Report the failures that badger has logged too. A memtable may be gone although the manifest
+	// that lists its table is not durable.
 	if err := s.log.err(); err != nil {
 		return fmt.Errorf("db: sync %s: %w", s.dir, err)
 	}
 	return nil
 }
 
-// syncFiles does more than badger's own Sync, which leaves out the tables in memory that wait to be
-// turned into files: after a power failure they could be missing while later ones are there. One
-// that is gone has become a table, which badger syncs before it removes the file.
+// syncFiles syncs every file that badger writes in place. Badger's own Sync leaves out the full
+// memtables that wait to be flushed, so after a power failure they could be missing while later
+// ones are there.
 func (s *Store) syncFiles() error {
 	if err := s.CheckPath(); err != nil {
 		return err
@@ -58,6 +60,7 @@ func (s *Store) syncFiles() error {
 	}
 	s.noticeFiles()
 	for _, name := range append(names, filepath.Join(s.dir, FingerprintsName), s.dir) {
+		// A memtable file that is gone has become a table, which badger synced first.
 		if err := syncFile(name); err != nil && !errors.Is(err, os.ErrNotExist) {
 			return err
 		}
@@ -65,8 +68,8 @@ func (s *Store) syncFiles() error {
 	return s.keepOwner()
 }
 
-// syncFile syncs a file or directory by its name. What was written through a mapping of another
-// descriptor is part of the file's dirty pages, so it is synced too.
+// syncFile syncs a file or directory by its name. That includes the data that was written through a
+// mapping of another descriptor, because it is in the file's dirty pages too.
 func syncFile(name string) error {
 	var f *os.File
 	err := vfs.Patiently(func() (err error) {
@@ -98,7 +101,8 @@ func (s *Store) CheckPath() error {
 	return err
 }
 
-// markFailed keeps later processes from using the store, and reports whether the disk allowed it.
+// markFailed creates the file that keeps later processes from using the store. It reports whether
+// that file is durable.
 func (s *Store) markFailed() bool {
 	if s.memory != nil || s.CheckPath() != nil {
 		return false
@@ -110,7 +114,7 @@ func (s *Store) markFailed() bool {
 	return (err == nil || errors.Is(err, fs.ErrExist)) && vfs.OS{}.SyncDir(s.dir) == nil
 }
 
-// filesOf returns the paths of the files in a directory whose names have one of some ends.
+// filesOf returns the paths of the files in a directory whose names have one of some suffixes.
 func filesOf(fsys vfs.FS, dir string, suffixes ...string) (paths []string, err error) {
 	names, err := fsys.List(dir)
 	for _, name := range names {
@@ -123,8 +127,8 @@ func filesOf(fsys vfs.FS, dir string, suffixes ...string) (paths []string, err e
 	return paths, err
 }
 
-// rewriteLogs makes the files that badger appends to durable as they can be read now. After a
-// clean shutdown that is a few kilobytes.
+// rewriteLogs makes the files that badger appends to durable, with the content that can be read
+// from them now (see failedName). After a clean shutdown that is a few kilobytes.
 func rewriteLogs(fsys vfs.FS, dir string) error {
 	paths, err := filesOf(fsys, dir, MemTableSuffix, valueLogSuffix, ManifestName, registryName)
 	if err != nil || len(paths) == 0 {
@@ -132,7 +136,8 @@ func rewriteLogs(fsys vfs.FS, dir string) error {
 	}
 	for _, path := range paths {
 		if err = rewrite(fsys, path); errors.Is(err, fs.ErrPermission) {
-			return openError(dir, err) // left by a process of root's that was killed
+			// A process that ran as root was killed, and has left a file of its own.
+			return openError(dir, err)
 		} else if err != nil {
 			return fmt.Errorf("db: make the store durable: %w", err)
 		}
@@ -142,8 +147,8 @@ func rewriteLogs(fsys vfs.FS, dir string) error {
 
 const rewriteBlockBytes = 64 << 10
 
-// rewrite makes the pages of a file dirty, and syncs it. It skips zeros: the files are sparse, and
-// only ever appended to.
+// rewrite writes the content of a file again, so that its pages are dirty, and syncs it. It skips
+// blocks of zeros, because the files are sparse and are only ever appended to.
 func rewrite(fsys vfs.FS, path string) (err error) {
 	f, err := fsys.OpenReadWrite(path)
 	if err != nil {

@@ -21,39 +21,48 @@ import (
 	"github.com/dgraph-io/badger/v4/y"
 )
 
-// tableCheck verifies parts of one of badger's tables, in a mapping of its own: it sees the bytes
-// that badger sees. It is safe for concurrent use.
+// tableCheck verifies parts of one of badger's tables. It has its own mapping of the file, and so
+// sees the same bytes as badger. It is safe for concurrent use.
 //
-// A table is its blocks, the index, the index's length, its checksum, and the checksum's length. A
-// block ends with its checksum and that one's length. The index has the place and the first key of
-// each block, and a Bloom filter. It is too long to be verified at each read, so its parts get
-// checksums in memory when the table is opened.
+// A table consists of its blocks, the index, the length of the index, the checksum of the index,
+// and the length of that checksum. A block ends with its checksum and the length of that checksum.
+// The index has the offset and the first key of each block, and a Bloom filter. The index is too
+// long to be verified at each read, so its parts get checksums in memory when the table is opened.
 type tableCheck struct {
 	file        string
 	id          uint64
 	level       uint32
 	size        int64
-	modified    uint64 // nanoseconds
+	modified    uint64 // the file's modification time, in Unix nanoseconds
 	records     uint64
-	first, last []byte      // keys, with versions
-	unlisted    atomic.Bool // a compaction has replaced it
-	// blocksSum is the checksum of the blocks' checksums, nil until it is known (tablePrint).
+	first, last []byte      // the first and the last key, each with its version
+	unlisted    atomic.Bool // a compaction has replaced the table
+	// blocksSum is the checksum of the blocks' checksums, or nil until it is known (see
+	// tablePrint).
 	blocksSum atomic.Pointer[uint32]
 
-	data  []byte // nil where files are not mapped: all of it was verified when it was opened
+	// data is the mapped file. It is nil on systems where files are not mapped. There the whole
+	// table was verified when it was opened.
+	data  []byte
 	unmap func() error
 
-	index       *fb.TableIndex
-	indexAt     int64
-	indexSum    uint32   // of the file from indexAt on
-	entrySums   []uint16 // by block, of its entry in the index
-	packedSums  []uint32 // by block, if blocks are compressed together with their checksums
-	filter      []byte
-	filterSums  []uint16 // by filterPartBytes
+	index *fb.TableIndex
+	// indexAt is the offset of the index, and indexSum is the checksum of the file from there on.
+	indexAt  int64
+	indexSum uint32
+	// entrySums has the checksum of each block's entry in the index.
+	entrySums []uint16
+	// packedSums has the checksum of each block if the table is compressed, because a block's own
+	// checksum is then compressed with it.
+	packedSums []uint32
+	// filter is the Bloom filter, and filterSums has a checksum for every filterPartBytes of it.
+	filter     []byte
+	filterSums []uint16
+	// filterTests is the last byte of the filter: the number of bits that a lookup tests.
 	filterTests byte
 }
 
-// filterPartBytes is how much of a Bloom filter has one checksum.
+// filterPartBytes is the number of bytes of a Bloom filter that share one checksum.
 const filterPartBytes = 128
 
 var (
@@ -62,8 +71,8 @@ var (
 	errTableRead  = errors.New("it is damaged, cut short or unreadable")
 )
 
-// openTableCheck does to a table what badger does when it opens it. Badger does that in goroutines
-// of its own, where a damaged end of a table ends the process, at every start again.
+// openTableCheck opens a table, and reads the parts that badger reads when it opens it. Badger does
+// that in its own goroutines, where a damaged end of a table would end the process at every start.
 func openTableCheck(dir string, listed listedTable) (_ *tableCheck, err error) {
 	t := &tableCheck{file: table.NewFilename(listed.id, dir), id: listed.id, level: listed.level}
 	f, err := os.Open(t.file)
@@ -92,12 +101,13 @@ func openTableCheck(dir string, listed listedTable) (_ *tableCheck, err error) {
 		t.data, t.index, t.filter, t.unmap = nil, nil, nil, func() error { return nil }
 		return t, err
 	}
-	// Reads may still use a table that was replaced, and badger has emptied its file by then.
+	// A read may still use the table after a compaction has replaced it and badger has truncated
+	// its file. So the table is unmapped only when it is unreachable.
 	runtime.AddCleanup(t, func(unmap func() error) { _ = unmap() }, t.unmap)
 	return t, nil
 }
 
-// tableDamage is what is wrong with a table.
+// tableDamage is an error that names a damaged table.
 type tableDamage struct {
 	table *tableCheck
 	error
@@ -106,7 +116,8 @@ type tableDamage struct {
 // Error implements error.
 func (d *tableDamage) Error() string { return d.table.file + ": " + d.error.Error() }
 
-// blame is deferred by what reads the mapping. It makes a *tableDamage of an error or a panic.
+// blame must be deferred by each function that reads the mapping. It turns the function's error or
+// panic into a *tableDamage.
 func (t *tableCheck) blame(err *error) {
 	if recover() != nil {
 		*err = errTableRead
@@ -140,7 +151,7 @@ func (t *tableCheck) load(c options.CompressionType) (err error) {
 	return errors.Join(t.verifyBlock(0), t.verifyBlock(len(t.entrySums)-1))
 }
 
-// readOptions are those of a table that is read beside badger.
+// readOptions returns the options for opening a table outside badger.
 func readOptions(c options.CompressionType) *table.Options {
 	return &table.Options{
 		Compression: c, BlockSize: badger.DefaultOptions("").BlockSize,
@@ -148,6 +159,8 @@ func readOptions(c options.CompressionType) *table.Options {
 	}
 }
 
+// sumIndex computes the checksums of the parts of the index. The argument packed is true for a
+// compressed table.
 func (t *tableCheck) sumIndex(packed bool) {
 	t.entrySums = make([]uint16, t.index.OffsetsLength())
 	for i := range t.entrySums {
@@ -165,12 +178,13 @@ func (t *tableCheck) sumIndex(packed bool) {
 	}
 }
 
-// indexEntry is the place and the first key of a block.
+// indexEntry is the first key of a block, and its position in the file.
 type indexEntry struct {
 	key            []byte
 	offset, length uint32
 }
 
+// of returns the bytes of the block, given the bytes of the file.
 func (e indexEntry) of(data []byte) []byte { return data[e.offset:][:e.length] }
 
 func (e indexEntry) sum() uint16 {
@@ -186,6 +200,7 @@ func entryOf(index *fb.TableIndex, i int) indexEntry {
 	return indexEntry{b.KeyBytes(), b.Offset(), b.Len()}
 }
 
+// entry returns the index entry of block i, after verifying it.
 func (t *tableCheck) entry(i int) (indexEntry, error) {
 	e := t.uncheckedEntry(i)
 	if e.sum() != t.entrySums[i] {
@@ -202,6 +217,7 @@ func (t *tableCheck) verifyBlock(i int) error {
 	return t.verifyBytes(i, e.of(t.data))
 }
 
+// verifyBytes checks the bytes of block i against their checksum.
 func (t *tableCheck) verifyBytes(i int, block []byte) error {
 	sound := false
 	if t.packedSums != nil {
@@ -215,20 +231,23 @@ func (t *tableCheck) verifyBytes(i int, block []byte) error {
 	return nil
 }
 
-// excludes reports whether the Bloom filter says, with sound bytes, that no key has a hash.
+// excludes reports whether the Bloom filter proves that the table has no key with a hash. It
+// verifies the bytes on which that answer rests.
 func (t *tableCheck) excludes(hash uint32) (excluded bool, err error) {
 	defer t.blame(&err)
 	if len(t.filter) < 2 {
 		return false, nil
 	}
 	f := t.index.BloomFilterBytes()
+	// Badger finds the filter through the index, so the index must still lead to the same bytes.
 	if len(f) != len(t.filter) || &f[0] != &t.filter[0] || f[len(f)-1] != t.filterTests {
 		return false, errTableIndex
 	}
 	if y.Filter(f).MayContain(hash) {
 		return false, nil
 	}
-	// The answer rests on one bit that is not set. The tested bits are a rotated hash apart.
+	// The answer rests on one bit that is not set. Find that bit as badger does, and verify the
+	// part of the filter that has it.
 	for test := range uint32(t.filterTests) {
 		bit := (hash + test*bits.RotateLeft32(hash, 15)) % uint32(8*(len(f)-1))
 		if f[bit/8]>>(bit%8)&1 != 0 {
@@ -244,10 +263,10 @@ func (t *tableCheck) excludes(hash uint32) (excluded bool, err error) {
 	return false, errTableIndex
 }
 
-// tailPartBytes is how much of an index is read at a time.
+// tailPartBytes is the number of bytes of an index that are read at a time.
 const tailPartBytes = 256 << 10
 
-// eachBlock visits the blocks, whose bytes come from read.
+// eachBlock calls visit for each block in order. It gets the bytes of the file from read.
 func (t *tableCheck) eachBlock(
 	read func(offset, length int64) ([]byte, error), visit func(i int, block []byte) error,
 ) (err error) {
@@ -269,7 +288,7 @@ func (t *tableCheck) eachBlock(
 	return nil
 }
 
-// verifyAll verifies the whole table, whose bytes come from read in ascending order.
+// verifyAll verifies the whole table. It gets the bytes of the file from read, in ascending order.
 func (t *tableCheck) verifyAll(read func(offset, length int64) ([]byte, error)) (err error) {
 	if t.data == nil {
 		return nil
@@ -305,15 +324,16 @@ func (t *tableCheck) verifyMapped() error {
 	})
 }
 
-// compareToPrefix orders a key relative to all keys with a prefix; 0 says that it is one of them.
+// compareToPrefix compares a key with the range of keys that have a prefix. It returns 0 if the key
+// is in that range.
 func compareToPrefix(key, prefix []byte) int {
 	return bytes.Compare(key[:min(len(key), len(prefix))], prefix)
 }
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// hasChecksum compares with a message of protocol buffers whose field 2 is a CRC-32C. A field that
-// is zero is left out.
+// hasChecksum reports whether message is badger's checksum of b: a protocol buffer whose field 2 is
+// the CRC-32C. That encoding leaves out a field whose value is zero.
 func hasChecksum(b, message []byte) bool {
 	sum := crc32.Checksum(b, castagnoli)
 	if sum == 0 {
@@ -323,7 +343,8 @@ func hasChecksum(b, message []byte) bool {
 	return bytes.Equal(message, binary.AppendUvarint(want[:1], uint64(sum)))
 }
 
-// cutLast cuts off bytes that stand before their length. rest is nil where there are fewer.
+// cutLast splits off the last field of b, which is followed by its length (4 bytes). It returns nil
+// for rest if b is too short.
 func cutLast(b []byte) (rest, last []byte) {
 	if len(b) < 4 {
 		return nil, nil

@@ -17,38 +17,48 @@ import (
 	"juno/vfs"
 )
 
-// tableSet has every table that badger may show to a read. It never changes.
+// tableSet has every table that badger may show to a read. A set is never modified.
 type tableSet struct {
-	all []*tableCheck // ascending by number
-	// runs have tables that do not overlap, in the order of their keys.
-	runs          [][]*tableCheck
+	// all has the tables in the order of their numbers.
+	all []*tableCheck
+	// runs groups the mapped tables into runs. The tables of a run do not overlap, and are in key
+	// order.
+	runs [][]*tableCheck
+	// manifestBytes is the length of the manifest from which the set was made.
 	manifestBytes int64
 }
 
-// tableList follows badger's tables through the manifest, to which badger appends before it shows a
-// table. The inputs of a compaction stay until that has passed the audit.
+// tableList tracks badger's tables by reading the manifest, to which badger appends before it shows
+// a table. The inputs of a compaction stay in the list until the compaction has passed the audit.
 type tableList struct {
 	current atomic.Pointer[tableSet]
-	// flushes counts the memtables that became full. While settled differs, one of them may still
-	// become a table, and reads look at the manifest.
+	// flushes counts the memtables that have become full, and settled is its value when all flushes
+	// were last seen to have ended. While they differ, a table may appear at any time, so reads
+	// check the manifest.
 	flushes, settled atomic.Uint64
-	tried            atomic.Pointer[time.Time] // to settle
+	// tried is the time at which flushesEnded last looked.
+	tried atomic.Pointer[time.Time]
 
+	// mu guards known, the part of the manifest that has been read, and tables, which has the open
+	// tables by number.
 	mu     sync.Mutex
 	known  manifest
 	tables map[uint64]*tableCheck
 }
 
-// settleEvery is how often reads look whether the flushes have ended.
+// settleEvery is the interval at which reads check whether the flushes have ended.
 const settleEvery = 5 * time.Millisecond
 
-// publish makes a set of the tables. l.mu is held, or badger is not running.
+// publish makes the tables the current set. The caller must hold l.mu, unless badger is not
+// running.
 func (l *tableList) publish() {
 	set := &tableSet{manifestBytes: int64(len(l.known))}
+	// The tables of one level form a run. Replaced tables overlap their replacements, so they form
+	// a run of their own.
 	type runKey struct {
 		level    uint32
 		unlisted bool
-		id       uint64 // in level 0, whose tables overlap
+		id       uint64 // set only in level 0, whose tables overlap each other
 	}
 	runs := make(map[runKey][]*tableCheck)
 	for _, id := range slices.Sorted(maps.Keys(l.tables)) {
@@ -69,8 +79,8 @@ func (l *tableList) publish() {
 	l.current.Store(set)
 }
 
-// follow opens the tables that a manifest adds, and marks those that it removes. l.mu is held, or
-// badger is not running.
+// follow opens the tables that a manifest adds, and marks the tables that it removes as unlisted.
+// The caller must hold l.mu, unless badger is not running.
 func (l *tableList) follow(dir string, now manifest) error {
 	appended := bytes.HasPrefix(now, l.known)
 	from := 0
@@ -98,7 +108,8 @@ func (l *tableList) follow(dir string, now manifest) error {
 		}
 		added++
 	}
-	if !appended && added == 0 { // only a compaction rewrites the file, and that adds tables
+	// Only a compaction rewrites the manifest, and a compaction adds tables.
+	if !appended && added == 0 {
 		return manifestDamage(dir)
 	}
 	for id, t := range l.tables {
@@ -117,14 +128,15 @@ func manifestDamage(dir string) error {
 	return fmt.Errorf("%s: %w", filepath.Join(dir, ManifestName), errManifest)
 }
 
-// followTables brings the set of tables up to the manifest. Damage fails the store.
+// followTables reads the manifest and updates the set of tables. Damage fails the store.
 func (s *Store) followTables() error {
 	l := &s.tables
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	now, err := readManifest(s.dir)
 	if s.memory != nil || s.CheckPath() != nil {
-		return nil // the store writes nothing there, and this manifest is not its own
+		// The store has no files or was moved, so a manifest at this path is not its own.
+		return nil
 	}
 	if err == nil {
 		err = l.follow(s.dir, now)
@@ -139,7 +151,7 @@ func (s *Store) followTables() error {
 	return nil
 }
 
-// noticeTables is followTables if badger may have added a table. Most calls make no system call.
+// noticeTables calls followTables if badger may have added a table. Most calls make no system call.
 func (s *Store) noticeTables() error {
 	l := &s.tables
 	flushes := l.flushes.Load()
@@ -161,10 +173,11 @@ func (s *Store) noticeTables() error {
 	return s.followTables()
 }
 
-// flushesEnded reports whether no memtable is full. It may say false without looking.
+// flushesEnded reports whether no full memtable waits to be flushed. To stay cheap, it may report
+// false without checking.
 func (s *Store) flushesEnded() bool {
 	tried := s.tables.tried.Load()
-	// During a write a full memtable may have no successor yet.
+	// During a write, a full memtable may have no successor yet, and would look like the only one.
 	if tried != nil && time.Since(*tried) < settleEvery || !s.writing.TryLock() {
 		return false
 	}
@@ -184,7 +197,7 @@ func (l *tableList) replaced() (inputs []*tableCheck) {
 	return inputs
 }
 
-// forgetReplaced is called when no new read can meet those tables.
+// forgetReplaced drops the replaced tables from the list. No new read may be able to use them.
 func (l *tableList) forgetReplaced() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -192,11 +205,11 @@ func (l *tableList) forgetReplaced() {
 	l.publish()
 }
 
-// release gives up the mappings, when badger does not run.
+// release unmaps the tables. Badger must not be running.
 func (l *tableList) release() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, t := range l.tables {
-		_ = t.unmap() // only read from
+		_ = t.unmap() // the mapping was only read
 	}
 }

@@ -11,9 +11,9 @@ import (
 	"juno/vfs"
 )
 
-// OpenTemporary is Open for the store of a reader, which nobody opens again. It takes over a loan,
-// which may be nil, and holds only what is written on top of that. It is in memory if the disk is
-// full, or the parent of dir could not be made.
+// OpenTemporary is like Open, for the store of a reader, which is never opened again. It takes over
+// a loan, which may be nil, and itself stores only what is written on top of the loan. The store is
+// kept in memory if the disk is full, or if the parent directory of dir does not exist.
 func OpenTemporary(
 	dir string, loan *Loan, memTable int64, free func(string) (int64, error), warn func(string),
 ) (*Store, error) {
@@ -30,6 +30,7 @@ func OpenTemporary(
 		loan.Close()
 		return s, err
 	}
+	// Make the loan's open files appear in the store's own directory.
 	files := pinned.New(s.fsys)
 	s.loan, s.fsys, s.recorder.unknown = loan, files, loan.unknown
 	for _, f := range loan.files {
@@ -50,11 +51,11 @@ func (s *Store) endLoan() {
 	s.loan.Close()
 }
 
-// memoryBytesMax bounds the records of a store in memory. That is several times what the tables of
-// a stopped writer lack.
+// memoryBytesMax bounds the records and files of a store in memory. It is several times the amount
+// that the tables of a stopped writer lack.
 const memoryBytesMax = 128 << 20
 
-// memoryUse counts the bytes of those records.
+// memoryUse counts the bytes of the records that were written to a store in memory.
 type memoryUse struct{ bytes atomic.Int64 }
 
 // openInMemory returns an empty store that has no file to verify, audit or sync.
@@ -72,7 +73,7 @@ func openInMemory(dir string, memTable int64, warn func(string)) (_ *Store, err 
 	return s, nil
 }
 
-// admit returns an error if the store cannot take some records now.
+// admit returns an error if the store has no space for some records now.
 func (s *Store) admit(records []Record) error {
 	if s.memory == nil {
 		if err := s.room(); err != nil {

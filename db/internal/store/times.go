@@ -9,43 +9,49 @@ import (
 )
 
 const (
-	// TimeBlock is how many times of entries are one record. Times of neighbours are nearly equal,
-	// so a block takes little more than one byte per entry, and a look-up decodes one block.
+	// TimeBlock is the number of entries whose times are stored in one record. Neighbouring entries
+	// have nearly equal times, so a block takes little more than one byte per entry. A lookup
+	// decodes one block.
 	TimeBlock = 256
-	// timeBlocksKept bounds the decoded blocks in memory, to 8 MiB.
+	// timeBlocksKept is the largest number of decoded blocks in memory, which take 8 MiB.
 	timeBlocksKept = 4096
 )
 
-// Times knows when each entry was committed. The log knows it too, but there an entry must be
-// read to learn it, and lists of accounts ask for two per row.
+// Times has the commit time of each entry. The log has it too, but only in the entry itself, and a
+// list of accounts needs two times for each row.
 //
 // A block is the time of its first entry (uvarint) and, for each further one, the milliseconds
 // since the one before (uvarint). Entries before the base of the ledger have time 0.
 type Times struct {
 	store *Store
-	// committed, if set, has the times up to the entry head. All later entries are uncommitted, and
-	// have the time pending.
+	// committed is set only in the result of With. It then has the times up to the entry head, and
+	// all later entries are uncommitted and have the time pending.
 	committed *Times
 	head      juno.Index
 	pending   juno.Millis
 
-	mu     sync.RWMutex
-	tail   []juno.Millis            // the block that is not full yet
-	number uint64                   // of that block
-	kept   map[uint64][]juno.Millis // decoded full blocks
+	// mu guards the fields below.
+	mu sync.RWMutex
+	// tail is the incomplete block, which is not stored yet, and number is its block number.
+	tail   []juno.Millis
+	number uint64
+	// kept caches decoded complete blocks, by their number.
+	kept map[uint64][]juno.Millis
 }
 
-// NewTimes returns the times of the blocks that a store has. add brings the others.
+// NewTimes returns the times of the complete blocks in a store. The caller must supply the times of
+// the incomplete block with Add.
 func NewTimes(s *Store) *Times {
 	return &Times{store: s, kept: make(map[uint64][]juno.Millis)}
 }
 
-// With returns the times up to the entry head, and one time for all later entries.
+// With returns a view of t in which all entries after head have the time pending.
 func (t *Times) With(head juno.Index, pending juno.Millis) *Times {
 	return &Times{store: t.store, committed: t, head: head, pending: pending}
 }
 
-// Add appends the times of the entries from first on and returns the blocks that they fill.
+// Add appends the times of the entries from first on. It returns the records of the blocks that
+// they complete, which the caller must write.
 func (t *Times) Add(first juno.Index, all []juno.Millis) []Record {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -69,7 +75,7 @@ func (t *Times) Add(first juno.Index, all []juno.Millis) []Record {
 	return full
 }
 
-// keep notes a decoded block; another one goes if there are too many.
+// keep caches a decoded block. If the cache is full, it drops an arbitrary other block.
 func (t *Times) keep(number uint64, block []juno.Millis) {
 	if len(t.kept) >= timeBlocksKept {
 		for other := range t.kept {
@@ -98,7 +104,8 @@ func (t *Times) At(index juno.Index) (juno.Millis, error) {
 	return 0, t.store.Damaged(fmt.Errorf("no time of entry %d", index))
 }
 
-// block returns the times of a block; the last one may be short. Nobody changes the result.
+// block returns the times of a block, of which the newest may be incomplete. The result must not be
+// modified.
 func (t *Times) block(number uint64) ([]juno.Millis, error) {
 	t.mu.RLock()
 	block, ok := t.kept[number]

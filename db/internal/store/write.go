@@ -11,27 +11,29 @@ import (
 )
 
 const (
-	// writesPending is how many of badger's own write batches may be on their way. A second one
-	// would end the process if the first finds no memtable (Store.memTableError).
+	// writesPending is the number of badger's own write batches that may be in progress at once. If
+	// the first one found no memtable, a second one would end the process (see
+	// Store.memTableError).
 	writesPending = 1
-	// loaderWrites is from how many writes on a KVLoader is cheaper than a WriteBatch: it
-	// allocates room for a full batch at once.
+	// loaderWrites is the number of records at which a KVLoader becomes cheaper than a WriteBatch.
+	// A KVLoader allocates the memory for a full batch at once.
 	loaderWrites = 512
 )
 
-// Record is one version of one key, to be written. Its bytes must not change until write returns.
+// Record is one version of one key, to be written. Its bytes must not change until Write returns.
 type Record struct {
 	Key, Value []byte
 	Version    uint64
 }
 
-// RecordAt returns the record of what the entry at index gave to a key.
+// RecordAt returns the record for a value that the entry at index gave to a key.
 func RecordAt(key, value []byte, index juno.Index) Record {
 	return Record{key, value, Version(index)}
 }
 
-// Write writes records in order; it returns when all are in badger's memory and in its own log,
-// which nobody has synced. Reads see them one by one.
+// Write writes records in order. It returns when all are in badger's memtable and in that
+// memtable's log file, which is not synced. The write is not atomic: reads see the records one by
+// one.
 func (s *Store) Write(records []Record) error {
 	if len(records) == 0 {
 		return nil
@@ -46,6 +48,7 @@ func (s *Store) Write(records []Record) error {
 	if err := cmp.Or(s.memTableError(), s.admit(records)); err != nil {
 		return err
 	}
+	// Chunks come first, so that no read finds a long value without its chunks.
 	records, marks, err := s.writeChunks(records, mark)
 	if err == nil {
 		err = s.send(records, marks)
@@ -59,9 +62,9 @@ func (s *Store) Write(records []Record) error {
 	return nil
 }
 
-// send hands records over. Of a batch that fits one of badger's transactions the order inside is
-// badger's own: callers whose order matters call write twice. marks, if not nil, has the user
-// meta of each.
+// send passes records to badger. Within one of its transactions badger chooses the order, so a
+// caller that depends on the order must call Write twice. marks, if not nil, has badger's user meta
+// byte for each record.
 func (s *Store) send(records []Record, marks []byte) error {
 	if len(records) < loaderWrites {
 		batch := s.badger.NewManagedWriteBatch()
@@ -94,7 +97,8 @@ func (s *Store) send(records []Record, marks []byte) error {
 	return s.finishLoad(loader)
 }
 
-// load adds a record to a loader. After an error nothing is on its way, and the loader is dropped.
+// load adds a record to a loader. After an error no write is in progress, and the caller must drop
+// the loader.
 func (s *Store) load(loader *badger.KVLoader, kv *pb.KV) error {
 	if err := s.memTableError(); err != nil {
 		return err
@@ -102,6 +106,7 @@ func (s *Store) load(loader *badger.KVLoader, kv *pb.KV) error {
 	return loader.Set(kv)
 }
 
+// finishLoad writes the records that remain in a loader, and waits for them.
 func (s *Store) finishLoad(loader *badger.KVLoader) error {
 	if err := s.memTableError(); err != nil {
 		return err
