@@ -117,7 +117,8 @@ func (l *Ledger) prefetch(entries []prepared, now juno.Millis) error {
 	p := &l.prefetcher
 	missing, sums := p.misses*prefetchEvery > p.entries, p.sumMisses*prefetchEvery > p.entries
 	p.cold, p.misses, p.sumMisses, p.entries = p.cold+p.misses, 0, 0, len(entries)
-	if err := l.warm(); err != nil || !missing && !sums || len(entries) < prefetchEntriesMin {
+	worthwhile := (missing || sums) && len(entries) >= prefetchEntriesMin
+	if err := l.warm(); err != nil || !worthwhile {
 		return err
 	}
 	readers := make([]prefetchReader, min(runtime.GOMAXPROCS(0), len(entries)/prefetchEntriesMin))

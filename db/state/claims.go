@@ -147,8 +147,8 @@ func (r *run) claimName(name, owner string) error {
 	}
 	// The other account does not exist yet if the same transfer creates both.
 	a, err := r.account(other)
-	if err != nil ||
-		lookalike.ASCII(name) && lookalike.ASCII(other) && (a == nil || a.Owner == owner) {
+	sameOwner := a == nil || a.Owner == owner
+	if err != nil || (sameOwner && lookalike.ASCII(name) && lookalike.ASCII(other)) {
 		return err
 	}
 	if !r.scope.Covers(other) {

@@ -47,9 +47,12 @@ func (r *run) shows(k statekey.Key) bool {
 		return validModule(name) && r.scope.CoversModule(name)
 	case statekey.Element:
 		element, err := ParseKey([]byte(name))
-		return err == nil && keyOf([]byte(name)) == k && (!r.scope.Limited() ||
-			k == statekey.Labels || element.Kind == KindCurrency ||
-			element.Kind == KindModule && r.scope.CoversModule(element.Name))
+		if err != nil || keyOf([]byte(name)) != k {
+			return false
+		}
+		public := k == statekey.Labels || element.Kind == KindCurrency
+		moduleInScope := element.Kind == KindModule && r.scope.CoversModule(element.Name)
+		return !r.scope.Limited() || public || moduleInScope
 	}
 	return false
 }

@@ -73,9 +73,12 @@ func checkStatus(account string, terms *journal.Terms, pays bool) error {
 // checkTakes refuses a currency that an account does not take, unless the change only brings the
 // balance closer to zero. The argument direction is the sign of the change.
 func checkTakes(c *balanceChange, direction int) error {
-	if c.terms == nil || c.terms.Takes(c.currency) ||
-		direction < 0 && available(c.after, c.held).Sign() >= 0 ||
-		direction > 0 && expected(c.after, c.held).Sign() <= 0 {
+	if c.terms == nil || c.terms.Takes(c.currency) {
+		return nil
+	}
+	spendsRest := direction < 0 && available(c.after, c.held).Sign() >= 0
+	repaysDebt := direction > 0 && expected(c.after, c.held).Sign() <= 0
+	if spendsRest || repaysDebt {
 		return nil
 	}
 	return refuse(juno.CodeCurrency, "account %s takes only %s, not %s", c.account,

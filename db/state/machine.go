@@ -437,9 +437,9 @@ func (r *run) read(c *juno.Command) (st Statement, program bool, err error) {
 // other decides about a text that Parse has refused. It returns nil if the text is a program and
 // the ledger runs programs, and otherwise the refusal.
 func (r *run) other(c *juno.Command, refusal *Refusal) error {
+	unknownWord := c.Language == juno.LanguageHopper && !isProgram(c.Text)
 	if refusal.Code != juno.CodeLanguage || c.Language == juno.LanguageAdmin ||
-		juno.DetectLanguage(c.Text) != c.Language ||
-		c.Language == juno.LanguageHopper && !isProgram(c.Text) { // an unknown word, and no program
+		juno.DetectLanguage(c.Text) != c.Language || unknownWord {
 		return refusal
 	}
 	version, err := r.contracts()

@@ -268,12 +268,14 @@ func (j *journalRun) adjustPending(i int, p *pendingEntry, st *journal.Statement
 	at := st.Target.Deadline.At(j.entry.Time)
 	moved := at != 0 && at != p.Expires
 	later := moved && p.Expires != 0 && at > p.Expires
+	lowers := !journal.AllZero(lowered)
 	// The payers must agree to a later deadline, to a higher amount, and to any lower amount in an
 	// exchange.
-	more := later || !journal.AllZero(raised) || !journal.AllZero(lowered) && p.exchanges()
+	needsPayers := later || !journal.AllZero(raised) || (lowers && p.exchanges())
 	// The holder must agree unless the change only asks more of the payers. A later deadline also
 	// delays a scheduled payment, so the holder must agree to that too.
-	if !more || !journal.AllZero(lowered) || moved && (!later || p.Scheduled) {
+	needsHolder := !needsPayers || lowers || (moved && (!later || p.Scheduled))
+	if needsHolder {
 		if err := j.checkHolder(p, nil, "lower, shorten or reschedule"); err != nil {
 			return err
 		}
@@ -284,7 +286,7 @@ func (j *journalRun) adjustPending(i int, p *pendingEntry, st *journal.Statement
 	if err := j.release(lowered); err != nil {
 		return err
 	}
-	if more {
+	if needsPayers {
 		if err := j.raise(p, raised); err != nil {
 			return err
 		}

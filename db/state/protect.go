@@ -60,7 +60,8 @@ func (r *run) checkRedemption(s *slot) error {
 // with a guard. The guard may let a module debit the account for others, and the floor then bounds
 // what they can take.
 func (r *run) checkFloorChange(a *Account, s *journal.Settings) error {
-	if a.Guard == nil || !s.FloorNone && !s.FloorZero && len(s.Floors) == 0 {
+	setsFloor := s.FloorNone || s.FloorZero || len(s.Floors) > 0
+	if a.Guard == nil || !setsFloor {
 		return nil
 	}
 	return r.checkOwnerSigned(a, s.Name, "change the floor of")

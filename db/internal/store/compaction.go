@@ -25,10 +25,11 @@ func (s *Store) AwaitCompaction(stopped <-chan struct{}) {
 	for begin := time.Now(); time.Since(s.compacted) >= compactionLook; {
 		levels := s.badger.Levels()
 		tables, behind := levels[0].NumTables, slices.ContainsFunc(levels[1:], overfull)
-		// The write may pass if level 0 has a spare place, unless level 0 is about to be due while
-		// a lower level is overfull too.
-		if tables < LevelZeroTables+levelZeroSpare && (tables < LevelZeroTables-1 || !behind) ||
-			time.Since(begin) > compactionPatience {
+		overflowing := tables >= LevelZeroTables+levelZeroSpare
+		// Level 0 is about to be due for a compaction, and a lower level is still waiting for one.
+		blocked := tables >= LevelZeroTables-1 && behind
+		mustWait := overflowing || blocked
+		if !mustWait || time.Since(begin) > compactionPatience {
 			s.compacted = time.Now()
 			return
 		}

@@ -43,7 +43,8 @@ func AppendRare(all []store.Record, e *juno.Entry, r *juno.Result) ([]store.Reco
 		all = append(all, entryRecord(store.IndexPrefix(store.IndexCosigned), e.Index))
 	}
 	// Outside the journal language, only a program can change an account, and its result has gas.
-	if !alters || malformed != nil || c.Language != juno.LanguageJournal && r.Gas == 0 {
+	builtIn := c.Language != juno.LanguageJournal && r.Gas == 0
+	if !alters || malformed != nil || builtIn {
 		return all, nil
 	}
 	statements, err := effects.AppliedBy(&c, r, verbOf)
