@@ -71,13 +71,13 @@ type batch struct {
 // from nothing would allocate five times their final size.
 func (b *batch) successor() *batch {
 	return &batch{
-		writes: roomLike(b.writes), indexes: roomLike(b.indexes), times: roomLike(b.times),
-		moves: roomLike(b.moves), arena: make([]byte, 0, min(b.bytes, batchArenaMax)),
+		writes: emptyLike(b.writes), indexes: emptyLike(b.indexes), times: emptyLike(b.times),
+		moves: emptyLike(b.moves), arena: make([]byte, 0, min(b.bytes, batchArenaMax)),
 	}
 }
 
-// roomLike returns an empty slice with capacity for an eighth more elements than list has.
-func roomLike[T any](list []T) []T { return make([]T, 0, len(list)*9/8) }
+// emptyLike returns an empty slice with capacity for an eighth more elements than list has.
+func emptyLike[T any](list []T) []T { return make([]T, 0, len(list)*9/8) }
 
 // entries returns how many entries are in the batch.
 func (b *batch) entries() int { return len(b.times) }

@@ -10,9 +10,9 @@ import (
 	"juno/db/internal/store"
 )
 
-// columnsRoomBytes is the free disk space that writing a column block requires. It leaves the store
-// the space that it needs.
-const columnsRoomBytes = store.RoomBytes + 64<<20
+// columnsFreeBytesMin is the free disk space that writing a column block requires. It leaves the
+// store the space that it needs.
+const columnsFreeBytesMin = store.FreeBytesMin + 64<<20
 
 // columnBlocks builds the column blocks of a ledger in its own goroutine, which follows the
 // projector. No failure here stops the ledger: queries read the log instead of a missing block.
@@ -102,7 +102,7 @@ func (c *columnBlocks) writable() error {
 	if freeBytes := c.l.options.FreeBytes; freeBytes != nil {
 		if free, err := freeBytes(c.l.options.Dir); err != nil {
 			return err
-		} else if free < columnsRoomBytes {
+		} else if free < columnsFreeBytesMin {
 			return fmt.Errorf("%w: %d MiB free", ErrFull, free>>20)
 		}
 	}

@@ -172,7 +172,7 @@ func TestBlocksOfAPartOfTheLog(t *testing.T) {
 
 func TestBlocksLeaveTheStoreItsSpace(t *testing.T) {
 	var free atomic.Int64
-	free.Store(columnsRoomBytes - 1)
+	free.Store(columnsFreeBytesMin - 1)
 	w, l, _ := paidLedger(t, func(o *Options) {
 		o.FreeBytes = func(string) (int64, error) { return free.Load(), nil }
 	})
@@ -181,7 +181,7 @@ func TestBlocksLeaveTheStoreItsSpace(t *testing.T) {
 	if got[0] != "92" || len(blockFiles(t, l.options.Dir)) != 0 {
 		t.Errorf("%s transfers, or blocks on a disk that is almost full", got)
 	}
-	free.Store(columnsRoomBytes)
+	free.Store(columnsFreeBytesMin)
 	checkAllColumns(t, l)
 }
 

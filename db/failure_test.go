@@ -32,7 +32,7 @@ func TestFullDiskStopsTheLedger(t *testing.T) {
 		t.Fatal(err)
 	}
 	free.Store(1 << 20)
-	l.store.ExpireRoom()                       // the moment is over
+	l.store.ExpireSpaceCheck()                 // the moment is over
 	mustApply(t, l, w.log.entries[100:101]...) // acknowledged from memory and log
 	err = l.Flush(t.Context())
 	if !errors.Is(err, ErrFailed) || !errors.Is(err, ErrFull) ||

@@ -28,14 +28,14 @@ type finder struct {
 	// upto is the projected entry as of which the references are looked up.
 	upto juno.Index
 	// arena holds the bytes of keys.
-	arena []byte
-	keys  [][]byte
-	sieve references.Sieve
+	arena  []byte
+	keys   [][]byte
+	filter references.Sieve
 }
 
 // begin empties the finder, and makes it read the newest projected state.
 func (f *finder) begin(l *Ledger) {
-	*f = finder{l, l.projector.projected(), f.arena[:0], f.keys[:0], f.sieve}
+	*f = finder{l, l.projector.projected(), f.arena[:0], f.keys[:0], f.filter}
 }
 
 // find looks up the references, ids and idempotency keys that decoded commands would use, and sets
@@ -49,7 +49,7 @@ func (f *finder) find(commands []prepared) {
 		c.unused = unusedReferences{f.upto, f.keys[first:]}
 	}
 	// The filters of the sorted files exclude most unused keys without a read.
-	excluded := f.l.store.ExcludeReferences(&f.sieve, f.keys, f.upto)
+	excluded := f.l.store.ExcludeReferences(&f.filter, f.keys, f.upto)
 	for i := range commands {
 		u := &commands[i].unused
 		u.keys, excluded = f.untilUsed(u.keys, excluded), excluded[len(u.keys):]

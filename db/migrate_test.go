@@ -208,7 +208,7 @@ func migrateInSteps(t *testing.T, options func(dir string) Options) {
 	o.FreeBytes = func(string) (int64, error) {
 		fmt.Println("writing")
 		_, _ = lines.ReadString('\n')
-		return store.RoomBytes, nil
+		return store.FreeBytesMin, nil
 	}
 	mustOpen(t, o)
 	fmt.Println("open")

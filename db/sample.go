@@ -6,12 +6,12 @@ import (
 )
 
 // InternalSample asks for the state hash after the newest applied entry, without waiting for it.
-// The projector calls tell when it has reached that entry, unless the entry is inside an atomic
+// The projector calls report when it has reached that entry, unless the entry is inside an atomic
 // batch or its position cannot be read. Only the goroutine that applies entries may call
 // InternalSample. It is for Juno's own programs.
-func (l *Ledger) InternalSample(_ inside.Key, tell func(juno.Pos, juno.Hash)) {
+func (l *Ledger) InternalSample(_ inside.Key, report func(juno.Pos, juno.Hash)) {
 	select {
-	case l.projector.queue <- &batch{sample: tell}:
+	case l.projector.queue <- &batch{sample: report}:
 	case <-l.stopped:
 	}
 }
@@ -26,8 +26,8 @@ func (l *Ledger) InternalReject(_ inside.Key, cause error) {
 // answered after the others are projected.
 func (p *projector) projectAndSample(batches []*batch) error {
 	last := len(batches) - 1
-	tell := batches[last].sample
-	if tell == nil {
+	report := batches[last].sample
+	if report == nil {
 		return p.project(batches)
 	}
 	if last > 0 {
@@ -37,7 +37,7 @@ func (p *projector) projectAndSample(batches []*batch) error {
 	}
 	// If the log cannot give the position, only this sample is lost.
 	if at, err := p.standing(); err == nil && !p.partial {
-		tell(at.Pos, at.StateHash)
+		report(at.Pos, at.StateHash)
 	}
 	return nil
 }

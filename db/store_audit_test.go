@@ -229,7 +229,7 @@ func TestSkippedTableWithShortenedLog(t *testing.T) {
 		t.Fatal(err)
 	}
 	l.store.SuspectLoss()
-	if err := l.store.SettleDoubt((*store.Point)(&point), false); err != nil {
+	if err := l.store.CheckUnaudited((*store.Point)(&point), false); err != nil {
 		t.Fatal(err)
 	}
 	if !strings.Contains(warned, "has lost a table") {

@@ -19,8 +19,8 @@ import (
 	"juno/verify"
 )
 
-// verifyStretch is the largest number of entries that are handed to an auditor at a time.
-const verifyStretch = 1024
+// verifyChunkEntries is the largest number of entries that are handed to an auditor at a time.
+const verifyChunkEntries = 1024
 
 // SnapshotRecord is the position and the state hash that a snapshot claims, after its file and its
 // signatures were verified.
@@ -280,25 +280,25 @@ func (l *Ledger) feed(
 ) error {
 	log := l.options.Log
 	for from := o.Start.Index + 1; from < o.To; {
-		to := min(from+verifyStretch, o.To)
+		to := min(from+verifyChunkEntries, o.To)
 		if o.Results != nil {
 			to = l.store.ResultsEnd(from, to, views.StretchBytesMax)
 		}
-		stretch, bytes := make([]juno.Chained, 0, to-from), 0
+		chunk, bytes := make([]juno.Chained, 0, to-from), 0
 		for e, err := range log.Chain(from, to) {
 			if err != nil {
 				// An entry that cannot be read is a finding of the audit, not an error.
-				a.Entries(stretch)
-				a.Damage(from+juno.Index(len(stretch)), err)
+				a.Entries(chunk)
+				a.Damage(from+juno.Index(len(chunk)), err)
 				return nil
 			}
-			stretch = append(stretch, e)
+			chunk = append(chunk, e)
 			if bytes += len(e.Payload); bytes > views.StretchBytesMax {
 				to = e.Index + 1
 				break
 			}
 		}
-		a.Entries(stretch)
+		a.Entries(chunk)
 		if o.Proofs {
 			if err := l.feedProofs(a, max(from, o.From), to); err != nil {
 				return err
@@ -347,25 +347,25 @@ func (l *Ledger) auditChain(
 	work := func() {
 		defer group.Done()
 		for ctx.Err() == nil {
-			lo := juno.Index(next.Add(chainStretch)) - chainStretch
+			lo := juno.Index(next.Add(chainChunkEntries)) - chainChunkEntries
 			if lo >= to {
 				return
 			}
-			hi := min(lo+chainStretch, to)
-			stretch, bytes := make([]juno.Chained, 0, hi-lo), 0
+			hi := min(lo+chainChunkEntries, to)
+			chunk, bytes := make([]juno.Chained, 0, hi-lo), 0
 			first := lo // the index of the chunk's first entry
 			for e, err := range log.Chain(lo, hi) {
 				if err != nil {
-					chain.Damage(first+juno.Index(len(stretch)), err)
+					chain.Damage(first+juno.Index(len(chunk)), err)
 					break
 				}
-				stretch = append(stretch, e)
+				chunk = append(chunk, e)
 				if bytes += len(e.Payload); bytes > views.StretchBytesMax {
-					chain.Stretch(stretch)
-					stretch, bytes, first = nil, 0, e.Index+1
+					chain.Stretch(chunk)
+					chunk, bytes, first = nil, 0, e.Index+1
 				}
 			}
-			chain.Stretch(stretch)
+			chain.Stretch(chunk)
 			mu.Lock()
 			done += hi - lo
 			progress(done, to-from)
@@ -383,8 +383,8 @@ func (l *Ledger) auditChain(
 	return []juno.Finding{chain.Finish()}, nil
 }
 
-// chainStretch is the number of entries that one goroutine of auditChain claims at a time.
-const chainStretch = 8192
+// chainChunkEntries is the number of entries that one goroutine of auditChain claims at a time.
+const chainChunkEntries = 8192
 
 // auditSnapshot verifies the snapshot at an index, and checks that replaying the log gives its
 // state.

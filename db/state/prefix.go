@@ -144,7 +144,7 @@ func (p *Prefix) Append(e *juno.Entry) error {
 	if p.batch != nil {
 		u.leaves = p.batch.leaves.Len()
 	}
-	if err := p.judge(e, &u); err != nil {
+	if err := p.validate(e, &u); err != nil {
 		return fmt.Errorf("entry %d, %s: %w", e.Index, e.Type, err)
 	}
 	p.last = e.Index
@@ -152,8 +152,8 @@ func (p *Prefix) Append(e *juno.Entry) error {
 	return nil
 }
 
-// judge validates an entry and updates the prefix. It records in u how to roll that back.
-func (p *Prefix) judge(e *juno.Entry, u *undo) error {
+// validate validates an entry and updates the prefix. It records in u how to roll that back.
+func (p *Prefix) validate(e *juno.Entry, u *undo) error {
 	if len(e.Payload) > juno.EntryPayloadBytesMax {
 		return fmt.Errorf("%w: %d bytes, at most %d",
 			ErrPayload, len(e.Payload), juno.EntryPayloadBytesMax)

@@ -42,9 +42,9 @@ type compactionAudit struct {
 	// running is the compaction in progress, or nil.
 	running *compaction
 	// audited is the part of the manifest that has passed the audit. None of its compactions has
-	// lost a table, unless doubt is set.
+	// lost a table, unless gap is set.
 	audited manifest
-	doubt   doubt
+	gap     auditGap
 	// mayPin is true while badger can create an iterator, which pinTables needs.
 	mayPin bool
 	// lost is the error of a loss that could not be repaired.
@@ -105,7 +105,7 @@ func (s *Store) tableBuilt(compactor int, records uint64) {
 	a.running.records += records
 	a.mu.Unlock()
 	if compactor != dropCompactor {
-		s.awaitRoom()
+		s.awaitSpaceForTable()
 	}
 }
 

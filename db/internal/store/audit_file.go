@@ -64,15 +64,15 @@ func (m manifest) afterAudit(file []byte) (auditRecord, tableChanges) {
 	return r, m.changes(int(r.length))
 }
 
-// leavesDoubt reports whether the changes after the audited part include a compaction. A rewritten
+// leavesGap reports whether the changes after the audited part include a compaction. A rewritten
 // manifest shows no compactions, so without a record any table below level 0 counts as one.
-func (r auditRecord) leavesDoubt(later *tableChanges) bool {
+func (r auditRecord) leavesGap(later *tableChanges) bool {
 	return later.compactions > 0 || r.length == 0 && len(later.merged) > 0
 }
 
-// doubt describes a store that has had compactions that were not audited, such as all compactions
-// of earlier releases.
-type doubt struct {
+// auditGap describes a store that has had compactions that were not audited, such as all
+// compactions of earlier releases.
+type auditGap struct {
 	// unaudited is true if there were such compactions.
 	unaudited bool
 	// unrecorded is true if the store has no file AuditName at all.
@@ -82,10 +82,10 @@ type doubt struct {
 }
 
 // Unaudited reports whether the store has had compactions that were not audited.
-func (s *Store) Unaudited() bool { return s.audit.doubt.unaudited }
+func (s *Store) Unaudited() bool { return s.audit.gap.unaudited }
 
 // loadAudit audits the compactions that the previous process has not. It returns an error for a
-// certain loss, and leaves other cases to SettleDoubt. Badger must not be running yet.
+// certain loss, and leaves other cases to CheckUnaudited. Badger must not be running yet.
 func (s *Store) loadAudit() error {
 	now, err := readManifest(s.dir)
 	if err != nil {
@@ -106,8 +106,8 @@ func (s *Store) loadAudit() error {
 		if err := verifyInputs(s.dir, now, changes.deleted); err != nil {
 			return err
 		}
-	case r.leavesDoubt(&changes):
-		a.doubt = doubt{
+	case r.leavesGap(&changes):
+		a.gap = auditGap{
 			unaudited: true, unrecorded: b == nil, skippedTable: now.skipsTable(int(r.length)),
 		}
 	}
@@ -143,7 +143,7 @@ func lostTables(missing int) error {
 func (s *Store) saveAudit(built int) {
 	a := &s.audit
 	// An unchecked or incomplete store must not be recorded as audited.
-	if a.doubt.unaudited || a.lost != nil || s.CheckPath() != nil {
+	if a.gap.unaudited || a.lost != nil || s.CheckPath() != nil {
 		return
 	}
 	r := auditRecord{uint64(len(a.audited)), crc32.Checksum(a.audited, castagnoli), uint32(built)}
@@ -160,18 +160,19 @@ func (s *Store) saveAudit(built int) {
 	}
 }
 
-// SettleDoubt checks a store that has unaudited compactions or files without fingerprints, before
-// any entry is executed on it. The argument wholeLog tells whether the log begins with entry 1.
+// CheckUnaudited checks a store that has unaudited compactions or files without fingerprints,
+// before any entry is executed on it. The argument wholeLog tells whether the log begins with entry
+// 1.
 //
 // The state hash proves the newest version of every element. Only a replay could prove the results
 // and the older versions. So if the log has all entries, the mere trace of a loss is reported as
 // ErrDamaged, which leads to a rebuild. With a shortened log it causes a warning.
-func (s *Store) SettleDoubt(point *Point, wholeLog bool) error {
+func (s *Store) CheckUnaudited(point *Point, wholeLog bool) error {
 	a := &s.audit
-	if err := s.checkState(point); err != nil || !a.doubt.unaudited {
+	if err := s.checkState(point); err != nil || !a.gap.unaudited {
 		return err
 	}
-	if a.doubt.skippedTable {
+	if a.gap.skippedTable {
 		const trace = "a compaction of an earlier run was interrupted or has lost a table"
 		if wholeLog {
 			return s.Damaged(errors.New(trace))
@@ -179,14 +180,14 @@ func (s *Store) SettleDoubt(point *Point, wholeLog bool) error {
 		s.warn(fmt.Sprintf("db: %s: %s; the current state is complete, but past results and "+
 			"states may not be, and the log is too short to rebuild them: compare them with "+
 			"another node or an archive", s.dir, trace))
-	} else if a.doubt.unrecorded {
+	} else if a.gap.unrecorded {
 		s.warn(fmt.Sprintf("db: %s: the current state is complete, but a compaction of an earlier "+
 			"release may have lost past results or states: run juno verify once", s.dir))
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.awaitTurn(compactors)
-	a.doubt = doubt{}
+	a.gap = auditGap{}
 	s.saveAudit(0)
 	return a.lost
 }

@@ -11,9 +11,9 @@ const (
 	// levelZeroSpare is the number of tables that may arrive in level 0 while it is being
 	// compacted. With one more, badger would merge them among themselves.
 	levelZeroSpare = 3
-	// compactionLook is the interval at which the levels are checked. compactionPatience is the
-	// longest time that a write waits for a compaction.
-	compactionLook, compactionPatience = 20 * time.Millisecond, 30 * time.Second
+	// compactionCheckInterval is the interval at which the levels are checked. compactionTimeout is
+	// the longest time that a write waits for a compaction.
+	compactionCheckInterval, compactionTimeout = 20 * time.Millisecond, 30 * time.Second
 )
 
 // AwaitCompaction holds a write back while level 0 is nearly full and cannot be merged into the
@@ -22,19 +22,19 @@ const (
 func (s *Store) AwaitCompaction(stopped <-chan struct{}) {
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	for begin := time.Now(); time.Since(s.compacted) >= compactionLook; {
+	for begin := time.Now(); time.Since(s.compacted) >= compactionCheckInterval; {
 		levels := s.badger.Levels()
 		tables, behind := levels[0].NumTables, slices.ContainsFunc(levels[1:], overfull)
 		overflowing := tables >= LevelZeroTables+levelZeroSpare
 		// Level 0 is about to be due for a compaction, and a lower level is still waiting for one.
 		blocked := tables >= LevelZeroTables-1 && behind
 		mustWait := overflowing || blocked
-		if !mustWait || time.Since(begin) > compactionPatience {
+		if !mustWait || time.Since(begin) > compactionTimeout {
 			s.compacted = time.Now()
 			return
 		}
 		select {
-		case <-time.After(compactionLook):
+		case <-time.After(compactionCheckInterval):
 		case <-stopped:
 			return
 		}

@@ -162,7 +162,7 @@ func checkCompactionKeeps(t *testing.T, s *Store, table string) {
 		}
 		_ = s.send([]Record{{numberedKey(0), make([]byte, smallTableBytes/10), version}}, nil)
 	}
-	for tick := time.Tick(compactionLook); s.log.err() == nil; <-tick {
+	for tick := time.Tick(compactionCheckInterval); s.log.err() == nil; <-tick {
 		if s.badger.Levels()[0].NumTables >= LevelZeroTables {
 			continue
 		}
@@ -346,7 +346,7 @@ func TestDamageToANewTable(t *testing.T) {
 	dir := t.TempDir()
 	s := mustOpenStore(t, dir)
 	writeNumbered(t, s, 1)
-	for tick := time.Tick(compactionLook); s.FlushedTables() < 3; <-tick {
+	for tick := time.Tick(compactionCheckInterval); s.FlushedTables() < 3; <-tick {
 		continue
 	}
 	damageValue(t, dir, 700)

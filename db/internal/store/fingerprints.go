@@ -24,7 +24,7 @@ import (
 // records a fingerprint of each table and memtable file, and compares them before badger runs. A
 // table that differs from its fingerprint is damage. A file without a fingerprint may come from a
 // crash or from an earlier release. In that case the state must match its state hash before it is
-// used (see Store.SettleDoubt).
+// used (see Store.CheckUnaudited).
 
 // FingerprintsName is the file with the fingerprints. It has the version (1), the number of tables
 // (4), the fields of a tablePrint for each table, the fingerprints of the memtable files, and a

@@ -121,7 +121,8 @@ func TestFilesAreRecordedWhileRunning(t *testing.T) {
 	s := mustOpenStore(t, dir)
 	release := s.HoldCompactions()
 	writeNumbered(t, s, 1)
-	for tick := time.Tick(compactionLook); s.tables.settled.Load() != s.tables.flushes.Load(); {
+	tick := time.Tick(compactionCheckInterval)
+	for s.tables.settled.Load() != s.tables.flushes.Load() {
 		<-tick
 		s.noticeFiles()
 	}

@@ -5,7 +5,7 @@ import (
 	"github.com/dgraph-io/badger/v4/y"
 )
 
-// item is a record as it is read: a *badger.Item or a *lentItem.
+// item is a record as it is read: a *badger.Item or a *borrowedItem.
 type item interface {
 	Key() []byte
 	Version() uint64
@@ -17,14 +17,14 @@ type item interface {
 // isPlain reports whether a record is of the only kind that a store writes: it has a version above
 // 0, and is not deleted, does not expire and does not discard earlier versions.
 func isPlain(record item) bool {
-	// A lentItem is always plain, because runCursor.goTo refuses any other record.
+	// A borrowedItem is always plain, because runCursor.goTo refuses any other record.
 	own, ok := record.(*badger.Item)
 	return !ok || own.Version() != 0 && !own.IsDeletedOrExpired() && own.ExpiresAt() == 0 &&
 		!own.DiscardEarlierVersions()
 }
 
-// lentItem is a record that was read from another store's table (see lentTable).
-type lentItem struct {
+// borrowedItem is a record that was read from another store's table (see borrowedTable).
+type borrowedItem struct {
 	stored []byte // the key with its version
 	value  y.ValueStruct
 }
@@ -33,25 +33,25 @@ type lentItem struct {
 const transactionBits = 3 << 6
 
 // set decodes a record from its key and value in a block, and reports whether it is plain.
-func (r *lentItem) set(stored, value []byte) bool {
+func (r *borrowedItem) set(stored, value []byte) bool {
 	r.stored = stored
 	r.value.Decode(value)
 	return r.Version() != 0 && r.value.Meta&^transactionBits == 0 && r.value.ExpiresAt == 0
 }
 
 // Key implements item.
-func (r *lentItem) Key() []byte { return y.ParseKey(r.stored) }
+func (r *borrowedItem) Key() []byte { return y.ParseKey(r.stored) }
 
 // Version implements item.
-func (r *lentItem) Version() uint64 { return y.ParseTs(r.stored) }
+func (r *borrowedItem) Version() uint64 { return y.ParseTs(r.stored) }
 
 // UserMeta implements item.
-func (r *lentItem) UserMeta() byte { return r.value.UserMeta }
+func (r *borrowedItem) UserMeta() byte { return r.value.UserMeta }
 
 // ValueSize implements item.
-func (r *lentItem) ValueSize() int64 { return int64(len(r.value.Value)) }
+func (r *borrowedItem) ValueSize() int64 { return int64(len(r.value.Value)) }
 
 // ValueCopy implements item.
-func (r *lentItem) ValueCopy(buffer []byte) ([]byte, error) {
+func (r *borrowedItem) ValueCopy(buffer []byte) ([]byte, error) {
 	return y.SafeCopy(buffer, r.value.Value), nil
 }

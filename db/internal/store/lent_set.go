@@ -20,10 +20,10 @@ type lentSet struct {
 	manifest manifest
 	// prints and tables have the fingerprints and the open tables, by the number of the table.
 	prints map[uint64]tablePrint
-	tables map[uint64]*lentTable
+	tables map[uint64]*borrowedTable
 	// runs are in badger's order of precedence: of two records with the same key and version, the
 	// one in the earlier run counts.
-	runs [][]*lentTable
+	runs [][]*borrowedTable
 }
 
 var (
@@ -34,12 +34,12 @@ var (
 // listingPause is the time between two attempts to open the tables.
 const listingPause = 5 * time.Millisecond
 
-// openLentSet opens the tables of a store, and reuses the ones that an earlier set has open. It
+// openBorrowedSet opens the tables of a store, and reuses the ones that an earlier set has open. It
 // tries again, up to attempts times, if the writer is between a compaction and its audit, or
 // changes the manifest before all tables are open.
-func openLentSet(dir string, earlier *lentSet, attempts int) (*lentSet, error) {
+func openBorrowedSet(dir string, earlier *lentSet, attempts int) (*lentSet, error) {
 	for {
-		set := &lentSet{tables: make(map[uint64]*lentTable)}
+		set := &lentSet{tables: make(map[uint64]*borrowedTable)}
 		err := set.readLists(dir)
 		if err == nil {
 			err = set.openTables(dir, earlier)
@@ -73,7 +73,7 @@ func (set *lentSet) readLists(dir string) error {
 	if set.manifest, err = readManifest(dir); err != nil {
 		return err
 	}
-	if r, changes := set.manifest.afterAudit(audit); r.leavesDoubt(&changes) {
+	if r, changes := set.manifest.afterAudit(audit); r.leavesGap(&changes) {
 		return errUnaudited
 	}
 	if err := checkManifest(dir); err != nil {
@@ -93,7 +93,7 @@ func (set *lentSet) openTables(dir string, earlier *lentSet) (err error) {
 		}
 		t := earlier.tables[id]
 		if t == nil {
-			if t, err = openLentTable(dir, listed); err != nil {
+			if t, err = openBorrowedTable(dir, listed); err != nil {
 				return err
 			}
 		}
@@ -120,7 +120,7 @@ func (set *lentSet) openTables(dir string, earlier *lentSet) (err error) {
 
 // compareTables orders tables by level. Within level 0 the newest table comes first, and within
 // other levels the lowest keys.
-func compareTables(a, b *lentTable) int {
+func compareTables(a, b *borrowedTable) int {
 	if a.level == 0 && b.level == 0 {
 		return cmp.Compare(b.id, a.id)
 	}
@@ -156,27 +156,27 @@ func (set *lentSet) verify(all bool) error {
 }
 
 // first returns the first record between two positions, or nil.
-func (set *lentSet) first(from, end place) (least *lentItem, _ error) {
+func (set *lentSet) first(from, end place) (least *borrowedItem, _ error) {
 	var c runCursor
 	for _, run := range set.runs {
 		if err := c.seek(run, from, end); err != nil {
 			return nil, err
 		}
 		if c.precedes(least, end) {
-			least = &lentItem{bytes.Clone(c.stored), c.value}
+			least = &borrowedItem{bytes.Clone(c.stored), c.value}
 		}
 	}
 	return least, nil
 }
 
 // get returns the newest record of a key up to a version, or nil.
-func (set *lentSet) get(key []byte, version uint64) (*lentItem, error) {
+func (set *lentSet) get(key []byte, version uint64) (*borrowedItem, error) {
 	return set.first(place{key: key, version: version}, place{key: key})
 }
 
 // precedes reports whether the cursor is at a record that is not after end, and that comes before
 // other, which may be nil.
-func (c *runCursor) precedes(other *lentItem, end place) bool {
+func (c *runCursor) precedes(other *borrowedItem, end place) bool {
 	return len(c.tables) > 0 && end.compare(c.stored) <= 0 &&
 		(other == nil || y.CompareKeys(c.stored, other.stored) < 0)
 }

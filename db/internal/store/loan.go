@@ -29,9 +29,9 @@ type Loan struct {
 	// files are the open sorted files and column blocks.
 	files []*os.File
 	// point is the record of the sync point.
-	point *lentItem
+	point *borrowedItem
 	// reach is the newest record of KeyReach when the loan began. It may be nil.
-	reach *lentItem
+	reach *borrowedItem
 	// unknown are the tables that had no fingerprint then.
 	unknown []string
 
@@ -85,7 +85,7 @@ func (l *Loan) begin() (err error) {
 	if l.registry, err = os.Open(filepath.Join(l.dir, registryName)); err != nil {
 		return err
 	}
-	set, err := openLentSet(l.dir, l.current.Load(), borrowAttempts)
+	set, err := openBorrowedSet(l.dir, l.current.Load(), borrowAttempts)
 	if err != nil {
 		return err
 	}
@@ -186,7 +186,7 @@ func (l *Loan) follow(failed *lentSet, failure error) error {
 		return nil
 	}
 	for tried := failed.manifest; ; {
-		set, err := openLentSet(l.dir, failed, followAttempts)
+		set, err := openBorrowedSet(l.dir, failed, followAttempts)
 		if err != nil {
 			return err
 		}
@@ -222,7 +222,7 @@ func (l *Loan) checkSuccessor(set *lentSet) error {
 }
 
 // get returns the newest record of a key that is above neither version nor the sync point, or nil.
-func (l *Loan) get(key []byte, version uint64) (found *lentItem, err error) {
+func (l *Loan) get(key []byte, version uint64) (found *borrowedItem, err error) {
 	// This is the only record that is shown from above the sync point. Open needs it to detect a
 	// log that has lost entries.
 	if l.reach != nil && version >= l.reach.Version() && bytes.Equal(key, KeyReach) {

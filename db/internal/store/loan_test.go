@@ -58,8 +58,8 @@ func emptyTables(t *testing.T, dir string) {
 	mustSucceed(t, s.Close())
 }
 
-// readLent wants each numbered key once, at lentVersion. It calls halfway during the scan.
-func readLent(t *testing.T, s *Store, halfway func()) error {
+// readBorrowed wants each numbered key once, at lentVersion. It calls halfway during the scan.
+func readBorrowed(t *testing.T, s *Store, halfway func()) error {
 	it, err := s.iterate(math.MaxUint64,
 		badger.IteratorOptions{AllVersions: true, Prefix: []byte("g")})
 	if err != nil {
@@ -94,7 +94,7 @@ func readLent(t *testing.T, s *Store, halfway func()) error {
 
 func TestLoanOutlivesItsTables(t *testing.T) {
 	dir := lender(t, t.TempDir())
-	mustSucceed(t, readLent(t, borrower(t, dir), func() { emptyTables(t, dir) }))
+	mustSucceed(t, readBorrowed(t, borrower(t, dir), func() { emptyTables(t, dir) }))
 }
 
 func TestLoanBesideCompactions(t *testing.T) {
@@ -112,7 +112,7 @@ func TestLoanBesideCompactions(t *testing.T) {
 					last = true
 				default:
 				}
-				if err := readLent(t, s, func() {}); err != nil {
+				if err := readBorrowed(t, s, func() {}); err != nil {
 					t.Error(err)
 					return
 				}
@@ -133,8 +133,8 @@ func TestLoanNeverContinuesInAnotherStore(t *testing.T) {
 	whole := borrower(t, dir)
 	mustSucceed(t, Remove(dir))
 	emptyTables(t, lender(t, dir))
-	mustSucceed(t, readLent(t, whole, func() {}))
-	if err := readLent(t, emptied, func() {}); !errors.Is(err, errReplaced) {
+	mustSucceed(t, readBorrowed(t, whole, func() {}))
+	if err := readBorrowed(t, emptied, func() {}); !errors.Is(err, errReplaced) {
 		t.Errorf("got %v, want %v", err, errReplaced)
 	}
 }
@@ -144,7 +144,7 @@ func TestUnauditedTablesAreNotLent(t *testing.T) {
 	dir := lender(t, t.TempDir())
 	emptyTables(t, dir)
 	mustSucceed(t, os.Remove(filepath.Join(dir, AuditName)))
-	if _, err := openLentSet(dir, &lentSet{}, 1); !errors.Is(err, errUnaudited) {
+	if _, err := openBorrowedSet(dir, &lentSet{}, 1); !errors.Is(err, errUnaudited) {
 		t.Errorf("got %v, want %v", err, errUnaudited)
 	}
 }
@@ -162,7 +162,7 @@ func TestLoanReportsDamage(t *testing.T) {
 			copyFiles(t, sound, dir)
 			s := borrower(t, dir)
 			writeFile(t, filepath.Join(dir, name), damaged)
-			err := readLent(t, s, func() {}) // it may have the index in memory
+			err := readBorrowed(t, s, func() {}) // it may have the index in memory
 			if !errors.Is(err, ErrDamaged) && (err != nil || at < len(stored)*9/10) {
 				t.Errorf("damage at %d: got %v, want ErrDamaged", at, err)
 			}
@@ -206,7 +206,7 @@ func TestStoreInMemoryIsBounded(t *testing.T) {
 	mustSucceed(t, err)
 	defer s.Close()
 	writeNumbered(t, s, lentVersion)
-	mustSucceed(t, readLent(t, s, func() {}))
+	mustSucceed(t, readBorrowed(t, s, func() {}))
 	s.memory.bytes.Store(memoryBytesMax)
 	if err := s.Write(numberedRecords(3)); !errors.Is(err, ErrFull) {
 		t.Errorf("got %v, want ErrFull", err)

@@ -87,7 +87,7 @@ func (s *Store) OpenParts(o *PartOptions, held *Identity, point *Point) (err err
 	if err != nil || !migrating {
 		return err
 	}
-	if err := cmp.Or(s.CheckHash(context.Background(), point), s.room()); err != nil {
+	if err := cmp.Or(s.CheckHash(context.Background(), point), s.checkFreeSpace()); err != nil {
 		return err
 	}
 	if err := s.DropPrefixes(old...); err != nil {

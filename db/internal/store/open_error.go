@@ -16,7 +16,7 @@ func openError(dir string, err error) error {
 	case lacksResources(err):
 		return fmt.Errorf("db: open %s: %w; raise the limit of open files or memory, and start "+
 			"again", dir, err)
-	case lacksRoom(err):
+	case lacksSpace(err):
 		return fmt.Errorf("%w: open %s: %w; free space and restart", ErrFull, dir, err)
 	case isDenied(err):
 		return deniedError{fmt.Errorf("db: open %s: %w", dir, err)}
@@ -33,7 +33,7 @@ func (e deniedError) Unwrap() []error { return []error{e.error, ErrDamaged, fs.E
 
 func lacksResources(err error) bool { return vfs.IsShortage(err) || causedBy(err, syscall.ENOMEM) }
 
-func lacksRoom(err error) bool {
+func lacksSpace(err error) bool {
 	return causedBy(err, syscall.ENOSPC) || causedBy(err, syscall.EDQUOT)
 }
 
@@ -57,5 +57,5 @@ func (l *storeLog) isRefusedOpen(format string, err error) bool {
 	// Badger creates the first memtable before its Open returns. If that fails, no write is lost.
 	opening := strings.HasPrefix(format, openFailed) ||
 		strings.HasPrefix(format, memTableFailed) && l.s.badger == nil
-	return opening && (lacksResources(err) || lacksRoom(err) || isDenied(err))
+	return opening && (lacksResources(err) || lacksSpace(err) || isDenied(err))
 }

@@ -21,10 +21,10 @@ func (s *Store) Flatten() error {
 }
 
 // SuspectLoss marks the store as having unaudited compactions that have skipped a table.
-func (s *Store) SuspectLoss() { s.audit.doubt = doubt{unaudited: true, skippedTable: true} }
+func (s *Store) SuspectLoss() { s.audit.gap = auditGap{unaudited: true, skippedTable: true} }
 
-// ExpireRoom makes the next write check the free space of the disk.
-func (s *Store) ExpireRoom() { s.plenty.Store(new(time.Time)) }
+// ExpireSpaceCheck makes the next write check the free space of the disk.
+func (s *Store) ExpireSpaceCheck() { s.lastAmple.Store(new(time.Time)) }
 
 // AwaitFiles waits until no sorted file is being written. No entry may be projected
 // meanwhile.

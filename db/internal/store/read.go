@@ -44,7 +44,7 @@ func (s *Store) Get(key []byte, version uint64) (value []byte, at uint64, err er
 		newest, err = nil, nil
 	}
 	if err == nil {
-		if newest, err = s.newerLent(newest, key, version); err != nil || newest == nil {
+		if newest, err = s.newerBorrowed(newest, key, version); err != nil || newest == nil {
 			return nil, 0, err
 		}
 		value, err = s.value(newest, nil)

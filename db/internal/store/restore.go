@@ -181,7 +181,7 @@ func (r *restorer) writeLast() error {
 		if r.s.badger.Levels()[0].NumTables >= levelZeroStall-flushedAfter {
 			return errors.New("too many tables wait for a compaction")
 		}
-		if err := cmp.Or(r.s.room(), r.s.awaitDescriptor()); err != nil {
+		if err := cmp.Or(r.s.checkFreeSpace(), r.s.awaitDescriptor()); err != nil {
 			return err
 		}
 	}

@@ -72,15 +72,15 @@ type Spiller struct {
 	// is nil before the first overwrite.
 	written []uint16
 	// tagged tells whether the newest record of a key is tagged, for each key that was overwritten
-	// since BeginStretch. The store may not have these records yet.
+	// since BeginGroup. The store may not have these records yet.
 	tagged map[string]bool
 	// Replayed is the newest entry that an earlier process may have written.
 	Replayed juno.Index
 }
 
-// BeginStretch must be called before each group of changes that are written together. The records
+// BeginGroup must be called before each group of changes that are written together. The records
 // of all earlier changes must be in the store by then.
-func (p *Spiller) BeginStretch() { clear(p.tagged) }
+func (p *Spiller) BeginGroup() { clear(p.tagged) }
 
 // Record returns the record for a write of the entry at index: a plain one, a tagged one, or a
 // spilled change.

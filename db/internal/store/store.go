@@ -63,8 +63,8 @@ type Store struct {
 	// free returns how many bytes can still be written in a directory. If it is nil, free space is
 	// not checked.
 	free func(dir string) (int64, error)
-	// plenty is the last time at which the disk had roomPlenty bytes to spare.
-	plenty atomic.Pointer[time.Time]
+	// lastAmple is the last time at which the disk had ampleBytes bytes to spare.
+	lastAmple atomic.Pointer[time.Time]
 	// warning, if not nil, is Options.Warn.
 	warning func(string)
 	// Balances has the balances, which are not stored under their own keys in badger. OpenParts
@@ -102,7 +102,7 @@ func newStore(
 	s.log = newStoreLog(s)
 	s.verifier.closing, s.tables.tables = make(chan struct{}), make(map[uint64]*tableCheck)
 	s.tables.publish()
-	s.plenty.Store(new(time.Time))
+	s.lastAmple.Store(new(time.Time))
 	return s
 }
 
@@ -123,7 +123,7 @@ func Open(
 	if err != nil {
 		return nil, fmt.Errorf("db: make directory: %w", err)
 	}
-	if err := s.room(); err != nil {
+	if err := s.checkFreeSpace(); err != nil {
 		return nil, err
 	}
 	if s.unlock, err = lockStore(dir); err != nil {

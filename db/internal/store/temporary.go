@@ -23,7 +23,7 @@ func OpenTemporary(
 	if !missing {
 		s, err = Open(dir, memTable, free, warn)
 	}
-	if missing || err != nil && (errors.Is(err, ErrFull) || lacksRoom(err)) {
+	if missing || err != nil && (errors.Is(err, ErrFull) || lacksSpace(err)) {
 		s, err = openInMemory(dir, memTable, warn)
 	}
 	if err != nil || loan == nil {
@@ -76,7 +76,7 @@ func openInMemory(dir string, memTable int64, warn func(string)) (_ *Store, err 
 // admit returns an error if the store has no space for some records now.
 func (s *Store) admit(records []Record) error {
 	if s.memory == nil {
-		if err := s.room(); err != nil {
+		if err := s.checkFreeSpace(); err != nil {
 			return err
 		}
 		return s.awaitDescriptor()

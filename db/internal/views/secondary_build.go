@@ -216,7 +216,7 @@ func (b *builder) addCommands(first juno.Index) error {
 	for entries.From < entries.To {
 		b.read = entries.From - 1 - b.v.l.base
 		b.report()
-		stretch, err := entries.load()
+		chunk, err := entries.load()
 		// Damage to the store is fatal. Any other error comes from the log, and the ledger can
 		// start without the indexes.
 		if errors.Is(err, store.ErrDamaged) {
@@ -225,14 +225,14 @@ func (b *builder) addCommands(first juno.Index) error {
 		if err != nil {
 			return fmt.Errorf("%w: %w", ErrNotBuilt, err)
 		}
-		for i := range stretch {
-			e := &stretch[i]
+		for i := range chunk {
+			e := &chunk[i]
 			if b.records, err = AppendRare(b.records, &e.Entry, &e.result); err != nil {
 				return b.v.l.store.Damaged(fmt.Errorf("its result does not fit the log: %w", err))
 			}
 		}
 		// The next load reuses this memory.
-		entries.decoder.spare = stretch
+		entries.decoder.spare = chunk
 		if err := b.writeIfFull(); err != nil {
 			return err
 		}

@@ -12,23 +12,23 @@ import (
 )
 
 const (
-	// RoomBytes is the disk space that must be free before a batch is written. Badger writes
+	// FreeBytesMin is the disk space that must be free before a batch is written. Badger writes
 	// through mapped sparse files, and on a full disk the kernel then sends SIGBUS, which cannot be
 	// caught.
-	RoomBytes = 3*2*LargeMemTableBytes + 32<<20
-	// roomInodes is the number of inodes that must be free too: for the tables that a compaction
+	FreeBytesMin = 3*2*LargeMemTableBytes + 32<<20
+	// freeInodesMin is the number of inodes that must be free too: for the tables that a compaction
 	// creates at a time, the memtables and the log.
-	roomInodes = 64
-	// If roomPlenty more bytes are free, the free space is not checked again for the duration
-	// roomMoment. The disk would have to fill at 20 GB a second to run out meanwhile.
-	roomPlenty = 2 << 30
-	roomMoment = 100 * time.Millisecond
+	freeInodesMin = 64
+	// If ampleBytes more bytes are free, the free space is not checked again for the duration
+	// ampleDuration. The disk would have to fill at 20 GB a second to run out meanwhile.
+	ampleBytes    = 2 << 30
+	ampleDuration = 100 * time.Millisecond
 )
 
-// room returns ErrFull if too little space or too few inodes are free, before the disk is really
-// full.
-func (s *Store) room() error {
-	if s.free == nil || time.Since(*s.plenty.Load()) < roomMoment {
+// checkFreeSpace returns ErrFull if too little space or too few inodes are free, before the disk is
+// really full.
+func (s *Store) checkFreeSpace() error {
+	if s.free == nil || time.Since(*s.lastAmple.Load()) < ampleDuration {
 		return nil
 	}
 	free, err := s.free(s.dir)
@@ -36,25 +36,25 @@ func (s *Store) room() error {
 		return fmt.Errorf("db: ask for free space: %w", err)
 	}
 	const remedy = "what was acknowledged is in the log: free space and restart"
-	if free < RoomBytes {
+	if free < FreeBytesMin {
 		return fmt.Errorf("%w: %d MiB free in %s, want %d; %s", ErrFull, free>>20, s.dir,
-			int64(RoomBytes)>>20, remedy)
+			int64(FreeBytesMin)>>20, remedy)
 	}
 	files, limited := inodes.Free(s.dir)
-	if limited && files < roomInodes {
+	if limited && files < freeInodesMin {
 		return fmt.Errorf("%w: %d inodes free in %s, want %d; %s", ErrFull, files, s.dir,
-			roomInodes, remedy)
+			freeInodesMin, remedy)
 	}
-	if free >= RoomBytes+roomPlenty && (!limited || files >= inodes.Few) {
-		s.plenty.Store(new(time.Now()))
+	if free >= FreeBytesMin+ampleBytes && (!limited || files >= inodes.Few) {
+		s.lastAmple.Store(new(time.Now()))
 	}
 	return nil
 }
 
-// awaitRoom holds a compaction back while the disk has no space for its next table, so that it
-// loses no records. It stops the ledger meanwhile, but does not mark the store as failed.
-func (s *Store) awaitRoom() {
-	for err := s.room(); errors.Is(err, ErrFull); err = s.room() {
+// awaitSpaceForTable holds a compaction back while the disk has no space for its next table, so
+// that it loses no records. It stops the ledger meanwhile, but does not mark the store as failed.
+func (s *Store) awaitSpaceForTable() {
+	for err := s.checkFreeSpace(); errors.Is(err, ErrFull); err = s.checkFreeSpace() {
 		s.log.stopLedger(err)
 		time.Sleep(time.Second)
 	}
@@ -64,7 +64,7 @@ func (s *Store) awaitRoom() {
 
 // AwaitFreeSpace waits until the store could be closed without filling the disk.
 func (s *Store) AwaitFreeSpace() {
-	for errors.Is(s.room(), ErrFull) {
+	for errors.Is(s.checkFreeSpace(), ErrFull) {
 		time.Sleep(time.Second)
 	}
 }

@@ -18,13 +18,13 @@ import (
 	"juno/vfs"
 )
 
-// lentTable reads an uncompressed table of another process, which may truncate the file at any
+// borrowedTable reads an uncompressed table of another process, which may truncate the file at any
 // time. It therefore maps nothing, and uses only bytes that it has verified in its own memory. The
 // comment of tableCheck describes the format.
 //
-// A lentTable is safe for concurrent use. Malformed bytes with a correct checksum make its methods
-// panic, so they are called through guarded.
-type lentTable struct {
+// A borrowedTable is safe for concurrent use. Malformed bytes with a correct checksum make its
+// methods panic, so they are called through guarded.
+type borrowedTable struct {
 	listedTable
 	file        *os.File
 	info        os.FileInfo
@@ -36,15 +36,15 @@ type lentTable struct {
 	// history.
 	cachedIndex atomic.Pointer[weak.Pointer[fb.TableIndex]]
 	// cachedBlock is the block that was read last.
-	cachedBlock atomic.Pointer[lentBlock]
+	cachedBlock atomic.Pointer[borrowedBlock]
 }
 
 // tableEndBytes is a length that covers the end of a table: the length of the index, its checksum,
 // and the length of that checksum.
 const tableEndBytes = 4 + blockEndBytes
 
-func openLentTable(dir string, listed listedTable) (*lentTable, error) {
-	t := &lentTable{listedTable: listed}
+func openBorrowedTable(dir string, listed listedTable) (*borrowedTable, error) {
+	t := &borrowedTable{listedTable: listed}
 	err := vfs.Patiently(func() (err error) {
 		t.file, err = os.Open(table.NewFilename(listed.id, dir))
 		return err
@@ -67,7 +67,7 @@ func guarded(read func() error) (err error) {
 }
 
 // load locates the index from the end of the file, and reads the first and the last key.
-func (t *lentTable) load() (err error) {
+func (t *borrowedTable) load() (err error) {
 	if t.info, err = t.file.Stat(); err != nil {
 		return err
 	}
@@ -97,9 +97,9 @@ func (t *lentTable) load() (err error) {
 	return nil
 }
 
-func (t *lentTable) damaged(err error) error { return fmt.Errorf("%s: %w", t.file.Name(), err) }
+func (t *borrowedTable) damaged(err error) error { return fmt.Errorf("%s: %w", t.file.Name(), err) }
 
-func (t *lentTable) read(offset, length int64) ([]byte, error) {
+func (t *borrowedTable) read(offset, length int64) ([]byte, error) {
 	if offset < 0 || offset+length > t.info.Size() {
 		return nil, t.damaged(errTableRead)
 	}
@@ -112,7 +112,7 @@ func (t *lentTable) read(offset, length int64) ([]byte, error) {
 
 // readIndex reads and verifies the index. It also returns the checksum of the file from the index
 // on.
-func (t *lentTable) readIndex() (_ *fb.TableIndex, sum uint32, _ error) {
+func (t *borrowedTable) readIndex() (_ *fb.TableIndex, sum uint32, _ error) {
 	tail, err := t.read(t.indexAt, t.info.Size()-t.indexAt)
 	if err != nil {
 		return nil, 0, err
@@ -126,7 +126,7 @@ func (t *lentTable) readIndex() (_ *fb.TableIndex, sum uint32, _ error) {
 }
 
 // index returns the index, and reads it again if the garbage collector has freed it.
-func (t *lentTable) index() (*fb.TableIndex, error) {
+func (t *borrowedTable) index() (*fb.TableIndex, error) {
 	if index := t.cachedIndex.Load().Value(); index != nil {
 		return index, nil
 	}
@@ -142,7 +142,7 @@ func (t *lentTable) index() (*fb.TableIndex, error) {
 }
 
 // block returns the verified block with a number.
-func (t *lentTable) block(index *fb.TableIndex, number int) (*lentBlock, error) {
+func (t *borrowedTable) block(index *fb.TableIndex, number int) (*borrowedBlock, error) {
 	if b := t.cachedBlock.Load(); b != nil && b.number == number {
 		return b, nil
 	}
@@ -160,7 +160,7 @@ func (t *lentTable) block(index *fb.TableIndex, number int) (*lentBlock, error) 
 }
 
 // verify reads and verifies all blocks, and returns the blocksSum of the table's fingerprint.
-func (t *lentTable) verify() (sum uint32, err error) {
+func (t *borrowedTable) verify() (sum uint32, err error) {
 	index, err := t.index()
 	if err != nil {
 		return 0, err
@@ -175,34 +175,34 @@ func (t *lentTable) verify() (sum uint32, err error) {
 	return sum, nil
 }
 
-// lentBlock is a verified block. A block consists of its records, their offsets (4 bytes each) and
-// their number (4). A record has the number of bytes that its key shares with the block's first key
-// (2), the number of bytes that follow (2), those bytes, and the value. Badger writes the offsets
-// and these two lengths in the byte order of the machine.
-type lentBlock struct {
+// borrowedBlock is a verified block. A block consists of its records, their offsets (4 bytes each)
+// and their number (4). A record has the number of bytes that its key shares with the block's first
+// key (2), the number of bytes that follow (2), those bytes, and the value. Badger writes the
+// offsets and these two lengths in the byte order of the machine.
+type borrowedBlock struct {
 	number                          int
 	stored, data, offsets, firstKey []byte
 }
 
 // parseBlock parses a block as it is stored. It returns nil if the checksum is wrong.
-func parseBlock(stored []byte, number int) *lentBlock {
+func parseBlock(stored []byte, number int) *borrowedBlock {
 	body, checksum := cutLast(stored)
 	if body == nil || !hasChecksum(body, checksum) {
 		return nil
 	}
 	countAt := len(body) - 4
 	offsetsAt := countAt - 4*int(binary.BigEndian.Uint32(body[countAt:]))
-	return &lentBlock{
+	return &borrowedBlock{
 		number: number, stored: stored, data: body[:offsetsAt], offsets: body[offsetsAt:countAt],
 		firstKey: body[4:][:binary.NativeEndian.Uint16(body[2:])],
 	}
 }
 
-func (b *lentBlock) records() int { return len(b.offsets) / 4 }
+func (b *borrowedBlock) records() int { return len(b.offsets) / 4 }
 
 // record returns the key of the i-th record with its version, in the memory of buffer, and its
 // encoded value.
-func (b *lentBlock) record(i int, buffer []byte) (key, value []byte) {
+func (b *borrowedBlock) record(i int, buffer []byte) (key, value []byte) {
 	order, r := binary.NativeEndian, b.data
 	if i+1 < b.records() {
 		r = r[:order.Uint32(b.offsets[4*(i+1):])]
@@ -214,19 +214,19 @@ func (b *lentBlock) record(i int, buffer []byte) (key, value []byte) {
 
 // runCursor iterates over the records of a run of tables.
 type runCursor struct {
-	lentItem
+	borrowedItem
 	// tables is the rest of the run, and is empty at its end. The current record is in tables[0].
-	tables []*lentTable
+	tables []*borrowedTable
 	// index is the index of that table, block is the current block, and at is the number of the
 	// record in the block.
 	index *fb.TableIndex
-	block *lentBlock
+	block *borrowedBlock
 	at    int
 }
 
 // seek goes to the first record of a run at or after the position from. If that record is after the
 // position end, seek may go to the end of the run instead.
-func (c *runCursor) seek(run []*lentTable, from, end place) (err error) {
+func (c *runCursor) seek(run []*borrowedTable, from, end place) (err error) {
 	c.tables = nil
 	run = run[sort.Search(len(run), func(i int) bool { return from.compare(run[i].last) >= 0 }):]
 	if len(run) == 0 || end.compare(run[0].first) > 0 {
