@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/db/internal/store"
+	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/test/testenv"
 )
@@ -111,5 +112,30 @@ func TestOverwrittenRowsAreSpilled(t *testing.T) {
 	}
 	if f := compare(); f.OK {
 		t.Error("a forged spilled change passes the comparison")
+	}
+}
+
+// TestModulesListsSpilledVersions upgrades a module until its versions are spilled.
+func TestModulesListsSpilledVersions(t *testing.T) {
+	const versions = 12
+	w := newWriter()
+	l := mustOpen(t, w.options(t.TempDir()))
+	defer l.Close()
+	engine, err := sql.New(l, sql.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer engine.Close()
+	w.admin("EnableContracts")
+	doc := strings.Repeat("x", 2*store.SpillBytes/versions)
+	var want []string
+	for version := 1; version <= versions; version++ {
+		w.hopper(fmt.Sprintf(`(module m always (doc "%s") (defpub f () Int %d))`, doc, version))
+		want = append(want, fmt.Sprintf("%d|%d", version, version/versions))
+	}
+	mustApply(t, l, w.log.entries...)
+	got := query(t, engine, "SELECT version, current FROM modules")
+	if !slices.Equal(got, want) {
+		t.Errorf("versions and whether they are current: %q, want %q", got, want)
 	}
 }

@@ -73,8 +73,7 @@ func (h *BalanceHistory) Next() (c Change, ok bool, err error) {
 // element must be neither a balance nor in sorted files.
 //
 // If wanted is not nil, it selects versions. The wanted versions must be consecutive, because
-// Versions stops at the first unwanted version after a wanted one. Spilled changes are appended
-// without asking wanted.
+// Versions stops at the first unwanted version after a wanted one.
 func (s *Store) Versions(
 	all []Change, key []byte, from, to juno.Index, wanted func(Change) bool,
 ) ([]Change, error) {
@@ -93,6 +92,13 @@ func (s *Store) Versions(
 	}
 	defer it.Close()
 	met := false
+	take := func(c Change) (more bool) {
+		if wanted != nil && !wanted(c) {
+			return !met
+		}
+		met, all = true, append(all, c)
+		return true
+	}
 	for it.Seek(key); it.Valid(); it.Next() {
 		item := it.Item()
 		value, err := s.value(item, nil)
@@ -102,17 +108,19 @@ func (s *Store) Versions(
 		c := Change{IndexOf(item.Version()), value}
 		if tagsSpill(key, value) {
 			c.Value = value[1:]
-			if all, err = s.appendSpilled(all, key, max(c.Index+1, from), to); err != nil {
+			more, err := s.eachSpilled(key, max(c.Index+1, from), to, take)
+			if err != nil {
 				return nil, err
+			}
+			if !more {
+				return all, it.err
 			}
 		}
 		switch {
 		case c.Index < from:
 			return all, it.err
 		case c.Index >= to: // a duplicate, written before a crash and again after it
-		case wanted == nil || wanted(c):
-			met, all = true, append(all, c)
-		case met:
+		case !take(c):
 			return all, it.err
 		}
 		to = min(to, c.Index)

@@ -192,15 +192,20 @@ func (p *spills) close() {
 	}
 }
 
-// appendSpilled appends the spilled changes of an element in [from, to), newest first.
-func (s *Store) appendSpilled(all []Change, key []byte, from, to juno.Index) ([]Change, error) {
+// eachSpilled calls yield for the spilled changes of an element in [from, to), newest first. It
+// reports false if yield has ended that by returning false.
+func (s *Store) eachSpilled(
+	key []byte, from, to juno.Index, yield func(Change) bool,
+) (more bool, _ error) {
 	later := spills{s: s}
 	defer later.close()
 	for later.seek(key, from-1, to-1); ; {
 		c, err := later.next()
 		if c.Value == nil {
-			return all, err
+			return true, err
 		}
-		all = append(all, c)
+		if !yield(c) {
+			return false, nil
+		}
 	}
 }
