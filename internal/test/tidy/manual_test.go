@@ -129,7 +129,6 @@ func literals(n ast.Node) string {
 }
 
 // TestJargonInPages skips code and link targets, which quote messages and names of files.
-// CONTRIBUTING.md explains the terms that remain in the source.
 func TestJargonInPages(t *testing.T) {
 	for _, file := range readHouse(t).texts {
 		if path.Ext(file.Path) != ".md" || file.Path == "CONTRIBUTING.md" {
