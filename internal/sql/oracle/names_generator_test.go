@@ -289,7 +289,8 @@ func (g *collider) column(levels []*level, typ string) (string, field) {
 		isAmbiguous := slices.ContainsFunc(levels,
 			func(l *level) bool { return occurrences(f.name, l.tables...) > 1 })
 		isOuter := l != levels[len(levels)-1]
-		qualifies := (isAmbiguous && !wantsAmbiguity) || (isOuter && g.IntN(3) > 0) || g.IntN(8) == 0
+		qualifies := (isAmbiguous && !wantsAmbiguity) || (isOuter && g.IntN(3) > 0) ||
+			g.IntN(8) == 0
 		if qualifies || g.meetsHidden(levels, f.name) {
 			return t.text + "." + f.name, f
 		}
