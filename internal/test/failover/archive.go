@@ -136,7 +136,9 @@ func resumesIn(view []file, timeline record) (all writerSet, highest writer) {
 	for _, f := range view {
 		for index := max(f.first, timeline.first); index <= len(f.upTo); index++ {
 			e := f.upTo.at(index)
-			if e.kind() != resumeEntry {
+			// The timeline's own writer ranks lowest, even if it began with a resume: whoever was
+			// resumed in its timeline has seen its record.
+			if e.kind() != resumeEntry || e.writer() == timeline.writer {
 				continue
 			}
 			all = all.with(e.writer())

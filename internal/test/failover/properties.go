@@ -217,9 +217,11 @@ func (p protocol) needsOperator(w *world) bool {
 			return lacksKey || (w.lost && d.newest != winner)
 		}
 	}
-	// The archive names a writer whose directory an operator has made a standby while the writer's
-	// upload was still on its way.
-	return w.retired.has(holder)
+	// The upload of an interrupted takeover has arrived and won, but its writer has ended. An
+	// operator has made the directory a standby, or has given it a second order that is void.
+	return w.retired.has(holder) || slices.ContainsFunc(w.dirs[:], func(d directory) bool {
+		return d.ordered && d.fenced && d.known.has(holder)
+	})
 }
 
 // checkRepair checks the remedy that a failed round prints: promote --abandon on the directory
