@@ -179,6 +179,8 @@ func hasForeignEntries(view []file, log history, selects func(entry) bool) bool 
 	})
 }
 
+func anyEntry(entry) bool { return true }
+
 // sign gives a directory a record that outranks the newest one that it has seen.
 func (p protocol) sign(d *directory, a archive) {
 	r := d.timeline
@@ -238,11 +240,14 @@ func (p protocol) round(d *directory, a archive) ([]upload, error) {
 		p.sign(d, a)
 	}
 	uploads, own := p.announce(d.timeline, a), p.view(a, d.timeline)
-	if !d.known.with(d.writer).has(holderOf(own, d.timeline)) && p.obeys(yieldToSuccessor) {
-		// The timeline had lost its record or its rank, which hid that another writer was resumed
-		// in it. The record makes that writer the primary again.
-		d.fenced = true
-		return uploads, errFenced
+	if hasForeignEntries(own, d.log, anyEntry) && p.obeys(readOwnTimeline) {
+		// The timeline had lost its record or its rank, which hid that another writer has continued
+		// it. The record brings those entries back, and fences this directory if they are a resume.
+		d.fenced = !d.known.with(d.writer).has(holderOf(own, d.timeline))
+		if d.fenced {
+			return uploads, errFenced
+		}
+		return uploads, errDiffers
 	}
 	archived := len(archivedPart(own, d.log))
 	if archived < d.dropped {
@@ -265,7 +270,7 @@ func (p protocol) continues(d *directory, view []file) bool {
 		byEnd := func(a, b file) int { return len(a.upTo) - len(b.upTo) }
 		compared = []file{slices.MaxFunc(view, byEnd)}
 	}
-	if hasForeignEntries(compared, d.log, func(entry) bool { return true }) {
+	if hasForeignEntries(compared, d.log, anyEntry) {
 		return false
 	}
 	// An order is carried out only when the archive names its writer as the primary. The entries of

@@ -14,7 +14,7 @@ const (
 	updateEndsOrder    rule = "an update ends the order"
 	winnerIsUnfenced   rule = "the winner is not fenced"
 	voidOrderStaysVoid rule = "a void order stays void"
-	yieldToSuccessor   rule = "yield to a successor"
+	readOwnTimeline    rule = "read the own timeline"
 	branchOnConflict   rule = "branch on conflict"
 	compareAllFiles    rule = "compare every file"
 	hashSelectsFiles   rule = "the hash selects the files"

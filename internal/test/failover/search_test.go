@@ -84,7 +84,7 @@ func TestEveryRuleIsNeeded(t *testing.T) {
 		updateEndsOrder:    {bound{takeovers: 1}, staysFenced},
 		winnerIsUnfenced:   {bound{takeovers: 2, delays: 1}, onePrimary},
 		voidOrderStaysVoid: {bound{takeovers: 3, delays: 1}, staysFenced},
-		yieldToSuccessor:   {bound{takeovers: 2, delays: 1, lostRecords: 1}, honestRound},
+		readOwnTimeline:    {bound{takeovers: 2, delays: 1, lostRecords: 1}, honestRound},
 		branchOnConflict:   {bound{payments: 1, takeovers: 1}, onePrimary},
 		compareAllFiles:    {bound{payments: 2, takeovers: 1, delays: 1}, onePrimary},
 		hashSelectsFiles:   {bound{payments: 2, takeovers: 1, delays: 1}, onePrimary},

@@ -30,7 +30,8 @@ type world struct {
 	started string
 	// mistake says that a clone exists, or that a standby has taken over by a write.
 	mistake bool
-	// retired has the writers that an operator has ended by making their directory a standby.
+	// retired has the writers of each directory that an operator has made a standby again, and
+	// their predecessors.
 	retired writerSet
 	// lost says that the archive has lost a record.
 	lost bool
@@ -172,7 +173,7 @@ func (p protocol) take(w *world, s step) error {
 		was := *d
 		err := p.update(d, w.archive, false)
 		if was.primary && !d.primary {
-			w.retired = w.retired.with(was.writer)
+			w.retired |= was.known.with(was.writer)
 		}
 		return err
 	case actRound:
