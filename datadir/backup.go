@@ -120,7 +120,11 @@ func (d *Directory) noteArchiveOf(source *Directory) error {
 	if err != nil || settings.Archive == "" || !lineage.MayHold(d.fsys, folder, d.Genesis) {
 		return nil
 	}
-	known := lineage.ReadKnown(d.fsys, d.Path)
+	known, err := lineage.ReadKnown(d.fsys, d.Path)
+	if err != nil {
+		// The file was damaged in the source. It stays so in the copy, which may be fenced too.
+		return nil
+	}
 	known.Original = folder
 	return known.Write(d.fsys, d.Path)
 }

@@ -154,6 +154,20 @@ const settingsBytesMax = 64 << 10
 // Settings returns the defaults, changed by the settings file, and that by the environment, which
 // lookup reads ("JUNO_CACHE_BYTES"). A file that is absent changes nothing.
 func (d *Directory) Settings(lookup func(string) (string, bool)) (Settings, error) {
+	s, err := d.writtenSettings(lookup)
+	if err != nil {
+		return s, err
+	}
+	if s.Archive != "" && !strings.Contains(s.Archive, "://") {
+		s.Archive = d.archiveFolder(s.Archive)
+	}
+	shares, err := budget.Divide(s.MemoryBytes, s.CacheBytes)
+	s.CacheBytes = shares.Cache
+	return s, err
+}
+
+// writtenSettings returns the settings as the file and the environment spell them.
+func (d *Directory) writtenSettings(lookup func(string) (string, bool)) (Settings, error) {
 	s := DefaultSettings()
 	s.CacheBytes = 0 // not set
 	file := filepath.Join(d.Path, settingsName)
@@ -192,12 +206,7 @@ func (d *Directory) Settings(lookup func(string) (string, bool)) (Settings, erro
 			}
 		}
 	}
-	if s.Archive != "" && !strings.Contains(s.Archive, "://") {
-		s.Archive = d.archiveFolder(s.Archive)
-	}
-	shares, err := budget.Divide(s.MemoryBytes, s.CacheBytes)
-	s.CacheBytes = shares.Cache
-	return s, err
+	return s, nil
 }
 
 var settingNames = []string{

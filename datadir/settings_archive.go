@@ -8,10 +8,24 @@ import (
 	"strings"
 
 	"juno/internal/storage/lineage"
+	"juno/internal/sys/inside"
 )
 
 // trailingComment matches " # nightly" after a value.
 var trailingComment = regexp.MustCompile(`\s+#.*`)
+
+// InternalRelativeArchive returns the text of the setting archive if that is a relative path, and
+// otherwise "". Unlike Settings.Archive, it stays the same when the directory is moved. It is for
+// Juno's own programs.
+func (d *Directory) InternalRelativeArchive(
+	_ inside.Key, lookup func(string) (string, bool),
+) string {
+	s, err := d.writtenSettings(lookup)
+	if err != nil || filepath.IsAbs(s.Archive) || strings.Contains(s.Archive, "://") {
+		return ""
+	}
+	return s.Archive
+}
 
 // archiveFolder returns the folder that a value of the setting archive names. That is the literal
 // path, unless the ledger's archive is where a shell would look: without quotes and a comment, with
@@ -37,12 +51,13 @@ func (d *Directory) archiveFolder(value string) string {
 		return folders[0]
 	}
 	// An archive that is not mounted must keep its name, or the directory would forget its fence.
-	chosen, known := folders[0], lineage.ReadKnown(d.fsys, d.Path).Archive
+	known, _ := lineage.ReadKnown(d.fsys, d.Path) // a damaged file fences under every name
+	chosen := folders[0]
 	for _, folder := range folders {
 		full, _ := filepath.Abs(folder)
 		if lineage.MayHold(d.fsys, full, d.Genesis) {
 			return folder
-		} else if full == known {
+		} else if full == known.Archive {
 			chosen = folder
 		}
 	}

@@ -64,6 +64,7 @@ func (r *damageRecord) noteRepair(path, text string) {
 
 // storageReport returns the damage, the repairs and the progress of scrubbing.
 func (l *Ledger) storageReport() (s juno.StorageReport) {
+	l.checkControlFiles()
 	open := placesOf(l.log.wal().Damage())
 	if problem := l.reportScrub(&s); problem != "" {
 		open = append(open, problem)

@@ -221,9 +221,11 @@ func (l *Ledger) startAll(o Options) (err error) {
 	}
 	l.readOnly = l.readOnly || l.checkVoter() != nil
 	l.repairer.Named = o.RepairFrom
+	l.checkControlFiles() // before the start, which may replace a damaged one
 	if err := l.startComplete(&o); err != nil {
 		return err
 	}
+	l.checkControlFiles()
 	l.ready = true
 	l.noteRebuilt()
 	if !l.readOnly {
@@ -319,7 +321,7 @@ func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 	if l.settings, err = dir.Settings(o.Lookup); err != nil {
 		return nil, err
 	}
-	l.guard, l.coverage = l.newGuard(), l.newTracker()
+	l.guard, l.coverage = l.newGuard(o.Lookup), l.newTracker()
 	l.repairer = l.newRepairer()
 	if err := budget.Confine(l.settings.MemoryBytes); err != nil {
 		return nil, err

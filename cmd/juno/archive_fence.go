@@ -42,7 +42,7 @@ func (a *archiver) checkFenceable(ctx context.Context) error {
 	}
 	a.tracker.TakesOver = false
 	path, had := a.to.dir.Path, a.tracker.Last().Had
-	known := lineage.ReadKnown(vfs.OS{}, path)
+	known, _ := lineage.ReadKnown(vfs.OS{}, path) // CheckRound refuses if it is damaged
 	resumed := lineage.Read(vfs.OS{}, path).Takeovers().LastResumed()
 	archived := len(had) > 0 && had[len(had)-1].Last >= resumed.First
 	seen := known.Seen && a.to.is(known.Archive)

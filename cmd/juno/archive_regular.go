@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -12,25 +11,14 @@ import (
 	"juno/archive"
 	"juno/datadir"
 	"juno/internal/storage/archivefile"
+	"juno/internal/storage/coverage"
 	"juno/vfs"
 )
 
 // Only a node's regular archive lets it drop entries: a copy for an auditor may be gone tomorrow.
 // That is the archive of its settings, or else the first one that gave the permission.
 
-const (
-	// destinationsName is the file beside the permission, whose own format earlier releases fix.
-	destinationsName     = "archived.to"
-	destinationsBytesMax = 1 << 20
-	otherDestinationsMax = 100
-)
-
-// destinations is the content of that file.
-type destinations struct {
-	Regular string `json:"regular,omitempty"`
-	// Others are remembered, because from their second round on they look like a moved archive.
-	Others []string `json:"others,omitempty"`
-}
+const otherDestinationsMax = 100
 
 // destination is where one juno archive writes.
 type destination struct {
@@ -38,10 +26,10 @@ type destination struct {
 	dir      *datadir.Directory
 	settings *datadir.Settings
 
-	stored, known destinations
+	stored, known coverage.Destinations
+	// damage is why the stored destinations cannot be read, or nil.
+	damage error
 }
-
-func (d *destination) path() string { return filepath.Join(d.dir.Path, destinationsName) }
 
 func (d *destination) drops() bool { return d.settings.LogKept == datadir.KeepUnarchived }
 
@@ -50,11 +38,12 @@ func (d *destination) identify(ctx context.Context, o *archive.Options) error {
 	if !d.drops() || d.settings.Archive != "" || slices.ContainsFunc(d.known.Others, d.is) {
 		return nil
 	}
-	d.stored = destinations{}
-	if b, err := vfs.ReadFile(vfs.OS{}, d.path(), destinationsBytesMax); err == nil {
-		_ = json.Unmarshal(b, &d.stored) // a damaged file names nothing, as under earlier releases
-	}
+	d.stored, d.damage = coverage.ReadDestinations(vfs.OS{}, d.dir.Path)
 	d.known = d.stored
+	if d.damage != nil {
+		// A copy for an auditor could pass for the regular archive, so no destination counts.
+		return nil
+	}
 	if d.is(d.known.Regular) || slices.ContainsFunc(d.known.Others, d.is) {
 		return nil
 	}
@@ -92,11 +81,7 @@ func (d *destination) save() error {
 	if d.known.Regular == d.stored.Regular && slices.Equal(d.known.Others, d.stored.Others) {
 		return nil
 	}
-	b, err := json.Marshal(d.known)
-	if err != nil {
-		return err
-	}
-	return vfs.WriteFile(vfs.OS{}, d.path(), append(b, '\n'))
+	return d.known.Write(vfs.OS{}, d.dir.Path)
 }
 
 // objection says why this is not the regular archive; nothing if it is, or if there is none.
@@ -114,6 +99,9 @@ func (d *destination) objection(to string) string {
 		return text
 	}
 	text := fmt.Sprintf("%s is not the regular archive of %s", to, d.dir.Path)
+	if d.damage != nil {
+		text = fmt.Sprintf("%v: %s may not be the regular archive", d.damage, to)
+	}
 	if d.known.Regular != "" {
 		text += ", " + juno.Clean(d.known.Regular)
 	}

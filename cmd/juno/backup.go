@@ -67,8 +67,10 @@ func warnOfRemote(c cli.Console, path string) {
 	}
 }
 
-// warnOutdated says so if a directory is retired or fenced, or knows that history is lost.
+// warnOutdated says so if a directory is retired or fenced, has a damaged control file, or knows
+// that history is lost.
 func warnOutdated(c cli.Console, path string) {
+	printWarnings(c, takeover.DamagedFiles(vfs.OS{}, path))
 	if text := takeover.Outdated(vfs.OS{}, path); text != "" {
 		warnTo(c)(text)
 	}

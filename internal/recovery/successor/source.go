@@ -64,6 +64,9 @@ func openSource(
 	if dir := h.Dir; dir != nil {
 		settings, _ := dir.Settings(os.LookupEnv) // bad ones name no engine
 		s.notes, s.Engine = copymark.Read(vfs.OS{}, dir.Path), settings.Engine
+		if err := copymark.Check(vfs.OS{}, dir.Path); err != nil {
+			warn(fmt.Sprintf("%v, so a halt or a chosen point in time may be missed", err))
+		}
 		s.Archive = lineage.HistoryArchive(vfs.OS{}, dir.Path, settings.Archive, g)
 		if err := marks.Consult(ctx, s.Archive, g.ID()); err != nil {
 			warn(err.Error())

@@ -7,16 +7,17 @@
 package copymark
 
 import (
-	"encoding/json"
 	"errors"
 	"io/fs"
 	"path/filepath"
 
 	"juno"
+	"juno/internal/storage/controlfile"
 	"juno/vfs"
 )
 
-const name = "COPY"
+// Name is the file that marks a directory.
+const Name = "COPY"
 
 // HaltName is the file of package halt, which a copy takes along.
 const HaltName = "halt"
@@ -37,40 +38,59 @@ type Notes struct {
 	Verified juno.Index `json:"verified,omitempty"`
 	// Audited is the same for a plain restore, which unlike an update makes no standby.
 	Audited juno.Index `json:"audited,omitempty"`
+
+	// Damaged says that the mark cannot be read, so that the other notes are not known. Backup is
+	// then set, because a passive copy does no harm.
+	Damaged bool `json:"-"`
 }
 
 // Write marks a directory, with notes.
 func Write(fsys vfs.FS, dir string, n Notes) error {
-	b, err := json.Marshal(n)
-	if err != nil {
-		return err
+	if n.Damaged {
+		// The copy of a damaged mark must not look intact.
+		return vfs.WriteFile(fsys, filepath.Join(dir, Name), []byte("damaged in the source\n"))
 	}
-	return vfs.WriteFile(fsys, filepath.Join(dir, name), b)
+	return controlfile.WriteJSON(fsys, filepath.Join(dir, Name), n)
 }
 
 // Read returns the notes of a directory, if it has any.
-func Read(fsys vfs.FS, dir string) (n Notes) {
-	const bytesMax = 1024
-	if b, err := vfs.ReadFile(fsys, filepath.Join(dir, name), bytesMax); err == nil {
-		_ = json.Unmarshal(b, &n) // most marks are empty
+func Read(fsys vfs.FS, dir string) Notes {
+	n, err := read(fsys, dir)
+	if err != nil {
+		return Notes{Backup: true, Damaged: true}
 	}
 	return n
 }
 
+// Check returns an error if the mark of a directory is damaged.
+func Check(fsys vfs.FS, dir string) error {
+	_, err := read(fsys, dir)
+	return err
+}
+
+func read(fsys vfs.FS, dir string) (Notes, error) {
+	const bytesMax = 1024
+	n, err := controlfile.ReadJSON[Notes](fsys, filepath.Join(dir, Name), bytesMax)
+	if errors.Is(err, controlfile.ErrEmpty) { // Set writes a mark without notes
+		return n, nil
+	}
+	return n, err
+}
+
 // Set marks a directory.
 func Set(fsys vfs.FS, dir string) error {
-	return vfs.WriteFile(fsys, filepath.Join(dir, name), nil)
+	return vfs.WriteFile(fsys, filepath.Join(dir, Name), nil)
 }
 
 // IsSet reports whether a directory is marked.
 func IsSet(fsys vfs.FS, dir string) bool {
-	_, err := fsys.Stat(filepath.Join(dir, name))
+	_, err := fsys.Stat(filepath.Join(dir, Name))
 	return err == nil
 }
 
 // Clear removes the mark durably, if there is one.
 func Clear(fsys vfs.FS, dir string) error {
-	path := filepath.Join(dir, name)
+	path := filepath.Join(dir, Name)
 	if _, err := fsys.Stat(path); errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}

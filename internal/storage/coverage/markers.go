@@ -56,7 +56,9 @@ func (t *Tracker) mark(
 func (t *Tracker) SurveyAndMark(
 	ctx context.Context, at objects.Store, l *archivefile.Listing, dropped juno.Index,
 ) error {
-	if len(l.Parts) > 0 || len(t.Last().Had) == 0 && !t.TakesOver {
+	last := t.Last()
+	mayHaveHadFiles := len(last.Had) > 0 || last.forgotten || t.TakesOver
+	if len(l.Parts) > 0 || !mayHaveHadFiles {
 		if err := t.Survey(ctx, at, l, dropped); err != nil {
 			return err
 		}
@@ -66,7 +68,7 @@ func (t *Tracker) SurveyAndMark(
 		if t.LogKept != datadir.KeepUnarchived { // the log does not depend on it
 			*a = Answer{Archive: a.Archive}
 		}
-		a.Restarted, a.Unfenced, a.Unavailable = true, t.TakesOver, nil
+		a.Restarted, a.Unfenced, a.Unavailable, a.forgotten = true, t.TakesOver, nil, false
 	})
 	if err != nil {
 		return err

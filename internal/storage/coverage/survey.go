@@ -30,7 +30,7 @@ func (t *Tracker) Address() string {
 // stays if the archive has more than filesMax files, unless that is 0.
 func (t *Tracker) Ask(ctx context.Context, dropped juno.Index, filesMax int) error {
 	address := t.Address()
-	unneeded := dropped == 0 && t.LogKept != datadir.KeepUnarchived
+	unneeded := dropped == 0 && t.LogKept != datadir.KeepUnarchived && !t.Last().forgotten
 	if address == "" || unneeded {
 		return nil
 	}
@@ -84,6 +84,10 @@ func (t *Tracker) Survey(
 		found := restarts(l)
 		if len(a.Had) == 0 { // an archiver leaves no gap after the beginning
 			a.Had, a.Restarts = a.Had.With(Range{s.firstOf(l), l.Last()}), found
+		}
+		if a.forgotten {
+			// It is not known whether an operator has accepted the restarts, so they count as new.
+			a.Restarts, a.forgotten = nil, false
 		}
 		a.Restarted = slices.ContainsFunc(found, func(name string) bool {
 			return !slices.Contains(a.Restarts, name)

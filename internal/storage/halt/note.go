@@ -1,10 +1,10 @@
 package halt
 
 import (
-	"encoding/json"
 	"path/filepath"
 
 	"juno"
+	"juno/internal/storage/controlfile"
 	"juno/internal/storage/copymark"
 	"juno/vfs"
 )
@@ -17,10 +17,21 @@ type note struct {
 	Order []byte `json:"order,omitempty"`
 }
 
-func readNote(fsys vfs.FS, dir string) (n note) {
-	b, _ := vfs.ReadFile(fsys, filepath.Join(dir, copymark.HaltName), 2*orderBytesMax)
-	_ = json.Unmarshal(b, &n) // most ledgers were never halted
+// readNote returns the note of a directory, or none if that is damaged. The hard state in the log
+// has the halt too, once a node has obeyed it. CheckNote reports the damage.
+func readNote(fsys vfs.FS, dir string) note {
+	n, _ := loadNote(fsys, dir)
 	return n
+}
+
+// CheckNote returns an error if a directory's note of its newest halt is damaged.
+func CheckNote(fsys vfs.FS, dir string) error {
+	_, err := loadNote(fsys, dir)
+	return err
+}
+
+func loadNote(fsys vfs.FS, dir string) (note, error) {
+	return controlfile.ReadJSON[note](fsys, filepath.Join(dir, copymark.HaltName), 2*orderBytesMax)
 }
 
 // Note records a halt in a directory, durably, unless that knows as much. order may be nil.
@@ -29,11 +40,7 @@ func Note(fsys vfs.FS, dir string, number uint64, order []byte) error {
 	if number < old.Number || number == old.Number && (old.Order != nil || order == nil) {
 		return nil
 	}
-	b, err := json.Marshal(note{number, order})
-	if err != nil {
-		return err
-	}
-	return vfs.WriteFile(fsys, filepath.Join(dir, copymark.HaltName), b)
+	return controlfile.WriteJSON(fsys, filepath.Join(dir, copymark.HaltName), note{number, order})
 }
 
 // Order returns the signed order of a halt, if a directory has it, and otherwise nil.

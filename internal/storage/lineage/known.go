@@ -1,11 +1,11 @@
 package lineage
 
 import (
-	"encoding/json"
 	"path/filepath"
 	"strings"
 
 	"juno"
+	"juno/internal/storage/controlfile"
 	"juno/vfs"
 )
 
@@ -19,7 +19,11 @@ type Known struct {
 	// does not name it in a copy on another disk.
 	Original string `json:"original,omitempty"`
 	// Archive is the location that the other fields are about.
-	Archive   string `json:"archive,omitempty"`
+	Archive string `json:"archive,omitempty"`
+	// Setting is the text of the setting archive, if that is a relative path. Such a setting names
+	// another location once the directory is moved, although nobody has edited it.
+	Setting string `json:"setting,omitempty"`
+	// Successor is the ledger that has superseded this one.
 	Successor string `json:"successor,omitempty"`
 	// Seen says that the archive has had files of the ledger.
 	Seen bool `json:"seen,omitempty"`
@@ -36,21 +40,16 @@ type Known struct {
 // ForgetFence clears the fields that fence the directory.
 func (k *Known) ForgetFence() { k.Fence, k.Writers, k.Fork, k.Proven = "", "", 0, 0 }
 
-// ReadKnown returns what a directory remembers.
-func ReadKnown(fsys vfs.FS, dir string) (k Known) {
+// ReadKnown returns what a directory remembers. The error is a damaged file, which may have held a
+// fence. Only a comparison with the archive may replace such a file.
+func ReadKnown(fsys vfs.FS, dir string) (Known, error) {
 	const bytesMax = 64 << 10
-	b, _ := vfs.ReadFile(fsys, filepath.Join(dir, KnownName), bytesMax)
-	_ = json.Unmarshal(b, &k) // most directories have no such file
-	return k
+	return controlfile.ReadJSON[Known](fsys, filepath.Join(dir, KnownName), bytesMax)
 }
 
 // Write stores it in a directory, durably.
 func (k Known) Write(fsys vfs.FS, dir string) error {
-	b, err := json.Marshal(k)
-	if err != nil {
-		return err
-	}
-	return vfs.WriteFile(fsys, filepath.Join(dir, KnownName), b)
+	return controlfile.WriteJSON(fsys, filepath.Join(dir, KnownName), k)
 }
 
 // MayHold reports whether an archive is a bucket, or a folder that has that of a ledger or of one
@@ -68,7 +67,8 @@ func MayHold(fsys vfs.FS, archive string, g *juno.Genesis) bool {
 // HistoryArchive returns the archive from which a directory's early entries are read: that of its
 // setting, or the original's if the setting names a folder without the ledger.
 func HistoryArchive(fsys vfs.FS, dir, setting string, g *juno.Genesis) string {
-	original := ReadKnown(fsys, dir).Original
+	known, _ := ReadKnown(fsys, dir) // a damaged file names no other archive
+	original := known.Original
 	if setting != "" && !MayHold(fsys, setting, g) && filepath.IsAbs(original) &&
 		MayHold(fsys, original, g) {
 		return original

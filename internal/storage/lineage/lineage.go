@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/storage/controlfile"
 	"juno/vfs"
 )
 
@@ -204,18 +205,34 @@ func (ws Writers) Other(own Writers, after, last juno.Index) Writer {
 	return Writer{}
 }
 
-// Read returns the writers that a directory knows of.
+// Read returns the writers that a directory knows of. Of a damaged file it returns the intact ids,
+// because a directory that forgot its own writer would take its own takeover for another copy's.
 func Read(fsys vfs.FS, dir string) Writers {
+	ws, _ := load(fsys, dir) // Check reports the damage
+	return ws
+}
+
+// Check returns an error if the file with a directory's writers is damaged.
+func Check(fsys vfs.FS, dir string) error {
+	_, err := load(fsys, dir)
+	return err
+}
+
+func load(fsys vfs.FS, dir string) (Writers, error) {
 	const bytesMax = 64 * writersMax
-	b, _ := vfs.ReadFile(fsys, filepath.Join(dir, FileName), bytesMax) // most ledgers have none
-	return Parse(string(b))
+	words, err := controlfile.ReadWords(fsys, filepath.Join(dir, FileName), bytesMax,
+		func(word string) bool {
+			_, ok := parseWriter(word)
+			return ok
+		})
+	return parseAll(words), err
 }
 
 // Write stores the newest writers in a directory, durably.
 func (ws Writers) Write(fsys vfs.FS, dir string) error {
 	kept := ws[max(0, len(ws)-writersMax):]
-	if slices.Equal(kept, Read(fsys, dir)) {
+	if stored, err := load(fsys, dir); err == nil && slices.Equal(kept, stored) {
 		return nil
 	}
-	return vfs.WriteFile(fsys, filepath.Join(dir, FileName), []byte(kept.String()+"\n"))
+	return controlfile.WriteWords(fsys, filepath.Join(dir, FileName), strings.Fields(kept.String()))
 }

@@ -48,10 +48,7 @@ func (g *Guard) NoteRound(
 	if !g.isOwn(address) || !g.Alone() || last == 0 || copymark.IsSet(g.FS, g.Dir) {
 		return nil
 	}
-	if k := g.readKnown(g.Dir); !k.Seen {
-		k.Seen = true
-		_ = g.writeKnown(k) // an archiver needs no write access
-	}
+	_ = g.editKnown(func(k *lineage.Known) { k.Seen = true }) // an archiver needs no write access
 	w := lineage.Read(g.FS, g.Dir).Takeovers().LastResumed()
 	if w.First == 0 || w.First > last || w == g.signed {
 		return nil

@@ -88,7 +88,11 @@ func (g *Guard) drawWriter(first juno.Index, ordered bool) error {
 // forgetFence ends the warnings of a directory that may write: it has caught up, or its
 // operator has changed the setting archive.
 func (g *Guard) forgetFence() error {
-	k := lineage.ReadKnown(g.FS, g.Dir)
+	k, damage := lineage.ReadKnown(g.FS, g.Dir)
+	if damage != nil && g.Archive == "" {
+		// Whatever fence the file held has ended with the setting.
+		return lineage.Known{}.Write(g.FS, g.Dir)
+	}
 	if k.Proven == 0 {
 		return nil
 	}
@@ -119,6 +123,8 @@ func (g *Guard) next(c *Comparison, f facts, failure error) (step, error) {
 	f.fenced, f.forked = c.fenced(), c.Fork > 0
 	f.listed, f.behind, f.confirmed = c.Claimed > c.Tip, c.Behind(), c.NeedsResume()
 	f.otherWriter, f.lacksOwn = c.Other.First > 0, c.Other.First > c.Tip+1
+	errMark := copymark.Check(g.FS, g.Dir)
+	f.fenceUnknown, f.markDamaged = c.MayBeFenced(), errMark != nil
 	switch next := decide(f); {
 	case next == catchUp:
 		return next, ErrBehind
@@ -128,6 +134,10 @@ func (g *Guard) next(c *Comparison, f facts, failure error) (step, error) {
 		return refuse, bar
 	case f.fenced, f.otherWriter && f.behind:
 		return refuse, fmt.Errorf("%w: %s", juno.ErrReadOnly, c.Describe())
+	case f.fenceUnknown:
+		return refuse, fmt.Errorf("%w: %s", juno.ErrReadOnly, c.describeUnknownFence())
+	case f.markDamaged && !f.ordered:
+		return refuse, fmt.Errorf("%w: %w. %s", juno.ErrReadOnly, errMark, markAdvice(g.Dir))
 	case f.confirmed && !f.ordered:
 		return refuse, fmt.Errorf("%w: juno resume has made another directory the only writer "+
 			"since %s was copied. To replace that one, %s", juno.ErrReadOnly, c.dir,

@@ -38,6 +38,9 @@ type Comparison struct {
 	resumed       lineage.Writer  // that an earlier comparison has proven, or zero
 	successor     juno.ClusterID  // that has superseded the ledger, or zero
 	missing       error           // why the entries of a predecessor cannot be read
+	// unknownFence is the damage of the file that stores a fence, if the archive could not be
+	// compared either. Nothing then shows whether the directory is fenced.
+	unknownFence error
 }
 
 // Behind reports whether the archive is proven to go on after the log.
@@ -131,6 +134,15 @@ func (c *Comparison) Describe() string {
 			"unless nothing was archived yet, an older one would fork it: %v", c.dir, c.Err)
 	}
 	return ""
+}
+
+// MayBeFenced reports whether the only voter refuses to start because a damaged file may have held
+// a fence.
+func (c *Comparison) MayBeFenced() bool { return c.alone && c.unknownFence != nil }
+
+func (c *Comparison) describeUnknownFence() string {
+	return fmt.Sprintf("%v, and the archive %s cannot be compared: %v. %s", c.unknownFence,
+		c.archive, c.Err, knownAdvice)
 }
 
 // keep is the remedy that keeps this history, which the archive has before an entry.

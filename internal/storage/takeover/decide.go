@@ -16,6 +16,9 @@ type facts struct {
 	otherWriter bool // another directory has written some of the later entries
 	lacksOwn    bool // its own writer has written the first of them
 	tried       bool // it has already tried to append them
+
+	fenceUnknown bool // the file that stores a fence is damaged, and the archive cannot be compared
+	markDamaged  bool // it is a copy whose mark is damaged, and may have recorded a halt
 }
 
 // step is what a directory does next.
@@ -36,14 +39,23 @@ func decide(f facts) step {
 		return refuse
 	case f.several:
 		return write
-	case f.fenced, f.confirmed && !f.ordered:
+	case f.fenced, f.fenceUnknown:
 		return refuse
-	case f.forked, !f.listed:
+	case (f.confirmed || f.markDamaged) && !f.ordered:
+		// A stray write must not replace a writer that an operator has chosen, or end a halt.
+		return refuse
+	case !f.listed:
+		// There is nothing to catch up with.
+	case f.forked:
+		// A fork by a writer that nobody has resumed does not stop this directory, because that
+		// writer may be a test copy. The node reports itself as unhealthy instead.
 	case !f.otherWriter && !f.tried:
 		return catchUp
 	case f.otherWriter && !f.copied && !f.lacksOwn:
 		// It has all that it ever acknowledged, and a stray copy must not stop it.
 	case f.behind, f.copied:
+		// A write would fork the ledger. An original goes on if the later files prove nothing,
+		// because otherwise anybody who can write to the archive could stop it.
 		return refuse
 	}
 	switch {

@@ -14,7 +14,7 @@ func TestDecisionOverAllFacts(t *testing.T) {
 	var f facts
 	all := []*bool{
 		&f.barred, &f.several, &f.ordered, &f.copied, &f.fenced, &f.forked, &f.listed, &f.behind,
-		&f.confirmed, &f.otherWriter, &f.lacksOwn, &f.tried,
+		&f.confirmed, &f.otherWriter, &f.lacksOwn, &f.tried, &f.fenceUnknown, &f.markDamaged,
 	}
 	for bits := range 1 << len(all) {
 		for i, fact := range all {
@@ -24,7 +24,7 @@ func TestDecisionOverAllFacts(t *testing.T) {
 		writes, alone := next != refuse && next != catchUp, !f.several && !f.barred
 		lacks := alone && f.listed && !f.forked
 		onlyStray := f.otherWriter && !f.lacksOwn && !f.copied
-		fenced := f.fenced || f.confirmed && !f.ordered
+		fenced := f.fenced || f.fenceUnknown || ((f.confirmed || f.markDamaged) && !f.ordered)
 		evidence := fenced || lacks && (f.behind || f.copied)
 		for rule, broken := range map[string]bool{
 			"a barred directory does nothing": f.barred && next != refuse,

@@ -19,11 +19,17 @@ func (g *Guard) CheckRound(ctx context.Context, at objects.Store, address string
 	if !g.isOwn(address) {
 		return nil
 	}
-	if g.readKnown(g.Dir).Proven == 0 && (!g.Alone() || !g.mayBeReplaced(ctx, at)) {
+	k, damage := g.readKnown(g.Dir)
+	suspect := k.Proven > 0 || (g.Alone() && (damage != nil || g.mayBeReplaced(ctx, at)))
+	if !suspect {
 		return nil
 	}
-	if c := g.Check(ctx); c.lost || c.Err != nil && c.stopped() {
+	c := g.Check(ctx)
+	if c.lost || (c.Err != nil && c.stopped()) {
 		return errors.Join(errors.New(c.Describe()), c.Err)
+	}
+	if c.MayBeFenced() && c.Claimed == 0 {
+		return errors.New(c.describeUnknownFence())
 	}
 	return nil
 }

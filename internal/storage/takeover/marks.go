@@ -10,10 +10,10 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/recovery"
-	"juno/internal/storage/archivefile"
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/halt"
 	"juno/internal/storage/lineage"
+	"juno/internal/sys/inside"
 	"juno/vfs"
 	"juno/wal"
 )
@@ -37,43 +37,53 @@ func Outdated(fsys vfs.FS, dir string) string {
 	if err := CheckRetired(fsys, dir); err != nil {
 		return err.Error()
 	}
-	k := lineage.ReadKnown(fsys, dir)
-	if k.Proven == 0 || !copymark.IsSet(fsys, dir) && hasLeft(dir, k.Archive) {
+	k, _ := lineage.ReadKnown(fsys, dir) // ControlFiles reports a damaged file
+	if k.Proven == 0 || (!copymark.IsSet(fsys, dir) && hasLeft(dir, k)) {
 		return ""
 	}
 	return fmt.Sprintf("%s is out of date: another copy has taken over, and has written up to "+
 		"entry %d or further to the archive %s", dir, k.Proven, juno.Clean(k.Archive))
 }
 
-// hasLeft reports whether the settings of a directory no longer name an archive.
-func hasLeft(path, archive string) bool {
+// hasLeft reports whether an operator has changed the setting archive since a directory stored what
+// it knows.
+func hasLeft(path string, k lineage.Known) bool {
 	dir, err := datadir.Open(path)
 	if err != nil {
 		return false
 	}
 	settings, err := dir.Settings(os.LookupEnv)
-	return err == nil && !archivefile.Same(location(settings.Archive), archive)
+	relative := dir.InternalRelativeArchive(inside.Key{}, os.LookupEnv)
+	return err == nil && !appliesTo(k, settings.Archive, relative)
 }
 
 // InheritMarks gives a copy the fence of a directory that it is made from, and tells it whether the
 // archive has had files. It also gets the retirement, unless an operator has brought a node key to
 // continue the superseded ledger.
 func (g *Guard) InheritMarks(source string, writable bool) error {
-	if k := g.readKnown(source); k.Proven > 0 {
-		if err := g.writeKnown(k); err != nil {
-			return err
-		}
-	} else if own := g.readKnown(g.Dir); k.Seen {
-		own.Seen = true
-		if err := g.writeKnown(own); err != nil {
-			return err
-		}
+	if err := g.inheritKnown(source); err != nil {
+		return err
 	}
 	if writable || CheckRetired(g.FS, source) == nil || CheckRetired(g.FS, g.Dir) != nil {
 		return nil
 	}
 	return vfs.Copy(g.FS, filepath.Join(source, recovery.SupersededName),
 		filepath.Join(g.Dir, recovery.SupersededName))
+}
+
+func (g *Guard) inheritKnown(source string) error {
+	k, damage := g.readKnown(source)
+	switch {
+	case damage != nil && g.Archive != "" && g.known().Proven == 0:
+		// The source may be fenced, so the copy must compare before it writes, as the source must.
+		path := filepath.Join(g.Dir, lineage.KnownName)
+		return vfs.WriteFile(g.FS, path, []byte("damaged in the source\n"))
+	case k.Proven > 0:
+		return g.writeKnown(k)
+	case k.Seen:
+		return g.editKnown(func(own *lineage.Known) { own.Seen = true })
+	}
+	return nil
 }
 
 // Inherit records who wrote the entries up to one that were taken from other sources.

@@ -1,0 +1,84 @@
+package takeover
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+
+	"juno/internal/storage/copymark"
+	"juno/internal/storage/coverage"
+	"juno/internal/storage/halt"
+	"juno/internal/storage/lineage"
+	"juno/vfs"
+)
+
+// ControlFile is the condition of one control file of a directory (package controlfile).
+type ControlFile struct {
+	Path string
+	// Damage says what is wrong, what follows from that, and what to do. It is empty if the file is
+	// intact or absent.
+	Damage string
+}
+
+// ControlFiles reads all control files of a directory.
+func ControlFiles(fsys vfs.FS, dir string) (all []ControlFile) {
+	add := func(name string, err error, advice string) {
+		file := ControlFile{Path: filepath.Join(dir, name)}
+		if err != nil {
+			file.Damage = fmt.Sprintf("%v. %s", err, advice)
+		}
+		all = append(all, file)
+	}
+	_, err := lineage.ReadKnown(fsys, dir)
+	add(lineage.KnownName, err, knownAdvice)
+	add(lineage.FileName, lineage.Check(fsys, dir), "It lists the takeovers. juno scrub rebuilds "+
+		"it from the archive and its intact part; repeat a juno resume that was not archived yet")
+	add(copymark.Name, copymark.Check(fsys, dir), markAdvice(dir))
+	add(copymark.HaltName, halt.CheckNote(fsys, dir), "It recorded the newest halt. Delete the "+
+		"file, and run juno freeze again if the ledger is meant to be halted")
+	add(coverage.FileName, coverage.Check(fsys, dir), "It recorded which entries the archive has "+
+		"had, so the node drops none until juno archive has listed the archive again")
+	_, err = coverage.ReadDestinations(fsys, dir)
+	add(coverage.DestinationsName, err, "It named the regular archive. Name that archive in the "+
+		"setting archive instead, and delete the file")
+	return all
+}
+
+// DamagedFiles returns the Damage of each damaged control file of a directory.
+func DamagedFiles(fsys vfs.FS, dir string) (all []string) {
+	for _, file := range ControlFiles(fsys, dir) {
+		if file.Damage != "" {
+			all = append(all, file.Damage)
+		}
+	}
+	return all
+}
+
+const knownAdvice = "It may have recorded that another copy has taken over, so a single node " +
+	"does not start until it has compared its log with the archive. If the archive is lost and " +
+	"no other copy has taken over, delete the file"
+
+func markAdvice(dir string) string {
+	return fmt.Sprintf("It said whether this copy is halted, or ends at a chosen point in time, "+
+		"so the copy takes over only by juno resume %s, and is not updated", dir)
+}
+
+// repairWriters writes a damaged list of writers again. The archive supplies the writers of the
+// entries that it has in common with the log, and the intact part of the file the later ones.
+func (g *Guard) repairWriters(c *Comparison) {
+	g.noting.Lock()
+	defer g.noting.Unlock()
+	if lineage.Check(g.FS, g.Dir) == nil {
+		return
+	}
+	if c.Err != nil || c.differs() || c.Behind() {
+		// The archive may name writers whose entries the log lacks. Recording them as the
+		// directory's own would end their fence.
+		return
+	}
+	later := slices.DeleteFunc(lineage.Read(g.FS, g.Dir), func(w lineage.Writer) bool {
+		return w.First <= c.Proven
+	})
+	// After a failure the file is still reported as damaged, and the next comparison tries again.
+	_ = c.writers.UpTo(c.Proven).With(later).Write(g.FS, g.Dir)
+}
