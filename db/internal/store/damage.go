@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -33,9 +34,12 @@ const (
 // verifiedAtOnce is up to how many memtables' size the tables are verified while opening.
 const verifiedAtOnce = 2
 
-// checkFiles returns an error if anything in a store's directory is no regular file. Badger would
-// wait for a pipe, and write through a link to wherever it leads, and the directory may have come
-// from a stranger. It also refuses a store that has failed.
+// storeFileName matches the names that the store and badger use, such as MANIFEST and 000012.sst.
+var storeFileName = regexp.MustCompile(`^[A-Z][A-Z-]+(\.\w+)?$|\.(sst|vlog|mem)$`)
+
+// checkFiles returns an error if a store's directory has a pipe or a link, or a folder in the place
+// of a file. Badger would wait for a pipe, and write through a link to wherever it leads, and the
+// directory may have come from a stranger. It also refuses a store that has failed.
 func checkFiles(dir string) error {
 	names, err := os.ReadDir(dir)
 	if err != nil {
@@ -45,7 +49,8 @@ func checkFiles(dir string) error {
 		if n.Name() == failedName {
 			return errors.New("an earlier run found it damaged, or could not write or sync it")
 		}
-		ofVolume := n.IsDir() && n.Name() == "lost+found" // the directory may be a mount point
+		// Volumes and file servers add folders such as lost+found and .snapshot.
+		ofVolume := n.IsDir() && !storeFileName.MatchString(n.Name())
 		if !n.Type().IsRegular() && !ofVolume {
 			return fmt.Errorf("%s: want regular files only", filepath.Join(dir, n.Name()))
 		}
