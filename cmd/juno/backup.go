@@ -10,6 +10,7 @@ import (
 	"juno/datadir"
 	"juno/internal/cli"
 	"juno/internal/keys/inventory"
+	"juno/internal/storage/archivefile"
 	"juno/internal/storage/coverage"
 	"juno/internal/storage/takeover"
 	"juno/internal/sys/inside"
@@ -61,7 +62,7 @@ var remoteName = regexp.MustCompile(`^(-$|[\w.-]+@[\w.-]+:|[\w.-]{2,}:(\D|$))`)
 
 // warnOfRemote says that a destination such as host:/backup is on this machine.
 func warnOfRemote(c cli.Console, path string) {
-	if remoteName.MatchString(path) {
+	if remoteName.MatchString(path) && !archivefile.IsBucket(path) { // a URL is used or refused
 		fmt.Fprintf(c.Err, "warning: %s names a folder on this machine; to copy to another, mount "+
 			"it, run rsync afterwards, or use juno archive with s3://\n", shellWord(path))
 	}
