@@ -16,17 +16,23 @@ import (
 // and all history is held. It passes over one from which today's reports cannot be computed, if the
 // log allows that.
 func (l *Ledger) provenSnapshot(ctx context.Context, o exportOptions) (*snapshot.Snapshot, error) {
-	dir := l.dir.SnapshotsPath()
+	var all []snapshot.Listed
 	if len(l.Membership().Voters) == 1 && l.signs() && l.Head().Index <= l.provable() {
 		taken, err := l.takeSnapshotToExport(ctx, o)
+		if err == nil {
+			all, err = l.provenSnapshots(filepath.Dir(taken.Path))
+		}
 		if err != nil {
 			return nil, err
 		}
-		dir = filepath.Dir(taken.Path)
 	}
-	all, err := l.provenSnapshots(dir)
-	if err != nil {
-		return nil, err
+	if len(all) == 0 {
+		// Even the only voter's new snapshot is not proven if the head is a recovery or a change of
+		// its key, because the previous key had to sign that state. A stored snapshot serves then.
+		var err error
+		if all, err = l.provenSnapshots(l.dir.SnapshotsPath()); err != nil {
+			return nil, err
+		}
 	}
 	for _, s := range slices.Backward(all) {
 		if ok, err := l.reportsWithout(ctx, s.Index); err != nil {
