@@ -82,6 +82,10 @@ var problems = []struct {
 }{
 	{caller.ErrRevoked, http.StatusUnauthorized, "Nothing was executed.", 0},
 	{juno.ErrSigner, http.StatusServiceUnavailable, "Nothing was sent.", time.Second},
+	{
+		writeoutcome.ErrReplaced, http.StatusServiceUnavailable,
+		"Nothing was executed. Send it again to the ledger's new primary.", time.Second,
+	},
 	{scope.ErrForbidden, http.StatusForbidden, "", 0},
 	{juno.ErrBusy, http.StatusTooManyRequests, "", time.Second},
 	{juno.ErrReused, http.StatusConflict, "GET /v1/keys/{key} says which number is free.", 0},

@@ -85,7 +85,7 @@ func (g *Guard) CheckWrite() error {
 		return nil
 	}
 	if g.Problem() != "" {
-		return fmt.Errorf("%w: %s", juno.ErrRefused, Differs)
+		return errDiffers
 	}
 	if first, _ := g.lacking(); first > 0 {
 		return fmt.Errorf("%w: the node lacks entries that its archive has", juno.ErrBusy)
@@ -96,7 +96,7 @@ func (g *Guard) CheckWrite() error {
 // CheckFence refuses the entries of administrators in a fenced directory.
 func (g *Guard) CheckFence() error {
 	if g.Last().fenced() {
-		return fmt.Errorf("%w: %s", juno.ErrRefused, Differs)
+		return errDiffers
 	}
 	return nil
 }

@@ -1,0 +1,32 @@
+package serve
+
+import (
+	"net/http"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"juno/internal/storage/lineage"
+	"juno/internal/sys/inside"
+)
+
+// Applications resend everything but refused commands after a failover, so a fenced node must not
+// call a valid command refused.
+func TestFenceIsTheServersFault(t *testing.T) {
+	archive := t.TempDir()
+	t.Setenv("JUNO_ARCHIVE", archive)
+	w := newWorld(t, false, "app submit")
+	w.wantHTTP("app", "CreateAccount a", http.StatusOK)
+
+	dir := w.ledger.Directory()
+	key, err := dir.NodeKey()
+	w.must(err)
+	name := dir.Genesis.ID().String() + "/fence-" + lineage.Draw(2, true).String()
+	signature, path := key.Sign([]byte("juno fence 1\n"+name)), filepath.Join(archive, name)
+	w.must(os.MkdirAll(filepath.Dir(path), 0o700))
+	w.must(os.WriteFile(path, signature[:], 0o600))
+	w.ledger.Internal(inside.Key{}).Guard().Check(t.Context())
+
+	w.wantHTTP("app", "CreateAccount b", http.StatusServiceUnavailable)
+	w.wantSQL(w.session("app"), "SELECT count(*) FROM accounts", "")
+}
