@@ -71,6 +71,7 @@ type Options struct {
 
 	spoil   func(*juno.Hash) // makes the node claim a wrong state, in a test
 	keyless bool             // the node's key is not read, so it needs no passphrase
+	updates bool             // a copy is opened to append the entries of a source
 	intent  takeover.Intent
 	// checkpoints, unless nil, is told the state hashes at the checkpoints that are executed.
 	checkpoints *executor.Checkpoints
@@ -226,6 +227,9 @@ func (l *Ledger) startAll(o Options) (err error) {
 		return err
 	}
 	l.checkControlFiles()
+	if len(o.RepairFrom) > 0 {
+		l.warnIfStillOutdated(cmp.Or(o.Context, context.Background()))
+	}
 	l.ready = true
 	l.noteRebuilt()
 	if !l.readOnly {
@@ -313,8 +317,8 @@ func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 		started: make(chan struct{}),
 		clients: make(map[string]*Client), undecided: make(map[string]*cluster.Ticket),
 	}
-	if text := takeover.Outdated(l.fsys, l.dir.Path); text != "" {
-		l.warn(text)
+	if !o.updates && len(o.RepairFrom) == 0 { // the others ask once they have appended entries
+		l.warnIfOutdated()
 	}
 	l.damage.prepare(o)
 	l.derived.ctx, l.derived.cancel = context.WithCancel(context.Background())

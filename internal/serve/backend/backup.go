@@ -85,15 +85,15 @@ func (l *Local) copyFacts() []juno.Fact {
 	if !IsBackup(dir.Path) {
 		return nil
 	}
-	found := l.Internal(inside.Key{}).Guard().Last()
+	outlook, _ := l.Internal(inside.Key{}).Guard().FirstWrite(false)
 	text := "a backup, passive until its first write or juno resume"
 	if _, err := dir.NodePublic(); err != nil {
 		text = "a backup, passive: it has no node key"
 	} else if takeover.CheckVoter(vfs.OS{}, dir.Path, l.Membership(), l.NodeID()) != nil {
 		text = "a backup of a cluster's voter, passive: it never votes"
-	} else if found.Replaced() {
-		text = "a backup, passive: another copy has taken over, so it refuses to write"
-	} else if found.NeedsResume() {
+	} else if outlook == takeover.Refuses {
+		text = "a backup, passive: it refuses to write"
+	} else if outlook == takeover.WaitsForResume {
 		text = "a backup, passive until juno resume"
 	}
 	return []juno.Fact{juno.TextFact("copy", text)}

@@ -132,20 +132,29 @@ func (g *Guard) next(c *Comparison, f facts, failure error) (step, error) {
 		return next, nil
 	case f.barred:
 		return refuse, bar
+	}
+	return refuse, g.explain(c, f, errMark, failure)
+}
+
+// explain returns the reason why decide has refused a directory that is not barred. errMark is the
+// damage of its mark, and failure the error of an attempt to catch up. Both may be nil.
+func (g *Guard) explain(c *Comparison, f facts, errMark, failure error) *refusal {
+	switch {
 	case f.fenced, f.otherWriter && f.behind:
-		return refuse, fmt.Errorf("%w: %s", juno.ErrReadOnly, c.Describe())
+		return &refusal{reason: c.Describe(), replaced: true}
 	case f.fenceUnknown:
-		return refuse, fmt.Errorf("%w: %s", juno.ErrReadOnly, c.describeUnknownFence())
+		return &refusal{reason: c.describeUnknownFence()}
 	case f.markDamaged && !f.ordered:
-		return refuse, fmt.Errorf("%w: %w. %s", juno.ErrReadOnly, errMark, markAdvice(g.Dir))
+		return &refusal{reason: fmt.Sprintf("%v. %s", errMark, markAdvice(g.Dir))}
 	case f.confirmed && !f.ordered:
-		return refuse, fmt.Errorf("%w: juno resume has made another directory the only writer "+
-			"since %s was copied. To replace that one, %s", juno.ErrReadOnly, c.dir,
-			c.switchOver(c.dir))
+		return &refusal{reason: fmt.Sprintf("juno resume has made another directory the only "+
+			"writer since %s was copied, so this copy takes over only by its own juno resume. "+
+			"Stop that directory and run juno archive beside it. Then, or if it is lost, run: "+
+			"juno resume %[1]s && juno archive %[1]s --to %s", c.dir, c.archive)}
 	}
 	cause := cmp.Or(failure, c.Err, errors.New("the archive has stopped answering"))
-	return refuse, fmt.Errorf("%w: %s lacks entries %d to %d of the archive %s, and cannot append "+
-		"them: %v. Correct that and repeat the command, or name another source with juno scrub "+
-		"--from. To give the entries up, move their files out of the archive, or remove the "+
-		"setting archive", juno.ErrReadOnly, c.dir, c.Tip+1, c.Claimed, c.archive, cause)
+	return &refusal{reason: fmt.Sprintf("%s lacks entries %d to %d of the archive %s, and "+
+		"cannot append them: %v. Correct that and repeat the command, or name another source "+
+		"with juno scrub --from. To give the entries up, move their files out of the archive, or "+
+		"remove the setting archive", c.dir, c.Tip+1, c.Claimed, c.archive, cause)}
 }

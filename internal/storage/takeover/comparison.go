@@ -73,9 +73,6 @@ func (c *Comparison) NeedsResume() bool {
 	return c.copied && w.First > 0 && w.First >= c.Tip && !slices.Contains(c.own, w)
 }
 
-// Replaced reports whether another writer has taken the place of a copy's original.
-func (c *Comparison) Replaced() bool { return c.fenced() || c.overtaken() }
-
 // stopped reports whether a takeover keeps the directory from writing, also after a resume.
 func (c *Comparison) stopped() bool {
 	return c.fenced() || c.overtaken() && c.Fork == 0 && (c.copied || c.Other.First > c.Tip+1)
@@ -158,7 +155,7 @@ func (c *Comparison) switchOver(dir string, fetch ...string) string {
 	steps := slices.Concat([]string{fmt.Sprintf(archive, "OTHER", c.archive)}, fetch,
 		[]string{"juno resume " + dir, fmt.Sprintf(archive, dir, c.archive)})
 	return "stop the other writer, whose directory is OTHER, and run: " +
-		strings.Join(steps, " && ")
+		strings.Join(steps, " && ") + ". If OTHER is lost, leave out the first command"
 }
 
 func (c *Comparison) waysOut() string {
