@@ -31,5 +31,14 @@ func scriptTail(ts *testscript.TestScript, _ bool, args []string) {
 		ts.Check(err)
 		batch.Entries = append(batch.Entries, e)
 	}
+	if juno.Index(last) == from.LastIndex() {
+		// The write was complete, so it includes the records from which the node starts again.
+		for _, kind := range []juno.RecordKind{
+			juno.RecordHardState, juno.RecordAccepted, juno.RecordHighQC,
+		} {
+			r, _ := from.Newest(kind)
+			batch.Records = append(batch.Records, r)
+		}
+	}
 	ts.Check(errors.Join(to.AppendSync(&batch), to.Close()))
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"juno"
 	"juno/internal/storage/archivefile"
 	"juno/objects"
 )
@@ -34,16 +35,28 @@ func (g *Guard) CheckRound(ctx context.Context, at objects.Store, address string
 	return nil
 }
 
+// NeedsCertificate reports whether a round should sign a certificate for the log's entries up to
+// one. It should not if the archive has them already, or if another copy may have taken over,
+// because a fenced directory signs nothing.
+func (g *Guard) NeedsCertificate(ctx context.Context, address string, last juno.Index) bool {
+	c := g.compareAgain(ctx, address)
+	return c.Proven < last && !c.differs() && !c.MayBeFenced() && Outdated(g.FS, g.Dir) == ""
+}
+
+// compareAgain compares the log with any archive, and relies on no earlier result. Only the result
+// for the archive of the settings is remembered.
+func (g *Guard) compareAgain(ctx context.Context, address string) *Comparison {
+	if g.isOwn(address) {
+		return g.Scrub(ctx)
+	}
+	return g.Compare(ctx, address)
+}
+
 // Dispute describes a proven fork or takeover in an archive, and returns nil if there is none. If
 // the archive's entries are of a copy that no operator has resumed, it records the fork there. A
 // restore after the loss of this directory would otherwise take test payments for real ones.
 func (g *Guard) Dispute(ctx context.Context, address string) error {
-	var c *Comparison
-	if g.isOwn(address) {
-		c = g.Scrub(ctx)
-	} else {
-		c = g.Compare(ctx, address)
-	}
+	c := g.compareAgain(ctx, address)
 	if c.Fork == 0 && !c.overtaken() {
 		return nil
 	}

@@ -1,0 +1,46 @@
+package embedded
+
+import (
+	"juno"
+	"juno/cluster/consensus"
+	"juno/internal/recovery/salvage"
+)
+
+// Acknowledged returns the newest entry that the only voter may have acknowledged, even without a
+// certificate. For any other node it is the newest certified entry.
+func (i internals) Acknowledged() juno.Index {
+	l := i.l
+	record, found := l.log.wal().Newest(juno.RecordHighQC)
+	high, err := consensus.ParseHighQC(record.Bytes)
+	if !l.log.ownEngine || !found || err != nil {
+		return l.proven()
+	}
+	// The node stores this position before it acknowledges an entry, and its next term continues
+	// from there. It replaces any later entry, so a certificate for one would fork the ledger.
+	return salvage.CommittedAlone(l.dir, l.log.wal(), l.proven(), high.Pos.Index)
+}
+
+// CertifyTail signs a certificate for a reader's acknowledged entries, and reports whether it
+// could. Certified, Proof and ExportPart then use it. A locked key is an error.
+//
+// The certificate is not stored, because a reader writes nothing to its directory. The node keeps
+// the same entries when it starts again, and then certifies them itself.
+func (i internals) CertifyTail() (signed bool, _ error) {
+	l := i.l
+	c, err := salvage.CertifyTail(l.dir, l.log.wal(), l.proven(), i.Acknowledged())
+	if c != nil {
+		l.reader.tail.Store(c)
+	}
+	return c != nil, err
+}
+
+// tailProof returns the certificate of CertifyTail while the log has no newer one, and else nil.
+func (l *Ledger) tailProof() *juno.QuorumCertificate {
+	if l.reader == nil {
+		return nil
+	}
+	if c := l.reader.tail.Load(); c != nil && c.Pos.Index > l.proven() {
+		return c
+	}
+	return nil
+}
