@@ -22,8 +22,9 @@
 // [Update] archives entries up to the newest that a certificate proves. It can be stopped at any
 // point, and several may run at once: what they write twice is the same. [Read] shows a receiver
 // one carrier that is made of all parts. What that proves, the receiver finds out: neither the
-// place nor the names are believed. Parts after missing entries are [ErrGap]. Every
-// file that is named like a part is read: see [ErrDamaged] and [ErrConflict].
+// place nor the names are believed. Parts after missing entries are [ErrGap], unless an
+// operator has given those entries up, and a part with a state follows them. Every file that is
+// named like a part is read: see [ErrDamaged] and [ErrConflict].
 //
 // # What it does not do
 //

@@ -3,6 +3,7 @@ package archive
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"juno"
 	"juno/internal/storage/archivefile"
@@ -22,16 +23,55 @@ func (o *Options) InternalTrack(_ inside.Key, t *coverage.Tracker) { o.tracker =
 func (o *Options) survey(
 	ctx context.Context, l *archivefile.Listing, dropped juno.Index,
 ) (reached bool, err error) {
+	// Nobody waits for entries that an operator has given up.
+	givenUp := len(l.Parts) > 0 && coverage.Accepted(l, dropped)
 	switch {
 	case o.tracker == nil:
-		return l.Last() >= dropped, nil
+		return givenUp || l.Last() >= dropped, nil
 	case o.archiver:
 		err = o.tracker.SurveyAndMark(ctx, o.To, l, dropped)
 	default:
 		err = o.tracker.Survey(ctx, o.To, l, dropped)
 	}
 	had := o.tracker.Last().Had
-	return len(l.Parts) > 0 && len(had) > 0 && had[len(had)-1].Last >= dropped, err
+	reached = len(l.Parts) > 0 && len(had) > 0 && had[len(had)-1].Last >= dropped
+	return givenUp || reached, err
+}
+
+// endsEarly returns the error of an archive whose last entry is before the beginning of the log.
+func (o *Options) endsEarly(last juno.Index) error {
+	remedy := "or begin another archive, which will begin with a state"
+	if o.tracker != nil {
+		remedy = "or give them up, and continue with a snapshot: " + o.tracker.AcceptCommand()
+	}
+	return fmt.Errorf("%w: %s goes up to entry %d, and entries up to %d are no longer held here: "+
+		"archive from a node that holds them, %s", coverage.ErrEndsEarly, o.To, last,
+		o.Ledger.Dropped(), remedy)
+}
+
+// afterAcceptedGap returns the parts without the history that ends at a gap, if an operator has
+// given up the missing entries. A chain of the rest begins with a snapshot, if there is one. end is
+// the last entry before the gap. ok is false if there is no such gap.
+func afterAcceptedGap(all []Part, l *archivefile.Listing) (rest []Part, end juno.Index, ok bool) {
+	end = endOf(chain(all))
+	if end == 0 || !coverage.Accepted(l, end+1) {
+		return all, end, false
+	}
+	beforeGap := func(p Part) bool { return !p.State && p.To-1 <= end }
+	return slices.DeleteFunc(slices.Clone(all), beforeGap), end, true
+}
+
+// skipAcceptedGap returns the parts from which a reader gets the newest entries. Elsewhere history
+// goes before a snapshot, but the history before an accepted gap leads nowhere.
+func (r *reader) skipAcceptedGap(all []Part, l *archivefile.Listing) []Part {
+	rest, end, ok := afterAcceptedGap(all, l)
+	// A snapshot is of no use to a receiver whose own history ends before the gap, or in it.
+	has := r.after.Index
+	needsMissing := has > 0 && (has <= end || coverage.Accepted(l, has+1))
+	if !ok || needsMissing || endOf(chain(rest)) <= end {
+		return all
+	}
+	return rest
 }
 
 func (o *Options) track(after, last juno.Index) error {
@@ -66,10 +106,10 @@ func (h *holding) survey(
 	return reached && !h.damagedPast, err
 }
 
-// afterGap ends a round that has gone on after a gap. An archive that has lost its first part gets
-// one with a snapshot, so that it can be restored.
+// afterGap ends a round that has gone on after a gap. An archive that has lost its first part, or
+// whose gap was accepted, gets a part with a snapshot, so that it can be restored.
 func (o *Options) afterGap(ctx context.Context, certified juno.Index) error {
-	if o.listing.headless {
+	if o.listing.needsSnapshot {
 		o.listing.from = 0
 		return o.writeAll(ctx, 0, certified)
 	}

@@ -26,8 +26,9 @@ type listing struct {
 	from, end juno.Index // the parts with these entries are expected; from 0: all are listed
 	held      juno.Index // up to which Held has read back since everything was listed
 	gap       juno.Index // the first entry that the last listing has bridged, or 0
-	headless  bool       // no part of that listing begins with entry 1
 	newest    int        // tests lower listedParts
+	// needsSnapshot says that a restore reaches the end of that listing only from a new snapshot.
+	needsSnapshot bool
 }
 
 // listingNear returns the listing of an archive that was complete up to an entry at some time.
@@ -65,16 +66,23 @@ func (r *reader) sound(short bool, check partCheck) (parts, all []Part, _ error)
 	for _, p := range found.Parts {
 		l.all = append(l.all, Part(p))
 	}
+	if r.skipsAcceptedGap {
+		l.all = r.skipAcceptedGap(l.all, found)
+	}
 	if parts, all, err = choose(slices.Clone(l.all), short, check); err != nil {
 		return nil, nil, err
 	}
-	l.gap, l.headless = 0, !found.Has(1)
+	l.gap, l.needsSnapshot = 0, !found.Has(1)
 	if !abridged && r.survey != nil {
 		var reached bool
 		reached, err = r.survey(r.ctx, found, r.dropped)
 		if err == nil && reached && endOf(parts) < r.dropped {
+			rest, _, accepted := afterAcceptedGap(all, found)
 			l.gap, l.all = endOf(parts)+1, bridge(all, r.dropped)
 			parts, all, err = choose(slices.Clone(l.all), short, check)
+			if accepted && endOf(chain(rest)) < endOf(parts) {
+				l.needsSnapshot = true
+			}
 		}
 	}
 	if err != nil || len(parts) == 0 {

@@ -20,7 +20,8 @@ var ErrGap = errors.New("the archive has a gap")
 
 // Read shows a receiver everything that an archive has of a ledger, as if it were one carrier.
 // Parts that overlap must be intact and agree. With ErrGap, ErrDamaged and ErrConflict the receiver
-// was shown nothing. Progress may be nil; it is told how many elements and entries came.
+// was shown nothing. If an operator has given up the entries of a gap, the history begins with the
+// snapshot after it. Progress may be nil; it is told how many elements and entries came.
 func Read(
 	ctx context.Context, from objects.Store, ledger juno.ClusterID, to snapshot.Receiver,
 	progress func(n uint64),
@@ -39,7 +40,7 @@ func ReadPartial(
 
 func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) error {
 	ledger := r.ledger
-	r.after = to.After()
+	r.after, r.skipsAcceptedGap = to.After(), !partial
 	r.listing = new(listingNear(r.after.Index, time.Now()))
 	parts, all, err := r.sound(false, func(all []Part, i int, alone bool) error {
 		if r.skips(all[i]) {
@@ -156,6 +157,8 @@ type reader struct {
 	// survey, unless nil, is Options.survey, for a ledger that has dropped the entries up to one.
 	survey  func(context.Context, *archivefile.Listing, juno.Index) (reached bool, _ error)
 	dropped juno.Index
+	// skipsAcceptedGap begins with the snapshot after a gap whose entries were given up.
+	skipsAcceptedGap bool
 }
 
 // skips reports whether a part ends before the history of the receiver does.

@@ -145,9 +145,7 @@ func (o *Options) continues(at juno.Pos, certified juno.Index) error {
 			"old copy, or behind another node that archives there?", ErrAhead, o.To, at.Index,
 			certified)
 	case at.Index < o.Ledger.Dropped(): // rule: archive-dropped
-		return fmt.Errorf("archive %s goes up to entry %d, and entries up to %d are no longer "+
-			"held here: archive from a node that holds them, or begin another archive, which will "+
-			"begin with a state", o.To, at.Index, o.Ledger.Dropped())
+		return o.endsEarly(at.Index)
 	case at.Hash == juno.Hash{}:
 		return nil // to refuse would leave every new entry without a copy
 	}

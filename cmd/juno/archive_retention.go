@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
+	"juno"
 	"juno/archive"
 	"juno/datadir"
 	"juno/internal/storage/coverage"
@@ -29,15 +31,27 @@ func (a *archiver) checkRegular() bool {
 	return objection == ""
 }
 
+// permitsAccepting reports whether an update has shown enough of the archive to give entries up.
+func permitsAccepting(err error) bool {
+	return err == nil || errors.Is(err, archive.ErrAhead) || errors.Is(err, coverage.ErrEndsEarly)
+}
+
+// acceptLoss gives up the entries that are in neither the log nor the archive. It then updates the
+// archive again, which continues it with a snapshot after the gap.
+func (a *archiver) acceptLoss(ctx context.Context) (last juno.Index, _ error) {
+	lost, err := a.tracker.Accept(ctx, a.o.To, a.o.Ledger.Dropped())
+	if err != nil {
+		return 0, err
+	}
+	if len(lost) > 0 {
+		fmt.Fprintf(a.c.Out, "%s are given up\n", lost)
+	}
+	a.o.InternalResume(inside.Key{}, 0, time.Now()) // only a complete listing shows a gap
+	return a.update(ctx)
+}
+
 // conclude returns the outcome of a round whose update has ended with an error, or nil.
 func (a *archiver) conclude(ctx context.Context, regular bool, err error) error {
-	if a.accept && regular && (err == nil || errors.Is(err, archive.ErrAhead)) {
-		if lost, err := a.tracker.Accept(ctx, a.o.To, a.o.Ledger.Dropped()); err != nil {
-			return err
-		} else if len(lost) > 0 {
-			fmt.Fprintf(a.c.Out, "%s are given up\n", lost)
-		}
-	}
 	if a.to.drops() {
 		noted := a.readBack(ctx, regular)
 		if noted == nil && errors.Is(err, archive.ErrAhead) {

@@ -14,6 +14,7 @@ import (
 	"juno/archive"
 	"juno/internal/recovery"
 	"juno/internal/storage/archivefile"
+	"juno/internal/storage/coverage"
 	"juno/internal/storage/relay"
 	"juno/objects"
 	"juno/vfs"
@@ -104,7 +105,7 @@ func splitLedgerFolder(path string) (parent string, ledger juno.ClusterID, ok bo
 func (s *Source) list(ctx context.Context, from juno.Index) (*archivefile.Listing, error) {
 	l, err := archivefile.ListAround(ctx, s.listed(), s.Ledger, from)
 	if err == nil && from == 0 {
-		s.parts = l.Parts
+		s.parts, s.markers = l.Parts, l.Markers
 	}
 	return l, unread(err)
 }
@@ -114,19 +115,31 @@ func (s *Source) listed() objects.Store {
 	if s.parts == nil {
 		return s.Store
 	}
-	return listedStore{s.Store, s.parts}
+	if s.endsAtGap { // without the markers, no gap counts as accepted
+		return listedStore{s.Store, s.parts, nil}
+	}
+	return listedStore{s.Store, s.parts, s.markers}
+}
+
+// hasAcceptedGap reports whether the complete listing has files before entries that were given up.
+func (s *Source) hasAcceptedGap() bool {
+	l := &archivefile.Listing{Markers: s.markers}
+	return slices.ContainsFunc(s.parts, func(p archivefile.Part) bool {
+		return coverage.Accepted(l, p.To)
+	})
 }
 
 type listedStore struct {
 	objects.Store
-	parts []archivefile.Part
+	parts   []archivefile.Part
+	markers []string
 }
 
 func (s listedStore) List(context.Context) (names []string, _ error) {
 	for _, p := range s.parts {
 		names = append(names, p.Name)
 	}
-	return names, nil
+	return append(names, s.markers...), nil
 }
 
 func (r *reading) openArchive(ctx context.Context, after juno.Index) error {

@@ -47,6 +47,7 @@ func (h *History) Use(ctx context.Context, consume func(relay.Reader) error) err
 		return h.download(ctx, consume)
 	}
 	a := &attempt{strict: h.isStrict(), earlier: true}
+	h.endsAtGap = h.Partial
 	for lost := error(nil); ; {
 		var failure error
 		err := consume(func(to relay.Receiver) error {
@@ -60,6 +61,9 @@ func (h *History) Use(ctx context.Context, consume func(relay.Reader) error) err
 				lost = gap
 			}
 		case again && a.strict && isDamage(failure) && (h.Tolerant || h.Partial):
+			a, lost = &attempt{earlier: true}, nil
+		case again && a.strict && h.Tolerant && h.hasAcceptedGap():
+			// The chosen point may be before the gap, which the strict attempt has skipped.
 			a, lost = &attempt{earlier: true}, nil
 		default:
 			if lost != nil && (err == nil || err.Error() != lost.Error()) {

@@ -50,7 +50,10 @@ type Source struct {
 	genesis *juno.Genesis      // nil until it is known
 	start   juno.Index         // the snapshot of an Export
 	parts   []archivefile.Part // of an Archive, once all are listed
-	cluster Cluster
+	markers []string           // of the same listing
+	// endsAtGap asks for the entries before a gap, even if an operator has accepted that gap.
+	endsAtGap bool
+	cluster   Cluster
 }
 
 // Open opens a source of a ledger, and changes nothing there. One of another ledger gives

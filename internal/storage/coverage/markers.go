@@ -89,13 +89,24 @@ func (t *Tracker) Accept(
 		return nil, err
 	}
 	last := t.Last()
-	if err := t.mark(ctx, at, l, acceptedMarker, last.Lost()); err != nil {
+	// A gap after the archive's beginning is marked even if the archive never had its entries,
+	// because a restore must get past it.
+	gaps := last.Lost()
+	if len(last.Had) > 0 {
+		gaps = gaps.With(last.Missing.Within(Ranges{{last.Had[0].First, dropped}})...)
+	}
+	if err := t.mark(ctx, at, l, acceptedMarker, gaps); err != nil {
 		return nil, err
 	}
 	return last.Missing.Without(last.GivenUp), t.change(func(a *Answer) {
 		a.GivenUp = a.Missing
 		a.Had, a.Gone, a.Restarted, a.Restarts = a.Had.Without(a.Gone), nil, false, restarts(l)
 	})
+}
+
+// Accepted reports whether an archive records that an operator has given up an entry.
+func Accepted(l *archivefile.Listing, index juno.Index) bool {
+	return len(marked(l, acceptedMarker).Within(Ranges{{index, index}})) > 0
 }
 
 // Recorded returns the entries that an archive records as lost and still lacks, unless an operator
