@@ -72,7 +72,7 @@ func (v *verifyCall) verifyReceipt(
 	}
 	var compared string
 	if err == nil && want.against != nil {
-		compared, err = want.against.compareReceipt(ctx, proven)
+		compared, err = want.against.compareReceipt(ctx, c, proven)
 	}
 	if ctx.Err() != nil {
 		return ctx.Err()

@@ -4,8 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 
 	"juno"
+	"juno/internal/cli"
 	"juno/internal/known"
 	"juno/internal/query"
 	"juno/internal/sql/ties"
@@ -28,7 +31,10 @@ func (o *otherLedger) checkLineage(r *provenReceipt) error {
 }
 
 // compareReceipt takes a receipt whose position the ledger has, and returns lines for its report.
-func (o *otherLedger) compareReceipt(ctx context.Context, r *provenReceipt) (string, error) {
+// It prints the warnings of a query that the receipt lacks, as one of an earlier release may.
+func (o *otherLedger) compareReceipt(
+	ctx context.Context, c cli.Console, r *provenReceipt,
+) (string, error) {
 	const proven = "proven: the ledger to compare with has this history"
 	var what, hint string
 	var same bool
@@ -36,7 +42,7 @@ func (o *otherLedger) compareReceipt(ctx context.Context, r *provenReceipt) (str
 	switch entry, _ := r.receiptReport.(*verify.Report); {
 	case entry == nil:
 		var verdict ties.Verdict
-		verdict, err = o.compareRows(ctx, r.query)
+		verdict, err = o.compareRows(ctx, c, r.query)
 		what, same = "rows", verdict != ties.Different
 		hint = "; if an earlier release signed them, see the release notes for corrected queries"
 		if verdict == ties.Equivalent {
@@ -62,15 +68,40 @@ func (o *otherLedger) compareReceipt(ctx context.Context, r *provenReceipt) (str
 	return fmt.Sprintf("%s, and gives the same %s\n%s", proven, what, o.describeKnown()), nil
 }
 
-func (o *otherLedger) compareRows(ctx context.Context, r *juno.QueryReceipt) (ties.Verdict, error) {
+func (o *otherLedger) compareRows(
+	ctx context.Context, c cli.Console, r *juno.QueryReceipt,
+) (ties.Verdict, error) {
 	settings, err := query.FromMap(r.Settings)
 	if err != nil {
 		return ties.Different, err
 	}
-	run := func(q juno.Query) (juno.Rows, error) { return o.ledger.Query(ctx, q) }
-	return ties.Compare(run, juno.Query{
-		Text: settings.Prefix() + r.SQL, Args: r.Args, At: r.At, Whole: true, Shared: true,
+	text := settings.Prefix() + r.SQL
+	var warnings []string
+	run := func(q juno.Query) (juno.Rows, error) {
+		rows, err := o.ledger.Query(ctx, q)
+		if err != nil || q.Text != text { // The comparison also runs queries of its own.
+			return rows, err
+		}
+		return warningKeeper{query.Wrap(rows), &warnings}, nil
+	}
+	verdict, err := ties.Compare(run, juno.Query{
+		Text: text, Args: r.Args, At: r.At, Whole: true, Shared: true,
 	}, r.Rows)
+	printWarnings(c, slices.DeleteFunc(warnings,
+		func(warning string) bool { return strings.Contains(r.SQL, warning) }))
+	return verdict, err
+}
+
+// warningKeeper stores the warnings of a result when it is closed.
+type warningKeeper struct {
+	query.Rows
+	warnings *[]string
+}
+
+// Close implements juno.Rows.
+func (k warningKeeper) Close() error {
+	*k.warnings = k.Warnings()
+	return k.Rows.Close()
 }
 
 // sameResult compares the value of an applied command, or the code of a refusal.
