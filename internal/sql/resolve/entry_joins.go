@@ -3,6 +3,7 @@ package resolve
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"juno/internal/sql/schema"
 	"juno/internal/sql/tree"
@@ -22,6 +23,7 @@ type entryColumn struct {
 	// through a subquery or a WITH query.
 	via, table *tree.Source
 	name       string
+	hidden     bool
 }
 
 // watchEntryJoins warns if two tables with the column entry are joined by log_index, and the
@@ -36,24 +38,48 @@ func (r *resolver) watchEntryJoins(all *parts) {
 			r.step(e.Offset, 1)
 			a, b := entryColumnOf(pair[0]), entryColumnOf(pair[1])
 			isEquation := e.Op != tree.OpAll && (e.Name == "=" || e.Name == "IS")
-			if isEquation && a.name == "log_index" && b.name == "log_index" && a.via != b.via {
+			if isEquation && a.key() == "log_index" && b.key() == "log_index" && a.via != b.via {
 				joins = append(joins, [2]entryColumn{a, b})
 			}
-			sameKey := a.name == b.name && slices.Contains(entryKeys, a.name)
+			sameKey := a.key() == b.key() && slices.Contains(entryKeys, a.key())
 			for _, c := range []entryColumn{a, b} {
 				keyed[c.table] = keyed[c.table] || sameKey
-				pinned[c.table] = pinned[c.table] || c.name == "entry" && a.name != b.name
+				pinned[c.table] = pinned[c.table] || (c.name == "entry" && !sameKey)
 			}
 		}
 	}
 	for _, join := range joins {
 		a, b := join[0].table, join[1].table
-		if !(keyed[a] && keyed[b]) && !pinned[a] && !pinned[b] {
-			r.warn(a.Table.Name + " and " + b.Table.Name + " are joined by log_index alone, " +
-				"which mixes up the journal entries of one Group or transaction, and can count a " +
-				"row several times: join by both log_index and entry")
+		if (keyed[a] && keyed[b]) || pinned[a] || pinned[b] {
+			continue
 		}
+		index, entry := "log_index", "entry"
+		if join[0].name == "reverses" || join[1].name == "reverses" {
+			index, entry = "reverses", "reverses_entry"
+		}
+		r.warn(a.Table.Name + " and " + b.Table.Name + " are joined by " + index + " alone, " +
+			"which mixes up the journal entries of one Group or transaction, and can count a row " +
+			"several times: join by both " + index + " and " + entry)
 	}
+}
+
+// describesEntry reports whether a column is a visible one of a table that has journal entries,
+// also through subqueries, and has kept its name.
+func (c *column) describesEntry() bool {
+	if c.source == nil {
+		return false
+	}
+	stored := entryColumnOf(columnOf(c.source, c.position, -1))
+	return stored.name == c.name && !stored.hidden
+}
+
+// key returns the column of the other table that a column is joined with. For the columns of a
+// reversal that identify the reversed entry, such as reverses_entry, it differs from the name.
+func (c entryColumn) key() string {
+	if c.name == "reverses" {
+		return "log_index"
+	}
+	return strings.TrimPrefix(c.name, "reverses_")
 }
 
 // comparedPairs returns the operands that a comparison, IN, ANY or ALL compares with each other.
@@ -95,5 +121,6 @@ func entryColumnOf(e *tree.Expr) (c entryColumn) {
 		!slices.ContainsFunc(e.Source.Columns, isEntry) {
 		return entryColumn{}
 	}
-	return entryColumn{cmp.Or(c.via, e.Source), e.Source, e.Source.Columns[e.Index].Name}
+	stored := e.Source.Columns[e.Index]
+	return entryColumn{cmp.Or(c.via, e.Source), e.Source, stored.Name, stored.Hidden}
 }

@@ -52,6 +52,20 @@ func (r *resolver) watchComparison(operator string, a, b value) {
 	}
 }
 
+// watchList looks at x IN (items), or x NOT IN (items) if negated is set.
+func (r *resolver) watchList(x value, items []value, negated bool) {
+	operator := "="
+	if negated {
+		operator = "<>"
+	}
+	for _, item := range items {
+		r.watchLastDay(x, item)
+		if len(items) > 1 { // Libraries write IN (NULL) for an empty list.
+			r.watchNull(operator, x, item)
+		}
+	}
+}
+
 // watchLastDay warns if a range of a table's times ends with a day. The day stands for its first
 // instant, so committed_at BETWEEN '2026-03-01' AND '2026-03-31' lacks nearly all of 31 March.
 func (r *resolver) watchLastDay(instant, day value) {
@@ -67,6 +81,6 @@ func (r *resolver) watchLastDay(instant, day value) {
 		}
 	}
 	r.warn(name + " is a time, and " + r.written(day.src) + " means 00:00 of that day, so the " +
-		"rest of the day is left out: end the range with " + name + " < " + next + ", or compare " +
-		name + "::date")
+		"rest of the day is left out: to include that day, write " + name + " < " + next +
+		", or compare " + name + "::date")
 }

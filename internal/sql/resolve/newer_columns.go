@@ -41,13 +41,11 @@ func (r *resolver) noteColumn(e *parse.Expr, c *column, ref reference) {
 	case ref.ignored != nil && len(e.Names) > 1:
 		r.warnOfIgnored(r.written(e), "an older column", ref, "give each table its own alias")
 	case ref.ignored != nil:
-		meaning, newer := r.qualified(c, ref.scope), r.qualified(ref.ignored, ref.ignoredIn)
-		remedy := "write " + meaning + " or " + newer
-		if meaning == "" || newer == "" || meaning == newer {
-			meaning = "an older column"
-			remedy = "give each table an alias, and write the alias before the name"
+		r.warnOfOtherColumn(e, c, ref)
+		if ref.ignored.hidden && !c.hidden && ref.ignoredIn == ref.scope {
+			// The hidden column yields in every release, so trying a later one would not help.
+			ref.ignored, ref.ignoredIn = nil, nil
 		}
-		r.warnOfIgnored(r.written(e), meaning, ref, remedy)
 	case c.passesOn != nil:
 		// The column of a subquery only repeats a name that has already been warned of. It counts
 		// as that name, so that one more level of nesting does not hide a pointless meaning.
@@ -56,6 +54,24 @@ func (r *resolver) noteColumn(e *parse.Expr, c *column, ref reference) {
 		ref.ignoredIn = found
 	}
 	r.references[e] = ref
+}
+
+// warnOfOtherColumn warns that an unqualified name means the column c, and not a newer one.
+func (r *resolver) warnOfOtherColumn(e *parse.Expr, c *column, ref reference) {
+	meaning, newer := r.qualified(c, ref.scope), r.qualified(ref.ignored, ref.ignoredIn)
+	remedy := "write " + meaning + " or " + newer
+	switch {
+	case newer == "" || meaning == newer:
+		meaning, remedy = "an older column", "list the columns of each subquery instead of *, "+
+			"give each table its own alias, and write the alias before the name"
+	case meaning == "":
+		meaning = "the column of an outer query"
+		if ref.scope == ref.ignoredIn {
+			meaning = "the column of a file or subquery"
+		}
+		remedy = "write " + newer + ", or give the other table an alias and write that"
+	}
+	r.warnOfIgnored(r.written(e), meaning, ref, remedy)
 }
 
 // noteAlias records that a name means the alias of a result, and warns if the name ignores a newer

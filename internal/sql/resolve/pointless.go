@@ -28,21 +28,19 @@ func (r *resolver) rejectPointless(at int) {
 // rejectOuterResults rejects a SELECT whose results read only outer queries, if one of their names
 // ignores a newer column of the SELECT's own tables.
 func (r *resolver) rejectOuterResults(results []parse.Result, sc *scope) {
-	// An aggregate or window function of the SELECT itself reads its rows, as count(*) does.
-	if !r.ignoresNewer || sc.calls.aggregates > 0 || sc.calls.windows > 0 {
+	if !r.ignoresNewer {
 		return
 	}
-	ignoresOwn := false
+	found := names{r: r, inResult: true}
 	for _, result := range results {
-		refs, complete := r.referencesIn(result.Expr, true)
-		readsOwn := slices.ContainsFunc(refs, func(ref reference) bool { return ref.scope == sc })
-		if readsOwn || !complete {
-			return
-		}
-		ignoresOwn = ignoresOwn ||
-			slices.ContainsFunc(refs, func(ref reference) bool { return ref.ignoredIn == sc })
+		found.add(result.Expr)
 	}
-	if ignoresOwn {
+	// Any other aggregate or window function of the SELECT reads its rows, as count(*) does.
+	readsRows := sc.calls.aggregates > found.filtered || sc.calls.windows > 0
+	readsOwn := slices.ContainsFunc(found.refs, func(ref reference) bool { return ref.scope == sc })
+	ignoresOwn := slices.ContainsFunc(found.refs,
+		func(ref reference) bool { return ref.ignoredIn == sc })
+	if ignoresOwn && !readsOwn && !readsRows && !found.incomplete {
 		r.rejectPointless(results[0].Expr.Start)
 	}
 }
@@ -66,17 +64,16 @@ func (r *resolver) rejectSelfCall(v value) {
 // name that ignores a newer column, and by a name that does not. Whoever writes
 // abs(date - b.date) < 3 means two different columns.
 func (r *resolver) rejectSelfTest(operands ...value) {
-	var all []reference
+	found := names{r: r}
 	for _, v := range operands {
-		refs, complete := r.referencesIn(v.src, false)
+		found.add(v.src)
 		// An aggregate or window function reads the column in other rows, which is a real test.
 		readsOtherRows := func(e *tree.Expr) bool { return e.Aggregate != nil || e.Window != nil }
-		if !complete || r.contains(v.Expr, readsOtherRows) {
+		if found.incomplete || r.contains(v.Expr, readsOtherRows) {
 			return
 		}
-		all = append(all, refs...)
 	}
-	ignoring := 0
+	all, ignoring := found.refs, 0
 	for _, ref := range all {
 		if !r.equal(ref.meaning, all[0].meaning) {
 			return
@@ -90,25 +87,61 @@ func (r *resolver) rejectSelfTest(operands ...value) {
 	}
 }
 
-// referencesIn returns what the names in an expression mean. The list is not complete if the
-// expression also reads rows in another way, through a subquery or a whole row. Unless conditions
-// is set, it is not complete either if the expression has a CASE, AND or OR, whose conditions are
-// tests of their own.
-func (r *resolver) referencesIn(e *parse.Expr, conditions bool) (refs []reference, complete bool) {
-	complete = true
-	w := parse.Walker{Expr: func(part *parse.Expr) bool {
-		r.step(part.Start, 1)
-		hasConditions := part.Op == parse.OpCase ||
-			part.Op == parse.OpBinary && (part.Text == "AND" || part.Text == "OR")
-		switch ref, known := r.references[part]; {
-		case known:
-			refs = append(refs, ref)
-		case part.Op == parse.OpName, part.Op == parse.OpStar, part.Query != nil,
-			hasConditions && !conditions:
-			complete = false
+// names collects what the names in some expressions mean.
+type names struct {
+	r *resolver
+	// inResult says that the expressions are results of a SELECT, and not operands of a test.
+	inResult bool
+
+	refs []reference
+	// incomplete says that an expression also reads rows in another way than by a name: through a
+	// subquery or a whole row. In a test, a CASE, AND or OR has that effect too, because its
+	// conditions are tests of their own.
+	incomplete bool
+	// filtered counts the aggregates whose conditions were left out; see filteredValues.
+	filtered int
+}
+
+func (n *names) add(list ...*parse.Expr) {
+	w := parse.Walker{Expr: n.visit}
+	w.WalkExprs(list...)
+}
+
+// visit looks at one part of an expression, and reports whether to look inside it.
+func (n *names) visit(e *parse.Expr) bool {
+	n.r.step(e.Start, 1)
+	hasConditions := e.Op == parse.OpCase ||
+		(e.Op == parse.OpBinary && (e.Text == "AND" || e.Text == "OR"))
+	ref, known := n.r.references[e]
+	switch values := n.r.filteredValues(e); {
+	case known:
+		n.refs = append(n.refs, ref)
+	case e.Op == parse.OpName, e.Op == parse.OpStar, e.Query != nil, hasConditions && !n.inResult:
+		n.incomplete = true
+	case values != nil:
+		before := len(n.refs)
+		n.add(values...)
+		if len(n.refs) > before { // An aggregate of constants counts rows.
+			n.filtered++
 		}
-		return complete
-	}}
-	w.WalkExprs(e)
-	return refs, complete
+		return false
+	}
+	return !n.incomplete
+}
+
+// filteredValues returns x for sum(x) FILTER (WHERE …) and for sum(CASE WHEN … THEN x END), and nil
+// for any other expression. Their conditions only choose rows, as WHERE does, so the value of such
+// an aggregate still comes from x alone.
+func (r *resolver) filteredValues(e *parse.Expr) []*parse.Expr {
+	if e.Op != parse.OpCall || e.Call.Over != nil || len(e.Args) != 1 ||
+		!slices.Contains([]string{"sum", "avg", "min", "max"}, r.folded(e.Call.Name.Text)) {
+		return nil
+	}
+	if arg := e.Args[0]; arg.Op == parse.OpCase {
+		return append(slices.Clone(arg.Thens), arg.Else)
+	}
+	if e.Call.Filter != nil {
+		return e.Args
+	}
+	return nil
 }

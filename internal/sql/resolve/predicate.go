@@ -130,6 +130,7 @@ func (r *resolver) inList(e *parse.Expr, sc *scope) value {
 	}
 	x := r.expr(e.Args[0], sc)
 	values := append([]value{x}, r.listBeside(x, e.Args[1:], sc)...)
+	r.watchList(x, values[1:], e.Not)
 	if len(values) > 2 && !r.LooseTypes {
 		// PostgreSQL gives the items one type if they have one, and otherwise compares one by one.
 		t, bad := r.commonType(values)

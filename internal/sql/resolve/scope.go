@@ -68,6 +68,8 @@ type column struct {
 	source   *tree.Source
 	position int
 	expr     *tree.Expr // instead of source and position
+	// newerThanTable says that a later release added the column to a table of the ledger.
+	newerThanTable bool
 	// omitted marks a newer column that the * of a subquery has left out; see addOmitted.
 	omitted bool
 	// passesOn is set if a subquery fills the column from a name that ignores a newer column.
@@ -198,13 +200,20 @@ func (r *resolver) lookup(e *parse.Expr, s *scope) (found, newer *column) {
 
 // findColumn returns the column of a name, or nil. A hidden column yields to a visible one. It also
 // returns a column of a later release that the name would mean instead, or that would make the name
-// ambiguous, or nil.
+// ambiguous, or nil. A hidden column that is newer than its table counts as one in every release,
+// because a reader of the statement cannot know that it yields.
 func (r *resolver) findColumn(columns []*column, name string, at int) (found, newer *column) {
 	r.search(at, name, len(columns))
 	ambiguous := false
+	var yielding *column
 	for _, c := range columns {
+		if !r.sameName(c.name, name) {
+			continue
+		}
+		if c.hidden && c.newerThanTable {
+			yielding = c
+		}
 		switch {
-		case !r.sameName(c.name, name):
 		case !r.has(c.release):
 			if newer == nil || newer.hidden {
 				newer = c
@@ -218,10 +227,13 @@ func (r *resolver) findColumn(columns []*column, name string, at int) (found, ne
 	if ambiguous {
 		r.failAmbiguous(name, at)
 	}
-	if found != nil && !found.hidden && newer != nil && newer.hidden {
-		return found, nil // The newer column would yield too.
+	switch {
+	case found == nil, found.hidden, newer != nil && !newer.hidden:
+		return found, newer
+	case yielding != nil && found.describesEntry(): // journal.tags equals postings.tags.
+		return found, nil
 	}
-	return found, newer
+	return found, yielding
 }
 
 func (r *resolver) failAmbiguous(name string, at int) {

@@ -182,6 +182,7 @@ func (r *resolver) readTable(
 	r.giveCurrencies(it, source, args)
 	for i, c := range it.columns {
 		c.release, c.index = t.Columns[i].Release, t.Columns[i].Kind == juno.LogIndex
+		c.newerThanTable = c.release > t.Release
 		c.money = c.money || money && t.Flags&schema.Foreign != 0 && holdsText(t.Columns[i].Type)
 	}
 	if catalog {
