@@ -95,6 +95,10 @@ func Update(ctx context.Context, o *Options) (last juno.Index, err error) {
 		}
 	}
 	o.updated = last
+	// This comes after the uploads, because the new entries need their copy all the same.
+	if err := o.checkLateParts(ctx, o.listing.all); err != nil {
+		return last, err
+	}
 	if o.listing.gap > 0 {
 		return last, o.afterGap(ctx, certified)
 	}

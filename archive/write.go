@@ -173,7 +173,15 @@ func (o *Options) write(ctx context.Context, after, to juno.Index, long bool) er
 // existing checks a part that another process may have written.
 func (o *Options) existing(ctx context.Context, p *Part) error {
 	err := o.reader(ctx).check(p)
-	if err == nil || archivefile.IsCold(err) {
+	if archivefile.IsCold(err) {
+		return err
+	}
+	if err == nil {
+		// A late upload of a former primary may have taken the name since the listing.
+		differs, err := o.differs(ctx, p)
+		if differs {
+			return lateError([]string{p.Name})
+		}
 		return err
 	}
 	return fmt.Errorf("%w; remove that file, or wait until the ledger has more entries", err)

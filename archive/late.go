@@ -1,0 +1,90 @@
+package archive
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"juno"
+	"juno/internal/storage/archivefile"
+	"juno/internal/storage/lineage"
+	"juno/snapshot"
+	"juno/vfs"
+)
+
+// After a failover, an upload of the former primary can arrive at any time. Its name has no writer,
+// so it lies beside the new primary's files, and makes every restore fail. A round that compared
+// only the newest file would go on reporting success.
+
+// checkLateParts returns ErrConflict if a listed part overlaps another one, and has entries that
+// differ from the ledger's.
+func (o *Options) checkLateParts(ctx context.Context, listed []Part) error {
+	ledger, ok := o.Ledger.(directoryLedger)
+	if !ok || len(lineage.Read(vfs.OS{}, ledger.Directory().Path)) == 0 {
+		// Without a takeover there is no former primary. The archivers of a cluster write many
+		// overlapping parts, which every round would otherwise read.
+		return nil
+	}
+	var late []string
+	for _, p := range overlapping(listed) {
+		differs, err := o.differs(ctx, &p)
+		if err != nil {
+			return err
+		}
+		if differs {
+			late = append(late, p.Name)
+		}
+	}
+	if len(late) == 0 {
+		return nil
+	}
+	return lateError(late)
+}
+
+func lateError(names []string) error {
+	return corruptError{fmt.Errorf("%w: %s has other entries than the ledger, as after a late "+
+		"upload of a former primary, so the archive cannot be restored. Move that out of the "+
+		"archive, and send the real commands among its entries again", ErrConflict,
+		listNames(names))}
+}
+
+// overlapping returns the parts that share an entry with another. all is sorted by first entries.
+func overlapping(all []Part) (found []Part) {
+	// A part with a snapshot overlaps all before it, and a part without a name stands for many.
+	all = slices.DeleteFunc(slices.Clone(all), func(p Part) bool { return p.State || p.Name == "" })
+	var end juno.Index // of the parts so far, exclusive
+	for i, p := range all {
+		overlapsNext := i+1 < len(all) && all[i+1].From < p.To
+		if p.From < end || overlapsNext {
+			found = append(found, p)
+		}
+		end = max(end, p.To)
+	}
+	return found
+}
+
+// differs reports whether the certificate of a part is for another entry than the ledger has at
+// that index. Hashes are chained, so that covers all entries of the part.
+func (o *Options) differs(ctx context.Context, p *Part) (bool, error) {
+	last := p.To - 1
+	if last < o.Ledger.Dropped() {
+		return false, nil // the ledger would have to ask the archive itself
+	}
+	err := o.reader(ctx).check(p)
+	if errors.Is(err, snapshot.ErrCorrupt) || archivefile.IsCold(err) {
+		return false, nil // such a part proves no history
+	} else if err != nil {
+		return false, err
+	}
+	here, err := o.Ledger.Position(last)
+	if err != nil {
+		return false, nil // the part ends after the log, which the newest part's check reports
+	}
+	proven := o.read[p.Name]
+	if proven.Index != last || proven == here {
+		return false, nil
+	}
+	delete(o.read, p.Name) // an operator moves the file away, and its name may be used again
+	return true, nil
+}
