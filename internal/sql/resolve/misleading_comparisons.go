@@ -54,14 +54,12 @@ func (r *resolver) watchComparison(operator string, a, b value) {
 
 // watchList looks at x IN (items), or x NOT IN (items) if negated is set.
 func (r *resolver) watchList(x value, items []value, negated bool) {
-	operator := "="
-	if negated {
-		operator = "<>"
-	}
 	for _, item := range items {
 		r.watchLastDay(x, item)
-		if len(items) > 1 { // Libraries write IN (NULL) for an empty list.
-			r.watchNull(operator, x, item)
+		// A NULL makes NOT IN drop every row, whereas IN still finds the other items. Libraries
+		// write a NULL alone for an empty list.
+		if negated && len(items) > 1 {
+			r.watchNull("<>", x, item)
 		}
 	}
 }
