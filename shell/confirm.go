@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/query"
 )
 
 // confirm warns of a valid command that probably does not mean what was intended. At a prompt it
@@ -24,17 +25,39 @@ func (s *session) confirm(ctx context.Context, text string) error {
 	}
 	s.say(label, fmt.Sprintf("without a number of decimal places, %s permanently allows amounts "+
 		"such as 1.005; write CreateCurrency %[1]s 2 for cents, or CreateCurrency %[1]s any", rest))
+	return s.askToGoOn(ctx, "Create it with any number of decimal places?",
+		"the currency was not created")
+}
+
+// confirmRows prints the notes of the query of an INSERT, which has yielded a number of rows. At a
+// prompt it asks before it lets rows with a warning be written: a payment cannot be deleted.
+func (s *session) confirmRows(ctx context.Context, notes []query.Note, rows int) error {
+	warned := false
+	for _, note := range notes {
+		s.note(note.String())
+		warned = warned || note.Warning
+	}
+	if !warned || rows == 0 {
+		return nil
+	}
+	return s.askToGoOn(ctx, "Write "+count(int64(rows), "row", "rows")+" despite the warning?",
+		"nothing of the statement was written")
+}
+
+// askToGoOn asks the person at the prompt a question, and returns the refusal as an error unless
+// the answer is yes. A script is not asked, and goes on.
+func (s *session) askToGoOn(ctx context.Context, question, refusal string) error {
 	if !s.interactive || s.depth > 0 {
 		return nil
 	}
 	answer, err := s.awaitInput(func() (string, error) {
-		return s.editor.ReadLine(ctx, "Create it with any number of decimal places? (y/N) ", "")
+		return s.editor.ReadLine(ctx, question+" (y/N) ", "")
 	})
 	if err != nil && !errors.Is(err, io.EOF) {
 		return err
 	}
 	if !slices.Contains([]string{"y", "yes"}, strings.ToLower(strings.TrimSpace(answer))) {
-		return errors.New("the currency was not created")
+		return errors.New(refusal)
 	}
 	return nil
 }

@@ -99,6 +99,9 @@ func (s *session) submit(ctx context.Context, w *juno.Write) (*transaction.Resul
 	}
 	st := transaction.Statement{Write: w, Mode: s.mode, Request: s.nextRequest()}
 	st.Untried = s.cosigned()
+	st.Review = func(ctx context.Context, notes []query.Note) error {
+		return s.confirmRows(ctx, notes, len(w.Texts))
+	}
 	if s.ledger.Identity().Client == "" {
 		st.Mode = transaction.Immediate // Submit says why nobody signs
 	}

@@ -37,9 +37,6 @@ func (s *session) insert(ctx context.Context, u unit, w *juno.Write) error {
 // inserted prints what became of the rows, and returns why not all of them are in the ledger. A
 // script ends at any refused row.
 func (s *session) inserted(ctx context.Context, w *juno.Write, r *transaction.Result) error {
-	for _, note := range r.Notes {
-		s.note(note.String())
-	}
 	for _, warning := range r.Warnings {
 		s.say(s.screen.errStyle.bad("warning:"), warning)
 	}

@@ -39,6 +39,9 @@ type Statement struct {
 	Awaited bool
 	// Query reads the rows of INSERT … SELECT, at quorum or better; nil: Ledger.Query.
 	Query func(context.Context, juno.Query) (juno.Rows, error)
+	// Review, if it is set, gets the notes of that query before any row is written. Its error ends
+	// the statement.
+	Review func(context.Context, []query.Note) error
 
 	told bool // the application asks for the status of each row, so a refusal is no error
 }
@@ -69,6 +72,9 @@ func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error
 		s.clock = clock{began: wallClock()}
 	}
 	notes, err := s.fill(ctx, &st)
+	if err == nil && st.Review != nil {
+		err = st.Review(ctx, notes)
+	}
 	if err != nil {
 		return nil, err
 	}
