@@ -179,8 +179,9 @@ func (r *resolver) readCTE(
 	source := &tree.Source{CTE: e.tree}
 	it := r.derive(rel, source, sc, name.Start)
 	it.name = name.Text
+	r.files[source] = strings.HasPrefix(name.Text, parse.FilePrefix)
 	for _, c := range it.columns {
-		c.file = c.file || strings.HasPrefix(name.Text, parse.FilePrefix)
+		c.file = c.file || r.files[source]
 	}
 	r.rename(it, e.def.Columns, e.def.Name)
 	r.addOmitted(it, rel)

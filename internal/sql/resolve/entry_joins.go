@@ -12,12 +12,14 @@ import (
 // A journal entry is identified by log_index and entry together, because one command can contain
 // several of them: a Group or an SQL transaction does. A join by log_index alone is right until the
 // first such command, and then pairs each row with the rows of the command's other journal entries.
-// Three payments of 1 in one transaction then add up to 9. This file warns of such joins.
+// Three payments of 1 in one transaction then add up to 9. This file warns of such joins. The same
+// holds for pending entries, which their reference tells apart.
 
 // entryKeys are the columns that, beside log_index, tell the journal entries of one command apart.
 var entryKeys = []string{"entry", "op", "transfer_id", "reference"}
 
-// entryColumn is a column of a table that has journal entries, as the statement reads it.
+// entryColumn is a column of a table that has journal entries or pending entries, as the statement
+// reads it. The zero value stands for any other expression.
 type entryColumn struct {
 	// via is the item of FROM that the statement names. It differs from table if the column is read
 	// through a subquery or a WITH query.
@@ -26,60 +28,125 @@ type entryColumn struct {
 	hidden     bool
 }
 
-// watchEntryJoins warns if two tables with the column entry are joined by log_index, and the
-// statement compares nothing that tells their journal entries apart.
-func (r *resolver) watchEntryJoins(all *parts) {
-	var joins [][2]entryColumn
-	// A table is keyed if the statement compares one of its entryKeys with a column of the
-	// same name. It is pinned if its entry is compared with anything else, as in entry = 0.
-	keyed, pinned := map[*tree.Source]bool{}, map[*tree.Source]bool{}
+// entryOf says which entry some columns of a table identify: the entry of their own row, or the
+// one that the row reverses, as journal.reverses and journal.reverses_entry do.
+type entryOf struct {
+	table    *tree.Source
+	reversed bool
+}
+
+func (c entryColumn) entry() entryOf {
+	return entryOf{c.table, strings.HasPrefix(c.name, "reverses")}
+}
+
+// key returns the name that the column has in the row of the entry that it identifies.
+func (c entryColumn) key() string {
+	if c.name == "reverses" {
+		return "log_index"
+	}
+	return strings.TrimPrefix(c.name, "reverses_")
+}
+
+// entryJoins is how a statement connects the tables that have entries.
+type entryJoins struct {
+	// byIndex has the pairs of log indexes that the statement equates.
+	byIndex [][2]entryColumn
+	// An entry is keyed if the statement compares one of its entryKeys with the same key of another
+	// table. It is pinned if its position is compared with anything else, as in entry = 0.
+	keyed, pinned map[entryOf]bool
+}
+
+func (r *resolver) findEntryJoins(all *parts) entryJoins {
+	j := entryJoins{keyed: map[entryOf]bool{}, pinned: map[entryOf]bool{}}
 	for _, e := range all.exprs {
 		for _, pair := range comparedPairs(e) {
 			r.step(e.Offset, 1)
 			a, b := entryColumnOf(pair[0]), entryColumnOf(pair[1])
 			isEquation := e.Op != tree.OpAll && (e.Name == "=" || e.Name == "IS")
 			if isEquation && a.key() == "log_index" && b.key() == "log_index" && a.via != b.via {
-				joins = append(joins, [2]entryColumn{a, b})
+				j.byIndex = append(j.byIndex, [2]entryColumn{a, b})
 			}
 			sameKey := a.key() == b.key() && slices.Contains(entryKeys, a.key())
 			for _, c := range []entryColumn{a, b} {
-				keyed[c.table] = keyed[c.table] || sameKey
-				pinned[c.table] = pinned[c.table] || (c.name == "entry" && !sameKey)
+				if sameKey {
+					j.keyed[c.entry()] = true
+				} else if c.key() == "entry" {
+					j.pinned[c.entry()] = true
+				}
 			}
 		}
 	}
-	for _, join := range joins {
-		a, b := join[0].table, join[1].table
-		if (keyed[a] && keyed[b]) || pinned[a] || pinned[b] {
-			continue
+	return j
+}
+
+// sameCommand reports whether the statement equates the log_index of two tables, also through a
+// third one.
+func (j entryJoins) sameCommand(a, b *tree.Source) bool {
+	reached := []entryOf{{table: a}}
+	for i := 0; i < len(reached); i++ {
+		for _, pair := range j.byIndex {
+			for side, c := range pair {
+				other := pair[1-side].entry()
+				if c.entry() == reached[i] && !slices.Contains(reached, other) {
+					reached = append(reached, other)
+				}
+			}
 		}
-		index, entry := "log_index", "entry"
-		if join[0].name == "reverses" || join[1].name == "reverses" {
-			index, entry = "reverses", "reverses_entry"
+	}
+	return slices.Contains(reached, entryOf{table: b})
+}
+
+// watchEntryJoins warns if two tables are joined by a log index, and the statement compares nothing
+// that tells their entries apart.
+func (r *resolver) watchEntryJoins(all *parts) {
+	j := r.findEntryJoins(all)
+	for _, pair := range j.byIndex {
+		a, b := pair[0].entry(), pair[1].entry()
+		toldApart := (j.keyed[a] && j.keyed[b]) || j.pinned[a] || j.pinned[b]
+		if !toldApart && isPending(a.table) == isPending(b.table) {
+			r.warnOfEntryJoin(pair)
 		}
-		r.warn(a.Table.Name + " and " + b.Table.Name + " are joined by " + index + " alone, " +
-			"which mixes up the journal entries of one Group or transaction, and can count a row " +
-			"several times: join by both " + index + " and " + entry)
+	}
+	for _, y := range r.yielded {
+		r.step(-1, len(j.byIndex)*len(j.byIndex))
+		if !j.sameCommand(y.visible, y.hidden) {
+			r.warn(y.warning)
+		}
 	}
 }
 
-// describesEntry reports whether a column is a visible one of a table that has journal entries,
-// also through subqueries, and has kept its name.
-func (c *column) describesEntry() bool {
-	if c.source == nil {
-		return false
+func (r *resolver) warnOfEntryJoin(pair [2]entryColumn) {
+	index, key, entries := "log_index", "entry", "journal entries"
+	if isPending(pair[0].table) {
+		key, entries = "reference", "pending entries"
 	}
-	stored := entryColumnOf(columnOf(c.source, c.position, -1))
-	return stored.name == c.name && !stored.hidden
+	var tables, columns []string
+	for _, c := range pair {
+		table, column := c.table.Table.Name, key
+		if c.table.Alias != table {
+			table += " " + clip(c.table.Alias)
+		}
+		if c.entry().reversed {
+			index, column = "reverses", "reverses_entry"
+		}
+		tables, columns = append(tables, table), append(columns, clip(c.table.Alias)+"."+column)
+	}
+	remedy := "add the condition " + strings.Join(columns, " = ")
+	// The table of a subquery cannot be named where the join is written.
+	if pair[0].via != pair[0].table || pair[1].via != pair[1].table || columns[0] == columns[1] {
+		remedy = "compare " + key + " too"
+		if index == "reverses" {
+			remedy = "compare reverses_entry with entry too"
+		}
+	}
+	r.warn(strings.Join(tables, " and ") + " are joined by " + index + " alone, which mixes up " +
+		"the " + entries + " of one Group or transaction, and can count a row several times: " +
+		remedy)
 }
 
-// key returns the column of the other table that a column is joined with. For the columns of a
-// reversal that identify the reversed entry, such as reverses_entry, it differs from the name.
-func (c entryColumn) key() string {
-	if c.name == "reverses" {
-		return "log_index"
-	}
-	return strings.TrimPrefix(c.name, "reverses_")
+// isPending reports whether a table of the ledger has pending entries, and no column entry.
+func isPending(s *tree.Source) bool {
+	return s.Table.Name == "pending_entries" || s.Table.Name == "pending_postings"
 }
 
 // comparedPairs returns the operands that a comparison, IN, ANY or ALL compares with each other.
@@ -95,32 +162,33 @@ func comparedPairs(e *tree.Expr) (pairs [][2]*tree.Expr) {
 	return pairs
 }
 
-// entryColumnOf follows an expression through subqueries to a table that has the column entry. It
-// returns the zero value for any other expression.
-func entryColumnOf(e *tree.Expr) (c entryColumn) {
-	for e.Op == tree.OpRelabel || e.Op == tree.OpColumn && e.Source.Table == nil {
-		if e.Op == tree.OpRelabel {
+// entryColumnOf follows an expression through subqueries to a table that has entries.
+func entryColumnOf(e *tree.Expr) entryColumn {
+	var via *tree.Source
+	for !e.IsLedgerColumn() {
+		switch e.Op {
+		case tree.OpRelabel:
 			e = e.Args[0]
-			continue
-		}
-		q := e.Source.Query
-		if e.Source.CTE != nil {
-			q = e.Source.CTE.Query
-		}
-		// A subquery that groups its rows has chosen its own unit, such as the whole command.
-		if q == nil || q.Select == nil || q.Select.Grouped || e.Index >= len(q.Select.Results) {
+		case tree.OpSubquery:
+			e = queryColumn(e.Query, 0, e.Type)
+		case tree.OpColumn:
+			q := e.Source.Query
+			if e.Source.CTE != nil {
+				q = e.Source.CTE.Query
+			}
+			// A subquery that groups its rows has chosen its own unit, such as the whole command.
+			if q == nil || q.Select == nil || q.Select.Grouped || e.Index >= len(q.Select.Results) {
+				return entryColumn{}
+			}
+			via, e = cmp.Or(via, e.Source), q.Select.Results[e.Index]
+		default:
 			return entryColumn{}
 		}
-		if c.via == nil {
-			c.via = e.Source
-		}
-		e = q.Select.Results[e.Index]
 	}
-	isEntry := func(column tree.Column) bool { return column.Name == "entry" }
-	if !e.IsLedgerColumn() || schema.Ledger(e.Source.Table.Name) == nil ||
-		!slices.ContainsFunc(e.Source.Columns, isEntry) {
+	table := schema.Ledger(e.Source.Table.Name)
+	if table == nil || (table.Column("entry") < 0 && !isPending(e.Source)) {
 		return entryColumn{}
 	}
 	stored := e.Source.Columns[e.Index]
-	return entryColumn{cmp.Or(c.via, e.Source), e.Source, stored.Name, stored.Hidden}
+	return entryColumn{cmp.Or(via, e.Source), e.Source, stored.Name, stored.Hidden}
 }

@@ -40,12 +40,13 @@ func (r *resolver) noteColumn(e *parse.Expr, c *column, ref reference) {
 	switch {
 	case ref.ignored != nil && len(e.Names) > 1:
 		r.warnOfIgnored(r.written(e), "an older column", ref, "give each table its own alias")
+	case ref.ignored != nil && ref.ignored.hidden && !c.hidden && ref.ignoredIn == ref.scope:
+		r.noteYielded(e, c, ref)
+		// The hidden column yields in every release, so trying a later one would not help.
+		ref.ignored, ref.ignoredIn = nil, nil
 	case ref.ignored != nil:
-		r.warnOfOtherColumn(e, c, ref)
-		if ref.ignored.hidden && !c.hidden && ref.ignoredIn == ref.scope {
-			// The hidden column yields in every release, so trying a later one would not help.
-			ref.ignored, ref.ignoredIn = nil, nil
-		}
+		r.ignoresNewer = true
+		r.warn(r.otherColumnWarning(e, c, ref))
 	case c.passesOn != nil:
 		// The column of a subquery only repeats a name that has already been warned of. It counts
 		// as that name, so that one more level of nesting does not hide a pointless meaning.
@@ -56,8 +57,26 @@ func (r *resolver) noteColumn(e *parse.Expr, c *column, ref reference) {
 	r.references[e] = ref
 }
 
-// warnOfOtherColumn warns that an unqualified name means the column c, and not a newer one.
-func (r *resolver) warnOfOtherColumn(e *parse.Expr, c *column, ref reference) {
+// yielded is a hidden column that has yielded to a visible one which may have the same value. Both
+// journal.tags and postings.tags are the tags of a journal entry, so they are equal if the two
+// tables are joined by that entry. Otherwise watchEntryJoins gives the warning.
+type yielded struct {
+	visible, hidden *tree.Source
+	warning         string
+}
+
+// noteYielded handles a name that means the visible column c, and not a hidden one beside it.
+func (r *resolver) noteYielded(e *parse.Expr, c *column, ref reference) {
+	warning, stored := r.otherColumnWarning(e, c, ref), entryColumnOf(ref.meaning)
+	if stored.name != c.name || stored.hidden || isPending(stored.table) {
+		r.warn(warning)
+		return
+	}
+	r.yielded = append(r.yielded, yielded{stored.table, ref.ignored.source, warning})
+}
+
+// otherColumnWarning says that an unqualified name means the column c, and not a newer one.
+func (r *resolver) otherColumnWarning(e *parse.Expr, c *column, ref reference) string {
 	meaning, newer := r.qualified(c, ref.scope), r.qualified(ref.ignored, ref.ignoredIn)
 	remedy := "write " + meaning + " or " + newer
 	switch {
@@ -71,7 +90,7 @@ func (r *resolver) warnOfOtherColumn(e *parse.Expr, c *column, ref reference) {
 		}
 		remedy = "write " + newer + ", or give the other table an alias and write that"
 	}
-	r.warnOfIgnored(r.written(e), meaning, ref, remedy)
+	return r.ignoredWarning(r.written(e), meaning, ref, remedy)
 }
 
 // noteAlias records that a name means the alias of a result, and warns if the name ignores a newer
@@ -86,12 +105,16 @@ func (r *resolver) noteAlias(e *parse.Expr, ref reference) {
 
 func (r *resolver) warnOfIgnored(name, meaning string, ref reference, remedy string) {
 	r.ignoresNewer = true
+	r.warn(r.ignoredWarning(name, meaning, ref, remedy))
+}
+
+func (r *resolver) ignoredWarning(name, meaning string, ref reference, remedy string) string {
 	newer := r.qualified(ref.ignored, ref.ignoredIn)
 	if newer == "" {
 		newer = "of that name"
 	}
-	r.warn(fmt.Sprintf("%s means %s here, and not the newer column %s: %s",
-		name, meaning, newer, remedy))
+	return fmt.Sprintf("%s means %s here, and not the newer column %s: %s",
+		name, meaning, newer, remedy)
 }
 
 // qualified returns table.column for a column of a scope, or "" if the statement has no name for

@@ -23,12 +23,17 @@ var cuttingFunctions = []string{
 	"btrim", "ltrim", "rtrim",
 }
 
-// mayHoldNumbers reports whether a text is a value of the ledger that may spell a number.
+// mayHoldNumbers reports whether a text is a value of the ledger or of a file that may spell a
+// number.
 func (r *resolver) mayHoldNumbers(e *tree.Expr) bool {
-	if r.step(e.Offset, 1); e.Type != types.Text || !r.out.Ledger {
+	if r.step(e.Offset, 1); e.Type != types.Text {
 		return false
 	}
+	if r.isFileColumn(e) {
+		return true
+	}
 	switch e = origin(e); {
+	case !r.out.Ledger:
 	case isStored(e):
 		return slices.Contains(valueColumns, e.Source.Columns[e.Index].Name)
 	case isCallOf(e, "->>"), isCallOf(e, "#>>"), isCallOf(e, "fixed"):
@@ -45,6 +50,22 @@ func (r *resolver) mayHoldNumbers(e *tree.Expr) bool {
 		return slices.ContainsFunc(e.Args, r.mayHoldNumbers)
 	}
 	return false
+}
+
+// isFileColumn reports whether an expression is a column of a client's file, also through
+// subqueries. read_csv keeps numbers as texts if the column's name suggests identifiers.
+func (r *resolver) isFileColumn(e *tree.Expr) bool {
+	for e.Op == tree.OpColumn && !r.files[e.Source] {
+		q := e.Source.Query
+		if e.Source.CTE != nil {
+			q = e.Source.CTE.Query
+		}
+		if q == nil || q.Select == nil || e.Index >= len(q.Select.Results) {
+			return false
+		}
+		e = q.Select.Results[e.Index]
+	}
+	return e.Op == tree.OpColumn
 }
 
 // isSerial reports whether a text is a reference, which is often a serial number. The table

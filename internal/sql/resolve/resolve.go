@@ -83,6 +83,7 @@ func inRelease(
 		arrayCasts: map[*types.Signature]bool{}, watches: newWatches(),
 		subqueries: map[*tree.Query]string{}, outerAggregates: map[*tree.Expr]bool{},
 		references: map[*parse.Expr]reference{}, unread: map[*parse.Body]bool{},
+		files: map[*tree.Source]bool{},
 	}
 	r.env.Budget, r.env.Doubts = &r.budget, new(types.Doubts)
 	r.bindParameters()
@@ -126,12 +127,14 @@ type resolver struct {
 	// ignores a newer column. See newer_columns.go.
 	references   map[*parse.Expr]reference
 	ignoresNewer bool
+	yielded      []yielded
 	// unread has the queries of EXISTS, whose results do not matter.
 	unread map[*parse.Body]bool
 
 	arguments map[*parse.Expr]int // of the parameters
 	declared  []types.Type        // of the arguments; 0 if the settings have none
 	owners    map[*tree.Source]*scope
+	files     map[*tree.Source]bool // true for a source that reads a client's file
 	// outerAggregates has the aggregates that belong to a query around the one they are written in.
 	outerAggregates map[*tree.Expr]bool
 	// made has the signatures that are not on the list, so that equal calls have the same one.

@@ -227,13 +227,10 @@ func (r *resolver) findColumn(columns []*column, name string, at int) (found, ne
 	if ambiguous {
 		r.failAmbiguous(name, at)
 	}
-	switch {
-	case found == nil, found.hidden, newer != nil && !newer.hidden:
-		return found, newer
-	case yielding != nil && found.describesEntry(): // journal.tags equals postings.tags.
-		return found, nil
+	if found != nil && !found.hidden && (newer == nil || newer.hidden) {
+		return found, yielding
 	}
-	return found, yielding
+	return found, newer
 }
 
 func (r *resolver) failAmbiguous(name string, at int) {
