@@ -10,11 +10,12 @@ import (
 	"juno/internal/command/journal"
 )
 
-// StatementLine is a line of a statement by accounting date. A balance has no side or log index.
+// StatementLine is a line of an account statement by accounting date. An opening or closing line
+// has no side and no log index.
 type StatementLine struct {
 	Posting
 	Line    string      // opening, posting or closing
-	Balance juno.Amount // of all the accounts after the line, with the sign of their kind
+	Balance juno.Amount // the sum of all the accounts after this line, with the sign of their kind
 }
 
 const (
@@ -28,13 +29,13 @@ const (
 type datedStatement struct {
 	*Reader
 	root     string
-	accounts []string // root and those below it
-	kind     string   // of the first of them that has one
+	accounts []string // root and its subaccounts; cut short after accountScansMax+1 names
+	kind     string   // the kind of the first of them that has a kind
 	from, to journal.Date
 }
 
-// accountScansMax is up to how many accounts are read one by one. Of more, all postings of the
-// period are read.
+// accountScansMax is the greatest number of accounts whose postings are read account by account.
+// With more accounts, all postings of the period are read and filtered.
 const accountScansMax = 16
 
 func (c *datedStatement) covers(account string) bool {
@@ -42,8 +43,8 @@ func (c *datedStatement) covers(account string) bool {
 	return ok && (rest == "" || strings.HasPrefix(rest, Separator))
 }
 
-// AccountStatement returns the statement of an account and those below it. Either date may be 0.
-// held counts the memory of the lines.
+// AccountStatement returns the statement of the account root and its subaccounts. Either date may
+// be 0, for an open end. held counts the memory of the lines.
 func (r *Reader) AccountStatement(
 	root string, from, to journal.Date, held Buffer,
 ) (_ Cursor[StatementLine], err error) {
@@ -72,7 +73,7 @@ func (r *Reader) AccountStatement(
 	return lines, c.check(ending, closing)
 }
 
-// check compares what the postings lead to with the closing balances.
+// check compares the balances that the postings add up to with the closing balances.
 func (c *datedStatement) check(sums, closing map[string]*juno.Amount) error {
 	// order: sorted below
 	currencies := slices.AppendSeq(slices.Collect(maps.Keys(sums)), maps.Keys(closing))
@@ -88,7 +89,7 @@ func (c *datedStatement) check(sums, closing map[string]*juno.Amount) error {
 
 func (c *datedStatement) findAccounts() error {
 	accounts, err := c.Source.Accounts(AccountScan{
-		NameFrom: c.root, NameTo: c.root + ";", // ; follows the separator
+		NameFrom: c.root, NameTo: c.root + ";", // ";" is the character after Separator
 	})
 	if err != nil {
 		return err
@@ -130,7 +131,8 @@ func (c *datedStatement) sums(date journal.Date) (map[string]*juno.Amount, error
 // lostMemo is the memo of a line that stands for postings whose entries are not held.
 const lostMemo = "sum of postings whose entries are not retained"
 
-// lost returns those lines of the period: the debits and the credits of each date and balance.
+// lost returns the lines that stand for the period's postings whose entries are not held: the sum
+// of the debits and the sum of the credits, for each date and balance.
 func (c *datedStatement) lost() (rows []StatementLine, err error) {
 	sums, err := c.Source.LostAfter(BalanceScan{
 		Keys: Keys{From: c.root, To: c.root + ";"}, Date: DayBefore(c.from),
@@ -164,7 +166,8 @@ func (c *datedStatement) lost() (rows []StatementLine, err error) {
 	}
 }
 
-// eachPosting calls use for the postings of some entries and dates, account by account.
+// eachPosting calls use for the statement's postings in the log entries r and between two dates,
+// account by account.
 func (c *datedStatement) eachPosting(r Range, from, to string, use func(*Posting) error) error {
 	scan := PostingScan{Range: r, DateFrom: from, DateTo: to, ForLines: true}
 	accounts := c.accounts
@@ -186,7 +189,7 @@ func (c *datedStatement) eachPosting(r Range, from, to string, use func(*Posting
 	return nil
 }
 
-// totals appends a balance for each currency.
+// totals appends an opening or closing line for each currency.
 func (c *datedStatement) totals(
 	rows []StatementLine, line string, date journal.Date, sums map[string]*juno.Amount,
 ) []StatementLine {

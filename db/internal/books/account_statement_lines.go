@@ -11,13 +11,15 @@ import (
 	"juno"
 )
 
-// The postings of a statement come in the order of the log, and are shown in that of their dates.
-// If they are many, they are summed first, and then read a few days at a time.
+// The postings of an account statement are read in log order, but shown in order of date. A first
+// pass, the survey, sums them. If they are few, it also keeps them. Otherwise they are read again
+// in parts, a few days at a time, and each part is sorted in memory.
 
 const (
-	// statementPartShare is the part of a statement's memory that lines may take.
+	// statementPartShare divides the memory of the query: the lines may take one such share.
 	statementPartShare = 8
-	// sliceEntries is how many entries of the log the postings of one date are divided by.
+	// sliceEntries is the least number of log entries in a slice. Slices divide the postings of one
+	// date, so that a busy day can be read in several parts.
 	sliceEntries = 256
 	// lineBytes is about what a line takes in a slice that grows, without its texts.
 	lineBytes = 2 * reportRowBytes
@@ -25,14 +27,14 @@ const (
 	heldStepBytes = 64 << 10
 )
 
-// statementPart is the postings from one date and entry to another, both inclusive.
+// statementPart describes the postings from the place first to the place last, both inclusive.
 type statementPart struct {
 	first, last linePlace
-	entries     Range // that have them
-	bytes       int64
+	entries     Range // the log entries that contain those postings
+	bytes       int64 // the memory that their lines will take
 }
 
-// linePlace is a date and a slice of the log.
+// linePlace is a date and the number of a slice of the log. Places are ordered like the lines.
 type linePlace struct {
 	date  string
 	slice juno.Index
@@ -46,15 +48,15 @@ func (p linePlace) compare(other linePlace) int {
 type statementLines struct {
 	*datedStatement
 	running   map[string]*juno.Amount // the stored balances after the last line
-	lostLines []StatementLine         // that are still to come
-	parts     []statementPart         // that are still to be read
+	lostLines []StatementLine         // the lines for lost postings that are still to be returned
+	parts     []statementPart         // the parts that are still to be read
 	lineSurvey
 
-	totalLines []StatementLine
-	lines      []StatementLine // of the current part
-	order      []int32         // of those that are still to come
+	totalLines []StatementLine // the opening or closing lines that are still to be returned
+	lines      []StatementLine // the lines of the current part
+	order      []int32         // the positions in lines that are still to be returned, sorted
 	held       Buffer
-	closed     bool // the closing balances were made
+	closed     bool // whether the closing lines have been produced
 }
 
 func (l *statementLines) placeOf(p *Posting) linePlace {
@@ -67,20 +69,20 @@ func bytesOfLine(p *Posting) int64 {
 
 // lineSurvey is what a first pass has found out about the postings of a statement.
 type lineSurvey struct {
-	ending map[string]*juno.Amount // the balances that they lead to
-	sizes  map[linePlace]int64
-	// slice is how many entries of the log a place has.
+	ending map[string]*juno.Amount // the stored balances after all postings, by currency
+	sizes  map[linePlace]int64     // the memory that the lines of each place take
+	// slice is the number of log entries in a slice.
 	slice juno.Index
 }
 
-// errOtherWay ends a survey that the other kind does better.
+// errOtherWay ends surveyRows or surveySums when the other one is better suited.
 var errOtherWay = errors.New("books: the postings of a statement are surveyed in another way")
 
 func (l *statementLines) partBytesMax() int64 {
 	return l.WorkBytes / statementPartShare
 }
 
-// survey returns the balances that the postings lead to. It keeps the postings if they are few, and
+// survey returns the balances after all postings. It keeps the postings if they are few, and
 // otherwise plans the parts.
 func (l *statementLines) survey() (map[string]*juno.Amount, error) {
 	err := l.surveyRows(l.RowsMin)
@@ -106,6 +108,7 @@ func (l *statementLines) beginSurvey(slice juno.Index) (err error) {
 	return err
 }
 
+// count adds a posting to the ending balance of its currency.
 func (l *statementLines) count(p *Posting) error {
 	if l.ending[p.Currency] == nil {
 		currency := strings.Clone(p.Currency)
@@ -114,7 +117,7 @@ func (l *statementLines) count(p *Posting) error {
 	return addPosting(l.ending[p.Currency], p)
 }
 
-// note counts a posting or a sum whose lines take some bytes.
+// note adds a posting, or a sum of postings, to the survey. bytes is the memory of its lines.
 func (l *statementLines) note(p *Posting, bytes int64) (err error) {
 	place := l.placeOf(p)
 	if l.sizes[place] == 0 {
@@ -124,7 +127,7 @@ func (l *statementLines) note(p *Posting, bytes int64) (err error) {
 	return cmp.Or(err, l.count(p))
 }
 
-// surveyRows reads the postings one by one, unless there are more than a limit.
+// surveyRows reads the postings one by one. It returns errOtherWay if there are more than limit.
 func (l *statementLines) surveyRows(limit int) error {
 	// A slice grows with the log, so that a date has a bounded number of them.
 	if err := l.beginSurvey(max(sliceEntries, l.At/sliceEntries)); err != nil {
@@ -151,9 +154,10 @@ func (l *statementLines) surveyRows(limit int) error {
 	return err
 }
 
-// surveySums has the column executor sum the postings of each date, if those fit into a part.
+// surveySums has the column executor sum the postings of each date. It returns errOtherWay if the
+// executor cannot, or if the lines of one date do not fit into a part.
 func (l *statementLines) surveySums() error {
-	const textBytes = 256 // of a line, generously
+	const textBytes = 256 // a generous estimate for the texts of a line
 	if err := l.beginSurvey(l.At + 1); err != nil {
 		return err
 	}
@@ -183,7 +187,8 @@ func addPosting(sum *juno.Amount, p *Posting) (err error) {
 	return err
 }
 
-// planParts makes the first part small, since many readers want only one page.
+// planParts groups consecutive places into parts. The first part is small, since many readers want
+// only one page.
 func (l *statementLines) planParts() {
 	const firstShare = 16
 	sizes, bytesMax := l.sizes, l.partBytesMax()/firstShare
@@ -202,10 +207,10 @@ func (l *statementLines) planParts() {
 	}
 }
 
-// addLine adds a posting, with which the lines take some bytes.
+// addLine adds a line for a posting. bytes is the memory of all lines, including this one.
 func (l *statementLines) addLine(p *Posting, bytes int64) error {
 	row := StatementLine{Posting: *p, Line: statementPosting}
-	// Copies, which keep no stretch of the log in memory.
+	// The texts are copied, so that they do not keep a buffer of the log in memory.
 	for _, text := range []*string{&row.Account, &row.Currency, &row.Reference, &row.Memo} {
 		*text = strings.Clone(*text)
 	}

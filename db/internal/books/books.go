@@ -5,44 +5,47 @@ import (
 	"juno/internal/command/journal"
 )
 
-// EntryScan narrows journal entries. Zero fields do not narrow.
+// EntryScan selects journal entries, and names the fields that the caller does not need. A field
+// with its zero value selects everything.
 type EntryScan struct {
 	Reference        string
 	Captures         string     // the reference of the pending entry that it captures
-	Reverses         juno.Index // of the entry that it reverses
+	Reverses         juno.Index // the log index of the entry that it reverses
 	DateFrom, DateTo string     // YYYY-MM-DD, both inclusive
 	TagKey, TagValue string
 	// Tagged asks for entries with tags only.
 	Tagged bool
-	// OnlyTags says that nobody reads more than the tags asked for, and who set them when.
+	// OnlyTags is set if the caller reads only the requested tags, and who set them when.
 	OnlyTags bool
-	// Entry is 1 more than the place of the entry in its command.
+	// Entry selects by position in the command: it is that position plus 1.
 	Entry int
-	// NoReversedBy says that nobody reads Entry.ReversedBy and Entry.Refunded.
+	// NoReversedBy is set if the caller reads neither Entry.ReversedBy nor Entry.Refunded.
 	NoReversedBy bool
-	// NoRefunded says that nobody reads Entry.Refunded.
+	// NoRefunded is set if the caller does not read Entry.Refunded.
 	NoRefunded bool
-	// NoTags says that nobody reads Entry.Tags.
+	// NoTags is set if the caller does not read Entry.Tags.
 	NoTags bool
-	// Among, if not nil, has all that is wanted.
+	// Among, if not nil, is a further restriction that every wanted entry satisfies.
 	Among *Among
-	// NoReverses and NoCaptures say that only the reference is read of an entry that another
-	// reverses or captures.
+	// NoReverses is set if the caller reads only the reference of a reversed entry. NoCaptures is
+	// the same for a captured entry.
 	NoReverses, NoCaptures bool
 }
 
-// ChangeScan says what a reader of the history of balances does not need.
+// ChangeScan describes what a reader of the history of balances does not need.
 type ChangeScan struct {
 	Names Keys // other accounts may be left out
-	// NoDetails leaves of an account only its name, currency, balance and version.
+	// With NoDetails, the caller reads only an account's name, currency, balance and version. With
+	// NoBalance, it does not read the balance.
 	NoDetails, NoBalance bool
 	NoEntry              bool // neither the actor nor the commit time is read
 }
 
-// Among is what a range of references or of accounts comes to, where that is little.
+// Among restricts a scan to short lists of log entries or accounts. It is the result of looking up
+// a range of references or of account names that has few members.
 type Among struct {
-	// Entries are log indexes in any order, and Accounts names of which a posting must have one.
-	// Each narrows unless it is nil.
+	// Entries lists log indexes, in any order. Accounts lists names, of which a posting must have
+	// one. A nil list does not restrict the scan.
 	Entries  []juno.Index
 	Accounts []string
 	// Reversed asks only for entries that another reverses.
@@ -51,20 +54,22 @@ type Among struct {
 
 // Entry is one journal entry.
 type Entry struct {
-	LogIndex          juno.Index
-	Entry             uint32 // place in its command, from 0
-	Actor             string
-	Reference         string
-	Date              string // YYYY-MM-DD
-	Memo              string
-	Tags              []journal.Tag
+	LogIndex  juno.Index
+	Entry     uint32 // position in its command, from 0
+	Actor     string
+	Reference string
+	Date      string // YYYY-MM-DD
+	Memo      string
+	Tags      []journal.Tag
+	// The log index and the reference of the entry that this one reverses, and the log index of the
+	// entry that reverses this one. An index of 0 means none.
 	Reverses          juno.Index
 	ReversesReference string
 	ReversedBy        juno.Index
 	CommittedAt       juno.Millis
 
 	Original []journal.Tag // the tags that it was posted with
-	Taggings []Tagging     // of the keys that the verb Tag has set
+	Taggings []Tagging     // one for each key that the verb Tag has set
 	Captures journal.Name  // the pending entry that it settles
 	Refunded *juno.Amount  // what reversals have taken back; nil: unknown
 	// RefundedCurrency is the currency of Refunded.
@@ -72,7 +77,8 @@ type Entry struct {
 
 	Forced        bool
 	ReversesActor string
-	// ReversesEntry is 1 more than the place of the entry that it reverses; 0 for a whole group.
+	// ReversesEntry is the position of the reversed entry in its command, plus 1. It is 0 if a
+	// whole group is reversed.
 	ReversesEntry int
 }
 
@@ -88,7 +94,7 @@ type Reference struct {
 	Actor, Reference     string
 	LogIndex, ReversedBy juno.Index
 	Digest               journal.Digest
-	Postings             []journal.Posting // of its entry; none for a group
+	Postings             []journal.Posting // the postings of its entry; none for a group
 	Date                 journal.Date      // the commit day if it is not stored
 }
 
@@ -99,7 +105,7 @@ type Balance struct {
 	Stored            juno.Amount // credits less debits
 }
 
-// Keys is the texts [From, To) in byte order. An empty To is no bound.
+// Keys is the range of texts [From, To) in byte order. An empty To means no upper bound.
 type Keys struct{ From, To string }
 
 // Only returns the range of one key, or of all keys if that is empty.
@@ -135,23 +141,23 @@ func PrefixEnd(prefix string) string {
 	return ""
 }
 
-// Sums are the debits and the credits of one balance with one date, of entries that were committed
-// before it.
+// Sums holds the total debits and credits that one balance has with one accounting date. It stands
+// for postings whose entries are not held (see Source.LostAfter).
 type Sums struct {
 	journal.BalanceDay
 	journal.Held
 }
 
-// LostTag is what an index can rule out about a tag of the entries that are not held.
+// LostTag is what the tag index can still tell about one tag on the entries that are not held.
 type LostTag struct {
-	MayHave       bool // one of them may have the tag
-	MayBeReversed bool // and a held entry may reverse one of them
+	MayHave       bool // such an entry may have the tag
+	MayBeReversed bool // and a held entry may reverse such an entry
 }
 
 // BalanceScan asks for the balances of a range of accounts at the end of an accounting date.
 type BalanceScan struct {
 	Keys
 	Date journal.Date
-	// NoKind says that nobody reads Balance.Kind.
+	// NoKind is set if the caller does not read Balance.Kind.
 	NoKind bool
 }

@@ -8,6 +8,6 @@ type FieldChange struct {
 	Old, New       string // empty: the field has no value
 	Actor          string
 	LogIndex       juno.Index
-	Step           uint32 // place among the changes of accounts that the command made
+	Step           uint32 // position among the command's changes of accounts
 	CommittedAt    juno.Millis
 }

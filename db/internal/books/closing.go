@@ -9,7 +9,8 @@ import (
 )
 
 // closingEntry is a journal entry that counts as tagged closing, or one that reverses a closing
-// entry. Of the reversal of a whole group, it is the part that takes back one closing entry.
+// entry. If a whole group is reversed, it is only the part of the reversal that takes back one
+// closing entry.
 type closingEntry struct {
 	Position
 	movements []Movement
@@ -21,8 +22,8 @@ type closingEntry struct {
 type closingSearch struct {
 	*reportLedger
 	all     []*closingEntry
-	byIndex map[juno.Index][]*closingEntry // without the parts of groups' reversals
-	// reversals has the entries that reverse a part of each command that was looked up.
+	byIndex map[juno.Index][]*closingEntry // by log index, without the parts of group reversals
+	// reversals caches, by log index, the entries that reverse any part of that command.
 	reversals map[juno.Index][]Entry
 }
 
@@ -32,7 +33,7 @@ type ClosingPosting struct {
 	Movement
 }
 
-// ClosingPostings returns those of a period, in the order of the log.
+// ClosingPostings returns the postings of the closing entries of a period, in log order.
 func (r *Reader) ClosingPostings(p Period) (rows []ClosingPosting, _ error) {
 	if err := r.warnOfInputs(p, Inputs{Closing: p, Kinds: p}); err != nil {
 		return nil, err
@@ -46,8 +47,8 @@ func (r *Reader) ClosingPostings(p Period) (rows []ClosingPosting, _ error) {
 	return rows, err
 }
 
-// Closing returns the postings of closing entries and of their reversals: at least those of a
-// period.
+// Closing returns the postings of the closing entries of a period, and of their reversals. It may
+// return postings with other dates too.
 func (l *reportLedger) Closing(p Period) (all []Movement, _ error) {
 	entries, err := l.closingEntries(p)
 	for _, c := range entries {
@@ -88,12 +89,14 @@ func (l *reportLedger) heldClosing() ([]*closingEntry, error) {
 
 func (s *closingSearch) find() error {
 	err := s.addTagged()
-	for i := 0; i < len(s.all) && err == nil; i++ { // each reversal is appended
+	// the loop also visits the reversals that it appends
+	for i := 0; i < len(s.all) && err == nil; i++ {
 		err = s.addReversals(s.all[i])
 	}
 	inOrder := func(a, b *closingEntry) int { return a.Compare(b.Position) }
 	slices.SortFunc(s.all, inOrder)
-	for _, c := range slices.Backward(s.all) { // what is left of an entry depends on later ones
+	// backwards: what is left of an entry depends on later ones
+	for _, c := range slices.Backward(s.all) {
 		if err == nil {
 			err = s.addGroupReversals(c)
 		}
@@ -102,6 +105,9 @@ func (s *closingSearch) find() error {
 	return err
 }
 
+// addTagged adds the entries that count as closing entries. Source.CountedClosing decides for the
+// entries that it lists. Any other entry counts if it has the tag and was posted as a closing
+// entry.
 func (s *closingSearch) addTagged() error {
 	counted, err := s.Source.CountedClosing()
 	if err != nil {
@@ -139,8 +145,8 @@ func (s *closingSearch) entryAt(at Position) *closingEntry {
 	return nil
 }
 
-// add makes an entry a closing entry, unless it is one. One outside the reader's scope has no
-// movements.
+// add records the entry at a position as a closing entry, unless it is recorded already. An entry
+// that the reader may not see gets no movements.
 func (s *closingSearch) add(at Position) (c *closingEntry, err error) {
 	if c = s.entryAt(at); c != nil {
 		return c, nil
@@ -151,7 +157,8 @@ func (s *closingSearch) add(at Position) (c *closingEntry, err error) {
 	return c, err
 }
 
-// addReversals adds the entries that name a closing entry in a Reverse. They lack its tags.
+// addReversals adds the entries that reverse the closing entry c by name. They do not carry its
+// tags, so addTagged misses them.
 func (s *closingSearch) addReversals(c *closingEntry) error {
 	if err := s.readReversals(c.LogIndex); err != nil {
 		return err
@@ -191,7 +198,7 @@ func (s *closingSearch) readReversals(index juno.Index) error {
 // The other postings of that reversal are ordinary.
 func (s *closingSearch) addGroupReversals(c *closingEntry) error {
 	if c.reversed != nil && c.reversed.LogIndex == c.LogIndex {
-		return nil // it counts in what is left of the entry that it reverses
+		return nil // c counts in what is left of the entry that it reverses
 	}
 	for _, e := range s.reversals[c.LogIndex] {
 		if e.ReversesEntry != 0 || s.entryAt(e.Position()) != nil {
@@ -218,7 +225,8 @@ func (s *closingSearch) addGroupReversals(c *closingEntry) error {
 	return nil
 }
 
-// left adds to sums the movements of an entry and of its reversals before a position.
+// left adds to sums what is left of c before a position: its movements, and the movements of its
+// reversals up to there.
 func (c *closingEntry) left(
 	sums []Movement, before Position,
 ) (_ []Movement, err error) {

@@ -10,9 +10,10 @@ import (
 )
 
 // Only the log has the tags that an entry was posted with. So any entry that is not held may be a
-// closing entry. That matters to a period in which it is dated or reversed.
+// closing entry. This matters to a period in which that entry is dated or reversed.
 
-// checkLostClosing notes that entries are lacking, if the result of a period depends on their tags.
+// checkLostClosing calls Host.Lack if the result of a period may depend on the tags of entries that
+// are not held.
 func (l *reportLedger) checkLostClosing(p Period) error {
 	if l.First <= 1 {
 		return nil
@@ -34,7 +35,7 @@ func (l *reportLedger) checkLostClosing(p Period) error {
 	if !found || err != nil {
 		return err
 	}
-	l.lostClosing.MayHave = false // it is said once for all periods
+	l.lostClosing.MayHave = false // report the lack only once for all periods
 	return l.Host.Lack()
 }
 

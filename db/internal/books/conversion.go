@@ -22,21 +22,21 @@ func isCapital(b Balance) bool { return b.Kind == journal.Equity && !IsConversio
 // ConversionRow is a row of the table conversions.
 type ConversionRow struct {
 	conversion.Row
-	Exchange int    // from 1; 0 unless it is paired
+	Exchange int    // the number of its exchange, from 1; 0 unless it is paired
 	Side     string // D, C or empty
 	Currency string // the reporting currency
 	Value    juno.Amount
 	HasGain  bool
 }
 
-// conversionRows keeps the first error, which is a value that is too large.
+// conversionRows collects rows. It keeps the first error, which means that a value is too large.
 type conversionRows struct {
 	rates *Rates
 	all   []ConversionRow
 	err   error
 }
 
-// add rounds the value of a row and its gain, which may be nil.
+// add appends a row with its value and its gain, both rounded. gain may be nil.
 func (c *conversionRows) add(row ConversionRow, value, gain *big.Rat) {
 	var errValue, errGain error
 	row.Currency, row.HasGain = c.rates.currency, gain != nil
@@ -65,7 +65,8 @@ func (r *Reporter) Exchanges(p Period) ([]ConversionRow, error) {
 	if err != nil {
 		return nil, err
 	}
-	// What the pairs leave of the margin is from the entries that have both sides.
+	// The part of the margin that no pair of sides accounts for comes from entries that have both
+	// sides.
 	rest := new(big.Rat).Set(margin)
 	rows, exchange := conversionRows{rates: r.Rates}, 0
 	for _, s := range r.pairing.all {
@@ -89,8 +90,9 @@ func (r *Reporter) Exchanges(p Period) ([]ConversionRow, error) {
 	return rows.all, rows.err
 }
 
-// UnmarkedConversions returns the other equity accounts whose debits in one currency and credits in
-// another are worth nearly, but not exactly, the same in a period. The reporter must have rates.
+// UnmarkedConversions finds equity accounts that seem to be used as conversion accounts without
+// being named so. In the period, their debits in one currency and their credits in another are
+// worth nearly, but not exactly, the same. The reporter must have rates.
 func (r *Reporter) UnmarkedConversions(p Period) ([]ConversionRow, error) {
 	movements, err := r.movements(p, isCapital)
 	values := map[string]map[string]*big.Rat{} // by account and currency

@@ -12,10 +12,10 @@ import (
 // conversionSearch finds the entries of the conversion accounts, and gives each its role.
 type conversionSearch struct {
 	*reportLedger
-	accounts map[string]bool
-	closing  map[Position]bool
+	accounts map[string]bool   // the conversion accounts
+	closing  map[Position]bool // the closing entries
 	all      []Conversion
-	places   map[conversionKey][]int // in all
+	places   map[conversionKey][]int // the positions in all of the movements with each key
 
 	// The entry that is being read, its postings to conversion accounts, and its other accounts.
 	entry  Position
@@ -29,7 +29,8 @@ type conversionKey struct {
 	role              ConversionRole
 }
 
-// conversionGapMax is how many log entries between two conversions are read, to save a scan.
+// conversionGapMax is the longest gap between two conversions, in log entries, that is read through
+// rather than skipped with a new scan.
 const conversionGapMax = 16
 
 // Conversions returns the movements of the conversion accounts from the first held entry to the
@@ -114,7 +115,9 @@ func (s *conversionSearch) addPosting(p *Posting) error {
 	return err
 }
 
-// endEntry adds the entry that was read. The memory grows with the days, and not with the entries.
+// endEntry adds the movements of the entry that was read. They are summed by account, currency,
+// date and role, so the memory grows with the days and not with the entries. Only up to SidesMax
+// single sides per key are kept apart, so that they can be paired.
 func (s *conversionSearch) endEntry() error {
 	role, err := s.role()
 	for i := 0; i < len(s.own) && err == nil; i++ {
@@ -133,6 +136,7 @@ func (s *conversionSearch) endEntry() error {
 	return err
 }
 
+// role returns the role of the entry that was read.
 func (s *conversionSearch) role() (ConversionRole, error) {
 	differs := func(m Movement) bool { return m.Currency != s.own[0].Currency }
 	if s.closing[s.entry] {

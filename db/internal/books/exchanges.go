@@ -9,9 +9,10 @@ import (
 	"juno/internal/command/journal"
 )
 
-// The two sides of an exchange are separate entries if the money takes some days, or if each comes
-// from the statement of its own account. The gain or loss is known only with the second side. Until
-// then the first keeps its value on the conversion account, as any posting to equity does.
+// An exchange has two sides: one currency leaves, and another arrives. The sides are separate
+// journal entries if the money takes some days, or if each comes from the statement of its own
+// account. The gain or loss is known only with the second side. Until then the first side is open,
+// and keeps its value on the conversion account, as any posting to equity does.
 
 // ConversionRole says how an entry posts to the conversion accounts.
 type ConversionRole int
@@ -37,9 +38,9 @@ type Conversion struct {
 // side is one side of an exchange.
 type side struct {
 	Movement
-	value   *big.Rat
-	settled journal.Date // the day of the other side, or 0
-	// The side that completes an exchange has the earlier ones.
+	value   *big.Rat     // in the reporting currency, at the rate of its day
+	settled journal.Date // the day on which its exchange was completed, or 0
+	// completes is set on the side that completes an exchange. earlier then lists the other sides.
 	completes bool
 	earlier   []*side
 }
@@ -52,17 +53,21 @@ func (s *side) isOpenOn(day journal.Date) bool {
 // results of successive periods add up.
 type pairing struct {
 	all, open []*side
-	// transit is the value of the open sides, and margin that of all other conversions.
+	// transit is the total value of the open sides, and margin is the total value of all other
+	// conversions.
 	transit, margin big.Rat
-	// Accounts that have only ever had one currency may have their names for another reason.
+	// exchanges is set once a second currency has appeared. Until then, sides are not paired by
+	// similar value: accounts that have only ever had one currency may be named like conversion
+	// accounts for another reason.
 	firstCurrency string
 	exchanges     bool
 }
 
-// SidesMax is how many open sides a new one is compared with, and how many a ledger must keep apart
-// for each day and balance.
+// SidesMax is how many of the latest open sides a new side is compared with. It is also how many
+// sides are kept apart for each day and balance.
 const SidesMax = 16
 
+// add takes the next conversion in order of date, with its value in the reporting currency.
 func (p *pairing) add(c Conversion, value *big.Rat) {
 	p.firstCurrency = cmp.Or(p.firstCurrency, c.Currency)
 	p.exchanges = p.exchanges || c.Currency != p.firstCurrency
@@ -89,7 +94,8 @@ func (p *pairing) add(c Conversion, value *big.Rat) {
 	p.margin.Add(&p.margin, value)
 }
 
-// otherSides returns the successive open sides that cancel a new one best, or an empty range.
+// otherSides returns the range of p.open whose sides together cancel the new side s best, or an
+// empty range if none does.
 func (p *pairing) otherSides(s *side) (from, to int) {
 	if gap(&p.transit, s.value).Sign() == 0 {
 		return 0, len(p.open)
@@ -99,7 +105,7 @@ func (p *pairing) otherSides(s *side) (from, to int) {
 	first := max(len(p.open)-SidesMax, 0)
 	for i := first; i < len(p.open); i++ {
 		if other := p.open[i]; other.Currency == s.Currency && other.Stored.Equal(s.Stored.Neg()) {
-			return i, i + 1 // returned or reversed
+			return i, i + 1 // the same amount was returned or reversed
 		}
 	}
 	for i := first; p.exchanges && i < len(p.open); i++ {
@@ -117,7 +123,8 @@ func (p *pairing) otherSides(s *side) (from, to int) {
 	return from, to
 }
 
-// isMargin reports whether a rest is below 5 % of an exchange. A larger one may still arrive.
+// isMargin reports whether a remainder is below 5 % of the exchanged value, and so counts as the
+// exchange's gain or loss. A larger remainder may be money that is still to arrive.
 func isMargin(rest, exchanged *big.Rat) bool {
 	return new(big.Rat).Mul(rest, big.NewRat(20, 1)).Cmp(exchanged) < 0
 }
@@ -137,7 +144,8 @@ func (r *Reporter) sides() ([]*side, error) {
 		}
 		r.pairing, r.margins = new(pairing), map[Period]*big.Rat{}
 		for _, c := range all {
-			// An income statement needs no prices for the years before it.
+			// A conversion without a price is left out, because an income statement needs no prices
+			// for the years before it.
 			value, err := r.Rates.value(c.Stored.Rat(), c.Currency, c.Date)
 			if err == nil && value.Sign() != 0 {
 				r.pairing.add(c, value)
@@ -179,7 +187,7 @@ func (r *Reporter) Margin(p Period) (juno.Amount, error) {
 	return r.Rates.round(gain)
 }
 
-// margin is Margin without rounding. The caller does not change the result.
+// margin is Margin without rounding. The result is cached, so the caller must not modify it.
 func (r *Reporter) margin(p Period) (*big.Rat, error) {
 	if gain := r.margins[p]; gain != nil {
 		return gain, nil

@@ -6,8 +6,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// BalanceSheet is Reporter.BalanceSheet with its warnings. The start of the year may be 0, and the
-// rates nil.
+// BalanceSheet returns the balance sheet at the end of date, and gives its warnings to the host.
+// start is the first day of the fiscal year, or 0. rates may be nil. See [Reporter.BalanceSheet].
 func (r *Reader) BalanceSheet(start, date journal.Date, rates *Rates) ([]Line, error) {
 	reporter := r.reporter(Period{To: date}, rates)
 	if start == 0 && rates != nil {
@@ -26,7 +26,8 @@ func (r *Reader) BalanceSheet(start, date journal.Date, rates *Rates) ([]Line, e
 	return reporter.BalanceSheet(year)
 }
 
-// IncomeStatement is Reporter.IncomeStatement with its warnings. The rates may be nil.
+// IncomeStatement returns the income statement of a period, and gives its warnings to the host.
+// rates may be nil. See [Reporter.IncomeStatement].
 func (r *Reader) IncomeStatement(p Period, rates *Rates) ([]Line, error) {
 	reporter := r.reporter(p, rates)
 	if err := r.warnOfColumns(reporter, []Column{{Period: p}}, false); err != nil {
@@ -39,7 +40,8 @@ func (r *Reader) IncomeStatement(p Period, rates *Rates) ([]Line, error) {
 // sides.
 func (r *Reader) ConversionRows(p Period, rates *Rates) ([]ConversionRow, error) {
 	reporter := r.reporter(p, rates)
-	// The statement fails for a missing price, whereas the pairing leaves the side out.
+	// Compute the income statement only for its error: it fails for a missing price, whereas the
+	// pairing would silently leave that side out.
 	if _, err := reporter.IncomeStatement(p); err != nil {
 		return nil, err
 	}

@@ -10,7 +10,7 @@ type PeriodLine struct {
 	Column *Column
 }
 
-// Divide is Period.Divide, and takes memory for the columns.
+// Divide calls Period.Divide, and counts the memory of the columns.
 func (r *Reader) Divide(p Period, unit string) ([]Column, error) {
 	columns := p.Divide(unit)
 	if len(columns) == 0 {
@@ -19,8 +19,8 @@ func (r *Reader) Divide(p Period, unit string) ([]Column, error) {
 	return columns, r.keep(len(columns) * reportRowBytes / 4)
 }
 
-// ByPeriods returns the balance sheet at the end of each column, or else the income statement of
-// each. The rates may be nil.
+// ByPeriods returns the balance sheet at the end of each column if sheet is set, and otherwise the
+// income statement of each column. rates may be nil.
 func (r *Reader) ByPeriods(
 	columns []Column, sheet bool, rates *Rates,
 ) (_ Cursor[PeriodLine], err error) {
@@ -38,14 +38,15 @@ func (r *Reader) ByPeriods(
 	return &periodLines{Reader: r, reporter: reporter, sheet: sheet, left: columns}, err
 }
 
-// periodLines computes as many periods at a time as a part of the statement's memory holds.
+// periodLines is the cursor of ByPeriods. It computes as many periods at a time as fit in a share
+// of the query's memory.
 type periodLines struct {
 	*Reader
 	reporter *Reporter
 	sheet    bool
-	left     []Column
-	rows     []PeriodLine
-	rowBytes int64
+	left     []Column     // the columns that are not computed yet
+	rows     []PeriodLine // the computed rows that are not returned yet
+	rowBytes int64        // the memory counted for the computed rows
 }
 
 // Next implements Cursor.

@@ -29,14 +29,15 @@ func (r ImportRun) UndoneBy() juno.Index {
 	return 0
 }
 
-// ImportRuns joins records to imports. An id belongs to its signer, as a reference does.
+// ImportRuns groups records into imports, by id and signer. An id belongs to its signer, as a
+// reference does.
 func ImportRuns(records Cursor[ImportRecord]) Cursor[ImportRun] {
 	return &importRuns{Cursor: records}
 }
 
 type importRuns struct {
 	Cursor[ImportRecord]
-	ready, ahead []ImportRecord // the records of one id, and of the next one
+	ready, ahead []ImportRecord // the records of the current id, and those read of the next id
 }
 
 // Next implements Cursor.

@@ -8,22 +8,23 @@ import (
 	"juno/internal/command/journal"
 )
 
-// reportLedger is what the financial statements of one report are computed from. It reads nothing
-// twice, unless it is told to forget. Callers do not change what it returns.
+// reportLedger supplies the data for the financial statements of one report, and caches it, so that
+// nothing is read twice unless forget is called. Callers must not modify what it returns.
 type reportLedger struct {
 	*Reader
 	currency string // the reporting currency
-	span     Period // of all postings that the report may ask for
+	span     Period // covers all postings that the report may ask for
 
 	byDate      map[balancesKey][]Balance
 	byDateBytes int64
 	kinds       map[string]journal.Kind
-	foreign     *[]Movement       // nil until they are read
-	closing     *[]*closingEntry  // likewise
-	lostClosing *LostTag          // likewise
-	exchanging  *exchangeAccounts // likewise
-	series      *resultSeries     // may be nil
-	doubted     []*closingEntry   // that a warning names
+	// The next four fields are nil until their first use.
+	foreign     *[]Movement
+	closing     *[]*closingEntry
+	lostClosing *LostTag
+	exchanging  *exchangeAccounts
+	series      *resultSeries   // set by readSeries; may be nil
+	doubted     []*closingEntry // the closing entries that a warning has named
 }
 
 type balancesKey struct {
@@ -38,7 +39,7 @@ func (r *Reader) ledger(span Period) *reportLedger {
 	}
 }
 
-// reporter returns the reporter of some days. Without rates it converts nothing.
+// reporter returns a reporter for the days of span. If rates is nil, it converts nothing.
 func (r *Reader) reporter(span Period, rates *Rates) *Reporter {
 	l := r.ledger(span)
 	if rates != nil {
@@ -47,12 +48,13 @@ func (r *Reader) reporter(span Period, rates *Rates) *Reporter {
 	return &Reporter{ledger: l, Rates: rates}
 }
 
-// Balances returns those that are not zero at the end of a date, and none for the date 0.
+// Balances returns the balances that are not zero at the end of a date, and none for the date 0.
 func (l *reportLedger) Balances(date journal.Date) ([]Balance, error) {
 	return l.remembered(balancesKey{date, false}, anyKind)
 }
 
-// Results is Balances of the accounts of income and expenses, which are far fewer.
+// Results is like Balances, but returns only the accounts of income and expenses, which are far
+// fewer.
 func (l *reportLedger) Results(date journal.Date) (results []Balance, _ error) {
 	if l.series != nil && slices.Contains(l.series.ends, date) {
 		return l.series.at(date)
@@ -83,7 +85,7 @@ func (l *reportLedger) remembered(
 	return l.byDate[key], nil
 }
 
-// forget gives back the memory of the balances.
+// forget drops the cached balances, and releases their memory.
 func (l *reportLedger) forget() {
 	clear(l.byDate)
 	l.giveBack(l.byDateBytes)
@@ -112,7 +114,7 @@ func (l *reportLedger) movement(p *Posting) (Movement, error) {
 }
 
 func movementOf(p *Posting, kind journal.Kind) (m Movement, err error) {
-	// Copies, which keep no part of the log in memory.
+	// The texts are copied, so that they do not keep a buffer of the log in memory.
 	m.Account, m.Currency, m.Stored = strings.Clone(p.Account), strings.Clone(p.Currency), p.Amount
 	if p.Side == 'D' {
 		m.Stored = m.Stored.Neg()
@@ -122,8 +124,9 @@ func movementOf(p *Posting, kind journal.Kind) (m Movement, err error) {
 	return m, err
 }
 
-// eachPosting calls use for the postings of the span to some accounts; "" stands for all. Sums come
-// in place of the postings whose entries are not held, whatever their accounts.
+// eachPosting calls use for the span's postings to the given accounts; the name "" stands for all
+// accounts. Postings whose entries are not held are replaced by their sums, which come for all
+// accounts.
 func (l *reportLedger) eachPosting(accounts []string, use func(*Posting) error) error {
 	if err := l.eachLost(use); err != nil {
 		return err
@@ -131,7 +134,8 @@ func (l *reportLedger) eachPosting(accounts []string, use func(*Posting) error) 
 	return l.eachHeld(accounts, use)
 }
 
-// eachSum is eachPosting of all accounts for a reader that only adds up each side of each balance.
+// eachSum is like eachPosting for all accounts, but may pass sums in place of postings. It suits a
+// caller that only adds up each side of each balance.
 func (l *reportLedger) eachSum(use func(*Posting) error) error {
 	if err := l.eachLost(use); err != nil {
 		return err
@@ -217,7 +221,8 @@ func (l *reportLedger) readForeign() (all []Movement, _ error) {
 
 // exchangeAccounts are the accounts whose postings a converted report reads.
 type exchangeAccounts struct {
-	// foreign have had postings in other currencies. One empty name stands for many.
+	// foreign lists the accounts that have had postings in other currencies. If there are more than
+	// accountScansMax, it is the single name "", which stands for all accounts.
 	foreign    []string
 	conversion map[string]bool
 }

@@ -19,19 +19,21 @@ type OpenItem struct {
 	Open juno.Amount // debits less credits that the bank lacks
 }
 
-// clearing reads the ledger for an imports.Book of each currency of an account.
+// clearing computes open_items. It reads the ledger into one imports.Book for each currency of a
+// bank account.
 type clearing struct {
 	*Reader
 	account   string
 	date      journal.Date
-	byCode    map[string]*imports.Book
-	present   map[string]juno.Amount
-	batches   []importBatch // in log order
+	byCode    map[string]*imports.Book // by currency
+	present   map[string]juno.Amount   // the current balance in each currency, debits less credits
+	batches   []importBatch            // in log order
 	reversals imports.Reversals
 	rows      []OpenItem
 }
 
-// importBatch is a range of the log that an import wrote, after its record.
+// importBatch describes the log entries that an import wrote: those after its record at the index
+// record, up to last.
 type importBatch struct {
 	record, last juno.Index
 	signer       string
@@ -102,6 +104,7 @@ func (c *clearing) readImports() error {
 	return err
 }
 
+// originOf returns the import that wrote a posting, or the zero Origin if none did.
 func (c *clearing) originOf(p *Posting) imports.Origin {
 	n := sort.Search(len(c.batches), func(i int) bool { return c.batches[i].record >= p.LogIndex })
 	if n == 0 || c.batches[n-1].last < p.LogIndex || c.batches[n-1].signer != p.Actor {
@@ -149,7 +152,8 @@ func (c *clearing) readReversals() error {
 
 // settle adds the open items of a book to the rows.
 func (c *clearing) settle(b *imports.Book) error {
-	if c.First > 1 { // an item stays open without a time limit
+	// An item stays open without a time limit, so any entry that is not held could be one.
+	if c.First > 1 {
 		if err := c.Host.Lack(); err != nil {
 			return err
 		}
@@ -178,7 +182,8 @@ func (c *clearing) settle(b *imports.Book) error {
 	return b.Err
 }
 
-// eachItem joins the postings of each entry to a balance.
+// eachItem calls use once for each journal entry that posts to the book's balance, with the net
+// amount of its postings there.
 func (c *clearing) eachItem(b *imports.Book, use func(*imports.Item, imports.Origin) error) error {
 	var it *imports.Item
 	var origin imports.Origin

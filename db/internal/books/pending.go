@@ -10,20 +10,20 @@ import (
 // PendingScan asks for the pending entries of a range of references.
 type PendingScan struct {
 	Keys
-	// NoTags says that nobody reads Pending.Tags.
+	// NoTags is set if the caller does not read Pending.Tags.
 	NoTags bool
-	// Only the entries with a posting to Account are wanted, unless it is empty, and with Open only
-	// those that have not ended. A scan may return others too.
+	// If Account is not empty, only entries with a posting to it are wanted. If Open is set, only
+	// entries that have not ended are wanted. A scan may return other entries too.
 	Account string
 	Open    bool
-	// Placed has the log entries that placed the wanted ones, unless it is zero.
+	// Placed, unless it is zero, is the range of log entries that placed the wanted entries.
 	Placed Range
 	// Page, if not nil, allows another order.
 	Page *PendingPage
 }
 
-// PendingPage allows a scan to return the entries in the order of the log, and to end between two
-// log entries once Enough reports true. Those of one log entry keep their order.
+// PendingPage allows a scan to return the pending entries in log order, and to stop between two log
+// entries once Enough reports true. Pending entries of the same log entry keep their order.
 type PendingPage struct {
 	Descending bool
 	Enough     func() bool
@@ -53,8 +53,9 @@ func (p *Pending) Posting(i int) PendingPosting {
 	return l
 }
 
-// Payment returns the only debit and the only credit of an entry. Where it has several, that
-// posting has no account. Under rules version 4, as released, neither has one then.
+// Payment returns the only debit and the only credit of an entry. If a side has several postings,
+// the result for that side has no account. Under rules version 4, as released, neither result has
+// an account then.
 func (p *Pending) Payment() (debit, credit PendingPosting) {
 	if p.Rules < juno.RulesHold && len(p.Postings) != 2 {
 		return debit, credit
@@ -79,7 +80,7 @@ func (p *Pending) Hide(i int) {
 // PendingChange is what one statement did to one side of an account in a pending entry.
 type PendingChange struct {
 	LogIndex, Placed juno.Index
-	Entry            uint32 // place of the statement in its command
+	Entry            uint32 // position of the statement in its command
 	CommittedAt      juno.Millis
 	Event            string // placed, adjusted, captured, voided, expired or failed
 	journal.Name
@@ -87,7 +88,8 @@ type PendingChange struct {
 	Scheduled bool
 	Code      juno.Code // of the event failed
 
-	// State, Expires and Amount are as after the statement. Captured and Released are its own.
+	// State, Expires and Amount are the values after the statement. Captured and Released are the
+	// amounts that this statement captured and released.
 	State   journal.State
 	Expires juno.Millis
 	PendingPosting

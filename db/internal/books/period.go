@@ -7,7 +7,7 @@ import (
 	"juno/internal/command/journal"
 )
 
-// LastDate is the end of a period that has none.
+// LastDate is the end of a period that has no end.
 const LastDate journal.Date = 9999_12_31
 
 // DateText returns a date as YYYY-MM-DD, and "" for 0.
@@ -40,7 +40,7 @@ func DayBefore(day journal.Date) journal.Date {
 	return 0
 }
 
-// YearTo returns the calendar year as far as a day.
+// YearTo returns the period from 1 January of a day's year to that day.
 func YearTo(day journal.Date) Period { return Period{day/1_00_00*1_00_00 + 1_01, day} }
 
 // Column is a period with its heading.
@@ -49,12 +49,12 @@ type Column struct {
 	Name string
 }
 
-// Units lists what Divide takes.
+// Units lists the units that Divide accepts, for error messages.
 const Units = "'month', 'quarter', 'year' or 'prior year'"
 
-// Divide returns the calendar months, quarters or years of a period, of which the first and the
-// last may be cut short; or the same days of the prior year, and the period. Of another unit it
-// returns none.
+// Divide splits a period into calendar months, quarters or years, of which the first and the last
+// may be cut short. For the unit "prior year" it returns the same days of the year before, and then
+// the period itself. For an unknown unit it returns nothing.
 func (p Period) Divide(unit string) (all []Column) {
 	if unit == "prior year" {
 		if prior := (Period{yearBefore(p.From), yearBefore(p.To)}); prior.From.Valid() {

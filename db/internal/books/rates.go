@@ -13,7 +13,8 @@ import (
 type Rates struct {
 	currency string
 	unit     *big.Int // 10 to the power of its decimal places
-	// By the other currency, in order of date.
+	// The prices by the other currency, in order of date. direct prices are quoted in the reporting
+	// currency, and inverse prices are prices of the reporting currency.
 	direct, inverse map[string][]journal.Price
 }
 
@@ -28,8 +29,8 @@ func NewRates(currency string, places int) *Rates {
 // Currency returns the reporting currency.
 func (r *Rates) Currency() string { return r.currency }
 
-// Add reports whether a price names the reporting currency, and then keeps it. Those of one pair
-// come in order of date.
+// Add keeps a price if it involves the reporting currency, and reports whether it does. The prices
+// of one pair must be added in order of date.
 func (r *Rates) Add(p journal.Price) bool {
 	switch r.currency {
 	case p.Quote:
@@ -53,8 +54,9 @@ func (e *MissingRateError) Error() string {
 	return fmt.Sprintf("no price of %s in %s on or before %s", e.Currency, e.Quote, e.Date)
 }
 
-// value returns what an amount is worth on a day, exactly. The latest price counts in whichever
-// direction it is quoted; of two on one day, that in the reporting currency.
+// value returns the exact value of an amount on a day. It uses the latest price, in whichever
+// direction that is quoted. If both directions have a price on that same day, it uses the one
+// quoted in the reporting currency.
 func (r *Rates) value(amount *big.Rat, currency string, day journal.Date) (*big.Rat, error) {
 	if currency == r.currency || amount.Sign() == 0 {
 		return amount, nil

@@ -17,20 +17,22 @@ type Reader struct {
 	// First is the first log entry that is held, and At the last one that the source shows.
 	First, At juno.Index
 	Limited   bool // the source shows only some accounts
-	NoKind    bool // nobody reads what depends on the kind of an account in a list of balances
-	// BytesMax is the memory of the whole query, and WorkBytes what it may sort in.
+	NoKind    bool // the query reads no column of balances that depends on an account's kind
+	// BytesMax is the memory limit of the whole query, and WorkBytes is the memory that it may use
+	// for sorting.
 	BytesMax, WorkBytes int64
-	// Source.EachTurnover pays off in a log of EntriesMin entries, and above RowsMin postings.
+	// Source.EachTurnover pays off only if the log has at least EntriesMin entries, and for more
+	// than RowsMin postings.
 	EntriesMin juno.Index
 	RowsMin    int
 
-	taken int64 // bytes of the host
+	taken int64 // bytes taken from the host
 }
 
 // Release gives back the memory of the report, after its rows are read.
 func (r *Reader) Release() { r.giveBack(r.taken) }
 
-// keep accounts for a row with some bytes of text.
+// keep counts the memory of one row with the given bytes of text.
 func (r *Reader) keep(text int) error {
 	n := int64(reportRowBytes + text)
 	err := r.Host.Take(n)
@@ -40,8 +42,8 @@ func (r *Reader) keep(text int) error {
 	return err
 }
 
-// balances returns the balances at the end of a date, none for the date 0. Each may make lines for
-// its parents, too.
+// balances returns the balances at the end of a date of the accounts with a prefix, and none for
+// the date 0. The memory counted includes the lines that a report may add for their parents.
 func (r *Reader) balances(date journal.Date, prefix string) (all []Balance, err error) {
 	return r.readBalances(BalanceScan{
 		Date: date, Keys: Keys{From: prefix, To: PrefixEnd(prefix)},

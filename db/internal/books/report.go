@@ -41,13 +41,14 @@ const (
 	kindExchange
 )
 
-// report collects lines. It keeps the first error, which is a sum that is too large.
+// report collects lines. It keeps the first error, such as a sum that is too large.
 type report struct {
 	balances []Balance
 	lines    []Line
 	err      error
 }
 
+// place identifies a balance.
 type place struct{ account, currency string }
 
 func (r *report) add(sum *juno.Amount, a juno.Amount) {
@@ -125,8 +126,9 @@ func compareLines(a, b *Line) int {
 	return strings.Compare(a.Currency, b.Currency)
 }
 
-// sum appends, for each currency in which they have a balance, the credits less the debits of all
-// accounts of some kinds. If own is set no other line shows these accounts.
+// sum appends a line for each currency in which the accounts of the given kinds have a balance,
+// with their credits less debits. own is set if no other line shows these accounts, so that the
+// line has an amount of its own.
 func (r *report) sum(section string, own bool, kinds ...journal.Kind) {
 	sums := make(map[string]juno.Amount)
 	for _, b := range r.balances {

@@ -28,13 +28,13 @@ type Reporter struct {
 	Rates  *Rates // nil: each currency has its own lines
 
 	pairing *pairing            // nil until the conversions are read
-	margins map[Period]*big.Rat // likewise
+	margins map[Period]*big.Rat // caches margin; created with pairing
 }
 
-// BalanceSheet returns assets, liabilities, equity, retained earnings (income less expenses),
-// accounts without a kind, and the sum of all but the assets, which equals the assets. It is of the
-// end of a part of a year. If that has a beginning, which it must with rates, its result has a line
-// apart from the retained earnings.
+// BalanceSheet returns the balance sheet at the end of year.To. Its sections are assets,
+// liabilities, equity, retained earnings (income less expenses), accounts without a kind, and the
+// sum of all but the assets, which equals the assets. If year.From is not 0, the result of that
+// period is shown apart from the retained earnings. With rates, year.From must not be 0.
 func (r *Reporter) BalanceSheet(year Period) ([]Line, error) {
 	balances := r.sheet
 	if r.Rates != nil {
@@ -108,7 +108,8 @@ func changes(p Period, balances func(journal.Date) ([]Balance, error)) ([]Balanc
 	return all, err
 }
 
-// reopened returns the opposite of what the closing entries of a period did to some accounts.
+// reopened returns the negated movements of a period's closing entries on the accounts that of
+// selects. Adding them undoes the closing.
 func (r *Reporter) reopened(p Period, of func(Balance) bool) (all []Movement, _ error) {
 	closing, err := r.ledger.Closing(p)
 	for _, m := range closing {

@@ -17,7 +17,7 @@ type Close struct {
 	Rules   uint8      // the rules version at that entry, or where that history begins
 }
 
-// Closes are in the order of the log, which is also that of their dates.
+// Closes lists closes in log order, which is also the order of their dates.
 type Closes []Close
 
 // Of returns the close that fixed the figures of a period: the first one that covers its last day,
@@ -38,7 +38,7 @@ type Position struct {
 	Entry    uint32 // place in its command, from 0
 }
 
-// Position returns that of the entry.
+// Position returns the position of the entry.
 func (e *Entry) Position() Position { return Position{e.LogIndex, e.Entry} }
 
 // Compare orders positions as in the log.
@@ -57,22 +57,22 @@ const (
 type Restatement struct {
 	Subject
 	Old, New    string // empty: none
-	Days        Period // the closed days that it concerns
-	Close       Close  // the newest one before it
+	Days        Period // the closed days that it affects
+	Close       Close  // the newest close before it
 	LogIndex    juno.Index
-	Step        uint32 // place among the restatements of the command
+	Step        uint32 // position among the restatements of the command
 	Actor       string
 	CommittedAt juno.Millis
-	// Uncertain says that only entries which are not retained could confirm the row.
+	// Uncertain is set if only entries that are not held could confirm the restatement.
 	Uncertain bool
 }
 
 // Subject is the value that a restatement changes.
 type Subject struct {
-	Change string
+	Change string       // ChangeClosing, ChangeKind or ChangePrice
 	Name   string       // a reference, an account, or a pair such as USD/EUR
-	Date   journal.Date // of a price
-	Tagged Position     // of a closing entry
+	Date   journal.Date // the date of a price
+	Tagged Position     // the position of a closing entry
 }
 
 // String describes the subject for a message.
@@ -90,17 +90,19 @@ func (s Subject) String() string {
 type Inputs struct {
 	// Closing has the days whose closing entries the report leaves out.
 	Closing Period
-	// Prices has the days whose rates it uses, from or to Currency; empty stands for any.
+	// Prices has the days whose rates the report uses, from or to Currency. An empty Currency
+	// stands for any.
 	Prices   Period
 	Currency string
-	// Kinds has the days whose postings to Accounts it classifies.
+	// Kinds has the days whose postings to Accounts the report classifies by kind of account.
 	Kinds    Period
 	Accounts Keys
-	// OnlyResults says that it shows only income and expenses.
+	// OnlyResults is set if the report shows only income and expenses.
 	OnlyResults bool
 }
 
-// Through extends the inputs to the end of those of a later period of the same report.
+// Through returns in with each period extended to its end in last, the inputs of a later period of
+// the same report.
 func (in Inputs) Through(last Inputs) Inputs {
 	in.Closing.To, in.Prices.To, in.Kinds.To = last.Closing.To, last.Prices.To, last.Kinds.To
 	return in
@@ -120,8 +122,8 @@ func (in Inputs) has(r *Restatement) bool {
 	return in.Closing.Overlaps(r.Days)
 }
 
-// ChangedSince returns the restatements of the inputs after a close, except for subjects that have
-// their closed value again. The restatements are in the order of the log.
+// ChangedSince returns the restatements that changed the inputs after the close c. It leaves out
+// subjects that have returned to the value they had at the close. all must be in log order.
 func (in Inputs) ChangedSince(c Close, all []Restatement) (changes []Restatement) {
 	closed, now := map[Subject]string{}, map[Subject]string{}
 	for _, r := range all {
@@ -152,7 +154,7 @@ func IncomeInputs(p Period, currency string) Inputs {
 	}
 }
 
-// SheetInputs is IncomeInputs for Reporter.BalanceSheet.
+// SheetInputs returns the inputs of Reporter.BalanceSheet. currency is empty without conversion.
 func SheetInputs(year Period, currency string) Inputs {
 	in := Inputs{Kinds: Period{To: year.To}, Currency: currency}
 	if year.From != 0 {

@@ -9,26 +9,31 @@ import (
 	"juno/internal/command/journal"
 )
 
-// In books that were entered after their dates, a dated balance sums all earlier postings. The
-// result of a period is then taken from its own postings, so it costs the same at any age.
+// If the entries were recorded after their accounting dates, computing a balance at a date means
+// summing all earlier postings. The result of a period is then computed from the period's own
+// postings instead, so that its cost does not grow with the age of the ledger.
 
-// resultChanges returns amounts that add up to the change of each balance of income and expenses
-// in a period. They have each currency in which such a balance is not zero at either end.
+// resultChanges returns amounts that add up to the change of each balance of income and expenses in
+// a period. The amounts include each currency in which such a balance is not zero at either end of
+// the period.
 func (l *reportLedger) resultChanges(p Period) ([]Balance, error) {
 	_, known := l.byDate[balancesKey{p.To, false}]
 	if !known && l.series == nil && l.First <= 1 && l.Source.PrefersTurnovers(p) {
 		before := l.taken
 		all, ok, err := l.resultTurnovers(p)
 		l.giveBack(l.taken - before)
-		if ok && err == nil { // the balances meet an error again, unless only a turnover overflows
+		// After an error, fall back to the balances. They meet the same error again, unless it was
+		// only a turnover that overflowed.
+		if ok && err == nil {
 			return all, nil
 		}
 	}
 	return changes(p, l.Results)
 }
 
-// resultTurnovers is resultChanges from the postings of the period. It requires that all entries
-// are held. It gives up if the accounts take much memory.
+// resultTurnovers computes resultChanges from the postings of the period. It requires that all
+// entries are held. ok is false if it gave up, for example because the accounts take too much
+// memory.
 func (l *reportLedger) resultTurnovers(p Period) (all []Balance, ok bool, _ error) {
 	kinds, ok, err := l.resultKinds(l.fitting())
 	if !ok || err != nil {
@@ -59,8 +64,9 @@ func (l *reportLedger) resultTurnovers(p Period) (all []Balance, ok bool, _ erro
 	return append(all, idle...), true, err
 }
 
-// idleResults returns a zero for each balance of some accounts in a currency that a period has not
-// changed, because a statement shows a result of zero there. Only those need a dated balance.
+// idleResults finds the currencies in which the period changed no balance of income or expenses,
+// and returns a zero for each such balance in them, because an income statement shows a result of
+// zero there. Only these currencies need a balance by date.
 func (l *reportLedger) idleResults(
 	p Period, kinds map[string]journal.Kind, changed map[string]bool,
 ) (zeros []Balance, _ error) {

@@ -9,12 +9,12 @@ import (
 	"juno/internal/command/journal"
 )
 
-// resultSeries has the balances of income and expenses at the end of consecutive periods. One pass
-// over the postings gives all of them, where each date by itself would take one.
+// resultSeries has the balances of income and expenses at the ends of consecutive periods. One pass
+// over the postings gives all of them, whereas each date by itself would take a pass.
 type resultSeries struct {
-	ends     []journal.Date
-	balances []Balance  // before the first period
-	changes  []Movement // dated at the end of their period
+	ends     []journal.Date // the dates for which at can answer
+	balances []Balance      // before the first period
+	changes  []Movement     // dated at the end of their period
 }
 
 // at returns the balances that are not zero at the end of a period, in order.
@@ -67,14 +67,15 @@ func (l *reportLedger) readSeries(periods []Column) error {
 	return err
 }
 
-// fitting returns a function that takes memory for a row with a text, as long as all such rows fit
-// into a part of the statement's memory.
+// fitting returns a function that counts the memory of a row with the given text. The function
+// reports false once all such rows exceed a share of the query's memory.
 func (l *reportLedger) fitting() func(text string) bool {
 	before, bytesMax := l.taken, l.BytesMax/statementPartShare
 	return func(text string) bool { return l.taken-before < bytesMax && l.keep(len(text)) == nil }
 }
 
-// resultKinds returns the accounts of income and expenses, as long as they fit.
+// resultKinds returns the accounts of income and expenses with their kinds. complete is false if
+// they do not all fit in memory.
 func (l *reportLedger) resultKinds(
 	fits func(string) bool,
 ) (kinds map[string]journal.Kind, complete bool, _ error) {
@@ -87,7 +88,8 @@ func (l *reportLedger) resultKinds(
 	return kinds, complete, err
 }
 
-// readChanges sums the postings of some accounts by period, as long as they fit.
+// readChanges sums the postings of the accounts in kinds by period. It reports false if the source
+// cannot sum them, or the sums do not fit in memory.
 func (s *resultSeries) readChanges(
 	l *reportLedger, kinds map[string]journal.Kind, fits func(string) bool,
 ) (bool, error) {

@@ -16,32 +16,34 @@ type Source interface {
 	// Prices returns the prices in order of currency, quote currency and date.
 	Prices() (Cursor[Price], error)
 
-	// Journal returns the journal entries in order of log index and place.
+	// Journal returns the journal entries in log order.
 	Journal(r Range, scan EntryScan) (Cursor[Entry], error)
 	// Postings returns the postings in the order of the log.
 	Postings(scan PostingScan) (Cursor[Posting], error)
-	// EachTurnover calls use with a posting for each sum, and the number of its terms. If ok is
-	// false, it has not called it, and the caller reads postings.
+	// EachTurnover sums postings as the scan asks. It calls use with each sum, in the form of a
+	// posting, and the number of postings in it. If ok is false, use was not called, and the caller
+	// must read the postings itself.
 	EachTurnover(scan TurnoverScan, use func(sum *Posting, terms int64) error) (ok bool, _ error)
 	// PrefersTurnovers reports whether EachTurnover probably reads less for a period than Balances
-	// does for its ends.
+	// does for the period's two ends.
 	PrefersTurnovers(p Period) bool
-	// LostAfter returns the sums of the postings with a later date whose entries are not held, in
-	// order of date, or an error if they are unknown.
+	// LostAfter returns the sums of the postings that are dated after scan.Date and whose entries
+	// are not held, in order of date. It returns an error if those sums are unknown.
 	LostAfter(scan BalanceScan) (Cursor[Sums], error)
-	// LostTag says what the entries that are not held may have to do with the key of a tag.
+	// LostTag reports whether entries that are not held may have a tag with the given key.
 	LostTag(key string) (LostTag, error)
 
 	// Closes returns the changes of the closing date.
 	Closes() (Closes, error)
 	// Restatements returns at least the restatements of some inputs in a range, ascending.
 	Restatements(r Range, in Inputs) (Cursor[Restatement], error)
-	// CountedClosing says of some entries whether they are closing entries, whatever their tags.
+	// CountedClosing lists the entries whose tags do not decide whether they count as closing
+	// entries, with the answer for each.
 	CountedClosing() (map[Position]bool, error)
 	// PostedClosing reports whether a retained entry was a closing entry when it was posted.
 	PostedClosing(at Position) (bool, error)
 
-	// ImportRecords returns the records of imports, those of one id together.
+	// ImportRecords returns the records of imports. Records with the same id are consecutive.
 	ImportRecords() (Cursor[ImportRecord], error)
 	// SpeaksFor reports whether the signers of a retained entry could assert an account's balance.
 	SpeaksFor(index juno.Index, account string) (bool, error)
@@ -79,7 +81,8 @@ type Cursor[R any] interface {
 	Close()
 }
 
-// ForEach calls use for each row of a cursor that was opened with an error, and closes it.
+// ForEach calls use for each row of a cursor, and closes it. err is the error of opening the
+// cursor; if it is not nil, ForEach only returns it.
 func ForEach[R any](rows Cursor[R], err error, use func(*R) error) error {
 	if err != nil {
 		return err
@@ -99,12 +102,12 @@ func ForEach[R any](rows Cursor[R], err error, use func(*R) error) error {
 // Range is the log entries [From, To).
 type Range struct{ From, To juno.Index }
 
-// AccountScan narrows accounts. Empty fields do not narrow.
+// AccountScan selects accounts. An empty field selects all.
 type AccountScan struct {
 	Name             string
 	NameFrom, NameTo string // [NameFrom, NameTo) in byte order
 	NoUpdated        bool   // the source need not look up the last change of an account
-	NoEmpty          bool   // nobody wants the accounts that never held anything
+	NoEmpty          bool   // the caller does not want accounts that never held anything
 }
 
 // Account is one account in one currency.
@@ -113,20 +116,22 @@ type Account struct {
 	Balance              juno.Amount // credits less debits
 }
 
-// PostingScan narrows postings. Empty fields do not narrow.
+// PostingScan selects postings. An empty field selects all.
 type PostingScan struct {
 	Range
 	Account          string
 	DateFrom, DateTo string // YYYY-MM-DD, both inclusive
-	Entry            int    // 1 more than the place of the journal entry in its command
-	// ForLines says that nobody reads more than the query wants of a StatementLine.
+	Entry            int    // the position of the journal entry in its command, plus 1
+	// ForLines is set if the postings become StatementLines, so that the source need fill only the
+	// fields that the query reads.
 	ForLines bool
 }
 
 // Posting is a debit or a credit.
 type Posting struct {
-	LogIndex          juno.Index
-	Op, Entry         uint32 // its place in the command and that of its journal entry, from 0
+	LogIndex juno.Index
+	// the positions in the command of the posting and its journal entry, from 0
+	Op, Entry         uint32
 	Account, Currency string
 	Side              byte // 'D' or 'C'
 	Amount            juno.Amount
@@ -140,7 +145,7 @@ type TurnoverScan struct {
 	From, To string // accounting dates, both inclusive; either may be empty
 	// Wants selects accounts; nil selects all.
 	Wants func(account string) bool
-	// Together says that all accounts are summed as one.
+	// Together is set if all selected accounts are summed as one.
 	Together bool
 	// Period returns the date under which the postings of a date are summed.
 	Period func(date string) string

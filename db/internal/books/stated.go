@@ -5,14 +5,14 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Price is the newest price of a pair and a day.
+// Price is the newest price that was stated for one pair of currencies and one day.
 type Price struct {
 	journal.Price
 	Actor    string
 	LogIndex juno.Index
 }
 
-// Assertion is the newest assertion of a balance and a day.
+// Assertion is the newest assertion that was made for one balance and one day.
 type Assertion struct {
 	journal.BalanceDay
 	// Both have the sign of the account's kind.
@@ -21,7 +21,7 @@ type Assertion struct {
 	LogIndex         juno.Index
 }
 
-// AssertionScan narrows assertions. Empty fields do not narrow.
+// AssertionScan selects assertions. An empty field selects all.
 type AssertionScan struct {
 	Account          string
 	DateFrom, DateTo string // YYYY-MM-DD, both inclusive

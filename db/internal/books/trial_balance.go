@@ -31,7 +31,7 @@ func (l *reportLedger) turnovers() (rows []Turnover, _ error) {
 		if i, known := places[[2]string{account, currency}]; known {
 			return &rows[i], nil
 		}
-		// Copies, which keep no part of the log in memory.
+		// The texts are copied, so that they do not keep a buffer of the log in memory.
 		t := Turnover{Account: strings.Clone(account), Currency: strings.Clone(currency)}
 		places[[2]string{t.Account, t.Currency}], rows = len(rows), append(rows, t)
 		return &rows[len(rows)-1], l.keep(len(account))
@@ -72,7 +72,7 @@ func (l *reportLedger) turnovers() (rows []Turnover, _ error) {
 	return rows, l.fillKinds(rows)
 }
 
-// fillKinds merges sorted rows with the kinds of all accounts, if the statement reads them.
+// fillKinds sets the Kind of rows, which are sorted by account, unless the query does not read it.
 func (l *reportLedger) fillKinds(rows []Turnover) error {
 	if len(rows) == 0 || l.NoKind {
 		return nil

@@ -67,9 +67,10 @@ func (r *Rates) Convert(balances []Balance, day journal.Date) ([]Balance, error)
 	return v.rounded()
 }
 
-// AtClosingRate reports whether a kind is valued at the closing rate, as assets, liabilities and
-// accounts without a kind are. All others have the rate of each posting's day. So a conversion
-// account is worth the gain or loss of exchanges at other rates.
+// AtClosingRate reports whether accounts of a kind are valued at the rate of the report's last day,
+// as assets, liabilities and accounts without a kind are. All others are valued at the rate of each
+// posting's day. The value of a conversion account is therefore the gain or loss from exchanges
+// that were made at other rates.
 func AtClosingRate(k journal.Kind) bool { return !IsResult(k) && k != journal.Equity }
 
 // IsResult reports whether a kind is income or expense.
@@ -77,8 +78,8 @@ func IsResult(k journal.Kind) bool { return k == journal.Income || k == journal.
 
 func isResult(b Balance) bool { return IsResult(b.Kind) }
 
-// movements returns the postings of a period to some accounts. Sums without a date stand for the
-// postings in the reporting currency.
+// movements returns the postings of a period to the accounts that of selects. Postings in the
+// reporting currency need no rate, and so are replaced by sums without a date.
 func (r *Reporter) movements(p Period, of func(Balance) bool) (all []Movement, _ error) {
 	changed, errChanges := changes(p, r.ledger.Balances)
 	foreign, err := r.ledger.Foreign(p)
@@ -95,7 +96,8 @@ func (r *Reporter) movements(p Period, of func(Balance) bool) (all []Movement, _
 	return all, cmp.Or(errChanges, err)
 }
 
-// flow values the postings of a period to some accounts, each at the rate of its day.
+// flow values the postings of a period to the accounts that of selects, each at the rate of its
+// day.
 func (r *Reporter) flow(p Period, of func(Balance) bool) *valuation {
 	v := r.Rates.valuation()
 	all, err := r.movements(p, of)
@@ -126,7 +128,8 @@ func (r *Reporter) revaluation(p Period) (*big.Rat, error) {
 	if err = cmp.Or(errBefore, errAfter, err); err != nil {
 		return nil, err
 	}
-	// Netted first, so that a transfer between two such accounts needs no price.
+	// The amounts are netted by day and currency first, so that a transfer between two such
+	// accounts needs no price.
 	net := map[journal.BalanceDay]*big.Rat{}
 	add := func(b Balance, day journal.Date, amount juno.Amount) {
 		if at := (journal.BalanceDay{Date: day, Currency: b.Currency}); AtClosingRate(b.Kind) &&
@@ -172,7 +175,7 @@ func (r *Reporter) convertedIncome(p Period) ([]Balance, error) {
 }
 
 // convertedSheet returns the balances of a balance sheet in the reporting currency, at the end of
-// the part of a year. The exchange difference takes what rounding leaves, so the sheet balances.
+// year.To. The exchange difference absorbs the rounding errors, so that the sheet balances.
 func (r *Reporter) convertedSheet(year Period) ([]Balance, error) {
 	ever := Period{To: year.To}
 	accounts := r.flow(ever, isCapital)
@@ -203,7 +206,8 @@ func (r *Reporter) convertedSheet(year Period) ([]Balance, error) {
 		return nil, err
 	}
 	earlier.Add(earlier, earned.total())
-	total := gain.Add(gain.Add(gain, earlier), accounts.total()) // zero, but for a limited reader
+	// total is zero, unless the reader is limited to some accounts.
+	total := gain.Add(gain.Add(gain, earlier), accounts.total())
 	earlier.Sub(earlier, margin)
 	retained, errRetained := r.Rates.round(earlier.Sub(earlier, current.total()))
 	difference, err := r.Rates.round(total)

@@ -20,7 +20,8 @@ func (r *Reader) warnf(format string, args ...any) {
 }
 
 // warnOfRestatements warns if the inputs of a report were changed after one of its periods was
-// closed. The periods ascend, and one that has no beginning stands for balances.
+// closed. The periods are in ascending order. A period without a beginning stands for the balances
+// at its end.
 func (r *Reader) warnOfRestatements(
 	inputs func(Period) Inputs, periods ...Period,
 ) error {
@@ -92,8 +93,8 @@ func (r *Reader) warnOfAccount(root string, to journal.Date) error {
 	return r.warnOfInputs(days, Inputs{Kinds: days, Accounts: below})
 }
 
-// kindsUpTo returns the days whose postings a list of balances classifies: none if the statement
-// reads no column that depends on a kind.
+// kindsUpTo returns the days whose postings a list of balances classifies by kind: none if the
+// query reads no column that depends on a kind.
 func (r *Reader) kindsUpTo(day journal.Date) Period {
 	if r.NoKind {
 		return Period{}
@@ -120,7 +121,8 @@ func (r *Reader) warnOfRestated(
 	}, periods...)
 }
 
-// warnOfConversions warns of the guesses in the converted results of some ascending periods.
+// warnOfConversions warns where the converted results of some ascending periods rest on a guess:
+// about which sides belong to one exchange, or which accounts are conversion accounts.
 func (r *Reader) warnOfConversions(reporter *Reporter, periods ...Period) error {
 	if reporter.Rates == nil {
 		return nil
