@@ -25,9 +25,11 @@ type decimal struct {
 	places, scaleMax int8
 }
 
-// noDecimal stands for an amount that fits no scale.
+// noDecimal stands for an amount that fits no scale, such as 1/3. Its range of scales is empty.
 var noDecimal = decimal{places: 1}
 
+// decimalOf converts an amount to a decimal. It returns noDecimal if the amount needs more than
+// juno.MinorScaleMax decimal places, or more than unitBitsMax bits.
 func decimalOf(a juno.Amount) decimal {
 	num, den, ok := a.Fraction()
 	if !ok {
@@ -76,7 +78,7 @@ func (a *Amounts) At(row int) juno.Amount {
 // amountList collects a column of amounts.
 type amountList struct {
 	decimals []decimal
-	others   []juno.Amount // those that are noDecimal
+	others   []juno.Amount // the exact amounts of the rows whose decimal is noDecimal, in order
 }
 
 func (l *amountList) add(a juno.Amount) {
@@ -88,7 +90,8 @@ func (l *amountList) add(a juno.Amount) {
 
 func (l *amountList) reset() { *l = amountList{decimals: l.decimals[:0]} }
 
-// bestScale returns the lowest of the scales that most amounts fit.
+// bestScale returns the scale at which most amounts fit in minor units, and the lowest such scale
+// if there are several.
 func bestScale(lists ...*amountList) (best int) {
 	var change [juno.MinorScaleMax + 2]int
 	for _, l := range lists {
@@ -106,7 +109,8 @@ func bestScale(lists ...*amountList) (best int) {
 	return best
 }
 
-// scaled makes a the amounts of the list at a scale.
+// scaled fills a with the amounts of the list at the given scale. Amounts that do not fit that
+// scale go to a.Exact.
 func (l *amountList) scaled(a *Amounts, scale int) {
 	*a = Amounts{Scale: scale, Units: resize(a.Units, len(l.decimals))}
 	others := l.others
@@ -138,6 +142,7 @@ func appendAmount(b []byte, a juno.Amount) []byte {
 	return append(little.AppendUint16(b, uint16(len(text))), text...)
 }
 
+// cutAmount reads an amount that appendAmount wrote, and returns the bytes after it.
 func cutAmount(b []byte) (a juno.Amount, rest []byte, err error) {
 	if len(b) < 2 || len(b)-2 < int(little.Uint16(b)) {
 		return a, nil, errMalformed
@@ -149,7 +154,7 @@ func cutAmount(b []byte) (a juno.Amount, rest []byte, err error) {
 	return a, b[end:], nil
 }
 
-// decode makes a the n amounts of a section.
+// decode fills a with the n amounts of the section b.
 func (a *Amounts) decode(b []byte, n, scale int, scratch *[]int64) (err error) {
 	*a = Amounts{scale, resize(a.Units, n), a.ExactRows[:0], a.Exact[:0]}
 	b, err = decodeInts(a.Units, b, scratch)
@@ -168,7 +173,7 @@ func (a *Amounts) decode(b []byte, n, scale int, scratch *[]int64) (err error) {
 	return err
 }
 
-// exactBytes is about what an exact amount takes in memory, at most.
+// exactBytes is an upper estimate of the memory that one exact amount takes.
 const exactBytes = 256
 
 func (a *Amounts) memory() int { return 8*cap(a.Units) + exactBytes*cap(a.Exact) }

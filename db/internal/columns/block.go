@@ -6,9 +6,11 @@ import (
 	"juno"
 )
 
-// A block stores three lists. A statement is a journal entry, or a command of another language,
-// that moved money; it is a row of journal, and has what its transfers and postings share. Its
-// postings are stored only if they are not the two sides of each of its transfers.
+// A block stores three lists: statements, transfers and postings. A statement is a journal entry,
+// or a command of another language, that moved money. It is a row of the table journal, and holds
+// the fields that its transfers and postings share. Usually the postings of a statement are simply
+// the debit and the credit of each transfer, and are derived when the block is read. Only other
+// postings are stored.
 
 // section is a stored column. It has a checksum of its own.
 type section uint8
@@ -19,10 +21,10 @@ const (
 	statementTime
 	statementDate
 	statementActor
-	statementTransfers // how many it has
-	statementPostings  // how many are stored
+	statementTransfers // the number of transfers of the statement
+	statementPostings  // the number of stored postings of the statement
 	transferOp
-	transferCreditStep // the Op of its credit less its own, where postings are not stored
+	transferCreditStep // for derived postings: the Op of the credit minus the Op of the transfer
 	transferSource
 	transferTarget
 	transferKind
@@ -32,14 +34,14 @@ const (
 	postingAccount
 	postingSide
 	postingCurrency
-	transferAmount // the first that is no list of integers
+	transferAmount // the first section that is not a plain list of integers
 	postingAmount
 	statementReference
 	statementMemo
-	transferLabel // its reference, if its statement has none
+	transferLabel // the transfer's own reference, if its statement has none
 	transferID
 	statementTags     // as journal.AppendTagsJSON writes them
-	statementReverses // after the byte of an effects.Mark, if it has one
+	statementReverses // the reversed reference, preceded by the byte of an effects.Mark, if any
 	statementCaptures
 	sections
 )
@@ -54,9 +56,10 @@ const (
 	// fieldsAt is where the fields of a header are, and fieldsBytes their length up to the amounts.
 	fieldsAt    = directoryAt + 8*int(sections)
 	fieldsBytes = 2*(8+len(juno.Hash{})) + 7*4 + 2 + 6*8
-	// headerBytesMax has room for the two longest amounts.
+	// headerBytesMax bounds a header, even if both of its amounts have the greatest length.
 	headerBytesMax = 1024
-	// A block ends with the entry with which it is full, and one entry stays far below these.
+	// storedRowsMax and storedBytesMax bound what a valid header may claim. A block ends with the
+	// log entry that fills it, and one entry stays far below these limits.
 	storedRowsMax  = 1 << 20
 	storedBytesMax = 64 << 20
 )
@@ -65,14 +68,16 @@ var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 func checksum(b []byte) uint32 { return crc32.Checksum(b, castagnoli) }
 
-// block describes a block, and says where it is. It does not change.
+// block is the parsed header of a block, and its location. It is immutable.
 type block struct {
 	from, to juno.Index // its entries are [from, to)
-	names    namesMark  // the dictionaries that have its codes
+	names    namesMark  // the part of the dictionary file that defines its codes
 
+	// Row counts. postings counts the derived postings and the stored ones.
 	statements, transfers, storedPostings, postings uint32
 
-	// The bounds are those of all tables.
+	// The summary of the rows, which covers all three tables. If oneCurrency is set, every row has
+	// the currency with the code currency. The amounts are stored in units of 10^-scale.
 	currency             uint32
 	oneCurrency          bool
 	scale                uint8
@@ -81,9 +86,11 @@ type block struct {
 	dateMin, dateMax     int64
 	amountMin, amountMax juno.Amount
 
+	// The length and the checksum of the header, and the length of the whole block in bytes.
 	headerBytes, headerSum, size uint32
 
-	file   string // or the block is in data
+	// The block is at offset in file, or, if data is not nil, in memory.
+	file   string
 	offset int64
 	data   []byte
 }
@@ -91,7 +98,8 @@ type block struct {
 // chain has the chain hashes before and after the entries of a block.
 type chain struct{ before, after juno.Hash }
 
-// appendHeader appends the header of a block whose sections have a directory.
+// appendHeader appends the block's header to h. directory holds the length and the checksum of each
+// section.
 func (b *block) appendHeader(h, directory []byte, c *chain) []byte {
 	start := len(h)
 	h = append(little.AppendUint32(append(h, blockMagic...), 0), directory...)
@@ -167,7 +175,7 @@ func parseHeader(h []byte) (b *block, c chain, err error) {
 	return b, c, nil
 }
 
-// place says where a section is in its block.
+// place is the position of a section in its block, and the section's checksum.
 type place struct {
 	offset, size int64
 	sum          uint32

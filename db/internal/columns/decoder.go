@@ -7,8 +7,9 @@ import (
 	"juno/vfs"
 )
 
-// decoder makes the columns of a table from the sections of blocks. Its first error stays until the
-// next block, and what it decodes after one is of no use but has the right length.
+// decoder decodes the sections of a block into the columns of one table. It keeps its first error
+// until it moves to the next block. After an error the decoded values are meaningless, but have the
+// right length, so that callers need not check after each step.
 type decoder struct {
 	fsys  vfs.FS
 	names *names
@@ -16,31 +17,35 @@ type decoder struct {
 	batch Batch
 	err   error
 
-	block    *block
-	decoded  Set // its columns that batch has
+	block    *block // the current block
+	decoded  Set    // the columns of the current block that are already in batch
 	header   []byte
 	file     vfs.File
 	fileName string
 
-	// How many rows of the table each statement has: each, or if that is 0, counts.
+	// The number of rows of the table that each statement has, valid if counted is set. If each is
+	// not 0, every statement has that many. Otherwise counts has the number for each statement, and
+	// transfers and stored have its numbers of transfers and of stored postings.
 	counted                   bool
 	each                      int
 	counts, transfers, stored []uint32
-	// statements has the statement of each row, and sources its place among the values that merge
-	// takes. With those no column needs a branch for each statement, which would be mispredicted.
-	// Each is empty until it is needed.
+	// statements gives the statement of each row, and sources the row's position among the values
+	// that merge combines. With them, decoding a column needs no branch per statement, which the
+	// processor would mispredict. Each is empty until it is needed.
 	statements, sources []uint32
 
+	// The remaining fields are scratch memory that is reused from block to block.
 	headerBuffer []byte
-	buffers      [sections - postingAmount][]byte // of any section, and of each with texts
-	runs         []int64
-	ints         [3][]int64
-	codes        [3][]uint32
-	texts        [3]Texts
-	amounts      [2]Amounts
-	mergedInts   []int64
-	mergedCodes  []uint32
-	references   []byte // where labels are mixed with them
+	// one for each section of texts, and one for all others
+	buffers     [sections - postingAmount][]byte
+	runs        []int64
+	ints        [3][]int64
+	codes       [3][]uint32
+	texts       [3]Texts
+	amounts     [2]Amounts
+	mergedInts  []int64
+	mergedCodes []uint32
+	references  []byte // holds the column Reference when it mixes references and labels
 }
 
 func (d *decoder) fail(err error) {
@@ -81,7 +86,8 @@ func (d *decoder) decode(b *block, columns Set) error {
 			d.column(c)
 		}
 	}
-	d.decoded |= columns &^ (1 << Amount) // whose exact rows a reader renumbers
+	// Amount is decoded afresh each time, because reader.Read renumbers its exact rows in place.
+	d.decoded |= columns &^ (1 << Amount)
 	return d.err
 }
 
@@ -119,8 +125,8 @@ func (d *decoder) read(buffer *[]byte, offset, size int64) []byte {
 	return *buffer
 }
 
-// section returns the checked bytes of a section. Unless they are texts, the next call overwrites
-// them.
+// section returns the bytes of a section, and verifies their checksum. The next call overwrites
+// them, unless the section holds texts.
 func (d *decoder) section(s section) []byte {
 	if d.err != nil {
 		return nil
@@ -147,12 +153,14 @@ func (d *decoder) count() {
 	if d.counted {
 		return
 	}
+	// A transfer is one row of Transfers, and two rows of Postings.
 	b, each := d.block, 1+int(d.table)
 	if d.counted, d.each = true, 0; d.table == Journal {
 		d.each = 1
 		return
 	}
 	transfers := d.section(statementTransfers)
+	// The common case: every statement has exactly one transfer, and no stored postings.
 	if v, ok := constant(transfers); ok && v == 1 && b.transfers == b.statements &&
 		(d.table == Transfers || b.storedPostings == 0 && b.postings == 2*b.transfers) {
 		d.each = each
@@ -164,7 +172,9 @@ func (d *decoder) count() {
 	var allTransfers, allStored, allRows uint64
 	for i, n := range d.transfers {
 		rows := uint64(each) * uint64(n)
-		own := uint64(each-1) * uint64(d.stored[i]) // 0 for Transfers, which saves a branch
+		// Stored postings replace the derived ones. For Transfers the product is 0, which saves a
+		// branch.
+		own := uint64(each-1) * uint64(d.stored[i])
 		if own > 0 {
 			rows = own
 		}
@@ -199,6 +209,7 @@ func gather[T integer](dst, values []T, places []uint32) {
 	}
 }
 
+// statementOfRows returns, for each row, the number of its statement in the block.
 func (d *decoder) statementOfRows() []uint32 {
 	if len(d.statements) == 0 {
 		ends := resize(d.statements, d.batch.Rows+1) // how many statements end before each row
@@ -217,8 +228,8 @@ func (d *decoder) statementOfRows() []uint32 {
 	return d.statements
 }
 
-// sourceOfRows returns the place of each posting among the pairs of the transfers, which the stored
-// postings follow.
+// sourceOfRows returns, for each posting, its position in the list that merge builds: first the
+// debit and the credit of every transfer, and then the stored postings.
 func (d *decoder) sourceOfRows() []uint32 {
 	if len(d.sources) == 0 {
 		rows := d.batch.Rows
@@ -260,8 +271,8 @@ func ofStatements[T integer](d *decoder, dst *[]T, scratch *[3][]T, s section) {
 	spread(d, dst, list(d, &scratch[0], b, d.block.statements))
 }
 
-// merge makes a column of postings from the values of the two sides of each transfer, and those of
-// the stored postings.
+// merge builds a column of the table postings in dst. debits and credits have a value for each
+// transfer, and stored has one for each stored posting.
 func merge[T integer](d *decoder, dst, scratch *[]T, debits, credits, stored []T) {
 	d.count()
 	*dst = resize(*dst, d.batch.Rows)
@@ -279,10 +290,12 @@ func merge[T integer](d *decoder, dst, scratch *[]T, debits, credits, stored []T
 	gather(rows, *scratch, d.sourceOfRows())
 }
 
+// ofTransfers decodes a section that has one integer for each transfer.
 func ofTransfers[T integer](d *decoder, dst *[]T, s section) []T {
 	return list(d, dst, d.section(s), d.block.transfers)
 }
 
+// ofStored decodes a section that has one integer for each stored posting.
 func ofStored[T integer](d *decoder, dst *[]T, s section) []T {
 	if d.block.storedPostings == 0 {
 		return nil
@@ -290,7 +303,7 @@ func ofStored[T integer](d *decoder, dst *[]T, s section) []T {
 	return list(d, dst, d.section(s), d.block.storedPostings)
 }
 
-// column decodes a column. One that the table does not have is left alone.
+// column decodes one column into d.batch. It ignores a column that the table does not have.
 func (d *decoder) column(c Column) {
 	ints, codes := &d.batch.Ints[c], &d.batch.Codes[c]
 	switch c {
@@ -418,7 +431,8 @@ func (d *decoder) journalColumn(c Column) {
 	}
 }
 
-// cutMarks leaves of each text of statementReverses the part that is the column Mark or Reverses.
+// cutMarks trims each text of the section statementReverses to the part that belongs to the column
+// c. A leading control character is the Mark, and the rest is Reverses.
 func cutMarks(t *Texts, c Column) {
 	bounds := t.Starts
 	if c == Mark {
@@ -432,6 +446,7 @@ func cutMarks(t *Texts, c Column) {
 	}
 }
 
+// statementTexts decodes a section of texts, and gives each row the text of its statement.
 func (d *decoder) statementTexts(t *Texts, s section) {
 	if d.count(); d.each == 1 {
 		d.fail(t.decode(d.section(s), d.batch.Rows, &d.runs))

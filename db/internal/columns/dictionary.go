@@ -12,9 +12,10 @@ import (
 // dictionary numbers texts in the order in which they were added. One goroutine adds. A copy of the
 // struct is a snapshot, which any goroutine may read meanwhile.
 type dictionary struct {
-	bytes []byte   // never overwritten
-	ends  []uint32 // of each text in bytes
-	// slots is a hash table with linear probing, at most half full: 0, or 1 more than a code.
+	bytes []byte   // all texts, concatenated; only appended to
+	ends  []uint32 // where each text ends in bytes, by code
+	// slots is a hash table with linear probing, at most half full. A slot holds a code plus 1, or
+	// 0 if it is free.
 	slots []atomic.Uint32
 }
 
@@ -42,7 +43,7 @@ func (n *Names) Add(text string) uint32 {
 // Bytes returns the memory of the dictionary.
 func (n *Names) Bytes() int { return cap(n.bytes) + 4*(cap(n.ends)+cap(n.slots)) }
 
-// The dictionaries that are the same for all ledgers. The codes of kinds are those of state.OpKind.
+// The dictionaries that are the same for all ledgers. The code of a kind is its state.OpKind.
 var kinds, sides = newDictionary("transfer", "issue", "redeem"), newDictionary("D", "C")
 
 // Len implements Dictionary.
@@ -57,7 +58,8 @@ func (d *dictionary) Text(code uint32) string {
 	return stringOf(d.bytes[start:d.ends[code]])
 }
 
-// stringOf returns bytes that do not change as a string.
+// stringOf returns b as a string without copying it. The bytes must not change while the string is
+// in use.
 func stringOf(b []byte) string { return unsafe.String(unsafe.SliceData(b), len(b)) }
 
 // Code implements Dictionary.
@@ -71,7 +73,8 @@ func (d *dictionary) Code(text string) (uint32, bool) {
 		if slot == 0 {
 			return 0, false
 		}
-		if int(slot) <= len(d.ends) && d.Text(slot-1) == text { // or it came after the snapshot
+		// A code beyond d.ends was added after this snapshot was taken.
+		if int(slot) <= len(d.ends) && d.Text(slot-1) == text {
 			return slot - 1, true
 		}
 	}
@@ -84,8 +87,9 @@ const (
 	prefetchLenMin = 4096
 )
 
-// prefetch loads what the look-ups of some texts will read. One look-up waits for memory three
-// times in a row; here the loads of each step are independent, so they overlap.
+// prefetch loads into the processor's cache the memory that looking up the given texts will read.
+// One lookup waits for memory three times in a row; here the loads of each step are independent, so
+// they overlap. The result only keeps the compiler from dropping the loads.
 //
 //go:noinline
 func (d *dictionary) prefetch(texts *dictionary) (sum byte) {
@@ -127,7 +131,8 @@ func (d *dictionary) push(text string) uint32 {
 	return uint32(len(d.ends) - 1)
 }
 
-// freeSlot returns where the text of a code belongs, -1 if the table has it already.
+// freeSlot returns the free slot in which the text of a code belongs, or -1 if the table has that
+// text already.
 func freeSlot[T any](d *dictionary, slots []T, code uint32, load func(*T) uint32) int {
 	text, mask := d.Text(code), uint64(len(slots)-1)
 	for i := maphash.String(hashSeed, text); ; i++ {
@@ -141,7 +146,7 @@ func freeSlot[T any](d *dictionary, slots []T, code uint32, load func(*T) uint32
 	}
 }
 
-// index makes a new hash table, and reports whether the texts are distinct.
+// index rebuilds the hash table. It reports false if two texts are equal.
 func (d *dictionary) index() bool {
 	size := 16
 	for size < 2*len(d.ends) {
@@ -175,22 +180,22 @@ var (
 	errUnknownName = errors.New("columns: the log has a name that the dictionary lacks")
 )
 
-// namesMark identifies the start of the file of the dictionaries: its length and its checksum.
+// namesMark identifies a prefix of the dictionary file by its length and its checksum.
 type namesMark struct{ bytes, sum uint32 }
 
 func (m namesMark) after(records []byte) namesMark {
 	return namesMark{m.bytes + uint32(len(records)), crc32.Update(m.sum, castagnoli, records)}
 }
 
-// names are the dictionaries of a ledger. Their file has a record for each text: four times its
-// length plus the number of its dictionary (uvarint), and the text.
+// names holds the dictionaries of a ledger. The dictionary file has a record for each text: four
+// times its length plus the number of its dictionary (uvarint), and then the text.
 type names struct {
 	of      [dictionaries]dictionary
-	written namesMark
-	// pending are the records after written. They are kept apart, so that the file does not depend
-	// on when the codes of accounts were looked up.
+	written namesMark // the part of the dictionary file that is written
+	// pending holds the records that are not written yet. Each dictionary has its own list, so that
+	// the order in the file does not depend on when the batches of account names were looked up.
 	pending [dictionaries][]byte
-	frozen  bool // of a snapshot
+	frozen  bool // set in a snapshot, to which no text can be added
 	// added, if not nil, takes the new texts of uncommitted entries, whose codes follow the others.
 	added *[dictionaries]Names
 }
@@ -217,7 +222,8 @@ func (n *names) code(which int, text string) (uint32, error) {
 	return n.of[which].add(text), nil
 }
 
-// push adds the texts of some records of the file. The hash tables are made by index.
+// push adds the texts of some records of the file. The caller must then call index to build the
+// hash tables.
 func (n *names) push(records []byte) error {
 	for len(records) > 0 {
 		head, size := binary.Uvarint(records)
@@ -231,7 +237,7 @@ func (n *names) push(records []byte) error {
 	return nil
 }
 
-// index reports whether the texts of each dictionary are distinct.
+// index rebuilds all hash tables. It reports false if a dictionary has a text twice.
 func (n *names) index() bool {
 	return n.of[accountNames].index() && n.of[currencyNames].index() && n.of[actorNames].index()
 }

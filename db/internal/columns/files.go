@@ -26,8 +26,8 @@ const (
 	segmentBlocks = 128
 )
 
-// Files returns which of the names in a directory are those of a store, in an order in which they
-// can be copied while it is written.
+// Files selects a store's files from the names in a directory. They can be copied in the returned
+// order while the store is being written.
 func Files(names []string) []string {
 	files := segmentsOf(names)
 	if slices.Contains(names, namesFile) {
@@ -53,7 +53,8 @@ func (s *Store) segmentPath(from juno.Index) string {
 	return s.path(fmt.Sprintf("%020d%s", from, segmentSuffix))
 }
 
-// list makes s.blocks the usable blocks, and returns the first entry of the log.
+// list brings s.blocks up to date with the log, and returns the log's first entry. On first use it
+// reads the headers. It drops the blocks that lie wholly before the log, and removes their files.
 func (s *Store) list(ctx context.Context) (juno.Index, error) {
 	if err := ctx.Err(); err != nil {
 		return 0, err
@@ -73,13 +74,14 @@ func (s *Store) list(ctx context.Context) (juno.Index, error) {
 		file := s.blocks[0].file
 		s.blocks = s.blocks[1:]
 		if (len(s.blocks) == 0 || s.blocks[0].file != file) && s.o.Writable() == nil {
-			_ = s.o.FS.Remove(file) // or removeUnused does it
+			_ = s.o.FS.Remove(file) // after a failure, removeUnused tries again
 		}
 	}
 	return first, nil
 }
 
-// readHeaders returns the consecutive blocks from the start of the log on that belong to that log.
+// readHeaders returns the consecutive stored blocks that begin at the start of the log [first, end)
+// and whose chain hashes match that log.
 func (s *Store) readHeaders(ctx context.Context, first, end juno.Index) ([]*block, error) {
 	names, err := s.o.FS.List(s.o.Dir)
 	if err != nil {
@@ -92,7 +94,7 @@ func (s *Store) readHeaders(ctx context.Context, first, end juno.Index) ([]*bloc
 		switch {
 		case b.to > end || b.offset == 0 && b.file != s.segmentPath(b.from):
 			return false
-		case b.from <= first: // those before it are not needed, and may have gaps
+		case b.from <= first: // earlier blocks are not needed, and may have gaps
 			blocks, hashes = blocks[:0], hashes[:0]
 		case n == 0 || b.from != blocks[n-1].to || c.before != hashes[n-1]:
 			return false
@@ -105,7 +107,8 @@ func (s *Store) readHeaders(ctx context.Context, first, end juno.Index) ([]*bloc
 			return nil, err
 		}
 	}
-	// A chain hash stands for all entries before it.
+	// A chain hash covers all entries before it. So if the last block matches the log, all do, and
+	// otherwise a binary search finds the first that does not.
 	foreign := func(i int) bool {
 		if blocks[i].to <= first {
 			return false
@@ -120,7 +123,8 @@ func (s *Store) readHeaders(ctx context.Context, first, end juno.Index) ([]*bloc
 	return blocks, err
 }
 
-// openFile opens a file. One that cannot be read is nil, unless that will pass.
+// openFile opens a file and returns its size. A file that cannot be opened counts as missing, and f
+// is nil. Only a temporary shortage of resources is returned as an error.
 func (s *Store) openFile(name string) (f vfs.File, size int64, err error) {
 	info, err := s.o.FS.Stat(name)
 	if err == nil {
@@ -144,9 +148,9 @@ func (s *Store) readSegment(name string, yield func(*block, *chain) bool) error 
 	defer f.Close()
 	header := make([]byte, headerBytesMax)
 	for offset := int64(0); offset < size; {
-		n, _ := f.ReadAt(header, offset) // what is missing makes it malformed
+		n, _ := f.ReadAt(header, offset) // a short read makes parseHeader fail
 		if strings.HasPrefix(string(header[:min(n, directoryAt)]), staleMagic) {
-			break // it is no damage, and is made again like a missing one
+			break // an old format is not damage; the block is rebuilt like a missing one
 		}
 		b, c, err := parseHeader(header[:n])
 		if err != nil {
@@ -161,8 +165,8 @@ func (s *Store) readSegment(name string, yield func(*block, *chain) bool) error 
 	return nil
 }
 
-// readNames reads the dictionaries, drops the blocks that were made with others, and begins the
-// open block.
+// readNames reads the dictionary file, drops the blocks that were built with other dictionaries,
+// and begins the open block.
 func (s *Store) readNames(ctx context.Context, first juno.Index) error {
 	f, size, err := s.openFile(s.path(namesFile))
 	if err != nil {
@@ -223,6 +227,7 @@ func (s *Store) seal() error {
 	}
 	s.buffer, b.data, b.file = b.data, nil, s.segmentPath(b.from)
 	if all := s.blocks; len(all) > 0 {
+		// Append to the last segment file, unless it already has segmentBlocks blocks.
 		last := all[len(all)-1]
 		if len(all) < segmentBlocks || all[len(all)-segmentBlocks].file != last.file {
 			b.file, b.offset = last.file, last.offset+int64(last.size)
@@ -250,11 +255,11 @@ func (s *Store) seal() error {
 
 var errLost = errors.New("columns: a file was removed or cut short")
 
-// write writes data into a file that has everything before offset. If the data is last, the file
-// ends with it.
+// write writes data at offset. It returns errLost if the file lacks the bytes before offset. If
+// last is set, the file is truncated so that it ends with data.
 func (s *Store) write(name string, offset int64, data []byte, last bool) (err error) {
 	if offset == 0 && last {
-		_ = s.o.FS.Remove(name) // it may be one that cannot be opened
+		_ = s.o.FS.Remove(name) // the old file may be one that cannot be opened
 	}
 	var f vfs.File
 	info, err := s.o.FS.Stat(name)

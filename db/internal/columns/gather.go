@@ -2,8 +2,8 @@ package columns
 
 import "slices"
 
-// Gather makes a batch some rows of another, in a set of columns. It reuses its own memory, and
-// shares the bytes of texts.
+// Gather fills b with the given rows of the batch from, for the columns in set. It reuses b's
+// memory, and shares the bytes of texts with from.
 func (b *Batch) Gather(from *Batch, set Set, rows []uint32) {
 	b.Rows = len(rows)
 	for c := range Count {
@@ -40,10 +40,11 @@ func (b *Batch) Bytes() int {
 	return n
 }
 
-// Reset removes all rows, of amounts that Add has made.
+// Reset removes all rows. Use it only on amounts that were filled with Add, which own their memory.
 func (a *Amounts) Reset() { *a = Amounts{0, a.Units[:0], a.ExactRows[:0], a.Exact[:0]} }
 
-// Add adds a row of other amounts. All of them must be of one block, and so have one scale.
+// Add appends one row of from. All added rows must come from one block, so that they have one
+// scale.
 func (a *Amounts) Add(from *Amounts, row uint32) {
 	if from.Units[row] == 0 {
 		if i, found := slices.BinarySearch(from.ExactRows, row); found {

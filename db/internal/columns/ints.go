@@ -22,12 +22,12 @@ const (
 	widthMax = 56
 )
 
-// errMalformed says that bytes are no block, or not the one that was expected.
+// errMalformed means that some bytes are not a valid block, or not the block that was expected.
 var errMalformed = errors.New("columns: damaged block")
 
 var little = binary.LittleEndian
 
-// integer is what lists of integers are decoded to.
+// integer lists the types into which a list of integers can be decoded.
 type integer interface{ int64 | uint32 }
 
 // resize returns a slice of n elements of any value, in the memory of s if that suffices.
@@ -54,6 +54,7 @@ func bounds(values []int64) (lo, hi int64) {
 	return lo, hi
 }
 
+// widthOf returns the number of bits in which values between lo and hi are packed.
 func widthOf(lo, hi int64) int {
 	if width := bits.Len64(uint64(hi - lo)); width <= widthMax {
 		return width
@@ -117,7 +118,8 @@ func appendPacked(b []byte, values []int64, lo, hi int64) []byte {
 	return little.AppendUint64(b, word)[:len(b)+int(used+7)/8]
 }
 
-// constant returns the value of a list whose encoding says that all are the same.
+// constant returns the value of an encoded list that is packed with a width of 0, which means that
+// all its values are equal.
 func constant(b []byte) (v int64, ok bool) {
 	if len(b) != 1+packedHeadBytes || b[0] != encodingPacked || b[packedHeadBytes] != 0 {
 		return 0, false
@@ -185,8 +187,8 @@ func unpack[T integer](dst []T, b []byte) (rest []byte, err error) {
 	return b[size:], nil
 }
 
-// unpackWords unpacks the values that can be loaded without passing the end of b, as many with
-// each load as fit, and returns their number.
+// unpackWords is the fast path of unpack. It unpacks the leading values that eight-byte loads reach
+// without passing the end of b, several per load where they fit, and returns their number.
 func unpackWords[T integer](dst []T, b []byte, lo T, width uint, mask uint64) (i int) {
 	if len(b) < 8 {
 		return 0

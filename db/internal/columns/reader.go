@@ -9,7 +9,8 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// part is the entries [from, to) of a block, which are the rows [lo, hi) of a scan's table.
+// part is the piece of a block that a scan covers: the log entries [from, to), which are the
+// block's rows [lo, hi) in the scan's table.
 type part struct {
 	block    *block
 	from, to juno.Index
@@ -42,7 +43,7 @@ type scan struct {
 	held  budget.Buffer
 }
 
-// newScan returns the parts that have rows. It takes their slice over.
+// newScan returns a scan of the parts that have rows in the table. It takes ownership of the slice.
 func (s *Store) newScan(ctx context.Context, t Table, parts []part, n *names) (Scan, error) {
 	c := &scan{ctx: ctx, store: s, table: t, names: n, parts: parts}
 	if err := c.findRows(); err != nil {
@@ -61,7 +62,7 @@ func (s *scan) Of(t Table) (Scan, error) {
 	return c, nil
 }
 
-// findRows sets the rows of each part. It reads only the blocks that are cut.
+// findRows sets lo and hi of each part. It reads only the blocks that the scan covers in part.
 func (s *scan) findRows() (err error) {
 	s.held.Account = budget.AccountOf(s.ctx)
 	r := s.newReader()
@@ -112,7 +113,8 @@ type reader struct {
 	decoder decoder
 	batch   Batch
 	held    budget.Buffer
-	// damaged is the last block that could not be read, and rebuilt what the log has instead.
+	// damaged is the last block that could not be read, and rebuilt is its replacement, which was
+	// built from the log.
 	damaged, rebuilt *block
 }
 
@@ -140,7 +142,7 @@ func (r *reader) decode(b *block, columns Set) (err error) {
 	return r.decoder.decode(r.rebuilt, columns)
 }
 
-// rowsBefore returns how many rows of a block are of entries before an index.
+// rowsBefore returns how many rows of a block belong to log entries before index.
 func (r *reader) rowsBefore(b *block, index juno.Index) (int, error) {
 	if index <= b.from || b.rows(r.scan.table) == 0 {
 		return 0, nil

@@ -1,20 +1,27 @@
-// Package columns stores the rows of transfers, postings and journal by column, for scans.
+// Package columns stores the rows of the SQL tables transfers, postings and journal column by
+// column, so that a scan decodes only the columns that a query uses. Read scan.go first: it has the
+// interfaces that queries see. store.go has the life of a block, and block.go its format.
 //
 // A block holds the rows of consecutive log entries. It is immutable and checksummed, derived from
-// the log, and rebuilt if it is lost. Package db fills blocks and implements [Source]; package
-// db/sql evaluates queries over a [Scan].
+// the log, and rebuilt if it is lost. It consists of a header and one section for each stored
+// column. The names of accounts, currencies and actors are stored as codes, which are their numbers
+// in dictionaries that all blocks share. In this package a statement is one journal entry of a
+// command, that is, one row of the table journal. A batch is the decoded columns of one block.
 //
-// A [Store] keeps the blocks in files (docs/FORMATS.md), and the rows after the last one in a
-// [Builder]. A scan never answers from bytes with a wrong checksum, or from blocks of another log:
-// it reads the log instead. It does trust valid checksums; [Store.Verify] does not.
+// Package db fills blocks and implements [Source]; package db/sql evaluates queries over a [Scan].
+// A [Store] keeps the full blocks in files (docs/FORMATS.md). The rows after the last full block
+// are the open block, which is in memory in a [Builder]; sealing writes it to a file.
+//
+// A scan never answers from bytes with a wrong checksum, or from blocks of another log: it reads
+// the log instead. It does trust valid checksums; [Store.Verify] does not.
 package columns
 
 import "juno"
 
-// Table is a table that has columns.
+// Table identifies a SQL table that can be scanned by column.
 type Table uint8
 
-// The tables. A Store has the first three, and a Source derives the others.
+// The tables. A Store holds the first three, and a Source derives the others.
 const (
 	Transfers Table = iota
 	Postings
@@ -23,14 +30,15 @@ const (
 	Commands
 )
 
-// Column is a column of a table. The comments say in which field of a Batch it is.
+// Column identifies a column of a table. The comment of each constant names the field of a Batch
+// that holds its values.
 type Column uint8
 
-// The columns. Those of one table alone say so.
+// The columns. A column that belongs to a single table names that table.
 const (
 	LogIndex      Column = iota // Ints
 	Op                          // Ints
-	Entry                       // Ints: the place of the journal entry in its command, from 0
+	Entry                       // Ints: the position of the journal entry in its command, from 0
 	CommittedAt                 // Ints: a juno.Millis
 	Date                        // Ints: a journal.Date, never 0
 	TransferOp                  // Ints, of Postings: the Op of its transfer, or -1
@@ -46,15 +54,15 @@ const (
 	ID                          // Texts, of Transfers: empty if its statement has none
 	TagsJSON                    // Texts, of Journal
 	Reverses                    // Texts, of Journal: the reference of the entry that it reverses
-	Captures                    // Texts, of Journal: that of the pending entry that it captures
+	Captures                    // Texts, of Journal: the reference of the captured pending entry
 	Mark                        // Texts, of Journal: an effects.Mark as one byte, or empty
 	TagKey                      // Texts, of Tags
 	TagValue                    // Texts, of Tags
 	Status                      // Codes, of Commands
 	ErrorCode                   // Texts, of Commands
 	Amount                      // Amounts
-	ReversesIndex               // Ints, of Journal: the log index of what it reverses, or 0
-	ReversedBy                  // Ints, of Journal: that of what reverses it, or 0
+	ReversesIndex               // Ints, of Journal: the log index of the reversed entry, or 0
+	ReversedBy                  // Ints, of Journal: the log index of its reversal, or 0
 	Count                       // the number of columns
 )
 
@@ -62,7 +70,8 @@ const (
 type Set uint64
 
 const (
-	// Links are the columns that a Source looks up in the state. A table shows their 0 as NULL.
+	// Links are the columns that are not stored in blocks: a Source looks them up in the ledger's
+	// state. A table shows their 0 as NULL.
 	Links Set = 1<<ReversesIndex | 1<<ReversedBy
 	// All is the set of all other columns.
 	All Set = (1<<Count - 1) &^ Links
@@ -71,10 +80,11 @@ const (
 // Has reports whether c is in the set.
 func (s Set) Has(c Column) bool { return s&(1<<c) != 0 }
 
-// Source is what a view of the ledger implements if it can be scanned by column.
+// Source is implemented by a view of the ledger that can be scanned by column.
 type Source interface {
-	// Columns returns the rows of the entries [from, to) that the view shows. Entries that are in
-	// no block yet are part of it. It returns nil if the caller should read rows instead.
+	// Columns returns the rows of the log entries [from, to) that the view shows, including entries
+	// that are in no stored block yet. It returns nil if the caller should read the table row by
+	// row instead.
 	Columns(table Table, from, to juno.Index) (Scan, error)
 }
 
@@ -86,8 +96,8 @@ type Scan interface {
 	Summary(block int) *Summary
 	// NewReader returns a reader for one goroutine.
 	NewReader() Reader
-	// Dictionary returns the texts of a column in Codes. It is the same for all blocks of the scan,
-	// and for SourceName, TargetName and Account.
+	// Dictionary returns the texts behind the codes of a column in Batch.Codes. The dictionary is
+	// the same for all blocks of the scan. SourceName, TargetName and Account share one.
 	Dictionary(c Column) Dictionary
 	// Close releases the scan, after its readers.
 	Close()
@@ -108,8 +118,8 @@ type PartialScan interface {
 
 // TagScan is a Scan of Tags.
 type TagScan interface {
-	// Only is called before the first read. It leaves out the tags with another key, and may leave
-	// out those with another value unless that is empty.
+	// Only restricts the scan to the tags with the given key. If value is not empty, the scan may
+	// also leave out tags with another value. Call it before the first read.
 	Only(key, value string)
 }
 
@@ -125,14 +135,14 @@ type Dictionary interface {
 
 // Summary describes the rows that Read returns of a block.
 type Summary struct {
-	// Rows is exact, unless Estimated is set. Then only Read tells how many there are.
+	// Rows is the number of rows. If Estimated is set, only Read gives the exact number.
 	Rows      int
 	Estimated bool
 	// Min and Max bound each column in Ints. They need not be attained.
 	Min, Max [Count]int64
 	// AmountMin and AmountMax bound the amounts likewise.
 	AmountMin, AmountMax juno.Amount
-	// OneCurrency says that all rows have the currency with the code Currency.
+	// OneCurrency is set if all rows have the same currency. Currency is then its code.
 	OneCurrency bool
 	Currency    uint32
 }
@@ -145,23 +155,27 @@ type Reader interface {
 	Close()
 }
 
-// Sieve drops rows for which the conditions of a statement are certain not to hold.
+// Sieve is a filter that drops the rows for which the conditions of a query are certain to be
+// false.
 type Sieve interface {
-	// Rows returns the rows of a block that remain, ascending. They are valid until the next call.
-	// If ok is false it cannot tell, and all remain.
+	// Rows returns the numbers of the rows of a block that pass the filter, ascending. They are
+	// valid until the next call. If ok is false, the filter could not be applied, and all rows
+	// remain.
 	Rows(r Reader, block int) (rows []uint32, ok bool)
 	// Close releases the memory of the sieve.
 	Close()
 }
 
-// Cursor is what a cursor of a table implements if it reads blocks.
+// Cursor is implemented by a row cursor of a table that gets its rows from blocks.
 type Cursor interface {
-	// Narrow is called before the first row, at most once. It says that only some columns are read,
-	// and only of the rows that a sieve leaves. sieve may be nil, and may return nil.
+	// Narrow declares that the caller uses only the columns in read, and only the rows that pass
+	// the filter that sieve creates. sieve may be nil, and may return nil. Call Narrow at most
+	// once, before the first row.
 	Narrow(read Set, sieve func(Scan) Sieve)
 }
 
-// Batch holds the rows of a block, in the order of their table.
+// Batch holds the decoded rows of a block, in the order of their table. The arrays are indexed by
+// Column, and only the requested columns are filled.
 type Batch struct {
 	Rows    int
 	Ints    [Count][]int64
@@ -170,7 +184,7 @@ type Batch struct {
 	Amounts Amounts
 }
 
-// Texts is a column of texts: that of row i is Bytes[Starts[i]:Ends[i]]. Rows may share a text.
+// Texts is a column of texts. The text of row i is Bytes[Starts[i]:Ends[i]]. Rows may share a text.
 type Texts struct {
 	Bytes        []byte
 	Starts, Ends []uint32
@@ -179,7 +193,7 @@ type Texts struct {
 // At returns the text of a row.
 func (t *Texts) At(row int) []byte { return t.Bytes[t.Starts[row]:t.Ends[row]] }
 
-// Reset removes all rows, of texts that Add has made.
+// Reset removes all rows. Use it only on texts that were filled with Add, which own their bytes.
 func (t *Texts) Reset() { *t = Texts{t.Bytes[:0], t.Starts[:0], t.Ends[:0]} }
 
 // Add adds a row.
@@ -189,12 +203,13 @@ func (t *Texts) Add(text []byte) {
 	t.Ends = append(t.Ends, uint32(len(t.Bytes)))
 }
 
-// Amounts is a column of amounts: that of row i is Units[i] / 10^Scale, unless i is in ExactRows.
+// Amounts is a column of amounts. The amount of row i is Units[i] / 10^Scale, unless i is in
+// ExactRows.
 type Amounts struct {
 	Scale int // 0 to 18
 	Units []int64
-	// ExactRows are the rows, ascending, whose amounts do not fit Units, which is 0 there. Exact
-	// has those amounts.
+	// ExactRows lists, ascending, the rows whose amounts cannot be written in Units, which is 0 for
+	// them. Exact holds those amounts in the same order.
 	ExactRows []uint32
 	Exact     []juno.Amount
 }

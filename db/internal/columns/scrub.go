@@ -25,9 +25,10 @@ func (s *Store) Bytes() (sum int64) {
 	return sum
 }
 
-// Scrub rereads from the disk the first block that ends after the entry from, and returns its end;
-// 0 if there is none. With from 0 it rereads the dictionaries instead. What is damaged is made
-// again from the log.
+// Scrub does one step of a scrub. It rereads from the disk the first block that ends after the log
+// entry from, and returns the index after that block, or 0 if there is no such block. If from is 0,
+// it rereads the dictionary file instead and returns 1. Damaged data is rebuilt from the log. pace
+// is called before each read, and may wait or cancel.
 func (s *Store) Scrub(
 	ctx context.Context, from juno.Index, pace func(bytes int64) error,
 ) (next juno.Index, err error) {
@@ -37,7 +38,7 @@ func (s *Store) Scrub(
 		}
 	}
 	_, end := s.o.Log.Bounds()
-	if err := s.Build(ctx, end); err != nil { // the blocks that damage has made unusable
+	if err := s.Build(ctx, end); err != nil { // this rebuilds the blocks that damage made unusable
 		return 0, err
 	}
 	if from == 0 {
@@ -68,7 +69,8 @@ func (s *Store) ready(ctx context.Context) (first juno.Index, err error) {
 	return first, err
 }
 
-// blockAfter leaves out a block that begins before the log, which no scan reads.
+// blockAfter returns the first block that ends after the entry from, or nil, and a snapshot of the
+// dictionaries. It skips a block that begins before the log, which no scan reads.
 func (s *Store) blockAfter(ctx context.Context, from juno.Index) (*block, *names, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -135,7 +137,8 @@ func (s *Store) scrubNames(ctx context.Context, pace func(bytes int64) error) er
 	return err
 }
 
-// storedMark returns the mark of as much of the first bytes of the dictionaries as can be read.
+// storedMark reads the dictionary file up to the given length, and returns the mark of the part
+// that could be read.
 func (s *Store) storedMark(bytes uint32, pace func(bytes int64) error) (m namesMark, err error) {
 	f, _, err := s.openFile(s.path(namesFile))
 	if f == nil {

@@ -12,30 +12,31 @@ import (
 	"juno/vfs"
 )
 
-// Log is what blocks are derived from. Its methods may be called from many goroutines.
+// Log is the replicated log, from which blocks are derived. Its methods may be called from many
+// goroutines.
 type Log interface {
 	// Bounds returns the entries [first, end) that the log holds and whose results are known.
 	Bounds() (first, end juno.Index)
 	// Pos returns the position of an entry, or of the one before the first.
 	Pos(index juno.Index) (juno.Pos, error)
-	// Read adds entries to a builder until it reaches to or its Limit.
+	// Read adds log entries to a builder until the builder reaches the index to or its own Limit.
 	Read(ctx context.Context, b *Builder, to juno.Index) error
-	// Follow is Read for the newest block, and may use what execution has left for it. It is called
-	// by one goroutine at a time.
+	// Follow is like Read, but fills the newest block, and may use the journal entries that
+	// execution kept in memory for it. Only one goroutine calls it at a time.
 	Follow(ctx context.Context, b *Builder, to juno.Index) error
 }
 
-// Options is what a store is made with.
+// Options configures a Store.
 type Options struct {
 	FS  vfs.FS
 	Dir string
 	Log Log
-	// BlockEntries is at most BlockEntriesMax.
+	// BlockEntries is the number of log entries in a full block, at most BlockEntriesMax.
 	BlockEntries int
-	// Writable returns why no file may be changed now, or nil.
+	// Writable returns an error if no file may be changed now.
 	Writable func() error
-	// Damaged, if not nil, is told of a file with wrong bytes. They are not used, and are made
-	// again from the log. It must not call the store.
+	// Damaged, if not nil, is called with the path of a file that has wrong bytes. Those bytes are
+	// not used, and are rebuilt from the log. The callback must not call the store.
 	Damaged func(file string)
 }
 
@@ -45,15 +46,16 @@ type Store struct {
 	o Options
 
 	mu     sync.Mutex
-	listed bool     // blocks are those of the files
-	blocks []*block // consecutive
-	names  *names   // nil until they are read
-	open   *Builder // the entries after blocks; nil as long as names
-	buffer []byte
-	// cleaned says that there is no segment file without a block.
+	listed bool     // whether blocks has been read from the files
+	blocks []*block // the stored blocks, consecutive and in log order
+	names  *names   // nil until the dictionary file is read
+	open   *Builder // the entries after blocks; nil while names is nil
+	buffer []byte   // reused for encoding the open block
+	// cleaned is set once the segment files without a usable block have been removed.
 	cleaned bool
-	// Blocks in memory: what open had when it was last scanned, and what the log still has of a
-	// block whose start it has dropped.
+	// Two blocks exist only in memory. newest is the open block as it was when it was last scanned.
+	// oldest replaces a stored block whose first entries the log has dropped, and has the remaining
+	// ones.
 	newest, oldest *block
 	// damaged are the names of the files in which bytes were found to be wrong.
 	damaged []string
@@ -71,7 +73,8 @@ func (s *Store) forget() {
 	s.blocks, s.names, s.open, s.newest, s.oldest = nil, nil, nil, nil, nil
 }
 
-// stored returns the entry after the last block in a file; first is the first of the log.
+// stored returns the log index after the last stored block. If there is no block, it returns first,
+// the first entry of the log.
 func (s *Store) stored(first juno.Index) juno.Index {
 	if len(s.blocks) == 0 {
 		return first
@@ -87,8 +90,8 @@ func (s *Store) reached(first juno.Index) juno.Index {
 	return s.stored(first)
 }
 
-// Build writes the blocks that the entries before to fill, and removes those that the log has
-// dropped. It reads no entry unless there are enough for a block.
+// Build writes every full block of the log entries before to, and removes the blocks whose entries
+// the log has dropped. It reads no entry unless there are enough for a block.
 func (s *Store) Build(ctx context.Context, to juno.Index) error {
 	for {
 		done, err := s.buildOne(ctx, to)
@@ -108,7 +111,8 @@ func (s *Store) buildOne(ctx context.Context, to juno.Index) (done bool, err err
 	return false, s.step(ctx, first, to)
 }
 
-// step adds entries before to to the open block, and writes it if it is full.
+// step makes one unit of progress towards the log index to. It reads the dictionaries if they are
+// not loaded. Otherwise it adds entries to the open block, and seals the block if it is full.
 func (s *Store) step(ctx context.Context, first, to juno.Index) error {
 	if s.open == nil {
 		return s.readNames(ctx, first)
@@ -123,9 +127,10 @@ func (s *Store) step(ctx context.Context, first, to juno.Index) error {
 	return s.seal()
 }
 
-// Scan returns the rows of the entries [from, to), which must be projected. It first makes the
-// blocks that are missing, unless that means reading more than behindMax entries. It returns nil
-// then, and if blocks cannot be made: the caller reads the log, and meets what is wrong with that.
+// Scan returns the rows of the log entries [from, to), which must have been applied and projected
+// into the ledger's store. It first builds the missing blocks. It returns a nil Scan if that would
+// mean reading more than behindMax entries, or if building fails. The caller then reads the log
+// itself, and meets any error in the log there.
 func (s *Store) Scan(
 	ctx context.Context, t Table, from, to juno.Index, behindMax uint64,
 ) (Scan, error) {
@@ -148,8 +153,8 @@ func (s *Store) cover(
 
 var errBehind = errors.New("columns: too many entries are in no block")
 
-// covering returns the blocks with the entries [from, to), or takes a step towards having them and
-// returns no names.
+// covering is one attempt of cover, under the lock. If the store lacks some of the entries, it does
+// one step of building and returns a nil n, so that the caller tries again.
 func (s *Store) covering(
 	ctx context.Context, from, to juno.Index, behindMax uint64,
 ) (blocks []*block, n *names, err error) {
@@ -179,7 +184,8 @@ func (s *Store) covering(
 		}
 		blocks = append(blocks, s.newest)
 	}
-	// A block that begins before the log can be neither verified nor repaired.
+	// A block that begins before the log can be neither verified nor repaired, so a block built
+	// from the remaining entries is used instead.
 	if blocks[0].from < first {
 		if s.oldest == nil || s.oldest.from != first {
 			s.oldest, err = s.derive(ctx, first, blocks[0].to, n, namesMark{}, &chain{})
@@ -205,7 +211,7 @@ func (s *Store) derive(
 	return b.encode(nil, mark, c)
 }
 
-// rederive returns what a stored block should be.
+// rederive builds a stored block again from the log, in memory.
 func (s *Store) rederive(ctx context.Context, b *block, n *names) (*block, error) {
 	c, err := s.chainOf(b.from, b.to)
 	if err != nil {
@@ -223,13 +229,16 @@ func (s *Store) chainOf(from, to juno.Index) (*chain, error) {
 	return &chain{before.Hash, after.Hash}, err
 }
 
-// repair returns a block that could not be read as the log has it, and writes that in its place.
+// repair rebuilds from the log a block that could not be read because of cause. It overwrites the
+// stored block if it can, and returns the rebuilt one.
 func (s *Store) repair(ctx context.Context, b *block, n *names, cause error) (*block, error) {
 	good, err := s.rederive(ctx, b, n)
 	if err != nil {
 		return nil, fmt.Errorf("rebuild the column block of entry %d: %w", b.from, err)
 	}
-	if good.headerSum != b.headerSum { // the scan has relied on its summary
+	// The scan has already relied on the summary in the stored header, so it cannot go on with a
+	// different block.
+	if good.headerSum != b.headerSum {
 		return nil, fmt.Errorf("%w: stop the node and delete that file",
 			&Mismatch{b.file, b.from, b.to})
 	}

@@ -2,7 +2,7 @@ package columns
 
 // textList collects a column of texts. It is encoded as its marks, followed by its bytes.
 type textList struct {
-	marks []int64 // 0 for the text of the row before, otherwise 1 more than the length
+	marks []int64 // for each row: 0 if it repeats the previous text, else its length plus 1
 	bytes []byte
 	last  int // where the last text begins
 }
@@ -18,7 +18,7 @@ func (l *textList) add(text string) {
 
 func (l *textList) reset() { *l = textList{marks: l.marks[:0], bytes: l.bytes[:0]} }
 
-// decode makes t the n texts of a section, whose bytes it keeps.
+// decode fills t with the n texts of the section b. t keeps referring to the bytes of b.
 func (t *Texts) decode(b []byte, n int, scratch *[]int64) (err error) {
 	t.Starts, t.Ends = resize(t.Starts, n), resize(t.Ends, n)
 	if t.Bytes, err = decodeInts(t.Ends, b, scratch); err != nil {
@@ -43,13 +43,13 @@ func (t *Texts) decode(b []byte, n int, scratch *[]int64) (err error) {
 	return nil
 }
 
-// either makes t the texts of first, and those of second where they are empty. It overwrites the
-// bytes of t.
+// either fills t with the text of first for each row, or with the text of second where the first is
+// empty. It overwrites the bytes of t.
 func (t *Texts) either(first, second *Texts) {
 	n := len(first.Starts)
 	t.Bytes, t.Starts, t.Ends = t.Bytes[:0], resize(t.Starts, n), resize(t.Ends, n)
-	// Where the text that each source gave last was, and where it is now. Rows that share a text
-	// go on sharing it, so the bytes are bounded by those of the sources.
+	// For each source, last records the range of the text that was copied last, and its position in
+	// t. Rows that share a text go on sharing it, so t is no larger than both sources together.
 	var last [2]struct{ start, end, now uint32 }
 	for i := range n {
 		from, l := first, &last[0]

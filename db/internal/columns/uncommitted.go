@@ -8,7 +8,7 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// Blocks are those of a Store, and maybe of uncommitted entries after them.
+// Blocks is a Store, possibly extended by the blocks of uncommitted entries.
 type Blocks interface {
 	// Scan is Store.Scan.
 	Scan(ctx context.Context, t Table, from, to juno.Index, behindMax uint64) (Scan, error)
@@ -17,10 +17,10 @@ type Blocks interface {
 	With(Uncommitted) Blocks
 }
 
-// Uncommitted describes the entries [From, To), which only one statement sees.
+// Uncommitted describes the log entries [From, To), which only one SQL statement sees.
 type Uncommitted struct {
 	From, To juno.Index
-	// Read is Log.Read. It also knows earlier uncommitted entries.
+	// Read works like Log.Read, and can also read the uncommitted entries before From.
 	Read func(ctx context.Context, b *Builder, to juno.Index) error
 }
 
@@ -29,7 +29,8 @@ type Uncommitted struct {
 type extension struct {
 	Uncommitted
 	store *Store
-	// The first scan fixes both, because the store may give the same codes to other names later.
+	// The first scan sets parts and names for good, because the store may later give the codes of
+	// the new names to other names.
 	parts []part
 	names *names
 }

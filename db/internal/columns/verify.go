@@ -13,10 +13,11 @@ import (
 	"juno"
 )
 
-// Mismatch is a block that scans would trust, and that does not have the rows of the log.
+// Mismatch is the error for a block whose checksums are valid, so that scans would trust it, but
+// whose rows differ from the log.
 type Mismatch struct {
 	File     string
-	From, To juno.Index // its entries
+	From, To juno.Index // the block covers the log entries [From, To)
 }
 
 // Error implements error.
@@ -40,7 +41,7 @@ func (s *Store) Damaged() []string {
 	return slices.Clone(s.damaged)
 }
 
-// noteDamage is called with mu held.
+// noteDamage records and reports a damaged file. The caller holds s.mu.
 func (s *Store) noteDamage(file string) {
 	if name := filepath.Base(file); !slices.Contains(s.damaged, name) {
 		s.damaged = append(s.damaged, name)
@@ -83,8 +84,8 @@ func (s *Store) Verify(ctx context.Context) error {
 	return nil
 }
 
-// trustsOnly reports whether all of b that has the right checksum is as in good. It compares bytes,
-// as a checksum is easy to forge.
+// trustsOnly reports whether every part of b that has a valid checksum equals the same part of
+// good. It compares bytes, because a checksum is easy to forge.
 func (s *Store) trustsOnly(d *decoder, b, good *block) bool {
 	if d.begin(b); d.err != nil {
 		s.noteDamage(b.file)

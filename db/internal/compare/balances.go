@@ -8,13 +8,13 @@ import (
 	"juno/db/internal/history"
 )
 
-// comparedEntries is how many entries' changes of balances are compared at a time, which bounds the
-// segments that are open.
+// comparedEntries is the number of log entries whose changes of balances are compared at a time. It
+// bounds the number of open segments.
 const comparedEntries = 1 << 19
 
-// balances compares the history of balances of a stored ledger with that of the replay, from the
-// later of their bases on. Where segments end is no function of the log, so it compares changes,
-// and has the stored pages, indexes and images checked against those.
+// balances compares the history of balances in a stored ledger with the replay's history, from the
+// later of their bases on. The log does not determine where segments end, so it compares the
+// changes, and then checks the stored pages, indexes and images against those changes.
 func (c *comparison) balances(l Ledger) error {
 	want, got := c.replay.Store().Balances, l.Store().Balances
 	cut := max(l.Base(), c.replay.Base())
@@ -30,8 +30,8 @@ func (c *comparison) balances(l Ledger) error {
 	return got.Check(c.ctx)
 }
 
-// changes compares two cursors. A base does not tell when its balances changed, so indexes up to
-// cut are equal.
+// changes compares two cursors. A base does not record when its balances changed, so all indexes up
+// to cut count as equal.
 func (c *comparison) changes(replayed, stored *history.Cursor, cut juno.Index) error {
 	for ; ; c.items++ {
 		want, errWant := replayed.Next()

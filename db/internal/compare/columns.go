@@ -7,8 +7,8 @@ import (
 	"juno/vfs"
 )
 
-// listBlocks returns the column blocks in a directory, which stay where they are, as l would find
-// them there. The comparison then reaches to their end.
+// listBlocks opens the column blocks in dir in place and read-only, with the log of l. It extends
+// the comparison to the end of the last block.
 func (c *comparison) listBlocks(l Ledger, dir string) (*columns.Store, error) {
 	blocks := columns.NewStore(columns.Options{
 		FS: vfs.OS{}, Dir: dir, Log: l.Rows(),
@@ -20,7 +20,7 @@ func (c *comparison) listBlocks(l Ledger, dir string) (*columns.Store, error) {
 	return blocks, err
 }
 
-// blocks compares column blocks with the log, and with results that were compared before.
+// blocks compares the column blocks with the rows that the log and the stored results give.
 func (c *comparison) blocks(blocks *columns.Store) error {
 	err := blocks.Verify(c.ctx)
 	c.damaged = blocks.Damaged()

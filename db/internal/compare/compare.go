@@ -17,7 +17,7 @@ import (
 	"juno/db/state"
 )
 
-// Ledger is a ledger as a comparison drives it. One goroutine uses it.
+// Ledger is what a comparison needs of a ledger. One goroutine uses it.
 type Ledger interface {
 	// Store returns its store.
 	Store() *store.Store
@@ -29,7 +29,8 @@ type Ledger interface {
 	Replay(ctx context.Context, to juno.Index, progress func(done, total juno.Index)) error
 	// Flush waits until the store has everything that was applied.
 	Flush(ctx context.Context) error
-	// Standing returns what a sync point would say once an entry is in the store.
+	// Standing waits until the store has the entries up to upto, and returns the contents of a sync
+	// point there.
 	Standing(ctx context.Context, upto juno.Index) (store.Point, error)
 	// State returns the state after the newest applied entry.
 	State() state.View
@@ -37,30 +38,32 @@ type Ledger interface {
 	Sessions() map[string][]byte
 	// Rows returns the source of column blocks, for the whole log.
 	Rows() columns.Log
-	// Discard closes it and its store.
+	// Discard closes the ledger and its store.
 	Discard() error
 }
 
-// Options say what is compared.
+// Options describes what is compared.
 type Options struct {
-	Dir    string   // of the store, whose column blocks are read in place
-	Copies []string // of the store; the last one has the most
-	Replay string   // a directory that does not exist yet
-	Head   juno.Index
-	// Shortened says that the log does not begin with the genesis, and LastIndex where it ends.
+	Dir    string     // the store's directory, whose column blocks are read in place
+	Copies []string   // directories with copies of the store; the last is the most complete
+	Replay string     // the directory for the replay, which must not exist yet
+	Head   juno.Index // the comparison reaches at least this entry, if the log does
+	// Shortened is set if the log does not begin with the genesis. LastIndex returns the log's last
+	// entry.
 	Shortened bool
 	LastIndex func() juno.Index
 	// Open opens the ledger in a directory, or creates one.
 	Open func(dir string) (Ledger, error)
-	// Stops are entries, ascending, after which Reached is told where the replay stands. It goes on
-	// to the last of them also after a difference, if it has begun.
+	// Stops lists log entries, ascending. After replaying each, Run calls Reached with the replay's
+	// state. Once the replay has begun, it goes on to the last stop even after a difference.
 	Stops   []juno.Index
 	Reached func(store.Point)
-	// Executed, unless nil, is told often how far the replay has come.
+	// Executed, unless nil, is called often with the last entry that the replay has applied.
 	Executed func(juno.Index)
 }
 
-// Run compares, and fills in a finding that is OK so far.
+// Run compares the store with a replay of the log, and records the outcome in f, which must not
+// have failed yet. A difference is reported in f, and is not an error.
 func Run(ctx context.Context, o *Options, f *juno.Finding) (err error) {
 	c := &comparison{ctx: ctx, to: o.Head, stops: o.Stops, reached: o.Reached}
 	if o.Executed != nil {
@@ -85,7 +88,7 @@ func Run(ctx context.Context, o *Options, f *juno.Finding) (err error) {
 	return err
 }
 
-// unconfirmed names what is no difference, and yet not what the replay gives.
+// unconfirmed describes the deviations from the replay that do not count as differences.
 func (c *comparison) unconfirmed() string {
 	var parts []string
 	if c.reworded > 0 {
@@ -99,7 +102,7 @@ func (c *comparison) unconfirmed() string {
 	return strings.Join(parts, ", and ")
 }
 
-// difference is where a store is not what the replay gives.
+// difference is an error that describes where a store differs from the replay.
 type difference struct {
 	index           juno.Index
 	what, want, got string
@@ -124,7 +127,8 @@ func differs(key []byte, index juno.Index, want, got []byte) error {
 	}
 }
 
-// unusable makes a difference of an error that a stored ledger's own content causes.
+// unusable turns an error that a stored ledger's own content causes into a difference. It returns
+// other errors unchanged.
 func unusable(err error) error {
 	for _, cause := range []error{
 		store.ErrDamaged, store.ErrDiverged, store.ErrCluster,
@@ -143,13 +147,13 @@ type comparison struct {
 	replay   Ledger
 	stored   []Ledger
 	from, to juno.Index // first and last entry that are compared in full
-	items    uint64
-	reworded int      // refusals whose messages differ
-	damaged  []string // files of column blocks with wrong checksums
+	items    uint64     // the number of records compared
+	reworded int        // refusals whose messages differ
+	damaged  []string   // files of column blocks with wrong checksums
 
-	stops    []juno.Index // those of Options that are still to come
+	stops    []juno.Index // the entries of Options.Stops that the replay has not reached yet
 	reached  func(store.Point)
-	progress func(done, total juno.Index) // of the replay; may be nil
+	progress func(done, total juno.Index) // reports the replay's progress; may be nil
 }
 
 func (c *comparison) run(o *Options) (err error) {
@@ -158,7 +162,7 @@ func (c *comparison) run(o *Options) (err error) {
 		errLookups := store.CheckLookups(c.ctx, dir) // before a compaction replaces the tables
 		l, err := o.Open(dir)
 		if errors.Is(err, store.ErrBehind) && dir != o.Copies[len(o.Copies)-1] {
-			continue // readers rebuild it; the writer has more
+			continue // readers rebuild such a copy, and the writer's copy has more
 		}
 		if err != nil {
 			return unusable(err)
@@ -174,7 +178,8 @@ func (c *comparison) run(o *Options) (err error) {
 		return err
 	}
 	c.to, c.from = min(max(c.to, c.replay.Base()), o.LastIndex()), 1
-	// A wrong sync point is reported last: a wrong record says more.
+	// A wrong sync point is reported only if no record is wrong, because a wrong record is more
+	// informative.
 	wrongPoint := c.points()
 	if wrongPoint != nil && !errors.As(wrongPoint, new(*difference)) {
 		return wrongPoint
@@ -187,7 +192,8 @@ func (c *comparison) run(o *Options) (err error) {
 	}
 	c.to = c.replay.Applied() // a crash may have left a part of an atomic batch
 	for _, l := range c.stored {
-		// As opening the ledger does. It overwrites what a crash left above the sync point.
+		// Bring each copy up to date, as opening the ledger does. This overwrites what a crash left
+		// after the sync point.
 		if err := c.advance(l, c.to); err != nil {
 			return unusable(err)
 		}
@@ -203,7 +209,8 @@ func (c *comparison) run(o *Options) (err error) {
 	return cmp.Or(unusable(cmp.Or(err, hidden)), wrongPoint, wrongBlock)
 }
 
-// contents compares the balances of a stored ledger, and at the same time all else.
+// contents compares a stored ledger with the replay. The balances are compared in a second
+// goroutine.
 func (c *comparison) contents(l Ledger) error {
 	beside := comparison{ctx: c.ctx, replay: c.replay, to: c.to}
 	var wrongBalance error
@@ -220,7 +227,7 @@ func (c *comparison) contents(l Ledger) error {
 func (c *comparison) stopUpTo(to juno.Index) error {
 	for ; len(c.stops) > 0 && c.stops[0] <= to; c.stops = c.stops[1:] {
 		if c.stops[0] < c.replay.Applied() {
-			continue // before the base, or inside an atomic batch
+			continue // the stop is before the base, or inside an atomic batch
 		}
 		if err := c.replay.Replay(c.ctx, c.stops[0], c.progress); err != nil {
 			return err
@@ -257,7 +264,8 @@ var pointSpaces = []byte{
 }
 
 // points replays to each entry at which a stored ledger has records of a sync point, and checks
-// them. Where sync points lie is no function of the log, so the replay has none of its own.
+// those records. The log does not determine where sync points lie, so the replay has none of its
+// own.
 func (c *comparison) points() error {
 	stops := map[juno.Index]bool{}
 	for _, l := range c.stored {
@@ -301,7 +309,7 @@ func (c *comparison) points() error {
 	return nil
 }
 
-// point checks what a store has of a sync point. A crash may have left a part of its records.
+// point checks a store's records of one sync point. A crash may have left only some of them.
 func (c *comparison) point(s *store.Store, want *store.Point) error {
 	at := want.Pos.Index
 	got, complete, err := s.PointAt(at, true)
@@ -338,5 +346,5 @@ func (c *comparison) point(s *store.Store, want *store.Point) error {
 	return nil
 }
 
-// entriesPerLook is how many records are read between two looks at the context.
+// entriesPerLook is how many records are read between two checks for cancellation.
 const entriesPerLook = 256

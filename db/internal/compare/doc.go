@@ -1,7 +1,11 @@
-// Package compare compares a store with one that is rebuilt from the log: every version of every
-// element, the results, the times, the indexes, the sync points and the column blocks.
+// Package compare checks a ledger's store by comparing it with the replay, a new store that is
+// built by executing the log again. It compares every version of every element of the state, the
+// results, the times, the indexes, the sync points and the column blocks. Read compare.go first.
 //
-// It works on copies, and drives each of them, and the replay, as a [Ledger]. What is no function
-// of the log, such as where sync points lie or which changes are spilled, is checked for what it
-// says and not for where it lies. The first difference ends a comparison.
+// It works on copies of the store, and drives each copy, and the replay, as a [Ledger]. The base of
+// a store is the log entry at which its history begins. A sync point is an entry up to which the
+// store was made durable; its records hold the state hash and the log position. The log does not
+// determine everything in a store, for example where sync points lie or which changes are spilled.
+// Such records are checked for their content, and not for their location. The first difference ends
+// a comparison.
 package compare

@@ -8,14 +8,15 @@ import (
 	"juno/db/internal/store"
 )
 
-// indexesCommands reports whether a key is of a secondary index that is made from the log.
+// indexesCommands reports whether a key belongs to one of the secondary indexes that are built from
+// the commands in the log.
 func indexesCommands(key []byte) bool {
 	index := store.SecondaryIndexOf(key)
 	return index == store.IndexAltered || index == store.IndexCosigned
 }
 
-// firstIndexed returns the entry from which the queries of a stored ledger trust those indexes. It
-// is later than the base if the log had been shortened when they were built.
+// firstIndexed returns the entry from which the queries of a stored ledger trust the indexes of
+// indexesCommands. It is later than the base if the log had been shortened when they were built.
 func (c *comparison) firstIndexed(l Ledger) (juno.Index, error) {
 	point, _, err := l.Store().PointAt(c.to, false)
 	if err != nil {
@@ -25,8 +26,9 @@ func (c *comparison) firstIndexed(l Ledger) (juno.Index, error) {
 	return first, err
 }
 
-// pendingIndexes compares the indexes of pending entries of two stores with different bases, as
-// they are at the end of the block of the later one. From there on they have the same changes.
+// pendingIndexes compares the indexes of pending entries in two stores with different bases. cut is
+// the later base. The index of open entries is compared at the end of the block that contains cut;
+// from there on both stores have the same changes.
 func (c *comparison) pendingIndexes(s *store.Store, cut juno.Index) error {
 	err := c.sameRecords(s, store.IndexPlaced, cut)
 	if end := store.BlockStart(store.BlockOf(cut)+1) - 1; err == nil && end <= c.to {
@@ -35,7 +37,7 @@ func (c *comparison) pendingIndexes(s *store.Store, cut juno.Index) error {
 	return err
 }
 
-// emptyNode is a node of the tree of open entries that says the same as none.
+// emptyNode is the value of a node of the tree of open entries that is equivalent to no node.
 var emptyNode = make([]byte, 8)
 
 // sameRecords compares a secondary index right after an entry.

@@ -9,15 +9,15 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Records are the journal entries of consecutive entries of the log, without pointers. They never
-// leave the memory. An entry that has moved no money has no record. The others have: index (8),
-// length of the rest (4), time (8), actor (text), and what AppendEntry wrote. An empty rest says
-// that the entry is to be read from the log.
+// Records holds the journal entries of consecutive log entries, encoded without pointers. The
+// encoding is never stored or sent. A log entry that has moved no money has no record. Any other
+// has: index (8), length of the rest (4), time (8), actor (text), and the output of AppendEntry. A
+// record with an empty rest means that the entry must be read from the log.
 type Records []byte
 
 const recordHeadBytes = 8 + 4
 
-// Append appends the record of an entry whose journal entries are moves.
+// Append appends the record of a log entry. moves is its journal entries, encoded by AppendEntry.
 func (r Records) Append(index juno.Index, time juno.Millis, actor string, moves []byte) Records {
 	b := r.AppendUnknown(index)
 	rest := len(b)
@@ -53,8 +53,8 @@ func (r Records) From(index juno.Index) Records {
 	return r
 }
 
-// Read calls add with each journal entry of the first record, which must be known. They overwrite
-// e.
+// Read decodes each journal entry of the first record into e, and calls add after each. Known must
+// be true.
 func (r Records) Read(e *effects.Entry, add func(time juno.Millis, actor string)) {
 	body := r[recordHeadBytes:r.size()]
 	d := &reader{*juno.NewDecoder(body), string(body)}

@@ -7,11 +7,13 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Slots is a state.View that keeps with each balance the decoded class of its account. Account is
-// state.Account, whose package imports this one.
+// Slots is a state.View that keeps with each balance the decoded class of its account: the fields
+// of the account on which payments depend (see AppendClass). Account is state.Account, whose
+// package imports this one.
 type Slots[Account any] interface {
-	// Slot returns the class for the key of a balance, and what Get returns for that key. Nobody
-	// changes a class. If it is nil, the caller reads the account and the balance with Get.
+	// Slot takes the key of a balance, and returns the class of its account and the value that Get
+	// returns for that key. The class must not be modified. If it is nil, the caller reads the
+	// account and the balance with Get.
 	Slot(key []byte) (class *Account, balance []byte, err error)
 }
 
@@ -27,9 +29,9 @@ func AppendAccountKey(b, balanceKey []byte) []byte {
 	return append(append(b, accountKind), balanceKey[1:bytes.IndexByte(balanceKey, 0)]...)
 }
 
-// AppendClass appends the element of an account without the fields on which no payment depends, and
-// in which accounts mostly differ: the index and the time of its creation, and its tags. It also
-// reports whether the account has daily sums.
+// AppendClass appends the class of an encoded account. The class is the account's encoding without
+// its creation index, creation time and tags. No payment depends on those fields, and without them
+// many accounts share one class. daily reports whether the account has daily sums.
 func AppendClass(b, account []byte) (_ []byte, daily bool, _ error) {
 	d := juno.NewDecoder(account)
 	version, flags := d.U8(), d.U8()

@@ -13,15 +13,16 @@ const builtSegmentsMax = 1024
 type Builder struct {
 	store    Store
 	base     juno.Index
-	length   juno.Index // of a segment, in entries
+	length   juno.Index // the number of log entries in a segment
 	segments []*writer
 	images   []*writer
-	newest   Change // of the current key
-	image    int    // the first that lacks the current key
+	newest   Change // the last change added, which is the newest of the current key
+	image    int    // the first image that lacks the current key
 }
 
-// NewBuilder begins a history from base up to the entry last. Its segments have about that many
-// entries, and it has about that many keys.
+// NewBuilder begins a history of the log entries from base to last. entries is the desired number
+// of log entries per segment. keys is an estimate of the number of keys, which decides how often an
+// image is written.
 func NewBuilder(s Store, layout Layout, base, last juno.Index, entries, keys int) *Builder {
 	b := &Builder{store: s, base: base}
 	b.length = max(juno.Index(entries), (last-base)/builtSegmentsMax+1)
@@ -34,7 +35,7 @@ func NewBuilder(s Store, layout Layout, base, last juno.Index, entries, keys int
 		first := end + 1
 		end = min(end+b.length, last)
 		b.segments = append(b.segments, table(first, end))
-		const entryChanges = 2 // of a transfer
+		const entryChanges = 2 // a transfer changes two balances
 		since := end - b.images[len(b.images)-1].last
 		if end == last || entryChanges*since >= juno.Index(imageChanges*keys) {
 			b.images = append(b.images, table(0, end))
@@ -43,7 +44,7 @@ func NewBuilder(s Store, layout Layout, base, last juno.Index, entries, keys int
 	return b
 }
 
-// Add appends a change, which is not after the last entry.
+// Add appends a change. Its index must not be after the last entry.
 func (b *Builder) Add(c Change) error {
 	if !bytes.Equal(c.Key, b.newest.Key) {
 		if err := b.fillImages(^juno.Index(0)); err != nil {
@@ -74,8 +75,8 @@ func (b *Builder) fillImages(before juno.Index) error {
 	return nil
 }
 
-// Finish makes the history durable. It exists only when all of it does, and after a crash the same
-// history must be built again.
+// Finish makes the history durable. The image at the base is linked last, so the history exists
+// only when all of it does. After a crash the same history must be built again.
 func (b *Builder) Finish() error {
 	if err := b.fillImages(^juno.Index(0)); err != nil {
 		return err

@@ -31,6 +31,7 @@ func (h *History) Check(ctx context.Context) error {
 	return nil
 }
 
+// check encodes the given changes as the table t, and compares each record with the stored one.
 func (t *table) check(ctx context.Context, changes cursor) error {
 	w := &writer{span: t.span, layout: t.h.layout}
 	w.put = func(key, want []byte, at juno.Index) error {

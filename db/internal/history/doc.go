@@ -1,5 +1,6 @@
 // Package history keeps every change of every balance, so that the cost of reading and writing the
-// present does not depend on the length of the past.
+// present does not depend on the length of the past. Read history.go first, then save.go for
+// writing and scan.go for reading.
 //
 // # Concepts
 //
@@ -14,7 +15,9 @@
 //
 // Segments and images are tables: pages of changes, an index block for every few pages, and a root
 // that lists the index blocks. An index block of a segment has a Bloom filter of its accounts. Each
-// page, index block and root is one record of a [Store], written once and never changed.
+// page, index block and root is one record of a [Store], written once and never changed. A table
+// counts only once its link is written, the record O below. The base is the log entry at which the
+// history begins; the first image is the state there.
 //
 // # Format
 //
@@ -32,14 +35,14 @@
 // the key (bytes) and index (uvarint) of the first change below it.
 //
 // A page is a list of runs, each with changes of one key: the length of the prefix that the key
-// shares with that of the run before (uvarint), the rest of the key (bytes), and the changes
-// (bytes). A change is the distance from the one before in its run, or from the table's first entry
-// (uvarint), and its value (bytes).
+// shares with the key of the previous run (uvarint), the rest of the key (bytes), and the changes
+// (bytes). A change is the distance of its log index from the previous change in its run, or from
+// the table's first entry (uvarint), and its value (bytes).
 //
 // # What a crash leaves
 //
 // The content of every record is a function of its key and of the log, so writing it again changes
-// nothing. An O record is written after its table and the segment before it are durable. Where the
-// segments end is no function of the log: a crash can leave complete tables that the next process
-// does not continue. Any chain of them is as good as any other.
+// nothing. An O record is written after its table and the segment before it are durable. The log
+// does not determine where segments end: a crash can leave complete tables that the next process
+// does not continue. Any gapless chain of them is as good as any other.
 package history

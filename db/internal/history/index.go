@@ -27,15 +27,16 @@ func (f *fence) compare(key []byte, index juno.Index) int {
 type index struct {
 	fences []fence
 	filter []byte
-	blocks []atomic.Pointer[index] // of a root: those that are cached
-	bytes  int                     // of memory
+	blocks []atomic.Pointer[index] // in a root: the index blocks that are cached
+	bytes  int                     // the memory that the index takes
 }
 
 func appendFence(b []byte, c *Change) []byte {
 	return juno.AppendUvarint(juno.AppendBytes(b, c.Key), uint64(c.Index))
 }
 
-// encodeIndex returns an index of encoded fences, with a filter of the accounts that have hashes.
+// encodeIndex returns an index with count encoded fences, and a Bloom filter of the given account
+// hashes.
 func encodeIndex(count int, fences []byte, hashes []uint64) []byte {
 	b := append(juno.AppendUvarint(nil, uint64(count)), fences...)
 	start := len(b)
@@ -81,8 +82,8 @@ const accountsPerWord = 5
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// accountHash returns the hash of the account that a key or prefix names; false if it names only
-// the beginning of one.
+// accountHash returns the hash of the account at the start of a key or prefix. It reports false if
+// the prefix ends before the account's name does.
 func accountHash(key []byte) (uint64, bool) {
 	end := bytes.IndexByte(key, 0)
 	h := uint64(crc32.Checksum(key[:end+1], castagnoli)) * 0x9e3779b97f4a7c15

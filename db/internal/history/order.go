@@ -12,8 +12,8 @@ import (
 // unsortedMax is how many of the newest keys of a buffer a scan looks at one by one.
 const unsortedMax = 512
 
-// keyOrder is the byte order of the first keys of a buffer. Readers extend it when they need it, so
-// adding a change costs nothing here.
+// keyOrder lists the numbers of a buffer's older keys, sorted by the bytes of the keys. Readers
+// extend it when they need it, so adding a change costs nothing here.
 type keyOrder struct {
 	mu   sync.Mutex
 	keys []uint32 // replaced, never modified
@@ -60,14 +60,15 @@ func (b *buffer) sorted(start, prefix []byte) (s sortedKeys) {
 	return s
 }
 
-// search returns the place of the first of some sorted keys that is not before a name.
+// search returns the position of the first of the sorted keys that is not before name.
 func (c *contents) search(keys []uint32, name []byte) int {
 	return sort.Search(len(keys), func(i int) bool {
 		return bytes.Compare(c.name(keys[i]), name) >= 0
 	})
 }
 
-// extendOrder returns the order of all keys, given that of the first ones.
+// extendOrder returns the numbers of all keys in sorted order. older is the sorted list of the keys
+// that were added first.
 func (c *contents) extendOrder(older []uint32) []uint32 {
 	all := make([]uint32, 0, len(c.keys))
 	for _, key := range keysort.Order(len(older), len(c.keys), c.name) {

@@ -6,8 +6,8 @@ import (
 	"juno"
 )
 
-// Change is the value that an entry gave to a key. The bytes of Value never change, and must not be
-// modified; those of Key are valid until the next change is read.
+// Change is the value that a log entry gave to a key. The bytes of Value stay valid, and must not
+// be modified. The bytes of Key are valid until the next change is read.
 type Change struct {
 	Key   []byte
 	Index juno.Index
@@ -17,8 +17,8 @@ type Change struct {
 // pageReader decodes the runs of a page, and the changes of each run.
 type pageReader struct {
 	Change
-	first     juno.Index // of the table
-	rest, run []byte
+	first     juno.Index // the first log entry of the table
+	rest, run []byte     // the unread bytes of the page, and of the current run
 	malformed bool
 }
 

@@ -9,9 +9,10 @@ import (
 	"juno"
 )
 
-// Save returns the work that makes the history durable up to the entry last, which is the newest
-// that was added. Another goroutine may do it while more is added, but it must have succeeded
-// before the next call.
+// Save returns a function that makes the history durable up to the entry last, which must be the
+// newest entry that was added. Another goroutine may run the function while more changes are added,
+// but it must have succeeded before Save is called again. A small buffer is saved as U records; a
+// large one is sealed into a segment.
 func (h *History) Save(last juno.Index) func() error {
 	b := h.live
 	b.updated.reset()
@@ -64,8 +65,8 @@ func (h *History) seal(b *buffer, last juno.Index) (err error) {
 	return nil
 }
 
-// imageDue reports whether an image is due after the segments up to an entry and some more changes,
-// and how many changes writing it reads.
+// imageDue reports whether an image is due, counting the changes in the segments up to the entry
+// upto and more further changes. read is the number of changes that writing the image would read.
 func (l *layers) imageDue(upto juno.Index, more int) (read uint64, due bool) {
 	image, changes := l.imageAt(upto), uint64(more)
 	for _, s := range l.between(image.last+1, upto) {
@@ -74,11 +75,12 @@ func (l *layers) imageDue(upto juno.Index, more int) (read uint64, due bool) {
 	return image.count + changes, changes > 0 && changes >= imageChanges*image.count
 }
 
-// LargeImage returns the work that writes an image which Save has left out, or nil if none is due.
-// It takes seconds for a million keys, and no sync point needs it. So another goroutine may do it
-// beside Add and Save, with a Store of its own on the same records.
+// LargeImage returns a function that writes an image which was too large for Save, or nil if none
+// is due. That takes seconds for a million keys, and no sync point needs it. So another goroutine
+// may run the function beside Add and Save, through own, a second Store on the same records.
 //
-// It is called when the work of Save has succeeded, and that of the call before has too.
+// Call LargeImage only after the functions returned by the last Save and by the previous LargeImage
+// have succeeded.
 func (h *History) LargeImage(own Store) func() error {
 	l, last := h.layers.Load(), h.live.first-1
 	if read, due := l.imageDue(last, 0); !due || read < uint64(h.layout.SmallImage) {
@@ -106,10 +108,11 @@ func (h *History) addImage(w *writer) {
 	h.change(func(l *layers) {
 		l.images = append(slices.Clip(l.images), &table{span: w.span, h: h, count: w.count})
 	})
-	h.indexes.clear() // the present no longer needs any of them
+	h.indexes.clear() // reads of the present state need none of the cached indexes any more
 }
 
-// judge makes damage of changes that a writer has found out of order.
+// judge turns a writer's errOrder into the store's error for damage, and returns other errors
+// unchanged.
 func (h *History) judge(err error) error {
 	if errors.Is(err, errOrder) {
 		return h.store.Damaged(err)
@@ -117,7 +120,7 @@ func (h *History) judge(err error) error {
 	return err
 }
 
-// link makes finished tables durable, and then the records that say so.
+// link makes finished tables durable, and only then writes the records that mark them as complete.
 func link(s Store, tables ...*writer) error {
 	if err := s.Sync(); err != nil {
 		return err
@@ -130,7 +133,8 @@ func link(s Store, tables ...*writer) error {
 	return s.Sync()
 }
 
-// unsealedBytes is from what size on the changes of an entry continue in another record.
+// unsealedBytes is the size of a U record from which the remaining changes of its entry go into
+// another record.
 const unsealedBytes = 512
 
 func unsealedKey(index juno.Index, part uint32) []byte {

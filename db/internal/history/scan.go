@@ -6,18 +6,19 @@ import (
 	"juno"
 )
 
-// source has the changes of consecutive entries: a table or a buffer.
+// source is a table or a buffer, which holds the changes of consecutive log entries.
 type source interface {
 	// begin returns the first entry.
 	begin() juno.Index
-	// before returns the newest change of a key up to an entry; its value is nil if there is none.
-	// If all is not nil, it appends that change and some that precede it directly, ascending.
+	// before returns the newest change of a key up to the entry at; its value is nil if there is
+	// none. If all is not nil, before also appends to it, ascending, that change and some of the
+	// changes directly before it.
 	before(key []byte, at juno.Index, all *[]Change) (Change, error)
 	cursor(s *scan) cursor
 }
 
-// scan selects the changes of the entries from to upto, of the keys from start on that have a
-// prefix. A cursor may return more than single and newest ask for.
+// scan selects the changes of the log entries [from, upto] whose keys have the prefix and are not
+// before start. single and newest are only hints: a cursor may return more.
 type scan struct {
 	prefix, start []byte
 	from, upto    juno.Index
@@ -28,7 +29,7 @@ type scan struct {
 // cursor returns changes in order of key and index, and nil at the end.
 type cursor interface{ next() (*Change, error) }
 
-// merge is a cursor over sources of different entries.
+// merge is a cursor that merges several sources, which cover different log entries.
 type merge struct {
 	heap  []head
 	begun bool
@@ -47,6 +48,8 @@ func newMerge(sources []source, s *scan) *merge {
 	return m
 }
 
+// next advances the cursor at the top of the heap. The first call advances every cursor, and so
+// builds the heap.
 func (m *merge) next() (_ *Change, err error) {
 	advancing := min(1, len(m.heap))
 	if !m.begun {
@@ -89,8 +92,8 @@ func (m *merge) sink(i int) {
 // Cursor reads changes in order of key and index.
 type Cursor struct {
 	merge  *merge
-	newest bool
-	ahead  *Change // of the next key
+	newest bool    // return only the newest change of each key
+	ahead  *Change // with newest: the first change of the next key
 	last   Change
 }
 
@@ -123,7 +126,7 @@ func (h *History) State(prefix, start []byte, at juno.Index) *Cursor {
 	return l.state(l.imageAt(at), bytes.Clone(prefix), bytes.Clone(start), at)
 }
 
-// state is State from an image that is not after the entry.
+// state implements State. It starts from image, which must not be after the entry at.
 func (l *layers) state(image *table, prefix, start []byte, at juno.Index) *Cursor {
 	if bytes.Compare(start, prefix) < 0 {
 		start = prefix
@@ -136,8 +139,8 @@ func (l *layers) state(image *table, prefix, start []byte, at juno.Index) *Curso
 	return &Cursor{merge: newMerge(sources, s), newest: true}
 }
 
-// Changes returns all changes that the entries from to upto made. It reads all their segments at
-// once.
+// Changes returns all changes that the log entries [from, upto] made. It reads all their segments
+// at once.
 func (h *History) Changes(from, upto juno.Index) *Cursor {
 	sources := h.layers.Load().between(from, upto)
 	return &Cursor{merge: newMerge(sources, &scan{from: from, upto: upto})}

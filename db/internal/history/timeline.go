@@ -17,8 +17,8 @@ type Timeline struct {
 	key        []byte
 	from, to   juno.Index // the entries that are left to read
 	descending bool
-	chunk      []Change // in reading order
-	used       int
+	chunk      []Change // the changes read ahead, in the order in which they are returned
+	used       int      // how many of them have been returned
 }
 
 // Timeline returns the changes that the entries [from, to) made to a key.
@@ -82,8 +82,9 @@ func (t *Timeline) loadOldest(l *layers) error {
 	return nil
 }
 
-// leave goes on after a source. Where that had no change and ends with an image, it also skips the
-// images that have no newer one.
+// leave moves t.from past the source at the given position. If that source had no change of the key
+// and ends at an image, leave also uses the later images to skip the entries in which the key did
+// not change.
 func (t *Timeline) leave(l *layers, source int) (err error) {
 	if source+1 == len(l.sources) {
 		t.from = t.to

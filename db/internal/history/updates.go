@@ -16,7 +16,7 @@ type Update struct {
 // adds uses it.
 type updated struct {
 	marks []uint64 // a bit for each key, by its number
-	list  []byte   // of each marked key its number (4), and the value that it had then (bytes)
+	list  []byte   // for each marked key: its number (4) and its value at the last Diff (bytes)
 }
 
 func (u *updated) note(key uint32, before []byte) {

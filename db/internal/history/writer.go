@@ -18,14 +18,14 @@ type writer struct {
 	layout *Layout
 	put    func(key, value []byte, at juno.Index) error
 
-	count     uint64
-	key       []byte // of the last change
-	index     juno.Index
-	page, run []byte
+	count     uint64     // the number of changes added
+	key       []byte     // the key of the last change
+	index     juno.Index // the log index of the last change
+	page, run []byte     // the page and the run that are being encoded
 
-	fences, root  []byte
-	hashes        []uint64 // of the accounts in the index block
-	pages, blocks int      // begun in the index block, and in the table
+	fences, root  []byte   // the encoded fences of the current index block, and of the root
+	hashes        []uint64 // the hashes of the accounts in the current index block
+	pages, blocks int      // pages begun in the current index block; index blocks begun
 }
 
 // add appends a change. They come in order of key and index.
@@ -67,7 +67,8 @@ func (w *writer) beginRun(c *Change) {
 	}
 	w.page = juno.AppendBytes(binary.AppendUvarint(w.page, uint64(shared)), c.Key[shared:])
 	w.key, w.index = append(w.key[:0], c.Key...), w.first
-	if w.isImage() { // nearly every key that is looked up there exists
+	// An image gets no Bloom filter: nearly every key that is looked up there exists.
+	if w.isImage() {
 		return
 	}
 	if hash, _ := accountHash(c.Key); len(w.hashes) == 0 || hash != w.hashes[len(w.hashes)-1] {
@@ -115,7 +116,7 @@ func (w *writer) copy(from cursor) error {
 	}
 }
 
-// link writes the record that says that the table is complete.
+// link writes the record that marks the table as complete.
 func (w *writer) link() error {
 	return w.put(w.appendKey(nil, SpaceLinks), juno.AppendUvarint(nil, w.count), w.last)
 }

@@ -14,9 +14,9 @@ import (
 )
 
 const (
-	// comparedMax is up to how many items their whole keys are compared.
+	// comparedMax is the greatest number of items that are sorted by comparing their whole keys.
 	comparedMax = 4
-	// radixMin is from how many items on counting is faster than comparing their words.
+	// radixMin is the number of items from which a radix sort is faster than comparing their words.
 	radixMin = 96
 )
 
@@ -55,7 +55,8 @@ func Order(lo, hi int, key func(uint32) []byte) []uint32 {
 	return numbers
 }
 
-// Head returns the first eight bytes of a key, padded with zeros, as a number of the same order.
+// Head returns the first eight bytes of a key, padded with zeros, as a big-endian number, so that
+// heads are ordered like their keys.
 func Head(key []byte) uint64 {
 	if len(key) >= 8 {
 		return binary.BigEndian.Uint64(key)
@@ -72,7 +73,8 @@ func (s *sorter) sortFrom(items []item, offset int) {
 		key := s.key(items[i].number)
 		items[i].word, longest = Head(key[min(offset, len(key)):]), max(longest, len(key))
 	}
-	if longest <= offset { // they are few, or differ at most in trailing zeros
+	// The items are few, or their keys differ at most in trailing zeros.
+	if longest <= offset {
 		slices.SortFunc(items, s.compare)
 		return
 	}
@@ -96,7 +98,8 @@ func (s *sorter) compare(a, b item) int {
 	return s.tie(a.number, b.number)
 }
 
-// sortWords makes one pass for each byte in which the words differ, from the lowest on.
+// sortWords sorts items by their words. The radix sort makes one pass for each byte in which the
+// words differ, beginning with the lowest.
 func (s *sorter) sortWords(items []item) {
 	if len(items) < radixMin {
 		slices.SortFunc(items, func(a, b item) int { return cmp.Compare(a.word, b.word) })

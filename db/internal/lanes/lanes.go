@@ -1,9 +1,10 @@
-// Package lanes is the inner loop of the state hash: it adds the key stream of AES-256 in counter
-// mode to 1024 lanes of 16 bits, or subtracts it.
+// Package lanes is the inner loop of the state hash. That hash is a sum of 1024 independent numbers
+// of 16 bits, the lanes. This package adds the key stream of AES-256 in counter mode to the lanes,
+// or subtracts it. Read lanes.go first.
 //
 // On amd64 it uses VAES with AVX2, or AES-NI, whichever the processor has, and allocates nothing.
-// Elsewhere, and with the build tag purego, it uses crypto/aes. All variants give the same lanes;
-// one that does not in a test at the start is not used. `make generate` writes the assembly.
+// Elsewhere, and with the build tag purego, it uses crypto/aes. All variants give the same lanes. A
+// variant that fails the self-test at startup is not used. `make generate` writes the assembly.
 package lanes
 
 import (
@@ -26,7 +27,7 @@ type Key = [32]byte
 type Sum struct {
 	Words [Bytes / 8]uint64 // word i holds lanes 4i to 4i+3, the first one lowest
 
-	stream [Bytes]byte // of the portable variant; here so that it is allocated once
+	stream [Bytes]byte // the portable variant's buffer; a field, so that it is allocated once
 }
 
 // variant is one implementation.

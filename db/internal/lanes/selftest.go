@@ -1,6 +1,6 @@
 package lanes
 
-// operation is the addition or the subtraction of all variants.
+// operation is Sum.add or Sum.sub, which take the variant to use.
 type operation func(*Sum, variant, *Key)
 
 // firstCorrect returns the fastest variant, up to v, that agrees with the portable one. Emulators

@@ -9,15 +9,16 @@ import (
 )
 
 // source is a run or a buffer, read in order by one goroutine. Each method sets r, whose bytes stay
-// until the next call, and reports whether there is a record; false comes with every error.
+// valid until the next call, and reports whether there is a record. After an error it reports
+// false.
 type source interface {
 	// seek goes to the first record at or after a key and an index.
 	seek(key []byte, index juno.Index, r *Record) (bool, error)
-	// next goes to the record after that, if there was one.
+	// next goes to the following record. Call it only if the previous call found one.
 	next(r *Record) (bool, error)
 }
 
-// input is a source with the record that it stands on.
+// input is a source with its current record.
 type input struct {
 	source
 	Record
@@ -29,18 +30,18 @@ type Cursor struct {
 	runs   []*run // released by Close
 	inputs []*input
 	prefix []byte
-	// With newest, only the newest record up to the entry at is returned of each key.
+	// If newest is set, the cursor returns only the newest record of each key up to the entry at.
 	newest bool
 	at     juno.Index
 
-	sought  bool
-	pending []*input // those that are not at their end, ascending
-	taken   bool     // the record of the first was looked at
-	last    []byte   // key of the record that was returned, with newest
+	sought  bool     // whether Seek has been called
+	pending []*input // the inputs that are not exhausted, ordered by their current records
+	taken   bool     // whether the current record of pending[0] has been consumed
+	last    []byte   // with newest: the key of the last record returned
 	err     error
 }
 
-// State returns the keys with a prefix as they were right after an entry.
+// State returns a cursor over the newest record, up to the entry at, of each key with the prefix.
 func (s *Set) State(prefix []byte, at juno.Index) *Cursor {
 	return s.cursor(&Cursor{prefix: bytes.Clone(prefix), newest: true, at: at})
 }
@@ -99,7 +100,7 @@ func (c *Cursor) Seek(key []byte) {
 	if bytes.Compare(key, c.prefix) < 0 {
 		key = c.prefix
 	}
-	key = bytes.Clone(key) // it may be that of a record, whose bytes are about to be replaced
+	key = bytes.Clone(key) // key may point into a record whose bytes are about to be replaced
 	c.sought, c.taken, c.pending, c.last = true, false, c.pending[:0], c.last[:0]
 	for i := 0; i < len(c.inputs) && c.err == nil; i++ {
 		in, ok := c.inputs[i], false
@@ -134,12 +135,13 @@ func (c *Cursor) Next() (*Record, error) {
 	}
 }
 
-// skippedMax is after how many unwanted records a cursor seeks: the pending sums of a busy account
-// have millions.
+// skippedMax is the number of unwanted records after which a cursor seeks instead of stepping. The
+// key for the pending sums of a busy account has millions of records.
 const skippedMax = 64
 
-// advance moves the first input on, and to its place among the others. They are few. With seek, the
-// input stands on an unwanted record, and goes past all such records of its key.
+// advance moves the first pending input forward, and restores the order of the inputs, which are
+// few. If seek is set, the input's current record is unwanted, and the input skips all unwanted
+// records of that key.
 func (c *Cursor) advance(seek bool) {
 	all, ok := c.pending, false
 	in := all[0]

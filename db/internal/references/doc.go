@@ -1,6 +1,8 @@
 // Package references keeps every change of every reference, in sorted files that are written once.
-// Nearly every command with a reference asks for one that is unused, and adds it for ever. A store
-// keeps its pending entries in a second [Set], whose files end with .pen.
+// A reference is the unique name that a client gives to a journal entry. Nearly every command with
+// a reference checks that it is unused, and then adds it for ever, so lookups of absent keys must
+// be cheap. A ledger's store keeps its pending entries in a second [Set], whose files end with
+// .pen. Read set.go first, then lookup.go.
 //
 // # Concepts
 //
@@ -32,12 +34,14 @@
 //
 // # Guarantees
 //
-// The content of a run is a function of the base and of the log up to its last position, which has
-// the chain hash. The owner keeps the mark that [Set.Save] returns. [Open] refuses runs that do not
-// lead without a gap from the beginning to that mark, so it finds a file that is missing, cut
-// short, or of another history. Every read verifies the checksums from the footer down to the bytes
-// that decide its result.
+// The content of a run is a function of the base, the log entry at which the history begins, and of
+// the log up to the run's last position, which has the chain hash. The owner keeps the mark that
+// [Set.Save] returns: the log position of the newest change. [Open] refuses runs that do not lead
+// without a gap from the beginning to that mark, so it finds a file that is missing, cut short, or
+// of another history. Every read verifies the checksums from the footer down to the bytes that
+// decide its result.
 //
 // A run gets its name when its bytes are durable, and the inputs of a merge are removed when that
-// name is. Where runs end is no function of the log: after a crash, any chain of them will do.
+// name is durable. The log does not determine where runs end: after a crash, any gapless chain of
+// them will do.
 package references

@@ -14,10 +14,10 @@ import (
 	"juno/vfs"
 )
 
-// The ends of the names of runs: of a set of references, and of a set of pending entries.
+// The suffixes of the file names of runs, in a set of references and in a set of pending entries.
 const Suffix, PendingSuffix = ".ref", ".pen"
 
-// unfinishedSuffix follows while the run is written.
+// unfinishedSuffix is appended to a run's name while the run is written.
 const unfinishedSuffix = ".tmp"
 
 // IsRun reports whether a file has the name of a finished run, of either set.
@@ -27,7 +27,7 @@ func IsRun(name string) bool {
 
 func (o *Options) suffix() string { return cmp.Or(o.Suffix, Suffix) }
 
-// namePrefix returns how the names of the runs begin that follow s.after.
+// namePrefix returns the beginning of the name of any run that starts right after s.after.
 func (s *span) namePrefix() string { return fmt.Sprintf("%020d-", uint64(s.after.Index)+1) }
 
 func (s *span) name(o *Options) string {
@@ -35,8 +35,8 @@ func (s *span) name(o *Options) string {
 }
 
 // openRuns opens the chain of runs up to the mark, given the sorted names in the directory. A crash
-// can leave the inputs of a merge beside its output, which is then the last name with its
-// beginning.
+// can leave the inputs of a merge beside its output. Among the names with the same first entry the
+// output sorts last, so the last one is taken.
 func (s *Set) openRuns(names []string) error {
 	for s.end.Index < s.mark.Index {
 		want, found := span{base: s.o.Base, after: s.end}, ""
@@ -63,6 +63,7 @@ func (s *Set) openRuns(names []string) error {
 	if s.end == s.mark {
 		return nil
 	}
+	// A run may reach beyond the mark. It is accepted if it ends at a position of this log.
 	if s.end.Index > s.mark.Index {
 		if pos, err := s.o.Pos(s.end.Index); err != nil || pos == s.end {
 			return err
@@ -71,7 +72,8 @@ func (s *Set) openRuns(names []string) error {
 	return s.foreign()
 }
 
-// foreign returns the error for a newest run that does not fit. The one before may be at fault.
+// foreign returns the error for a run that does not continue the chain or match the log. It names
+// the last two runs, because either may be at fault.
 func (s *Set) foreign() error {
 	var paths []string
 	for _, r := range s.runs[max(len(s.runs)-2, 0):] {
@@ -105,8 +107,8 @@ func (s *Set) removeOthers(names []string) error {
 // listingsMax bounds how often OpenRuns begins again. Opening the files takes a millisecond.
 const listingsMax = 20
 
-// OpenRuns opens the runs in a directory that may be open elsewhere, so that merges cannot take
-// them away. They reach to every mark that was there before the call.
+// OpenRuns opens the files of all runs in a directory that another process may be using, so that
+// its merges cannot take them away. The files cover every mark that was saved before the call.
 func OpenRuns(dir string) ([]*os.File, error) {
 	for range listingsMax {
 		files, done, err := openListed(dir)
@@ -121,7 +123,7 @@ func OpenRuns(dir string) ([]*os.File, error) {
 	return nil, errors.New("its references are written faster than they can be listed")
 }
 
-// openListed reports false if the runs changed meanwhile.
+// openListed is one attempt of OpenRuns. done is false if the set of runs changed meanwhile.
 func openListed(dir string) (files []*os.File, done bool, err error) {
 	names, err := runNames(dir)
 	if err != nil {
@@ -146,7 +148,7 @@ func closeAll(files []*os.File) {
 	}
 }
 
-// Copy copies the files of OpenRuns to another directory.
+// Copy copies the runs in the directory from, as OpenRuns finds them, to the directory to.
 func Copy(from, to string) error {
 	files, err := OpenRuns(from)
 	if err != nil {

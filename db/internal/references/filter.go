@@ -3,11 +3,11 @@ package references
 import "encoding/binary"
 
 const (
-	// A line of a filter is one of the processor's cache.
+	// A filter consists of lines, each the size of a cache line of the processor.
 	lineBytes, lineWords = 64, 8
 	filterLines          = 64
 	filterBytes          = filterLines * lineBytes
-	// filterKeys is how many keys a filter takes: 0.1 % of the others pass it then.
+	// filterKeys is how many keys a filter holds. It then has 0.1 % of false positives.
 	filterKeys = 32 * filterLines
 )
 
@@ -17,9 +17,9 @@ type filter [filterBytes]byte
 // probe is what a key sets in any filter: one bit in each word of one line.
 type probe uint64
 
-// probeFor returns the finalizer of SplitMix64 of the key's checksum. Its highest six bits select
-// the line, and those from 6i on the bit in word i. Who makes keys collide gains a read for each,
-// as by repeating a reference.
+// probeFor returns the probe of a key: the key's checksum, mixed by the finalizer of SplitMix64.
+// The highest six bits select the line, and the six bits from bit 6i on select the bit in word i. A
+// client who crafts colliding keys causes one read for each, which repeating a reference does too.
 func probeFor(key []byte) probe {
 	h := uint64(checksum(key))
 	h = (h ^ h>>30) * 0xbf58476d1ce4e5b9

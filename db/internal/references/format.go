@@ -30,7 +30,8 @@ func appendRecord(b []byte, r *Record) []byte {
 
 // cut reads the record at the beginning of b, and returns the rest; false if there is none.
 func (r *Record) cut(b []byte) (rest []byte, ok bool) {
-	// Most keys and values have a length of one byte, and merges are mostly this.
+	// A fast path for keys and values whose length fits one byte, as most do. Merges spend most of
+	// their time here.
 	if len(b) > 0 && b[0]-1 < 0x7f && int(b[0]) < len(b) {
 		keyEnd := 1 + int(b[0])
 		index, n := binary.Uvarint(b[keyEnd:])
@@ -69,8 +70,8 @@ func parseExtent(b []byte, offset int64) extent {
 
 func (e extent) end() int64 { return e.offset + int64(e.length) }
 
-// span says what a run has: the changes after one position and up to another, of a store whose
-// history begins at base.
+// span describes the contents of a run: the changes after the log position after, up to and
+// including last, in a store whose history begins at base.
 type span struct {
 	base        juno.Index
 	after, last juno.Pos

@@ -16,7 +16,7 @@ type candidate struct {
 }
 
 // Latest returns the newest change of a key up to an entry; its value is nil if there is none. The
-// value is the caller's.
+// caller owns the bytes of the value.
 func (s *Set) Latest(key []byte, at juno.Index) (Record, error) {
 	hash, p := slotHash(key), probeFor(key)
 	s.mu.RLock()
@@ -37,13 +37,14 @@ func (s *Set) Latest(key []byte, at juno.Index) (Record, error) {
 	return Record{}, nil
 }
 
-// Sieve rules out many keys at a time. Nearly every step of a lookup waits for memory, and in a
-// loop without other work the waits overlap. It keeps its memory; the zero value is ready.
+// Sieve finds out for many keys at once which of them are certainly absent from a Set. Nearly every
+// step of a lookup waits for memory, and in a loop without other work the waits overlap. A Sieve
+// reuses its memory; the zero value is ready for use.
 type Sieve struct {
 	excluded   []bool
 	candidates []candidate
-	probes     []probe // of each candidate
-	touched    uint64  // keeps the loads
+	probes     []probe // the probe of each candidate's key
+	touched    uint64  // receives prefetched values, so that the loads are kept
 }
 
 // Exclude reports for each key whether it is certain to have no change up to an entry. It reads no
@@ -60,7 +61,7 @@ func (v *Sieve) excludeSome(s *Set, keys [][]byte, at juno.Index) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	var hashes [overlapped]uint32
-	var starts [overlapped + 1]int // of the candidates of each key
+	var starts [overlapped + 1]int // where the candidates of each key begin in all
 	all, probes := v.candidates[:0], v.probes[:0]
 	for i, key := range keys {
 		all = s.appendCandidates(all, key, at)
@@ -91,7 +92,8 @@ func (v *Sieve) excludeSome(s *Set, keys [][]byte, at juno.Index) {
 	v.candidates, v.probes = all, probes
 }
 
-// appendCandidates appends those of the newest run first. s.mu is held for reading.
+// appendCandidates appends the partition of each run that could hold the key, newest run first. The
+// caller holds s.mu for reading.
 func (s *Set) appendCandidates(all []candidate, key []byte, at juno.Index) []candidate {
 	for _, r := range slices.Backward(s.runs) {
 		if i := r.search(key, at); i < len(r.partitions) && r.after.Index < at {
@@ -135,7 +137,7 @@ func (c *candidate) readFilter(spare *filter) (*filter, error) {
 	return f, err
 }
 
-// lookup is the memory for the reads of one.
+// lookup holds the reusable buffers for the reads of one lookup.
 type lookup struct {
 	runCursor
 	filter filter

@@ -39,7 +39,8 @@ func (s *Set) startMerges() {
 			switch err := s.merge(inputs, size); {
 			case err == nil:
 				s.startMerges()
-			case errors.Is(err, errGivenUp), errors.Is(err, vfs.ErrNoSpace): // until the next run
+			// The merge is tried again after the next run is written.
+			case errors.Is(err, errGivenUp), errors.Is(err, vfs.ErrNoSpace):
 			default:
 				s.o.Failed(fmt.Errorf("db: merge references: %w", err))
 			}
@@ -47,8 +48,8 @@ func (s *Set) startMerges() {
 	}
 }
 
-// dueRuns returns the most consecutive runs that are worth a merge and fit the disk, and their
-// size.
+// dueRuns returns the longest sequence of consecutive runs that is worth merging and fits in spare
+// bytes of disk, and its size.
 func dueRuns(runs []*run, spare int64) (inputs []*run, size int64) {
 	for from := range runs {
 		var sum, largest int64

@@ -7,15 +7,16 @@ import (
 	"juno/db/internal/keysort"
 )
 
-// newerMax is from how many records on the newer list is merged into the older one.
+// newerMax is the length at which the newer list is merged into the older one.
 const newerMax = 4096
 
-// sortedLists are the records of a buffer in two lists, each with its starts in order. With one, a
-// scan after each write would copy all of it. The lists are replaced, and never modified.
+// sortedLists holds the records of a buffer as two sorted lists. With a single list, a scan after
+// each write would copy all of it. The lists are replaced, and never modified.
 type sortedLists struct{ older, newer contents }
 
-// inOrder returns at least the records of a copy of the contents, sorted. It sorts only those that
-// no earlier call has, and needs no other lock.
+// inOrder returns sorted lists that have at least the records of now, a copy of the buffer's
+// contents. It sorts only the records that no earlier call has sorted. The caller need not hold
+// Set.mu.
 func (b *buffer) inOrder(now contents) sortedLists {
 	b.sorting.Lock()
 	defer b.sorting.Unlock()

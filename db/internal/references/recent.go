@@ -2,7 +2,7 @@ package references
 
 import "juno"
 
-// generationBytes is from which size on the newer generation of a Recent may become the older one.
+// generationBytes is the size from which the newer generation of a Recent may become the older one.
 const generationBytes = 128 << 10
 
 // Recent has the changes that were executed and may not be in the Set yet. It drops them a
@@ -19,7 +19,7 @@ func NewRecent() *Recent {
 	return &Recent{older: newBuffer(&contents{}), newer: newBuffer(&contents{})}
 }
 
-// Put copies a change. Entries must not descend.
+// Put adds a copy of a change. index must not be lower than in the previous call.
 func (r *Recent) Put(key, value []byte, index juno.Index) {
 	r.newer.add(&Record{key, value, index})
 	r.newerEnd = index
@@ -43,7 +43,8 @@ func (r *Recent) Touch(keys [][]byte) {
 	r.newer.touched += r.newer.touchSlots(hashes) + r.older.touchSlots(hashes)
 }
 
-// Truncate drops the changes after an entry. Forget was not called since the first of them.
+// Truncate drops the changes after the entry last. Forget must not have been called since the first
+// of those changes was put.
 func (r *Recent) Truncate(last juno.Index) {
 	b := r.newer
 	for len(b.starts) > 0 && b.at(b.starts[len(b.starts)-1]).Index > last {
@@ -52,10 +53,12 @@ func (r *Recent) Truncate(last juno.Index) {
 	r.newerEnd = min(r.newerEnd, last)
 }
 
-// Covers reports whether it still has all changes that it was given of the entries after one.
+// Covers reports whether r still has every change that it was given for the entries after the given
+// one.
 func (r *Recent) Covers(after juno.Index) bool { return r.dropped <= after }
 
-// Forget may drop changes up to an entry.
+// Forget allows r to drop the changes up to the entry upto. It drops the older generation if all
+// its changes are that old and the newer generation is large enough.
 func (r *Recent) Forget(upto juno.Index) {
 	if r.olderEnd > upto || len(r.newer.records) < generationBytes {
 		return

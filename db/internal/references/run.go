@@ -28,17 +28,18 @@ type run struct {
 	borrowed   bool   // see Options.Borrowed
 	tail       extent // the root and the footer
 	partitions []partition
-	// heads has the head of each partition's last key after prefix, which they all begin with.
-	// They are searched first, because they lie side by side.
+	// prefix is the common prefix of the last keys of all partitions, and heads has the
+	// keysort.Head of each of those keys after the prefix. A search looks at heads first, because
+	// they are contiguous in memory.
 	prefix []byte
 	heads  []uint64
-	// filters has those that were read, of the first cached partitions.
+	// filters caches the Bloom filters that have been read, by partition.
 	filters []atomic.Pointer[filter]
-	users   atomic.Int32 // the set, and cursors
+	users   atomic.Int32 // a reference count: the set and each open cursor
 
 	// Guarded by Set.mu.
-	cached  int
-	merging bool
+	cached  int  // how many leading partitions may keep their filter in memory
+	merging bool // whether the run is an input of a running merge
 }
 
 // partition is a record of the root.
@@ -193,8 +194,8 @@ func (r *run) cutBlock(p *partition, index []byte, offset int64) (b block, rest 
 	return b, rest, nil
 }
 
-// countBelow is a binary search without a branch on the numbers, which random keys would make the
-// processor mispredict.
+// countBelow returns how many of the sorted numbers are less than limit. It is a binary search
+// without a branch on the numbers, which random keys would make the processor mispredict.
 func countBelow(sorted []uint64, limit uint64) (below int) {
 	for n := len(sorted); n > 0; n /= 2 {
 		half := n - n/2

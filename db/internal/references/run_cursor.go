@@ -15,19 +15,21 @@ type runCursor struct {
 	// audited, if not nil, makes the cursor check that a lookup would find what it returns.
 	audited *audit
 
-	partition  int
-	indexBytes []byte // of that partition; empty if none is read
-	index      []byte // the rest of them, after the block
-	block      block
-	records    []byte // the rest of the block
+	partition  int    // the current partition
+	indexBytes []byte // its index; empty if none has been read
+	index      []byte // the part of indexBytes after the current block
+	block      block  // the current block
+	records    []byte // the unread records of the current block
 
-	// window is what was read at windowAt. It doubles while the cursor moves on.
+	// window holds the bytes that were read at the offset windowAt. ahead is the size of the next
+	// read, which doubles while the cursor reads sequentially.
 	window   []byte
 	windowAt int64
 	ahead    int
 }
 
-// audit is what a cursor compares the next record with.
+// audit holds the partition's filter and the previous record, against which a cursor checks the
+// next record.
 type audit struct {
 	filter filter
 	last   Record
@@ -81,7 +83,8 @@ func (c *runCursor) next(r *Record) (ok bool, err error) {
 	return err == nil, err
 }
 
-// enter goes before the first block of a partition, and reports whether there is one.
+// enter positions the cursor before the first block of partition i. It reports false if there is no
+// such partition.
 func (c *runCursor) enter(i int) (ok bool, err error) {
 	if i == len(c.run.partitions) {
 		return false, nil
@@ -122,7 +125,8 @@ func (c *runCursor) readBlock() error {
 	return c.run.verify(c.records, e)
 }
 
-// check finds what checksums cannot, because whoever wrote the file has made them too.
+// check verifies that a lookup would find the record r. Checksums cannot show that, because whoever
+// wrote a wrong file could compute them too.
 func (c *runCursor) check(r *Record) error {
 	a, p, wrong := c.audited, &c.run.partitions[c.partition], ""
 	endsBlock := len(c.records) == 0

@@ -11,7 +11,7 @@ import (
 const (
 	// scrubBytes is about how much one step of a scrub reads.
 	scrubBytes = 1 << 20
-	// recordsPerLook is how many records are read between two looks at the context.
+	// recordsPerLook is how many records are read between two checks for cancellation.
 	recordsPerLook = 1024
 )
 
@@ -27,15 +27,16 @@ func (s *Set) Check(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// Place is how far a scrub has come. It stays valid across merges and restarts.
+// Place is the position that a scrub has reached. It stays valid across merges and restarts.
 type Place struct {
 	Upto        juno.Index // runs that begin after this entry are left out, so that a pass ends
 	First, Last juno.Index // entries of the run that is being read; zero at the beginning
 	Partition   uint64     // the next one of that run
 }
 
-// Scrub rereads the next partitions from the disk, and returns their bytes; 0 at the end of a pass.
-// It skips the rest of a run that was merged, which has verified it.
+// Scrub rereads the next partitions from the disk, and advances p. It returns the number of bytes
+// read, which is 0 at the end of a pass. It skips the rest of a run that has been merged, because
+// the merge verified it.
 func (s *Set) Scrub(p *Place) (read int64, err error) {
 	r := s.runAt(p)
 	if r == nil {
@@ -81,8 +82,9 @@ func (s *Set) runAt(p *Place) *run {
 	return nil
 }
 
-// scrubPartitions opens the file by its name, since the next start will. With the last partition it
-// reads the root and the footer.
+// scrubPartitions verifies the checksums of the partitions [from, to) of a run, and with the last
+// partition also the root and the footer. It opens the file again by its name, as the next start
+// will.
 func (s *Set) scrubPartitions(r *run, from, to int) (read int64, err error) {
 	start, end := r.partitions[from].offset, r.size
 	if to < len(r.partitions) {

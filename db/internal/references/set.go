@@ -17,10 +17,10 @@ var ErrClosed = errors.New("db: the references are closed")
 
 // Layout has the sizes of a set. Files of any layout can be read.
 type Layout struct {
-	BlockBytes    int // from which on a block ends
-	PartitionKeys int // records in a partition
-	BufferBytes   int // from which on a buffer becomes a run; there are up to two
-	FilterBytes   int // of the filters in memory; the others are read for each lookup
+	BlockBytes    int // the size at which a block ends
+	PartitionKeys int // the greatest number of records in a partition
+	BufferBytes   int // the size at which a buffer becomes a run; there are up to two buffers
+	FilterBytes   int // the memory for filters; the others are read for each lookup
 }
 
 // LayoutFor returns the layout for about that many bytes of memory. 64 MiB hold the filters of 20
@@ -32,12 +32,13 @@ func LayoutFor(memory int) Layout {
 	}
 }
 
-// Options say where a set is, and of which log. Any goroutine may call the functions.
+// Options gives the location of a set, and connects it to its log. Any goroutine may call the
+// functions.
 type Options struct {
 	Layout
 	FS     vfs.FS
 	Dir    string     // may have other files too
-	Suffix string     // of the names of its files; the constant Suffix if empty
+	Suffix string     // the suffix of its file names; the constant Suffix if empty
 	Base   juno.Index // the entry whose state the history begins with
 	// Borrowed keeps the runs that Open finds out of merges, which would copy them.
 	Borrowed bool
@@ -47,12 +48,13 @@ type Options struct {
 	CheckDir func() error
 	// SpareBytes returns how much of the disk a merge may take.
 	SpareBytes func() int64
-	// Failed is told why a run could not be written. The files are whole unless it is ErrCorrupt.
+	// Failed is called with the error if a run cannot be written. The existing files are intact
+	// unless the error is ErrCorrupt.
 	Failed func(error)
 }
 
-// Set is the references of a store. One goroutine at a time calls Add and Save, and any number read
-// beside it.
+// Set holds the references of a store. One goroutine at a time calls Add and Save, and any number
+// read beside it.
 type Set struct {
 	o Options
 
@@ -62,17 +64,19 @@ type Set struct {
 	closed  bool
 
 	workers sync.WaitGroup
-	// patience is how many bytes a merge may have left to write, or else it is given up.
+	// patience is the most bytes that a merge may have left to write; a merge with more is
+	// abandoned. It is unlimited until Close lowers it.
 	patience atomic.Int64
 
 	// Owned by the goroutine that adds.
-	end     juno.Pos // of the newest run, which may not be written yet
-	mark    juno.Pos // of the newest entry that has changed a reference
-	flushed func() error
+	end     juno.Pos     // where the newest run ends; that run may not be written yet
+	mark    juno.Pos     // the position of the newest entry that has changed a reference
+	flushed func() error // waits until the newest run is written
 }
 
-// Open opens the runs up to a mark, which is zero if there are none, and removes all others. The
-// newest may reach further: then Add ignores what it has already.
+// Open opens the runs up to a mark that Save returned, and removes all other runs. The mark is zero
+// for an empty set. The newest run may reach beyond the mark; Add then ignores the changes that
+// this run already has.
 func Open(o *Options, mark juno.Pos) (*Set, error) {
 	s := &Set{
 		o: *o, buffers: []*buffer{newBuffer(&contents{})}, mark: mark,
@@ -108,8 +112,9 @@ func (s *Set) setRuns(runs []*run) {
 	}
 }
 
-// Add copies the changes of whole entries, which ascend and follow those added before, given the
-// position of the last change. It waits while both buffers are full.
+// Add copies changes into the set. They must be all the changes of some log entries, in log order,
+// after those added before. last is the log position of the last change. Add waits while both
+// buffers are full.
 func (s *Set) Add(changes []Record, last juno.Pos) error {
 	s.mark = last
 	s.mu.Lock()
@@ -129,9 +134,9 @@ func (s *Set) Add(changes []Record, last juno.Pos) error {
 	return s.seal()
 }
 
-// Save begins to make durable what was added. Once wait, which any goroutine may call, has returned
-// nil, Open accepts the mark. That is the position of the newest change, and so a function of the
-// log.
+// Save begins to make the added changes durable. Once wait, which any goroutine may call, has
+// returned nil, Open accepts the mark. The mark is the position of the newest change, and so a
+// function of the log.
 func (s *Set) Save() (mark juno.Pos, wait func() error, err error) {
 	err = s.seal()
 	return s.mark, s.flushed, err

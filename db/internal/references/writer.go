@@ -22,19 +22,19 @@ type Writer struct {
 	span span
 	file vfs.File // nil before the first partition, and after the last
 
-	written, synced int64
-	last            Record // without a value
+	written, synced int64  // bytes of the file
+	last            Record // the last record added, without its value
 	root            []byte
 
-	// Of the partition that is being filled.
+	// The partition that is being filled.
 	blocks, index []byte
 	blockStart    int
 	keys          int
 	filter        filter
 }
 
-// NewWriter returns a writer of the first run, which ends at a position. It is for a directory
-// without an open Set. If it gets any record, that position is the mark.
+// NewWriter returns a writer for the first run of a set, which ends at the log position last. No
+// Set may be open in the directory. If any record is added, last is the mark to pass to Open.
 func NewWriter(o *Options, last juno.Pos) *Writer {
 	return &Writer{o: o, span: span{base: o.Base, last: last}}
 }
@@ -85,7 +85,7 @@ func (w *Writer) write(b []byte) (err error) {
 		if err := w.o.CheckDir(); err != nil {
 			return err
 		}
-		_ = w.o.FS.Remove(w.path() + unfinishedSuffix) // of a crash; Create reports one that stays
+		_ = w.o.FS.Remove(w.path() + unfinishedSuffix) // left by a crash; if it stays, Create fails
 		if w.file, err = w.o.FS.Create(w.path() + unfinishedSuffix); err != nil {
 			w.file = nil
 			return err
@@ -133,8 +133,8 @@ func (w *Writer) Close() {
 	}
 }
 
-// writeRun writes what a cursor returns as a run, and opens that. stop, if it returns an error for
-// the bytes that are written, ends it early.
+// writeRun writes the records of a cursor as a run, and opens the run. stop, if not nil, is called
+// before each partition with the number of bytes written; an error from it ends the writing.
 func writeRun(o *Options, s span, from *Cursor, stop func(written int64) error) (*run, error) {
 	w := &Writer{o: o, span: s}
 	defer w.Close()

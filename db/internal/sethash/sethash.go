@@ -1,4 +1,6 @@
-// Package sethash computes what elements add to a state.SetHash. It is pure.
+// Package sethash computes what elements add to a state.SetHash, the hash of the ledger's state,
+// which does not depend on the order of the elements. An element is one key of the state with its
+// value. The package is pure.
 //
 // An element adds the key stream of its [Digest] to the lanes (package lanes). A [Delta] collects
 // the elements that come and go, and computes several digests at a time, which is faster on most
@@ -38,11 +40,12 @@ func Digest(key, value []byte) lanes.Key {
 	return digest
 }
 
-// Delta is elements that were added to a set and removed from it. The zero Delta has none.
+// Delta collects the elements that were added to a set and removed from it. The zero Delta is
+// empty.
 type Delta struct {
 	sum     lanes.Sum
 	queue   shabatch.Queue // the digests of the elements that are not in sum yet
-	removed [32]bool       // of each of them
+	removed [32]bool       // for each queued digest, whether its element is removed
 }
 
 // Replace notes that the value of an element changes. before is empty for a new element.
@@ -68,6 +71,7 @@ func (d *Delta) note(key, value []byte, removed bool) {
 	}
 }
 
+// expand computes the queued digests, and adds their key streams to the sum or subtracts them.
 func (d *Delta) expand() {
 	digests := d.queue.Sums()
 	for i := range digests {
@@ -86,7 +90,8 @@ type Hash interface {
 	AppendBytes(b []byte) []byte
 }
 
-// Take returns the bytes of a set hash after the changes, and empties the delta.
+// Take returns the bytes of the set hash that results from applying the delta to before, and
+// empties the delta.
 func (d *Delta) Take(before Hash) []byte {
 	d.expand()
 	b, order := before.AppendBytes(make([]byte, 0, lanes.Bytes)), binary.LittleEndian
