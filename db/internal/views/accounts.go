@@ -39,8 +39,8 @@ func (v *View) storedAccounts(scan sql.AccountScan) (sql.Cursor[sql.AccountRow],
 	return &cursor[sql.AccountRow]{ctx: v.ctx, next: j.next, end: j.close}, nil
 }
 
-// account returns one row or none. What has a balance is an account: where only that is asked for,
-// it is all that is read.
+// account returns the row of one account in one currency, or no row. A balance implies that its
+// account exists, so with NoDetails only the balance is read.
 func (v *View) account(scan *sql.AccountScan) ([]sql.AccountRow, error) {
 	var a state.Account
 	if !scan.NoDetails {
@@ -61,7 +61,7 @@ func (v *View) account(scan *sql.AccountScan) ([]sql.AccountRow, error) {
 	return []sql.AccountRow{row}, nil
 }
 
-// accountFor returns the account of one name, without its owner if nobody reads that.
+// accountFor reads the account scan.Name. It clears the owner if the caller does not need it.
 func (v *View) accountFor(scan *sql.AccountScan) (a state.Account, found bool, err error) {
 	key := state.AppendAccountKey(nil, scan.Name)
 	a, found, err = store.Parsed(v.l.store, key, v.at, state.ParseAccount)
@@ -71,9 +71,9 @@ func (v *View) accountFor(scan *sql.AccountScan) (a state.Account, found bool, e
 	return a, found, err
 }
 
-// accountBalances is the rows of one account. Its walk ends with the last balance, and does not
-// look at the account after it. Where nobody wants details, the account itself is read only if it
-// has no balance.
+// accountBalances is a cursor over the rows of one account. Its walk ends with the account's last
+// balance, and does not look at the next account. With NoDetails, the account itself is read only
+// if it has no balance.
 type accountBalances struct {
 	scan        sql.AccountScan
 	balances    balanceWalk
@@ -116,13 +116,13 @@ func (c *accountBalances) Next() (*sql.AccountRow, error) {
 			return nil, err
 		}
 	}
-	return &c.row, v.fill(&c.row, &c.account, nil, 0, v.at) // it never held anything
+	return &c.row, v.fill(&c.row, &c.account, nil, 0, v.at) // the account never held anything
 }
 
 // Close implements sql.Cursor.
 func (c *accountBalances) Close() { c.balances.close() }
 
-// fillFor fills in what a scan wants of an account with a balance.
+// fillFor fills in the fields that a scan wants for an account with a balance.
 func (v *View) fillFor(
 	scan *sql.AccountScan, row *sql.AccountRow, a *state.Account, value []byte, changed juno.Index,
 ) error {
@@ -136,8 +136,9 @@ func (v *View) fillFor(
 	return v.fill(row, a, value, changed, v.at)
 }
 
-// fill completes the row of an account in one currency, as it was right after the entry at an
-// index; value is nil if it held nothing yet.
+// fill completes the row of an account in one currency, as it was right after the entry at. value
+// is the encoded balance, or nil if the account held nothing yet, and changed is the entry that
+// last changed that balance.
 func (v *View) fill(
 	row *sql.AccountRow, a *state.Account, value []byte, changed, at juno.Index,
 ) (err error) {
@@ -169,14 +170,14 @@ func (v *View) fillBalance(row *sql.AccountRow, value []byte, changed juno.Index
 	}
 	row.Balance, row.Version = b.Amount, b.Changes
 	if changed <= v.l.base {
-		return nil // changed at some time before the history that is held
+		return nil // the change is older than the stored history, so its index is unknown
 	}
 	row.UpdatedIndex = changed
 	row.UpdatedAt, err = v.l.times.At(changed)
 	return err
 }
 
-// FirstAccount returns the first name of a range, "" if it has none.
+// FirstAccount returns the name of the first account in a range, or "" if there is none.
 func (v *View) FirstAccount(names books.Keys) (string, error) {
 	w := v.walkKeys([]byte{byte(state.KindAccount)}, names, v.at)
 	defer w.Close()
@@ -209,15 +210,15 @@ type accountJoin struct {
 	v        *View
 	accounts *store.Walk
 	balances *store.Walk
-	prefix   []byte // of the name
-	to       []byte // names below; nil: all
+	prefix   []byte // the name at which the walks begin
+	to       []byte // the exclusive upper bound of the names; nil for none
 	scan     sql.AccountScan
 
 	begun   bool
 	account state.Account
-	name    []byte // of account; nil at the end
-	used    bool   // the account has had a row
-	more    bool   // balances stands on one
+	name    []byte // the name of the current account; nil at the end
+	used    bool   // whether the current account has had a row
+	more    bool   // whether balances stands on a balance
 	row     sql.AccountRow
 }
 

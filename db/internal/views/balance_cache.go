@@ -19,16 +19,16 @@ const (
 )
 
 // balanceCache holds balances that views have read from the store, where one read takes several
-// look-ups and checksums. A key is that of one balance, or the prefix of all of an account. It is
-// safe for concurrent use, and a nil cache holds nothing. It holds the pending sums of an account
-// in the same way.
+// lookups and checksums. A key is either the key of one balance, or the prefix of all balances of
+// an account. The pending sums of an account are cached in the same way. The cache is safe for
+// concurrent use, and a nil cache holds nothing.
 //
-// Nothing is ever invalidated. An entry says for which indexes it is true, and it is true for later
-// ones too while its account has not changed.
+// Nothing is ever invalidated. A cache entry records the log indexes for which it is valid, and it
+// is valid for later ones too as long as its account has not changed.
 type balanceCache struct {
 	seed maphash.Seed
-	// changed is, by the hash of a balance prefix, an index after which no projected entry has
-	// changed a balance of that account.
+	// changed is indexed by the hash of an account's balance prefix. It holds a log index after
+	// which no projected entry has changed a balance of that account.
 	changed [balanceSlots]atomic.Uint64
 	// Reads of the past have their own slots, so that they do not evict the present.
 	present, past [balanceSlots / 2]balancePair
@@ -40,12 +40,12 @@ type balancePair [2]atomic.Pointer[cachedBalances]
 // cachedBalances is what the store has under a key at the indexes [from, upto]. It never changes.
 type cachedBalances struct {
 	from, upto juno.Index
-	// bytes has the key (length, bytes), then for each balance the rest of its key (length, bytes),
-	// the index of its change (uvarint) and its value (length, bytes).
+	// bytes holds the key (length, bytes), and then for each balance the rest of its key (length,
+	// bytes), the index of its change (uvarint) and its value (length, bytes).
 	bytes []byte
 }
 
-// under returns the encoded balances if they are those of a key. The entry may be nil.
+// under returns the encoded balances if the cache entry is for the given key. e may be nil.
 func (e *cachedBalances) under(key []byte) (balances []byte, found bool) {
 	if e == nil {
 		return nil, false
@@ -94,8 +94,8 @@ func (c *balanceCache) get(key []byte, at juno.Index) (balances []byte, found bo
 	return nil, false
 }
 
-// put keeps the encoded balances that the store has under a key at an index. from is the newest of
-// their changes.
+// put caches the encoded balances that the store has under a key at the index at. from is the index
+// of the newest change among them.
 func (c *balanceCache) put(key, balances []byte, from, at juno.Index) {
 	size := 2 + len(key) + len(balances)
 	if c == nil || size > cachedBytesMax {
@@ -151,9 +151,9 @@ func (v *View) balance(account, currency string) (c store.Change, err error) {
 type balanceWalk struct {
 	v      *View
 	prefix []byte
-	stored *store.Walk // nil: the cache has the account
-	bytes  []byte      // the cached balances that are still to come, or those read from the store
-	newest juno.Index  // of the changes read from the store
+	stored *store.Walk // nil if the balances come from the cache
+	bytes  []byte      // encoded balances: the cached ones still to come, or those read so far
+	newest juno.Index  // the newest change that was read from the store
 
 	// The current balance, valid until the next one.
 	currency []byte
@@ -175,7 +175,8 @@ func (v *View) walkCached(prefix []byte) balanceWalk {
 	return w
 }
 
-// next goes to the next balance, and reports whether there is one. It is not called after the end.
+// next goes to the next balance, and reports whether there is one. It must not be called after the
+// end.
 func (w *balanceWalk) next() (bool, error) {
 	if w.stored == nil {
 		if len(w.bytes) == 0 {
@@ -194,7 +195,7 @@ func (w *balanceWalk) next() (bool, error) {
 	}
 	w.currency = w.stored.Key[len(w.prefix):]
 	w.Change = store.Change{Index: w.stored.Changed, Value: w.stored.Value}
-	if len(w.bytes) <= cachedBytesMax { // beyond that, put drops them
+	if len(w.bytes) <= cachedBytesMax { // put would not cache more
 		w.bytes = appendCachedBalance(w.bytes, w.currency, w.Change)
 		w.newest = max(w.newest, w.Index)
 	}

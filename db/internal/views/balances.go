@@ -41,17 +41,18 @@ func (v *View) Balances(scan books.BalanceScan) (sql.Cursor[books.Balance], erro
 	return c, nil
 }
 
-// datedBalances merges stored balances with their corrections.
+// datedBalances merges the stored balances with their corrections. Both are in order of account and
+// currency.
 type datedBalances struct {
 	v      *View
 	stored *keyWalk
-	head   correction // the balance that stored stands on
-	used   bool       // head has been returned or skipped
-	shifts []correction
-	kinds  *kindReader // nil: nobody reads them
+	head   correction   // the balance that the walk stored stands on
+	used   bool         // whether head has been returned or skipped
+	shifts []correction // the corrections that are still to be merged
+	kinds  *kindReader  // nil if the caller does not read kinds
 	held   budget.Buffer
 	row    books.Balance
-	count  int
+	count  int // steps so far, for the checks for cancellation
 }
 
 // Next implements sql.Cursor.
@@ -159,13 +160,14 @@ func (v *View) eachKind(names books.Keys, use func(string, journal.Kind)) error 
 // accountStepsMax is how many accounts a kindReader steps over before it seeks.
 const accountStepsMax = 8
 
-// kindReader reads the kinds of accounts that come in order, by walking along all accounts.
+// kindReader reads the kinds of accounts by walking along all accounts. The names must be asked for
+// in ascending order.
 type kindReader struct {
 	v        *View
 	accounts *keyWalk
-	name     string
+	name     string // the account that was read last
 	kind     journal.Kind
-	terms    []byte // that kind is of: neighbours mostly have the same
+	terms    []byte // the encoded terms that kind came from; neighbours mostly have the same
 }
 
 func (r *kindReader) of(name string) (journal.Kind, error) {

@@ -9,15 +9,16 @@ import (
 	"juno/db/sql"
 )
 
-// ReadEntries is how many entries are read at a time for a block: so few that none are read ahead.
+// ReadEntries is how many log entries are read at a time to build a column block. They are so few
+// that none are read ahead.
 const ReadEntries = stretchEntries / 2
 
-// AddRows adds the entries before to, as far as they fit, from the log to a column block.
+// AddRows adds the log entries before to to a column block, as far as they fit.
 func (l *Ledger) AddRows(ctx context.Context, b *columns.Builder, to juno.Index) error {
 	if to = min(to, b.Limit()); b.Next() >= to {
 		return nil
 	}
-	v := &View{l: l, ctx: ctx, at: to - 1} // its memory is that of no statement
+	v := &View{l: l, ctx: ctx, at: to - 1} // no statement's budget counts this view's memory
 	scan := &rangeScan{
 		Range: sql.Range{From: b.Next(), To: to}, ctx: ctx, decoder: v.newDecoder(depthResult),
 		size: ReadEntries, held: v.buffer(),
@@ -44,8 +45,8 @@ func (l *Ledger) AddRows(ctx context.Context, b *columns.Builder, to juno.Index)
 	return nil
 }
 
-// decodeMoves gives an entry of depthResult its moves, which are valid until the next call. A
-// builder keeps nothing of them, so all entries share their memory.
+// decodeMoves fills in the moves of an entry that was decoded at depthResult. They are valid until
+// the next call. A builder copies what it needs, so all entries can share the memory m.
 func (d *decoder) decodeMoves(e *decoded, m *memory) (err error) {
 	if e.Type != juno.EntryCommand || !e.applied() {
 		return nil

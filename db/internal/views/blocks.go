@@ -7,31 +7,35 @@ import (
 	"juno/internal/command/journal"
 )
 
-// The cursors of transfers, postings and journal read column blocks where they want much of a long
-// range.
+// The cursors of transfers, postings and journal read column blocks instead of the log if the scan
+// asks for a large part of a long range.
 
 const (
-	// blockShareMin is the part of a block, 1/n, whose entries cost as much to read from the log.
+	// Reading 1/blockShareMin of a block's entries from the log costs as much as reading the block.
 	blockShareMin = 16
-	// blockPointCost is how many entries of a block cost as much as one that is looked up.
+	// blockPointCost is how many entries of a block cost as much to read as one entry that is
+	// looked up in the log.
 	blockPointCost = 256
 )
 
-// blocksOf returns the rows of a plan in blocks, or nil if the log is to be read.
+// blocksOf returns a reader of the plan's rows from column blocks, or nil if the log should be read
+// instead.
 func (v *View) blocksOf(table columns.Table, p *opPlan) (*blockRows, error) {
 	if v.l.columns == nil || p.found.count() <= 1 || p.q.Tagged && table != columns.Tags {
 		return nil, nil
 	}
 	size, entries := uint64(v.l.blockEntries), uint64(p.r.To-p.r.From)
 	wanted := p.found.count()
-	if p.r.RowsHint > 0 && !p.q.hasDates() && !p.commonTag { // whose indexes are read whole
+	// The hint does not reduce the cost of a scan by date or by a common tag, which reads the whole
+	// index.
+	if p.r.RowsHint > 0 && !p.q.hasDates() && !p.commonTag {
 		wanted = min(wanted, uint64(p.r.RowsHint))
 	}
 	if wanted*blockShareMin < size || p.candidates()*blockPointCost < entries+size ||
 		!v.hasRoomForBlocks() {
 		return nil, nil
 	}
-	// The reader may stop after any row, so it does not wait for many missing blocks.
+	// The caller may stop after any row, so it is not worth building many missing blocks first.
 	scan, err := v.columns(p.q.reader, table, p.r.From, p.r.To, 0)
 	if scan == nil {
 		return nil, err
@@ -74,30 +78,32 @@ type blockRows struct {
 	reader     columns.Reader
 	names      [columns.Count]columns.Dictionary
 	descending bool
-	read       int // blocks
+	read       int // the number of blocks read so far
 
 	plan     *opPlan
-	from, to journal.Date   // its dates, both inclusive
-	sieve    columns.Sieve  // may be nil
-	sifted   columns.Reader // reader, for the sieve
-	// Rows are wanted if they have the code account in a column of accountIn, unless that is empty.
+	from, to journal.Date  // the plan's dates, both inclusive
+	sieve    columns.Sieve // the statement's conditions; may be nil
+	// the reader that the conditions see, which hides columns from a limited reader
+	sifted columns.Reader
+	// If accountIn is not empty, a row is wanted only if one of those columns has the code account.
 	accountIn columns.Set
 	account   uint32
-	// carries says that no other row may be left out, as a balance is carried over them.
+	// carries is set if a running balance is carried over the rows. Then no row of the account may
+	// be left out.
 	carries bool
 
 	wanted          columns.Set // the columns of batch; the others read as zero
 	batch           *columns.Batch
-	all, left       []uint32     // the wanted rows of batch, and those that are still to come
-	reference, memo string       // of the row before, which most rows share
-	dates           [251]dayText // recent ones
+	all, left       []uint32     // the wanted rows of batch, and the ones not returned yet
+	reference, memo string       // the texts of the previous row, which most rows share
+	dates           [251]dayText // a cache of the texts of recent dates
 }
 
 // blockCursor is a cursor over blockRows. It implements columns.Cursor.
 type blockCursor[Row any] struct {
 	cursor[Row]
 	rows *blockRows
-	// always are the columns that the cursor reads for itself.
+	// always is the set of columns that the cursor needs itself, whatever the caller reads.
 	always columns.Set
 }
 
@@ -107,19 +113,19 @@ func (c *blockCursor[Row]) Narrow(read columns.Set, sieve func(columns.Scan) col
 	if b.carries {
 		return
 	}
-	b.wanted, b.sifted = read&^columns.Links|c.always, b.reader // always has those that rows need
+	b.wanted, b.sifted = read&^columns.Links|c.always, b.reader
 	if sieve == nil {
 		return
 	}
 	scan := b.scan
-	if scoped, ok := scan.(*scopedScan); ok { // conditions see only the permitted values
+	if scoped, ok := scan.(*scopedScan); ok { // conditions must see only the permitted values
 		shown := scoped.redacted()
 		scan, b.sifted = shown, shown.redact(b.reader)
 	}
 	b.sieve = sieve(scan)
 }
 
-// only narrows the rows to those with an account in one of some columns.
+// only restricts the rows to those that have the account in one of the columns in.
 func (b *blockRows) only(account string, in columns.Set) {
 	if account == "" {
 		return
@@ -149,7 +155,8 @@ func (b *blockRows) next() (int, error) {
 	return int(row), nil
 }
 
-// load reads the next block: first what decides which rows are wanted, and the rest if any is.
+// load reads the next block: first the columns that decide which rows are wanted, and then, if any
+// row is wanted, the other columns.
 func (b *blockRows) load() (err error) {
 	block := b.read
 	if b.read++; b.descending {
@@ -195,7 +202,8 @@ func when(condition bool, c columns.Column) columns.Set {
 	return 0
 }
 
-// decide removes from b.all the rows that the plan does not want, by some columns of the batch.
+// decide removes from b.all the rows that the plan does not want. It looks only at the columns in
+// by.
 func (b *blockRows) decide(by columns.Set) {
 	var first, second []uint32
 	for c := range columns.Count {
@@ -276,7 +284,8 @@ func (b *blockRows) amount(row int) (none juno.Amount) {
 	return b.batch.Amounts.At(row)
 }
 
-// text returns a text of a row, which it keeps in last.
+// text returns a text of a row. It reuses the string in last if the text is the same, and otherwise
+// replaces it.
 func (b *blockRows) text(last *string, c columns.Column, row int) string {
 	if text := b.bytes(c, row); string(text) != *last {
 		*last = string(text)
@@ -376,8 +385,8 @@ func (v *View) blockPostings(
 	return &blockCursor[sql.PostingRow]{rows, b, 1<<columns.LogIndex | 1<<columns.Side}
 }
 
-// carryOver sets the balance after a posting, and carries it over that posting in the direction of
-// a scan that meets every posting of the account.
+// carryOver sets r.BalanceAfter, and moves the running balance past the posting in the direction of
+// the scan. The scan must meet every posting of the account.
 func carryOver(balances *carried, r *sql.PostingRow, descending bool) error {
 	change, index := r.Amount, r.LogIndex
 	if (r.Side == 'D') != descending {

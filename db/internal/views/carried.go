@@ -9,21 +9,24 @@ import (
 	"juno/internal/sys/budget"
 )
 
+// balanceOf identifies a balance.
 type balanceOf struct{ account, currency string }
 
 // carriedMax bounds the balances and accounts that a scan carries along.
 const carriedMax = 100_000
 
-// carried are balances that a scan carries along from entry to entry, so that it reads each one
-// once. A scan that does not meet every entry in order forgets them before each.
+// carried holds the running balances that a scan carries from entry to entry, so that it reads each
+// balance from the store only once. A scan that does not meet every entry in ascending order has
+// ordered false, and forgets them before each entry.
 type carried struct {
 	v       *View
 	ordered bool
-	// balances are behind pointers, so that a map keeps the key that it got first: those that come
-	// later are parts of entries, and would keep the pieces of the log in memory that these are in.
+	// The balances are behind pointers, so that updating one does not assign to the map. That would
+	// replace the map's own copy of the key with strings that are part of an entry, and keep that
+	// buffer of the log in memory.
 	balances       map[balanceOf]*state.Balance
 	held           budget.Buffer
-	bytes, counted int64 // of balances, and in held
+	bytes, counted int64 // the memory of balances, and how much of it held counts
 }
 
 func newCarried(v *View, ordered bool) *carried {
@@ -32,7 +35,7 @@ func newCarried(v *View, ordered bool) *carried {
 	}
 }
 
-// along returns a scan that gives back the memory of the balances when it is closed.
+// along wraps a scan so that closing it also releases the memory of the balances.
 func (c *carried) along(entries entryScan) entryScan { return carryingScan{entries, c} }
 
 type carryingScan struct {
@@ -45,7 +48,8 @@ func (s carryingScan) close() {
 	s.carried.held.Release()
 }
 
-// begin is called before each entry.
+// begin must be called before each entry. It counts the memory of the balances, and forgets them as
+// needed.
 func (c *carried) begin() {
 	const stepBytes = 64 << 10 // so that the budget is seldom asked
 	if c.bytes >= c.counted+stepBytes && c.v.memory.Spare() && c.held.Resize(c.bytes) == nil {
@@ -64,8 +68,8 @@ func (c *carried) begin() {
 	}
 }
 
-// shrink forgets the balances beyond the memory that is held. It keeps the others, because a sort
-// or a join over the scan soon leaves no memory to spare.
+// shrink forgets balances until the rest fit in the memory that is already counted. It keeps the
+// rest, because a sort or a join over the scan soon leaves no memory to spare.
 func (c *carried) shrink() {
 	for of := range c.balances { // order: any balance can be read again
 		if c.bytes <= c.counted {
@@ -80,7 +84,8 @@ func (a balanceOf) bytes() int64 {
 	return int64(balanceBytes + len(a.account))
 }
 
-// before returns a balance as it was before an entry. The caller makes it the one after it.
+// before returns a balance as it was before the entry at index. The caller must update it in place
+// to the balance after that entry.
 func (c *carried) before(index juno.Index, of balanceOf) (*state.Balance, error) {
 	if b := c.balances[of]; b != nil {
 		return b, nil
@@ -92,7 +97,8 @@ func (c *carried) before(index juno.Index, of balanceOf) (*state.Balance, error)
 	return &b, err
 }
 
-// forget is called where an entry has changed a balance in a way that is not known here.
+// forget drops a running balance. It is called where an entry has changed the balance in a way that
+// the scan does not follow.
 func (c *carried) forget(of balanceOf) {
 	if c.balances[of] != nil {
 		delete(c.balances, of)

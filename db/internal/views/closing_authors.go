@@ -11,10 +11,11 @@ import (
 	"juno/internal/command/journal"
 )
 
-// This file finds who has given an entry the tag closing, and whether that counts.
+// This file finds out who gave an entry the tag closing, and whether that tag counts. It counts
+// only if its author spoke for the entry's accounts (see speakers.go).
 
-// mayClose reports whether an author spoke for those accounts of an entry whose reports the tag
-// changes.
+// mayClose reports whether an author spoke for every account among the given ones whose reports the
+// tag changes: income, expense and conversion accounts.
 func (v *View) mayClose(by author, accounts []string) (bool, error) {
 	for _, name := range accounts {
 		a, _, err := v.storedAccount(name)
@@ -41,12 +42,14 @@ func (v *View) PostedClosing(at books.Position) (bool, error) {
 	return v.closingAsPosted(at, at.LogIndex-1)
 }
 
-// PostedClosing only classifies an entry, which a report then reads through the scope.
+// PostedClosing needs no filter: it only classifies an entry, which a report then reads through the
+// scope.
 func (l *limitedView) PostedClosing(at books.Position) (bool, error) {
 	return l.v.PostedClosing(at)
 }
 
-// closingAsPosted is PostedClosing. A capture has the tags of its pending entry after an index.
+// closingAsPosted implements PostedClosing. A capture inherits the tags that its pending entry had
+// right after the log entry tagsAt.
 func (v *View) closingAsPosted(at books.Position, tagsAt juno.Index) (bool, error) {
 	e, err := v.entryAt(depthOps, at.LogIndex)
 	if err != nil {
@@ -84,8 +87,9 @@ func writesClosingTag(e *decoded, place int) bool {
 	return err == nil && books.HasClosingTag(c.Statements[place].Entry.Tags)
 }
 
-// pendingTagger returns who has last set or removed the tag of a pending entry through an index,
-// and which of the two. Without a Tag, that is whoever placed it.
+// pendingTagger returns who last set or removed the tag closing of a pending entry, up to the log
+// entry at, and whether the tag was set. If no Tag statement did, it returns the client that placed
+// the entry, and placedWithTag.
 func (v *View) pendingTagger(
 	name journal.Name, at juno.Index, placedWithTag bool,
 ) (by author, set bool, _ error) {

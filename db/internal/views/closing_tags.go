@@ -13,21 +13,21 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// The state has the newest value of the tag closing, whoever set it. Reports count a change only if
-// its author spoke for the accounts, and on a closed day only an operator's. So they replay the Tag
-// statements with that key.
+// The state has the newest value of the tag closing, whoever set it. Reports count a change of that
+// tag only if its author spoke for the accounts, and on a closed day only if an operator made it.
+// So they replay the Tag statements with that key.
 
 // closingTags is the result of that replay.
 type closingTags struct {
-	// counted says of each entry that such a Tag names whether it is a closing entry.
+	// counted says for each entry that such a Tag names whether it counts as a closing entry.
 	counted   map[books.Position]bool
-	restating []tagRestatement
+	restating []tagRestatement // the changes that affect closed days
 	held      budget.Buffer
 }
 
 type tagRestatement struct {
 	books.Restatement
-	accounts []string // of the entry; they decide which limited readers see it
+	accounts []string // the entry's accounts, which decide which limited readers see it
 }
 
 // closingTag is one Tag statement with the key closing.
@@ -37,14 +37,14 @@ type closingTag struct {
 	author
 }
 
-// CountedClosing says of some entries whether they are closing entries, whatever tags they show.
-// The caller does not change the result.
+// CountedClosing implements books.Source. The caller must not modify the result.
 func (v *View) CountedClosing() (map[books.Position]bool, error) {
 	tags, err := v.closingTags()
 	return tags.counted, err
 }
 
-// CountedClosing only classifies entries, which a report then reads through the scope.
+// CountedClosing needs no filter: it only classifies entries, which a report then reads through the
+// scope.
 func (l *limitedView) CountedClosing() (map[books.Position]bool, error) {
 	return l.v.CountedClosing()
 }
@@ -65,7 +65,7 @@ func (v *View) closingTags() (*closingTags, error) {
 	return t, err
 }
 
-// readClosingTags returns the retained statements in the order of the log.
+// readClosingTags returns the retained Tag statements with the key closing, in log order.
 func (v *View) readClosingTags() (all []closingTag, _ error) {
 	found, err := v.tagged(appendTagPrefix(nil, laterMark+books.ClosingTag), anyNumber)
 	if err != nil {
@@ -94,6 +94,7 @@ func (v *View) readClosingTags() (all []closingTag, _ error) {
 	}
 }
 
+// replayClosingTag applies one Tag statement to v.closing.
 func (v *View) replayClosingTag(tag *closingTag) error {
 	ref, err := v.reference(tag.target.Reference, tag.target.Client)
 	if err = cmp.Or(err, v.ctx.Err()); err != nil || len(ref.Postings) == 0 {
@@ -138,8 +139,8 @@ func closingText(closing bool) string {
 	return "ordinary"
 }
 
-// describeTagged sets the position and the days of the entry that a Tag names, which is in the log
-// at an index. It reports whether that was a closing entry before.
+// describeTagged fills r with the position and the days of the entry that a Tag names, which is in
+// the log entry at index. It reports whether that entry counted as a closing entry before the Tag.
 func (v *View) describeTagged(
 	r *books.Restatement, tag *closingTag, index juno.Index,
 ) (was bool, _ error) {
@@ -186,7 +187,7 @@ func (v *View) addReversalDays(r *books.Restatement) error {
 			if e.Reverses != of.LogIndex || !named && e.ReversesEntry != 0 {
 				continue
 			}
-			day, _ := journal.ParseDate(e.Date) // dateOf has written it
+			day, _ := journal.ParseDate(e.Date) // dateOf wrote the date, so it is valid
 			r.Days = books.Period{From: min(r.Days.From, day), To: max(r.Days.To, day)}
 			if named {
 				rest = append(rest, e.Position())

@@ -12,8 +12,9 @@ func (v *View) Columns(table columns.Table, from, to juno.Index) (columns.Scan, 
 	return v.wholeColumns(nil, table, from, to)
 }
 
-// wholeColumns is columns for a scan that reads to its end. To make a missing block costs less than
-// to read its rows from the log, so it does that unless far more are missing than it would read.
+// wholeColumns is columns for a scan that reads to its end. Building a missing block costs less
+// than reading its rows from the log, so it builds them, unless far more entries lack a block than
+// the scan would read.
 func (v *View) wholeColumns(
 	reader *limitedView, table columns.Table, from, to juno.Index,
 ) (columns.Scan, error) {
@@ -21,8 +22,9 @@ func (v *View) wholeColumns(
 	return v.columns(reader, table, from, to, 2*uint64(max(from, to)-from))
 }
 
-// columns returns the rows that a reader sees, all if that is nil. It returns nil if the log is to
-// be read. It makes the missing blocks itself if they are few, or have no more than extra entries.
+// columns returns a scan of the rows that a reader sees, or of all rows if reader is nil. It
+// returns nil if the log should be read instead. It builds the missing blocks first, unless they
+// have more entries than extra plus two full blocks.
 func (v *View) columns(
 	reader *limitedView, table columns.Table, from, to juno.Index, extra uint64,
 ) (columns.Scan, error) {
@@ -30,11 +32,13 @@ func (v *View) columns(
 		return nil, nil
 	}
 	first := min(table, columns.Journal)
-	if reader != nil && table == columns.Transfers { // a posting can stand for one
+	// A limited reader's transfers are derived from postings, because a posting can stand for a
+	// transfer (see masker).
+	if reader != nil && table == columns.Transfers {
 		first = columns.Postings
 	}
 	stored, err := v.l.columns.Scan(v.ctx, first, from, to, extra+2*columns.BlockEntriesMax)
-	v.firstEntry(from) // which reports the entries that the store has left out meanwhile
+	v.firstEntry(from) // reports to onSkip the entries that the log has dropped meanwhile
 	scan := stored
 	switch {
 	case stored == nil || table < columns.Journal:

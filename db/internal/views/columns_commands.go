@@ -13,8 +13,8 @@ import (
 )
 
 // A log entry with a journal entry holds a command that was applied, unless it captures a pending
-// entry, which the ledger also does by itself. So the blocks of journal say most of commands, and
-// only the other entries are read from the log.
+// entry, which the ledger also does by itself. So the blocks of the table journal give most rows of
+// the table commands. Only the entries in the gaps between them are read from the log.
 
 // commandScan is a scan of columns.Commands.
 type commandScan struct {
@@ -24,7 +24,8 @@ type commandScan struct {
 	clients columns.Names
 }
 
-// commandBlock is a range of entries, and the block of journal that has all their rows, or -1.
+// commandBlock is a range of log entries, and the number of the block of journal that has all their
+// rows, or -1 if they have none.
 type commandBlock struct {
 	span
 	journal int
@@ -38,7 +39,7 @@ var statuses = func() *columns.Names {
 	return &n
 }()
 
-// newCommandScan takes over a scan of the journal entries in [from, to).
+// newCommandScan takes ownership of a scan of the journal entries in [from, to).
 func (v *View) newCommandScan(journal columns.Scan, from, to juno.Index) *commandScan {
 	s := &commandScan{v: v, journal: journal}
 	s.clients.Add("")
@@ -99,7 +100,8 @@ type commandReader struct {
 	*commandScan
 	stored columns.Reader
 	log    rangeScan
-	// ahead are decoded entries of the block, which ends at end. The last gap ended at gap.
+	// ahead holds decoded log entries of the current block, which ends at the index end. The
+	// previous gap ended at the index gap.
 	ahead    []decoded
 	gap, end juno.Index
 	batch    columns.Batch
@@ -161,7 +163,8 @@ func (r *commandReader) client(name string) (uint32, error) {
 // gapDistanceMax is how many entries are read in the time that it takes to begin a read.
 const gapDistanceMax = 32
 
-// entry returns an entry of a gap that ends at to. Where gaps are close, it reads across them.
+// entry returns the log entry at index, in a gap that ends at to. If the previous gap was close, it
+// reads on to the end of the block, rather than begin a new read for each gap.
 func (r *commandReader) entry(index, to juno.Index) (_ *decoded, err error) {
 	if len(r.ahead) == 0 || index > r.ahead[len(r.ahead)-1].Index {
 		if index < r.gap+gapDistanceMax {

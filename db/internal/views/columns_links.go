@@ -13,9 +13,10 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// Blocks have only the name of what an entry reverses, and are older than its own reversal. A scan
-// adds columns.Links from the state when it reads a block. The block tells which of its few rows to
-// look up for one column, and the index of reversed entries for the other, so nothing is cached.
+// A block has only the reference of the entry that a row reverses, and it was built before any
+// later reversal of the row. So a scan adds columns.Links from the state when it reads a block. Few
+// rows need a lookup: for ReversesIndex the block itself shows which, and for ReversedBy the index
+// of reversed entries does. Nothing needs to be cached.
 
 // linkScan is a scan of Journal with columns.Links.
 type linkScan struct {
@@ -28,21 +29,23 @@ func (s linkScan) NewReader() columns.Reader {
 	return &linkReader{Reader: s.Scan.NewReader(), scan: s, held: s.v.buffer()}
 }
 
-// linkReader runs beside others of its view, so it uses none of the view's caches.
+// linkReader runs concurrently with other readers of its view, so it uses none of the view's
+// caches.
 type linkReader struct {
 	columns.Reader
 	scan linkScan
 	held budget.Buffer
 
 	batch columns.Batch
-	// known are the columns of the block linked-1 that reverses and reversedBy have.
+	// reverses and reversedBy are for the block with the number linked-1. known says which of the
+	// two have been computed.
 	linked               int
 	known                columns.Set
 	reverses, reversedBy []int64
 
 	log    rangeScan
 	logged *decoded           // the last entry that was read, or nil
-	group  *journal.Reference // of that entry, as for View.fillReversed
+	group  *journal.Reference // the reference of that entry's group, cached for View.fillReversed
 }
 
 // Read implements columns.Reader.
@@ -113,7 +116,8 @@ func (r *linkReader) linkReversed(b *columns.Batch, reversed spans) error {
 		row, _ := slices.BinarySearch(indexes, int64(in.from))
 		for ; row < b.Rows && indexes[row] < int64(in.to); row++ {
 			own, err := r.reference(b, columns.Reference, row)
-			// One without a reference has an id, or is reversed with its group.
+			// An entry without a reference has an id, or is reversed with its group; only the log
+			// tells which.
 			if len(own.Postings) == 0 && err == nil {
 				var entry books.Entry
 				entry, err = r.readLog(b, row)
@@ -128,7 +132,7 @@ func (r *linkReader) linkReversed(b *columns.Batch, reversed spans) error {
 	return nil
 }
 
-// reference returns what the actor of a row used the reference in a column for.
+// reference looks up, in the state, the reference in column c of a row, as used by the row's actor.
 func (r *linkReader) reference(
 	b *columns.Batch, c columns.Column, row int,
 ) (journal.Reference, error) {
@@ -139,7 +143,7 @@ func (r *linkReader) reference(
 	return r.scan.v.reference(string(b.Texts[c].At(row)), actor)
 }
 
-// readLog returns the links of a row whose names only the log has.
+// readLog returns the links of a row for which only the log has the necessary names.
 func (r *linkReader) readLog(b *columns.Batch, row int) (links books.Entry, err error) {
 	v, index := r.scan.v, juno.Index(b.Ints[columns.LogIndex][row])
 	if r.log.decoder == nil {
@@ -168,7 +172,8 @@ func (r *linkReader) Close() {
 	r.held.Release()
 }
 
-// reversalTargets are the entries that the reversals up to a view name. Any other is not reversed.
+// reversalTargets holds the log entries that the reversals up to a view name. No other entry is
+// reversed.
 type reversalTargets struct {
 	once  sync.Once
 	found spans
@@ -176,8 +181,8 @@ type reversalTargets struct {
 	held  budget.Buffer
 }
 
-// targetsOfReversals returns at least those entries, also the ones that are not held. It reads all
-// blocks once for the view. Any goroutine may call it.
+// targetsOfReversals returns a superset of the reversed log entries, including those that are not
+// held. It reads all blocks, once per view. Any goroutine may call it.
 func (v *View) targetsOfReversals() (spans, error) {
 	t := &v.targets
 	t.once.Do(func() {
@@ -187,6 +192,7 @@ func (v *View) targetsOfReversals() (spans, error) {
 	return t.found, t.err
 }
 
+// readTargets computes targetsOfReversals. Without blocks or memory it returns every entry.
 func (v *View) readTargets(held *budget.Buffer) (found spans, _ error) {
 	const spanBytes = 16
 	every := spans{{1, v.at + 1}}

@@ -10,21 +10,23 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// Blocks have the tags that an entry was posted with. A scan adds those that the verb Tag has set
-// by the time of its view, and for journal_tags makes a row of each.
+// Blocks have the tags that an entry was posted with. A scan adds the tags that the verb Tag has
+// set up to its view, and for the table journal_tags makes a row of each tag.
 
-// tagScan is a scan of Journal or Tags, over one of the stored Journal.
+// tagScan is a scan of Journal or Tags. It wraps a scan of the stored Journal.
 type tagScan struct {
 	columns.Scan
 	table  columns.Table
 	later  *laterTags
 	memory *budget.Account
-	// key is that of the tags that are wanted, or empty. needle is in the JSON of their entries.
+	// key is the key of the wanted tags, or empty for all. needle is a text that the JSON of every
+	// entry with such a tag contains.
 	key    string
 	needle []byte
 }
 
-// newTagScan takes over a scan of some entries. It returns nil if the log is faster to read.
+// newTagScan takes ownership of a scan that covers the given number of log entries. It returns nil
+// if the log is faster to read.
 func (v *View) newTagScan(
 	stored columns.Scan, table columns.Table, entries juno.Index,
 ) (columns.Scan, error) {
@@ -64,7 +66,8 @@ type tagReader struct {
 	batch    columns.Batch
 	retagged columns.Texts
 	tags     []journal.Tag
-	// The tags of the block cut-1, and the row of journal that each belongs to.
+	// keys and values are the tags of the block with the number cut-1. entries gives the row of
+	// journal that each tag belongs to.
 	cut          int
 	keys, values columns.Texts
 	entries      []uint32
@@ -92,6 +95,7 @@ func (r *tagReader) Read(block int, set columns.Set) (*columns.Batch, error) {
 	return out, r.held.Grow(int64(size + cap(r.retagged.Bytes)))
 }
 
+// cutTags splits the JSON of each row into its tags, and keeps the wanted ones.
 func (r *tagReader) cutTags(b *columns.Batch) {
 	r.keys.Reset()
 	r.values.Reset()

@@ -17,14 +17,14 @@ import (
 	"juno/db/state"
 )
 
-// moduleTables are the tables of contracts as a statement last saw them.
+// moduleTables caches the tables of contracts as a statement last saw them.
 type moduleTables struct {
 	// changed is the last entry that changed a module. The projector sets it before that entry
 	// can be read.
 	changed atomic.Uint64
 
 	mu       sync.Mutex
-	at       juno.Index // that they were read at
+	at       juno.Index // the log index at which all was read
 	all      *sql.Contracts
 	byModule map[string]moduleVersion
 }
@@ -72,7 +72,8 @@ func (l *Ledger) Contracts(ctx context.Context) (*sql.Contracts, error) {
 	return all, nil
 }
 
-// addTables adds the tables of a module, or why they cannot be read: those of others still can.
+// addTables adds the tables of a module. If they cannot be read, it records the error instead, so
+// that the tables of other modules stay readable.
 func addTables(all *sql.Contracts, name string, value []byte) {
 	var tables []hopper.Table
 	m, err := hopper.ParseModule(value)
@@ -95,8 +96,8 @@ func contractTable(module string, t hopper.Table) sql.ContractTable {
 	return of
 }
 
-// elementRows returns first, and then the rows that expand makes of each element of a kind. It
-// holds one element at a time: clients decide how many there are.
+// elementRows returns the rows in first, and then the rows that expand makes of each element of a
+// kind. It holds one element at a time, because clients decide how many there are.
 func elementRows[Row any](
 	v *View, kind state.Kind, first []Row, expand func(*store.Walk) ([]Row, error),
 ) sql.Cursor[Row] {
@@ -132,7 +133,7 @@ func (v *View) Modules() (sql.Cursor[sql.ModuleRow], error) {
 		key := slices.Clone(w.Key)
 		_, err = v.l.store.Versions(nil, key, 0, v.at+1, func(c store.Change) bool {
 			found = append(found, deployment{key, c.Index, found == nil})
-			return false // the sources are read one by one
+			return false // keep no values: the sources are read later, one by one
 		})
 		slices.Reverse(found)
 		return found, err

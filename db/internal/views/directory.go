@@ -16,17 +16,19 @@ import (
 )
 
 // Nearly every report asks for the kinds of many accounts, and no payment changes them. So the
-// ledger keeps a directory of all accounts, and only those that were opened or changed since are
-// read from the store.
+// ledger keeps a directory of all accounts in memory. Only the accounts that were opened or changed
+// since it was built are read from the store.
 
 const (
 	// directoryBytesMax allows about 300,000 accounts. A ledger with more has no directory.
 	directoryBytesMax = 16 << 20
-	// directoryChangesMax is how many changes of accounts a directory outlives at least.
+	// directoryChangesMax is how many changes of accounts are remembered. A directory stays usable
+	// for at least that many changes.
 	directoryChangesMax = 1024
 )
 
-// directory has the accounts right after an entry, numbered in byte order. It does not change.
+// directory lists the accounts right after the log entry at, numbered in byte order. It is
+// immutable.
 type directory struct {
 	at          juno.Index
 	names, tags columns.Names
@@ -35,7 +37,7 @@ type directory struct {
 
 type listedAccount struct {
 	kind journal.Kind
-	tags uint32
+	tags uint32 // the code of its tags' JSON in directory.tags
 }
 
 // directoryKeeper has the newest directory, and all changes of accounts after the entry since.
@@ -64,14 +66,16 @@ func (k *directoryKeeper) noteChange(name []byte, index juno.Index) {
 // directoryUse is the state of a view concerning the directory.
 type directoryUse struct {
 	*directory // may be nil
-	// changed are the accounts in which the view may differ from it.
+	// changed holds the accounts in which the view may differ from the directory.
 	changed map[string]bool
-	// asked counts the lookups without one. It is sought again once they are next.
+	// asked counts the view's lookups. Without a directory, the view tries to get one again when
+	// asked reaches next.
 	asked, next int
 }
 
-// find offers a directory, which may be nil, and sets that of a view. It reports whether a
-// directory of that index would be kept.
+// find makes offered the newest directory, unless it is nil. It then gives u the newest directory,
+// if all changes between that and the index at are remembered. It reports whether a new directory
+// for that index would be usable and not too large.
 func (k *directoryKeeper) find(u *directoryUse, at juno.Index, offered *directory) (keeps bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -87,8 +91,9 @@ func (k *directoryKeeper) find(u *directoryUse, at juno.Index, offered *director
 	return at >= k.since && !k.tooLarge.Load()
 }
 
-// ListedAccount returns the kind and the tags of an account, unless they must be read from the
-// store. The directory is read only as far as the lookups so far have paid for it.
+// ListedAccount returns the kind and the tags of an account from the directory. If listed is false,
+// the caller must read them from the store. A new directory is built only once the view has made
+// enough lookups to pay for it.
 func (v *View) ListedAccount(name string) (_ journal.Kind, tags string, listed bool, _ error) {
 	const lookupsMin, accountsPerLookup = 4, 8
 	u := &v.listed
@@ -146,7 +151,8 @@ func (v *View) eachListedKind(use func(string, journal.Kind)) (listed bool, _ er
 	return true, v.ctx.Err()
 }
 
-// readDirectory returns nil if there are more accounts than a limit.
+// readDirectory builds a directory from the store. It returns nil if there are limit accounts or
+// more, or if they take too much memory.
 func (v *View) readDirectory(limit int) (*directory, error) {
 	d, w := &directory{at: v.at}, v.walkKeys([]byte{byte(state.KindAccount)}, books.Keys{}, v.at)
 	defer w.Close()

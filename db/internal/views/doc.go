@@ -1,14 +1,33 @@
-// Package views makes the rows of the SQL tables from the store and the log.
+// Package views builds the rows of the SQL tables from the store and the log. Read view.go and
+// ledger.go first, then scan.go for reading the log, and plan.go for choosing the entries to read.
 //
-// A [View] is the ledger at one index. All views of a ledger share a [Ledger], which has the caches
-// of reads. The writer of the store keeps that up to date, and is known here only through
-// [Options]. A reader with a scope gets the filter of limited.go in the place of a view, and a
-// statement inside a SQL transaction reads through an overlay (pending.go).
+// A [View] is the ledger right after one log entry, and serves one SQL statement. All views of a
+// ledger share a [Ledger], which has the caches for reads. The writer of the store keeps the Ledger
+// up to date, and is known here only through [Options].
 //
-// The rows of transfers, postings, commands and the log are made from the entries. Those of
-// transfers and postings are also kept in column blocks, files beside the store that long scans
-// read (package columns). The history of an account's balances serves as the index of its
-// transfers. A transfer is identified by its entry and its place in the entry, "4711.0".
+// The rows of transfers, postings, commands and the log are built from the log entries. The rows of
+// transfers, postings and journal are also kept in column blocks, files beside the store that long
+// scans read (package columns). The history of an account's balances serves as the index of its
+// transfers. A transfer is identified by its log entry and its position in that entry, "4711.0".
 //
-// The package writes nothing to the store. It computes the records of the indexes for its writer.
+// The package writes nothing to the store. It computes the records of the indexes for the writer.
+//
+// The package uses these terms:
+//   - An element is one key of the state with its value. An entry is projected once the store has
+//     its changes. A walk iterates over elements in key order.
+//   - The base is the oldest log index whose state the store has. A log entry is held, or retained,
+//     if it can be read and its result is known; otherwise it is lost. A field named held, of type
+//     budget.Buffer, is something else: memory that is counted against the statement's budget.
+//   - A chunk is consecutive log entries that are read and decoded together. The moves of a decoded
+//     entry are its journal entries. A verb is a command of the earlier languages, which is neither
+//     a journal command nor a program; "the verb Tag" is the journal statement Tag.
+//   - An index block is store.TimeBlock log entries, for which the indexes of dates and tags are
+//     written together (index.go). It is unrelated to a column block.
+//   - A limited reader has a scope, and sees only the accounts in it. It gets the filter of
+//     limited.go in place of a View.
+//   - A pending entry is a journal entry that reserves money until it is captured, voided or
+//     expires. The pending sums of an account are the totals that are reserved.
+//   - A trial executes commands without committing them. A statement inside a SQL transaction reads
+//     the transaction's uncommitted writes through an overlay (pending.go); names such as
+//     pendingLog and pendingSource refer to those writes.
 package views

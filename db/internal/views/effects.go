@@ -15,7 +15,8 @@ func (v *View) Operations(scan sql.Range, kind string) (sql.Cursor[sql.Operation
 	return v.operations(scan, kind, nil), nil
 }
 
-// operations is Operations with the rows that keep accepts, which may change them or be nil.
+// operations is Operations with a filter. keep, unless nil, decides which rows are returned, and
+// may modify them.
 func (v *View) operations(
 	scan sql.Range, kind string, keep func(*sql.OperationRow, *hopper.Op) (bool, error),
 ) sql.Cursor[sql.OperationRow] {
@@ -74,7 +75,7 @@ func (e *decoded) operations() []hopper.Op {
 	}
 	st, refusal := state.Parse(e.command.Language, e.command.Text)
 	if refusal != nil {
-		return nil // a change of keys
+		return nil // a change of keys is no statement
 	}
 	return st.Did()
 }
@@ -132,8 +133,9 @@ func formatItem(v hopper.Value) string {
 	return hopper.Format(v)
 }
 
-// nativeDiff returns what a verb or a journal command changed, which its elements tell: they are
-// read right before and right after the entry. programs is what those within it did; it may be nil.
+// nativeDiff returns what a verb or a journal command changed, by reading its elements right before
+// and right after the entry. programs is the effects of the programs within the command; it may be
+// nil.
 func (v *View) nativeDiff(e *decoded, programs *hopper.Effects) ([]hopper.Change, error) {
 	if !e.applied() {
 		return nil, nil
@@ -188,7 +190,8 @@ func (v *View) nativeDiff(e *decoded, programs *hopper.Effects) ([]hopper.Change
 		if err != nil {
 			return nil, v.l.store.Damaged(fmt.Errorf("element %.80q: %w", key, err))
 		}
-		// The first pending entry of an account changes its element, and nothing that is shown.
+		// The first pending entry of an account changes the account's element, but nothing that is
+		// shown.
 		if item.Kind != hopper.ItemAccount || formatItem(c.Before) != formatItem(c.After) {
 			all = append(all, c)
 		}

@@ -13,8 +13,8 @@ import (
 	"juno/db/state"
 )
 
-// rowScan makes rows of entries: none, one or many per entry, in order, or in reverse order where
-// the scan descends.
+// rowScan turns log entries into rows: none, one or many per entry. The rows are in log order, or
+// in reverse order if the scan descends.
 type rowScan[Row any] struct {
 	entries    entryScan
 	descending bool
@@ -94,7 +94,8 @@ func (v *View) transfers(
 	return rowsOfEntries(v, entries, scan.Descending, rows), nil
 }
 
-// wantsTransfer reports whether a scan asks for a movement of the journal entry at a place.
+// wantsTransfer reports whether a scan asks for a transfer. place is the position of its journal
+// entry in the command.
 func wantsTransfer(scan *sql.TransferScan, source, target, reference string, place int) bool {
 	return (scan.Source == "" || source == scan.Source) &&
 		(scan.Target == "" || target == scan.Target) &&
@@ -103,8 +104,8 @@ func wantsTransfer(scan *sql.TransferScan, source, target, reference string, pla
 		(scan.Entry == 0 || scan.Entry == place+1)
 }
 
-// transferRows appends the movements of an entry that the scan asks for. To drop the others here
-// costs a fraction of what it costs the executor to look at them.
+// transferRows appends the transfers of an entry that the scan asks for. Dropping the others here
+// costs a fraction of what the executor would spend on them.
 func (v *View) transferRows(
 	rows []sql.TransferRow, e *decoded, scan *sql.TransferScan,
 ) ([]sql.TransferRow, error) {
@@ -133,9 +134,11 @@ func (v *View) transferRows(
 	return rows, nil
 }
 
-// PointCost is how many entries in a row cost as much as one that is looked up.
+// PointCost is how many consecutive log entries cost as much to read as one entry that is looked
+// up.
 const PointCost = 8
 
+// entriesAt returns a scan of the log entries whose indexes a function yields.
 func (v *View) entriesAt(d depth, index func() (juno.Index, bool, error)) entryScan {
 	return &pointScan{v: v, depth: d, index: index, held: v.buffer()}
 }
@@ -177,8 +180,8 @@ func (l *Ledger) recoveredAt(index juno.Index) (at juno.Index) {
 	return at
 }
 
-// leader returns who proposed an entry, 0 if nobody did, or its membership is older than the
-// history.
+// leader returns the node that proposed an entry. It returns 0 if no node did, or if the entry's
+// membership is older than the stored history.
 func (l *Ledger) leader(entry *juno.Entry) juno.NodeID {
 	t := entry.Term
 	if l.options.Leaderless || l.recoveredAt(entry.Index) == entry.Index {
@@ -202,7 +205,7 @@ func commandDepth(scan *sql.CommandScan) depth {
 	return depthResult
 }
 
-// CosignedCommands returns at least those of Commands that have cosigners.
+// CosignedCommands is like Commands, but may leave out commands without cosigners.
 func (v *View) CosignedCommands(scan sql.CommandScan) (sql.Cursor[sql.CommandRow], error) {
 	if scan.Client != "" {
 		return v.Commands(scan)
@@ -210,7 +213,7 @@ func (v *View) CosignedCommands(scan sql.CommandScan) (sql.Cursor[sql.CommandRow
 	return rowsOfRare(v, scan.Range, commandDepth(&scan), v.cosignedEntries, commandRows), nil
 }
 
-// Commands returns the commands of clients, changes of keys among them.
+// Commands returns the commands of clients, including changes of keys.
 func (v *View) Commands(scan sql.CommandScan) (sql.Cursor[sql.CommandRow], error) {
 	d := commandDepth(&scan)
 	if scan.Client == "" || scan.Request == 0 {
@@ -246,7 +249,8 @@ func commandRows(rows []sql.CommandRow, e *decoded) ([]sql.CommandRow, error) {
 	}
 	if e.result.Status != juno.StatusOK {
 		row.Status, row.ErrorCode = statusRefused, string(e.result.Code)
-		row.Result, row.Cosigners = e.result.Message, "" // their signatures may be invalid
+		// A refused command shows no cosigners, because their signatures may be invalid.
+		row.Result, row.Cosigners = e.result.Message, ""
 	}
 	return append(rows, row), nil
 }

@@ -43,8 +43,8 @@ func (v *View) fieldChanges(
 	return rowsOfEntries(v, &spanScan{v: v, r: r, rest: entries}, r.Descending, c.ofEntry), nil
 }
 
-// FieldChanges returns those of the accounts in the scope. Steps count only these, because gaps
-// would count the changes of other accounts.
+// FieldChanges returns the changes of the accounts in the scope. Step numbers count only these
+// accounts, because gaps would reveal the changes of other accounts.
 func (l *limitedView) FieldChanges(
 	r sql.Range, name string,
 ) (sql.Cursor[books.FieldChange], error) {
@@ -65,13 +65,13 @@ func (l *limitedView) FieldChanges(
 // fieldChanges makes the rows of account_changes.
 type fieldChanges struct {
 	v       *View
-	only    string
+	only    string                    // the one account that is wanted, or empty
 	scope   func(account string) bool // nil: all
-	created map[string]juno.Index     // the entries that made some accounts
+	created map[string]juno.Index     // a cache of createdAt
 }
 
 // accountStep is a statement or an operation that may change an account. With neither settings nor
-// a guard, it makes the account.
+// a guard, it creates the account.
 type accountStep struct {
 	name     string
 	settings *journal.Settings
@@ -88,7 +88,7 @@ type accountSettings struct {
 
 // accountTrail follows one account through the steps of a command.
 type accountTrail struct {
-	now, after *accountSettings
+	now, after *accountSettings  // the settings after the steps so far, and after the whole command
 	fields     map[string]string // as the last step left them; nil before the account exists
 }
 
@@ -128,7 +128,8 @@ func (c *fieldChanges) ofEntry(
 	return rows, nil
 }
 
-// steps returns those of an entry in order, and then the accounts that it made by naming them.
+// steps returns the steps of an entry in order, followed by a step for each account that the entry
+// created implicitly, by naming it.
 func (c *fieldChanges) steps(e *decoded) (steps []accountStep, _ error) {
 	named := map[string]bool{}
 	add := func(s accountStep) {
@@ -183,7 +184,8 @@ func (c *fieldChanges) trail(
 		return &accountTrail{now: before, after: after, fields: before.fields()}, err
 	}
 	made := &accountSettings{owner: after.owner, floor: after.floor, terms: noTerms}
-	// The floor that the account ends with may come from a step. An open ledger gives it none.
+	// If a step sets the floor to zero, the final floor need not be the one that the account was
+	// created with. An open ledger creates accounts without a floor.
 	if slices.ContainsFunc(steps, func(s accountStep) bool {
 		return s.settings != nil && s.settings.FloorZero && s.name == name
 	}) {
@@ -202,7 +204,7 @@ func (v *View) settingsAt(name string, at juno.Index) (*accountSettings, error) 
 	if err != nil || !found {
 		return nil, err
 	}
-	if strings.HasPrefix(name, "v:") { // a vault is its module's, whoever had it created
+	if strings.HasPrefix(name, "v:") { // a vault belongs to its module, whoever had it created
 		a.Owner = ""
 	}
 	terms, err := v.termsOf(&a)

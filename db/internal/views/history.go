@@ -22,7 +22,8 @@ func (v *View) AccountChanges(
 	return v.AccountChangesFor(scan, books.ChangeScan{})
 }
 
-// AccountChangesFor is AccountChanges for a reader that wants less.
+// AccountChangesFor is like AccountChanges, but may leave out the accounts and fields that wanted
+// does not ask for.
 func (v *View) AccountChangesFor(
 	scan sql.AccountChangeScan, wanted books.ChangeScan,
 ) (sql.Cursor[sql.AccountChangeRow], error) {
@@ -45,7 +46,7 @@ func (v *View) AccountChangesFor(
 	if c.account, _, err = v.accountOf(scan.Name); err != nil {
 		return nil, err
 	}
-	// A row of one currency says nothing of an account without money.
+	// A scan of one currency does not show the opening of an account without money.
 	made := c.account.Created
 	c.opening = scan.Currency == "" && made >= max(scan.From, v.firstEntry(1)) && made < scan.To
 	c.actors = v.actorsOf(scan.Range, m)
@@ -54,8 +55,8 @@ func (v *View) AccountChangesFor(
 	}, end: c.actors.close}, nil
 }
 
-// actorsOf returns the entries of a merge: looked up one by one where they are few, picked from
-// the whole range where they are many.
+// actorsOf returns a reader for the log entries of a merge. If they are few, they are looked up one
+// by one. Otherwise they are picked from a scan of the whole range.
 func (v *View) actorsOf(r sql.Range, m *indexMerge) *actors {
 	a := &actors{}
 	if m.count*PointCost > uint64(r.To-min(r.From, r.To)) {
@@ -75,7 +76,8 @@ type actors struct {
 	last   *decoded
 }
 
-// at returns the entry at index. One that changed several currencies is asked for again.
+// at returns the entry at index. It keeps the last one, because an entry that changed several
+// currencies is asked for once for each.
 func (a *actors) at(index juno.Index) (_ *decoded, err error) {
 	for a.wanted = index; a.last == nil || a.last.Index != index; {
 		if a.last, err = a.next(); a.last == nil {
@@ -93,15 +95,15 @@ func (v *View) accountOf(name string) (state.Account, bool, error) {
 type indexMerge struct {
 	sources    []*changeSource
 	descending bool
-	count      uint64 // of changes, about
+	count      uint64 // the approximate number of changes
 }
 
 // changeSource is the history of one balance with its next change.
 type changeSource struct {
 	*store.BalanceHistory
 	currency string
-	last     store.Change // the one before head in the order of reading; zero at first
-	head     store.Change
+	last     store.Change // the change before head in the order of reading; zero at first
+	head     store.Change // the next change, if ok is set
 	ok       bool
 }
 
@@ -111,8 +113,8 @@ func (s *changeSource) advance() (err error) {
 	return err
 }
 
-// before returns the value before the change that was the head until advance was called, nil if
-// it was not read. earlier is what last was then.
+// before returns the balance's value before the change that advance has just consumed, or nil if
+// that value has not been read. earlier is the value that s.last had before the call of advance.
 func (s *changeSource) before(earlier store.Change) []byte {
 	if !s.Descending {
 		return earlier.Value
@@ -202,23 +204,25 @@ func (m *indexMerge) next() (juno.Index, bool, error) {
 type changeRows struct {
 	books.ChangeScan
 	v        *View
-	account  state.Account // of all rows, if actors is set
-	opening  bool          // the account's opening is still to be shown
+	account  state.Account // the account of all rows, if actors is set
+	opening  bool          // whether the account's opening is still to be shown
 	actors   *actors
-	unread   decoded
+	unread   decoded // stands for an entry that NoEntry makes it unnecessary to read
 	row      sql.AccountChangeRow
-	accounts map[string]accountVersion
+	accounts map[string]accountVersion // the cache of accountOf
 
-	// What follows is for rows of all accounts.
+	// carried is used only for the rows of all accounts.
 	carried *carried
 }
 
-// ofAccount returns the next row of an account, its opening where it was made.
+// ofAccount returns the next row of a single account. The row of its opening comes at the log index
+// at which the account was created.
 func (c *changeRows) ofAccount(name string, m *indexMerge) (*sql.AccountChangeRow, error) {
 	made, next := c.account.Created, m.first()
 	switch {
 	case !c.opening:
-	case next != nil && next.head.Index == made: // it was made with money
+	// The account was created with money, so the row of its first change shows the opening.
+	case next != nil && next.head.Index == made:
 		c.opening = false
 	case next == nil || !m.descending:
 		c.opening = false
@@ -236,7 +240,7 @@ func (c *changeRows) ofAccount(name string, m *indexMerge) (*sql.AccountChangeRo
 	return c.ofChange(name, m)
 }
 
-// entryAt returns what is read of the entry of one account's change.
+// entryAt returns the log entry of one account's change, or only its index if NoEntry is set.
 func (c *changeRows) entryAt(index juno.Index) (*decoded, error) {
 	if !c.NoEntry {
 		return c.actors.at(index)
@@ -320,8 +324,9 @@ func (c *changeRows) ofEntry(
 // shownPostingsMax bounds the postings that are searched for each account of an entry.
 const shownPostingsMax = 16
 
-// showsChange reports whether the postings of an entry say how it changed an account, so that the
-// state need not be read. Those of a verb do, and an account's only posting in a Post or a Capture.
+// showsChange reports whether the postings of an entry tell how it changed an account, so that the
+// state need not be read. That holds for a verb, and for an account's only posting in a plain Post
+// or Capture.
 func (e *decoded) showsChange(account string) bool {
 	if len(e.statements) == 0 {
 		return len(e.moves) > 0
@@ -365,7 +370,7 @@ func (c *changeRows) ofPostings(e *decoded, of balanceOf) (row sql.AccountChange
 	return row, err
 }
 
-// carry gives a row that has its delta the balance after it.
+// carry fills in the balance after a row whose Delta is set.
 func (c *changeRows) carry(row *sql.AccountChangeRow) error {
 	if c.NoBalance && c.NoDetails {
 		return nil
@@ -387,8 +392,8 @@ type accountVersion struct {
 	from, to juno.Index
 }
 
-// accountOf returns an account as it was right after an entry. Most never change, and are read
-// once.
+// accountOf returns an account as it was right after an entry. Most accounts never change, and are
+// read only once.
 func (c *changeRows) accountOf(name string, at juno.Index) (*state.Account, error) {
 	if c.NoDetails { // only its creation matters, which never changes
 		at = c.v.at
@@ -425,7 +430,7 @@ func (e *decoded) touched() []balanceOf {
 		postings += e.moves[i].PostingCount()
 	}
 	all := make([]balanceOf, 0, postings)
-	var seen map[balanceOf]bool // where there are many
+	var seen map[balanceOf]bool // only for many postings; a few are searched in all
 	if cap(all) > 16 {
 		seen = make(map[balanceOf]bool, cap(all))
 	}
@@ -480,8 +485,8 @@ func (e *decoded) opened() (names []string) {
 	return names
 }
 
-// fill completes a row that has its name and currency. before is the value before the change, nil
-// if it must be read.
+// fill completes a row that has its name and currency. at is the change, and before is the
+// balance's value before it, or nil if that must be read.
 func (c *changeRows) fill(
 	row *sql.AccountChangeRow, a *state.Account, at store.Change, before []byte,
 ) error {
@@ -519,10 +524,10 @@ func (c *changeRows) fill(
 	return err
 }
 
-// createVerb makes an account without money.
+// createVerb is the name of the verb that creates an account without money.
 var createVerb = state.VerbCreateAccount.String()
 
-// What a row of accounts_history says of itself.
+// The values of the column change of accounts_history.
 const (
 	changeCreated = "created"
 	changeChanged = "changed"

@@ -7,19 +7,20 @@ import (
 	"juno/db/state"
 )
 
-// blockChanges makes the rows of accounts_history without their details from the blocks of
-// postings. Most entries change each balance by one posting. It reads the others from the log, and
-// those that made an account.
+// blockChanges builds the rows of accounts_history, without the accounts' details, from the column
+// blocks of postings. Most entries change each balance by one posting. It reads the other entries
+// from the log, and also the entries that created an account.
 type blockChanges struct {
 	*changeRows
 	postings *blockRows
 	ahead    int   // the next row of postings; -1 at their end
-	made     spans // the entries that are left and may have made an account
+	made     spans // the remaining log entries that may have created an account
 	rows     []sql.AccountChangeRow
 	used     int
 }
 
-// blockChangesOf returns nil if the log is to be read.
+// blockChangesOf returns a cursor that reads a range from column blocks, or nil if the log should
+// be read instead.
 func (c *changeRows) blockChangesOf(r sql.Range) (sql.Cursor[sql.AccountChangeRow], error) {
 	v := c.v
 	const shortShare = 16 // a shorter part of the log does not pay for opening the blocks
@@ -93,7 +94,7 @@ func (b *blockChanges) readEntry() (err error) {
 	return err
 }
 
-// nextIndex returns the next entry that may have rows, and whether it made no account.
+// nextIndex returns the next log entry that may have rows. plain is true if it created no account.
 func (b *blockChanges) nextIndex() (_ juno.Index, plain bool) {
 	if b.ahead >= 0 && (len(b.made) == 0 || b.postings.index(b.ahead) < b.made[0].from) {
 		return b.postings.index(b.ahead), true
@@ -106,8 +107,8 @@ func (b *blockChanges) nextIndex() (_ juno.Index, plain bool) {
 	return index, false
 }
 
-// addPosting adds the row of a posting if it is wanted. It reports false if that may not be all
-// that the entry did to the balance.
+// addPosting adds the row of the posting in row i, if it is wanted. It reports false if the posting
+// may not be all that the entry did to the balance, so that the log must be read.
 func (b *blockChanges) addPosting(i int) bool {
 	p := b.postings
 	name, currency := p.name(columns.Account, i), p.name(columns.Currency, i)

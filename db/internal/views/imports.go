@@ -13,8 +13,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// ImportRecords returns the records of imports, those of one id together. They lack whatever they
-// say about accounts for which their signers did not speak.
+// ImportRecords returns the records of imports; records with the same id are consecutive. It
+// removes what a record says about accounts for which its signer did not speak (see speakers.go).
 func (v *View) ImportRecords() (sql.Cursor[books.ImportRecord], error) {
 	prefix := append([]byte{journal.ReferenceKind}, imports.Prefix...)
 	w := v.walkKeys(prefix, books.Keys{}, v.at)
@@ -45,7 +45,8 @@ func (v *View) ImportRecords() (sql.Cursor[books.ImportRecord], error) {
 	return &cursor[books.ImportRecord]{ctx: v.ctx, next: next, end: w.Close}, nil
 }
 
-// importFilter takes the records of imports in the order of their keys.
+// importFilter applies that rule to the records of imports, which it must get in the order of their
+// keys.
 type importFilter struct {
 	v  *View
 	id string
@@ -54,8 +55,8 @@ type importFilter struct {
 }
 
 // apply removes the statements, the links and the account of a record unless its signer spoke for
-// them. The rest stays, so that the signer can undo its payments. It reports false for an undo by a
-// signer who no longer spoke for the account.
+// their accounts. The rest stays, so that the signer can undo the import's payments. keep is false
+// for an undo by a signer who no longer spoke for the account.
 func (f *importFilter) apply(r *books.ImportRecord) (keep bool, err error) {
 	if r.ID != f.id {
 		f.id, f.accounts = r.ID, map[string]string{}
@@ -77,8 +78,8 @@ func (f *importFilter) apply(r *books.ImportRecord) (keep bool, err error) {
 	return true, err
 }
 
-// subjectsOf returns the accounts that a record says something about. Its own account may be just
-// the name above those of a file's statements.
+// subjectsOf returns the accounts that a record says something about. The record's own account may
+// be merely the parent name of the accounts in a file's statements.
 func (v *View) subjectsOf(r *imports.Record) (all []string, _ error) {
 	for i := range r.Statements {
 		all = append(all, r.Statements[i].Account)
@@ -110,7 +111,8 @@ func (v *View) DatedAfter() (juno.Index, error) {
 	return raised.Index, err
 }
 
-// ImportRecords returns the records of the reader's client, and those of statements of the scope.
+// ImportRecords returns the records that the reader's client signed, and the records about accounts
+// in the scope.
 func (l *limitedView) ImportRecords() (sql.Cursor[books.ImportRecord], error) {
 	rows, err := l.v.ImportRecords()
 	return filtered(l, rows, err, func(r *books.ImportRecord) (books.ImportRecord, bool) {

@@ -15,14 +15,15 @@ import (
 	"juno/internal/command/journal"
 )
 
-// dayText is the text of the last date that was asked for: most rows share it.
+// dayText caches the text of a date, because most rows share their date with the previous row.
 type dayText struct {
 	day        journal.Date
 	begin, end juno.Millis // the day's first and last millisecond
 	text       string
 }
 
-// dateOf returns the accounting date of an entry that was committed at t; date may be 0.
+// dateOf returns the text of an entry's accounting date. If date is 0, that is the day of its
+// commit time t.
 func (v *View) dateOf(date journal.Date, t juno.Millis) string {
 	d := &v.day
 	if date == 0 {
@@ -103,7 +104,7 @@ func (v *View) journalRows(rows []books.Entry, e *decoded, q *lookup) ([]books.E
 	return rows, nil
 }
 
-// fillReverses fills in the entry that one reverses, if it is a reversal.
+// fillReverses fills in which entry m reverses, if m is a reversal.
 func (v *View) fillReverses(row *books.Entry, m *effects.Entry, e *decoded) error {
 	if m.Reverses == "" && !m.Mark.Has(effects.ReversesOther) {
 		return nil
@@ -112,7 +113,8 @@ func (v *View) fillReverses(row *books.Entry, m *effects.Entry, e *decoded) erro
 	name := st.Reversed(e.actor)
 	reversed, err := v.reference(name.Reference, name.Client)
 	row.Reverses, row.ReversesActor = reversed.Entry(), name.Client
-	if st.Entry.Reverses != "" { // it may be that of a pending entry, which another has captured
+	// The statement may name a pending entry, which another client has captured.
+	if st.Entry.Reverses != "" {
 		row.ReversesActor = cmp.Or(st.Entry.ReversesOf, st.Found, e.actor)
 	}
 	switch {
@@ -124,18 +126,21 @@ func (v *View) fillReverses(row *books.Entry, m *effects.Entry, e *decoded) erro
 	return err
 }
 
-// fillReversed fills in what reversals have done to an entry. One that the state lacks is reversed
-// with its group, whose reference is read once into group.
+// fillReversed fills in what reversals have done to a journal entry. An entry that has no record of
+// its own in the state is reversed with its group. The group's reference is read once, and cached
+// in group.
 func (v *View) fillReversed(
 	row *books.Entry, m *effects.Entry, group **journal.Reference, e *decoded,
 ) error {
 	if own, err := v.reference(e.storedName(m), e.actor); own.Index != 0 || err != nil {
 		row.ReversedBy = own.ReversedBy
-		// Of more than two postings, the sum would tell a limited reader of the hidden ones.
+		// With more than two postings, the refunded sum would reveal the hidden ones to a limited
+		// reader.
 		if len(own.Postings) == 2 || len(own.Postings) == m.PostingCount() {
 			row.Refunded, row.RefundedCurrency = refunded(&own)
 		}
-		// A transaction gives ids by itself, and that must not change the row.
+		// A SQL transaction assigns ids to its entries automatically, and that must not change the
+		// row.
 		if m.Reference == "" && row.Refunded != nil && row.Refunded.Sign() == 0 {
 			row.Refunded, row.RefundedCurrency = nil, ""
 		}
@@ -167,7 +172,7 @@ func (e *decoded) storedName(m *effects.Entry) string {
 func (e *decoded) groupReference() string {
 	text := e.command.Text
 	if e.command.Language != juno.LanguageJournal || !strings.Contains(text, "{") ||
-		!strings.Contains(text, "ref") { // which saves parsing most commands again
+		!strings.Contains(text, "ref") { // this test saves parsing most commands again
 		return ""
 	}
 	c, failed := journal.Parse(text)

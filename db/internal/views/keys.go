@@ -9,13 +9,14 @@ import (
 	"juno/db/internal/store"
 )
 
-// keyWalk walks the elements whose keys are a prefix, a name of a range, and maybe 0 and more.
+// keyWalk walks the elements whose keys consist of a prefix, a name within a range, and optionally
+// a zero byte and more.
 type keyWalk struct {
 	*store.Walk
 	prefix []byte
 	names  books.Keys
-	seeks  bool // the next step goes to names.From
-	over   bool
+	seeks  bool // whether the next step seeks to names.From
+	over   bool // whether the walk has ended
 }
 
 // walkKeys returns a walk that stands before its first element. It must be closed.

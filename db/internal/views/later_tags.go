@@ -14,7 +14,8 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// The verb Tag changes the tags of an earlier entry. The state has the newest value of each key.
+// The verb Tag changes the tags of an earlier entry. These are its later tags, called annotations
+// in the state, which has the newest value of each key.
 
 // retagged returns the tags of an entry, given those that it was written with and its later ones.
 func retagged(written []journal.Tag, later []journal.Annotation) []journal.Tag {
@@ -25,8 +26,8 @@ func retagged(written []journal.Tag, later []journal.Annotation) []journal.Tag {
 	return journal.MergeTags(written, tags)
 }
 
-// tagsOf returns the tags that an entry has at the view, given those that it was written with, and
-// who set the others.
+// tagsOf returns the tags that an entry has at the view, given the tags that it was written with.
+// It also returns who set each later tag.
 func (v *View) tagsOf(
 	reference, client string, written []journal.Tag,
 ) ([]journal.Tag, []books.Tagging, error) {
@@ -41,7 +42,7 @@ func (v *View) tagsOf(
 	for i, a := range later {
 		by[i] = books.Tagging{Key: a.Key, Actor: a.Signer, LogIndex: a.Index}
 		if a.Index <= v.l.base {
-			continue // its time is not held
+			continue // its commit time is no longer stored
 		}
 		if by[i].Time, err = v.l.times.At(a.Index); err != nil {
 			return nil, nil, err
@@ -59,13 +60,13 @@ func (v *View) laterTagsOf(name journal.Name) ([]journal.Annotation, error) {
 	return later, err
 }
 
-// laterTags are the tags that the verb Tag has set, of all entries.
+// laterTags holds the later tags of all entries.
 type laterTags struct {
 	byEntry map[journal.Name][]journal.Annotation // nil until all are read
-	// filter has a bit for the hash of each of their references.
+	// filter is a Bloom filter of the references in byEntry, with one bit for each.
 	filter  []uint64
-	keys    map[string]bool // that any of them has
-	atLeast juno.Index      // how many entries have any, as far as is known
+	keys    map[string]bool // the keys of all later tags
+	atLeast juno.Index      // a known lower bound for the number of entries with later tags
 	held    budget.Buffer
 }
 
@@ -131,6 +132,7 @@ func (v *View) readLaterTags(limit juno.Index) (ok bool, _ error) {
 		reference, client, _ := strings.Cut(string(w.rest()), "\x00")
 		all[journal.Name{Reference: reference, Client: client}] = later
 		size += len(w.Key) + len(w.Value) + len(later)*laterTagBytes
+		// When memory is scarce, atLeast is set so high that the view does not try again.
 		if !v.memory.Spare() || hold(&t.held, int64(size)) != nil {
 			limit = v.at
 		} else if juno.Index(len(all)) <= limit {

@@ -24,7 +24,7 @@ import (
 type limitedView struct {
 	v     *View
 	scope scope.Scope
-	// own are the accounts of the scope, once they were asked for; see ownAccounts.
+	// own caches the accounts of the scope, if hasOwn is set; see ownAccounts.
 	own    []string
 	hasOwn bool
 }
@@ -34,10 +34,10 @@ var (
 	_, _ sqlquery.View[sql.Source] = (*View)(nil), (*limitedView)(nil)
 )
 
-// UseBlocks changes no row.
+// UseBlocks needs no filter, because it changes no row.
 func (l *limitedView) UseBlocks() { l.v.UseBlocks() }
 
-// UseTransit changes only payments whose postings are all in the scope.
+// UseTransit needs no filter, because it changes only payments whose postings are all in the scope.
 func (l *limitedView) UseTransit() { l.v.UseTransit() }
 
 // OnSkip tells only where the log begins, which every reader may know.
@@ -46,7 +46,8 @@ func (l *limitedView) OnSkip(f func(first juno.Index)) { l.v.OnSkip(f) }
 // Rules returns the rules version, which every reader may know.
 func (l *limitedView) Rules() (uint8, error) { return l.v.Rules() }
 
-// View returns the view of the reader of ctx.
+// View returns the ledger at an index, as the reader of ctx may see it. The view reads no column
+// blocks until UseBlocks is called.
 func (l *Ledger) View(ctx context.Context, at juno.Index) sql.View {
 	v := l.NewView(ctx, at)
 	v.UseLog()
@@ -70,7 +71,7 @@ func (l *limitedView) account(name string) string {
 	return ""
 }
 
-// client is account for a client.
+// client returns the name of a client if it is the reader's own, and otherwise "".
 func (l *limitedView) client(name string) string {
 	if l.scope.Owns(name) {
 		return name
@@ -92,7 +93,8 @@ func (l *limitedView) seesAll(postings []journal.Posting) bool {
 
 func noRows[Row any](l *limitedView) (sql.Cursor[Row], error) { return rowsOf[Row](l.v, nil, nil) }
 
-// filtered returns what show makes of the rows of a cursor, without those that it rejects.
+// filtered passes each row of a cursor through show, and returns the results that show accepts. err
+// is the error of opening the cursor.
 func filtered[Row any](
 	l *limitedView, rows sql.Cursor[Row], err error, show func(*Row) (Row, bool),
 ) (sql.Cursor[Row], error) {
@@ -225,7 +227,7 @@ func (l *limitedView) LostAfter(scan books.BalanceScan) (sql.Cursor[books.Sums],
 	})
 }
 
-// LostTag only spares a report the search among the entries of the scope.
+// LostTag needs no filter: its answer only spares a report a search among the entries of the scope.
 func (l *limitedView) LostTag(key string) (books.LostTag, error) { return l.v.LostTag(key) }
 
 // Currencies returns all currencies. Their supply is the balance of the issuance account.
@@ -242,9 +244,9 @@ func (l *limitedView) Currencies() (sql.Cursor[sql.CurrencyRow], error) {
 	})
 }
 
-// References returns the references of the reader's client, and those of entries that post to the
-// scope alone, so that an import finds what another client has imported. Without a client it
-// refuses: no rows would mean that a reference is unused.
+// References returns the references of the reader's client, and the references of entries that post
+// only to the scope, so that an import finds what another client has imported. It refuses a reader
+// without a client, who would take an empty result to mean that a reference is unused.
 func (l *limitedView) References(names books.Keys) (sql.Cursor[books.Reference], error) {
 	if l.scope.Client() == "" {
 		return nil, scope.Forbid("the references of clients (search the table journal instead)")
@@ -271,12 +273,13 @@ func (l *limitedView) References(names books.Keys) (sql.Cursor[books.Reference],
 	}, nil
 }
 
-// sortedUses sorts the uses of each reference again, once the names of clients are hidden.
+// sortedUses sorts the uses of each reference again after the names of clients are hidden, so that
+// their order does not depend on those names.
 type sortedUses[Row any] struct {
 	sql.Cursor[Row]
 	reference    func(*Row) string
 	compare      func(a, b Row) int
-	ready, ahead []Row // the uses of one reference, and of the next one
+	ready, ahead []Row // the uses of the current reference, and those read of the next
 }
 
 // Next implements sql.Cursor.
@@ -319,7 +322,7 @@ func (l *limitedView) Keys() (sql.Cursor[sql.KeyRow], error) {
 	})
 }
 
-// publicSettings are those that every reader sees.
+// publicSettings lists the settings that every reader sees.
 var publicSettings = strings.Fields(`admin_threshold checkpoint_every closed_through cluster
 	created_at days_ahead epoch first_leader halted open protect_clients quorum rules_version
 	voters deadlines_held_at`)
@@ -367,7 +370,8 @@ func (l *limitedView) Functions() (sql.Cursor[sql.FunctionRow], error) {
 	})
 }
 
-// Records returns all rows of a module in the scope. Nothing tells whose row is whose.
+// Records returns all rows of a module in the scope. The rows have no owner by which they could be
+// filtered.
 func (l *limitedView) Records(scan sql.RecordScan) (sql.Cursor[sql.RecordRow], error) {
 	if !l.scope.CoversModule(scan.Module) {
 		return nil, scope.Forbid("the tables of module " + scan.Module)
@@ -375,8 +379,8 @@ func (l *limitedView) Records(scan sql.RecordScan) (sql.Cursor[sql.RecordRow], e
 	return l.v.Records(scan)
 }
 
-// Operations returns what commands did to accounts in the scope and to the pending entries that the
-// reader sees, and what else the reader's own commands did that names no account.
+// Operations returns the operations on accounts in the scope and on the pending entries that the
+// reader sees. It also returns the operations of the reader's own commands that name no account.
 func (l *limitedView) Operations(r sql.Range, kind string) (sql.Cursor[sql.OperationRow], error) {
 	return l.v.operations(r, kind, func(r *sql.OperationRow, o *hopper.Op) (bool, error) {
 		namedByReader := l.scope.Owns(r.Actor) && !effects.HasFoundClient(o)
@@ -447,8 +451,8 @@ func (l *limitedView) Report(
 	return l.v.Report(w, r, add)
 }
 
-// checkSigners refuses a dry run in the name of another client: it would read that client's
-// references and quota.
+// checkSigners refuses a dry run in the name of another client, because that would read the other
+// client's references and quota.
 func (l *limitedView) checkSigners(signers ...string) error {
 	if slices.ContainsFunc(signers, func(name string) bool { return !l.scope.Owns(name) }) {
 		return scope.Forbid("a dry run in the name of another client")

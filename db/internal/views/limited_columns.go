@@ -8,9 +8,9 @@ import (
 	"juno/db/internal/columns"
 )
 
-// permitted has the columns of blocks that the expressions of a limited reader may read. A
-// statement that uses another one reads it from rows. Reverses is such a column: only the state
-// tells whether it names another client's group.
+// permitted is the set of block columns that the expressions of a limited reader may read. A
+// statement that uses another column gets it from rows instead. Reverses is such a column: only the
+// state tells whether it names another client's group.
 const permitted columns.Set = 1<<columns.LogIndex | 1<<columns.Op | 1<<columns.Entry |
 	1<<columns.CommittedAt | 1<<columns.Date | 1<<columns.SourceName | 1<<columns.TargetName |
 	1<<columns.Kind | 1<<columns.Account | 1<<columns.Side | 1<<columns.Currency |
@@ -34,7 +34,8 @@ func (l *limitedView) Columns(table columns.Table, from, to juno.Index) (columns
 type maskedNames struct {
 	all  columns.Dictionary
 	sees func(string) bool
-	// known has one more than the code for each stored one that was met, since a page meets few.
+	// known caches shown, indexed by the stored code: the shown code plus 1, or 0 if it is not
+	// computed yet. It is filled lazily, since a page of results meets few names.
 	known []atomic.Uint32
 }
 
@@ -42,7 +43,7 @@ func maskNames(all columns.Dictionary, sees func(string) bool) *maskedNames {
 	return &maskedNames{all, sees, make([]atomic.Uint32, all.Len())}
 }
 
-// shown returns the code that stands for a stored one.
+// shown returns the code that the reader gets for a stored code.
 func (d *maskedNames) shown(stored uint32) (code uint32) {
 	if known := d.known[stored].Load(); known != 0 {
 		return known - 1
@@ -73,7 +74,7 @@ func (d *maskedNames) Code(text string) (uint32, bool) {
 	return 0, text == ""
 }
 
-// recode appends the codes that stand for stored ones.
+// recode appends to out the shown code of each stored code.
 func (d *maskedNames) recode(out, stored []uint32) []uint32 {
 	for _, code := range stored {
 		out = append(out, d.shown(code))
@@ -81,9 +82,10 @@ func (d *maskedNames) recode(out, stored []uint32) []uint32 {
 	return out
 }
 
-// rows appends the rows whose stored code is that of a name that the reader sees.
+// rows appends to out the numbers of the rows whose stored code belongs to a name that the reader
+// sees.
 func (d *maskedNames) rows(out, stored []uint32) []uint32 {
-	const hidden = 1
+	const hidden = 1 // the value of known for the shown code 0
 	for row, code := range stored {
 		if d.known[code].Load() != hidden && d.shown(code) != 0 {
 			out = append(out, uint32(row))

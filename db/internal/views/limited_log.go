@@ -9,14 +9,15 @@ import (
 	"juno/db/state"
 )
 
-// The tables that a limited reader gets from the log. Entries are masked before rows are made of
-// them, so no condition of a scan sees a hidden value.
+// This file has the tables that a limited reader gets from the log. Entries are masked before rows
+// are made of them, so no condition of a scan sees a hidden value.
 
-// ownAccountsMax is up to how many accounts a scan of a whole scope merges their histories. For
-// more it reads column blocks.
+// ownAccountsMax is the greatest number of accounts whose histories a scan of a whole scope merges.
+// With more accounts it reads column blocks.
 const ownAccountsMax = 64
 
-// ownAccounts returns the accounts of the scope, and false if their histories are of no use.
+// ownAccounts returns the accounts of the scope. ok is false if their histories cannot serve as an
+// index: they are too many, or include the transit account, which has no history.
 func (l *limitedView) ownAccounts() (_ []string, ok bool, err error) {
 	for _, r := range l.scope.Ranges() {
 		if l.hasOwn {
@@ -37,7 +38,8 @@ func (l *limitedView) ownAccounts() (_ []string, ok bool, err error) {
 	return l.own, len(l.own) <= ownAccountsMax && !l.scope.Covers(state.TransitAccount), nil
 }
 
-// ownHistories returns the entries that changed a balance in the scope; nil if it is too large.
+// ownHistories returns the entries that changed a balance in the scope, or nil if ownAccounts
+// reports false.
 func (l *limitedView) ownHistories(r sql.Range) (*indexMerge, error) {
 	own, ok, err := l.ownAccounts()
 	if !ok {
@@ -105,7 +107,9 @@ func (l *limitedView) Journal(r sql.Range, scan books.EntryScan) (sql.Cursor[boo
 			Original: r.Original, RefundedCurrency: r.RefundedCurrency, Forced: r.Forced,
 			ReversesActor: l.client(r.ReversesActor), ReversesEntry: r.ReversesEntry,
 		}
-		if shown.Actor == "" { // its sender has named that client
+		// The sender of a capture sees the client whose pending entry it named. Other readers do
+		// not.
+		if shown.Actor == "" {
 			shown.Captures.Client = l.client(r.Captures.Client)
 		}
 		for _, by := range r.Taggings {
@@ -123,7 +127,7 @@ func (l *limitedView) AccountChanges(
 	return l.AccountChangesFor(scan, books.ChangeScan{})
 }
 
-// AccountChangesFor is AccountChanges for a reader that wants less.
+// AccountChangesFor is View.AccountChangesFor within the scope.
 func (l *limitedView) AccountChangesFor(
 	scan sql.AccountChangeScan, wanted books.ChangeScan,
 ) (sql.Cursor[sql.AccountChangeRow], error) {
@@ -154,8 +158,9 @@ func (l *limitedView) Commands(scan sql.CommandScan) (sql.Cursor[sql.CommandRow]
 	})
 }
 
-// Log returns the position, type and time of every entry, and the payload of those that the reader
-// may see whole. Two chain hashes in a row would confirm a guess of the entry between them.
+// Log returns the position, type and time of every entry, and the payload of the entries that the
+// reader may see whole. It returns no chain hashes, because two in a row would confirm a guess of
+// the entry between them.
 func (l *limitedView) Log(r sql.Range) (sql.Cursor[sql.LogRow], error) {
 	rows := rowsOfRange(l.v, r, depthEntry,
 		func(rows []sql.LogRow, e *decoded) ([]sql.LogRow, error) {

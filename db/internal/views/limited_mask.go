@@ -7,23 +7,25 @@ import (
 	"juno/internal/command/effects"
 )
 
-// masker makes journal entries as a limited reader sees them: with "" for the accounts outside the
-// scope. It copies amounts, and never computes with them.
+// masker rewrites journal entries as a limited reader sees them, with "" for the accounts outside
+// the scope. It copies amounts, and never computes with them, which paymentMask relies on.
 type masker struct {
 	l     *limitedView
 	entry decoded
 
-	lines    []effects.Line    // memory for the postings of entry
-	payments []effects.Payment // and for its payments
-	whole    []effects.Line    // the postings of the journal entry that is being masked
-	parts    map[string]partLines
+	lines    []effects.Line       // memory for the postings of entry
+	payments []effects.Payment    // and for its payments
+	whole    []effects.Line       // the postings of the journal entry that is being masked
+	parts    map[string]partLines // by currency, for the journal entry that is being masked
 }
 
-// partLines counts the postings of a journal entry in one currency, and those outside the scope.
+// partLines counts the postings of a journal entry in one currency, and how many of them are
+// outside the scope.
 type partLines struct{ all, hidden int }
 
-// shown returns an entry of the log with the movements that the reader sees, until the next call.
-// Its actor stays, because the references of that client say what is tagged or reversed.
+// shown returns a log entry with only the movements that the reader sees. The result is valid until
+// the next call. Its actor is not hidden here, because looking up what is tagged or reversed needs
+// that client's references.
 func (q *lookup) shown(e *decoded) *decoded {
 	if q.reader == nil {
 		return e
@@ -57,9 +59,9 @@ func (s *masker) touches(e *effects.Entry) bool {
 	return false
 }
 
-// mask keeps the postings in the scope, and their payments. Where more than two postings are paired
-// into payments and one is hidden, the payments would tell its amount. Each posting of the scope
-// then stands for one payment with a hidden counterparty.
+// mask keeps the postings in the scope, and their payments. If more than two postings are paired
+// into payments and one of them is hidden, the payments would reveal its amount. Each posting of
+// the scope then stands for one payment with a hidden counterparty.
 func (s *masker) mask(e effects.Entry) effects.Entry {
 	s.whole = slices.AppendSeq(s.whole[:0], e.Postings())
 	s.countParts(s.whole)
@@ -81,7 +83,8 @@ func (s *masker) mask(e effects.Entry) effects.Entry {
 	for _, p := range e.Payments {
 		p.Source, p.Target = s.l.account(p.Source), s.l.account(p.Target)
 		before, found := slices.BinarySearch(replaced, p.Op)
-		if before > 0 { // its number would tell how many payments the hidden amounts made
+		// The number in the id would reveal how many payments the hidden amounts made.
+		if before > 0 {
 			p.ID = ""
 		}
 		if !found && (p.Source != "" || p.Target != "") {

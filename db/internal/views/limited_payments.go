@@ -10,9 +10,10 @@ import (
 	"juno/internal/command/effects"
 )
 
-// paymentMask finds the payments of a block that a limited reader sees. It puts each journal entry
-// together again for masker, so that blocks and the log are masked by the same rule. The number of
-// its row stands for each amount meanwhile: that of a transfer, or the complement of a posting's.
+// paymentMask finds the payments of a column block that a limited reader sees. It reassembles each
+// journal entry for masker, so that blocks and the log are masked by the same rule. Meanwhile each
+// amount is replaced by its row number: the row in transfers for a transfer, and the bitwise
+// complement of the row in postings for a posting.
 type paymentMask struct {
 	scan      *scopedScan
 	transfers columns.Reader
@@ -20,10 +21,10 @@ type paymentMask struct {
 	masker    masker
 	entry     effects.Entry
 
-	// The results for the block computed-1.
+	// The results for the block with the number computed-1.
 	computed   int
 	payments   []effects.Payment
-	entries    []uint32 // for each payment, a posting of its entry
+	entries    []uint32 // for each payment, the row of a posting of its journal entry
 	ofPostings []int64  // columns.TransferOp of the reader's postings
 }
 
@@ -71,7 +72,7 @@ func (m *paymentMask) name(b *columns.Batch, c columns.Column, row int) string {
 	return m.scan.postings.Dictionary(c).Text(b.Codes[c][row])
 }
 
-// readLines reads all postings of the entry that has one.
+// readLines reads into m.entry all postings of the journal entry to which the row one belongs.
 func (m *paymentMask) readLines(b *columns.Batch, one int) {
 	row := one
 	for row > 0 && compareEntries(b, row-1, b, one) == 0 {
@@ -88,7 +89,8 @@ func (m *paymentMask) readLines(b *columns.Batch, one int) {
 	}
 }
 
-// readPayments reads the transfers of a posting's entry, from a row on, and returns the next row.
+// readPayments reads into m.entry the transfers of the journal entry of the posting in the row of.
+// It searches b from row on, and returns the row after those transfers.
 func (m *paymentMask) readPayments(b *columns.Batch, row int, postings *columns.Batch, of int) int {
 	for row < b.Rows && compareEntries(b, row, postings, of) < 0 {
 		row++
@@ -105,8 +107,9 @@ func (m *paymentMask) readPayments(b *columns.Batch, row int, postings *columns.
 	return row
 }
 
-// readPairing takes the payments of a long entry that issues or redeems money from the log. The
-// kind that the reader sees depends on how the postings were paired, which blocks do not say.
+// readPairing reads from the log how the postings of m.entry were paired, if it has more than two
+// postings and issues or redeems money. The kind that the reader sees depends on that pairing,
+// which blocks do not store.
 func (m *paymentMask) readPairing(postings *columns.Batch, row int) error {
 	own, issues := m.entry.Payments, func(p effects.Payment) bool { return p.Kind != 0 }
 	if len(m.entry.Lines) <= 2 || !slices.ContainsFunc(own, issues) {
@@ -151,7 +154,7 @@ func (m *paymentMask) readTransfers(r *scopedReader, block int, set columns.Set)
 		}
 		out.Ints[c], out.Codes[c] = out.Ints[c][:0], out.Codes[c][:0]
 		out.Texts[c].Reset()
-		out.Amounts.Reset() // which are the last column
+		out.Amounts.Reset() // harmless before Amount, which is the last column filled
 		for i := range m.payments {
 			if row, _, _ := m.payments[i].Amount.Fraction(); row < 0 {
 				m.addCell(out, c, &m.payments[i], postings, int(^row))
@@ -163,7 +166,8 @@ func (m *paymentMask) readTransfers(r *scopedReader, block int, set columns.Set)
 	return nil
 }
 
-// addCell adds a column of a payment that stands for a row of a batch.
+// addCell appends the value of column c for a payment. The payment stands for the given row of the
+// batch from.
 func (m *paymentMask) addCell(
 	out *columns.Batch, c columns.Column, p *effects.Payment, from *columns.Batch, row int,
 ) {

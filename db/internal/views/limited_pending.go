@@ -9,9 +9,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// PendingEntries returns the pending entries that the reader's client placed or holds, and those
-// with a posting in the scope. Those two clients see each other: the one named the holder, and the
-// holder needs the other's name to capture.
+// PendingEntries returns the pending entries that the reader's client placed or holds, and the
+// entries with a posting in the scope. The placing client and the holder see each other's names:
+// the first named the holder, and the holder needs the first one's name to capture.
 func (l *limitedView) PendingEntries(scan books.PendingScan) (sql.Cursor[books.Pending], error) {
 	all, err := l.v.PendingEntries(scan)
 	rows, err := filtered(l, all, err, func(r *books.Pending) (books.Pending, bool) {
@@ -47,8 +47,8 @@ func (l *limitedView) isParty(actor, holder string) bool {
 	return l.scope.Owns(actor) || l.scope.Owns(holder)
 }
 
-// maskPendingOperation leaves of another client's operation on a pending entry what PendingEntries
-// shows of that entry, and reports whether it shows any.
+// maskPendingOperation masks another client's operation on the pending entry q, leaving only what
+// PendingEntries shows of that entry. It reports whether the reader sees the operation at all.
 func (l *limitedView) maskPendingOperation(r *sql.OperationRow, q journal.Name) (bool, error) {
 	p, _, err := l.v.pendingEntry(q, l.v.at)
 	shown := sql.OperationRow{

@@ -9,8 +9,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// reversedReference returns the reference that an entry reverses, unless it is of another client's
-// group. Any other reversed entry has the accounts of its reversal, so the reader sees it too.
+// reversedReference returns the reference that an entry reverses, or "" if that names another
+// client's group. Any other reversed entry has the same accounts as its reversal, so the reader
+// sees it too.
 func (l *limitedView) reversedReference(r *books.Entry) string {
 	if r.ReversesEntry == 0 && !l.scope.Owns(r.Actor) && !l.scope.Owns(r.ReversesActor) {
 		return ""
@@ -18,7 +19,7 @@ func (l *limitedView) reversedReference(r *books.Entry) string {
 	return r.ReversesReference
 }
 
-// ReferenceIndex narrows scans whose rows are masked afterwards.
+// ReferenceIndex is not filtered, because it only narrows scans whose rows are masked afterwards.
 func (l *limitedView) ReferenceIndex(names books.Keys) (sql.Cursor[books.Reference], error) {
 	return l.v.References(names)
 }
@@ -26,13 +27,14 @@ func (l *limitedView) ReferenceIndex(names books.Keys) (sql.Cursor[books.Referen
 // plainPostsMax bounds the references that maskedDigests remembers.
 const plainPostsMax = 1 << 14
 
-// maskedDigests keeps the digest of another client's statement only for a Post that lists its
+// maskedDigests clears the digests of other clients' statements, except for a Post that lists its
 // postings. Other statements can name a group or a client, or hold a program, and their digest
 // would confirm a guess of that text.
 type maskedDigests struct {
 	sql.Cursor[books.Reference]
 	l *limitedView
-	// plain has such statements of the entries that were read, so that a group is decoded once.
+	// plain caches the plain Posts of the log entries that were read, so that a group is decoded
+	// only once.
 	plain map[referenceUse]bool
 }
 
@@ -44,8 +46,8 @@ type referenceUse struct {
 // Next implements sql.Cursor.
 func (c *maskedDigests) Next() (*books.Reference, error) {
 	row, err := c.Cursor.Next()
-	// The state does not say which verb used a reference, and before a snapshot the digest is all
-	// by which an import recognizes a row.
+	// Only the log says which verb used a reference. If the entry is not held, the digest stays,
+	// because it is then the only way for an import to recognize a row.
 	if row == nil || row.Actor != "" || row.LogIndex < c.l.v.l.options.Source.FirstEntry() {
 		return row, err
 	}

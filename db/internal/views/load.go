@@ -21,7 +21,8 @@ func (l *Ledger) Load(at juno.Index) error {
 	return l.features.load(l.store, at)
 }
 
-// loadSigners reads whose key is whose. Keys never go away and never change hands.
+// loadSigners reads the client of every key. Key records are never removed, and a key never changes
+// its client.
 func (l *Ledger) loadSigners(at juno.Index) error {
 	keys, err := l.store.KeyRecords(at)
 	if err != nil {
@@ -58,8 +59,8 @@ func (l *Ledger) loadEpochs(at juno.Index) error {
 	return nil
 }
 
-// withEarlierEpochs completes memberships that begin with a snapshot's. The state has no earlier
-// one, but the log keeps the entry that ended each epoch.
+// withEarlierEpochs adds the memberships before the first stored one, which came with a snapshot.
+// The state has no earlier membership, but the log keeps the entry that ended each epoch.
 func (l *Ledger) withEarlierEpochs(held []epoch) ([]epoch, error) {
 	all := []epoch{{1, &l.options.Genesis.Config}}
 	if missing := int(held[0].config.Epoch); missing > 0 {

@@ -12,12 +12,13 @@ import (
 	"juno/internal/query"
 )
 
-// A ledger that lacks entries reports from the commit day of the last of them on. Those that are
-// dated later still count at their dates, because the state has the sums of their postings
-// (ADR 0050).
+// A ledger whose log lacks early entries can report on the commit day of the last lost entry, and
+// on later days. Lost entries that are dated after their commit day still count at their dates,
+// because the state has the sums of their postings (ADR 0050).
 
-// unindexed returns the last of the entries that are neither held nor indexed, and the last indexed
-// one before it. The others that are neither are those up to the base.
+// unindexed finds the log entries that are neither held nor indexed. They are the entries up to the
+// base, and those after indexed up to lost. If there are none of the second sort, both results are
+// the base.
 func (v *View) unindexed() (indexed, lost juno.Index) {
 	start, first := store.BlockStart(store.BlockOf(v.at+1)), v.l.FirstEntry()
 	if start >= first {
@@ -39,8 +40,8 @@ func (v *View) checkDated(date journal.Date) error {
 	return v.checkLost(lost, date)
 }
 
-// checkLost refuses a date if one of the entries up to lost may have a later one that the sums in
-// the state do not tell.
+// checkLost refuses a date if one of the entries up to lost may have a later date that the sums in
+// the state do not cover.
 func (v *View) checkLost(lost juno.Index, date journal.Date) error {
 	if lost == 0 {
 		return nil
@@ -64,7 +65,8 @@ func (v *View) reportsFrom(lost juno.Index) (journal.Date, error) {
 	return max(latest, journal.DateOf(t)), err
 }
 
-// ReportsAt says whether a ledger that begins with the view's state can report on the day of t.
+// ReportsAt reports whether a ledger that begins with the view's state could report on the day of
+// t.
 func (v *View) ReportsAt(t juno.Millis) (bool, error) {
 	first, err := v.reportsFrom(v.at)
 	return first <= journal.DateOf(t), err
@@ -86,8 +88,8 @@ func (v *View) LostAfter(scan books.BalanceScan) (sql.Cursor[books.Sums], error)
 	return v.futureSums(&scan, lost), nil
 }
 
-// LostTag says what the entries that are not held may have to do with the key of a tag. The state
-// does not have the tags that an entry was posted with, so only the index can rule them out.
+// LostTag reports whether entries that are not held may have a tag with the given key. The state
+// does not have the tags that an entry was posted with, so only the tag index can rule that out.
 func (v *View) LostTag(key string) (books.LostTag, error) {
 	const searchedMax = 1 << 16
 	first := v.l.FirstEntry()
@@ -107,21 +109,23 @@ func (v *View) LostTag(key string) (books.LostTag, error) {
 	return books.LostTag{MayHave: true, MayBeReversed: some}, err
 }
 
-// shiftLost takes the postings with a later date than the scan's out of its balances, if their
-// entries are neither held nor indexed.
+// shiftLost subtracts from the scan's balances the postings that are dated after the scan's date,
+// and whose entries are neither held nor indexed. charge counts the memory.
 func (v *View) shiftLost(x *indexedShifts, charge func() error) error {
 	indexed, lost := v.unindexed()
 	if err := v.shiftFuture(x, lost, false, charge); err != nil || indexed == v.l.base {
 		return err
 	}
-	// The index has the entries after the base up to indexed.
+	// The index already covers the entries after the base up to indexed, so their sums are put
+	// back.
 	if err := v.shiftFuture(x, indexed, true, charge); err != nil {
 		return err
 	}
 	return v.shiftFuture(x, v.l.base, false, charge)
 }
 
-// shiftFuture takes the sums after an entry out of the balances, or else puts them back.
+// shiftFuture subtracts from the balances the sums of later-dated postings that the state has right
+// after the entry at. If back is set, it adds them instead.
 func (v *View) shiftFuture(x *indexedShifts, at juno.Index, back bool, charge func() error) error {
 	sums := v.futureSums(x.scan, at)
 	defer sums.Close()
@@ -139,8 +143,8 @@ func (v *View) shiftFuture(x *indexedShifts, at juno.Index, back bool, charge fu
 	}
 }
 
-// futureSums returns the sums that the state has after an entry, of the accounts of a scan and
-// after its date, in order of date, account and currency.
+// futureSums returns the sums of postings dated after the scan's date, for the scan's accounts, as
+// the state has them right after the entry at. They are in order of date, account and currency.
 func (v *View) futureSums(scan *books.BalanceScan, at juno.Index) sql.Cursor[books.Sums] {
 	const afterNames = "\xff" // no UTF-8 has this byte
 	w := v.walkKeys([]byte(journal.FuturePrefix), books.Keys{}, at)

@@ -30,8 +30,8 @@ func (l *Ledger) MembershipAt(index juno.Index) *juno.EpochConfig {
 	return all[len(all)-1].config
 }
 
-// Keys returns the keys of clients, and those of the nodes and administrators of every membership,
-// in order of their ids.
+// Keys returns the keys of clients, and the keys of the nodes and administrators of every
+// membership, in order of their ids.
 func (v *View) Keys() (sql.Cursor[sql.KeyRow], error) {
 	records, err := v.l.store.KeyRecords(v.at)
 	if err != nil {
@@ -59,11 +59,12 @@ func keyRow(r juno.KeyRecord) sql.KeyRow {
 	}
 }
 
-// memberKeys returns one row per stretch of memberships that a key of a node or an administrator
-// belongs to. A membership counts for the entries after the one that brought it.
+// memberKeys returns the keys of nodes and administrators: one row for each unbroken sequence of
+// memberships that a key belongs to. A membership is in force from the entry after the one that
+// introduced it.
 func (v *View) memberKeys() ([]sql.KeyRow, error) {
 	var rows []sql.KeyRow
-	current := make(map[juno.KeyID]int) // row of a key of the newest membership
+	current := make(map[juno.KeyID]int) // the row of each key of the newest membership so far
 	for _, e := range v.epochsAt() {
 		ring, err := e.config.Keyring(v.l.cluster)
 		if err != nil {

@@ -13,8 +13,8 @@ import (
 // fit into a number of bytes, and counts them against the memory of its statement.
 
 const (
-	// StretchBytesMax bounds the decoded entries of one read while memory is plentiful, and
-	// stretchBytesScarce otherwise. A single entry is read whatever its size.
+	// StretchBytesMax bounds the memory of one chunk of decoded entries while memory is plentiful,
+	// and stretchBytesScarce bounds it otherwise. A single entry is read whatever its size.
 	StretchBytesMax    = 2 << 20
 	stretchBytesScarce = 128 << 10
 	// entryBytes is about what a decoded entry takes without its text.
@@ -22,14 +22,16 @@ const (
 	// decodedFactor is how many times its length a text takes once it is parsed into statements or
 	// values and those are made into rows.
 	decodedFactor = 16
-	// uncountedBytes is what the budget of every open cursor covers.
+	// uncountedBytes is the size below which a buffer is not counted, because the budget of every
+	// open cursor covers it.
 	uncountedBytes = 8 << 10
 )
 
-// errStretchTooLong says that entries do not fit into the bytes that a decoder may use.
+// errStretchTooLong means that a chunk of entries exceeds the bytes that a decoder may use.
 var errStretchTooLong = errors.New("db: too many bytes in one read of the log")
 
-// count adds the memory of something that is read to that of the stretch.
+// count adds bytes to the memory of the chunk that is being read, and fails if that exceeds
+// d.bytesMax.
 func (d *decoder) count(bytes int) error {
 	if d.bytes += int64(bytes); d.bytesMax > 0 && d.bytes > d.bytesMax {
 		return errStretchTooLong
@@ -53,7 +55,8 @@ func (d *decoder) countDecoded(e *decoded) error {
 	return d.count(decodedFactor * len(e.Payload))
 }
 
-// rowBytes returns about what the rows of an entry take. They outlive the window that it is in.
+// rowBytes estimates the memory of an entry's rows. They are counted separately, because they
+// outlive the window that holds the entry.
 func (e *decoded) rowBytes(d depth) int64 {
 	n := int64(len(e.Payload) + store.ResultBytes(&e.result))
 	if d >= depthOps {

@@ -20,7 +20,7 @@ import (
 // machine executes them, and an ordinary view reads a Ledger whose store, log, commit times and
 // column blocks end with those entries. So no table knows of transactions.
 
-// overlayRecordBytes is the place of a record in a slice that grows.
+// overlayRecordBytes is the memory of a record in a growing slice, without its key and value.
 const overlayRecordBytes = 72
 
 // WithPending returns the ledger as it would be if writes were committed right after the view. Its
@@ -57,15 +57,16 @@ func (v *View) WithPending(w *sqlquery.Writes) (sql.Source, error) {
 	return p, p.extend(v.ctx, v.l)
 }
 
-// pendingSource is a source with uncommitted entries. What it does not override is of committed
-// ones.
+// pendingSource is a source with uncommitted entries. The methods that it does not override answer
+// for the committed entries only.
 type pendingSource struct {
 	sql.Source
-	next      *Ledger
+	next      *Ledger // the ledger that ends with the uncommitted entries
 	log       *pendingLog
 	overlay   *store.Overlay
-	annotated []uint64 // the blocks that have anything for the indexes
-	// bytes is the memory of the overlay, and shadowed that of the values that others replace.
+	annotated []uint64 // the index blocks with entries that have anything for the indexes
+	// bytes is the memory of the overlay. shadowed is the memory of the values that its records
+	// replace.
 	bytes, shadowed int
 }
 
@@ -226,7 +227,7 @@ func (p *pendingSource) Contracts(ctx context.Context) (*sql.Contracts, error) {
 	modules := o.Records[o.Search([]byte{kind}, 0):o.Search([]byte{kind + 1}, 0)]
 	for i, r := range modules {
 		if i+1 < len(modules) && bytes.Equal(modules[i+1].Key, r.Key) {
-			continue // it is deployed again
+			continue // a later entry deploys the module again
 		}
 		if all == shared {
 			all = &sql.Contracts{Tables: slices.Clone(all.Tables), Failed: slices.Clone(all.Failed)}

@@ -37,18 +37,21 @@ func (v *View) PendingChanges(
 	return rowsOfEntries(v, entries, r.Descending, v.pendingChanges), nil
 }
 
-// pendingWords are the keywords that change a pending entry. The ledger takes one spelling of them.
+// pendingWords lists the keywords of the statements that change a pending entry. The parser accepts
+// only this spelling of them.
 var pendingWords = []string{"pending", "Capture", "Adjust", "Void"}
 
-// mayChangePending searches the text of a command, which costs far less than to parse it.
+// mayChangePending searches the text of a command for pendingWords, which costs far less than
+// parsing it.
 func mayChangePending(text string) bool {
 	return slices.ContainsFunc(pendingWords, func(w string) bool {
 		return strings.Contains(text, w)
 	})
 }
 
-// changesOfAccount reads the log until it has read all names of the account beside it, and from
-// then on only the entries that changed those.
+// changesOfAccount returns the changes of an account's pending entries. It scans the log, and
+// meanwhile collects the names of those entries from the index. Once it has all names, it reads
+// only the log entries that changed them.
 func (v *View) changesOfAccount(r sql.Range, account string) sql.Cursor[books.PendingChange] {
 	search := v.newNameSearch(&books.PendingScan{Account: account}, span{1, r.To})
 	var changes spans
@@ -70,8 +73,8 @@ func (v *View) changesOfAccount(r sql.Range, account string) sql.Cursor[books.Pe
 	}}
 }
 
-// entriesPerName is how many entries are read in a row in the time that the changes of one pending
-// entry are looked up.
+// entriesPerName is how many consecutive log entries can be read in the time that it takes to look
+// up the changes of one pending entry.
 const entriesPerName = 2 * PointCost
 
 // PendingChanges returns the changes of the accounts in the scope.
@@ -88,8 +91,8 @@ func (l *limitedView) PendingChanges(
 	})
 }
 
-// pendingChanges appends the rows of one log entry. The state has a pending entry only between
-// commands, so it is followed through the statements from there.
+// pendingChanges appends the rows of one log entry. The state has a pending entry only as it was
+// between commands, so its states within a command are computed from the statements.
 func (v *View) pendingChanges(
 	rows []books.PendingChange, e *decoded,
 ) (_ []books.PendingChange, err error) {
@@ -103,7 +106,9 @@ func (v *View) pendingChanges(
 		p := followed[name]
 		if p == nil {
 			at := e.Index - 1
-			if st.Verb == journal.Post || st.Verb == journal.Expire { // for the holder and the code
+			// The holder of a new entry, and the error code of a failed one, are known only after
+			// the log entry.
+			if st.Verb == journal.Post || st.Verb == journal.Expire {
 				at = e.Index
 			}
 			stored, _, err := v.pendingEntry(name, at)
@@ -123,7 +128,8 @@ func (v *View) pendingChanges(
 	return rows, nil
 }
 
-// appendPendingChange applies a statement to p, and completes c for each posting.
+// appendPendingChange applies a statement to the pending entry p, and appends a copy of c for each
+// of its postings, with the amounts filled in.
 func appendPendingChange(
 	rows []books.PendingChange, c books.PendingChange, p *journal.Pending, st *journal.Statement,
 ) ([]books.PendingChange, error) {

@@ -6,7 +6,9 @@ import (
 	sqlquery "juno/internal/query"
 )
 
-// WithDeadlines implements query.View.
+// WithDeadlines implements query.View. It returns the ledger as it would be once the deadlines up
+// to the time t are processed, or nil if none is due. It executes empty entries until one finds
+// nothing to do; all is false if it stopped earlier, at bytesMax bytes.
 func (v *View) WithDeadlines(t juno.Millis, bytesMax int) (_ sql.Source, all bool, _ error) {
 	last, err := v.l.times.At(v.at)
 	if err != nil {

@@ -14,8 +14,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// PendingEntries returns the pending entries of a range of references, also those that have ended,
-// in byte order of reference and client, unless the scan has a page.
+// PendingEntries returns the pending entries of a range of references, including those that have
+// ended. They are in byte order of reference and client, unless scan.Page allows log order.
 func (v *View) PendingEntries(scan books.PendingScan) (sql.Cursor[books.Pending], error) {
 	rules, err := v.Rules()
 	if err != nil {
@@ -82,7 +82,7 @@ func pendingOfOperation(o *hopper.Op, actor string) (journal.Name, bool) {
 	return journal.Name{}, false
 }
 
-// byCaptured returns the entries that changed a pending entry with a reference.
+// byCaptured returns the log entries that changed a pending entry with the reference q.Captures.
 func (v *View) byCaptured(q *lookup) (found spans, err error) {
 	all, err := v.PendingEntries(books.PendingScan{Keys: books.Only(q.Captures), NoTags: true})
 	if err != nil {

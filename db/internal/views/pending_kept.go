@@ -15,13 +15,15 @@ import (
 
 const (
 	keptBytesMax = 128 << 20
-	// keptEntryBytes is what an entry may hold besides its writes and its modules.
+	// keptEntryBytes is the memory counted for a cache entry besides its writes and its modules.
 	keptEntryBytes = 1 << 20
-	// keptFor is how long an entry waits for the next trial. No message ends a transaction.
+	// keptFor is how long a cache entry waits for the next trial. Entries must expire, because no
+	// message tells the node that a transaction has ended.
 	keptFor = time.Minute
 )
 
-// keptName names writes by the hash of the trials that made them, and by their reader.
+// keptName identifies kept writes by the hash of the trials that made them, and by the reader's
+// scope.
 type keptName struct {
 	trials juno.Hash
 	reader scope.Scope
@@ -30,9 +32,9 @@ type keptName struct {
 // keptWrites is one entry of the cache.
 type keptWrites struct {
 	name         keptName
-	writes       state.View // nil before the first trial
-	steps, bytes int
-	machine      *state.Machine // which has checked the modules in loaded
+	writes       state.View     // nil before the first trial
+	steps, bytes int            // the number of steps executed, and the entry's memory
+	machine      *state.Machine // has already checked the modules in loaded
 	loaded       map[string]int
 	expiry       *time.Timer
 }
@@ -62,7 +64,8 @@ func (c *keptCache) remove(i int) *keptWrites {
 	return k
 }
 
-// put adds an entry whose bytes count only its writes so far.
+// put adds an entry, and evicts the least recently used ones if necessary. On entry k.bytes counts
+// only the writes; put adds the rest.
 func (c *keptCache) put(k *keptWrites) {
 	k.bytes += keptEntryBytes
 	for _, n := range k.loaded { // order: a sum

@@ -10,8 +10,8 @@ import (
 	sqlquery "juno/internal/query"
 )
 
-// pendingLog is a log that ends with an uncommitted entry for each of some steps. Those have no
-// place in the chain.
+// pendingLog is the committed log followed by one uncommitted entry for each step of a SQL
+// transaction. The uncommitted entries have no chain hashes.
 type pendingLog struct {
 	Log
 	head    juno.Index // the last committed entry
@@ -19,7 +19,7 @@ type pendingLog struct {
 	signer  *juno.KeyRecord
 	steps   []sqlquery.Step
 	batched bool
-	earlier int // how many steps of a trial the node has kept, before these
+	earlier int // how many earlier steps of the trial the node has kept (see keptCache)
 }
 
 // pendingLog returns the log of the view with writes after it.
@@ -51,7 +51,8 @@ func (p *pendingLog) bytes() int {
 	return n
 }
 
-// entry returns the entry of a step, and its command. A step of changes is an entry without effect.
+// entry returns the log entry of a step, and its command. A step that has changes instead of a
+// command becomes a no-op entry.
 func (p *pendingLog) entry(step int) (juno.Entry, juno.Command) {
 	e, text := juno.Entry{Index: p.indexOf(step), Time: p.time}, p.steps[step].Command
 	if text == "" {

@@ -10,10 +10,11 @@ import (
 )
 
 const (
-	// pageNames is the most names that a backward read takes from a range without halving it.
+	// pageNames is the most names that a backward read takes from a range. A range with more is
+	// halved.
 	pageNames = 32
-	// entriesPerPageLookup says when a page whose conditions few rows meet scans the rest: after
-	// namesFirst lookups, and one for so many entries of the log.
+	// entriesPerPageLookup limits the lookups of a page whose conditions few rows meet. After
+	// namesFirst lookups, plus one for every so many log entries, the page scans the rest instead.
 	entriesPerPageLookup = 64
 )
 
@@ -23,20 +24,21 @@ type placedName struct {
 	name  string
 }
 
-// pendingPage reads pending entries in the order of the log, until its reader has enough. Those of
-// one log entry come in the order of their names, as from a scan. It must be closed.
+// pendingPage reads pending entries in log order, until its caller has enough. Pending entries of
+// the same log entry come in the order of their names, as from a scan. It must be closed.
 type pendingPage struct {
 	v      *View
 	scan   books.PendingScan
 	cursor *indexCursor
-	unread span       // the entries that no row was returned of
-	last   juno.Index // of the last row
-	left   int        // lookups
-	rest   *pendingWalk
+	unread span         // the log entries whose rows have not been returned yet
+	last   juno.Index   // the log entry of the last row
+	left   int          // how many more lookups are allowed
+	rest   *pendingWalk // the scan of the rest, once left is used up
 
-	// The index is read forward only, so a backward read halves a range until its end is short.
-	ranges []span       // that are left, ascending
-	ready  []placedName // after those, in the order in which they are returned
+	// The index can be read forward only, so a backward read halves a range until its last part is
+	// short.
+	ranges []span       // the ranges that are still to be read, ascending
+	ready  []placedName // the names after those ranges, in the order in which they are returned
 }
 
 func (v *View) newPendingPage(scan *books.PendingScan) *pendingPage {
@@ -110,7 +112,8 @@ func (p *pendingPage) nextName() (n placedName, _ error) {
 	return n, nil
 }
 
-// readLast replaces the last range by its names, or by its halves.
+// readLast reads the names of the last range into p.ready, or replaces the range by its halves if
+// it has too many.
 func (p *pendingPage) readLast() error {
 	in := p.ranges[len(p.ranges)-1]
 	p.ranges = p.ranges[:len(p.ranges)-1]

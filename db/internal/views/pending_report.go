@@ -9,7 +9,9 @@ import (
 	sqlquery "juno/internal/query"
 )
 
-// Report implements query.View.
+// Report implements query.View. It tries the writes of a transaction, and passes a row for each
+// reported step to add. If r.After is set, the trial continues from the writes that an earlier one
+// left in keptCache.
 func (v *View) Report(w *sqlquery.Writes, r *sqlquery.Report, add func([]string) error) error {
 	if r.States {
 		return v.states(w.Client, r, add)
@@ -49,7 +51,8 @@ func (v *View) Report(w *sqlquery.Writes, r *sqlquery.Report, add func([]string)
 	return err
 }
 
-// report executes the i-th step, adds its row if it has one, and says whether the trial goes on.
+// report executes the i-th step, and adds its row if it has one. It reports whether the trial goes
+// on.
 func (r *stepRun) report(i int, of *sqlquery.Report, add func([]string) error) (bool, error) {
 	result, err := r.step(i, nil)
 	var sums []sqlquery.Sum

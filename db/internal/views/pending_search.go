@@ -11,23 +11,25 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// The index has pending entries in the order of the log, and rows come in that of references. So
-// all names must be read before the first row, which would delay a query that wants a few rows of a
-// busy account. A scan therefore begins without the index, reads some of it with every row, and
-// uses it once it has all. That costs about twice as much as the better of the two ways.
+// The index has pending entries in log order, but rows are returned in order of reference. So all
+// names must be read from the index before the first row, which would delay a query that wants a
+// few rows of a busy account. A scan therefore begins with a walk over all pending entries, reads
+// some of the index with every row, and switches to lookups once it has all names. That costs about
+// twice as much as the better of the two ways.
 
 const (
 	// namesFirst is how many names are read before the first row, and namesPerRow with each row.
 	namesFirst, namesPerRow = 1024, 8
-	// stepsPerLookup is how many entries a scan reads in the time of one that is looked up.
+	// stepsPerLookup is how many pending entries a walk reads in the time of one lookup.
 	stepsPerLookup = 6
-	// namesFree is how many need no budget.
+	// namesFree is how many names may be collected without counting their memory.
 	namesFree = 1 << 14
 	// nameBytes is about what a name takes in a slice, besides its text.
 	nameBytes = 48
 )
 
-// placedCursor returns at least the pending entries of a range that a scan wants.
+// placedCursor returns a cursor over the index of pending entries, for the log entries in. It
+// yields at least the pending entries that the scan wants.
 func (v *View) placedCursor(scan *books.PendingScan, in span) *indexCursor {
 	c := v.newIndexCursor(store.AccountPrefix(store.IndexPlaced, scan.Account), in)
 	if scan.Open {
@@ -56,8 +58,8 @@ func (v *View) placedEntry(name string) (journal.Pending, error) {
 
 // nameSearch collects the names of a cursor, a part at a time. It must be closed.
 type nameSearch struct {
-	cursor   *indexCursor // nil once it has all, or lacks the memory
-	names    []string     // sorted once it has all
+	cursor   *indexCursor // nil once all names are read, or memory has run out
+	names    []string     // sorted once complete is set
 	complete bool
 	bytes    int64
 	held     budget.Buffer
@@ -101,11 +103,11 @@ func (s *nameSearch) close() {
 type pendingWalk struct {
 	v      *View
 	walk   *keyWalk
-	search *nameSearch // nil if all are wanted
+	search *nameSearch // nil if the index is not used
 	ahead  int         // how many names are read before the next row
-	// saved is how many steps of the walk the lookups of its rows so far would have cost more.
+	// saved is how many steps the walk has saved so far, compared with looking up the wanted rows.
 	saved   int
-	looksUp bool
+	looksUp bool // whether it has switched from the walk to lookups
 }
 
 func (v *View) walkPending(scan *books.PendingScan) *pendingWalk {
@@ -147,8 +149,8 @@ func (w *pendingWalk) next() (name string, entry journal.Pending, err error) {
 	return string(w.walk.rest()), entry, err
 }
 
-// prefersLookups drops the names that the walk has passed. It goes on while many of its rows are
-// wanted.
+// prefersLookups reports whether to switch to lookups, and drops the names that the walk has
+// passed. The walk goes on as long as many of its rows are wanted.
 func (w *pendingWalk) prefersLookups() bool {
 	s := w.search
 	for ; len(s.names) > 0 && !w.looksUp; s.names = s.names[1:] {

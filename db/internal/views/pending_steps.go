@@ -12,7 +12,8 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// PlainCommandBytes is what a command may use while it runs, unless it is cost.Variable.
+// PlainCommandBytes is the memory that a command may use while it runs, unless cost.Variable is
+// true for it.
 const PlainCommandBytes = decodedFactor * juno.CommandTextBytesMax
 
 // stepRun executes the steps of a pendingLog within the budget of a statement.
@@ -21,7 +22,8 @@ type stepRun struct {
 	ctx  context.Context
 	log  *pendingLog
 	held budget.Buffer
-	// totals has the elements that sums has seen. A write overwrites the bytes of an earlier one.
+	// totals holds the last amounts that sums has seen of each element. They must be kept here,
+	// because a later write overwrites the bytes of an earlier one.
 	totals map[string]totals
 }
 
@@ -44,8 +46,8 @@ func (v *View) rehearse(log *pendingLog, run func(*stepRun) error) error {
 	})
 }
 
-// step executes the i-th step, and passes what it writes to wrote, which may be nil. After the
-// refusal of a step of changes, some of them may remain.
+// step executes the i-th step, and passes its writes to wrote, which may be nil. If a step that
+// consists of changes is refused, its earlier changes may remain.
 func (r *stepRun) step(i int, wrote func(juno.Index, []state.Write)) (juno.Result, error) {
 	e, c := r.log.entry(i)
 	done := func(result juno.Result, err error) (juno.Result, error) {

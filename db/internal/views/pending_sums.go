@@ -13,7 +13,8 @@ import (
 )
 
 // A trial reports what each command adds to the amounts of accounts. A later query of those amounts
-// brings the sums in place of the commands, so its cost does not grow with the transaction.
+// in the same transaction sends these sums in place of the commands, so its cost does not grow with
+// the transaction.
 
 // totals are the amounts of an account in one currency, by sqlquery.Total.
 type totals [3]juno.Amount
@@ -31,7 +32,8 @@ func totalsOf(key, value []byte) (totals, error) {
 	return totals{sqlquery.Balance: b.Amount}, err
 }
 
-// sums returns those of the last command that the reader may see. It must follow every command.
+// sums returns what the last command added to the amounts that the reader may see. It must be
+// called after every command.
 func (r *stepRun) sums() (all []sqlquery.Sum, _ error) {
 	if r.totals == nil {
 		r.totals = make(map[string]totals)
@@ -74,7 +76,7 @@ func (p *pendingSource) addSums(v *View, r *stepRun, sums []sqlquery.Sum) error 
 	if len(sums) == 0 {
 		return nil
 	}
-	records := make(map[string]int) // the newest of each element
+	records := make(map[string]int) // the position of each element's newest record
 	for i, record := range p.overlay.Records {
 		records[string(record.Key)] = i
 	}
@@ -104,8 +106,9 @@ func (p *pendingSource) addSums(v *View, r *stepRun, sums []sqlquery.Sum) error 
 	return nil
 }
 
-// elementOf returns the key of the element of a sum, if its account and its currency exist. In an
-// open ledger a payment makes its accounts, which are added to values.
+// elementOf returns the key of the element that a sum changes, or a refusal if its account or its
+// currency does not exist. In an open ledger a payment creates its accounts, which are added to
+// values.
 func (r *stepRun) elementOf(
 	e *juno.Entry, s sqlquery.Sum, values map[string][]byte,
 ) ([]byte, error) {
@@ -130,7 +133,8 @@ func (r *stepRun) elementOf(
 
 var errSums = sqlquery.Refusal(juno.CodeConflict, "another command has changed their amounts")
 
-// withSum returns an element after a sum. The version of a balance is not kept.
+// withSum returns the value of an element after adding a sum to it. A balance's count of changes is
+// not preserved.
 func withSum(key, value []byte, s sqlquery.Sum) ([]byte, error) {
 	t, err := totalsOf(key, value)
 	if err != nil {

@@ -14,7 +14,8 @@ func (v *View) Postings(scan sql.PostingScan) (sql.Cursor[sql.PostingRow], error
 	return v.PostingsAmong(scan, nil)
 }
 
-// PostingsAmong is Postings for a reader that knows more of what it wants; among may be nil.
+// PostingsAmong is like Postings, but may leave out the postings that among excludes. among may be
+// nil.
 func (v *View) PostingsAmong(
 	scan sql.PostingScan, among *books.Among,
 ) (sql.Cursor[sql.PostingRow], error) {
@@ -50,7 +51,7 @@ func (v *View) postings(
 	return rowsOfEntries(v, p.carried.along(entries), scan.Descending, p.ofEntry), nil
 }
 
-// postings computes the balance after each posting.
+// postings builds the rows of postings from log entries, with the balance after each posting.
 type postings struct {
 	v       *View
 	scan    *sql.PostingScan

@@ -12,7 +12,7 @@ import (
 	"juno/db/sql"
 )
 
-// Tests that drive a whole ledger are in package db. This file shows them what no row tells.
+// Tests that drive a whole ledger are in package db. This file lets them observe what no row shows.
 
 // Caches reports whether the cache of balances has a key at an index.
 func (l *Ledger) Caches(key []byte, at juno.Index) bool {
@@ -50,8 +50,9 @@ func drain[Row any](c sql.Cursor[Row]) error {
 	}
 }
 
-// Corrections returns as texts what must be added to the balances by commit day, where that is not
-// zero. It reads that many bytes of the index, and the rest from column blocks.
+// Corrections returns, as texts, the amounts that turn balances by commit day into balances by
+// accounting date, without those that are zero. It reads indexBytes of the index of shifts, and the
+// rest from column blocks.
 func (v *View) Corrections(scan *books.BalanceScan, indexBytes int) (all []string, err error) {
 	cut, err := v.committedBy(endOf(scan.Date))
 	if err != nil {

@@ -9,14 +9,15 @@ import (
 	"juno/db/sql"
 )
 
-// Proofs returns who attested what: one row per vote of a commit certificate. The row stands at
-// the entry that the certificate commits; the hash signed is that of the position that the node
-// had prepared then, which is the same or a later one.
+// Proofs returns who attested what: one row per vote of a commit certificate. The row's log index
+// is the entry that the certificate commits. The signed hash belongs to the position that the node
+// had prepared then, which is the same entry or a later one.
 func (v *View) Proofs(scan sql.ProofScan) (sql.Cursor[sql.ProofRow], error) {
 	p := &proofScan{v: v, ProofScan: scan, size: proofStretchMin, stop: func() {}}
 	p.From = v.firstEntry(p.From)
 	if last := v.attested; p.From >= last.From && p.From <= last.To && last.To > 0 {
-		// A join asks for one entry after the other.
+		// A join asks for one entry after the other, so the previous scan usually tells where this
+		// certificate's coverage begins.
 		if p.covers = last.From; p.From == last.To {
 			p.covers = last.To
 		}
@@ -39,8 +40,8 @@ func (v *View) Proofs(scan sql.ProofScan) (sql.Cursor[sql.ProofRow], error) {
 type proofScan struct {
 	sql.ProofScan
 	v      *View
-	covers juno.Index // first entry that the first certificate in the range covers
-	size   juno.Index // of the next stretch that is read backward
+	covers juno.Index // the first entry that the next certificate covers
+	size   juno.Index // how many log entries the next backward read searches
 	load   func() (more bool, err error)
 	stop   func()
 	rows   []sql.ProofRow
@@ -94,11 +95,13 @@ func appendProofRows(
 	return rows
 }
 
-// proofStretchMin is how many entries the newest certificates are first looked for in.
+// proofStretchMin is the number of log entries that a backward search for certificates reads first.
+// The number then doubles.
 const proofStretchMin = 64
 
-// loadBackward takes the newest stretch that was not read. What the first certificate in it covers
-// is known only from the one before, so it is left for the next stretch.
+// loadBackward reads the certificates of the newest log entries that it has not read yet. What the
+// first of them covers is known only from the certificate before it, so that one is left for the
+// next call.
 func (p *proofScan) loadBackward() (bool, error) {
 	if p.From >= p.To {
 		return false, p.v.ctx.Err()

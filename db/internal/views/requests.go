@@ -25,22 +25,22 @@ func (l *Ledger) Find(
 	return l.findRequest(ctx, client, id, from, until)
 }
 
-// readings remembers what was read of the log while it looked for requests, by client. Who asks for
-// one request asks for those beside it: a client that was cut off wants thousands, and to read the
-// stretch anew for each would keep the node busy for seconds.
+// readings caches, by client, the requests that were found while searching the log. A client that
+// asks for one request usually asks for its neighbours too. One that was cut off asks for
+// thousands, and reading the same entries again for each would keep the node busy for seconds.
 type readings struct {
 	mu  sync.Mutex
 	all map[string]*reading
 }
 
-// readingsMax is how many clients have one; beyond it, all are forgotten.
+// readingsMax is how many clients may have a reading. Beyond that, all readings are dropped.
 const readingsMax = 64
 
-// reading is what the entries [from, to) hold of one client.
+// reading holds the requests of one client in the log entries [from, to).
 type reading struct {
 	mu       sync.Mutex
 	from, to juno.Index
-	entries  map[juno.RequestID]juno.Index // the first one of each request
+	entries  map[juno.RequestID]juno.Index // the first log entry with each request
 }
 
 func (r *readings) of(client string) *reading {
@@ -68,7 +68,7 @@ func (l *Ledger) findRequest(
 		r.from, r.to, r.entries = from, from, make(map[juno.RequestID]juno.Index)
 	}
 	if index, ok := r.entries[id]; ok || r.to >= until {
-		if index >= until { // as of an earlier moment it was not there yet
+		if index >= until { // the request was not in the log yet at the index asked for
 			index = 0
 		}
 		return index, nil
@@ -92,7 +92,7 @@ func (l *Ledger) findRequest(
 	return 0, nil
 }
 
-// entriesPerLook is how many entries are read between two looks at the context.
+// entriesPerLook is how many entries are read between two checks for cancellation.
 const entriesPerLook = 256
 
 // requestOf returns who asked for an entry, and under which request id.

@@ -16,13 +16,14 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// Restatements come from the versions of prices and accounts in the store, and from the index of
-// tags. No range of the log is read (ADR 0092).
+// A restatement is a change that alters reports of days that were already closed. Restatements are
+// found from the versions of prices and accounts in the store, and from the index of tags. No range
+// of the log is read (ADR 0092).
 
 // restatementBytes is about what a restatement takes in memory.
 const restatementBytes = 512
 
-// Closes returns the changes of the closing date. The caller does not change them.
+// Closes returns the changes of the closing date. The caller must not modify the result.
 func (v *View) Closes() (books.Closes, error) {
 	if v.closes != nil {
 		return v.closes, nil
@@ -171,8 +172,9 @@ func (s *restatementSearch) eachChanged(
 	return s.v.ctx.Err()
 }
 
-// changes returns the entries of the range that changed the text of an element, each with the close
-// before it. The text of an absent element is empty.
+// changes returns a restatement for each log entry of the range that changed the text of an
+// element, with the close before that entry. text formats a value; the text of an absent element is
+// empty.
 func (s *restatementSearch) changes(
 	key []byte, text func(value []byte) (string, error),
 ) (all []books.Restatement, _ error) {
@@ -224,7 +226,8 @@ func (s *restatementSearch) findPrices() error {
 	})
 }
 
-// addPrice adds a price, which applies until the next one of its pair.
+// addPrice adds the restatement of a price. It affects the days until the next price of the same
+// pair.
 func (s *restatementSearch) addPrice(r books.Restatement, p *journal.Price) error {
 	r.Subject = books.Subject{
 		Change: books.ChangePrice, Name: p.Currency + "/" + p.Quote, Date: p.Date,

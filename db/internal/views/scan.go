@@ -18,7 +18,8 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// depth says how far entries are decoded.
+// depth says how far log entries are decoded. Each depth from depthActor to depthOps includes the
+// ones before it.
 type depth uint8
 
 const (
@@ -26,29 +27,30 @@ const (
 	depthActor                // the command without its text, and who signed it
 	depthResult               // its result
 	depthText                 // its text
-	depthCommand              // what it does
+	depthCommand              // its verb
 	depthOps                  // its statements, and the money that they moved
 	depthPending              // as depthOps, but only of commands that can change a pending entry
 )
 
-// decoded is an entry with what a table needs of it. Strings are parts of the payload.
+// decoded is a log entry with the parts of it that a table needs. Its strings share the bytes of
+// the payload.
 type decoded struct {
 	juno.Chained
-	prev juno.Hash
+	prev juno.Hash // the chain hash of the previous entry; only at depthEntry
 
 	isCommand bool
 	command   juno.Command
 	verb      string
 	actor     string
-	cosigners string // their clients as a JSON array; empty for none
+	cosigners string // the cosigners' clients as a JSON array; empty for none
 	result    juno.Result
 	created   string // the account of a CreateAccount
-	currency  string // the one that a verb names
+	currency  string // the currency that a verb names
 
-	// statements are those of a journal command or a program that was applied, or those by which
-	// an entry without a command ended pending entries.
+	// statements holds the statements of an applied journal command or program. For an entry
+	// without a command, it holds the statements by which the entry ended pending entries.
 	statements []effects.Applied
-	moves      []effects.Entry // of a command in any language
+	moves      []effects.Entry // the journal entries, for a command in any language
 }
 
 // applied reports whether the entry may have changed accounts.
@@ -63,11 +65,11 @@ type decoder struct {
 	depth   depth
 	command journal.Command
 	moves   effects.Movements
-	route   [2]string  // memory for the accounts of a verb
-	ops     []state.Op // and for its movements
-	spare   []decoded  // memory for the next stretch
-	// bytes is about what the last stretch takes. One that would exceed bytesMax, unless that is 0,
-	// fails with errStretchTooLong.
+	route   [2]string  // reusable memory for the accounts of a verb
+	ops     []state.Op // reusable memory for its movements
+	spare   []decoded  // reusable memory for the next chunk
+	// bytes is about the memory of the last chunk. A chunk that would exceed bytesMax, unless that
+	// is 0, fails with errStretchTooLong.
 	bytes, bytesMax int64
 }
 
@@ -81,7 +83,7 @@ func (v *View) newDecoder(d depth) *decoder {
 	return decoder
 }
 
-// stretch reads and decodes the entries [from, to).
+// stretch reads and decodes the log entries [from, to) as one chunk.
 func (d *decoder) stretch(ctx context.Context, from, to juno.Index) ([]decoded, error) {
 	d.bytes = 0
 	all, err := d.read(ctx, from, to)
@@ -111,7 +113,7 @@ func (d *decoder) stretch(ctx context.Context, from, to juno.Index) ([]decoded, 
 	return all, nil
 }
 
-// allocate returns an empty stretch with zeroed space for n entries.
+// allocate returns an empty chunk with zeroed space for n entries.
 func (d *decoder) allocate(n juno.Index) []decoded {
 	all := d.spare
 	if d.spare = nil; cap(all) != int(n) {
@@ -121,7 +123,7 @@ func (d *decoder) allocate(n juno.Index) []decoded {
 	return all[:0]
 }
 
-// read reads the entries [from, to); with their hashes only if the table shows the chain.
+// read reads the entries [from, to). They have their chain hashes only at depthEntry.
 func (d *decoder) read(ctx context.Context, from, to juno.Index) ([]decoded, error) {
 	log := d.l.options.Log
 	if d.depth == depthEntry {
@@ -175,7 +177,8 @@ func (d *decoder) readChain(ctx context.Context, from, to juno.Index) ([]decoded
 	return all, nil
 }
 
-// memory is where the verbs of a stretch have their movements of money.
+// memory holds the journal entries and payments of all verbs in a chunk, which saves an allocation
+// for each.
 type memory struct {
 	entries  []effects.Entry
 	payments []effects.Payment
@@ -207,7 +210,7 @@ func (d *decoder) decode(e *decoded, results map[juno.Index]juno.Result, m *memo
 	if d.depth == depthEntry || e.Type != juno.EntryCommand && e.Type != juno.EntryKeyOp {
 		return
 	}
-	e.result = store.Accepted // of what has no stored result
+	e.result = store.Accepted // the store omits the result of a plainly accepted command
 	if r, ok := results[e.Index]; ok {
 		e.result = r
 	}
@@ -221,7 +224,7 @@ func (d *decoder) decode(e *decoded, results map[juno.Index]juno.Result, m *memo
 	}
 	c, err := parse(e.Payload)
 	if err != nil {
-		return // refused; the log table shows it
+		return // a malformed command was refused; only the table log shows it
 	}
 	e.isCommand, e.command, e.actor = true, c, d.signers[c.Key]
 	if len(c.Cosigners) > 0 {
@@ -286,7 +289,7 @@ func (d *decoder) decodeVerb(e *decoded, m *memory) {
 	}
 }
 
-// book decodes a journal command or a program.
+// book decodes a journal command or a program, as far as the depth asks.
 func (d *decoder) book(e *decoded) (err error) {
 	isJournal := e.command.Language == juno.LanguageJournal
 	if !e.isCommand || d.depth < depthText || !isJournal && e.result.Gas == 0 {
@@ -325,13 +328,13 @@ func (d *decoder) describe(e *decoded) {
 	}
 }
 
-// verbOf is a effects.VerbReader.
+// verbOf is an effects.VerbReader.
 func verbOf(text string) (memo string, ops []hopper.Op) {
 	st, _ := state.Parse(effects.LanguageOfDo(text), text) // it was applied, so it parses
 	return st.Memo, st.Did()
 }
 
-// keyOp shows a change of keys as the request that it is.
+// keyOp decodes a change of keys, which the table commands shows like a command.
 func (d *decoder) keyOp(e *decoded) {
 	o, err := juno.ParseKeyOp(e.Payload)
 	if err != nil {
@@ -349,16 +352,16 @@ func (d *decoder) results(from, to juno.Index) (map[juno.Index]juno.Result, erro
 	return d.l.store.CountedResults(from, to, d.countResult)
 }
 
-// entryScan yields decoded entries one by one. The result is the scan's until the next call.
+// entryScan yields decoded entries one by one. Each is valid until the next call.
 type entryScan interface {
 	next() (*decoded, error) // nil at the end
 	close()
 }
 
 const (
-	stretchEntries    = 1024 // entries that are read at a time
-	stretchEntriesMin = 16   // where a reader wants a few
-	// stretchesAhead is how many stretches are read ahead, on another core.
+	stretchEntries    = 1024 // the most entries in a chunk
+	stretchEntriesMin = 16   // the entries in a first chunk, if the caller wants few rows
+	// stretchesAhead is how many chunks are read ahead, on another core.
 	stretchesAhead = 2
 )
 
@@ -385,17 +388,17 @@ func (v *View) firstEntry(from juno.Index) juno.Index {
 	return max(from, first)
 }
 
-// rangeScan reads a range stretch by stretch.
+// rangeScan reads a range of the log chunk by chunk. Range is the part that is not loaded yet.
 type rangeScan struct {
 	sql.Range
 	ctx     context.Context
 	decoder *decoder
-	size    int
-	all     []decoded
-	held    budget.Buffer // the stretch that was loaded last
+	size    int           // the number of entries in the next chunk; adapts to their size
+	all     []decoded     // the loaded entries that next has not returned yet
+	held    budget.Buffer // the memory of the chunk that was loaded last
 }
 
-// load reads the next stretch in the direction of the scan; it is empty at the end.
+// load reads the next chunk in the direction of the scan. The chunk is empty at the end.
 func (s *rangeScan) load() ([]decoded, error) {
 	s.held.Release()
 	bytesMax := int64(stretchBytesScarce)

@@ -7,7 +7,8 @@ import (
 	"juno/db/sql"
 )
 
-// rowsOfRare is rowsOfRange where few entries have rows. find returns at least those of a range.
+// rowsOfRare is like rowsOfRange for a table in which few log entries have rows. find returns a
+// superset of those entries in a range.
 func rowsOfRare[Row any](
 	v *View, r sql.Range, d depth, find func(span) (spans, error),
 	make func([]Row, *decoded) ([]Row, error),
@@ -23,12 +24,13 @@ func rowsOfRare[Row any](
 	return rowsOfEntries(v, entries, r.Descending, make)
 }
 
-// rareScan searches a range in parts that double, so a reader that stops early pays for little.
+// rareScan searches a range in parts that double in size, so a caller that stops early pays for
+// little.
 type rareScan struct {
-	r       sql.Range // what is not searched yet
+	r       sql.Range // the part that is not searched yet
 	find    func(span) (spans, error)
-	size    juno.Index // of the next part
-	found   spans      // in the direction of the scan
+	size    juno.Index // the number of log entries in the next part
+	found   spans      // the entries found and not read yet, in the direction of the scan
 	current windowScan
 }
 

@@ -9,21 +9,22 @@ import (
 )
 
 // A join starts a scan of its inner table for each outer row, and mostly asks for an entry next to
-// the last one. So a view keeps a few decoded stretches, its windows, and every scan begins in
-// them. A window doubles while the entries in it are used, and is one entry for random access.
+// the last one. So a view keeps a few decoded chunks, its windows, and every scan begins in them. A
+// window doubles while the entries in it are used, and has a single entry for random access.
 
 // windowsMax is how many places in the log a statement can follow at once.
 const windowsMax = 4
 
-// window is a decoded stretch of the log. Its entries are in the direction of its last read.
+// window is a decoded chunk of the log, with the entries of span. They are stored in the direction
+// of its last read.
 type window struct {
 	rangeScan
 	span
-	hits int        // how often another entry than the last was asked for
-	last juno.Index // that was asked for
+	hits int        // how often a different entry than the previous one was asked for
+	last juno.Index // the entry that was asked for last
 }
 
-// windows are those of a view, the most recently used first.
+// windows lists the windows of a view, the most recently used first.
 type windows []*window
 
 func (w *window) entry(index juno.Index) *decoded {
@@ -66,7 +67,7 @@ func (v *View) entryAt(d depth, index juno.Index) (*decoded, error) {
 	return v.entryOf(d, index, 1, false)
 }
 
-// entryOf is entryAt for a reader that wants n entries from there on, in a direction.
+// entryOf is entryAt for a caller that will want n entries from index on, in the given direction.
 func (v *View) entryOf(d depth, index juno.Index, n int, descending bool) (*decoded, error) {
 	for i, w := range v.windows {
 		if w.decoder.depth == d && w.from <= index && index < w.to {
@@ -118,14 +119,15 @@ func (v *View) freeWindow(d depth) *window {
 	return w
 }
 
-// windowScan reads the first entries of a range from the windows, and the others by itself.
+// windowScan reads the first few entries of a range from the view's windows, and the others with a
+// scan of its own.
 type windowScan struct {
 	v     *View
 	depth depth
-	r     sql.Range // what is left
-	taken int
-	rest  entryScan
-	held  budget.Buffer // by the rows of the last entry from a window
+	r     sql.Range     // the part that is still to be read
+	taken int           // how many entries came from the windows
+	rest  entryScan     // the scan of the other entries
+	held  budget.Buffer // the memory of the rows of the last entry from a window
 }
 
 // newEntryScan returns the entries of a range in its direction.
@@ -180,7 +182,7 @@ type pointScan struct {
 	v     *View
 	depth depth
 	index func() (index juno.Index, ok bool, err error)
-	held  budget.Buffer // by the rows of the last entry
+	held  budget.Buffer // the memory of the rows of the last entry
 }
 
 func (s *pointScan) next() (*decoded, error) {
@@ -202,10 +204,11 @@ type rangeRows[Row any] struct {
 	cursor[Row]
 	scan   windowScan
 	made   rowScan[Row]
-	single bool // longer ranges than one entry have a better way
+	single bool // whether it is only for single entries; longer ranges need a plan
 }
 
-// rowsOfRange returns the rows of a range. Those of an entry must not depend on earlier entries.
+// rowsOfRange returns the rows that make builds from the log entries of a range. The rows of an
+// entry must not depend on earlier entries.
 func rowsOfRange[Row any](
 	v *View, r sql.Range, d depth, make func([]Row, *decoded) ([]Row, error),
 ) *rangeRows[Row] {

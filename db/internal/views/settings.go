@@ -62,8 +62,9 @@ func (v *View) scopeSettings() (rows []sql.SettingRow, err error) {
 	return rows, cmp.Or(err, failed)
 }
 
-// held returns the entry that last changed an element, or 0 if it is before the history that is
-// held. The store dates all that a snapshot brought at the snapshot's index.
+// held returns changed, the index of an element's last change, or 0 if that is not after the base.
+// The store records all elements of a snapshot at the snapshot's index, so their true index is
+// unknown.
 func (v *View) held(changed juno.Index) juno.Index {
 	if changed <= v.l.base {
 		return 0

@@ -14,7 +14,8 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// correction is what must be added to a balance by commit day to get that by accounting date.
+// correction is the amount that must be added to a balance by commit day to get the balance by
+// accounting date.
 type correction struct {
 	balanceOf
 	amount juno.Amount
@@ -38,7 +39,9 @@ func (a balanceOf) compare(b balanceOf) int {
 // errEnough ends the reading of an index.
 var errEnough = errors.New("db: enough of the index")
 
-// shifts returns the corrections of a scan's balances after the entry cut, in order.
+// shifts returns the corrections for a scan's balances as stored right after the entry cut, in
+// order of account and currency. It reads about indexBytesMax bytes of the index of shifts (see
+// index.go), and then switches to column blocks.
 func (v *View) shifts(
 	scan *books.BalanceScan, cut juno.Index, indexBytesMax int, held *budget.Buffer,
 ) ([]correction, error) {
@@ -52,7 +55,8 @@ func (v *View) shifts(
 	read, triedColumns := 0, false
 	err := v.scanIndex([]byte{store.SpaceShift}, func(key, value []byte) error {
 		from, part := blockOfKey(key[:len(key)-8]), binary.BigEndian.Uint64(key[len(key)-8:])
-		// Of the entries that the log has lost, only the index knows.
+		// The switch waits for entries that the log holds, because only the index knows the lost
+		// ones.
 		if read += len(value); read > indexBytesMax && part == 0 && !triedColumns &&
 			from >= v.l.FirstEntry() {
 			var ok bool
@@ -95,9 +99,9 @@ func mergeCorrections(all []correction) (_ []correction, err error) {
 type indexedShifts struct {
 	scan     *books.BalanceScan
 	all      []correction
-	places   map[string]int // in all, by account, 0 and currency
+	places   map[string]int // the position in all, by account, a zero byte and currency
 	bytes    int64
-	tooLarge error
+	tooLarge error // set if a sum has overflowed
 }
 
 // add adds a record. An error says that it is damaged.

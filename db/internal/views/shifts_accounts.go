@@ -10,11 +10,13 @@ import (
 	"juno/internal/command/journal"
 )
 
-// entriesPerPosting is how many entries are summed by column in the time of one look-up.
+// entriesPerPosting is how many log entries can be summed from column blocks in the time of one
+// lookup in the log.
 const entriesPerPosting = 512
 
-// shiftsByAccount is shifts for a few accounts whose whole histories are short and retained. For
-// any other scan it returns errTooMany.
+// shiftsByAccount computes the same corrections as shifts by reading the accounts' own log entries.
+// That suits a few accounts whose whole histories are short and retained. For any other scan it
+// returns errTooMany.
 func (v *View) shiftsByAccount(scan *books.BalanceScan, cut juno.Index) ([]correction, error) {
 	if scan.From == "" || scan.To == "" || v.l.FirstEntry() > 1 || v.fromLog {
 		return nil, errTooMany
@@ -42,6 +44,9 @@ func (v *View) shiftsByAccount(scan *books.BalanceScan, cut juno.Index) ([]corre
 	}
 }
 
+// appendShiftsOf appends the corrections of one log entry. A posting needs one if the stored
+// balances after cut include it although it is dated after the scan's date, or lack it although it
+// is not.
 func appendShiftsOf(
 	all []correction, e *decoded, scan *books.BalanceScan, cut juno.Index,
 ) []correction {

@@ -62,9 +62,9 @@ func (v *View) shiftsByColumn(
 type shiftQuery struct {
 	columns.Scan
 	cut, date int64
-	covered   []bool // by the code of an account
-	wanted    []int
-	taken     atomic.Int64
+	covered   []bool       // by the code of an account
+	wanted    []int        // the blocks to read
+	taken     atomic.Int64 // how many of them the workers have taken
 }
 
 func (q *shiftQuery) work(v *View, sums *unitSums) {
@@ -138,7 +138,8 @@ type lane struct {
 
 type codedBalance struct{ account, currency uint32 }
 
-// unitSums are the sums of one worker. What fits no int64 is in exact.
+// unitSums holds the sums of one worker, in minor units. Amounts that fit no int64 are summed in
+// exact.
 type unitSums struct {
 	accounts int
 	lanes    map[laneKey]*lane

@@ -12,9 +12,10 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Any client can write the record of an import, or tag its own entry. Such a statement about an
-// account counts only if its author spoke for the account at the time. The rule is that of Assert,
-// which this file applies to the state of that time.
+// Any client can write the record of an import, or tag its own entry. Such a claim about an account
+// counts only if its author spoke for the account at the time, which means that it could have
+// asserted the account's balance. This file applies the rule of the statement Assert to the state
+// of that time.
 
 // author is who signed the command at an index, such as the client "shop" in entry 17.
 type author struct {
@@ -52,7 +53,7 @@ func (v *View) SpeaksFor(index juno.Index, account string) (bool, error) {
 	return v.speaksFor(by, account)
 }
 
-// SpeaksFor names no signer, and answers only for the accounts of the scope.
+// SpeaksFor reveals no signer, and answers only for the accounts of the scope.
 func (l *limitedView) SpeaksFor(index juno.Index, account string) (bool, error) {
 	if !l.scope.Covers(account) {
 		return false, nil
@@ -64,11 +65,11 @@ func (v *View) storedAccount(name string) (state.Account, bool, error) {
 	return store.Parsed(v.l.store, state.AppendAccountKey(nil, name), v.at, state.ParseAccount)
 }
 
-// speaksFor reports whether an author spoke for an account. One that is opened later, as by the
-// batch of an import, counts as it was opened.
+// speaksFor reports whether an author spoke for an account. An account that was opened after the
+// author's entry, as by the batch of an import, is checked as it was when it was opened.
 func (v *View) speaksFor(by author, name string) (bool, error) {
 	if ok, err := v.hasOperator(by.keys); ok || err != nil {
-		return ok, err // this only saves work
+		return ok, err // a shortcut: the check below would accept an operator too
 	}
 	a, _, err := v.storedAccount(name)
 	if err != nil {
@@ -92,7 +93,9 @@ func (v *View) speaksFor(by author, name string) (bool, error) {
 	if by.index > v.l.base {
 		return false, nil
 	}
-	// A snapshot lacks earlier guards and scopes, but a right that has ended leaves traces.
+	// The entry is older than the snapshot at the base, which lacks the guards and scopes of that
+	// time. A right that has ended since still leaves traces: the client owns the account, or has
+	// debited it.
 	if a.Owner == by.client || a.Guard == nil {
 		return a.Owner == by.client, nil
 	}

@@ -14,7 +14,8 @@ import (
 
 // Prices and assertions are read from the state alone, so a ledger without its history has them.
 
-// statedRows makes a row of a range of the elements with a prefix, unless row returns none.
+// statedRows calls row for each element with a prefix and a name in a range, and returns the
+// results that are not nil.
 func statedRows[Row any](
 	v *View, prefix string, names books.Keys,
 	row func(key []byte, s journal.Signed) (*Row, error),
@@ -47,7 +48,7 @@ func (v *View) Prices() (sql.Cursor[books.Price], error) {
 		}), nil
 }
 
-// Assertions returns those of a scan, in order of date, account and currency.
+// Assertions returns the assertions that a scan asks for, in order of date, account and currency.
 func (v *View) Assertions(scan books.AssertionScan) (sql.Cursor[books.Assertion], error) {
 	return v.assertions(scan, scope.Scope{}), nil
 }
@@ -94,7 +95,7 @@ func (l *limitedView) Prices() (sql.Cursor[books.Price], error) {
 	})
 }
 
-// Assertions returns those of the accounts in the scope.
+// Assertions returns the assertions about the accounts in the scope.
 func (l *limitedView) Assertions(scan books.AssertionScan) (sql.Cursor[books.Assertion], error) {
 	rows := l.v.assertions(scan, l.scope)
 	return filtered(l, rows, nil, func(a *books.Assertion) (books.Assertion, bool) {

@@ -11,8 +11,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// The index of tags has each Tag itself, under laterMark and the key, and a reader goes from there
-// to the entry that it is about.
+// A Tag statement changes the tags of an earlier entry. The index of tags lists the log entry of
+// the Tag statement itself, under laterMark and the key. A reader goes from there to the entry that
+// was tagged.
 
 // laterMark precedes the key of a Tag in the index. No name has it.
 const laterMark = "\x01"
@@ -44,7 +45,7 @@ func (v *View) byTag(q *lookup, limit int) (spans, error) {
 			return nil, err
 		}
 	}
-	// Each of these costs the Tag, its reference, the entry and its tags.
+	// Each Tag costs four reads: the Tag, its reference, the tagged entry and its tags.
 	later, err := v.tagged(q.tagPrefix(laterMark), limit/4)
 	if err != nil {
 		return nil, err
@@ -53,7 +54,8 @@ func (v *View) byTag(q *lookup, limit int) (spans, error) {
 	return v.addTargets(found, later.normalize().intersect(held))
 }
 
-// addTargets adds the entries that the Tag statements of some others are about.
+// addTargets adds to found the entries that are tagged by the Tag statements in the log entries
+// tags.
 func (v *View) addTargets(found, tags spans) (spans, error) {
 	entries := &spanScan{v: v, rest: tags}
 	defer entries.close()
@@ -77,8 +79,8 @@ func (v *View) addReferenced(found spans, name journal.Name) (spans, error) {
 	return found.add(ref.Entry()), err
 }
 
-// earlyTags are the scheduled payments that were pending and tagged before the entry first. Only
-// they can be in a log that begins there while their Tag is not.
+// earlyTags lists the scheduled payments that were pending and tagged before the log entry first.
+// They are the only entries that can be in a log that begins there while their Tag is not.
 type earlyTags struct {
 	first juno.Index
 	names []journal.Name

@@ -14,10 +14,12 @@ import (
 	"juno/internal/command/journal"
 )
 
-// noTerms are those of an account that neither Open nor SetAccount has touched.
+// noTerms is the terms of an account that neither Open nor SetAccount has touched. Terms are an
+// account's status, kind, tags, currencies and limits.
 var noTerms = &journal.Terms{Status: journal.StatusOpen}
 
-// Most accounts share their terms with others, so a view keeps some that are short.
+// Most accounts share their terms with others, so a view caches up to termsKept decoded terms of at
+// most termsKeptBytes bytes.
 const termsKept, termsKeptBytes = 32, 256
 
 func (v *View) termsOf(a *state.Account) (*journal.Terms, error) {
@@ -73,7 +75,8 @@ type issuance struct {
 	currency string
 }
 
-// unlimited reports whether the "floor none" of an account covers a currency.
+// unlimited reports whether the "floor none" of an account covers a currency. by is the signer who
+// set it.
 func (v *View) unlimited(
 	a *state.Account, by *journal.Signer, currency string, at juno.Index,
 ) (bool, error) {
@@ -99,8 +102,8 @@ func (v *View) unlimited(
 // guardDepthMax ends a cycle of named guards.
 const guardDepthMax = 16
 
-// soleKey returns the key that satisfies a guard if there is exactly one: that of a keyset of one,
-// or the newest of a client.
+// soleKey returns the key that satisfies a guard if there is exactly one: the only key of a keyset,
+// or the newest key of a client. Otherwise it returns the zero KeyID.
 func (v *View) soleKey(g *hopper.Guard, at juno.Index) (juno.KeyID, error) {
 	for range guardDepthMax {
 		switch {
@@ -193,10 +196,11 @@ func (v *View) aheadAt(at juno.Index) (row sql.SettingRow, err error) {
 	return row, nil
 }
 
-// termsItem begins the item of the terms of an account in the table diffs.
+// termsItem is the prefix of the item that stands for an account's terms in the table diffs.
 const termsItem = "terms/"
 
-// appendBookDiffs appends what Open, SetAccount and CloseBooks changed that programs cannot see.
+// appendBookDiffs appends the changes by Open, SetAccount and CloseBooks that are not visible to
+// programs, and so are missing from nativeDiff.
 func (v *View) appendBookDiffs(rows []sql.DiffRow, e *decoded) ([]sql.DiffRow, error) {
 	if e.command.Language != juno.LanguageJournal {
 		return rows, nil

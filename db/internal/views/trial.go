@@ -62,7 +62,7 @@ func (v *View) signersOf(signers []string) ([]*juno.KeyRecord, error) {
 
 // clientKeys are the ids of all keys that each client has had.
 type clientKeys struct {
-	of       *map[juno.KeyID]string // the value of Ledger.signers that they were made from
+	of       *map[juno.KeyID]string // the value of Ledger.signers that byClient was built from
 	byClient map[string][]juno.KeyID
 }
 
@@ -103,7 +103,8 @@ func trialRows(t *state.Trial) []sql.TrialRow {
 	for _, part := range []struct{ what, text string }{
 		{"code", string(t.Result.Code)}, {"message", t.Result.Message}, {"value", t.Result.Value},
 	} {
-		for line := range strings.Lines(part.text) { // one row each: a table has no room for more
+		// one row per line, since a cell shows only one line
+		for line := range strings.Lines(part.text) {
 			rows = append(rows, sql.TrialRow{What: part.what, Item: strings.TrimRight(line, "\n")})
 		}
 	}
@@ -129,14 +130,16 @@ func (v *View) nextEntry() (*juno.Entry, error) {
 }
 
 const (
-	// ProgramBytes is what a program may use while it runs.
+	// ProgramBytes is the memory that a program may use while it runs.
 	ProgramBytes = 16 << 20
-	// typedFactor is about how many times its source a module takes once it is checked, and
-	// typedBytesMax how much of that a view keeps for the next call.
+	// typedFactor is about how many times the size of its source a module takes once it is
+	// type-checked. typedBytesMax is how much memory of checked modules a view keeps for the next
+	// call.
 	typedFactor   = 32
 	typedBytesMax = 8 << 20
 )
 
+// apply returns the view's state machine, which it creates on first use.
 func (v *View) apply() *state.Machine {
 	if v.machine == nil {
 		v.machine, v.loaded = state.NewMachine(), map[string]int{}
@@ -144,8 +147,8 @@ func (v *View) apply() *state.Machine {
 	return v.machine
 }
 
-// execute runs a trial or a call that may use some bytes, within the budget of the statement and
-// the scope of its reader.
+// execute runs a trial or a call, within the budget of the statement and the scope of its reader.
+// bytes is the memory to reserve while it runs.
 func (v *View) execute(bytes int64, run func(*state.Machine, state.View) error) error {
 	if err := v.memory.Take(bytes); err != nil {
 		return err
@@ -163,7 +166,8 @@ func (v *View) execute(bytes int64, run func(*state.Machine, state.View) error) 
 	return err
 }
 
-// trialView is the state as a program of a statement reads it, until the statement is cancelled.
+// trialView is the state as a trial or a call reads it. Its reads fail once the statement is
+// cancelled.
 type trialView struct {
 	store.State
 	v *View

@@ -15,34 +15,35 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// NewView returns a view with all rows, whoever the reader of ctx is.
+// NewView returns an unfiltered view at an index, even if the reader of ctx has a scope.
 func (l *Ledger) NewView(ctx context.Context, at juno.Index) *View {
 	v := &View{l: l, ctx: ctx, at: at, memory: budget.AccountOf(ctx)}
 	v.keysHeld, v.programsHeld, v.tailHeld = v.buffer(), v.buffer(), v.buffer()
 	return v
 }
 
-// View is the ledger at one index. What it reads never changes.
+// View is the ledger right after one log entry. What it reads never changes. Its fields are mostly
+// caches for one statement.
 type View struct {
 	l   *Ledger
 	ctx context.Context
 	at  juno.Index
-	// fromLog keeps the view from column blocks.
+	// fromLog is set if the view must not read column blocks.
 	fromLog   bool
 	transit   bool                   // see effects.Movements
 	onSkip    func(first juno.Index) // may be nil
 	scattered *int                   // see CountScatteredReads; may be nil
 
-	memory *budget.Account // of the statement; may be nil
-	// What keys, machine and tail take of it.
+	memory *budget.Account // the statement's budget; may be nil
+	// The memory of keys, machine and tail.
 	keysHeld, programsHeld, tailHeld budget.Buffer
 
-	machine *state.Machine // of trials and calls
-	loaded  map[string]int // the modules that it has read, and their lengths
-	scales  map[string]int8
+	machine *state.Machine              // executes trials and calls
+	loaded  map[string]int              // the modules that machine has read, with their lengths
+	scales  map[string]int8             // decimal places, by currency
 	terms   map[string]*journal.Terms   // by their encoding
-	keys    map[string][]juno.KeyRecord // of clients, by name
-	// attested is the stretch that the last certificate read covers.
+	keys    map[string][]juno.KeyRecord // the keys of each client
+	// attested is the range of log entries that the certificate read last covers.
 	attested sql.Range
 
 	closes    books.Closes // nil until they are read
@@ -52,9 +53,9 @@ type View struct {
 	listed    directoryUse
 	day       dayText
 	windows   windows
-	tail      []store.Record // of the indexes, for the entries after the last complete block
-	hasTail   bool
-	issuers   map[issuance]bool // right after the entry issuersAt
+	tail      []store.Record    // the index records of the entries after the last complete block
+	hasTail   bool              // whether tail has been computed
+	issuers   map[issuance]bool // the results of unlimited right after the entry issuersAt
 	issuersAt juno.Index
 	debited   map[[2]string]bool // the results of debitedBeforeBase
 }
@@ -127,8 +128,8 @@ func (v *View) keyOf(client string, at juno.Index) (newest *juno.KeyRecord, err 
 	return newest, nil
 }
 
-// signsNext reports whether a client would sign the entry after an index with a key rather than
-// with another one, which may be nil.
+// signsNext reports whether a client would sign the entry after the index at with the key k rather
+// than with other, which may be nil. The newest valid key is preferred.
 func signsNext(k, other *juno.KeyRecord, at juno.Index) bool {
 	return k.ValidAt(at+1) && (other == nil ||
 		cmp.Or(cmp.Compare(k.From, other.From), bytes.Compare(k.ID[:], other.ID[:])) > 0)
@@ -169,7 +170,7 @@ func rowsOf[Row any](v *View, rows []Row, err error) (sql.Cursor[Row], error) {
 	return rowsWithTexts(v, rows, 0, err)
 }
 
-// rowsWithTexts is rowsOf for rows with long texts, of that many bytes together.
+// rowsWithTexts is rowsOf for rows with long texts. bytes is the total length of those texts.
 func rowsWithTexts[Row any](v *View, rows []Row, bytes int, err error) (sql.Cursor[Row], error) {
 	if err != nil {
 		return nil, err
@@ -192,13 +193,14 @@ func rowsWithTexts[Row any](v *View, rows []Row, bytes int, err error) (sql.Curs
 	}}, nil
 }
 
-// UseLog keeps the view from column blocks.
+// UseLog stops the view from reading column blocks.
 func (v *View) UseLog() { v.fromLog = true }
 
 // UseBlocks lets the view read column blocks.
 func (v *View) UseBlocks() { v.fromLog = false }
 
-// UseTransit makes the view show the payments of release eb8a9c4.
+// UseTransit makes the view pair postings into payments as release eb8a9c4 did, through the transit
+// account.
 func (v *View) UseTransit() { v.transit = true }
 
 // OnSkip makes the view call f whenever a scan leaves out the entries before the first one that the
