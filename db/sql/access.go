@@ -6,8 +6,9 @@ import (
 	"juno/internal/access/scope"
 )
 
-// A reader with a scope gets the rows that its View leaves it (docs/PRIVACY.md). The engine only
-// refuses the tables and functions that are not known to read nothing else.
+// A reader with a scope gets the rows that its View leaves it (docs/PRIVACY.md). The engine itself
+// only refuses a table or function unless it is declared here to read nothing but that View or
+// public data.
 
 // access says what a table or a native function gives to a limited reader.
 type access uint8
@@ -19,7 +20,7 @@ const (
 	accessPublic   // it reads positions of the log, the schema, or nothing of the ledger
 )
 
-// accessOf returns the declaration of a table or a native function.
+// accessOf returns the declared access of a table or a native function.
 var accessOf = declare(map[access]string{
 	accessFiltered: `accounts accounts_history currencies transfers postings commands log keys
 		nodes settings trial_balance modules functions operations events diffs trial journal

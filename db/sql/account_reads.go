@@ -6,9 +6,9 @@ import "juno"
 // their accounts reads the same few balances over and over, and the state at an index never
 // changes. A statement that reads few accounts pays nothing for it.
 type accountReads struct {
-	reads int
+	reads int // the number of lookups so far
 	rows  map[accountRead][]AccountRow
-	bytes int64 // taken for them
+	bytes int64 // the memory counted for rows
 }
 
 // accountRead is one lookup. It has the whole request, so that no field can be left out of the key.
@@ -18,9 +18,9 @@ type accountRead struct {
 }
 
 const (
-	// readsBefore is how many lookups a statement makes before any is remembered.
+	// readsBefore is how many lookups a statement makes before it begins to cache them.
 	readsBefore = 16
-	// readBytesMax bounds the rows remembered, of which each takes about accountRowBytes.
+	// readBytesMax bounds the memory of the cached rows. Each takes about accountRowBytes.
 	readBytesMax    = 12 << 20
 	accountRowBytes = 448
 )

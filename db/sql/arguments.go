@@ -35,7 +35,7 @@ func (p *plan) arguments(env *types.Env, args []juno.Arg) ([]types.Value, error)
 	return values, nil
 }
 
-// convertArgument returns a value as a type. A text is in PostgreSQL's input form.
+// convertArgument converts an argument to a type. A text is read in PostgreSQL's input form.
 func convertArgument(env *types.Env, arg *juno.Value, to types.Type) (v types.Value, err error) {
 	switch arg.Kind {
 	case juno.Null:
@@ -62,7 +62,7 @@ func convertArgument(env *types.Env, arg *juno.Value, to types.Type) (v types.Va
 	if from == to || err != nil {
 		return v, err
 	}
-	// A cast to an integer would round, where its text is refused.
+	// A cast to an integer would round. Converting through the text refuses a fraction instead.
 	cast := builtin.Cast(env.Profile, from, to)
 	if cast == nil || v.Class != types.Integer && schema.KindOf(to) == juno.Integer {
 		text, err := env.Output(from, v)

@@ -6,28 +6,28 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// allowance is what one statement may use of time and memory. Whatever works for a statement draws
-// on it: the executor, scans, SQLite's memory (package heap), and every function
-// and aggregate in Go. Those tick after each call; one whose work grows faster than its arguments
-// counts its steps, and one that keeps values takes their bytes.
+// allowance tracks the time, memory and disk that one statement uses. Everything that works for a
+// statement draws on it: the executor, scans, SQLite's memory (package heap), and every function
+// and aggregate in Go. Functions call tick after each call. A function whose work grows faster than
+// its arguments counts its steps with work, and one that keeps values counts their bytes with take.
 type allowance struct {
-	steps    int
+	steps    int             // steps since the last check for cancellation
 	memory   *budget.Account // shared with SQLite
-	borrowed int64           // by the function that is being called
-	lent     int             // what it has borrowed without counting
+	borrowed int64           // bytes counted for the function that is being called
+	lent     int             // bytes that it has borrowed and that are not counted yet
 	disk     *diskUse
-	onDisk   int64 // of its temporary files
+	onDisk   int64 // the quota that its temporary files have taken
 }
 
-// stepsPerLook is how many steps of a function lie between two looks at the clock. A step takes
-// some nanoseconds.
+// stepsPerLook is how many steps of a function lie between two checks for cancellation. A step
+// takes some nanoseconds.
 const stepsPerLook = 1 << 16
 
 // stopped reports whether the statement must end: its time is over, or the caller gave up. It costs
 // one atomic load.
 func (r *run) stopped() bool { return r.ctx != nil && r.ctx.Err() != nil }
 
-// tick returns why the statement must end, nil if it may go on. Without a statement it may.
+// tick returns why the statement must end, or nil if it may go on. r may be nil.
 func (r *run) tick() error {
 	if r != nil && r.stopped() {
 		return context.Cause(r.ctx)
@@ -47,7 +47,7 @@ func (r *run) work(steps int) error {
 	return r.tick()
 }
 
-// take takes n bytes of Go's memory, which drop gives back.
+// take counts n bytes of Go's memory against the budget, until drop releases them.
 func (r *run) take(n int64) error {
 	if r == nil {
 		return nil
@@ -64,7 +64,8 @@ func (r *run) drop(n int64) {
 	}
 }
 
-// borrow takes n bytes until the function that is being called returns. Little is not counted.
+// borrow counts n bytes until the function that is being called returns. Amounts are collected
+// until they reach smallBytes.
 func (r *run) borrow(n int) error {
 	if r == nil {
 		return nil
@@ -80,7 +81,7 @@ func (r *run) borrow(n int) error {
 	return err
 }
 
-// giveBack returns what was borrowed.
+// giveBack releases the memory that borrow has counted.
 func (r *run) giveBack() {
 	if r.lent = 0; r.borrowed != 0 {
 		r.drop(r.borrowed)

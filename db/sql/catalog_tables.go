@@ -46,7 +46,8 @@ var relations = sync.OnceValue(func() map[string]*execute.Table {
 	return all
 })
 
-// openRelation looks up the bound that leaves the fewest rows.
+// openRelation opens a relation of the catalog, using the indexed bound that leaves the fewest
+// rows.
 func (r *run) openRelation(name string, bounds []execute.Bound) reader {
 	rows := &relationRows{session: r.session, at: -1}
 	if r.session != nil {

@@ -34,13 +34,13 @@ type GuardRow struct {
 // OperationRow is one thing that a command did.
 type OperationRow struct {
 	LogIndex    juno.Index
-	Op          uint32 // place within its command, from 0
+	Op          uint32 // position within its command, from 0
 	Kind        string
 	Account     string
 	Target      string
 	Currency    string
 	Amount      juno.Value // Exact, or Null where no money moves
-	Name        string     // of an event, module, guard or row
+	Name        string     // the name of an event, module, guard or row
 	Value       string
 	Actor       string
 	CommittedAt juno.Millis
@@ -59,11 +59,11 @@ type DiffRow struct {
 type TrialRow struct {
 	What          string // "status", "code", "message", "value", "gas", "operation", "change"
 	Item          string
-	Before, After string // of a change
+	Before, After string // the values before and after a change
 	Moves         string // in every row: the digest of the command's payments, unless it is refused
 }
 
-// Contracts are the tables that modules declare.
+// Contracts lists the tables that modules declare.
 type Contracts struct {
 	Tables []ContractTable
 	Failed []FailedModule
@@ -78,7 +78,7 @@ type FailedModule struct {
 // ContractTable is a table that a module declares. It is queried as "module.table".
 type ContractTable struct {
 	Module, Table string
-	Columns       []juno.ColumnInfo // after the key
+	Columns       []juno.ColumnInfo // the columns after the key
 }
 
 // RecordScan narrows the rows of a contract's table.
@@ -86,13 +86,13 @@ type RecordScan struct {
 	Module, Table string
 	Key           string // exactly this one, if not empty
 	RowsHint      int
-	// KeyFrom and KeyTo bound the key in byte order: [KeyFrom, KeyTo). Empty ones do not.
+	// KeyFrom and KeyTo bound the key in byte order: [KeyFrom, KeyTo). An empty text is no bound.
 	KeyFrom, KeyTo string
 }
 
 // RecordRow is a row of a contract's table.
 type RecordRow struct {
 	Key      string
-	Values   []juno.Value // by column; the last ones are missing where the record is an older one
+	Values   []juno.Value // by column; an older record may lack the last ones
 	SetIndex juno.Index
 }

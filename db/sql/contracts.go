@@ -10,17 +10,17 @@ import (
 	"juno/internal/access/scope"
 )
 
-// contractSet are the tables of contracts as statements see them, from one change of a module to
+// contractSet holds the tables of contracts as statements see them, from one change of a module to
 // the next. A statement pays only for the tables that it names.
 type contractSet struct {
 	contracts *Contracts
 	tables    map[string]*ContractTable // by name in lower case
-	failed    map[string]error          // why a module has none, by its name as SQL writes it
+	failed    map[string]error          // why a module's tables cannot be read, by its SQL name
 	sorting   sync.Once
 	sorted    []string // the names of tables
 }
 
-// find returns a table, nil if there is none of that name, or no set.
+// find returns a table, or nil if there is none of that name. s may be nil.
 func (s *contractSet) find(name string) *tableInfo {
 	if s == nil {
 		return nil
@@ -32,7 +32,7 @@ func (s *contractSet) find(name string) *tableInfo {
 	return nil
 }
 
-// failure returns why the module of a table has none, nil if it can be read.
+// failure returns why the tables of a table's module cannot be read, or nil if they can.
 func (s *contractSet) failure(table string) error {
 	if s == nil {
 		return nil
@@ -77,7 +77,7 @@ func (e *Engine) contracts(ctx context.Context) (*contractSet, error) {
 	defer e.mu.Unlock()
 	if e.known == nil || e.known.contracts != now {
 		e.known = newContractSet(now)
-		e.plans = newLRU[planKey, *plan](plansMax) // old ones would keep their sets in memory
+		e.plans = newLRU[planKey, *plan](plansMax) // old plans would keep their sets in memory
 	}
 	return e.known, nil
 }
@@ -101,11 +101,11 @@ func newContractSet(of *Contracts) *contractSet {
 	return s
 }
 
-// moduleName returns the name of a module as SQL writes it without quotes: _ for /, and __ for -.
-// Where / stands behind one of the two it is $, so that no two modules have one name. Otherwise
-// whoever deploys a module could take the name of somebody else's tables. That the older one keeps
-// it would not do: a node that began with a snapshot does not know which one that is, and all nodes
-// have to give one answer.
+// moduleName returns the name of a module as SQL writes it without quotes: _ for /, and __ for -. A
+// / that follows one of these two becomes $, so that no two modules get the same name. Otherwise
+// whoever deploys a module could take the name of somebody else's tables. Letting the older module
+// keep the name would not work: a node that began with a snapshot does not know which is older, and
+// all nodes have to give the same answer.
 func moduleName(module string) string {
 	var b strings.Builder
 	separated := false

@@ -4,8 +4,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// An accounting date is a text of one form, 2026-01-31, so that byte order is calendar order. What
-// it is compared with is checked and brought into that form.
+// An accounting date is a text of one form, 2026-01-31, so that byte order is calendar order. A
+// value that is compared with a date is checked and brought into that form.
 
 // kindDate is the kind of an accounting date.
 var kindDate = kind{class: classText, date: true}
@@ -22,8 +22,8 @@ func parseDate(s string) (journal.Date, bool) {
 	return day, ok && day.Valid()
 }
 
-// narrowDate bounds the accounting date. Both bounds are inclusive: the executor drops what < and >
-// leave over.
+// narrowDate bounds the accounting date of a scan. Both bounds are inclusive, also for < and >; the
+// executor drops the rows that are equal.
 func (s *scan) narrowDate(op byte, text string) {
 	text = text[:min(len(text), dateBytes)]
 	if _, err := journal.ParseDate(text); err != nil {

@@ -10,13 +10,13 @@ import (
 )
 
 // Some callers name the kinds of their arguments only once they know what a statement takes: the
-// drivers of PostgreSQL ask before they send a value. What a parameter takes is read from what it
-// meets: a column that it is compared with, an operator, an argument of a function. A parameter
-// that meets nothing takes a text.
+// drivers of PostgreSQL ask before they send a value. The kind of a parameter is inferred from its
+// context: a column that it is compared with, an operator, an argument of a function. A parameter
+// without such a context takes a text.
 
 // Describe returns what a statement takes and returns without running it: the kind of every
-// argument by position, and the columns. Kinds that are known already are given, Null for those
-// that are not. The tables of contracts are looked up as they are now.
+// argument by position, and the columns. given has the kinds that the caller already knows, and
+// Null for the others. The tables of contracts are looked up as they are now.
 func (e *Engine) Describe(
 	ctx context.Context, text string, given []juno.ValueKind,
 ) (args []juno.ValueKind, columns []juno.Column, err error) {
@@ -25,8 +25,8 @@ func (e *Engine) Describe(
 	})
 }
 
-// Describe is Engine.Describe without an engine. It knows the tables of contracts that it is told,
-// and assumes the newest rules version.
+// Describe is Engine.Describe without an engine. It knows only the given tables of contracts, and
+// assumes the newest rules version.
 func Describe(
 	text string, given []juno.ValueKind, contracts []juno.TableInfo,
 ) (args []juno.ValueKind, columns []juno.Column, err error) {

@@ -8,14 +8,14 @@ import (
 	"sync/atomic"
 )
 
-// Disk is where a statement puts what it sorts and groups once that is larger than its memory. Its
+// Disk is where a statement puts the rows that it sorts and groups once they exceed its memory. Its
 // methods may be called from many goroutines at once.
 type Disk interface {
 	// Create returns an empty file that no other user can read. Nothing is left of it once it is
 	// closed, or the process has ended in any way.
 	Create() (DiskFile, error)
-	// FreeBytes returns how much statements may still write. What others need to be free on the
-	// same disk is not part of it.
+	// FreeBytes returns how much statements may still write. It excludes the space that other users
+	// of the same disk need to stay free.
 	FreeBytes() (int64, error)
 }
 
@@ -30,16 +30,17 @@ type DiskFile interface {
 }
 
 const (
-	// diskBytesMaxDefault is what temporary files take together. A transfer that is grouped takes
-	// 20 to 50 bytes, so a statement, which gets a half, can group 150 million.
+	// diskBytesMaxDefault is the default limit for all temporary files together. A transfer that is
+	// grouped takes 20 to 50 bytes, so a statement, which gets a half, can group 150 million.
 	diskBytesMaxDefault = 16 << 30
-	// diskShare is the part of it that one statement may take, so that it leaves some to others.
+	// diskShare divides that limit: one statement may take one share, so that it leaves some to
+	// others.
 	diskShare = 2
 	// diskLookBytes is how much is written until the disk is asked again for its free space.
 	diskLookBytes = 16 << 20
 )
 
-// diskUse is what all statements of an engine have in temporary files.
+// diskUse counts the bytes that all statements of an engine have in temporary files.
 type diskUse struct {
 	Disk     // nil: everything stays in memory
 	bytesMax int64
@@ -47,10 +48,10 @@ type diskUse struct {
 
 	mu    sync.Mutex // guards what follows
 	bytes int64
-	room  int64 // may be taken before the disk is asked again
+	room  int64 // bytes that may be taken before the disk is asked again
 }
 
-// take takes n bytes for a statement that has had bytes so far.
+// take reserves n bytes for a statement that already has had bytes.
 func (d *diskUse) take(n, had int64) error {
 	if most := d.bytesMax / diskShare; had+n > most {
 		return refuseAs(stateResources,
@@ -90,8 +91,8 @@ func (d *diskUse) release(n int64) {
 	d.mu.Unlock()
 }
 
-// refuseDisk is the error of a statement whose temporary file failed. Where the file is does not
-// concern whoever asks.
+// refuseDisk returns the error of a statement whose temporary file failed. It leaves out the file's
+// path, which is no business of the client.
 func refuseDisk(err error) error {
 	var path *fs.PathError
 	if errors.As(err, &path) {

@@ -2,6 +2,7 @@
 // with exact arithmetic.
 //
 // The tables read a [Source]. SQLite (modernc.org/sqlite/lib) serves as a library of functions.
+// Read engine.go first, then table.go, which shows how a table is defined.
 //
 // # Dialects
 //
@@ -13,8 +14,14 @@
 // # How a statement is executed
 //
 // A statement is parsed and resolved by the packages of internal/sql (plan.go), and bound to one
-// log index (run.go). Package db/internal/execute runs it, and calls back for scans (scan*.go),
-// which return columns one by one (table*.go), and for native functions (natives.go).
+// log index, its head (run.go). Package db/internal/execute runs it, and calls back for scans
+// (scan*.go), which return columns one by one (table*.go), and for native functions (natives.go).
+// The conditions that a scan can use are pushed down to it as bounds.
+//
+// A log entry is held if the node still has it; a ledger that begins with a snapshot lacks the
+// earlier ones. A limited reader is a client with a scope, which sees only some accounts
+// (access.go). In the files pending*.go, "pending" means the uncommitted writes of a SQL
+// transaction; in tables_pending.go it means journal entries that reserve money.
 //
 // # Time
 //
@@ -37,17 +44,17 @@
 // # Parameters
 //
 // A statement has parameters of one style, ? or ?1 and $1 or :name, @name and $name, wherever an
-// expression may stand, after AS OF too. Each wants an argument ([juno.Arg]) and each argument a
-// parameter; the error names the one that is missing or left over. A value never becomes a part of
-// the text, of a plan or of a message, but for the first bytes of one that is no amount or no time.
+// expression may stand, after AS OF too. Each parameter needs an argument ([juno.Arg]) and each
+// argument a parameter; the error names the one that is missing or left over. A value never becomes
+// a part of the text, of a plan or of a message, except for the first bytes of a value that is not
+// a valid amount or time.
 //
-// An argument has a kind and keeps it. A plan is made for a text and the kinds of its arguments, as
-// it depends on the kinds of columns, and kept for both; values are bound per execution. As a
-// literal would be, a text or an integer that meets an amount is read as one, and one that meets a
-// time as a time. Beyond that a text stays a text: AS OF and LIMIT take an integer and nothing that
-// looks like one. Behind AS OF a time needs no TIMESTAMP: its kind says what it is. An amount is
-// bound as its canonical text, which is what amounts are here, a time as its own, and only a Float
-// is floating point.
+// An argument has a kind and keeps it. A plan is made, and cached, for a text and the kinds of its
+// arguments; values are bound per execution. Like a literal, a text or an integer that meets an
+// amount is read as an amount, and one that meets a time as a time. Otherwise a text stays a text:
+// AS OF and LIMIT take an integer, and no text that looks like one. After AS OF, an argument of the
+// kind time needs no TIMESTAMP. An amount or a time is bound as its canonical text, which is how
+// the engine represents both. Only a Float is floating point.
 //
 // # Kinds
 //
@@ -71,20 +78,20 @@
 //   - Finally, a floating-point number in a column of the answer that cannot hold one ends the
 //     statement with an error.
 //
-// # Answers that are none
+// # Meaningless results
 //
 // SQLite shows a column beside an aggregate although it differs within the group, and adds up
-// amounts in any currencies. The resolver refuses the first, and gives sums and additions the
-// currency of the amounts, so that they refuse the second. A statement of an account whose
+// amounts in different currencies. The resolver refuses the first. It passes the currency of the
+// amounts to sums and additions, so that they refuse the second. An account statement whose
 // movements do not lead from its opening to its closing balance is an error, too
 // (tables_reports.go).
 //
 // # Writing
 //
-// INSERT and CALL are no queries, and the engine refuses them. [ParseWrite] makes commands of them,
-// which somebody has to sign and submit ([juno.Write]). It is a function of the text and the
-// arguments. The rows of an INSERT … SELECT, and values that have to be computed, are a query that
-// the caller runs first, so they are read at one index.
+// INSERT and CALL are not queries, and the engine refuses them. [ParseWrite] turns them into
+// commands, which the caller has to sign and submit ([juno.Write]). Its result depends only on the
+// text and the arguments. The rows of an INSERT … SELECT, and values that have to be computed, are
+// a query that the caller runs first, so they are read at one index.
 //
 // # Safety
 //
@@ -95,12 +102,13 @@
 //
 // # Memory and disk
 //
-// What a statement keeps, in SQLite and in Go, counts against its own limit, its client's and that
-// of the process (package budget): while it is planned (meter.go) and while it runs (budget.go).
-// The statements of one client take turns on that client's share of the cores (lane.go).
+// The memory that a statement keeps, in SQLite and in Go, counts against three limits: the
+// statement's, its client's and the process's (package budget). It counts while the statement is
+// planned (meter.go) and while it runs (budget.go). The statements of one client take turns on that
+// client's share of the cores (lane.go).
 //
 // An operator that has a quarter of the statement's memory spills to temporary files on the [Disk]
-// of the engine, within quotas (temporary.go). Without a Disk, and where it has no room, the rows
+// of the engine, within quotas (temporary.go). Without a Disk, or if it has no free space, the rows
 // take the rest of the memory, and a statement that needs more is refused.
 //
 // # What it does not do

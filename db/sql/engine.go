@@ -22,10 +22,11 @@ import (
 // Options are the limits of an engine. Zero fields take the default.
 type Options struct {
 	// RunningMax is how many statements compute a row at once; more share those slots in time
-	// slices. An answer that is open keeps nobody waiting. Default: two per core.
+	// slices. An answer that is merely open holds no slot. Default: two per core.
 	RunningMax int
-	// OpenMax is how many answers are open at once; more are refused with juno.ErrBusy. They cannot
-	// wait: their callers may be those who have the others open. Default: 1024.
+	// OpenMax is how many answers may be open at once; more are refused with juno.ErrBusy. They
+	// cannot wait, because their callers may be the ones that hold the other answers open. Default:
+	// 1024.
 	OpenMax int
 	// RowsMax ends a statement that returns more rows with an error. Default: 10 million.
 	RowsMax int
@@ -34,17 +35,19 @@ type Options struct {
 	// MemoryBytesMax caps the memory of all statements and engines of the process, in SQLite and in
 	// Go; the first engine decides. Default: 256 MiB.
 	MemoryBytesMax int64
-	// Disk is where the temporary files of statements go that sort or group more than fits into a
-	// part of their memory. Default: everything stays in memory, and what needs more is refused.
+	// Disk takes the temporary files of statements that sort or group more than fits into a part of
+	// their memory. Default: everything stays in memory, and a statement that needs more is
+	// refused.
 	Disk Disk
-	// DiskBytesMax caps what statements have there together. Default: 16 GiB.
+	// DiskBytesMax caps the temporary files of all statements together. Default: 16 GiB.
 	DiskBytesMax int64
-	// Now is the clock of now(), unless the caller sends its time, and the one that AS OF TIMESTAMP
-	// holds against the future. Default: the machine's.
+	// Now is the clock of now(), unless the caller sends its own time. AS OF TIMESTAMP also uses it
+	// to recognize a time in the future. Default: the machine's clock.
 	Now func() juno.Millis
-	// Settle waits until no entry with a time at or before t can come any more, and those that came
-	// are at or before Source.Head. Its error says why that cannot be waited for. It is asked only
-	// for times at or after that of the head. Default: the source does not grow.
+	// Settle waits until no further entry with a time at or before t can be committed, and
+	// Source.Head includes all that were. It returns an error if it cannot wait for that. It is
+	// called only for times at or after the time of the head. The default returns at once, which
+	// suits a source that does not grow.
 	Settle func(ctx context.Context, t juno.Millis) error
 }
 
@@ -52,11 +55,11 @@ const (
 	openMaxDefault = 1024
 	rowsMaxDefault = 10_000_000
 	timeoutDefault = time.Minute
-	// plansMax is how many plans an engine keeps for repetition, and planBytesMax
-	// how much memory one that is kept may take.
+	// plansMax is how many plans an engine caches, and planBytesMax is the most memory that a
+	// cached plan may take.
 	plansMax     = 256
 	planBytesMax = 64 << 10
-	// statementShare is the part of the memory that one statement may take, so that it leaves some
+	// statementShare divides the memory: one statement may take one share, so that it leaves some
 	// to others.
 	statementShare = 2
 )
@@ -100,8 +103,8 @@ type Engine struct {
 	source  Source
 	options Options
 	disk    *diskUse
-	late    error         // of a statement whose time is over
-	slots   *budget.Slots // one for each row that may be computed
+	late    error         // the error of a statement that has timed out
+	slots   *budget.Slots // one for each statement that may compute at a time
 	quick   *budget.Slots // one for each statement that may be tried beside them, see quick.go
 
 	besideWrites *budget.Slots // see turn.nextLane
@@ -213,7 +216,8 @@ func (e *Engine) schedule(ctx context.Context, q *request) (rows juno.Rows, err 
 	return e.start(ctx, q, t)
 }
 
-// start plans a statement and runs it to its first row, in a lane that the caller has entered.
+// start plans a statement and runs it to its first row. The caller has already entered the lane of
+// the turn in.
 func (e *Engine) start(ctx context.Context, q *request, in *turn) (_ query.Partial, err error) {
 	defer in.release()
 	if q.Report != nil {
@@ -238,7 +242,7 @@ func (e *Engine) start(ctx context.Context, q *request, in *turn) (_ query.Parti
 	return a, nil
 }
 
-// planKey is what a plan is found again by: the values of arguments do not count.
+// planKey is the key of the plan cache. The values of arguments are not part of it.
 type planKey struct {
 	text, shape string
 	pending     bool
@@ -259,7 +263,7 @@ func (e *Engine) plan(ctx context.Context, text string, shape []resolve.Argument
 	return e.planWith(ctx, text, shape, b)
 }
 
-// planWith is plan for a basis.
+// planWith returns the plan of a statement for a basis, from the cache if possible.
 func (e *Engine) planWith(
 	ctx context.Context, text string, shape []resolve.Argument, b basis,
 ) (p *plan, err error) {
@@ -310,7 +314,8 @@ func (e *Engine) planWith(
 	return p, nil
 }
 
-// failure is what a panic of the engine is turned into: the statement fails, the process lives.
+// failure turns a panic of the engine into an error, so that the statement fails and the process
+// lives.
 func failure(panicked any) error {
 	return &juno.QueryError{
 		Message: fmt.Sprintf("the SQL engine failed on this statement: %v", panicked),

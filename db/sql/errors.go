@@ -25,14 +25,15 @@ var (
 		types.TextBytesMax>>20)
 )
 
-// refuseAs returns an error with a SQLSTATE, and without a place in the text.
+// refuseAs returns an error with a SQLSTATE, and without a position in the statement's text.
 func refuseAs(code, hint, format string, args ...any) error {
 	err := types.Errorf(code, format, args...)
 	err.Hint = hint
 	return err
 }
 
-// named makes the error of a function one of the statement, with the function's name in front.
+// named turns the error of a function into an error of the statement, with the function's name in
+// front.
 func named(name string, err error) error {
 	if _, ok := errors.AsType[*juno.QueryError](err); ok || isContextError(err) ||
 		errors.Is(err, juno.ErrBusy) || errors.Is(err, juno.ErrMissing) {

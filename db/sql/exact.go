@@ -77,7 +77,8 @@ func appendDecimal(b []byte, mantissa int64, scale int) []byte {
 	b = strconv.AppendUint(b, whole, 10)
 	b = append(b, '.')
 	start := len(b)
-	// The one put in front keeps the leading zeros of the places.
+	// Adding unit puts a 1 in front, which keeps the leading zeros of the places; it is then
+	// removed.
 	b = strconv.AppendUint(b, unit+places, 10)
 	return append(b[:start], b[start+1:]...)
 }

@@ -15,6 +15,6 @@ func Functions() []string {
 	return names
 }
 
-// FunctionUsages returns all functions, sorted by name. What stands in square brackets may be left
-// out, and … is any number more.
+// FunctionUsages returns all functions, sorted by name. In a usage, the parts in square brackets
+// may be left out, and … stands for any number of further arguments.
 func FunctionUsages() []juno.FunctionInfo { return resolve.Functions(types.Juno) }

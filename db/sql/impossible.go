@@ -46,7 +46,7 @@ const checkCostMax = 8 << 20
 
 var errCheckCost = errors.New("the check costs too much")
 
-// checkBudget is a types.Budget that is apart from the statement's, which a check must not use up.
+// checkBudget is a types.Budget separate from the statement's, so that a check cannot use that up.
 type checkBudget struct{ left int }
 
 // Work implements types.Budget.
@@ -68,7 +68,7 @@ func (b *checkBudget) Keep(bytes int) error { return b.Work(bytes) }
 type domainChecker struct {
 	engine     *Engine
 	run        *run
-	env        types.Env // of the statement, with a checkBudget
+	env        types.Env // the statement's, but with a checkBudget
 	sentinels  []string
 	currencies *currencyList // at the statement's head; nil until it is needed
 }
@@ -126,7 +126,8 @@ func (d *domainChecker) texts(e *tree.Expr) (all []string) {
 	return all
 }
 
-// unlessEqual describes the values of a column, unless a text is one of them.
+// unlessEqual returns a description of the values that a column can have, or "" if text is one of
+// them.
 func (d *domainChecker) unlessEqual(test *tree.DomainTest, text string) string {
 	switch domain := schema.DomainOf(test.Table, test.Column); {
 	case !domain.Contains(text):
@@ -137,7 +138,8 @@ func (d *domainChecker) unlessEqual(test *tree.DomainTest, text string) string {
 	return ""
 }
 
-// unlessMatched describes the values of a column, unless a pattern matches one of them.
+// unlessMatched returns a description of the values that a column can have, or "" if the pattern
+// may match one of them.
 func (d *domainChecker) unlessMatched(test *tree.DomainTest, pattern string) string {
 	w, matches := d.matcher(test, pattern)
 	domain := schema.DomainOf(test.Table, test.Column)
@@ -161,8 +163,9 @@ func (d *domainChecker) unlessMatched(test *tree.DomainTest, pattern string) str
 	return "its values are " + domain.String()
 }
 
-// matcher returns the test of a pattern, which is true in doubt, or nil if it cannot be made. The
-// wildcards are nil for a regular expression.
+// matcher returns a function that tests a text against a pattern, or nil if the pattern cannot be
+// checked. The function reports true if matching fails. The wildcards are nil for a regular
+// expression.
 func (d *domainChecker) matcher(
 	test *tree.DomainTest, pattern string,
 ) (*wildcards, func(string) bool) {
@@ -213,15 +216,15 @@ func (d *domainChecker) compile(test *tree.DomainTest, pattern string) *wildcard
 	return w
 }
 
-// currencyList is the currencies at some entry. None is ever removed, and limited readers see all
-// of them, so statements share the list.
+// currencyList holds the currencies at some entry. No currency is ever removed, and limited readers
+// see all of them, so statements share the list.
 type currencyList struct {
 	codes []string
 	since juno.Index // the entry that created the newest one
 }
 
-// unlessCurrency lists the ledger's currencies, unless one of them is wanted. It reads them only if
-// no earlier statement has seen such a currency.
+// unlessCurrency returns a list of the ledger's currencies, or "" if wanted accepts one of them. It
+// reads them only if no earlier statement has seen an accepted one.
 func (d *domainChecker) unlessCurrency(test *tree.DomainTest, wanted func(string) bool) string {
 	if test.Table == "currencies" { // the query asks whether the currency exists
 		return ""
@@ -261,7 +264,8 @@ func (d *domainChecker) readCurrencies() *currencyList {
 	return &list
 }
 
-// hasSeveralCurrencies does not count the default currency, which every ledger has.
+// hasSeveralCurrencies reports whether more than one currency has been created. It does not count
+// the default currency, which every ledger has.
 func (r *run) hasSeveralCurrencies() bool {
 	created := 0
 	err := r.eachCurrency(func(row *CurrencyRow) {

@@ -9,9 +9,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Times are shown as juno.Millis prints them, 2026-03-31T23:59:59.000Z: of equal length, so that
-// their byte order is their order in time. What a user compares them with is brought into the same
-// form first.
+// Times are shown as juno.Millis prints them, 2026-03-31T23:59:59.000Z. All have the same length,
+// so that their byte order is their order in time. A value that is compared with a time is brought
+// into the same form first.
 
 // instantLayouts are the spellings that are understood. Go reads a fraction of a second after the
 // seconds by itself.
@@ -19,10 +19,10 @@ var instantLayouts = []string{
 	"2006-01-02", "2006-01-02T15:04", "2006-01-02T15:04:05",
 }
 
-// zoneLayouts may follow a time of day. Without one it is UTC.
+// zoneLayouts lists the zones that may follow a time of day. Without a zone the time is in UTC.
 var zoneLayouts = []string{"", "Z07:00", "Z0700", "Z07", " UTC"}
 
-// instantHint is said of what is not a time.
+// instantHint is the hint for a text that is not a time.
 const instantHint = "write '2026-03-31' or '2026-03-31 23:59:59'"
 
 // millisMax is the last moment of the year 9999.
@@ -31,8 +31,8 @@ const millisMax = 253402300799999
 // yearMax is the last year that has four digits.
 const yearMax = 9999
 
-// instant is a time as somebody wrote it. Those of entries are whole milliseconds; one that is
-// finer lies between two of them.
+// instant is a time as a user wrote it. The times of entries are whole milliseconds; finer is set
+// if this time lies between two milliseconds.
 type instant struct {
 	at    juno.Millis // rounded down
 	finer bool
@@ -41,7 +41,7 @@ type instant struct {
 // millisBytes is the length of a time without microseconds.
 const millisBytes = len("2026-03-31T23:59:59.000Z")
 
-// isStored reports whether a text is the time as a value of type timestamptz.
+// isStored reports whether text is the canonical form of t as a value of type timestamptz.
 func (t instant) isStored(text string) bool {
 	return text[:min(len(text), millisBytes)] == t.at.String() &&
 		t.finer == (len(text) > millisBytes)

@@ -22,7 +22,8 @@ func (c class) String() string {
 type kind struct {
 	class class
 	date  bool // a text is an accounting date
-	// as is what an integer stands for: Boolean or LogIndex; Null: it is a number.
+	// as says what an integer stands for: juno.Boolean or juno.LogIndex, or juno.Null for a plain
+	// number.
 	as juno.ValueKind
 }
 
@@ -33,7 +34,7 @@ var (
 	kindText    = kind{class: classText}
 	kindExact   = kind{class: classExact}
 	kindInstant = kind{class: classInstant}
-	// kindMoment is what an argument is that names a moment: a log index or a time.
+	// kindMoment is the kind of an argument that names a moment: a log index or a time.
 	kindMoment = kind{class: classAny}
 )
 

@@ -15,7 +15,8 @@ type lane struct {
 	engine *budget.Slots
 }
 
-// lanes returns where the statements of a client run, and where they are tried (quick.go).
+// lanes returns the lane in which the statements of a client run, and the lane in which they are
+// tried when that is full (quick.go).
 func (e *Engine) lanes(c *budget.Client) (running, quick lane) {
 	running.engine, quick.engine = e.slots, e.quick
 	if c != nil {
@@ -30,7 +31,8 @@ func (l lane) first() *budget.Slots { return cmp.Or(l.client, l.engine) }
 // tryEnter enters the lane if that needs no waiting.
 func (l lane) tryEnter() bool { return l.first().TryAcquire() && l.tryRest() }
 
-// tryRest is tryEnter for who has the first slot; it gives that back if it fails.
+// tryRest is tryEnter for a caller that already has the first slot. It releases that slot if it
+// fails.
 func (l lane) tryRest() bool {
 	if l.client == nil || l.engine.TryAcquire() {
 		return true
@@ -39,7 +41,7 @@ func (l lane) tryRest() bool {
 	return false
 }
 
-// enter waits for the statements that are due earlier.
+// enter takes the lane's slots, after the statements that are due earlier.
 func (l lane) enter(ctx context.Context, due time.Time) error {
 	if err := l.first().Acquire(ctx, due); err != nil {
 		return err
@@ -47,7 +49,7 @@ func (l lane) enter(ctx context.Context, due time.Time) error {
 	return l.enterRest(ctx, due)
 }
 
-// enterRest is enter for who has the first slot.
+// enterRest is enter for a caller that already has the first slot.
 func (l lane) enterRest(ctx context.Context, due time.Time) error {
 	if l.client == nil {
 		return nil

@@ -13,8 +13,8 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// This file is the only place that knows how Go talks to the translated C of SQLite: its memory
-// is not Go's, its pointers are uintptr, its callbacks are words that hold a func.
+// This file is the only place that knows how Go talks to SQLite, whose C is translated to Go: its
+// memory is not Go's, its pointers are uintptr, and its callbacks are words that hold a func.
 
 // funcWord returns the word by which SQLite calls f, which must be a func declared at top level.
 // A func value is one pointer, and an interface keeps such a value in its second word.
@@ -80,7 +80,8 @@ func (c *conn) close() {
 	c.tls.Close()
 }
 
-// abandon forgets a connection. After a panic its memory stays where it is.
+// abandon unregisters a connection without calling SQLite. After a panic that is all that is safe,
+// so its memory is not freed.
 func (c *conn) abandon() {
 	connections.Delete(c.tls)
 	heap.Close(c.tls)
@@ -119,7 +120,8 @@ func (c *conn) query(text string, args []types.Value) (liteRows, error) {
 	c.idle[text] = 0
 	if s.handle == 0 {
 		s.handle, rc = c.create(text, func(text, out uintptr) int32 {
-			// Otherwise idle statements would fill the memory that SQLite has for short values.
+			// Without the flag PERSISTENT, idle statements would fill the memory that SQLite has
+			// for short values.
 			return lite.Xsqlite3_prepare_v3(c.tls, c.db, text, -1, lite.SQLITE_PREPARE_PERSISTENT,
 				out, 0)
 		})
@@ -144,7 +146,8 @@ func (s *liteRows) bind(n int32, v *types.Value) int32 {
 	case types.Float:
 		return lite.Xsqlite3_bind_double(tls, s.handle, n, v.Float)
 	}
-	// SQLite's code must not calculate with addresses of Go's. Its stack never shrinks.
+	// The text is copied, because SQLite's code must not calculate with addresses of Go's memory. A
+	// long text goes to the heap, because the stack of tls never shrinks.
 	var p uintptr
 	if size := len(v.Text) + 1; size < smallBytes {
 		p = tls.Alloc(size)

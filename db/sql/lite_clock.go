@@ -10,8 +10,8 @@ import (
 	lite "modernc.org/sqlite/lib"
 )
 
-// connections leads from the thread of a connection, *libc.TLS, to its *conn: the callbacks of the
-// clock get nothing else that would tell.
+// connections maps the thread of a connection, a *libc.TLS, to its *conn. The callbacks of the
+// clock get nothing else by which to find the statement.
 var connections sync.Map
 
 // clockVFS returns the name of a VFS that has no files, and the clock of the statement.

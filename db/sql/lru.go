@@ -2,7 +2,7 @@ package sql
 
 import "container/list"
 
-// lru keeps the most recently used values of a limited number.
+// lru is a cache that keeps a limited number of the most recently used values.
 type lru[K comparable, V any] struct {
 	max   int
 	byKey map[K]*list.Element
@@ -27,7 +27,7 @@ func (l *lru[K, V]) get(key K) (v V, ok bool) {
 	return e.Value.(*lruEntry[K, V]).value, true
 }
 
-// put adds a value and returns the one that had to make room.
+// put adds a value, and returns the value that it evicted, if any.
 func (l *lru[K, V]) put(key K, v V) (old V, evicted bool) {
 	if e, ok := l.byKey[key]; ok {
 		l.order.Remove(e)

@@ -15,13 +15,14 @@ import (
 	"juno/internal/sql/types"
 )
 
-// LIKE, ILIKE, GLOB and REGEXP. The time of each grows with the pattern times the text, so each
-// counts its steps against the statement's budget.
+// This file implements LIKE, ILIKE, GLOB and REGEXP. The time of each grows with the pattern times
+// the text, so each counts its steps against the statement's budget.
 
-// patterns are what a call site compiled last: a statement mostly has one pattern for all rows.
+// patterns holds the pattern that a call site compiled last. A statement mostly has one pattern for
+// all rows.
 type patterns struct {
 	expression *regexp.Regexp
-	// instructions is what a rune of a text costs at most.
+	// instructions is the most steps that one rune of a text costs.
 	instructions int
 	// literal is an ASCII text that every match has in upper or lower case; it may be empty.
 	literal   string
@@ -30,7 +31,7 @@ type patterns struct {
 	held int
 }
 
-// hold makes the pattern count as some bytes.
+// hold sets the memory that is counted for the pattern.
 func (c *caller) hold(bytes int) error {
 	bytes, c.patterns.held = bytes-c.patterns.held, bytes
 	return c.env.Keep(bytes)
@@ -58,7 +59,7 @@ func regexpFunc(c *caller, a arguments, o *result) error {
 	}
 	text := a.text(1)
 	if int64(len(text))*int64(p.instructions) <= stepsPerLook {
-		o.bool(p.matches(text)) // which is faster, and no longer than a look away
+		o.bool(p.matches(text)) // faster, and short enough to need no check for cancellation
 		return nil
 	}
 	r := &watchedText{env: c.env, text: text, cost: p.instructions}
@@ -107,8 +108,8 @@ func (p *patterns) compile(pattern string) error {
 	return err
 }
 
-// matches is faster than the expression for a text that lacks its literal: Go's search has no quick
-// way to the beginning of a match that ignores case.
+// matches reports whether the expression matches a text. It first searches for the literal, because
+// Go's regexp has no quick way to find the beginning of a match that ignores case.
 func (p *patterns) matches(text string) bool {
 	return (p.literal == "" || vector.MayContain(text, p.literal)) && p.expression.MatchString(text)
 }
@@ -143,11 +144,11 @@ func instructions(re *syntax.Regexp) int {
 	return n
 }
 
-// watchedText gives the runes of a text until the statement must end.
+// watchedText yields the runes of a text until the statement must end.
 type watchedText struct {
 	env  *types.Env
 	text string
-	cost int // steps of a rune
+	cost int // the steps that each rune counts as
 	err  error
 }
 
@@ -212,8 +213,8 @@ func (e *wildcard) matches(r rune) bool {
 	return in != e.invert
 }
 
-// likeFunc is LIKE, or without want NOT LIKE: % is any text, _ any character. Of the first two
-// arguments, that at patternAt is the pattern; a third is the escape character.
+// likeFunc returns LIKE, or NOT LIKE if want is false: % is any text, _ any character. patternAt
+// says which of the first two arguments is the pattern; a third argument is the escape character.
 func likeFunc(f folding, patternAt int, want bool) scalarFunc {
 	return func(c *caller, a arguments, o *result) error {
 		escape := rune(0)
@@ -309,7 +310,8 @@ func (w *wildcards) compile() error {
 	return nil
 }
 
-// runeSet reads a set of GLOB after its opening bracket. One without end matches nothing.
+// runeSet reads a set of GLOB after its opening bracket. A set without a closing bracket matches
+// nothing.
 func runeSet(text string) (wildcard, string) {
 	e := wildcard{set: []runeRange{}}
 	if rest, found := strings.CutPrefix(text, "^"); found {
@@ -331,8 +333,9 @@ func runeSet(text string) (wildcard, string) {
 	return wildcard{set: []runeRange{}}, ""
 }
 
-// match goes back to the last element that takes any number of runes when it fails, and lets that
-// take one more: earlier ones need not take more than they did.
+// match reports whether the pattern matches a text. After a mismatch it backtracks to the last
+// element that takes any number of runes, and lets that take one more. Earlier such elements never
+// need to take more than they did.
 func (w *wildcards) match(env *types.Env, text string) (bool, error) {
 	i, at := 0, 0        // next element, next byte of the text
 	retry, from := -1, 0 // the element after the last many, and where its text began

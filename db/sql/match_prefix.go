@@ -13,7 +13,7 @@ import (
 
 // matcher describes a function that matches a text against a pattern.
 type matcher struct {
-	textAt int // 0 or 1; the pattern is the other one, and an escape character follows both
+	textAt int // which argument is the text, 0 or 1; the other is the pattern
 	prefix *types.Signature
 	// folding and escape say how it reads a pattern with wildcards.
 	folding folding
@@ -54,8 +54,9 @@ var (
 // prefixBytesMax is how much of a pattern narrows a scan.
 const prefixBytesMax = 512
 
-// prefixFunction returns a function from a pattern, and maybe an escape character, to an encoded
-// keyPrefix. Its arguments are checked by the condition that it stands beside.
+// prefixFunction returns a SQL function that maps a pattern, and an optional escape character, to
+// an encoded keyPrefix. It does not check its arguments, because the condition that it accompanies
+// does.
 func prefixFunction(of func(pattern string, rest []types.Value) keyPrefix) *types.Signature {
 	return &types.Signature{
 		Name: "prefix", Result: types.Text, Flags: types.TakesNull,
@@ -70,7 +71,8 @@ func prefixFunction(of func(pattern string, rest []types.Value) keyPrefix) *type
 }
 
 var literalPrefix = prefixFunction(func(text string, _ []types.Value) keyPrefix {
-	if end := strings.IndexRune(text, utf8.RuneError); end >= 0 { // or any invalid byte
+	// RuneError also stands for any invalid byte.
+	if end := strings.IndexRune(text, utf8.RuneError); end >= 0 {
 		text = text[:end]
 	}
 	return keyPrefix{foldCase, text}

@@ -6,13 +6,13 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// meter counts the memory of planning one statement, and ends that when the memory is refused or
-// the context ends. It implements resolve.Meter.
+// meter counts the memory of planning one statement, and ends the planning when memory is refused
+// or the context ends. It implements resolve.Meter.
 type meter struct {
 	ctx     context.Context
 	account budget.Account
-	unpaid  int // bytes
-	steps   int // since the last look at ctx
+	unpaid  int // bytes spent and not taken from account yet
+	steps   int // steps since the last check of ctx
 }
 
 func newMeter(ctx context.Context) *meter {

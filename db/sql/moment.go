@@ -7,24 +7,25 @@ import (
 	"juno/internal/query"
 )
 
-// A time names a state only if no entry of that time can come any more. An entry gets its time
-// before it is final, so what is stamped before t can appear after t. The entry that ends a moment
-// is the first one with a later time; where there is none yet, Options.Settle waits for it or says
-// that it cannot.
+// A time names a state only if no further entry with that time can be committed. The time is then
+// settled. An entry gets its time before it is final, so an entry stamped before t can appear after
+// t. The first entry with a later time settles t; if there is none yet, Options.Settle waits for it
+// or says that it cannot.
 
-// aheadMax is how far a time may be ahead of this machine's clock, because another machine's clock
-// named it, to be waited for.
+// aheadMax is how far a time may be ahead of this machine's clock and still be waited for. It
+// allows for a time that comes from another machine's clock.
 const aheadMax juno.Millis = 1000
 
-// settleAll settles the latest moment of a statement before it runs, and brings the head up to it.
-// Where the caller has pinned the head, all nodes must choose the same one: the pinned, or the last
-// entry of the moment.
+// settleAll settles t, the latest time that a statement names, before it runs, and moves the head
+// up to it. If the caller has pinned the head, all nodes must choose the same head: the pinned one,
+// or the last entry at or before t if that is later.
 func (r *run) settleAll(ctx context.Context, t juno.Millis) error {
 	r.ctx = ctx
 	if t == 0 || t < r.head.Time {
 		return nil
 	}
-	if err := r.settle(t); err != nil || r.pending { // whose writes follow this head
+	// A transaction keeps its head, because its writes follow that entry.
+	if err := r.settle(t); err != nil || r.pending {
 		return err
 	}
 	if !r.pinned {
@@ -39,7 +40,7 @@ func (r *run) settleAll(ctx context.Context, t juno.Millis) error {
 	return err
 }
 
-// settle returns nil if a moment can get no entries any more.
+// settle waits until t is settled, or returns why it cannot.
 func (r *run) settle(t juno.Millis) error {
 	if t < r.head.Time || t <= r.settled {
 		return nil
@@ -55,8 +56,8 @@ func (r *run) settle(t juno.Millis) error {
 	return nil
 }
 
-// indexAt returns the last entry with a time at or before t, where that can be said for good. What
-// a pinned statement takes for the present is its head, from the time of that entry until now().
+// indexAt returns the last entry with a time at or before t, once t is settled. For a pinned
+// statement, every time from the head's up to now() stands for the head.
 func (r *run) indexAt(t juno.Millis) (juno.Index, error) {
 	if r.pinned && r.head.Time <= t && t <= r.timed {
 		return r.head.Index, nil
@@ -92,7 +93,8 @@ func (r *run) begins() juno.Millis {
 	return first.Time
 }
 
-// late is the error of a moment that the statement computed, and that got entries meanwhile.
+// late returns the error for a time that the statement computed while it ran, and that includes
+// entries after its head.
 func (r *run) late(t juno.Millis) error {
 	if r.pending {
 		return refuse("ask for an earlier time, or after the transaction",

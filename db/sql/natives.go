@@ -14,7 +14,7 @@ import (
 // scalarFunc computes one value. An error ends the statement.
 type scalarFunc func(c *caller, a arguments, o *result) error
 
-// caller is a place in a statement where a native function is called.
+// caller is the state of one call site of a native function in a statement.
 type caller struct {
 	run      *run
 	env      *types.Env
@@ -25,8 +25,9 @@ type arguments []types.Value
 
 func (a arguments) text(i int) string { return native.Text(a[i]) }
 
-// scalars are the native functions in Go. Some replace those of SQLite: the time of its instr, like
-// and glob grows with the product of their arguments' lengths, and they cannot be stopped.
+// scalars holds the native functions that are written in Go. Some replace SQLite's own: the time of
+// its instr, like and glob grows with the product of their arguments' lengths, and they cannot be
+// stopped.
 var scalars = map[string]scalarFunc{
 	"index_at": indexAtFunc, "last_index": lastIndexFunc, "mask_index": maskIndexFunc,
 	"batch_end": batchEndFunc, "account_kind": accountKindFunc, "account_tags": accountTagsFunc,
@@ -137,8 +138,8 @@ func (r *run) Vector(workers int) (_ *vector.Host, release func()) {
 	}
 }
 
-// sharedNative is Native for one of several goroutines. Of the functions in Go that package vector
-// calls, only index_at and those of accounts change the run.
+// sharedNative is Native for one of several goroutines. It locks the functions that change the run:
+// SQLite's, and among the Go functions that package vector calls, index_at and account_*.
 func (r *run) sharedNative(name string) types.Scalar {
 	f := r.Native(name)
 	if scalars[name] != nil && name != "index_at" && !strings.HasPrefix(name, "account_") {

@@ -4,9 +4,9 @@ import (
 	"juno/internal/sql/parse"
 )
 
-// Parameters returns the parameters of a statement: names without their sign, each once, or for
-// those that go by position how many arguments they want. It looks at tokens only; what is wrong
-// with a statement, Query says. A text with a malformed parameter has none.
+// Parameters returns the parameters of a statement: the named ones without their sign, each once,
+// or the number of arguments that positional ones need. It looks only at tokens, and leaves it to
+// Query to report what is wrong with a statement. A text with a malformed parameter has none.
 func Parameters(text string) (names []string, positions int, err error) {
 	defer parse.Catch(&err)
 	seen := map[string]bool{}

@@ -9,10 +9,10 @@ import (
 )
 
 // A query may carry the uncommitted writes of a transaction (package query). They are read as the
-// entries after the head: the last of them is the statement's present, while the head, which AS OF
-// and all evidence go by, stays the last committed one.
+// entries after the head. The last of them is the statement's present. The head stays the last
+// committed entry, and AS OF and the tables of evidence go by it.
 
-// request is a query without the settings of its clock.
+// request is a query whose clock settings have been moved into clock.
 type request struct {
 	query.Request
 	clock query.Clock
@@ -24,13 +24,13 @@ type basis struct {
 	head      juno.Head   // the last committed entry
 	pending   bool        // source ends with the writes of a transaction
 	written   juno.Millis // the time of the uncommitted entries
-	fromLog   bool        // see query.Request
-	transit   bool        // likewise
+	fromLog   bool        // see query.Request.FromLog
+	transit   bool        // see query.Request.Transit
 	contracts func(context.Context) (*contractSet, error)
 	rules     uint8 // the rules version to plan for
 
-	uncommitted bool // source ends with uncommitted entries after head
-	overdue     bool // they end only some of the pending entries whose deadline has passed
+	uncommitted bool // source ends with uncommitted entries: writes or passed deadlines
+	overdue     bool // more deadlines have passed than those entries process
 }
 
 // prepare calls f with the view that the writes of a request follow, within the time of one
@@ -109,8 +109,8 @@ func (r *run) present() juno.Head {
 	return r.head
 }
 
-// presentOf returns the index that a table is read at without AS OF. Evidence and what a node has
-// of its own never show uncommitted writes.
+// presentOf returns the index that a table is read at without AS OF. Tables of evidence and tables
+// local to a node never show uncommitted writes.
 func (r *run) presentOf(t *tableInfo) juno.Index {
 	if t.evidence || t.local {
 		return r.head.Index
@@ -118,12 +118,13 @@ func (r *run) presentOf(t *tableInfo) juno.Index {
 	return r.present().Index
 }
 
-// isPending reports whether an index that a user wrote is that of an uncommitted entry.
+// isPending reports whether a log index that a user wrote belongs to an uncommitted entry.
 func (r *run) isPending(n int64) bool {
 	return n > int64(r.head.Index) && n <= int64(r.present().Index)
 }
 
-// holdPending keeps the view of the uncommitted entries open, and so their memory counted once.
+// holdPending keeps the view of the uncommitted entries open for the whole statement, so that their
+// memory is counted only once.
 func (r *run) holdPending() error {
 	if !r.pending {
 		return nil

@@ -50,7 +50,7 @@ func (r pendingReader) Read(block int, set columns.Set) (*columns.Batch, error) 
 	return &shown, nil
 }
 
-// pendingSieve sifts the blocks of a cursor as a pendingScan shows them.
+// pendingSieve filters the blocks of a cursor by the values that a pendingScan shows.
 type pendingSieve struct {
 	columns.Sieve
 	scan *pendingScan

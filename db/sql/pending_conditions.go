@@ -5,16 +5,17 @@ import (
 	"juno/internal/sql/types"
 )
 
-// lastIndex returns the index of the last committed entry.
+// lastIndex is the SQL function that returns the index of the last committed entry.
 var lastIndex = &types.Signature{
 	Name: "last_index", Native: "last_index", Result: types.Int8, Flags: types.ReadsLedger,
 }
 
-// ownRows makes log_index IS NULL find the rows of the transaction. Where an outer join can make
-// the column NULL, the test asks for unmatched rows and keeps that meaning. So do tests of columns
-// such as reversed_by.
+// ownRows rewrites log_index IS NULL so that it finds the rows of the transaction, whose log index
+// results show as NULL (pending_output.go). If an outer join can make the column NULL, the test
+// asks for unmatched rows and keeps that meaning. Tests of columns such as reversed_by keep their
+// meaning too.
 type ownRows struct {
-	nullable map[*tree.Source]bool // an outer join adds rows of NULL to the source
+	nullable map[*tree.Source]bool // whether an outer join adds rows of NULL to the source
 	returns  map[output]bool       // the results of returnsRowIndex
 }
 
@@ -27,7 +28,8 @@ func (o *ownRows) rewriteNullTests(p *treeParts) {
 		index := test.Args[0]
 		switch {
 		case !o.isRowIndex(index):
-		case index.Source.Columns[index.Index].NotNull: // a range narrows the scan
+		// Compare with the head instead, since such a range can narrow the scan.
+		case index.Source.Columns[index.Index].NotNull:
 			operator := ">"
 			if test.Name == "IS NOT" {
 				operator = "<="
@@ -90,8 +92,8 @@ func isNullTest(e *tree.Expr) bool {
 const evidenceWarning = "log, commands and proofs have only committed entries, " +
 	"so a join with them does not match the rows of this transaction"
 
-// joinsEvidence reports whether a statement reads both a table that has no uncommitted rows, since
-// its rows vouch for a commit, and provisional indexes that it may look up there.
+// joinsEvidence reports whether a statement may look up provisional log indexes in a table of
+// evidence. Such a table has no uncommitted rows, since its rows vouch for a commit.
 func joinsEvidence(p *treeParts) bool {
 	var evidence, provisional bool
 	for s, used := range p.columns { // order: each by itself
@@ -108,8 +110,8 @@ func joinsEvidence(p *treeParts) bool {
 	return evidence && provisional
 }
 
-// treeParts are the tests for NULL in a statement, and the references to the columns of each
-// source.
+// treeParts lists the SELECTs and the tests for NULL in a statement, and the references to the
+// columns of each source.
 type treeParts struct {
 	selects   []*tree.Select
 	nullTests []*tree.Expr

@@ -17,7 +17,7 @@ const deadlinesShare = 8
 const warnDeadlines = "more deadlines have passed than one query can process, so the later " +
 	"pending entries are shown as pending; any write to the ledger ends them"
 
-// passDeadlines makes a basis end with the entries for the deadlines up to a time.
+// passDeadlines extends a basis by the entries that process the deadlines up to the time t.
 func (e *Engine) passDeadlines(ctx context.Context, b *basis, t juno.Millis) error {
 	return b.withView(ctx, func(v query.View[Source]) error {
 		source, all, err := v.WithDeadlines(t, int(e.options.statementBytes()/deadlinesShare))

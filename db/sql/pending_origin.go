@@ -7,13 +7,14 @@ import (
 	"juno/internal/sql/types"
 )
 
-// origin says how a value depends on log indexes that may be provisional.
+// origin says how a value depends on provisional log indexes, which are the indexes of uncommitted
+// entries.
 type origin uint8
 
 const (
-	independent origin = iota // at most through conditions, orders and counts
+	independent origin = iota // it depends on them at most through conditions, orders and counts
 	isIndex                   // it is such an index, or NULL
-	computed                  // from such indexes
+	computed                  // it is computed from such indexes
 )
 
 // output is a result column of a query.
@@ -25,10 +26,11 @@ type output struct {
 // origins traces the results of a statement back to the columns of tables.
 type origins struct {
 	contracts map[string]*tableInfo
-	// known and visited have the keys output and *tree.Expr. Both can be shared or recursive.
+	// The keys of known and visited are of the types output and *tree.Expr. Both kinds of node can
+	// be shared or recursive.
 	known   map[any]origin
 	visited map[any]bool
-	changed bool
+	changed bool // whether the current round has changed known
 }
 
 // trace finds the origins of all results of a query. A recursive WITH passes values from one column
@@ -44,11 +46,11 @@ func (o *origins) trace(q *tree.Query, m *meter) error {
 			return err
 		}
 	}
-	const nodeBytes = 512 // in the maps, and as a masked copy
+	const nodeBytes = 512 // a node in the maps, and its masked copy
 	return m.Spend(nodeBytes * len(o.known))
 }
 
-// once calls find once in each round of trace.
+// once returns the origin of a node. It calls find only once for each node in each round of trace.
 func (o *origins) once(key any, find func() origin) origin {
 	if !o.visited[key] {
 		o.visited[key] = true
@@ -137,7 +139,7 @@ func isExtreme(e *tree.Expr) bool {
 	return e.Aggregate != nil && (e.Func.Name == "min" || e.Func.Name == "max")
 }
 
-// passesValue reports whether the value of the i-th operand can show in that of an expression.
+// passesValue reports whether the value of the i-th operand can show in the value of an expression.
 // Other operands only select or count, as the index does in balance(account, log_index).
 func passesValue(e *tree.Expr, i int) bool {
 	isElse := i == len(e.Args)-1

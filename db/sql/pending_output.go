@@ -8,10 +8,10 @@ import (
 	"juno/internal/sql/types"
 )
 
-// The next writer takes the provisional index of an uncommitted entry, so a result shows NULL for
-// it, and for values computed from it. The statement itself keeps computing with the indexes: an
-// outer SELECT masks them. A computed value cannot be recognized there, so the query that computes
-// it gets an additional column with its masked copy.
+// The log index of an uncommitted entry is provisional, because the next writer takes it. So a
+// result shows NULL for such an index, and for values computed from it. The statement itself keeps
+// computing with the indexes: an outer SELECT masks them. A computed value cannot be recognized
+// there, so the query that computes it gets an additional column with its masked copy.
 
 var (
 	// maskIndex returns NULL for a provisional index, and any other integer unchanged.
@@ -65,7 +65,8 @@ func maskProvisional(s *tree.Statement, contracts map[string]*tableInfo, work *m
 	return nil
 }
 
-// masked returns what a result shows of an expression in a SELECT, which may be nil.
+// masked returns the expression that a result shows in place of e. in is the SELECT that contains
+// e, or nil.
 func (m *masker) masked(e *tree.Expr, in *tree.Select) *tree.Expr {
 	switch m.ofExpr(e, in) {
 	case independent:
@@ -134,8 +135,8 @@ func collects(f *types.Signature) bool {
 	return f.Name == "array_agg" || strings.HasPrefix(f.Name, "json")
 }
 
-// unlessMasked returns the value of a group or a window, or NULL if an input of one of its rows is
-// masked. Aggregating the masked inputs would leave out that row.
+// unlessMasked returns an expression for the value of a group or a window that is NULL if an input
+// of any of its rows is masked. Aggregating the masked inputs would silently leave out that row.
 func unlessMasked(e *tree.Expr, inputs, masked []*tree.Expr) *tree.Expr {
 	differs := &tree.Expr{Op: tree.OpOr, Type: types.Bool}
 	for i, input := range inputs {
@@ -176,7 +177,8 @@ func (m *masker) maskedColumn(q *tree.Query, i int) int {
 	return at
 }
 
-// addColumn adds a result that is not set yet, and that does not count in removing duplicates.
+// addColumn adds a hidden result column to a query, and returns its position. The column has no
+// expression yet, and does not count when duplicates are removed.
 func addColumn(q *tree.Query, c tree.Column) int {
 	if q.SetOp != nil && !q.SetOp.All {
 		q.SetOp.All = true
@@ -202,10 +204,11 @@ func addColumn(q *tree.Query, c tree.Column) int {
 	return len(q.Columns) - 1
 }
 
-// fillColumn sets the result at a position to the masked copy of the i-th.
+// fillColumn sets the result column at to the masked copy of the i-th.
 func (m *masker) fillColumn(q *tree.Query, i, at int) {
 	if s := q.Select; s != nil {
-		masked := m.masked(s.Results[i], s) // which can add results
+		// this can add results, so s.Results is indexed afterwards
+		masked := m.masked(s.Results[i], s)
 		s.Results[at] = masked
 	}
 	if q.SetOp != nil {

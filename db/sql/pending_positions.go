@@ -12,7 +12,7 @@ import (
 // Uncommitted entries have provisional log indexes after the head. Tables return those, so that
 // conditions, joins and orders work as they will after the commit; pending_output.go keeps them out
 // of the result. The times and transfer ids of such entries do appear in results. They must not
-// depend on the head, because a commit repeats its queries at a later one and compares the rows.
+// depend on the head, because a commit repeats its queries at a later head and compares the rows.
 
 const (
 	indexColumn      = "log_index"
@@ -21,7 +21,8 @@ const (
 	paymentIDColumn = "payment_id"
 )
 
-// positionColumns maps the columns that derive from an entry's position to its log index.
+// positionColumns maps each column that derives from an entry's position to the column with that
+// entry's log index.
 var positionColumns = map[string]string{
 	"committed_at": indexColumn, transferIDColumn: indexColumn, paymentIDColumn: indexColumn,
 	"opened_at": "opened_index", "updated_at": "updated_index", "deployed_at": "deployed_index",
@@ -33,15 +34,16 @@ func (t *tableInfo) isProvisional(column int) bool {
 	switch ofLedger := t.timeTravel || t.pastArgs || t.name == "statement"; {
 	case column < 0 || !ofLedger || t.evidence || t.local:
 		return false
-	case t.name == "keys": // its ranges end after an entry
+	// The ranges of validity of a key are not provisional; they end after an entry.
+	case t.name == "keys":
 		return t.columns[column].name == asOfColumn
 	}
 	return t.columns[column].kind == kindIndex
 }
 
-// pendingTime returns the commit time that uncommitted entries show: just before that of their
-// transaction, so that committed_at < now() holds as it will after the commit. It can be earlier
-// than the time of the head.
+// pendingTime returns the commit time that uncommitted entries show. It is just before the time of
+// their transaction, so that committed_at < now() holds as it will after the commit. It can be
+// earlier than the time of the head.
 func (r *run) pendingTime() juno.Millis {
 	if r.clock.Transaction != 0 {
 		return r.clock.Transaction - 1
@@ -49,8 +51,9 @@ func (r *run) pendingTime() juno.Millis {
 	return cmp.Or(r.written, r.head.Time)
 }
 
-// pendingIDPrefix begins the transfer ids of uncommitted entries, which it numbers from 1. No
-// committed transfer has such an id, and the time tells transactions apart.
+// pendingIDPrefix returns the prefix of the transfer ids of uncommitted entries. The entry's
+// number, from 1, follows it. No committed transfer has such an id, and the time tells transactions
+// apart.
 func (r *run) pendingIDPrefix() string {
 	return fmt.Sprintf("uncommitted:%d:", int64(r.pendingTime()))
 }
@@ -105,8 +108,8 @@ func (r *pendingRows) column(i int, out *result) {
 	out.text(id)
 }
 
-// pendingEntry returns how far after the head the entry is from which a cell derives, or 0 if the
-// column derives from no position.
+// pendingEntry returns how far after the head the entry is from which a cell derives. The result is
+// not positive if that entry is committed, or if the column derives from no position.
 func (r *pendingRows) pendingEntry(column int) int64 {
 	name, derived := positionColumns[r.table.columns[column].name]
 	if !derived {

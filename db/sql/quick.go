@@ -12,19 +12,20 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// A few slow statements must not keep everybody from reading one account. Nothing tells beforehand
-// which statement is quick, neither its text nor who asks, so it is tried: one that finds all slots
-// taken runs in a slot of another kind, of which there is one per core, and which nothing keeps for
-// longer than quickTime. If it ends there, that is its answer. Otherwise it begins again once there
-// is room among the others: nobody has seen a row of it yet. Time slices do not replace this,
-// because a report, an audit or pg_sleep cannot be suspended.
+// A few slow statements must not keep everybody from reading one account. Neither the text of a
+// statement nor its sender tells beforehand whether it is quick, so it is tried. A statement that
+// finds all slots taken runs in a quick slot, of which there is one per core, and which no
+// statement keeps for longer than quickTime. If it ends there, that is its answer. Otherwise it
+// begins again once an ordinary slot is free, which is safe because nobody has seen a row of it
+// yet. Time slices do not replace this, because a report, an audit or pg_sleep cannot be suspended.
 
 const (
-	// quickTime is how long a statement is tried. To read an account takes less than a millisecond,
-	// but up to 200 where slow statements keep all cores busy. A slow one wastes this time once.
+	// quickTime is how long a statement is tried. Reading an account takes less than a millisecond,
+	// but up to 200 ms if slow statements keep all cores busy. A slow statement wastes this time
+	// once.
 	quickTime = 250 * time.Millisecond
-	// quickBytesMax is how long an answer may be that is kept for its reader: some hundred rows.
-	// The slot is free by then, so that any number of readers may take their time.
+	// quickBytesMax bounds the answer of a tried statement, which is buffered for its reader: some
+	// hundred rows. The slot is free by then, so any number of readers may take their time.
 	quickBytesMax = 256 << 10
 )
 
@@ -59,7 +60,8 @@ func (e *Engine) startLater(
 	return e.start(ctx, q, e.newTurn(running))
 }
 
-// acquireEither takes the slot that is free first, and returns whose it is.
+// acquireEither takes a slot of a or b, whichever is free first, and returns which of the two it
+// is.
 func acquireEither(ctx context.Context, a, b *budget.Slots) (*budget.Slots, error) {
 	budget.Waiting.Add(1)
 	defer budget.Waiting.Add(-1)
@@ -79,15 +81,15 @@ func acquireEither(ctx context.Context, a, b *budget.Slots) (*budget.Slots, erro
 	}
 }
 
-// try runs a statement to its end, which gives the quick slot back. It returns errNotQuick if that
-// takes too long, or the answer is too long.
+// try runs a statement to its end in the quick lane, and then releases the slot. It returns
+// errNotQuick if the statement takes too long, or its answer is too large.
 func (e *Engine) try(ctx context.Context, q *request, quick lane) (juno.Rows, error) {
 	short, cancel := context.WithTimeoutCause(ctx, quickTime, errNotQuick)
 	defer cancel()
 	rows, err := e.start(short, q, e.newTurn(quick))
 	if err != nil {
 		if context.Cause(short) == errNotQuick {
-			err = errNotQuick // whatever it was in the middle of
+			err = errNotQuick // whichever error the timeout caused
 		}
 		return nil, err
 	}

@@ -114,7 +114,7 @@ func (r *report) rates(n int) (*books.Rates, error) {
 	return r.reader.Rates(code, places)
 }
 
-// advised gives an error of package books its SQLSTATE and its hint.
+// advised adds a SQLSTATE and a hint to an error of package books.
 func advised(err error) error {
 	if e, ok := errors.AsType[*books.MissingRateError](err); ok {
 		return refuse(fmt.Sprintf("an operator sets it with Price %s %s RATE %s", e.Date,

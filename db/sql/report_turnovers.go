@@ -31,7 +31,7 @@ func (r *reportSource) EachTurnover(
 	host.Env.Profile, host.Env.ExactQuotients = types.ProfileOf(juno.DialectJuno), true
 	sums, err := vector.Turnovers(t).Fragment().Run(host, scan)
 	if err != nil {
-		return false, nil // the scan of rows will meet it again, if it matters
+		return false, nil // the scan of rows will meet the error again, if it matters
 	}
 	defer r.run.drop(sums.Bytes)
 	var row [6]types.Value
@@ -55,14 +55,16 @@ func (r *reportSource) EachTurnover(
 // postingsPerBalance is how many postings are summed in the time that a stored balance is read.
 const postingsPerBalance = 32
 
-// PrefersTurnovers implements books.Source. A dated balance reads every stored one, and the blocks
-// in which the commit days and the dates lie on different sides of its day.
+// PrefersTurnovers implements books.Source. Computing a balance by date reads every stored balance,
+// and the blocks in which the commit days and the accounting dates lie on different sides of that
+// day. Turnovers read the blocks that overlap the period.
 func (r *reportSource) PrefersTurnovers(p books.Period) bool {
 	source, ok := r.view.View.(columns.Source)
 	if !ok || r.at < r.run.limits.EntriesMin {
 		return false
 	}
-	scan, _ := source.Columns(columns.Postings, 1, r.at+1) // the balances meet an error again
+	// reading the balances would meet any error again
+	scan, _ := source.Columns(columns.Postings, 1, r.at+1)
 	if scan == nil {
 		return false
 	}

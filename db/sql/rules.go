@@ -10,11 +10,12 @@ import (
 	"juno/internal/sql/resolve"
 )
 
-// The names of a few statements mean other columns from rules version 3 on (package resolve). The
+// In a few statements, names refer to other columns from rules version 3 on (package resolve). The
 // version at the statement's head decides, so that all nodes agree. That head is final only after
-// the statement has been planned and has waited for its times, so the first plan is a guess.
+// the statement has been planned and has waited for its times, so the first plan uses a guess.
 
-// otherRules is the error of a plan that does not fit the rules version, which it holds.
+// otherRules is the error for a plan that was made for the wrong rules version. Its value is the
+// right version.
 type otherRules uint8
 
 func (otherRules) Error() string { return "sql: the plan is for another rules version" }
@@ -37,7 +38,7 @@ func (e *Engine) planAndBegin(ctx context.Context, q *juno.Query, b basis) (*ans
 	}
 }
 
-// checkRules returns otherRules if a plan is not the one for an index.
+// checkRules returns otherRules if a plan does not fit the rules version at a log index.
 func (e *Engine) checkRules(ctx context.Context, p *plan, at juno.Index) error {
 	if !p.byRules {
 		return nil
@@ -61,8 +62,8 @@ func (e *Engine) rulesAt(ctx context.Context, at juno.Index) (uint8, error) {
 	return statedRules(v)
 }
 
-// statedRules returns the setting rules_version. A view that is no ledger's has none, and the names
-// of today.
+// statedRules returns the setting rules_version. A view that does not come from a ledger has no
+// such setting, and gets the newest version.
 func statedRules(v View) (uint8, error) {
 	rows, err := v.Settings()
 	if err != nil {

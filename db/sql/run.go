@@ -15,7 +15,7 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// refuse returns the error of an invalid argument, without a place in the text.
+// refuse returns the error of an invalid argument, without a position in the statement's text.
 func refuse(hint, format string, args ...any) error {
 	return refuseAs(stateArgument, hint, format, args...)
 }
@@ -28,63 +28,64 @@ type run struct {
 	options *Options
 	limits  *vector.Limits
 	head    juno.Head   // the last committed entry that the statement sees
-	pending bool        // uncommitted ones follow it, see pending.go
-	written juno.Millis // see basis
+	pending bool        // whether uncommitted entries follow head; see pending.go
+	written juno.Millis // the time of the uncommitted entries
 	// provisional is whether other entries can take the positions of the uncommitted entries.
 	provisional bool
 	limited     bool        // its reader has a scope, see access.go
-	settled     juno.Millis // no entry of this time or before can come any more
+	settled     juno.Millis // no further entry of this time or before can be committed
 	pinned      bool        // the caller chose the head
-	shared      bool        // other nodes are asked the same
-	fromLog     bool        // see query.Request
-	transit     bool        // likewise
-	clock       query.Clock // of the caller
-	timed       juno.Millis // the time of the statement; 0 until it is asked
-	low         juno.Index  // first index whose state is held
-	first       juno.Index  // first entry whose history is held
-	whole       bool        // an answer must not lack entries
-	lacking     bool        // the answer lacks those before first
+	shared      bool        // other nodes run the same statement, and must agree
+	fromLog     bool        // see query.Request.FromLog
+	transit     bool        // see query.Request.Transit
+	clock       query.Clock // the caller's clock
+	timed       juno.Millis // the time of the statement; 0 until it is needed
+	low         juno.Index  // the first index whose state is held
+	first       juno.Index  // the first entry whose history is held
+	whole       bool        // the caller accepts no answer that lacks entries
+	lacking     bool        // the answer lacks the entries before first
 	// skippedTo is where a scan found the log to begin. It is after first if retention has dropped
 	// entries during the statement.
 	skippedTo      atomic.Uint64
 	scatteredReads int // see ScatteredReads
-	// rebuilding is the error of an answer without those entries, if they are yet to come.
+	// rebuilding is not nil while the source is still rebuilding the entries before first. It is
+	// the error of an answer that needs them.
 	rebuilding error
 	views      []*openView
 	moments    map[int64]juno.Index // recent results of heldIndex, which a join asks for each row
 	allowance
 	plan   *plan
 	params []types.Value
-	turn   *turn // where rows are computed
+	turn   *turn // the statement's slot for computing rows
 	conn   *conn
-	cell   result // of the table that is being read
+	cell   result // receives each cell that a scan reads
 	// native guards conn and the clock from the workers of package vector.
 	native sync.Mutex
-	scales map[string]int8 // of the currencies, once they were asked for
+	scales map[string]int8 // the decimal places of the currencies; nil until needed
 	// contracts returns the tables of contracts.
 	contracts func(context.Context) (*contractSet, error)
 	// accounts remembers what a join looks up again and again.
 	accounts accountReads
 
 	env       types.Env
-	doubts    types.Doubts
+	doubts    types.Doubts       // collects the warnings
 	indexHint string             // see tree.Statement
-	session   *pgcatalog.Session // of a statement of the catalog
+	session   *pgcatalog.Session // for a statement that reads PostgreSQL's catalog
 }
 
-// openView is a view and how many cursors are on it.
+// openView is an open view with its reference count.
 type openView struct {
 	View
 	at   juno.Index
 	uses int
-	last int // tick of the last use
+	last int // how many calls of run.view ago it was last used
 }
 
 // viewsMax is how many moments a statement keeps open at once; a join over many moments closes
 // those it used least recently.
 const viewsMax = 16
 
-// held says which moments can be read.
+// held describes, for a message, which log indexes can be read.
 func (r *run) held() string {
 	if r.head.Index == 0 {
 		return "the ledger is empty"
@@ -109,7 +110,8 @@ func (r *run) lacks() error {
 		fmt.Sprintf("log_index >= %d asks for those that are held; %s", r.first, query.ArchiveHint))
 }
 
-// lack notes that the answer is without the entries that are not held, if it may be.
+// lack records that the answer lacks the entries that are not held. It returns an error if such an
+// answer is not acceptable.
 func (r *run) lack() error {
 	r.lacking = true
 	if r.whole || r.rebuilding != nil {
@@ -127,7 +129,8 @@ func (r *run) checkDropped() error {
 	return nil
 }
 
-// heldIndex checks a log index that a user wrote. One inside an atomic batch stands for its end.
+// heldIndex checks that a log index that a user wrote can be read, and returns the index to read.
+// An index inside an atomic batch stands for the batch's end.
 func (r *run) heldIndex(n int64) (juno.Index, error) {
 	if at, known := r.moments[n]; known {
 		return at, nil

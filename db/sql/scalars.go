@@ -18,7 +18,8 @@ func balanceFunc(c *caller, a arguments, o *result) error {
 }
 
 // balanceCurrencyFunc is the currency of balance(account [, index]), for the resolver's checks.
-// They may ask where the statement does not, so it is NULL for an account with several currencies.
+// They may evaluate it for rows that the statement itself does not, so it is NULL rather than an
+// error for an account with several currencies.
 func balanceCurrencyFunc(c *caller, a arguments, o *result) error {
 	err := showBalance(c, a, o, func(_ juno.Amount, currency string) { o.text(currency) })
 	if errors.Is(err, errSeveralCurrencies) {
@@ -61,7 +62,8 @@ func showBalance(c *caller, a arguments, o *result, show func(juno.Amount, strin
 	return c.run.balance(o, name, currency, moment, show)
 }
 
-// balance shows the one balance of an account.
+// balance passes the balance of an account to show. Without a currency, the account must have only
+// one. The result is NULL if there is no such balance.
 func (r *run) balance(
 	o *result, name, currency string, moment juno.Index, show func(juno.Amount, string),
 ) error {
@@ -135,7 +137,7 @@ func verifySignatureFunc(_ *caller, a arguments, o *result) error {
 	return nil
 }
 
-// octets reads bytes of a fixed length.
+// octets reads the i-th argument, a blob or hexadecimal text, into a buffer of fixed length.
 func (a arguments) octets(i int, what string, into []byte) error {
 	s := a.text(i)
 	if a[i].Class == types.Blob {

@@ -26,7 +26,7 @@ type directoryView interface {
 	ListedAccount(name string) (kind journal.Kind, tags string, listed bool, _ error)
 }
 
-// accountTerms returns empty texts for an account that does not exist.
+// accountTerms returns the kind and the tags of an account, or empty texts if it does not exist.
 func (r *run) accountTerms(name string) (kind, tags string, _ error) {
 	if name == "" {
 		return "", "", nil

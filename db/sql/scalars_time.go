@@ -27,9 +27,9 @@ func (a arguments) instant(i int) (instant, error) {
 // now returns the time of the transaction.
 func (r *run) now() juno.Millis { return cmp.Or(r.clock.Transaction, r.statementTime()) }
 
-// statementTime returns the current time, which is not before that of the newest entry. Nodes that
-// share a statement must all say the same, so they do not read their own clocks: without the
-// caller's, as in a query receipt, it is the time of that entry.
+// statementTime returns the current time, which is never before the time of the newest entry. Nodes
+// that share a statement must all give the same result, so they do not read their own clocks.
+// Without the caller's clock, as in a query receipt, they use the time of that entry.
 func (r *run) statementTime() juno.Millis {
 	if r.timed == 0 {
 		r.timed = max(r.present().Time, r.clock.Statement)
@@ -61,8 +61,8 @@ func lastIndexFunc(c *caller, _ arguments, o *result) error {
 	return nil
 }
 
-// batchEndFunc returns the index at which AS OF reads. It leaves a value that names no state as it
-// is, for the scan to refuse.
+// batchEndFunc returns the index at which AS OF reads. It returns a value that names no state
+// unchanged, for the scan to refuse.
 func batchEndFunc(c *caller, a arguments, o *result) error {
 	o.Value = a[0]
 	if n := a[0].Int; a[0].Class == types.Integer && int64(c.run.low) <= n &&

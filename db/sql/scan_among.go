@@ -7,22 +7,24 @@ import (
 )
 
 // The log has no index in the order of references or accounts, but the state has. A scan with a
-// range or a prefix of either lists it from there, unless it turns out to be long.
+// range or a prefix of either lists the matching entries or accounts from the state, and passes
+// that list to the view, unless the list turns out to be long.
 
-// amongView is a View that can be told a list of entries or accounts.
+// amongView is a View that can restrict a scan to a list of entries or accounts.
 type amongView interface {
-	// ReferenceIndex has the names and entries of the references of all clients. They only narrow
+	// ReferenceIndex returns the references of all clients with their log entries. They only narrow
 	// scans, and no reader is shown them.
 	ReferenceIndex(names books.Keys) (Cursor[books.Reference], error)
 	PostingsAmong(PostingScan, *books.Among) (Cursor[PostingRow], error)
 }
 
-// Beyond Limits.AmongMin, a list may have one item for so many entries of the scan.
+// A list may have Limits.AmongMin items, plus one for every so many log entries of the scan.
 const entriesPerReference, entriesPerAccount = 128, 16384
 
 func (s *keyRange) isBounded() bool { return s.nameFrom != "" && s.nameTo != "" }
 
-// among returns what the ranges of a scan come to, nil if they do not narrow it.
+// among returns the lists that the scan's ranges of references and accounts amount to, or nil if
+// they do not narrow it.
 func (s *scan) among(v View) (_ *books.Among, err error) {
 	own, ok := v.(amongView)
 	entries, amongMin := int(s.To-s.From), s.run.limits.AmongMin
@@ -64,8 +66,8 @@ func (s *scan) referencesIn(v amongView, names keyRange) (Cursor[books.Reference
 		})
 }
 
-// shortList returns an item of each row, without immediate repetitions, or nil if there are more
-// than limit.
+// shortList returns item of each row, without immediate repetitions, or nil if there are more than
+// limit. err is the error of opening the cursor.
 func shortList[R any, T comparable](
 	rows Cursor[R], err error, limit int, item func(*R) T,
 ) ([]T, error) {

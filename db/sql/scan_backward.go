@@ -12,8 +12,8 @@ import (
 // forward, so a range is halved until its last part is short.
 type backwardReferences struct {
 	open   func(keyRange) (Cursor[books.Reference], error)
-	ranges []keyRange        // that are left, ascending
-	rows   []books.Reference // likewise, after those
+	ranges []keyRange        // the ranges that are still to be read, ascending
+	rows   []books.Reference // the rows after those ranges, ascending; returned from the end
 }
 
 // Next implements Cursor.
@@ -46,7 +46,9 @@ func (c *backwardReferences) readLast() error {
 		switch {
 		case row == nil || err != nil:
 			return err
-		case row.Reference < keys.nameFrom: // a zero byte in the bound has met the client's name
+		// Skip a row before the range. It appears if a zero byte in the bound has matched the
+		// separator before the client's name.
+		case row.Reference < keys.nameFrom:
 		case len(c.rows) < shortRows || row.Reference == c.rows[0].Reference:
 			c.rows = append(c.rows, *row)
 		default:

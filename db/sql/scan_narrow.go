@@ -10,7 +10,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// scanOf returns what the bounds of a request leave of a table.
+// scanOf turns the bounds of a request into a scan of a table.
 func (r *run) scanOf(t *tableInfo, q *execute.Request) (*scan, error) {
 	s := &scan{run: r, at: r.presentOf(t), ofLog: t.ofLog(), needs: t.needsOf(q.Columns)}
 	for _, b := range q.Bounds {
@@ -32,14 +32,15 @@ func (r *run) scanOf(t *tableInfo, q *execute.Request) (*scan, error) {
 	}
 	err := s.wants(r)
 	if s.From >= s.To && s.at > 0 {
-		s.none = true // conditions on index or time that no entry meets
+		s.none = true // no entry meets the conditions on index or time
 	}
 	return s, err
 }
 
-// wants compares the stretch of the log that the conditions leave with the one that is held. An
-// answer must not look as if nothing had happened before: where a condition asks for what is not
-// held the statement is refused, otherwise the answer says what it lacks.
+// wants compares the range of the log that the conditions leave with the range that is held. An
+// answer must not look as if nothing had happened before the held entries. If a condition
+// explicitly asks for entries that are not held, the statement is refused. Otherwise the answer
+// records what it lacks.
 func (s *scan) wants(r *run) error {
 	if s.From >= min(s.To, r.first) || !s.ofLog {
 		return nil
@@ -49,12 +50,12 @@ func (s *scan) wants(r *run) error {
 	}
 	s.From = min(s.To, r.first)
 	if s.cut = true; s.Descending && s.From < s.To {
-		return nil // an answer of the newest entries may not get so far
+		return nil // a scan from the newest entry may stop before it gets that far
 	}
 	return r.lack()
 }
 
-// setMoment takes the value of as_of.
+// setMoment sets the index at which the table is read from the value of as_of.
 func (s *scan) setMoment(r *run, v types.Value) error {
 	switch v.Class {
 	case types.Integer:
@@ -68,7 +69,7 @@ func (s *scan) setMoment(r *run, v types.Value) error {
 		native.Text(v))
 }
 
-// narrow applies one bound.
+// narrow applies one bound to the scan. In op, 'l' stands for <= and 'g' for >=.
 func (s *scan) narrow(c *columnInfo, op byte, v types.Value) error {
 	switch {
 	case c.push == pushAsOf:
@@ -99,8 +100,8 @@ func (s *scan) narrow(c *columnInfo, op byte, v types.Value) error {
 	return nil
 }
 
-// narrowCovers bounds where an attested stretch begins. The executor drops the one that < leaves
-// over.
+// narrowCovers sets the upper bound for the first entry that a proof covers. The bound is
+// inclusive, also for <; the executor drops the rows that are equal.
 func (s *scan) narrowCovers(v types.Value) {
 	if v.Class != types.Integer {
 		return
@@ -111,7 +112,7 @@ func (s *scan) narrowCovers(v types.Value) {
 	}
 }
 
-// setArgument takes the argument of a table-valued function; one that is NULL was not given.
+// setArgument stores an argument of a table-valued function. NULL counts as not given.
 func (s *scan) setArgument(c *columnInfo, v types.Value) error {
 	number := int(c.name[len(c.name)-1] - '1')
 	a := &s.arguments[number]
@@ -138,9 +139,9 @@ func (s *scan) setArgument(c *columnInfo, v types.Value) error {
 	return refuse("", "argument %d: %.40q is not %s", number+1, native.Text(v), c.kind.class)
 }
 
-// narrowIndex bounds the stretch of the log.
+// narrowIndex bounds the range of the log by a log index.
 func (s *scan) narrowIndex(op byte, v types.Value) {
-	var low, high int64 // the indexes that satisfy index >= value are [low, …), > value [high, …)
+	var low, high int64 // the first index that is >= the value, and the first that is > it
 	switch v.Class {
 	case types.Integer:
 		low = v.Int
@@ -157,7 +158,8 @@ func (s *scan) narrowIndex(op byte, v types.Value) {
 	s.bound(op, clampIndex(low), clampIndex(high))
 }
 
-// bound applies an operator: low is the first index not below the value, high the first above.
+// bound narrows the range of the log by an operator. low is the first index not below the compared
+// value, and high is the first index above it.
 func (s *scan) bound(op byte, low, high juno.Index) {
 	s.low = s.low || op == '=' || op == '>' || op == 'g'
 	s.high = s.high || op == '=' || op == '<' || op == 'l'
@@ -182,7 +184,7 @@ func clamp(x float64) int64 {
 
 func clampIndex(n int64) juno.Index { return juno.Index(max(n, 0)) }
 
-// narrowTime bounds the stretch of the log by commit time, which never decreases along it.
+// narrowTime bounds the range of the log by commit time, which never decreases along the log.
 func (s *scan) narrowTime(r *run, op byte, v types.Value) error {
 	if v.Class != types.String {
 		return nil
@@ -245,7 +247,8 @@ func (s *scan) narrowText(by push, op byte, text string) {
 		place = &s.target
 	case pushAccount:
 		place = &s.account
-	case pushParty: // an entry has several, and any of them narrows
+	// A pending entry has several accounts, and any of them narrows the scan.
+	case pushParty:
 		s.account = cmp.Or(s.account, text)
 		return
 	case pushState:

@@ -7,23 +7,23 @@ type needs uint16
 
 const (
 	needCostly   needs = 1 << iota // the column tableInfo.costly
-	needDetails                    // of an account: what its balance lacks; of an entry: refunded
+	needDetails                    // an account's fields besides its balance; an entry's refunded
 	needUpdated                    // the time of an account's last change
-	needKind                       // of a command, or of the account of a dated balance
-	needBody                       // of a command
-	needTags                       // of an entry
+	needKind                       // the kind of a command, or of the account of a dated balance
+	needBody                       // the body of a command
+	needTags                       // the tags of an entry
 	needReverses                   // more than the reference of what an entry reverses
-	needCaptures                   // or captures
+	needCaptures                   // more than the reference of what an entry captures
 	needEntry                      // the actor and the time of a change
 )
 
-// needing marks a column as one that a source may leave out.
+// needing marks a column as needing the parts n, so that a source may leave it out.
 func needing[R any](n needs, of field[R]) field[R] {
 	of.needs = n
 	return of
 }
 
-// allNeeding marks some columns by their names.
+// allNeeding is needing for the columns with the given names.
 func allNeeding[R any](n needs, fields []field[R], names ...string) {
 	for i := range fields {
 		if slices.Contains(names, fields[i].name) {
@@ -43,7 +43,7 @@ func (t *tableInfo) needsOf(read []int) (all needs) {
 	return all
 }
 
-// omits reports whether the statement reads none of some parts.
+// omits reports whether the statement reads none of the parts n.
 func (s *scan) omits(n needs) bool { return s.needs&n == 0 }
 
 // omitted implements execute.Table.Omits.

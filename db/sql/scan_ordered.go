@@ -8,21 +8,24 @@ import (
 	"juno/db/internal/execute"
 )
 
-// orderedRows reads the scan of a page one reference at a time.
+// orderedRows reads a page of a table of the log in the order of references, as for ORDER BY
+// reference LIMIT n. It follows the index of references, and opens a scan for one reference at a
+// time.
 type orderedRows struct {
-	reader // of the rows with the reference last; may be nil
+	reader // the rows with the reference last; may be nil
 	table  *tableInfo
 	scan   scan
 	page   *execute.Page
-	// rest says that reader is a scan of all rows, of which those up to last were returned before.
+	// rest is set once reader has become a scan of all rows. The rows up to the reference last were
+	// returned before, and are skipped.
 	rest  bool
 	view  *openView
 	index Cursor[books.Reference]
-	ahead *books.Reference // of the index; nil at its end
-	last  string
-	left  int // references, after which a scan is faster
-	// Once there are enough rows, series is the last reference without its number, and witnessed
-	// the count of rows at the last skip.
+	ahead *books.Reference // the next reference of the index; nil at its end
+	last  string           // the reference that was opened last
+	left  int              // how many more references may be opened before a full scan is faster
+	// Once the page has enough rows, series is the last reference without its trailing digits, and
+	// witnessed is page.Found at the last skip (see skipToWitness).
 	series    string
 	witnessed int64
 }
@@ -107,7 +110,7 @@ func (c *orderedRows) next() (bool, error) {
 	}
 }
 
-// goOn opens the next rows, unless none are needed.
+// goOn opens the reader of the next rows. It reports false if no more are needed.
 func (c *orderedRows) goOn() (more bool, err error) {
 	c.left--
 	switch enough := c.page.Found >= c.page.Wanted; {
@@ -116,7 +119,9 @@ func (c *orderedRows) goOn() (more bool, err error) {
 		more, err = c.skipToLonger()
 	case enough:
 		more, err = c.skipToWitness()
-	case c.left < 0, c.ahead == nil && c.scan.references == (keyRange{}): // NULL comes next
+	// Switch to a full scan if that is faster, or if the index is used up and only the rows without
+	// a reference are left.
+	case c.left < 0, c.ahead == nil && c.scan.references == (keyRange{}):
 		c.rest = true
 		c.reader, err = c.scan.run.openTable(c.table, &c.scan)
 		return true, err
@@ -129,8 +134,9 @@ func (c *orderedRows) goOn() (more bool, err error) {
 	return true, c.openNext()
 }
 
-// skipToWitness finds one more row for each later first digit of the last series. The sort warns if
-// it meets both INV-1000 and INV-999.
+// skipToWitness moves to the next witness: one more row for each later first digit of the last
+// series. A witness does not get into the page, but lets the sort notice that text order differs
+// from numeric order. The sort warns if it meets both INV-1000 and INV-999.
 func (c *orderedRows) skipToWitness() (_ bool, err error) {
 	if c.witnessed == 0 {
 		c.series = strings.TrimRight(c.last, "0123456789")

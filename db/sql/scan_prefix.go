@@ -8,9 +8,9 @@ import (
 	"juno/db/internal/books"
 )
 
-// keyPrefix is how the keys begin that a pattern can match. Where case is ignored they lie in many
-// ranges, one for each spelling. A scan covers all of them, and skips from a key without the prefix
-// to the next spelling, so it never visits the ranges that are empty.
+// keyPrefix is the prefix of all keys that a pattern can match. If case is ignored, those keys lie
+// in many ranges, one for each spelling. A scan covers all of them, and skips from a key without
+// the prefix to the next spelling, so it never visits the ranges that are empty.
 type keyPrefix struct {
 	folding folding
 	text    string // folded, and valid UTF-8
@@ -19,7 +19,7 @@ type keyPrefix struct {
 // keyRange bounds a key: [nameFrom, nameTo). An empty text is no bound.
 type keyRange struct {
 	nameFrom, nameTo string
-	prefix           keyPrefix // if it has several spellings
+	prefix           keyPrefix // set only if the prefix has several spellings
 }
 
 func (p keyPrefix) encode() string { return string('0'+rune(p.folding)) + p.text }
@@ -80,7 +80,7 @@ func (f folding) spell(text string, last bool) string {
 // follow reports whether a key has the prefix. If not, next is the first spelling after the key,
 // and empty if there is none.
 func (p keyPrefix) follow(key string) (has bool, next string) {
-	var last struct { // place at which a later spelling branches off
+	var last struct { // the last position at which a later spelling branches off
 		inKey, inText int
 		r             rune
 	}

@@ -8,9 +8,10 @@ import (
 	"juno/internal/sql/types"
 )
 
-// warnOfTextOrder gives the warning of a comparison of references with a number for the rows that
-// its bound leaves out. In a series, the shorter numbers come first among those with their first
-// digit, and the longer ones begin at a power of ten.
+// warnOfTextOrder warns if comparing references with a number as texts leaves out a row that a
+// numeric comparison would include. The scan never reads the rows outside its bound, so this looks
+// for such a row, a witness, in the index of references. In a series of numbers, the shorter ones
+// come first among those with the same first digit, and the longer ones begin at a power of ten.
 func (s *scan) warnOfTextOrder(t *tableInfo, bound types.Value) error {
 	v, err := s.run.view(s.at)
 	if err != nil {
@@ -25,8 +26,8 @@ func (s *scan) warnOfTextOrder(t *tableInfo, bound types.Value) error {
 	return err
 }
 
-// findWitness looks at the first references from a text on. One counts only if the scan would show
-// it but for its bounds on references, since the index has those of all clients.
+// findWitness checks the first few references from a text on. The index has the references of all
+// clients, so a reference counts only if the scan would show it but for its bounds on references.
 func (s *scan) findWitness(t *tableInfo, v amongView, from string, bound types.Value) error {
 	const triesMax = 8
 	index, err := v.ReferenceIndex(books.Keys{From: from, To: books.PrefixEnd(from[:1])})

@@ -6,8 +6,8 @@ import (
 	"juno"
 )
 
-// Source is the ledger as the tables read it; package db implements it. All methods may be
-// called from many goroutines at once. Nothing behind this port ever writes.
+// Source is the ledger as the tables read it; package db implements it. All methods may be called
+// from many goroutines at once. None of them ever writes.
 //
 // The engine pins one log index per statement: it calls Head once, opens a View there, and one
 // more View for every other instant that the statement names. A View must stay readable and
@@ -17,8 +17,8 @@ type Source interface {
 	// per statement. A ledger without entries has Head().Index == 0.
 	Head() juno.Head
 
-	// HeadAt returns the head as it was when at, which is held and not above Head, was the newest.
-	// For an entry inside an atomic batch it is the end of that batch.
+	// HeadAt returns the head as it was when the entry at was the newest. That entry is held and
+	// not above Head. For an entry inside an atomic batch, it returns the end of that batch.
 	HeadAt(at juno.Index) (juno.Head, error)
 
 	// Held returns the indexes [lo, hi) whose state can still be read: lo is 1, or the index of
@@ -26,7 +26,7 @@ type Source interface {
 	// An empty ledger returns [1, 1).
 	Held() (lo, hi juno.Index)
 
-	// FirstEntry returns the first entry that the tables of the log can show: 1, or the one after
+	// FirstEntry returns the first entry that the tables of the log can show: 1, or the entry after
 	// the snapshot that an imported or pruned ledger begins with.
 	FirstEntry() juno.Index
 
@@ -60,8 +60,8 @@ type View interface {
 	// Index returns the log index that the view shows.
 	Index() juno.Index
 
-	// Accounts returns the accounts in byte order of (name, currency). With Name set this is the
-	// hot path: with Currency too it is one point read.
+	// Accounts returns the accounts in byte order of (name, currency). The call with Name set is
+	// the hot path; with Currency too it is one point read.
 	Accounts(scan AccountScan) (Cursor[AccountRow], error)
 	// AccountChanges returns one row per change of an account, in order of log index. With Name
 	// set it walks that account's versions, otherwise the log.
@@ -104,14 +104,15 @@ type View interface {
 	// Try returns what a command would do right after the view if these clients signed it, the
 	// first as its sender.
 	Try(command string, signers []string) (Cursor[TrialRow], error)
-	// Call returns what a contract's function that only reads gives for these arguments.
+	// Call returns the result of a contract's read-only function for these arguments.
 	Call(function string, args []juno.Value) (juno.Value, error)
 
 	// The tables below are what this node saw and not part of the replicated state. A view of the
 	// past returns the rows whose moment (index or time) is not after the view.
 
-	// Nodes returns the members, and of each what this node knows last. There is no history of
-	// it: a view of the past returns the members as of that index, live figures zero.
+	// Nodes returns the members, with the latest that this node knows of each. That knowledge has
+	// no history: a view of the past returns the members as of that index, with the live figures
+	// zero.
 	Nodes() (Cursor[NodeRow], error)
 	// Snapshots returns the snapshots on this node's disk in order of index.
 	Snapshots() (Cursor[juno.SnapshotInfo], error)
@@ -137,7 +138,7 @@ type Cursor[Row any] interface {
 // were new. It reports whether it did.
 type restartable interface{ Restart(Range) bool }
 
-// Range is a stretch of the log and the direction it is read in.
+// Range is a range of the log and the direction it is read in.
 type Range struct {
 	From, To juno.Index // [From, To), already clipped to what the view shows; From >= 1
 	// Descending asks for the newest first.
@@ -154,10 +155,10 @@ type AccountScan struct {
 	// NameFrom and NameTo bound the name in byte order: [NameFrom, NameTo).
 	NameFrom, NameTo string
 	RowsHint         int
-	NoOwner          bool // nobody reads OwnerKey
+	NoOwner          bool // the caller does not read OwnerKey
 	NoDetails        bool // nor Scale, Guard, the opening, and what SetAccount sets
-	NoUpdated        bool // nobody reads UpdatedIndex and UpdatedAt
-	NoEmpty          bool // nobody wants the rows of accounts that never held anything
+	NoUpdated        bool // the caller does not read UpdatedIndex and UpdatedAt
+	NoEmpty          bool // the caller does not want accounts that never held anything
 	// Pending asks for PendingDebits and PendingCredits, and for a row of each currency in which an
 	// account has only those.
 	Pending bool
@@ -177,7 +178,7 @@ type TransferScan struct {
 	Account          string // either of the two
 	Reference        string
 	DateFrom, DateTo string // accounting dates, YYYY-MM-DD, both inclusive
-	Entry            int    // 1 more than the place of the journal entry within its command
+	Entry            int    // the position of the journal entry in its command, plus 1
 	PaymentID        string
 }
 
@@ -186,19 +187,21 @@ type PostingScan struct {
 	Range
 	TransferID string
 	Account    string
-	// NoBalance says that nobody will read BalanceAfter: a source may leave it zero.
+	// NoBalance is set if the caller does not read BalanceAfter, so that a source may leave it
+	// zero.
 	NoBalance bool
 
 	Reference        string
 	DateFrom, DateTo string // accounting dates, YYYY-MM-DD, both inclusive
-	Entry            int    // 1 more than the place of the journal entry within its command
+	Entry            int    // the position of the journal entry in its command, plus 1
 }
 
 // ProofScan narrows proofs.
 type ProofScan struct {
 	Range
-	// CoversTo, if not 0, leaves out the attestations of stretches that begin after it. With From
-	// at the same entry this is who attested that one, and a source finds them at once.
+	// CoversTo, if not 0, leaves out the attestations whose covered range begins after it. With
+	// From set to the same entry, the scan asks who attested that one entry, which a source finds
+	// at once.
 	CoversTo juno.Index
 }
 
@@ -208,8 +211,8 @@ type CommandScan struct {
 	Range
 	Client  string
 	Request juno.RequestID
-	NoKind  bool // nobody reads Kind
-	NoBody  bool // nobody reads Body
+	NoKind  bool // the caller does not read Kind
+	NoBody  bool // the caller does not read Body
 }
 
 // VerifyKind names a check.

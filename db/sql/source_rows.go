@@ -33,7 +33,7 @@ type AccountRow struct {
 	Ceiling      juno.Amount // the balance must not go above it
 	HasCeiling   bool
 	Tags         string // a JSON object; empty: none
-	Currencies   string // those that it takes, as a JSON array; empty: all
+	Currencies   string // the currencies that it takes, as a JSON array; empty: all
 	// PendingDebits and PendingCredits are the sums of its open pending entries.
 	PendingDebits, PendingCredits juno.Amount
 }
@@ -61,7 +61,7 @@ type CurrencyRow struct {
 // TransferRow is one movement from one account to another.
 type TransferRow struct {
 	LogIndex    juno.Index
-	Op          uint32 // place within its command, from 0
+	Op          uint32 // position within its command, from 0
 	Source      string
 	Target      string
 	Currency    string
@@ -73,7 +73,7 @@ type TransferRow struct {
 	Actor       string
 	CommittedAt juno.Millis
 	Date        string // accounting date, YYYY-MM-DD
-	Entry       uint32 // place of its journal entry within the command, from 0
+	Entry       uint32 // position of its journal entry within the command, from 0
 	ID          string // payment_id; empty if that is TransferID
 }
 
@@ -102,9 +102,9 @@ type PostingRow struct {
 	Date         string // accounting date, YYYY-MM-DD
 	Reference    string
 	Memo         string
-	Entry        uint32 // place of its journal entry within the command, from 0
-	// TransferShift is the Op of its transfer less its own. NoTransfer says that it belongs to no
-	// single transfer.
+	Entry        uint32 // position of its journal entry within the command, from 0
+	// TransferShift is the Op of the posting's transfer minus its own Op. NoTransfer is set if the
+	// posting belongs to no single transfer.
 	TransferShift int32
 	NoTransfer    bool
 }
@@ -135,7 +135,7 @@ type LogRow struct {
 	PayloadHash juno.Hash // zero: it is hidden, and so are Bytes and Payload
 	Hash        juno.Hash // chain hash at this entry
 	PrevHash    juno.Hash
-	Bytes       int // of the payload
+	Bytes       int // the length of the payload
 	CommittedAt juno.Millis
 	Payload     string // the bytes that PayloadHash is the hash of
 }
@@ -178,7 +178,8 @@ type NodeRow struct {
 	Lag          uint64 // entries behind this node's commit index
 }
 
-// EvidenceRow is a proof of misbehaviour: two signed statements that no honest node makes both.
+// EvidenceRow is a proof of misbehaviour: two signed statements that an honest node would never
+// both make.
 type EvidenceRow struct {
 	EvidenceID string
 	Kind       string

@@ -17,25 +17,27 @@ const asOfColumn = "as_of"
 // tableInfo is one table: what the resolver knows of it, and how a cursor on it is opened.
 type tableInfo struct {
 	name, doc string
-	usage     string // of a table-valued function: its arguments
+	usage     string // for a table-valued function: how it is called
 	args      [2]int // fewest and most arguments in brackets
-	takes     []kind // what the arguments are; integers where it says nothing
+	takes     []kind // the kinds of the arguments; missing ones are integers
 	columns   []columnInfo
 	key       string     // PRIMARY KEY columns; rows are told apart by it
 	order     []string   // columns that the rows come sorted by
-	backward  bool       // they can come the other way round as well
+	backward  bool       // the rows can come in reverse order as well
 	keepsTies bool       // even then, rows that are equal in those columns keep their order
 	unique    [][]string // equality on all of one of these leaves at most one row
-	costly    string     // column that a source may leave out where nobody reads it
-	// timeTravel says that the table has a hidden column as_of; foreign that SQLite implements it.
+	costly    string     // column that a source may leave out if it is not read
+	// timeTravel is set if the table has a hidden column as_of, and foreign if SQLite implements
+	// it.
 	timeTravel, foreign bool
 	pastArgs            bool // a function whose arguments are followed by a hidden column as_of
 	local               bool // its rows are what this node knows, not a part of the shared state
 	evidence            bool // its rows vouch for a commit, so it shows no uncommitted writes
 	open                func(r *run, s *scan) (reader, error)
-	// computed says that even a narrow scan may cost as much as all rows.
+	// computed is set if even a narrow scan may cost as much as all rows.
 	computed bool
-	// reorders says that the rows of one name and entry come by currency, unlike among all names.
+	// reorders is set if a scan for one name returns the rows of one entry in order of currency,
+	// unlike a scan of all names.
 	reorders bool
 	// described is what the executor knows of it.
 	described *execute.Table
@@ -51,12 +53,12 @@ type columnInfo struct {
 	doc    string
 }
 
-// push says what a condition on a column does for a scan.
+// push says how a condition on a column is pushed down into a scan.
 type push uint8
 
 const (
 	pushNone     push = iota
-	pushIndex         // bounds the stretch of the log
+	pushIndex         // bounds the range of the log
 	pushTime          // bounds it by commit time
 	pushName          // equality, and bounds in byte order: scan.name
 	pushCurrency      // the others: equality on one field of scan
@@ -74,21 +76,22 @@ const (
 	pushTagKey
 	pushTagValue
 	pushParty  // an account of a pending entry
-	pushState  // of a pending entry
-	pushPlaced // the entry that placed it, in whose order only the rows of a page are
+	pushState  // the state of a pending entry
+	pushPlaced // the entry that placed a pending entry; only pages are in its order
 	pushDate   // bounds the accounting date
 	pushCovers // bounds the first entry of what is attested, from above
 	pushAsOf   // which moment is read
 	pushArg    // argument of a table-valued function
 )
 
-// scan is what a statement's conditions leave of a table. The port's scans are cut from it.
+// scan holds the bounds that a statement's conditions put on a table. The scans that a View takes
+// are built from it.
 type scan struct {
 	Range
 	run                  *run
 	at                   juno.Index // the moment that is read
 	name, currency       string
-	keyRange             // of the name
+	keyRange             // bounds the name
 	transfer             string
 	payment              string
 	source, target       string
@@ -96,14 +99,14 @@ type scan struct {
 	state                string
 	request              juno.RequestID
 	entries              books.EntryScan
-	references, accounts keyRange   // of a table of the log
+	references, accounts keyRange   // bound those columns in a table of the log
 	coversTo             juno.Index // 0: any
 	arguments            [argumentsMax]argument
 	none                 bool // the conditions contradict each other
-	low, high            bool // a condition bounds the stretch of the log from below, from above
+	low, high            bool // whether a condition bounds the log from below, and from above
 	ofLog                bool // the rows are of entries of the log
 	rare                 bool // only rows with a value in the column of rareColumns are wanted
-	cut                  bool // entries that are asked for are not held
+	cut                  bool // some entries that are asked for are not held
 	needs                needs
 	page                 *execute.Page // may be nil
 }
@@ -120,7 +123,7 @@ type argument struct {
 	null  bool // it was written, but is NULL
 }
 
-// argument returns what the n-th argument is.
+// argument returns the kind of the n-th argument.
 func (t *tableInfo) argument(n int) kind {
 	if n < len(t.takes) {
 		return t.takes[n]
@@ -135,20 +138,20 @@ type reader interface {
 	close()
 }
 
-// field is a column as a table is written down: its description and how a row gives its value.
+// field defines a column: its description, and the function that gets its value from a row.
 type field[R any] struct {
 	columnInfo
 	get func(out *result, row *R)
 }
 
-// rows reads a cursor of the port.
+// rows implements reader over a Cursor of a View.
 type rows[R any] struct {
 	cursor Cursor[R]
 	fields []field[R]
 	row    *R
 	at     juno.Index
-	asOf   int // place of the column as_of among the fields
-	// given are the arguments of a table-valued function, whose columns stand there instead.
+	asOf   int // the position of the first argument column, or else of as_of
+	// given holds the arguments of a table-valued function. Their hidden columns come before as_of.
 	given *[argumentsMax]argument
 	args  int // how many such columns there are
 }
@@ -187,8 +190,9 @@ func (a *argument) show(out *result) {
 	}
 }
 
-// table joins a description, fields and an opener into a table with a hidden as_of. That stands
-// before other hidden columns: what stands in brackets after the table is for the first of them.
+// table builds a table with a hidden column as_of from a description, fields and a function that
+// opens its cursor. as_of comes before the other hidden columns, because a value in brackets after
+// the table's name is for the first hidden column.
 func table[R any](t tableInfo, fields []field[R],
 	open func(v View, s *scan) (Cursor[R], error),
 ) *tableInfo {
@@ -222,7 +226,7 @@ func table[R any](t tableInfo, fields []field[R],
 	return &t
 }
 
-// viewRows gives its view back at the end.
+// viewRows is rows that releases its view when it is closed.
 type viewRows[R any] struct {
 	rows[R]
 	run  *run
@@ -242,7 +246,7 @@ func (r *viewRows[R]) close() {
 	r.run.release(r.view)
 }
 
-// f writes down one column.
+// f defines one column.
 func f[R any](name string, k kind, p push, doc string, get func(*result, *R)) field[R] {
 	return field[R]{columnInfo{name: name, kind: k, push: p, doc: doc}, get}
 }
@@ -253,7 +257,7 @@ func hidden[R any](of field[R]) field[R] {
 	return of
 }
 
-// column returns the place of a column, -1 if there is none.
+// column returns the position of a column, or -1 if there is none.
 func (t *tableInfo) column(name string) int {
 	for i := range t.columns {
 		if strings.EqualFold(t.columns[i].name, name) {
@@ -263,7 +267,7 @@ func (t *tableInfo) column(name string) int {
 	return -1
 }
 
-// ofLog reports whether the rows are of entries of the log, and so only of those that are held.
+// ofLog reports whether the rows come from log entries, and so only from the entries that are held.
 func (t *tableInfo) ofLog() bool { return len(t.order) > 0 && t.order[0] == "log_index" }
 
 // known holds all tables, made when first asked for.
@@ -320,7 +324,7 @@ func (t *tableInfo) info() juno.TableInfo {
 	return info
 }
 
-// filled are columns that no row leaves empty, beside those of the key.
+// filled lists, by table, the columns that are never NULL, besides the key columns.
 var filled = map[string]string{
 	"accounts":         "name balance pending_debits pending_credits",
 	"accounts_history": "name balance delta log_index committed_at",
@@ -346,8 +350,8 @@ var filled = map[string]string{
 	"diffs":           "committed_at",
 }
 
-// keys returns the columns that tell the rows apart for people: without the hidden
-// ones. An account that never held any money has no currency, so its name and currency are no key.
+// keys returns the visible columns that identify a row. For accounts they are returned as unique
+// rather than as a key: an account that never held any money has a NULL currency.
 func (t *tableInfo) keys() (key, unique []string) {
 	if t.key == "" {
 		return nil, nil

@@ -8,10 +8,10 @@ import (
 	"juno/internal/sql/tree"
 )
 
-// rareColumns has for some tables the one column in which few rows have a value.
+// rareColumns names, for some tables, the one column in which few rows have a value.
 var rareColumns = map[string]string{"journal": "reversed_by", "commands": "cosigners"}
 
-// selectivities say how many rows an equality leaves, where it has an index.
+// selectivities estimates how many rows an equality leaves, for each push that has an index.
 var selectivities = map[push]execute.Selectivity{
 	pushIndex: execute.FewRows, pushTime: execute.FewRows, pushName: execute.FewRows,
 	pushTransfer: execute.FewRows, pushPayment: execute.FewRows, pushReference: execute.FewRows,
@@ -54,7 +54,8 @@ func (t *tableInfo) describe() *tableInfo {
 	return t
 }
 
-// operators returns those of the bounds that narrow a scan by a column.
+// operators returns the operators whose bounds on a column narrow a scan, as for
+// execute.Column.Operators.
 func (t *tableInfo) operators(column int) string {
 	switch c := &t.columns[column]; {
 	case c.name == rareColumns[t.name]:

@@ -7,7 +7,7 @@ import (
 	"juno/db/internal/books"
 )
 
-// accountFields are the columns of an account; history has them too.
+// accountFields returns the columns that the tables accounts and accounts_history share.
 func accountFields[R any](of func(*R) *AccountRow) []field[R] {
 	return []field[R]{
 		f("name", kindText, pushName, "name of the account",
@@ -67,7 +67,8 @@ const accountKeyColumn = "account_key"
 
 func accountsTable() *tableInfo {
 	type row = AccountRow
-	// History has a row only where a balance changes, so it would skip most values of these.
+	// accounts_history lacks the following columns: it has a row only where a balance changes, so
+	// it would skip most of their values.
 	fields := accountFields(func(r *row) *row { return r })
 	place := slices.IndexFunc(fields, func(of field[row]) bool { return of.hidden })
 	fields = slices.Insert(fields, place,
@@ -121,14 +122,14 @@ func accountsByPrefix(v View, s *scan, accounts AccountScan) (Cursor[AccountRow]
 
 // nameView is a View that finds the name of an account without reading its balances.
 type nameView interface {
-	// FirstAccount returns the first name of a range, "" if it has none.
+	// FirstAccount returns the name of the first account in a range, or "" if there is none.
 	FirstAccount(names books.Keys) (string, error)
 }
 
 func accountChangesTable() *tableInfo {
 	type row = AccountChangeRow
 	fields := accountFields(func(r *row) *AccountRow { return &r.AccountRow })
-	// The columns of the change keep their released places, before those from kind on.
+	// The columns of the change keep their released positions, before the columns from kind on.
 	place := slices.IndexFunc(fields, func(of field[row]) bool { return of.name == "kind" })
 	fields = slices.Insert(fields, place,
 		f("change", kindText, pushNone, "created: the account was made; changed: its balance",
@@ -323,7 +324,7 @@ type cosignedView interface {
 	CosignedCommands(CommandScan) (Cursor[CommandRow], error)
 }
 
-// commandsTable: (client, request_id) names at most one command.
+// commandsTable defines the table commands, in which (client, request_id) names at most one row.
 func commandsTable() *tableInfo {
 	type row = CommandRow
 	return table(tableInfo{

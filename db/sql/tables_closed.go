@@ -45,7 +45,8 @@ func restatementsTable() *tableInfo {
 	})
 }
 
-// restatementRows notes that a result lacks entries if only they could confirm one of its rows.
+// restatementRows marks the answer as lacking entries if one of its rows is uncertain, because only
+// entries that are not held could confirm it.
 type restatementRows struct {
 	Cursor[books.Restatement]
 	run        *run

@@ -147,7 +147,7 @@ func diffsTable() *tableInfo {
 	}, func(v View, s *scan) (Cursor[row], error) { return v.Diffs(s.Range) })
 }
 
-// contractTable makes a table of one that a module declares. Its name is free.
+// contractTable defines the SQL table for a table that a module declares. name must not be in use.
 func contractTable(t *ContractTable, name string) *tableInfo {
 	type row = RecordRow
 	fields := []field[row]{
@@ -182,8 +182,9 @@ func contractTable(t *ContractTable, name string) *tableInfo {
 	})
 }
 
-// freeName returns a name within a module as SQL writes it without quotes, in lower case and with _
-// for all that is no letter or digit, and takes it.
+// freeName returns a name within a module as SQL writes it without quotes: in lower case, and with
+// _ for each character that is no letter or digit. It appends _ until the name is not in taken, and
+// adds it there.
 func freeName(name string, taken map[string]bool) string {
 	b := []byte(strings.ToLower(name))
 	for i, c := range b {

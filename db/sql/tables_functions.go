@@ -55,7 +55,8 @@ func verifyTable(name string, k VerifyKind, args [2]int, usage, doc string) *tab
 			return nil, err
 		}
 		if k != VerifySnapshot && r.first > 1 && request.From < r.first {
-			if request.To <= r.first { // no finding would look like no fault
+			// A result without findings would look like a result without faults.
+			if request.To <= r.first {
 				return nil, r.lacks()
 			}
 			r.lacking = true // no error, since each finding says where it begins
@@ -64,7 +65,7 @@ func verifyTable(name string, k VerifyKind, args [2]int, usage, doc string) *tab
 	})
 }
 
-// verifyRequest turns arguments into a range: from the first to before the second, as everywhere.
+// verifyRequest turns the arguments from and to into the half-open range [from, to).
 func verifyRequest(r *run, k VerifyKind, args [argumentsMax]argument) (VerifyRequest, error) {
 	request := VerifyRequest{Kind: k, From: r.low, To: r.head.Index + 1}
 	if args[0].given {
@@ -91,7 +92,8 @@ func verifyRequest(r *run, k VerifyKind, args [argumentsMax]argument) (VerifyReq
 	return request, nil
 }
 
-// functionTable is table for what has arguments instead of a past.
+// functionTable is like table, but for a table-valued function, which has arguments instead of
+// as_of.
 func functionTable[R any](t tableInfo, fields []field[R],
 	open func(r *run, s *scan) (Cursor[R], error),
 ) *tableInfo {
@@ -227,7 +229,7 @@ func (r *run) tables() (*tableRows, error) {
 	return &tableRows{own: catalog(), contracts: contracts, names: names}, nil
 }
 
-// tableRows describes tables one by one: clients decide how many there are.
+// tableRows describes tables one by one, because clients decide how many there are.
 type tableRows struct {
 	own       []*tableInfo
 	contracts *contractSet
@@ -254,7 +256,7 @@ func (c *tableRows) Close() {}
 // columnRows returns the columns of tables.
 type columnRows struct {
 	tables *tableRows
-	left   []juno.ColumnInfo // of the table of row
+	left   []juno.ColumnInfo // the remaining columns of the current table
 	row    columnRow
 }
 

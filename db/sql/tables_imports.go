@@ -92,8 +92,8 @@ type linkRow struct {
 // linkRows makes a row of each link of the imports that are not undone.
 type linkRows struct {
 	Cursor[books.ImportRun]
-	rest books.ImportRun
-	n    int // of the next link of the first of those records
+	rest books.ImportRun // the remaining records of the current import
+	n    int             // the next link of rest[0]
 }
 
 // Next implements Cursor.

@@ -9,31 +9,31 @@ import (
 	"juno/internal/query"
 )
 
-// bookView is what a View of package db has for the accounting tables.
+// bookView holds the further methods that a View of package db has for the accounting tables.
 type bookView interface {
-	// Journal returns the journal entries in order of log index and place.
+	// Journal returns the journal entries in log order.
 	Journal(r Range, scan books.EntryScan) (Cursor[books.Entry], error)
 	// References returns a range of references in byte order of reference and client.
 	References(names books.Keys) (Cursor[books.Reference], error)
 	// PendingEntries returns the pending entries of a range in byte order of reference.
 	PendingEntries(scan books.PendingScan) (Cursor[books.Pending], error)
-	// PendingChanges returns the changes of those with a reference and an account, in order.
-	// Either may be empty.
+	// PendingChanges returns the changes of the pending entries with a reference and an account, in
+	// log order. Either may be empty.
 	PendingChanges(r Range, reference, account string) (Cursor[books.PendingChange], error)
 	// Balances returns the balances that are not zero, in byte order of account and currency.
 	Balances(scan books.BalanceScan) (Cursor[books.Balance], error)
 	// EachKind calls use for every account, in byte order.
 	EachKind(use func(account string, kind journal.Kind)) error
-	// LostAfter returns the sums of the postings with a later date whose entries are not held, in
-	// order of date, or an error if they are unknown.
+	// LostAfter returns the sums of the postings that are dated after scan.Date and whose entries
+	// are not held, in order of date. It returns an error if those sums are unknown.
 	LostAfter(scan books.BalanceScan) (Cursor[books.Sums], error)
-	// LostTag says what the entries that are not held may have to do with the key of a tag.
+	// LostTag reports whether entries that are not held may have a tag with the given key.
 	LostTag(key string) (books.LostTag, error)
 	// Prices returns the prices in order of currency, quote currency and date.
 	Prices() (Cursor[books.Price], error)
-	// Assertions returns those of a scan, in order of date, account and currency.
+	// Assertions returns the assertions of a scan, in order of date, account and currency.
 	Assertions(scan books.AssertionScan) (Cursor[books.Assertion], error)
-	// ImportRecords returns the records of imports, those of one id together.
+	// ImportRecords returns the records of imports. Records with the same id are consecutive.
 	ImportRecords() (Cursor[books.ImportRecord], error)
 	// FieldChanges returns the changes of the settings of an account, or of all, in order.
 	FieldChanges(r Range, account string) (Cursor[books.FieldChange], error)
@@ -41,7 +41,8 @@ type bookView interface {
 	Closes() (books.Closes, error)
 	// Restatements returns at least the restatements of some inputs in a range, ascending.
 	Restatements(r Range, in books.Inputs) (Cursor[books.Restatement], error)
-	// CountedClosing says of some entries whether they are closing entries, whatever their tags.
+	// CountedClosing lists the entries whose tags do not decide whether they count as closing
+	// entries, with the answer for each.
 	CountedClosing() (map[books.Position]bool, error)
 	// PostedClosing reports whether a retained entry was a closing entry when it was posted.
 	PostedClosing(at books.Position) (bool, error)
@@ -265,7 +266,8 @@ func referencesTable() *tableInfo {
 	})
 }
 
-// datedReferences leaves the date out of the references up to an entry.
+// datedReferences clears the date of the references whose date the state lacks: those up to the
+// entry undated, and those without postings.
 type datedReferences struct {
 	Cursor[books.Reference]
 	undated juno.Index

@@ -6,8 +6,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// pendingKey tells pending entries apart also where their actors are hidden: an entry of the log
-// has one sender.
+// pendingKey identifies a pending entry even if its actor is hidden, because a log entry has only
+// one sender.
 const pendingKey = "reference, log_index"
 
 func openPending(v View, s *scan) (Cursor[books.Pending], error) {
@@ -87,7 +87,8 @@ func pendingEntriesTable() *tableInfo {
 	})...), openPending)
 }
 
-// pendingAmountFields are the columns of a posting. They are NULL for one without an account.
+// pendingAmountFields returns the columns of a pending posting. They are NULL for a posting without
+// an account.
 func pendingAmountFields[R any](of func(*R) books.PendingPosting) []field[R] {
 	type posting = books.PendingPosting
 	amount := func(name, doc string, get func(posting) juno.Amount) field[R] {

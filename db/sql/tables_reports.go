@@ -5,8 +5,8 @@ import (
 	"juno/db/internal/books"
 )
 
-// The reports that every audit begins with. They are computed from the tables of the ledger, and
-// say so where the two do not agree.
+// This file has the reports that every audit begins with: trial_balance and statement. An account
+// statement fails if its movements and its balances do not agree.
 
 // trialBalanceTable lists balances as bookkeepers do: what an account owes, and what it is owed.
 func trialBalanceTable() *tableInfo {
@@ -60,7 +60,7 @@ func (c *funded) Next() (*AccountRow, error) {
 	}
 }
 
-// What a row of a statement is, beside the kinds of transfers.
+// The values of the column kind of a statement, besides the kinds of transfers.
 const (
 	statementOpening = "opening"
 	statementClosing = "closing"
@@ -126,19 +126,20 @@ func statementTable() *tableInfo {
 	}, openStatement)
 }
 
-// accountStatement walks the movements of one account. It begins with the balances that the state
-// had before them, adds up, and ends with those that the state has after them: both must agree.
+// accountStatement is the cursor of the function statement. It begins with the stored balances
+// before the range, adds the account's movements, and ends with the stored balances after the
+// range. The sums must agree with those.
 type accountStatement struct {
 	run      *run
 	account  string
-	between  Range // what entries it is of
+	between  Range // the log entries that it covers
 	opening  []statementRow
 	closing  []statementRow
 	balances map[string]juno.Amount // by currency, after the rows so far
 	view     *openView
 	moves    Cursor[TransferRow]
 	row      statementRow
-	taken    int64 // bytes of the budget
+	taken    int64 // bytes taken from the statement's budget
 }
 
 // statementRowBytes is about what a balance in memory takes.
@@ -202,7 +203,7 @@ type held struct {
 	balance  juno.Amount
 }
 
-// balancesAt returns the account's balances right after an entry, and whether there was one.
+// balancesAt returns the account's balances right after an entry, and whether the account existed.
 func (c *accountStatement) balancesAt(at juno.Index) (all []held, exists bool, err error) {
 	view, err := c.run.view(at)
 	if err != nil {
@@ -321,8 +322,8 @@ func (c *accountStatement) Close() {
 	c.run.drop(c.taken)
 }
 
-// stretch returns the entries [from, to) that two arguments name, by index or by time: all that
-// are held where they say nothing.
+// stretch returns the log entries [first, end) that two arguments name, each by index or by time. A
+// missing argument stands for the first held entry, or for the end of the log.
 func (r *run) stretch(from, to argument) (first, end juno.Index, err error) {
 	limit := r.present().Index + 1
 	first, end = r.first, limit

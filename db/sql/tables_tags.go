@@ -6,7 +6,7 @@ import (
 	"juno/internal/command/journal"
 )
 
-// withTags gives a table of the parts of journal entries the hidden column tags. It is read from
+// withTags adds the hidden column tags to the table transfers or postings. The column is read from
 // the view's journal, so a source needs no further code, and a scan without the column costs
 // nothing more.
 func withTags[R any](t *tableInfo, entryOf func(*R) (juno.Index, uint32)) *tableInfo {
@@ -29,8 +29,9 @@ func withTags[R any](t *tableInfo, entryOf func(*R) (juno.Index, uint32)) *table
 type taggedRows[R any] struct {
 	*viewRows[R]
 	entryOf func(*R) (juno.Index, uint32)
-	place   int // of the column
-	// tags has those of the journal entries of the command at index, by their places.
+	place   int // the position of the column tags
+	// tags holds the tags of the journal entries in the log entry index, by their position in its
+	// command.
 	index juno.Index
 	tags  map[uint32]string
 }

@@ -14,10 +14,10 @@ import (
 const (
 	// timeSlice is how long a statement computes before it offers its slot to others.
 	timeSlice = 10 * time.Millisecond
-	// A statement queues as if it had come later, by delayFactor times what it has computed. So
-	// short ones go first.
+	// A statement queues as if it had arrived later, by delayFactor times the time that it has
+	// computed. So short statements go first.
 	delayFactor = 100
-	// restartDelay is that delay for a statement that has found no memory.
+	// restartDelay is that delay for a statement that is restarted because it found no memory.
 	restartDelay = 5 * time.Minute
 	// restTime is how long a slot stays unused after a slice while writes lack CPU time.
 	restTime = 8 * timeSlice
@@ -28,17 +28,17 @@ const (
 	writingTime = 250 * time.Millisecond
 )
 
-// turn is the hold of one statement on a lane.
+// turn is one statement's use of a lane, over all its time slices.
 type turn struct {
 	lane
 	of   *Engine
-	held bool
+	held bool // whether it holds the lane's slots
 	// last is the fixed due time of a statement that lets all others go first; otherwise zero.
 	last time.Time
 
-	began     time.Time     // the current slice
-	used      time.Duration // by earlier slices
-	slices    int           // that it has used up
+	began     time.Time     // when the current slice began
+	used      time.Duration // the time of the earlier slices
+	slices    int           // how many slices it has used up
 	lingering *time.Timer   // leaves the lane; nil unless the slot is kept for the reader
 }
 
@@ -55,7 +55,8 @@ func (t *turn) due(now time.Time) time.Time {
 }
 
 // nextLane returns the lane of the next slice. While the ledger is being written, the long
-// statements of this process keep to half of the cores, as those of a node's client always do.
+// statements of this process keep to half of the cores, as the statements of a node's client always
+// do.
 func (t *turn) nextLane(now time.Time) lane {
 	next, e := t.lane, t.of
 	if next.client == e.besideWrites {
@@ -122,8 +123,8 @@ func (t *turn) release() {
 	}
 }
 
-// linger frees the slot unless acquire follows soon: a reader may take any time, or wait for
-// another statement.
+// linger frees the slot after lingerTime, unless acquire follows before that. The slot cannot
+// simply be kept: a reader may take any time, or wait for another statement.
 func (t *turn) linger() {
 	if t.held {
 		t.held, t.lingering = false, time.AfterFunc(lingerTime, t.lane.leave)
@@ -182,11 +183,12 @@ func (w *writeWatch) recent(head juno.Index, now time.Time) bool {
 type loadWatch struct {
 	mu        sync.Mutex
 	seen      time.Time
-	cpu       time.Duration // of the process, at seen
-	shortfall time.Duration // by which the CPU time of the last few slices is below most of a core
+	cpu       time.Duration // the process's CPU time at the time seen
+	shortfall time.Duration // by how much recent slices got less than most of one core
 }
 
-// starved takes the CPU time of the process at the end of a slice.
+// starved records the process's CPU time at the end of a slice, and reports whether the process has
+// recently had less than most of one core.
 func (w *loadWatch) starved(now time.Time, cpu time.Duration) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -197,7 +199,7 @@ func (w *loadWatch) starved(now time.Time, cpu time.Duration) bool {
 	return w.shortfall > 0
 }
 
-// skip leaves out the time since the last call.
+// skip makes starved ignore the time since its last call.
 func (w *loadWatch) skip(now time.Time, cpu time.Duration) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -11,7 +11,8 @@ import (
 	"juno/internal/sql/writes"
 )
 
-// trialTable is what EXPLAIN CALL reads. The command and who signs it are conditions.
+// trialTable defines the table that EXPLAIN CALL reads. The command and its signers are passed as
+// conditions on hidden columns.
 func trialTable() *tableInfo {
 	type row = trialRow
 	return table(tableInfo{
@@ -50,7 +51,7 @@ type trialRow struct {
 	line             int64
 }
 
-// trialRows adds to the rows what they are asked for by.
+// trialRows adds to each row the command and the signers of the conditions, and a line number.
 type trialRows struct {
 	cursor Cursor[TrialRow]
 	trialRow
@@ -77,12 +78,13 @@ func explainCall(text string) (string, error) {
 	if !ok || err != nil {
 		return text, nil
 	}
-	if call := text[:start] + "CALL " + command; !writes.IsCommand(call) { // it has values of SQL
+	// The call has SQL values, which must be turned into a command first.
+	if call := text[:start] + "CALL " + command; !writes.IsCommand(call) {
 		w, err := writes.Parse(call, nil)
 		if err == nil {
 			command = w.Texts[0]
 		} else if e, ok := errors.AsType[*juno.QueryError](err); ok && syntax.Verb(command) != "" {
-			e.Offset = -1 // it counts from the CALL
+			e.Offset = -1 // the offset would count from the CALL
 			return "", e
 		}
 	}

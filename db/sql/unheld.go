@@ -7,13 +7,15 @@ import (
 	"juno/internal/sql/tree"
 )
 
-// The state says what a balance or a setting is, and only the history says which entry made it so.
-// A ledger that begins with a snapshot therefore has cells without a value. A statement that shows
-// one says what it lacks, and is not refused: it is how every client lists the accounts. One that
-// computes with such a cell is as incomplete as one that lacks rows.
+// The state has the value of a balance or a setting, but only the history has the entry that set
+// it. In a ledger that begins with a snapshot, such cells are therefore NULL. A statement that only
+// shows such a cell reports what it lacks, and is not refused, because that is how every client
+// lists the accounts. A statement that computes with such a cell is as incomplete as one that lacks
+// rows.
 
-// changeColumns name the entry that last changed a row of the state. Those of modules are not among
-// them and never more than noted, since juno deploy of every release computes with them.
+// changeColumns lists the columns that name the entry that last changed a row of the state. The
+// like columns of the table modules are left out, so that they never cause a refusal: juno deploy
+// of every release computes with them.
 var changeColumns = []string{"updated_index", "updated_at", "set_index", "closed_index"}
 
 // changeIndex shows the entry that last changed a row, which is 0 if it is not held.
@@ -22,10 +24,11 @@ func (o *result) changeIndex(i juno.Index) {
 	o.unheld = i == 0
 }
 
-// updateUnheld reports whether a balance has no entry. An account that never held money has none.
+// updateUnheld reports whether the entry that last changed a balance is unknown. An account that
+// never held money has no such entry.
 func updateUnheld(r *AccountRow) bool { return r.UpdatedIndex == 0 && r.Currency != "" }
 
-// datedByState are the settings whose entry the state has, or that never have one.
+// datedByState lists the settings whose entry is recorded in the state, or that never have one.
 var datedByState = []string{
 	"cluster", "created_at", "halted", "open", "protect_clients", "upgrading",
 }
@@ -34,11 +37,11 @@ func settingUnheld(r *SettingRow) bool {
 	return r.SetIndex == 0 && r.Value != "" && !slices.Contains(datedByState, r.Name)
 }
 
-// lackCell takes note of a cell that was read, and whose entry may not be held.
+// lackCell records that a cell was read whose entry may not be held.
 func (r *run) lackCell(o *result) error {
 	o.unheld = false
 	if r.first <= 1 {
-		return nil // the row is of the genesis
+		return nil // nothing is missing, so the row dates from the genesis
 	}
 	r.lacking = true
 	if r.plan.usesChanges {
@@ -52,12 +55,12 @@ type consumer int
 
 const (
 	theUser      consumer = iota
-	aQuery                // which reads them as a table
-	anExpression          // or a set operation, which compute with them
+	aQuery                // a query that reads them as a table
+	anExpression          // an expression or a set operation, which computes with them
 )
 
-// usesChanges reports whether a query does more with one of changeColumns than to pass it on: to
-// the user, or under its own name to the query around it.
+// usesChanges reports whether a query does more with one of changeColumns than pass it on, either
+// to the user, or under its own name to the query around it.
 func usesChanges(q *tree.Query, to consumer) bool {
 	if q == nil {
 		return false
@@ -107,7 +110,8 @@ func sourceUsesChanges(s *tree.Source) bool {
 		usesChanges(s.Query, aQuery)
 }
 
-// ordersByChanges takes the query whose results the order may refer to, or nil.
+// ordersByChanges reports whether an ORDER BY uses one of changeColumns. q is the query whose
+// results the order may refer to, or nil.
 func ordersByChanges(q *tree.Query, order []tree.Order) bool {
 	return slices.ContainsFunc(order, func(o tree.Order) bool {
 		if o.Expr.Op == tree.OpOutput && q != nil && q.Select != nil {
@@ -135,7 +139,8 @@ func isChange(e *tree.Expr) bool {
 		slices.Contains(changeColumns, e.Source.Columns[e.Index].Name)
 }
 
-// heldModules notes that versions are missing: a snapshot has only the newest of each module.
+// heldModules marks the answer as lacking entries if versions are missing. A snapshot has only the
+// newest version of each module.
 type heldModules struct {
 	Cursor[ModuleRow]
 	run *run
