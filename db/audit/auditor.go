@@ -20,35 +20,38 @@ type Options struct {
 	Genesis *juno.Genesis
 	// Start is the position before the first entry that will come.
 	Start juno.Pos
-	// Members are the memberships that are proven so far; Proofs needs them, and extends them.
+	// Members holds the memberships that are proven so far. The check Proofs needs them, and
+	// extends them.
 	Members *verify.Memberships
-	// State is the state at StateAt, which the caller has proven or reports as a claim. Where the
-	// log begins with entry 1 it may be nil: then it is the genesis.
+	// State is the state at StateAt, which the caller has proven or reports as a claim. If the log
+	// begins with entry 1, State may be nil, which stands for the genesis.
 	State state.View
-	// StateAt is where the state is of; zero stands for Start. Of the entries up to there only the
-	// chain and the certificates are verified.
+	// StateAt is the log position of State; zero stands for Start. For the entries up to there,
+	// only the chain and the certificates are verified.
 	StateAt juno.Pos
-	// From and To bound what is reported: [From, To). Of the entries outside only the chain and the
-	// certificates are verified, which may prove what is inside. 0 stands for the first entry, and
-	// for the end of what will come.
+	// From and To bound the entries that are reported on: [From, To). For the entries outside, only
+	// the chain and the certificates are verified, which may prove the entries inside. A From of 0
+	// stands for the first entry, and a To of 0 for the end of the entries that will come.
 	From, To juno.Index
 
-	Signatures bool // also: whether every entry may stand where it stands
-	Proofs     bool
-	Replay     bool // the state hashes
+	Signatures bool // check signatures, and that every entry is valid at its position
+	Proofs     bool // check the commit certificates
+	Replay     bool // execute the entries again, and check the state hashes
 	// Balances calls yield with every balance right before To, in any order, to be compared with
 	// the postings. nil leaves the check out. It may be called twice.
 	Balances func(yield func(account, currency string, amount juno.Amount) bool) error
-	// Results returns the results of those of the entries [from, to) that gave more than OK, as
-	// the caller recorded them. It is asked for the postings where there is no Replay.
+	// Results returns the results that the caller recorded for the entries [from, to), leaving out
+	// those that are a plain OK. The check of balances needs them if Replay is not set.
 	Results func(from, to juno.Index) (map[juno.Index]juno.Result, error)
 
 	Known    []juno.Pos      // positions that the chain must go through
 	Recorded []RecordedState // state hashes that the replay must meet
 	Workers  int             // goroutines that verify signatures; 0: one per core
-	// StateBytesMax is how much memory the states may take that a Replay makes; 0 stands for any.
+	// StateBytesMax limits the memory of each state that the audit builds for a Replay; 0 means no
+	// limit.
 	StateBytesMax int64
-	// Reserve, unless nil, is asked before the states grow by some bytes. Its error ends the audit.
+	// Reserve, unless nil, is called before those states grow by some bytes. Its error ends the
+	// audit.
 	Reserve func(bytes int64) error
 }
 
@@ -56,21 +59,22 @@ type Options struct {
 type RecordedState struct {
 	Index juno.Index
 	Hash  juno.Hash
-	Where string // for people: "snapshot 4711"
+	Where string // names the source in messages, such as "snapshot 4711"
 }
 
-// Auditor checks a log that it is given piece by piece. One goroutine uses it; it has others of
-// its own, which end with Finish.
+// Auditor checks a log that it is given piece by piece. One goroutine uses it. It starts goroutines
+// of its own, which end with Finish.
 type Auditor struct {
 	options Options
 	chain   juno.Finding
-	at      juno.Pos         // last entry of the chain
-	before  juno.EntryHeader // the same without its payload
-	valid   *validity
-	proofs  *proofs
-	replay  *replay
-	pool    *pool
-	failed  error // why a check cannot be carried out
+	at      juno.Pos         // the last entry of the chain so far
+	before  juno.EntryHeader // the header of that entry
+	// These checks are nil unless the options ask for them.
+	valid  *validity
+	proofs *proofs
+	replay *replay
+	pool   *pool
+	failed error // why a check cannot be carried out
 
 	atomicEnd juno.Index // the last entry of the newest atomic batch
 }
@@ -145,7 +149,7 @@ func (o *Options) view() (state.View, error) {
 	return m, nil
 }
 
-// prefix returns the judge of the first entry to come.
+// prefix returns the validator for the entries after the state.
 func (o *Options) prefix(view state.View) (*state.Prefix, error) {
 	p, err := state.LoadPrefix(view)
 	if err != nil {
@@ -166,7 +170,7 @@ func (o *Options) prefix(view state.View) (*state.Prefix, error) {
 // before reports whether an entry lies before the end of what is checked and reported.
 func (o *Options) before(index juno.Index) bool { return o.To == 0 || index < o.To }
 
-// Entries checks the entries that follow those before. It keeps nothing of them.
+// Entries checks the next entries of the log. It keeps no reference to them.
 func (a *Auditor) Entries(entries []juno.Chained) {
 	o := &a.options
 	for i, hash := range shabatch.Each(entries, func(e *juno.Chained) []byte { return e.Payload }) {
@@ -218,7 +222,7 @@ func (a *Auditor) execute(entries []juno.Chained) {
 	a.replay.give(entries, results)
 }
 
-// link checks the place of an entry in the chain.
+// link checks that an entry continues the chain.
 func (a *Auditor) link(e *juno.Chained, link *juno.EntryHeader) {
 	if a.chain.OK {
 		switch hash := link.Chain(a.at.Hash, e.Index); {
@@ -237,7 +241,8 @@ func (a *Auditor) link(e *juno.Chained, link *juno.EntryHeader) {
 	a.at, a.before = e.Pos(), *link
 }
 
-// outOfOrder notes an entry whose term or time goes back, or whose epoch has not begun.
+// outOfOrder reports whether an entry's term or time goes back, or its epoch has not begun. It
+// records that as a fault.
 func (a *Auditor) outOfOrder(header juno.EntryHeader, index juno.Index) bool {
 	err := verify.CheckOrder(a.before, header, index)
 	if err != nil { // rule: chain-order
@@ -256,7 +261,8 @@ func (a *Auditor) known(p juno.Pos, hash juno.Hash) {
 	}
 }
 
-// Certificate checks a commit certificate: now, or when the entries that it speaks of are there.
+// Certificate checks a commit certificate, either now or once the entries that it refers to have
+// been given.
 func (a *Auditor) Certificate(c *juno.QuorumCertificate) {
 	if a.proofs != nil {
 		a.proofs.certificate(c)
@@ -283,8 +289,8 @@ func (a *Auditor) Damage(index juno.Index, err error) {
 	keep(&a.chain, fault{index, "an entry that can be read", "damage", err.Error()})
 }
 
-// Finish ends the auditor and returns one finding per check. The error says that a check could not
-// be carried out; what was found is returned all the same.
+// Finish ends the auditor and returns one finding per check. An error means that a check could not
+// be carried out; the findings so far are returned all the same.
 func (a *Auditor) Finish() ([]juno.Finding, error) {
 	end := a.at.Index + 1
 	if to := a.options.To; to != 0 && end >= to {
@@ -292,7 +298,8 @@ func (a *Auditor) Finish() ([]juno.Finding, error) {
 	} else if to != 0 && a.chain.OK {
 		keep(&a.chain, fault{end, fmt.Sprintf("entry %d", end), "nothing", detailMissing})
 	}
-	// Whoever has the votes for a batch can make a certificate for any entry inside it.
+	// The log must not end inside an atomic batch. A certificate is no proof of such an end,
+	// because whoever has the votes for a batch can make a certificate for any entry inside it.
 	if a.options.To == 0 && a.chain.OK && end <= a.atomicEnd { // rule: atomic-whole
 		keep(&a.chain, fault{
 			end, fmt.Sprintf("an atomic batch up to entry %d", a.atomicEnd), "a part of it",
@@ -334,7 +341,8 @@ func (a *Auditor) Finish() ([]juno.Finding, error) {
 	return findings, cmp.Or(err, a.tooNew(findings))
 }
 
-// compareBooks compares the balances, if the postings are those of all entries before To.
+// compareBooks compares the balances with the postings, provided that all entries before To have
+// been posted.
 func (a *Auditor) compareBooks(b *books, end juno.Index) error {
 	if to := a.options.To; to != 0 && end != to {
 		keep(&b.finding, fault{end, "the postings of all entries", "nothing", detailMissing})

@@ -18,9 +18,9 @@ type balancesFunc = func(yield func(account, currency string, amount juno.Amount
 // books adds up the postings of every account.
 type books struct {
 	finding juno.Finding
-	below   state.View
-	// posted holds, under the key of a balance, what the account holds by its postings, and the
-	// entry of the last one: amount, index (uvarint).
+	below   state.View // the state before the first entry
+	// posted holds, under the key of a balance, the amount that the postings give, followed by the
+	// log index of the last posting (uvarint).
 	posted *Memory
 	key    []byte
 	value  []byte
@@ -40,7 +40,7 @@ func (b *books) entry(e *juno.Entry, r *juno.Result) error {
 	if e.Type == juno.EntryCommand {
 		c, err := juno.ParseCommand(e.Payload)
 		if err != nil {
-			return nil // it moved nothing; the check of signatures says what is wrong
+			return nil // it moved nothing; the check of signatures reports the fault
 		}
 		command = &c
 	}
@@ -74,8 +74,8 @@ func (b *books) post(name, currency string, amount juno.Amount, index juno.Index
 	return b.posted.Put(b.key, b.value)
 }
 
-// holds returns what an account holds by its postings, the entry of the last one, and whether
-// there was any.
+// holds returns the balance that the postings so far give an account, the log index of the last
+// posting, and whether there was any. It leaves the balance's key in b.key.
 func (b *books) holds(
 	name, currency string,
 ) (amount juno.Amount, last juno.Index, posted bool, err error) {
@@ -92,7 +92,8 @@ func (b *books) holds(
 	return v.Amount, 0, false, err
 }
 
-// compare compares the books with the balances, and sums both up.
+// compare compares the sums of the postings with the balances, and checks that the balances of each
+// currency add up to zero.
 func (b *books) compare(all balancesFunc) error {
 	var failed error
 	sums := make(map[string]juno.Amount)

@@ -18,7 +18,7 @@ const (
 	detailKnown   = "the chain does not go through a position that is known from elsewhere"
 )
 
-// Chain checks the hash chain of stretches of entries that come in any order, also from many
+// Chain checks the hash chain of ranges of entries that come in any order, also from many
 // goroutines at once. It takes two hashes per entry, half a microsecond.
 type Chain struct {
 	mu      sync.Mutex
@@ -28,10 +28,11 @@ type Chain struct {
 	joints  []joint
 }
 
-// joint is where a stretch begins and ends.
+// joint records where a range of entries begins and ends, so that Finish can link it to its
+// neighbours.
 type joint struct {
 	first juno.Pos
-	link  juno.EntryHeader // of the first entry
+	link  juno.EntryHeader // the header of the first entry
 	last  juno.Pos
 }
 
@@ -44,7 +45,7 @@ func NewChain(start juno.Pos, to juno.Index, known ...juno.Pos) *Chain {
 	}
 }
 
-// Stretch checks consecutive entries, and keeps nothing of them.
+// Stretch checks a range of consecutive entries. It keeps no reference to them.
 func (c *Chain) Stretch(entries []juno.Chained) {
 	if len(entries) == 0 {
 		return
@@ -98,7 +99,7 @@ func (c *Chain) Damage(index juno.Index, err error) {
 	keep(&c.finding, fault{index, "an entry that can be read", "damage", err.Error()})
 }
 
-// Finish joins the stretches and returns the outcome.
+// Finish checks that the ranges link up without a gap, and returns the outcome.
 func (c *Chain) Finish() juno.Finding {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -1,11 +1,11 @@
 // Package audit verifies a log without trusting the node that kept it. The same code serves the
 // verify functions of SQL and juno verify, which checks a directory, an export or a snapshot
-// offline.
+// offline. Read auditor.go first.
 //
 // # Concepts
 //
-// A [Finding] is the outcome of one check over a stretch of entries: how many items were checked,
-// and, if something is wrong, the first entry that is, what was expected there and what was found.
+// A [Finding] is the outcome of one check over a range of entries: how many items were checked,
+// and, if something is wrong, the first wrong entry, what was expected there and what was found.
 //
 // An [Auditor] is given entries in order and commit certificates in any order, and checks what
 // [Options] asks for:
@@ -21,14 +21,14 @@
 //   - balances: the balances are what the postings of all commands add up to, and the balances of
 //     every currency add up to zero.
 //
-// [Chain] checks only the chain, in stretches that arrive in any order and at the same time, as
-// fast as they can be read.
+// [Chain] checks only the chain. It takes ranges of entries in any order and concurrently, as fast
+// as they can be read.
 //
 // # Guarantees
 //
-// What passes was signed by the clients, in that order, and committed by quorums of the
+// Entries that pass were signed by the clients, in that order, and committed by quorums of the
 // memberships that follow from the genesis or the state that the caller trusts. A check ends at its
-// first fault; the others go on.
+// first fault; the other checks go on.
 //
 // # What it does not do
 //

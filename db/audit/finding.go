@@ -9,5 +9,5 @@ type fault struct {
 	detail           string
 }
 
-// keep notes a fault unless there is one at an earlier entry.
+// keep records a fault in a finding, unless that has a fault at an earlier entry.
 func keep(f *juno.Finding, bad fault) { f.Fail(bad.index, bad.expected, bad.actual, bad.detail) }

@@ -10,34 +10,35 @@ import (
 	"juno/db/state"
 )
 
-// Memory is a state in memory, on top of another one or of nothing. It is made for millions of
-// elements: some forty bytes each above their keys and values, and nothing that the garbage
+// Memory is a state in memory, optionally on top of another state. It is made for millions of
+// elements: each takes some forty bytes beyond its key and value, and no pointer that the garbage
 // collector must follow.
 //
-// Elements are records in blocks of memory: length of the key (2), length of the value (4), room
-// for the value (4), key, value. A reference to a record is its block and its offset there, plus 1.
+// Elements are records in blocks of memory: length of the key (2), length of the value (4),
+// capacity for the value (4), key, value. A reference to a record is its block and its offset
+// there, plus 1.
 type Memory struct {
-	below  state.View // nil: nothing
+	below  state.View // the state underneath, or nil
 	seed   maphash.Seed
 	blocks [][]byte // the last one is being filled
-	table  []uint64 // open addressing: references; 0 is free. A power of two
-	count  int
-	// orders are by the first byte of the key, which is its kind. Most elements are of kinds that
-	// are never scanned, and so never sorted.
+	table  []uint64 // a hash table of references, 0 if free; its length is a power of two
+	count  int      // the number of elements
+	// orders is indexed by the first byte of the key, which is the element's kind. Most elements
+	// are of kinds that are never scanned, and so never sorted.
 	orders [256]keyOrder
-	// used is how much memory it takes, and bytesMax how much it may take; 0 stands for any.
+	// used is the memory that it takes, and bytesMax its limit; 0 means no limit.
 	used, bytesMax int64
 	reserve        func(bytes int64) error // see Options.Reserve
 }
 
-// ErrMemory is returned where a state would take more memory than it may.
+// ErrMemory is returned if a state would exceed its memory limit.
 var ErrMemory = errors.New("the state takes more memory than it may")
 
 const (
 	memoryBlockBytes = 1 << 20
-	memoryBlockBits  = 21 // of a reference, for the offset plus 1
+	memoryBlockBits  = 21 // the low bits of a reference, which hold the offset plus 1
 	memoryHeadBytes  = 10
-	// memoryRoomBytes is what a value may grow by in its place.
+	// memoryRoomBytes is by how much a value can grow without being moved.
 	memoryRoomBytes = 4
 	memoryTableMin  = 1 << 10
 	// memoryBlocksSmall is how many blocks are smaller than memoryBlockBytes, each half as long as
@@ -46,12 +47,12 @@ const (
 	memoryKeyMax      = 1<<16 - 1
 	// memoryOrderBytes is what an element takes in its keyOrder, and in a copy of it.
 	memoryOrderBytes = 24
-	// memoryAdmitsFactor is how many times its own size an element takes elsewhere that a
-	// state.Prefix is made from: keys and windows, decoded and in maps.
+	// memoryAdmitsFactor is how many times its own size an element takes in a state.Prefix that is
+	// built from it. That holds keys and request windows, decoded and in maps.
 	memoryAdmitsFactor = 5
 )
 
-// NewMemory returns an empty state that may take so many bytes of memory; 0 stands for any number.
+// NewMemory returns an empty state that may take bytesMax bytes of memory; 0 means no limit.
 func NewMemory(bytesMax int64) *Memory {
 	return &Memory{
 		seed: maphash.MakeSeed(), table: make([]uint64, memoryTableMin), bytesMax: bytesMax,
@@ -65,7 +66,8 @@ func (o *Options) newMemory(bytesMax int64) *Memory {
 	return m
 }
 
-// Bytes returns how much memory the state takes, and what is made from it.
+// Bytes returns the memory that the state takes, including an estimate for the state.Prefix that is
+// built from it.
 func (m *Memory) Bytes() int64 { return m.used }
 
 // take counts memory that is about to be allocated.
@@ -98,7 +100,7 @@ func valueOf(r []byte) []byte {
 	return r[start:end:end]
 }
 
-// slot returns the place of a key in the table: of its reference, or the free one where it would
+// slot returns the position of a key's reference in the table, or the free position where it would
 // be.
 func (m *Memory) slot(key []byte) uint64 {
 	mask := uint64(len(m.table) - 1)
@@ -109,9 +111,9 @@ func (m *Memory) slot(key []byte) uint64 {
 	}
 }
 
-// Put notes the value of an element. It copies both. Bytes that Get returned for the key may
-// change. It panics for a key of more than 65,535 bytes: no element has one. The error is
-// ErrMemory.
+// Put sets the value of an element. It copies the key and the value. Bytes that Get returned for
+// the key may change. It panics for a key of more than 65,535 bytes, which no element has. It
+// returns ErrMemory if the state would exceed its limit.
 func (m *Memory) Put(key, value []byte) error {
 	if len(key) > memoryKeyMax {
 		panic(fmt.Sprintf("element with a key of %d bytes, at most %d", len(key), memoryKeyMax))
@@ -159,7 +161,7 @@ func (m *Memory) add(key, value []byte) (uint64, error) {
 	size := memoryHeadBytes + len(key) + len(value) + memoryRoomBytes
 	n := len(m.blocks) - 1
 	if n < 0 || cap(m.blocks[n])-len(m.blocks[n]) < size {
-		// The first blocks are smaller: many states are.
+		// The first blocks are smaller, because many states are small.
 		room := max(size, memoryBlockBytes>>max(0, memoryBlocksSmall-len(m.blocks)))
 		if err := m.take(room); err != nil {
 			return 0, err

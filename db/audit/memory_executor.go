@@ -40,7 +40,8 @@ func (x *memoryExecutor) ApplySome(entries []juno.Entry) ([]juno.Result, error) 
 	if err != nil {
 		return nil, &executor.EntryError{Index: entries[0].Index, Err: err}
 	}
-	// Before Put: the values before the entry are in the memory that it writes to.
+	// Fold must come before Put, because the old values that it reads are in the memory that Put
+	// overwrites.
 	x.changes.Fold(&x.effects)
 	for i := range x.effects.Writes {
 		w := &x.effects.Writes[i]

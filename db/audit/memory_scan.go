@@ -82,14 +82,15 @@ func (m *Memory) keys(prefix, from []byte) func() []byte {
 func (m *Memory) Scan(prefix, from []byte, yield func(key, value []byte) bool) error {
 	next := m.keys(prefix, from)
 	own, stopped, failed := next(), false, error(nil)
-	// giveOwn yields the first of our elements.
+	// giveOwn yields the next element of m itself.
 	giveOwn := func() {
 		var value []byte
 		value, failed = m.Get(own)
 		stopped = failed != nil || !yield(own, value)
 		own = next()
 	}
-	// give yields our elements below a key, or all that are left, and reports whether to go on.
+	// give yields m's own elements before a key, or all that are left if below is nil, and reports
+	// whether to go on.
 	give := func(below []byte) bool {
 		for own != nil && !stopped && (below == nil || bytes.Compare(own, below) < 0) {
 			giveOwn()

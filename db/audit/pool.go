@@ -7,25 +7,26 @@ import (
 	"juno/verify"
 )
 
-// jobSignatures is how many signatures are verified in one batch: more make one signature hardly
-// cheaper.
+// jobSignatures is how many signatures are verified in one batch. Larger batches make a signature
+// hardly any cheaper.
 const jobSignatures = 2048
 
 // pool verifies signatures on many cores.
 type pool struct {
 	jobs  chan *job
-	spare chan *job
+	spare chan *job // finished jobs, for reuse
 	group sync.WaitGroup
-	fill  *job // being filled
+	fill  *job // the job that is being filled
 
-	mu sync.Mutex // of the findings that jobs write to
+	mu sync.Mutex // guards the findings that jobs write to
 }
 
 // job is a batch of signatures.
 type job struct {
 	items    []item
 	messages []byte
-	// attestations, if there are any, are all that the job is: certificates to be proven.
+	// If attestations is not empty, the job consists only of these certificates to prove, and
+	// proofs receives the outcome.
 	attestations []*verify.Attestation
 	proofs       *proofs
 }
@@ -34,10 +35,10 @@ type job struct {
 type item struct {
 	public     juno.PublicKey
 	signature  juno.Signature
-	start, end int // of the message
+	start, end int // the position of its message in job.messages
 	index      juno.Index
 	finding    *juno.Finding
-	what       string // whose signature, for people
+	what       string // whose signature it is, for messages
 }
 
 func newPool(workers int) *pool {

@@ -14,12 +14,12 @@ import (
 const CheckProofs = "proofs"
 
 const (
-	// windowEntries is how far behind the newest entry a certificate may speak of entries: twice as
-	// many as can be in flight. 81 bytes each.
+	// windowEntries is how far behind the newest entry a certificate may refer to entries: twice as
+	// many as can be in flight. The window takes 81 bytes for each.
 	windowEntries = 128 << 10
-	// waitingMax bounds the votes and headers of the certificates that wait for entries or for a
-	// membership, of some 200 bytes each. A node has a few of them behind its newest entry; whoever
-	// writes files may have written millions.
+	// waitingMax bounds the votes and headers, of some 200 bytes each, in the certificates that
+	// wait for entries or for a membership. An honest node has only a few such certificates, but a
+	// forged file may have millions.
 	waitingMax = 1 << 20
 	// jobAttestations is how many certificates are proven in one batch.
 	jobAttestations = 256
@@ -34,19 +34,20 @@ type proofs struct {
 	window  *window
 	// ends are the Config entries on the chain, by the epoch that they end.
 	ends    map[uint32]juno.Pos
-	waiting []*juno.QuorumCertificate // for entries or epochs that are not there yet
-	weight  int                       // of those waiting
-	// wake is the entry that the first of those with a membership waits for; 0 if there is none.
+	waiting []*juno.QuorumCertificate // certificates whose entries or epochs have not come yet
+	weight  int                       // the sum of weightOf over waiting
+	// wake is the earliest entry that a waiting certificate with a proven membership waits for; 0
+	// if there is none.
 	wake    juno.Index
-	dropped int                       // certificates that found no room to wait
-	filling []*verify.Attestation     // certificates whose signatures are to be checked
+	dropped int                       // certificates that were dropped because of waitingMax
+	filling []*verify.Attestation     // certificates whose signatures are still to be checked
 	unknown map[uint32]*unprovenEpoch // epochs whose membership is not proven, at the end
 
-	// Of the pool's mutex:
+	// newest is the newest proven position. pool.mu guards it.
 	newest *verify.ProvenPosition
 }
 
-// unprovenEpoch is what came under the name of an epoch that nobody has proven.
+// unprovenEpoch summarizes the certificates that claim an epoch whose membership is not proven.
 type unprovenEpoch struct {
 	certificates int
 	first        juno.Index
@@ -92,8 +93,8 @@ func (p *proofs) wait(c *juno.QuorumCertificate) {
 // weightOf returns how many votes and headers a certificate has, and one for itself.
 func weightOf(c *juno.QuorumCertificate) int { return 1 + len(c.Votes) + len(c.Headers) }
 
-// wakeFor has retry called when the entries are there that a certificate speaks of. One whose
-// membership is not proven waits for the end of its epoch.
+// wakeFor arranges for retry to be called once the entries that a certificate refers to have come.
+// A certificate whose membership is not proven waits for the end of the previous epoch instead.
 func (p *proofs) wakeFor(c *juno.QuorumCertificate) {
 	at := furthest(c)
 	if p.members.Of(c.Term.Epoch()) != nil && (p.wake == 0 || at < p.wake) {
@@ -120,7 +121,7 @@ func (p *proofs) ready(c *juno.QuorumCertificate) bool {
 	return furthest(c) <= p.window.last && p.members.Of(c.Term.Epoch()) != nil
 }
 
-// furthest returns the newest entry that a certificate speaks of.
+// furthest returns the newest entry that a certificate refers to.
 func furthest(c *juno.QuorumCertificate) juno.Index {
 	most := c.Pos.Index
 	for i := range c.Votes {
@@ -135,7 +136,7 @@ func furthest(c *juno.QuorumCertificate) juno.Index {
 func (p *proofs) certificate(c *juno.QuorumCertificate) {
 	switch {
 	case c.Pos.Index < p.finding.From:
-		// It says less than any later one, and reports begin after it.
+		// It proves only entries before the reported range.
 	case p.ready(c):
 		p.check(c)
 	default:
@@ -153,12 +154,13 @@ func (p *proofs) epoch(e *juno.EpochChange) {
 	p.retry()
 }
 
-// check judges a certificate, and has its signatures checked if nothing is wrong with it.
+// check checks a certificate against the entries, and queues its signatures for verification if
+// nothing is wrong with it.
 func (p *proofs) check(c *juno.QuorumCertificate) {
 	const expected = "a valid commit certificate"
 	if _, held := p.window.HashAt(c.Pos.Index); !held &&
 		c.Pos.Index+windowEntries <= p.window.last {
-		return // it came too late to be compared; the newer ones prove what is before them
+		return // too old to compare; newer certificates prove the entries before them
 	}
 	a, err := p.members.Attest(c, p.window)
 	if err != nil {
@@ -178,7 +180,7 @@ func (p *proofs) send() {
 	}
 }
 
-// proven notes what came of some certificates. A worker calls it.
+// proven records the outcomes of some certificates. A worker of the pool calls it.
 func (p *proofs) proven(all []verify.Outcome, of []*verify.Attestation) {
 	p.pool.mu.Lock()
 	defer p.pool.mu.Unlock()
@@ -234,7 +236,8 @@ func (p *proofs) claim(epoch uint32, c *juno.QuorumCertificate) {
 	}
 }
 
-// conclude says how far the log is proven, when all signatures are verified.
+// conclude completes the finding with how far the log is proven. It is called when all signatures
+// are verified.
 func (p *proofs) conclude() {
 	for _, epoch := range slices.Sorted(maps.Keys(p.unknown)) {
 		u := p.unknown[epoch]

@@ -18,34 +18,37 @@ const CheckState = "state"
 const (
 	// chunksAhead bounds the entries that wait for the replay.
 	chunksAhead = 4
-	// runEntries and runBytes bound what the executor gets at a time, besides an atomic batch.
+	// runEntries and runBytes bound the entries that the executor gets at a time, unless an atomic
+	// batch is larger.
 	runEntries, runBytes = 4096, 1 << 20
 )
 
-// replay executes the entries once more and keeps the books, in a goroutine of its own. If results
-// are given it only keeps the books.
+// replay executes the entries again and adds up their postings, in a goroutine of its own. If the
+// caller supplies the results, it only adds up the postings.
 type replay struct {
 	finding     juno.Finding
 	executor    executor.Executor // nil if results are given
 	checkpoints *executor.Checkpoints
 	hash        juno.Hash       // the newest state hash that was computed
-	recorded    []RecordedState // what is still to be met, in order
+	recorded    []RecordedState // the recorded states that are still to be compared, in order
 	books       *books          // nil if the balances are not asked for
 
-	// waiting is not executed yet. The entries from whole on are a part of an atomic batch, which
-	// ends at atomicEnd.
+	// waiting holds the entries that are not executed yet, with size bytes of payload. The entries
+	// from position whole on belong to an incomplete atomic batch, which ends at the log index
+	// atomicEnd.
 	waiting     []juno.Entry
 	whole, size int
 	atomicEnd   juno.Index
 
 	chunks chan chunk
 	done   chan struct{}
-	failed error
-	broken bool
+	failed error // why the check cannot be carried out
+	broken bool  // an entry could not be executed, which is a finding
 	ended  bool
 }
 
-// chunk is a run of entries, with the results of those that gave more than OK if they are known.
+// chunk holds consecutive entries. If the caller supplies results, it also has those that are not a
+// plain OK.
 type chunk struct {
 	entries []juno.Chained
 	results map[juno.Index]juno.Result
@@ -181,8 +184,8 @@ func (r *replay) computeHash() bool {
 	return r.running()
 }
 
-// meet compares the state after an entry with what was recorded of it. An atomic batch has no state
-// before its end, so a record from inside of one differs.
+// meet compares the state after an entry with the states recorded up to it. An atomic batch has no
+// state before its end, so a record from inside a batch counts as a difference.
 func (r *replay) meet(at juno.Pos) {
 	due := func() bool { return len(r.recorded) > 0 && r.recorded[0].Index <= at.Index }
 	if !due() && !r.checkpoints.Wants(at.Index) || !r.computeHash() {

@@ -11,13 +11,14 @@ import (
 // CheckSignatures is the name of the check of validity and signatures.
 const CheckSignatures = "signatures"
 
-// validity judges every entry by the log before it, and has its signature verified.
+// validity checks that every entry is valid after the log before it, and queues its signature for
+// verification.
 type validity struct {
 	finding juno.Finding
 	prefix  *state.Prefix
 	pool    *pool
-	broken  bool // an entry was refused: what follows cannot be judged
-	// newer is why that entry, newerAt, was refused, if a later release may accept it.
+	broken  bool // an entry was refused, so the later ones cannot be validated
+	// newer is why the entry at newerAt was refused, if a later release may accept it.
 	newer   error
 	newerAt juno.Index
 }
@@ -32,7 +33,7 @@ func newValidity(prefix *state.Prefix, pool *pool, o *Options) *validity {
 	}
 }
 
-// entry judges the next entry.
+// entry validates the next entry.
 func (v *validity) entry(e *juno.Entry) {
 	if v.broken {
 		return
@@ -50,15 +51,15 @@ func (v *validity) entry(e *juno.Entry) {
 	}
 }
 
-// signature queues the signature of an entry. Commands of a batch have none: they hash to what
-// their head signs.
+// signature queues the signature of an entry. The commands of a batch have none of their own: the
+// head of the batch signs their hash.
 func (v *validity) signature(e *juno.Entry) {
 	envelope, signed, err := juno.ClientEnvelope(e)
 	if err != nil || !signed {
 		if err == nil && (e.Type == juno.EntryCommand || e.Type == juno.EntryKeyOp) {
 			v.finding.Items++
 		}
-		return // Append says what is wrong
+		return // Prefix.Append reports any fault
 	}
 	signer, known := v.prefix.Keyring().Lookup(envelope.Key)
 	if !known {
@@ -69,7 +70,7 @@ func (v *validity) signature(e *juno.Entry) {
 	v.pool.add(s, v.prefix.Keyring().Cluster(), &envelope)
 }
 
-// refuse notes an entry that may not stand where it stands.
+// refuse records an entry that is not valid at its position.
 func (v *validity) refuse(e *juno.Entry, err error) {
 	v.broken = true
 	if errors.Is(err, juno.ErrNewer) {
@@ -82,7 +83,7 @@ func (v *validity) refuse(e *juno.Entry, err error) {
 	v.pool.keep(&v.finding, fault{e.Index, expected, actual, err.Error()})
 }
 
-// forget lets go of what taking entries back would need.
+// forget marks all entries as committed, so that the prefix frees the data for undoing them.
 func (v *validity) forget() { v.prefix.Committed(v.prefix.Last()) }
 
 // tooNew returns a juno.ErrNewer if voters have committed an entry of a later release, and nothing

@@ -2,8 +2,8 @@ package audit
 
 import "juno"
 
-// window remembers the newest entries of a log without their payloads, as far behind as
-// certificates speak of them. It is a juno.History. A short log takes little memory.
+// window remembers the newest entries of a log without their payloads, as far back as certificates
+// may refer to them. It is a juno.History. A short log takes little memory.
 type window struct {
 	start   juno.Pos
 	last    juno.Index
@@ -18,7 +18,7 @@ func (w *window) slot(i juno.Index) int { return int((i - w.start.Index - 1) % w
 
 func (w *window) add(e *juno.Chained, header juno.EntryHeader) {
 	if e.Index <= w.start.Index {
-		return // the chain does not go back; that it does here is reported elsewhere
+		return // the check of the chain reports an entry that goes back
 	}
 	w.last = e.Index
 	at := w.slot(e.Index)
