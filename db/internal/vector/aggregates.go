@@ -8,7 +8,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// newState compiles a call that supportsAggregate accepts. A sum checks a currency, or nil.
+// newState compiles a call that supportsAggregate accepts. currency is the expression whose values
+// a sum must not mix, or nil.
 func (w *worker) newState(e, currency *tree.Expr) state {
 	if d := direction(e); d != 0 {
 		return w.newExtremes(e.Args[0], d)
@@ -71,7 +72,7 @@ func (c *counts) result(group uint32) (types.Value, error) {
 	return types.Int(c.counts[group]), nil
 }
 
-// termCounts is count(*) beside a sum that has a term for every row.
+// termCounts is the state of a count(*) that reads its result from a sum with a term for every row.
 type termCounts struct{ of *sums }
 
 func (termCounts) grow(int)              {}
@@ -88,8 +89,8 @@ type distinctCounts struct {
 	counts
 	number numbering
 	values *ids
-	// masks has a bit for each of the first groups that has a value, and seen the pairs of a value
-	// and a later group.
+	// masks is indexed by the number of a value, and has a bit for each of the first maskBits
+	// groups in which it occurs. seen holds the pairs of a value and a later group.
 	masks []uint64
 	seen  pairs
 }
@@ -134,10 +135,10 @@ func (d *distinctCounts) merge(other state, to []uint32) {
 // extremes is the state of min and max.
 type extremes struct {
 	ranking
-	direction int
+	direction int // 1 for max, -1 for min
 	best      []datum
 	keep      filter // may be nil
-	// last has, of a coded column, the code plus one that each group was offered last.
+	// For a coded column, last holds the code that was last offered to each group, plus one.
 	last  []uint32
 	coded bool
 }
@@ -199,7 +200,7 @@ func (x *extremes) offer(best, d *datum) {
 	if !best.isNull() {
 		order := x.direction * x.compare(d, best)
 		if order == 0 && !x.counted && d.value != best.value {
-			check(errAmbiguous) // as 1.0 and 1.00
+			check(errAmbiguous) // equal values that look different, such as 1.0 and 1.00
 		}
 		if order <= 0 {
 			return
@@ -207,7 +208,8 @@ func (x *extremes) offer(best, d *datum) {
 	}
 	x.w.take(len(d.value.Text) - len(best.value.Text))
 	*best = *d
-	if !x.coded { // whose texts stay
+	// The texts of a dictionary stay valid; others must be copied.
+	if !x.coded {
 		best.value = kept(d.value)
 	}
 }

@@ -14,7 +14,7 @@ import (
 // nodesMax bounds the operations of a fragment, since each worker compiles them.
 const nodesMax = 512
 
-// tables has the columns that blocks have of each table, by their names.
+// tables lists, for each SQL table, the columns that blocks have, by their SQL names.
 var tables = map[string]table{
 	"transfers": {columns.Transfers, named(`log_index op entry committed_at date source target kind
 		currency actor reference memo amount`)},
@@ -48,7 +48,7 @@ func named(list string) map[string]columns.Column {
 	return all
 }
 
-// ColumnOf returns the column of blocks that has the values of one of a table, if there is one.
+// ColumnOf returns the block column that holds a column of a SQL table, if there is one.
 func ColumnOf(table, name string) (columns.Column, bool) {
 	c, ok := tables[table].byName[name]
 	return c, ok
@@ -62,7 +62,8 @@ const (
 	textual columns.Set = 1<<columns.Reference | 1<<columns.Memo | 1<<columns.TagsJSON |
 		1<<columns.Reverses | 1<<columns.Captures | 1<<columns.TagKey | 1<<columns.TagValue |
 		1<<columns.ErrorCode
-	// counted are integers that are ordered as their values are. Unlike links, none is NULL.
+	// counted is the set of integer columns that are ordered like their values. Unlike
+	// columns.Links, they are never NULL.
 	counted = columns.All &^ (coded | textual)
 )
 
@@ -85,18 +86,20 @@ var (
 		"strftime julianday unixepoch account_kind account_tags")
 	// momentNatives read the ledger, so they are called only once, with fixed arguments.
 	momentNatives = words("index_at last_index")
-	// totalFunctions fail for all values of a column in their first argument, or for none.
+	// totalFunctions lists the functions whose failure does not depend on the value of the column
+	// that they get.
 	totalFunctions = words("lower upper length left right date strftime date_trunc date_part " +
 		"extract to_char text timestamp abs round substr substring account_kind account_tags " +
 		"tag_value")
-	// matchers fail for some patterns, whatever the text. The number is the place of the pattern.
+	// matchers lists the functions that fail for some patterns, whatever the text. The number is
+	// the position of the pattern among the arguments.
 	matchers = map[string]int{
 		"~~": 1, "~~*": 1, "!~~": 1, "!~~*": 1, "starts_with": 1, "^@": 1, "is_like": 1,
 		"is_not_like": 1, "is_ilike": 1, "is_not_ilike": 1, "glob": 0, "regexp": 0,
 	}
 )
 
-// columnOf returns the column that an expression is.
+// columnOf returns the column if an expression is a bare column.
 func columnOf(e *tree.Expr) (columns.Column, bool) {
 	for e.Op == tree.OpRelabel && e.Type.Category() == e.Args[0].Type.Category() {
 		e = e.Args[0]
@@ -180,7 +183,7 @@ func (f *Fragment) supportsOne(e *tree.Expr) bool {
 	return false
 }
 
-// isFixed reports whether an expression is missing, or has one value in an execution.
+// isFixed reports whether an expression is nil, or has one value throughout an execution.
 func (f *Fragment) isFixed(e *tree.Expr) bool { return f.supports(e) && uses(e) == 0 }
 
 // supportsAggregate reports whether newState knows the call of an aggregate.
@@ -214,7 +217,8 @@ func direction(e *tree.Expr) int {
 	return 0
 }
 
-// cannotFail reports whether it does not depend on the row if an expression fails.
+// cannotFail reports whether an expression cannot fail for only some rows: it fails for all or for
+// none. Rows can then be skipped without hiding an error.
 func cannotFail(e *tree.Expr) bool {
 	switch {
 	case e.Query != nil, e.Aggregate != nil, e.Window != nil:
@@ -232,7 +236,8 @@ func cannotFail(e *tree.Expr) bool {
 }
 
 // isFixedMatch reports whether a call matches a text against a pattern that is the same for all
-// rows. A backslash at its end fails only for the texts that match up to there.
+// rows. It excludes a pattern that may end in a backslash, which fails only for the texts that
+// match up to there.
 func isFixedMatch(e *tree.Expr) bool {
 	at, ok := matchers[cmp.Or(e.Func.Native, e.Func.Name)]
 	if !ok || len(e.Args) != 2 {
@@ -263,5 +268,5 @@ func readsRow(e *tree.Expr) bool {
 	return e.Op == tree.OpColumn || e.Op == tree.OpOutput || slices.ContainsFunc(e.Args, readsRow)
 }
 
-// CannotFail reports whether it does not depend on the row if any of some expressions fails.
+// CannotFail reports whether each of some expressions fails either for all rows or for none.
 func CannotFail(list ...*tree.Expr) bool { return all(list, cannotFail) }

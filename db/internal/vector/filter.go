@@ -11,8 +11,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// filter returns those of some rows for which a condition is true. The result is valid until the
-// next call.
+// filter returns those of the given rows for which a condition is true. The result is valid until
+// the next call.
 type filter func(rows []row) []row
 
 // verdict says for which rows of a block a condition is true.
@@ -27,9 +27,9 @@ const (
 // condition is an operand of the AND in WHERE.
 type condition struct {
 	keep    filter
-	judge   func(*columns.Summary) verdict
+	judge   func(*columns.Summary) verdict // evaluates it on the summary of a block
 	columns columns.Set
-	safe    bool // it cannot fail
+	safe    bool // whether cannotFail is true of it
 }
 
 func cannotJudge(*columns.Summary) verdict { return someRows }
@@ -113,7 +113,7 @@ func (w *worker) disjunction(list []*tree.Expr) filter {
 	}
 }
 
-// without writes the rows that are not among others to out, which may be rows itself.
+// without writes to out the rows that are not in others. out may be rows itself.
 func without(out, rows, others []row) []row {
 	var drop [chunkRows]bool
 	for _, r := range others {
@@ -133,7 +133,7 @@ type bound struct {
 	column columns.Column
 	t      types.Type
 	value  types.Value
-	holds  [3]bool // if the column is less, equal and greater
+	holds  [3]bool // its result if the column is less than, equal to, greater than value
 }
 
 func (w *worker) boundOf(e *tree.Expr) *bound {
@@ -156,7 +156,7 @@ func (w *worker) boundOf(e *tree.Expr) *bound {
 	return nil
 }
 
-// side returns the place in holds for a value of the column.
+// side returns the position in holds for a value of the column.
 func (b *bound) side(v types.Value) int { return 1 + sign(b.w.compare(b.t, v, b.value)) }
 
 // span returns the least and the greatest integer of a counted column.
@@ -186,8 +186,8 @@ func (b *bound) judge(s *columns.Summary) verdict {
 // interval is the integers from first to last; it is empty if first is greater.
 type interval struct{ first, last int64 }
 
-// from returns the integers of the column that are on a side of the value, or beyond it. The search
-// uses the comparison of the type, so nothing here knows how the value is written.
+// from returns the integers of the column whose side is at least the given one. The binary search
+// uses the comparison of the type, so nothing here needs to know how the value is written.
 func (b *bound) from(side, scale int) interval {
 	low, last := span(b.column)
 	reaches := func(n int64) bool { return b.side(valueOf(b.column, n, scale)) >= side }
@@ -204,7 +204,8 @@ func (b *bound) from(side, scale int) interval {
 	return interval{low, last}
 }
 
-// accepted returns the integers for which the comparison holds, or with inverted does not hold.
+// accepted returns the integers for which the comparison holds, or, if inverted is set, for which
+// it does not hold.
 func (b *bound) accepted(scale int) (_ interval, inverted bool) {
 	switch b.holds {
 	case [3]bool{false, false, true}, [3]bool{true, true, false}:
@@ -304,7 +305,8 @@ func (w *worker) likeCandidates(e *tree.Expr) filter {
 	}
 }
 
-// MayContain is false only if a text is ASCII and lacks an ASCII literal in any case.
+// MayContain reports whether a text may contain an ASCII literal, ignoring case. It is false only
+// if the text is ASCII and lacks the literal.
 func MayContain(text, literal string) bool {
 	const lower = 'a' - 'A'
 	first := literal[0] | lower

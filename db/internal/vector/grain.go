@@ -9,8 +9,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Commit times are nearly all distinct, but reports look only at their day or hour. This file knows
-// which calls do. It decides how often a function is called, and computes no result.
+// Commit times are nearly all distinct, but reports mostly look only at their day or hour. This
+// file recognizes the calls that do so. It only decides how often a function is called, and
+// computes no result.
 
 const (
 	hourMillis = 60 * 60 * 1000
@@ -19,7 +20,8 @@ const (
 
 var (
 	dayUnits = words("day week month quarter year dow doy isodow isoyear decade")
-	// dayFormat and dayTemplate match what strftime and to_char print the same all day long.
+	// dayFormat and dayTemplate match the formats with which strftime and to_char print the same
+	// text all day long.
 	dayFormat   = regexp.MustCompile(`^(%[YmdejwuWUVGgF]|[^%])*$`)
 	dayTemplate = regexp.MustCompile(
 		`^(?i:yyyy|iyyy|yy|month|mon|mm|ddd|dd|day|dy|iw|ww|q|fm|[-/., ]|"[^"\\]*")*$`)
@@ -52,7 +54,8 @@ func isCommitTime(e *tree.Expr) bool {
 }
 
 func (w *worker) grainOfCall(e *tree.Expr) int64 {
-	// takes reports whether the call has n arguments: the commit time at one place, and fixed ones.
+	// takes reports whether the call has n arguments, with the commit time at position at and fixed
+	// values elsewhere.
 	takes := func(n, at int) bool {
 		return len(e.Args) == n && isCommitTime(e.Args[at]) &&
 			uses(e.Args[:at]...)|uses(e.Args[at+1:]...) == 0

@@ -6,13 +6,13 @@ import (
 	"juno/internal/sql/types"
 )
 
-// key is an expression of GROUP BY.
+// key is an expression of GROUP BY. Its values are numbered by its domain.
 type key struct {
 	number  numbering
 	domain  *domain
-	current *ids     // the values of the chunk
-	groups  pairs    // of the groups by the keys before it, and its values
-	values  []uint32 // of each group
+	current *ids     // the number of the value of each row of the chunk
+	groups  pairs    // numbers the pairs (group by the earlier keys, value of this key)
+	values  []uint32 // the number of each group's value
 }
 
 // groups is the sink of Groups and Distinct.
@@ -21,25 +21,25 @@ type groups struct {
 	columns    columns.Set
 	keys       []key
 	aggregates []aggregate
-	count      int
-	current    *ids     // the groups of the chunk
-	firsts     []uint64 // of Distinct: the position of the first row of each group
+	count      int      // the number of groups
+	current    *ids     // the group of each row of the chunk
+	firsts     []uint64 // for Distinct: the position of the first row of each group
 }
 
-// aggregate is a call of one.
+// aggregate is one call of an aggregate function.
 type aggregate struct {
 	state
-	filter filter // may be nil
+	filter filter // its FILTER clause; may be nil
 }
 
-// state has the values of an aggregate for all groups.
+// state holds the values of an aggregate for all groups.
 type state interface {
-	// grow makes it have n groups.
+	// grow extends the state to n groups.
 	grow(n int)
 	add(rows []row, groups *ids)
 	// merge adds each group i of another state to group to[i].
 	merge(other state, to []uint32)
-	// finish gives up unless result is certain to succeed.
+	// finish gives up the run unless result is certain to succeed.
 	finish()
 	result(group uint32) (types.Value, error)
 }

@@ -9,7 +9,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// sorted is a group with the part of a key by which it is being sorted.
+// sorted is a group, with the part of a key by which it is being sorted in high and low.
 type sorted struct {
 	high       uint64
 	low, group uint32
@@ -22,11 +22,12 @@ func (s sorted) compare(other sorted) int {
 	return cmp.Compare(s.low, other.low)
 }
 
-// A part has partBytes of a text. Its last byte is 0 for NULL, and otherwise one more than their
-// number, or continues if more follow.
+// A part holds up to partBytes bytes of a text. Its last byte is 0 for NULL, continues if the text
+// has more bytes, and otherwise the number of bytes plus one.
 const partBytes, continues = 11, partBytes + 2
 
-// setPart sets the part of a value from an offset on. All values of a key have one class.
+// setPart sets the part of a value that begins at a byte offset. All values of a key have one
+// class.
 func (s *sorted) setPart(v types.Value, offset int) {
 	const sign = 1 << 63
 	switch v.Class {
@@ -67,8 +68,9 @@ func (g *groups) order() []sorted {
 	return all
 }
 
-// byKeys sorts groups that are equal before an offset in a key. Names share long prefixes, which a
-// comparison of whole keys would read again and again.
+// byKeys sorts groups that are equal up to a byte offset in the key with the given number. It sorts
+// part by part, because names share long prefixes, which a comparison of whole keys would read
+// again and again.
 func (s *groupSorter) byKeys(list []sorted, key, offset int) {
 	if len(list) < 2 || key == len(s.keys) {
 		return

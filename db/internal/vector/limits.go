@@ -5,20 +5,24 @@ import (
 	"juno/internal/query/eager"
 )
 
-// Limits say when a statement leaves the plain reading of rows. They change no result.
+// Limits holds the thresholds at which a statement takes a fast path instead of plainly reading
+// rows. They change no result.
 type Limits struct {
-	// EntriesMin is the shortest stretch of the log for which fragments are computed.
+	// EntriesMin is the shortest range of the log for which fragments are computed.
 	EntriesMin juno.Index
-	// Look-ups may read RowsMin rows, or one for every EntriesPerRow entries if that is more. That
-	// takes about as long as a scan of columns.
+	// Lookups may read RowsMin rows, or one row for every EntriesPerRow entries if that is more.
+	// That takes about as long as a scan of columns.
 	RowsMin, EntriesPerRow int
-	// EntriesPerLookup is how many entries a scan of rows reads in the time of one look-up.
+	// EntriesPerLookup is how many entries a scan of rows reads in the time of one lookup.
 	EntriesPerLookup int
-	// HashCostMin scales what the lookups in a table cost before it is hashed; 0: never.
+	// HashCostMin scales how much the lookups in a table must cost before the table is hashed
+	// instead. With 0, no table is hashed.
 	HashCostMin int
-	// AmongMin is how many references or accounts a prefix may always stand for; 0: none ever.
+	// AmongMin is how many references or accounts a prefix may always be expanded to. With 0, no
+	// prefix is expanded.
 	AmongMin int
-	// BytesMax, unless it is 0, stands for the statement's memory in the shares of those paths.
+	// BytesMax, unless it is 0, replaces the statement's memory limit when the shares of those
+	// paths are computed.
 	BytesMax int64
 }
 

@@ -13,7 +13,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// numbering sets a number for each of some rows.
+// numbering writes a number to out for each of the given rows.
 type numbering func(rows []row, out *ids)
 
 // memoEntriesMax bounds how many integers of a column an operation remembers.
@@ -25,7 +25,7 @@ func onlyColumn(e *tree.Expr) (columns.Column, bool) {
 	return columns.Column(bits.TrailingZeros64(set)), bits.OnesCount64(set) == 1
 }
 
-// hasFewValues reports whether an expression is worth keeping all values of.
+// hasFewValues reports whether an expression has so few distinct values that all are worth caching.
 func (w *worker) hasFewValues(e *tree.Expr) bool {
 	c, ok := onlyColumn(e)
 	return ok && (coded.Has(c) || c == columns.Date ||
@@ -38,8 +38,8 @@ func repeats(e *tree.Expr) bool {
 	return ok && !textual.Has(c)
 }
 
-// memoized returns compute for many rows. compute must depend on the value of e alone, and is not
-// called again for a row that is known to have the value of an earlier one.
+// memoized returns a numbering that applies compute to many rows. compute must depend on the value
+// of e alone. It is not called again for a row that is known to have the value of an earlier row.
 func (w *worker) memoized(e *tree.Expr, compute func(row) uint32) numbering {
 	switch c, _ := onlyColumn(e); {
 	case !repeats(e) && bits.OnesCount64(uint64(uses(e))) == 1:
@@ -62,7 +62,8 @@ func (w *worker) memoized(e *tree.Expr, compute func(row) uint32) numbering {
 }
 
 func (w *worker) byCode(c columns.Column, compute func(row) uint32) numbering {
-	known := grown[uint32](w, nil, w.scan.Dictionary(c).Len()) // the numbers plus one
+	// the results by code, plus one; 0 if not computed yet
+	known := grown[uint32](w, nil, w.scan.Dictionary(c).Len())
 	return func(rows []row, out *ids) {
 		codes := w.codes[c]
 		for _, r := range rows {
@@ -79,11 +80,12 @@ func (w *worker) byCode(c columns.Column, compute func(row) uint32) numbering {
 // recentTexts is how many texts of a column an operation remembers, of up to recentTextBytes.
 const recentTexts, recentTextBytes = 64, 23
 
-// byText remembers recent texts, as the postings of an entry share theirs and tags have few.
+// byText caches the results for recent texts, because the postings of an entry share their texts,
+// and tags have few.
 func (w *worker) byText(c columns.Column, compute func(row) uint32) numbering {
 	var recent [recentTexts]struct {
 		text   [recentTextBytes]byte
-		length uint8 // plus one
+		length uint8 // the length of text plus one; 0 for an empty slot
 		number uint32
 	}
 	w.take(int(unsafe.Sizeof(recent)))
@@ -105,7 +107,8 @@ func (w *worker) byText(c columns.Column, compute func(row) uint32) numbering {
 	}
 }
 
-// byPeriod is for a column that never decreases, so only the last period is worth remembering.
+// byPeriod caches only the result for the last period, which suffices for a column that never
+// decreases.
 func (w *worker) byPeriod(c columns.Column, grain int64, compute func(row) uint32) numbering {
 	var from, to int64
 	var number uint32
@@ -121,8 +124,8 @@ func (w *worker) byPeriod(c columns.Column, grain int64, compute func(row) uint3
 	}
 }
 
-// periodOf returns the milliseconds around t that lie in the same multiple of grain both in UTC and
-// in a zone, and have the same offset.
+// periodOf returns the range of milliseconds around t that lie in the same multiple of grain both
+// in UTC and in a zone, and have the same zone offset.
 func periodOf(t, grain int64, zone *time.Location) (from, to int64) {
 	if grain == 1 {
 		return t, t + 1
@@ -172,7 +175,8 @@ func (w *worker) byInteger(c columns.Column, compute func(row) uint32) numbering
 
 // domain numbers the distinct values of an expression, in the same way for all workers.
 type domain struct {
-	dictionary columns.Dictionary // if the expression is a coded column
+	// set if the expression is a coded column, whose codes serve as numbers
+	dictionary columns.Dictionary
 
 	mu       sync.Mutex    // guards what follows while the workers run
 	values   columns.Names // as appendValue writes them
@@ -188,8 +192,8 @@ func (d *domain) value(n uint32) types.Value {
 	return parseValue(d.values.Text(n))
 }
 
-// number returns the number of a value. A group shows the first of equal values that look
-// different.
+// number returns the number of a value. It gives up on equal values that look different, because
+// their group would show whichever came first.
 func (d *domain) number(w *worker, t types.Type, v types.Value) uint32 {
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -8,14 +8,15 @@ import (
 
 // pairs numbers pairs of numbers from 0, in the order in which it meets them.
 type pairs struct {
-	// near has the first partner of each left number, which is often the only one.
+	// near is indexed by the left number, and holds its first partner, which is often the only one.
 	near []partner
-	// far has the others, in a hash table with linear probing. A map would take twice the memory.
+	// far holds the other pairs, in a hash table with linear probing. A map would take twice the
+	// memory.
 	far             []pair
 	count, farCount uint32
 }
 
-type partner struct{ right, number uint32 } // the number plus one
+type partner struct{ right, number uint32 } // number is the pair's number plus one
 
 type pair struct {
 	left uint32
@@ -73,10 +74,10 @@ func (p *pairs) slot(left, right uint32) *pair {
 	}
 }
 
-// all yields the pairs. Those in far come in steps of a prime, since to add them to another table
-// in the order of their hashes would fill it from one end, and so take quadratic time.
+// all yields the pairs. It walks far in steps of a prime, because adding the pairs to another table
+// in the order of their hashes would fill that from one end, and so take quadratic time.
 func (p *pairs) all() iter.Seq2[uint32, uint32] {
-	const step = 2654435761 // above every length
+	const step = 2654435761 // a prime above every possible length
 	return func(yield func(left, right uint32) bool) {
 		for left, s := range p.near {
 			if s.number != 0 && !yield(uint32(left), s.right) {

@@ -27,7 +27,7 @@ type percentiles struct {
 	column     columns.Column
 	fraction   float64
 	descending bool
-	scale      int // of amounts
+	scale      int // the scale of values, if they are amounts
 	values     [][]int64
 }
 
@@ -44,7 +44,8 @@ func (w *worker) newPercentiles(e *tree.Expr) *percentiles {
 
 func (p *percentiles) grow(n int) { p.values = grown(p.w, p.values, n) }
 
-// factorTo returns what brings amounts of a scale to that of the state, which it raises if need be.
+// factorTo returns the factor that converts amounts of a scale to the state's scale. It first
+// raises the state's scale if that is lower.
 func (p *percentiles) factorTo(scale int) int64 {
 	if scale > p.scale {
 		for _, values := range p.values {

@@ -1,12 +1,20 @@
 // Package vector filters, groups and ranks the rows of one table in the ledger's column blocks.
+// Read plan.go first, then run.go and worker.go.
 //
-// The executor describes such work as a [Fragment], and [Fragment.Run] computes it on several
-// cores. Where the executor reads rows itself, a sieve drops those that its conditions would.
+// The executor (package execute) describes such work as a [Fragment], and [Fragment.Run] computes
+// it on several cores. Each worker compiles the expressions into closures, and passes the rows of a
+// block through them in chunks, ending in a sink. Where the executor reads rows itself, a filter
+// from [Fragment.NewSieve] first drops the rows that its conditions would drop.
+//
+// A column is coded if it holds the codes of a dictionary, textual if it holds texts, and counted
+// if it holds integers that are ordered like their values. An expression is fixed if it reads no
+// column.
 //
 // A statement must return the same rows in the same order with and without this package. So it
 // calls the functions that the executor would call, on at least the same rows, and reports no SQL
 // error itself. If a function fails, currencies are mixed, or the result would depend on the order
-// in which rows are read, Run gives up and the executor reads rows.
+// in which rows are read, Run gives up and the executor reads rows. A worker gives up by calling
+// check with an error.
 package vector
 
 import (
@@ -30,31 +38,32 @@ const (
 // String returns the word that EXPLAIN shows.
 func (k Kind) String() string { return [...]string{"group", "distinct", "top", "filter"}[k] }
 
-// Fragment is work on one table that depends on no other row. A nil Fragment stands for work that
-// this package cannot do, and so does any that is made from it.
+// Fragment describes work on one table that depends on no other table's rows. A nil Fragment stands
+// for work that this package cannot do, and every Fragment derived from it is nil too.
 type Fragment struct {
 	Kind Kind
 	// Subqueries are the queries whose values it needs in Host.Subqueries.
 	Subqueries []*tree.Query
 	source     *tree.Source
 	conditions []*tree.Expr
-	keys       []*tree.Expr // of GROUP BY, DISTINCT or ORDER BY
-	sets       [][]int
+	keys       []*tree.Expr // the expressions of GROUP BY, DISTINCT or ORDER BY
+	sets       [][]int      // the grouping sets, as positions in keys
 	aggregates []*tree.Expr
 	order      []tree.Order
-	// inParts says that the executor reads the table in parts, so that ties have another order.
+	// inParts is set if the executor reads the table in parts, so that ties have another order.
 	inParts bool
-	watched bool // see witnesses
-	nodes   int  // that were checked
+	watched bool // the first key is an amount whose currencies are watched; see witnesses
+	nodes   int  // how many operations have been checked; see nodesMax
 }
 
-// TableOf returns the blocks of a table that is stored by column too.
+// TableOf returns the table of package columns for a SQL table for which HasColumns is true.
 func TableOf(name string) columns.Table { return tables[name].Table }
 
 // HasColumns reports whether a table is stored by column too.
 func HasColumns(table string) bool { return tables[table].byName != nil }
 
-// Filtering returns the Filter of some conditions on such a table.
+// Filtering returns a Filter fragment for some conditions on such a table, or nil if they are not
+// supported.
 func Filtering(source *tree.Source, conditions []*tree.Expr) *Fragment {
 	f := &Fragment{Kind: Filter, source: source, conditions: conditions}
 	if !f.supports(conditions...) {

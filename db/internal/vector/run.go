@@ -14,13 +14,13 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// Host is what a fragment needs of its statement.
+// Host holds what a fragment needs from its statement.
 type Host struct {
 	Context context.Context
 	// Env has a Now that several goroutines may call.
 	Env    types.Env
 	Params []types.Value
-	// Subqueries lacks the value of a query that has failed.
+	// Subqueries holds the values of Fragment.Subqueries, except for a query that has failed.
 	Subqueries map[*tree.Query]types.Value
 	// Native returns a function of the executor, for use by one goroutine.
 	Native func(name string) types.Scalar
@@ -29,22 +29,23 @@ type Host struct {
 	BytesMax int64
 	// Workers is how many goroutines may compute.
 	Workers int
-	// LookupsMax is how many rows are faster to look up in the log than to find by reading it all.
+	// LookupsMax is the most rows that are faster to look up in the log than to find by reading all
+	// of it.
 	LookupsMax int
 	// Limit is how many rows a Top finds.
 	Limit int
 }
 
-// Result is a table.
+// Result is the table that a fragment has computed.
 type Result struct {
 	Rows int
 	// Read fills a row. Its texts never change.
 	Read func(row int, into []types.Value) error
-	// Bytes remain charged to Host.Memory.
+	// Bytes is the memory that remains charged to Host.Memory; the caller drops it.
 	Bytes int64
 }
 
-// The reasons for giving up that are not the errors of others.
+// The package's own reasons for giving up.
 var (
 	errMemory    = errors.New("vector: not enough memory")
 	errAmbiguous = errors.New("vector: the result depends on the order of the rows")
@@ -56,6 +57,7 @@ var (
 // givenUp is the panic that ends a worker.
 type givenUp struct{ error }
 
+// check gives up the run if err is not nil. guard recovers the panic.
 func check(err error) {
 	if err != nil {
 		panic(givenUp{err})
@@ -69,7 +71,7 @@ type execution struct {
 	scan  columns.Scan
 	next  atomic.Int64 // how many blocks were handed out
 	bytes atomic.Int64
-	found atomic.Int64 // rows of a Filter
+	found atomic.Int64 // the rows that a Filter has found
 	ended atomic.Bool
 
 	mu       sync.Mutex // guards what follows
@@ -80,7 +82,7 @@ type execution struct {
 
 // sink takes the rows that meet the conditions.
 type sink interface {
-	// needs returns the columns to read of a block; skip says that no row of it matters.
+	// needs returns the columns to read of a block. skip is true if none of its rows matters.
 	needs(s *columns.Summary) (set columns.Set, skip bool)
 	// add takes some rows of the worker's chunk.
 	add(rows []row)
@@ -90,7 +92,7 @@ type sink interface {
 type resultSink interface {
 	sink
 	result() Result
-	// merge takes over what another worker has.
+	// merge takes over the results of another worker's sink.
 	merge(other sink)
 }
 
@@ -99,7 +101,8 @@ type resultSink interface {
 func (f *Fragment) Run(h *Host, scan columns.Scan) (Result, error) {
 	workers := max(1, min(h.Workers, scan.Blocks()))
 	r, err := f.run(h, scan, workers)
-	if errors.Is(err, errMemory) && workers > 1 { // each has had most of the groups
+	// Try again with one worker, since each worker has held its own copy of most groups.
+	if errors.Is(err, errMemory) && workers > 1 {
 		return f.run(h, scan, 1)
 	}
 	return r, err
@@ -180,7 +183,8 @@ func (w *worker) scanBlocks() {
 			w.sink = w.newGroups(w.keys)
 		}
 	case Top:
-		// Times grow along the log, so the latest rows displace all others.
+		// Times grow along the log, so a descending order reads the newest blocks first. Otherwise
+		// each later row would displace an earlier one.
 		w.sink, backward = w.newTop(), w.order[0].Descending
 	case Filter:
 		w.sink = &matches{w: w}
@@ -223,7 +227,7 @@ func (w *worker) scanBlock(reader columns.Reader, block int, conditions []condit
 		var err error
 		batch, err = reader.Read(block, set)
 		check(err)
-		defer runtime.Gosched() // writes do not wait for the end of a time slice
+		defer runtime.Gosched() // so that writes need not wait for the end of a time slice
 	}
 	for start := 0; start < batch.Rows; start += chunkRows {
 		rows := w.load(batch, set, block, start)

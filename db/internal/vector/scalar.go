@@ -15,8 +15,8 @@ type scalar func(r row) types.Value
 // fixed computes an expression without columns.
 func (w *worker) fixed(e *tree.Expr) types.Value { return w.operation(e, w.scalar)(0) }
 
-// scalar compiles an expression. Parts of it that read one column with few values are computed once
-// for each of these.
+// scalar compiles an expression. A part of it that reads one column with few values is computed
+// only once for each of those values.
 func (w *worker) scalar(e *tree.Expr) scalar {
 	if _, bare := columnOf(e); bare || !w.hasFewValues(e) {
 		return w.direct(e, w.scalar)
@@ -37,7 +37,7 @@ func (w *worker) scalar(e *tree.Expr) scalar {
 	}
 }
 
-// plain compiles an expression that remembers nothing.
+// plain compiles an expression without any caching.
 func (w *worker) plain(e *tree.Expr) scalar { return w.direct(e, w.plain) }
 
 func (w *worker) direct(e *tree.Expr, operand func(*tree.Expr) scalar) scalar {
@@ -89,7 +89,7 @@ func (w *worker) operation(e *tree.Expr, operand func(*tree.Expr) scalar) scalar
 	case tree.OpCase:
 		return choice(args)
 	}
-	return coalesce(args) // or OpRelabel, which has one
+	return coalesce(args) // also for OpRelabel, which has one argument
 }
 
 func equation(a, b *tree.Expr) *tree.Expr {
@@ -201,7 +201,8 @@ func isTrue(v types.Value) bool {
 	return v.Int != 0
 }
 
-// junction is OR if one true operand decides, and AND if a false one does. It computes them all.
+// junction compiles OR if decides is true, and AND otherwise: one operand with that value decides
+// the result. It computes all operands.
 func junction(args []scalar, decides bool) scalar {
 	return func(r row) types.Value {
 		decided, unknown := false, false

@@ -8,8 +8,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Reports give amounts a sign by their side, in many spellings. This file finds them, so that their
-// sums need no text for each amount.
+// Reports give amounts a sign by their side, in many spellings, such as CASE side WHEN 'D' THEN
+// amount ELSE -amount END. This file recognizes them, so that their sums can use the integers of
+// the blocks instead of a text for each amount.
 
 func isCall(e *tree.Expr, name string, args int) bool {
 	return e.Op == tree.OpCall && e.Func.Name == name && len(e.Args) == args
@@ -33,8 +34,8 @@ func (w *worker) factorOf(e *tree.Expr) int64 {
 	return 0
 }
 
-// branches returns an expression as CASE WHEN condition THEN a ELSE b END, or three nils. It moves
-// a cast, or a product with amount, into the branches of a CASE.
+// branches rewrites an expression as CASE WHEN condition THEN a ELSE b END, or returns three nils.
+// It moves a cast, a negation, or a product with amount into the branches of a CASE.
 func branches(e *tree.Expr) (condition, a, b *tree.Expr) {
 	at := 0
 	switch {

@@ -17,10 +17,10 @@ var powersOfTen = [...]int64{
 
 // total is the sum of one group, as far as it fits an int64.
 type total struct {
-	units, count int64
-	currency     uint32 // of its terms that are not zero, plus one; 0: none so far
+	units, count int64  // the sum in minor units, and the number of terms
+	currency     uint32 // the currency of its non-zero terms, plus one; 0: none so far
 	places       uint16 // the most decimal places of a term, which the sum shows
-	scale        uint8  // of units
+	scale        uint8  // the decimal places of units
 }
 
 // sums is the state of sum, avg and total.
@@ -30,17 +30,18 @@ type sums struct {
 	f      *types.Signature
 	terms  func(rows []row, groups *ids)
 	totals []total
-	rests  map[uint32]numbers.Decimal // what does not fit totals
-	// denominator is a multiple of that of every term in rests. While it is small, no order of the
-	// terms makes a partial sum overflow.
+	rests  map[uint32]numbers.Decimal // by group, the part of the sum that does not fit totals
+	// denominator is a common multiple of the denominators of all terms in rests. While it is
+	// small, no order of the terms makes a partial sum overflow.
 	denominator *big.Int
 
-	currency   numbering // nil if the terms cannot have two
+	currency   numbering // nil if the terms cannot have two currencies
 	currencies *domain
 	current    *ids // the currencies of the chunk
 }
 
-// currencyOf returns the currency that an aggregate must check in groups by some keys, or nil.
+// currencyOf returns the expression for the currency that an aggregate must check, or nil if no
+// group can mix currencies: the keys include the currency, or all blocks have the same one.
 func (w *worker) currencyOf(e *tree.Expr, keys []*tree.Expr) *tree.Expr {
 	currency := e.Aggregate.Currency
 	if currency == nil || !is(currency, columns.Currency) {
@@ -212,7 +213,8 @@ func (s *sums) addNumber(group uint32, term numbers.Decimal) {
 	}
 }
 
-// restBytes is about the most that a rest takes, since the digits of its terms are bounded.
+// restBytes is about the most memory that an entry of rests takes, since the digits of its terms
+// are bounded.
 const restBytes = 128 + juno.AmountBitsMax/2
 
 func (s *sums) addRest(group uint32, term numbers.Decimal) {
@@ -242,7 +244,8 @@ func (s *sums) noteCurrency(t *total, currency uint32) {
 	s.currencies.mu.Lock()
 	name := s.currencies.value(currency).Text
 	s.currencies.mu.Unlock()
-	if name == "" { // which matches all
+	// An empty currency matches every other.
+	if name == "" {
 		return
 	}
 	if t.currency != 0 && t.currency != currency+1 || types.IsMixedCurrency(name) {

@@ -23,10 +23,10 @@ type top struct {
 	order   []tree.Order
 	keys    []ranking
 	columns columns.Set
-	safe    bool // no key can fail
-	size    int
+	safe    bool // no key can fail for only some rows
+	size    int  // how many rows best keeps
 	best    []candidate
-	next    candidate
+	next    candidate // reusable memory for the current row
 	seen    witnesses
 }
 
@@ -103,7 +103,8 @@ func (t *top) needs(s *columns.Summary) (columns.Set, bool) {
 	if !t.safe || !t.keys[0].counted || len(t.best) < t.size || t.seen.mayBeIn(s) {
 		return t.columns, false
 	}
-	// No row of the block comes before this one.
+	// limit is the best row that the block's summary allows. If even that comes after the last row
+	// kept, the block is skipped.
 	limit := candidate{keys: t.next.keys}
 	for i := range t.keys {
 		if !t.keys[i].counted {
@@ -124,7 +125,7 @@ func (t *top) add(rows []row) {
 	first := &t.keys[0]
 	t.seen.search(first, rows)
 	quick, ints, scale := t.safe && first.isCounted(), t.w.ints[first.column], first.scale()
-	flip := -int64(oneIf(t.order[0].Descending)) // which reverses the order of integers
+	flip := -int64(oneIf(t.order[0].Descending)) // XOR with -1 reverses the order of integers
 	for i := 0; i < len(rows); i++ {
 		if quick && len(t.best) == t.size {
 			if last := &t.best[0].keys[0]; last.counted && last.scale == scale {

@@ -14,7 +14,7 @@ type Turnovers struct {
 	From, To string
 	// Wants selects accounts; nil selects all.
 	Wants func(account string) bool
-	// Together says that all accounts are summed as one, which is NULL.
+	// Together is set if all accounts are summed as one, whose name is NULL.
 	Together bool
 	// Period returns the date under which the postings of a date are summed.
 	Period func(date string) string

@@ -15,7 +15,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// valueOf returns what an integer stands for in a counted column. The scale is that of an amount.
+// valueOf returns the value that an integer stands for in a counted column. scale applies to
+// amounts only.
 func valueOf(c columns.Column, n int64, scale int) types.Value {
 	switch c {
 	case columns.Amount:
@@ -81,7 +82,7 @@ func (w *worker) compare(t types.Type, a, b types.Value) int {
 	return w.env.Compare(t, a, b)
 }
 
-// kept returns a value that outlives the block.
+// kept returns a copy of a value that stays valid after its block.
 func kept(v types.Value) types.Value {
 	v.Text = strings.Clone(v.Text)
 	return v
@@ -103,7 +104,7 @@ type ranking struct {
 	w       *worker
 	t       types.Type
 	column  columns.Column
-	counted bool // the expression is that column
+	counted bool // whether the expression is that column, and it is counted
 	value   scalar
 }
 
@@ -112,7 +113,7 @@ func (w *worker) newRanking(e *tree.Expr) ranking {
 	return ranking{w: w, t: e.Type, column: c, counted: bare && counted.Has(c), value: w.scalar(e)}
 }
 
-// scale returns that of the column's integers in the chunk.
+// scale returns the scale of the column's integers in the chunk.
 func (k *ranking) scale() uint8 {
 	if k.column == columns.Amount {
 		return uint8(k.w.scale)
@@ -140,7 +141,7 @@ func (k *ranking) valueOf(d *datum) types.Value {
 	return d.value
 }
 
-// compare orders two that are not NULL.
+// compare orders two data that are not NULL.
 func (k *ranking) compare(a, b *datum) int {
 	switch {
 	case !a.counted || !b.counted:

@@ -6,7 +6,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// witnesses are up to two rows whose amounts have different currencies. A statement that ranks
+// witnesses holds up to two rows whose amounts have different currencies. A statement that ranks
 // amounts warns if it meets such rows, so Top returns them too, and LIMIT drops them again.
 type witnesses struct {
 	wanted bool
@@ -40,7 +40,8 @@ func (w *witnesses) add(next witness) {
 	}
 }
 
-// search looks among some rows of the chunk. Zero goes with any currency.
+// search looks for witnesses in some rows of the chunk. An amount of zero goes with any currency,
+// and is no witness.
 func (w *witnesses) search(amount *ranking, rows []row) {
 	for i := 0; w.wanted && i < len(rows) && len(w.rows) < 2; i++ {
 		if code := amount.w.codes[columns.Currency][rows[i]]; w.lacks(code) {

@@ -28,12 +28,12 @@ var everyRowOfChunk = func() (rows [chunkRows]row) {
 
 // chunk is a part of a batch.
 type chunk struct {
-	position uint64                 // of its first row: the block, and the row in the low 32 bits
+	position uint64                 // of its first row: the block's number, and the row in the low 32 bits
 	ints     [columns.Count][]int64 // also the units of Amount
 	codes    [columns.Count][]uint32
 	texts    [columns.Count]columns.Texts
 	scale    int
-	exact    []*juno.Amount // by row, of the amounts that have no units; empty if there is none
+	exact    []*juno.Amount // by row, the amounts that have no units; empty if there are none
 }
 
 func (c *chunk) isExact(r row) bool { return len(c.exact) > 0 && c.exact[r] != nil }
@@ -46,7 +46,8 @@ type worker struct {
 	sink   sink
 	active []filter // the conditions that the summary of the block leaves open
 	steps  int
-	// used is the memory that it has, and taken what it has charged for that.
+	// used is the memory that the worker has, and taken is what it has charged to the statement for
+	// that.
 	used, taken int64
 }
 
@@ -77,7 +78,7 @@ func (w *worker) load(b *columns.Batch, set columns.Set, block, start int) []row
 		}
 	}
 	if set.Has(columns.CommittedAt) && w.ints[columns.CommittedAt][0] <= 0 {
-		check(errClass) // the table shows NULL; times never decrease
+		check(errClass) // the table shows such a time as NULL; only the first can be one
 	}
 	return everyRowOfChunk[:end-start]
 }
@@ -94,7 +95,7 @@ func (w *worker) loadAmounts(a *columns.Amounts, start, end int) {
 }
 
 const (
-	// stepsPerLook is how many steps of a function lie between two looks at the context.
+	// stepsPerLook is how many steps of a function lie between two checks for cancellation.
 	stepsPerLook = 1 << 16
 	// chargeBytes is how much memory is charged at once, because that needs a lock.
 	chargeBytes = 64 << 10
@@ -145,12 +146,12 @@ func (w *worker) release() {
 	w.sink, w.active, w.used, w.taken = nil, nil, 0, 0
 }
 
-// grown returns a slice with at least n elements.
+// grown returns s extended to at least n elements, and counts the memory.
 func grown[T any](w *worker, s []T, n int) []T {
 	if n <= cap(s) {
 		return s[:max(n, len(s))]
 	}
-	const large = 1 << 18 // from where memory matters more than copies
+	const large = 1 << 18 // from this length on, saving memory matters more than saving copies
 	size := max(n, cap(s)+min(cap(s), max(large, cap(s)/4)), 16)
 	w.take((size - cap(s)) * int(unsafe.Sizeof(*new(T))))
 	larger := make([]T, n, size)
