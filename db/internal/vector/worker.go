@@ -28,7 +28,7 @@ var everyRowOfChunk = func() (rows [chunkRows]row) {
 
 // chunk is a part of a batch.
 type chunk struct {
-	position uint64                 // of its first row: the block's number, and the row in the low 32 bits
+	position uint64                 // its first row: the block, and the row in the low 32 bits
 	ints     [columns.Count][]int64 // also the units of Amount
 	codes    [columns.Count][]uint32
 	texts    [columns.Count]columns.Texts

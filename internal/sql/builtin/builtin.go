@@ -38,8 +38,8 @@ var (
 	listed   *list
 )
 
-// all is no sync.OnceValue, whose initializer would link every function of SQL into each program
-// that imports package client.
+// all returns the list. It is not a sync.OnceValue, because the initializer of that would link
+// every SQL function into each program that imports package client.
 func all() *list {
 	listOnce.Do(func() { listed = newList() })
 	return listed
@@ -89,7 +89,7 @@ func Signatures() []*types.Signature { return all().signatures }
 // Named returns the signatures of a name, in all profiles.
 func Named(name string) []*types.Signature { return all().byName[name] }
 
-// Overloads returns the signatures of a name that take so many arguments in a profile.
+// Overloads returns the signatures of a name that take the given number of arguments in a profile.
 func Overloads(p *types.Profile, name string, args int) []*types.Signature {
 	var own, shared []*types.Signature
 	for _, s := range Named(name) {

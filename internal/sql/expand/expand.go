@@ -2,7 +2,8 @@
 //
 // It runs in the client, and its result is an ordinary statement. So nodes keep no views and open
 // no files, they sign a file's rows as a part of the question, and verifiers point out the tables
-// that the statement defines itself (docs/adr/0078-files-and-views-as-with-queries.md).
+// that the statement defines itself (docs/adr/0078-files-and-views-as-with-queries.md). Read
+// expand.go first.
 package expand
 
 import (
@@ -19,11 +20,11 @@ import (
 // Scope is what a statement can name besides the ledger's tables.
 type Scope struct {
 	Views Views
-	// Dialect is that of a statement without a prefix.
+	// Dialect is the dialect of a statement that has no SET STATEMENT prefix.
 	Dialect string
 	// Args are the named arguments, which read_csv accepts in place of literals.
 	Args []juno.Arg
-	// Remote says that the statement goes to a cluster, which takes shorter ones.
+	// Remote is set if the statement goes to a cluster, which accepts only shorter statements.
 	Remote bool
 }
 
@@ -35,8 +36,8 @@ type Statement struct {
 	// Locking says that the statement, or one of its views, has FOR UPDATE or FOR SHARE.
 	Locking bool
 
-	written string
-	pieces  []piece // of Text
+	written string  // the statement as the user wrote it
+	pieces  []piece // the pieces that Text consists of
 }
 
 // piece is a part of a statement. Unless it is generated, it is source[from:][:len(text)].
@@ -61,8 +62,8 @@ func (s *Statement) Locate(offset int) (source string, at int) {
 	return s.written, -1
 }
 
-// Expand returns a query or an INSERT with its views and files. Any other text, and one with a
-// syntax error, stays as it is. The error is a *juno.QueryError.
+// Expand returns a query or an INSERT with its views and files written into it as WITH queries. Any
+// other text, and a text with a syntax error, stays as it is. The error is a *juno.QueryError.
 func (sc Scope) Expand(ctx context.Context, text string) (_ *Statement, err error) {
 	defer parse.Catch(&err)
 	out := &Statement{Text: text, written: text, pieces: []piece{{text, text, 0}}}
@@ -109,7 +110,7 @@ func newParser(text, dialect string) *parse.Parser {
 	return parse.NewWith(text, start, settings, nil)
 }
 
-// readQuery parses a query, or that of an INSERT.
+// readQuery parses a query, or the query within an INSERT.
 func readQuery(text, dialect string) (_ *parse.Statement, err error) {
 	defer parse.Catch(&err)
 	p := newParser(text, dialect)
@@ -124,20 +125,22 @@ func readQuery(text, dialect string) (_ *parse.Statement, err error) {
 	return p.Finish(p.ReadInsertedAfter(with)), nil
 }
 
-// expander collects the WITH queries of one statement. An error ends it as it ends the parser.
+// expander collects the WITH queries of one statement. Like the parser, it reports an error by a
+// panic that parse.Catch recovers.
 type expander struct {
 	Scope
 	ctx context.Context
 	top *parse.Statement
 	out *Statement
 
-	definitions []piece // each after those that it reads
+	definitions []piece // the WITH queries, each after those that it reads
 	defined     []*View
 	files       map[string]string // the names of WITH queries, by the text of the call
 	dataBytes   int
 }
 
-// rewrite returns s.Text[from:to] with a name for each file, and defines what s reads.
+// rewrite returns s.Text[from:to] with each call of read_csv replaced by a name, and adds the WITH
+// queries for the views and files that s reads.
 func (e *expander) rewrite(s *parse.Statement, from, to int) (pieces []piece) {
 	e.out.Locking = e.out.Locking || s.Locking
 	tables, calls := references(s.Query)

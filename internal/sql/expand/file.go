@@ -50,7 +50,7 @@ func (e *expander) defineFile(s *parse.Statement, call *parse.Expr) string {
 	if err != nil {
 		parse.Fail(stateFile, at, "", "read_csv: %v", err)
 	}
-	// Verifiers print this name, which so tells the reader of a receipt where the rows came from.
+	// Verifiers print this name, which thus tells the reader of a receipt where the rows came from.
 	base := juno.Clean(strings.ReplaceAll(filepath.Base(path), `"`, ""))
 	name := quoteName(parse.FilePrefix + base)
 	taken := func(other string) bool { return strings.EqualFold(other, name) }
@@ -71,7 +71,8 @@ func (e *expander) defineFile(s *parse.Statement, call *parse.Expr) string {
 	return name
 }
 
-// arguments reads those of a call. An option is name => value, or name = value as in DuckDB.
+// arguments reads the arguments of a call of read_csv. An option is name => value, or name = value
+// as in DuckDB.
 func (e *expander) arguments(call *parse.Expr, at int) (path string, o bookfile.TableOptions) {
 	unnamed := len(call.Args) - len(call.Call.ArgNames)
 	if unnamed == 0 {
@@ -132,7 +133,7 @@ func (e *expander) readFile(path string, o bookfile.TableOptions) (*bookfile.Tab
 
 const smallerHint = "split the file, or remove columns"
 
-// count adds the bytes of a file's rows to those of the statement.
+// count adds the bytes of a file's rows to the statement's total, and fails beyond the limit.
 func (e *expander) count(bytes int, path string, at int) {
 	e.dataBytes += bytes
 	limit, hint := fileBytesMax, smallerHint

@@ -20,12 +20,12 @@ const (
 // View is a named query.
 type View struct {
 	Name string
-	// Columns are those of the result of Probe, once the caller has set them.
+	// Columns is set by the caller to the result columns of the query that Probe returns.
 	Columns []juno.ColumnInfo
 
 	head      string           // the name and the list of columns, as WITH has them
 	statement *parse.Statement // CREATE VIEW
-	reads     []string         // tables and views
+	reads     []string         // the names of the tables and views that it reads
 }
 
 // Definition returns the query as it was written.
@@ -36,7 +36,7 @@ func (v *View) Definition() string {
 // Probe returns a query that has the columns of the view, and no rows.
 func (v *View) Probe() string { return "SELECT * FROM " + quoteName(v.Name) + " LIMIT 0" }
 
-// Views are the temporary views of a session. None reads itself, also not through others.
+// Views lists the temporary views of a session. No view reads itself, not even through others.
 type Views []*View
 
 // Find returns a view by its name in any case, or nil.
@@ -51,14 +51,14 @@ func (all Views) Find(name string) *View {
 
 // Change is the effect of CREATE TEMP VIEW or DROP VIEW.
 type Change struct {
-	Tag   string
-	Views Views
+	Tag   string // the command tag, such as "CREATE VIEW"
+	Views Views  // all views after the change
 	// Created is the new view, or nil. The caller runs its Probe before it accepts the change.
 	Created *View
 }
 
-// ReadChange returns the effect of a statement on the views, which it leaves as they are, or nil if
-// the statement is not about a temporary view. The error is a *juno.QueryError.
+// ReadChange returns the effect of a statement on the views, without modifying them. It returns nil
+// if the statement is not about a temporary view. The error is a *juno.QueryError.
 func (all Views) ReadChange(text, dialect string) (_ *Change, err error) {
 	defer parse.Catch(&err)
 	if word := parse.Tokens(text).Next().Text; word != "create" && word != "drop" {

@@ -70,7 +70,8 @@ type ranked struct {
 	rank   *big.Rat // p/100
 }
 
-// rankedBytes is what a value takes besides its text: in a list that grows, and in its sorted copy.
+// rankedBytes is the memory of a value besides its text: in a list that grows, and in its sorted
+// copy.
 const rankedBytes = 3 * 40
 
 // Step implements types.Aggregator.
@@ -110,7 +111,7 @@ func (r *ranked) Result(c *types.Call) (_ types.Value, err error) {
 			err = c.Work(1 + len(a.Text))
 		}
 		if err != nil {
-			return 0 // which ends the sort soon
+			return 0 // makes the sort end soon
 		}
 		return c.Compare(c.Args[0], a, b)
 	})

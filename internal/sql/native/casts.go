@@ -11,7 +11,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// A value of type Dynamic is what a result shows: an amount or a time in it is a text.
+// dynamicCodec implements the type Dynamic, whose values are as a result shows them: an amount or a
+// time is a text.
 var dynamicCodec = &types.Codec{
 	Type: dynamic,
 	Input: func(_ *types.Env, s string, _ types.Modifier) (types.Value, error) {
@@ -30,8 +31,8 @@ var dynamicCodec = &types.Codec{
 	},
 }
 
-// looseTypes are the types that loose typing converts between. Those that came with PostgreSQL's
-// syntax, such as arrays and intervals, follow its rules.
+// looseTypes lists the types that loose typing converts between. The types that came with
+// PostgreSQL's syntax, such as arrays and intervals, follow PostgreSQL's rules.
 var looseTypes = []types.Type{
 	boolean, types.Int2, types.Int4, integer, numeric, types.Float4, float, text, types.Date,
 	instant, bytea,
@@ -153,7 +154,8 @@ func leading(s string, fraction bool) string {
 	return s[:end]
 }
 
-// leadingInteger is SQLite's cast: it truncates, saturates, and reads what is no number as zero.
+// leadingInteger is SQLite's cast: it truncates, saturates, and reads a text that is not a number
+// as zero.
 func leadingInteger(c *types.Call, args []types.Value) (types.Value, error) {
 	switch v := args[0]; {
 	case v.Class == types.Integer:
@@ -164,7 +166,8 @@ func leadingInteger(c *types.Call, args []types.Value) (types.Value, error) {
 				return whole("to_integer", d.Trunc(0))
 			}
 		}
-		n, _ := strconv.ParseInt(leading(v.Text, false), 10, 64) // zero or saturated with an error
+		// on an error, n is zero or saturated, as wanted
+		n, _ := strconv.ParseInt(leading(v.Text, false), 10, 64)
 		return types.Int(n), nil
 	case v.Float >= math.MaxInt64:
 		return types.Int(math.MaxInt64), nil
@@ -191,7 +194,8 @@ func toFloat(c *types.Call, args []types.Value) (types.Value, error) {
 				return c.Input(float, v.Text)
 			}
 		}
-		x, _ := strconv.ParseFloat(leading(v.Text, true), 64) // zero or infinite with an error
+		// on an error, x is zero or infinite, as wanted
+		x, _ := strconv.ParseFloat(leading(v.Text, true), 64)
 		return types.Real(x), nil
 	}
 }

@@ -3,7 +3,8 @@
 // A function that PostgreSQL lacks, such as balance or strftime, is in both profiles. Where the two
 // disagree, the meaning that Juno has from SQLite is marked Only for types.Juno, as are the casts
 // of loose typing. The package also has the type Dynamic, count, min and max, and the window
-// functions. A Native name is one of SQLite's functions or operators, or one that db/sql adds.
+// functions. A Native name is one of SQLite's functions or operators, or one that db/sql adds. Read
+// native.go first.
 package native
 
 import (
@@ -44,7 +45,7 @@ func Family(shared []*types.Signature) types.Family {
 	return types.Family{Codecs: []*types.Codec{dynamicCodec}, Casts: casts(), Signatures: l.all}
 }
 
-// list collects signatures.
+// list collects signatures in all. shared holds the signatures of the other families.
 type list struct{ shared, all []*types.Signature }
 
 // overloads are signatures that have just been listed.
@@ -55,8 +56,8 @@ func (l *list) add(s types.Signature) overloads {
 	return overloads{&s}
 }
 
-// native lists functions of the executor with the same arguments. The names are separated by
-// blanks; name=other is called other there.
+// native lists functions that the executor implements, all with the same arguments. The names are
+// separated by blanks; name=other stands for a function that the executor knows as other.
 func (l *list) native(names string, result types.Type, args ...types.Type) (o overloads) {
 	for name := range strings.FieldsSeq(names) {
 		name, called, renamed := strings.Cut(name, "=")
@@ -104,8 +105,8 @@ func (l *list) find(name string, args ...types.Type) types.Signature {
 	panic("native: the other families lack a signature of " + name)
 }
 
-// keep lists the unmarked signatures of some names again that those of the Juno profile would hide,
-// except for the ones that these replace.
+// keep copies into the Juno profile the unmarked signatures of some names that its own signatures
+// would hide (see types.Signature.Only). It leaves out those that an own signature replaces.
 func (l *list) keep(names string) {
 	for name := range strings.FieldsSeq(names) {
 		var own, unmarked overloads

@@ -14,7 +14,8 @@ import (
 const placesMax = 100
 
 func (l *list) numbers() {
-	l.scalar("exact", exact, numeric, anything) // it drops the currency, so that any can be added
+	// exact drops the currency, so that amounts in any currencies can be added.
+	l.scalar("exact", exact, numeric, anything)
 	l.scalar("approx", approx, float, anything).flags(types.KeepsCurrency)
 	l.scalar("to_integer", toInteger, integer, anything).flags(types.KeepsCurrency)
 	for _, t := range []types.Type{integer, numeric} {
@@ -61,7 +62,7 @@ func (l *list) dynamicArithmetic() {
 	for _, name := range []string{"-", "neg"} {
 		l.scalar(name, byClass(&integers, &amounts), dynamic, dynamic).flags(amounts.Flags).juno()
 	}
-	l.keep("+ - * / add sub mul mod neg") // floats keeps %
+	l.keep("+ - * / add sub mul mod neg") // list.floats does this for %
 }
 
 func byClass(integers, amounts *types.Signature) types.Scalar {
@@ -85,7 +86,8 @@ func inFunction(name string, err error) error {
 	return &longer
 }
 
-// number reads a value of any type as an exact number. A float is one only if its type says so.
+// number reads a value of any type as an exact number. It accepts a float only if the type t is a
+// floating-point type.
 func number(c *types.Call, t types.Type, v types.Value) (numbers.Decimal, error) {
 	switch {
 	case t == float || t == types.Float4:

@@ -15,8 +15,8 @@ import (
 type keyColumn struct {
 	name   string
 	kind   statekey.Kind
-	labels bool   // it also shows the labels of transfers
-	module string // of a statekey.Row
+	labels bool   // the column also shows the labels of transfers
+	module string // for the kind statekey.Row: the contract's module
 }
 
 var (
@@ -24,7 +24,7 @@ var (
 	referenceOrLabel = keyColumn{name: "reference", kind: statekey.Reference, labels: true}
 )
 
-// keyColumns has them by table. The first one names the lock of a row.
+// keyColumns lists the key columns of each table. The first one names the lock of a row.
 var keyColumns = map[string][]keyColumn{
 	"accounts": {{name: "name"}},
 	"postings": {referenceOrLabel, {name: "account"}},
@@ -43,14 +43,15 @@ var moduleOfSchema = strings.NewReplacer("__", "-", "_", "/", "$", "/")
 
 func keyColumnsOf(table string) []keyColumn {
 	schema, _, ofContract := strings.Cut(table, ".")
-	if ofContract && !strings.Contains(schema, "___") { // which cannot be read from left to right
+	// The module is ambiguous if the schema has three underscores in a row.
+	if ofContract && !strings.Contains(schema, "___") {
 		module := moduleOfSchema.Replace(schema)
 		return []keyColumn{{name: "key", kind: statekey.Row, module: module}}
 	}
 	return keyColumns[table]
 }
 
-// keys returns the keys of some values, and false if a value has none.
+// keys returns the keys for some values of the column. It reports false if a value has no key.
 func (c keyColumn) keys(values ...string) (all []statekey.Key, ok bool) {
 	for _, v := range values {
 		if c.kind == statekey.ID {
@@ -61,7 +62,8 @@ func (c keyColumn) keys(values ...string) (all []statekey.Key, ok bool) {
 			all = append(all, statekey.OfRow(c.module, v))
 		case c.kind == statekey.Row, c.kind == statekey.ID && syntax.CheckID(v) != nil:
 			return nil, false
-		case juno.CheckName(v) == nil: // no row can ever have another name
+		// An invalid name needs no key, because no row can ever have it.
+		case juno.CheckName(v) == nil:
 			all = append(all, c.kind.Key(v))
 		}
 	}
@@ -91,7 +93,7 @@ type column struct {
 	index  int
 }
 
-// columnOf returns the zero column for an expression that is none.
+// columnOf returns the column that an expression is, or the zero column.
 func columnOf(e *tree.Expr) column {
 	e = unlabelled(e)
 	if e.Op != tree.OpColumn {
@@ -125,6 +127,7 @@ func (r *reads) confine(table *tree.Source, conditions []*tree.Expr) ([]statekey
 	return r.keysOf(&tree.Expr{Op: tree.OpAnd, Args: conditions}, named)
 }
 
+// keysOf returns the keys to which a condition confines the key columns in named.
 func (r *reads) keysOf(e *tree.Expr, named map[column]keyColumn) (keys []statekey.Key, ok bool) {
 	among := func(of *tree.Expr, values []string, known bool) {
 		if k, found := named[columnOf(of)]; found && known {
@@ -133,7 +136,9 @@ func (r *reads) keysOf(e *tree.Expr, named map[column]keyColumn) (keys []stateke
 	}
 	switch {
 	case e.Op == tree.OpAnd:
-		for _, part := range e.Args { // preconditions of every rules version can name accounts
+		// Any one confined operand suffices. Prefer accounts, which the preconditions of every
+		// rules version can name.
+		for _, part := range e.Args {
 			more, confined := r.keysOf(part, named)
 			if confined && (!ok || !statekey.AreAccounts(keys) && statekey.AreAccounts(more)) {
 				keys, ok = more, true

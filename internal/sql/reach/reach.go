@@ -1,8 +1,10 @@
 // Package reach finds out which keys of the state a query reads.
 //
-// A transaction locks those keys, and names them in the preconditions of its commit. The analysis
-// looks for conditions that confine each table to some keys. Of any other query it says that the
-// result may depend on everything, which is always safe.
+// A key (package statekey) names a part of the state, such as an account or a reference. A
+// transaction locks the keys that its queries read, and names them in the preconditions of its
+// commit. The analysis looks for conditions that confine each table to some keys. Of any other
+// query it says that the result may depend on everything, which is always safe. Read reach.go
+// first.
 //
 // The package is pure.
 package reach
@@ -27,8 +29,9 @@ type Query struct {
 	reads    reads
 }
 
-// Parse parses a query. It returns nil if that fails: the ledger reports the error. tables lists
-// those of the ledger, and is called only if the query names a table of a contract.
+// Parse parses a query. It returns nil if that fails, and leaves it to the ledger to report the
+// error. tables lists the ledger's tables, and is called only if the query names a table of a
+// contract.
 func Parse(q juno.Query, tables func() []juno.TableInfo) *Query {
 	r, err := query.Decode(q)
 	if err != nil {
@@ -55,14 +58,15 @@ func (c contracts) Table(name string) (*schema.Table, error) {
 	return schema.ContractsOf(c()).Table(name)
 }
 
-// Names implements schema.Contracts. They would serve only the hint of an error.
+// Names implements schema.Contracts. It returns none, because they would serve only the hint of an
+// error.
 func (contracts) Names() []string { return nil }
 
 // Valid reports whether the names of the query are known.
 func (q *Query) Valid() bool { return q != nil && q.resolved != nil }
 
-// Keys returns the keys of which one has to change for the result to change, and false if there is
-// no such list.
+// Keys returns keys such that the result cannot change unless one of them changes. It reports false
+// if there is no such list.
 func (q *Query) Keys() ([]statekey.Key, bool) {
 	if !q.Valid() || !q.resolved.Ledger {
 		return nil, q.Valid()
@@ -90,8 +94,8 @@ func (q *Query) Accounts() ([]statekey.Key, bool) {
 	return keys, !r.everything && r.tables <= 1 && statekey.AreAccounts(keys)
 }
 
-// Balances returns the accounts of a query that only their net changes affect: it reads the table
-// accounts, and neither counts nor locates the changes.
+// Balances returns the accounts of a query whose result depends only on their net changes: it reads
+// only the table accounts, and no column that counts or locates the changes.
 func (q *Query) Balances() (accounts []string, ok bool) {
 	keys, ok := q.Keys()
 	if !ok || !q.resolved.Ledger || q.reads.history {

@@ -13,11 +13,11 @@ import (
 type reads struct {
 	args       []juno.Arg
 	keys       []statekey.Key
-	tables     int
-	everything bool
+	tables     int  // how many tables it reads
+	everything bool // the result may depend on any key
 	history    bool // it reads more than the present amounts and settings of accounts
-	// currencies says that it reads that table, which counts in none of the fields above. Only its
-	// column supply shows a balance.
+	// currencies is set if the query reads that table, which counts in none of the fields above.
+	// supply is set if it reads that table's column supply, the only one that shows a balance.
 	currencies, supply bool
 	// byEntry is the tables that are not confined to accounts alone.
 	byEntry []*tree.Source
@@ -31,7 +31,7 @@ func (r *reads) query(q *tree.Query) bool {
 	return true
 }
 
-// source adds a part of FROM, of whose rows only those matter that pass some conditions.
+// source adds a part of FROM. Only its rows that pass the conditions matter.
 func (r *reads) source(s *tree.Source, conditions []*tree.Expr) {
 	if s == nil {
 		return

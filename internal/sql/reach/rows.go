@@ -23,7 +23,7 @@ func (q *Query) Lock() (parse.Lock, bool) {
 type Rows struct {
 	*Query
 	tables []lockedTable
-	// Keyless says that a locked table has no keys, or that the result does not list its rows.
+	// Keyless is set if a locked table has no keys, or if the result does not list its rows.
 	Keyless bool
 }
 
@@ -36,7 +36,7 @@ type lockedTable struct {
 type Row struct {
 	Key   statekey.Key
 	Table string
-	place int // in Rows.tables
+	place int // the position of its table in Rows.tables
 	value string
 }
 
@@ -93,12 +93,13 @@ func (r *Rows) tableOf(from *parse.Source) string {
 	return strings.ToLower(from.Schema.Text + "." + from.Table.Text)
 }
 
-// Listed reports whether Naming finds keys.
+// Listed reports whether some locked table has a key column, so that the query of Naming returns
+// keys.
 func (r *Rows) Listed() bool { return len(r.tables) > 0 }
 
-// Named returns the keys that the conditions name, whether or not they have rows, and whether those
-// are all that there is to lock. Of a query that is Listed and reads several tables it returns
-// none.
+// Named returns the keys that the conditions name, whether or not they have rows. all reports
+// whether there is nothing else to lock. For a query that is Listed and reads several tables, it
+// returns no keys.
 func (r *Rows) Named() (rows []Row, all bool) {
 	keys, all := r.Keys()
 	if r.Listed() && r.reads.tables > 1 {
@@ -117,11 +118,12 @@ func (r *Rows) Named() (rows []Row, all bool) {
 	return rows, all
 }
 
-// Without returns the query without SKIP LOCKED, which released nodes refuse, and without some
-// rows.
+// Without returns the query with a condition that leaves out the given rows, and without SKIP
+// LOCKED, which released nodes refuse.
 func (r *Rows) Without(rows []Row) juno.Query { return r.filtered(rows, "NOT IN") }
 
-// Only returns the text of the query for no other rows than its own, or "" if there is none.
+// Only returns the text of the query restricted to the given rows, or "" if there are no rows or
+// the query has an OFFSET.
 func (r *Rows) Only(rows []Row) string {
 	if len(rows) == 0 || r.parsed.Query.Offset != nil {
 		return ""
@@ -159,7 +161,8 @@ func (r *Rows) filtered(rows []Row, operator string) juno.Query {
 	return out
 }
 
-// Naming is Without for a query that is Listed, with one more column for each locked table.
+// Naming is like Without, but adds a result column with the key of each locked table. The query
+// must be Listed.
 func (r *Rows) Naming(without []Row) juno.Query {
 	results := r.parsed.Query.Body.Select.Results
 	last := results[len(results)-1]
@@ -176,7 +179,8 @@ func (r *Rows) Naming(without []Row) juno.Query {
 	return out
 }
 
-// Append appends the keys in a row of Naming, and reports whether each table has given one.
+// Append appends the keys in one result row of the query of Naming, and reports whether each table
+// has given one.
 func (r *Rows) Append(rows []Row, values []juno.Value) (_ []Row, complete bool) {
 	before := len(rows)
 	for place, v := range values[len(values)-len(r.tables):] {

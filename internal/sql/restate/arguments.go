@@ -45,8 +45,8 @@ func isMembership(x *parse.Expr) bool {
 	return x.Op == parse.OpAny && x.Text == "=" || x.Op == parse.OpAll && x.Text == "<>"
 }
 
-// spread makes IN of a comparison with an array. The parameter stands for the first element,
-// because a node refuses an argument that is not used.
+// spread rewrites a comparison with an array parameter as an IN list. The parameter stays as the
+// first element, because a node refuses an argument that is not used.
 func (e *editor) spread(x *parse.Expr, arg int, array juno.Value, element types.Type) {
 	items := []types.Item{{}}
 	if array.Kind != juno.Null {

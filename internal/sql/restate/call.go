@@ -49,7 +49,8 @@ var renamedCalls = map[string]string{
 	"transaction_timestamp": "now", "substring": "substr",
 }
 
-// templates are the functions that it computes in another way, by name and number of arguments.
+// templates has the functions that the dialect juno computes in another way, by name and number of
+// arguments.
 var templates = map[string]term{
 	"left/2": {"substr($1, 1, iif($2 < 0, max(length($1) + $2, 0), $2))", types.Text},
 	"right/2": {

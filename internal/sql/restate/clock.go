@@ -11,12 +11,13 @@ import (
 )
 
 var (
-	// sqliteClocks are the functions that read the clock unless they have so many arguments. The
-	// last of those is a time.
+	// sqliteClocks lists the functions that read the clock unless they have the given number of
+	// arguments. The last of those arguments is a time.
 	sqliteClocks = map[string]int{
 		"date": 1, "time": 1, "datetime": 1, "julianday": 1, "unixepoch": 1, "strftime": 2,
 	}
-	// takeTimes are the other functions with times or dates, from the argument at this place on.
+	// takeTimes lists the other functions that take times or dates, with the position of the first
+	// such argument.
 	takeTimes = map[string]int{
 		"instant": 0, "index_at": 0, "end_of_day": 0, "timediff": 0, "age": 0, "balances": 0,
 		"balance_sheet": 0, "income_statement": 0, "statement": 1, "account_statement": 1,
@@ -27,7 +28,7 @@ var (
 	namedDays = map[string]string{"today": "+0", "tomorrow": "+1", "yesterday": "-1"}
 )
 
-// fixClock writes the caller's time in the place of whatever reads the clock.
+// fixClock replaces everything that reads the clock by the caller's time.
 func (e *editor) fixClock() (err error) {
 	defer parse.Catch(&err)
 	present := map[*parse.Expr]bool{}
@@ -97,7 +98,8 @@ func (e *editor) reading(x *parse.Expr) string {
 		return ""
 	}
 	cast := func(to string) string {
-		if e.node == WithoutSettings { // which reads the name of any type as that of a number
+		// Such a node reads a cast to any of these types as a cast to a number.
+		if e.node == WithoutSettings {
 			refuse(x.Start, name)
 		}
 		if len(x.Args) > 0 {

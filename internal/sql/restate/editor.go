@@ -16,7 +16,7 @@ type editor struct {
 	args  []juno.Arg
 	node  Node
 	clock query.Clock
-	edits []edit // which do not overlap
+	edits []edit // the replacements, which do not overlap
 }
 
 type edit struct {

@@ -14,7 +14,7 @@ import (
 // term is a translated expression, which can stand beside any operator.
 type term struct {
 	text string
-	typ  types.Type // in PostgreSQL, as far as its form tells; 0: not known
+	typ  types.Type // its type in PostgreSQL, as far as its form tells; 0: not known
 }
 
 func joined(terms []term) string {
@@ -196,7 +196,7 @@ func (w *writer) predicate(x *parse.Expr) string {
 	return w.expr(x.Args[0]).text + test + w.param(array).text + ")"
 }
 
-// among writes whether the first of some expressions is one of the others.
+// among writes an IN test of the first expression against the others.
 func (w *writer) among(not string, list []*parse.Expr) string {
 	terms := w.compared(list)
 	return terms[0].text + not + " IN (" + joined(terms[1:]) + ")"
@@ -276,7 +276,8 @@ func (w *writer) binary(x *parse.Expr) term {
 		return fill(types.Text, plain, w.asText(args[0], x.At), w.asText(args[1], x.At))
 	case "->":
 		return fill(0, plain, w.terms(x.Args)...)
-	case "->>": // SQLite's makes a float of a number, and 1 of true
+	// SQLite's ->> turns a number into a float, and true into 1.
+	case "->>":
 		return fill(types.Text, "CAST(iif(typeof($1 ->> $2) IN ('text', 'null'), $1 ->> $2, "+
 			"$1 -> $2) AS text)", w.terms(x.Args)...)
 	case "~", "!~", "~*", "!~*":
@@ -303,7 +304,8 @@ func (w *writer) arithmetic(x *parse.Expr, plain string) term {
 		w.refuseForm(x)
 	case a.typ == types.Float8 || b.typ == types.Float8:
 		return fill(types.Float8, plain, a, b)
-	case a.typ == types.Numeric && x.Text == "/": // whose value may be an integer in SQLite
+	// The value of a numeric may be an integer in SQLite, which would truncate the quotient.
+	case a.typ == types.Numeric && x.Text == "/":
 		return fill(types.Numeric, "(exact($1) / $2)", a, b)
 	case b.typ == types.Numeric && x.Text == "/":
 		return fill(types.Numeric, "($1 / exact($2))", a, b)

@@ -11,7 +11,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Node is what a node lacks. A greater one lacks all that a smaller one does.
+// Node is a kind of node, by the features that it lacks. A greater kind lacks everything that a
+// smaller one does.
 type Node uint8
 
 // The kinds of nodes.
@@ -33,8 +34,8 @@ func Refuser(err error) Node {
 	return Current
 }
 
-// ForNode returns a request that has the meaning of q on a node that is not Current. The error is a
-// *juno.QueryError.
+// ForNode returns a request that has the meaning of q on a node of the given kind, which is not
+// Current. The error is a *juno.QueryError.
 func ForNode(q query.Request, node Node) (_ query.Request, err error) {
 	defer parse.Catch(&err)
 	text := q.Text
@@ -87,7 +88,8 @@ func withoutSettings(s *parse.Statement, args []juno.Arg) (_ *parse.Statement, e
 	return parse.Parse(t.Text, nil)
 }
 
-// checkCasts refuses casts to times in the dialect juno, of which SQLite keeps the year alone.
+// checkCasts refuses casts to times in the dialect juno, because SQLite keeps only the year of such
+// a cast.
 func checkCasts(s *parse.Statement) {
 	(&parse.Walker{Expr: func(x *parse.Expr) bool {
 		if x.Op == parse.OpCast && isTimeType(x.Type.Name) {
@@ -99,7 +101,8 @@ func checkCasts(s *parse.Statement) {
 
 const upgradeHint = "upgrade the nodes"
 
-// tooOld says why a form that the manual has is refused.
+// tooOld adds to a refusal that it is due to the release of the nodes, since the manual does have
+// the refused form.
 func tooOld(err error) error {
 	q, ok := errors.AsType[*juno.QueryError](err)
 	if !ok {

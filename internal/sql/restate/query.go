@@ -31,13 +31,14 @@ func translate(s *parse.Statement, node Node) (t Translation, err error) {
 	return t, nil
 }
 
-// writer translates one statement. An error ends it as it ends the parser, by a panic.
+// writer translates one statement. Like the parser, it reports an error by a panic that parse.Catch
+// recovers.
 type writer struct {
 	*parse.Statement
 	declared []string              // the types of the parameters
-	named    map[string]types.Type // of the aliases of finished queries
-	sources  int
-	node     Node // that reads the translation
+	named    map[string]types.Type // the types of the aliases of the queries written so far
+	sources  int                   // how many items of FROM the statement has
+	node     Node                  // the kind of node that reads the translation
 }
 
 func refuse(at int, what string) { parse.Refuse(at, "", "%s is not supported", what) }
@@ -49,7 +50,7 @@ func when(condition bool, text string) string {
 	return ""
 }
 
-// identifier quotes a name in the way that is never taken for a text.
+// identifier quotes a name with backquotes, which SQLite never takes for a text.
 func identifier(name string) string { return "`" + strings.ReplaceAll(name, "`", "``") + "`" }
 
 func identifiers(names []parse.Ident, separator string) string {
@@ -107,9 +108,11 @@ func (w *writer) count(x *parse.Expr, none string) string {
 	return w.expr(x).text
 }
 
+// keys lists the columns in whose order a node can read a table without sorting.
 var keys = []string{"log_index", "committed_at", "name"}
 
-// isIndexed reports whether keys name columns of a table, which are never NULL.
+// isIndexed reports whether the names in keys mean columns of a table in this query. Those columns
+// are never NULL.
 func isIndexed(b *parse.Body) bool {
 	if b.Select == nil || len(b.Select.From) != 1 || b.Select.From[0].Table == nil {
 		return false
@@ -122,7 +125,8 @@ func isIndexed(b *parse.Body) bool {
 		!slices.ContainsFunc(b.Select.Results, hides)
 }
 
-// order writes ORDER BY. A key gets no place for NULL, so that the node still reads it in order.
+// order writes ORDER BY. A column of keys gets no NULLS FIRST or NULLS LAST, so that the node still
+// reads the table in its order.
 func (w *writer) order(terms []parse.OrderTerm, indexed bool) string {
 	var all []string
 	for _, t := range terms {
@@ -285,7 +289,8 @@ func (w *writer) moment(a *parse.AsOf) string {
 	switch {
 	case a.Day:
 		return "END OF DAY " + t.text
-	case !a.Time && t.typ == types.Date && w.node == Current: // its rules version decides
+	// The node's rules version decides what a date means here.
+	case !a.Time && t.typ == types.Date && w.node == Current:
 		return "(CAST(" + t.text + " AS date))"
 	case t.text == "now()":
 		return t.text

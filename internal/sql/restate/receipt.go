@@ -7,9 +7,9 @@ import (
 	"juno/internal/query"
 )
 
-// Receipt gets the receipt of a query for people. If the query has warnings, it is asked again with
-// them as comments, so that the nodes sign them and verifiers of every release show them. Programs
-// get their statement back unchanged instead, because they compare it.
+// Receipt gets the receipt of a query for a human reader. If the query has warnings, it is asked
+// again with them as comments, so that the nodes sign them and verifiers of every release show
+// them. Programs must not use Receipt: they compare the statement, and need it back unchanged.
 func Receipt(
 	q juno.Query, prove func(juno.Query) (*juno.QueryReceipt, error),
 ) (*juno.QueryReceipt, error) {
@@ -29,7 +29,7 @@ func Receipt(
 	if r.Settings["scope"] == "" { // a limited client cannot name another's entry
 		q.At = r.At
 	}
-	_, start, _ := query.Cut(q.Text) // it has been answered
+	_, start, _ := query.Cut(q.Text) // the query has been answered, so its prefix is valid
 	q.Text = q.Text[:start] + comments + q.Text[start:]
 	return withZoneVersion(q, prove)
 }

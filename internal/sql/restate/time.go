@@ -26,7 +26,8 @@ func clockWord(x *parse.Expr) term {
 	return t
 }
 
-// asTime writes a cast of x, which is t, to a date or a timestamp. word is x if that is quoted.
+// asTime writes a cast of x to a date or a timestamp. t is the translation of x, and word is its
+// folded text if it is a quoted literal.
 func (w *writer) asTime(x *parse.Expr, t term, word string, to types.Type) term {
 	days, isNamed := namedDays[word]
 	switch {
@@ -41,7 +42,8 @@ func (w *writer) asTime(x *parse.Expr, t term, word string, to types.Type) term 
 	case x.Op == parse.OpString && to == types.Timestamptz: // which keeps its microseconds
 		return fill(to, "TIMESTAMP $1", t)
 	}
-	if to == types.Date { // instant refuses what date would take for NULL
+	// date would return NULL for an invalid text; instant refuses it.
+	if to == types.Date {
 		return fill(to, "date(instant($1))", t)
 	}
 	return fill(to, "instant($1)", t)
@@ -134,7 +136,7 @@ func (w *writer) toChar(x *parse.Expr) term {
 	return fill(types.Text, "strftime($1, $2)", term{text: quote(format)}, t)
 }
 
-// units are those of an interval, in months, days and seconds.
+// units gives the length of each unit of an interval in months, days and seconds.
 var units = map[string][3]int64{
 	"year": {12}, "month": {1}, "mon": {1}, "week": {0, 7}, "day": {0, 1}, "hour": {0, 0, 3600},
 	"minute": {0, 0, 60}, "min": {0, 0, 60}, "second": {0, 0, 1}, "sec": {0, 0, 1},

@@ -27,8 +27,8 @@ func isLocalTime(text string) bool {
 	return named || beginsWithDate.MatchString(text) && !endsWithOffset.MatchString(text)
 }
 
-// checkZone refuses a statement that may have another result in its time zone than in UTC. Many
-// drivers set a zone for every session, so the others must pass.
+// checkZone refuses a statement that may have another result in its time zone than in UTC. Other
+// statements must pass, because many drivers set a zone for every session.
 func checkZone(s *parse.Statement, args []juno.Arg) {
 	if inUTC(s) {
 		return

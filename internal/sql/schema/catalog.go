@@ -30,8 +30,9 @@ var relations = sync.OnceValue(func() map[string]*Table {
 // Relation returns a relation of pg_catalog or information_schema, or nil.
 func Relation(schema, name string) *Table { return relations()[schema+"."+name] }
 
-// CatalogType returns the type that a catalog column of a type of pg_type is read as. If Juno
-// lacks that type, it is text or an array of texts, and declared is the oid.
+// CatalogType returns the type as which a catalog column is read, given the name of its type in
+// pg_type. If Juno lacks that type, the result is text or an array of texts, and declared is the
+// oid of the original type.
 func CatalogType(name string) (t types.Type, declared uint32) {
 	switch t = types.Named(name); {
 	case t != 0 && t.Category() != 'P':

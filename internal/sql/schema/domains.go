@@ -29,7 +29,8 @@ var (
 		"current year earnings, exchange difference, unclassified, liabilities and equity")
 )
 
-// domains has the columns other than currency. The whole-product test compares it with their rows.
+// domains has the domains of the columns other than currency, by table.column. The whole-product
+// test compares them with the tables' rows.
 var domains = map[string]*Domain{
 	"account_changes.field": {
 		values:   strings.Fields("status kind owner guard currencies floor"),
@@ -97,7 +98,7 @@ func (d *Domain) Contains(text string) bool {
 // IsCurrency reports whether the values are currency codes, which differ between ledgers.
 func (d *Domain) IsCurrency() bool { return d.currency }
 
-// Values returns the fixed values. The caller does not change them.
+// Values returns the fixed values. The caller must not modify them.
 func (d *Domain) Values() []string { return d.values }
 
 // Prefixes returns the beginnings of the other values, such as tag/.

@@ -7,7 +7,7 @@ import (
 	"sync"
 )
 
-// One table a line, as Format writes it.
+// ledgerText has one table per line, as Format writes it.
 //
 //go:embed ledger.txt
 var ledgerText string

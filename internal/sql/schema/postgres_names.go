@@ -9,8 +9,8 @@ import (
 	"juno/postgres/system"
 )
 
-// One function or operator a line: its name, and the numbers of arguments that it takes. A number
-// before + is the least.
+// functionsText has one function or operator per line: its name, and the numbers of arguments that
+// it takes. A number followed by + means that many or more.
 //
 //go:embed postgres_functions.txt
 var functionsText string
@@ -32,7 +32,8 @@ func PostgresHasFunction(name string, args int) bool {
 	return false
 }
 
-// unlistedTypes are the types that Types leaves out, besides arrays and the rows of relations.
+// unlistedTypes lists the types of PostgreSQL that system.OIDOf does not know, besides arrays and
+// the row types of relations.
 var unlistedTypes = strings.Fields(`xid8 regcollation gtsvector txid_snapshot pg_snapshot
 	int4multirange int8multirange nummultirange tsmultirange tstzmultirange datemultirange
 	anynonarray anyenum anyrange anymultirange anycompatible anycompatiblearray

@@ -8,8 +8,8 @@ import (
 	"juno"
 )
 
-// Release numbers the sections of releases.txt. Tables of contracts and of the catalog belong to
-// the first.
+// Release is the number of a section of releases.txt. Tables of contracts and of the catalog belong
+// to the first.
 type Release uint8
 
 //go:embed releases.txt
@@ -40,8 +40,8 @@ func (r Release) String() string {
 
 // Precedence returns the releases in the order in which their tables and columns are tried for a
 // statement, on a ledger of a rules version. Older ones come first, so that a new column changes no
-// statement. The exception is eb8a9c4, which was released with columns that hide names of ddd072e:
-// it comes first on the ledgers that only it could run.
+// statement. The exception is release eb8a9c4, whose columns hide names of release ddd072e. It
+// comes first on ledgers whose rules version the older release could not run.
 func Precedence(rules uint8) []Release {
 	names, _ := releases()
 	order := make([]Release, len(names))

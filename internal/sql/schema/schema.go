@@ -4,7 +4,7 @@
 // PostgreSQL's catalog. The package is pure and needs no executor, so that a client or a gateway
 // can resolve a statement by itself. The ledger's tables come from ledger.txt, which a test of
 // db/sql generates from their implementations; releases.txt says which release added each
-// column. Callers must not modify the descriptions.
+// column. Callers must not modify the descriptions. Read schema.go first.
 package schema
 
 import (
@@ -23,15 +23,15 @@ const AsOfColumn = "as_of"
 type Table struct {
 	Name    string // as the executor knows it: "accounts", "hold.holds", "pg_catalog.pg_class"
 	Columns []Column
-	// Usage shows the arguments. ArgsMin of Args are required.
+	// Usage shows how the table is called. The first ArgsMin of Args are required.
 	Usage   string     `json:",omitzero"`
 	ArgsMin int        `json:",omitzero"`
 	Args    []Argument `json:",omitzero"`
 	// Unique are the sets of columns that identify a row.
 	Unique [][]string `json:",omitzero"`
 	Flags  Flags
-	OID    uint32 `json:",omitzero"` // of a relation of the catalog
-	// Release is the one that added the table.
+	OID    uint32 `json:",omitzero"` // for a relation of the catalog
+	// Release is the release that added the table.
 	Release Release `json:"-"`
 }
 
@@ -67,9 +67,10 @@ type Column struct {
 	Kind    juno.ValueKind
 	Hidden  bool `json:",omitzero"`
 	NotNull bool `json:",omitzero"`
-	// Declared is the oid of a catalog type that is read as Type because Juno lacks it, or 0.
+	// Declared is the oid of the column's type in the catalog if Juno lacks that type and reads it
+	// as Type, and otherwise 0.
 	Declared uint32 `json:",omitzero"`
-	// Release is the one that added the column.
+	// Release is the release that added the column.
 	Release Release `json:"-"`
 }
 
@@ -140,7 +141,7 @@ type Contracts interface {
 	Names() []string
 }
 
-// ContractsOf returns the tables of contracts among those that a ledger lists.
+// ContractsOf selects the tables of contracts from the tables that a ledger lists.
 func ContractsOf(tables []juno.TableInfo) Contracts {
 	set := contractList{}
 	for i := range tables {

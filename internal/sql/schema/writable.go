@@ -7,13 +7,14 @@ import (
 )
 
 // Writable describes a table that an INSERT can name, such as transfers. The parser of INSERT and
-// PostgreSQL's catalog both read it, so that a tool can write what the catalog tells it.
+// PostgreSQL's catalog both read it, so that the catalog offers a tool exactly the columns that the
+// parser accepts.
 type Writable struct {
 	// Given are the columns that take a value. The ledger fills the others.
 	Given []juno.WrittenColumn
 	// Conflicts are the columns that ON CONFLICT can name, the usual one first.
 	Conflicts []string
-	// ID is the one of Conflicts that identifies a row even before its commit, or "".
+	// ID is the column among Conflicts that identifies a row even before its commit, or "".
 	ID string
 	// Returned are the columns that RETURNING can name although the statement gives no value.
 	Returned []string

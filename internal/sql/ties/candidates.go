@@ -13,7 +13,7 @@ import (
 	"juno/internal/sql/schema"
 )
 
-// searchedRows replaces a LIMIT, without which a recursive query might never end.
+// searchedRows is the LIMIT of the candidates. Without one, a recursive query might never end.
 const searchedRows = 10_000_000
 
 // keyAlias names the result columns that are added for sort keys.
@@ -24,10 +24,10 @@ const keyAlias = "juno sort key"
 type candidates struct {
 	*parse.Statement
 	query  juno.Query
-	offset int
+	offset int   // the OFFSET of the original query
 	shown  []int // the result columns that are sort keys
-	added  int   // how many other sort keys there are
-	first  int   // the column of the first of those
+	added  int   // how many sort keys were added as results
+	first  int   // the column of the first added key
 }
 
 type edit struct {
@@ -104,8 +104,8 @@ func newCandidates(s *parse.Statement, q juno.Query, columns []juno.Column) (*ca
 	return c, nil
 }
 
-// hidesLaterColumn reports whether a sort key has an alias that a later release took for a column.
-// Among the results, the name would mean that column.
+// hidesLaterColumn reports whether a sort key uses an alias that is also the name of a column that
+// a later release added. Copied into the results, the name would mean that column.
 func hidesLaterColumn(s *parse.Statement, list *parse.Select, key *parse.Expr) (found bool) {
 	(&parse.Walker{Expr: func(e *parse.Expr) bool {
 		named := func(r parse.Result) bool { return r.Alias != nil && isName(s, e, r.Alias.Text) }
@@ -122,7 +122,8 @@ func hidesLaterColumn(s *parse.Statement, list *parse.Select, key *parse.Expr) (
 
 // liftLimits sets c.offset, and returns the edits that bring back the rows around the result.
 func (c *candidates) liftLimits(top parse.Query) (edits []edit, err error) {
-	replace := func(e *parse.Expr, n int) { // e stays, because an unused argument is an error
+	// The expression e stays in the text, because an unused argument is an error.
+	replace := func(e *parse.Expr, n int) {
 		edits = append(edits, edit{e.Start, e.End, fmt.Sprintf(
 			" (%d + 0 * coalesce(CAST(%s AS bigint), 0)) ", n, source(c.Statement, e))})
 	}
@@ -172,11 +173,12 @@ func (c *candidates) columnOf(e *parse.Expr, columns []juno.Column) int {
 	})
 }
 
-// open starts the query. In Juno's dialect, a name in ORDER BY that is no column may be an alias,
-// which a result cannot use. The ledger points at each such name, and it is then written out.
+// open starts the query. In Juno's dialect, a name in ORDER BY may be an alias, which a result
+// cannot use. The ledger's error points at each such name; open then replaces it by the alias's
+// expression, and tries again.
 func (c *candidates) open(run Runner) (juno.Rows, error) {
 	const undefinedColumn = "42703"
-	for range len(c.Text) { // more than it has names
+	for range len(c.Text) { // a bound above the number of names
 		rows, err := run(c.query)
 		e, refused := errors.AsType[*juno.QueryError](err)
 		if !refused || e.Code != undefinedColumn || e.Offset < 0 || c.added == 0 {
@@ -198,7 +200,7 @@ func (c *candidates) open(run Runner) (juno.Rows, error) {
 
 // sortKey returns a function that gives tied candidates the same text.
 func (c *candidates) sortKey(columns []juno.Column) func([]juno.Value) string {
-	// The added columns need not be last: those of later releases follow them after a *.
+	// The added columns need not be last: after a *, the columns of later releases follow them.
 	for i, column := range columns {
 		if column.Name == keyAlias {
 			c.first = i + 1 - c.added

@@ -3,7 +3,8 @@
 //
 // Rows are tied if the top-level ORDER BY does not tell them apart; without one, all are. Tied rows
 // may come in any order, and a top-level LIMIT or OFFSET may keep any of them. Their values must be
-// equal byte for byte. The package needs only the statement and a ledger that runs it.
+// equal byte for byte. The package needs only the statement and a ledger that runs it. Read
+// compare.go first.
 package ties
 
 import (
@@ -18,7 +19,7 @@ import (
 	"juno/internal/query/reading"
 )
 
-// Verdict is how recorded rows relate to those of a ledger.
+// Verdict says how recorded rows relate to the rows that a ledger returns.
 type Verdict int
 
 // The verdicts.
@@ -40,7 +41,7 @@ func undecided(cause string) error {
 type Runner func(juno.Query) (juno.Rows, error)
 
 // Compare runs a query, whose text has its settings, and compares the result with recorded rows.
-// The error is an ErrOrder or that of the query.
+// The error is an ErrOrder, or the query's own error.
 func Compare(run Runner, q juno.Query, recorded [][]juno.Value) (Verdict, error) {
 	rows, err := run(q)
 	if err != nil {
@@ -78,7 +79,8 @@ func Compare(run Runner, q juno.Query, recorded [][]juno.Value) (Verdict, error)
 	return Different, nil
 }
 
-// compare takes as many recorded rows as the query returns.
+// compare checks recorded rows against the candidates. The caller has checked that the query
+// returns as many rows.
 func (c *candidates) compare(run Runner, recorded [][]juno.Value) (Verdict, error) {
 	found, err := c.include(run, recorded, exactly)
 	if found {
@@ -111,7 +113,7 @@ func (c *candidates) include(
 		relevant[texts[i]] = true
 	}
 	keyOf, group := c.sortKey(rows.Columns()), ""
-	surplus, missing := map[string]int{}, 0 // of the group's candidates over its recorded rows
+	surplus, missing := map[string]int{}, 0 // candidates minus recorded rows, within the tied group
 	for i := -c.offset; i < len(recorded) || missing > 0; i++ {
 		row, ok := rows.Next()
 		if !ok && i+c.offset >= searchedRows {

@@ -20,7 +20,7 @@ var (
 	collecting = strings.Fields(`array_agg string_agg group_concat json_agg jsonb_agg
 		json_object_agg jsonb_object_agg json_group_array jsonb_group_array json_group_object
 		jsonb_group_object`)
-	// These round after each row if they add floats, as the regressions always do.
+	// These aggregates round after each row if they add floats, which the regressions always do.
 	adding      = regexp.MustCompile(`^(sum|total|avg|stddev.*|var_.*|variance)$`)
 	regressions = regexp.MustCompile(`^(corr|covar_.*|regr_.*)$`)
 )
@@ -115,8 +115,9 @@ func inheritsOrder(s *parse.Statement) (found bool) {
 	return found && len(top.Order) == 0 && cmp.Or(top.Limit, top.Offset) != nil
 }
 
-// readsAnyRow reports whether the row of an ungrouped column is left open. The warnings are those
-// of an execution, which alone can know of ties for a min or max, and the tables of contracts.
+// readsAnyRow reports whether the statement leaves the row of an ungrouped column undetermined.
+// warnings come from an execution, which alone knows whether a min or max had ties, and knows the
+// tables of contracts.
 func readsAnyRow(s *parse.Statement, args []juno.Arg, warnings []string) bool {
 	if slices.Contains(warnings, types.AnyRowWarning) ||
 		slices.Contains(warnings, types.TiedRowWarning) {

@@ -28,17 +28,19 @@ type Statement struct {
 	Local   bool // each node has its own result
 	Locking bool // it has FOR UPDATE or FOR SHARE
 	ByRules bool // it may mean something else under another rules version
-	// Unlike says that its result may rest on SQLite's order of types, in which every number is
-	// less than every text, on a text that is taken for a condition, or on any row of a group.
+	// Unlike is set if the result may rest on SQLite's order of types, in which every number is
+	// less than every text, on a text that is taken for a condition, or on an arbitrary row of a
+	// group.
 	Unlike bool
-	// AnyRow says that an ungrouped column is read from any row of its group, and ExtremeRow that
-	// one is read from the row of a single min or max, which only ties leave open.
+	// AnyRow is set if an ungrouped column is read from an arbitrary row of its group. ExtremeRow
+	// is set if one is read from the row of a single min or max, which is arbitrary only if there
+	// are ties.
 	AnyRow, ExtremeRow bool
-	// Warnings hold for every execution.
+	// Warnings apply to every execution.
 	Warnings []string
 	// IndexHint is the advice for a log index that cannot be read, or "".
 	IndexHint string
-	// CurrencyWarning holds if the ledger has several currencies; "" is none.
+	// CurrencyWarning, unless it is empty, applies if the ledger has several currencies.
 	CurrencyWarning string
 	// DomainTests are checked by each execution, which warns of a value that can never match.
 	DomainTests []DomainTest
@@ -64,7 +66,7 @@ type DomainTest struct {
 type Query struct {
 	With    []*CTE
 	Select  *Select
-	Values  [][]*Expr // of the types of Columns
+	Values  [][]*Expr // rows of expressions with the types of Columns
 	SetOp   *SetOp
 	Columns []Column
 	// Order has expressions over the sources of Select, or else OpOutput.
@@ -81,13 +83,15 @@ type Column struct {
 	Type types.Type
 	// Written is how the statement spells Name, if names match in any case and it has no alias.
 	Written string
-	// Kind is that of the column in a result, such as LogIndex for an Int8.
+	// Kind is the kind of the column in a result, such as LogIndex for an Int8.
 	Kind juno.ValueKind
 	// Hidden columns are left out of *, and follow all others in a Query.
 	Hidden bool
-	// NotNull says that no row of a table has NULL here, which lets a scan provide any order of it.
+	// NotNull is set if no row of a table has NULL here, so that a scan can provide its order
+	// wherever NULLs are to go.
 	NotNull bool
-	// Declared is the oid of a catalog type that is read as Type because Juno lacks it, or 0.
+	// Declared is the oid of the column's type in the catalog if Juno lacks that type and reads it
+	// as Type, and otherwise 0.
 	Declared uint32
 	// Money says that a Dynamic column may hold amounts, so that a float in it is an error.
 	Money bool
@@ -127,23 +131,23 @@ type Select struct {
 	// Extreme is the min or max whose row has the ungrouped columns, as in SELECT rate, max(date).
 	// Without one they come from the first row of the group.
 	Extreme *Expr
-	// ReadsRow says that the statement has such columns, and WarnsOfTies that it relies on Extreme
-	// to choose one row.
+	// ReadsRow is set if the statement has such ungrouped columns, and WarnsOfTies if it relies on
+	// Extreme to choose one row.
 	ReadsRow, WarnsOfTies bool
 }
 
-// SelectID identifies a SELECT, and its copies that have other results. One without aggregates and
-// windows may have 0.
+// SelectID identifies a SELECT, and its copies that have other results. A SELECT without aggregates
+// and windows may have the ID 0.
 type SelectID int32
 
 // Source is an item of FROM. It has exactly one of Join, Table, Query, CTE and Call.
 type Source struct {
 	Alias   string   // for plans that users read; references use the pointer
-	Columns []Column // none of a Join: USING is resolved into On and expressions
+	Columns []Column // a Join has none: USING is resolved into On and expressions
 	Join    *Join
 
 	Table *Table
-	Args  []*Expr // of a table-valued function of the ledger; omitted ones are missing
+	Args  []*Expr // the arguments of a table-valued function of the ledger, if given
 	AsOf  *Expr   // Int8; nil: the present
 
 	Query   *Query
@@ -224,8 +228,8 @@ type Expr struct {
 	Query  *Query
 	// Func is a signature of the list, or one that the resolver made for a cast.
 	Func      *types.Signature
-	Aggregate *Aggregate // of every call of an aggregate
-	Window    *Window    // of a call with OVER
+	Aggregate *Aggregate // set for every call of an aggregate
+	Window    *Window    // set for a call with OVER
 }
 
 // IsLedgerColumn reports whether the expression is a column of a table of the ledger.
@@ -238,10 +242,11 @@ type Aggregate struct {
 	Distinct bool
 	Order    []Order // also WITHIN GROUP, whose expressions are the last of Args as well
 	Filter   *Expr
-	// Currency is a text, or nil. Using the result is an error if the rows whose first argument is
-	// neither NULL nor zero have two different currencies; a NULL currency matches all.
+	// Currency is a text expression, or nil. Using the result is an error if the rows whose first
+	// argument is neither NULL nor zero have two different currencies; a NULL currency matches all.
 	Currency *Expr
-	// Compares says that the call only checks the currencies for another, which compares amounts.
+	// Compares is set if the call only checks the currencies for another call, which compares
+	// amounts.
 	Compares bool
 }
 

@@ -6,7 +6,7 @@ type Walker struct {
 	OnQuery  func(*Query) bool
 	OnExpr   func(*Expr) bool
 	OnSource func(*Source)
-	// AfterQuery and AfterExpr follow the parts below.
+	// AfterQuery and AfterExpr are called after the parts below.
 	AfterQuery func(*Query)
 	AfterExpr  func(*Expr)
 
@@ -96,7 +96,7 @@ func (w *Walker) Exprs(all ...*Expr) {
 	}
 }
 
-// Operands calls f with the place of each expression directly below e, except in its query.
+// Operands calls f with a pointer to each expression directly below e, except those in its query.
 func (e *Expr) Operands(f func(**Expr)) {
 	each := func(p **Expr) {
 		if *p != nil {

@@ -4,11 +4,12 @@ import "strings"
 
 const currencySeparator = " and "
 
-// CurrencyUnlessZero names the function of an amount and its currency that returns the currency, or
-// NULL if the amount IsZero.
+// CurrencyUnlessZero is the name of an internal function that takes an amount and its currency. It
+// returns the currency, or NULL if the amount IsZero.
 const CurrencyUnlessZero = "currency unless zero"
 
-// MixedCurrency returns what stands for the currency of a sum of amounts in two currencies.
+// MixedCurrency returns the text that stands for the currency of a sum of amounts in two
+// currencies, such as "EUR and USD".
 func MixedCurrency(a, b string) string {
 	if IsMixedCurrency(a) {
 		return a
@@ -19,8 +20,8 @@ func MixedCurrency(a, b string) string {
 // IsMixedCurrency reports whether a text is a result of MixedCurrency.
 func IsMixedCurrency(currency string) bool { return strings.Contains(currency, currencySeparator) }
 
-// MixedCurrencyError returns the error for amounts with a result of MixedCurrency, which cannot be
-// added up. remedy is the first of the two ways out that the hint names.
+// MixedCurrencyError returns the error for adding up amounts in different currencies. mixed is a
+// result of MixedCurrency, and remedy is the first of the two ways out that the hint names.
 func MixedCurrencyError(mixed, remedy string) error {
 	first, _, _ := strings.Cut(mixed, currencySeparator)
 	err := Errorf("22000", "amounts in %s cannot be added up", mixed)
@@ -28,7 +29,8 @@ func MixedCurrencyError(mixed, remedy string) error {
 	return err
 }
 
-// MixedCurrencyWarning is the warning for amounts with a result of MixedCurrency.
+// MixedCurrencyWarning returns the warning for amounts in different currencies. mixed is a result
+// of MixedCurrency, and done is a participle that says what is done with them.
 func MixedCurrencyWarning(mixed, done string) string {
 	a, b, _ := strings.Cut(mixed, currencySeparator)
 	return "amounts in " + MixedCurrency(min(a, b), max(a, b)) + " are " + done +

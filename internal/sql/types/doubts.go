@@ -7,12 +7,13 @@ import (
 	"sync"
 )
 
-// WatchedAmount names the function of an amount, a place, a currency and any keys that returns the
-// amount, and warns once a place has had two currencies under the same keys. Unless the amounts
-// are ranked, the name goes on to say what is done with them.
+// WatchedAmount is the name of an internal function that takes an amount, a number for its place in
+// the statement, a currency and any keys. It returns the amount, and warns once a place has had two
+// currencies under the same keys. Unless the amounts are ranked, the function's name continues with
+// words that say what is done with them.
 const WatchedAmount = "watched amount"
 
-// The warnings for an ungrouped column whose row is left open.
+// The warnings for an ungrouped column whose row the statement does not determine.
 const (
 	AnyRowWarning  = "a column is read from any one row of its group: group by it, or aggregate it"
 	TiedRowWarning = "several rows have the min or max of their group, and a column is read from " +
@@ -42,7 +43,7 @@ type doubtKey struct {
 
 var doubtSeed = maphash.MakeSeed()
 
-// Warn adds a warning, unless it is there.
+// Warn adds a warning, unless it is already there or there are WarningsMax.
 func (d *Doubts) Warn(text string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -58,8 +59,9 @@ func (d *Doubts) Warnings() []string {
 	return slices.Sorted(slices.Values(d.warnings))
 }
 
-// First returns the first value that a place in the statement has had under some keys, which is v
-// if there was none. It fails if there is no room for further keys. There always is for no keys.
+// First returns the first value that a place in the statement has had under some keys. If there was
+// none, it remembers and returns v. ok is false if there is no memory for further keys, which never
+// happens without keys.
 func (e *Env) First(place int64, v Value, keys ...Value) (_ Value, ok bool) {
 	key := doubtKey{place: place}
 	for _, k := range keys {

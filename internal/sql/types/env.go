@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// Env is what functions know of their statement.
+// Env holds what functions may know of their statement.
 type Env struct {
 	Profile *Profile
 	// ExactQuotients makes a quotient without a finite decimal form a fraction, as the profile or
@@ -16,15 +16,15 @@ type Env struct {
 	// Now returns the time of the transaction. It is nil while literals are read for a plan, which
 	// outlives the statement: see ErrNeedsClock.
 	Now func() time.Time
-	// StatementTime returns the time of the statement. If it is nil, Now does.
+	// StatementTime returns the time of the statement. If it is nil, Now is used instead.
 	StatementTime func() time.Time
 	// Codec returns the codec of a type, or nil.
 	Codec func(Type) *Codec
 	// Budget may be nil.
 	Budget Budget
-	// Doubts is nil where nobody takes warnings.
+	// Doubts collects warnings. It is nil if nobody takes them.
 	Doubts *Doubts
-	// Session belongs to the functions that have the flag ReadsCatalog.
+	// Session is for the functions that have the flag ReadsCatalog.
 	Session any
 }
 
@@ -67,7 +67,8 @@ func (e *Env) Keep(bytes int) error {
 	return e.Budget.Keep(bytes)
 }
 
-// Reserve must precede the construction of a text that may be much longer than the arguments.
+// Reserve checks and counts the length of a text. A function must call it before it builds a text
+// that may be much longer than its arguments.
 func (e *Env) Reserve(bytes int) error {
 	if bytes > TextBytesMax || bytes < 0 {
 		return Errorf("54000", "a value is longer than %d MiB", TextBytesMax>>20)
@@ -111,11 +112,12 @@ func (e *Env) Compare(t Type, a, b Value) int {
 	return strings.Compare(a.Text, b.Text)
 }
 
-// Call is one place in a statement where a function is called, during one execution.
+// Call is one call site of a function in a statement, during one execution.
 type Call struct {
 	*Env
 	Args   []Type // the actual types, which are no pseudo-types
 	Result Type
-	// Cache is for the function, such as its last compiled pattern. Texts in it must be copies.
+	// Cache is for the function's own use, such as its last compiled pattern. Texts in it must be
+	// copies.
 	Cache any
 }

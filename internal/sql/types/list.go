@@ -16,7 +16,7 @@ type List struct {
 // Item is an element of an array or a field of a record.
 type Item struct {
 	Type  Type
-	Name  string // of a field
+	Name  string // the name of a record's field
 	Value Value
 }
 
@@ -108,7 +108,7 @@ func (e *Env) List(v Value) (List, error) {
 	if v.IsNull() {
 		return List{Lower: 1}, nil
 	}
-	items := strings.Count(v.Text, ",") / 4 // at most
+	items := strings.Count(v.Text, ",") / 4 // an upper bound, since each item has four commas
 	if err := e.Borrow(items * ItemBytes); err != nil {
 		return List{}, err
 	}

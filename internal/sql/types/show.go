@@ -1,7 +1,7 @@
 package types
 
-// ShownAsStored reports whether a result shows the values of a type in their representation. That
-// of a Numeric is only rounded, where the settings allow no fraction.
+// ShownAsStored reports whether a result shows the values of a type in their internal
+// representation. A Numeric is the exception: it is rounded if the settings allow no fraction.
 func ShownAsStored(t Type) bool {
 	switch t {
 	case Bool, Bytea, Int2, Int4, Int8, Float4, Float8, Numeric, Text, Varchar, Bpchar, Name,
@@ -11,7 +11,7 @@ func ShownAsStored(t Type) bool {
 	return false
 }
 
-// Show returns a value as a cell of a result has it.
+// Show returns a value in the form in which a cell of a result has it.
 func (e *Env) Show(t Type, v Value) (Value, error) {
 	switch {
 	case v.IsNull(), t != Numeric && ShownAsStored(t):
@@ -23,7 +23,8 @@ func (e *Env) Show(t Type, v Value) (Value, error) {
 	return Str(text), err
 }
 
-// RFC3339 returns the representation of a timestamp with its microseconds before the Z.
+// RFC3339 converts the internal representation of a timestamp to RFC 3339, by moving its
+// microseconds before the Z.
 func RFC3339(stored string) string {
 	const z = len("2026-03-31T23:59:59.123")
 	if len(stored) != z+len("Z456") || stored[z] != 'Z' {

@@ -1,6 +1,6 @@
 package types
 
-// Family is a part of the list of types and functions.
+// Family is one package's part of the list of types and functions.
 type Family struct {
 	Codecs     []*Codec
 	Casts      []*Cast
@@ -10,8 +10,8 @@ type Family struct {
 // Codec implements a type. None of its functions is called with NULL.
 type Codec struct {
 	Type Type
-	// Input reads PostgreSQL's text form. The modifier is that of a cast of a literal, which only
-	// an interval needs here; the caller applies Modify afterwards.
+	// Input reads PostgreSQL's text form. m is the modifier of a cast of a literal, which only an
+	// interval needs here; the caller applies Modify afterwards.
 	Input func(e *Env, text string, m Modifier) (Value, error)
 	// Output returns PostgreSQL's text form.
 	Output func(e *Env, v Value) (string, error)
@@ -24,7 +24,7 @@ type Codec struct {
 	Unordered bool
 }
 
-// Modifier is what follows the name of a type.
+// Modifier is what follows the name of a type, such as (5,2) in numeric(5,2).
 type Modifier struct {
 	Args   []int
 	Fields string // of an interval, in lower case: "year", "minute to second"
@@ -45,7 +45,7 @@ const (
 type Cast struct {
 	From, To Type
 	Context  Context
-	Only     *Profile // nil: both; otherwise it hides the cast that is in both
+	Only     *Profile // nil: both profiles; otherwise it hides the cast that is in both
 	Convert  Scalar   // nil: the representation is the same
 }
 
@@ -70,14 +70,15 @@ type Signature struct {
 	Only *Profile
 
 	Scalar Scalar
-	// Aggregate returns a new state. Of an ordered-set aggregate, Direct arguments precede
-	// WITHIN GROUP, and the state receives its rows in the order that is asked for.
+	// Aggregate returns a new state. For an ordered-set aggregate, Direct is the number of
+	// arguments before WITHIN GROUP, and the state receives its rows in the requested order.
 	Aggregate func() Aggregator
 	Direct    int
 	// Rows is a set-returning function. It has Columns if its Result is Record.
 	Rows    func(c *Call, args []Value) (Iterator, error)
 	Columns []Column
-	// Native is the name of a function that the executor has itself, and Role what kind it is.
+	// Native is the name of a function that the executor itself implements, and Role says what kind
+	// of function it is.
 	Native string
 	Role   Role
 	// Refused is the hint for an overload that PostgreSQL has and Juno does not. It is listed so
@@ -105,8 +106,8 @@ type Flags uint16
 
 // The flags.
 const (
-	// TakesNull calls the implementation with NULL arguments. Otherwise one makes the result NULL,
-	// or the set empty, and an aggregate skips the row.
+	// TakesNull calls the implementation with NULL arguments. Otherwise a NULL argument makes the
+	// result NULL, or the set empty, and an aggregate skips the row.
 	TakesNull Flags = 1 << iota
 	// Volatile functions return another value each time, and on each node.
 	Volatile
@@ -133,7 +134,7 @@ type Column struct {
 type Iterator func() ([]Value, error)
 
 // Aggregator is the state of an aggregate. It may keep the values of its arguments, though not the
-// slice of them, if it tells Call.Keep.
+// slice of them, if it counts their memory with Call.Keep.
 type Aggregator interface {
 	// Step adds a row.
 	Step(c *Call, args []Value) error

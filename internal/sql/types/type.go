@@ -1,9 +1,10 @@
 // Package types defines the types and values of SQL, and the form of a function signature.
 //
 // Each type has one representation in the four storage classes of the executor. A Codec converts it
-// from and to PostgreSQL's text form and orders it. The families (numbers, texts, times, jsons,
-// arrays, native) implement codecs, casts and functions, and package builtin joins them into the
-// one list that the resolver uses.
+// from and to PostgreSQL's text form and orders it. A family is a package that implements a group
+// of codecs, casts and functions (numbers, texts, times, jsons, arrays, native); package builtin
+// joins them into the one list that the resolver uses. A profile is the behaviour of one dialect.
+// Read type.go and value.go first, then signature.go.
 package types
 
 import "strconv"
@@ -11,7 +12,7 @@ import "strconv"
 // Type is a SQL type, by the oid that PostgreSQL gives it. The comments give the representations.
 type Type uint32
 
-// The types. Those of arrays come from Array.
+// The types. Type.Array returns the type of an array.
 const (
 	Bool  Type = 16  // Integer 0 or 1
 	Bytea Type = 17  // Blob

@@ -23,7 +23,7 @@ type Value struct {
 	Class Class
 	Int   int64
 	Float float64
-	Text  string // of a String or a Blob
+	Text  string // for a String or a Blob
 }
 
 // JSONText in the Int of a String marks a text that SQLite's JSON functions embed without quotes.

@@ -26,19 +26,20 @@ type callNode struct {
 	name string
 	args []*callNode
 	call bool
-	expr *parse.Expr // of a value; nil for the others
+	expr *parse.Expr // set for a value; nil for a call or a word
 }
 
 // IsCommand reports whether a statement is a CALL of a command, valid or not, that is written as
 // the ledger reads it.
 func IsCommand(text string) (is bool) {
 	defer parse.Catch(new(error))
-	is = true // if it fails
+	is = true // the result if calledCommand panics with a syntax error
 	_, _, is = calledCommand(text)
 	return is
 }
 
-// calledCommand returns such a command and its offset. SQL has no say in its quotes and comments.
+// calledCommand returns the command of such a CALL, and its offset. SQL's rules for quotes and
+// comments do not apply to the command.
 func calledCommand(text string) (called string, start int, ok bool) {
 	l := parse.Tokens(text)
 	call := l.Next()
@@ -64,7 +65,7 @@ func calledCommand(text string) (called string, start int, ok bool) {
 	}
 	called = strings.Trim(text[start:], ";"+juno.Blanks)
 	if strings.Contains(called, juno.CodeMark) && checkCall(text) == nil {
-		return "", 0, false // the mark is in a text or a comment of SQL, and ends no memo
+		return "", 0, false // the mark is in a SQL string or comment, and ends no memo
 	}
 	_, quoted := syntax.MarkIsText(called)
 	if quoted && juno.CommandLanguage(called) == juno.LanguageHoplite &&
@@ -84,14 +85,15 @@ func checkCall(text string) (err error) {
 	return nil
 }
 
-// readCommand refuses a text with two readings, and a journal command that does not parse. The text
-// begins at offset start.
+// readCommand parses a command. It refuses a text with two readings, and a journal command with a
+// syntax error. The text begins at offset start of the statement.
 func readCommand(text string, start int) command.Parsed {
 	c, err := command.Read(text)
 	if err != nil {
 		fail(start, "", "%v", err)
 	}
-	if c.Invalid == nil || c.Invalid.Code != juno.CodeSyntax { // the ledger refuses the others
+	// Errors other than syntax errors are left to the ledger.
+	if c.Invalid == nil || c.Invalid.Code != juno.CodeSyntax {
 		return c
 	}
 	fail(start+c.Invalid.Offset, "", "syntax error: %s", c.Invalid.Cause)
@@ -142,7 +144,8 @@ func (p *parser) callArgument() *callNode {
 	return n
 }
 
-// callName reads a part of the name of a function. Nothing in it can end the name.
+// callName reads one part of the name of a function. It refuses any character that could end the
+// name in a program.
 func (p *parser) callName() string {
 	t := p.Take()
 	name := t.Text
@@ -192,7 +195,7 @@ func (n *callNode) write(b *strings.Builder, c *constants) {
 	}
 }
 
-// programText writes a value as a program has it.
+// programText writes a value as a literal of a program.
 func programText(v *juno.Value) (string, error) {
 	switch v.Kind {
 	case juno.Null:
@@ -214,8 +217,8 @@ func programText(v *juno.Value) (string, error) {
 	return "", errors.New("a floating-point number is no argument: want an exact one")
 }
 
-// quoteText writes a text in quotes. A # could make the mark that ends a memo, which is looked for
-// before anything is read.
+// quoteText writes a text in quotes. It escapes #, which could otherwise form the mark that ends a
+// memo (juno.CodeMark); the ledger looks for that mark before it parses anything.
 func quoteText(s string) string {
 	return `"` + textQuoter.Replace(s) + `"`
 }

@@ -10,11 +10,11 @@ import (
 	"juno/internal/sql/schema"
 )
 
-// The clauses of an INSERT that ORMs write: DEFAULT, ON CONFLICT, and RETURNING of columns that the
-// statement does not give.
+// This file has the clauses of an INSERT that ORMs write: DEFAULT, ON CONFLICT, and RETURNING of
+// columns that the statement does not give.
 
-// noteOmitted lets tags, ids and currencies count as generated columns, which RETURNING * leaves
-// out, if every row says DEFAULT or NULL.
+// noteOmitted treats the columns tags, payment_id and currencies as generated, if every row gives
+// them DEFAULT or NULL. RETURNING * leaves generated columns out.
 func (p *parser) noteOmitted() {
 	for i, name := range p.write.Columns {
 		if name != "tags" && name != "payment_id" && name != "currencies" {

@@ -19,7 +19,7 @@ import (
 type constants struct {
 	*statement
 	args  []juno.Arg
-	argOf map[*parse.Expr]int
+	argOf map[*parse.Expr]int // the position in args of each parameter
 	// inProgram is set for the arguments of a call, whose types no column or clause gives.
 	inProgram bool
 }
@@ -84,8 +84,8 @@ func (c *constants) value(e *parse.Expr) (v juno.Value, ok bool) {
 	return v, false
 }
 
-// param returns an argument. In a CALL no column says that a text is a time, but its declared type
-// may.
+// param returns the argument of a parameter. In a CALL, no column says that a text is a time, but
+// the parameter's declared type may.
 func (c *constants) param(e *parse.Expr) (juno.Value, bool) {
 	v := c.args[c.argOf[e]].Value
 	if c.inProgram && v.Kind == juno.Text {
@@ -171,8 +171,8 @@ func input(env *types.Env, text string, t types.Type, m types.Modifier) (types.V
 	return v, err
 }
 
-// instant reads a time. One without a zone is in that of the statement, except in an INSERT, where
-// it can only be a date, which is midnight in UTC.
+// instant reads a time. A time without a zone is in the statement's zone. The exception is an
+// INSERT, where it can only be a date, which is read as midnight in UTC.
 func (c *constants) instant(
 	text string, t types.Type, m types.Modifier, at int,
 ) (juno.Value, bool) {

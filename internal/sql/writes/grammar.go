@@ -20,7 +20,7 @@ func CheckGrammar(text string) error {
 		return nil
 	}()
 	q, ok := errors.AsType[*juno.QueryError](err)
-	lacksColumns := p.write.Into != "" && p.columns == nil // which SQL's grammar allows
+	lacksColumns := p.write.Into != "" && p.columns == nil // an INSERT without columns is valid SQL
 	if !ok || lacksColumns || p.Parser != nil && q.Offset < p.Peek().Start {
 		return nil
 	}

@@ -11,7 +11,7 @@ import (
 	"juno/internal/sql/schema"
 )
 
-// returnedMax bounds the columns of RETURNING, as those of a query are bounded.
+// returnedMax bounds the columns of RETURNING, as the columns of a query are bounded.
 const returnedMax = 500
 
 // insert reads [WITH …] INSERT INTO table (columns) VALUES … or SELECT …, and RETURNING.
@@ -78,8 +78,8 @@ func givenNames(table schema.Writable) string {
 	return strings.Join(names, ", ")
 }
 
-// columnList reads the names of the columns, after their bracket. Tools also name those that the
-// ledger fills, and bind NULL, which Write.Add checks.
+// columnList reads the names of the columns, after the opening bracket. Tools also name columns
+// that the ledger fills, and bind NULL to them, which Write.Add checks.
 func (p *parser) columnList() {
 	table := p.table.Given
 	p.columns = p.NameList()
@@ -175,12 +175,13 @@ func (p *parser) returned() []juno.ColumnInfo {
 	return all
 }
 
-// rows makes the commands, or says what query the rows come from.
+// rows turns constant rows into commands. If any value must be computed, it sets w.Rows to the
+// query that computes the rows instead.
 func (s *statement) rows(w *juno.Write, c *constants) {
 	values := s.values()
 	cells := c.rows(values)
 	if cells == nil {
-		// Whole: no payment is computed from a part of the history.
+		// Whole ensures that no payment is computed from only a part of the history.
 		w.Rows = &juno.Query{Text: s.queryText(), Args: c.args, Whole: true}
 		return
 	}
@@ -190,7 +191,7 @@ func (s *statement) rows(w *juno.Write, c *constants) {
 }
 
 // queryText returns the query of an INSERT with its settings, and with quotients that are never
-// rounded. Blanks keep the places that errors name.
+// rounded. It pads with blanks, so that the offsets in errors match the original statement.
 func (s *statement) queryText() string {
 	q, with := s.query, s.Settings
 	if !s.Profile.ExactNumbers {
@@ -211,7 +212,7 @@ func (s *statement) queryText() string {
 	return prefix + string(text)
 }
 
-// add makes a command of a row, and shows where the value stands that cannot be.
+// add turns a row into a command. An error points at the value that cannot be written.
 func add(w *juno.Write, row []*parse.Expr, cells []juno.Value) {
 	err := w.Add(cells)
 	if err == nil {
@@ -242,7 +243,7 @@ func (s *statement) values() [][]*parse.Expr {
 	return q.Body.Values
 }
 
-// parameters says what the parameters are used as.
+// parameters returns the kind that each parameter is used as.
 func (s *statement) parameters() (all []juno.ValueKind) {
 	kinds := map[*parse.Expr]juno.ValueKind{}
 	if s.query != nil {

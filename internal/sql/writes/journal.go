@@ -15,7 +15,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// template is a journal command with values of SQL. They are bound as its fields:
+// template is a journal command that contains SQL values, which are bound as its fields:
 //
 //	CALL Post ref $1 memo 'room 7' run hold.place!($2, 'bob', $3, withdraw!($4, 'USD', 50))
 type template struct {
@@ -62,8 +62,9 @@ func (t *template) bind(c *constants) command.Parsed {
 	if invalid != nil {
 		failInvalid(invalid)
 	}
-	// Signed is only what the ledger will read as these fields. A program may be written in a way
-	// that makes the text a memo, and NULL may have omitted every clause.
+	// The command is parsed again, so that only a text that the ledger will read as these fields
+	// gets signed. A program may be written in a way that makes the text a memo, and NULL may have
+	// omitted every clause.
 	bound := readCommand(fields.String(), t.start)
 	switch {
 	case bound.Journal == nil:
@@ -84,7 +85,8 @@ func failInvalid(e *journal.Error) {
 	parse.Fail("22023", e.Offset, "", "%s %s", e.Code, e.Cause)
 }
 
-// useKinds are the kinds that drivers are told. A date is a text, as in an INSERT.
+// useKinds gives the kinds that are reported to drivers for parameters. A date is a text, as in an
+// INSERT.
 var useKinds = map[journal.Use]juno.ValueKind{
 	journal.AsText: juno.Text, journal.AsWord: juno.Text, journal.AsDate: juno.Text,
 	journal.AsAmount: juno.Exact, journal.AsCount: juno.Integer, journal.AsTime: juno.Instant,
@@ -139,8 +141,8 @@ func (b boundValues) Text(offset int, as journal.Use) string {
 	return v.Text
 }
 
-// time returns a deadline. It reads the text under a cast itself, because the cast would give a
-// time without a zone that of the session, and a date its midnight.
+// time returns a deadline. It reads the text under a cast itself, because the cast would put a time
+// without a zone into the session's zone, and turn a date into its midnight.
 func (b boundValues) time(offset int) string {
 	e := b.values[offset].expr
 	other := false // a cast to a type that is neither a time nor a text

@@ -1,9 +1,9 @@
 // Package writes turns INSERT and CALL into commands.
 //
 // It knows only the text and its arguments. Constant rows become commands at once; for all others
-// it returns the query that computes them, in the dialect and time zone of the statement. Which
-// accounts exist, and who may do what, the ledger decides when it gets the commands. Errors are
-// *juno.QueryError.
+// it returns the query that computes them, in the dialect and time zone of the statement. The
+// ledger checks which accounts exist, and who may do what, when it gets the commands. Errors are
+// *juno.QueryError. Read writes.go first, then insert.go and call.go.
 package writes
 
 import (
@@ -66,7 +66,7 @@ func fail(offset int, hint, format string, args ...any) {
 type statement struct {
 	parse.Statement
 	write    juno.Write       // without rows
-	kinds    []juno.ValueKind // of the columns; Null for those that the ledger generates
+	kinds    []juno.ValueKind // the kinds of the columns; Null for those that the ledger generates
 	query    *parse.Query     // the VALUES or SELECT of an INSERT
 	head     [2]int           // where INSERT and its query begin
 	call     *callNode
@@ -84,8 +84,8 @@ func (s *statement) newWrite() *juno.Write {
 type parser struct {
 	*parse.Parser
 	*statement
-	table   schema.Writable // of an INSERT
-	columns []parse.Ident   // likewise
+	table   schema.Writable // the table of an INSERT
+	columns []parse.Ident   // the columns that an INSERT names
 }
 
 // read parses a statement, unless it has been parsed recently.
@@ -117,8 +117,9 @@ func (p *parser) readAll() {
 }
 
 const (
-	// longBytes is from where on statements are parsed one at a time, and not kept. Parsing takes
-	// about a hundred times the length of the text, and no engine is there to count it.
+	// longBytes is the length above which statements are parsed one at a time, and not cached.
+	// Parsing takes about a hundred times the length of the text in memory, and there is no engine
+	// here to count it.
 	longBytes = 16 << 10
 	// keptBytesMax bounds the texts of the statements that are kept.
 	keptBytesMax = 64 << 10
