@@ -7,11 +7,12 @@ import (
 	"juno"
 )
 
-// advise says what whoever wrote a program can do about its error. It looks at the text again,
-// which costs no more than reading it did, and changes nothing that nodes agree on.
+// advise sets e.Advice, a hint that tells the author of the program how to fix the error. It parses
+// the text again, which costs no more than the first parse. The advice is not part of the outcome
+// that nodes agree on.
 func (m *machine) advise(e *Error) {
 	if e.Code == CodeRequire || e.Code == CodeFail {
-		return // the program says what it wants
+		return // the program has given its own message
 	}
 	if m.limits != nil && strings.Contains(e.Message, outsideScope) {
 		return
@@ -48,7 +49,7 @@ func (m *machine) advise(e *Error) {
 	}
 }
 
-// advice is what helps against an error wherever it happens.
+// advice holds the hints that depend only on the code of the error.
 var advice = map[juno.Code]string{
 	CodeAccount:  `(create-account! "NAME" (client-guard "NAME")) makes an account`,
 	CodeCurrency: `(define-currency! "USD" 2 operators) makes a currency with 2 decimal places`,
@@ -64,12 +65,13 @@ var advice = map[juno.Code]string{
 	CodeScale:    `(round-money CURRENCY AMOUNT "down") rounds`,
 }
 
-// articles writes a type after the article that its name wants.
+// articles corrects the grammar of messages that were formatted with a type name or a count.
 var articles = strings.NewReplacer("a Int", "an Int", "a (Asset ", "an (Asset ", "a (Auth ",
 	"an (Auth ", "a (Owner ", "an (Owner ", "a (Option ", "an (Option ",
 	"has 1 arguments", "has 1 argument")
 
-// find returns the form at a position, and the one that it is a part of.
+// find returns the form that begins at pos, and the list that contains it. around is the list that
+// contains forms, or nil at the top level. Both results are nil if no form begins at pos.
 func find(around *Form, forms []*Form, pos Pos) (outer, at *Form) {
 	for _, f := range forms {
 		if f.Pos.Line == pos.Line && f.Pos.Column == pos.Column {
@@ -82,7 +84,8 @@ func find(around *Form, forms []*Form, pos Pos) (outer, at *Form) {
 	return nil, nil
 }
 
-// usage returns how a function is called: a built-in one, one of a module, or one of the text.
+// usage returns a hint that shows the signature of the named function, or "" if it is not found.
+// The function may be built in, belong to a loaded module, or be declared by a module in text.
 func (m *machine) usage(name string, text []*Form) string {
 	for _, f := range append(functionsOf(builtIns()), Forms()...) {
 		if f.Name == name {
@@ -117,7 +120,8 @@ func (m *machine) usage(name string, text []*Form) string {
 	return ""
 }
 
-// forTests explains names that are found in tests, which people copy from there.
+// forTests returns a hint for a name that exists only in test scripts, from which people copy it
+// into commands. It returns "" for any other name.
 func forTests(name string) string {
 	switch name {
 	case "as":
@@ -136,13 +140,14 @@ func isForm(name string) bool {
 	return slices.ContainsFunc(Forms(), func(f Function) bool { return f.Name == name })
 }
 
-// similar returns a function whose name somebody may have meant.
+// similar returns a hint for an unknown name: the function with the most similar name, or the list
+// of types if the name is capitalized. It returns "" if nothing is similar enough.
 func (m *machine) similar(name string) string {
 	if name != "" && 'A' <= name[0] && name[0] <= 'Z' {
 		return "types are Int, Nat, Rat, Text, Bool, Unit, Bytes, Key, Time, Guard, (List T), " +
 			"(Option T), (Asset CURRENCY) and the records of the module"
 	}
-	best, least := "", len(name)/3 // so many letters may be wrong
+	best, least := "", len(name)/3 // a third of the letters may be wrong
 	try := func(candidate string) {
 		if d := distance(name, candidate, least); d <= least && (best == "" || d < least) {
 			best, least = candidate, d
@@ -164,8 +169,8 @@ func (m *machine) similar(name string) string {
 	return "did you mean " + best + "?"
 }
 
-// distance returns how many bytes have to be put in, left out, or replaced to make b of a, or more
-// than most.
+// distance returns the edit distance of a and b: the number of bytes to insert, delete or replace.
+// If their lengths differ by more than most, it returns most+1 without computing it.
 func distance(a, b string, most int) int {
 	if len(a)-len(b) > most || len(b)-len(a) > most {
 		return most + 1

@@ -6,10 +6,11 @@ import (
 	"juno"
 )
 
-// Call applies a public function that only reads, "hold.due", to arguments as SQL has them. Each is
-// read as the type of its parameter wants it. A NULL is none where the parameter may be missing;
-// for any other one the answer is nil, as SQL has it. The text of a whole expression, "(+ 1 2)",
-// is evaluated as it is.
+// Call runs a read-only public function, such as "hold.due", with SQL values as arguments. Each
+// argument is converted to the type of its parameter. A NULL becomes none if the parameter is an
+// Option; for any other parameter the function is not run and the value of the outcome is nil, as
+// with SQL functions. If function begins with a parenthesis, such as "(+ 1 2)", it is evaluated as
+// an expression and args must be empty.
 func (x *Interpreter) Call(
 	state State, env *Env, function string, args []juno.Value,
 ) (*Outcome, error) {
@@ -32,7 +33,8 @@ func (x *Interpreter) Call(
 	})
 }
 
-// application writes the call of a function; false if an argument is missing.
+// application returns the source text of a call of the named function with args. It returns false
+// if an argument is NULL and its parameter is not an Option.
 func (m *machine) application(name string, args []juno.Value) (string, bool) {
 	module, local, found := strings.Cut(name, ".")
 	if !found {
@@ -62,7 +64,8 @@ func (m *machine) application(name string, args []juno.Value) (string, bool) {
 	return b.String() + ")", true
 }
 
-// literal writes a cell of SQL as a value of a type.
+// literal returns the Hopper source text of a SQL value as a value of type t. It returns false if
+// the value is NULL and t is not an Option.
 func (m *machine) literal(t *typ, cell *juno.Value) (string, bool) {
 	if t.kind == kindOption {
 		if cell.Kind == juno.Null {
@@ -104,5 +107,5 @@ func (m *machine) literal(t *typ, cell *juno.Value) (string, bool) {
 	case kindKey:
 		return "k:" + strings.TrimPrefix(text, "k:"), true
 	}
-	return text, true // as a program writes it
+	return text, true // for other types, the SQL text is Hopper source text already
 }

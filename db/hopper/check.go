@@ -7,41 +7,41 @@ import (
 	"juno"
 )
 
-// checker types forms and turns them into code. What it refuses it refuses by fail, which panics
-// with an *Error; whoever runs a checker recovers.
+// checker checks the types of forms and compiles them to code. It reports an error by calling fail,
+// which panics with an *Error; the caller of the checker recovers it.
 type checker struct {
 	loader  *loader
-	machine *machine // where modules are looked up
-	module  *module  // whose code this is; nil for a command
-	deploys bool     // the module is new, or a new version
-	writes  bool     // functions with ! may be called
-	static  bool     // a constant: nothing of the ledger may be read
-	vars    []*variable
-	byName  map[string]*variable // the same, once there are many
-	used    []*variable          // linear ones, in the order in which they were used
+	machine *machine             // where modules are looked up
+	module  *module              // the module being checked; nil for a command
+	deploys bool                 // the module is being deployed, not loaded from the state
+	writes  bool                 // the code may call functions whose names end in !
+	static  bool                 // the code is a constant, and must not read the ledger
+	vars    []*variable          // the variables in scope, innermost last
+	byName  map[string]*variable // vars by name; nil until there are more than variablesFew
+	used    []*variable          // the linear variables that have been used, in that order
 	scope   *scope
-	ids     *int // of variables, for indices
+	ids     *int // the counter from which fresh makes new indices
 }
 
-// variablesFew is how many variables are looked through one by one.
+// variablesFew is the number of variables up to which a name is found by linear search.
 const variablesFew = 32
 
-// scope is a function or a lambda: what has a frame of its own.
+// scope is a function or a lambda, each of which has its own frame when it runs.
 type scope struct {
-	level int
-	slots int
+	level int // the number of lambdas around the code
+	slots int // the number of frame slots assigned so far
 }
 
-// variable is a name with a value.
+// variable is a parameter, or a name that let or match binds.
 type variable struct {
 	name  string
 	typ   *typ
-	index string // the value as an index: "#7", or what it is another name for
+	index string // its value as a type index: a fresh one ("#7"), or the index it aliases
 	scope *scope
-	slot  int
-	used  bool      // a linear one
-	gone  bool      // out of scope
-	outer *variable // of the same name
+	slot  int       // its position in the frame of scope
+	used  bool      // it is linear and has been consumed
+	gone  bool      // it has gone out of scope
+	outer *variable // the variable of the same name that it shadows, if byName is in use
 	pos   Pos
 }
 
@@ -57,13 +57,14 @@ func (c *checker) in() context {
 	return context{module: c.module.name}
 }
 
-// fresh returns an index that equals no other: a value without a name.
+// fresh returns a type index that equals no other index. It stands for an unknown value.
 func (c *checker) fresh() string {
 	*c.ids++
 	return "#" + strconv.Itoa(*c.ids)
 }
 
-// declare adds a variable to the innermost scope. Index is "" for a value of its own.
+// declare adds a variable to the innermost scope. index is the type index of the value that the
+// variable is an alias of, or "" to give it a fresh index.
 func (c *checker) declare(pos Pos, name string, t *typ, index string) *variable {
 	if strings.ContainsAny(name, ".%") || reservedName(name) {
 		c.fail(pos, CodeReserved, "%q cannot be the name of a variable", name)
@@ -85,8 +86,8 @@ func (c *checker) declare(pos Pos, name string, t *typ, index string) *variable 
 	return v
 }
 
-// leave takes the variables from the nth one on out of scope. Those that are linear have been used,
-// unless the code that they were for does not return.
+// leave takes the variables c.vars[n:] out of scope. It fails if one of them is linear and unused,
+// unless body, the type of the code in their scope, shows that this code never returns.
 func (c *checker) leave(n int, body *typ) {
 	for _, v := range c.vars[n:] {
 		if v.typ.linear() && !v.used && body.kind != kindNever { // rule: linear-unused
@@ -116,13 +117,13 @@ func (c *checker) variable(name string) *variable {
 	return nil
 }
 
-// check types a form that has to be of a type.
+// check compiles a form that must have the type want.
 func (c *checker) check(f *Form, want *typ) code {
 	run, t := c.expr(f, want)
 	return c.coerce(f.Pos, run, t, want)
 }
 
-// fits reports whether each value of a type is one of another as it is.
+// fits reports whether t is a subtype of u: every value of t is a value of u without conversion.
 func fits(t, u *typ) bool {
 	switch {
 	case t == u || t.kind == kindNever || t.kind == kindNat && u.kind == kindInt:
@@ -135,7 +136,7 @@ func fits(t, u *typ) bool {
 	for i := range t.parts {
 		given, wanted := t.parts[i], u.parts[i]
 		if t.kind == kindFn && i < len(t.parts)-1 {
-			given, wanted = wanted, given // a function takes what its caller has
+			given, wanted = wanted, given // parameters are contravariant
 		}
 		if !fits(given, wanted) {
 			return false
@@ -144,7 +145,8 @@ func fits(t, u *typ) bool {
 	return true
 }
 
-// coerce makes code of type t give a value of type want.
+// coerce converts code of type t to the type want, or fails. The only conversion that changes a
+// value is from an integer to a Rat.
 func (c *checker) coerce(pos Pos, run code, t, want *typ) code {
 	switch {
 	case fits(t, want):
@@ -158,8 +160,8 @@ func (c *checker) coerce(pos Pos, run code, t, want *typ) code {
 	return nil
 }
 
-// unite returns the type that two values have in common. What says, with the names of both types,
-// why they have to.
+// unite returns the common type of t and u, or fails. what is the format of the error message, with
+// a %s for each of the two types.
 func (c *checker) unite(pos Pos, t, u *typ, what string) *typ {
 	switch {
 	case fits(t, u):
@@ -175,11 +177,11 @@ func (c *checker) unite(pos Pos, t, u *typ, what string) *typ {
 	return nil
 }
 
-// twoBranches is what unite says of the branches of an if, a cond or a match.
+// twoBranches is the error format that unite uses for the branches of an if, a cond or a match.
 const twoBranches = "one branch gives a %s, another one a %s"
 
-// expr types a form. Want is the type that is wanted, or nil: it says what literals and lambdas
-// are, and the result may be of another type all the same.
+// expr compiles a form and returns its code and its type. want is the expected type, or nil. It is
+// only a hint that decides the types of literals and lambdas: the result may have another type.
 func (c *checker) expr(f *Form, want *typ) (code, *typ) {
 	run, t := c.form(f, want)
 	if len(t.parts) > 0 && t.count() > typeSizeMax {
@@ -249,7 +251,7 @@ func typeOf(v Value) *typ {
 	panic("hopper: no literal")
 }
 
-// names of values, which nothing else can be called.
+// nameValues holds the predefined values. Their names are reserved.
 var nameValues = map[string]struct {
 	value Value
 	typ   *typ
@@ -264,7 +266,7 @@ var nameValues = map[string]struct {
 	"operators": {guardOps, typeGuard},
 }
 
-// name types a name: a value, a variable, a constant, or the path to a field.
+// name compiles a name: a predefined value, a variable, a constant, or a path such as x.field.
 func (c *checker) name(f *Form, want *typ) (code, *typ) {
 	if n, ok := nameValues[f.Name]; ok {
 		return constant(f.Pos, n.value), n.typ
@@ -284,7 +286,7 @@ func (c *checker) name(f *Form, want *typ) (code, *typ) {
 	return run, t
 }
 
-// use reads a variable. A linear one is used by that, unless it is borrowed.
+// use compiles a read of a variable. The read consumes a linear variable unless borrow is set.
 func (c *checker) use(pos Pos, v *variable, borrow bool) (code, *typ) {
 	if v.typ.linear() {
 		switch {
@@ -315,7 +317,8 @@ func (c *checker) use(pos Pos, v *variable, borrow bool) (code, *typ) {
 	}, v.typ
 }
 
-// field reads a field of a record. Index is the record as an index.
+// field compiles a read of the named field from the record that run yields. index is the type index
+// of that record, which is needed if the type of the field depends on another field.
 func (c *checker) field(pos Pos, run code, t *typ, index, name string) (code, *typ) {
 	if t.kind != kindData || t.data.sum {
 		c.fail(pos, CodeType, "a %s has no fields", t)
@@ -332,7 +335,8 @@ func (c *checker) field(pos Pos, run code, t *typ, index, name string) (code, *t
 	return nil, nil
 }
 
-// fieldIndices says what the fields of a record are as indices, for the types that mention them.
+// fieldIndices returns the substitution for field types that depend on other fields: it maps the
+// placeholder of each such field ("@0") to its path in the given record ("#7.currency").
 func fieldIndices(fields []field, record string) map[string]string {
 	with := make(map[string]string)
 	for i, f := range fields {
@@ -352,8 +356,8 @@ func (c *checker) opens(pos Pos, d *data) {
 	}
 }
 
-// index returns the value of a form as an index. Literals, variables and paths have one; for all
-// others it is fresh.
+// index returns the type index that stands for the value of a form. Literals, variables, paths and
+// constants that are literals have a stable index; every other form gets a fresh one.
 func (c *checker) index(f *Form) string {
 	switch f.Kind {
 	case FormLiteral:

@@ -2,22 +2,23 @@ package hopper
 
 import "slices"
 
-// fork types branches of which one runs. Each begins with the linear variables as they were before,
-// and all that return have to agree on which they used.
+// fork tracks the linear variables across branches of which exactly one runs. Each branch begins
+// with the variables as they were before the fork, and all branches that return must use the same
+// ones.
 type fork struct {
 	c        *checker
-	start    int         // of what was used, where the branches part
-	before   int         // the same for the next branch: a condition may use something, too
-	returned bool        // a branch returns
-	agreed   []*variable // that the first such branch used
+	start    int         // len(c.used) at the fork
+	before   int         // len(c.used) where the next branch begins: conditions use some too
+	returned bool        // some branch so far returns, rather than always failing
+	agreed   []*variable // the variables that the first returning branch used
 }
 
 func (c *checker) fork() *fork { return &fork{c: c, start: len(c.used), before: len(c.used)} }
 
-// branch begins a branch. The caller types it and calls end.
+// branch begins a branch. The caller then compiles the branch and calls end.
 func (k *fork) branch() { k.c.unuse(k.before) }
 
-// unuse takes back all uses from the nth one on.
+// unuse marks the variables c.used[n:] as unused again.
 func (c *checker) unuse(n int) {
 	for _, v := range c.used[n:] {
 		v.used = false
@@ -25,6 +26,8 @@ func (c *checker) unuse(n int) {
 	c.used = c.used[:n]
 }
 
+// end ends a branch of type t. It fails if the branch returns and has used other linear variables
+// than the earlier branches that return.
 func (k *fork) end(pos Pos, t *typ) {
 	if t.kind == kindNever {
 		return
@@ -46,7 +49,7 @@ func (k *fork) end(pos Pos, t *typ) {
 	}
 }
 
-// unlike returns those of a that are not in b.
+// unlike returns the variables of a that are not in b.
 func unlike(a, b []*variable) []*variable {
 	if slices.Equal(a, b) {
 		return nil
@@ -58,7 +61,7 @@ func unlike(a, b []*variable) []*variable {
 	return slices.DeleteFunc(slices.Clone(a), func(v *variable) bool { return in[v] })
 }
 
-// join ends all branches.
+// join ends the fork: the variables that its branches used count as used from here on.
 func (k *fork) join() {
 	if !k.returned {
 		return
@@ -70,7 +73,8 @@ func (k *fork) join() {
 	k.c.used = append(k.c.used, k.agreed...)
 }
 
-// choice is a branch: a condition, or nil where it always applies, and what it gives.
+// choice is one compiled branch. test is its condition, or nil if it always applies; run is its
+// body.
 type choice struct {
 	test code
 	run  code
@@ -86,7 +90,7 @@ func (c *checker) conditional(f *Form, want *typ) (code, *typ) {
 		one := choice{pos: pos, typ: typeUnit, run: func(*frame) Value { return Unit{} }}
 		if test != nil {
 			one.test = c.check(test, typeBool)
-			k.before = len(c.used) // what the condition used is used for those after it, too
+			k.before = len(c.used) // what the condition used stays used in later branches
 		}
 		k.branch()
 		if body != nil {
@@ -124,7 +128,8 @@ func (c *checker) conditional(f *Form, want *typ) (code, *typ) {
 	return c.choose(f, all)
 }
 
-// choose gives all branches one type.
+// choose coerces all branches to their common type, and returns code that runs the first branch
+// whose condition holds.
 func (c *checker) choose(f *Form, all []choice) (code, *typ) {
 	t := typeNever
 	for i := range all {
@@ -152,7 +157,8 @@ func (c *checker) choose(f *Form, all []choice) (code, *typ) {
 	}, t
 }
 
-// logic types (and …) and (or …). Only the first part surely runs.
+// logic types (and …) and (or …). Only the first operand is certain to run, so the others must not
+// use linear variables.
 func (c *checker) logic(f *Form, _ *typ) (code, *typ) {
 	c.arity(f, 1, -1)
 	runs := make([]code, len(f.List)-1)
@@ -205,7 +211,8 @@ func (c *checker) failForm(f *Form, _ *typ) (code, *typ) {
 	}, typeNever
 }
 
-// match types (match e (pattern body…)…). Every value has one clause, and every clause a value.
+// match types (match e (pattern body…)…). Every variant must have a clause, and every clause must
+// be reachable.
 func (c *checker) match(f *Form, want *typ) (code, *typ) {
 	c.arity(f, 2, -1)
 	value, t := c.expr(f.List[1], nil)
@@ -241,8 +248,8 @@ func (c *checker) match(f *Form, want *typ) (code, *typ) {
 	return matching(f.Pos, value, all), result
 }
 
-// clause is a branch for values of one variant, or of all that are left where name is "_". Their
-// parts become variables from first on.
+// clause is a branch of a match. name is the variant that it matches, or "_" for all remaining
+// variants. The fields of the value are copied to the frame slots that begin at first.
 type clause struct {
 	choice
 	name  string
@@ -274,7 +281,7 @@ func matching(pos Pos, value code, all []clause) code {
 	}
 }
 
-// variant is one of the forms that a value may have.
+// variant is one case of the type that a match takes apart. matched is set once a clause covers it.
 type variant struct {
 	name    string
 	fields  []field
@@ -297,7 +304,8 @@ func (c *checker) variants(f *Form, t *typ) []*variant {
 	return nil
 }
 
-// pattern types (Ctor x…), none or _, declares its variables, and returns the variant.
+// pattern checks a pattern, (Ctor x…), none or _, declares its variables, and returns the name of
+// the variant that it matches.
 func (c *checker) pattern(p *Form, t *typ, of []*variant) string {
 	name, names := p.Name, []*Form(nil)
 	if p.Kind == FormList {
@@ -336,7 +344,8 @@ func (c *checker) pattern(p *Form, t *typ, of []*variant) string {
 	return ""
 }
 
-// declareParts declares the parts of a matched value. The type of one may mention those before it.
+// declareParts declares a variable for each field of a matched value. The type of a field may
+// depend on the fields before it.
 func (c *checker) declareParts(names []*Form, fields []field) {
 	with := make(map[string]string, len(fields))
 	for i, n := range names {

@@ -6,35 +6,36 @@ import (
 	"strings"
 )
 
-// function is what a name in front of arguments calls.
+// function is a built-in function, or a function that a module declares.
 type function struct {
 	name     string
-	module   string // "" for those that are built in
+	module   string // "" for a built-in function
 	params   []param
 	result   *typ
 	writes   bool // its name ends in !
 	public   bool
 	variadic bool // the last parameter may repeat, or be missing
-	ledger   bool // reads more than its arguments
-	command  bool // for commands only: who signed is the business of what was signed
-	inModule bool // for modules only
+	ledger   bool // it may read the ledger, not only its arguments
+	command  bool // only a command may call it, because it looks at the signers
+	inModule bool // only a module may call it
 
-	places []int // of the parameters that a caller writes
-	speaks bool  // a type in the signature speaks of a parameter
+	places []int // the positions in params of the parameters that are not implicit
+	speaks bool  // a type in the signature depends on a parameter
 
-	native native // of a built-in one
+	native native // the implementation of a built-in function; nil for others
 	gas    int64
 
-	slots int // of a frame; the parameters come first
+	slots int // the size of its frame, in which the parameters come first
 	body  code
 }
 
-// native is what a built-in function does. In is the context of the code that calls it. Args are
-// the function's until it returns.
+// native is the implementation of a built-in function. in is the context of the calling code. args
+// is valid only until the function returns.
 type native func(m *machine, pos Pos, in context, args []Value) Value
 
-// param is a parameter. One in braces is not written by the caller: it is the currency or key that
-// the type of parameter from carries.
+// param is a parameter of a function. An implicit parameter, declared in braces, is not passed by
+// the caller: its value is the currency, key or account that the argument at position from carries
+// in its type.
 type param struct {
 	name     string
 	typ      *typ
@@ -42,7 +43,7 @@ type param struct {
 	from     int
 }
 
-// sign gives the function its signature.
+// sign sets the signature of the function, and the fields that follow from it.
 func (fn *function) sign(params []param, result *typ) {
 	fn.params, fn.result, fn.speaks = params, result, result.speaksOfParam()
 	for i := range params {
@@ -65,7 +66,8 @@ func (fn *function) title() string {
 	return fn.name
 }
 
-// function finds what a name calls, or returns nil.
+// function returns the function that a name refers to, or nil. It fails if the name is private to
+// another module.
 func (c *checker) function(pos Pos, name string) *function {
 	if module, rest, found := strings.Cut(name, "."); found {
 		m := c.foreign(pos, module)
@@ -82,8 +84,8 @@ func (c *checker) function(pos Pos, name string) *function {
 	return c.native(name)
 }
 
-// global types a name that is no variable: a constant of the module, or a function where one is
-// wanted.
+// global compiles a name that is not a variable: a constant of the module, or the name of a
+// function where a function value is expected.
 func (c *checker) global(f *Form, want *typ) (code, *typ) {
 	if c.module != nil && c.module.constants[f.Name] != nil {
 		k := c.module.constants[f.Name]
@@ -99,7 +101,7 @@ func (c *checker) global(f *Form, want *typ) (code, *typ) {
 	if want == nil || want.kind != kindFn {
 		c.fail(f.Pos, CodeType, "%s is a function; (%s …) calls it", f.Name, f.Name)
 	}
-	// (fold max 0 xs) is (fold (lambda (~0 ~1) (max ~0 ~1)) 0 xs).
+	// Wrap the function in a lambda: (fold max 0 xs) is (fold (lambda (~0 ~1) (max ~0 ~1)) 0 xs).
 	names := make([]*Form, len(want.parts)-1)
 	for i := range names {
 		names[i] = &Form{Kind: FormName, Pos: f.Pos, Name: fmt.Sprintf("~%d", i)}
@@ -160,7 +162,8 @@ func callFunction(pos Pos, fn *function, runs []code) code {
 	places, title := fn.places, fn.title()
 	return func(f *frame) Value {
 		f.m.charge(pos, 5+int64(len(runs)))
-		g := f.m.frame(pos, nil, fn.slots) // known when it runs: functions may call each other
+		// fn.slots is read at run time: the body of fn may not be compiled yet when this call is.
+		g := f.m.frame(pos, nil, fn.slots)
 		for i, run := range runs {
 			g.slots[places[i]] = run(f)
 		}
@@ -177,7 +180,7 @@ func callFunction(pos Pos, fn *function, runs []code) code {
 	}
 }
 
-// carried returns the value that the type of v speaks of.
+// carried returns the value that the type of v depends on: a currency, a key or an account.
 func carried(v Value) Value {
 	switch v := v.(type) {
 	case *asset:
@@ -211,17 +214,17 @@ func (c *checker) callValue(f *Form, v *variable) (code, *typ) {
 	}, t.parts[len(runs)]
 }
 
-// arguments is what typing the arguments of a call found out.
+// arguments holds the compiled arguments of a call, and what was inferred from their types.
 type arguments struct {
 	runs    []code
-	indices map[string]string // of parameters, if the signature speaks of them
-	types   map[string]*typ   // of the variables in the signature of a built-in function
+	indices map[string]string // the index of each parameter, if the signature depends on any
+	types   map[string]*typ   // the type of each type variable of a built-in function
 }
 
-// resolve puts into a type of the signature what is known.
+// resolve substitutes the indices and types inferred so far into a type of the signature.
 func (a *arguments) resolve(t *typ) *typ { return t.substitute(a.indices).bind(a.types) }
 
-// bind replaces the variables of a signature.
+// bind returns t with its type variables replaced by the given types.
 func (t *typ) bind(types map[string]*typ) *typ {
 	if t.kind == kindVar {
 		if to := types[t.index]; to != nil {
@@ -240,7 +243,7 @@ func (t *typ) bind(types map[string]*typ) *typ {
 	return &next
 }
 
-// open reports whether something of a signature's type is not known yet.
+// open reports whether t still contains a type variable or the placeholder of a parameter.
 func (t *typ) open() bool {
 	if t.kind == kindVar || strings.HasPrefix(t.index, "@") {
 		return true
@@ -253,8 +256,8 @@ func (t *typ) open() bool {
 	return false
 }
 
-// arguments types the arguments of a call. Functions come last: what their parameters are follows
-// from the others.
+// arguments compiles the arguments of a call. Arguments that are functions are compiled last,
+// because the types of their parameters are inferred from the other arguments.
 func (c *checker) arguments(f *Form, fn *function, want *typ) *arguments {
 	places := fn.places
 	least, most := len(places), len(places)
@@ -300,7 +303,8 @@ func (c *checker) arguments(f *Form, fn *function, want *typ) *arguments {
 	return a
 }
 
-// infer learns from the type of an argument what the type of its parameter left open.
+// infer matches the type of an argument against the type of its parameter, and records in a the
+// type variables and indices that this determines.
 func (c *checker) infer(pos Pos, param, arg *typ, a *arguments) {
 	if param.kind == kindVar {
 		if known := a.types[param.index]; known != nil {
@@ -314,7 +318,7 @@ func (c *checker) infer(pos Pos, param, arg *typ, a *arguments) {
 		return
 	}
 	if param.kind != arg.kind || len(param.parts) != len(arg.parts) {
-		return // coerce says so
+		return // coerce reports the mismatch later
 	}
 	if strings.HasPrefix(param.index, "@") {
 		a.indices[param.index] = arg.index
@@ -324,9 +328,13 @@ func (c *checker) infer(pos Pos, param, arg *typ, a *arguments) {
 	}
 }
 
-// admit fails for types that a variable of a signature does not stand for. Each has a letter: a is
-// any value that may be used often; b any value; k one that has an order; t one that has a text; v
-// one that can rest in the state.
+// admit fails if t is not allowed for a type variable. The letter of the variable is its
+// constraint:
+//   - a: any type that is not linear
+//   - b: any type
+//   - k: a type with an order
+//   - t: a type that can be converted to a text
+//   - v: a type that can be stored in the state
 func (c *checker) admit(pos Pos, letter string, t *typ) {
 	switch {
 	case letter == "b" || t.kind == kindNever:
@@ -341,7 +349,8 @@ func (c *checker) admit(pos Pos, letter string, t *typ) {
 	}
 }
 
-// count says how many of something are wanted.
+// count describes an expected number of arguments for an error message. A negative most means that
+// there is no upper limit.
 func count(least, most int) string {
 	switch {
 	case most < 0:

@@ -10,7 +10,8 @@ const (
 	variantsMax = 100 // of a sum
 )
 
-// typ reads a type. Params are what its indices may name: the parameters or fields before it.
+// typ parses a type expression. params maps the names that its indices may refer to, which are the
+// preceding parameters or fields, to their placeholders.
 func (c *checker) typ(f *Form, params map[string]string) *typ {
 	t := c.anyTyp(f, params)
 	if t.count() > typeSizeMax {
@@ -24,7 +25,7 @@ func (c *checker) anyTyp(f *Form, params map[string]string) *typ {
 		if t := simple[f.Name]; t != nil {
 			return t
 		}
-		if c.loader == nil { // the signature of a built-in function
+		if c.loader == nil { // only signatures of built-in functions have type variables
 			return &typ{kind: kindVar, index: f.Name}
 		}
 		return &typ{kind: kindData, data: c.data(f.Pos, f.Name)}
@@ -78,7 +79,8 @@ func (c *checker) anyTyp(f *Form, params map[string]string) *typ {
 	return nil
 }
 
-// typeIndex reads the value that a type speaks of: a literal, a parameter, a variable or a path.
+// typeIndex returns the index for the value that a type depends on. The form must be a literal, a
+// parameter, a variable, a constant or a path.
 func (c *checker) typeIndex(f *Form, params map[string]string) string {
 	if f.Kind == FormName {
 		head, path, found := strings.Cut(f.Name, ".")
@@ -111,15 +113,16 @@ func (c *checker) data(pos Pos, name string) *data {
 	return nil
 }
 
-// knows fails unless this code may name a type. One that no public function of its module takes or
-// gives may change with each version.
+// knows fails unless this code may name the type d of module m. A type that appears in no public
+// function of its module is private, because it may change with each version.
 func (c *checker) knows(pos Pos, m *module, d *data) {
 	if m != c.module && !m.public[d] {
 		c.fail(pos, CodePrivate, "%s is private to module %s", d.name, m.name)
 	}
 }
 
-// storable fails for types whose values cannot rest in the state.
+// storable fails if values of type t cannot be stored in the state. where completes the message "a
+// T cannot be …".
 func (c *checker) storable(pos Pos, t *typ, where string) {
 	switch {
 	case t.linear() || t.contains(kindAsset): // rule: linear-store
@@ -133,7 +136,8 @@ func (c *checker) storable(pos Pos, t *typ, where string) {
 	}
 }
 
-// constructor finds a variant, or the single one of a record, by the name that a program gives it.
+// constructor finds a variant of a sum, or the only constructor of a record, by its name, which may
+// be qualified with a module.
 func (c *checker) constructor(pos Pos, name string) (*data, *ctor) {
 	m := c.module
 	ctor := name
@@ -185,7 +189,7 @@ func (c *checker) construct(f *Form, _ *typ) (code, *typ) {
 	}, &typ{kind: kindData, data: d}
 }
 
-// fieldPlace returns which field (name value) sets.
+// fieldPlace returns the position in fields of the field that the form (name value) sets.
 func (c *checker) fieldPlace(f *Form, fields []field) int {
 	if len(f.List) != 2 || f.head() == "" {
 		c.fail(f.Pos, CodeSyntax, "want (FIELD VALUE)")
@@ -199,7 +203,7 @@ func (c *checker) fieldPlace(f *Form, fields []field) int {
 	return 0
 }
 
-// with types (with e (field e)…): a copy with other fields.
+// with types (with e (field e)…), which copies a record and replaces some of its fields.
 func (c *checker) with(f *Form, _ *typ) (code, *typ) {
 	c.arity(f, 2, -1)
 	value, t := c.expr(f.List[1], nil)
@@ -232,7 +236,7 @@ func (c *checker) with(f *Form, _ *typ) (code, *typ) {
 	}, t
 }
 
-// borrow types (amount x) and (currency-of x), which read an asset and leave it where it is.
+// borrow types (amount x) and (currency-of x), which read an asset without consuming it.
 func (c *checker) borrow(f *Form, _ *typ) (code, *typ) {
 	c.arity(f, 1, 1)
 	var v *variable
@@ -256,7 +260,8 @@ func (c *checker) borrow(f *Form, _ *typ) (code, *typ) {
 	return func(f *frame) Value { return Text(run(f).(*asset).currency) }, typeText
 }
 
-// argument types (arg name Type): what the command carries beside its text.
+// argument types (arg name Type), which reads a value that was sent along with the text of the
+// command (Env.Args).
 func (c *checker) argument(f *Form, _ *typ) (code, *typ) {
 	c.arity(f, 2, 2)
 	if c.module != nil {
@@ -275,7 +280,7 @@ func (c *checker) argument(f *Form, _ *typ) (code, *typ) {
 	}, t
 }
 
-// conforms reports whether a value from outside is of a simple type.
+// conforms reports whether v, an argument of the command, is a value of the scalar type t.
 func conforms(v Value, t *typ) bool {
 	switch v := v.(type) {
 	case Int:

@@ -1,9 +1,12 @@
 package hopper
 
-// special is how a form is typed that is no call: some of its parts may not run.
+// special compiles a special form: a form that is not a function call, for example because some of
+// its parts may not run. In this package "x types (form …)" means that x checks the types of that
+// form and compiles it.
 type special func(c *checker, f *Form, want *typ) (code, *typ)
 
-// specialForm returns what types the forms with a head, or nil for functions.
+// specialForm returns the compiler of the special form with the given name, or nil if there is
+// none.
 func specialForm(name string) special {
 	switch name {
 	case "let":
@@ -46,7 +49,8 @@ func specialForm(name string) special {
 	return numberForm(name)
 }
 
-// reservedName reports whether a name belongs to the language, functions aside.
+// reservedName reports whether a name is a keyword or a predefined value. The names of built-in
+// functions do not count.
 func reservedName(name string) bool {
 	_, value := nameValues[name]
 	return value || specialForm(name) != nil || name == "else" || name == "_"
@@ -58,15 +62,14 @@ func (c *checker) misplaced(f *Form, _ *typ) (code, *typ) {
 	return nil, nil
 }
 
-// arity fails unless a form has from least to most parts after its head; most below 0 is any
-// number.
+// arity fails unless a form has from least to most arguments. A negative most means no upper limit.
 func (c *checker) arity(f *Form, least, most int) {
 	if n := len(f.List) - 1; n < least || most >= 0 && n > most {
 		c.fail(f.Pos, CodeArity, "%s has %d arguments, want %s", f.head(), n, count(least, most))
 	}
 }
 
-// body types forms that run one after the other. The value is that of the last one.
+// body types forms that run one after the other. The last form gives the value.
 func (c *checker) body(pos Pos, forms []*Form, want *typ) (code, *typ) {
 	if len(forms) == 0 {
 		c.fail(pos, CodeArity, "an expression is missing")

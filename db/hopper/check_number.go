@@ -1,6 +1,7 @@
 package hopper
 
-// numberForm returns what types arithmetic and comparisons, whose result depends on what they get.
+// numberForm returns the compiler of an arithmetic or comparison operator, or nil for any other
+// name. They are special forms because their types depend on the types of their operands.
 func numberForm(name string) special {
 	switch name {
 	case "+", "-", "*", "/":
@@ -91,7 +92,8 @@ func ratArithmetic(pos Pos, op string, runs []code) code {
 	}
 }
 
-// chargeRat takes what an operation on two rational numbers costs, with its lowest terms.
+// chargeRat charges for an operation on two rational numbers, including the reduction of the result
+// to lowest terms.
 func (m *machine) chargeRat(pos Pos, a, b Rat) { m.charge(pos, 12+2*ratCost(a, b)) }
 
 // ratCost returns what multiplying the parts of two rational numbers costs: nearly the square of
@@ -184,7 +186,7 @@ func (c *checker) comparison(f *Form, _ *typ) (code, *typ) {
 	}, typeBool
 }
 
-// orderCost returns what it costs to say whether a value comes before another one like it.
+// orderCost returns the gas for ordering v against another value of the same size.
 func orderCost(v Value) int64 {
 	if r, ok := v.(Rat); ok {
 		return ratCost(r, r)
@@ -192,8 +194,9 @@ func orderCost(v Value) int64 {
 	return size(v) / 64
 }
 
-// weight returns how many bytes a value holds, what is within it included. Values may share their
-// parts and be far larger than the memory that they take, so that counting costs gas itself.
+// weight returns the size of a value in bytes, including all nested values. Values may share their
+// parts and so be far larger than the memory that they take; therefore the counting itself is
+// charged.
 func (m *machine) weight(pos Pos, v Value) int64 {
 	var parts []Value
 	switch v := v.(type) {

@@ -6,7 +6,7 @@ import (
 	"juno"
 )
 
-// table is a table of a module. Its rows are records, or resources, which are in one place only.
+// table is a table that a module declares. Its rows have the type data, a record or a resource.
 type table struct {
 	name string
 	data *data
@@ -18,8 +18,8 @@ const (
 	rowBytesMax    = 64 << 10
 )
 
-// tableForm returns what types the functions on tables. A table is no value: it is named there, by
-// the module that declares it.
+// tableForm returns the compiler of an operation on a table, or nil for any other name. They are
+// special forms because a table is not a value: only the module that declares it can name it.
 func tableForm(name string) special {
 	switch name {
 	case "get", "fetch", "take!", "delete!":
@@ -34,7 +34,8 @@ func tableForm(name string) special {
 	return nil
 }
 
-// table finds the table that a form on tables names. Forms for resources want a table of resources.
+// table returns the table that is the first argument of f. resources says whether the operation is
+// for tables of resources or for tables of records.
 func (c *checker) table(f *Form, resources bool) *table {
 	name := f.List[1]
 	if name.Kind != FormName {
@@ -67,7 +68,8 @@ func (c *checker) table(f *Form, resources bool) *table {
 	return t
 }
 
-// item returns the item of a row.
+// item returns the Item that identifies a row in the state. It fails if the key is empty or too
+// long.
 func (m *machine) item(pos Pos, module, table string, key Value) Item {
 	k := text(key)
 	if k == "" || len(k) > rowKeyBytesMax {
@@ -76,7 +78,8 @@ func (m *machine) item(pos Pos, module, table string, key Value) Item {
 	return Item{Kind: ItemRow, Name: module, Part: table, Key: k}
 }
 
-// row reads a row, or returns nil. A row from before an upgrade that added fields has none in them.
+// row reads a row, or returns nil if it does not exist. fields is the current number of fields: a
+// row written before an upgrade added fields is padded with none.
 func (m *machine) row(pos Pos, i Item, fields int) *Record {
 	m.charge(pos, 20)
 	e, first := m.entry(pos, i)
@@ -199,7 +202,8 @@ func (c *checker) scan(f *Form, _ *typ) (code, *typ) {
 	}, listOf(&typ{kind: kindTuple, parts: []*typ{typeText, {kind: kindData, data: t.data}}})
 }
 
-// peek types (peek t key field): a field of a resource that stays where it is.
+// peek types (peek t key field), which reads a field of a resource without taking the resource out
+// of its table.
 func (c *checker) peek(f *Form, _ *typ) (code, *typ) {
 	c.arity(f, 3, 3)
 	t := c.table(f, true)
@@ -225,24 +229,26 @@ func (c *checker) peek(f *Form, _ *typ) (code, *typ) {
 	}, optionOf(fields[place].of(fields, c.fresh()))
 }
 
-// touch notes that rows or vaults of a module changed, so that its invariants have to hold.
+// touch records that rows or vaults of a module changed, so that its invariants are checked at the
+// end of the command.
 func (m *machine) touch(_ Pos, module string) {
 	if module != "" {
 		m.touched[module] = true
 	}
 }
 
-// Module is what the state has of a module.
+// Module is a deployed module as the state stores it.
 type Module struct {
 	Name    string
 	Version int    // 1 for the first one
-	Source  string // the text of the form
+	Source  string // the source text of the (module …) form
 	Hash    juno.Hash
 	Guard   *Guard // who may upgrade it
 	Uses    []Use
 }
 
-// Use is a module that another one calls, with its hash when that one was deployed.
+// Use names a module that another module uses. Hash is the hash that the used module had when the
+// other one was deployed.
 type Use struct {
 	Name string
 	Hash juno.Hash

@@ -6,9 +6,9 @@ import (
 	"strings"
 )
 
-// compile types a module, which the command deploys or which runs already. It costs no gas: whoever
-// deploys a text pays for it once, and what is kept from an earlier command must not make a later
-// one cheaper.
+// compile checks and compiles a module, which the command either deploys or loads from the state.
+// It charges no gas: the deployment pays for the text once, and a module that is cached from an
+// earlier command must not make a later command cheaper.
 func (m *machine) compile(f *Form, version int, text string, deploys bool) *module {
 	mod := &module{
 		name: f.List[1].Name, version: version, source: text, hash: hashOf(f), depth: 1,
@@ -22,14 +22,16 @@ func (m *machine) compile(f *Form, version int, text string, deploys bool) *modu
 		later = append(later, c.declaration(d)...)
 	}
 	mod.share()
-	// Functions may call those below them, so bodies come when all signatures are known.
+	// A function may call functions declared after it, so the bodies are compiled once all
+	// signatures are known.
 	for _, body := range later {
 		body()
 	}
 	return mod
 }
 
-// declaration reads a declaration and returns what is to be typed once all are read.
+// declaration processes one declaration of a module. It returns functions that compile its body,
+// which the caller runs after all declarations have been processed.
 func (c *checker) declaration(d *Form) (later []func()) {
 	switch d.head() {
 	case "doc":
@@ -70,7 +72,8 @@ func (c *checker) declaration(d *Form) (later []func()) {
 	return nil
 }
 
-// newName returns the name that a declaration introduces.
+// newName returns the name that a declaration introduces. It fails if the name is malformed,
+// reserved or already declared.
 func (c *checker) newName(f *Form) string {
 	m := c.module
 	switch name := f.Name; {
@@ -91,14 +94,15 @@ func (c *checker) declareUse(d *Form) {
 	if c.module.uses[used.name] != nil {
 		c.fail(d.Pos, CodeDup, "(use %s) stands there twice", used.name)
 	}
-	// Nothing uses a module before its first version.
+	// Look for a cycle. No module can use this one before its first version exists.
 	if used.name == c.module.name || c.module.version > 1 &&
 		used.reaches(c.module.name, make(map[*module]bool)) {
 		c.fail(d.Pos, CodeCycle, "module %s uses %s", used.name, c.module.name)
 	}
 	c.module.uses[used.name] = used
 	c.module.depth = max(c.module.depth, used.depth+1)
-	// What runs already goes on when a module below it is upgraded, and then is deeper.
+	// The depth is limited only at deployment. A deployed module must keep working when an upgrade
+	// of a module that it uses makes it deeper.
 	tooDeep := c.deploys && c.module.depth > usesDepthMax
 	if len(c.module.uses) > usesMax || tooDeep {
 		c.fail(d.Pos, CodeSize, "a module uses at most %d others, %d within each other", usesMax,
@@ -106,8 +110,8 @@ func (c *checker) declareUse(d *Form) {
 	}
 }
 
-// reaches reports whether a module uses the one with a name, or one that does. It looks at each
-// once: there may be far more ways through modules than modules.
+// reaches reports whether m uses the named module, directly or indirectly. It visits each module
+// once, because there may be far more paths than modules.
 func (m *module) reaches(name string, seen map[*module]bool) bool {
 	if seen[m] {
 		return false
@@ -121,8 +125,8 @@ func (m *module) reaches(name string, seen map[*module]bool) bool {
 	return false
 }
 
-// pinned finds the module that a use names. One with a hash wants that text, or a later one that
-// blesses it.
+// pinned returns the module that a (use …) form names. If the form has a hash, the module must have
+// that hash, or must list it in (blesses …) as a text that it replaces.
 func (m *machine) pinned(f *Form) *module {
 	if len(f.List) != 2 && len(f.List) != 4 || f.List[1].Kind != FormName {
 		m.fail(f.Pos, CodeSyntax, "want (use NAME) or (use NAME :hash BYTES)")
@@ -169,7 +173,7 @@ func (c *checker) declareType(d *Form) {
 	c.module.types[name] = t
 }
 
-// variantOf adds a variant to a type. No two of a module have one name.
+// variantOf adds the variant k to the type t. The names of variants are unique within a module.
 func (c *checker) variantOf(f *Form, t *data, k *ctor) {
 	if c.module.variants[k.name].data != nil || k.name == "some" || k.name == "none" ||
 		k.name == "_" {
@@ -182,7 +186,7 @@ func (c *checker) variantOf(f *Form, t *data, k *ctor) {
 	c.module.variants[k.name] = variantOf{data: t, ctor: k}
 }
 
-// fields reads (name Type)…. The type of a field may speak of the fields before it.
+// fields parses the fields (name Type)…. The type of a field may depend on the fields before it.
 func (c *checker) fields(all []*Form) []field {
 	if len(all) > fieldsMax {
 		c.fail(all[0].Pos, CodeArity, "%d fields, at most %d", len(all), fieldsMax)
@@ -208,7 +212,7 @@ func (c *checker) fields(all []*Form) []field {
 	return fields
 }
 
-// speaksOfField reports whether a type speaks of fields, and notes that of which.
+// speaksOfField reports whether t depends on any of the fields, and marks those fields as spoken.
 func (t *typ) speaksOfField(fields []field) bool {
 	head, _, _ := strings.Cut(t.index, ".")
 	place, is := strings.CutPrefix(head, "@")
@@ -233,7 +237,7 @@ func (c *checker) declareConstant(d *Form) {
 	c.module.constants[c.newName(d.List[1])] = k
 }
 
-// begin prepares for a body of its own.
+// begin resets the checker for a new top-level body. writes says whether that body may write.
 func (c *checker) begin(writes bool) {
 	c.vars, c.byName, c.used, c.scope, c.writes = nil, nil, nil, &scope{}, writes
 }
@@ -264,7 +268,8 @@ func (c *checker) declareInvariant(d *Form) {
 	c.module.invariants = append(c.module.invariants, i)
 }
 
-// declareFunction reads the signature of a function, and returns what types its body.
+// declareFunction declares a function by its signature, and returns a function that compiles its
+// body.
 func (c *checker) declareFunction(d *Form) func() {
 	c.arity(d, 4, -1)
 	fn := &function{module: c.module.name, public: d.head() == "defpub", ledger: true}
@@ -284,7 +289,8 @@ func (c *checker) declareFunction(d *Form) func() {
 	return func() { c.functionBody(d, fn) }
 }
 
-// signature reads parameters and a result. Types may speak of the parameters before them.
+// signature parses the parameters and the result type of a function. A type may depend on the
+// parameters before it.
 func (c *checker) signature(forms []*Form, result *Form) ([]param, *typ) {
 	if len(forms) > paramsMax {
 		c.fail(result.Pos, CodeArity, "%d parameters, at most %d", len(forms), paramsMax)

@@ -3,32 +3,44 @@
 //
 // # Concepts
 //
-// A command is a text of forms. They run in order against a [State], and leave what they changed in
-// an [Outcome]; the state itself is not touched. A form is an expression, or declares a module.
+// A command is a text that consists of forms, which are s-expressions. The forms run in order
+// against a [State] and record their changes in an [Outcome]; the state itself is not modified. A
+// form is either an expression or the declaration of a module, which is a contract with its own
+// types, tables and functions.
 //
-// Money at rest is in accounts. Money that moves is a value of type (Asset "USD"), which a program
-// uses exactly once: the checker refuses programs that copy or lose it. A type may speak of values:
-// the currency of an asset, the key that signed something.
+// Money at rest is in accounts. Money in motion is a value of a type such as (Asset "USD"). Such a
+// value is linear: a program must use it exactly once, and the type checker refuses programs that
+// copy or lose it. A resource is a record that a module declares to be linear.
 //
-// Who signed counts for the text that was signed, and for nothing that this text calls. The code of
-// a module has no authority but over its own vaults, and what it is handed: an asset, or evidence
-// (Auth k) that k signed.
+// A type may depend on a value, such as the currency of an asset or the key that signed something.
+// That value is called the index of the type, and the code says that the type "speaks of" it. The
+// checker compares indices as strings; types.go describes their notation.
+//
+// A guard is a condition, such as "two of these keys signed", that protects an account, a currency
+// or a module. The authority of the signers applies to the signed command itself and not to the
+// modules that it calls. The code of a module has authority only over its vaults, which are the
+// accounts that the module owns, and over what it is passed: an asset, or the evidence (Auth k)
+// that key k signed.
 //
 // # Passes
 //
-// Read makes forms of a text. The checker types them and makes closures, which the machine runs.
-// Modules are typed when they are deployed, and again when an interpreter first meets them.
+// [Read] parses a text into forms. The checker (check*.go, declare.go) checks their types and
+// compiles them to closures, which the machine (machine.go) runs. A module is checked and compiled
+// when it is deployed, and again when an interpreter first loads it. Read exec.go first, then
+// check.go.
 //
 // # Cost
 //
-// Everything that can grow is charged before it is done, by the size of what it works on. The same
-// command costs the same gas everywhere, whatever an interpreter has kept.
+// Gas is the unit of cost. Every operation whose work can grow is charged before it runs, by the
+// size of its operands. The same command costs the same gas on every node, whatever an interpreter
+// has cached.
 //
 // # Guarantees
 //
-// An outcome is a function of state, environment and text. It depends on no clock, order of a map,
-// locale or table of Unicode. A command that fails changes nothing. The balances of a currency add
-// up to zero before and after every command. No text makes the package panic or run for long.
+// An outcome is a function of the state, the environment and the text. It does not depend on a
+// clock, the order of a map, a locale or a Unicode table. A command that fails changes nothing. The
+// balances of a currency add up to zero before and after every command. No text makes the package
+// panic or run for long.
 //
 // # What it does not do
 //

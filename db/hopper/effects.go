@@ -7,8 +7,8 @@ import (
 	"juno"
 )
 
-// Effects is what a command did, as it is kept beside the log: its operations in their order, and
-// what it changed.
+// Effects is the record of what a command did, which is stored beside the log: its operations in
+// their order, and the changes to the state.
 type Effects struct {
 	Ops  []Op
 	Diff []Change
@@ -16,7 +16,8 @@ type Effects struct {
 
 const effectsVersion = 1
 
-// EffectsBytesMax bounds the bytes of what a command did. They are kept for ever, in one piece.
+// EffectsBytesMax is the largest size of the encoded Effects of a command. They are stored in one
+// piece and never deleted.
 const EffectsBytesMax = 768 << 10
 
 // AppendEffects appends the canonical bytes: version (1), number of operations, operations, number
@@ -57,7 +58,9 @@ func appendMaybe(b []byte, v Value) []byte {
 	return AppendValue(append(b, tagSome), Describe(v))
 }
 
-// Describe returns items that are no values as records, for people and for hashes.
+// Describe converts an *Account, a *Currency or a *Module, which the state holds but programs
+// cannot, to a record of the module sys, so that it can be printed and encoded. It returns any
+// other value unchanged.
 func Describe(v Value) Value {
 	system := func(name string, fields ...Value) Value {
 		return &Record{Module: "sys", Type: name, Ctor: name, Fields: fields}
@@ -130,7 +133,7 @@ func (d decoder) maybe() Value {
 	return o.Some
 }
 
-// errModule is what ParseModule says of bytes that it did not write.
+// errModule is the error of ParseModule for bytes that AppendModule did not write.
 var errModule = errors.New("module: bytes that are none")
 
 // AppendModule appends the canonical bytes of a module, a tuple of its fields.

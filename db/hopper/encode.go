@@ -29,7 +29,7 @@ const (
 	tagGuard  = 0x0f
 )
 
-// valueDepthMax bounds values within each other, where they rest.
+// valueDepthMax is how deeply a stored value may be nested.
 const valueDepthMax = 200
 
 func appendCount(b []byte, n int) []byte { return binary.AppendUvarint(b, uint64(n)) }
@@ -37,7 +37,7 @@ func appendCount(b []byte, n int) []byte { return binary.AppendUvarint(b, uint64
 func appendText(b []byte, s string) []byte { return append(appendCount(b, len(s)), s...) }
 
 // AppendValue appends the canonical bytes of a value: each value has one encoding. It panics for
-// assets, evidence and functions, which the checker lets rest nowhere.
+// assets, evidence and functions, which the checker does not allow to be stored.
 func AppendValue(b []byte, v Value) []byte {
 	switch v := v.(type) {
 	case Unit:
@@ -154,11 +154,12 @@ func ParseValue(b []byte) (Value, error) {
 
 type decoder struct{ *juno.Decoder }
 
-// rest bounds a count by what is left: no value is shorter than a byte.
+// rest returns the number of unread bytes. It bounds a count of values, because every value takes
+// at least one byte.
 func (d decoder) rest() int { return d.Rest() }
 
 func (d decoder) value(depth int) Value {
-	if depth > valueDepthMax+2 { // effects have options around values
+	if depth > valueDepthMax+2 { // Effects wraps stored values in options
 		d.Fail("values are nested more than %d deep", valueDepthMax)
 		return Unit{}
 	}

@@ -8,13 +8,13 @@ import (
 	"juno"
 )
 
-// Codes of errors. Code, position and gas are part of the outcome that nodes agree on; the message
-// is for people and may get better.
+// Codes of errors. The code, the position and the gas used are part of the outcome that nodes agree
+// on. The message is for people and may change between releases.
 const (
 	// The reader.
 	CodeSyntax   = juno.CodeSyntax
 	CodeLiteral  = juno.CodeLiteral
-	CodeNest     = juno.Code("E-NEST") // forms within forms beyond nestingMax
+	CodeNest     = juno.Code("E-NEST") // forms nested deeper than nestingMax
 	CodeSize     = juno.CodeSize
 	CodeReserved = juno.CodeReserved
 
@@ -31,7 +31,7 @@ const (
 	CodeMatch    = juno.Code("E-MATCH")    // a match with a clause missing, or one too many
 	CodeEffect   = juno.Code("E-EFFECT")   // a function whose name has no ! would write
 	CodeBoundary = juno.Code("E-BOUNDARY") // a function as a parameter of a public one
-	CodeStore    = juno.Code("E-STORE")    // a value that cannot rest in a record or an event
+	CodeStore    = juno.Code("E-STORE")    // a value that cannot be stored in a record or an event
 	CodeAmbient  = juno.Code("E-AMBIENT")  // signers inside of a module, a vault outside of one
 
 	// Linear values: each is used exactly once on every path.
@@ -68,7 +68,7 @@ const (
 	CodeNumSize  = juno.CodeNumSize
 	CodeTextSize = juno.Code("E-TEXT-SIZE")
 
-	// What the program says itself.
+	// Errors that the program raises itself.
 	CodeRequire = juno.Code("E-REQUIRE")
 	CodeFail    = juno.Code("E-FAIL")
 
@@ -104,14 +104,15 @@ type Call struct {
 	At       Pos
 }
 
-// Error is why a program did not run, or did not run to its end. Nothing that it did remains.
+// Error is the reason why a program was refused or failed while it ran. None of the program's
+// changes take effect.
 type Error struct {
 	Code    juno.Code
 	Pos     Pos
 	Message string
-	Line    string // of the source, at Pos
+	Line    string // the source line that contains Pos
 	Calls   []Call // innermost first
-	Advice  string // what its author can do, if that is known
+	Advice  string // a hint on how to fix the program, or ""
 }
 
 // Error returns "escrow@3:14:7 E-REQUIRE: only the arbiter may release".
@@ -119,8 +120,8 @@ func (e *Error) Error() string {
 	return fmt.Sprintf("%s %s: %s", e.Pos, e.Code, e.Message)
 }
 
-// Explain returns the error for people who know its code: the place and the message, the line of
-// the source with a mark below the place, and the calls that led there.
+// Explain formats the error for people, without its code: the position and the message, the source
+// line with a mark below the position, the calls that led there, and the advice.
 func (e *Error) Explain() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s: %s", e.Pos, e.Message)
@@ -163,10 +164,12 @@ func window(line string, column int) (part string, at int) {
 	return line[from:to], column - from
 }
 
-// messageBytesMax bounds a message: it is kept with its command, and may quote what a program made.
+// messageBytesMax limits the length of a message. The message is stored with its command, and may
+// quote values that the program computed.
 const messageBytesMax = 1024
 
-// failure makes an error. What the message is made of may be of any length.
+// failure returns an Error whose message is cut to messageBytesMax, so the arguments may have any
+// length.
 func failure(pos Pos, code juno.Code, format string, args ...any) *Error {
 	message := fmt.Sprintf(format, args...)
 	if len(message) > messageBytesMax {

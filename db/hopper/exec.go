@@ -6,21 +6,22 @@ import (
 	"juno/db/hopper/hoplite"
 )
 
-// Outcome is what a command did. Err is nil if it ran to its end; otherwise nothing of it remains,
-// and Value, Ops and Diff are empty.
+// Outcome is the result of a command. Err is nil if the command ran to its end; otherwise the
+// command has no effect, and Value, Ops and Diff are empty.
 type Outcome struct {
 	Err   *Error
-	Gas   int64
-	Value Value // of the last form
+	Gas   int64 // the gas used
+	Value Value // the value of the last form
 	Ops   []Op
 	Diff  []Change // sorted by item
 }
 
-// Interpreter runs commands. It keeps modules that it typed and nothing else: two interpreters give
-// equal outcomes for equal states and commands. It is not safe for concurrent use.
+// Interpreter runs commands. It caches compiled modules, which does not affect outcomes: two
+// interpreters give equal outcomes for equal states and commands. It is not safe for concurrent
+// use.
 type Interpreter struct {
 	loader *loader
-	idle   *machine // of the last command: its memory serves the next one
+	idle   *machine // the machine of the last command, kept to reuse its memory
 }
 
 // New returns an interpreter.
@@ -33,13 +34,14 @@ func New() *Interpreter {
 }
 
 // Exec runs the text of a command against a state, which it does not change: the caller applies the
-// Diff of the outcome. The error is that of the state, and then there is no outcome.
+// Diff of the outcome. An error of the program is returned in Outcome.Err. The error result is for
+// failures of the state, and then there is no outcome.
 func (x *Interpreter) Exec(state State, env *Env, text string) (*Outcome, error) {
 	return x.exec(state, env, text, (*machine).command)
 }
 
-// ExecHoplite runs a program of the prototype, package hoplite, as Exec runs a command. Its money
-// is of one currency. Its gas are the steps that it makes.
+// ExecHoplite is Exec for a program in the language of the prototype, which package hoplite
+// implements. All its transfers are in the given currency. Its gas is the number of its steps.
 func (x *Interpreter) ExecHoplite(
 	state State, env *Env, text, currency string,
 ) (*Outcome, error) {
@@ -48,7 +50,7 @@ func (x *Interpreter) ExecHoplite(
 	})
 }
 
-// Satisfied reports whether the signers of a command let through what a guard guards.
+// Satisfied reports whether the signers in env satisfy the guard g.
 func (x *Interpreter) Satisfied(state State, env *Env, g *Guard) (bool, error) {
 	out, err := x.TestGuard(state, env, g)
 	return err == nil && out.Value == Bool(true), err
@@ -79,8 +81,8 @@ func (x *Interpreter) exec(
 	return &Outcome{Gas: m.gas, Value: value, Ops: m.ops, Diff: m.diff()}, nil
 }
 
-// machine returns one for a command. A state may run commands of its own in this interpreter, so
-// the idle machine is nobody's until the command has ended.
+// machine returns a machine that is ready to run a command. It takes the idle machine away until
+// the command has ended, because the State may run nested commands in this interpreter.
 func (x *Interpreter) machine(state State, env *Env, text string) *machine {
 	m := x.idle
 	if x.idle = nil; m == nil {
@@ -95,10 +97,10 @@ func (x *Interpreter) machine(state State, env *Env, text string) *machine {
 	return m
 }
 
-// start is where commands begin.
+// start is the position of the beginning of a command, for errors that have no better position.
 var start = Pos{Source: CommandSource, Line: 1, Column: 1}
 
-// ended turns what a run panicked with into its outcome.
+// ended converts p, the value that a command panicked with, into the results of Exec.
 func (m *machine) ended(p any) (*Outcome, error) {
 	out := &Outcome{Gas: min(m.gas, m.limit)}
 	defer func() {
@@ -158,9 +160,10 @@ func (m *machine) command(text string) (value Value) {
 	return value
 }
 
-// hoplite runs a program of the prototype. Its transfers keep the rules of all others.
+// hoplite runs a program in the language of the prototype. Its transfers follow the same rules as
+// all other transfers.
 func (m *machine) hoplite(text, currency string) Value {
-	m.limit = GasMax // its steps bound it, and what its transfers cost here is nobody's business
+	m.limit = GasMax // hoplite limits its own steps, which replace the gas below
 	steps, err := hoplite.Run(text, func(t hoplite.Transfer) error {
 		amount, in := ratOf(t.Amount), context{}
 		if m.payments == nil {

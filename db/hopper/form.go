@@ -9,7 +9,7 @@ type Form struct {
 	Name  string  // FormName: as it is written
 	Value Value   // FormLiteral
 	List  []*Form // FormList and FormBraces
-	// From and To are the bytes of the form in its text, half-open.
+	// From and To are the byte offsets of the form in its text; To is exclusive.
 	From, To int
 }
 
@@ -21,7 +21,7 @@ const (
 	FormLiteral FormKind = iota + 1
 	FormName
 	FormList   // ( … )
-	FormBraces // { … }: an index that the caller does not write
+	FormBraces // { … }: an implicit parameter, which the caller does not pass
 )
 
 // head returns the name that a list begins with, or "".
@@ -64,9 +64,9 @@ func (f *Form) write(b *strings.Builder) {
 	}
 }
 
-// appendForm appends the canonical bytes of a form: what two texts have in common that differ in
-// comments, layout and the spelling of numbers only. A name is tag 0x10 and a text, a list 0x11 and
-// braces 0x12 with the number of their parts, a literal has the bytes of its value.
+// appendForm appends the canonical bytes of a form, which do not depend on comments, layout or the
+// spelling of numbers. A name is the tag 0x10 and a text. A list is 0x11, and braces are 0x12,
+// followed by the number of parts and the parts. A literal is encoded as its value.
 func appendForm(b []byte, f *Form) []byte {
 	switch f.Kind {
 	case FormLiteral:

@@ -1,7 +1,8 @@
 package hopper
 
-// Forms returns the forms that are no functions: they run only a part of what stands in them, or
-// take names that are no values. Signatures have capitals for what is to be filled in.
+// Forms describes the special forms of the language for documentation. Unlike functions, they may
+// evaluate only some of their arguments, or take names that are not values. In their signatures,
+// words in capitals are placeholders.
 func Forms() []Function {
 	return []Function{
 		{"let", "(let ((NAME VALUE) …) FORM …)", "names values; each sees those before it"},

@@ -14,25 +14,26 @@ type GuardKind uint8
 const (
 	GuardAlways GuardKind = iota
 	GuardNever
-	GuardKeys   // N of Keys signed
-	GuardRef    // the guard that has the name Name
-	GuardModule // the code of module Name runs
-	GuardAfter  // Time has come
-	GuardBefore // Time has not come
-	GuardAll    // all of Parts
-	GuardAny    // one of Parts
-	GuardClient // a key of the client Name signed, whichever it has at the time
+	GuardKeys   // N of the Keys signed
+	GuardRef    // the guard that was defined under Name is satisfied
+	GuardModule // the running code belongs to the module Name
+	GuardAfter  // the time of the command is Time or later
+	GuardBefore // the time of the command is before Time
+	GuardAll    // all Parts are satisfied
+	GuardAny    // at least one of the Parts is satisfied
+	GuardClient // any current key of the client Name signed
 	GuardOps    // an operator of the ledger signed
 )
 
-// Limits of a guard, which bound what a test costs.
+// Limits of a guard, which bound the cost of testing it.
 const (
 	guardNodesMax = 64
 	guardKeysMax  = 64
-	guardRefsMax  = 16 // names that lead to names; a cycle ends here
+	guardRefsMax  = 16 // the longest chain of references; this also stops a cycle
 )
 
-// Guard is a condition under which an account is debited, a currency issued, a module upgraded.
+// Guard is the condition under which an account may be debited, a currency issued or a module
+// upgraded. Kind says which of the other fields are used.
 type Guard struct {
 	Kind  GuardKind
 	N     int
@@ -60,7 +61,8 @@ func OperatorGuard() *Guard { return guardOps }
 // ClientGuard returns the guard that any key of a client satisfies while it is valid.
 func ClientGuard(name string) *Guard { return &Guard{Kind: GuardClient, Name: name} }
 
-// Signer is who signed a command: a key, and the client whose key it is.
+// Signer is a key that signed a command, with the client that owns the key and whether that client
+// is an operator of the ledger.
 type Signer struct {
 	Key      Key
 	Client   string
@@ -83,7 +85,7 @@ func KeysGuard(n int, keys ...Key) (*Guard, error) {
 	return &Guard{Kind: GuardKeys, N: n, Keys: sorted}, nil
 }
 
-// RefGuard returns the guard that is satisfied when the one of that name is.
+// RefGuard returns a reference to a named guard. It is satisfied when that guard is.
 func RefGuard(name string) *Guard { return &Guard{Kind: GuardRef, Name: name} }
 
 // nodes returns how many conditions a guard has, itself included.
@@ -146,15 +148,15 @@ func (g *Guard) String() string {
 	return b.String() + ")"
 }
 
-// context is what the code in question may show to a guard. Code in a signed command shows who
-// signed; code of a module shows the module and no signer, so that nobody's money can be taken by a
-// module that he called.
+// context says whose code is running, and so which authority a guard sees. The code of a command
+// has the authority of its signers. The code of a module has the authority of that module and of no
+// signer, so that a module cannot take the money of those who call it.
 type context struct {
 	module string // "" for the command
 }
 
-// satisfied reports whether a guard lets the code of that context through. It charges for each
-// condition that it looks at.
+// satisfied reports whether code that runs in the context in satisfies the guard. refs is the
+// number of references followed so far. It charges for each condition that it tests.
 func (m *machine) satisfied(pos Pos, g *Guard, in context, refs int) bool {
 	m.charge(pos, 10+5*int64(len(g.Keys)))
 	signers := m.env.Signers
@@ -206,14 +208,15 @@ func (m *machine) satisfied(pos Pos, g *Guard, in context, refs int) bool {
 	return false
 }
 
-// demand fails with code unless the guard is satisfied.
+// demand fails with CodeAuth unless the guard is satisfied. what names the action for the message.
 func (m *machine) demand(pos Pos, g *Guard, in context, what string) {
 	if !m.satisfied(pos, g, in, 0) { // rule: authority-guard
 		by := "the signers"
 		if in.module != "" {
 			by = "module " + in.module
 		}
-		if m.limits != nil { // a guard may name other clients
+		// A command with a scope does not get to see the guard, which may name other clients.
+		if m.limits != nil {
 			m.fail(pos, CodeAuth, "%s may not %s", by, what)
 		}
 		m.fail(pos, CodeAuth, "%s may not %s; its guard is %s", by, what, g)

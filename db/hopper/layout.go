@@ -2,9 +2,9 @@ package hopper
 
 import "strings"
 
-// Layout returns a text in its one layout: two columns for each level, at most 100 columns where a
-// form can be broken, comments and single empty lines kept. It changes nothing that a program
-// means.
+// Layout formats a text in the canonical way, without changing its meaning. It indents by two
+// columns for each level, breaks forms that exceed 100 columns, and keeps comments and single empty
+// lines. source names the text in errors.
 func Layout(source, text string) (string, error) {
 	if _, err := ReadScript(source, text); err != nil {
 		return "", err
@@ -89,8 +89,8 @@ func (r *layoutReader) node() *node {
 	return &node{text: r.text[start:r.at]}
 }
 
-// flat returns the node on one line, or false where a comment or an empty line is inside, or forms
-// that run one after the other: each has a line of its own.
+// flat returns the node on one line. It returns false if the node contains a comment, an empty
+// line, or a body of several forms, each of which needs its own line.
 func (n *node) flat() (string, bool) {
 	if n.open == 0 {
 		return n.text, !n.comment
@@ -116,7 +116,8 @@ func closing(open byte) byte {
 	return ')'
 }
 
-// heads is how many parts stay on the first line of a form that is broken, its name included.
+// heads gives, for a form that is broken into lines, the number of parts that stay on its first
+// line, including its name.
 var heads = map[string]int{
 	"module": 3, "defrecord": 2, "defresource": 2, "defsum": 2, "deftable": 3, "defconst": 2,
 	"defun": 4, "defpub": 4, "let": 2, "lambda": 2, "match": 2, "if": 2, "when": 2, "require": 2,
@@ -126,7 +127,8 @@ var heads = map[string]int{
 // bodies are the forms that end with a body.
 var bodies = map[string]bool{"defun": true, "defpub": true, "let": true, "when": true}
 
-// lines returns the node from a column on. The first line begins there already.
+// lines formats the node for the given column. The first line is not indented, because the caller
+// has already written up to that column.
 func (n *node) lines(column int) string {
 	if s, ok := n.flat(); n.open == 0 || ok && column+len(s) <= layoutColumns {
 		if n.open == 0 {
@@ -171,8 +173,8 @@ func (n *node) lines(column int) string {
 	return b.String()
 }
 
-// fitsAt reports whether a part of the first line has room there; lists of bindings may go on
-// below.
+// fitsAt reports whether n may stay on the first line of its form at the given column. A list of
+// bindings always may, because it can continue on the next lines.
 func fitsAt(n *node, column int) bool {
 	s, ok := n.flat()
 	return ok && column+len(s) <= layoutColumns || n.open != 0 && len(n.parts) > 0 &&

@@ -7,14 +7,15 @@ import (
 	"juno/internal/command/payment"
 )
 
-// Issuance is the account that owes all money of a currency: its balance is the supply, negative.
+// Issuance is the account against which money is issued. Its balance in a currency is the negated
+// supply of that currency.
 const Issuance = "sys:issuance"
 
-// systemPrefix begins the names of accounts that no program pays.
+// systemPrefix begins the names of system accounts, which programs cannot credit.
 const systemPrefix = "sys:"
 
-// balanceBitsMax bounds a balance, numerator and denominator each, below what a program may compute
-// with: a balance is there for ever.
+// balanceBitsMax limits the numerator and the denominator of a balance. It is lower than the limit
+// for computed numbers, because a balance is stored permanently.
 const balanceBitsMax = 512
 
 func (m *machine) currency(pos Pos, code string) *Currency {
@@ -28,13 +29,15 @@ func (m *machine) currency(pos Pos, code string) *Currency {
 	return c
 }
 
-// account returns an account in the scope of the command.
+// account returns the named account. It fails if the account does not exist or is outside the scope
+// of the command.
 func (m *machine) account(pos Pos, name string) *Account {
 	m.checkScope(pos, name)
 	return m.payee(pos, name)
 }
 
-// payee returns an account that is only credited.
+// payee returns an account that is about to be credited, which may be outside the scope of the
+// command. It fails if the account does not exist.
 func (m *machine) payee(pos Pos, name string) *Account {
 	a, ok := m.read(pos, Item{Kind: ItemAccount, Name: name}).(*Account)
 	if !ok {
@@ -77,7 +80,7 @@ func (m *machine) checkAmount(pos Pos, code string, c *Currency, amount Rat) {
 	}
 }
 
-// movable is juno.Amount.Movable, of numbers that may be too large for an Amount.
+// movable is juno.Amount.Movable for a number that may be too large for an Amount.
 func movable(r Rat) (code juno.Code, message string) {
 	a, err := r.Amount()
 	if err != nil {
@@ -105,8 +108,8 @@ func (m *machine) debit(pos Pos, in context, name, currency string, amount Rat) 
 	m.touch(pos, a.Vault)
 }
 
-// credit puts money into an account. The vaults of a module take money from its own code only, and
-// are made when they first do.
+// credit puts money into an account. Only the code of a module may credit its vaults, and the first
+// credit creates a vault.
 func (m *machine) credit(pos Pos, in context, name, currency string, amount Rat) {
 	if m.payments != nil {
 		m.give(pos, m.admitPayee(pos, in, name), name, currency, amount)
@@ -140,13 +143,13 @@ func (m *machine) setBalance(pos Pos, account, currency string, to Rat) {
 	}
 	limbs := to.limbs()
 	if m.hides(account) {
-		limbs = Rat{den: 1}.limbs() // gas does not tell how large the balance is
+		limbs = Rat{den: 1}.limbs() // the gas must not reveal how large a hidden balance is
 	}
 	m.write(pos, Item{Kind: ItemBalance, Name: account, Part: currency}, to, 8*limbs)
 }
 
-// issue changes the supply of a currency, which is what Issuance owes. The caller moves what was
-// made or taken away.
+// issue increases the supply of a currency by debiting Issuance, or decreases it if redeem is set.
+// The caller books the other side.
 func (m *machine) issue(pos Pos, in context, code string, amount Rat, redeem bool) {
 	m.checkScope(pos, Issuance)
 	c := m.currency(pos, code)
@@ -159,15 +162,15 @@ func (m *machine) issue(pos Pos, in context, code string, amount Rat, redeem boo
 	m.setBalance(pos, Issuance, code, subRat(m.balance(pos, Issuance, code), amount))
 }
 
-// vaultName returns the name of a module's vault: "v:", the module, a slash, the suffix. A slash in
-// the name of the module becomes a dot, which no module has: otherwise module a/b could be given
-// the vaults of module a.
+// vaultName returns the name of a module's vault, "v:MODULE/SUFFIX". A slash in the name of the
+// module becomes a dot, which no module name contains. Otherwise the vaults of module a/b would
+// also be vaults of module a.
 func vaultName(module, suffix string) string {
 	return "v:" + strings.ReplaceAll(module, "/", ".") + "/" + suffix
 }
 
-// createAccount makes an account with a guard. The name of a key, k: and its digits, is an account
-// that this key alone may debit, for ever: whoever pays it needs to ask nobody.
+// createAccount creates an account with a guard. An account that is named after a key (k: and its
+// digits) must always be guarded by that key alone, so that a payer can rely on the name.
 func (m *machine) createAccount(pos Pos, in context, name string, g *Guard) {
 	m.checkName(pos, name)
 	m.checkScope(pos, name)

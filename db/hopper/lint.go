@@ -2,7 +2,7 @@ package hopper
 
 import "slices"
 
-// Warning is something that a module may do, and that is hardly meant.
+// Warning reports something in a module that is valid but probably not intended.
 type Warning struct {
 	Pos     Pos
 	Message string
@@ -11,8 +11,8 @@ type Warning struct {
 // String returns "escrow.hop:3:1: warning: …".
 func (w Warning) String() string { return w.Pos.String() + ": warning: " + w.Message }
 
-// Lint looks at the modules of a script that has no errors: for money that nobody can get out of a
-// module, and for modules that nobody can upgrade.
+// Lint checks the modules of a script, which must be free of errors. It warns of money that nobody
+// can get out of a module, and of modules that nobody can upgrade.
 func Lint(script []*Form) []Warning {
 	var all []Warning
 	guards := []string{"ops"}
@@ -35,7 +35,8 @@ func Lint(script []*Form) []Warning {
 	return all
 }
 
-// lintGuard looks at the guard of a module. That never freezes one is what it is for.
+// lintGuard returns a warning about the upgrade guard of a module, or "". guards holds the names of
+// the guards defined so far. A plain never is accepted: it freezes a module on purpose.
 func lintGuard(g *Form, guards []string) string {
 	if !g.isName("never") && nobody(g) {
 		return "nobody can upgrade the module: no signature satisfies " + g.String() +
@@ -52,7 +53,8 @@ func lintGuard(g *Form, guards []string) string {
 	return ""
 }
 
-// nobody reports whether no signature can satisfy a guard. No module deploys modules.
+// nobody reports whether no set of signers can satisfy the guard g. A module guard counts as such,
+// because the code of a module cannot deploy modules.
 func nobody(g *Form) bool {
 	switch g.head() {
 	case "module-guard":
@@ -65,7 +67,7 @@ func nobody(g *Form) bool {
 	return g.isName("never")
 }
 
-// lintVaults looks at how money gets out of a module that has vaults.
+// lintVaults returns a warning if money can get stuck in the vaults of a module, or "".
 func lintVaults(declarations []*Form) string {
 	functions := make(map[string]*Form)
 	holds := false

@@ -6,32 +6,33 @@ import (
 	"juno"
 )
 
-// Limits of a run. All of them are part of the language: a program ends in the same way everywhere.
+// Limits of one command. They are part of the language, so that a program has the same outcome on
+// every node.
 const (
 	GasDefault   = 100_000   // some 340 transfers, or 30 signatures to check
-	GasMax       = 5_000_000 // that a command may ask for
-	memoryMax    = 16 << 20  // bytes of values and variables; those of values are never given back
-	callsMax     = 256       // functions that have not returned
+	GasMax       = 5_000_000 // the most that a command may ask for
+	memoryMax    = 16 << 20  // bytes of values and frames; only frames are ever released
+	callsMax     = 256       // nested calls
 	opsMax       = 10_000    // changes of the ledger, and events
 	textBytesMax = 64 << 10  // of a Text or Bytes
-	rangeMax     = 10_000    // numbers of one range
+	rangeMax     = 10_000    // the length of a list that range makes
 )
 
-// Env is what a program may know besides the state.
+// Env holds the inputs of a command other than its text and the state.
 type Env struct {
-	Signers []Signer // checked; the first one sent the command
-	Time    Time     // of the entry
+	Signers []Signer // verified by the caller; the first one sent the command
+	Time    Time     // the time of the log entry
 	Index   juno.Index
-	Hash    juno.Hash // of the command
-	Data    string    // what stood before ##CODE
+	Hash    juno.Hash // the hash of the command
+	Data    string    // the part of the command before ##CODE
 	Args    map[string]Value
 	Gas     int64 // the limit; 0 is GasDefault
-	// AnyAmount is whether also amounts move that are not juno.Amount.Movable: in ledgers that are
-	// older than the rule.
+	// AnyAmount also allows amounts that are not juno.Amount.Movable. It is set for ledgers that
+	// were created before that rule.
 	AnyAmount bool
-	// Rules is the rules version of the ledger, and Limited says that the command has a scope. A
-	// State that does not enforce them, such as a wrapper that hides methods, is an error. With
-	// Rules 0 the State decides.
+	// Rules is the rules version of the ledger, and Limited says that the command has a scope,
+	// which restricts the accounts that it may use. Exec returns an error if the State lacks the
+	// methods that enforce them, as a wrapper may. If Rules is 0, the methods of the State decide.
 	Rules   uint8
 	Limited bool
 }
@@ -39,13 +40,14 @@ type Env struct {
 // frame holds the variables of one call.
 type frame struct {
 	m     *machine
-	up    *frame // of the code around a lambda
+	up    *frame // the frame of the code around a lambda
 	slots []Value
-	kept  bool // a lambda has seen it, and may use it when the call has ended
+	kept  bool // a closure refers to the frame, and may outlive the call
 	few   [4]Value
 }
 
-// frame makes the frame of a call that has so many variables. The caller leaves it in the end.
+// frame allocates a frame with the given number of variables. The caller calls leave when the call
+// returns.
 func (m *machine) frame(pos Pos, up *frame, slots int) *frame {
 	m.charge(pos, int64(slots)/4)
 	m.hold(pos, frameBytes+16*int64(slots))
@@ -58,10 +60,10 @@ func (m *machine) frame(pos Pos, up *frame, slots int) *frame {
 	return f
 }
 
-// frameBytes is what a frame needs beside its variables.
+// frameBytes is the memory that is counted for a frame in addition to its variables.
 const frameBytes = 112
 
-// leave gives back the memory of a frame.
+// leave releases the memory counted for the frame, unless a closure still refers to it.
 func (f *frame) leave() {
 	if !f.kept {
 		f.m.memory -= frameBytes + 16*int64(len(f.slots))
@@ -80,26 +82,26 @@ type machine struct {
 	limits   limits       // nil unless the command has a scope
 	env      *Env
 	gas      int64 // used
-	limit    int64
-	memory   int64
-	loaded   int // bytes of modules
-	replaced int // bytes of the rows that were overwritten or deleted
+	limit    int64 // the most gas that the command may use
+	memory   int64 // bytes counted against memoryMax
+	loaded   int   // bytes of module sources loaded
+	replaced int   // bytes of the rows that were overwritten or deleted
 	calls    []Call
-	few      [8]entry        // the first items, which for most commands are all
-	seen     int             // how many items there are
-	items    map[Item]*entry // those behind the first
+	few      [8]entry        // the first items accessed; most commands need no more
+	seen     int             // the number of items accessed
+	items    map[Item]*entry // the items that did not fit into few
 	written  []*entry        // in the order of their first writes
 	ops      []Op
-	touched  map[string]bool    // modules of which rows or vaults changed
-	modules  map[string]*module // that were looked up
-	stack    []Value            // arguments of the native functions that run
+	touched  map[string]bool    // the modules whose rows or vaults changed
+	modules  map[string]*module // the modules loaded by this command
+	stack    []Value            // the arguments of the running built-in functions
 	loader   *loader
 	texts    map[string]string // sources by their names, for errors
-	forms    [16]Form          // the first of the command; nothing keeps them when it has ended
+	forms    [16]Form          // storage for the first forms of the command, reused by the next
 }
 
-// reset makes a machine as good as new. It keeps the memory of what commands need, but not that of
-// a command that needed much.
+// reset prepares the machine for another command. It keeps its buffers and maps, unless the last
+// command made them large.
 func (m *machine) reset() {
 	const itemsMax, stackMax = 64, 1024
 	if m.items == nil || m.seen > itemsMax || cap(m.stack) > stackMax {
@@ -120,10 +122,11 @@ func (m *machine) reset() {
 	m.gas, m.memory, m.loaded, m.replaced, m.seen = 0, 0, 0, 0, 0
 }
 
-// stateError is an error of the state: no fault of the program, so no outcome either.
+// stateError wraps an error of the State in a panic. It is not the program's fault, so Exec returns
+// it as an error and without an outcome.
 type stateError struct{ err error }
 
-// fail ends the command.
+// fail ends the command by panicking with an *Error that lists the current calls.
 func (m *machine) fail(pos Pos, code juno.Code, format string, args ...any) {
 	e := failure(pos, code, format, args...)
 	for i := len(m.calls) - 1; i >= 0; i-- {
@@ -132,14 +135,14 @@ func (m *machine) fail(pos Pos, code juno.Code, format string, args ...any) {
 	panic(e)
 }
 
-// charge takes gas for what is about to be done.
+// charge uses up gas for work that is about to be done, and fails if the limit is exceeded.
 func (m *machine) charge(pos Pos, gas int64) {
 	if m.gas += gas; m.gas > m.limit {
 		m.exhausted(pos)
 	}
 }
 
-// exhausted stands apart from charge, which is small enough to be a part of those who call it.
+// exhausted fails with CodeGas. It is a separate function so that charge can be inlined.
 func (m *machine) exhausted(pos Pos) {
 	m.fail(pos, CodeGas, "the command needs more than its %d gas", m.limit)
 }
@@ -150,14 +153,14 @@ func (m *machine) allocate(pos Pos, bytes int64) {
 	m.hold(pos, bytes)
 }
 
-// hold notes bytes that are in use until the command ends.
+// hold counts bytes against the memory limit of the command.
 func (m *machine) hold(pos Pos, bytes int64) {
 	if m.memory += bytes; m.memory > memoryMax {
 		m.fail(pos, CodeMemory, "the command needs more than %d MiB", memoryMax>>20)
 	}
 }
 
-// enter notes a call. The caller takes it off the list when the function has returned.
+// enter pushes a call onto m.calls. The caller pops it when the function has returned.
 func (m *machine) enter(pos Pos, function string) {
 	if len(m.calls) == callsMax {
 		m.fail(pos, CodeDepth, "more than %d calls within each other", callsMax)
@@ -165,11 +168,12 @@ func (m *machine) enter(pos Pos, function string) {
 	m.calls = append(m.calls, Call{Function: function, At: pos})
 }
 
-// push evaluates arguments and puts them on the stack. The caller takes off all from first on.
+// push evaluates arguments and appends them to m.stack. The caller truncates the stack to first
+// when it is done with them.
 func (m *machine) push(f *frame, runs []code) (first int) {
 	first = len(m.stack)
 	for _, run := range runs {
-		v := run(f) // which may use the stack above
+		v := run(f) // run may grow m.stack, so it must finish before the append
 		m.stack = append(m.stack, v)
 	}
 	return first
@@ -207,7 +211,7 @@ const (
 	OpDeploy   OpKind = "deploy" // module Name in version Version
 )
 
-// Op is one thing that a command did, in its order.
+// Op is one operation that a command performed. Kind says which of the other fields are set.
 type Op struct {
 	Kind     OpKind
 	Account  string
@@ -254,6 +258,7 @@ func spaced(s string) string {
 	return s
 }
 
+// did records an operation in the outcome.
 func (m *machine) did(pos Pos, o Op) {
 	if len(m.ops) == opsMax {
 		m.fail(pos, CodeWrites, "more than %d operations", opsMax)

@@ -12,25 +12,25 @@ import (
 // Limits of modules.
 const (
 	moduleNameBytesMax = 64
-	usesMax            = 32 // modules that one uses
-	usesDepthMax       = 16 // modules that use modules
+	usesMax            = 32 // the modules that one module may use directly
+	usesDepthMax       = 16 // the longest chain of modules that use each other
 )
 
-// module is a module that was typed and can run.
+// module is a compiled module, ready to run.
 type module struct {
 	name       string
 	version    int
 	source     string
-	depth      int // modules below each other, this one included
+	depth      int // the longest chain of uses, including this module
 	types      map[string]*data
-	variants   map[string]variantOf // of all types, by their names
+	variants   map[string]variantOf // the variants of all its types, by name
 	tables     map[string]*table
 	constants  map[string]*constantDecl
 	functions  map[string]*function
 	uses       map[string]*module
-	public     map[*data]bool // types that others may name, see share
-	parts      map[*data]bool // types within others
-	blesses    []Bytes        // hashes of texts that this one may take the place of
+	public     map[*data]bool // the types that other modules may name; see share
+	parts      map[*data]bool // the types that occur in a field of another type
+	blesses    []Bytes        // the hashes of earlier texts whose pins it accepts
 	hash       juno.Hash
 	invariants []invariant
 	init       *block
@@ -69,24 +69,26 @@ func inOrder[T any](all map[string]T) []T {
 	return sorted
 }
 
-// loader keeps what was typed. It has no influence on what a command does, or costs.
+// loader holds the built-in functions and caches compiled modules. The cache affects neither the
+// result nor the cost of a command.
 type loader struct {
 	natives  map[string]*function
 	payments map[string]*function // see paymentFunctions
 	pending  map[string]*function // see pendingFunctions
-	compiled map[string]*module   // by their names
-	bytes    int                  // of their sources
+	compiled map[string]*module   // by module name
+	bytes    int                  // the total size of the sources in compiled
 }
 
-// Limits of typed modules. Typing costs no gas, since it is not done for each command, so that what
-// one command may load is bounded.
+// Limits of compiled modules. Compiling costs no gas, because it is cached, so the amount of source
+// that one command may load is limited instead.
 const (
-	loadedBytesMax = 512 << 10 // of the sources that one command loads
-	loadedBytesMin = 1 << 10   // that each counts for at least
-	keptBytesMax   = 4 << 20   // of the sources of which the typed modules are kept
+	loadedBytesMax = 512 << 10 // the sources that one command may load
+	loadedBytesMin = 1 << 10   // the least that a module counts for
+	keptBytesMax   = 4 << 20   // the sources of the modules in the cache
 )
 
-// module returns a module that is in the state, or nil.
+// module loads the named module, and the modules that it uses, from the state. It returns nil if
+// there is no such module.
 func (m *machine) module(pos Pos, name string) *module {
 	if loaded, ok := m.modules[name]; ok {
 		return loaded
@@ -134,8 +136,8 @@ func sourceName(module string, version int) string {
 	return module + "@" + NewInt(int64(version)).String()
 }
 
-// foreign finds the module that a qualified name begins with. A command may name any module; a
-// module names those that it uses.
+// foreign returns the module that qualifies a name, or fails. A command may name any module; a
+// module may name only itself and the modules that it uses.
 func (c *checker) foreign(pos Pos, name string) *module {
 	var m *module
 	switch {
@@ -154,7 +156,8 @@ func (c *checker) foreign(pos Pos, name string) *module {
 	return m
 }
 
-// hashOf returns the identity of a module: that of its forms, whatever comments and layout it has.
+// hashOf returns the hash that identifies a module. It covers the forms, so it does not depend on
+// comments or layout.
 func hashOf(f *Form) juno.Hash { return sha256.Sum256(appendForm([]byte("hopper/1\x00"), f)) }
 
 // deploy makes or upgrades the module that a form declares.
@@ -185,7 +188,8 @@ func (m *machine) deploy(f *Form, text string) {
 	}
 	next.Guard = m.run(f.List[2], typeGuard).(*Guard)
 
-	// The text is read again, so that positions count from its beginning, now and ever after.
+	// Parse the text again, so that positions count from the beginning of the module, as they will
+	// when it is loaded from the state.
 	m.texts[sourceName(name, next.Version)] = text
 	forms, err := Read(sourceName(name, next.Version), text)
 	if err != nil {
@@ -200,7 +204,7 @@ func (m *machine) deploy(f *Form, text string) {
 	}
 	m.write(f.Pos, item, next, int64(len(text)))
 	m.did(f.Pos, Op{Kind: OpDeploy, Name: name, Version: next.Version})
-	clear(m.modules) // those that use this one have to be typed against it
+	clear(m.modules) // modules that use this one must be compiled against it again
 	m.modules[name] = after
 	m.touch(f.Pos, name)
 	start := after.init
@@ -212,7 +216,7 @@ func (m *machine) deploy(f *Form, text string) {
 	}
 }
 
-// run types and runs a form of the command.
+// run compiles and runs a top-level form of the command. want is its required type, or nil.
 func (m *machine) run(f *Form, want *typ) Value {
 	c := &checker{loader: m.loader, machine: m, writes: true, scope: &scope{}, ids: new(int)}
 	var run code
@@ -227,7 +231,7 @@ func (m *machine) run(f *Form, want *typ) Value {
 	return m.begin(f.Pos, &block{run: run, slots: c.scope.slots})
 }
 
-// begin runs code that stands by itself.
+// begin runs a block in a new frame.
 func (m *machine) begin(pos Pos, b *block) Value {
 	f := m.frame(pos, nil, b.slots)
 	v := b.run(f)
@@ -235,7 +239,8 @@ func (m *machine) begin(pos Pos, b *block) Value {
 	return v
 }
 
-// holds runs the invariants of all modules of which something changed.
+// holds checks the invariants of all modules that the command changed, and fails if one of them
+// does not hold.
 func (m *machine) holds(pos Pos) {
 	if len(m.touched) == 0 {
 		return

@@ -5,8 +5,13 @@ import (
 	"strings"
 )
 
-// builtIn is a function of the language. Its signature is written as a declaration is; a lower-case
-// letter is any type (see admit), {c Text} the currency of an asset.
+// builtIn describes a built-in function.
+//
+// Its signature has the syntax of a declaration. A lower-case letter is a type variable (see
+// admit), and {c Text} is an implicit parameter, such as the currency of an asset. The words
+// "repeated", "ledger", "command" and "module" after the result type set the flags variadic,
+// ledger, command and inModule of the function. gas is the fixed cost of a call; run may charge
+// more.
 type builtIn struct {
 	signature string
 	gas       int64
@@ -27,15 +32,16 @@ func builtIns() []builtIn {
 	return all
 }
 
-// Function is what the language says of one of its functions.
+// Function describes a function or a special form for documentation.
 type Function struct {
 	Name      string
-	Signature string // as a declaration has it
+	Signature string // in the syntax of a declaration
 	Doc       string
 }
 
-// Functions returns the functions of the language by topic. Arithmetic, comparisons and functions
-// on tables are forms of their own, whose types follow from what they get.
+// Functions describes the built-in functions, grouped by topic. Arithmetic, comparisons and
+// operations on tables are not included: they are special forms, whose types depend on their
+// arguments.
 func Functions() []Function {
 	return functionsOf(append(append(builtIns(), paymentFunctions...), pendingFunctions...))
 }
@@ -53,7 +59,7 @@ func functionsOf(natives []builtIn) []Function {
 	return all
 }
 
-// declareNatives reads the signatures.
+// declareNatives parses the signatures of built-in functions, and returns the functions by name.
 func declareNatives(natives []builtIn) map[string]*function {
 	all := make(map[string]*function)
 	for _, b := range natives {

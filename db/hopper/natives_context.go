@@ -136,7 +136,7 @@ var contextFunctions = []builtIn{
 		"(emit! (name Text) (value v)) Unit", 30,
 		func(m *machine, pos Pos, _ context, args []Value) Value {
 			if err := juno.CheckName(text(args[0])); err != nil {
-				m.fail(pos, CodeRange, "event: %v", err) // it is written out with every event
+				m.fail(pos, CodeRange, "event: %v", err) // the name is stored with every event
 			}
 			n := m.weight(pos, args[1])
 			m.charge(pos, n/8)

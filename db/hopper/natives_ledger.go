@@ -31,7 +31,7 @@ var guardFunctions = []builtIn{
 	{
 		"(module-guard (name Text)) Guard", 2,
 		func(m *machine, pos Pos, _ context, args []Value) Value {
-			// Else whoever deploys it first could do what the guard guards.
+			// The module must exist. Otherwise whoever deploys it first would satisfy the guard.
 			if name := text(args[0]); m.read(pos, Item{Kind: ItemModule, Name: name}) == nil {
 				m.fail(pos, CodeNoModule, "there is no module %s yet, and whoever deploys it "+
 					"first would satisfy the guard: deploy it before", name)
@@ -270,10 +270,10 @@ func splitNative(m *machine, pos Pos, _ context, args []Value) Value {
 	return Tuple{&asset{a.currency, first, a.origin}, &asset{a.currency, rest, a.origin}}
 }
 
-// signedTag begins what check-signed wants to be signed.
+// signedTag is the prefix of every message that check-signed verifies.
 const signedTag = "hopper/signed/1\x00"
 
-// SignedMessage returns the bytes to sign so that check-signed takes a value as signed.
+// SignedMessage returns the bytes that a key must sign for check-signed to accept the value v.
 func SignedMessage(v Value) []byte { return AppendValue([]byte(signedTag), v) }
 
 func checkSigned(m *machine, pos Pos, _ context, args []Value) Value {

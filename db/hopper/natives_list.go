@@ -161,7 +161,8 @@ func sortBy(m *machine, pos Pos, _ context, args []Value) Value {
 		all[i] = keyed{key: m.apply(pos, args[0].(*closure), x), value: x}
 		longest = max(longest, orderCost(all[i].key))
 	}
-	// How often a sort compares may change with the standard library, and what it costs may not.
+	// Charge by the length of the list and not for each comparison: the number of comparisons may
+	// change with the Go release, and the gas must not.
 	m.charge(pos, int64(len(xs)*bits.Len(uint(len(xs))))*(2+longest))
 	slices.SortStableFunc(all, func(a, b keyed) int { return compare(a.key, b.key) })
 	ys := make(List, len(xs))

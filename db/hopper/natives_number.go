@@ -2,7 +2,8 @@ package hopper
 
 import "math/big"
 
-// power multiplies x with itself. The length of the result is known before it is computed.
+// power returns x to the power of n. It checks and charges for the size of the result before it
+// computes it.
 func (m *machine) power(pos Pos, x Rat, n Int) Rat {
 	times, ok := n.Int64()
 	unit := x.large == nil && x.den == 1 && -1 <= x.num && x.num <= 1 // 0, 1 or -1
@@ -18,7 +19,8 @@ func (m *machine) power(pos Pos, x Rat, n Int) Rat {
 		}
 		return x
 	}
-	// A part of length l has at least 2^(l-1), so its power has more than (l-1)·n bits.
+	// A numerator or denominator of l bits is at least 2^(l-1), so its power has more than (l-1)·n
+	// bits.
 	length := max(x.Big().Num().BitLen(), x.Big().Denom().BitLen())
 	if !ok || times > numberBitsMax || int64(length-1)*times > numberBitsMax {
 		m.fail(pos, CodeNumSize, "%s to the power of %s needs more than %d bits", x.decimal(), n,

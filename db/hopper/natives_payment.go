@@ -2,8 +2,8 @@ package hopper
 
 import "strings"
 
-// paymentFunctions exist under juno.RulesJournal only. Their names are not reserved: a module that
-// declares one of them calls its own.
+// paymentFunctions are the built-in functions that exist from juno.RulesJournal on. Their names are
+// not reserved: a module that declares a function of the same name calls its own.
 var paymentFunctions = []builtIn{
 	{
 		"(as-payer (account Text) {c Text} (money (Asset c))) (Asset c) ledger", 10, asPayer,
@@ -15,7 +15,7 @@ var paymentFunctions = []builtIn{
 	},
 }
 
-// pendingFunctions are as paymentFunctions, under juno.RulesAtomic.
+// pendingFunctions are like paymentFunctions, but exist from juno.RulesAtomic on.
 var pendingFunctions = []builtIn{{
 	"(available (account Text) (currency Text)) Rat ledger", 20, availableOf,
 	"what an account holds, less its pending debits; rules version 4",
@@ -31,16 +31,16 @@ func availableOf(m *machine, pos Pos, _ context, args []Value) Value {
 	return subRat(balance, pending)
 }
 
-// origin is the code that withdrew or minted an asset. It travels with the asset, so a module
-// learns nothing about the signers unless they hand it money.
+// origin records which code withdrew or minted an asset; as-payer tests guards against it. It is
+// part of the asset, so a module learns nothing about the signers unless they pass it money.
 type origin struct {
-	command bool
-	module  string // of several, the first
+	command bool   // the command itself withdrew or minted some of the asset
+	module  string // a module that did; after a merge, the first of them
 }
 
 func originOf(in context) origin { return origin{command: in.module == "", module: in.module} }
 
-// merge returns the origin of two assets together.
+// merge returns the origin of the asset that results from merging two assets.
 func (o origin) merge(p origin) origin {
 	if o.command = o.command || p.command; o.module == "" {
 		o.module = p.module
@@ -66,7 +66,7 @@ func canReceive(m *machine, pos Pos, _ context, args []Value) Value {
 	if !m.hides(name) {
 		m.chargeRat(pos, before, amount)
 	} else if refusal, _ := movable(amount); refusal != "" {
-		return Bool(false) // amounts near the limit of a balance would measure it
+		return Bool(false) // otherwise huge amounts could probe the hidden balance
 	}
 	after := addRat(before, amount)
 	if amount.sign() < 0 || after.bits() > balanceBitsMax {
@@ -83,7 +83,7 @@ func (m *machine) payable(pos Pos, name string) bool {
 	return ok && a.Vault == "" && !strings.HasPrefix(name, systemPrefix) && m.isOpen(name)
 }
 
-// native returns the built-in function of a name under the rules of the ledger, or nil.
+// native returns the named built-in function, or nil if the rules of the ledger have none.
 func (c *checker) native(name string) *function {
 	if fn := c.loader.natives[name]; fn != nil || c.machine == nil {
 		return fn

@@ -119,8 +119,8 @@ func substr(m *machine, pos Pos, _ context, args []Value) Value {
 	return Text(s[:skip(s, n)])
 }
 
-// mapASCII changes the case of the letters from one to another, and of no others: what Unicode
-// calls a letter changes from year to year.
+// mapASCII flips the case of the ASCII letters in the range from..to. It leaves all other
+// characters alone, because the case tables of Unicode change between versions.
 func (m *machine) mapASCII(pos Pos, s Text, from, to byte) Value {
 	m.checkText(pos, len(s))
 	m.charge(pos, int64(len(s))/32)
@@ -155,9 +155,10 @@ func toText(m *machine, pos Pos, _ context, args []Value) Value {
 	return Text(s)
 }
 
-// parseNumber returns the number that a text is, or nil. What is no number costs no more than one.
+// parseNumber returns the Int or Rat that s spells, or nil. A text that is not a number costs no
+// more than the longest number.
 func (m *machine) parseNumber(pos Pos, s Text) Value {
-	n := min(int64(len(s)), 2*numberBitsMax) // more is no number
+	n := min(int64(len(s)), 2*numberBitsMax) // a longer text is refused without being parsed
 	m.charge(pos, n*n/256)
 	if s == "" || s[0] != '+' && s[0] != '-' && (s[0] < '0' || s[0] > '9') {
 		return nil

@@ -9,17 +9,18 @@ import (
 	"juno"
 )
 
-// numberBitsMax bounds an Int, and the numerator and the denominator of a Rat. It is far beyond any
-// sum of money, and bounds what one operation costs.
+// numberBitsMax limits the size of an Int, and of the numerator and the denominator of a Rat. It is
+// far beyond any sum of money, and bounds the cost of one operation.
 const numberBitsMax = 4096
 
-// Int is a whole number. Those that fit 64 bits need no big.Int; there is one form for each number.
+// Int is an integer. A number that fits into 64 bits is always held in small, so each number has
+// one representation.
 type Int struct {
 	small int64
-	large *big.Int // nil for those that fit; never changed
+	large *big.Int // nil if the number is in small; never modified
 }
 
-// NewInt returns n.
+// NewInt returns n as an Int.
 func NewInt(n int64) Int { return Int{small: n} }
 
 func intOf(b *big.Int) Int {
@@ -29,7 +30,7 @@ func intOf(b *big.Int) Int {
 	return Int{large: b}
 }
 
-// big returns the number, which the caller does not change.
+// big returns the number as a big.Int, which the caller must not modify.
 func (a Int) big() *big.Int {
 	if a.large != nil {
 		return a.large
@@ -37,7 +38,7 @@ func (a Int) big() *big.Int {
 	return big.NewInt(a.small)
 }
 
-// Int64 returns the number if it fits.
+// Int64 returns the number as an int64, and whether it fits.
 func (a Int) Int64() (int64, bool) { return a.small, a.large == nil }
 
 func (a Int) sign() int {
@@ -54,7 +55,8 @@ func (a Int) cmp(b Int) int {
 	return a.big().Cmp(b.big())
 }
 
-// limbs returns the length in words of 64 bits, which is what arithmetic costs; at least 1.
+// limbs returns the length of the number in 64-bit words, at least 1. The gas of arithmetic depends
+// on it.
 func (a Int) limbs() int64 { return limbs(a.large) }
 
 func limbs(b *big.Int) int64 {
@@ -66,7 +68,8 @@ func limbs(b *big.Int) int64 {
 
 func (a Int) tooLarge() bool { return a.large != nil && a.large.BitLen() > numberBitsMax }
 
-// halfRange bounds what may be multiplied, and two products added, within 64 bits.
+// halfRange bounds the magnitude of numbers for which a product, and the sum of two products, fits
+// into an int64.
 const halfRange = 1 << 31
 
 func halves(ns ...int64) bool {
@@ -122,7 +125,7 @@ func divMod(a, b Int) (q, m Int) {
 // Rat is an exact rational number in lowest terms, with a denominator above 0.
 type Rat struct {
 	num, den int64    // den is at least 1
-	large    *big.Rat // instead, for those of which a part does not fit 64 bits; never changed
+	large    *big.Rat // replaces num and den if one exceeds 64 bits; never modified
 }
 
 func smallRat(n, d int64) Rat {
@@ -151,10 +154,10 @@ func newRat(n, d Int) (Rat, bool) {
 	return ratOf(new(big.Rat).SetFrac(n.big(), d.big())), true
 }
 
-// RatOf returns r, of which it keeps a copy.
+// RatOf returns a copy of r as a Rat.
 func RatOf(r *big.Rat) Rat { return ratOf(new(big.Rat).Set(r)) }
 
-// RatOfAmount returns a.
+// RatOfAmount returns a as a Rat.
 func RatOfAmount(a juno.Amount) Rat {
 	if num, den, ok := a.Fraction(); ok {
 		return Rat{num: num, den: den}
@@ -177,7 +180,7 @@ func ratOfInt(a Int) Rat {
 	return Rat{large: new(big.Rat).SetInt(a.large)}
 }
 
-// Big returns the number, which the caller does not change.
+// Big returns the number as a big.Rat, which the caller must not modify.
 func (a Rat) Big() *big.Rat {
 	if a.large != nil {
 		return a.large
@@ -204,7 +207,7 @@ func (a Rat) cmp(b Rat) int {
 	return a.Big().Cmp(b.Big())
 }
 
-// equal compares the parts: a number has one ratio in lowest terms.
+// equal compares numerators and denominators, which suffices because both are in lowest terms.
 func (a Rat) equal(b Rat) bool {
 	if a.large == nil || b.large == nil {
 		return a == b
@@ -228,7 +231,8 @@ func (a Rat) bits() int {
 
 func (a Rat) tooLarge() bool { return a.bits() > numberBitsMax }
 
-// hasScale reports whether the number has at most so many decimal places; negative: any number has.
+// hasScale reports whether the number has at most the given number of decimal places. A negative
+// places allows any number.
 func (a Rat) hasScale(places int) bool {
 	if places < 0 || a.large == nil && a.den == 1 {
 		return true
@@ -285,8 +289,8 @@ func floorRat(a Rat) Int {
 	return q
 }
 
-// literal reads a number, a key, bytes or a time. The value is nil if s is a name; a message says
-// what is wrong with what is neither.
+// literal parses a number, a key, bytes or a time. If s is a name, all results are zero. If s is a
+// malformed literal, the value is nil and code and message describe the error.
 func literal(s string) (v Value, code juno.Code, message string) {
 	digit := func(i int) bool { return i < len(s) && '0' <= s[i] && s[i] <= '9' }
 	switch {
@@ -325,7 +329,7 @@ func number(s string) (v Value, code juno.Code, message string) {
 	if whole, places, found := strings.Cut(s, "."); found {
 		_, ok1 := parseInt(whole)
 		_, ok2 := parseInt(places)
-		// SetString would take an exponent, too, and compute for long what 1.5e999999 is.
+		// Refuse an exponent: SetString would accept 1.5e999999 and take long to compute it.
 		if !ok1 || !ok2 || strings.Trim(s[1:], "0123456789_.") != "" {
 			return nil, CodeLiteral, "want a number such as 12.50"
 		}
@@ -363,7 +367,7 @@ func sized(v interface {
 	return v, "", ""
 }
 
-// parseFew reads what most numbers are: digits that fit.
+// parseFew is the fast path of parseInt, for up to 18 decimal digits without a sign.
 func parseFew(s string) (n int64, ok bool) {
 	const digitsMax = 18
 	if s == "" || len(s) > digitsMax {

@@ -5,15 +5,15 @@ import (
 	"juno/internal/command/payment"
 )
 
-// paymentRules is what the State of a ledger under juno.RulesAtomic implements besides. With it a
-// program pays by the rules of package payment, as every other command does.
+// paymentRules is the additional interface that the State of a ledger under juno.RulesAtomic
+// implements. With it a program pays by the rules of package payment, as every other command does.
 type paymentRules interface {
 	// OpensAccounts reports whether a payment creates the accounts that it names.
 	OpensAccounts() (bool, error)
-	// RefuseDebit returns the refusal of signers who do not satisfy the guard of an account.
+	// RefuseDebit returns the refusal for signers who do not satisfy the guard of an account.
 	RefuseDebit(account string, g *Guard) *juno.RefusalError
-	// CheckFunds returns why the status or the funds of an account forbid a debit, or nil. floor is
-	// Account.Floor, since the program may have created the account.
+	// CheckFunds returns the error if the status or the funds of an account forbid a debit, or nil.
+	// floor is Account.Floor; it is passed because the program may just have created the account.
 	CheckFunds(account, currency string, floor bool, before, left juno.Amount) (*Error, error)
 	// PendingDebits returns the sum of the debits of an account in open pending entries.
 	PendingDebits(account, currency string) (juno.Amount, error)
@@ -38,7 +38,8 @@ func (m *machine) transfer(pos Pos, in context, from, to, currency string, amoun
 	m.give(pos, payee, to, currency, amount)
 }
 
-// admitPayer returns an account that the code of a context may debit by an amount.
+// admitPayer returns the named account, or fails unless code in the context in may debit it by the
+// amount. It does not check the funds; take does.
 func (m *machine) admitPayer(pos Pos, in context, name, currency string, amount Rat) *Account {
 	m.refuse(pos, payment.CheckAccount(name, in.module))
 	if m.hides(name) {
@@ -54,14 +55,15 @@ func (m *machine) admitPayer(pos Pos, in context, name, currency string, amount 
 	return a
 }
 
-// admitPayee returns an account that the code of a context may credit.
+// admitPayee returns the named account, or fails unless code in the context in may credit it.
 func (m *machine) admitPayee(pos Pos, in context, name string) *Account {
 	m.refuse(pos, payment.CheckAccount(name, in.module))
 	m.openVault(pos, name)
 	return m.party(pos, in, name)
 }
 
-// party returns an account of a payment. An open ledger creates a missing one, without a floor.
+// party returns the payer or the payee of a payment. If the account does not exist and the ledger
+// opens accounts on first use, party creates it without a floor.
 func (m *machine) party(pos Pos, in context, name string) *Account {
 	item := Item{Kind: ItemAccount, Name: name}
 	if a, ok := m.read(pos, item).(*Account); ok {
@@ -85,7 +87,7 @@ func (m *machine) take(pos Pos, a *Account, name, currency string, amount Rat) {
 	before := m.balance(pos, name, currency)
 	left := subRat(before, amount)
 	m.setBalance(pos, name, currency, left)
-	from, _ := before.Amount() // a balance holds each
+	from, _ := before.Amount() // cannot fail: every balance fits into an Amount
 	to, _ := left.Amount()
 	if e := must(m.payments.CheckFunds(name, currency, a.Floor, from, to)); e != nil {
 		m.fail(pos, e.Code, "%s", e.Message)

@@ -7,24 +7,28 @@ import (
 	"juno"
 )
 
-// policy is what the State of a ledger under juno.RulesJournal implements besides.
+// policy is an additional interface that the State of a ledger under juno.RulesJournal implements.
 type policy interface {
-	// Reserved returns who may create an item and why, or nil if anybody may.
+	// Reserved returns the guard of those who may create an item, and a description of the item for
+	// messages. The guard is nil if anybody may.
 	Reserved(Item) (g *Guard, why string, err error)
-	// MayOverdraw reports whether the floor of an account lets a balance be that negative.
+	// MayOverdraw reports whether the floor of an account allows the negative balance left.
 	MayOverdraw(account, currency string, left juno.Amount) (bool, error)
 }
 
-// accountTerms is the other part of such a State. With it come the paymentFunctions.
+// accountTerms is the second interface that such a State implements. It also enables the
+// paymentFunctions.
 type accountTerms interface {
 	// IsOpen reports whether an account is neither frozen nor closed.
 	IsOpen(account string) (bool, error)
-	// CheckBalance returns why the terms of an account forbid a change of its balance, or nil.
+	// CheckBalance returns the error if the terms of an account forbid a change of its balance, or
+	// nil.
 	CheckBalance(*Change) (*Error, error)
 }
 
-// bind finds the rules and the scope that the state enforces. They must be those of the Env: other
-// rules would give another outcome than on the other nodes.
+// bind looks up the optional interfaces through which the state enforces rules and scope. It
+// returns an error unless they match the Env, because other rules would give a different outcome
+// than on the other nodes.
 func (m *machine) bind() error {
 	m.policy, _ = m.state.(policy)
 	m.terms, _ = m.state.(accountTerms)
@@ -42,12 +46,14 @@ func (m *machine) bind() error {
 	return nil
 }
 
-// The prices of what a policy does outside of the machine.
+// The gas for work that a policy does outside the machine.
 const (
 	claimGas     = 40    // for each segment of a name
 	overdraftGas = 4_000 // for testing the guard of a currency that operators do not issue
 )
 
+// must returns v. If err, an error of the State, is not nil, it ends the command without an
+// outcome.
 func must[T any](v T, err error) T {
 	if err != nil {
 		panic(stateError{err})
@@ -55,7 +61,7 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// claim fails unless the code of that context may create an item.
+// claim fails if the name of an item is reserved and code in the context in may not create it.
 func (m *machine) claim(pos Pos, in context, i Item) {
 	if m.policy == nil {
 		return
@@ -67,7 +73,8 @@ func (m *machine) claim(pos Pos, in context, i Item) {
 	}
 }
 
-// checkDefined fails if no guard has the name: whoever defined it first would satisfy it.
+// checkDefined fails if no guard has the name. A reference to an undefined guard could be satisfied
+// by whoever defines that guard first.
 func (m *machine) checkDefined(pos Pos, name string) {
 	if m.policy != nil && m.read(pos, Item{Kind: ItemGuard, Name: name}) == nil {
 		m.fail(pos, CodeGuard, "there is no guard %q, and whoever defines it first would "+

@@ -9,19 +9,19 @@ import (
 	"juno"
 )
 
-// Limits of a text. A reader needs no more memory than some fifty times the text.
+// Limits of a source text. Parsing needs at most about fifty times the size of the text in memory.
 const (
-	CommandBytesMax = 64 << 10  // of a command
-	ModuleBytesMax  = 256 << 10 // of a command that deploys a module
-	nestingMax      = 200       // forms within forms: bounds the stack of whoever walks them
+	CommandBytesMax = 64 << 10  // the size of a command that deploys no module
+	ModuleBytesMax  = 256 << 10 // the size of a command that deploys a module
+	nestingMax      = 200       // the depth of forms; bounds the stack of recursive code
 	formsMax        = 50_000
 	nameBytesMax    = 128
 )
 
-// Read parses a text. Source names it in positions. The error is an *Error.
+// Read parses a text. source is the name of the text in positions. The error is an *Error.
 func Read(source, text string) ([]*Form, error) { return readInto(nil, source, text) }
 
-// readInto is Read with the memory for the first forms.
+// readInto is Read, but stores the first forms in free instead of allocating them.
 func readInto(free []Form, source, text string) ([]*Form, error) {
 	r := reader{source: source, text: text, line: 1, free: free}
 	if len(text) > ModuleBytesMax {
@@ -33,15 +33,16 @@ func readInto(free []Form, source, text string) ([]*Form, error) {
 	return r.all()
 }
 
-// ReadScript parses a file of any number of commands. What a command may not have is left to the
-// reader of that command: here a literal that cannot be is a name.
+// ReadScript parses a file of any number of commands. It is lenient: it does not apply the limits
+// of a command, and reads a malformed literal as a name. Such errors are reported when Read parses
+// the command itself.
 func ReadScript(source, text string) ([]*Form, error) {
 	r := reader{source: source, text: text, line: 1, lenient: true}
 	return r.all()
 }
 
-// Unclosed returns how many lists, and texts in quotes, go on after the end of a text: a person
-// who types it has more to say.
+// Unclosed returns the number of lists and quoted texts that are still open at the end of text. An
+// interactive shell keeps reading while it is not 0.
 func Unclosed(text string) int {
 	open, quoted, comment := 0, 0, false
 	for i := 0; i < len(text); i++ {
@@ -64,7 +65,7 @@ func Unclosed(text string) int {
 	return max(open, 0) + quoted
 }
 
-// reader walks over a text. The line begins at byte begin.
+// reader is the parser. at is its byte offset in text, and begin is the offset of the current line.
 type reader struct {
 	source    string
 	text      string
@@ -72,12 +73,13 @@ type reader struct {
 	line      int
 	begin     int
 	formsRead int
-	lenient   bool
-	free      []Form  // allocated, and not used yet
-	open      []*Form // parts of the lists that are not closed yet
+	lenient   bool    // set by ReadScript
+	free      []Form  // forms that are allocated but not used yet
+	open      []*Form // the parts read so far of the lists that are still open
 }
 
-// made returns a new form. Forms are allocated by the dozen: most texts are short and have few.
+// made returns a pointer to a copy of f. Forms are allocated in batches, which start small because
+// most texts are short.
 func (r *reader) made(f Form) *Form {
 	if len(r.free) == 0 {
 		r.free = make([]Form, min(8+r.formsRead, 256))
@@ -205,7 +207,7 @@ func (r *reader) list(open byte, depth int) (*Form, error) {
 	}
 }
 
-// ratio turns (% 1 3) into the literal that it is.
+// ratio turns the form (% 1 3) into a Rat literal. It returns any other form unchanged.
 func ratio(f *Form) (*Form, error) {
 	if f.head() != "%" {
 		return f, nil
@@ -251,13 +253,14 @@ func (r *reader) quoted() (string, error) {
 	return "", failure(start, CodeSyntax, "the text is not closed: a \" is missing")
 }
 
-// escape reads what follows a backslash, and stays at its last byte.
+// escape reads an escape sequence. It begins at the backslash and leaves r.at at the last byte of
+// the sequence.
 func (r *reader) escape(b *strings.Builder) error {
 	r.at++
 	rest := r.text[r.at:]
 	switch {
 	case rest == "":
-		return nil // quoted says that the text is not closed
+		return nil // quoted reports that the text is not closed
 	case rest[0] == 'n':
 		b.WriteByte('\n')
 	case rest[0] == 't':

@@ -1,15 +1,16 @@
 package hopper
 
-// limits is what a State implements if a command may be confined to some accounts and modules.
+// limits is the interface that a State implements if a command may have a scope, which confines it
+// to some accounts and modules.
 type limits interface {
-	// Limited reports whether this command is.
+	// Limited reports whether the current command has a scope.
 	Limited() bool
-	// Hides reports whether an account or a module is outside its scope.
+	// Hides reports whether an account or a module is outside the scope.
 	Hides(Item) bool
 }
 
-// outsideScope is in the message of every error that the scope causes. The usual advice for its
-// code would not help.
+// outsideScope is part of the message of every error that the scope causes. advise looks for it,
+// because the usual advice for the code of such an error would not help.
 const outsideScope = "is outside the sender's scope"
 
 // limitsOf returns the limits of a command, nil if it has none.
@@ -20,7 +21,7 @@ func limitsOf(s State) limits {
 	return nil
 }
 
-// hides reports whether the command may only credit an account.
+// hides reports whether an account is outside the scope, so that the command may only credit it.
 func (m *machine) hides(account string) bool {
 	return m.limits != nil && m.limits.Hides(Item{Kind: ItemAccount, Name: account})
 }
@@ -32,7 +33,8 @@ func (m *machine) checkScope(pos Pos, account string) {
 	}
 }
 
-// checkModuleScope fails if a module is outside the scope: its code reads everybody's rows.
+// checkModuleScope fails if i is a module outside the scope. The code of a module can read the rows
+// of all its users.
 func (m *machine) checkModuleScope(pos Pos, i Item) {
 	if m.limits != nil && i.Kind == ItemModule && m.limits.Hides(i) {
 		m.fail(pos, CodeAuth, "module %s %s", i.Name, outsideScope)

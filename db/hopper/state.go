@@ -11,20 +11,21 @@ import (
 // ItemKind says what kind of state an item is.
 type ItemKind uint8
 
-// The kinds of items, with what their values are.
+// The kinds of items. Each comment gives the type of the value and the fields of Item that identify
+// it.
 const (
-	ItemAccount  ItemKind = iota + 1 // *Account of Name
-	ItemBalance                      // Rat of the account Name in the currency Part
-	ItemCurrency                     // *Currency with the code Name
-	ItemGuard                        // *Guard with the name Name
-	ItemModule                       // *Module with the name Name
-	ItemRow                          // *Record, row Key of table Part of module Name
-	ItemParam                        // parameter of the ledger
+	ItemAccount  ItemKind = iota + 1 // *Account: the account Name
+	ItemBalance                      // Rat: the balance of account Name in currency Part
+	ItemCurrency                     // *Currency: the currency with the code Name
+	ItemGuard                        // *Guard: the guard defined as Name
+	ItemModule                       // *Module: the module Name
+	ItemRow                          // *Record: row Key of table Part of module Name
+	ItemParam                        // a parameter of the ledger
 )
 
 var itemNames = []string{"", "acct", "bal", "cur", "guard", "mod", "row", "param"}
 
-// Item names one piece of the state.
+// Item is the key of one piece of the state. Kind says what the other fields mean.
 type Item struct {
 	Kind ItemKind
 	Name string
@@ -50,12 +51,13 @@ func (i Item) Compare(j Item) int {
 		strings.Compare(i.Part, j.Part), strings.Compare(i.Key, j.Key))
 }
 
-// State is the ledger right before a command. An error ends the command without an outcome.
+// State is a read-only view of the ledger just before a command. An error from its methods ends the
+// command without an outcome.
 type State interface {
 	// Get returns the value of an item, or nil where there is none.
 	Get(Item) (Value, error)
-	// Rows returns rows of a table in the order of their keys, at most limit, from a key on. One
-	// that was deleted, and that the state still knows of, may be among them without a Record.
+	// Rows returns at most limit rows of a table in key order, beginning at the key from. The
+	// result may include deleted rows, which have a nil Record.
 	Rows(module, table, from string, limit int) ([]Row, error)
 }
 
@@ -65,16 +67,16 @@ type Row struct {
 	Record *Record
 }
 
-// Account is what a name can hold money under.
+// Account is the definition of an account. Its balances are separate items.
 type Account struct {
 	Guard *Guard // who may debit it
-	Floor bool   // whether a balance may not fall below zero
-	Vault string // the module whose code alone moves its money; "" for all others
+	Floor bool   // its balances must not fall below zero
+	Vault string // the module that owns the account; "" if it is not a vault
 }
 
-// Currency is one currency.
+// Currency is the definition of a currency.
 type Currency struct {
-	Scale  int    // decimal places; negative: any
+	Scale  int    // decimal places; negative for any number of them
 	Issuer *Guard // who may issue and redeem it
 }
 
@@ -82,26 +84,28 @@ func (*Account) value()  {}
 func (*Currency) value() {}
 func (*Module) value()   {}
 
-// Change is an item that a command wrote, with its values before and after; nil is none. An item
-// that was written and is as before is a change, too.
+// Change is an item that a command wrote, with its values before and after. A nil value means that
+// the item does not exist. Before and After may be equal.
 type Change struct {
 	Item          Item
 	Before, After Value
 }
 
-// entry is an item that the command looked at, and maybe wrote.
+// entry is an item that the command has read or written. After is its current value.
 type entry struct {
 	Change
 	written bool
 }
 
-// entryBytes is about what an entry needs beside its value.
+// entryBytes is the memory that is counted for an entry in addition to its value.
 const entryBytes = 200
 
-// itemNameBytesMax is longer than any name that something has: no store is asked for others.
+// itemNameBytesMax exceeds the length of every valid name. An item with a longer name cannot exist,
+// so the state is not asked for it.
 const itemNameBytesMax = 256
 
-// entry returns an item, and whether the command looks at it for the first time.
+// entry returns the entry of an item, and whether this is the first access by the command, which
+// loads it from the state.
 func (m *machine) entry(pos Pos, i Item) (e *entry, first bool) {
 	if e := m.known(i); e != nil {
 		return e, false
@@ -162,7 +166,7 @@ func guardOf(v Value) *Guard {
 	return nil
 }
 
-// write sets an item; nil removes it.
+// write sets an item to v, or removes it if v is nil. bytes is the size of v to charge for.
 func (m *machine) write(pos Pos, i Item, v Value, bytes int64) {
 	m.charge(pos, 50+bytes/8)
 	m.hold(pos, bytes)
@@ -175,8 +179,9 @@ func (m *machine) write(pos Pos, i Item, v Value, bytes int64) {
 	e.After = v
 }
 
-// replace counts a row that a write replaces, under juno.RulesAtomic. The effects contain it, and
-// nothing else stops a cheap loop from loading thousands of large rows before they are measured.
+// replace counts the size of a row that a write replaces, under juno.RulesAtomic. The effects of
+// the command contain the old row. Without this early check, a cheap loop could load thousands of
+// large rows before the size of the effects is measured.
 func (m *machine) replace(pos Pos, before Value) {
 	row, ok := before.(*Record)
 	if !ok || m.payments == nil {
@@ -198,11 +203,13 @@ func (m *machine) diff() []Change {
 	return all
 }
 
-// scanStep is how many rows are asked for at a time: they are paid for before there are more.
+// scanStep is the number of rows that are fetched from the state at a time. Each batch is paid for
+// before the next one is fetched.
 const scanStep = 32
 
-// rows returns rows of a table as the command sees them: those of the state, and its own over them.
-// The caller has paid for as many as it wants.
+// rows returns at most limit rows of a table as the command sees them: the stored rows merged with
+// the command's own writes. The caller has paid for limit rows; further stored rows that must be
+// fetched, because some were deleted, are charged here.
 func (m *machine) rows(pos Pos, module, table, from string, limit int) []Row {
 	var own []Row
 	for _, e := range m.written {
@@ -233,7 +240,7 @@ func (m *machine) rows(pos Pos, module, table, from string, limit int) []Row {
 		}
 		r := (*next)[0]
 		if *next = (*next)[1:]; len(stored) > 0 && stored[0].Key == r.Key {
-			stored = stored[1:] // the command wrote it
+			stored = stored[1:] // the command's own write replaces the stored row
 		}
 		if r.Record != nil {
 			m.hold(pos, m.weight(pos, r.Record))
@@ -251,8 +258,8 @@ func (m *machine) stored(module, table, from string, limit int) []Row {
 	return rows
 }
 
-// conserves checks that money only moved: the balances of a currency, that of Issuance included,
-// always add up to zero. Anything else is an error of this package.
+// conserves checks that the command only moved money: the changes to the balances of each currency,
+// including the balance of Issuance, add up to zero. A failure is a bug in this package.
 func (m *machine) conserves(pos Pos) {
 	if len(m.written) == 0 {
 		return
@@ -278,7 +285,7 @@ func (m *machine) conserves(pos Pos) {
 	}
 }
 
-// checkName reports whether a name may be that of an account or a guard that a program makes.
+// checkName fails unless a program may create an account or a guard with this name.
 func (m *machine) checkName(pos Pos, name string) {
 	if err := juno.CheckName(name); err != nil {
 		m.fail(pos, CodeRange, "%v", err)

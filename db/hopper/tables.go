@@ -8,23 +8,23 @@ import (
 	"juno"
 )
 
-// Table is what a module says of the rows of one of its tables.
+// Table describes a table of a module, for showing it in SQL.
 type Table struct {
 	Name    string
-	Record  string // type of the rows
+	Record  string // the name of the type of its rows
 	Columns []Column
 }
 
-// Column is a field of the rows.
+// Column describes a field of the rows of a Table.
 type Column struct {
 	Name string
 	Type string         // as the module declares it
-	Kind juno.ValueKind // of what CellOf returns for it
+	Kind juno.ValueKind // the kind of the values that CellOf returns for it
 }
 
-// Tables returns the tables that a module declares, in order of their names. It reads the text and
-// types nothing: rows stay readable when a module that this one uses has changed, and no function
-// here can run any more.
+// Tables returns the tables that a module declares, sorted by name. It parses the source without
+// compiling it, so that the rows stay readable even if the module cannot run because a module that
+// it uses has changed.
 func (m *Module) Tables() ([]Table, error) {
 	forms, err := Read(sourceName(m.Name, m.Version), m.Source)
 	if err != nil {
@@ -63,7 +63,7 @@ func (m *Module) Tables() ([]Table, error) {
 	return all, nil
 }
 
-// cellsOf returns the kind of the cells that show values of a type.
+// cellsOf returns the kind of SQL value that CellOf returns for values of the declared type.
 func cellsOf(declared *Form) juno.ValueKind {
 	if declared.head() == "Option" && len(declared.List) == 2 {
 		return cellsOf(declared.List[1])
@@ -101,7 +101,8 @@ func CellOf(v Value) juno.Value {
 	return juno.TextValue(Format(v))
 }
 
-// exactCell returns a number as an amount is written, however large it is.
+// exactCell formats a number like a juno.Amount, or as a decimal or ratio if it is too large for
+// one.
 func exactCell(r Rat) juno.Value {
 	v := juno.Value{Kind: juno.Exact, Text: r.decimal()}
 	if a, err := juno.AmountFromRat(r.Big()); err == nil {
@@ -150,10 +151,11 @@ func FunctionsOf(text string) (all []Function) {
 	return all
 }
 
-// commentBefore returns the comment in the lines right before the end of a text.
+// commentBefore returns the comment that directly precedes the last line of text, joined into one
+// line.
 func commentBefore(text string) string {
 	lines := strings.Split(text, "\n")
-	first := len(lines) - 1 // that in which the text ends
+	first := len(lines) - 1 // the last line of text
 	for first > 0 && strings.HasPrefix(strings.TrimSpace(lines[first-1]), ";") {
 		first--
 	}

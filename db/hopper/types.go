@@ -6,11 +6,11 @@ import (
 	"strings"
 )
 
-// kind is what a type is made of.
+// kind is the outermost constructor of a type.
 type kind uint8
 
 const (
-	kindNever kind = iota // of what does not return: fits every type
+	kindNever kind = iota // of code that never returns; a subtype of every type
 	kindUnit
 	kindBool
 	kindNat
@@ -25,31 +25,36 @@ const (
 	kindOption
 	kindTuple
 	kindData   // a record, sum or resource
-	kindFn     // parameters, then the result
-	kindAsset  // of the currency index
-	kindAuth   // of the key index
-	kindOwner  // of the account index
-	kindSigned // a value, signed by the key index
-	kindVar    // in signatures of built-in functions: any type, the same wherever index is
+	kindFn     // parts holds the parameters, then the result
+	kindAsset  // money; index is its currency
+	kindAuth   // evidence of a signer; index is the key
+	kindOwner  // evidence of ownership; index is the account
+	kindSigned // a signed value; index is the key that signed it
+	kindVar    // a type variable of a built-in function; index is its letter
 )
 
-// typ is a type. An index is a value that the type speaks of, as a path: "#12.cur" is the field cur
-// of the variable 12, `"USD"` a literal. Values do not change, so two equal paths are equal values.
+// typ is a type. Some types depend on a value, such as the currency of an asset; the code says that
+// they "speak of" it. index names that value:
+//   - `"USD"`, in quotes, is a literal.
+//   - #12 is the value of a variable, and #12.cur is its field cur.
+//   - @0 is a placeholder in a declaration, for the first parameter or field.
+//
+// Values are immutable, so equal indices mean equal values.
 type typ struct {
 	kind  kind
 	parts []*typ
 	data  *data
 	index string
-	size  int // parts, theirs included, itself as well; 0: not counted yet
+	size  int // the cached result of count; 0 if not counted yet
 }
 
-// typeSizeMax bounds a type. A tuple of a tuple of a tuple, each with the last one twice, would
-// take for ever to compare.
+// typeSizeMax limits the number of nodes in a type. Without it, nested tuples that each contain the
+// previous one twice would take exponential time to compare.
 const typeSizeMax = 64
 
 func (t *typ) count() int {
 	if len(t.parts) == 0 {
-		return 1 // and is not written: all interpreters share the simple types
+		return 1 // not cached: all interpreters share the simple types
 	}
 	if t.size == 0 {
 		t.size = 1
@@ -60,7 +65,7 @@ func (t *typ) count() int {
 	return t.size
 }
 
-// depth returns how many values may be within each other in one of the type.
+// depth returns how deeply a value of the type can be nested.
 func (t *typ) depth() int {
 	deepest := 0
 	if t.data != nil {
@@ -78,7 +83,7 @@ var simpleNames = [...]string{
 	kindText: "Text", kindBytes: "Bytes", kindKey: "Key", kindTime: "Time", kindGuard: "Guard",
 }
 
-// simple has the same types by name.
+// simple holds the types of simpleNames, by name.
 var simple = func() map[string]*typ {
 	all := make(map[string]*typ)
 	for k, name := range simpleNames {
@@ -103,7 +108,7 @@ var (
 	typeGuard = simple["Guard"]
 )
 
-// at returns the index of the nth parameter or field, in the types after it.
+// at returns the placeholder by which later types refer to the nth parameter or field.
 func at(n int) string { return "@" + strconv.Itoa(n) }
 
 func listOf(t *typ) *typ   { return &typ{kind: kindList, parts: []*typ{t}} }
@@ -117,12 +122,13 @@ type data struct {
 	module   string
 	name     string
 	ctors    []*ctor
-	depth    int // of its values, see typ.depth
+	depth    int // the largest typ.depth of its fields
 	sum      bool
 	resource bool // its values are linear, and its module alone makes them and takes them apart
 }
 
-// ctor is one variant of a type. The type of a field may speak of the fields before it: "@0".
+// ctor is a constructor: one variant of a sum, or the only form of a record or resource. The type
+// of a field may depend on the fields before it, through placeholders such as "@0".
 type ctor struct {
 	name   string
 	fields []field
@@ -131,11 +137,12 @@ type ctor struct {
 type field struct {
 	name   string
 	typ    *typ
-	speaks bool // the type speaks of other fields
-	spoken bool // the type of another field speaks of this one
+	speaks bool // its type depends on other fields
+	spoken bool // the type of another field depends on this field
 }
 
-// of returns the type of a field in a record, which is given as an index.
+// of returns the type of the field in a particular record, whose type index is record. fields are
+// all fields of the constructor.
 func (f *field) of(fields []field, record string) *typ {
 	if !f.speaks {
 		return f.typ
@@ -181,8 +188,8 @@ func join(all []*typ) string {
 	return strings.Join(names, " ")
 }
 
-// indexName returns an index for people: a literal as it is, a path without the number of its
-// variable, "…" for a value that has no name.
+// indexName formats an index for messages. A literal stays as it is; the number of a variable or a
+// placeholder becomes "…".
 func indexName(i string) string {
 	if i == "" || i[0] != '#' && i[0] != '@' {
 		return i
@@ -212,13 +219,15 @@ func (t *typ) linear() bool {
 	return false
 }
 
-// contains reports whether any part of the type, the fields of records aside, is of a kind.
+// contains reports whether the type or any of its parts has one of the kinds. It does not look into
+// the fields of records.
 func (t *typ) contains(kinds ...kind) bool {
 	return slices.Contains(kinds, t.kind) ||
 		slices.ContainsFunc(t.parts, func(p *typ) bool { return p.contains(kinds...) })
 }
 
-// speaksOf returns the kind of the value that values of the type carry as their index.
+// speaksOf returns the kind of the value that the index of the type stands for, or kindNever if the
+// type has no index.
 func (t *typ) speaksOf() kind {
 	switch t.kind {
 	case kindAsset, kindOwner:
@@ -237,8 +246,8 @@ func (t *typ) ordered() bool {
 	return t.number() || kindText <= t.kind && t.kind <= kindTime
 }
 
-// speaksOfLater reports whether the type has an index of a variable that is younger than the one
-// with this number.
+// speaksOfLater reports whether the type depends on a value whose fresh index has a number above
+// than, and so was introduced later.
 func (t *typ) speaksOfLater(than int) bool {
 	if number, found := strings.CutPrefix(t.index, "#"); found {
 		number, _, _ = strings.Cut(number, ".")
@@ -250,8 +259,8 @@ func (t *typ) speaksOfLater(than int) bool {
 	return slices.ContainsFunc(t.parts, func(p *typ) bool { return p.speaksOfLater(than) })
 }
 
-// substitute replaces indices: "@0.cur" becomes with["@0"]+".cur". An index that with does not name
-// stays.
+// substitute replaces placeholders in the indices of t: "@0.cur" becomes with["@0"]+".cur". A
+// placeholder that is not in with stays.
 func (t *typ) substitute(with map[string]string) *typ {
 	index := t.index
 	if head, path, found := strings.Cut(index, "."); strings.HasPrefix(index, "@") {

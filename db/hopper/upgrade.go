@@ -2,8 +2,8 @@ package hopper
 
 import "slices"
 
-// compatible fails unless one module can take the place of another: whoever calls it goes on, and
-// its rows can be read.
+// compatible fails unless the module after can replace the module before: existing callers must
+// still compile, and stored rows must still be readable.
 func (m *machine) compatible(pos Pos, before, after *module) {
 	for _, fn := range inOrder(before.functions) {
 		if !fn.public {
@@ -36,7 +36,8 @@ func sameSignature(a, b *function) bool {
 	}) && alike(a.result, b.result)
 }
 
-// alike reports whether two types are equal that were declared in two versions of a module.
+// alike reports whether two types from different versions of a module are the same. It compares
+// declared types by name.
 func alike(t, u *typ) bool {
 	if (t.data == nil) != (u.data == nil) ||
 		t.data != nil && (t.data.name != u.data.name || t.data.module != u.data.module) {
@@ -45,9 +46,9 @@ func alike(t, u *typ) bool {
 	return t.kind == u.kind && t.index == u.index && slices.EqualFunc(t.parts, u.parts, alike)
 }
 
-// grown says why values of a type could not be read as those of its next version, or returns "". A
-// record of a table may get more fields at its end, which are options: old rows have none in them.
-// A sum may get more variants if no public function takes one.
+// grown returns the reason why values of the type old cannot be read as values of its next version,
+// or "" if they can. A record that only a table uses may gain optional fields at its end, which are
+// none in old rows. A sum may gain variants if it is not public.
 func grown(before *module, old, next *data) string {
 	if next == nil || next.sum != old.sum || next.resource != old.resource {
 		return "the type has to stay what it is"
@@ -75,8 +76,8 @@ func grown(before *module, old, next *data) string {
 	return ""
 }
 
-// share notes which types others know, because a public function takes or gives them or what they
-// are a part of, and which types are a part of another one.
+// share fills m.public and m.parts. A type is public if it occurs, directly or within another type,
+// in the signature of a public function.
 func (m *module) share() {
 	m.public, m.parts = make(map[*data]bool), make(map[*data]bool)
 	for _, fn := range m.functions { // order: it fills a set

@@ -11,14 +11,14 @@ import (
 	"juno"
 )
 
-// Value is what an expression gives: Unit, Bool, Int, Rat, Text, Bytes, Key, Time, *Guard, List,
-// Tuple, Option, *Record or *Signed. Within a program there are also assets, evidence of who
-// signed, and functions, which cannot rest anywhere. Values do not change.
+// Value is the result of an expression: Unit, Bool, Int, Rat, Text, Bytes, Key, Time, *Guard, List,
+// Tuple, Option, *Record or *Signed. A running program also has assets, evidence of who signed, and
+// functions, none of which can be stored. Values are immutable.
 type Value interface{ value() }
 
 // The simple values.
 type (
-	// Unit is the value of what is done for its effect.
+	// Unit is the result of an expression that runs only for its effect.
 	Unit struct{}
 	// Bool is a truth value.
 	Bool bool
@@ -41,35 +41,35 @@ type Option struct{ Some Value } // nil for none
 
 // Record is a record, a variant of a sum, or a resource.
 type Record struct {
-	Module string // that declares the type
+	Module string // the module that declares the type
 	Type   string
-	Ctor   string // the variant; for a record and a resource the name of the type
+	Ctor   string // the variant; for a record or a resource, the same as Type
 	Fields []Value
 }
 
-// Signed is a value and a signature over it that was checked.
+// Signed is a value together with a verified signature over it.
 type Signed struct {
 	Value     Value
 	Key       Key
 	Signature juno.Signature
 }
 
-// asset is money between two accounts.
+// asset is money in motion: it has been withdrawn or minted, and not yet deposited or burned.
 type asset struct {
 	currency string
 	amount   Rat
 	origin   origin
 }
 
-// evidence says that a key signed the command.
+// evidence is a value of type (Auth k): proof that the key signed the command.
 type evidence struct{ key Key }
 
-// ownership says that who made it may take money out of an account.
+// ownership is a value of type (Owner a): proof that the code that made it may debit the account.
 type ownership struct{ account Text }
 
-// closure is a function with what it saw where it was written.
+// closure is a function value. up is the frame in which its lambda was evaluated.
 type closure struct {
-	slots int // of its frame; the first ones are the parameters
+	slots int // the size of its frame, in which the parameters come first
 	body  code
 	up    *frame
 }
@@ -108,7 +108,7 @@ func parseBytes(s string) (Bytes, bool) {
 	return Bytes(b), found && err == nil
 }
 
-// Times are those of the years 1 to 9999, so that each can be written.
+// Times are limited to the years 1 to 9999, so that every time can be written as a literal.
 const (
 	timeMin = Time(-62135596800_000000)
 	timeMax = Time(253402300799_999999)
@@ -121,7 +121,7 @@ func parseTime(s string) (Time, bool) {
 	if err != nil {
 		t, err = time.Parse(timeLayout, s)
 	}
-	// A fraction finer than a microsecond parses, and would be lost.
+	// Refuse a fraction finer than a microsecond, which time.Parse accepts and Time would lose.
 	return Time(t.UnixMicro()), err == nil && t.Nanosecond()%1000 == 0 && t.Year() >= 1
 }
 
@@ -165,15 +165,16 @@ func Format(v Value) string {
 	return s
 }
 
-// FormatWithin returns a value as a program would write it, if that has at most so many bytes. A
-// value may share its parts, and be far longer as a text than it is large.
+// FormatWithin is Format with a limit: if the text exceeds most bytes, it stops early and returns
+// false. The limit matters because a value may share its parts, so that its text is far larger than
+// its memory.
 func FormatWithin(v Value, most int) (s string, ok bool) {
 	p := printer{most: most}
 	p.value(v)
 	return p.String(), p.Len() <= most
 }
 
-// printer writes values until there are more bytes than wanted.
+// printer formats values, and stops once it has written more than most bytes.
 type printer struct {
 	strings.Builder
 	most int
@@ -252,8 +253,8 @@ func quote(b *strings.Builder, s string) {
 	b.WriteByte('"')
 }
 
-// size returns about how many bytes a value holds, which is what allocating it is charged for. It
-// looks no deeper than one level: what is below was charged when it was made.
+// size returns the approximate size of a value in bytes, for charging its allocation. It does not
+// count nested values, which were charged when they were made.
 func size(v Value) int64 {
 	switch v := v.(type) {
 	case Int:

@@ -9,13 +9,13 @@ import (
 // term is an expression of the core language, with its variables resolved to places in frames.
 type term struct {
 	kind  termKind
-	up    int     // variable: frames between its use and its binding
-	slot  int     // variable and let: place in the frame
+	up    int     // variable: the number of frames between its use and its binding
+	slot  int     // variable and let: the position in the frame
 	value *value  // literal
 	name  string  // primitive
-	parts []*term // arguments, the function first; of a let what it binds, then its body
-	names int     // lambda: parameters, which have the first places
-	slots int     // lambda: places of its frame
+	parts []*term // a call: function and arguments; a let: value and body
+	names int     // lambda: the number of parameters, which take the first slots
+	slots int     // lambda: the size of its frame
 }
 
 type termKind uint8
@@ -29,7 +29,8 @@ const (
 	termLet
 )
 
-// check says what the prototype found wrong with the form of a program, in its order.
+// check returns the first syntax error in a program. It looks for errors in the same order as the
+// prototype did.
 func check(f *form) error {
 	if f.kind != formList {
 		return nil
@@ -71,14 +72,14 @@ func check(f *form) error {
 	return nil
 }
 
-// place is where a name is bound.
+// place is where a variable is stored: the nesting level of its lambda, and its slot in that frame.
 type place struct{ level, slot int }
 
-// compiler turns forms that check found nothing wrong with into terms.
+// compiler turns forms that have passed check into terms.
 type compiler struct {
-	names   map[string][]place // innermost last
-	level   int                // lambdas around the form
-	slots   int                // of the frame so far
+	names   map[string][]place // the bindings of each name, innermost last
+	level   int                // the number of lambdas around the current form
+	slots   int                // the slots assigned so far in the current frame
 	unbound string             // the first name that nothing binds
 }
 
@@ -134,7 +135,7 @@ func (c *compiler) bind(name string) int {
 
 func (c *compiler) release(name string) { c.names[name] = c.names[name][:len(c.names[name])-1] }
 
-// lambda compiles (lambda (a b) body). Of two parameters with one name the last one counts.
+// lambda compiles (lambda (a b) body). If two parameters have the same name, the last one wins.
 func (c *compiler) lambda(names []form, body *form) *term {
 	outer := c.slots
 	c.level, c.slots = c.level+1, 0
@@ -150,9 +151,10 @@ func (c *compiler) lambda(names []form, body *form) *term {
 	return t
 }
 
-// let compiles (let ((a x) (b y) …) body…). The order in which names are bound is the prototype's:
-// the first one, then the last one and so on down to the second one. Forms of the body run from the
-// last one to the first one, whose value it is; each sees the value of the one before as __.
+// let compiles (let ((a x) (b y) …) body…) with the peculiar order of the prototype. The first name
+// is bound first, and then the others from the last to the second. The forms of the body run from
+// the last to the first, which gives the result; each sees the value of the form that ran before it
+// as __.
 func (c *compiler) let(bindings, body []form) *term {
 	order := []form{bindings[0]}
 	for i := len(bindings) - 1; i > 0; i-- {

@@ -5,8 +5,9 @@ import (
 	"unicode/utf8"
 )
 
-// controls are the names of control characters in texts, \NUL to \DEL. Where one name begins with
-// another one, the longer one counts.
+// controls holds the names of control characters in escapes, from \NUL to \DEL. The position of a
+// name is its code, except for DEL. If one name is a prefix of another (SO and SOH), the longer one
+// wins.
 var controls = []string{
 	"NUL", "SOH", "STX", "ETX", "EOT", "ENQ", "ACK", "BEL", "BS", "HT", "LF", "VT", "FF", "CR",
 	"SO",
@@ -92,7 +93,7 @@ func (r *reader) escape(b *strings.Builder) bool {
 	return true
 }
 
-// character reads the number of a character.
+// character reads the code point of a numeric escape in the given base, and writes the character.
 func (r *reader) character(b *strings.Builder, base int) bool {
 	n, start := 0, r.at
 	for r.at < len(r.text) && digit(r.text[r.at]) < base {

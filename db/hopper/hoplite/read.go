@@ -64,7 +64,7 @@ func (r *reader) form() (form, bool) {
 		return r.list()
 	}
 	if rest := r.text[r.at:]; strings.HasPrefix(rest, "#*") || strings.HasPrefix(rest, "#/") {
-		r.at += 2 // the prototype had these, and its reader no way to name them
+		r.at += 2 // the prototype had these primitives, but could not parse their names
 	}
 	for r.at < len(r.text) {
 		c, size := utf8.DecodeRuneInString(r.text[r.at:])
@@ -78,8 +78,8 @@ func (r *reader) form() (form, bool) {
 	return form{kind: formAtom, text: atom}, atom != ""
 }
 
-// letter reports whether c may begin an atom: a letter or one of the symbols. Letters beyond ASCII
-// are those of Latin-1; what else Unicode calls a letter changes from year to year.
+// letter reports whether c may begin an atom: a letter or one of a few symbols. Beyond ASCII only
+// the letters of Latin-1 count, because Unicode's set of letters changes between versions.
 func letter(c rune) bool {
 	switch {
 	case 'a' <= c && c <= 'z', 'A' <= c && c <= 'Z':

@@ -1,13 +1,18 @@
 // Package hoplite runs programs in the language of the 2016 prototype, as the prototype did.
 //
-// A program is one form: (#transfer "a" "b" (% 5 2) "label"), with let, lambda, #+ and #- around
-// it. It may make 10,000 steps, which are looks at values: one for a variable, one for a function
-// and each of its arguments, one for each argument of a primitive and as many again inside. So
-// 1,249 transfers fit into one program.
+// A program is one form, such as (#transfer "a" "b" (% 5 2) "label"), optionally with let, lambda
+// and the primitives #+ and #- around it. A program may take 10,000 steps. A step is one look at a
+// value: reading a variable takes one, a call takes one for the function and one for each argument,
+// and a primitive takes two for each argument. So 1,249 transfers fit into one program.
 //
-// These things are different. Text is UTF-8, which the prototype took for Latin-1. There may be
-// blanks before the form, and nothing but blanks after it, where the prototype looked at nothing.
-// #* and #/ can be called. A number has at most 4,096 bits on either side.
+// The package differs from the prototype in these ways:
+//   - Text is UTF-8; the prototype read it as Latin-1.
+//   - Blanks may precede the form, and only blanks may follow it; the prototype ignored whatever
+//     followed.
+//   - The primitives #* and #/ can be called.
+//   - A numerator or denominator has at most 4,096 bits.
+//
+// [Run] parses the program (read.go), compiles it to terms (compile.go) and evaluates them.
 package hoplite
 
 import (
@@ -17,7 +22,7 @@ import (
 	"juno"
 )
 
-// Codes of errors that the vocabulary does not name.
+// Codes of errors for which package juno has no constant.
 const (
 	CodeUnbound = juno.Code("E-UNBOUND")
 	CodeArity   = juno.Code("E-ARITY")
@@ -29,7 +34,7 @@ const (
 // Limits of a program.
 const (
 	stepsMax      = 10_000
-	turnsMax      = 1_000_000 // of the machine: what costs no steps ends, too
+	turnsMax      = 1_000_000 // iterations of the machine; ends loops that take no steps
 	numberBitsMax = 4096
 )
 
@@ -49,8 +54,8 @@ type Transfer struct {
 	Label          string
 }
 
-// Ledger makes transfers, in their order. Its error ends the program and is returned as it is; then
-// nothing that the program did may remain.
+// Ledger is the callback that carries out the transfers of a program, in their order. An error from
+// it ends the program and is returned unchanged; the caller must then undo the earlier transfers.
 type Ledger func(Transfer) error
 
 // Run runs a program and returns how many steps it made. The error is an *Error or the ledger's.
@@ -78,20 +83,20 @@ func Run(program string, ledger Ledger) (steps int, err error) {
 	return stepsMax - m.left, err
 }
 
-// value is what an expression gives. A rational number without a ratio was divided by zero, which
-// matters to those who look at it only.
+// value is the result of an expression. A rational number with a nil ratio comes from a division by
+// zero, which is an error only when the program looks at the value.
 type value struct {
 	kind    valueKind
 	text    string
 	ratio   *big.Rat
 	closure *term
-	frame   *frame // around the closure
+	frame   *frame // the frame in which the closure was made
 }
 
 type valueKind uint8
 
 const (
-	valueInteger valueKind = iota // which no primitive takes
+	valueInteger valueKind = iota // an integer; no primitive accepts one, so its value is not kept
 	valueText
 	valueRational
 	valueClosure
@@ -103,21 +108,23 @@ type frame struct {
 	slots []*value
 }
 
-// machine runs terms. It has a stack of its own: a program can call itself 10,000 times.
+// machine evaluates terms. It uses an explicit stack, because a program can recurse 10,000 deep.
 type machine struct {
 	ledger Ledger
-	left   int // steps
+	left   int // the steps that remain
 	stack  []pending
 }
 
-// pending is a term of which a part is computed: a let, or a call with the arguments so far.
+// pending is a term that waits for the value of one of its parts: a let, or a call with the
+// arguments evaluated so far.
 type pending struct {
 	term  *term
 	frame *frame
 	args  []*value
 }
 
-// step takes steps for looks at values. Making a value takes none, but needs one to be left.
+// step uses up n steps, or returns an error if too few remain. Making a value calls step(0): it
+// costs nothing, but requires that a step remains.
 func (m *machine) step(n int) error {
 	if m.left < max(n, 1) {
 		m.left = 0
@@ -127,7 +134,7 @@ func (m *machine) step(n int) error {
 	return nil
 }
 
-// look looks at values.
+// look takes one step for each value, and returns an error if a value was divided by zero.
 func (m *machine) look(all ...*value) error {
 	for _, v := range all {
 		if err := m.step(1); err != nil {
@@ -169,7 +176,7 @@ func (m *machine) run(t *term, f *frame) (*value, error) {
 		if err != nil {
 			return nil, err
 		}
-		// A value is there: whoever waits for it goes on.
+		// Pass the value to the pending terms until one of them has another part to evaluate.
 		for t = nil; t == nil; {
 			if len(m.stack) == 0 {
 				return v, nil
@@ -182,8 +189,8 @@ func (m *machine) run(t *term, f *frame) (*value, error) {
 	return nil, &Error{CodeGas, "the program does not end"}
 }
 
-// resume hands a value to what waits for it. It returns what is to be computed next, or a value
-// where that was the last part.
+// resume passes a value to the innermost pending term. It returns either the next term to evaluate
+// with its frame, or the result of the pending term if it is complete.
 func (m *machine) resume(v *value) (*term, *frame, *value, error) {
 	top := &m.stack[len(m.stack)-1]
 	t, f := top.term, top.frame
@@ -221,7 +228,7 @@ func (m *machine) unknown(name string, args int) error {
 	return &Error{CodeType, fmt.Sprintf("there is no #%.80s of %d arguments", name, args)}
 }
 
-// primitive computes what a program cannot: transfers and arithmetic.
+// primitive runs a built-in operation: a transfer or arithmetic.
 func (m *machine) primitive(name string, args []*value) (*value, error) {
 	if name == "transfer" && len(args) == 4 {
 		return m.transfer(args)

@@ -10,14 +10,14 @@ import (
 	"juno/db/hopper"
 )
 
-// private returns the key of a name. Anybody can compute it: it is for tests alone.
+// private returns the private key of a name. Anybody can compute it, so it is only for tests.
 func private(name string) juno.PrivateKey {
 	return juno.NewPrivateKey(sha256.Sum256([]byte("juno/hopper/test key\x00" + name)))
 }
 
 func keyOf(name string) hopper.Key { return hopper.Key(private(name).Public()) }
 
-// named is a name, a text in quotes and the end of a list.
+// named is the pattern for the end of a sign form: a name, a quoted text and a parenthesis.
 const named = `([a-zA-Z0-9-]+)[ \t\r\n]+("(?:[^"\\]|\\.)*")[ \t\r\n]*\)`
 
 var (
@@ -26,7 +26,7 @@ var (
 	signForm = regexp.MustCompile(`&sign\(` + named + `|\(sign[ \t\r\n]+\$` + named)
 )
 
-// expand puts keys and signatures in the place of what stands for them.
+// expand replaces each $name in text with its key, and each sign form with its signature.
 func (s *session) expand(source, text string) (string, error) {
 	for _, name := range keyName.FindAllString(text, -1) {
 		if err := s.meet(name[1:]); err != nil {
@@ -48,7 +48,7 @@ func (s *session) expand(source, text string) (string, error) {
 	return s.withKeys(text), failed
 }
 
-// meet finds out whose key a name stands for.
+// meet looks up the signer that a name stands for, and records it in s.keys and s.signers.
 func (s *session) meet(name string) error {
 	if _, ok := s.keys[name]; ok {
 		return nil
@@ -72,7 +72,8 @@ func (s *session) withKeys(text string) string {
 
 var keyText = regexp.MustCompile(`k:[0-9a-f]{64}`)
 
-// written returns a line as its author wrote it, with names for keys, and where a column of it is.
+// written undoes the replacement of names by keys in a line. It returns the line as its author
+// wrote it, and the corresponding column.
 func (s *session) written(line string, column int) (string, int) {
 	before := line[:min(max(column-1, 0), len(line))]
 	names := func(text string) string {

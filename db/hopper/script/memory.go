@@ -8,7 +8,7 @@ import (
 	"juno/db/hopper"
 )
 
-// Memory is a state without a ledger. An item whose value is nil was deleted.
+// Memory is a hopper.State that is held in a map. An item whose value is nil was deleted.
 type Memory map[hopper.Item]hopper.Value
 
 // Get implements hopper.State.
@@ -29,14 +29,14 @@ func (m Memory) Rows(module, table, from string, limit int) ([]hopper.Row, error
 
 func (m Memory) clone() Memory { return maps.Clone(m) }
 
-// Apply makes what a command changed.
+// Apply applies the changes of a command to the state.
 func (m Memory) Apply(diff []hopper.Change) {
 	for _, c := range diff {
 		m[c.Item] = c.After
 	}
 }
 
-// overlay is a ledger with what was tried on it.
+// overlay is a read-only base state, with the changes of a session on top of it in Memory.
 type overlay struct {
 	Memory
 	base hopper.State
@@ -56,7 +56,7 @@ func (o overlay) Rows(module, table, from string, limit int) ([]hopper.Row, erro
 	if err != nil {
 		return nil, err
 	}
-	// So many of the ledger's rows may be others by now.
+	// Fetch extra rows, because each item in Memory may replace or delete a row of the base.
 	below, err := o.base.Rows(module, table, from, limit+len(o.Memory))
 	for _, row := range below {
 		item := hopper.Item{Kind: hopper.ItemRow, Name: module, Part: table, Key: row.Key}

@@ -10,7 +10,8 @@ import (
 	"juno/internal/command/iso4217"
 )
 
-// accountTerms and policy are what package hopper looks for in a state under rules version 3.
+// accountTerms and policy mirror the optional interfaces that package hopper looks for in a state
+// under rules version 3.
 type (
 	accountTerms interface {
 		IsOpen(account string) (bool, error)
@@ -89,7 +90,7 @@ func (strictLedger) Reserved(i hopper.Item) (g *hopper.Guard, why string, err er
 // MayOverdraw is false: a script sets no floors.
 func (strictLedger) MayOverdraw(string, string, juno.Amount) (bool, error) { return false, nil }
 
-// ledger returns what commands run on.
+// ledger returns the state that the commands of the session run against.
 func (s *session) ledger() hopper.State {
 	if s.Base == nil {
 		return testLedger{s.state}
@@ -100,7 +101,8 @@ func (s *session) ledger() hopper.State {
 	return overlay{s.state, s.Base}
 }
 
-// exec runs a command as a ledger does, which checks the terms of accounts when it has ended.
+// exec runs a command as a ledger would, which includes checking the terms of the accounts that it
+// changed. It sets s.warning if a new ledger would refuse a command that the test ledger accepts.
 func (s *session) exec(text string) (*hopper.Outcome, error) {
 	ledger := s.ledger()
 	out, err := s.interpreter.Exec(ledger, &s.env, text)

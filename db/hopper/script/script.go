@@ -13,11 +13,12 @@
 //	(account-ceiling "bob" "USD" 100)   or none
 //	(load "other.hop")            runs a file that is beside this one
 //
-// Every other form is a command of its own. In the whole text $name stands for the key of a name,
-// and &sign(name "text") or (sign $name "text") for its signature over a text, as check-signed
-// wants it.
+// Every other form is run as a command. Anywhere in the text, $name stands for the key of that
+// name, and &sign(name "text") or (sign $name "text") stands for its signature over the text, in
+// the form that check-signed expects.
 //
-// A file begins on a ledger with a guard "ops", which is $ops, and on what a prelude made there.
+// A file begins on a ledger that has a guard named "ops", which $ops satisfies, and whatever the
+// prelude creates. [Runner] in script.go is the entry point.
 package script
 
 import (
@@ -31,13 +32,13 @@ import (
 	"juno/db/hopper"
 )
 
-// Prelude is what a file begins on if its runner has no other one: two currencies, USD and EUR, and
-// the accounts of alice, bob and carol with some money.
+// Prelude is the usual value of Runner.Prelude. It creates two currencies, USD and EUR, and
+// accounts with some money for alice, bob and carol.
 //
 //go:embed prelude.hop
 var Prelude string
 
-// Failure is an expectation that was not met, or a command that failed and was not to.
+// Failure is an expectation that was not met, or a command that failed unexpectedly.
 type Failure struct {
 	Pos     hopper.Pos // in the file
 	Message string
@@ -48,42 +49,44 @@ func (f Failure) String() string { return f.Pos.String() + ": " + f.Message }
 
 // Runner runs files, one after the other, each on a ledger of its own.
 type Runner struct {
-	// Prelude prepares the ledger.
+	// Prelude is a script that runs before each file, to prepare the ledger.
 	Prelude string
-	// Load returns the text of a file that another one names.
+	// Load returns the text of the file that a (load …) form names.
 	Load func(name string) (string, error)
-	// Ran, if not nil, is told of each command that ended well.
+	// Ran, if not nil, is called for each command that succeeds, except those in the prelude.
 	Ran func(c *Command)
-	// Base, if not nil, is the ledger that a file begins on, instead of one that the prelude makes.
-	// It stays as it is.
+	// Base, if not nil, is the state that a file begins on, instead of an empty test ledger. It is
+	// not modified.
 	Base hopper.State
-	// Signer, if not nil, says whose key $name stands for.
+	// Signer, if not nil, returns the signer that $name stands for, instead of a test key.
 	Signer func(name string) (hopper.Signer, error)
-	// Time is what time it is at first; 0 stands for the beginning of 2026.
+	// Time is the time at which a file begins. 0 means 2026-01-01.
 	Time hopper.Time
 	// ModulesOnly runs the forms that deploy modules or load files, and no others.
 	ModulesOnly bool
 
-	// Watch sees every command with its outcome, before what it changed is changed.
+	// Watch, if not nil, is called with every command and its outcome, before the changes are
+	// applied to state.
 	Watch func(state Memory, env *hopper.Env, text string, out *hopper.Outcome)
 
 	interpreter *hopper.Interpreter
 }
 
-// Command is a command of a script that ended well.
+// Command is a command of a script that succeeded.
 type Command struct {
 	Form    *hopper.Form
-	Text    string // as a ledger takes it, with keys in the place of names
+	Text    string // as it would be sent to a ledger, with keys instead of names
 	Signers []hopper.Signer
 	*hopper.Outcome
 	// Warning says why a new ledger would refuse the command, if it would.
 	Warning string
 }
 
-// loadsMax bounds files within files, so that one that loads itself ends.
+// loadsMax limits the nesting of loaded files, which stops a file that loads itself.
 const loadsMax = 16
 
-// Run runs the text of a file. The error says that the text, or the prelude, is no script.
+// Run runs the text of a file and returns the failures of its tests. An error means that the text
+// or the prelude is not a valid script.
 func (r *Runner) Run(name, text string) ([]Failure, error) {
 	s, err := r.begin()
 	if err != nil {
@@ -122,22 +125,22 @@ func (r *Runner) begin() (*session, error) {
 // start is the time that every script begins at: 2026-01-01.
 const start = hopper.Time(1767225600_000000)
 
-// session is a file that runs.
+// session is the state of a running script.
 type session struct {
 	*Runner
 	state    Memory
-	saved    []Memory
-	keys     map[string]hopper.Key        // what names stand for
-	signers  map[hopper.Key]hopper.Signer // whose keys those are
+	saved    []Memory                     // the states that (begin) saved, innermost last
+	keys     map[string]hopper.Key        // the key that each $name stands for
+	signers  map[hopper.Key]hopper.Signer // the signer that owns each of those keys
 	env      hopper.Env
-	name     string
-	text     string
-	depth    int
+	name     string // the name of the running file
+	text     string // its text, after expand
+	depth    int    // the number of loads that led to it
 	failures []Failure
 	warning  string // about the last command
 
 	modulesOnly bool
-	prepared    bool // the prelude is over
+	prepared    bool // the prelude has finished
 }
 
 // file runs a text within the session.
@@ -167,14 +170,16 @@ func (s *session) fail(f *hopper.Form, format string, args ...any) {
 	s.failures = append(s.failures, Failure{Pos: pos, Message: fmt.Sprintf(format, args...)})
 }
 
-// advice replaces what helps in a ledger.
+// advice replaces the hints of package hopper, which are about real ledgers, with hints for
+// scripts.
 var advice = map[juno.Code]string{
 	juno.CodeAuth:       "(as $bob) says who signs from here on, (as $alice $bob) that both do",
 	hopper.CodeNoModule: `(load "hold") brings a contract of juno's, (load "my.hop") a file`,
 	hopper.CodeGas:      "(gas-limit 5000000) allows as much as there is",
 }
 
-// refused notes an error at the place in the file where it is, or where what led to it was called.
+// refused records the error of a command as a failure. The failure has the position of the error if
+// that is in the running file, and otherwise the position of the form f.
 func (s *session) refused(f *hopper.Form, e *hopper.Error) {
 	if better := advice[e.Code]; better != "" {
 		e.Advice = better
@@ -187,8 +192,8 @@ func (s *session) refused(f *hopper.Form, e *hopper.Error) {
 	s.failures = append(s.failures, Failure{Pos: e.Pos, Message: string(e.Code) + " " + text})
 }
 
-// place returns the line that a position of the running text is in, and the position, both as the
-// text was before keys were put into it.
+// place returns the line of the running text that contains pos, and pos itself, both as they were
+// before names were replaced by keys.
 func (s *session) place(pos hopper.Pos) (line string, at hopper.Pos) {
 	lines := strings.Split(s.text, "\n")
 	line, pos.Column = s.written(lines[pos.Line-1], pos.Column)
@@ -238,8 +243,8 @@ func (s *session) form(f *hopper.Form) error {
 	return nil
 }
 
-// well runs the command of a form, which has to end well. F is what it is a part of. If it does not
-// end well that is noted, and there is no outcome.
+// well runs a command that is expected to succeed. f is the script form that contains the command.
+// If the command fails, well records a failure and returns a nil outcome.
 func (s *session) well(f, command *hopper.Form) (*hopper.Outcome, error) {
 	out, err := s.run(command.Pos, s.text[command.From:command.To])
 	if err != nil {
@@ -253,7 +258,7 @@ func (s *session) well(f, command *hopper.Form) (*hopper.Outcome, error) {
 	return out, nil
 }
 
-// tell tells the owner of the runner what a command did. The prelude is nobody's business.
+// tell passes a successful command to Runner.Ran, unless it belongs to the prelude.
 func (s *session) tell(command *hopper.Form, out *hopper.Outcome) {
 	if s.Ran != nil && s.prepared {
 		text := s.text[command.From:command.To]
@@ -263,14 +268,14 @@ func (s *session) tell(command *hopper.Form, out *hopper.Outcome) {
 	}
 }
 
-// scriptForms has how many arguments each form of scripts needs.
+// scriptForms gives the minimum number of arguments of each script form.
 var scriptForms = map[string]int{
 	"as": 0, "at": 1, "gas-limit": 1, "begin": 0, "rollback": 0, "load": 1, "expect": 2,
 	"expect-error": 2, "expect-diff": 1, "expect-gas-below": 2,
 	"account-status": 2, "account-ceiling": 3,
 }
 
-// set changes what the next commands know.
+// set runs (as …), (at …) and (gas-limit …), which set the environment of later commands.
 func (s *session) set(head string, f *hopper.Form, args []*hopper.Form) error {
 	ok := true
 	switch head {
@@ -311,8 +316,8 @@ func (s *session) load(f, name *hopper.Form) error {
 // moduleName finds the name in a command that deploys a module.
 var moduleName = regexp.MustCompile(`^\(module\s+([a-z0-9/-]+)\s`)
 
-// run runs a command. If it ends well its changes stay. Pos is where its text begins in the file:
-// positions of errors count from there.
+// run runs a command and applies its changes if it succeeds. pos is where the command begins in the
+// file; the positions in an error are converted to positions in the file.
 func (s *session) run(pos hopper.Pos, text string) (*hopper.Outcome, error) {
 	out, err := s.exec(text)
 	if err != nil {
@@ -325,7 +330,8 @@ func (s *session) run(pos hopper.Pos, text string) (*hopper.Outcome, error) {
 	if out.Err != nil {
 		if deployed := moduleName.FindStringSubmatch(text); deployed != nil &&
 			strings.HasPrefix(out.Err.Pos.Source, deployed[1]+"@") {
-			out.Err.Pos.Source = hopper.CommandSource // its text is the command
+			// the source of the module is the command itself
+			out.Err.Pos.Source = hopper.CommandSource
 		}
 		move(&out.Err.Pos, pos)
 		for i := range out.Err.Calls {
@@ -356,7 +362,7 @@ func (s *session) expect(f *hopper.Form, args []*hopper.Form) error {
 		return fmt.Errorf("%s: want (expect EXPRESSION VALUE)", f.Pos)
 	}
 	before := s.state.clone()
-	// The form becomes a comparison of the same length, so that positions stay.
+	// Turn (expect a b) into (= a b), padded to the same length so that positions stay valid.
 	text := "(=     " + s.text[f.List[0].To:f.To]
 	out, err := s.run(f.Pos, text)
 	if err != nil {

@@ -2,26 +2,27 @@ package script
 
 import "juno/db/hopper"
 
-// Session is a ledger on which texts are tried, one after the other: each finds what those before
-// it changed.
+// Session runs script texts one after the other on the same ledger, so that each sees the changes
+// of the earlier ones.
 type Session struct {
 	session *session
 }
 
-// Begin begins a session on what the prelude makes, or on a ledger that stays as it is.
+// Begin starts a session on the ledger that the prelude prepares. Runner.Base is not modified.
 func (r *Runner) Begin() (*Session, error) {
 	s, err := r.begin()
 	return &Session{session: s}, err
 }
 
-// Try runs the forms of a text, as [Runner.Run] runs those of a file. Name stands in positions.
+// Try runs the forms of a text, as [Runner.Run] runs a file. name is the name of the text in
+// positions.
 func (t *Session) Try(name, text string) ([]Failure, error) {
 	t.session.failures = nil
 	err := t.session.file(name, text, 0)
 	return t.session.failures, err
 }
 
-// Signers returns who signs the next command.
+// Signers returns the names of the clients that will sign the next command.
 func (t *Session) Signers() []string {
 	var all []string
 	for _, s := range t.session.env.Signers {
