@@ -1,28 +1,32 @@
 // Package arrays implements arrays and records.
 //
-// Both are a types.List. An array has one dimension, and whatever would make more is refused. The
-// family has the codecs, operators and functions. Syntax such as ARRAY[…], ROW(…), subscripts and
-// ANY has no name to look up, so the resolver makes its signatures with the exported constructors.
-// Elements are read, printed and compared by the codecs of their own types.
+// A value of either kind is a types.List, encoded as a text. An array has one dimension; whatever
+// would make more is refused. Elements are parsed, printed and compared by the codecs of their own
+// types (see codec.go, the file to read first).
+//
+// [Family] registers the codecs, operators and functions. Syntax such as ARRAY[…], ROW(…),
+// subscripts and ANY has no name to look up, so the resolver builds its signatures with the
+// exported constructors in syntax.go.
 package arrays
 
 import "juno/internal/sql/types"
 
-// Family returns the package's part of the list of types and functions.
+// Family returns the codecs, operators and functions of this package.
 func Family() types.Family {
 	return types.Family{Codecs: codecs(), Signatures: append(functions(), searches()...)}
 }
 
 const oneDimension = "Arrays have one dimension. Use JSON for nested lists."
 
-// itemOverheadMax bounds what the encoding of an item adds to its name and text.
+// itemOverheadMax is the most bytes that the encoding of an item adds to its name and text.
 const itemOverheadMax = 16
 
 func encodedSize(item types.Item) int {
 	return len(item.Name) + len(item.Value.Text) + itemOverheadMax
 }
 
-// encode returns an array or record. An empty one has no lower bound of its own.
+// encode returns the value of an array or record whose first subscript is lower. An empty array
+// always gets the lower bound 1.
 func encode(e *types.Env, lower int, items []types.Item) (types.Value, error) {
 	if len(items) == 0 {
 		lower = 1
@@ -40,7 +44,7 @@ func encode(e *types.Env, lower int, items []types.Item) (types.Value, error) {
 // body is a function whose first argument is an array, which it receives decoded.
 type body func(c *types.Call, l types.List, args []types.Value) (types.Value, error)
 
-// decoded returns the function that is f, or NULL if the array is NULL.
+// decoded wraps f as a scalar function that decodes the array, and returns NULL for a NULL array.
 func decoded(f body) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		l, err := c.List(args[0])
@@ -51,7 +55,8 @@ func decoded(f body) types.Scalar {
 	}
 }
 
-// mapped returns the array in which f has replaced each element that is not NULL.
+// mapped applies f to each element that is not NULL, and returns the resulting array with elements
+// of type to. It modifies l.
 func mapped(
 	e *types.Env, l types.List, to types.Type, f func(types.Value) (types.Value, error),
 ) (v types.Value, err error) {

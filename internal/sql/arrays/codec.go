@@ -53,7 +53,8 @@ func arrayCodec(t types.Type) *types.Codec {
 	}
 }
 
-// vectorCodec implements the catalog's lists of numbers, which are separated by spaces.
+// vectorCodec returns the codec of int2vector or oidvector, the lists of numbers in PostgreSQL's
+// catalog. Their text form is separated by spaces.
 func vectorCodec(t types.Type) *types.Codec {
 	c := &types.Codec{Type: t, Compare: compare}
 	c.Input = func(e *types.Env, text string, _ types.Modifier) (types.Value, error) {
@@ -75,7 +76,7 @@ func vectorCodec(t types.Type) *types.Codec {
 		return join(e, l, " ", nil, verbatim)
 	}
 	if t == types.Oidvector {
-		c.Compare = func(e *types.Env, a, b string) int { // the shorter one is first
+		c.Compare = func(e *types.Env, a, b string) int { // oidvectors are ordered by length first
 			lengths := cmp.Compare(strings.Count(a, ","), strings.Count(b, ","))
 			return cmp.Or(lengths, compare(e, a, b))
 		}
@@ -83,7 +84,8 @@ func vectorCodec(t types.Type) *types.Codec {
 	return c
 }
 
-// grow permits one more item in a list that has so many.
+// grow accounts for one more item in a list that already has the given number of items. It returns
+// an error if the list would be too large, or the memory budget is exceeded.
 func grow(e *types.Env, items int) error {
 	if size := items * itemOverheadMax; size > types.TextBytesMax {
 		return e.Reserve(size)
@@ -160,7 +162,8 @@ func dimensions(l types.List) string { return fmt.Sprintf("[%d:%d]", l.Lower, up
 
 func verbatim(s string) string { return s }
 
-// join returns the text forms of the items. NULL items are left out if null is nil.
+// join joins the text forms of the items, each passed through quote. A NULL item is written as
+// *null, or left out if null is nil.
 func join(
 	e *types.Env, l types.List, separator string, null *string, quote func(string) string,
 ) (string, error) {

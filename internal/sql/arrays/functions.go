@@ -84,10 +84,12 @@ func lower(l types.List) int { return l.Lower }
 
 func length(l types.List) int { return len(l.Items) }
 
-// hasDimension is false for an empty array. An empty vector, from subscript 0, has a dimension.
+// hasDimension reports whether l has a dimension. An empty array has none, but an empty int2vector
+// or oidvector, whose subscripts begin at 0, has one.
 func hasDimension(l types.List) bool { return len(l.Items) > 0 || l.Lower == 0 }
 
-// measure returns a function of an array and, optionally, the number of a dimension.
+// measure returns a SQL function of an array and an optional dimension number, whose result is f of
+// the array. The result is NULL if the array lacks that dimension.
 func measure(f func(types.List) int) types.Scalar {
 	return decoded(func(_ *types.Call, l types.List, args []types.Value) (types.Value, error) {
 		if !hasDimension(l) || len(args) > 1 && args[1].Int != 1 {

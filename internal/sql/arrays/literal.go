@@ -7,7 +7,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// boundMax keeps all subscripts of an array within an integer, however much it grows.
+// boundMax limits the bounds in an array literal, so that all subscripts fit into a 32-bit integer
+// however much the array grows.
 const boundMax = 1 << 30
 
 func malformed(text string) error {
@@ -20,7 +21,8 @@ func errDimensions() error {
 	return err
 }
 
-// Elements returns the elements of the text form of an array, as texts.
+// Elements parses the text form of an array, such as {a,b}, and returns its elements as texts,
+// without converting them to an element type.
 func Elements(text string) ([]types.Item, error) {
 	l, err := parseArray(&types.Env{}, text)
 	return l.Items, err
@@ -94,7 +96,7 @@ func parseBounds(text string) (lower, length int, rest string, err error) {
 func parseElement(s string) (v types.Value, rest string, ok bool) {
 	s, quoted := strings.CutPrefix(s, `"`)
 	var b []byte
-	kept, escaped := 0, false // kept leaves out the white space at the end
+	kept, escaped := 0, false // kept is the length of b without trailing white space
 	for i := 0; i < len(s); i++ {
 		switch ch := s[i]; {
 		case ch == '\\' && i+1 < len(s):

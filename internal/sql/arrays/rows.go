@@ -7,7 +7,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// count returns an iterator over so many rows of one value.
+// count returns an iterator over the given number of rows, each with the single column value(i).
 func count(rows int, value func(i int) types.Value) types.Iterator {
 	i, row := 0, make([]types.Value, 1)
 	return func() ([]types.Value, error) {

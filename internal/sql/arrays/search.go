@@ -92,8 +92,9 @@ func replace(c *types.Call, l types.List, args []types.Value) (types.Value, erro
 	return encode(c.Env, l.Lower, items)
 }
 
-// containment returns the test whether the argument at outer has all, or any, of the elements of
-// the other one. NULL equals nothing.
+// containment returns the function of the operators @>, <@ and &&. It tests whether the array
+// args[outer] contains all, or else any, of the elements of the other argument. NULL equals
+// nothing.
 func containment(outer int, all bool) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		t := c.Args[0].Element()

@@ -7,8 +7,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Construct returns the signature of ARRAY[…], which takes any number of elements, also none. It is
-// Refused if the element type has no array.
+// Construct returns the signature of ARRAY[…], which takes zero or more elements. The signature has
+// Refused set if there is no array type for the element type.
 func Construct(element types.Type) *types.Signature {
 	s := &types.Signature{
 		Name: "array", Args: of(element), Variadic: true, Result: element.Array(),
@@ -77,7 +77,7 @@ func checkDepth(e *types.Env, items []types.Item, depth int) error {
 	return nil
 }
 
-// Field returns the signature that selects a field of a record, by its position from 0.
+// Field returns the signature that selects a field of type t from a record. position counts from 0.
 func Field(position int, t types.Type) *types.Signature {
 	return &types.Signature{
 		Name: "field", Args: of(types.Record), Result: t,
@@ -108,7 +108,8 @@ func Subscript(array types.Type) *types.Signature {
 	}
 }
 
-// Slice returns the signature of array[low:high], which takes the array and the bounds it has.
+// Slice returns the signature of array[low:high]. Its arguments are the array and whichever of the
+// two bounds are present.
 func Slice(array types.Type, hasLow, hasHigh bool) *types.Signature {
 	s := &types.Signature{Name: "slice", Args: of(array), Result: array.Element().Array()}
 	for _, has := range []bool{hasLow, hasHigh} {
@@ -132,8 +133,8 @@ func Slice(array types.Type, hasLow, hasHigh bool) *types.Signature {
 	return s
 }
 
-// Cast returns the signature of a cast between arrays. The cast of an element is not called with
-// NULL, and is nil if the representation is the same.
+// Cast returns the signature of a cast between array types. element casts one element, and is not
+// called with NULL. It is nil if both element types have the same representation.
 func Cast(from, to types.Type, element types.Scalar) *types.Signature {
 	return &types.Signature{
 		Name: to.Element().Name(), Args: of(from), Result: to,
@@ -149,7 +150,8 @@ func Cast(from, to types.Type, element types.Scalar) *types.Signature {
 	}
 }
 
-// Comparison returns a test for Quantified: one of = <> < <= > >= on an ordered type.
+// Comparison returns the signature of one of the operators = <> < <= > >= on the ordered type t,
+// for use as the test of [Quantified].
 func Comparison(operator string, t types.Type) *types.Signature {
 	less, equal := strings.Contains(operator, "<"), strings.Contains(operator, "=")
 	greater := strings.Contains(operator, ">")
@@ -163,8 +165,9 @@ func Comparison(operator string, t types.Type) *types.Signature {
 	}
 }
 
-// Quantified returns the signature of `x test ANY (array)` or ALL, which takes x and the array. The
-// test is a Scalar that takes x and an element, and returns a boolean.
+// Quantified returns the signature of `x test ANY (array)`, or of ALL if all is set. Its arguments
+// are x and the array. test is the operator, a scalar function of x and one element that returns a
+// boolean.
 func Quantified(all bool, test *types.Signature) *types.Signature {
 	s := &types.Signature{
 		Name: test.Name + " ANY", Args: of(test.Args[0], test.Args[1].Array()), Result: types.Bool,
@@ -206,14 +209,16 @@ func Quantified(all bool, test *types.Signature) *types.Signature {
 	return s
 }
 
-// memo is the last array of a call, which is often the same for all rows.
+// memo caches the decoded form of the array that a call saw last, which is often the same for all
+// rows. inner is the call through which Quantified runs its test.
 type memo struct {
 	text  string
 	list  types.List
 	inner types.Call
 }
 
-// memoBytesMax bounds what a call keeps between rows, outside the budget.
+// memoBytesMax is the size of the largest array that is cached. The cache is not counted against
+// the memory budget.
 const memoBytesMax = 32 << 10
 
 func remember(c *types.Call, array types.Value) (m *memo, err error) {

@@ -85,7 +85,8 @@ func buildArray(w *writer, c *types.Call, args []types.Value) {
 	w.add("]")
 }
 
-// pair writes a key and its value. Functions differ in their SQLSTATE for a key that is NULL.
+// pair writes a key and its value, whose types are t[0] and t[1]. nullCode is the SQLSTATE for a
+// NULL key, which differs between functions.
 func (w *writer) pair(t []types.Type, key, value types.Value, nullCode string) {
 	if key.IsNull() {
 		w.fail(types.Errorf(nullCode, "null value not allowed for object key"))
@@ -116,7 +117,7 @@ func fromTexts(w *writer, c *types.Call, args []types.Value) {
 	keys, errKeys := elements(c, args[0])
 	values, errValues := elements(c, args[len(args)-1])
 	w.fail(cmp.Or(errKeys, errValues))
-	shift := 2 - len(args) // from a key to its value
+	shift := 2 - len(args) // the distance from a key to its value: 1 in a single array, else 0
 	if len(keys) != len(values) || len(keys)%(1+shift) != 0 {
 		w.fail(types.Errorf("2202E", "the numbers of keys and values differ"))
 	}
@@ -130,7 +131,8 @@ func fromTexts(w *writer, c *types.Call, args []types.Value) {
 	w.add("}")
 }
 
-// collector is the state of the aggregates: their items so far, as json.
+// collector is the state of json_agg, json_object_agg and their jsonb versions: the items so far,
+// as JSON text without the brackets.
 type collector struct{ items writer }
 
 func (a *collector) Step(c *types.Call, args []types.Value) error {

@@ -7,14 +7,14 @@ import (
 	"juno/internal/sql/numbers"
 )
 
-// tokens reads the values and keys of a text in order. A comparison has no budget, so it takes time
-// and memory in proportion to the text, and builds no tree.
+// tokens reads the values and keys of a JSON text in order. A comparison cannot charge a budget, so
+// it builds no tree, and takes time and memory only in proportion to the text.
 type tokens struct {
 	parser
-	counts []int32 // of the items of each array and object that is still to come
+	counts []int32 // the number of items in each array and object not yet reached
 }
 
-// tokenize returns the tokens of a text, or false if it is no JSON.
+// tokenize returns the tokens of a text, or false if the text is not valid JSON.
 func tokenize(text string) (*tokens, bool) {
 	t := &tokens{parser: parser{text: text, mode: checkEscapes}}
 	if _, err := t.value(0); err != nil || t.at != len(text) {
@@ -42,7 +42,8 @@ func tokenize(text string) (*tokens, bool) {
 	return t, true
 }
 
-// next returns a scalar, a key, or the bracket and size of an array or object; "" at the end.
+// next returns the next scalar or key, or the opening bracket and the size of the next array or
+// object. At the end, the node's raw is "".
 func (t *tokens) next() (n node, size int32) {
 	for t.accept("]},:" + spaces) {
 	}

@@ -62,13 +62,13 @@ func (w *writer) key(t types.Type, v types.Value) {
 	w.quote(text)
 }
 
-// dynamicTypes has the type of a Dynamic value, by its class.
+// dynamicTypes gives the type as which a Dynamic value is converted, by its storage class.
 var dynamicTypes = [...]types.Type{
 	types.Integer: types.Int8, types.Float: types.Float8, types.String: types.Text,
 	types.Blob: types.Bytea,
 }
 
-// scalar returns the text of a value in JSON, and whether it is a string there.
+// scalar returns the JSON text of a scalar SQL value, and whether it must be quoted as a string.
 func (w *writer) scalar(t types.Type, v types.Value) (text string, quoted bool) {
 	if t == types.Dynamic {
 		t = dynamicTypes[v.Class]
@@ -82,7 +82,8 @@ func (w *writer) scalar(t types.Type, v types.Value) (text string, quoted bool) 
 		}
 		return "false", false
 	case types.Int2, types.Int4, types.Int8, types.Numeric, types.Float4, types.Float8:
-		return text, strings.ContainsAny(text, "I%") // an infinity or a fraction
+		// JSON has no number for an infinity or a fraction
+		return text, strings.ContainsAny(text, "I%")
 	case types.Timestamp, types.Timestamptz:
 		return isoTime(text), true
 	}

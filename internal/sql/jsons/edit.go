@@ -33,13 +33,14 @@ func restyle(s style) types.Scalar {
 	}
 }
 
-// with returns an array or object with other items.
+// with returns the array or object n with its items replaced.
 func (n node) with(items []node) node {
 	n.raw, n.items = n.raw[:1]+n.raw[len(n.raw)-1:], items
 	return n
 }
 
-// edited returns a changed tree, which may have become too deep.
+// edited formats a modified tree as jsonb. It parses a long result again, to refuse one that has
+// become nested too deeply.
 func edited(e *types.Env, n node) (types.Value, error) {
 	text, err := format(e, n, binary)
 	if err == nil && len(text) > 2*depthMax {
@@ -60,7 +61,8 @@ func concatenate(c *types.Call, args []types.Value) (types.Value, error) {
 	return edited(c.Env, a.with(append(a.items, b.items...)))
 }
 
-// target returns the array or object that is to be changed.
+// target parses the array or object that is to be changed, to the given number of levels. A scalar
+// is an error.
 func target(c *types.Call, v types.Value, levels int) (node, error) {
 	n, err := parse(c.Env, v.Text, levels, checkEscapes)
 	if err == nil && n.isScalar() {
@@ -93,7 +95,8 @@ func deleteElement(c *types.Call, args []types.Value) (types.Value, error) {
 	return edited(c.Env, n.with(slices.Delete(n.items, i, i+1)))
 }
 
-// action is what happens at the end of a path. Those from create on add a missing item.
+// action is the change to make at the end of a path. The order matters: create and the actions
+// after it add the item if it is missing.
 type action int
 
 const (
@@ -110,7 +113,8 @@ type edit struct {
 	value  string
 }
 
-// editor returns a function of a value, a path, and optionally a new value and a flag.
+// editor returns a SQL function of a jsonb value, a path, and optionally a new value and a flag.
+// The flag chooses between the two actions; without it, byDefault does.
 func editor(ifFalse, ifTrue action, byDefault bool) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		path, errPath := elements(c, args[1])
@@ -133,7 +137,8 @@ func editor(ifFalse, ifTrue action, byDefault bool) types.Scalar {
 	}
 }
 
-// locate returns where the step at a level of the path is, or belongs, in a node.
+// locate returns the position in n.items that e.path[level] names, or where such an item would be
+// inserted.
 func (e edit) locate(n node, level int) (i int, found bool, err error) {
 	switch step := e.path[level]; {
 	case step.IsNull():

@@ -60,7 +60,8 @@ func arrayLength(c *types.Call, args []types.Value) (types.Value, error) {
 	return types.Int(int64(len(items))), err
 }
 
-// set returns a function with a row for each item, whose columns are named key or value.
+// set returns a set-returning function with one row for each item of a JSON value of kind k. Each
+// of the columns must be named "key" or "value".
 func set(name string, t types.Type, k kind, m mode, columns ...types.Column) *types.Signature {
 	s := &types.Signature{Name: name, Args: of(t), Result: types.Record, Columns: columns}
 	if len(columns) == 1 {

@@ -1,9 +1,12 @@
 // Package jsons implements the types json and jsonb.
 //
-// A json value is its text as written. A jsonb value is its canonical text: keys sorted and unique,
-// strings and numbers in one spelling. So one parser serves both, and a jsonb function that builds
-// a value is the json function followed by canonical. Numbers never pass through floating point.
-// The selection operators also take text, because the ledger's tables keep JSON in text columns.
+// A json value is stored as its text, as it was written. A jsonb value is stored as its canonical
+// text, in which keys are sorted and unique, and strings and numbers have one spelling. So one
+// parser (parse.go, the file to read first) serves both types, and a function that builds a jsonb
+// value is the json function followed by canonical. Numbers never pass through floating point.
+//
+// The selection operators, such as ->, also accept text, because the ledger's tables keep JSON in
+// text columns.
 package jsons
 
 import (
@@ -13,7 +16,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Family returns the package's part of the list of types and functions.
+// Family returns the codecs, casts, operators and functions of this package.
 func Family() types.Family {
 	f := types.Family{Casts: casts(), Signatures: slices.Concat(searches(), edits(), onText())}
 	for _, t := range of(types.JSON, types.JSONB) {

@@ -7,7 +7,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// kind is the type of a JSON value. The constants are in the order of jsonb.
+// kind is the type of a JSON value. The constants are in the sort order of jsonb.
 type kind int
 
 const (
@@ -47,9 +47,9 @@ func kindOf(text string) kind {
 
 // node is a JSON value.
 type node struct {
-	key   string // in its object, without escapes
+	key   string // its key, unescaped, if it is a member of an object
 	raw   string // its text
-	items []node // of an array or object, if the parser was asked for this level
+	items []node // the items of an array or object; nil below the parsed levels
 }
 
 func (n node) kind() kind     { return kindOf(n.raw) }
@@ -58,7 +58,8 @@ func (n node) isScalar() bool { return n.kind() < kindArray }
 const (
 	// depthMax bounds the nesting of arrays and objects.
 	depthMax = 1000
-	// nodeBytes is the memory of a node in a slice that grows.
+	// nodeBytes is the memory that is counted for a node, including the spare capacity of its
+	// slice.
 	nodeBytes = 96
 )
 
@@ -77,10 +78,11 @@ type parser struct {
 	at     int
 	levels int
 	mode   mode
-	growth int // of numbers with exponents
+	growth int // the total bytes of the numbers that were respelled
 }
 
-// parse checks a whole text, and returns its value with so many levels of items.
+// parse checks a whole JSON text and returns its value. Nodes are built for the given number of
+// levels of nesting; deeper values are only checked.
 func parse(e *types.Env, text string, levels int, m mode) (node, error) {
 	if err := e.Work(len(text) / 4); err != nil {
 		return node{}, err

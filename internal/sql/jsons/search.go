@@ -16,7 +16,7 @@ func searches() []*types.Signature {
 		scalar("?", key, types.Bool, existence(true)),
 		scalar("?|", keys, types.Bool, existence(false)),
 		scalar("?&", keys, types.Bool, existence(true)),
-		// Drivers that take ? for a parameter need these names.
+		// These names exist for drivers that would take the operator ? for a parameter.
 		described(scalar("jsonb_exists", key, types.Bool, existence(true)),
 			"x, key", "whether x has the key or string element, as ?"),
 		described(scalar("jsonb_exists_any", keys, types.Bool, existence(false)),
@@ -69,7 +69,8 @@ func existence(all bool) types.Scalar {
 	}
 }
 
-// containment returns the test whether the argument at outer contains the other one.
+// containment returns the function of @> or <@, which tests whether args[outer] contains the other
+// argument.
 func containment(outer int) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		whole, errWhole := parse(c.Env, args[outer].Text, depthMax, checkEscapes)

@@ -7,7 +7,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// selectors returns the operators that select a part of a value of type t.
+// selectors returns the operators ->, ->>, #> and #>> on type t. part is the result type of -> and
+// #>.
 func selectors(t, part types.Type) []*types.Signature {
 	return []*types.Signature{
 		scalar("->", of(t, types.Text), part, field),
@@ -19,7 +20,7 @@ func selectors(t, part types.Type) []*types.Signature {
 	}
 }
 
-// onText returns the operators for JSON in a text, which they read as json.
+// onText returns the selection operators on text, which they parse as json.
 func onText() []*types.Signature { return selectors(types.Text, types.JSON) }
 
 func selections(t types.Type) []*types.Signature {
@@ -70,7 +71,7 @@ func element(c *types.Call, args []types.Value) (types.Value, error) {
 	return types.Value{}, nil
 }
 
-// asArray returns an array, or an array of one other value.
+// asArray returns n if it is an array, and otherwise an array with n as its only element.
 func asArray(n node) node {
 	if n.kind() == kindArray {
 		return n
@@ -78,8 +79,8 @@ func asArray(n node) node {
 	return node{raw: "[]", items: []node{n}}
 }
 
-// offset returns the place of an index in an array, or the nearer end if it has no such element. A
-// negative index counts from the end.
+// offset returns the position of an index in array.items; a negative index counts from the end. If
+// the index is out of range, it returns the nearer end of the array and false.
 func offset(array node, index int64) (i int, found bool) {
 	size := int64(len(array.items))
 	if index < 0 {

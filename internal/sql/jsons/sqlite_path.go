@@ -12,7 +12,8 @@ func IsPath(key string) bool {
 	return key == "$" || strings.HasPrefix(key, "$.") || strings.HasPrefix(key, "$[")
 }
 
-// WithPaths returns the operator -> or ->> for keys, which also follows the paths of SQLite.
+// WithPaths returns a copy of s, the operator -> or ->> with a text key, that also accepts a SQLite
+// path such as '$.a[0]' in place of the key.
 func WithPaths(s *types.Signature) *types.Signature {
 	with := *s
 	with.Scalar = func(c *types.Call, args []types.Value) (types.Value, error) {

@@ -53,10 +53,10 @@ func (w *writer) quote(s string) {
 	w.add(`"`)
 }
 
-// style is the layout of a tree.
+// style says how a tree is formatted.
 type style struct {
 	comma, colon string
-	indent       string // of each level; without one there are no line breaks
+	indent       string // added for each level; if empty, there are no line breaks
 	sorted       bool   // keys are in the order of jsonb, and the last of equal ones wins
 	noNulls      bool   // fields that are null are left out
 }
@@ -70,7 +70,8 @@ func compareKeys(a, b string) int {
 	return strings.Compare(a, b)
 }
 
-// tree writes a node. Items that were not parsed are copied.
+// tree writes a node in the given style. The text of a container whose items were not parsed is
+// copied unchanged.
 func (w *writer) tree(n node, s style, depth int) {
 	k, items := n.kind(), n.items
 	switch {

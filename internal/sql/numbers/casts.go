@@ -132,8 +132,8 @@ func numericToFloat(c *types.Call, args []types.Value) (types.Value, error) {
 	return float(c, x, false, d.Sign() == 0)
 }
 
-// floatToNumeric keeps the digits that the type is sure to hold, or with exact numbers as many as
-// identify the float.
+// floatToNumeric keeps as many digits as the float type is guaranteed to hold: 6 or 15. With
+// ExactNumbers it keeps the fewest digits that identify the float.
 func floatToNumeric(c *types.Call, args []types.Value) (types.Value, error) {
 	places := 14
 	switch {

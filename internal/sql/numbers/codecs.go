@@ -45,7 +45,7 @@ func bitsOf(t types.Type) int {
 	return 64
 }
 
-// floatOf returns a float, which the executor may have stored as an integer.
+// floatOf returns the value of a float argument, which the executor may have stored as an integer.
 func floatOf(v types.Value) float64 {
 	if v.Class == types.Integer {
 		return float64(v.Int)
@@ -94,7 +94,7 @@ func inputInteger(t types.Type) inputFunc {
 		if n, err := strconv.ParseInt(text, 10, bitsOf(t)); err == nil {
 			return types.Int(n), nil
 		}
-		// Too many digits are reported before what follows them.
+		// A number with too many digits is out of range, even if junk follows it.
 		s := trimSpace(text)
 		unsigned, _ := cutSign(s)
 		junk := strings.TrimLeft(unsigned, "0123456789")
@@ -172,7 +172,8 @@ func FormatFloat(x float64, bits int) string {
 		}
 		return s
 	}
-	// PostgreSQL prints no number that lies halfway between two floats.
+	// The shortest form may lie exactly halfway between two floats. PostgreSQL never prints such a
+	// form, so add digits until it does not.
 	for places := max(strings.IndexByte(strings.TrimPrefix(s, "-"), 'e')-1, 1); ; places++ {
 		if !halfway(s, x, bits) {
 			return s

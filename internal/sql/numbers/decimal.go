@@ -26,16 +26,16 @@ var bigOne = big.NewInt(1)
 // Decimal is a value of type numeric: an integer × 10^-scale, or a fraction that has no finite
 // decimal form. The zero value is 0. No method changes its receiver.
 type Decimal struct {
-	small int64
-	large *big.Int // replaces small where that cannot hold the integer
-	den   *big.Int // of a fraction, in lowest terms; its scale is 0
-	scale int      // not negative
+	small int64    // the unscaled integer, or the numerator of a fraction
+	large *big.Int // replaces small if the number does not fit into it
+	den   *big.Int // the denominator of a fraction in lowest terms, or nil
+	scale int      // digits after the point; never negative, 0 for a fraction
 }
 
 // NewDecimal returns unscaled × 10^-scale. The scale must not be negative.
 func NewDecimal(unscaled int64, scale int) Decimal { return Decimal{small: unscaled, scale: scale} }
 
-// FromBig returns unscaled × 10^-scale, and takes unscaled over.
+// FromBig returns unscaled × 10^-scale. The caller must not modify unscaled afterwards.
 func FromBig(unscaled *big.Int, scale int) Decimal {
 	if scale < 0 {
 		unscaled, scale = shifted(unscaled, -scale), 0
@@ -60,7 +60,8 @@ func FromRat(r *big.Rat) Decimal {
 	return d
 }
 
-// smallRatio is FromRat for a ratio in lowest terms, unless its decimal form needs a big integer.
+// smallRatio is FromRat for num/den in lowest terms. It returns false if the decimal form would
+// need a big integer.
 func smallRatio(num, den int64) (d Decimal, ok bool) {
 	twos, fives := bits.TrailingZeros64(uint64(den)), 0
 	odd := den >> twos
@@ -138,7 +139,8 @@ func (d Decimal) Abs() Decimal {
 	return d
 }
 
-// aligned returns both integers at the larger scale, if they fit.
+// aligned returns the unscaled integers of d and e at the larger of their scales. It returns false
+// if one is a fraction or does not fit into an int64.
 func aligned(d, e Decimal) (x, y int64, ok bool) {
 	switch steps := d.scale - e.scale; {
 	case !d.isSmall() || !e.isSmall() || steps > smallDigitsMax || steps < -smallDigitsMax:
@@ -154,8 +156,8 @@ func aligned(d, e Decimal) (x, y int64, ok bool) {
 	}
 }
 
-// crossed returns new integers that are to each other as d is to e. Without a fraction they are the
-// integers at the larger scale.
+// crossed returns new integers x and y with the same ratio as d and e. If neither is a fraction,
+// they are the unscaled integers at the larger scale.
 func crossed(d, e Decimal) (x, y *big.Int) {
 	scale := max(d.scale, e.scale)
 	x, y = shifted(d.unscaled(), scale-d.scale), shifted(e.unscaled(), scale-e.scale)
@@ -235,7 +237,7 @@ func (d Decimal) Trim() Decimal {
 	return d
 }
 
-// rounding says where a number goes that lies between two.
+// rounding is a rounding mode.
 type rounding uint8
 
 const (
@@ -254,8 +256,8 @@ func (way rounding) step(sign int, half bool) int64 {
 	return 0
 }
 
-// Round rounds half away from zero to so many places, which may be negative. That is the scale of
-// the result, or 0.
+// Round rounds half away from zero to the given number of decimal places, which may be negative.
+// The scale of the result is places, or 0 if places is negative.
 func (d Decimal) Round(places int) Decimal { return d.round(places, halfAway) }
 
 // Trunc is Round towards zero.

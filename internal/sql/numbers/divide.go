@@ -9,7 +9,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// An inexact result has at least so many significant digits, and at most so many places.
+// An inexact result has at least significantDigits significant digits, and at most inexactScaleMax
+// decimal places.
 const (
 	significantDigits = 16
 	inexactScaleMax   = 1000
@@ -23,8 +24,8 @@ func divisionByZero(e *types.Env) error {
 	return err
 }
 
-// leading returns the position and value of the first group of four digits that is not zero.
-// Groups are counted from the point, and that before it has position 0.
+// leading returns the position and the value of the first nonzero group of four digits, which is
+// how PostgreSQL stores numerics. The group just before the point has position 0.
 func (d Decimal) leading() (position, group int) {
 	if d.Sign() == 0 {
 		return 0, 0
@@ -85,7 +86,8 @@ func (d Decimal) Finite() Decimal {
 	return num.quo(den, quotientScale(num, den))
 }
 
-// Div returns d / e: exact if the environment asks for that, and otherwise rounded.
+// Div returns d / e. The quotient is exact, and possibly a fraction, if env.ExactQuotients is set.
+// Otherwise it is rounded to the scale that PostgreSQL chooses.
 func (d Decimal) Div(env *types.Env, e Decimal) (Decimal, error) {
 	if e.Sign() == 0 {
 		return Decimal{}, divisionByZero(env)

@@ -9,7 +9,7 @@ import (
 // The functions of this file compute with math/big, whose results are the same on all processors.
 // Each is accurate to about the precision of its argument, and leaves the argument as it is.
 
-// guardBits absorb the rounding errors of a series.
+// guardBits is the extra precision that absorbs the rounding errors of a series.
 const guardBits = 32
 
 func newFloat(precision uint) *big.Float { return new(big.Float).SetPrec(precision) }
@@ -53,7 +53,8 @@ func reciprocal(n float64, precision uint) *big.Float {
 
 func doubled(x *big.Float, times int) *big.Float { return x.SetMantExp(x, times) }
 
-// constantBits is the precision of the constants that are kept. It reduces any float64 modulo π.
+// constantBits is the precision of the cached constants ln 2 and π/2. It is enough to reduce any
+// float64 modulo π.
 const constantBits = 1536
 
 func computeLn2(precision uint) *big.Float {

@@ -9,13 +9,14 @@ import (
 	"juno/internal/sql/types"
 )
 
-// A product that is added to is converted with float64(), which keeps the compiler from fusing the
-// two operations on some processors.
+// In this package, a product that is then added to something is wrapped in float64(). This keeps
+// the compiler from fusing the two operations on some processors, which would round differently.
 
 func floatOverflow() error { return types.Errorf(outOfRange, "value out of range: overflow") }
 
-// float returns x as the result of a call. It is an overflow or underflow if it is infinite or zero
-// and the arguments do not explain that. With loose types these pass, and NaN is NULL.
+// float returns x as the result of a call. An infinite x is an overflow error unless mayBeInfinite
+// is set, and a zero is an underflow error unless mayBeZero is set; callers set these if the
+// arguments explain such a result. With LooseTypes neither is an error, and NaN becomes NULL.
 func float(c *types.Call, x float64, mayBeInfinite, mayBeZero bool) (types.Value, error) {
 	if c.Result == types.Float4 {
 		x = float64(float32(x))
@@ -33,7 +34,8 @@ func float(c *types.Call, x float64, mayBeInfinite, mayBeZero bool) (types.Value
 	return types.Real(x), nil
 }
 
-// undefined is the result for an argument outside the domain: with loose types NULL, as in SQLite.
+// undefined returns the result for an argument outside the domain of a function: err, or NULL with
+// LooseTypes, as in SQLite.
 func undefined(c *types.Call, err error) (types.Value, error) {
 	if c.Profile.LooseTypes {
 		err = nil
@@ -142,8 +144,8 @@ func sqrtFloat(c *types.Call, x float64) (types.Value, error) {
 	return types.Real(math.Sqrt(x)), nil
 }
 
-// Elementary functions of floats are computed with workingBits and then rounded, which takes about
-// elementarySteps.
+// Elementary functions of floats are computed with a precision of workingBits and then rounded. One
+// such computation is charged as elementarySteps of work.
 const (
 	workingBits     = 96
 	elementarySteps = 1000
@@ -198,7 +200,8 @@ func logFloat(f func(float64) float64) types.Scalar {
 	})
 }
 
-// cbrtFloat is refused where the answer must be PostgreSQL's, which is often not the nearest float.
+// cbrtFloat returns the cube root. It is refused unless the profile has LooseTypes, because the
+// result would have to equal PostgreSQL's, which is often not the nearest float.
 func cbrtFloat(c *types.Call, x float64) (types.Value, error) {
 	switch {
 	case x == 0 || infinite(x):

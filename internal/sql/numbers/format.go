@@ -34,7 +34,7 @@ func toChar(c *types.Call, args []types.Value) (types.Value, error) {
 	return types.Str(text), c.Work(len(t.parts))
 }
 
-// rounded prints a number with so many places.
+// rounded formats a number with the given number of decimal places.
 func rounded(c *types.Call, v types.Value, places int) (string, error) {
 	if c.Args[0] != types.Float4 && c.Args[0] != float8 {
 		d, err := Of(c.Env, v)
@@ -61,8 +61,8 @@ func (t *template) blank() string {
 	return " "
 }
 
-// cells returns what each digit and the point of the template show, and the first that is not
-// padding.
+// cells returns the text for each digit position and for the point of the template, and the index
+// of the first one that is not padding.
 func (t *template) cells(whole, places string) (cells []string, first int) {
 	if t.compact {
 		places = places[:max(len(strings.TrimRight(places, "0")), t.lastZero-t.whole)]
@@ -85,7 +85,7 @@ func (t *template) cells(whole, places string) (cells []string, first int) {
 	return cells, first
 }
 
-// signs returns what is attached to the digits on both sides.
+// signs returns the sign texts that go directly before and after the digits.
 func (t *template) signs(negative bool) (before, after string) {
 	switch sign := either(negative, "-", "+"); {
 	case t.sign == "S" && t.signFirst:
@@ -107,7 +107,7 @@ func either(condition bool, yes, no string) string {
 	return no
 }
 
-// format lays out a number that has the places of the template.
+// format lays out a number that has been rounded to the places of the template.
 func (t *template) format(number string) (string, error) {
 	number, negative := strings.CutPrefix(number, "-")
 	whole, places, _ := strings.Cut(number, ".")
@@ -177,7 +177,8 @@ func toNumber(c *types.Call, args []types.Value) (types.Value, error) {
 	return numericResult(c, "to_number", d, err)
 }
 
-// scanner reads a number by a template. Each part takes one character, if that suits it.
+// scanner parses a number by a template, for to_number. Each part of the template consumes one
+// character if that character fits it.
 type scanner struct {
 	*template
 	rest, signRead, digits string

@@ -6,13 +6,14 @@ import (
 	"juno/internal/sql/types"
 )
 
-// wrapped returns the low bits of n that an integer type holds.
+// wrapped returns n truncated to the width of the integer type t, with sign extension.
 func wrapped(n int64, t types.Type) int64 {
 	unused := 64 - bitsOf(t)
 	return n << unused >> unused
 }
 
-// integer returns n as the result of a call, unless it is out of range or has overflowed before.
+// integer returns n as the result of a call. It returns an error if n does not fit the result type,
+// or if ok is false because the computation of n overflowed.
 func integer(c *types.Call, name string, n int64, ok bool) (types.Value, error) {
 	if ok && wrapped(n, c.Result) == n {
 		return types.Int(n), nil
@@ -84,8 +85,9 @@ var bitwise = []struct {
 	{"#", "bit_xor", func(x, y int64) int64 { return x ^ y }},
 }
 
-// shift takes the count modulo the width, as PostgreSQL does. With wide integers it is SQLite's:
-// all bits can be shifted out, and a negative count shifts the other way.
+// shift returns the function of << or >>. It takes the count modulo the width, as PostgreSQL does.
+// With WideIntegers it follows SQLite: all bits can be shifted out, and a negative count shifts the
+// other way.
 func shift(left bool) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		count, left := uint64(args[1].Int)%uint64(max(bitsOf(c.Result), 32)), left

@@ -1,9 +1,13 @@
 // Package numbers implements booleans and numbers: their codecs, casts, functions and aggregates.
 //
-// Values, scales, types and SQLSTATEs are those of PostgreSQL 15. A numeric is a Decimal, which
-// uses an int64 where it can and math/big elsewhere, and which may also be an exact fraction.
-// Floating-point results are the same on every processor. NaN is not supported, nor is an infinite
-// numeric.
+// Values, scales, types and SQLSTATEs are the same as in PostgreSQL 15, except where the
+// types.Profile of Juno's own dialect says otherwise ("exact numbers", "wide integers", "loose
+// types"). Floating-point results are the same on every processor. NaN is not supported, nor is an
+// infinite numeric.
+//
+// A numeric is stored as a text, such as "12.50" or "1%3", and computed as a [Decimal], which uses
+// an int64 where it can and math/big elsewhere, and which may also be an exact fraction. Its scale
+// is its number of digits after the point. Read decimal.go first, then numeric.go.
 package numbers
 
 import (
@@ -14,7 +18,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Family returns the package's part of the list of types and functions.
+// Family returns the codecs, casts, operators, functions and aggregates of this package.
 func Family() types.Family {
 	signatures := slices.Concat(integerFunctions(), numericFunctions(), floatFunctions(),
 		seriesFunctions(), formatFunctions(), sums(), statistics(), orderedSets())
@@ -30,7 +34,7 @@ const (
 	numeric = types.Numeric
 )
 
-// scalar returns a signature; the type of the result comes first.
+// scalar returns the signature of a scalar function. The result type precedes the argument types.
 func scalar(name string, f types.Scalar, result types.Type, args ...types.Type) *types.Signature {
 	return &types.Signature{Name: name, Args: args, Result: result, Scalar: f}
 }
@@ -40,8 +44,8 @@ func aggregate(name string, state func() types.Aggregator, result types.Type, ar
 	return &types.Signature{Name: name, Args: args, Result: result, Aggregate: state}
 }
 
-// named puts the name of the function before an error about a number, as the profile with exact
-// numbers does.
+// named prefixes an error about a number with the name of the function, if the profile has
+// ExactNumbers. It returns other errors unchanged.
 func named(e *types.Env, name string, err error) error {
 	if err == nil || !e.Profile.ExactNumbers {
 		return err

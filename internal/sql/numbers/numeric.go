@@ -20,7 +20,7 @@ const (
 	wrongType     = "42804"
 )
 
-// fractionBytesMax is beyond the longest text of a fraction.
+// fractionBytesMax exceeds the length of the text of any valid fraction.
 const fractionBytesMax = 512
 
 func numericOverflow() error { return types.Errorf(outOfRange, "value overflows numeric format") }
@@ -117,7 +117,7 @@ func parseDigits(digits string) *big.Int {
 	return new(big.Int).SetBits(words)
 }
 
-// Parse reads the representation of a numeric: "12.50" or "1%3".
+// Parse parses the stored text of a numeric: a decimal such as "12.50" or a fraction such as "1%3".
 func Parse(s string) (Decimal, error) {
 	if d, ok := parseSmall(s); ok {
 		return d, nil
@@ -143,8 +143,8 @@ func Parse(s string) (Decimal, error) {
 	return FromRat(a.Rat()), nil
 }
 
-// Of returns a value of type numeric or of an integer type, and counts the cost of computing with
-// it.
+// Of converts a value of type numeric or of an integer type to a Decimal. For a long number it
+// charges the budget in e for the cost of computing with it.
 func Of(e *types.Env, v types.Value) (Decimal, error) {
 	switch v.Class {
 	case types.Integer:
@@ -170,10 +170,11 @@ func floatForExact() error {
 	return err
 }
 
-// cost is the work of multiplying, dividing or printing numbers of so many digits.
+// cost returns the work to charge for multiplying, dividing or printing numbers with the given
+// number of digits.
 func cost(digits int) int { return digits + (digits/64)*(digits/64) }
 
-// String returns the representation: a decimal with all places of its scale, or a fraction.
+// String returns the stored text of d: a decimal with all places of its scale, or a fraction.
 func (d Decimal) String() string {
 	if d.den != nil {
 		return d.unscaled().String() + "%" + d.den.String()
@@ -197,8 +198,8 @@ func (d Decimal) String() string {
 	return string(b)
 }
 
-// Value returns d as a value of type numeric in the form that the profile has, or an error if it is
-// out of range.
+// Value returns d as a value of type numeric, or an error if it is out of range. If the profile has
+// ExactNumbers, trailing zeros are dropped.
 func (d Decimal) Value(e *types.Env) (types.Value, error) {
 	if e.Profile.ExactNumbers {
 		d = d.Trim()
@@ -320,7 +321,8 @@ func (d Decimal) wholeDigits() int {
 	return len(d.appendDigits(buffer[:0])) - d.scale
 }
 
-// Compare orders the representations of two numerics. Texts that are none come last, in byte order.
+// Compare orders the stored texts of two numerics by their values. Texts that are not numbers come
+// last, in byte order.
 func Compare(a, b string) int {
 	if x, ok := parseSmall(a); ok {
 		if y, ok := parseSmall(b); ok {
@@ -345,8 +347,8 @@ func Compare(a, b string) int {
 	return strings.Compare(a, b)
 }
 
-// againstFraction reads a number for a comparison with a fraction, which a whole part of any length
-// beyond fractionBytesMax exceeds.
+// againstFraction parses a number for a comparison with a fraction. It cuts the whole part to
+// fractionBytesMax digits, which still exceeds every fraction.
 func againstFraction(s string, p spelling, decimal bool) (d Decimal, ok bool) {
 	var err error
 	if decimal {
@@ -378,7 +380,8 @@ func (p spelling) sign() int {
 	return 1
 }
 
-// denominatorBitsMax bounds a sum of fractions, or of their squares, on the way to a result.
+// denominatorBitsMax limits the denominator of an intermediate sum of fractions, or of their
+// squares.
 const denominatorBitsMax = 2 * juno.AmountBitsMax
 
 func amountOutOfRange() error { return types.Errorf(outOfRange, "%v", juno.ErrAmountRange) }

@@ -40,7 +40,8 @@ func discrete(_ *types.Call, sorted []types.Value, fraction float64) (types.Valu
 	return sorted[DiscreteRank(fraction, len(sorted))], nil
 }
 
-// DiscreteRank returns which of n sorted values is their percentile_disc, from 0.
+// DiscreteRank returns the position, counted from 0, of the value that percentile_disc picks from n
+// sorted values.
 func DiscreteRank(fraction float64, n int) int {
 	return max(int(math.Ceil(fraction*float64(n))), 1) - 1
 }
@@ -54,10 +55,11 @@ func continuous(c *types.Call, sorted []types.Value, fraction float64) (types.Va
 	return float(c, x, true, true)
 }
 
-// percentiles keeps all rows.
+// percentiles is the state of percentile_disc and percentile_cont. It keeps all values, which
+// arrive in sorted order.
 type percentiles struct {
 	pick      picker
-	fractions types.Value // one or an array
+	fractions types.Value // the requested fraction, or an array of them
 	sorted    []types.Value
 }
 
@@ -114,7 +116,8 @@ func CheckFraction(fraction types.Value) error {
 	return nil
 }
 
-// mode finds the first of the longest runs of equal values.
+// mode is the state of the aggregate mode. Its input is sorted, so it looks for the first of the
+// longest runs of equal values.
 type mode struct {
 	best, current      types.Value
 	bestCount, counted int64

@@ -7,8 +7,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// The results of this file are correctly rounded, at the scale that PostgreSQL chooses from an
-// estimate of their size. A fraction counts as the decimal that it is printed as.
+// The results of the functions in this file are correctly rounded, at the scale that PostgreSQL
+// chooses from an estimate of their size. For choosing the scale, a fraction counts as the decimal
+// that Decimal.Finite returns.
 
 const (
 	invalidLogarithm = "2201E"
@@ -49,12 +50,14 @@ func checkPower(baseSign, exponentSign int, whole bool) error {
 	return nil
 }
 
-// inexactScale returns the scale of a result of about 10^size, whose arguments have that scale.
+// inexactScale returns the scale for a result of about 10^size. scale is the largest scale of the
+// arguments.
 func inexactScale(size, scale int) int {
 	return min(max(significantDigits-size, scale), inexactScaleMax)
 }
 
-// precisionFor returns enough bits for so many digits, and counts the work of a series.
+// precisionFor returns the bits of precision that the given number of digits needs, and charges the
+// work of a series of that precision.
 func precisionFor(e *types.Env, digits int) (uint, error) {
 	if digits > seriesDigitsMax {
 		return 0, types.Unsupported("a logarithm of more than %d digits", seriesDigitsMax)
@@ -102,7 +105,8 @@ func exp(e *types.Env, d Decimal) (Decimal, error) {
 // exponential returns e^x, given an estimate of x and a way to compute it.
 func exponential(e *types.Env, estimate float64, scale int, x func(precision uint) *big.Float,
 ) (Decimal, error) {
-	if math.Abs(math.Abs(estimate)-exponentMax) < 1 { // the estimate cannot tell
+	// too close to the limit to rely on the estimate
+	if math.Abs(math.Abs(estimate)-exponentMax) < 1 {
 		estimate, _ = x(64).Float64()
 	}
 	switch {
@@ -205,7 +209,8 @@ func realPower(e *types.Env, base, exponent Decimal) (Decimal, error) {
 	if base.Sign() == 0 {
 		return Decimal{scale: significantDigits}, nil
 	}
-	// The scale depends on a product of eight digits, rounding errors and all.
+	// As in PostgreSQL, the scale depends on an estimate of eight digits, including its rounding
+	// errors.
 	places := max(8-base.Finite().lnSize(), 0)
 	estimate := roundFloat(base.bigLn(128), places).Mul(exponent).Round(places).Float64()
 	if estimate < -exponentMax-20 {

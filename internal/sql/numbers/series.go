@@ -22,7 +22,7 @@ func seriesFunctions() []*types.Signature {
 	return list
 }
 
-// decimalsOf reads at most three arguments; a missing one is 1.
+// decimalsOf converts up to three arguments to decimals. If the third is missing, it is 1.
 func decimalsOf(e *types.Env, args []types.Value) (d [3]Decimal, err error) {
 	d[2].small = 1
 	for i := 0; i < len(args) && err == nil; i++ {
@@ -57,8 +57,9 @@ func invalidBucket(message string) (types.Value, error) {
 	return types.Value{}, types.Errorf("2201G", "%s", message)
 }
 
-// bucket returns the bucket of x, given how low compares with high, and x with both. inside returns
-// the number of the buckets before that of an x between the bounds.
+// bucket returns the result of width_bucket for a value x. order is the comparison of low with
+// high, and toLow and toHigh are the comparisons of x with them. inside is called if x lies between
+// the bounds, and returns the number of buckets before its bucket.
 func bucket(c *types.Call, count int64, order, toLow, toHigh int, inside func() int64,
 ) (types.Value, error) {
 	switch {

@@ -105,7 +105,8 @@ func (m *moments) add(x float64) error {
 	return m.check(before, x)
 }
 
-// check tells an overflow from an infinite input, which has no deviation.
+// check returns an error if adding x overflowed. An infinite input is not an error, but makes the
+// deviation NaN.
 func (m *moments) check(sumBefore, x float64) error {
 	switch {
 	case infinite(sumBefore) || infinite(x):

@@ -36,10 +36,11 @@ func sums() (list []*types.Signature) {
 
 // total adds up decimals, without allocation as long as each fits an int64.
 type total struct {
-	near, far Decimal // far takes what would overflow near
-	// scales counts the terms of each scale. The largest that is left is the scale of the sum.
+	near, far Decimal // their sum is the total; far takes what would overflow near
+	// scales counts the terms of each scale, so that terms can be removed again. The largest scale
+	// that has terms is the scale of the sum.
 	scales []int64
-	kept   int // bytes
+	kept   int // the bytes charged to the memory budget so far
 }
 
 // add adds a term, or with times -1 removes it.
@@ -123,8 +124,8 @@ func (s *exactSum) Result(c *types.Call) (types.Value, error) {
 	return SumResult(c, s.name, s.total.sum(), s.count)
 }
 
-// SumResult returns the value of the aggregate "sum" or "avg" from the sum of count terms, which
-// has the largest of their scales.
+// SumResult returns the result of the aggregate name, which is "sum" or "avg", from the sum of
+// count terms. sum must have the largest scale of the terms.
 func SumResult(c *types.Call, name string, sum Decimal, count int64) (types.Value, error) {
 	if c.Result == int8 {
 		n, ok := sum.Int64()
@@ -137,8 +138,9 @@ func SumResult(c *types.Call, name string, sum Decimal, count int64) (types.Valu
 	return numericResult(c, name, sum, err)
 }
 
-// floatSum adds in the order of the rows; with exact numbers it carries the rounding error along.
-// It has no inverse, which would lose small terms after a large one.
+// floatSum is the state of sum over floats. It adds in the order of the rows; with ExactNumbers it
+// compensates for rounding errors (Kahan summation). It has no Inverse, because removing a large
+// term would not bring back the small terms that it absorbed.
 type floatSum struct {
 	count      int64
 	sum, carry float64
@@ -171,7 +173,8 @@ func (s *floatSum) Result(c *types.Call) (types.Value, error) {
 	return float(c, s.sum, true, true)
 }
 
-// floatMean overflows whenever the variance does, as in PostgreSQL.
+// floatMean is the state of avg over floats. As in PostgreSQL, it reports an overflow whenever the
+// variance overflows.
 type floatMean struct {
 	sum     floatSum
 	moments moments
@@ -195,7 +198,7 @@ func (m *floatMean) Result(c *types.Call) (types.Value, error) {
 	return float(c, m.sum.sum/float64(m.sum.count), true, true)
 }
 
-// fold combines integers.
+// fold is the state of bit_and, bit_or and bit_xor.
 type fold struct {
 	apply func(x, y int64) int64
 	value types.Value

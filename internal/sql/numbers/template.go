@@ -16,7 +16,8 @@ type template struct {
 	source        string
 	parts         []part
 	whole, places int // digits before and after the point
-	// firstZero counts the digits before the first 0, and lastZero those up to the last.
+	// firstZero is the number of digit positions before the first 0, and lastZero the number up to
+	// and including the last 0.
 	firstZero, lastZero int
 	point, compact      bool
 	// sign is the pattern that shows the sign: "S", "PR", "MI" (also for SG), or none.
@@ -25,12 +26,14 @@ type template struct {
 	plus      bool // there is a PL or SG
 }
 
-// part is a pattern in capitals, or with an empty pattern one character that stands for itself.
+// part is one element of a template. pattern is in upper case, or empty for a literal character;
+// text is the element as it was written.
 type part struct{ pattern, text string }
 
 var patterns = strings.Fields("9 0 . , D G L FM MI PL PR SG SP S TH V B C RN EEEE")
 
-// templateOf returns the template of a call, which is seldom another than the last time.
+// templateOf parses a template. It caches the result in the call, because the template is usually
+// the same for every row.
 func templateOf(c *types.Call, source string) (*template, error) {
 	if t, ok := c.Cache.(*template); ok && t.source == source {
 		return t, nil

@@ -30,7 +30,8 @@ func trigonometry() []*types.Signature {
 			return types.Real(angle(y, x)), c.Work(elementarySteps)
 		}), float8, float8, float8),
 	}
-	// PostgreSQL's results of these depend on its C library too often.
+	// The following functions are refused, because PostgreSQL's results for them too often depend
+	// on its C library.
 	refuse := func(names, hint string, args ...types.Type) {
 		for name := range strings.FieldsSeq(names) {
 			list = append(list, &types.Signature{
@@ -47,7 +48,7 @@ func trigonometry() []*types.Signature {
 
 func sine(x *big.Float) *big.Float {
 	if x.Sign() == 0 {
-		return x // with its sign
+		return x // keep the sign of a negative zero
 	}
 	return bigSin(x, 0)
 }

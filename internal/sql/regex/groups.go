@@ -1,7 +1,8 @@
 package regex
 
-// divide finds the groups of a node that matches exactly a span. Earlier parts choose their length
-// first, each by its own preference, among the lengths that let the later parts match.
+// divide records the spans of the groups within n, given that n matches exactly the span s. Earlier
+// parts of a sequence choose their length first, each by its own preference, from the lengths that
+// let the later parts match.
 func (m *matcher) divide(n *node, s Span) {
 	if !n.captures || m.err != nil {
 		return
@@ -30,8 +31,8 @@ func (m *matcher) divide(n *node, s Span) {
 	}
 }
 
-// cut divides a sequence into first and rest. Neighbours without groups or conflicting preferences
-// choose their length together.
+// cut splits a sequence into n.first and n.rest. Leading parts that have no groups and no
+// conflicting preferences all go into n.first, so that they choose their length together.
 func (n *node) cut() {
 	if n.rest != nil {
 		return
@@ -47,7 +48,7 @@ func (n *node) cut() {
 		newNode(sequence, 0, n.subs[count:]...)
 }
 
-// fewer returns the repetition that remains after one round.
+// fewer returns the repetition that remains after one iteration of n.
 func (n *node) fewer() *node {
 	if n.least == 0 && n.most == unbounded {
 		return n
@@ -58,8 +59,9 @@ func (n *node) fewer() *node {
 	return n.rest
 }
 
-// lastRound finds the groups of a repetition, which are those of its last round. If a round is
-// required, the earlier ones choose their length together; otherwise each does in turn.
+// lastRound records the groups of a repetition, which come from its last iteration. If at least one
+// iteration is required, the earlier ones choose their length together; otherwise each chooses in
+// turn.
 func (m *matcher) lastRound(n *node, s Span) {
 	sub := n.subs[0]
 	switch {
@@ -93,7 +95,8 @@ func (m *matcher) covers(n *node, s Span) (found bool) {
 	return found
 }
 
-// starts says from which distances to the end of a span a node matches up to that end.
+// starts returns a table of the positions in s from which n matches up to the end of s. It is
+// indexed by the distance from that end.
 func (m *matcher) starts(n *node, s Span) []bool {
 	if m.err == nil {
 		m.err = m.env.Borrow(s.To - s.From)
@@ -109,7 +112,8 @@ func (m *matcher) starts(n *node, s Span) []bool {
 	return starts
 }
 
-// split returns the preferred end of a node within a span: one of starts, and not before least.
+// split returns the preferred end of a match of n that begins at s.From. The end is at least least,
+// and is a position that the table starts allows.
 func (m *matcher) split(n *node, prefers preference, starts []bool, s Span, least int) int {
 	best := s.To
 	m.ends(n, false, s.From, s.To, func(at int) bool {

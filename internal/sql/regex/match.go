@@ -13,12 +13,13 @@ type automaton struct {
 	start    int32
 	backward bool
 
-	now, then []thread
+	now, then []thread // the threads at the current and at the previous position
 	stack     []int32
-	round     int // the states that have it are in now
+	round     int // counts positions; a state with this round was reached at this one
 }
 
-// state passes a character or a constraint and goes to next. Without a node it also goes to other.
+// state is a state of an automaton. If it has a node, it goes to next when that character or
+// constraint matches. Otherwise it goes to both next and other without reading anything.
 type state struct {
 	node        *node
 	next, other int32
@@ -32,13 +33,14 @@ type thread struct {
 
 const stateBytes = 96
 
-// matcher is one use of an expression. After an error its results have no meaning.
+// matcher holds the state of one search with an expression. Once err is set, its results are
+// meaningless.
 type matcher struct {
 	*Expression
 	env   *types.Env
 	text  string
 	spans []Span
-	steps int // not yet charged
+	steps int // work that has not been charged to the budget yet
 	err   error
 }
 
@@ -75,7 +77,7 @@ func (m *matcher) compile(a *automaton, n *node, next int32) int32 {
 		a.states = append(a.states, s)
 		return int32(len(a.states) - 1)
 	}
-	// Every node counts, since repetitions of an empty one take time too.
+	// Count every node and not only the states, since repeating an empty node takes time too.
 	if m.states++; m.states > statesMax && m.err == nil {
 		m.err = tooComplex()
 	}
@@ -117,7 +119,7 @@ func (m *matcher) compile(a *automaton, n *node, next int32) int32 {
 	return add(state{node: n, next: next})
 }
 
-// clear forgets the threads of the last position.
+// clear begins a new position: the current threads become a.then, and a.now is empty.
 func (a *automaton) clear() {
 	a.now, a.then = a.then[:0], a.now
 	a.round++
@@ -163,7 +165,8 @@ func (m *matcher) advance(a *automaton, at int) int {
 	return at + size
 }
 
-// search keeps the threads in the order of their beginnings, so that the earliest wins a state.
+// search returns the first match that begins at the offset at or later. It keeps the threads in the
+// order in which they began, so that the earliest one wins when several reach the same state.
 func (m *matcher) search(at int) Span {
 	a, best := m.automaton(m.root, false), None
 	for a.clear(); m.err == nil; at = m.advance(a, at) {
@@ -184,8 +187,8 @@ func (m *matcher) search(at int) Span {
 	return best
 }
 
-// ends runs a node from one position towards another, backward if that is asked for, and yields
-// where its matches end until yield returns false.
+// ends runs the node n from the position at towards limit, backward if backward is set. It yields
+// each position at which a match of n ends, until yield returns false.
 func (m *matcher) ends(n *node, backward bool, at, limit int, yield func(int) bool) {
 	a := m.automaton(n, backward)
 	a.clear()

@@ -12,7 +12,7 @@ const (
 	constraint              // the empty text, where the test holds
 )
 
-// preference says which of several matches a node takes.
+// preference says whether a node takes the longest or the shortest of its possible matches.
 type preference uint8
 
 const (
@@ -29,22 +29,23 @@ type node struct {
 	subs        []*node
 	set         *set
 	least, most int
-	number      int // of a group
+	number      int // the number of a group
 	// test is the letter of a constraint escape, ^ or $ for the ends of a line, or > or < to look
 	// ahead or behind for subs[0].
 	test    byte
 	negated bool
 
-	prefers  preference // 0: it has one length at most
+	prefers  preference // 0 if the node has no preference
 	contains preference // all preferences within it
 	captures bool       // it is or contains a group
 
 	automata [2]*automaton // forward and backward, once they are needed
-	first    *node         // of a sequence, see cut
+	first    *node         // a sequence: its leading part; see cut
 	rest     *node         // a repetition with one round fewer, or a sequence after first
 }
 
-// newNode derives the preferences of a node: its own, or else the first among its parts.
+// newNode returns a node with the given parts. If prefers is 0, the node takes the preference of
+// its first part that has one.
 func newNode(k kind, prefers preference, subs ...*node) *node {
 	n := &node{kind: k, subs: subs, prefers: prefers, contains: prefers, captures: k == group}
 	for _, sub := range subs {

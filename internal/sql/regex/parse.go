@@ -66,7 +66,8 @@ func (p *parser) option(letter rune) bool {
 	return true
 }
 
-// prefixes reads a director and embedded options.
+// prefixes reads what may begin a pattern: a director (***= or ***:) and embedded options such as
+// (?i).
 func (p *parser) prefixes() {
 	switch {
 	case p.literal && (p.expanded || p.lineDot || p.lineAnchors):
@@ -116,7 +117,7 @@ func (p *parser) skipSpace() {
 	}
 }
 
-// skip passes over comments too.
+// skip is skipSpace, but also skips comments of the form (?#…).
 func (p *parser) skip() {
 	for p.skipSpace(); p.take("(?#"); p.skipSpace() {
 		_, p.rest, _ = strings.Cut(p.rest, ")")
@@ -145,7 +146,8 @@ func (p *parser) branches() *node {
 	return newNode(alternation, longest, all...)
 }
 
-// bound takes the brace that begins a bound, if a digit follows it.
+// bound consumes the brace that begins a bound such as {2,3}. A brace that no digit follows is left
+// alone.
 func (p *parser) bound() bool {
 	start := p.rest
 	if p.take("{") {

@@ -1,9 +1,13 @@
 // Package regex implements the advanced regular expressions of PostgreSQL.
 //
-// Their matching rules are not those of Go's regexp: a whole expression prefers either the longest
-// or the shortest match, groups divide that match afterwards, and words consist of Unicode letters.
-// A search takes time in proportion to the text times the pattern, and charges the budget of the
-// statement. Back references, collating elements and the older POSIX syntaxes are refused.
+// Their matching rules differ from Go's regexp: a whole expression prefers either the longest or
+// the shortest match, the capture groups divide that match afterwards, and words consist of Unicode
+// letters. A search takes time in proportion to the text times the pattern, and charges the budget
+// of the statement. Back references, collating elements and the older POSIX syntaxes are refused.
+//
+// [Compile] parses a pattern (parse.go) into a tree of nodes (node.go). [Expression.Find] simulates
+// a nondeterministic automaton for the tree (match.go), and [Expression.Groups] then assigns parts
+// of the match to the groups (groups.go).
 package regex
 
 import (
@@ -25,16 +29,17 @@ type Expression struct {
 	root           *node
 	groups         int
 	usesLocale     bool
-	states         int // of all its automata so far
+	states         int // the total states of the automata built so far
 }
 
-// Span is a part of a text, in bytes.
+// Span is a range of byte offsets in a text. To is exclusive.
 type Span struct{ From, To int }
 
-// None is the span of what did not match.
+// None is the span of a pattern or group that did not match.
 var None = Span{-1, -1}
 
-// Compile parses a pattern with the flags of the regexp functions, of which it ignores g.
+// Compile parses a pattern. flags are the option letters of the regexp_* functions; the flag g is
+// left to the caller and ignored here.
 func Compile(e *types.Env, pattern, flags string) (*Expression, error) {
 	if len(pattern) > patternBytesMax {
 		return nil, tooComplex()
@@ -78,7 +83,7 @@ func (x *Expression) Find(e *types.Env, text string, offset int) (Span, error) {
 	return span, m.finish()
 }
 
-// Groups returns a match and then its groups.
+// Groups returns the match that Find returned, followed by the span of each capture group in it.
 func (x *Expression) Groups(e *types.Env, text string, match Span) ([]Span, error) {
 	m := matcher{Expression: x, env: e, text: text, spans: make([]Span, x.groups+1)}
 	for i := range m.spans {

@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 )
 
-// set is what one character must be.
+// set is a set of characters, such as a bracket expression.
 type set struct {
 	chars   []rune
 	ranges  [][2]rune
@@ -56,7 +56,7 @@ func (s *set) isCaseOfRange(r rune) bool {
 	return r == 'i' && from('İ') || r == 'I' && from('ı') // which SimpleFold leaves out
 }
 
-// classes are those of the C library in the locale C.UTF-8.
+// classes holds the character classes, as the C library defines them in the locale C.UTF-8.
 var classes = map[string]func(rune) bool{
 	"alnum": IsAlphanumeric, "alpha": isAlpha, "digit": isDigit, "word": isWord, "space": isSpace,
 	"print": isPrint, "cntrl": unicode.IsControl,
@@ -88,7 +88,7 @@ func isAlpha(r rune) bool {
 		unicode.Other_Lowercase, unicode.Other_Uppercase)
 }
 
-// isSpace leaves out the spaces that do not break a line.
+// isSpace reports whether r is white space. The no-break spaces and U+0085 do not count.
 func isSpace(r rune) bool {
 	return unicode.IsSpace(r) && r != 0x85 && r != 0xa0 && r != 0x2007 && r != 0x202f
 }

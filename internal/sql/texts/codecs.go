@@ -10,7 +10,7 @@ import (
 
 const (
 	nameBytesMax = 63
-	lengthMax    = 10 << 20 // of the modifier of varchar and bpchar
+	lengthMax    = 10 << 20 // the largest n of varchar(n) and char(n)
 )
 
 func codecs() []*types.Codec {
@@ -90,7 +90,8 @@ func casts() []*types.Cast {
 
 func unpadded(s string) string { return strings.TrimRight(s, " ") }
 
-// fitLength returns the Modify of varchar(n), or with pad of char(n).
+// fitLength returns the Modify function of varchar(n), which cuts a text to n characters. If pad is
+// set it returns the one of char(n), which also pads the text with spaces.
 func fitLength(pad bool) func(*types.Env, types.Value, types.Modifier) (types.Value, error) {
 	return func(e *types.Env, v types.Value, m types.Modifier) (types.Value, error) {
 		if len(m.Args) == 0 {
@@ -112,7 +113,7 @@ func fitLength(pad bool) func(*types.Env, types.Value, types.Modifier) (types.Va
 	}
 }
 
-// advance returns the offset in s after n characters, or its length.
+// advance returns the byte offset in s after n characters, or len(s) if s is shorter.
 func advance(s string, n int64) int {
 	for i := range s {
 		if n <= 0 {
@@ -224,7 +225,8 @@ func decodeEscape(s string) (types.Value, error) {
 	return types.Bytes(string(out)), nil
 }
 
-// readUUID accepts 32 digits, perhaps in braces, with a hyphen after any group of four.
+// readUUID parses 32 hexadecimal digits, optionally in braces, and with an optional hyphen after
+// any group of four.
 func readUUID(text string) (types.Value, error) {
 	s := text
 	if len(s) > 1 && s[0] == '{' && s[len(s)-1] == '}' {

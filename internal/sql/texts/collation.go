@@ -8,11 +8,12 @@ import (
 	"juno/internal/sql/types"
 )
 
-// isASCII reports whether a call has the collation C, in which only ASCII has cases and classes.
-// That is the collation of the type name.
+// isASCII reports whether a call uses the collation C, in which only ASCII characters have cases
+// and classes. A first argument of the type name stands for that collation; see Collated.
 func isASCII(c *types.Call) bool { return c.Args[0] == types.Name }
 
-// DependsOnCollation reports whether a signature asks for the case or class of characters.
+// DependsOnCollation reports whether the result of a function depends on the case or the class of
+// characters, and so on the collation.
 func DependsOnCollation(s *types.Signature) bool {
 	if s.Only != nil || s.Native != "" || len(s.Args) == 0 || s.Args[0].Category() != 'S' {
 		return false
@@ -26,7 +27,8 @@ func DependsOnCollation(s *types.Signature) bool {
 	return strings.HasPrefix(s.Name, "regexp_")
 }
 
-// Collated returns such a signature under the collation C, or else under the default one.
+// Collated returns a copy of s, a signature that depends on the collation, that runs under the
+// collation C if ascii is set, and under the default collation otherwise.
 func Collated(s *types.Signature, ascii bool) *types.Signature {
 	first := text
 	if ascii {
@@ -53,8 +55,8 @@ func Collated(s *types.Signature, ascii bool) *types.Signature {
 
 func beyondASCII(r rune) bool { return r >= utf8.RuneSelf }
 
-// cased adapts a function that changes cases. Under the collation C it sees other characters than
-// those of ASCII as spaces.
+// cased wraps a function that changes the case of letters as a SQL function. Under the collation C,
+// f sees spaces in place of non-ASCII characters, which stay unchanged in the result.
 func cased(f func(string) string) types.Scalar {
 	return func(c *types.Call, a []value) (value, error) {
 		s := a[0].Text

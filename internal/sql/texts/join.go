@@ -33,7 +33,8 @@ func joins() list {
 	)
 }
 
-// joined returns the pieces with a separator between them, within the limit of a value.
+// joined joins the pieces with a separator. It returns an error if the result would exceed the size
+// limit of a value.
 func joined(c *types.Call, separator string, pieces ...string) (value, error) {
 	size := 0
 	for _, p := range pieces {
@@ -45,7 +46,8 @@ func joined(c *types.Call, separator string, pieces ...string) (value, error) {
 	return result(c, strings.Join(pieces, separator))
 }
 
-// builder builds a text of unknown length within the limit of a value.
+// builder builds a text whose length is not known in advance. It stops with an error at the size
+// limit of a value, or when the memory budget is exceeded.
 type builder struct {
 	call *types.Call
 	text strings.Builder
@@ -89,7 +91,8 @@ func concatenate(c *types.Call, a []value) (_ value, err error) {
 	return joined(c, "", pieces[:]...)
 }
 
-// concat joins the arguments from first on; one before that is the separator.
+// concat returns a SQL function that joins its arguments from position first on. If first is 1, the
+// first argument is the separator, as in concat_ws.
 func concat(first int) types.Scalar {
 	return func(c *types.Call, a []value) (value, error) {
 		if first > 0 && a[0].IsNull() {

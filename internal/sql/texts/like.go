@@ -22,7 +22,7 @@ func likes() list {
 	)
 }
 
-// predicate lists an operator between a string and a pattern.
+// predicate returns the overloads of an operator that matches a string against a pattern.
 func predicate(symbol string, f types.Scalar) *overloads {
 	return function(symbol, "", "").is(types.Bool, f, text, text).
 		is(types.Bool, f, types.Name, text).is(types.Bool, f, types.Bpchar, text)
@@ -41,7 +41,7 @@ func likeOperator(fold, want bool) types.Scalar {
 	}
 }
 
-// lowerASCII is lower in the collation C, which is that of the type name.
+// lowerASCII converts to lower case as the collation C does, which changes only ASCII letters.
 func lowerASCII(s string) string {
 	return strings.Map(func(r rune) rune {
 		if 'A' <= r && r <= 'Z' {
@@ -53,11 +53,12 @@ func lowerASCII(s string) string {
 
 func badEscape(message string) error { return types.Errorf("22025", "%s", message) }
 
-// like goes back to the last % alone, so its time is at most the product of the lengths.
+// like reports whether s matches a LIKE pattern. It backtracks only to the last %, so its time is
+// at most the product of the two lengths.
 func like(c *types.Call, s, pattern string) (bool, error) {
 	const batch = 1024
 	u := unitsOf(c)
-	var retryText, retryPattern string // after the last %
+	var retryText, retryPattern string // where matching resumes after the last %
 	for steps := 1; s != ""; steps++ {
 		if steps%batch == 0 {
 			if err := c.Work(batch); err != nil {
@@ -120,8 +121,9 @@ func likeEscape(c *types.Call, a []value) (value, error) {
 	return result(c, b.text.String())
 }
 
-// similarTo translates a pattern of SIMILAR TO. The part between two escaped quotation marks
-// becomes the only group, and what precedes it matches as little as possible.
+// similarTo translates a SIMILAR TO pattern to a regular expression. The part between two escaped
+// quotation marks becomes the only capture group, and what precedes it matches as little as
+// possible.
 func similarTo(c *types.Call, a []value) (value, error) {
 	pattern, escape := a[0].Text, `\`
 	if len(a) > 1 {
@@ -161,10 +163,10 @@ var similarWildcards = map[string]string{
 	"%": ".*", "_": ".", "(": "(?:", `\`: `\\`, ".": `\.`, "^": `\^`, "$": `\$`,
 }
 
-// brackets follows the bracket expressions of a SIMILAR TO pattern.
+// brackets tracks the bracket expressions while a SIMILAR TO pattern is translated.
 type brackets struct {
 	depth int
-	read  string // "[" or "[^" while a closing bracket would be a member
+	read  string // "[" or "[^" while a closing bracket would be a member; then "x"
 }
 
 func (b *brackets) step(one string) string {

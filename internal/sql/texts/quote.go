@@ -11,8 +11,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Keywords has PostgreSQL's keywords, one a line: the word, its category (U is unreserved), and t
-// if it can be a column label without AS.
+// Keywords lists the keywords of PostgreSQL, one on each line: the word, its category (U is
+// unreserved), and t if it can be a column label without AS.
 //
 //go:embed keywords.txt
 var Keywords string
@@ -75,8 +75,8 @@ func quoteValue(c *types.Call, a []value) (value, error) {
 type formatter struct {
 	builder
 	args []value
-	rest string // of the layout
-	last int    // the argument that was used last
+	rest string // the part of the format string that is still to be read
+	last int    // the position of the argument that was used last
 }
 
 func format(c *types.Call, a []value) (value, error) {
@@ -135,7 +135,8 @@ func (f *formatter) position() int {
 	return n
 }
 
-// argument returns the text of an argument by its position, or for 0 of the next one.
+// argument returns the text of the argument at a position, or of the next argument if position is
+// 0.
 func (f *formatter) argument(position int) (s string, isNull bool) {
 	if f.last++; position > 0 {
 		f.last = position

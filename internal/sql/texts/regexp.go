@@ -49,18 +49,18 @@ func extractions() list {
 	)
 }
 
-// scan goes through the matches of a pattern in a text.
+// scan iterates over the matches of a pattern in a text.
 type scan struct {
 	call       *types.Call
 	expression *regex.Expression
 	text       string
 	at         int        // where the next search begins
-	match      regex.Span // the last one
+	match      regex.Span // the latest match
 	err        error
 }
 
-// newScan has the text and the pattern in its first two arguments. It keeps the compiled pattern
-// for the next row if it is small, since no budget counts what a call site holds.
+// newScan starts a scan of the text a[0] for the pattern a[1]. It caches the compiled pattern in
+// the call for the next row, but only if it is small, because no budget counts that cache.
 func newScan(c *types.Call, a []value, flags string) *scan {
 	s := &scan{call: c, text: a[0].Text}
 	s.expression, _ = c.Cache.(*regex.Expression)
@@ -86,7 +86,7 @@ func (s *scan) forgetLarge() {
 	}
 }
 
-// from makes the search begin at a position, from 1.
+// from makes the search begin at a character position, counted from 1.
 func (s *scan) from(position int64) *scan {
 	s.at = advance(s.text, position-1)
 	if s.at == len(s.text) && position-1 > int64(utf8.RuneCountInString(s.text)) {
@@ -175,7 +175,7 @@ func (o *options) number(i int, name string, standard, least int64) int64 {
 	return o.args[i].Int
 }
 
-// scan starts a scan with the flags in argument i, of which g is an error.
+// scan starts a scan with the flags in argument i, if there is one. The flag g is an error.
 func (o *options) scan(c *types.Call, i int) *scan {
 	flags := ""
 	if i < len(o.args) {
@@ -213,7 +213,8 @@ func regexpCount(c *types.Call, a []value) (value, error) {
 	return types.Int(n), s.err
 }
 
-// nth returns a group of the match that the arguments start and n choose.
+// nth finds the match that the arguments start and n select, and returns the span of the requested
+// group. flags is the position of the flags argument, which the group argument follows.
 func nth(c *types.Call, o *options, flags int) (*scan, regex.Span) {
 	start, n := o.number(2, "start", 1, 1), o.number(3, "n", 1, 1)
 	group := o.number(flags+1, "group", 0, 0)
@@ -285,7 +286,8 @@ func regexpMatches(c *types.Call, a []value) (types.Iterator, error) {
 	}, s.err
 }
 
-// regexpFields ignores an empty match at either end of the text or after another match.
+// regexpFields returns the fields of a text between the matches of a pattern. It ignores an empty
+// match at either end of the text or directly after another match.
 func regexpFields(c *types.Call, a []value) (types.Iterator, error) {
 	s, start := (&options{args: a}).scan(c, 2), 0
 	return func() ([]value, error) {

@@ -21,12 +21,14 @@ func splits() list {
 	)
 }
 
-// source returns the rows of one column, or nil for a NULL array. They may share the texts of args.
+// source produces texts as rows of one column. A nil iterator stands for a NULL array. The rows may
+// share memory with args.
 type source func(c *types.Call, args []value) (types.Iterator, error)
 
 func noRows() ([]value, error) { return nil, nil }
 
-// rows makes a source a set-returning function, which outlives its arguments.
+// rows wraps a source as a set-returning function. It copies the arguments, because the iterator
+// outlives them.
 func rows(of types.Type, f source, args ...types.Type) types.Signature {
 	start := func(c *types.Call, a []value) (types.Iterator, error) {
 		a = slices.Clone(a)
@@ -45,7 +47,7 @@ func rows(of types.Type, f source, args ...types.Type) types.Signature {
 	return types.Signature{Args: args, Result: of, Rows: start}
 }
 
-// collected makes a source a function that returns an array of texts.
+// collected wraps a source as a function that returns all its texts as an array.
 func collected(f source) types.Scalar {
 	return func(c *types.Call, a []value) (value, error) {
 		next, err := f(c, a)

@@ -11,7 +11,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// units counts in characters, or if it is true in bytes.
+// units says how a function measures its argument: in bytes if true, and in characters if false.
 type units bool
 
 func unitsOf(c *types.Call) units { return c.Args[0] == bytea }
@@ -160,7 +160,8 @@ func toHex(c *types.Call, a []value) (value, error) {
 	return types.Str(strconv.FormatUint(n, 16)), nil
 }
 
-// clamp keeps sums of positions from overflowing where every integer is a bigint.
+// clamp limits a position so that sums of positions cannot overflow. This is needed in the dialect
+// in which every integer is a bigint.
 func clamp(n int64) int64 { return max(math.MinInt64/4, min(n, math.MaxInt64/4)) }
 
 func negativeLength() error {
@@ -263,7 +264,7 @@ func overlay(c *types.Call, a []value) (value, error) {
 	return joined(c, "", s[:u.offset(s, start-1)], a[1].Text, s[u.offset(s, end-1):])
 }
 
-// reserveTimes reserves n times size bytes, and extra ones.
+// reserveTimes reserves memory for a result of n*size+extra bytes, without overflowing.
 func reserveTimes(c *types.Call, n int64, size, extra int) error {
 	return c.Reserve(int(min(min(n, types.TextBytesMax+1)*int64(size), math.MaxInt32/2)) + extra)
 }

@@ -1,9 +1,11 @@
 // Package texts implements the string types of SQL, bytea and uuid, with their functions.
 //
-// Every result equals that of PostgreSQL 15 with the locale C.UTF-8: texts are ordered bytewise,
+// Every result is the same as in PostgreSQL 15 with the locale C.UTF-8: texts are ordered bytewise,
 // and case and character classes follow Unicode. Regular expressions come from package regex. A
-// function whose time or result can outgrow its arguments charges the budget of the statement
-// before it does the work.
+// function whose running time or result can be much larger than its arguments charges the budget of
+// the statement before it does the work.
+//
+// Read texts.go first: it has the builder with which the other files list their functions.
 package texts
 
 import (
@@ -12,7 +14,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Family returns the package's part of the list of types and functions.
+// Family returns the codecs, casts, operators and functions of this package.
 func Family() types.Family {
 	return types.Family{
 		Codecs: codecs(), Casts: casts(),
@@ -34,24 +36,27 @@ const (
 
 var null value
 
-// function begins the overloads of a name. Operators have no usage.
+// function starts the list of overloads of a function or operator. usage and doc are empty for an
+// operator.
 func function(name, usage, doc string) *overloads {
 	return &overloads{next: types.Signature{Name: name, Usage: usage, Doc: doc}}
 }
 
+// overloads builds the signatures of one name. next holds the fields that the following signatures
+// share.
 type overloads struct {
 	next types.Signature
 	list list
 }
 
-// flags applies to the overloads that follow.
+// flags sets the flags of the overloads that are added after it.
 func (o *overloads) flags(f types.Flags) *overloads {
 	o.next.Flags = f
 	return o
 }
 
-// add lists a signature, and those without its last optional arguments. The pseudo-type Any is
-// variadic.
+// add appends a signature whose last optional arguments may be omitted, as one overload for each
+// number of arguments. A last argument of the pseudo-type Any is variadic.
 func (o *overloads) add(s types.Signature, optional int) *overloads {
 	for n := len(s.Args) - optional; n <= len(s.Args); n++ {
 		one := s
@@ -64,10 +69,12 @@ func (o *overloads) add(s types.Signature, optional int) *overloads {
 	return o
 }
 
+// is appends the overload that f implements.
 func (o *overloads) is(result types.Type, f types.Scalar, args ...types.Type) *overloads {
 	return o.upTo(0, result, f, args...)
 }
 
+// upTo is like is, but the last optional arguments may be omitted.
 func (o *overloads) upTo(optional int, result types.Type, f types.Scalar,
 	args ...types.Type,
 ) *overloads {

@@ -46,7 +46,7 @@ func calendarFunctions() []*types.Signature {
 	return all
 }
 
-// clockFunctions return the time of the transaction, or that of the statement.
+// clockFunctions returns the functions that give the time of the transaction or of the statement.
 func clockFunctions() (all []*types.Signature) {
 	add := func(k kind[int64], read func(*types.Env) (int64, error), usage, doc string) {
 		name := (&scanner{text: usage}).skip(isLetter, "_")
@@ -170,7 +170,8 @@ func dateBin(stride Interval, at, origin int64) (int64, error) {
 	return at - back, nil
 }
 
-// age subtracts field by field. A borrowed month is as long as that of the earlier time.
+// age subtracts two timestamps field by field, as PostgreSQL does. When it borrows a month, it uses
+// the length of the month of the earlier time.
 func age(z *time.Location, later, earlier int64) (Interval, error) {
 	if !finite(later) || !finite(earlier) {
 		return Interval{}, types.Unsupported("the age of an infinite timestamp")

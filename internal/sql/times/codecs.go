@@ -46,7 +46,8 @@ func codecs() []*types.Codec {
 	return all
 }
 
-// zoneOf returns the zone in which values of a type have their fields.
+// zoneOf returns the time zone in which the fields of a value of type t are computed: the zone of
+// the session for timestamptz, and UTC for the other types.
 func zoneOf(e *types.Env, t types.Type) *time.Location {
 	if t == types.Timestamptz && e.Zone != nil {
 		return e.Zone
@@ -93,7 +94,8 @@ func roundMicros(micros int64, m types.Modifier) (int64, error) {
 	return (micros + step/2) / step * step, nil
 }
 
-// modifyTimestamp rounds half away from the year 2000, from which PostgreSQL counts.
+// modifyTimestamp rounds a timestamp to the precision of a modifier. Halves round away from the
+// year 2000, because PostgreSQL counts from there.
 func modifyTimestamp(_ *types.Env, v types.Value, m types.Modifier) (types.Value, error) {
 	at, err := readInstant(v)
 	if err != nil || !finite(at) {

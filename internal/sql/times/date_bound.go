@@ -6,8 +6,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// DateBound returns a text that is ordered among dates as a timestamptz is among their midnights in
-// a zone: a date if it is such a midnight, and otherwise a text between two dates.
+// DateBound converts the timestamptz v to a bound that stored dates can be compared with as texts.
+// A date compares with the bound as its midnight in zone z compares with v. The bound is a date if
+// v is such a midnight, and otherwise a text that sorts between two dates.
 func DateBound(z *time.Location, v types.Value) (types.Value, error) {
 	at, err := readInstant(v)
 	if err != nil || !finite(at) {

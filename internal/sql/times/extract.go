@@ -10,11 +10,11 @@ import (
 	"juno/internal/sql/types"
 )
 
-// quantity is the value of a field: whole + part/per.
+// quantity is the exact value of a field that extract returns: whole + part/per.
 type quantity struct {
 	whole, part int64
 	per         int64 // 0 for an integer
-	infinite    int   // the sign of an infinity
+	infinite    int   // 1 or -1 for an infinity, and otherwise 0
 	null        bool
 }
 
@@ -85,8 +85,8 @@ func (q quantity) numeric(p *types.Profile) (types.Value, error) {
 	return types.Str(s), nil
 }
 
-// scale returns the number of decimals. The fraction of a Julian day has those of a numeric
-// quotient: 16 significant digits, counted in groups of four.
+// scale returns the number of decimal places to print. A Julian day gets as many as PostgreSQL
+// gives a numeric quotient: 16 significant digits, counted in groups of four.
 func (q quantity) scale() int {
 	if q.per != microsPerDay {
 		return len(strconv.FormatInt(q.per, 10)) - 1

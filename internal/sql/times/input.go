@@ -11,7 +11,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// literal collects the fields of a date, time or timestamp.
+// literal collects the fields of a date, time or timestamp while its text is parsed.
 type literal struct {
 	env      *types.Env
 	timeOnly bool
@@ -20,8 +20,8 @@ type literal struct {
 	parts            [3]string
 	count            int
 	year, month, day int
-	// separated says that the date was written in parts, and monthFirst that its first was taken
-	// for the number of the month.
+	// separated says that the date was written as separate parts. monthFirst says that the first
+	// part was read as the number of the month.
 	separated, monthFirst bool
 
 	micros   int64 // since midnight
@@ -29,7 +29,7 @@ type literal struct {
 	meridiem string
 	weekday  bool
 
-	zone      *time.Location // of a name
+	zone      *time.Location // set if the text names a zone
 	offset    int64
 	hasOffset bool
 }
@@ -79,9 +79,10 @@ func parseInstant(e *types.Env, t types.Type, text string) (int64, problem) {
 	return fromLocal(e.Zone, at+l.micros), none
 }
 
-// warnOfOrder warns of the first date of a statement that is another one with the day first.
+// warnOfOrder warns of a date such as 03/04/2026 that was read month first, and would be a
+// different valid date if read day first. Only the first such date of a statement gets a warning.
 func (l *literal) warnOfOrder(text string) {
-	const place = math.MinInt64 // which the resolver gives to no other doubt
+	const place = math.MinInt64 // a key for Env.First that the resolver never uses
 	if !l.monthFirst || l.day > 12 || l.day == l.month || l.env.Doubts == nil {
 		return
 	}

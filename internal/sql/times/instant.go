@@ -7,8 +7,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// A date or timestamp is computed as microseconds since 1970, a date as its midnight. A local time
-// is computed as the instant at which a clock in UTC shows it.
+// A date or timestamp is computed as microseconds since 1970; a date is its midnight. A local time
+// is computed as the instant at which a clock in UTC shows the same fields.
 const (
 	microsPerMilli  = 1000
 	microsPerSecond = 1000 * microsPerMilli
@@ -48,7 +48,7 @@ func floorMod(n, unit int64) int64 {
 
 func floorTo(n, unit int64) int64 { return n - floorMod(n, unit) }
 
-// civil returns a time whose fields are those of a finite local time.
+// civil returns a time.Time in UTC whose fields show the local time at, which must be finite.
 func civil(at int64) time.Time { return time.UnixMicro(at).UTC() }
 
 // midnight returns the start of a day. Months and days beyond their range carry over.
@@ -84,7 +84,9 @@ const (
 	timestampLayout = "2006-01-02T15:04:05.000Z"
 )
 
-// readInstant reads the representation of a date or a timestamp.
+// readInstant converts the stored text of a date or a timestamp to microseconds since 1970. The
+// text has dateLayout, or timestampLayout followed by three digits of microseconds if they are not
+// 0.
 func readInstant(v types.Value) (int64, error) {
 	s := v.Text
 	var hour, minute, second, milli, micro int
@@ -120,8 +122,9 @@ func put(b []byte, n int) {
 	}
 }
 
-// encode returns the representation of a timestamp, or of its date. It also accepts the year before
-// 1, in which the first day begins east of Greenwich: drivers send that day as their least time.
+// encode returns the stored text of a timestamp, or of its date. It also accepts the year 1 BC,
+// because drivers send 0001-01-01 as their smallest time, and east of Greenwich that day begins in
+// 1 BC by UTC.
 func encode(at int64, dateOnly bool) (types.Value, error) {
 	switch at {
 	case infinity:

@@ -19,7 +19,7 @@ type Interval struct {
 // daysPerMonth is the length of a month wherever no date says which month it is.
 const daysPerMonth = 30
 
-// Value returns the representation: the three fields, separated by spaces.
+// Value returns the interval as a SQL value: a text of the three fields, separated by spaces.
 func (v Interval) Value() types.Value {
 	b := make([]byte, 0, 48)
 	b = append(strconv.AppendInt(b, int64(v.Months), 10), ' ')
@@ -121,7 +121,8 @@ func (v Interval) ISO8601() string {
 	}
 	text += "T" + field(v.Micros/microsPerHour, "H") + field(v.Micros/microsPerMinute%60, "M")
 	if rest := v.Micros % microsPerMinute; rest != 0 || v.Micros == 0 {
-		text += strconv.FormatFloat(float64(rest)/microsPerSecond, 'f', -1, 64) + "S" // 8 digits
+		// at most 8 digits, so the float is precise enough
+		text += strconv.FormatFloat(float64(rest)/microsPerSecond, 'f', -1, 64) + "S"
 	}
 	return text
 }
@@ -133,7 +134,7 @@ func clockText(micros uint64) string {
 	return strings.TrimSuffix(strings.TrimRight(s, "0"), ".")
 }
 
-// truncate drops what is less than a unit other than a week.
+// truncate drops the parts of the interval that are smaller than u, which must not be weekUnit.
 func (v Interval) truncate(u unit) Interval {
 	switch {
 	case u < dayUnit:
@@ -146,7 +147,8 @@ func (v Interval) truncate(u unit) Interval {
 	return v
 }
 
-// lastField returns the least unit of a qualifier such as "day to minute".
+// lastField returns the smallest unit of a qualifier such as "day to minute", or secondUnit if the
+// qualifier is empty.
 func lastField(fields string) unit {
 	return cmp.Or(unitOf(fields[strings.LastIndexByte(fields, ' ')+1:]), secondUnit)
 }

@@ -70,7 +70,8 @@ func (s *intervalSum) add(u unit, whole int64, fraction float64) {
 	s.addTo(&s.micros, int64(micros), 1)
 }
 
-// mark refuses a second quantity of any unit from least to most.
+// mark records that the units from least to most have been given. It returns malformed if one of
+// them was given before.
 func (s *intervalSum) mark(least, most unit) problem {
 	bits := uint32(1)<<(most+1) - uint32(1)<<least
 	if s.seen&bits != 0 {
@@ -122,8 +123,8 @@ func (s *intervalSum) read(text, fields string) problem {
 	return p
 }
 
-// readQuantity reads a number, or years and months as in 1-6. It returns the unit of a number
-// before it.
+// readQuantity reads a number of the unit u, or years and months as in 1-6. It returns the unit
+// that a preceding number has if it names none.
 func (s *intervalSum) readQuantity(text string, u unit) (unit, problem) {
 	r := scanner{text: text}
 	negative := r.accept('-')

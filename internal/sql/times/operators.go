@@ -7,7 +7,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// daysMax is more than lie between any two dates, and too few to overflow as microseconds.
+// daysMax is more days than lie between any two dates, but few enough not to overflow an int64 when
+// converted to microseconds.
 const daysMax = 10001 * 366
 
 func operators() []*types.Signature {

@@ -28,7 +28,8 @@ func overlapFunctions() (all []*types.Signature) {
 	return all
 }
 
-// period returns two endpoints in order, with NULL last. The second argument has type second.
+// period returns the two endpoints of a period in order, with NULL last. second is the type of
+// args[1], which is either the end or, if it is an interval, the length.
 func period(
 	e *types.Env, k kind[int64], second types.Type, args []types.Value,
 ) (p [2]endpoint, err error) {

@@ -7,7 +7,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// element is a pattern of a template of to_char or to_timestamp, or one character of its text.
+// element is one part of a template of to_char or to_timestamp: a pattern such as YYYY, or one
+// literal character.
 type element struct {
 	key      string // the pattern in upper case; empty for a character
 	text     string // as written
@@ -17,10 +18,11 @@ type element struct {
 	ordinal  string // "TH" or "th"
 }
 
-// templateBytesMax bounds a template, each byte of which takes an element.
+// templateBytesMax limits the length of a template, because each byte may become an element.
 const templateBytesMax = 4096
 
-// patterns has each before those that are a prefix of it.
+// patterns lists the patterns of templates. A pattern comes before any shorter pattern that is a
+// prefix of it, so that the longest one matches.
 var patterns = strings.Fields(`A.D. A.M. AD AM B.C. BC CC DAY DDD DD DY D FF1 FF2 FF3 FF4 FF5 FF6 FX
 	HH24 HH12 HH IDDD ID IW IYYY IYY IY I J MI MM MONTH MON MS OF P.M. PM Q RM SSSSS SSSS SS
 	TZH TZM TZ US WW W Y,YYY YYYY YYY YY Y`)
@@ -68,7 +70,7 @@ func template(c *types.Call, text string) ([]element, error) {
 }
 
 func parseTemplate(text string) (elements []element) {
-	cut := func(upper string) string { // in upper or lower case
+	cut := func(upper string) string { // removes a prefix in upper or lower case
 		if !strings.HasPrefix(text, upper) && !strings.HasPrefix(text, strings.ToLower(upper)) {
 			return ""
 		}

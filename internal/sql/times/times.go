@@ -1,9 +1,13 @@
 // Package times implements date, time, timestamp, timestamptz and interval as PostgreSQL 15 does,
 // with DateStyle ISO, MDY and IntervalStyle postgres.
 //
-// Dates lie in the years 1 to 9999; other years, and rare input forms, are refused with 0A000.
-// Time zones come from one embedded version of the IANA database, never from the system, so that
-// all nodes compute the same values.
+// Dates lie in the years 1 to 9999; other years, and rare input forms, are refused with SQLSTATE
+// 0A000 (not supported). Time zones come from one embedded version of the IANA database, never from
+// the system, so that all nodes compute the same values.
+//
+// A date or timestamp is stored as a text that sorts in time order, and is computed as an int64 of
+// microseconds since 1970, which the code calls an instant. instant.go converts between the two;
+// read it after times.go.
 package times
 
 import (
@@ -12,7 +16,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Family returns the package's part of the list of types and functions.
+// Family returns the codecs, casts, operators and functions of this package.
 func Family() types.Family {
 	return types.Family{
 		Codecs: codecs(), Casts: casts(),
@@ -24,7 +28,8 @@ func Family() types.Family {
 	}
 }
 
-// kind is a SQL type with the Go type in which this package computes it.
+// kind pairs a SQL type with the Go type T in which this package computes with it, and converts
+// between the two. unary, binary and ternary use kinds to wrap Go functions as SQL functions.
 type kind[T any] struct {
 	t     types.Type
 	read  func(types.Value) (T, error)
@@ -54,7 +59,7 @@ var (
 func readInteger(v types.Value) (int64, error)  { return v.Int, nil }
 func writeInteger(n int64) (types.Value, error) { return types.Int(n), nil }
 
-// result returns the value of a computation.
+// result converts the results of a Go function to a SQL value, or passes on the error.
 func (k kind[T]) result(v T, err error) (types.Value, error) {
 	if err != nil {
 		return types.Value{}, err

@@ -8,14 +8,14 @@ import (
 	"juno/internal/sql/types"
 )
 
-// formatted is what to_char prints.
+// formatted holds the fields of the timestamp or interval that to_char prints.
 type formatted struct {
-	micros   int64 // of the day, or the time of an interval
+	micros   int64 // the time of day, or the time part of an interval
 	interval *Interval
 
-	date   time.Time // local
+	date   time.Time // the local date
 	zone   string
-	offset int // seconds
+	offset int // seconds east of Greenwich
 }
 
 func format(c *types.Call, t types.Type, v types.Value, text string) (types.Value, error) {
@@ -138,7 +138,8 @@ func (f *formatted) number(key string) (n int64, width int, ok bool) {
 	return 0, 0, false
 }
 
-// dateNumber returns width 0 for a pattern that is no number.
+// dateNumber returns the value and the width of a numeric pattern for a date. The width is 0 if the
+// pattern is not numeric.
 func dateNumber(key string, t time.Time) (n, width int) {
 	switch key {
 	case "YYYY":
@@ -179,7 +180,7 @@ func dateNumber(key string, t time.Time) (n, width int) {
 
 var romanMonths = strings.Fields("I II III IV V VI VII VIII IX X XI XII")
 
-// word returns a pattern of a timestamp that is no plain number.
+// word formats a pattern of a timestamp that is not a plain number, such as a name or a zone.
 func (f *formatted) word(e element) string {
 	month, day := monthNames[f.date.Month()-1], dayNames[f.date.Weekday()]
 	sign := "+"

@@ -13,7 +13,7 @@ import (
 // scanned has the fields that to_date and to_timestamp have read. A missing field is 0.
 type scanned struct {
 	scanner
-	exact bool // FX
+	exact bool // FX was given: spaces must match exactly
 	// spaces counts the skipped spaces that no character of the template has matched.
 	spaces int
 
@@ -31,7 +31,8 @@ type scanned struct {
 
 var isoDayNames = slices.Concat(dayNames[1:], dayNames[:1])
 
-// scan reads a text by a template. As in PostgreSQL, it ends where either of them does.
+// scan parses a text by a template. As in PostgreSQL, it stops at the end of the text or of the
+// template, whichever comes first.
 func scan(c *types.Call, t types.Type, text, layout string) (int64, error) {
 	elements, err := template(c, layout)
 	s := scanned{scanner: scanner{text: text}}
@@ -91,7 +92,7 @@ func (s *scanned) skipCharacter() {
 	s.at += size
 }
 
-// character passes what a character of the template stands for.
+// character skips the input that a literal character of the template stands for.
 func (s *scanned) character(e element) {
 	separator := !e.quoted && isSeparator(e.text[0])
 	switch {
@@ -144,7 +145,7 @@ func (s *scanned) field(e element, greedy bool) error {
 	return s.number(e, greedy)
 }
 
-// name reads one of some names, which are numbered from base.
+// name reads one of the names, and sets *field to base plus its position in names.
 func (s *scanned) name(e element, field *int, names []string, base int) error {
 	for i, name := range names {
 		if e.key == "MON" || e.key == "DY" {
@@ -278,7 +279,8 @@ func (s *scanned) clock() (int64, error) {
 	return int64((hour*60+minute)*60+second)*microsPerSecond + micros, nil
 }
 
-// date returns the day. Without a year, it is in the year before 1.
+// date returns the midnight of the date that was read. Without a year, the date is in 1 BC, as in
+// PostgreSQL.
 func (s *scanned) date() (int64, error) {
 	month, day := cmp.Or(s.month, 1), cmp.Or(s.day, 1)
 	switch {

@@ -24,9 +24,10 @@ type token struct {
 
 const (
 	tokensMax = 24
-	// inputBytesMax is more than the fields that PostgreSQL reads of any of these types.
+	// inputBytesMax is longer than any date, time or interval that PostgreSQL accepts.
 	inputBytesMax = 512
-	// fieldBytesMax is what PostgreSQL reads of all of them, with one byte after each field.
+	// fieldBytesMax is the total length of fields that PostgreSQL accepts for every one of these
+	// types, counting one extra byte for each field.
 	fieldBytesMax = 128
 )
 
@@ -48,7 +49,7 @@ func (s *scanner) peek() byte {
 	return 0
 }
 
-// skip passes the bytes of a class and some others, and returns them.
+// skip advances over the bytes that are in the class or in others, and returns them.
 func (s *scanner) skip(class func(byte) bool, others string) string {
 	start := s.at
 	for s.at < len(s.text) && (class(s.peek()) || strings.IndexByte(others, s.peek()) >= 0) {
@@ -184,13 +185,13 @@ func isWeekday(word string) bool {
 	return word == "tues" || word == "weds" || word == "thur" || word == "thurs"
 }
 
-// problem is why a text is not read.
+// problem is the reason why a text could not be parsed.
 type problem uint8
 
 const (
 	none         problem = iota
 	malformed            // PostgreSQL refuses it too
-	unrecognized         // PostgreSQL may read it
+	unrecognized         // not supported here, though PostgreSQL may accept it
 	overflow
 	offsetOverflow
 	unknownZone

@@ -26,7 +26,7 @@ const (
 	zoneUnit
 	zoneHourUnit
 	zoneMinuteUnit
-	// Only extract has the rest.
+	// The remaining units are only for extract.
 	epochUnit
 	dowUnit
 	doyUnit
@@ -35,7 +35,7 @@ const (
 	julianUnit
 )
 
-// unitNameBytes is how much of the name of a unit counts.
+// unitNameBytes is the number of leading bytes by which the name of a unit is recognized.
 const unitNameBytes = 10
 
 var unitsByName = func() map[string]unit {

@@ -15,13 +15,14 @@ import (
 
 const (
 	zoneNameBytesMax = 255
-	zonesCachedMax   = 1024 // more than there are named zones
-	zoneHoursMax     = 167  // of a POSIX offset
+	zonesCachedMax   = 1024 // more than the number of named zones
+	zoneHoursMax     = 167  // the largest POSIX offset
 )
 
-// LoadZone returns the zone that SET TIME ZONE means by a name: an IANA name in any case, a number
-// of hours east of Greenwich, INTERVAL '…', or a POSIX zone such as UTC+3, which is west of it. The
-// empty name is UTC. The String of the zone is what SHOW TIME ZONE prints, and loads the same zone.
+// LoadZone returns the time zone that a name means in SET TIME ZONE. The name is an IANA name in
+// any case, a number of hours east of Greenwich, INTERVAL '…', or a POSIX zone such as UTC+3, whose
+// offset counts west of Greenwich. The empty name is UTC. The String method of the result gives
+// what SHOW TIME ZONE prints, and loading that name gives the same zone.
 func LoadZone(name string) (*time.Location, error) {
 	if name == "" {
 		return time.UTC, nil
@@ -50,7 +51,7 @@ func pattern(expression string) func() *regexp.Regexp {
 
 var intervalZone = pattern(`^(?i:interval)\s*'([^']*)'$`)
 
-// offsetZone returns the zone that is so many seconds east of Greenwich.
+// offsetZone returns a zone with a fixed offset, in seconds east of Greenwich.
 func offsetZone(seconds int) *time.Location {
 	east, west := offsetText(seconds), offsetText(-seconds)
 	if seconds == 0 {
@@ -69,8 +70,9 @@ func offsetText(seconds int) string {
 	return strings.TrimSuffix(strings.TrimSuffix(s, ":00"), ":00")
 }
 
-// ruleZone returns a zone without a history: an offset, and perhaps a POSIX rule for daylight
-// saving time. Package time takes these only as a file in the format of RFC 8536.
+// ruleZone returns a zone without a history: an offset, and optionally a POSIX rule for daylight
+// saving time. Package time accepts such a rule only in a TZif file (RFC 8536), so ruleZone builds
+// one.
 func ruleZone(name, abbreviation string, offset int, rule string) *time.Location {
 	var b []byte
 	put32 := func(n int) { b = append(b, byte(n>>24), byte(n>>16), byte(n>>8), byte(n)) }
@@ -127,7 +129,8 @@ const (
 var posixZone = pattern(`^(` + posixName + `*)(` + posixOffset + `)` +
 	`(?:(<[^<>]+>|[A-Z]+)(` + posixOffset + `)?((?:` + posixDay + `){2})?)?$`)
 
-// posixOrNamedZone also reads NAME@VERSION, if that is the version of the embedded data.
+// posixOrNamedZone loads an IANA or POSIX zone without using the cache, or returns nil. It also
+// accepts NAME@VERSION if VERSION is the version of the embedded data.
 func posixOrNamedZone(name string) *time.Location {
 	if plain, versioned := strings.CutSuffix(name, "@"+ZoneVersion()); versioned {
 		return findZone(plain)
@@ -167,7 +170,8 @@ func posixSeconds(s string) (seconds int) {
 
 func abs[T int | int64](n T) T { return max(n, -n) }
 
-// abbreviations are the common ones of PostgreSQL's default set, by minutes east of Greenwich.
+// abbreviations holds the common zone abbreviations of PostgreSQL's default set, by their
+// lower-case names. The table below is in minutes east of Greenwich.
 var abbreviations = sync.OnceValue(func() map[string]*time.Location {
 	all := map[string]*time.Location{}
 	for minutes, names := range map[int]string{ // order: each name occurs once
@@ -231,7 +235,8 @@ func offsetAt(z *time.Location, at int64) int64 {
 
 // zoneAt returns the abbreviation and the offset in seconds of a zone at an instant.
 func zoneAt(z *time.Location, at int64) (string, int) {
-	// Package time applies a POSIX rule wrongly before 1970. The calendar repeats in 400 years.
+	// Package time applies a POSIX rule wrongly before 1970. The calendar repeats every 400 years,
+	// so move the instant to its equivalent after 1970.
 	if at < 0 && database().files[strings.ToLower(z.String())].data == nil {
 		at = floorMod(at, 146097*microsPerDay)
 	}
@@ -245,8 +250,8 @@ func toLocal(z *time.Location, at int64) int64 {
 	return at + offsetAt(z, at)
 }
 
-// fromLocal returns the instant of a local time. One that occurs twice has the offset after the
-// transition, and one that is skipped the offset before it.
+// fromLocal returns the instant of a local time. A local time that occurs twice gets the offset
+// after the transition, and one that is skipped gets the offset before it.
 func fromLocal(z *time.Location, local int64) int64 {
 	if !finite(local) {
 		return local
