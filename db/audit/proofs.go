@@ -102,7 +102,7 @@ func (p *proofs) wakeFor(c *juno.QuorumCertificate) {
 	}
 }
 
-// retry checks those of the waiting certificates whose entries and membership are there by now.
+// retry checks the waiting certificates whose entries and membership have arrived in the meantime.
 func (p *proofs) retry() {
 	p.wake = 0
 	p.waiting = slices.DeleteFunc(p.waiting, func(c *juno.QuorumCertificate) bool {

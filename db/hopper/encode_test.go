@@ -62,8 +62,8 @@ func TestGoldenValues(t *testing.T) {
 	}
 }
 
-// TestGoldenModule: the identity of a module is that of its forms. Comments, layout and how numbers
-// are written do not matter, everything else does.
+// TestGoldenModule: the hash of a module depends only on its forms. Comments, layout and how
+// numbers are written do not matter, everything else does.
 func TestGoldenModule(t *testing.T) {
 	hash := func(text string) string {
 		forms, err := Read("m", text)

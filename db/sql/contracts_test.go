@@ -205,8 +205,8 @@ func TestContractTables(t *testing.T) {
 	}
 }
 
-// TestModuleNames: no module can be given a name that takes that of another one in SQL, and every
-// name stands there without quotes.
+// TestModuleNames: no two modules can get names that collide in SQL, and every name can be written
+// there without quotes.
 func TestModuleNames(t *testing.T) {
 	owners := map[string]string{}
 	names := []string{""}

@@ -56,8 +56,8 @@ func TestDescribe(t *testing.T) {
 	}
 }
 
-// TestDescribeColumns: the columns are those of the answer, whatever the arguments are, and what a
-// statement is said to take it takes.
+// TestDescribeColumns: the described columns equal the columns of the answer, whatever the
+// arguments are, and a statement accepts the arguments that it is described to take.
 func TestDescribeColumns(t *testing.T) {
 	l := newLedger()
 	l.transfer("bank A 100", "A B 12.50")

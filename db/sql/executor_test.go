@@ -53,7 +53,7 @@ func TestSpillingChangesNoByte(t *testing.T) {
 	}
 }
 
-// SQL leaves these results open, and scripts may rely on those of release 0.6.0.
+// SQL leaves these results open, and scripts may rely on the results of release 0.6.0.
 func TestReleasedOrdersAndForms(t *testing.T) {
 	l := newLedger()
 	l.transfer("bank A 1 USD", "bank B 1 EUR", "B A 1 EUR")

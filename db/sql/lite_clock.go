@@ -34,8 +34,8 @@ var clockVFS = sync.OnceValues(func() (uintptr, error) {
 	return name, nil
 })
 
-// currentTime is the clock of SQLite's date functions: that of the statement, in milliseconds since
-// the beginning of the Julian period.
+// currentTime is the clock of SQLite's date functions. It gives the time of the statement, in
+// milliseconds since the beginning of the Julian period.
 func currentTime(tls *libc.TLS, _, out uintptr) int32 {
 	const unixEpoch = 210866760000000
 	found, ok := connections.Load(tls)

@@ -212,5 +212,5 @@ func kindOf(k juno.ValueKind) kind {
 	return kindText
 }
 
-// isContractTable reports whether a name can be that of a contract's table.
+// isContractTable reports whether a name can belong to a table of a contract.
 func isContractTable(name string) bool { return strings.Contains(name, ".") }

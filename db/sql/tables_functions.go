@@ -219,7 +219,7 @@ func columnsTable() *tableInfo {
 	})
 }
 
-// tables returns all tables, those of contracts last.
+// tables returns all tables, with the tables of contracts last.
 func (r *run) tables() (*tableRows, error) {
 	contracts, err := r.contracts(r.ctx)
 	if err != nil {

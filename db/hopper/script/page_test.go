@@ -24,7 +24,7 @@ func TestPage(t *testing.T) {
 			inside = false
 		}
 		if !inside {
-			line = "" // positions are those of the page
+			line = "" // keep the line, so that positions match the page
 		}
 		script.WriteString(line + "\n")
 	}

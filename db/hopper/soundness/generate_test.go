@@ -13,7 +13,7 @@ type generator struct {
 	vars     []variable // in scope
 	names    int        // made so far
 	budget   int        // parts that may still be written
-	module   string     // the code is that of a module; "" for a command
+	module   string     // the module that the code is in; "" for a command
 	mistakes int        // left to be made
 	callable []callable // functions of modules
 }

@@ -50,7 +50,7 @@ func mutate(r *rand.Rand, text string) string {
 		return string(b)
 	}
 	all := tokens(text)
-	place := func() int { // mostly that of a name or a value
+	place := func() int { // picks a token, mostly a name or a value
 		for range 10 {
 			if i := r.IntN(len(all)); !strings.Contains("(){} \n", all[i]) {
 				return i

@@ -187,7 +187,7 @@ const stepsMax = 300_000
 
 type tooSlow struct{}
 
-// eval computes a node as the code of a module, "" for that of the command.
+// eval computes a node as code of the module in, or as code of the command if in is "".
 func (w *world) eval(n *node, in string) any {
 	if w.steps++; w.steps > stepsMax {
 		panic(tooSlow{})

@@ -12,7 +12,7 @@ import (
 	"juno/internal/command/journal"
 )
 
-// IsConversion reports whether a balance is that of a conversion account.
+// IsConversion reports whether a balance belongs to a conversion account.
 func IsConversion(b Balance) bool {
 	return b.Kind == journal.Equity && conversion.IsName(b.Account)
 }

@@ -108,8 +108,8 @@ func changes(p Period, balances func(journal.Date) ([]Balance, error)) ([]Balanc
 	return all, err
 }
 
-// reopened returns the negated movements of a period's closing entries on the accounts that of
-// selects. Adding them undoes the closing.
+// reopened returns the negated movements of a period's closing entries, on the accounts for which
+// the function of is true. Adding them undoes the closing.
 func (r *Reporter) reopened(p Period, of func(Balance) bool) (all []Movement, _ error) {
 	closing, err := r.ledger.Closing(p)
 	for _, m := range closing {

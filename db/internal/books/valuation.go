@@ -78,8 +78,8 @@ func IsResult(k journal.Kind) bool { return k == journal.Income || k == journal.
 
 func isResult(b Balance) bool { return IsResult(b.Kind) }
 
-// movements returns the postings of a period to the accounts that of selects. Postings in the
-// reporting currency need no rate, and so are replaced by sums without a date.
+// movements returns the postings of a period to the accounts for which the function of is true.
+// Postings in the reporting currency need no rate, and so are replaced by sums without a date.
 func (r *Reporter) movements(p Period, of func(Balance) bool) (all []Movement, _ error) {
 	changed, errChanges := changes(p, r.ledger.Balances)
 	foreign, err := r.ledger.Foreign(p)
@@ -96,8 +96,8 @@ func (r *Reporter) movements(p Period, of func(Balance) bool) (all []Movement, _
 	return all, cmp.Or(errChanges, err)
 }
 
-// flow values the postings of a period to the accounts that of selects, each at the rate of its
-// day.
+// flow values the postings of a period, each at the rate of its day. The function of selects the
+// accounts.
 func (r *Reporter) flow(p Period, of func(Balance) bool) *valuation {
 	v := r.Rates.valuation()
 	all, err := r.movements(p, of)

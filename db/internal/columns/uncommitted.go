@@ -12,8 +12,8 @@ import (
 type Blocks interface {
 	// Scan is Store.Scan.
 	Scan(ctx context.Context, t Table, from, to juno.Index, behindMax uint64) (Scan, error)
-	// With returns the blocks up to Uncommitted.From, followed by those of the uncommitted entries.
-	// They serve one statement, and one goroutine opens their scans.
+	// With returns the blocks up to Uncommitted.From, followed by blocks that hold the uncommitted
+	// entries. They serve one statement, and one goroutine opens their scans.
 	With(Uncommitted) Blocks
 }
 

@@ -4,8 +4,8 @@
 //
 // # Concepts
 //
-// A change is the value that one log entry gave to one key. Keys are those of balances: an account,
-// a zero byte and a currency. Values are opaque.
+// A change is the value that one log entry gave to one key. A key identifies a balance: it is an
+// account, a zero byte and a currency. Values are opaque.
 //
 // New changes collect in a buffer in memory. A buffer that is large enough is sealed: it becomes a
 // segment, which has the changes of consecutive entries in order of key and index. An image has the

@@ -92,7 +92,7 @@ func (m *memory) crash(rng *rand.Rand) {
 	m.unsynced, m.left = nil, 0
 }
 
-// log is the changes of each entry; those of the first are the base.
+// log holds the changes of each entry; the changes of the first entry are the base.
 type log [][]Change
 
 func (l log) keys() []string {

@@ -1,4 +1,4 @@
-// Package keysort sorts many keys that lie apart in memory, such as those of a write buffer.
+// Package keysort sorts many keys that lie apart in memory, such as the keys of a write buffer.
 //
 // It copies eight bytes of each key at a time and sorts these words by radix, so that it seldom
 // waits for memory or compares keys. A sort takes 32 bytes for each key.

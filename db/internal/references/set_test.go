@@ -220,7 +220,8 @@ func (m *model) compare(s *Set) {
 	}
 }
 
-// A restart begins at any earlier mark, as that of a copy does, and takes other steps from there.
+// A restart begins at any earlier mark, as the restart of a copy does, and takes other steps from
+// there.
 func TestModel(t *testing.T) {
 	testenv.Slow(t)
 	for seed := range uint64(12) {

@@ -11,8 +11,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// filter returns those of the given rows for which a condition is true. The result is valid until
-// the next call.
+// filter returns the subset of the given rows for which a condition is true. The result is valid
+// until the next call.
 type filter func(rows []row) []row
 
 // verdict says for which rows of a block a condition is true.

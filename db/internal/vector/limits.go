@@ -31,8 +31,9 @@ var Eager = Limits{
 	RowsMin: 1, EntriesPerRow: 1 << 30, EntriesPerLookup: 1, HashCostMin: 1, AmongMin: 16,
 }
 
-// LimitsOf returns the limits of an engine over a source. A source may have its own, as those of
-// tests do. They are not among the options of an engine, which applications see.
+// LimitsOf returns the limits of an engine over a source. A source may supply its own limits, as
+// the sources in tests do. They are not part of the engine's options, because applications see
+// those.
 func LimitsOf(source any) Limits {
 	if own, ok := source.(interface{ Limits() Limits }); ok {
 		return own.Limits()

@@ -81,7 +81,7 @@ func (v *View) shifts(
 	return mergeCorrections(append(summed, x.all...))
 }
 
-// mergeCorrections sorts corrections, and adds up those of one balance.
+// mergeCorrections sorts corrections, and adds up the corrections of the same balance.
 func mergeCorrections(all []correction) (_ []correction, err error) {
 	slices.SortFunc(all, func(a, b correction) int { return a.compare(b.balanceOf) })
 	merged := all[:0]
