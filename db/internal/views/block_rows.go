@@ -11,7 +11,7 @@ import (
 
 // ReadEntries is how many log entries are read at a time to build a column block. They are so few
 // that none are read ahead.
-const ReadEntries = stretchEntries / 2
+const ReadEntries = chunkEntries / 2
 
 // AddRows adds the log entries before to to a column block, as far as they fit.
 func (l *Ledger) AddRows(ctx context.Context, b *columns.Builder, to juno.Index) error {

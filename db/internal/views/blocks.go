@@ -32,7 +32,7 @@ func (v *View) blocksOf(table columns.Table, p *opPlan) (*blockRows, error) {
 		wanted = min(wanted, uint64(p.r.RowsHint))
 	}
 	if wanted*blockShareMin < size || p.candidates()*blockPointCost < entries+size ||
-		!v.hasRoomForBlocks() {
+		!v.hasMemoryForBlocks() {
 		return nil, nil
 	}
 	// The caller may stop after any row, so it is not worth building many missing blocks first.
@@ -58,17 +58,17 @@ func (v *View) blocksOf(table columns.Table, p *opPlan) (*blockRows, error) {
 	return b, nil
 }
 
-// hasRoomForBlocks reports whether memory is plentiful, or several readers of blocks would still
+// hasMemoryForBlocks reports whether memory is plentiful, or several readers of blocks would still
 // fit beside the statement's hash tables.
-func (v *View) hasRoomForBlocks() bool {
-	const roomBytes = 16 << 20
+func (v *View) hasMemoryForBlocks() bool {
+	const readersBytes = 16 << 20
 	if v.memory.Spare() {
 		return true
 	}
-	if v.memory.Take(roomBytes) != nil {
+	if v.memory.Take(readersBytes) != nil {
 		return false
 	}
-	v.memory.Drop(roomBytes)
+	v.memory.Drop(readersBytes)
 	return true
 }
 
@@ -80,11 +80,11 @@ type blockRows struct {
 	descending bool
 	read       int // the number of blocks read so far
 
-	plan     *opPlan
-	from, to journal.Date  // the plan's dates, both inclusive
-	sieve    columns.Sieve // the statement's conditions; may be nil
+	plan      *opPlan
+	from, to  journal.Date  // the plan's dates, both inclusive
+	rowFilter columns.Sieve // the statement's conditions; may be nil
 	// the reader that the conditions see, which hides columns from a limited reader
-	sifted columns.Reader
+	filterReader columns.Reader
 	// If accountIn is not empty, a row is wanted only if one of those columns has the code account.
 	accountIn columns.Set
 	account   uint32
@@ -108,21 +108,21 @@ type blockCursor[Row any] struct {
 }
 
 // Narrow implements columns.Cursor.
-func (c *blockCursor[Row]) Narrow(read columns.Set, sieve func(columns.Scan) columns.Sieve) {
+func (c *blockCursor[Row]) Narrow(read columns.Set, newFilter func(columns.Scan) columns.Sieve) {
 	b := c.rows
 	if b.carries {
 		return
 	}
-	b.wanted, b.sifted = read&^columns.Links|c.always, b.reader
-	if sieve == nil {
+	b.wanted, b.filterReader = read&^columns.Links|c.always, b.reader
+	if newFilter == nil {
 		return
 	}
 	scan := b.scan
 	if scoped, ok := scan.(*scopedScan); ok { // conditions must see only the permitted values
 		shown := scoped.redacted()
-		scan, b.sifted = shown, shown.redact(b.reader)
+		scan, b.filterReader = shown, shown.redact(b.reader)
 	}
-	b.sieve = sieve(scan)
+	b.rowFilter = newFilter(scan)
 }
 
 // only restricts the rows to those that have the account in one of the columns in.
@@ -171,10 +171,10 @@ func (b *blockRows) load() (err error) {
 		deciding |= when(q.hasDates(), columns.Date) | when(len(found) > 1, columns.LogIndex) |
 			when(q.TagKey != "", columns.TagKey) | when(q.TagValue != "", columns.TagValue)
 	}
-	sifted := false
-	if b.all = b.all[:0]; b.sieve != nil {
+	filtered := false
+	if b.all = b.all[:0]; b.rowFilter != nil {
 		var rows []uint32
-		if rows, sifted = b.sieve.Rows(b.sifted, block); sifted && len(rows) == 0 {
+		if rows, filtered = b.rowFilter.Rows(b.filterReader, block); filtered && len(rows) == 0 {
 			return nil
 		}
 		b.all = append(b.all, rows...)
@@ -182,7 +182,7 @@ func (b *blockRows) load() (err error) {
 	if b.batch, err = b.reader.Read(block, deciding); err != nil {
 		return err
 	}
-	for row := 0; !sifted && row < b.batch.Rows; row++ {
+	for row := 0; !filtered && row < b.batch.Rows; row++ {
 		b.all = append(b.all, uint32(row))
 	}
 	if b.decide(deciding); len(b.all) > 0 {
@@ -249,8 +249,8 @@ func (b *blockRows) keep(wanted func(row uint32) bool) {
 }
 
 func (b *blockRows) close() {
-	if b.sieve != nil {
-		b.sieve.Close()
+	if b.rowFilter != nil {
+		b.rowFilter.Close()
 	}
 	b.reader.Close()
 	b.scan.Close()

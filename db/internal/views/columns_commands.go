@@ -170,7 +170,7 @@ func (r *commandReader) entry(index, to juno.Index) (_ *decoded, err error) {
 		if index < r.gap+gapDistanceMax {
 			to = r.end
 		}
-		r.log.From, r.log.To, r.log.size, r.log.decoder.spare = index, to, stretchEntries, r.ahead
+		r.log.From, r.log.To, r.log.size, r.log.decoder.spare = index, to, chunkEntries, r.ahead
 		if r.ahead, err = r.log.load(); err != nil {
 			return nil, err
 		}

@@ -174,7 +174,7 @@ func (v *View) moduleRow(key []byte, c store.Change) (row sql.ModuleRow, err err
 	if c.Index < v.l.FirstEntry() {
 		return row, nil // the entry is not held
 	}
-	entries, err := v.l.newDecoder(depthActor).stretch(v.ctx, c.Index, c.Index+1)
+	entries, err := v.l.newDecoder(depthActor).readChunk(v.ctx, c.Index, c.Index+1)
 	if err != nil {
 		return row, err
 	}

@@ -24,7 +24,7 @@ type blockChanges struct {
 func (c *changeRows) blockChangesOf(r sql.Range) (sql.Cursor[sql.AccountChangeRow], error) {
 	v := c.v
 	const shortShare = 16 // a shorter part of the log does not pay for opening the blocks
-	if !c.NoDetails || r.Descending || r.To <= r.From+min(v.at/shortShare, 8*stretchEntries) {
+	if !c.NoDetails || r.Descending || r.To <= r.From+min(v.at/shortShare, 8*chunkEntries) {
 		return nil, nil
 	}
 	plan, err := v.planOps(r, "", &lookup{})

@@ -79,12 +79,12 @@ func (l *limitedView) Postings(scan sql.PostingScan) (sql.Cursor[sql.PostingRow]
 
 // PostingsAmong is View.PostingsAmong within the scope.
 func (l *limitedView) PostingsAmong(
-	scan sql.PostingScan, among *books.Among,
+	scan sql.PostingScan, lists *books.Among,
 ) (sql.Cursor[sql.PostingRow], error) {
 	if l.outside(scan.Account) {
 		return noRows[sql.PostingRow](l)
 	}
-	rows, err := l.v.postings(l, scan, among)
+	rows, err := l.v.postings(l, scan, lists)
 	return filtered(l, rows, err, func(r *sql.PostingRow) (sql.PostingRow, bool) {
 		return sql.PostingRow{
 			LogIndex: r.LogIndex, Op: r.Op, Account: r.Account, Currency: r.Currency, Side: r.Side,

@@ -14,9 +14,9 @@ import (
 
 const (
 	// StretchBytesMax bounds the memory of one chunk of decoded entries while memory is plentiful,
-	// and stretchBytesScarce bounds it otherwise. A single entry is read whatever its size.
-	StretchBytesMax    = 2 << 20
-	stretchBytesScarce = 128 << 10
+	// and chunkBytesScarce bounds it otherwise. A single entry is read whatever its size.
+	StretchBytesMax  = 2 << 20
+	chunkBytesScarce = 128 << 10
 	// entryBytes is about what a decoded entry takes without its text.
 	entryBytes = 640
 	// decodedFactor is how many times its length a text takes once it is parsed into statements or
@@ -27,14 +27,14 @@ const (
 	uncountedBytes = 8 << 10
 )
 
-// errStretchTooLong means that a chunk of entries exceeds the bytes that a decoder may use.
-var errStretchTooLong = errors.New("db: too many bytes in one read of the log")
+// errChunkTooLong means that a chunk of entries exceeds the bytes that a decoder may use.
+var errChunkTooLong = errors.New("db: too many bytes in one read of the log")
 
 // count adds bytes to the memory of the chunk that is being read, and fails if that exceeds
 // d.bytesMax.
 func (d *decoder) count(bytes int) error {
 	if d.bytes += int64(bytes); d.bytesMax > 0 && d.bytes > d.bytesMax {
-		return errStretchTooLong
+		return errChunkTooLong
 	}
 	return nil
 }

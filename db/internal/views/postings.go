@@ -14,20 +14,20 @@ func (v *View) Postings(scan sql.PostingScan) (sql.Cursor[sql.PostingRow], error
 	return v.PostingsAmong(scan, nil)
 }
 
-// PostingsAmong is like Postings, but may leave out the postings that among excludes. among may be
-// nil.
+// PostingsAmong is like Postings, but may leave out the postings that are not in the given lists of
+// entries and accounts. lists may be nil.
 func (v *View) PostingsAmong(
-	scan sql.PostingScan, among *books.Among,
+	scan sql.PostingScan, lists *books.Among,
 ) (sql.Cursor[sql.PostingRow], error) {
-	return v.postings(nil, scan, among)
+	return v.postings(nil, scan, lists)
 }
 
 func (v *View) postings(
-	reader *limitedView, scan sql.PostingScan, among *books.Among,
+	reader *limitedView, scan sql.PostingScan, lists *books.Among,
 ) (sql.Cursor[sql.PostingRow], error) {
 	q := &lookup{reader: reader, EntryScan: books.EntryScan{
 		Reference: scan.Reference, DateFrom: scan.DateFrom, DateTo: scan.DateTo, Entry: scan.Entry,
-		Among: among,
+		Among: lists,
 	}}
 	if isSingle(scan.Range) && scan.TransferID == "" {
 		p := &postings{v: v, scan: &scan, q: q, carried: newCarried(v, false)}

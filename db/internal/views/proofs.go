@@ -13,7 +13,7 @@ import (
 // is the entry that the certificate commits. The signed hash belongs to the position that the node
 // had prepared then, which is the same entry or a later one.
 func (v *View) Proofs(scan sql.ProofScan) (sql.Cursor[sql.ProofRow], error) {
-	p := &proofScan{v: v, ProofScan: scan, size: proofStretchMin, stop: func() {}}
+	p := &proofScan{v: v, ProofScan: scan, size: proofChunkMin, stop: func() {}}
 	p.From = v.firstEntry(p.From)
 	if last := v.attested; p.From >= last.From && p.From <= last.To && last.To > 0 {
 		// A join asks for one entry after the other, so the previous scan usually tells where this
@@ -95,9 +95,9 @@ func appendProofRows(
 	return rows
 }
 
-// proofStretchMin is the number of log entries that a backward search for certificates reads first.
+// proofChunkMin is the number of log entries that a backward search for certificates reads first.
 // The number then doubles.
-const proofStretchMin = 64
+const proofChunkMin = 64
 
 // loadBackward reads the certificates of the newest log entries that it has not read yet. What the
 // first of them covers is known only from the certificate before it, so that one is left for the
@@ -133,7 +133,7 @@ func (p *proofScan) loadBackward() (bool, error) {
 // the first that is held.
 func (p *proofScan) lastBefore(index juno.Index) (juno.Index, error) {
 	first := p.v.firstEntry(0)
-	for size := juno.Index(proofStretchMin); index > first; size *= 2 {
+	for size := juno.Index(proofChunkMin); index > first; size *= 2 {
 		start := index - min(size, index-first)
 		last := juno.Index(0)
 		for c, err := range p.v.l.options.Log.Certificates(start, index) {

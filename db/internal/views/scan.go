@@ -69,7 +69,7 @@ type decoder struct {
 	ops     []state.Op // reusable memory for its movements
 	spare   []decoded  // reusable memory for the next chunk
 	// bytes is about the memory of the last chunk. A chunk that would exceed bytesMax, unless that
-	// is 0, fails with errStretchTooLong.
+	// is 0, fails with errChunkTooLong.
 	bytes, bytesMax int64
 }
 
@@ -83,8 +83,8 @@ func (v *View) newDecoder(d depth) *decoder {
 	return decoder
 }
 
-// stretch reads and decodes the log entries [from, to) as one chunk.
-func (d *decoder) stretch(ctx context.Context, from, to juno.Index) ([]decoded, error) {
+// readChunk reads and decodes the log entries [from, to) as one chunk.
+func (d *decoder) readChunk(ctx context.Context, from, to juno.Index) ([]decoded, error) {
 	d.bytes = 0
 	all, err := d.read(ctx, from, to)
 	if err != nil {
@@ -359,21 +359,21 @@ type entryScan interface {
 }
 
 const (
-	stretchEntries    = 1024 // the most entries in a chunk
-	stretchEntriesMin = 16   // the entries in a first chunk, if the caller wants few rows
-	// stretchesAhead is how many chunks are read ahead, on another core.
-	stretchesAhead = 2
+	chunkEntries    = 1024 // the most entries in a chunk
+	chunkEntriesMin = 16   // the entries in a first chunk, if the caller wants few rows
+	// chunksAhead is how many chunks are read ahead, on another core.
+	chunksAhead = 2
 )
 
 // newRangeScan returns the entries of a range that is held. It reads ahead if there are many.
 func (v *View) newRangeScan(r sql.Range, d depth) entryScan {
-	s := &rangeScan{ctx: v.ctx, decoder: v.newDecoder(d), Range: r, size: stretchEntries}
+	s := &rangeScan{ctx: v.ctx, decoder: v.newDecoder(d), Range: r, size: chunkEntries}
 	s.held = v.buffer()
-	if r.RowsHint > 0 && r.RowsHint < stretchEntries {
-		s.size = max(r.RowsHint, stretchEntriesMin)
+	if r.RowsHint > 0 && r.RowsHint < chunkEntries {
+		s.size = max(r.RowsHint, chunkEntriesMin)
 		return s
 	}
-	if r.To-r.From <= stretchEntries || !v.memory.Spare() {
+	if r.To-r.From <= chunkEntries || !v.memory.Spare() {
 		return s
 	}
 	return s.ahead()
@@ -401,7 +401,7 @@ type rangeScan struct {
 // load reads the next chunk in the direction of the scan. The chunk is empty at the end.
 func (s *rangeScan) load() ([]decoded, error) {
 	s.held.Release()
-	bytesMax := int64(stretchBytesScarce)
+	bytesMax := int64(chunkBytesScarce)
 	if s.held.Account.Spare() {
 		bytesMax = StretchBytesMax
 	}
@@ -414,8 +414,8 @@ func (s *rangeScan) load() ([]decoded, error) {
 		if s.decoder.bytesMax = bytesMax; n == 1 {
 			s.decoder.bytesMax = 0
 		}
-		all, err := s.decoder.stretch(s.ctx, from, from+n)
-		if errors.Is(err, errStretchTooLong) {
+		all, err := s.decoder.readChunk(s.ctx, from, from+n)
+		if errors.Is(err, errChunkTooLong) {
 			s.size = max(1, int(n)/4)
 			continue
 		}
@@ -423,7 +423,7 @@ func (s *rangeScan) load() ([]decoded, error) {
 			return nil, err
 		}
 		if s.decoder.bytes < bytesMax/2 {
-			s.size = min(2*s.size, stretchEntries)
+			s.size = min(2*s.size, chunkEntries)
 		}
 		if s.Descending {
 			s.To -= n
@@ -453,14 +453,14 @@ func (s *rangeScan) close() { s.held.Release() }
 // aheadScan reads a range in a goroutine of its own, so that reading and the statement that
 // consumes it have a core each.
 type aheadScan struct {
-	ctx       context.Context
-	stretches chan stretchRead
-	cancel    context.CancelFunc
-	all       []decoded
-	held      budget.Buffer
+	ctx    context.Context
+	chunks chan chunkResult
+	cancel context.CancelFunc
+	all    []decoded
+	held   budget.Buffer
 }
 
-type stretchRead struct {
+type chunkResult struct {
 	all  []decoded
 	held budget.Buffer
 	err  error
@@ -468,19 +468,19 @@ type stretchRead struct {
 
 // ahead starts the goroutine.
 func (s *rangeScan) ahead() *aheadScan {
-	a := &aheadScan{ctx: s.ctx, stretches: make(chan stretchRead, stretchesAhead)}
+	a := &aheadScan{ctx: s.ctx, chunks: make(chan chunkResult, chunksAhead)}
 	s.ctx, a.cancel = context.WithCancel(s.ctx)
 	go func() {
-		defer close(a.stretches)
+		defer close(a.chunks)
 		for {
 			all, err := s.load()
 			if len(all) == 0 && err == nil {
 				return
 			}
-			read := stretchRead{all, s.held, err}
+			read := chunkResult{all, s.held, err}
 			s.held = budget.Buffer{Account: s.held.Account}
 			select {
-			case a.stretches <- read:
+			case a.chunks <- read:
 			case <-s.ctx.Done():
 				read.held.Release()
 				return
@@ -496,7 +496,7 @@ func (s *rangeScan) ahead() *aheadScan {
 func (a *aheadScan) next() (*decoded, error) {
 	if len(a.all) == 0 {
 		a.held.Release()
-		read, ok := <-a.stretches
+		read, ok := <-a.chunks
 		if !ok {
 			return nil, a.ctx.Err()
 		}
@@ -514,7 +514,7 @@ func (a *aheadScan) next() (*decoded, error) {
 func (a *aheadScan) close() {
 	a.cancel()
 	a.held.Release()
-	for read := range a.stretches {
+	for read := range a.chunks {
 		read.held.Release()
 	}
 }

@@ -13,12 +13,12 @@ func rowsOfRare[Row any](
 	v *View, r sql.Range, d depth, find func(span) (spans, error),
 	make func([]Row, *decoded) ([]Row, error),
 ) sql.Cursor[Row] {
-	if v.fromLog || r.To <= r.From+stretchEntries {
+	if v.fromLog || r.To <= r.From+chunkEntries {
 		return rowsOfRange(v, r, d, make)
 	}
 	r.From = v.firstEntry(r.From)
 	entries := &rareScan{
-		r: r, find: find, size: stretchEntries,
+		r: r, find: find, size: chunkEntries,
 		current: windowScan{v: v, depth: d, held: v.buffer()},
 	}
 	return rowsOfEntries(v, entries, r.Descending, make)

@@ -82,7 +82,7 @@ func (v *View) entryOf(d depth, index juno.Index, n int, descending bool) (*deco
 		if n == 1 {
 			descending = index < w.from
 		}
-		n = max(n, min(2*len(w.all), stretchEntries))
+		n = max(n, min(2*len(w.all), chunkEntries))
 	} else {
 		w = v.freeWindow(d)
 		if v.scattered != nil {
@@ -148,14 +148,14 @@ func (s *windowScan) next() (*decoded, error) {
 	if r.From >= r.To {
 		return nil, nil
 	}
-	if s.taken == stretchEntriesMin {
+	if s.taken == chunkEntriesMin {
 		if s.rest == nil {
 			s.held.Release()
 			s.rest = s.v.newRangeScan(*r, s.depth)
 		}
 		return s.rest.next()
 	}
-	index, n := r.From, int(min(r.To-r.From, juno.Index(stretchEntriesMin-s.taken)))
+	index, n := r.From, int(min(r.To-r.From, juno.Index(chunkEntriesMin-s.taken)))
 	if s.taken++; r.Descending {
 		r.To--
 		index = r.To

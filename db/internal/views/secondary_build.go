@@ -209,7 +209,7 @@ func (b *builder) addCreated() error {
 // AppendRare returns for them.
 func (b *builder) addCommands(first juno.Index) error {
 	entries := rangeScan{
-		Range: sql.Range{From: first, To: b.v.at + 1}, ctx: b.v.ctx, size: stretchEntries,
+		Range: sql.Range{From: first, To: b.v.at + 1}, ctx: b.v.ctx, size: chunkEntries,
 		decoder: b.v.newDecoder(depthResult),
 	}
 	defer entries.close()
