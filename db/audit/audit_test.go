@@ -164,8 +164,8 @@ func (l *ledger) options(t *testing.T) Options {
 	}
 }
 
-// audit runs an auditor over the log in stretches.
-func (l *ledger) audit(t *testing.T, o Options, stretch int) map[string]juno.Finding {
+// audit runs an auditor over the log in batches.
+func (l *ledger) audit(t *testing.T, o Options, batchSize int) map[string]juno.Finding {
 	t.Helper()
 	a, err := New(o)
 	if err != nil {
@@ -173,7 +173,7 @@ func (l *ledger) audit(t *testing.T, o Options, stretch int) map[string]juno.Fin
 	}
 	proofs := l.proofs
 	for rest := l.entries[o.Start.Index:]; len(rest) > 0; {
-		n := min(stretch, len(rest))
+		n := min(batchSize, len(rest))
 		a.Entries(rest[:n])
 		rest = rest[n:]
 		if len(proofs) > 0 { // they come early and late
@@ -228,10 +228,10 @@ func TestSoundLogPasses(t *testing.T) {
 		t.Errorf("books without replay: %+v, want %+v", f, whole[CheckBalances])
 	}
 	o.Replay = true
-	for _, stretch := range []int{7, 100, 1 << 20} {
-		for check, f := range l.audit(t, o, stretch) {
+	for _, batchSize := range []int{7, 100, 1 << 20} {
+		for check, f := range l.audit(t, o, batchSize) {
 			if f != whole[check] {
-				t.Errorf("stretches of %d: %+v, want %+v", stretch, f, whole[check])
+				t.Errorf("stretches of %d: %+v, want %+v", batchSize, f, whole[check])
 			}
 		}
 	}

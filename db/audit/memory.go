@@ -38,9 +38,9 @@ const (
 	memoryBlockBytes = 1 << 20
 	memoryBlockBits  = 21 // the low bits of a reference, which hold the offset plus 1
 	memoryHeadBytes  = 10
-	// memoryRoomBytes is by how much a value can grow without being moved.
-	memoryRoomBytes = 4
-	memoryTableMin  = 1 << 10
+	// memorySlackBytes is by how much a value can grow without being moved.
+	memorySlackBytes = 4
+	memoryTableMin   = 1 << 10
 	// memoryBlocksSmall is how many blocks are smaller than memoryBlockBytes, each half as long as
 	// the next one.
 	memoryBlocksSmall = 5
@@ -158,15 +158,15 @@ func (m *Memory) Put(key, value []byte) error {
 
 // add writes a record.
 func (m *Memory) add(key, value []byte) (uint64, error) {
-	size := memoryHeadBytes + len(key) + len(value) + memoryRoomBytes
+	size := memoryHeadBytes + len(key) + len(value) + memorySlackBytes
 	n := len(m.blocks) - 1
 	if n < 0 || cap(m.blocks[n])-len(m.blocks[n]) < size {
 		// The first blocks are smaller, because many states are small.
-		room := max(size, memoryBlockBytes>>max(0, memoryBlocksSmall-len(m.blocks)))
-		if err := m.take(room); err != nil {
+		capacity := max(size, memoryBlockBytes>>max(0, memoryBlocksSmall-len(m.blocks)))
+		if err := m.take(capacity); err != nil {
 			return 0, err
 		}
-		m.blocks = append(m.blocks, make([]byte, 0, room))
+		m.blocks = append(m.blocks, make([]byte, 0, capacity))
 		n++
 	}
 	start := len(m.blocks[n])
@@ -174,7 +174,7 @@ func (m *Memory) add(key, value []byte) (uint64, error) {
 	r := b[start:]
 	binary.LittleEndian.PutUint16(r, uint16(len(key)))
 	binary.LittleEndian.PutUint32(r[2:], uint32(len(value)))
-	binary.LittleEndian.PutUint32(r[6:], uint32(len(value)+memoryRoomBytes))
+	binary.LittleEndian.PutUint32(r[6:], uint32(len(value)+memorySlackBytes))
 	copy(r[memoryHeadBytes+copy(r[memoryHeadBytes:], key):], value)
 	m.blocks[n] = b
 	return uint64(n)<<memoryBlockBits | uint64(start+1), nil

@@ -254,12 +254,12 @@ func (s *session) well(f, command *hopper.Form) (*hopper.Outcome, error) {
 		s.refused(f, out.Err)
 		return nil, nil
 	}
-	s.tell(command, out)
+	s.notifyRan(command, out)
 	return out, nil
 }
 
-// tell passes a successful command to Runner.Ran, unless it belongs to the prelude.
-func (s *session) tell(command *hopper.Form, out *hopper.Outcome) {
+// notifyRan passes a successful command to Runner.Ran, unless it belongs to the prelude.
+func (s *session) notifyRan(command *hopper.Form, out *hopper.Outcome) {
 	if s.Ran != nil && s.prepared {
 		text := s.text[command.From:command.To]
 		s.Ran(&Command{
@@ -369,7 +369,7 @@ func (s *session) expect(f *hopper.Form, args []*hopper.Form) error {
 		return err
 	}
 	if out.Err == nil && out.Value == hopper.Bool(true) {
-		s.tell(args[0], out)
+		s.notifyRan(args[0], out)
 		return nil
 	}
 	if out.Err != nil {

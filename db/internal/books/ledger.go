@@ -24,7 +24,7 @@ type reportLedger struct {
 	lostClosing *LostTag
 	exchanging  *exchangeAccounts
 	series      *resultSeries   // set by readSeries; may be nil
-	doubted     []*closingEntry // the closing entries that a warning has named
+	warned      []*closingEntry // the closing entries that a warning has named
 }
 
 type balancesKey struct {

@@ -215,14 +215,14 @@ func (l *reportLedger) warnOfClosing(c *closingEntry) {
 		})
 	}
 	if l.Limited || c.reversed != nil || has(journal.Equity) ||
-		!has(journal.Income, journal.Expense) || slices.Contains(l.doubted, c) {
+		!has(journal.Income, journal.Expense) || slices.Contains(l.warned, c) {
 		return
 	}
-	if len(l.doubted) == namedMax {
+	if len(l.warned) == namedMax {
 		l.warnf("further closing entries post to no equity account; closing_postings lists all")
 		return
 	}
-	l.doubted = append(l.doubted, c)
+	l.warned = append(l.warned, c)
 	entry := fmt.Sprint("entry ", c.LogIndex)
 	if l.Host.IsPending(c.LogIndex) {
 		entry = "an entry of this transaction"

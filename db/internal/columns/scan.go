@@ -162,16 +162,16 @@ type Sieve interface {
 	// valid until the next call. If ok is false, the filter could not be applied, and all rows
 	// remain.
 	Rows(r Reader, block int) (rows []uint32, ok bool)
-	// Close releases the memory of the sieve.
+	// Close releases the memory of the filter.
 	Close()
 }
 
 // Cursor is implemented by a row cursor of a table that gets its rows from blocks.
 type Cursor interface {
 	// Narrow declares that the caller uses only the columns in read, and only the rows that pass
-	// the filter that sieve creates. sieve may be nil, and may return nil. Call Narrow at most
-	// once, before the first row.
-	Narrow(read Set, sieve func(Scan) Sieve)
+	// the filter that newFilter creates. newFilter may be nil, and may return nil. Call Narrow at
+	// most once, before the first row.
+	Narrow(read Set, newFilter func(Scan) Sieve)
 }
 
 // Batch holds the decoded rows of a block, in the order of their table. The arrays are indexed by

@@ -47,7 +47,7 @@ func (h *History) seal(b *buffer, last juno.Index) (err error) {
 		written = append(written, image)
 	}
 	if err == nil {
-		err = h.judge(segment.copy(b.cursor(&scan{upto: last})))
+		err = h.asDamage(segment.copy(b.cursor(&scan{upto: last})))
 	}
 	if err == nil {
 		err = link(h.store, written...)
@@ -101,7 +101,7 @@ func (h *History) LargeImage(own Store) func() error {
 // writeImage writes the state at the end of a segment, without its link.
 func (h *History) writeImage(to Store, l *layers, last juno.Index) (*writer, error) {
 	w := &writer{span: span{0, last}, layout: h.layout, put: to.Put}
-	return w, h.judge(w.copy(l.state(l.imageAt(last), nil, nil, last)))
+	return w, h.asDamage(w.copy(l.state(l.imageAt(last), nil, nil, last)))
 }
 
 func (h *History) addImage(w *writer) {
@@ -111,9 +111,9 @@ func (h *History) addImage(w *writer) {
 	h.indexes.clear() // reads of the present state need none of the cached indexes any more
 }
 
-// judge turns a writer's errOrder into the store's error for damage, and returns other errors
+// asDamage turns a writer's errOrder into the store's error for damage, and returns other errors
 // unchanged.
-func (h *History) judge(err error) error {
+func (h *History) asDamage(err error) error {
 	if errors.Is(err, errOrder) {
 		return h.store.Damaged(err)
 	}

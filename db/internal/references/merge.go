@@ -72,7 +72,7 @@ func (s *Set) merge(inputs []*run, size int64) error {
 	}
 	covered := span{s.o.Base, inputs[0].after, inputs[len(inputs)-1].last}
 	merged, err := writeRun(&s.o, covered, records, func(written int64) error {
-		if size-written > s.patience.Load() {
+		if size-written > s.mergeBytesLeftMax.Load() {
 			return errGivenUp
 		}
 		return nil

@@ -64,9 +64,9 @@ type Set struct {
 	closed  bool
 
 	workers sync.WaitGroup
-	// patience is the most bytes that a merge may have left to write; a merge with more is
+	// mergeBytesLeftMax is the most bytes that a merge may have left to write; a merge with more is
 	// abandoned. It is unlimited until Close lowers it.
-	patience atomic.Int64
+	mergeBytesLeftMax atomic.Int64
 
 	// Owned by the goroutine that adds.
 	end     juno.Pos     // where the newest run ends; that run may not be written yet
@@ -82,7 +82,7 @@ func Open(o *Options, mark juno.Pos) (*Set, error) {
 		o: *o, buffers: []*buffer{newBuffer(&contents{})}, mark: mark,
 		flushed: func() error { return nil },
 	}
-	s.patience.Store(math.MaxInt64)
+	s.mergeBytesLeftMax.Store(math.MaxInt64)
 	names, err := o.FS.List(o.Dir)
 	if err == nil {
 		err = s.openRuns(names)
@@ -202,7 +202,7 @@ func (s *Set) AwaitIdle() { s.workers.Wait() }
 func (s *Set) Close() {
 	s.mu.Lock()
 	if len(s.runs) <= runsTolerated {
-		s.patience.Store(closingBytes)
+		s.mergeBytesLeftMax.Store(closingBytes)
 	}
 	s.mu.Unlock()
 	s.AwaitIdle()

@@ -359,7 +359,7 @@ func TestMergeIsGivenUp(t *testing.T) {
 	m := newModel(t, 4, 200)
 	o := m.options(newDisk(t))
 	s := m.open(o, juno.Pos{})
-	s.patience.Store(0)
+	s.mergeBytesLeftMax.Store(0)
 	mark := m.fill(s)
 	names, err := o.FS.List(dir)
 	if s.Close(); err != nil || len(names) < 10 {

@@ -26,22 +26,22 @@ const (
 
 // condition is an operand of the AND in WHERE.
 type condition struct {
-	keep    filter
-	judge   func(*columns.Summary) verdict // evaluates it on the summary of a block
-	columns columns.Set
-	safe    bool // whether cannotFail is true of it
+	keep         filter
+	checkSummary func(*columns.Summary) verdict // evaluates it on the summary of a block
+	columns      columns.Set
+	safe         bool // whether cannotFail is true of it
 }
 
-func cannotJudge(*columns.Summary) verdict { return someRows }
+func alwaysSomeRows(*columns.Summary) verdict { return someRows }
 
 func (w *worker) compileConditions() []condition {
 	list := make([]condition, len(w.conditions))
 	for i, e := range w.conditions {
 		c := condition{
-			keep: w.filter(e), judge: cannotJudge, columns: uses(e), safe: cannotFail(e),
+			keep: w.filter(e), checkSummary: alwaysSomeRows, columns: uses(e), safe: cannotFail(e),
 		}
 		if b := w.boundOf(e); b != nil && counted.Has(b.column) {
-			c.judge = b.judge
+			c.checkSummary = b.checkSummary
 		}
 		list[i] = c
 	}
@@ -170,7 +170,7 @@ func span(c columns.Column) (first, last int64) {
 	return math.MinInt64, math.MaxInt64
 }
 
-func (b *bound) judge(s *columns.Summary) verdict {
+func (b *bound) checkSummary(s *columns.Summary) verdict {
 	k := ranking{column: b.column}
 	low, high := limits(b.column, s)
 	possible := b.holds[b.side(k.valueOf(&low)) : b.side(k.valueOf(&high))+1]

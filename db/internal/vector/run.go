@@ -211,7 +211,7 @@ func (w *worker) scanBlock(reader columns.Reader, block int, conditions []condit
 	safe := true // no condition so far can fail
 	for i := range conditions {
 		c := &conditions[i]
-		switch v := c.judge(summary); {
+		switch v := c.checkSummary(summary); {
 		case v == noRow:
 			return
 		case v != everyRow:

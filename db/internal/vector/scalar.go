@@ -69,7 +69,7 @@ func (w *worker) operation(e *tree.Expr, operand func(*tree.Expr) scalar) scalar
 	case e.Op == tree.OpSwitch:
 		return w.operation(asCase(e), operand)
 	case e.Op == tree.OpIn && uses(e.Args[1:]...) == 0:
-		return w.amongFixed(e, operand(e.Args[0]))
+		return w.inFixedList(e, operand(e.Args[0]))
 	case e.Op == tree.OpIn:
 		return w.operation(asOr(e), operand)
 	}
@@ -168,7 +168,7 @@ func (w *worker) comparison(e *tree.Expr, left, right scalar) scalar {
 	}
 }
 
-func (w *worker) amongFixed(e *tree.Expr, operand scalar) scalar {
+func (w *worker) inFixedList(e *tree.Expr, operand scalar) scalar {
 	t, missing := e.Args[0].Type, types.Boolean(false)
 	order := func(a, b types.Value) int { return w.compare(t, a, b) }
 	var items []types.Value

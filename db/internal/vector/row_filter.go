@@ -26,8 +26,8 @@ func callsSQLite(e *tree.Expr) bool {
 		slices.ContainsFunc(e.Args, callsSQLite)
 }
 
-// sieve implements columns.Sieve, and is the sink of its worker.
-type sieve struct {
+// rowFilter implements columns.Sieve, and is the sink of its worker.
+type rowFilter struct {
 	*worker
 	conditions []condition
 	rows       []uint32
@@ -36,14 +36,14 @@ type sieve struct {
 // NewSieve returns a columns.Sieve that applies the conditions of a Filter fragment. After an error
 // it keeps all rows.
 func (f *Fragment) NewSieve(h *Host, scan columns.Scan) columns.Sieve {
-	s := &sieve{worker: f.newExecution(h, scan).newWorker()}
+	s := &rowFilter{worker: f.newExecution(h, scan).newWorker()}
 	s.sink = s
 	s.guard(func() { s.conditions = s.compileConditions() })
 	return s
 }
 
 // Rows implements columns.Sieve.
-func (s *sieve) Rows(r columns.Reader, block int) ([]uint32, bool) {
+func (s *rowFilter) Rows(r columns.Reader, block int) ([]uint32, bool) {
 	if s.rows = s.rows[:0]; !s.ended.Load() {
 		s.guard(func() { s.scanBlock(r, block, s.conditions) })
 	}
@@ -51,11 +51,11 @@ func (s *sieve) Rows(r columns.Reader, block int) ([]uint32, bool) {
 }
 
 // Close implements columns.Sieve.
-func (s *sieve) Close() { s.release() }
+func (s *rowFilter) Close() { s.release() }
 
-func (s *sieve) needs(*columns.Summary) (columns.Set, bool) { return 0, false }
+func (s *rowFilter) needs(*columns.Summary) (columns.Set, bool) { return 0, false }
 
-func (s *sieve) add(rows []row) {
+func (s *rowFilter) add(rows []row) {
 	n := len(s.rows)
 	s.rows = grown(s.worker, s.rows, n+len(rows))
 	for i, r := range rows {
