@@ -11,12 +11,12 @@ import (
 // and aggregate in Go. Functions call tick after each call. A function whose work grows faster than
 // its arguments counts its steps with work, and one that keeps values counts their bytes with take.
 type allowance struct {
-	steps    int             // steps since the last check for cancellation
-	memory   *budget.Account // shared with SQLite
-	borrowed int64           // bytes counted for the function that is being called
-	lent     int             // bytes that it has borrowed and that are not counted yet
-	disk     *diskUse
-	onDisk   int64 // the quota that its temporary files have taken
+	steps     int             // steps since the last check for cancellation
+	memory    *budget.Account // shared with SQLite
+	borrowed  int64           // bytes counted for the function that is being called
+	uncounted int             // bytes that it has borrowed and that are not counted yet
+	disk      *diskUse
+	onDisk    int64 // the quota that its temporary files have taken
 }
 
 // stepsPerLook is how many steps of a function lie between two checks for cancellation. A step
@@ -70,10 +70,10 @@ func (r *run) borrow(n int) error {
 	if r == nil {
 		return nil
 	}
-	if r.lent += n; r.lent < smallBytes {
+	if r.uncounted += n; r.uncounted < smallBytes {
 		return nil
 	}
-	n, r.lent = r.lent, 0
+	n, r.uncounted = r.uncounted, 0
 	err := r.take(int64(n))
 	if err == nil {
 		r.borrowed += int64(n)
@@ -83,7 +83,7 @@ func (r *run) borrow(n int) error {
 
 // giveBack releases the memory that borrow has counted.
 func (r *run) giveBack() {
-	if r.lent = 0; r.borrowed != 0 {
+	if r.uncounted = 0; r.borrowed != 0 {
 		r.drop(r.borrowed)
 		r.borrowed = 0
 	}

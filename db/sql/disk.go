@@ -46,9 +46,9 @@ type diskUse struct {
 	bytesMax int64
 	inMemory atomic.Int64 // see execute.Host.InUse
 
-	mu    sync.Mutex // guards what follows
-	bytes int64
-	room  int64 // bytes that may be taken before the disk is asked again
+	mu        sync.Mutex // guards what follows
+	bytes     int64
+	unchecked int64 // bytes that may be taken before the disk is asked again
 }
 
 // take reserves n bytes for a statement that already has had bytes.
@@ -67,7 +67,7 @@ func (d *diskUse) take(n, had int64) error {
 			"all statements together need more than the %d MiB of temporary files they may take",
 			d.bytesMax>>20)
 	}
-	if d.room < n {
+	if d.unchecked < n {
 		free, err := d.FreeBytes()
 		if err != nil {
 			return refuseDisk(err)
@@ -77,9 +77,9 @@ func (d *diskUse) take(n, had int64) error {
 				"free some space there, or narrow it with a condition on log_index",
 				"the statement needs temporary files, and the disk has no room for them")
 		}
-		d.room = diskLookBytes
+		d.unchecked = diskLookBytes
 	}
-	d.room -= n
+	d.unchecked -= n
 	d.bytes += n
 	return nil
 }

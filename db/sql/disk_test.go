@@ -120,11 +120,11 @@ func TestLargerThanMemory(t *testing.T) {
 	testenv.Slow(t)
 	l := randomLedger(30, 5, true)
 	disk := newTestDisk(t)
-	roomy, small := l.engine(t, Options{}), l.engine(t, smallOptions(t, disk))
+	large, small := l.engine(t, Options{}), l.engine(t, smallOptions(t, disk))
 	without := l.engine(t, smallOptions(t, nil))
 	for _, q := range largeQuestions {
 		text := fmt.Sprintf(q, 60_000)
-		want, err := ask(roomy, text)
+		want, err := ask(large, text)
 		if err != nil {
 			t.Fatalf("%s: %v", text, err)
 		}
@@ -250,7 +250,7 @@ func TestDiskFails(t *testing.T) {
 					}
 					return &os.PathError{Op: done, Path: disk.dir, Err: syscall.ENOSPC}
 				}
-				e.disk.room = 0 // so that the disk is asked
+				e.disk.unchecked = 0 // so that the disk is asked
 				_, err := ask(e, text)
 				disk.fail = nil
 				if n > 1 && (operation == "create" || operation == "free") {

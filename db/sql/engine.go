@@ -345,10 +345,10 @@ func (e *Engine) begin(
 	r.rebuilding = rebuildingError(e.source)
 	r.indexHint = p.indexHint
 	for _, text := range p.warnings {
-		r.doubts.Warn(text)
+		r.warnings.Warn(text)
 	}
 	if b.overdue {
-		r.doubts.Warn(warnDeadlines)
+		r.warnings.Warn(warnDeadlines)
 	}
 	if err := r.settleAll(ctx, p.latestMoment(q.Args)); err != nil {
 		return nil, err

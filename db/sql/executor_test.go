@@ -14,7 +14,7 @@ func TestSpillingChangesNoByte(t *testing.T) {
 	testenv.Slow(t)
 	l, disk := newBlockLedger(3, 300), newTestDisk(t)
 	_, tight := l.engines(t, Options{Disk: disk})
-	_, roomy := l.engines(t, Options{})
+	_, large := l.engines(t, Options{})
 	tight.limits.BytesMax, tight.limits.HashCostMin = 2<<10, 1
 	const frame = " OVER (ORDER BY date %s) FROM postings"
 	for _, text := range []string{
@@ -43,7 +43,7 @@ func TestSpillingChangesNoByte(t *testing.T) {
 		"SELECT sum(op)" + fmt.Sprintf(frame, "RANGE '1 month' PRECEDING"),
 	} {
 		q, before := juno.Query{Text: text, Dialect: juno.DialectPostgres}, disk.writes.Load()
-		want, _, err := observe(t, roomy, q)
+		want, _, err := observe(t, large, q)
 		got, _, _ := observe(t, tight, q)
 		if err != nil || got != want || disk.writes.Load() == before {
 			t.Errorf("%s: %d writes\n got %.300s\nwant %.300s", text, disk.writes.Load()-before,

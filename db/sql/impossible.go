@@ -25,7 +25,7 @@ const currenciesShown = 20
 // warnOfImpossible checks the conditions of a plan, after its arguments are bound.
 func (a *answer) warnOfImpossible(p *plan) {
 	if p.currencyWarning != "" && a.run.hasSeveralCurrencies() {
-		a.run.doubts.Warn(p.currencyWarning)
+		a.run.warnings.Warn(p.currencyWarning)
 	}
 	if len(p.domainTests) == 0 {
 		return
@@ -35,7 +35,7 @@ func (a *answer) warnOfImpossible(p *plan) {
 	d.env.Now, d.env.StatementTime = func() time.Time { return time.Unix(0, 0) }, nil
 	for i := range p.domainTests {
 		if warning := d.check(&p.domainTests[i]); warning != "" {
-			a.run.doubts.Warn(warning)
+			a.run.warnings.Warn(warning)
 		}
 		a.run.giveBack()
 	}

@@ -126,7 +126,7 @@ var boundStatements = []string{
 }
 
 // TestBound: a value that is bound gives the same answer, of the same kinds, as the same value
-// written into the text, or both are refused. What is told apart on purpose is in toldApart.
+// written into the text, or both are refused. mayDiffer has the intended exceptions.
 func TestBound(t *testing.T) {
 	l := newLedger()
 	l.transfer("bank A 100")
@@ -155,7 +155,7 @@ func TestBound(t *testing.T) {
 		want, wantKinds, wantErr := askKinds(e, written)
 		got, gotKinds, err := askKinds(e, text, args...)
 		if got != want || (err == nil) != (wantErr == nil) {
-			if toldApart(statement, x.value, y.value) {
+			if mayDiffer(statement, x.value, y.value) {
 				return
 			}
 			t.Fatalf("%s\n%q, %v\n%s with %v\n%q, %v", written, want, wantErr, text, args, got, err)
@@ -175,12 +175,12 @@ func TestBound(t *testing.T) {
 	}
 }
 
-// toldApart reports whether an argument may give another answer than a literal. Unlike a literal it
+// mayDiffer reports whether an argument may give another answer than a literal. Unlike a literal it
 // has a kind: a time stands after AS OF without TIMESTAMP; an index or a boolean is no time; LIMIT
 // and frames take no text or real that only happens to be an integer; and a text beside an amount
 // in one column stays a text. A text argument is never a boolean or fraction, is a date or time in
 // + and - if it looks like one, and is not read if its comparison is not needed.
-func toldApart(statement string, values ...juno.Value) bool {
+func mayDiffer(statement string, values ...juno.Value) bool {
 	if strings.Contains(statement, "LIMIT") || strings.Contains(statement, "ROWS") {
 		k := values[0].Kind.Cells()
 		return k != juno.Integer

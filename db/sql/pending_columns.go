@@ -50,13 +50,13 @@ func (r pendingReader) Read(block int, set columns.Set) (*columns.Batch, error) 
 	return &shown, nil
 }
 
-// pendingSieve filters the blocks of a cursor by the values that a pendingScan shows.
-type pendingSieve struct {
+// pendingFilter filters the blocks of a cursor by the values that a pendingScan shows.
+type pendingFilter struct {
 	columns.Sieve
 	scan *pendingScan
 }
 
 // Rows implements columns.Sieve.
-func (s pendingSieve) Rows(r columns.Reader, block int) ([]uint32, bool) {
+func (s pendingFilter) Rows(r columns.Reader, block int) ([]uint32, bool) {
 	return s.Sieve.Rows(pendingReader{r, s.scan}, block)
 }

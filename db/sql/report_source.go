@@ -118,7 +118,7 @@ func (h reportHost) Err() error { return h.run.ctx.Err() }
 func (h reportHost) Lack() error { return h.run.lack() }
 
 // Warn implements books.Host.
-func (h reportHost) Warn(text string) { h.run.doubts.Warn(text) }
+func (h reportHost) Warn(text string) { h.run.warnings.Warn(text) }
 
 // IsPending implements books.Host.
 func (h reportHost) IsPending(index juno.Index) bool { return h.run.isPending(int64(index)) }

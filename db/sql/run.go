@@ -68,7 +68,7 @@ type run struct {
 	accounts accountReads
 
 	env       types.Env
-	doubts    types.Doubts       // collects the warnings
+	warnings  types.Doubts       // collects the warnings
 	indexHint string             // see tree.Statement
 	session   *pgcatalog.Session // for a statement that reads PostgreSQL's catalog
 }

@@ -46,7 +46,7 @@ func (r *run) openOrdered(t *tableInfo, s *scan, page *execute.Page) (reader, er
 	if err != nil {
 		return nil, err
 	}
-	if _, ok := v.View.(amongView); !ok {
+	if _, ok := v.View.(listView); !ok {
 		r.release(v)
 		return nil, nil
 	}
@@ -66,7 +66,7 @@ func (r *run) openOrdered(t *tableInfo, s *scan, page *execute.Page) (reader, er
 }
 
 func (c *orderedRows) openIndex(keys keyRange) (Cursor[books.Reference], error) {
-	return c.scan.referencesIn(c.view.View.(amongView), keys)
+	return c.scan.referencesIn(c.view.View.(listView), keys)
 }
 
 func (c *orderedRows) seek(from string) error {

@@ -18,7 +18,7 @@ func (s *scan) warnOfTextOrder(t *tableInfo, bound types.Value) error {
 		return err
 	}
 	defer s.run.release(v)
-	index, ok := v.View.(amongView)
+	index, ok := v.View.(listView)
 	starts := append(strings.Split("123456789", ""), "1"+strings.Repeat("0", len(bound.Text)))
 	for i := 0; ok && i < len(starts) && err == nil; i++ {
 		err = s.findWitness(t, index, starts[i], bound)
@@ -28,7 +28,7 @@ func (s *scan) warnOfTextOrder(t *tableInfo, bound types.Value) error {
 
 // findWitness checks the first few references from a text on. The index has the references of all
 // clients, so a reference counts only if the scan would show it but for its bounds on references.
-func (s *scan) findWitness(t *tableInfo, v amongView, from string, bound types.Value) error {
+func (s *scan) findWitness(t *tableInfo, v listView, from string, bound types.Value) error {
 	const triesMax = 8
 	index, err := v.ReferenceIndex(books.Keys{From: from, To: books.PrefixEnd(from[:1])})
 	if err != nil {
@@ -54,7 +54,7 @@ func (s *scan) findWitness(t *tableInfo, v amongView, from string, bound types.V
 		found, err := rows.next()
 		rows.close()
 		if found || err != nil {
-			s.run.doubts.Warn(warning)
+			s.run.warnings.Warn(warning)
 			return err
 		}
 	}

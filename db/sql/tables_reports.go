@@ -149,7 +149,7 @@ func openStatement(r *run, s *scan) (Cursor[statementRow], error) {
 	if !s.arguments[0].given {
 		return nil, refuse("", "statement wants the name of an account, not NULL")
 	}
-	from, to, err := r.stretch(s.arguments[1], s.arguments[2])
+	from, to, err := r.entryRange(s.arguments[1], s.arguments[2])
 	if err != nil {
 		return nil, err
 	}
@@ -322,9 +322,9 @@ func (c *accountStatement) Close() {
 	c.run.drop(c.taken)
 }
 
-// stretch returns the log entries [first, end) that two arguments name, each by index or by time. A
-// missing argument stands for the first held entry, or for the end of the log.
-func (r *run) stretch(from, to argument) (first, end juno.Index, err error) {
+// entryRange returns the log entries [first, end) that two arguments name, each by index or by
+// time. A missing argument stands for the first held entry, or for the end of the log.
+func (r *run) entryRange(from, to argument) (first, end juno.Index, err error) {
 	limit := r.present().Index + 1
 	first, end = r.first, limit
 	if from.given {

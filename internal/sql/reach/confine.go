@@ -129,7 +129,7 @@ func (r *reads) confine(table *tree.Source, conditions []*tree.Expr) ([]statekey
 
 // keysOf returns the keys to which a condition confines the key columns in named.
 func (r *reads) keysOf(e *tree.Expr, named map[column]keyColumn) (keys []statekey.Key, ok bool) {
-	among := func(of *tree.Expr, values []string, known bool) {
+	confineTo := func(of *tree.Expr, values []string, known bool) {
 		if k, found := named[columnOf(of)]; found && known {
 			keys, ok = k.keys(values...)
 		}
@@ -154,15 +154,15 @@ func (r *reads) keysOf(e *tree.Expr, named map[column]keyColumn) (keys []stateke
 		}
 	case e.Op == tree.OpIn:
 		values, known := r.texts(e.Args[1:]...)
-		among(e.Args[0], values, known)
+		confineTo(e.Args[0], values, known)
 	case e.Op == tree.OpCompare && e.Name == "=":
 		for side := range 2 {
 			values, known := r.texts(e.Args[1-side])
-			among(e.Args[side], values, known)
+			confineTo(e.Args[side], values, known)
 		}
 	case e.Op == tree.OpAny && e.Name == "=" && len(e.Args) == 1:
 		values, known := r.elements(e.Query.Select)
-		among(e.Args[0], values, known)
+		confineTo(e.Args[0], values, known)
 	}
 	return keys, ok
 }

@@ -180,14 +180,14 @@ func (w *writer) predicate(x *parse.Expr) string {
 		text, _ := w.query(x.Query)
 		return w.expr(x.Args[0]).text + not + " IN (" + text + ")"
 	case x.Op == parse.OpIn:
-		return w.among(not, x.Args)
+		return w.inList(not, x.Args)
 	}
 	array := x.Args[1]
 	for array.Op == parse.OpCast && array.Type.Array {
 		array = array.Args[0]
 	}
 	if array.Op != parse.OpParam {
-		return w.among(not, append(x.Args[:1:1], w.elements(array)...))
+		return w.inList(not, append(x.Args[:1:1], w.elements(array)...))
 	}
 	test := " = ANY ("
 	if x.Op == parse.OpAll {
@@ -196,8 +196,8 @@ func (w *writer) predicate(x *parse.Expr) string {
 	return w.expr(x.Args[0]).text + test + w.param(array).text + ")"
 }
 
-// among writes an IN test of the first expression against the others.
-func (w *writer) among(not string, list []*parse.Expr) string {
+// inList writes an IN test of the first expression against the others.
+func (w *writer) inList(not string, list []*parse.Expr) string {
 	terms := w.compared(list)
 	return terms[0].text + not + " IN (" + joined(terms[1:]) + ")"
 }

@@ -33,15 +33,15 @@ const (
 type Doubts struct {
 	mu       sync.Mutex
 	warnings []string
-	first    map[doubtKey]Value
+	first    map[firstKey]Value
 }
 
-type doubtKey struct {
+type firstKey struct {
 	place int64
 	keys  uint64
 }
 
-var doubtSeed = maphash.MakeSeed()
+var firstSeed = maphash.MakeSeed()
 
 // Warn adds a warning, unless it is already there or there are WarningsMax.
 func (d *Doubts) Warn(text string) {
@@ -63,9 +63,9 @@ func (d *Doubts) Warnings() []string {
 // none, it remembers and returns v. ok is false if there is no memory for further keys, which never
 // happens without keys.
 func (e *Env) First(place int64, v Value, keys ...Value) (_ Value, ok bool) {
-	key := doubtKey{place: place}
+	key := firstKey{place: place}
 	for _, k := range keys {
-		key.keys = maphash.Comparable(doubtSeed, struct {
+		key.keys = maphash.Comparable(firstSeed, struct {
 			before uint64
 			Value
 		}{key.keys, k})
@@ -80,7 +80,7 @@ func (e *Env) First(place int64, v Value, keys ...Value) (_ Value, ok bool) {
 		return v, false
 	}
 	if d.first == nil {
-		d.first = map[doubtKey]Value{}
+		d.first = map[firstKey]Value{}
 	}
 	v.Text = strings.Clone(v.Text)
 	d.first[key] = v

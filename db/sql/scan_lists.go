@@ -10,8 +10,8 @@ import (
 // range or a prefix of either lists the matching entries or accounts from the state, and passes
 // that list to the view, unless the list turns out to be long.
 
-// amongView is a View that can restrict a scan to a list of entries or accounts.
-type amongView interface {
+// listView is a View that can restrict a scan to a list of entries or accounts.
+type listView interface {
 	// ReferenceIndex returns the references of all clients with their log entries. They only narrow
 	// scans, and no reader is shown them.
 	ReferenceIndex(names books.Keys) (Cursor[books.Reference], error)
@@ -23,18 +23,18 @@ const entriesPerReference, entriesPerAccount = 128, 16384
 
 func (s *keyRange) isBounded() bool { return s.nameFrom != "" && s.nameTo != "" }
 
-// among returns the lists that the scan's ranges of references and accounts amount to, or nil if
+// listsFor returns the lists that the scan's ranges of references and accounts amount to, or nil if
 // they do not narrow it.
-func (s *scan) among(v View) (_ *books.Among, err error) {
-	own, ok := v.(amongView)
-	entries, amongMin := int(s.To-s.From), s.run.limits.AmongMin
-	if !ok || amongMin == 0 || entries <= amongMin {
+func (s *scan) listsFor(v View) (_ *books.Among, err error) {
+	own, ok := v.(listView)
+	entries, listMin := int(s.To-s.From), s.run.limits.AmongMin
+	if !ok || listMin == 0 || entries <= listMin {
 		return nil, nil
 	}
 	a := books.Among{Reversed: s.rare}
 	if s.references != (keyRange{}) && s.entries.Reference == "" {
 		rows, err := s.referencesIn(own, s.references)
-		a.Entries, err = shortList(rows, err, amongMin+entries/entriesPerReference,
+		a.Entries, err = shortList(rows, err, listMin+entries/entriesPerReference,
 			func(r *books.Reference) juno.Index { return r.LogIndex })
 		if err != nil {
 			return nil, err
@@ -45,7 +45,7 @@ func (s *scan) among(v View) (_ *books.Among, err error) {
 	if s.accounts != (keyRange{}) && s.account == "" && !names.Covers(journal.Transit) {
 		rows, err := accountsByPrefix(v, &scan{run: s.run, keyRange: s.accounts},
 			onlyBalances(AccountScan{NameTo: names.To}))
-		a.Accounts, err = shortList(rows, err, amongMin/2+entries/entriesPerAccount,
+		a.Accounts, err = shortList(rows, err, listMin/2+entries/entriesPerAccount,
 			func(r *AccountRow) string { return r.Name })
 		if err != nil {
 			return nil, err
@@ -58,7 +58,7 @@ func (s *scan) among(v View) (_ *books.Among, err error) {
 }
 
 // referencesIn reads a range of the index of references.
-func (s *scan) referencesIn(v amongView, names keyRange) (Cursor[books.Reference], error) {
+func (s *scan) referencesIn(v listView, names keyRange) (Cursor[books.Reference], error) {
 	keys := &scan{run: s.run, keyRange: names}
 	return byPrefix(keys, func(r *books.Reference) string { return r.Reference },
 		func(from string) (Cursor[books.Reference], error) {
@@ -89,12 +89,12 @@ func shortList[R any, T comparable](
 
 // postings opens the scan of postings.
 func (s *scan) postings(v View, postings PostingScan) (Cursor[PostingRow], error) {
-	among, err := s.among(v)
+	lists, err := s.listsFor(v)
 	switch {
 	case err != nil:
 		return nil, err
-	case among != nil:
-		return v.(amongView).PostingsAmong(postings, among)
+	case lists != nil:
+		return v.(listView).PostingsAmong(postings, lists)
 	}
 	return v.Postings(postings)
 }
