@@ -83,7 +83,8 @@ func (r *run) borrow(n int) error {
 
 // giveBack releases the memory that borrow has counted.
 func (r *run) giveBack() {
-	if r.uncounted = 0; r.borrowed != 0 {
+	r.uncounted = 0
+	if r.borrowed != 0 {
 		r.drop(r.borrowed)
 		r.borrowed = 0
 	}
