@@ -71,7 +71,7 @@ func (x *memoryExecutor) apply(entries []juno.Entry) (juno.Result, error) {
 	return x.machine.Apply(x.state, &entries[0], &x.effects)
 }
 
-// StateHash implements executor.Executor. It knows no position.
+// StateHash implements executor.Executor. The position that it returns is always zero.
 func (x *memoryExecutor) StateHash(context.Context) (juno.Pos, juno.Hash, error) {
 	x.changes.Flush(&x.hash)
 	return juno.Pos{}, x.hash.Hash(), nil

@@ -7,7 +7,7 @@ import "juno"
 type window struct {
 	start   juno.Pos
 	last    juno.Index
-	hashes  []juno.Hash // see slot; they grow up to windowEntries
+	hashes  []juno.Hash // a ring indexed by slot, which grows up to windowEntries
 	headers []juno.EntryHeader
 }
 

@@ -15,6 +15,7 @@ func constantValue(env *types.Env, e *tree.Expr, params []types.Value) (types.Va
 	return v, err
 }
 
+// evaluate is constantValue, but also reports whether the expression could be computed.
 func evaluate(
 	env *types.Env, e *tree.Expr, params []types.Value,
 ) (_ types.Value, known bool, err error) {
@@ -60,7 +61,7 @@ func typesOf(list []*tree.Expr) []types.Type {
 	return all
 }
 
-// unlabelled returns an expression without what only changes its type or collation.
+// unlabelled strips the outer operations of e that change only its type or collation.
 func unlabelled(e *tree.Expr) *tree.Expr {
 	for e.Op == tree.OpRelabel || e.Op == tree.OpCollate {
 		e = e.Args[0]

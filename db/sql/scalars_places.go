@@ -10,11 +10,12 @@ import (
 	"juno/internal/sql/types"
 )
 
-// placesMax bounds the places of fixed.
+// placesMax is the most decimal places that the SQL function fixed accepts.
 const placesMax = 100
 
-// fixedFunc is fixed(x, places) and fixed(x, currency): an amount as it is printed on an invoice.
-// In a currency that fixes no places an amount stays as it is.
+// fixedFunc implements fixed(x, places) and fixed(x, currency), which format an amount with a fixed
+// number of decimal places, as on an invoice. If the currency has no fixed number of places, the
+// amount is not rounded.
 func fixedFunc(c *caller, a arguments, o *result) error {
 	if a[0].IsNull() || a[1].IsNull() {
 		o.null()
@@ -47,7 +48,7 @@ func fixedFunc(c *caller, a arguments, o *result) error {
 	return err
 }
 
-// scaleOf returns how many decimal places a currency fixes, ScaleNone if it fixes none.
+// scaleOf returns the number of decimal places of a currency, or ScaleNone if that is not fixed.
 func (r *run) scaleOf(currency string) (int8, error) {
 	if r.scales == nil {
 		if err := r.readScales(); err != nil {

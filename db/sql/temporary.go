@@ -14,7 +14,7 @@ const quotaBytes = 1 << 20
 type temporaryFile struct {
 	run         *run
 	disk        DiskFile // nil until the first write
-	size, taken int64
+	size, taken int64    // the bytes written, and the bytes of quota reserved for them
 }
 
 // TemporaryFile implements execute.Database.

@@ -58,7 +58,8 @@ func (p *percentiles) factorTo(scale int) int64 {
 	return powersOfTen[p.scale-scale]
 }
 
-// times returns a product with a power of ten, and gives up if that overflows.
+// times returns n*factor, where factor is a power of ten. If that overflows, it gives up the
+// fragment with errClass.
 func times(n, factor int64) int64 {
 	if factor > 1 && n*factor/factor != n {
 		check(errClass)

@@ -9,8 +9,9 @@ import (
 // setsMax bounds the grouping sets of a fragment, since each has its own groups.
 const setsMax = 16
 
-// groupingSets is the sink of ROLLUP, CUBE and GROUPING SETS. A row of its result has the number of
-// its set, all keys, of which those that the set lacks are NULL, and the aggregates.
+// groupingSets is the sink of ROLLUP, CUBE and GROUPING SETS. A row of its result holds the number
+// of its grouping set, then all keys, and then the aggregates. The keys that are not in the set are
+// NULL.
 type groupingSets struct {
 	w    *worker
 	sets []*groups

@@ -8,8 +8,8 @@ import (
 	"juno/internal/command/syntax"
 )
 
-// RangeOfPayment returns the part of a range that can hold the payment with an id: one entry or
-// none. An empty id does not narrow it.
+// RangeOfPayment narrows a range of log entries to the entry of the payment with the given id. The
+// result is empty if that entry is not in the range. An empty id leaves the range unchanged.
 func (v *View) RangeOfPayment(r sql.Range, id string) (sql.Range, error) {
 	if id == "" {
 		return r, nil
@@ -23,8 +23,9 @@ func (v *View) RangeOfPayment(r sql.Range, id string) (sql.Range, error) {
 	return r, err
 }
 
-// entryOfPayment returns the entry that an id names, 0 if none. The element that keeps an id from
-// being used again is also its index.
+// entryOfPayment returns the index of the log entry that an id names, or 0 if there is none. An id
+// is either a position in the log, or was chosen by a client; the state's record that prevents the
+// reuse of such an id also holds the index of its entry.
 func (v *View) entryOfPayment(id string) (juno.Index, error) {
 	if index, isPosition := parseTransferID(id); isPosition {
 		return index, nil
