@@ -10,10 +10,12 @@ import (
 	"juno/cluster/rpc"
 )
 
-// Admin hands what administrators have signed to all voters: a change of the membership or of the
-// mode, or a demand for another leader. It returns when f+1 of them have taken it; that it has
-// come into force, Members or Status tell. The errors are ctx's, so many refusals that f+1 cannot
-// take it, and f+1 refusals if the other voters stay silent.
+// Admin sends a request that administrators have signed to all voters: a change of the membership
+// or of the mode, or a demand for another leader. It returns when f+1 voters have accepted it. Use
+// Members or Status to learn whether it has come into force.
+//
+// Admin fails if ctx ends, if so many voters refuse that f+1 cannot accept, or if f+1 voters refuse
+// and the others stay silent.
 func (c *Client) Admin(ctx context.Context, kind juno.Kind, payload []byte) error {
 	c.mu.Lock()
 	m, voters := c.members, c.voters()
@@ -48,9 +50,10 @@ func (c *Client) Admin(ctx context.Context, kind juno.Kind, payload []byte) erro
 		m.CorrectMin(), last)
 }
 
-// handIn sends a request to one voter, and again while it is wanted and has no answer: a transport
-// drops what is queued for a node that is restarting. The first answer counts, since a node that is
-// only slow refuses the second copy of a change that it has taken.
+// handIn sends a request to one voter, and repeats it until the voter responds or the context
+// wanted ends, because a transport drops the frames queued for a node that is restarting. The first
+// response counts, since a node that is merely slow refuses the second copy of a change that it has
+// accepted.
 func (c *Client) handIn(ctx, wanted context.Context, l *link, r *rpc.Admin) error {
 	first := make(chan error, 1)
 	send := func() {

@@ -61,8 +61,8 @@ func askAny[T rpc.Response](ctx context.Context, c *Client, r rpc.Request) (answ
 	return answer, err
 }
 
-// Accounts returns at most limit names of accounts that begin with prefix, in byte order, as one
-// node says: it is for completion.
+// Accounts returns at most limit account names that begin with prefix, in byte order. It is meant
+// for completion, so it relies on the unverified response of one node.
 func (c *Client) Accounts(ctx context.Context, prefix string, limit int) ([]string, error) {
 	if scope.From(ctx).Limited() {
 		return typed.Accounts(ctx, c.queryTyped, prefix, min(max(0, limit), rpc.NamesMax))
@@ -75,7 +75,7 @@ func (c *Client) Accounts(ctx context.Context, prefix string, limit int) ([]stri
 	return names.Names, nil
 }
 
-// reportOf asks a node how it is.
+// reportOf fetches a node's status report, restricted to the scope of ctx.
 func (c *Client) reportOf(ctx context.Context, l *link) (*juno.NodeReport, error) {
 	a, err := c.ask(ctx, l, &rpc.Status{})
 	if err != nil {

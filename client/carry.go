@@ -13,13 +13,12 @@ import (
 	"juno/internal/command/submit"
 )
 
-// Carry hands on a command that some client of the ledger has signed, whoever that is, and waits
-// until f+1 voters have signed in equal words what became of it. It can be called again with the
-// same payload: a command is executed once. Where nothing is known when ctx ends, the error is
-// juno.ErrUnknown.
+// Carry relays a command that any client of the ledger has signed, and waits until f+1 voters have
+// signed the same result. It can be called again with the same payload, because a command is
+// executed only once. If the outcome is not known when ctx ends, the error is juno.ErrUnknown.
 //
-// The payload may also be a signed batch (docs/FORMATS.md). The outcome is then that of its
-// first command.
+// The payload may also be a signed batch (docs/FORMATS.md). Carry then returns the outcome of the
+// batch's first command.
 func (c *Client) Carry(ctx context.Context, payload []byte) (juno.Outcome, error) {
 	if err := c.keyProblem(); err != nil {
 		return juno.Outcome{}, err
@@ -33,8 +32,9 @@ func (c *Client) Carry(ctx context.Context, payload []byte) (juno.Outcome, error
 	}
 	ctx, cancel := c.limit(ctx)
 	defer cancel()
-	// A node answers the sessions of whoever signed a command, and those that hand it in again.
-	// The second of these two comes again as soon as the first is there.
+	// A node sends a result only to the sessions of the command's signer, and to a session that
+	// submits a command which the node already has. This client may not be the signer, so it
+	// submits the command twice in one request.
 	item := rpc.Submission{Type: juno.EntryCommand, Payload: payload}
 	k := &carried{
 		client: c, ask: ask, request: &rpc.Submit{Items: []rpc.Submission{item, item}},
@@ -57,15 +57,16 @@ func (k *carried) await(ctx context.Context) (juno.Outcome, error) {
 	}
 }
 
-// carried is the command or the batch of another client on its way.
+// carried is the state of one call of Carry.
 type carried struct {
-	client   *Client
+	client *Client
+	// ask identifies the command, or the first command of the batch.
 	ask      juno.Ask
 	request  *rpc.Submit
-	inParts  bool
-	patience time.Duration // how long a node that has it may take to answer
+	inParts  bool          // the request is a batch, which sendParts transfers
+	patience time.Duration // how long a node may take to answer once it has the request
 	copies   copies
-	outcome  juno.Outcome
+	outcome  juno.Outcome // valid once round has succeeded
 }
 
 // round hands the command to all voters, so that the fastest f+1 decide, and reports whether it is
@@ -100,14 +101,16 @@ func (k *carried) round(ctx context.Context) (done bool, err error) {
 	if err := k.copies.failure(0); err != nil {
 		return true, err
 	}
-	select { // they may have answered at once: busy, or in an election
+	// Pause before the next round. The voters may have responded at once, because they are busy or
+	// in an election.
+	select {
 	case <-time.After(noLeaderPause):
 	case <-ctx.Done():
 	}
 	return false, nil
 }
 
-// hear takes in a voter's response, if it has verdicts.
+// hear records the verdicts in a voter's response, if it has any.
 func (k *carried) hear(m *members, l *link, r rpc.Response) {
 	if v, ok := r.(*rpc.Verdicts); ok {
 		for i := range v.Items {
@@ -153,9 +156,9 @@ func (k *carried) fan(ctx context.Context, to []*link) iter.Seq2[*link, rpc.Resp
 	}
 }
 
-// send gives the request to a node, and returns its first answer, or the verdicts that have
-// come in time. Unless enough is 0, it waits instead until the node has executed more entries than
-// that, or does not lead.
+// send submits the request to one node. It returns the node's first response other than verdicts,
+// or else the verdicts that arrived before the timeout. If enough is not 0, there is no timeout:
+// send waits until the node has executed an entry after index enough, or is not the leader.
 func (k *carried) send(ctx context.Context, l *link, enough juno.Index) rpc.Response {
 	c := k.client
 	call, h := c.newCall(l, 0)
@@ -197,6 +200,7 @@ func (k *carried) send(ctx context.Context, l *link, enough juno.Index) rpc.Resp
 	}
 }
 
+// agreeing counts the answers in said that agree with item.
 func agreeing(said []juno.AnswerItem, item *juno.AnswerItem) (n int) {
 	for i := range said {
 		if said[i].Agrees(item) {
@@ -206,7 +210,8 @@ func agreeing(said []juno.AnswerItem, item *juno.AnswerItem) (n int) {
 	return n
 }
 
-// open returns what a voter says of the command, if it has signed that.
+// open returns the answer for the command from a voter's sheet. It reports false unless the sheet
+// has that answer, is of the epoch of m, and is validly signed by the voter.
 func (k *carried) open(l *link, m *members, s *juno.AnswerSheet) (juno.AnswerItem, bool) {
 	k.client.askProof(l, s.Term.Epoch())
 	if s.Node != l.node.ID || s.Client != k.ask.Key || s.Term.Epoch() != m.config.Epoch {

@@ -10,8 +10,9 @@ import (
 	"juno/internal/sys/transit"
 )
 
-// A node answers whoever carries a batch only when it comes a second time, and has no room for two
-// copies of a large one. So the leader gets it first, and all voters once it seems to be executed.
+// A node answers a client that relays somebody else's batch only when the batch arrives a second
+// time, and the node has no buffer space for two copies of a large batch. So carryBatch first sends
+// it to the leader alone, and sends it to all voters once it seems to have been executed.
 
 // executedPoll is how often a node is asked for its head while it executes a batch.
 const executedPoll = 50 * time.Millisecond
@@ -22,7 +23,8 @@ func (c *Client) carryBatch(ctx context.Context, payload []byte) (juno.Outcome, 
 	if err != nil {
 		return juno.Outcome{}, err
 	}
-	ask, _ := juno.AskOf(&juno.Entry{Type: juno.EntryCommand, Payload: u.Commands[0]}) // checked
+	// ParseSignedBatch has checked the commands
+	ask, _ := juno.AskOf(&juno.Entry{Type: juno.EntryCommand, Payload: u.Commands[0]})
 	item := rpc.Submission{Type: u.Type, Payload: u.Payload, Commands: u.Commands}
 	b := carried{
 		client: c, ask: ask, request: &rpc.Submit{Items: []rpc.Submission{item}}, inParts: true,

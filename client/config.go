@@ -16,7 +16,7 @@ type Node struct {
 	Key     juno.PublicKey
 }
 
-// Conn is a connection to one node. It makes itself again when it breaks.
+// Conn is a connection to one node. It reconnects by itself when it breaks.
 type Conn interface {
 	// Send hands over a frame, which must not change afterwards, and reports whether it is on its
 	// way. It does not block.
@@ -25,53 +25,58 @@ type Conn interface {
 	Close()
 }
 
-// Dial connects to a node. receive is called with every frame that comes, in order, from one
-// goroutine at a time; the frame is the receiver's. changed is called with nil when the connection
-// is up, and with the reason when it is not, from any goroutine: a reason that wraps ErrNotAdmitted
-// or ErrWrongKey is told from the others. Dial does not wait for the node, and calls neither before
-// it returns.
+// Dial connects to a node. It does not wait for the node, and calls neither callback before it
+// returns.
+//
+// receive is called with every incoming frame, in order, from one goroutine at a time, and owns the
+// frame. changed is called from any goroutine: with nil when the connection is up, and otherwise
+// with the reason. The client treats a reason that wraps ErrNotAdmitted or ErrWrongKey as a refusal
+// rather than an outage.
 type Dial func(node Node, receive func(frame []byte), changed func(problem error)) (Conn, error)
 
-// Config is what a Client is made of.
+// Config configures a Client for Open.
 type Config struct {
-	// Cluster is the ledger's id: all that has to be known in advance to believe anything.
+	// Cluster is the ledger's id. It is the only value that the client has to trust; everything
+	// else is verified against it.
 	Cluster juno.ClusterID
-	// Genesis may be nil: then nodes are asked for it.
+	// Genesis may be nil, in which case the client fetches it from the nodes.
 	Genesis *juno.Genesis
-	// Epochs prove the membership that is begun with, from the genesis on; those before it need not
-	// be reached then. They may be old, or none. They need a Genesis.
+	// Epochs are the epoch changes from the genesis on that are already known. They let the client
+	// start without reaching the members of earlier epochs. They may be out of date or empty, and
+	// they require Genesis.
 	Epochs []juno.EpochChange
-	// OnEpochs may be nil. It is told of all changes of the membership that are proven, from the
-	// genesis on, whenever there are more of them than in Epochs, from any goroutine.
+	// OnEpochs, if not nil, is called from any goroutine when the client has proven a new epoch
+	// beyond Epochs. It gets all epoch changes from the genesis on.
 	OnEpochs func([]juno.EpochChange)
-	// Nodes are where to begin; the other members follow from the membership, at the addresses
-	// there. An address here goes before the one there.
+	// Nodes are the nodes to contact first. The other members are reached at their addresses in the
+	// membership. An address given here overrides the address in the membership.
 	Nodes []Node
 	// Key signs commands; the nodes know the client by it.
 	Key juno.PrivateKey
 	// Dial connects to nodes.
 	Dial Dial
-	// KeyPending, if not nil, reports whether another key was drawn for the client, which may be
-	// in force by now. Await then does not wait for nodes that refuse the key.
+	// KeyPending, if not nil, reports whether a new key was generated for the client, which may be
+	// in force by now. Await then does not wait for nodes that refuse the present key.
 	KeyPending func() bool
-	// OnEvidence may be nil. It is told of every misbehaviour that is found, from any goroutine,
-	// and returns at once.
+	// OnEvidence, if not nil, is called from any goroutine for each misbehaviour that the client
+	// detects. It must not block.
 	OnEvidence func(Evidence)
-	// Timeout is how long a command is waited for if its context has no deadline; 0 is
-	// DefaultTimeout. Of many commands the next outcome is waited for that long.
+	// Timeout is how long the client waits for a command if the context has no deadline; 0 means
+	// DefaultTimeout. In a submission of many commands, it applies to each next outcome.
 	Timeout time.Duration
-	// NumbersSpread is how far beyond the request numbers that are used this client begins, at
-	// random: another program that acts for the client, and begins at the same time, has others
-	// then. 0: right behind them.
+	// NumbersSpread bounds a random gap between the used request numbers and this client's first
+	// one. The gap makes a collision unlikely if another program starts to act for the same client
+	// at the same time. 0 means no gap.
 	NumbersSpread juno.RequestID
-	// Reserved gives this client request numbers that no other program of the same directory gets;
-	// nil: there is no other one.
+	// Reserved allocates request numbers that no other program with the same directory gets. It may
+	// be nil if there is no such program.
 	Reserved *datadir.Reservations
-	// Session names this run of the client; 0: drawn at random. Two that run at a time must differ.
+	// Session identifies this run of the client to the nodes; 0 means a random value. Clients that
+	// run at the same time need different sessions.
 	Session uint64
 }
 
-// DefaultTimeout is how long a command is waited for: a few changes of leader.
+// DefaultTimeout is the default of Config.Timeout. It allows for a few changes of leader.
 const DefaultTimeout = 30 * time.Second
 
 func (c *Config) check() error {
@@ -88,8 +93,8 @@ func (c *Config) check() error {
 
 // Errors of outcomes and of calls.
 var (
-	// ErrNoQuorum: too few nodes answer to know.
+	// ErrNoQuorum means that too few nodes respond for a trustworthy result.
 	ErrNoQuorum = juno.ErrNoQuorum
-	// ErrClosed: the client was closed.
+	// ErrClosed means that the client was closed.
 	ErrClosed = errors.New("the client is closed")
 )

@@ -16,9 +16,10 @@ import (
 // executed. So a quorum's "halted" is a refusal only once every copy has been rejected by a node
 // that has not passed it on. Otherwise the outcome is unknown.
 type copies struct {
-	unanswered []juno.NodeID // has a node once for each copy without a verdict
+	unanswered []juno.NodeID // one element for each copy without a verdict
 	escaped    bool          // there may be a copy that no verdict will account for
-	refusals   map[rpc.Code]*voterSet
+	// refusals has the voters that gave each verdict code.
+	refusals map[rpc.Code]*voterSet
 	// refusal is the verdict that enough voters have given, at the time refused. No further copy is
 	// sent then.
 	refusal *rpc.Verdict
@@ -72,16 +73,16 @@ func (s *copies) failure(patience time.Duration) error {
 
 const haltedInDoubt = "the ledger is halted, and a node may execute its copy after the resume"
 
-// final reports whether so many voters that refuse a command with a code are enough to believe that
-// it is not in the log.
+// final reports whether refusals with this code from this many voters prove that the command is not
+// in the log.
 func (m *members) final(code rpc.Code, voters int) bool {
 	switch code {
 	case rpc.CodeReused, rpc.CodeTooOld:
 		return m.Correct(voters)
 	case rpc.CodeRefused, rpc.CodeHalted:
-		// Some may not have heard yet of the halt, or of the entry that makes a key valid, and one
-		// of them together with Byzantine nodes is no reason to believe. What a quorum neither has
-		// nor takes is not committed, and will not be while that lasts.
+		// A correct voter may not have heard yet of the resume, or of the entry that makes a key
+		// valid, so f+1 refusals prove nothing. A command that a quorum neither has nor accepts is
+		// not committed, and cannot be while that lasts.
 		return m.Quorum(voters)
 	}
 	return false
@@ -90,7 +91,8 @@ func (m *members) final(code rpc.Code, voters int) bool {
 // reachable leaves out the nodes without a connection. A transport would keep their copies, and
 // deliver them at any later time. The caller holds the client's mu.
 func reachable(now time.Time, links ...*link) (up []*link) {
-	// Package slices would put link into a dictionary, which links all of Client into any program.
+	// This loop avoids package slices: instantiating a generic function with *link would make the
+	// linker keep all of Client in every program that imports this package.
 	for _, l := range links {
 		if !l.unreachable(now) {
 			up = append(up, l)

@@ -14,22 +14,23 @@ import (
 	"juno/datadir"
 )
 
-// Options say who speaks, and to whom. The zero value is fine.
+// Options select the client's key and the nodes' addresses for Connect. The zero value is valid.
 type Options struct {
-	// Name is whose key is used; empty: the first client of the genesis whose key is there.
+	// Name is the client whose key is used. If it is empty, Connect uses the first client of the
+	// genesis whose key is in the directory.
 	Name string
 	// Key, if not nil, is used in the place of one from the directory. It may be external; see
 	// juno.NewSignerKey.
 	Key *juno.PrivateKey
-	// Addresses go before those that the membership gives the nodes; nil: as the directory's
-	// setting "addresses" says.
+	// Addresses override the nodes' addresses in the membership. If it is nil, the directory's
+	// setting "addresses" is used.
 	Addresses map[juno.NodeID]string
 	// Software names this program to the nodes.
 	Software string
 	// OnEvidence may be nil; see Config.
 	OnEvidence func(Evidence)
-	// OnChange, if not nil, is told when the connection to a node is up (nil), and why it is not.
-	// It is called from any goroutine, and must return soon.
+	// OnChange, if not nil, is called with nil when the connection to a node is up, and with the
+	// reason when it is not. It is called from any goroutine, and must return soon.
 	OnChange func(node juno.NodeID, problem error)
 }
 
@@ -37,15 +38,15 @@ type Options struct {
 // key is not in the node's log yet, or has ended there.
 var ErrNotAdmitted = wire.ErrNotAdmitted
 
-// ErrWrongKey is the state of the connection to a node that has another key than the membership
-// that is known here says.
+// ErrWrongKey is the state of the connection to a node whose key differs from its key in the
+// membership that the client knows.
 var ErrWrongKey = wire.ErrWrongKey
 
 // Connect returns a client of the cluster that a directory belongs to, over the network, as soon as
 // the membership of the cluster is proven. It does not wait for the nodes: [Client.Await] does.
 //
-// What the client hears of changes of the membership is noted in the directory. Where the keys of
-// all nodes have been rotated since the genesis, only that leads to them.
+// The client stores the proofs of membership changes in the directory. Once the keys of all nodes
+// have been rotated since the genesis, it cannot connect without those proofs.
 func Connect(ctx context.Context, path string, o Options) (*Client, error) {
 	dir, err := datadir.Open(path)
 	if err != nil {
@@ -88,13 +89,13 @@ func Connect(ctx context.Context, path string, o Options) (*Client, error) {
 	for id, address := range o.Addresses {
 		cfg.Nodes = append(cfg.Nodes, Node{ID: id, Address: address})
 	}
-	// They need not be believed, nor be there.
+	// The stored epoch changes are optional, and Open verifies them.
 	cfg.Epochs, _ = dir.Epochs()
 	var noting sync.Mutex
 	cfg.OnEpochs = func(all []juno.EpochChange) {
 		noting.Lock()
 		defer noting.Unlock()
-		_ = dir.NoteEpochs(all) // or it is learnt again the next time
+		_ = dir.NoteEpochs(all) // after a failure, the next run learns them again
 	}
 	c, err := Open(ctx, cfg)
 	if err != nil {
@@ -104,8 +105,8 @@ func Connect(ctx context.Context, path string, o Options) (*Client, error) {
 	return c, nil
 }
 
-// signer returns the key that signs, and whose it is in the directory; no name for a key from
-// elsewhere.
+// signer returns the key that signs, and the name of its client in the directory. The name is empty
+// for Options.Key.
 func (o *Options) signer(dir *datadir.Directory) (string, juno.PrivateKey, error) {
 	if o.Key != nil {
 		return "", *o.Key, nil
@@ -120,7 +121,7 @@ func (o *Options) signer(dir *datadir.Directory) (string, juno.PrivateKey, error
 	return name, key, err
 }
 
-// dialer connects with the function of a transport.
+// dialer adapts the dial function of a transport to a Dial.
 func dialer(
 	dial func(wire.DialConfig) (*wire.Conn, error), cluster juno.ClusterID, key juno.PrivateKey,
 	software string,

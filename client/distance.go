@@ -10,7 +10,7 @@ const (
 	// distanceStep is the resolution of distances. All nodes of one site are at distance 0, so
 	// that reads keep to the same ones.
 	distanceStep = 10 * time.Millisecond
-	// distanceUnknown is that of a node that is down, silent, or not measured yet.
+	// distanceUnknown is the distance of a node that is down, silent, or not measured yet.
 	distanceUnknown = time.Hour
 	// helloFresh is the greatest age of a working node's newest answer to a hello.
 	helloFresh = helloEvery + time.Second
@@ -18,10 +18,10 @@ const (
 
 // roundTrip times the hellos of one connection, one at a time.
 type roundTrip struct {
-	number  uint64 // of the hello that is being timed; 0: none
+	number  uint64 // the frame number of the hello being timed, or 0
 	sent    time.Time
 	samples int
-	least   time.Duration // load only adds to the time of the network
+	least   time.Duration // the shortest sample, since load only adds to the network's delay
 }
 
 func (r *roundTrip) begin(number uint64) {
@@ -30,8 +30,8 @@ func (r *roundTrip) begin(number uint64) {
 	}
 }
 
-// end notes the answer to a hello. That to a later one stands in for one that was lost. It reports
-// whether this is the first sample, which includes the time to connect.
+// end records the response to a hello. The response to a later hello stands in for one that was
+// lost. end reports whether this is the first sample, which includes the time to connect.
 func (r *roundTrip) end(number uint64) (first bool) {
 	if r.number == 0 || number < r.number {
 		return false

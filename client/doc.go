@@ -1,29 +1,41 @@
-// Package client is the client of a cluster: it signs, numbers and submits commands, asks for
-// rows, and decides what to believe of what the nodes say. Programs that use a ledger that runs
-// elsewhere begin here:
+// Package client connects an application to a cluster. It signs, numbers and submits commands, runs
+// queries, and verifies the responses of the nodes, so that it trusts no single node. Programs that
+// use a ledger that runs elsewhere begin here:
 //
 //	c, err := client.Connect(ctx, "books", client.Options{})
 //	defer c.Close()
 //	outcome, err := c.Post(ctx, juno.JournalEntry{Reference: "order-17", Postings: postings})
 //	rows, err := c.Query(ctx, juno.Query{Text: "SELECT * FROM accounts"}, client.Quorum)
 //
-// [Connect] reads a client's directory (package datadir): the genesis of the ledger, which names it
-// and its first members, and the client's keys; `juno init --nodes` makes one. A lost one is made
-// again of the genesis and the keys. [Open] takes all that from the caller, and the transport too.
+// [Connect] reads a clients' directory (package datadir), which `juno init --nodes` creates. The
+// directory holds the client's keys and the ledger's genesis, which identifies the ledger and lists
+// its first members. A lost directory can be rebuilt from the genesis and the keys. [Open] takes
+// the same information, and the transport, from the caller instead.
 //
-// [Keys] changes the keys of clients. [Client.ChangeMembers] and [Client.ChangeMode] hand in what
-// administrators have signed, and wait until it is in force.
+// [Keys] changes the keys of clients. [Client.ChangeMembers] and [Client.ChangeMode] submit a
+// change that administrators have signed, and wait until it is in force.
 //
-// # What it believes
+// # Terms
 //
-// The membership: what the chain of ends of epochs proves, from the genesis whose hash is the
-// ledger's id. A node that claims an epoch without a proof is not followed.
+// A cluster tolerates f Byzantine voters, so any f+1 voters include a correct one. A quorum is the
+// number of voters that commits an entry. An epoch is a period with one fixed membership. An answer
+// sheet is a node's signed list of command results. A verdict is a node's unsigned explanation of
+// why it did not accept a command or has no result. A reading is a node's signature on the result
+// of a query. In the source, a link is the client's state for one node, a call is a request that
+// awaits responses, and a unit is one signed submission: a command or a batch. Read client.go
+// first, then submit.go and pending.go for commands, or read.go and quorum.go for queries.
 //
-// The result of a command: what f+1 voters of the present epoch have signed in equal words, of
-// whom at least one is correct. Whatever else a node signs is kept as Evidence.
+// # What it trusts
 //
-// The rows of a query: see Consistency. A node that lags is replaced by a faster one, and later
-// queries ask it last.
+// The client accepts a membership only if a chain of certified epoch changes leads to it from the
+// genesis, whose hash is the ledger's id. It ignores a node's claim of an epoch without such a
+// proof.
+//
+// It accepts the result of a command once f+1 voters of the present epoch have signed the same
+// result. If a node signs a different result, that is kept as [Evidence].
+//
+// How it checks the rows of a query depends on the [Consistency]. A node that lags is replaced by a
+// faster one, and later queries ask it last.
 //
 // # Commands
 //
@@ -32,29 +44,33 @@
 // so that however often it arrives it is executed once. All nodes answer what they execute, so
 // the client waits for the fastest f+1.
 //
-// Commands are numbered. A node remembers the newest 4096 numbers of a client one by one; what is
-// older and was not used can never be. So the client never has commands under way whose numbers
-// are further apart than that, and a long submission is pipelined within this window.
+// Each command has a request number. A node remembers individually which of a client's newest 4096
+// numbers are used, and refuses all older numbers. The client therefore keeps the numbers of its
+// commands in flight within that window, and pipelines a long submission.
 //
-// While administrators have halted the ledger a command ends as refused as soon as a quorum says
-// so. It is not in the log then; a node that lies could keep it, and hand it in after the resume,
-// unless it has expired or its number has left the window.
+// While administrators have halted the ledger, a command is refused once a quorum reports the halt
+// and every copy that was sent has been rejected. The command is not in the log then. A Byzantine
+// node could still keep it and submit it after the resume, unless it has expired or its number has
+// left the window.
 //
-// A command that has no outcome when its time is over is Unknown: it may be in the log, or come
-// there. Its number is in the outcome. Client.Ask tells later what became of it, and
-// Client.SubmitAt with the same number and text sends it again; neither executes it twice.
+// If a command has no outcome by its deadline, its outcome is unknown: it may be in the log, or get
+// there later. The outcome includes its request number. [Client.Ask] finds out later what became of
+// the command, and [Client.SubmitAt] with the same number and text sends it again. Neither executes
+// it twice.
 //
 // # Numbers
 //
-// The first number is above the highest that any of a quorum of voters has in its log: a command
-// that was acknowledged to a client before is in the log of a correct one of them. A program that
-// must not lose count when it crashes notes its numbers, from Reserve, and uses them with SubmitAt.
+// The client's first request number is above the highest that any of a quorum of voters has in its
+// log. That is safe, because every acknowledged command is in the log of a correct voter of any
+// quorum. A program that must keep count across a crash takes its numbers from [Client.Reserve],
+// stores them, and uses them with SubmitAt.
 //
-// Any number of programs can act for one client. Those of one directory take their numbers from a
-// file in it, keys/NAME.requests, and none gets what another one got. Others may pick the same
-// number. Each command of Submit carries a tag of its Client, so the ledger tells it from the other
-// program's; once f+1 voters say that the number is taken or too old, it is signed again under a
-// new one. SubmitAt names a command by its number and text alone, whoever sent it first.
+// Any number of programs can act for one client. Programs that share a directory take their numbers
+// from its file keys/NAME.requests, and never get the same one. Programs with different directories
+// may pick the same number. Each command of Submit carries a tag of its Client, so the ledger can
+// distinguish it from the other program's command. Once f+1 voters report that the number is taken
+// or too old, the command is signed again under a new number. SubmitAt identifies a command by its
+// number and text alone, whoever sent it first.
 //
 // # What it does not do
 //

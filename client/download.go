@@ -64,7 +64,8 @@ func (c *Client) awaitChunk(ctx context.Context, k *call, place int) (*rpc.Chunk
 	return nil, errors.New("a part of the answer is missing: ask again")
 }
 
-// refusedDownload is a node's error that is also a *juno.QueryError, as that of an embedded ledger.
+// refusedDownload wraps a node's error so that it is also a *juno.QueryError, which is what an
+// embedded ledger returns.
 type refusedDownload struct{ from *rpc.Error }
 
 // Error implements error.

@@ -11,16 +11,16 @@ type Fault string
 
 // The faults that a client can find.
 const (
-	BadFrame      Fault = "bad frame"      // bytes that no node of ours sends
-	BadSignature  Fault = "bad signature"  // a statement that it did not sign, or in another's name
-	BadProof      Fault = "bad proof"      // a membership or certificate that proves nothing
-	Contradiction Fault = "contradiction"  // it says something else than f+1 others
-	TwoAnswers    Fault = "two answers"    // it says two things of the same command
-	BadRows       Fault = "different rows" // its rows, or their hash, are not what others have
+	BadFrame      Fault = "bad frame"      // a frame that cannot be decoded
+	BadSignature  Fault = "bad signature"  // a wrong signature, or one in another's name
+	BadProof      Fault = "bad proof"      // an invalid membership or certificate
+	Contradiction Fault = "contradiction"  // a result that differs from what f+1 signed
+	TwoAnswers    Fault = "two answers"    // two different results for one command
+	BadRows       Fault = "different rows" // rows or a hash of rows that are wrong
 )
 
-// Evidence is what a node did, with its own signed words where there are any. It may be due to a
-// broken disk as well as to malice.
+// Evidence records a node's misbehaviour, with the node's signed messages where there are any. The
+// cause may be a broken disk as well as malice.
 type Evidence struct {
 	Node  juno.NodeID
 	Fault Fault
@@ -29,13 +29,13 @@ type Evidence struct {
 	Frames [][]byte
 }
 
-// String is one line.
+// String describes the evidence in one line.
 func (e Evidence) String() string { return fmt.Sprintf("%s: %s: %s", e.Node, e.Fault, e.Text) }
 
-// evidenceMax bounds what is kept; the first pieces tell most.
+// evidenceMax bounds the stored evidence. The first pieces are kept, as they explain the most.
 const evidenceMax = 256
 
-// accuse keeps a piece of evidence.
+// accuse stores a piece of evidence against a node, and passes it to Config.OnEvidence.
 func (c *Client) accuse(node juno.NodeID, f Fault, frames [][]byte, format string, args ...any) {
 	e := Evidence{Node: node, Fault: f, Text: fmt.Sprintf(format, args...), Frames: frames}
 	c.evidenceMu.Lock()

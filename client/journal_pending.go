@@ -10,8 +10,8 @@ import (
 // PostPending reserves the money of an entry, which needs a Reference and has no ID or Date. It
 // changes no balance.
 //
-// Like Capture, Adjust, Void, Refund, Tag and SetCurrencies it needs juno.RulesAtomic, and returns
-// what Post returns.
+// PostPending, Capture, Adjust, Void, Refund, Tag and SetCurrencies need juno.RulesAtomic. Their
+// results and errors are as for Post.
 func (c *Client) PostPending(
 	ctx context.Context, entry juno.JournalEntry, hold juno.Hold,
 ) (juno.Outcome, error) {
@@ -40,8 +40,9 @@ func (c *Client) Void(
 	return c.sendTyped(ctx, typed.Void(reference, a))
 }
 
-// Refund reverses a part of an entry, which a.Of or a.ByID lets its payee name. a has an amount, or
-// postings with the sides of the refund. Refunds never exceed their entry.
+// Refund reverses a part of the entry with a reference. The payee of the entry can identify it with
+// a.Of or a.ByID. The amendment has either an amount, or postings with the refund's own debits and
+// credits. The refunds of an entry never add up to more than the entry.
 func (c *Client) Refund(
 	ctx context.Context, reference string, a juno.Amendment,
 ) (juno.Outcome, error) {

@@ -21,29 +21,29 @@ type KeyStep string
 
 // The steps of a change that brings a new key.
 const (
-	KeyDrawn        = KeyStep(submit.KeyDrawn)        // the new key is on disk, and was not sent
-	KeyAcknowledged = KeyStep(submit.KeyAcknowledged) // in the log, and not in its place on disk
+	KeyDrawn = KeyStep(submit.KeyDrawn) // the new key is on disk, and was not sent
+	// the key is in the log, but not yet installed on disk
+	KeyAcknowledged = KeyStep(submit.KeyAcknowledged)
 )
 
-// Keys changes the keys of a cluster's clients, for the client that signs. A new key is on disk
-// before the change is sent, beside the one before, and takes its place once f+1 nodes say that it
-// is in the log. As long as that is open both stay, and the same call again sends the same key:
-// whichever of the calls gets into the log, its key is there.
+// Keys changes the keys of a cluster's clients, on behalf of the client that signs. A new key is
+// stored beside the present one before the change is sent. It replaces the present key once f+1
+// nodes report that it is in the log. While the outcome is unknown both keys stay, and repeating
+// the call sends the same new key. So whichever attempt is committed, its key is on disk.
 //
 // Keys holds the directory's lock, and is used by one goroutine at a time.
 type Keys struct {
-	// OnStep, if not nil, is told of each step, in the goroutine of the call.
+	// OnStep, if not nil, is called at each step, in the caller's goroutine.
 	OnStep func(context.Context, KeyStep)
-	// Within, if not 0, is how long a call looks for a quorum of nodes before it says that there
-	// is none.
+	// Within, if not 0, is how long a call waits for a quorum of nodes before it fails.
 	Within time.Duration
 
 	path    string
 	options Options
 	lock    io.Closer
 	keys    submit.Keys
-	client  *Client    // nil: none yet, or the key that it signs with has ended
-	signer  juno.KeyID // of client
+	client  *Client    // nil while there is no connection
+	signer  juno.KeyID // the key with which client is connected
 	// former is a replaced key that the nodes admit while they refuse the present one.
 	former *juno.PrivateKey
 }
@@ -71,7 +71,8 @@ func OpenKeys(path string, o Options) (_ *Keys, err error) {
 // Name returns the client that signs.
 func (k *Keys) Name() string { return k.keys.Name }
 
-// connect connects with a key, unless that was done, and waits for a quorum.
+// connect connects with a key, unless it is connected with that key already, and waits for a
+// quorum.
 func (k *Keys) connect(ctx context.Context, key juno.PrivateKey) error {
 	if id := key.Public().ID(); k.client == nil || k.signer != id {
 		k.disconnect()
@@ -108,26 +109,27 @@ func (k *Keys) Close() error {
 	return k.lock.Close()
 }
 
-// Register introduces a client with a key of its own, which is kept in the directory. Only an
-// operator can. An earlier call for that name whose outcome was unknown is finished by this one;
-// then the outcome is Replayed.
+// Register generates a key for a new client, stores it in the directory, and enrols it. Only an
+// operator can do so. If an earlier call for that name had an unknown outcome, this call completes
+// it, and the outcome is Replayed.
 //
-// An outcome whose Result is a refusal has no error. Here and below juno.ErrUnknown means that the
-// change may be in the log or come there: the same call again finds out, and finishes it.
+// For all methods of Keys, a refusal is reported in the outcome's Result and not as an error.
+// juno.ErrUnknown means that the change may be in the log or get there later: repeat the call to
+// find out and complete it.
 func (k *Keys) Register(ctx context.Context, name string, role juno.Role) (juno.Outcome, error) {
 	if err := datadir.CheckClientName(name); err != nil {
 		return juno.Outcome{}, err
 	}
-	if err := k.connect(ctx, k.keys.Key); err != nil { // before a key is drawn
+	if err := k.connect(ctx, k.keys.Key); err != nil { // fail before a key is generated
 		return juno.Outcome{}, err
 	}
 	return k.changes().Register(ctx, name, role)
 }
 
-// Rotate gives the client that signs another key, which the present one introduces; that one ends.
-// Where an earlier rotation has taken effect after its caller had stopped waiting, its key takes
-// its place, and the outcome is that of the earlier rotation, Replayed. A rotation that a recovery
-// has lost is repeated, with the same new key.
+// Rotate replaces the key of the client that signs. The present key signs the change, and then
+// ends. If an earlier rotation took effect after its caller had stopped waiting, Rotate installs
+// the key of that rotation and returns its outcome, marked Replayed. A rotation that a recovery has
+// lost is repeated, with the same new key.
 func (k *Keys) Rotate(ctx context.Context) (juno.Outcome, error) {
 	return k.changes().Rotate(ctx)
 }
@@ -143,8 +145,8 @@ func (k *Keys) Revoke(ctx context.Context, id juno.KeyID) (juno.Outcome, error) 
 	return k.changes().Revoke(ctx, id)
 }
 
-// Enrol introduces a client by its request, so that only its owner ever has the private key. Only
-// an operator can. If the key is enrolled already, the outcome is Replayed.
+// Enrol registers a client from its key request, so that only the key's owner ever has the private
+// key. Only an operator can do so. If the key is enrolled already, the outcome is Replayed.
 func (k *Keys) Enrol(ctx context.Context, r *juno.KeyRequest) (juno.Outcome, error) {
 	return k.changes().Enrol(ctx, r)
 }
@@ -164,12 +166,12 @@ func (k *Keys) changes() *submit.Keys {
 	return &k.keys
 }
 
-// keyLedger is the cluster, as package submit sees it.
+// keyLedger adapts the cluster to submit.Ledger.
 type keyLedger struct{ k *Keys }
 
-// Record implements submit.Records. If the key in use is of no use any more, an earlier rotation
-// may have ended it: then the nodes know the next one. A restore may also have lost the rotation
-// that brought it: then they know a replaced one.
+// Record implements submit.Records. If the query fails with the present key, an earlier rotation
+// may have ended that key, so Record tries the pending new key. A restore may also have lost the
+// rotation that introduced the present key, so Record then tries the replaced keys.
 func (l keyLedger) Record(ctx context.Context, id juno.KeyID) (*juno.KeyRecord, error) {
 	record, err := l.recordWith(ctx, *cmp.Or(l.k.former, &l.k.keys.Key), id)
 	if err == nil {
@@ -198,7 +200,7 @@ func (l keyLedger) Record(ctx context.Context, id juno.KeyID) (*juno.KeyRecord, 
 const replacedKeysAtOnce = 16
 
 // admittedReplacedKey returns the replaced key that the nodes admit, or nil. It tries the keys
-// concurrently, because a refusal is believed only after refusedWithin.
+// concurrently, because each refused key takes refusedWithin to fail.
 func (k *Keys) admittedReplacedKey(ctx context.Context) (_ *juno.PrivateKey, unreadable error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -248,7 +250,8 @@ func (l keyLedger) recordWith(
 	return l.k.client.KeyRecord(ctx, id)
 }
 
-// Complete implements submit.Records: another node may have what one did not take.
+// Complete implements submit.Records. It is false, because a change that is not in the log may
+// still be pending at some node.
 func (keyLedger) Complete() bool { return false }
 
 // Submit implements submit.Ledger.
@@ -277,7 +280,8 @@ func (l keyLedger) Submit(
 // Adopted implements submit.Ledger. The next change connects with the new key.
 func (l keyLedger) Adopted(string, juno.PrivateKey) { l.k.former = nil }
 
-// KeyRecord returns what f+1 nodes say of a key; nil if it is not in the log.
+// KeyRecord returns the ledger's record of a key, read with consistency Quorum. It returns nil if
+// the key is not in the log.
 func (c *Client) KeyRecord(ctx context.Context, id juno.KeyID) (*juno.KeyRecord, error) {
 	return submit.QueryRecord(ctx, func(ctx context.Context, q juno.Query) (juno.Rows, error) {
 		return c.Query(ctx, q, Quorum)

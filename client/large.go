@@ -9,10 +9,11 @@ import (
 	"juno/cluster/rpc"
 )
 
-// An atomic batch may take megabytes and seconds. The times of retry.go would have it sent to all
-// voters again and again while the first copy is on its way. So each node gets one copy at a time,
-// in parts, and is then left alone for as long as a batch of that size may take. Once one result is
-// believed the batch is in the log, and the client only asks for the others.
+// An atomic batch may take megabytes and seconds. With the timeouts of retry.go, it would be sent
+// to all voters again and again while the first copy is still in transit. So each node gets one
+// copy at a time, in parts, and is then left alone for as long as a batch of that size may take.
+// Once f+1 voters have signed one result, the batch is in the log, and the client only asks for the
+// other results.
 
 const (
 	// The time that a cluster is given to commit and execute a large batch, besides the usual one.
@@ -21,25 +22,26 @@ const (
 	largeCopies = 3
 	// largeShiftMax is how often the pause between two copies for a node doubles.
 	largeShiftMax = 3
-	// largeSendingMax is how many times its patience the leader may take to receive a batch.
+	// largeSendingMax is how long the leader may take to receive a batch, as a multiple of the
+	// batch's timeout.
 	largeSendingMax = 8
 )
 
 // large is the state of a unit that is sent in parts.
 type large struct {
-	request  []byte
-	copies   map[*link]*largeCopy
-	furthest int       // bytes that a node has acknowledged
-	toAll    time.Time // when the leader alone has been waited for long enough
-	rest     int       // no command before this one lacks an outcome
-	askAt    int       // when no more than so many are left, the last Ask is answered
+	request  []byte               // the encoded frame; nil once the unit is trimmed
+	copies   map[*link]*largeCopy // the transfer to each node
+	furthest int                  // the most bytes that any node has acknowledged
+	toAll    time.Time            // when to stop waiting for the leader alone
+	rest     int                  // all commands before this offset have an outcome
+	askAt    int                  // the last Ask is answered when unit.left is down to this
 }
 
-// largeCopy is how a large unit is sent to one node.
+// largeCopy is the state of the transfers of a large unit to one node.
 type largeCopy struct {
-	sending bool
-	arrived int // how often
-	next    time.Time
+	sending bool      // a transfer is in progress
+	arrived int       // the number of completed transfers
+	next    time.Time // the earliest time of the next transfer
 }
 
 // prepareLarge encodes a unit once and for all, if it is large.
@@ -56,7 +58,8 @@ func (c *Client) patience(u *unit) time.Duration {
 	return c.batchPatience(len(u.large.request), u.count)
 }
 
-// batchPatience is that time for a batch of a size. The caller holds mu.
+// batchPatience is how long the outcomes of a batch of the given size may take. The caller holds
+// mu.
 func (c *Client) batchPatience(bytes, commands int) time.Duration {
 	return c.hedge() + time.Duration(bytes)*largeTimePerMiB>>20 +
 		time.Duration(commands)*largeTimePerCommand
@@ -68,7 +71,8 @@ func (c *Client) sendLarge(u *unit, now time.Time, leader *link) {
 	if u.attempts == 0 && leader != nil && u.leader != leader.node.ID {
 		u.leader, b.toAll = leader.node.ID, now.Add(largeSendingMax*c.patience(u))
 	}
-	// A leader that is down has been replaced after hedgeMax, and the next one takes the only copy.
+	// Send to all voters if the leader has had its time, or has been down for hedgeMax. Until then
+	// a new leader can take over and get the only copy.
 	if now.Sub(b.toAll) > u.transitTime(u.bytes, 0) ||
 		leader != nil && leader.unreachable(now) && now.Sub(leader.down) > hedgeMax {
 		u.attempts = max(1, u.attempts)
@@ -80,6 +84,7 @@ func (c *Client) sendLarge(u *unit, now time.Time, leader *link) {
 		switch k := b.copies[l]; {
 		case l.problem != nil:
 			k.next = now // the node may have lost it
+		// the last copy may still be in transit
 		case k.arrived > 0 && now.Sub(k.next) < u.transitTime(u.bytes, k.arrived-1):
 		case !k.sending && !now.Before(k.next) && (l == leader || u.attempts > 0) && !c.closed:
 			k.sending, u.inTransit = true, true
@@ -122,8 +127,8 @@ func (c *Client) transfer(u *unit, l *link, k *largeCopy, request []byte) {
 	k.next = now.Add(patience << min(k.arrived, largeShiftMax))
 }
 
-// expect lets calls without a deadline wait until then, and their usual time more: all of them wait
-// for a large batch. The caller holds mu.
+// expect extends the timeout of calls without a deadline to until plus their usual timeout, because
+// a large batch delays every other command. The caller holds mu.
 func (c *Client) expect(until time.Time) {
 	if until.After(c.expected) {
 		c.expected = until
@@ -152,8 +157,8 @@ func (c *Client) askRest(u *unit, now time.Time) {
 	}
 }
 
-// awaitRest gives the results of an atomic batch a moment more if they have begun to arrive: the
-// caller would otherwise be told that a verdict is unknown which is not.
+// awaitRest waits a little longer for the results of an atomic batch if some have already arrived.
+// The batch's fate is decided then, so the caller should not be told that it is unknown.
 func (c *Client) awaitRest(w *waiting) {
 	c.mu.Lock()
 	begun := w.left < len(w.outcomes)

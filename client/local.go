@@ -10,23 +10,25 @@ import (
 )
 
 const (
-	// busyAnswerMax is how long a node that is heard of may take for the first row before another
-	// one is asked, too. A statement may take minutes, and all nodes at it would only be slower;
-	// but one that never answers must not be the only one for ever.
+	// busyAnswerMax is how long a responsive node may take for the first row before another node is
+	// asked too. A statement may take minutes, and running it on all nodes would only slow them
+	// down. But the client must not wait for ever for a node that never answers.
 	busyAnswerMax = time.Minute
-	// silentAfter is how long nothing is heard of a node that works: it answers a hello each time.
+	// silentAfter is the time without a frame after which a node counts as silent. A working node
+	// answers every hello.
 	silentAfter = 3 * helloEvery
 )
 
-// queryLocal takes the answer of one node. Another one is asked, too, where that lags, is
-// silent, ends with an error of its own or takes very long; the first answer counts.
+// queryLocal returns the rows of one node. It also asks another node if the first one lags, is
+// silent, fails for a reason other than the query, or takes very long. The first answer wins.
 func (c *Client) queryLocal(ctx context.Context, q rpc.Query) (*Rows, error) {
 	return c.long.run(ctx, c.quorumDistance(), func(beginning context.Context) (*Rows, error) {
 		return c.firstAnswer(ctx, beginning, q)
 	})
 }
 
-// firstAnswer is queryLocal, with the contexts of firstRows.
+// firstAnswer does the work of queryLocal. It waits for the first frame while beginning lasts; the
+// rows remain readable while ctx lasts.
 func (c *Client) firstAnswer(ctx, beginning context.Context, q rpc.Query) (*Rows, error) {
 	nodes := c.all()
 	c.sortForReads(nodes)
@@ -39,7 +41,7 @@ func (c *Client) firstAnswer(ctx, beginning context.Context, q rpc.Query) (*Rows
 	}
 	answers := make(chan answer, len(nodes))
 	beginning, cancel := context.WithCancel(beginning)
-	defer cancel() // the others
+	defer cancel() // stop waiting for the other nodes
 	look := time.NewTicker(helloEvery)
 	defer look.Stop()
 	asked, ended, since := 0, 0, time.Now()
@@ -85,7 +87,8 @@ func (c *Client) firstAnswer(ctx, beginning context.Context, q rpc.Query) (*Rows
 	return nil, last
 }
 
-// takesLong reports whether another node is to be asked beside one that was asked at that time.
+// takesLong reports whether a node that was asked at the given time is so late that another node
+// should be asked too.
 func (c *Client) takesLong(l *link, asked time.Time) bool {
 	if c.hears(l) {
 		return time.Since(asked) >= busyAnswerMax

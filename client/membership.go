@@ -11,14 +11,15 @@ import (
 	"juno/datadir"
 )
 
-// A change of the membership is drafted from the present one (juno.EpochConfig.Draft, with
-// Client.Members), shown by the holder of each new key to be theirs (datadir.Directory.Possess),
-// approved by administrators (juno.ConfigChange.Approve), and handed in with ChangeMembers.
+// A change of the membership has four steps. It is drafted from the present membership
+// (juno.EpochConfig.Draft, with Client.Members). The holder of each new key proves possession of it
+// (datadir.Directory.Possess). Administrators approve it (juno.ConfigChange.Approve). Then
+// ChangeMembers submits it.
 
-// PrepareNode returns the directory of a node that is to join the cluster, or to take the place of
-// one whose disk was lost, and the member that it is to be, without an address. The directory is
-// made where there is none; one that an earlier call has made for a change that never came into
-// force is taken again. A directory whose key is in force in the present membership is refused.
+// PrepareNode prepares the directory of a node that is to join the cluster, or to replace a node
+// whose disk was lost. It returns the directory, and the new member without an address. It creates
+// the directory if there is none, and reuses one from an earlier call whose change never came into
+// force. It refuses a directory whose key is in the present membership.
 func PrepareNode(
 	path string, genesis *juno.Genesis, id juno.NodeID, present *juno.EpochConfig,
 ) (*datadir.Directory, juno.Member, error) {
@@ -47,8 +48,9 @@ func PrepareNode(
 	return dir, juno.Member{ID: id, Public: public}, dir.Renumber(id)
 }
 
-// DrawNode draws the next key of the node whose directory that is, and returns the member with it.
-// The node may run. A key that was drawn before and is not in force is returned again.
+// DrawNode generates the next key of the node in the directory at path, and returns the member with
+// that key. The node may be running. If a key was generated before and is not in force yet, that
+// key is returned again.
 func DrawNode(path string, genesis *juno.Genesis, present *juno.EpochConfig) (
 	*datadir.Directory, juno.Member, error,
 ) {
@@ -86,11 +88,13 @@ func FreeNode(c *juno.EpochConfig) juno.NodeID {
 	return highest + 1
 }
 
-// LagMax is how many entries a node may be behind that is to vote: what it fetches within a second.
+// LagMax is how many entries a node may be behind when it becomes a voter. A node fetches that many
+// within a second.
 const LagMax = 10_000
 
-// CaughtUp wants a node to answer, and to have executed all but LagMax of what the others have
-// committed. A voter that is far behind counts for the quorum, and cannot vote.
+// CaughtUp returns nil if a node responds, and has executed all but LagMax of the entries that the
+// others have committed. Check it before a promotion: a voter that is far behind raises the quorum,
+// but cannot vote.
 func (c *Client) CaughtUp(ctx context.Context, id juno.NodeID) error {
 	var highest, executed juno.Index
 	found := false
@@ -113,8 +117,8 @@ func (c *Client) CaughtUp(ctx context.Context, id juno.NodeID) error {
 	return nil
 }
 
-// ErrOvertaken: another change of the membership or of the mode came first, and nothing of this one
-// is in force.
+// ErrOvertaken means that another change of the membership or of the mode came first, and that
+// nothing of this change is in force.
 var ErrOvertaken = errors.New("another change came first")
 
 // heardWithin is how long nodes that refuse a change have to prove what came first.
@@ -237,15 +241,17 @@ func (c *Client) ChangeMode(ctx context.Context, change *juno.ModeChange) (voter
 	}
 }
 
-// modes are what the voters that answer say of a change of the mode. inForce have the mode that it
-// brings, by this change or by a later one that wants the same; overtaken have the other one by a
-// later change, of which newest is the highest number; unexecuted have only committed it.
+// modes counts the voters by what their status reports about a change of the mode.
 type modes struct {
+	// voters have responded. Of these, inForce are in the requested mode, by this change or by a
+	// later one. unexecuted have committed the change but not executed it. overtaken are in the
+	// opposite mode by a later change.
 	voters, inForce, unexecuted, overtaken int
-	newest                                 uint64
+	newest                                 uint64 // the highest nonce of such a later change
 }
 
-// countModes asks the voters for their mode, which have so long to answer.
+// countModes asks the voters for their mode, and counts the responses that arrive within the
+// timeout.
 func (c *Client) countModes(
 	ctx context.Context, change *juno.ModeChange, patience time.Duration,
 ) (m modes) {
@@ -260,7 +266,7 @@ func (c *Client) countModes(
 		resumes := !change.Halted && change.Rules == 0 && change.ProtectClients == nil
 		otherHold := resumes && r.DeadlinesHeld != change.HoldDeadlines
 		switch {
-		case r.ModeChange < change.Nonce:
+		case r.ModeChange < change.Nonce: // the voter has not seen the change yet
 		case r.Halted == change.Halted && !otherHold:
 			m.inForce++
 		case r.Halted == change.Halted && r.ModeChange == change.Nonce:

@@ -34,8 +34,8 @@ func (c *Client) AwaitExecuted(ctx context.Context, index juno.Index) error {
 	return rows.Close()
 }
 
-// Epochs returns what has ended each epoch that is proven to be over, from one on. The caller does
-// not change them.
+// Epochs returns the proven epoch changes, beginning with the one that ended epoch from. The caller
+// must not modify them.
 func (c *Client) Epochs(from uint32) []juno.EpochChange {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -10,17 +10,17 @@ import (
 
 var _, _ = query.Partial(&Rows{}), query.Warned(&Rows{})
 
-// Lacks returns the last entry that the answer is without, because the nodes' history begins after
-// it, or 0. Only cells are ever without entries: a query whose rows need them is refused. It is
-// complete when Next has returned false.
+// Lacks returns the last entry that was not available to the query because the nodes' history
+// begins after it, or 0. Such entries can only be missing from the values of cells; a query that
+// needs them for its rows is refused. The result is final when Next has returned false.
 func (r *Rows) Lacks() juno.Index { return r.notes.Lacks }
 
 // Warnings says why the answer may not mean what it seems to, such as that it ranks amounts of two
 // currencies. It is complete when Next has returned false. Nodes of earlier releases give none.
 func (r *Rows) Warnings() []string { return r.notes.Warnings }
 
-// note adds what one node says. One of f+1 nodes is correct, so a faulty one can add a warning, but
-// cannot hold one back.
+// note merges the notes of one node into r. One of f+1 nodes is correct, so a faulty node can add a
+// warning, but cannot suppress one.
 func (r *Rows) note(n *rpc.Notes) {
 	if n == nil {
 		return

@@ -11,11 +11,11 @@ import (
 	"juno/internal/command/submit"
 )
 
-// A number stands for one command of a client. Programs of one directory take their numbers from
-// one file there (datadir.Reservations). Those that know nothing of each other may pick the same
-// one: the commands differ in their tags (package calltag), so the ledger refuses the later one,
-// which gets a new number. To make that rare, numbers are drawn apart from those that others may be
-// about to use, and asked for anew where others may have used them meanwhile.
+// A request number identifies one command of a client. Programs that share a directory take their
+// numbers from one file there (datadir.Reservations). Other programs may pick the same number.
+// Their commands differ in their tags (package calltag), so the ledger refuses the later one, which
+// then gets a new number. To make that rare, a program starts at a random distance from the used
+// numbers, and asks the voters again after it has been idle.
 
 const (
 	// NumbersSpread is how far beyond the used numbers a program begins, at most, at random.
@@ -23,7 +23,8 @@ const (
 	// numbersIdle is how long a program may send nothing before it asks again which numbers are
 	// used.
 	numbersIdle = time.Second
-	// numbersWithin bounds that: whoever cannot be asked cannot take a command either.
+	// numbersWithin bounds the wait for the voters' numbers. A voter that does not respond cannot
+	// accept a command either.
 	numbersWithin = 2 * time.Second
 )
 
@@ -36,9 +37,10 @@ func (c *Client) hasFreshNumbers() bool {
 		c.next == 0 && c.findNext(now.Add(-numbersIdle))
 }
 
-// numbersFromHellos is hasFreshNumbers, but also accepts what the periodic hellos have told. That
-// suits a single command or atomic batch, which is renumbered after a collision. Several commands
-// could change their order by that, and a reserved number cannot be replaced.
+// numbersFromHellos is like hasFreshNumbers, but also accepts the numbers from the periodic hellos,
+// which may be older. That suits a single command or an atomic batch, which is renumbered after a
+// collision. It does not suit several commands, which renumbering could reorder, or a reserved
+// number, which cannot be replaced.
 func (c *Client) numbersFromHellos() bool {
 	if c.hasFreshNumbers() {
 		return true
@@ -69,8 +71,8 @@ func (c *Client) askNumbers(ctx context.Context) {
 	_ = c.await(within, func() bool { return c.findNext(asked) })
 }
 
-// skip leaves the numbers of another program, which has used the one that failed or made it too
-// old. Calls that failed together skip once.
+// skip moves the next number away from the range of another program, which has used the number
+// failed or has pushed it out of the window. Calls that failed together skip only once.
 func (c *Client) skip(ctx context.Context, failed juno.RequestID) {
 	c.askNumbers(ctx)
 	c.mu.Lock()
@@ -103,7 +105,7 @@ func (c *Client) takeFar(ctx context.Context, n int) (juno.RequestID, error) {
 	return first, nil
 }
 
-// takeBy is take by one of the methods of the Reservations.
+// takeBy allocates n numbers with the given method of datadir.Reservations, and returns the first.
 func (c *Client) takeBy(
 	ctx context.Context, n int,
 	take func(context.Context, juno.RequestID, int) (juno.RequestID, error),
@@ -124,22 +126,26 @@ func (c *Client) takeBy(
 	return first, err
 }
 
-// pass sees to it that numbers before end, which somebody chose, are not taken any more.
+// pass makes sure that no number before end is allocated any more. It is for numbers that the
+// caller chose.
 func (c *Client) pass(ctx context.Context, end juno.RequestID) error {
 	c.used(end)
 	_, err := c.numbers.Take(ctx, end, 0)
 	return err
 }
 
+// used records that the numbers before end are in use.
 func (c *Client) used(end juno.RequestID) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.next, c.numbered = max(c.next, end), time.Now()
 }
 
-// findNext sets the next number if a quorum of voters has told theirs since then. Of a quorum at
-// least one correct voter has every acknowledged command in its log, so the highest is safe; and no
-// voter alone can push it far. The caller holds mu.
+// findNext updates c.next and c.head if a quorum of voters has sent an rpc.Info since the given
+// time, and reports whether it has. Every acknowledged command is in the log of a correct voter of
+// that quorum, so the highest reported number is safe. To keep a Byzantine voter from exhausting
+// the numbers, it is capped at requestsAhead beyond the number that f+1 voters confirm. The caller
+// holds mu.
 func (c *Client) findNext(since time.Time) bool {
 	if c.members == nil {
 		return false
@@ -156,7 +162,8 @@ func (c *Client) findNext(since time.Time) bool {
 	}
 	slices.Sort(told)
 	slices.SortFunc(heads, func(a, b juno.Head) int { return cmp.Compare(a.Index, b.Index) })
-	at := len(told) - c.members.CorrectMin() // a correct voter has at least what is there
+	// f+1 voters report at least the value at this position
+	at := len(told) - c.members.CorrectMin()
 	if heads[at].Index > c.head.Index {
 		c.head = heads[at]
 	}

@@ -9,13 +9,14 @@ import (
 	"juno/cluster/rpc"
 )
 
-// partsPause is how long a node is left alone that has no room for a long request.
+// partsPause is the pause before a long request is sent again to a node that had no buffer space
+// for it.
 const partsPause = 100 * time.Millisecond
 
 var errPartsLost = fmt.Errorf("%w: a part of the request has no answer", ErrNoQuorum)
 
-// sendLong sends the request of a call in parts, as long as the call lasts. If the node does not
-// take it, the reason is the answer.
+// sendLong sends the request of a call in parts, and retries a busy node for as long as the call
+// lasts. Any other failure is delivered as the call's response.
 func (c *Client) sendLong(k *call, number uint64, request []byte) {
 	lasts := func(int) bool {
 		c.mu.Lock()
@@ -38,8 +39,9 @@ func (c *Client) sendLong(k *call, number uint64, request []byte) {
 	}
 }
 
-// sendParts sends a request to a node as rpc.Part describes. It tells wanted how many bytes have
-// arrived, and gives up without an error if that returns false.
+// sendParts sends a request to a node as rpc.Part describes. After each acknowledged part it calls
+// wanted with the number of bytes that have arrived, and gives up without an error if that returns
+// false.
 func (c *Client) sendParts(l *link, request []byte, wanted func(arrived int) bool) error {
 	if len(request) > rpc.RequestBytesMax {
 		return fmt.Errorf("a request of %d bytes, at most %d", len(request), rpc.RequestBytesMax)

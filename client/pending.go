@@ -10,19 +10,19 @@ import (
 	"juno/internal/command/verdict"
 )
 
-// command is a request that an outcome is wanted for, or that had one lately.
+// command tracks one request number that awaits its outcome, or got it recently.
 type command struct {
 	request juno.RequestID
-	asked   juno.Hash // zero: whatever it was, for Ask
-	unit    *unit
-	wanted  []target
-	floor   juno.Index // the newest entry that we had heard of when it was sent
-	groups  []group    // what the nodes say
-	settled bool
-	missing voterSet // who do not have it
+	asked   juno.Hash  // the hash that the answer must name; zero for Ask, which accepts any
+	unit    *unit      // the submission with the command; nil for Ask
+	wanted  []target   // the calls that wait for the outcome
+	floor   juno.Index // the known head when it was sent; an outcome up to here is a replay
+	groups  []group    // the distinct answers; an accepted one is first
+	settled bool       // the command has its outcome
+	missing voterSet   // the voters that report having no such command
 }
 
-// target is who wants the outcome.
+// target is the place where a waiting call wants an outcome: of.outcomes[at].
 type target struct {
 	of *waiting
 	at int
@@ -31,21 +31,21 @@ type target struct {
 // waiting is a call that waits for outcomes.
 type waiting struct {
 	outcomes []juno.Outcome
-	left     int
+	left     int           // the number of outcomes still missing
 	done     chan struct{} // closed when left is 0
 	progress juno.Progress
-	atomic   bool // the outcomes are those of one atomic batch
+	atomic   bool // the commands form one atomic batch
 }
 
-// group is one thing that nodes say of a command, and which nodes.
+// group is one answer for a command, with the voters that have signed it.
 type group struct {
 	item  juno.AnswerItem
 	nodes voterSet
-	frame []byte   // of the first who said so, as evidence
-	upto  juno.Pos // the least that one of them claims to have executed
+	frame []byte   // the first frame with this answer, kept as evidence
+	upto  juno.Pos // the lowest position that these voters claim to have executed
 }
 
-// voterSet is a set of places among the voters of an epoch.
+// voterSet is a bit set of indexes into the voters of an epoch.
 type voterSet [2]uint64
 
 func (s *voterSet) add(i int)      { s[i/64] |= 1 << (i % 64) }
@@ -60,7 +60,7 @@ func (s *voterSet) count() (n int) {
 	return n
 }
 
-// place returns the place of a node among the voters, or -1.
+// place returns the index of a node in the list of voters, or -1.
 func (m *members) place(id juno.NodeID) int {
 	for i := range m.config.Voters {
 		if m.config.Voters[i].ID == id {
@@ -70,11 +70,11 @@ func (m *members) place(id juno.NodeID) int {
 	return -1
 }
 
-// settledMax is how many commands with an outcome are kept, to find nodes that say something else
-// later: as many as can be under way.
+// settledMax is how many commands with an outcome are kept, to detect nodes that later sign a
+// different answer. It equals the number of commands that can be in flight.
 const settledMax = 4096
 
-// onAnswers takes a sheet in.
+// onAnswers verifies an answer sheet, and counts its answers.
 func (c *Client) onAnswers(l *link, s *juno.AnswerSheet, frame []byte) {
 	if s.Node != l.node.ID {
 		c.accuse(l.node.ID, BadSignature, [][]byte{frame}, "it answers in the name of %s", s.Node)
@@ -101,9 +101,9 @@ func (c *Client) onAnswers(l *link, s *juno.AnswerSheet, frame []byte) {
 	c.count(l, m, s, frame)
 }
 
-// wants reports whether a sheet can change anything: it is the first word of that voter on a
-// command that has no outcome, or contradicts one. If not, its signature need not be checked. The
-// caller holds mu.
+// wants reports whether a voter's sheet can change anything: it has an answer for a command that
+// has no outcome yet, or whose answers do not all agree. Otherwise its signature need not be
+// checked. The caller holds mu.
 func (c *Client) wants(m *members, voter int, s *juno.AnswerSheet) bool {
 	if voter < 0 {
 		return false
@@ -121,13 +121,14 @@ func (c *Client) wants(m *members, voter int, s *juno.AnswerSheet) bool {
 	return false
 }
 
-// count adds a sheet, which is signed by a voter, to what is said of its commands.
+// count records the answers of a sheet whose signature has been verified, and reports any
+// misbehaviour that they reveal.
 func (c *Client) count(l *link, m *members, s *juno.AnswerSheet, frame []byte) {
 	var faults []Evidence
 	c.mu.Lock()
 	if c.members != m || c.closed {
 		c.mu.Unlock()
-		return // the epoch has ended meanwhile; we have asked again
+		return // the epoch has ended meanwhile, and the commands are sent again
 	}
 	l.term = max(l.term, s.Term)
 	voter := m.place(s.Node)
@@ -144,7 +145,9 @@ func (c *Client) count(l *link, m *members, s *juno.AnswerSheet, frame []byte) {
 	}
 }
 
-// hear adds one voter's word on a command. The caller holds mu.
+// hear records one voter's answer for a command, and settles the command once f+1 voters agree. It
+// returns evidence against voters that contradict themselves or the accepted answer. The caller
+// holds mu.
 func (c *Client) hear(m *members, k *command, voter int, a *juno.AnswerItem, s *juno.AnswerSheet,
 	frame []byte,
 ) (faults []Evidence) {
@@ -172,13 +175,13 @@ func (c *Client) hear(m *members, k *command, voter int, a *juno.AnswerItem, s *
 	known := k.groups[mine].nodes.has(voter)
 	k.groups[mine].nodes.add(voter)
 	switch {
-	case known:
+	case known: // the voter has repeated its answer
 	case k.settled && mine > 0:
 		var alone voterSet
 		alone.add(voter)
 		faults = contradictions(m, k, mine, alone)
 	case !k.settled && k.groups[mine].nodes.count() >= m.CorrectMin():
-		// What is believed comes first from now on.
+		// Keep the accepted answer in the first group from here on.
 		k.groups[0], k.groups[mine] = k.groups[mine], k.groups[0]
 		for i := 1; i < len(k.groups); i++ {
 			faults = append(faults, contradictions(m, k, i, k.groups[i].nodes)...)
@@ -188,8 +191,9 @@ func (c *Client) hear(m *members, k *command, voter int, a *juno.AnswerItem, s *
 	return faults
 }
 
-// onReplay sends commands to all voters at once that one of them had before: only a node that is
-// asked answers a replay, and one answer is not enough.
+// onReplay handles a sheet that a node sent because it had executed the commands before. It has
+// those commands sent to all voters at once: a node answers a repeated command only if it gets the
+// command itself, and one answer is not enough.
 func (c *Client) onReplay(s *juno.AnswerSheet) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -202,8 +206,8 @@ func (c *Client) onReplay(s *juno.AnswerSheet) {
 	}
 }
 
-// contradictions is the evidence against nodes of group i, which say something else than what is
-// believed.
+// contradictions returns the evidence against the given voters of group i, whose answer differs
+// from the accepted one.
 func contradictions(m *members, k *command, i int, nodes voterSet) (all []Evidence) {
 	g, believed := &k.groups[i], &k.groups[0]
 	for v := range m.config.Voters {
@@ -231,7 +235,9 @@ func say(a *juno.AnswerItem) string {
 	return text + fmt.Sprintf(" (asked for %s)", a.Asked.Short())
 }
 
-// believe gives a command the outcome of its first group. The caller holds mu.
+// believe settles a command with the answer of its first group, which f+1 voters have signed. If
+// that answer is for another command with the same number, the outcome is juno.ErrReused. The
+// caller holds mu.
 func (c *Client) believe(k *command) {
 	a := &k.groups[0].item
 	o := juno.Outcome{
@@ -254,7 +260,7 @@ func (c *Client) believe(k *command) {
 	u := k.unit
 	switch {
 	case u == nil:
-	case u.large != nil: // its time says nothing about others
+	case u.large != nil: // its duration says nothing about the usual latency
 		u.believed = time.Now()
 	case u.left == 1:
 		c.pace(u, time.Now())
@@ -265,10 +271,12 @@ func (c *Client) believe(k *command) {
 	}
 }
 
-// pace takes from a unit that is answered how long things take. What was sent to all counts as
-// well: a latency that forgot the slow ones would have everything sent to all, and that would make
-// it slow. It also shows that somebody leads: what only the leader has may be next, and is given a
-// little time more. The caller holds mu.
+// pace updates the latency estimate with a unit that is getting its last outcome. Units that were
+// sent to all voters count as well. An estimate without these slow ones would be too low, so
+// everything would be sent to all voters, which would slow the cluster down.
+//
+// An outcome also shows that there is a leader, so pace gives the units that only the leader has a
+// little more time. The caller holds mu.
 func (c *Client) pace(u *unit, now time.Time) {
 	c.latency += (min(now.Sub(u.sent), latencyMax) - c.latency) / 8
 	patience := hedgeMin
@@ -296,14 +304,15 @@ func (c *Client) settle(k *command, o juno.Outcome) {
 		if t.of.progress != nil {
 			t.of.progress(len(t.of.outcomes)-t.of.left, len(t.of.outcomes))
 		}
-		if t.of.left == 0 { // the caller goes on from here, and is told no progress any more
+		if t.of.left == 0 { // the caller may return, so progress is not called again
 			close(t.of.done)
 		}
 	}
 	k.wanted = nil
 }
 
-// trim forgets what was settled long ago, and the units that are. The caller holds mu.
+// trim drops the oldest settled commands beyond settledMax, and the finished units at the front of
+// c.units. The caller holds mu.
 func (c *Client) trim() {
 	for len(c.settled) > settledMax {
 		if k := c.commands[c.settled[0]]; k != nil && k.settled {
@@ -319,7 +328,7 @@ func (c *Client) trim() {
 	}
 }
 
-// abandon makes everything unknown that is under way. The caller holds mu.
+// abandon settles every command in flight with the error unknown. The caller holds mu.
 func (c *Client) abandon(unknown error) {
 	for _, k := range c.commands {
 		if !k.settled {
@@ -329,7 +338,8 @@ func (c *Client) abandon(unknown error) {
 	c.trim()
 }
 
-// restart forgets what the voters of an earlier epoch have said. The caller holds mu.
+// restart is called when a new epoch is proven. It discards the answers and verdicts of the old
+// voters, and makes every unit due for sending to all voters. The caller holds mu.
 func (c *Client) restart() {
 	for _, k := range c.commands {
 		if !k.settled {
@@ -343,7 +353,7 @@ func (c *Client) restart() {
 	}
 }
 
-// onVerdicts takes in what a node does not take.
+// onVerdicts handles a node's verdicts. Only a voter's verdicts count.
 func (c *Client) onVerdicts(l *link, v *rpc.Verdicts) {
 	c.mu.Lock()
 	if c.members != nil && c.members.place(l.node.ID) >= 0 && !l.gone {
@@ -360,7 +370,8 @@ func (c *Client) onVerdicts(l *link, v *rpc.Verdicts) {
 	c.wakeRetry()
 }
 
-// judge takes in one verdict on a command. The caller holds mu.
+// judge records one voter's verdict on a command. It settles the command if enough voters agree,
+// and otherwise schedules the next attempt. The caller holds mu.
 func (c *Client) judge(k *command, l *link, x *rpc.Verdict, upto juno.Index) {
 	m, u, now := c.members, k.unit, time.Now()
 	if x.Code == rpc.CodeMissing {
@@ -389,7 +400,7 @@ func (c *Client) judge(k *command, l *link, x *rpc.Verdict, upto juno.Index) {
 	case rpc.CodeNoLeader:
 		u.attempts, u.next = max(1, u.attempts), now.Add(noLeaderPause)
 	case rpc.CodeRefused, rpc.CodeReused, rpc.CodeTooOld, rpc.CodeHalted:
-		if u.attempts == 0 { // one node alone is not believed: ask all, at once
+		if u.attempts == 0 { // one node's refusal proves nothing, so ask all voters at once
 			u.attempts, u.next = 1, now
 		}
 	}

@@ -25,6 +25,8 @@ func (c *Client) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryRec
 	return c.limitedReceipt(ctx, q)
 }
 
+// queryReceipt runs a query within a scope, and builds and verifies its receipt. The receipt
+// combines the voters' signatures on the result with the proof of the entry at which they read.
 func (c *Client) queryReceipt(
 	ctx context.Context, q juno.Query, limit scope.Scope, how Consistency,
 ) (*juno.QueryReceipt, error) {
@@ -72,7 +74,8 @@ func (c *Client) queryReceipt(
 // round trip to them.
 const witnessedWithin = 250 * time.Millisecond
 
-// entryEarly returns entryAt, which has begun for the expected index unless that is 0.
+// entryEarly returns a function that works like entryAt. Unless expected is 0, it starts to fetch
+// the receipt of that entry at once, so that the fetch overlaps with the query.
 func (c *Client) entryEarly(
 	ctx context.Context, expected juno.Index,
 ) func(juno.Index) (*juno.Receipt, error) {

@@ -14,30 +14,32 @@ import (
 
 // Times of reaching the cluster.
 const (
-	// awaitStep is how often Await looks at what is in the way.
+	// awaitStep is how often Await checks the state of the connections.
 	awaitStep = 100 * time.Millisecond
-	// refusedWithin is how long f+1 voters may refuse the key, or have other keys than we know,
-	// before Await gives up: they may be behind, and we may be.
+	// refusedWithin is how long f+1 voters may refuse the client's key, or present unexpected keys,
+	// before Await gives up. Await waits that long because the voters or the client may merely be
+	// behind.
 	refusedWithin = 5 * time.Second
 )
 
-// ReachError says why too few nodes answer. It is ErrNoQuorum to errors.Is, and ErrNotAdmitted or
-// ErrWrongKey where that is what at least one correct voter says.
+// ReachError explains why too few nodes respond. It matches ErrNoQuorum with errors.Is. It also
+// matches ErrWrongKey if MembersChanged is set, or else ErrNotAdmitted if KeyRefused is set.
 type ReachError struct {
-	Members *juno.EpochConfig // the newest that is proven
-	Key     juno.KeyID        // the client's
-	// Problems are why there is no connection to a voter, with nil for one that is connected, in
-	// the order of Members.Voters.
+	Members *juno.EpochConfig // the newest proven membership
+	Key     juno.KeyID        // the client's key
+	// Problems has one element for each of Members.Voters: the reason why there is no connection,
+	// or nil.
 	Problems []error
-	// KeyRefused: at least one correct voter does not admit the key.
+	// KeyRefused is set if at least one correct voter does not admit the key.
 	KeyRefused bool
-	// MembersChanged: at least one correct voter has another key than Members says. Memberships
-	// have come into force that this client has not heard of.
+	// MembersChanged is set if at least one correct voter has another key than in Members. The
+	// client has then missed a change of the membership.
 	MembersChanged bool
-	// KeyPending: another key was drawn for the client, which may be in force by now. Keys.Rotate
-	// finishes that.
+	// KeyPending is set if a new key was generated for the client, which may be in force by now.
+	// Keys.Rotate completes that change.
 	KeyPending bool
-	// OtherTransport: at least one correct voter speaks another transport, as its Problem says.
+	// OtherTransport is set if at least one correct voter uses another transport, which its element
+	// of Problems names.
 	OtherTransport bool
 }
 
@@ -78,10 +80,10 @@ func (e *ReachError) Unwrap() []error {
 	return []error{ErrNoQuorum}
 }
 
-// Await waits until a quorum of voters answers, so that commands can be numbered and queries
-// believed. Where that does not come about while ctx lasts, or where so many voters refuse the
-// connection that waiting does not help, the error is a *ReachError. If ctx is canceled, or the
-// client closed, or its external signer fails, the error says that.
+// Await waits until a quorum of voters responds, so that commands can be numbered and query results
+// verified. The error is a *ReachError if the deadline of ctx passes first, or if so many voters
+// refuse the connection that waiting does not help. If ctx is canceled, the client is closed, or
+// its external signer fails, Await returns that error.
 func (c *Client) Await(ctx context.Context) error {
 	return c.reach(ctx, func(step context.Context) error {
 		_, err := c.Next(step)
@@ -89,8 +91,8 @@ func (c *Client) Await(ctx context.Context) error {
 	})
 }
 
-// AwaitOne waits until one node answers, which is enough for Local queries, Status and Admin. Its
-// errors are those of Await.
+// AwaitOne waits until one node responds, which is enough for Local queries, Status and Admin. It
+// returns the same errors as Await.
 func (c *Client) AwaitOne(ctx context.Context) error {
 	return c.reach(ctx, func(step context.Context) error {
 		return c.await(step, func() bool {
@@ -104,8 +106,8 @@ func (c *Client) AwaitOne(ctx context.Context) error {
 	})
 }
 
-// reach tries until there is what is waited for, step by step, or until it is clear that waiting
-// does not help.
+// reach calls try, with a timeout of awaitStep each time, until it succeeds or it is clear that
+// waiting does not help.
 func (c *Client) reach(ctx context.Context, try func(step context.Context) error) error {
 	pending := c.cfg.KeyPending != nil && c.cfg.KeyPending()
 	admitted := time.Now()
@@ -166,24 +168,24 @@ func (c *Client) signerProblem() (problem error) {
 	return problem
 }
 
-// NodeStatus is how one node is.
+// NodeStatus is one node's response to Status.
 type NodeStatus struct {
 	Node   Node
 	Voter  bool
 	Err    error           // why there is no report
 	Report juno.NodeReport // what the node says of itself; no other node vouches for it
-	// ClockAhead is how far the node's clock is ahead of this machine's, as its answer says, to
-	// within half the time that the answer took, ClockError.
+	// ClockAhead is how far the node's clock is ahead of this machine's. ClockError is its
+	// uncertainty: half the round trip of the request.
 	ClockAhead, ClockError time.Duration
 }
 
-// statusTry is how long a node has for its status before it is asked again: the question may have
-// gone to a connection that was just being replaced, because the node has another key. Each time it
-// has twice as long, as it may only be slow.
+// statusTry is how long a node has to send its status before it is asked again. The request may
+// have gone to a connection that was being replaced because the node's key changed. The time
+// doubles with each try, as the node may merely be slow.
 const statusTry = time.Second
 
-// Status asks all members how they are, and returns their answers, the voters' first, by their
-// numbers. A node that does not answer while ctx lasts has an error there.
+// Status asks all members for their status. It returns the voters first and then the observers,
+// each in the order of their ids. Err is set for a node that does not respond before ctx ends.
 func (c *Client) Status(ctx context.Context) []NodeStatus {
 	c.mu.Lock()
 	config := c.members.config

@@ -35,7 +35,8 @@ func (c *Client) readEarly(ctx context.Context, q rpc.Query) *earlyRead {
 	return e
 }
 
-// answers ends the read, and reports whether it has the rows or the refusal at an index.
+// answers reports whether the early read has the rows, or the query's refusal, at index at. It
+// waits for the read if that is at the same index, and otherwise cancels it.
 func (e *earlyRead) answers(at juno.Index) bool {
 	if e == nil {
 		return false
@@ -48,7 +49,7 @@ func (e *earlyRead) answers(at juno.Index) bool {
 	return e.err == nil || isQueryError(e.err)
 }
 
-// queryNewest is queryAgreed. If the question has no index yet, it gets that of a quorum read.
+// queryNewest is like queryAgreed, but first sets q.At to the index of a quorum read if it is 0.
 func (c *Client) queryNewest(ctx context.Context, q *rpc.Query) (*Rows, error) {
 	if q.At != 0 {
 		return c.queryAgreed(ctx, *q)
@@ -70,8 +71,9 @@ func (c *Client) queryNewest(ctx context.Context, q *rpc.Query) (*Rows, error) {
 	return c.queryAgreed(ctx, *q)
 }
 
-// repeatable reports whether little is lost if a request is sent in vain. A trial uses up the
-// writes that a node has kept, and long writes take more time to send than a round trip.
+// repeatable reports whether little is lost if a request is sent in vain. That is not so for a
+// trial of a transaction that keeps its writes on the node or consumes kept ones, nor for long
+// arguments, which take more time to send than a round trip.
 func repeatable(r *query.Request, q *rpc.Query) bool {
 	if r.Report != nil && (r.Report.Keep || r.Report.After != juno.Hash{}) {
 		return false

@@ -17,9 +17,11 @@ import (
 const (
 	// longAfter is well below the time for which whileBusy repeats a refused read.
 	longAfter = 500 * time.Millisecond
-	// longReadsMax leaves room for probes and short reads.
+	// longReadsMax bounds the long reads of a client, which leaves capacity for probes and short
+	// reads.
 	longReadsMax = 20
-	// tokenLongReadsMax leaves room for other tokens.
+	// tokenLongReadsMax bounds the long reads of one gateway token, which leaves slots for other
+	// tokens.
 	tokenLongReadsMax = 8
 )
 

@@ -10,7 +10,8 @@ import (
 	"juno/internal/query/nearby"
 )
 
-// followHint serves the nearby.Hint of a context. It returns the nearest node's result of a trial,
+// followHint runs the trial of a transaction's writes on the nearest node alone, if the nearby.Hint
+// of ctx allows that and the node is much nearer than a quorum. It returns the unverified result,
 // or nil if the voters have to be asked.
 func (c *Client) followHint(ctx context.Context, r *query.Request, q rpc.Query) *Rows {
 	hint, far := c.reportDistance(ctx)

@@ -24,7 +24,7 @@ const (
 
 var (
 	spooledBytes atomic.Int64
-	// overdraft lets one result at a time exceed the memory budget if the disk has no room.
+	// overdraft lets one result at a time exceed the memory budget if the disk has no free space.
 	// Results that waited for each other's memory would deadlock.
 	overdraft = budget.NewSlots(1)
 )

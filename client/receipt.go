@@ -19,9 +19,9 @@ const (
 	receiptRetryPause = 50 * time.Millisecond
 )
 
-// Receipt returns the proof of an entry as JSON, checked: it is of this ledger, and of this index.
-// For a command it holds the result with the signed answers of f+1 voters. If fewer give theirs, it
-// holds no result, so that everything in it is proven.
+// Receipt returns the proof of an entry as JSON, after verifying that it proves this index of this
+// ledger. For a command, the receipt includes the result with the signed answers of f+1 voters. If
+// fewer voters answer, it has no result, so that everything in it is proven.
 func (c *Client) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
 	if err := c.checkEntry(ctx, index); err != nil {
 		return nil, err
@@ -94,7 +94,8 @@ func (c *Client) receiptOf(ctx context.Context, l *link, index juno.Index) ([]by
 // requestTimeout is how long a node has for a receipt.
 const requestTimeout = 30 * time.Second
 
-// checkReceipt believes no node.
+// checkReceipt verifies that a node's receipt proves the entry at index, and records evidence
+// against the node if it does not.
 func (c *Client) checkReceipt(l *link, index juno.Index, text []byte) error {
 	r, err := juno.ParseReceipt(text)
 	if err == nil {

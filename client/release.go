@@ -14,9 +14,10 @@ const releaseWithin = time.Second
 // unknownRelease is the version of a program that was built without one. Two such may differ.
 const unknownRelease = "unknown"
 
-// ofSameRelease returns the nodes that disagree with a result, without those that report another
-// release than all who signed it: a release may correct a result, or have other time zone data. A
-// liar gains no more than to be named only in Proof.Disagree.
+// ofSameRelease returns the nodes of p.Disagree that can be blamed. It leaves out a node whose
+// release is unknownRelease or differs from the releases of all signers, because another release
+// may correct a result, or have other time zone data. A Byzantine node that lies about its release
+// is still named in Proof.Disagree.
 func (c *Client) ofSameRelease(ctx context.Context, p *Proof) []juno.NodeID {
 	if len(p.Disagree) == 0 {
 		return nil

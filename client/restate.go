@@ -10,8 +10,8 @@ import (
 	"juno/internal/sql/restate"
 )
 
-// addClock writes the time into a request that may read it, so that all nodes use the same one. It
-// is that of ctx, or else this machine's.
+// addClock writes the time into a request that may read the clock, so that all nodes use the same
+// time. It takes the time from ctx, or else from this machine.
 func addClock(ctx context.Context, q *query.Request, how Consistency) {
 	clock := query.ClockFrom(ctx)
 	datesWrites := q.Writes != nil && q.Report == nil && clock.Transaction != 0
@@ -24,8 +24,9 @@ func addClock(ctx context.Context, q *query.Request, how Consistency) {
 	q.Default(clock.Settings())
 }
 
-// queryAnyRelease is query, which words the statement anew for nodes that refuse its settings.
-// Nothing is remembered of them: they are upgraded while the client runs.
+// queryAnyRelease is like query, but rewrites the statement for nodes of an older release that
+// refuse its settings. It does not remember their release, because nodes can be upgraded while the
+// client runs.
 func (c *Client) queryAnyRelease(
 	ctx context.Context, q query.Request, how Consistency,
 ) (*Rows, error) {

@@ -8,30 +8,33 @@ import (
 	"juno/internal/sys/transit"
 )
 
-// Times of sending again.
+// These constants decide when commands are sent again. A unit first goes to the leader alone. If
+// its outcome is late, it goes to all voters, which is called hedging.
 const (
-	// latencyFirst is what is taken for the usual time before there was any.
+	// latencyFirst is the latency estimate before the first outcome.
 	latencyFirst = time.Second
-	// hedgeMin is the least time until all voters are asked: a busy cluster answers in bursts. Less
-	// would not help where the leader has died, which its followers take a second to believe.
+	// hedgeMin is the least time before a unit is sent to all voters, because a busy cluster
+	// answers in bursts. A shorter time would not help if the leader has died: its followers take a
+	// second to conclude that.
 	hedgeMin = 400 * time.Millisecond
-	// hedgeMax is the most; a leader that is slower is to be deposed.
+	// hedgeMax is the longest such time. A leader that is slower should be deposed.
 	hedgeMax = 2 * time.Second
-	// latencyMax bounds what one answer counts for in the usual time.
+	// latencyMax caps a single sample of the latency estimate.
 	latencyMax = 10 * time.Second
-	// queuedMax is how long a leader that goes on answering what was sent before is waited for.
+	// queuedMax is how long a unit waits for a leader that is still answering earlier units.
 	queuedMax = 5 * time.Second
-	// askedMax is how many commands all voters are asked for at a time, the oldest first. If the
-	// leader drops commands those few are enough for its followers to depose it; if it is only
-	// slow, thousands of copies at every node would keep the cluster from ever catching up. It
-	// doubles for every hedgeMax that a command has waited: a leader may serve just what its
-	// followers know of.
+	// askedMax is how many commands are sent to all voters at a time, the oldest first. If the
+	// leader drops commands, those few are enough for its followers to depose it. If it is merely
+	// slow, thousands of copies at every node would keep the cluster from ever catching up.
+	//
+	// The limit doubles, up to askedShiftMax times, for every hedgeMax that a command has waited,
+	// because a leader may serve only the commands that its followers know of.
 	askedMax      = 256
 	askedShiftMax = 6
-	// askedRounds is how often a command is sent to all before it makes room for others all the
-	// same: what never gets an outcome must not be in the way of what would.
+	// askedRounds is after how many rounds a unit stops counting against askedMax. A command that
+	// never gets an outcome must not block the others.
 	askedRounds = 3
-	// retryTick is how often what is under way is looked at.
+	// retryTick is how often the units in flight are checked.
 	retryTick = 20 * time.Millisecond
 	// busyPause, doubled up to busyShiftMax times, is how long a busy node is left alone.
 	busyPause    = 10 * time.Millisecond
@@ -40,31 +43,35 @@ const (
 	noLeaderPause = 50 * time.Millisecond
 )
 
-// unit is what one signature covers, under way.
+// unit is one signed submission in flight: a single command, or a batch with consecutive request
+// numbers. The client's mu guards the fields that change.
 type unit struct {
-	item      rpc.Submission
-	key       juno.KeyID // that has signed it
-	first     juno.RequestID
-	count     int
-	hashes    []juno.Hash // of what is asked for, one for each command
-	left      int         // commands without an outcome
-	sent      time.Time
-	next      time.Time   // to be sent again
-	leader    juno.NodeID // who it was sent to alone
-	attempts  int         // 0: for the leader; then for all voters
-	rounds    int         // how often it was sent to all voters, patiently
-	asked     time.Time   // when the last of those rounds began
-	busy      int
-	bytes     int  // of its submission
-	inTransit bool // nothing says that its newest copy is lost or refused; see package transit
+	item     rpc.Submission
+	key      juno.KeyID     // the key that signed it
+	first    juno.RequestID // the request number of its first command
+	count    int            // the number of its commands
+	hashes   []juno.Hash    // the juno.Ask hash of each command
+	left     int            // commands without an outcome
+	sent     time.Time      // when it was launched, or sent to a new leader
+	next     time.Time      // when it is due to be sent again
+	leader   juno.NodeID    // the node that it was sent to alone, or 0
+	attempts int            // 0 while it is for the leader alone
+	rounds   int            // how often it went to all voters, at least one hedge apart
+	asked    time.Time      // when the last of those rounds began
+	busy     int            // the number of busy verdicts, at most busyShiftMax
+	bytes    int            // the encoded size of item
+	// inTransit is set while nothing suggests that the newest copy is lost or refused. The timeout
+	// then includes the transfer time; see package transit.
+	inTransit bool
 	copies    copies
 	atomic    bool
 	large     *large    // nil unless it is sent in parts
-	believed  time.Time // when the newest result of a large one came
+	believed  time.Time // when a large unit last got an outcome; zero before the first
 }
 
-// transitTime returns how much longer than usual the answer to a unit may take, which ends so many
-// bytes on the way to the leader and on to the followers.
+// transitTime returns how much longer than usual the outcome of a unit may take, given the bytes
+// that must reach the leader and its followers up to the unit's end. It is 0 if the unit is not in
+// transit.
 func (u *unit) transitTime(bytes, copies int) time.Duration {
 	if !u.inTransit {
 		return 0
@@ -81,32 +88,35 @@ func (c *Client) endTransit(l *link) {
 	}
 }
 
-// hedge is how long the leader is waited for. The caller holds mu.
+// hedge returns how long a unit waits for the leader before it is sent to all voters. The caller
+// holds mu.
 func (c *Client) hedge() time.Duration { return min(max(2*c.latency, hedgeMin), hedgeMax) }
 
-// again is how long all voters are left alone that were asked, for the attempt-th time. They know
-// the command, and see to it themselves that it is taken; so there is time for what answers take,
-// however long that is: a busy cluster checks every copy. The caller holds mu.
+// again returns the pause after a unit was sent to all voters for the attempt-th time. The voters
+// know the command then, and see to it themselves that the leader takes it. So the pause is at
+// least twice the latency, however long that is: a busy cluster has to verify every further copy.
+// The caller holds mu.
 func (c *Client) again(attempt int) time.Duration {
 	return max(min(c.hedge()<<min(attempt, 6), hedgeMax), 2*c.latency)
 }
 
-// inQueue reports whether a unit that only the leader has is still on its way there: the leader
-// answers, in the order of sending, and has not come to what was sent after this one. Then to ask
-// everybody would only make a busy cluster busier, which checks every copy. The caller holds mu.
+// inQueue reports whether a unit that only the leader has is probably still in the leader's queue:
+// the leader keeps answering in the order of sending, and has not reached the units that were sent
+// well after this one. Sending the unit to all voters would only make a busy cluster busier. The
+// caller holds mu.
 func (c *Client) inQueue(u *unit, now time.Time) bool {
 	return now.Before(c.awaited) && c.reached.Sub(u.sent) < c.hedge() &&
 		now.Sub(u.sent) < queuedMax
 }
 
-// askedMost returns of how many commands, this one included, all voters are asked at a time.
+// askedMost returns askedMax, raised for the time that this unit has waited.
 func (u *unit) askedMost(now time.Time) int {
 	return askedMax << min(now.Sub(u.sent)/hedgeMax, askedShiftMax)
 }
 
 func (c *Client) wakeRetry() { ring(c.wake) }
 
-// ring tells a goroutine that there is something to do; once is enough until it looks.
+// ring wakes the goroutine that waits on bell, without blocking. One pending signal is enough.
 func ring(bell chan struct{}) {
 	select {
 	case bell <- struct{}{}:
@@ -185,15 +195,15 @@ func (c *Client) due(now time.Time, leader *link) (one, all []*unit) {
 			asked += u.left
 			c.noteAskedAll(u, now)
 			all = append(all, u)
-		case u.next.After(now):
+		case u.next.After(now): // not due yet
 		case u.attempts == 0 && u.busy > 0 && now.Sub(u.sent) < c.hedge():
-			one = append(one, u) // it was only busy
+			one = append(one, u) // the leader was merely busy
 			u.next = now.Add(busyPause << u.busy)
 		case u.rounds == 0 && leader != nil && u.leader != leader.node.ID:
-			one = append(one, u) // whoever had it does not lead any more
+			one = append(one, u) // the leader has changed
 			u.leader, u.attempts = leader.node.ID, 0
 			u.sent, u.next, u.inTransit = now, now.Add(c.hedge()), true
-		case now.Sub(u.next) < u.transitTime(queued, u.rounds):
+		case now.Sub(u.next) < u.transitTime(queued, u.rounds): // it may still be in transit
 		case u.attempts == 0 && c.inQueue(u, now), u.rounds == 0 && asked >= u.askedMost(now):
 			u.next, u.inTransit = now.Add(retryTick), false
 		default:
@@ -210,7 +220,7 @@ func (c *Client) due(now time.Time, leader *link) (one, all []*unit) {
 // noteAskedAll notes that a unit is sent to all voters. The caller holds mu.
 func (c *Client) noteAskedAll(u *unit, now time.Time) {
 	if u.rounds == 0 || now.Sub(u.asked) >= c.hedge() {
-		u.rounds++ // a node that is busy, or says so, does not bring the next one forward
+		u.rounds++ // early retries, as for a busy node, do not count as rounds
 		u.asked = now
 	}
 	u.attempts++

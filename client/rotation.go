@@ -15,8 +15,8 @@ import (
 const (
 	// keyPoll is how often a server looks at its key file and its connections.
 	keyPoll = 200 * time.Millisecond
-	// keySilence is how long all nodes may leave a request unanswered before the key is doubted.
-	// They ignore a key that has ended, and say so only to a new connection.
+	// keySilence is how long the nodes may leave a request unanswered before the client checks its
+	// key. Nodes ignore a key that has ended, and report that only to a new connection.
 	keySilence = time.Second
 	// keyGrace is how long the commands under way wait for a successor of a key that has ended: an
 	// operator may be copying it from another machine.
@@ -41,8 +41,8 @@ type keySource struct {
 	dialer func(juno.PrivateKey) Dial
 }
 
-// InternalFollowKey makes a client of Connect take up the key that a rotation puts into its
-// directory. It is for Juno's own servers: reading a key may ask for a passphrase.
+// InternalFollowKey makes a client from Connect switch to the new key when a rotation puts one into
+// its directory. It is only for Juno's own servers, because reading a key may ask for a passphrase.
 func (c *Client) InternalFollowKey(inside.Key) {
 	if c.source.name != "" && !c.following.Swap(true) {
 		go c.followKey() // Close does not wait for a passphrase
@@ -55,6 +55,7 @@ func (c *Client) InternalKey(inside.Key) (juno.PrivateKey, error) {
 	return c.credential.Load().key, c.keyProblem()
 }
 
+// keyProblem returns an error if the key has ended and no replacement has been found.
 func (c *Client) keyProblem() error {
 	if problem := c.keyEnded.Load(); problem != nil {
 		return *problem
@@ -62,6 +63,7 @@ func (c *Client) keyProblem() error {
 	return nil
 }
 
+// followKey polls for signs that the key was rotated or has ended, and then calls renewKey.
 func (c *Client) followKey() {
 	for pause := keyPoll; ; {
 		select {
@@ -76,6 +78,7 @@ func (c *Client) followKey() {
 	}
 }
 
+// fileChanged reports whether the directory has another key for the client than the one in use.
 func (c *Client) fileChanged() bool {
 	public, err := c.source.dir.ClientPublic(c.source.name)
 	return err == nil && public.ID() != c.KeyID()
@@ -115,8 +118,9 @@ func (c *Client) renewKey() bool {
 	switch admitted, refused := c.probe(present); {
 	case admitted:
 		c.keyEnded.Store(nil)
-	case !refused:
-	case try(s.dir.NextKey), c.fileChanged() && try(s.dir.ClientKey): // it may just be renamed
+	case !refused: // neither is known; the next poll tries again
+	// the next key may just have been renamed
+	case try(s.dir.NextKey), c.fileChanged() && try(s.dir.ClientKey):
 		return true
 	default:
 		c.endKey(errors.Join(submit.EndedKeyError{ID: present.id, Name: s.name}, unreadable))
@@ -150,8 +154,9 @@ func (c *Client) replaceRefused(id juno.KeyID) bool {
 	return c.KeyID() != id
 }
 
-// probe connects with a key. It reports whether f+1 voters call it this client's, or whether a
-// quorum refuses it: fewer may only lack its enrolment.
+// probe makes a separate connection with a key. admitted means that f+1 voters name this client as
+// the key's owner. refused means that a quorum refuses the key; fewer voters may merely not have
+// executed its enrolment yet.
 func (c *Client) probe(k *credential) (admitted, refused bool) {
 	ctx, cancel := context.WithTimeout(c.stop, 2*refusedWithin)
 	defer cancel()
@@ -163,7 +168,7 @@ func (c *Client) probe(k *credential) (admitted, refused bool) {
 		return false, false
 	}
 	defer p.Close()
-	_ = p.await(ctx, func() bool { // neither is known after an error
+	_ = p.await(ctx, func() bool { // after an error, both results stay false
 		names, refusals := 0, 0
 		for _, l := range p.voters() {
 			if l.info != nil && l.info.Client == c.source.name {
@@ -219,8 +224,8 @@ func (c *Client) endKey(problem error) {
 	c.announce()
 }
 
-// keyAfter returns the key that signs, for submit.Rekeying. A refusal may be the first sign of a
-// rotation, so it waits for one that the directory shows.
+// keyAfter returns the key that signs now, for submit.Rekeying. A refusal may be the first sign of
+// a rotation, so after one it waits for the switch if the directory shows a rotation.
 func (c *Client) keyAfter(ctx context.Context, refused bool) juno.PublicKey {
 	if before := c.credential.Load(); refused && c.following.Load() {
 		_, none := c.source.dir.NextPublic(c.source.name)

@@ -13,12 +13,14 @@ import (
 // The scope of a context is a setting of each statement, so nodes sign it, and nodes that do not
 // know it refuse the statement. Nodes apply the scope of this client by themselves.
 
-// errWithheld is an answer without the chain hash that a receipt needs, because this client is
-// limited, and the statement does not say so or is not read at an entry of this client.
+// errWithheld means that a result lacks the chain hash that a receipt needs. That happens if this
+// client is limited, and the statement either does not state that scope or is not read at one of
+// this client's entries.
 var errWithheld = scope.Forbid("a query receipt at an entry of another client (use AS OF)")
 
-// limitedReceipt is queryReceipt within the scope of ctx and that of this client. A limited client
-// has its statement ordered, because the receipt holds the header of the entry that it is read at.
+// limitedReceipt calls queryReceipt within the scope of ctx and the scope of this client. A limited
+// client reads with consistency Ordered, because the receipt includes the header of the entry at
+// which it was read, which must therefore be the client's own.
 func (c *Client) limitedReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
 	if q.At != 0 {
 		if err := c.checkEntry(ctx, q.At); err != nil {

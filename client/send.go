@@ -14,7 +14,8 @@ const (
 	submitItemsMax = 1024
 )
 
-// launch enters the commands of units, whose outcomes go to w from at on, to be sent.
+// launch registers the commands of units, and queues the units for sending. Their outcomes go to
+// w.outcomes, beginning at position at.
 func (c *Client) launch(w *waiting, at int, units []*unit) {
 	now := time.Now()
 	c.mu.Lock()
@@ -24,7 +25,8 @@ func (c *Client) launch(w *waiting, at int, units []*unit) {
 		var unsent error
 		if c.closed {
 			unsent = ErrClosed
-		} else if c.following.Load() && u.key != c.KeyID() { // rotated during the signing
+			// the key was rotated during the signing
+		} else if c.following.Load() && u.key != c.KeyID() {
 			unsent = juno.ErrKeyNotValid
 		}
 		for i := range u.count {
@@ -37,8 +39,8 @@ func (c *Client) launch(w *waiting, at int, units []*unit) {
 				c.settle(k, juno.Outcome{Request: k.request, Err: unsent})
 				continue
 			}
-			// A number that is under way already, by SubmitAt: this is another signature for it,
-			// and whoever waited for the first waits for this one.
+			// SubmitAt can reuse a number that is still in flight. The new command replaces the old
+			// one, and the callers that waited for the old one get the new one's outcome.
 			if old := c.commands[k.request]; old != nil && !old.settled {
 				k.wanted = append(k.wanted, old.wanted...)
 				if old.unit != nil {
@@ -63,9 +65,9 @@ func (c *Client) launch(w *waiting, at int, units []*unit) {
 	ring(c.queued)
 }
 
-// sendQueued sends what was launched. Callers that were answered together send their next commands
-// at about the same time: those go into one frame, which costs every stage of their way less than
-// a frame for each.
+// sendQueued is the goroutine that sends the units that launch has queued. Callers that got their
+// outcomes together send their next commands at about the same time. Putting those into one frame
+// is cheaper at every stage than a frame for each.
 func (c *Client) sendQueued() {
 	for {
 		select {
@@ -78,7 +80,7 @@ func (c *Client) sendQueued() {
 		units := c.queue
 		c.queue = nil
 		leader, to, now := c.leaderLink(), c.voters(), time.Now()
-		if leader.unreachable(now) { // its followers forward
+		if leader.unreachable(now) { // its followers forward the commands
 			for _, u := range units {
 				c.noteAskedAll(u, now)
 			}
@@ -97,7 +99,8 @@ func (c *Client) sendQueued() {
 	}
 }
 
-// collect lets callers run that are about to launch something, as long as there are any.
+// collect yields the processor for as long as that makes the queue grow, so that callers that are
+// about to launch a unit can join the next frame.
 func (c *Client) collect() {
 	for before := -1; ; {
 		c.mu.Lock()
@@ -135,7 +138,7 @@ func (c *Client) sendUnits(to []*link, units []*unit) {
 		units = units[n:]
 		frame := c.frame(s, 0)
 		for _, l := range to {
-			// What does not get on its way is sent again like what gets lost.
+			// A frame that cannot be sent is retried like one that gets lost.
 			l.conn.Send(frame)
 		}
 	}

@@ -21,9 +21,10 @@ func (c *Client) ApplyAll(ctx context.Context, commands []api.Command) ([]juno.O
 	return c.service(ctx).ApplyAll(ctx, commands)
 }
 
-// ApplyEach sends as many commands as ApplyAll, and returns the outcome of each. A refusal does not
-// stop the others, and is no error: check each Result. If the error wraps juno.ErrUnknown some
-// commands may have been applied, and after any other error none was.
+// ApplyEach accepts as many commands as ApplyAll, but applies each on its own, and returns the
+// outcome of each. A refusal does not stop the others, and is no error: check each Result. If the
+// error wraps juno.ErrUnknown some commands may have been applied, and after any other error none
+// was.
 func (c *Client) ApplyEach(ctx context.Context, commands []api.Command) ([]juno.Outcome, error) {
 	return c.service(ctx).ApplyEach(ctx, commands)
 }
@@ -35,8 +36,9 @@ func (c *Client) DryRun(
 	return c.service(ctx).DryRun(ctx, command, cosigners)
 }
 
-// CapturePart posts the part of a pending entry that a gives. Unlike Capture it returns an error
-// if a has neither an amount nor postings, as after a loop over no items.
+// CapturePart posts the part of a pending entry that the amendment gives. Unlike Capture, it
+// returns an error if the amendment has neither an amount nor postings, so that an accidentally
+// empty list does not capture everything.
 func (c *Client) CapturePart(
 	ctx context.Context, reference string, a juno.Amendment,
 ) (juno.Outcome, error) {
@@ -57,7 +59,8 @@ func (c *Client) Balance(ctx context.Context, account, currency string) (juno.Fu
 }
 
 // Postings yields the postings of an account from a log index on, oldest first. It reads them in
-// pages, all of the state in which it began. An error, as of Balance, is the last item.
+// pages, all from the same state as the first page. An error, such as one that Balance would
+// return, is the last item.
 func (c *Client) Postings(
 	ctx context.Context, account string, from juno.Index,
 ) iter.Seq2[api.AccountPosting, error] {

@@ -18,8 +18,8 @@ import (
 )
 
 const (
-	// windowRequests is how far apart the numbers of commands under way may be: a node refuses a
-	// number that is so far below the highest one.
+	// windowRequests is how far apart the numbers of commands in flight may be. A node refuses a
+	// number that is that far below the highest one.
 	windowRequests = cost.WindowRequests
 	// batchCommands is how many commands are signed together: a quarter of the window, so that
 	// batches follow each other without a pause.
@@ -31,18 +31,19 @@ const (
 	requestsAhead = 1 << 32
 )
 
-// Submit signs commands, sends them, and waits until each has an outcome; there is one for each
-// text, in the same order, also when ctx ends first. They enter the log in the order of texts as
-// long as nothing has to be sent twice. The error is about all of them: nothing was sent.
+// Submit signs commands, sends them, and waits until each has an outcome. It returns one outcome
+// for each text, in the same order, even if ctx ends first. The commands enter the log in that
+// order, unless some have to be sent twice. An error means that nothing was sent.
 func (c *Client) Submit(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
 	return c.submit(ctx, 0, texts, mode, progress)
 }
 
-// SubmitAt is Submit under request numbers that the caller chooses: first, which is at least 1,
-// and those after it. A number that was used before for the same command gives that command's
-// first outcome and executes nothing; for another command it is ErrReused.
+// SubmitAt is like Submit, but uses consecutive request numbers that begin with first, which is at
+// least 1. If a number was used before for the same command, that command's first outcome is
+// returned and nothing is executed. If it was used for another command, the outcome has
+// juno.ErrReused.
 func (c *Client) SubmitAt(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,
@@ -53,6 +54,7 @@ func (c *Client) SubmitAt(
 	return c.submit(ctx, first, texts, mode, progress)
 }
 
+// submit implements Submit and SubmitAt. A first of 0 lets the client choose the numbers.
 func (c *Client) submit(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,
@@ -81,7 +83,7 @@ func (c *Client) submit(
 	case first != 0:
 		beginning, begun := c.limit(ctx)
 		defer begun()
-		c.askNumbers(beginning) // what is in the log by now is Replayed
+		c.askNumbers(beginning) // learn the head, so that earlier outcomes count as Replayed
 	case (len(texts) == 1 || mode == juno.Atomic) && c.numbersFromHellos():
 	case !c.hasFreshNumbers():
 		beginning, begun := c.limit(ctx)
@@ -148,9 +150,9 @@ func (c *Client) submitAll(
 	return w.outcomes
 }
 
-// SubmitSigned submits what its caller has signed: the payload of a command (juno.Command), which
-// others may have signed, too, or of a key change (juno.KeyOp). Nodes answer the client whose key
-// and number it has, so that must be this one.
+// SubmitSigned submits a payload that the caller has signed: a command (juno.Command), possibly
+// with cosignatures, or a key change (juno.KeyOp). The payload must be signed with this client's
+// key, because the nodes send the answer to that key's owner.
 func (c *Client) SubmitSigned(
 	ctx context.Context, kind juno.EntryType, payload []byte,
 ) (juno.Outcome, error) {
@@ -179,7 +181,7 @@ func (c *Client) SubmitSigned(
 	return w.outcomes[0], nil
 }
 
-// limit gives a context without a deadline that of the configuration.
+// limit adds the configured timeout to a context that has no deadline.
 func (c *Client) limit(ctx context.Context) (context.Context, context.CancelFunc) {
 	if _, ok := ctx.Deadline(); ok {
 		return ctx, func() {}
@@ -187,7 +189,8 @@ func (c *Client) limit(ctx context.Context) (context.Context, context.CancelFunc
 	return context.WithTimeout(ctx, c.cfg.Timeout)
 }
 
-// patient is the context of a call that goes on as long as outcomes come.
+// patient is a context that is canceled by a timer which each outcome restarts. Its Err reports
+// that as context.DeadlineExceeded.
 type patient struct{ context.Context }
 
 // Err implements context.Context.
@@ -198,8 +201,9 @@ func (p patient) Err() error {
 	return p.Context.Err()
 }
 
-// patiently gives a context without a deadline that of the configuration, anew with every outcome
-// that progress hears of: many commands may take a busy cluster minutes.
+// patiently adds the configured timeout to a context that has no deadline. The returned progress
+// function restarts the timeout with every outcome, because many commands may take a busy cluster
+// minutes.
 func (c *Client) patiently(ctx context.Context, progress juno.Progress) (
 	context.Context, juno.Progress, context.CancelFunc,
 ) {
@@ -242,7 +246,8 @@ func newWaiting(n int, progress juno.Progress) *waiting {
 	return w
 }
 
-// finish waits for all outcomes, and makes those unknown that ctx does not wait for.
+// finish waits until w has all outcomes, or ctx ends. In the latter case the missing outcomes
+// become juno.ErrUnknown.
 func (c *Client) finish(ctx context.Context, w *waiting) {
 	select {
 	case <-w.done:
@@ -307,7 +312,7 @@ func (c *Client) Reserve(ctx context.Context, count int) (juno.RequestID, error)
 	return c.takeBy(ctx, count, c.numbers.Reserve)
 }
 
-// notSent gives the commands from one on the error: they were not sent.
+// notSent gives err to the outcomes from position from on, whose commands were never sent.
 func (c *Client) notSent(w *waiting, from int, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -319,8 +324,9 @@ func (c *Client) notSent(w *waiting, from int, err error) {
 	}
 }
 
-// room waits until n commands from first on, or if that is 0 from the next number on, are within
-// the window of what is under way, and takes those numbers.
+// room allocates n request numbers, and waits until they fit into the window together with the
+// commands in flight. The numbers begin at first, or at the next free number if first is 0. long
+// selects takeFar.
 func (c *Client) room(
 	ctx context.Context, first juno.RequestID, n int, long bool,
 ) (juno.RequestID, error) {
@@ -355,9 +361,9 @@ func (c *Client) fits(from juno.RequestID, n int) bool {
 	return c.underWay.allows(from, n)
 }
 
-// extent is how far back the numbers of some units reach, and their bytes. Units that have their
-// outcomes stay in the client's until fits would refuse because of them, so it seldom has to look
-// at all that are under way.
+// extent is the lowest request number and the total bytes of some units. Client.underWay also
+// includes finished units, and fits recomputes it only when it would otherwise refuse. So fits
+// seldom has to scan all units.
 type extent struct {
 	lowest juno.RequestID // 0 for no unit
 	bytes  int
@@ -385,7 +391,7 @@ func (e *extent) allows(from juno.RequestID, n int) bool {
 	return from+juno.RequestID(n)-lowest <= windowRequests && e.bytes <= bytesUnderWayMax
 }
 
-// newUnit makes what is sent of what one signature covers.
+// newUnit prepares a signed submission for sending.
 func newUnit(u submit.Unit) *unit {
 	made := &unit{
 		item:  rpc.Submission{Type: u.Type, Payload: u.Payload, Commands: u.Commands},
@@ -406,9 +412,9 @@ func newUnit(u submit.Unit) *unit {
 	return made
 }
 
-// Ask asks what became of requests that had no outcome in time. It executes nothing. An outcome
-// with ErrMissing says that a quorum does not have the request: it may still be on its way, unless
-// its number has left the window meanwhile.
+// Ask finds out what became of requests whose outcome was unknown. It executes nothing. An outcome
+// with juno.ErrMissing means that a quorum does not have the request. The request may still be on
+// its way, unless its number has left the window meanwhile.
 func (c *Client) Ask(ctx context.Context, requests ...juno.RequestID) ([]juno.Outcome, error) {
 	if s := scope.From(ctx); s.Limited() && !s.Owns(c.Name()) {
 		return nil, scope.Forbid("the requests of this client")
@@ -481,8 +487,8 @@ func (c *Client) askVoters(ctx context.Context, w *waiting, requests []juno.Requ
 	}
 }
 
-// unanswered returns the requests that have no outcome, and how much the voters have said of all of
-// them. The caller holds mu.
+// unanswered returns the requests that have no outcome yet. said measures progress: it grows with
+// every answer or verdict of a voter. The caller holds mu.
 func (c *Client) unanswered(w *waiting, requests []juno.RequestID) (
 	open []juno.RequestID, said int,
 ) {

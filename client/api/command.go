@@ -38,7 +38,8 @@ func PostPending(entry juno.JournalEntry, hold juno.Hold) Command {
 	return Command{typed.PostPending(entry, hold)}
 }
 
-// CapturePart posts the part of a pending entry that a gives. Without a part it is invalid.
+// CapturePart posts the part of a pending entry that the amendment gives as an amount or as
+// postings. With neither, the command is invalid.
 func CapturePart(reference string, a juno.Amendment) Command {
 	if !hasPart(&a) {
 		return Command{invalid("amount: a part has an amount or postings")}
@@ -46,7 +47,8 @@ func CapturePart(reference string, a juno.Amendment) Command {
 	return Command{typed.Capture(reference, a)}
 }
 
-// CaptureAll posts all that is left of a pending entry. With a part it is invalid.
+// CaptureAll posts all that is left of a pending entry. If the amendment has an amount or postings,
+// the command is invalid.
 func CaptureAll(reference string, a juno.Amendment) Command {
 	if hasPart(&a) {
 		return Command{invalid("amount: CaptureAll takes no part: use CapturePart")}

@@ -29,7 +29,7 @@ type AccountPosting struct {
 // OpenHold is the amount that a pending entry still has on one side of an account, in one currency.
 type OpenHold struct {
 	juno.Posting
-	Index          juno.Index // of the command that placed the entry
+	Index          juno.Index // the log index of the command that placed the entry
 	Reference      string
 	Client, Holder string      // empty if they are hidden from a limited reader
 	ExpiresAt      juno.Millis // 0: never
