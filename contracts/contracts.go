@@ -1,9 +1,9 @@
 // Package contracts is a library of contracts in Hopper, the language of the ledger: modules that
 // people deploy as they are, or copy and change. README.md lists them.
 //
-// Each is a file NAME.hop: a comment that says when to use it, and one module that is called NAME.
-// Its tests are in NAME_test.hop. The tests of this package run them, and take away one condition
-// of the module after the other, which has to make a test fail.
+// Each contract is a file NAME.hop with a comment that says when to use it, and one module called
+// NAME. Its tests are in NAME_test.hop. The tests of this package run those tests. They also remove
+// each condition of the module in turn, which must make a test fail.
 //
 // The package holds texts only. Nothing is deployed by itself, and a ledger that has a contract
 // keeps it as it was: a later version of the library changes no ledger.
@@ -28,7 +28,7 @@ const (
 	testExtension = "_test" + extension
 )
 
-// ErrUnknown is a name that no contract has.
+// ErrUnknown means that no contract has the given name.
 var ErrUnknown = errors.New("there is no such contract")
 
 // Names returns the names of all contracts, sorted.
@@ -53,8 +53,8 @@ func Names() []string {
 // changes the text, or signs the command itself, calls TextFor.
 func Text(name string) (string, error) { return read(name, extension) }
 
-// TextFor returns the newest file of a contract that a ledger of a rules version accepts. Those for
-// versions below 3 accept any name as the payer. The error is [ErrUnknown].
+// TextFor returns the newest file of a contract that a ledger with the given rules version accepts.
+// The files for versions below 3 accept any name as the payer. The error is [ErrUnknown].
 func TextFor(name string, rules uint8) (string, error) {
 	text, err := Text(name)
 	if err == nil && rules < juno.RulesJournal && rules2.Refuses(text) {
@@ -63,8 +63,8 @@ func TextFor(name string, rules uint8) (string, error) {
 	return text, err
 }
 
-// Test returns the file with the tests of a contract, which loads the other one. The error is
-// [ErrUnknown].
+// Test returns the file with the tests of a contract, which loads the contract's own file. The
+// error is [ErrUnknown].
 func Test(name string) (string, error) { return read(name, testExtension) }
 
 func read(name, end string) (string, error) {
