@@ -18,12 +18,13 @@ type aioQueue struct {
 	ended *os.File
 	conn  syscall.RawConn
 
-	// What the kernel reads and writes must not be on a stack, which moves.
+	// The kernel reads and writes the following fields, so they must not be on a goroutine's stack,
+	// which can move.
 	request  aioRequest
 	requests [1]*aioRequest
 	event    aioEvent
-	errno    syscall.Errno // of io_getevents
-	try      func(uintptr) bool
+	errno    syscall.Errno      // of io_getevents
+	try      func(uintptr) bool // q.take, bound once
 }
 
 // aioRequest is struct iocb of linux/aio_abi.h on little-endian machines of 64 bits.
@@ -53,7 +54,7 @@ const (
 
 func openAIO() (syncQueue, error) { return newAIOQueue(1) }
 
-// newAIOQueue returns a queue that the kernel makes for so many requests.
+// newAIOQueue returns a queue whose kernel context has capacity for the given number of requests.
 func newAIOQueue(requests uint32) (syncQueue, error) {
 	if runtime.GOARCH != "amd64" && runtime.GOARCH != "arm64" {
 		return nil, errors.ErrUnsupported
@@ -79,7 +80,7 @@ func (q *aioQueue) setUp(requests uint32) (err error) {
 	if q.conn, err = q.ended.SyscallConn(); err != nil {
 		return err
 	}
-	// Only what the poller watches has deadlines.
+	// Setting a deadline fails unless Go's poller watches the file.
 	if err := q.ended.SetReadDeadline(time.Time{}); err != nil {
 		return err
 	}
@@ -88,7 +89,7 @@ func (q *aioQueue) setUp(requests uint32) (err error) {
 	if errno != 0 {
 		return os.NewSyscallError("io_setup", errno)
 	}
-	// A filter that allows to begin a sync, but not to fetch its result, is found out here.
+	// Detect a system call filter that allows starting a sync but not fetching its result.
 	if q.take(0); q.errno != 0 {
 		return os.NewSyscallError("io_getevents", q.errno)
 	}

@@ -8,8 +8,9 @@ import (
 
 const copyBlockBytes = 64 << 10
 
-// Copy copies a file to one that does not exist, and syncs it. The first one may be written to
-// meanwhile. Blocks of zeros are left out, and take no room where the file system has such files.
+// Copy copies a file to a name that does not exist yet, and syncs the copy. The source may be
+// written to meanwhile. Blocks of zeros are not written, so they take no space if the file system
+// supports sparse files.
 func Copy(fsys FS, from, to string) (err error) {
 	in, err := fsys.Open(from)
 	if err != nil {

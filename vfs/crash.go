@@ -21,17 +21,18 @@ func (m *Mem) Clone() *Mem {
 	return &Mem{root: c.clone(m.root), locks: map[string]bool{}}
 }
 
-// CrashClone returns the file system as it is found after a power failure now. Seed 0 loses
-// everything that was not synced. Any other seed rolls dice for each unsynced write, length and
-// name, see the package doc; one seed gives one outcome. Everything in the clone is durable.
-// m is not changed and can go on, so one run can be crashed at every one of its steps.
+// CrashClone returns the file system as it would be found after a power failure now. Seed 0 loses
+// everything that was not synced. Any other seed decides at random, but repeatably, which unsynced
+// writes, lengths and names survive; see the package comment. Everything in the clone is durable. m
+// is not changed and can go on, so one run can be crashed at every one of its steps.
 func (m *Mem) CrashClone(seed uint64) *Mem {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	c := cloner{seen: map[*memNode]*memNode{}, crash: true}
 	if seed != 0 {
 		c.dice = rand.New(rand.NewPCG(seed, 0x6a756e6f))
-		// Some crashes lose nearly all and some nearly nothing: both ends hide mistakes.
+		// Vary how much survives, because losing nearly all and losing nearly nothing each hide
+		// some mistakes.
 		c.survivePercent = []int{15, 50, 85}[c.dice.IntN(3)]
 	}
 	return &Mem{root: c.clone(m.root), locks: map[string]bool{}}
@@ -121,7 +122,7 @@ func (c *cloner) survivingBytes(n *memNode) []byte {
 		case c.survives():
 			b = op.apply(b)
 		case c.dice == nil || op.truncate || len(op.data) == 0:
-			// Lost. A new length is there or not, nothing between.
+			// The operation is lost. A change of length is never partial.
 		case c.dice.IntN(3) == 0:
 			op.data = op.data[:c.dice.IntN(len(op.data))]
 			b = op.apply(b)

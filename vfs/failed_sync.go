@@ -62,7 +62,8 @@ func (op memWrite) pages() (first, end int64) {
 	return op.offset / pageBytes, (op.offset+int64(len(op.data))-1)/pageBytes + 1
 }
 
-// ReadStoredAt is ReadAt of what is durable, and of what a sync would still write.
+// ReadStoredAt is like ReadAt, but reads the durable bytes plus the writes that a sync would still
+// store. It omits the writes that a failed sync has dropped.
 func (f *memFile) ReadStoredAt(p []byte, offset int64) (int, error) {
 	f.m.mu.Lock()
 	defer f.m.mu.Unlock()
@@ -79,7 +80,7 @@ func (f *memFile) ReadStoredAt(p []byte, offset int64) (int, error) {
 	return len(p), nil
 }
 
-// ReadStoredAt is that of the wrapped file.
+// ReadStoredAt calls the wrapped file's ReadStoredAt, if it has one.
 func (w *faultFile) ReadStoredAt(p []byte, offset int64) (int, error) {
 	if f, ok := w.File.(interface {
 		ReadStoredAt([]byte, int64) (int, error)

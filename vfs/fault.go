@@ -45,30 +45,30 @@ type Op struct {
 	N      int // its number, the first is 1
 	Kind   OpKind
 	Name   string // path; for a rename the new one
-	Offset int64  // of a write; the new length of a truncate or allocate
+	Offset int64  // the offset of a write, or the new length for a truncate or allocate
 	Bytes  int    // length of a write
 }
 
-// Fault wraps a file system, numbers the operations that change it, and makes them fail as it is
-// told. It is safe for concurrent use if the wrapped FS is; Before must then be too.
+// Fault wraps a file system, numbers the operations that change it, and makes them fail on request.
+// It is safe for concurrent use if the wrapped FS and the hook of Before are.
 type Fault struct {
 	inner FS
 
 	mu        sync.Mutex // guards the fields below
 	count     int
 	failAt    int   // 0 for never
-	full      bool  // freeBytes counts
+	full      bool  // whether freeBytes limits writes
 	freeBytes int64 // what can still be written before the disk is full
 	before    func(Op) error
 }
 
 var _ FS = (*Fault)(nil)
 
-// NewFault wraps fsys. It does no harm until it is told to.
+// NewFault wraps fsys. Nothing fails until FailAt, FullAfter or Before is called.
 func NewFault(fsys FS) *Fault { return &Fault{inner: fsys} }
 
-// FailAt makes operation n, counted from the first ever, fail with ErrInjected; a write puts
-// half of its bytes down first. Only that one fails; 0 calls it off.
+// FailAt makes operation n, counted from the first ever, fail with ErrInjected. A failing write
+// first writes half of its bytes. Only that one operation fails. An n of 0 cancels the fault.
 func (f *Fault) FailAt(n int) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -100,8 +100,8 @@ func (f *Fault) Count() int {
 	return f.count
 }
 
-// op numbers an operation and returns how many bytes of it may be done, and its error. grows is
-// the space it takes from a disk that can get full.
+// op counts an operation and decides its fate. It returns how many of its bytes may be written, and
+// the injected error, if any. grows is the disk space that the operation needs.
 func (f *Fault) op(kind OpKind, name string, offset int64, length int, grows int64) (int64, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -204,7 +204,8 @@ func (f *Fault) FreeBytes(dir string) (int64, error) {
 	return f.inner.FreeBytes(dir)
 }
 
-// faultFile counts and spoils the operations of an open file. What it embeds is not counted.
+// faultFile counts the operations of an open file, and injects errors into them. The methods of the
+// embedded File that it does not override are not counted.
 type faultFile struct {
 	File
 	f *Fault

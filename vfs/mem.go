@@ -27,14 +27,15 @@ type Mem struct {
 
 var _ FS = (*Mem)(nil)
 
-// memNode is a file or a directory, each as the running system sees it and as the disk has it.
+// memNode is a file or a directory. It holds both the state that a running process sees and the
+// state that is durable.
 type memNode struct {
 	isDir bool
 
 	data    []byte     // a file's bytes
 	durable []byte     // its bytes as of the last Sync
 	pending []memWrite // what happened between the two, oldest first
-	// pages that a failed Sync marked clean, and that were not written since
+	// dropped has the pages that a failed Sync marked clean, and that were not written since.
 	dropped map[int64]bool
 
 	names        map[string]*memNode // a directory's names
@@ -49,7 +50,8 @@ type memWrite struct {
 	truncate bool // the length becomes offset
 }
 
-// memNaming is one change of a directory: a name that goes, a name that comes, or both at once.
+// memNaming is one change of a directory. It removes the name gone, binds the name come to node, or
+// does both atomically.
 type memNaming struct {
 	gone, come string // "" for none
 	node       *memNode
@@ -228,7 +230,7 @@ func (m *Mem) Lock(dir string) (io.Closer, error) {
 	return m.lock(dir)
 }
 
-// lock takes what has a name.
+// lock takes the lock on a file or directory.
 func (m *Mem) lock(name string) (io.Closer, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

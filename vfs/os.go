@@ -20,8 +20,8 @@ type OS struct{}
 
 var _ FS = OS{}
 
-// lockFileName is the file that says who has locked a directory, for the message of whoever comes
-// second. It is locked, too: older programs look at nothing else.
+// lockFileName is the file with the id of the process that has locked a directory, for the error
+// message of a second process. The file is locked too, because older programs check only that lock.
 const lockFileName = "LOCK"
 
 // lockFileBytesMax bounds what Lock reads to find the holder: a process id and a newline.
@@ -84,7 +84,7 @@ func (OS) Remove(name string) error { return os.Remove(name) }
 func (o OS) MkdirAll(dir string) error {
 	dir = filepath.Clean(dir)
 	if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) {
-		return os.MkdirAll(dir, 0o700) // says whether it is a directory
+		return os.MkdirAll(dir, 0o700) // fails if it is not a directory
 	}
 	if parent := filepath.Dir(dir); parent != dir {
 		if err := o.MkdirAll(parent); err != nil {
@@ -141,17 +141,18 @@ func (OS) SyncDir(dir string) error {
 	return err
 }
 
-// Lock takes an exclusive lock on the directory itself, which nobody can remove from under the
-// process that holds it, and writes the process id into the file LOCK in it. The lock belongs to
-// the open directory, so a second Lock in the same process fails too, and the operating system
-// gives it back when the process dies. A Lock that fails changes nothing.
+// Lock takes an exclusive lock on the directory itself, because a lock file could be removed while
+// it is held. It also writes the process id into the directory's file LOCK. The lock belongs to the
+// open directory, so a second Lock in the same process fails too, and the operating system releases
+// it when the process dies. A Lock that fails changes nothing.
 func (OS) Lock(dir string) (io.Closer, error) {
 	d, err := openPatiently(dir, os.O_RDONLY)
 	if err != nil {
 		return nil, err
 	}
 	name := filepath.Join(dir, lockFileName)
-	// Some network file systems cannot lock a directory. There the file has to do.
+	// Some network file systems cannot lock a directory. There the lock on the file must suffice,
+	// so an error is ignored.
 	if held, err := lockFile(d); err == nil && held {
 		return nil, errors.Join(&LockedError{Dir: dir, PID: readPID(name)}, d.Close())
 	}
@@ -233,9 +234,9 @@ func openPatiently(name string, flag int) (f *os.File, err error) {
 	return f, err
 }
 
-// openFile opens a regular file. What a name leads to may have been put there by a stranger, who
-// gave away a copy of a ledger: a pipe would never end, a device might act, and a link would have
-// bytes from elsewhere read or overwritten.
+// openFile opens a regular file, and refuses anything else. The directory may be a copy of a ledger
+// from an untrusted party: a pipe in it would block for ever, a device might have side effects, and
+// a link could make us read or overwrite a file elsewhere. A link within the directory is followed.
 func openFile(name string, flag int) (*os.File, error) {
 	f, err := openPatiently(name, flag|noFollow|syscall.O_NONBLOCK)
 	if err != nil {
@@ -348,7 +349,7 @@ func (f osFile) control(op string, call func(fd int) error) error {
 		}
 	})
 	if err != nil {
-		callErr = fs.ErrClosed // the only reason, for which err has no name
+		callErr = fs.ErrClosed // Control fails only for a closed file, with an unexported error
 	}
 	if callErr != nil {
 		return &os.PathError{Op: op, Path: f.Name(), Err: callErr}

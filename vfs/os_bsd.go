@@ -2,7 +2,8 @@
 
 package vfs
 
-// syncData has the drive write its own cache, too, which fsync alone does not on darwin.
+// syncData uses os.File.Sync, which on darwin also flushes the drive's own cache. A plain fsync
+// does not.
 func syncData(f osFile) error { return f.File.Sync() }
 
 // allocate lengthens the file. A full disk is found by the write.

@@ -4,7 +4,7 @@ import "syscall"
 
 func syncData(f osFile) error { return f.control("sync", syscall.Fdatasync) }
 
-// SyncParked is what the function of this name looks for.
+// SyncParked is the optional method that the function SyncParked looks for.
 func (f osFile) SyncParked() error { return f.control("sync", syncs.sync) }
 
 // allocate lengthens the file with unwritten extents: they read as zeros until they are written,

@@ -14,6 +14,7 @@ const (
 	syncsDirs = true
 )
 
+// lockFile tries to take an exclusive lock without waiting. held means that somebody else has it.
 func lockFile(f *os.File) (held bool, err error) {
 	err = osFile{f}.control("lock", func(fd int) error {
 		return syscall.Flock(fd, syscall.LOCK_EX|syscall.LOCK_NB)

@@ -18,8 +18,8 @@ var (
 	getFreeSpace = kernel.NewProc("GetDiskFreeSpaceExW")
 )
 
-// syncData makes a file durable that may be open for reading only, which takes another handle here.
-// One that may not be written is as durable as it gets: EROFS.
+// syncData makes a file durable. Windows cannot sync a handle that is open for reading only, so
+// syncData then opens a second one for writing. If the file may not be written, it returns EROFS.
 func syncData(f osFile) error {
 	err := f.File.Sync()
 	if !errors.Is(err, syscall.ERROR_ACCESS_DENIED) {
@@ -38,12 +38,13 @@ func syncData(f osFile) error {
 // allocate lengthens the file. A full disk is found by the write.
 func allocate(f osFile, offset, length int64) error { return f.Truncate(offset + length) }
 
-// Of LockFileEx.
+// These constants are for LockFileEx.
 const (
 	lockExclusive   = 2
 	lockAtOnce      = 1
 	lockedElsewhere = syscall.Errno(33) // ERROR_LOCK_VIOLATION
-	// lockOffset is where one byte is locked, far behind the end: a locked byte cannot be read.
+	// lockOffset is the position of the one locked byte. It is far beyond the end of the file,
+	// because a locked byte cannot be read.
 	lockOffset = 1 << 30
 )
 

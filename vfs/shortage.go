@@ -15,10 +15,10 @@ const (
 	shortageMax = time.Minute
 )
 
-// Patiently calls f, and calls it again for up to a minute while the process or the machine has no
-// file descriptor left for it. Such a shortage passes and says nothing about the disk, so it is no
-// reason to stop as a failed write is. f must have no effect if it fails for want of a descriptor,
-// as is so for open(2).
+// Patiently calls f, and retries for up to a minute while the process or the machine is out of file
+// descriptors. Such a shortage is temporary and says nothing about the disk, so unlike a failed
+// write it is no reason to stop. f must have no effect when it fails for lack of a descriptor, as
+// is true of open(2).
 func Patiently(f func() error) error {
 	for end := time.Now().Add(shortageMax); ; time.Sleep(shortagePause) {
 		if err := f(); !IsShortage(err) || time.Now().After(end) {
@@ -27,8 +27,8 @@ func Patiently(f func() error) error {
 	}
 }
 
-// IsShortage reports whether an error is a lack of file descriptors, which passes. Some libraries
-// keep only its text.
+// IsShortage reports whether an error is a lack of file descriptors. It also checks the error's
+// text, because some libraries keep only that.
 func IsShortage(err error) bool {
 	if err == nil {
 		return false

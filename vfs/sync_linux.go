@@ -7,32 +7,34 @@ import (
 
 // A syncer makes files durable while the goroutine that waits holds no processor of Go's scheduler.
 //
-// The scheduler is told of a call of fdatasync, and its monitor then looks every 20 µs whether the
-// call has ended, until the process rests. For a node that gets a command now and then, that was
-// most of the waking up, see docs/adr/0021-waking-up-is-what-a-lone-command-costs.md. So the kernel
-// syncs in the background, and Go's poller waits for the end of that as it waits for sockets.
+// A blocking call of fdatasync makes the scheduler's monitor check every 20 µs whether the call has
+// ended, until the process is idle. For a node that gets only occasional commands, those checks
+// cause most wake-ups; see docs/adr/0021-waking-up-is-what-a-lone-command-costs.md. So the kernel
+// syncs in the background, and Go's poller waits for the end as it waits for sockets.
 //
-// Whatever the kernel refuses to begin, fdatasync does. What has begun is never done again: the
-// kernel reports an error once, and a second sync would call the lost bytes durable.
+// If the kernel refuses to start an asynchronous sync, fdatasync is used. A sync that has started
+// is never repeated: the kernel reports an error only once, so a second sync would report the lost
+// bytes as durable.
 type syncer struct {
 	open func() (syncQueue, error)
 
-	mu     sync.Mutex // held for one sync by who uses what follows
+	mu     sync.Mutex // held during a sync, and guards the fields below
 	opened bool
 	queue  syncQueue // nil if there is none
 }
 
 // A syncQueue does one sync at a time, for one goroutine.
 type syncQueue interface {
-	// submit begins what fdatasync does. After an error nothing has begun.
+	// submit starts the equivalent of fdatasync. After an error, no sync has started.
 	submit(fd int) error
-	// wait returns what fdatasync would have returned. Other errors say that it is unknown.
+	// wait returns what fdatasync would have returned, or another error if the result is unknown.
 	wait() error
 	// close waits for a sync that may still be under way.
 	close()
 }
 
-// syncs is for all files of the process. The log is the one that syncs all the time.
+// syncs is shared by all files of the process. One is enough, because only the log syncs all the
+// time.
 var syncs = syncer{open: openAIO}
 
 // sync is fdatasync, for SyncParked.
@@ -63,11 +65,12 @@ func (s *syncer) queued(fd int) (begun bool, err error) {
 	case syscall.ENOSYS, syscall.EPERM: // from a filter of system calls
 		s.giveUp()
 		return false, nil
-	default: // EINVAL is a file system that cannot
+	default: // EINVAL means that this file system does not support it
 		return false, nil
 	}
 	if err := s.queue.wait(); err != nil {
-		// If the result is unknown it may still come, and must not be taken for that of the next.
+		// An unknown result may still arrive, and must not be taken for the result of the next
+		// sync.
 		s.giveUp()
 		return true, err
 	}

@@ -1,5 +1,6 @@
-// Package vfs is the file system as the packages that write files see it: the real one, one in
-// memory that can lose power, and a wrapper that makes either of them fail.
+// Package vfs is the file system interface of the packages that write files. It has three
+// implementations: the real file system, one in memory that can simulate a power failure, and a
+// wrapper that injects errors into either. Read vfs.go first.
 //
 // # Concepts
 //
@@ -10,7 +11,7 @@
 //
 // # What is durable when
 //
-// The contract is that of POSIX and no more, and Mem is as unkind as it allows:
+// The interface promises only what POSIX does, and Mem loses as much as that allows:
 //
 //   - bytes written to a file, and its length, are durable after [File.Sync] on that file;
 //   - a name (created, renamed, removed) is durable after [FS.SyncDir] on its directory, and a
@@ -24,8 +25,8 @@
 // they stay readable, also for the next process, and no later Sync writes them unless they are
 // written to again. Mem does the same when a Fault fails a Sync. So the process must stop, and
 // recovery must rewrite whatever it keeps and does not know to be durable. [WriteFile] gives a name
-// only to synced bytes, but the name itself may not be durable after a failure or a kill: who finds
-// a file and relies on it syncs its directory first.
+// only to synced bytes, but the name itself may not be durable after a failure or a kill. Code that
+// finds a file and relies on it must therefore sync its directory first.
 //
 // What root creates in a data directory through [OS] gets the owner of that directory.
 //
@@ -71,9 +72,9 @@ type FS interface {
 	Stat(name string) (Info, error)
 	// SyncDir makes the names in a directory durable.
 	SyncDir(dir string) error
-	// Lock takes a directory for this process until the lock is closed, or the process ends.
-	// A directory held by another holder gives a *LockedError, whatever was done to the files in
-	// it meanwhile. The directory must exist.
+	// Lock locks a directory for this process until the lock is closed, or the process ends. If the
+	// directory is locked already, the error is a *LockedError, even if the files in it have been
+	// changed or removed. The directory must exist.
 	Lock(dir string) (io.Closer, error)
 	// FreeBytes returns how many bytes can still be written below dir.
 	FreeBytes(dir string) (int64, error)
@@ -86,8 +87,8 @@ type File interface {
 	io.WriterAt
 	// Writer writes at the file's own position, which begins at 0 and which only Write moves.
 	io.Writer
-	// Sync makes the bytes written so far, and the length, durable. It need not make durable
-	// what no reader of the bytes sees, such as the time of change.
+	// Sync makes the bytes written so far, and the length, durable. It need not sync other
+	// metadata, such as the modification time.
 	Sync() error
 	// Truncate sets the length; what is beyond it is gone, what is added reads as zeros.
 	Truncate(size int64) error
@@ -115,12 +116,12 @@ type Info struct {
 // ErrNoSpace is how a full disk is recognised: errors.Is(err, ErrNoSpace).
 var ErrNoSpace error = syscall.ENOSPC
 
-// ErrLocked is what a LockedError is, for errors.Is.
+// ErrLocked matches every LockedError with errors.Is.
 var ErrLocked = errors.New("directory is in use")
 
 // LockedError says that a directory is in use, and by whom.
 type LockedError struct {
-	Dir string // or file
+	Dir string // the locked directory or file
 	PID int    // process that holds it, 0 if it could not be found out
 }
 
@@ -148,7 +149,7 @@ func MkdirAllSync(fsys FS, dir string) error {
 		err := fsys.SyncDir(parent)
 		if errors.Is(err, fs.ErrPermission) || errors.Is(err, syscall.EROFS) ||
 			errors.Is(err, syscall.EINVAL) {
-			return nil // no call of ours can have made it there
+			return nil // this process cannot have created it in such a parent
 		}
 		return err
 	case !errors.Is(err, fs.ErrNotExist):
@@ -216,10 +217,10 @@ func WriteFile(fsys FS, name string, data []byte) error {
 	return fsys.SyncDir(filepath.Dir(name))
 }
 
-// SyncParked is f.Sync for a process that has little else to do. Where the system can, the
-// goroutine waits as for a socket and holds no processor of Go's scheduler, which makes a node that
-// gets a command now and then wake up far less. In a busy process it learns late that the sync has
-// ended: that took two to four times as long.
+// SyncParked is like f.Sync, for a process that is mostly idle. Where the system allows it, the
+// goroutine waits as it would for a socket, and holds no processor of Go's scheduler. A node that
+// gets only occasional commands then wakes up far less often. In a busy process the goroutine
+// notices the end of the sync late, which was measured to take two to four times as long.
 func SyncParked(f File) error {
 	if f, ok := f.(interface{ SyncParked() error }); ok {
 		return f.SyncParked()
