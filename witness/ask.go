@@ -16,24 +16,24 @@ import (
 	"juno/vfs"
 )
 
-// Place is a witness, and where it answers.
+// Place is a witness's public key and address.
 type Place struct {
 	Key *verify.NoteKey
 	URL string // without /add-checkpoint
 }
 
-// Answer is what came of asking one witness.
+// Answer is the result of asking one witness.
 type Answer struct {
 	Witness string
-	// Size is how many entries it has cosigned; 0 if Err says why it has not.
+	// Size is the number of entries that the witness has cosigned. It is 0 if Err is set.
 	Size juno.Index
 	Err  error
-	// Forgot is how many entries it had cosigned before and did not remember, 0 if it did. Somebody
-	// has set its disk back: its operator has to know.
+	// Forgot is not 0 if the witness has forgotten an earlier cosignature, and is then the number
+	// of entries that it had cosigned. Its disk was rolled back, which its operator must be told.
 	Forgot juno.Index
 }
 
-// String says in a line what came of it.
+// String describes the result in one line.
 func (a *Answer) String() string {
 	text := fmt.Sprintf("%s: cosigned entries 1 to %d", juno.Clean(a.Witness), a.Size)
 	if a.Err != nil {
@@ -46,28 +46,30 @@ func (a *Answer) String() string {
 	return text
 }
 
-// Alarm reports whether somebody has to look at it at once.
+// Alarm reports whether the answer needs immediate attention: the witness has seen a fork, or has
+// forgotten a cosignature.
 func (a *Answer) Alarm() bool { return a.Forgot > 0 || errors.Is(a.Err, ErrForked) }
 
-// ErrForked: a witness has cosigned another history of this ledger.
+// ErrForked means that a witness has cosigned another history of this ledger.
 var ErrForked = errors.New("the witness has cosigned another history of this ledger: somebody " +
 	"else writes with its keys, or this directory was restored from an old copy and went on")
 
-// ErrAhead: a witness has cosigned entries that are not here.
+// ErrAhead means that a witness has cosigned more entries than this copy of the ledger has.
 var ErrAhead = errors.New("the witness has cosigned more entries of this ledger than are here: " +
 	"another node is ahead, or this directory was restored from an old copy")
 
-// askTime bounds the question to one witness.
+// askTime is the timeout for one witness.
 const askTime = 15 * time.Second
 
-// client asks witnesses. It follows no redirection: who answers is in the settings.
+// client sends the requests to witnesses. It follows no redirects, so that only the configured
+// addresses are contacted.
 var client = &http.Client{CheckRedirect: func(*http.Request, []*http.Request) error {
 	return http.ErrUseLastResponse
 }}
 
-// Ask has the first entries of the ledger cosigned, which must all be final, and keeps what the
-// witnesses answer. key is that of the node. Only one process may ask at a time. The error says
-// that nobody could be asked; what each witness said is in its answer.
+// Ask asks the witnesses to cosign the first size entries of the ledger, which must all be
+// committed, and stores their cosignatures. key is the node's key. Only one process may ask at a
+// time. The error reports a local failure; the result for each witness is in its Answer.
 func (l *Ledger) Ask(
 	ctx context.Context, places []Place, key juno.PrivateKey, size juno.Index,
 ) ([]Answer, error) {
@@ -145,11 +147,12 @@ type question struct {
 	signed string
 }
 
-// triesMax is how often a witness may name another tree to begin with.
+// triesMax bounds the requests to one witness. A request is repeated when the witness reports
+// another previous size than the one that the proof began with.
 const triesMax = 4
 
-// ask returns the line with the cosignature, "" if there is none. known is how much the witness has
-// cosigned already.
+// ask asks one witness, and returns its signature line, or "" if it did not cosign. known is the
+// number of entries that the witness is known to have cosigned before.
 func (q *question) ask(ctx context.Context, p Place, known juno.Index) (a Answer, line string) {
 	a.Witness = p.Key.Name()
 	size, old := juno.Index(q.head.Size), min(known, juno.Index(q.head.Size))
@@ -183,7 +186,8 @@ func (q *question) ask(ctx context.Context, p Place, known juno.Index) (a Answer
 // answerBytesMax bounds the answer of a witness, which may sign with several keys.
 const answerBytesMax = 32 << 10
 
-// post asks a witness that has cosigned old entries. The error may be a ConflictError.
+// post sends one request, with the proof that the checkpoint continues the first old entries. The
+// error is a *ConflictError if the witness last cosigned another number of entries.
 func (q *question) post(ctx context.Context, p Place, old juno.Index) (line string, err error) {
 	r := request{old: uint64(old), signed: q.signed}
 	if err := q.ledger.withTree(func(t *Tree) (err error) {

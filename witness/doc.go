@@ -1,30 +1,33 @@
-// Package witness lets others watch that a ledger has one history.
+// Package witness lets third parties check that a ledger has only one history. Read witness.go
+// first for the witness's side, and ask.go for the ledger's.
 //
 // # Concepts
 //
-// A witness is somebody else's process. It cosigns the head of a ledger if that continues the head
-// that it cosigned before, and keeps the new one durably before it answers. So whoever wants the
-// cosignatures of enough witnesses is shown the same history as everybody else, even by a thief of
-// all keys that the ledger's nodes have. Package verify says what cosignatures prove.
+// A witness is a process that somebody else runs. It cosigns the head of a ledger if that head
+// continues the one that it cosigned before, and stores the new head durably before it answers. So
+// a reader who requires the cosignatures of enough witnesses sees the same history as everybody
+// else, even if all keys of the ledger's nodes were stolen. Package verify says what cosignatures
+// prove.
 //
-// What is cosigned is a checkpoint: how many entries there are, and the root of the Merkle tree
-// over their chain hashes ([Tree]). Leaf i, from 0, is the chain hash of entry i+1. A witness sees
-// no entry, and needs a few hashes to be sure that a tree continues an older one.
+// A witness cosigns a checkpoint: the number of entries, and the root of the Merkle tree over their
+// chain hashes ([Tree]). Leaf i, counted from 0, is the chain hash of entry i+1. A witness sees no
+// entry, and needs only a few hashes to verify that a tree continues an older one.
 //
 // [Ledger] is the ledger's side: it makes checkpoints, asks witnesses, and keeps what they answer.
 // [Witness] is the other side.
 //
 // # Formats
 //
-// Protocol and formats are those of transparency logs, so that witnesses and tools of others can be
-// used: signed-note, tlog-checkpoint, tlog-cosignature with Ed25519 or ML-DSA-44, and
-// tlog-witness, all of c2sp.org. The origin of a ledger is "juno/" and its hash.
+// The protocol and formats come from transparency logs, so that other people's witnesses and tools
+// can be used: signed-note, tlog-checkpoint, tlog-cosignature with Ed25519 or ML-DSA-44, and
+// tlog-witness, all from c2sp.org. In their terms a ledger is a "log", and its name is its
+// "origin": "juno/" followed by the ledger's hash.
 //
 // # Guarantees
 //
-// A witness that answers has the head on its disk. One whose disk was set back to an older state
-// may cosign another history from there on, once; the ledger notices at the next question, and
-// whoever wants more than one witness is not deceived.
+// A witness that answers has the head on its disk. If its disk is rolled back, it may cosign one
+// other history from that older state on. The ledger notices that at its next request, and a reader
+// who requires more than one witness is not deceived.
 //
 // # What it does not do
 //

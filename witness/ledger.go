@@ -23,16 +23,17 @@ const (
 	treeName        = "tree"
 )
 
-// Ledger is a ledger as witnesses see it. Its methods may be called from many goroutines at once.
+// Ledger is the ledger's side of the protocol. It asks witnesses, and stores their cosignatures.
+// Its methods may be called from many goroutines at once.
 type Ledger struct {
 	fsys   vfs.FS
 	dir    string
 	ledger juno.ClusterID
 
-	mu     sync.Mutex // for the tree
+	mu     sync.Mutex // guards the fields below
 	tree   *Tree
-	loaded bool
-	saved  int64 // blocks of the tree in its file
+	loaded bool  // the tree's file has been read
+	saved  int64 // the number of blocks in that file
 }
 
 // NewLedger returns a ledger that keeps what is cosigned in a directory, which need not exist.
@@ -40,7 +41,7 @@ func NewLedger(fsys vfs.FS, dir string, ledger juno.ClusterID, history History) 
 	return &Ledger{fsys: fsys, dir: dir, ledger: ledger, tree: NewTree(history)}
 }
 
-// KeyOf returns the key that witnesses know a ledger by, where the node with that key asks them.
+// KeyOf returns the key by which witnesses know a ledger, if the node with the given key asks them.
 func KeyOf(ledger juno.ClusterID, node juno.PublicKey) (*verify.NoteKey, error) {
 	return verify.NewNoteKey(verify.OriginOf(ledger), verify.NoteByLog, node)
 }
@@ -58,8 +59,8 @@ func (l *Ledger) withTree(do func(*Tree) error) error {
 	return do(l.tree)
 }
 
-// save writes the tree if an eighth is new, so that all writing together costs as much as eight
-// trees.
+// save writes the tree's file if the tree has grown by more than an eighth since the last write.
+// The total cost of all writes is thus proportional to the size of the tree.
 func (l *Ledger) save() error {
 	return l.withTree(func(t *Tree) error {
 		if t.blocks-l.saved <= l.saved/8 {
@@ -70,14 +71,14 @@ func (l *Ledger) save() error {
 	})
 }
 
-// kept is a checkpoint that some witnesses have cosigned.
+// kept is a stored checkpoint with its cosignatures.
 type kept struct {
 	signed string
 	size   juno.Index
-	by     map[string]bool // names of those who cosigned, as the file has them
+	by     map[string]bool // the names of the witnesses in its signature lines
 }
 
-// within reports whether all who cosigned it have cosigned another one, too.
+// within reports whether every witness that cosigned k has also cosigned other.
 func (k *kept) within(other *kept) bool {
 	for name := range k.by {
 		if !other.by[name] {
@@ -87,8 +88,8 @@ func (k *kept) within(other *kept) bool {
 	return true
 }
 
-// read returns the checkpoints that are kept, from the oldest to the newest. Each was cosigned by
-// somebody who has cosigned no newer one.
+// read returns the stored checkpoints, from the oldest to the newest. An older one is kept as long
+// as no single newer one has all of its witnesses.
 func (l *Ledger) read() ([]kept, error) {
 	file := filepath.Join(l.dir, checkpointsName)
 	b, err := vfs.ReadFile(l.fsys, file, fileMax)
@@ -118,7 +119,7 @@ func (l *Ledger) read() ([]kept, error) {
 	return all, nil
 }
 
-// nameIn returns who made the signature in a line.
+// nameIn returns the signer's name from a signature line.
 func nameIn(line string) string {
 	name, _, _ := strings.Cut(strings.TrimPrefix(line, "— "), " ")
 	return name
@@ -140,8 +141,8 @@ func (l *Ledger) keep(next kept) error {
 		[]byte(text.String()+next.signed))
 }
 
-// Checkpoints returns what witnesses have cosigned, from the oldest to the newest, of the ledger in
-// a directory.
+// Checkpoints returns the cosigned checkpoints of a ledger that are stored in dir, from the oldest
+// to the newest.
 func Checkpoints(fsys vfs.FS, dir string, ledger juno.ClusterID) ([]string, error) {
 	all, err := (&Ledger{fsys: fsys, dir: dir, ledger: ledger}).read()
 	signed := make([]string, len(all))
@@ -151,8 +152,9 @@ func Checkpoints(fsys vfs.FS, dir string, ledger juno.ClusterID) ([]string, erro
 	return signed, err
 }
 
-// Proof returns what witnesses have seen of an entry: the checkpoint with the most cosignatures
-// that covers it, and the path to its root. It is nil if none does.
+// Proof returns the proof that witnesses have cosigned an entry: the checkpoint with the most
+// cosignatures that covers it, and the entry's path to that checkpoint's root. It is nil if no
+// checkpoint covers the entry.
 func (l *Ledger) Proof(index juno.Index) (*juno.WitnessProof, error) {
 	all, err := l.read()
 	if err != nil {

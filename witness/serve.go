@@ -14,7 +14,7 @@ import (
 	"juno/verify"
 )
 
-// sizeType is the type of an answer that is the size of a tree.
+// sizeType is the content type of a response that consists of a tree's size.
 const sizeType = "text/x.tlog.size"
 
 // requestBytesMax bounds a request: a proof and a checkpoint with its signatures.
@@ -72,8 +72,8 @@ func (w *Witness) serveHead(out http.ResponseWriter, log *slog.Logger, origin ju
 	}
 }
 
-// about adds to a log what a checkpoint says; it may be nil. A text with the signature of a log is
-// evidence, where that contradicts another one.
+// about returns a logger with the contents of a checkpoint, which may be nil. It includes the
+// signatures, because a signed checkpoint is evidence if it contradicts another one.
 func about(log *slog.Logger, c *verify.Checkpoint) *slog.Logger {
 	if c == nil {
 		return log
@@ -82,7 +82,8 @@ func about(log *slog.Logger, c *verify.Checkpoint) *slog.Logger {
 		"signed", juno.Clean(strings.Join(c.Lines, "")))
 }
 
-// refuse answers with the status that an error has.
+// refuse sends the HTTP status that belongs to an error, and logs the error. A plain conflict is
+// not logged: the client just needs the size to try again.
 func refuse(out http.ResponseWriter, log *slog.Logger, err error) {
 	text := juno.Clean(err.Error())
 	var conflict *ConflictError

@@ -42,12 +42,13 @@ type Witness struct {
 	name *verify.NoteKey
 	now  func() juno.Millis
 
-	mu     sync.Mutex // held from the look at a log's head until the next one is on the disk
-	failed error      // a write that failed: nobody knows what is on the disk
+	mu     sync.Mutex // held from reading a log's head until the next head is durable
+	failed error      // set by Close, or by a failed write, after which the disk's state is unknown
 	done   chan struct{}
 }
 
-// Create makes the directory of a witness with an Ed25519 key of its own, and returns that.
+// Create makes the directory of a witness with an Ed25519 key derived from seed, and returns the
+// public key.
 func Create(fsys vfs.FS, dir, name string, seed [juno.SeedBytes]byte) (*verify.NoteKey, error) {
 	return CreateOfKind(fsys, dir, name, verify.NoteByWitness, seed)
 }
@@ -72,7 +73,7 @@ func CreateOfKind(
 	return key, vfs.WriteFile(fsys, file, []byte(text))
 }
 
-// IsWitness reports whether a directory is that of a witness.
+// IsWitness reports whether a directory belongs to a witness.
 func IsWitness(fsys vfs.FS, dir string) bool {
 	_, err := fsys.Stat(filepath.Join(dir, headsName))
 	return err == nil
@@ -84,7 +85,7 @@ func ReadKey(fsys vfs.FS, dir string) (*verify.NoteKey, error) {
 	return key, err
 }
 
-// readKey never puts what it read into an error: it is a secret.
+// readKey reads the witness's secret key. Its errors never quote the file's contents.
 func readKey(fsys vfs.FS, dir string) (signFunc, *verify.NoteKey, error) {
 	file := filepath.Join(dir, keyName)
 	b, err := vfs.ReadFile(fsys, file, fileMax)
@@ -112,7 +113,7 @@ func readKey(fsys vfs.FS, dir string) (signFunc, *verify.NoteKey, error) {
 	return sign, key, nil
 }
 
-// Open opens a witness, which nobody else may have open: two would cosign two histories.
+// Open opens a witness and locks its directory, because two processes could cosign two histories.
 func Open(fsys vfs.FS, dir string, now func() juno.Millis) (*Witness, error) {
 	sign, key, err := readKey(fsys, dir)
 	if err != nil {
@@ -147,7 +148,7 @@ func (w *Witness) Key() *verify.NoteKey { return w.name }
 // ReadLogs returns the keys of the logs that the witness in a directory knows.
 func ReadLogs(fsys vfs.FS, dir string) ([]*verify.NoteKey, error) { return readLogs(fsys, dir, "") }
 
-// readLogs returns the keys in lines that begin in a certain way.
+// readLogs returns the keys of logs from the lines that begin with prefix.
 func readLogs(fsys vfs.FS, dir, prefix string) ([]*verify.NoteKey, error) {
 	file := filepath.Join(dir, logsName)
 	b, err := vfs.ReadFile(fsys, file, fileMax)
@@ -213,12 +214,13 @@ func (w *Witness) headPath(log juno.Hash) string {
 	return filepath.Join(w.dir, headsName, hex.EncodeToString(log[:]))
 }
 
-// Head returns the checkpoint of a log that was cosigned last, with the signatures; "" if none was.
-// A damaged one is an error for ever: to begin anew would be to forget.
+// Head returns the checkpoint of a log that was cosigned last, with its signatures, or "" if there
+// is none. A damaged checkpoint remains an error until its file is restored, because starting
+// afresh would let the witness cosign another history.
 func (w *Witness) Head(origin string) (string, error) { return w.signedHead(originHash(origin)) }
 
 func (w *Witness) signedHead(log juno.Hash) (string, error) {
-	w.mu.Lock() // what is shown is on the disk
+	w.mu.Lock() // so that only a durable head is shown
 	defer w.mu.Unlock()
 	signed, _, err := w.head(log)
 	return signed, err
@@ -242,5 +244,5 @@ func (w *Witness) head(log juno.Hash) (signed string, head verify.TreeHead, err 
 	return string(b), c.TreeHead, nil
 }
 
-// ErrHead: what a witness kept of a log is damaged.
+// ErrHead means that a stored checkpoint is damaged.
 var ErrHead = errors.New("damaged head")

@@ -24,27 +24,27 @@ type History interface {
 // computes the rest from the history when it is asked. It is not safe for concurrent use.
 type Tree struct {
 	history History
-	blocks  int64 // so many whole blocks,
-	// above them: the hashes of a tree whose leaves are the roots of the blocks, as tlog stores
-	// them.
+	blocks  int64 // the number of complete blocks that have been hashed
+	// above has the hashes of a tree whose leaves are the roots of the blocks, in tlog's storage
+	// order.
 	above []tlog.Hash
-	last  juno.Hash // chain hash at the end of the blocks
+	last  juno.Hash // the chain hash of the last entry of those blocks
 
-	block  int64       // whose leaves were read last,
-	leaves []juno.Hash // are these
+	block  int64       // the block that was read last
+	leaves []juno.Hash // the cached leaf hashes of that block
 }
 
-// A block has so many entries.
+// A block is a run of blockEntries entries, which is a subtree of blockLevels levels.
 const (
 	blockLevels  = 8
 	blockEntries = 1 << blockLevels
 )
 
-// NewTree returns the tree of a history. Its first use reads all of it, at a million entries a
-// second, unless Load finds what an earlier one computed.
+// NewTree returns the tree of a history. Its first use reads the whole history, at a million
+// entries a second, unless Load finds the saved hashes of an earlier tree.
 func NewTree(h History) *Tree { return &Tree{history: h} }
 
-// grow computes the whole blocks of a tree of so many entries.
+// grow hashes the complete blocks of the first size entries, as far as they are not hashed yet.
 func (t *Tree) grow(size int64) error {
 	want := size >> blockLevels
 	if want <= t.blocks {
@@ -74,7 +74,7 @@ func (t *Tree) grow(size int64) error {
 	return nil
 }
 
-// indexOf returns the index of the entry whose leaf has a place.
+// indexOf returns the log index of the entry with the given leaf number.
 func indexOf(leaf int64) juno.Index { return juno.Index(leaf) + 1 }
 
 func (t *Tree) readAbove(indexes []int64) ([]tlog.Hash, error) {
@@ -88,7 +88,7 @@ func (t *Tree) readAbove(indexes []int64) ([]tlog.Hash, error) {
 	return out, nil
 }
 
-// reader reads the hashes of the tree as it was when it had so many entries.
+// reader returns a reader for the hashes of the tree over the first size entries.
 func (t *Tree) reader(size int64) tlog.HashReaderFunc {
 	return func(indexes []int64) ([]tlog.Hash, error) {
 		out := make([]tlog.Hash, len(indexes))
@@ -112,7 +112,8 @@ func (t *Tree) reader(size int64) tlog.HashReaderFunc {
 	}
 }
 
-// below computes a hash inside of a block.
+// below computes node n at a level inside a block, from the history. size is the number of entries
+// in the tree.
 func (t *Tree) below(level int, n, size int64) (tlog.Hash, error) {
 	lo, hi := n<<level, (n+1)<<level
 	block := lo >> blockLevels
@@ -135,7 +136,7 @@ func (t *Tree) below(level int, n, size int64) (tlog.Hash, error) {
 	return tlog.Hash(juno.MerkleRoot(append([]juno.Hash(nil), t.leaves[lo-first:hi-first]...))), nil
 }
 
-// Root returns the root over the first entries.
+// Root returns the root of the tree over the first size entries.
 func (t *Tree) Root(size juno.Index) (juno.Hash, error) {
 	if err := t.grow(int64(size)); err != nil {
 		return juno.Hash{}, err
@@ -201,7 +202,7 @@ func CheckGrowth(proof []juno.Hash, old uint64, oldRoot juno.Hash, new uint64,
 	return nil
 }
 
-// ErrTwoHistories: a ledger has shown two histories.
+// ErrTwoHistories means that a ledger has shown two different roots for the same number of entries.
 var ErrTwoHistories = errors.New("two histories")
 
 func hashes[T ~[]tlog.Hash](all T) []juno.Hash {
@@ -212,9 +213,10 @@ func hashes[T ~[]tlog.Hash](all T) []juno.Hash {
 	return out
 }
 
-// The file of a tree has version (1), ledger (32), number of blocks (8), the chain hash at their
-// end (32), the hashes above them (32 each), and SHA-256 of all that under a tag. It is a hint: one
-// that is not exactly that, or of another history, is not there.
+// The file of a tree has these fields, with their sizes in bytes: version (1), ledger (32), number
+// of blocks (8), the chain hash at their end (32), the hashes above them (32 each), and a tagged
+// SHA-256 of all that. The file is only a cache. Load ignores it if it is damaged or belongs to
+// another history.
 const (
 	treeVersion  = 1
 	treeHead     = 1 + juno.HashBytes + 8 + juno.HashBytes
@@ -222,7 +224,8 @@ const (
 	treeBytesMax = 1 << 32
 )
 
-// Load takes in what Save wrote for a ledger.
+// Load reads the file that Save wrote for a ledger. It ignores a file that is missing, damaged or
+// of another history.
 func (t *Tree) Load(fsys vfs.FS, name string, ledger juno.ClusterID) error {
 	b, err := vfs.ReadFile(fsys, name, treeBytesMax)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -242,7 +245,7 @@ func (t *Tree) Load(fsys vfs.FS, name string, ledger juno.ClusterID) error {
 		int64(d.Rest()) != tlog.StoredHashCount(blocks)*juno.HashBytes {
 		return nil
 	}
-	// The chain hash stands for everything before it.
+	// The chain hash covers all earlier entries, so comparing the last one suffices.
 	end := int(blocks) << blockLevels
 	for h, err := range t.history.Hashes(juno.Index(end), juno.Index(end)+1) {
 		if err != nil || h != last { // rule: tree-history

@@ -12,19 +12,21 @@ import (
 	"juno/vfs"
 )
 
-// Errors of Witness.Add besides that of a disk.
+// Witness.Add returns these errors, apart from a ConflictError and errors of the disk.
 var (
-	// ErrRequest: this is no request.
+	// ErrRequest means that the request is malformed.
 	ErrRequest = errors.New("bad request")
-	// ErrLog: the witness does not know the log.
+	// ErrLog means that the witness does not know the log.
 	ErrLog = errors.New("unknown log")
-	// ErrSigner: no key that the witness knows of the log has signed the checkpoint.
+	// ErrSigner means that the checkpoint is not signed by a key that the witness knows for the
+	// log.
 	ErrSigner = errors.New("not signed with a known key of the log")
-	// ErrProof: the tree does not continue the one that was cosigned last.
+	// ErrProof means that the tree does not continue the one that was cosigned last.
 	ErrProof = errors.New("not the history that was cosigned before")
 )
 
-// ConflictError says which tree of a log was cosigned last: the proof has to begin there.
+// ConflictError reports the size of the tree that the witness cosigned last for a log. The proof in
+// a request must begin at that size.
 type ConflictError struct {
 	Size uint64
 	// Err is ErrTwoHistories where another tree of that very size was cosigned.
@@ -84,9 +86,9 @@ func parseRequest(body string) (r request, err error) {
 	return r, nil
 }
 
-// Add cosigns a checkpoint that continues the one that was cosigned last. It returns the line with
-// the signature, which is on the disk by then, and the checkpoint as far as it could be read. body
-// is that of an add-checkpoint request.
+// Add cosigns a checkpoint that continues the one that was cosigned last. body is the body of an
+// add-checkpoint request. Add returns the signature line, which is durable by then. It also returns
+// the checkpoint if that could be parsed, even with an error.
 func (w *Witness) Add(body string) (line string, c *verify.Checkpoint, err error) {
 	r, err := parseRequest(body)
 	if err != nil {
@@ -110,7 +112,8 @@ func (w *Witness) Add(body string) (line string, c *verify.Checkpoint, err error
 		return "", c, err
 	}
 	signed := c.Text + "\n" + strings.Join(c.Lines, "") + line
-	// With one more signature it may be too long to be read again, and then it would be for ever.
+	// With one more signature the checkpoint may be too long to be parsed. Storing it would then
+	// block this log for ever.
 	if _, err := verify.OpenCheckpoint([]byte(signed), w.name); err != nil { // rule: witness-long
 		return "", c, fmt.Errorf("%w: with this witness's signature: %w", ErrRequest, err)
 	}
@@ -123,7 +126,8 @@ func (w *Witness) Add(body string) (line string, c *verify.Checkpoint, err error
 	return line, c, nil
 }
 
-// continues wants a checkpoint to continue the one that was cosigned last.
+// continues returns an error unless the request proves that c continues the checkpoint that was
+// cosigned last.
 func (w *Witness) continues(r *request, c *verify.Checkpoint) error {
 	_, last, err := w.head(originHash(c.Origin))
 	if err != nil {
@@ -152,7 +156,7 @@ func (w *Witness) Failed() error {
 	return w.failed
 }
 
-// open wants a checkpoint to be signed by a log that the witness knows.
+// open parses a checkpoint, and verifies that a log that the witness knows has signed it.
 func (w *Witness) open(signed string) (*verify.Checkpoint, error) {
 	c, err := verify.OpenCheckpoint([]byte(signed))
 	if err != nil {
