@@ -9,16 +9,18 @@ import (
 	"github.com/parquet-go/parquet-go/format"
 )
 
-// Programs that look for something skip the row groups whose bounds say that it is not there. So
-// wrong bounds hide rows, which nobody sees who reads all of them.
+// Query engines skip the row groups whose bounds exclude the value that they look for. Wrong bounds
+// therefore hide rows from a query, although a full scan finds them all. So the verifier checks
+// every value against its bounds.
 
-// hiding ends the errors of such files.
+// hiding is the end of the error message for a file with wrong or unverifiable bounds.
 const hiding = "what the file says of its least and greatest values does not fit, or is more " +
 	"than juno dataset writes; older versions wrote such files: write the dataset again, to " +
 	"another place"
 
-// plain reports whether a part of a file has nothing to skip rows by but bounds that are checked:
-// no index of pages, no Bloom filter, and no bounds in the old form or of decimals.
+// plain reports whether a column chunk has no metadata for skipping rows other than the bounds that
+// are verified: no page index, no Bloom filter, no bounds in the deprecated fields, and no bounds
+// of decimals.
 func plain(c *format.ColumnChunk) bool {
 	s := &c.MetaData.Statistics
 	return c.ColumnIndexOffset == 0 && c.OffsetIndexOffset == 0 &&
@@ -26,10 +28,10 @@ func plain(c *format.ColumnChunk) bool {
 		(c.MetaData.Type != format.FixedLenByteArray || s.MinValue == nil && s.MaxValue == nil)
 }
 
-// bounds are what a row group says of the values of a column.
+// bounds are the statistics of one column in a row group.
 type bounds struct {
-	least, greatest []byte // nil: it does not say
-	nulls           int64  // that were not read yet
+	least, greatest []byte // nil if the file has none
+	nulls           int64  // the declared NULLs that have not been read yet
 }
 
 func newBounds(s *format.Statistics) bounds {
@@ -42,7 +44,7 @@ func (b *bounds) have(kind parquet.Kind, v []byte) bool {
 		(b.greatest == nil || ordered(kind, v, b.greatest))
 }
 
-// ordered reports whether a value is not greater than another one.
+// ordered reports whether a <= b, for two encoded values of a kind.
 func ordered(kind parquet.Kind, a, b []byte) bool {
 	if kind == parquet.ByteArray {
 		return bytes.Compare(a, b) <= 0

@@ -13,30 +13,30 @@ import (
 	"github.com/parquet-go/parquet-go/format"
 )
 
-// The library that writes Parquet files believes what it reads: a file of a hundred bytes can make
-// it ask for all memory that there is. So files that anyone may have made are read here, as far as
-// WriteParquet uses the format: columns that can be NULL, pages of version 2, Zstandard, and one
-// encoding for each type.
+// The Parquet library trusts the files that it reads: a file of a hundred bytes can make it
+// allocate all memory. So this file decodes untrusted files itself. It supports only what
+// WriteParquet writes: optional columns, data pages of version 2, Zstandard, and one encoding for
+// each type.
 
 const (
-	// footerBytesMax bounds what a file says of itself. A column of a row group takes about 200
-	// bytes, and two bounds of up to boundsBytesMax; a row group has parquetGroupRows.
+	// footerBytesMax bounds a file's metadata. Each column of a row group takes about 200 bytes,
+	// plus two bounds of up to boundsBytesMax. A row group has up to parquetGroupRows rows.
 	footerBytesMax = 16 << 20
-	// footerItemsMax bounds the lists in that. An item may have one byte there, and takes some
-	// hundred in memory.
+	// footerItemsMax bounds the total number of list items in the metadata. An item may take one
+	// byte in the file, and several hundred in memory.
 	footerItemsMax = 1 << 16
 	// columnsMax is three times what the widest table has.
 	columnsMax = 100
-	// pageHeaderBytesMax is what is looked at for the header of a page, of about 30 bytes.
+	// pageHeaderBytesMax bounds the header of a page, which normally has about 30 bytes.
 	pageHeaderBytesMax = 4 << 10
 	// pagesBytesMax bounds the pages that are in memory, one of each column. A page has 256 KiB,
 	// and up to 64 rows more, whose texts have up to 64 KiB.
 	pagesBytesMax = 256 << 20
 )
 
-// pages are those that are being read, one of each column.
+// pages is the state that the column readers of a file share.
 type pages struct {
-	bytes  int64 // that they take, at most
+	bytes  int64 // an upper bound on the memory of their current pages
 	unpack *zstd.Decoder
 }
 
@@ -50,21 +50,21 @@ type columnReader struct {
 	all  *pages
 	in   *bufio.Reader
 	kind parquet.Kind
-	size int   // of a value; 0: each has its own
-	rows int64 // that are in later pages
+	size int   // the bytes of a value, or 0 if that varies
+	rows int64 // the rows in the pages not loaded yet
 
-	bytes   int64  // that its pages take
-	packed  []byte // the page as it is in the file
-	defined []bool // for each row of the page that was not read yet: it is not NULL
-	levels  []bool // the memory behind
-	values  []byte // those that were not read yet
-	content []byte // the memory behind
-	lengths []int32
-	texts   int // of lengths that were read
+	bytes   int64   // this reader's share of all.bytes
+	packed  []byte  // the page as it is in the file
+	defined []bool  // for each unread row of the page, whether it has a value
+	levels  []bool  // the buffer that defined points into
+	values  []byte  // the unread values of the page
+	content []byte  // the buffer that values points into
+	lengths []int32 // the length of each text of the page
+	texts   int     // how many of lengths have been used
 	bounds  bounds
 }
 
-// newColumn returns a reader of a part of the file, whose kind is that of the column.
+// newColumn returns a reader for one column chunk, which has rows values of the given kind.
 func (p *pages) newColumn(
 	r io.ReaderAt, kind parquet.Kind, c *format.ColumnMetaData, rows int64,
 ) (*columnReader, error) {
@@ -112,7 +112,8 @@ func (c *columnReader) next() (parquet.Value, error) {
 	return parquet.ByteArrayValue(v), nil
 }
 
-// valueBytes has the kinds of columns, and the size of their values; 0: each has its own.
+// valueBytes has the supported kinds of columns, and the size of their values. It is 0 if the size
+// varies.
 var valueBytes = map[parquet.Kind]int{
 	parquet.Int64: 8, parquet.Double: 8, parquet.FixedLenByteArray: decimalBytes,
 	parquet.ByteArray: 0,
@@ -136,7 +137,7 @@ func (c *columnReader) load() error {
 		rows <= 0 || rows > c.rows || levels < 0 || levels > packed || levels > unpacked {
 		return wrongf("a page is not as juno dataset writes it")
 	}
-	// Memory that a larger page has taken stays.
+	// Count capacities, because the buffers stay as large as the largest page so far.
 	before := c.bytes
 	c.bytes = int64(max(packed, cap(c.packed))) + int64(max(unpacked, cap(c.content))) +
 		5*max(rows, int64(cap(c.levels))) // a level and a length for each
@@ -189,8 +190,9 @@ func (c *columnReader) header() (*format.PageHeader, error) {
 	return h, err
 }
 
-// appendLevels appends whether each row has a value, of exactly that many rows, and returns how
-// many have; -1: it is not of that many. The encoding is RLE of one bit.
+// appendLevels decodes the definition levels of a page, in Parquet's hybrid RLE encoding with a
+// width of one bit. It appends for each row whether it has a value, and returns the number of
+// values, or -1 if b does not encode that many rows.
 func appendLevels(all []bool, b []byte, rows int) ([]bool, int) {
 	count := 0
 	for len(all) < rows {
@@ -225,7 +227,7 @@ func appendLevels(all []bool, b []byte, rows int) ([]bool, int) {
 	return all, count
 }
 
-// loadLengths reads the lengths of texts, which stand before them.
+// loadLengths reads the lengths of the page's count texts, which precede the texts.
 func (c *columnReader) loadLengths(count int) error {
 	var ok bool
 	c.texts = 0
@@ -244,11 +246,11 @@ func (c *columnReader) loadLengths(count int) error {
 	return nil
 }
 
-// appendDeltas appends exactly that many numbers in the encoding DELTA_BINARY_PACKED, and returns
-// what stands after them.
+// appendDeltas decodes exactly count numbers in the encoding DELTA_BINARY_PACKED, appends them, and
+// returns the bytes that follow them.
 func appendDeltas(all []int32, b []byte, count int) (_ []int32, rest []byte, ok bool) {
-	const blockValues, parts = 128, 4 // what the writer has
-	w := &thriftWalk{rest: b}         // varints are the same there
+	const blockValues, parts = 128, 4 // the parameters that the library writes with
+	w := &thriftWalk{rest: b}         // Thrift uses the same varints
 	if w.uvarint() != blockValues || w.uvarint() != parts || w.uvarint() != uint64(count) {
 		return nil, nil, false
 	}
@@ -281,7 +283,7 @@ func appendDeltas(all []int32, b []byte, count int) (_ []int32, rest []byte, ok 
 
 func zigzag(n uint64) int64 { return int64(n>>1) ^ -int64(n&1) }
 
-// bitsAt returns the number of so many bits, at most 32, that begins at a bit; the lowest is first.
+// bitsAt returns the little-endian number of width bits, at most 32, that begins at bit at.
 func bitsAt(b []byte, at int, width byte) uint64 {
 	var word [8]byte
 	copy(word[:], b[min(at/8, len(b)):])

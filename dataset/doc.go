@@ -1,13 +1,14 @@
 // Package dataset writes the history of a ledger as Parquet files, which DuckDB, ClickHouse, Spark
-// and others read where they lie, and checks such files.
+// and others can query in place, and verifies such files. Read update.go first, then verify.go.
 //
 //	m, err := dataset.Update(ctx, dataset.Options{Ledger: ledger, To: store})
 //	report, err := dataset.Verify(ctx, store, dataset.Checks{})
 //
 // # Concepts
 //
-// A dataset has a directory for each table whose rows belong to entries of the log, and in it a
-// file for every so many entries; files of state tables stand beside them:
+// A log table is a table whose rows each belong to one entry of the log. A dataset has a directory
+// for each log table, with one file for each fixed range of entries. A state table, such as
+// accounts, has a single file with its rows after the last entry:
 //
 //	manifest.json                               what is here, signed
 //	log/000000000001.parquet                    entries 1 to 250000
@@ -16,8 +17,8 @@
 //	accounts.parquet                            balances at the head of the manifest
 //	accounts_as_of/as_of=4711/accounts.parquet  balances at a chosen moment
 //
-// The manifest has the hash of every file, the newest entry that they go up to, and the receipt of
-// that entry: a quorum of the ledger's voters has committed it.
+// The manifest has the hash of every file, the last entry that the files cover (the head), and a
+// receipt which proves that a quorum of the ledger's voters has committed that entry.
 //
 // # Guarantees
 //
@@ -27,9 +28,12 @@
 //
 // # What is proven
 //
-// The files in log/ are the links of the hash chain. [Verify] follows it to the entry that the
-// receipt proves, so nobody can have changed a link. What commands did is computed; for it the
-// manifest is the claim of its signer, who must be a node or a client in the genesis.
-// [Checks.Against] compares every row with a ledger that the caller has verified; then a complete
-// dataset needs no signature.
+// The rows of the files in log/ are the links of the hash chain. [Verify] follows the chain to the
+// entry that the receipt proves, so nobody can have changed a link. The effects of commands are
+// computed, and are not in the chain. For them the manifest is the claim of its signer, who must be
+// a node or a client in the genesis. [Checks.Against] compares every row with a ledger that the
+// caller has verified; then a complete dataset needs no signature.
+//
+// In the source, "the library" is the Parquet package that writes the files, and the "bounds" of a
+// column are the minimum and maximum in a row group's statistics.
 package dataset

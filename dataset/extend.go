@@ -51,15 +51,16 @@ func (m *Manifest) groupingOf(f *File) grouping {
 	return grouping(max(m.EntriesPerFile/rangesMax, rangeEntriesMin))
 }
 
-// earlier is the version of a file that the manifest lists.
+// earlier is the previous version of a file, as the manifest lists it.
 type earlier struct {
 	*parquetFile
 	content []byte
 	to      juno.Index // the first entry that it lacks
 }
 
-// earlierOf returns the version that a file can begin with, or nil if all rows must be queried:
-// after damage, after a kill before the manifest was written, or if a release may have others.
+// earlierOf returns the previous version of a file, whose rows can be reused. It returns nil if all
+// rows must be queried again: the file is new or damaged, a kill has left it ahead of the manifest,
+// or another release may have written different rows.
 func (u *updater) earlierOf(ctx context.Context, f *File) (*earlier, error) {
 	at := u.manifest.find(f.Path)
 	if at < 0 || !f.appendOnly() || u.manifest.Software != u.Software {
@@ -83,8 +84,8 @@ func (u *updater) earlierOf(ctx context.Context, f *File) (*earlier, error) {
 	return &earlier{in, content, listed.To}, nil
 }
 
-// takeComplete removes the first row groups, as far as each is of one range that no later entry
-// belongs to. It returns them, and the file up to their end.
+// takeComplete removes the leading row groups that each cover one finished range. It returns those
+// groups, and the file's bytes up to their end.
 func (e *earlier) takeComplete(g grouping) (groups []format.RowGroup, content []byte) {
 	for ; len(e.groups) > 0; e.groups = e.groups[1:] {
 		next := e.groups[0]

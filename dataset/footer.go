@@ -10,9 +10,10 @@ import (
 	"github.com/parquet-go/parquet-go/format"
 )
 
-// Programs that look for something skip the parts of a file whose bounds say that it is not there.
-// The library orders numbers of type DECIMAL as if they had no sign: where some are below zero, the
-// bounds are wrong, and rows are missed. So files have no bounds of them, and none of pages.
+// Query engines skip the parts of a file whose bounds exclude the value that they look for. The
+// library compares DECIMAL values as if they were unsigned, so its bounds are wrong if some values
+// are negative, and queries would miss rows. This file therefore rewrites the footer, without
+// bounds for decimals and without page indexes.
 
 // boundsBytesMax is how long a value may be that is a bound of a row group. Longer ones make the
 // footer large, and are of no use.
@@ -21,14 +22,15 @@ const boundsBytesMax = 256
 // magic begins and ends a Parquet file.
 const magic = "PAR1"
 
-// footerWriter writes a Parquet file, whose footer it changes.
+// footerWriter receives the library's output, and passes it on with a rewritten footer. It can also
+// put row groups from another file first.
 type footerWriter struct {
 	to   io.Writer
 	at   int64         // bytes that the library has written before the tail
 	tail *bytes.Buffer // what comes after the last row group; nil until then
 
-	copied []format.RowGroup // that precede those of the library
-	shift  int64             // their bytes
+	copied []format.RowGroup // the row groups that precede the library's
+	shift  int64             // their size in bytes
 	skip   int               // bytes of the library's magic that are still to be left out
 }
 
@@ -57,7 +59,8 @@ func (f *footerWriter) forward(b []byte) (int, error) {
 	return skipped + n, err
 }
 
-// addCopied puts the copied row groups before those of a footer.
+// addCopied inserts the copied row groups at the front of the footer's list, and shifts the offsets
+// of the others.
 func (f *footerWriter) addCopied(footer *format.FileMetaData) {
 	for i := range footer.RowGroups {
 		g := &footer.RowGroups[i]

@@ -17,7 +17,7 @@ import (
 	"juno/objects"
 )
 
-// ManifestName is the file that a directory or bucket has which is a dataset.
+// ManifestName is the name of the manifest in a dataset's directory or bucket.
 const ManifestName = "manifest.json"
 
 const (
@@ -26,21 +26,23 @@ const (
 	manifestBytesMax = juno.ReceiptBytesMax + 256<<20
 )
 
-// Manifest says what a dataset has.
+// Manifest lists the files of a dataset, and proves its head.
 type Manifest struct {
 	Ledger   juno.ClusterID
 	Software string
-	// The rows are those of entries [From, Head.Index], and of the state after Head.
+	// From is the first entry. The dataset has the rows of entries [From, Head.Index], and the
+	// state after Head.
 	From juno.Index
 	Head juno.Pos
-	// EntriesPerFile is how many entries a file covers that is full.
+	// EntriesPerFile is the number of entries that a full file covers.
 	EntriesPerFile uint64
-	// Decimals is the scale of the columns of numbers beside those of exact amounts.
+	// Decimals is the scale of the DECIMAL columns that accompany the columns of exact amounts.
 	Decimals int
 	Files    []File
 	// Receipt proves that Head is committed.
 	Receipt json.RawMessage
-	// Key has signed everything but the receipt, which proves itself; zero: nobody has.
+	// Key has signed everything but the receipt, which needs no signature. It is zero if the
+	// manifest is not signed.
 	Key       juno.PublicKey
 	Signature juno.Signature
 }
@@ -49,14 +51,14 @@ type Manifest struct {
 type File struct {
 	Path  string
 	Table string
-	// The rows are those of entries [From, To), or if From is 0 of the state after entry To-1.
+	// The file has the rows of entries [From, To). If From is 0, it has the state after entry To-1.
 	From, To juno.Index
 	Rows     int64
 	Bytes    int64
 	SHA256   juno.Hash
 }
 
-// manifestVersion is that of the signed bytes.
+// manifestVersion is the version of the encoding that is signed.
 const manifestVersion = 1
 
 // appendBody appends the bytes that are signed: version (1), software, from (8), head (40), entries
@@ -135,10 +137,10 @@ func (m *Manifest) format() ([]byte, error) {
 	return text.Bytes(), err
 }
 
-// ErrManifest is what every error about a text begins with that is no manifest.
+// ErrManifest is wrapped by every error about an invalid manifest.
 var ErrManifest = errors.New(ManifestName)
 
-// Read returns the manifest of a dataset; fs.ErrNotExist: there is none.
+// Read returns the manifest of a dataset. The error is fs.ErrNotExist if there is none.
 func Read(ctx context.Context, from objects.Store) (*Manifest, error) {
 	r, err := from.Open(ctx, ManifestName, manifestBytesMax)
 	if tooLong(err) {

@@ -20,12 +20,12 @@ const (
 	itemBytesMax = 4 << 10
 )
 
-// manifestParser reads a manifest one item at a time, and stops at the first bad one. Its memory
-// is that of the valid files and of one item.
+// manifestParser reads a manifest one item at a time, and stops at the first bad one. It needs
+// memory only for the valid files and for one item.
 type manifestParser struct {
 	in       io.Reader
-	at, end  int64 // bytes that were read, and that may be
-	failed   error // of in
+	at, end  int64 // the offset reached, and the limit for the current item
+	failed   error // a read error of in
 	decoder  *json.Decoder
 	manifest Manifest
 }

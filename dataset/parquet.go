@@ -20,43 +20,45 @@ const (
 	parquetGroupRows = 128 << 10
 	// parquetWriteRows is how many rows the library takes at a time.
 	parquetWriteRows = 64
-	// decimalDigitsMax is how many digits a DECIMAL in decimalBytes has: what readers take.
+	// decimalDigitsMax is the precision of a DECIMAL of decimalBytes bytes, which query engines
+	// support.
 	decimalDigitsMax = 38
 	decimalBytes     = 16
-	// decimalSuffix names the column of numbers beside a column of exact amounts.
+	// decimalSuffix ends the name of the DECIMAL column that accompanies a column of exact amounts.
 	decimalSuffix = "_decimal"
 
-	// What a file says of itself.
+	// These are the keys of a file's metadata.
 	keyTable  = "juno.table"
 	keyLedger = "juno.ledger"
-	keyIndex  = "juno.log_index" // the newest entry that its rows are of
+	keyIndex  = "juno.log_index" // the entry at which its rows were read
 )
 
 // parquetField is one column of a Parquet file.
 type parquetField struct {
-	source  int // column of the rows
+	source  int // the column of the query result
 	kind    juno.ValueKind
 	decimal bool
 }
 
-// compression makes hashes half as long, which are hexadecimal: faster levels leave them as they
-// are.
+// compression uses a level that halves the size of hexadecimal hashes. Faster levels do not
+// compress them.
 var compression = &zstd.Codec{Level: zstd.SpeedBetterCompression}
 
 // Table says what the rows of a Parquet file are.
 type Table struct {
 	Name   string
 	Ledger juno.ClusterID
-	// Decimals is the scale of the columns of numbers beside those of exact amounts; if it is
-	// negative there are none.
+	// Decimals is the scale of the DECIMAL columns that accompany the columns of exact amounts. If
+	// it is negative, there are no such columns.
 	Decimals int
-	Software string // that writes the file
+	Software string // the program that writes the file
 }
 
-// WriteParquet writes an answer as a Parquet file, and returns how many rows it has. Every column
-// can be NULL. An exact amount is text: no number type of Parquet holds 1%3. Beside it a column
-// NAME_decimal has the same amounts as DECIMAL(38, Decimals), NULL where one needs more digits than
-// that. The file says which ledger it is of, and at which entry.
+// WriteParquet writes the result of a query as a Parquet file, and returns the number of rows.
+// Every column is optional. An exact amount is written as text, because no number type of Parquet
+// holds a fraction such as 1%3. An additional column NAME_decimal has the same amounts as
+// DECIMAL(38, Decimals), or NULL where an amount does not fit exactly. The file's metadata names
+// the ledger and the entry.
 func WriteParquet(w io.Writer, t Table, rows juno.Rows) (count int64, err error) {
 	return newTableWriter(w, t, rows, 0).finish(rows)
 }
@@ -66,8 +68,8 @@ type tableWriter struct {
 	file     *footerWriter
 	out      *parquet.GenericWriter[any]
 	recorder *recorder
-	batch    []parquet.Row // that out has not got yet
-	count    int64         // of the rows before the batch
+	batch    []parquet.Row // rows not passed to out yet
+	count    int64         // the number of rows before the batch
 
 	grouping grouping
 	index    int   // the field with the entry of a row, if there is a grouping
@@ -81,7 +83,7 @@ func newTableWriter(w io.Writer, t Table, rows juno.Rows, g grouping) *tableWrit
 	file := &footerWriter{to: w}
 	out := parquet.NewGenericWriter[any](file, schema, parquet.Compression(compression),
 		parquet.MaxRowsPerRowGroup(parquetGroupRows),
-		parquet.DataPageStatistics(false), // those of row groups are what readers use
+		parquet.DataPageStatistics(false), // readers use the statistics of row groups
 		parquet.CreatedBy("juno", t.Software, ""),
 		parquet.KeyValueMetadata(keyTable, t.Name),
 		parquet.KeyValueMetadata(keyLedger, t.Ledger.String()),
@@ -175,8 +177,8 @@ func parquetSchema(columns []juno.Column, scale int) ([]parquetField, *parquet.S
 	return fields, parquet.SchemaOf(reflect.New(reflect.StructOf(members)).Interface())
 }
 
-// parquetName returns the name that a column gets. The library reads its own syntax in it, and has
-// no two of one name; a statement may call its columns as it likes.
+// parquetName returns a unique name for a column that the library accepts. A statement may name its
+// columns freely, but the library parses names as part of a struct tag, and allows no duplicates.
 func parquetName(name string, taken map[string]bool) string {
 	name = strings.Map(func(r rune) rune {
 		if r < ' ' || r == utf8.RuneError || strings.ContainsRune("\",\\`", r) {

@@ -25,8 +25,8 @@ func stateTablesAt(ctx context.Context, l Ledger, at juno.Index) ([]string, erro
 	return slices.Concat(stateTables, pendingTables), nil
 }
 
-// queryFor returns the query of a file that a ledger can run. The journal of a node without pending
-// entries has the columns of its release.
+// queryFor returns the query for a file's rows, in a form that the ledger's release can run. A
+// release without pending entries has fewer columns in its journal.
 func (f *File) queryFor(ctx context.Context, l Ledger) (juno.Query, error) {
 	q := f.query()
 	if f.Table != journalTable || f.From == 0 {

@@ -24,9 +24,9 @@ type parquetFile struct {
 	metadata map[string]string
 	schema   string
 	groups   []format.RowGroup // that are not begun yet
-	pages    *pages
-	readers  []*columnReader // of the row group that is being read
-	rows     int64           // that it still has
+	pages    *pages            // shared by the readers
+	readers  []*columnReader   // one for each column of the current row group
+	rows     int64             // the rows left in that group
 	record   parquet.Row
 }
 
@@ -68,7 +68,7 @@ func openParquet(r io.ReaderAt, size int64) (f *parquetFile, err error) {
 	}
 	fields := in.Schema().Fields()
 	for i, field := range fields {
-		// Without them the values of a row are its columns.
+		// Without nested or repeated columns, a row has exactly one value for each column.
 		if !field.Leaf() || !field.Optional() { // rule: dataset-nested
 			return nil, wrongf("column %s has others in it, or no NULL", field.Name())
 		}
@@ -83,10 +83,10 @@ func openParquet(r io.ReaderAt, size int64) (f *parquetFile, err error) {
 	return f, err
 }
 
-// trailerBytes is what a file ends with: the length of what comes before, and "PAR1".
+// trailerBytes is the size of a file's end: the length of the footer, and "PAR1".
 const trailerBytes = 8
 
-// checkFooter looks at what a file says of itself, before the library believes it.
+// checkFooter bounds the size of a file's metadata before the library, which trusts it, parses it.
 func checkFooter(r io.ReaderAt, size int64) error {
 	var trailer [trailerBytes]byte
 	if _, err := r.ReadAt(trailer[:], size-trailerBytes); err != nil && err != io.EOF {
@@ -110,7 +110,7 @@ func checkFooter(r io.ReaderAt, size int64) error {
 	if err := thrift.Unmarshal(&thrift.CompactProtocol{}, footer, &says); err != nil {
 		return wrongf("no Parquet file: %w", err)
 	}
-	// The library takes memory for each column's path: for the square of their number.
+	// The library stores the path of each column, which can take memory quadratic in their number.
 	if n := len(says.Schema) - 1; n > columnsMax { // rule: parquet-columns
 		return wrongf("it has %d columns, want at most %d", n, columnsMax)
 	}
@@ -125,7 +125,8 @@ func columnsOf(s *parquet.Schema) (text string) {
 	return text
 }
 
-// unreadable makes an error of a panic: the library trusts what files say of themselves.
+// unreadable, when deferred, turns a panic into an error. The library panics on some invalid
+// metadata.
 func unreadable(err *error) {
 	if r := recover(); r != nil {
 		*err = wrongf("no Parquet file: %v", r)
@@ -160,7 +161,7 @@ func (f *parquetFile) row() (parquet.Row, error) {
 	return f.record, nil
 }
 
-// begin goes on with a row group.
+// begin starts reading a row group.
 func (f *parquetFile) begin(g *format.RowGroup) error {
 	if len(g.Columns) != len(f.kinds) || g.NumRows < 0 {
 		return wrongf("a row group has %d columns, want %d", len(g.Columns), len(f.kinds))
@@ -184,12 +185,12 @@ const logColumns = "log_index INT(64,true), term STRING, leader STRING, kind STR
 	"payload_hash STRING, hash STRING, prev_hash STRING, bytes INT(64,true), " +
 	"committed_at TIMESTAMP(isAdjustedToUTC=true,unit=MILLIS), "
 
-// linkColumns are those of the table log that its chain is made of.
+// linkColumns are the columns of the table log from which the hash chain is recomputed.
 var linkColumns = [...]string{
 	"log_index", "term", "kind", "payload_hash", "prev_hash", "hash", "committed_at",
 }
 
-// follow computes the chain over the rows of a file of the log anew.
+// follow recomputes the hash chain over the rows of a file of the table log, and advances v.chain.
 func (v *verifier) follow(in *parquetFile, f *File) error {
 	if in.schema != logColumns { // rule: dataset-columns
 		return wrongf("its columns are %s; want %s", in.schema, logColumns)
@@ -211,7 +212,8 @@ func (v *verifier) follow(in *parquetFile, f *File) error {
 			return wrongf("entry %d: %w", index, err)
 		}
 		if v.chain.Index == 0 {
-			// What is before the dataset is not in it; the head's hash covers this one.
+			// The previous hash of the first entry cannot be checked here, but the head's hash
+			// covers it.
 			v.chain = juno.Pos{Index: index - 1, Hash: link.prev}
 		}
 		hash := link.header.Chain(v.chain.Hash, index)
@@ -249,8 +251,10 @@ func linkOf(row parquet.Row, at [len(linkColumns)]int) (l link, err error) {
 	return l, errors.Join(errs[:]...)
 }
 
-// compare wants the rows of a file to be those of the ledger that the dataset is held against; with
-// transit, as release eb8a9c4 showed them. It reads the log, as the file came from column blocks.
+// compare checks that the rows of a file equal the rows of the ledger Checks.Against. If the file
+// has the columns of an earlier release, it compares with that release's query. With transit it
+// asks for the rows as release eb8a9c4 showed them. It has the rows computed from the log, as an
+// independent check on the column blocks from which the file was written.
 func (v *verifier) compare(ctx context.Context, in *parquetFile, f *File, transit bool) error {
 	current, err := f.queryFor(ctx, v.Against)
 	if err != nil {

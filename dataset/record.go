@@ -11,17 +11,17 @@ import (
 	"juno"
 )
 
-// recorder makes rows of Parquet files from those of answers. What it returns is valid until reset:
-// texts and numbers are in memory that is used again, because a dataset has billions of them.
+// recorder converts rows of query results to Parquet rows. Its results are valid until reset,
+// because it reuses the memory of texts and numbers: a dataset has billions of them.
 type recorder struct {
 	fields []parquetField
-	unit   *big.Int // 10^scale of the numbers beside exact amounts
+	unit   *big.Int // 10^scale of the DECIMAL columns
 	small  int64    // unit, if it fits
 	values []parquet.Value
 	bytes  []byte
 
-	// minute is how the last time began that was read, and start when that was: most neighbours
-	// are of the same minute.
+	// minute is the text of the last parsed time up to its minute, and start is the beginning of
+	// that minute. Most consecutive rows have the same minute.
 	minute string
 	start  juno.Millis
 }
@@ -44,7 +44,7 @@ func (r *recorder) reset() {
 	r.values, r.bytes = r.values[:0], r.bytes[:0]
 }
 
-// record returns a row.
+// record converts one row.
 func (r *recorder) record(row []juno.Value) (parquet.Row, error) {
 	first := len(r.values)
 	for i, f := range r.fields {
@@ -57,7 +57,7 @@ func (r *recorder) record(row []juno.Value) (parquet.Row, error) {
 	return slices.Clip(r.values[first:]), nil
 }
 
-// copy returns a row that was read from a file, whose reader uses its memory again.
+// copy copies a row that was read from a file, because the reader reuses its memory.
 func (r *recorder) copy(row parquet.Row) parquet.Row {
 	first := len(r.values)
 	for i, v := range row {
@@ -79,7 +79,7 @@ func (r *recorder) add(column int, v parquet.Value) {
 	r.values = append(r.values, v.Level(0, defined, column))
 }
 
-// value is a value in the column of a field.
+// value converts one value for the column f.
 func (r *recorder) value(f parquetField, v *juno.Value) (parquet.Value, error) {
 	switch {
 	case v.Kind == juno.Null:
@@ -101,13 +101,13 @@ func (r *recorder) value(f parquetField, v *juno.Value) (parquet.Value, error) {
 	return parquet.ByteArrayValue(r.bytes[first:]), nil
 }
 
-// minuteDigits is the length of "2026-03-31T23:59:", and instantDigits that of the whole time.
+// minuteDigits is the length of a time up to its minute, and instantDigits is its whole length.
 const (
 	minuteDigits  = len("2026-03-31T23:59:")
 	instantDigits = len("2026-03-31T23:59:59.000Z")
 )
 
-// time reads what juno.ParseMillis does.
+// time is like juno.ParseMillis, with a fast path for a time in the same minute as the last one.
 func (r *recorder) time(text string) (juno.Millis, error) {
 	if len(text) == instantDigits && text[:minuteDigits] == r.minute {
 		n, ok := juno.Millis(0), text[19] == '.' && text[23] == 'Z' && text[17] < '6'
@@ -129,7 +129,8 @@ func (r *recorder) time(text string) (juno.Millis, error) {
 // decimalMax is 10^decimalDigitsMax.
 var decimalMax = powerOfTen(decimalDigitsMax)
 
-// decimal is an amount in units of 10^-scale, NULL where it is none or does not fit.
+// decimal converts an amount to units of 10^-scale. It returns NULL if v is no amount, or does not
+// fit exactly.
 func (r *recorder) decimal(v *juno.Value) parquet.Value {
 	if v.Kind != juno.Exact {
 		return parquet.NullValue()
@@ -151,7 +152,8 @@ func (r *recorder) decimal(v *juno.Value) parquet.Value {
 	return parquet.FixedLenByteArrayValue(twosComplement(units.Num()))
 }
 
-// number is a product, of at most 63 and 60 bits, in sixteen bytes, the highest first.
+// number returns a*b as sixteen bytes of big-endian two's complement. a has at most 63 bits, and b
+// is positive and has at most 60.
 func (r *recorder) number(a, b int64) parquet.Value {
 	high, low := bits.Mul64(uint64(max(a, -a)), uint64(b))
 	if a < 0 {

@@ -65,7 +65,7 @@ var releasedQueries = map[string]string{
 	"postings":   releasedPostings,
 	"currencies": "SELECT name, scale, issuer, supply, created_index FROM currencies",
 	"accounts":   strings.ReplaceAll(releasedAccount, "@at", "last_index()") + " FROM accounts a",
-	// It had no row for an account that a program opened without money.
+	// That release had no row for an account that a program opened without money.
 	"accounts_history": strings.ReplaceAll(releasedAccount, "@at", "a.log_index") + `,
 	a.change, a.delta, a.log_index, a.actor, a.committed_at
 FROM accounts_history a WHERE a.log_index >= ?1 AND a.log_index < ?2 AND (a.currency IS NOT NULL OR
@@ -86,7 +86,7 @@ func released(ctx context.Context, ledger Ledger, f *File) (juno.Rows, error) {
 	return ledger.Query(ctx, query.Request{Query: q, FromLog: true}.Encode())
 }
 
-// beforeAtomic are the queries of the tables that have more columns than in release eb8a9c4.
+// beforeAtomic has the queries of release eb8a9c4 for the tables that have gained columns since.
 var beforeAtomic = map[string]string{
 	"transfers": transfersWithoutIDs,
 	"accounts": `SELECT name, currency, balance, balance_minor, owner_key, floor, guard, status,
@@ -116,9 +116,10 @@ func fewerColumns(ctx context.Context, ledger Ledger, f *File, transit bool) (ju
 	return ledger.Query(ctx, query.Request{Query: q, FromLog: true, Transit: transit}.Encode())
 }
 
-// compareWithTransit compares a file that differs from the current rows with those of release
-// eb8a9c4, in which several accounts pay several others through sys:transit. It returns differs
-// unless the whole file has those rows, and that release could run its entries.
+// compareWithTransit is for a file that differs from the current rows, as the error differs says.
+// It compares the file with the rows of release eb8a9c4, in which several accounts pay several
+// others through sys:transit. It returns differs unless the whole file has those rows, and that
+// release could run its entries.
 func (v *verifier) compareWithTransit(
 	ctx context.Context, r io.ReaderAt, f *File, differs error,
 ) error {
@@ -150,7 +151,7 @@ func beforeJournal(ctx context.Context, ledger Ledger, at juno.Index) (bool, err
 	return rulesBelow(ctx, ledger, at, juno.RulesJournal)
 }
 
-// rulesBelow reports whether a ledger had a lower rules version than one.
+// rulesBelow reports whether the ledger's rules version at an entry was below version.
 func rulesBelow(ctx context.Context, ledger Ledger, at juno.Index, version int64) (bool, error) {
 	return hasRow(ctx, ledger, juno.Query{
 		Text: "SELECT 1 FROM settings WHERE name = 'rules_version' AND CAST(value AS INTEGER) < ?",

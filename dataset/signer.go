@@ -9,9 +9,10 @@ import (
 	"juno"
 )
 
-// vouched wants someone to be accountable for what the chain does not cover. Anybody can remove a
-// signature or sign with a new key, so a manifest without a known signer counts only if every row
-// was compared with a ledger and nothing is left out. The first error is a finding.
+// vouched checks that somebody is accountable for the values outside the hash chain. Anybody can
+// remove a signature or sign with a new key, so a manifest without a known signer passes only if
+// every row was compared with a ledger and nothing is left out. wrong is a finding about the
+// dataset; err is a failure to check.
 func (v *verifier) vouched(ctx context.Context) (wrong, err error) {
 	m := v.report.Manifest
 	if v.report.Signer != "" {

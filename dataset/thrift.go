@@ -2,8 +2,8 @@ package dataset
 
 import "encoding/binary"
 
-// The library that reads what Parquet files say of themselves makes room for as many items as a
-// list says that it has, before it looks for them. So their bytes are walked through first.
+// The library that parses Parquet metadata allocates as many items as a list claims to have, before
+// it reads them. So this file first walks through the bytes to check those claims.
 
 // The types of values in Thrift's compact protocol.
 const (
@@ -23,16 +23,16 @@ const (
 // thriftDepthMax is how deep structs may be in each other; Parquet needs half of that.
 const thriftDepthMax = 16
 
-// thriftWalk walks through values. What is cut off, or of a type that Parquet has not, makes bad
-// true, and the rest empty.
+// thriftWalk skips over Thrift values. A truncated value, or a type that Parquet does not use, sets
+// bad and empties rest.
 type thriftWalk struct {
 	rest  []byte
-	items int // that lists may still have
+	items int // how many more list items are allowed
 	bad   bool
 }
 
-// thriftBytesOf returns how many bytes the struct takes that b begins with; false: it is none, or
-// its lists have more items than that.
+// thriftBytesOf returns the length of the struct at the start of b. It reports false if there is no
+// valid struct, or if its lists have more than items items in total.
 func thriftBytesOf(b []byte, items int) (int, bool) {
 	w := &thriftWalk{rest: b, items: items}
 	w.structure(thriftDepthMax)

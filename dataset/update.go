@@ -27,7 +27,7 @@ const (
 	suffix      = ".parquet"
 )
 
-// Tables are those whose rows belong to entries of the log, as a dataset has them by default.
+// Tables are the log tables that a dataset has by default.
 var Tables = []string{
 	"log", "commands", "transfers", "postings", "accounts_history", "events", journalTable,
 }
@@ -56,14 +56,14 @@ type Ledger interface {
 // Options say what Update writes, and where.
 type Options struct {
 	Ledger Ledger
-	ID     juno.ClusterID // of the ledger
+	ID     juno.ClusterID // the ledger's id
 	To     objects.Store
-	// Key signs the manifest; nil: nobody does.
+	// Key signs the manifest. If it is nil, the manifest is not signed.
 	Key      *juno.PrivateKey
 	Software string
 
-	// What follows is decided when a dataset is begun; 0 and nil are the defaults, or, later, what
-	// the dataset has.
+	// The next four fields are fixed when a dataset is created. A zero value means the default for
+	// a new dataset, and the stored value for an existing one.
 
 	From           juno.Index // first entry
 	EntriesPerFile uint64
@@ -72,12 +72,12 @@ type Options struct {
 
 	// AsOf are indexes at which the balances are written, too.
 	AsOf []juno.Index
-	// Progress may be nil. It has the entries that are done, and all.
+	// Progress, if not nil, gets the number of entries written and their total.
 	Progress juno.Progress
 }
 
-// Update writes what the ledger has and the dataset has not, up to the newest entry that is proven,
-// and returns the manifest. If it is stopped at any point, the next call goes on.
+// Update adds the entries that the dataset lacks, up to the ledger's newest proven entry, and
+// returns the manifest. If it is interrupted at any point, the next call resumes.
 func Update(ctx context.Context, o Options) (*Manifest, error) {
 	certified, err := o.Ledger.Certified(ctx)
 	if err != nil {
@@ -89,7 +89,8 @@ func Update(ctx context.Context, o Options) (*Manifest, error) {
 	}
 	u.AsOf = slices.Clone(o.AsOf)
 	for i, at := range u.AsOf {
-		if last, err := wholeAt(ctx, o.Ledger, at); err == nil { // or writing the file says why
+		// an error recurs when the file is written
+		if last, err := wholeAt(ctx, o.Ledger, at); err == nil {
 			u.AsOf[i] = last
 		}
 	}
@@ -151,7 +152,8 @@ type updater struct {
 	tables   []string
 }
 
-// begin reads the manifest, or makes that of a new dataset, and compares it with what is wanted.
+// begin reads the manifest and checks it against the options, or creates the manifest of a new
+// dataset.
 func (u *updater) begin(ctx context.Context, certified juno.Index) error {
 	m, err := known(ctx, u.To)
 	if err != nil {
@@ -181,8 +183,8 @@ func (u *updater) begin(ctx context.Context, certified juno.Index) error {
 	return u.continues(ctx)
 }
 
-// continues wants the ledger to have the entry that the dataset ends with: one that was restored
-// from an older copy, and went on, is another history.
+// continues checks that the ledger has the entry that the dataset ends with. A ledger that was
+// restored from an older copy and then written to has another history.
 func (u *updater) continues(ctx context.Context) error {
 	head := u.manifest.Head
 	hash, err := hashAt(ctx, u.Ledger, head.Index)
@@ -253,7 +255,7 @@ func (u *updater) create(ctx context.Context, certified juno.Index) error {
 	return rows.Err()
 }
 
-// query returns the question that the rows of a file answer.
+// query returns the query that yields the rows of a file.
 func (f *File) query() juno.Query {
 	if f.From == 0 {
 		return juno.Query{Text: "SELECT * FROM " + f.Table, At: f.To - 1}
@@ -268,8 +270,8 @@ func (f *File) query() juno.Query {
 	}
 }
 
-// fileOf returns where the file begins that an entry belongs to. Files are cut where others of the
-// ledger are, whatever this dataset begins with.
+// fileOf returns the first index of the file range that contains an entry. The ranges are aligned
+// to entry 1, wherever this dataset begins.
 func (m *Manifest) fileOf(index juno.Index) juno.Index {
 	return index - (index-1)%juno.Index(m.EntriesPerFile)
 }
@@ -303,7 +305,7 @@ func (u *updater) entries(from, to juno.Index, state []string) (all []File) {
 	return all
 }
 
-// moments returns the files of balances that are asked for and not there.
+// moments returns the files of balances that Options.AsOf asks for and the dataset lacks.
 func (u *updater) moments() (all []File) {
 	for _, at := range u.AsOf {
 		f := File{Table: "accounts", To: at + 1}
@@ -318,10 +320,9 @@ func (m *Manifest) find(path string) int {
 	return slices.IndexFunc(m.Files, func(f File) bool { return f.Path == path })
 }
 
-// write writes files, and then the manifest that names them. The files are first all written, and
-// then all put in their places, so that they fit the manifest again after a moment. A process that
-// is killed in that moment leaves files that go further than the manifest says, each row still
-// once.
+// write writes files, and then the manifest that lists them. It writes all files completely before
+// it commits any, so that they disagree with the manifest only briefly. A process that is killed at
+// that point leaves files that go further than the manifest says, but still have each row once.
 func (u *updater) write(ctx context.Context, all []File) error {
 	next := *u.manifest
 	next.Files = slices.Clone(next.Files)

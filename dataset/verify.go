@@ -15,16 +15,18 @@ import (
 	"juno/verify"
 )
 
-// Checks say what a dataset is held against.
+// Checks are the options of Verify.
 type Checks struct {
-	// Pinned is the ledger that it must be of; zero: any.
+	// Pinned is the ledger to which the dataset must belong. Zero accepts any ledger.
 	Pinned juno.ClusterID
-	// Against is a ledger that every row is compared with; nil: what is not in the chain is the
-	// claim of whoever signed the manifest. The caller has verified that ledger, with its state.
+	// Against is a ledger with which every row is compared. The caller must have verified that
+	// ledger and its state. If it is nil, the values outside the hash chain are only the claim of
+	// the manifest's signer.
 	Against Ledger
-	// Manifest is what Read has just returned; nil: it is read.
+	// Manifest is the result of a call of Read just before. If it is nil, Verify reads the
+	// manifest.
 	Manifest *Manifest
-	// Progress may be nil. It has the files that are done, and all.
+	// Progress, if not nil, gets the number of files checked and their total.
 	Progress juno.Progress
 }
 
@@ -33,8 +35,9 @@ type Report struct {
 	Manifest *Manifest
 	// Receipt is what the receipt of the head proves; nil if it proves nothing.
 	Receipt *verify.Report
-	// Signer is whose key has signed the manifest, if the ledger's voters have committed that it is
-	// his. If it is empty, only a complete dataset verifies, and only with Checks.Against.
+	// Signer names the owner of the key that signed the manifest, if the genesis or a proven
+	// membership has that key. If it is empty, only a complete dataset verifies, and only with
+	// Checks.Against.
 	Signer string
 	// Compared says that every row was compared with a ledger.
 	Compared bool
@@ -80,7 +83,7 @@ type Record struct {
 	Key      string               `json:"key,omitempty"`
 	Compared bool                 `json:"compared"`
 	Checks   []verify.CheckRecord `json:"checks"`
-	// Recoveries are those by which the ledger continues others.
+	// Recoveries are the recoveries by which the ledger continues earlier ledgers.
 	Recoveries []verify.RecoveryRecord `json:"recoveries,omitempty"`
 }
 
@@ -102,11 +105,11 @@ func (r *Report) Record() Record {
 	return record
 }
 
-// readsMax is how often a dataset is read again that was written to meanwhile.
+// readsMax bounds how often Verify reads a dataset that is being updated meanwhile.
 const readsMax = 10
 
-// Verify checks everything in a dataset. The error is for what could not be read; what is wrong is
-// a finding.
+// Verify checks everything in a dataset. An error means that something could not be read. Anything
+// that is wrong is reported as a finding.
 func Verify(ctx context.Context, from objects.Store, c Checks) (*Report, error) {
 	for reads := 1; ; reads++ {
 		v := &verifier{Checks: c, from: from}
@@ -123,12 +126,12 @@ func Verify(ctx context.Context, from objects.Store, c Checks) (*Report, error) 
 	}
 }
 
-// verifier is one reading of a dataset.
+// verifier is the state of one pass over a dataset.
 type verifier struct {
 	Checks
 	from   objects.Store
 	report *Report
-	proof  *juno.Receipt // of the head
+	proof  *juno.Receipt // the receipt of the head
 	chain  juno.Pos      // the last link that was followed
 	byNode bool          // a node has signed the manifest
 }
@@ -154,7 +157,7 @@ func (v *verifier) run(ctx context.Context) error {
 	}
 	files := v.check("files", m.Head.Index, uint64(len(m.Files)), v.coverage(names))
 	if !v.report.Verified() {
-		return nil // what the manifest says is no measure for the files
+		return nil // an invalid manifest is no basis for checking the files
 	}
 	v.report.Findings[files].Detail = "tables " + strings.Join(m.tables(), ", ")
 	if v.Against != nil {
@@ -204,14 +207,14 @@ func (v *verifier) check(name string, at juno.Index, items uint64, err error) in
 	return len(v.report.Findings) - 1
 }
 
-// errWrong is a file that is not what the manifest, the chain or the ledger says.
+// errWrong marks a file that contradicts the manifest, the hash chain or the ledger.
 var errWrong = errors.New("wrong")
 
 func wrongf(format string, args ...any) error {
 	return fmt.Errorf("%w: %w", errWrong, fmt.Errorf(format, args...))
 }
 
-// head wants the receipt to prove the entry that the manifest ends with.
+// head checks that the manifest's receipt proves the manifest's head.
 func (v *verifier) head() error {
 	m := v.report.Manifest
 	r, err := juno.ParseReceipt(m.Receipt)
@@ -274,8 +277,8 @@ func (v *verifier) owner() string {
 	return signed.Signer().Subject
 }
 
-// coverage wants the files of each table to have every entry once, and no file that a reader of all
-// files would take for one of the dataset.
+// coverage checks that the files of each table cover every entry exactly once, and that no unlisted
+// file could be mistaken for a part of the dataset. names lists all files in the store.
 func (v *verifier) coverage(names []string) error {
 	m := v.report.Manifest
 	if err := v.unlisted(names); err != nil {
