@@ -9,8 +9,8 @@ import (
 // check is the name of the findings.
 const check = "known"
 
-// Finding returns the outcome of Judge as one check of a verdict. found is what the evidence has
-// instead of the position.
+// Finding converts the result of Evidence.Judge to a finding. found is what the evidence has
+// instead of the wanted hash. An undecided finding has no Items.
 func Finding(want juno.Pos, found string, outcome error) juno.Finding {
 	f := juno.Finding{Check: check, From: want.Index, To: want.Index + 1, Items: 1, OK: true}
 	switch {
@@ -26,7 +26,8 @@ func Finding(want juno.Pos, found string, outcome error) juno.Finding {
 // IsUndecided reports whether a check has failed because it had no hash to compare.
 func IsUndecided(f *juno.Finding) bool { return f.Check == check && !f.OK && f.Items == 0 }
 
-// Undecided returns an ErrUndecided if some checks have failed, and none has found anything wrong.
+// Undecided returns an ErrUndecided if some checks have failed, and all of those are undecided.
+// Otherwise it returns nil.
 func Undecided(all []juno.Finding) (first error) {
 	for i := range all {
 		switch f := &all[i]; {

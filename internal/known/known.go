@@ -1,9 +1,9 @@
-// Package known decides whether evidence has a position that is known from elsewhere, such as the
-// head of last year's audit. Logs, receipts and audit packages all ask here.
+// Package known decides whether evidence contains a position that is known from elsewhere, such as
+// the head of last year's audit. The verifiers of logs, receipts and audit packages all use it.
 //
 // There are three outcomes. The position is proven if the evidence has its hash, and contradicted
-// if it has another hash at that index. Otherwise nobody can tell. That fails a verification too,
-// but it accuses nobody: honest evidence seldom has the hash of every entry.
+// if the evidence has another hash at that index. Otherwise it is undecided. That fails a
+// verification too, but accuses nobody, because honest evidence seldom has the hash of every entry.
 package known
 
 import (
@@ -20,8 +20,8 @@ var (
 	ErrUndecided = errors.New("cannot tell")
 )
 
-// Evidence is the chain hashes that something proves: for a receipt of entry 7 with a certificate
-// of entry 9, those of the entries 7 to 9.
+// Evidence gives access to the chain hashes that a proof establishes. For example, a receipt of
+// entry 7 with a certificate of entry 9 establishes the hashes of entries 7 to 9.
 type Evidence struct {
 	HashAt func(juno.Index) (hash juno.Hash, held bool)
 	// Lack says why the hash of an entry is missing, and what would decide.
