@@ -23,7 +23,7 @@ var negativeAmount = regexp.MustCompile(`^-[0-9]+([.%][0-9]+)?$`)
 
 // Escaper escapes the text cells of one file. The zero value is ready for use.
 type Escaper struct {
-	Count int // of the cells that were changed
+	Count int // the number of cells that were changed
 }
 
 // Text returns the content of a text or header cell, after an apostrophe if a spreadsheet would

@@ -20,7 +20,7 @@ type Encoding struct {
 	BigEndian bool
 }
 
-// UTF-32LE comes first, because its mark begins with that of UTF-16LE.
+// encodings has UTF-32LE first, because its mark begins with the mark of UTF-16LE.
 var encodings = []Encoding{
 	{"UTF-32", "\xff\xfe\x00\x00", 4, false},
 	{"UTF-32", "\x00\x00\xfe\xff", 4, true},
