@@ -14,7 +14,7 @@ import (
 type Clock struct {
 	// Statement is the value of clock_timestamp(), unless the newest entry is later.
 	Statement juno.Millis
-	// Transaction is the value of now(). Without it, that is the time of the statement.
+	// Transaction is the value of now(). If it is zero, now() is the time of the statement.
 	Transaction juno.Millis
 	// Deadlines makes the statement read pending entries as expired or captured if their deadline
 	// is at or before that time. It has no setting, so no signed result can depend on it.
@@ -23,8 +23,9 @@ type Clock struct {
 
 type clockKey struct{}
 
-// WithClock returns a context whose statements have a clock. Within a process it travels so, and
-// leaves their texts as they are; a client of a cluster moves it into the prefix.
+// WithClock returns a context that carries a clock. Within a process the clock is passed this way,
+// so that the texts of statements stay unchanged. A client of a cluster moves it into the
+// statement's prefix.
 func WithClock(ctx context.Context, c Clock) context.Context {
 	if c == ClockFrom(ctx) {
 		return ctx
@@ -38,7 +39,7 @@ func ClockFrom(ctx context.Context) Clock {
 	return c
 }
 
-// Settings returns the clock as a prefix has it.
+// Settings returns the clock as settings for a prefix.
 func (c Clock) Settings() (s Settings) {
 	if c.Statement != 0 {
 		s.StatementTime = c.Statement.String()
@@ -49,7 +50,8 @@ func (c Clock) Settings() (s Settings) {
 	return s
 }
 
-// CutClock removes the settings of the clock, which do not change the plan of a statement.
+// CutClock removes the clock's settings from the request, because they do not affect its plan, and
+// returns them as a Clock.
 func (r *Request) CutClock() (c Clock, err error) {
 	s := r.settings
 	if !s.HasClock() {

@@ -10,9 +10,10 @@ import (
 
 // The SQLSTATEs of reads that need entries which a node does not have.
 const (
-	// StateNotHeld is object_not_in_prerequisite_state: the node will never have them.
+	// StateNotHeld is object_not_in_prerequisite_state. The node will never have the entries.
 	StateNotHeld = "55000"
-	// StateUnavailable is io_error: its archive has not provided them yet, and a retry may succeed.
+	// StateUnavailable is io_error. The node's archive has not provided the entries yet, and a
+	// retry may succeed.
 	StateUnavailable = "58030"
 )
 
@@ -70,7 +71,7 @@ func NoStateAtIndex(index int64, readable string) *juno.QueryError {
 	return historyError(stateArgument, "", "there is no state at index %d: %s", index, readable)
 }
 
-// NoStateAtTime is NoStateAtIndex for a time before that of the oldest state.
+// NoStateAtTime is the error of a read at a time before the oldest state.
 func NoStateAtTime(t, oldest juno.Millis, readable string) *juno.QueryError {
 	return historyError(stateArgument, "", "there is no state at %s: %s, from %s on", t, readable,
 		oldest)

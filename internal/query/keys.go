@@ -25,9 +25,9 @@ func (w Writes) Ask(r *Report, at juno.Index) juno.Query {
 	return Request{Query: juno.Query{Text: reportText, At: at}, Writes: &w, Report: r}.Encode()
 }
 
-// Kept returns the value of Report.After for the writes that a trial with Report.Keep has left
-// after an entry. It is a hash of all that those writes depend on, so nodes that hold them answer
-// alike.
+// Kept returns the value of Report.After that identifies the writes which a trial with Report.Keep
+// has left on a node, on top of the entry at. It is a hash of everything that those writes depend
+// on, so all nodes that hold them answer alike.
 func (w *Writes) Kept(r *Report, at juno.Index) juno.Hash {
 	return sha256.Sum256(juno.AppendU64(w.encode(r), uint64(at)))
 }
@@ -47,7 +47,7 @@ func NotKept(err error) bool {
 	return ok && q.Code == stateNotKept
 }
 
-// KeyStates is States for keys. ReadKeyStates reads its rows.
+// KeyStates is like States, but asks for the digests of state keys. ReadKeyStates reads its rows.
 func KeyStates(client string, keys []statekey.Key, at juno.Index) juno.Query {
 	r := &Report{States: true, Keys: true}
 	for _, k := range keys {

@@ -7,7 +7,8 @@ import (
 // Note is a sentence that a front end must show beside an answer.
 type Note struct {
 	Text string
-	// Warning says that the answer may not mean what it seems to. Otherwise it lacks entries.
+	// Warning is set if the result may not mean what it seems to. Otherwise the note says that the
+	// result lacks entries.
 	Warning bool
 }
 
@@ -19,7 +20,7 @@ func (n Note) String() string {
 	return "note: " + n.Text
 }
 
-// LacksNote says that an answer lacks the entries up to one.
+// LacksNote returns the note for a result that lacks the entries up to last.
 func LacksNote(last juno.Index) Note {
 	return Note{Text: NoEntries(last, "").Message + "; the answer is without them"}
 }

@@ -11,8 +11,8 @@ import (
 	"juno"
 )
 
-// Of an error, only its texts and its SQLSTATE cross the network, and nodes of earlier releases
-// send no SQLSTATE. This file is the one place that recognizes such errors by their texts. Released
+// Only the texts and the SQLSTATE of an error cross the network, and nodes of earlier releases send
+// no SQLSTATE. This file is the one place that recognizes such errors by their texts. Released
 // programs do that too, so the texts are part of the protocol, and tests pin them.
 
 // pattern compiles an expression on first use, because most runs of a program need none.
@@ -20,7 +20,7 @@ func pattern(expression string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(expression) })
 }
 
-// missingHistory is tried in order. The group of a pattern is MissingHistory.Last.
+// missingHistory is tried in order. The capture group of each pattern is MissingHistory.Last.
 var missingHistory = []struct {
 	message func() *regexp.Regexp
 	kind    MissingKind
@@ -104,7 +104,8 @@ func IsUndefined(err error) bool {
 	return state == "42P01" || state == "42703"
 }
 
-// RefusesClock reports whether an error is that of eb8a9c4 for the later settings of a prefix.
+// RefusesClock reports whether an error is the refusal by release eb8a9c4 of a setting that later
+// releases added to the prefix, such as the clock.
 func RefusesClock(err error) bool {
 	q, ok := errors.AsType[*juno.QueryError](err)
 	return ok && q.Message == "SET STATEMENT: want dialect, timezone or quotients"
@@ -115,7 +116,8 @@ func RefusesClock(err error) bool {
 var unknownToken = pattern(
 	`^(unexpected character|malformed (number|blob)|"[^ ]*" without a name|[a-z ]* without end)`)
 
-// RefusesPrefix reports whether an error may be that of ddd072e, or earlier, for any prefix.
+// RefusesPrefix reports whether an error may come from release ddd072e or an earlier one, which
+// accept no prefix at all.
 func RefusesPrefix(err error) bool {
 	q, ok := errors.AsType[*juno.QueryError](err)
 	return ok && (q.Offset == 0 && strings.EqualFold(q.Message, `syntax error near "SET"`) ||
@@ -154,7 +156,8 @@ func WithCaution(code juno.Code, message string) string {
 	return message
 }
 
-// refusalPrefix begins the message of Refusal: of a query's error only texts cross the network.
+// refusalPrefix begins the message of Refusal. It marks the error in its text, because only texts
+// cross the network.
 const refusalPrefix = subject + "are refused: "
 
 // Refusal returns the error of a query whose writes the ledger refuses, a *juno.QueryError.

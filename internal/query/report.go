@@ -15,14 +15,16 @@ import (
 // AccountsMax bounds the accounts of States: two for each command of an atomic batch.
 const AccountsMax = 2 * juno.AtomicCommandsMax
 
-// Report is what a request asks for in place of the rows of its statement. Its rows have only
-// texts, and are no table of the ledger.
+// Report asks for a trial of steps, or for the states of accounts, instead of the rows of the
+// request's statement. All cells of its rows are texts.
 type Report struct {
-	// States says that it is about Accounts. Otherwise it is about the steps from From on.
+	// States asks for the states of Accounts. Otherwise the report is a trial, and covers the steps
+	// from index From on.
 	States   bool
 	Accounts []string
 	From     int
-	// Keys says that Accounts are keys, or asks for a row with its keys for every step.
+	// Keys, with States, says that Accounts holds state keys. In a trial it asks for a row for
+	// every step, with the state keys that the step used.
 	Keys bool
 	// Sums, which needs Keys, adds the sums of each step to its row.
 	Sums bool
@@ -60,17 +62,18 @@ func (r *Report) Columns() []juno.Column {
 	return all
 }
 
-// Try returns the query that executes the steps in order after an entry (0: the newest), and
-// reports on those from the step from on. ReadTried reads its rows.
+// Try returns the query that executes the steps in order after the entry at (0 means the newest),
+// and reports on the steps from index from on. ReadTried reads its rows.
 //
-// Steps run as the commands of an atomic batch do, and step i as the entry i+1 after the head of
-// the answer. A refused step changes nothing. The trial goes on after it if Continues says so and
-// the step is not before from; otherwise that refusal is the last report.
+// Steps run like the commands of an atomic batch. Step i runs as the entry i+1 places after the
+// head of the result. A refused step changes nothing. The trial goes on after it if Continues says
+// so and the step is not before from; otherwise that refusal is the last row.
 func (w Writes) Try(from int, at juno.Index) juno.Query {
 	return w.Ask(&Report{From: from}, at)
 }
 
-// Continues reports whether a trial goes on after a refusal: one for something that exists already.
+// Continues reports whether a trial goes on after a refusal with this code. It does if the refusal
+// is for something that exists already.
 func Continues(code juno.Code) bool {
 	return code == juno.CodeReference || code == juno.CodeID || code == juno.CodeExists
 }
@@ -155,11 +158,11 @@ func States(client string, accounts []string, at juno.Index) juno.Query {
 	return Writes{Client: client}.Ask(&Report{States: true, Accounts: accounts}, at)
 }
 
-// State is what the preconditions of a group can say of an account.
+// State has the properties of an account that the preconditions of a group can test.
 type State struct {
 	Exists   bool
 	Digest   string            // for "Group expect ACCOUNT state"
-	Versions map[string]uint64 // of its balances, by currency; any other has the version 0
+	Versions map[string]uint64 // by currency; a currency that is not listed has version 0
 }
 
 // Row returns the cells of the report on an account.

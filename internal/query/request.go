@@ -1,10 +1,18 @@
-// Package query encodes and decodes the options of a SQL query.
+// Package query encodes and decodes the options of a SQL query, and defines the errors and notes
+// that all front ends share. Read request.go first.
 //
-// Options travel inside a juno.Query, so they pass through every interface that takes one, and are
-// part of the question that nodes sign. Settings are a prefix of the text: SET STATEMENT dialect =
-// 'postgres', timezone = 'Asia/Tokyo' FOR SELECT …. The others are the last arguments, under names
-// that no parameter can have. Code that does not know an option refuses it, as a syntax error or in
-// juno.CheckArgs, and therefore never gives the statement another meaning.
+// Options travel inside a juno.Query, so they pass through every interface that takes one, and the
+// nodes' signatures cover them. Settings are a prefix of the text: SET STATEMENT dialect =
+// 'postgres', timezone = 'Asia/Tokyo' FOR SELECT …. The other options are the last arguments, under
+// names that no parameter can have. Code that does not know an option refuses it, as a syntax error
+// or in juno.CheckArgs, and therefore never gives the statement another meaning.
+//
+// One such option is [Writes]: the uncommitted commands of a transaction, which the query reads as
+// if they were committed. Each of them is a step. A trial executes steps on a node without logging
+// anything, and returns a [Report] on their results instead of the rows of a statement. A state key
+// (package statekey) names a piece of the state that a step reads or writes.
+//
+// In the descriptions of encodings, a number in parentheses is a size in bytes.
 package query
 
 import (
@@ -19,21 +27,22 @@ import (
 type Request struct {
 	// Query has all settings in the prefix of its text, and only the arguments of parameters.
 	juno.Query
-	// Writes are read as if they were committed right after the entry At; nil: none.
+	// Writes, if not nil, are read as if they were committed right after the entry At.
 	Writes *Writes
-	// Report, unless it is nil, is answered in place of the statement. It needs Writes.
+	// Report, if not nil, is returned instead of the statement's rows. It needs Writes.
 	Report *Report
-	// FromLog keeps the statement from column blocks, which are derived from the log: its caller
-	// checks something that was made from them. The protocol of a cluster does not carry it.
+	// FromLog makes the statement read the log rather than the column blocks that are derived from
+	// it. It is for callers that check something that was made from those blocks. The protocol of a
+	// cluster does not carry it.
 	FromLog bool
-	// Transit asks for the transfers and postings of release eb8a9c4, with which its datasets are
-	// compared: several accounts pay several others through sys:transit. It implies FromLog, and
-	// is not carried either.
+	// Transit asks for transfers and postings as release eb8a9c4 showed them, to verify its
+	// datasets: several accounts pay several others through sys:transit. It implies FromLog, and
+	// the protocol does not carry it either.
 	Transit bool
 
 	settings Settings
-	start    int // of the statement in Text
-	shift    int // how far it has moved from its place in the caller's text
+	start    int // the offset of the statement in Text
+	shift    int // start minus the statement's offset in the caller's text
 }
 
 const (
@@ -125,7 +134,7 @@ func (r *Request) Scope() (scope.Scope, error) {
 	return limit, nil
 }
 
-// Narrow writes a scope into the settings, within the one that is there.
+// Narrow restricts the request to the intersection of limit and the scope in its settings.
 func (r *Request) Narrow(limit scope.Scope) error {
 	if !limit.Limited() {
 		return nil
@@ -137,7 +146,8 @@ func (r *Request) Narrow(limit scope.Scope) error {
 	return err
 }
 
-// Locate returns an error of running the request with its offset in the text that was decoded.
+// Locate adjusts the offset of a query error so that it refers to the caller's original text, whose
+// prefix may have had another length.
 func (r *Request) Locate(err error) error {
 	q, ok := errors.AsType[*juno.QueryError](err)
 	if !ok || r.shift == 0 || q.Offset < 0 {

@@ -2,7 +2,7 @@ package query
 
 import "juno"
 
-// Partial is an answer of a ledger that may not hold its whole history.
+// Partial is a query result from a ledger that may not hold its whole history.
 type Partial interface {
 	juno.Rows
 	// Lacks returns the last entry whose rows the answer lacks, 0 if it is whole. It is complete
@@ -10,22 +10,24 @@ type Partial interface {
 	Lacks() juno.Index
 }
 
-// Warned is an answer that may not mean what it seems to.
+// Warned is a query result that can carry warnings.
 type Warned interface {
 	juno.Rows
-	// Warnings returns one sentence for each doubt. It is complete after the last row.
+	// Warnings returns one sentence for each reason why the result may not mean what it seems to.
+	// It is complete after the last row.
 	Warnings() []string
 }
 
-// Vouched is an answer that says who stands behind it.
+// Vouched is a query result that names the nodes that vouch for it.
 type Vouched interface {
 	juno.Rows
-	// Vouchers returns for example "node1, node2 agree"; empty: the answer is still coming in.
+	// Vouchers returns a text such as "node1, node2 agree". It is empty while rows are still
+	// arriving.
 	Vouchers() string
 }
 
-// Rows gives any answer the optional methods. A type that wraps an answer embeds it, since
-// embedding juno.Rows would hide them.
+// Rows adds the optional methods above to any result. A type that wraps a result should embed Rows,
+// because embedding juno.Rows would hide those methods.
 type Rows struct{ juno.Rows }
 
 var _, _, _ = Partial(Rows{}), Warned(Rows{}), Vouched(Rows{})

@@ -6,7 +6,7 @@ import (
 	"juno"
 )
 
-// Step is a command, or else what earlier commands did to balances.
+// Step is either a command, or the net changes that earlier commands made to balances.
 type Step struct {
 	Command string
 	// Changes are added to the balances without a check of limits or authority. They make no rows
@@ -28,8 +28,9 @@ const (
 	stepHeadBytesMax = 4
 )
 
-// appendSteps appends their number (uvarint), then for each step its command (text). An empty one
-// is followed by the number of changes (uvarint) and their accounts, currencies (text) and amounts.
+// appendSteps appends the number of steps (uvarint), then for each step its command (text). An
+// empty command is followed by the number of changes (uvarint) and their accounts, currencies
+// (text) and amounts.
 func appendSteps(b []byte, steps []Step) []byte {
 	b = juno.AppendUvarint(b, uint64(len(steps)))
 	for i := range steps {
@@ -59,7 +60,8 @@ func stepsBytes(steps []Step) (n int) {
 	return n
 }
 
-// decoder reads texts as parts of one copy of its bytes.
+// decoder decodes the value of WritesArg. The texts that it returns are substrings of copied, a
+// single copy of its input.
 type decoder struct {
 	juno.Decoder
 	copied string
@@ -80,7 +82,8 @@ func (d *decoder) name() string {
 	return name
 }
 
-// within reports whether a number of things is at most a limit, and otherwise ends the decoding.
+// within reports whether n is at most the limit most, and otherwise fails the decoding. things
+// names the items for the error.
 func (d *decoder) within(n uint64, most int, things string) bool {
 	if n > uint64(most) && d.Err() == nil {
 		d.excess = excessiveWrites(n, most, things)
@@ -89,7 +92,8 @@ func (d *decoder) within(n uint64, most int, things string) bool {
 	return d.Err() == nil
 }
 
-// count reads the number of things that follow, after some others of them. Each takes a byte.
+// count reads the number of items that follow. Together with the before items that were read
+// earlier, it must not exceed most. Each item takes at least one byte.
 func (d *decoder) count(before, most int, things string) int {
 	n := d.Uvarint()
 	if n > uint64(d.Rest()) {

@@ -9,8 +9,8 @@ import (
 
 // Sums need nodes that know rules version 6.
 
-// Sum is what commands have added to one of the amounts of an account, such as -5 USD to the
-// pending debits of "card". It stands for them in a query that reads only those amounts.
+// Sum is the net change that commands have made to one total of an account, such as -5 USD to the
+// pending debits of "card". It replaces those commands in a query that reads only such totals.
 type Sum struct {
 	Change
 	Of Total

@@ -7,8 +7,9 @@ import (
 	"juno"
 )
 
-// WritesArg names the argument that has Writes and a Report. Its value is a blob. For one command
-// that is the time (8), the client (text), and the bytes of the command. Otherwise it is:
+// WritesArg is the name of the argument that carries Writes and a Report. Its value is a blob. For
+// a single command, the blob has the time (8), the client (text), and the bytes of the command.
+// Otherwise it has:
 //
 //	size    field
 //	8       time
@@ -35,8 +36,8 @@ const (
 	formKeptSumTrial
 )
 
-// WritesBytesMax bounds its value. That does not count against juno.ArgsBytesMax, nor the
-// argument against juno.ArgsMax.
+// WritesBytesMax bounds the value of WritesArg. That argument does not count against
+// juno.ArgsBytesMax or juno.ArgsMax.
 const WritesBytesMax = headBytesMax + juno.AtomicTextBytesMax +
 	stepHeadBytesMax*juno.AtomicCommandsMax
 
@@ -45,14 +46,17 @@ const headBytesMax = 8 + 2 + 2 + juno.NameBytesMax + 2*stepHeadBytesMax
 
 // Writes are commands that are not committed, and the client that would sign them.
 type Writes struct {
-	// Command is one that would be signed by itself. It excludes Steps.
+	// Client would sign the writes. Command is a single command that would be signed by itself; it
+	// must be empty if there are Steps.
 	Client, Command string
-	// Time is the commit time that they are executed with, if it is later than that of the entry
-	// before. It decides default dates, so a transaction passes the time at which it began.
+	// Time is the commit time with which the writes are executed, if it is later than the time of
+	// the preceding entry. It decides default dates, so a transaction passes the time at which it
+	// began.
 	Time juno.Millis
 	// Steps would be an atomic batch. Nodes of earlier releases refuse them.
 	Steps []Step
-	// Sums are added in the entry of the last step, which is empty. A report takes none.
+	// Sums are applied in the entry of the last step, which must be empty. A request with a Report
+	// cannot have sums.
 	Sums []Sum
 }
 
@@ -74,7 +78,7 @@ func Attach(q juno.Query, client, command string) juno.Query {
 	return Writes{Client: client, Command: command}.Attach(q)
 }
 
-// Attach is the function Attach with a time, or with steps.
+// Attach is like the function Attach, but can also attach a time or steps.
 func (w Writes) Attach(q juno.Query) juno.Query {
 	q.Args, _, _ = cutArg(q.Args, WritesArg)
 	return Request{Query: q, Writes: &w}.Encode()
@@ -148,7 +152,7 @@ func (r *Request) cutWrites() error {
 
 var errIncomplete = invalidWrites("need a client and a command")
 
-// decodeForm reads from the form on.
+// decodeForm decodes the long form of WritesArg, beginning at the byte that names the form.
 func (r *Request) decodeForm(d *decoder) error {
 	form, w := d.U8(), r.Writes
 	if w.Client = d.Text(juno.NameBytesMax); w.Client == "" {

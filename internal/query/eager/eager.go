@@ -11,6 +11,6 @@ import "sync/atomic"
 // statements use blocks, indexes and hash tables at the first chance.
 var On atomic.Bool
 
-// TinyCache leaves room for only a few dozen elements in the cache of a ledger that is opened with
-// the smallest cache_bytes while it is set.
+// TinyCache limits the cache to a few dozen elements, for a ledger that is opened with the smallest
+// cache_bytes while TinyCache is set.
 var TinyCache atomic.Bool

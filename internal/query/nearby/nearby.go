@@ -16,7 +16,8 @@ import (
 type Hint struct {
 	// OneNode allows the nearest node alone to answer a trial, if that saves a round trip.
 	OneNode bool
-	// Unverified reports that it did. The rows are that node's claim, and name no entry.
+	// Unverified is set if one node did answer alone. The rows are then that node's claim, and name
+	// no entry.
 	Unverified atomic.Bool
 	// Distant reports that a query had to reach other sites.
 	Distant atomic.Bool
@@ -48,8 +49,9 @@ func Decides(ctx context.Context) bool { return ctx.Value(decidingKey{}) != nil 
 
 type writingKey struct{}
 
-// Writing returns the context of a statement that writes. Its queries read no directory that has
-// yet to catch up. selects says that it signs the rows of a query, as INSERT … SELECT does.
+// Writing returns the context of a statement that writes. Its queries must not read a directory
+// that has yet to catch up. selects says that the statement signs the rows of a query, as INSERT …
+// SELECT does.
 func Writing(ctx context.Context, selects bool) context.Context {
 	return context.WithValue(ctx, writingKey{}, selects)
 }

@@ -32,7 +32,7 @@ type prefetch[T any] struct {
 	err    error
 }
 
-// NewPrefetcher returns one that runs queries with a function, while ctx lasts.
+// NewPrefetcher returns a Prefetcher that runs queries with the function run, while ctx lasts.
 func NewPrefetcher[T any](
 	ctx context.Context, run func(context.Context, juno.Query) (T, error),
 ) *Prefetcher[T] {
@@ -60,8 +60,8 @@ func (p *Prefetcher[T]) Start(q juno.Query) {
 	}()
 }
 
-// Get returns the result of a query. One that has failed early runs again, because the load of the
-// others may have been the cause.
+// Get returns the result of a query, and runs it now unless Start has. A prefetched query that
+// failed runs again, because the load of the other prefetches may have been the cause.
 func (p *Prefetcher[T]) Get(q juno.Query) (T, error) {
 	if i := p.find(q); i >= 0 {
 		f := p.started[i]

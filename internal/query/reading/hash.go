@@ -1,9 +1,10 @@
-// Package reading has the bytes that a node signs in a juno.Reading, and builds query receipts.
+// Package reading computes the hashes that a node signs for a query result (a juno.Reading), and
+// builds query receipts. Read hash.go first.
 //
-// A reading names a question (text, row limit, index, arguments) and an answer (columns, rows) by
-// their hashes. The protocol, the embedded ledger and the verifier all compute them here, so they
-// cannot disagree. docs/RECEIPTS.md specifies the bytes. The package checks no signature: package
-// verify does.
+// A reading has the hash of a question (text, row limit, index, arguments) and the hash of its
+// answer (columns, rows). The protocol, the embedded ledger and the verifier all compute them here,
+// so they cannot disagree. docs/RECEIPTS.md specifies the bytes; in the comments, a number in
+// parentheses is a size in bytes. The package checks no signature: package verify does.
 package reading
 
 import (
@@ -30,9 +31,10 @@ func Asked(text string, rowsMax int, at juno.Index, args []juno.Arg) juno.Hash {
 	return sha256.Sum256(AppendArgs(AppendQuestion([]byte(questionTag), text, rowsMax, at), args))
 }
 
-// AppendArgs appends the arguments of a query: their number (uvarint), then of each the name (text,
-// empty for one by position), the kind (1) and the value: one byte for a boolean, eight for an
-// index or a time (milliseconds since 1970), and otherwise as in a cell.
+// AppendArgs appends the arguments of a query: their number (uvarint), then for each its name
+// (text, empty for a positional one), its kind (1) and its value. The value has one byte for a
+// boolean, eight for an index or a time (milliseconds since 1970), and is otherwise encoded as in a
+// cell.
 func AppendArgs(b []byte, args []juno.Arg) []byte {
 	b = juno.AppendUvarint(b, uint64(len(args)))
 	for i := range args {
@@ -49,7 +51,8 @@ func AppendArgs(b []byte, args []juno.Arg) []byte {
 	return b
 }
 
-// AppendColumns appends their number (uvarint), then of each the name (text) and the kind (1).
+// AppendColumns appends the number of columns (uvarint), then for each its name (text) and kind
+// (1).
 func AppendColumns(b []byte, all []juno.Column) []byte {
 	b = juno.AppendUvarint(b, uint64(len(all)))
 	for _, c := range all {
@@ -58,8 +61,9 @@ func AppendColumns(b []byte, all []juno.Column) []byte {
 	return b
 }
 
-// AppendCell appends the kind (1), at most juno.Blob, then for an integer eight bytes in two's
-// complement, for a float those of IEEE 754, and for the others their length and bytes.
+// AppendCell appends the kind of a value (1), which is at most juno.Blob, and then the value. An
+// integer is eight bytes in two's complement, a float is eight bytes in IEEE 754, NULL has no
+// bytes, and the other kinds have their length and bytes.
 func AppendCell(b []byte, v *juno.Value) []byte {
 	b = append(b, byte(v.Kind))
 	switch v.Kind {
@@ -75,7 +79,8 @@ func AppendCell(b []byte, v *juno.Value) []byte {
 	return b
 }
 
-// Signed returns a value without the fields that its kind does not use, and no hash covers.
+// Signed returns a copy of a value with only the fields that its kind uses. No hash covers the
+// other fields.
 func Signed(v juno.Value) juno.Value {
 	s := juno.Value{Kind: v.Kind}
 	switch v.Kind {
@@ -93,8 +98,8 @@ func Signed(v juno.Value) juno.Value {
 	return s
 }
 
-// RowsHash is the hash of an answer, row by row: "juno1/rows", the columns, then of each row a 1
-// and the cells, and the number of rows (8) with a 0 before it.
+// RowsHash computes the hash of a result row by row. It hashes "juno1/rows", the columns, then for
+// each row the byte 1 and the cells, and finally the byte 0 and the number of rows (8).
 type RowsHash struct {
 	sum   hash.Hash
 	count uint64

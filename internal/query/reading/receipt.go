@@ -68,7 +68,7 @@ func NewDraft(q juno.Query, limit scope.Scope) (*Draft, error) {
 	return &Draft{Receipt: receipt, Query: run, request: r}, nil
 }
 
-// Explain returns an error of running d.Query as one of the caller's query.
+// Explain converts an error from running d.Query into an error about the caller's query.
 func (d *Draft) Explain(err error) error {
 	if errors.Is(err, juno.ErrLocal) {
 		return errLocal
@@ -76,8 +76,8 @@ func (d *Draft) Explain(err error) error {
 	return d.request.Locate(err)
 }
 
-// Collect reads the answer to d.Query into the receipt, and closes it. A part of an answer is an
-// error.
+// Collect reads the result of d.Query into the receipt, and closes the rows. It fails if the result
+// is too large or lacks entries, because a receipt proves only a whole result.
 func (d *Draft) Collect(rows juno.Rows) error {
 	defer rows.Close()
 	r := d.Receipt

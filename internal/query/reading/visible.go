@@ -8,8 +8,9 @@ import (
 	"juno/internal/access/scope"
 )
 
-// CheckEntry returns an error that wraps scope.ErrForbidden if the reader of ctx may not see all of
-// an entry, as its receipt shows it. The table log decides.
+// CheckEntry returns an error that wraps scope.ErrForbidden if the reader of ctx may not see the
+// whole of an entry, which a receipt would show. It asks the table log, which hides the size of
+// such entries.
 func CheckEntry(
 	ctx context.Context, query func(context.Context, juno.Query) (juno.Rows, error),
 	index juno.Index,
