@@ -13,7 +13,8 @@ import (
 	"juno/internal/command/typed"
 )
 
-// reader returns the sender's client without its key. Without a ledger it works offline.
+// reader returns a service client for the sender that has no key, and so can only read. If l is
+// nil, it works offline.
 func (s *Sender) reader(l Ledger) service.Client {
 	g := s.Dir.Genesis
 	c := service.Client{Rules: new(typed.Rules), Genesis: g, Cluster: g.ID()}
@@ -28,7 +29,7 @@ func (s *Sender) CheckDeal(ctx context.Context, l Ledger, text string) error {
 	return s.reader(l).CheckDeal(ctx, text)
 }
 
-// Propose is Begin for a deal, and writes its warnings to notes.
+// Propose is like Begin, but makes a deal. It writes the deal's warnings to notes.
 func (s *Sender) Propose(
 	ctx context.Context, l Ledger, deadline juno.Millis, text string, notes io.Writer,
 ) (c *juno.Command, missing []string, err error) {
@@ -44,8 +45,8 @@ func (s *Sender) Propose(
 	return &p.Command, missing, err
 }
 
-// Show writes everything that the cosigner of a deal signs, and with a ledger the deal's state.
-// own is the reader's key, if it is known.
+// Show prints everything that the cosigner of a deal signs. If l is not nil, it also prints the
+// deal's state. own is the reader's key, if it is known.
 func (s *Sender) Show(
 	ctx context.Context, l Ledger, file []byte, own juno.KeyID, to io.Writer,
 ) error {
@@ -99,7 +100,7 @@ func (s *Sender) Withdrawal(ctx context.Context, file []byte, cancel bool) (_ st
 	return c.Withdrawal(ctx, file, cancel)
 }
 
-// WithdrawalWarnings returns what the applied withdrawal of a deal has not ended.
+// WithdrawalWarnings returns warnings about what an applied withdrawal of a deal has not ended.
 func (s *Sender) WithdrawalWarnings(ctx context.Context, l Ledger, file []byte) []string {
 	key, err := s.Dir.ClientKey(s.Name)
 	if err != nil {

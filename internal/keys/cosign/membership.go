@@ -15,12 +15,12 @@ import (
 // ErrOtherChange is returned for a file that holds another change than the party has asked for.
 var ErrOtherChange = errors.New("not the change that was asked for")
 
-// Change is a membership change that a party has compared with its own request.
+// Change is a membership change that a party has drafted, or has checked against its own request.
 type Change struct {
 	*juno.ConfigChange
 	// Description is all that the change does, with the fingerprints of its keys.
 	Description string
-	// InForce: the change has begun an epoch already, and needs no more signatures.
+	// InForce says that the change has begun an epoch already, and needs no more signatures.
 	InForce bool
 	// NewKey is the key that the change enrols, and Node its node; zero if there is none.
 	NewKey juno.PublicKey
@@ -30,8 +30,8 @@ type Change struct {
 
 	party    *Party
 	request  Request
-	newcomer string
-	held     *heldKey // NewKey, in Home
+	newcomer string   // the holder of NewKey, such as "node3", or ""
+	held     *heldKey // the file of NewKey in Home, or nil
 }
 
 // Draft begins a change. It signs nothing.
@@ -43,7 +43,7 @@ func (p *Party) Draft(r Request) (*Change, error) {
 	switch {
 	case r.Member != nil:
 		key = r.Member.Public
-	case r.Action.NewKeyRole() == 0:
+	case r.Action.NewKeyRole() == 0: // the action needs no new key
 	case r.NodeDir == "" || r.Fingerprint != "":
 		return nil, errors.New("a new change needs the new key itself: give --member FILE.pub; " +
 			"--fingerprint only confirms the key of a change that was begun elsewhere")
@@ -76,7 +76,7 @@ func (p *Party) resolve(r *Request) error {
 	if r.Node, err = dir.NodeID(); err != nil {
 		return err
 	}
-	epochs, _ := dir.Epochs() // they only save a refusal
+	epochs, _ := dir.Epochs() // optional: they only avoid a change for an old epoch
 	return p.Learn(epochs)
 }
 
@@ -89,7 +89,8 @@ func (p *Party) openNode(path string) (*datadir.Directory, error) {
 	return dir, err
 }
 
-// generateNodeKey returns the new key in the request's NodeDir, and makes what is missing.
+// generateNodeKey returns the new key in the request's NodeDir. It creates the directory and the
+// key if they are missing.
 func (p *Party) generateNodeKey(r *Request) (juno.PublicKey, error) {
 	if r.Action == NodeRotate {
 		_, m, err := client.DrawNode(r.NodeDir, p.Dir.Genesis, p.Members())
@@ -211,7 +212,8 @@ func (p *Party) newChange(r *Request, before *juno.EpochConfig, change *juno.Con
 func (c *Change) findNewKey() error {
 	r, dirs := &c.request, []*datadir.Directory{c.party.Dir}
 	if r.NodeDir != "" {
-		// Released command lines name the directory on machines that do not have it.
+		// Command lines for earlier releases name the directory even on machines that do not have
+		// it, so a missing one is no error.
 		if dir, err := c.party.openNode(r.NodeDir); err == nil {
 			dirs = append(dirs, dir)
 		} else if !errors.Is(err, datadir.ErrNoLedger) {
@@ -242,7 +244,8 @@ func (c *Change) Sign(ctx context.Context) error {
 	p, r := c.party, &c.request
 	approvers, err := p.pending(c.Approvals)
 	switch {
-	case errors.Is(err, ErrNoAdminKey) && c.held != nil && len(p.by) == 0: // a newcomer
+	// the party holds only the new key, and just countersigns
+	case errors.Is(err, ErrNoAdminKey) && c.held != nil && len(p.by) == 0:
 	case errors.Is(err, ErrNoAdminKey) && c.newcomer != "" && len(p.by) == 0:
 		return fmt.Errorf("%w, and not the new key of %s either, which juno join installs", err,
 			c.newcomer)
@@ -266,7 +269,8 @@ func (c *Change) Sign(ctx context.Context) error {
 	return p.Approve(ctx, c.Approvals, c.Approve)
 }
 
-// countersign proves possession of the new key, and readies a node's directory for its place.
+// countersign proves possession of the new key. For a node's key, it first prepares the node's
+// directory.
 func (c *Change) countersign(ctx context.Context) error {
 	if c.Node != 0 {
 		if err := c.readyNode(); err != nil {
@@ -279,6 +283,8 @@ func (c *Change) countersign(ctx context.Context) error {
 	return c.held.sign(ctx, func(key juno.PrivateKey) { c.Possess(key, c.Home.Genesis.ID()) })
 }
 
+// readyNode gives a new node's directory its number and the known epochs. For a next key in an
+// existing node's directory, it only checks that the change rotates that node.
 func (c *Change) readyNode() error {
 	if c.held.next {
 		id, err := c.Home.NodeID()

@@ -9,8 +9,9 @@ import (
 	"juno"
 )
 
-// numberAheadMax is how far ahead of the clock the number of a mode change may be without the
-// cosigner's naming it. Later changes need higher numbers, so a very high one would block them.
+// numberAheadMax is how far the number of a mode change, a time in milliseconds, may be ahead of
+// the clock unless the cosigner confirms it. Later changes need higher numbers, so a very high one
+// would block them.
 const numberAheadMax = 10 * time.Minute
 
 // DescribeMode returns all that a change of the mode does, in several lines.
@@ -32,9 +33,8 @@ func (p *Party) DescribeMode(m *juno.ModeChange) string {
 		m.Reason)
 }
 
-// ReviewMode reads a change of the mode that was begun elsewhere, and refuses it unless it is the
-// one that was asked for. Where asked has no reason or no number, those of the file are accepted.
-// It signs nothing.
+// ReviewMode reads a change of the mode that was begun elsewhere, and refuses it unless it equals
+// asked. If asked has no reason or no number, the file's are accepted. It signs nothing.
 func (p *Party) ReviewMode(asked juno.ModeChange, file string, payload []byte, now time.Time) (
 	*juno.ModeChange, error,
 ) {
@@ -58,15 +58,17 @@ func (p *Party) ReviewMode(asked juno.ModeChange, file string, payload []byte, n
 	return begun, nil
 }
 
-// modeBody returns the signed bytes: the payload without its list, which takes one byte if empty.
+// modeBody returns the signed bytes: the payload without its list of approvals, which takes one
+// byte if empty.
 func modeBody(m juno.ModeChange) []byte {
 	m.Approvals = nil
 	b := m.Payload()
 	return b[:len(b)-1]
 }
 
-// Approvers returns the keys in a directory that approve a resume or a recovery of a ledger of one
-// voter: those of its administrators, or if it has none, that of its node.
+// Approvers returns the keys in a directory that approve a resume or a recovery of a ledger with
+// one voter. These are the administrators' keys or, if the ledger has no administrators, the node's
+// key.
 func Approvers(
 	path string, members *juno.EpochConfig, node func() (juno.PrivateKey, error),
 ) ([]juno.PrivateKey, error) {

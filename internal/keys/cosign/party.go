@@ -22,11 +22,11 @@ type Party struct {
 	Dir *datadir.Directory
 
 	all      *verify.Memberships
-	members  *juno.EpochConfig  // the newest of all
-	epochs   []juno.EpochChange // that prove all
-	by       []string
-	admins   []*heldKey
-	admitted *heldKey // with which Refresh has reached a node
+	members  *juno.EpochConfig  // the newest membership
+	epochs   []juno.EpochChange // the epoch changes that prove all
+	by       []string           // the administrators who were named to sign, if any
+	admins   []*heldKey         // the administrators' key files in Dir
+	admitted *heldKey           // the key with which Refresh reached a node
 }
 
 // heldKey is a key file. It is decrypted only if it is used.
@@ -46,7 +46,7 @@ func (h *heldKey) sign(ctx context.Context, sign func(juno.PrivateKey)) error {
 	return signing.Do(ctx, key, sign)
 }
 
-// heldKeys returns those that a directory has of the key of a name and its next key.
+// heldKeys returns the present key and the next key of a name, as far as the directory has them.
 func heldKeys(dir *datadir.Directory, role juno.Role, name string) (all []*heldKey, err error) {
 	for _, next := range []bool{false, true} {
 		f, err := keyfile.Load(vfs.OS{}, dir.KeyPath(role, name, next))
@@ -114,7 +114,8 @@ func read(path string, by []string) (p *Party, err error) {
 // Members returns the newest membership that the party knows.
 func (p *Party) Members() *juno.EpochConfig { return p.members }
 
-// Learn takes proofs of memberships, from the genesis on, and notes new ones in the directory.
+// Learn verifies a list of epoch changes from the genesis on, and stores it in the directory if it
+// is longer than the known one.
 func (p *Party) Learn(epochs []juno.EpochChange) error {
 	if len(epochs) <= len(p.epochs) {
 		return nil
@@ -130,8 +131,9 @@ func (p *Party) Learn(epochs []juno.EpochChange) error {
 	return nil
 }
 
-// adopt puts an administrator's next key in the place of the one that it has replaced, which is
-// kept. Keys are found by their public half, so nothing depends on its success.
+// adopt installs an administrator's next key as the present one once it is in force, and keeps the
+// replaced key. Failures are ignored, because keys are looked up by their public half and not by
+// their file name.
 func (p *Party) adopt() {
 	for _, h := range slices.Clone(p.admins) {
 		if !h.next || !p.administrates(h) {
@@ -171,7 +173,8 @@ func (p *Party) Holds(key juno.PublicKey) bool {
 // ErrNoAdminKey is returned for a directory that has no key of a present administrator.
 var ErrNoAdminKey = errors.New("no administrator's key")
 
-// approvers returns the party's keys that are administrators' now.
+// approvers returns those keys of the party that belong to administrators in the newest known
+// membership.
 func (p *Party) approvers() (keys []*heldKey, err error) {
 	for _, h := range p.admins {
 		if p.administrates(h) {
@@ -201,7 +204,8 @@ func (p *Party) CanConnect() bool {
 	return err == nil
 }
 
-// ConnectionKey returns such a key, an administrator's if the party has one; or ErrNoAdminKey.
+// ConnectionKey returns a key that the nodes admit, preferably an administrator's. The error is
+// ErrNoAdminKey if there is none.
 func (p *Party) ConnectionKey() (juno.PrivateKey, error) {
 	h, err := p.connectionKey()
 	if err != nil {
@@ -221,7 +225,8 @@ func (p *Party) connectionKey() (*heldKey, error) {
 	return nil, err
 }
 
-// pending returns the party's keys that are to approve a change which has these approvals.
+// pending returns the party's keys that should approve a change which has the given approvals.
+// Unless signers were named, it returns no more than the threshold requires.
 func (p *Party) pending(signed []juno.Approval) ([]*heldKey, error) {
 	missing := p.Members().AdminThreshold - len(signed)
 	if missing <= 0 && len(signed) > 0 && len(p.by) == 0 {
@@ -300,9 +305,9 @@ func (p *Party) updateHint() string {
 
 // Progress says who has signed a change, and who still has to.
 type Progress struct {
-	Approved []string // administrators
+	Approved []string // the administrators who have signed
 	Unsigned []string // the other administrators
-	Missing  int      // how many of them are needed
+	Missing  int      // how many more of them must sign
 	Newcomer string   // whose new key has yet to countersign, if any
 }
 

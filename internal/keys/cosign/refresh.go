@@ -55,7 +55,7 @@ func (p *Party) Refresh(ctx context.Context, o client.Options) error {
 // Reached reports whether a node has answered Refresh.
 func (p *Party) Reached() bool { return p.admitted != nil }
 
-// links is how the connections to the voters are.
+// links counts the voters by the state of their connections.
 type links struct {
 	up, down int
 	refused  bool // a node does not admit the key

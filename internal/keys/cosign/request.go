@@ -50,7 +50,7 @@ type Request struct {
 	Admin     string // whom AdminRemove removes
 	Threshold *int   // nil: unchanged
 
-	// Any of the following names the new key; those that are given must agree.
+	// Member, Fingerprint and NodeDir each name the new key. If several are given, they must agree.
 	Member      *juno.KeyRequest
 	Fingerprint string
 	// NodeDir is a node's directory that holds the new key. For a new change without Member, the
@@ -76,7 +76,8 @@ func (r *Request) check() error {
 	return nil
 }
 
-// edit makes the change, with that new key if it needs one.
+// edit returns the edit of a membership that the request asks for. key is the new key, if the
+// action needs one.
 func (r *Request) edit(key juno.PublicKey) juno.ConfigEdit {
 	address := r.Address
 	if r.Member != nil {

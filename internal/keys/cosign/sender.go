@@ -25,12 +25,13 @@ type Sender struct {
 	Gas       uint64
 
 	signed []byte // the payload of a resumed command that is complete
-	deal   []byte // likewise, the file of a deal
+	deal   []byte // the file of a resumed deal that is complete
 
-	refusal juno.Code // of that deal, once it is submitted
+	refusal juno.Code // the code of that deal's result, once it is submitted
 }
 
-// Needed reports whether commands have anything besides text and sender. s may be nil.
+// Needed reports whether commands must go through the Sender, because they have cosigners or a gas
+// limit or were resumed from a file. s may be nil.
 func (s *Sender) Needed() bool {
 	return s != nil && (len(s.Cosigners) > 0 || s.Gas != 0 || s.signed != nil || s.deal != nil)
 }
@@ -113,8 +114,8 @@ func (s *Sender) finish(ctx context.Context, c *juno.Command) (payload []byte, e
 	return c.Payload(), nil
 }
 
-// Begin makes a command of a text, and signs it with every key that is here. It returns who has to
-// sign it elsewhere, too.
+// Begin makes a command of a text, and signs it with every signer's key that is in the directory.
+// It returns the cosigners who must sign elsewhere. A request of 0 reserves the next number.
 func (s *Sender) Begin(
 	ctx context.Context, l Ledger, request juno.RequestID, text string,
 ) (c *juno.Command, missing []string, err error) {
@@ -137,8 +138,9 @@ func (s *Sender) Begin(
 	return c, missing, err
 }
 
-// signHere names the signers of a command, and signs it with every key that is here: with the
-// sender's by calling begin. It returns the other cosigners.
+// signHere records the signers of a command, and signs it with every signer's key that is in the
+// directory. It calls begin with the sender's key. It returns the cosigners whose keys are not
+// here.
 func (s *Sender) signHere(
 	ctx context.Context, l Ledger, c *juno.Command, begin func(juno.PrivateKey, juno.ClusterID),
 ) (missing []string, err error) {
@@ -194,7 +196,7 @@ func (s *Sender) Resume(
 	}
 	isOwn := func(by juno.Cosignature) bool { return by.Key == public.ID() }
 	switch err := s.Show(ctx, nil, c.Payload(), public.ID(), terms); {
-	case errors.Is(err, deal.ErrNumbered):
+	case errors.Is(err, deal.ErrNumbered): // not a deal, so there are no terms to show
 	case err != nil:
 		return false, nil, fmt.Errorf("%s: %w", file, err)
 	case !slices.ContainsFunc(c.Cosigners, isOwn):

@@ -1,7 +1,8 @@
 // Package enrol brings keys into a ledger without their secrets leaving their owners.
 //
-// An owner generates a key and publishes a request, FILE.pub. A genesis is made from requests
-// alone. Each party then makes its own directory from that genesis and its own key files.
+// An owner generates a key and publishes a key request, FILE.pub. A genesis is made from requests
+// alone. Each party then joins: it makes its own directory from that genesis and its own key files.
+// The files follow these steps: generate.go, request.go, genesis.go and join.go.
 //
 // A request proves that its maker holds the key, not who the maker is: people compare a
 // [Fingerprint] for that. docs/FORMATS.md has the format, and docs/CONSORTIUM.md the procedure.

@@ -88,8 +88,8 @@ func CheckThreshold(c *juno.EpochConfig) error {
 	return nil
 }
 
-// CheckDistinct verifies requests, and refuses a key or a name that is there twice. Nodes,
-// administrators and clients each have their own names, which must differ in more than case.
+// CheckDistinct verifies requests, and refuses a key or a name that occurs twice. Nodes,
+// administrators and clients have separate namespaces, in which case is ignored.
 func CheckDistinct(requests []*juno.KeyRequest) error {
 	keys, names := map[juno.PublicKey]*juno.KeyRequest{}, map[string]bool{}
 	for _, r := range requests {
@@ -109,7 +109,7 @@ func CheckDistinct(requests []*juno.KeyRequest) error {
 	return nil
 }
 
-// kindOf counts operators as clients.
+// kindOf returns the namespace of a role. Operators share the namespace of clients.
 func kindOf(role juno.Role) juno.Role {
 	if role == juno.RoleOperator {
 		return juno.RoleClient

@@ -14,7 +14,7 @@ import (
 	"juno/vfs"
 )
 
-// Joined says what became of one key file.
+// Joined reports what Join did with one key file.
 type Joined struct {
 	File    string
 	Public  juno.PublicKey
@@ -22,11 +22,11 @@ type Joined struct {
 	Name    string // "node3" for a node that is enrolled
 	Address string
 	Node    juno.NodeID // provisional unless Enrolled
-	// Enrolled: the genesis or the newest known membership has the key.
+	// Enrolled says that the genesis or the newest known membership has the key.
 	Enrolled bool
-	// Replaces is the holder that has another key under this name or address; it may be empty.
+	// Replaces, if not empty, describes the holder of another key under this name or address.
 	Replaces string
-	Next     bool // the key lies beside the directory's present one until it is in force
+	Next     bool // the key is stored beside the present one until it is in force
 	Moved    bool // File was deleted
 }
 
@@ -34,8 +34,9 @@ type Joined struct {
 // to the directory that is at path. A node's key makes a node directory and is moved there; other
 // keys make a clients' directory and are copied. No key is decrypted.
 //
-// A key must have the place in the ledger that its request asks for, or none yet. A key that is to
-// take the place of another is accepted only with replace. Nothing is changed if a key is refused.
+// A key must either have the name and role in the ledger that its request asks for, or not be in
+// the ledger yet. A key that is to replace another is accepted only with replace. Nothing is
+// changed if a key is refused.
 func (l *Ledger) Join(path string, files []string, replace bool) (_ []Joined, err error) {
 	j := &joining{Ledger: *l, replace: replace}
 	if err := j.open(path, len(files)); err != nil {
@@ -61,23 +62,23 @@ func (l *Ledger) Join(path string, files []string, replace bool) (_ []Joined, er
 	return all, nil
 }
 
-// joining is one call of Join.
+// joining is the state of one call of Join.
 type joining struct {
 	Ledger
 	replace  bool
 	dir      *datadir.Directory
 	fresh    bool // dir has yet to be made
 	close    func() error
-	founding *juno.EpochConfig // of the genesis
+	founding *juno.EpochConfig // the membership of the genesis
 	all      *verify.Memberships
 	steps    []step
 }
 
-// step is a key that has been checked.
+// step is a key that has been checked, with its destination.
 type step struct {
 	Joined
 	key *ownKey
-	to  string // empty if the directory has the key already
+	to  string // the path to write; empty if the directory has the key already
 }
 
 func (j *joining) open(path string, keys int) (err error) {
@@ -104,7 +105,7 @@ func (j *joining) open(path string, keys int) (err error) {
 	if err := j.all.ExtendAll(j.Epochs); err != nil || j.fresh {
 		return err
 	}
-	// The directory itself is locked while its node runs.
+	// Lock the folder of the keys, because the directory itself is locked while its node runs.
 	lock, err := vfs.OS{}.Lock(filepath.Dir(j.dir.NodeKeyPath()))
 	if errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("%s is a public copy of the genesis, and takes no keys: name a "+
@@ -189,7 +190,8 @@ func (j *joining) identify(s *step) error {
 	return nil
 }
 
-// place finds the file of the directory that a key goes to.
+// place decides to which file of the directory a key goes: the present key's, or the next key's if
+// a different key is there.
 func (j *joining) place(s *step) error {
 	k := s.key
 	present, next := j.dir.KeyPath(k.role, k.name, false), j.dir.KeyPath(k.role, k.name, true)
@@ -229,7 +231,8 @@ func (j *joining) place(s *step) error {
 	return nil
 }
 
-// checkFirstStart refuses a new directory for a node's key that is known to have had one.
+// checkFirstStart refuses a new directory for a node's key that is known to have had a directory
+// before. The node would have forgotten its votes.
 func (j *joining) checkFirstStart(s *step) error {
 	k := s.key
 	inUse := k.home != nil && k.home.Genesis.ID() == j.Genesis.ID()

@@ -87,7 +87,8 @@ func (k *ownKey) findHome() bool {
 	return false
 }
 
-// fits reports whether a seat is the one that the owner has asked for, whichever key it has.
+// fits reports whether a seat has the role and the name or address that the key's owner asked for.
+// It ignores the seat's key.
 func (k *ownKey) fits(s *seat) bool {
 	if k.role == juno.RoleNode {
 		return s.role == k.role && (k.home != nil || s.address == k.address)

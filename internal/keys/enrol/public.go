@@ -46,8 +46,8 @@ func folderMode(path string) fs.FileMode {
 }
 
 func writePublic(path string, data []byte, mode fs.FileMode) error {
-	// A pipe, a device or a link. In a shared folder, another party may have made it, to have a
-	// private key overwritten.
+	// Write in place to a pipe, a device or a link. A link in a shared folder is replaced instead,
+	// because another party may have made it to have a private key overwritten.
 	if info, err := os.Lstat(path); err == nil && !info.Mode().IsRegular() &&
 		(folderMode(path)&0o022 == 0 || info.Mode()&fs.ModeSymlink == 0) {
 		return os.WriteFile(path, data, mode)
@@ -61,13 +61,15 @@ func writePublic(path string, data []byte, mode fs.FileMode) error {
 	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return errors.Join(err, os.Remove(f.Name()))
 	}
-	if err := os.Rename(f.Name(), path); err != nil { // in a folder with the sticky bit
+	// a folder with the sticky bit may forbid that
+	if err := os.Rename(f.Name(), path); err != nil {
 		return errors.Join(os.Remove(f.Name()), overwrite(path, data, err))
 	}
 	return nil
 }
 
-// overwrite writes to a regular file that could not be replaced, for the reason given.
+// overwrite writes in place to a regular file that could not be replaced. If there is no such file,
+// it returns reason, which is why the replacement failed.
 func overwrite(path string, data []byte, reason error) error {
 	before, err := os.Lstat(path)
 	if err != nil || !before.Mode().IsRegular() {
@@ -171,7 +173,8 @@ func (l *Ledger) Publish(path string) error {
 	return WritePublic(filepath.Join(path, genesisName), juno.AppendGenesis(nil, l.Genesis))
 }
 
-// checkUpdate reports why a directory with these files cannot be published to.
+// checkUpdate returns an error unless a directory with these files is an earlier publication of
+// this ledger that is not newer.
 func (l *Ledger) checkUpdate(path string, names []string) error {
 	exists := fmt.Errorf("%s: %w", path, datadir.ErrExists)
 	for _, name := range names {

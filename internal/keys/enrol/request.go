@@ -132,7 +132,7 @@ func ParseRequest(b []byte) (*juno.KeyRequest, error) {
 	return r, checkName(r.Name)
 }
 
-// checkName wants a name that can be that of a key file.
+// checkName checks that a name can be used as the name of a key file.
 func checkName(name string) error {
 	if err := datadir.CheckClientName(name); err != nil {
 		return errors.New(strings.TrimPrefix(err.Error(), "client "))

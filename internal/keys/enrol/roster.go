@@ -7,7 +7,8 @@ import (
 	"juno/verify"
 )
 
-// A seat is the place of a key in a ledger.
+// A seat is a key together with its role and name in a ledger. Only a node has a node id and an
+// address.
 type seat struct {
 	role    juno.Role
 	name    string
@@ -23,7 +24,7 @@ func (s *seat) String() string {
 	return s.role.String() + " " + juno.Clean(s.name)
 }
 
-// seats returns the keys of a membership, and those of the clients of the genesis. Clients that
+// seats returns the keys of a membership, and the keys of the clients in the genesis. Clients that
 // were enrolled later are known only to the log.
 func seats(g *juno.Genesis, c *juno.EpochConfig) (all []seat) {
 	for _, m := range slices.Concat(c.Voters, c.Observers) {
@@ -46,8 +47,8 @@ func seatOf(g *juno.Genesis, c *juno.EpochConfig, key juno.PublicKey) *seat {
 	return nil
 }
 
-// LastUse returns whose a key was in the last epoch up to a given one that names it. It returns
-// "" for a key that neither those epochs nor the genesis name.
+// LastUse finds the last epoch up to upTo in which a key was in use, and returns that epoch and the
+// key's holder. The holder is "" if neither those epochs nor the genesis name the key.
 func LastUse(g *juno.Genesis, all *verify.Memberships, upTo uint32, key juno.PublicKey) (
 	holder string, epoch uint32,
 ) {

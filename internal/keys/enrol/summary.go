@@ -12,7 +12,7 @@ import (
 	"juno/verify"
 )
 
-// A Holder is a key of a ledger and its place there.
+// A Holder is one key of a ledger, with its owner's name and role.
 type Holder struct {
 	Name        string `json:"name"` // "node3" for a node
 	Role        string `json:"role"` // voter, observer, admin, operator or client

@@ -59,8 +59,8 @@ func Compare(
 	return problems
 }
 
-// remedy says how a directory gets a valid key. It has that already if a restore has undone a
-// client's rotation.
+// remedy says how a directory gets the valid key. If a restore has undone a client's rotation, the
+// directory still has that key among its replaced ones.
 func remedy(dir *datadir.Directory, role juno.Role, name string, want juno.PublicKey) string {
 	for _, f := range keyfile.Replaced(vfs.OS{}, dir.KeyPath(role, name, false)) {
 		if role == juno.RoleClient && f.Public == want {
@@ -71,7 +71,8 @@ func remedy(dir *datadir.Directory, role juno.Role, name string, want juno.Publi
 	return "take the file from another copy, or see Lost keys in docs/RECOVERY.md"
 }
 
-// checkFile accepts any key where want is zero, and the next key of an interrupted rotation.
+// checkFile checks that the key file of a name holds the key want. It accepts any key if want is
+// zero, and also accepts the next key of an interrupted rotation.
 func checkFile(dir *datadir.Directory, role juno.Role, name string, want juno.PublicKey) error {
 	next, err := keyfile.Public(vfs.OS{}, dir.KeyPath(role, name, true))
 	if err == nil && next == want {
@@ -79,7 +80,7 @@ func checkFile(dir *datadir.Directory, role juno.Role, name string, want juno.Pu
 	}
 	path := dir.KeyPath(role, name, false)
 	switch got, err := keyfile.Public(vfs.OS{}, path); {
-	case errors.Is(err, fs.ErrPermission):
+	case errors.Is(err, fs.ErrPermission): // an unreadable file cannot be checked
 	case errors.Is(err, fs.ErrNotExist):
 		return fmt.Errorf("%s is missing", path)
 	case err != nil:

@@ -58,7 +58,7 @@ func (v *Valid) replaceClients(all []juno.ClientKey) {
 	}
 }
 
-// apply relies on a client having one valid key at most.
+// apply updates the valid keys with one entry. It relies on a client having at most one valid key.
 func (v *Valid) apply(e *juno.Entry) error {
 	switch e.Type {
 	case juno.EntryKeyOp:
@@ -83,7 +83,8 @@ func (v *Valid) apply(e *juno.Entry) error {
 	return nil
 }
 
-// readSnapshot takes the keys of a recent snapshot that a log continues, and returns its index.
+// readSnapshot reads the keys from the newest intact snapshot that the log continues, and returns
+// the snapshot's index.
 func (v *Valid) readSnapshot(
 	ctx context.Context, dir *datadir.Directory, log *wal.Log,
 ) (juno.Index, error) {

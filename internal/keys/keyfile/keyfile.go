@@ -3,7 +3,7 @@
 // is a copy of the key with its protection. Its public key can always be read.
 //
 // An encrypted key is decrypted once per process. The package asks for a passphrase only through
-// the function given to [SetPrompt].
+// the function given to [SetPrompt]. Read keyfile.go first.
 package keyfile
 
 import (
@@ -46,8 +46,8 @@ type File struct {
 	Form   Form
 
 	data []byte
-	key  juno.PrivateKey // of a plain file
-	pem  string          // of an encrypted file
+	key  juno.PrivateKey // set for the form Plain
+	pem  string          // the file's text, for the form Encrypted
 }
 
 // Load reads a key file. It needs no passphrase and no agent.

@@ -41,7 +41,8 @@ type secret struct {
 // attempt is an encrypted file's text and a passphrase.
 type attempt struct{ pem, passphrase string }
 
-// process is what this process knows of passphrases.
+// process caches the passphrases and decrypted keys of this process. Its mutex guards unlocked and
+// passphrases, and asking guards the other fields.
 var process = struct {
 	sync.Mutex
 	prompt      Prompt
@@ -70,7 +71,8 @@ func owner(path string) string {
 	return strings.TrimSuffix(strings.TrimSuffix(name, filepath.Ext(name)), NextSuffix)
 }
 
-// slot is the same for a key file and its successor, which share a passphrase.
+// slot returns the key for process.passphrases. It is the same for a key file and its successor,
+// which share a passphrase.
 func slot(path string) string {
 	return filepath.Join(filepath.Dir(path), owner(path)+filepath.Ext(path))
 }
@@ -138,8 +140,9 @@ func (f *File) try(passphrase string) (secret, error) {
 	return secret{key, passphrase}, nil
 }
 
-// newPassphrase returns the passphrase to encrypt a key file with. Unless it replaces one, it may
-// come from where that file's passphrase will be looked for.
+// newPassphrase returns the passphrase to encrypt a key file with. It comes from
+// NewPassphraseVariable, or else from the prompt. Unless it replaces an existing passphrase, the
+// file from which the passphrase will later be read is tried before the prompt.
 func newPassphrase(path string, replaces bool) (passphrase string, err error) {
 	asking.Lock()
 	defer asking.Unlock()
@@ -205,7 +208,7 @@ func readPassphrase(path string) (string, error) {
 		return "", fmt.Errorf("read the passphrase: %w", err)
 	}
 	defer file.Close()
-	const fileBytesMax = 8 * passphraseBytesMax // room for any encoding and for line ends
+	const fileBytesMax = 8 * passphraseBytesMax // allows for any encoding and for line ends
 	data, err := io.ReadAll(io.LimitReader(file, fileBytesMax+1))
 	if err != nil {
 		return "", fmt.Errorf("read the passphrase: %w", err)

@@ -1,9 +1,9 @@
-// Package signing is how the program signs with the key of a client or an administrator, whose
-// external signer may fail or never answer.
+// Package signing signs with the key of a client or an administrator, whose external signer may
+// fail or never answer.
 //
 // The signing methods of package juno return no error. Call them inside [Do], and send or write
-// nothing that they have signed if it fails. A key with a seed costs nothing here and never fails.
-// A signer that does not answer keeps its goroutine until it does.
+// nothing that they have signed if it fails. A key whose secret is in memory has no overhead here
+// and never fails. A goroutine stays blocked in an external signer until that answers.
 package signing
 
 import (
@@ -32,8 +32,8 @@ func Do(ctx context.Context, key juno.PrivateKey, sign func(juno.PrivateKey)) (e
 	return key.Try(sign)
 }
 
-// CheckPayload refuses the payload of a command or a key change that ends with the zero signature,
-// which a failed signer leaves where its caller has not looked for the error.
+// CheckPayload refuses the payload of a command or a key change that ends with an all-zero
+// signature. A failed signer leaves such a signature if its caller has ignored the error.
 func CheckPayload(payload []byte) error {
 	if bytes.HasSuffix(payload, make([]byte, juno.SignatureBytes)) {
 		return fmt.Errorf("%w: the payload has no signature", juno.ErrSigner)
