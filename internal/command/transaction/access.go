@@ -1,14 +1,14 @@
 package transaction
 
 // access is the access mode of the current transaction. Unlike a block, it also exists for
-// statements that are sent together without BEGIN, and a block that follows them takes it over.
+// statements that are sent together without BEGIN, and a block that follows them inherits it.
 type access struct {
 	readOnly bool
 	queried  bool // a statement has read or written
 }
 
 // Start begins a transaction, with the default access mode of the session. The session must be
-// Idle. Begin makes a block of the transaction.
+// Idle. Begin then turns the transaction into a block.
 func (s *Session) Start(readOnly bool) {
 	s.access, s.clock = access{readOnly: readOnly}, clock{began: wallClock()}
 	s.repeated = repetition{}

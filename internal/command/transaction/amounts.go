@@ -10,17 +10,18 @@ import (
 	"juno/internal/query"
 )
 
-// amounts stands for the tried items of a buffer in a query of balances, as summary does in a
-// trial. Such a query needs only the sums of a capture, a refund or a program.
+// amounts replaces the tried items of a buffer by their sums in a query of balances, as summary
+// does in a trial. Such a query needs only the sums, even of a capture, a refund or a program.
 type amounts struct {
-	upto int // how many items it is of
-	// exact is the place after the last item that sums cannot stand for.
+	upto int // the number of items that it covers
+	// exact is the index after the last item that sums cannot replace. Queries execute the items
+	// before it.
 	exact int
-	// Of the items from exact on:
+	// The following fields describe the items from exact on.
 	sums   map[string][]query.Sum // by account
-	opened map[string]*item
-	// pending has the pending entries that they change, each with the entry after which it was
-	// first tried. No other command has changed one of them through the entry checked.
+	opened map[string]*item       // the items that open accounts, by account
+	// pending has the pending entries that those items change, each with the log entry after which
+	// it was first tried. No other command has changed any of them up to the log entry checked.
 	pending map[statekey.Key]juno.Index
 	checked juno.Index
 }
@@ -49,7 +50,7 @@ func (b *buffer) sumUp() *amounts {
 	return a
 }
 
-// add adds an item, and reports whether sums can stand for it.
+// add adds an item, and reports whether sums can replace it.
 func (a *amounts) add(it *item) bool {
 	sums := it.sums
 	switch {
@@ -110,8 +111,9 @@ func (s *Session) attachSums(ctx context.Context, q juno.Query, accounts []strin
 	return w.Attach(q)
 }
 
-// outdated reports whether another command may have changed one of the pending entries through an
-// entry. A command is held to the payments of its trial, but not to the amount that it releases.
+// outdated reports whether another command may have changed one of the pending entries in a.pending
+// up to the log entry at. The sums would then be stale: a command is pinned to the payments of its
+// trial, but not to the amount that it releases.
 func (s *Session) outdated(ctx context.Context, a *amounts, at juno.Index) bool {
 	if len(a.pending) == 0 || at <= a.checked {
 		return false

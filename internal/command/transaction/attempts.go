@@ -12,16 +12,17 @@ import (
 const (
 	// attemptsMax is how often a commit is sent while other writes defeat its preconditions.
 	attemptsMax = 20
-	// attemptsDistant is after how many attempts a hopeless commit to distant nodes ends.
+	// attemptsDistant is the least number of attempts before a commit to distant nodes is given up
+	// as hopeless.
 	attemptsDistant = 3
 )
 
-// attempts is the failed attempts of one commit.
+// attempts records the failed attempts of one commit.
 type attempts struct {
 	hint      nearby.Hint
 	began     time.Time
 	count     int
-	overtaken int // entries between their checks and their commands
+	overtaken int // the total of other entries between a check and its command
 }
 
 // add notes an attempt that was checked at one entry and refused at another.

@@ -7,7 +7,7 @@ type awaited struct {
 	replays []finding
 }
 
-// completeAwaited replaces the outcomes of trials by those of the commit.
+// completeAwaited replaces the trial outcomes in the awaited results by the outcomes of the commit.
 func (s *Session) completeAwaited(v *verdict) {
 	places, byText := make(map[*item]place), make(map[string]*item)
 	for it, p := range v.places {

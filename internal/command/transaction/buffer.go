@@ -12,35 +12,36 @@ import (
 	"juno/internal/command/written"
 )
 
-// buffer is the commands of a block, in order. Items keep their places, so that adding a statement
-// and returning to a savepoint cost only as much as the items concerned.
+// buffer holds the items of a block, in order. A dropped item keeps its index, so that adding a
+// statement and returning to a savepoint cost only as much as the items concerned.
 type buffer struct {
 	items []*item
 	mark
-	count, bytes int // of the live items
+	count, bytes int // the number and the size of the live items
 
-	request juno.RequestID // that the application chose for the commit
+	request juno.RequestID // the number that the application chose for the commit, or 0
 	logged  string         // the command that the log has under that number
 
-	// entries are those that rows of postings can join, by reference; nil: to be found again.
+	// entries has the journal entries that further rows of postings can join, by reference. If it
+	// is nil, join rebuilds it.
 	entries map[string]*item
 	summary summary
-	// independent says that the application has not made one transaction of the items, so each of
-	// them may be a replay; see reference.go.
+	// independent says that the application has not asked for the items to be one transaction, so
+	// each of them may be a replay; see reference.go.
 	independent bool
 }
 
-// mark is what a savepoint keeps of a buffer.
+// mark is the part of a buffer's state that a savepoint restores.
 type mark struct {
-	length     int // of the items
-	tried      int // how many of them were
-	identified int // how many of them have their ids
+	length     int // the number of items
+	tried      int // how many items have been tried
+	identified int // how many items have got their payment ids
 
-	statements int  // how many were added
-	generated  int  // how many references were
+	statements int  // how many statements have been added
+	generated  int  // how many references have been generated
 	untried    bool // an item has cosigners or a gas limit; see Statement.Untried
 
-	seen sight // of the programs, below juno.RulesAtomic
+	seen sight // what the application has seen of programs, below juno.RulesAtomic
 }
 
 // restore discards what was added after a mark.
@@ -127,7 +128,8 @@ func (b *buffer) add(w *juno.Write, d defaults) error {
 	return nil
 }
 
-// join puts a row of postings into its entry. It returns the entry if that is a new item.
+// join adds a row of postings to the journal entry with its reference, or begins a new entry. It
+// returns the entry if that is a new item, and nil if it has extended an item in place.
 func (b *buffer) join(row *item) (*item, error) {
 	if b.entries == nil {
 		b.entries = make(map[string]*item)
@@ -159,7 +161,7 @@ func (it *item) joinedBy() string {
 	return it.entry.Reference
 }
 
-// addStatement is add with the defaults that the statement asks for.
+// addStatement calls add, and generates the dates and references that RETURNING asks for.
 func (b *buffer) addStatement(st *Statement, date journal.Date) error {
 	var d defaults
 	if returns(st.Write, "date") {
@@ -168,7 +170,7 @@ func (b *buffer) addStatement(st *Statement, date journal.Date) error {
 	if returns(st.Write, "reference") {
 		d.reference = randomName
 	}
-	if d.reference != nil && b.request != 0 { // sent again, it has to be the same command
+	if d.reference != nil && b.request != 0 { // a resend must produce the same command
 		d.reference = func() string {
 			b.generated++
 			return fmt.Sprintf("request-%d-%d", b.request, b.generated)
@@ -191,8 +193,8 @@ func complete(items []*item) []*item {
 	return slices.DeleteFunc(liveOf(items), (*item).incomplete)
 }
 
-// checkBatch refuses that many commands and bytes if they leave no room for a precondition in an
-// atomic batch.
+// checkBatch refuses that many commands and bytes unless they fit into an atomic batch together
+// with one precondition.
 func checkBatch(count, bytes int) error {
 	if submit.CheckAtomic(count+1, bytes+pinBytes) == nil {
 		return nil
@@ -201,9 +203,9 @@ func checkBatch(count, bytes int) error {
 		juno.AtomicCommandsMax-1, juno.AtomicTextBytesMax>>20).advise("Commit more often.")
 }
 
-// identify gives an id to every payment that has none, before the application can see one. Ids are
-// given no earlier, because the ledger keeps each for ever. A block that is sent again takes them
-// from its first commit.
+// identify gives an id to every payment that has none. It is called just before the application can
+// see an id, and no earlier, because the ledger keeps each id for ever. A block that is sent again
+// takes the ids from its first commit.
 func (b *buffer) identify() {
 	var logged []journal.Statement
 	if first, err := journal.Parse(b.logged); b.logged != "" && err == nil {
@@ -228,7 +230,8 @@ func (b *buffer) identify() {
 		it.identify(next)
 		b.account(it, 1)
 	}
-	if b.identified < b.summary.kept.upto { // a later command may name one of the ids
+	// the kept writes lack the ids, which a later command may name
+	if b.identified < b.summary.kept.upto {
 		b.summary.kept = kept{}
 	}
 	b.identified = len(b.items)

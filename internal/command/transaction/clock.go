@@ -11,8 +11,8 @@ import (
 
 // clock decides the value of now() in a transaction.
 type clock struct {
-	began juno.Millis
-	seen  juno.Head   // as the last query found it
+	began juno.Millis // when the transaction began, by this machine's clock
+	seen  juno.Head   // the head that the last query found
 	now   juno.Millis // 0 until a statement asks
 	// before is the newest entry that is known to be earlier than now.
 	before juno.Index
@@ -20,8 +20,8 @@ type clock struct {
 
 func wallClock() juno.Millis { return juno.Millis(time.Now().UnixMilli()) }
 
-// Timed returns the context for a query, with the time of the statement and, in a block, that of
-// the transaction. implicit says that statements outside a block are one transaction, too.
+// Timed returns the context for a query. It has the time of the statement and, in a block, the time
+// of the transaction. implicit says that statements outside a block are one transaction, too.
 func (s *Session) Timed(ctx context.Context, q juno.Query, implicit bool) context.Context {
 	if !query.MayReadClock(q) && s.buffer.count == 0 { // buffered writes show the time too
 		return ctx
@@ -33,16 +33,17 @@ func (s *Session) Timed(ctx context.Context, q juno.Query, implicit bool) contex
 	return query.WithClock(ctx, c)
 }
 
-// transactionTime returns when the transaction began. The clock of the leader may be ahead of this
-// one, so it is later than the entries that the transaction sees when it first asks: a condition
-// such as committed_at < now() must not drop them.
+// transactionTime returns the value of now(), which is normally when the transaction began. The
+// leader's clock may be ahead of this one, so the time is raised beyond the entries that the
+// transaction sees when it first asks. Otherwise a condition such as committed_at < now() would
+// drop them.
 func (s *Session) transactionTime(ctx context.Context) juno.Millis {
 	if s.now != 0 {
 		return s.now
 	}
 	seen := s.seen
 	if seen.Index == 0 || seen.Index < s.snapshot || s.triedAhead { // writes move the snapshot
-		seen, _ = s.head(ctx) // the query reports a ledger that cannot be read
+		seen, _ = s.head(ctx) // if the ledger cannot be read, the query reports that
 	}
 	s.now, s.before = max(s.began, seen.Time+1, s.time), cmp.Or(s.snapshot, seen.Index)
 	if s.now%juno.Millis(time.Minute.Milliseconds()) == 0 {

@@ -16,8 +16,8 @@ import (
 // expectationsAtOnce is how many preconditions one command of an atomic batch has.
 const expectationsAtOnce = 150
 
-// Commit ends a block, and sends its buffered writes so that all apply or none. The outcome is that
-// of their last command, and zero if there are none. After an error they are not in the ledger,
+// Commit ends a block, and sends its buffered writes atomically. It returns the outcome of their
+// last command, or the zero outcome if there are none. After an error they are not in the ledger,
 // unless it is a juno.ErrUnknown. A block that has failed is rolled back.
 func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
 	if s.state == Failed {
@@ -31,7 +31,8 @@ func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
 	if b.count == 0 {
 		return o, s.checkReplay(ctx)
 	}
-	// Programs take log_index for the key of a row that they have not put into a transaction.
+	// Send each row as its own entry if the application has not made a transaction of them and
+	// awaits RETURNING, because programs use log_index as the key of such a row.
 	v, err := s.commit(ctx, b, len(s.awaited) > 0 && b.independent && b.request == 0)
 	s.repeated.note(repetition{numbered: b.request != 0}, v.Outcome)
 	switch o = v.Outcome; {
@@ -64,13 +65,13 @@ func (s *Session) checkReplay(ctx context.Context) (err error) {
 	return err
 }
 
-// verdict is what became of items that were sent together.
+// verdict is the result of items that were sent together.
 type verdict struct {
-	// Outcome is the refusal that ended them, or else that of their last command.
+	// Outcome is the refusal that ended them, or else the outcome of their last command.
 	juno.Outcome
 	items   []*item
-	culprit *item          // that a refusal is about; nil if it is about none
-	each    []juno.Outcome // of the items, if each was a command of an atomic batch
+	culprit *item          // the item that was refused, or nil if that is not known
+	each    []juno.Outcome // one outcome for each item, if they were an atomic batch
 }
 
 // isRace reports whether another writer has taken a name that ON CONFLICT found unused.
@@ -123,7 +124,8 @@ func (v *verdict) outcomeOf(i int) juno.Outcome {
 	return v.Outcome
 }
 
-// located returns the verdict on items that were sent as one command, with its culprit.
+// located completes the verdict on items that were sent as one command. It finds the item that a
+// refusal is about.
 func (v verdict) located(items []*item) verdict {
 	v.items = items
 	if len(items) == 1 {
@@ -137,7 +139,8 @@ func (v verdict) located(items []*item) verdict {
 	return v
 }
 
-// sendChecked sends items under the preconditions of a dependence.
+// sendChecked sends items under the preconditions of a dependence. If a concurrent write defeats
+// the preconditions, it checks the dependence again and retries, up to attemptsMax times.
 func (s *Session) sendChecked(
 	ctx context.Context, b *buffer, items []*item, d *dependence,
 ) (v verdict, err error) {
@@ -147,7 +150,8 @@ func (s *Session) sendChecked(
 	}
 	admit := s.coordinator.Admit
 	if d.whole {
-		// This finds most conflicts, and computes the digests, before other writers have to wait.
+		// Validate once before other writers have to wait. That finds most conflicts, and computes
+		// the digests of the reads.
 		if _, err := s.validate(ctx); err != nil {
 			return v, err
 		}
@@ -218,7 +222,8 @@ func (s *Session) sendItems(
 	return v.located(items), err
 }
 
-// fitsGroup reports whether items can share the size and the gas of one command.
+// fitsGroup reports whether items fit into one command, by size, gas and the length of their
+// values.
 func fitsGroup(b *buffer, items []*item, expect []journal.Expectation) bool {
 	if b.bytes > bytesMax {
 		return false

@@ -12,7 +12,7 @@ const checkersMax = 8
 
 // Concurrent is a Ledger that may allow several calls of Query at a time.
 type Concurrent interface {
-	// QueriesConcurrently reports whether it does, and saves round trips by that.
+	// QueriesConcurrently reports whether the ledger allows that, and whether it saves round trips.
 	QueriesConcurrently() bool
 }
 

@@ -9,8 +9,9 @@ import (
 	"juno/internal/command/typed"
 )
 
-// holdMax bounds how long a commit waits for the other writes of its server, and how long it then
-// holds them back. After that they run side by side, which is safe: the ledger decides.
+// holdMax bounds how long an exclusive commit waits for the other writes of its server, and how
+// long it then holds them back. After that they run concurrently, which is safe, because the ledger
+// checks the preconditions.
 const holdMax = 2 * time.Second
 
 // Coordinator is what the sessions of one server share. The zero value is ready to use.
@@ -20,13 +21,13 @@ type Coordinator struct {
 	checkers atomic.Int32 // see checkersMax
 
 	mu      sync.Mutex
-	writing *writers      // those that began since the last exclusive commit
-	turn    chan struct{} // closed when the newest exclusive commit is over; nil: there was none
+	writing *writers      // the writes that began since the last exclusive commit
+	turn    chan struct{} // closed when the newest exclusive commit is over; nil before the first
 }
 
-// Coordinated is a signer whose server writes in other ways too, under this Coordinator.
+// Coordinated is implemented by a signer whose server also writes outside sessions.
 type Coordinated interface {
-	// Coordinator returns the one that all those writes share.
+	// Coordinator returns the Coordinator that all writes of that server share.
 	Coordinator() *Coordinator
 }
 

@@ -9,19 +9,20 @@ import (
 	"juno/internal/command/statekey"
 )
 
-// expectationsMax is how many keys a commit names. One that depends on more expects the whole
-// ledger to be unchanged.
+// expectationsMax is the most keys that the preconditions of a commit name. A commit that depends
+// on more expects the whole ledger to be unchanged.
 const expectationsMax = 20_000
 
-// dependence is what the commit of some items must find unchanged. Its keys are sorted.
+// dependence is the state that must be unchanged for the commit of some items to succeed. Its lists
+// of keys are sorted.
 type dependence struct {
 	items []*item
-	// guarded is the written keys that nobody may have changed after the snapshot.
+	// guarded has the written keys that nobody may have changed after the snapshot.
 	guarded []statekey.Key
-	// read is all that the recorded reads depend on, unless whole is set.
+	// read has all keys that the recorded reads depend on, unless whole is set.
 	read  []statekey.Key
-	whole bool
-	// valued is the keys behind the values of commands, if those count as reads.
+	whole bool // the commit depends on the whole ledger
+	// valued has the keys that the values of commands depend on, if those values count as reads.
 	valued []statekey.Key
 }
 
@@ -30,8 +31,9 @@ func (d *dependence) any() bool { return d.whole || len(d.guarded)+len(d.read)+l
 // depends reports whether the block has read something that any write of it may depend on.
 func (s *Session) depends() bool { return s.reads.any() || s.repeatable() && s.observed.any() }
 
-// repeatable reports whether written keys are compared with the snapshot. SERIALIZABLE does
-// without: it checks what it has read, and its commands execute on the newest state.
+// repeatable reports whether written keys are compared with the snapshot, as at REPEATABLE READ.
+// SERIALIZABLE does not need that: it checks what it has read, and its commands execute on the
+// newest state.
 func (s *Session) repeatable() bool { return s.level == RepeatableRead && s.snapshot != 0 }
 
 // guarded returns the keys that items write and that REPEATABLE READ protects.
@@ -50,8 +52,8 @@ func (s *Session) dependence(b *buffer, items []*item) *dependence {
 	return d
 }
 
-// check checks a dependence at the newest entry, and returns that entry and the preconditions under
-// which the commit applies to a state for which the check holds. Checking first keeps most lost
+// check verifies a dependence at the newest entry. It returns that entry, and the preconditions
+// which ensure that the check still holds when the commit applies. Checking first keeps most lost
 // races out of the log.
 func (s *Session) check(
 	ctx context.Context, d *dependence,

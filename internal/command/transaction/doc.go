@@ -1,6 +1,17 @@
-// Package transaction has the rules for SQL statements that write, inside and outside transaction
-// blocks. The shell and the PostgreSQL server parse statements and format results; a [Session]
-// decides what is sent to the ledger, when, and what counts as an error.
+// Package transaction implements SQL statements that write, inside and outside transaction blocks.
+// The shell and the PostgreSQL server parse statements and format results; a [Session] decides what
+// is sent to the ledger, when, and what counts as an error. Read session.go first, then write.go,
+// trial.go and commit.go.
+//
+// # Terms
+//
+// A block is the statements between BEGIN and COMMIT. An item is one command that a statement
+// produces: a CALL, a row, or the postings of one journal entry. A plain item is one whose whole
+// effect follows from its text, such as an ordinary payment. A trial executes items on the nodes
+// without logging them, and reports a finding for each item that needs attention. A replay is a
+// command that repeats a used reference with the same content, and gets the first outcome. An
+// entry, where it is a juno.Index, is an entry of the log. A key is a statekey.Key. To pin a
+// program is to require that it moves the same money at COMMIT as in its trial.
 //
 // # Blocks
 //
@@ -13,8 +24,8 @@
 // # Isolation
 //
 // A trial reports the keys (package statekey) that a command reads and writes, and package reach
-// finds those of a query. The ledger enforces every level by preconditions on keys, so the levels
-// hold among any number of servers:
+// finds the keys that a query reads. The ledger enforces every level by preconditions on keys, so
+// the levels hold among any number of servers:
 //
 //   - A command applies only if it moves the money that its trial moved.
 //   - At REPEATABLE READ, the keys that the block overwrites, or changes and could have read, are
@@ -24,6 +35,7 @@
 //     be as they are at that entry, or the whole ledger if package reach cannot name them. If
 //     another command gets in between, the check is repeated.
 //
-// A [Coordinator] only helps progress among the sessions of one server: it has their locks on keys,
-// and holds back their writes while a commit expects the whole ledger to be unchanged.
+// A [Coordinator] only helps the sessions of one server to make progress. It holds their locks on
+// keys, and holds back their writes while a commit expects the whole ledger to be unchanged. Such a
+// commit is called exclusive.
 package transaction

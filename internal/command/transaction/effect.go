@@ -10,15 +10,16 @@ import (
 	"juno/internal/query"
 )
 
-// effect is what is known of what an item does.
+// effect is what is known about the effect of an item.
 type effect struct {
-	// plain says that the text tells all of it: the item changes balances, or opens one account.
+	// plain says that the whole effect follows from the text: the item changes balances, or opens
+	// one account.
 	plain bool
-	opens string
+	opens string // the account that a plain item opens, or ""
 	// changes come from the text of a plain item, and from the trial of any other.
 	changes []query.Change
 
-	// The rest comes from its trial.
+	// The remaining fields come from the item's trial.
 	value   string
 	gas     uint64
 	moves   string         // the digest of what its programs moved
@@ -27,7 +28,7 @@ type effect struct {
 	triedAt juno.Index
 }
 
-// effectOf returns what the text of an item tells.
+// effectOf returns the effect that follows from the text of an item.
 func effectOf(it *item) effect {
 	switch j := it.Journal; {
 	case it.entry != nil:
@@ -55,7 +56,8 @@ func effectOfStatement(st *journal.Statement) (e effect) {
 	case st.Verb == journal.Open && !st.Account.IfNotExists:
 		e.plain, e.opens = true, st.Account.Name
 	case st.Verb == journal.Post && st.Entry.Program == "" && st.Entry.Hold == nil:
-		e.plain = !st.Entry.Force // the sum of plain payments must keep within the floor
+		// not if forced: the sum of plain payments must stay within the floor
+		e.plain = !st.Entry.Force
 		for i := range st.Entry.Postings {
 			e.changes = append(e.changes, changeOf(&st.Entry.Postings[i]))
 		}
@@ -121,7 +123,8 @@ func (it *item) names() (all []uniqueName) {
 	return all
 }
 
-// writtenKeys returns the keys that items are known to change, in order, without new names.
+// writtenKeys returns the keys that items are known to change, sorted. It omits the keys that they
+// create.
 func writtenKeys(items []*item) (all []statekey.Key) {
 	seen := make(map[balance]bool, len(items))
 	for _, it := range items {

@@ -56,7 +56,7 @@ func (e *UnknownError) Error() string { return e.Err.Error() }
 // Unwrap returns Err.
 func (e *UnknownError) Unwrap() error { return e.Err }
 
-// refusedStates are the SQLSTATEs of refusals; all others are 23000.
+// refusedStates maps the codes of refusals to SQLSTATEs. Any other code is 23000.
 var refusedStates = map[juno.Code]string{
 	juno.CodeFunds: "23514", juno.CodeAmount: "23514", juno.CodeScale: "22003",
 	juno.CodeRange: "22003", juno.CodeNumSize: "22003", juno.CodeLiteral: "22P02",
@@ -92,8 +92,8 @@ func Refused(o juno.Outcome) *Error {
 	return e
 }
 
-// Explain returns the refusal behind the error of a query whose buffered writes no longer apply,
-// and any other error as it is.
+// Explain converts the error of a query whose buffered writes no longer apply into the refusal of
+// those writes. It returns any other error unchanged.
 func Explain(err error) error {
 	code, message, ok := query.Refused(err)
 	if !ok {
@@ -146,8 +146,8 @@ func serializationFailure(cause string) *Error {
 		advise("The transaction might succeed if retried.")
 }
 
-// WithCommitted adds to an error the entries that stay in the ledger although an application would
-// take them for rolled back. It returns err itself if there are none.
+// WithCommitted adds to an error the entries that stay in the ledger, although an application would
+// assume that they were rolled back. It returns err itself if there are none.
 func WithCommitted(err error, entries string) error {
 	if err == nil || entries == "" {
 		return err
@@ -155,12 +155,12 @@ func WithCommitted(err error, entries string) error {
 	return &CommittedError{Err: err, Entries: entries}
 }
 
-// CommittedError is an error after writes that stay.
+// CommittedError is an error that occurred after some writes were committed. Entries names those.
 type CommittedError struct {
 	Err     error
 	Entries string
-	// Rows, if not 0, says that the entries are of the statement itself: those that begin in so
-	// many of its first rows.
+	// Rows, if not 0, says that the entries belong to the failed statement itself. They are the
+	// entries that begin in its first Rows rows.
 	Rows int
 }
 
@@ -179,12 +179,14 @@ func (e *CommittedError) Note() string {
 // Unwrap returns Err.
 func (e *CommittedError) Unwrap() error { return e.Err }
 
-// locate returns the item that the refusal of a group is about, and takes the place out of its
-// message: the application has not written a group.
+// locate returns the item that the refusal of a group is about, given the item of each statement.
+// It removes the statement's number from the message, because the application has not written a
+// group.
 func locate(r *juno.Result, owners []*item) *item {
 	i, own, located := journal.Refused(r.Message)
 	if r.Code == codeGas && len(owners) > 1 && owners[0] != owners[len(owners)-1] {
-		r.Message, own = gasUsedUp, gasUsedUp // the statement's own names only what was left
+		// the original message names only the gas that was left
+		r.Message, own = gasUsedUp, gasUsedUp
 	}
 	switch {
 	case located && i < len(owners):

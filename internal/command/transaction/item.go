@@ -12,30 +12,34 @@ import (
 	"juno/internal/command/written"
 )
 
-// item is one command: that of a CALL, of a row, or of the postings of one entry.
+// item is one command of a transaction. It comes from a CALL, from one row, or from the postings of
+// one journal entry.
 type item struct {
-	// Parsed has no Journal if there is an entry, because a block can have 100,000 items.
+	// Parsed has no Journal if entry is set. That saves memory, as a block can have 100,000 items.
 	command.Parsed
-	// entry is set if the item comes from an INSERT and is a Post. Whoever changes it clears the
-	// Text, which finish then makes again.
+	// entry is set if the item comes from an INSERT and is a Post. Code that changes it must clear
+	// Text, which finish then regenerates.
 	entry *journal.Entry
 	// postings says that further rows of postings may join the entry, and unnamed that they do so
 	// without giving a reference.
 	postings, unnamed bool
 	// unique says that a repeated reference is a duplicate, even with the same content.
 	unique bool
-	// optional is ON CONFLICT DO NOTHING, and conflict the column that it names, if any.
+	// optional is set by ON CONFLICT DO NOTHING, and conflict is the column that the clause names,
+	// if any.
 	optional bool
 	conflict string
-	// statement is the number of the statement that wrote it last, and rows are its rows there.
+	// statement is the number of the statement that last wrote the item, and rows are the item's
+	// rows in that statement.
 	statement int
 	rows      []int
 	several   bool // that statement has more than one row
 
-	// dropped is the number of the statement that skipped or replaced the item; 0: it is live.
+	// dropped is the number of the statement that skipped or replaced the item. It is 0 while the
+	// item is live.
 	dropped  int
-	replaces *item  // the entry that it continues
-	id       string // of its first payment; see identify
+	replaces *item  // the earlier item whose postings this one continues
+	id       string // the id of its first payment; see identify
 	effect
 }
 
@@ -58,7 +62,8 @@ func (it *item) isAmbiguous() bool {
 	return it.replaces != nil && !it.replaces.incomplete() || it.isPeriodic()
 }
 
-// isPeriodic reports whether the postings of a reference are a balanced entry several times over.
+// isPeriodic reports whether the postings of a reference are one balanced entry repeated several
+// times.
 func (it *item) isPeriodic() bool {
 	if !it.postings || it.unnamed || it.incomplete() {
 		return false
@@ -118,8 +123,8 @@ func newItem(w *juno.Write, row, statement int) (*item, error) {
 	return it, nil
 }
 
-// join returns an entry with the posting of a row. An entry of the same statement is not shared
-// with a savepoint yet, and is extended in place.
+// join returns the entry to with the posting of a row added. It copies an entry of an earlier
+// statement, which a savepoint may need, and extends an entry of the same statement in place.
 func join(to, row *item) (*item, error) {
 	if to.statement != row.statement {
 		entry, copied := *to.entry, *to
@@ -173,8 +178,8 @@ func (it *item) command() command.Parsed {
 	return c
 }
 
-// text returns the item as a command of its own. A program applies only if it moves what its trial
-// moved.
+// text returns the item as a command of its own. If the item is pinned, the text has "expect
+// moves".
 func (it *item) text() string {
 	if it.moves == "" {
 		return it.Text
@@ -221,8 +226,9 @@ func tooLarge(size int) error {
 // randomName returns 100 random bits as a nonce or a reference.
 func randomName() string { return strings.ToLower(rand.Text()[:20]) }
 
-// Whole returns a statement whose Texts are complete as one command, and how many it is made of:
-// one for each row, or for each entry if the rows are postings. Several are a group.
+// Whole converts a statement whose Texts are complete into one command. It also returns the number
+// n of commands that it combines: one for each row, or for each entry if the rows are postings.
+// Several commands become a group.
 func Whole(w *juno.Write) (c command.Parsed, n int, err error) {
 	var b buffer
 	if err := b.add(w, defaults{}); err != nil || b.count == 0 {

@@ -19,7 +19,7 @@ var (
 	errImpatient   = errors.New("the write has waited long enough")
 )
 
-// SetLockTimeout bounds each wait for a lock; 0 does not.
+// SetLockTimeout bounds each wait for a lock. 0 means no limit.
 func (s *Session) SetLockTimeout(d time.Duration) { s.lockTimeout = d }
 
 // acquire takes the lock of a key, and reports whether the session did not have it before.
@@ -42,8 +42,9 @@ func (s *Session) acquire(
 // unlock releases the locks after the first n.
 func (s *Session) unlock(n int) { s.coordinator.locks.release(&s.locker, n) }
 
-// lockWritten locks the keys that are written in a mode, and shares those that were read. It
-// does without a lock that would be a deadlock, or that it does not get in time.
+// lockWritten locks the written keys in the given mode, the read keys in share mode, and keys that
+// are both exclusively. It goes on without a lock that would deadlock, or that it does not get in
+// time.
 func (s *Session) lockWritten(
 	ctx context.Context, written, read []statekey.Key, mode lockMode,
 ) error {

@@ -37,8 +37,8 @@ func mayLock(q juno.Query) bool {
 	return strings.Contains(text, "update") || strings.Contains(text, "share")
 }
 
-// lockRows locks the keys of a locking read. It returns the query as it is then run, and the text
-// that COMMIT checks in its place, if that is another.
+// lockRows locks the keys of a locking read. It returns the query to run. If COMMIT should check a
+// different query, it also returns that query's text.
 func (s *Session) lockRows(
 	ctx context.Context, rows *reach.Rows,
 ) (q juno.Query, checked string, err error) {
@@ -82,7 +82,8 @@ func (s *Session) lockRows(
 			continue
 		}
 		s.leftUnlocked = len(named) == 0 && (rows.Keyless || !complete)
-		// A worker depends only on the rows that it took, and not on the rest of its queue.
+		// With SKIP LOCKED, a worker depends only on the rows that it took, and not on the rest of
+		// its queue.
 		if skips && complete && s.level != Serializable && len(found) <= expectationsAtOnce {
 			checked = rows.Only(found)
 		}
@@ -120,8 +121,8 @@ func (s *Session) lockAll(
 	return fresh, busy, nil
 }
 
-// keysOfRows runs a query of Rows.Naming, and sets the entry that it was read at. complete says
-// that every row has given its keys.
+// keysOfRows runs a query from Rows.Naming, returns the keys of its rows, and sets q.At to the
+// entry at which it was read. complete says that the keys of every row are known.
 func (s *Session) keysOfRows(
 	ctx context.Context, q *juno.Query, of *reach.Rows,
 ) (all []reach.Row, complete bool, _ error) {

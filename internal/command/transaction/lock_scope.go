@@ -6,16 +6,17 @@ import (
 	"juno/internal/sql/reach"
 )
 
-// A lock delays the payments of others, and a conflict tells that they use a key. So a session that
-// cannot write takes no lock, and a limited one locks only the keys that it can see.
+// A lock delays the payments of others, and a conflict reveals that they use a key. So a session
+// that cannot write takes no lock, and a limited one locks only the keys that it can see.
 
 // ForbidLocks makes the session's locking reads take no lock; LeftUnlocked then reports each.
 func (s *Session) ForbidLocks() { s.locksForbidden = true }
 
 // lockByName returns the lock that a session takes for a key that it has only named, if any.
 //
-// The name of a reference does not say whose entry it is. So that lock is one that only the
-// sessions of the same scope share: they still wait for each other over an unpaid invoice.
+// The name of a reference does not say whose entry it is, so a limited session may not be allowed
+// to see it. Its lock is therefore qualified by the scope. Sessions of the same scope still wait
+// for each other, for example over an unpaid invoice.
 func lockByName(within scope.Scope, key statekey.Key) (_ statekey.Key, ok bool) {
 	if !within.Limited() {
 		return key, true

@@ -16,9 +16,9 @@ type lockMode uint8
 // Sessions with the same mode share a key, except for lockExclusive. Payments commute, so
 // those of a busy account do not wait for each other.
 const (
-	lockShare     lockMode = iota // it must not change
-	lockWrite                     // a payment is on its way
-	lockExclusive                 // both
+	lockShare     lockMode = iota // the session has read the key, and it must not change
+	lockWrite                     // the session is sending a payment that changes the key
+	lockExclusive                 // the session both reads and changes the key
 )
 
 func (m lockMode) conflicts(other lockMode) bool { return m != other || m == lockExclusive }
@@ -28,8 +28,8 @@ var (
 	errDeadlock = errors.New("deadlock")
 )
 
-// lockTable has the locks of one server on keys. They only save transactions from failing: the
-// preconditions of a commit decide. The zero value is ready to use.
+// lockTable has the locks of one server on keys. The locks only save transactions from failing; the
+// preconditions of a commit ensure correctness. The zero value is ready to use.
 type lockTable struct {
 	mu    sync.Mutex
 	byKey map[statekey.Key]*keyLock
@@ -58,14 +58,15 @@ type lockRequest struct {
 	granted chan struct{} // nil unless it had to wait
 }
 
-// locker is the locks of one session. The table's mu guards waiting, and changes of held.
+// locker holds the locks of one session. The table's mu guards waiting, and changes of held.
 type locker struct {
 	held    []*lockRequest // in the order in which they were taken
 	waiting *lockRequest
 	session *activity.Session // may be nil
 }
 
-// blockers returns the owners that a request has to wait for, after the requests ahead of it.
+// blockers returns the owners that a request has to wait for: those that hold a conflicting lock,
+// and those with a conflicting request in ahead.
 func (r *lockRequest) blockers(ahead []*lockRequest) (all []*locker) {
 	for _, list := range [][]*lockRequest{r.lock.holders, ahead} {
 		for _, other := range list {
@@ -136,7 +137,7 @@ func (t *lockTable) request(
 		if h.mode == mode || h.mode == lockExclusive {
 			return nil, nil
 		}
-		ahead = nil // those who wait may wait for this owner
+		ahead = nil // go first, since the queued requests may be waiting for this owner
 	}
 	r := &lockRequest{owner: owner, lock: l, mode: mode}
 	free := len(r.blockers(ahead)) == 0

@@ -5,8 +5,8 @@ import (
 	"juno/internal/sql/reach"
 )
 
-// observed is the state that a block at REPEATABLE READ may have shown to the application. Only an
-// update of that can be lost: other payments commute.
+// observed is the set of accounts that a block at REPEATABLE READ may have shown to the
+// application. Only an update of those can be lost; other payments commute.
 type observed struct {
 	accounts map[statekey.Key]bool
 	all      bool
@@ -16,8 +16,8 @@ func (o *observed) any() bool { return o.all || len(o.accounts) > 0 }
 
 func (o *observed) has(k statekey.Key) bool { return o.all || o.accounts[k.Lock()] }
 
-// addQuery adds the accounts that a query could read. An entry tells of the balances that it has
-// changed, and the query does not name those.
+// addQuery adds the accounts that a query could read. A query that is not confined to accounts
+// counts as reading all of them, because an entry reveals the balances that it has changed.
 func (o *observed) addQuery(q *reach.Query) {
 	accounts, confined := q.Accounts()
 	if o.all || !confined || len(o.accounts)+len(accounts) > expectationsMax {
@@ -32,5 +32,6 @@ func (o *observed) addQuery(q *reach.Query) {
 	}
 }
 
-// addResult notes the value of a command. That of a program can show any balance.
+// addResult records that the value of a command was shown. The value of a program can show any
+// balance.
 func (o *observed) addResult(it *item) { o.all = o.all || !it.plain && it.value != "" }

@@ -9,9 +9,9 @@ import (
 
 const idColumn = "payment_id"
 
-// skips reports whether ON CONFLICT leaves out the item, which may be nil, after a refusal. repeats
-// says that the same payment was made under its reference. Another conflict than the one that the
-// statement names is an error, because the row would go unpaid.
+// skips reports whether ON CONFLICT leaves out the item, which may be nil, after the refusal o.
+// repeats says that the same payment was made under its reference. A conflict in another column
+// than the one that the statement names stays an error, because the row would go unpaid.
 func (it *item) skips(o juno.Outcome, repeats bool) bool {
 	switch {
 	case it == nil || !it.optional || !isDuplicate(o):
@@ -35,8 +35,9 @@ func (b *buffer) repeatsEarlier(it *item) bool {
 	return false
 }
 
-// copies finds the rows under ON CONFLICT (payment_id) that equal an earlier one of their trial.
-// The trial would report their reference, and not their id.
+// copies finds the rows under ON CONFLICT (payment_id) that equal an earlier row of the same trial.
+// The trial would report a conflict of their reference, and not of their id. It is keyed by the
+// item's text.
 type copies map[string]bool
 
 // add notes an item, and reports whether it is such a row.
@@ -54,8 +55,9 @@ func idUsedTwice(id string) juno.Outcome {
 }
 
 // identifyReturned gives ids to the payments of a statement that commits by itself, if RETURNING
-// names them: Reverse takes no position. Drivers add RETURNING * unasked, and a statement with a
-// request number must be the same command when it is sent again.
+// names payment_id, because Reverse does not accept a log position as an id. It makes two
+// exceptions: drivers add RETURNING * unasked, and a statement with a request number must be the
+// same command when it is sent again.
 func (s *Session) identifyReturned(ctx context.Context, st *Statement, b *buffer) error {
 	if !returns(st.Write, idColumn) || ReturnsAll(st.Write) || b.request != 0 {
 		return nil

@@ -9,7 +9,8 @@ import (
 	"juno/internal/query"
 )
 
-// pinUntried gives programs the digests of what a query is about to show of them.
+// pinUntried pins the programs among items that have had no trial, before a query at the entry at
+// shows their effects.
 func (s *Session) pinUntried(ctx context.Context, items []*item, at juno.Index) error {
 	if !slices.ContainsFunc(items, (*item).runsProgram) {
 		return nil
@@ -35,8 +36,8 @@ func (s *Session) pinGroup(ctx context.Context, c *journal.Command, items []*ite
 		c.Moves = items[0].moves
 		return nil
 	}
-	// Only the ledger computes a digest. That of the group is the right one at an entry at which
-	// each program has its own.
+	// Only the ledger can compute the digest of the group. So try the pinned items first, and then
+	// the whole group at the same entry: its digest then covers the same payments.
 	whole := &item{}
 	whole.Text = c.String()
 	at := juno.Index(0)
@@ -58,7 +59,7 @@ func (s *Session) pinGroup(ctx context.Context, c *journal.Command, items []*ite
 	return nil
 }
 
-// checkPin returns the refusal that an item would get now.
+// checkPin tries a pinned item again, and returns the refusal that it would get now, if any.
 func (s *Session) checkPin(ctx context.Context, it *item) error {
 	found, _, err := s.trySteps(ctx, query.Report{}, nil, []*item{it}, 0)
 	if err == nil && len(found) > 0 && isRefused(found[0].Outcome) {

@@ -9,12 +9,13 @@ import (
 	"juno/internal/sql/reach"
 )
 
-// protocol is how a transaction tries, reads and commits its writes under one rules version. Those
-// of released versions are frozen: the ledger may have nodes of that release.
+// protocol is how a transaction tries, reads and commits its writes under one rules version. The
+// protocols of released versions are frozen, because the ledger may have nodes of that release.
 type protocol interface {
 	// try asks what the next items of a buffer would do after an entry, 0 for the newest.
 	try(ctx context.Context, b *buffer, at juno.Index) (report, error)
-	// see notes that the application is shown so many items as they apply after an entry.
+	// see records that the application is about to be shown the first items items of the buffer, as
+	// they apply after the entry at.
 	see(ctx context.Context, b *buffer, at juno.Index, items int) error
 	// learn finds the keys of items that have had no trial.
 	learn(ctx context.Context, items []*item) error
@@ -22,10 +23,11 @@ type protocol interface {
 	attach(ctx context.Context, q juno.Query, of *reach.Query) (juno.Query, error)
 	// guards reports whether a key that is written at REPEATABLE READ must be as in the snapshot.
 	guards(k statekey.Key) bool
-	// widen adds what the protocol needs in order to check a dependence.
+	// widen adds to a dependence whatever else this protocol needs in order to check it.
 	widen(d *dependence, b *buffer)
-	// preconditions checks the keys of a dependence at an entry, and returns the preconditions
-	// under which they stay as they are there. It sets dependence.whole if it cannot name one.
+	// preconditions checks the keys of a dependence at an entry, and returns preconditions that
+	// they stay as they are there. It sets dependence.whole if no precondition can name one of the
+	// keys.
 	preconditions(ctx context.Context, d *dependence, at juno.Index) ([]journal.Expectation, error)
 	// sender returns the function that sends items under preconditions.
 	sender(ctx context.Context, b *buffer, items []*item) (sendFunc, error)

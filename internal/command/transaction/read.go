@@ -36,8 +36,8 @@ func (s *Session) Snapshot(ctx context.Context) (juno.Index, error) {
 	return s.snapshot, nil
 }
 
-// Read returns a query as the session runs it: in a block, at the snapshot and with the buffered
-// writes. A locking read first waits for its locks. ctx is that of Timed.
+// Read returns a query as the session must run it: in a block, at the snapshot and with the
+// buffered writes. A locking read first waits for its locks. ctx must come from Timed.
 func (s *Session) Read(ctx context.Context, q juno.Query) (_ juno.Query, err error) {
 	if s.state == Failed {
 		return q, ErrAborted
@@ -100,16 +100,16 @@ func (s *Session) inBlock(
 type readSet struct {
 	queries []*recorded
 	bytes   int
-	oldest  juno.Index // entry that one was read at; 0: there are none
-	dropped bool       // some are not in queries
+	oldest  juno.Index // the entry at which the first was read; 0 if there are none
+	dropped bool       // the limits were exceeded, and queries was discarded
 }
 
-// recorded is a query. Its result is not kept: the same entry gives it again, however much of it
-// the application has fetched.
+// recorded is a query that COMMIT checks. Its result is not kept, because running it at the same
+// entry gives the whole result again, however much of it the application has fetched.
 type recorded struct {
 	query  juno.Query
 	clock  query.Clock
-	digest *[sha256.Size]byte // of its result at query.At; nil until a commit needs it
+	digest *[sha256.Size]byte // the hash of its result at query.At; nil until a commit needs it
 	before juno.Index         // see clock.before
 
 	keys     []statekey.Key // see reach.Query.Keys
@@ -141,8 +141,8 @@ func (r *readSet) add(read *recorded) {
 // argBytes is about the size of a juno.Arg.
 const argBytes = 96
 
-// keys returns the keys of which one has to change for a result to change, in order. whole says
-// that there is no such list.
+// keys returns the sorted keys that the results depend on: no result changes unless one of them
+// does. whole says that there is no such list.
 func (r *readSet) keys() (all []statekey.Key, whole bool) {
 	for _, read := range r.queries {
 		if !read.confined {
@@ -243,8 +243,8 @@ func (s *Session) digest(ctx context.Context, q juno.Query) (*[sha256.Size]byte,
 }
 
 // appendRow encodes a row for a digest. On released nodes, a row that the buffered writes made or
-// changed shows the entry after the snapshot. That index, its time and its transfer ids are
-// provisional, and left out.
+// changed shows the index after the snapshot. That index, its time and its transfer ids are
+// provisional, and are left out.
 func appendRow(b []byte, columns []juno.Column, row []juno.Value, provisional juno.Index) []byte {
 	isProvisional := func(i int) bool {
 		return columns[i].Kind == juno.LogIndex && row[i].Integer == int64(provisional)

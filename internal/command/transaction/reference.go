@@ -10,14 +10,14 @@ import (
 	"juno/internal/command/journal"
 )
 
-// A command that repeats a reference is replayed only as the one write of its block. Otherwise a
-// block that is run twice would skip that command and apply the other writes again. In a driver's
-// batch it is also replayed beside payments that have a reference or an id of their own.
+// A command that repeats a reference is replayed only if it is the only write of its block.
+// Otherwise a block that is run twice would skip that command and apply the other writes again. In
+// a driver's batch it is also replayed beside payments that have a reference or an id of their own.
 
-// repetition is a write that the ledger had already, so the writes that were sent with it may be
-// repetitions too. Like the access mode, it outlasts a block that the application has not begun.
+// repetition records that the ledger already had one of the writes, so the writes that were sent
+// with it may be repetitions too. Like the access mode, it outlasts an implicit block.
 type repetition struct {
-	entry juno.Index // 0: there was none
+	entry juno.Index // the first entry that was repeated, or 0
 	// inBlock says that a write of the open block has repeated a reference, and numbered that a
 	// write with a request number was repeated.
 	inBlock, numbered bool
@@ -31,7 +31,8 @@ func (s *Session) Resent() juno.Index {
 	return 0
 }
 
-// note adds the replays among outcomes, which are of some kind.
+// note records the replays among outcomes. If there are any, it also sets the flags that are set in
+// kind.
 func (r *repetition) note(kind repetition, outcomes ...juno.Outcome) {
 	for _, o := range outcomes {
 		if o.Err == nil && o.Replayed && o.Index != 0 {
@@ -41,8 +42,8 @@ func (r *repetition) note(kind repetition, outcomes ...juno.Outcome) {
 	}
 }
 
-// checkRepeated refuses items that nothing keeps from paying twice, after a repetition. A request
-// number covers only the command that it is given to.
+// checkRepeated refuses, after a repetition, items that have no protection against paying twice. A
+// request number protects only the command that it is given to.
 func (s *Session) checkRepeated(st *Statement, b *buffer, items []*item) error {
 	entry := cmp.Or(s.repeated.entry, st.Resent)
 	if entry == 0 || b.request != 0 || !slices.ContainsFunc(items, (*item).paysUnnamed) {
@@ -112,12 +113,13 @@ func (s *Session) refuseAfterReplay(ctx context.Context, st *Statement) error {
 	return repeatedAmongWrites(s.repeated.entry)
 }
 
-// checkSent applies the rule to a statement of a block that was sent at once. others says that
-// earlier statements have written.
+// checkSent applies the rule at the top of this file to a statement of a block that was sent at
+// once. others says that earlier statements have written.
 func (s *Session) checkSent(ctx context.Context, st *Statement, r *Result, others bool) error {
 	for i := range r.Rows {
 		o := r.Rows[i].Outcome
 		switch {
+		// no replay of a reference
 		case !o.Replayed || isRefused(o) || st.Request != 0 && s.isRequest(ctx, o):
 		case others:
 			return repeatedAmongWrites(o.Index)

@@ -14,25 +14,26 @@ import (
 type Result struct {
 	// Rows has one element for each row, except those that ON CONFLICT left out.
 	Rows []Row
-	// Buffered says that the rows wait for COMMIT. Their outcomes are those of a trial.
+	// Buffered says that the rows wait for COMMIT. Their outcomes then come from a trial.
 	Buffered bool
 	// Awaited says that Commit replaces Rows; see Statement.Awaited.
 	Awaited bool
-	// Warnings are about rows that are applied or skipped, and may not be meant so.
+	// Warnings are about rows that were applied or skipped, perhaps against the application's
+	// intent.
 	Warnings []string
-	// Notes are those of the query of an INSERT … SELECT.
+	// Notes are the notes of the query of an INSERT … SELECT.
 	Notes []query.Note
 
 	write    *juno.Write
 	told     bool           // as in Statement
-	outcomes []juno.Outcome // of the commands that were sent
+	outcomes []juno.Outcome // the outcomes of the commands that were sent
 }
 
 // Row is one row of a statement.
 type Row struct {
 	Number int // in the statement, from 1
 	juno.Outcome
-	Values []juno.Value // of RETURNING
+	Values []juno.Value // the values of RETURNING
 
 	reference string // of its entry
 }
@@ -73,9 +74,10 @@ func unanswered(outcomes []juno.Outcome) error {
 	return err
 }
 
-// Err returns the error of the statement. A refusal is one wherever the result would pass for
-// success: if no row was applied, or if RETURNING would show the refused row like the others. A
-// statement that returns status or error_code has asked to be told.
+// Err returns the error of the statement. A refusal counts as an error wherever the result could be
+// mistaken for success: if no row was applied, or if RETURNING would show the refused row like the
+// others. It does not if the statement returns status or error_code, and so reports refusals
+// itself.
 func (r *Result) Err() error {
 	if err := r.Unanswered(); err != nil {
 		return err
@@ -92,7 +94,8 @@ func (r *Result) Err() error {
 	e.Message = fmt.Sprintf("row %d was refused: %s", first.Number, e.Message)
 	e.Detail += fmt.Sprintf(" Rows applied: %d of %d.", applied, len(r.Rows))
 	if applied > 0 {
-		// In the message, which every driver shows: whoever repeats the statement pays twice.
+		// Say this in the message, which every driver shows, because repeating the statement would
+		// pay twice.
 		e.Message += fmt.Sprintf(" (%d of %d rows were applied and stay in the ledger)", applied,
 			len(r.Rows))
 		e.Hint = "Send only the refused rows again. RETURNING status tells the outcome of each row."
@@ -100,7 +103,7 @@ func (r *Result) Err() error {
 	return e
 }
 
-// add adds the rows of an item. op is its place among the operations of its command.
+// add adds the rows of an item. op is the number of its first operation within its command.
 func (r *Result) add(it *item, o juno.Outcome, op int, client string) {
 	var reference string
 	if it.entry != nil {
@@ -144,20 +147,20 @@ func (r *Result) addAll(v *verdict, client string) {
 	}
 }
 
-// place is the outcome of an item, and its first operation among those of the command.
+// place is the outcome of an item, and the number of its first operation within its command.
 type place struct {
 	juno.Outcome
 	op int
 }
 
-// places yields the items in order.
+// places yields the items in order, each with its place.
 func (v *verdict) places(yield func(*item, place) bool) {
 	op := 0
 	for i, it := range v.items {
 		switch {
 		case !yield(it, place{v.outcomeOf(i), op}):
 			return
-		case v.each != nil:
+		case v.each != nil: // each item is a command of its own
 		case it.entry != nil:
 			op += len(it.entry.Postings)
 		default:

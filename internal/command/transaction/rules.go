@@ -8,7 +8,7 @@ import (
 
 // This is the only file of the package that compares rules versions.
 
-// protocol returns that of the rules version that learnRules has found.
+// protocol returns the protocol of the rules version that learnRules has found.
 func (s *Session) protocol() protocol {
 	switch batches := (batchProtocol{s}); {
 	case s.rules >= juno.RulesHold:
@@ -44,7 +44,8 @@ func (s *Session) learnRules(ctx context.Context) error {
 	return err
 }
 
-// Mode returns the mode that is in force if one is wanted: Immediate on a ledger without groups.
+// Mode returns the mode that is in force if wanted is requested. It is Immediate on a ledger
+// without groups.
 func (s *Session) Mode(ctx context.Context, wanted Mode) (Mode, error) {
 	if wanted == Immediate {
 		return wanted, nil

@@ -42,7 +42,8 @@ func (s groupProtocol) sender(ctx context.Context, b *buffer, items []*item) (se
 	}, err
 }
 
-// try reports on one item at most.
+// try implements protocol. It reports on one item at most, because a group stops at its first
+// refusal.
 func (s groupProtocol) try(ctx context.Context, b *buffer, at juno.Index) (r report, err error) {
 	before, size := complete(b.items[:b.tried]), 0
 	for r.upto = b.tried; r.upto < len(b.items) && size <= bytesMax; r.upto++ {
@@ -84,8 +85,9 @@ func (s groupProtocol) try(ctx context.Context, b *buffer, at juno.Index) (r rep
 	return r, nil
 }
 
-// tryAsRetry tries an item whose reference is used by itself. A group is compared whole, so one
-// that a transaction has committed is tried with the conditions that it got there.
+// tryAsRetry tries alone an item whose reference is used, to find out whether it is a replay. The
+// ledger compares a group as a whole, so if a transaction has committed the item, it is tried again
+// with the conditions that it had in that commit.
 func (s groupProtocol) tryAsRetry(ctx context.Context, it *item, m moment) (finding, error) {
 	f, err := s.tryTogether(ctx, []*item{it}, m, new(juno.Head))
 	first, used := query.FirstUse(&f.Result)

@@ -13,9 +13,10 @@ import (
 	"juno/internal/query"
 )
 
-// An unchanged ledger does not fix the time, the hash or the signers of a command, and a program
-// can read all three. So a statement follows the programs that were seen. It requires the balances
-// that their trial left, and a commit time up to which they make no further payment.
+// Even on an unchanged ledger, the time, the hash and the signers of a command can differ from its
+// trial, and a program can read all three. So a postcondition follows the programs whose effects
+// the application has seen. It is a statement that requires the balances that their trial left, and
+// a commit time up to which they make no further payment.
 
 const (
 	postconditionText = "the transaction saw other payments"
@@ -24,10 +25,12 @@ const (
 	testsMax = 64
 )
 
-// deadlines are how long a commit may take, if its programs pay the same after that time.
+// deadlines are the candidates for how long a commit may take, in milliseconds. The first one after
+// which the programs still pay the same is used.
 var deadlines = []juno.Millis{30_000, 3000, 300}
 
-// sendSeen sends items, of which the first ones were seen, for the state after an entry.
+// sendSeen sends items with a postcondition for the first ones, which the application has seen. The
+// command expects the ledger to be unchanged after the entry at.
 func (s groupProtocol) sendSeen(
 	ctx context.Context, b *buffer, items []*item, seen *pin, at juno.Index,
 ) (v verdict, err error) {
@@ -89,7 +92,8 @@ func balanceTests(rows [][]juno.Value) (all []string) {
 	return all
 }
 
-// postcondition returns the statement of the first test, and of as many more as there is room for.
+// postcondition returns a statement that requires the first test, and as many more as fit into the
+// given number of bytes.
 func postcondition(tests []string, room int) journal.Statement {
 	for n := min(len(tests), testsMax); ; n-- {
 		text := "(require (and true " + strings.Join(tests[:n], " ") + postconditionEnd
@@ -101,7 +105,8 @@ func postcondition(tests []string, room int) journal.Statement {
 }
 
 // checkAsRead returns a serialization failure if a query shows other balances after items than
-// their trial. The two give a program different indexes and hashes.
+// their trial did. That can happen because a query and a trial give a program different indexes and
+// hashes.
 func (s groupProtocol) checkAsRead(
 	ctx context.Context, items []*item, m moment, tests []string,
 ) error {
@@ -145,7 +150,8 @@ func renumber(r *juno.Result, postcondition int) {
 	r.Value = cmp.Or(string(value), r.Value)
 }
 
-// ownValue returns the value of a lone program, which a postcondition has made that of a group.
+// ownValue returns the value of a single program. A postcondition turns the program into a group,
+// whose value has statement numbers; ownValue removes those.
 func (it *item) ownValue(value string) string {
 	values := journal.Values(value)
 	if len(values) != 1 || values[0].Statement != 0 || !it.runsProgram() ||

@@ -10,10 +10,10 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Below juno.RulesAtomic no precondition names what a program moves. So its trial is repeated when
-// the block goes on at a later entry, and the commit expects the ledger to be unchanged after the
-// last such entry. A busy ledger can defeat that, so it is only done if the application has seen
-// something that the amounts could contradict.
+// Below juno.RulesAtomic no precondition can name the money that a program moves. So its trial is
+// repeated when the block goes on at a later entry, and the commit expects the ledger to be
+// unchanged after the last such entry. A busy ledger can defeat that, so it is only done if the
+// application has seen something that the amounts could contradict.
 
 // moment is the entry after which a trial runs, 0 for the newest, and its commit time.
 type moment struct {
@@ -21,7 +21,7 @@ type moment struct {
 	time juno.Millis
 }
 
-// sight says that so many items of a buffer have passed a trial at a moment.
+// sight records that the first items items of a buffer have passed a trial at a moment.
 type sight struct {
 	moment
 	items int
@@ -57,8 +57,8 @@ func (s groupProtocol) seenItems(b *buffer) []*item {
 	return nil
 }
 
-// see notes that so many items are shown as they apply after an entry. It returns a serialization
-// failure if those that were seen before move other money there.
+// see implements protocol. It returns a serialization failure if the items that were seen before
+// move other money after the entry at.
 func (s groupProtocol) see(ctx context.Context, b *buffer, at juno.Index, items int) error {
 	now := moment{at, s.time}
 	if seen := s.seenItems(b); seen != nil && now != b.seen.moment {

@@ -47,8 +47,9 @@ func (s batchProtocol) attach(
 	return s.writes(steps, nil).Attach(q), checkBatch(b.count, b.bytes)
 }
 
-// stepsToRead returns the steps that stand for the buffered writes in a query. If COMMIT would send
-// one group, they are that group: it decides which rows share a log index, and their numbers.
+// stepsToRead returns the steps that represent the buffered writes in a query. If COMMIT would send
+// one group, the only step is that group, because the grouping decides which rows share a log
+// index, and their numbers.
 func (s batchProtocol) stepsToRead(
 	ctx context.Context, q juno.Query, of *reach.Query,
 ) ([]query.Step, error) {
@@ -64,8 +65,9 @@ func (s batchProtocol) stepsToRead(
 		return stepsOf(items), nil
 	}
 	if slices.ContainsFunc(items, (*item).runsProgram) {
-		// Only a step of its own holds a program to the payments of its trial, and fails the query
-		// otherwise. Untried programs may need more gas than one command has.
+		// A pin applies only to a step of its own, so check the pins with separate steps first. If
+		// one fails, return those steps, so that the query fails too. Untried programs also stay
+		// separate, as they may need more gas than one command has.
 		found, _, err := s.trySteps(ctx, query.Report{}, nil, items, q.At)
 		refused := slices.ContainsFunc(found, func(f finding) bool { return isRefused(f.Outcome) })
 		if err != nil || refused || b.untried {
@@ -122,11 +124,12 @@ func accountsOf(keys []statekey.Key) (names []string) {
 	return names
 }
 
-// balance names one.
+// balance identifies the balance of an account in one currency.
 type balance struct{ account, currency string }
 
-// unchangedBalances returns the versions of the balances that were read and that items change, and
-// a serialization failure if one is another at an entry than at the snapshot.
+// unchangedBalances returns preconditions on the versions of the guarded balances that the items
+// change. It returns a serialization failure if one of them has changed between the snapshot and
+// the entry at.
 func (s batchProtocol) unchangedBalances(
 	ctx context.Context, d *dependence, at juno.Index,
 ) (expect []journal.Expectation, err error) {
@@ -157,8 +160,8 @@ func (s batchProtocol) unchangedBalances(
 	return expect, nil
 }
 
-// versions returns those of the balances of accounts at an entry. Each account that exists and can
-// be read is also there without a currency.
+// versions returns the versions of the accounts' balances at an entry. Each account that exists and
+// can be read also has an element without a currency.
 func (s batchProtocol) versions(
 	ctx context.Context, accounts []string, at juno.Index,
 ) (map[balance]uint64, error) {

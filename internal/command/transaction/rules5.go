@@ -15,11 +15,13 @@ import (
 // and writes, and a precondition can name any key.
 type keyProtocol struct{ batchProtocol }
 
-// repeatedMax is how many earlier commands a statement executes again. Beyond it, nodes keep their
-// writes, so most transactions leave nothing on a node.
+// repeatedMax is how many earlier commands the trial of a statement may execute again. Beyond that,
+// the nodes are asked to keep the writes. Most transactions are shorter, and so leave nothing on a
+// node.
 const repeatedMax = 16
 
-// kept is the writes that nodes hold of the first items of a buffer. The zero value is of no item.
+// kept identifies the writes that the nodes hold for the first upto items of a buffer. The zero
+// value covers no item.
 type kept struct {
 	name juno.Hash
 	upto int
@@ -35,7 +37,8 @@ func (p keyProtocol) try(ctx context.Context, b *buffer, at juno.Index) (report,
 		}
 		resumed := m.kept.upto > 0
 		found, head, err := p.tryAfterKept(ctx, b, items, at)
-		if err != nil && resumed && ctx.Err() == nil { // the writes are lost, or outdated
+		// the kept writes may be lost or outdated, so start afresh
+		if err != nil && resumed && ctx.Err() == nil {
 			return p.tryAfterKept(ctx, b, items, at)
 		}
 		return found, head, err
@@ -93,7 +96,8 @@ func (p keyProtocol) widen(d *dependence, _ *buffer) {
 	for _, it := range d.items {
 		if p.level == Serializable && it.keys != nil && it.value != "" {
 			d.valued = append(d.valued, it.keys.Read...)
-			// A payment reads the balances that it changes, and payments commute.
+			// Leave out the keys that the item also writes. A payment reads the balances that it
+			// changes, but payments commute.
 			d.read = append(d.read, slices.DeleteFunc(slices.Clone(it.keys.Read),
 				func(k statekey.Key) bool { return slices.Contains(it.keys.Written, k) })...)
 		}

@@ -39,8 +39,8 @@ func (s *Session) send(
 	return o, nil
 }
 
-// isRequest reports whether the entry of an outcome is the command that was sent, and not the first
-// use of a reference that it repeats. In doubt it is.
+// isRequest reports whether the entry of an outcome is the command that was sent, rather than the
+// first use of a reference that it repeats. It reports true if it cannot find out.
 func (s *Session) isRequest(ctx context.Context, o juno.Outcome) bool {
 	_, index, err := s.Logged(ctx, o.Request)
 	return err != nil || index == 0 || index == o.Index
@@ -57,7 +57,7 @@ func (s *Session) submit(
 	defer release()
 	mode := juno.Batch
 	if len(texts) == 1 {
-		mode = juno.Single // whose number can be asked for by itself
+		mode = juno.Single // unlike a batch, its number can be queried by itself
 	}
 	outcomes, err := s.ledger.Submit(ctx, first, texts, mode)
 	if err == nil && len(outcomes) != len(texts) {

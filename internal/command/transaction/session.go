@@ -18,7 +18,8 @@ type Ledger interface {
 	Client() string
 	// Head returns the entry that a snapshot taken now is at.
 	Head(ctx context.Context) (juno.Head, error)
-	// Query answers at quorum: what it says decides what is signed. See also nearby.Hint.
+	// Query runs a query with quorum consistency, because its result decides what is signed. See
+	// also nearby.Hint.
 	Query(ctx context.Context, q juno.Query) (juno.Rows, error)
 	// Tables lists the tables, also those of contracts; nil if it fails.
 	Tables(ctx context.Context) []juno.TableInfo
@@ -59,24 +60,26 @@ type Session struct {
 	skipped skipped
 }
 
-// block is what begins and ends with a transaction block.
+// block is the state that begins and ends with a transaction block.
 type block struct {
-	state      State
-	level      Isolation
-	rules      uint8      // of the ledger; 0: not asked yet
-	begun      bool       // a statement has read or written
-	read       bool       // one has read
-	snapshot   juno.Index // 0: not taken yet
-	buffer     buffer
-	time       juno.Millis // of the newest write: the commit time that trials and reads assume
+	state    State
+	level    Isolation
+	rules    uint8      // the ledger's rules version; 0 until it is asked for
+	begun    bool       // a statement has read or written
+	read     bool       // a statement has read
+	snapshot juno.Index // the entry that statements read at; 0 until it is taken
+	buffer   buffer
+	// the time of the newest write, which trials and reads take as the commit time
+	time       juno.Millis
 	savepoints []savepoint
-	locked     bool // by LOCK TABLE or a locking read
+	locked     bool // set by LOCK TABLE or a locking read
 	reads      readSet
 	observed   observed
 	applied    []span // writes that were sent at once
 	awaited    []awaited
-	// blamed is the error of COMMIT after a write has failed because of an earlier one. ROLLBACK TO
-	// would otherwise let the application skip a valid write, as if that had been refused.
+	// blamed is the error that COMMIT returns after a write has failed because of an earlier one.
+	// Without it, ROLLBACK TO would let the application skip a valid write, as if that had been
+	// refused.
 	blamed error
 	// triedAhead says that one node has tried a write, perhaps at an entry after the snapshot.
 	triedAhead bool
@@ -85,10 +88,10 @@ type block struct {
 type savepoint struct {
 	name    string
 	mark    mark
-	applied int
-	locks   int
-	request juno.RequestID // that the application had chosen by then
-	// readOnly returns when the savepoint is released or rolled back to.
+	applied int            // the length of block.applied
+	locks   int            // the number of locks held
+	request juno.RequestID // the request number that the application had chosen by then
+	// readOnly is restored when the savepoint is released or rolled back to.
 	readOnly bool
 	repeated repetition
 }
@@ -222,13 +225,15 @@ func outsideBlock(statement string) error {
 	return fail("25P01", "%s can only be used in transaction blocks", statement)
 }
 
-// span is the entries of one statement that was sent at once. If unknown is set, they may exist.
+// span is the range of entries [first, last] of one statement that was sent at once. If its outcome
+// is unknown, only unknown is set, to its first request number.
 type span struct {
 	first, last juno.Index
 	unknown     juno.RequestID
 }
 
-// spanOf returns the entries that applied commands now, and false if there can be none.
+// spanOf returns the range of the entries that these outcomes newly applied. It reports false if
+// there cannot be any.
 func spanOf(outcomes []juno.Outcome) (p span, ok bool) {
 	if u, unknown := unanswered(outcomes).(*UnknownError); unknown {
 		return span{unknown: u.First}, true

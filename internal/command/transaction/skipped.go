@@ -13,15 +13,16 @@ import (
 // each on a cluster.
 const idsPerQuery = 500
 
-// skipped is the rows that ON CONFLICT has left out of the running statement, and that may not be
-// retries. For example, two clients both call a payment INV-1.
+// skipped collects the rows that ON CONFLICT has left out of the running statement although they
+// may not be retries. For example, two clients both call a payment INV-1.
 type skipped struct {
 	warnings []string
 	usedIDs  []*item // only their ids are known to be used
 }
 
-// add is told of a skipped item that is no replay. The ledger compares content only under a
-// reference, and only that of a whole entry. uncommitted says that its id is the transaction's own.
+// add records a skipped item that is no replay. The ledger compares content only under a reference,
+// and only for a whole entry, so an item that has only an id needs a later lookup. uncommitted says
+// that an earlier item of the transaction has that id.
 func (s *skipped) add(it *item, o juno.Outcome, uncommitted bool) {
 	switch {
 	case it.entry == nil || it.incomplete():
@@ -38,13 +39,13 @@ func (b *buffer) usesID(it *item) bool {
 	return it.entry != nil && b.summarize().used[uniqueName{name: it.entry.ID, id: true}] != nil
 }
 
-// warningsOfSkipped returns the warnings of ON CONFLICT for the running statement. It asks for the
-// client's own payments, because a limited client does not see those of others.
+// warningsOfSkipped returns the warnings of ON CONFLICT for the running statement. It looks only
+// for the client's own payments, because a limited client does not see other clients' payments.
 func (s *Session) warningsOfSkipped(ctx context.Context) []string {
 	warnings := s.skipped.warnings
 	for items := range slices.Chunk(s.skipped.usedIDs, idsPerQuery) {
 		own, err := s.ownIDs(ctx, items)
-		if err != nil { // the ledger may begin after them, and the statement has succeeded
+		if err != nil { // the ledger may lack those entries, and the statement has succeeded
 			continue
 		}
 		for _, it := range items {

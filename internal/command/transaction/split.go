@@ -13,7 +13,7 @@ type Commands struct {
 	Rows  []int          // the first row of each command, from 0
 }
 
-// Split returns the commands of which Whole makes a group.
+// Split returns the same commands as Whole, but separately instead of as a group.
 func Split(w *juno.Write) (c Commands, err error) {
 	var b buffer
 	if err := b.add(w, defaults{}); err != nil || b.count == 0 {

@@ -9,21 +9,22 @@ import (
 	"juno/internal/query"
 )
 
-// summary stands for the tried items of a buffer in the trial of further ones. A payment depends on
+// summary replaces the tried items of a buffer in the trial of further ones. A payment depends on
 // earlier payments only through the balances of its accounts, so a trial gets their net changes and
-// costs the same however long the transaction is. The zero value is that of no item.
+// costs the same however long the transaction is. The zero value covers no item.
 type summary struct {
-	upto int // how many items it is of
-	// exact is the place after the last item that is not plain. Those up to there are executed.
+	upto int // the number of items that it covers
+	// exact is the index after the last item that is not plain. A trial executes the items before
+	// it.
 	exact int
-	used  map[uniqueName]*item
-	// Of the items from exact on:
+	used  map[uniqueName]*item // the item that has used each reference and id
+	// changes and opened describe the items from exact on.
 	changes map[string][]query.Change // by account
 	opened  map[string]*item          // by the skeleton of the name
 
 	kept    kept
 	amounts amounts
-	// written has the locks of all keys that so many items write or create.
+	// written has the locks of all keys that the first writtenItems items write or create.
 	written      map[statekey.Key]bool
 	writtenItems int
 }
@@ -52,7 +53,7 @@ func (b *buffer) summarize() *summary {
 	return m
 }
 
-// add adds a plain item, and reports whether the sums are amounts still.
+// add adds a plain item. It reports false if a sum overflows.
 func (m *summary) add(it *item) bool {
 	if it.opens != "" {
 		m.opened[lookalike.Skeleton(it.opens)] = it
@@ -72,7 +73,7 @@ func (m *summary) add(it *item) bool {
 	return true
 }
 
-// stepsBefore returns the steps that stand for the tried items in the trial of some new ones.
+// stepsBefore returns the steps that replace the tried items in the trial of some new ones.
 func (b *buffer) stepsBefore(items []*item) []query.Step {
 	var accounts []string
 	for _, it := range items {

@@ -16,13 +16,13 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// One trial takes so many new items, and so many bytes of them, at most.
+// These constants limit the new items of one trial, and their bytes.
 const trialItemsMax, trialBytesMax = 10_000, 1 << 20
 
-// report is what the next items of a buffer would do.
+// report is the result of trying the next items of a buffer.
 type report struct {
-	at       juno.Head
-	upto     int       // the place after the last item that it is about
+	at       juno.Head // the entry after which they were tried
+	upto     int       // the index after the last item that it covers
 	findings []finding // in order; an item without one applies as its text says
 }
 
@@ -37,12 +37,13 @@ type finding struct {
 	keys    *statekey.Sets
 	sums    []query.Sum
 
-	// The payments of all items that were tried together, and tests of the balances after them.
+	// payments are the payments of all items that were tried together, and balances are tests of
+	// the balances after them. Only groupProtocol sets them.
 	payments, balances []string
 }
 
-// admit tries the items that were not tried yet, and drops those that are to be skipped. It returns
-// the replays among them.
+// admit tries the items that were not tried yet, and drops the ones that are to be skipped. It
+// returns the findings of the replays among those.
 func (s *Session) admit(ctx context.Context, b *buffer) (replays []finding, err error) {
 	for b.tried < len(b.items) {
 		at, err := s.trialEntry(ctx, b)
@@ -71,7 +72,7 @@ func (s *Session) admit(ctx context.Context, b *buffer) (replays []finding, err 
 			}
 		}
 		b.tried = r.upto
-		for _, f := range r.findings { // those that are refused were skipped
+		for _, f := range r.findings { // a refusal that got here was skipped by ON CONFLICT
 			if isRefused(f.Outcome) && !f.repeats && !b.repeatsEarlier(f.item) {
 				s.skipped.add(f.item, f.Outcome, b.usesID(f.item))
 			}
@@ -80,7 +81,8 @@ func (s *Session) admit(ctx context.Context, b *buffer) (replays []finding, err 
 	return replays, nil
 }
 
-// take keeps what a trial has found of an item, skips the item, or returns why it fails.
+// take handles one finding. It stores the results of a successful trial in the item, drops an item
+// that ON CONFLICT skips, or returns the error of a refusal.
 func (s *Session) take(ctx context.Context, b *buffer, f finding, at juno.Index) error {
 	it := f.item
 	if f.Replayed && !isRefused(f.Outcome) && it != nil {
@@ -127,8 +129,9 @@ func (s *Session) moves(b *buffer) bool {
 	return s.state != Idle && !s.level.fixed() && b.logged == ""
 }
 
-// refuse returns the error of a refused trial. What only a fixed snapshot refuses is a
-// serialization failure: the next attempt can succeed.
+// refuse returns the error of a refused trial. If the write is refused at a fixed snapshot but
+// would apply at the newest entry, the error is a serialization failure, because a retry can
+// succeed.
 func (s *Session) refuse(ctx context.Context, b *buffer, f finding, at juno.Index) error {
 	if !s.moves(b) && s.state != Idle && b.logged == "" {
 		now, err := s.protocol().try(ctx, b, 0)
@@ -174,7 +177,7 @@ func (b *buffer) tryNext(try func([]*item) ([]finding, juno.Head, error)) (r rep
 	return r, err
 }
 
-// writes returns some steps and the items after them.
+// writes returns the steps before, followed by a step for each item.
 func (s *Session) writes(before []query.Step, items []*item) *query.Writes {
 	steps := append(before, stepsOf(items)...)
 	return &query.Writes{Client: s.ledger.Client(), Time: s.time, Steps: steps}
@@ -205,7 +208,7 @@ func (s *Session) trySteps(
 		if !f.earlier {
 			f.item = items[t.Step-len(before)]
 		}
-		if f.Replayed && f.Index > head.Index { // of a step, and not of an entry
+		if f.Replayed && f.Index > head.Index { // it repeats an earlier step, not a logged entry
 			f.Outcome = refusal(juno.CodeReference,
 				"the reference is used twice in the transaction")
 		}
@@ -214,11 +217,12 @@ func (s *Session) trySteps(
 	return found, head, err
 }
 
-// usedTwice returns the outcome of an item that has a name of an earlier one: a replay without an
-// entry if it may be one, and otherwise a refusal.
+// usedTwice reports whether an item has a reference or an id of an earlier item, and returns its
+// outcome then. That is a replay without a log index if the item may be one, and otherwise a
+// refusal.
 func (b *buffer) usedTwice(it *item) (juno.Outcome, bool) {
 	used, names := b.summarize().used, it.names()
-	if it.conflict == idColumn { // its conflict counts, whatever else is used
+	if it.conflict == idColumn { // check the id first, since ON CONFLICT names it
 		slices.Reverse(names)
 	}
 	for _, n := range names {
@@ -238,7 +242,8 @@ func (b *buffer) usedTwice(it *item) (juno.Outcome, bool) {
 }
 
 // probing returns the items that a trial executes for some new ones. Postings that do not balance
-// yet cannot be tried, so an entry with their reference and no effect is.
+// yet cannot be tried. They are replaced by a probe: an entry with their reference and no effect,
+// which shows whether the reference is used.
 func probing(items []*item) (all []*item) {
 	for _, it := range items {
 		switch {
@@ -263,7 +268,7 @@ func (it *item) probed() *item {
 	return it
 }
 
-// ask returns a short answer, and where it was read.
+// ask runs a query with a short result, and returns all rows and the head at which they were read.
 func (s *Session) ask(ctx context.Context, q juno.Query) ([][]juno.Value, juno.Head, error) {
 	rows, err := s.ledger.Query(nearby.Deciding(ctx), q)
 	if err != nil {

@@ -8,9 +8,9 @@ import (
 	"juno/internal/query/nearby"
 )
 
-// try is protocol.try, but accepts the nearest node's claim that plain payments apply. Their result
-// comes from their text, and COMMIT executes them anyway. So a false claim only moves a refusal to
-// COMMIT, as a concurrent write does. Every other finding comes from a quorum.
+// try is like protocol.try, but accepts the nearest node's claim that plain payments apply. Their
+// result comes from their text, and COMMIT executes them anyway. So a false claim only postpones a
+// refusal to COMMIT, as a concurrent write does. Every other finding comes from a quorum.
 func (s *Session) try(ctx context.Context, b *buffer, at juno.Index) (report, error) {
 	if !s.commitDecides(b) {
 		return s.protocol().try(ctx, b, at)

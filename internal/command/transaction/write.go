@@ -16,8 +16,8 @@ import (
 type Statement struct {
 	*juno.Write
 	Mode Mode
-	// Request is the number that the application chose for the first command; 0: none. Numbers is
-	// for how many commands it holds; 0: any.
+	// Request is the request number that the application chose for the first command, or 0. Numbers
+	// is how many consecutive numbers it has reserved; 0 means any number.
 	Request juno.RequestID
 	Numbers int
 	// Resent is Session.Resent of an earlier transaction that was sent with the statement.
@@ -26,8 +26,8 @@ type Statement struct {
 	Isolation Isolation
 	// Locking says that the query of the rows has FOR UPDATE.
 	Locking bool
-	// Untried says that the commands have cosigners or a gas limit. A trial knows neither, so only
-	// the commit judges them.
+	// Untried says that the commands have cosigners or a gas limit. A trial supports neither, so
+	// only the commit checks such commands.
 	Untried bool
 	// Implicit says that the application has not opened the block that the statement is in.
 	Implicit bool
@@ -37,7 +37,8 @@ type Statement struct {
 	// Awaited says that the caller holds the rows of RETURNING back until Commit, which puts their
 	// positions into the Result. The statement then need not commit by itself.
 	Awaited bool
-	// Query reads the rows of INSERT … SELECT, at quorum or better; nil: Ledger.Query.
+	// Query reads the rows of INSERT … SELECT, at quorum consistency or better. If it is nil,
+	// Ledger.Query is used.
 	Query func(context.Context, juno.Query) (juno.Rows, error)
 	// Review, if it is set, gets the notes of that query before any row is written. Its error ends
 	// the statement.
@@ -48,8 +49,8 @@ type Statement struct {
 
 const returnID = "Return payment_id or reference, which is generated if the row has none."
 
-// Write executes or buffers a statement. With an error, none of its rows is in the buffer, nor in
-// the ledger unless Committed names it. Otherwise Result.Err says whether it succeeded.
+// Write executes or buffers a statement. After an error, none of its rows is in the buffer, and
+// none is in the ledger unless Committed names it. Otherwise Result.Err says whether it succeeded.
 func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error) {
 	if s.state == Failed {
 		return nil, ErrAborted
@@ -123,7 +124,8 @@ func (s *Session) chooseMode(ctx context.Context, st *Statement) (buffered bool,
 		column = "" // it is NULL until the commit
 	}
 	hint := returnID
-	if !s.batches() && returns(st.Write, idColumn) { // it is a position there
+	// without batches, a payment's id is its log position
+	if !s.batches() && returns(st.Write, idColumn) {
 		column, hint = idColumn, "Return reference, or have an administrator run juno upgrade."
 	}
 	switch {
@@ -141,8 +143,8 @@ func (s *Session) chooseMode(ctx context.Context, st *Statement) (buffered bool,
 	return s.state == Open && st.Mode != Immediate && column == "", nil
 }
 
-// Joins reports whether a statement of the mode Atomic can be part of a transaction that the
-// application has not opened. One that cannot begins the next one, or else commits by itself.
+// Joins reports whether a statement of the mode Atomic can join the present implicit transaction. A
+// statement that cannot begins the next transaction, or else commits by itself.
 func (s *Session) Joins(st *Statement) bool {
 	b := &s.buffer
 	bytes := b.bytes
@@ -154,7 +156,7 @@ func (s *Session) Joins(st *Statement) bool {
 		return false
 	case st.Request != 0: // each of several rows has a number of its own
 		return b.statements == 0 && len(st.Texts) == 1 && st.Rows == nil
-	case b.request != 0: // a group quotes its members
+	case b.request != 0: // a group quotes its members, which may double their size
 		return 2*bytes+16*count <= bytesMax
 	default:
 		return checkBatch(count, bytes) == nil
@@ -276,7 +278,8 @@ func (s *Session) addToBlock(ctx context.Context, st *Statement) error {
 		return err
 	}
 	date, identifies := journal.DateOf(s.time), returns(st.Write, idColumn) || b.logged != ""
-	if st.Awaited && b.independent { // the commit tells both, and a retry must be the same command
+	// the commit supplies both, and a retry must be the same command
+	if st.Awaited && b.independent {
 		date, identifies = 0, false
 	}
 	if err := b.addStatement(st, date); err != nil {
@@ -293,7 +296,7 @@ func (s *Session) addToBlock(ctx context.Context, st *Statement) error {
 	if err := checkEach(b.items[first:]); err != nil {
 		return err
 	}
-	if s.batches() && !st.SkipConflicts { // before the trial of so many
+	if s.batches() && !st.SkipConflicts { // refuse an oversized block before its trial
 		if err := checkBatch(b.count, b.bytes); err != nil {
 			return err
 		}

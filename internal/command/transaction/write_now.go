@@ -29,7 +29,8 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 	byRows := b.count == 1 || st.Mode == Immediate ||
 		st.Mode == Atomic && (!s.batches() || st.told)
 	checked := s.reads.any() || s.depends() && st.Mode != Immediate
-	// In the mode Atomic each row has a request number, as it has if it goes by itself.
+	// In the mode Atomic each row has its own request number, as it would if it were sent by
+	// itself.
 	separate := !checked && (byRows || st.Mode == Atomic && !st.Untried)
 	if separate && st.Request != 0 && st.Numbers != 0 && b.count > st.Numbers {
 		return nil, fail("22023", "%d rows under a number for %d", b.count, st.Numbers).
@@ -80,8 +81,8 @@ func (s *Session) writeRows(ctx context.Context, st *Statement, items []*item) (
 	return r.sorted(), nil
 }
 
-// writeWhole sends a statement so that all rows apply or none, under the preconditions of the
-// block. separate is that of commit.
+// writeWhole sends a statement atomically, under the preconditions of the block. separate is passed
+// to commit.
 func (s *Session) writeWhole(
 	ctx context.Context, st *Statement, b *buffer, separate bool,
 ) (*Result, error) {
@@ -98,7 +99,8 @@ func (s *Session) writeWhole(
 		case err != nil:
 			return nil, err
 		case v.isRace() && st.Request == 0 && attempt < attemptsMax:
-			b.tried, b.summary = 0, summary{} // nobody was told that the row is new
+			// try again: the application has not been told that the row is new
+			b.tried, b.summary = 0, summary{}
 			continue
 		case v.isRace():
 			return nil, insertedRowConflict()
@@ -110,15 +112,16 @@ func (s *Session) writeWhole(
 	}
 }
 
-// isPartial reports whether items that are refused have applied in part. That is the answer to a
-// retry of numbered rows that first went one by one.
+// isPartial reports whether some items have applied and others are refused. That happens on a retry
+// of numbered rows that were first sent one by one.
 func (v *verdict) isPartial() bool {
 	return slices.ContainsFunc(v.each, func(o juno.Outcome) bool { return !isRefused(o) }) &&
 		slices.ContainsFunc(v.each, isRefused)
 }
 
-// sift drops the rows that ON CONFLICT skips. Of rows that may be replays, it adds those that are
-// to the result: a batch cannot have both replays and new commands.
+// sift tries a statement if necessary, and drops the rows that ON CONFLICT skips. It also drops the
+// rows that are replays, and adds them to the result, because an atomic batch cannot have both
+// replays and new commands.
 func (s *Session) sift(
 	ctx context.Context, st *Statement, b *buffer, r *Result, separate bool,
 ) (err error) {
@@ -131,7 +134,7 @@ func (s *Session) sift(
 		if b.logged, index, err = s.Logged(ctx, st.Request); err != nil {
 			return err
 		}
-		if index != 0 && s.state == Idle { // it is sent again, and has to be sifted alike
+		if index != 0 && s.state == Idle { // a resend must drop the same rows as the first attempt
 			s.snapshot = index - 1
 		}
 	}
