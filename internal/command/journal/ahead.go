@@ -8,14 +8,15 @@ import (
 	"juno"
 )
 
-// The keys of what the state keeps about entries that are dated after their commit day, since
+// These are the state's keys about entries that are dated after their commit day, since
 // juno.RulesAtomic.
 const (
-	// AheadKey is that of the most days by which an entry may be. The value is a Quota of which
-	// nothing is used.
+	// AheadKey is the key of the limit on how many days ahead an entry may be dated. The value is a
+	// Quota whose Used is 0.
 	AheadKey = string(BooksKind) + "a"
-	// FuturePrefix begins those of the sums of their postings: YYYY-MM-DD, account, 0 and currency
-	// follow. The value is a Held. A ledger that lacks the entries corrects its reports by them.
+	// FuturePrefix begins the keys of the sums of such entries' postings. YYYY-MM-DD, the account,
+	// a zero byte and the currency follow. The value is a Held. A ledger that lacks the entries
+	// corrects its reports with these sums.
 	FuturePrefix = string(BooksKind) + "f"
 )
 

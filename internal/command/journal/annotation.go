@@ -12,7 +12,8 @@ type Annotation struct {
 
 func compareAnnotations(a, b Annotation) int { return compareTags(a.Tag, b.Tag) }
 
-// Annotated returns sorted annotations with one more, which replaces that of its key.
+// Annotated returns the sorted annotations with a added. It replaces an annotation with the same
+// key.
 func Annotated(all []Annotation, a Annotation) []Annotation {
 	return merged(all, []Annotation{a}, compareAnnotations)
 }

@@ -4,8 +4,8 @@ import "juno"
 
 // The codes with which an Assert is refused.
 const (
-	CodeAssert  juno.Code = "E-ASSERT"  // the balance is another
-	CodeUndated juno.Code = "E-UNDATED" // the state does not tell the balance on that day
+	CodeAssert  juno.Code = "E-ASSERT"  // the balance differs
+	CodeUndated juno.Code = "E-UNDATED" // the state cannot determine the balance on that day
 )
 
 // AssertionPrefix begins the keys of assertions: YYYY-MM-DD, account, 0 and currency follow. The

@@ -6,7 +6,7 @@ import "juno"
 // the credits in it; "" if they balance. The error is a sum beyond juno.AmountBitsMax.
 func Imbalance(postings []Posting) (currency string, excess juno.Amount, err error) {
 	if p := postings; len(p) == 2 && p[0].Debit != p[1].Debit && p[0].Currency == p[1].Currency &&
-		p[0].Amount.Equal(p[1].Amount) { // as most entries
+		p[0].Amount.Equal(p[1].Amount) { // the usual case
 		return "", excess, nil
 	}
 	var few [4]Limit

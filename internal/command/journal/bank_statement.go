@@ -11,7 +11,8 @@ import (
 const (
 	// ImportPrefix begins the reference of a record. The import's id, a colon and a part follow.
 	ImportPrefix = "import:run:"
-	// ImportHead is the part that has the statements, and ImportUndo the part that marks an undo.
+	// ImportHead is the part of a record that has the statements, and ImportUndo is the part that
+	// marks an undo.
 	ImportHead, ImportUndo = "1", "undo"
 	// ImportStatements is the field of a record that has its statements.
 	ImportStatements = "statements"
@@ -37,10 +38,11 @@ type BankStatement struct {
 	// NewReviewed says that no posted row was left as a suspected duplicate. AllReviewed says the
 	// same of the known rows.
 	NewReviewed, AllReviewed bool
-	// UnmarkedOut says that the amounts without a sign or a mark went out.
+	// UnmarkedOut says that amounts without a sign or a mark were read as payments out of the
+	// account.
 	UnmarkedOut bool
 
-	Opening, Closing juno.Amount // at the bank
+	Opening, Closing juno.Amount // the balances at the bank
 	Cleared          []ClearedBalance
 }
 
@@ -124,7 +126,7 @@ func ParseBankStatements(text string) (all []BankStatement) {
 	return all
 }
 
-// BankStatementsIn returns the statements in the value of a record, whose last field they are.
+// BankStatementsIn returns the statements in the value of a record. They are its last field.
 func BankStatementsIn(value string) []BankStatement {
 	_, text, _ := strings.Cut(value, "&"+ImportStatements+"=")
 	return ParseBankStatements(strings.TrimSuffix(text, `"`))

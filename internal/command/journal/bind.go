@@ -105,8 +105,8 @@ func (s *scanner) wordOrValue(as Use, sample string) string {
 	return s.exactWord()
 }
 
-// takeLimit is takeWord for the words that stand for a limit without an amount. It also skips a
-// value that is this word, unless a currency follows.
+// takeLimit is like takeWord, for a word that stands for a limit without an amount, such as none.
+// It also takes a placeholder whose value is that word, unless a currency follows.
 func (s *scanner) takeLimit(w string, as Use) bool {
 	if !s.atValue() {
 		return s.takeWord(w)
@@ -135,7 +135,8 @@ func (s scanner) atCurrency() bool {
 	return juno.ValidCurrency(word) && (!s.relaxed() || !isKeyword(word))
 }
 
-// omits takes a clause with one optional value, if that value is null.
+// omits skips the next clause if it has one optional value and that value is null. It reports
+// whether it did.
 func (s *scanner) omits() bool {
 	if s.binding == nil || s.binding.values == nil {
 		return false

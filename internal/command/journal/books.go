@@ -10,13 +10,13 @@ import (
 // a quota or a scope.
 const BooksKind = 'l'
 
-// The keys of these elements. Each is absent until it has a date.
+// These are the keys of the dates. Each element is absent until it has a date.
 const (
-	// ClosedKey is that of the day through which the books are closed.
+	// ClosedKey is the key of the day through which the books are closed.
 	ClosedKey = string(BooksKind)
-	// LatestKey is that of the latest date that an entry named. Since juno.RulesAtomic a date
-	// after the commit day counts as that day (see FuturePrefix). A ledger that begins with a
-	// snapshot knows by it from which day on its reports need no earlier entry.
+	// LatestKey is the key of the latest date that any entry has named. Since juno.RulesAtomic a
+	// date after the commit day counts as the commit day (see FuturePrefix). It tells a ledger that
+	// begins with a snapshot from which day on its reports need no earlier entry.
 	LatestKey = string(BooksKind) + "d"
 )
 

@@ -19,11 +19,11 @@ var (
 	othersReversal = clause{juno.RulesHold, "reversing the entry of another client"}
 )
 
-// uses refuses a clause under earlier rules.
+// uses fails if the scanner's rules version does not have the clause yet.
 func (s *scanner) uses(c clause) { s.needs(c.rules, c.name) }
 
-// NewestClause returns the rules version and the name of the newest such clause of a statement.
-// The version is 0 if it has none.
+// NewestClause returns the rules version and the name of the newest clause that a statement uses,
+// of those added after juno.RulesAtomic. The version is 0 if it uses none.
 func (st *Statement) NewestClause() (rules uint8, name string) {
 	var c clause
 	switch e := &st.Entry; {

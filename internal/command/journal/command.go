@@ -48,7 +48,8 @@ type Expectation struct {
 	State    string
 }
 
-// Statement is one step of a command. Only the field of its verb is set.
+// Statement is one step of a command. Only the fields that its verb uses are set; the comments name
+// those verbs.
 type Statement struct {
 	Verb    Verb
 	Entry   Entry       // Post, Reverse, and the verbs with a reference
@@ -62,7 +63,7 @@ type Statement struct {
 	Text    string      // Do: a command that is no journal command
 
 	Price     *Price     // SetPrice; its Entry has a reference and a memo at most
-	Assertion *Assertion // Assert; likewise
+	Assertion *Assertion // Assert; its Entry has a reference and a memo at most
 }
 
 // Verb says what a statement does.
@@ -124,7 +125,7 @@ type Entry struct {
 	// Nonce makes the texts of equal entries differ. It is not part of the entry's content.
 	Nonce string
 
-	// One of these four gives the postings.
+	// Exactly one of Postings, Program, Reverses and ReversesID determines the postings.
 	Postings   []Posting
 	Program    string // Hopper
 	Reverses   string // reference of an earlier entry

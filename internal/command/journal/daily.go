@@ -11,8 +11,8 @@ import (
 // Since juno.RulesAtomic the state has the net change of some balances on each accounting date, so
 // that it can tell what they were on a day (ADR 0056).
 const (
-	// DailyPrefix begins the keys of those sums: account, 0, currency, 0 and YYYY-MM-DD follow.
-	// The key without a date is that of the balance's Undated.
+	// DailyPrefix begins the keys of those daily sums. The account, a zero byte, the currency, a
+	// zero byte and YYYY-MM-DD follow. The key without a date holds the balance's Undated.
 	DailyPrefix = string(BooksKind) + "n"
 	// DailySincePrefix and an account are the key of the day since which the account has daily
 	// sums. The value is as AppendBooks writes it.
@@ -23,7 +23,8 @@ const (
 
 const dailyVersion = 1
 
-// AppendDailyKey appends the key of the sum of a day, or for the date 0 that of the Undated.
+// AppendDailyKey appends the key of a daily sum, or the key of the balance's Undated if the date is
+// 0.
 func AppendDailyKey(b []byte, of BalanceDay) []byte {
 	if b = append(AppendPairKey(b, DailyPrefix, of.Account, of.Currency), 0); of.Date == 0 {
 		return b
@@ -61,8 +62,8 @@ func ParseDaily(value []byte) (juno.Amount, error) {
 	return sum, named(d.Done(), "daily sum")
 }
 
-// Undated stands for the postings to a balance that are in no daily sum. The zero value is that of
-// a balance without any.
+// Undated sums up the postings to a balance that are in no daily sum. The zero value means that
+// there are none.
 type Undated struct {
 	First, Last Date // bounds of their dates; First is 0 if nothing bounds it
 	Sum         juno.Amount
@@ -93,11 +94,13 @@ func optionalDate(d *juno.Decoder) Date {
 	return day
 }
 
-// Scan is the method of that name of a view of the state.
+// Scan iterates over the state's elements that have a prefix, from the key from on, until yield
+// returns false.
 type Scan func(prefix, from []byte, yield func(key, value []byte) bool) error
 
-// BalanceOn returns the stored balance at the end of a day that u does not hide, given the present
-// one. It calls read for each later day with postings, and stops at its first error.
+// BalanceOn returns the stored balance at the end of a day for which u.Hides is false. It works
+// back from the present balance. It calls read for each later day with postings, and stops at the
+// first error.
 func (u *Undated) BalanceOn(
 	of BalanceDay, present juno.Amount, scan Scan, read func() error,
 ) (balance juno.Amount, failed error) {
@@ -117,8 +120,8 @@ func (u *Undated) BalanceOn(
 	return balance, cmp.Or(err, failed)
 }
 
-// Raised says when a ledger went from juno.RulesJournal to later rules. Under that version entries
-// had dates of their own, and the state did not keep them.
+// Raised records when a ledger went from juno.RulesJournal to later rules. Under juno.RulesJournal
+// entries had their own dates, but the state kept no daily sums.
 type Raised struct {
 	Index juno.Index
 	Day   Date

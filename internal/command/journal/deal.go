@@ -34,8 +34,8 @@ func (c *Command) FirstID() (id string) {
 	return id
 }
 
-// IDWithdrawal returns the command that only uses up a payment id. Its reference has a digest,
-// because the id may be as long as a reference can be.
+// IDWithdrawal returns the command that only uses up a payment id. Its reference contains a digest
+// of the id, because the id itself may already have the greatest length of a reference.
 func IDWithdrawal(id string) *Command {
 	c := Withdrawal(fmt.Sprintf("withdrawn:%x", DigestOf([]byte(id))))
 	c.Statements = []Statement{{Verb: Do, Entry: Entry{ID: id}, Text: "(do unit)"}}

@@ -1,6 +1,14 @@
-// Package journal defines the commands of juno.LanguageJournal: their syntax and their canonical
-// text. Package db/state executes them, and package effects derives what they did. The package is
-// pure.
+// Package journal defines the commands of juno.LanguageJournal: their syntax, their canonical text,
+// and the encodings of what they store. Package db/state executes them, and package effects derives
+// what they did. The package is pure. Read command.go first, then parse.go.
+//
+// # Terms
+//
+// The state is a sorted map, and an element is one of its keys with its value. In the description
+// of an encoding, a number in parentheses is a size in bytes. The content of a statement is its
+// canonical text without ids and nonces; it decides whether the reuse of a reference is a retry. A
+// stored balance is credits less debits. A part is an amount or a list of postings that selects
+// some of another entry. A method of scanner "takes" a piece of syntax: it parses it and advances.
 //
 // # Syntax
 //

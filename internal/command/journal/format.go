@@ -15,13 +15,15 @@ func (c *Command) String() string { return string(c.appendText(nil, true)) }
 // String returns the canonical text of the statement, which is a command unless it is a Do.
 func (st *Statement) String() string { return string(st.appendText(nil, true)) }
 
-// AppendContent appends what a reference of the group stands for: its text without key, ids,
-// nonces and "expect moves".
+// AppendContent appends the content of a group, which its reference identifies: its text without
+// the key, ids, nonces and "expect moves".
 func (c *Command) AppendContent(b []byte) []byte { return c.appendText(b, false) }
 
-// AppendContent appends what a reference of the entry stands for: its text without id and nonce.
+// AppendContent appends the content of a statement, which its reference identifies: its text
+// without id and nonce.
 func (st *Statement) AppendContent(b []byte) []byte { return st.appendText(b, false) }
 
+// appendText appends the canonical text of the command, or only its content if nonces is false.
 func (c *Command) appendText(b []byte, nonces bool) []byte {
 	if !c.Group {
 		return c.Statements[0].appendText(b, nonces)
@@ -117,7 +119,8 @@ func (st *Statement) appendClauses(b []byte, nonces bool) []byte {
 	if e.Amount != nil {
 		b = appendAmount(append(b, " amount"...), e.Amount.Amount, e.Amount.Currency)
 	}
-	// The content of a plain Post has the order of its text under all rules.
+	// Content has sorted postings, except that a plain Post keeps the order of its text under all
+	// rules.
 	if postings := e.Postings; nonces || st.Verb == Post && e.Hold == nil {
 		b = appendPostingsText(b, postings)
 	} else {
@@ -139,7 +142,7 @@ func (e *Entry) AppendReversed(b []byte) []byte {
 }
 
 func appendPostingsText(b []byte, postings []Posting) []byte {
-	number := "" // most entries have the same one twice
+	number := "" // reused, since most entries have the same amount twice
 	for i := range postings {
 		p := &postings[i]
 		if i > 0 {

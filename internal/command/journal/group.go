@@ -9,8 +9,8 @@ import (
 // Conditional reports whether the command has a precondition.
 func (c *Command) Conditional() bool { return len(c.Expect) > 0 || c.Moves != "" }
 
-// Sole returns the statement that the command stands for: its only one, unless it is a group that
-// adds something other than a key or "expect moves", or nothing. Otherwise it returns nil.
+// Sole returns the only statement of a command that is no group, or of a group that merely wraps
+// one statement with a key or "expect moves". It returns nil for any other group.
 func (c *Command) Sole() *Statement {
 	wraps := (c.Key != "" || c.Moves != "") && c.Reference == "" && len(c.Expect) == 0
 	if c.Group && (!wraps || len(c.Statements) != 1) {
@@ -21,8 +21,8 @@ func (c *Command) Sole() *Statement {
 
 const locatedFormat = "statement %d of the group: "
 
-// Locate returns the message of a group of several statements of which the i-th, from 0, was
-// refused with a message.
+// Locate returns the refusal message of a group of several statements, given the message of its
+// statement i, counted from 0.
 func Locate(i int, message string) string { return fmt.Sprintf(locatedFormat, i+1) + message }
 
 // Refused returns which statement of a refused group was refused, from 0, and its own message. ok
@@ -38,8 +38,8 @@ func Refused(message string) (i int, own string, ok bool) {
 	return int(n) - 1, own, true
 }
 
-// AppendValue appends the value of the i-th statement, from 0, to that of a group of several: each
-// of its lines after the statement's number and a tab.
+// AppendValue appends the value of statement i, counted from 0, to the value of a group of several
+// statements. Each line begins with the statement's number, counted from 1, and a tab.
 func AppendValue(b []byte, i int, value string) []byte {
 	for line := range strings.Lines(value) {
 		b = append(strconv.AppendInt(b, int64(i+1), 10), '\t')

@@ -13,8 +13,8 @@ type Hold struct {
 	Scheduled bool // "then capture": at the deadline it is captured instead of released
 }
 
-// Target is the earlier entry that a statement is about, and what the statement says of it besides
-// an amount. The key and the value of an Annotate are the only tag of its Entry.
+// Target is the earlier entry that a statement refers to, with the statement's clauses about it
+// other than an amount. For Annotate, the tag to set is the only tag of the statement's Entry.
 type Target struct {
 	Reference string
 	Client    string   // whose reference it is; empty for the sender
@@ -27,9 +27,10 @@ func (t *Target) Name(sender string) Name {
 	return Name{Reference: t.Reference, Client: cmp.Or(t.Client, sender)}
 }
 
-// hold takes force or the clauses of a pending Post, between which those of the header may stand.
+// hold takes the word force, or the clauses of a pending Post. Header clauses may stand between
+// them.
 func (s *scanner) hold(e *Entry) {
-	if c := s.peek(); c == 'd' || c == 'c' { // a plain Post need not read the word twice
+	if c := s.peek(); c == 'd' || c == 'c' { // debit or credit follows; do not read that word twice
 		return
 	}
 	for s.takeWord("force") {
@@ -48,7 +49,8 @@ func (s *scanner) hold(e *Entry) {
 	s.checkHold(e, pending)
 }
 
-// checkHold refuses clauses that contradict the word pending, which is at an offset.
+// checkHold refuses clauses that contradict the word pending. The argument pending is that word's
+// offset, for the error.
 func (s *scanner) checkHold(e *Entry, pending int) {
 	switch s.token = pending; {
 	case e.Reference == "":

@@ -10,7 +10,8 @@ import (
 	"juno/internal/command/syntax"
 )
 
-// CheckID returns why a text cannot be an Entry.ID: a name that no other payment can have.
+// CheckID returns an error unless a text can be an Entry.ID. An id must be a name, and must not
+// look like an id that the ledger derives for another payment.
 func CheckID(id string) error { return cmp.Or(juno.CheckName(id), syntax.CheckID(id)) }
 
 func (s *scanner) id() string {
@@ -39,8 +40,8 @@ func (s *scanner) reversed(e *Entry) {
 	}
 }
 
-// IDMark precedes the id of an entry without a reference where the state keeps that entry as a
-// Reference, since juno.RulesHold. No name has this byte.
+// IDMark begins the stored name of an entry that has an id but no reference. Since juno.RulesHold
+// the state keeps such an entry as a Reference under IDMark and the id. No name contains this byte.
 const IDMark = "\x02"
 
 // StoredName returns the name of the entry's Reference: its reference, or else IDMark and its id.
@@ -80,14 +81,14 @@ func decodeStoredName(d *juno.Decoder) string {
 	return name
 }
 
-// IDPrefix begins the key of an IDUse in the state; the id follows. These keys come after those of
-// all references, since no name has the second byte.
+// IDPrefix begins the key of an IDUse in the state; the id follows. These keys sort after the keys
+// of all references, because no name contains the byte 0xff.
 const IDPrefix = string(ReferenceKind) + "\xff"
 
 // AppendIDKey appends the key of an IDUse.
 func AppendIDKey(b []byte, id string) []byte { return append(append(b, IDPrefix...), id...) }
 
-// IDUse is the statement that has an id.
+// IDUse records which statement has used an id.
 type IDUse struct {
 	Index     juno.Index
 	Statement int // place in the command, from 0

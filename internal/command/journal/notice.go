@@ -6,11 +6,11 @@ import (
 	"juno"
 )
 
-// Unclaimed begins the notice of a program that paid into a vault in place of an account. A colon
-// and the shares follow, unless the result has no room for them.
+// Unclaimed begins the notice of a program that paid into a vault instead of an account. A colon
+// and the shares follow, unless the result has no space for them.
 const Unclaimed = "unclaimed"
 
-// Warning and a colon begin a notice of what was applied, and is likely a mistake.
+// Warning and a colon begin a notice about something that was applied, but is likely a mistake.
 const Warning = "warning"
 
 // Suspense is the account of postings that wait for their real account. CloseBooks warns of it.
@@ -25,7 +25,7 @@ func Notices(r *juno.Result) (all []string) {
 	values := append(Values(r.Value), StatementValue{Value: r.Value + "\n" + r.Message})
 	for _, v := range values {
 		for line := range strings.SplitSeq(v.Value, "\n") {
-			// An observation may begin with any name, and has tabs.
+			// Skip lines with tabs. They are observations, which may begin with any name.
 			switch word, text, found := strings.Cut(line, ": "); {
 			case strings.Contains(line, "\t"):
 			case word == Unclaimed:

@@ -165,7 +165,7 @@ func (s *scanner) statement(st *Statement, inGroup bool) {
 	}
 }
 
-// oneOf takes one of names[1:], and returns its index.
+// oneOf takes one of names[1:], and returns its index. what describes the choice for the error.
 func (s *scanner) oneOf(names []string, what string) int {
 	word := s.wordOrValue(AsWord, names[1])
 	i := slices.IndexFunc(names, func(name string) bool { return s.spells(word, name) })
@@ -184,10 +184,10 @@ func (s *scanner) ended() bool {
 // atomic reports whether the words of juno.RulesAtomic are allowed.
 func (s *scanner) atomic() bool { return s.rules >= juno.RulesAtomic }
 
-// later refuses, under earlier rules, a word that juno.RulesAtomic adds.
+// later fails if the scanner's rules are older than juno.RulesAtomic, which adds the word.
 func (s *scanner) later(word string) { s.needs(juno.RulesAtomic, word) }
 
-// needs refuses, under earlier rules, a word that a rules version adds.
+// needs fails if the scanner's rules are older than the version that adds the word.
 func (s *scanner) needs(rules uint8, word string) {
 	if s.rules < rules {
 		s.fail(juno.CodeSyntax, "%s needs rules version %d: an administrator raises the ledger to "+
@@ -202,6 +202,7 @@ func (s *scanner) once(clause string, given bool) {
 	}
 }
 
+// header takes any number of the clauses id, ref, date, memo, nonce and tag.
 func (s *scanner) header(e *Entry) {
 	for s.err == nil {
 		if s.omits() {
@@ -376,6 +377,8 @@ func (s *scanner) currencies(a *Settings) {
 	}
 }
 
+// floor takes what follows the word floor. none, or a 0 without a currency, applies to all
+// currencies.
 func (s *scanner) floor(a *Settings) {
 	ahead := *s
 	none := ahead.takeLimit("none", AsWord)

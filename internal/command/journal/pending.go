@@ -12,7 +12,8 @@ import (
 // the annotations of entries.
 const PendingKind = 'o'
 
-// The prefixes of those keys.
+// These are the prefixes of those keys. The comments give the rest of the key, and the type of the
+// value.
 const (
 	PendingPrefix     = string(PendingKind) + "e" // reference | 0 | client: Pending
 	QueuePrefix       = string(PendingKind) + "q" // Place: Name
@@ -45,7 +46,7 @@ func ValidPendingKey(key []byte) bool {
 // PendingPostingsMax bounds the postings of a pending entry, and so the work of ending it.
 const PendingPostingsMax = 256
 
-// State is how far a pending entry has come. The numbers are part of the format.
+// State is the status of a pending entry. The numbers are part of the format.
 type State uint8
 
 // The states. All but the first are final, except that a forced capture can follow an expiry.
@@ -66,7 +67,7 @@ type Pending struct {
 	State     State
 	Scheduled bool
 	Holder    string
-	Index     juno.Index // of the command that placed it
+	Index     juno.Index // the command that placed it
 	Time      juno.Millis
 	Expires   juno.Millis // 0: never
 	Ended     juno.Index  // the entry that made its state final
@@ -76,10 +77,10 @@ type Pending struct {
 	// Postings has one posting for each side. Their amounts are what is pending, or what was
 	// released at the end.
 	Postings []Posting
-	Captured []juno.Amount // of each posting
+	Captured []juno.Amount // the amount captured from each posting
 
-	// Lines are what is pending as it was written, if that differs from Postings without zeros.
-	// Like Unfunded, it is set since juno.RulesHold.
+	// Lines are the pending postings as they were written, if they differ from Postings without its
+	// zeros. Like Unfunded, it is set since juno.RulesHold.
 	Lines []Posting
 	// Unfunded are the places in Postings of the debits that only the entry's own credits cover.
 	Unfunded []int

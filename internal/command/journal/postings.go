@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// Sorted returns postings in an order that depends only on what they are.
+// Sorted returns a copy of postings in a canonical order.
 func Sorted(all []Posting) []Posting { return slices.SortedFunc(slices.Values(all), Compare) }
 
 // Compare is the order of Sorted.

@@ -15,7 +15,7 @@ type Place struct {
 	Statement int
 }
 
-// Compare is the order of the queue, which is that of its keys.
+// Compare orders places as the queue does, and as their keys sort.
 func (p Place) Compare(q Place) int {
 	return cmp.Or(cmp.Compare(p.Time, q.Time), cmp.Compare(p.Index, q.Index),
 		cmp.Compare(p.Statement, q.Statement))
@@ -46,8 +46,8 @@ func ParseQueueKey(key []byte) (Place, error) {
 	return p, named(d.Done(), "key of a deadline")
 }
 
-// Name is a reference with its client. In the queue it stays when its entry ends or gets another
-// deadline, and is then skipped.
+// Name is a reference with its client. As a value in the queue of deadlines, it is not removed when
+// its entry ends or gets another deadline; it is skipped then.
 type Name struct{ Reference, Client string }
 
 // AppendName appends the canonical bytes of q: version (1), reference and client (texts).

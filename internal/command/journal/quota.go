@@ -11,14 +11,15 @@ import (
 // QuotaPrefix begins the key of a client's storage quota; the client's name follows.
 const QuotaPrefix = string(BooksKind) + "q"
 
-// BatchQuotaPrefix begins the key of the most commands that an atomic batch of a client may have;
-// the client's name follows. The value is a Quota of which nothing is used.
+// BatchQuotaPrefix begins the key of the limit on the commands in a client's atomic batch; the
+// client's name follows. The value is a Quota whose Used is 0.
 const BatchQuotaPrefix = string(BooksKind) + "b"
 
 // NoQuota is the limit of "SetQuota CLIENT none".
 const NoQuota = math.MaxInt64
 
-// Quota is the storage that a client may use, and has used since a quota was first set for it.
+// Quota has the bytes of storage that a client may use, and the bytes that it has used since a
+// quota was first set for it.
 type Quota struct{ Limit, Used uint64 }
 
 // Exhausted reports whether every further command would exceed the limit.

@@ -19,26 +19,27 @@ func DigestOf(content []byte) Digest {
 // Digest returns what the ledger compares when the reference of the entry is used again.
 func (st *Statement) Digest() Digest { return DigestOf(st.AppendContent(nil)) }
 
-// Reference is what the state keeps under a client's reference.
+// Reference is the record that the state keeps under a client's reference.
 type Reference struct {
-	Index      juno.Index // of the command that used it
+	Index      juno.Index // the command that used the reference
 	Time       juno.Millis
-	Statement  int // place in the command, from 0
-	ReversedBy juno.Index
+	Statement  int        // place in the command, from 0
+	ReversedBy juno.Index // the command that reversed the entry, or 0
 	Content    Digest
 	// Group is the digest of the command if that was a group. It equals Content if the reference
-	// is that of the group itself, which has no postings.
+	// belongs to the group itself, which has no postings.
 	Group    *Digest
-	Value    string    // of the command's result
-	Postings []Posting // for Reverse
-	Code     juno.Code // of a refusal, which only an idempotency key records
+	Value    string    // the value of the command's result
+	Postings []Posting // kept for a later Reverse
+	Code     juno.Code // the code of a refusal, which only an idempotency key records
 
-	// Posted is the entry that has the postings, if that is a later one than Index: the capture of
-	// a scheduled payment.
+	// Posted is the log entry that has the postings, if that is later than Index, as for the
+	// capture of a scheduled payment.
 	Posted juno.Index
-	// Left is what Reverse can still take back, if that is not Postings: after a reversal in part,
-	// and for the statements of a group that have no reference of their own. A reversal under
-	// juno.RulesHold leaves an amount for each of Lines, and an earlier one a sum for each side.
+	// Left is what Reverse can still take back, if that differs from Postings. It is set after a
+	// partial reversal, and for a group, whose statements without a reference of their own it
+	// covers. A reversal under juno.RulesHold leaves an amount for each of Lines, and an earlier
+	// one leaves a sum for each side.
 	Left []Posting
 	// Members are the stored names of the statements of a group that moved money.
 	Members []string
@@ -46,12 +47,14 @@ type Reference struct {
 	Notice string
 	// Contracted says that a contract keeps count of the refunds, so Reverse makes none.
 	Contracted bool
-	// Date is the accounting date, if that is not the day of Time; of a group, the latest.
+	// Date is the accounting date, if that is not the day of Time. For a group it is the latest
+	// date.
 	Date Date
 
-	// Refunds say from which entries its postings took money back, since juno.RulesHold.
+	// Refunds name the entries from which its postings took money back, since juno.RulesHold.
 	Refunds []Refund
-	// Unnamed is Left of a group as it was before the group's first reversal under those rules.
+	// Unnamed is the value that Left of a group had before the group's first reversal under
+	// juno.RulesHold.
 	Unnamed []Posting
 }
 
@@ -61,7 +64,8 @@ type Refund struct {
 	From, To int
 }
 
-// Lines returns the postings of an entry, or those of a group's entries that are no members.
+// Lines returns the postings of an entry. For a group, it returns the postings of the statements
+// that are not in Members.
 func (r *Reference) Lines() []Posting {
 	switch {
 	case len(r.Postings) > 0:
@@ -75,7 +79,8 @@ func (r *Reference) Lines() []Posting {
 // Entry returns the entry of the log that has the postings.
 func (r *Reference) Entry() juno.Index { return max(r.Index, r.Posted) }
 
-// Reversible returns the postings that no reversal has taken back, without those of members.
+// Reversible returns the postings that no reversal has taken back, not counting the postings of
+// Members.
 func (r *Reference) Reversible() []Posting {
 	switch {
 	case r.ReversedBy != 0:

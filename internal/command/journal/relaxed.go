@@ -54,10 +54,12 @@ func BeginsRelaxed(line string) bool {
 	if quoted, _ := syntax.MarkIsText(line); quoted {
 		return true
 	}
-	// The mark may also be in a program's comment, or in a string that touches a bare name.
+	// The mark is text if it is inside a program's comment, or inside a string that touches a bare
+	// name. The part before the mark then fails to parse at the opening of that program or string.
 	_, unclosed := Respell(before)
 	if unclosed == nil {
-		// A command with a clause is no prose, as "open invoice -- May" is.
+		// A complete command before a comment counts only if it has a keyword. Otherwise it may be
+		// prose, such as "open invoice -- May".
 		command, _, commented := strings.Cut(before, "--")
 		return commented && slices.ContainsFunc(strings.Fields(command[len(verb):]), isKeyword)
 	}
@@ -74,8 +76,8 @@ func BeginsRelaxed(line string) bool {
 		slices.ContainsFunc(strings.Fields(before[len(verb):unclosed.Offset]), isKeyword)
 }
 
-// Continues reports whether a line that begins like a command has clauses of the preceding one. For
-// example, "tag k 'v'" is a clause, and "tag r k 'v'" is a command.
+// Continues reports whether a line that begins like a command is really more clauses of the
+// preceding command. For example, "tag k 'v'" is a clause, and "tag r k 'v'" is a command.
 func Continues(command, line string) bool {
 	_, joined := Respell(command + "\n" + line)
 	switch {

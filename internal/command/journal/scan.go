@@ -38,7 +38,8 @@ type scanner struct {
 	binding *binding
 	// relaxedSource is the text with its comments. Only Respell sets it.
 	relaxedSource string
-	// The amount that was read last, and its text. Most entries have the same one twice.
+	// lastAmount and lastNumber cache the amount that was read last, and its text. Most entries
+	// have the same amount twice.
 	lastAmount juno.Amount
 	lastNumber string
 }
@@ -142,7 +143,7 @@ func (s *scanner) takeWord(w string) bool {
 
 // quoted takes a text in double quotes.
 func (s *scanner) quoted(what string) string {
-	if s.atValue() && !s.anyByte { // the text of a Do would be read as syntax
+	if s.atValue() && !s.anyByte { // a Do takes no placeholder: its value would be read as syntax
 		return s.distinctValue(AsText)
 	}
 	if s.atString() {

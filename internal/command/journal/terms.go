@@ -17,12 +17,13 @@ type Terms struct {
 	Namespace bool
 	// Managed says that an operator set the limits, so that the owner cannot change them.
 	Managed bool
-	// Unlimited is the signer of "floor none". The account has no floor in the currencies that
-	// this signer may issue, except those in Floors.
+	// Unlimited is the client that signed "floor none", or nil. The account has no floor in the
+	// currencies that this signer may issue, except those in Floors.
 	Unlimited        *Signer
 	Floors, Ceilings []Limit // sorted by currency
 	Tags             []Tag   // sorted by key
-	// Currencies, sorted, are the only ones that the account takes; none: it takes all.
+	// Currencies, sorted, are the only ones that the account takes. If it is empty, the account
+	// takes all.
 	Currencies []string
 }
 
@@ -78,7 +79,8 @@ func (t Terms) With(s *Settings, by Signer) *Terms {
 	return &t
 }
 
-// MergeTags returns sorted tags after newer ones, of which an empty value removes its key.
+// MergeTags merges two lists of tags into a sorted one. A newer tag replaces an older one with the
+// same key, and an empty value removes the key.
 func MergeTags(older, newer []Tag) []Tag {
 	return slices.DeleteFunc(merged(older, newer, compareTags), func(t Tag) bool {
 		return t.Value == ""

@@ -8,7 +8,7 @@ const Transit = "sys:transit"
 
 // Transfer is a payment from one account to another that follows from postings.
 type Transfer struct {
-	Posting        int // the one that it stands for, and whose amount it has
+	Posting        int // the index of the posting whose amount it has
 	Source, Target string
 	Amount         juno.Amount
 	Currency       string
@@ -44,7 +44,7 @@ func AppendTransfers(all []Transfer, postings []Posting) []Transfer {
 // (Transit).
 type parties struct {
 	currency     string
-	moves        bool // a posting is not zero
+	moves        bool // some posting in this currency is not zero
 	payer, payee string
 }
 

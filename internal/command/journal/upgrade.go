@@ -2,8 +2,9 @@ package journal
 
 import "juno"
 
-// UpgradeKey is the key of the element that says how far an upgrade has read the state, among the
-// claims of package db/state. Only a state that takes several steps to read has it.
+// UpgradeKey is the key of the element that records how far an upgrade of the rules has scanned the
+// state. It sorts among the claims of package db/state. The element exists only if the scan takes
+// several steps.
 const UpgradeKey = "su"
 
 const upgradeVersion = 1
