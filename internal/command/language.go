@@ -17,9 +17,13 @@ var errTwoReadings = &juno.RefusalError{
 		"parentheses of a program",
 }
 
-// Language returns the language to sign a text with. It returns a *juno.RefusalError if the text
-// reads both as a memo with a command and as a program or a journal command
-// (docs/RECEIPTS.md). No text of juno.TransferText does, and no canonical text without a program.
+// Language returns the language to sign a text with.
+//
+// In the language Hoplite, a text may begin with a memo, which juno.CodeMark separates from the
+// code. The mark can also occur in a comment or a string of a program. So Language returns a
+// *juno.RefusalError if the text can be read both as a memo with a command and as a program or a
+// journal command (docs/RECEIPTS.md). That never happens for a text from juno.TransferText, or for
+// a canonical text without a program.
 func Language(text string) (juno.Language, error) {
 	language, err := SignedLanguage(text)
 	memo, rest, marked := strings.Cut(text, juno.CodeMark)

@@ -9,7 +9,7 @@ import (
 // Row is a row of an INSERT.
 type Row = written.Row[juno.Amount]
 
-// Call makes a command the only one of a write.
+// Call sets c as the only command of a write, and returns the write.
 func Call(w *juno.Write, c Parsed) *juno.Write {
 	w.Texts, *written.Of[juno.Amount](w) = []string{c.Text}, []Row{{Text: c.Text, Called: &c}}
 	return w
@@ -24,7 +24,8 @@ func At(w *juno.Write, i int) (c Parsed, entry *journal.Entry, err error) {
 		r = &rows[i]
 	}
 	switch {
-	case r == nil || r.Tagged || w.Into == "accounts": // a program may have set Texts
+	// parse the text below; a caller may have set Texts
+	case r == nil || r.Tagged || w.Into == "accounts":
 	case r.Called != nil:
 		return *r.Called.(*Parsed), nil, nil
 	case r.Post:
@@ -36,7 +37,7 @@ func At(w *juno.Write, i int) (c Parsed, entry *journal.Entry, err error) {
 	if c.Journal != nil && w.Into != "" && c.Journal.Verb() == journal.Post.String() {
 		return Parsed{}, &c.Journal.Statements[0].Entry, nil
 	}
-	if r != nil && r.Tagged { // its tags exceed a limit
+	if r != nil && r.Tagged { // the row's tags may exceed a limit
 		if _, invalid := journal.Parse(r.Text); invalid != nil {
 			err = &juno.QueryError{Message: "tags: " + invalid.Cause, Code: "22023", Offset: -1}
 		}

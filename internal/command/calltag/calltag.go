@@ -1,4 +1,5 @@
-// Package calltag tells a retry from another call that has the same request number and text.
+// Package calltag distinguishes a retry from another call that has the same request number and
+// text.
 //
 // Programs that share a key and no directory can pick the same request number. Each of them
 // therefore has a random session id, and signs it into the Expires field of its commands as an
@@ -34,9 +35,10 @@ func Chosen(session uint64) uint64 { return chosen | session&sessionMask }
 // IsAutomatic reports whether a command has the tag of an automatic number.
 func IsAutomatic(expires uint64) bool { return automatic <= expires && expires < end }
 
-// Repeats reports whether a command that expires at again can repeat one that expires at first.
-// A session never picks a number that its caller has chosen. So if both tags are of one session,
-// the retry of a call has overtaken that call, and the session would take a refusal for its own.
+// Repeats reports whether a command with the tag again can be a retry of one with the tag first. A
+// session never picks a number that its caller has chosen. So if first is a session's chosen tag
+// and again is its automatic tag, the caller's retry of a call has overtaken the call itself. That
+// counts as a repeat, or the session would mistake the refusal for the outcome of its retry.
 func Repeats(first, again uint64) bool {
 	return !IsAutomatic(again) || again == first || Chosen(again) == first
 }

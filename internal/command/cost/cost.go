@@ -1,4 +1,5 @@
-// Package cost is the unit in which the execution of commands is budgeted, and its estimates.
+// Package cost defines the unit in which the execution of commands is budgeted, and estimates the
+// cost of commands. Read cost.go first.
 //
 // One unit is one unit of gas, or work that takes about as long. The state machine measures what
 // each command of a batch costs, and refuses the rest of a batch that has used up [Budget]. A node
@@ -25,10 +26,10 @@ const (
 	// Scan is the cost of starting to read a range of the state.
 	Scan = 1_000
 
-	// GuardsFirst and GuardsPerByte give the gas that the guards of one command may use outside of
-	// programs: the first, and the second for each byte of its text.
+	// The guards of one command may use GuardsFirst gas outside of programs, plus GuardsPerByte for
+	// each byte of its text.
 	GuardsFirst, GuardsPerByte = 4_000, 16
-	// guardSpeed is how many times faster than the slowest gas that of guards is spent.
+	// guardSpeed is how many times faster the gas of guards is spent than the slowest kind of gas.
 	guardSpeed = 4
 	// densePerByte is the cost of a byte of text in a list of statements, postings or accounts. The
 	// first shortBytes of a command are covered by the allowance of its guards, or by likelyFirst.
@@ -36,7 +37,7 @@ const (
 	// signature is the cost of verifying a cosigner.
 	signature = 1_000
 	// A Capture, an Adjust, a Void or a Tag rewrites an entry that its text only names. amendLikely
-	// is the cost for one of a few postings, and amendMax that for the largest.
+	// is the cost if that entry has a few postings, and amendMax the cost for the largest entry.
 	amendLikely, amendMax = 600, 32_000
 )
 
@@ -63,8 +64,8 @@ func Variable(c *juno.Command) bool {
 	return true
 }
 
-// isPrimitive reports whether a text is one #transfer with a literal amount, which has no room for
-// a lambda and its application.
+// isPrimitive reports whether a text is one #transfer with a literal amount. With at most two
+// opening parentheses it cannot contain a lambda and its application.
 func isPrimitive(text string) bool {
 	return strings.HasPrefix(text, "(#transfer ") && strings.Count(text, "(") <= 2
 }
@@ -74,7 +75,8 @@ var variableWords = []string{
 	"(", "Reverse", "SetQuota", "SetScope", "owner", "closed", "state", "Assert", "CloseBooks",
 }
 
-// variableJournal looks for one of them outside of strings, and at the text of each Do.
+// variableJournal reports whether a journal command has one of variableWords outside of strings, or
+// a Do whose command is variable.
 func variableJournal(text string) bool {
 	for i := nextCandidate(text, 0); i < len(text); i = nextCandidate(text, i+1) {
 		switch c := text[i]; {
@@ -95,8 +97,8 @@ func variableJournal(text string) bool {
 	return false
 }
 
-// nextCandidate skips the positions at which no string, no Do and none of variableWords begins,
-// judging by two bytes.
+// nextCandidate returns the first position from i on at which a string, a Do or one of
+// variableWords may begin. It looks only at two bytes.
 func nextCandidate(text string, i int) int {
 	for i+1 < len(text) && firstBytes[text[i]]&secondBytes[text[i+1]] == 0 {
 		i++
@@ -106,7 +108,8 @@ func nextCandidate(text string, i int) int {
 
 var firstBytes, secondBytes = wordsAt(0), wordsAt(1)
 
-// wordsAt returns for each byte a bit for each of those words that allows it at a position.
+// wordsAt returns a table with a bit set for each byte value. A bit stands for a quote, "Do" or one
+// of variableWords, and is set if that word allows the byte at position i.
 func wordsAt(i int) (words [256]uint16) {
 	for n, word := range append([]string{`"`, "Do"}, variableWords...) {
 		for c := range words {
@@ -154,9 +157,9 @@ func variableDo(text string) bool {
 	return c.Language == juno.LanguageJournal || strings.Contains(text, `\u{`) || Variable(&c)
 }
 
-// Amendments returns how many statements of a command have a verb that rules version 4 adds.
-// But for Assert they are not Variable: nearly all cost as little as a Post, and the largest
-// is bounded.
+// Amendments returns how many statements of a command have a verb that rules version 4 adds. Except
+// for Assert they are not Variable: nearly all cost as little as a Post, and the largest is
+// bounded.
 func Amendments(c *juno.Command) (n int) {
 	text := syntax.SkipBlanks(c.Text)
 	switch {
@@ -185,8 +188,8 @@ func Likely(c *juno.Command) int {
 	return likelyFirst + densePerByte*len(c.Text) + amendLikely*Amendments(c)
 }
 
-// Estimate sums up the most that the commands under one signature can cost. The zero value is
-// that of no command.
+// Estimate adds up the most that the commands under one signature can cost. The zero value has no
+// commands.
 type Estimate struct{ variable, text, guards int64 }
 
 // Add adds a command.
@@ -199,13 +202,13 @@ func (e *Estimate) Add(c *juno.Command) {
 	switch {
 	case !Variable(c):
 	case c.Gas == 0 || c.Language != juno.LanguageHopper && c.Gas < Program:
-		e.variable += Program // elsewhere gas does not limit everything
+		e.variable += Program // outside Hopper, gas does not limit all work
 	default:
 		e.variable += int64(min(c.Gas, ProgramMax))
 	}
 }
 
-// Variable reports whether one of the commands is.
+// Variable reports whether any of the commands is variable, as the function Variable defines it.
 func (e Estimate) Variable() bool { return e.variable > 0 }
 
 // Total returns the estimate, at most Budget: whatever costs that much is scheduled alone.
@@ -217,8 +220,9 @@ func (e Estimate) Total() int64 {
 // It is part of the rules (docs/SPECIFICATION.md, C1), and clients must stay within it.
 const WindowRequests = 4096
 
-// The most payload of a batch with its head, which is never split between two appends
-// (docs/SPECIFICATION.md §3.2). A command without cosigners has under 36 bytes besides its text.
+// These constants bound the payload of a batch with its head, which is never split between two
+// appends (docs/SPECIFICATION.md §3.2). A command without cosigners has under 36 bytes besides its
+// text.
 const (
 	BatchBytesMax  = 4 << 20
 	AtomicBytesMax = juno.AtomicTextBytesMax + 36*juno.AtomicCommandsMax

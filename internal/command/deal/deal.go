@@ -76,8 +76,8 @@ func (p *Proposal) Numbered(request juno.RequestID) *juno.Command {
 	return &c
 }
 
-// proposed differs from the body of a begun command, so that no earlier release submits the
-// deadline as a request number.
+// proposed returns the bytes that the sender signs in a proposal. They differ from the body of an
+// ordinary command, so that no earlier release submits the deadline as a request number.
 func (p *Proposal) proposed() []byte { return append(p.SignedBody(), "deal"...) }
 
 // Propose adds the sender's signature, by which every party recognizes the terms as the sender's.

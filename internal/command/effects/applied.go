@@ -11,18 +11,21 @@ import (
 )
 
 // OpStatement precedes the operations of a Reverse, a Capture or a program in the effects of a
-// result. Its Version is the place of the statement in the command. The postings of other
-// statements follow from the text, and a command that has only such statements has no effects.
-// Its Name and Value are Applied.Refunded, if that is set; the Name of a Capture is its Stored.
+// result. The postings of other statements follow from the text, so a command that has only such
+// statements has no effects.
+//
+// Its Version is the place of the statement in the command. Its Name and Value are the reference
+// and the client of Applied.Refunded, if that is set. For a Capture, its Name is Resolved.Stored.
 const OpStatement hopper.OpKind = "statement"
 
-// Operations that follow an OpStatement since juno.RulesParties. Each has a field of Applied.
+// These operations can follow an OpStatement since juno.RulesParties. They record Resolved.Found
+// and Resolved.Existed.
 const (
 	opFound  hopper.OpKind = "found"
 	opExists hopper.OpKind = "exists"
 )
 
-// Operations that only Applied.Operations gives.
+// These operations are never stored. Only Applied.Operations returns them.
 const (
 	opSetAccount hopper.OpKind = "set"
 	opCloseBooks hopper.OpKind = "close"
@@ -40,21 +43,21 @@ const (
 // the commit day. The Entry of a Do has only its memo.
 type Applied struct {
 	journal.Statement
-	Ops []hopper.Op // of Entry.Program, or of a Do
+	Ops []hopper.Op // the operations of Entry.Program, or of a Do
 	// Refunded has the stored name of the entry that a Reverse has found, since juno.RulesHold.
 	Refunded journal.Name
 	Resolved
 }
 
-// Resolved is what only the execution of a statement tells, since juno.RulesParties. For example,
-// Void "order-1" index 128 has found the client "ann".
+// Resolved has the facts about a statement that only its execution reveals, since
+// juno.RulesParties. For example, Void "order-1" index 128 has found the client "ann".
 type Resolved struct {
-	Found   string // Reverse, Void: the client of the reference, unless the text tells it
+	Found   string // Reverse, Void: the client of the reference, unless the text names it
 	Stored  string // Capture without a reference: its journal.CaptureName
 	Existed bool   // Open: it has changed nothing
 }
 
-// StoredName returns the name under which the state has the statement; it is empty for none.
+// StoredName returns the name under which the state keeps the statement, or "" if it has none.
 func (a *Applied) StoredName() string { return cmp.Or(a.Stored, a.Entry.StoredName()) }
 
 // TargetName returns the name of the Target in a statement that a client has sent.
@@ -97,7 +100,7 @@ func Executed(text string, r *juno.Result, read VerbReader) ([]Applied, error) {
 	return new(parser).executed(text, r, read)
 }
 
-// parser has the memory of one command's statements, which the next command overwrites.
+// parser holds the statements of one command. The next command reuses its memory.
 type parser struct {
 	command    journal.Command
 	statements []Applied
@@ -172,9 +175,10 @@ func distribute(all []Applied, effects string) error {
 	return nil
 }
 
-// RefundsWithin reports whether a statement takes back money of an earlier one of its group. It has
-// lowered what is left of that one, so a reversal of the group leaves it out. Before juno.RulesHold
-// the reversal of such a refund restored nothing, and so counts again.
+// RefundsWithin reports whether a statement refunds an earlier statement of its own group. Such a
+// refund has already lowered what is left of the earlier one, so a reversal of the group leaves it
+// out. Before juno.RulesHold, reversing such a refund restored nothing, so that reversal counts as
+// an ordinary statement again.
 func RefundsWithin(all []Applied, place int, sender string) (refunds bool) {
 	if of := all[place].Refunded; of.Client != "" {
 		for i := 0; i < place && of.Client == sender && !refunds; i++ {
@@ -192,7 +196,7 @@ func RefundsWithin(all []Applied, place int, sender string) (refunds bool) {
 }
 
 // LanguageOfDo returns the language of a Do that was applied. That is never juno.LanguageJournal,
-// but under earlier rules its text may begin with a word that is a verb since.
+// although under earlier rules its text may begin with a word that later became a journal verb.
 func LanguageOfDo(text string) juno.Language {
 	if syntax.HasLaterVerb(text) {
 		return juno.DetectLanguage(text)
@@ -200,8 +204,8 @@ func LanguageOfDo(text string) juno.Language {
 	return juno.CommandLanguage(text)
 }
 
-// AppendPostings appends the postings of one operation of a program. Those of all its operations
-// balance. Issuing debits hopper.Issuance, and redeeming credits it.
+// AppendPostings appends the postings of one operation of a program. The postings of all operations
+// of a program balance. Issuing debits hopper.Issuance, and redeeming credits it.
 func AppendPostings(all []journal.Posting, o *hopper.Op) []journal.Posting {
 	if !o.MovesMoney() {
 		return all

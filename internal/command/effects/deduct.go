@@ -7,8 +7,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Deduct returns the lines of an entry less a part of it; both balance. ok is false if the part
-// exceeds the entry on some side, or if no amount can hold a difference.
+// Deduct subtracts a part from the postings of an entry, and returns what is left. Both whole and
+// part balance. ok is false if the part exceeds the entry on some side, or if a difference is not
+// representable as an amount.
 //
 // Where an account has several lines on one side, each payment of the part comes off the lines of
 // a payment between the same accounts. So the rest still says who pays whom. Any other amount comes
@@ -43,7 +44,7 @@ type deduction struct {
 	failed     bool
 }
 
-// lower subtracts the smallest of some amounts from each.
+// lower subtracts the smallest of the amounts from each of them.
 func (d *deduction) lower(amounts ...*juno.Amount) {
 	least := *slices.MinFunc(amounts, func(a, b *juno.Amount) int { return a.Cmp(*b) })
 	for _, a := range amounts {

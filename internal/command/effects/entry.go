@@ -13,7 +13,7 @@ import (
 // Capture, or a command or a Do of another language that moved money. Its payments and postings are
 // numbered by the operations of the command (Applied.Operations), and ascend by that number.
 type Entry struct {
-	Place           int          // of its statement in the command
+	Place           int          // the index of its statement in the command
 	Date            journal.Date // 0 stands for the commit day
 	Reference, Memo string
 	Tags            []journal.Tag // as it was posted
@@ -21,8 +21,8 @@ type Entry struct {
 	Reverses, Captures string
 	Mark               Mark
 	Payments           []Payment
-	// Lines are the postings. None stands for the debit and the credit of each payment, so that a
-	// plain transfer needs no memory for them.
+	// Lines are the postings. If it is empty, the postings are the debit and the credit of each
+	// payment, so that a plain transfer needs no memory for them.
 	Lines []Line
 }
 
@@ -33,8 +33,8 @@ type Mark uint8
 // The marks.
 const (
 	Forced Mark = 1 << iota
-	// ReversesOther is that of a Reverse whose entry the state may not have under Reverses and the
-	// sender, such as one with "of" or by id.
+	// ReversesOther marks a Reverse whose original entry may not be stored under the reference
+	// Reverses and the sender, such as a Reverse with "of" or by id.
 	ReversesOther
 )
 
@@ -73,7 +73,7 @@ func (e *Entry) posting(i int) Line {
 	return l
 }
 
-// Clone returns entries with memory of their own.
+// Clone returns a copy of entries that shares no payments or lines with the original.
 func Clone(entries []Entry) []Entry {
 	entries = slices.Clone(entries)
 	for i := range entries {
@@ -101,10 +101,11 @@ type Payment struct {
 	Source, Target string
 	Amount         juno.Amount
 	Currency       string
-	Label          string // of a transfer of the prototype; the reference if its entry has none
-	ID             string // empty if its statement has none
+	// the label of a prototype transfer; serves as the reference if the entry has none
+	Label string
+	ID    string // empty if its statement has none
 
-	Matched bool // several accounts paid several others, and their order chose these two
+	Matched bool // several accounts paid several others, and these two were paired by order
 }
 
 // kindOf returns 0 for a transfer, 1 if the payment issues money, and 2 if it redeems money.
@@ -120,8 +121,8 @@ func kindOf(source, target string) uint8 {
 }
 
 // AsPayment returns a posting as one payment without a counterparty. It is an issue or a redemption
-// if all payments are that the entry makes on that side of the account. Matched payments do not
-// count: their kind would tell the order and the amounts of other postings.
+// only if all payments that the entry makes on that side of the account are. Matched payments do
+// not count, because their kind would reveal the order and the amounts of other postings.
 func (e *Entry) AsPayment(l *Line) Payment {
 	one := Payment{Op: l.Op, Target: l.Account, Amount: l.Amount, Currency: l.Currency}
 	if l.Debit {

@@ -8,10 +8,11 @@ import (
 	"juno/internal/command/journal"
 )
 
-// share is a part of a debit that pays a part of a credit. They are places in Movements.lines.
+// share is a part of a debit that pays a part of a credit. debit, credit and completes are indexes
+// into Movements.lines.
 type share struct {
 	debit, credit int
-	completes     int // the one that is used up with it; the debit if both are
+	completes     int // the posting that this share uses up; the debit if it uses up both
 	amount        juno.Amount
 }
 
@@ -55,7 +56,7 @@ func (m *Movements) shares(debits, credits []int) (all []share) {
 	slices.SortStableFunc(debits, byCurrency)
 	slices.SortStableFunc(credits, byCurrency)
 	// Every currency balances, so both lists reach the next one together.
-	var left, due juno.Amount // of the first debit and the first credit; 0: they are not begun
+	var left, due juno.Amount // what remains of the first debit and credit; 0 if not begun
 	for len(debits) > 0 && len(credits) > 0 {
 		s := share{debit: debits[0], credit: credits[0], completes: debits[0]}
 		if left.Sign() == 0 {

@@ -24,12 +24,12 @@ type Movements struct {
 	payments []Payment
 
 	postings  []journal.Posting // that are being paired
-	places    []int             // of each of them in lines
+	places    []int             // the index of each of them in lines
 	transfers []journal.Transfer
-	made      []Payment // by place in lines; Source is empty where a line stands for none
+	made      []Payment // the payment of each line; Source is empty if it has none
 }
 
-// AppliedBy is Executed for a journal command or a program, which has gas in its result.
+// AppliedBy is like Executed, but also accepts a program, whose result records its operations.
 func AppliedBy(c *juno.Command, r *juno.Result, read VerbReader) ([]Applied, error) {
 	return new(parser).appliedBy(c, r, read)
 }
@@ -135,7 +135,8 @@ func (m *Movements) add(p journal.Posting, op int) int {
 	return len(m.lines) - 1
 }
 
-// held is the money of one currency that a program has taken and not paid out yet.
+// held is the money of one currency that a program has debited and not credited yet, with the lines
+// that are not paired yet.
 type held struct {
 	sum           juno.Amount
 	places        []int

@@ -8,10 +8,10 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Operations in the effects of a result that say what no text does.
+// These operations in the effects of a result record facts that are in no command's text.
 const (
-	// opMemo and opTag give the memo and each tag of a Capture, which come from its pending entry
-	// too: Name is the memo or the key, and Value the value.
+	// opMemo and opTag record the memo and each tag of a Capture, which may come from its pending
+	// entry. Name is the memo or the tag's key, and Value is the tag's value.
 	opMemo hopper.OpKind = "memo"
 	opTag  hopper.OpKind = "tag"
 	// opExpire and opDue name a pending entry that ended at its deadline: Name is its reference,
@@ -47,6 +47,8 @@ func (a *Applied) takeCaptured(o *hopper.Op) {
 	}
 }
 
+// foundVersion is the Version of an operation whose client the ledger has found, rather than the
+// sender named.
 const foundVersion = 1
 
 // HasFoundClient reports whether an operation names a client that its sender has not named, and so

@@ -7,9 +7,9 @@ package form
 
 // The forms.
 const (
-	Signed  = 0 // the last 64 bytes of the command itself
-	Batched = 1 // in the BatchHead before it, over all commands of the batch
-	Several = 2 // after the command, one of each signer
+	Signed  = 0 // the signature is the last 64 bytes of the command
+	Batched = 1 // the preceding BatchHead signs all commands of the batch
+	Several = 2 // the signatures of all signers follow the command
 )
 
 // Is reports whether the payload of a command has a form.

@@ -1,8 +1,8 @@
-// Package outcome decides what a caller is told of a write.
+// Package outcome classifies what became of a write, for the caller.
 //
-// An error that does not wrap [ErrUnknown] is a promise: no copy of the request is executed, now or
-// later. So whatever has handed a copy on, and cannot account for it, passes its error through
-// [InDoubt], and every front end asks [Of] before it looks for any other cause.
+// An error that does not wrap [ErrUnknown] is a promise that no copy of the request is executed,
+// now or later. So any code that has passed a copy on, and cannot account for it, wraps its error
+// with [InDoubt]. Every front end calls [Of] before it looks for any other cause.
 package outcome
 
 import (
@@ -53,7 +53,8 @@ func InDoubt(cause error) error {
 }
 
 // AfterRetry returns the error of a request whose last attempt has ended with err, which may be
-// nil. A failure says nothing about an earlier attempt that is in doubt.
+// nil. If an earlier attempt had an unknown outcome, a failure of the last attempt leaves the
+// outcome unknown.
 func AfterRetry(err error, doubt bool) error {
 	if err == nil || !doubt {
 		return err

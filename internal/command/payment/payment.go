@@ -1,14 +1,14 @@
 // Package payment has the refusals of a payment under juno.RulesAtomic. The state machine and the
-// interpreter both return these, so a refusal has one code and one message in every spelling. Both
-// check in one order. For the payer and then the payee:
+// interpreter both return these, so a refusal has the same code and message however the payment was
+// written. Both check in the same order. For the payer and then the payee:
 //
 //  1. the name ([CheckAccount]), and the scope of a payer
 //  2. the currency and the amount
 //  3. that the account exists; an open ledger creates it
 //  4. the authority to debit a payer
 //
-// Then, again for each: its status, the funds of a payer, its floor and its ceiling. Only package
-// db/state judges these.
+// Then they check, again for each: its status, the funds of a payer, its floor and its ceiling.
+// Only package db/state makes these checks.
 //
 // The package is pure.
 package payment
@@ -43,8 +43,8 @@ func VaultOf(name string) (module string, ok bool) {
 	return strings.ReplaceAll(module, ".", "/"), ok && found
 }
 
-// CheckAccount refuses an account that the code of a module can neither debit nor credit. The
-// module of a command is "".
+// CheckAccount refuses an account that the code of a module can neither debit nor credit. module is
+// "" for a command outside any module.
 func CheckAccount(name, module string) *Refusal {
 	if !IsReserved(name) || isPrincipal(name) {
 		return nil
@@ -65,7 +65,8 @@ func Reserved(name string) *Refusal {
 		"system's", name)
 }
 
-// OutsideScope refuses a deed, such as "debit account", with an account outside the sender's scope.
+// OutsideScope refuses an action, such as "debit account", on an account outside the sender's
+// scope.
 func OutsideScope(deed, account string) *Refusal {
 	return refuse(juno.CodeAuth, "cannot %s %s: it is outside the sender's scope", deed, account)
 }

@@ -30,8 +30,9 @@ func Refusal(index juno.Index, at juno.Millis, code juno.Code) juno.Result {
 	return juno.Result{Status: juno.StatusRefused, Code: code, Value: text, Message: text}
 }
 
-// First returns the first outcome that a result of Result or Refusal stands for. No other result
-// reads as one: the value of a program comes with gas, and each line of an observation has tabs.
+// First decodes a result that Result or Refusal made, and returns the outcome of the first use. No
+// other result can be mistaken for one: the value of a program comes with gas, and each line of an
+// observation has tabs.
 func First(r *juno.Result) (first juno.Outcome, ok bool) {
 	rest, ok := strings.CutPrefix(r.Value, prefix)
 	if !ok || r.Gas != 0 {

@@ -1,8 +1,7 @@
 // Package rules2 holds the bundled contracts for ledgers that are not upgraded to rules version 3.
 //
-// They are the texts of release ddd072e, and never change. Those of package contracts call
-// functions that earlier rules do not have, so those ledgers get these. They accept any name as
-// the payer.
+// They are the texts of release ddd072e, and never change. The texts in package contracts call
+// functions that earlier rules do not have. Unlike those, these accept any name as the payer.
 package rules2
 
 import (

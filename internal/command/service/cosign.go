@@ -12,7 +12,8 @@ import (
 	"juno/internal/keys/signing"
 )
 
-// cosigning submits commands with further signatures, which no batch can carry.
+// cosigning is a typed.Submitter that adds cosignatures. It submits each command by itself, because
+// a batch cannot carry cosignatures.
 type cosigning struct {
 	Client
 	keys []juno.PrivateKey
@@ -56,7 +57,8 @@ func (c cosigning) cosign(ctx context.Context, command *juno.Command) error {
 // numbering returns a command that has a request number, and all its cosignatures.
 type numbering func(juno.RequestID) (*juno.Command, error)
 
-// sendCosigned signs and submits a command, under further numbers if its number proves unusable.
+// sendCosigned signs and submits a command. It tries again under a new request number if the number
+// proves unusable.
 func (c Client) sendCosigned(ctx context.Context, number numbering) juno.Outcome {
 	run := func(*submit.Submission, juno.Progress) []juno.Outcome {
 		payload, err := c.signNext(ctx, number)

@@ -184,8 +184,9 @@ func (c Client) SubmitDeal(ctx context.Context, file []byte) (juno.Outcome, erro
 	}))
 }
 
-// Withdrawal returns the command by which the client withdraws a deal. It uses up the id, except
-// for a sender who does not cancel: released programs may propose that id again.
+// Withdrawal returns the command by which the client withdraws a deal. A cosigner, or a sender who
+// cancels, uses up the deal's payment id. A sender who merely withdraws uses up only the reference,
+// because released programs may propose that id again.
 func (c Client) Withdrawal(ctx context.Context, file []byte, cancel bool) (string, error) {
 	_, terms, err := c.readDeal(ctx, file)
 	isOwn := func(p api.Party) bool { return p.Key == c.Key.Public().ID() }

@@ -46,7 +46,8 @@ func dealWarnings(c *journal.Command, until time.Time) (all []string) {
 	return all
 }
 
-// idWarnings say, by the state of its id, why the end of a deal is not that of the agreement.
+// idWarnings warn that the end of one deal is not the end of the agreement, which other proposals
+// with the same payment id may carry out. They are keyed by the state of that id.
 var idWarnings = map[string]string{
 	"open":       "another proposal with its id can still execute; cancel the deal to end them all",
 	"paid":       "it is already paid, by another command with its id",
@@ -61,8 +62,8 @@ func idWarning(d *api.Deal, idState string) []string {
 	return []string{fmt.Sprintf("deal %s: %s", journal.Quote(d.Reference), idWarnings[idState])}
 }
 
-// WithdrawalWarnings returns what the client's applied withdrawal has not ended. A failed read is
-// no error, which would hide that the withdrawal was applied.
+// WithdrawalWarnings returns warnings about what the client's applied withdrawal has not ended. A
+// failed read gives a warning too, because an error would hide that the withdrawal was applied.
 func (c Client) WithdrawalWarnings(ctx context.Context, file []byte) []string {
 	offline := Client{Genesis: c.Genesis, Cluster: c.Cluster}
 	_, d, err := offline.readDeal(ctx, file)
@@ -135,8 +136,8 @@ func stateOfID(id string, cell cellReader) string {
 	return "superseded"
 }
 
-// stateOf reads what ends a deal before what shows its execution, so that one that executes
-// meanwhile is not reported as ended.
+// stateOf returns the state of a deal, and the state of its payment id. It queries what ends a deal
+// before what shows its execution, so that a deal that executes meanwhile is not reported as ended.
 func stateOf(d *api.Deal, cell cellReader) (state, idState string) {
 	const (
 		key  = "subject FROM keys WHERE key_id = ?"
@@ -159,11 +160,12 @@ func stateOf(d *api.Deal, cell cellReader) (state, idState string) {
 	} else if idState != "open" {
 		state = idState
 	}
-	switch { // under a used reference, only a replay is not refused
+	switch { // under a used reference, only a trial of the same content succeeds
+	// the sender has not used the reference
 	case sender == "" || cell(usedSQL+" AND actor = ?", d.Reference, sender) == "":
 	case cell(refusalSQL, d.Text, sender) == "":
 		state = "executed"
-	case state == "paid" || state == "superseded":
+	case state == "paid" || state == "superseded": // keep the state of the id
 	case cell(refusalSQL, journal.Withdrawal(d.Reference).String(), sender) == "":
 		state = "withdrawn"
 	default:

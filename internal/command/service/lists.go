@@ -132,7 +132,8 @@ func (c Client) requireAccount(ctx context.Context, name string) (juno.Index, er
 	return c.requireName(ctx, "accounts", name, juno.CodeAccount, "account")
 }
 
-// requireName returns the newest log index, or a refusal if a table lacks a name there.
+// requireName returns the newest log index. The error is a refusal with the given code if the table
+// has no row with that name.
 func (c Client) requireName(
 	ctx context.Context, table, name string, code juno.Code, noun string,
 ) (juno.Index, error) {

@@ -14,8 +14,8 @@ import (
 	"juno"
 )
 
-// Key is a kind, a tab and a name, or only the name of an account. The state that it names may be
-// absent.
+// Key names a part of the state, which need not exist. It consists of a kind, a tab and a name, or
+// only of the name of an account.
 type Key string
 
 // Kind says which state a key names. The texts are part of rules version 5.
@@ -99,7 +99,8 @@ func (k Key) Kind() Kind {
 	return Kind(label)
 }
 
-// Lock returns the key that includes this one, and under which queries read and lock it.
+// Lock returns the enclosing key, under which queries read and lock this one. For example, the lock
+// of a balance is its account.
 func (k Key) Lock() Key {
 	_, name := k.split()
 	switch k.Kind() {
@@ -115,8 +116,9 @@ func (k Key) Lock() Key {
 // concurrent writes can undo the earlier one. Payments and programs compute from the newest value.
 func (k Key) Overwritten() bool { return k.Kind() == Settings || k.Kind() == Pending }
 
-// OtherScope begins the digest that a reader gets whose scope is not that of the sender. It can be
-// compared with another such digest, but the sender's precondition covers other entries.
+// OtherScope begins a digest that was computed for a reader whose scope differs from the sender's.
+// It can be compared with another such digest, but cannot be used in a precondition, because the
+// sender's precondition covers other entries.
 const OtherScope = "~"
 
 // Expect returns the operands of the precondition `expect NAME state STATE` for a digest, and
@@ -159,7 +161,7 @@ func (k Key) Describe() string {
 	return "the state element " + strconv.QuoteToASCII(name)
 }
 
-// Sets is the keys of one command.
+// Sets are the keys that one command has used.
 type Sets struct {
 	// Read is the keys that its value may depend on; empty if it has no value.
 	Read []Key

@@ -30,7 +30,7 @@ func CheckMode(texts []string, mode juno.Mode) error {
 	return CheckAtomic(len(texts), size)
 }
 
-// Culprit returns the place of the command that caused the refusal of an atomic batch, or -1 if
+// Culprit returns the index of the command that caused the refusal of an atomic batch, or -1 if
 // none of the outcomes is a refusal.
 func Culprit(outcomes []juno.Outcome) int {
 	refused := func(o juno.Outcome) bool { return o.Result.Status == juno.StatusRefused }

@@ -1,7 +1,10 @@
-// Package submit is what the doors to a ledger have in common: package embedded, where the ledger
-// runs in this process, and the client of a cluster. Both read texts as commands, cut them into
-// parts, number and sign them ([Each]), and both change keys in the same steps ([Keys]). They
-// differ in what becomes of the signed bytes, which they bring along.
+// Package submit has the code for sending writes that two clients share: the client of package
+// embedded, where the ledger runs in this process, and the client of a cluster. Both parse texts as
+// commands, cut them into parts, and number and sign them ([Each]). Both change keys in the same
+// steps ([Keys]). Each supplies its own way to deliver the signed bytes. Read submit.go first.
+//
+// A client's key file holds its present key. During a change, its new key is stored beside that as
+// the next key. To settle a change is to finish or undo it after an unknown outcome.
 //
 // # Guarantees
 //

@@ -23,8 +23,9 @@ func (e EndedKeyError) Error() string {
 // Unwrap returns juno.ErrSigner, which says that nothing was executed.
 func (EndedKeyError) Unwrap() error { return juno.ErrSigner }
 
-// ExplainByKey replaces the rejection of a write or of its trial by the EndedKeyError of check, if
-// there is one. The server's key is then at fault, and its caller should try again or elsewhere.
+// ExplainByKey looks for the cause when a write or its trial is rejected. If check returns an
+// EndedKeyError, ExplainByKey returns that instead of err. The server's key is then at fault, and
+// its caller should try again or elsewhere.
 func ExplainByKey(ctx context.Context, err error, check func(context.Context) error) error {
 	_, tried := errors.AsType[*juno.QueryError](err)
 	rejected := tried || errors.Is(err, juno.ErrKeyNotValid) || errors.Is(err, juno.ErrRefused)

@@ -13,24 +13,25 @@ import (
 	"juno/vfs"
 )
 
-// Records is what a ledger knows of keys.
+// Records looks up keys in a ledger.
 type Records interface {
 	// Record returns what the log says of a key; nil if the key is not in it.
 	Record(ctx context.Context, id juno.KeyID) (*juno.KeyRecord, error)
-	// Complete reports whether a key that has no record cannot get into the log any more, once the
-	// caller waits for no submission of it. That is so where there never was another node.
+	// Complete reports whether a key without a record can never get into the log once the caller
+	// has stopped waiting for its submission. That is true if the ledger has never had another
+	// node.
 	Complete() bool
 }
 
 // Ledger is where changes of keys are submitted.
 type Ledger interface {
 	Records
-	// Submit numbers a change, signs it with the key that is given and the next key of its subject,
-	// if that is not nil, hands it in, and waits until it is in the log. An error that wraps
-	// juno.ErrUnknown says that it may get there yet.
+	// Submit numbers a change and signs it with key. If next is not nil, it also signs with that
+	// new key of the change's subject. It then submits the change, and waits until it is in the
+	// log. An error that wraps juno.ErrUnknown means that the change may still get there.
 	Submit(ctx context.Context, op juno.KeyOp, key juno.PrivateKey, next *juno.PrivateKey) (
 		juno.Outcome, error)
-	// Adopted tells that a client's key file holds another key now.
+	// Adopted is called when a client's key file has got a new key.
 	Adopted(name string, key juno.PrivateKey)
 }
 
@@ -39,29 +40,28 @@ type Step string
 
 // The steps of a change that brings a new key.
 const (
-	KeyDrawn        Step = "drawn"        // the new key is on disk, and was not handed on
-	KeyAcknowledged Step = "acknowledged" // it is in the log, and not in its place on disk
+	KeyDrawn        Step = "drawn"        // the new key is on disk, and was not sent yet
+	KeyAcknowledged Step = "acknowledged" // the key is in the log, but not yet installed on disk
 )
 
 // Keys changes keys of clients, in the log and in a directory. The caller holds the directory's
 // lock, and makes one change at a time.
 //
-// A change that brings a new key goes through these steps: settle what is left of an earlier one;
-// draw the key, which is then on disk beside the one before; submit the change; put the new key in
-// the place of the old one. If the outcome stays unknown, both keys stay, and the same call again
-// begins with settling: either the change is in the log, and is finished, or it is submitted again
-// with the same key.
+// A change that brings a new key has four steps: settle any earlier change; generate the key and
+// store it beside the present one; submit the change; and replace the present key by the new one.
+// If the outcome stays unknown, both keys stay, and a repeated call begins by settling. Either the
+// change is in the log and is finished, or it is submitted again with the same key.
 type Keys struct {
 	Dir    *datadir.Directory
 	Ledger Ledger
 	Name   string // the client that signs
 	Key    juno.PrivateKey
-	// Step, if not nil, is told of each step, in the goroutine of the call.
+	// Step, if not nil, is called at each step, in the caller's goroutine.
 	Step func(context.Context, Step)
 }
 
-// Register introduces a client with a key of its own. Only an operator can. An earlier call whose
-// outcome was unknown is finished by this one; then the outcome is Replayed.
+// Register generates a key for a new client, and enrols it. Only an operator can do so. If an
+// earlier call had an unknown outcome, this call finishes it, and the outcome is Replayed.
 func (k *Keys) Register(ctx context.Context, name string, role juno.Role) (juno.Outcome, error) {
 	settled, err := k.settle(ctx, name)
 	if err != nil || settled != nil {
@@ -101,9 +101,10 @@ func ReplacedKeys(dir *datadir.Directory, name string) []*keyfile.File {
 	return keyfile.Replaced(vfs.OS{}, dir.KeyPath(juno.RoleClient, name, false))
 }
 
-// reinstate puts a replaced key of the signer back in its place if it is valid and the present one
-// is unknown: the ledger was recovered or restored from before a rotation. With again, the present
-// key becomes the next one, so that the rotation is repeated.
+// reinstate makes a replaced key of the signer its present key again, if the ledger has that key as
+// valid and does not know the present one. That happens when the ledger was recovered or restored
+// from before a rotation. If again is set, the present key becomes the next key, so that the
+// rotation is repeated.
 func (k *Keys) reinstate(ctx context.Context, again bool) error {
 	path := k.Dir.KeyPath(juno.RoleClient, k.Name, false)
 	replaced := ReplacedKeys(k.Dir, k.Name)
@@ -140,8 +141,9 @@ func (k *Keys) reinstate(ctx context.Context, again bool) error {
 	return nil
 }
 
-// Rotate gives the client that signs a new key, which the present one introduces; that one ends. An
-// earlier call whose outcome was unknown is finished by this one; then the outcome is Replayed.
+// Rotate replaces the key of the client that signs. The present key signs the change, and then
+// ends. If an earlier call had an unknown outcome, this call finishes it, and the outcome is
+// Replayed.
 func (k *Keys) Rotate(ctx context.Context) (juno.Outcome, error) {
 	settled, err := k.settle(ctx, k.Name)
 	if err != nil || settled != nil {
@@ -167,7 +169,8 @@ func (k *Keys) RotateTo(ctx context.Context, file string) (juno.Outcome, error) 
 	if err != nil || settled != nil && k.Key.Public() == public {
 		return take(settled), wrap("rotate the key of", k.Name, err)
 	}
-	// Settle takes a next key that is in the log for the result of the change.
+	// Refuse a key that is in the log already, because Settle would take it for the result of this
+	// change.
 	record, err := k.Ledger.Record(ctx, public.ID())
 	if err == nil && record != nil {
 		if k.Key.Public() == public && record.Subject == k.Name && record.Until == 0 {
@@ -235,7 +238,7 @@ func (k *Keys) Enrol(ctx context.Context, r *juno.KeyRequest) (juno.Outcome, err
 	return k.Send(ctx, juno.NewKeyOp(r, juno.KeyID{}))
 }
 
-// CheckRequest reports why a request cannot be that of a client.
+// CheckRequest returns an error unless r is a valid key request of a client or an operator.
 func CheckRequest(r *juno.KeyRequest) error {
 	if err := r.Verify(); err != nil {
 		return err
@@ -289,8 +292,8 @@ func replayed(r *juno.KeyRecord) *juno.Outcome {
 	}
 }
 
-// introduce submits a change that brings the next key of its subject: that of a file, if one is
-// named.
+// introduce submits a change that gives its subject a new key. The key is taken from file if that
+// is named, and generated otherwise.
 func (k *Keys) introduce(ctx context.Context, op juno.KeyOp, file string) (juno.Outcome, error) {
 	name := op.Subject
 	prepare, from := k.Dir.DrawKeyFor, k.Name
@@ -309,9 +312,11 @@ func (k *Keys) introduce(ctx context.Context, op juno.KeyOp, file string) (juno.
 			"repeat the change, which finds out which key is valid, and finishes it", op.Action,
 			name, err)
 	case err != nil:
-		// Not taken here. Where there are other nodes it may have been handed on, and be taken
-		// elsewhere, unless it was not even signed. A first key also goes when enough nodes agree
-		// on the refusal; the new key of a rotation stays, because losing it locks a client out.
+		// The change was not accepted here. If there are other nodes, it may have been passed on
+		// and be committed elsewhere, unless it was not even signed. So the new key is dropped only
+		// if it is certain to be unused. A client's first key is also dropped when enough nodes
+		// agree on the refusal. The new key of a rotation stays, because losing it would lock the
+		// client out.
 		refused := op.Action == juno.KeyRegister && errors.Is(err, juno.ErrRefused)
 		if fresh && (refused || k.Ledger.Complete() || errors.Is(err, juno.ErrSigner)) {
 			err = errors.Join(err, k.Dir.DropKey(name))
@@ -347,7 +352,8 @@ func (k *Keys) adopt(name string, next juno.PrivateKey) error {
 	return nil
 }
 
-// settle finishes an earlier change for name; nil if none is in the log.
+// settle finishes an earlier change of the key of name, and returns its outcome. It returns nil if
+// no such change is in the log.
 func (k *Keys) settle(ctx context.Context, name string) (*juno.Outcome, error) {
 	record, err := Settle(ctx, k.Dir, k.Ledger, name)
 	if err != nil || record == nil {
@@ -364,9 +370,10 @@ func (k *Keys) settle(ctx context.Context, name string) (*juno.Outcome, error) {
 	return replayed(record), nil
 }
 
-// Settle finishes what an earlier change of the key of name has left: a next key that the log has
-// for that name takes its place, and its record is returned; one that cannot get there any more is
-// removed. Otherwise nothing changes, and record is nil. It needs no passphrase and no agent.
+// Settle cleans up after an earlier change of the key of name. If the log has the next key for that
+// name, the key becomes the present one, and its record is returned. If the next key can never get
+// into the log, it is removed. Otherwise nothing changes, and record is nil. Settle needs no
+// passphrase and no agent.
 func Settle(ctx context.Context, dir *datadir.Directory, r Records, name string) (
 	record *juno.KeyRecord, err error,
 ) {
@@ -400,7 +407,7 @@ func holdsValid(ctx context.Context, dir *datadir.Directory, r Records, name str
 	return err == nil && record != nil && record.Until == 0
 }
 
-// SignKeyOp is [juno.KeyOp.Sign] for keys that may fail.
+// SignKeyOp is like [juno.KeyOp.Sign], but returns the error of an external signer.
 func SignKeyOp(
 	ctx context.Context, op *juno.KeyOp, key juno.PrivateKey, next *juno.PrivateKey,
 	cluster juno.ClusterID,
@@ -416,6 +423,7 @@ func SignKeyOp(
 	return cmp.Or(inner, outer)
 }
 
+// take returns *o, or the zero outcome if o is nil.
 func take(o *juno.Outcome) juno.Outcome {
 	if o == nil {
 		return juno.Outcome{}

@@ -7,17 +7,18 @@ import (
 	"juno/internal/command/cost"
 )
 
-// variableFirst is how many commands of unknown cost go into a batch: half a budget at their
-// highest, which leaves the other half for what they write.
+// variableFirst is how many commands of variable cost go into the first batch. At their gas limit
+// they use half a budget, which leaves the other half for what they write.
 const variableFirst = cost.Budget / 2 / cost.Program
 
-// Paced hands a submission to run, which returns one outcome for each of its commands, so that no
-// command is lost to the budget of a batch (juno.CodeBatch).
+// Paced passes a submission to run in parts that are small enough that no command is refused for
+// the budget of its batch (juno.CodeBatch).
 //
-// Batches with many commands of variable cost go one at a time, as a leader would take them anyway,
-// and each is sized by what the one before cost. If the ledger still refuses the end of one, that
-// begins the next, so the order is kept. Chosen request numbers cannot be used twice: for them Each
-// cuts small batches.
+// Batches with many commands of variable cost are sent one at a time, as a leader would take them
+// anyway, and each is sized by the cost of the one before. If the ledger still refuses the end of a
+// batch, those commands begin the next one, so the order is kept. That is not possible under
+// request numbers that the caller chose, which cannot be used twice. For those, Each cuts small
+// batches.
 func Paced(s *Submission, progress juno.Progress, run Run) []juno.Outcome {
 	amends := func(c juno.Command) bool { return cost.Amendments(&c) > 0 }
 	if s.Mode != juno.Batch || s.First != 0 ||
@@ -47,7 +48,8 @@ func Paced(s *Submission, progress juno.Progress, run Run) []juno.Outcome {
 	return outcomes
 }
 
-// within returns how many of the first commands hold no more than most of variable cost.
+// within returns the length of the longest prefix of commands in which at most most commands have a
+// variable cost.
 func within(commands []juno.Command, most int) int {
 	for i := range commands {
 		if cost.Variable(&commands[i]) {
@@ -59,7 +61,8 @@ func within(commands []juno.Command, most int) int {
 	return len(commands)
 }
 
-// affordable returns how many commands like the dearest of these use half a budget.
+// affordable returns how many commands as expensive as the most expensive of these fit into half a
+// budget.
 func affordable(outcomes []juno.Outcome) int {
 	dearest := 1
 	for i := range outcomes {

@@ -7,8 +7,8 @@ import (
 	"juno"
 )
 
-// Rekeying returns run, extended for a client whose key another program may rotate. key returns the
-// key that signs now; its argument says that a command has just been refused.
+// Rekeying wraps run for a client whose key another program may rotate. key returns the key that
+// signs now; its argument says that a command has just been refused.
 //
 // Commands that have failed while the key changed are signed again under the same numbers. A number
 // belongs to the client and not to its key, so the ledger executes only one of the two copies.
@@ -44,7 +44,7 @@ func Rekeying(run Run, key func(refused bool) juno.PublicKey) Run {
 func signAgain(run Run, s Submission, commands []juno.Command, outcomes []juno.Outcome) {
 	s.Commands, s.First, s.repeated = commands, outcomes[0].Request, true
 	for i, o := range run(&s, func(int, int) {}) {
-		// That the second copy was not taken says nothing about the first.
+		// Any other rejection of the second copy says nothing about the first copy.
 		if o.Err == nil || NumberUnusable(o.Err) || errors.Is(o.Err, juno.ErrUnknown) {
 			outcomes[i] = o
 		}

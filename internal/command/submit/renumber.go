@@ -19,11 +19,11 @@ const (
 // Run sends the commands of a submission, and returns one outcome for each.
 type Run = func(*Submission, juno.Progress) []juno.Outcome
 
-// Renumbering returns run, extended to send commands again under new numbers if their numbers were
-// automatic and turn out to be used by another command, or too old. A command with an unknown
-// outcome is never renumbered, nor a part of an atomic batch. Before each further attempt, skip is
-// given the highest number that failed, and moves the client's next number past those of others.
-// Under WithNumbered, skip is called and nothing is sent again.
+// Renumbering wraps run so that it sends commands again under new numbers, if their numbers were
+// automatic and turn out to be used by another command, or too old. It never renumbers a command
+// with an unknown outcome, or only a part of an atomic batch. Before each further attempt it calls
+// skip with the highest number that failed; skip must move the client's next number past the
+// numbers of other programs. Under WithNumbered, skip is called and nothing is sent again.
 func Renumbering(ctx context.Context, run Run, skip func(failed juno.RequestID)) Run {
 	return func(s *Submission, progress juno.Progress) []juno.Outcome {
 		outcomes := run(s, progress)

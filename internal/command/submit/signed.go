@@ -7,19 +7,19 @@ import (
 	"juno"
 )
 
-// A signed batch travels wherever the payload of a signed command does, and its first command
-// stands for it. Its bytes are those of its head, and then each command as a byte string. The head
-// of a batch that is not atomic begins like a command, so a mark precedes it.
+// A signed batch is accepted wherever the payload of a signed command is, and is identified by its
+// first command. It is encoded as its head, followed by each command as a byte string. The head of
+// a batch that is not atomic begins like a command, so independentMark precedes it.
 
 const independentMark, atomicHeadVersion = 0, 2
 
 // IsSignedBatch reports whether a payload is to be read as a signed batch.
 func IsSignedBatch(payload []byte) bool { return IsAtomic(payload) || IsIndependent(payload) }
 
-// IsAtomic is IsSignedBatch for an atomic batch.
+// IsAtomic reports whether a payload is a signed atomic batch.
 func IsAtomic(payload []byte) bool { return len(payload) > 0 && payload[0] == atomicHeadVersion }
 
-// IsIndependent is IsSignedBatch for a batch of independent commands.
+// IsIndependent reports whether a payload is a signed batch of independent commands.
 func IsIndependent(payload []byte) bool {
 	const headVersion = 1
 	return bytes.HasPrefix(payload, []byte{independentMark, headVersion})
@@ -56,7 +56,8 @@ func ParseSignedBatch(payload []byte) (Unit, error) {
 	return u, nil
 }
 
-// readHead reads the head that the payload of a new decoder begins with, and returns its bytes too.
+// readHead reads the head of a batch from d, which must be at the start of payload. It also returns
+// the head's bytes.
 func readHead(d *juno.Decoder, payload []byte) (juno.BatchHead, []byte, error) {
 	if IsIndependent(payload) {
 		d.U8()

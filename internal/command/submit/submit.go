@@ -16,7 +16,8 @@ import (
 )
 
 const (
-	// requestFirstMax keeps a client that chooses its numbers from using them all up.
+	// requestFirstMax is the highest request number that a caller may choose, so that it cannot use
+	// up all numbers.
 	requestFirstMax = 1 << 62
 	// signedAhead is how many single commands are signed before they are handed on: enough to keep
 	// all cores signing, few enough that a cancelled call leaves little behind.
@@ -35,16 +36,17 @@ func CheckNumber(first juno.RequestID) error {
 }
 
 const (
-	// NumbersEnd bounds the numbers that a client takes by itself.
+	// NumbersEnd bounds the numbers that a client picks by itself.
 	NumbersEnd juno.RequestID = requestFirstMax
-	// NumbersSpread is how far beyond the used numbers a program begins, at most, at random, where
-	// others may act for the same client: a quarter of the numbers that nodes remember one by one,
-	// so that those who began lower can go on.
+	// NumbersSpread bounds the random gap that a program leaves after the used numbers when others
+	// may act for the same client. It is a quarter of the window of numbers that nodes remember, so
+	// that programs that began lower can go on.
 	NumbersSpread juno.RequestID = cost.WindowRequests / 4
 )
 
-// Commands reads texts as commands. It refuses what no node could read, texts with two readings,
-// and new accounts with names that people could not tell from others: see juno.CheckNewName.
+// Commands converts texts to unsigned commands. It refuses a text that no node could read, a text
+// with two readings, and a new account whose name people could confuse with another: see
+// juno.CheckNewName.
 func Commands(texts []string) ([]juno.Command, error) {
 	commands := make([]juno.Command, len(texts))
 	for i, t := range texts {
@@ -85,23 +87,24 @@ type Submission struct {
 	Cluster  juno.ClusterID
 	Commands []juno.Command
 	Mode     juno.Mode
-	First    juno.RequestID // number of the first command; 0: numbers that were never used
-	BatchMax int            // most commands of a batch
+	First    juno.RequestID // the first request number; 0 picks unused numbers
+	BatchMax int            // the most commands in one batch
 	Tag      juno.Index     // Expires of every command: see package calltag
-	Turns    *Turns         // of the client; nil if it makes one call at a time
+	Turns    *Turns         // the client's turns; nil if it makes one call at a time
 
-	repeated bool // the caller has been told the numbers already
+	repeated bool // Numbered has been called for these numbers already
 }
 
 // Unit is what one signature covers: one command, or the head of a batch with its commands.
 type Unit struct {
-	First    juno.RequestID // of its first command
+	First    juno.RequestID // the request number of its first command
 	Count    int
 	Type     juno.EntryType
 	Payload  []byte
 	Commands [][]byte // payloads of a batch's commands
 
-	// Head and Signed are Payload and Commands as they were signed. Only Each sets them.
+	// Head and Signed are the decoded forms of Payload and Commands. Only Each sets them, and only
+	// for a batch.
 	Head   *juno.BatchHead
 	Signed []juno.Command
 }
@@ -110,11 +113,12 @@ type Unit struct {
 // used. It returns the first of them, and the key that signs the commands.
 type Numbers func(first juno.RequestID, n int) (juno.RequestID, juno.PrivateKey, error)
 
-// Each cuts the commands of a submission into parts, numbers and signs each part, and hands it to
-// launch, in order. prepare makes of a unit what launch needs; it runs on all cores. at is the
-// place of the part's first command. If numbers or a signer fails, or ctx has ended when a part
-// would be launched, Each ends with that error, and with the place of the first command that was
-// not launched.
+// Each cuts the commands of a submission into parts, numbers and signs each part, and passes it to
+// launch, in order. prepare converts a unit to what launch needs, and may run on several cores at
+// once. The argument at of launch is the index of the part's first command.
+//
+// If numbers or a signer fails, or ctx has ended when a part would be launched, Each returns that
+// error, and the index of the first command that was not launched.
 func Each[U any](
 	ctx context.Context, s *Submission, numbers Numbers, prepare func(Unit) U,
 	launch func(at int, units []U),
@@ -147,7 +151,7 @@ func (s *Submission) inTurn(ctx context.Context, f func() error) error {
 	return f()
 }
 
-// signPart numbers and signs the part of a submission that begins at a place.
+// signPart numbers and signs the part of a submission that begins at index at.
 func signPart[U any](
 	ctx context.Context, s *Submission, at int, part []juno.Command, numbers Numbers,
 	prepare func(Unit) U,
@@ -176,7 +180,8 @@ func signPart[U any](
 	return units, cmp.Or(err, ctx.Err())
 }
 
-// cut returns the commands from one on that go together, at least one.
+// cut returns the next part: the commands from index at on that are signed together. It has at
+// least one.
 func (s *Submission) cut(at int) []juno.Command {
 	rest := s.Commands[at:]
 	switch s.Mode {
@@ -211,7 +216,8 @@ func (s *Submission) batch(key juno.PrivateKey, first juno.RequestID, part []jun
 	}
 }
 
-// singles signs commands on all cores: that costs more than all else that this side does.
+// singles signs each command by itself. It uses all cores, because signing is most of a client's
+// work.
 func singles[U any](
 	ctx context.Context, key juno.PrivateKey, cluster juno.ClusterID, first juno.RequestID,
 	part []juno.Command, prepare func(Unit) U,

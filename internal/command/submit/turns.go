@@ -12,8 +12,8 @@ import (
 
 // A ledger remembers a window of request numbers, and an atomic batch may be longer than that. If a
 // command with a higher number gets into the log first, the batch is too old, and the other way
-// round. So within a program such a batch takes its turn alone, and it keeps away from the numbers
-// that other programs use while it is signed and sent.
+// round. So within a program, such a long batch is numbered and launched while no other call is. It
+// also takes numbers far ahead of the ones that other programs use while it is signed and sent.
 
 const (
 	// longFrom is how many commands make a batch long: more than fit beside others in the window.
@@ -26,15 +26,16 @@ const (
 func (s *Submission) Long() bool { return s.Mode == juno.Atomic && len(s.Commands) >= longFrom }
 
 // FarAhead returns the first number of a long batch, given the next unused one. Other programs must
-// not learn of it before the batch is in the log: they would continue behind it.
+// not learn of that number before the batch is in the log, because they would continue after it.
 func FarAhead(next juno.RequestID) juno.RequestID { return next + longGap + rand.N(longGap) }
 
-// Turns orders the calls of one client from when they take numbers until they have launched their
-// commands. The zero value is ready. It is safe for concurrent use.
+// Turns is a fair reader/writer lock for the calls of one client. A call holds it from taking
+// numbers until it has launched its commands. The zero value is ready. It is safe for concurrent
+// use.
 type Turns struct {
 	mu      sync.Mutex
 	holders int
-	alone   bool    // the one holder is
+	alone   bool    // the only holder has it exclusively
 	waiting []*turn // first come, first served
 }
 
@@ -77,7 +78,7 @@ func (t *Turns) Give() {
 	t.grant()
 }
 
-// admit adds a holder if it goes with the others. The caller holds mu.
+// admit adds a holder if that is compatible with the present ones. The caller holds mu.
 func (t *Turns) admit(alone bool) bool {
 	if t.holders > 0 && (alone || t.alone) {
 		return false
@@ -86,7 +87,7 @@ func (t *Turns) admit(alone bool) bool {
 	return true
 }
 
-// grant admits the first that wait. The caller holds mu.
+// grant admits waiting callers in order, as far as they are compatible. The caller holds mu.
 func (t *Turns) grant() {
 	for len(t.waiting) > 0 && t.admit(t.waiting[0].alone) {
 		close(t.waiting[0].granted)

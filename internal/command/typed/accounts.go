@@ -8,7 +8,8 @@ import (
 
 // Accounts returns at most limit names of accounts that begin with prefix, in byte order.
 func Accounts(ctx context.Context, query Query, prefix string, limit int) ([]string, error) {
-	// U+10FFFF is no character and after all others, so this is "begins with".
+	// U+10FFFF is a noncharacter that sorts after all characters, so this range means "begins
+	// with".
 	rows, err := query(ctx, juno.Query{
 		Text: "SELECT DISTINCT name FROM accounts WHERE name >= ? AND name < ? " +
 			"ORDER BY name LIMIT ?",

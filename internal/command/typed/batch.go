@@ -15,8 +15,8 @@ import (
 type Batch struct {
 	Texts []string
 
-	size   int
-	unique bool
+	size   int            // the total bytes of Texts
+	unique bool           // one of the texts has a nonce
 	newest command.Parsed // the command that needs the latest rules version
 	rules  uint8          // that version
 }
@@ -27,7 +27,7 @@ func (b *Batch) Add(w Write) error {
 		return AtEntry(len(b.Texts), w.err)
 	}
 	text := w.command.Text
-	if !b.unique { // one nonce makes the whole batch differ from its twin
+	if !b.unique { // one nonce makes the whole batch differ from an equal one
 		text = w.Unique().Text
 		b.unique = text != w.command.Text
 	}
@@ -52,8 +52,9 @@ func (b *Batch) RequireWords(ctx context.Context, query Query, rules *Rules) err
 	return rules.RequireWords(ctx, query, b.newest)
 }
 
-// Incomplete returns an error unless all of some independent commands are in the log. It wraps
-// juno.ErrUnknown unless none is, because every other error promises that nothing was applied.
+// Incomplete returns an error unless all of some independent commands are in the log. The error
+// wraps juno.ErrUnknown if any command is or may be in the log, because every other error promises
+// that nothing was applied.
 func Incomplete(outcomes []juno.Outcome) error {
 	i := slices.IndexFunc(outcomes, func(o juno.Outcome) bool { return o.Err != nil })
 	if i < 0 {
@@ -66,7 +67,7 @@ func Incomplete(outcomes []juno.Outcome) error {
 	return fmt.Errorf("%w: entries[%d]: %v", juno.ErrUnknown, i, outcomes[i].Err)
 }
 
-// AtEntry adds to a *juno.RefusalError which entry of a batch it is about, from 0.
+// AtEntry prefixes a *juno.RefusalError with the index i of the batch's entry that it is about.
 func AtEntry(i int, err error) error {
 	if refusal, ok := errors.AsType[*juno.RefusalError](err); ok {
 		return &juno.RefusalError{

@@ -10,9 +10,10 @@ import (
 	"juno/internal/command/rules2"
 )
 
-// Deployable returns the commands with each contracts.Text that the ledger would refuse replaced by
-// the one for its rules version. No one text serves both: the functions that prove a payer need
-// rules version 3, and a ledger that has them must get them. Other commands cost no query.
+// Deployable returns the texts, with each bundled contract (contracts.Text) that the ledger would
+// refuse replaced by the version for its rules. No single text suits all ledgers: the functions
+// that prove a payer need rules version 3, and a ledger that has them must use them. Other commands
+// cost no query.
 func (r *Rules) Deployable(ctx context.Context, query Query, texts []string) ([]string, error) {
 	if r.version.Load() >= juno.RulesJournal || !slices.ContainsFunc(texts, rules2.Refuses) {
 		return texts, nil

@@ -53,7 +53,8 @@ func Balances(ctx context.Context, query Query, q juno.BalanceQuery) (juno.Balan
 	return page, err
 }
 
-// balances also returns the row of each balance. Without a date it ends with more columns.
+// balances is like Balances, but also returns the row of each balance. If the query has no date,
+// the rows end with the further columns that more lists.
 func balances(ctx context.Context, query Query, q juno.BalanceQuery, more string) (
 	page juno.BalancePage, rows [][]juno.Value, err error,
 ) {
@@ -112,9 +113,9 @@ func AmountOf(v juno.Value, err *error) juno.Amount {
 }
 
 // Lookup returns the entries with a reference in the order of the log, and the index at which they
-// were read. Without a client it returns those of all clients. The reference of a group stands for
-// all its entries. The error is juno.ErrPending if only a pending entry has the reference.
-// warn, unless nil, is told why an empty result proves nothing.
+// were read. Without a client it returns the entries of all clients. The reference of a group
+// stands for all its entries. The error is juno.ErrPending if only a pending entry has the
+// reference. warn, unless nil, is called with the reason if an empty result proves nothing.
 func Lookup(
 	ctx context.Context, query Query, reference, client string, at juno.Index, warn func(string),
 ) (found []juno.PostedEntry, read juno.Index, err error) {
@@ -157,8 +158,9 @@ func Lookup(
 // byReference selects a reference of one client, or of all if that is empty.
 const byReference = " WHERE reference = ?1 AND ?2 IN ('', actor)"
 
-// usesOf returns the log indexes at which a reference was used. A limited reader has the references
-// of its own client, if it has one, and those of the entries that post to its accounts.
+// usesOf returns the log indexes at which a reference was used, and whether the reader is limited.
+// A limited reader sees the references of its own client, if it has one, and the references of
+// entries that post to its accounts.
 func usesOf(ctx context.Context, query Query, at juno.Index, reference, client string) (
 	uses [][]juno.Value, read juno.Index, limited bool, err error,
 ) {
@@ -171,7 +173,8 @@ func usesOf(ctx context.Context, query Query, at juno.Index, reference, client s
 	args := []juno.Value{juno.TextValue(reference), juno.TextValue(client)}
 	uses, head, err := query.withHead(ctx, at, used+order, args...)
 	text := used + " UNION " + posted
-	// The nodes apply the scope of a key, so ctx may have none. A limited result has no chain hash.
+	// The nodes apply the scope of a key, so the reader may be limited although ctx has no scope. A
+	// result without a chain hash shows that.
 	if errors.Is(err, scope.ErrForbidden) {
 		text = posted
 	} else if err != nil || head.Hash != (juno.Hash{}) {
@@ -190,7 +193,8 @@ func usesOf(ctx context.Context, query Query, at juno.Index, reference, client s
 	return uses, read, true, err
 }
 
-// isReader reports whether a limited reader is that client, since it sees no other's scope.
+// isReader reports whether a limited reader is that client. It checks whether the client's scope is
+// visible, as a limited reader sees only its own.
 func isReader(ctx context.Context, query Query, client string) bool {
 	rows, _, err := query.All(ctx, 0, "SELECT 1 FROM settings WHERE name = ?",
 		juno.TextValue("scope/"+client))
@@ -235,8 +239,9 @@ func entriesAt(ctx context.Context, query Query, index, at juno.Index) ([]juno.P
 	return entries, err
 }
 
-// idsAt returns the ids of the journal entries of one command, by the column entry. The command has
-// them all. A reader from whom it is hidden gets those of the payments that it sees.
+// idsAt returns the payment ids of the journal entries of one command, keyed by the column entry.
+// It takes them from the command's text. If that is hidden from the reader, it returns the ids of
+// the payments that the reader sees.
 func idsAt(ctx context.Context, query Query, index, at juno.Index) (map[int64]string, error) {
 	ids := make(map[int64]string)
 	rows, _, err := query.All(ctx, at, "SELECT body FROM commands WHERE log_index = ?",

@@ -14,10 +14,10 @@ import (
 // place is the position of a statement: the columns log_index and entry.
 type place struct{ index, entry int64 }
 
-// wholeGroup is the entry of a place that stands for all statements of a command.
+// wholeGroup is the value of place.entry that stands for all statements of a command.
 const wholeGroup = -1
 
-// lifeEvent is an event with its links to others.
+// lifeEvent is an event with its position, and the position of the entry that it reverses.
 type lifeEvent struct {
 	juno.PaymentEvent
 	place
@@ -59,7 +59,8 @@ func LifeOfPending(
 	return l.result()
 }
 
-// around returns the life of a journal entry, if one is given.
+// around returns the life of the journal entry in first, if there is one. It follows reversals back
+// to the original entry, and a capture back to its pending entry.
 func (l *life) around(first []lifeEvent) ([]juno.PaymentEvent, error) {
 	for len(first) > 0 && first[0].reverses.entry != wholeGroup {
 		earlier := l.entryAt(first[0].reverses)
@@ -95,7 +96,8 @@ func (l *life) result() (all []juno.PaymentEvent, _ error) {
 	return all, l.err
 }
 
-// rows runs a query whose first parameter is the first log index to read. The log may begin later.
+// rows runs a query whose first parameter is from, the first log index to read. If the ledger lacks
+// those entries, it reads from the first one that the ledger has.
 func (l *life) rows(from int64, text string, args ...juno.Value) (rows [][]juno.Value) {
 	if l.err != nil {
 		return nil

@@ -13,7 +13,8 @@ import (
 )
 
 // LookupPending returns the pending entries with a reference, in any state and in the order of the
-// log, and the index at which they were read. Without a client it returns those of all clients.
+// log, and the index at which they were read. Without a client it returns the entries of all
+// clients.
 func (r *Rules) LookupPending(
 	ctx context.Context, query Query, reference, client string, at juno.Index,
 ) (found []juno.PendingEntry, read juno.Index, err error) {
@@ -87,9 +88,9 @@ func TimeOf(v juno.Value, err *error) juno.Millis {
 	return juno.Millis(t.UnixMilli())
 }
 
-// namedBy returns the entries of the command at an index that a reference stands for, and whether
-// it stands for a pending entry. Only the command tells the reference of a group from that of a
-// statement without a journal entry.
+// namedBy selects the entries of the command at index that a reference stands for, and reports
+// whether it stands for a pending entry. If no entry has the reference, only the command's text
+// shows whether it belongs to the group or to a statement without a journal entry.
 func namedBy(
 	ctx context.Context, query Query, reference string, index, at juno.Index,
 	entries []juno.PostedEntry,
@@ -118,8 +119,8 @@ func namedBy(
 	return entries, slices.ContainsFunc(c.Statements, holds), nil
 }
 
-// seesPending reports whether a limited reader sees a pending entry with a reference. It has no
-// other way to find those of other clients.
+// seesPending reports whether a limited reader sees a pending entry with a reference. Such a reader
+// has no other way to find the pending entries of other clients.
 func seesPending(
 	ctx context.Context, query Query, reference, client string, at juno.Index,
 ) (bool, error) {

@@ -33,9 +33,10 @@ func (r *Rules) reach(ctx context.Context, query Query, least int64) (bool, erro
 	return int64(version) >= least, err
 }
 
-// At returns the rules version at an entry, 0 for the newest. It is 0 if the nodes do not say it,
-// as those of earlier releases. Each call is a query until the ledger has juno.RulesAtomic,
-// and then one call in a second, until it has the newest version.
+// At returns the rules version at the entry at, or at the newest entry if at is 0. The version is 0
+// if the nodes are of an earlier release that does not report it. For the newest entry, each call
+// runs a query until the ledger has juno.RulesAtomic. After that at most one call a second does,
+// until the ledger has the newest version.
 func (r *Rules) At(ctx context.Context, query Query, at juno.Index) (uint8, error) {
 	known, recent := r.version.Load(), time.Since(time.UnixMilli(r.asked.Load())) < time.Second
 	if at == 0 && (known >= int64(juno.RulesVersion()) || known >= juno.RulesAtomic && recent) {

@@ -1,8 +1,9 @@
-// Package verdict reads why a node has not taken a submission, for the client of a cluster and for
-// that of a node's socket.
+// Package verdict interprets a verdict: a node's explanation of why it has not accepted a
+// submission. The client of a cluster and the client of a node's socket both use it.
 //
 // A verdict is about one copy of a submission. For example, "halted" says that this node has
-// rejected its copy and has shared it with nobody. A client that has sent several adds them up.
+// rejected its copy and has shared it with nobody. A client that has sent several copies must
+// combine their verdicts.
 package verdict
 
 import (
@@ -45,10 +46,10 @@ func Refusal(v *rpc.Verdict) error {
 	case rpc.CodeReused:
 		kind = juno.ErrReused
 	case rpc.CodeTooOld:
-		return err // it says all
+		return err // the error is complete as it is
 	}
 	if errors.Is(err, kind) && strings.HasPrefix(v.Text, kind.Error()) {
-		return err // it need not be said twice
+		return err // do not repeat the prefix
 	}
 	return fmt.Errorf("%w: %w", kind, err)
 }

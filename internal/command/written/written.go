@@ -3,13 +3,13 @@
 // the fields too, without exporting a name. Package command reads them.
 //
 // The package is pure and imports no other package of the module, so that the root package can use
-// it. A is juno.Amount.
+// it. For that reason the type parameter A stands for juno.Amount.
 package written
 
 // Row is one row of an INSERT, checked, or the command of a CALL.
 type Row[A any] struct {
-	Source, Target string // of transfers
-	Account, Side  string // of postings
+	Source, Target string // set for a row of transfers
+	Account, Side  string // set for a row of postings
 	Amount         A
 	Currency       string
 	Memo           string
@@ -35,7 +35,8 @@ func (r *Rows[A]) writtenRows() *[]Row[A] { return &r.all }
 
 func (r *Rows[A]) conflictColumn() *string { return &r.conflict }
 
-// Conflict returns the column that ON CONFLICT names in a *juno.Write; "" stands for any.
+// Conflict returns a pointer to the column that ON CONFLICT names in a *juno.Write. "" stands for
+// any column.
 func Conflict(w interface{ conflictColumn() *string }) *string { return w.conflictColumn() }
 
 // Of returns the rows of a *juno.Write.
