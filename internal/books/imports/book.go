@@ -36,34 +36,38 @@ type Book struct {
 	Statements        []Statement // in the order of their first days, after Finish
 	// First is the first day of any statement.
 	First journal.Date
-	// Reimports, if not nil, reports whether a link's row is being imported and can be posted. The
-	// link then ends if its entry is reversed and not corrected: the item is Void, with its Links.
+	// Reimports, if not nil, reports whether a link's row is in the file that is being imported,
+	// and can be posted. If the link's entry is reversed and not corrected, the link then ends: the
+	// item stays Void, and keeps its Links.
 	Reimports func(l Link, reversal *Item) bool
 	// Returns, if not nil, reports whether a row that is being imported may be a reversal.
 	Returns func(reversal *Item) bool
 	// Err is the first sum that was out of range.
 	Err error
 
-	undated    bool // an import has recorded no days
-	byImport   map[int64]Statement
-	links      map[Place][]Link
-	firstEntry journal.Date // of a link
+	undated    bool                // some import has recorded no statement
+	byImport   map[int64]Statement // by the index of the import
+	links      map[Place][]Link    // by the key of the linked entry's place
+	firstEntry journal.Date        // the earliest date of a linked entry
 
-	start   juno.Amount // the book balance before From
-	booked  map[journal.Date]juno.Amount
-	cleared map[clearing]juno.Amount
-	pending []*Item // for which no row accounts, by date
-	void    []*Item
-	revoked map[datedAmount][]*Item
-	// lastImport has, for the rows of reversed entries' links, the last import of such a row.
+	start   juno.Amount                  // the book balance before From
+	booked  map[journal.Date]juno.Amount // the sum of the items of each date
+	cleared map[clearing]juno.Amount     // the sum that was cleared on each day, by each import
+	pending []*Item                      // the items for which no row accounts; sorted by date in Finish
+	void    []*Item                      // the reversed entries and their reversals
+	revoked map[datedAmount][]*Item      // the posted rows whose entries were reversed by hand
+	// lastImport has a key for the row of each link to a reversed entry. The value is the last
+	// import that had a row with that date and amount.
 	lastImport map[datedAmount]int64
-	// returns has, for the opposite amounts of reversed entries, the posted rows with that amount.
+	// returns has a key for the opposite amount of each reversed entry. The value is the posted
+	// rows with that amount, which may be the bank's return of the payment.
 	returns     map[string][]*Item
-	corrections []*Item
-	guessed     bool // the open items before a statement were inferred from their sum
+	corrections []*Item // the items with the status Replaces
+	guessed     bool    // the open items before a statement were inferred from their sum
 }
 
-// clearing is a day at the bank, and the import that says so.
+// clearing is the day on which the bank cleared an amount, and the index of the import that
+// recorded it.
 type clearing struct {
 	day journal.Date
 	by  int64
@@ -85,13 +89,14 @@ func NewBook(account, currency string) *Book {
 	}
 }
 
-// Covers reports whether an account is another one, or above it.
+// Covers reports whether account equals above, or is a subaccount of it.
 func Covers(above, account string) bool {
 	rest, found := strings.CutPrefix(account, above)
 	return found && above != "" && (rest == "" || rest[0] == ':')
 }
 
-// AddImport takes the statement of the book's balance from an import.
+// AddImport adds the statement for the book's balance from an import, if it has one and is not
+// undone.
 func (b *Book) AddImport(o Origin, statements []journal.BankStatement) {
 	if o.Undone || !Covers(o.Account, b.Account) {
 		return
@@ -133,7 +138,8 @@ func (b *Book) plus(x, y juno.Amount) juno.Amount {
 	return sum
 }
 
-// Add gives an item its status. Items come in log order. Posted and Linked are final.
+// Add gives an item its first status. Items must come in log order. Posted and Linked are final;
+// Finish and Settle may change the others.
 func (b *Book) Add(it *Item, o Origin) {
 	it.Day, b.booked[it.Date] = it.Date, b.plus(b.booked[it.Date], it.Amount)
 	isRow := b.looksLikeRow(it, o) && !o.ThirdParty
@@ -155,7 +161,7 @@ func (b *Book) Add(it *Item, o Origin) {
 func (it *Item) leadsRow() bool { return it.Leads && !strings.HasPrefix(it.Reference, MovePrefix) }
 
 func (b *Book) looksLikeRow(it *Item, o Origin) bool {
-	if o.Index == 0 { // below juno.RulesAtomic only the reference tells
+	if o.Index == 0 { // below juno.RulesAtomic imports have no records, so go by the reference
 		return strings.HasPrefix(it.Reference, b.Account+"/") ||
 			it.Leads && strings.HasPrefix(it.Reference, "import:")
 	}
@@ -168,6 +174,7 @@ func (b *Book) ClaimsRow(it *Item, o Origin) bool {
 	return b.looksLikeRow(it, o) && it.Amount.Sign() <= 0 && o.Account != b.Account
 }
 
+// addStanding gives a status to an item that is not reversed.
 func (b *Book) addStanding(it *Item, isRow bool) {
 	switch {
 	case isRow:
@@ -278,7 +285,7 @@ func (b *Book) withoutRows(day journal.Date) (sum juno.Amount) {
 
 // OpenOn returns a function that tells how much of an item the books have and the bank lacks at the
 // end of a day. An entry is left out once its reversal has cancelled it. An entry, its reversal and
-// its correction are left out while together they are what the bank has.
+// its correction are left out while together they equal what the bank has.
 func (b *Book) OpenOn(day journal.Date) func(*Item) juno.Amount {
 	standing := map[int64]juno.Amount{}
 	for _, it := range b.void {

@@ -30,17 +30,17 @@ const (
 	Presumed        // it counts as cleared, but no balance proves that
 	Included        // a balance of the bank includes it
 	Revoked         // a row's entry that was reversed by hand and not corrected, or its reversal
-	Posted          // by a row
-	Linked          // with rows
+	Posted          // a row has posted it
+	Linked          // it is linked to one or more rows
 	Replaces        // it corrects a row's entry that was reversed by hand
 )
 
 // Origin is the import that posted an entry. The zero value is that of any other entry.
 type Origin struct {
-	Index   int64  // of its first record
-	Account string // of its statement
+	Index   int64  // the log index of its first record
+	Account string // the account of its statement
 	Undone  bool
-	// ThirdParty says that the signer of the entry did not speak for the account of the book.
+	// ThirdParty says that the signer of the entry had no authority over the account of the book.
 	ThirdParty bool
 }
 
@@ -52,28 +52,33 @@ type Item struct {
 	Memo   string
 	// Leads says that the entry's first posting is to the balance, as in the entry of a row.
 	Leads bool
-	// Reversed is the index of a wholly reversed entry, for that entry and for its reversals.
+	// Reversed is set for a wholly reversed entry and for its reversals. It is the index of that
+	// entry.
 	Reversed int64
 	// Matched says that a row of the file that is being imported accounts for the item.
 	Matched bool
 
 	// The book sets the other fields.
 	Status Status
-	Day    journal.Date // on which the bank has all of it, or else Date
+	Day    journal.Date // the day on which the bank has all of it, or else Date
 	By     int64        // the index of the import that cleared it
 	Source string       // the other account whose statement posted it
 	Links  []Link
 	parts  []part // if the bank has it as several rows
-	// Reversal is the last reversal, for a Void entry that never had a row and for its reversals.
+	// Reversal is set for a Void entry that never had a row, and for its reversals. It is the last
+	// reversal.
 	Reversal *Item
-	// Corrects is the reversed entry that the item Replaces. That entry keeps all links.
+	// Corrects is the reversed entry that this item Replaces. The links move from that entry to
+	// this item.
 	Corrects *Item
 	imported bool // it is reversed, and an import has posted it
-	// original is the index of a row's reversed entry, for it, its reversals and its corrections.
+	// original is set for a row's reversed entry, its reversals and its corrections. It is the
+	// index of that entry.
 	original int64
 }
 
-// HasRow reports whether Day is that of a row which accounts for the item, or did until a reversal.
+// HasRow reports whether Day comes from a row that accounts for the item, or did so until a
+// reversal.
 func (it *Item) HasRow() bool { return it.Status >= Posted || it.original == it.Index }
 
 type part struct {
@@ -109,7 +114,8 @@ func (r *Reversals) AddReversal(at Place, index int64, reference string) {
 	r.targets[at.Key()] = Place{Index: index, Reference: reference}
 }
 
-// AddTarget notes an entry at the index of some reversal's target, and whether all is reversed.
+// AddTarget records an entry at the index of some reversal's target, and whether it is wholly
+// reversed.
 func (r *Reversals) AddTarget(at Place, whole bool) { r.whole[at.Key()] = whole }
 
 // Of returns the value of Item.Reversed for an entry.

@@ -9,14 +9,14 @@ import (
 // IsSeparator reports whether a character ends a word of a memo.
 func IsSeparator(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
 
-// fillers tell no payments apart.
+// fillers are common words that do not distinguish one payment from another.
 var fillers = strings.Fields("ltd limited inc llc plc corp gmbh ag sarl bv payment order " +
 	"transfer zahlung überweisung paiement virement from for the and")
 
 // IsYear reports whether a word is a year of this century.
 func IsYear(word string) bool { return len(word) == 4 && "2000" <= word && word < "2100" }
 
-// Words are those of a text, in lower case and sorted, such as {"ltd", "timber", "yard"}.
+// Words are the words of a text, in lower case and sorted, such as {"ltd", "timber", "yard"}.
 type Words []string
 
 // Has reports whether the text has a word.
@@ -35,7 +35,9 @@ func (w Words) SharedNames(other Words) (names []string) {
 	return names
 }
 
-// Differ reports whether each text has a name that the other lacks, or each a code such as "q4".
+// Differ reports whether each text has a word that the other lacks. With inCodes it considers only
+// codes, which are short or contain a digit, such as "q4". Otherwise it considers only the other
+// words.
 func (w Words) Differ(other Words, inCodes bool) bool {
 	hasOwn := func(a, b Words) bool {
 		return slices.ContainsFunc(a, func(word string) bool {

@@ -1,9 +1,17 @@
-// Package imports defines the records that juno import leaves in a ledger. The tables imports and
-// import_links are made of them (ADR 0057). A [Book] derives from them which postings are cleared.
+// Package imports defines the records that juno import leaves in a ledger, and derives from them
+// which postings the bank has cleared. The tables imports and import_links show the records (ADR
+// 0057). Read record.go first, then item.go and book.go.
+//
+// A statement is a bank statement, and a row is one of its lines. An import either posts a row as a
+// new journal entry, or links it to an entry that the books already have. An [Item] is the effect
+// of one journal entry on one balance. A row accounts for the item that it posted or is linked to.
+// An item is cleared once the bank is known to have it, and open until then. A [Book] decides that
+// for all items of a balance.
 //
 // A record is the value of a command with a reference. The state keeps such a value so that a retry
 // can repeat it, and so a ledger that was restored from a snapshot has every record. Any client can
-// write one, so the tables show what it says about an account only if the signer spoke for that.
+// write one, so the tables show what it says about an account only if the signer had authority over
+// that account.
 //
 // The value is a Hopper string of words that blanks separate: the fields as the query of a URL, and
 // then the links.
@@ -24,17 +32,18 @@ const Prefix = journal.ImportPrefix
 // UndoPart is the part of the record that marks an import as undone.
 const UndoPart = journal.ImportUndo
 
-// Record is a part of what is known of one import.
+// Record is one part of the data of an import. A large import has several.
 type Record struct {
 	ID, Part string
-	Account  string // that the statement, or the links, are of
+	Account  string // the account of the statement, or of the links
 	File     string
-	Digest   string // of the file: SHA-256, hexadecimal
+	Digest   string // the SHA-256 of the file, in hexadecimal
 	// Selection names the sheet or the bank account that was read, if an option chose one.
 	Selection string
-	// Commands counts those that follow the record in its atomic batch.
+	// Commands is the number of commands that follow the record in its atomic batch.
 	Commands int
-	// Added and Recategorized count entries among those. Known counts rows of the whole file.
+	// Added and Recategorized count the entries among those commands. Known counts the rows of the
+	// whole file that the books had already.
 	Added, Recategorized, Known int
 	Links                       []Link
 	// Statements describe the balances of the file. Only the first record has them.
@@ -43,12 +52,13 @@ type Record struct {
 
 // Link says that an entry of the books accounts for a row of a statement.
 type Link struct {
-	Date     journal.Date // of the row
+	Date     journal.Date // the date of the row
 	Amount   juno.Amount  // positive if it comes in
 	Currency string
 	// Text and ID are hashes of the row's description and of its id, if it has one.
 	Text, ID string
 
+	// LogIndex, Entry and Reference identify the linked entry, as in Place.
 	LogIndex  int64
 	Entry     int64
 	Reference string
@@ -59,14 +69,14 @@ type Link struct {
 	By int64
 }
 
-// Place returns that of the linked entry.
+// Place returns the place of the linked entry.
 func (l *Link) Place() Place { return Place{l.LogIndex, l.Entry, l.Reference} }
 
 // A row that is the sum of several entries has a link with the amount of each. Released nodes read
 // a fixed number of fields, so the row's amount follows the hash in Text, after one of these marks.
 const firstPart, laterPart = "*", "+"
 
-// SetPart makes the link the nth, from 0, of a row with an amount.
+// SetPart marks the link as part n, counted from 0, of a row whose whole amount is row.
 func (l *Link) SetPart(n int, row juno.Amount) {
 	l.Text += [...]string{firstPart, laterPart}[min(n, 1)] + row.String()
 }
@@ -131,7 +141,8 @@ func (r *Record) Command() journal.Command {
 	}
 }
 
-// Parse reads the record with a reference and a value. It reports false if they are none.
+// Parse reads a record from the reference and the value of a command. It reports false if they are
+// no record.
 func Parse(reference, value string) (r Record, ok bool) {
 	name, isRecord := strings.CutPrefix(reference, Prefix)
 	text, opens := strings.CutPrefix(value, `"`)

@@ -8,11 +8,12 @@ import (
 	"juno/internal/command/journal"
 )
 
-// The bank still has a row whose entry is reversed by hand, whether the row was posted or linked.
-// The entry's correction is then cleared in its place.
+// A bookkeeper may reverse the entry of a row, whether posted or linked, and book a corrected
+// entry. The bank still has the row, so the correction is then cleared in its place.
 
 const (
-	// How many days before and after a reversed row the entry that corrects it can be dated.
+	// These constants bound how many days before and after a reversed row its correction can be
+	// dated.
 	correctionDaysBefore, correctionDaysAfter = 62, 5
 	// rebookingDays is how far from the reversal a correction with the same memo can be dated.
 	rebookingDays = 21
@@ -23,7 +24,8 @@ func (l *Link) rowKey() datedAmount {
 	return datedAmount{l.Date, amount}
 }
 
-// noteRow keeps the entry of a row that was reversed by hand, until the row is posted again.
+// noteRow updates the tracking of reversed entries with a posted row. It keeps the entry of a row
+// that was reversed by hand in b.revoked, until a later import posts the row again.
 func (b *Book) noteRow(it *Item) {
 	if it.Reversed == 0 && len(b.void) == 0 {
 		return
@@ -62,14 +64,15 @@ func (b *Book) addReversed(it *Item, o Origin) {
 	}
 }
 
-// correcting is the search for corrections.
+// correcting is the state of the search for corrections.
 type correcting struct {
 	*Book
 	groups   map[int64][]*Item  // the void items, by Item.Reversed
 	byAmount map[string][]*Item // the items without a row, once needed
 }
 
-// settleReversed decides about the reversed entries for which a row has accounted.
+// settleReversed decides the status of each reversed entry for which a row has accounted. It was
+// either returned by the bank, replaced by a correction, or revoked without one.
 func (b *Book) settleReversed() {
 	c := correcting{Book: b, groups: map[int64][]*Item{}}
 	for _, it := range b.void {
@@ -94,8 +97,10 @@ func (b *Book) settleReversed() {
 		ends := func(l Link) bool { return b.Reimports(l, c.reversalOf(it)) }
 		switch posted := c.isPosted(it); {
 		case it == c.groups[it.Reversed][0] && it.Index != it.Reversed:
-			// An entry that was not read is in the start, and its reversal must cancel it there.
+			// The reversed entry is too old to have been read. It is part of b.start, so its
+			// reversal must be cleared to cancel it there.
 			uncorrected = append(uncorrected, it)
+		// no row accounts for it, or a correction has replaced it
 		case !posted && len(it.Links) == 0, c.replace(it):
 		case posted || it.Matched || b.Reimports == nil || !slices.ContainsFunc(it.Links, ends):
 			uncorrected = append(uncorrected, it)
@@ -131,7 +136,7 @@ func (c *correcting) settleReturned() {
 		}
 	}
 	c.void = slices.DeleteFunc(c.void, func(it *Item) bool { return it.Reversed == 0 })
-	c.byAmount = nil // which lacks the reversals that are open now
+	c.byAmount = nil // rebuild it, since it lacks the reversals that are open now
 }
 
 // hasReturn reports whether a row may be the reversal of an entry. People often learn of a return
@@ -201,8 +206,9 @@ func (c *correcting) replace(row *Item) bool {
 	return true
 }
 
-// correctionOf returns the item that follows the last reversed entry of a row, or nil. One with the
-// same memo comes first, and then the one nearest to the row.
+// correctionOf returns the item that corrects last, or nil. last is the entry of a row, or a
+// correction of it that was reversed in turn. An item with the same memo is preferred, then the one
+// nearest in date to the row, and then one that is itself reversed.
 func (c *correcting) correctionOf(row, last *Item) *Item {
 	reversal, day, linkedBy := c.reversalOf(last), row.Date, int64(0)
 	if !c.isPosted(row) {
@@ -220,7 +226,7 @@ func (c *correcting) correctionOf(row, last *Item) *Item {
 		switch {
 		case !fits || it.Matched || it.original != 0:
 		case !same && it.Index < linkedBy && (!withReversal || linkedBy < reversal.Index):
-			// The import has seen it, and has linked another.
+			// The import saw this item and linked another, so it is no correction.
 		case it.Status == Void:
 			if it.Index > last.Index {
 				void = append(void, it)

@@ -9,11 +9,12 @@ import (
 	"juno/internal/command/journal"
 )
 
-// No row accounts for the entries before the first statement, or for those of a month whose
+// No row accounts for the entries before the first statement, or for the entries of a month whose
 // statement was never imported. They are cleared as far as the bank's balances show. The result is
 // derived anew each time, so a later link corrects a wrong inference.
 
-// Settle decides about those items by the recorded statements that end before a day.
+// Settle decides the status of the items without a row, from the recorded statements that end
+// before the given day.
 func (b *Book) Settle(before journal.Date) {
 	b.guessed = false
 	for _, it := range b.pending {
@@ -50,8 +51,9 @@ func (b *Book) Settle(before journal.Date) {
 }
 
 // Explain looks for the items that make the cleared balance exceed a balance of the bank, and
-// returns what is left of the excess: nothing, or all of it. First it tries to open items that are
-// Presumed. Then it tries to clear open items through each of some days.
+// changes their status. It returns zero if they explain the excess, and otherwise the whole excess.
+// It considers first only the Presumed items, and then also the open items through each of the
+// given days. It guesses a subset only if no such set fits as a whole.
 func (b *Book) Explain(excess juno.Amount, through ...journal.Date) juno.Amount {
 	for _, day := range slices.Insert(through, 0, 0) {
 		if b.explainBy(excess, day, false) {
@@ -66,8 +68,8 @@ func (b *Book) Explain(excess juno.Amount, through ...journal.Date) juno.Amount 
 	return excess
 }
 
-// explainBy tries the Presumed items and the open ones through a day. Unless it may guess, the
-// balance must include all of them.
+// explainBy tries to explain the excess with the Presumed items and the open ones through a day.
+// Without guess, the bank's balance must include all of them. With guess, it searches for a subset.
 func (b *Book) explainBy(excess juno.Amount, day journal.Date, guess bool) bool {
 	var pool, open []*Item
 	lacking, oldest := excess, AddDays(b.First, -outstandingDaysMax)

@@ -2,8 +2,8 @@ package imports
 
 import "juno"
 
-// Among how many candidates Subset tries every pair, and every three. Each gives about 2,000 sums:
-// with more, some sum would fit by chance too often.
+// Subset tries every pair of the first pairsAmong candidates, and every triple of the first
+// triplesAmong. Each gives about 2,000 sums. With more, some sum would fit by chance too often.
 const pairsAmong, triplesAmong = 64, 24
 
 // SubsetWork returns about how many additions Subset needs for some candidates.
@@ -12,8 +12,9 @@ func SubsetWork(n int) int {
 	return 2*n + pairs*pairs/2 + triples*triples*triples/6
 }
 
-// Subset returns at least sizeMin candidates, 1 or 2, whose amounts add up to a total; or nil. The
-// likeliest candidates come first. It tries each alone, any number of the first, pairs, and threes.
+// Subset returns some candidates whose amounts add up to total, or nil. sizeMin, which is 1 or 2,
+// is the least size of the result. The likeliest candidates must come first in all. Subset tries
+// each candidate alone, then each prefix, then pairs, and then triples.
 func Subset[T any](all []T, amountOf func(T) juno.Amount, total juno.Amount, sizeMin int) []T {
 	for i := 0; sizeMin == 1 && i < len(all); i++ {
 		if amountOf(all[i]).Equal(total) {
