@@ -50,7 +50,8 @@ type Summary struct {
 	named         []string
 	further       int
 	paired, total juno.Amount
-	// An earlier side has no gain, so hasPair tells pairs from entries that only write one off.
+	// hasGain says that a paired row has a gain. hasPair says that a paired row has none, which is
+	// true of the earlier side of a real pair, but not of an entry that only writes off one side.
 	hasGain, hasPair bool
 }
 
@@ -73,8 +74,9 @@ func (s *Summary) Add(r Row) error {
 	return cmp.Or(errPaired, err)
 }
 
-// Warnings returns nothing only if the result does not depend on a guess. No entry says whether a
-// rest is the bank's margin or is still to arrive, even if several rests cancel each other.
+// Warnings returns the warnings of the period. There are none only if the result does not depend on
+// a guess. No entry says whether a remainder is the bank's margin or is still to arrive, even if
+// several remainders cancel each other.
 func (s *Summary) Warnings() []string {
 	all := s.named
 	if s.further > 0 {
