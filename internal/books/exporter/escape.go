@@ -9,8 +9,9 @@ import (
 )
 
 // escape writes as %XX each byte of the characters that hledger or Ledger would take for syntax, or
-// drop: those in anywhere, those in first at the start, controls, and spaces other than a single
-// blank between words. A % is escaped only before two hexadecimal digits, so "5% off" stays.
+// drop. These are the characters of the argument anywhere, the characters of first at the start of
+// s, control characters, and spaces other than a single blank between words. A % is escaped only
+// before two hexadecimal digits, so "5% off" stays.
 func escape(s, anywhere, first string) string {
 	var b strings.Builder
 	for i := 0; i < len(s); {

@@ -105,7 +105,8 @@ func decimals(postings []posting, scales map[string]int) []string {
 		}
 		exact := new(big.Rat).Add(p.amount.Rat(), carried[p.currency])
 		texts[i] = exact.FloatString(roundedPlaces)
-		// What is left for the last one is a decimal, as the others are and all sum to zero.
+		// The amount of the last fraction is an exact decimal, because all other amounts are
+		// decimals by now and all sum to zero.
 		if a, err := juno.AmountFromRat(exact); err == nil && i == last[p.currency] &&
 			!strings.Contains(a.String(), "%") {
 			texts[i] = a.String()

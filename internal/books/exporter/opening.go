@@ -16,8 +16,8 @@ import (
 const (
 	balancesQuery = `SELECT name, currency, balance FROM accounts WHERE currency IS NOT NULL
 	ORDER BY name, currency`
-	// laterQuery returns the sums of the postings from a day on. A statement has those of
-	// subaccounts too.
+	// laterQuery returns the postings from a day on. It filters by account, because an account
+	// statement also has the postings of subaccounts.
 	laterQuery = `SELECT s.date, s.account, s.currency, s.debit, s.credit
 	FROM (SELECT DISTINCT account FROM trial_balance_for(?1, '9999-12-31')
 		WHERE debits <> 0 OR credits <> 0) AS a
@@ -28,10 +28,10 @@ const (
 // holding is an account's balance in one currency.
 type holding struct{ account, currency string }
 
-// opening stands for the entries that a restored ledger lacks.
+// opening computes the opening balances that replace the entries that a restored ledger lacks.
 type opening struct {
 	ledger Ledger
-	at     juno.Index // the last of them
+	at     juno.Index // the last missing entry
 	// later has the postings that are dated after the day of that entry, by date, and ahead their
 	// sums.
 	later map[string][]posting

@@ -29,7 +29,7 @@ type workbook struct {
 	file    *excelize.File
 	name    string
 	columns []juno.Column
-	rowsMax int // of a sheet, with its header
+	rowsMax int // the most rows of a sheet, including its header
 	styles  map[string]int
 
 	sheet        *excelize.StreamWriter
