@@ -53,7 +53,7 @@ type Book struct {
 	start   juno.Amount                  // the book balance before From
 	booked  map[journal.Date]juno.Amount // the sum of the items of each date
 	cleared map[clearing]juno.Amount     // the sum that was cleared on each day, by each import
-	pending []*Item                      // the items for which no row accounts; sorted by date in Finish
+	pending []*Item                      // the items that no row accounts for
 	void    []*Item                      // the reversed entries and their reversals
 	revoked map[datedAmount][]*Item      // the posted rows whose entries were reversed by hand
 	// lastImport has a key for the row of each link to a reversed entry. The value is the last
