@@ -23,17 +23,19 @@ type Result struct {
 	Replayed int
 	// Created counts the currencies and accounts that atomic batches created.
 	Created int
-	// Unknown counts the commands of an atomic batch that may have been applied besides.
+	// Unknown counts the commands of an atomic batch whose outcome is unknown.
 	Unknown int
 	// InParts says that the file was past the limit of one atomic batch.
 	InParts bool
-	// IDs has the id of the import if it wrote an atomic batch, and another for each new plan.
+	// IDs has the id of the import if it wrote an atomic batch, and a further id for each time that
+	// it had to be planned again.
 	IDs []string
-	// Notes are those that a new plan had besides.
+	// Notes are the additional notes of such later plans.
 	Notes []string
 }
 
-// chunk is a run of commands, with the entries of the file that they come from.
+// chunk is a sequence of commands. entries has, for each text, the number of its entry in the file,
+// or one of the negative constants below.
 type chunk struct {
 	texts   []string
 	entries []int
@@ -50,17 +52,17 @@ func (c *chunk) join(next *chunk) {
 	c.size += next.size
 }
 
-// What stands for the entry of a command that posts none of the file.
+// These values of chunk.entries mark commands that post no entry of the file.
 const (
-	creation   = -1 - iota // of a currency or an account
-	move                   // of a known row to other accounts
-	annotation             // links, a tag or a price
-	record                 // at the head of an atomic batch, or a step of the lease
+	creation   = -1 - iota // creates a currency or an account
+	move                   // moves a known row to other accounts
+	annotation             // stores links, a tag or a price
+	record                 // heads an atomic batch, or is a step of the lease
 )
 
 func (p *Plan) creations() []string { return slices.Concat(p.Currencies, p.Accounts) }
 
-// commands counts those of the plan, without its records.
+// commands counts the commands of the plan, without its records.
 func (p *Plan) commands() int {
 	return len(p.Currencies) + len(p.Accounts) + p.Entries - p.Known + len(p.moves) +
 		len(p.links) + len(p.tags) + len(p.Prices)
@@ -79,7 +81,7 @@ func (p *Plan) Apply(ctx context.Context, progress juno.Progress) (r Result, err
 	return r, err
 }
 
-// eachChunk is readChunks, but prepares the next chunk while the ledger works on the last one.
+// eachChunk is like readChunks, but prepares the next chunk while the ledger works on the last one.
 func (p *Plan) eachChunk(ctx context.Context, send func(*chunk) error) (err error) {
 	chunks := make(chan *chunk)
 	reading, stop := context.WithCancel(ctx)
@@ -207,9 +209,10 @@ func (p *Plan) submit(ctx context.Context, c *chunk, r *Result) error {
 	return nil
 }
 
-// mayPass reports whether a failure can end by submitting again. Commands that a client sends
-// twice can change their order, so that one is refused for money which the next one brings; that
-// is worth another round as long as others get through.
+// mayPass reports whether submitting again may get past a failure. idle is the number of rounds
+// without progress. Commands that a client sends twice can change their order, so that one is
+// refused for lack of money which the next one brings. Such a refusal is worth another round as
+// long as other commands get through.
 func mayPass(err error, idle int) bool {
 	if _, refused := errors.AsType[*refusedError](err); refused {
 		return idle == 0
@@ -220,8 +223,9 @@ func mayPass(err error, idle int) bool {
 	}, func(passing error) bool { return errors.Is(err, passing) })
 }
 
-// count adds outcomes to a result. It returns the places of the commands that are not in the
-// ledger, and why: an error of the connection rather than a refusal, which may follow from it.
+// count adds outcomes to a result. places has the index in the chunk of each outcome's command.
+// count returns the indexes of the commands that are not in the ledger, and an error that says why.
+// It prefers an error of the connection to a refusal, which may be its consequence.
 func (c *chunk) count(
 	outcomes []juno.Outcome, places []int, unknown map[int]bool, r *Result,
 ) (again []int, err error) {

@@ -131,8 +131,9 @@ func (c *checker) checkAssigned(b assignedBalance, changes []assignedChange) err
 	return nil
 }
 
-// checkAsserted compares the last new assertion of a balance. It holds within the file, so it holds
-// in the books if they have just the file's known entries. Others of its day may precede or follow.
+// checkAsserted checks the last new assertion of a balance against the books. The assertion holds
+// within the file, so it holds in the books if they have exactly the file's known entries. Other
+// entries of its day may precede or follow it, so agreement on the day before is accepted too.
 func (c *checker) checkAsserted(b assignedBalance, changes []assignedChange) error {
 	asserting := without(changes, func(change assignedChange) bool { return !change.asserts })
 	if len(asserting) == 0 || !c.books.limit.Covers(b.account) {
@@ -169,7 +170,8 @@ func (c *checker) checkAsserted(b assignedBalance, changes []assignedChange) err
 	return nil
 }
 
-// noteUncompared is for a ledger that begins at a snapshot, and lacks the balances of earlier days.
+// noteUncompared notes that a balance could not be compared. That happens in a ledger that begins
+// at a snapshot, and lacks the balances of earlier days.
 func (c *checker) noteUncompared(b assignedBalance, what string, cause error) error {
 	c.Notes = append(c.Notes, fmt.Sprintf("the balance %s of %s are not compared with the books: "+
 		"%v", what, b.account, cause))

@@ -86,7 +86,8 @@ func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress f
 	if result.Code != juno.CodeBatch || len(c.texts) <= 1 {
 		return sent.refused(culprit, result)
 	}
-	// Only the ledger knows the gas and the memory that a batch takes.
+	// The batch was too expensive, so send it in halves. Only the ledger knows the gas and the
+	// memory that a batch takes.
 	r.InParts = true
 	half := len(c.texts) / 2
 	first := &chunk{texts: c.texts[:half], entries: c.entries[:half]}
@@ -97,7 +98,8 @@ func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress f
 	return p.submitAtomic(ctx, rest, r, progress)
 }
 
-// decide returns the outcomes of a chunk as an atomic batch, none of which has an error.
+// decide submits a chunk as an atomic batch, and repeats that after a temporary failure. If it
+// returns no error, no outcome has one.
 func (p *Plan) decide(ctx context.Context, c *chunk, r *Result) ([]juno.Outcome, error) {
 	for round, doubt := 1, false; ; round++ {
 		outcomes, err := p.ledger.Submit(ctx, c.texts, juno.Atomic, nil)

@@ -12,7 +12,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// The bank's balance is the cleared balance, and the book balance is that plus the open items.
+// The bank's balance should equal the cleared balance of the books. The book balance is the cleared
+// balance plus the open items.
 
 // Comparison says whether the books, once the import is applied, agree with a balance of the file.
 type Comparison struct {
@@ -38,8 +39,8 @@ func (c *checker) settleEarlier(g *register) {
 	g.book.Settle(before)
 }
 
-// explain is imports.Book.Explain. A late balance may include rows that a later file will bring, so
-// it clears no open item.
+// explain calls imports.Book.Explain. A late balance may include rows that a later file will bring,
+// so it clears no open item.
 func (g *register) explain(excess juno.Amount, through ...journal.Date) juno.Amount {
 	if g.balance.Late {
 		through = nil
@@ -47,7 +48,8 @@ func (g *register) explain(excess juno.Amount, through ...journal.Date) juno.Amo
 	return g.book.Explain(excess, through...)
 }
 
-// settleOpening finds the entries that the file's opening balance includes. No row can be one.
+// settleOpening finds the entries that the file's opening balance already includes. No row of the
+// file can match one of them.
 func (c *checker) settleOpening(g *register) {
 	c.settleEarlier(g)
 	before := addDays(g.from, -1)
@@ -95,7 +97,8 @@ func (c *checker) lacksStatement(through, from journal.Date) bool {
 		(skipsMonth || c.books.rules != juno.RulesHold)
 }
 
-// settle compares the cleared balance with the bank's, if all missing rows but some are posted.
+// settle computes g.excess: the amount by which the cleared balance would exceed the bank's, if the
+// rows of matches were linked and all other missing rows were posted.
 func (c *checker) settle(g *register, matches []*evidence) {
 	g.matches = matches
 	for _, it := range g.items {
@@ -278,7 +281,8 @@ func (c *checker) compare(g *register) (text string, differs bool) {
 		money(difference.Abs()), way, apart, since, cause), true
 }
 
-// firstDoubled returns the first row that is posted in spite of a doubt or of a certain match.
+// firstDoubled returns the evidence of the first row that is posted although it may be, or
+// certainly is, in the books already.
 func (c *checker) firstDoubled(g *register) *evidence {
 	for _, e := range c.evidence {
 		overruled := e.verdict == verdictPost && e.reason.certainty <= disputed
@@ -290,7 +294,8 @@ func (c *checker) firstDoubled(g *register) *evidence {
 	return nil
 }
 
-// likelyCause explains why the cleared balance is not the bank's, and says since when.
+// likelyCause explains why the cleared balance differs from the bank's, and returns the date since
+// when it does.
 func (c *checker) likelyCause(g *register) (journal.Date, string) {
 	if g.repeats {
 		return g.first, "the first rows equal entries that the file's balance includes already, " +

@@ -30,8 +30,8 @@ const (
 		"AND what IN ('code', 'message')"
 )
 
-// books reads a ledger at one index, so that commands which commit meanwhile, such as those of a
-// killed import, are counted once.
+// books reads a ledger at one index. Commands that commit meanwhile, such as the last ones of a
+// killed import, therefore cannot be counted twice.
 type books struct {
 	ctx     context.Context
 	ledger  Ledger
@@ -42,19 +42,20 @@ type books struct {
 	// dropped is the last entry that the nodes of a cluster lack; see findDropped.
 	dropped juno.Index
 
-	limit      scope.Scope // of the client; only trials can tell about accounts outside it
-	rules      int
-	closed     journal.Date
+	limit      scope.Scope    // the client's scope; only trials can tell about accounts outside it
+	rules      int            // the ledger's rules version
+	closed     journal.Date   // the day through which the books are closed, or 0
 	scales     map[string]int // by currency
-	standIn    string         // a missing account that the client may open
-	references bool           // the ledger has some
-	derived    bool           // some of them may be derived from content
-	// complete says that the client can read every payment, and unpaid that there is none.
+	standIn    string         // an unused account name that the client may open in trials
+	references bool           // the ledger has references
+	derived    bool           // some references may be derived from content
+	// complete says that the client can read every payment, and unpaid says that there is no
+	// payment.
 	complete, unpaid bool
 	lost             lostDays
-	reversals        *imports.Reversals // once needed
-	runs             []*run
-	batches          []batch // of the runs, in the order of the log
+	reversals        *imports.Reversals // loaded when first needed
+	runs             []*run             // the earlier imports
+	batches          []batch            // their atomic batches, in log order
 }
 
 func (b *books) query(text string, args []string) juno.Query {
@@ -169,7 +170,7 @@ func (b *books) load() error {
 	})
 }
 
-// nameStandIn chooses the other account of trials, within the scope of the client.
+// nameStandIn chooses the name of the counter account for trials, within the scope of the client.
 func (b *books) nameStandIn() error {
 	name := "import-" + rand.Text()
 	b.standIn = name

@@ -11,11 +11,11 @@ import (
 
 // use is a client's use of a reference.
 type use struct {
-	own      bool // by the importing client
+	own      bool // the importing client used it
 	index    int64
 	digest   string
 	reversed bool
-	undone   bool // with its import
+	undone   bool // its import was undone
 	// cancelled says that it was reversed by hand, and can still account for its row.
 	cancelled bool
 }
@@ -25,10 +25,10 @@ type candidate struct {
 	use
 	reference string
 
-	// The rest is empty for an entry before the ledger's snapshot.
+	// The following fields are empty for an entry before the ledger's snapshot.
 	held    entry
-	tags    []journal.Tag // those that identify it
-	key, id string        // the one of them with its id
+	tags    []journal.Tag // the tags that identify it
+	key, id string        // the key and the value of the tag with its id
 }
 
 func (k *candidate) readable() bool { return k.held.date != 0 }
@@ -63,12 +63,13 @@ func (r *row) series() []bookfile.Series {
 	return all
 }
 
-// siblingsMin is how many references of an id are read once the ledger has one of them. Releases
-// left a gap there for each row that they knew by its content.
+// siblingsMin is how many references of an id's series are read once the ledger has one of them.
+// Earlier releases left a gap in the series for each row that they knew by its content.
 const siblingsMin = 32
 
-// candidatesOf returns what the ledger has under the identities of some rows. A series is read past
-// the rows of the file, and until its second half is empty.
+// candidatesOf returns the entries that the ledger has under the identities of some rows. It reads
+// each series beyond the number of the file's rows in it, and doubles the range until its second
+// half is empty.
 func (c *checker) candidatesOf(rows []*row) (map[bookfile.Series][]*candidate, error) {
 	var series []bookfile.Series
 	for _, r := range rows {
@@ -198,7 +199,7 @@ func (c *checker) useOf(row []juno.Value) use {
 	return u
 }
 
-// usesOf returns the uses of those references that the ledger has.
+// usesOf returns the ledger's uses of the given references.
 func (c *checker) usesOf(references []string) (map[string][]use, error) {
 	uses := map[string][]use{}
 	references = slices.DeleteFunc(references, c.isUnused)

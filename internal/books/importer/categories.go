@@ -16,7 +16,7 @@ type Category struct {
 // categories counts the missing rows of a statement by the rule that chose their other side.
 type categories struct {
 	rows   map[int]int
-	inside map[int]string // what to say of the rules that match inside a word
+	inside map[int]string // a note for each rule that matched inside a word
 }
 
 func (c *checker) countCategory(e *bookfile.Entry) {
@@ -30,7 +30,7 @@ func (c *checker) countCategory(e *bookfile.Entry) {
 	}
 }
 
-// idleRulesMax is the most rules of which those without a row are listed too.
+// idleRulesMax is the most rules for which the report also lists the rules that matched no row.
 const idleRulesMax = 20
 
 func (c *checker) reportCategories() {

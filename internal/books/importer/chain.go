@@ -12,8 +12,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// A statement that opens where another one closed has none of that one's rows, however equal they
-// look. An overlapping download can have such a balance only if the shared rows add up to nothing.
+// A statement that opens with the closing balance of another one shares no row with it, however
+// equal their rows look. An overlapping download can have such a balance only if the shared rows
+// add up to zero. This file finds the chain of such consecutive statements around the file.
 
 // The values of matching.chained.
 const (
@@ -61,8 +62,9 @@ func (c *checker) statementOf(g *register) journal.BankStatement {
 	return s
 }
 
-// findChain finds the imports of the statements that lead up to the file, and of those that
-// continue it. An import is set apart as a whole, so both must have only one balance.
+// findChain finds the imports of the statements that lead up to the file, and of the statements
+// that continue it. All entries of such an import are excluded from matching, so both the import
+// and the file must have only one balance.
 func (c *checker) findChain(g *register) {
 	own := c.statementOf(g)
 	var others []imports.Statement
@@ -84,7 +86,7 @@ func (c *checker) findChain(g *register) {
 	slices.SortStableFunc(others, func(p, q imports.Statement) int {
 		return int(p.Through) - int(q.Through)
 	})
-	opensOn := journal.Date(0) // if the file states its opening balance
+	opensOn := journal.Date(0) // stays 0 unless the file states its opening balance
 	if all := c.file.Statements; len(all) > 0 && all[0].Opening != nil {
 		opensOn = max(journal.Date(all[0].Opening.Date), g.first)
 	}
@@ -107,7 +109,8 @@ func (c *checker) findChain(g *register) {
 	})
 }
 
-// walkChain marks each statement that is next to the one marked last.
+// walkChain follows the chain of statements from last in one direction, and marks each in c.chained
+// with side.
 func (c *checker) walkChain(
 	last *journal.BankStatement, others []imports.Statement, side int,
 	isNext func(last, s *journal.BankStatement) bool,
@@ -122,8 +125,9 @@ func (c *checker) walkChain(
 	}
 }
 
-// continues reports whether a statement is the one after another. distinct says that the balances
-// rule out an overlap with the file; otherwise the numbers must.
+// continues reports whether later is the statement right after earlier. distinct says that the
+// balances rule out an overlap with the file. Otherwise the statements' numbers must be
+// consecutive.
 func continues(earlier, later *journal.BankStatement, distinct bool) bool {
 	p, q := parseNumber(earlier.LastNumber), parseNumber(later.FirstNumber)
 	numbered := p[0] > 0 && q[0] > 0
@@ -137,7 +141,7 @@ func continues(earlier, later *journal.BankStatement, distinct bool) bool {
 	return earlier.Closing.Equal(later.Opening) && (distinct || isNext)
 }
 
-// parseNumber returns the number of a statement and of its page; 0 stands for none.
+// parseNumber returns the number of a statement and the number of its page. A missing number is 0.
 func parseNumber(text string) (n [2]int) {
 	number, page, _ := strings.Cut(text, "/")
 	n[0], _ = strconv.Atoi(number)

@@ -23,17 +23,17 @@ const chunkEntries = 8192
 // chunkBytes bounds a chunk of large entries.
 const chunkBytes = 4 << 20
 
-// checker is the state of a check.
+// checker is the state of one call of Check.
 type checker struct {
 	*Plan
 	books *books
 	matching
 
 	accounts   map[string]*account
-	names      []string // of the accounts, in the order of first use
+	names      []string // the accounts' names, in the order of first use
 	flows      map[flowKey]*flow
 	flowList   []*flow
-	currencies []string // that are created
+	currencies []string // the currencies that the plan creates
 
 	touched       []*flow
 	otherReadings []otherReading
@@ -45,16 +45,16 @@ type checker struct {
 
 	registers    map[flowKey]*register
 	registerList []*register
-	amounts      []rowAmount // of a statement's rows, until the known ones are found
-	otherAccount string      // says that the bank's number for the account is another than before
+	amounts      []rowAmount // a statement's rows, until the known ones are found
+	otherAccount string      // a warning that the bank's account number has changed
 	unruled      tally       // the known rows that lose their category
-	corrected    tally       // those that a person seems to have moved
+	corrected    tally       // the known rows that a person seems to have moved
 	corrections  corrections
 	movedRows    []*entry
 	suspended    map[string]suspended // by account
 
 	met         tally // the rows that meet the other side of their transfer in suspense
-	movedAcross tally // those that are moved to an account whose statement disagrees
+	movedAcross tally // the rows that are moved to an account whose statement disagrees
 
 	evidence   []*evidence
 	evidenceOf map[int]*evidence // the strongest, by row
@@ -97,7 +97,7 @@ func (c *checker) judgeRows(progress juno.Progress) error {
 	return err
 }
 
-// checkEntries checks what can be said of each missing entry alone.
+// checkEntries makes the checks that concern each missing entry by itself.
 func (c *checker) checkEntries(progress juno.Progress) error {
 	last := progress
 	if c.mayKnow() { // both passes count half, so that the progress only grows
@@ -179,7 +179,7 @@ func (c *checker) addAll(progress juno.Progress) error {
 	})
 }
 
-// eachEntry is File.Each, and counts the rows.
+// eachEntry is like File.Each, but reports progress in rows.
 func (c *checker) eachEntry(progress juno.Progress, visit func(*bookfile.Entry) error) error {
 	rows := 0
 	return c.file.Each(func(e *bookfile.Entry) error {
@@ -191,7 +191,7 @@ func (c *checker) eachEntry(progress juno.Progress, visit func(*bookfile.Entry) 
 	})
 }
 
-// inChunks is eachEntry for as many entries as are looked up together.
+// inChunks is like eachEntry, but visits the entries in chunks that are looked up together.
 func (c *checker) inChunks(progress juno.Progress, visit func([]bookfile.Entry) error) error {
 	var chunk []bookfile.Entry
 	size := 0
@@ -362,7 +362,7 @@ func (c *checker) planAccounts() error {
 	skeletons := map[string]string{}
 	for _, name := range c.names {
 		a := c.accounts[name]
-		// A trial judges the names that no import can open.
+		// Treat names that no import can open as existing, and leave them to the trials.
 		a.exists = a.exists || !c.books.limit.Covers(name) || payments.IsReserved(name)
 		if a.exists {
 			continue
@@ -374,7 +374,8 @@ func (c *checker) planAccounts() error {
 		if err := juno.CheckNewName(name); err != nil {
 			return c.file.Errorf(a.cell, "%v", err)
 		}
-		// The trials see only a part of the new accounts at a time.
+		// Check for lookalike names here, because the trials see only a part of the new accounts at
+		// a time.
 		skeleton := lookalike.Skeleton(name)
 		if other, ok := skeletons[skeleton]; !ok {
 			skeletons[skeleton] = name

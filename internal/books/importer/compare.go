@@ -10,8 +10,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// identical reports whether a candidate has the content of a row, apart from the tags that identify
-// it, of which it has those given.
+// identical reports whether a candidate has the content of a row, assuming that the candidate has
+// the given identifying tags in place of the row's own.
 func (r *row) identical(k *candidate, tags ...journal.Tag) bool {
 	if r.released != nil && r.released.identical(k, tags...) {
 		return true
@@ -46,8 +46,8 @@ func isIdentifying(t journal.Tag) bool {
 	return t.Key == bookfile.IDTag || t.Key == bookfile.RowTag || t.Key == bookfile.ReferenceTag
 }
 
-// isTagged reports whether a candidate is identical to a row, and has an id in the tag with a key,
-// or no id if the key is empty. Only the digest is needed, so it works before a snapshot too.
+// isTagged reports whether a candidate is identical to a row and has id in the tag key, or has no
+// id if key is empty. It needs only the digest, so it also works for an entry before a snapshot.
 func (r *row) isTagged(k *candidate, key, id string) bool {
 	var tags []journal.Tag
 	if key != "" {
@@ -85,8 +85,8 @@ func (r *row) isSame(k *candidate) bool {
 		slices.ContainsFunc(r.Names, func(n bookfile.Name) bool { return r.hasID(k, n.ID) })
 }
 
-// sameContent is sameDigest for a reference that an id gives. The ledger may have the entry with or
-// without the tag that repeats the id.
+// sameContent is like sameDigest, for a reference that comes from an id. The ledger may have the
+// entry with or without the tag that repeats the id.
 func sameContent(uses []use, st journal.Statement) bool {
 	if sameDigest(uses, &st) {
 		return true
@@ -112,8 +112,9 @@ func sameDigest(uses []use, st *journal.Statement) bool {
 	return slices.ContainsFunc(uses, func(u use) bool { return u.digest == text })
 }
 
-// sameMoney reports whether an entry, whose command is st, has the date of one in the ledger and
-// moves money as that does. Of a statement only its own account counts.
+// sameMoney reports whether the file's entry e, whose command is st, has the same date and changes
+// the same balances as the ledger's entry h. For a statement, only the statement's own account is
+// compared.
 func (c *checker) sameMoney(h entry, e *bookfile.Entry, st *journal.Statement) bool {
 	only := ""
 	if c.file.Shape == bookfile.Statement {
@@ -122,7 +123,8 @@ func (c *checker) sameMoney(h entry, e *bookfile.Entry, st *journal.Statement) b
 	return h.date == journal.Date(e.Date) && sameChanges(h.postings, st.Entry.Postings, only)
 }
 
-// sameChanges reports whether two lists of postings move every account alike, or only one.
+// sameChanges reports whether two lists of postings change every balance by the same amount. If
+// only is not empty, it compares just that account.
 func sameChanges(a, b []journal.Posting, only string) bool {
 	rest := map[flowKey]juno.Amount{}
 	for i, p := range slices.Concat(a, b) {

@@ -12,7 +12,7 @@ import (
 	"juno/internal/command/journal"
 )
 
-// What makes a pair certain that only its amount and its dates suggest.
+// This file confirms pairs of a row and an entry that only their amounts and dates suggest.
 
 // confirmTransfers confirms the pairs whose entry a statement of another account has posted, if the
 // row's rules name that account or none. The first posting of an entry tells that account if no
@@ -75,13 +75,14 @@ func (g *register) confirmOverlap() {
 	}
 }
 
-// runPairsMin is how many successive entries must each have a row, to confirm each other after an
-// open item. One or two equal amounts may be chance.
+// runPairsMin is how many successive entries must each have a row in order to confirm each other
+// after an open item. One or two equal amounts may be chance.
 const runPairsMin = 3
 
 // confirmByBalances confirms the pairs of the days on which the books move as the bank does. The
 // cleared balance alone proves only that no row is counted twice: it agrees with the bank whether a
-// row is linked with an open item or posted beside it. Through whole, the book balance agrees.
+// row is linked with an open item or posted beside it. whole is the last day on which the book
+// balance agrees too.
 func (c *checker) confirmByBalances(g *register, whole journal.Date) {
 	var carried journal.Date
 	for _, s := range g.book.Statements {
@@ -129,7 +130,7 @@ func (c *checker) confirmByBalances(g *register, whole journal.Date) {
 	}
 }
 
-// disputeBalances doubts the pairs that only balances confirm, if something else speaks against
+// disputeBalances downgrades the pairs that only balances confirm, if something else speaks against
 // them. Balances also agree if a new payment happens to have the amount of an open item.
 func (c *checker) disputeBalances(g *register, lines []*line, whole journal.Date) error {
 	var ruled []*item
@@ -204,8 +205,8 @@ func mayClearLate(l *line, it *item) bool {
 		(!it.wording().isCheque() || l.wording().isCheque() || l.check != "")
 }
 
-// agreesThrough returns the last day on which the book balance is the bank's, and the days of the
-// entries that only the books have. Open items that are expected do not count.
+// agreesThrough returns the last day on which the book balance equals the bank's, and the days of
+// the entries that only the books have. It ignores the open items for which expected is true.
 func (g *register) agreesThrough(
 	expected func(*item) bool,
 ) (agreed journal.Date, days []journal.Date) {

@@ -9,14 +9,14 @@ import (
 	"juno/internal/command/journal"
 )
 
-// A row may have left its account already, by an entry that a person has posted. Nothing links the
-// two, so a move of the row would count it twice.
+// A person may already have moved a row out of its account, by posting an entry by hand. Nothing
+// links that entry to the row, so moving the row again would count it twice.
 
 // corrections has the postings that no import has made, by account and then by amount and currency.
 type corrections map[string]queues[string]
 
-// takeCorrection returns an entry that has done what a move would do to an account of a row's
-// entry, on its day or later. Each is returned once.
+// takeCorrection returns an entry, posted by hand on the day of s or later, that has already made
+// the posting p of a move. s is the row's entry. Each such entry is returned only once.
 func (c *checker) takeCorrection(s *entry, p *bookfile.Posting) (*item, error) {
 	has := func(q journal.Posting) bool { return q.Account == p.Account }
 	if c.options.Match == matchNone || !slices.ContainsFunc(s.postings, has) {
@@ -53,8 +53,9 @@ func (b *books) loadCorrections(account string) (queues[string], error) {
 	return found, err
 }
 
-// doubtCorrections returns a note if some entries were in suspense when a person posted to it. One
-// entry may have moved several rows, or parts of one. Those that were taken are accounted for.
+// doubtCorrections returns a note if a person posted to suspense while some of these entries were
+// in it. One such entry may have moved several rows, or parts of one. Entries that takeCorrection
+// has returned are accounted for, and cause no note.
 func doubtCorrections(suspense queues[string], entries []*entry) []string {
 	var since, first int64
 	for _, s := range entries {

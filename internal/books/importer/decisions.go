@@ -16,8 +16,9 @@ type decided struct {
 	of  *register
 }
 
-// applyDecisions puts the user's verdicts in the place of the table's. It returns early with the
-// reversed entries whose rows are to be posted again, because that changes which rows are known.
+// applyDecisions replaces the table's verdicts by the user's. If some decisions ask to post the
+// rows of reversed entries again, it returns those entries early, because that changes which rows
+// are known.
 func (c *checker) applyDecisions() (reposts map[usedAt]bool, err error) {
 	d, seen, n := c.options.Decisions, map[*decision]bool{}, -1
 	reposts = map[usedAt]bool{}
@@ -52,8 +53,9 @@ func (c *checker) applyDecisions() (reposts map[usedAt]bool, err error) {
 	return nil, c.addDecided(rows)
 }
 
-// decideKnown applies a decision to a known row. One that was made for another state of the row has
-// been applied already, so the same command can be run again.
+// decideKnown applies a decision to a known row. It ignores a decision that was made for another
+// state of the row: that one has been applied already, and the same command must be able to run
+// again.
 func (c *checker) decideKnown(row *decision, n int, reposts map[usedAt]bool) error {
 	switch at := c.entryOf[n]; {
 	case row.state != c.stateKeys[n], row.verdict == verdictSkip:
@@ -88,8 +90,9 @@ func (c *checker) checkDecision(row *decision, n int) error {
 	return nil
 }
 
-// withoutUnedited drops the verdicts that only repeat the table's, if these have a note. The plan
-// was written with them, so they do not show that the user has looked at their rows.
+// withoutUnedited drops the decisions that merely repeat the table's verdict, if that verdict has a
+// note. The plan was written with them, so they do not show that the user has looked at their rows,
+// and the note must stay.
 func (c *checker) withoutUnedited(rows []decided) []decided {
 	unedited := map[*evidence]int{}
 	for _, r := range rows {
@@ -139,7 +142,7 @@ func (c *checker) withdrawEvidence(rows []decided) error {
 	return nil
 }
 
-// labelled names entries of a register.
+// labelled identifies entries of a register by their labels, such as "#12 #15".
 type labelled struct {
 	*register
 	labels string

@@ -16,7 +16,7 @@ import (
 // can be left out of it.
 const decisionsBytesMax = 64 << 20
 
-// headerLinesMax is among how many lines the header is sought.
+// headerLinesMax is how many lines are searched for the header.
 const headerLinesMax = 20
 
 // ErrNoPlan says that a file cannot be read as a plan at all.
@@ -30,8 +30,8 @@ type Decisions struct {
 }
 
 type decision struct {
-	line       int // of the file of decisions
-	row, state string
+	line       int    // of the file of decisions
+	row, state string // the two parts of the key: the row, and its state when the plan was written
 	verdict    verdict
 	entries    []string // labels, sorted
 }

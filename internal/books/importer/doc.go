@@ -1,4 +1,5 @@
-// Package importer posts the entries of a file to a ledger. docs/IMPORT.md is its manual.
+// Package importer posts the entries of a file to a ledger. docs/IMPORT.md is its manual. Read
+// importer.go first, then check.go and apply.go.
 //
 // [Check] reads the ledger at one index and decides which entries are missing and whether the
 // ledger would accept all of them. It writes nothing. [Plan.Apply] then creates what is needed and
@@ -8,14 +9,32 @@
 // recovery: the importer keeps no state outside the ledger, and a second run finds what the first
 // one posted.
 //
-// A statement is also evidence. Its missing rows are matched with the open items of the books, and
-// its balance is compared with their cleared balance; [Reconcile] does only that. One table, in
-// verdict.go, decides about each suspected duplicate. [WritePlan] lists its verdicts, and
-// [Decisions] overrule them. [Undo] takes an import back.
+// A bank statement is also evidence about the books. Its missing rows are matched with the open
+// items of the books, and its balance is compared with their cleared balance; [Reconcile] does only
+// that. One table, in verdict.go, decides about each suspected duplicate. [WritePlan] lists its
+// verdicts, and [Decisions] overrule them. [Undo] takes an import back.
 //
 // An import is one atomic batch, or several if it is past the limit of one. If another client
 // changes a balance, a status or the closed period after the check, the ledger may refuse a batch;
 // the import stops there and can be run again. Below juno.RulesAtomic each entry applies by itself.
+//
+// # Terms
+//
+// The books are the ledger's journal entries. A row is one entry of the file, identified by its
+// number n, counted from 0. It is known if the ledger has it already, and missing otherwise. A
+// known row claims the entry that accounts for it, so that no other row can. A row's reference is
+// given by its id, or else derived from its content. Equal rows get the numbered references of one
+// series (bookfile.Series).
+//
+// A register holds the items of one account in one currency around the days of a statement. An item
+// is the effect of one entry on that balance; it is open until the bank is known to have it, and
+// then cleared (package imports). A line is a missing row of a statement during matching. Evidence
+// says that some lines may be some items, for a reason with a certainty. The verdict on it is to
+// link the row to the items, post it, skip it or refuse the file. An entry is standing if it is not
+// reversed. A run is an earlier import.
+//
+// A ledger that was restored from a snapshot lacks the log before it. Of those entries it knows
+// only the ones with a reference, and not their memos.
 //
 // # Links
 //
@@ -107,6 +126,8 @@
 //
 // # Search limits
 //
+// The searches for a match are limited as follows:
+//
 //   - An entry that is dated after its row: 21 days; 62 if the row has its reference or text.
 //   - An entry before the first statement that no balance shows to be open: 21 days; 62 if the row
 //     has its reference, or the opening balance differs.
@@ -118,8 +139,8 @@
 //     memo, and 256 on the day of the reversal.
 //   - A correction with another memo and day, or in several parts: the 12 open items that were
 //     booked just before and after the reversal.
-//   - The parts of a mistyped sum: all unmatched entries or rows of one day and direction, or those
-//     of them whose texts begin with the same word.
+//   - The parts of a mistyped sum: all unmatched entries or rows of one day and direction, or only
+//     the ones whose texts begin with the same word.
 //   - Sums, and mistyped amounts: 8,388,608 steps each, among 200,000 unmatched rows. Beyond that
 //     the import has a note, and the statement is not called reconciled.
 package importer

@@ -14,10 +14,10 @@ import (
 // doubled is evidence that the entries of some posted rows repeat open items.
 type doubled struct {
 	*evidence
-	posted []*item // for each row
+	posted []*item // the entry of each row
 }
 
-// review is the last import that left no doubt about a row.
+// review is the last import that examined a row and left no suspected duplicate.
 type review struct {
 	index   int64
 	through journal.Date
@@ -63,8 +63,8 @@ func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 		lines[r] = append(lines[r], postedLine(it, n))
 	}
 	for _, r := range reviews {
-		// A review has seen the entries of its time. Of later ones, only a backdated one or a
-		// transfer can repeat its rows.
+		// A review has seen the entries that existed at its time. Of later entries, only a
+		// backdated one or a transfer can repeat its rows.
 		reach := addDays(r.through, c.options.days())
 		unseen := without(open, func(it *item) bool {
 			return it.isVoid() ||
@@ -92,7 +92,8 @@ func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 	return all, nil
 }
 
-// mayRepeat reports whether the entries of some evidence may repeat a posted row with a review.
+// mayRepeat reports whether the entries of some evidence may repeat a posted row, given the row's
+// last review r.
 func (c *checker) mayRepeat(e *evidence, row *item, r review) bool {
 	switch it := e.entries[0]; {
 	case e.reason == otherPayment:
@@ -112,14 +113,15 @@ func (c *checker) mayRepeat(e *evidence, row *item, r review) bool {
 	}
 }
 
-// isDoubtedTransfer reports whether another account's import has posted an item, and left a doubt.
+// isDoubtedTransfer reports whether another account's import has posted an item, and has left a
+// suspected duplicate.
 func (c *checker) isDoubtedTransfer(it *item) bool {
 	return it.Source != "" && slices.ContainsFunc(c.books.runAt(it.Index, it.actor).statements,
 		func(s journal.BankStatement) bool { return !s.NewReviewed })
 }
 
-// findDoubledTransfers returns, for some open items, an entry that may be the same transfer: the
-// import of the other account has posted one of the two, and has left a doubt.
+// findDoubledTransfers returns, for some open items, an entry that may be the same transfer. The
+// import of the other account has posted one of the two, and has left a suspected duplicate.
 func (c *checker) findDoubledTransfers(g *register) map[imports.Place]*item {
 	isOpen := func(it *item) bool { return it.isOpen() && it.Date <= g.through }
 	twins := map[imports.Place]*item{}

@@ -10,12 +10,13 @@ import (
 	"juno/internal/books/bookfile"
 )
 
-// How many doubts, and how many entries of one, are named one by one.
+// These constants limit how many suspected duplicates, and how many entries of each, the notes name
+// individually.
 const doubtsMax, namedEntriesMax = 10, 4
 
 const planRemedy = "write the verdicts with --plan FILE, edit them, and give --decisions FILE"
 
-// claim returns what the first row of some evidence may be.
+// claim returns the text that says what the first row of some evidence may be.
 func (e *evidence) claim() string {
 	var names []string
 	for _, it := range e.entries[:min(len(e.entries), namedEntriesMax)] {
@@ -106,8 +107,8 @@ func (c *checker) noteEach(all []*evidence, what, rest, remedy string) {
 	}
 }
 
-// remedy says how to change a verdict. byHand is for a ledger that cannot undo an import, and
-// for a file with payment ids, which an undo does not free.
+// remedy says how to change a verdict. It returns byHand for a ledger that cannot undo an import,
+// and for a file with payment ids, which an undo does not free.
 func (c *checker) remedy(byHand string) string {
 	switch {
 	case c.options.DryRun:

@@ -11,7 +11,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// findExported marks the entries of an export that stand in this ledger where the export says.
+// findExported marks an entry of an exported file as known if this ledger has it at the position
+// that the export names.
 func (c *checker) findExported(chunk []bookfile.Entry, known []bool) error {
 	var indexes []int64
 	oldest := -1
@@ -44,12 +45,14 @@ type otherReading struct {
 	reference string
 	index     int64
 	cell      bookfile.Cell
-	n         int // the place of the row, if it has day and month exchanged
-	// It has the opposite sign, or day and month exchanged. Otherwise a release has misread a cell.
+	n         int // the number of the row, if it has day and month exchanged
+	// opposite says that the entry has the opposite sign, and exchanged that it has day and month
+	// exchanged. If neither is set, an earlier release has misread a cell.
 	opposite, exchanged bool
 }
 
-// findOtherReadings notes the missing entries that the ledger has in such a form.
+// findOtherReadings records the missing entries of a chunk that the ledger has as an otherReading.
+// The chunk begins with row n.
 func (c *checker) findOtherReadings(chunk []bookfile.Entry, n int) error {
 	known := c.known[n:]
 	forms, signs := map[string]otherReading{}, c.file.SignFlags() != ""
@@ -88,8 +91,9 @@ func (c *checker) findOtherReadings(chunk []bookfile.Entry, n int) error {
 	})
 }
 
-// refuseOtherReadings refuses such a row, unless the file has both, as a purchase and its refund.
-// Exchanged dates only get a note, as rent may well be paid on 4 March and on 3 April.
+// refuseOtherReadings refuses a row that the ledger has as an otherReading, unless the file has
+// both readings, such as a purchase and its refund. Exchanged dates only get a note, as rent may
+// well be paid on 4 March and on 3 April.
 func (c *checker) refuseOtherReadings() error {
 	if len(c.otherReadings) == 0 {
 		return nil

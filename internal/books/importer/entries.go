@@ -13,8 +13,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// This file is the reader of entries. The log has every entry after the ledger's snapshot. The
-// state has every entry with a reference, but without its memo.
+// This file reads the ledger's entries. The log has every entry after the ledger's snapshot; those
+// are held. The state has every entry with a reference, but without its memo; those are stored. An
+// entry before the snapshot is lost from the log.
 
 // usedAt is a reference with the index of an entry that used it.
 type usedAt struct {
@@ -29,16 +30,18 @@ func (a usedAt) compare(b usedAt) int {
 // entry is a journal entry of the ledger.
 type entry struct {
 	usedAt
-	statement int64 // its place in its command; the state does not tell it
+	statement int64 // its index in its command; 0 if it was read from the state
 	actor     string
 	date      journal.Date // 0 if the state lacks it
 	memo      string
 	postings  []journal.Posting
-	// leads says that the first of those postings is the first of the command.
+	// leads says that the first of these postings is the first posting of the command.
 	leads bool
-	// undated says that it is a reversal whose date is lost, and has that of its original.
+	// undated says that it is a reversal whose date is lost, and that has the date of its original
+	// instead.
 	undated bool
-	// reversedBy is set by eachStored, and reversed, as in imports.Item, by eachEntry.
+	// reversedBy is set by eachStored. reversed is set by eachEntry, and means the same as in
+	// imports.Item.
 	reversedBy, reversed int64
 }
 
@@ -87,8 +90,8 @@ func (b *books) eachEntry(s selection, visit func(*entry)) error {
 	return r.end(b.each(query, r.read, args...))
 }
 
-// eachLost is eachEntry before the first index of the log. A reversal need not have a reference, so
-// it is made of the entry that it reverses.
+// eachLost does the work of eachEntry for the entries before the index first, where the log begins.
+// A reversal need not have a reference, so it is reconstructed from the entry that it reverses.
 func (b *books) eachLost(s selection, first int64, visit func(*entry)) error {
 	var all []*entry
 	isReversal := map[int64]bool{}
@@ -117,8 +120,8 @@ func (b *books) eachLost(s selection, first int64, visit func(*entry)) error {
 	return err
 }
 
-// lostReversal returns the reversal of an entry. If it has a reference, it is among the stored
-// entries, which are in log order, and its date is known.
+// lostReversal reconstructs the reversal of an entry. If the reversal has a reference, it is among
+// the stored entries, which are in log order, and its date is known.
 func (e *entry) lostReversal(stored []*entry) *entry {
 	r := &entry{usedAt: usedAt{index: e.reversedBy}, date: e.date, reversed: e.index, undated: true}
 	for _, p := range e.postings {
@@ -266,8 +269,8 @@ func dateOf(v juno.Value) journal.Date {
 	return date
 }
 
-// eachHeld is eachIn for those indexes whose entries can be read. A ledger that was restored from a
-// snapshot has the references of earlier entries, but not the entries.
+// eachHeld is like eachIn, but leaves out the indexes whose entries cannot be read. A ledger that
+// was restored from a snapshot has the references of earlier entries, but not the entries.
 func (b *books) eachHeld(query string, indexes []int64, visit func([]juno.Value) error) error {
 	if len(indexes) == 0 {
 		return nil
@@ -284,7 +287,7 @@ func (b *books) eachHeld(query string, indexes []int64, visit func([]juno.Value)
 // firstHeld returns the index of the first entry that can be read, or else the next index.
 func (b *books) firstHeld() (int64, error) { return b.firstIn("postings") }
 
-// firstIn is firstHeld for a table, which it reads only once.
+// firstIn is like firstHeld, for any table. It caches the result.
 func (b *books) firstIn(table string) (int64, error) {
 	if first, known := b.first[table]; known {
 		return first, nil

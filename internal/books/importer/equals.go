@@ -23,19 +23,22 @@ const (
 	comparisonsMax = 1 << 20
 )
 
-// equals is that index.
+// equals is the index of entries that rows without an id may be.
 type equals struct {
-	// The missing rows without an id: how many each day has, the hashes of their dates and memos,
-	// and the beginnings of the references that ids would have given them.
+	// days, texts and prefixes describe the missing rows without an id: how many each day has, the
+	// hashes of their dates and memos, and the beginnings of the references that ids would have
+	// given them.
 	days     map[bookfile.Date]int
 	texts    map[uint64]bool
 	prefixes map[string]bool
 
 	byContent map[uint64][]equal
-	// unread has the free entries before the snapshot, unless they are too many.
+	// unread has the unclaimed entries before the snapshot. tooMany is set if they exceed
+	// comparisonsMax.
 	unread  []*candidate
 	tooMany bool
-	// renoted has the rows that none of them is, unless their notes or ids have changed.
+	// renoted has the rows that equal none of those entries, but might if their notes or ids have
+	// changed.
 	renoted map[datedMoney]renoted
 }
 
@@ -76,7 +79,7 @@ func (c *checker) textHash(date, memo string) uint64 {
 	return maphash.Comparable(c.seed, [...]string{date, strings.Join(strings.Fields(memo), " ")})
 }
 
-// contentHash adds to the hash of a date and a memo what sameMoney compares.
+// contentHash extends text, the hash of a date and a memo, by the changes that sameMoney compares.
 func (c *checker) contentHash(text uint64, postings []journal.Posting) uint64 {
 	changes := map[flowKey]juno.Amount{}
 	for _, p := range postings {
@@ -91,7 +94,7 @@ func (c *checker) contentHash(text uint64, postings []journal.Posting) uint64 {
 	return text
 }
 
-// findEquals indexes the free entries that the noted rows may be.
+// findEquals indexes the unclaimed entries that the rows noted by seekEqual may be.
 func (c *checker) findEquals() error {
 	days := slices.Sorted(maps.Keys(c.equals.days))
 	if len(days) == 0 {
@@ -148,7 +151,8 @@ func (c *checker) indexDays(from, to bookfile.Date, first int64) error {
 		for _, d := range part {
 			indexes, references = append(indexes, d.index), append(references, d.reference)
 		}
-		if _, err := c.usesOf(references); err != nil { // which finds the reversed ones
+		// called for its effect: it records the reversed ones
+		if _, err := c.usesOf(references); err != nil {
 			return err
 		}
 		entries, err := c.books.heldAt(indexes)
@@ -163,7 +167,8 @@ func (c *checker) indexDays(from, to bookfile.Date, first int64) error {
 	return nil
 }
 
-// findUnread reads the references from before the snapshot, if their entries can have those days.
+// findUnread reads the references from before the snapshot, if their entries can have any of the
+// given days.
 func (c *checker) findUnread(days []bookfile.Date, first int64) error {
 	q, rows := &c.equals, 0
 	for _, day := range days {
@@ -196,8 +201,8 @@ func (c *checker) findUnread(days []bookfile.Date, first int64) error {
 	return nil
 }
 
-// equalTo returns the free entry that is a row without an id, or nil. It refuses a row of which
-// that cannot be decided.
+// equalTo returns the unclaimed entry that equals a row without an id, or nil. It refuses a row for
+// which that cannot be decided.
 func (c *checker) equalTo(r *row) (*usedAt, error) {
 	if !c.lacksID(r.Entry) {
 		return nil, nil

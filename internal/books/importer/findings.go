@@ -7,7 +7,8 @@ import (
 )
 
 // findings collects the evidence of successive searches. A mere resemblance may be chance, so it
-// keeps no entry from another row, and gives way to better evidence about its own rows.
+// does not reserve its entries against other rows, and it gives way to better evidence about its
+// own rows.
 type findings struct {
 	all   []*evidence
 	byRow map[*line]*evidence

@@ -35,18 +35,19 @@ type flow struct {
 	inEntry     bool
 	moved       [2]bool    // by a whole entry
 	far         [2]extreme // after such a move
-	own         extreme    // the lowest point within a payment to itself, if below zero
-	first       bookfile.Cell
-	firstDebit  *bookfile.Cell
+	// the lowest point within a payment from the account to itself, if below zero
+	own        extreme
+	first      bookfile.Cell
+	firstDebit *bookfile.Cell
 }
 
-// extreme is a sum, and the amount that led to it.
+// extreme is the lowest or highest sum of a flow, and the cell of the amount that led to it.
 type extreme struct {
 	sum  juno.Amount
 	cell bookfile.Cell
 }
 
-// plus adds amounts that can be moved, whose sums are in range.
+// plus adds two amounts. It panics on overflow, which sums of movable amounts cannot reach.
 func plus(a, b juno.Amount) juno.Amount {
 	c, err := a.Add(b)
 	if err != nil {
@@ -55,7 +56,7 @@ func plus(a, b juno.Amount) juno.Amount {
 	return c
 }
 
-// follow adds an entry to the flows. reached, if not nil, is told of each new extreme.
+// follow adds an entry to the flows. reached, if not nil, is called for each new extreme.
 func (c *checker) follow(e *bookfile.Entry, st *journal.Statement, reached func(*flow, int)) {
 	c.touched = c.touched[:0]
 	repeats := false
@@ -92,8 +93,8 @@ func (c *checker) follow(e *bookfile.Entry, st *journal.Statement, reached func(
 	}
 }
 
-// checkBeyondLimit covers what the trials cannot: a balance that is beyond its limit already may
-// come nearer to it, but may not turn back before it is within.
+// checkBeyondLimit makes a check that the trials cannot. A balance that is already beyond its limit
+// may move towards the limit, but may not move away again before it is within.
 func (c *checker) checkBeyondLimit(f *flow, balance juno.Amount, floor, ceiling juno.Value) error {
 	for way, cell := range [...]juno.Value{down: floor, up: ceiling} {
 		limit, limited := amountOf(cell)
@@ -107,7 +108,7 @@ func (c *checker) checkBeyondLimit(f *flow, balance juno.Amount, floor, ceiling 
 	return nil
 }
 
-// probe is one posting of a trial: it takes a flow to a sum.
+// probe is one posting of a trial. It takes a flow to the sum to.
 type probe struct {
 	*flow
 	to juno.Amount
@@ -150,7 +151,8 @@ func (c *checker) eachProbes(yield func([]probe, int) bool) {
 	}
 }
 
-// tryProbes returns the fault of the first probe that the ledger refuses.
+// tryProbes returns the error for the first probe that the ledger refuses. It finds that probe, and
+// then the entry of the file, by bisection.
 func (c *checker) tryProbes(probes []probe, way int) error {
 	whole, err := c.trial(probes, way)
 	if err != nil || whole == "" {
@@ -166,7 +168,7 @@ func (c *checker) tryProbes(probes []probe, way int) error {
 	first := sort.Search(len(probes)-1, func(n int) bool { return refused(probes[:n+1]...) })
 	f := probes[first].flow
 	at := f.first
-	if refused(probe{flow: f}) { // whatever the amount
+	if refused(probe{flow: f}) { // it is refused even with the amount 0
 		if way == down {
 			at = *f.firstDebit
 		}

@@ -9,9 +9,9 @@ import (
 	"juno/internal/books/imports"
 )
 
-// judgeIgnoredColumn refuses a statement whose ignored columns or signs are in doubt, unless
-// its account has imported rows. Earlier releases accepted such files, and a bank's recurring
-// download must not stop at its first row with a fee.
+// judgeIgnoredColumn refuses a statement whose ignored columns or signs are ambiguous. If the
+// account already has imported rows, it only adds a note: earlier releases accepted such files, and
+// a bank's recurring download must not stop at its first row with a fee.
 func (c *checker) judgeIgnoredColumn() error {
 	doubt := c.file.Doubt
 	if ofDebt := cmp.Or(c.file.SignDoubt, c.file.LiabilityDoubt); doubt == nil && ofDebt != nil {

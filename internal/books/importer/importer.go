@@ -29,7 +29,7 @@ type Ledger interface {
 type Options struct {
 	File   bookfile.Options
 	As     string // the client that signs
-	Create bool   // missing currencies and accounts
+	Create bool   // create missing currencies and accounts
 	DryRun bool
 	// Prices is "all" to set every price of a journal, "none" for none, and empty for the new ones.
 	Prices string
@@ -38,21 +38,23 @@ type Options struct {
 	// those that certainly are.
 	Match        string
 	matchDays    *int
-	Strict       bool // a balance that differs, or a doubtful row, is an error
+	Strict       bool // a balance that differs, or a suspected duplicate, is an error
 	Recategorize bool
-	Repost       bool // the rows whose entries were reversed by hand
+	Repost       bool // post again the rows whose entries were reversed by hand
 	// Decisions, if not nil, take the place of the verdicts on their rows.
 	Decisions *Decisions
 
 	purpose  purpose
 	reposted map[usedAt]bool // the reversed entries whose rows a decision posts again
-	// What an earlier round of judge has found: see findRenewed and findEarlierPages.
+	// renewed and pages carry the results of an earlier round of the check: see findRenewed and
+	// findEarlierPages.
 	renewed map[usedAt]bool
 	pages   *earlierPages
-	// The user has given the bank's balance, or its number for the account.
+	// givesBalance says that the user has given the bank's balance, and namesBankAccount that the
+	// user has given the bank's number for the account.
 	givesBalance, namesBankAccount bool
 
-	// Name is that of the file, and Place the words that name the ledger in a command line.
+	// Name is the name of the file, and Place is the words that name the ledger in a command line.
 	Name, Place string
 }
 
@@ -125,15 +127,15 @@ func (o *Options) Set(name, value string) (err error) {
 
 // Plan is an import that passed the check.
 type Plan struct {
-	Entries int // of the file
+	Entries int // the entries of the file
 	Known   int // entries that the ledger has
-	// Matched counts those of them that this import matches with entries of the books.
+	// Matched counts the known entries that this import matches with entries of the books.
 	Matched int
-	// Skipped counts those that a decision leaves out instead.
+	// Skipped counts the known entries that a decision leaves out instead.
 	Skipped int
 	// Moved counts the known rows that get other accounts.
 	Moved int
-	// Balances compares those of a statement with the books.
+	// Balances are the comparisons of a statement's balances with the books.
 	Balances []Comparison
 	// Changed counts the known entries whose memo, tags or other account differ in the ledger.
 	Changed int
@@ -142,7 +144,7 @@ type Plan struct {
 	Wallets bool
 	// Currencies and Accounts are the commands that create the missing ones.
 	Currencies, Accounts []string
-	// Prices are the commands that set those of a journal.
+	// Prices are the commands that set the prices of a journal.
 	Prices []string
 	// First holds the commands of the first missing entries.
 	First []string
@@ -159,23 +161,23 @@ type Plan struct {
 	options Options
 	atomic  bool   // the ledger has atomic batches
 	known   []bool // by entry
-	// renamed has the references of those missing entries whose place among equal rows, or among
-	// those of an id, is another in the ledger than in the file.
+	// renamed has new references for the missing entries whose number in their series differs
+	// between the ledger and the file.
 	renamed map[int]string
 	// withID says, by entry, that it is posted with its payment id. It is empty if none can be.
 	withID []bool
 	// toSuspense has the missing rows that go to suspense against their rules.
 	toSuspense map[int]bool
 
-	id, account string // of the import, and of a statement
-	parts       int    // the atomic batches that are applied
+	id, account string // the import's id, and the account of a statement
+	parts       int    // the number of atomic batches applied so far
 	// moves, links and tags are the commands that follow the entries.
 	moves, links, tags []string
 	// statements are recorded with the first batch. restates says that they need a batch even if
 	// nothing else does.
 	statements []journal.BankStatement
 	restates   bool
-	// The first batch has the conditions guards, and takes this turn.
+	// guards are the preconditions of the first batch, and turn is the turn that it takes.
 	guards []journal.Expectation
 	turn   int
 	lease  int // the next step of the lease; odd while an import holds it
@@ -186,8 +188,8 @@ type Plan struct {
 // firstEntries is the length of Plan.First.
 const firstEntries = 5
 
-// Check plans the import of a file as a client. A fault of the file is a [*bookfile.Error].
-// progress, which may be nil, counts rows.
+// Check plans the import of a file on behalf of a client. A fault of the file is a
+// [*bookfile.Error]. progress, which may be nil, counts rows.
 func Check(
 	ctx context.Context, ledger Ledger, file *bookfile.File, client string, o Options,
 	progress juno.Progress,
@@ -222,7 +224,8 @@ func inTurn(steps ...func() error) error {
 	return nil
 }
 
-// judge gives each row of a file its verdict.
+// judge gives each row of a file its verdict. It starts over whenever a round finds something that
+// changes which rows are known.
 func judge(
 	ctx context.Context, ledger Ledger, file *bookfile.File, client string, o Options,
 	progress juno.Progress,
@@ -260,7 +263,8 @@ func judge(
 	if err != nil {
 		return nil, err
 	}
-	// A new plan checks the decisions and the books again.
+	// Forget the results of these rounds, so that a new plan checks the decisions and the books
+	// again.
 	c.options.reposted, c.options.renewed, c.options.pages = nil, nil, nil
 	return c, c.applyVerdicts()
 }

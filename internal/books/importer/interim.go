@@ -13,8 +13,8 @@ import (
 // A statement lists every payment of the notifications and interim reports of its days, often with
 // other texts and ids. Between the two, an equal day and amount are therefore one payment.
 
-// isCounterpart reports whether a line is from a statement and an item from a report of the same
-// bank account, or the reverse. Of a bank's own formats, only reports lack balances.
+// isCounterpart reports whether a line is from a statement and an item from an interim report of
+// the same bank account, or the reverse. Of a bank's own formats, only reports lack balances.
 func (s *search) isCounterpart(l *line, it *item) bool {
 	if l.statement == nil || !it.stated() || s.c.file.BankAccount == "" {
 		return false
@@ -32,7 +32,8 @@ func (s *search) isCounterpart(l *line, it *item) bool {
 			inStatement, inReport = inStatement || b.HasBalance, inReport || !b.HasBalance
 		}
 	}
-	// A statement that is imported with a report has that one's payments in the place of a total.
+	// A statement that is imported together with a report has the report's payments in place of
+	// their total.
 	isItemized := (l.parts != nil || l.items != nil) && bookfile.IsDerived(it.Reference)
 	return inStatement && (isReport || isItemized) || inReport && !inStatement && !isReport
 }
@@ -70,7 +71,7 @@ func (s *search) pairValueDates(lines []*line) (err error) {
 	return err
 }
 
-// loadValueDates returns those of the entries near the file.
+// loadValueDates returns the value dates of the entries near the days of the file.
 func (s *search) loadValueDates() (map[usedAt]journal.Date, error) {
 	first, err := s.c.books.firstHeld()
 	if err != nil {

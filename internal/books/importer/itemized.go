@@ -6,8 +6,9 @@ import (
 	"juno/internal/books/bookfile"
 )
 
-// A statement may have posted the total of a batch to suspense before a report lists its payments.
-// Each payment is then linked with the total, and moved to the account of its own rule.
+// planItemized handles a statement that has posted the total of a batch to suspense before a report
+// lists the batch's payments. Each payment is then linked with the total, and moved to the account
+// of its own rule.
 
 func (c *checker) planItemized() error {
 	totals, err := c.suspendedTotals()
@@ -45,7 +46,8 @@ func (c *checker) planItemized() error {
 	return err
 }
 
-// suspendedTotals returns the entries of such totals, by the rows of their payments.
+// suspendedTotals returns the entries of batch totals in suspense, keyed by the rows of their
+// payments.
 func (c *checker) suspendedTotals() (map[int]*entry, error) {
 	rows := map[usedAt][]*line{}
 	var references []string

@@ -18,9 +18,10 @@ import (
 // same number as one.
 type joinable struct {
 	seed    maphash.Seed
-	dates   map[bookfile.Date]bookfile.Cell // of an entry on each day
+	dates   map[bookfile.Date]bookfile.Cell // the date cell of one entry on each day
 	byFirst map[uint64][]part               // by the first posting
-	// named says that one has an id, so the entry that it is a part of may have any reference.
+	// named says that one of the entries has an id, so the ledger's entry that contains it may have
+	// any reference.
 	named bool
 }
 
@@ -97,8 +98,8 @@ func (c *checker) refuseJoined() error {
 	return c.refuseBeforeSnapshot(dates[0])
 }
 
-// refuseBeforeSnapshot refuses a joinable entry if imported entries that cannot be read may have
-// its date. The ledger has no balances for the days before the last of those.
+// refuseBeforeSnapshot refuses a joinable entry if imported entries before the snapshot, which
+// cannot be read, may have its date.
 func (c *checker) refuseBeforeSnapshot(date bookfile.Date) error {
 	const query = "SELECT 1 FROM entry_references WHERE reference LIKE ? AND " +
 		"reference NOT LIKE '" + imports.Prefix + "%' AND " +

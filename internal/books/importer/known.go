@@ -11,14 +11,15 @@ import (
 	"juno/internal/command/journal"
 )
 
-// The reference that a row gets depends on the rest of its file, so the ledger may have the row
-// under any of its [bookfile.Identities]. An entry accounts for at most one row. Rows first claim
-// the entries that have their id and their content, and only then those that merely resemble them.
+// This file finds the known rows. The reference that a row gets depends on the rest of its file, so
+// the ledger may have the row under any of its [bookfile.Identities]. An entry accounts for at most
+// one row. In a first pass, rows claim the entries that have their id and their content. In a
+// second pass, they claim entries that merely resemble them. An entry is free until it is claimed.
 
-// matching is the state of that search.
+// matching is the state of the search for known rows.
 type matching struct {
 	seed maphash.Seed
-	// claimed has the hashes of the entries that account for a row, and says whether the row is
+	// claimed has the hashes of the entries that account for a row. The value is true if the row is
 	// just one of the entry's payments.
 	claimed map[uint64]bool
 	reversals
@@ -40,20 +41,23 @@ type matching struct {
 	repeats map[string]int
 	// assigned is the last number of a series that a missing row got.
 	assigned map[bookfile.Series]int
-	// unnamed counts the rows that are known although the ledger does not have their id, and
-	// idless those that are known although they do not have that of the ledger.
+	// unnamed counts the rows that are known although the ledger does not have their id. idless
+	// counts the rows that are known although they lack the id that the ledger has.
 	unnamed, idless tally
-	// roundable counts those whose id is probably exact in the ledger, but not certainly.
+	// roundable counts the known rows whose id in the ledger is probably, but not certainly,
+	// unrounded.
 	roundable tally
 	// twins has the rows that are posted although an equal entry has another id.
 	twins    []rowAt
-	firstDay bookfile.Date // of a bank's file, which is in the order of its dates
-	// reworded counts those that the ledger has with a description from other columns.
+	firstDay bookfile.Date // the first date of a bank's file, which is sorted by date
+	// reworded counts the rows that the ledger has with a description from other columns.
 	reworded tally
 	equals   equals
-	// paymentIDs has the hashes of the payment ids of known rows, and of those given to others.
+	// paymentIDs has the hashes of the payment ids of known rows, and of the ids given to missing
+	// rows.
 	paymentIDs map[uint64]bool
-	// found is the candidates of the current chunk; users has them by reference, claimed or not.
+	// found has the candidates of the current chunk. users has the same ones by reference, claimed
+	// or not.
 	found map[bookfile.Series][]*candidate
 	users map[string][]*candidate
 }
@@ -92,7 +96,7 @@ func (c *checker) isClaimed(at usedAt) bool {
 	return claimed
 }
 
-// claim reports whether an entry was free.
+// claim claims an entry, and reports whether it was free.
 func (c *checker) claim(at usedAt) bool {
 	if c.isClaimed(at) {
 		return false
@@ -101,7 +105,8 @@ func (c *checker) claim(at usedAt) bool {
 	return true
 }
 
-// claimFor makes the nth row known, if an entry is free.
+// claimFor claims an entry for row n, which makes the row known. It reports whether the entry was
+// free.
 func (c *checker) claimFor(n int, at usedAt) bool {
 	c.known[n] = c.claim(at)
 	if c.known[n] && c.entryOf != nil {
@@ -251,8 +256,8 @@ func (c *checker) claimSimilar(chunk []bookfile.Entry, n int) (rows []*row, err 
 	return slices.DeleteFunc(rows, func(r *row) bool { return c.known[r.n] }), nil
 }
 
-// claimAllSimilar is claimSimilar for the whole file, so that a row without an id does not take the
-// entry that a row of a later chunk names.
+// claimAllSimilar runs claimSimilar over the whole file first, so that a row without an id does not
+// take the entry that a row of a later chunk names.
 func (c *checker) claimAllSimilar() error {
 	if !c.equals.hasAny() || !slices.Contains(c.open, true) {
 		return nil
@@ -331,7 +336,8 @@ func (c *checker) similarTo(r *row) *candidate {
 	return k
 }
 
-// hasRealID reports whether a row's id tells it from equal rows.
+// hasRealID reports whether a row has an id that distinguishes it from equal rows, as opposed to a
+// row number.
 func (r *row) hasRealID() bool { return r.Named && !r.Counted }
 
 const (
@@ -419,12 +425,13 @@ func (t *tally) addCell(cell bookfile.Cell) {
 	t.count++
 }
 
-// noteByContent reports the rows that no id could show to be known.
+// noteByContent reports the rows that are known only by their content, and not by an id.
 func (c *checker) noteByContent(t tally, entry string) {
 	c.noteTally(t, "is known by its content: the ledger has an equal entry "+entry, "")
 }
 
-// noteTally says of the first row of a tally what it is, and counts the others.
+// noteTally adds a note that says what of the first row of a tally, counts the other rows, and ends
+// with advice.
 func (c *checker) noteTally(t tally, what, advice string) {
 	if t.count == 0 {
 		return

@@ -26,8 +26,8 @@ func (p *Plan) defineGuard(step int, guard string) string {
 	return fmt.Sprintf("(define-guard! %q %s)", p.turnID(step), guard)
 }
 
-// leaseStep returns the command of a step. The nonce keeps it from being a retry of another
-// process's.
+// leaseStep returns the command of a step. Its nonce keeps it from counting as a retry of another
+// process's step.
 func (p *Plan) leaseStep(step int) string { return p.leaseCommand(step, rand.Text()) }
 
 // leaseProbe is leaseStep for a trial. Its nonce is fixed, so that it can be prefetched.
@@ -66,8 +66,8 @@ func (p *Plan) takeStep(ctx context.Context) error {
 	return err
 }
 
-// revokeLease ends the lease of another import. That may have posted since the check, so the plan
-// is void.
+// revokeLease waits for another import's lease to end, and ends it after leaseWait. That import may
+// have posted since the check, so the plan is void in any case.
 func (p *Plan) revokeLease(ctx context.Context) error {
 	for range leaseWait / leasePoll {
 		if released, err := p.isStepTaken(p.newest(ctx), p.lease); released || err != nil {

@@ -14,26 +14,28 @@ import (
 // A missing row of a statement may be in the books all the same: as a payment that was booked by
 // hand, as the other side of a transfer, or from a file in another format.
 
-// line is a missing row, or the total of several.
+// line is a missing row of a statement, or the total of several.
 type line struct {
 	rowAt
 	date    journal.Date
-	ordinal int // of the date
+	ordinal int // the date as a day number
 	amount  juno.Amount
-	// words are those of its texts and its code, which take described bytes, and then of its id.
+	// words has the words of its texts and its code, in the first described bytes, and then the
+	// words of its id.
 	words     string
 	described int
 	parsed    *wording
-	check     string // the number of its check
-	// text and id are the hashes that a link has.
+	check     string // its cheque number
+	// text and id are the hashes of its description and its id, as a link stores them.
 	text, id string
 	other    string // its other account; empty if nothing chose one
-	counter  string // the same, or else that of --counter-account
-	// The first row of a batch has the number of its rows, and the hash of its id.
+	counter  string // other, or else the account of --counter-account
+	// batchSize and batchID are set for the first row of a batch: the number of its rows, and the
+	// hash of its id.
 	batchSize int
 	batchID   string
-	parts     []*line
-	// statement is nil for a table, and valueDate is 0 unless it differs from date.
+	parts     []*line // the rows of a total
+	// statement is nil if the file is a table. valueDate is 0 unless it differs from date.
 	statement *bookfile.BankStatement
 	valueDate journal.Date
 	pairing
@@ -42,15 +44,15 @@ type line struct {
 // pairing is what a search has found for a line.
 type pairing struct {
 	item    *item
-	items   []*item // if the line is their sum
-	total   *line   // that it is a part of
+	items   []*item // set if the line is the sum of these items
+	total   *line   // the total that the line is a part of
 	reason  *reason // nil while only its amount and date suggest the item
 	certain bool    // no other line may take the item
 }
 
 func pair(l *line, it *item, certain bool) { l.item, it.line, l.certain = it, l, certain }
 
-// prove pairs a line for good.
+// prove pairs a line with an item for a reason, so that no other line may take the item.
 func (l *line) prove(it *item, why *reason) {
 	pair(l, it, true)
 	l.reason = why
@@ -108,7 +110,8 @@ func (c *checker) matchRegister(g *register, lines []*line) ([]*evidence, error)
 		return nil, err
 	}
 	c.settle(g, linkable(found))
-	// The opening balance was explained without the presumed entries, and no longer is.
+	// The presumed entries explained the opening balance. If matching some of them has upset that,
+	// match again without them.
 	if g.opened && g.excess.Sign() != 0 {
 		items = slices.DeleteFunc(items, func(it *item) bool { return it.presumed })
 		if found, err = c.pairWithReversed(g, lines, items); err != nil {
@@ -192,8 +195,8 @@ func (c *checker) newLine(e *bookfile.Entry, n int) *line {
 	return l
 }
 
-// findUncompared finds the missing rows for whose days the ledger lacks the log. An entry without
-// a reference may be such a row, and only a balance could show it.
+// findUncompared finds the missing rows for whose days the ledger lacks the log. Such a row may be
+// an entry without a reference, and only a balance could show that.
 func (c *checker) findUncompared() ([]*evidence, error) {
 	isBlind := func(g *register) bool { return g.lost && g.missing > 0 && g.balance == nil }
 	if !slices.ContainsFunc(c.registerList, isBlind) {

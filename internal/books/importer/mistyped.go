@@ -9,7 +9,8 @@ import (
 	"juno/internal/books/imports"
 )
 
-// An entry with a mistyped amount equals no row, and spoils the sum that it is a part of.
+// An entry with a mistyped amount equals no row, and spoils any sum that it is a part of. This file
+// searches for such entries.
 
 // typedScale is the most decimal places that a national currency has.
 const typedScale = 3
@@ -19,7 +20,8 @@ func (s *search) pairSimilar() error {
 	lines, items := s.leftovers()
 	items = slices.DeleteFunc(items, (*item).stated)
 	s.pairNearest(lines, items, otherAmount, s.resembles)
-	// A close amount counts only beside the same party or account, and accounts must be read first.
+	// A close amount counts only together with the same party or the same account. Collect the
+	// candidates for the latter, whose accounts must be read first.
 	var near []*item
 	s.pairNearest(lines, items, otherAmount, func(l *line, it *item) bool {
 		isClose := s.isClose(l, it)
@@ -36,6 +38,8 @@ func (s *search) pairSimilar() error {
 	return err
 }
 
+// pairNearest gives each free item the nearest free line that fits, within the budget of search
+// steps.
 func (s *search) pairNearest(
 	lines []*line, items []*item, why *reason, fits func(*line, *item) bool,
 ) {
@@ -65,11 +69,12 @@ func (s *search) pairNearest(
 	}
 }
 
-// closeShare is the inverse of the largest charge or discount by which two amounts are close.
+// closeShare defines close amounts: they differ by at most 1/closeShare, as after a charge or a
+// discount.
 const closeShare = 20
 
-// areClose reports whether a row has an entry's amount, but for one slip, a charge or a discount.
-// Any two small amounts can be that close, so it is no evidence by itself.
+// areClose reports whether a row has an entry's amount, except for one typing error, a charge or a
+// discount. Any two small amounts can be that close, so it is no evidence by itself.
 func areClose(l *line, it *item) bool {
 	gap, okGap := minus(l.amount.Abs(), it.Amount.Abs()).Abs().Minor(typedScale)
 	size, ok := it.Amount.Abs().Minor(typedScale)
@@ -81,12 +86,14 @@ func (s *search) isClose(l *line, it *item) bool {
 		!l.lacksCheque(it) && !contradicts(l, it)
 }
 
-// isNear reports whether an entry by hand is near a row, and has its direction.
+// isNear reports whether an entry that was booked by hand is near a row in date, and has its
+// direction.
 func (s *search) isNear(l *line, it *item) bool {
 	return distance(l, it) <= s.days && it.Source == "" && l.amount.Sign() == it.Amount.Sign()
 }
 
-// addDifferences completes each pair of different amounts by a later entry of their difference.
+// addDifferences completes each pair of different amounts with a later entry for their difference,
+// if there is one.
 func addDifferences(lines []*line, items []*item) {
 	wanted := map[amountKey][]*line{}
 	for _, l := range lines {
@@ -131,8 +138,9 @@ func isTransposed(a, b juno.Amount) bool {
 		x%10 == y/10%10 && y%10 == x/10%10
 }
 
-// isMistyped reports whether one slip turns an amount into another: two exchanged digits, a moved
-// decimal point, or one wrong, missing or extra digit. Round amounts differ by a digit too often.
+// isMistyped reports whether one typing error turns an amount into another: two exchanged digits, a
+// moved decimal point, or one wrong, missing or extra digit. The last case needs at least four
+// significant digits, because round amounts differ by one digit too often.
 func isMistyped(a, b juno.Amount) bool {
 	const digitsMin = 4
 	m, okM := a.Abs().Minor(typedScale)

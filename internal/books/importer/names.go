@@ -10,10 +10,12 @@ import (
 	"juno/internal/command/journal"
 )
 
-// Rows that a link, an id, a reference or the number of a cheque ties to an entry.
+// This file matches the rows that an earlier link, an id, a reference or a cheque number ties to an
+// entry.
 
-// findLinked makes the rows known that an earlier import has linked: by their id if both have one,
-// and else by their description. It returns the other rows.
+// findLinked marks the rows that an earlier import has linked as known. It recognizes a row by its
+// id if both the row and the link have one, and otherwise by its description. It returns the other
+// rows.
 func (c *checker) findLinked(g *register, lines []*line) []*line {
 	type key struct {
 		date             journal.Date
@@ -60,8 +62,8 @@ type linkedItem struct {
 	used bool
 }
 
-// claimLinks takes links that add up to a row, and returns those that may still be free. An entry
-// accounts for the rows of only one import, which claimedBy remembers.
+// claimLinks claims links that add up to a row, and returns the links that may still be free. An
+// entry accounts for the rows of only one import, which claimedBy remembers.
 func (g *register) claimLinks(
 	l *line, all []*linkedItem, claimedBy map[*item]int64,
 ) (_ []*linkedItem, found bool) {
@@ -90,7 +92,7 @@ func (g *register) claimLinks(
 }
 
 // pairBatchIDs finds a batch that one download has as its total and another as its payments. The
-// ids of the payments are that of the total, and that id with "/2", "/3" and so on.
+// first payment has the id of the total, and the others have that id with "/2", "/3" and so on.
 func (s *search) pairBatchIDs(lines []*line) {
 	byID := map[string][]*item{}
 	for _, it := range s.items {
@@ -137,9 +139,9 @@ func (b *bucket) pairChecks() {
 // nameWordsMax bounds the words of a reference that a row's text is searched for.
 const nameWordsMax = 8
 
-// pairNamed finds the rows whose text has the reference of an entry. A reference without a digit,
-// or of fewer than three characters, may be there by chance. So may one that can be a part of a
-// date or an address, which therefore counts only within near days.
+// pairNamed finds the rows whose text has the reference of an entry. It ignores a reference without
+// a digit, or of fewer than three characters, which may be there by chance. A reference of short
+// numbers could be a part of a date or an address, so it counts only within near days.
 func (b *bucket) pairNamed(account string, near int, why *reason) {
 	q, longest, prefix := queues[string]{}, 0, account+"/"
 	for _, it := range b.items {
@@ -173,7 +175,7 @@ func (b *bucket) pairNamed(account string, near int, why *reason) {
 	}
 }
 
-// splitCodes puts a blank between a letter and a digit, so that INV103 is INV-103.
+// splitCodes puts a blank between a letter and a digit, so that INV103 matches INV-103.
 func splitCodes(words string) string {
 	var split []byte
 	from := 0

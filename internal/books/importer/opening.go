@@ -12,7 +12,7 @@ import (
 
 // planOpenings posts the opening balance that a running balance implies, if the account is new.
 func (c *checker) planOpenings() error {
-	if c.file.Prepended() > 0 { // by an earlier plan of this import
+	if c.file.Prepended() > 0 { // an earlier plan of this import has added them
 		return nil
 	}
 	all, err := c.file.ImpliedOpenings()

@@ -26,8 +26,9 @@ func (c *checker) isOverdue(g *register, it *item) bool {
 	return it.isOpen() && !c.isInTransit(g, it) && !c.lastStatement().Interim
 }
 
-// mayBePosted reports whether a posted row may be, or include, an open item. A cheque has a row of
-// its own. That of a transfer goes to the other account or to suspense, whatever fee it has lost.
+// mayBePosted reports whether a posted row may be, or include, an open item. That does not apply to
+// a cheque, which has a row of its own. The row of a transfer goes to the other account or to
+// suspense, whatever fee it has lost.
 func (c *checker) mayBePosted(g *register, it *item) bool {
 	last := func(to string) journal.Date { return g.lastPosted[transferKey{to, it.Amount.Sign()}] }
 	near := addDays(it.Date, -c.options.days())
@@ -55,8 +56,8 @@ func (g *register) ageOf(it *item) string {
 	return "still open"
 }
 
-// noteOverdue reports the open items that may be posted twice, unless a doubt names them.
-// It names the newest, because earlier imports have reported the others.
+// noteOverdue reports the open items that may be posted twice, except the ones that the given
+// evidence names already. It names the newest, because earlier imports have reported the others.
 func (c *checker) noteOverdue(doubts []*evidence) {
 	doubted := map[*item]bool{}
 	for _, e := range doubts {

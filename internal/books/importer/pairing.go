@@ -7,12 +7,12 @@ import (
 	"juno/internal/books/imports"
 )
 
-// The lines and items here have one amount, and are in the order of their days. A line that has an
-// item comes with that item, and the other way round.
+// The functions of this file take lines and items that all have the same amount, sorted by day. If
+// a line in the list has an item, that item is in the list of items, and the other way round.
 
-// pairNear extends the pairs of some lines and items to a maximum matching, in which no pair is
-// more than some days apart. What has a partner keeps one, and the nearest get theirs first. The
-// time is linear in the lines and items, times the days.
+// pairNear extends the pairs of some lines and items to a maximum matching in which no pair is more
+// than days apart. A line or item that has a partner keeps one, and the nearest pairs are made
+// first. The time is linear in the lines and items, times the days.
 func pairNear(lines []*line, items []*item, days int) {
 	free, open := slices.Clone(lines), slices.Clone(items)
 	for gap := 0; gap <= days; gap++ {
@@ -30,7 +30,7 @@ func pairNear(lines []*line, items []*item, days int) {
 	preferEarlier(lines, items, days)
 }
 
-// pairAt gives each free line a free item that is some days after it.
+// pairAt gives each free line a free item that is exactly offset days after it.
 func pairAt(lines []*line, items []*item, offset int) {
 	for _, l := range lines {
 		if l.item != nil {
@@ -51,7 +51,7 @@ func skipBefore(items []*item, ordinal int) []*item {
 	return items
 }
 
-// augment makes the pairs as many as they can be, and reports whether they were fewer. Giving each
+// augment extends the pairs to a maximum matching, and reports whether it added any. Giving each
 // line the earliest item that is left is a maximum matching, as all lines reach equally far. Its
 // pairs and the present ones form disjoint paths, and each path with two free ends gains a pair.
 func augment(lines []*line, items []*item, days int) (grown bool) {
@@ -100,8 +100,9 @@ func pairInOrder(lines []*line, items []*item) {
 	}
 }
 
-// preferEarlier gives a line whose item is later a free earlier one. Left alone, that would keep
-// the balances apart on the day of the line, and nothing could confirm the pair.
+// preferEarlier gives a line whose item is later a free earlier item instead. Left open, the
+// earlier item would keep the balances apart on the day of the line, and nothing could confirm the
+// pair.
 func preferEarlier(lines []*line, items []*item, days int) {
 	for _, l := range lines {
 		if l.item == nil || l.item.ordinal <= l.ordinal {
@@ -115,8 +116,8 @@ func preferEarlier(lines []*line, items []*item, days int) {
 	}
 }
 
-// pairByRules pairs the lines of each category among themselves. Of rows with one amount, an entry
-// takes that whose rule names the entry's other account, or else one that no rule fits.
+// pairByRules pairs the lines of each category separately. Among rows with one amount, an entry
+// takes the row whose rule names the entry's other account, or else a row that no rule fits.
 func (b *bucket) pairByRules(days int, due func(*item) bool) {
 	byOther := groupBy(b.lines, func(l *line) string { return l.other })
 	others := slices.Sorted(maps.Keys(byOther))
@@ -131,8 +132,9 @@ func (b *bucket) pairByRules(days int, due func(*item) bool) {
 	}
 }
 
-// extend pairs as many of some lines as it can, with the free items that fit and with those that
-// the lines have. Certain pairs stay as they are, and so do those with another statement's row.
+// extend pairs as many of some lines as it can. It uses the free items that fit, and may reassign
+// the items that these lines have. Certain pairs stay as they are, and so do pairs with another
+// statement's row.
 func (b *bucket) extend(lines []*line, days int, fits func(*item) bool) {
 	if !slices.ContainsFunc(b.items, func(it *item) bool { return it.line == nil && fits(it) }) {
 		return

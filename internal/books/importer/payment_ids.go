@@ -15,7 +15,8 @@ import (
 
 func (c *checker) hasPaymentIDs() bool { return c.atomic && c.file.HasPaymentIDs() }
 
-// surveyPayments finds out which searches for payment ids are needless.
+// surveyPayments sets books.complete and books.unpaid, which let some searches for payment ids be
+// skipped.
 func (c *checker) surveyPayments() error {
 	b := c.books
 	if !c.hasPaymentIDs() || b.limit.Limited() {
@@ -97,9 +98,9 @@ func (c *checker) notePaymentIDs(chunk []bookfile.Entry, known []bool) {
 	}
 }
 
-// giveIDs decides which missing rows of a chunk are posted with their payment ids: the first with
-// each id that is valid and free. Files may repeat an id, so a row whose id another row or another
-// import has is posted without it. One whose id any other payment has is refused.
+// giveIDs decides which missing rows of a chunk are posted with their payment ids: the first row
+// with each id that is valid and free. Files may repeat an id, so a row whose id another row or
+// another import has is posted without it. A row whose id any other payment has is refused.
 func (c *checker) giveIDs(chunk []bookfile.Entry, known []bool) error {
 	if !c.hasPaymentIDs() {
 		return nil
@@ -138,8 +139,9 @@ func (c *checker) giveIDs(chunk []bookfile.Entry, known []bool) error {
 	return nil
 }
 
-// correctsUndone reports whether the job follows an undone one, whose payment ids still name the
-// wrong entries. Without any --unit it may be a job of an earlier release, and gets only a note.
+// correctsUndone reports whether this import follows an undone one, whose payment ids still name
+// the wrong entries. Without any --unit it may be a recurring job from an earlier release, which
+// gets only a note.
 func (c *checker) correctsUndone() bool {
 	unit, given := c.file.Unit()
 	return slices.ContainsFunc(c.books.runs, func(r *run) bool {
@@ -147,7 +149,8 @@ func (c *checker) correctsUndone() bool {
 	})
 }
 
-// idsStayUsed continues the advice to undo an import.
+// idsStayUsed returns a warning to append to the advice to undo an import, or "" if the file has no
+// payment ids.
 func (c *checker) idsStayUsed() string {
 	if !c.hasPaymentIDs() {
 		return ""
@@ -155,7 +158,8 @@ func (c *checker) idsStayUsed() string {
 	return " (that frees no payment id: to keep the ids, load a new ledger instead)"
 }
 
-// giveID posts the next entry with its payment id, if that is free and no earlier row has it.
+// giveID records whether the next entry is posted with its payment id. It is if the id is free and
+// no earlier row has it.
 func (c *checker) giveID(e *bookfile.Entry, known, free bool) {
 	key := maphash.String(c.seed, e.PaymentID)
 	wants := !known && e.PaymentID != "" && !c.paymentIDs[key]
@@ -167,15 +171,15 @@ func (c *checker) giveID(e *bookfile.Entry, known, free bool) {
 	c.withID = append(c.withID, wants && free)
 }
 
-// mayBeImported reports whether a file with the columns of an entry can have given a reference to a
-// payment with an id.
+// mayBeImported reports whether a payment with this id and reference may come from the import of a
+// file with the same columns as e.
 func mayBeImported(e *bookfile.Entry, id, reference string) bool {
 	named := bookfile.IDOf(reference)
 	return reference != "" &&
 		(e.ID != e.PaymentID || named == "" || named == id || strings.HasSuffix(named, "/"+id))
 }
 
-// usedIDs returns those ids that are in use, each with its payment's reference if that can be read.
+// usedIDs returns the ids that are in use, each with its payment's reference if that can be read.
 func (c *checker) usedIDs(ids []string) (used map[string]string, err error) {
 	ids, used = without(ids, func(id string) bool { return id == "" }), map[string]string{}
 	if !c.books.complete {
@@ -191,8 +195,8 @@ func (c *checker) usedIDs(ids []string) (used map[string]string, err error) {
 	})
 }
 
-// tryIDs is usedIDs without the references. Only a trial finds a payment before the snapshot, or
-// outside the client's scope.
+// tryIDs is like usedIDs, but uses trials, and so returns no references. Only a trial finds a
+// payment before the snapshot, or outside the client's scope.
 func (c *checker) tryIDs(ids []string) (map[string]string, error) {
 	nothing := journal.Posting{Account: c.books.standIn, Currency: standInCurrency}
 	postings := []journal.Posting{nothing, nothing}

@@ -97,7 +97,7 @@ func (c *checker) evidenceAbout(n int) *evidence {
 	return &evidence{reason: why, verdict: c.options.verdictOn(why.certainty)}
 }
 
-// planned returns the verdict as a plan has it.
+// planned returns the verdict as the plan file shows it.
 func (e *evidence) planned() verdict {
 	switch {
 	case e.isDoubt():
@@ -163,8 +163,9 @@ func fingerprint(parts ...any) string {
 	return fmt.Sprintf("%x", sum[:4])
 }
 
-// rowKey returns the first part of the column key: the place of a row, and a hash of its file and
-// of how it was read. An opening balance that the import adds has a place of its own.
+// rowKey returns the first part of the plan's column key: the number of a row, and a hash of its
+// file and of how it was read. An opening balance that the import adds has the word "opening" in
+// place of a number.
 func (c *checker) rowKey(e *bookfile.Entry, n int) string {
 	p, place := &e.Postings[0], fmt.Sprint("r", n+1-c.file.Prepended())
 	if n < c.file.Prepended() {
@@ -173,8 +174,8 @@ func (c *checker) rowKey(e *bookfile.Entry, n int) string {
 	return place + "-" + fingerprint(c.file.Digest, place, e.Date, p.Account, p.Currency, p.Amount)
 }
 
-// keyStates computes the second part of that column, before any decision applies: a hash of whether
-// the row is known, and of the entries that it may be.
+// keyStates computes the second part of the column key, before any decision applies. It is a hash
+// of whether the row is known, and of the entries that it may be.
 func (c *checker) keyStates() {
 	c.stateKeys = make([]string, len(c.known))
 	for n, known := range c.known {

@@ -6,8 +6,9 @@ import (
 	"juno/internal/query/nearby"
 )
 
-// A check reads at one index, so it can start a query early without changing its result. The rows
-// of a quorum read are complete in memory, so unused ones need no Close.
+// prefetcher returns the Prefetcher of the check. A check reads at one index, so it can start a
+// query early without changing its result. The rows of a quorum read are complete in memory, so
+// unused ones need no Close.
 
 func (b *books) prefetcher() *nearby.Prefetcher[juno.Rows] {
 	if b.queries == nil {
@@ -16,10 +17,10 @@ func (b *books) prefetcher() *nearby.Prefetcher[juno.Rows] {
 	return b.queries
 }
 
-// prefetch announces a call of each.
+// prefetch may start a query for a later call of each.
 func (b *books) prefetch(text string, args ...string) { b.prefetcher().Start(b.query(text, args)) }
 
-// prefetchTrial announces a call of try.
+// prefetchTrial may start the trial for a later call of try.
 func (b *books) prefetchTrial(command string) { b.prefetch(trialSQL, command, b.client) }
 
 // prefetchBooks starts the queries that need only the settings.

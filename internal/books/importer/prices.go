@@ -20,7 +20,7 @@ const (
 	pricesNone = "none"
 )
 
-// priceKey is what a later price replaces.
+// priceKey identifies a price. A later price with the same key replaces it.
 type priceKey struct {
 	date            journal.Date
 	currency, quote string
@@ -88,7 +88,7 @@ func (c *checker) planPrices() error {
 	return nil
 }
 
-// storedPrices are those of the ledger.
+// storedPrices are the prices that the ledger has.
 type storedPrices struct {
 	rates map[priceKey]juno.Amount
 	// byHand has the pairs with a price that no import has set, in both directions.
@@ -96,7 +96,7 @@ type storedPrices struct {
 }
 
 // missingPrices returns the last price of each pair and day in the file, unless the ledger has that
-// rate, and the rates of the ledger.
+// rate. It also returns the ledger's prices.
 func (c *checker) missingPrices() ([]bookfile.Price, storedPrices, error) {
 	stored := storedPrices{map[priceKey]juno.Amount{}, map[[2]string]bool{}}
 	seen := map[priceKey]bool{}

@@ -8,9 +8,9 @@ import (
 	"juno/internal/command/journal"
 )
 
-// The reference of an entry without an id is derived from its content. With any part of it changed,
-// or after a statement with the same payment, it is therefore missing, and posted. It still shares
-// some trait with the entry that the ledger has.
+// The reference of an entry without an id is derived from its content. If any part of it has
+// changed, or if a statement has posted the same payment, it therefore counts as missing, and is
+// posted. But it still shares some trait with the entry that the ledger has.
 
 // movement is what an entry does to an account.
 type movement struct {
@@ -25,8 +25,9 @@ type heading struct {
 	accounts [2]string
 }
 
-// traits returns the hashes of what a correction of an entry may leave as it is. The movements of a
-// journal's entry are also those of some days around it. Matching compares those of a statement.
+// traits returns the hashes of the properties that a correction of an entry may leave unchanged.
+// For a journal, each movement also counts for the given number of days around it. For a statement
+// there are no movements, because matching compares those.
 func (c *checker) traits(s *entry, days int) (all []uint64) {
 	h := heading{date: s.date, memo: s.memo}
 	switch {

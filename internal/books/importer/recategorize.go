@@ -13,14 +13,15 @@ import (
 	"juno/internal/command/journal"
 )
 
-// An entry never changes, so a row gets another category by a move: an entry between its other
-// accounts, whose reference names the entry of the row. The row's own account is left alone.
+// movePrefix begins the reference of a move. An entry never changes, so a row gets another category
+// by a move: an entry between its old and its new other accounts, whose reference names the entry
+// of the row. The row's own account is left alone.
 
 const movePrefix = imports.MovePrefix
 
 func isMove(reference string) bool { return strings.HasPrefix(reference, movePrefix) }
 
-// moveStem returns the references of the moves of an entry, without their numbers.
+// moveStem returns the common prefix of the references of an entry's moves. A number follows it.
 func moveStem(of usedAt) string {
 	return fmt.Sprintf("%s%d:%s:", movePrefix, of.index, shortHash(of.reference))
 }
@@ -43,12 +44,13 @@ func stemOf(move *entry) string {
 	return move.reference[:strings.LastIndexByte(move.reference, ':')+1]
 }
 
-// movesOf returns the moves of an entry, also those that it had in another ledger.
+// movesOf returns the moves of an entry, including the ones that it had in another ledger.
 func movesOf(at usedAt, moves map[string][]*entry) []*entry {
 	return slices.Concat(moves[moveStem(usedAt{0, at.reference})], moves[moveStem(at)])
 }
 
-// laterMove returns the import of a standing move that builds on an entry, if that is a move too.
+// laterMove returns the import of a later, standing move of the same row, if s is a move. Otherwise
+// it returns nil.
 func (b *books) laterMove(s *entry, moves map[string][]*entry) *run {
 	for _, m := range moves[stemOf(s)] {
 		if m.index > s.index && m.reversedBy == 0 {
@@ -98,7 +100,7 @@ func (c *checker) planMoves() error {
 				continue
 			}
 			earlier := movesOf(s.usedAt, moves)
-			// The statement of the other account has confirmed a transfer.
+			// Leave a transfer alone that the statement of the other account has confirmed.
 			if !linked[s.index] &&
 				!slices.ContainsFunc(earlier, func(m *entry) bool { return linked[m.index] }) {
 				err = c.planMove(&chunk[i], s, earlier)
@@ -119,7 +121,8 @@ func (c *checker) isEntryOfRow(s *entry, e *bookfile.Entry) bool {
 		strings.HasPrefix(s.reference, own+"/"))
 }
 
-// planMove plans what takes the entry of a row, with its earlier moves, to the row's accounts.
+// planMove plans the move that takes the entry of a row, after its earlier moves, to the accounts
+// that the row's rule gives now.
 func (c *checker) planMove(e *bookfile.Entry, s *entry, earlier []*entry) error {
 	if _, err := c.meetInSuspense(e); err != nil {
 		return err

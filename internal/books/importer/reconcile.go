@@ -22,17 +22,20 @@ type Reconciliation struct {
 	// Bank and Books are the balances at the end of the last day. Bank is nil if the file has none.
 	Bank  *juno.Amount
 	Books juno.Amount
-	// Estimated says that Books may include later entries from before the ledger's snapshot.
+	// Estimated says that Books may include entries with later dates from before the ledger's
+	// snapshot.
 	Estimated bool
 
 	OnlyAtBank, OnlyInBooks []OpenItem
 	// Inferred are the rows that count as booked, although they may be other payments.
 	Inferred []OpenItem
-	// Unexplained is what the books have more than the bank, apart from the two lists.
+	// Unexplained is the amount by which the books exceed the bank, apart from OnlyAtBank and
+	// OnlyInBooks.
 	Unexplained juno.Amount
 	// Objection says why the account is not reconciled. It is empty if it is.
 	Objection string
-	// Unconfirmed says that the only objection is a balance which agrees whatever the rows are.
+	// Unconfirmed says that the only objection is that the balance proves nothing, because the
+	// opening balance was derived from it.
 	Unconfirmed bool
 }
 
@@ -79,7 +82,8 @@ func Reconcile(
 // listedRows are the rows of a register that a reconciliation shows.
 type listedRows struct{ missing, inferred []OpenItem }
 
-// listRows returns them, and the lines of the rows that may be booked twice.
+// listRows returns the listed rows of each register, and the line numbers of the rows that may be
+// booked twice.
 func (c *checker) listRows() (map[*register]listedRows, map[usedAt]string, error) {
 	rows, lines := map[*register]listedRows{}, map[usedAt]string{}
 	return rows, lines, c.eachRow(func(g *register, e *bookfile.Entry, n int) error {
@@ -162,7 +166,8 @@ func (c *checker) reconciliation(
 	return r
 }
 
-// twinsIn says of each open item of a register which posted row may repeat it.
+// twinsIn returns, for the open items of a register, a text that says which posted row may repeat
+// each.
 func (c *checker) twinsIn(g *register, lines map[usedAt]string) map[imports.Place]string {
 	twins := map[imports.Place]string{}
 	for at, other := range c.findDoubledTransfers(g) {

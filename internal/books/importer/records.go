@@ -11,8 +11,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// What an import writes beside its entries: a record at the head of each atomic batch, and the
-// links of the rows that it matched.
+// Besides its entries, an import writes a record at the head of each atomic batch, and the links of
+// the rows that it matched. These constants bound them.
 
 const (
 	// linkBytesMax is about how much of a command links may take.
@@ -23,9 +23,9 @@ const (
 	headBytesMax = 8<<10 + statementsBytesMax
 	// statementsBytesMax bounds the statements in that record. Further ones are left out.
 	statementsBytesMax = 24 << 10
-	// monthEndsMax is for how many ends of months a statement records the cleared balance.
+	// monthEndsMax is the most month ends for which a statement records the cleared balance.
 	monthEndsMax = 12
-	// guardsMax is of how many balances an import expects that they are as it read them.
+	// guardsMax is the most balances that an import requires to be unchanged since it read them.
 	guardsMax = 8
 )
 
@@ -128,8 +128,8 @@ func (c *checker) planStatements() error {
 	return nil
 }
 
-// clearedBalances returns those of the statement's last day, of the ends of its months, and of the
-// day of its balance.
+// clearedBalances returns the cleared balances on the statement's last day, at the ends of its
+// months, and on the day of its balance.
 func (g *register) clearedBalances() (all []journal.ClearedBalance) {
 	var days []journal.Date
 	for day := g.through; day >= g.from && len(days) <= monthEndsMax; {
@@ -199,8 +199,8 @@ func (c *checker) recordLinks(account string, links []imports.Link) {
 	}
 }
 
-// head returns the record that precedes a chunk in its atomic batch. That of the first batch is
-// refused if the statement's account has changed since the check, as matching may then differ.
+// head returns the record that precedes a chunk in its atomic batch. The record of the first batch
+// is refused if the statement's account has changed since the check, as matching may then differ.
 func (p *Plan) head(c *chunk) string {
 	cut := func(name string) string { return name[max(0, len(name)-nameBytesMax):] }
 	r := imports.Record{

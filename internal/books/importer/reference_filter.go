@@ -11,8 +11,8 @@ import (
 // Looking a reference up costs as much as reading dozens in order, and most rows of a large file
 // have several references that the ledger lacks. So the ranges that they can be in are read once.
 
-// From how many rows a file gets a filter, and how many references of a range it may hold: for each
-// row, and in all.
+// A file with at least filterRowsMin rows gets a filter. The filter reads at most filterPerRow
+// references of a prefix for each row, and at most filterMax in all.
 const filterRowsMin, filterPerRow, filterMax = 1000, 16, 1 << 20
 
 // referenceFilter has the hashes of all references with some prefixes.

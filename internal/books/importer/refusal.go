@@ -12,7 +12,7 @@ import (
 
 // refusedError is a command of a chunk that the ledger refused.
 type refusedError struct {
-	entry   int // of the file, or creation
+	entry   int // the number of the file's entry, or a negative value as in chunk.entries
 	text    string
 	code    juno.Code
 	message string
@@ -26,7 +26,8 @@ func (c *chunk) refused(place int, r *juno.Result) error {
 	return &refusedError{c.entries[place], c.texts[place], r.Code, message}
 }
 
-// explain turns a refusal into a fault of the cell that it is about. Other errors stay.
+// explain turns a refusal into a fault of the cell that it is about. It returns other errors
+// unchanged.
 func (p *Plan) explain(err error) error {
 	refused, ok := errors.AsType[*refusedError](err)
 	switch {
@@ -84,7 +85,8 @@ func (p *Plan) cellOf(n int, pick func(*bookfile.Entry) bookfile.Cell) (bookfile
 	return cell, err
 }
 
-// lineOfMissing returns the line of the missing entry that follows so many others, or "".
+// lineOfMissing returns the line of the missing entry that follows after other missing entries, or
+// "".
 func (p *Plan) lineOfMissing(after int) string {
 	for n, known := range p.known {
 		if known {
