@@ -16,20 +16,22 @@ import (
 // positive if they come in.
 type register struct {
 	flowKey
-	first, last journal.Date // of the file's rows and balances
-	// from and through are the days of the statement. Value dates can lie outside of them.
+	first, last journal.Date // the range of dates of the file's rows and balances
+	// from and through are the first and last day of the statement. Value dates can lie outside of
+	// them.
 	from, through journal.Date
 
-	balance *bookfile.Opening // nil if the file has none
-	closing juno.Amount
-	assumed bool // the opening entry is derived from the closing balance
-	// returns is the first day on which a row leads back to the opening balance, and reaches the
-	// last on which a row starts from the closing balance.
+	balance *bookfile.Opening // the opening balance; nil if the file has no balance
+	closing juno.Amount       // the closing balance
+	assumed bool              // the opening entry is derived from the closing balance
+	// returns is the first day on which a row leads back to the opening balance. reaches is the
+	// last day on which a row starts from the closing balance.
 	returns, reaches journal.Date
 
-	missing   int // rows that are not known
-	missingOn map[journal.Date]int
-	// The sums of those rows by day, and of the known rows of the first day.
+	missing   int                  // the number of missing rows
+	missingOn map[journal.Date]int // the same by day
+	// missingSums has the sums of the missing rows by day. knownFirst is the sum of the known rows
+	// of the first day.
 	missingSums map[journal.Date]juno.Amount
 	knownFirst  juno.Amount
 	knownBy     int64 // the last import that has posted or linked a known row
@@ -38,34 +40,36 @@ type register struct {
 	items []*item // the entries that are not cleared, and the cleared ones near the file, by day
 	// early is the sum of the known rows whose entries count as cleared only after the statement.
 	early juno.Amount
-	// matches are the rows that are taken not to be posted, with their entries.
+	// matches is the evidence whose rows are assumed to be linked rather than posted.
 	matches []*evidence
-	excess  juno.Amount // of the cleared balance over the bank's, with these matches
-	// opened says that the books explain the opening balance. repeats says that it includes the
-	// entries which the first rows were taken for.
+	excess  juno.Amount // the cleared balance less the bank's, given these matches
+	// opened says that the books explain the opening balance. repeats says that the opening balance
+	// already includes the entries that the first rows were taken for.
 	opened, repeats bool
-	// lastPosted has the last day of a row that is posted to an account; under "", to any account.
+	// lastPosted has the last day of a row that is posted to each other account. The key "" stands
+	// for any account.
 	lastPosted map[transferKey]journal.Date
 	// rebooked has, for each memo of a reversed entry, the later entries that are linked.
 	rebooked map[string][]*item
-	// transfers has the open items that statements of other accounts have posted, once needed.
+	// transfers has the open items that statements of other accounts have posted. It is loaded when
+	// first needed.
 	transfers []*item
-	// open has the rows of open_items, once needed.
+	// open has the rows of the table function open_items. It is loaded when first needed.
 	open map[imports.Place]bool
 
-	exists, loaded bool
-	version        uint64
-	lost           bool // the ledger lacks the log of some of the book's days
-	estimated      bool // it also lacks the book balance of the statement's last day
+	exists, loaded bool   // the account and the currency exist; loadRegister has run
+	version        uint64 // the version of the balance
+	lost           bool   // the ledger lacks the log of some of the book's days
+	estimated      bool   // it also lacks the book balance of the statement's last day
 }
 
 // item is an entry of the books, as matching sees it.
 type item struct {
 	imports.Item
 	actor    string
-	ordinal  int      // of its Day
-	accounts []string // all of the entry, if they were needed
-	text     *wording // of its memo, once needed
+	ordinal  int      // its Day as a day number
+	accounts []string // all accounts of the entry; set by loadAccounts
+	text     *wording // the words of its memo; set by wording
 
 	claimed bool // a known row of the file accounts for it
 	apart   bool // the balances show that it belongs to another statement
@@ -73,10 +77,10 @@ type item struct {
 	presumed bool
 	// beforeGap says that it may have cleared on days for which no statement was imported.
 	beforeGap bool
-	// overruled says that a decision posts a row that may have been the item. Another row may be it
-	// instead.
+	// overruled says that a decision posts a row that may have been the item. Another row may still
+	// be the item.
 	overruled bool
-	line      *line
+	line      *line // the line that a search has paired it with, or nil
 	// correction is the open item that takes the place of a reversed entry without a row.
 	correction *item
 }
@@ -114,7 +118,7 @@ func minus(a, b juno.Amount) juno.Amount { return plus(a, b.Neg()) }
 
 func (g *register) spans(day journal.Date) bool { return g.first <= day && day <= g.last }
 
-// eachRow calls visit with every entry of a statement, its place and its register.
+// eachRow calls visit with every entry of a statement, its register and its number.
 func (c *checker) eachRow(visit func(*register, *bookfile.Entry, int) error) error {
 	n := -1
 	return c.file.Each(func(e *bookfile.Entry) error {
@@ -188,7 +192,7 @@ func (c *checker) readRegisters() error {
 	return err
 }
 
-// lastStatement returns that of a bank's own format, or an empty one.
+// lastStatement returns the last statement of a file in a bank's own format, or else an empty one.
 func (c *checker) lastStatement() *bookfile.BankStatement {
 	if n := len(c.file.Statements); n > 0 {
 		return c.file.Statements[n-1]
@@ -287,8 +291,8 @@ func byDay(a, b *item) int {
 		cmp.Compare(a.Entry, b.Entry))
 }
 
-// loadLinks gives a register's book its links. It returns what the client's own links say about
-// entries before the snapshot, which the state may lack.
+// loadLinks adds the recorded links to a register's book. It returns the entries before the
+// snapshot as reconstructed from the client's own links, because the state may lack them.
 func (c *checker) loadLinks(g *register) (map[imports.Place]*entry, error) {
 	if len(c.books.runs) == 0 {
 		return nil, nil
@@ -328,7 +332,7 @@ func (c *checker) loadLinks(g *register) (map[imports.Place]*entry, error) {
 	}, g.account, g.currency)
 }
 
-// itemOf returns what an entry with the postings of one account does in a currency.
+// itemOf returns the effect in a currency of an entry whose postings were narrowed to one account.
 func itemOf(e *entry, currency string) *item {
 	it := &item{actor: e.actor, Item: imports.Item{
 		Place: e.place(), Date: e.date, Day: e.date, Memo: e.memo, Reversed: e.reversed,

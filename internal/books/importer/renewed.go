@@ -9,10 +9,10 @@ import (
 )
 
 // A person who reverses a row's entry, books nothing in its place, and gives the row another
-// account wants it posted again. Under rules version 5 the row stays known, as release 0.5.0
-// promised.
+// account wants it posted again. Such a row is called renewed. Under rules version 5 the row stays
+// known instead, as release 0.5.0 promised.
 
-// findRenewed returns the reversed entries of such rows.
+// findRenewed returns the reversed entries of renewed rows.
 func (c *checker) findRenewed() (map[usedAt]bool, error) {
 	if len(c.kept) == 0 || c.file.Shape != bookfile.Statement || c.options.Recategorize ||
 		c.books.rules == juno.RulesHold {

@@ -15,13 +15,14 @@ import (
 // match it once they were changed or removed. The state still has its postings, and its date if it
 // was applied under juno.RulesAtomic. So a row with the same money is refused.
 
-// renoted is a missing row that may be such an entry.
+// renoted is a missing row that may be an entry before the snapshot with other notes.
 type renoted struct {
 	rowAt
-	hasID bool // so the entry is at most its twin
+	hasID bool // the row has an id, so the entry is at most its twin (twins.go)
 }
 
-// datedMoney is what the state knows of such an entry. The date may be 0.
+// datedMoney is what the state knows of an entry before the snapshot: its date, which may be 0, and
+// a hash of its amounts.
 type datedMoney struct {
 	date  journal.Date
 	money uint64
@@ -43,7 +44,7 @@ func (c *checker) notedForms(r *row) []*row {
 // seekByMoney notes a row for refuseRenoted. Of equal rows it keeps the first that can be refused.
 func (c *checker) seekByMoney(r *row) {
 	dates := []journal.Date{0}
-	if c.file.Shape != bookfile.Statement || c.file.HasNotes() { // or else matching compares them
+	if c.file.Shape != bookfile.Statement || c.file.HasNotes() { // otherwise matching compares them
 		dates = append(dates, journal.Date(r.Date))
 	}
 	sought := renoted{rowAt{r.n, r.DateCell}, !c.lacksID(r.Entry)}

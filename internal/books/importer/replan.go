@@ -15,8 +15,9 @@ var conflicts = []juno.Code{juno.CodeReference, juno.CodeID, juno.CodeExists, ju
 // busy account always has, and the import then goes without that condition.
 const guardedRoundsMax = 2
 
-// applyInTurn applies the plan. The ledger refuses what is out of turn, and a batch of which it has
-// a part, so the file is planned again for as long as another writer makes progress.
+// applyInTurn applies the plan. The ledger refuses a batch that is out of turn (see turns.go), or
+// of which it already has a part. The file is then planned again, for as long as another writer
+// makes progress.
 func (p *Plan) applyInTurn(ctx context.Context, r *Result, progress func()) error {
 	for stale := 0; ; {
 		if stale >= guardedRoundsMax {
@@ -44,7 +45,7 @@ func (p *Plan) applyInTurn(ctx context.Context, r *Result, progress func()) erro
 		if r.Unknown > 0 && next.id != p.id {
 			r.noteID(p.id)
 		}
-		if r.Unknown > 0 { // they are those of the attempt that had no outcome
+		if r.Unknown > 0 { // they come from our own attempt with an unknown outcome
 			r.Added += found
 		} else {
 			r.Replayed += found

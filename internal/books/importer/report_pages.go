@@ -16,8 +16,8 @@ const reportMark = "R"
 
 // earlierPages are the imported pages of the file's report.
 type earlierPages struct {
-	imports    map[int64]int // by index
-	equalLines []string      // of the file's rows that they have too
+	imports    map[int64]int // keyed by the import's index, as in matching.chained
+	equalLines []string      // the lines of the file's rows that equal rows of those pages
 }
 
 // findEarlierPages returns nil unless rows of the file were taken for the rows of earlier pages,

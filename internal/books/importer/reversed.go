@@ -12,11 +12,11 @@ import (
 
 // reversals are the reversed entries that the search for known rows has met.
 type reversals struct {
-	// void has those that account for no row, and cancelled those that can.
+	// void has the entries that account for no row, and cancelled has the ones that still can.
 	void, cancelled map[usedAt]bool
 	// kept has the cancelled entries that account for a row.
 	kept []keptRow
-	// reversedRows has the rows whose own reference is that of an entry reversed by hand.
+	// reversedRows has the rows whose own reference belongs to an entry that was reversed by hand.
 	reversedRows []rowAt
 }
 

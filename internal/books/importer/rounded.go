@@ -10,7 +10,8 @@ import (
 	"juno/internal/command/journal"
 )
 
-// neighborsMax is how far from an entry others of its import are looked for.
+// neighborsMax is how many log entries on each side of an entry are searched for others of its
+// import.
 const neighborsMax = 8
 
 // suspect is an entry of the ledger that may be a row, or stand in its place, by rounding.
@@ -21,8 +22,8 @@ type suspect struct {
 }
 
 // refuseRounded refuses a row that release eb8a9c4 may have posted with numbers that it rounded to
-// 15 digits, or whose id it may have made of another by rounding. The content cannot decide that:
-// two payments can be equal, and one can be revised.
+// 15 digits, or whose id that release may have produced by rounding another id. The content cannot
+// decide that: two payments can be equal, and one can be revised.
 func (c *checker) refuseRounded(chunk []bookfile.Entry, uses map[string][]use) error {
 	var suspects []suspect
 	var indexes []int64
@@ -82,7 +83,7 @@ func (c *checker) hasExactly(e *bookfile.Entry, form bookfile.Rounded, uses map[
 	var st journal.Statement
 	c.statement(e, &st)
 	found := uses[e.Reference]
-	if form.Unchanged { // only the tag, which the digest covers, tells it from a rounded id
+	if form.Unchanged { // only the tag, which the digest covers, distinguishes it from a rounded id
 		return sameDigest(found, &st)
 	}
 	// A reference that is derived from the content leaves out a numeric id, but its tag has it.
@@ -99,9 +100,10 @@ func (c *checker) hasExactly(e *bookfile.Entry, form bookfile.Rounded, uses map[
 	return sameContent(uses[e.Alias], st)
 }
 
-// findExactIDs looks at the entries at some indexes for signs that their ids were not rounded: the
-// tag [bookfile.IDTag], or an id with all its digits that was committed with them, so that the
-// file had texts. fromTexts has their memos. Entries before the snapshot cannot be read.
+// findExactIDs looks at the entries at some indexes for signs that their ids were not rounded.
+// tagged says which entries have the tag [bookfile.IDTag]. fromTexts has the memos of the entries
+// that were committed together with an id of more than 15 digits, which shows that the file's ids
+// were texts. Entries before the snapshot cannot be read.
 func (b *books) findExactIDs(indexes []int64) (
 	tagged map[usedAt]bool, fromTexts map[usedAt]string, err error,
 ) {

@@ -16,16 +16,16 @@ import (
 	"juno/internal/command/journal"
 )
 
-// run is a row of the table imports.
+// run is an earlier import: a row of the table imports.
 type run struct {
 	id, file, digest, account, signer, selection string
 
-	index      int64 // of its first record
+	index      int64 // the log index of its first record
 	statements []journal.BankStatement
 	unit       bookfile.Unit
 	header     string // the digest of a table with a unit other than 1
 	undone     bool
-	known      int64      // rows that it found in the ledger
+	known      int64      // the number of rows that it found in the ledger
 	batches    [][2]int64 // the first and the last log index of each
 }
 
@@ -37,7 +37,7 @@ func (r *run) origin() imports.Origin {
 	return imports.Origin{Index: r.index, Account: r.account, Undone: r.undone}
 }
 
-// isOf reports whether the import is that of a statement of an account, or of one above it.
+// isOf reports whether the run imported a statement of an account, or of a parent account.
 func (r *run) isOf(account string) bool { return imports.Covers(r.account, account) }
 
 // mayShareRows reports whether the import may have found its known rows in an earlier one.
@@ -46,7 +46,7 @@ func (r *run) mayShareRows(earlier *run) bool {
 		len(r.batches) > 0 && len(earlier.batches) > 0 && r.batches[0][0] > earlier.batches[0][0]
 }
 
-// batch is a stretch of the log that an import wrote.
+// batch is a range of log entries [first, last] that an import wrote.
 type batch struct {
 	first, last int64
 	run         *run
@@ -172,8 +172,9 @@ func (c *checker) undoLine(r *run) string {
 	return line
 }
 
-// refuseRereading refuses a file that has missing rows, or the fault of the search for them, if an
-// import of the same bytes posted entries that no row accounts for now.
+// refuseRereading refuses a file if an import of the same bytes posted entries that no row accounts
+// for now. It checks that only if the file has missing rows, or if the search for known rows has
+// found a fault in the file. Otherwise it returns fault.
 func (c *checker) refuseRereading(fault error) error {
 	_, ofFile := errors.AsType[*bookfile.Error](fault)
 	if fault != nil && !ofFile || fault == nil && !slices.Contains(c.known, false) {
@@ -214,7 +215,7 @@ func (b *books) isUndone(index int64, actor string) bool {
 	return r != nil && r.undone
 }
 
-// missingOf counts those of some rows that are missing.
+// missingOf counts the given rows that are missing.
 func (c *checker) missingOf(rows []rowAt) (t tally) {
 	for _, r := range rows {
 		if !c.known[r.n] {

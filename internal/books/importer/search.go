@@ -10,8 +10,9 @@ import (
 )
 
 const (
-	// namedDaysMax is how long after a row an entry can be dated that the row names, and how long
-	// before the first statement an entry can be that nothing shows to be open.
+	// namedDaysMax bounds two distances: how long after a row an entry that the row names can be
+	// dated, and how long before the first statement an entry can be dated that nothing shows to be
+	// open.
 	namedDaysMax = 62
 	// staleDays is the age from which an open item may well have a mistyped year.
 	staleDays = 183
@@ -19,12 +20,12 @@ const (
 	anyDays = 1 << 23
 )
 
-// search pairs the rows and the entries of a register, on the best evidence first. It writes only
-// to the fields line.item and item.line, and what belongs to them.
+// search pairs the rows and the entries of a register, using the best evidence first. It changes
+// only line.pairing, item.line and the fields that cache their properties.
 type search struct {
 	*register
 	c     *checker
-	days  int
+	days  int     // the most days between a row and a near entry
 	lines []*line // by date
 	items []*item // the candidates, by day
 	// totals has a line for each batch of the bank, and for each sum of rows that was found.
@@ -53,7 +54,8 @@ func keyOf(a juno.Amount) amountKey {
 
 func itemKey(it *item) amountKey { return keyOf(it.Amount) }
 
-// pairAll returns the evidence that some rows, in the order of their file, are some entries.
+// pairAll runs all searches on some lines, which are in the order of their file, and some items. It
+// returns the evidence for the pairs that it finds.
 func (c *checker) pairAll(g *register, lines []*line, items []*item) ([]*evidence, error) {
 	if len(lines) == 0 || len(items) == 0 {
 		return nil, nil
@@ -143,7 +145,7 @@ func (s *search) buckets(lines []*line) (all []*bucket) {
 // pairEqual pairs lines with the items of their amount that they name, or that are near.
 func (s *search) pairEqual(lines []*line) error {
 	buckets := s.buckets(lines)
-	var contested []*item // by rows of different categories
+	var contested []*item // the items that rows of different categories compete for
 	for _, b := range buckets {
 		b.pairChecks()
 		b.pairNamed(s.account, s.days, byReference)
@@ -160,7 +162,8 @@ func (s *search) pairEqual(lines []*line) error {
 	if err := s.c.loadAccounts(contested); err != nil {
 		return err
 	}
-	// No balance can confirm an entry after the file, so no other pair makes way for it.
+	// No balance can confirm an entry that is dated after the file, so no other pair gives way to
+	// it.
 	due := func(it *item) bool { return it.Day <= s.last || s.c.options.Match == matchAll }
 	for _, b := range buckets {
 		b.pairByRules(s.days, due)
@@ -194,7 +197,7 @@ func (s *search) pairLate(lines []*line) {
 			}
 		}
 		for _, withID := range []bool{false, true} {
-			// Beside the file's days, only a download in another format can have the same row.
+			// Outside the file's days, only a download in another format can have the same row.
 			pairNext(s.days, s.days, func(l *line) bool { return withID == (l.id != "") },
 				func(it *item) bool {
 					return it.stated() && (s.first < it.Day && it.Day < s.last || !s.opened &&
@@ -269,14 +272,16 @@ func (s *search) reasonOf(l *line) *reason {
 	return cmp.Or(l.reason, nearAmount)
 }
 
-// weighText tells the texts that identify a payment from those that another one can have too.
+// weighText distinguishes a pair whose texts identify the payment from one whose texts another
+// payment could have too.
 func (s *search) weighText(l *line, it *item) *reason {
 	row, memo, near := l.wording(), it.wording(), distance(l, it) <= s.days
 	onlyEntry := l.lacksCheque(it)
 	switch numbered := row.sharesNumber(memo); {
 	case !onlyEntry && (numbered || near && slices.Equal(row.Words, memo.Words)):
 		return byText
-	case onlyEntry && !near && !numbered && it.Amount.Sign() < 0: // it gets a row of its own
+	// a written cheque would have a row of its own
+	case onlyEntry && !near && !numbered && it.Amount.Sign() < 0:
 		return againstCheque
 	}
 	return byCommonText
@@ -310,7 +315,7 @@ func (c *checker) loadAccounts(items []*item) error {
 	return err
 }
 
-// queues has items under keys, by day.
+// queues has lists of items by key, each sorted by day.
 type queues[K comparable] map[K][]*item
 
 // from returns the items under a key from the first free one that is not before a day. It forgets

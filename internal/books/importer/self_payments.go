@@ -32,7 +32,7 @@ func (c *checker) noteSelfPayments(e *bookfile.Entry, postings []journal.Posting
 	}
 }
 
-// trySelfPayments asks the ledger whether each account covers its lowest point of that kind.
+// trySelfPayments asks the ledger whether each account can cover flow.own.
 func (c *checker) trySelfPayments() error {
 	for _, f := range c.flowList {
 		if f.own.sum.Sign() == 0 {

@@ -10,8 +10,9 @@ import (
 	"juno/internal/query"
 )
 
-// lostDays is what is known of the dates of the entries that cannot be read, because the ledger
-// begins with a snapshot or its log was shortened. They may be later than the snapshot.
+// lostDays caches what is known about the dates of the entries that cannot be read, because the
+// ledger begins with a snapshot or its log was shortened. Their dates may be later than the
+// snapshot.
 type lostDays struct {
 	through bookfile.Date // some may have this date or a later one
 	before  bookfile.Date // all are earlier; 0 if no such date is known
@@ -30,8 +31,9 @@ func (b *books) followsSnapshot(date bookfile.Date) bool {
 	return date > b.lost.through
 }
 
-// mayLack asks for the postings from a date on, as they were before the first entry that can be
-// read. The ledger refuses that report, or has the sums of entries that were dated ahead.
+// mayLack reports whether an entry that cannot be read may have the date or a later one. It asks
+// for a report from that date on, as of the last such entry. The ledger either refuses that report,
+// or returns the sums of entries that were dated ahead.
 func (b *books) mayLack(date bookfile.Date) (found bool) {
 	first, err := b.firstIn("log")
 	if err != nil || first == 1 {
@@ -58,9 +60,10 @@ func (b *books) mayLack(date bookfile.Date) (found bool) {
 	return found || err != nil
 }
 
-// dateLost makes the book balance of a statement's last day that of the ledger, although the dates
-// of some entries are lost. It moves the undated reversals that explain the difference behind that
-// day, and returns the present balance without the other lost entries of later days.
+// dateLost makes the register's book balance on the statement's last day agree with the ledger's,
+// although the dates of some entries are lost. If undated reversals explain the difference, it
+// dates them after that day. Otherwise it returns the present balance less the lost entries of
+// later days.
 func (c *checker) dateLost(
 	g *register, present juno.Amount, undated []*entry,
 ) (juno.Amount, error) {
@@ -71,7 +74,7 @@ func (c *checker) dateLost(
 		later = minus(later, booked)
 		return nil
 	}, g.through.String(), g.account, g.currency)
-	if err != nil { // nodes of earlier releases do not tell a missing history from another failure
+	if err != nil { // nodes of earlier releases report missing history like any other failure
 		g.estimated = true
 		return present, c.books.ctx.Err()
 	}

@@ -46,7 +46,8 @@ func (p *Plan) statement(e *bookfile.Entry, st *journal.Statement) {
 	}
 }
 
-// command is statement for the nth entry of the file, which is missing, as it is submitted.
+// command is like statement, but applies the plan's decisions about the missing entry n: its
+// reference, its redirection to suspense and its payment id.
 func (p *Plan) command(e *bookfile.Entry, n int, st *journal.Statement) {
 	p.statement(e, st)
 	st.Entry.Reference = cmp.Or(p.renamed[n], e.Reference)

@@ -66,7 +66,7 @@ func (s *search) leftovers() ([]*line, []*item) {
 		without(s.items, func(it *item) bool { return it.line != nil || it.presumed && s.opened })
 }
 
-// between returns the part of a list by day that lies between two days.
+// between returns the part of a list, sorted by day, that lies in [first, last].
 func between[T any](all []T, ordinal func(T) int, first, last int) []T {
 	all = all[sort.Search(len(all), func(i int) bool { return ordinal(all[i]) >= first }):]
 	return all[:sort.Search(len(all), func(i int) bool { return ordinal(all[i]) > last })]
@@ -182,8 +182,8 @@ func (s *search) splitEntry(it *item, lines []*line, why *reason) {
 	}
 }
 
-// findParts returns several candidates with a total, or nil. Only successive ones can have both
-// signs, as a sale and its fee have.
+// findParts returns several candidates that add up to total, or nil. Only successive ones may have
+// both signs, as a sale and its fee do.
 func findParts[T any](
 	s *search, all []T, amountOf func(T) juno.Amount, total juno.Amount, why *reason,
 ) []T {
@@ -205,6 +205,7 @@ func findParts[T any](
 	return imports.Subset(all, amountOf, total, 2)
 }
 
+// findRun returns at least two successive candidates that add up to total, or nil.
 func findRun[T any](all []T, amountOf func(T) juno.Amount, total juno.Amount) []T {
 	starts := make(map[amountKey]int, len(all)) // by the sum of the candidates before them
 	var sum juno.Amount

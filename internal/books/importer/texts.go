@@ -63,7 +63,8 @@ func (w *wording) hasAll(words []string) bool {
 	return !slices.ContainsFunc(words, func(word string) bool { return !w.Has(word) })
 }
 
-// says reports whether the text has a word that is not there by chance.
+// says reports whether the text has a significant word: one of at least three bytes and two
+// characters that is no year.
 func (w *wording) says() bool {
 	return slices.ContainsFunc(w.Words, func(word string) bool {
 		return len(word) >= 3 && utf8.RuneCountInString(word) > 1 && !imports.IsYear(word)
@@ -83,8 +84,8 @@ func (l *line) sharedNames(it *item) []string {
 
 func (l *line) conflicts(it *item) bool { return imports.Conflict(l.words[:l.described], it.Memo) }
 
-// sharesNumber reports whether both texts have a number such as that of an invoice or a cheque, and
-// one of them has all numbers of the other.
+// sharesNumber reports whether both texts have the same document number, such as an invoice's or a
+// cheque's, and one of them has all numbers of the other.
 func (w *wording) sharesNumber(other *wording) bool {
 	return slices.ContainsFunc(w.numbers, func(n string) bool {
 		return len(n) >= 3 && other.Has(n) &&
@@ -138,8 +139,8 @@ func (b *bucket) pairTexts(days int, last journal.Date) {
 	}), days)
 }
 
-// pairNames pairs by shared words. They prove nothing, but tell equal payments apart better than
-// their dates do. A word of most rows, such as "dues", tells less than another.
+// pairNames pairs by shared words. They prove nothing, but distinguish equal payments better than
+// their dates do. A word that most rows have, such as "dues", counts less than a rare one.
 func (b *bucket) pairNames(items []*item, days int) {
 	if len(items) == 0 {
 		return

@@ -8,10 +8,11 @@ import (
 	"juno/internal/command/journal"
 )
 
-// The ledger decides who speaks for an account, and its tables leave out what others have recorded.
+// A third party is a client that may not debit an account. The ledger's tables ignore what a third
+// party has recorded about that account.
 
-// checkThirdParty says so if the ledger will ignore the statement and the links of this import. It
-// refuses one that would link some rows in vain and pay for the others.
+// checkThirdParty adds a note if the ledger will ignore the statement and the links of this import.
+// It refuses an import that would link some rows in vain and pay for the others.
 func (c *checker) checkThirdParty() error {
 	for _, g := range c.registerList {
 		if !c.atomic || !g.exists || g.missing+len(g.matches) == 0 && !c.restates {
@@ -53,7 +54,8 @@ func (u *undoing) refuseThirdParty() error {
 	return err
 }
 
-// assertProbe returns a command that fails with E-AUTH unless its sender speaks for an account.
+// assertProbe returns a command that fails with E-AUTH if its sender is a third party to an
+// account.
 func assertProbe(account string) string {
 	return "Assert " + journal.Quote(account) + " 0 XTS on 2000-01-01"
 }

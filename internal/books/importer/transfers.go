@@ -14,7 +14,8 @@ import (
 // A rule may send a row to another own account whose statement has the same transfer, and has left
 // it in suspense. The row then goes to suspense too, where the two cancel.
 
-// suspended is the days of the rows of an account's statements.
+// suspended has the sorted days of the rows that an account's statements have posted, by kind of
+// row.
 type suspended map[rowKind][]journal.Date
 
 type rowKind struct {
@@ -22,8 +23,8 @@ type rowKind struct {
 	categorized      bool // it went to another account than suspense
 }
 
-// otherSideHas reports whether the statement of a row's other account has the opposite row within
-// some days: in suspense, or else categorized to a third account.
+// otherSideHas reports whether the statement of a row's other account has the opposite row at most
+// apart days away. It looks for a row in suspense, or with categorized for one in a third account.
 func (c *checker) otherSideHas(e *bookfile.Entry, categorized bool, apart int) (bool, error) {
 	if c.account == "" || len(e.Postings) != 2 {
 		return false, nil
@@ -154,7 +155,8 @@ func (c *checker) openTransfer(e *bookfile.Entry) *item {
 	return nil
 }
 
-// transferDaysMax is how long a transfer may take. Those of two months must stay apart.
+// transferDaysMax is how long a transfer may take. It is short enough to keep monthly transfers
+// apart.
 const transferDaysMax = 21
 
 func (c *checker) transferDays() int { return max(transferDaysMax, c.options.days()) }

@@ -10,10 +10,10 @@ import (
 	"juno/internal/command/journal"
 )
 
-// A plan holds only until another import posts or links the same rows. References cannot enforce
-// that: they are those of one client, and depend on the columns of a file. So imports take turns.
-// The record of each batch has the next payment id of a sequence, which the ledger accepts once.
-// The statements of each account have a sequence, and all other files share one.
+// A plan is valid only until another import posts or links the same rows. References cannot enforce
+// that, because they belong to one client and depend on the columns of a file. So imports take
+// turns. The record of each batch has the next payment id of a sequence, which the ledger accepts
+// only once. The statements of each account have their own sequence, and all other files share one.
 
 // turnID returns the payment id of a turn.
 func (p *Plan) turnID(turn int) string {
@@ -24,7 +24,8 @@ func (p *Plan) turnID(turn int) string {
 // nextTurn returns the turn of the batch that is sent next.
 func (p *Plan) nextTurn() int { return p.turn + p.parts }
 
-// isTaken asks by a trial, which also finds the turns of clients that this one cannot see.
+// isTaken reports whether a turn is used. It runs a trial, which also finds the turns of clients
+// that this one cannot see.
 func (p *Plan) isTaken(b *books, turn int) (bool, error) {
 	code, _, err := b.try(p.turnProbe(turn))
 	return code == juno.CodeID, err
@@ -46,7 +47,7 @@ func (c *checker) planTurn() (err error) {
 	return err
 }
 
-// firstFree searches a sequence whose numbers are taken in order, from 0.
+// firstFree returns the first free number of a sequence whose numbers are taken in order, from 0.
 func firstFree(isTaken func(int) (bool, error)) (free int, err error) {
 	isFree := func(n int) bool {
 		taken := false
@@ -67,9 +68,10 @@ func (p *Plan) newest(ctx context.Context) *books {
 	return &books{ctx: ctx, ledger: p.ledger, client: p.client}
 }
 
-// checkTurn returns the refusal of a batch whose turn is gone, which keeps it out of the log.
+// checkTurn returns the refusal that the next batch would get if its turn is taken. Checking first
+// keeps the refused batch out of the log.
 func (p *Plan) checkTurn(ctx context.Context) error {
-	// After an error the ledger decides.
+	// Ignore an error: the ledger checks the turn anyway.
 	if taken, _ := p.isTaken(p.newest(ctx), p.nextTurn()); !taken {
 		return nil
 	}

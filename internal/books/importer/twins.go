@@ -19,9 +19,9 @@ func (c *checker) mayHaveEqual(e *bookfile.Entry) bool {
 	return c.lacksID(e) || c.mayHaveTwin(e)
 }
 
-// checkTwin refuses a bank's new row that has a twin, as the file would list both if they were two
-// payments. Only on its first day can it begin between them. Such a row, and that of any other
-// file, is posted and reported.
+// checkTwin refuses a bank's new row that has a twin, because the file would list both if they were
+// two payments. The exception is the file's first day, on which it can begin between the two. A row
+// of that day, or of any other kind of file, is posted and reported.
 func (c *checker) checkTwin(r *row) error {
 	if !c.mayHaveTwin(r.Entry) {
 		return nil
