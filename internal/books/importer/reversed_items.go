@@ -11,8 +11,8 @@ import (
 // An entry can be reversed, and booked again, before its statement is imported. The row then has
 // the date, reference and text of the reversed entry, and the amount of the correction.
 
-// correctionsMax bounds the entries with its memo, and those of its reversal's day, that a reversed
-// entry is compared with.
+// correctionsMax bounds the entries that a reversed entry is compared with: that many with its
+// memo, and that many on the day of its reversal.
 const correctionsMax = 256
 
 // noteRebooked keeps the linked entries that may be corrections. An entry whose correction has
@@ -100,8 +100,8 @@ func (it *item) rankFor(old *item) int {
 	return rank
 }
 
-// pairWithReversed is pairAll, followed by a search for the remaining rows in which the reversed
-// entries take part. A standing entry thus always comes first.
+// pairWithReversed runs pairAll, and then searches the remaining rows again with the reversed
+// entries included. A standing entry thus always comes first.
 func (c *checker) pairWithReversed(g *register, lines []*line, items []*item) ([]*evidence, error) {
 	found, err := c.pairAll(g, lines, items)
 	if err != nil {
@@ -145,8 +145,9 @@ func (g *register) hasReversed() bool {
 	return slices.ContainsFunc(g.items, func(it *item) bool { return it.Reversal != nil })
 }
 
-// beforeReversals returns copies of the reversed entries and of the unpaired items, by day, or
-// nothing if no entry is reversed. A corrected entry stands for its reversal and its correction.
+// beforeReversals returns copies of the reversed entries and of the unpaired items, sorted by day,
+// and the original of each copy. It returns nothing if no entry is reversed. The copy of a
+// corrected entry has the correction's amount, and stands for the reversal and the correction too.
 func (g *register) beforeReversals(
 	items []*item, taken map[*imports.Item]bool,
 ) ([]*item, map[*item]*item) {
@@ -181,8 +182,9 @@ func (g *register) beforeReversals(
 	return copies, originals
 }
 
-// resolveReversed replaces the copies with the entries to link, and reports whether the evidence
-// counts. Without a correction, only the user knows whether an entry was wrong or was paid back.
+// resolveReversed replaces the copies from beforeReversals with the entries to link, and reports
+// whether the evidence counts. Without a correction, only the user knows whether an entry was wrong
+// or was paid back.
 func (e *evidence) resolveReversed(originals map[*item]*item) (counts bool) {
 	if !slices.ContainsFunc(e.entries, (*item).isVoid) {
 		return false
@@ -226,7 +228,8 @@ func (e *evidence) isCancelled() bool {
 	return !slices.ContainsFunc(e.entries, func(it *item) bool { return !it.isUncorrected() })
 }
 
-// isRebooked reports whether an entry's correction is beyond doubt.
+// isRebooked reports whether an entry's correction is certain: it has the same memo, and is dated
+// soon after the reversal.
 func (it *item) isRebooked() bool {
 	return it.correction.hasMemoOf(it) &&
 		daysBetween(it.Reversal.Date, it.correction.Date) <= matchDaysDefault

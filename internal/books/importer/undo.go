@@ -19,7 +19,8 @@ import (
 type Undone struct {
 	File               string
 	Reversed, Unlinked int
-	// Late counts the reversals that have the first open day, as their entries' period is closed.
+	// Late counts the reversals that are dated on the first open day, because their entries' period
+	// is closed.
 	Late  int
 	Notes []string
 }
@@ -101,8 +102,8 @@ func (u *undoing) plan(id string) error {
 	return nil
 }
 
-// planReversals plans those of the import's entries and of their moves, newest first, so that each
-// balance goes back the way it came.
+// planReversals plans the reversals of the import's entries and of their moves. It orders them
+// newest first, so that each balance goes back the way it came.
 func (u *undoing) planReversals() (err error) {
 	if u.entries, err = u.books.standing(u.run); err != nil {
 		return err

@@ -13,11 +13,11 @@ import (
 	"juno/internal/command/iso4217"
 )
 
-// A row's content, and so its reference, has the converted amounts. So every import records its
-// unit, and later ones look for their rows in the other units too (ADR 0123).
+// A row's content, and so its reference, has the amounts after conversion by --unit. So every
+// import records its unit, and later ones look for their rows in the other units too (ADR 0123).
 
-// A record's selection is in lower case. A unit other than 1 follows it, with the table's header,
-// as in UNIT minor HEADER 5ad3c7f2.
+// These marks extend the selection in a record, which is otherwise in lower case. A unit other than
+// 1 follows it, with the digest of the table's header, as in UNIT minor HEADER 5ad3c7f2.
 const unitMark, headerMark = "UNIT ", " HEADER "
 
 // selection returns what a record says about how the file was read.
@@ -41,7 +41,8 @@ func cutUnit(recorded string) (selection string, _ bookfile.Unit, header string)
 	return strings.TrimSuffix(selection, " "), unit, header
 }
 
-// checkUnit refuses a table whose unit is in doubt, or reports it if the amounts may be right.
+// checkUnit refuses a table whose unit is ambiguous, or adds a note if the amounts may be right as
+// they are written.
 func (c *checker) checkUnit() error {
 	unit, given := c.file.Unit()
 	if unit != bookfile.WholeUnit && c.options.purpose != reconciling {
@@ -69,8 +70,9 @@ func (c *checker) checkUnit() error {
 	return nil
 }
 
-// mayBeWhole reports whether a job of an earlier release may be right to post the amounts as they
-// are: the ledger counts in that unit too, or the job has run before.
+// mayBeWhole reports whether a recurring job from an earlier release may be right to post the
+// amounts as they are. It may be if the ledger counts in that unit too, or if the job has run
+// before.
 func (c *checker) mayBeWhole(doubt *bookfile.UnitDoubt) (bool, error) {
 	if doubt.Weak {
 		return true, nil
@@ -94,8 +96,9 @@ func (c *checker) mayBeWhole(doubt *bookfile.UnitDoubt) (bool, error) {
 	return c.books.hasRowsOfAny(accounts)
 }
 
-// needsConversion reports whether a currency cannot itself be a minor unit, as CENTS with no
-// decimal places is, or a multiple, as TEUR is.
+// needsConversion reports whether amounts in a minor unit, or else in a multiple, must be converted
+// for a currency. They need not be if the currency may itself be such a unit, like CENTS without
+// decimal places, or TEUR.
 func (b *books) needsConversion(currency string, minor bool) bool {
 	places, standard := iso4217.Places(currency)
 	if scale, exists := b.scales[currency]; exists && scale != anyScale {
@@ -129,7 +132,7 @@ func (b *books) hasRowsOfAny(accounts map[string]bool) (found bool, err error) {
 	return false, err
 }
 
-// otherUnits returns those in which the ledger may have rows of the file.
+// otherUnits returns the other units in which the ledger may have rows of the file.
 func (c *checker) otherUnits() []bookfile.Unit {
 	// Imports below rules version 4 have left no record.
 	units := map[bookfile.Unit]bool{}

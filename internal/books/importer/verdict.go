@@ -4,8 +4,9 @@ import (
 	"fmt"
 )
 
-// Detectors return evidence that the ledger has a row. Only the table verdicts, or the user's
-// decision, says what becomes of the row. The detectors and their reasons are frozen (ADR 0103).
+// Detectors are the searches that return evidence that the ledger has a row. Only the table
+// verdicts, or the user's decision, says what becomes of the row. The detectors and their reasons
+// are frozen (ADR 0103).
 
 // evidence says that some rows may be some entries. Either list can have several, but not both.
 type evidence struct {
@@ -18,7 +19,8 @@ type evidence struct {
 	verdict verdict
 }
 
-// certainty is a row of the table of verdicts.
+// certainty selects a row of the table verdicts, which describes each value. Lower values are more
+// certain.
 type certainty int
 
 const (
@@ -50,8 +52,9 @@ const (
 	verdictReview verdict = "review"
 )
 
-// verdicts is also the source of the table in docs/IMPORT.md. An empty cell leaves the
-// decision to the first two columns.
+// verdicts gives the verdict for each certainty: by default, with --strict, with --match all and
+// with --match none. An empty cell leaves the decision to the first two columns. It is also the
+// source of the table in docs/IMPORT.md.
 var verdicts = [...]struct {
 	evidence                    string
 	standard, strict, all, none verdict
@@ -101,7 +104,8 @@ func (o *Options) verdictOn(c certainty) verdict {
 		return row.all
 	case o.Match == matchNone && row.none != "":
 		return row.none
-	case o.Strict, o.purpose != importing: // plans and reconciliations show every doubt
+	// plans and reconciliations show every suspected duplicate
+	case o.Strict, o.purpose != importing:
 		return row.strict
 	default:
 		return row.standard
@@ -111,7 +115,7 @@ func (o *Options) verdictOn(c certainty) verdict {
 // reason is a kind of evidence.
 type reason struct {
 	certainty
-	name string // in a plan
+	name string // the text of the plan's column reason
 	// claim follows "may be" in a message, with the entries in the place of %s. Without %s, it
 	// is a whole note.
 	claim string
@@ -244,7 +248,7 @@ func (c *checker) doubts() []*evidence {
 	return without(c.evidence, func(e *evidence) bool { return !e.isDoubt() })
 }
 
-// applyVerdicts makes the rows known that are not posted, and computes the cleared balances.
+// applyVerdicts marks the linked and skipped rows as known, and computes the cleared balances.
 func (c *checker) applyVerdicts() error {
 	matches := map[*register][]*evidence{}
 	for _, e := range c.evidence {
