@@ -10,7 +10,7 @@ import (
 	"juno"
 )
 
-// balance names one.
+// balance identifies the balance of an account in one currency.
 type balance struct{ account, currency string }
 
 func compareBalances(a, b balance) int {
@@ -84,7 +84,7 @@ func (b *books) close(of balance, net juno.Amount) error {
 	return cmp.Or(b.settle(of, net), b.total(of.currency).closing.add(net))
 }
 
-// settle compares a closing balance with the running one, and forgets that.
+// settle compares a closing balance with the running balance, and removes the latter.
 func (b *books) settle(of balance, closing juno.Amount) error {
 	sum := cmp.Or(b.running[of], new(juno.Amount))
 	delete(b.running, of)

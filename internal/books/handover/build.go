@@ -17,7 +17,7 @@ import (
 // Period is the accounting dates from From to To, inclusive.
 type Period struct {
 	From, To journal.Date
-	// Zone is the time zone in which the last day ends; empty: UTC.
+	// Zone is the time zone in which the last day ends. Empty means UTC.
 	Zone string
 }
 
@@ -45,13 +45,14 @@ func (p Period) args() []juno.Arg {
 	return []juno.Arg{textArg("from", p.From.String()), textArg("to", p.To.String())}
 }
 
-// Progress is told before each page which file it is for, and for a file that is read from the log,
-// how many of its entries are done. Otherwise total is 0.
+// Progress is called before each page with the name of its file. For a file that is read from the
+// log, done and total count log entries. Otherwise total is 0.
 type Progress func(file string, done, total int)
 
-// folder is where a builder gets answers from, and puts files. It is not used concurrently.
+// folder supplies a builder with receipts, and takes its files. One implementation writes a
+// package, and the other verifies one. It is not used concurrently.
 type folder interface {
-	// receipt returns the one with that name, which should answer q.
+	// receipt returns the receipt with that name, which should answer q.
 	receipt(ctx context.Context, name string, q *question) (*juno.QueryReceipt, error)
 	// create returns the writer of a file, which must be closed.
 	create(name string) (io.WriteCloser, error)
@@ -69,12 +70,12 @@ type builder struct {
 	books    books
 	report   Report
 	against  Queried // may be nil
-	// recorded is the entries that were recorded in the period, and backdated the entries among
-	// which the package lists those with an earlier date.
+	// recorded is the range of entries that were recorded in the period. backdated is the range in
+	// which the package lists the entries with an earlier date.
 	recorded, backdated span
 }
 
-// build is the format: the order of the queries, and what becomes of their rows.
+// build defines the format: the order of the queries, and what becomes of their rows.
 func (b *builder) build() (*Report, error) {
 	p := b.report.Period
 	b.books, b.report.figures, b.report.amends = newBooks(), figures{}, newAmendments()
@@ -106,8 +107,9 @@ func (b *builder) build() (*Report, error) {
 
 func receiptName(n int) string { return fmt.Sprintf("%s/%06d.json", receiptsName, n) }
 
-// page returns the proven rows of the next receipt, and the key that the next page begins with, if
-// this one is full. The first receipt fixes the ledger and the position for all others.
+// page returns the proven rows of the next receipt. If the page is full, it also returns the key
+// that the next page begins with. The first receipt fixes the ledger and the position for all
+// others.
 func (b *builder) page(q *question) (rows [][]juno.Value, next *juno.Value, _ error) {
 	b.receipts++
 	name := receiptName(b.receipts)
@@ -180,7 +182,8 @@ func (b *builder) eachIn(
 	}
 }
 
-// pageOf returns the question for the page of a range of the log, or for that from a name on.
+// pageOf returns the question for one page. For a statement over the log, the page covers the
+// entries [first, end). Otherwise it begins at name.
 func (b *builder) pageOf(
 	s statement, args []juno.Arg, first, end juno.Index, name string,
 ) *question {
@@ -193,8 +196,8 @@ func (b *builder) pageOf(
 
 func textArg(name, text string) juno.Arg { return juno.Named(name, juno.TextValue(text)) }
 
-// position reads the first receipts. The nodes say when the period ends, so that a verifier needs
-// no time zone data.
+// position reads the first receipts, which fix the package's position and the end of its period.
+// The nodes compute when the period ends, so that a verifier needs no time zone data.
 func (b *builder) position() error {
 	r := &b.report
 	rows, _, err := b.page(&question{statement: closedStatement})
@@ -257,7 +260,7 @@ func (b *builder) signers() error {
 	})
 }
 
-// balances makes a trial balance, and tells note of each of its rows.
+// balances writes the trial balance of a day, and calls note for each of its rows.
 func (b *builder) balances(
 	f *file, day journal.Date, note func(balance, juno.Amount) error,
 ) error {
@@ -291,7 +294,8 @@ func sides(isDebit bool, amount juno.Value) (debit, credit juno.Value) {
 	return debit, amount
 }
 
-// journal makes the file of all lines, and that of the late ones.
+// journal writes the file of all lines, and the file of the lines that were recorded after the
+// period.
 func (b *builder) journal() error {
 	p := b.report.Period
 	return b.table(&journalFile, func(all *table) error {
@@ -306,7 +310,7 @@ func (b *builder) journal() error {
 type journalLines struct {
 	*builder
 	all, late *table
-	previous  [2]int64 // log index and place of the entry of the line before
+	previous  [2]int64 // the log index and the place of the previous line's entry
 }
 
 func (j *journalLines) add(row []juno.Value) error {

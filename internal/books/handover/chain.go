@@ -156,7 +156,8 @@ func VerifyChain(ctx context.Context, paths []string, checks Checks) (chain Chai
 	return chain, ctx.Err()
 }
 
-// Known requires a position to be that of a package, or of the package that the first continues.
+// Known checks a known position against the chain. It is proven if it is the position of one of the
+// packages, or of the package that the first one continues.
 func (c Chain) Known(at juno.Pos) error {
 	return known.Evidence{HashAt: c.hashAt, Lack: func(index juno.Index) string {
 		return fmt.Sprintf("it was read at entry %d; verify it --against a ledger's directory, or "+

@@ -46,7 +46,7 @@ func describeDays(from, to string) string {
 	return from + " to " + to
 }
 
-// reported is a period as it was at one entry.
+// reported is a period, with the log entry at which its figures were read.
 type reported struct {
 	from, to string // as in ChangedResult
 	at       juno.Index
@@ -70,7 +70,8 @@ func (i income) post(currency string, net juno.Amount) (err error) {
 	return err
 }
 
-// changes returns the currencies in which two results differ. If was is nil, now is the difference.
+// changes returns a ChangedResult for each currency in which two results differ. If was is nil, now
+// is the difference.
 func (p reported) changes(was, now income, converted bool) (all []ChangedResult, _ error) {
 	currencies := slices.AppendSeq(slices.Collect(maps.Keys(was)), maps.Keys(now))
 	slices.Sort(currencies)
@@ -93,15 +94,16 @@ func (p reported) changes(was, now income, converted bool) (all []ChangedResult,
 	return all, nil
 }
 
-// review looks for what has changed since packages were written. What it cannot find out is a
-// warning too, and fails no package.
+// review looks for what has changed since packages were written. If it cannot find something out,
+// that is a warning too, and fails no package.
 type review struct {
 	chain  Chain
-	ledger asker      // nil: there are only the packages
+	ledger asker      // nil if there are only the packages
 	at     juno.Index // at which the ledger gives today's figures; 0: its newest entry
 }
 
-// reviewVerified gives each package the changes of its period, and the first those of earlier days.
+// reviewVerified adds to each package the changes of its period, and to the first package also the
+// changes of earlier days.
 func (c Chain) reviewVerified(ctx context.Context, against Queried) {
 	v, first, last := review{chain: c}, c[0], c[len(c)-1]
 	if against != nil {
@@ -114,8 +116,8 @@ func (c Chain) reviewVerified(ctx context.Context, against Queried) {
 	}
 }
 
-// reviewWritten gives a new package the changes since the one that it continues. If it is read at
-// an earlier entry, it also gets those that it leaves out.
+// reviewWritten adds to a new package the changes since the package that it continues. If the new
+// package is read at an earlier entry than the newest, it also gets the changes that it leaves out.
 func (r *Report) reviewWritten(ctx context.Context, ledger Ledger, o *Options) {
 	v := review{chain: Chain{r}, ledger: askReceipts(ctx, ledger)}
 	if o.At == 0 {
@@ -163,7 +165,7 @@ func (r *Report) alertf(format string, args ...any) {
 	r.alerts = append(r.alerts, fmt.Sprintf(format, args...))
 }
 
-// Warnings returns those of all packages, each once. Changed results come first.
+// Warnings returns the warnings of all packages, each once. Changed results come first.
 func (c Chain) Warnings() []string {
 	var changed, others []string
 	for _, r := range c {

@@ -32,8 +32,8 @@ func placeOf(row []juno.Value) entryPlace { return entryPlace{row[0].Integer, ro
 type amendments struct {
 	closing map[entryPlace]bool // its closing entries, and their commands
 
-	// The others are kept only of a package that continues one.
-	kinds     map[string]string // of the income, expense and equity accounts
+	// The following fields are needed only for a package that continues another.
+	kinds     map[string]string // the kinds of the income, expense and equity accounts
 	operators map[string]bool
 	backdated []backdatedEntry // in the order of the log
 	retagged  [][2]string      // the first and last closed day of each changed closing tag
@@ -133,8 +133,8 @@ func (c Chain) fromBackdated(p reported) ([]ChangedResult, error) {
 	return p.changes(was, now, false)
 }
 
-// ownIncome returns the net income of the period's package, and that of the same postings with
-// other kinds. was is nil if there is no income statement.
+// ownIncome returns the net income in the period's package, and the net income of the same postings
+// under the given kinds of accounts. was is nil if there is no income statement.
 func (p reported) ownIncome(kinds map[string]string) (was, now income, err error) {
 	if p.by == nil || p.by.Version == 1 {
 		return nil, income{}, nil
@@ -152,9 +152,10 @@ func (p reported) ownIncome(kinds map[string]string) (was, now income, err error
 	return was, now, err
 }
 
-// classify reports whether an entry is a closing entry, and notes it if so. Packages do not show
-// who changed a tag on a closed day, whether a client speaks for an account that it only credits,
-// which part of a group's reversal is closing, nor the closing entries before the first package.
+// classify reports whether an entry is a closing entry, and records it if so. sure is false if the
+// answer depends on something that packages do not show: who changed a tag on a closed day, whether
+// a client has authority over an account that it only credits, which part of a group's reversal is
+// closing, or the closing entries before the first package.
 func (a *amendments) classify(e *backdatedEntry, closedThrough string) (closing, sure bool) {
 	closing = e.closing || a.closing[e.reverses]
 	if closing {

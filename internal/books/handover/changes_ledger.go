@@ -91,8 +91,8 @@ func (v *review) fromLedger(p reported, currency string) ([]ChangedResult, error
 	return p.changes(was, now, currency != "")
 }
 
-// laterEntries warns of what packages from a day on would list if the last one were read today.
-// Neither kind of entry needs to change their results.
+// laterEntries warns of the backdated entries and reversals that the packages from a day on would
+// list if the last one were read today. Such entries need not change the packages' results.
 func (v *review) laterEntries(last *Report, from string) {
 	at, to := last.Proof.Head.Index, last.To.String()
 	n, err := v.ledger.numbers(juno.Query{Text: laterText, Args: []juno.Arg{

@@ -101,8 +101,7 @@ func (b *builder) value(s statement, args ...juno.Arg) (juno.Value, error) {
 	return rows[0][0], nil
 }
 
-// locate finds the entries that were recorded in the period, and the range in which the package
-// lists entries with an earlier date.
+// locate sets b.recorded and b.backdated.
 func (b *builder) locate() error {
 	r := &b.report
 	var after [2]juno.Index

@@ -5,7 +5,7 @@ import "slices"
 // The files that version 2 adds.
 
 var (
-	// postingColumns are those of journal.csv without its numbering.
+	// postingColumns are the columns of journal.csv without its numbering.
 	postingColumns = lineColumns[2:]
 	entryColumn    = lineColumns[len(lineColumns)-1]
 

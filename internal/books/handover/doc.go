@@ -1,10 +1,16 @@
 // Package handover writes and verifies audit packages: the books of a period as CSV files, with the
 // query receipts that prove them (docs/FORMATS.md, ADR 0060).
 //
-// One function, builder.build, turns the answers to a fixed series of queries into the files. Write
-// gets the answers from a ledger and stores the bytes. Verify gets them from the stored receipts,
+// One function, builder.build, turns the results of a fixed series of queries into the files. Write
+// gets the results from a ledger and stores the bytes. Verify gets them from the stored receipts,
 // checks that each answers the query that is due, and compares the bytes. So no statement, hash or
-// count in a package is trusted.
+// count in a package is trusted. Read build.go first.
+//
+// In this package, "package" means an audit package. Its position is the log entry at which all its
+// queries are read. A long result is read in pages, each with its own receipt. A chain is a series
+// of packages, each of which continues the one before. A backdated entry is dated before a
+// package's period, but was recorded after the previous package's position or, without one, during
+// the period.
 //
 // Memory holds one receipt, a few amounts for each balance, and the backdated amounts of a chain.
 // The queries, the columns, the descriptions and the warnings of README.txt are the format: a

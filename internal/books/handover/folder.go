@@ -27,7 +27,7 @@ func looksLikePackage(has func(name string) bool) bool {
 // opener opens one file of a package.
 type opener func() (io.ReadCloser, error)
 
-// openPackages lists the package in a folder, or those in a zip file. They can be read until
+// openPackages lists the package in a folder, or the packages in a zip file. They can be read until
 // release is called.
 func openPackages(name string) (all []*checker, release func(), _ error) {
 	if isZip(name) {
@@ -56,8 +56,8 @@ func (c *checker) list(folder string) error {
 	return err
 }
 
-// add notes a file. A link, a pipe or a second file of one name could show the next reader
-// something else.
+// add records a file of the package. It refuses a link, a pipe or a second file of the same name,
+// which could show the next reader something else.
 func (c *checker) add(name string, mode fs.FileMode, open opener) error {
 	switch {
 	case !mode.IsRegular():

@@ -9,8 +9,9 @@ import (
 	"juno/internal/query"
 )
 
-// A ledger that begins with a snapshot gives a package of the log from its first entry on. The
-// writer chooses that entry, so two further statements prove that the period needs no earlier one.
+// A ledger that begins with a snapshot lacks the early entries, so its package covers the log from
+// the first entry that it holds. The writer chooses that entry, and Verify cannot trust the choice.
+// These two statements therefore prove that the period needs no earlier entry.
 
 var (
 	// beginStatement gives the last entry that was recorded before the period.
@@ -19,7 +20,8 @@ var (
 			"FROM (SELECT end_of_day(:day) AS t) LIMIT :rows",
 		columns: 1,
 	}
-	// debitsStatement counts postings that cancel each other too, unlike the closing balances.
+	// debitsStatement gives the sum of the period's debits in each currency. Unlike the closing
+	// balances, that sum also counts postings that cancel each other.
 	debitsStatement = statement{
 		text: "SELECT currency, sum(debits) FROM trial_balance_for(:from, :to) " +
 			"WHERE currency >= :first GROUP BY 1 ORDER BY 1 LIMIT :rows",
@@ -33,10 +35,11 @@ recorded before the period, and have no amount that is dated in it. Their
 changes of accounts are not in account_changes.csv.
 `
 
+// errPartial means that the entries before Report.First matter to the period.
 var errPartial = errors.New("the period needs the early entries")
 
-// firstHeld returns the first entry that a ledger holds. If the ledger fails for another reason,
-// the next query says so.
+// firstHeld returns the index of the first entry that a ledger holds. It ignores any failure other
+// than missing entries, because the next query reports it.
 func firstHeld(ctx context.Context, ledger Ledger) juno.Index {
 	_, err := ledger.QueryReceipt(ctx, juno.Query{Text: "SELECT 1 FROM log WHERE log_index = 1"})
 	if gap, _ := query.AsMissingHistory(err); gap.Kind == query.MissingEntries {
@@ -45,13 +48,15 @@ func firstHeld(ctx context.Context, ledger Ledger) juno.Index {
 	return 1
 }
 
-// explainLack adds the remedy to an error that is due to entries which are not held.
+// explainLack adds advice to err if its cause is that the ledger does not hold the early entries.
+// first is the first entry that it holds. Any other error is returned as it is.
 func explainLack(err error, first juno.Index) error {
 	switch e, ok := errors.AsType[*juno.QueryError](err); {
 	case query.IsMissing(err, query.MissingForReceipt):
 		return fmt.Errorf("%w; if no entry follows the snapshot yet, submit any command", err)
 	case ok && query.StateOf(e) == query.StateNotHeld:
-		err = errors.New(e.Message) // its hint is for those who write the statement
+		// without the hint, which is meant for the author of a statement
+		err = errors.New(e.Message)
 	case errors.Is(err, errPartial):
 		err = fmt.Errorf("entries 1 to %d are not held here, and %w", first-1, err)
 	default:
@@ -61,7 +66,8 @@ func explainLack(err error, first juno.Index) error {
 		"has the setting archive, or is made by juno restore or from an export with --whole", err)
 }
 
-// checkBegin requires the entries that are left out to be recorded before the period.
+// checkBegin checks that the entries before Report.First, which the package leaves out, were
+// recorded before the period.
 func (b *builder) checkBegin() error {
 	r := &b.report
 	if r.First == 1 {
@@ -82,7 +88,8 @@ func (b *builder) checkBegin() error {
 	return err
 }
 
-// checkDebits requires the entries that are left out to have no amount that is dated in the period.
+// checkDebits checks that the entries before Report.First have no amount that is dated in the
+// period: the ledger's debits of the period must equal the debits in the package's journal.
 func (b *builder) checkDebits() error {
 	r := &b.report
 	if r.First == 1 {

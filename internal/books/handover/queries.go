@@ -13,18 +13,19 @@ import (
 )
 
 const (
-	// pageRows is how many rows a receipt is asked for at first. It decides the memory.
+	// pageRows is the row limit with which the writer first asks for a page. It determines how much
+	// memory a receipt takes.
 	pageRows = 20_000
 	// pageEntries bounds the log entries that one query reads, so that a search that finds few rows
 	// stays within the time limit of a statement.
 	pageEntries = 500_000
 )
 
-// statement is a query whose rows are read in pages. Its first column is the key that they are in
-// order of, and a page begins at the key :first.
+// statement is a query whose rows are read in pages. The rows are sorted by their first column,
+// which is called the key. A page begins at the key :first and has at most :rows rows.
 type statement struct {
 	text    string
-	columns int
+	columns int  // the number of columns of the result
 	ofLog   bool // the key is a log index, and a page ends before :end
 }
 
@@ -65,21 +66,23 @@ var (
 	}
 )
 
-// question asks for one page. The number of rows is left to the writer, because only it can find
-// out how many fit a receipt; the files are the same for every number.
+// question is the query for one page, apart from its row limit. The limit is left to the writer,
+// because only it can find out how many rows fit a receipt. The files are the same for every limit.
 type question struct {
 	statement
 	args []juno.Arg
-	at   juno.Index // 0 before the first answer: any
+	at   juno.Index // the entry to read at; 0, before the first answer, allows any
 	zone string     // empty: UTC
 }
 
-// settings are the only ones that a receipt may have. Above all, it has no scope.
+// settings returns exactly the settings that the receipt must have. In particular, a receipt must
+// have no scope, which would hide accounts.
 func (q *question) settings() map[string]string {
 	return map[string]string{"timezone": cmp.Or(q.zone, "UTC")}
 }
 
-// query returns the question for some rows, without the arguments that its text does not name.
+// query returns the query for the question with a limit of rows rows. It leaves out the arguments
+// that the statement's text does not name.
 func (q *question) query(rows int64) juno.Query {
 	args := slices.DeleteFunc(slices.Clone(q.args),
 		func(a juno.Arg) bool { return !strings.Contains(q.text, ":"+a.Name) })
@@ -89,11 +92,12 @@ func (q *question) query(rows int64) juno.Query {
 	}
 }
 
-// errScope means that the rows may lack accounts.
+// errScope means that the reader was limited to some accounts, so the rows may lack the others.
 var errScope = errors.New("the rows are those of a limited reader; an audit package needs a " +
 	"client without a scope")
 
-// check refuses a receipt that answers another question. It returns the rows that were asked for.
+// check returns an error if r answers another question than q. Otherwise it returns the row limit
+// that the writer chose, which is the receipt's last argument.
 func (q *question) check(r *juno.QueryReceipt) (rows int64, _ error) {
 	if len(r.Args) > 0 {
 		rows = r.Args[len(r.Args)-1].Value.Integer
@@ -128,7 +132,8 @@ func describeArgs(args []juno.Arg) string {
 	return strings.Join(all, " ")
 }
 
-// wholeKeys returns the rows of a page whose keys have no rows beyond it, and whether more follow.
+// wholeKeys takes a page that was read with the row limit asked. If the page is full, the rows of
+// its last key may go on in the next page, so wholeKeys drops them and reports that more follow.
 func wholeKeys(rows [][]juno.Value, asked int64) (whole [][]juno.Value, more bool) {
 	if int64(len(rows)) < asked {
 		return rows, false

@@ -12,32 +12,37 @@ import (
 // Report is what a package proves.
 type Report struct {
 	Period
-	Path  string     // where it was verified
-	First juno.Index // the log is read from this entry on
-	// Proof is that of the first receipt. All others have its ledger and position.
-	Proof                       *verify.QueryReport
-	ClosedThrough               string // the last day of the closed books at that position, or ""
-	End                         string // the period's last millisecond
+	Path  string     // the folder, or the place in a zip file, that was verified
+	First juno.Index // the first entry that the package covers; 1 if it has the whole log
+	// Proof is the result of verifying the first receipt. All other receipts have the same ledger
+	// and position.
+	Proof         *verify.QueryReport
+	ClosedThrough string // the last day of the closed books at that position, or ""
+	End           string // the period's last millisecond
+	// These count the journal entries dated in the period, their postings, and the entries among
+	// them that were recorded after End.
 	Entries, Lines, LateEntries int64
 
-	Version  int
-	After    juno.Pos // of the package that it continues; zero for none
+	Version  int      // of the package's format
+	After    juno.Pos // the position of the package that this one continues; zero for none
 	Currency string   // the reporting currency, or ""
-	// Restatements counts the changes of its closed figures, or of those of earlier packages.
+	// Restatements counts the entries' changes to this package's figures after their close, and to
+	// the figures of the earlier packages of its chain.
 	Restatements int
-	Warnings     []string // those of README.txt
-	// Changed has the results that are no longer as they were reported.
+	Warnings     []string // the warnings in README.txt
+	// Changed lists the results of earlier periods that differ from what their packages reported.
 	Changed []ChangedResult
-	// Reduced says why Write has chosen version 1.
+	// Reduced is the reason why Write fell back to version 1 of the format, or empty.
 	Reduced string
 
-	alerts               []string // further warnings that are in no file
-	amends               amendments
-	ignored              []string // the files of file managers
+	alerts []string // further warnings that are in no file
+	amends amendments
+	// the names of files that a file manager added, which are not checked
+	ignored              []string
 	figures              figures
 	backdated, reversals entryCount
-	// follows and continued say that it was verified with the previous and with the next package,
-	// and compared that it was verified against a ledger.
+	// follows says that the package was verified together with the previous package of its chain,
+	// continued with the next one, and compared against a ledger.
 	follows, continued, compared bool
 }
 
@@ -57,7 +62,7 @@ func (r *Report) Summary() string {
 		r.From, r.To, r.Entries, r.Lines, r.LateEntries)
 }
 
-// Omission says what a package lacks whose First is above 1.
+// Omission describes what the package lacks. It applies only if First is above 1.
 func (r *Report) Omission() string {
 	return fmt.Sprintf("the changes of accounts and the postings of zero in entries 1 to %d, "+
 		"which were recorded before the period", r.First-1)
@@ -95,7 +100,8 @@ func (r *Report) describe() string {
 	return b.String()
 }
 
-// limits returns the lines that the packages of a chain mostly share.
+// limits returns the lines about what the proof covers and assumes. They are mostly the same for
+// all packages of a chain.
 func (r *Report) limits() []string {
 	all := []string{
 		"covers: the postings dated in the period, balances, accounts and their changes, and keys",
@@ -121,10 +127,11 @@ func (r *Report) limits() []string {
 
 const neverCovered = "refused commands, balance assertions, imports and the data of contracts"
 
-// ignoredNamed is how many ignored files the text names. macOS can add one for each file.
+// ignoredNamed is the most ignored files that the text names. There can be many, as macOS can add
+// one for each file.
 const ignoredNamed = 5
 
-// details names the files that version 1 lacks.
+// details describes the contents that a package of version 1 lacks.
 const details = "financial statements, tags, links of reversals and captures, cosigners, " +
 	"pending entries, prices, restatements"
 

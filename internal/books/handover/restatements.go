@@ -7,8 +7,9 @@ import (
 	"juno"
 )
 
-// Nodes do not sign the warnings of a query. So a package derives its own from signed rows, and
-// README.txt has them.
+// A restatement is an entry's change to the figures of a closed period. Nodes do not sign the
+// warnings of a query, so a package derives its own warnings about restatements from signed rows,
+// and writes them to README.txt.
 
 const (
 	// restatementsNamed is how many restatements the warnings name.
@@ -29,6 +30,7 @@ var restatementsStatement = statement{
 	columns: 12, ofLog: true,
 }
 
+// restatements writes restatements.csv.
 func (b *builder) restatements() error {
 	r, since := &b.report, firstDay
 	if r.First > 1 { // an earlier close may be among the skipped entries
@@ -42,13 +44,15 @@ func (b *builder) restatements() error {
 	})
 }
 
-// noteRestatement warns of a row that changes the package's figures after their close, or figures
-// of the earlier packages after they were written.
+// noteRestatement takes a row of restatementsStatement. It counts the row and adds a warning if the
+// row changes this package's figures after their close (own), or the figures of the earlier
+// packages after they were written (earlier).
 func (r *Report) noteRestatement(row []juno.Value) {
 	index, change, subject := row[0].Integer, row[1].Text, row[2].Text
 	first, last, actor, through := row[5].Text, row[6].Text, row[7].Text, row[9].Text
 	from, to := r.From.String(), r.To.String()
-	// Prices and kinds also change later balance sheets.
+	// A change of a price or of an account's kind also changes the balance sheets of later periods,
+	// so only the tag closing must concern a day of this period.
 	own := through >= min(to, r.ClosedThrough) && first <= to &&
 		(last >= from || change != "closing")
 	earlier := r.After.Index != 0 && juno.Index(index) > r.After.Index && first < from

@@ -10,8 +10,8 @@ import (
 	"juno"
 )
 
-// The financial statements are sums of the package's other files. Unlike the SQL functions, which
-// a test compares them with, they then need not fit the memory of a query.
+// The financial statements are computed here, as sums over the package's other files. So they need
+// not fit the memory of a query, as the results of the SQL functions must. A test compares the two.
 
 var (
 	closingPostingsStatement = statement{
@@ -24,6 +24,8 @@ var (
 	convertedSheetStatement  = convertedStatement("balance_sheet(:to, :currency)")
 )
 
+// convertedStatement returns the query of a financial statement in the reporting currency. function
+// is the call of the SQL function that computes it.
 func convertedStatement(function string) statement {
 	return statement{
 		text: "SELECT coalesce(account, '') AS name, section, currency, " +
@@ -34,19 +36,23 @@ func convertedStatement(function string) statement {
 	}
 }
 
-// sections are those of both statements, in order.
+// sections lists the sections of the income statement and the balance sheet, in the order in which
+// they are written.
 var sections = []string{
 	"asset", "liability", "equity", "income", "expense", "retained earnings",
 	"current year earnings", "exchange difference", "unclassified", "liabilities and equity",
 	"net income",
 }
 
-// figure is what the files say of one balance, as debits less credits.
+// figure is what the package's files say about one account in one currency. The amounts are debits
+// less credits.
 type figure struct {
-	kind                                   string
-	opening, closing, backdated, closedOut juno.Amount // the last: by closing entries
+	kind string // the kind of the account, such as "asset"
+	// closedOut is what closing entries have posted
+	opening, closing, backdated, closedOut juno.Amount
 }
 
+// isResult reports whether accounts of a kind belong to the income statement.
 func isResult(kind string) bool { return kind == "income" || kind == "expense" }
 
 func (f *figure) isResult() bool { return isResult(f.kind) }
@@ -60,6 +66,7 @@ func (f *figure) turnover() (juno.Amount, error) {
 
 type figures map[balance]*figure
 
+// of returns the figure of an account in a currency, and adds it if it is missing.
 func (all figures) of(account, currency string) *figure {
 	f := all[balance{account, currency}]
 	if f == nil {
@@ -69,7 +76,7 @@ func (all figures) of(account, currency string) *figure {
 	return f
 }
 
-// moved returns the figures that have a turnover, which is all that later packages can amend.
+// moved returns the figures whose turnover is not zero. Later packages can amend only these.
 func (all figures) moved() figures {
 	kept := figures{}
 	for of, f := range all {
@@ -80,6 +87,8 @@ func (all figures) moved() figures {
 	return kept
 }
 
+// closingPostings writes closing_postings.csv, adds its amounts to the figures, and warns of
+// closing entries that post to income or expenses but to no equity account.
 func (b *builder) closingPostings() error {
 	type kinds struct {
 		index          int64
@@ -118,23 +127,25 @@ func (b *builder) closingPostings() error {
 	return err
 }
 
-// statementLine names an account's line, or without an account the total of a section.
+// statementLine identifies a line of a financial statement: an account's amount, or, if the account
+// is empty, the total of a section.
 type statementLine struct {
 	section string
 	balance
 }
 
-// financialStatement keeps the first error, which is a sum that is too large.
+// financialStatement holds the amounts of an income statement or a balance sheet.
 type financialStatement struct {
 	lines map[statementLine]juno.Amount
-	err   error
+	err   error // the first error, which is a sum that is too large
 }
 
 func newFinancialStatement() *financialStatement {
 	return &financialStatement{lines: map[statementLine]juno.Amount{}}
 }
 
-// add adds debits less credits to a line, and to the total of its section.
+// add adds net, which is debits less credits, to a line and to the total of its section. Sections
+// other than assets and expenses show credits as positive.
 func (s *financialStatement) add(section string, of balance, net juno.Amount) {
 	if net.Sign() == 0 {
 		return
@@ -149,6 +160,7 @@ func (s *financialStatement) add(section string, of balance, net juno.Amount) {
 	}
 }
 
+// statements writes the income statement and the balance sheet, in the accounts' own currencies.
 func (b *builder) statements() error {
 	income, sheet := newFinancialStatement(), newFinancialStatement()
 	for _, of := range slices.SortedFunc(maps.Keys(b.report.figures), compareBalances) {
@@ -172,7 +184,8 @@ func (b *builder) statements() error {
 	return b.writeStatement(&sheetFile, sheet)
 }
 
-// converted makes the statements in the reporting currency, which the nodes compute.
+// converted writes the statements in the reporting currency, if the package has one. The nodes
+// compute them.
 func (b *builder) converted() error {
 	if b.report.Currency == "" {
 		return nil

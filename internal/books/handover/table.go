@@ -28,8 +28,9 @@ func newTable(w io.Writer, f *file) *table {
 	return t
 }
 
-// add writes a row. A text that begins with an apostrophe gets a second one: otherwise the accounts
-// "=a" and "'=a" would be one.
+// add writes a row. The escaper puts an apostrophe before a text that a spreadsheet would take for
+// a formula. So a text that begins with an apostrophe gets a second one: otherwise the accounts
+// "=a" and "'=a" would be written alike.
 func (t *table) add(row ...juno.Value) error {
 	t.cells = append(t.cells[:0], row...)
 	for i := range t.cells {

@@ -24,8 +24,9 @@ var ErrInvalid = errors.New("not a valid audit package")
 // manifestBytesMax is far above the length of any manifest.
 const manifestBytesMax = 4 << 10
 
-// Verify checks a package, offline. pinned is the ledger that it must be of, or zero for any. Of a
-// zip file with a chain, it returns the last package.
+// Verify checks the package at path, without a connection to a ledger. pinned is the ID of the
+// ledger that the package must belong to, or zero for any. If path is a zip file with a chain,
+// Verify checks all its packages and returns the report of the last.
 func Verify(
 	ctx context.Context, path string, pinned juno.ClusterID, progress Progress,
 ) (*Report, error) {
@@ -36,6 +37,8 @@ func Verify(
 	return chain[len(chain)-1], nil
 }
 
+// verify builds the package again from its receipts and compares the files. A file that the build
+// does not produce makes the package invalid.
 func (c *checker) verify(ctx context.Context, checks Checks) (*Report, error) {
 	claim, err := c.claim()
 	if err != nil {
@@ -52,11 +55,12 @@ func (c *checker) verify(ctx context.Context, checks Checks) (*Report, error) {
 	return report, err
 }
 
-// checker is the folder of a package that exists.
+// checker implements folder for an existing package: it reads the stored receipts, and compares the
+// files instead of writing them.
 type checker struct {
 	path    string
-	unread  map[string]opener // the files that nothing has accounted for yet
-	ignored []string          // those of file managers
+	unread  map[string]opener // by name, the files that the build has not used yet
+	ignored []string          // the names of files that a file manager added
 }
 
 func (*checker) wrong(err error) error { return fmt.Errorf("%w: %w", ErrInvalid, err) }
@@ -68,7 +72,7 @@ func (c *checker) open(name string) (io.ReadCloser, error) {
 	return c.unread[name]()
 }
 
-// read returns a file, of which it reads at most one byte more than a limit.
+// read returns the contents of a file, but at most limit+1 bytes, so that a longer file is noticed.
 func (c *checker) read(name string, limit int64) ([]byte, error) {
 	f, err := c.open(name)
 	if err != nil {
@@ -78,7 +82,8 @@ func (c *checker) read(name string, limit int64) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(f, limit+1))
 }
 
-// claim returns the choices of the writer, which the manifest names.
+// claim reads the manifest and returns the writer's choices, such as the period and the version.
+// They are not trusted until the build has confirmed them.
 func (c *checker) claim() (p Report, _ error) {
 	text, err := c.read(manifestName, manifestBytesMax)
 	if err != nil {
@@ -140,13 +145,14 @@ func (c *checker) create(name string) (io.WriteCloser, error) {
 	return &comparison{checker: c, name: name, file: f}, err
 }
 
-// comparison takes what a file should hold, and fails where it holds something else.
+// comparison is a writer that receives the bytes which a file should hold, and fails at the first
+// place where the stored file differs.
 type comparison struct {
 	*checker
 	name  string
 	file  io.ReadCloser
-	lines int // that were equal
-	found []byte
+	lines int    // the number of lines that were equal so far
+	found []byte // a buffer for the stored bytes
 }
 
 // Write implements io.Writer.
@@ -172,7 +178,7 @@ func (c *comparison) Write(want []byte) (int, error) {
 		c.lines+1, line(c.found[:n]), line(want)))
 }
 
-// Close fails if the file goes on.
+// Close closes the stored file, and fails if it has more bytes than were written.
 func (c *comparison) Close() error {
 	n, err := io.ReadFull(c.file, make([]byte, 1))
 	if n > 0 {

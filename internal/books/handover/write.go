@@ -16,7 +16,8 @@ import (
 	"juno/vfs"
 )
 
-// Ledger proves queries. Calls are concurrent only after it has reported nearby.Hint.Distant.
+// Ledger answers queries with receipts. Write calls it concurrently only after it has reported,
+// through nearby.Hint.Distant, that it is far away.
 type Ledger interface {
 	// QueryReceipt returns the receipt of a whole result, which belongs to the caller.
 	QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error)
@@ -25,20 +26,21 @@ type Ledger interface {
 // Options say which package to write.
 type Options struct {
 	Period
-	At       juno.Index // 0: the newest entry
+	At       juno.Index // the entry to read the books at; 0 for the newest
 	Progress Progress
-	// Version is that of the format. With 0 it is the newest that the ledger can answer.
+	// Version is the version of the package's format. 0 chooses the newest version whose queries
+	// the ledger can answer.
 	Version int
 	// After, if not nil, is the verified package that the new one continues.
 	After *Report
 	// Currency, if not empty, adds the financial statements in that reporting currency.
 	Currency string
 
-	pageRows int64 // for tests; 0: the constant
+	pageRows int64 // for tests; 0 means the constant pageRows
 }
 
-// Write makes a package in a folder that is empty or does not exist. It appears whole or not at
-// all.
+// Write makes a package at path, a folder that must be empty or not exist. The package appears
+// there complete or not at all.
 func Write(ctx context.Context, ledger Ledger, path string, o Options) (*Report, error) {
 	claim := Report{Period: o.Period, Version: o.Version, Currency: o.Currency}
 	needsNewest := o.After != nil || o.Currency != "" || o.Version > 1
@@ -71,6 +73,7 @@ func Write(ctx context.Context, ledger Ledger, path string, o Options) (*Report,
 	return report, nil
 }
 
+// write makes the package that claim describes in a temporary folder, and renames that to path.
 func write(
 	ctx context.Context, ledger Ledger, path string, claim Report, o *Options,
 ) (*Report, error) {
@@ -109,7 +112,8 @@ func write(
 	if err := errors.Join(syncFolder(receipts), syncFolder(partial)); err != nil {
 		return nil, err
 	}
-	// Rename replaces no folder, and Remove only an empty one.
+	// Rename cannot replace a folder, so an existing one is removed first. Remove fails unless it
+	// is empty.
 	if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
@@ -129,19 +133,21 @@ func newBuilder(ctx context.Context, f folder, r Report, progress Progress) *bui
 
 func syncFolder(path string) error { return vfs.OS{}.SyncDir(path) }
 
-// writer is the folder of a new package.
+// writer implements folder for a new package: it gets the receipts from a ledger, and writes the
+// files.
 type writer struct {
 	receipts *nearby.Prefetcher[*juno.QueryReceipt]
 	path     string
-	at       juno.Index
-	rows     int64
+	at       juno.Index // Options.At
+	rows     int64      // the row limit to try first
 }
 
 // stateTooLarge is the SQLSTATE of a result that does not fit a receipt.
 const stateTooLarge = "54000"
 
-// receipt asks for fewer rows while they are too long for a receipt, and for more while they all
-// have one key.
+// receipt gets the receipt for q and saves it under name. It searches for a row limit that works: a
+// lower one while the result is too large for a receipt, and a higher one while all rows of the
+// page have the same key, since then no key is complete.
 func (w *writer) receipt(_ context.Context, name string, q *question) (*juno.QueryReceipt, error) {
 	q.at = cmp.Or(q.at, w.at)
 	for rows, tooFew, tooMany := w.rows, int64(0), int64(0); ; {

@@ -17,20 +17,22 @@ import (
 	"juno/internal/command/journal"
 )
 
-// A zip file is never unpacked, so none of its names is used as a path. Its files are read as those
-// of a folder: a receipt up to its limit, and any other only while it has the expected bytes.
+// A zip file is never unpacked, so none of its names is used as a path. Its files are read with the
+// same bounds as the files of a folder: a receipt up to its size limit, and any other file only as
+// long as it has the expected bytes.
 
 const (
-	// zipListBytesMax bounds the list of files, which is held in memory. It is enough for 100,000.
+	// zipListBytesMax bounds the zip file's list of files, which is held in memory. It is enough
+	// for 100,000 files.
 	zipListBytesMax = 16 << 20
-	// zipEncrypted is a bit of a file's flags.
+	// zipEncrypted is the bit in a file's flags that says that the file is encrypted.
 	zipEncrypted = 1
 )
 
 var errZipList = errors.New("it has too many files")
 
 func isZip(name string) bool {
-	// Opening a pipe may take for ever.
+	// Only a regular file is opened, because opening a pipe may block for ever.
 	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
 		return false
 	}
@@ -49,6 +51,7 @@ func unreadableZip(err error) error {
 		"the folder", err)
 }
 
+// openZip returns a checker for each package in a zip file, and a function that closes the file.
 func openZip(name string) (all []*checker, release func(), _ error) {
 	f, err := os.Open(name)
 	if err != nil {
@@ -64,7 +67,7 @@ func openZip(name string) (all []*checker, release func(), _ error) {
 	return all, func() { _ = f.Close() }, nil
 }
 
-// listZip returns the files without the folders, and with slashes in their names.
+// listZip returns the zip file's members other than folders, with forward slashes in their names.
 func listZip(f *os.File) (files []*zip.File, _ error) {
 	info, err := f.Stat()
 	if err != nil {
@@ -86,8 +89,8 @@ func listZip(f *os.File) (files []*zip.File, _ error) {
 	return files, nil
 }
 
-// zippedPackages returns the packages in the order of their periods. Every file must belong to one,
-// because the verdict is about the whole zip file.
+// zippedPackages returns a checker for each package among files, in the order of their periods.
+// Every file must belong to a package, because the verdict is about the whole zip file.
 func zippedPackages(name string, files []*zip.File) ([]*checker, error) {
 	folders := packageFolders(name, files)
 	if len(folders) == 0 {
@@ -115,7 +118,7 @@ func zippedPackages(name string, files []*zip.File) ([]*checker, error) {
 	}
 	begins := map[*checker]journal.Date{}
 	for _, c := range all {
-		claim, _ := c.claim() // its verification reports the error
+		claim, _ := c.claim() // an error is reported when the package is verified
 		begins[c] = claim.From
 	}
 	slices.SortStableFunc(all, func(a, b *checker) int { return cmp.Compare(begins[a], begins[b]) })
@@ -149,7 +152,8 @@ func openZipped(f *zip.File) (io.ReadCloser, error) {
 	return zipped{r}, nil
 }
 
-// zipped keeps damage of the zip file from being taken for a file that somebody has shortened.
+// zipped reads a member of a zip file. It reports a read error as damage of the zip file, so that
+// the damage is not mistaken for a file that somebody has shortened.
 type zipped struct{ io.ReadCloser }
 
 // Read implements io.Reader.
@@ -161,7 +165,7 @@ func (z zipped) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// limitedFile fails once more than a number of bytes were read.
+// limitedFile is a reader that fails with errZipList once more than left bytes were asked for.
 type limitedFile struct {
 	file io.ReaderAt
 	left int64
