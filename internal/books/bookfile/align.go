@@ -6,15 +6,18 @@ import (
 	"strings"
 )
 
-// Some text files are not quite one table: they have sections with other columns, or as many cells
-// at the end of a row as its text has lines. Their rows are rewritten to fit the header.
+// Some text files are not quite one table. They have sections with a header and columns of their
+// own, or a row ends with one cell for each line of its text. This file rewrites such rows to fit
+// the table's header.
 
-// section says where the cells below another header belong.
+// section describes the rows below a header that differs from the table's.
 type section struct {
-	columns []int
-	dated   bool // one of them is the date column
+	columns []int // for each column of the section, the table's column that gets its cells
+	dated   bool  // one of them is the date column
 }
 
+// alignRows rewrites the spool of a text file if it has sections with other columns, or rows whose
+// last text goes on in further cells.
 func (f *File) alignRows() error {
 	if f.decoded == nil || f.header == nil || f.strayQuotes {
 		return nil
@@ -60,7 +63,8 @@ func (f *File) alignRows() error {
 	})
 }
 
-// rewriteRows replaces each row by cells that are not all blank.
+// rewriteRows replaces the cells of each row with the result of cellsOf. The result must not be all
+// blank: the spool would drop the row, and the rows after it would change their indexes.
 func (f *File) rewriteRows(cellsOf func(*row) ([]string, error)) (err error) {
 	old := f.rows
 	defer func() { err = errors.Join(err, old.reset()) }()
@@ -85,8 +89,9 @@ func (f *File) columnNamed(name string) int {
 	return slices.IndexFunc(f.columns, func(c column) bool { return sameName(c.name, name) })
 }
 
-// isOtherHeader reports the header of a section, which shares names with that of the table. Above
-// the table it must also name a description, as a summary of debits and credits does not.
+// isOtherHeader reports whether r is the header of a section. Such a header shares names with the
+// table's header. Above the table it must also name a description column, which tells it from the
+// heading of a summary of debits and credits.
 func (f *File) isOtherHeader(r *row) bool {
 	const namesMin = 3
 	if len(r.cells) < namesMin || !isUnitsRow(r) || f.options.positional() {
@@ -105,8 +110,9 @@ func (f *File) isOtherHeader(r *row) bool {
 	return shared >= namesMin && money || f.headerScore(r.cells) > 0
 }
 
-// sectionOf places the columns of a header by their names, or else by their roles. Others become
-// ignored columns. It returns nil if every column keeps its place.
+// sectionOf maps the columns of a section's header to the table's columns, by name or else by role.
+// A column that matches none is added to the table as an ignored column. The result is nil if every
+// column keeps its place.
 func (f *File) sectionOf(header *row) *section {
 	s, moved := new(section), header.index < f.first
 	for _, name := range header.cells {
@@ -161,8 +167,8 @@ func (f *File) align(r *row, s *section) ([]string, error) {
 	return cells, nil
 }
 
-// mayHaveFurtherTexts reports whether the cells beyond the header can belong to its last column.
-// They cannot if a comma may have split an amount.
+// mayHaveFurtherTexts reports whether the cells of r beyond the header's width can continue the
+// text of the last column. They cannot if a comma may have split an amount into two cells.
 func (f *File) mayHaveFurtherTexts(r *row) bool {
 	last := &f.columns[len(f.columns)-1]
 	return last.name != "" && (last.role == roleNone || last.role >= rolePayee) && !f.strayQuotes &&
@@ -173,8 +179,9 @@ func (f *File) mayHaveFurtherTexts(r *row) bool {
 		})
 }
 
-// hasFurtherTexts reports whether they do: --columns makes that column a text, or no other reading
-// is likely, as no text precedes an amount and no further cell looks like a date or an amount.
+// hasFurtherTexts reports whether the cells of r beyond the header's width do continue the text of
+// the last column. That is so if --columns gives that column a text role, or if no other reading is
+// likely: no text precedes an amount, and no further cell looks like a date or an amount.
 func (f *File) hasFurtherTexts(r *row) bool {
 	last := len(f.columns) - 1
 	if len(r.cells) <= len(f.columns) || !f.mayHaveFurtherTexts(r) {

@@ -10,29 +10,32 @@ import (
 // chain is the running balance of one account in one currency.
 type chain struct {
 	account, currency string
-	first             int // row
+	first             int // the index of the account's first row
 
-	moved   juno.Amount // by all rows so far
-	opening juno.Amount // implied by the first balance
-	known   bool        // a row had a balance
-	line    int         // of the last one
-	// balances counts the rows that have one, and positive the positive less the negative ones.
+	moved   juno.Amount // the sum of all rows so far
+	opening juno.Amount // the balance before the first row, as the first balance implies it
+	known   bool        // opening is set
+	line    int         // the line of the last row that had a balance
+	// balances counts the rows that have a balance. positive is the number of positive balances
+	// less the number of negative ones.
 	balances, positive int
 
 	derived, late, sameDay bool // see Opening
-	through                Date
+	through                Date // see Opening.Through
 }
 
-// reading is one way in which rows and balances can belong together.
+// reading is one hypothesis about how a statement's rows and balances belong together.
 type reading struct {
-	order       []int32
-	owed        bool // the balance rises with money that goes out
-	feeIncluded bool
-	// early has the rows that show the balance of the end of their day, and are not its last.
+	order       []int32 // the indexes of the rows, oldest first
+	owed        bool    // the balance rises with money that goes out
+	feeIncluded bool    // the amounts are net of the fee
+	// early holds the rows whose balance is not checked, because it is the balance at the end of
+	// the day and the row is not the day's last.
 	early map[int32]bool
 }
 
-// orderRows puts the oldest row first, and checks the balances that a statement gives.
+// orderRows puts the oldest row first, and checks the balances that a statement gives. It tries one
+// reading after another, and adopts the first under which all balances are right.
 func (f *File) orderRows() error {
 	if len(f.order) == 0 {
 		return nil
@@ -92,7 +95,8 @@ func (f *File) orderRows() error {
 	return f.suggestSubaccounts(first, orders)
 }
 
-// balanceSigns returns the values of reading.owed to try. With a single balance, the first fits.
+// balanceSigns returns the values of reading.owed to try. Their order matters: in a file with a
+// single balance, whichever is tried first fits.
 func (f *File) balanceSigns() []bool {
 	switch o := &f.options; {
 	case f.source != nil:
@@ -103,8 +107,9 @@ func (f *File) balanceSigns() []bool {
 	return []bool{false, true}
 }
 
-// tryDayEnds adopts the reading that every row shows the balance at the end of its day, if it fits.
-// If the file only looks so, it corrects wrong, the error of the usual reading.
+// tryDayEnds tries the reading that every row shows the balance at the end of its day, and adopts
+// it if it fits. wrong is the error of the usual reading. If the file has such balances but they do
+// not fit or cannot be confirmed, tryDayEnds rewrites wrong to say so.
 func (f *File) tryDayEnds(days []Date, feeIncluded bool, wrong error) (fits bool, err error) {
 	early, firstDay := map[int32]bool{}, days[f.order[0]]
 	uniform, confirmable := f.has(roleBalance), firstDay != days[f.order[len(f.order)-1]]
@@ -146,8 +151,9 @@ func (f *File) tryDayEnds(days []Date, feeIncluded bool, wrong error) (fits bool
 	return false, nil
 }
 
-// suggestSubaccounts adds to the error of a wrong balance the column whose values each have a right
-// one, if there is such a column.
+// suggestSubaccounts returns wrong, the error of a wrong balance. If the balances are right when
+// the rows are grouped by some ignored column, it adds the advice to make that column the
+// subaccount.
 func (f *File) suggestSubaccounts(wrong error, orders [][]int32) error {
 	fault, ok := errors.AsType[*Error](wrong)
 	if !ok || f.has(roleSubaccount) {
@@ -221,6 +227,8 @@ func (f *File) tryReading(how reading) error {
 	return nil
 }
 
+// followBalances adds up the rows under a reading, and returns a chain for each account and
+// currency. It fails with a *wrongBalance at the first running balance that differs from the sum.
 func (f *File) followBalances(how reading) (chains []chain, err error) {
 	var r row
 	at := map[[2]string]int{}
@@ -262,8 +270,8 @@ func (f *File) followBalances(how reading) (chains []chain, err error) {
 	return chains, nil
 }
 
-// checkStatedBalances compares the opening and the closing balance with the rows. A file with
-// several of either has them for pages or months, and is checked by its running balance alone.
+// checkStatedBalances compares the file's opening and closing balance with the rows. A kind of
+// balance that occurs several times belongs to pages or months, and is not compared.
 func (f *File) checkStatedBalances(c *chain) error {
 	for _, kind := range []rowKind{openingRow, closingRow} {
 		i := slices.Index(f.kinds, kind)
@@ -291,7 +299,7 @@ func (f *File) checkStatedBalances(c *chain) error {
 	return nil
 }
 
-// statedBalance returns the last amount of a row.
+// statedBalance returns the balance that a row states, which is its last cell with an amount.
 func (f *File) statedBalance(r *row) amount {
 	if a, ok := f.stated[r.index]; ok {
 		return a

@@ -17,32 +17,34 @@ const (
 
 // builder turns rows into entries.
 type builder struct {
-	*File
-	visit func(*builder) error
-	// released leaves out what release eb8a9c4 does not read; revised says that the entry has some.
+	*File                      // the file that is read
+	visit func(*builder) error // called with each finished entry
+	// released makes the builder read the rows as release eb8a9c4 does, without the later
+	// improvements. revised says that such an improvement has changed the current entry.
 	released, revised bool
 
-	entry       Entry
-	id          string
+	entry       Entry    // the current entry; the fields below are about it too
+	id          string   // the cell of the id column
 	description string   // the memo without notes, which people add later
-	found       string   // the texts of the first row that are no part of it
+	found       string   // the result of findText for the first row
 	cells       []string // the texts that rules test
-	label       string   // of a journal's entry
-	longLabel   bool     // a workbook stores it as a number of more than 15 digits
-	first, last int      // lines of the entry
-	indexes     []int32  // of its rows
-	long        []string // its cells that rounding to 15 digits changes
-	sums        sums
+	label       string   // the cell that groups the rows of a journal's entry
+	longLabel   bool     // a workbook stores label as a number of more than 15 digits
+	first, last int      // the entry's first and last line in the file
+	indexes     []int32  // the entry's rows in the spool
+	long        []string // the cells that rounding to 15 digits would change
+	sums        sums     // the sums of the postings so far
 	comments    []string
-	moved       movement // of a statement's row
-	tagged      row      // the buffer of addTags
-	conversions memoized[bool]
+	moved       movement       // the money of a statement's row
+	tagged      row            // the buffer of addTags
+	conversions memoized[bool] // caches isConversion
 }
 
 // build calls visit with each entry, which has no reference yet.
 func (f *File) build(visit func(*builder) error) error { return f.buildRows(f.order, nil, visit) }
 
-// buildRows is build for some rows, which edit changes first unless it is nil.
+// buildRows is like build, but only for the rows with the given indexes. If edit is not nil, it may
+// change each row before the row is read.
 func (f *File) buildRows(indexes []int32, edit func(*row), visit func(*builder) error) error {
 	return (&builder{File: f, visit: visit}).run(indexes, edit)
 }
@@ -76,7 +78,7 @@ func (b *builder) run(indexes []int32, edit func(*row)) error {
 	return nil
 }
 
-// begin starts an entry with what its first row says.
+// begin starts a new entry with the date, the id and the texts of r, its first row.
 func (b *builder) begin(r *row) (err error) {
 	e := &b.entry
 	*e = Entry{Date: b.date(r), Tags: e.Tags[:0], Postings: e.Postings[:0]}
@@ -122,7 +124,7 @@ func (b *builder) tag(name, value string) {
 	}
 }
 
-// post adds a posting to an account that an option names.
+// post adds a posting to an account that does not come from a cell. from is the cell of the amount.
 func (b *builder) post(account string, a juno.Amount, currency string, from Cell) {
 	b.entry.Postings = append(b.entry.Postings, Posting{
 		Account: account, Amount: a, Currency: currency,
@@ -131,7 +133,8 @@ func (b *builder) post(account string, a juno.Amount, currency string, from Cell
 	b.sums.add(currency, a)
 }
 
-// postTo adds a posting to the account that a column names.
+// postTo adds a posting to the account in r's column with the role to. from is the column of the
+// amount.
 func (b *builder) postTo(r *row, to role, a juno.Amount, currency string, from int) error {
 	name := accountName(r.text(b.at[to]))
 	if n := len(name); n > 2 && name[0] == '[' && name[n-1] == ']' && b.Shape == Journal {
@@ -269,8 +272,9 @@ func (b *builder) addPosting(r *row) error {
 	return b.postTo(r, roleAccount, m.gross.Amount, m.currency, m.gross.column)
 }
 
-// noteJoin notes a row that only its entry column joins to rows which balance without it. No
-// option has chosen the column, and it may number something else, such as the place in a command.
+// noteJoin sets Entry.Joined if the rows before r balance already, so that only the entry column
+// joins r to them. That is worth a warning if no option chose the column, since it may number
+// something other than entries, such as the place in a command.
 func (b *builder) noteJoin(r *row, m *movement) {
 	if b.entry.Joined != nil || len(b.indexes) < 2 || !b.has(roleEntry) || m.gross.Sign() == 0 {
 		return
@@ -282,14 +286,16 @@ func (b *builder) noteJoin(r *row, m *movement) {
 	}
 }
 
+// comment adds text to the entry's comments, unless the entry has it already.
 func (b *builder) comment(text string) {
 	if text != "" && !strings.Contains(b.entry.Memo, text) && !slices.Contains(b.comments, text) {
 		b.comments = append(b.comments, text)
 	}
 }
 
-// startsEntry reports whether a row of a journal begins another entry. Without a key, a date does
-// where only first rows have one, and otherwise the row after the one that balanced the entry.
+// startsEntry reports whether a row of a journal begins another entry. A new value in the key
+// column does. Without a key, a row with a date does if only first rows have dates, or if the date
+// is new; otherwise the row after the one that balanced the entry does.
 func (b *builder) startsEntry(r *row, m *movement) bool {
 	if len(b.entry.Postings) == 0 {
 		return true
@@ -315,12 +321,14 @@ func (b *builder) entryName() string {
 	return fmt.Sprintf("entry %.60s", strings.Trim(fmt.Sprintf("%q", b.label), `"`))
 }
 
+// finishJournalEntry balances and visits the journal's current entry, if there is one.
 func (b *builder) finishJournalEntry() error {
 	if len(b.entry.Postings) == 0 {
 		return nil
 	}
 	if b.longLabel && len(b.indexes) >= JoinedPostingsMin {
-		// The rows may be those of two entries whose numbers the spreadsheet made equal.
+		// The rows may belong to two entries whose numbers the spreadsheet has rounded to the same
+		// value.
 		at := Cell{int(b.indexes[0]), b.key}
 		return b.Errorf(at, "the cell "+causeLongNumber)
 	}

@@ -14,7 +14,9 @@ import (
 	"juno/internal/command/iso4217"
 )
 
-// postOtherSide posts the gross amount of a statement's row to the accounts that it comes from.
+// postOtherSide posts the counterpart of a statement's row. The account comes from the row's
+// counter-account cell, from the first rule that matches, or from the default. A rule can split the
+// amount among several accounts. found is the result of findText.
 func (b *builder) postOtherSide(r *row, found string) error {
 	m := &b.moved
 	rest, from := m.gross.Neg(), r.cell(m.gross.column)
@@ -25,7 +27,8 @@ func (b *builder) postOtherSide(r *row, found string) error {
 	for _, i := range b.texts {
 		b.cells = append(b.cells, r.text(i))
 	}
-	// The texts that were found count last, so that they take no row from another rule.
+	// The found texts are tried only if no rule matches without them, so that they cannot move a
+	// row from one rule to another.
 	chosen := b.chooseRule(r)
 	if chosen == nil && found != "" {
 		b.cells = append(b.cells, strings.Split(found, textSeparator)...)
@@ -55,7 +58,8 @@ func (b *builder) postOtherSide(r *row, found string) error {
 	return nil
 }
 
-// chooseRule returns the first rule that a row with the texts b.cells meets, or nil.
+// chooseRule returns the first rule whose conditions r meets, or nil, and records it in the entry.
+// b.cells must hold the row's texts.
 func (b *builder) chooseRule(r *row) *rule {
 	for i := range b.options.rules {
 		candidate := &b.options.rules[i]
@@ -92,8 +96,9 @@ func (b *builder) meets(r *row, c *condition) bool {
 	})
 }
 
-// insideWord returns a word in whose middle a match begins, unless another match begins a word.
-// Scripts without case have no spaces between their words either.
+// insideWord returns the word in whose middle the pattern matches, if no match in cells begins at
+// the start of a word; otherwise "". Only letters with case count as a word, because scripts
+// without case put no spaces between their words.
 func insideWord(pattern *regexp.Regexp, cells []string) (word string) {
 	cased := func(r rune) bool { return unicode.IsLower(r) || unicode.IsUpper(r) }
 	for _, cell := range cells {
@@ -110,7 +115,8 @@ func insideWord(pattern *regexp.Regexp, cells []string) (word string) {
 	return word
 }
 
-// otherPlaces is how finely a share is rounded in a currency that ISO 4217 gives no places.
+// otherPlaces is the number of decimal places of a share in a currency for which ISO 4217 gives
+// none.
 const otherPlaces = 8
 
 // shareOf returns the size of a share. A fraction is rounded half away from zero.
@@ -169,7 +175,8 @@ func (f *File) ownAccount(r *row) string {
 	})
 }
 
-// noteConversionAccount reports an equity account that converted reports take for capital.
+// noteConversionAccount warns if --conversion-account is an equity account that reports in another
+// currency would count as capital, because its name does not mark it as a conversion account.
 func (f *File) noteConversionAccount() error {
 	if name := f.options.conversionAccount; KindOf(name) == "equity" && !conversion.IsName(name) {
 		f.note("reports count %q as capital, so the bank's margin is not part of the result; "+

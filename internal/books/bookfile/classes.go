@@ -6,8 +6,9 @@ import (
 	"strings"
 )
 
-// The QIF category Food/Holiday is Food with the class Holiday. Books that have an account with the
-// whole name go on using it.
+// In a QIF file, the category Food/Holiday is the category Food with the class Holiday, and is
+// posted to Food. But if the books already have an account with the whole name, the import goes on
+// using that account.
 
 // ClassedAccounts returns the whole names of the categories that have a class.
 func (f *File) ClassedAccounts() (names []string) {
@@ -20,7 +21,8 @@ func (f *File) ClassedAccounts() (names []string) {
 	return slices.AppendSeq(names, maps.Keys(f.source.classed))
 }
 
-// KeepClass makes the rows of one of the [File.ClassedAccounts] post to it.
+// KeepClass makes the rows of the category name, one of [File.ClassedAccounts], post to the account
+// with that whole name.
 func (f *File) KeepClass(name string) {
 	for _, p := range f.parts {
 		p.KeepClass(name)
@@ -30,7 +32,8 @@ func (f *File) KeepClass(name string) {
 	}
 }
 
-// counterRole returns the role of the cell with a row's other account. The type has the whole name.
+// counterRole returns the role of the column that names r's other account. That is the type column,
+// which has the category's whole name, if KeepClass was called for it.
 func (f *File) counterRole(r *row) role {
 	if f.source != nil && f.source.classed[accountName(r.text(f.at[roleType]))] &&
 		strings.HasPrefix(r.text(f.at[roleType]), r.text(f.at[roleCounterAccount])) {

@@ -10,11 +10,11 @@ import (
 // column is what is known about one column of a file.
 type column struct {
 	meaning
-	named   meaning // what its name says, whatever role it gets
+	named   meaning // what the name suggests, even if the column gets another role
 	name    string  // in the header
 	unit    string  // the currency that the header names
 	given   bool    // the role is from --columns
-	tested  bool    // a rule names it
+	tested  bool    // a rule refers to the column
 	tagging tagging
 	numbers numberColumn
 	profile profile
@@ -54,7 +54,8 @@ func parseColumns(list string) (options []columnOption, err error) {
 // positional reports whether --columns lists the columns in their order.
 func (o *Options) positional() bool { return len(o.columns) > 0 && o.columns[0].name == "" }
 
-// nameColumn returns the column that a cell of the header describes.
+// nameColumn returns a column with the meaning that a cell of the header gives it, or that
+// --columns gives to that name.
 func (f *File) nameColumn(name string) column {
 	name = strings.TrimPrefix(name, typedMark)
 	c := column{name: strings.Clone(name)}
@@ -129,7 +130,9 @@ func (f *File) headerScore(cells []string) (score int) {
 	return score
 }
 
-// assignRoles gives each role to its best column, and leaves the other columns without one.
+// assignRoles gives each role to the column with the best rank for it. The other candidates lose
+// the role, except that text roles can have several columns. It fails if a date or an amount is
+// missing or ambiguous.
 func (f *File) assignRoles(header *row) error {
 	for r := range f.at {
 		f.at[r] = noColumn
@@ -189,7 +192,7 @@ func (f *File) readQualifiers() {
 
 func (f *File) has(r role) bool { return f.at[r] != noColumn }
 
-// drop takes roles from their columns, unless --columns gave them.
+// drop takes the given roles away from their columns, except where --columns gave the role.
 func (f *File) drop(all ...role) {
 	for _, r := range all {
 		if f.has(r) && !f.columns[f.at[r]].given {
@@ -198,7 +201,8 @@ func (f *File) drop(all ...role) {
 	}
 }
 
-// dropNeedlessRoles settles which of several money columns count.
+// dropNeedlessRoles decides which money columns to use when the file has several kinds, such as
+// amount, debit and credit, gross and net, and drops the roles of the others.
 func (f *File) dropNeedlessRoles() {
 	loose := func(r role) bool { return f.has(r) && f.columns[f.at[r]].rank == looseRank }
 	whole := f.has(roleAmount) && !loose(roleAmount) || f.has(roleGross) || f.has(roleNet)

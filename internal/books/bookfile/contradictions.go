@@ -9,21 +9,24 @@ import (
 	"juno"
 )
 
-// The amounts of a statement can be read without a fault and still be wrong: card issuers write
-// charges and debts as positive numbers, and some banks list balances as transactions. So the
-// amounts as they would be posted are compared with the file's marks, texts and balances.
+// The amounts of a statement can be read without an error and still be wrong: card issuers write
+// charges and debts as positive numbers, and some banks list balances as transactions. So this file
+// compares the amounts, as they would be posted, with the file's marks, texts and balances.
 
-// The meanings of a positive balance.
+// The values of --positive-balance, which says what a positive balance means.
 const (
 	balanceOwed   = "owed"
 	balanceCredit = "credit"
 )
 
+// findContradictions runs the comparisons until one sets f.Doubt. That finding replaces an earlier
+// one about an ignored column, which becomes a note.
 func (f *File) findContradictions() error {
 	if f.Account() == "" || len(f.order) == 0 {
 		return nil
 	}
-	marked := f.source != nil && f.source.format.Chained // its signs are the bank's own marks
+	// the format marks each amount as a debit or a credit
+	marked := f.source != nil && f.source.format.Chained
 	if f.options.negate && (marked || f.hasSideColumn() && f.isDebtAccount()) {
 		f.note("--negate posts the bank's debits as money that comes in")
 	}
@@ -51,7 +54,7 @@ func (f *File) findContradictions() error {
 	return nil
 }
 
-// reversal is the advice that reverses every sign.
+// reversal returns the advice for reversing every sign of the file.
 func (f *File) reversal() string {
 	if f.options.negate {
 		return "leave out --negate (--negate=false overrides the rules)"
@@ -59,12 +62,13 @@ func (f *File) reversal() string {
 	return "give --negate"
 }
 
-// marksOf returns the sides that the values of a column name, or nil if they are no marks.
+// marksOf maps the values of column i to the sides that they name. It returns none if the column
+// does not hold marks to compare with the signs.
 func (f *File) marksOf(i int) map[string]side {
 	c := &f.columns[i]
 	if i == f.at[roleDirection] {
 		if !f.options.negate || !f.mainColumn().numbers.signed() {
-			return nil // it gives the signs, or has been compared with each
+			return nil // the column gives the signs, or directedAmount has compared it with them
 		}
 	} else if !f.mayHoldMarks(i) || cardStems.in(c.name) || f.has(roleDirection) {
 		return nil
@@ -91,8 +95,7 @@ func (f *File) marksOf(i int) map[string]side {
 	return marks
 }
 
-// compareMarks doubts signs that a column of debits and credits mostly contradicts, and reports
-// single rows that it does.
+// compareMarks compares the signs of the amounts with each column that marks debits and credits.
 func (f *File) compareMarks() error {
 	if f.has(roleDebit) || f.has(roleCredit) || f.source == nil && f.isUnsigned() {
 		return nil // vetDirection has looked at the marks beside amounts without signs
@@ -107,8 +110,11 @@ func (f *File) compareMarks() error {
 	return nil
 }
 
+// compareColumn records an ambiguity if the marks of a column mostly contradict the signs, and adds
+// a note if only some rows do.
 func (f *File) compareColumn(column int, marks map[string]side) error {
-	var excess [creditSide + 1]int // of the rows that contradict a mark over those that agree
+	// by side: the rows that contradict the mark, less the rows that agree
+	var excess [creditSide + 1]int
 	var first Cell
 	way, contrary := "", 0
 	err := f.eachRow(func(r *row) error {
@@ -143,6 +149,8 @@ func (f *File) compareColumn(column int, marks map[string]side) error {
 	return err
 }
 
+// doubtSigns records that the signs may be reversed: as Doubt for a debt account, and otherwise as
+// SignDoubt.
 func (f *File) doubtSigns(doubt error) {
 	if f.isDebtAccount() {
 		f.Doubt = doubt
@@ -151,7 +159,8 @@ func (f *File) doubtSigns(doubt error) {
 	}
 }
 
-// isDebtAccount reports whether the file or the account's name says that it is normally in debt.
+// isDebtAccount reports whether the file, an option or the account's name says that the account is
+// normally in debt, as a card or a loan is.
 func (f *File) isDebtAccount() bool {
 	kind := KindOf(f.options.account)
 	return kind == "liability" || kind == "" && cardStems.in(f.options.account) ||
@@ -159,7 +168,8 @@ func (f *File) isDebtAccount() bool {
 		f.has(roleBalance) && debtStems.in(f.columns[f.at[roleBalance]].name)
 }
 
-// compareDebts doubts balances by which a card or a loan is mostly in credit.
+// compareDebts reports balances by which a card or a loan would mostly be in credit, since its
+// signs are then probably reversed.
 func (f *File) compareDebts() error {
 	o := &f.options
 	for _, c := range f.chains {
@@ -202,12 +212,13 @@ var repaymentText = regexp.MustCompile(`(?i)^(?:(?:online|mobile|internet|autopa
 	`(?:payment\W+(?:received|thank)|thank you for your payment|ihre zahlung|zahlung erhalten|` +
 	`paiement\W+(?:reçu|merci)|pago recibido|su pago|pagamento recebido|betaling ontvangen)`)
 
-// refundText matches how it describes money that a merchant has returned.
+// refundText matches how a card's issuer describes money that a merchant has returned.
 var refundText = regexp.MustCompile(
 	`(?i)refund|\breturn\b|cashback|erstattung|gutschrift|remboursement|reembolso|rimborso`)
 
-// compareRepayments doubts a file whose received payments all go out. A current account can have
-// such a text on its payment to a card, so there the other rows must look reversed too.
+// compareRepayments reports a file in which all rows that speak of a received payment go out. A
+// current account can have such a text on its payment to a card, so for an account that is not a
+// debt account, the other rows must look reversed too.
 func (f *File) compareRepayments() error {
 	c := &f.mainColumn().numbers
 	in, out := c.positive, c.negative
@@ -217,7 +228,7 @@ func (f *File) compareRepayments() error {
 	if f.signsGiven || f.options.positiveBalance == balanceCredit || f.hasSideColumn() || out == 0 {
 		return nil
 	}
-	var repayment, refund *Cell // the first that go out
+	var repayment, refund *Cell // the first text of each kind on a row that goes out
 	agrees, spends := false, false
 	err := f.eachRow(func(r *row) error {
 		text := f.cellWith(r, repaymentText)
@@ -254,7 +265,7 @@ func (f *File) compareRepayments() error {
 	return nil
 }
 
-// cellWith returns the first text of a row that matches a pattern, or nil.
+// cellWith returns the first text cell of r that matches pattern, or nil.
 func (f *File) cellWith(r *row, pattern *regexp.Regexp) *Cell {
 	for _, i := range f.texts {
 		if pattern.MatchString(r.text(i)) {
@@ -264,16 +275,18 @@ func (f *File) cellWith(r *row, pattern *regexp.Regexp) *Cell {
 	return nil
 }
 
-// findListedBalances doubts three or more rows with one text whose amounts differ by just the rows
-// between them. They are balances, in whichever language.
+// findListedBalances looks for balances that are listed like transactions, in any language. It sets
+// f.Doubt if three or more rows have the same text, and the amount of each differs from the one
+// before by exactly the sum of the rows between them.
 func (f *File) findListedBalances() error {
 	if f.options.balanceRows == "post" || f.source == nil && f.has(roleBalance) {
 		return nil
 	}
 	type series struct {
 		first, steps int
-		amount, sum  juno.Amount // of the last row, and of all rows through it
-		broken       bool
+		// the amount of the text's last row, and the sum of all rows through it
+		amount, sum juno.Amount
+		broken      bool
 	}
 	byText := map[string]*series{}
 	var texts []string

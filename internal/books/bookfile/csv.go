@@ -13,7 +13,8 @@ import (
 
 const csvBuffer = 64 << 10
 
-// readText fills the spool from a CSV or TSV file, whose separator is chosen by its beginning.
+// readText fills the spool from a CSV or TSV file. separatorOf chooses the separator from the
+// beginning of the text. After a syntax error, readText tries again with more lenient quoting.
 func (f *File) readText(data *io.SectionReader, separatorOf func(head string) rune) error {
 	text, err := f.options.detectText(data, f.options.encoding)
 	if err != nil {
@@ -56,6 +57,8 @@ func newCSV(r io.Reader, separator rune, lazy bool) *csv.Reader {
 	return in
 }
 
+// readRecords adds the records of text to the spool. lazy accepts quotation marks inside a cell
+// that are not doubled.
 func (f *File) readRecords(text *textFile, separator rune, lazy bool) error {
 	source := &rowLimit{r: text.open()}
 	if f.trimmed {
@@ -99,11 +102,11 @@ func (f *File) readRecords(text *textFile, separator rune, lazy bool) error {
 	}
 }
 
-// trimmedLines leaves out the blanks at the end of each line.
+// trimmedLines is a reader that leaves out the blanks at the end of each line.
 type trimmedLines struct {
 	in     *bufio.Reader
 	blanks string
-	rest   []byte // of the current line
+	rest   []byte // the unread part of the current line
 }
 
 func (t *trimmedLines) Read(p []byte) (int, error) {
@@ -123,7 +126,8 @@ func (t *trimmedLines) Read(p []byte) (int, error) {
 	return n, nil
 }
 
-// unpaddedCells leaves out the blanks between a closing quotation mark and a separator.
+// unpaddedCells is a reader that leaves out the blanks between a closing quotation mark and a
+// separator.
 type unpaddedCells struct {
 	in     *bufio.Reader
 	blanks string
@@ -158,12 +162,13 @@ func (u *unpaddedCells) Read(p []byte) (n int, err error) {
 	return n, nil
 }
 
-// rowLimit stops a CSV reader before it has buffered much more than the longest row.
+// rowLimit is a reader that fails once the current row exceeds rowBytesMax, so that a CSV reader
+// cannot buffer a file without line ends.
 type rowLimit struct {
 	r           io.Reader
 	read, start int64 // offsets of the next byte, and of the current row
 	startLine   int   // the last line before the current row
-	last        byte
+	last        byte  // the last byte that was read
 	exceeded    bool
 }
 
@@ -209,7 +214,8 @@ func declaredSeparator(head string) (separator rune, ok bool) {
 	return separator, ok && strings.ContainsRune(",;\t|:~^", separator)
 }
 
-// tableScore says how much a row looks like a header or like data.
+// tableScore rates a row that was split at a candidate separator. A header scores highest, then a
+// row with a date, and any other row by its number of cells.
 func (f *File) tableScore(cells []string) int {
 	if len(cells) < 2 || len(cells) > columnsMax {
 		return 0

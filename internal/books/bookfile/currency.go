@@ -9,7 +9,8 @@ import (
 	"juno/internal/command/iso4217"
 )
 
-// symbols lists the currencies that a symbol can mean. A leading "" says that none is the default.
+// symbols maps a symbol to the currencies that it can mean. The first is the default; "", written ?
+// below, means that there is no default.
 var symbols = func() map[string][]string {
 	all := map[string][]string{}
 	for item := range strings.SplitSeq(`€ EUR; EURO EUR; EUROS EUR; £ GBP EGP GIP FKP SHP;
@@ -27,7 +28,8 @@ var symbols = func() map[string][]string {
 	return all
 }()
 
-// minorUnits are the hundredths in which shares are quoted. Only their case tells them from a code.
+// minorUnits maps the hundredths in which shares are quoted to codes of their own. Only its case
+// tells GBp from the currency GBP.
 var minorUnits = map[string]string{"GBp": "GBX", "ZAr": "ZAC"}
 
 // unitKey is the form in which symbols and codes are compared. GnuCash writes CURRENCY::USD.
@@ -54,12 +56,14 @@ func isUnit(word string) bool {
 	return len(word) >= 3 && juno.ValidCurrency(word) || isKnownUnit(word)
 }
 
-// resolved is the currency that a unit means, or why it means none.
+// resolved is the result of resolveUnit.
 type resolved struct {
-	code, cause string
-	family      []string // of a symbol
+	code, cause string   // the currency, or else the reason why the unit names none
+	family      []string // the currencies that the unit can mean, if it is a symbol
 }
 
+// resolveUnit returns the currency that a unit, which is a code or a symbol, stands for. If
+// --currency names a currency without a known symbol, the first ambiguous symbol is taken for it.
 func (f *File) resolveUnit(unit string) resolved {
 	key, given := unitKey(unit), f.options.currency
 	if code := f.options.symbols[key]; code != "" {
@@ -103,7 +107,8 @@ func hasSymbol(code string) bool {
 	return false
 }
 
-// currency returns the currency of an amount: from a column, the cell, the header or the option.
+// currency returns the currency of the amount a in row r. It tries the column with the role from,
+// the unit in a's cell, the unit in the header of a's column, and then the defaults.
 func (f *File) currency(r *row, a amount, from role) (string, error) {
 	column, unit := f.at[from], r.text(f.at[from])
 	if unit == "" {

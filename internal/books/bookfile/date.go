@@ -53,15 +53,16 @@ var orderNames = [orders]string{"dmy", "mdy", "ymd"}
 
 // dateText is a cell that has the form of a date.
 type dateText struct {
-	readings  [orders]Date // 0 where the order gives no day
+	readings  [orders]Date // the day under each order; 0 if there is no such day
 	usual     int          // the order that the form implies, or orders
-	shortYear bool
-	serial    bool // a count of days, as spreadsheets store dates
+	shortYear bool         // the year has two digits
+	serial    bool         // a count of days, as spreadsheets store dates
 }
 
 func fixedDate(d Date) dateText { return dateText{readings: [orders]Date{d, d, d}, usual: orders} }
 
-// lexDate reads a date and ignores a time after it: the day is the one that is written.
+// lexDate splits a cell into its possible readings as a date. It ignores a time after the date, so
+// the day is the one that is written, whatever the zone.
 func lexDate(cell string) (d dateText, ok bool) {
 	if len(cell) > 64 {
 		return d, false
@@ -100,7 +101,8 @@ func lexDate(cell string) (d dateText, ok bool) {
 	return numericDate(numbers[0], numbers[1], numbers[2], dots == 2), true
 }
 
-// tokenEnd returns the length of the digits, the letters or the one other byte that s begins with.
+// tokenEnd returns the length of the first token of s: a run of digits, a run of letters, or one
+// other byte.
 func tokenEnd(s string) int {
 	for i, r := range s {
 		digit := r < 0x80 && isDigit(byte(r))
@@ -212,6 +214,7 @@ var months = func() map[string]int {
 	return all
 }()
 
+// dateFillers are the words that lexDate skips: ordinal suffixes, prepositions and weekdays.
 var dateFillers = keywords(`st, nd, rd, th, er, of, de, del, den, le,
 		mon, tue, tues, wed, thu, thur, thurs, fri, sat, sun, mo, di, mi, do, fr, sa, so, ma, wo,
 		vr, za, zo, lun, mer, jeu, ven, sam, dim, mié, jue, vie, sáb, dom,
@@ -221,19 +224,19 @@ var dateFillers = keywords(`st, nd, rd, th, er, of, de, del, den, le,
 		lunes, martes, miércoles, jueves, viernes, sábado, domingo,
 		maandag, dinsdag, woensdag, donderdag, vrijdag, zaterdag, zondag`)
 
-// dateColumn decides the order of the dates in a column.
+// dateColumn collects the survey of a column of dates, from which its order is decided.
 type dateColumn struct {
-	lastCell string // most rows have the date of the row before
+	lastCell string // with last and lastOK, a cache: most rows repeat the date before them
 	last     dateText
 	lastOK   bool
-	anyYear  bool // the file is an export of a ledger
+	anyYear  bool // accept any year, because the file is an export of a ledger
 
-	order      int
-	fits       [orders]int  // number of cells that the order reads
-	firstBad   [orders]*int // row
-	low, high  [orders]Date
+	order      int          // the chosen order: dmy, mdy or ymd
+	fits       [orders]int  // the number of cells that are a valid day in each order
+	firstBad   [orders]*int // the first row that is no valid day in each order
+	low, high  [orders]Date // the earliest and the latest day in each order
 	differ     [orders]*int // first row in which the two other orders give different days
-	usual      [orders]bool
+	usual      [orders]bool // the form of some cell implies the order
 	shortYears bool
 }
 
@@ -270,7 +273,8 @@ func (c *dateColumn) survey(d dateText, index int) {
 	}
 }
 
-// candidates returns the orders that are left after the survey, at least one.
+// candidates returns the orders that the survey leaves possible, and at least one. option is the
+// value of --date-order.
 func (c *dateColumn) candidates(option string) (left []int) {
 	best := dmy
 	for o := range orders {
@@ -284,7 +288,8 @@ func (c *dateColumn) candidates(option string) (left []int) {
 	span := func(o int) time.Duration { return c.high[o].Time().Sub(c.low[o].Time()) }
 	for o := range orders {
 		fits := c.firstBad[o] == nil
-		// Where days are read as years of two digits, a few weeks spread over decades.
+		// If days are misread as two-digit years, a few weeks spread over decades. So an order is
+		// ruled out if another one gives a much shorter span.
 		for other := range orders {
 			if fits && c.shortYears && (o == ymd) != (other == ymd) && c.firstBad[other] == nil &&
 				span(o) > 360*24*time.Hour && span(o)/4 > span(other) {

@@ -8,13 +8,14 @@ import (
 	"juno"
 )
 
-// totalName says how surely a text names a total. Total also sells fuel.
+// totalName says how surely a text names a total. The word alone is not proof, since Total is also
+// a company that sells fuel.
 type totalName uint8
 
 const (
 	noTotal totalName = iota
 	maybeTotal
-	turnover // a total after the last row, and a day's takings before it
+	turnover // means a total after the last row, but a day's takings before it
 	surelyTotal
 )
 
@@ -22,12 +23,12 @@ func isTotalQualifier(word string) bool {
 	return totalQualifiers[word] || months[word] > 0 || outWords[word] || inWords[word]
 }
 
-// totalNameOf reads texts such as "Total", "Sum of debits" and "Credit turnover".
+// totalNameOf classifies a text such as "Total", "Sum of debits" or "Credit turnover".
 func totalNameOf(cell string) (name totalName) {
 	if cell == "" || len(cell) > 60 {
 		return noTotal
 	}
-	// The first word spares most texts the cost of being folded.
+	// Folding is slow, so most texts are ruled out by their first word.
 	end := strings.IndexFunc(cell, func(r rune) bool { return r|' ' < 'a' || r|' ' > 'z' })
 	if end < 0 {
 		end = len(cell)
@@ -58,17 +59,18 @@ func totalNameOf(cell string) (name totalName) {
 	return name
 }
 
-// datedTotals is the state of the search for them.
+// datedTotals is the state of the search for rows that have a date but are totals.
 type datedTotals struct {
 	*File
-	names          map[int]totalName // by row
-	lastPlain      map[string]int    // the last row of each currency that has no such name
-	section, whole tallies
-	inSection, all int  // rows
-	closed         bool // a total ended the section
+	names          map[int]totalName // by row, for the rows that are named like a total
+	lastPlain      map[string]int    // by currency, the last row that is not named like a total
+	section, whole tallies           // the sums of the rows since the last total, and of all rows
+	inSection, all int               // the numbers of rows in section and in whole
+	closed         bool              // a total ended the section
 }
 
-// settleDatedTotals takes the rows of totals that have a date out of a statement.
+// settleDatedTotals finds the rows of a statement that have a date but are totals, and excludes
+// them from the rows to post.
 func (f *File) settleDatedTotals() error {
 	if f.Shape != Statement || len(f.order) < 2 || f.source != nil {
 		return nil
@@ -135,6 +137,9 @@ func (t *datedTotals) settle() error {
 	return nil
 }
 
+// settleRow excludes r if it is named like a total and equals the sum of the rows before it. It
+// fails if r surely names a total and is not that sum. Otherwise it adds r to the sums. moves says
+// that the running balance changes in r.
 func (t *datedTotals) settleRow(r *row, moves bool) error {
 	name := t.names[r.index]
 	last := r.index > t.lastPlain[r.text(t.at[roleCurrency])]
@@ -177,16 +182,18 @@ func (f *File) noteChecked(what string) {
 	}
 }
 
-// lastRowsMax is how many rows can follow a table: its debits, its credits and its balance.
+// lastRowsMax is how many rows of totals can follow a table: its debits, its credits and its
+// balance.
 const lastRowsMax = 3
 
-// sideSum adds up amounts.
+// sideSum is the sum and the number of some rows.
 type sideSum struct {
 	juno.Amount
 	rows int
 }
 
-// vetLastRows finds totals that have an unknown name by their amounts.
+// vetLastRows looks for totals whose names are unknown, by checking whether the last rows are sums
+// of the rows above.
 func (f *File) vetLastRows() error {
 	if f.Shape != Statement || f.isBalanced() || f.options.balanceRows == "post" {
 		return nil
@@ -210,12 +217,12 @@ func (f *File) vetLastRows() error {
 	return err
 }
 
-// findSums returns the last rows whose amounts are sums of the rows above: of those that come in,
-// of those that go out, or of all. sure says that chance hardly explains it.
+// findSums returns the last rows whose amounts equal a sum of the rows above: the sum of the
+// incoming rows, of the outgoing rows, or of all. sure says that this is unlikely to be chance.
 func (f *File) findSums() (totals []*row, sure bool, err error) {
 	order := slices.Sorted(slices.Values(f.order))
 	var in, out, all sideSum
-	var total juno.Amount // of the last one
+	var total juno.Amount // the amount of the last row in totals
 	amounts := make([]juno.Amount, 0, min(len(order), sampleCells))
 	for n, i := range order {
 		var r row

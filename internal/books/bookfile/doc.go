@@ -1,40 +1,52 @@
 // Package bookfile reads CSV, TSV and xlsx files, banks' statements and Ledger journals into dated,
-// balanced entries with references. docs/IMPORT.md describes the files and the options.
+// balanced entries with references. docs/IMPORT.md describes the files and the options. The package
+// knows no ledger: whether accounts exist, and who may post, is for the caller. Read file.go first:
+// File.settle lists the steps.
 //
 // A file has one of three shapes: a journal (one row per posting), a payment list (source and
-// target) or a statement of one account. [Open] decodes the file once into a private spool, finds
-// the header, surveys every column to decide its date and number forms, and checks totals and
-// running balances. [File.Each] then builds the entries, as often as the caller likes and always
-// the same, even if the file changes meanwhile.
+// target) or a statement of one account. [Open] decodes the file once into the spool, a private
+// store of rows. It finds the header, and gives each column a role, such as date, amount or memo.
+// It surveys every column, that is, reads all its cells to decide the form of its dates or numbers,
+// and it checks totals and running balances. [File.Each] then builds the entries, as often as the
+// caller likes and always the same, even if the file changes meanwhile. Memory grows by a few words
+// per row; the text of the rows stays on disk.
 //
 // A form is decided for a whole column. Where two readings fit, Open fails and names the option
-// that decides. Memory grows by a few words per row; the text of the rows stays on disk.
+// that decides. Lesser findings become notes, which the user sees as warnings. A finding that may
+// make the amounts wrong, but that only the caller can weigh against the ledger, is stored in a
+// field such as [File.Doubt].
 //
-// [OpenAll] reads several files or zip archives as one file.
+// A reference identifies an entry in the ledger, so that a second import does not post it again. It
+// is made from the file's id for the entry, or else derived from a hash of the entry's content.
+// Release eb8a9c4 (0.3.0) read some files differently, so the package can also compute what that
+// release posted.
 //
+// In a statement, money that comes in is positive. A mark is what shows the direction of an amount:
+// a sign, a suffix such as CR, or a word in another column. A source is a file that is not a table,
+// such as OFX or a Ledger journal; it is converted to rows first.
+//
+// [OpenAll] reads several files or zip archives as one file, of which they are the parts.
 // [ReadTable] reads a CSV file with any columns by the same rules, for read_csv in SQL.
-//
-// The package knows no ledger: whether accounts exist, and who may post, is for the caller.
 package bookfile
 
 // Limits of the input. A file past one of them is refused before the excess is held in memory.
 const (
 	fileBytesMax = 1 << 30   // of a text file, and of a workbook's unpacked parts
-	rowsMax      = 5_000_000 // that are not blank; each costs up to 40 bytes of memory
+	rowsMax      = 5_000_000 // rows that are not blank; each costs up to 40 bytes of memory
 	rowBytesMax  = 1 << 20
 	cellBytesMax = 64 << 10
 	columnsMax   = 256
-	headRowsMax  = 100 // the header is among the first rows that are not blank
-	postingsMax  = 10_000
+	headRowsMax  = 100    // the header is among the first rows that are not blank
+	postingsMax  = 10_000 // of one entry
 
 	workbookBytesMax = 128 << 20 // as stored
 	directoryMax     = 1 << 20   // bytes of a workbook's list of parts
 	sheetsMax        = 256
-	smallPartsMax    = 4 << 20 // bytes of the parts that are parsed whole
-	stringsMax       = 2_000_000
-	mergesMax        = 4_000_000
-	ratioMax         = 200 // of unpacked to stored size; worksheets have 5 to 30
-	depthMax         = 32  // of XML elements
+	smallPartsMax    = 4 << 20   // bytes of the parts that are parsed whole
+	stringsMax       = 2_000_000 // shared strings of a workbook
+	mergesMax        = 4_000_000 // ranges of merged cells in a sheet
+	ratioMax         = 200       // of unpacked to stored size; worksheets have 5 to 30
+	depthMax         = 32        // of XML elements
 
 	rulesBytesMax = 1 << 20
 )

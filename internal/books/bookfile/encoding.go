@@ -51,7 +51,8 @@ func namedEncoding(name string) (encoding.Encoding, error) {
 	return nil, errors.New("want an encoding such as utf-8, windows-1250, macintosh or shift_jis")
 }
 
-// detectText finds the encoding of data: by its byte order mark, by the option, or by its bytes.
+// detectText finds the encoding of data. A byte order mark decides first, then option, which is the
+// value of --encoding, and then the bytes themselves.
 func (o *Options) detectText(data *io.SectionReader, option string) (*textFile, error) {
 	head := make([]byte, 1024)
 	n, err := data.ReadAt(head, 0)
@@ -118,7 +119,7 @@ func (t *textFile) chooseByBytes(option string) error {
 // byteSurvey counts the characters outside ASCII.
 type byteSurvey struct {
 	valid, invalid int // as UTF-8
-	firstInvalid   int // line
+	firstInvalid   int // the line of the first byte that is invalid in UTF-8
 	firstOdd       int // line of the first bytes that are unlikely in Windows-1252
 }
 
@@ -165,6 +166,7 @@ func (t *textFile) open() io.Reader {
 	return &lineEnds{r: r}
 }
 
+// lineEnds is a reader that turns CR and CRLF into LF, and drops NUL.
 type lineEnds struct {
 	r       io.Reader
 	afterCR bool

@@ -11,8 +11,9 @@ import (
 // sampleWordsMax is how many words the warning about an encoding shows.
 const sampleWordsMax = 8
 
-// guessedWords returns words that a wrong guess of the encoding would have changed, or "" if it is
-// no guess. Each has a character that the earlier ones lack, as encodings may differ in only a few.
+// guessedWords returns a sample of the words that would read differently if the guessed encoding is
+// wrong, or "" if the encoding was not guessed. Each word has a character that the earlier ones
+// lack, because two encodings may differ in only a few characters.
 func (t *textFile) guessedWords() (string, error) {
 	if t == nil || !t.guessed {
 		return "", nil
@@ -38,7 +39,8 @@ func (t *textFile) guessedWords() (string, error) {
 	}
 }
 
-// noteEncoding shows what a guessed encoding gives, because memos cannot be changed later.
+// noteEncoding warns of a guessed encoding and shows a sample of the text, because a memo cannot be
+// corrected once it is posted.
 func (f *File) noteEncoding(t *textFile) error {
 	sample, err := t.guessedWords()
 	if sample != "" && len(f.Notes) < notesMax {

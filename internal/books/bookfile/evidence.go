@@ -9,7 +9,7 @@ import (
 	"juno"
 )
 
-// What a statement says about the books, beside its entries.
+// hash sets f.Digest.
 
 func (f *File) hash(data *io.SectionReader) error {
 	h := sha256.New()
@@ -18,7 +18,7 @@ func (f *File) hash(data *io.SectionReader) error {
 	return err
 }
 
-// Account returns the account that an option names as that of a statement, or "".
+// Account returns the account that a statement is of, as --account names it, or "".
 func (f *File) Account() string {
 	if f.Shape != Statement {
 		return ""
@@ -26,12 +26,13 @@ func (f *File) Account() string {
 	return f.options.account
 }
 
-// Selection names the part of the file that options chose to read; it is empty if none did.
+// Selection names the sheet or the bank account that the options chose to read, in lower case. It
+// is empty if they chose none.
 func (f *File) Selection() string {
 	return strings.ToLower(f.options.sheet + f.options.bankAccount)
 }
 
-// Prepended returns how many entries precede those of the rows.
+// Prepended returns how many entries [File.Prepend] has put before the entries of the rows.
 func (f *File) Prepended() int { return len(f.prepended) }
 
 // Opening is the balance of an account before the rows of a statement.
@@ -40,17 +41,20 @@ type Opening struct {
 	Amount            juno.Amount // a debit is positive
 	// From and Through are the days of the first and the last balance that the file dates, or 0.
 	From, Through Date
-	// Derived says that Amount is just the only balance less the rows. An opening entry that is
-	// made of it agrees with that balance whatever the rows are, which proves nothing.
+	// Derived says that Amount was computed as the file's only balance less its rows. An opening
+	// entry of that amount makes the books agree with the balance whatever the rows are, so that
+	// agreement proves nothing.
 	Derived bool
-	// Late says that the balance may include rows after those of the file. It confirms books that
-	// agree with it, but a difference is no fault. A late opening is also derived.
+	// Late says that the balance may include transactions after the file's last row. If the books
+	// agree with it, that confirms them, but a difference is not an error. Late implies Derived.
 	Late bool
-	// sameDay says that such rows can only be of the last day, so --post-opening is obeyed.
+	// sameDay says that such later transactions can only be of the last day, so that --post-opening
+	// still posts the opening balance.
 	sameDay bool
 }
 
-// Openings returns those that follow from the balances of a statement.
+// Openings returns the opening balances that follow from the balances in a statement, one for each
+// account and currency.
 func (f *File) Openings() (all []Opening, err error) {
 	for _, c := range f.chains {
 		if f.owed {
@@ -79,7 +83,8 @@ func (f *File) Openings() (all []Opening, err error) {
 	return all, nil
 }
 
-// OtherAmounts returns the sizes of the amounts that the row of an entry has in ignored columns.
+// OtherAmounts returns the absolute amounts in the ignored columns of an entry's row, except any
+// that equal the entry's own amount.
 func (f *File) OtherAmounts(e *Entry) (all []juno.Amount, err error) {
 	f, e = f.local(e)
 	var r row

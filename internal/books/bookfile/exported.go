@@ -7,13 +7,13 @@ import (
 	"time"
 )
 
-// Origin is where an entry of a file that juno export wrote stands in its ledger.
+// Origin says where an entry stood in the ledger from which juno export wrote the file.
 type Origin struct {
-	Index            int64  // 0 if the file is no export
+	Index            int64  // the log index; 0 if the file is no export
 	Entry, Reference string // as exported
 }
 
-// findExport recognizes the postings that juno export writes.
+// findExport sets f.Exported if the file has the postings of a ledger, as juno export writes them.
 func (f *File) findExport() error {
 	named := func(name string) int {
 		is := func(c column) bool { return c.name == name && !c.given && !f.options.positional() }
@@ -25,7 +25,8 @@ func (f *File) findExport() error {
 	return nil
 }
 
-// noteExported keeps what a row of an export says beyond its posting.
+// noteExported records the origin of the entry and the kind of the account, which a row of an
+// export has besides its posting.
 func (b *builder) noteExported(r *row) {
 	index, _, _ := strings.Cut(b.label, ".")
 	n, _ := strconv.ParseInt(index, 10, 64)
@@ -58,5 +59,5 @@ func lexExportedDate(cell string) (dateText, bool) {
 	return fixedDate(Date(t.Year()*10000 + int(t.Month())*100 + t.Day())), err == nil
 }
 
-// lastSerialDay is 9999-12-31.
+// lastSerialDay is 9999-12-31 as a spreadsheet's count of days.
 const lastSerialDay = 2958465

@@ -15,27 +15,31 @@ import (
 // notesMax is how many skipped rows are named one by one.
 const notesMax = 20
 
-// File is a file whose interpretation is settled. One goroutine may use it at a time.
+// File is an input file whose reading has been decided. It is not safe for concurrent use.
 type File struct {
 	Shape Shape
 	// Transfers says that a payment list names sources and targets, not debits and credits.
 	Transfers bool
 	// Skipped counts the rows that their status or a rule excludes.
 	Skipped int
-	// Notes say what the file has and the entries have not: skipped rows, an opening balance.
+	// Notes are warnings for the user, mostly about what the file has and the entries lack, such as
+	// skipped rows or an opening balance.
 	Notes []string
-	// Doubt names what may make the amounts of a statement wrong: an ignored column, or a
-	// contradiction of its signs. The caller decides whether that refuses the file, because it
-	// depends on what the books have.
+	// Doubt, if not nil, describes why the amounts of a statement may be wrong: a column is
+	// ignored, or something contradicts the signs. The caller decides whether to refuse the file,
+	// because that depends on what the books have.
 	Doubt error
-	// LiabilityDoubt is a Doubt if the ledger has the account as a liability, although its name
-	// does not say so.
+	// LiabilityDoubt counts like Doubt, but only if the ledger has the account as a liability,
+	// although its name does not say so.
 	LiabilityDoubt error
-	// SignDoubt is a LiabilityDoubt that is reported for any other account. A seller's "Purchase"
-	// comes in, and "Payment received" lowers a receivable.
+	// SignDoubt counts like Doubt for such a liability too, and is only a warning for any other
+	// account. There the signs may be right: a seller's "Purchase" comes in, and "Payment received"
+	// lowers a receivable.
 	SignDoubt error
-	// UnmarkedOut says that amounts without a mark go out. UnmarkedDoubt applies if they did in
-	// another download of the account: as a Doubt if the file is MostlyUnmarked, or else as a note.
+	// UnmarkedOut says that amounts without a mark go out. MostlyUnmarked says that more amounts
+	// are positive than negative. UnmarkedDoubt applies only if unmarked amounts went out in
+	// another download of the account. It then counts like Doubt if MostlyUnmarked is set, and
+	// otherwise as a note.
 	UnmarkedOut, MostlyUnmarked bool
 	UnmarkedDoubt               error
 	// UnitDoubt is nil unless the file names a unit, and no option does.
@@ -44,15 +48,16 @@ type File struct {
 	SkippedIDs []SkippedID
 	// Exported says that the file has the postings of a ledger, as juno export writes them.
 	Exported bool
-	// Balances are those that a bank's own format states, by statement. They are checked against
-	// the rows, which have the running balance that follows from them.
+	// Balances are the opening and closing balances that a bank's own format states, in the order
+	// of its statements. They have been checked against the rows, which carry the running balance
+	// that follows from them.
 	Balances []StatedBalance
-	// Statements are those of a bank's own format, oldest first.
+	// Statements lists the statements in a file of a bank's own format, oldest first.
 	Statements []*BankStatement
 	// BankAccount is the bank's number for the account, in capitals and without blanks, or "". Each
 	// format has its own spelling, such as an IBAN in camt and BANK/NUMBER in MT940.
 	BankAccount string
-	// Prices are those of a journal, in its order.
+	// Prices lists the prices that a journal declares, in its order.
 	Prices []Price
 	// HasAssignments says that some entry has Assignments.
 	HasAssignments bool
@@ -62,73 +67,74 @@ type File struct {
 	Digest string
 
 	options Options
-	source  *source
+	source  *source // nil for a table
 	rows    spool
 
-	name  string  // if it is one of several files
-	parts []*part // if it is made of several; it has no rows of its own then
+	name  string  // set if the file is one of several
+	parts []*part // set if the file is made of several; it then has no rows of its own
 
-	format     string
+	format     string // a description for the user
 	workbook   bool
 	cells      *sheetCells // of a workbook
 	places     *int        // see findPlaces
 	since1904  bool        // the workbook counts days from 1904
 	lastRowCut bool        // the last row is short and has no line end
-	headWidths map[int]int // cells of the first lines, with the empty ones at their end
+	headWidths map[int]int // by line, the widths of the first rows, with their empty last cells
 
-	decoded     *textFile // of a CSV or TSV file
+	decoded     *textFile // nil unless the file is CSV or TSV
 	separator   rune
 	trimmed     bool     // blanks at the ends of lines were left out
 	strayQuotes bool     // some quotation marks were taken as text
-	widths      []uint16 // fields of each row of a text file, with the empty ones at its end
+	widths      []uint16 // the width of each row of a text file, with its empty last cells
 
-	labels   map[int]label  // rows of data that are named like a balance
-	stated   map[int]amount // those that are the opening balance
-	openings map[int]bool   // those that are posted as the opening balance
+	labels   map[int]label  // by row: rows of data that are named like a balance
+	stated   map[int]amount // by row: the amounts of such rows that are the opening balance
+	openings map[int]bool   // by row: such rows that are posted as the opening balance
 
-	paymentColumn int
-	kindColumn    int
-	accountKinds  map[string]string
-	repeatedIDs   map[string]bool
+	paymentColumn int               // the column payment_id
+	kindColumn    int               // the column account_kind of an export
+	accountKinds  map[string]string // by account, the kind that the file gives it
+	repeatedIDs   map[string]bool   // the ids that several entries have
 
 	header        []string
-	first         int // row after the header
-	guessed       bool
+	first         int  // the index of the first row after the header
+	guessed       bool // there is no header, so the roles were guessed from the cells
 	columns       []column
-	at            [roles]int // column of each role
-	money, texts  []int      // columns
-	key           int        // column that groups a journal's rows
-	titleCurrency string
-	entryCurrency string // of the first row of a journal's current entry
+	at            [roles]int // the column of each role, or noColumn
+	money, texts  []int      // the columns with a money role, and with a text role
+	key           int        // the column that groups a journal's rows into entries
+	titleCurrency string     // the currency that a row above the table names
+	entryCurrency string     // the currency of the first row of a journal's current entry
 
 	wording       wording
 	otherWordings []wording
-	foundTexts    []int          // columns of text that have no role
-	continued     map[int]int    // how many rows below a row continue its text
-	ruleColumns   map[string]int // by the names that rules give them
+	foundTexts    []int          // columns without a role whose texts are added to the memo
+	continued     map[int]int    // by row: how many rows below it continue its text
+	ruleColumns   map[string]int // the columns that rules name, by those names
 
-	// feesElsewhere has the rows whose fee is one of feeRows.
+	// feeRows holds the rows that are a fee. feesElsewhere holds the rows whose fee column repeats
+	// one of those fees.
 	feeRows, feesElsewhere map[int]bool
 
 	chains     []chain // the balances that were checked
-	owed       bool    // they rise with money that goes out
+	owed       bool    // the balances rise with money that goes out
 	prepended  []Entry
 	signsGiven bool // the user has said that positive amounts come in
 
-	kinds       []rowKind // of each row
-	order       []int32   // the rows of data, as they are posted
+	kinds       []rowKind // the kind of each row
+	order       []int32   // the indexes of the rows to post, in that order
 	dates       dateColumn
 	byDate      bool     // order is by ascending date
 	undated     bool     // some rows of data have no date
 	feeIncluded bool     // the amount column is net of the fee
-	occurrences []uint32 // of each entry's content
+	occurrences []uint32 // for each entry, its number among the entries of equal content
 	counted     bool     // occurrences is complete
-	uniqueIDs   bool
-	idsCount    bool // from 0 or 1
-	rowNumbers  bool
-	checked     []string
+	uniqueIDs   bool     // the id column gives the references
+	idsCount    bool     // the ids count up from 0 or 1
+	rowNumbers  bool     // the ids are taken for row numbers, and give no references
+	checked     []string // what was checked, for Interpretation
 
-	scales  map[string]int // of the ledger, under MinorUnit
+	scales  map[string]int // the ledger's decimal places by currency, under MinorUnit
 	factors memoized[factor]
 
 	namedSymbol string // the symbol that --currency was taken for
@@ -139,7 +145,8 @@ type File struct {
 	ownAccounts memoized[string]
 }
 
-// Open reads a file and settles its interpretation. The context also bounds later calls.
+// Open reads a file and decides how to interpret it. ctx also bounds the later calls of the File's
+// methods. The caller must close the File.
 func Open(ctx context.Context, path string, options Options) (*File, error) {
 	file, err := os.Open(path)
 	if err != nil {
@@ -202,7 +209,8 @@ func newFile(ctx context.Context, options Options) *File {
 	return f
 }
 
-// settle decides how to read the rows with which fill fills the spool.
+// settle calls fill, which must fill the spool, and then decides step by step how to read the rows.
+// It closes the file if a step fails.
 func (f *File) settle(fill func() error) (*File, error) {
 	for _, step := range []func() error{
 		fill, f.checkTableOptions, f.finishRows, f.findLayout, f.alignRows, f.findExport,
@@ -217,8 +225,8 @@ func (f *File) settle(fill func() error) (*File, error) {
 	return f, nil
 }
 
-// classifyRows decides which rows are posted. A cell that does not hold what it shows is reported
-// first, because it is the likely cause of any other fault.
+// classifyRows decides which rows are posted. An error about a workbook's cell that does not hold
+// what it shows takes precedence, because that is the likely cause of any other error.
 func (f *File) classifyRows() (err error) {
 	for _, step := range []func() error{
 		f.survey, f.checkSigns, f.adoptColumns, f.settleDatedTotals, f.settleLabels, f.checkTotals,
@@ -230,6 +238,7 @@ func (f *File) classifyRows() (err error) {
 	return cmp.Or(f.checkCells(), err)
 }
 
+// decode detects the format of data and fills the spool.
 func (f *File) decode(data *io.SectionReader) error {
 	if data.Size() > fileBytesMax {
 		return fmt.Errorf("a file has at most %d GiB: split it", fileBytesMax>>30)
@@ -285,7 +294,7 @@ func (f *File) note(format string, args ...any) {
 	f.Notes = append(f.Notes, fmt.Sprintf(format, args...))
 }
 
-// Interpretation describes how the file is read, one fact in each pair of a name and a text.
+// Interpretation describes for the user how the file is read, as pairs of a name and a text.
 func (f *File) Interpretation() [][2]string {
 	if f.parts != nil {
 		return f.interpretParts()

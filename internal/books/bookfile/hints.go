@@ -1,9 +1,9 @@
 package bookfile
 
-// These words decide whether to doubt a reading, and which further texts a memo keeps. Unlike
-// those of names.go they have no part in any reference, so that they can grow.
+// The words in this file decide whether to warn of a reading or refuse it, and which further texts
+// a memo keeps. Unlike the words in names.go they affect no reference, so the lists may grow.
 
-// The names of ignored columns.
+// These stems classify the names of ignored columns.
 var (
 	identifierStems = stems(keywords(`id, no, nr, number, nummer, numéro, code, ref, reference,
 		count, date, datum, fecha, time, zeit, uhrzeit, rate, kurs, wechselkurs, umrechnungskurs,
@@ -38,9 +38,10 @@ var (
 		dc, cd, drcr, crdr, dk, debit, debet, credit, kredit, flow, inflow, outflow, side, inout,
 		outgoing, incoming, expense, kierunek, směr, reversal, storno, out, withdrawal, deposit,
 		refund, ind, dir, flag, kz, income, received`))
-	// A code may be a direction, although it is an identifier by its name.
+	// codeStems name columns that may hold a direction, although they are named like an identifier.
 	codeStems = stems(keywords(`code, kennzeichen, schlüssel`))
-	// How a customer's card is funded says nothing about the payment.
+	// fundingStems name a column that says how a customer's card is funded. Its values "debit" and
+	// "credit" say nothing about the payment.
 	fundingStems = stems(keywords(`funding`))
 	placeStems   = stems(keywords(`country, land, länder, pays, país, state, province, region,
 		canton, kanton, branch, filiale, language, initials, user, clerk, class, grade, size, group,
@@ -72,10 +73,11 @@ var (
 		доход, приход, кредит, 收入, 入金, 입금`)
 	// purchaseWords are types of rows that nearly always go out.
 	purchaseWords = keywords(`purchase, pos, atm, kauf, einkauf, achat, compra, aankoop`)
-	// spendingWords are categories, which an account that receives money for them has too.
+	// spendingWords are names of categories. They are weak evidence, because an account that
+	// receives money for those categories has them too.
 	spendingWords = keywords(`expenses, expenditure, spend, spending, ausgaben`)
 	answerWords   = keywords(`y, n, j, no, ja, si, yes, true, false`)
-	// opposedWords are kinds of row of which one goes out if the other comes in.
+	// opposedWords are pairs of kinds of row that go in opposite directions.
 	opposedWords = [][2]map[string]bool{
 		{
 			keywords(`refund, refunds, return, returns, reversal, chargeback, erstattung,
@@ -100,7 +102,7 @@ var pageStems = stems(keywords(`page, seite, página, pagina, blad`))
 var (
 	moreTotalWords = keywords(`totale, totali, totalt, razem, celkem, spolu, összesen, yhteensä,
 		kokku, summa, toplam, итого, всего, 合計, 合计`)
-	// These name no shop.
+	// sureTotalWords cannot be the name of a shop, as Total can.
 	sureTotalWords = keywords(`totals, subtotal, gesamtsumme, zwischensumme, subtotaal, totaux`)
 	turnoverWords  = keywords(`turnover, turnovers, apyvarta, apgrozījums, käive, obroty, obrat,
 		оборот, обороты`)

@@ -7,13 +7,14 @@ import (
 	"strings"
 )
 
-// Series is the references of the entries with one id, or with one content.
+// Series is the sequence of references that the entries with one id, or with one content, get: one
+// for the first occurrence, one for the second, and so on.
 type Series struct {
 	stem    string
-	Derived bool // from the content
+	Derived bool // the references are derived from the content
 }
 
-// Reference returns that of the nth entry, from 1.
+// Reference returns the reference of the nth occurrence, counted from 1.
 func (s Series) Reference(n int) string {
 	switch {
 	case s.Derived:
@@ -28,26 +29,29 @@ func (h *hasher) series(b *builder) Series {
 	return Series{strings.TrimSuffix(h.derivedReference(h.content(b), 1), "1"), true}
 }
 
-// Name is a cell that can identify an entry.
+// Name is a value that can identify an entry, such as its id or its payment id.
 type Name struct {
 	ID string
-	// Given has the entry if the column identified the entries of its file, and otherwise Derived.
+	// Given is the series of the entry's reference if ID identified the entries of its file.
+	// Derived is the series if the file had ID but derived the references from the content.
 	Given, Derived Series
 }
 
 // Identities are the references that an entry can have. Which one it gets depends on the other rows
 // and columns of its file.
 type Identities struct {
-	// Names begins with the entry's id, if Named.
+	// Names lists the values that can identify the entry. If Named is true, the entry has an id,
+	// which is the first of them.
 	Names []Name
 	Named bool
-	// Plain has the entry if its file had no id for it. It is also the Derived of a number.
+	// Plain is the series of the entry's reference in a file without an id for it. It equals the
+	// Derived series of any id that is a number, since the content leaves out such ids.
 	Plain Series
-	// Own has the entry's Reference.
+	// Own is the series that the entry's Reference belongs to.
 	Own Series
 }
 
-// Identities returns those of an entry of the file.
+// Identities returns the references that an entry of the file could have in other downloads.
 func (f *File) Identities(e *Entry) Identities {
 	var h hasher
 	b := builder{File: f, entry: *e, description: e.Description()}
@@ -78,7 +82,8 @@ func (f *File) HasNotes() bool {
 	return slices.ContainsFunc(f.texts, func(i int) bool { return f.columns[i].role == roleNote })
 }
 
-// Descriptions yields what the Description of an entry with a memo can be, the longest first.
+// Descriptions yields each text that can have been the Description of an entry with this memo, the
+// longest first.
 func Descriptions(memo string) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		end := len(memo)
@@ -94,7 +99,8 @@ func IsDerived(reference string) bool {
 		!strings.HasPrefix(reference, hashedIDPrefix)
 }
 
-// IDOf returns the id that gave a reference, with its IDPrefix; it is empty for a hash.
+// IDOf returns the id from which a reference was made, with its IDPrefix. It is empty if the
+// reference is a hash.
 func IDOf(reference string) string {
 	if strings.HasPrefix(reference, derivedPrefix) {
 		return ""
@@ -105,7 +111,8 @@ func IDOf(reference string) string {
 	return reference
 }
 
-// EndsInNumber reports whether a file of this shape gives a reference to an id that is a number.
+// EndsInNumber reports whether reference is what a file of this shape makes of an id that is a
+// number.
 func (f *File) EndsInNumber(reference string) bool {
 	id := strings.TrimSuffix(IDOf(reference), ".0")
 	if f.Shape == Statement {
@@ -114,7 +121,8 @@ func (f *File) EndsInNumber(reference string) bool {
 	return id != "" && allDigits(id)
 }
 
-// findPaymentIDs looks for the column that transfers has too, unless --columns made it no id.
+// findPaymentIDs looks for the column payment_id, which the table transfers has too. The column
+// does not count if --columns gave it a role other than id or reference.
 func (f *File) findPaymentIDs() error {
 	f.paymentColumn = slices.IndexFunc(f.columns, func(c column) bool {
 		listed := c.role != roleNone || !f.options.positional()

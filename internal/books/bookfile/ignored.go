@@ -8,8 +8,9 @@ import (
 	"strings"
 )
 
-// Every column is used, or named as ignored. One that may say something else than the used ones
-// about an amount, a currency or a direction stops the import, unless --columns gave its role.
+// Every column is either used or reported as ignored. An ignored column that may contradict the
+// used ones about an amount, a currency or a direction stops the import, unless --columns says to
+// ignore it.
 
 // isUsed reports whether a column has any effect on the entries, or is checked against them.
 func (f *File) isUsed(i int) bool {
@@ -43,7 +44,8 @@ func (f *File) isUsed(i int) bool {
 	return true
 }
 
-// isUndecided reports a column that is ignored, although nobody said so.
+// isUndecided reports whether column i has values and is ignored, although no option says to ignore
+// it.
 func (f *File) isUndecided(i int) bool {
 	c := &f.columns[i]
 	return c.role == roleNone && !c.given && c.profile.filled > 0 && !f.isUsed(i)
@@ -74,7 +76,8 @@ func (f *File) Ignored() string {
 	return strings.Join(all, ", ")
 }
 
-// unusedColumns names those without a role, before the shape of the file is known.
+// unusedColumns names the columns without a role. Unlike Ignored, it works before the shape of the
+// file is known.
 func (f *File) unusedColumns() string {
 	var names []string
 	for i, c := range f.columns {
@@ -107,7 +110,7 @@ func (f *File) columnName(i int) string {
 	return "column " + strconv.Itoa(i+1)
 }
 
-// roleFlag spells the flag that gives a column a role.
+// roleFlag returns the flag that gives column i the role to, for use in advice.
 func (f *File) roleFlag(i int, to role) string {
 	name := strings.NewReplacer(",", "", "=", "").Replace(f.columns[i].name)
 	twin := slices.IndexFunc(f.columns, func(c column) bool { return sameName(c.name, name) })
@@ -117,13 +120,15 @@ func (f *File) roleFlag(i int, to role) string {
 	return fmt.Sprintf("--columns %q", name+"="+roleNames[to])
 }
 
-// refuseIgnored refuses a file for a cell of an ignored column. remedy uses the column.
+// refuseIgnored returns the error for a cell of an ignored column that may matter. remedy is the
+// flag that would use the column.
 func (f *File) refuseIgnored(at Cell, doubt, remedy string) error {
 	return f.Errorf(at, "%s: give %s, or %s to ignore it", doubt, remedy,
 		f.roleFlag(at.column, roleNone))
 }
 
-// adoptColumns gives roles to the columns whose cells show them.
+// adoptColumns profiles the columns, and puts ignored ones to use if their cells show that they
+// hold the direction, the currency or a text.
 func (f *File) adoptColumns() error {
 	if err := f.profileColumns(); err != nil || f.Exported || len(f.order) == 0 {
 		return err
@@ -137,10 +142,10 @@ func (f *File) adoptColumns() error {
 	return nil
 }
 
-// vetReading orders the rows, and refuses a reading that the file casts doubt on.
+// vetReading orders the rows, and refuses the reading if something in the file contradicts it.
 func (f *File) vetReading() error {
 	err := f.orderRows()
-	if f.Exported || f.source != nil || len(f.order) == 0 { // their formats leave no doubt
+	if f.Exported || f.source != nil || len(f.order) == 0 { // these formats are unambiguous
 		return err
 	}
 	// An ignored direction is the likely cause of a wrong balance.

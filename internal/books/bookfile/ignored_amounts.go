@@ -9,7 +9,8 @@ import (
 	"juno"
 )
 
-// bearing is how the numbers of an ignored column bear on the amount of their row.
+// bearing says how the numbers in an ignored column relate to the amount of their row. From taxed
+// on, they may change it.
 type bearing uint8
 
 const (
@@ -22,8 +23,8 @@ const (
 	unexplained                // only its cells look like money
 )
 
-// namesIdentifier reports the name of a column of ids, dates or rates. A whole word for money
-// outweighs a stem that hides in another word, as "count" does in "Account fee".
+// namesIdentifier reports whether name belongs to a column of ids, dates or rates. A whole word for
+// money outweighs an identifier's stem inside another word, such as "count" in "Account fee".
 func namesIdentifier(name string) bool {
 	money := []stems{adjustmentStems, discountStems, taxStems, feeStems, amountStems}
 	return identifierStems.hasWordOf(name) || identifierStems.in(name) &&
@@ -42,7 +43,7 @@ func (f *File) bearingOf(c *column) bearing {
 	case adjustmentStems.in(c.name), discountStems.in(c.name) && listStems.in(f.mainColumn().name):
 		return adjusting
 	case foreignStems.in(c.name) && feeStems.hasWordOf(c.name) && !f.has(roleFee):
-		return charged // beside another fee, it is that fee in another currency
+		return charged // if the file has a fee column, this is that fee in another currency
 	case foreignStems.in(c.name), measureStems.in(c.name), c.named.role == roleBalance:
 		return unrelated
 	case taxStems.in(c.name):
@@ -59,15 +60,16 @@ func (f *File) bearingOf(c *column) bearing {
 	return unrelated
 }
 
-// numbers is an ignored column of numbers, while it is compared with the rows.
+// numbers holds the state of one ignored column of numbers while it is compared with the rows.
 type numbers struct {
 	column  int
 	bearing bearing
-	refund  bool
-	cell    amount // of the current row
-	doubt   *int   // the first row whose amount it may change
+	refund  bool   // the column is named like a refund
+	cell    amount // the column's cell in the current row
+	doubt   *int   // the first row whose amount the column may change, or nil
 
-	// How often it moves by the amounts as a running balance does, and how often not.
+	// last is the cell of the row before. rises and falls count the rows in which the column moves
+	// by the row's amount, as a running balance does, and other counts the rest.
 	last                amount
 	rises, falls, other int
 }
@@ -76,15 +78,17 @@ type numbers struct {
 type amountVetting struct {
 	*File
 	all        []*numbers
-	currencies []int // ignored columns
-	// What the name of the amount column says, and whether a flag chose it.
+	currencies []int // the ignored columns of currency codes
+	// beforeTax and afterFees are what the name of the amount column says about the amounts. chosen
+	// says that --columns chose that column.
 	beforeTax, afterFees, chosen bool
-	unsigned                     bool
-	trades                       bool // the amount of a trade is what was settled
-	lastSize                     juno.Amount
+	unsigned                     bool        // no amount has a sign, and no option gives one
+	trades                       bool        // rows are trades, whose amount is what was settled
+	lastSize                     juno.Amount // the absolute amount of the row before
 }
 
-// vetAmounts refuses a file with an ignored column that may change an amount, or sets its Doubt.
+// vetAmounts looks for an ignored column that may change an amount. It sets f.Doubt for a
+// statement, adds a note for a journal, and refuses a payment list.
 func (f *File) vetAmounts() error {
 	if f.isBalanced() {
 		return nil
@@ -134,7 +138,8 @@ func (f *File) writtenAmount(r *row, column int) amount {
 	return a
 }
 
-// ignoredAmount converts it from the unit of the file. A number that does not fit is absent.
+// ignoredAmount is like writtenAmount, but also converts the number from the file's unit. A number
+// that cannot be converted is absent.
 func (f *File) ignoredAmount(r *row, column int) amount {
 	a := f.writtenAmount(r, column)
 	scaled, err := f.inCurrency(r, a)
@@ -172,7 +177,8 @@ func (v *amountVetting) compare(r *row) error {
 	return nil
 }
 
-// follow compares a cell with the one above. Either row may be the later one.
+// follow counts whether the column has moved from the row before by the amount of this row (size)
+// or of that row (lastSize). Both count, because either row may be the later one.
 func (n *numbers) follow(size, lastSize juno.Amount) {
 	switch step := minus(n.cell.Amount, n.last.Amount); {
 	case !n.cell.present || !n.last.present || size.Sign() == 0:
@@ -186,11 +192,11 @@ func (n *numbers) follow(size, lastSize juno.Amount) {
 	n.last = n.cell
 }
 
-// idDigitsMin is the length from which a whole number is an id.
+// idDigitsMin is the number of digits from which a whole number is taken for an id.
 const idDigitsMin = 9
 
-// mayChange reports whether a cell casts doubt on the amount of its row. itemized says that the
-// smaller numbers of the row add up to it.
+// mayChange reports whether n's cell suggests that the amount of its row is not what the account
+// moved. itemized says that the smaller numbers of the row add up to that amount.
 func (v *amountVetting) mayChange(r *row, m *movement, n *numbers, itemized bool) bool {
 	size, gross := n.cell.Abs(), m.gross.Abs()
 	repeats := size.Equal(gross) || size.Equal(m.net().Abs())
@@ -221,7 +227,8 @@ func (v *amountVetting) mayChange(r *row, m *movement, n *numbers, itemized bool
 		v.isForeign(r, m, n))
 }
 
-// isForeign reports a cell that is the amount of its row in another currency than the account's.
+// isForeign reports whether n's cell is in another currency than the account's, so that it may be
+// the same amount converted.
 func (v *amountVetting) isForeign(r *row, m *movement, n *numbers) bool {
 	units := []string{n.cell.unit, v.columns[n.column].unit}
 	for _, i := range v.currencies {
@@ -238,6 +245,7 @@ func means(unit, code string) bool {
 	return code != "" && (key == code || slices.Contains(symbols[key], code))
 }
 
+// verdict reports the column that most likely changes an amount, if there is one.
 func (v *amountVetting) verdict() error {
 	slices.SortStableFunc(v.all, func(a, b *numbers) int { // the most telling column first
 		rank := [...]int{adjusting: 4, rival: 3, charged: 2, taxed: 1, unexplained: 0}
@@ -294,10 +302,11 @@ func (v *amountVetting) remedy(n *numbers) string {
 	return counts
 }
 
-// feeRowsApart is how far the row of a fee is looked for.
+// feeRowsApart is how many rows away from a payment its fee's own row is looked for.
 const feeRowsApart = 8
 
-// findFeeRows finds the fees that stand in the fee column and have a row of their own too.
+// findFeeRows finds the fees that are in the fee column of one row and also have a row of their
+// own, so that they are not posted twice.
 func (f *File) findFeeRows() error {
 	if f.Shape != Statement || !f.has(roleFee) || f.has(roleNet) ||
 		!f.feeIncluded && f.isBalanced() {

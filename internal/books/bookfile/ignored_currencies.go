@@ -12,7 +12,8 @@ func (f *File) ignoredCurrencies() (all []int) {
 	return all
 }
 
-// adoptCurrency takes the only column of currency codes, if nothing else names a currency.
+// adoptCurrency makes the only ignored column of currency codes the currency column, if nothing
+// else names a currency.
 func (f *File) adoptCurrency() error {
 	found := slices.DeleteFunc(f.ignoredCurrencies(), func(i int) bool {
 		c := &f.columns[i]
@@ -39,7 +40,8 @@ func (f *File) adoptCurrency() error {
 func (f *File) vetCurrencies() error {
 	for _, i := range f.ignoredCurrencies() {
 		c := &f.columns[i]
-		// One balance cannot follow the amounts of several currencies.
+		// A single running balance cannot follow amounts in several currencies. So if it fits, a
+		// column that varies is not the currency of the amounts.
 		varies := len(c.profile.values) != 1 || c.profile.filled < len(f.order)
 		if !f.isUndecided(i) || foreignStems.in(c.name) || measureStems.in(c.name) ||
 			varies && f.isBalanced() && len(f.chains) == 1 && len(f.order) > 1 {
@@ -55,7 +57,7 @@ func (f *File) vetCurrencies() error {
 func (f *File) vetCurrency(column int) error {
 	name := f.columns[column].name
 	ofFee, settles := feeStems.in(name), adjustmentStems.in(name)
-	var amounts []int // that the column may belong to
+	var amounts []int // the ignored columns of amounts that the currency may belong to
 	for i := range f.columns {
 		if c := &f.columns[i]; c.role == roleNone && c.profile.holdsNumbers() &&
 			(c.profile.cents || amountStems.in(c.name)) && !namesIdentifier(c.name) {

@@ -40,7 +40,8 @@ func (f *File) direction(cell string) side {
 	})
 }
 
-// isUnsigned reports a statement of which nothing that is used says which way the money goes.
+// isUnsigned reports whether the file is a statement in which no used column says which way the
+// money goes: there is no direction, debit or credit column, and no amount has a sign.
 func (f *File) isUnsigned() bool {
 	if f.Shape != Statement || f.hasSideColumn() {
 		return false
@@ -49,7 +50,7 @@ func (f *File) isUnsigned() bool {
 	return !c.signed() && c.positive > 0
 }
 
-// unsignedSide returns the side of every row of such a statement.
+// unsignedSide returns the side that every row of an unsigned statement gets.
 func (f *File) unsignedSide() side {
 	if f.options.negate != (f.options.unmarked == "out") {
 		return debitSide
@@ -57,7 +58,7 @@ func (f *File) unsignedSide() side {
 	return creditSide
 }
 
-// mayHoldMarks reports a column whose few values can be directions.
+// mayHoldMarks reports whether column i has few distinct values and could hold directions.
 func (f *File) mayHoldMarks(i int) bool {
 	c := &f.columns[i]
 	switch {
@@ -69,8 +70,9 @@ func (f *File) mayHoldMarks(i int) bool {
 	return c.role == roleType || c.role == roleStatus || c.role == roleCode || c.role >= rolePayee
 }
 
-// adoptDirection finds the column of the values that --directions names, or else one of debits and
-// credits. The column keeps its other role, on which references depend.
+// adoptDirection finds the direction column of an unsigned statement: the column with the values
+// that --directions names, or else a column of debits and credits. The column keeps its other role,
+// because references depend on that.
 func (f *File) adoptDirection() error {
 	if !f.isUnsigned() {
 		return nil
@@ -147,7 +149,8 @@ func (f *File) vetDirection() error {
 	return nil
 }
 
-// noteRefunds reports a status that speaks of money which no row pays back.
+// noteRefunds warns of rows whose status says that they were refunded, since an unsigned statement
+// has no row that pays the money back.
 func (f *File) noteRefunds() {
 	if !f.has(roleStatus) || f.isBalanced() || f.unsignedSide() == debitSide {
 		return
@@ -160,8 +163,9 @@ func (f *File) noteRefunds() {
 	}
 }
 
-// vetSigns refuses a statement with positive amounts on both sides of an ignored column of debits
-// and credits. Its few negative amounts are then corrections, and no payments.
+// vetSigns refuses a statement if an ignored column marks debits and credits, and both have
+// positive amounts. The signs then do not give the direction: the few negative amounts are
+// corrections, not payments.
 func (f *File) vetSigns() error {
 	if f.Shape != Statement || f.hasSideColumn() ||
 		f.isBalanced() {
@@ -191,7 +195,8 @@ func (f *File) vetSigns() error {
 	return nil
 }
 
-// contraryValue returns the value of a column whose words contradict the side of all rows, or -1.
+// contraryValue returns the index, in c's profile, of a value whose words contradict the side that
+// all rows of an unsigned statement get, or -1.
 func (f *File) contraryValue(c *column) int {
 	values := c.profile.values
 	contrary, letters := moreOutWords, len(values) <= 2 && c.role < rolePayee
@@ -220,7 +225,8 @@ func (f *File) contraryValue(c *column) int {
 	return -1
 }
 
-// hasKeyword reports a short text with one of some words. Debit card is no direction.
+// hasKeyword reports whether text has at most three words, one of which is in keywords. The word
+// debit in "debit card" does not count, as it is no direction.
 func hasKeyword(text string, keywords map[string]bool) bool {
 	all := words(text)
 	return len(all) <= 3 && slices.ContainsFunc(all, func(w string) bool {
@@ -234,14 +240,15 @@ var mark = regexp.MustCompile(`^(\p{Lu}{1,2}|\p{Ll}|-1|[+<>])$`)
 // digitMark matches a number that banks use as a direction.
 var digitMark = regexp.MustCompile(`^[0-2]$`)
 
-// isMark reports a value that may stand for a direction in a column.
+// isMark reports whether v, a value of the column, may stand for a direction.
 func (c *column) isMark(v value) bool {
 	return mark.MatchString(v.text) || digitMark.MatchString(v.text) && !measureStems.in(c.name) &&
 		(!identifierStems.in(c.name) || codeStems.in(c.name))
 }
 
-// unknownMark returns a value of a column that has two marks, or two values and the name of a
-// direction, or else -1.
+// unknownMark looks for directions in an unknown notation: c has two values that look like marks,
+// or at most two values and the name of a direction column. It returns the index of one such value
+// in c's profile, or -1.
 func (f *File) unknownMark(c *column) int {
 	values := c.profile.values
 	blanks := c.profile.filled < len(f.order)-len(f.labels)
@@ -293,7 +300,8 @@ func (f *File) vetCard() error {
 	if !card {
 		return nil
 	}
-	// Repayments say what they are, or all have one text. Charges name shop after shop.
+	// Rows are repayments if their texts say so, or if all have the same text. Charges name a
+	// different shop each time.
 	var first []string
 	return f.eachRow(func(r *row) error {
 		text := joined(f.textOf(r), r.text(f.at[roleType]))

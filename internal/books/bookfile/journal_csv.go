@@ -8,14 +8,15 @@ import (
 	"juno"
 )
 
-// The tools of plain-text accounting write CSV of their own.
+// This file recognizes the CSV that Ledger, hledger and Beancount write.
 
-// ledgerColumns are those of `ledger csv`, which writes no header.
+// ledgerColumns are the roles of the columns that `ledger csv` writes, without a header.
 var ledgerColumns = []role{
 	roleDate, roleCode, rolePayee, roleAccount, roleCurrency, roleAmount, roleStatus, roleNote,
 }
 
-// isLedgerCSV reports whether a file begins with the postings of an entry in that form.
+// isLedgerCSV reports whether head, the first rows of a file, looks like the output of `ledger
+// csv`.
 func (f *File) isLedgerCSV(head []row) bool {
 	if f.separator != ',' || len(head) < 2 || head[0].raw(3) == head[1].raw(3) ||
 		head[0].raw(0) != head[1].raw(0) || head[0].raw(2) != head[1].raw(2) {
@@ -51,7 +52,7 @@ var commentTag = regexp.MustCompile(`([^\s,:]+):[ \t]*([^,\n]*)`)
 // commentTagsMax leaves some of an entry's 32 tags for its other texts.
 const commentTagsMax = 20
 
-// ownTags are the names that the import gives a meaning.
+// ownTags are the names of the tags that the import sets itself.
 var ownTags = []string{IDTag, RowTag, ReferenceTag, "type", "code", "entry", "comment"}
 
 // tagComments gives an entry of hledger the tags that its comments have.

@@ -2,7 +2,7 @@ package bookfile
 
 import "strings"
 
-// kinds are the kinds of account by the first segment of a name.
+// kinds maps the folded first segment of an account's name to the account's kind.
 var kinds = byName(map[string]string{
 	"asset": `asset, assets, aktiva, vermögen, actif, actifs, activo, activos, activa,
 			bezittingen`,
@@ -16,8 +16,8 @@ var kinds = byName(map[string]string{
 			uitgaven, kosten, lasten`,
 })
 
-// customaryKinds are those of the names in a flat chart of accounts. A wallet can have such a name
-// too, so they only give a new account its kind.
+// customaryKinds maps usual names in a flat chart of accounts to their kinds. A wallet can have
+// such a name too, so they are used only to give a new account its kind.
 var customaryKinds = byName(map[string]string{
 	"asset": `cash, petty cash, checking, chequing, checking account, savings, savings account,
 		current account, bank account, accounts receivable, inventory, prepaid expenses,
@@ -29,6 +29,7 @@ var customaryKinds = byName(map[string]string{
 	"expense": `cost of goods sold, cost of sales`,
 })
 
+// byName inverts lists, which maps each kind to its names, separated by commas.
 func byName(lists map[string]string) map[string]string {
 	all := map[string]string{}
 	for kind, names := range lists {

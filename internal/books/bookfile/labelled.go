@@ -7,8 +7,8 @@ import (
 	"juno"
 )
 
-// labelStarts holds the first three letters of every name of a balance. It spares most texts the
-// cost of being folded.
+// labelStarts holds the first three letters of every name of a balance. It rules out most texts
+// before they are folded, which is slow.
 var labelStarts = func() map[[3]byte]bool {
 	all := map[[3]byte]bool{}
 	for _, names := range []map[string]bool{openingWords, closingWords, dayBalanceWords} {
@@ -23,10 +23,10 @@ var labelStarts = func() map[[3]byte]bool {
 type label struct {
 	kind   rowKind
 	column int
-	daily  bool // it names the balance of a day, as no shop does
+	daily  bool // it names the balance of a day, which cannot be a shop's name
 }
 
-// balanceLabel finds a text that is the name of a balance, with at most a date after it.
+// balanceLabel looks for a text in r that is the name of a balance, with at most a date after it.
 func (f *File) balanceLabel(r *row) (label, bool) {
 	for _, of := range [...]role{roleMemo, rolePayee, roleType} {
 		s := r.raw(f.at[of])
@@ -49,7 +49,8 @@ func (f *File) balanceLabel(r *row) (label, bool) {
 	return label{}, false
 }
 
-// surveyLabelled surveys a row that may be a balance. Its sign says nothing about the others.
+// surveyLabelled surveys a row that may be a balance. It leaves the row out of the counts of signs,
+// because the sign of a balance says nothing about how the other amounts are signed.
 func (f *File) surveyLabelled(r *row, l label) error {
 	f.labels[r.index] = l
 	before := slices.Clone(f.columns)
@@ -62,14 +63,15 @@ func (f *File) surveyLabelled(r *row, l label) error {
 	return err
 }
 
-// running is the last balance that a file gave in a currency, and what moved since.
+// running follows the balance in one currency.
 type running struct {
-	base, moved    juno.Amount
-	known, started bool
+	base, moved    juno.Amount // the last balance that the file gave, and the sum of the rows since
+	known, started bool        // base is set; a row has been seen
 }
 
-// settleLabels decides which dated rows with an amount are balances. A name alone does not say so:
-// New Balance sells shoes.
+// settleLabels decides which of the dated rows that are named like a balance really are balances,
+// and excludes them. The name alone is not proof, since New Balance is also a company that sells
+// shoes.
 func (f *File) settleLabels() error {
 	if len(f.labels) == 0 || f.Shape != Statement {
 		return nil
@@ -121,7 +123,8 @@ func (f *File) settleLabels() error {
 	return nil
 }
 
-// openingWithoutAmount returns the opening balance of a title or of a row that moves no money.
+// openingWithoutAmount returns the opening balance that the file states above its table, or in a
+// row that is not data.
 func (f *File) openingWithoutAmount() (running, error) {
 	i := slices.Index(f.kinds, openingRow)
 	if i < 0 {
@@ -147,7 +150,9 @@ func (f *File) movementAndBalance(r *row) (m movement, balance amount, err error
 	return m, balance, err
 }
 
-// settleLabel reports whether a labelled row is a balance, and refuses one that may be either.
+// settleLabel reports whether a row that is named like a balance is one, and fails if that cannot
+// be decided. atBreak says that the row stands where a balance is expected, such as at the end of a
+// day, and last that it is the last row.
 func (f *File) settleLabel(
 	r *row, m *movement, balance amount, b *running, atBreak, last bool,
 ) (bool, error) {

@@ -55,7 +55,7 @@ func (f *File) findLayout() error {
 	return f.assignRoles(header)
 }
 
-// findHeader returns the row with most column names before the first row of data, or nil.
+// findHeader returns the row with the most known column names before the first row of data, or nil.
 func (f *File) findHeader(head []row) (header *row) {
 	best := 0
 	for i := range head[:min(len(head), headRowsMax)] {
@@ -117,6 +117,7 @@ func (f *File) readHeader(head []row, header *row) error {
 	return nil
 }
 
+// isUnitsRow reports whether r has no digit, as a header or a row of units below it.
 func isUnitsRow(r *row) bool {
 	return !slices.ContainsFunc(r.cells, func(cell string) bool {
 		return strings.ContainsFunc(cell, unicode.IsDigit)
@@ -211,8 +212,8 @@ func (f *File) guessColumns(head []row) error {
 	return nil
 }
 
-// guessRole returns the role that the values of a column suggest. Whole numbers in some of the
-// rows are a roleCode; other numbers in some of the rows are a roleDebit.
+// guessRole returns the role that the values of column i suggest. Numbers in only some of the rows
+// give roleCode if they are whole, and roleDebit otherwise.
 func guessRole(rows []row, i int) role {
 	var filled, dates, numbers, whole, units, sides, texts int
 	for _, r := range rows {
@@ -255,7 +256,7 @@ func guessRole(rows []row, i int) role {
 	return roleNone
 }
 
-// readTitle notes the balances and the currency that the rows above the table give.
+// readTitle records the balances and the currency that the rows above the table give.
 func (f *File) readTitle(title []row) {
 	for i := range title {
 		r := &title[i]

@@ -18,16 +18,17 @@ import (
 	"juno/internal/books/bookfile/bankfile"
 )
 
-// Limits of the files that are read at once, with those in zip archives. They are held in memory.
+// These limit the files of one import, including the files in zip archives, because all are held in
+// memory.
 const (
 	membersMax      = 2000 // five years of daily statements
 	membersBytesMax = 64 << 20
 )
 
-// member is one of several files.
+// member is one of the files of an import, with its contents.
 type member struct {
 	name string
-	path string // unless it is in an archive
+	path string // empty for a file in an archive
 	data []byte
 }
 
@@ -38,13 +39,13 @@ func (m *member) open() *io.SectionReader {
 // members collects the files of one import.
 type members struct {
 	all         []member
-	digests     []string
-	count, size int
+	digests     []string // the SHA-256 of each member of all
+	count, size int      // the number and bytes of all files read, even if left out
 	notes       []string
 }
 
 // OpenAll is [Open] for one or more files, each of which can be a zip archive. The result has every
-// entry once, under the reference that it has in its own file.
+// entry once, with the reference that the entry has in its own file.
 func OpenAll(ctx context.Context, paths []string, options Options) (*File, error) {
 	if len(paths) == 1 {
 		return Open(ctx, paths[0], options)
@@ -74,8 +75,8 @@ func (s *members) addPath(name string) error {
 	return s.add(member{name: name, path: name}, file)
 }
 
-// openArchive returns nil for all but a zip archive of files. Documents of office programs are zip
-// archives too; they and damaged archives are left to the reader of workbooks.
+// openArchive returns a reader if data is a zip archive of files, and otherwise nil. Documents of
+// office programs are zip archives too; they and damaged archives are left to readWorkbook.
 func openArchive(data *io.SectionReader) *zip.Reader {
 	var mark [2]byte
 	if data.Size() > fileBytesMax {
@@ -96,7 +97,8 @@ func openArchive(data *io.SectionReader) *zip.Reader {
 	return archive
 }
 
-// addArchive unpacks into memory, so no name in an archive is ever used as a path.
+// addArchive adds the files of an archive. It unpacks them into memory, so no name in an archive is
+// ever used as a path.
 func (s *members) addArchive(archive *zip.Reader, prefix string) error {
 	const encrypted = 1 // a bit of the flags
 	for _, part := range archive.File {
@@ -125,6 +127,8 @@ func (s *members) addArchive(archive *zip.Reader, prefix string) error {
 	return nil
 }
 
+// add reads a member from r. It leaves out, with a note, a PDF document and a copy of an earlier
+// member.
 func (s *members) add(m member, r io.Reader) (err error) {
 	m.data, err = io.ReadAll(io.LimitReader(r, int64(membersBytesMax-s.size+1)))
 	s.count, s.size = s.count+1, s.size+len(m.data)
@@ -152,7 +156,7 @@ func (s *members) add(m member, r io.Reader) (err error) {
 func (s *members) read(ctx context.Context, options Options) (f *File, err error) {
 	slices.SortStableFunc(s.all, func(a, b member) int { return cmp.Compare(a.name, b.name) })
 	each := options
-	each.balance, each.balanceOn = nil, 0 // they belong to the newest file
+	each.balance, each.balanceOn = nil, 0 // unite gives these options to the newest file only
 	files, err := s.readEach(ctx, each)
 	if err == nil {
 		f, err = unite(files, options)
@@ -171,8 +175,9 @@ func (s *members) read(ctx context.Context, options Options) (f *File, err error
 	return f, nil
 }
 
-// readEach returns a file for each member, but one for all members of a format whose statements
-// form a chain. It returns the open files also with an error.
+// readEach returns a File for each member, but a single File for all members in a bank format whose
+// statements continue each other. Even with an error it returns the files that it has opened, for
+// the caller to close.
 func (s *members) readEach(ctx context.Context, options Options) (files []*File, err error) {
 	groups, err := s.groups(&options)
 	if err != nil {
@@ -223,7 +228,8 @@ func (s *members) groups(o *Options) (groups [][]member, err error) {
 	return groups, nil
 }
 
-// joinBank fills the spool from files of one chained format.
+// joinBank fills the spool from several files in one bank format whose statements continue each
+// other.
 func (f *File) joinBank(group []member) error {
 	all := new(bankfile.File)
 	for _, m := range group {
@@ -243,7 +249,7 @@ func (f *File) joinBank(group []member) error {
 	return f.readBank(all)
 }
 
-// inFile adds the name of a file to its error, which can be nil.
+// inFile adds the name of a file to err. It returns nil if err is nil.
 func inFile(name string, err error) error {
 	if fault, ok := errors.AsType[*Error](err); ok {
 		fault.File = cmp.Or(fault.File, name)

@@ -21,8 +21,8 @@ func (f *File) Misread(e *Entry) ([]string, error) {
 	return append(columns, cells...), err
 }
 
-// Exchanged returns the derived reference that a statement's entry has if its day and its month
-// were read the other way round, or "" if its date has no such reading.
+// Exchanged returns the derived reference that a statement's entry would have if the day and the
+// month of its date were swapped, or "" if the date has no such reading.
 func (f *File) Exchanged(e *Entry) (string, error) {
 	f, e = f.local(e)
 	if f.Shape != Statement || f.dates.order == ymd || e.Date%100 > 12 {
@@ -42,8 +42,9 @@ func (f *File) Exchanged(e *Entry) (string, error) {
 	return new(hasher).series(&b).Reference(1), nil
 }
 
-// misreadColumns returns those that a row of a statement has without the direction, the amount, the
-// fee, the currency or the subaccount that a flag chose or that its cells showed.
+// misreadColumns returns the references that a statement's entry gets when the file is read without
+// a column that a flag chose or that its cells revealed: the direction, the amount, the fee, the
+// currency or the subaccount.
 func (f *File) misreadColumns(e *Entry) (references []string, err error) {
 	chosen := func(of role) bool {
 		return f.has(of) && f.columns[f.at[of]].named.role != of && !f.guessed &&
@@ -94,9 +95,9 @@ func (f *File) misreadColumns(e *Entry) (references []string, err error) {
 	return references, nil
 }
 
-// misreadCells returns those that an entry of a workbook had before its cells were corrected. That
-// release reads a formula without a result as empty or as 0, a cell under a merge as empty, and
-// TRUE as 1.
+// misreadCells returns the references that a workbook's entry had before the user corrected its
+// cells. Release eb8a9c4 reads a formula without a result as empty or as 0, a cell hidden by a
+// merge as empty, and TRUE as 1.
 func (f *File) misreadCells(e *Entry) (references []string, err error) {
 	if !f.workbook {
 		return nil, nil
@@ -121,7 +122,7 @@ func (f *File) misreadCells(e *Entry) (references []string, err error) {
 	}
 	for _, edit := range f.misreadings(&r) {
 		err := f.buildRows([]int32{int32(r.index)}, edit, add)
-		// A row that is refused when it is misread was not imported so.
+		// If the misread row is refused, that release cannot have imported it.
 		if _, refused := errors.AsType[*Error](err); err != nil && !refused {
 			return nil, err
 		}
@@ -129,7 +130,8 @@ func (f *File) misreadCells(e *Entry) (references []string, err error) {
 	return references, nil
 }
 
-// misreadings returns the ways to misread a row: its amounts, its texts and its fee.
+// misreadings returns an edit for each way in which r's amounts, texts and fee may have been
+// misread.
 func (f *File) misreadings(r *row) (all []func(*row)) {
 	set := func(value string, columns ...int) {
 		all = append(all, func(r *row) {
@@ -152,7 +154,7 @@ func (f *File) misreadings(r *row) (all []func(*row)) {
 	if len(optional) > 1 {
 		set(typedMark+"0", optional...)
 	}
-	const combined = 4 // further cells go with the last of these
+	const combined = 4 // bounds the subsets: further cells are emptied together with the fourth
 	for subset := 1; subset < 1<<min(len(optional), combined); subset++ {
 		var empty []int
 		for at, i := range optional {

@@ -57,8 +57,9 @@ func (f *File) mayLackAmount(r *row) bool {
 		r.raw(f.at[roleDebit]) != "" || r.raw(f.at[roleCredit]) != ""
 }
 
-// agree compares a row's amount with its debit and credit. Accounting programs sign the amount by
-// the kind of the account, so that in a journal only the size can be compared.
+// agree reports whether a, the cell of the amount column, agrees with sided, the amount from the
+// debit and credit columns. Accounting programs sign the amount by the kind of the account, so in a
+// journal only the absolute values can be compared.
 func (f *File) agree(a, sided amount) bool {
 	if f.Shape == Statement && f.columns[a.column].numbers.signed() {
 		return a.Equal(sided.Amount)
@@ -90,6 +91,7 @@ func (f *File) directedAmount(r *row, of role) (amount, error) {
 	return a, err
 }
 
+// sidedAmount reads the debit and the credit column as one signed amount.
 func (f *File) sidedAmount(r *row) (amount, error) {
 	total := amount{column: max(f.at[roleDebit], f.at[roleCredit])}
 	for s, of := range [...]role{debitSide: roleDebit, creditSide: roleCredit} {
@@ -131,7 +133,8 @@ func (f *File) sidedAmount(r *row) (amount, error) {
 	return total, nil
 }
 
-// readFee completes a movement whose gross amount holds the main amount column.
+// readFee sets m.fee. On entry m.gross holds the main amount column; readFee adds the fee to it if
+// that column is net of the fee.
 func (f *File) readFee(r *row, m *movement) error {
 	fee, err := f.amount(r, roleFee)
 	if err != nil {

@@ -49,8 +49,8 @@ var roleNames = [roles]string{
 	"credit-account", "payee", "memo", "note",
 }
 
-// headerNames lists the column names of each role. Of two columns, the one whose name comes first
-// gets the role. Names are compared as fold leaves them.
+// headerNames lists the column names of each role. If two columns have names of one role, the name
+// that comes first in the list wins. Names are compared after fold.
 var headerNames = [roles]string{
 	roleDate: `booking date, buchungstag, buchungsdatum, date comptable, date de comptabilisation,
 		fecha contable, boekdatum, boekingsdatum, accounting date, date, datum, fecha, posting date,
@@ -212,7 +212,7 @@ var (
 	dayBalanceWords = keywords(`daily balance, day end balance, eod balance, tagessaldo,
 		tagesendsaldo, solde du jour, saldo del día, saldo do dia, saldo dia, saldo diario,
 		dagsaldo`)
-	// A balance of which the file does not say when it was.
+	// balanceWords name a balance without saying whether it opens or closes the period.
 	balanceWords = keywords(`balance, current balance, available balance, saldo, kontostand, solde`)
 	asOfWords    = keywords(`as, at, on, vom, am, zum, per, au, le, al, a, en, op`)
 )

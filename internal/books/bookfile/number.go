@@ -9,7 +9,7 @@ import (
 	"juno"
 )
 
-// The marks that can separate the fraction of a number.
+// The decimal marks, as indexes into markBytes.
 const (
 	point = iota
 	comma
@@ -18,7 +18,7 @@ const (
 
 const markBytes = ".,"
 
-// side is a debit or a credit, as a word says it.
+// side says whether a word or a suffix marks an amount as a debit or as a credit.
 type side int8
 
 const (
@@ -139,8 +139,8 @@ func (n *numberText) readAffixes(before, after string) bool {
 	return signs <= 1
 }
 
-// fits reports whether the digits can be read with a decimal mark: any other separator is of one
-// kind and stands between groups of three, or of two as in India.
+// fits reports whether the digits can be read with the given decimal mark. All other separators
+// must then be the same character, and stand between groups of three digits, or of two as in India.
 func (n *numberText) fits(mark int) bool {
 	if n.typed {
 		return true
@@ -172,7 +172,8 @@ func (n *numberText) fits(mark int) bool {
 
 func (n *numberText) isZero() bool { return strings.Trim(n.digits, "0.,' ") == "" }
 
-// value returns the amount under a mark that fits. It is false if no ledger could move it.
+// value returns the amount under a decimal mark that fits. The second result is false if the amount
+// is too large or too fine for a ledger.
 func (n *numberText) value(mark int) (juno.Amount, bool) {
 	if n.typed {
 		mark = point
@@ -214,18 +215,20 @@ func (n *numberText) value(mark int) (juno.Amount, bool) {
 	return a, err == nil && code == ""
 }
 
-// numberColumn decides the decimal mark of a column, and what its signs mean.
+// numberColumn collects the survey of a column of numbers, from which its decimal mark and the
+// meaning of its signs are decided.
 type numberColumn struct {
-	mark      int
-	only      [marks]int  // number of cells that just this mark reads
-	firstOnly [marks]*int // row
+	mark      int         // the chosen decimal mark
+	only      [marks]int  // by mark, the number of cells that only this mark can read
+	firstOnly [marks]*int // by mark, the first row with such a cell
 	ambiguous *int        // first row that both marks read, as different numbers
 
-	positive, negative int
-	sides              [creditSide + 1]int
+	positive, negative int                 // the numbers of nonzero cells without a side's suffix
+	sides              [creditSide + 1]int // by side, the number of cells with its suffix
 }
 
-// survey notes a cell. It is false if no mark reads it.
+// survey adds the number n, from the row with the given index, to the counts. It returns false if
+// neither decimal mark can read n.
 func (c *numberColumn) survey(n *numberText, index int) bool {
 	switch withPoint, withComma := n.fits(point), n.fits(comma); {
 	case !withPoint && !withComma:
@@ -316,7 +319,8 @@ func (f *File) amount(r *row, of role) (amount, error) {
 	return f.amountAt(r, f.at[of], f.at[of])
 }
 
-// amountAt reads a cell in the form of another column.
+// amountAt reads a cell as an amount, with the decimal mark and the sign convention of the column
+// like.
 func (f *File) amountAt(r *row, column, like int) (amount, error) {
 	a, cell := amount{column: column}, r.raw(column)
 	if isBlank(cell) {
@@ -366,7 +370,8 @@ func (c *numberColumn) impliedSide() side {
 	return debitSide
 }
 
-// lowers reports whether a side makes an amount negative. A bank's debit is the customer's credit.
+// lowers reports whether the side s makes an amount negative. In a statement a debit does, because
+// the bank's debit is a credit in the customer's books. In other files a credit does.
 func (f *File) lowers(s side) bool {
 	return s != noSide && (s == debitSide) == (f.Shape == Statement)
 }

@@ -37,7 +37,8 @@ func (f *File) ImpliedOpenings() (all []Entry, err error) {
 	return all, nil
 }
 
-// openingAccount returns that of the first rule that names an opening balance by its text alone.
+// openingAccount returns the counter account for an implied opening balance: the account of the
+// first rule whose only condition is a pattern that matches the entry's text, or else the default.
 func (b *builder) openingAccount() string {
 	for i, r := range b.options.rules {
 		if c := &r.conditions[0]; len(r.conditions) == 1 && c.pattern != nil && c.column == "" &&

@@ -16,7 +16,8 @@ import (
 	"juno"
 )
 
-// Options say what a file does not. The zero value detects everything; [Options.Set] changes it.
+// Options supply what a file does not say about itself. The zero value detects everything.
+// [Options.Set] sets an option by name; most fields are named after their flags.
 type Options struct {
 	// Scales, if not nil, returns the decimal places of the ledger's currencies; -1 stands for any.
 	// Other currencies have those of ISO 4217. Minor units need them, and so does a workbook with
@@ -28,7 +29,7 @@ type Options struct {
 	minus, unmarked, balanceRows, payments string
 	postOpening                            bool
 
-	balance   *juno.Amount // of the statement, at the end of balanceOn
+	balance   *juno.Amount // the statement's balance at the end of the day balanceOn
 	balanceOn Date
 
 	positiveBalance         string
@@ -42,7 +43,7 @@ type Options struct {
 	encoding    string
 	sheet       string
 	bankAccount string
-	path        string // of the file, unless it is a stream
+	path        string // the file's path; empty for a stream
 	inSQL       bool   // the options are arguments of read_csv, not flags
 	negate      bool
 	columns     []columnOption
@@ -149,7 +150,8 @@ func (o *Options) setBalances(name, value string) (err error) {
 	return err
 }
 
-// spell returns an option for a message as the user writes it, with a value unless that is empty.
+// spell returns an option as the user writes it, a flag or an argument of read_csv, for use in a
+// message. It includes value unless that is empty.
 func (o *Options) spell(name, value string) string {
 	if !o.inSQL {
 		return strings.TrimSpace("--" + name + " " + value)
@@ -254,8 +256,8 @@ func ReadRules(path string, set func(name, value string) error) error {
 // lateComment matches a # that begins a word outside quotation marks.
 var lateComment = regexp.MustCompile(`^(?:(?:[^"]|"[^"]*")*\s)?#`)
 
-// refuseComment keeps a comment after a value from becoming part of a name. Patterns and the names
-// of columns can have a #.
+// refuseComment refuses a line of a rules file with a comment after its value, which would
+// otherwise become part of a name. Patterns and the names of columns may contain a #.
 func refuseComment(name, value string) error {
 	if name == "match" || name == "when" || name == "subaccount" {
 		_, value, _ = strings.Cut(value, "->")

@@ -9,21 +9,22 @@ import (
 	"strings"
 )
 
-// Several files are one import, so that they are checked, applied and undone together (ADR 0091).
-// Each is read as if it were alone, and a File that has them as parts lists their entries.
+// Several files form one import so that they are checked, applied and undone together (ADR 0091).
+// Each file is read as if it were alone, and becomes a part of one File that lists the entries of
+// all.
 
-// part is one of those files.
+// part is one of several files that are read as one.
 type part struct {
 	*File
-	base     int            // the number that its first row has in a Cell of the whole
-	from, to Date           // of its entries; 0 without any
-	repeated []bool         // by entry: an earlier part has it
-	spans    map[*span]bool // that it has entries of
+	base     int            // what is added to its row indexes in a Cell of the whole
+	from, to Date           // the days of its first and last entry; 0 if it has none
+	repeated []bool         // for each entry, whether an earlier part has it too
+	spans    map[*span]bool // the accounts and currencies that it has entries of
 }
 
 const hintApart = "import the files one after the other"
 
-// unite returns the file that has some files as its parts.
+// unite returns a File whose parts are files. A single file is returned as it is.
 func unite(files []*File, options Options) (*File, error) {
 	parts, err := orderParts(files)
 	if err != nil {
@@ -61,7 +62,7 @@ func unite(files []*File, options Options) (*File, error) {
 	return f, nil
 }
 
-// orderParts puts the oldest file first.
+// orderParts returns the files as parts, sorted by the days that they cover.
 func orderParts(files []*File) (parts []*part, err error) {
 	for _, f := range files {
 		p := &part{File: f, spans: map[*span]bool{}}
@@ -82,7 +83,7 @@ func orderParts(files []*File) (parts []*part, err error) {
 	return parts, nil
 }
 
-// fits refuses two files that cannot be one import.
+// fits returns an error if p cannot be in one import with an earlier part.
 func (p *part) fits(earlier *part) error {
 	cause := ""
 	switch alike := p.hasLayoutOf(earlier); {
@@ -110,7 +111,7 @@ func (p *part) hasLayoutOf(q *part) bool {
 	return p.source == q.source && slices.Equal(p.header, q.header)
 }
 
-// adoptPart adds what a part says beside its entries.
+// adoptPart adds a part's notes, warnings, statements and prices to the whole.
 func (f *File) adoptPart(p *part) {
 	for _, text := range p.Notes {
 		f.note("%s: %s", p.name, text)
@@ -167,7 +168,8 @@ func (f *File) partOf(row int) (*File, int) {
 	return p.File, row - p.base
 }
 
-// local returns the file that has an entry, and the entry with its DateCell in that file.
+// local returns the part that has an entry, and a copy of the entry whose DateCell is relative to
+// that part. For a file without parts it returns f and e.
 func (f *File) local(e *Entry) (*File, *Entry) {
 	if f.parts == nil {
 		return f, e
@@ -177,7 +179,8 @@ func (f *File) local(e *Entry) (*File, *Entry) {
 	return f, &own
 }
 
-// interpretParts names the files that are read alike before their interpretation.
+// interpretParts is Interpretation for a file with parts. It lists consecutive parts that are read
+// alike together.
 func (f *File) interpretParts() (all [][2]string) {
 	for rest := f.parts; len(rest) > 0; {
 		facts := rest[0].Interpretation()

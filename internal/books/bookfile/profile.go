@@ -7,7 +7,8 @@ import (
 )
 
 const (
-	// valuesMax is how many distinct values a column of categories has.
+	// valuesMax is the most distinct values that a profile keeps. A column with more is not taken
+	// for a column of categories.
 	valuesMax = 16
 	// sampleCells is how many cells of a column decide what it holds.
 	sampleCells = 1000
@@ -15,23 +16,25 @@ const (
 
 // profile is what the cells of a column suggest, whatever its name.
 type profile struct {
-	filled int
-	values []value // in the order of first use; nil if many
-	many   bool
+	filled int     // the number of cells that are not empty
+	values []value // the distinct values in the order of first use; nil if many
+	many   bool    // there are more than valuesMax distinct values
 
-	// The first sampleCells cells that are not zero, by what they look like.
+	// sampled counts the cells looked at, up to sampleCells and without zeros. The others count how
+	// many of them are prose, currency codes and numbers.
 	sampled, prose, codes, numbers int
 	cents                          bool // a number has two decimal places, or a currency
-	fine                           bool // one has more places than money has
+	fine                           bool // a number has more than three decimal places
 }
 
 // value is one of the few values of a column.
 type value struct {
 	text       string
-	row, count int
+	row, count int // the first row with the value, and the number of such rows
 }
 
-// profileColumns looks at the columns that hold no date and no money, as far as their names say.
+// profileColumns fills in the profile of each column that has neither the date role nor a money
+// role.
 func (f *File) profileColumns() error {
 	var open []int
 	for i, c := range f.columns {
@@ -112,7 +115,7 @@ func lexMoney(cell string) (numberText, bool) {
 	return n, ok && (n.unit == "" || isKnownUnit(n.unit)) && (n.fits(point) || n.fits(comma))
 }
 
-// isProse reports a cell with words, which an id, an account number or a date is not.
+// isProse reports whether a cell has words, unlike an id, an account number or a date.
 func isProse(cell string) bool {
 	letters, digits := 0, 0
 	for _, r := range cell {
@@ -131,14 +134,16 @@ func (p *profile) holdsText() bool       { return p.prose > 0 && 3*p.prose >= p.
 func (p *profile) holdsNumbers() bool    { return p.numbers > 0 && 2*p.numbers >= p.sampled }
 func (p *profile) holdsCurrencies() bool { return p.codes > 0 && p.codes == p.sampled }
 
-// stems are what the names of some kind of column have in common. A short one must be a whole
-// word; a long one can be part of a compound, as in Transaktionsbeschreibung.
+// stems is a set of word stems by which the names of some kind of column are recognized. A short
+// stem must be a whole word of the name; a long one can be part of a compound, as in
+// Transaktionsbeschreibung.
 type stems map[string]bool
 
 func (s stems) hasWordOf(name string) bool {
 	return slices.ContainsFunc(words(name), func(w string) bool { return s[fold(w)] })
 }
 
+// in reports whether name has one of the stems.
 func (s stems) in(name string) bool {
 	const compoundMin = 5
 	if s.hasWordOf(name) {

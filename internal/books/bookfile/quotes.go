@@ -45,7 +45,9 @@ func (f *File) checkStrayQuotes() error {
 	return nil
 }
 
-// strayCells returns a cell that may be several, and one that may be the beginning of a cell.
+// strayCells returns the columns in which a stray quotation mark may have had an effect. joined is
+// a cell that may really be several cells, and split is a cell that may be only the beginning of
+// one. Each is -1 if there is none.
 func (f *File) strayCells(r *row) (joined, split int) {
 	joined = slices.IndexFunc(r.cells, func(cell string) bool {
 		return strings.Contains(cell, `"`) && strings.ContainsRune(cell, f.separator)
@@ -59,8 +61,9 @@ func (f *File) strayCells(r *row) (joined, split int) {
 	return joined, split
 }
 
-// checkJoinedRows refuses a cell whose lines complete its row and begin another with a date. Two
-// stray quotation marks have then made one valid row of two, and a payment would be lost.
+// checkJoinedRows refuses a row with a cell of several lines if the first line would complete the
+// row, and the second would begin another row with a date. Two stray quotation marks have then
+// joined two rows into one valid row, and a payment would be lost.
 func (f *File) checkJoinedRows(r *row) error {
 	for column, cell := range r.cells {
 		first, rest, spans := strings.Cut(cell, "\n")

@@ -20,7 +20,8 @@ const (
 	referenceBytesMax = 128
 )
 
-// OccurrenceMark stands between the reference of an id and the number of its further entries.
+// OccurrenceMark separates an id from the occurrence number in the reference of the second and
+// later entries with that id, as in "A17#2".
 const OccurrenceMark = "#"
 
 // SkippedID is a row that its status excludes, with the reference that it would have.
@@ -29,8 +30,8 @@ type SkippedID struct {
 	Reference string
 }
 
-// idColumn returns the column that may identify entries. The reference of a statement is a text
-// that payers choose, and may choose again next month.
+// idColumn returns the column that may identify entries, or noColumn. In a statement the reference
+// column never does, because payers choose that text and may use it again next month.
 func (f *File) idColumn() int {
 	if f.has(roleID) || f.Shape == Statement {
 		return f.at[roleID]
@@ -47,7 +48,7 @@ func (f *File) surveyIDs() error {
 	seen := map[uint64]first{}
 	var h hasher
 	unique, numbers, low, high := true, true, 2, 0
-	further := map[[2]uint64]uint32{} // the lines of the other contents of an id
+	further := map[[2]uint64]uint32{} // by id and content, the last line, for the repeats of an id
 	noted := false
 	err := f.build(func(b *builder) error {
 		if b.id == "" {
@@ -89,7 +90,8 @@ func (f *File) surveyIDs() error {
 	})
 	identifies := unique || f.has(roleID)
 	f.idsCount = identifies && numbers && low >= 0 && low <= 1 && high < low+len(seen)
-	f.rowNumbers = f.idsCount && (f.source == nil || !f.source.bank) // until TakeIDsForRowNumbers
+	// for a bank's format, only TakeIDsForRowNumbers sets it
+	f.rowNumbers = f.idsCount && (f.source == nil || !f.source.bank)
 	f.uniqueIDs = identifies && !f.rowNumbers
 	if err != nil || f.Skipped == 0 || !f.uniqueIDs {
 		return err
@@ -120,8 +122,8 @@ func (f *File) listSkippedIDs(posted func(reference string) bool) error {
 	return nil
 }
 
-// TakeIDsForRowNumbers is for a bank that is found to use its ids again. It reports whether the
-// file has ids that count from 0 or 1, which from now on give no reference.
+// TakeIDsForRowNumbers makes ids that count up from 0 or 1 give no references, and reports whether
+// that changed anything. Call it when a bank turns out to use its ids again.
 func (f *File) TakeIDsForRowNumbers() bool {
 	if !f.idsCount || f.rowNumbers {
 		return false
@@ -130,7 +132,8 @@ func (f *File) TakeIDsForRowNumbers() bool {
 	return true
 }
 
-// IDHint says how to read a file whose id column holds something else than ids.
+// IDHint returns advice to append to an error, on how to read the file if its id column holds
+// something other than ids. It can be empty.
 func (f *File) IDHint() string {
 	if f.Exported || f.idColumn() == noColumn || f.columns[f.idColumn()].name == "" {
 		return ""
@@ -186,8 +189,9 @@ type hasher struct {
 	postings []Posting
 }
 
-// content leaves out what the options choose, so that changed rules add no entry again, and what
-// changes between downloads: row numbers, statuses, notes, running balances.
+// content returns the hash from which the reference of b's entry is derived. It leaves out what the
+// options choose, so that changed rules do not import an entry again. It also leaves out what
+// changes between downloads: row numbers, statuses, notes and running balances.
 func (h *hasher) content(b *builder) [sha256.Size]byte {
 	e := &b.entry
 	h.data = binary.BigEndian.AppendUint32(h.data[:0], uint32(e.Date))
@@ -261,7 +265,8 @@ func (f *File) Each(visit func(*Entry) error) error {
 		e.ID, e.Rounded = b.id, rounded
 		switch {
 		case len(f.openings) > 0 && f.openings[e.DateCell.row]:
-			// An account opens once: the next statement's opening balance is not more money.
+			// An account has only one opening balance. With this fixed id, the opening balance of
+			// the next statement is not posted as more money.
 			b.id = "opening " + e.Postings[0].Currency
 			e.Reference, e.Alias, e.Derived = b.idReference(), e.Reference, false
 			e.ReferenceCell, e.opening, e.Occurrence = e.Postings[0].AmountCell, b.id, 1
@@ -273,7 +278,8 @@ func (f *File) Each(visit func(*Entry) error) error {
 		case f.uniqueIDs:
 			e.Reference, e.Alias, e.Derived = b.idReference(), e.Reference, false
 			e.Occurrence = 1
-			if looksRounded(b.id) { // the tag tells it from the ids that earlier releases rounded
+			// the tag shows that this id, unlike one from an earlier release, is exact
+			if looksRounded(b.id) {
 				b.tag(IDTag, b.id)
 			}
 			if id := e.Reference; f.repeatedIDs[b.id] {
@@ -296,8 +302,9 @@ func (f *File) Each(visit func(*Entry) error) error {
 	return err
 }
 
-// occurrenceCounter numbers the entries of equal content. Only the first whole pass needs it: later
-// ones run beside a busy ledger, which needs the memory.
+// occurrenceCounter numbers the entries of equal content. Only the first complete pass of Each uses
+// it, and later passes use the stored numbers: they run beside a busy ledger, which needs the
+// memory.
 type occurrenceCounter struct {
 	entries int
 	byDate  bool

@@ -12,7 +12,8 @@ import (
 // shownDigits is how many significant digits of a number a spreadsheet shows.
 const shownDigits = 15
 
-// JoinedPostingsMin is the least number of postings of two entries.
+// JoinedPostingsMin is the fewest postings that two entries have together. An entry with fewer
+// cannot be two that were joined.
 const JoinedPostingsMin = 4
 
 const causeLongNumber = "holds a number of more than 15 digits, which a spreadsheet may have " +
@@ -23,7 +24,7 @@ const causeLongNumber = "holds a number of more than 15 digits, which a spreadsh
 type Rounded struct {
 	Reference string
 	Derived   bool // from the content
-	Unchanged bool // the id is one that rounding gives, so it may have stood for another
+	Unchanged bool // the id looks like a result of rounding, so it may stand for another id
 }
 
 // roundedText returns a number with 15 significant digits.
@@ -71,7 +72,8 @@ func isLongNumber(cell string) bool {
 // looksRounded reports whether a text could be an integer that was rounded to 15 digits.
 func looksRounded(text string) bool { return isLong(text) && Round(text) == text }
 
-// noteRow adds a row to those of the entry, and notes its cells that rounding changes.
+// noteRow adds r to the rows of the current entry, and records the cells of r that rounding
+// changes.
 func (b *builder) noteRow(r *row) {
 	b.indexes = append(b.indexes, int32(r.index))
 	for i, cell := range r.cells {
@@ -90,8 +92,8 @@ func (f *File) roundingChanges(r *row, column int) bool {
 	return err == nil && of != roleBalance && !roundAmount(a.Amount).Equal(a.Amount)
 }
 
-// round makes a row read as if some cells were rounded. Amounts have too many spellings to be
-// rounded before they are read.
+// round edits r so that it reads as if the cells with the given values were rounded. Amounts have
+// too many spellings to be rounded as text, so amountAt rounds them after reading them.
 func (f *File) round(r *row, cells []string) {
 	r.rounded = cells
 	for i := 0; len(cells) > 0 && i < len(r.cells); i++ {
@@ -102,8 +104,9 @@ func (f *File) round(r *row, cells []string) {
 }
 
 // roundedForms builds the entry again with its long numbers rounded, and returns the references
-// that it has then. Any of them may have been a text, so the first few are tried in every
-// combination. A ledger that has any occurrence of an id or of some content has the first.
+// that it has then. Any of those numbers may have been stored as a text, which is not rounded, so
+// the first few are tried in every combination. Only the reference of the first occurrence is
+// returned: a ledger that has any occurrence has the first.
 func (b *builder) roundedForms(h *hasher) (forms []Rounded, err error) {
 	const combined = 4
 	if b.Exported {
@@ -130,7 +133,7 @@ func (b *builder) roundedForms(h *hasher) (forms []Rounded, err error) {
 			}
 			return nil
 		})
-		// Rows that are refused when they are rounded were not imported so.
+		// If the rounded rows are refused, no release can have imported them.
 		if _, refused := errors.AsType[*Error](err); err != nil && !refused {
 			return nil, err
 		}

@@ -14,18 +14,19 @@ import (
 	"juno"
 )
 
-// rule chooses the other side of the rows of a statement that meet all its conditions.
+// rule chooses the counter accounts for the rows of a statement that meet all its conditions.
 type rule struct {
 	line       string // as it was written
 	conditions []condition
 	shares     []share
-	account    string // gets what the shares leave
+	account    string // gets the amount that is left after the shares
 }
 
-// condition is a pattern for a column or for every text, or else a bound of the amount.
+// condition is one test of a rule: a pattern for a text, or, if pattern is nil, a comparison of the
+// amount.
 type condition struct {
 	pattern *regexp.Regexp
-	column  string
+	column  string // the column that pattern applies to; empty for every text
 
 	signs []int // the results of comparing the amount with limit that meet it
 	limit juno.Amount
@@ -38,7 +39,7 @@ type share struct {
 	column          string
 }
 
-// everyText stands for all texts of a row in a condition.
+// everyText is the name by which a condition refers to all texts of a row.
 const everyText = "text"
 
 func compilePattern(text string) (*regexp.Regexp, error) {
@@ -224,7 +225,8 @@ func (f *File) findRuleColumns() error {
 	return nil
 }
 
-// Categories describes what [Entry.Category] counts from 1: the rules, and then their default.
+// Categories describes the values of [Entry.Category], from 1: each rule, and then the default
+// account.
 func (f *File) Categories() (all []string) {
 	for _, r := range f.options.rules {
 		all = append(all, r.line)

@@ -5,10 +5,12 @@ import (
 	"strings"
 )
 
-// A download that has only charges does not show how its bank marks a refund. The flag that was
-// chosen for it stays in the rules file, and may not fit the marks of the next download.
+// A download that has only charges does not show how its bank marks a refund. The flag that the
+// user chose for it stays in the rules file, and may not fit the marks of the next download. This
+// file detects that.
 
-// amountForms has the first cell of each form in a column of amounts.
+// amountForms holds, for each way to mark an amount, the first cell in the amount column that is
+// marked so, or nil.
 type amountForms struct{ unmarked, minus, debit, plus, credit *Cell }
 
 func (f *File) amountForms() (forms amountForms, _ error) {
@@ -49,8 +51,8 @@ func (f *File) inferUnmarked() {
 	}
 }
 
-// compareSignFlags reports the marks that --unmarked and --negate do not fit. They are a doubt if
-// the file also has amounts without a mark, and no further flag says that this is meant.
+// compareSignFlags reports marks in the file that do not fit --unmarked or --negate. Such a mark
+// can set f.Doubt only if the file also has amounts without a mark; otherwise it gives a note.
 func (f *File) compareSignFlags() error {
 	o := &f.options
 	out := o.unmarked == "out"

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// The meanings of a minus in a debit or a credit column.
+// The values of --minus, which says what a minus in a debit or a credit column means.
 const (
 	minusReverses = "reverses" // the row is a correction
 	minusIgnored  = "ignored"  // the column alone gives the side
@@ -17,8 +17,8 @@ func (f *File) hasSideColumn() bool {
 	return f.has(roleDirection) || f.has(roleDebit) || f.has(roleCredit)
 }
 
-// checkSigns refuses a statement whose credits are all negative. Some banks write every credit so;
-// at others it is a credit that was taken back.
+// checkSigns refuses a statement whose credits are all negative, unless --minus is given. Some
+// banks write every credit with a minus; at others it means that a credit was taken back.
 func (f *File) checkSigns() error {
 	column := f.at[roleCredit]
 	if f.Shape != Statement || column == noColumn || f.options.minus != "" {
@@ -42,8 +42,9 @@ func (f *File) checkSigns() error {
 	return nil
 }
 
-// SignFlags names the flags that fix the signs of a statement, if other rows decided them: another
-// download may then have read the same row with the opposite sign. Otherwise it is empty.
+// SignFlags returns the flags that would fix the signs of a statement, if the sign of a row was
+// inferred from the other rows. Another download may then have read the same row with the opposite
+// sign. Otherwise the result is empty.
 func (f *File) SignFlags() string {
 	switch {
 	case f.Shape != Statement:

@@ -14,33 +14,36 @@ import (
 	"juno/internal/books/bookfile/plaintext"
 )
 
-// A file that is no table, such as an OFX statement or a Ledger journal, becomes one whose columns
-// have their roles already. From there on it is checked and posted as any other.
+// A source is a file that is not a table, such as an OFX statement or a Ledger journal. It is
+// converted to a table whose columns already have their roles. From there on it is checked and
+// posted like any other table.
 
 const (
-	// sourceBytesMax bounds such a file with those that it includes, as it is held in memory.
+	// sourceBytesMax bounds a source together with the files that it includes, because it is held
+	// in memory.
 	sourceBytesMax = 64 << 20
-	// sniffBytes is the beginning of a file that decides its format.
+	// sniffBytes is how much of the beginning of a file is read to detect its format.
 	sniffBytes = 64 << 10
 )
 
-// source is what such a file says beyond the cells of its table. It is nil for a table.
+// source holds what a source says beyond the cells of the table that is made from it.
 type source struct {
-	fields  []field
-	records []record // of each row
+	fields  []field  // the fields that became columns
+	records []record // one for each row
 
 	format   bankfile.Format
-	bank     bool
-	proven   bool // balances confirm that every row moved its money
-	late     bool // see bankfile.Account.Late
-	sameDay  bool // see bankfile.Account.SameDay
-	batches  bool // see bankfile.File.Batches
-	card     bool // see bankfile.Account.Card
-	exported bool
-	scales   map[string]string
-	// itemized has the totals that gave way to their payments: see bankfile.File.Itemized.
+	bank     bool              // it is in a bank's format, and not a journal
+	proven   bool              // balances confirm that every row moved its money
+	late     bool              // see bankfile.Account.Late
+	sameDay  bool              // see bankfile.Account.SameDay
+	batches  bool              // see bankfile.File.Batches
+	card     bool              // see bankfile.Account.Card
+	exported bool              // it is a journal that juno export wrote
+	scales   map[string]string // by currency, the decimal places that such an export declares
+	// itemized holds the totals that were replaced by their payments; see bankfile.File.Itemized.
 	itemized map[[2]string]bool
-	// classed has the categories with a class, and says whether it stays in the account's name.
+	// classed holds the QIF categories that have a class. The value says whether the class stays in
+	// the account's name.
 	classed map[string]bool
 }
 
@@ -52,8 +55,8 @@ type field struct {
 
 // record is what a row has beside its cells.
 type record struct {
-	number      int    // of a bank's transaction
-	file        string // that a journal includes, or one of several that are joined
+	number      int    // the number of a bank's transaction in its file, from 1
+	file        string // the row's file, if a journal includes it or several are joined
 	tags        []Tag
 	batch       Batch
 	statement   *BankStatement
@@ -63,7 +66,8 @@ type record struct {
 
 // sniff returns the beginning of a text, or "" for any other file.
 func (o *Options) sniff(data *io.SectionReader) (string, error) {
-	// A beginning that is cut within a character has no encoding, but still shows its format.
+	// The error is ignored: a beginning that ends within a character is invalid in its encoding,
+	// but still shows the format.
 	start, _ := o.detectText(io.NewSectionReader(data, 0, min(data.Size(), sniffBytes)), o.encoding)
 	if start == nil || isZip(data) {
 		return "", nil
@@ -111,8 +115,9 @@ func isZip(data *io.SectionReader) bool {
 // defaultEncoding matches what programs declare when they do not know.
 var defaultEncoding = regexp.MustCompile(`(?i)utf|ascii`)
 
-// loadText decodes a file, and takes its size from what is left of the limit. Banks declare one
-// encoding and write UTF-8, so the declared one counts only for a text that is not Unicode.
+// loadText decodes a file, and subtracts its size from *left, the bytes that the limit still
+// allows. Banks declare one encoding and write UTF-8, so the declared encoding counts only for a
+// text that is not Unicode.
 func (f *File) loadText(
 	data *io.SectionReader, declared string, left *int64,
 ) (text, encoding string, err error) {
@@ -141,10 +146,11 @@ func (f *File) loadText(
 // sourceTable collects the rows of a source.
 type sourceTable struct {
 	*File
-	used []int // of the fields, those that are columns
+	used []int // the indexes of the fields that are columns
 }
 
-// newTable applies --columns to some fields, and makes columns of those that have values and roles.
+// newTable begins the table of a source and writes its header. It applies --columns to fields, and
+// makes a column of each field that has a role and for which filled is true.
 func (f *File) newTable(fields []field, filled func(i int) bool) (*sourceTable, error) {
 	t := &sourceTable{File: f}
 	var names []string
@@ -213,7 +219,8 @@ func (f *File) placeSource() error {
 	return f.assignRoles(&header)
 }
 
-// locate names the place of a fault as the file has it, which has no columns.
+// locate rewrites the position in e for a source, which has no columns: it names the field, and the
+// file or the transaction.
 func (s *source) locate(e *Error, r record) {
 	if e.Column > 0 && e.Column <= len(s.fields) {
 		e.Name = s.fields[e.Column-1].name
@@ -226,7 +233,8 @@ func (s *source) locate(e *Error, r record) {
 	}
 }
 
-// withRecord makes add, which takes a row of a source, take the row's record too.
+// withRecord wraps add, which adds a row to an entry, so that the entry also gets what the row's
+// record has: tags, batch, statement, assignments and split parts.
 func (b *builder) withRecord(add func(*row) error) func(*row) error {
 	visit := b.visit
 	b.visit = func(b *builder) error {
@@ -247,14 +255,16 @@ func (b *builder) withRecord(add func(*row) error) func(*row) error {
 	}
 }
 
-// isProven reports whether no row can be a balance.
+// isProven reports whether the source's balances confirm that every row moved money, so that no row
+// can be a balance.
 func (s *source) isProven() bool { return s != nil && s.proven }
 
-// HasBankIDs reports whether the ids are those of a bank's own format, which lists every row of
-// the days that it covers.
+// HasBankIDs reports whether the references come from the ids of a bank's own format. Such a file
+// lists every row of the days that it covers.
 func (f *File) HasBankIDs() bool { return f.source != nil && f.source.bank && f.uniqueIDs }
 
-// Itemizes reports whether the file has a report's payments in the place of a statement's row.
+// Itemizes reports whether a statement's row with this day and total was replaced by the single
+// payments from one of the bank's reports.
 func (f *File) Itemizes(day Date, total juno.Amount) bool {
 	return f.source != nil && f.source.itemized[[2]string{day.String(), total.String()}]
 }

@@ -30,8 +30,8 @@ type BankStatement struct {
 	// Interim says that it is a report or a notification (camt.052, camt.054, MT942). The final
 	// statement lists the same payments again, perhaps with other texts and ids, or as a total.
 	Interim bool
-	// Opening and Closing are nil unless they are stated. The date of a row can lie outside of
-	// theirs, if the file has only value dates.
+	// Opening and Closing are nil unless the file states them. A row's date can lie outside their
+	// dates if the file has only value dates.
 	Opening, Closing *StatedBalance
 }
 
@@ -76,7 +76,7 @@ func bankValues(r *bankfile.Row, loose bool) []string {
 	}
 }
 
-// exactCell returns the cell of an amount that no option reads in another way.
+// exactCell returns a cell that reads as exactly a, whatever the decimal mark of its column.
 func exactCell(a juno.Amount) string { return typedMark + a.String() }
 
 // parseBank reads the statements of a file that begins with head.
@@ -137,8 +137,9 @@ func (f *File) readBank(file *bankfile.File) error {
 	return f.addBankRows(account.Rows, file.Loose)
 }
 
-// noteBalances keeps the stated balances. With --negate, a balance that no rows confirm can have
-// either sign.
+// noteBalances records the account's statements and their balances. With --negate, a balance that
+// the rows do not confirm could have either sign, so it is dropped unless --positive-balance is
+// given.
 func (f *File) noteBalances(account *bankfile.Account) {
 	ignored := f.options.negate && !account.Proven && f.options.positiveBalance == ""
 	keep := func(b *bankfile.Balance) *StatedBalance {
@@ -214,7 +215,8 @@ func (t *sourceTable) recordOf(r *bankfile.Row) record {
 	return all
 }
 
-// addSplit makes one entry of a row, as the bank has it, with the other side of each of its parts.
+// addSplit makes one entry of a split row. The account gets one posting, as the bank booked it, and
+// each part gives its own counter postings.
 func (b *builder) addSplit(r *row, parts [][]string) (err error) {
 	var others []Posting
 	var total juno.Amount

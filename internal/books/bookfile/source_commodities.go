@@ -22,12 +22,13 @@ type Assignment struct {
 	Account, Currency string
 	Inclusive         bool // with the accounts below it
 	Before            juno.Amount
-	// Asserted says that the journal only asserts the balance, and Before is unset.
+	// Asserted says that the journal only asserts the balance and computes nothing from it. Before
+	// is then unset.
 	Asserted bool
 }
 
-// codeOf returns the currency of a journal's commodity, or "". Only postings decide which symbol
-// --currency stands for.
+// codeOf returns the currency of a journal's commodity, or "". It restores namedSymbol, because
+// only postings may decide which symbol --currency stands for.
 func (f *File) codeOf(commodity string) string {
 	if commodity == "" {
 		return f.options.currency

@@ -18,8 +18,8 @@ import (
 	"juno/internal/books/bookfile/plaintext"
 )
 
-// journalFields are the columns of hledger print -O csv, so that a journal and that table have the
-// same references, and the reference of an export.
+// journalFields are the columns of hledger print -O csv, so that a journal gives the same
+// references as that table. The last field holds the reference of an entry that juno export wrote.
 var journalFields = []field{
 	{"entry", roleEntry},
 	{"date", roleDate},
@@ -43,7 +43,7 @@ func (f *File) readJournal(text string, left *int64) error {
 		options.Places = f.placesOf
 	}
 	if f.options.path != "" {
-		// A root refuses the paths and the symbolic links that lead out of it.
+		// os.Root refuses paths and symbolic links that lead out of the journal's folder.
 		root, err := os.OpenRoot(filepath.Dir(f.options.path))
 		if err != nil {
 			return err
@@ -145,7 +145,8 @@ func (t *sourceTable) addTransaction(j *plaintext.Journal, n int, places map[str
 		} else {
 			line = x.Line
 		}
-		// One pair of brackets is that of a virtual posting, which the reader has taken off.
+		// postTo removes one pair of brackets, which mark a virtual posting. The reader has already
+		// done that, so a name that still has brackets gets another pair.
 		if strings.HasPrefix(p.Account, "[") && strings.HasSuffix(p.Account, "]") {
 			p.Account = "[" + p.Account + "]"
 		}
@@ -167,7 +168,8 @@ var accountTypes = map[string]string{
 	"x": "expense", "expense": "expense",
 }
 
-// noteKind keeps the declared type of an account, which it inherits unless it is exported.
+// noteKind records the kind that the journal declares for an account. An account inherits the type
+// of its parents, except in an export.
 func (f *File) noteKind(types map[string]string, account string, exported bool) {
 	kind := types[account]
 	for end := len(account); kind == "" && end > 0 && !exported; {
@@ -210,14 +212,15 @@ func decodeExported(x *plaintext.Transaction) (index, reference string, tags []T
 		return true
 	})
 	x.Description = unescape(strings.Join(memo, ""))
-	// The client that imports signs the entry.
+	// The tag actor is dropped, because the importing client signs the entry.
 	return index, reference, slices.DeleteFunc(tags, func(t Tag) bool { return t.Name == "actor" })
 }
 
 func decodeExportedPosting(p *plaintext.Posting) {
 	p.Account = unescape(p.Account)
 	if ratio, found := strings.CutPrefix(p.Comment, "exact: "); found {
-		// The decimal was rounded to 18 places. If it is further off, somebody has changed it.
+		// The export rounded the decimal to 18 places. If it is further from the exact ratio,
+		// somebody has edited it, and the edit counts.
 		exact, err := juno.ParseAmount(strings.Replace(ratio, "/", "%", 1))
 		off := new(big.Rat).Sub(exact.Rat(), p.Quantity.Rat())
 		if err == nil && off.Abs(off).Cmp(big.NewRat(1, 1e17)) < 0 {

@@ -14,7 +14,8 @@ const (
 	spoolWindow = 64 << 10 // bytes that are read at once where rows are read in sequence
 )
 
-// typedMark begins a cell that a workbook stores as a number. Text has no NUL.
+// typedMark is the prefix of a cell that a workbook stores as a number. It cannot occur in a text,
+// from which NUL is removed.
 const typedMark = "\x00"
 
 // row is a record of a file, without its trailing empty cells.
@@ -22,7 +23,7 @@ type row struct {
 	index int // in the spool
 	line  int
 	cells []string
-	// rounded has the values of the cells whose amounts are read with 15 digits.
+	// rounded lists the cells whose amounts are to be rounded to 15 digits; see File.round.
 	rounded []string
 }
 
@@ -38,16 +39,17 @@ func (r *row) text(column int) string { return strings.TrimPrefix(r.raw(column),
 
 func (r *row) cell(column int) Cell { return Cell{r.index, column} }
 
-// spool stores decoded rows and reads them in any order. A row is its line number, then each cell
-// behind its length; the numbers have four bytes.
+// spool stores decoded rows, in memory or in a temporary file, and reads them in any order. A
+// stored row is its line number, followed by the length and the text of each cell. The numbers have
+// four bytes.
 type spool struct {
 	ctx     context.Context
-	ends    []uint32 // of each row
-	file    *os.File // the first flushed bytes
-	flushed int
-	pending []byte
+	ends    []uint32 // the offset of the end of each row
+	file    *os.File // nil while all rows fit in memory
+	flushed int      // the number of bytes in file
+	pending []byte   // the bytes that follow them
 
-	window      string
+	window      string // the bytes from windowStart on, from which rows are read
 	windowStart int
 	last        int // the row that was read last
 	scratch     []byte
@@ -143,7 +145,8 @@ func (s *spool) read(i int, r *row) error {
 	return nil
 }
 
-// load reads row i, and the rows that come next if it is near the last one.
+// load reads row i, which has the bytes from start to end, into the window. If i is near the last
+// row that was read, it also reads ahead in that direction.
 func (s *spool) load(i, start, end int) error {
 	const near = 64
 	switch {

@@ -8,10 +8,12 @@ import (
 	"strings"
 )
 
-// A statement without running balances often has a single one: above or below its table, at the end
-// of an OFX file, or on paper, from where the user types it. The opening balance follows from it.
+// A statement without running balances often has a single balance: above or below its table, at the
+// end of an OFX file, or on paper, from where the user types it as --balance. The opening balance
+// follows from it.
 
-// loneBalance is such a balance. Its date is 0, and its currency empty, if the file does not say.
+// loneBalance is the single balance of a statement. Its date is 0, and its currency empty, if the
+// file does not give them.
 type loneBalance struct {
 	StatedBalance
 	late bool // see Opening.Late
@@ -59,7 +61,8 @@ func (f *File) adoptBalanceWithoutRows() error {
 	return nil
 }
 
-// openBy derives the opening balance of a chain, or compares b with the one that it has.
+// openBy derives the opening balance of c from b and the rows. If c has an opening balance already,
+// it compares the two.
 func (f *File) openBy(c *chain, b *loneBalance) error {
 	opening, given := b.Amount, f.options.balance != nil
 	var lastDay Date
@@ -111,8 +114,9 @@ func (f *File) findLoneBalance() (*loneBalance, error) {
 	return nil, nil
 }
 
-// findBalanceBesideTable returns the only closing balance, or else the newest row that is named
-// just a balance. Banks put there the balance of the day of the download.
+// findBalanceBesideTable looks above and below the table for a balance. It returns the only closing
+// balance, or else the newest row that is simply called a balance. In such a row, banks give the
+// balance on the day of the download.
 func (f *File) findBalanceBesideTable() (*loneBalance, error) {
 	var r row
 	if err := f.rows.read(int(f.order[len(f.order)-1]), &r); err != nil {
@@ -132,7 +136,8 @@ func (f *File) findBalanceBesideTable() (*loneBalance, error) {
 		switch b, ok := f.balanceOfRow(&r); {
 		case !ok:
 		case kind == closingRow:
-			if !f.byDate || b.Date < lastDay { // it follows all rows, whatever their dates
+			// a closing balance follows all rows, whatever their dates
+			if !f.byDate || b.Date < lastDay {
 				b.Date = 0
 			}
 			closing = append(closing, loneBalance{b, false})
@@ -150,8 +155,8 @@ func (f *File) findBalanceBesideTable() (*loneBalance, error) {
 	return new(slices.MaxFunc(others, byDate)), nil
 }
 
-// namesBookedBalance reports a row such as "Kontostand vom 31.01.2026". An available balance counts
-// credit lines and pending payments.
+// namesBookedBalance reports whether cells name a booked balance, as "Kontostand vom 31.01.2026"
+// does. An available balance does not count, because it includes credit lines and pending payments.
 func namesBookedBalance(cells []string) bool {
 	return slices.ContainsFunc(cells, func(cell string) bool {
 		all := words(cell)
@@ -168,7 +173,8 @@ func namesBookedBalance(cells []string) bool {
 // balanceOfRow reads the amount, the currency and the date of a row that states a balance.
 func (f *File) balanceOfRow(r *row) (StatedBalance, bool) {
 	stated := f.statedBalance(r)
-	// Rows with whole amounts do not show the decimal mark that the balance has.
+	// If all rows have whole amounts, the column's decimal mark is unknown, so the balance is read
+	// with either mark.
 	for i := len(r.cells) - 1; i >= 0 && !stated.present; i-- {
 		if !isWrittenDate(r.cells[i]) {
 			stated = f.ignoredAmount(r, i)

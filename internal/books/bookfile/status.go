@@ -28,10 +28,11 @@ func (f *File) statusOf(cell string) status {
 	return unknownStatus
 }
 
-// The values of a column that is itself named like a status, such as "pending".
+// These are the values of a column that is itself named like a status, such as "pending".
 var trueWords, falseWords = keywords("true, yes, y, 1"), keywords("false, no, n, 0")
 
-// statusIn is statusOf for a cell of a column.
+// statusIn is like statusOf, but also reads true and false in a column that is named like
+// "pending".
 func (f *File) statusIn(column int, cell string) status {
 	word, name := fold(cell), strings.TrimPrefix(fold(f.columns[column].name), "is")
 	switch _, given := f.options.statuses[word]; {
@@ -71,7 +72,8 @@ func (f *File) statusKind(r *row) (rowKind, error) {
 		"with --columns %q", strings.Join(words(cell), " "), f.columns[f.at[roleStatus]].name+"=-")
 }
 
-// ambiguousStatusNames are names that other columns have too: a state can be Ohio.
+// ambiguousStatusNames are names of status columns that other columns have too: a "state" can be
+// Ohio.
 var ambiguousStatusNames = keywords("state, estado, état, info")
 
 // vetStatusColumn takes the role from a column with an ambiguous name if none of its first values

@@ -21,13 +21,14 @@ const (
 	closingRow
 )
 
-// valueSurvey is what the cells of a column without a known role, or of a type column, suggest.
+// valueSurvey counts the words for directions in a type column, or in a column without a role.
 type valueSurvey struct {
-	sides [creditSide + 1]int
-	long  bool // some direction is a word, not a letter
+	sides [creditSide + 1]int // the number of cells that name each side, or none
+	long  bool                // some cell is longer than one letter
 }
 
-// survey classifies every row and collects what decides the forms of the columns.
+// survey classifies every row. From the rows of data it then decides the shape of the file, and the
+// forms of its dates and numbers.
 func (f *File) survey() error {
 	if err := cmp.Or(f.checkStrayQuotes(), f.vetStatusColumn()); err != nil {
 		return err
@@ -113,6 +114,8 @@ func (f *File) refuseUnreadData() error {
 // cardNumber matches the heading of the rows of one card, such as 4111XXXXXXXX1111.
 var cardNumber = regexp.MustCompile(`^\d{4}(?:[ -]?[\dXx*•]){11,15}(?:$|\s)|^\d{4,6} ?[Xx*•]{4}`)
 
+// classify returns the kind of a row below the header. A row that may be data with a faulty date
+// counts as data, so that it is refused and not lost.
 func (f *File) classify(r *row) (rowKind, error) {
 	date := r.raw(f.at[roleDate])
 	_, dated := f.dates.lex(date)
@@ -228,7 +231,8 @@ func (f *File) surveyRow(r *row) error {
 		}
 	}
 	for i, cell := range r.cells {
-		// A type column is looked at whole; another one until a cell is no direction.
+		// All cells of a type column are counted. A column without a role is given up at its first
+		// cell that is no direction.
 		if c := &f.columns[i]; cell != "" && (c.role == roleType ||
 			c.role == roleNone && !c.given && c.values.sides[noSide] == 0) {
 			c.values.sides[f.sides.get(cell, sideOf)]++
@@ -238,7 +242,8 @@ func (f *File) surveyRow(r *row) error {
 	return nil
 }
 
-// roleHint names the remedy for a column that fails in its first row, if its role is a guess.
+// roleHint returns advice for an error in column i, if the error is in the first row of data and
+// the column's role was guessed. Otherwise it returns "".
 func (f *File) roleHint(i int) string {
 	if c := &f.columns[i]; len(f.order) <= 1 && !c.given {
 		return fmt.Sprintf("; if the column is not the %s, give %s", roleNames[c.role],
@@ -293,15 +298,15 @@ func (f *File) mainAmount() role {
 
 // keySurvey finds out whether the rows of a file with an account column belong together.
 type keySurvey struct {
-	account  string
-	accounts bool // more than one
+	account  string // the account of the first row
+	accounts bool   // the rows name more than one account
 
 	seed      maphash.Seed
-	seen      map[uint64]struct{}
+	seen      map[uint64]struct{} // the hashes of the keys and dates so far
 	last      uint64
-	repeats   bool // rows share a key
-	scattered bool // and are not adjacent
-	gaps      bool // rows lack a key or a date
+	repeats   bool // some rows share a key
+	scattered bool // some rows that share a key are not adjacent
+	gaps      bool // some rows lack a key or a date
 }
 
 // keyColumn returns the column that may group the rows of a journal.
@@ -342,7 +347,8 @@ func (k *keySurvey) add(f *File, r *row) {
 	k.last = key
 }
 
-// gatherEntries brings the rows of each entry together, in a ledger that is sorted by account.
+// gatherEntries reorders the rows so that the rows of each entry are adjacent. A general ledger
+// that is sorted by account needs that.
 func (f *File) gatherEntries() error {
 	seed, firstRow := maphash.MakeSeed(), map[uint64]int32{}
 	group := make([]int32, f.rows.count())
@@ -361,6 +367,8 @@ func (f *File) gatherEntries() error {
 	return nil
 }
 
+// decideShape sets f.Shape from the roles of the columns, the option --account and the survey of
+// the keys.
 func (f *File) decideShape(keys *keySurvey) error {
 	given := f.options.account != ""
 	signed := f.has(f.mainAmount()) && f.columns[f.at[f.mainAmount()]].numbers.signed()

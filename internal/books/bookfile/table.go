@@ -15,9 +15,11 @@ import (
 // Table is a CSV file with any columns, as SQL's read_csv returns it.
 type Table struct {
 	Columns []TableColumn
-	// Rows has a cell for each column: a text, a number with a decimal point, or ISO 8601.
+	// Rows has a cell for each column: a text, a number with a decimal point, or a date or time in
+	// ISO 8601.
 	Rows [][]string
-	// Warnings name the lines that are left out, and the cells that keep a column from its type.
+	// Warnings name the lines that are left out, and the cells that made a column text or may be
+	// misread.
 	Warnings []string
 	// Digest is the SHA-256 of the file's bytes, hexadecimal.
 	Digest string
@@ -105,7 +107,7 @@ func mostCommon(numbers []int) (number, times int) {
 	return number, times
 }
 
-// load reads the rows that the options skip and omit leave.
+// load reads into t.data all rows except the ones that the options skip and omit leave out.
 func (t *tableReader) load() error {
 	for i := range t.rows.count() {
 		var r row
@@ -142,7 +144,8 @@ func (t *tableReader) cutTitle() error {
 	return nil
 }
 
-// cutHeader names the columns. A first row that may be data is never dropped unasked.
+// cutHeader takes the header from the rows and names the columns. If the first row looks like data,
+// it fails unless the option header is given, so that no data is lost.
 func (t *tableReader) cutHeader() error {
 	first := &t.data[0]
 	width := int(t.widths[first.index])
@@ -178,8 +181,8 @@ func (t *tableReader) cutHeader() error {
 	return nil
 }
 
-// dataCell returns a cell of the first row that is a number, a date, or an id like the one below
-// it; -1 if there is none.
+// dataCell returns the column of a cell in the first row that is a number, a date, or an id like
+// the one below it. It returns -1 if there is none.
 func (t *tableReader) dataCell() int {
 	letters := func(s string) []string { return strings.FieldsFunc(s, unicode.IsDigit) }
 	for i, cell := range t.data[0].cells {

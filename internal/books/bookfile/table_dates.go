@@ -73,12 +73,14 @@ func (t *tableReader) surveyDates(i int) string {
 	return typeDate
 }
 
+// convertDates decides the order of the dates in column i, and rewrites its cells in ISO 8601.
 func (t *tableReader) convertDates(i int) error {
 	if err := t.decideDates(); err != nil {
 		return err
 	}
 	if t.dates.order == ymd {
-		// Unlike a bank statement, a list can have one day of the month over many years.
+		// Unlike a bank statement, a list can have the same day of the month over many years. So
+		// decide again without the heuristic for two-digit years.
 		t.dates.shortYears = false
 		if err := t.decideDates(); err != nil {
 			return err

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// These files are valid CSV, and are read as they are. But a sum or a join over them is probably
-// not the one that their reader wants, so each gets a warning.
+// This file finds tables that are valid and are read as they are, but over which a sum or a join
+// probably does not give what the user wants. Each finding is a warning.
 
 var (
 	// roundedID matches a long id after a spreadsheet has taken it for a number.
@@ -56,7 +56,7 @@ func (t *tableReader) noteGuessedEncoding() error {
 }
 
 // noteBrokenRows warns of a row whose cells may have shifted, and of rows that a quotation mark has
-// joined. cutFooter judges the last row.
+// joined. The last row is left to cutFooter.
 func (t *tableReader) noteBrokenRows() {
 	short := slices.IndexFunc(t.data[:max(len(t.data)-1, 0)], func(r row) bool {
 		return int(t.widths[r.index]) < len(t.columns)

@@ -16,8 +16,9 @@ func (c *numberColumn) ownMark() (mark int, known bool) {
 	return point, c.only[point] > 0
 }
 
-// fileMark returns the mark of the option decimal, or else the one on which the numeric columns
-// agree. A point counts only in amounts or between commas, since 1.1 may number a section.
+// fileMark returns the decimal mark of the option decimal, or else the mark on which the numeric
+// columns agree. A point counts only in a money column or in a file separated by commas, since 1.1
+// may number a section.
 func (t *tableReader) fileMark() (mark int, known bool) {
 	if t.options.decimal != "" {
 		return strings.Index(markBytes, t.options.decimal), true
@@ -33,7 +34,8 @@ func (t *tableReader) fileMark() (mark int, known bool) {
 	return all.ownMark()
 }
 
-// decideMark chooses the decimal mark of a column. It warns if other columns decide.
+// decideMark chooses the decimal mark of column i. It warns if the column is ambiguous and takes
+// the mark of the other columns.
 func (t *tableReader) decideMark(i int) error {
 	c := &t.columns[i].numbers
 	mark, known := t.fileMark()
@@ -64,7 +66,8 @@ func (t *tableReader) convertNumbers(i int) error {
 	return nil
 }
 
-// protectText keeps SQL from misreading the numbers in a text column.
+// protectText keeps SQL from misreading the numbers in a text column. In a column of mostly numbers
+// it rewrites them with a decimal point; for any other it adds a warning.
 func (t *tableReader) protectText(i int) {
 	if slices.Contains(t.mixed, i) && t.decideMark(i) == nil {
 		mark := t.columns[i].numbers.mark

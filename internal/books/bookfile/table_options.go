@@ -12,7 +12,7 @@ const allColumns = "*"
 
 // TableOptions are the named arguments of read_csv. The zero value detects everything.
 type TableOptions struct {
-	shared          Options // those that an import has too
+	shared          Options // the options that an import has too
 	delimiter       rune
 	header          *bool
 	skip, footer    *int

@@ -9,8 +9,8 @@ import (
 	"juno"
 )
 
-// A total that counts as data doubles a sum. Totals have labels in any language, or none, so they
-// are also found by arithmetic. That can be chance, and so gives only a warning.
+// A total that is read as data doubles a sum. Totals can have a label in any language, or none, so
+// they are also found by arithmetic. A match can be chance, so it gives only a warning.
 
 // totalsListed is how many lines a warning names.
 const totalsListed = 50
@@ -32,7 +32,7 @@ func (s *columnSum) add(a juno.Amount) {
 	}
 }
 
-// explains reports whether an amount is the sum of at least some cells.
+// explains reports whether a equals the sum, and the sum has at least least terms.
 func (s *columnSum) explains(a juno.Amount, least int) bool {
 	return s.terms >= least && s.sum.Equal(a)
 }
@@ -69,11 +69,13 @@ func (t *tableReader) checkTotals() error {
 	return nil
 }
 
-// findTotals marks the rows in which a column has the sum of the rows above, of those since the
-// last total, or in the first row of those below.
+// findTotals sets totals[k] for each row k that is labelled as a total, or whose cell in column i
+// is a sum: of all rows above, of the rows since the last total, or, for the first row, of the rows
+// below. It also checks the total that cutFooter has left out.
 func (t *tableReader) findTotals(i int, labelled, totals []bool) {
 	var all, items, section, below columnSum
-	counting := t.table.Columns[i].Type == typeInteger // in 1, 2, 3 the third is no total
+	// the column numbers the rows: in 1, 2, 3 the third is no total
+	counting := t.table.Columns[i].Type == typeInteger
 	for k, cells := range t.table.Rows {
 		a, err := juno.ParseAmount(cells[i])
 		counting = counting && cells[i] == strconv.Itoa(k+1)

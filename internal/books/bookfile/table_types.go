@@ -27,7 +27,8 @@ const (
 var idHeader = regexp.MustCompile(`^(id|no|n|num|ref|invoice|rechnung|facture|factura|factuur|` +
 	`order|account|zip|plz|iban|phone|.*(nr|nummer|number|numero|code|konto|reference|referenz))$`)
 
-// documentHeader matches the words of a header that stands over ids or over amounts.
+// documentHeader matches a header, such as "Invoice", that can stand over ids as well as over
+// amounts.
 var documentHeader = regexp.MustCompile(
 	`(invoice|rechnung|facture|factura|factuur|order|on account|\b(a ?|s)konto)$`)
 
@@ -58,7 +59,8 @@ func (t *tableReader) chooseTypes() error {
 	return nil
 }
 
-// chooseType leaves the conversion of numbers for later, when all columns have shown their marks.
+// chooseType decides the type of column i, and converts dates. Numbers are converted later, when
+// the decimal marks of all columns are known.
 func (t *tableReader) chooseType(i int) error {
 	c, notes := &t.table.Columns[i], len(t.Notes)
 	document := t.namesDocument(i)
@@ -98,7 +100,8 @@ func (t *tableReader) namesDocument(i int) bool {
 	return t.holdsIDs(i) && documentHeader.MatchString(strings.Join(words(t.columns[i].name), " "))
 }
 
-// noteLostZeros warns of references that are plain numbers, as 0041 is after a spreadsheet.
+// noteLostZeros warns of a column of references that are numbers without leading zeros, since a
+// spreadsheet turns 0041 into 41.
 func (t *tableReader) noteLostZeros(i int) {
 	if (t.columns[i].role == roleReference || t.namesDocument(i)) &&
 		t.hasCell(i, allDigits) &&
@@ -152,8 +155,9 @@ const (
 	allCells
 )
 
-// fit tests the cells of a column that are not blank. If most pass, it warns of the first that does
-// not. A column without cells has the type that its header suggests.
+// fit reports how many of the cells of column i that are not blank pass the test fits. If most
+// pass, it warns of the first that does not; noun names what is expected. suggested says that the
+// header suggests the type, which a column without cells then gets.
 func (t *tableReader) fit(i int, noun string, suggested bool, fits func(r *row) bool) coverage {
 	var misfit *row
 	good, bad := 0, 0
@@ -200,8 +204,8 @@ func (t *tableReader) forceNumbers(i int) error {
 	return nil
 }
 
-// isOutline reports whether the points in a column are no decimal marks: the option decimal says
-// so, or it has both 1.1 and 1.10.
+// isOutline reports whether the points in column i number sections and are not decimal marks: the
+// option decimal says so, or the column has both 1.1 and 1.10.
 func (t *tableReader) isOutline(i int) bool {
 	if mark, known := t.columns[i].numbers.ownMark(); !known || mark != point {
 		return false

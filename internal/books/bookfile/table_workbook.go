@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// A sheet becomes a Table as the CSV file would that a spreadsheet saves of it, except that its
-// numbers and dates have only one reading.
+// A sheet gives the same Table as the CSV file that a spreadsheet would save from it, except that
+// its numbers and dates are never ambiguous.
 
 // sheetBytesMax bounds the cells of a sheet, which a Table holds in memory.
 const sheetBytesMax = 64 << 20
@@ -29,8 +29,8 @@ func (t *tableReader) readRows(data *io.SectionReader) error {
 	return t.checkFormulas()
 }
 
-// tableCell returns a cell of the spool as a Table needs it. Only a number with a fraction keeps
-// typedMark, which says that its point is the decimal mark.
+// tableCell returns a cell of a sheet in the form that a Table needs. Only a number with a fraction
+// keeps typedMark, which says that its point is the decimal mark.
 func (w workbook) tableCell(cell string, of *sheetCells, line, column int) string {
 	number, typed := strings.CutPrefix(cell, typedMark)
 	switch {
@@ -74,8 +74,8 @@ func (t *tableReader) checkSheet() error {
 // nearShorter matches a decimal that is very near a shorter one.
 var nearShorter = regexp.MustCompile(`\.\d*(0{4}|9{4})\d+$`)
 
-// hasFloatError reports whether such a decimal is also longer than a person would type it: it has
-// all the digits of a spreadsheet, or more places than an amount of bitcoin.
+// hasFloatError reports whether a number is very near a shorter decimal, and longer than a person
+// would type it: it has all 15 digits of a spreadsheet, or more places than an amount of bitcoin.
 func hasFloatError(number string) bool {
 	const typedPlacesMax = 8
 	_, fraction, _ := strings.Cut(number, ".")
@@ -83,7 +83,7 @@ func hasFloatError(number string) bool {
 	return long && nearShorter.MatchString(number)
 }
 
-// noteSheetNumbers warns of a numeric column whose values are not those that a spreadsheet shows.
+// noteSheetNumbers warns of a numeric column whose values may differ from what a spreadsheet shows.
 func (t *tableReader) noteSheetNumbers(i int) {
 	name := t.table.Columns[i].Name
 	if t.given.numerics.has(name) {

@@ -20,10 +20,11 @@ const (
 	objectTags         // each cell is a JSON object
 )
 
-// taggingNames spells them for --columns.
+// taggingNames spells the taggings for --columns.
 var taggingNames = [...]string{oneTag: "tag", objectTags: "tags"}
 
-// foreignPrefix precedes a key of the file that is one of ownTags, by which rows are recognized.
+// foreignPrefix is put before a key from the file that is one of ownTags, because the import
+// recognizes rows by those tags.
 const foreignPrefix = "source."
 
 func (o *Options) hasTagColumns() bool {
@@ -72,7 +73,8 @@ func (b *builder) addTagsOf(r *row, i int) error {
 	return nil
 }
 
-// mergeTag adds a tag. Different values of one key, as two postings may have, become its lines.
+// mergeTag adds a tag to the entry. If the key has a different value already, as it may from
+// another posting, the new value is appended as a further line.
 func (b *builder) mergeTag(r *row, column int, key, value string) error {
 	if err := juno.CheckName(key); err != nil {
 		return b.fault(r, column, "not the key of a tag: %v", err)

@@ -11,11 +11,13 @@ func (f *File) hasTargets() bool {
 				!f.has(roleBalance))
 }
 
-// isExchangeMark reports a direction or a type by which the money stays in the account.
+// isExchangeMark reports whether a direction or a type says that the money stays in the account and
+// only changes its currency.
 func isExchangeMark(cell string) bool { return fold(cell) == "neutral" || isConversion(cell) }
 
-// readTarget makes an incoming row move the amount that arrived. For an exchange within the account
-// it returns what was bought. The target amount of an outgoing payment is the payee's.
+// readTarget applies the target amount of a statement's row. For an incoming row it replaces
+// b.moved with the amount that arrived. For an exchange within the account it returns what was
+// bought. For an outgoing payment it does nothing, since the target amount is what the payee got.
 func (b *builder) readTarget(r *row) (bought *movement, err error) {
 	if b.released || !b.hasTargets() {
 		return nil, nil
@@ -39,7 +41,8 @@ func (b *builder) readTarget(r *row) (bought *movement, err error) {
 		return &target, nil
 	case m.gross.Sign() <= 0, target.currency == m.currency && target.gross.Equal(m.net()):
 		return nil, nil
-	case b.id == "": // its reference would differ from the one that earlier releases gave it
+	// without an id, the new amount would change the reference that earlier releases gave
+	case b.id == "":
 		return nil, b.fault(r, target.gross.column, "the account received another amount than was "+
 			"sent: give the column of the ids with --columns NAME=id, or %s",
 			b.roleFlag(target.gross.column, roleNone))

@@ -22,7 +22,8 @@ func cleanRow(cells []string) []string {
 // cleanCell removes what a program put around a value, and composes accents.
 func cleanCell(s string) string {
 	s = strings.TrimSpace(s)
-	if len(s) >= 3 && s[0] == '=' && s[1] == '"' { // how exports keep a spreadsheet from converting
+	// exports write ="0041" to keep a spreadsheet from converting the value
+	if len(s) >= 3 && s[0] == '=' && s[1] == '"' {
 		if inner := unquote(s[1:]); len(inner) == len(s)-3 {
 			s = strings.TrimSpace(inner)
 		}
@@ -120,7 +121,8 @@ func accountName(s string) string {
 	}, s)
 }
 
-// memoized caches a function of the few distinct values of a column.
+// memoized caches the results of a function for the distinct values of a column. It keeps a bounded
+// number of short values.
 type memoized[T any] map[string]T
 
 func (m *memoized[T]) get(s string, compute func(string) T) T {

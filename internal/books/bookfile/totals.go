@@ -27,8 +27,8 @@ func (t tallies) add(key tallyKey, x tally) {
 	t[key] = tally{plus(old.in, x.in), plus(old.out, x.out)}
 }
 
-// checkTotals compares each total row with the rows since the last one, or with all rows above it.
-// A total above the first row is that of the whole file.
+// checkTotals compares each total row with the sum of the rows since the last total, or else of all
+// rows above it. A total above the first row must be the total of the whole file.
 func (f *File) checkTotals() error {
 	if !slices.Contains(f.kinds, totalRow) {
 		return nil
@@ -97,6 +97,9 @@ func (f *File) checkTotal(r *row, of tallies) error {
 	return f.compareTotal(r, of, oneSide)
 }
 
+// compareTotal returns an error unless each amount in r is the sum of its column in of, with or
+// without the skipped rows. With oneSide, the sum of only the incoming or only the outgoing amounts
+// fits too.
 func (f *File) compareTotal(r *row, of tallies, oneSide bool) error {
 	currency := r.text(f.at[roleCurrency])
 	if !isUnit(currency) {

@@ -12,10 +12,10 @@ import (
 // union finds the entries that several parts of a file share, and joins their balances.
 type union struct {
 	*File
-	byReference map[string]*listed
+	byReference map[string]*listed // the entries so far
 	byMoney     map[datedAmount][]*listed
 	spans       map[[2]string]*span // by account and currency
-	repeats     int
+	repeats     int                 // the number of entries that an earlier part had too
 }
 
 // datedAmount is the date and the first posting of an entry.
@@ -28,23 +28,23 @@ type datedAmount struct {
 // listed is an entry of the union.
 type listed struct {
 	datedAmount
-	cell       Cell  // in its part
-	part, last *part // the first and the last that have it
+	cell       Cell  // the entry's date cell, relative to part
+	part, last *part // the first and the last part that have the entry
 	derived    bool
 }
 
 // span is what the parts so far say of one account in one currency.
 type span struct {
 	chain
-	to     Date
-	source *part // of its opening balance
+	to     Date  // the day of the latest entry
+	source *part // the part whose balance set or last confirmed the opening balance
 }
 
-// flow is what one part does to a span.
+// flow sums up the entries of one part in one span.
 type flow struct {
 	moved juno.Amount
-	to    Date
-	added bool
+	to    Date // the day of the latest entry
+	added bool // some entry is new to the union
 }
 
 func newUnion(f *File) *union {
@@ -54,7 +54,8 @@ func newUnion(f *File) *union {
 	}
 }
 
-// spanOf returns that of the first posting of a part's entry.
+// spanOf returns the span of the account and currency of e's first posting, and creates it if
+// needed.
 func (u *union) spanOf(p *part, e *Entry) *span {
 	own := &e.Postings[0]
 	s := u.spans[[2]string{own.Account, own.Currency}]
@@ -68,6 +69,8 @@ func (u *union) spanOf(p *part, e *Entry) *span {
 	return s
 }
 
+// add adds the entries and the balances of the next part, and marks the entries that an earlier
+// part has as repeated.
 func (u *union) add(p *part) error {
 	var added []*listed
 	flows := map[*span]flow{}
@@ -76,7 +79,8 @@ func (u *union) add(p *part) error {
 		key, earlier := datedAmount{e.Date, s, amount.String()}, u.byReference[e.Reference]
 		isNew := false
 		switch {
-		case e.IsOpening() && s.to != 0: // the earlier parts explain it
+		// a later opening balance is the result of the earlier parts' rows
+		case e.IsOpening() && s.to != 0:
 		case earlier == nil:
 			l := &listed{key, e.DateCell, p, p, e.Derived}
 			u.byReference[strings.Clone(e.Reference)], added = l, append(added, l)
@@ -102,8 +106,8 @@ func (u *union) add(p *part) error {
 	return u.joinBalances(p, flows)
 }
 
-// refuseTwins refuses a new entry with the day and the amount of an earlier one that its part
-// lacks, as when the bank has changed a text between two downloads.
+// refuseTwins refuses a new entry of p that has the day and the amount of an earlier entry which p
+// lacks. The two may be one payment, whose text the bank has changed between two downloads.
 func (u *union) refuseTwins(p *part, added []*listed) error {
 	type kind struct {
 		datedAmount
@@ -130,7 +134,8 @@ func (u *union) refuseTwins(p *part, added []*listed) error {
 	return nil
 }
 
-// joinBalances wants the balances of all parts to imply the same opening balance.
+// joinBalances checks that the balances of p imply the same opening balance for the whole as the
+// earlier parts do.
 func (u *union) joinBalances(p *part, flows map[*span]flow) error {
 	openings, err := p.Openings()
 	for _, o := range openings {
@@ -174,8 +179,8 @@ func (u *union) finish() {
 	u.noteWithdrawn()
 }
 
-// noteWithdrawn reports a row that a later download of its day lacks. The bank may have given it
-// another date or amount.
+// noteWithdrawn warns of a row that the next part lacks although it covers the row's day. The bank
+// may have given the row another date or amount.
 func (u *union) noteWithdrawn() {
 	if u.Shape != Statement {
 		return

@@ -13,8 +13,8 @@ import (
 	"juno/internal/command/iso4217"
 )
 
-// Unit is what the number 1 of a table is worth: [MinorUnit], or a factor such as "1000". Equal
-// units have equal texts.
+// Unit says what the number 1 in a table is worth: [MinorUnit], or a factor such as "1000". The
+// text is canonical, so units can be compared with ==.
 type Unit string
 
 // The units that have names.
@@ -31,7 +31,7 @@ func ParseUnit(text string) (Unit, error) {
 		return MinorUnit, nil
 	}
 	factor, err := juno.ParseAmount(text)
-	// Half of the world reads 1.000 as a thousand.
+	// The suffix .000 is refused, because half of the world reads 1.000 as a thousand.
 	if err != nil || !factorForm.MatchString(text) || factor.Sign() == 0 ||
 		strings.HasSuffix(text, ".000") {
 		return "", errors.New("want minor, or a factor such as 1000, 0.000001 or 1")
@@ -39,12 +39,13 @@ func ParseUnit(text string) (Unit, error) {
 	return Unit(factor.String()), nil
 }
 
-// Unit returns that of the file's amounts, and whether an option gave it.
+// Unit returns the unit of the file's amounts, and whether an option gave it.
 func (f *File) Unit() (_ Unit, given bool) {
 	return cmp.Or(f.options.unit, WholeUnit), f.options.unit != ""
 }
 
-// HeaderDigest identifies the columns of a table, which the files of one export job share.
+// HeaderDigest returns a short hash of the names of a table's columns. The files of one export job
+// have the same digest.
 func (f *File) HeaderDigest() string {
 	h := sha256.New()
 	for i := range f.columns {
@@ -55,7 +56,8 @@ func (f *File) HeaderDigest() string {
 
 func (f *File) isScaled() bool { return f.options.unit != "" && f.options.unit != WholeUnit }
 
-// checkTableOptions refuses the options that no other format needs, and loads what a unit does.
+// checkTableOptions refuses, for a source, the options that apply only to tables. For MinorUnit it
+// loads the ledger's decimal places.
 func (f *File) checkTableOptions() (err error) {
 	switch o := &f.options; {
 	case f.source != nil && f.isScaled():
@@ -78,7 +80,7 @@ type factor struct {
 // in returns the factor of a currency, given the ledger's decimal places.
 func (u Unit) in(currency string, scales map[string]int) factor {
 	if u != MinorUnit {
-		a, _ := juno.ParseAmount(string(u)) // as ParseUnit did
+		a, _ := juno.ParseAmount(string(u)) // ParseUnit has checked the text
 		return factor{Amount: a}
 	}
 	places, inLedger := scales[currency]
@@ -132,8 +134,8 @@ func (f *File) inCurrency(r *row, a amount) (_ juno.Amount, err error) {
 	return scaled, nil
 }
 
-// currencyOfCell returns the currency of any money cell. A fee or a balance that names none has
-// that of its row, and a total that of the first row.
+// currencyOfCell returns the currency of any money cell. A fee or a balance that names none has the
+// currency of its row, and a total has the currency of the first row.
 func (f *File) currencyOfCell(r *row, a amount) (string, error) {
 	isNamed := func(a amount) bool {
 		return a.unit != "" || a.column < len(f.columns) && f.columns[a.column].unit != ""
@@ -158,8 +160,8 @@ func (f *File) currencyOfCell(r *row, a amount) (string, error) {
 	return f.currencyOfCell(&first, a)
 }
 
-// InUnit returns the entry as it is if the file is read in another unit, or nil if it has no such
-// reading.
+// InUnit returns a copy of the entry with the amounts that it would have if the file were read in
+// the unit other, or nil if they cannot be computed.
 func (f *File) InUnit(e *Entry, other Unit, scales map[string]int) *Entry {
 	own, _ := f.Unit()
 	read := e.Clone()

@@ -6,11 +6,11 @@ import (
 	"strings"
 )
 
-// UnitDoubt says that a table without --unit names a unit, as the header amount_cents does. No
-// amount is scaled for that.
+// UnitDoubt describes a table that names a unit, as the header amount_cents does, although --unit
+// is not given. The amounts are not scaled by that unit.
 type UnitDoubt struct {
-	Fault error
-	// Minor says that the unit is a part of the currency's, and not a multiple.
+	Fault error // describes the finding and its remedy
+	// Minor says that the unit is a fraction of the currency, such as the cent, and not a multiple.
 	Minor bool
 	// Weak says that the amounts may be right as they are, whatever the ledger has.
 	Weak bool
@@ -77,6 +77,7 @@ func (f *File) findNamedUnit() error {
 	return nil
 }
 
+// doubtUnit sets f.UnitDoubt for a unit that the cell at names for the amounts in column.
 func (f *File) doubtUnit(unit Unit, at Cell, column int, cause string) error {
 	d := &UnitDoubt{
 		Minor: unit == MinorUnit || strings.HasPrefix(string(unit), "0."),

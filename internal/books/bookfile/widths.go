@@ -9,7 +9,8 @@ import (
 // splitNumber matches two cells that are one number with a comma in it.
 var splitNumber = regexp.MustCompile(`^\D{0,4}\d{1,3},(\d{3}(\.\d+)?|\d\d)\)?$`)
 
-// splitThousands is a splitNumber whose second cell nobody writes as a text.
+// splitThousands is like splitNumber, but matches only if the second cell, such as 234.50, cannot
+// plausibly be a text.
 var splitThousands = regexp.MustCompile(`^\D{0,4}\d{1,3},\d{3}\.\d\d\)?$`)
 
 // checkWidths refuses a row of a text file that has more fields than the header and the other rows,
@@ -52,8 +53,8 @@ func (f *File) checkWidths() error {
 	return f.checkThousands()
 }
 
-// checkThousands refuses an amount whose comma has moved its end into a text. The row has the usual
-// width if it also leaves out its last cell.
+// checkThousands refuses an amount that was split at its comma, so that its end is in the text
+// column after it. checkWidths misses such a row if the row also leaves out its last cell.
 func (f *File) checkThousands() error {
 	before := slices.DeleteFunc(slices.Clone(f.money), func(c int) bool {
 		return c+1 == len(f.columns) || f.columns[c+1].role < rolePayee || f.columns[c+1].given

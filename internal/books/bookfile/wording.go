@@ -6,8 +6,9 @@ import (
 	"strings"
 )
 
-// The description of an entry is part of its reference, so only the names of names.go and
-// --columns decide it. Any other text that is found follows it in the memo, as notes do.
+// An entry's description is part of its derived reference, so only the column names in names.go and
+// --columns may decide which columns give it. Any other text that is found follows the description
+// in the memo, as notes do.
 
 // wording says which columns give the description of an entry.
 type wording struct {
@@ -20,8 +21,8 @@ type textColumn struct {
 	role role
 }
 
-// wordingOf orders the text columns by role and name, so that a memo does not depend on the order
-// of the columns.
+// wordingOf returns the wording for columns with the given meanings. It orders the text columns by
+// role and name, so that a memo does not depend on the order of the columns.
 func (f *File) wordingOf(roles []meaning) wording {
 	w := wording{kind: noColumn}
 	for i, m := range roles {
@@ -60,8 +61,9 @@ func (f *File) listTexts() {
 	}
 }
 
-// describe joins the texts of a row. The type is the description if there is no other, and is
-// otherwise returned. A journal's further texts are left for its comments.
+// describe joins the texts of a row into its description and its notes. kind is the cell of the
+// type column; if the row has no other description, that cell is the description and kind is empty.
+// A journal's further texts are left for its comments.
 func (w *wording) describe(r *row, shape Shape) (description, notes, kind string) {
 	described := false
 	for _, t := range w.texts {
@@ -80,8 +82,9 @@ func (w *wording) describe(r *row, shape Shape) (description, notes, kind string
 	return description, notes, r.text(w.kind)
 }
 
-// adoptTexts finds the columns of unknown names that describe the rows: those of a numbered series,
-// and in a file without a description those whose names, or else whose cells, are like one.
+// adoptTexts sets f.foundTexts to the ignored columns that describe the rows. These are numbered
+// text columns, such as "Text 1" and "Text 2". A file without a memo column also gets the columns
+// that are named like a text, or, failing that, whose cells are prose.
 func (f *File) adoptTexts() {
 	if f.options.positional() {
 		return
@@ -119,7 +122,8 @@ func (f *File) adoptTexts() {
 	}
 }
 
-// findContinuations gives a row the texts of the rows below it that have no date and no amount.
+// findContinuations finds the rows without a date and an amount that continue the text of the row
+// above them, and records them in f.continued.
 func (f *File) findContinuations() error {
 	f.continued = map[int]int{}
 	last := int(slices.Max(f.order))
@@ -148,8 +152,9 @@ func (f *File) findContinuations() error {
 	return nil
 }
 
-// isStrayText reports a row within a table that is no header, no balance and no page number. A
-// journal can have a heading for each account.
+// isStrayText reports whether r, a row within the table that is not posted, has a text that may be
+// lost: it is not a header, a balance or a page number. A journal can have a heading for each
+// account.
 func (f *File) isStrayText(r *row) bool {
 	return (f.Shape != Journal || f.textOf(r) != "") && !slices.Equal(r.cells, f.header) &&
 		!isWrittenDate(r.raw(f.at[roleDate])) && labelKind(r.cells) == dataRow &&
@@ -164,7 +169,8 @@ func (f *File) textOf(r *row) (text string) {
 	return text
 }
 
-// findText returns the texts of a row that are no part of its description.
+// findText returns the texts of a row that are not part of its description: the cells of
+// foundTexts, and the rows that continue it.
 func (b *builder) findText(r *row) (text string, err error) {
 	if b.released {
 		return "", nil
@@ -188,11 +194,12 @@ func (b *builder) findText(r *row) (text string, err error) {
 	return text, nil
 }
 
-// wordingsMax bounds the look-ups for a row that the ledger lacks.
+// wordingsMax bounds the other wordings, each of which costs a look-up for a row that the ledger
+// lacks.
 const wordingsMax = 24
 
-// listOtherWordings finds the descriptions that another --columns gives: none at all, one that
-// differs in one column, and one that makes a memo of every text.
+// listOtherWordings lists the wordings that an earlier import may have used with another --columns:
+// without the flag, with a different role for one column, and with every text as a memo.
 func (f *File) listOtherWordings() error {
 	current := f.meanings()
 	byName, everyText := slices.Clone(current), slices.Clone(current)
@@ -234,10 +241,12 @@ func (f *File) listOtherWordings() error {
 	return nil
 }
 
-// OtherWordings returns the references that an entry has if other columns describe it.
+// OtherWordings returns the series of references that an entry would have if other columns gave its
+// description.
 func (f *File) OtherWordings(e *Entry) (all []Series, err error) {
 	f, e = f.local(e)
-	// Before a final blank, earlier releases took the closing quotation mark for text.
+	// If the file ends with a blank after a closing quotation mark, earlier releases took that mark
+	// for text.
 	quoted := f.trimmed && e.DateCell.row == f.rows.count()-1
 	if !e.Derived || len(f.otherWordings) == 0 && !quoted {
 		return nil, nil

@@ -63,7 +63,7 @@ type workbook struct {
 	*excelize.File
 	parts *cellParts
 
-	// These are for tableCell.
+	// These fields are used only by tableCell.
 	inSQL, since1904 bool
 	dateStyles       map[string]bool
 }
@@ -164,12 +164,13 @@ func (w workbook) each(
 
 var cellControls = strings.NewReplacer("\x00", "", "\r\n", "\n", "\r", "\n")
 
-// roundedCentsMin is the least number whose first 15 digits do not include its cents.
+// roundedCentsMin is the smallest number whose cents are not among its first 15 digits.
 const roundedCentsMin = 1e13
 
-// cellText returns a cell as the spool holds it. A number is cut to the 15 digits that a
-// spreadsheet shows: the rest is the error of binary floating point. Digits down to the cents
-// stay, unless they spell a round number, as 9.9999999999999992E+22 does.
+// cellText returns a cell as the spool holds it. A number is rounded to the 15 digits that a
+// spreadsheet shows, as the rest is the error of binary floating point. A number from
+// roundedCentsMin on keeps all its digits, unless they are just the binary form of a round number,
+// as in 9.9999999999999992E+22.
 func cellText(cell string, numeric bool) string {
 	if !numeric {
 		return cellControls.Replace(cell)

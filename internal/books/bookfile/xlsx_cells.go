@@ -17,7 +17,8 @@ type sheetCells struct {
 	merges                   []merge
 }
 
-// cellSet has the columns of each line, up to the last line with a member.
+// cellSet is a set of cells. It has the columns of each line, from line 1 up to the last line with
+// a member.
 type cellSet []columnSet
 
 func (s cellSet) has(line, column int) bool {
@@ -33,7 +34,8 @@ func (s *cellSet) add(line, column int) {
 
 func (s cellSet) remove(line, column int) { s[line-1][column/64] &^= 1 << (column % 64) }
 
-// merge is a range of merged cells, with its last line and column. It shows only its first cell.
+// merge is a range of merged cells, including bottom and right. Lines count from 1 and columns from
+// 0. A spreadsheet shows only the first cell of the range.
 type merge struct{ top, bottom, left, right int32 }
 
 // shown is a merge with the value of its first cell.
@@ -42,17 +44,18 @@ type shown struct {
 	value string
 }
 
-// adviceMisread follows the refusal of a cell that release eb8a9c4 reads as another value. The
-// corrected row has other content, so an import cannot always tell that the ledger has it.
+// adviceMisread is appended to the error for a cell that release eb8a9c4 reads as another value.
+// The corrected row has another content, so an import cannot always tell that the ledger has it
+// already.
 const adviceMisread = "; if release 0.3.0 imported the file, first reverse what it posted for " +
 	"such rows"
 
 // cellCheck walks over the lines of a sheet.
 type cellCheck struct {
 	*File
-	waiting []merge           // that begin further down, by their first line
+	waiting []merge           // the merges that begin further down, sorted by their first line
 	over    [columnsMax]shown // the merge that began last in each column
-	used    []int             // columns
+	used    []int             // the columns to check
 }
 
 // checkCells refuses the cells that the table uses and that do not hold what a spreadsheet shows in
@@ -82,7 +85,8 @@ func (f *File) checkCells() error {
 	return c.checkBlank(line+1, len(f.cells.uncomputed)+1, f.rows.count())
 }
 
-// mayBeDirection reports a column that findDirection would choose if it had a value in every row.
+// mayBeDirection reports whether findDirection would choose column i if it had a value in every
+// row.
 func (f *File) mayBeDirection(i int) bool {
 	c, main := &f.columns[i], f.at[f.mainAmount()]
 	return !c.given && c.values.sides[noSide] == 0 && c.values.sides[debitSide] > 0 &&
@@ -90,7 +94,8 @@ func (f *File) mayBeDirection(i int) bool {
 		!f.columns[main].numbers.signed()
 }
 
-// checkBlank checks the lines [lo, hi), which have no value, before the row with an index.
+// checkBlank checks the lines from lo up to but not including hi, which have no values and so are
+// not in the spool. index is the spool's next row.
 func (c *cellCheck) checkBlank(lo, hi, index int) error {
 	if c.header != nil && index < c.first {
 		return nil
@@ -145,7 +150,8 @@ func (c *cellCheck) covers(r *row, column int) *shown {
 	return s
 }
 
-// checkHeader refuses a name that is not known, because it could be that of the fee.
+// checkHeader refuses a header cell whose formula has no stored result, because the unknown name
+// could be the name of the fee column.
 func (c *cellCheck) checkHeader(r *row) error {
 	for i := range columnsMax {
 		if c.cells.uncomputed.has(r.line, i) && !c.options.positional() {
@@ -176,10 +182,10 @@ func (c *cellCheck) checkData(r *row) error {
 	return nil
 }
 
-// mayLackDigits reports a cell with a number of more than 15 digits that may not be the one that
-// was meant: a spreadsheet keeps 15, and fills up with zeros.
+// mayLackDigits reports whether a cell has a number of more than 15 digits that may not be the one
+// that was typed: a spreadsheet keeps 15 digits, and fills up with zeros.
 func (f *File) mayLackDigits(r *row, column int) bool {
-	const fewDigits = 10 // five more zeros are hardly chance
+	const fewDigits = 10 // with at most 10 significant digits, five more zeros are hardly chance
 	significant := len(strings.Trim(strings.Replace(r.text(column), ".", "", 1), "-0"))
 	switch of := f.columns[column].role; {
 	case isMoney(of): // an export writes a round amount as a number
@@ -192,7 +198,7 @@ func (f *File) mayLackDigits(r *row, column int) bool {
 	return true // ids often differ only in their last digits, after many zeros
 }
 
-// describes reports a column that only adds to the memo or the tags of an entry.
+// describes reports whether column i only adds to the memo or the tags of an entry.
 func (f *File) describes(i int) bool {
 	of := f.columns[i].role
 	return of >= rolePayee || of == roleType || of == roleCode ||
@@ -213,7 +219,7 @@ func (c *cellCheck) readsAsShown(r *row, i int, s *shown) bool {
 		return of >= rolePayee && c.columns[left].role >= rolePayee
 	case c.Shape != Journal && (c.Shape != "" || !c.has(roleAccount)):
 		return false
-	case of == roleCurrency: // it is that of the row with the date
+	case of == roleCurrency: // a row without a date has the currency of the row with the date
 		date := c.covers(r, c.at[roleDate])
 		return date != nil && date.top == s.top
 	}

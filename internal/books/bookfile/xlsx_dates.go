@@ -17,7 +17,8 @@ var formatLiterals = regexp.MustCompile(`"[^"]*"|[\\_*].|\[[^]]*]`)
 // elapsedField matches the field that makes a format one of durations, which stay numbers.
 var elapsedField = regexp.MustCompile(`\[(h+|m+|s+)]`)
 
-// dateStyles says of each style, by the text of its number, whether it shows a date or a time.
+// dateStyles reports for each cell style whether it shows a date or a time. The key is the style's
+// number as text.
 func (p *cellParts) dateStyles() (map[string]bool, error) {
 	const name = "xl/styles.xml"
 	if p.all[name] == nil {
@@ -54,8 +55,8 @@ func (p *cellParts) dateStyles() (map[string]bool, error) {
 	return styles, nil
 }
 
-// serialText returns a number of days in ISO 8601, to the millisecond. Less than a day is a time of
-// day, and what is no date stays a number.
+// serialText converts a spreadsheet's number of days to ISO 8601, to the millisecond. Less than one
+// day gives a time of day. A number outside the range of dates stays a number.
 func serialText(number string, since1904 bool) string {
 	const dayMillis, year10000, march1900 = 24 * 60 * 60 * 1000, 2958466, 61
 	days, err := strconv.ParseFloat(number, 64)

@@ -11,11 +11,12 @@ import (
 // A spreadsheet computes in binary floating point, and a difference inherits the error of its
 // operands: 1000.10 - 1000 is 0.100000000000023 even in 15 digits.
 
-// guardDigits makes a number count as an amount within a thousandth of a minor unit.
+// guardDigits sets the tolerance: a number within a thousandth of a minor unit of an amount is
+// taken for that amount.
 const guardDigits = 3
 
-// nearestAmount returns an unsigned decimal with the given places if that is near enough, and
-// otherwise as it is.
+// nearestAmount rounds digits, an unsigned decimal, to the given places if it is within the
+// tolerance of the result. Otherwise it returns digits unchanged.
 func nearestAmount(digits string, places int) string {
 	_, fraction, _ := strings.Cut(digits, ".")
 	if len(fraction) <= places+guardDigits {
@@ -38,8 +39,9 @@ func (f *File) lexAmount(cell string) (numberText, bool) {
 	return n, ok
 }
 
-// findPlaces sets the places to which a workbook's numbers may be rounded. They are those of its
-// finest currency, because a total or a posting need not name its own. So no valid amount changes.
+// findPlaces sets f.places, the decimal places to which a workbook's numbers may be rounded. It
+// takes the places of the file's finest currency, because a total or a posting need not name its
+// own. So rounding changes no valid amount.
 func (f *File) findPlaces() error {
 	f.places = nil
 	if !f.workbook {

@@ -14,10 +14,10 @@ import (
 // cellParts are the parts of a workbook that hold its cells.
 type cellParts struct {
 	all    map[string]*zip.File // by name in lower case
-	needed []*zip.File
+	needed []*zip.File          // the parts to copy
 	sheets map[string]*zip.File // by name of the sheet
 	small  uint64               // bytes of the parts that are parsed whole
-	total  uint64
+	total  uint64               // the unpacked bytes of all needed parts
 	// stale says that the workbook asks to be recalculated when it is opened.
 	stale bool
 }
@@ -161,7 +161,7 @@ func (p *cellParts) parse(name string, into any) error {
 	return nil
 }
 
-// readBudget fails once more than a number of bytes were read.
+// readBudget is a reader that fails once more than left bytes were asked for.
 type readBudget struct {
 	r    io.ReaderAt
 	left int64

@@ -27,19 +27,19 @@ type partScan struct {
 	items    int
 	size     int // bytes since the last item began
 	depth    int
-	finished bool // with the cells
+	finished bool // the end of the cells (sheetData) was reached
 
-	line, column, values int
-	kind                 string // of the cell
+	line, column, values int    // the current line and column, from 1, and the row's values so far
+	kind                 string // the type of the current cell, its attribute t
 	dated                bool   // its style is one of dateStyles
 	dateStyles           map[string]bool
 
 	cells        sheetCells
-	lines        int             // up to the last one with a value
+	lines        int             // the last line with a value
 	formulaEnd   [columnsMax]int // the last line of each column that a formula is known to fill
 	placeholders cellSet         // formulas whose result is zero or the empty text
-	computed     columnSet       // some formula gives a number that is not zero
-	computedText columnSet       // some formula gives something else, such as a text
+	computed     columnSet       // columns where a formula gives a nonzero number
+	computedText columnSet       // columns where a formula gives another type, such as text
 }
 
 // scanPart checks a part and returns what it has found.
@@ -167,9 +167,10 @@ func (s *partScan) result(element string, text []byte) {
 
 func (s *partScan) inTable() bool { return s.line >= 1 && s.column >= 1 && s.column <= columnsMax }
 
-// distrustPlaceholders counts the results of a column as missing if all are zero or empty. Programs
-// write such results when they leave the computation to the one that opens the workbook. A text,
-// such as the label of a total, says nothing about the numbers of its column.
+// distrustPlaceholders marks the formulas of a column as uncomputed if all their results are zero
+// or empty. Programs write such results when they leave the computation to the program that opens
+// the workbook. A computed text, such as the label of a total, says nothing about the numbers in
+// its column.
 func (s *partScan) distrustPlaceholders() {
 	for line := 1; line <= len(s.placeholders); line++ {
 		for column := range columnsMax {
