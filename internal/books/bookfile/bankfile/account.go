@@ -12,7 +12,7 @@ import (
 
 // Account is what a file says of one account.
 type Account struct {
-	// Name is the bank's name for it, such as an IBAN. It can be empty.
+	// Name is the bank's name for the account, such as an IBAN. It can be empty.
 	Name string
 	// Rows are in the order of their dates, unless the file is Loose.
 	Rows []Row
@@ -20,18 +20,18 @@ type Account struct {
 	Statements []Statement
 	// Proven says that opening and closing balances confirm that every row moved its money.
 	Proven bool
-	// Late says that the last balance is not that of the end of the rows, so no row has it.
-	// SameDay says that it is late by only some hours of the last day.
+	// Late says that the last balance may not be the balance after the last row, so no row carries
+	// it. SameDay says that it is later by only some hours of the last day.
 	Late, SameDay bool
 	// Card says that the file calls the account a credit card or a credit line.
 	Card bool
 }
 
-// Statement is the head of one statement of an account.
+// Statement is one statement of an account, without its rows.
 type Statement struct {
-	Number           string
-	Interim          bool
-	Opening, Closing *Balance
+	Number           string   // the bank's number for the statement; it can be empty
+	Interim          bool     // it is a report or a notification, not a final statement
+	Opening, Closing *Balance // nil if the file does not state the balance
 }
 
 // AccountKey returns the form in which the bank's names for accounts are compared.
@@ -39,7 +39,8 @@ func AccountKey(name string) string { return strings.ToUpper(strings.ReplaceAll(
 
 const hintBalances = "; if the balances are wrong and the rows complete, give --columns balance=-"
 
-// Select joins the statements of an account. The name can be empty if the file has only one.
+// Select joins the statements of the account with the given name, drops the rows that are listed
+// more than once, and checks the balances. name can be empty if the file has only one account.
 func (f *File) Select(name string) (*Account, error) {
 	f.noteIgnored()
 	chosen, err := f.choose(name)
@@ -81,7 +82,8 @@ func (f *File) Select(name string) (*Account, error) {
 	return a, nil
 }
 
-// isProven reports whether every statement has both balances, except for reports after the last.
+// isProven reports whether every statement has an opening and a closing balance. Interim reports
+// after the last statement need none.
 func isProven(all []*statement) bool {
 	n := len(all)
 	for n > 1 && all[n-1].interim && all[n-1].closing == nil && all[0].opening != nil &&
@@ -98,6 +100,7 @@ func isProven(all []*statement) bool {
 // OtherAccountError says that a file lacks the account that was asked for.
 type OtherAccountError struct{ error }
 
+// choose returns the statements of the account with the given name, or of the file's only account.
 func (f *File) choose(name string) (chosen []*statement, err error) {
 	var names []string
 	seen := map[string]bool{}
@@ -142,7 +145,7 @@ func (s *statement) end() string {
 	return max(s.rows[0].Date, s.rows[len(s.rows)-1].Date)
 }
 
-// check compares the booked rows with the balances around them.
+// check returns an error unless the opening balance plus the booked rows gives the closing balance.
 func (s *statement) check() error {
 	if s.opening == nil || s.closing == nil {
 		return nil
@@ -169,7 +172,8 @@ func (s *statement) check() error {
 	return nil
 }
 
-// checkSequence wants each statement to begin where the one before it ended.
+// checkSequence returns an error unless each statement opens with the balance with which the one
+// before it closed.
 func checkSequence(all []*statement) error {
 	last := map[string]*statement{}
 	for _, s := range all {
@@ -189,7 +193,7 @@ func checkSequence(all []*statement) error {
 	return nil
 }
 
-// gather lists the rows and the balances of the statements.
+// gather fills in a.Rows, sorted by date, and a.Statements.
 func (a *Account) gather(all []*statement) {
 	for _, s := range all {
 		if n := len(s.rows); n > 0 && s.rows[0].Date > s.rows[n-1].Date {
@@ -207,8 +211,8 @@ func (a *Account) gather(all []*statement) {
 		a.Rows = append(a.Rows, s.rows...)
 	}
 	slices.SortStableFunc(a.Rows, func(r, q Row) int { return cmp.Compare(r.Date, q.Date) })
-	// A row that repeats another, id and all, is a second payment if the balances count both. Its
-	// content identifies it then.
+	// If the balances count two rows with the same id, date and amount, they are two payments. The
+	// second loses its id, so that its content identifies it.
 	seen := map[[3]string]bool{}
 	for i := 0; a.Proven && i < len(a.Rows); i++ {
 		r := &a.Rows[i]
@@ -220,8 +224,8 @@ func (a *Account) gather(all []*statement) {
 	}
 }
 
-// addBalances gives each booked row the balance after it if the balances are proven, and otherwise
-// gives the last row the closing balance.
+// addBalances sets Row.Balance. If the account is Proven, each booked row gets the balance after
+// it. Otherwise the last row gets the closing balance, unless that is Late.
 func (a *Account) addBalances(all []*statement) {
 	if !a.Proven {
 		s := all[len(all)-1]

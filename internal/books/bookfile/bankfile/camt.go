@@ -9,11 +9,11 @@ import (
 	"juno"
 )
 
-// camtReader is the state between two elements.
+// camtReader reads the XML of ISO 20022 (camt.052 to camt.054), one element at a time.
 type camtReader struct {
 	*File
-	statement *statement
-	// The entries of the statement so far, and those of them that are booked.
+	statement *statement // the current statement, or nil
+	// entries counts the entries (Ntry) of the statement so far, and booked the booked ones.
 	entries, booked int
 }
 
@@ -68,8 +68,9 @@ func (c *camtReader) endStatement(e *element) error {
 	return s.readBalances(e)
 }
 
-// readBalances takes the booked balances, and not the available ones. A page of a statement, and a
-// report during the day, have interim balances in the place of the others.
+// readBalances reads the booked balances of the statement e, and ignores the available ones. The
+// codes are OPBD (opening), PRCD (previous closing), CLBD (closing) and ITBD (interim). A page of a
+// statement, and a report during the day, have interim balances in place of the others.
 func (s *statement) readBalances(e *element) error {
 	var booked []*Balance
 	var closed *Balance
@@ -110,8 +111,8 @@ func (s *statement) readBalances(e *element) error {
 	return nil
 }
 
-// signed reads an amount with the direction that its owner has, or else inherits. The direction of
-// a reversal is the one in which the money now moves.
+// signed reads the element amount and its currency. The sign comes from the CdtDbtInd of owner, or
+// else from inherited. For a reversal, that is already the direction in which the money moves back.
 func signed(owner, amount *element, inherited string) (juno.Amount, string, error) {
 	a, ok := decimal(strings.TrimPrefix(amount.text(), "+"), ".")
 	if !ok {
@@ -170,7 +171,8 @@ func (c *camtReader) readEntry(e, parent *element) (err error) {
 	return nil
 }
 
-// rowsOf returns a row for each payment of a batch if they add up to the entry, and else one row.
+// rowsOf returns the rows for the entry e, whose total is whole: one for each payment of a batch if
+// the payments add up to the total, and otherwise a single row.
 func (c *camtReader) rowsOf(e *element, whole Row) []Row {
 	details := e.all("NtryDtls/TxDtls")
 	if len(details) == 1 {
@@ -186,8 +188,8 @@ func (c *camtReader) rowsOf(e *element, whole Row) []Row {
 			r.Currency != whole.Currency {
 			break
 		}
-		// The first payment has the id of the entry, so that a download which lacks the details is
-		// not taken for more money.
+		// The first payment has the id of the entry. So a download that lists only the total is
+		// recognized, and not posted as more money.
 		if i > 0 && r.ID != "" {
 			r.ID += "/" + strconv.Itoa(i+1)
 		}

@@ -66,8 +66,8 @@ func foreignAmount(e *element, currency string) string {
 	return ""
 }
 
-// readCharges makes a fee of the charges that the file says are part of the amount. Others may be
-// booked by an entry of their own, and are kept in a tag.
+// readCharges adds to r.Fee the charges of e that the file says are included in the amount. Other
+// charges may be booked by an entry of their own, so they are only kept in a tag.
 func readCharges(r *Row, e *element) {
 	records := e.all("Chrgs/Rcrd")
 	if len(records) == 0 {
@@ -96,8 +96,8 @@ func includedCharges(e *element, currency string) juno.Amount {
 	return r.Fee
 }
 
-// shareCharges divides the included charges that an entry has beyond those of its payments among
-// these, in proportion to their amounts.
+// shareCharges takes the included charges of a batch's entry that its payments do not account for,
+// and divides them among the payments in proportion to their amounts.
 func shareCharges(rows []Row, entry *element) {
 	rest := includedCharges(entry, rows[0].Currency)
 	var weight juno.Amount

@@ -14,7 +14,7 @@ type element struct {
 	currency string // the attribute Ccy
 	value    []byte
 	children []*element
-	read     bool
+	read     bool // text was called, so the element is not reported as ignored
 }
 
 // eachElement calls done with each element at its end tag, and with its parent. If done returns
@@ -106,7 +106,7 @@ func (e *element) first(paths ...string) *element {
 	return nil
 }
 
-// text returns the value of the element, which is then no longer ignored.
+// text returns the value of the element, and marks the element as read.
 func (e *element) text() string {
 	if e == nil {
 		return ""
@@ -131,8 +131,8 @@ func (e *element) texts(paths ...string) (values []string) {
 	return values
 }
 
-// unread returns the names of the largest elements of which nothing was read, and whether anything
-// of e was.
+// unread returns the names of the outermost elements in e that have a value of which nothing was
+// read. It also reports whether anything in e was read.
 func (e *element) unread() (names []string, read bool) {
 	read = e.read
 	for _, child := range e.children {

@@ -1,9 +1,14 @@
 // Package bankfile reads the formats in which banks deliver statements: OFX and QFX, camt.052 to
-// camt.054, MT940, MT942 and QIF. docs/IMPORT.md says what is taken from each.
+// camt.054, MT940, MT942 and QIF. docs/IMPORT.md says what is taken from each. Read file.go first,
+// and then account.go.
 //
-// A reader is a function of a decoded text. It opens no file and resolves no entity, and it names
-// the fields that it does not keep. [File.Select] then joins the statements of one account, and
-// checks them against their balances.
+// [Detect] finds the format, and [Format.Read] parses a decoded text into statements with rows. A
+// reader opens no file and resolves no XML entity, and it names the fields that it does not keep.
+// [File.Select] then joins the statements of one account, and checks them against their balances.
+//
+// A final statement covers whole days. An interim one (a report or a notification) is sent earlier,
+// and lists payments that the final statement lists again. A batch is several payments that the
+// bank booked as one total. A row is booked, or else pending.
 package bankfile
 
 import (
@@ -18,29 +23,30 @@ import (
 
 // Limits of the input, beside the size of the text, which the caller bounds.
 const (
-	rowsMax       = 1_000_000 // with the parts of split rows, and the statements
+	rowsMax       = 1_000_000 // counts also the parts of split rows, and the statements
 	elementsMax   = 500_000   // of one entry of a camt file
 	valuesMax     = 100       // of one transaction of an OFX file
 	fieldLinesMax = 1000      // of a field of MT940, or a record of QIF
 	depthMax      = 32        // of XML elements
-	unreadMax     = 50        // names of fields that are reported
+	unreadMax     = 50        // the most ignored fields or accounts that a message names
 )
 
 // Format is a kind of file.
 type Format struct {
 	Name string
-	// Chained says that each statement continues the last, so that files can be joined.
+	// Chained says that each statement in this format continues the one before, so that several
+	// files can be joined with [File.Join].
 	Chained bool
 	read    func(*File, string) error
 }
 
-// Options say what a file does not.
+// Options supply what a file does not say about itself.
 type Options struct {
 	// Decimal is the decimal mark, where an amount has two readings.
 	Decimal string
-	// Unmarked is "in" or "out": the direction of a debit without a minus.
+	// Unmarked is "in", "out" or empty. It says which way a debit without a minus goes.
 	Unmarked string
-	// Outgoing says which way the types of such rows go. Its keys are in lower case.
+	// Outgoing says, by the type of such a row in lower case, whether the row goes out.
 	Outgoing map[string]bool
 	// Owed says that a positive balance of an OFX file is a debt.
 	Owed bool
@@ -50,28 +56,30 @@ type Options struct {
 	IgnoreCurrency bool
 }
 
-// File is what a file says.
+// File holds the statements of a file, of all its accounts.
 type File struct {
-	// Notes say what the file has and its rows have not.
+	// Notes are warnings for the user, about what the file has and its rows lack.
 	Notes []string
-	// Loose says that dates and amounts are as written, and that the caller decides their form.
+	// Loose says that the format (QIF) does not fix the form of dates and amounts. The rows then
+	// have them as written, and the caller decides how to read them.
 	Loose bool
 	// Batches says that one id can stand for a batch's total, or for its first payment.
 	Batches bool
-	// Itemized has the dates and amounts of the totals that gave way to the payments of a report.
+	// Itemized holds the date and the amount of each total that Select has replaced by the single
+	// payments from an interim report.
 	Itemized map[[2]string]bool
 
 	options    Options
 	statements []*statement
-	unread     []string
-	joined     bool // there are several files
-	number     int  // of the last row
-	held       int  // rows, parts and statements
+	unread     []string // the names of the fields that no row keeps
+	joined     bool     // there are several files
+	number     int      // Row.Number of the last row
+	held       int      // the rows, parts and statements so far, for rowsMax
 }
 
 // statement is the rows of one account in one period.
 type statement struct {
-	file             string // if there are several
+	file             string // the name of its file, if there are several
 	card             bool
 	line             int
 	account          string
@@ -82,15 +90,17 @@ type statement struct {
 	// late says that the closing balance may include rows which the statement does not list.
 	// sameDay says that these can only be of its last day.
 	late, sameDay bool
-	// refusal says why the statement cannot be read. Those of other accounts still can.
+	// refusal is the reason why the statement cannot be read, or nil. It is returned only if the
+	// statement's account is selected, so other accounts can still be read.
 	refusal error
 }
 
 // Row is a movement of an account. A positive amount comes in.
 type Row struct {
-	File string // if there are several
+	File string // the name of its file, if there are several
 	Line int
-	// Number counts the rows of the file from 1, as a whole file can be one line.
+	// Number counts the rows of the file from 1. It helps to find a row, as a whole file can be on
+	// one line.
 	Number   int
 	Date     string      // YYYY-MM-DD, unless the file is Loose
 	Amount   juno.Amount // after the fee
@@ -98,7 +108,7 @@ type Row struct {
 	Fee      juno.Amount
 	Currency string
 	Pending  bool
-	// Balance is the account's after the row, if the file says or implies it.
+	// Balance is the account's balance after the row, if the file states or implies it.
 	Balance *juno.Amount
 	// Statement is the place of the row's statement in [Account.Statements].
 	Statement int
@@ -107,8 +117,9 @@ type Row struct {
 	ID, Type, Code string
 	// Payee, Memo and Reference describe the row. Note has what only some downloads have.
 	Payee, Memo, Reference, Note string
-	Tags                         [][2]string
-	// Category is the other side of the row, and Parts are the other sides of a split row.
+	Tags                         [][2]string // pairs of a name and a value
+	// Category is the counter account that a QIF file names. Parts are the parts of a split row,
+	// each with its own amount and category.
 	Category string
 	Parts    []Row
 }
@@ -116,7 +127,7 @@ type Row struct {
 // Batch is an amount that the bank booked as a whole, and whose payments are consecutive rows. It
 // is zero for any other row.
 type Batch struct {
-	Place, Size int         // of the row among the payments, from 0, and their number
+	Place, Size int         // the row's place among the payments, from 0, and their number
 	Total       juno.Amount // after fees
 	ID          string      // the bank's id of the total, which one of the payments has too
 }
@@ -201,7 +212,7 @@ func (f *File) note(format string, args ...any) {
 	}
 }
 
-// ignore reports a field whose text no row keeps.
+// ignore records the name of a field whose text no row keeps, for noteIgnored.
 func (f *File) ignore(name string) {
 	name = strings.Trim(fmt.Sprintf("%.40q", name), `"`)
 	if len(f.unread) < unreadMax && !slices.Contains(f.unread, name) {
@@ -216,7 +227,7 @@ func (f *File) noteIgnored() {
 	}
 }
 
-// count refuses the row or the statement that is one too many.
+// count counts one more row, part or statement, and fails above rowsMax.
 func (f *File) count(line int) error {
 	if f.held++; f.held > rowsMax {
 		return fault(line, "a bank file has at most %d rows and statements: split it", rowsMax)
@@ -246,7 +257,8 @@ func (r *Row) tag(name, value string) {
 	}
 }
 
-// identifier returns an id, or "" for what banks write where they have none.
+// identifier returns id without blanks around it, or "" if it is a placeholder that banks write
+// where they have no id.
 func identifier(id string) string {
 	id = strings.TrimSpace(id)
 	switch strings.ToUpper(strings.Trim(id, "0-. ")) {
@@ -257,7 +269,8 @@ func identifier(id string) string {
 	return id
 }
 
-// join returns the distinct texts that are not empty, each with single blanks.
+// join joins the distinct texts that are not empty, each with its white space reduced to single
+// blanks.
 func join(separator string, texts ...string) string {
 	var kept []string
 	seen := map[string]bool{"": true}
@@ -280,7 +293,8 @@ func day(layout, text string) (string, bool) {
 	return t.Format(time.DateOnly), err == nil
 }
 
-// decimal reads a number without a sign, whose mark may be its first or last character.
+// decimal reads a number without a sign, with the given decimal mark. The mark may be its first or
+// last character.
 func decimal(text, mark string) (juno.Amount, bool) {
 	whole, fraction, _ := strings.Cut(text, mark)
 	if !isDigits(whole+fraction) || len(text) > 60 {
@@ -291,7 +305,8 @@ func decimal(text, mark string) (juno.Amount, bool) {
 	return a, err == nil && code == ""
 }
 
-// plus adds amounts of a file. They are movable, so that their sums are in range.
+// plus adds two amounts of a file. It cannot overflow, because decimal accepts only amounts that a
+// ledger could move.
 func plus(a, b juno.Amount) juno.Amount {
 	c, err := a.Add(b)
 	if err != nil {

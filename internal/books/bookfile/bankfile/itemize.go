@@ -7,10 +7,12 @@ import (
 	"juno"
 )
 
-// A statement often has only the total of a batch, and a notification has its payers.
+// A final statement often has only the total of a batch, while an interim notification has its
+// single payments.
 
-// itemize replaces such totals with their payments. A total has the batch's day and amount, and
-// either its id, or no rival in its statement.
+// itemize replaces each such total in the final statements with the payments. A row is a batch's
+// total if it has the batch's day and amount, and either has its id, or is the only row of its
+// statement with that day and amount.
 func (f *File) itemize(all []*statement) {
 	batches := reportedBatches(all)
 	if len(batches) == 0 {
@@ -50,7 +52,8 @@ func (p payment) unnamed() payment {
 	return p
 }
 
-// reportedBatches returns the payments of each batch of the reports, with and without its name.
+// reportedBatches returns the payments of each batch in the interim statements. Each batch is
+// listed under two keys, with and without its name.
 func reportedBatches(all []*statement) map[payment][]Row {
 	batches := map[payment][]Row{}
 	for _, s := range all {
@@ -67,7 +70,8 @@ func reportedBatches(all []*statement) map[payment][]Row {
 	return batches
 }
 
-// hasFeeOf reports whether no charges of a total are lost with it.
+// hasFeeOf reports whether parts account for the fee of total, so that no charges are lost when
+// they replace it.
 func hasFeeOf(parts []Row, total *Row) bool {
 	var fee juno.Amount
 	for i := range parts {
@@ -76,8 +80,9 @@ func hasFeeOf(parts []Row, total *Row) bool {
 	return total.Fee.Sign() == 0 || fee.Equal(total.Fee)
 }
 
-// asPartsOf gives payments the ids that the statement would, so that it is known if it is imported
-// alone. They keep the total's text as a note, for the rules that match it.
+// asPartsOf returns copies of parts with the ids that the final statement would give them, so that
+// they are recognized if that statement is imported alone. They keep the total's text as a note,
+// for the rules that match it.
 func asPartsOf(parts []Row, total *Row) []Row {
 	parts = slices.Clone(parts)
 	for i := range parts {

@@ -7,10 +7,10 @@ import (
 )
 
 // A bank reports one payment several times: in a notification, in each report of the day, in the
-// daily statement and perhaps in a monthly one. An account keeps it once.
+// daily statement and perhaps in a monthly one. This file makes an account keep it once.
 
-// Join adds the statements of another file of the same [Format], which is Chained. It begins with
-// an empty File.
+// Join adds to f the statements of other, a file with the given name. All joined files must have
+// the same [Format], which must be Chained. Start with an empty File.
 func (f *File) Join(name string, other *File) error {
 	f.options, f.Batches, f.joined = other.options, other.Batches, true
 	for _, s := range other.statements {
@@ -35,14 +35,16 @@ func (s *statement) locate(err error) error {
 	return err
 }
 
-// continues reports whether a statement opens where another one closes, which can be nil.
+// continues reports whether s opens with the balance with which before closes. before can be nil.
 func (s *statement) continues(before *statement) bool {
 	return before != nil && before != s && s.opening != nil && before.closing != nil &&
 		s.opening.Currency == before.closing.Currency &&
 		s.opening.Amount.Equal(before.closing.Amount)
 }
 
-// drop removes rows that precede the others, and reports how many. It tests them in their order.
+// drop removes the rows for which unwanted is true, testing them in order, and returns their
+// number. They count as having come before the statement, so their amounts are added to its opening
+// balance.
 func (s *statement) drop(unwanted func(*Row) bool) int {
 	kept, before := s.rows[:0], len(s.rows)
 	for _, r := range s.rows {
@@ -57,11 +59,13 @@ func (s *statement) drop(unwanted func(*Row) bool) int {
 	return before - len(kept)
 }
 
-// coverage is what the final statements in one currency account for.
+// coverage describes the days and rows that the final statements in one currency account for.
 type coverage struct {
-	// opened is the date of the first opening balance, which may be that of the day before.
+	// opened is the date of the first opening balance, which banks may date on the day before the
+	// first row. firstRow is the date of the first row, and last the last day.
 	opened, firstRow, last string
-	// valued counts rows by value date and amount, as a report may have no other date.
+	// valued counts the rows by value date and amount, because an interim report may give only the
+	// value date.
 	valued map[[2]string]int
 }
 
@@ -80,6 +84,8 @@ func (c *coverage) add(s *statement) {
 	}
 }
 
+// covers reports whether the final statements account for r, a row of an interim report. Each row
+// in valued accounts for only one.
 func (c *coverage) covers(r *Row) bool {
 	if (r.Date > c.opened || r.Date >= c.firstRow) && r.Date <= c.last {
 		return true
@@ -89,7 +95,7 @@ func (c *coverage) covers(r *Row) bool {
 	return c.valued[key] >= 0
 }
 
-// currency returns that of the statement's balance or first row, or "".
+// currency returns the currency of the statement's balance or first row, or "".
 func (s *statement) currency() string {
 	if b := cmp.Or(s.opening, s.closing); b != nil {
 		return b.Currency
@@ -100,8 +106,8 @@ func (s *statement) currency() string {
 	return s.rows[0].Currency
 }
 
-// dropSuperseded removes the rows of reports and notifications whose days have a final statement.
-// That lists every payment, whatever its texts and ids are.
+// dropSuperseded removes the rows of interim statements whose days a final statement covers. The
+// final statement lists every payment, even if with other texts and ids.
 func (f *File) dropSuperseded(all []*statement) []*statement {
 	const never = "9999"
 	final := map[string]*coverage{}
@@ -129,7 +135,7 @@ func (f *File) dropSuperseded(all []*statement) []*statement {
 
 // payment identifies a row, or the batch that it is part of, in every file that lists it.
 type payment struct {
-	date, amount, currency, name string
+	date, amount, currency, name string // name is the id, or else the texts
 	pending                      bool
 }
 
@@ -142,8 +148,8 @@ func paymentOf(r *Row) payment {
 	return payment{r.Date, amount.String(), r.Currency, name, r.Pending}
 }
 
-// dropRepeats removes the rows that an earlier file or report has too. The rows of a statement that
-// continues the one before it are further payments, however equal they are.
+// dropRepeats removes the rows that an earlier file or report has too. But if a statement continues
+// the one before it, its rows are further payments, even if they are equal to earlier ones.
 func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 	if f.joined {
 		orderWithinDays(all)
@@ -153,7 +159,7 @@ func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 	type listing struct {
 		payment
 		file   string
-		report int // its line
+		report int // the first line of the interim report
 	}
 	kept, listed, last := map[payment]int{}, map[listing]int{}, map[string]*statement{}
 	total, pages := 0, new(reportPages)
@@ -204,7 +210,7 @@ func orderWithinDays(all []*statement) {
 		return cmp.Or(cmp.Compare(s.end(), t.end()), cmp.Compare(len(s.number), len(t.number)),
 			cmp.Compare(s.number, t.number))
 	})
-	const searched = 100 // statements ahead, which keeps the time linear
+	const searched = 100 // how many statements to look ahead; the bound keeps the time linear
 	var before *statement
 	for i := range all {
 		n := 1

@@ -18,10 +18,10 @@ type field struct {
 	lines []string
 }
 
-// mt940Reader is the state between two fields.
+// mt940Reader reads SWIFT messages of the types MT940 and MT942, one field at a time.
 type mt940Reader struct {
 	*File
-	statement *statement // until its closing balance
+	statement *statement // the current statement; nil after its closing balance
 	details   []string   // the lines that describe its last row
 	currency  string
 	report    report
@@ -31,7 +31,8 @@ var (
 	fieldStart = regexp.MustCompile(
 		`^:(20|21|25P?|28C?|60[FM]|61|86|62[FM]|64|65|NS|13D?|34F|90[CD]):`)
 	balanceField = regexp.MustCompile(`^([CD])(\d{6})([A-Z]{3})? *(\d+(?:[,.]\d*)?)$`)
-	// The value date, the booking day, the direction, the amount, the type and the references.
+	// lineField matches a row (:61:): the value date, the booking day, the direction, the amount,
+	// the type and the references.
 	lineField = regexp.MustCompile(`^(\d{6})(\d{4}| {4})?([RE]?[CD])[A-Z]?(\d+(?:[,.]\d*)?) ?` +
 		`(?:([A-Z][A-Z0-9 ]{0,3})(.*)|(//.*)?)$`)
 )
@@ -52,7 +53,8 @@ func readMT940(f *File, text string) error {
 			line = cmp.Or(rest, "-}")
 		}
 		start := fieldStart.FindStringSubmatch(line)
-		// A wrapped text can begin like the fields that only the head of a statement has.
+		// A wrapped line of a description can begin like one of the fields below :30:, which only
+		// the head of a statement has. Within a description it is taken for text.
 		inText := m.statement != nil && !m.statement.interim && open.tag == "86"
 		ends := !inText && (strings.TrimSpace(line) == "-" || strings.HasPrefix(line, "-}"))
 		if !ends && (start == nil || inText && start[1] < "30") {
@@ -90,6 +92,8 @@ func (m *mt940Reader) unclosed(line int) error {
 		m.statement.line)
 }
 
+// read handles one field. The main tags are 20 (start of a message), 25 (account), 28 (number), 60
+// (opening balance), 61 (row), 86 (description) and 62 (closing balance).
 func (m *mt940Reader) read(f field) (err error) {
 	s := m.statement
 	switch tag := f.tag[:min(len(f.tag), 2)]; {
@@ -190,20 +194,21 @@ func (m *mt940Reader) readLine(f field) error {
 	}
 	m.noteAnnounced(&r, value)
 	own, banks, _ := strings.Cut(parts[6]+parts[7], "//")
-	// The bank's reference has 16 characters, and many banks begin again each day.
+	// The date is part of the id, because the bank's reference has only 16 characters, and many
+	// banks start it again each day.
 	if id := identifier(banks); id != "" {
 		r.ID = r.Date + "/" + squeeze(id)
 	}
 	r.Type, r.Note = strings.TrimSpace(parts[5]), join(" ", f.lines[1:]...)
-	// These say only that the reference is in the description.
+	// KREF+ and EREF say only that the reference is in the description.
 	if own = squeeze(strings.TrimPrefix(own, "NONREF")); own != "KREF+" && own != "EREF" {
 		r.Reference = identifier(own)
 	}
 	return m.add(m.statement, r)
 }
 
-// bookingDay gives a month and a day the year that brings them nearest to the value date, which can
-// be 30 February.
+// bookingDay returns the date of booked, a month and a day, in the year that is nearest to the
+// value date. It uses only the month of value, because a value date can be 30 February.
 func bookingDay(value, booked string) (string, bool) {
 	if booked == "" {
 		return day(swiftDate, value)
@@ -221,7 +226,8 @@ func bookingDay(value, booked string) (string, bool) {
 	return "", false
 }
 
-// unwrap joins lines. One of full width was cut wherever it ended.
+// unwrap joins lines with blanks. It puts no blank after a line of the full width, which may have
+// been cut within a word.
 func unwrap(lines []string) string { return rejoin(lines, lineWidth) }
 
 func rejoin(pieces []string, width int) string {

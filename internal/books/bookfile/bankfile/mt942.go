@@ -8,12 +8,13 @@ import (
 	"juno"
 )
 
-// report is what an MT942 interim report has in the place of the balances of MT940.
+// report is what an MT942 interim report has in place of the balances of MT940.
 type report struct {
 	partial  bool   // it leaves out the amounts below a limit
 	totalled bool   // a total has ended its rows
-	created  string // its day, or ""
-	// announced has the sums of the plain rows with a later value date, by whether they go out.
+	created  string // the day on which it was made, or ""
+	// announced sums the rows that noteAnnounced has made pending. The key says whether they go
+	// out.
 	announced map[bool]juno.Amount
 }
 
@@ -22,7 +23,8 @@ var (
 	totalField = regexp.MustCompile(`^(\d{1,9})[A-Z]{3}([\d,.]+)$`)
 )
 
-// readFloor reads :34F:, which makes a message a report and names its currency.
+// readFloor reads :34F:, the limit below which amounts are left out. The field makes the message an
+// interim report, and names its currency.
 func (m *mt940Reader) readFloor(f field) error {
 	parts := floorField.FindStringSubmatch(strings.TrimSpace(f.lines[0]))
 	if parts == nil {
@@ -47,8 +49,9 @@ func (m *mt940Reader) noteAnnounced(r *Row, valueDate string) {
 	}
 }
 
-// readTotal compares :90D: or :90C: with the rows. Banks differ in whether expected rows count,
-// and those of earlier reports.
+// readTotal compares the total of the debits (:90D:) or credits (:90C:) with the rows. Banks differ
+// in whether the total includes expected rows, and rows of earlier reports, so each of these is
+// accepted.
 func (m *mt940Reader) readTotal(f field) error {
 	m.report.totalled = true
 	if m.options.IgnoreBalances || m.report.partial {

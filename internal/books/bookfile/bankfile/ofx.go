@@ -9,21 +9,23 @@ import (
 	"juno"
 )
 
-// ofxReader is the state between two tags.
+// ofxReader reads an OFX file, one tag at a time.
 type ofxReader struct {
 	*File
-	open      bool // the element OFX
+	open      bool // the element OFX is open
 	statement *statement
 	currency  string
 	// listEnd is when the list of transactions ends, and balanceAt the time of the balance.
 	listEnd, balanceAt string
-	// record is the open element whose values are collected, and group an element inside it.
+	// record is the open element, one of ofxRecords, whose values are being collected in values.
+	// group is the open element of ofxGroups inside it, which prefixes their names.
 	record ofxTag
 	group  string
 	values map[string]string
 }
 
-// ofxStatements are the elements that hold a statement, with the kind of those that are not read.
+// ofxStatements are the elements that hold a statement. For a kind that is not read, the value
+// describes it.
 var ofxStatements = map[string]string{
 	"STMTRS": "", "CCSTMTRS": "", "INVSTMTRS": "", "LOANSTMTRS": "a loan",
 }
@@ -34,7 +36,7 @@ var (
 		"LOANACCTFROM",
 	}
 	ofxGroups = []string{"CURRENCY", "ORIGCURRENCY", "BANKACCTTO", "CCACCTTO", "IMAGEDATA"}
-	// The types of transaction that say which way the money goes.
+	// ofxDebits and ofxCredits are the types of transaction that say which way the money goes.
 	ofxDebits  = []string{"DEBIT", "FEE", "SRVCHG", "CHECK", "CASH", "DIRECTDEBIT", "REPEATPMT"}
 	ofxCredits = []string{"CREDIT", "DEP", "DIRECTDEP", "DIV"}
 )
@@ -127,7 +129,7 @@ func (o *ofxReader) collect(t ofxTag) error {
 	return nil
 }
 
-// take returns a value of the record, which is then no longer ignored.
+// take returns a value of the record and removes it, so that it is not reported as ignored.
 func (o *ofxReader) take(name string) string {
 	value := o.values[name]
 	delete(o.values, name)
@@ -253,7 +255,9 @@ func (o *ofxReader) amount(name string) (juno.Amount, error) {
 	return a, nil
 }
 
-// endStatement settles the signs. They count, and not the types, but some banks write no minus.
+// endStatement ends the current statement and decides the signs of its rows. Normally the written
+// signs count, and not the types. But some banks write no minus at all: such a statement is refused
+// unless the option Unmarked says how to read it.
 func (o *ofxReader) endStatement() {
 	s := o.statement
 	o.statement = nil

@@ -11,7 +11,8 @@ const ofxDate = "20060102"
 // ofxTime matches a time to the minute, and the hours of its zone.
 var ofxTime = regexp.MustCompile(`^(\d{12})[\d.]* *(?:\[([-+]?\d+(?:\.\d+)?))?`)
 
-// ofxInstant reads a time such as 20260314120000.000[-5:EST]. It is false for a date alone.
+// ofxInstant reads a time such as 20260314120000.000[-5:EST]. The second result is false for a date
+// without a time.
 func ofxInstant(text string) (time.Time, bool) {
 	m := ofxTime.FindStringSubmatch(text)
 	if m == nil {
@@ -22,12 +23,14 @@ func ofxInstant(text string) (time.Time, bool) {
 	return t.Add(-offset), err == nil
 }
 
-// isBalanceLate reports whether the balance may include transactions that follow the list.
+// isBalanceLate reports whether the closing balance may include transactions after the end of the
+// statement's list.
 func (o *ofxReader) isBalanceLate(s *statement) bool {
 	lastDay, _ := day(ofxDate, o.listEnd)
 	end, endHasTime := ofxInstant(o.listEnd)
 	at, balanceHasTime := ofxInstant(o.balanceAt)
-	// Many banks write a fixed time for a whole day. A row of that day shows that it is covered.
+	// Many banks write a fixed time for a whole day. So if the last day has a row and the balance
+	// is of that day, the times are ignored.
 	coversDay := slices.ContainsFunc(s.rows, func(r Row) bool { return r.Date == lastDay })
 	if !endHasTime || !balanceHasTime || coversDay && s.closing.Date == lastDay {
 		return s.closing.Date > lastDay

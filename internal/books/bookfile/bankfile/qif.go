@@ -8,13 +8,14 @@ import (
 	"strings"
 )
 
-// qifReader is the state between two records.
+// qifReader reads a QIF file, one record at a time. A list is the transactions below one !Type
+// header, and becomes a statement.
 type qifReader struct {
 	*File
-	section string // in lower case
-	account string // that an !Account names for the next list
-	kind    string // of the last list of that account
-	// implied has the names of the lists that no !Account names.
+	section string // the current header, such as "bank", in lower case
+	account string // the account that an !Account record names for the next list
+	kind    string // the !Type of that account's last list
+	// implied holds a name for each list that no !Account record names.
 	implied   map[*statement]string
 	statement *statement // nil in a list that has no transactions
 }
@@ -52,7 +53,8 @@ func readQIF(f *File, text string) error {
 	if len(record) > 0 {
 		return fault(record[0].line, causeCut, "this record does not end with ^")
 	}
-	// One account needs no name. Several must not pass for one.
+	// A file with one account needs no name for it. Otherwise the implied names keep several
+	// accounts from being read as one.
 	names := slices.Compact(slices.Sorted(maps.Values(q.implied)))
 	if len(names) > 1 || len(q.implied) < len(f.statements) {
 		for s, name := range q.implied {
@@ -62,7 +64,8 @@ func readQIF(f *File, text string) error {
 	return nil
 }
 
-// nameList says whose transactions a list has. One of another kind is of another account.
+// nameList gives the current list its account. A list of another kind than the one before belongs
+// to another account.
 func (q *qifReader) nameList(kind string) {
 	s, same := q.statement, strings.EqualFold(kind, q.kind)
 	if !same && q.kind != "" {
@@ -181,7 +184,8 @@ func (r *Row) setPart(tag, value string) {
 	case tag == "E":
 		r.Memo = value
 	case strings.HasPrefix(value, "["):
-		// The file of that account has the transfer too, so it is no category to post to.
+		// A name in brackets is a transfer to another account. That account's file has the transfer
+		// too, so it is not a category to post to.
 		r.Type = value
 	default:
 		// A class, as in Food/Holiday, is a label beside the category.
@@ -194,7 +198,8 @@ func (r *Row) setPart(tag, value string) {
 // the years from 2000.
 var quickenDate = regexp.MustCompile(`^(\d\d?) *([/.-]) *(\d\d?) *([/.'-]) *(\d{1,4})$`)
 
-// qifDate leaves the order of day and month open.
+// qifDate normalizes a date in Quicken's form. It leaves the order of day and month for the caller
+// to decide.
 func qifDate(text string) string {
 	m := quickenDate.FindStringSubmatch(text)
 	if m == nil {

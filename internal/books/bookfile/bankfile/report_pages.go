@@ -5,8 +5,9 @@ import (
 	"strings"
 )
 
-// FurtherPayments returns the note for the lines whose rows count again. It names each, because
-// the file cannot show whether the bank has only repeated them.
+// FurtherPayments returns the warning for rows that an earlier page of a report has too, and that
+// count as further payments. It names each of their lines, because the file cannot show whether the
+// bank has only repeated them.
 func FurtherPayments(lines []string) string {
 	return "rows without ids that an earlier page of the report has too count as further " +
 		"payments: line " + strings.Join(lines, ", line ") +
@@ -21,7 +22,8 @@ func (s *statement) lineOf(r *Row) string {
 	return strconv.Itoa(r.Line) + " of " + s.file
 }
 
-// FollowsPage reports whether a number such as "5/2" is a later page of the report with another.
+// FollowsPage reports whether number, such as "5/2", is a later page of the same report as earlier,
+// such as "5/1".
 func FollowsPage(number, earlier string) bool {
 	report, page, _ := strings.Cut(number, "/")
 	earlierPage, same := strings.CutPrefix(earlier, report+"/")
@@ -30,8 +32,9 @@ func FollowsPage(number, earlier string) bool {
 	return same && m < n
 }
 
-// IsCumulative reports whether a page with some rows lists those of the earlier pages again, of
-// which it repeats some. Otherwise its rows are further payments, as the standard has it.
+// IsCumulative reports whether a page of a report lists the rows of the earlier pages again. The
+// page has rows rows, the earlier pages have earlier rows, and repeated rows are on both. Otherwise
+// its rows are further payments, as the standard says.
 func IsCumulative(rows, earlier, repeated int) bool { return repeated == earlier && rows > 1 }
 
 // reportPages counts the payments of a report's pages so far.
@@ -41,7 +44,8 @@ type reportPages struct {
 	total  int
 }
 
-// add reports whether a statement is a later page whose rows are further payments.
+// add records s, and reports whether it is a later page of the current report whose rows are
+// further payments.
 func (p *reportPages) add(s *statement) bool {
 	if !s.interim || s.number == p.number {
 		return false
