@@ -7,7 +7,8 @@ import (
 	"strings"
 )
 
-// alias renames an account with those below it, or else replaces what a pattern matches.
+// alias is an alias directive. It renames the account old and the accounts below it, or, if pattern
+// is not nil, replaces what the pattern matches.
 type alias struct {
 	old, replacement string
 	pattern          *regexp.Regexp
@@ -53,7 +54,8 @@ func (a alias) apply(name string) string {
 	return name
 }
 
-// rename puts a name under the open parents, and applies the aliases, the latest first.
+// rename prefixes name with the accounts of the open "apply account" directives, and then applies
+// the aliases, the latest first.
 func (s *scope) rename(at Place, name string) (string, error) {
 	name = strings.Join(append(slices.Clone(s.parents), name), ":")
 	for i := len(s.aliases) - 1; i >= 0 && len(name) <= nameBytesMax; i-- {

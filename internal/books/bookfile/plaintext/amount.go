@@ -16,7 +16,7 @@ const symbol = `("[^"]+"|[^-+\d\s.,@*;"{}=]+)?`
 var amountText = regexp.MustCompile(`^([-+]?)[ \t]*` + symbol + `[ \t]*([-+]?)[ \t]*` +
 	`([.,]\d+|\d+(?:[., ]\d+)*[.,]?)(?:[eE]([-+]?\d\d?))?[ \t]*` + symbol + `$`)
 
-// written is an amount whose decimal mark is not decided.
+// written is an amount as the journal spells it, before its decimal mark is decided.
 type written struct {
 	negative                    bool
 	commodity, digits, exponent string
@@ -34,8 +34,8 @@ func lexAmount(at Place, text string) (written, error) {
 	return written{m[1]+m[3] == "-", strings.Trim(m[2]+m[6], `"`), m[4], m[5]}, nil
 }
 
-// ownMark returns the decimal mark that the digits suggest, and whether it may as well separate
-// thousands.
+// ownMark returns the decimal mark that the digits suggest, and whether that mark could also be a
+// separator of thousands, as in 1,000.
 func (w written) ownMark() (mark string, doubtful bool) {
 	at := strings.LastIndexAny(w.digits, ".,")
 	if at < 0 {
@@ -64,8 +64,9 @@ func (p *parser) amount(at Place, text string, s *scope) (Amount, error) {
 	commodity := cmp.Or(w.commodity, s.commodity)
 	mark := cmp.Or(s.mark, p.marks[commodity], p.options.Decimal)
 	if own, doubtful := w.ownMark(); mark == "" {
-		// hledger takes a single mark for the decimal one. Ledger takes a comma for that of
-		// thousands, and a point too once the commodity has had a decimal comma.
+		// Without a declared mark, hledger takes a single mark for the decimal mark. Ledger takes a
+		// comma for a separator of thousands, and also a point once the commodity has had a decimal
+		// comma. An amount that they read differently is refused.
 		if doubtful && (own == ",") != p.commas[commodity] {
 			return Amount{}, at.fault("%s is ambiguous: give --decimal . or --decimal , or add a "+
 				"directive decimal-mark", w.digits)

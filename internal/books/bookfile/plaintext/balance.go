@@ -11,18 +11,19 @@ import (
 	"juno"
 )
 
-// assertion is the balance that an account has after a posting. It assigns the amount of a posting
-// that has none.
+// assertion is the balance that an account must have after a posting. If the posting has no amount,
+// it is a balance assignment: the amount is computed from it.
 type assertion struct {
 	Amount
-	total     bool // the account has no other commodity
-	inclusive bool // with the accounts below it
+	total     bool // written ==: the account has no other commodity
+	inclusive bool // written =*: the balance includes the accounts below
 }
 
 // sums has a quantity for each commodity.
 type sums map[string]juno.Amount
 
-// add cannot overflow: the amounts of a journal are movable, so that their sums are in range.
+// add adds a quantity, and removes a sum that becomes zero. It cannot overflow, because only
+// amounts that a ledger could move are accepted.
 func (s sums) add(commodity string, quantity juno.Amount) {
 	sum, err := s[commodity].Add(quantity)
 	if err != nil {
@@ -48,9 +49,9 @@ func (s sums) list() (all []Amount) {
 
 func isAssignment(p Posting) bool { return p.elided && p.assertion != nil }
 
-// settle finds the amounts that are left out, and checks transactions and assertions. hledger takes
-// the transactions by date and Ledger as they are written. Either order can confirm assertions, but
-// assignments need one, and get hledger's.
+// settle computes the amounts that are left out, and checks that transactions balance and
+// assertions hold. hledger processes transactions by date, and Ledger in the order of the file.
+// Assertions may hold in either order. Assignments need a single order, and get hledger's.
 func (p *parser) settle() error {
 	var order []*Transaction
 	asserted, assigned := false, false
@@ -87,7 +88,7 @@ func (p *parser) settle() error {
 	return err
 }
 
-// books has the balance of each account, alone and with those below it.
+// books holds the balance of each account, both alone and together with the accounts below it.
 type books map[holder]sums
 
 type holder struct {
@@ -110,6 +111,8 @@ func (b books) post(p *Posting) {
 
 func (b books) of(p *Posting) sums { return b[holder{p.Account, p.assertion.inclusive}] }
 
+// follow posts the transactions in the given order to empty books, computing assignments and
+// checking assertions.
 func (p *parser) follow(order []*Transaction) error {
 	b := books{}
 	p.Assertions = 0
@@ -210,7 +213,8 @@ func (p *parser) assign(t *Transaction, b books) error {
 	return err
 }
 
-// fill returns a posting for each of some amounts, or else one of zero.
+// fill returns a copy of posting for each amount in s. If s is empty, it returns one posting of
+// zero in the given commodity.
 func (p *parser) fill(at Place, posting Posting, s sums, commodity string) ([]Posting, error) {
 	amounts := s.list()
 	if len(amounts) == 0 {
@@ -229,7 +233,8 @@ func (p *parser) fill(at Place, posting Posting, s sums, commodity string) ([]Po
 	return all, nil
 }
 
-// balance completes the real postings of a transaction and the virtual ones, which balance apart.
+// balance completes and checks a transaction. Its real postings and its virtual ones, in brackets,
+// must balance separately.
 func (p *parser) balance(t *Transaction) error {
 	if err := cmp.Or(p.balanceGroup(t, false), p.balanceGroup(t, true)); err != nil {
 		return err
@@ -248,6 +253,8 @@ func (p *parser) balance(t *Transaction) error {
 	return nil
 }
 
+// balanceGroup balances the real or the virtual postings of t at their costs. It gives the missing
+// amount to the one posting without an amount, if there is one.
 func (p *parser) balanceGroup(t *Transaction, virtual bool) error {
 	missing, plain, places, elided, costs := sums{}, sums{}, map[string]int{}, -1, false
 	for i, posting := range t.Postings {
@@ -276,7 +283,8 @@ func (p *parser) balanceGroup(t *Transaction, virtual bool) error {
 		t.Postings = slices.Replace(t.Postings, elided, elided+1, parts...)
 		return err
 	}
-	// A cost can have more places than the amount that pays it.
+	// A cost can have more decimal places than the amount that pays it, so a difference that rounds
+	// to zero is accepted.
 	for commodity, rest := range missing {
 		if n, paid := places[commodity]; costs && paid && roundsToZero(rest, n) &&
 			hasCostIn(t, commodity) {

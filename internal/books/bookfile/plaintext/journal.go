@@ -1,5 +1,7 @@
 // Package plaintext reads the journals of Ledger and hledger into transactions whose amounts are
-// all known. docs/IMPORT.md lists the syntax.
+// all known. docs/IMPORT.md lists the syntax. Read journal.go first, and then parser.go. The terms
+// are the ones that those programs use: a commodity is a currency or another unit, and a cost is
+// the price after @.
 //
 // It reads what both programs agree on, and otherwise follows hledger. Syntax that would post
 // other money in one of them, or that it does not know, is refused by name.
@@ -24,34 +26,35 @@ const (
 	linesMax     = 20_000 // of a transaction
 )
 
-// Options say what a journal does not.
+// Options supply what a journal does not say about itself.
 type Options struct {
 	// Decimal is the decimal mark of numbers whose journal declares none.
 	Decimal string
 	// SkipVirtual leaves out the postings in parentheses, which need not balance.
 	SkipVirtual bool
-	// Places, unless it is nil, says how to round an amount that is left out beside a cost.
+	// Places, unless it is nil, gives the decimal places to which an amount is rounded if it is
+	// left out and computed from a cost.
 	Places func(commodity string) (places int, ok bool)
-	// Folder has the files that the journal can include, and Name is the journal's in it. Folder
-	// is nil for a stream.
+	// Folder holds the files that the journal can include, and Name is the journal's own name in
+	// Folder. Folder is nil for a stream.
 	Folder fs.FS
 	Name   string
 	// Load returns the text of a file of Folder, with LF for every line end.
 	Load func(name string) (string, error)
 }
 
-// Journal is what a journal says.
+// Journal is the contents of a journal, with the files that it includes.
 type Journal struct {
 	Transactions []Transaction
 	Prices       []Price
 	// ComputesCosts says that an amount which is left out follows from a cost.
 	ComputesCosts bool
-	// Types has the values of the tag "type" of the declared accounts, and Scales those of the tag
-	// "scale" of the declared commodities.
+	// Types maps each declared account to the value of its tag "type". Scales maps each declared
+	// commodity to the value of its tag "scale".
 	Types, Scales map[string]string
 	// Assertions counts the balance assertions, all of which hold.
 	Assertions int
-	// Notes say what the journal has and its transactions have not.
+	// Notes are warnings for the user, about what the journal has and Transactions lacks.
 	Notes []string
 }
 
@@ -69,7 +72,8 @@ func (p Place) String() string {
 	return fmt.Sprintf("line %d of %s", p.Line, p.File)
 }
 
-// Transaction balances, at the costs of its postings.
+// Transaction is one transaction of a journal. Its postings sum to zero when they are valued at
+// their costs.
 type Transaction struct {
 	Place
 	Date              string // YYYY-MM-DD
@@ -81,8 +85,8 @@ type Transaction struct {
 	Assignments []Assignment
 }
 
-// Assignment is the balance from which a balance assignment computed its posting: the one that the
-// account has before the transaction, if the journal is complete.
+// Assignment records the balance from which a balance assignment computed its posting. That is the
+// account's balance before the transaction, provided that the journal is complete.
 type Assignment struct {
 	Account   string
 	Inclusive bool // with the accounts below it
@@ -98,8 +102,8 @@ type Posting struct {
 	Amount
 	Comment string
 
-	elided, virtual, skipped bool
-	cost                     *Amount // of the whole amount
+	elided, virtual, skipped bool    // elided: the journal leaves out the amount
+	cost                     *Amount // the cost of the whole amount, or nil
 	assertion                *assertion
 }
 
@@ -108,7 +112,7 @@ type Amount struct {
 	Quantity  juno.Amount
 	Commodity string
 
-	places int // as written
+	places int // the decimal places that the journal writes
 }
 
 // String returns the quantity and the commodity.
@@ -129,7 +133,8 @@ func (p Place) fault(format string, args ...any) error {
 	return &Error{p, fmt.Sprintf(format, args...)}
 }
 
-// unsupported refuses some syntax. flags are those that make hledger post it.
+// unsupported returns the error for syntax that is not read. flags are the flags, with a final
+// blank, that make hledger print it as plain postings.
 func (p Place) unsupported(what, flags string) error {
 	return p.fault("%s is not supported: import the output of hledger -f FILE print %s-O csv",
 		what, flags)
@@ -138,12 +143,14 @@ func (p Place) unsupported(what, flags string) error {
 var (
 	directiveLine = regexp.MustCompile(`^(?:[!@]?(?:account|alias|apply|commodity|decimal-mark|` +
 		`include|payee|tag|year|define|bucket|end|[PDNCA]) +[^\s,;|]|Y *\d{4}|[~=] *\S)`)
-	// Ledger takes its flags as lines of a journal too.
+	// optionLine matches one of Ledger's flags, which it accepts as lines of a journal.
 	optionLine = regexp.MustCompile(`^--[a-z][a-z-]+(?:$|[ =])`)
-	// A time or a separator after the date is that of a table.
+	// dateLine matches the first line of a transaction. It excludes a time or a separator after the
+	// date, which suggests a table.
 	dateLine = regexp.MustCompile(
 		`^\d{1,4}[-/.]\d\d?(?:[-/.]\d\d?)?(?:=\S+)?(?: *$| +(?:[^\s\d,|]|\d+(?:[^\d:]|$)))`)
-	// A table has further cells after a tab, and no account with an amount on the next lines.
+	// tabbedDateLine matches such a line with a tab after the date. It could be a row of a table,
+	// so Detect also requires a postingLine below it.
 	tabbedDateLine = regexp.MustCompile(
 		`^\d{1,4}[-/.]\d\d?(?:[-/.]\d\d?)?(?:=\S+)? *\t[\s*!]*(?:\(.*\)\s*)?[^\t]*\s*(?:;.*)?$`)
 	postingLine   = regexp.MustCompile(`^\s+\S.*(?:\t|  ).*\d`)
@@ -155,8 +162,9 @@ func isComment(line string) bool { return strings.ContainsRune(";#*%|", rune(lin
 
 func isIndented(line string) bool { return line[0] == ' ' || line[0] == '\t' }
 
-// Detect reports whether a text that begins with head is a journal: directives up to a date with a
-// posting below it, or directives alone, of which none can be a row of a table.
+// Detect reports whether a text that begins with head is a journal. It is if directives are
+// followed by a dated line with a posting below it, or if there are only directives, none of which
+// could be a row of a table.
 func Detect(head string) bool {
 	dated, tabbed, declared, tabular := false, false, false, false
 	for line := range strings.Lines(head) {

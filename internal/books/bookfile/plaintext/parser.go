@@ -14,25 +14,26 @@ type parser struct {
 	*Journal
 	options Options
 
-	marks  map[string]string // the declared decimal mark of a commodity
+	marks  map[string]string // the declared decimal mark of each commodity
 	commas map[string]bool   // the commodities that were written with a decimal comma
 	// disputed has the aliases that Ledger applies and hledger does not.
 	disputed []alias
-	skipped  map[string]int
+	skipped  map[string]int // counts what is not imported, by its description
 
-	files, postings, aliases int
+	files, postings, aliases int // counts, for the limits
 }
 
-// scope is what directives say until the end of their file. An included file begins with a copy.
+// scope holds the effects of the directives that last until the end of their file. An included file
+// begins with a copy.
 type scope struct {
-	path          []string // of the files that are being read
-	year          string
-	mark          string
-	commodity     string // of amounts that have none
+	path          []string // the files that are being read, the outermost first
+	year          string   // from the directive Y
+	mark          string   // from the directive decimal-mark
+	commodity     string   // from the directive D, for amounts without a commodity
 	aliases       []alias
-	parents, tags []string
+	parents, tags []string          // from the open "apply account" and "apply tag" directives
 	applied       []string          // the kinds of the open "apply" directives
-	names         map[string]string // the results of account, until a directive changes them
+	names         map[string]string // caches parser.account until the next directive
 }
 
 // block is a line with the indented ones below it.

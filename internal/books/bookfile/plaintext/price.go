@@ -20,7 +20,8 @@ var priceText = regexp.MustCompile(`^([-/.\d]+)\s+(?:\d\d?:\d\d\S*\s+)?("[^"]+"|
 
 var dateMarks = strings.NewReplacer("/", "-", ".", "-")
 
-// addPrice refuses no syntax, because no transaction depends on a price.
+// addPrice reads a P directive. An unreadable one gives a note and not an error, because no
+// transaction depends on a price.
 func (p *parser) addPrice(at Place, text string, s *scope) {
 	if price, ok := p.readPrice(at, text, s); ok {
 		p.Prices = append(p.Prices, price)
