@@ -48,8 +48,8 @@ type Keys struct {
 	former *juno.PrivateKey
 }
 
-// OpenKeys locks a client's directory to change keys of its cluster. Options.Key must be nil: the
-// keys are those of the directory. Connections are made when they are needed.
+// OpenKeys locks a client's directory to change keys of its cluster. Options.Key must be nil,
+// because the keys come from the directory. Connections are made when they are needed.
 func OpenKeys(path string, o Options) (_ *Keys, err error) {
 	if o.Key != nil {
 		return nil, errors.New("change keys: Options.Key is set, want a key of the directory")
@@ -140,7 +140,7 @@ func (k *Keys) RotateTo(ctx context.Context, file string) (juno.Outcome, error) 
 	return k.changes().RotateTo(ctx, file)
 }
 
-// Revoke ends a key for good: the client's own, or for an operator that of any client.
+// Revoke ends a key for good. A client can revoke its own keys, and an operator any client's.
 func (k *Keys) Revoke(ctx context.Context, id juno.KeyID) (juno.Outcome, error) {
 	return k.changes().Revoke(ctx, id)
 }

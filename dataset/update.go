@@ -288,7 +288,8 @@ func (m *Manifest) pathOf(f *File) string {
 	return fmt.Sprintf("%s_as_of/as_of=%d/%[1]s%[3]s", f.Table, f.To-1, suffix)
 }
 
-// entries returns the files of entries [from, to), and those of some state tables after them.
+// entries returns the files for the entries [from, to), followed by the files of the given state
+// tables as they are after those entries.
 func (u *updater) entries(from, to juno.Index, state []string) (all []File) {
 	for from < to {
 		end := min(to, u.manifest.fileOf(from)+juno.Index(u.manifest.EntriesPerFile))

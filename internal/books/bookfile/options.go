@@ -19,9 +19,9 @@ import (
 // Options supply what a file does not say about itself. The zero value detects everything.
 // [Options.Set] sets an option by name; most fields are named after their flags.
 type Options struct {
-	// Scales, if not nil, returns the decimal places of the ledger's currencies; -1 stands for any.
-	// Other currencies have those of ISO 4217. Minor units need them, and so does a workbook with
-	// long fractions.
+	// Scales, if not nil, returns the decimal places of the ledger's currencies; -1 stands for any
+	// number of places. Other currencies get their places from ISO 4217. The places are needed for
+	// --unit minor, and for a workbook with long fractions.
 	Scales func() (map[string]int, error)
 
 	account, counterAccount, feeAccount, conversionAccount string

@@ -18,8 +18,8 @@ type StatedBalance struct {
 	Date     Date
 	Amount   juno.Amount
 	Currency string
-	// Opening says that it precedes the rows of its statement, even those of its day. Any other
-	// balance follows the rows of its day.
+	// Opening says that the balance precedes the rows of its statement, even the rows of its own
+	// day. Any other balance follows the rows of its day.
 	Opening bool
 }
 

@@ -56,8 +56,8 @@ func allDigits(s string) bool {
 	return s != ""
 }
 
-// plain replaces typographic forms by those of a keyboard: full-width characters, no-break spaces,
-// minus signs and apostrophes. It drops invisible characters.
+// plain replaces typographic characters with their keyboard forms: full-width characters, no-break
+// spaces, minus signs and apostrophes. It drops invisible characters.
 func plain(s string) string {
 	if isASCII(s) {
 		return s

@@ -45,7 +45,8 @@ type OpenItem struct {
 	Date   journal.Date
 	Amount juno.Amount
 	Memo   string
-	// Doubt names the entry or the row that it may repeat, or says that it is overdue.
+	// Doubt is a warning, or empty. It names the entry or the row that the item may repeat, or says
+	// that the item is overdue.
 	Doubt string
 }
 

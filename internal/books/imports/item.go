@@ -35,7 +35,7 @@ const (
 	Replaces        // it corrects a row's entry that was reversed by hand
 )
 
-// Origin is the import that posted an entry. The zero value is that of any other entry.
+// Origin is the import that posted an entry. It is zero for an entry that no import posted.
 type Origin struct {
 	Index   int64  // the log index of its first record
 	Account string // the account of its statement

@@ -1,9 +1,9 @@
 // Package lookalike decides which account names a reader could not tell apart.
 //
-// Its results are part of rules version 3, so they must not depend on the Go release. Characters
-// are those assigned in Unicode 15.0, whose normalization is stable; the confusables are those of
-// UTS 39 version 13.0; invisible characters are listed here. A test pins the result for every
-// code point.
+// Its results are part of rules version 3, so they must not depend on the Go release. It knows the
+// characters assigned in Unicode 15.0, whose normalization is stable, and the confusables of UTS 39
+// version 13.0. The invisible characters are listed here. A test pins the result for every code
+// point.
 package lookalike
 
 import (
@@ -97,8 +97,8 @@ func Skeleton(name string) string {
 	return strings.Join(strings.FieldsFunc(prototypes(visible), isSpace), " ")
 }
 
-// prototypes is confusables.Skeleton. No ASCII character combines with another, so those of an
-// ASCII name are looked up one by one.
+// prototypes returns the same as confusables.Skeleton. No ASCII character combines with another, so
+// the characters of an ASCII name are looked up one by one.
 func prototypes(name string) string {
 	if !ASCII(name) {
 		return confusables.Skeleton(name)

@@ -19,7 +19,8 @@ type Client struct {
 	Key     juno.PrivateKey
 	Cluster juno.ClusterID
 	Genesis *juno.Genesis // may be nil
-	// Skip moves the next request number past those of a program that has used the failed one.
+	// Skip moves the next request number past the numbers of another program, which has used the
+	// number failed.
 	Skip func(failed juno.RequestID)
 }
 

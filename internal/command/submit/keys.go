@@ -205,7 +205,7 @@ func (k *Keys) rotate(ctx context.Context, file string) (juno.Outcome, error) {
 	}, file)
 }
 
-// Revoke ends a key for good: the client's own, or for an operator that of any client.
+// Revoke ends a key for good. A client can revoke its own keys, and an operator any client's.
 func (k *Keys) Revoke(ctx context.Context, id juno.KeyID) (juno.Outcome, error) {
 	record, err := k.Ledger.Record(ctx, id)
 	switch {

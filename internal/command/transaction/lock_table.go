@@ -13,8 +13,8 @@ import (
 // lockMode says what a session does with a key.
 type lockMode uint8
 
-// Sessions with the same mode share a key, except for lockExclusive. Payments commute, so
-// those of a busy account do not wait for each other.
+// Sessions that lock a key in the same mode share it, except in lockExclusive. Payments commute, so
+// the payments of a busy account do not wait for each other.
 const (
 	lockShare     lockMode = iota // the session has read the key, and it must not change
 	lockWrite                     // the session is sending a payment that changes the key

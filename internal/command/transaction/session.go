@@ -21,7 +21,7 @@ type Ledger interface {
 	// Query runs a query with quorum consistency, because its result decides what is signed. See
 	// also nearby.Hint.
 	Query(ctx context.Context, q juno.Query) (juno.Rows, error)
-	// Tables lists the tables, also those of contracts; nil if it fails.
+	// Tables lists the tables, including the contracts' tables. It returns nil if it fails.
 	Tables(ctx context.Context) []juno.TableInfo
 	// Submit signs commands under the numbers from first on, or under new ones if first is 0, and
 	// returns an outcome for each. An error means that nothing was sent.

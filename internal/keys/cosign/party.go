@@ -257,9 +257,9 @@ func (p *Party) Approve(
 	return err
 }
 
-// AdminKeys returns the keys in a directory that approve for a membership which need not be the
-// newest: those of the named administrators, or without names as many as it requires. It changes
-// no file.
+// AdminKeys returns the keys in a directory that can approve for members, a membership that need
+// not be the newest. It returns the keys of the named administrators, or, without names, as many
+// keys as the membership requires. It changes no file.
 func AdminKeys(path string, names []string, members *juno.EpochConfig) (
 	keys []juno.PrivateKey, err error,
 ) {

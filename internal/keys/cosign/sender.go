@@ -19,7 +19,7 @@ import (
 
 // Sender signs commands that have cosigners or a gas limit.
 type Sender struct {
-	Dir       *datadir.Directory // holds the sender's key, and perhaps those of cosigners
+	Dir       *datadir.Directory // holds the sender's key, and perhaps the cosigners' keys
 	Name      string
 	Cosigners []string // names or key ids
 	Gas       uint64

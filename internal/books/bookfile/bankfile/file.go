@@ -138,7 +138,8 @@ type Balance struct {
 	Date     string
 	Amount   juno.Amount
 	Currency string
-	// Opening says that the balance precedes the rows of its statement, even those of its day.
+	// Opening says that the balance precedes the rows of its statement, even the rows of its own
+	// day.
 	Opening bool
 }
 

@@ -33,7 +33,7 @@ func (p *parser) readAlias(at Place, text string) (alias, error) {
 		}
 		return a, nil
 	}
-	// hledger's patterns are those of POSIX, in which \d and \< mean something else.
+	// hledger uses POSIX patterns, in which \d and \< mean something else than in Go.
 	_, err := regexp.CompilePOSIX(strings.ReplaceAll(m[1], `\b`, ""))
 	pattern, other := regexp.Compile("(?i)" + m[1])
 	if err != nil || other != nil || strings.Contains(m[1], `\<`) || strings.Contains(m[1], `\>`) {
