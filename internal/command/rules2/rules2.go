@@ -1,7 +1,8 @@
 // Package rules2 holds the bundled contracts for ledgers that are not upgraded to rules version 3.
 //
 // They are the texts of release ddd072e, and never change. The texts in package contracts call
-// functions that earlier rules do not have. Unlike those, these accept any name as the payer.
+// functions that earlier rules do not have, so a ledger with earlier rules gets the texts of this
+// package instead. The texts here accept any name as the payer.
 package rules2
 
 import (
