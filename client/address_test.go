@@ -19,7 +19,7 @@ func TestAllAddressesChange(t *testing.T) {
 }
 
 func testAllAddressesChange(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	defer cancel()
 	w := newTown(t, 4)
 	before := w.client(ctx, "bank")

@@ -151,7 +151,7 @@ func TestWindow(t *testing.T) {
 		c.mu.Unlock()
 		for first, fits := range map[juno.RequestID]bool{4096: true, 4097: false} {
 			ctx, cancel := context.WithTimeout(t.Context(), time.Second)
-			if _, err := c.room(ctx, first, 1, false); (err == nil) != fits {
+			if _, err := c.allocateNumbers(ctx, first, 1, false); (err == nil) != fits {
 				t.Errorf("request %d beside request 1: %v", first, err)
 			}
 			cancel()

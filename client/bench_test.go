@@ -9,7 +9,7 @@ import (
 )
 
 // BenchmarkSubmit measures the client and the servers of four nodes together, in one process and
-// without consensus or disk: what it costs to sign, to send, to answer and to believe.
+// without consensus or disk: what it costs to sign, to send, to answer and to verify.
 func BenchmarkSubmit(b *testing.B) {
 	for _, bench := range []struct {
 		name string

@@ -38,7 +38,7 @@ func (c *Client) Carry(ctx context.Context, payload []byte) (juno.Outcome, error
 	item := rpc.Submission{Type: juno.EntryCommand, Payload: payload}
 	k := &carried{
 		client: c, ask: ask, request: &rpc.Submit{Items: []rpc.Submission{item, item}},
-		patience: hedgeMax,
+		timeout: hedgeMax,
 	}
 	return k.await(ctx)
 }
@@ -61,12 +61,12 @@ func (k *carried) await(ctx context.Context) (juno.Outcome, error) {
 type carried struct {
 	client *Client
 	// ask identifies the command, or the first command of the batch.
-	ask      juno.Ask
-	request  *rpc.Submit
-	inParts  bool          // the request is a batch, which sendParts transfers
-	patience time.Duration // how long a node may take to answer once it has the request
-	copies   copies
-	outcome  juno.Outcome // valid once round has succeeded
+	ask     juno.Ask
+	request *rpc.Submit
+	inParts bool          // the request is a batch, which sendParts transfers
+	timeout time.Duration // how long a node may take to answer once it has the request
+	copies  copies
+	outcome juno.Outcome // valid once round has succeeded
 }
 
 // round hands the command to all voters, so that the fastest f+1 decide, and reports whether it is
@@ -94,7 +94,7 @@ func (k *carried) round(ctx context.Context) (done bool, err error) {
 			}
 		}
 		k.hear(m, l, r)
-		if err := k.copies.failure(k.patience); err != nil {
+		if err := k.copies.failure(k.timeout); err != nil {
 			return true, err
 		}
 	}
@@ -138,7 +138,7 @@ func (k *carried) fan(ctx context.Context, to []*link) iter.Seq2[*link, rpc.Resp
 		var late <-chan time.Time // a faulty minority must not hold up the next round
 		for heard := range to {
 			if late == nil && 3*heard > 2*len(to) {
-				late = time.After(k.patience)
+				late = time.After(k.timeout)
 			}
 			select {
 			case a := <-answers:
@@ -172,7 +172,7 @@ func (k *carried) send(ctx context.Context, l *link, enough juno.Index) rpc.Resp
 	if enough != 0 {
 		poll = time.Tick(executedPoll)
 	} else {
-		late = time.After(k.patience)
+		late = time.After(k.timeout)
 	}
 	for all := new(rpc.Verdicts); ; {
 		select {

@@ -31,16 +31,16 @@ func (c *Client) carryBatch(ctx context.Context, payload []byte) (juno.Outcome, 
 	}
 	c.mu.Lock()
 	m, leaders := c.members, reachable(time.Now(), c.leaderLink())
-	b.patience = c.batchPatience(len(payload), u.Count)
+	b.timeout = c.batchTimeout(len(payload), u.Count)
 	c.mu.Unlock()
 	inTransit := transit.Time(len(payload), 0)
 	if _, ok := ctx.Deadline(); !ok {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, c.cfg.Timeout+largeCopies*(b.patience+inTransit))
+		ctx, cancel = context.WithTimeout(ctx, c.cfg.Timeout+largeCopies*(b.timeout+inTransit))
 		defer cancel()
 	}
 	for _, leader := range leaders {
-		within, cancel := context.WithTimeout(ctx, 2*b.patience+inTransit)
+		within, cancel := context.WithTimeout(ctx, 2*b.timeout+inTransit)
 		b.copies.sentTo(leader)
 		b.hear(m, leader, b.send(within, leader, c.headOf(leader)+juno.Index(u.Count)))
 		cancel()

@@ -59,19 +59,19 @@ func (s *copies) hear(m *members, l *link, v *rpc.Verdict) {
 
 // failure returns the error that the submission ends with, or nil while it goes on. Copies without
 // a verdict are waited for only so long, because a node may never answer.
-func (s *copies) failure(patience time.Duration) error {
+func (s *copies) failure(timeout time.Duration) error {
 	switch {
 	case s.refusal == nil:
 		return nil
 	case s.refusal.Code != rpc.CodeHalted, len(s.unanswered) == 0 && !s.escaped:
 		return verdict.Refusal(s.refusal)
-	case len(s.unanswered) > 0 && time.Since(s.refused) < patience:
+	case len(s.unanswered) > 0 && time.Since(s.refused) < timeout:
 		return nil
 	}
-	return outcome.InDoubt(&rpc.Error{Code: rpc.CodeHalted, Offset: -1, Text: haltedInDoubt})
+	return outcome.InDoubt(&rpc.Error{Code: rpc.CodeHalted, Offset: -1, Text: haltedUnknownText})
 }
 
-const haltedInDoubt = "the ledger is halted, and a node may execute its copy after the resume"
+const haltedUnknownText = "the ledger is halted, and a node may execute its copy after the resume"
 
 // final reports whether refusals with this code from this many voters prove that the command is not
 // in the log.
@@ -116,11 +116,11 @@ func (c *Client) endRefused(u *unit) bool {
 	if u.left == 0 || u.copies.refusal == nil {
 		return false
 	}
-	patience := hedgeMax
+	timeout := hedgeMax
 	if u.large != nil {
-		patience += c.patience(u)
+		timeout += c.outcomeTimeout(u)
 	}
-	err := u.copies.failure(patience)
+	err := u.copies.failure(timeout)
 	if err != nil {
 		c.refuse(u, err)
 	}

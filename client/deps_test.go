@@ -21,12 +21,12 @@ func TestNoDatabase(t *testing.T) {
 		t.Fatalf("go list names %d packages, want those of the standard library too", len(packages))
 	}
 	for _, p := range packages {
-		for _, room := range []string{
+		for _, tree := range []string{
 			"juno/embedded", "juno/db", "juno/snapshot", "juno/shell", "juno/server",
 			"juno/cluster/consensus", "github.com/dgraph-io/badger", "modernc.org",
 			"go.etcd.io/bbolt",
 		} {
-			if p == room || strings.HasPrefix(p, room+"/") {
+			if p == tree || strings.HasPrefix(p, tree+"/") {
 				t.Errorf("package client depends on %s", p)
 			}
 		}

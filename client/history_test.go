@@ -166,12 +166,12 @@ func TestWaitingReadCountsTheVoters(t *testing.T) {
 		w.change(3, func(n *fakeNode) { n.dead = true })
 		w.change(4, func(n *fakeNode) { n.dead = true })
 		var wait sync.WaitGroup
-		for _, patience := range []time.Duration{hedgeMax / 2, hedgeMax / 4} {
+		for _, timeout := range []time.Duration{hedgeMax / 2, hedgeMax / 4} {
 			wait.Go(func() {
-				ctx, cancel := context.WithTimeout(t.Context(), patience)
+				ctx, cancel := context.WithTimeout(t.Context(), timeout)
 				defer cancel()
 				if _, err := c.readIndex(ctx); !strings.Contains(fmt.Sprint(err), " 2 voters") {
-					t.Errorf("after %s: %v", patience, err)
+					t.Errorf("after %s: %v", timeout, err)
 				}
 			})
 			synctest.Wait()

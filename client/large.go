@@ -53,14 +53,14 @@ func (c *Client) prepareLarge(u *unit) {
 	u.large, u.item = &large{request: request, copies: make(map[*link]*largeCopy)}, rpc.Submission{}
 }
 
-// patience is how long the outcomes of a large unit may take. The caller holds mu.
-func (c *Client) patience(u *unit) time.Duration {
-	return c.batchPatience(len(u.large.request), u.count)
+// outcomeTimeout is how long the outcomes of a large unit may take. The caller holds mu.
+func (c *Client) outcomeTimeout(u *unit) time.Duration {
+	return c.batchTimeout(len(u.large.request), u.count)
 }
 
-// batchPatience is how long the outcomes of a batch of the given size may take. The caller holds
+// batchTimeout is how long the outcomes of a batch of the given size may take. The caller holds
 // mu.
-func (c *Client) batchPatience(bytes, commands int) time.Duration {
+func (c *Client) batchTimeout(bytes, commands int) time.Duration {
 	return c.hedge() + time.Duration(bytes)*largeTimePerMiB>>20 +
 		time.Duration(commands)*largeTimePerCommand
 }
@@ -69,7 +69,7 @@ func (c *Client) batchPatience(bytes, commands int) time.Duration {
 func (c *Client) sendLarge(u *unit, now time.Time, leader *link) {
 	b := u.large
 	if u.attempts == 0 && leader != nil && u.leader != leader.node.ID {
-		u.leader, b.toAll = leader.node.ID, now.Add(largeSendingMax*c.patience(u))
+		u.leader, b.toAll = leader.node.ID, now.Add(largeSendingMax*c.outcomeTimeout(u))
 	}
 	// Send to all voters if the leader has had its time, or has been down for hedgeMax. Until then
 	// a new leader can take over and get the only copy.
@@ -104,9 +104,9 @@ func (c *Client) transfer(u *unit, l *link, k *largeCopy, request []byte) {
 		if arrived > b.furthest {
 			b.furthest = arrived
 			onward := max(largeCopies*time.Since(began), u.transitTime(u.bytes, 0))
-			c.expect(time.Now().Add(c.patience(u) + onward))
+			c.expect(time.Now().Add(c.outcomeTimeout(u) + onward))
 		}
-		return u.left > 0 && u.believed.IsZero()
+		return u.left > 0 && u.lastOutcome.IsZero()
 	})
 	now := time.Now()
 	c.mu.Lock()
@@ -119,12 +119,12 @@ func (c *Client) transfer(u *unit, l *link, k *largeCopy, request []byte) {
 		u.inTransit = false
 		return
 	}
-	patience := c.patience(u) + largeCopies*now.Sub(began)
+	timeout := c.outcomeTimeout(u) + largeCopies*now.Sub(began)
 	if k.arrived == 0 && u.leader == l.node.ID {
-		b.toAll = now.Add(patience)
+		b.toAll = now.Add(timeout)
 	}
 	k.arrived++
-	k.next = now.Add(patience << min(k.arrived, largeShiftMax))
+	k.next = now.Add(timeout << min(k.arrived, largeShiftMax))
 }
 
 // expect extends the timeout of calls without a deadline to until plus their usual timeout, because
@@ -139,7 +139,7 @@ func (c *Client) expect(until time.Time) {
 // coming: a node drops answers that a connection does not take. The caller holds mu.
 func (c *Client) askRest(u *unit, now time.Time) {
 	b := u.large
-	if u.left > b.askAt && (now.Sub(u.believed) < hedgeMax || now.Before(u.next)) {
+	if u.left > b.askAt && (now.Sub(u.lastOutcome) < hedgeMax || now.Before(u.next)) {
 		return
 	}
 	var open []juno.RequestID

@@ -253,9 +253,9 @@ type modes struct {
 // countModes asks the voters for their mode, and counts the responses that arrive within the
 // timeout.
 func (c *Client) countModes(
-	ctx context.Context, change *juno.ModeChange, patience time.Duration,
+	ctx context.Context, change *juno.ModeChange, timeout time.Duration,
 ) (m modes) {
-	within, done := context.WithTimeout(ctx, patience)
+	within, done := context.WithTimeout(ctx, timeout)
 	defer done()
 	for _, s := range c.Status(within) {
 		if !s.Voter || s.Err != nil {

@@ -26,7 +26,7 @@ func testMomentsStay(t *testing.T) {
 	// Each takes seconds under the race detector on a busy machine. A ledger in one process answers
 	// thousands of them: see the test of this name in embedded.
 	const questions = 30
-	ctx, cancel := context.WithTimeout(t.Context(), 2*patience)
+	ctx, cancel := context.WithTimeout(t.Context(), 2*testTimeout)
 	defer cancel()
 	w := newTown(t, 4)
 	bank := w.client(ctx, "bank")
@@ -102,7 +102,7 @@ func TestMomentWithoutANode(t *testing.T) {
 }
 
 func testMomentWithoutANode(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	defer cancel()
 	w := newTown(t, 4)
 	bank := w.client(ctx, "bank")

@@ -150,25 +150,25 @@ func (c *Client) findNext(since time.Time) bool {
 	if c.members == nil {
 		return false
 	}
-	var told []juno.RequestID
+	var reported []juno.RequestID
 	var heads []juno.Head
 	for _, l := range c.voters() {
 		if l.info != nil && l.info.Epoch == c.epoch() && !l.informed.Before(since) {
-			told, heads = append(told, l.info.Next), append(heads, l.info.Head)
+			reported, heads = append(reported, l.info.Next), append(heads, l.info.Head)
 		}
 	}
-	if !c.members.Quorum(len(told)) {
+	if !c.members.Quorum(len(reported)) {
 		return false
 	}
-	slices.Sort(told)
+	slices.Sort(reported)
 	slices.SortFunc(heads, func(a, b juno.Head) int { return cmp.Compare(a.Index, b.Index) })
 	// f+1 voters report at least the value at this position
-	at := len(told) - c.members.CorrectMin()
+	at := len(reported) - c.members.CorrectMin()
 	if heads[at].Index > c.head.Index {
 		c.head = heads[at]
 	}
-	honest := told[at]
-	next := max(1, min(told[len(told)-1], honest+requestsAhead, submit.NumbersEnd))
+	honest := reported[at]
+	next := max(1, min(reported[len(reported)-1], honest+requestsAhead, submit.NumbersEnd))
 	if next > c.next && !c.callerCounts {
 		if c.cfg.NumbersSpread > 0 && next < submit.NumbersEnd-c.cfg.NumbersSpread {
 			next += rand.N(c.cfg.NumbersSpread)

@@ -186,7 +186,7 @@ func (c *Client) hear(m *members, k *command, voter int, a *juno.AnswerItem, s *
 		for i := 1; i < len(k.groups); i++ {
 			faults = append(faults, contradictions(m, k, i, k.groups[i].nodes)...)
 		}
-		c.believe(k)
+		c.accept(k)
 	}
 	return faults
 }
@@ -209,14 +209,14 @@ func (c *Client) onReplay(s *juno.AnswerSheet) {
 // contradictions returns the evidence against the given voters of group i, whose answer differs
 // from the accepted one.
 func contradictions(m *members, k *command, i int, nodes voterSet) (all []Evidence) {
-	g, believed := &k.groups[i], &k.groups[0]
+	g, accepted := &k.groups[i], &k.groups[0]
 	for v := range m.config.Voters {
 		if nodes.has(v) {
 			all = append(all, Evidence{
 				Node: m.config.Voters[v].ID, Fault: Contradiction,
-				Frames: [][]byte{g.frame, believed.frame},
+				Frames: [][]byte{g.frame, accepted.frame},
 				Text: fmt.Sprintf("request %d: %s; %d others: %s", k.request, say(&g.item),
-					believed.nodes.count(), say(&believed.item)),
+					accepted.nodes.count(), say(&accepted.item)),
 			})
 		}
 	}
@@ -235,10 +235,10 @@ func say(a *juno.AnswerItem) string {
 	return text + fmt.Sprintf(" (asked for %s)", a.Asked.Short())
 }
 
-// believe settles a command with the answer of its first group, which f+1 voters have signed. If
+// accept settles a command with the answer of its first group, which f+1 voters have signed. If
 // that answer is for another command with the same number, the outcome is juno.ErrReused. The
 // caller holds mu.
-func (c *Client) believe(k *command) {
+func (c *Client) accept(k *command) {
 	a := &k.groups[0].item
 	o := juno.Outcome{
 		Request: k.request, Index: a.Index, Time: a.Time, Result: a.Result,
@@ -261,7 +261,7 @@ func (c *Client) believe(k *command) {
 	switch {
 	case u == nil:
 	case u.large != nil: // its duration says nothing about the usual latency
-		u.believed = time.Now()
+		u.lastOutcome = time.Now()
 	case u.left == 1:
 		c.pace(u, time.Now())
 	}
@@ -279,14 +279,14 @@ func (c *Client) believe(k *command) {
 // little more time. The caller holds mu.
 func (c *Client) pace(u *unit, now time.Time) {
 	c.latency += (min(now.Sub(u.sent), latencyMax) - c.latency) / 8
-	patience := hedgeMin
+	timeout := hedgeMin
 	if u.attempts == 0 {
-		patience = c.hedge()
+		timeout = c.hedge()
 		if u.sent.After(c.reached) {
 			c.reached = u.sent
 		}
 	}
-	if until := now.Add(patience); until.After(c.awaited) {
+	if until := now.Add(timeout); until.After(c.awaited) {
 		c.awaited = until
 	}
 }
@@ -360,7 +360,7 @@ func (c *Client) onVerdicts(l *link, v *rpc.Verdicts) {
 		for i := range v.Items {
 			x := &v.Items[i]
 			if k := c.commands[x.First]; k != nil && !k.settled {
-				c.judge(k, l, x, v.Upto)
+				c.recordVerdict(k, l, x, v.Upto)
 			}
 		}
 		c.trim()
@@ -370,9 +370,9 @@ func (c *Client) onVerdicts(l *link, v *rpc.Verdicts) {
 	c.wakeRetry()
 }
 
-// judge records one voter's verdict on a command. It settles the command if enough voters agree,
-// and otherwise schedules the next attempt. The caller holds mu.
-func (c *Client) judge(k *command, l *link, x *rpc.Verdict, upto juno.Index) {
+// recordVerdict records one voter's verdict on a command. It settles the command if enough voters
+// agree, and otherwise schedules the next attempt. The caller holds mu.
+func (c *Client) recordVerdict(k *command, l *link, x *rpc.Verdict, upto juno.Index) {
 	m, u, now := c.members, k.unit, time.Now()
 	if x.Code == rpc.CodeMissing {
 		k.missing.add(m.place(l.node.ID))

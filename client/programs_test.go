@@ -21,7 +21,7 @@ func TestPrograms(t *testing.T) {
 }
 
 func testPrograms(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	defer cancel()
 	w := newTown(t, 4)
 	c := w.client(ctx, "bank")
@@ -87,7 +87,7 @@ func TestWorstPrograms(t *testing.T) {
 }
 
 func testWorstPrograms(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), 3*patience)
+	ctx, cancel := context.WithTimeout(t.Context(), 3*testTimeout)
 	defer cancel()
 	w := newTown(t, 4)
 	c := w.client(ctx, "bank")

@@ -24,7 +24,7 @@ func TestQueryReceipts(t *testing.T) {
 }
 
 func testQueryReceipts(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	defer cancel()
 	w := newTown(t, 4)
 	c := w.client(ctx, "bank")

@@ -21,7 +21,7 @@ func TestQuorumReadsPendingWrites(t *testing.T) {
 }
 
 func testQuorumReadsPendingWrites(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	defer cancel()
 	w := newTown(t, 4)
 	bank := w.client(ctx, "bank")

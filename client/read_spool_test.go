@@ -32,11 +32,11 @@ func TestResultsShareOneBudget(t *testing.T) {
 	taken := budget.ResultBytesMax() - 1<<20
 	budget.ResultBytes.Add(taken)
 	defer budget.ResultBytes.Add(-taken)
-	impatient, cancel := context.WithCancel(t.Context())
+	canceled, cancel := context.WithCancel(t.Context())
 	cancel()
 	var open []*Rows
 	receive := func() {
-		rows, err := collect(impatient)
+		rows, err := collect(canceled)
 		if err != nil {
 			t.Fatalf("result %d waits: %v", len(open), err)
 		}
@@ -51,7 +51,7 @@ func TestResultsShareOneBudget(t *testing.T) {
 
 	spooledBytes.Add(spooledBytesMax)
 	receive()
-	if _, err := collect(impatient); !errors.Is(err, context.Canceled) {
+	if _, err := collect(canceled); !errors.Is(err, context.Canceled) {
 		t.Errorf("a second result without memory or disk: %v, want that it waits", err)
 	}
 	spooledBytes.Add(-spooledBytesMax)

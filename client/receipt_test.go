@@ -37,7 +37,7 @@ func TestReceiptsOfOldEntries(t *testing.T) {
 
 func testReceiptsOfOldEntries(t *testing.T) {
 	const checkpointEvery = 100
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	defer cancel()
 	ledger := townLedger()
 	ledger.CheckpointEvery = checkpointEvery

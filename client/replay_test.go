@@ -16,7 +16,7 @@ func TestRepeatedReferenceReturnsFirstOutcome(t *testing.T) {
 }
 
 func testRepeatedReferenceReturnsFirstOutcome(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	defer cancel()
 	w := newTown(t, 4)
 	c := w.client(ctx, "bank")

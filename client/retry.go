@@ -62,11 +62,11 @@ type unit struct {
 	bytes    int            // the encoded size of item
 	// inTransit is set while nothing suggests that the newest copy is lost or refused. The timeout
 	// then includes the transfer time; see package transit.
-	inTransit bool
-	copies    copies
-	atomic    bool
-	large     *large    // nil unless it is sent in parts
-	believed  time.Time // when a large unit last got an outcome; zero before the first
+	inTransit   bool
+	copies      copies
+	atomic      bool
+	large       *large    // nil unless it is sent in parts
+	lastOutcome time.Time // when a large unit last got an outcome; zero before the first
 }
 
 // transitTime returns how much longer than usual the outcome of a unit may take, given the bytes
@@ -186,7 +186,7 @@ func (c *Client) due(now time.Time, leader *link) (one, all []*unit) {
 		}
 		queued += u.bytes
 		switch {
-		case u.large != nil && u.believed.IsZero():
+		case u.large != nil && u.lastOutcome.IsZero():
 			c.sendLarge(u, now, leader)
 		case u.large != nil:
 			c.askRest(u, now)

@@ -61,7 +61,7 @@ func TestLimitedClientOfFourNodes(t *testing.T) {
 }
 
 func testLimitedClientOfFourNodes(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	defer cancel()
 	home := filepath.Join(t.TempDir(), "home")
 	w := servers.Start(t, 4, datadir.Options{Clients: []string{"bank", "bob"}, Home: home})

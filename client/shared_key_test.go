@@ -55,7 +55,7 @@ func TestSharedKey(t *testing.T) {
 }
 
 func testSharedKey(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), patience/4)
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout/4)
 	defer cancel()
 	w := newTown(t, 4)
 	inside, err := w.Nodes[0].Ledger.Client("bank")
@@ -118,7 +118,7 @@ func testSharedKey(t *testing.T) {
 func TestNumberTooOld(t *testing.T) { testcluster.Run(t, testNumberTooOld) }
 
 func testNumberTooOld(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	defer cancel()
 	w := newTown(t, 1)
 	c, other := w.stranger(ctx), w.stranger(ctx)

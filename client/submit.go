@@ -92,7 +92,7 @@ func (c *Client) submit(
 			return nil, err
 		}
 	}
-	ctx, progress, cancel := c.patiently(ctx, progress)
+	ctx, progress, cancel := c.withIdleTimeout(ctx, progress)
 	defer cancel()
 	run := func(s *submit.Submission, progress juno.Progress) []juno.Outcome {
 		return c.submitAll(ctx, s, progress)
@@ -129,7 +129,7 @@ func (c *Client) submitAll(
 	w.atomic = s.Mode == juno.Atomic
 	at, err := submit.Each(ctx, s,
 		func(first juno.RequestID, n int) (juno.RequestID, juno.PrivateKey, error) {
-			first, err := c.room(ctx, first, n, s.Long())
+			first, err := c.allocateNumbers(ctx, first, n, s.Long())
 			return first, c.credential.Load().key, err
 		},
 		func(signed submit.Unit) *unit {
@@ -189,22 +189,22 @@ func (c *Client) limit(ctx context.Context) (context.Context, context.CancelFunc
 	return context.WithTimeout(ctx, c.cfg.Timeout)
 }
 
-// patient is a context that is canceled by a timer which each outcome restarts. Its Err reports
+// idleContext is a context that is canceled by a timer which each outcome restarts. Its Err reports
 // that as context.DeadlineExceeded.
-type patient struct{ context.Context }
+type idleContext struct{ context.Context }
 
 // Err implements context.Context.
-func (p patient) Err() error {
+func (p idleContext) Err() error {
 	if cause := context.Cause(p.Context); errors.Is(cause, context.DeadlineExceeded) {
 		return cause
 	}
 	return p.Context.Err()
 }
 
-// patiently adds the configured timeout to a context that has no deadline. The returned progress
-// function restarts the timeout with every outcome, because many commands may take a busy cluster
-// minutes.
-func (c *Client) patiently(ctx context.Context, progress juno.Progress) (
+// withIdleTimeout adds the configured timeout to a context that has no deadline. The returned
+// progress function restarts the timeout with every outcome, because many commands may take a busy
+// cluster minutes.
+func (c *Client) withIdleTimeout(ctx context.Context, progress juno.Progress) (
 	context.Context, juno.Progress, context.CancelFunc,
 ) {
 	if _, ok := ctx.Deadline(); ok {
@@ -229,7 +229,7 @@ func (c *Client) patiently(ctx context.Context, progress juno.Progress) (
 			progress(done, all)
 		}
 	}
-	return patient{ctx}, heard, func() {
+	return idleContext{ctx}, heard, func() {
 		timer.Stop()
 		cancel(nil)
 	}
@@ -324,10 +324,10 @@ func (c *Client) notSent(w *waiting, from int, err error) {
 	}
 }
 
-// room allocates n request numbers, and waits until they fit into the window together with the
-// commands in flight. The numbers begin at first, or at the next free number if first is 0. long
-// selects takeFar.
-func (c *Client) room(
+// allocateNumbers allocates n request numbers, and waits until they fit into the window together
+// with the commands in flight. The numbers begin at first, or at the next free number if first is
+// 0. long selects takeFar.
+func (c *Client) allocateNumbers(
 	ctx context.Context, first juno.RequestID, n int, long bool,
 ) (juno.RequestID, error) {
 	var err error

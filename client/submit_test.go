@@ -363,7 +363,7 @@ func TestCensor(t *testing.T) {
 }
 
 // TestAgain submits under numbers that were used for the same: the leader says so, and then all are
-// asked at once, not when its patience ends.
+// asked at once, not when its timeout ends.
 func TestAgain(t *testing.T) {
 	testenv.Slow(t)
 	synctest.Test(t, func(t *testing.T) {

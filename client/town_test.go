@@ -17,8 +17,8 @@ import (
 	"juno/internal/test/testenv"
 )
 
-// patience bounds these tests; nothing here takes so long unless it is broken.
-const patience = 4 * time.Minute
+// testTimeout bounds these tests; nothing here takes so long unless it is broken.
+const testTimeout = 4 * time.Minute
 
 // town is a cluster with the operations that the tests of clients share.
 type town struct {
@@ -84,7 +84,7 @@ func (w *town) balance(ctx context.Context, c *client.Client, account string) st
 func TestTown(t *testing.T) {
 	for _, n := range []int{1, 4} {
 		testcluster.Subtest(t, fmt.Sprint(n), func(t *testing.T) {
-			ctx, cancel := context.WithTimeout(t.Context(), patience)
+			ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 			defer cancel()
 			w := newTown(t, n)
 			c := w.client(ctx, "bank")
@@ -144,7 +144,7 @@ func TestNodeKeyIsRotated(t *testing.T) {
 }
 
 func testNodeKeyIsRotated(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	defer cancel()
 	w := newTown(t, 4)
 	c := w.client(ctx, "bank")
@@ -222,7 +222,7 @@ func TestHaltedLedgerRefuses(t *testing.T) {
 }
 
 func testHaltedLedgerRefuses(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	defer cancel()
 	w := newTown(t, 4)
 	c := w.client(ctx, "bank")
@@ -299,7 +299,7 @@ func TestCarry(t *testing.T) {
 }
 
 func testCarry(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	defer cancel()
 	w := newTown(t, 4)
 	c := w.client(ctx, "bank")
