@@ -101,7 +101,7 @@ func inherit(name string) error { return Patiently(func() error { return owner.I
 
 // List returns the sorted names in a directory.
 func (OS) List(dir string) ([]string, error) {
-	d, err := openPatiently(dir, os.O_RDONLY)
+	d, err := openWithRetry(dir, os.O_RDONLY)
 	if err != nil {
 		return nil, err
 	}
@@ -130,7 +130,7 @@ func (OS) SyncDir(dir string) error {
 	if !syncsDirs {
 		return nil
 	}
-	d, err := openPatiently(dir, os.O_RDONLY)
+	d, err := openWithRetry(dir, os.O_RDONLY)
 	if err != nil {
 		return err
 	}
@@ -146,7 +146,7 @@ func (OS) SyncDir(dir string) error {
 // open directory, so a second Lock in the same process fails too, and the operating system releases
 // it when the process dies. A Lock that fails changes nothing.
 func (OS) Lock(dir string) (io.Closer, error) {
-	d, err := openPatiently(dir, os.O_RDONLY)
+	d, err := openWithRetry(dir, os.O_RDONLY)
 	if err != nil {
 		return nil, err
 	}
@@ -225,8 +225,8 @@ func openOS(name string, flag int) (File, error) {
 	return osFile{f}, nil
 }
 
-// openPatiently opens a file, and waits where the process has no descriptor left.
-func openPatiently(name string, flag int) (f *os.File, err error) {
+// openWithRetry opens a file, and waits where the process has no descriptor left.
+func openWithRetry(name string, flag int) (f *os.File, err error) {
 	err = Patiently(func() error {
 		f, err = os.OpenFile(name, flag, 0o600)
 		return err
@@ -238,7 +238,7 @@ func openPatiently(name string, flag int) (f *os.File, err error) {
 // from an untrusted party: a pipe in it would block for ever, a device might have side effects, and
 // a link could make us read or overwrite a file elsewhere. A link within the directory is followed.
 func openFile(name string, flag int) (*os.File, error) {
-	f, err := openPatiently(name, flag|noFollow|syscall.O_NONBLOCK)
+	f, err := openWithRetry(name, flag|noFollow|syscall.O_NONBLOCK)
 	if err != nil {
 		target, linked := insideLink(name)
 		if !linked {
@@ -247,7 +247,7 @@ func openFile(name string, flag int) (*os.File, error) {
 		if target == "" {
 			return nil, &os.PathError{Op: "open", Path: name, Err: errLink}
 		}
-		if f, err = openPatiently(target, flag|syscall.O_NONBLOCK); err != nil {
+		if f, err = openWithRetry(target, flag|syscall.O_NONBLOCK); err != nil {
 			return nil, err
 		}
 	}
