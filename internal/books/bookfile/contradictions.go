@@ -139,9 +139,10 @@ func (f *File) compareColumn(column int, marks map[string]side) error {
 	switch {
 	case err != nil || contrary == 0:
 	case mostly && !f.signsGiven:
-		f.doubtSigns(f.Errorf(first, "the mark contradicts the sign, by which the money %s: %s "+
-			"if every sign is reversed, or give --unmarked in if the money does go that way", way,
-			f.reversal()))
+		f.recordSignAmbiguity(f.Errorf(first,
+			"the mark contradicts the sign, by which the money %s: %s "+
+				"if every sign is reversed, or give --unmarked in if the money does go that way",
+			way, f.reversal()))
 	case mostly || !confirmed:
 		f.note("%v", f.Errorf(first, "the money %s by its sign, against this mark; such rows: %d",
 			way, contrary))
@@ -149,13 +150,13 @@ func (f *File) compareColumn(column int, marks map[string]side) error {
 	return err
 }
 
-// doubtSigns records that the signs may be reversed: as Doubt for a debt account, and otherwise as
-// SignDoubt.
-func (f *File) doubtSigns(doubt error) {
+// recordSignAmbiguity records that the signs may be reversed: as Doubt for a debt account, and
+// otherwise as SignDoubt.
+func (f *File) recordSignAmbiguity(ambiguity error) {
 	if f.isDebtAccount() {
-		f.Doubt = doubt
+		f.Doubt = ambiguity
 	} else if f.SignDoubt == nil {
-		f.SignDoubt = doubt
+		f.SignDoubt = ambiguity
 	}
 }
 
@@ -182,17 +183,18 @@ func (f *File) compareDebts() error {
 		if c.balances > 1 || !c.derived && slices.Contains(f.kinds, closingRow) {
 			remedy = f.reversal() + " if it is a debt and every sign is reversed"
 		}
-		doubt := f.Errorf(Cell{c.first, noColumn}, "by the file's balance, %s would be in credit: "+
-			"%s, or give --positive-balance credit", c.account, remedy)
+		ambiguity := f.Errorf(Cell{c.first, noColumn},
+			"by the file's balance, %s would be in credit: "+
+				"%s, or give --positive-balance credit", c.account, remedy)
 		// A lone balance changes no amount, unless the opening balance is made of it.
 		harmless := f.signsGiven && !c.derived || c.derived && (c.late || !o.postOpening)
 		switch debt := f.isDebtAccount(); {
 		case debt && harmless:
-			f.note("%v", doubt)
+			f.note("%v", ambiguity)
 		case debt:
-			f.Doubt = doubt
+			f.Doubt = ambiguity
 		case !harmless:
-			f.LiabilityDoubt = doubt
+			f.LiabilityDoubt = ambiguity
 		}
 	}
 	return nil
@@ -254,13 +256,13 @@ func (f *File) compareRepayments() error {
 	if err != nil || repayment == nil || agrees {
 		return err
 	}
-	doubt := f.Errorf(*repayment, "the text says that money came in, and by its sign it goes "+
+	ambiguity := f.Errorf(*repayment, "the text says that money came in, and by its sign it goes "+
 		"out: %s if every sign is reversed, or give --unmarked in if the money does go that way",
 		f.reversal())
 	if reversed || in >= out || f.isDebtAccount() {
-		f.doubtSigns(doubt)
+		f.recordSignAmbiguity(ambiguity)
 	} else if f.LiabilityDoubt == nil {
-		f.LiabilityDoubt = doubt
+		f.LiabilityDoubt = ambiguity
 	}
 	return nil
 }

@@ -122,8 +122,8 @@ func (f *File) roleFlag(i int, to role) string {
 
 // refuseIgnored returns the error for a cell of an ignored column that may matter. remedy is the
 // flag that would use the column.
-func (f *File) refuseIgnored(at Cell, doubt, remedy string) error {
-	return f.Errorf(at, "%s: give %s, or %s to ignore it", doubt, remedy,
+func (f *File) refuseIgnored(at Cell, cause, remedy string) error {
+	return f.Errorf(at, "%s: give %s, or %s to ignore it", cause, remedy,
 		f.roleFlag(at.column, roleNone))
 }
 
@@ -149,8 +149,8 @@ func (f *File) vetReading() error {
 		return err
 	}
 	// An ignored direction is the likely cause of a wrong balance.
-	if doubt := f.vetDirection(); doubt != nil {
-		return doubt
+	if refusal := f.vetDirection(); refusal != nil {
+		return refusal
 	}
 	for _, step := range []func() error{
 		f.vetStatuses, f.vetAmounts, f.vetCurrencies, f.vetLastRows, f.findFeeRows, f.vetCard,

@@ -62,11 +62,11 @@ func (f *File) bearingOf(c *column) bearing {
 
 // numbers holds the state of one ignored column of numbers while it is compared with the rows.
 type numbers struct {
-	column  int
-	bearing bearing
-	refund  bool   // the column is named like a refund
-	cell    amount // the column's cell in the current row
-	doubt   *int   // the first row whose amount the column may change, or nil
+	column     int
+	bearing    bearing
+	refund     bool   // the column is named like a refund
+	cell       amount // the column's cell in the current row
+	suspectRow *int   // the first row whose amount the column may change, or nil
 
 	// last is the cell of the row before. rises and falls count the rows in which the column moves
 	// by the row's amount, as a running balance does, and other counts the rest.
@@ -170,8 +170,8 @@ func (v *amountVetting) compare(r *row) error {
 	}
 	v.lastSize = m.net().Abs()
 	for _, n := range v.all {
-		if n.doubt == nil && n.cell.Sign() != 0 && v.mayChange(r, &m, n, parts.Equal(size)) {
-			n.doubt = new(r.index)
+		if n.suspectRow == nil && n.cell.Sign() != 0 && v.mayChange(r, &m, n, parts.Equal(size)) {
+			n.suspectRow = new(r.index)
 		}
 	}
 	return nil
@@ -259,19 +259,19 @@ func (v *amountVetting) verdict() error {
 			return v.refuseIgnored(Cell{int(v.order[0]), n.column}, "no amount has a sign, but "+
 				"this column rises and falls by them as a balance does",
 				"the column of the directions with --columns NAME=direction")
-		case n.doubt == nil || balance:
+		case n.suspectRow == nil || balance:
 		case v.Shape == Journal: // its entries balance, so they are right in their currency
 			v.note("%s differs from the posted amount, and is dropped; if it is the account's own "+
 				"quantity, give %s with its currency and --conversion-account",
 				v.columnName(n.column), v.amountFlags(n.column))
 			return nil
 		default:
-			doubt := v.refuseIgnored(Cell{*n.doubt, n.column}, "the column is not used, but may "+
-				"change the amount", v.remedy(n))
+			ambiguity := v.refuseIgnored(Cell{*n.suspectRow, n.column},
+				"the column is not used, but may change the amount", v.remedy(n))
 			if v.Shape != Statement {
-				return doubt
+				return ambiguity
 			}
-			v.Doubt = cmp.Or(v.Doubt, doubt)
+			v.Doubt = cmp.Or(v.Doubt, ambiguity)
 		}
 	}
 	return nil

@@ -35,8 +35,8 @@ func entriesOf(data []byte, o Options) (all []Entry, f *File, err error) {
 		return nil, nil, err
 	}
 	defer f.Close()
-	if doubt := cmp.Or(f.SignDoubt, f.Doubt); doubt != nil {
-		return nil, nil, doubt
+	if ambiguity := cmp.Or(f.SignDoubt, f.Doubt); ambiguity != nil {
+		return nil, nil, ambiguity
 	}
 	err = f.Each(func(e *Entry) error {
 		all = append(all, e.Clone())

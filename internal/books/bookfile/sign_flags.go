@@ -67,8 +67,8 @@ func (f *File) compareSignFlags() error {
 	c := &f.mainColumn().numbers
 	forms, err := f.amountForms()
 	outgoing, incoming := cmp.Or(forms.minus, forms.debit), cmp.Or(forms.plus, forms.credit)
-	report := func(at *Cell, doubted bool, text string) {
-		if fault := f.Errorf(*at, "%s", text); doubted && forms.unmarked != nil {
+	report := func(at *Cell, serious bool, text string) {
+		if fault := f.Errorf(*at, "%s", text); serious && forms.unmarked != nil {
 			f.Doubt = fault
 		} else {
 			f.note("%v", fault)

@@ -56,7 +56,7 @@ func ReadTable(ctx context.Context, content []byte, o TableOptions) (_ *Table, e
 		func() error { return t.readRows(data) },
 		func() error { return f.hash(data) },
 		f.rows.finish, t.load, t.cutTitle, t.cutHeader, t.cutFooter, f.checkStrayQuotes, t.fill,
-		t.checkSheet, t.chooseTypes, t.checkTotals, t.noteDoubts,
+		t.checkSheet, t.chooseTypes, t.checkTotals, t.noteWarnings,
 	} {
 		if err := step(); err != nil {
 			return nil, err

@@ -59,7 +59,8 @@ func (f *File) findNamedUnit() error {
 	}
 	for _, i := range f.money {
 		if unit := unitNamedBy(f.columns[i].name); unit != "" && f.isUsed(i) {
-			return f.doubtUnit(unit, Cell{int(f.order[0]), i}, i, "the header names a unit")
+			return f.recordUnitAmbiguity(unit, Cell{int(f.order[0]), i}, i,
+				"the header names a unit")
 		}
 	}
 	var r row
@@ -70,15 +71,15 @@ func (f *File) findNamedUnit() error {
 		m := scaledCode.FindStringSubmatch(cell)
 		if m != nil && isKnownUnit(m[1]) && (f.isUndecided(i) || i == f.at[roleCurrency]) {
 			places, _ := strconv.Atoi(m[2])
-			return f.doubtUnit(Unit(lastPlace(places).String()), r.cell(i), f.money[0],
+			return f.recordUnitAmbiguity(Unit(lastPlace(places).String()), r.cell(i), f.money[0],
 				"the currency names its decimal places")
 		}
 	}
 	return nil
 }
 
-// doubtUnit sets f.UnitDoubt for a unit that the cell at names for the amounts in column.
-func (f *File) doubtUnit(unit Unit, at Cell, column int, cause string) error {
+// recordUnitAmbiguity sets f.UnitDoubt for a unit that the cell at names for the amounts in column.
+func (f *File) recordUnitAmbiguity(unit Unit, at Cell, column int, cause string) error {
 	d := &UnitDoubt{
 		Minor: unit == MinorUnit || strings.HasPrefix(string(unit), "0."),
 		Weak:  f.columns[column].given,

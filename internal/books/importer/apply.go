@@ -181,13 +181,13 @@ func (p *Plan) submit(ctx context.Context, c *chunk, r *Result) error {
 		places[i] = i
 	}
 	texts, unknown := c.texts, map[int]bool{}
-	for idle, doubt := 0, false; len(texts) > 0; {
+	for idle, anyUnknown := 0, false; len(texts) > 0; {
 		outcomes, err := p.ledger.Submit(ctx, texts, juno.Batch, nil)
 		again := places
 		if err == nil {
 			again, err = c.count(outcomes, places, unknown, r)
 		}
-		doubt = doubt || slices.ContainsFunc(outcomes, func(o juno.Outcome) bool {
+		anyUnknown = anyUnknown || slices.ContainsFunc(outcomes, func(o juno.Outcome) bool {
 			return outcome.IsUnknown(o.Err)
 		})
 		if idle++; len(again) < len(places) {
@@ -197,9 +197,9 @@ func (p *Plan) submit(ctx context.Context, c *chunk, r *Result) error {
 		case len(again) == 0:
 			return nil
 		case ctx.Err() != nil:
-			return outcome.AfterRetry(ctx.Err(), doubt)
+			return outcome.AfterRetry(ctx.Err(), anyUnknown)
 		case !mayPass(err, idle) || idle == idleRoundsMax:
-			return outcome.AfterRetry(err, doubt)
+			return outcome.AfterRetry(err, anyUnknown)
 		}
 		places, texts = again, make([]string, len(again))
 		for i, place := range again {

@@ -101,17 +101,17 @@ func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress f
 // decide submits a chunk as an atomic batch, and repeats that after a temporary failure. If it
 // returns no error, no outcome has one.
 func (p *Plan) decide(ctx context.Context, c *chunk, r *Result) ([]juno.Outcome, error) {
-	for round, doubt := 1, false; ; round++ {
+	for round, anyUnknown := 1, false; ; round++ {
 		outcomes, err := p.ledger.Submit(ctx, c.texts, juno.Atomic, nil)
 		i := slices.IndexFunc(outcomes, func(o juno.Outcome) bool { return o.Err != nil })
 		if i >= 0 {
 			err = outcomes[i].Err
 		}
 		if errors.Is(err, juno.ErrUnknown) {
-			r.Unknown, doubt = len(c.texts), true
+			r.Unknown, anyUnknown = len(c.texts), true
 		}
 		if err == nil || ctx.Err() != nil || !mayPass(err, round) || round == idleRoundsMax {
-			return outcomes, outcome.AfterRetry(err, doubt)
+			return outcomes, outcome.AfterRetry(err, anyUnknown)
 		}
 	}
 }

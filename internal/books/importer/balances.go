@@ -287,7 +287,7 @@ func (c *checker) firstDoubled(g *register) *evidence {
 	for _, e := range c.evidence {
 		overruled := e.verdict == verdictPost && e.reason.certainty <= disputed
 		if e.register == g && len(e.entries) > 0 && e.reason != unlinked &&
-			!e.isCancelled() && (e.isDoubt() || overruled) {
+			!e.isCancelled() && (e.needsReview() || overruled) {
 			return e
 		}
 	}

@@ -74,8 +74,8 @@ type account struct {
 	standIn juno.Amount // its balance in standInCurrency
 }
 
-// judgeRows finds the known rows, and the evidence about the others.
-func (c *checker) judgeRows(progress juno.Progress) error {
+// classifyRows finds the known rows, and the evidence about the others.
+func (c *checker) classifyRows(progress juno.Progress) error {
 	err := c.findKnown(func(done, all int) { progress(done/2, all) })
 	if c.options.purpose != reconciling {
 		err = c.refuseRereading(err)

@@ -53,10 +53,10 @@ func (b *books) loadCorrections(account string) (queues[string], error) {
 	return found, err
 }
 
-// doubtCorrections returns a note if a person posted to suspense while some of these entries were
+// correctionWarnings returns a note if a person posted to suspense while some of these entries were
 // in it. One such entry may have moved several rows, or parts of one. Entries that takeCorrection
 // has returned are accounted for, and cause no note.
-func doubtCorrections(suspense queues[string], entries []*entry) []string {
+func correctionWarnings(suspense queues[string], entries []*entry) []string {
 	var since, first int64
 	for _, s := range entries {
 		if s.hasSuspense() {

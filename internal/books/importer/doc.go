@@ -67,7 +67,7 @@
 //     row. A reference, a common number or a cheque's number still links them. Under rules version
 //     5, a whole calendar month must be missing.
 //
-// Any other pair of equal amounts is doubtful. So is a row that may be:
+// Any other pair of equal amounts is a suspected duplicate. So is a row that may be:
 //
 //   - the sum of several entries, or with other rows of its day the parts of one;
 //   - an open item with the row's reference or document number and another amount, or with two

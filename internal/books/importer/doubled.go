@@ -107,15 +107,15 @@ func (c *checker) mayRepeat(e *evidence, row *item, r review) bool {
 	case r.index == 0 || e.reason.certainty != similar:
 		return true
 	case it.Source != "":
-		return c.isDoubtedTransfer(it)
+		return c.isSuspectTransfer(it)
 	default: // an entry that only resembles the row of an earlier statement is a new one
 		return it.Date <= r.through
 	}
 }
 
-// isDoubtedTransfer reports whether another account's import has posted an item, and has left a
+// isSuspectTransfer reports whether another account's import has posted an item, and has left a
 // suspected duplicate.
-func (c *checker) isDoubtedTransfer(it *item) bool {
+func (c *checker) isSuspectTransfer(it *item) bool {
 	return it.Source != "" && slices.ContainsFunc(c.books.runAt(it.Index, it.actor).statements,
 		func(s journal.BankStatement) bool { return !s.NewReviewed })
 }
@@ -129,7 +129,7 @@ func (c *checker) findDoubledTransfers(g *register) map[imports.Place]*item {
 	for _, equal := range groupBy(standing, itemKey) {
 		slices.SortStableFunc(equal, func(p, q *item) int { return cmp.Compare(p.Date, q.Date) })
 		for _, it := range equal {
-			if !c.isDoubtedTransfer(it) {
+			if !c.isSuspectTransfer(it) {
 				continue
 			}
 			day := itemDate(it)

@@ -9,22 +9,23 @@ import (
 	"juno/internal/books/imports"
 )
 
-// judgeIgnoredColumn refuses a statement whose ignored columns or signs are ambiguous. If the
+// checkIgnoredColumn refuses a statement whose ignored columns or signs are ambiguous. If the
 // account already has imported rows, it only adds a note: earlier releases accepted such files, and
 // a bank's recurring download must not stop at its first row with a fee.
-func (c *checker) judgeIgnoredColumn() error {
-	doubt := c.file.Doubt
-	if ofDebt := cmp.Or(c.file.SignDoubt, c.file.LiabilityDoubt); doubt == nil && ofDebt != nil {
+func (c *checker) checkIgnoredColumn() error {
+	ambiguity := c.file.Doubt
+	ofDebt := cmp.Or(c.file.SignDoubt, c.file.LiabilityDoubt)
+	if ambiguity == nil && ofDebt != nil {
 		const query = "SELECT 1 FROM accounts WHERE name = ? AND kind = 'liability'"
 		if err := c.books.each(query, func([]juno.Value) error {
-			doubt = ofDebt
+			ambiguity = ofDebt
 			return nil
 		}, c.account); err != nil {
 			return err
 		}
 	}
 	switch signs := c.file.SignDoubt; {
-	case signs == nil || signs == doubt:
+	case signs == nil || signs == ambiguity:
 	case c.options.Strict:
 		return signs
 	default:
@@ -32,18 +33,18 @@ func (c *checker) judgeIgnoredColumn() error {
 	}
 	switch f := c.file; {
 	case f.UnmarkedDoubt == nil || !f.UnmarkedOut && !c.books.hadUnmarkedOut(c.account):
-	case doubt == nil && f.MostlyUnmarked:
-		doubt = f.UnmarkedDoubt
+	case ambiguity == nil && f.MostlyUnmarked:
+		ambiguity = f.UnmarkedDoubt
 	default:
 		c.Notes = append(c.Notes, f.UnmarkedDoubt.Error())
 	}
-	if doubt == nil || c.options.Strict {
-		return doubt
+	if ambiguity == nil || c.options.Strict {
+		return ambiguity
 	}
 	if imported, err := c.books.hasRowsOf(c.account); !imported {
-		return cmp.Or(err, doubt)
+		return cmp.Or(err, ambiguity)
 	}
-	c.Notes = append(c.Notes, doubt.Error())
+	c.Notes = append(c.Notes, ambiguity.Error())
 	return nil
 }
 

@@ -197,11 +197,11 @@ func Check(
 	if progress == nil {
 		progress = func(int, int) {}
 	}
-	c, err := judge(ctx, ledger, file, client, o, progress)
+	c, err := decideVerdicts(ctx, ledger, file, client, o, progress)
 	if err != nil {
 		return nil, err
 	}
-	err = inTurn(c.refuseDoubts, func() error { return c.checkEntries(progress) },
+	err = inTurn(c.refuseSuspects, func() error { return c.checkEntries(progress) },
 		c.compareBalances, c.planStatements, c.planLinks, c.planMoves, c.planItemized,
 		c.planAccounts, c.planTurn, c.planLease, c.checkAssignments, c.planPrices,
 		c.checkThirdParty)
@@ -224,9 +224,9 @@ func inTurn(steps ...func() error) error {
 	return nil
 }
 
-// judge gives each row of a file its verdict. It starts over whenever a round finds something that
-// changes which rows are known.
-func judge(
+// decideVerdicts gives each row of a file its verdict. It starts over whenever a round finds
+// something that changes which rows are known.
+func decideVerdicts(
 	ctx context.Context, ledger Ledger, file *bookfile.File, client string, o Options,
 	progress juno.Progress,
 ) (*checker, error) {
@@ -236,10 +236,10 @@ func judge(
 	}
 	if err == nil {
 		err = inTurn(c.readRegisters, c.checkBankAccount, func() error {
-			return c.judgeRows(progress)
+			return c.classifyRows(progress)
 		})
 		if c.reusesIDs && file.TakeIDsForRowNumbers() {
-			return judge(ctx, ledger, file, client, o, progress)
+			return decideVerdicts(ctx, ledger, file, client, o, progress)
 		}
 	}
 	if err == nil && len(o.renewed) == 0 && o.pages == nil {
@@ -248,7 +248,7 @@ func judge(
 			o.pages, err = c.findEarlierPages()
 		}
 		if err == nil && (len(o.renewed) > 0 || o.pages != nil) {
-			return judge(ctx, ledger, file, client, o, progress)
+			return decideVerdicts(ctx, ledger, file, client, o, progress)
 		}
 	}
 	if err == nil && o.Decisions != nil {
@@ -257,7 +257,7 @@ func judge(
 		if err == nil && len(reposts) > 0 {
 			maps.Copy(reposts, o.reposted)
 			o.reposted = reposts
-			return judge(ctx, ledger, file, client, o, progress)
+			return decideVerdicts(ctx, ledger, file, client, o, progress)
 		}
 	}
 	if err != nil {
@@ -299,7 +299,7 @@ func newChecker(
 		return nil, cmp.Or(file.Doubt, err)
 	}
 	c.prefetchFile()
-	return c, inTurn(c.keepClasses, c.checkUnit, c.surveyPayments, c.judgeIgnoredColumn)
+	return c, inTurn(c.keepClasses, c.checkUnit, c.surveyPayments, c.checkIgnoredColumn)
 }
 
 func (c *checker) checkOptions() error {

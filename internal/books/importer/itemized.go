@@ -31,7 +31,7 @@ func (c *checker) planItemized() error {
 			return nil
 		}
 		earlier := movesOf(total.usedAt, moves)
-		if total.date <= c.books.closed || doubtCorrections(byHand, []*entry{total}) != nil ||
+		if total.date <= c.books.closed || correctionWarnings(byHand, []*entry{total}) != nil ||
 			slices.ContainsFunc(earlier, func(m *entry) bool { return m.reversedBy == 0 }) {
 			left.add(e)
 			return nil

@@ -58,17 +58,17 @@ func (g *register) ageOf(it *item) string {
 
 // noteOverdue reports the open items that may be posted twice, except the ones that the given
 // evidence names already. It names the newest, because earlier imports have reported the others.
-func (c *checker) noteOverdue(doubts []*evidence) {
-	doubted := map[*item]bool{}
-	for _, e := range doubts {
+func (c *checker) noteOverdue(reported []*evidence) {
+	named := map[*item]bool{}
+	for _, e := range reported {
 		for _, it := range e.entries {
-			doubted[it] = true
+			named[it] = true
 		}
 	}
 	for _, g := range c.registerList {
 		var names []string
 		for _, it := range g.items {
-			if g.missing > 0 && !doubted[it] &&
+			if g.missing > 0 && !named[it] &&
 				(it.overruled && it.isOpen() || c.mayBePosted(g, it)) {
 				names = append(names, it.name()+" of "+bookfile.Money(it.Amount, g.currency))
 				if c.isOverdue(g, it) {
@@ -76,7 +76,7 @@ func (c *checker) noteOverdue(doubts []*evidence) {
 				}
 			}
 		}
-		if n := len(names) - doubtsMax; n > 0 {
+		if n := len(names) - namedRowsMax; n > 0 {
 			names = append(names[n:], fmt.Sprint(n, " older ones, which juno reconcile lists"))
 		}
 		if len(names) > 0 {

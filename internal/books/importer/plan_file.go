@@ -35,7 +35,7 @@ func WritePlan(
 	ctx context.Context, ledger Ledger, file *bookfile.File, client string, o Options, w io.Writer,
 ) (v Verdicts, err error) {
 	o.purpose = planning
-	c, err := judge(ctx, ledger, file, client, o, func(int, int) {})
+	c, err := decideVerdicts(ctx, ledger, file, client, o, func(int, int) {})
 	if err != nil {
 		return v, err
 	}
@@ -100,7 +100,7 @@ func (c *checker) evidenceAbout(n int) *evidence {
 // planned returns the verdict as the plan file shows it.
 func (e *evidence) planned() verdict {
 	switch {
-	case e.isDoubt():
+	case e.needsReview():
 		return verdictReview
 	case e.verdict == verdictReport:
 		return verdictPost
@@ -144,7 +144,7 @@ func labels(items []*item) string {
 
 func describeCandidates(items []*item, currency string) string {
 	var all []string
-	for _, it := range items[:min(len(items), doubtsMax)] {
+	for _, it := range items[:min(len(items), namedRowsMax)] {
 		words := []string{it.label(), it.Date.String()}
 		if it.Amount.Sign() != 0 {
 			words = append(words, bookfile.Money(it.Amount, currency))

@@ -110,7 +110,7 @@ func (c *checker) planMoves() error {
 		return err
 	})
 	c.Notes = append(c.Notes,
-		doubtCorrections(c.corrections[bookfile.DefaultCounterAccount], c.movedRows)...)
+		correctionWarnings(c.corrections[bookfile.DefaultCounterAccount], c.movedRows)...)
 	return err
 }
 

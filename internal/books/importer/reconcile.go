@@ -59,7 +59,7 @@ func Reconcile(
 			file.Shape)
 	}
 	o.purpose, o.Strict = reconciling, false
-	c, err := judge(ctx, ledger, file, client, o, func(int, int) {})
+	c, err := decideVerdicts(ctx, ledger, file, client, o, func(int, int) {})
 	if err != nil {
 		return nil, err
 	}
@@ -99,7 +99,7 @@ func (c *checker) listRows() (map[*register]listedRows, map[usedAt]string, error
 			Name: "line " + c.lineOf(e.DateCell), Date: journal.Date(e.Date),
 			Amount: e.Postings[0].Amount, Memo: strings.Clone(e.Memo),
 		}
-		if found.isDoubt() || found.reason == otherPayment {
+		if found.needsReview() || found.reason == otherPayment {
 			row.Doubt = "may be " + found.claim()
 		}
 		if c.known[n] {
@@ -196,7 +196,7 @@ func (c *checker) twinsIn(g *register, lines map[usedAt]string) map[imports.Plac
 func (c *checker) objection(g *register, r *Reconciliation, twins map[imports.Place]string) string {
 	// An import without --strict links a disputed row, and so books nothing twice.
 	mayDouble := func(e *evidence) bool {
-		return cmp.Or(e.register, g) == g && e.isDoubt() && e.reason.certainty != disputed
+		return cmp.Or(e.register, g) == g && e.needsReview() && e.reason.certainty != disputed
 	}
 	twice := slices.IndexFunc(g.items, func(it *item) bool { return twins[it.Place] != "" })
 	switch {

@@ -26,7 +26,7 @@ func (c *checker) findEarlierPages() (*earlierPages, error) {
 	if !c.lastStatement().Interim || len(c.registerList) != 1 || !slices.Contains(c.known, true) {
 		return nil, nil
 	}
-	g, pages, doubtful := c.registerList[0], map[int64]int{}, false
+	g, pages, ambiguous := c.registerList[0], map[int64]int{}, false
 	rows, repeated, byID := 0, 0, false
 	for _, s := range g.book.Statements {
 		at := slices.IndexFunc(c.books.runs, func(r *run) bool { return r.index == s.Index })
@@ -40,7 +40,7 @@ func (c *checker) findEarlierPages() (*earlierPages, error) {
 		}
 		claimed := without(entries, func(e *entry) bool { return !c.isClaimed(e.usedAt) })
 		named := without(claimed, func(e *entry) bool { return bookfile.IsDerived(e.reference) })
-		doubtful, byID = doubtful || len(named) < len(claimed), byID || len(named) > 0
+		ambiguous, byID = ambiguous || len(named) < len(claimed), byID || len(named) > 0
 		if bankfile.FollowsPage(c.file.Statements[0].Number, number) {
 			pages[s.Index], rows, repeated = precedes, rows+len(entries), repeated+len(claimed)
 		}
@@ -54,7 +54,7 @@ func (c *checker) findEarlierPages() (*earlierPages, error) {
 			return nil
 		})
 	}
-	if doubtful {
+	if ambiguous {
 		c.Notes = append(c.Notes, "rows without ids that another interim report has too count "+
 			"once; if they are further payments, the statement of their day adds them")
 	}

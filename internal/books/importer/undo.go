@@ -143,7 +143,7 @@ func (u *undoing) planReversals() (err error) {
 		return nil
 	}
 	suspense, err := u.books.loadCorrections(bookfile.DefaultCounterAccount)
-	u.Notes = append(u.Notes, doubtCorrections(suspense, u.entries)...)
+	u.Notes = append(u.Notes, correctionWarnings(suspense, u.entries)...)
 	return err
 }
 

@@ -51,30 +51,30 @@ func (c *checker) checkUnit() error {
 	if given || !c.file.IsTable() {
 		return nil
 	}
-	doubt, header := c.file.UnitDoubt, c.file.HeaderDigest()
+	ambiguity, header := c.file.UnitDoubt, c.file.HeaderDigest()
 	for _, r := range c.books.runs {
-		sameJob := doubt != nil ||
+		sameJob := ambiguity != nil ||
 			r.signer == c.client && (r.file == c.options.Name || r.header == header)
 		if sameJob && !r.undone && r.account == c.account && r.unit != unit {
 			return fmt.Errorf("import %s read %.60q with --unit %s: give that flag again, or "+
 				"--unit 1 to post the amounts as they are written", r.id, r.file, r.unit)
 		}
 	}
-	if doubt == nil {
+	if ambiguity == nil {
 		return nil
 	}
-	if right, err := c.mayBeWhole(doubt); !right {
-		return cmp.Or(err, doubt.Fault)
+	if right, err := c.mayBeWhole(ambiguity); !right {
+		return cmp.Or(err, ambiguity.Fault)
 	}
-	c.Notes = append(c.Notes, doubt.Fault.Error()+"; they are posted as written")
+	c.Notes = append(c.Notes, ambiguity.Fault.Error()+"; they are posted as written")
 	return nil
 }
 
 // mayBeWhole reports whether a recurring job from an earlier release may be right to post the
 // amounts as they are. It may be if the ledger counts in that unit too, or if the job has run
 // before.
-func (c *checker) mayBeWhole(doubt *bookfile.UnitDoubt) (bool, error) {
-	if doubt.Weak {
+func (c *checker) mayBeWhole(ambiguity *bookfile.UnitDoubt) (bool, error) {
+	if ambiguity.Weak {
 		return true, nil
 	}
 	accounts, converts := map[string]bool{}, false
@@ -83,7 +83,7 @@ func (c *checker) mayBeWhole(doubt *bookfile.UnitDoubt) (bool, error) {
 			if !accounts[p.Account] {
 				accounts[strings.Clone(p.Account)] = true
 			}
-			converts = converts || c.books.needsConversion(p.Currency, doubt.Minor)
+			converts = converts || c.books.needsConversion(p.Currency, ambiguity.Minor)
 		}
 		return nil
 	})

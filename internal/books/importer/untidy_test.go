@@ -37,8 +37,8 @@ type untidyYear struct {
 	payments []*truth
 	rows     map[string][]*bankRow
 	// The rows of all plans that were not known, and those of them that needed a decision.
-	judged, decided int
-	reversed        bool // a review has reversed a mistyped entry
+	newRows, decided int
+	reversed         bool // a review has reversed a mistyped entry
 }
 
 func (y *untidyYear) book(p *truth, memo string, cents int) {
@@ -224,15 +224,15 @@ func (y *untidyYear) hasEachOnce(d *download) map[string]bool {
 // review decides the doubtful and the reported rows of a plan by the truth, and no others.
 func (y *untidyYear) review(d *download, text, options string) {
 	y.reversed = false
-	judged, decided := y.decidePlan(d, y.plan(text, options))
-	y.judged, y.decided = y.judged+judged, y.decided+decided
+	newRows, decided := y.decidePlan(d, y.plan(text, options))
+	y.newRows, y.decided = y.newRows+newRows, y.decided+decided
 	for y.reversed { // which outdates the plan
 		y.reversed = false
 		y.decidePlan(d, y.plan(text, options))
 	}
 }
 
-func (y *untidyYear) decidePlan(d *download, plan [][]string) (judged, decided int) {
+func (y *untidyYear) decidePlan(d *download, plan [][]string) (newRows, decided int) {
 	var edits []string
 	for _, r := range d.rows {
 		lines := 1
@@ -242,7 +242,7 @@ func (y *untidyYear) decidePlan(d *download, plan [][]string) (judged, decided i
 		for range lines {
 			planned, edit := verdict(plan[len(edits)+1][verdictColumn]), ""
 			if planned != verdictKnown {
-				judged++
+				newRows++
 			}
 			if planned == verdictReview || slices.Contains(plan[len(edits)+1], otherPayment.name) {
 				edit = y.truthAbout(r, plan[len(edits)+1])
@@ -252,7 +252,7 @@ func (y *untidyYear) decidePlan(d *download, plan [][]string) (judged, decided i
 		}
 	}
 	y.decide(plan, edits...)
-	return judged, decided
+	return newRows, decided
 }
 
 func (y *untidyYear) truthAbout(r *bankRow, record []string) string {
@@ -286,7 +286,7 @@ func (y *untidyYear) wantOpenItems() {
 
 func TestUntidyYears(t *testing.T) {
 	testenv.Long(t)
-	judged, decided := 0, 0
+	newRows, decided := 0, 0
 	for seed := range *years {
 		t.Run(fmt.Sprint("strict ", seed), func(t *testing.T) {
 			y := newUntidyYear(t, seed)
@@ -304,14 +304,14 @@ func TestUntidyYears(t *testing.T) {
 				}
 			})
 			y.wantOpenItems()
-			judged, decided = judged+y.judged, decided+y.decided
+			newRows, decided = newRows+y.newRows, decided+y.decided
 		})
 		t.Run(fmt.Sprint("default ", seed), func(t *testing.T) {
 			newUntidyYear(t, seed).importCarelessly(seed%2 == 0)
 		})
 	}
-	t.Logf("%d of %d new rows needed a decision", decided, judged)
-	if 20*decided > judged {
+	t.Logf("%d of %d new rows needed a decision", decided, newRows)
+	if 20*decided > newRows {
 		t.Error("that is more than 5 %")
 	}
 }

@@ -239,13 +239,13 @@ func (c *checker) addEvidence(e *evidence) {
 // isUnexplained reports whether the nth row is missing, and no detector has evidence about it.
 func (c *checker) isUnexplained(n int) bool { return !c.known[n] && c.evidenceOf[n] == nil }
 
-// isDoubt reports whether the evidence asks for a decision.
-func (e *evidence) isDoubt() bool {
+// needsReview reports whether the evidence asks for a decision.
+func (e *evidence) needsReview() bool {
 	return e.verdict == verdictRefuse || e.verdict == verdictReport && e.reason.certainty < distinct
 }
 
-func (c *checker) doubts() []*evidence {
-	return without(c.evidence, func(e *evidence) bool { return !e.isDoubt() })
+func (c *checker) toReview() []*evidence {
+	return without(c.evidence, func(e *evidence) bool { return !e.needsReview() })
 }
 
 // applyVerdicts marks the linked and skipped rows as known, and computes the cleared balances.

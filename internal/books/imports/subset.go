@@ -2,13 +2,14 @@ package imports
 
 import "juno"
 
-// Subset tries every pair of the first pairsAmong candidates, and every triple of the first
-// triplesAmong. Each gives about 2,000 sums. With more, some sum would fit by chance too often.
-const pairsAmong, triplesAmong = 64, 24
+// Subset tries every pair of the first pairCandidatesMax candidates, and every triple of the first
+// tripleCandidatesMax. Each gives about 2,000 sums. With more, some sum would fit by chance too
+// often.
+const pairCandidatesMax, tripleCandidatesMax = 64, 24
 
 // SubsetWork returns about how many additions Subset needs for some candidates.
 func SubsetWork(n int) int {
-	pairs, triples := min(n, pairsAmong), min(n, triplesAmong)
+	pairs, triples := min(n, pairCandidatesMax), min(n, tripleCandidatesMax)
 	return 2*n + pairs*pairs/2 + triples*triples*triples/6
 }
 
@@ -28,10 +29,10 @@ func Subset[T any](all []T, amountOf func(T) juno.Amount, total juno.Amount, siz
 			return all[:i+1]
 		}
 	}
-	if found := choose(all[:min(len(all), pairsAmong)], amountOf, total, 2); found != nil {
+	if found := choose(all[:min(len(all), pairCandidatesMax)], amountOf, total, 2); found != nil {
 		return found
 	}
-	return choose(all[:min(len(all), triplesAmong)], amountOf, total, 3)
+	return choose(all[:min(len(all), tripleCandidatesMax)], amountOf, total, 3)
 }
 
 // choose returns n candidates with a total, of which the last is as early as it can be.

@@ -36,7 +36,7 @@ func lexAmount(at Place, text string) (written, error) {
 
 // ownMark returns the decimal mark that the digits suggest, and whether that mark could also be a
 // separator of thousands, as in 1,000.
-func (w written) ownMark() (mark string, doubtful bool) {
+func (w written) ownMark() (mark string, ambiguous bool) {
 	at := strings.LastIndexAny(w.digits, ".,")
 	if at < 0 {
 		return "", false
@@ -63,11 +63,11 @@ func (p *parser) amount(at Place, text string, s *scope) (Amount, error) {
 	}
 	commodity := cmp.Or(w.commodity, s.commodity)
 	mark := cmp.Or(s.mark, p.marks[commodity], p.options.Decimal)
-	if own, doubtful := w.ownMark(); mark == "" {
+	if own, ambiguous := w.ownMark(); mark == "" {
 		// Without a declared mark, hledger takes a single mark for the decimal mark. Ledger takes a
 		// comma for a separator of thousands, and also a point once the commodity has had a decimal
 		// comma. An amount that they read differently is refused.
-		if doubtful && (own == ",") != p.commas[commodity] {
+		if ambiguous && (own == ",") != p.commas[commodity] {
 			return Amount{}, at.fault("%s is ambiguous: give --decimal . or --decimal , or add a "+
 				"directive decimal-mark", w.digits)
 		}
@@ -98,9 +98,9 @@ func (p *parser) amount(at Place, text string, s *scope) (Amount, error) {
 // declare notes the decimal mark of the sample amount in a directive, and returns its commodity.
 func (p *parser) declare(at Place, text string) (string, error) {
 	w, err := lexAmount(at, text)
-	mark, doubtful := w.ownMark()
+	mark, ambiguous := w.ownMark()
 	// Ledger reads "1,000 JPY" as a format with thousands, and hledger as one with three places.
-	if mark != "" && (!doubtful || mark == ".") {
+	if mark != "" && (!ambiguous || mark == ".") {
 		p.marks[w.commodity] = mark
 	}
 	return w.commodity, err

@@ -12,7 +12,7 @@ import (
 
 // These constants limit how many suspected duplicates, and how many entries of each, the notes name
 // individually.
-const doubtsMax, namedEntriesMax = 10, 4
+const namedRowsMax, namedEntriesMax = 10, 4
 
 const planRemedy = "write the verdicts with --plan FILE, edit them, and give --decisions FILE"
 
@@ -48,8 +48,8 @@ func (e *evidence) claim() string {
 	return fmt.Sprintf(e.reason.claim, text)
 }
 
-// refuseDoubts returns the first refusal among the verdicts.
-func (c *checker) refuseDoubts() error {
+// refuseSuspects returns the first refusal among the verdicts.
+func (c *checker) refuseSuspects() error {
 	refused := without(c.evidence, func(e *evidence) bool { return e.verdict != verdictRefuse })
 	if len(refused) == 0 {
 		return nil
@@ -62,9 +62,10 @@ func (c *checker) refuseDoubts() error {
 		e.claim(), more, planRemedy))
 }
 
-// noteVerdicts reports the doubtful rows and links, and counts the others whose reason has a note.
+// noteVerdicts reports the rows and links that may be wrong, and counts the others whose reason has
+// a note.
 func (c *checker) noteVerdicts() {
-	posted := slices.Concat(c.doubts(), c.evidenceBy(otherPayment))
+	posted := slices.Concat(c.toReview(), c.evidenceBy(otherPayment))
 	c.noteEach(posted, "is posted, and may be", "so are %d further rows",
 		"if such rows are already in the books, "+c.remedy("reverse one entry of each pair"))
 	c.noteEach(c.weakLinks(), "is taken for", "%d further links may be wrong too; juno reconcile "+
@@ -96,11 +97,11 @@ func (c *checker) evidenceBy(r *reason) []*evidence {
 
 // noteEach names the first rows of some evidence, counts the rest, and gives a remedy.
 func (c *checker) noteEach(all []*evidence, what, rest, remedy string) {
-	for _, e := range all[:min(len(all), doubtsMax)] {
+	for _, e := range all[:min(len(all), namedRowsMax)] {
 		c.Notes = append(c.Notes, "line "+c.lineOf(e.rows[0].cell)+" "+what+" "+e.claim())
 	}
-	if len(all) > doubtsMax {
-		c.Notes = append(c.Notes, fmt.Sprintf(rest, len(all)-doubtsMax))
+	if len(all) > namedRowsMax {
+		c.Notes = append(c.Notes, fmt.Sprintf(rest, len(all)-namedRowsMax))
 	}
 	if len(all) > 0 {
 		c.Notes = append(c.Notes, remedy)

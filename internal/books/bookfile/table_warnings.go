@@ -28,11 +28,11 @@ var (
 	}
 )
 
-func (t *tableReader) noteDoubts() error {
+func (t *tableReader) noteWarnings() error {
 	t.noteBrokenRows()
 	for i, c := range t.table.Columns {
 		if c.Type == typeText && !t.given.texts.has(c.Name) {
-			t.noteDoubtfulText(i)
+			t.noteSuspectText(i)
 		}
 		if c.Type == typeNumeric && t.workbook {
 			t.noteSheetNumbers(i)
@@ -77,7 +77,7 @@ func (t *tableReader) noteBrokenRows() {
 	}
 }
 
-func (t *tableReader) noteDoubtfulText(i int) {
+func (t *tableReader) noteSuspectText(i int) {
 	marksSides := func(marks []string) bool {
 		is := func(mark string) func(string) bool {
 			return func(cell string) bool { return strings.EqualFold(cell, mark) }
