@@ -55,8 +55,8 @@ func InDoubt(cause error) error {
 // AfterRetry returns the error of a request whose last attempt has ended with err, which may be
 // nil. If an earlier attempt had an unknown outcome, a failure of the last attempt leaves the
 // outcome unknown.
-func AfterRetry(err error, doubt bool) error {
-	if err == nil || !doubt {
+func AfterRetry(err error, wasUnknown bool) error {
+	if err == nil || !wasUnknown {
 		return err
 	}
 	return InDoubt(err)

@@ -49,7 +49,7 @@ func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
 	case isRefused(o):
 		err = refusedItem(v.culprit, o)
 	case o.Replayed && b.request == 0 && !b.independent && s.hasSeveralWrites(b):
-		err = repeatedAmongWrites(o.Index)
+		err = repeatedWithOtherWrites(o.Index)
 	case len(s.awaited) > 0:
 		s.completeAwaited(&v)
 	}

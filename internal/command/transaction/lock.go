@@ -15,8 +15,8 @@ import (
 const writerWaitMax = 10 * time.Second
 
 var (
-	errLockTimeout = fail("55P03", "canceling statement due to lock timeout")
-	errImpatient   = errors.New("the write has waited long enough")
+	errLockTimeout   = fail("55P03", "canceling statement due to lock timeout")
+	errWriterTimeout = errors.New("the write has waited long enough")
 )
 
 // SetLockTimeout bounds each wait for a lock. 0 means no limit.
@@ -54,7 +54,7 @@ func (s *Session) lockWritten(
 	if len(read) > 0 {
 		all = statekey.Sorted(slices.Concat(written, read))
 	}
-	patient := context.Context(nil)
+	waitCtx := context.Context(nil)
 	for _, key := range all { // in one order, so that commits do not deadlock
 		m := mode
 		if _, found := slices.BinarySearch(read, key); found {
@@ -66,14 +66,14 @@ func (s *Session) lockWritten(
 		if _, err := s.acquire(ctx, key, m, false); err == nil {
 			continue
 		}
-		if patient == nil {
+		if waitCtx == nil {
 			var cancel context.CancelFunc
-			patient, cancel = context.WithTimeoutCause(ctx, max(writerWaitMax, 2*s.lockTimeout),
-				errImpatient)
+			waitCtx, cancel = context.WithTimeoutCause(ctx, max(writerWaitMax, 2*s.lockTimeout),
+				errWriterTimeout)
 			defer cancel()
 		}
-		_, err := s.acquire(patient, key, m, true)
-		if err != nil && err != errDeadlock && err != errImpatient {
+		_, err := s.acquire(waitCtx, key, m, true)
+		if err != nil && err != errDeadlock && err != errWriterTimeout {
 			return err
 		}
 	}

@@ -89,7 +89,7 @@ func repeatedCommand(first juno.Index) juno.Outcome {
 		"the same content, so its other writes may be a repetition too", first)
 }
 
-func repeatedAmongWrites(first juno.Index) error {
+func repeatedWithOtherWrites(first juno.Index) error {
 	return Refused(repeatedCommand(first)).advise(skipUsed)
 }
 
@@ -110,7 +110,7 @@ func (s *Session) refuseAfterReplay(ctx context.Context, st *Statement) error {
 				"writes were refused", s.repeated.entry).advise(skipUsed)
 		}
 	}
-	return repeatedAmongWrites(s.repeated.entry)
+	return repeatedWithOtherWrites(s.repeated.entry)
 }
 
 // checkSent applies the rule at the top of this file to a statement of a block that was sent at
@@ -122,7 +122,7 @@ func (s *Session) checkSent(ctx context.Context, st *Statement, r *Result, other
 		// no replay of a reference
 		case !o.Replayed || isRefused(o) || st.Request != 0 && s.isRequest(ctx, o):
 		case others:
-			return repeatedAmongWrites(o.Index)
+			return repeatedWithOtherWrites(o.Index)
 		default:
 			s.repeated.note(repetition{inBlock: true}, o)
 		}

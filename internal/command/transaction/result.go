@@ -24,9 +24,9 @@ type Result struct {
 	// Notes are the notes of the query of an INSERT … SELECT.
 	Notes []query.Note
 
-	write    *juno.Write
-	told     bool           // as in Statement
-	outcomes []juno.Outcome // the outcomes of the commands that were sent
+	write         *juno.Write
+	returnsStatus bool           // as in Statement
+	outcomes      []juno.Outcome // the outcomes of the commands that were sent
 }
 
 // Row is one row of a statement.
@@ -83,7 +83,7 @@ func (r *Result) Err() error {
 		return err
 	}
 	applied := r.Applied()
-	if applied == len(r.Rows) || r.told || applied > 0 && len(r.write.Returning) == 0 {
+	if applied == len(r.Rows) || r.returnsStatus || applied > 0 && len(r.write.Returning) == 0 {
 		return nil
 	}
 	first := r.Rows[slices.IndexFunc(r.Rows, func(row Row) bool { return row.Refused() })]

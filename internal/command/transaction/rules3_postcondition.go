@@ -94,11 +94,11 @@ func balanceTests(rows [][]juno.Value) (all []string) {
 
 // postcondition returns a statement that requires the first test, and as many more as fit into the
 // given number of bytes.
-func postcondition(tests []string, room int) journal.Statement {
+func postcondition(tests []string, bytesMax int) journal.Statement {
 	for n := min(len(tests), testsMax); ; n-- {
 		text := "(require (and true " + strings.Join(tests[:n], " ") + postconditionEnd
 		st := journal.Statement{Verb: journal.Do, Text: text}
-		if n == 1 || len("; "+st.String()) <= room {
+		if n == 1 || len("; "+st.String()) <= bytesMax {
 			return st
 		}
 	}

@@ -44,7 +44,7 @@ type Statement struct {
 	// the statement.
 	Review func(context.Context, []query.Note) error
 
-	told bool // the application asks for the status of each row, so a refusal is no error
+	returnsStatus bool // the application asks for the status of each row, so a refusal is no error
 }
 
 const returnID = "Return payment_id or reference, which is generated if the row has none."
@@ -95,7 +95,7 @@ func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error
 	}
 	r, err = s.writeAtOnce(ctx, &st)
 	if err == nil {
-		r.told = st.told
+		r.returnsStatus = st.returnsStatus
 		s.repeated.note(repetition{numbered: st.Request != 0}, r.outcomes...)
 		err = s.nameReplays(ctx, r)
 	}
@@ -117,7 +117,7 @@ func (s *Session) chooseMode(ctx context.Context, st *Statement) (buffered bool,
 		}
 	}
 	// Drivers add RETURNING * by themselves, and do not look at the status.
-	st.told = returns(st.Write, "status", "error_code") &&
+	st.returnsStatus = returns(st.Write, "status", "error_code") &&
 		(!s.batches() || !ReturnsAll(st.Write))
 	column := needsCommit(st.Write)
 	if st.Awaited || st.Mode == Strict && !st.Implicit && ReturnsAll(st.Write) {

@@ -27,7 +27,7 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 		return nil, err
 	}
 	byRows := b.count == 1 || st.Mode == Immediate ||
-		st.Mode == Atomic && (!s.batches() || st.told)
+		st.Mode == Atomic && (!s.batches() || st.returnsStatus)
 	checked := s.reads.any() || s.depends() && st.Mode != Immediate
 	// In the mode Atomic each row has its own request number, as it would if it were sent by
 	// itself.
@@ -88,7 +88,7 @@ func (s *Session) writeWhole(
 ) (*Result, error) {
 	r := &Result{write: st.Write}
 	for attempt := 1; ; attempt++ {
-		if err := s.sift(ctx, st, b, r, separate); err != nil || b.count == 0 {
+		if err := s.filterRows(ctx, st, b, r, separate); err != nil || b.count == 0 {
 			return r.sorted(), err
 		}
 		if separate && checkBatch(b.count, b.bytes) != nil {
@@ -104,7 +104,7 @@ func (s *Session) writeWhole(
 			continue
 		case v.isRace():
 			return nil, insertedRowConflict()
-		case isRefused(v.Outcome) && !st.told && !v.isPartial():
+		case isRefused(v.Outcome) && !st.returnsStatus && !v.isPartial():
 			return nil, refusedItem(v.culprit, v.Outcome)
 		}
 		r.addAll(&v, s.ledger.Client())
@@ -119,10 +119,10 @@ func (v *verdict) isPartial() bool {
 		slices.ContainsFunc(v.each, isRefused)
 }
 
-// sift tries a statement if necessary, and drops the rows that ON CONFLICT skips. It also drops the
-// rows that are replays, and adds them to the result, because an atomic batch cannot have both
-// replays and new commands.
-func (s *Session) sift(
+// filterRows tries a statement if necessary, and drops the rows that ON CONFLICT skips. It also
+// drops the rows that are replays, and adds them to the result, because an atomic batch cannot have
+// both replays and new commands.
+func (s *Session) filterRows(
 	ctx context.Context, st *Statement, b *buffer, r *Result, separate bool,
 ) (err error) {
 	mayReplay := separate && slices.ContainsFunc(b.items, func(it *item) bool {
@@ -150,7 +150,7 @@ func (s *Session) sift(
 	if err := s.checkRepeated(st, b, b.items); err != nil {
 		return err
 	}
-	if e, ok := errors.AsType[*Error](err); ok && e.Refusal != nil && st.told {
+	if e, ok := errors.AsType[*Error](err); ok && e.Refusal != nil && st.returnsStatus {
 		return nil // the commit gives each row its status
 	}
 	return err

@@ -33,13 +33,13 @@ func TestDoGivesUp(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, patience := range []time.Duration{time.Second, time.Hour} {
-			ctx, cancel := context.WithTimeout(t.Context(), patience)
+		for _, timeout := range []time.Duration{time.Second, time.Hour} {
+			ctx, cancel := context.WithTimeout(t.Context(), timeout)
 			start := time.Now()
 			err := Do(ctx, key, func(k juno.PrivateKey) { k.Sign(nil); k.Sign(nil) })
 			cancel()
 			if !errors.Is(err, juno.ErrSigner) || !strings.Contains(err.Error(), "not answered") ||
-				time.Since(start) != min(patience, Timeout) {
+				time.Since(start) != min(timeout, Timeout) {
 				t.Errorf("after %s: %v", time.Since(start), err)
 			}
 		}
