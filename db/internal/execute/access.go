@@ -8,13 +8,17 @@ import (
 	"juno/internal/sql/types"
 )
 
-// A side is read in parts if that lets an index or a hash table answer an IN or an OR: one part for
-// each value in ascending order, or one for each operand in its written order.
+// This file chooses how a side is read. A side is read in several parts if that lets an index or a
+// hash table answer an IN or an OR:
+//   - For account IN ('b', 'a'), there is one part for each value, in ascending order.
+//   - For account = 'a' OR log_index = 5, there is one part for each operand, in the written order.
 
-// access produces the rows of a side that meet some conditions. repeated says that it runs for many
-// rows of other sides, or of an enclosing query.
+// access compiles a step that produces the rows of a side that meet the conditions. repeated is
+// true if the step runs many times, once for each row of the earlier sides or of an enclosing
+// query.
 func (c *compiler) access(t *side, conditions []*tree.Expr, repeated bool, next step) step {
 	isChoice := func(e *tree.Expr) bool { return e.Op == tree.OpOr || e.Op == tree.OpIn }
+	// An ordered side must be read in one scan, since parts would change the order of its rows.
 	if t.ordered || !slices.ContainsFunc(conditions, isChoice) || c.isComputedAnew(t) {
 		return c.accessByLists(t, conditions, repeated, next)
 	}
@@ -25,6 +29,7 @@ func (c *compiler) access(t *side, conditions []*tree.Expr, repeated bool, next 
 	a := c.newActual()
 	next = a.counting(next)
 	defer c.nest(a, "MULTI-INDEX OR")()
+	// Every part reads the side again, so a side that is not a table is computed once and stored.
 	if t.table == nil && t.stored == nil {
 		own, _ := partition(conditions,
 			func(e *tree.Expr) bool { return c.isOwn(t, e) && c.canAdvance(e) })
@@ -33,6 +38,8 @@ func (c *compiler) access(t *side, conditions []*tree.Expr, repeated bool, next 
 	parts, truth := make([]step, len(operands)), &tree.Expr{Type: types.Bool, Value: types.Int(1)}
 	for i, operand := range slices.Backward(operands) {
 		own := conjuncts(without(conditions, or), operand)
+		// A row that meets several operands must appear once, so each part excludes the rows of the
+		// earlier parts. IS NOT TRUE keeps a row for which an earlier operand is NULL.
 		for _, earlier := range operands[:i] {
 			own = append(own, comparison(earlier, "IS NOT", truth))
 		}
@@ -41,8 +48,8 @@ func (c *compiler) access(t *side, conditions []*tree.Expr, repeated bool, next 
 	return a.timing(inTurn(parts))
 }
 
-// isComputedAnew reports whether a side that is no table must run again for each outer row, so that
-// its rows cannot be stored for the parts of an OR.
+// isComputedAnew reports whether a side that is not a table must run again for each outer row, so
+// that its rows cannot be stored for the parts of an OR.
 func (c *compiler) isComputedAnew(t *side) bool {
 	f := c.sourceFacts(t.source)
 	return t.table == nil && (f.has(hasEffects) || f.has(isVolatile) && f.isCorrelated())
@@ -55,18 +62,19 @@ func without(list []*tree.Expr, e *tree.Expr) []*tree.Expr {
 // isSplit reports whether the first side of a FROM would be read in parts.
 func (c *compiler) isSplit(t *side) bool { return c.isSplitBy(t, t.on, c.repeated) }
 
+// isSplitBy reports whether the conditions would make access read a side in parts.
 func (c *compiler) isSplitBy(t *side, conditions []*tree.Expr, repeated bool) bool {
 	or, _, _ := c.alternativesOf(t, conditions, repeated)
 	return or != nil || c.listOf(t, conditions, repeated) != nil
 }
 
-// bestStrength is strength for a side that may be read in parts.
+// bestStrength is like strength, but also considers reading the side in parts, for an OR or a list.
 func (c *compiler) bestStrength(t *side, conditions []*tree.Expr, repeated bool) int {
 	_, _, strength := c.alternativesOf(t, conditions, repeated)
 	return strength
 }
 
-// listStrength is strength for a side that may be read for each value of a list.
+// listStrength is like strength, but also considers one lookup for each value of a list.
 func (c *compiler) listStrength(t *side, conditions []*tree.Expr, repeated bool) int {
 	strength := c.strength(t, conditions, repeated)
 	if l := c.listOf(t, conditions, repeated); l != nil && l.strength < parameterStrength {
@@ -75,10 +83,12 @@ func (c *compiler) listStrength(t *side, conditions []*tree.Expr, repeated bool)
 	return strength
 }
 
-// alternativesMax bounds the parts for an OR, since each checks all operands before it.
+// alternativesMax limits the parts of an OR. Each part checks all earlier operands, so the work is
+// quadratic.
 const alternativesMax = 64
 
-// disjuncts returns the operands of an OR, or the equalities of an IN, if there are at most some.
+// disjuncts returns the operands of an OR, or one equality for each item of an IN, or else the
+// expression itself. It returns nil for an OR or IN with more than most of them.
 func disjuncts(e *tree.Expr, most int) (list []*tree.Expr) {
 	switch {
 	case e.Op != tree.OpOr && e.Op != tree.OpIn:
@@ -102,8 +112,10 @@ func disjuncts(e *tree.Expr, most int) (list []*tree.Expr) {
 	return list
 }
 
-// alternativesOf returns the OR whose operands are each stronger than all other conditions, or nil,
-// and the resulting strength.
+// alternativesOf chooses the OR or IN whose operands are read as separate parts, and returns it
+// with its operands. An OR is as strong as its weakest operand, and is chosen only if it is
+// stronger than the conditions without it. Otherwise or is nil. In both cases strength is the
+// strength of the resulting access.
 func (c *compiler) alternativesOf(
 	t *side, conditions []*tree.Expr, repeated bool,
 ) (or *tree.Expr, operands []*tree.Expr, strength int) {
@@ -116,13 +128,15 @@ func (c *compiler) alternativesOf(
 		all, weakest := disjuncts(e, alternativesMax), parameterStrength
 		if !c.setsParameter(t, e) {
 			for _, operand := range all {
+				// A bound on an Unlisted column does not count, because an OR on such a column must
+				// keep the order of the table.
 				parts := slices.DeleteFunc(conjuncts(nil, operand), func(e *tree.Expr) bool {
 					b, ok := c.boundOf(t, e)
 					return ok && !repeated && t.table.Columns[b.Column].Unlisted
 				})
 				weakest = min(weakest, c.listStrength(t, parts, repeated))
 			}
-			if repeated && c.isOwn(t, e) { // which the join applies once
+			if repeated && c.isOwn(t, e) { // the join applies it once, not for each outer row
 				continue
 			}
 		}
@@ -133,17 +147,20 @@ func (c *compiler) alternativesOf(
 	return or, operands, strength
 }
 
-// list has the values that a condition allows for a column of a table.
+// list holds the values that a condition such as account IN (…) allows for a column of a table.
 type list struct {
 	condition, column *tree.Expr
-	// The values are the column at of query.
-	query    *tree.Query
-	at       int
+	// The values are the rows of query, in its column number at. A written list becomes a VALUES
+	// query.
+	query *tree.Query
+	at    int
+	// strength is the strength of a lookup by one value.
 	strength int
 }
 
-// asList returns the list of an IN, or of an OR whose operands each equate one column. It returns
-// nil for other conditions.
+// asList returns the list of an IN, or of an OR whose operands all equate the same column with a
+// value. If several columns qualify, it takes the strongest. It returns nil for other conditions,
+// and if the table cannot look the column up.
 func (c *compiler) asList(t *side, e *tree.Expr) (best *list) {
 	offer := func(column *tree.Expr, q *tree.Query, at int) {
 		i := t.takes(column, '=')
@@ -185,7 +202,8 @@ func (c *compiler) asList(t *side, e *tree.Expr) (best *list) {
 	return best
 }
 
-// equated returns the value that each of some conditions gives a column, or nil if one gives none.
+// equated returns, for each of the conditions, the value with which it equates a column. It returns
+// nil if any of them has no such equality.
 func (c *compiler) equated(t *side, column int, conditions []*tree.Expr) (items []*tree.Expr) {
 	for _, e := range conditions {
 		bounds := c.boundsOf(t, conjuncts(nil, e))
@@ -201,6 +219,7 @@ func (c *compiler) equated(t *side, column int, conditions []*tree.Expr) (items 
 	return items
 }
 
+// valuesOf returns the query VALUES (item), (item), ….
 func valuesOf(items []*tree.Expr) *tree.Query {
 	return &tree.Query{
 		Values: slices.Collect(slices.Chunk(items, 1)), Columns: []tree.Column{
@@ -215,8 +234,10 @@ func (c *compiler) listOf(t *side, conditions []*tree.Expr, repeated bool) (best
 		switch l := c.asList(t, e); {
 		case l == nil, best != nil && l.strength <= best.strength:
 		case l.strength == parameterStrength, !repeated && e.Op != tree.OpAny:
+			// A list that sets a parameter is always used, and so is a written list on a side that
+			// is read once.
 			best = l
-		case repeated && c.isOwn(t, e): // which the join applies once
+		case repeated && c.isOwn(t, e): // the join applies it once, not for each outer row
 		case l.strength > c.strength(t, conditions, repeated):
 			best = l
 		}
@@ -224,7 +245,9 @@ func (c *compiler) listOf(t *side, conditions []*tree.Expr, repeated bool) (best
 	return best
 }
 
-// accessByLists joins the sorted values of a list, if there is one, with the side.
+// accessByLists compiles the reading of a side without splitting an OR. If there is a list, its
+// sorted values are joined with the side. Otherwise a repeated side is joined with the outer row,
+// and any other side is scanned once.
 func (c *compiler) accessByLists(t *side, conditions []*tree.Expr, repeated bool, next step) step {
 	switch l := c.listOf(t, conditions, repeated); {
 	case l != nil && !t.ordered:
@@ -235,8 +258,9 @@ func (c *compiler) accessByLists(t *side, conditions []*tree.Expr, repeated bool
 	return c.stream(t, conditions, next)
 }
 
-// listsBeside returns a list and, in their written order, the others that set a parameter or whose
-// combinations are few.
+// listsBeside returns all lists by which a side is read, in their written order: best, every list
+// that sets a parameter, and further written lists as long as the combinations of their values stay
+// few.
 func (c *compiler) listsBeside(
 	t *side, best *list, conditions []*tree.Expr, repeated bool,
 ) (all []*list) {
@@ -255,14 +279,18 @@ func (c *compiler) listsBeside(
 	return all
 }
 
+// joinLists compiles one nested loop for each list, over its distinct non-NULL values in ascending
+// order. The innermost loop joins the side by equalities with the current values.
 func (c *compiler) joinLists(t *side, lists []*list, conditions []*tree.Expr, next step) step {
 	if len(lists) == 0 {
 		return c.join(t, conditions, true, next)
 	}
 	l := lists[0]
+	// item is the only column of a made-up source, whose slot holds the current value of the list.
 	item := columnOf(&tree.Source{Columns: []tree.Column{{Type: l.column.Type}}}, 0)
 	c.declare(item.Source)
-	// A written list stays a condition, so that a hash table gets only its rows.
+	// The equality with item replaces an IN with a subquery, or on a parameter. Any other written
+	// list stays a condition, so that a hash table gets only the rows in the list.
 	if e := l.condition; e.Op == tree.OpAny && len(e.Args) == 1 ||
 		e.Op == tree.OpIn && l.strength == parameterStrength {
 		conditions = without(conditions, e)

@@ -8,40 +8,44 @@ import (
 	"juno/internal/sql/types"
 )
 
-// state is that of an aggregate for one group or window frame.
+// state is the running state of an aggregate for one group or window frame.
 type state struct {
-	// value and count serve count, min, max and short sums, and other everything else.
+	// value and count serve count, min, max, and sums that fit into a short number (arithmetic.go).
+	// other is the function's general implementation, which serves everything else.
 	value value
 	count int64
 	other types.Aggregator
-	// currency is the number of that of the latest amounts, and amounts how many have it. There are
-	// also earlier amounts, of which the last is in the currency previous.
+	// These fields detect a sum of several currencies. currency is the currency of the latest
+	// amounts, as a number in aggregate.currencies, and amounts counts those amounts. earlier
+	// counts the amounts before them, the last of which had the currency previous.
 	currency, previous int32
 	amounts, earlier   int64
 }
 
-// aggregate is the call of an aggregate function.
+// aggregate is the compiled call of an aggregate function.
 type aggregate struct {
 	*site
 	call *tree.Expr
-	slot *value
-	held *memory
-	// Its part of an input row begins at at. It has the arguments, the currency and the sort keys,
-	// which inputs compute, and then the result of any filter.
+	slot *value  // receives the result
+	held *memory // is charged for the states
+	// The aggregate owns width columns of an input row, from column at on. They hold the arguments,
+	// the currency and the sort keys, which inputs compute, and then the result of any FILTER.
 	at, width int
 	inputs    []eval
 	filter    eval
 	newOther  func() types.Aggregator
-	// direction is 1 for max and -1 for min, which compare by collation.
-	direction            int
-	collation            *collation
+	// direction is 1 for max and -1 for min, which compare by collation, and 0 for other functions.
+	direction int
+	collation *collation
+	// counts is true for count, and sums if state.value may hold a sum. moving is true for a window
+	// frame that rows can leave.
 	counts, sums, moving bool
-	// sorted collects the rows of one group for ORDER BY or DISTINCT, and seen its distinct rows
-	// where the sort cannot find them. Both may be nil.
+	// sorted collects the rows of one group for ORDER BY or DISTINCT. seen has the distinct rows,
+	// if sorting does not make duplicates adjacent. Both may be nil.
 	sorted     *sorter
 	seen       *keySet
-	collected  int
-	currencies *keySet
+	collected  int     // the number of rows in sorted
+	currencies *keySet // numbers the currencies; nil if they are not checked
 }
 
 func (c *compiler) newAggregate(e *tree.Expr, slot *value, at int, held *memory) *aggregate {
@@ -76,13 +80,14 @@ func (c *compiler) newAggregate(e *tree.Expr, slot *value, at int, held *memory)
 		}
 		keys = append(keys, sortKey{c.collationOf(o.Expr), i, o.Descending, o.NullsFirst})
 	}
-	// Equal rows are not neighbours in their own order, nor in that of another expression.
+	// Duplicates are not adjacent if the rows keep their input order, as they do for a native
+	// function, or are sorted by an expression that is not an argument. A set must then find them.
 	unsorted := e.Func.Native != "" && !a.counts
 	byOther := slices.ContainsFunc(keys, func(k sortKey) bool { return k.column >= len(e.Args) })
 	if clauses.Distinct && a.direction == 0 && (unsorted || byOther) {
 		a.seen = newKeySet(&memory{m: c.machine}, c.collationsOf(e.Args))
 	}
-	if clauses.Distinct && !unsorted { // which sorts the rows, as in PostgreSQL
+	if clauses.Distinct && !unsorted { // DISTINCT sorts the rows, as in PostgreSQL
 		for i, o := range c.collationsOf(e.Args) {
 			keys = append(keys, sortKey{o, i, false, c.env.Profile.NullsFirst})
 		}
@@ -117,8 +122,9 @@ func (a *aggregate) read(row []value) {
 	fill(own, a.inputs)
 }
 
-// argumentsIn returns the inputs in a row that enters a state, or with rows -1 leaves it. It
-// returns nil if the row does not count.
+// argumentsIn returns the aggregate's part of a row, and counts its currency. rows is 1 if the row
+// enters the state, and -1 if it leaves. It returns nil if FILTER or a NULL argument excludes the
+// row.
 func (a *aggregate) argumentsIn(s *state, row []value, rows int64) []value {
 	own, n := row[a.at:a.at+a.width], len(a.values)
 	if a.filter != nil && own[a.width-1].isNull() || a.skips(own[:n]) {
@@ -130,7 +136,7 @@ func (a *aggregate) argumentsIn(s *state, row []value, rows int64) []value {
 	return own
 }
 
-// add adds a row, and reports whether it has the least or greatest value so far.
+// add adds a row to a state. For min and max, it reports whether the row has become the extreme.
 func (a *aggregate) add(s *state, row []value) (chosen bool) {
 	args := a.argumentsIn(s, row, 1)
 	if args == nil {
@@ -171,19 +177,20 @@ func (a *aggregate) accumulate(s *state, args []value) (chosen bool) {
 	return chosen
 }
 
-// displaces reports whether a later value replaces an extreme. Of equal values, which can look
-// different, PostgreSQL returns the last and SQLite the first.
+// displaces reports whether a later value replaces the extreme so far. Of equal values, which can
+// look different, PostgreSQL returns the last and SQLite the first.
 func (a *aggregate) displaces(v, best value) bool {
 	order := a.direction * a.collation.compare(v, best)
 	return order > 0 || order == 0 && a.call.Func.Native == ""
 }
 
-// otherOf returns the state of the listed function, which takes over a short sum.
+// otherOf returns s.other. It creates that state on first use, and moves any short sum into it.
 func (a *aggregate) otherOf(s *state) types.Aggregator {
 	const otherBytes = 256
 	if s.other == nil {
 		a.held.charge(otherBytes)
 		s.other = a.newOther()
+		// The sum is added once and then zeros, so that avg gets the right count.
 		for ; s.count > 0; s.count-- {
 			a.stepOther(s.other, []value{s.value})
 			s.value.n = 0
@@ -195,7 +202,7 @@ func (a *aggregate) otherOf(s *state) types.Aggregator {
 
 func (a *aggregate) stepOther(other types.Aggregator, args []value) {
 	values := a.arguments(args)
-	for i := range values { // the state is charged for the length of a text that it keeps
+	for i := range values { // the state is charged only for a text's length, so copy it
 		if args[i].isText() {
 			values[i].Text = a.held.texts.copy(values[i].Text)
 		}
@@ -204,7 +211,8 @@ func (a *aggregate) stepOther(other types.Aggregator, args []value) {
 	a.returned(other.Step(&a.Call, values))
 }
 
-// remove removes the oldest row of a frame, and reports whether the state can do that.
+// remove removes the oldest row of a frame from a state. It returns false if the function cannot do
+// that.
 func (a *aggregate) remove(s *state, row []value) bool {
 	args := a.argumentsIn(s, row, -1)
 	switch inverter, ok := s.other.(types.Inverter); {
@@ -220,27 +228,30 @@ func (a *aggregate) remove(s *state, row []value) bool {
 	return true
 }
 
-// countCurrency notes the currency of an amount that enters a state, or of the oldest, which
-// leaves.
+// countCurrency notes the currency of an amount. rows is 1 if the amount enters the state, and -1
+// if it is the oldest one and leaves.
 func (a *aggregate) countCurrency(s *state, name value, rows int64) {
 	switch {
 	case name.size() == 0:
+		// A NULL or empty currency matches all others.
 	case rows < 0 && s.earlier > 0:
 		s.earlier--
 	case rows < 0, s.amounts > 0 && identical(name, a.currencies.row(int(s.currency))[0]):
 		s.amounts += rows
-	case s.earlier == 0 || a.moving: // otherwise it stays mixed
+	case s.earlier == 0 || a.moving: // without a moving frame, a mixed state stays mixed
 		n, _ := a.currencies.find([]value{name}, true)
 		s.previous, s.earlier = s.currency, s.earlier+s.amounts
 		s.currency, s.amounts = int32(n), 1
 	}
 }
 
-// mixture returns types.MixedCurrency if the amounts of a state cannot be added up, or else "".
+// mixture returns the text of types.MixedCurrency if the amounts of a state have several
+// currencies, and otherwise "".
 func (a *aggregate) mixture(s *state) string {
 	name := func(n int32) string { return a.currencies.row(int(n))[0].text() }
 	switch {
-	case s.amounts > 0 && types.IsMixedCurrency(name(s.currency)): // as of a + b
+	// one input, such as a + b, was mixed
+	case s.amounts > 0 && types.IsMixedCurrency(name(s.currency)):
 		return name(s.currency)
 	case s.earlier > 0:
 		return types.MixedCurrency(name(s.previous), name(s.currency))
@@ -248,8 +259,9 @@ func (a *aggregate) mixture(s *state) string {
 	return ""
 }
 
-// unmixed reads the result of an aggregate. A sum of several currencies is a blob, and fails only
-// here, since HAVING or CASE may leave it out.
+// unmixed compiles the reading of an aggregate's result. A sum of several currencies is stored as a
+// blob, and fails only here, since HAVING or CASE may never use it. A call that only checks the
+// currencies for a comparison gives a warning instead.
 func (c *compiler) unmixed(e *tree.Expr, slot *value) eval {
 	a := e.Aggregate
 	if a == nil || a.Currency == nil && !a.Compares {
@@ -281,6 +293,8 @@ func (a *aggregate) reset() {
 	}
 }
 
+// addSorted feeds the collected rows to a state, in their order and without duplicates if the call
+// has DISTINCT.
 func (a *aggregate) addSorted(s *state) {
 	each := func(args []value) bool {
 		a.accumulate(s, args)
@@ -289,7 +303,8 @@ func (a *aggregate) addSorted(s *state) {
 	if a.call.Aggregate.Distinct && a.seen == nil {
 		each = firstOfEach(a.sorted.keys[len(a.sorted.keys)-len(a.call.Args):], each)
 	}
-	if a.name == "percentile_disc" && a.Args[0] == types.Float8 { // which needs only one row
+	// it needs only the row at its rank
+	if a.name == "percentile_disc" && a.Args[0] == types.Float8 {
 		n, take := 0, each
 		each = func(args []value) bool {
 			n++

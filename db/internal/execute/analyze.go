@@ -6,8 +6,9 @@ import (
 )
 
 // actual is what EXPLAIN ANALYZE has measured of a step, for example 12 rows in 3 loops. Rows are
-// counted as they leave the step, after the scope and the conditions. The time includes the step's
-// input, but not its consumer. A nil actual measures nothing, and adds no work to a row.
+// counted as they leave the step, after the reader's scope and the conditions have been applied.
+// The time includes the step's input, but not its consumer. A nil actual measures nothing, and adds
+// no work to a row.
 type actual struct {
 	rows, loops int
 	took        time.Duration
@@ -22,8 +23,9 @@ func (c *compiler) newActual() *actual {
 	return &actual{}
 }
 
-// hidesHandovers reports whether the plan must keep to reading rows. When another method takes
-// over depends on hidden rows, and a limited reader would see that in the counts.
+// hidesHandovers reports whether the plan must keep reading rows instead of handing over to another
+// method. The moment of a handover depends on rows outside the reader's scope, and the counts of
+// EXPLAIN ANALYZE would reveal it.
 func (c *compiler) hidesHandovers() bool { return c.Scoped && c.plan.statement.Analyze }
 
 func (a *actual) resume() { a.since = time.Now() }
@@ -48,7 +50,7 @@ func (a *actual) count() {
 	}
 }
 
-// counting wraps the consumer of the step.
+// counting wraps the consumer of the step, to count the rows and to stop the clock meanwhile.
 func (a *actual) counting(next step) step {
 	if a == nil {
 		return next
@@ -61,7 +63,7 @@ func (a *actual) counting(next step) step {
 	}
 }
 
-// timing wraps the step itself.
+// timing wraps the step itself, to count its loops and measure their time.
 func (a *actual) timing(run step) step {
 	if a == nil {
 		return run
@@ -73,7 +75,7 @@ func (a *actual) timing(run step) step {
 	}
 }
 
-// wrap is timing for a deferred call.
+// wrap replaces *run by a.timing(*run). It is meant to be deferred, with a named result.
 func (a *actual) wrap(run *step) { *run = a.timing(*run) }
 
 // String returns what follows the step in its line.

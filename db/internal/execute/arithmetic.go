@@ -9,7 +9,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Numbers of up to 18 digits are computed as integers. All others go to the listed function.
+// This file computes with short numbers, which have up to 18 digits, as integers. A decimal is an
+// integer of units and a scale: 1.50 is 150 units at scale 2. All other numbers go to the
+// function's general implementation.
 
 // unitsMax exceeds the units of every decimal value, so that no sum of two overflows.
 const unitsMax = 1e18
@@ -21,12 +23,12 @@ var powersOfTen = [tagInteger]int64{
 
 func isShort(units int64) bool { return -unitsMax < units && units < unitsMax }
 
-// product returns a product, if it is short.
+// product returns a * b, and whether that is short.
 func product(a, b int64) (_ int64, ok bool) {
 	return a * b, math.Abs(float64(a)*float64(b)) < 2*unitsMax && isShort(a*b)
 }
 
-// parseDecimal leaves a fraction or a long number as a text.
+// parseDecimal converts the text of a numeric value. A fraction or a long number stays a text.
 func parseDecimal(s string) value {
 	digits, negative := strings.CutPrefix(s, "-")
 	units, scale := int64(0), 0
@@ -73,7 +75,7 @@ func aligned(a, b value) (x, y int64, scale uintptr, ok bool) {
 // shortcut computes a function of one or two arguments, or returns NULL if it cannot.
 type shortcut func(a, b value) value
 
-// add adds two integers or two decimals.
+// add adds two integers or two decimals. Like all shortcuts, it returns NULL if it cannot.
 func add(a, b value) value {
 	if a.isInteger() && b.isInteger() && isShort(a.n) && isShort(b.n) {
 		return integer(a.n + b.n)
@@ -122,7 +124,7 @@ func daysBetween(a, b value) value {
 	return integer((seconds(int(a.n)) - seconds(int(b.n))) / (24 * 60 * 60))
 }
 
-// shortcuts are by name, for one argument and for two.
+// shortcuts maps the name of a function to its shortcuts for one argument and for two.
 var shortcuts = map[string][2]shortcut{
 	"+":   {1: add},
 	"-":   {negate, func(a, b value) value { return add(a, negate(b, b)) }},

@@ -16,10 +16,12 @@ type bound struct {
 	compute eval
 }
 
-// boundOperators has the operator of a comparison, and that for its exchanged operands.
+// boundOperators maps a comparison to two operators of bounds, one byte each. The first applies if
+// the column is the left operand, and the second if it is the right one.
 var boundOperators = map[string]string{"=": "==", "<": "<>", ">": "><", "<=": "lg", ">=": "gl"}
 
-// takes returns the column of a table that an expression is, if an operator narrows it, or else -1.
+// takes returns the number of the table's column that e refers to, if a bound with the operator can
+// narrow a scan on that column. Otherwise it returns -1.
 func (t *side) takes(e *tree.Expr, operator byte) int {
 	for e.Op == tree.OpRelabel && e.Args[0].Type != types.Numeric && e.Type != types.Bpchar {
 		e = e.Args[0]
@@ -31,7 +33,8 @@ func (t *side) takes(e *tree.Expr, operator byte) int {
 	return e.Index
 }
 
-// argumentOf returns the value that the source itself gives a parameter, or nil.
+// argumentOf returns the value that the FROM item itself gives to a parameter column, as an
+// argument of the table or with AS OF. It returns nil if there is none.
 func (t *side) argumentOf(column int) *tree.Expr {
 	if !t.table.Columns[column].Parameter {
 		return nil
@@ -46,7 +49,7 @@ func (t *side) argumentOf(column int) *tree.Expr {
 	return nil
 }
 
-// boundOf returns the bound that a condition puts on the scan of a side.
+// boundOf converts a condition into a bound on the scan of a side, and reports whether it can.
 func (c *compiler) boundOf(t *side, e *tree.Expr) (b bound, ok bool) {
 	try := func(column *tree.Expr, operator byte, given *tree.Expr) bool {
 		b.Column, b.Operator, b.expr = t.takes(column, operator), operator, given
@@ -73,13 +76,15 @@ func (c *compiler) boundOf(t *side, e *tree.Expr) (b bound, ok bool) {
 	return b, ok
 }
 
+// isInteger reports whether any of the operands is a bigint.
 func isInteger(operands []*tree.Expr) bool {
 	return slices.ContainsFunc(operands, func(e *tree.Expr) bool {
 		return bare(e).Type == types.Int8
 	})
 }
 
-// eitherOf returns the bound of source = x OR target = x.
+// eitherOf returns the EitherEquals bound for the operands of source = x OR target = x. Both must
+// compare with the same value.
 func (c *compiler) eitherOf(t *side, operands []*tree.Expr) (_ bound, ok bool) {
 	if len(operands) != 2 || !every(operands, isEquality) {
 		return bound{}, false
@@ -106,8 +111,9 @@ func (c *compiler) boundsOf(t *side, conditions []*tree.Expr) (list []bound) {
 	return list
 }
 
-// scanBounds returns the arguments and bounds of a table, and the conditions that remain to be
-// checked. One such as as_of = 5 is only an argument.
+// scanBounds returns the bounds of a table's scan, beginning with its arguments, and the conditions
+// that must still be checked for each row. The first condition that sets a parameter, such as as_of
+// = 5, becomes only a bound. A further one on the same parameter stays only a condition.
 func (c *compiler) scanBounds(t *side, conditions []*tree.Expr) (list []bound, rest []*tree.Expr) {
 	for i := range t.table.Columns {
 		if e := t.argumentOf(i); e != nil {
@@ -128,11 +134,13 @@ func (c *compiler) scanBounds(t *side, conditions []*tree.Expr) (list []bound, r
 
 func (t *side) isParameter(b bound) bool { return t.table.Columns[b.Column].Parameter }
 
+// findsFew reports whether a bound is an equality on a column that is nearly unique.
 func (t *side) findsFew(b bound) bool {
 	return b.Operator == '=' && t.table.Columns[b.Column].Index == FewRows
 }
 
-// setsParameter reports whether a condition chooses which rows a table has.
+// setsParameter reports whether a condition sets a parameter of the table, and so chooses which
+// rows the table has. An OR does so only if all its operands do.
 func (c *compiler) setsParameter(t *side, e *tree.Expr) bool {
 	sets := func(e *tree.Expr) bool { return c.setsParameter(t, e) }
 	switch {
@@ -150,14 +158,18 @@ func (c *compiler) setsParameter(t *side, e *tree.Expr) bool {
 	return ok && t.isParameter(b)
 }
 
-// key is an equality between a value of a side and one that is given.
+// key is an equality by which a side can be hashed. own is computed from the row of the side, and
+// probe from the outer row.
 type key struct {
 	own, probe *tree.Expr
-	// compared has both in their written order, which decides the collation.
-	compared  []*tree.Expr
+	// compared has both operands in their written order, which decides the collation.
+	compared []*tree.Expr
+	// takesNull is true for IS, under which NULL matches NULL.
 	takesNull bool
 }
 
+// keyOf converts a condition into a key of a side, and reports whether it can. An equality with a
+// constant is not a key, since it does not depend on the outer row.
 func (c *compiler) keyOf(t *side, e *tree.Expr) (_ key, ok bool) {
 	e = c.simplified(e)
 	takesNull := e.Name == "IS"
@@ -181,7 +193,7 @@ func (c *compiler) simplified(e *tree.Expr) *tree.Expr {
 	return e
 }
 
-// testsBothNull reports whether a condition is that both operands of an equality are NULL.
+// testsBothNull reports whether e is "a IS NULL AND b IS NULL" for the equality "a = b".
 func (c *compiler) testsBothNull(e, equality *tree.Expr) bool {
 	isTested := func(operand *tree.Expr) bool {
 		return slices.ContainsFunc(e.Args, func(test *tree.Expr) bool {
@@ -193,8 +205,13 @@ func (c *compiler) testsBothNull(e, equality *tree.Expr) bool {
 		every(equality.Args, isTested)
 }
 
-// The strength of a condition says how few rows of a side it leaves. That of an equality lies
-// between those of a closed range and of a parameter.
+// The strength of a condition ranks how few rows of a side it leaves; higher is fewer. From weakest
+// to strongest:
+//   - 0: no index helps;
+//   - 1: a range with one end;
+//   - 2: a range with both ends;
+//   - 3 to 5: an equality, by the Selectivity of its column;
+//   - 6: a parameter of the table.
 const openRangeStrength, closedRangeStrength, parameterStrength = 1, 2, 6
 
 func (s Selectivity) strength() int {
@@ -204,13 +221,15 @@ func (s Selectivity) strength() int {
 	return closedRangeStrength + int(s)
 }
 
-// keySelectivities are those of the columns without an index whose values repeat, by name.
+// keySelectivities estimates, by name, the selectivity of a key on a column without an index. It
+// lists the columns whose values repeat often; all others count as SomeRows.
 var keySelectivities = map[string]Selectivity{
 	"currency": NoIndex, "side": NoIndex, "kind": NoIndex, "actor": NoIndex, "state": NoIndex,
 	"status": NoIndex, "key": NoIndex, "op": NoIndex, "entry": NoIndex,
 	"account": ManyRows, "source": ManyRows, "target": ManyRows, "date": ManyRows,
 }
 
+// keyStrength returns the strength of probing a hash table of the side by a key.
 func (t *side) keyStrength(k key) int {
 	e := bare(k.own)
 	if !t.owns(e) {
@@ -225,8 +244,8 @@ func (t *side) keyStrength(k key) int {
 	return SomeRows.strength()
 }
 
-// strength returns that of the best of some conditions for a lookup, or with hashed also for a
-// hash table.
+// strength returns the strength of the best lookup that the conditions allow. If hashed is true, it
+// also considers the keys of a hash table.
 func (c *compiler) strength(t *side, conditions []*tree.Expr, hashed bool) (most int) {
 	low, high := false, false
 	for _, e := range conditions {

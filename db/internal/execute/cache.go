@@ -19,14 +19,17 @@ func once(compute eval) eval {
 	}
 }
 
-// repeatsValues reports whether a column is likely to have few distinct values. A number of a
-// subquery is often that of a group, such as an account's average beside each of its postings.
+// repeatsValues reports whether a column is likely to have few distinct values. A numeric column of
+// a subquery is often the result for a group, such as an account's average beside each of its
+// postings.
 func repeatsValues(column *tree.Expr) bool {
 	return column.Type.Category() == 'D' || column.Type == types.Text ||
 		column.Type == types.Numeric && queryOf(column.Source) != nil
 }
 
-// cachedByColumn remembers recent results of a function of one column, as long as that pays.
+// cachedByColumn caches recent results of compute, which depends only on the given column. The
+// cache is allocated after some calls. Each hit earns a credit and each miss costs one, and the
+// cache is dropped for good when the credit runs out.
 func (c *compiler) cachedByColumn(column, compute eval) eval {
 	const warmUp, entries, textBytesMax = 256, 1 << 12, 128
 	type entry struct{ key, result value }
@@ -60,8 +63,8 @@ func (c *compiler) cachedByColumn(column, compute eval) eval {
 	}
 }
 
-// cached remembers the results of a subquery by the columns of enclosing queries that it reads,
-// and by any operands.
+// cached caches the results of a subquery with the facts f. The key consists of the columns of
+// enclosing queries that it reads, and of any operands.
 func (c *compiler) cached(f *facts, compute eval, operands ...*value) eval {
 	switch {
 	case !f.isCorrelated():
@@ -91,7 +94,8 @@ func (c *compiler) cached(f *facts, compute eval, operands ...*value) eval {
 	}
 }
 
-// countingRuns compiles a query or a join. If that is volatile, its runs are counted for watch.
+// countingRuns compiles a query or a join with the facts f. If it is volatile, its runs are counted
+// for watch.
 func (c *compiler) countingRuns(f *facts, compile func() step) step {
 	if !f.has(isVolatile) {
 		return compile()
@@ -106,8 +110,9 @@ func (c *compiler) countingRuns(f *facts, compile func() step) step {
 	}
 }
 
-// watch returns a function that reports whether some rows may have changed since its last call.
-// Correlated rows that are volatile are computed once for each run of the query around them.
+// watch returns a function that reports whether the rows of a source with the facts f may have
+// changed since its previous call. The first call returns true. Rows that are both correlated and
+// volatile count as changed once for each run of the query around them.
 func (c *compiler) watch(f *facts) (changed func() bool) {
 	columns, last := compileAll(f.columns, c.deferred), make([]value, len(f.columns))
 	first, always := true, f.has(changesUnseen)
@@ -130,8 +135,8 @@ func (c *compiler) watch(f *facts) (changed func() bool) {
 	}
 }
 
-// refresher returns a function that stores some rows again if they may have changed. Until then it
-// repeats the error of the last attempt, so that nobody reads a part of the rows.
+// refresher returns a function that runs store if the rows may have changed. If store fails, every
+// call raises that error until the next change, so that nobody reads incomplete rows.
 func (c *compiler) refresher(f *facts, store step) (refresh func()) {
 	changed := c.watch(f)
 	var err error

@@ -12,13 +12,14 @@ import (
 // site is a place where a function is called.
 type site struct {
 	types.Call
-	m      *machine
+	m      *machine // the execution
 	name   string
-	strict bool
-	values []types.Value
-	// json has the arguments of a native function that keep the mark types.JSONText.
+	strict bool          // a NULL argument makes the result NULL, or skips the row
+	values []types.Value // a reused buffer for the arguments
+	// json has the positions of the arguments of a native function that keep the mark
+	// types.JSONText.
 	json []int
-	// held is the memory of the last result, if that is long.
+	// held is the number of bytes that are charged for the latest result, if that is long.
 	held int
 }
 
@@ -53,7 +54,7 @@ func (s *site) arguments(args []value) []types.Value {
 	return s.values
 }
 
-// returned follows each call of the function.
+// returned must be called after each call of the function, and raises its error.
 func (s *site) returned(err error) {
 	s.m.keeper = &s.m.general
 	check(s.m.Returned(s.name, err))
@@ -83,6 +84,8 @@ func checkLength(bytes int) {
 	}
 }
 
+// call compiles a call. The result of a window function, an aggregate or a set-returning function
+// is read from a slot, which its own operator fills.
 func (c *compiler) call(e *tree.Expr) eval {
 	f := e.Func.Scalar
 	switch {
@@ -132,7 +135,8 @@ func currencyUnlessZero(amount, currency eval) eval {
 	}
 }
 
-// watchOnce skips the calls of types.WatchedAmount whose currency and keys it has seen.
+// watchOnce wraps a call of types.WatchedAmount, which checks for mixed currencies and returns its
+// first argument. It skips the call if it has seen the same currency and keys before.
 func (c *compiler) watchOnce(args []value, watch eval) eval {
 	const keysMax = 1 << 14
 	seen := newKeySet(&memory{m: c.machine}, make([]*collation, len(args)-1))

@@ -20,7 +20,8 @@ type collation struct {
 	hashText     func(string) uint64
 }
 
-// contractCollation is that of the results of hopper(): numbers by value, then other texts.
+// contractCollation names the collation of the results of hopper(): numbers by value, then other
+// texts.
 const contractCollation = "contract"
 
 var (
@@ -57,7 +58,7 @@ func lowerASCII(s string) string {
 // contractNumber matches the text of a number that hopper() returns.
 var contractNumber = regexp.MustCompile(`^-?(0|[1-9]\d*)(\.\d*[1-9]|%[1-9]\d*)?$`)
 
-// compareContractValues takes only the same texts for equal.
+// compareContractValues implements contractCollation. Only identical texts are equal.
 func compareContractValues(a, b string) int {
 	const numberBytesMax = 1024
 	x := len(a) <= numberBytesMax && contractNumber.MatchString(a)
@@ -175,6 +176,8 @@ func (o *collation) same(a, b value) bool {
 }
 
 // hash adds a value to a hash.
+//
+// Values that compare as equal, such as 1.0 and 1.00, get the same hash. o may be nil.
 func (o *collation) hash(h uint64, v value) uint64 {
 	const golden = 0x9e3779b97f4a7c15
 	word := uint64(v.n)
@@ -214,7 +217,7 @@ func (m *machine) hashComposite(t types.Type, s string) (h uint64) {
 	case types.Interval:
 		i := must(times.IntervalOf(types.Str(s)))
 		return uint64((int64(i.Months)*monthDays+int64(i.Days))*dayMicros + i.Micros)
-	case types.JSONB: // whose numbers may differ in trailing zeros
+	case types.JSONB: // its numbers may differ in trailing zeros
 		return maphash.String(hashSeed, strings.ReplaceAll(strings.ReplaceAll(s, "0", ""), ".", ""))
 	}
 	for _, item := range must(types.ParseList(s)).Items {

@@ -11,22 +11,23 @@ import (
 type compiler struct {
 	*machine
 	analysis
-	// slots has those of the columns of each source. That of an unread column is nil.
+	// slots has the slots of the columns of each source. The slot of an unread column is nil.
 	slots map[*tree.Source][]*value
-	level *level
+	level *level // the innermost SELECT
 	ctes  map[*tree.CTE]*materialized
 	// workingRows has the row that each recursive query is expanding.
 	workingRows map[*tree.Query][]value
-	// repeated says that the query runs many times.
+	// repeated is true if the query that is being compiled runs many times.
 	repeated bool
-	// inCache says that the result of an enclosing expression is cached.
+	// inCache is true if the result of an enclosing expression is cached.
 	inCache bool
 	// shared is set while the operands of an expression with effects are compiled.
 	shared *sharedCalls
 	// runs counts how often the innermost volatile query or join has started. It may be nil.
 	runs *int
-	// long says that some source may have many rows.
-	long  bool
+	// long is true if some source may have many rows.
+	long bool
+	// lines has the steps that EXPLAIN shows, and depth is their current indentation.
 	lines []line
 	depth int
 	// actuals has the measurements of subqueries.
@@ -49,7 +50,8 @@ type level struct {
 	query *tree.Query
 	from  *from
 	// groups is set while the expressions that follow GROUP BY are compiled.
-	groups        *groupSlots
+	groups *groupSlots
+	// windows and sets have the calls of window functions and of set-returning functions.
 	windows, sets computed
 	// subqueries has the correlated subqueries that were compiled.
 	subqueries map[*tree.Query]*compiled
@@ -72,6 +74,8 @@ type computed struct {
 	slots []*value
 }
 
+// slotIn returns the slot for the result of a call, and adds the call to the list unless an equal
+// one is there.
 func (c *compiler) slotIn(list *computed, call *tree.Expr) *value {
 	// Two aggregates that look the same are both computed if they have effects.
 	i := slices.IndexFunc(list.calls, func(other *tree.Expr) bool {
@@ -116,7 +120,7 @@ func (c *compiler) slotOf(column *tree.Expr) *value {
 	return slots[column.Index]
 }
 
-// usedSlots returns the slots of a FROM that are read so far.
+// usedSlots returns the slots of a FROM that the expressions compiled so far read.
 func (c *compiler) usedSlots(from *tree.Source) (used []*value) {
 	for _, s := range leaves(nil, from) {
 		used = appendUsed(used, c.slots[s])

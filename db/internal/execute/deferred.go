@@ -7,11 +7,12 @@ import (
 	"juno/internal/sql/tree"
 )
 
-// The plan decides for which rows a condition, or a result of a subquery in FROM, is computed. So
-// an error about the data becomes a value, which is raised only where it is used. The error may
-// interrupt a subquery, so every operator must be able to start again.
+// The plan decides for which rows a condition, or a result of a subquery in FROM, is computed, but
+// it must not decide whether the query fails. So an error about the data is deferred: it becomes a
+// value, which is raised only where it is used. The error may interrupt a subquery that runs again
+// later, so every operator must be able to start again.
 
-// deferred compiles an expression whose value is its error, if it has one.
+// deferred compiles an expression that returns its error as a value instead of raising it.
 func (c *compiler) deferred(e *tree.Expr) eval {
 	if slot := c.inSlot(e); slot != nil {
 		return reading(slot)
@@ -26,12 +27,14 @@ func (c *compiler) deferred(e *tree.Expr) eval {
 	}
 }
 
+// attempt calls compute, and returns the error that it raises, if any.
 func attempt[T any](compute func() T) (v T, err error) {
 	defer catch(&err)
 	return compute(), nil
 }
 
-// speculate computes a value that the statement may not need, and so ignores its error.
+// speculate computes a value that the statement may not need, and so only reports whether that
+// succeeded. errClosed is raised nevertheless, because the execution must end.
 func speculate[T any](compute func() T) (_ T, ok bool) {
 	v, err := attempt(compute)
 	if errors.Is(err, errClosed) {
@@ -42,7 +45,8 @@ func speculate[T any](compute func() T) (_ T, ok bool) {
 
 // errorValue encodes an error as a text, so that it is stored and spilled like any other value.
 func (m *machine) errorValue(err error) value {
-	// The classes from 53 on are about resources, cancellation and damage.
+	// The SQLSTATE classes from 53 on are about resources, cancellation and damage, not about the
+	// data. Such errors are raised at once.
 	q, ok := errors.AsType[*juno.QueryError](err)
 	if !ok || q.Code >= "53" {
 		check(err)
@@ -57,7 +61,7 @@ func (m *machine) errorValue(err error) value {
 // mayHoldError reports whether an expression is a column whose value may be an error.
 func mayHoldError(e *tree.Expr) bool { return e.Op == tree.OpColumn && queryOf(e.Source) != nil }
 
-// raising reads a slot, and raises the error in it.
+// raising returns an eval that reads a slot, and raises the error if the slot holds one.
 func raising(slot *value) eval {
 	return func() value {
 		if slot.isError() {

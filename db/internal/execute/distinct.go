@@ -14,7 +14,8 @@ func (c *compiler) collationsOf(list []*tree.Expr) []*collation {
 	return all
 }
 
-// firstOfEach returns a function that passes on the first of the sorted rows with the same keys.
+// firstOfEach wraps a consumer of sorted rows, so that it gets only the first of the rows with
+// equal keys.
 func firstOfEach(keys []sortKey, each func(row []value) bool) func(row []value) bool {
 	var last []value
 	return func(row []value) bool {
@@ -26,8 +27,9 @@ func firstOfEach(keys []sortKey, each func(row []value) bool) func(row []value) 
 	}
 }
 
-// distinct passes on the first of the rows with equal keys, which are in the first slots. The rows
-// that do not fit into its set are sorted to find the duplicates, and then sorted back.
+// distinct passes on the first of the rows with equal keys, in the order of their arrival. The keys
+// are in the first slots. Once the set of seen keys is full, rows with other keys are numbered and
+// put aside. At the end they are sorted by key to remove the duplicates, and then by number.
 func (c *compiler) distinct(keys []*tree.Expr, slots []*value, input producer) producer {
 	return c.noted("DISTINCT", func(next step) step {
 		seen, width := newKeySet(&memory{m: c.machine}, c.collationsOf(keys)), len(slots)

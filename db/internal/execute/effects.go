@@ -20,8 +20,8 @@ import (
 
 func (a *analysis) hasEffects(e *tree.Expr) bool { return a.factsOf(e).has(hasEffects) }
 
-// withEffects returns the slots of some results, with a new one for each that has effects and that
-// nobody reads.
+// withEffects returns a copy of the slots of some results. It adds a slot for each unread result
+// that has effects, so that the result is computed anyway.
 func (c *compiler) withEffects(results []*tree.Expr, slots []*value) []*value {
 	slots = slices.Clone(slots)
 	for i, e := range results {
@@ -32,8 +32,9 @@ func (c *compiler) withEffects(results []*tree.Expr, slots []*value) []*value {
 	return slots
 }
 
-// postponeEffects takes the results that have effects and are not keys out of an output. It returns
-// their slots, and nil if there are none.
+// postponeEffects removes from an output the results that have effects and are not keys, so that
+// they can be computed after the sort. It returns their slots by position, or nil if there are
+// none.
 func (c *compiler) postponeEffects(o *output, keys []sortKey) (late []*value) {
 	_, others := o.split(keys)
 	for i, e := range o.exprs {

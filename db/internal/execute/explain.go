@@ -8,7 +8,8 @@ import (
 	"juno/internal/sql/tree"
 )
 
-// A plan is described from its last step to its first, as it is compiled.
+// This file describes a plan for EXPLAIN. The steps are noted as they are compiled, from the last
+// to the first, and are returned in reverse.
 
 // line is a step of the plan.
 type line struct {
@@ -23,7 +24,7 @@ func (c *compiler) note(a *actual, text string) {
 	}
 }
 
-// nest indents the steps that are noted until the result is called, under a heading.
+// nest indents the steps that are noted until end is called, and puts a heading above them.
 func (c *compiler) nest(a *actual, heading string) (end func()) {
 	c.depth++
 	return func() {
@@ -32,7 +33,7 @@ func (c *compiler) nest(a *actual, heading string) (end func()) {
 	}
 }
 
-// noted returns an operator that is a step of the plan.
+// noted wraps an operator, so that EXPLAIN shows and measures it as a step.
 func (c *compiler) noted(text string, operator producer) producer {
 	if !c.plan.statement.Explain {
 		return operator
@@ -44,7 +45,7 @@ func (c *compiler) noted(text string, operator producer) producer {
 	}
 }
 
-// nestQuery is nest for a query that inner compiles.
+// nestQuery is like nest, for a subquery that compiler.inner compiles.
 func (c *compiler) nestQuery(q *tree.Query, heading string) (end func()) {
 	a := c.newActual()
 	if a != nil {

@@ -32,6 +32,7 @@ func (c *compiler) expr(e *tree.Expr) eval {
 	case f.has(hasEffects):
 		return c.operationWithEffects(e)
 	case !f.has(hasCall) || !f.isPure() || f.has(hasQuery) || c.plan.effects:
+		// The result is not cached.
 	case len(f.columns) == 0:
 		return once(c.operation(e))
 	case len(f.columns) == 1 && repeatsValues(f.columns[0]) && c.level.groups == nil && !c.inCache:
@@ -42,7 +43,8 @@ func (c *compiler) expr(e *tree.Expr) eval {
 	return c.operation(e)
 }
 
-// inSlot returns the slot that holds the value of an expression, or nil.
+// inSlot returns the slot that already holds the value of an expression, or nil. Constants,
+// parameters, keys of GROUP BY and columns have one.
 func (c *compiler) inSlot(e *tree.Expr) *value {
 	if e.Op == tree.OpConst || e.Op == tree.OpParam {
 		v, _ := c.literal(e)
@@ -93,6 +95,8 @@ func (c *compiler) operation(e *tree.Expr) eval {
 	return nil
 }
 
+// relabel compiles a change of type or collation. The value is converted only if either type is
+// numeric or date, which have a representation of their own.
 func (c *compiler) relabel(e *tree.Expr) eval {
 	operand, from := c.expr(e.Args[0]), e.Args[0].Type
 	isTagged := func(t types.Type) bool { return t == types.Numeric || t == types.Date }
@@ -110,6 +114,7 @@ func outcomes(operator string) *[3]value {
 
 func (c *compiler) comparison(e *tree.Expr) eval {
 	o, left, right := c.collationOf(e.Args...), c.expr(e.Args[0]), c.expr(e.Args[1])
+	// The operators IS and IS NOT treat NULL as an ordinary value.
 	if e.Name[0] == 'I' {
 		same := e.Name == "IS"
 		return func() value { return boolean(o.same(left(), right()) == same) }
@@ -127,7 +132,8 @@ func (c *compiler) comparison(e *tree.Expr) eval {
 	}
 }
 
-// junction is OR if one true operand decides, and AND if a false one does.
+// junction computes OR if decides is true, and AND if it is false. The first operand with the value
+// decides ends the computation.
 func junction(operands []eval, decides bool) eval {
 	return func() value {
 		result := boolean(!decides)
@@ -172,8 +178,11 @@ func (c *compiler) in(e *tree.Expr) eval {
 
 func (c *compiler) isFixed(e *tree.Expr) bool { return c.factsOf(e).isFixed() }
 
+// inSet compiles an IN with a long list of fixed items, which are hashed on first use.
 func (c *compiler) inSet(o *collation, operand eval, items []eval) eval {
 	set := newKeySet(&c.general, []*collation{o})
+	// otherwise fills the set, and returns the result for a value that is not in it: NULL if the
+	// list has a NULL, and else false.
 	otherwise := once(func() value {
 		for _, item := range items {
 			set.find([]value{item()}, true)
@@ -195,7 +204,8 @@ func (c *compiler) inSet(o *collation, operand eval, items []eval) eval {
 	}
 }
 
-// choice is CASE, with pairs of a condition and a result, and the ELSE.
+// choice computes CASE. parts has pairs of a condition and a result, followed by the ELSE if there
+// is one.
 func choice(parts []eval) eval {
 	otherwise := coalesce(parts[len(parts)&^1:])
 	return func() value {

@@ -9,9 +9,9 @@ import (
 
 // facts is what the planner knows of an expression, a query or a source.
 type facts struct {
-	// columns are those that it reads and does not define, each once.
+	// columns has the columns that it reads from sources outside itself, each once.
 	columns []*tree.Expr
-	// owners are the SELECTs outside it whose groups or windows it reads, each once.
+	// owners has the SELECTs outside it whose groups or windows it reads, each once.
 	owners []tree.SelectID
 	traits
 	// size counts its nodes, a shared one as often as it is used.
@@ -20,24 +20,27 @@ type facts struct {
 	setDepth int
 }
 
+// traits is a set of properties. A node inherits them from its parts.
 type traits uint8
 
 const (
-	isVolatile      traits = 1 << iota
-	readsWorkingRow        // of a recursive query
+	isVolatile      traits = 1 << iota // its value can differ from one computation to the next
+	readsWorkingRow                    // it reads the current row of a recursive query
 	hasQuery
 	hasCorrelatedQuery
-	hasCall
-	readsGroup // an aggregate or a key of a grouping set
+	hasCall    // it calls a scalar function that is not volatile
+	readsGroup // it reads an aggregate, or a key of a grouping set
 	readsWindow
-	// hasEffects says that it contains a call with types.HasEffects. Unlike isVolatile, it also
-	// holds for an uncorrelated subquery with such a call, which has one value.
+	// hasEffects marks a node that contains a call with types.HasEffects. Unlike isVolatile, it is
+	// also set for an uncorrelated subquery with such a call, which has only one value.
 	hasEffects
 
-	// changesUnseen are the traits of whatever can change while its columns stay the same.
+	// changesUnseen are the traits of a node whose value can change while its columns stay the
+	// same.
 	changesUnseen = readsGroup | readsWindow | readsWorkingRow
 )
 
+// has reports whether any of the given traits is set.
 func (t traits) has(some traits) bool { return t&some != 0 }
 
 // isFixed reports whether an expression has one value in an execution.
@@ -57,7 +60,8 @@ const sizeMax, workMax = 1 << 20, 1 << 25
 // analysis computes and remembers facts.
 type analysis struct {
 	plan *Plan
-	// known has the facts that the plan lacks.
+	// known has the facts of the nodes that are not in plan.facts. Executions share the plan, so
+	// they must not add to it.
 	known map[any]*facts
 	work  int
 }
@@ -76,6 +80,7 @@ func (a *analysis) spend(steps int) {
 	}
 }
 
+// remembered returns the facts of a node of the tree, which find computes the first time.
 func (a *analysis) remembered(part any, find func(*facts)) *facts {
 	a.spend(1)
 	if f := a.plan.facts[part]; f != nil {
@@ -93,6 +98,7 @@ func (a *analysis) remembered(part any, find func(*facts)) *facts {
 	return f
 }
 
+// include adds the facts of a part to f, the facts of the whole.
 func (a *analysis) include(f, part *facts) {
 	a.spend(len(f.columns) * len(part.columns) / 8)
 	f.traits, f.size = f.traits|part.traits, f.size+part.size
@@ -146,7 +152,7 @@ func (a *analysis) factsOf(e *tree.Expr) *facts {
 		case e.Query != nil:
 			inner := *a.queryFacts(e.Query)
 			inner.traits |= hasQuery | hasCorrelatedQuery
-			if !inner.isCorrelated() { // it runs once
+			if !inner.isCorrelated() { // it runs once, so it is not volatile for its reader
 				inner.traits = hasQuery | inner.traits&hasEffects
 			}
 			a.include(f, &inner)
@@ -184,6 +190,8 @@ func (a *analysis) queryFacts(q *tree.Query) *facts {
 			isOwn := func(id tree.SelectID) bool { return id == s.ID }
 			f.owners = slices.DeleteFunc(f.owners, isOwn)
 		}
+		// Only these traits matter outside the query. It reads a group if it still has an owner,
+		// which is then an enclosing SELECT.
 		f.traits, f.setDepth = f.traits&(isVolatile|hasEffects|readsWorkingRow), 0
 		if len(f.owners) > 0 {
 			f.traits |= readsGroup
@@ -215,14 +223,14 @@ func (a *analysis) sourceFacts(s *tree.Source) *facts {
 	})
 }
 
-// define removes the columns of the sources in a FROM.
+// define removes from f.columns the columns that the sources of a FROM provide.
 func (f *facts) define(from *tree.Source) {
 	own := leaves(nil, from)
 	f.columns = slices.DeleteFunc(f.columns,
 		func(e *tree.Expr) bool { return slices.Contains(own, e.Source) })
 }
 
-// hasOneRow reports whether a query cannot have a second row.
+// hasOneRow reports whether a query is certain to have at most one row.
 func (a *analysis) hasOneRow(q *tree.Query) bool {
 	if q.Limit != nil && !q.WithTies && bare(q.Limit).Value == types.Int(1) {
 		return true

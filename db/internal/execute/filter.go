@@ -8,9 +8,11 @@ import (
 )
 
 // Whether a condition such as memo::int > 0 is computed for a row depends on indexes and on the
-// order of the joins. So its error counts only if the row meets all other conditions.
+// order of the joins, but whether the query fails must not. So the error of a condition counts only
+// if the row meets all other conditions. This takes two steps: filter treats an error as true, and
+// after the last join confirm computes the condition again and raises the error.
 
-// mayFail reports whether an expression can fail for some rows.
+// mayFail reports whether a pure expression can fail for some rows and not for others.
 func (c *compiler) mayFail(e *tree.Expr) bool {
 	f := c.factsOf(e)
 	causes := hasCall | hasQuery
@@ -21,7 +23,8 @@ func (c *compiler) mayFail(e *tree.Expr) bool {
 		f.has(causes) && len(f.columns) > 0 && !vector.CannotFail(e))
 }
 
-// tolerant is deferred for a condition or its operand. As a condition, an error is true.
+// tolerant compiles a condition, or an operand of one, so that an error becomes a value. As a
+// condition, that value is true.
 func (c *compiler) tolerant(e *tree.Expr) eval {
 	if !c.mayFail(e) {
 		return c.expr(e)
@@ -32,7 +35,8 @@ func (c *compiler) tolerant(e *tree.Expr) eval {
 	return c.deferred(e)
 }
 
-// tolerantEquality is NULL if one operand is, even if the other fails, as for a hash join.
+// tolerantEquality compiles an equality that is NULL if one operand is NULL, even if the other
+// fails. A hash join drops such a row, and the other methods must agree.
 func (c *compiler) tolerantEquality(e *tree.Expr) eval {
 	o, left, right := c.collationOf(e.Args...), c.tolerant(e.Args[0]), c.tolerant(e.Args[1])
 	return func() value {
@@ -49,7 +53,9 @@ func (c *compiler) tolerantEquality(e *tree.Expr) eval {
 	}
 }
 
-// filter passes on the rows for which no condition is false or NULL. confirm must follow it.
+// filter passes on the rows for which no condition is false or NULL. It checks conditions with
+// subqueries last, because they are costly. A row whose condition fails passes, so confirm must
+// follow.
 func (c *compiler) filter(conditions []*tree.Expr, next step) step {
 	costly, cheap := partition(conditions, c.hasSubquery)
 	for _, e := range slices.Backward(append(cheap, costly...)) {
@@ -60,11 +66,13 @@ func (c *compiler) filter(conditions []*tree.Expr, next step) step {
 
 func (c *compiler) hasSubquery(e *tree.Expr) bool { return c.factsOf(e).has(hasQuery) }
 
+// when passes a row on to next if a condition is true.
 func when(condition eval, next step) step {
 	return func() bool { return !condition().isTrue() || next() }
 }
 
-// confirm raises the errors that the conditions of a row have deferred.
+// confirm raises the errors that filter has deferred for the current row. It computes the
+// conditions again only if the execution has deferred some error.
 func (c *compiler) confirm(conditions []*tree.Expr, next step) step {
 	doubtful, _ := partition(conditions, c.mayFail)
 	if doubtful == nil {

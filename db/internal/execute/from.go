@@ -17,7 +17,8 @@ func (c *compiler) joined(f *from) producer {
 	}
 }
 
-// afterFirstSide compiles what a FROM does with each row of its first side.
+// afterFirstSide compiles what a FROM does with each row of its first side: it joins the other
+// sides, and then checks the conditions that come last.
 func (c *compiler) afterFirstSide(f *from, next step) (measured step) {
 	if len(f.sides) == 0 {
 		a := c.newActual()
@@ -41,8 +42,8 @@ func (c *compiler) afterFirstSide(f *from, next step) (measured step) {
 	return next
 }
 
-// leftJoin produces the rows of a side that meet its conditions. With pads, it produces one of
-// NULL if there is none.
+// leftJoin produces the rows of a side that meet its ON conditions. If there is none and pads is
+// true, it produces one row of NULLs.
 func (c *compiler) leftJoin(t *side, pads bool, next step) step {
 	slots, matched := c.slotsOf(t), false
 	probe := c.access(t, t.on, true, c.confirm(t.on, func() bool {
@@ -62,8 +63,9 @@ func (c *compiler) leftJoin(t *side, pads bool, next step) step {
 	}
 }
 
-// rightJoin compiles a RIGHT or FULL JOIN, whose unmatched right rows come last. Some conditions
-// hold for the rows that its consumer wants.
+// rightJoin compiles a RIGHT or FULL JOIN. It stores and numbers the right rows, joins each left
+// row with them, and finally returns the right rows that found no match. holding has conditions
+// that the consumer will apply to the result.
 func (c *compiler) rightJoin(j *tree.Join, holding []*tree.Expr, next step) (measured step) {
 	a := c.newActual()
 	next = a.counting(next)
@@ -71,11 +73,13 @@ func (c *compiler) rightJoin(j *tree.Join, holding []*tree.Expr, next step) (mea
 	defer c.nest(a, j.Kind+" JOIN")()
 	t, leftSlots := c.newSide(j.Right), c.usedSlots(j.Left)
 	t.on = conjuncts(nil, j.On)
+	// Such a condition may filter the right rows before the join only if it rejects NULLs.
+	// Otherwise a left row that has lost its match in a FULL JOIN would pass the condition later.
 	own, _ := partition(holding, func(e *tree.Expr) bool {
 		return c.isOwn(t, e) && c.canAdvance(e) && c.rejectsNull(t, e, true)
 	})
 	end := c.materialize(t, own)
-	var matched []uint64
+	var matched []uint64 // a bit for each stored row, by its number
 	word := func() *uint64 {
 		for int(t.number.n/64) >= len(matched) {
 			c.general.charge(16)
@@ -98,7 +102,8 @@ func (c *compiler) rightJoin(j *tree.Join, holding []*tree.Expr, next step) (mea
 	}
 }
 
-// stream produces the rows of a side that meet some conditions, and keeps none of them.
+// stream compiles one pass over a side, which produces the rows that meet the conditions and stores
+// none of them.
 func (c *compiler) stream(t *side, conditions []*tree.Expr, next step) (measured step) {
 	a := c.newActual()
 	next = a.counting(next)
@@ -132,6 +137,7 @@ func (c *compiler) stream(t *side, conditions []*tree.Expr, next step) (measured
 	case s.CTE != nil:
 		return c.ctes[s.CTE].reader(out, next)
 	case s.Query == nil:
+		// This source is the reference of a recursive query to itself, which has one row at a time.
 		out, row := completed(out), c.workingRows[c.plan.working[s]]
 		return func() bool {
 			load(out, row)
@@ -144,8 +150,10 @@ func (c *compiler) stream(t *side, conditions []*tree.Expr, next step) (measured
 	return c.query(s.Query, out, c.pushedInto(t, conditions), next)
 }
 
-// provideOrder returns how many of the first terms of an order the rows of a FROM will have. The
-// first table is read backward only for all of them, unless any part will do.
+// provideOrder arranges for the scan of the first table to deliver rows in the given order, as far
+// as it can. It returns how many leading terms of the order the rows will have, and marks the side
+// as ordered unless that is 0. The table is read backward only if that provides all terms, or if
+// anyPart is true.
 func (c *compiler) provideOrder(f *from, order []tree.Order, anyPart bool) (n int) {
 	if len(order) == 0 || len(f.sides) == 0 || f.sides[0].table == nil {
 		return 0
@@ -156,6 +164,7 @@ func (c *compiler) provideOrder(f *from, order []tree.Order, anyPart bool) (n in
 		return slices.ContainsFunc(bounds,
 			func(b bound) bool { return b.Column == column && b.Operator == '=' })
 	}
+	// A column that an equality fixes has one value, so it is skipped in both orders.
 	natural := slices.DeleteFunc(slices.Clone(t.table.Order), isConstant)
 	used, descending := 0, false
 	for ; n < len(order); n++ {
@@ -180,7 +189,8 @@ func (c *compiler) provideOrder(f *from, order []tree.Order, anyPart bool) (n in
 	return n
 }
 
-// inFirstSide returns the column of the first side that an expression equals, or else itself.
+// inFirstSide returns the expression over the first side that a join condition equates with the
+// column e, since sorting by either gives the same order. Without one it returns e.
 func (c *compiler) inFirstSide(f *from, e *tree.Expr) *tree.Expr {
 	for i := 0; i < len(f.conditions) && e.Op == tree.OpColumn && c.hasOneForm(e); i++ {
 		if k, ok := c.keyOf(f.sides[0], f.conditions[i]); ok && c.equal(k.probe, e) {

@@ -8,22 +8,28 @@ import (
 	"juno/internal/sql/types"
 )
 
-// If the aggregates of a join read only its first table, and the other sides and any subqueries
-// only a few of its columns, package vector groups that table first. The join then has a row for
-// each of those groups instead of each posting.
+// This file groups a table before it is joined. That is possible if the aggregates read only the
+// first table, and the other sides and any subqueries read only columns of it that have few values.
+// Package vector then computes partial groups of that table, and the join runs once for each
+// partial group instead of once for each posting. The final groups merge the partial results.
 
-// partialGroups are the columns of such a fragment, and their slots.
+// partialGroups has the keys and the aggregate calls of the partial groups, with their slots.
 type partialGroups struct {
 	keys, calls computed
 }
 
-// groupBeforeJoin returns a step that produces the groups of a join in this way, or nil.
+// groupBeforeJoin returns a step that produces the groups of a join from partial groups, or nil if
+// the query does not allow that.
 func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 	f, p := c.level.from, &partialGroups{}
 	if !c.hasBlocks(f) || len(g.bare) > 0 || g.sets != nil {
 		return nil
 	}
+	// needed collects what is computed after the partial grouping. The columns of the first table
+	// among it become further keys of the partial groups.
 	t, needed, keyValues := f.sides[0], &facts{}, slices.Clone(g.keys)
+	// The early conditions go into the fragment, and the late ones are checked for each partial
+	// group.
 	late, early := partition(slices.Concat(f.first, t.on), c.hasSubquery)
 	c.includeExprs(needed, late...)
 	for _, other := range f.sides[1:] {
@@ -48,8 +54,10 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 		stored, ok := vector.ColumnOf(t.source.Table.Name, t.source.Columns[e.Index].Name)
 		return ok && vector.IsCoded(stored)
 	}
+	// confirm computes such a condition again after the join, for which it needs the single rows.
 	isConfirmed := func(e *tree.Expr) bool { return c.mayFail(e) && slices.Contains(f.written, e) }
-	// Hashing a side first pays if all rows would be grouped, and by a key with many values.
+	// A join filter needs the hash table of a side first. That pays if all rows would be grouped
+	// otherwise, and by a key with many values.
 	var filter *joinFilter
 	if early == nil && late == nil && !every(p.keys.calls, hasFewValues) {
 		filter, early = c.joinFilterOf(f)
@@ -65,6 +73,7 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 		!every(read, hasFewValues) || slices.ContainsFunc(early, isConfirmed) {
 		return nil
 	}
+	// Both methods share the compiled join, so its consumer is switched at run time.
 	add := g.add
 	join := c.afterFirstSide(f, func() bool { return add() })
 	v, slots := c.vectorize(fragment, append(exprs, p.calls.calls...)), p.keys.slots
@@ -81,7 +90,8 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 	})
 }
 
-// addPartial is add for a row that stands for a group of the first table.
+// addPartial is like add, for a joined row that stands for a partial group. merges has the result
+// of partialAggregates.
 func (g *groupBy) addPartial(keys []eval, merges [][]*value) bool {
 	fill(g.row, keys)
 	for i, a := range g.aggregates {
@@ -95,8 +105,10 @@ func (g *groupBy) addPartial(keys []eval, merges [][]*value) bool {
 	return true
 }
 
-// partialAggregates returns the inputs of aggregate.merge for each aggregate that can do without
-// the rows. count(DISTINCT x) ignores how many rows a group has, so it reads x as the join does.
+// partialAggregates adds the aggregates of the partial groups to p. For each aggregate of g it
+// returns the slots that aggregate.merge needs. It leaves out an aggregate that cannot be computed
+// from partial groups, so that the result is then shorter than g.aggregates. count(DISTINCT x)
+// needs no slots: it ignores how many rows a group has, so x is read like a column of the join.
 func (c *compiler) partialAggregates(p *partialGroups, g *groupBy, needed *facts) (all [][]*value) {
 	for _, a := range g.aggregates {
 		e, currency := a.call, a.call.Aggregate.Currency
@@ -123,6 +135,7 @@ func (c *compiler) partialAggregates(p *partialGroups, g *groupBy, needed *facts
 	return all
 }
 
+// unlessZero returns its second argument, a currency, or NULL if its first, an amount, is zero.
 var unlessZero = &types.Signature{
 	Name: types.CurrencyUnlessZero, Result: types.Text,
 	Scalar: func(_ *types.Call, args []types.Value) (none types.Value, _ error) {
@@ -133,7 +146,7 @@ var unlessZero = &types.Signature{
 	},
 }
 
-// merge adds the result of an aggregate over some rows, and its currency, to a state.
+// merge adds the result of the aggregate for a partial group, and its currency, to a state.
 func (a *aggregate) merge(s *state, row []value) {
 	partial := row[a.at:]
 	switch {

@@ -7,32 +7,38 @@ import (
 	"sort"
 )
 
-// hashTable holds rows by the hashes of their keys, and those of one hash in their own order. It is
-// a spool that is sorted by hash, so a probe of a spilled table costs one read.
+// hashTable holds rows by the hashes of their keys, and the rows of one hash in their input order.
+// It is a spool that is sorted by hash, so a probe of a spilled table costs one read. Rows are
+// added, then seal is called, and then the table can be probed. A row may have a position, such as
+// its log index, to whose range a probe can be confined. The table compares only hashes, so the
+// caller must compare the keys.
 type hashTable struct {
 	memory
 	slots []*value
-	// order has any slots by which the rows of one hash are sorted instead.
+	// order, unless it is empty, has slots by which the rows of one hash are sorted.
 	order []*value
-	// A row of pending has a hash, a record, and the values of order.
+	// pending sorts the rows until seal. Each of its rows has a hash, a record, and the values of
+	// order.
 	pending *sorter
 	row     []value
 	buffer  []byte
 	count   int
-	// A record of rows has a hash, a position, the number of earlier records, the size that
-	// unhashed had before it, and the slots.
+	// rows has the sorted records. A record consists of the hash, the position, the number of
+	// records that were added earlier, the size of unhashed at that time, and the values of the
+	// slots.
 	rows *spool
-	// starts has the offset of each bucket, which the first bits of a hash select.
+	// starts has the offset in rows of each bucket. The bucket of a hash is hash >> shift.
 	starts []int64
 	shift  int
-	// marks has the offsets of some records, for the search of a position in a long bucket.
+	// marks has the offsets of evenly spaced records, to search for a position in a long bucket.
 	marks []int64
-	// If the positions are in no order, zones has their range from each mark to the next.
+	// unordered is true if the positions do not ascend, as dates may not. zones has the range of
+	// the positions from each mark to the next, by which a probe then skips records.
 	unordered bool
 	zones     []zone
-	// unhashed has the rows whose key is an error.
+	// unhashed has the rows whose key is an error. They are candidates for every probe.
 	unhashed *spool
-	// listed has all rows in their own order, once inOrder has been called.
+	// listed has all rows in their input order, once inOrder has been called.
 	listed *spool
 }
 
@@ -48,7 +54,7 @@ func (m *machine) newHashTable(slots []*value) *hashTable {
 	}
 }
 
-// sortBy adds a slot to the order. It precedes the first row.
+// sortBy adds a slot to the order. It must be called before the first row is added.
 func (t *hashTable) sortBy(slot *value, k sortKey) {
 	k.column, t.row, t.order = len(t.row), append(t.row, value{}), append(t.order, slot)
 	t.pending.keys, t.pending.rows.width = append(t.pending.keys, k), len(t.row)
@@ -75,7 +81,7 @@ func splitRecord(record string) (hash uint32, position uint64, row string) {
 	return binary.LittleEndian.Uint32([]byte(record[:hashBytes])), position, row
 }
 
-// seal follows the last row.
+// seal sorts the rows and builds the buckets. It must be called after the last row is added.
 func (t *hashTable) seal() {
 	const rowsPerMark = 16
 	width := bits.Len(uint(min(t.count, int(t.m.WorkBytes/leastShare/4))))
@@ -104,8 +110,8 @@ func (t *hashTable) seal() {
 	reach(buckets)
 }
 
-// probe loads the rows with a hash whose positions are from low to high, and among them the rows
-// whose key is an error.
+// probe loads each row with the given hash and a position from low to high, inclusive, and calls
+// next. The unhashed rows are merged in at their places in the input order.
 func (t *hashTable) probe(hash uint32, low, high uint64, next step) bool {
 	bucket := hash >> t.shift
 	r, others := t.rows.between(t.starts[bucket], t.starts[bucket+1]), t.unhashed.all()
@@ -135,7 +141,8 @@ func (t *hashTable) probe(hash uint32, low, high uint64, next step) bool {
 	return !others.more() || others.replayTo(others.to, t.slots, next)
 }
 
-// load takes the last two fields of a record, and loads its row after the earlier unhashed ones.
+// load takes the last two fields of a record. It first passes on the unhashed rows that were added
+// before the record, and then the record's own row.
 func (t *hashTable) load(fields string, others *spoolReader, next step) bool {
 	before, row := readUvarint(fields)
 	if before > 0 && !others.replayTo(int64(before), t.slots, next) {

@@ -1,12 +1,46 @@
-// Package execute runs resolved queries.
+// Package execute plans and runs the queries that package resolve has turned into typed trees. Read
+// host.go first for the interface to the database, then query.go, which compiles a SELECT.
+// docs/adr/0107-one-query-executor.md gives the reasons for the design.
 //
-// [Prepare] simplifies the tree of a statement once. [Plan.Start] compiles it to closures that push
-// one row at a time through slots, which hold one value each. An operator is compiled after its
-// consumers, so the slots that exist at that moment are the columns that it must deliver.
+// [Prepare] rewrites the tree of a statement once. [Plan.Start] compiles the tree for one
+// execution, into closures that push one row at a time from the scans to the [Result]. The rows and
+// their order depend only on the statement and the data, because nodes sign and compare results. So
+// the text of the statement decides the order of the joins, and every choice that is made at run
+// time (lookup or hash join, rows or column blocks, memory or a temporary file) gives the same rows
+// in the same order.
 //
-// The rows and their order depend on the statement and the data alone. The text decides the order
-// of the joins. Whatever is decided at run time, such as a lookup or a hash join, rows or column
-// blocks, memory or a temporary file, gives the same rows in the same order.
+// # Execution
+//
+// A slot is a *value that holds one column of the current row. An eval computes an expression from
+// the slots. A step either produces rows or consumes the current one, and returns false once no
+// more rows are wanted. An operator calls its consumer, a step named next, once for each row.
+//
+// Operators are compiled from the last to the first, and a slot is allocated when an expression
+// that reads it is compiled. So the slots that exist when an operator is compiled are exactly the
+// columns that it must deliver, and a nil slot is a column that nobody reads.
+//
+// Errors travel as panics (check, catch). An error that may turn out not to matter is deferred: it
+// becomes a value, which is raised where it is used (deferred.go, filter.go). An operator that
+// exceeds its share of memory spills to a temporary file (memory.go, spool.go).
+//
+// # Planning
+//
+// The planner uses these terms:
+//   - A side is one input of a join: a table, a subquery, a function, or a nested join that cannot
+//     be reordered (join_order.go). The outer row is the current row of the earlier sides and of
+//     the enclosing queries.
+//   - A side's own condition reads only that side. A given expression does not read the side, so it
+//     can be computed before the side is read.
+//   - A bound is a condition that the table can use to narrow a scan, and a lookup is a scan with
+//     bounds from the outer row. A key is an equality by which a side can be hashed (bounds.go).
+//   - The strength of a condition ranks how selective it is. There are no statistics.
+//   - A parameter of a table is a column, such as as_of, for which an equality does not filter rows
+//     but chooses which rows the table has.
+//   - The facts of an expression are the columns that it reads, and traits such as being volatile
+//     (facts.go). Effects are changes outside the statement (effects.go).
+//   - Column blocks store the log by column. A fragment is a part of a query that package vector
+//     computes from them (vectorized.go), and a block filter is a fragment that selects the rows of
+//     a block (scan.go).
 package execute
 
 import (
@@ -28,12 +62,14 @@ type Host struct {
 	Env     *types.Env
 	Params  []types.Value
 	Limits  *vector.Limits
-	// First and Last are the log indexes whose entries can be read.
+	// First and Last are the first and the last log index whose entries can be read. First is
+	// greater than 1 if the beginning of the log is missing.
 	First, Last int64
-	// Scoped says that the reader sees only some rows, which an index may find.
+	// Scoped is true if the reader may see only some rows, which an index may find.
 	Scoped bool
-	// Memory is charged for all that operators keep. They spill once they have a part of
-	// WorkBytes. InUse counts their bytes over all statements, which share that part.
+	// Memory is charged for everything that operators keep. An operator spills once it has its
+	// share of WorkBytes (see operatorShare). InUse counts the bytes of the operators of all
+	// running statements, since the share shrinks when that total is high.
 	Memory    *budget.Account
 	WorkBytes int64
 	InUse     *atomic.Int64
@@ -51,14 +87,17 @@ type Database interface {
 	Blocks(*Request) columns.Scan
 	// ScatteredReads counts how often the statement's scans have read the log at a new place.
 	ScatteredReads() int
-	// Prefix returns the text that a condition matches against a pattern, and the value of a bound
-	// with the operator HasPrefix. Each is nil if the call has none.
+	// Prefix takes a condition that may be a pattern match, such as LIKE. It returns the text that
+	// is matched, and the value for a bound with the operator HasPrefix. Each result is nil if the
+	// condition has none.
 	Prefix(condition *tree.Expr) (text, prefix *tree.Expr)
 	// Native returns a native scalar function. Texts that are JSON have types.JSONText.
 	Native(name string) types.Scalar
-	// Returned follows each call of a function, and returns the error for the user.
+	// Returned is called after each call of a function, with the function's error or nil. It
+	// returns the error to show to the user.
 	Returned(function string, err error) error
-	// Vector returns the environment of package vector, with up to some workers until release.
+	// Vector returns the environment for package vector, which may use at most the given number of
+	// workers until release is called.
 	Vector(workers int) (_ *vector.Host, release func())
 	// TemporaryFile returns an empty file.
 	TemporaryFile() File
@@ -77,15 +116,18 @@ type Table struct {
 	// Handle belongs to the Database.
 	Handle  any
 	Columns []Column
-	// Order has the columns by which the rows ascend. Backward says that they can descend too.
+	// Order lists the columns by which the rows of a scan ascend. Backward is true if the table can
+	// also be scanned in descending order.
 	Order    []int
 	Backward bool
-	// KeepsTies says that the rows that Order does not tell apart never descend.
+	// KeepsTies is true if rows that are equal in Order keep their ascending order in a backward
+	// scan.
 	KeepsTies bool
-	// Position is the column log_index if the rows are in its order, and otherwise -1.
+	// Position is the number of the column log_index if the rows are in log order, and otherwise
+	// -1.
 	Position int
-	// Computed says that a lookup may cost as much as all rows, and Cheap that computing the rows
-	// again costs no more than storing them.
+	// Computed is true if a lookup may cost as much as reading all rows. Cheap is true if computing
+	// the rows again costs no more than storing them.
 	Computed, Cheap bool
 	// Omits tells EXPLAIN which costly parts a scan of some columns leaves out. It may be nil.
 	Omits func(columns []int) []string
@@ -93,22 +135,24 @@ type Table struct {
 
 // Column describes what a scan can do with a column.
 type Column struct {
-	// Operators has the operators of the bounds that narrow a scan.
+	// Operators lists, one byte each, the operators of the bounds that can narrow a scan.
 	Operators string
-	// Index says how many rows a lookup by equality finds.
+	// Index ranks how many rows a lookup by equality finds.
 	Index Selectivity
-	// Parameter says that an equality chooses the rows that the table has, as for as_of.
+	// Parameter is true if an equality chooses which rows the table has, as for as_of.
 	Parameter bool
-	// Required says that the table cannot be read without an equality on it.
+	// Required is true if the table cannot be read without an equality on this column.
 	Required bool
-	// Order has the columns by which the rows of a lookup ascend, unless a whole scan returns them
-	// in the same order.
+	// Order lists the columns by which the rows of a lookup on this column ascend. It is nil if a
+	// lookup returns rows in the same order as a scan of the whole table.
 	Order []int
-	// Unlisted says that an IN or an OR on it leaves the rows in the order of the table.
+	// Unlisted is true if an IN or an OR on this column leaves the rows in the order of the table,
+	// instead of being read value by value.
 	Unlisted bool
-	// Historic says that reading it can reveal a lack of history, and so affects the result.
+	// Historic is true if reading this column can reveal that history is missing, so that reading
+	// it for more rows than necessary could change the result.
 	Historic bool
-	// Pages says that the table may be able to serve a Page in its order.
+	// Pages is true if the table may be able to serve a Page in the order of this column.
 	Pages bool
 }
 
@@ -129,7 +173,8 @@ const (
 	AtLeast   = 'g'
 	HasPrefix = '^'
 	NotNull   = 'R'
-	// EitherEquals says that one of the columns that have this operator has the value.
+	// EitherEquals requires the value in at least one of the columns that accept this operator, as
+	// in source = x OR target = x.
 	EitherEquals = '|'
 )
 
@@ -138,7 +183,7 @@ type Bound struct {
 	Column   int
 	Operator byte
 	Value    types.Value
-	// Watched says that the condition warns of numbers that are compared as texts.
+	// Watched is true if the condition warns when numbers are compared as texts.
 	Watched bool
 }
 
@@ -153,7 +198,8 @@ type Request struct {
 	Limit int
 	// Page may be nil.
 	Page *Page
-	// Held confines the scan to the entries that are held, without a complaint.
+	// Held confines the scan to the entries that the node still has, instead of reporting that
+	// earlier ones are missing.
 	Held bool
 	// Previous is a finished scan of the same columns, which Open reuses or closes. It may be nil.
 	Previous Rows
@@ -163,7 +209,8 @@ type Request struct {
 // end between two of its values once the query has enough rows.
 type Page struct {
 	Descending, NullsFirst bool
-	// Found counts the rows that have met the conditions so far.
+	// Found counts the rows that have met the conditions so far, and Wanted is how many the query
+	// needs. The executor updates both.
 	Found, Wanted int64
 }
 
@@ -175,8 +222,8 @@ type Rows interface {
 	Cell(column int) (types.Value, error)
 	// Long reports whether the scan covers so much that column blocks are faster.
 	Long() bool
-	// Sift precedes the first row of a long scan, which may then skip the rows that a sieve drops.
-	// sieve may be nil.
+	// Sift is called before the first row of a long scan. Its argument, which may be nil, creates a
+	// block filter, and the scan may skip the rows that this filter drops.
 	Sift(sieve func(columns.Scan) columns.Sieve)
 	// Close ends the scan.
 	Close()

@@ -8,10 +8,12 @@ import (
 	"juno/internal/sql/types"
 )
 
-// joinFilter is a Bloom filter of the keys of a side or of a subquery. With it, package vector does
-// not group the postings of the accounts that a join or an IN will drop.
+// joinFilter is a Bloom filter, with one hash function, of the keys of a side or a subquery. When a
+// table is grouped before a join (group_partial.go), the filter saves package vector from grouping
+// the postings of accounts that the join or an IN will drop anyway.
 type joinFilter struct {
-	// keys returns the complete hash table and the slot of its key, or nil.
+	// keys returns the complete hash table and the slot of its key, or nil if there is no such
+	// table.
 	keys func() (*hashTable, *value)
 	// bits is nil while the filter keeps all rows.
 	bits []byte
@@ -19,8 +21,9 @@ type joinFilter struct {
 
 const joinFilterBytes = 128 << 10
 
-// joinFilterOf returns a filter, and its condition for the first side of a FROM, if the second is a
-// table of the state with a condition of its own. Otherwise it returns nil.
+// joinFilterOf returns a filter of the keys of the second side of a FROM, and a condition that
+// applies it to the first side. It requires an inner join, on a text column, with a table that is
+// not in log order and has a condition of its own. Otherwise it returns nil.
 func (c *compiler) joinFilterOf(f *from) (*joinFilter, []*tree.Expr) {
 	if len(f.sides) < 2 || c.plan.collates {
 		return nil, nil
@@ -44,7 +47,7 @@ func (c *compiler) joinFilterOf(f *from) (*joinFilter, []*tree.Expr) {
 	return nil, nil
 }
 
-// memberFilterOf is joinFilterOf for a condition such as account IN (SELECT name FROM …).
+// memberFilterOf is like joinFilterOf, for a condition such as account IN (SELECT name FROM …).
 func (c *compiler) memberFilterOf(t *side, e *tree.Expr) (*joinFilter, []*tree.Expr) {
 	if e.Op != tree.OpAny || e.Name != "=" || e.Query == nil || len(e.Args) != 1 ||
 		!t.owns(e.Args[0]) || e.Args[0].Type != types.Text ||
@@ -56,7 +59,7 @@ func (c *compiler) memberFilterOf(t *side, e *tree.Expr) (*joinFilter, []*tree.E
 		if s == nil || s.members == nil {
 			return nil, nil
 		}
-		if _, ok := speculate(s.hash); !ok { // the error is kept for the rows
+		if _, ok := speculate(s.hash); !ok { // the condition raises the error later
 			return nil, nil
 		}
 		return s.members, s.members.slots[0]
@@ -78,7 +81,8 @@ func (f *joinFilter) mayHave(_ *types.Call, key []types.Value) (types.Value, err
 	return types.Boolean(f.bits == nil || f.bits[at]&mask != 0), nil
 }
 
-// fill adds the keys. f may be nil.
+// fill adds the keys to the filter, once. If memory is short or the keys are not available, the
+// filter goes on keeping all rows. f may be nil.
 func (f *joinFilter) fill(m *machine) {
 	if f == nil || f.bits != nil || !m.Memory.Spare() {
 		return
@@ -96,14 +100,15 @@ func (f *joinFilter) fill(m *machine) {
 	})
 }
 
-// completed returns the hash table of a join with all its rows, or nil. j may be nil.
+// completed finishes the hash table of a join and returns it, or nil if that is not possible. j may
+// be nil.
 func (j *join) completed() *hashTable {
 	if j == nil || j.patience == never {
 		return nil
 	}
 	j.refresh()
 	j.spent = prohibitive
-	// After an error the join starts again, and meets that error if it matters.
+	// After an error the join starts again, and meets the error again if the query needs that row.
 	if built, ok := speculate(func() bool { return j.hashed.sealed() || j.build() }); !built {
 		j.interrupted = !ok
 		return nil

@@ -11,19 +11,24 @@ import (
 
 // The costs of reading a table, in units of about 25 ns.
 const (
-	openCost         = 160
-	scatteredRowCost = 480 // from the log, by an index
-	storedRowCost    = 24  // from the log or the state, in order
-	blockRowCost     = 2
-	entriesPerCost   = 8 // of the blocks that a long scan passes over
-	// buildPace is how much more is spent on the hash table than on the lookups meanwhile. So a
-	// table of unknown size is not read whole for a few more lookups.
-	buildPace   = 4
+	openCost         = 160 // to open a scan
+	scatteredRowCost = 480 // a row from the log, found by an index
+	storedRowCost    = 24  // a row from the log or the state, read in order
+	blockRowCost     = 2   // a row from a column block
+	entriesPerCost   = 8   // a long scan passes over this many entries for one unit
+	// buildPace is how many times the cost of the lookups may be spent on building the hash table.
+	// The build pauses at that limit, so that a table of unknown size is not read to its end for
+	// the sake of a few more lookups.
+	buildPace = 4
+	// never is a cost that is never reached. prohibitive is a cost of lookups that makes the build
+	// run to its end; it can be multiplied by buildPace without overflow.
 	never       = math.MaxInt
 	prohibitive = never / 2 / buildPace
 )
 
-// addLookups lets a join begin with lookups in its table.
+// addLookups compiles the lookups of a join with a table, and decides whether and when the join may
+// switch to a merge or a hash table. own has the conditions on the table alone, and outer the
+// others.
 func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys []key) {
 	t := j.side
 	s := c.newScan(t, own, outer)
@@ -34,7 +39,8 @@ func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys 
 	c.noteScan(cmp.Or(j.scanned, a), s)
 	t.join, j.lookup, j.building = j, s.newCursor(), s.newCursor()
 	j.ranges = s.varying
-	// A key such as the currency leaves more rows than a range that the index serves.
+	// A key such as the currency is not selective: it leaves more rows than a range that the index
+	// serves.
 	selective := slices.ContainsFunc(keys, func(k key) bool { return t.keyStrength(k) > 0 })
 	hashes, merges := c.Limits.HashCostMin > 0, false
 	for _, b := range s.varying {
@@ -44,6 +50,8 @@ func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys 
 			j.hashed.unordered = false
 			merges = merges || b.Operator == '=' && !t.descending
 		case b.Operator != '=' && t.source.Columns[b.Column].Type == types.Date:
+			// A date serves as the position unless the log index does. Dates do not ascend with the
+			// scan.
 			if j.position == nil {
 				j.ranged, j.position = b.Column, c.slotOf(columnOf(t.source, b.Column))
 				j.hashed.unordered = true
@@ -51,12 +59,16 @@ func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys 
 		case b.Operator == '=' && t.table.Columns[b.Column].Order != nil && t.descending,
 			t.table.Columns[b.Column].Required,
 			c.First > 1 && t.source.Columns[b.Column].Type == types.Timestamptz:
+			// A scan of the whole table cannot replace these lookups. It would give another order,
+			// or lack a required bound, or the bound on a time could reveal that the log is
+			// incomplete.
 			hashes = false
 		case b.Operator != '=' && !selective:
 			j.unselective = true
 			hashes = hashes && t.table.Position < 0 && t.table.Columns[b.Column].Order == nil
 		}
 	}
+	// If history is missing, a Historic column may fail for a row that no lookup would have read.
 	for _, i := range s.columns {
 		hashes = hashes && (c.First <= 1 || j.atOnce || !t.table.Columns[i].Historic)
 	}
@@ -72,6 +84,7 @@ func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys 
 	}
 	const leastCosts, entriesPerMinimum = 8, 1024
 	j.patience = c.Limits.HashCostMin * leastCosts
+	// A table of the log takes longer to hash the more entries the log has.
 	if t.table.Position >= 0 {
 		j.patience += c.Limits.HashCostMin * int(c.Last) / entriesPerMinimum * s.rowCost() / 2
 	}
@@ -80,8 +93,8 @@ func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys 
 	}
 }
 
-// lookupOrder returns the slots by which a hash table must sort the rows of a whole scan to return
-// them as a lookup does, or nil.
+// lookupOrder returns the slots by which a hash table must sort the rows of a whole scan, so that a
+// probe returns them in the same order as a lookup. It returns nil if no sort is needed.
 func (c *compiler) lookupOrder(t *side, outer []*tree.Expr) (slots []*value) {
 	for _, b := range c.boundsOf(t, outer) {
 		if b.Operator == '=' && slots == nil {
@@ -93,7 +106,8 @@ func (c *compiler) lookupOrder(t *side, outer []*tree.Expr) (slots []*value) {
 	return slots
 }
 
-// refresh starts again if the table may have other rows.
+// refresh discards the hash table, the merge and the costs so far if the table may have other rows,
+// or if an error interrupted its reading.
 func (j *join) refresh() {
 	if j.changed() || j.interrupted {
 		j.building.close()
@@ -106,16 +120,19 @@ func (j *join) refresh() {
 	}
 }
 
-// adapt finds the candidates for an outer row by the cheapest means.
+// adapt finds the candidates for one outer row by the cheapest method: merge, hash table or lookup.
+// The empty cases end in the lookup.
 func (j *join) adapt() bool {
 	j.refresh()
 	j.side.presorted = false
 	low, high, held := j.positions()
 	switch {
-	case !held: // the lookup reports that
+	// Only a lookup reports that entries are missing, or can handle an unusual bound.
+	case !held:
 	case !j.hashed.sealed() && low == high && j.merge.serves(low):
 		return j.merge.probe(low)
 	case !j.hashed.sealed() && (j.spent <= j.patience || !j.build()):
+		// Hashing does not pay yet, or the hash table is still incomplete.
 	case j.position == nil:
 		return j.probe(0, math.MaxUint64)
 	case j.side.descending:
@@ -146,7 +163,9 @@ func (j *join) lookUp() bool {
 	return more
 }
 
-// positions returns the log indexes or dates that the outer row allows, and whether they are held.
+// positions returns the inclusive range of log indexes or dates that the outer row allows. held is
+// false if the range may need entries that the node no longer has, or if a bound is not a value of
+// the expected kind, such as NULL.
 func (j *join) positions() (low, high int64, held bool) {
 	low, high, held = 0, unitsMax, true
 	for i := 0; j.position != nil && i < len(j.ranges); i++ {
@@ -155,6 +174,7 @@ func (j *join) positions() (low, high int64, held bool) {
 			continue
 		}
 		v := b.compute()
+		// An unordered hash table has dates as positions, and an ordered one has integers.
 		if v.isInteger() == j.hashed.unordered || !v.isInteger() && v.tag() != tagDate {
 			return low, high, false
 		}
@@ -169,26 +189,31 @@ func (j *join) positions() (low, high int64, held bool) {
 	return low, high, held
 }
 
-// probesPay reports whether the rows so far are few enough for a probe to cost less than a lookup.
+// probesPay reports whether the rows hashed so far are few enough for a probe to cost less than the
+// average lookup.
 func (j *join) probesPay() bool {
 	return !j.unselective || j.hashed.count*storedRowCost/2 <= j.spent/max(j.lookups, 1)
 }
 
-// build goes on with the hash table, and reports whether it is complete.
+// build continues to fill the hash table, as far as buildPace allows, and reports whether the table
+// is complete.
 func (j *join) build() bool {
 	j.scanned.begin()
 	defer j.scanned.pause()
 	rows := j.building
 	if rows.cost == 0 {
 		r := rows.wholeRequest()
-		r.Held = !j.atOnce // no lookup has reported a lack of history
+		// A join that began with lookups leaves it to them to report missing history.
+		r.Held = !j.atOnce
 		rows.open(r)
 	}
+	// interrupted stays set if an error unwinds the loop.
 	rows.pauseAt, j.interrupted = buildPace*j.spent, true
 	for j.probesPay() && rows.next() {
 		j.scanned.count()
 		j.add()
-		if j.diskError != nil && j.hashed.pending.runs != nil { // lookups need no disk
+		// If the hash table cannot spill, return to lookups for good, since they need no disk.
+		if j.diskError != nil && j.hashed.pending.runs != nil {
 			rows.close()
 			j.hashed.reset()
 			j.patience, j.interrupted = never, false

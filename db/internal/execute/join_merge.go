@@ -8,19 +8,23 @@ import (
 )
 
 // merge serves a join while its outer rows have ascending log indexes that lie close together. It
-// reads the table once beside them, and keeps the rows of one entry.
+// scans the table once, in step with the outer rows, and keeps the rows of one log entry in memory.
 type merge struct {
 	*join
 	rows   *cursor
-	active bool
-	// The last ascents outer rows have had ascending log indexes up to last. streak of them lie
-	// close together, from start on.
+	active bool // whether the scan has been started
+	// last is the log index of the latest outer row. ascents counts the consecutive outer rows
+	// whose log indexes have ascended. streak counts the latest of them that lie close together,
+	// from the log index start on.
 	start, last     int64
 	ascents, streak int
-	// entry has the rows of the log index loaded, one after another, and ahead the next row.
+	// entry has the rows of the log index loaded, one after another. ahead is the row that the scan
+	// has read beyond them, and aheadAt is its log index, or math.MaxInt64 at the end of the scan.
 	entry, ahead    []value
 	loaded, aheadAt int64
-	// For a long entry, heads has the first row of each hash bucket, and links the next, plus 1.
+	// heads and links are a chained hash table over the rows of a long entry. heads has the first
+	// row of each bucket, and links the successor of each row. Both hold row numbers plus 1, and 0
+	// for none.
 	heads, links []int32
 }
 
@@ -33,7 +37,8 @@ func (m *merge) stop() {
 	}
 }
 
-// serves reports whether the scan should find the rows of a log index. m may be nil.
+// serves notes the log index of an outer row, starts or stops the scan accordingly, and reports
+// whether the merge should find the rows for it. m may be nil.
 func (m *merge) serves(index int64) bool {
 	if m == nil {
 		return false
@@ -43,6 +48,8 @@ func (m *merge) serves(index int64) bool {
 	if m.rows.direct {
 		gap = blockGap
 	}
+	// The scan cannot go back, and without column blocks it would have to read every row of a wide
+	// gap.
 	if index < m.last || !m.rows.direct && index-m.last > 4*streakMax*gap {
 		m.stop()
 		m.streak, m.ascents = 0, 0
@@ -53,7 +60,8 @@ func (m *merge) serves(index int64) bool {
 		m.start, m.streak = index, 0
 	}
 	m.streak++
-	// Even for sparse log indexes, the scan costs less than the hash table that is due.
+	// Start after a streak of close log indexes. Also start for sparse ones if the join is about to
+	// build a hash table, since the scan costs less.
 	if !m.active && (m.streak > streakMin || m.ascents > streakMin && m.spent > m.patience) {
 		r := m.rows.wholeRequest()
 		r.Bounds = append(r.Bounds,
@@ -64,7 +72,7 @@ func (m *merge) serves(index int64) bool {
 	return m.active
 }
 
-// loadEntry reads the rows of a log index.
+// loadEntry advances the scan to a log index, and copies its rows to entry.
 func (m *merge) loadEntry(index int64) {
 	const searchedMax = 8
 	before := cap(m.entry)
@@ -85,7 +93,8 @@ func (m *merge) loadEntry(index int64) {
 	}
 }
 
-// hashEntry keeps the join of a command with many journal entries from being quadratic.
+// hashEntry hashes the rows in entry by their keys. Otherwise the join of a command with many
+// journal entries would be quadratic.
 func (m *merge) hashEntry(rows int) {
 	m.heads, m.links = slices.Grow(m.heads, rows)[:rows], slices.Grow(m.links[:0], rows)[:rows]
 	clear(m.heads)
@@ -93,6 +102,7 @@ func (m *merge) hashEntry(rows int) {
 		load(m.slots, m.entry[i*len(m.slots):])
 		hash, state := m.hashKeys(ofSide)
 		if state == matchesAny {
+			// A key that is an error can match any row, so probe must check all rows.
 			m.heads = m.heads[:0]
 			return
 		}
@@ -101,6 +111,7 @@ func (m *merge) hashEntry(rows int) {
 	}
 }
 
+// probe passes on the candidates with a log index, for which serves has returned true.
 func (m *merge) probe(index int64) bool {
 	if index != m.loaded {
 		m.interrupted = true

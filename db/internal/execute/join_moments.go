@@ -7,9 +7,10 @@ import (
 	"juno/internal/sql/tree"
 )
 
-// withSharedMoments passes the index at which a table is read along the equalities of as_of. With
-// a.as_of = 8 AND a.as_of = p.as_of it adds p.as_of = 8, so that p can come first in the join.
-// The equalities go last, since a scan takes its index from its first such condition.
+// withSharedMoments returns the conditions together with those that follow from equalities between
+// as_of columns. The moment of a table is the log index at which it is read. For a.as_of = 8 AND
+// a.as_of = p.as_of it adds p.as_of = 8, so that p can come first in the join. The equalities
+// between two tables go last, since a scan takes its moment from the first condition that sets it.
 func (c *compiler) withSharedMoments(f *from, conditions []*tree.Expr) []*tree.Expr {
 	links, others := partition(conditions, func(e *tree.Expr) bool {
 		return isEquality(e) && f.momentOf(e.Args[0]) != nil && f.momentOf(e.Args[1]) != nil
@@ -17,7 +18,7 @@ func (c *compiler) withSharedMoments(f *from, conditions []*tree.Expr) []*tree.E
 	if links == nil {
 		return conditions
 	}
-	// given has, for each side, a condition that sets its index.
+	// given maps each side to a condition that sets its moment.
 	given := map[*side]*tree.Expr{}
 	for _, e := range others {
 		for _, operand := range e.Args {
@@ -26,6 +27,7 @@ func (c *compiler) withSharedMoments(f *from, conditions []*tree.Expr) []*tree.E
 			}
 		}
 	}
+	// Follow each link in both directions, until no further side gets a moment.
 	for before := -1; before < len(given); {
 		before = len(given)
 		for i := range 2 * len(links) {
@@ -52,7 +54,7 @@ func (c *compiler) withSharedMoments(f *from, conditions []*tree.Expr) []*tree.E
 	return append(others, links...)
 }
 
-// momentOf returns the side whose column as_of an expression is, or nil.
+// momentOf returns the side to which e belongs if e is an as_of column, and otherwise nil.
 func (f *from) momentOf(e *tree.Expr) *side {
 	source := asOfSource(e)
 	if i := slices.IndexFunc(f.sides, func(t *side) bool { return t.source == source }); i >= 0 {
@@ -61,7 +63,7 @@ func (f *from) momentOf(e *tree.Expr) *side {
 	return nil
 }
 
-// asOfSource returns the table whose column as_of an expression is, or nil.
+// asOfSource returns the table to which e belongs if e is an as_of column, and otherwise nil.
 func asOfSource(e *tree.Expr) *tree.Source {
 	e = bare(e)
 	if !e.IsLedgerColumn() || columnName(e) != schema.AsOfColumn {
@@ -70,7 +72,7 @@ func asOfSource(e *tree.Expr) *tree.Source {
 	return e.Source
 }
 
-// setsMoment reports whether some conditions compare the as_of of a table in a FROM.
+// setsMoment reports whether any of the conditions has the as_of of a table in from as an operand.
 func setsMoment(from *tree.Source, conditions []*tree.Expr) bool {
 	isOwn := func(e *tree.Expr) bool {
 		return asOfSource(e) != nil && slices.Contains(leaves(nil, from), asOfSource(e))

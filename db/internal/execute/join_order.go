@@ -7,55 +7,64 @@ import (
 	"juno/internal/sql/types"
 )
 
-// from is a FROM with its WHERE, as a list of sides in the order in which they are joined.
+// from is the plan of a FROM clause and its WHERE: a list of sides in the order in which they are
+// joined.
 type from struct {
 	sides []*side
-	// conditions are those of WHERE and of the inner joins. Each belongs to a side, unless it is
-	// among first, which read none, or among last, which are volatile.
+	// conditions has all conditions of WHERE and of the inner joins, and the pushed ones. Each is
+	// assigned to a side, to first or to last. The conditions in first read no side and are checked
+	// before the join. The conditions in last are volatile and are checked after it.
 	conditions, first, last []*tree.Expr
-	// written are the conditions that were not pushed down. Only their errors count.
+	// written has the conditions that the statement has in this place, without those that were
+	// pushed down to it. Only their errors are raised.
 	written []*tree.Expr
 }
 
-// side is a source that is joined as a whole.
+// side is a source that is joined as a unit: a table, a subquery, a function, or a nested join that
+// cannot be flattened.
 type side struct {
 	source *tree.Source
 	parts  []*tree.Source // the source, or the leaves of its join
 	table  *Table         // nil for other sources
-	// optional says that it is the right side of a LEFT JOIN. on are its conditions, and where
-	// those that apply after it is filled with NULL.
+	// optional is true for the right side of a LEFT JOIN. on has the conditions that a row of the
+	// side must meet to be joined. where has the conditions that are checked after an optional side
+	// has been matched or filled with NULL.
 	optional  bool
 	on, where []*tree.Expr
-	// after are the sides that must precede it.
+	// after lists the sides that must precede this one.
 	after  []*side
-	placed bool
+	placed bool // whether the join order that is being built has the side already
 
-	// ordered says that the query relies on the order of one scan.
+	// ordered is true if the query relies on the order of the table's scan, so that the side must
+	// not be read in parts. descending is true if that scan runs backward.
 	ordered, descending bool
-	limit               *limit // a hint; may be nil
-	page, lookupPage    *Page  // of its scan, and of each lookup; may be nil
-	// sortBy is an order that a hash table may give the rows, and presorted says that they have it.
+	limit               *limit // a hint of how many rows will be read; may be nil
+	page, lookupPage    *Page  // the pages of its scan and of each lookup; may be nil
+	// sortBy is an order in which a hash table may keep the rows (see presort). presorted is true
+	// at run time while the rows arrive in that order.
 	sortBy    []tree.Order
 	presorted bool
 	// quota, unless it is 0, is how many more rows may be read before package vector takes over.
 	quota int
-	// stored has the rows of a materialized side, and number counts them from 0.
+	// stored has the rows of a materialized side, and number is the slot of the current row's
+	// number, from 0. Both are nil for other sides.
 	stored *materialized
 	number *value
 	// join is the operator that looks up its rows, or nil.
 	join *join
-	// onMatch is told of each row that meets the conditions in on. It may be nil.
+	// onMatch is called for each row that meets the conditions in on. It may be nil.
 	onMatch func()
 }
 
 // sidesMax bounds the sides of one FROM.
 const sidesMax = 256
 
+// owns reports whether an expression is a column of the side.
 func (t *side) owns(e *tree.Expr) bool {
 	return e.Op == tree.OpColumn && slices.Contains(t.parts, e.Source)
 }
 
-// reads reports whether an expression has a column of a side.
+// reads reports whether an expression contains a column of a side.
 func (c *compiler) reads(t *side, e *tree.Expr) bool {
 	return slices.ContainsFunc(c.factsOf(e).columns, t.owns)
 }
@@ -71,7 +80,7 @@ func (c *compiler) isGiven(t *side, e *tree.Expr) bool {
 	return !c.reads(t, e) && !c.factsOf(e).has(isVolatile)
 }
 
-// slotsOf returns the slots of a side that are read so far.
+// slotsOf returns the slots of a side that the expressions compiled so far read.
 func (c *compiler) slotsOf(t *side) []*value {
 	return appendUsed(c.usedSlots(t.source), []*value{t.number})
 }
@@ -84,15 +93,17 @@ func (c *compiler) newSide(s *tree.Source) *side {
 	return t
 }
 
-// flatten adds the sides and conditions of a source. An outer join whose added rows are rejected by
-// the conditions that hold above it is an inner join.
+// flatten adds the sides and the conditions of a source to f. above has the conditions that the
+// rows of the source must meet later on, which can turn an outer join into an inner join (see
+// kindOf). A RIGHT or FULL JOIN becomes a single side.
 func (c *compiler) flatten(f *from, s *tree.Source, above []*tree.Expr) {
 	if s == nil {
 		return
 	}
 	j := s.Join
 	kind := c.kindOf(j, above)
-	if kind == "RIGHT" && setsMoment(j.Left, conjuncts(nil, j.On)) { // so the left must come later
+	// The ON clause sets the as_of of a table on the left, so the right side must be read first.
+	if kind == "RIGHT" && setsMoment(j.Left, conjuncts(nil, j.On)) {
 		j, kind = &tree.Join{Left: j.Right, Right: j.Left, On: j.On}, "LEFT"
 	}
 	switch kind {
@@ -102,6 +113,7 @@ func (c *compiler) flatten(f *from, s *tree.Source, above []*tree.Expr) {
 		c.flatten(f, j.Left, above)
 		left := f.sides[start:]
 		c.flatten(f, j.Right, above)
+		// CROSS JOIN keeps the written order.
 		for i := start + len(left); kind == "CROSS" && i < len(f.sides); i++ {
 			f.sides[i].after = append(f.sides[i].after, left...)
 		}
@@ -109,7 +121,9 @@ func (c *compiler) flatten(f *from, s *tree.Source, above []*tree.Expr) {
 	case "LEFT":
 		c.flatten(f, j.Left, above)
 		right, on := j.Right, conjuncts(nil, j.On)
-		for right.Join != nil && right.Join.Right == nil { // a merged subquery
+		// mergeSubqueries leaves the WHERE of a subquery as a join without a right side. That
+		// condition becomes part of the ON clause.
+		for right.Join != nil && right.Join.Right == nil {
 			right, on = right.Join.Left, append(conjuncts(nil, right.Join.On), on...)
 		}
 		t := c.newSide(right)
@@ -119,7 +133,8 @@ func (c *compiler) flatten(f *from, s *tree.Source, above []*tree.Expr) {
 	}
 }
 
-// kindOf returns the kind that a join has under some conditions, or "" for nil.
+// kindOf returns the effective kind of a join, or "" for nil. An outer join need not keep unmatched
+// rows if a condition in above rejects their NULLs: a LEFT JOIN b … WHERE b.x > 0 is an inner join.
 func (c *compiler) kindOf(j *tree.Join, above []*tree.Expr) string {
 	needs := func(s *tree.Source) bool {
 		t := &side{parts: leaves(nil, s)}
@@ -143,8 +158,9 @@ func (c *compiler) kindOf(j *tree.Join, above []*tree.Expr) string {
 	return "INNER"
 }
 
-// planFrom orders the sides of a FROM, and gives each condition to the first side at which it can
-// be computed. leading is the first sort key of a query with a limit, or nil.
+// planFrom orders the sides of a FROM, and assigns each condition to the first side at which it can
+// be computed. pushed has further conditions that may be applied early (pushdown.go). leading is
+// the first sort key of a query with a limit, or nil.
 func (c *compiler) planFrom(s *tree.Source, where, pushed []*tree.Expr, leading *tree.Expr) *from {
 	f := &from{}
 	c.flatten(f, s, slices.Concat(where, pushed))
@@ -153,6 +169,8 @@ func (c *compiler) planFrom(s *tree.Source, where, pushed []*tree.Expr, leading 
 	}
 	f.written = slices.Concat(f.conditions, where)
 	f.conditions = c.withSharedMoments(f, slices.Concat(f.written, pushed))
+	// open has the conditions that are not assigned yet. holding has the conditions that all rows
+	// of the sides so far meet.
 	var open, holding []*tree.Expr
 	f.last, open = partition(f.conditions,
 		func(e *tree.Expr) bool { return c.factsOf(e).has(isVolatile) })
@@ -162,6 +180,7 @@ func (c *compiler) planFrom(s *tree.Source, where, pushed []*tree.Expr, leading 
 	for _, t := range order {
 		t.placed = true
 		t.where, open = c.ready(f, open)
+		// Only a LEFT JOIN distinguishes its ON clause from the conditions that follow it.
 		if !t.optional {
 			t.on, t.where = t.where, nil
 		}
@@ -176,13 +195,16 @@ func (c *compiler) planFrom(s *tree.Source, where, pushed []*tree.Expr, leading 
 	return f
 }
 
-// joinOrder begins with the side of the highest merit, unless another start avoids a Cartesian
-// product. A key such as p.reference = coalesce(o.reference, j.reference) leads only one way.
+// joinOrder returns the sides in the order in which they are joined. It begins with the side with
+// the highest score, unless another start has fewer Cartesian products. The start matters because a
+// key such as p.reference = coalesce(o.reference, j.reference) can be followed in only one
+// direction. open has the conditions that are not assigned yet.
 func (c *compiler) joinOrder(f *from, open []*tree.Expr, leading *tree.Expr) []*side {
 	if len(f.sides) < 2 {
 		return f.sides
 	}
-	const triedSidesMax = 64 // in all further orders together, which bounds the work of planning
+	// triedSidesMax limits the sides in all further orders together, and so the work of planning.
+	const triedSidesMax = 64
 	first := c.nextSide(f, open, true, leading)
 	best, least := c.orderFrom(first, f, open, leading)
 	if len(f.sides) == 2 || c.plan.working[first.source] != nil {
@@ -199,8 +221,8 @@ func (c *compiler) joinOrder(f *from, open []*tree.Expr, leading *tree.Expr) []*
 	return best
 }
 
-// orderFrom returns the order that follows from a first side, and how many of the later sides
-// nothing connects with those before them.
+// orderFrom builds a join order greedily from the first side t. It also counts the Cartesian
+// products: the later sides that no condition or dependency connects with the sides before them.
 func (c *compiler) orderFrom(
 	t *side, f *from, open []*tree.Expr, leading *tree.Expr,
 ) (order []*side, products int) {
@@ -229,7 +251,8 @@ func (c *compiler) ready(f *from, conditions []*tree.Expr) (ready, open []*tree.
 	})
 }
 
-// findDependencies puts each side after those that its arguments and its outer join read.
+// findDependencies fills side.after. A side must follow the sides that are read by its source, by
+// the conditions that set its parameters, and by the ON clause of its LEFT JOIN.
 func (c *compiler) findDependencies(f *from) {
 	if len(f.sides) < 2 {
 		return
@@ -249,7 +272,8 @@ func (c *compiler) findDependencies(f *from) {
 	}
 }
 
-// nextSide returns the side of the highest merit, and of several the first as they are written.
+// nextSide returns the side with the highest score that can be placed next. Of sides with equal
+// scores, it returns the one that is written first.
 func (c *compiler) nextSide(f *from, open []*tree.Expr, first bool, leading *tree.Expr) *side {
 	var best *side
 	most := -1
@@ -268,20 +292,22 @@ func (c *compiler) nextSide(f *from, open []*tree.Expr, first bool, leading *tre
 	return best
 }
 
-// The parts of the merit of a side.
+// The terms that add up to the score of a side. Each applies under the condition beside it.
 const (
-	meritFiltered  = 1    // it has a condition of its own
+	meritFiltered  = 1    // the side has a condition of its own
 	meritLong      = 2    // it is a table of the log, which is better scanned than hashed
 	meritLeads     = 4    // an index leads from it to another table, and none as well to it
-	meritOrdered   = 8    // its order lets the query stop early
+	meritOrdered   = 8    // its order lets a query with a limit stop early
 	meritStrength  = 16   // for each degree of strength
 	meritKeys      = 40   // it is probably short, and has the keys for lookups in a table
-	meritDependent = 256  // it follows from the sides so far
-	meritJoined    = 512  // a key connects it with them
+	meritDependent = 256  // it is optional, or depends on the sides so far
+	meritJoined    = 512  // a key or a bound connects it with the sides so far
 	meritWorking   = 1024 // it is the one row of a recursive term
 )
 
+// score rates a side as the next one in the join order; the highest score wins.
 func (c *compiler) merit(f *from, t *side, open []*tree.Expr, leading *tree.Expr) (merit int) {
+	// Place the side on trial, to see which conditions could then be computed.
 	t.placed = true
 	conditions, rest := c.ready(f, open)
 	t.placed = false
@@ -307,10 +333,12 @@ func (c *compiler) merit(f *from, t *side, open []*tree.Expr, leading *tree.Expr
 	return merit + c.meritAsStart(f, t, rest, leading)
 }
 
-// meritAsStart returns the merit of a side for the conditions that join later sides with it.
+// scoreAsStart returns the part of a side's score that rates it as the starting point for later
+// sides. joins has the conditions that connect it with them.
 func (c *compiler) meritAsStart(
 	f *from, t *side, joins []*tree.Expr, leading *tree.Expr,
 ) (merit int) {
+	// leads is the strength of the best lookup in another side that those conditions allow.
 	leads := 0
 	for _, other := range f.sides {
 		if other != t {
@@ -335,7 +363,8 @@ func (c *compiler) meritAsStart(
 	return merit
 }
 
-// isShort reports whether a source reads no table of the ledger without a condition or a limit.
+// isShort guesses whether a source has few rows. It does if every ordered table in it is read under
+// a WHERE or a LIMIT, or by a query that returns one row.
 func (c *compiler) isShort(s *tree.Source) bool {
 	short := true
 	w := tree.Walker{Once: true, ReadCTEs: true}

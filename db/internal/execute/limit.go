@@ -11,12 +11,13 @@ import (
 type limit struct {
 	count, offset eval // may be nil
 	next          step
-	// wanted is how many rows the input must have at most, or 0 if there is no bound.
+	// wanted is the most rows that are needed from the input, or 0 if there is no such bound.
 	wanted     int64
-	skip, left int64
+	skip, left int64 // the rows still to skip, and to return
 	// more is false once the consumer has stopped.
 	more bool
-	// With ties, slots has the sort keys, and last their values in the last row within the limit.
+	// For WITH TIES, ties has the sort keys, slots their slots, and last the values of those slots
+	// in the last row within the limit.
 	ties  []sortKey
 	slots []*value
 	last  []value
@@ -33,6 +34,7 @@ func (c *compiler) newLimit(q *tree.Query, next step) *limit {
 	return l
 }
 
+// rowCount computes a LIMIT or an OFFSET. It returns missing if the clause is absent or NULL.
 func rowCount(compute eval, clause, code string, missing int64) int64 {
 	if compute == nil {
 		return missing
@@ -47,6 +49,8 @@ func rowCount(compute eval, clause, code string, missing int64) int64 {
 	return min(v.n, unitsMax)
 }
 
+// run runs an input that calls take for each row. It returns false only if the consumer has
+// stopped, not if the limit was reached.
 func (l *limit) run(input step) bool {
 	l.left = rowCount(l.count, "LIMIT", "2201W", unitsMax)
 	l.skip = rowCount(l.offset, "OFFSET", "2201X", 0)

@@ -19,6 +19,7 @@ type eval func() value
 // failure is the panic that ends an execution with an error.
 type failure struct{ error }
 
+// check raises an error, unless it is nil.
 func check(err error) {
 	if err != nil {
 		panic(failure{err})
@@ -36,7 +37,7 @@ func failAt(offset int, err *juno.QueryError) {
 	check(err)
 }
 
-// catch is deferred, and makes an error of a failure.
+// catch must be deferred. It recovers a failure, and stores its error in *err.
 func catch(err *error) {
 	switch r := recover().(type) {
 	case nil:
@@ -51,18 +52,19 @@ func catch(err *error) {
 type machine struct {
 	*Host
 	env   types.Env
-	steps uint
+	steps uint // counts the calls of tick
 	// onProgress is called now and then. It may be nil.
 	onProgress func()
-	// hasDeferred says that some error has become a value.
+	// hasDeferred is true once some error has become a value.
 	hasDeferred bool
 	// uncorrelated has the uncorrelated subqueries that were compiled.
 	uncorrelated map[*tree.Query]*compiled
-	// general is the memory that lasts until the end, and keeper that of the running function.
+	// general is charged for the memory that lasts until the end of the execution. keeper is
+	// charged for whatever the running function keeps.
 	general memory
 	keeper  *memory
-	taken   int64
-	// diskError is why rows have stayed in memory that should have been spilled.
+	taken   int64 // the bytes taken from Host.Memory
+	// diskError is the error of the latest failed spill, after which the rows stayed in memory.
 	diskError error
 	closers   []func()
 	texts     arena
@@ -118,18 +120,21 @@ func (m *machine) close() {
 	m.closers, m.taken = nil, 0
 }
 
+// load copies a row into slots.
 func load(slots []*value, row []value) {
 	for i, s := range slots {
 		*s = row[i]
 	}
 }
 
+// save copies the values in slots to a row.
 func save(row []value, slots []*value) {
 	for i, s := range slots {
 		row[i] = *s
 	}
 }
 
+// fill computes expressions into a row.
 func fill(row []value, exprs []eval) {
 	for i, f := range exprs {
 		row[i] = f()
@@ -174,7 +179,7 @@ func appendUsed(used, slots []*value) []*value {
 
 func reading(slot *value) eval { return func() value { return *slot } }
 
-// inTurn runs producers one after another.
+// inTurn returns a step that runs steps one after another, until one returns false.
 func inTurn(all []step) step {
 	return func() bool { return !slices.ContainsFunc(all, func(run step) bool { return !run() }) }
 }

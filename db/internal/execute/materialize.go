@@ -9,8 +9,9 @@ import (
 // materialized holds rows that are computed once and read several times.
 type materialized struct {
 	rows *spool
-	// slots are the columns that some reader needs; the others are nil.
-	slots   []*value
+	// slots has a slot for each column that some reader needs, and nil for the others.
+	slots []*value
+	// refresh computes the rows, unless they are stored and cannot have changed.
 	refresh func()
 	// lazy takes the place of rows and refresh if computing the rows has effects.
 	lazy *lazyRows
@@ -18,7 +19,8 @@ type materialized struct {
 	inLogOrder *side
 }
 
-// complete compiles the computation of the rows, after all their readers.
+// complete compiles the computation of the rows. It must be called after all their readers are
+// compiled, when the needed columns are known.
 func (c *compiler) complete(m *materialized, f *facts, input producer) {
 	defer c.repeating(false)()
 	slots := appendUsed(nil, m.slots)
@@ -58,7 +60,8 @@ func (m *materialized) reader(out []*value, next step) step {
 	}
 }
 
-// with brings the WITH queries that have several readers into scope. end follows those readers.
+// with brings the WITH queries that were not inlined into scope. end compiles them, and must be
+// called after all their readers are compiled.
 func (c *compiler) with(ctes []*tree.CTE) (end func()) {
 	for _, cte := range ctes {
 		if c.ctes == nil {
@@ -80,7 +83,9 @@ func (c *compiler) with(ctes []*tree.CTE) (end func()) {
 	}
 }
 
-// materialize makes a side read stored and numbered rows, which meet some conditions, until end.
+// materialize makes a side read from a stored copy of its rows that meet the conditions. The rows
+// are numbered in side.number. end compiles their computation, and must be called after all their
+// readers are compiled.
 func (c *compiler) materialize(t *side, conditions []*tree.Expr) (end func()) {
 	original, m := *t, &materialized{}
 	if t.table != nil && t.table.Position >= 0 && !c.isSplitBy(t, conditions, false) {

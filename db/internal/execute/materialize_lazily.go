@@ -2,8 +2,9 @@ package execute
 
 import "iter"
 
-// lazyRows holds the rows of a query with effects, and computes each when the first reader asks for
-// it. WITH w AS (SELECT pg_terminate_backend(pid) …) SELECT * FROM w LIMIT 1 ends one session.
+// lazyRows holds the rows of a query with effects, and computes each row only when a reader first
+// asks for it. For example, WITH w AS (SELECT pg_terminate_backend(pid) …) SELECT * FROM w LIMIT 1
+// ends only one session.
 type lazyRows struct {
 	memory
 	rows matrix[value]
@@ -15,7 +16,7 @@ type lazyRows struct {
 	resume  func() (_ struct{}, more bool)
 	// stop ends the query, if it is suspended.
 	stop func()
-	// err has ended the query. Every reader that gets so far meets it.
+	// err is the error that ended the query. It is raised for every reader that gets that far.
 	err error
 }
 
@@ -34,7 +35,7 @@ func (c *compiler) newLazyRows(f *facts, slots []*value, input producer) *lazyRo
 			// The panic unwinds the query at once, so that no operator computes a further row.
 			check(errClosed)
 		}
-		load(slots, row) // the input goes on from this row
+		load(slots, row) // a reader may have overwritten the slots that the input still uses
 		return true
 	})
 	return l

@@ -9,23 +9,24 @@ import (
 )
 
 // An operator spills once it has 1/operatorShare of Host.WorkBytes. While all operators together
-// have more than 1/commonShare, it spills at 1/leastShare.
+// have more than 1/commonShare, an operator already spills at 1/leastShare.
 const operatorShare, commonShare, leastShare = 4, 2, 128
 
 // memory counts the bytes of one operator. They are taken from the statement's account in steps,
 // because that needs a lock.
 type memory struct {
 	m           *machine
-	used, taken int
+	used, taken int // the bytes in use, and the bytes taken from the account
 	texts       arena
 	// recent has copies of texts, which neighbouring rows mostly share.
 	recent *[1024]value
 }
 
-// smallBytes is the memory that is not worth a call of the account.
+// smallBytes is an amount of memory that is too small to be worth updating the account.
 const smallBytes = 4 << 10
 
-// charge adds bytes, or gives them back.
+// charge adds bytes, or gives them back if the number is negative. It raises an error if the
+// account has too little memory.
 func (a *memory) charge(bytes int) {
 	a.used += bytes
 	if a.used > a.taken || bytes < 0 {
@@ -33,6 +34,7 @@ func (a *memory) charge(bytes int) {
 	}
 }
 
+// settle brings taken close to used. It takes some slack in advance, and ignores small differences.
 func (a *memory) settle() error {
 	const stepMax = 256 << 10
 	slack := min(a.used/8, stepMax)
@@ -43,6 +45,7 @@ func (a *memory) settle() error {
 	if more < 0 {
 		a.m.Memory.Drop(-more)
 	} else if err := a.m.Memory.Take(more); err != nil {
+		// If a failed spill is why the memory ran out, report that, unless there is no disk at all.
 		if errors.Is(a.m.diskError, errors.ErrUnsupported) {
 			return err
 		}
@@ -67,8 +70,8 @@ func (a *memory) release() {
 	a.charge(-a.used)
 }
 
-// keep returns a value that may be stored. A text is copied, since it may be a small part of
-// memory for which nobody is charged.
+// keep returns a value that may be stored. A text is copied, since it may point into a large buffer
+// that it would keep alive without being charged for it.
 func (a *memory) keep(v value) value {
 	if v.size() == 0 {
 		return v
@@ -93,7 +96,8 @@ func (a *memory) keepText(v value) value {
 	return *known
 }
 
-// replace stores a value in a place that changes often.
+// replace stores a copy of a value in a place that changes often, and charges the difference in
+// size.
 func (a *memory) replace(place *value, v value) {
 	a.charge(v.size() - place.size())
 	*place = v.cloned()

@@ -9,8 +9,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Some functions have their meaning from SQLite, and depend on more than the values of their
-// arguments: on a collation, or on other rows.
+// Native functions have their meaning from SQLite. This file implements the ones that depend on
+// more than the values of their arguments: on a collation, or on other rows.
 
 // extremeArgument is min or max of several arguments. Of equal ones, min returns the last.
 func (c *compiler) extremeArgument(e *tree.Expr) eval {
@@ -67,8 +67,8 @@ func (s *concatenation) Result(*types.Call) (types.Value, error) {
 	return types.Str(s.joined.String()), nil
 }
 
-// jsonGroup is the state of json_group_array, json_group_object and their binary forms. It joins
-// the members of arrays or objects that have one each.
+// jsonGroup is the state of json_group_array, json_group_object and their binary forms. For each
+// row it builds an array or object with a single member, strips the brackets, and appends the rest.
 type jsonGroup struct {
 	concatenation
 	brackets         string

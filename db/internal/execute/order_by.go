@@ -11,16 +11,18 @@ import (
 
 // output is the last part of a SELECT: its results, DISTINCT and ORDER BY.
 type output struct {
-	// exprs are the results and any further keys. The slot of one that nobody reads is nil.
+	// exprs has the results, followed by any sort keys that are not results. slots has a slot for
+	// each, or nil if nobody reads it.
 	exprs []*tree.Expr
 	slots []*value
 	order []tree.Order
 	limit *limit // may be nil
-	// defers and guards come from the pushdown of the reader.
+	// defers is pushdown.defers. guards has the pushed conditions of the reader, in terms of this
+	// SELECT.
 	defers bool
 	guards []*tree.Expr
-	// sorted counts the first terms of order that the input has already, and reversed says that
-	// their ties come from a backward scan.
+	// sorted counts the leading terms of order that the input has already. reversed is true if the
+	// input is a backward scan, which returns the ties of those terms in reverse.
 	sorted   int
 	reversed bool
 	// table is the only source, if its rows come here without another operator. It may be nil.
@@ -33,7 +35,7 @@ func (c *compiler) newOutput(q *tree.Query, out []*value, l *limit) *output {
 	if q.Select.Distinct && q.Select.DistinctOn == nil {
 		o.slots = completed(out)
 	}
-	for i, e := range o.exprs { // a set multiplies the rows even if nobody reads it
+	for i, e := range o.exprs { // a set-returning call multiplies rows even if unread
 		if o.slots[i] == nil && c.factsOf(e).setDepth > 0 {
 			o.slots[i] = new(value)
 		}
@@ -45,7 +47,8 @@ func (c *compiler) newOutput(q *tree.Query, out []*value, l *limit) *output {
 	return o
 }
 
-// keysOf gives each term a slot, and returns its key with the position in o.exprs as its column.
+// keysOf returns the sort keys for an order, whose columns are positions in o.exprs. It adds the
+// expressions and slots that the output lacks.
 func (c *compiler) keysOf(o *output, order []tree.Order) (keys []sortKey) {
 	for _, term := range order {
 		i := slices.Index(o.exprs, term.Expr)
@@ -63,7 +66,7 @@ func (c *compiler) keysOf(o *output, order []tree.Order) (keys []sortKey) {
 	return keys
 }
 
-// compacted returns slots without nil, and keys whose columns are positions among those.
+// compacted removes the nil slots, and adjusts the columns of the keys to the new positions.
 func compacted(slots []*value, keys []sortKey) ([]*value, []sortKey) {
 	used, keys := appendUsed(nil, slots), slices.Clone(keys)
 	for i := range keys {
@@ -93,10 +96,12 @@ func (c *compiler) orderByScan(o *output) {
 	switch {
 	case q.Limit == nil || q.WithTies || q.Select.Distinct:
 	case o.order == nil || t.ordered:
+		// The limit is a useful hint only if the scan itself applies all conditions.
 		if len(c.boundsOf(t, t.on)) == len(t.on) {
 			t.limit = o.limit
 		}
 	case !c.repeated && !c.isSplit(t):
+		// The table's order does not help, but an index on the first sort key may.
 		term := o.order[0]
 		key := cmp.Or(resolve.SortKeyOf(term.Expr), term.Expr)
 		if t.owns(key) && t.table.Columns[key.Index].Pages {
@@ -111,7 +116,7 @@ func (c *compiler) orderByScan(o *output) {
 	}
 }
 
-// deliver computes the output from the rows of a SELECT.
+// deliver returns the operator that computes the output from the rows of a SELECT.
 func (c *compiler) deliver(o *output, rows producer) producer {
 	q := c.level.query
 	s, sorts := q.Select, o.sorted < len(o.order)
@@ -140,8 +145,9 @@ func (c *compiler) deliver(o *output, rows producer) producer {
 	}
 }
 
-// arrange computes the results, and applies DISTINCT and ORDER BY to them. carried are the slots of
-// the output, followed by any others that the consumer reads.
+// arrange computes the results, and applies DISTINCT and ORDER BY to them. keys are the sort keys,
+// and on the keys of DISTINCT ON. carried has the slots of the output, followed by any others that
+// the consumer reads.
 func (c *compiler) arrange(
 	o *output, carried []*value, keys, on []sortKey, rows producer,
 ) producer {
@@ -164,7 +170,8 @@ func (c *compiler) arrange(
 	})
 }
 
-// split returns the slots of some keys, and those of the other results.
+// split divides the slots of the output: early has the slots of the keys, and late the others. Both
+// keep their positions, with nil in the gaps.
 func (o *output) split(keys []sortKey) (early, late []*value) {
 	early, late = make([]*value, len(o.slots)), slices.Clone(o.slots)
 	for _, k := range keys {
@@ -173,8 +180,9 @@ func (o *output) split(keys []sortKey) (early, late []*value) {
 	return early, late
 }
 
-// results computes the output for a row. A value that is compared cannot defer its error, so the
-// conditions of the reader come first.
+// results computes the output for a row. A value that is compared, for a sort or for DISTINCT,
+// cannot defer its error. So the reader's conditions are checked first, and a row that they drop
+// raises none.
 func (c *compiler) results(o *output, keys []sortKey, next step) step {
 	s := c.level.query.Select
 	compared, others := o.split(keys)
@@ -201,7 +209,8 @@ func (c *compiler) guarded(o *output, next step) step {
 	return next
 }
 
-// topRows sorts for a limit, and computes the other results only for the rows within it.
+// topRows compiles an ORDER BY with a limit. It computes the sort keys for all rows, but the other
+// results only for the rows within the limit.
 func (c *compiler) topRows(o *output, keys []sortKey, rows producer) producer {
 	return func(next step) step {
 		early, late := o.split(keys)
@@ -221,16 +230,17 @@ func (c *compiler) topRows(o *output, keys []sortKey, rows producer) producer {
 	}
 }
 
-// orderBy sorts the rows in some slots. If they arrive in the order of the first keys, it sorts and
-// returns each run of ties by itself.
+// orderBy sorts the rows in some slots. If they arrive in the order of the leading keys, it sorts
+// and returns each run of rows that tie in those keys by itself.
 type orderBy struct {
 	*sorter
 	output *output
 	slots  []*value
 	page   *Page // may be nil
-	// row has the slots and maybe a counter, and first the first row of the run.
+	// row has the values of the slots, followed by the row's number if the output is reversed.
+	// first is the first row of the current run.
 	row, first []value
-	count      int64
+	count      int64 // the rows so far
 	emit       func(row []value) bool
 }
 
@@ -276,7 +286,7 @@ func (s *orderBy) add() bool {
 			return false
 		}
 		copy(s.first, s.row)
-		load(s.slots, s.row) // the input goes on from this row
+		load(s.slots, s.row) // drain has overwritten the slots that the input still uses
 	}
 	s.count++
 	if s.output.reversed {
@@ -291,6 +301,7 @@ func (s *orderBy) add() bool {
 	return !s.hasEnough()
 }
 
+// hasEnough reports whether the input can end, because it is presorted and has reached the limit.
 func (s *orderBy) hasEnough() bool {
 	return s.limit > 0 && s.count == s.limit && s.output.table.isPresorted()
 }

@@ -10,11 +10,13 @@ import (
 	"juno/internal/sql/types"
 )
 
-// A query that runs for each row of another gets the access paths of a single one here.
+// This file gives a query that runs for each outer row the fast access paths that a query that runs
+// once has: block filters, early ends of ordered reads, and the choice of a better index.
 
-// siftByOuterValues lets a long lookup read column blocks, with the values of the outer row as
-// further parameters of its sieve. It requires that all its bounds are comparisons or matches
-// without subqueries. The join checks them again.
+// filterByOuterValues sets scan.lookupFilter, which lets a long lookup read column blocks. The
+// values of the outer row become further parameters of that block filter. filtered has the
+// conditions of the scan's own block filter, and outer the conditions of the join. Nothing is set
+// unless all bounds among them are pure and free of subqueries. The join checks them again.
 func (c *compiler) siftByOuterValues(s *scan, sifted, outer []*tree.Expr) {
 	var bounds []*tree.Expr
 	for _, e := range outer {
@@ -38,7 +40,8 @@ func (c *compiler) siftByOuterValues(s *scan, sifted, outer []*tree.Expr) {
 	}
 }
 
-// lookupParams returns the parameters of the sieve of a lookup, or nil if it cannot be used.
+// lookupParams returns the parameters of lookupFilter for the current outer row, or nil if that
+// filter cannot be used.
 func (c *cursor) lookupParams() []types.Value {
 	if !c.narrowed || c.lookupSieve == nil {
 		return nil
@@ -54,9 +57,10 @@ func (c *cursor) lookupParams() []types.Value {
 	return params
 }
 
-// presort lets the hash table of a repeated query keep its rows in an order, so that "the latest
-// row up to a date" reads one row and not all earlier ones. It requires one table that is read in
-// one part, columns as keys, and no condition that can fail, since later rows are skipped.
+// presort lets the hash table of a repeated query keep its rows in the given order, so that "the
+// latest row up to a date" reads one row and not all earlier ones. It requires one table that is
+// read in one part, columns as sort keys, and no condition whose failure depends on the row, since
+// later rows are skipped. It returns the side of that table, or nil.
 func (c *compiler) presort(order []tree.Order) *side {
 	f := c.level.from
 	if !c.repeated || len(f.sides) != 1 || f.last != nil {
@@ -75,10 +79,11 @@ func (c *compiler) presort(order []tree.Order) *side {
 	return t
 }
 
-// pageLookups lets each lookup of a repeated query follow the index of its first key, and end with
-// enough rows, so that "the next reference" reads a few entries and not all later ones. It requires
-// one table that is read in one part, and a consumer that sorts or compares the rows itself and
-// counts them in the page. It returns nil otherwise. A hash table still gets all rows.
+// pageLookups lets each lookup of a repeated query follow the index of its first sort key, and end
+// once there are enough rows, so that "the next reference" reads a few entries and not all later
+// ones. It requires one table that is read in one part, and returns nil otherwise. The caller must
+// sort or compare the rows itself, and count them in the returned page. A hash table still gets all
+// rows.
 func (c *compiler) pageLookups(first tree.Order) *Page {
 	f := c.level.from
 	if !c.repeated || len(f.sides) != 1 || f.last != nil || c.plan.collates {
@@ -96,9 +101,10 @@ func (c *compiler) pageLookups(first tree.Order) *Page {
 // nil.
 func (t *side) isPresorted() bool { return t != nil && t.presorted }
 
-// driveByExists reads only the entries that an EXISTS on the same log index finds by an index of
-// its own, if those turn out to be few. Otherwise it runs all. It requires a whole log, and a
-// subquery of one table without groups, whose index has a fixed value.
+// driveByExists speeds up a long scan with a condition EXISTS (… the same log index …). It first
+// runs the subquery by its own index. If that finds few rows, only their entries are read.
+// Otherwise the returned step runs all, the ordinary scan. It requires a complete log, and a
+// subquery of one table without groups that has a constant bound on an indexed column.
 func (c *compiler) driveByExists(rows *cursor, conditions []*tree.Expr, next, all step) step {
 	t := rows.side
 	if t.table.Position < 0 || t.page != nil || c.First > 1 || c.Limits.HashCostMin == 0 ||
@@ -145,7 +151,8 @@ func (c *compiler) driveByExists(rows *cursor, conditions []*tree.Expr, next, al
 // existsRowsMin is how many rows of an EXISTS count as few on any ledger.
 const existsRowsMin = 16
 
-// indexedExists returns the table of such an EXISTS and its own conditions, or nil.
+// indexedExists returns the side and the own conditions of the subquery, if e is an EXISTS that
+// driveByExists can use for t. Otherwise it returns nil.
 func (c *compiler) indexedExists(t *side, e *tree.Expr) (inner *side, own []*tree.Expr) {
 	if e.Op != tree.OpExists {
 		return nil, nil

@@ -10,13 +10,15 @@ import (
 // Plan is a statement that is ready to run. Several executions may use it at once.
 type Plan struct {
 	statement *tree.Statement
-	facts     map[any]*facts
-	// recursive has the recursive queries, and working the sources by which they read themselves.
+	facts     map[any]*facts // the facts of the rewritten tree, by node
+	// recursive is the set of recursive queries. working maps each source by which such a query
+	// reads itself to that query.
 	recursive map[*tree.Query]bool
 	working   map[*tree.Source]*tree.Query
-	// collates says that some text has a collation.
+	// collates is true if some text in the statement has a collation. Texts may then be equal
+	// without being identical, which rules out many rewrites.
 	collates bool
-	// effects says that some call has effects.
+	// effects is true if some call has effects (effects.go).
 	effects bool
 	bytes   int
 }
@@ -27,17 +29,21 @@ func (p *Plan) Bytes() int { return p.bytes }
 // preparer collects the parts of a statement, and rewrites them in place.
 type preparer struct {
 	analysis
-	// open are the queries around the walk, and queries all of them, each after those in it.
+	// open has the queries that enclose the current node of the walk. queries has all queries, each
+	// after its subqueries.
 	open, queries []*tree.Query
-	columns       map[*tree.Source][]*tree.Expr
-	readers       map[*tree.CTE][]*tree.Source
-	ctes          []*tree.CTE
-	// exists are the queries of EXISTS.
+	// columns has the references to the columns of each source, and readers the sources that read
+	// each WITH query.
+	columns map[*tree.Source][]*tree.Expr
+	readers map[*tree.CTE][]*tree.Source
+	ctes    []*tree.CTE
+	// exists has the subqueries of all EXISTS expressions.
 	exists []*tree.Query
 }
 
-// Prepare takes a statement over, and simplifies it. wholeLedger says that it reads a ledger of
-// package db, without a scope and without uncommitted writes.
+// Prepare rewrites a statement in place and returns its plan; the caller must not use the statement
+// afterwards. wholeLedger must be true only if the statement reads a ledger of package db, without
+// a scope and without uncommitted writes. It enables the rewrites of key_joins.go and tags.go.
 func Prepare(s *tree.Statement, wholeLedger bool) (_ *Plan, err error) {
 	defer catch(&err)
 	plan := &Plan{
@@ -57,6 +63,7 @@ func Prepare(s *tree.Statement, wholeLedger bool) (_ *Plan, err error) {
 	}
 	p.inlineCTEs()
 	for _, q := range p.queries {
+		// Drop the WITH queries that were inlined, or that nobody reads.
 		q.With = slices.DeleteFunc(slices.Clone(q.With),
 			func(cte *tree.CTE) bool { return p.readers[cte] == nil })
 		if q.Select != nil {
@@ -69,6 +76,7 @@ func Prepare(s *tree.Statement, wholeLedger bool) (_ *Plan, err error) {
 		(&tree.Walker{Once: true, ReadCTEs: true, AfterExpr: readTagDirectly}).Query(s.Query)
 		p.foldKeyJoins(s.Query)
 	}
+	// The rewrites have made the remembered facts stale. Compute them again for the executions.
 	p.known = nil
 	p.queryFacts(s.Query)
 	for _, q := range p.queries {
@@ -81,7 +89,8 @@ func Prepare(s *tree.Statement, wholeLedger bool) (_ *Plan, err error) {
 	return plan, nil
 }
 
-// The memory of the parts of a tree, with their facts.
+// exprBytes estimates the memory of a node of the tree with its facts, and columnBytes the memory
+// of one column.
 const exprBytes, columnBytes = 256, 64
 
 func (p *preparer) enter(q *tree.Query) bool {
@@ -99,6 +108,7 @@ func (p *preparer) noteSource(s *tree.Source) {
 	switch cte := s.CTE; {
 	case cte == nil:
 	case slices.Contains(p.open, cte.Query):
+		// A WITH query that is read from inside itself is recursive.
 		p.plan.recursive[cte.Query], p.plan.working[s], s.CTE = true, cte.Query, nil
 	default:
 		p.ctes, p.readers[cte] = append(p.ctes, cte), append(p.readers[cte], s)
@@ -136,7 +146,8 @@ func (p *preparer) noteColumn(e *tree.Expr) {
 	}
 }
 
-// inlineCTEs makes a subquery of each WITH query that is read once.
+// inlineCTEs replaces each WITH query that has one reader by a subquery, unless it is MATERIALIZED,
+// has effects, or is volatile and not recursive.
 func (p *preparer) inlineCTEs() {
 	for _, cte := range p.ctes {
 		readers := p.readers[cte]
@@ -151,13 +162,15 @@ func (p *preparer) inlineCTEs() {
 	}
 }
 
-// mergedSizeMax bounds a result that takes the place of each reference to it.
+// mergedSizeMax limits the nodes of an expression that a rewrite copies into each place that refers
+// to it.
 const mergedSizeMax = 256
 
-// mergeSubqueries replaces the subqueries in a FROM that only filter and compute columns by their
-// own FROM, so that joins and conditions reach their tables. Their WHERE becomes an inner join
-// without a right side. nullable says that an outer join, or an aggregate over no rows, can fill
-// the source with NULL.
+// mergeSubqueries replaces each subquery in a FROM that only filters and computes columns by its
+// own FROM, so that the joins and conditions around it reach its tables. References to its columns
+// become the expressions of its results. Its WHERE becomes the ON of an inner join without a right
+// side. nullable is true if an outer join, or an aggregate over no rows, can fill the source with
+// NULLs.
 func (p *preparer) mergeSubqueries(s *tree.Source, nullable bool) {
 	if s != nil && s.Join != nil {
 		kind := s.Join.Kind
@@ -174,6 +187,8 @@ func (p *preparer) mergeSubqueries(s *tree.Source, nullable bool) {
 	}
 	for _, reference := range p.columns[s] {
 		e := inner.Results[reference.Index]
+		// In a row that is filled with NULLs, a result such as 1 or coalesce(x, 0) must be NULL
+		// too. So it becomes CASE WHEN present THEN result END.
 		if nullable && e.Source != present.Args[0].Source {
 			args := []*tree.Expr{present, e, {Type: e.Type}}
 			e = &tree.Expr{Op: tree.OpCase, Type: e.Type, Args: args}
@@ -185,7 +200,7 @@ func (p *preparer) mergeSubqueries(s *tree.Source, nullable bool) {
 	*s = tree.Source{Join: &tree.Join{Kind: "INNER", Left: inner.From, On: inner.Where}}
 }
 
-// asColumn returns a result of a subquery as its reader sees it.
+// asColumn gives a result of a subquery the type t, which its reader expects.
 func asColumn(e *tree.Expr, t types.Type) *tree.Expr {
 	if e.Type == t {
 		return e
@@ -193,6 +208,8 @@ func asColumn(e *tree.Expr, t types.Type) *tree.Expr {
 	return &tree.Expr{Op: tree.OpRelabel, Type: t, Args: []*tree.Expr{e}}
 }
 
+// onlyFilters reports whether mergeSubqueries can merge a query: a plain SELECT with a pure WHERE
+// and small, pure results.
 func (p *preparer) onlyFilters(q *tree.Query) bool {
 	s := q.Select
 	if s == nil || s.From == nil || s.Grouped || s.Distinct || s.DistinctOn != nil || !isPlain(q) {
@@ -205,8 +222,9 @@ func (p *preparer) onlyFilters(q *tree.Query) bool {
 	})
 }
 
-// presenceOf returns a condition that holds for all rows of a single table, and not if an outer
-// join has filled it with NULL. It returns nil for any other FROM.
+// presenceOf returns a condition that is true for every row of a single table, but not for a row
+// that an outer join has filled with NULLs. It returns nil for any other FROM, and if the table has
+// no NOT NULL column.
 func presenceOf(from *tree.Source) *tree.Expr {
 	all := leaves(nil, from)
 	i := slices.IndexFunc(all[0].Columns, func(c tree.Column) bool { return c.NotNull })
@@ -217,7 +235,8 @@ func presenceOf(from *tree.Source) *tree.Expr {
 	return comparison(column, "IS NOT", &tree.Expr{Type: column.Type})
 }
 
-// sortOutside moves a set operation or VALUES into a SELECT that sorts it.
+// sortOutside rewrites a set operation or VALUES with an ORDER BY as SELECT * FROM (…) ORDER BY …,
+// since the executor sorts only the results of a SELECT.
 func (p *preparer) sortOutside(q *tree.Query) {
 	inner := &tree.Query{SetOp: q.SetOp, Values: q.Values, Columns: q.Columns}
 	q.Select, q.SetOp, q.Values = selectAll(inner), nil, nil
@@ -252,6 +271,7 @@ func (p *preparer) sortOutside(q *tree.Query) {
 	shorten(inner)
 }
 
+// rowsNeeded adds a LIMIT and an OFFSET without overflow.
 var rowsNeeded = &types.Signature{
 	Name: "limit", Result: types.Int8,
 	Scalar: func(_ *types.Call, args []types.Value) (types.Value, error) {

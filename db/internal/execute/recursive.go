@@ -9,7 +9,7 @@ import (
 )
 
 // recursive compiles a recursive UNION. It takes one row at a time from a queue, returns it, and
-// adds the rows that the recursive terms make of it.
+// runs the recursive terms with it as the working row. Their rows are added to the queue.
 func (c *compiler) recursive(q *tree.Query, out []*value, next step) (measured step) {
 	a := c.newActual()
 	next = a.counting(next)
@@ -40,7 +40,7 @@ func (c *compiler) recursive(q *tree.Query, out []*value, next step) (measured s
 	var steps []step
 	for _, term := range terms {
 		add := enqueue
-		if term.Select.Distinct && q.SetOp.All { // it covers all rows of one depth
+		if term.Select.Distinct && q.SetOp.All { // DISTINCT covers all rows of one depth
 			add = ifNew(append(c.columnCollations(term), bytewise), enqueue)
 		}
 		steps = slices.Insert(steps, 0, c.query(term, slotsIn(made[:depth]), pushdown{}, add))
@@ -63,8 +63,9 @@ func (c *compiler) recursive(q *tree.Query, out []*value, next step) (measured s
 	}
 }
 
-// recursiveTerms splits a recursive query, and returns its last term first. It refuses a term whose
-// result would depend on how many rows it is given at once.
+// recursiveTerms splits a recursive query into its non-recursive base and its recursive terms, the
+// last term first. PostgreSQL gives a term all rows of one depth at once, and this executor gives
+// it one row. So a term whose result would depend on that, by a group or a window, is refused.
 func (c *compiler) recursiveTerms(q *tree.Query) (base *tree.Query, terms []*tree.Query) {
 	isWorking := func(s *tree.Source) bool { return c.plan.working[s] == q }
 	for base = q; base.SetOp != nil && base.SetOp.Op == "UNION"; base = base.SetOp.Left {

@@ -15,18 +15,19 @@ import (
 type Result struct {
 	machine machine
 	run     step
-	short   bool
-	// A batch has rows rows, whose values are in cells from read on. Those of a short result that
-	// exceed a batch follow in rest.
+	short   bool // the rows are computed in one go, without a goroutine
+	// rows counts the rows that are ready. Their values are in cells, from position read on. If a
+	// short result exceeds the size of a batch, its further rows are in rest.
 	cells      []value
 	rows, read int
 	held       memory
 	rest       spoolReader
-	began      time.Time
-	// prompt says that each row is a batch, since rows may report progress.
+	began      time.Time // when the computation of the batch began
+	// prompt is true if each row is a batch of its own, since rows may report progress.
 	prompt bool
 	row    []types.Value
-	// resume and paused hand the machine to the goroutine and back. They are nil without one.
+	// resume and paused pass control to the goroutine and back, so that it never runs at the same
+	// time as the caller. They are nil without a goroutine.
 	resume, paused chan struct{}
 	done           bool
 	err            error
@@ -71,7 +72,8 @@ func (c *compiler) hasFewRows(q *tree.Query) bool {
 	return ok && n.Class == types.Integer && n.Int <= chunkRows && !q.WithTies || c.hasOneRow(q)
 }
 
-// add counts a row only once it is stored, so that a row that is refused never reaches the reader.
+// add adds a row to the batch, and pauses if the batch is complete. It counts the row only once it
+// is stored, so that a row for which there is no memory never reaches the reader.
 func (r *Result) add(row []*value) bool {
 	if r.held.used >= batchBytesMax {
 		r.rest.of = cmp.Or(r.rest.of, r.machine.newSpool())
@@ -86,7 +88,7 @@ func (r *Result) add(row []*value) bool {
 	}
 	r.held.charge(bytes)
 	r.rows++
-	looksAtClock := r.rows&(r.rows-1) == 0
+	looksAtClock := r.rows&(r.rows-1) == 0 // at powers of two
 	if !r.short && (r.prompt || r.held.used >= batchBytesMax ||
 		looksAtClock && time.Since(r.began) > batchTimeMax) {
 		r.pause()

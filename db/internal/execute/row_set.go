@@ -1,7 +1,8 @@
 package execute
 
-// rowSet tells at once whether a row is new, also beyond its memory. Older rows move to hash
-// tables, which are merged so that each is more than twice as large as the next.
+// rowSet is a set of rows that reports at once whether a row is new, even if it exceeds its memory.
+// Older rows move to hash tables, which can spill. Those tables are merged so that each is more
+// than twice as large as the next.
 type rowSet struct {
 	recent *keySet
 	older  []*hashTable

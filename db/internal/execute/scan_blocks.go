@@ -14,15 +14,17 @@ type blockReader struct {
 	source columns.Scan
 	reader columns.Reader
 	sieve  columns.Sieve // may be nil
-	// read counts the blocks so far. left are the rows of batch that are still to come.
-	read         int
-	batch        *columns.Batch
+	// read counts the blocks so far.
+	read  int
+	batch *columns.Batch
+	// left has the numbers of the rows of batch that are still to come. every is the list 0, 1, 2,
+	// …, which serves as left for a block that is not filtered.
 	left, every  []uint32
 	loading      *loading
 	dictionaries [columns.Count]columns.Dictionary
 	// last has the previous text of each column, which the next row often shares.
-	last     [columns.Count]value
-	lastTime int64
+	last     [columns.Count]value // indexed by column
+	lastTime int64                // the time whose text is in last
 }
 
 func (c *cursor) newBlockReader(source columns.Scan) *blockReader {
@@ -88,6 +90,8 @@ func (b *blockReader) nextBlock() bool {
 	return len(b.left) > 0
 }
 
+// readBlock reads the needed columns of a block, and sets left to the rows that pass the block
+// filter, or to all rows if the filter gives no answer.
 func (b *blockReader) readBlock(block int) {
 	sifted := false
 	if b.sieve != nil {

@@ -27,6 +27,8 @@ func (c *compiler) setOperation(
 	}
 	defer c.nest(a, op.Op)()
 	pushed = pushdown{conditions: c.forEqualRows(pushed.conditions)}
+	// The rows of both operands are sorted together. A last column is 0 for the left and 1 for the
+	// right.
 	out, width := completed(out), len(out)
 	rows, row := c.newSorter(width+1, ascending(c.columnCollations(q))), make([]value, width+1)
 	operand := func(q *tree.Query, number int64) step {
@@ -52,7 +54,8 @@ func (c *compiler) setOperation(
 			for ; other != nil && compareRows(rows.keys, row, other) == 0; other = rows.next() {
 				operand := other[width].n
 				counts[operand]++
-				// Of equal rows, as with 1.0 and 1.00, all releases show the first on the right.
+				// Of equal rows that look different, such as 1.0 and 1.00, a UNION returns the
+				// first one of the right operand if it has any, as in all releases.
 				if op.Op == "UNION" && counts[operand] == 1 {
 					copy(row, other)
 				}
@@ -68,7 +71,8 @@ func (c *compiler) setOperation(
 	}
 }
 
-// copies returns how often the result has a row that the operands have so often.
+// copies returns how many times the result has a row that occurs left times in the left operand and
+// right times in the right one. A negative number means none.
 func copies(op *tree.SetOp, left, right int) int {
 	if !op.All {
 		left, right = min(left, 1), min(right, 1)

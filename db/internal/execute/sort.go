@@ -46,18 +46,20 @@ func compareRows(keys []sortKey, a, b []value) int {
 	return 0
 }
 
-// sorter is the one sort: a stable external merge sort. Rows are added, then sort is called, and
-// then next until it returns nil.
+// sorter is a stable external merge sort, which all operators use. Rows are added, then sort is
+// called, and then next until it returns nil.
 type sorter struct {
 	memory
 	keys []sortKey
 	rows matrix[value]
-	// limit, unless it is 0, is how many rows will be read. No row from cutoff on is among them.
+	// limit, unless it is 0, is how many rows will be read. cutoff, unless it is nil, is a row such
+	// that no further row that sorts at or after it can be within the limit.
 	limit  int64
 	cutoff []value
-	order  []int32
-	read   int
-	// runs are the sorted parts of spilled. widest is the size of their longest row.
+	// order has the numbers of the rows in sorted order, of which next has returned read.
+	order []int32
+	read  int
+	// runs are the sorted parts of spilled. widest is the size in bytes of their longest row.
 	spilled *spool
 	runs    []spoolReader
 	widest  int64
@@ -124,6 +126,7 @@ func (s *sorter) sort() {
 	runBytes := pageBytes + s.widest
 	ways := int(max(2, s.m.WorkBytes/operatorShare/2/runBytes))
 	s.charge(min(ways, len(s.runs)) * int(runBytes))
+	// If the memory is too small to read all runs at once, merge them into longer runs first.
 	for len(s.runs) > ways {
 		var longer []spoolReader
 		for runs := range slices.Chunk(s.runs, ways) {

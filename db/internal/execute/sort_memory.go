@@ -9,8 +9,8 @@ import (
 // radixRowsMin is the number of rows from which a radix sort is faster than comparisons.
 const radixRowsMin = 256
 
-// sorted returns the numbers of some rows in the order of keys, and ties in their own order. It
-// reuses the memory of order.
+// sorted returns the numbers of the rows in the order of the keys. It is stable, and reuses the
+// memory of order.
 func (m *machine) sorted(rows *matrix[value], keys []sortKey, order []int32) []int32 {
 	order = slices.Grow(order[:0], rows.rows)[:rows.rows]
 	for i := range order {
@@ -29,6 +29,8 @@ func (m *machine) sorted(rows *matrix[value], keys []sortKey, order []int32) []i
 	for len(by) > 0 && !slices.IsSortedFunc(order, compare) {
 		by = by[1:]
 	}
+	// Sort by each of the other keys, from the last to the first. Each row's value is mapped to a
+	// word, an integer with the same order, for the radix sort.
 	words, spare := make([]int64, len(order)), make([]int32, len(order))
 	for _, k := range slices.Backward(keys[:len(keys)-len(by)]) {
 		m.checkContext()
@@ -43,7 +45,8 @@ func (m *machine) sorted(rows *matrix[value], keys []sortKey, order []int32) []i
 // nullWord stands for NULL among the words of a key.
 const nullWord = math.MinInt64
 
-// units sets the word of each row to its value, if all are short numbers or dates.
+// units sets the word of each row to its value, at a common scale. It returns false unless the
+// values are all short decimals, all short integers, or all dates.
 func (k *sortKey) units(rows *matrix[value], words []int64) (ok bool) {
 	least, most := uintptr(tagText), uintptr(0)
 	for i := 0; i < len(words) && most < tagFloat; i++ {
@@ -126,7 +129,8 @@ func (k *sortKey) normalize(words []int64) int64 {
 	return last
 }
 
-// radixSort sorts the numbers of rows by their words, and returns its two slices, the sorted first.
+// radixSort sorts the row numbers in order by their words, which are from 0 to most. It uses spare
+// as scratch space, and returns both slices, the sorted one first.
 func radixSort(words []int64, most int64, order, spare []int32) (_, _ []int32) {
 	const digitBits, digits = 11, 1 << 11
 	for shift := 0; most>>shift != 0; shift += digitBits {

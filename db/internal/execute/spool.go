@@ -10,10 +10,11 @@ import (
 type spool struct {
 	memory
 	file File
-	// written is the size of the file, which tail follows.
+	// written is the size of the file. tail has the records that follow it, in memory.
 	written int64
 	tail    []byte
-	// cold says that the records are known not to fit into memory.
+	// cold is true if the records are known not to fit into memory, so that they go to the file
+	// early. registered is true once closeFile is due at the end of the execution.
 	cold, registered bool
 	buffer           []byte
 }
@@ -47,6 +48,8 @@ func (s *spool) addRecord(record string) {
 	s.tail = append(binary.AppendUvarint(s.tail, uint64(len(record))), record...)
 }
 
+// grow replaces the tail by one with space for need more bytes. It flushes the tail first if the
+// spool should spill.
 func (s *spool) makeRoom(need int) {
 	const leastBytes = 128
 	size := max(len(s.tail)*3/2+need, min(2*s.used, smallBytes), leastBytes)
@@ -57,7 +60,8 @@ func (s *spool) makeRoom(need int) {
 	s.tail = append(make([]byte, 0, size), s.tail...)
 }
 
-// flush moves the tail to the file. If the disk has no room, the statement goes on in memory.
+// flush moves the tail to the file, and reports whether that worked. If the disk is full, the
+// statement goes on in memory.
 func (s *spool) flush() bool {
 	if !s.registered {
 		s.registered = true
@@ -95,7 +99,8 @@ func (s *spool) reset() {
 // spoolReader reads the records in a range of a spool.
 type spoolReader struct {
 	of *spool
-	// from and to are the offsets that are left, of which the first bytes are in ahead.
+	// from and to are the offsets of the bytes that are left to read. ahead has the bytes at from
+	// that were fetched already.
 	from, to int64
 	ahead    string
 }
@@ -122,7 +127,8 @@ func (r *spoolReader) next() (record string) {
 	return record
 }
 
-// fetch reads some bytes at least. No record is partly in the file.
+// fetch refills ahead, with at least the given number of bytes. A record is either wholly in the
+// file or wholly in the tail.
 func (r *spoolReader) fetch(bytes int) {
 	s := r.of
 	if r.from >= s.written {
@@ -151,7 +157,8 @@ func (r *spoolReader) replayTo(end int64, slots []*value, next step) bool {
 	return true
 }
 
-// A value is encoded as its tag, to which a text adds its flags, and a number or a length.
+// A value is encoded as one byte with its tag, to which a text adds its flags. A number follows as
+// a varint, and a text as its length and its bytes. NULL is the single byte encodedNull.
 const encodedNull = 0xff
 
 func appendValue(b []byte, v value) []byte {
@@ -170,7 +177,9 @@ func (m *machine) appendSlots(b []byte, slots []*value) []byte {
 	for _, s := range slots {
 		bytes += s.size()
 	}
-	if bytes > pageBytes { // the slots may share one long text, which was charged once
+	// The slots may share one long text that was charged only once. Check that there is memory for
+	// all its copies.
+	if bytes > pageBytes {
 		m.general.charge(bytes)
 		m.general.charge(-bytes)
 		b = slices.Grow(b, bytes+len(slots)*valueBytes)

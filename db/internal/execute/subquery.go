@@ -7,8 +7,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// subquery compiles an expression with a query. The copies of a condition share that query, which
-// thus runs once for all levels unless it is correlated.
+// subquery compiles an expression with a subquery. The copies of a pushed condition share one
+// compiled subquery: within the whole statement if it is uncorrelated, so that it runs once, and
+// otherwise within one SELECT.
 func (c *compiler) subquery(e *tree.Expr) eval {
 	all := &c.uncorrelated
 	if c.queryFacts(e.Query).isCorrelated() {
@@ -29,7 +30,8 @@ func (c *compiler) subquery(e *tree.Expr) eval {
 	}
 }
 
-// compiled is an expression with a query, as a function of the values that it compares.
+// compiled is a compiled expression with a subquery. The caller stores the values that are compared
+// with the subquery in operands, and then calls eval.
 type compiled struct {
 	expr     *tree.Expr
 	operands []value
@@ -39,6 +41,8 @@ type compiled struct {
 	hash    eval
 }
 
+// comparesAlike reports whether two expressions compare their operands with a subquery in the same
+// way, so that they can share its compiled form.
 func (c *compiler) comparesAlike(x, y *tree.Expr) bool {
 	return x.Op == y.Op && x.Name == y.Name && slices.EqualFunc(x.Args, y.Args,
 		func(a, b *tree.Expr) bool {
@@ -53,6 +57,7 @@ func (c *compiler) newSubquery(s *compiled) eval {
 		heading = "CORRELATED SUBQUERY"
 	}
 	defer c.nestQuery(e.Query, heading)()
+	// A subquery gives one value, so its many rows do not make the statement's result long.
 	defer func(long bool) { c.long = long }(c.long)
 	switch {
 	case e.Op == tree.OpSubquery:
@@ -80,7 +85,7 @@ func (c *compiler) inner(q *tree.Query, row []value, next step) step {
 	return a.timing(c.query(q, out, pushdown{}, a.counting(next)))
 }
 
-// repeating sets compiler.repeated until the result is called.
+// repeating sets compiler.repeated until restore is called.
 func (c *compiler) repeating(repeated bool) (restore func()) {
 	repeated, c.repeated = c.repeated, repeated
 	return func() { c.repeated = repeated }
@@ -123,7 +128,8 @@ func (c *compiler) membership(s *compiled) eval {
 	e, sought := s.expr, s.operands
 	row, collations := make([]value, len(sought)), c.comparedCollations(e)
 	var result value
-	// differs reports whether the row is certain not to be the one that is sought.
+	// differs reports whether the row is certain not to be the one that is sought. Otherwise it
+	// sets result to true, or to NULL if a NULL leaves the comparison open.
 	differs := func() bool {
 		match := boolean(true)
 		for i, o := range collations {
@@ -164,7 +170,8 @@ func (c *compiler) membership(s *compiled) eval {
 	return find
 }
 
-// hashRows adds the rows of a query to a table, and leaves out frequent duplicates.
+// hashRows compiles a step that adds the rows of a query to a table, or to withNull if they have a
+// NULL. It leaves out the duplicates that a small set of seen rows can detect.
 func (c *compiler) hashRows(
 	q *tree.Query, row []value, by []*collation, table *hashTable, withNull *spool,
 ) step {
@@ -223,7 +230,8 @@ func (c *compiler) quantified(e *tree.Expr, operand *value) eval {
 	}
 }
 
-// lateral compiles a subquery in FROM that reads earlier sources. Its rows are cached as one value.
+// lateral compiles a subquery in FROM that reads earlier sources. Its rows are encoded as one
+// value, so that they can be cached like the result of a scalar subquery.
 func (c *compiler) lateral(q *tree.Query, out []*value, next step) step {
 	slots := appendUsed([]*value{new(value)}, out) // a row without columns takes a byte too
 	var rows []byte

@@ -12,9 +12,9 @@ import (
 // plainKey matches the keys that no dialect reads as a path or a position.
 var plainKey = regexp.MustCompile(`^[A-Za-z][\w-]*$`)
 
-// readTagDirectly makes tags ->> 'key' and tags::jsonb ->> 'key' do without a JSON parser. It
-// requires the column tags of a ledger's own journal or accounts, which is always an object of
-// strings in one spelling, and a constant key.
+// readTagDirectly rewrites tags ->> 'key' and tags::jsonb ->> 'key' as a call of tagValue, which
+// needs no JSON parser. It requires a constant key, and the column tags of a ledger's journal or
+// accounts, which is always an object of strings in one canonical spelling.
 func readTagDirectly(e *tree.Expr) {
 	if e.Op != tree.OpCall || e.Func.Name != "->>" {
 		return
@@ -32,6 +32,7 @@ func readTagDirectly(e *tree.Expr) {
 	}
 }
 
+// tagValue returns the value of one key in such an object, or NULL.
 var tagValue = &types.Signature{
 	Name: "tag_value", Result: types.Text,
 	Scalar: func(_ *types.Call, args []types.Value) (types.Value, error) {

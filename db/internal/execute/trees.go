@@ -9,7 +9,7 @@ import (
 
 // This file builds and takes apart trees.
 
-// leaves appends the items of a FROM that are no joins.
+// leaves appends to list the items of a FROM that are not joins.
 func leaves(list []*tree.Source, s *tree.Source) []*tree.Source {
 	switch {
 	case s == nil:
@@ -32,7 +32,8 @@ func conjuncts(list []*tree.Expr, conditions ...*tree.Expr) []*tree.Expr {
 	return list
 }
 
-// partition splits expressions by a test. A part that has them all is the list itself.
+// partition splits expressions by a test. An empty part is nil. A part may share memory with the
+// list, but appending to it does not change the list.
 func partition(list []*tree.Expr, test func(*tree.Expr) bool) (yes, no []*tree.Expr) {
 	for i, e := range list {
 		part := &no
@@ -111,8 +112,8 @@ func isPlain(q *tree.Query) bool {
 	return len(q.With) == 0 && q.Order == nil && q.Limit == nil && q.Offset == nil
 }
 
-// replaced returns an expression in which with has replaced the nodes of one kind. It does not look
-// into subqueries.
+// replaced returns an expression in which each node n of the given kind is replaced by with(n). It
+// copies the nodes above those, and leaves e unchanged. It does not look into subqueries.
 func replaced(e *tree.Expr, kind tree.Op, with func(*tree.Expr) *tree.Expr) *tree.Expr {
 	if e.Op == kind {
 		return with(e)

@@ -24,7 +24,7 @@ const (
 	tagInteger = 19 + iota
 	tagDate    // n is a journal.Date
 	tagFloat
-	tagText // of the empty text; all others have greater tags
+	tagText // the empty text; all other texts have greater tags
 )
 
 // The flags of a text.
@@ -40,6 +40,8 @@ const valueBytes = int(unsafe.Sizeof(value{}))
 // tags provides addresses that no text has.
 var tags [tagText + 1]byte
 
+// tag returns the offset of p in tags. For NULL and for a text that is not empty, the result is
+// greater than tagText.
 func (v value) tag() uintptr {
 	return uintptr(unsafe.Pointer(v.p)) - uintptr(unsafe.Pointer(&tags))
 }
@@ -129,7 +131,7 @@ func valueOf(v types.Value, t types.Type) value {
 	return text(v.Text)
 }
 
-// parseDate leaves an infinity as a text.
+// parseDate converts the text of a date. Anything but YYYY-MM-DD, such as infinity, stays a text.
 func parseDate(s string) value {
 	if len(s) != len(time.DateOnly) || s[4] != '-' || s[7] != '-' {
 		return text(s)
@@ -160,13 +162,15 @@ func (v value) export() types.Value {
 	return types.Str(v.text())
 }
 
-// export is value.export with one allocation for many numbers and dates.
+// export is like value.export, but puts the texts of numbers and dates into the arena, to save
+// allocations.
 func (a *arena) export(v value) types.Value {
 	tag := v.tag()
 	if tag >= tagInteger && tag != tagDate {
 		return v.export()
 	}
-	// The digits are written from the last. A separator precedes the places in a set of bits.
+	// The digits are written from right to left, at least least of them. If bit i of places is set,
+	// a separator stands to the left of the last i digits.
 	least, separator, places := int(tag)+1, byte('.'), 1<<tag&^1
 	if tag == tagDate {
 		least, separator, places = 8, '-', 1<<2|1<<4

@@ -11,11 +11,13 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Package vector groups and ranks the rows of one table much faster, but reads all its blocks. Only
-// the indexes know whether an account has five postings or a million. So an operator begins by
-// reading rows, and hands over if the scan turns out to be long.
+// This file hands parts of a query to package vector. That package groups and ranks the rows of one
+// table much faster, but reads all its column blocks. Only the indexes know whether an account has
+// five postings or a million. So an operator begins by reading rows, under a quota, and hands over
+// if the scan exceeds the quota.
 
-// useQuota counts rows of a side, and ends the attempt to read them once they are too many.
+// useQuota counts rows against the quota of a side, if it has one. Once the quota is used up, it
+// panics with the side, which withinQuota recovers.
 func (t *side) useQuota(rows int) {
 	if t.quota > rows {
 		t.quota -= rows
@@ -24,7 +26,8 @@ func (t *side) useQuota(rows int) {
 	}
 }
 
-// withinQuota runs a step that may read some rows of a side.
+// withinQuota runs a step, and aborts it once it has used up a quota of rows of the side. ok is
+// false if it was aborted. Otherwise more is the result of the step.
 func (t *side) withinQuota(rows int, run step) (more, ok bool) {
 	t.quota = rows
 	defer func() {
@@ -48,7 +51,7 @@ func (c *compiler) hasBlocks(f *from) bool {
 	return t.table != nil && !t.ordered && vector.HasColumns(t.source.Table.Name)
 }
 
-// fragmentOf returns the fragment of a FROM with one table, or nil.
+// fragmentOf returns the fragment that filters the only table of a FROM, or nil.
 func (c *compiler) fragmentOf(f *from) *vector.Fragment {
 	if len(f.sides) != 1 || !c.hasBlocks(f) {
 		return nil
@@ -56,28 +59,31 @@ func (c *compiler) fragmentOf(f *from) *vector.Fragment {
 	return vector.Filtering(f.sides[0].source, slices.Concat(f.first, f.sides[0].on))
 }
 
-// vectorized is a fragment over the log range of a scan.
+// vectorized runs a fragment over the log range of a scan, and holds its result.
 type vectorized struct {
 	*cursor
 	fragment *vector.Fragment
-	// exprs have the types of its columns.
+	// exprs gives the types of the columns of the result.
 	exprs []*tree.Expr
-	limit *limit // of a Top
-	// result has its rows, in reverse if backward is set.
+	limit *limit // the limit of a Top fragment, or nil
+	// result has the rows of the fragment, in reverse order if backward is set.
 	result   *spool
 	backward bool
-	quota    int
+	quota    int         // how many rows are read before the fragment takes over
 	filter   *joinFilter // may be nil
 	actual   *actual     // may be nil
 }
 
-// logIndexes stands for the column of a Top or a Filter.
+// logIndexes is vectorized.exprs for a Top or a Filter fragment, whose result is a list of log
+// indexes.
 var logIndexes = []*tree.Expr{{Type: types.Int8}}
 
-// vectorize lets a fragment take the place of reading the first side. It must precede the
-// compilation of that side, and follow that of its consumers.
+// vectorize prepares a fragment to replace the reading of the first side. It must be called after
+// the consumers of that side are compiled, and before the side itself.
 func (c *compiler) vectorize(fragment *vector.Fragment, exprs []*tree.Expr) *vectorized {
 	t := c.level.from.sides[0]
+	// Without a bound or a scope the scan reads the whole table, so it is not worth trying rows
+	// first.
 	quota := 0
 	if c.Scoped || c.bestStrength(t, t.on, false) > 0 || c.boundsOf(t, t.on) != nil {
 		quota = c.rowQuota()
@@ -96,19 +102,22 @@ func (c *compiler) vectorize(fragment *vector.Fragment, exprs []*tree.Expr) *vec
 	}
 }
 
-// rowQuota returns how many rows take about as long as a scan of the blocks.
+// rowQuota returns how many rows take about as long to read as a scan of the column blocks.
 func (c *compiler) rowQuota() int {
 	return max(c.Limits.RowsMin, int(c.Last)/c.Limits.EntriesPerRow)
 }
 
-// instead returns a step that runs byRows, or else computes the result and runs byResult.
+// instead returns a step that runs byRows within the quota. If the quota runs out, the step
+// computes the fragment and runs byResult. If the fragment gives up, it runs byRows again without a
+// quota.
 func (v *vectorized) instead(byRows, byResult step) step {
 	return func() bool {
-		// The scan must be opened, to report a lack of history.
+		// Opening the scan takes one unit of the quota. It must happen, because it reports missing
+		// history.
 		if more, ok := v.side.withinQuota(max(v.quota, 2), byRows); ok {
 			return more
 		}
-		if !v.compute() { // the rows will meet the same error, if it matters
+		if !v.compute() { // reading rows meets the same error, if it matters
 			return byRows()
 		}
 		defer v.result.reset()
@@ -116,7 +125,8 @@ func (v *vectorized) instead(byRows, byResult step) step {
 	}
 }
 
-// subqueriesOf computes the subqueries of a fragment. One that fails keeps its error for the rows.
+// subqueriesOf computes the scalar subqueries of a fragment. One that fails is left out, and keeps
+// its error for when a row needs its value.
 func (m *machine) subqueriesOf(f *vector.Fragment) map[*tree.Query]types.Value {
 	values := map[*tree.Query]types.Value{}
 	for _, q := range f.Subqueries {
@@ -129,15 +139,15 @@ func (m *machine) subqueriesOf(f *vector.Fragment) map[*tree.Query]types.Value {
 	return values
 }
 
-// compute runs the fragment, and reports whether it has not given up. The result is copied, so that
-// the memory of the fragment is free for the rest of the statement.
+// compute runs the fragment, and returns false if it gave up. The result is copied to a spool, so
+// that the memory of the fragment is free for the rest of the statement.
 func (v *vectorized) compute() bool {
 	v.actual.begin()
 	defer v.actual.pause()
 	v.filter.fill(v.machine)
 	subqueries := v.subqueriesOf(v.fragment)
 	request := v.wholeRequest()
-	request.Columns = nil // the fragment gives up if the blocks lack one of its own
+	request.Columns = nil // the fragment itself gives up if the blocks lack a column
 	blocks := v.Blocks(request)
 	if blocks == nil {
 		return false
@@ -201,13 +211,15 @@ func (v *vectorized) entries(next step) step {
 	}
 }
 
-// filterByColumns finds the few rows that a scan wants in the blocks, if it would otherwise carry
-// a balance over all others.
+// filterByColumns returns the step that reads an open cursor. A scan that needs balance_after must
+// carry the balance over all postings, even if it wants few. Such a scan first finds the wanted
+// entries in the column blocks, and then reads only those.
 func (c *compiler) filterByColumns(rows *cursor, next step) step {
 	t := rows.side
 	isBalance := func(i int) bool { return t.source.Columns[i].Name == "balance_after" }
 	// A balance is carried over the postings of all dates, so bounds on them alone save nothing.
 	isDate := func(b bound) bool { return t.source.Columns[b.Column].Type == types.Date }
+	// The scan is bounded if its bounds already do the work of the block filter.
 	bounded := rows.sieved <= len(rows.bounds) && !every(rows.bounds, isDate)
 	if rows.sieve == nil || bounded || c.level.query.Limit != nil ||
 		c.Last < int64(c.Limits.EntriesMin) || !slices.ContainsFunc(rows.columns, isBalance) {
@@ -227,7 +239,8 @@ func (c *compiler) filterByColumns(rows *cursor, next step) step {
 	}
 }
 
-// topByColumns feeds a sort for a limit with all rows, or with those that package vector finds.
+// topByColumns compiles the input of a sort with a limit. The sort gets either all rows, or only
+// the rows of the entries that package vector has ranked first.
 func (c *compiler) topByColumns(o *output, rows producer, add step, sort func(step) step) step {
 	var fragment *vector.Fragment
 	if o.table != nil {
@@ -239,13 +252,15 @@ func (c *compiler) topByColumns(o *output, rows producer, add step, sort func(st
 	v := c.vectorize(fragment, logIndexes)
 	v.limit = o.limit
 	if o.table.page != nil {
+		// A scan with a page ends early by itself, so the number of its rows is no reason to hand
+		// over.
 		v.quota = never
 	}
 	return v.instead(sort(rows(add)), sort(v.entries(add)))
 }
 
-// distinctByColumns lets package vector take over a DISTINCT. Both have one order, so the rows that
-// were returned before are the first ones.
+// distinctByColumns lets package vector take over a DISTINCT. Some rows may have been returned by
+// then. Both methods give the same order, so the second skips as many rows as the first returned.
 func (c *compiler) distinctByColumns(o *output, rows producer) producer {
 	q := c.level.query
 	if o.table == nil || len(o.exprs) > len(q.Select.Results) || c.isSplit(o.table) ||
@@ -290,6 +305,8 @@ func (c *compiler) groupByColumns(g *groupBy, keys, calls []*tree.Expr) step {
 	}
 	v.backward = len(g.order) > 0 && g.order[0].descending
 	byResult := v.rows(slots, g.next)
+	// Sort the groups, unless the order in which the fragment returns them is the one that is
+	// needed.
 	if !every(g.order, func(k sortKey) bool {
 		e := keys[k.column]
 		notNull := s.Sets == nil && e.IsLedgerColumn() && e.Source.Columns[e.Index].NotNull

@@ -12,8 +12,9 @@ import (
 // sorted input only as far ahead as they need, so that a running total under a LIMIT stops early.
 type window struct {
 	*machine
-	// A row has the slots that pass through, the inputs of the functions, and last the number of
-	// its peer group.
+	// A row of the window has the values of slots, which pass through, then the values of inputs,
+	// which computes produce, and then the inputs of the aggregates. Its last column is the number
+	// of its peer group: the rows of a partition that tie in ORDER BY.
 	slots                []*value
 	inputs               []*tree.Expr
 	computes             []eval
@@ -27,9 +28,11 @@ type window struct {
 	// batchRowsMax bounds how far overOrdered reads ahead.
 	batchRowsMax int
 
+	// pull returns the next row of the sorted input, or nil at its end.
 	pull func() []value
 	rows partitionRows
-	// ahead is the first row of the next partition. ended says that this one has no more.
+	// ahead is the row that was pulled last. ended is true if the current partition is complete,
+	// and ahead is then the first row of the next one, or nil.
 	ahead []value
 	ended bool
 }
@@ -56,6 +59,8 @@ func (c *compiler) withWindows(input producer) producer {
 		first := slices.MinFunc(l.windows.calls,
 			func(a, b *tree.Expr) int { return a.Offset - b.Offset }).Window
 		order := windowOrder(first)
+		// This operator takes the calls with the same partition and order as the first. The others
+		// are computed by further operators in its input.
 		calls := l.windows.take(func(e *tree.Expr) bool {
 			return len(e.Window.Partition) == len(first.Partition) &&
 				slices.EqualFunc(windowOrder(e.Window), order, c.equalOrder)
@@ -95,7 +100,8 @@ func (c *compiler) newWindow(calls computed, order []tree.Order, partitions int)
 	return w
 }
 
-// inputOf returns the column that has the value of an expression.
+// inputOf returns the column of the window's rows that has the value of an expression, and adds one
+// if necessary.
 func (c *compiler) inputOf(w *window, e *tree.Expr) int {
 	if i := slices.Index(w.slots, c.inSlot(e)); i >= 0 && !mayHoldError(e) {
 		return i
@@ -115,6 +121,7 @@ func (w *window) read(row []value) {
 	}
 }
 
+// overSorted returns the step that sorts the whole input and then computes the window functions.
 func (w *window) overSorted(input producer, next step) step {
 	row := make([]value, w.rows.width-1)
 	rows := w.newSorter(len(row), slices.Concat(w.partitionBy, w.orderBy))
@@ -132,7 +139,8 @@ func (w *window) overSorted(input producer, next step) step {
 	}
 }
 
-// overOrdered pulls the rows of an input that needs no sort, in growing batches.
+// overOrdered is like overSorted, for an input that is in order already. It runs the input as a
+// coroutine, and pulls its rows in growing batches.
 func (w *window) overOrdered(input producer, next step) step {
 	row, held := make([]value, w.rows.width-1), &memory{m: w.machine}
 	batch, read, size := matrix[value]{width: len(row)}, 0, 0
@@ -143,7 +151,7 @@ func (w *window) overOrdered(input producer, next step) step {
 		if batch.rows < size && held.used < pageBytes {
 			return true
 		}
-		defer load(w.slots, row) // the input goes on from this row
+		defer load(w.slots, row) // restore the slots that the input still uses
 		return yield(struct{}{})
 	})
 	return func() bool {
@@ -192,7 +200,7 @@ func (w *window) run(next step) bool {
 	return true
 }
 
-// has reports whether the partition has a row, and reads up to there.
+// has reports whether the partition has a row number i, and reads the input up to there.
 func (w *window) has(i int) bool {
 	for i >= w.rows.count && !w.ended {
 		last := w.rows.row(w.rows.count - 1)
@@ -206,7 +214,7 @@ func (w *window) has(i int) bool {
 	return 0 <= i && i < w.rows.count
 }
 
-// upTo returns a number of rows, or that of the partition if it is shorter.
+// upTo returns n, limited to the range from 0 to the number of rows in the partition.
 func (w *window) upTo(n int) int {
 	w.has(n - 1)
 	return max(0, min(n, w.rows.count))

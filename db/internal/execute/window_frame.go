@@ -19,7 +19,8 @@ type frame struct {
 	exclude    string
 }
 
-// edge returns the first row in a frame, or the first after it. It is called for each row in turn.
+// edge returns the first row of the current row's frame, or, for the end, the first row after the
+// frame. It is called for each row of a partition in turn.
 type edge func(current int) int
 
 func (c *compiler) newFrame(w *window, d *tree.Window) *frame {
@@ -63,9 +64,10 @@ func (c *compiler) edge(w *window, d *tree.Window, b tree.Bound, past int) edge 
 	case d.Units == "RANGE" && b.Offset != nil:
 		return c.rangeEdge(w, d, offset, sign > 0 != d.Order[0].Descending, past)
 	}
+	// The remaining bounds count peer groups.
 	at := 0
 	return func(current int) int {
-		at *= min(current, 1)
+		at *= min(current, 1) // start again in each partition
 		limit := w.peers(current) + distance() + int64(past)
 		for w.has(at) && w.peers(at) < limit {
 			at++
@@ -118,7 +120,8 @@ func (c *compiler) rangeEdge(w *window, d *tree.Window, offset *value, above boo
 		for w.has(at) && key.order(w.rows.row(at)[key.column], limit) < past {
 			at++
 		}
-		// A month before 31 March 01:00 is earlier than one before 30 March 23:00.
+		// The limit can also move back: a month before 31 March 01:00 is earlier than a month
+		// before 30 March 23:00.
 		for at > 0 && key.order(w.rows.row(at - 1)[key.column], limit) >= past {
 			at--
 		}

@@ -72,7 +72,7 @@ func (w *window) neighbour(args []int, direction int) windowFunction {
 	}
 }
 
-// tile is ntile. The first parts have one row more.
+// tile computes ntile. If the rows do not divide evenly, the first parts have one row more.
 func (w *window) tile(column int) windowFunction {
 	return func(current int) value {
 		parts := w.rows.row(0)[column]
@@ -121,7 +121,8 @@ func (f *frame) nthValue(args []int, fromEnd bool) windowFunction {
 	}
 }
 
-// aggregate moves the state of an aggregate along with the frame, and begins again where it cannot.
+// aggregate computes an aggregate over a frame. It removes and adds rows as the frame moves, and
+// starts with a new state where that is not possible.
 func (f *frame) aggregate(a *aggregate) windowFunction {
 	var s state
 	var result value
@@ -149,8 +150,8 @@ func (f *frame) aggregate(a *aggregate) windowFunction {
 	}
 }
 
-// movingExtreme is min or max over a frame that rows leave. It keeps the rows that no later row
-// displaces, of which the first is the result.
+// movingExtreme computes min or max over a frame that rows leave. It keeps the candidates, the rows
+// that no later row displaces. The first of them is the result.
 func (f *frame) movingExtreme(a *aggregate) windowFunction {
 	var candidates []int
 	from, to := 0, 0

@@ -11,7 +11,8 @@ type partitionRows struct {
 	// pageBytes is the memory of the last page.
 	pageBytes int
 	spilled   *spool
-	// loaded are the spilled pages that are in memory too, the oldest first.
+	// loaded has the numbers of the spilled pages that are also in memory, the oldest first. There
+	// are at most loadedMax.
 	loaded    []int
 	loadedMax int
 }
