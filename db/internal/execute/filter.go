@@ -74,10 +74,10 @@ func when(condition eval, next step) step {
 // confirm raises the errors that filter has deferred for the current row. It computes the
 // conditions again only if the execution has deferred some error.
 func (c *compiler) confirm(conditions []*tree.Expr, next step) step {
-	doubtful, _ := partition(conditions, c.mayFail)
-	if doubtful == nil {
+	fallible, _ := partition(conditions, c.mayFail)
+	if fallible == nil {
 		return next
 	}
-	holds := junction(c.exprs(doubtful), false)
+	holds := junction(c.exprs(fallible), false)
 	return func() bool { return c.hasDeferred && !holds().isTrue() || next() }
 }

@@ -224,7 +224,7 @@ type Rows interface {
 	Long() bool
 	// Sift is called before the first row of a long scan. Its argument, which may be nil, creates a
 	// block filter, and the scan may skip the rows that this filter drops.
-	Sift(sieve func(columns.Scan) columns.Sieve)
+	Sift(newFilter func(columns.Scan) columns.Sieve)
 	// Close ends the scan.
 	Close()
 }

@@ -103,7 +103,7 @@ func (f *joinFilter) fill(m *machine) {
 // completed finishes the hash table of a join and returns it, or nil if that is not possible. j may
 // be nil.
 func (j *join) completed() *hashTable {
-	if j == nil || j.patience == never {
+	if j == nil || j.hashThreshold == never {
 		return nil
 	}
 	j.refresh()

@@ -73,7 +73,7 @@ func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys 
 		hashes = hashes && (c.First <= 1 || j.atOnce || !t.table.Columns[i].Historic)
 	}
 	if !hashes {
-		j.patience = never
+		j.hashThreshold = never
 		return
 	}
 	j.sorts = t.sortBy != nil && j.hashed.order == nil && (j.position == nil || j.hashed.unordered)
@@ -83,10 +83,10 @@ func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys 
 			sortKey{c.collationOf(o.Expr), 0, o.Descending, o.NullsFirst})
 	}
 	const leastCosts, entriesPerMinimum = 8, 1024
-	j.patience = c.Limits.HashCostMin * leastCosts
+	j.hashThreshold = c.Limits.HashCostMin * leastCosts
 	// A table of the log takes longer to hash the more entries the log has.
 	if t.table.Position >= 0 {
-		j.patience += c.Limits.HashCostMin * int(c.Last) / entriesPerMinimum * s.rowCost() / 2
+		j.hashThreshold += c.Limits.HashCostMin * int(c.Last) / entriesPerMinimum * s.rowCost() / 2
 	}
 	if merges && j.hashed.order == nil {
 		j.merge = &merge{join: j, rows: s.newCursor(), ahead: make([]value, len(j.slots))}
@@ -131,7 +131,7 @@ func (j *join) adapt() bool {
 	case !held:
 	case !j.hashed.sealed() && low == high && j.merge.serves(low):
 		return j.merge.probe(low)
-	case !j.hashed.sealed() && (j.spent <= j.patience || !j.build()):
+	case !j.hashed.sealed() && (j.spent <= j.hashThreshold || !j.build()):
 		// Hashing does not pay yet, or the hash table is still incomplete.
 	case j.position == nil:
 		return j.probe(0, math.MaxUint64)
@@ -216,7 +216,7 @@ func (j *join) build() bool {
 		if j.diskError != nil && j.hashed.pending.runs != nil {
 			rows.close()
 			j.hashed.reset()
-			j.patience, j.interrupted = never, false
+			j.hashThreshold, j.interrupted = never, false
 			return false
 		}
 	}

@@ -62,7 +62,7 @@ func (m *merge) serves(index int64) bool {
 	m.streak++
 	// Start after a streak of close log indexes. Also start for sparse ones if the join is about to
 	// build a hash table, since the scan costs less.
-	if !m.active && (m.streak > streakMin || m.ascents > streakMin && m.spent > m.patience) {
+	if !m.active && (m.streak > streakMin || m.ascents > streakMin && m.spent > m.hashThreshold) {
 		r := m.rows.wholeRequest()
 		r.Bounds = append(r.Bounds,
 			Bound{Column: m.side.table.Position, Operator: AtLeast, Value: types.Int(index)})

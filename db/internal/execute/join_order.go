@@ -282,8 +282,8 @@ func (c *compiler) nextSide(f *from, open []*tree.Expr, first bool, leading *tre
 			!every(t.after, func(t *side) bool { return t.placed }) {
 			continue
 		}
-		if merit := c.merit(f, t, open, leading); merit > most {
-			best, most = t, merit
+		if score := c.score(f, t, open, leading); score > most {
+			best, most = t, score
 		}
 	}
 	if best == nil {
@@ -294,50 +294,50 @@ func (c *compiler) nextSide(f *from, open []*tree.Expr, first bool, leading *tre
 
 // The terms that add up to the score of a side. Each applies under the condition beside it.
 const (
-	meritFiltered  = 1    // the side has a condition of its own
-	meritLong      = 2    // it is a table of the log, which is better scanned than hashed
-	meritLeads     = 4    // an index leads from it to another table, and none as well to it
-	meritOrdered   = 8    // its order lets a query with a limit stop early
-	meritStrength  = 16   // for each degree of strength
-	meritKeys      = 40   // it is probably short, and has the keys for lookups in a table
-	meritDependent = 256  // it is optional, or depends on the sides so far
-	meritJoined    = 512  // a key or a bound connects it with the sides so far
-	meritWorking   = 1024 // it is the one row of a recursive term
+	scoreFiltered  = 1    // the side has a condition of its own
+	scoreLong      = 2    // it is a table of the log, which is better scanned than hashed
+	scoreLeads     = 4    // an index leads from it to another table, and none as well to it
+	scoreOrdered   = 8    // its order lets a query with a limit stop early
+	scoreStrength  = 16   // for each degree of strength
+	scoreKeys      = 40   // it is probably short, and has the keys for lookups in a table
+	scoreDependent = 256  // it is optional, or depends on the sides so far
+	scoreJoined    = 512  // a key or a bound connects it with the sides so far
+	scoreWorking   = 1024 // it is the one row of a recursive term
 )
 
 // score rates a side as the next one in the join order; the highest score wins.
-func (c *compiler) merit(f *from, t *side, open []*tree.Expr, leading *tree.Expr) (merit int) {
+func (c *compiler) score(f *from, t *side, open []*tree.Expr, leading *tree.Expr) (score int) {
 	// Place the side on trial, to see which conditions could then be computed.
 	t.placed = true
 	conditions, rest := c.ready(f, open)
 	t.placed = false
 	own, joining := partition(conditions, func(e *tree.Expr) bool { return c.isOwn(t, e) })
 	if own != nil {
-		merit = meritFiltered
+		score = scoreFiltered
 	}
 	switch strength := c.bestStrength(t, joining, true); {
 	case c.plan.working[t.source] != nil:
-		return meritWorking
+		return scoreWorking
 	case strength > 0 && !t.optional:
-		return meritJoined + meritStrength*strength + merit
+		return scoreJoined + scoreStrength*strength + score
 	case t.optional, t.after != nil && joining == nil:
-		return meritDependent
+		return scoreDependent
 	case slices.ContainsFunc(joining, isEquality):
-		merit += meritDependent
+		score += scoreDependent
 	}
-	merit += meritStrength * c.bestStrength(t, own, false)
+	score += scoreStrength * c.bestStrength(t, own, false)
 	rest, _ = partition(rest, func(e *tree.Expr) bool { return c.reads(t, e) })
 	if rest == nil {
-		return merit &^ meritFiltered
+		return score &^ scoreFiltered
 	}
-	return merit + c.meritAsStart(f, t, rest, leading)
+	return score + c.scoreAsStart(f, t, rest, leading)
 }
 
 // scoreAsStart returns the part of a side's score that rates it as the starting point for later
 // sides. joins has the conditions that connect it with them.
-func (c *compiler) meritAsStart(
+func (c *compiler) scoreAsStart(
 	f *from, t *side, joins []*tree.Expr, leading *tree.Expr,
-) (merit int) {
+) (score int) {
 	// leads is the strength of the best lookup in another side that those conditions allow.
 	leads := 0
 	for _, other := range f.sides {
@@ -347,20 +347,20 @@ func (c *compiler) meritAsStart(
 	}
 	if t.table == nil || t.table.Cheap {
 		if leads > 0 && c.isShort(t.source) {
-			return meritKeys
+			return scoreKeys
 		}
 		return 0
 	}
 	if t.table.Position >= 0 {
-		merit += meritLong
+		score += scoreLong
 	}
 	if leads > max(ManyRows.strength(), c.bestStrength(t, joins, false)) {
-		merit += meritLeads
+		score += scoreLeads
 	}
 	if leading != nil && t.owns(leading) && slices.Index(t.table.Order, leading.Index) == 0 {
-		merit += meritOrdered
+		score += scoreOrdered
 	}
-	return merit
+	return score
 }
 
 // isShort guesses whether a source has few rows. It does if every ordered table in it is read under

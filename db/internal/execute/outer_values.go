@@ -17,7 +17,7 @@ import (
 // values of the outer row become further parameters of that block filter. filtered has the
 // conditions of the scan's own block filter, and outer the conditions of the join. Nothing is set
 // unless all bounds among them are pure and free of subqueries. The join checks them again.
-func (c *compiler) siftByOuterValues(s *scan, sifted, outer []*tree.Expr) {
+func (c *compiler) filterByOuterValues(s *scan, filtered, outer []*tree.Expr) {
 	var bounds []*tree.Expr
 	for _, e := range outer {
 		if _, narrows := c.boundOf(s.side, e); !narrows {
@@ -36,14 +36,14 @@ func (c *compiler) siftByOuterValues(s *scan, sifted, outer []*tree.Expr) {
 		}))
 	}
 	if !c.plan.collates {
-		s.lookupSieve = vector.Filtering(s.side.source, append(bounds, sifted...))
+		s.lookupFilter = vector.Filtering(s.side.source, append(bounds, filtered...))
 	}
 }
 
 // lookupParams returns the parameters of lookupFilter for the current outer row, or nil if that
 // filter cannot be used.
 func (c *cursor) lookupParams() []types.Value {
-	if !c.narrowed || c.lookupSieve == nil {
+	if !c.narrowed || c.lookupFilter == nil {
 		return nil
 	}
 	params := append([]types.Value{}, c.Params...)

@@ -13,7 +13,7 @@ type blockReader struct {
 	*cursor
 	source columns.Scan
 	reader columns.Reader
-	sieve  columns.Sieve // may be nil
+	filter columns.Sieve // may be nil
 	// read counts the blocks so far.
 	read  int
 	batch *columns.Batch
@@ -29,8 +29,8 @@ type blockReader struct {
 
 func (c *cursor) newBlockReader(source columns.Scan) *blockReader {
 	b := &blockReader{cursor: c, source: source, reader: source.NewReader()}
-	if c.sieve != nil || c.narrowed {
-		b.sieve = c.newSieve(source)
+	if c.blockFilter != nil || c.narrowed {
+		b.filter = c.newBlockFilter(source)
 	}
 	for _, f := range slices.Concat(c.all.early, c.all.late) {
 		if vector.IsCoded(f.stored) {
@@ -41,8 +41,8 @@ func (c *cursor) newBlockReader(source columns.Scan) *blockReader {
 }
 
 func (b *blockReader) close() {
-	if b.sieve != nil {
-		b.sieve.Close()
+	if b.filter != nil {
+		b.filter.Close()
 	}
 	b.reader.Close()
 	b.source.Close()
@@ -93,24 +93,24 @@ func (b *blockReader) nextBlock() bool {
 // readBlock reads the needed columns of a block, and sets left to the rows that pass the block
 // filter, or to all rows if the filter gives no answer.
 func (b *blockReader) readBlock(block int) {
-	sifted := false
-	if b.sieve != nil {
-		b.left, sifted = b.sieve.Rows(b.reader, block)
+	filtered := false
+	if b.filter != nil {
+		b.left, filtered = b.filter.Rows(b.reader, block)
 	}
 	switch {
-	case !sifted:
+	case !filtered:
 		b.loading = &b.all
 	case len(b.left) == 0:
 		return
 	default:
-		b.loading = &b.sifted
+		b.loading = &b.filtered
 	}
 	var set columns.Set
 	for _, f := range slices.Concat(b.loading.early, b.loading.late) {
 		set |= 1 << f.stored
 	}
 	b.batch = must(b.reader.Read(block, set))
-	if !sifted {
+	if !filtered {
 		for len(b.every) < b.batch.Rows {
 			b.every = append(b.every, uint32(len(b.every)))
 		}

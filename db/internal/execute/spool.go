@@ -43,14 +43,14 @@ func (s *spool) addRow(row []value) {
 
 func (s *spool) addRecord(record string) {
 	if need := len(record) + binary.MaxVarintLen32; need > cap(s.tail)-len(s.tail) {
-		s.makeRoom(need)
+		s.grow(need)
 	}
 	s.tail = append(binary.AppendUvarint(s.tail, uint64(len(record))), record...)
 }
 
 // grow replaces the tail by one with space for need more bytes. It flushes the tail first if the
 // spool should spill.
-func (s *spool) makeRoom(need int) {
+func (s *spool) grow(need int) {
 	const leastBytes = 128
 	size := max(len(s.tail)*3/2+need, min(2*s.used, smallBytes), leastBytes)
 	if (s.cold || s.written > 0 || s.full()) && len(s.tail) > 0 && s.flush() {

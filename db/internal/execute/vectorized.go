@@ -220,13 +220,13 @@ func (c *compiler) filterByColumns(rows *cursor, next step) step {
 	// A balance is carried over the postings of all dates, so bounds on them alone save nothing.
 	isDate := func(b bound) bool { return t.source.Columns[b.Column].Type == types.Date }
 	// The scan is bounded if its bounds already do the work of the block filter.
-	bounded := rows.sieved <= len(rows.bounds) && !every(rows.bounds, isDate)
-	if rows.sieve == nil || bounded || c.level.query.Limit != nil ||
+	bounded := rows.blockConditions <= len(rows.bounds) && !every(rows.bounds, isDate)
+	if rows.blockFilter == nil || bounded || c.level.query.Limit != nil ||
 		c.Last < int64(c.Limits.EntriesMin) || !slices.ContainsFunc(rows.columns, isBalance) {
 		return func() bool { return rows.each(next) }
 	}
 	v := &vectorized{
-		cursor: rows, fragment: rows.sieve, exprs: logIndexes, result: c.newSpool(),
+		cursor: rows, fragment: rows.blockFilter, exprs: logIndexes, result: c.newSpool(),
 		backward: t.descending,
 	}
 	entries := v.entries(next)
