@@ -121,8 +121,7 @@ func (c *compiler) alternativesOf(
 ) (or *tree.Expr, operands []*tree.Expr, strength int) {
 	strength = c.listStrength(t, conditions, repeated)
 	for _, e := range conditions {
-		if e.Op != tree.OpOr && e.Op != tree.OpIn || !c.factsOf(e).isPure() ||
-			e.Op == tree.OpIn && (c.plan.collates || !repeated) || c.asList(t, e) != nil {
+		if !c.hasAlternatives(t, e, repeated) {
 			continue
 		}
 		all, weakest := disjuncts(e, alternativesMax), parameterStrength
@@ -145,6 +144,18 @@ func (c *compiler) alternativesOf(
 		}
 	}
 	return or, operands, strength
+}
+
+// hasAlternatives reports whether a condition is an OR or an IN whose operands could be read as
+// separate parts, and which cannot be read as a list instead.
+func (c *compiler) hasAlternatives(t *side, e *tree.Expr, repeated bool) bool {
+	if (e.Op != tree.OpOr && e.Op != tree.OpIn) || !c.factsOf(e).isPure() {
+		return false
+	}
+	if e.Op == tree.OpIn && (c.plan.collates || !repeated) {
+		return false
+	}
+	return c.asList(t, e) == nil
 }
 
 // list holds the values that a condition such as account IN (…) allows for a column of a table.
@@ -291,9 +302,10 @@ func (c *compiler) joinLists(t *side, lists []*list, conditions []*tree.Expr, ne
 	c.declare(item.Source)
 	// The equality with item replaces an IN with a subquery, or on a parameter. Any other written
 	// list stays a condition, so that a hash table gets only the rows in the list.
-	if e := l.condition; e.Op == tree.OpAny && len(e.Args) == 1 ||
-		e.Op == tree.OpIn && l.strength == parameterStrength {
-		conditions = without(conditions, e)
+	isSubquery := l.condition.Op == tree.OpAny && len(l.condition.Args) == 1
+	isParameterList := l.condition.Op == tree.OpIn && l.strength == parameterStrength
+	if isSubquery || isParameterList {
+		conditions = without(conditions, l.condition)
 	}
 	conditions = append([]*tree.Expr{comparison(l.column, "=", item)}, conditions...)
 	slot := c.slotOf(item)

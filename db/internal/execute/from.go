@@ -172,17 +172,25 @@ func (c *compiler) provideOrder(f *from, order []tree.Order, anyPart bool) (n in
 		if t.owns(e) && isConstant(e.Index) {
 			continue
 		}
-		if !t.owns(e) || used == len(natural) || natural[used] != e.Index ||
-			term.Descending && !t.table.Backward || used > 0 && term.Descending != descending ||
-			term.NullsFirst == term.Descending && !e.Source.Columns[e.Index].NotNull {
+		isNextColumn := t.owns(e) && used < len(natural) && natural[used] == e.Index
+		if !isNextColumn {
+			break
+		}
+		cannotDescend := term.Descending && !t.table.Backward
+		changesDirection := used > 0 && term.Descending != descending
+		misplacesNulls := term.NullsFirst == term.Descending && !e.Source.Columns[e.Index].NotNull
+		if cannotDescend || changesDirection || misplacesNulls {
 			break
 		}
 		used, descending = used+1, term.Descending
 	}
 	isEither := func(b bound) bool { return b.Operator == EitherEquals }
-	if used == 0 || descending && n < len(order) && !anyPart ||
-		c.isSplit(t) && (!slices.ContainsFunc(bounds, isEither) ||
-			c.listOf(t, t.on, false) != nil) {
+	isPartlyBackward := descending && n < len(order)
+	if used == 0 || (isPartlyBackward && !anyPart) {
+		return 0
+	}
+	// A side that is read in parts has no order, but source = x OR target = x can be one scan.
+	if c.isSplit(t) && (!slices.ContainsFunc(bounds, isEither) || c.listOf(t, t.on, false) != nil) {
 		return 0
 	}
 	t.ordered, t.descending = true, descending

@@ -127,7 +127,8 @@ func (t *hashTable) probe(hash uint32, low, high uint64, next step) bool {
 			continue
 		}
 		h, position, row := splitRecord(r.next())
-		if h > hash || h == hash && position > high && !t.unordered {
+		isPastRange := h == hash && position > high && !t.unordered
+		if h > hash || isPastRange {
 			break
 		}
 		if h < hash || position < low || position > high {

@@ -175,7 +175,11 @@ func (j *join) positions() (low, high int64, held bool) {
 		}
 		v := b.compute()
 		// An unordered hash table has dates as positions, and an ordered one has integers.
-		if v.isInteger() == j.hashed.unordered || !v.isInteger() && v.tag() != tagDate {
+		isPosition := v.isInteger()
+		if j.hashed.unordered {
+			isPosition = v.tag() == tagDate
+		}
+		if !isPosition {
 			return low, high, false
 		}
 		if b.Operator != '<' && b.Operator != AtMost {

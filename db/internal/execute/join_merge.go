@@ -50,7 +50,8 @@ func (m *merge) serves(index int64) bool {
 	}
 	// The scan cannot go back, and without column blocks it would have to read every row of a wide
 	// gap.
-	if index < m.last || !m.rows.direct && index-m.last > 4*streakMax*gap {
+	isWideGap := !m.rows.direct && index-m.last > 4*streakMax*gap
+	if index < m.last || isWideGap {
 		m.stop()
 		m.streak, m.ascents = 0, 0
 	}
@@ -62,7 +63,8 @@ func (m *merge) serves(index int64) bool {
 	m.streak++
 	// Start after a streak of close log indexes. Also start for sparse ones if the join is about to
 	// build a hash table, since the scan costs less.
-	if !m.active && (m.streak > streakMin || m.ascents > streakMin && m.spent > m.hashThreshold) {
+	replacesHashing := m.ascents > streakMin && m.spent > m.hashThreshold
+	if !m.active && (m.streak > streakMin || replacesHashing) {
 		r := m.rows.wholeRequest()
 		r.Bounds = append(r.Bounds,
 			Bound{Column: m.side.table.Position, Operator: AtLeast, Value: types.Int(index)})

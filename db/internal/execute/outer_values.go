@@ -68,8 +68,11 @@ func (c *compiler) presort(order []tree.Order) *side {
 	}
 	t := f.sides[0]
 	failsByRow := func(e *tree.Expr) bool {
-		return !c.factsOf(e).isPure() || c.mayFail(e) && (e.Op != tree.OpCompare ||
-			!every(e.Args, func(a *tree.Expr) bool { return t.owns(a) || c.isGiven(t, a) }))
+		if !c.factsOf(e).isPure() {
+			return true
+		}
+		isColumnOrGiven := func(a *tree.Expr) bool { return t.owns(a) || c.isGiven(t, a) }
+		return c.mayFail(e) && (e.Op != tree.OpCompare || !every(e.Args, isColumnOrGiven))
 	}
 	if t.table == nil || t.ordered || c.isSplit(t) || slices.ContainsFunc(t.on, failsByRow) ||
 		!every(order, func(term tree.Order) bool { return t.owns(term.Expr) }) {

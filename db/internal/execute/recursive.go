@@ -71,8 +71,9 @@ func (c *compiler) recursiveTerms(q *tree.Query) (base *tree.Query, terms []*tre
 	for base = q; base.SetOp != nil && base.SetOp.Op == "UNION"; base = base.SetOp.Left {
 		term := base.SetOp.Right
 		s := term.Select
-		if s == nil || !slices.ContainsFunc(leaves(nil, s.From), isWorking) || !isPlain(term) ||
-			base.SetOp.All != q.SetOp.All || base != q && !isPlain(base) {
+		isRecursive := s != nil && slices.ContainsFunc(leaves(nil, s.From), isWorking)
+		continuesUnion := base.SetOp.All == q.SetOp.All && (base == q || isPlain(base))
+		if !isRecursive || !isPlain(term) || !continuesUnion {
 			break
 		}
 		if s.Grouped || s.DistinctOn != nil || c.resultFacts(term).has(readsWindow) {

@@ -69,7 +69,8 @@ func (p *Plan) Start(h *Host) (r *Result, err error) {
 // hasFewRows reports whether a query has one row, or a small limit.
 func (c *compiler) hasFewRows(q *tree.Query) bool {
 	n, ok := c.literal(q.Limit)
-	return ok && n.Class == types.Integer && n.Int <= chunkRows && !q.WithTies || c.hasOneRow(q)
+	hasSmallLimit := ok && n.Class == types.Integer && n.Int <= chunkRows && !q.WithTies
+	return hasSmallLimit || c.hasOneRow(q)
 }
 
 // add adds a row to the batch, and pauses if the batch is complete. It counts the row only once it

@@ -307,12 +307,13 @@ func (c *compiler) groupByColumns(g *groupBy, keys, calls []*tree.Expr) step {
 	byResult := v.rows(slots, g.next)
 	// Sort the groups, unless the order in which the fragment returns them is the one that is
 	// needed.
-	if !every(g.order, func(k sortKey) bool {
+	isInOrder := func(k sortKey) bool {
 		e := keys[k.column]
 		notNull := s.Sets == nil && e.IsLedgerColumn() && e.Source.Columns[e.Index].NotNull
 		return k.collation == bytewise && k.descending == v.backward &&
 			(k.nullsFirst != v.backward || notNull)
-	}) {
+	}
+	if !every(g.order, isInOrder) {
 		sort := c.newOrderBy(&output{}, slots, g.order, g.next)
 		byResult = sort.around(v.rows(slots, sort.add))
 	}

@@ -66,8 +66,8 @@ func (c *compiler) withWindows(input producer) producer {
 				slices.EqualFunc(windowOrder(e.Window), order, c.equalOrder)
 		})
 		w := c.newWindow(calls, order, len(first.Partition))
-		if order == nil || l.windows.calls == nil && l.groups == nil &&
-			c.provideOrder(l.from, order, false) == len(order) {
+		followsFrom := l.windows.calls == nil && l.groups == nil // no operator lies in between
+		if order == nil || (followsFrom && c.provideOrder(l.from, order, false) == len(order)) {
 			return w.overOrdered(c.withWindows(input), next)
 		}
 		return w.overSorted(c.withWindows(input), next)
