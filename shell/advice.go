@@ -52,7 +52,7 @@ var codeNames = map[juno.Code]string{
 	"E-WITHDRAWN":   "deal withdrawn",
 }
 
-// advices say what to do about a refusal.
+// advices has, for some error codes, a hint on what to do about the refusal.
 var advices = map[juno.Code]string{
 	juno.CodeBalance: "Debits must equal credits in each currency. An exchange goes through a " +
 		"conversion account.",
@@ -74,7 +74,8 @@ var advices = map[juno.Code]string{
 		"and send a new group.",
 }
 
-// plainWords replace wordings that the ledger keeps, because released receipts hold its refusals.
+// plainWords rewords refusals for a terminal. The ledger itself must keep its wording, because
+// released receipts contain it.
 var plainWords = strings.NewReplacer(
 	" forms within each other", " nested forms", " calls within each other", " nested calls",
 	" values within each other", " nested values", " within each other", " of them nested",

@@ -9,13 +9,14 @@ import (
 	"juno/postgres/dialect"
 )
 
-// past is the setting juno.as_of, such as "2026-03-31" with its entry. Zero is the present.
+// past is the setting juno.as_of: its text, such as "2026-03-31", and the log index that it stands
+// for. The zero value is the present.
 type past struct {
 	value string
 	index juno.Index
 }
 
-// travel is SET, RESET and SHOW of juno.as_of.
+// travel runs SET, RESET and SHOW for juno.as_of.
 func (s *session) travel(ctx context.Context, c *dialect.Statement) (err error) {
 	switch {
 	case c.Verb == dialect.Show:
@@ -38,6 +39,7 @@ func (s *session) travel(ctx context.Context, c *dialect.Statement) (err error) 
 	return s.tag(c.Tag)
 }
 
+// findPast resolves a value of juno.as_of to a log index.
 func (s *session) findPast(ctx context.Context, value string) (past, error) {
 	newest, err := s.last(ctx)
 	if err != nil {

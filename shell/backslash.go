@@ -12,7 +12,7 @@ import (
 	"juno"
 )
 
-// argumentKind says what completes the argument of a backslash command.
+// argumentKind selects how Tab completes the argument of a backslash command.
 type argumentKind uint8
 
 const (
@@ -24,7 +24,7 @@ const (
 	argumentModule
 )
 
-// where says for which ledgers a command of the shell is.
+// where selects the kinds of ledger for which a shell command is available.
 type where uint8
 
 const (
@@ -33,7 +33,7 @@ const (
 	far              // a cluster answers
 )
 
-// offers reports whether a command is for the ledger that a shell is on.
+// offers reports whether a command is available for the given ledger.
 func (w where) offers(ledger Ledger) bool {
 	switch w {
 	case here:
@@ -48,21 +48,21 @@ func (w where) offers(ledger Ledger) bool {
 // backslashCommand is one command of the shell itself.
 type backslashCommand struct {
 	name     string
-	usage    string // of the arguments
+	usage    string // the syntax of the arguments
 	help     string // one line
 	argument argumentKind
-	words    []string // for argumentWord
-	least    int      // arguments
+	words    []string // the choices for argumentWord
+	least    int      // the least and the most arguments
 	most     int
-	// raw says that the one argument is the rest of the line as it was typed.
+	// raw is true if the only argument is the rest of the line, exactly as it was typed.
 	raw bool
-	// where says for which ledgers the command is; elsewhere it is refused, and not offered.
+	// where selects the ledgers for which help and completion offer the command.
 	where where
 	run   func(s *session, ctx context.Context, args []string) error
 }
 
-// backslashes lists them in the order that \? shows. It is filled at start, since help refers to
-// the table that it stands in.
+// backslashes lists the commands in the order that \? shows. It is filled by init, because the
+// command \? refers to this list, which would be an initialization cycle.
 var backslashes []*backslashCommand
 
 func init() {
@@ -75,7 +75,7 @@ func init() {
 	backslashes = slices.Concat(backslashes, inspections(), contracts(), results(), settings())
 }
 
-// inspections show something of the ledger.
+// inspections returns the commands that show information about the ledger.
 func inspections() []*backslashCommand {
 	return []*backslashCommand{
 		{
@@ -127,7 +127,7 @@ func inspections() []*backslashCommand {
 	}
 }
 
-// results send the result of one query elsewhere.
+// results returns the commands that redirect the result of one query.
 func results() []*backslashCommand {
 	return []*backslashCommand{
 		{
@@ -145,7 +145,7 @@ func results() []*backslashCommand {
 	}
 }
 
-// settings change or serve the shell itself.
+// settings returns the commands that configure or control the shell itself.
 func settings() []*backslashCommand {
 	onOff := []string{"on", "off"}
 	formats := make([]string, len(Formats))
@@ -253,7 +253,8 @@ func (s *session) backslash(ctx context.Context, u unit) error {
 	return b.run(s, ctx, args)
 }
 
-// suggestion names the commands that begin as what was typed does.
+// suggestion returns a hint for an unknown command: the commands whose names are a prefix of it, or
+// begin with it.
 func suggestion(name string) string {
 	var near []string
 	for _, b := range backslashes {
@@ -267,8 +268,8 @@ func suggestion(name string) string {
 	return "perhaps " + listed(near)
 }
 
-// splitArguments cuts at blanks; '…' and "…" keep blanks together. A semicolon at the end is
-// taken for a habit.
+// splitArguments splits a text at blanks, except inside '…' or "…". A semicolon at the end is
+// dropped, since people type it out of habit.
 func splitArguments(text string) ([]string, error) {
 	text = strings.TrimRight(strings.TrimSuffix(strings.TrimSpace(text), ";"), " ")
 	var args []string
@@ -330,7 +331,7 @@ const (
 	snapshotImport = "juno snapshot import FILE NEW_DIR"
 )
 
-// helpColumns is where the explanations begin.
+// helpColumns is the width of the first column of the help, after which the explanations begin.
 const helpColumns = 28
 
 const helpSQL = `  SELECT name, balance FROM accounts;

@@ -11,19 +11,19 @@ import (
 	"juno"
 )
 
-// bindings are the values for parameters of SQL, from --arg and \bind. They stay until they are
-// replaced or forgotten, and every statement takes those that it has parameters for.
+// bindings holds the values for SQL parameters, from --arg and \bind. They stay until they are
+// replaced or cleared, and each statement takes the ones for which it has parameters.
 //
-// A value is a text unless its kind is said: what a script was given as a name stays a name, also
-// if it reads 007, NULL or 1e3.
+// A value is a text unless its kind is given, so that a name that is passed to a script stays a
+// name even if it reads 007, NULL or 1e3.
 type bindings struct {
 	positions []juno.Value
 	named     map[string]juno.Value
-	// unused are names of --arg that no statement has had a parameter for.
+	// unused has the names from --arg that no statement has used so far.
 	unused map[string]bool
 }
 
-// kindsOf are the words for kinds, those of juno.ValueKind and two that people type.
+// kindsOf maps the names of kinds, as in n:int=1, to the kinds.
 var kindsOf = map[string]juno.ValueKind{
 	"int": juno.Integer, "integer": juno.Integer, "text": juno.Text, "amount": juno.Exact,
 	"real": juno.Float, "bytes": juno.Blob, "bool": juno.Boolean, "boolean": juno.Boolean,
@@ -32,12 +32,13 @@ var kindsOf = map[string]juno.ValueKind{
 
 // binding is one value and where it goes.
 type binding struct {
-	name     string // empty: by position
-	position int    // from 1; 0: the next one
+	name     string // empty for a positional value
+	position int    // counts from 1; 0 means the next one
 	value    juno.Value
 }
 
-// parseBinding reads NAME=VALUE, N=VALUE, NAME:KIND=VALUE and so on, cut at the first "=".
+// parseBinding parses NAME=VALUE, N=VALUE, NAME:KIND=VALUE and so on. target is the part before the
+// first "=", and text the part after it.
 func parseBinding(target, text string) (b binding, err error) {
 	name, word, said := strings.Cut(target, ":")
 	kind := juno.Text
@@ -104,10 +105,10 @@ func (b *bindings) set(one binding) {
 	b.positions[one.position-1] = one.value
 }
 
-// noValue stands where a position has none: no argument has this kind.
+// noValue marks a position that has no value. No real argument has its kind.
 var noValue = juno.Value{Kind: ^juno.ValueKind(0)}
 
-// gap finds a position without a value before one that has one.
+// gap returns an error if a position has no value although a later one has.
 func (b *bindings) gap() error {
 	for i := range b.positions {
 		if b.positions[i].Kind == noValue.Kind {
@@ -118,8 +119,9 @@ func (b *bindings) gap() error {
 	return nil
 }
 
-// forParameters returns the arguments of a statement: all that go by position if any of its
-// parameters do, so that none is left over unseen, and of the others those that it names.
+// forParameters returns the arguments for a statement with the given named parameters and number of
+// positional ones. It returns the named values that the statement uses. If there is any positional
+// parameter, it returns all positional values, so that a surplus one is not silently ignored.
 func (b *bindings) forParameters(names []string, positions int) []juno.Arg {
 	var args []juno.Arg
 	if positions > 0 {
@@ -134,12 +136,12 @@ func (b *bindings) forParameters(names []string, positions int) []juno.Arg {
 	return args
 }
 
-// arguments returns those of a statement.
+// arguments returns the bound values that a statement uses.
 func (s *session) arguments(text string) []juno.Arg {
 	return s.bindings.forParameters(s.ledger.Parameters(text))
 }
 
-// bind is \bind. Nothing of a line with a mistake in it is bound.
+// bind runs \bind. If the line has an error, nothing in it is bound.
 func (s *session) bind(_ context.Context, args []string) error {
 	rest := strings.Join(args, "")
 	if rest == "" {
@@ -154,6 +156,7 @@ func (s *session) bind(_ context.Context, args []string) error {
 	next := newBindings()
 	maps.Copy(next.named, s.bindings.named)
 	maps.Copy(next.unused, s.bindings.unused)
+	// Values without a name or a number replace all positional values, starting at position 1.
 	inOrder := func(b binding) bool { return b.name == "" && b.position == 0 }
 	if !slices.ContainsFunc(all, inOrder) {
 		next.positions = slices.Clone(s.bindings.positions)
@@ -181,9 +184,9 @@ func (b *bindings) String() string {
 	return strings.Join(words, ", ")
 }
 
-// parseBindings reads the line of \bind: values, and values with a name, a position or a kind
-// before them, separated by blanks. Quotes, doubled to stand for themselves, keep a value
-// together, and keep what looks like a name in it from being one.
+// parseBindings parses the arguments of \bind: values that are separated by blanks, each optionally
+// preceded by a name, a position or a kind. A quoted value may contain blanks and equals signs, and
+// a doubled quote stands for a quote.
 func parseBindings(text string) ([]binding, error) {
 	var all []binding
 	for {
@@ -203,7 +206,7 @@ func parseBindings(text string) ([]binding, error) {
 	}
 }
 
-// cutTarget cuts what stands before an equals sign, if it can be a name, a position or a kind.
+// cutTarget cuts off the text before an equals sign, if it can be a name, a position or a kind.
 func cutTarget(text string) (target, rest string) {
 	for i := range len(text) {
 		switch c := text[i]; {
@@ -216,7 +219,7 @@ func cutTarget(text string) (target, rest string) {
 	return "", text
 }
 
-// cutValue cuts a value. A semicolon at the end of the line is taken for a habit.
+// cutValue cuts off one value. A semicolon at the end of the line is dropped.
 func cutValue(text string) (value, rest string, err error) {
 	if text == "" || text[0] != '\'' && text[0] != '"' {
 		if end := strings.IndexAny(text, " \t"); end >= 0 {
@@ -242,7 +245,7 @@ func cutValue(text string) (value, rest string, err error) {
 	return "", "", fmt.Errorf("the quote in %s is not closed", clip(text))
 }
 
-// warnUnused tells of an --arg that nothing asked for: it may be misspelled.
+// warnUnused warns of each --arg that no statement has used, since it may be misspelled.
 func (s *session) warnUnused() {
 	for _, name := range slices.Sorted(maps.Keys(s.bindings.unused)) {
 		s.note("--arg " + name + ": no statement had a parameter :" + name)

@@ -13,8 +13,8 @@ import (
 	"juno/internal/command/transaction"
 )
 
-// bulkAtOnce is how many commands are handed over at once, so that ten million outcomes are never
-// in memory together. It is a whole number of client batches.
+// bulkAtOnce is how many commands are submitted at once, so that ten million outcomes are never in
+// memory together. It is a whole number of client batches.
 const bulkAtOnce = 16 * juno.BatchCommandsMax
 
 // tally counts outcomes.
@@ -23,7 +23,9 @@ type tally struct {
 	refused                             map[juno.Code]int
 	why                                 map[juno.Code]string // the first message of each code
 	first, last                         juno.Index
-	err                                 error // the first of a command that is not in the log
+	// err is the error of a command without a result. It is the first one, unless there is an
+	// unknown outcome.
+	err error
 }
 
 func (t *tally) add(outcomes []juno.Outcome) {
@@ -122,7 +124,7 @@ func (s *session) bulk(ctx context.Context, u unit) error {
 	return nil
 }
 
-// tellTally prints what became of many commands, and their rate.
+// printTally prints the outcomes of many commands, and their rate.
 func (s *session) tellTally(t *tally, elapsed time.Duration) error {
 	perSecond := rate(int64(t.ok+t.refusals()), elapsed)
 	if !s.format.forPeople() {

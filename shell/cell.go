@@ -10,7 +10,7 @@ import (
 // that the two can be told apart without colour.
 const nullText = "NULL"
 
-// cellText returns a value for the eyes: harmless on a terminal, on one line.
+// cellText formats a value for people: on one line, and safe for a terminal.
 func cellText(v juno.Value) string {
 	switch v.Kind {
 	case juno.Null:
@@ -26,13 +26,13 @@ func cellText(v juno.Value) string {
 	return clean(v.Plain())
 }
 
-// numeric says whether values of a kind are numbers, and stand to the right.
+// numeric reports whether values of a kind are numbers, which are aligned to the right.
 func numeric(k juno.ValueKind) bool {
 	k = k.Cells()
 	return k == juno.Integer || k == juno.Exact || k == juno.Float
 }
 
-// integer, text and exact make the cells of what the shell itself puts into a table.
+// integerValue, textValue and exactValue make the cells of tables that the shell builds itself.
 func integerValue[N ~int | ~int64 | ~uint64](n N) juno.Value {
 	return juno.Value{Kind: juno.Integer, Integer: int64(n)}
 }

@@ -7,13 +7,13 @@ import (
 	"unicode/utf8"
 )
 
-// clean makes a text from the ledger harmless on a terminal: whoever names an account chooses its
-// characters, and ESC ] 52 in a name must not write the reader's clipboard. Control characters
-// become their pictures (ESC is ␛, line feed ␊), one column each; what turns the direction of
-// writing, or is no character at all, becomes its number, <202e>, <xff>.
+// clean makes a text from the ledger safe for a terminal. Any client can choose the name of an
+// account, and ESC ] 52 in a name must not write to the reader's clipboard. A control character
+// becomes its symbol (␛ for ESC, ␊ for a line feed), which takes one column. Other unsafe
+// characters and invalid bytes become their numbers, such as <202e> and <xff>.
 func clean(s string) string { return cleanBut(s, false) }
 
-// cleanLines is clean for a text of several lines.
+// cleanLines is like clean, but keeps line feeds.
 func cleanLines(s string) string { return cleanBut(s, true) }
 
 func cleanBut(s string, lines bool) string {
@@ -43,7 +43,7 @@ func cleanBut(s string, lines bool) string {
 	return b.String()
 }
 
-// firstUnsafe returns where the first character stands that clean would change, or -1.
+// firstUnsafe returns the offset of the first character that clean would change, or -1.
 func firstUnsafe(s string, lines bool) int {
 	for i := 0; i < len(s); {
 		if c := s[i]; c < utf8.RuneSelf {
@@ -62,10 +62,10 @@ func firstUnsafe(s string, lines bool) int {
 	return -1
 }
 
-// unsafe says whether a character does something to a terminal other than appear: C0 and C1
-// controls, line separators, and the characters that hide text or turn its direction, with which
-// one account can be made to look like another. The joiner and the variation selectors that
-// belong to scripts and emoji pass.
+// unsafe reports whether a character can do more to a terminal than be displayed: C0 and C1
+// controls, line separators, and the characters that hide text or change its direction, with which
+// one account can be made to look like another. The joiners and variation selectors that scripts
+// and emoji need count as safe.
 func unsafe(r rune) bool {
 	switch {
 	case r < 0x20, r >= 0x7f && r < 0xa0:

@@ -15,12 +15,12 @@ import (
 	"juno/internal/command/transaction"
 )
 
-// command sends one ledger command and prints what became of it.
+// command sends one ledger command and prints its outcome.
 func (s *session) command(ctx context.Context, u unit) error {
 	return s.call(ctx, u, &juno.Write{Texts: []string{u.text}})
 }
 
-// call is command for the write that the text of a unit stands for.
+// call sends the write w, whose single command is the text of the unit, and prints its outcome.
 func (s *session) call(ctx context.Context, u unit, w *juno.Write) error {
 	if err := s.misread(u); err != nil {
 		return err
@@ -28,6 +28,7 @@ func (s *session) call(ctx context.Context, u unit, w *juno.Write) error {
 	if err := s.confirm(ctx, u.text); err != nil {
 		return err
 	}
+	// Without a key, in a transaction or in the past, a program that only reads is run as a query.
 	sends := s.ledger.Identity().Client != "" && s.txn.State() == transaction.Idle &&
 		s.asOf.index == 0
 	if !sends && reads(u.text) {
@@ -57,7 +58,8 @@ func (s *session) call(ctx context.Context, u unit, w *juno.Write) error {
 	return err
 }
 
-// buffered tells people of a command that waits for COMMIT. Programs get only the outcome of that.
+// buffered reports, in the formats for people, that a command waits for COMMIT. Programs get only
+// the outcome of the COMMIT.
 func (s *session) buffered(o *juno.Outcome) error {
 	if !s.format.forPeople() {
 		return nil
@@ -65,7 +67,8 @@ func (s *session) buffered(o *juno.Outcome) error {
 	return s.tellValue("pending until COMMIT", o.Result.Value)
 }
 
-// committed prints the outcome of a command that was sent, and returns why it was not applied.
+// committed prints the outcome of a command that was sent. It returns an error unless the command
+// was applied.
 func (s *session) committed(ctx context.Context, o *juno.Outcome, elapsed time.Duration) error {
 	if err := s.tell(o, elapsed); err != nil {
 		return err
@@ -84,8 +87,9 @@ func (s *session) committed(ctx context.Context, o *juno.Outcome, elapsed time.D
 	return nil
 }
 
-// misread refuses a command that no ledger can read, before it is signed. It begins at a line of
-// the input, while the positions in a message count from the beginning of the command.
+// misread refuses a command that no ledger could parse, before it is signed. Positions in the
+// message count from the beginning of the command, so in a script it also names the line at which
+// the command begins.
 func (s *session) misread(u unit) error {
 	result := s.ledger.Misread(u.text)
 	if e := u.invalid; e != nil {
@@ -107,13 +111,13 @@ func (s *session) misread(u unit) error {
 	return errFailed
 }
 
-// tell prints the outcome of one command: a sentence for people, a row for programs.
+// printOutcome prints the outcome of one command: a sentence for people, a row for programs.
 func (s *session) tell(o *juno.Outcome, elapsed time.Duration) error {
 	if !s.format.forPeople() {
 		return s.answer(outcomeRows([]juno.Outcome{*o}))
 	}
 	if o.Err != nil {
-		return nil // do prints it
+		return nil // session.do prints the error
 	}
 	st := s.screen.outStyle
 	if s.file != nil {
@@ -122,7 +126,7 @@ func (s *session) tell(o *juno.Outcome, elapsed time.Duration) error {
 	return s.tellValue(s.sentence(o, st, elapsed), o.Result.Value)
 }
 
-// tellValue prints a line, and the value of a command below it. That of a group is printed
+// printValues prints a line, and the value of a command below it. The values of a group are printed
 // statement by statement.
 func (s *session) tellValue(line, value string) error {
 	values := journal.Values(value)
@@ -155,8 +159,8 @@ func (s *session) printValue(line, separator, value string) error {
 	return s.plain("", observed, FormatTable)
 }
 
-// observation is the answer of ObserveAccount and ObserveAccounts as a table, nil if a value is
-// something else: lines of account, tab, currency, tab, balance.
+// observation converts the value of ObserveAccount or ObserveAccounts to a table. Such a value has
+// lines of account, currency and balance, separated by tabs. For any other value it returns nil.
 func observation(value string) *juno.FixedRows {
 	t := table("account", "currency", "balance")
 	for line := range strings.Lines(value) {
@@ -201,8 +205,8 @@ func (s *session) sentence(o *juno.Outcome, st style, elapsed time.Duration) str
 	return line
 }
 
-// refusal is the code and the message of a refused command, the code once. Programs parse that, so
-// only a terminal also gets the name of the code.
+// refusal formats the code and the message of a refused command, without repeating the code.
+// Programs parse this text, so the name of the code and plainer words are used only on a terminal.
 func refusal(r *juno.Result, terminal bool) string {
 	code, message := clean(string(r.Code)), cleanLines(r.Message)
 	if terminal {
@@ -268,7 +272,7 @@ func (s *session) changes(ctx context.Context, index juno.Index) error {
 			break
 		}
 		if v[1].Kind == juno.Null {
-			continue // an account was made, and holds nothing
+			continue // the account was created, and has no balance yet
 		}
 		a := account{v[0].Text, v[1].Text}
 		c, seen := changed[a]
@@ -293,8 +297,8 @@ func (s *session) changes(ctx context.Context, index juno.Index) error {
 	return s.plain("", t, FormatTable)
 }
 
-// changeCreated is what accounts_history calls the change that made an account: there is no
-// balance before it.
+// changeCreated is the value of accounts_history.change for the change that created an account.
+// There is no balance before it.
 const changeCreated = "created"
 
 // before returns the balance before a change.

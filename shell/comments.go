@@ -9,24 +9,29 @@ import (
 	"juno/internal/command/syntax"
 )
 
-// trailingComment finds what reads as a comment after an unquoted name. "flat #3" is a name.
+// trailingComment matches text that looks like a comment after an unquoted name. It does not match
+// "flat #3", which is a plausible name.
 var trailingComment = regexp.MustCompile(`[ \t](--|/\*|//|#([^0-9]|$))|(--|#)[ \t]`)
 
 const quotedMarkHint = "in quotes, " + juno.CodeMark + " is text; Post and INSERT take any memo"
 
+// markIsText reports whether juno.CodeMark is inside a quoted string in the text, and so does not
+// begin a program.
 func markIsText(text string) bool {
 	is, _ := syntax.MarkIsText(text)
 	return is
 }
 
-// isCommand reports whether a line is a command, and not the start of a string with the mark.
-// Detect knows the strings that the line itself shows, and only the shell sees the following lines.
+// isCommand reports whether a line is a ledger command, and not the start of a multi-line string
+// that contains juno.CodeMark. Text.Detect sees only the line itself, so the following lines are
+// checked here.
 func (a *assembler) isCommand(line string) bool {
 	found := a.reader.Detect(line).Command
 	return found && (markIsText(line) || !syntax.MarkIsTextBefore(line, a.following))
 }
 
-// checkCommand refuses a text of which the ledger would run a string or a comment.
+// checkCommand refuses a command if the ledger would execute a part that looks like a string or a
+// comment.
 func (a *assembler) checkCommand(command string) error {
 	plain := a.withoutApostrophe(command)
 	if syntax.MarkIsTextBefore(plain, a.following) && !a.isCommand(plain) {
@@ -35,8 +40,8 @@ func (a *assembler) checkCommand(command string) error {
 	return checkComments(command)
 }
 
-// checkComments refuses a command of which a reader would take a part for a comment, while the
-// ledger would take it for a memo or a name.
+// checkComments refuses a command with a part that looks like a comment to a person, but that the
+// ledger would take as a memo or a name.
 func checkComments(command string) error {
 	commented := strings.HasPrefix(command, "#") || strings.HasPrefix(command, "//")
 	if commented && !strings.HasPrefix(command, juno.CodeMark) {

@@ -17,21 +17,21 @@ import (
 
 // Limits of completion.
 const (
-	// completeTimeMax is how long a key may wait for the names of accounts.
+	// completeTimeMax is how long Tab may wait for names from the ledger.
 	completeTimeMax = 300 * time.Millisecond
-	// choicesMax is how many choices are shown; more help nobody.
+	// choicesMax is the most choices that are shown.
 	choicesMax = 200
 )
 
-// completion is what the word before the cursor can become.
+// completion holds the ways in which the word before the cursor can be completed.
 type completion struct {
 	start   int      // where the word begins, in bytes
 	choices []string // whole words, spelled as they should be, sorted
-	common  string   // what all choices begin with; the choice and what follows it if there is one
+	common  string   // the longest common prefix of the choices
 }
 
-// choose keeps the candidates that begin with word, in any case of letters. A candidate may end in
-// a blank or a bracket that is to follow it.
+// choose returns the completion with the candidates that begin with word, ignoring case. A
+// candidate may end in a blank or a bracket, which is then inserted with it.
 func choose(start int, word string, candidates []string) completion {
 	c := completion{start: start}
 	for _, candidate := range candidates {
@@ -55,7 +55,7 @@ func hasPrefixFold(s, prefix string) bool {
 	return len(s) >= len(prefix) && strings.EqualFold(s[:len(prefix)], prefix)
 }
 
-// commonFold returns what a and b both begin with, as a spells it.
+// commonFold returns the longest common prefix of a and b, ignoring case, as a spells it.
 func commonFold(a, b string) string {
 	for i, r := range a {
 		if i >= len(b) {
@@ -95,15 +95,15 @@ func (c completion) list(width int) string {
 	return b.String()
 }
 
-// verb is a command of the ledger: how it begins, an example, and what it does.
+// verb describes a ledger command: how it begins, an example, and a line of help.
 type verb struct{ begins, example, help string }
 
-// verbs are what Tab completes, and what a text is compared with that is no command.
+// verbs lists the commands that Tab completes, and that the hint for an unknown command considers.
 var verbs = slices.Concat(taughtVerbs, prototypeVerbs)
 
 const postExample = `Post ref "inv-17" debit "a" 12.50 USD, credit "b" 12.50 USD`
 
-// taughtVerbs are what \? shows.
+// taughtVerbs lists the commands that \? shows.
 var taughtVerbs = []verb{
 	{"CreateCurrency ", "CreateCurrency USD 2", "create a currency with 2 decimal places"},
 	{"Open ", `Open "cash" kind asset floor none`, "an account; also owner, ceiling, tag"},
@@ -124,8 +124,8 @@ var taughtVerbs = []verb{
 	{"(", `(transfer! "bob" "eve" "USD" 5)`, "a Hopper program, on one or more lines"},
 }
 
-// prototypeVerbs have no reference, so the help only names their page, and hints show the
-// command that replaces them.
+// prototypeVerbs lists the commands of the 2016 prototype. They take no reference, so the help only
+// names their page in the manual, and hints show the command that replaces them.
 var prototypeVerbs = []verb{
 	{begins: "CreateAccount ", example: `Open "alice"`},
 	{begins: "transfer(", example: postExample},
@@ -135,7 +135,7 @@ var prototypeVerbs = []verb{
 	{begins: "many test:", example: "many test:8000 COMMAND"},
 }
 
-// keywords begin SQL or stand in it.
+// openers are the keywords that begin a SQL statement, and keywords the ones that occur inside it.
 var (
 	openers  = strings.Fields("CALL EXPLAIN INSERT SELECT TABLE VALUES WITH")
 	keywords = strings.Fields(`
@@ -146,7 +146,7 @@ var (
 		WHEN WHERE WINDOW WITH`)
 )
 
-// completer knows what can be written where.
+// completer computes completions for Tab.
 type completer struct {
 	ledger Ledger
 	ctx    context.Context
@@ -154,8 +154,8 @@ type completer struct {
 	after  string // the text after the cursor
 }
 
-// complete looks at the text before the cursor. earlier is what was entered on lines before, of a
-// statement that is not finished.
+// complete completes the end of text, the input before the cursor. earlier has the previous lines
+// of an unfinished statement.
 func (c *completer) complete(earlier, text string) completion {
 	command := strings.TrimPrefix(strings.TrimLeft(earlier+"\n"+text, juno.Blanks), `\gas `)
 	command = command[len(callPrefix.FindString(command)):]
@@ -179,7 +179,7 @@ func (c *completer) complete(earlier, text string) completion {
 	return c.sql(earlier+"\n"+text, len(earlier)+1)
 }
 
-// inCaseOf spells keywords as the word that is being typed: small letters stay small.
+// inCaseOf returns the keywords, each followed by a blank. They are in lower case if word is.
 func inCaseOf(word string, keywords []string) []string {
 	lower := word != "" && strings.ToLower(word) == word
 	out := make([]string, 0, len(keywords))
@@ -208,7 +208,7 @@ func (c *completer) command(text string) completion {
 		start = max(start, i+2)
 	}
 	if strings.ContainsAny(text, ",:") || hasPrefixFold(text, "CreateAccount") {
-		return completion{} // an amount, a count, or a name that is to be new
+		return completion{} // an amount, a count, or a new name
 	}
 	return c.accounts(start, text[start:], "")
 }
@@ -229,7 +229,7 @@ func (c *completer) program(text string) completion {
 // functionsText asks for the functions of the language and of modules.
 const functionsText = "SELECT name || ' ' FROM functions"
 
-// names returns the first column of an answer, or what came of it in time.
+// names returns the first column of a query's result, as far as it arrives within completeTimeMax.
 func (c *completer) names(query string) []string {
 	ctx, cancel := context.WithTimeout(c.ctx, completeTimeMax)
 	defer cancel()
@@ -248,7 +248,7 @@ func (c *completer) names(query string) []string {
 	}
 }
 
-// accounts completes the name of an account and adds after.
+// accounts completes the name of an account, and appends after to each choice.
 func (c *completer) accounts(start int, word, after string) completion {
 	ctx, cancel := context.WithTimeout(c.ctx, completeTimeMax)
 	defer cancel()
@@ -262,7 +262,8 @@ func (c *completer) accounts(start int, word, after string) completion {
 	return choose(start, word, names)
 }
 
-// sql completes inside a statement; only the part of text from skip on is in the editor.
+// sql completes inside a SQL statement. The first skip bytes of text are earlier lines, which are
+// not in the editor.
 func (c *completer) sql(text string, skip int) completion {
 	if start, open := openQuote(text); open {
 		if start < skip {
@@ -277,7 +278,7 @@ func (c *completer) sql(text string, skip int) completion {
 	for start > skip && isNameByte(text[start-1]) {
 		start--
 	}
-	table := start // of module.table, where the module begins
+	table := start // the start of a qualified name, such as module.table
 	for table > skip && (isNameByte(text[table-1]) || text[table-1] == '.') {
 		table--
 	}
@@ -316,7 +317,8 @@ func (c *completer) sql(text string, skip int) completion {
 	return choose(start-skip, word, candidates)
 }
 
-// insertions are what an INSERT can go on with: a table with its columns, up to the first value.
+// insertions returns the completions after INSERT INTO: each table with its columns, up to the
+// first value.
 func insertions() []string {
 	var all []string
 	for table, columns := range juno.WrittenTables { // order: choose sorts

@@ -26,7 +26,7 @@ func qualifiedColumns(all juno.Schema, statement, qualifier string) (names []str
 // aliasedTable returns the table that has an alias, or nil. It reads only tokens, because the
 // statement is not complete.
 func aliasedTable(all juno.Schema, statement, alias string) *juno.TableInfo {
-	tables := []*juno.TableInfo{nil} // of the current item of FROM, in each open parenthesis
+	tables := []*juno.TableInfo{nil} // the current FROM item in each open parenthesis
 	l := parse.Tokens(statement)
 	var before parse.Token
 	for t := l.Next(); t.Kind != parse.TokenEnd; {

@@ -9,7 +9,7 @@ import (
 	"juno/internal/command/syntax"
 )
 
-// journalClauses are the keywords of each verb.
+// journalClauses maps each journal command to the keywords of its clauses.
 var journalClauses = map[string][]string{
 	"Open":       {"kind", "owner", "floor", "ceiling", "currencies", "tag", "if"},
 	"SetAccount": {"status", "kind", "floor", "ceiling", "currencies", "tag"},
@@ -36,7 +36,8 @@ var journalStatements = []string{
 	"Capture", "Adjust", "Void", "Tag", "Price", "Assert",
 }
 
-// journalValues say what follows a token, where that is no keyword of the verb; nil for free text.
+// journalValues maps a token to the words that can follow it, if those are not the clauses of the
+// command. nil stands for free text.
 var journalValues = map[string][]string{
 	"kind":   {"asset", "liability", "equity", "income", "expense"},
 	"status": {"open", "frozen", "blocked", "closed"},
@@ -52,7 +53,8 @@ var journalValues = map[string][]string{
 // beforeAccount are the tokens that the name of an existing account follows.
 var beforeAccount = []string{"debit", "credit", "SetAccount", "Assert", "expect"}
 
-// beforeDate are the tokens that a date follows, and no currency after it.
+// beforeDate lists the tokens that a date follows. Unlike an amount, a date is not followed by a
+// currency.
 var beforeDate = []string{"date", "on"}
 
 // journalToken matches a quoted text, whose closing quote is a submatch, a delimiter, or a word.
@@ -66,7 +68,8 @@ func isJournal(text string) bool {
 	return ok && len(syntax.RelaxedVerb(text)) < len(text)
 }
 
-// journal completes in a journal command; only the part of text from skip on is in the editor.
+// journal completes inside a journal command. The first skip bytes of text are earlier lines, which
+// are not in the editor.
 func (c *completer) journal(text string, skip int) completion {
 	var tokens []string
 	verb, start := "", len(text)
@@ -77,7 +80,8 @@ func (c *completer) journal(text string, skip int) completion {
 			start = m[0]
 			break
 		}
-		// Elsewhere, tag and open are a clause and a status.
+		// Only the first word of a statement names a command. Elsewhere, tag is a clause and open a
+		// status.
 		begins := len(tokens) == 0 || strings.Contains("{;", tokens[len(tokens)-1])
 		i := slices.IndexFunc(journalStatements, func(v string) bool {
 			return strings.EqualFold(v, token)
@@ -111,8 +115,10 @@ func (c *completer) journal(text string, skip int) completion {
 		candidates = []string{"seconds", "minutes", "hours", "days"}
 	case last[0] >= '0' && last[0] <= '9' && !slices.Contains(beforeDate, tokens[len(tokens)-2]) ||
 		last[0] == '-':
+		// A currency follows an amount.
 		return choose(start-skip, word, c.names(placesText))
 	case len(tokens) > 1 && slices.Contains([]string{"debit", "credit"}, tokens[len(tokens)-2]):
+		// An amount follows the account of a posting, so there is nothing to offer.
 	case verb == "Post" && slices.Contains(statement, "pending"):
 		candidates = pendingClauses
 	default:

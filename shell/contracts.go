@@ -10,7 +10,7 @@ import (
 	"juno"
 )
 
-// contracts are the commands about programs, and about what they and other commands do.
+// contracts returns the shell commands that inspect programs and the effects of ledger commands.
 func contracts() []*backslashCommand {
 	return []*backslashCommand{
 		{
@@ -71,7 +71,7 @@ func (s *session) cell(ctx context.Context, q juno.Query) (text string, found bo
 	return "", false, rows.Err()
 }
 
-// print prints lines as they are, but for what a terminal would obey.
+// print prints a text unchanged, except that it is cleaned for a terminal.
 func (s *session) print(text string) error {
 	out, err := s.output()
 	if err != nil {
@@ -106,8 +106,8 @@ func (s *session) gas(ctx context.Context, args []string) error {
 	return s.ask(ctx, "EXPLAIN CALL "+s.respelledCommand(args[0])+" AS "+client, s.format)
 }
 
-// reads reports whether a command is a Hopper program that changes nothing: what changes something
-// has a name that ends in !, or deploys a module.
+// reads reports whether a command is a Hopper program that changes nothing. A program that changes
+// something calls a function whose name ends in !, or deploys a module.
 func reads(text string) bool {
 	return strings.HasPrefix(text, "(") && !strings.Contains(text, "!") &&
 		!strings.Contains(text, "(module") && juno.CommandLanguage(text) == juno.LanguageHopper

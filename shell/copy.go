@@ -45,7 +45,8 @@ func (s *session) copyTo(ctx context.Context, text string) error {
 	})
 }
 
-// copyRows writes a result, and reports what a reader of the file cannot see.
+// copyRows writes a result for COPY, and prints notes on anything that a reader of the file could
+// not see, such as escaped cells.
 func (s *session) copyRows(c *copyStatement, rows juno.Rows) error {
 	var n shown
 	write := func(out *output) error {

@@ -125,7 +125,8 @@ func (c *copyStatement) readOptions(p *parse.Parser) {
 	p.End()
 }
 
-// followExtension lets the name of the file decide what the options have not.
+// followExtension derives the format and the delimiter from the extension of the file, unless the
+// options have set them. at is the offset for an error.
 func (c *copyStatement) followExtension(at int) {
 	switch extension := strings.ToLower(filepath.Ext(c.path)); extension {
 	case ".json":

@@ -15,13 +15,13 @@ import (
 // timeZoneSetting is the name under which dialect.Read reports SET TIME ZONE.
 const timeZoneSetting = "timezone"
 
-// withSettings returns a statement that the user wrote, with the session's dialect and time zone.
-// The shell's own queries never get them.
+// withSettings returns a statement that the user wrote, with the session's dialect and time zone
+// folded into its text. The shell's own queries do not use these settings.
 func (s *session) withSettings(text string) (query.Request, error) {
 	return query.Decode(juno.Query{Text: text, Dialect: s.sql.Dialect, TimeZone: s.sql.TimeZone})
 }
 
-// askAsUser is ask for a query that the user wrote.
+// askAsUser is like ask, for a query that the user wrote, to which the session's settings apply.
 func (s *session) askAsUser(ctx context.Context, text string, args ...juno.Arg) error {
 	folded, err := s.withSettings(text)
 	if err != nil {
@@ -30,7 +30,8 @@ func (s *session) askAsUser(ctx context.Context, text string, args ...juno.Arg) 
 	return unfolded(s.ask(ctx, folded.Text, s.format, args...), text, folded)
 }
 
-// unfolded makes the error of a statement with settings refer to the text that the user wrote.
+// unfolded converts the error of a statement from withSettings, so that it refers to the text that
+// the user wrote.
 func unfolded(err error, text string, q query.Request) error {
 	if failed, ok := err.(*failedStatement); ok {
 		return &failedStatement{text, q.Locate(failed.err)}
@@ -64,7 +65,7 @@ func inZone(row []juno.Value, columns []juno.Column, zone *time.Location) []juno
 	return row
 }
 
-// checkZone refuses a name that is neither empty nor that of a time zone.
+// checkZone returns an error unless a name is empty or names a time zone.
 func checkZone(name string) (err error) {
 	if name != "" {
 		_, err = times.LoadZone(name)

@@ -1,33 +1,44 @@
-// Package shell is the face that a ledger shows on a terminal and to scripts: one prompt for ledger
-// commands, SQL and commands of its own. It knows the ledger only through the port Ledger.
+// Package shell implements the command line of a ledger, for terminals and scripts: one prompt for
+// ledger commands, SQL and the shell's own commands. It reaches the ledger only through the
+// interface [Ledger].
+//
+// Read options.go first, then session.go. An assembler (input.go) collects lines of input into
+// units: one SQL statement, one ledger command or one shell command. The session runs each unit,
+// and a printer (format.go) writes its result, which the source also calls an answer. The formats
+// "for people" are table and vertical; the others are for programs. To respell a command is to
+// rewrite it from the relaxed spelling that people type into the exact spelling that is signed.
+// "The mark" is juno.CodeMark, which separates a memo from a program.
 //
 // # What can be typed
 //
-// Three languages are told apart by the text alone.
-//   - A backslash begins a command of the shell; \? lists them. A dot begins one of sqlite3's.
-//   - What Text.Detect calls a command is sent to the ledger: one line, or as many as a program
-//     leaves brackets open. A semicolon at the end of the line is dropped, since people get used to
-//     it; one in the middle of a verb's line is refused, not made part of a name.
-//     Keywords in any case, single quotes and bare names are signed in the ledger's spelling.
-//   - `batch test:N` and `many test:N` send N commands, under one signature per client batch or
-//     each signed by itself: the prototype's one-dollar transfer, or the command that follows N.
-//   - What begins as SQL goes on to its semicolon. The rest is a mistake, and ends with its line.
+// The shell accepts three languages, and recognizes each from the text alone.
+//   - A backslash begins a shell command; \? lists them. A dot begins a command of sqlite3.
+//   - A text that Text.Detect recognizes as a ledger command is sent to the ledger. It takes one
+//     line, or more while a program has open brackets. A semicolon at its end is dropped, since
+//     people type it out of habit. A semicolon in the middle of a one-line command is refused, so
+//     that it does not become part of a name. Keywords in any case, single quotes and bare names
+//     are respelled before the command is signed.
+//   - `batch test:N` and `many test:N` send N commands, with one signature for each client batch or
+//     for each command. They send the prototype's one-dollar transfer, or the command that follows
+//     N.
+//   - A text that begins like SQL continues to its semicolon. Anything else is an error, which ends
+//     with its line.
 //
-// Parameters of SQL get their values from \bind and, in scripts, from Options.Args (--arg). A value
-// is text, whatever it looks like, unless its kind is given: who=alice, at:index=12. Values stay
-// until they are replaced. A statement gets those that it names, and all that go by position if it
-// has such parameters.
+// SQL parameters get their values from \bind and, in scripts, from Options.Args (--arg). A value is
+// text, whatever it looks like, unless its kind is given: who=alice, at:index=12. Values stay until
+// they are replaced. A statement gets the named values that it uses, and all positional values if
+// it has a positional parameter.
 //
-// At a prompt Ctrl-C cancels what runs and not the shell. A paste of several lines waits for Enter;
-// Alt-Enter goes on in a new line. An entry that begins with a blank is not kept in the history,
-// whose file is readable by its owner alone.
+// At a prompt, Ctrl-C cancels the running statement and not the shell. A paste of several lines
+// waits for Enter, and Alt-Enter starts a new line. Input that begins with a blank is not kept in
+// the history, whose file only its owner can read.
 //
 // # What is printed
 //
-// Answers go to standard output, or to the file of \o; messages, progress and everything that is
-// no answer go to standard error. An answer is printed as it comes and never held as a whole; a
-// table takes its widths from the first rows. Colour, progress and cutting to a width are for
-// terminals; NO_COLOR is obeyed.
+// Results go to standard output, or to the file of \o. Messages, progress and everything else go to
+// standard error. A result is printed as it arrives and is never held as a whole, so a table takes
+// its column widths from the first rows. Colour, progress bars and truncation are used only on
+// terminals, and NO_COLOR is obeyed.
 //
 //	table     aligned columns, numbers to the right. On a terminal, text that does not fit is cut
 //	          and ends in …; a number never is. If that is not enough the least important
@@ -40,22 +51,22 @@
 //	          The array of an answer that failed half-way is not closed.
 //	markdown  a table as GitHub reads it
 //
-// In the formats for programs a command is an answer too, of one row: status ("ok", "refused",
-// "unknown" or "failed"), log_index, error_code, value, message, committed_at, replayed. The
-// log_index is NULL where a text is no command at all, and was not sent.
+// In the formats for programs, the outcome of a command is a result with one row: status ("ok",
+// "refused", "unknown" or "failed"), log_index, error_code, value, message, committed_at, replayed.
+// The log_index is NULL if the text was not a valid command, and so was not sent.
 //
 // In the formats for people amounts have the decimal places of the currency beside them (\places).
 //
-// Texts in a ledger are chosen by strangers. In the formats for people control characters, and
-// those that turn the direction of writing or hide text, are replaced by pictures; json escapes
-// them; csv holds them back only on a terminal, since a program must get what is there.
+// Texts in a ledger may come from untrusted clients. The formats for people replace control
+// characters, and characters that change the direction of writing or hide text, by visible symbols.
+// json escapes them. csv replaces them only on a terminal, since a program must get the exact text.
 //
 // # Scripts
 //
-// Texts (-c), a file (-f) or standard input that is no terminal run to the first statement that
-// fails. Its place is named as file:line, with a caret below the offending word. Run returns the
-// exit code: 0 fine, 1 refused or failed, 2 unknown format, 3 \verify found a fault, 4 the outcome
-// of a command is unknown, 130 interrupted.
+// Texts (-c), a file (-f), or standard input that is not a terminal run until a statement fails.
+// Its position is reported as file:line, with a caret below the offending word. Run returns the
+// exit code: 0 success, 1 refused or failed, 2 invalid options, 3 \verify found a fault, 4 the
+// outcome of a command is unknown, 130 interrupted.
 //
 // The package signs nothing and keeps no connection. It writes temporary views and the files of
 // read_csv into each statement, so a Ledger needs to know neither. docs/SHELL.md is the manual.

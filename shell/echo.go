@@ -9,29 +9,29 @@ import (
 	"sync"
 )
 
-// echo is what the line editor writes to. After it has printed the whole line it moves the cursor
-// back to its place by one backspace per character, which is wrong where a character has two
-// columns, and where a terminal takes a backspace at the left edge to the line above (tmux does).
-// echo puts an exact movement in its place.
+// echo is the writer to which the line editor prints. After printing the whole line, the editor
+// moves the cursor back with one backspace for each character. That is wrong if a character takes
+// two columns, and if the terminal moves to the line above for a backspace at the left edge, as
+// tmux does. echo replaces the backspaces by an exact movement.
 type echo struct {
 	w     io.Writer
 	width func() int
 
 	mutex  sync.Mutex
 	prompt int // columns of the prompt
-	// behind says that the next write ends in a movement back, from end to cursor, both in columns
-	// from the beginning of the prompt.
+	// behind is true if the next write ends with a movement back from end to cursor. Both are in
+	// columns from the beginning of the prompt.
 	behind      bool
 	end, cursor int
 }
 
-// tabColumns is what the line editor makes of a tab.
+// tabColumns is the number of columns that the line editor prints for a tab.
 const tabColumns = 4
 
-// backwards is the movement that the editor makes.
+// backwards matches the editor's movement back at the end of a write.
 var backwards = regexp.MustCompile(`(?:\x08|\x1b\[A\r\x1b\[[0-9]+C)+$`)
 
-// sgr are changes of colour, which take no column.
+// sgr matches the escape sequences for colours, which take no column.
 var sgr = regexp.MustCompile(`\x1b\[[0-9;]*m`)
 
 func (e *echo) setPrompt(prompt string) {
@@ -40,7 +40,7 @@ func (e *echo) setPrompt(prompt string) {
 	e.prompt = textWidth(sgr.ReplaceAllString(prompt, ""))
 }
 
-// painted is told what the next write prints, and where the cursor belongs.
+// painted records the line that the next write prints, and the position of the cursor in it.
 func (e *echo) painted(line []rune, pos int) {
 	e.mutex.Lock()
 	defer e.mutex.Unlock()
@@ -62,7 +62,7 @@ func lineWidth(line []rune) int {
 	return n
 }
 
-// Write passes b on.
+// Write writes b, with the editor's movement back replaced.
 func (e *echo) Write(b []byte) (int, error) {
 	e.mutex.Lock()
 	defer e.mutex.Unlock()
@@ -77,7 +77,7 @@ func (e *echo) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// back moves from the end of the line to the cursor.
+// back returns the escape sequence that moves from the end of the line to the cursor.
 func (e *echo) back() string {
 	width := e.width()
 	var s strings.Builder

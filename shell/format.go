@@ -50,27 +50,28 @@ func listed[S ~string](names []S) string {
 	return b.String()
 }
 
-// forPeople says whether the format may be followed by a line that counts the rows.
+// forPeople reports whether the format is read by people, and so may have titles, footers and other
+// text beside the rows.
 func (f Format) forPeople() bool { return f == FormatTable || f == FormatVertical }
 
-// look is what a printer has to know of the place it prints to.
+// look describes the destination of a printer.
 type look struct {
-	width int // columns that an answer must fit into; 0: as many as it takes
+	width int // the columns into which a result must fit; 0 for no limit
 	style style
 	now   func() time.Time
-	// terminal says that the characters go to a terminal, so that no format may let a control
+	// terminal is true if the output goes to a terminal, so that no format may let a control
 	// character through.
 	terminal bool
 }
 
-// printer prints one answer. begin comes first and once, then the rows, then end; after an error
-// of any of them, or where the answer itself fails, end is not called. A row and its values are
-// the printer's only during the call.
+// printer prints one result. The caller calls begin once, then row for each row, and then end. It
+// need not call end after an error of the printer or of the result. A printer must not keep a row
+// or its values after the call.
 type printer interface {
 	begin(columns []juno.Column) error
 	row(values []juno.Value) error
 	end() error
-	// forPeople says that the values are shown to the eyes, and not read by a program.
+	// forPeople reports whether the output is for people, and not for a program.
 	forPeople() bool
 }
 
@@ -89,7 +90,7 @@ func newPrinter(f Format, w io.Writer, l look) printer {
 	return &tablePrinter{w: w, look: l}
 }
 
-// table makes an answer from the names of its columns.
+// table returns an empty result with the given columns.
 func table(names ...string) *juno.FixedRows {
 	t := &juno.FixedRows{}
 	for _, n := range names {

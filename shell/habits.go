@@ -78,7 +78,7 @@ func (s *session) dot(ctx context.Context, u unit) error {
 // sendMark matches \g and \gx at the end of a line, and the name of a file after them.
 var sendMark = regexp.MustCompile(`\\g(x?)(?:\s+([^\s'";]+|'[^']+'))?\s*;?\s*$`)
 
-// sending is how \g or \gx shows one result.
+// sending holds the options of \g or \gx for one result: the vertical format, and a file.
 type sending struct {
 	vertical bool
 	file     string
@@ -98,7 +98,8 @@ func (a *assembler) cutSendMark(line string) (string, sending) {
 	if !syntax.BeginsSQL(text) || a.reader.Detect(text).Command {
 		return line, sending{}
 	}
-	// In a string or a comment, a semicolon would end nothing.
+	// The \g counts only outside strings and comments, which is where a semicolon would end the
+	// statement.
 	all := a.reader.Split(text + ";x")
 	if len(all) < 2 || all[len(all)-1].Offset != len(text)+1 {
 		return line, sending{}
@@ -123,7 +124,8 @@ func (s *session) send(ctx context.Context, u unit) (err error) {
 	return errors.Join(err, s.file.Close())
 }
 
-// resend returns \g or \gx without a statement before it. They repeat a query, and never a write.
+// resend returns the function for \g or \gx without a statement before it. It repeats the last
+// query, and never a write.
 func resend(vertical bool) func(*session, context.Context, []string) error {
 	return func(s *session, ctx context.Context, args []string) error {
 		if s.lastQuery == "" {

@@ -14,13 +14,13 @@ import (
 const (
 	// historyEntriesMax is how many entries are kept when the shell starts.
 	historyEntriesMax = 2000
-	// historyEntryBytesMax is the longest entry that is kept: a pasted file is no command line.
+	// historyEntryBytesMax is the longest entry that is kept, so that a pasted file is not.
 	historyEntryBytesMax = 64 << 10
 )
 
-// history is what was entered, in this session and before. The file holds one entry per line,
-// the oldest first; a line end inside an entry is written as U+2028. Whoever can read it knows what
-// somebody did with his money, so it is made with mode 0600 before the first byte is in it.
+// history holds the input of this session and of earlier ones. Its file has one entry per line, the
+// oldest first; a line end inside an entry is written as U+2028. The file reveals payments, so it
+// is created with mode 0600 before anything is written to it.
 //
 // Two shells may append to one file; each sees the other's entries when it starts.
 type history struct {
@@ -30,8 +30,8 @@ type history struct {
 
 const lineSeparator = "\u2028"
 
-// openHistory reads the file, and makes it if there is none. The error is for telling; the
-// history works without a file.
+// openHistory reads the file, and creates it if necessary. The history that it returns is usable
+// even with an error, which the caller should only show.
 func openHistory(path string) (*history, error) {
 	h := &history{path: path}
 	if path == "" {
@@ -43,7 +43,7 @@ func openHistory(path string) (*history, error) {
 		return h, fmt.Errorf("history is not kept: %w", err)
 	}
 	defer f.Close()
-	// A file that another program made for all to see is closed up too.
+	// Restrict an existing file too, which another program may have made readable for all.
 	if info, err := f.Stat(); err == nil && info.Mode().Perm()&0o077 != 0 {
 		if err := f.Chmod(0o600); err != nil {
 			h.path = ""
@@ -60,8 +60,8 @@ func openHistory(path string) (*history, error) {
 	return h, nil
 }
 
-// read takes the last historyEntriesMax entries and returns how many there were. A line that is too
-// long is none of ours and skipped.
+// read keeps the last historyEntriesMax entries, and returns how many there were. It skips a line
+// that is too long, which the shell cannot have written.
 func (h *history) read(r *bufio.Reader) (total int, err error) {
 	for long := false; ; {
 		line, err := r.ReadSlice('\n')
@@ -102,8 +102,9 @@ func (h *history) rewrite() error {
 
 func encodeEntry(e string) string { return strings.ReplaceAll(e, "\n", lineSeparator) + "\n" }
 
-// add keeps an entry and reports whether it is new: not empty, not begun with a blank (so that
-// one can keep a secret), not the same as the one before.
+// add stores an entry, and reports whether it did. It skips an entry that is empty or too long,
+// that repeats the previous one, or that begins with a blank, by which a user can keep a secret out
+// of the file.
 func (h *history) add(entry string) (bool, error) {
 	if entry == "" || entry[0] == ' ' || len(entry) > historyEntryBytesMax {
 		return false, nil

@@ -11,11 +11,11 @@ import (
 	"juno/internal/command/syntax"
 )
 
-// statementBytesMax bounds what is collected until a statement is complete; the SQL engine takes
-// no longer one.
+// statementBytesMax limits the text that is collected until a statement is complete. The SQL engine
+// accepts no longer statement.
 const statementBytesMax = 1 << 20
 
-// unitKind says what a unit is.
+// unitKind is the language of a unit.
 type unitKind uint8
 
 const (
@@ -26,11 +26,11 @@ const (
 	unitDot
 )
 
-// unit is one thing to do.
+// unit is one complete piece of input, which the session can run.
 type unit struct {
 	kind unitKind
 	text string // SQL without its semicolon; a command; a backslash command without its backslash
-	line int    // of the input where text begins, from 1
+	line int    // the line of the input where text begins, from 1
 	// bulk is set for `batch test:N` and `many test:N`.
 	bulk bulk
 	// sending is set for SQL that ends with \g or \gx.
@@ -39,20 +39,22 @@ type unit struct {
 	invalid *journal.Error
 }
 
-// assembler makes units of lines. It tells the three languages apart by their text alone:
-// a backslash begins a shell command, the reader of the ledger's languages recognizes a ledger
-// command, and what is left is SQL, which goes on to its semicolon over as many lines as it takes.
+// assembler collects lines into units. It recognizes the three languages from their text alone: a
+// backslash begins a shell command, reader recognizes a ledger command, and SQL continues to its
+// semicolon over any number of lines.
 type assembler struct {
 	reader Text
-	// escapes lets a backslash at the beginning of a line through even where SQL is unfinished:
-	// a person who forgot the semicolon must get out. In a file or a string it belongs to the SQL.
+	// escapes is true at the prompt. A line that begins with a backslash is then a shell command
+	// even inside unfinished SQL, so that a person who forgot the semicolon can still quit. In a
+	// script or inside a string, such a line belongs to the SQL.
 	escapes bool
-	// ahead says that the line after the one that is added can be read without waiting.
+	// ahead is true if the line after the one that is being added can be read without waiting.
 	ahead bool
-	// piped says that ahead depends on the speed of another program.
+	// piped is true if the input is a pipe, so that ahead depends on the speed of another program.
 	piped bool
-	// following yields the lines after the one that is added, as far as they can be read without
-	// waiting. It is nil at the prompt, which goes on after an error: there any line may follow.
+	// following yields the lines after the one that is being added, as far as they can be read
+	// without waiting. It is nil at the prompt, which continues after an error, so that any line
+	// may follow.
 	following iter.Seq[string]
 	// findApostrophe is scriptLines.openApostrophe. It is nil at the prompt.
 	findApostrophe func(line string) int
@@ -60,26 +62,26 @@ type assembler struct {
 	apostrophe int
 
 	line    int    // how many lines were added
-	pending string // what is not complete yet
-	begins  int    // line where pending begins
+	pending string // the text of the unit that is not complete yet
+	begins  int    // the line where pending begins
 	program bool   // pending is a ledger command
-	journal bool   // and that is a journal command
-	awaits  bool   // which is complete, unless the next line has more clauses
+	journal bool   // pending is a journal command; program is true too
+	awaits  bool   // it is complete, unless the next line has more clauses
 
-	lineEnd string     // before the line that is added next; empty means LF
-	quotes  quoteState // of pending
+	lineEnd string     // the line end before the next line; empty means LF
+	quotes  quoteState // the strings and comments of pending
 }
 
-// open says whether more lines are needed.
+// open reports whether a unit is incomplete, and needs more lines.
 func (a *assembler) open() bool { return a.pending != "" }
 
-// clear forgets what is not complete.
+// clear discards the incomplete unit.
 func (a *assembler) clear() {
 	a.pending, a.program, a.journal, a.quotes = "", false, false, quoteState{}
 	a.awaits = false
 }
 
-// add takes one line, without its end, and returns what is complete now.
+// add takes one line, without its line end, and returns the units that it completes.
 func (a *assembler) add(line string) ([]unit, error) {
 	if a.awaits && !a.continuedBy(strings.TrimSuffix(line, "\r")) {
 		units, err := a.end()
@@ -97,7 +99,7 @@ func (a *assembler) add(line string) ([]unit, error) {
 	return units, err
 }
 
-// addLine is add for a line that has no \g, and ends no earlier command.
+// addLine is like add, for a line that has no \g and does not end a command that awaits clauses.
 func (a *assembler) addLine(line string) ([]unit, error) {
 	a.line++
 	if a.pending == "" {
@@ -118,8 +120,8 @@ func (a *assembler) addLine(line string) ([]unit, error) {
 			a.begins, statementBytesMax)
 	}
 	text := a.pending + a.joint() + line
-	// Without one of these nothing can have become complete, and to look at a text of n lines
-	// after each of them would take n² steps.
+	// Only a semicolon or the end of a comment can complete the text. Splitting it again after each
+	// of n lines would take n² steps.
 	if !strings.Contains(line, ";") && !strings.Contains(line, "*/") {
 		a.pending = text
 		return nil, nil
@@ -128,20 +130,21 @@ func (a *assembler) addLine(line string) ([]unit, error) {
 	return a.take(text, true)
 }
 
-// end returns what is left when the input is over: the last statement needs no semicolon.
+// end returns the remaining units at the end of the input. The last statement needs no semicolon.
 func (a *assembler) end() ([]unit, error) {
 	if a.pending == "" {
 		return nil, nil
 	}
 	text, program := a.pending, a.program && !a.journal
 	a.clear()
-	if program { // the ledger says what is missing
+	if program { // the ledger's refusal names what is missing
 		return []unit{{kind: unitCommand, text: withoutHabit(text), line: a.begins}}, nil
 	}
 	return a.take(text, false)
 }
 
-// take cuts a text that begins at line a.begins into units. more says that lines may follow.
+// take splits a text, which begins at line a.begins, into units. If more is true, lines may follow,
+// and an incomplete rest is kept in a.pending.
 func (a *assembler) take(text string, more bool) ([]unit, error) {
 	var units []unit
 	for {
@@ -160,8 +163,8 @@ func (a *assembler) take(text string, more bool) ([]unit, error) {
 	}
 }
 
-// first returns the first units of a text that does not begin with a blank, and how many bytes
-// they take; 0 if the rest became a.pending.
+// first returns the first units of a text that does not begin with a blank, and the number of bytes
+// that they take. That number is 0 if the rest of the text has been moved to a.pending.
 func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 	line, _, _ := strings.Cut(text, "\n")
 	u := unit{line: a.begins}
@@ -208,13 +211,14 @@ func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 	return []unit{u}, len(line), nil
 }
 
-// beginsParenthesizedQuery looks beyond the first line, which may have only the parenthesis.
+// beginsParenthesizedQuery reports whether a text that begins with a parenthesis is SQL and not a
+// program. It takes the whole text, since the first line may have only the parenthesis.
 func (a *assembler) beginsParenthesizedQuery(text string) bool {
 	return text[0] == '(' && syntax.BeginsSQL(text) && !a.reader.Detect(text).Command
 }
 
-// afterSemicolons returns the SQL after semicolons that end nothing. Anything else after them is
-// a comment of a program, which needs no place in the ledger.
+// afterSemicolons takes a line that begins with semicolons, and returns the SQL that follows them.
+// Any other text there is a comment in the syntax of programs, and is dropped.
 func (a *assembler) afterSemicolons(line string) string {
 	rest := strings.TrimLeft(line, "; \t")
 	if rest == "" || !syntax.BeginsSQL(rest) || a.reader.Detect(rest).Command {
@@ -223,7 +227,8 @@ func (a *assembler) afterSemicolons(line string) string {
 	return rest
 }
 
-// statements takes the statements of SQL that a text begins with, up to something that is none.
+// statements takes the SQL statements at the beginning of a text, and stops at anything else. Its
+// results are as for first.
 func (a *assembler) statements(text string, more bool) (units []unit, n int, err error) {
 	counted, line := 0, a.begins
 	for _, s := range a.reader.Split(text) {
@@ -242,8 +247,8 @@ func (a *assembler) statements(text string, more bool) (units []unit, n int, err
 	return units, len(text), nil
 }
 
-// command takes the ledger command in a line. If it is a program with an open bracket, it waits in
-// a.pending for the lines that belong to it.
+// command takes the ledger command in a line. A program with an open bracket is kept in a.pending
+// until its further lines arrive.
 func (a *assembler) command(typed string, more bool) ([]unit, int, error) {
 	line, err := a.respelled(typed)
 	if err != nil {
@@ -289,7 +294,7 @@ func (a *assembler) journalCommand(text string, more bool) ([]unit, int, error) 
 	return []unit{u}, len(text) - len(rest), nil
 }
 
-// goOn adds a line to the program in a.pending, all of whose lines left a bracket open.
+// continueCommand adds a line to the incomplete ledger command in a.pending.
 func (a *assembler) goOn(line string) ([]unit, error) {
 	text := a.pending + a.joint() + line
 	if len(text) > juno.CommandTextBytesMax {
@@ -320,8 +325,8 @@ func (a *assembler) goOn(line string) ([]unit, error) {
 	return []unit{{kind: unitCommand, text: withoutHabit(text), line: a.begins}}, nil
 }
 
-// withoutHabit drops the semicolon at the end of a command: people type it after an hour of SQL,
-// and no name was meant to end in one.
+// trimSemicolon removes the semicolon at the end of a command. People type it out of habit from
+// SQL, and never mean it as part of a name.
 func withoutHabit(text string) string {
 	text = strings.TrimSuffix(strings.TrimRight(text, " \t\n"), ";")
 	return strings.TrimRight(text, " \t\n")
@@ -335,7 +340,7 @@ func firstWord(text string) string {
 	return text[:end]
 }
 
-// neither refuses a line that is no language at all.
+// unknownCommand returns the error, with a hint, for a line that is in none of the languages.
 func neither(line string) error {
 	word := line
 	if i := strings.IndexAny(line, " \t("); i > 0 {
@@ -374,11 +379,11 @@ func neither(line string) error {
 // clip shortens a text for a message.
 func clip(s string) string { return cut(clean(s), 60) }
 
-// bulk is `batch test:N` or `many test:N`: the prototype's test of speed.
+// bulk is `batch test:N` or `many test:N`, the prototype's load test.
 type bulk struct {
 	batch bool
 	count int
-	text  string // of the command that is sent count times
+	text  string // the command that is sent count times
 }
 
 const (

@@ -8,8 +8,10 @@ import (
 	"juno/internal/command/syntax"
 )
 
-// By itself, "Credit note Jan '26##CODE…" may be the clause credit with a string that goes on in
-// the next line. A file or a -c text is known to its end, which shows whether it is a memo instead.
+// The line "Credit note Jan '26##CODE…" has two readings. It may be a memo with an apostrophe,
+// followed by a program. Or it may be the clause credit, with a string that continues in the next
+// line. A file or a -c text can be read to its end, and if the quote is never closed, the line is a
+// memo.
 
 // openApostrophe returns the offset of such a quote in the current line if the rest of the input
 // does not close it. Otherwise it returns -1.

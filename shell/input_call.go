@@ -13,8 +13,8 @@ import (
 // callPrefix matches the words before the command of a CALL or of its dry run.
 var callPrefix = regexp.MustCompile(`^(?i:explain\s+)?(?i:call)\s+`)
 
-// withCalledVerb gives the journal verb after CALL the ledger's capitals. Only then does SQL know
-// that the semicolons of a group do not end the statement.
+// withCalledVerb capitalizes the name of a journal command after CALL, as the ledger spells it.
+// Only then does Text.Split know that the semicolons in a group do not end the statement.
 func withCalledVerb(text string) string {
 	prefix := callPrefix.FindString(text)
 	verb := syntax.RelaxedVerb(text[len(prefix):])
@@ -27,8 +27,9 @@ func withCalledVerb(text string) string {
 	return prefix + verb + rest
 }
 
-// endsInCalledString reports whether a CALL of a journal command ends in an open string that has
-// the mark. SQL, which expects no further line, reads a memo there.
+// endsInCalledString reports whether a CALL of a journal command ends inside an open string that
+// contains juno.CodeMark. Text.Split expects no further line, and so would take that string for a
+// memo and the statement for complete.
 func endsInCalledString(text string) bool {
 	prefix := callPrefix.FindString(text)
 	if c, _ := syntax.CutRelaxed(text[len(prefix):]); !c.Open {
@@ -38,7 +39,8 @@ func endsInCalledString(text string) bool {
 	return quoted && !closed
 }
 
-// respelledCall returns a CALL with its command in the ledger's spelling. A valid one stays.
+// respelledCall returns a CALL with its command in the ledger's spelling. A CALL that is valid as
+// it is, and any other statement, is returned unchanged.
 func (s *session) respelledCall(text string) (string, error) {
 	prefix := callPrefix.FindString(text)
 	if prefix == "" {
@@ -58,7 +60,8 @@ func (s *session) respelledCall(text string) (string, error) {
 	if !invalid {
 		return text, nil
 	}
-	// The spelling that reads further knows the mistake.
+	// If both the exact and the relaxed spelling fail, report the error of the one that got
+	// further.
 	unread := len(folded.Text) - strict.Offset
 	if _, e := journal.Respell(command); e != nil && strict.Offset >= 0 &&
 		journal.BeginsRelaxed(command) && len(command)-e.Offset < unread {

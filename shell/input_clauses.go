@@ -9,16 +9,17 @@ import (
 )
 
 // A command such as Capture "r" is complete, and moves all the money. So before it is sent, the
-// next line is asked whether it has further clauses, such as an amount. A line that begins nothing
-// else belongs to the command too: if it is a mistake, the command is refused and not sent.
+// shell checks whether the next line has further clauses, such as an amount. A line that begins no
+// other kind of unit also counts as part of the command. If that line is a mistake, the command is
+// thus refused instead of being sent without it.
 
-// awaitsClauses reports whether a complete journal command waits for the next line. Programs that
-// write a line to a pipe wait for its answer, so only a Capture and a respelled Post wait for a
-// line that is not there.
+// awaitsClauses reports whether a complete journal command must wait for the next line. It always
+// does if that line is available. Otherwise only a Capture and a respelled Post in a script wait,
+// because a program that writes a command to a pipe may be waiting for its outcome.
 func (a *assembler) awaitsClauses(text string) bool {
 	verb := syntax.RelaxedVerb(text)
 	if verb == "Group" || journalClauses[verb] == nil {
-		return false // its brace ends a group
+		return false // a group ends with its closing brace
 	}
 	return a.ahead || !a.escapes && (verb == "Capture" || verb == "Post" && isRespelled(text))
 }
@@ -29,8 +30,9 @@ func isRespelled(source string) bool {
 	return text != c.Text
 }
 
-// checkLateClause refuses a clause below a Post that would not have waited for it. Otherwise a
-// script could work in a test, and lose its ref or pending when the pipe is slower.
+// checkLateClause refuses a clause on the line after a complete Post in a pipe, if the Post would
+// not have waited for it. Otherwise a script could work in a test, and lose its ref or pending when
+// the pipe is slower.
 func (a *assembler) checkLateClause(line string) error {
 	if !a.piped || syntax.Verb(a.pending) != "Post" || firstWord(syntax.SkipBlanks(line)) == "" {
 		return nil

@@ -49,23 +49,24 @@ func (a *assembler) joint() string {
 	return "\n"
 }
 
-// syntaxKind says how a text writes strings and comments.
+// syntaxKind selects the syntax of strings and comments.
 type syntaxKind uint8
 
 const (
 	syntaxSQL syntaxKind = iota
 	syntaxProgram
-	syntaxJournal // SQL's comments, but those of a program inside parentheses
+	syntaxJournal // as in SQL, but as in a program inside parentheses
 )
 
 // quoteState follows the strings and comments of a text that grows by whole lines.
 type quoteState struct {
-	escapes        bool // a backslash in the string escapes the next character
-	scanned, depth int
+	escapes        bool   // a backslash in the string escapes the next character
+	scanned, depth int    // the bytes scanned so far, and the open parentheses
 	closer         string // what ends the open string or comment
 }
 
-// scan reports whether the text ends inside a string.
+// scan continues from where the previous call stopped, and reports whether the text ends inside a
+// string.
 func (q *quoteState) scan(text string, kind syntaxKind) bool {
 	for q.scanned < len(text) {
 		rest, step := text[q.scanned:], 1

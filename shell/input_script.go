@@ -6,11 +6,11 @@ import (
 	"io"
 )
 
-// scriptLines reads the lines of a file, a text or a pipe, and can show the later ones early.
+// scriptLines reads the lines of a file, a text or a pipe, and can look ahead at later lines.
 type scriptLines struct {
 	source *lookahead
 	in     *lines
-	// queue has the current line, and those that following has read.
+	// queue has the current line, followed by the lines that were read ahead.
 	queue []scriptLine
 }
 
@@ -57,7 +57,8 @@ func (s *scriptLines) following(yield func(string) bool) {
 	}
 }
 
-// lookahead hands out its input a line at a time, and so knows whether more has arrived.
+// lookahead is a reader that returns at most one line of a pipe at a time. Its buffer thus shows
+// whether more input has arrived.
 type lookahead struct {
 	in     *bufio.Reader
 	stored bool // the input is a file or a text, so reading it never waits

@@ -10,8 +10,9 @@ import (
 	"juno/internal/command/syntax"
 )
 
-// Commands may follow the habits of SQL. Package journal respells its own, and this file the
-// commands that take one line, such as CreateCurrency.
+// Commands may be typed in the style of SQL, with keywords in any case and single quotes. Package
+// journal respells journal commands, and this file respells the one-line commands, such as
+// CreateCurrency.
 
 var (
 	verbsWithName = []string{juno.VerbAdjust, juno.VerbCreateAccount, juno.VerbObserve}
@@ -28,7 +29,8 @@ func (a *assembler) beginsJournal(line string) bool {
 	memo, _, marked := strings.Cut(line, juno.CodeMark)
 	_, closed := syntax.CutRelaxed(line)
 	if marked && !closed && syntax.OpensCode(memo) && a.reader.Detect(line).Command {
-		return false // Misread refuses it for its two readings, as every front end does
+		// The line has two readings. Misread refuses it, as in every other front end.
+		return false
 	}
 	return journal.BeginsRelaxed(line)
 }
@@ -45,8 +47,8 @@ func cutLineVerb(line string) (verb, rest string) {
 	return "", ""
 }
 
-// respelled returns a line with one of lineVerbs as the ledger takes it. Any other line stays, and
-// so does one that the ledger can read.
+// respelled returns a line that begins with one of lineVerbs in the ledger's spelling. Any other
+// line, and one that the ledger can parse already, is returned unchanged.
 func (a *assembler) respelled(line string) (string, error) {
 	verb, rest := cutLineVerb(line)
 	if verb == "" || strings.Contains(line, juno.CodeMark) && !markIsText(line) ||

@@ -13,8 +13,8 @@ import (
 	"juno"
 )
 
-// describe is \d. The ledger's own tables are known here; those of contracts it has to be asked
-// for.
+// describe runs \d. The built-in tables are in the schema, but the tables of contracts must be
+// queried.
 func (s *session) describe(ctx context.Context, args []string) error {
 	schema := s.schema()
 	if len(args) == 0 {
@@ -89,7 +89,8 @@ func (s *session) listTables(ctx context.Context, args []string) error {
 	}
 	if len(args) > 0 {
 		t.Cells = slices.DeleteFunc(t.Cells, func(row []juno.Value) bool {
-			matches, _ := path.Match(strings.ToLower(args[0]), row[0].Text) // malformed: none
+			// a bad pattern matches none
+			matches, _ := path.Match(strings.ToLower(args[0]), row[0].Text)
 			return !matches
 		})
 		if len(t.Cells) == 0 {
@@ -157,7 +158,8 @@ func (s *session) accounts(ctx context.Context, args []string) error {
 	if len(args) == 0 {
 		return s.ask(ctx, all+"ORDER BY name, currency", s.format)
 	}
-	// U+10FFFF is no character and after all others, so this is "begins with", by index.
+	// U+10FFFF sorts after all characters, so this range means "begins with", and can use the
+	// index.
 	return s.ask(ctx, all+"WHERE name >= ? AND name < ? ORDER BY name, currency", s.format,
 		juno.Args(textValue(args[0]), textValue(args[0]+"\U0010FFFF"))...)
 }
@@ -196,8 +198,9 @@ func parseIndex(arg string) (uint64, error) {
 	return n, nil
 }
 
-// tx is \tx: the entry, the command in it, and what it moved. A part without rows is left out for
-// people; programs get every part, as they count them.
+// tx runs \tx, which shows an entry, its command, its transfers and its changes to accounts. The
+// formats for people leave out a part without rows. Programs get every part, since they identify
+// the parts by counting.
 func (s *session) tx(ctx context.Context, args []string) error {
 	n, err := parseIndex(args[0])
 	if err != nil {
@@ -235,7 +238,7 @@ func (s *session) tx(ctx context.Context, args []string) error {
 	return nil
 }
 
-// last returns the newest entry. The head of a ledger that was not asked yet may be older.
+// last queries the index of the newest entry. Ledger.Head may be as old as the previous answer.
 func (s *session) last(ctx context.Context) (juno.Index, error) {
 	rows, err := s.ledger.Query(ctx, juno.Query{Text: "SELECT last_index()"})
 	if err != nil {
@@ -253,15 +256,16 @@ func (s *session) last(ctx context.Context) (juno.Index, error) {
 const changesText = "SELECT name, currency, change, delta, balance FROM accounts_history " +
 	"WHERE log_index = ?"
 
-// bookChangesText is changesText with the signs of the books.
+// bookChangesText is like changesText, with the signs of book balances.
 const bookChangesText = "SELECT name, currency, change, " +
 	"CASE WHEN kind IN ('asset', 'expense') THEN -delta ELSE delta END, book_balance " +
 	"FROM accounts_history WHERE log_index = ?"
 
-// partRowsMax bounds what one entry can have done; a program has at most 10,000 steps.
+// partRowsMax limits the rows of one part of \tx. A program has at most 10,000 steps.
 const partRowsMax = 10_000
 
-// part prints an answer below a title, or for people nothing if it has no rows.
+// part prints one part of \tx. In the formats for people it has a title, and is left out if it has
+// no rows.
 func (s *session) part(ctx context.Context, title string, q juno.Query, f Format) error {
 	s.readPlaces(ctx, f)
 	rows, err := s.ledger.Query(ctx, q)

@@ -8,11 +8,11 @@ import (
 	"syscall"
 )
 
-// errTerminated says that the process was told to end, or lost its terminal.
+// errTerminated means that the process got SIGTERM, or lost its terminal.
 var errTerminated = errors.New("terminated")
 
-// ownSignals returns a context that ends with ctx, at SIGTERM and at SIGHUP, but not at SIGINT: a
-// program whose context ends at Ctrl-C, as most do, must not lose its shell to the first one.
+// ownSignals returns a context that ends with ctx, at SIGTERM and at SIGHUP, but not at SIGINT.
+// Most programs pass a context that ends at Ctrl-C, and the first Ctrl-C must not end their shell.
 func ownSignals(ctx context.Context) (own context.Context, stop func()) {
 	own, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
 	unlink := context.AfterFunc(ctx, func() {
@@ -36,13 +36,13 @@ func ownSignals(ctx context.Context) (own context.Context, stop func()) {
 	}
 }
 
-// endedByInterrupt says whether signal.NotifyContext ended a context at SIGINT. Its cause is an
-// error of a type of its own, "describing the signal"; TestTerminal would notice other words.
+// endedByInterrupt reports whether signal.NotifyContext ended a context at SIGINT. The cause has an
+// unexported type, so its text is compared. TestTerminal fails if Go changes that text.
 func endedByInterrupt(ctx context.Context) bool {
 	return context.Cause(ctx).Error() == os.Interrupt.String()+" signal received"
 }
 
-// interrupts turns Ctrl-C into the end of what runs at that moment.
+// interrupts lets Ctrl-C cancel the task that is running at that moment.
 type interrupts struct {
 	signals chan os.Signal
 }
@@ -59,7 +59,7 @@ func (i *interrupts) close() { signal.Stop(i.signals) }
 // when the task is done; it may be called twice.
 func (i *interrupts) guard(ctx context.Context) (guarded context.Context, stop func()) {
 	select {
-	case <-i.signals: // meant for something that is over
+	case <-i.signals: // drop a Ctrl-C that was meant for an earlier task
 	default:
 	}
 	guarded, cancel := context.WithCancelCause(ctx)

@@ -9,20 +9,21 @@ import (
 	"time"
 )
 
-// notifyResize tells when the terminal has another size.
+// notifyResize sends to a channel whenever the size of the terminal changes.
 func notifyResize(to chan os.Signal) { signal.Notify(to, syscall.SIGWINCH) }
 
-// suspendTimeMax is how long the system may take to stop the job. The time that it then stands
-// still does not count.
+// suspendTimeMax is how long stopJob waits for the system to stop the job. The time for which the
+// job is then stopped does not count.
 const suspendTimeMax = 200 * time.Millisecond
 
-// stopJob stops all processes of the job, and returns when it goes on.
+// stopJob suspends all processes of the job, and returns when the job is resumed.
 func stopJob() {
 	goesOn := make(chan os.Signal, 1)
 	signal.Notify(goesOn, syscall.SIGCONT)
 	if err := syscall.Kill(0, syscall.SIGTSTP); err == nil {
-		// The signal may be taken by another thread a moment later. Where nobody could wake the
-		// job again (a login shell, a container) the system ignores it, and no SIGCONT comes.
+		// Another thread may handle the signal a moment later, so wait for SIGCONT. If nobody could
+		// resume the job (in a login shell or a container), the system ignores the signal, and no
+		// SIGCONT comes.
 		select {
 		case <-goesOn:
 		case <-time.After(suspendTimeMax):

@@ -9,8 +9,8 @@ import (
 	"unicode/utf8"
 )
 
-// The line editor gets some keys as characters of the private use area: it has no key of its own
-// for them, or a wrong one. The listener (line.go) takes them out of the line again.
+// Some keys are passed to the line editor as characters of the private use area, because it lacks
+// them or handles them wrongly. lineEditor.OnChange removes these marks from the line again.
 const (
 	// markNewline is a line end inside the edited line, from a paste, from Alt-Enter or from the
 	// history. The painter shows it as ↵; it becomes a line feed when the line is entered.
@@ -20,7 +20,8 @@ const (
 	markClear   = '\ue00d' // Ctrl-L
 )
 
-// Bytes that mean something below.
+// Bytes and sequences that a terminal sends. keysPlain has the control characters that are passed
+// on unchanged.
 const (
 	keyEsc     = 0x1b
 	keyCtrlA   = 0x01
@@ -37,42 +38,42 @@ const (
 const (
 	// pasteBytesMax bounds a paste; it is the longest statement (statementBytesMax).
 	pasteBytesMax = statementBytesMax
-	// sequenceBytesMax bounds an escape sequence; the longest that means something has 7.
+	// sequenceBytesMax limits an escape sequence. The longest one that is understood has 7 bytes.
 	sequenceBytesMax = 32
 	// readBytes is how much is read from the terminal at once.
 	readBytes = 4096
 )
 
-// keys stands between the terminal and the line editor, which knows fewer keys than terminals
-// have: it ignores Home and End where they come as ESC [ 1 ~, runs a paste line by line, quits
-// at Ctrl-Space and at Delete on an empty line, crashes at Ctrl-T, and stops its parent process at
-// Ctrl-Z. keys passes on what the editor does well, translates what it does not know, and drops
-// the rest.
+// keys is a filter between the terminal and the line editor, which mishandles many keys. The editor
+// ignores Home and End if they come as ESC [ 1 ~, runs a paste line by line, quits at Ctrl-Space
+// and at Delete on an empty line, crashes at Ctrl-T, and stops its parent process at Ctrl-Z. keys
+// passes on the keys that the editor handles well, translates some others, and drops the rest.
 //
 // Read is called by one goroutine; Close and Paste by any.
 type keys struct {
 	in      io.Reader
-	suspend func() // at Ctrl-Z; returns when the process goes on
+	suspend func() // called at Ctrl-Z; returns when the process resumes
 
+	// Read sends to ask to request a read from pump, which answers on chunk. Close closes done.
 	ask   chan struct{}
 	chunk chan []byte
 	done  chan struct{}
 	once  sync.Once
 
-	out    []byte // translated, not yet taken
-	rest   []byte // read, not yet translated
-	paused bool   // Ctrl-Z comes between out and rest
-	state  func(*keys, byte)
-	seq    []byte // of the escape sequence, without ESC [
+	out    []byte            // translated, not yet taken
+	rest   []byte            // read, not yet translated
+	paused bool              // a Ctrl-Z lies between out and rest
+	state  func(*keys, byte) // takes the next byte
+	seq    []byte            // the escape sequence so far, without ESC [
 	paste  []byte
-	long   bool // the paste was too long; paste holds its end only
+	long   bool // the paste was too long, so paste has only its end
 
 	mutex  sync.Mutex
 	pastes []string
 }
 
-// newKeys starts reading in as soon as the first Read asks for it, never ahead: what is typed
-// while an editor or pager has the terminal is theirs.
+// newKeys returns a filter that reads the terminal only while a Read waits. It never reads ahead,
+// since keys that are typed while an editor or a pager runs belong to that program.
 func newKeys(in io.Reader, suspend func()) *keys {
 	k := &keys{
 		in: in, suspend: suspend, state: (*keys).ground,
@@ -82,8 +83,8 @@ func newKeys(in io.Reader, suspend func()) *keys {
 	return k
 }
 
-// pump reads when it is asked. It outlives Close by one read of the terminal, which nothing can
-// interrupt.
+// pump reads from the terminal once for each request. A read cannot be interrupted, so pump may
+// outlive Close until that read returns.
 func (k *keys) pump() {
 	for {
 		select {
@@ -256,15 +257,15 @@ func (k *keys) pasting(c byte) {
 		return
 	}
 	if len(k.paste) > pasteBytesMax+len(pasteEnd) {
-		// Half a text is worse than none. The end is kept, where the bracket will be.
+		// A partial paste is worse than none. Keep only the end, to recognize the closing sequence.
 		k.long = true
 		k.paste = append(k.paste[:0], k.paste[len(k.paste)-len(pasteEnd):]...)
 	}
 }
 
-// pasted makes a paste ready for the listener. Line ends in the middle become marks, so that
-// nothing runs before Enter is pressed; a paste cannot press keys either, so other control
-// characters are left out.
+// pasted queues a paste for lineEditor.OnChange, and emits markPaste. Its line ends are not passed
+// as keys, so nothing runs before Enter is pressed. Other control characters, except tabs, are
+// removed, so that a paste cannot press keys.
 func (k *keys) pasted(text string) {
 	text = strings.ReplaceAll(strings.ReplaceAll(text, "\r\n", "\n"), "\r", "\n")
 	text = strings.Map(func(r rune) rune {

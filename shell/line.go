@@ -14,33 +14,33 @@ import (
 
 // editor reads lines from a person.
 type editor interface {
-	// ReadLine shows the prompt and returns what was entered, line ends of a paste in it.
-	// It returns errInterrupted at Ctrl-C, io.EOF at Ctrl-D on an empty line, at the end of the
-	// input, and once ctx is done. preset is text to begin with.
+	// ReadLine shows the prompt and returns the input, which contains line ends if it was pasted.
+	// It returns errInterrupted at Ctrl-C. It returns io.EOF at Ctrl-D on an empty line, at the end
+	// of the input, and once ctx is done. preset is the initial text of the line.
 	ReadLine(ctx context.Context, prompt, preset string) (string, error)
-	// Remember puts an entry where the arrow keys find it.
+	// Remember adds an entry to the history that the arrow keys browse.
 	Remember(entry string)
-	// Close gives the terminal back as it was.
+	// Close restores the terminal.
 	Close() error
 }
 
-// errInterrupted says that the person pressed Ctrl-C.
+// errInterrupted means that the user pressed Ctrl-C.
 var errInterrupted = errors.New("interrupted")
 
-// lineEditor is the editor on a terminal: github.com/chzyer/readline behind our own keys,
-// completion and history, which it does not do well enough (see keys, listen, history).
+// lineEditor is the editor on a terminal. It uses github.com/chzyer/readline, but replaces its key
+// handling, completion and history, which have faults (see keys, silent and newLineEditor).
 type lineEditor struct {
 	instance *readline.Instance
 	keys     *keys
-	complete func(before, after string) completion // of the cursor
+	complete func(before, after string) completion // takes the text around the cursor
 	width    func() int
 	fd       int
 
 	resizes chan os.Signal
-	resized func() // readline's own
+	resized func() // makes readline read the width again
 
 	mutex sync.Mutex
-	state *readline.State // of the terminal before; nil while it is as it was
+	state *readline.State // the terminal's state before raw mode; nil outside it
 	out   *echo
 }
 
@@ -51,7 +51,7 @@ const (
 	clearScreen       = "\x1b[H\x1b[2J"
 )
 
-// newLineEditor takes hold of a terminal. entries are what the arrow keys find.
+// newLineEditor returns an editor on a terminal. entries is its initial history.
 func newLineEditor(
 	in, out *os.File, entries []string, width func() int,
 	complete func(before, after string) completion,
@@ -65,8 +65,8 @@ func newLineEditor(
 		Stdin:  e.keys,
 		Stdout: e.out,
 		Stderr: e.out,
-		// The history is ours: readline would make its file readable for all, and write an
-		// entry of several lines as several entries.
+		// The shell writes the history file itself. Readline would make it readable for all, and
+		// would write an entry of several lines as several entries.
 		HistoryLimit:           historyEntriesMax,
 		DisableAutoSaveHistory: true,
 		HistorySearchFold:      true,
@@ -83,15 +83,16 @@ func newLineEditor(
 		return nil, err
 	}
 	e.instance = instance
-	// Readline crashes where somebody leaves the search of a history that has nothing in it.
+	// Readline crashes when the user leaves a search in an empty history, so add at least "".
 	for _, entry := range append([]string{""}, entries...) {
 		e.Remember(entry)
 	}
 	return e, nil
 }
 
-// resize tells readline of a new width. It must not be told at SIGWINCH, in the middle of drawing:
-// it does not lock all that it keeps a width in.
+// resize passes a pending change of width to readline. That must not happen directly at SIGWINCH,
+// which may come in the middle of drawing, because readline does not lock all its uses of the
+// width.
 func (e *lineEditor) resize() {
 	select {
 	case <-e.resizes:
@@ -173,8 +174,8 @@ func (e *lineEditor) suspend() {
 	e.instance.Refresh()
 }
 
-// OnChange is called after every key with the line as it is then. It is where completion and the
-// keys that readline lacks are done.
+// OnChange is called by readline after every key, with the resulting line. It implements completion
+// and the keys that arrive as marks.
 func (e *lineEditor) OnChange(line []rune, pos int, key rune) ([]rune, int, bool) {
 	e.resize()
 	if pos > len(line) {
@@ -187,7 +188,7 @@ func (e *lineEditor) OnChange(line []rune, pos int, key rune) ([]rune, int, bool
 	case markPaste:
 		text := e.keys.Paste()
 		if !marked {
-			break // the search took the mark
+			break // the history search has consumed the mark
 		}
 		return splice(line, pos-1, pos, []rune(oneLine(text)))
 	case markDelete:
@@ -209,8 +210,7 @@ func splice(line []rune, from, to int, by []rune) ([]rune, int, bool) {
 	return out, from + len(by), true
 }
 
-// tab completes the word before the cursor, with the case it should have, or shows what there is
-// to choose from.
+// tab completes the word before the cursor and corrects its case, or lists the choices.
 func (e *lineEditor) tab(line []rune, pos int) ([]rune, int, bool) {
 	text := strings.ReplaceAll(string(line[:pos]), string(markNewline), "\n")
 	c := e.complete(text, strings.ReplaceAll(string(line[pos:]), string(markNewline), "\n"))
@@ -237,31 +237,31 @@ func (e *lineEditor) Paint(line []rune, pos int) []rune {
 		case r == markNewline:
 			r = '↵'
 		case r >= markPaste && r <= markClear:
-			r = ' ' // gone as soon as the listener is called
+			r = ' ' // OnChange removes the mark at once
 		}
 		out[i] = r
 	}
 	return out
 }
 
-// silent is an AutoCompleter without candidates: readline's menu divides by zero where a
-// candidate is wider than the screen, and cannot mend the case of what was typed.
+// silent is an AutoCompleter without candidates. Readline's own menu divides by zero if a candidate
+// is wider than the screen, and cannot correct the case of the typed text.
 type silent struct{}
 
 func (silent) Do([]rune, int) ([][]rune, int) { return nil, 0 }
 
-// plainEditor reads lines where the terminal cannot be steered (TERM=dumb): it shows the prompt
-// and leaves the rest to the terminal.
+// plainEditor reads lines from a terminal without cursor control (TERM=dumb). It shows the prompt,
+// and leaves editing to the terminal.
 type plainEditor struct {
 	out        io.Writer
 	lines      *lines
 	interrupts <-chan os.Signal
-	// reading delivers the line that is being read. It stays over an interrupt: nothing can take
-	// a read of the terminal back.
+	// reading delivers the line that is being read. It is kept after an interrupt, because a read
+	// of the terminal cannot be cancelled.
 	reading chan readLine
 }
 
-// readLine is what one read gave.
+// readLine is the result of one read.
 type readLine struct {
 	text string
 	err  error

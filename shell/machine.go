@@ -29,8 +29,9 @@ func WriteJSON(w io.Writer, rows juno.Rows) error {
 	return p.end()
 }
 
-// jsonPrinter prints one array of objects, an object per line. The array is closed only when
-// the answer is whole: one that failed half-way is no JSON, so nobody takes it for all of it.
+// jsonPrinter prints one array of objects, with one object per line. It closes the array only if
+// the result is complete. A result that failed halfway is thus invalid JSON, and cannot be mistaken
+// for the whole.
 type jsonPrinter struct {
 	w     io.Writer
 	names []string // as JSON texts, unique
@@ -45,13 +46,13 @@ func (j *jsonPrinter) begin(columns []juno.Column) error {
 	names := make([]string, len(columns))
 	taken := make(map[string]bool)
 	for i, c := range columns {
-		names[i] = string([]rune(c.Name)) // bytes that are no UTF-8 are one character in JSON
+		names[i] = string([]rune(c.Name)) // JSON shows each invalid byte as U+FFFD
 		taken[names[i]] = true
 	}
 	seen := make(map[string]bool)
 	for _, first := range names {
 		name := first
-		// Of two equal keys a reader would keep one: the second a becomes a_2.
+		// A JSON parser keeps only one of two equal keys, so a second column a becomes a_2.
 		for n := 2; seen[name]; n++ {
 			if next := first + "_" + strconv.Itoa(n); !taken[next] {
 				name = next
@@ -106,8 +107,8 @@ func appendJSONValue(b []byte, v juno.Value) []byte {
 	return appendJSON(b, v.Text)
 }
 
-// appendJSON appends a JSON string. Bytes that are no UTF-8 become U+FFFD, as RFC 8259 §8.1 has
-// no place for them; whatever is unsafe on a terminal is escaped, which changes no value.
+// appendJSON appends a JSON string. Invalid UTF-8 becomes U+FFFD, since RFC 8259 §8.1 does not
+// allow it. Characters that are unsafe on a terminal are escaped, which does not change the value.
 func appendJSON(b []byte, s string) []byte {
 	b = append(b, '"')
 	for i := 0; i < len(s); {
@@ -171,7 +172,8 @@ func (m *markdownPrinter) row(values []juno.Value) error {
 
 func (m *markdownPrinter) end() error { return m.head(nil) }
 
-// head prints the header once. Where a column does not tell its kind, the first row does.
+// head prints the header, once. If the kind of a column is not declared, it is taken from the first
+// row.
 func (m *markdownPrinter) head(first []juno.Value) error {
 	if m.headed {
 		return nil

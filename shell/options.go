@@ -12,15 +12,15 @@ import (
 	"juno/internal/query"
 )
 
-// Options say what a shell works on and what it is to do.
+// Options configure a run of the shell.
 type Options struct {
 	Ledger Ledger
 	// Commands are texts to run, each as if typed (-c). File is run after them (-f); "-" is
 	// Stdin. If there is neither, Stdin is read: a person at a terminal, or a script.
 	Commands []string
 	File     string
-	// Args are values for parameters of SQL: name=value or 1=value, with name:kind=value for one
-	// that is no text (--arg).
+	// Args are values for SQL parameters (--arg): name=value or 1=value, and name:kind=value for a
+	// value that is not a text.
 	Args []string
 	// Format is how answers are printed; empty stands for FormatTable.
 	Format string
@@ -35,7 +35,7 @@ type Options struct {
 	// Now is the clock that statements are timed with; nil stands for time.Now.
 	Now func() time.Time
 
-	// Dialect and TimeZone are those of the SQL statements, see juno.Query.
+	// Dialect and TimeZone apply to the SQL statements; see juno.Query.
 	Dialect, TimeZone string
 }
 
@@ -64,9 +64,9 @@ func (o *Options) fill() {
 // statement of a script that fails, and soon after ctx is done. The result is the exit code of the
 // process. A transaction that is still open is rolled back, which fails if it has written.
 //
-// Run takes the signals of the process for itself while it runs. On a terminal Ctrl-C (SIGINT)
-// cancels what runs and not the shell, also where ctx is one of signal.NotifyContext that ends at
-// it. SIGTERM and SIGHUP end the shell and give the terminal back.
+// Run handles the signals of the process while it runs. On a terminal, Ctrl-C (SIGINT) cancels the
+// running statement and not the shell, even if ctx comes from signal.NotifyContext and ends at
+// SIGINT. SIGTERM and SIGHUP end the shell and restore the terminal.
 func Run(ctx context.Context, o Options) (code int) {
 	o.fill()
 	format, err := ParseFormat(o.Format)

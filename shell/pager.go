@@ -13,19 +13,21 @@ import (
 // fits the screen, and lets colours through.
 const pagerDefault = "less -FRSX"
 
-// pagerOptions are for a less that has none of its own: without R it shows the codes of colours.
+// pagerOptions is set if the user has no variable LESS. Without R, less shows colours as raw escape
+// sequences.
 const pagerOptions = "LESS=FRSX"
 
-// errNoPager says that the program of the pager is not there.
+// errNoPager means that the pager's program was not found.
 var errNoPager = errors.New("no such program")
 
-// openPager starts $PAGER with its input in our hands. Close waits until the reader has left it.
+// openPager starts $PAGER, and returns its standard input. Close waits until the user quits the
+// pager.
 func (s *session) openPager() (io.WriteCloser, error) {
 	line := s.getenv("PAGER")
 	if strings.TrimSpace(line) == "" {
 		line = pagerDefault
 	}
-	// Where the line is more than a program and its options, the shell is to find out.
+	// If the line uses shell syntax, its first word may not be a program, so sh must interpret it.
 	program := strings.Fields(line)[0]
 	if _, err := exec.LookPath(program); err != nil && !strings.ContainsAny(program, "=$(;|&'\"") {
 		return nil, fmt.Errorf("pager %q: %w", program, errNoPager)
@@ -53,7 +55,7 @@ type pager struct {
 
 func (p *pager) Close() error {
 	err := p.WriteCloser.Close()
-	// How a pager was left is its own affair.
+	// The exit status of the pager is ignored.
 	if waited := p.cmd.Wait(); waited != nil && !errors.As(waited, new(*exec.ExitError)) {
 		err = errors.Join(err, waited)
 	}
@@ -78,7 +80,7 @@ func (s *session) edit(text string) (string, error) {
 	if err := errors.Join(err, f.Close()); err != nil {
 		return "", err
 	}
-	// The name is an argument of the shell, so that nothing in it is read as a command.
+	// The name of the file is passed as $1, so that sh does not interpret it.
 	cmd := exec.Command("sh", "-c", program+` "$1"`, "sh", f.Name())
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, s.screen.outFile, os.Stderr
 	if err := cmd.Run(); err != nil {

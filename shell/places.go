@@ -9,24 +9,25 @@ import (
 	"juno/internal/text/fraction"
 )
 
-// places shows amounts with the decimal places of their currency, 12.50 for 12.5 USD, to people.
-// They are known where a column "currency" stands beside them. No digit is ever left out, so that
-// a mean may have more; programs get amounts as they are.
+// places pads amounts to the decimal places of their currency, so that people see 12.50 for 12.5
+// USD. The currency is taken from the column "currency" of the same row. No digit is ever removed,
+// so an average may have more places. Programs get amounts unchanged.
 type places struct {
 	off bool
-	// of has the currencies that were read, -1 for those that fix no places. They never change.
+	// of maps each currency that was read to its decimal places, or to -1 if it has no fixed
+	// number. The places of a currency never change.
 	of map[string]int
-	// missing says that one was shown that is not in of: it was made since.
+	// missing is true if a currency may have been created since of was read.
 	missing bool
-	whole   []bool // columns of the answer that count smallest units
+	whole   []bool // for each column, whether it counts minor units
 	row     []juno.Value
 }
 
 // placesText asks how many places the currencies have.
 const placesText = "SELECT name, scale FROM currencies"
 
-// readPlaces reads the currencies, where an answer in that format may need them. Without them
-// amounts are shown as they are, which is no reason to refuse an answer.
+// readPlaces loads the currencies, if a result in the given format may need them. It ignores
+// errors, since amounts can also be shown without padding.
 func (s *session) readPlaces(ctx context.Context, f Format) {
 	p := &s.places
 	if p.off || !f.forPeople() || p.of != nil && !p.missing {
@@ -50,7 +51,8 @@ func (s *session) readPlaces(ctx context.Context, f Format) {
 	}
 }
 
-// currencyColumn returns the column that says what the amounts of a row are in, -1 if none does.
+// currencyColumn returns the position of the column "currency", or -1 if amounts are not to be
+// padded. It also sets p.whole.
 func (p *places) currencyColumn(columns []juno.Column) int {
 	found := -1
 	p.whole = make([]bool, len(columns))
@@ -60,7 +62,7 @@ func (p *places) currencyColumn(columns []juno.Column) int {
 			continue
 		}
 		if found >= 0 {
-			return -1 // two of them: nobody knows which
+			return -1 // two such columns are ambiguous
 		}
 		found = i
 	}
@@ -70,7 +72,8 @@ func (p *places) currencyColumn(columns []juno.Column) int {
 	return found
 }
 
-// fill returns the row with all places of its currency. The result is valid until the next call.
+// fill returns the row with its amounts padded for the currency in the given column. The result is
+// valid until the next call.
 func (p *places) fill(row []juno.Value, currency int) []juno.Value {
 	if row[currency].Kind != juno.Text {
 		return row
@@ -89,7 +92,8 @@ func (p *places) fill(row []juno.Value, currency int) []juno.Value {
 	return p.row
 }
 
-// placesMax is the most places that are filled up. Nobody writes 18 zeros after one ether.
+// placesMax is the most decimal places to which amounts are padded. Nobody writes 18 zeros after
+// one ether.
 const placesMax = 8
 
 // withPlaces appends zeros to an amount until it has n decimal places. A fraction such as 1%3 has

@@ -7,31 +7,31 @@ import (
 	"juno/internal/query"
 )
 
-// Ledger is the ledger as the shell sees it: embedded in this process, or a cluster far away.
-// internal/serve/backend implements it over both. One goroutine calls it at a time, except that
-// Accounts and Head may be called by the line editor while nothing else runs.
+// Ledger is the shell's interface to a ledger, which is embedded in this process or is a remote
+// cluster. internal/serve/backend implements it for both. One goroutine calls it at a time, except
+// that the line editor may call Accounts and Head while nothing else runs.
 //
 // A method that takes a context returns soon after the context is done, with an error for which
-// errors.Is(err, ctx.Err()) holds. Only Submit may leave something behind that went on without
-// the caller; it says so per command (juno.ErrUnknown).
+// errors.Is(err, ctx.Err()) holds. Only the commands of Submit may still take effect after that;
+// their outcomes then have juno.ErrUnknown.
 type Ledger interface {
 	Text
 
-	// Identity says who speaks to which ledger. It never changes.
+	// Identity returns the names of the ledger and the client. It never changes.
 	Identity() Identity
 
-	// Head returns the newest entry that this side knows of. It is called before every prompt and
-	// must not wait: a remote ledger returns what its last answer said.
+	// Head returns the newest entry that is known locally. It is called before every prompt and
+	// must not wait: a remote ledger returns the head of its latest answer.
 	Head() juno.Head
 
 	// Query starts one SQL statement. A refused statement is a *juno.QueryError, here or from
 	// Rows.Err.
 	Query(ctx context.Context, query juno.Query) (juno.Rows, error)
 
-	// Submit signs and sends commands and waits for what became of them. It returns one outcome
-	// per text, in the order of the texts, also when the context ended half-way. The error is for
-	// what concerns them all before anything was sent: no key, no leader, a text too long.
-	// progress may be nil.
+	// Submit signs and sends commands, and waits for their outcomes. It returns one outcome for
+	// each text, in the same order, even if the context ends halfway. The error is for a failure of
+	// all commands before any was sent: no key, no leader, or a text that is too long. progress may
+	// be nil.
 	Submit(ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress) (
 		[]juno.Outcome, error)
 
@@ -50,55 +50,55 @@ type Ledger interface {
 	// Snapshot writes a snapshot of the state as it is now.
 	Snapshot(ctx context.Context, progress juno.Progress) (juno.SnapshotInfo, error)
 
-	// Status returns what an operator wants to know first, in the order to be shown.
+	// Status returns the main facts for an operator, in the order in which they are shown.
 	Status(ctx context.Context) ([]juno.Fact, error)
 }
 
-// Cluster is a Ledger that several nodes keep, so that a question can be put to one of them or to
-// as many as it takes to believe the answer.
+// Cluster is a Ledger that is kept by several nodes. A query can go to one node, or to a quorum
+// whose agreement makes the result trustworthy.
 type Cluster interface {
 	Ledger
-	// Quorum reports whether the answers of Query are those that enough nodes agree on.
+	// Quorum reports whether Query returns only results on which a quorum of nodes agrees.
 	Quorum() bool
-	// SetQuorum chooses that, for the queries to come; otherwise one node answers.
+	// SetQuorum turns quorum reads on or off for later queries. Without them, one node answers.
 	SetQuorum(on bool)
 }
 
-// Numbered is a Ledger whose caller can choose the numbers of its commands, to send one again whose
-// outcome is not known.
+// Numbered is a Ledger whose caller can choose the request numbers of commands, in order to retry a
+// command whose outcome is unknown.
 type Numbered interface {
 	Ledger
-	// SetRequest numbers the next commands from first on; 0: by themselves again.
+	// SetRequest numbers the next commands from first on. 0 restores automatic numbering.
 	SetRequest(first juno.RequestID)
 }
 
-// Vouched is an answer that can say who stands behind it.
+// Vouched is a result that can name the nodes that vouch for it.
 type Vouched interface {
 	juno.Rows
-	// Vouchers returns a few words for the line under the rows, "node1, node3 agree". It is asked
-	// after the last row.
+	// Vouchers returns a few words for the footer, such as "node1, node3 agree". It is called after
+	// the last row.
 	Vouchers() string
 }
 
-// Partial is an answer of a ledger that may not hold its whole history.
+// Partial is a result from a ledger that may not hold its whole history.
 type Partial interface {
 	juno.Rows
-	// Lacks returns the last entry whose rows the answer lacks, 0 if it is whole. It is asked after
-	// the last row.
+	// Lacks returns the last entry whose rows are missing from the result, or 0 if the result is
+	// complete. It is called after the last row.
 	Lacks() juno.Index
 }
 
 var _, _ = Vouched(query.Rows{}), Partial(query.Rows{})
 
-// Text is what the shell has to know of the languages, whose readers live elsewhere. All methods
-// are functions of their arguments and cheap enough for every keystroke.
+// Text gives the shell what it needs of the parsers of the ledger's languages. All methods are pure
+// functions of their arguments, and cheap enough to call for every keystroke.
 type Text interface {
-	// Detect tells a ledger command from SQL and says in which language it is. It is asked about
-	// text that begins with neither space nor a backslash.
+	// Detect distinguishes a ledger command from SQL, and reports its language. The text begins
+	// with neither a space nor a backslash.
 	Detect(text string) Detection
 
-	// Misread returns the refusal of a command that no ledger can read, nil for every other text:
-	// it need not be signed, sent and kept for ever to be refused.
+	// Misread returns the refusal for a command that no ledger could parse, and nil for any other
+	// text. Such a command need not be signed, sent and logged for ever only to be refused.
 	Misread(text string) *juno.Result
 
 	// Split cuts SQL at its semicolons; strings and comments are respected. Statements that hold
@@ -106,31 +106,33 @@ type Text interface {
 	// ended it, and is there even if it is only the beginning of a comment.
 	Split(sql string) []juno.Statement
 
-	// Parameters returns the names of a statement's parameters without their signs, and how many
-	// arguments those want that go by position. A statement with a mistake in one has none.
+	// Parameters returns the names of a statement's named parameters, without their prefixes, and
+	// the number of arguments that its positional parameters need. If a parameter is invalid, it
+	// returns none.
 	Parameters(sql string) (names []string, positions int)
 
-	// ParseWrite reads an INSERT or a CALL, nil for a statement that only reads. The error is a
-	// *juno.QueryError.
+	// ParseWrite parses an INSERT or a CALL. It returns nil for a statement that only reads. The
+	// error is a *juno.QueryError.
 	ParseWrite(sql string, args []juno.Arg) (*juno.Write, error)
 
 	// Schema returns the tables and functions of SQL.
 	Schema() juno.Schema
 }
 
-// Detection is what a text is.
+// Detection is the result of Text.Detect.
 type Detection struct {
-	// Command says that the text goes to Submit; otherwise it is SQL.
+	// Command is true if the text is a ledger command, for Submit. Otherwise it is SQL.
 	Command  bool
-	Language juno.Language // of a command
-	// Open says that a command goes on in the next line: a program with an open bracket.
+	Language juno.Language // the language of a command
+	// Open is true if the command continues in the next line, as a program with an open bracket
+	// does.
 	Open bool
 }
 
-// Identity says who speaks to which ledger.
+// Identity names a ledger, and the client that uses it.
 type Identity struct {
 	Ledger string // name of the ledger, as "demo": the base name of its directory, or an address
-	Client string // whose commands these are; empty where there is no key, for reading only
+	Client string // the client that signs commands; empty without a key, for reading only
 	Key    juno.KeyID
 	Remote bool // a cluster answers, not this process
 }

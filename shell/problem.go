@@ -10,14 +10,13 @@ import (
 	"juno/internal/command/transaction"
 )
 
-// The exit codes of Run. They are the contract of the command line; 2, wrong usage, is for an
-// unknown format in Options.
+// The exit codes of Run, on which scripts can rely.
 const (
 	ExitFine        = 0
 	ExitFailed      = 1   // a statement was refused or failed
-	ExitUsage       = 2   // the options make no sense
+	ExitUsage       = 2   // the options are invalid
 	ExitUnverified  = 3   // \verify found a fault
-	ExitUnknown     = 4   // nobody can say what became of a command
+	ExitUnknown     = 4   // the outcome of a command is unknown
 	ExitInterrupted = 130 // Ctrl-C, or the context ended
 )
 
@@ -34,12 +33,12 @@ func exitCode(ctx context.Context, err error) int {
 	return ExitFailed
 }
 
-// snippetBefore is how much of a long line stands before the caret, in columns.
+// snippetBefore is the most columns of a long line that are shown before the caret.
 const snippetBefore = 50
 
-// snippet shows the line of a statement in which offset lies, and a caret below the place. first
-// is the number of the statement's first line, so that a file's own line numbers are shown; 0
-// leaves numbers away where there is one line only.
+// snippet returns the line of a statement that contains offset, and a caret below that position.
+// first is the number of the statement's first line in its file. If it is 0, a statement of one
+// line gets no line number.
 func snippet(text string, offset, width, first int) string {
 	if offset < 0 || offset > len(text) {
 		return ""
@@ -74,7 +73,8 @@ func cutFront(s string, width int) string {
 	return ""
 }
 
-// failedStatement is an error of SQL with the SQL it is about, which need not be what was typed.
+// failedStatement is an error together with the SQL text to which its offset refers. That text may
+// differ from what the user typed.
 type failedStatement struct {
 	text string
 	err  error
@@ -83,7 +83,7 @@ type failedStatement struct {
 func (f *failedStatement) Error() string { return f.err.Error() }
 func (f *failedStatement) Unwrap() error { return f.err }
 
-// problem prints what went wrong with a unit, the place it went wrong at, and what to do.
+// problem prints the error of a unit, with its position and any hint.
 func (s *session) problem(u unit, err error) {
 	if errors.Is(err, errInterrupted) || errors.Is(err, errTerminated) ||
 		errors.Is(err, context.Canceled) {

@@ -11,23 +11,23 @@ import (
 
 // When a progress bar is drawn.
 const (
-	// progressDelay is how long something may take before a bar tells about it.
+	// progressDelay is how long a task runs before its bar appears.
 	progressDelay = time.Second
-	// progressPeriod is the time between two pictures; more often only costs.
+	// progressPeriod is the time between two updates of the bar.
 	progressPeriod = 100 * time.Millisecond
 	// progressColumns is the width of the bar alone.
 	progressColumns = 24
 )
 
-// ProgressBar shows on a terminal how far a task is: a bar where the end is known, otherwise the
-// time since the start. Nothing is drawn in the first second.
+// ProgressBar shows the progress of a task on a terminal: a bar if the total is known, and
+// otherwise the elapsed time. Nothing is drawn in the first second.
 type ProgressBar struct {
 	label       string
 	w           io.Writer
 	width       func() int
 	started     time.Time
 	done, total atomic.Int64
-	quit, gone  chan struct{}
+	quit, gone  chan struct{} // Stop closes quit; gone is closed when drawing has ended
 }
 
 // NewProgressBar starts a bar on w, which is drawn if w is a terminal. Stop must be called.
@@ -53,10 +53,10 @@ func newProgressBar(w io.Writer, width func() int, label string) *ProgressBar {
 	return p
 }
 
-// noBar is the bar of what takes no time.
+// noBar returns a bar that is never drawn.
 func noBar() *ProgressBar { return newProgressBar(nil, nil, "") }
 
-// Report is told how much is done; total is 0 where it is not known. It returns at once, and may be
+// Report records how much is done; total is 0 if it is unknown. It returns at once, and may be
 // called from any goroutine.
 func (p *ProgressBar) Report(done, total int) {
 	p.done.Store(int64(done))
@@ -96,7 +96,7 @@ func (p *ProgressBar) run() {
 	}
 }
 
-// picture returns the line as it is after some time.
+// picture returns the line to draw after the given time.
 func (p *ProgressBar) picture(elapsed time.Duration) string {
 	done, total := p.done.Load(), p.total.Load()
 	seconds := int64(elapsed / time.Second)

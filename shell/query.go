@@ -43,8 +43,9 @@ func (s *session) query(ctx context.Context, u unit) error {
 	})
 }
 
-// execute runs a query or a write that needs no view and no file. What a command would do is asked
-// for whoever sits here, unless the statement names somebody.
+// execute runs a query or a write whose views and files have been expanded. written is the
+// statement before that expansion. A dry run (EXPLAIN CALL) is made for the shell's own client,
+// unless the statement names others.
 func (s *session) execute(ctx context.Context, u unit, written string) error {
 	args := s.arguments(u.text)
 	folded, err := s.withSettings(u.text)
@@ -91,7 +92,7 @@ func (s *session) ask(ctx context.Context, text string, f Format, args ...juno.A
 	return nil
 }
 
-// answer prints what the shell itself knows.
+// answer prints rows that the shell has built itself.
 func (s *session) answer(rows juno.Rows) error {
 	return s.show(rows, s.format, noBar(), s.now())
 }
@@ -99,11 +100,11 @@ func (s *session) answer(rows juno.Rows) error {
 // shown counts what was printed of one answer.
 type shown struct {
 	rows      int64
-	fractions int64 // rows that have one
+	fractions int64 // the rows that contain a fraction
 	flushed   time.Time
 }
 
-// show prints an answer row by row and then how long it is. The bar runs until the first row.
+// show prints a result row by row, and then its footer. The bar is shown until the first row.
 func (s *session) show(rows juno.Rows, f Format, bar *ProgressBar, started time.Time) error {
 	defer bar.Stop()
 	out, err := s.output()
@@ -120,7 +121,7 @@ func (s *session) show(rows juno.Rows, f Format, bar *ProgressBar, started time.
 	}
 	err = errors.Join(err, out.Flush(), out.close())
 	if s.pager && errors.Is(err, syscall.EPIPE) {
-		return nil // the reader of the pager has seen enough
+		return nil // the user has quit the pager
 	}
 	if err == nil && !f.forPeople() && s.interactive {
 		err = s.footer(s.screen.errs, rows, n.rows, started)
@@ -137,7 +138,7 @@ func (s *session) show(rows juno.Rows, f Format, bar *ProgressBar, started time.
 	return err
 }
 
-// LacksText says what an answer lacks.
+// LacksText returns the note for a result that lacks the rows of the entries up to last.
 func LacksText(last juno.Index) string { return query.LacksNote(last).String() }
 
 // separate puts an empty line between two answers of a script, for people.
@@ -200,7 +201,7 @@ func (s *session) rows(rows juno.Rows, p printer, out *output, bar *ProgressBar,
 	}
 	if err := rows.Err(); err != nil {
 		if t, ok := p.(*tablePrinter); ok && begun {
-			_ = t.end() // what came is shown
+			_ = t.end() // show the rows that have arrived
 		}
 		if _, ok := p.(*jsonPrinter); ok && begun {
 			_, _ = io.WriteString(out, "\n")
@@ -215,8 +216,7 @@ func (s *session) rows(rows juno.Rows, p printer, out *output, bar *ProgressBar,
 	return p.end()
 }
 
-// footer tells how many rows there were, at which entry of the log they were read, and how long it
-// took.
+// footer prints the number of rows, the log entry at which they were read, and the elapsed time.
 func (s *session) footer(w io.Writer, rows juno.Rows, n int64, started time.Time) error {
 	text := count(n, "row", "rows")
 	if head := rows.Head(); head.Index > 0 {

@@ -19,13 +19,13 @@ type queryProver interface {
 	QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error)
 }
 
-// provable is what \receipt knows of the queries so far.
+// provable remembers the query that \receipt would prove.
 type provable struct {
-	started juno.Query  // the last one, as the ledger got it
-	shown   *juno.Query // the last one that was printed, at its entry; nil if it failed
+	started juno.Query  // the latest query, as it was sent to the ledger
+	shown   *juno.Query // the latest printed query, at its entry; nil if it failed
 }
 
-// keep notes the rows of the query that was started last.
+// keep records the outcome of the query in p.started.
 func (p *provable) keep(rows juno.Rows, err error) {
 	if p.shown = nil; err == nil {
 		q := p.started

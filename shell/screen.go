@@ -7,7 +7,7 @@ import (
 	"golang.org/x/term"
 )
 
-// screen is where the shell prints, and what it may do there.
+// screen describes standard output and standard error, and whether they are terminals.
 type screen struct {
 	out, errs         io.Writer
 	outTerminal       bool
@@ -15,11 +15,11 @@ type screen struct {
 	outStyle          style
 	errStyle          style
 	width             func() int // columns of the terminal
-	outFile, errsFile *os.File   // nil where out or errs is none
+	outFile, errsFile *os.File   // nil if out or errs is not a file
 }
 
-// Columns that are taken for a screen that does not say how wide it is, and the least that is
-// believed: a width of 0 is what a terminal says that was never told.
+// screenColumns is the width that is assumed if the terminal reports less than screenColumnsMin. A
+// terminal whose size was never set reports 0.
 const (
 	screenColumns    = 80
 	screenColumnsMin = 20
@@ -35,8 +35,8 @@ func newScreen(out, errs io.Writer, getenv func(string) string) *screen {
 	return s
 }
 
-// terminal reports whether a reader or writer is a terminal. A wrapper of a file names it with the
-// method File.
+// terminal returns the file behind a reader or writer, and reports whether it is a terminal. A
+// wrapper of a file can expose it with a method File.
 func terminal(v any) (*os.File, bool) {
 	f, _ := v.(*os.File)
 	if wrapper, ok := v.(interface{ File() *os.File }); ok {

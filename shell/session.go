@@ -20,10 +20,10 @@ import (
 
 // session is one run of the shell: its settings, and what it writes to.
 type session struct {
-	sql         query.Settings // of the statements that the user writes
-	initialZone string         // that RESET returns to
+	sql         query.Settings // the settings for the statements that the user writes
+	initialZone string         // the time zone that RESET restores
 	asOf        past
-	unexpanded  Format // that \x off returns to
+	unexpanded  Format // the format that \x off restores
 
 	ledger Ledger
 	screen *screen
@@ -34,38 +34,38 @@ type session struct {
 	format      Format
 	timing      bool
 	pager       bool
-	// file takes the answers instead of the screen, after \o.
+	// file, unless it is nil, gets the results instead of the screen, after \o.
 	file     *os.File
 	fileName string
 	// source names the script that is running, for messages; empty at the prompt.
 	source string
-	depth  int // of \i in \i
-	// answers counts what was printed; in a script an empty line stands between two tables.
+	depth  int // the nesting depth of script files
+	// answers counts the printed results, because a script prints an empty line between two tables.
 	answers int
 
 	interrupts *interrupts
 	history    *history
 	editor     editor
-	assembler  assembler // of the prompt
+	assembler  assembler // for the prompt; each script has its own
 	unclosed   string    // see discardsRest
 	provable   provable  // for \receipt
 	lastQuery  string    // for \watch and \e
-	bindings   *bindings // of --arg and \bind
+	bindings   *bindings // from --arg and \bind
 	views      expand.Views
 	places     places
 	books      bool   // see hasBooks
-	preset     string // what the next prompt begins with, after \e
+	preset     string // the initial text of the next prompt, after \e
 
 	// waiting guards the ledger while the shell waits for input: Tab and release both use it then.
 	waiting sync.Mutex
 
 	txn               *transaction.Session
 	block             block
-	mode, initialMode transaction.Mode // juno.transactions
+	mode, initialMode transaction.Mode // juno.transactions, and its default
 }
 
-// errQuit ends the shell; errFailed ends a script, after the reason was printed; errFault too,
-// after a verification that found something.
+// errQuit ends the shell. errFailed ends a script whose error has been printed already. errFault
+// does the same after a verification has found a fault.
 var (
 	errQuit   = errors.New("quit")
 	errFailed = errors.New("failed")
@@ -111,7 +111,7 @@ func (s *session) text(ctx context.Context, text string) error {
 	return s.run(ctx, strings.NewReader(text))
 }
 
-// script runs what a file or a pipe holds; messages name it.
+// script runs the contents of a file or a pipe. name identifies it in messages.
 func (s *session) script(ctx context.Context, name string, r io.Reader) error {
 	outer := s.source
 	s.source = name
@@ -139,7 +139,7 @@ func (s *session) include(ctx context.Context, name string) error {
 	return s.script(ctx, name, f)
 }
 
-// run reads lines and runs what they say, until something fails.
+// run reads lines and runs their units, until the input ends or a unit fails.
 func (s *session) run(ctx context.Context, r io.Reader) error {
 	in := newScriptLines(r)
 	a := assembler{
@@ -180,7 +180,7 @@ func (s *session) run(ctx context.Context, r io.Reader) error {
 	}
 }
 
-// do runs one unit. It has printed what went wrong when it returns an error.
+// do runs one unit. If the unit fails, do prints the error before it returns one.
 func (s *session) do(ctx context.Context, u unit) error {
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
@@ -199,6 +199,7 @@ func (s *session) do(ctx context.Context, u unit) error {
 	case unitDot:
 		err = s.dot(ctx, u)
 	}
+	// A failed statement aborts an open transaction, but a failed shell command does not.
 	if err != nil && u.kind != unitBackslash && u.kind != unitDot {
 		s.txn.Fail()
 	}
@@ -215,7 +216,7 @@ func (s *session) do(ctx context.Context, u unit) error {
 	return errFailed
 }
 
-// converse is the shell on a terminal.
+// converse runs the shell on a terminal, and returns the exit code.
 func (s *session) converse(ctx context.Context, o Options, stdin *os.File) int {
 	s.interactive, s.timing = true, true
 	h, err := openHistory(o.HistoryFile)
@@ -231,7 +232,7 @@ func (s *session) converse(ctx context.Context, o Options, stdin *os.File) int {
 	return s.talk(ctx)
 }
 
-// talk reads and runs until the person leaves.
+// talk reads and runs input at the prompt, until the user quits.
 func (s *session) talk(ctx context.Context) int {
 	s.greet()
 	for {
@@ -286,7 +287,7 @@ func (s *session) takePreset() string {
 	return p
 }
 
-// entered takes what a person entered: one line, or the lines of a paste. It reports whether the
+// entered runs one entry from the prompt: a line, or the lines of a paste. It reports whether the
 // shell is to end.
 func (s *session) entered(ctx context.Context, entry string) (quit bool) {
 	if s.discardsRest(entry) {
@@ -314,8 +315,9 @@ func (s *session) entered(ctx context.Context, entry string) (quit bool) {
 				return true
 			}
 			if err != nil {
-				// The rest of a paste was written for the case that this worked. A statement that a
-				// command of the shell came in between of goes on.
+				// Skip the rest of a paste, which assumed that this unit succeeds. An unfinished
+				// statement is kept only if the failed unit was a shell command typed in the middle
+				// of it.
 				if u.kind != unitBackslash {
 					s.assembler.clear()
 				}
@@ -341,7 +343,7 @@ func (s *session) guardedUnit(ctx context.Context, u unit) error {
 	return s.do(ctx, u)
 }
 
-// courtesy understands what people type into shells of other makers.
+// aliases maps words that people know from other shells to backslash commands.
 var courtesy = map[string]string{
 	"?":    `\?`,
 	"quit": `\q`, "quit;": `\q`, "exit": `\q`, "exit;": `\q`,
@@ -351,14 +353,14 @@ func (s *session) remember(entry string) {
 	fresh, err := s.history.add(entry)
 	if err != nil {
 		s.note(err.Error())
-		s.history.path = "" // once is enough
+		s.history.path = "" // stop writing the file, so the error appears only once
 	}
 	if fresh {
 		s.editor.Remember(entry)
 	}
 }
 
-// greet says who speaks to what.
+// greet prints the names of the ledger and the client.
 func (s *session) greet() {
 	id := s.ledger.Identity()
 	who := "for reading only"
@@ -373,7 +375,8 @@ func (s *session) greet() {
 		kind, clean(id.Ledger), who)
 }
 
-// prompt shows the last entry of the ledger; a statement that goes on gets dots in its place.
+// prompt returns the prompt, which shows the ledger's latest log index and the state of the
+// transaction. An unfinished statement gets dots instead.
 func (s *session) prompt() string {
 	marks := [...]string{transaction.Open: "*", transaction.Failed: "!"}
 	p := fmt.Sprintf("juno@%d", s.ledger.Head().Index)
@@ -387,7 +390,8 @@ func (s *session) prompt() string {
 	return s.screen.outStyle.bold(p)
 }
 
-// say prints a message, a label before it. What comes from the ledger in it is made harmless.
+// say prints a message with a label to standard error. The text is cleaned, since it may come from
+// the ledger.
 func (s *session) say(label, text string) {
 	s.write(s.screen.errs, label+" "+cleanLines(text)+"\n")
 }
@@ -397,7 +401,7 @@ func (s *session) note(text string) {
 	s.write(s.screen.errs, s.screen.errStyle.dim(cleanLines(text))+"\n")
 }
 
-// write is for messages: if even those cannot be written, there is nobody to tell.
+// write prints a message. It ignores an error, since there is nowhere left to report it.
 func (s *session) write(w io.Writer, text string) { _, _ = io.WriteString(w, text) }
 
 // bar starts a progress bar.

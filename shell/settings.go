@@ -14,7 +14,7 @@ import (
 	"juno/internal/sys/home"
 )
 
-// toggle sets a switch to on or off, or turns it where nothing is said.
+// toggle sets a switch to on or off, or inverts it if there is no argument.
 func (s *session) toggle(what string, value *bool, args []string) error {
 	switch {
 	case len(args) == 0:
@@ -34,7 +34,7 @@ func (s *session) toggle(what string, value *bool, args []string) error {
 	return nil
 }
 
-// remark tells a person, but not a script, what a setting is now.
+// remark prints a note at the prompt, but not in a script.
 func (s *session) remark(text string) {
 	if s.interactive {
 		s.note(text)
@@ -56,7 +56,7 @@ func (s *session) setPager(_ context.Context, args []string) error {
 	return s.toggle("pager", &s.pager, args)
 }
 
-// setQuorum chooses whose word an answer is.
+// setQuorum runs \quorum.
 func (s *session) setQuorum(_ context.Context, args []string) error {
 	cluster, ok := s.ledger.(Cluster)
 	if !ok {
@@ -130,8 +130,8 @@ func (s *session) includeFile(ctx context.Context, args []string) error {
 	return s.include(ctx, args[0])
 }
 
-// editLast puts the last SQL into an editor and what comes out of it into the next prompt, where
-// Enter runs it.
+// editLast runs \e. It opens the unfinished statement, or else the last query, in an editor. The
+// edited text appears at the next prompt, where Enter runs it.
 func (s *session) editLast(context.Context, []string) error {
 	if !s.interactive {
 		return errors.New(`\e needs a terminal`)
@@ -185,7 +185,7 @@ const (
 func (s *session) watch(ctx context.Context, args []string) error {
 	period := watchDefault
 	if len(args) > 0 {
-		// time.ParseDuration alone rounds nothing and takes fractions.
+		// time.ParseDuration accepts fractions of a second, and does not round them.
 		d, err := time.ParseDuration(args[0] + "s")
 		if err != nil || d < watchMin || d > watchMax {
 			return fmt.Errorf("%s: want seconds, from %s to %s", clip(args[0]), watchMin, watchMax)
@@ -220,7 +220,8 @@ func (s *session) watch(ctx context.Context, args []string) error {
 	}
 }
 
-// watched ends \watch: at a prompt Ctrl-C is the way to end it, and no failure.
+// watched returns the error with which \watch ends. At a prompt, Ctrl-C is the normal way to end
+// it, and not a failure.
 func (s *session) watched(ctx context.Context, err error) error {
 	if ctx.Err() == nil {
 		return err

@@ -14,8 +14,8 @@ import (
 
 // A hint must not delay a refusal, so the search for a similar account is bounded.
 const (
-	similarNamesMax    = 8    // of the refused commands
-	similarAccountsMax = 1000 // that are read for one prefix
+	similarNamesMax    = 8    // the names, and the commands, that are examined
+	similarAccountsMax = 1000 // the accounts that are read for one prefix
 	similarWithin      = time.Second
 )
 

@@ -27,8 +27,8 @@ func (s style) good(text string) string { return s.paint(sgrGreen, text) }
 func (s style) bad(text string) string  { return s.paint(sgrRed, text) }
 func (s style) hint(text string) string { return s.paint(sgrYellow, text) }
 
-// colorWanted says whether a terminal may be coloured: https://no-color.org asks for silence as
-// soon as NO_COLOR holds anything, and a dumb terminal would show the codes.
+// colorWanted reports whether a terminal may get colours. https://no-color.org forbids them if
+// NO_COLOR is not empty, and a dumb terminal would show the raw codes.
 func colorWanted(getenv func(string) string) bool {
 	return getenv("NO_COLOR") == "" && getenv("TERM") != "dumb" && getenv("TERM") != ""
 }

@@ -14,31 +14,32 @@ const (
 	// sampleRowsMax is how many rows the widths of the columns are taken from. The rest of the
 	// answer is printed as it comes, so that its length costs no memory.
 	sampleRowsMax = 200
-	// sampleTimeMax ends the sample of an answer that comes slowly: people wait for something.
+	// sampleTimeMax ends the sample early if the rows arrive slowly, so that the user sees
+	// something.
 	sampleTimeMax = 300 * time.Millisecond
 	// sampleBytesMax bounds the memory of a sample of huge values.
 	sampleBytesMax = 8 << 20
-	// columnCutMin is the width below which no column of text is cut: a name of less says nothing.
+	// columnCutMin is the width below which no text column is truncated.
 	columnCutMin = 8
-	// columnReadable is what a column keeps as long as leaving out others is enough: the day and
-	// the hour of a timestamp.
+	// columnReadable is the width that a column keeps if leaving out other columns is enough. It
+	// shows the day and the hour of a timestamp.
 	columnReadable = 16
-	// columnWhole is the widest column that is left whole as long as cutting the broader ones is
-	// enough: half a hash is as good as a hash, half a timestamp is not. A timestamp has 24.
+	// columnWhole is the width up to which a column is not truncated if truncating wider ones is
+	// enough. It fits a timestamp, which, unlike a hash, is of little use if it is cut.
 	columnWhole = 24
-	// columnsKeptMin is how many columns are shown at least of an answer that is too broad, and
-	// rowsVertical how many rows of one are rather printed one below the other.
+	// columnsKeptMin is the fewest columns that are shown of a result that is too wide. Such a
+	// result is printed vertically if it has at most rowsVertical rows.
 	columnsKeptMin = 3
 	rowsVertical   = 2
-	// columnPadMax is the widest that a column is filled up to where nothing is cut. A single
-	// value of a megabyte must not make every line a megabyte.
+	// columnPadMax is the greatest width to which a column is padded. A single value of a megabyte
+	// must not make every line that long.
 	columnPadMax = 200
 )
 
 // tableColumn is one column while it is printed.
 type tableColumn struct {
 	name  string
-	right bool // numbers stand to the right
+	right bool // aligned to the right, as numbers are
 	width int
 }
 
@@ -54,24 +55,24 @@ type tableCell struct {
 //	-------+---------
 //	 alice |    12.5
 //
-// Where the columns do not fit, columns of text are cut, the widest first; numbers never are,
-// since a number that was cut is another number. If that does not suffice, the least important
-// columns are left out, and … ends each row; an answer of a row or two is printed vertically.
+// If the columns do not fit, text columns are truncated, the widest first. Numbers never are, since
+// a truncated number is a different number. If that is not enough, a result of one or two rows is
+// printed vertically. A longer one loses its least important columns, and … ends each row.
 type tablePrinter struct {
 	w    io.Writer
 	look look
 
 	columns []tableColumn
-	kinds   []juno.ValueKind // as far as known
-	sample  [][]tableCell
+	kinds   []juno.ValueKind // the kind of each column, as far as it is known
+	sample  [][]tableCell    // the first rows, which decide the widths
 	bytes   int
 	started time.Time
-	flowing bool // the header is out, the widths are fixed
-	// vertical takes over where the columns do not fit.
+	flowing bool // the header is printed, and the widths are fixed
+	// vertical, unless it is nil, prints the rows instead, because the columns do not fit.
 	vertical *verticalPrinter
-	hidden   int         // columns that are left out
-	kept     []int       // the positions of the others, if any are
-	cells    []tableCell // of the row that is printed
+	hidden   int         // the number of columns that are left out
+	kept     []int       // the positions of the others, if hidden > 0
+	cells    []tableCell // a buffer for the current row
 	line     []byte
 }
 
@@ -117,8 +118,8 @@ func (t *tablePrinter) end() error {
 	return t.flow()
 }
 
-// learn makes a column one of numbers only as long as nothing else was seen in it; an empty text
-// says nothing.
+// learn notes the kind of a value in column i of the sample. A column counts as numeric only while
+// it has had nothing but numbers and NULLs.
 func (t *tablePrinter) learn(i int, k juno.ValueKind) {
 	switch {
 	case t.flowing, k == juno.Null:
@@ -131,7 +132,7 @@ func (t *tablePrinter) learn(i int, k juno.ValueKind) {
 	}
 }
 
-// flow fixes the widths, prints the header and what was withheld.
+// flow ends the sample: it fixes the widths, and prints the header and the sampled rows.
 func (t *tablePrinter) flow() error {
 	t.flowing = true
 	t.cells = make([]tableCell, len(t.columns))
@@ -168,11 +169,14 @@ func (t *tablePrinter) flow() error {
 	return nil
 }
 
-// fit narrows the columns to the width of the screen and reports whether that can be done. With
-// readable it leaves columnReadable of each.
+// fit narrows the columns to the width of the screen, and reports whether it succeeded. widest has
+// the width of each column's values. If readable is true, each column keeps at least
+// columnReadable.
 func (t *tablePrinter) fit(widest []int, readable bool) bool {
-	// A line is a blank on both sides of every column, and bars between them.
+	// A line has a blank on both sides of every column, and bars between the columns.
 	excess := 3*len(t.columns) - 1 - t.look.width
+	// The columns are narrowed in two rounds: down to first, which spares short ones, and then down
+	// to least.
 	least := make([]int, len(t.columns))
 	first := make([]int, len(t.columns))
 	for i, c := range t.columns {
@@ -202,7 +206,7 @@ func (t *tablePrinter) drop(widest []int) bool {
 		all[i] = c
 	}
 	order := byPriority(all)
-	for _, readable := range []bool{true, false} { // fewer columns are better than half ones
+	for _, readable := range []bool{true, false} { // prefer fewer columns to truncated ones
 		for n := len(all) - 1; n >= columnsKeptMin; n-- {
 			t.kept = slices.Sorted(slices.Values(order[:n]))
 			t.columns = append(pick(all, t.kept), tableColumn{name: ellipsis, width: 1})
@@ -225,8 +229,8 @@ func pick[T any](items []T, positions []int) []T {
 	return picked
 }
 
-// narrow takes columns from the broadest, one by one, as long as any is broader than its least
-// width, and returns what is still too much.
+// narrow repeatedly takes one character from the widest column that is wider than its least width,
+// until excess is 0. It returns the excess that remains.
 func (t *tablePrinter) narrow(excess int, least []int) int {
 	for excess > 0 {
 		broadest := -1
@@ -284,8 +288,8 @@ func (t *tablePrinter) print(cells []tableCell) error {
 	return err
 }
 
-// cell appends a text that takes w columns. The last column is not filled up: blanks at the end
-// of a line are in the way of whoever copies it.
+// cell appends the text of column i, whose width is w. The last column gets no trailing blanks,
+// which would be copied along with the line.
 func (t *tablePrinter) cell(i int, text string, w int) {
 	c := &t.columns[i]
 	if i > 0 {

@@ -8,22 +8,23 @@ import (
 	"strings"
 )
 
-// Conversation is a talk in another language than the shell's: somebody types, and is answered.
+// Conversation is a read-eval-print loop with the shell's line editor, for a language other than
+// the shell's.
 type Conversation struct {
 	In  io.Reader
 	Out io.Writer
-	// Prompt is what stands before the next line. It is shown at a terminal only.
+	// Prompt returns the prompt for the next line. It is shown only on a terminal.
 	Prompt func() string
-	// Words are what Tab completes.
+	// Words returns the words that Tab completes.
 	Words func() []string
-	// Answer takes a line, or the lines of a paste, and reports whether the talk goes on.
+	// Answer takes a line, or the lines of a paste, and reports whether the loop continues.
 	Answer func(text string) bool
-	// Interrupted is told of Ctrl-C: what was begun is to be forgotten.
+	// Interrupted is called at Ctrl-C, and should discard any unfinished input.
 	Interrupted func()
 }
 
-// Run talks until Answer ends it, the input is over or ctx is done. At a terminal the keys are
-// those of the shell.
+// Run reads and answers input until Answer returns false, the input ends or ctx is done. On a
+// terminal, the keys work as in the shell.
 func (c *Conversation) Run(ctx context.Context) error {
 	screen := newScreen(c.Out, io.Discard, os.Getenv)
 	stdin, typed := terminal(c.In)

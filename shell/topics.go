@@ -38,8 +38,8 @@ func topicNames() (names []string) {
 	return names
 }
 
-// findTopic returns the help that has a name, or else whose name begins with those words or they
-// with it; "" if there is none.
+// findTopic returns the help text with the given name. Failing that, it accepts a topic whose name
+// and the given one differ only by further words at the end. It returns "" if there is none.
 func findTopic(name string) string {
 	for _, matches := range []func(string) bool{
 		func(n string) bool { return strings.EqualFold(n, name) },

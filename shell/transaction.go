@@ -19,12 +19,13 @@ import (
 // Package transaction has the rules of transactions, and the statements that control them have
 // PostgreSQL's syntax. This file connects the two to the shell.
 
-// signingLedger is a Ledger that can say how it will sign its next command.
+// signingLedger is a Ledger that can report how it will sign its next command.
 type signingLedger interface {
 	Numbered
 	// NextRequest returns the number that SetRequest has chosen for it, 0 if none.
 	NextRequest() juno.RequestID
-	// Cosigned reports whether it has cosigners or a gas limit, which a trial does not know.
+	// Cosigned reports whether commands have cosigners or a gas limit, which a dry run cannot take
+	// into account.
 	Cosigned() bool
 }
 
@@ -103,7 +104,7 @@ func (s *session) submit(ctx context.Context, w *juno.Write) (*transaction.Resul
 		return s.confirmRows(ctx, notes, len(w.Texts))
 	}
 	if s.ledger.Identity().Client == "" {
-		st.Mode = transaction.Immediate // Submit says why nobody signs
+		st.Mode = transaction.Immediate // Submit then reports that there is no key
 	}
 	if s.txn.State() == transaction.Idle {
 		s.txn.Start(false)
@@ -123,7 +124,8 @@ func (s *session) read(ctx context.Context, q juno.Query) (juno.Rows, error) {
 		s.provable.started = q
 		return s.ledger.Query(ctx, q)
 	}
-	// Without a trial nobody knows which balances a program changes, so the reads are checked.
+	// Cosigned writes get no dry run, so it is unknown which balances a program changes. The commit
+	// must therefore check the reads.
 	if s.cosigned() && s.txn.Isolation() == transaction.RepeatableRead {
 		s.txn.Lock()
 	}
@@ -233,13 +235,13 @@ func (s *session) begin(c *dialect.Statement) error {
 
 // block is the part of a transaction block that concerns the shell.
 type block struct {
-	modeBefore transaction.Mode
-	keepMode   bool // it was set without LOCAL
-	// saved has the settings at BEGIN, and then those at each savepoint.
+	modeBefore transaction.Mode // juno.transactions at BEGIN
+	keepMode   bool             // the block has set the mode without LOCAL
+	// saved has the settings at BEGIN, followed by the settings at each savepoint.
 	saved []savedSettings
 }
 
-// savedSettings are those that a rollback restores.
+// savedSettings has the settings that a rollback restores.
 type savedSettings struct {
 	zone string
 	asOf past
@@ -257,6 +259,7 @@ func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
 		return s.tag(c.Tag)
 	}
 	defer s.txn.Start(false)
+	// Restore the settings from before the block. Its changes are applied again if it commits.
 	mode, settings := s.mode, s.save()
 	s.mode, s.block = ended.modeBefore, block{}
 	s.restore(ended.saved[0])
@@ -309,7 +312,7 @@ func (s *session) showMode(ctx context.Context) error {
 	return s.answer(t)
 }
 
-// tag tells people that a statement has succeeded.
+// tag prints a command tag, such as COMMIT, in the formats for people.
 func (s *session) tag(text string) error {
 	if !s.format.forPeople() {
 		return nil
@@ -339,7 +342,8 @@ func (s *session) abandon(code int) int {
 	return code
 }
 
-// resendHint adds to an unknown outcome how to find it out.
+// resendHint adds to the error for an unknown outcome how to find that outcome. what names the
+// thing to send again, such as "statement".
 func resendHint(err error, what string) error {
 	if u, unknown := errors.AsType[*transaction.UnknownError](err); unknown {
 		if u.Count == 0 {

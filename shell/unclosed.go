@@ -9,7 +9,8 @@ import (
 // A terminal that does not mark pastes delivers one line at a time. If a line fails in the middle
 // of a string, the next lines are that string's text, which a third party may have written.
 
-// noteFailed is told of an entry that has failed, with the earlier lines of its statement.
+// noteFailed is called with the whole text of a statement that has failed at the prompt. If the
+// text ends inside a string, the following lines are discarded.
 func (s *session) noteFailed(text string) {
 	if !s.assembler.open() && endsInString(text) {
 		s.unclosed = text
@@ -29,7 +30,8 @@ func (s *session) discardsRest(entry string) bool {
 	return true
 }
 
-// endsInString knows the strings of all languages, since the text is valid in none.
+// endsInString reports whether a text ends inside a string of any of the languages, since a failed
+// text is valid in none.
 func endsInString(text string) bool {
 	var sql quoteState
 	sql.scan(text, syntaxSQL)

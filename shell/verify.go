@@ -40,8 +40,8 @@ func (s *session) verify(ctx context.Context, args []string) error {
 	return s.verdict(checks, s.now().Sub(started))
 }
 
-// tellChecks prints one row per check. People get the columns that only a fault fills where there
-// is one, and find its detail in the verdict; programs always get all.
+// printChecks prints one row for each check. People get the columns that describe a fault only if
+// there is one, and find its detail in the verdict. Programs always get all columns.
 func (s *session) tellChecks(checks []juno.Finding) error {
 	if !s.format.forPeople() {
 		return s.answer(checkRows(checks))
@@ -74,7 +74,7 @@ func (s *session) tellChecks(checks []juno.Finding) error {
 	return s.plain("", t, FormatTable)
 }
 
-// checkRows are checks as the table-valued functions of SQL give them.
+// checkRows returns the checks with the columns that the table-valued functions of SQL use.
 func checkRows(checks []juno.Finding) *juno.FixedRows {
 	t := table("check", "from_index", "to_index", "items", "ok", "first_bad_index", "expected",
 		"actual", "detail")
@@ -90,7 +90,7 @@ func checkRows(checks []juno.Finding) *juno.FixedRows {
 	return t
 }
 
-// verdict says in one line what the checks mean, and returns errFault if one found a fault.
+// verdict prints a summary of the checks in one line, and returns errFault if any found a fault.
 func (s *session) verdict(checks []juno.Finding, elapsed time.Duration) error {
 	var items uint64
 	worst := -1

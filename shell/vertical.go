@@ -14,20 +14,20 @@ import (
 //	name    | alice
 //	balance | 12.5
 //
-// Nothing is cut. A text of several lines goes on below itself.
+// Nothing is truncated. The further lines of a text are indented below its first.
 type verticalPrinter struct {
 	w    io.Writer
 	look look
 
 	names []string
-	width int // of the names
+	width int // the width of the longest name
 	count int
-	// single leaves the rule away: there is one row, and a title stands above it.
+	// single omits the rule, because there is only one row, below a title.
 	single bool
 	line   strings.Builder
 }
 
-// ruleColumns is how long the line above a row is, where the screen has that much.
+// ruleColumns is the length of the rule above a row, unless the screen is narrower.
 const ruleColumns = 40
 
 func (v *verticalPrinter) forPeople() bool { return true }
@@ -41,7 +41,7 @@ func (v *verticalPrinter) begin(columns []juno.Column) error {
 	return nil
 }
 
-// name takes the columns over from a table that does not fit.
+// name sets the names of the columns.
 func (v *verticalPrinter) name(columns []tableColumn) {
 	v.names = make([]string, len(columns))
 	for i, c := range columns {

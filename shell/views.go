@@ -14,8 +14,8 @@ import (
 // The ledger knows neither temporary views nor files. This file keeps the views of a session, and
 // lets package expand write both into each statement.
 
-// expanded calls run with a statement that has its views and files in it. An error then refers to
-// the text that the user wrote.
+// expanded calls run with a statement into which its temporary views and files have been expanded.
+// It makes an error of run refer to the text that the user wrote.
 func (s *session) expanded(ctx context.Context, text string, run func(text string) error) error {
 	scope := expand.Scope{
 		Views: s.views, Dialect: s.sql.Dialect, Args: s.arguments(text),
@@ -42,8 +42,8 @@ func (s *session) expanded(ctx context.Context, text string, run func(text strin
 	return &failedStatement{text, &located}
 }
 
-// warnOfLocking says what FOR UPDATE does. Row locks are in the memory of one process, and a shell
-// shares its own with nobody.
+// warnOfLocking warns that FOR UPDATE locks nothing. Row locks exist in the memory of one process,
+// and no other session shares the shell's process.
 func (s *session) warnOfLocking() {
 	effect := "after BEGIN, it makes COMMIT fail if the rows have changed"
 	if s.txn.State() != transaction.Idle {
@@ -83,7 +83,7 @@ func (s *session) probe(ctx context.Context, v *expand.View) error {
 		for _, c := range rows.Columns() {
 			v.Columns = append(v.Columns, juno.ColumnInfo{Name: c.Name, Kind: c.Kind})
 		}
-		rows.Next() // there is none, but a cluster may report an error only now
+		rows.Next() // there is no row, but a cluster may report an error only now
 		return folded.Locate(rows.Err())
 	})
 }

@@ -69,7 +69,7 @@ func cut(s string, width int) string {
 	return s
 }
 
-// pad fills a text that takes w columns up with blanks after it.
+// pad appends blanks to a text of w columns until it takes width columns.
 func pad(s string, w, width int) string { return s + blanks(width-w) }
 
 // manyBlanks is what blanks are cut from.

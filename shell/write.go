@@ -34,8 +34,8 @@ func (s *session) insert(ctx context.Context, u unit, w *juno.Write) error {
 	return s.inserted(ctx, w, r)
 }
 
-// inserted prints what became of the rows, and returns why not all of them are in the ledger. A
-// script ends at any refused row.
+// inserted prints the outcomes of the rows of an INSERT. It returns an error unless all are applied
+// or buffered, so a script ends at any refused row.
 func (s *session) inserted(ctx context.Context, w *juno.Write, r *transaction.Result) error {
 	for _, warning := range r.Warnings {
 		s.say(s.screen.errStyle.bad("warning:"), warning)
@@ -85,7 +85,8 @@ func (s *session) inserted(ctx context.Context, w *juno.Write, r *transaction.Re
 	return errFailed
 }
 
-// tellInserted prints the rows of RETURNING, or the tag; programs get a row for every command.
+// printInserted prints the rows of RETURNING. Without that clause, people get the command tag, and
+// programs a row for each command.
 func (s *session) tellInserted(
 	w *juno.Write, returned *juno.FixedRows, outcomes []juno.Outcome, applied int,
 ) error {
@@ -107,7 +108,8 @@ func (s *session) tellInserted(
 	return errors.Join(out.Flush(), out.close())
 }
 
-// entries names those that hold the commands of one statement; "" if none was logged.
+// entries describes the range of log entries that hold the commands of one statement, or returns ""
+// if none was logged.
 func entries(outcomes []juno.Outcome) string {
 	var first, last juno.Index
 	for i := range outcomes { // a replay names an earlier entry
