@@ -28,17 +28,17 @@ const (
 type where uint8
 
 const (
-	everywhere where = iota
-	here             // the ledger is in this process
-	far              // a cluster answers
+	everywhere  where = iota
+	localOnly         // the ledger is in this process
+	clusterOnly       // a cluster answers
 )
 
 // offers reports whether a command is available for the given ledger.
 func (w where) offers(ledger Ledger) bool {
 	switch w {
-	case here:
+	case localOnly:
 		return !ledger.Identity().Remote
-	case far:
+	case clusterOnly:
 		_, cluster := ledger.(Cluster)
 		return cluster
 	}
@@ -114,7 +114,7 @@ func inspections() []*backslashCommand {
 			help: "prove entry N or the last query, as JSON",
 		},
 		{
-			name: "verify", usage: "[from to]", most: 2, run: (*session).verify, where: here,
+			name: "verify", usage: "[from to]", most: 2, run: (*session).verify, where: localOnly,
 			help: "verify the ledger, or the entries from <= N < to",
 		},
 		{name: "nodes", help: "list the nodes and their progress", run: (*session).nodes},
@@ -122,7 +122,7 @@ func inspections() []*backslashCommand {
 		{
 			name: "snapshot", usage: "[list]", help: "create a snapshot, or list the snapshots",
 			most: 3, argument: argumentWord, words: []string{"list"}, run: (*session).snapshot,
-			where: here,
+			where: localOnly,
 		},
 	}
 }
@@ -160,7 +160,7 @@ func settings() []*backslashCommand {
 		{
 			name: "quorum", usage: "[on|off]", most: 1, argument: argumentWord, words: onOff,
 			help: "use quorum reads, or local reads from one node", run: (*session).setQuorum,
-			where: far,
+			where: clusterOnly,
 		},
 		{
 			name: "format", usage: "[" + strings.Join(formats, "|") + "]", most: 1,

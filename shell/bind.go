@@ -40,9 +40,9 @@ type binding struct {
 // parseBinding parses NAME=VALUE, N=VALUE, NAME:KIND=VALUE and so on. target is the part before the
 // first "=", and text the part after it.
 func parseBinding(target, text string) (b binding, err error) {
-	name, word, said := strings.Cut(target, ":")
+	name, word, hasKind := strings.Cut(target, ":")
 	kind := juno.Text
-	if said {
+	if hasKind {
 		var known bool
 		if kind, known = kindsOf[word]; !known {
 			return b, fmt.Errorf("%s: no kind %s; there are %s", clip(target), clip(word),

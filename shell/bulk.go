@@ -107,7 +107,7 @@ func (s *session) bulk(ctx context.Context, u unit) error {
 	elapsed := s.now().Sub(started)
 	bar.Stop()
 	if t.sent > 0 {
-		if err := s.tellTally(t, elapsed); err != nil {
+		if err := s.printTally(t, elapsed); err != nil {
 			return err
 		}
 	}
@@ -125,7 +125,7 @@ func (s *session) bulk(ctx context.Context, u unit) error {
 }
 
 // printTally prints the outcomes of many commands, and their rate.
-func (s *session) tellTally(t *tally, elapsed time.Duration) error {
+func (s *session) printTally(t *tally, elapsed time.Duration) error {
 	perSecond := rate(int64(t.ok+t.refusals()), elapsed)
 	if !s.format.forPeople() {
 		rows := table("commands", "ok", "refused", "unknown", "failed", "first_index", "last_index",

@@ -64,13 +64,13 @@ func (s *session) buffered(o *juno.Outcome) error {
 	if !s.format.forPeople() {
 		return nil
 	}
-	return s.tellValue("pending until COMMIT", o.Result.Value)
+	return s.printValues("pending until COMMIT", o.Result.Value)
 }
 
 // committed prints the outcome of a command that was sent. It returns an error unless the command
 // was applied.
 func (s *session) committed(ctx context.Context, o *juno.Outcome, elapsed time.Duration) error {
-	if err := s.tell(o, elapsed); err != nil {
+	if err := s.printOutcome(o, elapsed); err != nil {
 		return err
 	}
 	switch {
@@ -102,7 +102,7 @@ func (s *session) misread(u unit) error {
 	if s.source != "" && u.line > 1 && isJournal {
 		result.Message += fmt.Sprintf(" (the command begins at line %d of %s)", u.line, s.source)
 	}
-	if err := s.tell(&juno.Outcome{Result: *result}, 0); err != nil {
+	if err := s.printOutcome(&juno.Outcome{Result: *result}, 0); err != nil {
 		return err
 	}
 	if u.invalid != nil && s.screen.errTerminal {
@@ -112,7 +112,7 @@ func (s *session) misread(u unit) error {
 }
 
 // printOutcome prints the outcome of one command: a sentence for people, a row for programs.
-func (s *session) tell(o *juno.Outcome, elapsed time.Duration) error {
+func (s *session) printOutcome(o *juno.Outcome, elapsed time.Duration) error {
 	if !s.format.forPeople() {
 		return s.answer(outcomeRows([]juno.Outcome{*o}))
 	}
@@ -123,12 +123,12 @@ func (s *session) tell(o *juno.Outcome, elapsed time.Duration) error {
 	if s.file != nil {
 		st = style{}
 	}
-	return s.tellValue(s.sentence(o, st, elapsed), o.Result.Value)
+	return s.printValues(s.sentence(o, st, elapsed), o.Result.Value)
 }
 
 // printValues prints a line, and the value of a command below it. The values of a group are printed
 // statement by statement.
-func (s *session) tellValue(line, value string) error {
+func (s *session) printValues(line, value string) error {
 	values := journal.Values(value)
 	if values == nil || observation(value) != nil { // an account's name may be a number
 		return s.printValue(line, "\n", value)

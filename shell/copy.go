@@ -17,7 +17,7 @@ import (
 
 // copyCommand is \copy, which is COPY on one line.
 func (s *session) copyCommand(ctx context.Context, args []string) error {
-	return s.copyTo(ctx, "COPY "+withoutHabit(args[0]))
+	return s.copyTo(ctx, "COPY "+trimSemicolon(args[0]))
 }
 
 // copyTo is COPY … TO. Its query becomes the one that \receipt proves.

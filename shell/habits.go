@@ -51,7 +51,7 @@ func isDot(line string) bool {
 
 // dot runs a dot command. As in sqlite3, its name may be shortened.
 func (s *session) dot(ctx context.Context, u unit) error {
-	line := withoutHabit(u.text[1:])
+	line := trimSemicolon(u.text[1:])
 	name := firstWord(line)
 	rest := strings.TrimSpace(line[len(name):])
 	i := slices.IndexFunc(dotCommands,

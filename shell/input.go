@@ -112,7 +112,7 @@ func (a *assembler) addLine(line string) ([]unit, error) {
 		return []unit{{kind: unitBackslash, text: strings.TrimSpace(line[1:]), line: a.line}}, nil
 	}
 	if a.program {
-		return a.goOn(line)
+		return a.continueCommand(line)
 	}
 	if len(a.pending)+len(line) >= statementBytesMax {
 		a.clear()
@@ -138,7 +138,7 @@ func (a *assembler) end() ([]unit, error) {
 	text, program := a.pending, a.program && !a.journal
 	a.clear()
 	if program { // the ledger's refusal names what is missing
-		return []unit{{kind: unitCommand, text: withoutHabit(text), line: a.begins}}, nil
+		return []unit{{kind: unitCommand, text: trimSemicolon(text), line: a.begins}}, nil
 	}
 	return a.take(text, false)
 }
@@ -200,11 +200,11 @@ func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 		}
 		return []unit{u}, len(found[0]), nil
 	case strings.EqualFold(firstWord(line), "help"):
-		u.kind, u.text = unitBackslash, "?"+withoutHabit(line)[len("help"):]
+		u.kind, u.text = unitBackslash, "?"+trimSemicolon(line)[len("help"):]
 	case isDot(line):
 		u.kind, u.text = unitDot, line
 	case !syntax.BeginsSQL(text): // a mistyped verb must not wait for a semicolon
-		return nil, 0, neither(line)
+		return nil, 0, unknownCommand(line)
 	default:
 		return a.statements(withCalledVerb(text), more)
 	}
@@ -261,7 +261,7 @@ func (a *assembler) command(typed string, more bool) ([]unit, int, error) {
 		a.pending, a.program = line, true
 		return nil, 0, nil
 	}
-	body := withoutHabit(line)
+	body := trimSemicolon(line)
 	if i := strings.IndexByte(body, ';'); i >= 0 && !strings.ContainsAny(body, "(#") {
 		return nil, 0, fmt.Errorf("%q holds a semicolon; write one command per line", clip(body))
 	}
@@ -295,7 +295,7 @@ func (a *assembler) journalCommand(text string, more bool) ([]unit, int, error) 
 }
 
 // continueCommand adds a line to the incomplete ledger command in a.pending.
-func (a *assembler) goOn(line string) ([]unit, error) {
+func (a *assembler) continueCommand(line string) ([]unit, error) {
 	text := a.pending + a.joint() + line
 	if len(text) > juno.CommandTextBytesMax {
 		a.clear()
@@ -322,12 +322,12 @@ func (a *assembler) goOn(line string) ([]unit, error) {
 	if err := a.checkCommand(text); err != nil {
 		return nil, err
 	}
-	return []unit{{kind: unitCommand, text: withoutHabit(text), line: a.begins}}, nil
+	return []unit{{kind: unitCommand, text: trimSemicolon(text), line: a.begins}}, nil
 }
 
 // trimSemicolon removes the semicolon at the end of a command. People type it out of habit from
 // SQL, and never mean it as part of a name.
-func withoutHabit(text string) string {
+func trimSemicolon(text string) string {
 	text = strings.TrimSuffix(strings.TrimRight(text, " \t\n"), ";")
 	return strings.TrimRight(text, " \t\n")
 }
@@ -341,7 +341,7 @@ func firstWord(text string) string {
 }
 
 // unknownCommand returns the error, with a hint, for a line that is in none of the languages.
-func neither(line string) error {
+func unknownCommand(line string) error {
 	word := line
 	if i := strings.IndexAny(line, " \t("); i > 0 {
 		word = line[:i]
@@ -354,21 +354,21 @@ func neither(line string) error {
 			break
 		}
 	}
-	switch strings.ToLower(withoutHabit(word)) {
+	switch strings.ToLower(trimSemicolon(word)) {
 	case "show", "describe", "desc":
 		hint = `\d lists the tables, and \d accounts the columns of one`
 	case "balance", "balances":
-		hint = `\accounts` + clip(withoutHabit(line[len(word):])) + " shows balances"
+		hint = `\accounts` + clip(trimSemicolon(line[len(word):])) + " shows balances"
 	case "pay", "send":
 		hint = "a payment is written as in " + postExample
 	case "export", "import", "backup", "restore":
-		hint = "outside the shell, see juno help " + strings.ToLower(withoutHabit(word)) +
+		hint = "outside the shell, see juno help " + strings.ToLower(trimSemicolon(word)) +
 			" and juno help snapshot"
 	}
 	if markIsText(line) {
 		hint = quotedMarkHint
 	}
-	if b := findBackslash(strings.ToLower(withoutHabit(word))); b != nil && len(b.name) > 2 {
+	if b := findBackslash(strings.ToLower(trimSemicolon(word))); b != nil && len(b.name) > 2 {
 		hint = "the shell's command is " + b.synopsis()
 	}
 	return &failedStatement{line, &juno.QueryError{

@@ -46,7 +46,7 @@ func (s *session) respelledCall(text string) (string, error) {
 	if prefix == "" {
 		return text, nil
 	}
-	command := withoutHabit(text[len(prefix):])
+	command := trimSemicolon(text[len(prefix):])
 	if tried, _, ok := juno.CutTrial(text); ok {
 		command = tried
 	}

@@ -38,7 +38,7 @@ func (a *assembler) beginsJournal(line string) bool {
 // cutLineVerb returns the one of lineVerbs that a line begins with, in any case, and the rest.
 func cutLineVerb(line string) (verb, rest string) {
 	word := firstWord(line)
-	rest = withoutHabit(line[len(word):])
+	rest = trimSemicolon(line[len(word):])
 	for _, verb := range lineVerbs {
 		if strings.EqualFold(verb, word) && (rest == "" || syntax.IsBlank(rest[0])) {
 			return verb, syntax.SkipBlanks(rest)
@@ -52,7 +52,7 @@ func cutLineVerb(line string) (verb, rest string) {
 func (a *assembler) respelled(line string) (string, error) {
 	verb, rest := cutLineVerb(line)
 	if verb == "" || strings.Contains(line, juno.CodeMark) && !markIsText(line) ||
-		a.reader.Detect(line).Command && a.reader.Misread(withoutHabit(line)) == nil {
+		a.reader.Detect(line).Command && a.reader.Misread(trimSemicolon(line)) == nil {
 		return line, nil
 	}
 	if strings.HasPrefix(rest, "'") {

@@ -13,7 +13,7 @@ func TestCommandTables(t *testing.T) {
 	page := filepath.Join("..", "docs", "SHELL.md")
 	code := func(text string) string { return "`" + strings.ReplaceAll(text, "|", `\|`) + "`" }
 	prose := strings.NewReplacer("*", `\*`, "<", "&lt;").Replace
-	only := map[where]string{here: " (on a directory)", far: " (with `--connect`)"}
+	only := map[where]string{localOnly: " (on a directory)", clusterOnly: " (with `--connect`)"}
 	rows := [][]string{{"Command", "Effect"}}
 	for _, b := range backslashes {
 		rows = append(rows, []string{code(b.synopsis()), prose(b.help) + only[b.where]})

@@ -53,12 +53,12 @@ func snippet(text string, offset, width, first int) string {
 		label = fmt.Sprintf("%d: ", max(first, 1)+strings.Count(text[:offset], "\n"))
 	}
 	before, after := clean(text[begin:offset]), clean(text[offset:end])
-	room := max(width-len(label)-4, 20)
-	limit := min(snippetBefore, room-2)
-	if textWidth(before) > limit && textWidth(before)+textWidth(after) > room {
+	available := max(width-len(label)-4, 20)
+	limit := min(snippetBefore, available-2)
+	if textWidth(before) > limit && textWidth(before)+textWidth(after) > available {
 		before = ellipsis + cutFront(before, limit-1)
 	}
-	after = cut(after, room-textWidth(before))
+	after = cut(after, available-textWidth(before))
 	at := len(label) + textWidth(before)
 	return "  " + label + before + after + "\n  " + strings.Repeat(" ", at) + "^\n"
 }

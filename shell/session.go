@@ -304,8 +304,8 @@ func (s *session) entered(ctx context.Context, entry string) (quit bool) {
 	for i, line := range pasted {
 		s.assembler.ahead = i < len(pasted)-1
 		idle := !s.assembler.open() || s.assembler.awaits
-		if word := strings.TrimSpace(line); idle && courtesy[word] != "" {
-			line = courtesy[word]
+		if word := strings.TrimSpace(line); idle && aliases[word] != "" {
+			line = aliases[word]
 		}
 		units, refused := s.assembler.add(line)
 		for _, u := range units {
@@ -344,7 +344,7 @@ func (s *session) guardedUnit(ctx context.Context, u unit) error {
 }
 
 // aliases maps words that people know from other shells to backslash commands.
-var courtesy = map[string]string{
+var aliases = map[string]string{
 	"?":    `\?`,
 	"quit": `\q`, "quit;": `\q`, "exit": `\q`, "exit;": `\q`,
 }

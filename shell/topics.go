@@ -56,7 +56,7 @@ func findTopic(name string) string {
 
 // helpOn is \h.
 func (s *session) helpOn(ctx context.Context, args []string) error {
-	name := strings.Join(strings.Fields(withoutHabit(args[0])), " ")
+	name := strings.Join(strings.Fields(trimSemicolon(args[0])), " ")
 	bare := strings.TrimPrefix(name, `\`)
 	text, b := findTopic(bare), findBackslash(bare)
 	switch {

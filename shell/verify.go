@@ -34,7 +34,7 @@ func (s *session) verify(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	if err := s.tellChecks(checks); err != nil {
+	if err := s.printChecks(checks); err != nil {
 		return err
 	}
 	return s.verdict(checks, s.now().Sub(started))
@@ -42,7 +42,7 @@ func (s *session) verify(ctx context.Context, args []string) error {
 
 // printChecks prints one row for each check. People get the columns that describe a fault only if
 // there is one, and find its detail in the verdict. Programs always get all columns.
-func (s *session) tellChecks(checks []juno.Finding) error {
+func (s *session) printChecks(checks []juno.Finding) error {
 	if !s.format.forPeople() {
 		return s.answer(checkRows(checks))
 	}

@@ -76,7 +76,7 @@ func (s *session) inserted(ctx context.Context, w *juno.Write, r *transaction.Re
 	if r.Buffered && len(w.Returning) == 0 {
 		return s.tag(w.Tag(r.Applied()))
 	}
-	if err := s.tellInserted(w, t, outcomes, r.Applied()); err != nil {
+	if err := s.printInserted(w, t, outcomes, r.Applied()); err != nil {
 		return err
 	}
 	if err := r.Unanswered(); err != nil || refused == 0 {
@@ -87,7 +87,7 @@ func (s *session) inserted(ctx context.Context, w *juno.Write, r *transaction.Re
 
 // printInserted prints the rows of RETURNING. Without that clause, people get the command tag, and
 // programs a row for each command.
-func (s *session) tellInserted(
+func (s *session) printInserted(
 	w *juno.Write, returned *juno.FixedRows, outcomes []juno.Outcome, applied int,
 ) error {
 	switch {
