@@ -232,8 +232,7 @@ func (a *assembler) afterSemicolons(line string) string {
 func (a *assembler) statements(text string, more bool) (units []unit, n int, err error) {
 	counted, line := 0, a.begins
 	for _, s := range a.reader.Split(text) {
-		if s.Offset > 0 && (!syntax.BeginsSQL(s.Text) || a.reader.Detect(s.Text).Command ||
-			withCalledVerb(s.Text) != s.Text) {
+		if s.Offset > 0 && !a.isPlainSQL(s.Text) {
 			return units, s.Offset, nil
 		}
 		line += strings.Count(text[counted:s.Offset], "\n")
@@ -245,6 +244,11 @@ func (a *assembler) statements(text string, more bool) (units []unit, n int, err
 		units = append(units, unit{kind: unitSQL, text: s.Text, line: line})
 	}
 	return units, len(text), nil
+}
+
+// isPlainSQL reports whether a statement is SQL that withCalledVerb leaves unchanged.
+func (a *assembler) isPlainSQL(text string) bool {
+	return syntax.BeginsSQL(text) && !a.reader.Detect(text).Command && withCalledVerb(text) == text
 }
 
 // command takes the ledger command in a line. A program with an open bracket is kept in a.pending
@@ -349,7 +353,8 @@ func unknownCommand(line string) error {
 	hint := `\? shows what can be typed`
 	for _, v := range verbs {
 		name := strings.TrimRight(v.begins, " (")
-		if name != "" && (len(word) > 1 && hasPrefixFold(name, word) || hasPrefixFold(line, name)) {
+		abbreviates := len(word) > 1 && hasPrefixFold(name, word)
+		if name != "" && (abbreviates || hasPrefixFold(line, name)) {
 			hint = "a command is written as in " + v.example
 			break
 		}

@@ -21,7 +21,11 @@ func (a *assembler) awaitsClauses(text string) bool {
 	if verb == "Group" || journalClauses[verb] == nil {
 		return false // a group ends with its closing brace
 	}
-	return a.ahead || !a.escapes && (verb == "Capture" || verb == "Post" && isRespelled(text))
+	if a.ahead {
+		return true
+	}
+	inScript := !a.escapes
+	return inScript && (verb == "Capture" || (verb == "Post" && isRespelled(text)))
 }
 
 func isRespelled(source string) bool {

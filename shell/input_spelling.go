@@ -51,8 +51,12 @@ func cutLineVerb(line string) (verb, rest string) {
 // line, and one that the ledger can parse already, is returned unchanged.
 func (a *assembler) respelled(line string) (string, error) {
 	verb, rest := cutLineVerb(line)
-	if verb == "" || strings.Contains(line, juno.CodeMark) && !markIsText(line) ||
-		a.reader.Detect(line).Command && a.reader.Misread(trimSemicolon(line)) == nil {
+	if verb == "" {
+		return line, nil
+	}
+	isMemo := strings.Contains(line, juno.CodeMark) && !markIsText(line)
+	isValid := a.reader.Detect(line).Command && a.reader.Misread(trimSemicolon(line)) == nil
+	if isMemo || isValid {
 		return line, nil
 	}
 	if strings.HasPrefix(rest, "'") {

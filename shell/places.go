@@ -30,7 +30,8 @@ const placesText = "SELECT name, scale FROM currencies"
 // errors, since amounts can also be shown without padding.
 func (s *session) readPlaces(ctx context.Context, f Format) {
 	p := &s.places
-	if p.off || !f.forPeople() || p.of != nil && !p.missing {
+	upToDate := p.of != nil && !p.missing
+	if p.off || !f.forPeople() || upToDate {
 		return
 	}
 	p.of, p.missing = make(map[string]int), false

@@ -21,8 +21,9 @@ func (s *session) insert(ctx context.Context, u unit, w *juno.Write) error {
 		return s.call(ctx, u, w)
 	}
 	r, err := s.submit(ctx, w)
-	if e, ok := errors.AsType[*transaction.Error](err); ok && e.Refusal != nil &&
-		e.Refusal.Index != 0 && len(w.Returning) == 0 && !s.format.forPeople() {
+	e, ok := errors.AsType[*transaction.Error](err)
+	isLoggedRefusal := ok && e.Refusal != nil && e.Refusal.Index != 0
+	if isLoggedRefusal && len(w.Returning) == 0 && !s.format.forPeople() {
 		// Programs read the outcome of a logged command from the output.
 		if err := s.answer(outcomeRows([]juno.Outcome{*e.Refusal})); err != nil {
 			return err
