@@ -13,12 +13,12 @@ func ParamName(e *Expr) string {
 	return e.Text[1:]
 }
 
-// paramStyle tells ?, ?1 and :name apart.
+// paramStyle returns a value that differs between the styles ?, ?1 and :name.
 func paramStyle(e *Expr) [2]bool { return [2]bool{e.Number > 0, e.Text == "?"} }
 
-// Bind returns the position of the argument of each parameter. names has those of the arguments,
-// which are empty if they go by position. Every parameter must have an argument, and every argument
-// must be used. Like the parser, it panics on an error.
+// Bind returns, for each parameter, the position of its argument. names has the names of the
+// arguments, which are empty for positional ones. Every parameter must have an argument, and every
+// argument must be used. Like the parser, it panics on an error.
 func Bind(params []*Expr, names []string) []int {
 	positions, used := make([]int, len(params)), make([]bool, len(names))
 	byName := map[string]int{}
@@ -54,7 +54,8 @@ func Bind(params []*Expr, names []string) []int {
 	return positions
 }
 
-// checkStyle wants a parameter to go the way that the first one and the arguments go.
+// checkStyle requires a parameter to have the same style as the first parameter and as the
+// arguments.
 func checkStyle(e, first *Expr, names []string) {
 	name := ParamName(e)
 	switch {
@@ -96,7 +97,7 @@ func Plural(n int, noun string) string {
 
 // Nearest returns a hint naming the known word that a mistyped one is closest to, or "".
 func Nearest(word string, known []string) string {
-	const tooLong = 64 // nobody mistypes a longer name of ours
+	const tooLong = 64 // nobody mistypes a longer name
 	if len(word) < 2 || len(word) > tooLong {
 		return ""
 	}

@@ -1,9 +1,11 @@
-// Package parse reads the text of a SQL statement into a syntax tree.
+// Package parse reads the text of a SQL statement into a syntax tree. Read ast.go first, for the
+// tree, and then parser.go.
 //
-// There is one grammar: PostgreSQL's SELECT, with AS OF and the forms of SQLite that Juno's dialect
-// has. Profile.SQLiteTokens decides where the two conflict: tokens, reserved words and the
-// precedence of operators. The tree has no names bound and no types; package resolve adds those.
-// Every offset counts bytes of the whole text, including its settings prefix.
+// There is one grammar: PostgreSQL's SELECT, with AS OF and with the forms of SQLite that Juno's
+// dialect accepts. Where the two conflict, in tokens, reserved words and the precedence of
+// operators, the flag SQLiteTokens of the types.Profile decides. The tree has no bound names and no
+// types; package resolve adds them. A text may begin with a prefix of settings, such as SET
+// STATEMENT … FOR. Every offset counts bytes of the whole text, including that prefix.
 package parse
 
 import (
@@ -14,7 +16,7 @@ import (
 // Statement is a parsed query. Nothing changes it after the parser has returned it.
 type Statement struct {
 	Text     string // the whole text
-	Start    int    // of the statement, after the prefix
+	Start    int    // the offset of the statement, after the prefix
 	Settings query.Settings
 	Profile  *types.Profile
 	Explain  bool // EXPLAIN [QUERY PLAN]
@@ -23,16 +25,17 @@ type Statement struct {
 	// Params are all OpParam, in the order of the text.
 	Params  []*Expr
 	Locking bool // some query has FOR UPDATE or FOR SHARE
-	Lock    Lock // what those clauses say
+	Lock    Lock // the details of those clauses
 }
 
 // Lock is the locking clauses of a statement.
 type Lock struct {
 	Exclusive bool // FOR UPDATE or FOR NO KEY UPDATE
 	NoWait    bool
-	// Skip is where SKIP LOCKED is in the text; zeros if it is not.
+	// Skip has the start and end offsets of SKIP LOCKED in the text, or zeros if it is absent.
 	Skip [2]int
-	// Queries have the clauses. Of is the tables after OF, and All says that a clause has no OF.
+	// Queries lists the queries that have such a clause. Of lists the tables after OF, and All is
+	// true if some clause has no OF.
 	Queries []*Query
 	Of      []string
 	All     bool
@@ -49,7 +52,7 @@ const (
 	OpDecimal     // Text: with a point or an exponent
 	OpString      // Text
 	OpBytes       // X'00ff', only with SQLiteTokens: Text has the digits
-	OpParam       // Text as written: $1, ?, ?1, :a, @a, $a; Number is that of $1 and ?1, else 0
+	OpParam       // Text as written: $1, ?, ?1, :a, @a, $a; Number is 1 for $1 and ?1, else 0
 	OpName        // [[schema.]table.]column: Names
 	OpStar        // * or table.*: Names
 	OpWord        // Text: current_date, current_user …; Args may have a precision
@@ -94,10 +97,10 @@ type Expr struct {
 	Call       *Call
 	Type       *TypeName
 
-	Base, Else   *Expr // of a CASE; may be nil
+	Base, Else   *Expr // the parts of a CASE; may be nil
 	Whens, Thens []*Expr
 
-	depth int // of the tree below it
+	depth int // the depth of the tree below it
 }
 
 // Ident is a name and its place.
@@ -109,12 +112,12 @@ type Ident struct {
 
 // TypeName is the name of a type. INTERVAL '1' DAY is an OpCast to interval with Fields.
 type TypeName struct {
-	// Name is that in pg_type if the words are SQL's: int4 for integer, bpchar for char.
-	// Otherwise it is as written, in lower case unless it is quoted.
+	// Name is the name in pg_type if the type is written in standard SQL: int4 for integer, bpchar
+	// for char. Otherwise it is as written, in lower case unless it is quoted.
 	Name       string
 	Modifier   types.Modifier // char is char(1), except in a literal and with SQLiteTokens
 	Array      bool
-	Start, End int // the text tells REAL from FLOAT4
+	Start, End int // only the text distinguishes REAL from FLOAT4
 }
 
 // Call is what a function call has besides its arguments. Calls with keywords have the names and
@@ -127,7 +130,7 @@ type Call struct {
 	Star     bool // count(*)
 	Distinct bool
 	Variadic bool    // the last argument follows VARIADIC
-	ArgNames []Ident // of the last len(ArgNames) arguments: days => 1
+	ArgNames []Ident // the names of the last len(ArgNames) arguments: days => 1
 	Order    []OrderTerm
 	Within   bool // Order belongs to WITHIN GROUP
 	Filter   *Expr
@@ -247,8 +250,8 @@ type Source struct {
 // AsOf is the position at which a table of the ledger is read.
 type AsOf struct {
 	Start int
-	// Time says that Moment is a time and no log index: it follows FOR SYSTEM_TIME AS OF,
-	// TIMESTAMP, DATE or END OF DAY. These words are no part of Moment.
+	// Time is true if Moment is a time and not a log index: it follows FOR SYSTEM_TIME AS OF,
+	// TIMESTAMP, DATE or END OF DAY. These words are not part of Moment.
 	Time   bool
 	Day    bool // the end of the day of Moment: DATE or END OF DAY
 	Moment *Expr
@@ -256,6 +259,6 @@ type AsOf struct {
 
 // Meter counts the memory that parsing takes.
 type Meter interface {
-	// Spend counts bytes, and returns why the parser must stop.
+	// Spend counts bytes, and returns an error if the parser must stop.
 	Spend(bytes int) error
 }

@@ -34,8 +34,8 @@ func Refuse(offset int, hint, format string, args ...any) {
 	Fail(types.FeatureNotSupported, offset, hint, format, args...)
 }
 
-// Catch must be deferred by every user of a Parser. It also turns a bug into an error: whoever
-// sends a text must not end the process with it.
+// Catch must be deferred by every user of a Parser. It also turns any other panic into an error, so
+// that no client can end the process by sending a text.
 func Catch(err *error) {
 	switch p := recover().(type) {
 	case nil:
@@ -48,7 +48,7 @@ func Catch(err *error) {
 	}
 }
 
-// FailHere complains about the next token where want was expected.
+// FailHere ends a parse with a syntax error at the next token; want describes what was expected.
 func (p *Parser) FailHere(want string) {
 	t, hint := p.Peek(), p.foreignSyntaxHint()
 	switch near := cut(p.Source(t)); {

@@ -104,7 +104,7 @@ func (l *Lexer) prefixedCode() rune {
 	return l.code(8)
 }
 
-// writeRune reads the escape of a character, or those of its two surrogates.
+// writeRune reads the escape of one character, or the two escapes of a surrogate pair.
 func (l *Lexer) writeRune(b *strings.Builder, code func() rune) {
 	start := l.pos
 	r := code()

@@ -200,8 +200,8 @@ func (p *Parser) asOf() *AsOf {
 	return a
 }
 
-// precedesOperand tells the keyword in AS OF DATE (d) and AS OF DATE (SELECT …) from the function
-// in AS OF date(d, '+1 day').
+// precedesOperand distinguishes the keyword in AS OF DATE (d) and AS OF DATE (SELECT …) from the
+// function in AS OF date(d, '+1 day').
 func (p *Parser) precedesOperand() bool {
 	open := p.PeekAt(1)
 	if next := p.PeekAt(2); next.Kind == TokenWord && queryWords[next.Text] {

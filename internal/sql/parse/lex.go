@@ -30,7 +30,7 @@ const (
 // Token is one word of a statement, text[Start:End].
 type Token struct {
 	Kind       Kind
-	close      int32 // of an opening parenthesis: the position of its partner among the tokens
+	close      int32 // for an opening parenthesis, the index of the closing token
 	Start, End int
 	Text       string // word in lower case, name or text without quotes, operator
 }
@@ -49,7 +49,7 @@ type Lexer struct {
 	// openComment is where a /* … without its */ begins, plus one.
 	openComment int
 	lastComment int // where the last /* … */ begins, plus one
-	// fault is the first error, and where.
+	// fault is the message of the first error, hint its hint, and faultAt its offset.
 	fault, hint string
 	faultAt     int
 	// Up to signsEnd there are operators, and from signs on each is a + or a -. See operators.
@@ -57,7 +57,8 @@ type Lexer struct {
 	brackets        int // open square brackets
 	call            syntax.Call
 	journal         commandState
-	// calls lets words go on as the names of contracts' functions do: open-fund!, payable?
+	// calls allows the further characters that the names of contracts' functions have, as in
+	// open-fund! and payable?.
 	calls bool
 }
 
@@ -355,8 +356,9 @@ func (l *Lexer) dollar() (Kind, string) {
 	return TokenString, text
 }
 
-// operator reads the longest operator, as PostgreSQL does: no comment begins in it, and + or -
-// ends it only behind a byte that no operator of SQL has.
+// operator reads the longest operator, as PostgreSQL does. It cannot contain the start of a
+// comment, and it can end in + or - only if it contains a byte that no operator of standard SQL
+// has.
 func (l *Lexer) operator() string {
 	if l.at(0) == ':' {
 		l.pos += 2
@@ -370,9 +372,10 @@ func (l *Lexer) operator() string {
 	return l.text[start:l.pos]
 }
 
-// operators looks at the bytes of operators that begin here. They are one operator, or, where no
-// byte is among them that SQL has no operator with, several: one up to the last byte that is no +
-// or -, and each + or - after it. It looks once, because there may be a million of them.
+// operators examines the run of operator bytes that begins here. If it contains a byte that no
+// operator of standard SQL has, the run is one operator. Otherwise one operator ends at the last
+// byte that is not + or -, and each + or - after that is an operator of its own. The run is
+// examined only once, because it may be a million bytes long.
 func (l *Lexer) operators() {
 	end, other := l.pos, false
 	l.signs = l.pos

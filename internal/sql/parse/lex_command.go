@@ -15,7 +15,7 @@ import (
 // commandState is where the lexer is in a journal command with values.
 type commandState struct {
 	open           bool
-	braces, parens int // parens counts those of SQL
+	braces, parens int // parens counts only the parentheses of SQL
 }
 
 // command reads a journal command or a piece of one into t, if that comes next. Its quotes are not
@@ -41,8 +41,8 @@ func (l *Lexer) command(t *Token) bool {
 	return ok
 }
 
-// hasValues reports whether a value of SQL is in the command that begins here. No valid command
-// has one, but a memo may look as if: it ends at a mark that is in no closed string.
+// hasValues reports whether the command that begins here contains a value of SQL. No valid command
+// has one, but a memo may seem to. A memo is recognized by a syntax.Mark outside any closed string.
 func (l *Lexer) hasValues(verb string) (found bool) {
 	ahead := *l
 	ahead.pos, ahead.journal.open = l.pos+len(verb), true
@@ -80,7 +80,8 @@ func (l *Lexer) hasValues(verb string) (found bool) {
 	}
 }
 
-// piece reads what SQL would read in another way than the ledger, if that comes next.
+// piece reads the next part of a command into t, if SQL would read that part differently from the
+// ledger.
 func (l *Lexer) piece(t *Token) bool {
 	s, rest, n := &l.journal, l.text[l.pos:], 1
 	afterProgram := l.last.Kind == TokenPiece && l.last.Text[0] == '('

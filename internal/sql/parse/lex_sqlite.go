@@ -72,7 +72,7 @@ func (l *Lexer) blob(t *Token) {
 	t.Kind, t.Text, l.pos = TokenBytes, digits, min(l.pos+len(digits)+3, len(l.text))
 }
 
-// hexadecimal reads 0xff, whose 64 bits are those of a signed integer.
+// hexadecimal reads a literal such as 0xff, whose 64 bits are taken as a signed integer.
 func (l *Lexer) hexadecimal(t *Token) {
 	for l.pos += 2; isHexDigit(l.at(0)) || l.at(0) == '_' && isHexDigit(l.at(1)); {
 		l.pos++

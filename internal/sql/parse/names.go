@@ -37,7 +37,8 @@ var sqliteReserved = wordSet(`add all alter and as autoincrement between case co
 	on or order primary references returning select set table then to transaction union unique
 	update using values when where`)
 
-// continues are words that go on with the clause where, with SQLiteTokens, an alias could stand.
+// continues lists the words that continue a clause at a place where, with SQLiteTokens, an alias
+// could stand.
 var continues = wordSet(`cross full inner left natural outer right like ilike glob regexp match
 	window indexed offset`)
 

@@ -18,13 +18,13 @@ const (
 	ExprDepthMax      = 200
 	WithTermsMax      = 100
 	ChainMax          = 500 // tables in one join, and SELECTs in one set operation
-	argsMax           = 100 // of a function of PostgreSQL
+	argsMax           = 100 // the arguments of a function of PostgreSQL
 )
 
 // FilePrefix begins the name of a WITH query that has the rows of a client's file.
 const FilePrefix = "caller's file "
 
-// FileHint is for the ways in which other databases read a file.
+// FileHint is the hint for the syntax with which other databases read a file.
 const FileHint = "in juno shell, read_csv('FILE') reads a file"
 
 // The literal that begins a call of DataFunction holds the rows of a client's file. It is one token
@@ -37,8 +37,8 @@ const (
 // tokenBytes is about what a token takes with its node of the syntax tree.
 const tokenBytes = 256
 
-// Parser reads the tokens of one statement. The statements that are no queries are read by its
-// users, with its methods. These panic on an error: see Catch.
+// Parser reads the tokens of one statement. It parses queries itself; other packages parse other
+// statements with its methods. These methods panic on an error: see Catch.
 type Parser struct {
 	// Statement has what has been read so far, but no Query.
 	Statement

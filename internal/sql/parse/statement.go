@@ -3,7 +3,7 @@ package parse
 import "strings"
 
 // Parse reads one query with its settings prefix, which chooses the profile. The meter may be nil.
-// The error is a *juno.QueryError or that of the meter.
+// The error is a *juno.QueryError, or the meter's error.
 func Parse(text string, meter Meter) (s *Statement, err error) {
 	defer Catch(&err)
 	p := New(text, meter)
@@ -80,7 +80,7 @@ const CurrencyHint = "CALL CreateCurrency USD 2 creates a currency with 2 decima
 const signHint = "a write is signed: use a write method of the client library, " +
 	"POST /v1/commands, or juno shell --as NAME"
 
-// stays are the first words of statements that would change or remove what is there.
+// stays lists the first words of statements that would change or remove existing rows.
 var stays = wordSet("update delete replace truncate merge")
 
 // refuseWrite refuses a statement that would change something, if one is next.

@@ -7,7 +7,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// typeAliases are the words of SQL for types that PostgreSQL calls otherwise.
+// typeAliases maps the names of types in standard SQL to PostgreSQL's internal names.
 var typeAliases = map[string]string{
 	"int": "int4", "integer": "int4", "smallint": "int2", "bigint": "int8", "real": "float4",
 	"float": "float8", "decimal": "numeric", "dec": "numeric", "boolean": "bool",
@@ -17,7 +17,8 @@ var typeAliases = map[string]string{
 // ReadType reads a type, as after :: or in a CAST.
 func (p *Parser) ReadType() *TypeName { return p.typeName(false) }
 
-// typeName reads a type. That of a literal ends before the text.
+// typeName reads a type. ofLiteral is true for the type of a typed literal, which ends before the
+// quoted text.
 func (p *Parser) typeName(ofLiteral bool) *TypeName {
 	p.Word("setof")
 	t := p.Peek()
@@ -161,7 +162,7 @@ func (p *Parser) isTypedLiteral() bool {
 	return known && name != "name" && name != "text" && name != "char"
 }
 
-// typedLiteral reads timestamp '…' and its kin.
+// typedLiteral reads a literal that a type precedes, such as timestamp '…'.
 func (p *Parser) typedLiteral() *Expr {
 	typ := p.typeName(true)
 	if p.Peek().Kind != TokenString {
