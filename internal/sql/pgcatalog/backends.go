@@ -10,11 +10,12 @@ import (
 
 // Backends are the sessions that a statement may see and end, by their process ids.
 type Backends interface {
-	// Blockers returns the sessions that one waits for, with 0 for all that are hidden.
+	// Blockers returns the sessions that a session waits for, with 0 for all that are hidden.
 	Blockers(process int32) []int32
 	// Cancel ends the statement of a session, and reports whether there is such a session.
 	Cancel(process int32) bool
-	// Terminate begins to end a session. The result is closed at its end; nil: there is none.
+	// Terminate begins to end a session, and returns a channel that is closed when it has ended. It
+	// returns nil if there is no such session.
 	Terminate(process int32) <-chan struct{}
 }
 

@@ -29,13 +29,13 @@ var identifierTypes = []types.Type{
 	types.Regclass, types.Regtype, types.Regproc, types.Regnamespace, types.Regrole,
 }
 
-// The procedures that pg_type and pg_am name, one a line, as a server has them: oid, name,
-// volatility, and the oids of the types of the result and the arguments.
+// proceduresText lists the procedures that pg_type and pg_am refer to, one on each line, as a
+// PostgreSQL server has them: oid, name, volatility, and the oids of the result and argument types.
 //
 //go:embed procedures.txt
 var proceduresText string
 
-// Procedures returns the fields of each such line.
+// Procedures returns the fields of each line of procedures.txt.
 func Procedures() (all [][]string) {
 	for line := range strings.Lines(proceduresText) {
 		all = append(all, strings.Fields(line))
@@ -116,7 +116,7 @@ func readIdentifier(e *types.Env, t types.Type, text string) (value, error) {
 	v, err := findObject(e, t, text)
 	if k := kinds[t]; err == nil && v.IsNull() {
 		err = types.Errorf(k.missing, "%s %.80q does not exist", k.noun, text)
-		if t == types.Regproc { // pg_proc lacks most of PostgreSQL's
+		if t == types.Regproc { // pg_proc lacks most of PostgreSQL's procedures
 			err = types.Unsupported("the regproc %.80q", text)
 		}
 	}
@@ -212,8 +212,8 @@ func (s *Session) show(t types.Type, oid value) string {
 		texts.QuoteIdent(r.get(k.name).Text)
 }
 
-// qualifiedName reads names with dots between them, and returns what follows. Those without quotes
-// become lower case. It returns nil for a malformed name.
+// qualifiedName reads names that are separated by dots, and also returns the text after them. Names
+// without quotes become lower case. It returns nil for a malformed name.
 func qualifiedName(s string) (parts []string, rest string) {
 	const spaces = " \t\n\r\f"
 	for more := true; more; s, more = strings.CutPrefix(strings.TrimLeft(s, spaces), ".") {

@@ -134,7 +134,7 @@ func privilegeFunctions() (l list) {
 	return l
 }
 
-// defaultPrivileges are those of the public and of the owner, by the kind of object.
+// defaultPrivileges has the default privileges of PUBLIC and of the owner, by the kind of object.
 var defaultPrivileges = map[string][2]string{
 	"c": {}, "r": {"", "arwdDxt"}, "s": {"", "rwU"}, "d": {"Tc", "CTc"}, "f": {"X", "X"},
 	"l": {"U", "U"}, "L": {"", "rw"}, "n": {"", "UC"}, "p": {"", "sA"}, "t": {"", "C"},

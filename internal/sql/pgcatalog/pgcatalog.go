@@ -1,9 +1,10 @@
-// Package pgcatalog implements the functions and types of SQL that read PostgreSQL's catalog.
+// Package pgcatalog implements the SQL functions and types that read PostgreSQL's system catalog,
+// such as pg_describe_object and regclass. Read pgcatalog.go first.
 //
-// They find the relations and the facts of the connection in a Session, which only a statement of
-// package postgres/catalog has; their signatures have the flag ReadsCatalog. The relations are in
-// memory, and the executor scans the same ones as tables. The names of PostgreSQL's own types and
-// procedures need no session.
+// The functions find the catalog's relations and the state of the connection in a [Session], which
+// only the statements of package postgres/catalog have. Their signatures have the flag
+// ReadsCatalog. The relations are in memory, and the executor scans the same relations as tables.
+// The names of PostgreSQL's built-in types and procedures can be resolved without a session.
 package pgcatalog
 
 import (
@@ -26,7 +27,7 @@ func Family() types.Family {
 
 // Session is what one statement knows of the catalog and of its connection.
 type Session struct {
-	// Relations are shared by all statements, and Own has those that differ between them.
+	// Relations are shared by all statements. Own has the relations that differ between statements.
 	Relations *Relations
 	Own       func(name string) *Table
 
@@ -50,7 +51,7 @@ func With(ctx context.Context, s *Session) context.Context {
 	return context.WithValue(ctx, sessionKey{}, s)
 }
 
-// From returns the session of a statement, which sleeps no longer than ctx lasts; or nil.
+// From returns the session of a statement, or nil. The session sleeps no longer than ctx lasts.
 func From(ctx context.Context) *Session {
 	s, _ := ctx.Value(sessionKey{}).(*Session)
 	if s == nil {
