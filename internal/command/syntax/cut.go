@@ -20,7 +20,7 @@ func HasLaterVerb(text string) bool { return slices.Contains(laterVerbs, Verb(Sk
 // Verbs returns the words that journal commands begin with. The caller must not change them.
 func Verbs() []string { return verbs }
 
-// Verb returns the first word of a text if it is that of a journal command, and otherwise "".
+// Verb returns the first word of a text if it is the verb of a journal command, and otherwise "".
 func Verb(text string) string {
 	for _, verb := range verbs {
 		if text == "" || text[0] != verb[0] {
@@ -106,10 +106,10 @@ type cutter struct {
 	source         string
 	at, last       int // last is the end of the last token
 	braces, parens int
-	unclosed       bool // a quote or a comment
-	bodiless       bool
+	unclosed       bool // a quote or a comment is not closed
+	bodiless       bool // a Post or a Group has no postings, program or brace yet
 	relaxed        bool
-	comments       [][2]int
+	comments       [][2]int // the start and end offsets of the SQL comments
 }
 
 // token moves past one token, blank or comment.
@@ -196,8 +196,9 @@ func lineLength(text, ends string) int {
 
 func isLetter(c byte) bool { return c|0x20 >= 'a' && c|0x20 <= 'z' }
 
-// Call follows the tokens of SQL, to tell a lexer where a journal command may stand: after CALL or
-// EXPLAIN CALL at the beginning of a statement. The zero Call is at the beginning of one.
+// Call tracks the tokens of SQL for a lexer, which must know where a journal command may appear:
+// after CALL or EXPLAIN CALL at the beginning of a statement. The zero Call is at the beginning of
+// a statement.
 type Call struct{ other, called bool }
 
 // Next takes note of a token, as it is written.

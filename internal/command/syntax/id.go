@@ -9,8 +9,8 @@ import (
 // ordinalMark separates the id of a statement from the number of one of its further payments.
 const ordinalMark = "#"
 
-// CheckID refuses an id that the ledger could derive for another payment: a position, such as 17.0,
-// and one that ends in # and a number.
+// CheckID refuses an id that the ledger could derive for another payment: one that looks like a
+// position in the log, such as 17.0, or one that ends in # and a number.
 func CheckID(id string) error {
 	if index, number, _ := strings.Cut(id, "."); isNumber(index) && isNumber(number) {
 		return errors.New("it looks like a position in the log, which names payments without an id")

@@ -6,14 +6,15 @@ import (
 	"strings"
 )
 
-// From which depth of parentheses on a semicolon begins a comment.
+// The values for the argument comments of Scan: the depth of parentheses from which a semicolon
+// begins a comment. In a program it always does, and in prose never.
 const (
 	InProgram = math.MinInt
 	inJournal = 1
 	inProse   = math.MaxInt
 )
 
-// Scanned is what is open at the end of a text.
+// Scanned describes the parentheses, string and comment that are open at the end of a text.
 type Scanned struct {
 	Depth           int
 	Quoted, Comment bool
@@ -24,7 +25,7 @@ type Scanned struct {
 // Closed reports whether all parentheses and strings are closed.
 func (s Scanned) Closed() bool { return s.Depth == 0 && !s.Quoted }
 
-// Scan reads a text in which a semicolon begins a comment from a depth on.
+// Scan reads a text in which a semicolon begins a comment inside at least comments parentheses.
 func Scan(text string, comments int) (s Scanned) {
 	for i := 0; i < len(text); i++ {
 		switch c := text[i]; {
@@ -47,10 +48,12 @@ func Scan(text string, comments int) (s Scanned) {
 	return s
 }
 
-// clauses can follow the verb of a journal command, besides a quote and a brace.
+// clauses lists the words that can follow the verb of a journal command. A quote or a brace can
+// too.
 var clauses = strings.Fields("id ref date memo tag nonce debit credit run key expect pending")
 
-// BeginsProse reports whether what follows a verb begins with a word that no command has there.
+// BeginsProse takes the text after a verb, and reports whether it begins with a word that no
+// journal command has there.
 func BeginsProse(text string) bool {
 	text = SkipBlanks(text)
 	n := 0
@@ -60,9 +63,9 @@ func BeginsProse(text string) bool {
 	return n > 0 && !slices.Contains(clauses, text[:n])
 }
 
-// OpensCode reports whether a memo reads as a program or a journal command with a parenthesis or a
-// quote too many or too few, in whose comment or string the Mark stands. Ordinary prose does not,
-// such as `(1) 27" monitor` or `(Invoice 12; May`.
+// OpensCode reports whether a memo looks like the beginning of a program or a journal command with
+// an unbalanced parenthesis or quote, so that the Mark after it would be inside a comment or a
+// string of that code. Ordinary prose, such as `(1) 27" monitor` or `(Invoice 12; May`, does not.
 func OpensCode(memo string) bool {
 	var s Scanned
 	memo = SkipBlanks(memo)
@@ -76,7 +79,7 @@ func OpensCode(memo string) bool {
 	return s.Quoted || s.Comment && !Scan(memo, inProse).Closed()
 }
 
-// beginsClause reports whether a text begins as what follows the verb of a journal command.
+// beginsClause reports whether a text begins like the part of a journal command after its verb.
 func beginsClause(text string) bool {
 	end := strings.IndexAny(text, blanks+`"{(`)
 	return end == 0 && text[0] != '(' || end > 0 && slices.Contains(clauses, text[:end])

@@ -8,11 +8,12 @@ import (
 	"sync"
 )
 
-// Any line can be a memo, as in "Ann's rent##CODEtransfer(ann->bob, 5 USD)". This file tells such a
-// line from a statement that has the Mark in a string, where a third party may have put it.
+// Any line can be a memo, as in "Ann's rent##CODEtransfer(ann->bob, 5 USD)". This file
+// distinguishes such a line from a statement that has the Mark inside a string. A third party may
+// have written that string, so it must never run as a program.
 
-// sqlWords begin statements of SQL. Those that the ledger refuses are here too, so that they are
-// refused as a whole.
+// sqlWords are the first words of SQL statements. The list includes statements that the ledger does
+// not support, so that they are refused as a whole.
 var sqlWords = strings.Fields(`abort alter analyze attach begin call commit copy create delete
 	detach drop end explain insert lock merge pragma reindex release replace reset rollback
 	savepoint select set start table truncate update vacuum values with`)
@@ -28,8 +29,9 @@ var valueWords = strings.Fields(`e x all and any as between by case date distinc
 	glob having ilike in interval is like match memo not of on open or ref regexp select tag then
 	time timestamp timestamptz to when where zone`)
 
-// codeBeforeQuote matches what only a statement has before a string, even if its first word is
-// mistyped, a dot command, and a row of VALUES that a stray semicolon has cut off.
+// codeBeforeQuote matches the text before a quote if it can only belong to a statement, even one
+// whose first word is mistyped. It also matches a dot command, and a row of VALUES that a stray
+// semicolon has cut off.
 var codeBeforeQuote = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`(?i)(^\.[a-z].*|^[,\s]*\((.*,)?|=|\|\||<>|\b(memo|ref)|` +
 		`\b(values|in)\s*\(.*)\s*$`)
@@ -134,8 +136,8 @@ func EndsInString(text string) bool {
 	return start >= 0 && end < 0
 }
 
-// stringAround returns the bounds of the string that contains an offset. The start is -1 if there
-// is none, and the end if it is not closed.
+// stringAround returns the bounds of the string that contains an offset. start is -1 if there is no
+// such string, and end is -1 if the string is not closed.
 func stringAround(text string, offset int) (start, end int) {
 	// A comment that begins after the last end of its kind is not closed. Searching for an end at
 	// each of many such comments would take quadratic time.
