@@ -22,12 +22,12 @@ const (
 // ClientPort is the Caller.Port of a query of the client protocol, whose User is a client's name.
 const ClientPort = "client"
 
-// Client is what a port says of a new session.
+// Client describes a new session. The port that accepted it fills in the fields.
 type Client struct {
 	Caller *caller.Caller
 	User   string
 	// Cancel ends the running statement, and Terminate the session. Neither waits, and both let a
-	// write that has been sent get its outcome.
+	// write that has already been sent receive its outcome.
 	Cancel, Terminate func()
 	// Locks returns the session's locks, and Blockers the sessions that it waits for. Both are nil
 	// if it can have no lock.
@@ -55,14 +55,15 @@ type Session struct {
 	slow   *time.Timer
 }
 
-// Status is what a session is doing. A time is zero if there is no such thing.
+// Status describes what a session is doing. A time is zero if it does not apply.
 type Status struct {
 	State       State
 	Application string
-	// Text and Began are those of the running statement, or else of the last one.
+	// Text and Began describe the running statement, or else the previous one.
 	Text  string
 	Began time.Time
-	// The times at which the transaction, the state and the wait for a lock began.
+	// These are the times at which the transaction, the current state and the wait for a lock
+	// began.
 	Transaction, Changed, Waiting time.Time
 }
 

@@ -54,7 +54,8 @@ func (s *Session) setWaiting(since time.Time) {
 	s.status.Waiting = since
 }
 
-// blockersLogged bounds a line of the log. The holders of a lock come before its queue.
+// blockersLogged limits the blockers in one line of the log. The holders of a lock are listed
+// before the sessions that wait for it.
 const blockersLogged = 10
 
 func (s *Session) logLockWait() {
@@ -80,7 +81,8 @@ func (s *Session) LogSignal(action string, by *Session) {
 		"by_token", by.Caller.Token, "by_address", by.Caller.Address, "by_pid", by.Process)
 }
 
-// log writes an event. A statement may have personal data, so its text needs the access log.
+// log writes an event. A statement may contain personal data, so its text is included only if the
+// access log is enabled.
 func (s *Session) log(event, text string, took time.Duration, more ...any) {
 	c := s.Caller
 	fields := append([]any{

@@ -1,9 +1,10 @@
-// Package caller carries, in a context, who has sent a request to the HTTP or PostgreSQL port.
+// Package caller carries, in a context, the identity and rights of whoever sent a request to the
+// HTTP or PostgreSQL port.
 //
 // A port creates a [Caller] after authentication, and revokes it when its token loses a permission.
-// Whatever submits commands calls [Caller.BeginWrite] first, so a request that was admitted before
-// the revocation cannot write after it. A write that has begun is left to finish: the client is
-// then told its outcome.
+// Code that submits commands calls [Caller.BeginWrite] first, so a request that was admitted before
+// the revocation cannot write after it. A write that has begun is allowed to finish, so that the
+// client learns its outcome.
 package caller
 
 import (
@@ -22,21 +23,21 @@ var ErrRevoked = errors.New("the token was revoked, has expired, or has lost per
 type Caller struct {
 	Token   string // the token's name, never its secret; empty without authentication
 	Port    string // "http" or "postgres"
-	Address string // of the client
+	Address string // the client's network address
 	Cookie  bool   // the token came from a browser that has signed in
 	Secret  string // the token, if the port knows it; the access log masks it
 
-	Rights Rights // of the token; set with its name
+	Rights Rights // the token's rights; set together with Token
 
-	Log *slog.Logger // of reads and logins; nil: none
+	Log *slog.Logger // the access log, for reads and logins; may be nil
 
 	mu      sync.Mutex
-	ended   error // why it may do no more
+	ended   error // the cause that was given to End, or nil
 	writing bool  // the current request has begun a write
 }
 
-// Rights say what a token may do. The token "till submit --accounts shop --client
-// shop" has Submits, and a Scope with the prefix and the client shop.
+// Rights describe what a token may do. For example, the token "till submit --accounts shop --client
+// shop" has Submits, and a Scope with the prefix shop and the client shop.
 type Rights struct {
 	Scope            scope.Scope
 	Submits, Monitor bool
@@ -65,7 +66,8 @@ func From(ctx context.Context) *Caller {
 
 type readingKey struct{}
 
-// Reading returns the context of a read that no write waits for, so that it may be queued.
+// Reading marks a context as belonging to a read for which no write waits, so that the read may be
+// queued.
 func Reading(ctx context.Context) context.Context {
 	return context.WithValue(ctx, readingKey{}, true)
 }

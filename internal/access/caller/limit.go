@@ -12,7 +12,7 @@ import (
 	"juno/internal/access/scope"
 )
 
-// The words of a token file that limit a token begin with these.
+// The prefixes of the words in a token file that limit a token to some accounts and to a client.
 const (
 	AccountsMark = "accounts="
 	ClientMark   = "client="
@@ -22,7 +22,7 @@ const (
 const MonitorMark = "monitor"
 
 // UntilMark begins the word with the time at which a token expires. Earlier releases refuse a line
-// that has it, so none takes the token for a permanent one.
+// with this word, so none of them treats the token as permanent.
 const UntilMark = "until="
 
 // FormatLimit returns the words that stand for a scope in a token file: its prefixes, separated by
@@ -94,7 +94,7 @@ func ParseLimit(text string) (s scope.Scope, err error) {
 func Within(inner, outer scope.Scope) bool { return inner.Intersect(outer) == inner }
 
 // Guarded is a ledger that confines each call to the scope of its context. The ports admit limited
-// tokens to no other, and no other module can implement it.
+// tokens only to such a ledger. No other module can implement it.
 type Guarded interface {
 	// Guards does nothing.
 	Guards(scope.Scope)
@@ -103,8 +103,8 @@ type Guarded interface {
 // ErrUnguarded refuses a limited token at a ledger that is not [Guarded].
 var ErrUnguarded = scope.Forbid("a server that another program has set up")
 
-// CheckClient refuses a limited caller any client but that of its token. The ledger's scope of that
-// client is checked where the command is submitted.
+// CheckClient refuses a limited caller that acts as any client other than the one that its token
+// names. The scope that the ledger gives this client is checked where the command is submitted.
 func CheckClient(ctx context.Context, client string) error {
 	s := scope.From(ctx)
 	if s.Owns(client) {

@@ -46,8 +46,8 @@ func (c *Caller) LogLogin() { c.log(slog.LevelInfo, "login") }
 // LogFailedLogin records that the caller's credentials were refused.
 func (c *Caller) LogFailedLogin(why string) { c.log(slog.LevelWarn, "login_failed", "why", why) }
 
-// LogRead records a read before it runs, because a feed may never end. The path is that of an HTTP
-// request with its parameters. Either it or the query may be empty.
+// LogRead records a read. It is called before the read runs, because a feed may never end. path is
+// the path of an HTTP request with its parameters. Either path or query may be empty.
 func (c *Caller) LogRead(path, query string, args []juno.Arg) {
 	if c.Log == nil {
 		return

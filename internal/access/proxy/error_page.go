@@ -2,8 +2,8 @@ package proxy
 
 import "net/http"
 
-// ErrorPage is the response to a browser whose request was refused, with what the page needs to
-// lead it on: for example a sign-in form that returns to /journal?account=cash.
+// ErrorPage is the response to a browser whose request was refused. It has what the error page
+// needs to offer a next step, such as a sign-in form that returns to /journal?account=cash.
 type ErrorPage struct {
 	http.ResponseWriter
 	Request *http.Request

@@ -10,8 +10,8 @@ import (
 	"strings"
 )
 
-// Trust says whose headers count: for example those of 10.0.0.0/24, which name the user in X-User.
-// The zero value trusts nobody.
+// Trust lists the proxies whose headers are accepted: for example the proxies in 10.0.0.0/24, which
+// name the user in X-User. The zero value trusts nobody.
 type Trust struct {
 	Proxies    Networks
 	UserHeader Header // empty: proxies do not name users

@@ -39,7 +39,7 @@ func Lift(ctx context.Context) context.Context {
 	return context.WithValue(ctx, key{}, Scope{})
 }
 
-// Reader is a state.View whose trials and calls are confined to a scope.
+// Reader is a state.View whose dry runs and calls are confined to a scope.
 type Reader interface {
 	// Scope returns the scope of whoever reads the view.
 	Scope() Scope
@@ -52,7 +52,8 @@ func Unresolved(ctx context.Context, client juno.KeyID) context.Context {
 	return context.WithValue(ctx, unresolvedKey{}, client)
 }
 
-// CheckResolved refuses the reader of an [Unresolved] context if the ledger limits it.
+// CheckResolved refuses the reader of an [Unresolved] context if the ledger limits that client.
+// asReader returns a context with the scope that the ledger gives a client.
 func CheckResolved(
 	ctx context.Context, asReader func(context.Context, juno.KeyID) (context.Context, bool),
 ) error {

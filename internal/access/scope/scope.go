@@ -1,9 +1,10 @@
 // Package scope limits a reader to the accounts under some prefixes (docs/PRIVACY.md).
 //
 // A front end puts the scope of its caller into the context with [With]. Every read of
-// embedded.Ledger, db, db/sql and client.Client takes it from there, and either filters its answer
-// or fails with an error that wraps [ErrForbidden]. A dry run (the table trial, the writes of a
-// transaction) is such a read. The head of a limited answer has no chain hash.
+// embedded.Ledger, db, db/sql and client.Client takes the scope from there, and either filters its
+// answer or fails with an error that wraps [ErrForbidden]. A dry run (the table trial, the writes
+// of a transaction) is such a read. A reader is limited if its scope is not the zero [Scope]. The
+// head that a limited reader gets with an answer has no chain hash.
 //
 // A context does not limit commands: the ledger executes them in the scope of the client that
 // signs. So a limited caller may only write as a client that the ledger limits as well.
@@ -19,14 +20,14 @@ import (
 	"juno"
 )
 
-// PrefixesMax bounds the prefixes that a scope is made of. Each is at most [juno.NameBytesMax]
-// long. The intersection of two scopes can have twice as many.
+// PrefixesMax limits the prefixes of a scope. Each has at most [juno.NameBytesMax] bytes. The
+// intersection of two scopes can have twice as many prefixes.
 const PrefixesMax = 32
 
 const (
 	// separator divides the name of an account into components.
 	separator = ':'
-	// The vaults of a module are named vaults, the module, vaultSeparator and a suffix.
+	// The name of a module's vault consists of vaults, the module, vaultSeparator and a suffix.
 	vaults, vaultSeparator = "v:", '/'
 )
 
@@ -36,8 +37,8 @@ var ErrForbidden = errors.New("not permitted for a reader that is limited to som
 // StateForbidden is the SQLSTATE of ErrForbidden.
 const StateForbidden = "42501"
 
-// Forbid returns the error for what a limited reader may not read. It wraps a *juno.QueryError and
-// ErrForbidden.
+// Forbid returns the error for something that a limited reader may not read; what names it. The
+// error wraps a *juno.QueryError and ErrForbidden.
 func Forbid(what string) error {
 	return Forbidden(&juno.QueryError{
 		Message: what + ": " + ErrForbidden.Error(), Offset: -1, Code: StateForbidden,
@@ -120,8 +121,8 @@ func (s Scope) all() iter.Seq[string] {
 	}
 }
 
-// Prefixes returns the prefixes in byte order, without those that another covers. There are none
-// if s is unlimited, and none if it covers nothing: ask Limited.
+// Prefixes returns the prefixes in byte order, without any that another one covers. The result is
+// empty both if s is unlimited and if it covers nothing; Limited distinguishes the two.
 func (s Scope) Prefixes() []string { return slices.Collect(s.all()) }
 
 // Covers reports whether an account is in the scope.
@@ -163,9 +164,10 @@ func (s Scope) Ranges() (all []Range) {
 	return all
 }
 
-// For returns a limited scope as that of a client. Its reader also sees all that this client has
-// signed: commands, results, receipts and references. So it suits a token only if nobody else
-// writes as that client. A reader without a client sees no command.
+// For returns a limited scope with its client set; an unlimited scope is returned unchanged. The
+// reader then also sees everything that this client has signed: commands, results, receipts and
+// references. So such a scope suits a token only if nobody else writes as that client. A limited
+// reader without a client sees no command.
 func (s Scope) For(client string) Scope {
 	if s.Limited() {
 		s.client = client

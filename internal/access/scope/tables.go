@@ -11,7 +11,7 @@ const Refused = `proofs snapshots evidence denied guards verify_chain verify_sig
 
 // Reads reports whether a reader with the scope may query one of the ledger's own tables.
 func (s Scope) Reads(table string) bool {
-	if table == "entry_references" { // they belong to clients
+	if table == "entry_references" { // references belong to clients
 		return !s.Limited() || s.client != ""
 	}
 	return !s.Limited() || !slices.Contains(strings.Fields(Refused), table)
