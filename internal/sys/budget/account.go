@@ -9,7 +9,7 @@ import (
 	"juno"
 )
 
-// TotalBytesDefault is the memory of all statements together, unless SetTotal says otherwise.
+// TotalBytesDefault is the memory limit of all statements together, unless SetTotal changes it.
 const TotalBytesDefault = 256 << 20
 
 // Scarce reports whether the heap of the process is limited to less than 1 GiB. Then statements get
@@ -52,16 +52,18 @@ func clientBytesMax() int64 { return pool.bytesMax / 8 * 5 }
 // Account counts the memory of one SQLite connection and of the statement that runs on it. It
 // refuses nothing outside of Begin and End. It is safe for concurrent use.
 type Account struct {
-	bytes    int64 // all of them
-	taken    int64 // those that End gives back
-	bytesMax int64 // 0: no statement is running
+	bytes    int64 // all bytes that are counted
+	taken    int64 // the part of bytes that End gives back
+	bytesMax int64 // the statement's limit; 0 while none is running
 	client   *Client
 	until    context.Context
-	shared   int64 // the shared limit that refused last; 0: none, or the statement's own
+	// shared is the limit of the client or the process that caused the latest refusal. It is 0 if
+	// there was none, or if the statement's own limit caused it.
+	shared int64
 }
 
-// Begin starts a statement of a client, which may have bytesMax. Once until, which may be nil,
-// has ended, it gets no more memory.
+// Begin starts a statement of a client, with a limit of bytesMax. The statement gets no more memory
+// once the context until has ended; until may be nil.
 func (a *Account) Begin(client *Client, bytesMax int64, until context.Context) {
 	pool.Lock()
 	defer pool.Unlock()
@@ -130,7 +132,7 @@ func (a *Account) Add(n int64) {
 	a.add(n)
 }
 
-// Take takes n bytes until Drop or End, or returns the Refusal.
+// Take takes n bytes until Drop or End. If a limit refuses them, it returns the error of Refusal.
 func (a *Account) Take(n int64) error {
 	if a == nil {
 		return nil
@@ -166,8 +168,8 @@ func (a *Account) Bytes() int64 {
 	return a.bytes
 }
 
-// Spare reports whether memory is plentiful: less than a quarter of each limit is in use. What only
-// makes a statement faster, such as a cache, is kept only then.
+// Spare reports whether memory is plentiful: less than a quarter of each limit is in use. Data that
+// only makes a statement faster, such as a cache, is kept only then.
 func (a *Account) Spare() bool {
 	if a == nil {
 		return true
@@ -178,11 +180,11 @@ func (a *Account) Spare() bool {
 		(a.client == nil || a.client.bytes < clientBytesMax()/4)
 }
 
-// StateOutOfMemory is the SQLSTATE of a statement that needs more than one may have.
+// StateOutOfMemory is the SQLSTATE for a statement that exceeds its own memory limit.
 const StateOutOfMemory = "53200"
 
-// Refusal returns why memory was refused last: a *juno.QueryError if the statement needs too much,
-// juno.ErrBusy if others have it.
+// Refusal returns the reason for the latest refusal: a *juno.QueryError if the statement itself
+// needs too much memory, and juno.ErrBusy if other statements have used it up.
 func (a *Account) Refusal() error {
 	pool.Lock()
 	defer pool.Unlock()

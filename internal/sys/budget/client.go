@@ -5,10 +5,10 @@ import (
 	"runtime"
 )
 
-// Client is what the statements of one client key share.
+// Client holds the resources that the statements of one client key share.
 type Client struct {
-	// Running has a slot for each statement that is computing, Quick for each that is tried
-	// for a short time beside them.
+	// Running has a slot for each statement that is computing. Quick has a slot for each further
+	// statement that is tried for a short time beside them.
 	Running, Quick *Slots
 
 	bytes int64
@@ -23,7 +23,7 @@ func NewClient() *Client {
 
 type clientKey struct{}
 
-// WithClient returns a context whose statements are those of a client.
+// WithClient returns a context whose statements belong to a client.
 func WithClient(ctx context.Context, c *Client) context.Context {
 	return context.WithValue(ctx, clientKey{}, c)
 }

@@ -9,13 +9,14 @@ import (
 	"time"
 )
 
-// Horizon is explained at Slots.
+// Horizon is how far in the future a waiter may be due, and still be protected from starving. See
+// Slots.
 const Horizon = 30 * time.Second
 
 // Slots is a semaphore that serves its waiters in the order of their due times. For example, a new
-// statement is due now, and one that has computed for long in half a minute. So that the second
-// does not starve, every third slot goes to the longest waiter that is due within Horizon. It is
-// safe for concurrent use.
+// statement is due now, and one that has already computed for a long time is due in half a minute.
+// So that the second does not starve, every third slot goes to the waiter that has waited longest
+// among those due within Horizon. It is safe for concurrent use.
 type Slots struct {
 	size int
 

@@ -1,5 +1,5 @@
-// Package cpuid says which instructions Juno's assembly may use on this processor. It allows none
-// on other architectures than amd64, and none with the build tag purego.
+// Package cpuid reports which instructions Juno's assembly may use on this processor. It allows
+// none on architectures other than amd64, and none with the build tag purego.
 //
 // The commands in internal/sys/asmgen write all of that assembly (`make generate`). They are a
 // module of their own, so that avo is no dependency of Juno.

@@ -1,8 +1,8 @@
-// Package inodes says how many more files a file system can hold.
+// Package inodes reports how many more files a file system can hold.
 //
-// One that has run out of inodes is full, however many bytes are free. Ext4, XFS and tmpfs have
-// such a limit; Btrfs and NTFS report none. The store stops before the limit is reached, and a node
-// warns long before that.
+// A file system that has run out of inodes is full, however many bytes are free. Ext4, XFS and
+// tmpfs have such a limit; Btrfs and NTFS report none. The store stops before the limit is reached,
+// and a node warns long before that.
 package inodes
 
 // Few is the number of free inodes below which a node warns.

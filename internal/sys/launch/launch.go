@@ -20,7 +20,8 @@ import (
 	"time"
 )
 
-// Patience bounds what takes moments, and on a busy machine minutes: only what hangs takes longer.
+// Patience is the timeout of every wait. The waits normally take moments, and on a busy machine
+// minutes, so only a process that hangs exceeds it.
 const Patience = 3 * time.Minute
 
 // tailBytes is how much of the end of a process's output an error shows.
@@ -33,7 +34,7 @@ var readyLine = regexp.MustCompile(` listens on | is served at `)
 type Process struct {
 	cmd          *exec.Cmd
 	ready, ended chan struct{}
-	err          error // of cmd.Wait, once ended is closed
+	err          error // the result of cmd.Wait, once ended is closed
 
 	mu   sync.Mutex
 	tail []byte
@@ -55,7 +56,7 @@ func Start(cmd *exec.Cmd, log string) (*Process, error) {
 	endWithParent(cmd)
 	started := make(chan error)
 	go func() {
-		// Linux ends the child with the thread that has started it.
+		// Linux kills the child when the thread that started it ends, so that thread must live on.
 		runtime.LockOSThread()
 		defer runtime.UnlockOSThread()
 		defer close(p.ended)

@@ -40,7 +40,7 @@ func Shared[T any](create func() T) func() T {
 	return get
 }
 
-// Listen is c.Listen.
+// Listen is like c.Listen, but uses the Host of the address if it has one.
 func Listen(ctx context.Context, c net.ListenConfig, kind, address string) (net.Listener, error) {
 	if h, replaced := hostOf(address); replaced {
 		return h.Listen(address)

@@ -1,9 +1,9 @@
-// Package optional declares the methods that an implementation of a released interface may have
-// besides, since such an interface cannot get new ones.
+// Package optional declares optional methods for implementations of released interfaces, since a
+// released interface cannot get new methods.
 //
-// A caller finds them by a type assertion, which a wrapper defeats without an error. So each is
-// declared only here, and every type of Juno that is passed for one has a compile-time check.
-// Package query has those of rows and views.
+// A caller finds these methods by a type assertion, which a wrapper defeats silently. So each is
+// declared only here, and every type of Juno that should have one has a compile-time check. The
+// optional methods of rows and views are in package query.
 package optional
 
 import (
@@ -15,20 +15,20 @@ import (
 
 // ModeValidator is a consensus.Validator that knows the mode after its last entry.
 type ModeValidator interface {
-	// Halted returns the mode, and the number of the change that set it.
+	// Halted reports whether the ledger is halted, and the nonce of the change that set this mode.
 	Halted() (halted bool, nonce uint64)
 }
 
 // StateRebuilder is a cluster.States, or a consensus.Validator, that can replace a wrong state.
 type StateRebuilder interface {
-	// RebuildState is told that the voters contradict the state at a checkpoint. It returns at
-	// once, with false if a rebuild does not help.
+	// RebuildState is called when the voters contradict this node's state at a checkpoint. It
+	// returns at once, with false if a rebuild would not help.
 	RebuildState(at juno.Pos, own, agreed juno.Hash) bool
 }
 
 // LinkedNode is an embedded.Node that has connections of its own beside Juno's transport.
 type LinkedNode interface {
-	// LinkProblem says why a running member is not connected, or "". Any goroutine may call it.
+	// LinkProblem returns why a running member is not connected, or "". Any goroutine may call it.
 	LinkProblem(peer juno.NodeID) string
 }
 
@@ -46,12 +46,13 @@ type BoundedMachine interface {
 	ApplySome(entries []juno.Entry) ([]juno.Result, error)
 	// OverQuota reports whether a client's storage quota is exhausted. Any goroutine may call it.
 	OverQuota(client string) bool
-	// Lag returns the newest entry whose writes are stored, and the bytes of those after it. Any
-	// goroutine may call it.
+	// Lag returns the newest entry whose writes are stored, and the bytes of the writes after it.
+	// Any goroutine may call it.
 	Lag() (stored juno.Index, bytes int)
 }
 
-// DueMachine is a cluster.Machine with deadlines, which noop and term-start entries work off.
+// DueMachine is a cluster.Machine with deadlines, which are processed by noop and term-start
+// entries.
 type DueMachine interface {
 	// Due returns a time before which nothing is due after the newest executed entry; false if
 	// nothing has a deadline. It is cheap, and any goroutine may call it.
@@ -82,24 +83,25 @@ type ScopedLedger interface {
 
 // ScrubbedLedger is an rpc.Ledger that rereads its files on request.
 type ScrubbedLedger interface {
-	// StartScrub returns the count of scrubs that the report has when the pass is complete.
+	// StartScrub starts a scrub, and returns the number of scrubs that the node's report will show
+	// once it is complete.
 	StartScrub(ctx context.Context) (uint64, error)
 }
 
-// LegacyChannel is a stream.Channel or a wire.Line that tells which protocol its peer speaks.
+// LegacyChannel is a stream.Channel or a wire.Line that reports which protocol its peer speaks.
 type LegacyChannel interface {
-	// Legacy reports whether it is that of release 5d3b088.
+	// Legacy reports whether the peer speaks the protocol of release 5d3b088.
 	Legacy() bool
 }
 
-// ProgressTransport is a cluster.Transport that tells whether a long frame is arriving.
+// ProgressTransport is a cluster.Transport that reports whether a long frame is arriving.
 type ProgressTransport interface {
-	// Incomplete returns the bytes that have come of a peer's next frame on the lanes of entries
-	// and commands. It is cheap, and any goroutine may call it.
+	// Incomplete returns how many bytes of a peer's next frame have arrived on the lanes for
+	// entries and commands. It is cheap, and any goroutine may call it.
 	Incomplete(from juno.NodeID) uint64
 }
 
-// ReconnectingTransport is a cluster.Transport that tells when frames may have been lost.
+// ReconnectingTransport is a cluster.Transport that reveals when frames may have been lost.
 type ReconnectingTransport interface {
 	// Connection identifies the present connection for entries and commands to a peer; 0: there is
 	// none. It is cheap, and any goroutine may call it.
@@ -112,9 +114,9 @@ type CompressingChannel interface {
 	Compresses() bool
 }
 
-// ProgressLine is a wire.Line that tells the same of its connection.
+// ProgressLine is a wire.Line that reports whether a long frame is arriving.
 type ProgressLine interface {
-	// Incomplete returns the bytes that have come of the next frame. Any goroutine may call it.
+	// Incomplete returns how many bytes of the next frame have arrived. Any goroutine may call it.
 	Incomplete() uint64
 }
 
@@ -150,7 +152,7 @@ type ResigningNode interface {
 
 // ExportedLedger is an rpc.Ledger that answers rpc.Export.
 type ExportedLedger interface {
-	// ExportAfter writes the carrier.
+	// ExportAfter writes an export file to w, with the entries that follow after, through upto.
 	ExportAfter(ctx context.Context, w io.Writer, after, upto juno.Index) error
 }
 
@@ -163,11 +165,11 @@ type ArchivedLog interface {
 // WatchedLog is the db.Log of a db.CompareWithReplay whose caller wants state hashes of the replay,
 // so that it need not execute the log itself. A stop that is not reported was not reached.
 type WatchedLog interface {
-	// Stops returns the entries after which it wants them, ascending.
+	// Stops returns the entries after which the caller wants state hashes, in ascending order.
 	Stops() []juno.Index
-	// Reached is told the state hash at a position.
+	// Reached is called with the state hash at a position.
 	Reached(pos juno.Pos, state juno.Hash)
-	// Executed is told often how far the replay has come.
+	// Executed is called often, with the index that the replay has reached.
 	Executed(index juno.Index)
 }
 
@@ -185,7 +187,7 @@ type BatchSource interface {
 	BatchEnd(at juno.Index) (juno.Index, error)
 }
 
-// HaltLog is a cluster.Log that keeps the order of a halt, which is among no entries.
+// HaltLog is a cluster.Log that stores the order to halt, which is not a log entry.
 type HaltLog interface {
 	// KeepHalt is called by the node's loop with the verified order in force, perhaps repeatedly.
 	KeepHalt(order *juno.ModeChange)

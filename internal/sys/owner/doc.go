@@ -1,4 +1,5 @@
-// Package owner gives what root creates in a data directory to the owner of that directory.
+// Package owner transfers the files that root creates in a data directory to the owner of that
+// directory.
 //
 // A node usually runs as a service user, and an operator runs subcommands on its directory with
 // sudo. Files are private, so one that belongs to root would lock the node out. Package vfs calls

@@ -13,14 +13,14 @@ import (
 	"syscall"
 )
 
-// marks are names of which a data directory has one: that of a ledger, of one that is being
-// created, and of a witness.
+// marks are the file names by which a data directory is recognized: one for a ledger, one for a
+// ledger that is being created, and one for a witness.
 var marks = []string{"genesis", "UNFINISHED", "heads"}
 
 // depthMax is how far below a data directory files are created.
 const depthMax = 4
 
-// Inherit gives a file or directory of root's the owner and group of the directory that it is in.
+// Inherit gives a file or directory that root owns the owner and group of its parent directory.
 func Inherit(path string) error {
 	if os.Geteuid() != 0 {
 		return nil
@@ -37,7 +37,7 @@ func InheritAll(dir string) error {
 	return inherit(dir, nil)
 }
 
-// inherit changes the names in a directory, or all of them for nil.
+// inherit changes the owner of the named files in a directory, or of all its files if names is nil.
 func inherit(dir string, names []string) error {
 	if info, err := os.Stat(dir); err != nil || stat(info).Uid == 0 {
 		return err
@@ -73,7 +73,8 @@ func inherit(dir string, names []string) error {
 	return nil
 }
 
-// give never follows a link, symbolic or hard: it could lead to any file of root's.
+// give changes the owner of one file. It never follows a symbolic or hard link, which could lead to
+// any of root's files.
 func give(root *os.Root, name string, to *syscall.Stat_t) error {
 	named, err := root.Lstat(name)
 	if err != nil || stat(named).Uid != 0 {
@@ -92,7 +93,7 @@ func give(root *os.Root, name string, to *syscall.Stat_t) error {
 	}
 	err = f.Chown(int(to.Uid), int(to.Gid))
 	if errors.Is(err, syscall.EPERM) || errors.Is(err, syscall.EINVAL) {
-		return nil // root of a container, without the capability or the user: an ordinary user
+		return nil // root in a container may lack the capability, or the user
 	}
 	return err
 }

@@ -9,30 +9,30 @@ import (
 )
 
 const (
-	// from and to are where ports are looked for: above those of services, and below those that
-	// systems give to connections. A port that the system gives out would be somebody's before the
-	// node that it was found for listens.
+	// from and to bound the ports that are used: above the well-known services, and below the
+	// ephemeral ports. An ephemeral port could be taken by a connection before the node listens on
+	// it.
 	from = 10_000
 	to   = 30_000
 	// blockPorts is how many ports a process takes at a time. It listens on the first one as long
-	// as it runs, so that no other process takes the same.
+	// as it runs, so that no other process takes the same block.
 	blockPorts = 200
 	blocks     = (to - from) / blockPorts
-	// tries bounds how often it is looked.
+	// tries limits the attempts to find free ports.
 	tries = 100
 )
 
-// mine are the blocks of this process. Ports are given out in a row.
+// mine holds the blocks of this process. The ports of a block are given out in ascending order.
 var mine struct {
 	sync.Mutex
-	first []int // port of each block
+	first []int // the first port of each block
 	locks []net.Listener
-	block int // that ports are taken from; in first
-	used  int // ports of it
+	block int // the position in first of the current block
+	used  int // how many of its ports are used
 }
 
-// Free returns a loopback address from which on n ports are free, each the next one. They are not
-// kept. Who asks gets others, until all ports have had their turn.
+// Free returns a loopback address whose port is the first of n consecutive free ports. They are not
+// reserved, but later calls return other ports until all have been given out.
 func Free(n int) (string, error) {
 	if n >= blockPorts {
 		return "", fmt.Errorf("find %d free ports in a row: at most %d are given out", n,

@@ -8,10 +8,11 @@ import (
 	"unsafe"
 )
 
-// quickConn is a TCP connection whose reads and writes are system calls that Go's scheduler is not
-// told of. They never wait, because the socket does not block. Told of one, the scheduler wakes a
-// thread that looks every 20 µs whether the call has ended: for a node that gets a frame now and
-// then, that thread did most of the waking up. One goroutine reads, another one writes.
+// quickConn is a TCP connection whose reads and writes are raw system calls, which bypass Go's
+// scheduler. They never wait, because the socket is non-blocking. For an ordinary system call, the
+// scheduler wakes its system monitor, a thread that checks every 20 µs whether the call has ended.
+// In a node that gets only an occasional frame, that thread would cause most of the wake-ups. One
+// goroutine may read while another writes.
 type quickConn struct {
 	net.Conn
 	raw         syscall.RawConn

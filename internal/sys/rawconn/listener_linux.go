@@ -11,9 +11,9 @@ import (
 // scheduler's time slice.
 const monitorSleep = 10 * time.Millisecond
 
-// Listener returns a listener whose connections are as those of Wrap, for requests that may compute
-// for long. Only the system monitor preempts such a request, and polls the network while it runs,
-// so these connections limit how long the monitor sleeps.
+// Listener returns a listener whose connections make raw calls, as with Wrap, for requests that may
+// compute for a long time. Only the system monitor preempts such a request, and polls the network
+// while it runs, so these connections limit how long the monitor sleeps.
 func Listener(l net.Listener) net.Listener { return &listener{Listener: l} }
 
 type listener struct {

@@ -6,9 +6,9 @@ import (
 	"juno/internal/sys/cpuid"
 )
 
-// These say that the processor has the SHA extensions, or else AVX-512, and executes the assembly
-// correctly. Emulators report instructions that they execute wrongly, and a node would then compute
-// other chain hashes.
+// These are true if the processor has the SHA extensions, or else AVX-512, and executes the
+// assembly correctly. Some emulators report instructions that they execute wrongly, and a node
+// would then compute different chain hashes.
 var (
 	useExtensions = cpuid.Has.SHA && agrees(sumOne, sumTwo)
 	useVector     = cpuid.Has.AVX512 && !useExtensions && agrees(sumVector, sumVectorTwice)

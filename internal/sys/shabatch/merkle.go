@@ -5,13 +5,14 @@ import "juno/internal/sys/sha"
 // AddLeaf appends the hash of a leaf of a Merkle tree, RFC 6962 §2.1.
 func (q *Queue) AddLeaf(data []byte) { q.Add([]byte{0}, data) }
 
-// MerkleRoot returns the root over the digests as leaves, of which there is at least one. It is
-// that of juno.MerkleRoot. The digests stay.
+// MerkleRoot returns the root of the Merkle tree whose leaves are the digests, as juno.MerkleRoot
+// does. There must be at least one digest. The queue is left unchanged.
 func (q *Queue) MerkleRoot() sha.Digest {
 	return fold(q.Sums(), make([]sha.Digest, 0, (q.Len()+1)/2))
 }
 
-// TakeMerkleRoot is MerkleRoot in the memory of the digests. It empties the queue.
+// TakeMerkleRoot is like MerkleRoot, but overwrites the digests to save memory, and empties the
+// queue.
 func (q *Queue) TakeMerkleRoot() sha.Digest {
 	leaves := q.Sums()
 	q.Truncate(0)

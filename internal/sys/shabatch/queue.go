@@ -21,7 +21,7 @@ const (
 	lengthBytes      = 8
 	// shortMax is the longest message that fits a lane with its padding.
 	shortMax = laneBytes - 1 - lengthBytes
-	// lanesMin is from how many messages on it pays to compute all lanes.
+	// lanesMin is the fewest messages for which it pays to compute all lanes.
 	lanesMin = 3
 )
 
@@ -88,7 +88,7 @@ func (q *Queue) push(length int) {
 	}
 }
 
-// Grow makes room for n more digests.
+// Grow reserves space for n more digests.
 func (q *Queue) Grow(n int) { q.sums = slices.Grow(q.sums, n) }
 
 // Len returns the number of digests.
@@ -137,8 +137,8 @@ func (q *Queue) sumLanes() {
 	}
 }
 
-// useAssembly says that the assembly is the fastest way, and that the processor executes it
-// correctly. Emulators report instructions that they execute wrongly.
+// useAssembly is true if the assembly is the fastest way, and the processor executes it correctly.
+// Some emulators report instructions that they execute wrongly.
 var useAssembly = cpuid.Has.AVX512 && !cpuid.Has.SHA && lanesAgree()
 
 // lanesAgree reports whether sumLanes gives the digests of crypto/sha256 for each number of blocks.

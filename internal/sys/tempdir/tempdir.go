@@ -20,7 +20,7 @@ import (
 )
 
 const (
-	// prefix is that of every release, so that each removes the directories of the others.
+	// prefix is the same in every release, so that each removes the directories that others left.
 	prefix = "juno-read-"
 	// emptyKept is how old an empty directory must be before it is removed. A younger one may just
 	// have been made, and not be locked yet.
@@ -36,7 +36,7 @@ type Dir struct {
 // New makes a directory, and removes the abandoned ones.
 func New() (*Dir, error) { return newIn(os.TempDir(), "TMPDIR") }
 
-// NewIn is New in another folder, for what TMPDIR cannot take.
+// NewIn is like New, but uses another parent directory than TMPDIR.
 func NewIn(base string) (*Dir, error) { return newIn(base, base) }
 
 func newIn(base, name string) (*Dir, error) {

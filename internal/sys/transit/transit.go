@@ -1,4 +1,4 @@
-// Package transit says how long a message may be on its way. It is pure.
+// Package transit defines how long a message may be in transit before it is sent again. It is pure.
 //
 // A connection loses nothing while it lasts, so a second copy of a message only waits behind the
 // first and delays everything else. A leader's entries, a follower's forwarded commands and a
@@ -20,12 +20,12 @@ const (
 	timeMax = 48 * time.Second
 	// doublingsMax is how often the time doubles for a connection that is slower still.
 	doublingsMax = 6
-	// tick is that of package consensus.
+	// tick is the duration of a tick in package consensus.
 	tick = 10 * time.Millisecond
 )
 
-// Time returns how long so many bytes may be in transit, after so many earlier copies. For example,
-// the first copy of a batch of 640 KiB has 20 seconds, and the second 40.
+// Time returns how long a message of the given size may be in transit, if copies of it have been
+// sent before. For example, the first copy of a batch of 640 KiB has 20 seconds, and the second 40.
 func Time(bytes, copies int) time.Duration {
 	if bytes < bytesMin {
 		return 0
