@@ -7,11 +7,11 @@ import (
 	"strings"
 )
 
-// Candidate is a word that can stand at the end of a line, and what it does.
+// Candidate is a possible completion of the last word of a line, with its description.
 type Candidate struct{ Word, Help string }
 
-// Complete returns what the last word of a line can become: verbs, actions or flags. Where it is a
-// file or a value there is nothing to choose from.
+// Complete returns the completions of the last word of a line: subcommands, actions or flags. It
+// returns none for a file name or the value of a flag.
 func (p *Program) Complete(line string) []Candidate {
 	words := strings.Fields(line)
 	last := ""
@@ -74,7 +74,8 @@ func (v *Verb) wantsValue(word string) bool {
 	return !is || !b.IsBoolFlag()
 }
 
-// completionScripts make a shell ask the program itself. NAME is its name.
+// completionScripts has a script for each shell, which calls the program itself for the
+// completions. NAME stands for the name of the program.
 var completionScripts = map[string]string{
 	"bash": `_NAME() {
 	local IFS=$'\n'
@@ -94,8 +95,8 @@ compdef _NAME NAME
 `,
 }
 
-// CompletionVerb returns the verb that prints the script for a shell. With "words" and a line it
-// answers what the scripts ask.
+// CompletionVerb returns the subcommand that prints the completion script for a shell. The scripts
+// call the same subcommand with "words" and the line so far, to get the completions.
 func (p *Program) CompletionVerb() Verb {
 	return Verb{
 		Name:    "completion",

@@ -1,9 +1,10 @@
-// Package cli is the frame of a command line: verbs and sub-verbs with their flags, words, help and
-// exit codes. It knows nothing of ledgers.
+// Package cli is a framework for command-line programs: subcommands with their flags, arguments,
+// help and exit codes. It knows nothing of ledgers. Read verb.go first.
 //
-// A [Verb] is a value. It declares its flags and its words once; from that come the parser, the
-// help and the messages about a wrong call. Flags may stand anywhere among the words.
+// A [Verb] is a subcommand, which may have subcommands of its own, called actions in the help. Its
+// positional arguments are called words. A Verb declares its flags and words once, and the parser,
+// the help and the usage errors are derived from that. Flags may appear anywhere among the words.
 //
-// A call that is wrong gets one line that says what was expected and what was found, and one that
-// names the help of the verb. Help that was asked for goes to standard output, and is no failure.
+// A usage error prints one line with what was expected and what was found, and one that names the
+// help of the subcommand. Help that the user asked for goes to standard output, with exit code 0.
 package cli

@@ -7,24 +7,24 @@ import (
 	"fmt"
 )
 
-// ExitCode is how a process ends. The codes are a contract with scripts. As an error it ends the
-// process with that code and without a message: the verb has printed everything itself.
+// ExitCode is the exit code of a process, on which scripts can rely. When a subcommand returns one
+// as its error, the process ends with that code and no further message.
 type ExitCode int
 
 // The exit codes.
 const (
 	ExitOK          ExitCode = 0
 	ExitFailed      ExitCode = 1
-	ExitUsage       ExitCode = 2   // the call makes no sense
-	ExitVerify      ExitCode = 3   // something is not what was written and signed
-	ExitUnknown     ExitCode = 4   // nobody can say yet what became of a command
-	ExitInterrupted ExitCode = 130 // a signal, as shells count
+	ExitUsage       ExitCode = 2   // invalid flags or arguments
+	ExitVerify      ExitCode = 3   // a verification failed
+	ExitUnknown     ExitCode = 4   // the outcome of a command is unknown
+	ExitInterrupted ExitCode = 130 // ended by a signal; shells report SIGINT so
 )
 
 // Error implements error.
 func (c ExitCode) Error() string { return fmt.Sprintf("exit code %d", int(c)) }
 
-// Exit returns the error of a verb that has printed everything: nil for 0.
+// Exit returns the error for a subcommand that has printed its own messages, or nil for code 0.
 func Exit(code int) error {
 	if code == int(ExitOK) {
 		return nil
@@ -32,13 +32,13 @@ func Exit(code int) error {
 	return ExitCode(code)
 }
 
-// usageError is a call that makes no sense.
+// usageError reports invalid flags or arguments.
 type usageError struct{ text string }
 
 func (e *usageError) Error() string { return e.text }
 
-// Usagef returns the error of a call that makes no sense. It ends the process with ExitUsage, and
-// the message is followed by the name of the verb's help.
+// Usagef returns an error for invalid flags or arguments. It ends the process with ExitUsage, and
+// its message is followed by a line that names the subcommand's help.
 func Usagef(format string, args ...any) error {
 	return &usageError{fmt.Sprintf(format, args...)}
 }
@@ -46,8 +46,8 @@ func Usagef(format string, args ...any) error {
 // isUsage reports whether an error is one of Usagef.
 func isUsage(err error) bool { return errors.As(err, new(*usageError)) }
 
-// Code returns the exit code of what a verb returned. unknown are the errors that say that the
-// outcome of a command is not known.
+// Code returns the exit code for the error of a subcommand. unknown lists the errors that mean that
+// the outcome of a command is unknown.
 func Code(err error, unknown ...error) ExitCode {
 	var code ExitCode
 	switch {

@@ -9,7 +9,7 @@ import (
 	"text/tabwriter"
 )
 
-// help prints how a verb is called. path is its name with those before it.
+// help prints the help of a subcommand. path is its full name, such as "juno snapshot export".
 func (v *Verb) help(w io.Writer, path string) {
 	fmt.Fprintf(w, "%s: %s\n\n", path, v.Summary)
 	set, _ := v.flags()
@@ -27,7 +27,7 @@ func (v *Verb) help(w io.Writer, path string) {
 	printFlags(w, set)
 }
 
-// calls returns the forms that a call has: one, or one for each verb below.
+// calls returns the usage lines of a subcommand: one, or one for each of its actions.
 func (v *Verb) calls(path string, set *flag.FlagSet) []string {
 	if len(v.Verbs) > 0 {
 		var text strings.Builder
@@ -54,7 +54,7 @@ func describe(f *flag.Flag) (kind, usage string) {
 	return kind, usage
 }
 
-// printFlags prints the flags of a verb, with what they are if they are not given.
+// printFlags prints the flags of a subcommand, with their defaults.
 func printFlags(w io.Writer, set *flag.FlagSet) {
 	head := "\nFlags:\n"
 	set.VisitAll(func(f *flag.Flag) {

@@ -37,7 +37,7 @@ func (o *checkedOutput) Write(b []byte) (int, error) {
 // File returns the file that is written to, to ask whether it is a terminal; nil if it is no file.
 func (o *checkedOutput) File() *os.File { return File(o.to) }
 
-// File returns the file behind a stream of a Console; nil if there is none.
+// File returns the file behind a stream of a Console, or nil if there is none.
 func File(stream io.Writer) *os.File {
 	if o, ok := stream.(*checkedOutput); ok {
 		return o.File()

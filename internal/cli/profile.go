@@ -8,11 +8,12 @@ import (
 	"runtime/pprof"
 )
 
-// ProfileVariable names, in the environment, a file for the CPU profile of any verb. It is written
-// when the verb ends cleanly, for a node at SIGINT or SIGTERM.
+// ProfileVariable is the environment variable that names a file for the CPU profile of any
+// subcommand. The profile is written when the subcommand ends cleanly, which a node does at SIGINT
+// or SIGTERM.
 const ProfileVariable = "JUNO_CPUPROFILE"
 
-// profiling is the file of the profile under way; nil: none.
+// profiling is the file of the running profile, or nil.
 var profiling *os.File
 
 // Profiled runs a program, with a profile if the environment asks for one.
@@ -50,8 +51,8 @@ func StartProfile(file string) (stop func() error, err error) {
 	}, nil
 }
 
-// RestartProfile drops what the profile under way has so far. A server calls it when it is ready:
-// its start is no part of its load.
+// RestartProfile discards what the running profile has recorded so far. A server calls it once it
+// is ready, so that the profile shows its load and not its start.
 func RestartProfile() error {
 	if profiling == nil {
 		return nil

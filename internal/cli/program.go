@@ -10,14 +10,15 @@ import (
 	"strings"
 )
 
-// Program is a command line.
+// Program is a command-line program with subcommands.
 type Program struct {
 	Name  string
 	About string // one sentence
 	Verbs []Verb
 	// Notes end the man page, after the common exit codes. They are written in troff's man macros.
 	Notes string
-	// Unknown are the errors that say that the outcome of a command is not known: ExitUnknown.
+	// Unknown lists the errors that mean that the outcome of a command is unknown. They end the
+	// process with ExitUnknown.
 	Unknown []error
 	// Suggest returns advice for a word that names no verb, or "". It may be nil.
 	Suggest func(word string, verbs []Verb) string
@@ -50,7 +51,7 @@ func (p *Program) Call(ctx context.Context, c Console, args ...string) error {
 	return err
 }
 
-// call also returns the words that name the verb, with the program's own name before them.
+// call runs a subcommand. It also returns the subcommand's full name, such as "juno init".
 func (p *Program) call(ctx context.Context, c Console, args []string) (path string, err error) {
 	switch args[0] {
 	case "help", "-h", "-help", "--help":

@@ -10,30 +10,30 @@ import (
 	"strings"
 )
 
-// Console is where a verb reads and writes. Data goes to Out, messages go to Err.
+// Console has the standard streams of a subcommand. Data goes to Out, and messages to Err.
 type Console struct {
 	In  io.Reader
 	Out io.Writer
 	Err io.Writer
 }
 
-// Action is what a verb does. words are the words of the call without its flags, as many as
-// Verb.Args allows.
+// Action runs a subcommand. words are its positional arguments, whose number has been checked
+// against Verb.Args.
 type Action func(ctx context.Context, c Console, words []string) error
 
-// Verb is one word after the name of the program, or after another verb.
+// Verb is a subcommand of the program, or of another subcommand.
 type Verb struct {
 	Name    string
 	Summary string // one line
 	group   string // the heading under which the help lists it; see Group
-	// Args names the words that follow: "DIR [INDEX]". Those in brackets may be left out; they
-	// stand at the end, or the verb tells them apart itself. Three dots after the last one mean
-	// that there may be more.
+	// Args names the positional arguments, as in "DIR [INDEX]". The ones in brackets are optional.
+	// They must come last, unless the action can work out itself which were given. Three dots after
+	// the last one allow any number of further arguments.
 	Args string
 	// Help begins with an example, indented, and is printed before the flags.
 	Help string
-	// Setup declares the flags and returns the action, which finds them parsed. It does nothing
-	// else: it is also called for the help.
+	// Setup declares the flags and returns the action, which runs after they are parsed. Setup must
+	// do nothing else, since it is also called for the help.
 	Setup func(set *flag.FlagSet) Action
 	// Verbs, where there are any, take the place of Args and Setup.
 	Verbs []Verb
@@ -53,11 +53,11 @@ func NoFlags(action Action) func(*flag.FlagSet) Action {
 	return func(*flag.FlagSet) Action { return action }
 }
 
-// flags returns the verb's flags, and its action if it has one. A verb that has verbs gets all the
-// flags of these, so that a flag may stand before the word that chooses.
+// flags returns the flags of a subcommand, and its action if it has one. A subcommand with
+// subcommands gets all their flags, so that a flag may precede the word that selects one.
 func (v *Verb) flags() (*flag.FlagSet, Action) {
 	set := flag.NewFlagSet(v.Name, flag.ContinueOnError)
-	set.SetOutput(io.Discard) // the error says it
+	set.SetOutput(io.Discard) // the caller prints the error
 	set.Usage = func() {}
 	if len(v.Verbs) == 0 {
 		return set, v.Setup(set)

@@ -18,7 +18,7 @@ import (
 const (
 	// bytesMax bounds the queue: some thousands of lines.
 	bytesMax = 1 << 20
-	// flushPatience is how long Close waits for a destination that takes nothing.
+	// flushTimeout is how long Close waits for a destination that accepts nothing.
 	flushPatience = 2 * time.Second
 )
 
@@ -29,7 +29,7 @@ type Log struct {
 
 	mu     sync.Mutex
 	items  []item
-	size   int // of the lines in items and of the one being written
+	size   int // the bytes of the lines in items, and of the line being written
 	closed bool
 
 	wake    chan struct{} // items may be waiting
@@ -79,7 +79,7 @@ func (l *Log) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// Fail logs the line that says why the process ends.
+// Fail logs the reason why the process ends.
 func (l *Log) Fail(text string) { l.print(slog.LevelError, "failed", text, []byte(text+"\n")) }
 
 func (l *Log) print(level slog.Level, event, text string, plain []byte) {
@@ -147,7 +147,7 @@ func (l *Log) run() {
 	dropped := 0
 	for {
 		next, ok := l.take()
-		dropped = l.report(dropped) // of a destination that failed, and may work again
+		dropped = l.report(dropped) // the destination has failed, but may work again
 		if !ok {
 			return
 		}
