@@ -24,7 +24,7 @@ const (
 	clusterNodes = 4
 	// checkpointEvery is small enough for the prototype's payments alone to reach a snapshot.
 	checkpointEvery = 2 * commands
-	// patience bounds every wait for the cluster; nothing takes so long unless it is broken.
+	// waitTimeout limits every wait for the cluster. Only a broken cluster takes so long.
 	patience = time.Minute
 	// lookWithin is how long nodes have to report their status, and lookEvery how often they are
 	// asked.
@@ -35,7 +35,7 @@ const (
 // clusterRun is one run on four nodes.
 type clusterRun struct {
 	stage
-	path   string // the client's directory, with those of the nodes in it
+	path   string // the client's directory, which contains the nodes' directories
 	nodes  []*node
 	ledger *backend.Remote
 	shell  shell.Ledger // a session on it
@@ -72,7 +72,8 @@ func runCluster(ctx context.Context, s stage, dir string, ends bool) (err error)
 	return d.reopen(ctx)
 }
 
-// dead says which nodes have ended without being asked to: that explains most errors.
+// dead returns an error that names the nodes that ended unexpectedly, which explains most other
+// errors.
 func (d *clusterRun) dead() error {
 	var all []error
 	for _, n := range d.nodes {
@@ -147,14 +148,14 @@ func (d *clusterRun) disconnect() {
 	}
 }
 
-// look asks all nodes how they are, which have so long to answer.
+// look queries the status of all nodes, which must answer within the given time.
 func (d *clusterRun) look(ctx context.Context, within time.Duration) []client.NodeStatus {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
 	return d.ledger.Nodes(ctx)
 }
 
-// await asks all nodes how they are until that is what somebody waits for.
+// await polls the status of all nodes until it meets a condition.
 func (d *clusterRun) await(
 	ctx context.Context, what string, until func(all []client.NodeStatus) bool,
 ) error {
@@ -162,7 +163,7 @@ func (d *clusterRun) await(
 	defer cancel()
 	poll := time.NewTicker(lookEvery)
 	defer poll.Stop()
-	for within := lookWithin; ; within = min(2*within, 8*lookWithin) { // a busy one is late
+	for within := lookWithin; ; within = min(2*within, 8*lookWithin) { // busy nodes are late
 		all := d.look(ctx, within)
 		if until(all) {
 			return nil
@@ -216,7 +217,7 @@ func (d *clusterRun) prototype(ctx context.Context) error {
 	return d.show(ctx, d.shell, manyOf("many"))
 }
 
-// manyOf is the prototype's order for many payments.
+// manyOf returns the prototype's command for many payments.
 func manyOf(word string) string {
 	return fmt.Sprintf("%s test:%d %s", word, commands, payment)
 }
@@ -259,7 +260,7 @@ func (d *clusterRun) compare(ctx context.Context) error {
 	return nil
 }
 
-// brief is a duration as people want to read it.
+// brief formats a duration for people.
 func brief(took time.Duration) string {
 	if took < time.Second {
 		return took.Round(time.Millisecond).String()

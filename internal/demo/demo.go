@@ -19,17 +19,17 @@ import (
 	"juno/shell"
 )
 
-// Tools are what the demo borrows from the command line that it shows.
+// Tools has what the demo needs from the program juno.
 type Tools struct {
-	// Call runs a verb, as juno with these words would.
+	// Call runs a subcommand, as juno would with these arguments.
 	Call func(ctx context.Context, c cli.Console, words ...string) error
-	// Version is that of the program.
+	// Version is the version of the program.
 	Version string
 	// HistoryFile is where the shell keeps what was typed.
 	HistoryFile string
 }
 
-// Verb returns juno demo.
+// Verb returns the subcommand juno demo.
 func Verb(tools Tools) cli.Verb {
 	return cli.Verb{
 		Name:    "demo",
@@ -100,7 +100,7 @@ func placeFor(dir, name string) (string, error) {
 	return path, nil
 }
 
-// stage is what a demo prints on. Every step prints what it does and what came of it.
+// stage is the output of a demo. Every step prints what it does, and its outcome.
 type stage struct {
 	cli.Console
 	tools Tools
@@ -132,7 +132,7 @@ func (s *stage) printf(format string, args ...any) {
 	fmt.Fprintf(s.Out, "   "+format+"\n", args...)
 }
 
-// inner is the console for a verb that the demo runs.
+// inner returns the console for a subcommand that the demo runs.
 func (s *stage) inner() cli.Console {
 	c := s.Console
 	c.Out = &indent{w: s.Out, text: "   "}

@@ -1,11 +1,11 @@
-// Package demo is juno demo: it makes a ledger, puts it under load, kills and restarts what keeps
-// it, compares the states, audits the past, restarts from a signed snapshot, and verifies all of it
-// offline. A step that does not find what it expects ends the demo with an error. Otherwise the
-// demo ends with a summary.
+// Package demo implements juno demo. It creates a ledger, puts it under load, kills and restarts
+// its processes, compares the states of the nodes, audits the past, restarts from a signed
+// snapshot, and verifies everything offline. A step that does not find what it expects ends the
+// demo with an error. Otherwise the demo ends with a summary. Read demo.go first, then cluster.go.
 //
 // By default the ledger is a cluster of four processes of juno server on this machine, with one
 // client in this process. With --alone it is one directory without a server, and the process that
 // is killed is a writer in that directory. All processes end with the demo.
 //
-// The demo shows the command line: it runs the verbs that it prints, through [Tools].
+// The demo shows the command line: it runs the subcommands that it prints, through [Tools].
 package demo

@@ -197,8 +197,8 @@ func (d *clusterRun) restart(ctx context.Context) error {
 	return d.rate(ctx)
 }
 
-// caughtUp waits until a node has executed what the cluster has by now. The load goes on, and on a
-// busy machine that takes as long as it takes: the node fails if it gets no further.
+// caughtUp waits until a node has executed what the cluster has by now. The load continues, so this
+// may take long on a busy machine. It fails only if the node stops making progress.
 func (d *clusterRun) caughtUp(ctx context.Context, id juno.NodeID, since time.Time) error {
 	target, has := d.ledger.Head().Index, juno.Index(0)
 	for has < target {

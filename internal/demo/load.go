@@ -12,8 +12,8 @@ import (
 )
 
 const (
-	// loadTills is how many pay at a time, and loadBatch what each pays at once, every loadEvery:
-	// 4,000 payments a second, so that the money lasts.
+	// loadTills is the number of concurrent payers, called tills. Each sends loadBatch payments
+	// every loadEvery. That makes 4,000 payments a second, few enough for the money to last.
 	loadTills = 4
 	loadBatch = 40
 	loadEvery = 40 * time.Millisecond
@@ -37,10 +37,10 @@ type load struct {
 	all   []paid // acknowledged
 	again int    // payments whose outcome was unknown, which were sent again
 	err   error
-	since time.Time     // what begins after it is new
-	fresh chan struct{} // closed when something new was acknowledged
-	first time.Time     // when
-	worst time.Duration // that a till had to wait
+	since time.Time     // the time of the latest mark
+	fresh chan struct{} // closed when a payment after the mark is acknowledged
+	first time.Time     // when that happened
+	worst time.Duration // the longest wait of a till
 }
 
 // startLoad begins to pay.
@@ -96,7 +96,7 @@ func (l *load) pay(ctx context.Context) error {
 	}
 }
 
-// settle sends payments again, under the same numbers, until it is known what became of them.
+// settle sends payments again, with the same request numbers, until their outcomes are known.
 func (l *load) settle(ctx context.Context, outcomes []juno.Outcome) error {
 	for i := range outcomes {
 		o := &outcomes[i]
@@ -139,7 +139,7 @@ func (l *load) take(outcomes []juno.Outcome, begun, now time.Time) {
 	}
 }
 
-// mark says that what begins from now on is new.
+// mark starts a new period, for awaitFresh and longest.
 func (l *load) mark() {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -23,7 +23,7 @@ func createSampleBooks(ctx context.Context, path string) error {
 	return createBooks(ctx, path, sampleBooks)
 }
 
-// createBooks creates a ledger from lines like those of sampleBooks.
+// createBooks creates a ledger from lines in the format of sampleBooks.
 func createBooks(ctx context.Context, path, lines string) (err error) {
 	created := time.Date(2024, time.September, 1, 0, 0, 0, 0, time.UTC).UnixMilli()
 	_, err = embedded.Create(vfs.OS{}, path, embedded.CreateOptions{
