@@ -15,37 +15,39 @@ import (
 	"juno/internal/cli"
 )
 
-// plan says how much is measured.
+// plan has the sizes and durations of a benchmark run.
 type plan struct {
 	samples    int           // runs of each measure
-	warmup     time.Duration // before a run, not counted
-	length     time.Duration // of a run
-	entries    int           // of the large ledger
-	accounts   int           // of the ledger whose memory is measured
-	references int           // of the ledger on which journal measures a second time
-	nodes      string        // sizes of the clusters
+	warmup     time.Duration // the time before each run, which is not counted
+	length     time.Duration // the duration of a run
+	entries    int           // the entries of the large ledger
+	accounts   int           // the accounts of the ledger whose memory is measured
+	references int           // the references in the second ledger of "journal"
+	nodes      string        // the sizes of the clusters
 	over       string        // transports that each size is measured with; empty: the default
-	inFlight   string        // the only loads of the clusters, as closed loops; empty: all measures
-	kills      int           // of leaders
-	soak       time.Duration // how long a cluster is kept under load for its memory; 0: not at all
-	profiles   string        // directory for CPU profiles of nodes; empty: none
-	within     time.Duration // that all clusters are measured in
+	// inFlight lists the clients of the only closed loops that clusters run. If it is empty, all
+	// measures are taken.
+	inFlight string
+	kills    int           // how many leaders are killed
+	soak     time.Duration // how long a cluster is kept under load for its memory; 0: not at all
+	profiles string        // directory for CPU profiles of nodes; empty: none
+	within   time.Duration // the time limit for all clusters together
 }
 
-// bench is one run of the verb.
+// bench is one run of juno bench.
 type bench struct {
 	cli.Console
 	ctx     context.Context
-	version string // of this program
+	version string // the version of this program
 	plan    plan
-	dir     string // of this run, removed at its end
+	dir     string // the directory of this run, which is removed at its end
 	large   string // the large ledger; empty: not made yet
 	results []result
-	// transport is that of clusters; empty: what juno init selects.
+	// transport is the transport of clusters. If it is empty, juno init selects it.
 	transport juno.Transport
 }
 
-// part is one word behind "juno bench".
+// part is a benchmark that an argument of juno bench selects.
 type part struct {
 	name string
 	run  func(*bench) error
@@ -63,8 +65,8 @@ var parts = []part{
 	{"crypto", (*bench).crypto},
 }
 
-// others are no part of "all": programs and journal are for pages of their own; the rest start
-// processes.
+// others lists the parts that "all" leaves out: programs and journal have their own pages of
+// results, and the rest start processes.
 var others = []part{
 	{"programs", (*bench).programs},
 	{"journal", (*bench).journal},
@@ -76,7 +78,7 @@ var others = []part{
 	{"rest", (*bench).rest},
 }
 
-// Verb returns juno bench. version is that of the program.
+// Verb returns the subcommand juno bench. version is the version of the program.
 func Verb(version string) cli.Verb {
 	return cli.Verb{
 		Name:    "bench",

@@ -11,7 +11,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// callsEvent is the number of the kernel's tracepoint at the begin of every system call.
+// callsEvent is the file with the id of the kernel's tracepoint at the start of every system call.
 const callsEvent = "/sys/kernel/tracing/events/raw_syscalls/sys_enter/id"
 
 // callCounter counts the system calls of a process: the kernel adds one for each, which costs less
@@ -60,7 +60,7 @@ func (c *callCounter) read() (calls float64, ok bool) {
 
 func (c *callCounter) close() {
 	for _, t := range c.threads {
-		_ = t.Close() // only read from
+		_ = t.Close() // it was only read
 	}
 }
 

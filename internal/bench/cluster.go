@@ -25,18 +25,18 @@ const (
 	largeSamples = 2
 	// clusterBurst is how many commands `many` and `batch` are given at once, as in the demo.
 	clusterBurst = 8000
-	// clusterPartMax bounds every part: one size, the kills, the profiles; clusterLargeMax one
-	// larger size.
+	// clusterPartMax is the time limit of each part: one size, the kills, or the profiles.
+	// clusterLargeMax is the limit for one of the larger sizes.
 	clusterPartMax  = 2 * time.Minute
 	clusterLargeMax = 75 * time.Second
 )
 
-// clusterInFlight are the closed loops, those of the peers.
+// clusterInFlight has the numbers of clients in the closed loops, the same as for the peers.
 var clusterInFlight = []int{64, 512, 2000}
 
-// cluster measures clusters of several sizes one after the other. Their nodes are processes of
-// juno server, made by juno init; the load comes from this process, through package client. What
-// fails or takes too long is told among the results, and the rest goes on.
+// cluster measures clusters of several sizes, one after the other. Their nodes are processes of
+// juno server, created by juno init. The load comes from this process, through package client. A
+// part that fails or takes too long is reported in the results, and the others continue.
 func (b *bench) cluster() error {
 	sizes, err := clusterSizes(b.plan.nodes)
 	if err != nil {
@@ -112,7 +112,7 @@ func clusterTransports(text string) ([]juno.Transport, error) {
 	return all, nil
 }
 
-// attempt takes one part of the measures within its time. If it fails that is a result as well.
+// attempt runs one part within its time limit. A failure is recorded as a result.
 func (b *bench) attempt(ctx context.Context, name string, nodes int, part func(*bench) error) {
 	within := clusterPartMax
 	if nodes > mainNodes {
@@ -143,8 +143,8 @@ func (b *bench) attemptWithin(
 	b.say("juno/%s of %d nodes took %s", name, nodes, took)
 }
 
-// clusterOf measures one size: with all loads, or only with the given closed loops, of which the
-// profiles are then.
+// clusterOf measures one size of cluster with all loads, or only with the given closed loops. In
+// that case any profiles cover those loops.
 func (b *bench) clusterOf(nodes int, loops []int) error {
 	profiles := ""
 	if loops != nil && b.plan.profiles != "" {
@@ -270,8 +270,8 @@ func (b *bench) oneByOne(c *processes) loopOp {
 	}
 }
 
-// elsewhere is a gauge of clients whose work is done by other processes: the processor time of
-// this one says nothing about it.
+// elsewhere returns a gauge of clients whose work is done by other processes, so that the CPU time
+// of this process is not reported.
 func (b *bench) elsewhere(r result, clients int, op loopOp) *gauge {
 	g := b.loop(r, clients, op)
 	g.noCPU = true

@@ -1,10 +1,16 @@
-// Package bench is juno bench: it measures the speed and the size of ledgers on this machine.
+// Package bench implements juno bench, which measures the speed and the size of ledgers on this
+// machine. Read bench.go first, then gauge.go.
 //
-// A gauge is one measure, which is taken sample by sample; gauges that are compared with each other
-// take turns. The load is that of the benchmark module (bench/measure), draw by draw, so that
-// the numbers stand beside those of other systems. Ledgers in one
-// directory run in this process; clusters are processes of juno server, started from the same
-// program, and the load comes from this process over the network.
+// A measure is one reported figure, such as transfers per second, and a sample is the outcome of
+// one run of it. A gauge takes the samples of a measure; gauges that are compared with each other
+// alternate. In a closed loop, each client begins its next operation when its previous one is
+// acknowledged.
 //
-// It is no test: numbers depend on the machine, and nothing here judges them.
+// The workload is exactly the one of the benchmark module (bench/measure), with the same random
+// draws, so that the results can be compared with other systems, the peers. Single-node ledgers run
+// in this process. Clusters are processes of juno server, started from the same program, and get
+// their load from this process over the network.
+//
+// The benchmark is not a test: its results depend on the machine, and nothing here passes or fails
+// because of them.
 package bench

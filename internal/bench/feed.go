@@ -21,8 +21,8 @@ import (
 // feedFollowers is how many callers follow the log at once.
 const feedFollowers = 10
 
-// followers measures batches on one node, while nobody follows its log and while many do. The
-// followers count: a batch is over when all of them have it.
+// followers measures batches on one node, with and without many callers that follow its log. A
+// batch is complete only when all followers have received it.
 func (b *bench) followers() error {
 	address, err := ports.Free(1)
 	if err != nil {
@@ -121,7 +121,7 @@ func (d *door) read(ctx context.Context, from uint64, seen *atomic.Uint64) error
 		if err != nil {
 			return err
 		}
-		if len(bytes.TrimSpace(line)) > 0 { // empty ones say that the node is there
+		if len(bytes.TrimSpace(line)) > 0 { // an empty line is a heartbeat
 			seen.Store(next)
 			next++
 		}

@@ -20,7 +20,7 @@ import (
 const (
 	// gatewayStarts is how long a gateway may take to answer for the first time.
 	gatewayStarts = 30 * time.Second
-	// idleLook is how long a gateway is left alone for.
+	// idleLook is how long an idle gateway is observed.
 	idleLook = 3 * time.Second
 )
 
@@ -34,14 +34,14 @@ func (b *bench) gateway() error {
 	return errors.Join(b.callers(path), b.followers())
 }
 
-// door is a process that answers over HTTP.
+// gatewayProcess is a running juno gateway.
 type door struct {
 	ctx     context.Context
 	process *launch.Process
 	url     string
 }
 
-// openDoor starts juno gateway with these arguments.
+// startGateway starts juno gateway with the given arguments.
 func (b *bench) openDoor(args ...string) (*door, error) {
 	program, err := os.Executable()
 	if err != nil {

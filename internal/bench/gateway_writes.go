@@ -84,7 +84,7 @@ func (c *processes) slowFollower() (stop func() error, err error) {
 	}, nil
 }
 
-// post has the gateway sign a command, and wants it applied.
+// post sends a command for the gateway to sign, and returns an error unless it is applied.
 func (d *door) post(text string) error {
 	body, err := json.Marshal(map[string]string{"text": text})
 	if err != nil {

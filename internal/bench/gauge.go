@@ -14,13 +14,14 @@ type gauge struct {
 	result
 	sample func(g *gauge) (float64, error)
 
-	pairs     []*pairs // of the clients, for loops
+	pairs     []*pairs // the random generator of each client of a loop
 	latencies []time.Duration
 	units     float64
 	cpu       time.Duration
-	noCPU     bool // of no interest
+	noCPU     bool // the CPU time of this process is not reported
 
-	// cluster, if not nil, is asked before and after what counts, for what it has used.
+	// cluster, unless it is nil, is asked for its resource usage before and after each measured
+	// run.
 	cluster *processes
 	used    usage
 }
@@ -48,9 +49,9 @@ func (g *gauge) meter(ctx context.Context, f func() (float64, error)) (value flo
 	return value, nil
 }
 
-// rounds takes one sample of each gauge after the other, until each has all of them: what else
-// goes on on the machine disturbs all of them alike, and shares of each other least.
-// If one fails the others keep the samples that they have.
+// rounds takes one sample of each gauge in turn, until each has all its samples. Other load on the
+// machine then disturbs all gauges alike, and their ratios least. If one gauge fails, the others
+// keep the samples that they have.
 func (b *bench) rounds(gauges ...*gauge) error {
 	err := b.sampleAll(gauges)
 	for _, g := range gauges {
@@ -159,7 +160,7 @@ func (b *bench) run(g *gauge, length time.Duration, op loopOp, counts bool) (flo
 	return float64(units) / elapsed.Seconds(), nil
 }
 
-// The accounts of the workload, which is that of bench/measure.
+// The accounts of the workload, which is the same as in bench/measure.
 const (
 	loadAccounts = 1000
 	loadOpening  = 1_000_000 // units in each account before the clock starts

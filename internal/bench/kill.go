@@ -19,9 +19,9 @@ const (
 	// killLoad is how many closed loops go on while leaders are killed: enough that there are
 	// always commands under way.
 	killLoad = 4
-	// killPause is between two looks for a leader, or at a node that catches up.
+	// killPause is the interval of polling for a leader, or for a node that is catching up.
 	killPause = 20 * time.Millisecond
-	// killStatusMax is how long nodes have to say how far they are.
+	// killStatusMax is how long nodes have to report their progress.
 	killStatusMax = 2 * time.Second
 )
 
@@ -158,9 +158,9 @@ func (k *killer) caughtUp(ctx context.Context, id juno.NodeID, index juno.Index)
 		context.Cause(ctx))
 }
 
-// checkBooks compares the balance of Acct2 with the payments that were acknowledged. All others
-// of the load have an outcome by now, so it has to be equal: less is a loss, more an execution
-// twice.
+// checkBooks compares the balance of Acct2 with the acknowledged payments. Every payment of the
+// load has an outcome by now, so the two must be equal: less means that a payment was lost, and
+// more that one was executed twice.
 func (k *killer) checkBooks(ctx context.Context) error {
 	rows, err := k.clients[0].Query(ctx, juno.Query{
 		Text: "SELECT balance FROM accounts WHERE name = 'Acct2'",

@@ -39,7 +39,7 @@ type processes struct {
 // node is one process.
 type node struct {
 	*launch.Process
-	calls *callCounter // nil before it was asked for
+	calls *callCounter // nil until it is first needed
 }
 
 // startCluster makes and starts a cluster with the accounts of the load.
@@ -136,7 +136,7 @@ func (c *processes) fund(ctx context.Context) error {
 	return nil
 }
 
-// executed returns why a command was not executed, of the first one that was not.
+// executed returns an error for the first command that was not executed, or nil.
 func executed(outcomes []juno.Outcome) error {
 	for i, o := range outcomes {
 		if o.Err == nil && o.Result.Status != juno.StatusOK {

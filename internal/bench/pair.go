@@ -32,7 +32,7 @@ const (
 // comparison is one figure of two programs, taken in turn.
 type comparison struct {
 	Name    string    `json:"name"`
-	Figure  string    `json:"figure"` // the unit, or "p50", "p99", "cpu", or a name of usage
+	Figure  string    `json:"figure"` // the unit, "p50", "p99", "cpu", or a key of usage
 	Clients int       `json:"clients,omitempty"`
 	Nodes   int       `json:"nodes,omitempty"`
 	This    []float64 `json:"this"` // one number for each pair
@@ -42,12 +42,12 @@ type comparison struct {
 	High    float64   `json:"high"`
 }
 
-// pairing runs a measure with two programs in turn: what else goes on on the machine disturbs both
-// alike.
+// pairing runs a measure with two programs alternately, so that other load on the machine disturbs
+// both alike.
 type pairing struct {
 	*bench
 	with  string   // the other program
-	flags []string // of the measure, as they were given
+	flags []string // the flags of the measure, as they were given
 	busy  []float64
 	all   []comparison
 }
@@ -190,7 +190,7 @@ func (p *pairing) note(of *result, figure string, this, with float64) {
 	p.all[i].With = append(p.all[i].With, with)
 }
 
-// judge computes the ratio and its interval.
+// evaluate computes the ratio and its confidence interval.
 func (c *comparison) judge() {
 	ratios := make([]float64, len(c.This))
 	for i := range ratios {
@@ -202,9 +202,9 @@ func (c *comparison) judge() {
 	c.Low, c.High = ratios[cut], ratios[len(ratios)-1-cut]
 }
 
-// outside returns how many of n sorted samples may be left out at either end, so that those between
-// still enclose the true median in 9 of 10 cases. A sample is above the median with the chance of a
-// coin, whatever the noise is like, so that the binomial distribution tells.
+// outside returns how many of n sorted samples may be left out at each end, so that the others
+// still enclose the true median with a probability of 90%. Whatever the noise, a sample lies above
+// the median with probability one half, so the binomial distribution applies.
 func outside(n int) int {
 	ways, missed := 1.0, 0.0 // of 2^n: draws with that many samples below the median, and up to it
 	for cut := range n / 2 {
@@ -217,7 +217,7 @@ func outside(n int) int {
 	return 0
 }
 
-// verdict says whether the interval leaves a doubt.
+// verdict describes whether the interval shows a difference between the programs.
 func (c *comparison) verdict() string {
 	switch {
 	case c.Low > 1:

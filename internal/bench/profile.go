@@ -8,8 +8,8 @@ import (
 	"juno"
 )
 
-// profileNodes writes the CPU profiles of all nodes under the bursts of `many`, and under those of
-// `batch`, as many-node1.prof and so on. A cluster of its own for each: a profile is that of a
+// profileNodes writes the CPU profiles of all nodes under bursts of `many`, and under bursts of
+// `batch`, as many-node1.prof and so on. Each load gets its own cluster, because a profile covers a
 // whole process.
 func (b *bench) profileNodes() error {
 	if err := os.MkdirAll(b.plan.profiles, 0o755); err != nil {

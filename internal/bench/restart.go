@@ -65,7 +65,7 @@ func (b *bench) kill(ledger, killed string) error {
 	if err := os.CopyFS(origin, os.DirFS(ledger)); err != nil {
 		return err
 	}
-	// The note of the clean end is not to help.
+	// The record of the clean shutdown must not help the restart.
 	if err := os.RemoveAll(filepath.Join(origin, "held")); err != nil {
 		return err
 	}

@@ -12,14 +12,14 @@ import (
 const (
 	// soakLoops are the closed loops of the long run.
 	soakLoops = 64
-	// soakParts is how many stretches the long run is told in.
+	// soakParts is the number of periods for which the long run reports a value.
 	soakParts = 10
 	// soakLook is how often the memory of the nodes is looked at.
 	soakLook = time.Second
 )
 
-// soak keeps a cluster under load for long, and measures the largest node in every tenth of that
-// time: what grows for ever is seen, and what a node keeps ready levels off.
+// soak keeps a cluster under load for a long time, and measures the memory of the largest node in
+// each tenth of that time. A leak keeps growing, while caches and buffers level off.
 func (b *bench) soak() error {
 	c, err := b.startCluster(b.path("soak"), mainNodes, "")
 	if err != nil {

@@ -13,8 +13,8 @@ import (
 // dataSync makes the contents and the length of a file durable, but not its times.
 func dataSync(file *os.File) error { return syscall.Fdatasync(int(file.Fd())) }
 
-// processorTicks returns how long all processors have worked, and how long there have been, in
-// ticks of the kernel; 0 where it does not say. See proc_stat(5).
+// processorTicks returns the busy time and the total time of all processors, in ticks of the
+// kernel, or zeros if the system does not report them. See proc_stat(5).
 func processorTicks() (used, all uint64) {
 	text, err := os.ReadFile("/proc/stat")
 	if err != nil {

@@ -8,14 +8,15 @@ import (
 	"time"
 )
 
-// usage is what something has used, by the names below. What this system does not tell is left out.
+// usage maps the names below to the amounts of resources that were used. A resource that the system
+// does not report is left out.
 type usage map[string]float64
 
 // Names of what is used. Processor time is in µs.
 const (
 	nodesCPU       = "cpu of nodes"
 	clientCPU      = "cpu of client"
-	switches       = "switches of nodes" // of a thread that waits
+	switches       = "switches of nodes" // context switches of threads that wait
 	systemCalls    = "system calls of nodes"
 	syncs          = "syncs"
 	messages       = "messages"
@@ -24,7 +25,7 @@ const (
 	signaturesSeen = "signatures checked"
 )
 
-// statusWithin bounds how long nodes may take to say what they have done.
+// statusWithin limits how long nodes may take to report their counters.
 const statusWithin = 10 * time.Second
 
 // usage returns what the nodes and this process, their client, have used so far.
@@ -69,7 +70,7 @@ func (u usage) since(before, sum usage) {
 	}
 }
 
-// of returns what one of so many units has used.
+// of returns the usage per unit, for the given number of units.
 func (u usage) of(units float64) usage {
 	each := make(usage, len(u))
 	for name, value := range u {

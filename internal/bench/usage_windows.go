@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// allocatedBytes is the length of a file: what it takes on the disk is not told.
+// allocatedBytes returns the length of a file, since Windows does not report its size on disk here.
 func allocatedBytes(info fs.FileInfo) int64 { return info.Size() }
 
 // cpuTime returns the time that this process has used on all cores.

@@ -1,5 +1,6 @@
-// Package audit generates a company's books, and queries of the shapes that auditors ask of them.
-// Both are functions of a seed, so a new seed gives queries that nobody has tuned for.
+// Package audit generates a company's books, and queries of the kinds that auditors run on them.
+// Both are functions of a seed, so a new seed gives queries for which nobody has tuned the engine.
+// Read books.go first, then queries.go.
 //
 // The queries are in PostgreSQL's dialect. One with a LIMIT orders its rows completely, so every
 // engine must return the same set of rows. BenchmarkAgainstPostgres compares their CPU time.
@@ -116,7 +117,7 @@ func (k *bookkeeper) date() string {
 	return day(n)
 }
 
-// amount returns cents, of which few are many.
+// amount returns a random amount, which is usually small and occasionally large.
 func (k *bookkeeper) amount() (cents int, currency string) {
 	return 100 + k.rng.IntN(pick(k.rng, 5_000, 50_000, 50_000, 1_000_000)),
 		pick(k.rng, "USD", "USD", "USD", "EUR")
@@ -139,7 +140,7 @@ func (k *bookkeeper) invoice() string {
 		revenue(k.rng.IntN(revenues)), money(net, currency), money(net/5, currency))
 }
 
-// take returns an unpaid invoice, which then is one no more.
+// take removes an invoice from the unpaid ones, and returns it.
 func (k *bookkeeper) take() invoice {
 	at, last := k.rng.IntN(len(k.unpaid)), len(k.unpaid)-1
 	i := k.unpaid[at]

@@ -8,14 +8,14 @@ import (
 	"strings"
 )
 
-// Shapes are the kinds of queries, which take turns.
+// Shapes lists the kinds of queries, through which the generator rotates.
 var Shapes = []string{
 	"join", "tags", "prefix", "subquery", "window", "selfJoin", "percentile", "journal", "report",
 	"page", "pending", "statement", Limited, Transaction,
 }
 
-// The shapes whose queries have another reader than the ordinary one. A limited reader has the
-// accounts of Scope, and a transaction has executed Write.
+// The shapes whose queries need a special reader: a limited reader with the accounts of Scope, or a
+// transaction that has executed Write.
 const (
 	Limited, Transaction = "limited", "transaction"
 

@@ -9,19 +9,19 @@ import (
 	"time"
 )
 
-// Machine is what a reader has to know before believing a number.
+// Machine describes the machine on which results were measured.
 type Machine struct {
 	Processor string
 	Cores     int
 	Memory    string
 	Kernel    string
-	Files     string // the file system that the ledgers lay on
+	Files     string // the file system that held the ledgers
 	Load      string // load average before the first measure
 	Go        string
 	Date      time.Time
 }
 
-// ThisMachine describes the machine as far as it tells; what it does not tell is "unknown".
+// ThisMachine describes the machine. Anything that the system does not report is "unknown".
 func ThisMachine(dir string) Machine {
 	return Machine{
 		Processor: Field("/proc/cpuinfo", "model name"),
@@ -45,7 +45,7 @@ func line(file string) string {
 	return first
 }
 
-// Field returns the value behind "name:" in a file of such lines.
+// Field returns the value after "name:" in a file of such lines.
 func Field(file, name string) string {
 	text, err := os.ReadFile(file)
 	if err != nil {

@@ -13,18 +13,19 @@ import (
 // Result is one measure of one system. The programs of the peers, which do not link Juno, print it
 // through bench/measure.
 type Result struct {
-	Name    string    `json:"name"`             // "system/measure"
-	Unit    string    `json:"unit"`             // of a sample, such as "transfers/s"
-	Clients int       `json:"clients"`          // concurrent clients; 0 where that means nothing
-	Nodes   int       `json:"nodes,omitempty"`  // of a cluster; 0: no cluster
-	Samples []float64 `json:"samples"`          // one number for each run, in order
-	P50     float64   `json:"p50_us"`           // latency of one operation, µs; 0 = not measured
-	P99     float64   `json:"p99_us"`           // latency of one operation, µs; 0 = not measured
-	CPU     float64   `json:"cpu_us,omitempty"` // of all cores, for one unit, µs; 0 = not measured
+	Name    string    `json:"name"`            // "system/measure"
+	Unit    string    `json:"unit"`            // the unit of a sample, such as "transfers/s"
+	Clients int       `json:"clients"`         // concurrent clients; 0 where that means nothing
+	Nodes   int       `json:"nodes,omitempty"` // the size of the cluster; 0 without one
+	Samples []float64 `json:"samples"`         // one number for each run, in order
+	P50     float64   `json:"p50_us"`          // latency of one operation, µs; 0 = not measured
+	P99     float64   `json:"p99_us"`          // latency of one operation, µs; 0 = not measured
+	// CPU time per unit on all cores, µs; 0 = not measured
+	CPU float64 `json:"cpu_us,omitempty"`
 	// Uses is what the nodes of a cluster have used for one unit, by name.
 	Uses map[string]float64 `json:"uses,omitempty"`
-	Note string             `json:"note"` // what a reader needs in order to judge it
-	// Failure is what happened where there are no samples.
+	Note string             `json:"note"` // what a reader needs to interpret the result
+	// Failure is the error that explains why there are no samples.
 	Failure string `json:"failure,omitempty"`
 }
 
@@ -40,13 +41,13 @@ func (r Result) Measure() string {
 	return measure
 }
 
-// Median is that of the samples.
+// Median returns the median of the samples.
 func (r Result) Median() float64 { return Median(r.Samples) }
 
-// Spread is that of the samples.
+// Spread returns the range of the samples as a share of their median.
 func (r Result) Spread() float64 { return Spread(r.Samples) }
 
-// Results are those of one program, in the order of their first samples.
+// Results holds the results of one program, in the order of their first samples.
 type Results []Result
 
 // Add appends a sample to the result with a name, and returns that result.

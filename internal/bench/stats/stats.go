@@ -35,7 +35,7 @@ func GeometricMean(samples []float64) float64 {
 	return math.Exp(Mean(logs))
 }
 
-// Spread returns the range of the samples as a share of their median; 0 if that is.
+// Spread returns the range of the samples as a share of their median, or 0 if the median is 0.
 func Spread(samples []float64) float64 {
 	median := Median(samples)
 	if median == 0 {
@@ -44,8 +44,8 @@ func Spread(samples []float64) float64 {
 	return (slices.Max(samples) - slices.Min(samples)) / median
 }
 
-// Percentile returns the smallest latency that at least that share of all does not exceed, in µs; 0
-// without latencies. It sorts its argument.
+// Percentile returns the smallest latency, in µs, that at least the given share of the latencies
+// does not exceed. It returns 0 if there are none, and sorts its argument.
 func Percentile(latencies []time.Duration, share float64) float64 {
 	if len(latencies) == 0 {
 		return 0
