@@ -7,8 +7,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// aggregate completes the call of an aggregate or window function. before are the calls of the
-// scope before its arguments were resolved.
+// aggregate completes the call of an aggregate or window function. before has the scope's counts of
+// calls from before the arguments were resolved, by which nested calls are detected.
 func (r *resolver) aggregate(e *parse.Expr, v value, args []value, sc *scope, before calls) value {
 	c, s := e.Call, v.Func
 	at := c.Name.Start
@@ -57,13 +57,14 @@ func (r *resolver) aggregate(e *parse.Expr, v value, args []value, sc *scope, be
 	return r.withCurrency(v, args, sc, owner)
 }
 
-// withCurrency has the currencies of an aggregate checked, and gives its result one.
+// withCurrency arranges for the currencies of an aggregate's argument to be checked, and gives the
+// result a currency. owner is the scope to which the aggregate belongs.
 func (r *resolver) withCurrency(v value, args []value, sc, owner *scope) value {
 	s, keeps := v.Func, v.Func.Flags&types.KeepsCurrency != 0
 	if v.currency, v.former = nil, (former{}); len(args) <= s.Direct {
 		return v
 	}
-	arg, call := args[s.Direct], clone(v.Expr) // which stays as it is when a check wraps v
+	arg, call := args[s.Direct], clone(v.Expr) // a copy, since a check may wrap v in place
 	if !keeps && either(arg) == nil {
 		arg = args[len(args)-1] // the value of json_object_agg
 	}
@@ -143,8 +144,8 @@ func (r *resolver) isArgument(call, v value) bool {
 	return false
 }
 
-// aggregateLevel returns the query that an aggregate belongs to. Its direct arguments do not count,
-// and must not read a query inside that one.
+// aggregateLevel returns the scope to which an aggregate belongs. The direct arguments of an
+// ordered-set aggregate do not count, and must not read a query inside that scope.
 func (r *resolver) aggregateLevel(call *tree.Expr, sc *scope) *scope {
 	aggregated := *call
 	aggregated.Args = call.Args[call.Func.Direct:]
@@ -156,7 +157,7 @@ func (r *resolver) aggregateLevel(call *tree.Expr, sc *scope) *scope {
 	return owner
 }
 
-// checkFraction makes a percentile fail on a bad fraction also where it has no rows.
+// checkFraction makes a percentile fail on an invalid fraction even if it has no rows.
 func (r *resolver) checkFraction(v value) value {
 	if v.Aggregate == nil || v.Func.Direct != 1 || v.Args[0].Type != types.Float8 {
 		return v
@@ -172,7 +173,7 @@ func (r *resolver) checkFraction(v value) value {
 		r.again(plain(fraction))).Expr)
 }
 
-// level returns the innermost query whose columns a call reads.
+// level returns the innermost scope whose columns a call reads, or sc if it reads none.
 func (r *resolver) level(call *tree.Expr, sc *scope) *scope {
 	if sc.outer == nil {
 		return sc

@@ -7,7 +7,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Arguments returns what the meaning of a statement depends on of its arguments.
+// Arguments returns the properties of arguments on which the meaning of a statement depends.
 func Arguments(args []juno.Arg) []Argument {
 	if len(args) == 0 {
 		return nil

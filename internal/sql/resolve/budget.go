@@ -27,7 +27,7 @@ const (
 
 // budget is what the resolver has spent. It is also the types.Budget of constants.
 type budget struct {
-	visited  int // parts, in all passes
+	visited  int // the parts that were created, in all passes
 	expanded int // parts that the executor will compile
 	steps    int
 	meter    Meter
@@ -73,7 +73,8 @@ func (b *budget) Work(steps int) error {
 	return nil
 }
 
-// Borrow implements types.Budget. What a constant borrows stays in the tree.
+// Borrow implements types.Budget. The memory that a constant borrows stays in the tree, and so
+// counts as kept.
 func (b *budget) Borrow(bytes int) error {
 	b.step(-1, bytes/bytesPerStep)
 	check(b.Keep(bytes))
@@ -112,7 +113,7 @@ func (r *resolver) repeat(e *tree.Expr) *tree.Expr {
 	return e
 }
 
-// again is repeat for a value.
+// again is like repeat, for a value.
 func (r *resolver) again(v value) value {
 	r.repeat(v.Expr)
 	return v

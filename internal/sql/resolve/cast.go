@@ -14,8 +14,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// conversion returns how one type becomes another, and where. convert is nil if the representation
-// is the same, and the context is 0 if there is no such cast.
+// conversion returns the function that converts one type to another, and the context in which that
+// cast is allowed. convert is nil if both types have the same representation. The context is 0 if
+// there is no such cast.
 func (r *resolver) conversion(from, to types.Type) (convert types.Scalar, _ types.Context) {
 	if from == to {
 		return nil, types.Implicit
@@ -56,8 +57,8 @@ func throughText(from, to types.Type) types.Scalar {
 	}
 }
 
-// isImplicit reports whether a type converts without a cast. Where all integers are bigints, one
-// also passes for an integer.
+// isImplicit reports whether a type converts without a cast. With Profile.WideIntegers, a bigint
+// also converts to an integer.
 func (r *resolver) isImplicit(from, to types.Type) bool {
 	if from == to || from == types.Unknown ||
 		r.WideIntegers && from == types.Int8 && to == types.Int4 {
@@ -212,7 +213,7 @@ var domains = map[string]types.Type{
 	"cardinal_number": types.Int4, "time_stamp": types.Timestamptz,
 }
 
-// namedType returns the type that pg_type calls so.
+// namedType returns the type that has the given name in pg_type.
 func (r *resolver) namedType(name string, at int) types.Type {
 	t := types.Named(name)
 	switch {

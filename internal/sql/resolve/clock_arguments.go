@@ -11,9 +11,10 @@ import (
 	"juno/internal/sql/types"
 )
 
-// SQLite's time functions return NULL for what they cannot read, and take 30 February for a day in
-// March. Such a time gives a warning, since programs use date(x) to find the texts that are no
-// dates. A modifier or a layout is an error if it is a literal, and otherwise gives one too.
+// This file checks the arguments of SQLite's time functions, which return NULL for anything that
+// they cannot read, and take 30 February for a day in March. An invalid time gives only a warning,
+// since programs use date(x) to find the texts that are not dates. An invalid modifier or layout is
+// an error if it is a literal, and otherwise gives a warning too.
 
 const (
 	decimalForm = `(\d+\.?\d*|\.\d+)(e[+-]?\d+)?`
@@ -36,7 +37,8 @@ const julianMin, julianMax = 1721425.5, 5373484.5
 // clockArgument is a kind of argument of a time function.
 type clockArgument struct {
 	what, hint string
-	// reads is given the value and, for a time, the first modifier in lower case.
+	// reads reports whether SQLite can read the value. For a time, it also gets the first modifier
+	// in lower case.
 	reads func(v types.Value, modifier string) bool
 }
 
@@ -62,7 +64,8 @@ func matching(form *regexp.Regexp) func(types.Value, string) bool {
 	return func(v types.Value, _ string) bool { return form.MatchString(v.Text) }
 }
 
-// isUnitModifier reports whether a modifier says how a number counts. It must follow the number.
+// isUnitModifier reports whether a modifier gives the unit of a number. Such a modifier must
+// directly follow the number.
 func isUnitModifier(text string) bool {
 	return slices.Contains([]string{"unixepoch", "julianday", "auto"}, strings.ToLower(text))
 }
@@ -102,7 +105,8 @@ func isClockTime(v types.Value, modifier string) bool {
 	return n >= julianMin && n < julianMax
 }
 
-// hasItsDay reports whether the month of a time has its day, or a modifier says what to do if not.
+// hasItsDay reports whether the day of a time exists in its month, or the modifier chooses what to
+// do if it does not.
 func hasItsDay(text, modifier string) bool {
 	text = strings.TrimPrefix(text, "-")
 	if len(text) < len(time.DateOnly) || text[4] != '-' {
@@ -164,8 +168,9 @@ func monthsOf(modifier string) int {
 	return 12*number(m[5]) + number(m[5][:1]+m[6])
 }
 
-// checkedMonths returns a modifier, given the arguments around it. One that adds months warns where
-// the month lacks the day, which SQLite carries into the next one, unless the call chooses a day.
+// checkedMonths wraps a modifier that may add months. The wrapper warns if the resulting month
+// lacks the day, which SQLite carries into the next month, unless the call chooses a day. before
+// and after are the other arguments of the call.
 func (r *resolver) checkedMonths(modifier value, before, after []value) value {
 	at, next := modifier.Offset, constant(types.Text, types.Str(""), -1)
 	if len(after) > 0 {

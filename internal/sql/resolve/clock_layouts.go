@@ -12,16 +12,17 @@ import (
 	"juno/internal/sql/types"
 )
 
-// date(x) and its like return texts, whose order is that of the times only beside texts in the same
-// layout. This file brings what they are compared with into that layout, or warns.
+// date(x) and similar functions return texts. Such a text compares as its time does only with a
+// text in the same layout. This file converts the other operand of a comparison to that layout, or
+// warns.
 
-// printing says that a text, or each text of an array, is a time in a layout.
+// printing records that a text, or each text of an array, is a time in a certain layout.
 type printing struct {
 	layout layout
-	mixed  bool // only some are, as in coalesce(date(x), memo)
+	mixed  bool // only some of the texts are, as in coalesce(date(x), memo)
 }
 
-// layout is one of strftime that has only fields with a fixed number of digits. "" is none.
+// layout is a format of strftime whose fields all have a fixed number of digits. "" means none.
 type layout string
 
 const (
@@ -49,8 +50,8 @@ func (l layout) isOrdered() bool {
 	})
 }
 
-// pad returns a text with the leading zeros of the layout, and how much of the layout it lacks. It
-// fails unless the text has the first fields of the layout.
+// pad returns a text with the leading zeros that the layout has, and how many bytes at the end of
+// the layout the text does not cover. It fails unless the text matches the beginning of the layout.
 func (l layout) pad(text string) (padded string, lacking int, ok bool) {
 	b := make([]byte, 0, 32)
 	for rest := string(l); ; {
@@ -110,7 +111,7 @@ func callPrinting(s *types.Signature, args []value) printing {
 	return printing{layout: l[s.Native]}
 }
 
-// commonPrinting returns the printing of alternatives. Among texts a date is one too.
+// commonPrinting returns the printing of alternatives. A date counts as a text in dateLayout.
 func commonPrinting(values []value) (p printing) {
 	for _, v := range values {
 		if v.Type == types.Date {
@@ -133,7 +134,8 @@ func (v value) isIn(l layout) bool {
 	return v.isNull() || v.null || v.Type == types.Date || v.printed == printing{layout: l}
 }
 
-// comparedPrinting returns the printing of values that are compared, if they are so as texts.
+// comparedPrinting returns the printing of values that are compared, or the zero printing if they
+// are not compared as texts.
 func (r *resolver) comparedPrinting(values []value) printing {
 	texts := false
 	for _, v := range values {
@@ -170,7 +172,8 @@ func (r *resolver) printAlike(operator string, values []value) {
 	}
 }
 
-// watchPrinted is printAlike for a value that is a result too, and so stays as it is.
+// watchPrinted is like printAlike, for a value that is also a result. It must not be converted, so
+// it only warns.
 func (r *resolver) watchPrinted(p printing, ordered bool, v value) value {
 	if !p.mixed || v.isIn(p.layout) || !r.mayBeText(v) {
 		return v
@@ -178,7 +181,8 @@ func (r *resolver) watchPrinted(p printing, ordered bool, v value) value {
 	return r.printIn("checked layout", checkLayout, p.layout, ordered, !ordered, v)
 }
 
-// printIn applies inLayout or its like. words says that a text without digits is no mistake.
+// printIn wraps a value in a call of f, which is inLayout or checkLayout. ordered is true for a
+// comparison by order. words is true if a text without digits is acceptable.
 func (r *resolver) printIn(
 	name string, f types.Scalar, l layout, ordered, words bool, v value,
 ) value {
@@ -210,7 +214,8 @@ func allInLayout(c *types.Call, args []types.Value) (types.Value, error) {
 	return list.Value(), err
 }
 
-// inLayout returns a text in a layout. In an order it may be a bound such as '2026-03'.
+// inLayout converts a text to a layout. In a comparison by order, the text may be a prefix such as
+// '2026-03'.
 func inLayout(c *types.Call, args []types.Value) (types.Value, error) {
 	v, l, ordered, words := args[0], layout(args[1].Text), args[2].Int != 0, args[3].Int != 0
 	if v.Class != types.String || v.Text == "" ||
@@ -244,7 +249,7 @@ func inLayout(c *types.Call, args []types.Value) (types.Value, error) {
 	return v, warnOfLayout(c, l)
 }
 
-// checkLayout returns a text, and warns if it would compare otherwise in a layout.
+// checkLayout returns a text unchanged, and warns if it would compare differently in the layout.
 func checkLayout(c *types.Call, args []types.Value) (types.Value, error) {
 	v, ordered := args[0], args[2].Int != 0
 	alike, err := inLayout(c, args)

@@ -9,8 +9,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// commonType finds the type of alternatives by PostgreSQL's rule. bad is the first one that does
-// not fit, or -1.
+// commonType finds the common type of alternatives, such as the branches of a CASE, by PostgreSQL's
+// rule. bad is the position of the first one that does not fit, or -1.
 func (r *resolver) commonType(values []value) (t types.Type, bad int) {
 	t = types.Unknown
 	for i, v := range values {
@@ -30,7 +30,8 @@ func (r *resolver) commonType(values []value) (t types.Type, bad int) {
 	return t, slices.IndexFunc(values, func(v value) bool { return !r.isImplicit(v.Type, t) })
 }
 
-// common returns an expression of the type and with the facts that alternatives have together.
+// common returns a stand-in value with the common type and the common facts of alternatives.
+// construct names the syntax for an error, such as "CASE".
 func (r *resolver) common(values []value, construct string) value {
 	r.inferIndexes(values...)
 	t, bad := r.commonType(values)
@@ -79,7 +80,7 @@ func (r *resolver) common(values []value, construct string) value {
 	return result
 }
 
-// merge is common, and converts the alternatives.
+// merge is like common, and also converts the alternatives in place to that type.
 func (r *resolver) merge(values []value, construct string) value {
 	result := r.common(values, construct)
 	for i, v := range values {
@@ -126,12 +127,12 @@ func (r *resolver) refuseSets(sc *scope, before calls, at int, construct string)
 	}
 }
 
-// choice returns a CASE. The last branch is the ELSE. If there are as many conditions, the first is
-// the operand.
+// choice returns a CASE. The last branch is the ELSE. If there are as many conditions as branches,
+// the first condition is the operand of a CASE x WHEN ….
 func (r *resolver) choice(conditions, branches []value) value {
 	r.noteConsulted(conditions...)
 	last := len(branches) - 1
-	// PostgreSQL begins with the ELSE
+	// PostgreSQL considers the type of the ELSE first.
 	ordered := append([]value{branches[last]}, branches[:last]...)
 	if r.LooseTypes {
 		ordered = branches
@@ -228,7 +229,7 @@ func extremum(sign int) types.Scalar {
 	}
 }
 
-// nullIf resolves NULLIF. Its result is the first argument, as the operator = takes it.
+// nullIf resolves NULLIF. Its result is the first argument, in the type in which = compares it.
 func (r *resolver) nullIf(at int, a, b value) value {
 	pair := []value{a, b}
 	printed := r.comparedPrinting(pair).layout != "" // a may be brought into it to be compared

@@ -106,7 +106,7 @@ func (r *resolver) compareOperands(operator string, at int, a, b operand) value 
 	if a.values[0].Op != tree.OpColumn {
 		return v
 	}
-	// This follows from the comparison, and a scan can use it.
+	// This condition on the first column follows from the comparison, and a scan can use it.
 	return junction(tree.OpAnd, at,
 		r.compare(operator[:1]+"=", at, a.values[0], r.again(b.values[0])), v)
 }
@@ -243,8 +243,9 @@ func comparedType(a, b types.Type) types.Type {
 	return types.Timestamp
 }
 
-// boundDates prepares a comparison of a date with fixed times, and reports whether it is one. Each
-// time becomes a text that is ordered among dates as the time is among their midnights.
+// boundDates prepares a comparison of a date with fixed times, and reports whether the values are
+// such a comparison. It converts the times instead of the date: each becomes a text that sorts
+// among dates as the time does among their midnights.
 func (r *resolver) boundDates(values []value, t types.Type) bool {
 	if t != types.Timestamp && t != types.Timestamptz ||
 		!slices.ContainsFunc(values, func(v value) bool { return v.Type == types.Date }) ||
@@ -269,8 +270,9 @@ func dateBound(c *types.Call, args []types.Value) (types.Value, error) {
 	return times.DateBound(c.Zone, args[0])
 }
 
-// boundIndexes prepares a comparison of a log index with fixed numbers, and reports whether it is
-// one. Each number becomes an integer, or a float between the same two indexes.
+// boundIndexes prepares a comparison of a log index column with fixed numbers, and reports whether
+// the values are such a comparison. It converts the numbers instead of the column: each becomes an
+// integer, or a float between the same two indexes.
 func (r *resolver) boundIndexes(values []value, t types.Type) bool {
 	column := slices.IndexFunc(values,
 		func(v value) bool { return v.index && v.Op == tree.OpColumn })

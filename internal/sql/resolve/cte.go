@@ -11,10 +11,10 @@ import (
 // cteScope is a WITH clause.
 type cteScope struct {
 	outer     *cteScope
-	scope     *scope // around its query
+	scope     *scope // the scope around the query that has the clause
 	recursive bool
 	entries   []*cte
-	resolved  []*tree.CTE // each after those that it reads
+	resolved  []*tree.CTE // each WITH query after the ones that it reads
 }
 
 // cte is one WITH query, which is resolved when it is first needed.
@@ -23,11 +23,11 @@ type cte struct {
 	in       *cteScope
 	tree     *tree.CTE
 	relation *relation
-	busy     bool
+	busy     bool // it is being resolved
 	// assumed has the columns that the recursive term reads.
 	assumed *relation
-	reads   int // by the recursive term
-	parts   int // of its query, with the WITH queries that it reads
+	reads   int // the references to it in the recursive term
+	parts   int // the parts of its query, with the WITH queries that it reads
 }
 
 func (r *resolver) with(q *parse.Query, outer *scope, ctes *cteScope) *cteScope {
@@ -74,7 +74,7 @@ func (r *resolver) findCTE(w *cteScope, name parse.Ident) (unresolved *cte) {
 }
 
 // define resolves a WITH query. With Profile.LooseTypes the recursive term may widen the types of
-// the columns, and is resolved again until they stay.
+// the columns, and is resolved again until they no longer change.
 func (r *resolver) define(e *cte) {
 	if e.relation != nil {
 		return
@@ -114,7 +114,7 @@ func (r *resolver) define(e *cte) {
 	r.checkRecursion(e)
 }
 
-// assume sets the columns that the recursive term reads to those of a relation.
+// assume sets the columns that the recursive term reads to the columns of a relation.
 func (e *cte) assume(r *resolver, rel *relation) {
 	if rel.pending() {
 		r.unifyAll(rel)
@@ -127,7 +127,7 @@ func (e *cte) assume(r *resolver, rel *relation) {
 	r.settled(e.assumed)
 }
 
-// checkRecursion refuses the forms of recursion that PostgreSQL does.
+// checkRecursion refuses the forms of recursion that PostgreSQL refuses.
 func (r *resolver) checkRecursion(e *cte) {
 	if !e.tree.Recursive || r.LooseNames {
 		return
@@ -174,7 +174,7 @@ func (r *resolver) readCTE(
 		e.reads++
 	}
 	for s := e.in.scope; s != nil; s = s.outer {
-		s.references++ // it may refer to them
+		s.references++ // the WITH query may refer to their columns
 	}
 	source := &tree.Source{CTE: e.tree}
 	it := r.derive(rel, source, sc, name.Start)

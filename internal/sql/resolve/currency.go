@@ -8,12 +8,13 @@ import (
 	"juno/internal/sql/types"
 )
 
-// An amount of a table is in the currency of its row, and sums refuse to add different currencies.
-// So each value knows how to compute its currency. Only a sum or an addition asks, and only then
-// does a subquery get a hidden column for it. currency_calls.go has the rules of operators.
+// An amount in a table has the currency of its row, and a sum refuses to add different currencies.
+// So each value carries a function that builds an expression for its currency. The function is
+// called only when a check needs the currency, and only then does a subquery get a hidden column
+// for it. currency_calls.go has the rules for operators.
 
-// currency returns an expression for the currency of a value, or nil if none is known. The function
-// itself is nil if that is certain.
+// currency builds an expression for the currency of a value, or returns nil if none is known. The
+// function itself is nil if the value is known in advance to have none.
 type currency func() *tree.Expr
 
 func (c currency) get() *tree.Expr {
@@ -72,7 +73,7 @@ func (r *resolver) caseCurrency(choice *tree.Expr, branches []value) currency {
 	if !slices.ContainsFunc(branches, hasCurrency) {
 		return nil
 	}
-	choice = new(*choice) // watchMeeting may wrap it before anyone asks
+	choice = new(*choice) // watchMeeting may wrap the original in place before this runs
 	return once(func() *tree.Expr {
 		e := clone(choice)
 		e.Type = types.Text
@@ -99,7 +100,7 @@ func (r *resolver) caseCurrency(choice *tree.Expr, branches []value) currency {
 	})
 }
 
-// sum is a call of an aggregate that takes one currency.
+// sum is a call of an aggregate whose amounts must all have the same currency.
 type sum struct {
 	call *tree.Expr
 	of   currency
@@ -159,7 +160,7 @@ func (r *resolver) aggregateCurrency(call *tree.Expr, arg value, sc *scope) curr
 			return r.repeat(e)
 		case call.Window == nil && sc.bare:
 			return r.currencyOfAll(call, arg)
-		case call.Func.Flags&types.OneCurrency != 0: // its amounts have one, or it fails or warns
+		case call.Func.Flags&types.OneCurrency != 0: // it fails or warns unless there is only one
 			return r.extremeOver("min", call, r.unlessZero(arg)).Expr
 		}
 		least := func() value { return r.extremeOver("min", call, plain(of)) }
@@ -186,8 +187,9 @@ func (r *resolver) currencyOfAll(call *tree.Expr, amount value) *tree.Expr {
 	return r.both(r.extremeOver("min", call, of), r.extremeOver("max", call, of)).Expr
 }
 
-// resultCurrency returns the currency of a result of a SELECT as another result, or nil. A key of
-// GROUP BY has that of some row of its group.
+// resultCurrency returns an expression for the currency of result i of a SELECT, which could be a
+// further result of it, or nil. An amount that is a key of GROUP BY gets the currency of some row
+// of its group.
 func (r *resolver) resultCurrency(rel *relation, i int, p pick) *tree.Expr {
 	e := p(rel.outputs[i].value).get()
 	if e == nil || rel.scope.hasSets && !r.isGrouped(rel.scope, e) {
@@ -241,8 +243,8 @@ func (r *resolver) deriveCurrency(c *column, rel *relation, i int) {
 	c.currency, c.former.of = derived(certain), derived(probable)
 }
 
-// markCurrency notes in the column of a set operation or of VALUES that some of its operands have
-// a currency. carry finds out which.
+// markCurrency notes in a column of a set operation or of VALUES that some of its operands have a
+// currency. The currency itself is found later, by currencyColumn.
 func (r *resolver) markCurrency(column *value, operands ...*value) {
 	for _, v := range operands {
 		switch v.former = r.asAlternative(v.former); {
@@ -254,8 +256,8 @@ func (r *resolver) markCurrency(column *value, operands ...*value) {
 	}
 }
 
-// carry returns the column of a relation that has the currency of column i, or -1. It adds a hidden
-// one if that leaves the rows the same.
+// currencyColumn returns the column of a relation that has the currency of column i, or -1. If no
+// result has it, a hidden column is added, provided that this does not change the rows.
 func (r *resolver) carry(rel *relation, i int, p pick) int {
 	n, known := rel.carried[i]
 	if known {
@@ -291,6 +293,7 @@ func (r *resolver) shownCurrency(rel *relation, i int, p pick) int {
 	return -1
 }
 
+// isExtensible reports whether extend can add a column to a relation without changing its rows.
 func isExtensible(rel *relation) bool {
 	q := rel.query
 	switch op := q.SetOp; {
@@ -308,8 +311,9 @@ func isExtensible(rel *relation) bool {
 	})
 }
 
-// groupOperands rewrites INTERSECT and EXCEPT as the groups of a UNION ALL, in which a last column
-// tells the operands apart. A row has the currency that it has in the left operand.
+// groupOperands rewrites an INTERSECT or EXCEPT as a GROUP BY over the UNION ALL of its operands,
+// so that extend can add a column. A last column marks the operand of each row. A result row has
+// the currency that it has in the left operand.
 func (r *resolver) groupOperands(rel *relation) {
 	q, n := rel.query, len(rel.outputs)
 	marked := func(operand *relation, side int64) *relation {

@@ -8,9 +8,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// callCurrency returns the currency of the result of a call, and notes an addition of two amounts.
-// Whoever multiplies or divides may be exchanging money, so a product has no currency unless its
-// factor is a sign.
+// callCurrency returns the currency of the result of a call, and notes an addition of two amounts
+// for watchAmounts. A multiplication or division may be a currency exchange, so its result has no
+// certain currency unless the factor is a sign.
 func (r *resolver) callCurrency(call *tree.Expr, args []value) currency {
 	switch name := call.Func.Name; {
 	case name == "balance" && len(args) == 3:
@@ -129,7 +129,7 @@ func isCallOf(e *tree.Expr, name string) bool {
 func (r *resolver) unlessZero(v value) value {
 	of := v.currency()
 	if isCallOf(of, bothName) && isAddition(v.Expr) {
-		return plain(of) // its terms have been asked
+		return plain(of) // it already ignores the terms that are zero
 	}
 	return r.scalar(unlessZeroName, func(_ *types.Call, args []types.Value) (types.Value, error) {
 		if types.IsZero(&args[0]) {

@@ -7,12 +7,13 @@ import (
 	"juno/internal/sql/types"
 )
 
-// GROUP BY, PARTITION BY, DISTINCT and set operations take 100 USD and 100 JPY for one value. This
-// file warns where they do, and where an aggregate meets currencies that it cannot refuse.
+// GROUP BY, PARTITION BY, DISTINCT and set operations treat 100 USD and 100 JPY as equal. This file
+// warns where they do, and where an aggregate reads several currencies but cannot refuse them.
 
 const takenAsEqual = "taken as equal"
 
-// merge is a relation that keeps one of equal rows, which come from its operands.
+// merge is a DISTINCT or a set operation, which keeps one of equal rows. The rows come from its
+// operands.
 type merge struct {
 	rel      *relation
 	operands []*relation
@@ -48,7 +49,8 @@ func plains(list []*tree.Expr) []value {
 	return values
 }
 
-// watchMerges watches each DISTINCT and set operation, the outermost for those within it.
+// watchMerges watches each DISTINCT and set operation. The watch of an outer one covers the ones
+// nested in it.
 func (r *resolver) watchMerges() {
 	within := map[*relation]bool{}
 	for _, m := range slices.Backward(r.merges) {
@@ -70,7 +72,7 @@ func (r *resolver) leavesOf(operands []*relation, seen map[*relation]bool) (leav
 	return leaves
 }
 
-// watchMerge watches the first amount whose currency is no column too.
+// watchMerge watches the first column of amounts whose currency is not also a column.
 func (r *resolver) watchMerge(rel *relation, leaves []*relation) {
 	width := len(rel.outputs)
 	for i, o := range rel.outputs {
@@ -90,8 +92,9 @@ func (r *resolver) watchMerge(rel *relation, leaves []*relation) {
 	}
 }
 
-// watchGroups adds a condition to HAVING for each amount that a SELECT groups by. It asks with
-// aggregates, so that the groups can still come from column blocks.
+// watchGroups adds a condition to HAVING for each amount that a SELECT groups by. The condition
+// warns of mixed currencies. It finds them with aggregates, so that the groups can still be
+// computed from column blocks.
 func (r *resolver) watchGroups(s *tree.Select) {
 	for i, key := range s.GroupBy {
 		m, ok := r.equalKeys[key]
@@ -124,8 +127,9 @@ func (r *resolver) watchAggregate(call *tree.Expr, m meeting) {
 	}
 }
 
-// mixedInGroup returns the currency of the amounts that a call like an aggregate would read, or nil
-// if they have only one.
+// mixedInGroup returns an expression for the currency of the amounts in a group, which may be
+// types.MixedCurrency. The group is the rows that the aggregate call like reads. It returns nil if
+// no check is needed or possible.
 func (r *resolver) mixedInGroup(m meeting, like *tree.Expr) *tree.Expr {
 	amount, sc := m.amounts[0], m.scope
 	if !r.affords(amount) {
@@ -135,7 +139,7 @@ func (r *resolver) mixedInGroup(m meeting, like *tree.Expr) *tree.Expr {
 	case of == nil, r.isFrom(of, r.pinned.has), r.level(of, sc) != sc,
 		w != nil && !r.isGrouped(sc, of):
 		return nil
-	case of.Op != tree.OpColumn: // which may be mixed in one row
+	case of.Op != tree.OpColumn: // a computed currency may be mixed within one row
 	case w == nil && !sc.hasSets && r.isGrouped(sc, of),
 		w != nil && r.position(w.Partition, of) >= 0:
 		return nil

@@ -8,19 +8,21 @@ import (
 	"juno/internal/sql/types"
 )
 
-// An amount loses its currency in a product, whose factor may be an exchange rate, and in a text,
-// an array or a record, which may hold other numbers too. The result remembers it, so that a
-// statement warns where such values of different currencies meet.
+// An amount loses its certain currency in a product, whose factor may be an exchange rate, and in a
+// text, an array or a record, which may hold other numbers too. The result keeps it as its former
+// currency, so that a statement can warn where such values of different currencies meet.
 
 // former is the currency that a value probably has, if it has none for certain.
 type former struct {
 	of currency
-	// scaled says that the factor is the same in all rows. It may be a rate, as in a branch of a
-	// CASE, but one rate cannot suit two currencies. So aggregates refuse them.
+	// scaled is true if the value is an amount times a factor that is the same in all rows. The
+	// factor may be an exchange rate, but one rate cannot suit two currencies. So aggregates refuse
+	// scaled amounts of different currencies.
 	scaled bool
 }
 
-// pick chooses among the currencies of a value.
+// pick selects the certain or the former currency of a value, or nil. The following functions are
+// the picks.
 type pick func(value) currency
 
 func certain(v value) currency { return v.currency }
@@ -35,7 +37,8 @@ func either(v value) currency {
 	return v.former.of
 }
 
-// ofNumber is either, but a text or a record is not the amount that it holds.
+// ofNumber is like either, but gives a former currency only to a number. A text or a record is not
+// the amount that it holds.
 func ofNumber(v value) currency {
 	if v.former.scaled || isFraction(v.Type) {
 		return either(v)
@@ -43,7 +46,8 @@ func ofNumber(v value) currency {
 	return v.currency
 }
 
-// ofKey leaves out what a statement may group by in all currencies, such as a leading digit.
+// ofKey picks the certain currency, or the former one of a scaled amount. It leaves out other
+// derived values, such as a leading digit, by which a statement may group across currencies.
 func ofKey(v value) currency {
 	if v.former.scaled {
 		return either(v)
@@ -53,7 +57,7 @@ func ofKey(v value) currency {
 
 func isFraction(t types.Type) bool { return t == types.Numeric || isFloat(t) }
 
-// in returns the value as an amount in one of its currencies.
+// in returns the value with the currency that p picks as its certain one.
 func (v value) in(p pick) value {
 	v.currency, v.former = p(v), former{}
 	return v
@@ -84,7 +88,7 @@ func (r *resolver) callFormer(call *tree.Expr, args []value) former {
 	case len(args) == 2 && (name == "*" || name == "mul"):
 		return r.productFormer(args[first], args[1-first])
 	case len(args) == 2 && (name == "/" || name == "div"):
-		if either(args[1]) != nil { // a ratio of amounts is none
+		if either(args[1]) != nil { // a ratio of amounts has no currency
 			return former{}
 		}
 		return r.productFormer(args[0], args[1])
@@ -104,7 +108,7 @@ func (r *resolver) varies(v value) bool { return !r.isFixed(v.Expr) }
 
 func (r *resolver) productFormer(amount, factor value) former {
 	switch {
-	case signOf(factor.Expr) == "1": // which turns the check off
+	case signOf(factor.Expr) == "1": // amount * 1 turns the check off
 		return former{}
 	case r.isSign(factor.Expr):
 		return amount.former
@@ -155,8 +159,9 @@ func (r *resolver) packed(values []value) former {
 	return former{of: r.extremeCurrency(allIn(values, either))}
 }
 
-// unlessConverted returns the currency of a product, unless the statement may look up a rate by it.
-// That is known only when the statement is complete, and so only watchAmounts may ask.
+// unlessConverted returns the currency of a product, unless the statement may look up an exchange
+// rate by that currency. That is known only when the statement is complete, so only watchAmounts
+// may call the result.
 func (r *resolver) unlessConverted(of currency) currency {
 	return once(func() *tree.Expr {
 		if e := of(); e != nil && !r.isFrom(e, r.isConsulted) {
@@ -166,7 +171,8 @@ func (r *resolver) unlessConverted(of currency) currency {
 	})
 }
 
-// isConsulted reports whether a rate may depend on a column, or on the one that it stands for.
+// isConsulted reports whether an exchange rate may depend on a column, or on the column that it
+// passes on from a subquery.
 func (r *resolver) isConsulted(c *tree.Expr) bool {
 	q := c.Source.Query
 	if cte := c.Source.CTE; cte != nil && !cte.Recursive {
@@ -176,7 +182,8 @@ func (r *resolver) isConsulted(c *tree.Expr) bool {
 		q != nil && q.Select != nil && r.isFrom(q.Select.Results[c.Index], r.isConsulted)
 }
 
-// noteConsulted notes the texts that some factors or conditions of CASE read.
+// noteConsulted notes the text columns that some factors or conditions of CASE read, since an
+// exchange rate may depend on them.
 func (r *resolver) noteConsulted(values ...value) {
 	r.walkList(func(e *tree.Expr) bool {
 		if e.Op == tree.OpColumn && e.Type == types.Text {
@@ -186,8 +193,9 @@ func (r *resolver) noteConsulted(values ...value) {
 	}, exprs(values)...)
 }
 
-// noteJoined notes two texts that are compared, unless one is given or both are currencies of
-// amounts: then neither is the key of a table of rates.
+// noteJoined notes the operands of a comparison of two texts as consulted, since it may join a
+// table of rates. It does not if one operand is fixed, or if both are the currency columns of
+// amounts.
 func (r *resolver) noteJoined(operands []value) {
 	if len(operands) != 2 || operands[0].Type.Category() != 'S' ||
 		!r.varies(operands[0]) || !r.varies(operands[1]) ||
@@ -197,8 +205,8 @@ func (r *resolver) noteJoined(operands []value) {
 	r.noteConsulted(operands...)
 }
 
-// contractCurrency returns the column of a contract's table that, by its name, has the currency of
-// another, or -1.
+// contractCurrency returns the column of a contract's table whose name suggests that it has the
+// currency of the column amount, or -1.
 func contractCurrency(t *schema.Table, amount string) int {
 	for _, prefix := range []string{amount + "_", ""} {
 		for _, name := range []string{"currency", "cur", "ccy"} {

@@ -9,12 +9,12 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Amounts in different currencies have no order. This file warns of their extremes, and refuses
-// results that add them.
+// Amounts in different currencies have no order. This file warns of aggregates such as max over
+// several currencies, and refuses results that add different currencies.
 
 // ranking is a call of an aggregate that compares amounts with each other.
 type ranking struct {
-	use, call *tree.Expr // use is in the tree, and call a copy that stays as it is
+	use, call *tree.Expr // use is in the tree, and call is an unwrapped copy
 	amount    value
 }
 
@@ -29,7 +29,8 @@ func isRanking(s *types.Signature, arg value) bool {
 }
 
 // checkRankings adds a sum to each ranking whose groups may have several currencies. The sum does
-// the check, so that min and max still choose the row of other columns, and read column blocks.
+// the check, so that the min or max itself is unchanged: it still chooses the row for ungrouped
+// columns, and can still be computed from column blocks.
 func (r *resolver) checkRankings(sc *scope) {
 	for _, k := range sc.rankings {
 		of, w := k.amount.currency(), k.call.Window
@@ -61,8 +62,8 @@ func unchecked(e *tree.Expr) *tree.Expr {
 	return e
 }
 
-// compareSign lets an extreme that is compared with zero pass, as in min(balance) >= 0: it has the
-// same sign at any exchange rate.
+// compareSign removes the currency check of a min or max that is compared with zero, as in
+// min(balance) >= 0. It has the same sign at any exchange rate.
 func (r *resolver) compareSign(a, b value, sc *scope) {
 	if signOf(b.Expr) != "0" {
 		return
@@ -116,7 +117,8 @@ func (r *resolver) refusingMixed(v value, of *tree.Expr) value {
 	return r.scalar("checked addition", refuse, types.TakesNull, v.Type, v.Offset, v, plain(of))
 }
 
-// extremeCurrency returns the currency of greatest or least, which is mixed if the arguments' are.
+// extremeCurrency returns the currency of greatest or least, which is mixed if the arguments have
+// different ones.
 func (r *resolver) extremeCurrency(args []value) currency {
 	if !slices.ContainsFunc(args, hasCurrency) {
 		return nil

@@ -8,16 +8,18 @@ import (
 	"juno/internal/sql/types"
 )
 
-// An error needs the certainty that a result is wrong. In most places there is none: a comparison
-// may be computed for a row that another condition drops, and the ten largest amounts of all
-// currencies may be what the user wants. There the resolver wraps the amounts in a function that
-// returns them, and warns if two currencies do meet. It does so last, when the tree is complete.
+// A statement may fail only if its result is certain to be wrong. In most places that is not
+// certain: a comparison may be computed for a row that another condition drops, and the ten largest
+// amounts of all currencies may be what the user wants. In those places the resolver wraps the
+// amounts in a function that returns them unchanged, and warns if two currencies do meet. It does
+// so last, when the tree is complete.
 
-// meeting is an expression in which amounts meet.
+// meeting describes an expression in which amounts meet: they are compared, added, sorted or
+// grouped together.
 type meeting struct {
 	amounts []value
-	scope   *scope // of a key or an aggregate
-	sets    *scope // whose grouping sets the expression refers to, or nil
+	scope   *scope // the scope of a key or an aggregate
+	sets    *scope // the scope whose grouping sets the expression refers to, or nil
 }
 
 // watches is what the resolver notes for watchAmounts.
@@ -25,17 +27,18 @@ type watches struct {
 	meetings   map[*tree.Expr]meeting // comparisons and additions
 	sortKeys   map[*tree.Expr]meeting
 	equalKeys  map[*tree.Expr]meeting
-	aggregates map[*tree.Expr]meeting // that do not refuse different currencies
+	aggregates map[*tree.Expr]meeting // the ones that do not refuse different currencies
 	relations  map[*tree.Query]*relation
-	// named has the columns that the statement compares, and pinned those that a WHERE equates with
-	// a fixed value. A rate may depend on those that are consulted. currencies are the tables'.
+	// named has the text columns that the statement compares with something. pinned has the columns
+	// that a WHERE equates with a constant or a parameter. consulted has the columns on which an
+	// exchange rate may depend. currencies has the currency columns of the ledger's tables.
 	named, pinned, consulted, currencies columnSet
 
 	merges     []merge
 	dropped    []dropped
 	arrays     []sortedArray
-	places     int64
-	watchParts int // that watching has added to the tree
+	places     int64 // the number of the latest place; see types.Env.First
+	watchParts int   // the parts that watching has added to the tree
 }
 
 type columnKey struct {
@@ -51,14 +54,16 @@ func (s columnSet) has(e *tree.Expr) bool {
 	return e.Op == tree.OpColumn && s[columnKey{e.Source, e.Index}]
 }
 
-// dropped is a column of amounts whose currency was asked for, and cannot be passed on.
+// dropped is a column of amounts whose currency is needed, but cannot be passed on as a hidden
+// column.
 type dropped struct {
 	rel    *relation
 	column int
 	pick   pick
 }
 
-// sortedArray is an array_agg, whose first element is a way to choose a row.
+// sortedArray is a call of array_agg. Its ORDER BY is watched, because taking the first element is
+// a way to choose a row.
 type sortedArray struct {
 	call  *tree.Aggregate
 	scope *scope
@@ -105,7 +110,7 @@ func (r *resolver) noteNamed(operands ...value) {
 	r.noteJoined(operands)
 }
 
-// noteKeyed gives the copy that keyed has made the notes of its original.
+// noteKeyed copies the notes of an expression to the copy that keyed has made of it.
 func (r *resolver) noteKeyed(original, copied *tree.Expr, sc *scope) {
 	for _, notes := range []map[*tree.Expr]meeting{
 		r.meetings, r.sortKeys, r.equalKeys, r.aggregates,
@@ -167,7 +172,8 @@ func (r *resolver) notePinned(s *tree.Select) {
 	}
 }
 
-// passOn leaves the check of an addition to the sum or addition that it is a term of.
+// passOn removes the checks of the additions that are terms of e, if e is itself a checked addition
+// or sum.
 func (r *resolver) passOn(e *tree.Expr) {
 	if _, noted := r.meetings[e]; noted && isAddition(e) ||
 		e.Aggregate != nil && e.Aggregate.Currency != nil {
@@ -179,7 +185,8 @@ func (r *resolver) passOn(e *tree.Expr) {
 	}
 }
 
-// affords reports whether there is room to repeat some values. If not, the statement says so.
+// affords reports whether the budget for watching allows repeating some values. If not, the
+// statement gets a warning that it is not fully checked.
 func (r *resolver) affords(values ...value) bool {
 	const copies = 4 // a currency may hold its amount several times
 	for _, v := range values {
@@ -209,7 +216,8 @@ func (r *resolver) isFrom(of *tree.Expr, set func(column *tree.Expr) bool) bool 
 	})
 }
 
-// inSets returns a currency as the expression of a meeting can read it, or nil.
+// inSets returns a currency in terms of the grouping sets that a meeting refers to, or nil if it is
+// not grouped. Without grouping sets it is returned unchanged.
 func (r *resolver) inSets(m meeting, of *tree.Expr) *tree.Expr {
 	switch {
 	case m.sets == nil || of == nil:
@@ -220,8 +228,9 @@ func (r *resolver) inSets(m meeting, of *tree.Expr) *tree.Expr {
 	return r.keyed(m.sets, of)
 }
 
-// watchMeeting watches a comparison or an addition. One whose currencies the statement compares
-// too is taken to mean what it says, unless it is an addition of two that are pinned.
+// watchMeeting watches a comparison or an addition of amounts. If the statement also compares their
+// currency columns, it is assumed to handle the currencies itself, unless all those columns are
+// pinned, and so may be pinned to different currencies.
 func (r *resolver) watchMeeting(e *tree.Expr, m meeting) {
 	if !r.affords(m.amounts...) {
 		return
@@ -246,7 +255,7 @@ func (r *resolver) watchMeeting(e *tree.Expr, m meeting) {
 		}
 		return r.scalar(name+done, warn, types.TakesNull, e.Type, e.Offset, v, plain(of))
 	}
-	// Amounts in different currencies are not equal, so only an answer that they are is in doubt.
+	// Amounts in different currencies are not equal, so only the result "equal" needs a warning.
 	switch equation := e.Op == tree.OpCompare && testsEquality(e.Name); {
 	case e.Op == tree.OpIn, equation && (e.Name == "=" || e.Name == "IS"):
 		// The equation stays a condition of its own, which a join can build an index for.
@@ -263,7 +272,8 @@ func warnOfCurrencies(c *types.Call, mixed, done string) {
 	c.Doubts.Warn(types.MixedCurrencyWarning(mixed, done))
 }
 
-// watcher wraps the amounts which meet in one place of a statement. Only those with equal keys do.
+// watcher wraps an amount v with the currency of, for one place in a statement. The wrapper warns
+// if two currencies occur in that place under equal keys.
 type watcher func(v, of *tree.Expr, keys ...*tree.Expr) *tree.Expr
 
 // rowWatcher returns what replaces the amount in a row of results.
@@ -273,6 +283,7 @@ func (w watcher) at(i int, keys []*tree.Expr) rowWatcher {
 	return func(row []*tree.Expr, of *tree.Expr) *tree.Expr { return w(row[i], of, keys...) }
 }
 
+// watcher returns the watcher of a new place. done is the word for the warning, such as "ranked".
 func (r *resolver) watcher(done string) watcher {
 	r.places++
 	place := constant(types.Int8, types.Int(r.places), -1)
@@ -331,7 +342,8 @@ func (r *resolver) watchOrder(order []tree.Order, partition []*tree.Expr) {
 	}
 }
 
-// watchChoice watches an ORDER BY that decides which rows a query has. Another only lists them.
+// watchChoice watches an ORDER BY that decides which rows a query returns, by a limit or DISTINCT
+// ON. Any other ORDER BY only lists the rows, and is not watched.
 func (r *resolver) watchChoice(q *tree.Query) {
 	rel := r.relations[q]
 	if rel == nil || len(q.Order) == 0 {
@@ -400,7 +412,7 @@ func (r *resolver) watchQuantified(e *tree.Expr, m meeting) {
 	}
 }
 
-// watchDropped watches amounts on their way into a query that cannot say their currency.
+// watchDropped watches the amounts in a column of a query that cannot pass on their currency.
 func (r *resolver) watchDropped(d dropped) {
 	if d.rel.assumes != nil {
 		if d.rel = d.rel.assumes.relation; r.shownCurrency(d.rel.left, d.column, d.pick) >= 0 {

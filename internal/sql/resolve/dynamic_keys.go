@@ -8,10 +8,12 @@ import (
 	"juno/internal/sql/types"
 )
 
-// SQLite keeps the number 10 and the text '10' apart wherever it groups or sorts, whereas = finds
-// them equal. So a Dynamic key takes the form in which its value came first, which changes no key
-// that has one form only. Texts and numbers have no common order, so sorting both gives a warning.
-// So does sorting numbers that are kept as texts, as in tags, where that is not their order.
+// This file handles keys of the type Dynamic. SQLite keeps the number 10 and the text '10' apart
+// when it groups or sorts, whereas = finds them equal. So each Dynamic key is replaced by the form,
+// number or text, in which its value first occurred. That changes no key that occurs in only one
+// form. Texts and numbers have no common order, so sorting both gives a warning. So does sorting
+// numbers that are stored as texts, as in tags, if the order of the texts differs from their
+// numeric order.
 
 const (
 	groupedByType = "texts and numbers with equal values may be kept apart: cast them to one type"
@@ -25,7 +27,7 @@ const (
 // keyWrapper wraps the values that meet in one place.
 type keyWrapper func(*tree.Expr) *tree.Expr
 
-// mayBeNumber reports whether the order of a key may be meant as that of numbers.
+// mayBeNumber reports whether a key may hold numbers, so that a numeric order may be intended.
 func (r *resolver) mayBeNumber(e *tree.Expr) bool {
 	return e.Type == types.Dynamic || r.mayHoldNumbers(e)
 }
@@ -71,7 +73,8 @@ func (r *resolver) watchKeys(all *parts) {
 	}
 }
 
-// wrapExtreme wraps the argument of min or max. max(reference) is asked for the last number used.
+// wrapExtreme watches the order of the argument of min or max. That includes references, because
+// max(reference) is often meant to find the last number used.
 func (r *resolver) wrapExtreme(e *tree.Expr) {
 	r.watchTimeOrder(e.Args[0])
 	if a := e.Args[0]; r.mayBeNumber(a) || isStoredAs(a, "", "reference") {
@@ -145,6 +148,7 @@ func (r *resolver) wrapColumn(q *tree.Query, i int, wrap keyWrapper) {
 	q.Select.Results[i] = wrap(q.Select.Results[i])
 }
 
+// equating returns a wrapper for a new place that groups Dynamic values by firstForm.
 func (r *resolver) equating() keyWrapper {
 	wrap := r.keyWrapper("first form", firstForm)
 	return func(e *tree.Expr) *tree.Expr {
@@ -155,7 +159,8 @@ func (r *resolver) equating() keyWrapper {
 	}
 }
 
-// SortKeyOf returns the value that an expression returns after watching its order, or nil.
+// SortKeyOf returns the key inside the wrapper that watches a sort key, or nil if e is not such a
+// wrapper.
 func SortKeyOf(e *tree.Expr) *tree.Expr {
 	if !isCallOf(e, sortKeyName) {
 		return nil
@@ -205,8 +210,9 @@ func sortKey(c *types.Call, args []types.Value) (types.Value, error) {
 	return v, nil
 }
 
-// firstForm returns a number, or a text that spells one, as its value came first. Two texts such as
-// '010' and '10' stay two, and so the number 10 is in doubt beside them.
+// firstForm returns a number, or a text that spells one, in the form in which its value first
+// occurred. Two texts such as '010' and '10' stay distinct, so it is ambiguous which of them equals
+// the number 10, and that gives a warning.
 func firstForm(c *types.Call, args []types.Value) (types.Value, error) {
 	v, place := args[0], args[1].Int
 	if v.Class == types.Blob || len(v.Text) > spellingBytesMax {

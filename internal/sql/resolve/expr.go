@@ -185,8 +185,9 @@ func (r *resolver) setting(name string, at int) (_ value, ok bool) {
 	return v, text != ""
 }
 
-// signedNumber returns the numeric literal that an expression is, or nil. Minus signs are part of a
-// literal; with Profile.WideIntegers only one is.
+// signedNumber returns the numeric literal that an expression consists of, or nil, and whether it
+// is negated. Any number of minus signs are part of the literal; with Profile.WideIntegers only one
+// is.
 func (r *resolver) signedNumber(e *parse.Expr) (number *parse.Expr, negated bool) {
 	for e.Op == parse.OpUnary && e.Text == "-" && (!negated || !r.WideIntegers) {
 		r.step(e.Start, 1)
@@ -233,7 +234,7 @@ func (r *resolver) binary(e *parse.Expr, sc *scope) value {
 	return r.invoke(e.Text, e.At, args...)
 }
 
-// condition converts a value that is asked for its truth.
+// condition converts a value that is used as a condition to a boolean.
 func (r *resolver) condition(v value, clause string) value {
 	switch {
 	case v.Type == types.Bool:

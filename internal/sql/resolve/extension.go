@@ -10,9 +10,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// This file has what PostgreSQL's dialect accepts beyond PostgreSQL, because programs written for
-// earlier releases of the port rely on it. Each rule applies only where PostgreSQL's own rules end
-// in an error, and so changes no result that PostgreSQL has.
+// This file has the forms that the PostgreSQL dialect accepts although PostgreSQL does not, because
+// programs written for earlier releases of the PostgreSQL port rely on them. Each rule applies only
+// where PostgreSQL's own rules end in an error, and so changes no result that PostgreSQL has.
 
 // The hints for types that do not fit.
 const (
@@ -39,7 +39,8 @@ func (r *resolver) adapts(v value) bool {
 		!r.LooseTypes && (v.Type == types.Dynamic || isClockText(v))
 }
 
-// adaptedType returns the type of a value that adapts to another type. It may have a fraction.
+// adaptedType returns the type to which a value adapts beside a value of type t. Beside an integer
+// that is Numeric, since the value may have a fraction.
 func adaptedType(t types.Type) types.Type {
 	if isInteger(t) {
 		return types.Numeric
@@ -105,7 +106,7 @@ func (r *resolver) chooseStrictly(name string, at int, args []value) *types.Sign
 		return s
 	}
 	var s *types.Signature
-	if name != "min" && name != "max" { // whose result is one of the values, unconverted
+	if name != "min" && name != "max" { // they return one of the values, unconverted
 		s = r.nearestOverload(shared, args)
 	}
 	if s == nil && slices.Contains(ownFunctions, name) && !slices.ContainsFunc(args,
@@ -170,8 +171,9 @@ func (r *resolver) extensionCost(name string, v value, to types.Type) int {
 	return impossible
 }
 
-// boundPrefix makes a prefix empty if its computed length is negative, as in
-// substr(s, 1, instr(s, ':') - 1). From another start SQLite counts backward, so the error stands.
+// boundPrefix makes a prefix empty if its computed length is negative, as in substr(s, 1, instr(s,
+// ':') - 1). With any other start position SQLite counts backward, so a negative length remains an
+// error there.
 func (r *resolver) boundPrefix(s *types.Signature, args []value) {
 	if r.LooseTypes || s.Name != "substr" && s.Name != "substring" || len(args) != 3 {
 		return

@@ -13,12 +13,13 @@ type grouping struct {
 	grouped bool
 	keys    []*tree.Expr
 	hasSets bool
-	// repeated is an item of GROUP BY that names a result equal to an earlier result, or nil.
+	// repeated is an item of GROUP BY that refers to a result that equals an earlier result, or
+	// nil.
 	repeated *parse.Expr
 	// merged are the pairs of columns that USING makes one.
 	merged    [][2]*tree.Expr
 	extrema   []*tree.Expr // its calls of the aggregates min and max
-	bare      bool         // results may be ungrouped
+	bare      bool         // results may read ungrouped columns
 	groupings []*tree.Expr // the calls of GROUPING
 	sums      []sum
 	rankings  []ranking
@@ -180,7 +181,8 @@ func (r *resolver) groupingCall(e *parse.Expr, sc *scope) value {
 	return v
 }
 
-// checkGroups refuses what differs within a group, and refers to the keys of grouping sets.
+// checkGroups refuses expressions whose value differs within a group. With grouping sets, it also
+// replaces the grouping expressions by references to their keys.
 func (r *resolver) checkGroups(rel *relation) {
 	sc, q := rel.scope, rel.query
 	if !sc.grouped {
@@ -293,7 +295,8 @@ func (r *resolver) findUngrouped(sc *scope, e *tree.Expr, everywhere bool) (foun
 	return found
 }
 
-// isDetermined reports whether the keys determine a column that is none of them.
+// isDetermined reports whether the keys determine a column that is not itself a key: they include a
+// unique key of its table, or the column with which USING has merged it.
 func (r *resolver) isDetermined(sc *scope, c *tree.Expr) bool {
 	if sc.hasSets {
 		return false

@@ -9,9 +9,9 @@ import (
 
 // This file decides from which row of a group Juno's dialect reads an ungrouped column.
 
-// chooseRow records the min or max that decides the row. Of several, the last does, as in SQLite:
-// HAVING counts after ORDER BY, and a repeated call where it stands first. One with a FILTER may
-// have no row, and so yields to any without.
+// chooseRow records the min or max whose row supplies the ungrouped columns. Of several, the last
+// one does, as in SQLite: the order is results, ORDER BY, HAVING, and a repeated call counts where
+// it first appears. A call with a FILTER may have no row, so any call without one takes precedence.
 func (r *resolver) chooseRow(rel *relation) {
 	sc, s := rel.scope, rel.query.Select
 	var parts, extrema []*tree.Expr

@@ -10,8 +10,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// A comparison such as side = 'debit' is valid, and finds nothing in any ledger. This file lists
-// such conditions for the executor, which knows the arguments and warns.
+// A comparison such as side = 'debit' is valid, but finds nothing in any ledger. This file lists
+// such conditions in the statement. The warning is left to the execution, which knows the
+// arguments.
 
 // watchEquality looks at a comparison of the first value with the others.
 func (r *resolver) watchEquality(operator string, values []value) {
@@ -116,7 +117,8 @@ func relabelledOrigin(e *tree.Expr) *tree.Expr {
 	return e
 }
 
-// soleOrigin is origin, but stops at a set operation or a collation, which admit other values.
+// soleOrigin is like origin, but stops at a set operation or a collation, which can add other
+// values.
 func soleOrigin(e *tree.Expr) *tree.Expr {
 	for e.Op == tree.OpColumn {
 		q := e.Source.Query

@@ -142,7 +142,8 @@ func (r *resolver) joinColumn(columns []*column, name parse.Ident) *column {
 	return c
 }
 
-// mergeColumns returns the one column that USING makes of two values; left is that of x.
+// mergeColumns returns the one column that USING makes of the values x and y. left is the column
+// from which x was read.
 func (r *resolver) mergeColumns(kind string, left *column, x, y value) *column {
 	v, pair := x, []value{x, y}
 	if kind == "RIGHT" {

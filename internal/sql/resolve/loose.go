@@ -21,7 +21,8 @@ const (
 	millisMax = 253402300799999
 )
 
-// isClassic reports whether the loose rules apply to a type.
+// isClassic reports whether a type is one that Juno's dialect has always had, to which the loose
+// rules apply.
 func isClassic(t types.Type) bool {
 	switch t {
 	case types.Unknown, types.Bool, types.Int8, types.Float8, types.Numeric, types.Text,
@@ -35,7 +36,7 @@ func hasType(values []value, list ...types.Type) bool {
 	return slices.ContainsFunc(values, func(v value) bool { return slices.Contains(list, v.Type) })
 }
 
-// looseLiteralError returns the error of a text that is no amount, time or date.
+// looseLiteralError returns the error for a text that is not a valid amount, time or date.
 func looseLiteralError(text string, t types.Type, err error) error {
 	q, ok := errors.AsType[*juno.QueryError](err)
 	if !ok || q.Code == types.FeatureNotSupported && t != types.Numeric {
@@ -56,8 +57,8 @@ func looseLiteralError(text string, t types.Type, err error) error {
 	return q
 }
 
-// unifyLoosely is unifyCompared: where one value is an amount all become amounts, and where one is
-// a time all become times. Texts and numbers are compared by value.
+// unifyLoosely is unifyCompared for Profile.LooseTypes. If one value is an amount, all become
+// amounts, and if one is a time, all become times. Texts and numbers are compared by value.
 func (r *resolver) unifyLoosely(operator string, values []value) {
 	r.readFractions(values)
 	r.beginDays(values)
@@ -221,8 +222,10 @@ func (r *resolver) inMillis(v value) value {
 	return v.with(call.Expr)
 }
 
-// toMillis takes a count that would end before March 1973 as milliseconds for seconds. One that
-// would do so as seconds too is more likely a year or a date, such as 2026 or 20260331.
+// toMillis guesses the unit of an integer that stands for a time. If it would be before March 1973
+// as milliseconds, it is taken as seconds. If it would be that early as seconds too, it is more
+// likely a year or a date, such as 2026 or 20260331, and is refused. Numbers below 1000 stay
+// unchanged.
 func toMillis(_ *types.Call, args []types.Value) (types.Value, error) {
 	const yearMin = 1000
 	switch n := args[0].Int; {

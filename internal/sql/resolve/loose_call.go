@@ -11,15 +11,15 @@ import (
 	"juno/internal/sql/types"
 )
 
-// This file has the rules of Profile.LooseTypes for calls. The overload wins whose conversions cost
-// least. The costs prefer exact numbers to floats, and numbers to texts.
+// This file has the rules of Profile.LooseTypes for calls. The overload with the cheapest
+// conversions wins. The costs prefer exact numbers to floats, and numbers to texts.
 
 // impossible is the cost of a conversion that does not exist.
 const impossible = 1 << 20
 
 type typePair struct{ from, to types.Type }
 
-// costs are those of the conversions that need more than the general rules of cost.
+// costs lists the conversions whose cost does not follow from the general rules in cost.
 var costs = map[typePair]int{
 	{types.Int8, types.Numeric}: 1, {types.Int8, types.Int4}: 1, {types.Int8, types.Float8}: 2,
 	{types.Int8, types.Dynamic}: 4, {types.Int8, types.Bool}: 6, {
@@ -80,7 +80,8 @@ func (r *resolver) cost(v value, to types.Type) int {
 	return impossible
 }
 
-// rank returns the cost of a type for a value that can have any: least for the preferred ones.
+// rank returns the cost of a type for a value that can have any type, such as NULL. The preferred
+// types cost least, in their order.
 func rank(t types.Type, preferred ...types.Type) int {
 	if i := slices.Index(preferred, t); i >= 0 {
 		return 1 + i
@@ -200,8 +201,9 @@ func (r *resolver) prepareOperands(e *parse.Expr, args []value) {
 	}
 }
 
-// preparePrintedTimes prepares to add or subtract what date(x) and its like return. Only the other
-// operand can make a time of that text, and as a number it could never be read.
+// preparePrintedTimes prepares the addition or subtraction of a text that date(x), time(x) or
+// datetime(x) returns. Such a text can never be read as a number, so the other operand must be a
+// time or an interval.
 func (r *resolver) preparePrintedTimes(args []value) {
 	printers := []string{"date", "time", "datetime"}
 	for i, a := range args {
@@ -218,7 +220,7 @@ func (r *resolver) preparePrintedTimes(args []value) {
 	}
 }
 
-// clockFunctions are those of SQLite that read a number as a time.
+// clockFunctions lists SQLite's time functions, which read a number as a time.
 var clockFunctions = []string{
 	"date", "time", "datetime", "strftime", "timediff", "julianday", "unixepoch",
 }

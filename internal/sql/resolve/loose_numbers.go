@@ -72,8 +72,9 @@ func printNumber(_ *types.Call, args []types.Value) (types.Value, error) {
 	}
 }
 
-// readNumbers converts the texts among numbers. One that is no number equals none, and is an error
-// if the values are ordered. So is a printed date, which could never be equal.
+// readNumbers converts the texts among some numbers. A text that is not a number equals no number.
+// It is an error if the comparison is by order, or if the text is a printed time, which could never
+// be equal.
 func (r *resolver) readNumbers(values []value, ordered bool) {
 	floats, truths := hasType(values, types.Float8), hasType(values, types.Bool)
 	for i, v := range values {
@@ -119,7 +120,8 @@ func parseNumber(text string) (numbers.Decimal, bool) {
 	return d, err == nil
 }
 
-// amongIntegers returns an integer, or a float between the same two integers as the number.
+// comparableWithIntegers returns a value that compares with every integer as d does: an integer, or
+// a float between the same two integers.
 func amongIntegers(d numbers.Decimal) types.Value {
 	whole := d.Trunc(0)
 	n, fits := whole.Int64()
@@ -141,8 +143,8 @@ func notNumberError(text string) error {
 	return err
 }
 
-// orderByValue returns a comparison by order in which only each row can tell whether texts or
-// numbers meet, and reports whether it is one.
+// orderByValue resolves a comparison by order for which it depends on the row whether the operands
+// are texts or numbers. ok is false for any other comparison.
 func (r *resolver) orderByValue(operator string, at int, pair []value) (_ value, ok bool) {
 	if !r.LooseTypes || testsEquality(operator) || slices.ContainsFunc(pair, holdsAmounts) {
 		return value{}, false
@@ -159,8 +161,9 @@ func (r *resolver) orderByValue(operator string, at int, pair []value) (_ value,
 	return comparison(operator, at, order, constant(types.Int8, types.Int(0), at)), true
 }
 
-// orderOf compares two values. If the third is true, a text that is no number is compared with the
-// digits of the number, so that account BETWEEN 1000 AND 1999 passes over accounts with names.
+// orderOf compares its first two arguments. If the third is true, a text that is not a number is
+// compared with the digits of the number, so that account BETWEEN 1000 AND 1999 skips accounts with
+// names instead of failing.
 func orderOf(c *types.Call, args []types.Value) (types.Value, error) {
 	pair := [2]types.Value{args[0], args[1]}
 	for i, v := range pair {
@@ -186,8 +189,8 @@ func orderOf(c *types.Call, args []types.Value) (types.Value, error) {
 	return types.Int(int64(c.Compare(types.Dynamic, a, b))), nil
 }
 
-// prepareExtremes converts the texts among the numbers of greatest and the like, and watches those
-// among printed times.
+// prepareExtremes prepares the arguments of greatest and similar functions. It converts texts that
+// are mixed with numbers, and watches texts that are mixed with printed times.
 func (r *resolver) prepareExtremes(args []value) {
 	p := r.comparedPrinting(args)
 	for i, v := range args {

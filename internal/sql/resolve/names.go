@@ -2,8 +2,9 @@ package resolve
 
 import "slices"
 
-// nameAsDefined spells the columns of a statement as they are defined, where names match in any
-// case. If none is in parentheses, it keeps how they are written as well.
+// nameAsDefined gives the result columns of a statement the spelling with which they are defined,
+// in the dialect in which names match in any case. Unless some result is in parentheses, it also
+// records the spelling that the statement uses.
 func (rel *relation) nameAsDefined() {
 	bare := !slices.ContainsFunc(rel.outputs, func(o output) bool {
 		return o.src != nil && o.src.Parens

@@ -9,15 +9,17 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Some text columns of the ledger hold values of any type. As texts '9' comes after '10', so their
-// order gives a warning where numbers are in it. dynamic_keys.go watches the keys of sorts.
+// Some text columns of the ledger hold values of any type. As texts, '9' comes after '10', so
+// comparing them by order gives a warning if they are numbers. This file watches comparisons, and
+// dynamic_keys.go the keys of sorts.
 
 const comparedAsTexts = "numbers are compared as texts, '9' after '10': cast them to numeric"
 
-// valueColumns are the text columns whose numbers are quantities. Those of names are labels.
+// valueColumns lists the text columns in which a number is a quantity. In other columns, such as
+// names, a number is only a label.
 var valueColumns = []string{"value", "old_value", "new_value", "before", "after", "result"}
 
-// cuttingFunctions take a number out of their first argument.
+// cuttingFunctions lists the functions that can cut a number out of their first argument.
 var cuttingFunctions = []string{
 	"substr", "substring", "left", "right", "split_part", "replace", "regexp_replace", "trim",
 	"btrim", "ltrim", "rtrim",
@@ -81,8 +83,8 @@ func isPagedByReference(e *tree.Expr) bool {
 		isStoredAs(e, "pending_postings", "reference")
 }
 
-// isReferenceBound reports whether a reference is compared with a constant. Two references are
-// compared to list each pair once, in any order.
+// isReferenceBound reports whether a reference is compared with a constant. A comparison of two
+// references does not count: it serves to list each pair once, for which any order will do.
 func isReferenceBound(pair []*tree.Expr) bool {
 	return slices.ContainsFunc(pair, isSerial) &&
 		slices.ContainsFunc(pair, func(e *tree.Expr) bool { return e.Op == tree.OpConst })
@@ -116,7 +118,8 @@ func WithoutTextWatches(e *tree.Expr) *tree.Expr {
 	case e == nil:
 	case isCallOf(e, watchedTexts) && isReferenceBound(e.Args[0].Args):
 		return e.Args[0]
-	case e.Op == tree.OpAnd || e.Op == tree.OpOr || e.Op == tree.OpCase: // of a row comparison
+	// CASE comes from a row comparison
+	case e.Op == tree.OpAnd || e.Op == tree.OpOr || e.Op == tree.OpCase:
 		copied := *e
 		copied.Args = nil
 		for _, operand := range e.Args {
@@ -132,14 +135,16 @@ func spellsNumber(v types.Value) bool {
 		isDecimal(strings.TrimPrefix(v.Text, "-"))
 }
 
-// warnOfTextOrder warns if two texts are numbers, which have another order.
+// warnOfTextOrder warns if two texts are numbers whose numeric order differs from their order as
+// texts.
 func warnOfTextOrder(c *types.Call, a, b types.Value) {
 	if warning := TextOrderWarning(a, b); warning != "" {
 		c.Doubts.Warn(warning)
 	}
 }
 
-// TextOrderWarning returns the warning for a comparison of two such texts, or "".
+// TextOrderWarning returns the warning for comparing two texts that are numbers, if their numeric
+// order differs from their order as texts. Otherwise it returns "".
 func TextOrderWarning(a, b types.Value) string {
 	if !spellsNumber(a) || !spellsNumber(b) {
 		return ""

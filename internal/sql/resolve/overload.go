@@ -103,7 +103,7 @@ func (r *resolver) bestMatch(
 	name string, at int, candidates []*types.Signature, args []value,
 ) *types.Signature {
 	r.step(at, len(candidates)*(1+len(args)))
-	actual := func(i int) types.Type { // an operator's literal is first taken for its other operand
+	actual := func(i int) types.Type { // an operator's literal first gets the other operand's type
 		if args[i].unknown() && len(args) == 2 && isOperator(name) {
 			return args[1-i].Type
 		}
@@ -162,8 +162,9 @@ func best(
 	return kept
 }
 
-// byCategory keeps the candidates that take a string, or else the only possible category, for each
-// literal; and of those the ones that take its preferred type.
+// byCategory narrows the candidates by the arguments without a type, as PostgreSQL does. For each,
+// it keeps the candidates that take a string, or else the only possible category. Of those it keeps
+// the ones that take the category's preferred type, if there are any.
 func byCategory(candidates []*types.Signature, args []value) []*types.Signature {
 	kept := slices.Clone(candidates)
 	for i, a := range args {

@@ -147,7 +147,8 @@ func (r *resolver) readParameter(v value, to types.Type) value {
 	return v.with(call.Expr)
 }
 
-// isOpen reports whether a value is a parameter of which not even the kind is known.
+// isOpen reports whether a value is an open parameter: one for which neither a type nor the kind of
+// its argument is known.
 func (r *resolver) isOpen(v value) bool {
 	return v.Op == tree.OpParam && v.unknown() && r.kindOf(v.Index) == juno.Null
 }

@@ -148,7 +148,7 @@ func (r *resolver) inList(e *parse.Expr, sc *scope) value {
 	return r.among(e.At, values)
 }
 
-// among returns whether the first of some values is one of the others.
+// inValues returns the condition that the first of some values is IN the list of the others.
 func (r *resolver) among(at int, values []value) value {
 	if len(values) == 1 {
 		return boolean(false, at)

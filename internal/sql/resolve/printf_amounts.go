@@ -15,8 +15,10 @@ var directive = regexp.MustCompile(`%([-+ #!,0]*)(\*|\d*)(\.\*|\.\d*)?l*(.)`)
 // printedMax bounds the width and the precision of an amount in printf.
 const printedMax = 1000
 
-// printAmounts returns the layout of a printf with the amounts already printed that SQLite would
-// read as floats, or only up to the % of a fraction. Each leaves a directive that prints nothing.
+// printAmounts takes the arguments of a printf, and returns its format with the amounts already
+// printed into it. SQLite would read them as floats, or only up to the % of a fraction. Each
+// printed amount leaves a directive that prints nothing, so that the later arguments keep their
+// positions.
 func printAmounts(c *types.Call, args []types.Value) (_ types.Value, err error) {
 	if args[0].IsNull() {
 		return args[0], nil

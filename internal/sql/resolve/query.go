@@ -14,30 +14,31 @@ import (
 // relation is a resolved query. Its literals have no type until it is settled.
 type relation struct {
 	query *tree.Query
-	// outputs are the results of a SELECT; those of other queries are OpOutput.
+	// outputs are the results of a SELECT. For any other query they are expressions of OpOutput.
 	outputs     []output
 	newer       []output  // columns of later releases that * has not shown; see withNewer
-	scope       *scope    // of a SELECT
-	left, right *relation // of a set operation
-	columns     [][]value // of VALUES
+	scope       *scope    // for a SELECT
+	left, right *relation // for a set operation
+	columns     [][]value // for VALUES
 	recursive   bool
-	readers     []*tree.Source
-	carried     map[int]int // see carry
-	outer       *scope      // around the query
-	assumes     *cte        // whose recursive term reads this relation in its place
-	// choosesFirst says that it is written with DISTINCT ON.
+	readers     []*tree.Source // the sources that read it
+	carried     map[int]int    // the results of currencyColumn, by column
+	outer       *scope         // the scope around the query
+	assumes     *cte           // the WITH query for which it stands in the recursive term
+	// choosesFirst is true if the query is written with DISTINCT ON.
 	choosesFirst bool
 }
 
 // output is a column of a relation.
 type output struct {
 	name string
-	// defined is how the column that it names is spelled where it is defined, if it has no alias.
+	// defined is set for a result that is a column without an alias. It is the spelling of that
+	// column where it is defined.
 	defined string
 	aliased bool
 	value
-	calls   calls          // in its expression
-	release schema.Release // of a column that * stands for
+	calls   calls          // the special calls in its expression
+	release schema.Release // the release that added a column of *
 	// passesOn becomes column.passesOn where another query reads the relation.
 	passesOn *reference
 }

@@ -1,9 +1,25 @@
 // Package resolve gives a parsed query its meaning: it binds names, infers types and chooses
-// overloads, and returns a tree.Statement.
+// overloads, and returns a tree.Statement. Read resolve.go first, then value.go and select.go.
 //
-// It follows PostgreSQL's rules. The Juno profile adds fallbacks for what those rules refuse, and
-// refusals that keep amounts exact. Whatever the list of package builtin lacks is refused. The
-// package is pure, and its time and memory are bounded by the statement alone.
+// It follows PostgreSQL's rules. The flags of types.Profile add the rules of Juno's own dialect:
+// fallbacks for what PostgreSQL refuses (the files loose*.go), and refusals that keep amounts
+// exact. A function that package builtin does not list is refused. The package is pure, and its
+// time and memory are bounded by the statement alone (budget.go).
+//
+// The source uses these terms:
+//   - A value is a resolved expression with its facts, such as whether it may be an amount
+//     (value.go). To force a value is to convert it as an explicit cast does.
+//   - A relation is a resolved query. It is settled once all its columns have types (query.go).
+//   - A scope holds the names that one SELECT can see, and an item is a table in its FROM
+//     (scope.go).
+//   - The type Dynamic is for values whose type can differ from row to row, as in SQLite.
+//   - An amount has the currency of its row (currency.go), or a former currency that it probably
+//     has (currency_former.go). Amounts meet where they are compared, added, sorted or grouped
+//     together.
+//   - To watch an expression is to look for a likely mistake in it, often by wrapping it in a
+//     function that returns it unchanged and warns when the statement runs (currency_watch.go). A
+//     place is a number that identifies one such wrapper, so that it can remember earlier values.
+//   - A layout is a format in which a time is printed as a text (clock_layouts.go).
 package resolve
 
 import (
@@ -20,9 +36,10 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Argument is what the meaning of a statement depends on of one of its arguments.
+// Argument has the properties of a statement's argument on which the statement's meaning depends.
+// The value itself is not among them.
 type Argument struct {
-	Name string // empty: it goes by position
+	Name string // empty for a positional argument
 	// Kind gives the type unless the settings declare one. A Text is read as a quoted literal is.
 	Kind juno.ValueKind
 	// Form is Numeric, Date or Timestamptz if a Text looks like one, and otherwise 0. In Juno's
@@ -30,7 +47,7 @@ type Argument struct {
 	Form types.Type
 }
 
-// Meter is told the cost of resolution, and ends it with an error.
+// Meter counts the cost of resolution, and can end it by returning an error.
 type Meter interface {
 	// Spend counts bytes of memory.
 	Spend(bytes int) error
@@ -53,7 +70,7 @@ type Options struct {
 }
 
 // Text parses and resolves a query, which may begin with the prefix of package settings. The error
-// is a *juno.QueryError with an offset in text, or that of the meter.
+// is a *juno.QueryError with an offset in text, or the meter's error.
 func Text(text string, o Options) (*tree.Statement, error) {
 	s, err := parse.Parse(text, o.Meter)
 	if err != nil {
@@ -131,16 +148,16 @@ type resolver struct {
 	// unread has the queries of EXISTS, whose results do not matter.
 	unread map[*parse.Body]bool
 
-	arguments map[*parse.Expr]int // of the parameters
-	declared  []types.Type        // of the arguments; 0 if the settings have none
-	owners    map[*tree.Source]*scope
-	files     map[*tree.Source]bool // true for a source that reads a client's file
+	arguments map[*parse.Expr]int     // the argument of each parameter
+	declared  []types.Type            // the type of each argument; 0 if the settings have none
+	owners    map[*tree.Source]*scope // the scope in whose FROM each source is
+	files     map[*tree.Source]bool   // true for a source that reads a client's file
 	// outerAggregates has the aggregates that belong to a query around the one they are written in.
 	outerAggregates map[*tree.Expr]bool
-	// made has the signatures that are not on the list, so that equal calls have the same one.
+	// made has the signatures that the resolver has created itself, so that equal calls share one.
 	made       map[string]*types.Signature
-	subqueries map[*tree.Query]string    // the texts of those in expressions
-	arrayCasts map[*types.Signature]bool // those of made that convert arrays
+	subqueries map[*tree.Query]string    // the text of each subquery in an expression
+	arrayCasts map[*types.Signature]bool // the signatures in made that convert arrays
 	unlike     unlike
 	nulls      nullTests
 	selects    tree.SelectID // the last id that was given
@@ -176,7 +193,7 @@ func (*budget) fail(code string, at int, hint, format string, args ...any) {
 	parse.Fail(code, at, hint, format, args...)
 }
 
-// unsupported refuses what PostgreSQL answers.
+// unsupported refuses something that PostgreSQL supports and Juno does not.
 func (r *resolver) unsupported(at int, hint, format string, args ...any) {
 	r.fail(types.FeatureNotSupported, at, hint, format+" is not supported", args...)
 }
@@ -188,7 +205,7 @@ func (r *resolver) warn(text string) {
 	}
 }
 
-// wording chooses between the messages that users of Juno's dialect and of PostgreSQL's know.
+// wording returns the message for the statement's dialect: own for Juno's, and otherwise postgres.
 func (r *resolver) wording(own, postgres string) string {
 	if r.LooseNames {
 		return own

@@ -112,8 +112,9 @@ func (r *resolver) starColumns(e *parse.Expr, sc *scope) []output {
 	return outputs
 }
 
-// filter resolves WHERE or ON. A condition on the hidden column as_of chooses the index that a
-// table is read at only as an equation of its own. Anywhere else it would find nothing.
+// filter resolves WHERE or ON. A condition on the hidden column as_of chooses the log index at
+// which a table is read, but only if it is an equality or an IN among the ANDed conditions. In any
+// other form it would find nothing, and so is refused.
 func (r *resolver) filter(e *parse.Expr, sc *scope) value {
 	if e.Op == parse.OpBinary && e.Text == "AND" {
 		r.visit(e.Start, 1)
@@ -156,7 +157,7 @@ func isAsOf(e *tree.Expr) bool {
 	return e.Op == tree.OpColumn && e.Source.Columns[e.Index].Name == schema.AsOfColumn
 }
 
-// joined returns a AND b, or a OR b, as one list if a is such a list.
+// joined returns a AND b, or a OR b. If a is already such a list, b is appended to a copy of it.
 func joined(op tree.Op, at int, a, b value) value {
 	v := junction(op, at, a, b)
 	if a.Op == op && len(a.Args) < junctionMax {
@@ -225,8 +226,8 @@ func (r *resolver) distinct(s *parse.Select, order []parse.OrderTerm, rel *relat
 	}
 }
 
-// checkDistinctSets refuses the set-returning calls that PostgreSQL runs after DISTINCT ON: those
-// of a sorted query that has none in its keys.
+// checkDistinctSets refuses the set-returning calls that PostgreSQL would run after DISTINCT ON. It
+// does so in a sorted query whose keys contain no such call.
 func (r *resolver) checkDistinctSets(s *parse.Select, rel *relation) {
 	q := rel.query
 	if len(s.DistinctOn) == 0 || len(q.Order) == 0 || rel.scope.calls.sets == 0 {

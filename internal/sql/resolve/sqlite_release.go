@@ -12,8 +12,9 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Release ddd072e left its expressions to SQLite, and eb8a9c4 gives a few of them other results.
-// This file has those of ddd072e, for statements that are resolved with its columns.
+// Release ddd072e left its expressions to SQLite, and release eb8a9c4 gives a few of them different
+// results. This file keeps the behaviour of ddd072e, for statements that are resolved with the
+// columns of that release (releases.go).
 
 // followsSQLite reports whether the statement is resolved as in ddd072e. Asking makes the statement
 // depend on the rules version, so callers test for their form first.
@@ -94,8 +95,8 @@ func (r *resolver) readingPaths(s *types.Signature, args []value) *types.Signatu
 	})
 }
 
-// readsRowOfExtremum reports whether the results of a query are those of the row with the min or
-// max that one of its subqueries computes of it.
+// readsRowOfExtremum reports whether a query takes its ungrouped columns from the row of a min or
+// max that belongs to the query, but is written in one of its subqueries.
 func (r *resolver) readsRowOfExtremum(sc *scope) bool {
 	inSubquery := func(e *tree.Expr) bool { return r.outerAggregates[e] }
 	return !sc.hasSets && slices.ContainsFunc(sc.extrema, inSubquery) && r.hasOneExtremum(sc) &&

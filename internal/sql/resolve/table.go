@@ -141,7 +141,7 @@ func isDateLike(v value) bool {
 	return v.Type.Category() == 'D' || v.isLiteral() && !isInteger(v.Type)
 }
 
-// hasScalar reports whether a name is that of a function that returns no set.
+// hasScalar reports whether there is a scalar function with the given name.
 func hasScalar(name string) bool {
 	for _, s := range builtin.Named(name) {
 		if s.Scalar != nil {

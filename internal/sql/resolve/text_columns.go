@@ -114,16 +114,16 @@ func (r *resolver) equatesTextColumn(operator string, values []value) bool {
 	return slices.ContainsFunc(others, r.adaptsToText) && r.passesTextColumn(first)
 }
 
-// adaptsToText reports whether a value is an integer that a text column compares in its own way.
-// Juno's dialect follows SQLite, in which only a table's column converts the text instead. A
-// placeholder may stand for such a column, and a file counts as a table.
+// adaptsToText reports whether a value is an integer that is converted when it is compared with a
+// text column. Juno's dialect follows SQLite: the text is converted instead only if the integer is
+// a column of a table. A placeholder may stand for such a column, and a file counts as a table.
 func (r *resolver) adaptsToText(v value) bool {
 	return r.isFixedInteger(v) ||
 		r.LooseTypes && isInteger(v.Type) && v.Op != tree.OpOutput && !isStored(v.Expr) && !v.file
 }
 
 // adaptToTextColumn converts the operands of such a comparison in PostgreSQL's dialect, and reports
-// whether it is one. An order would be that of texts, and so stays an error.
+// whether it is one. A comparison by order would use the order of texts, and so stays an error.
 func (r *resolver) adaptToTextColumn(operator string, values []value) bool {
 	if r.LooseTypes || !r.equatesTextColumn(operator, values) {
 		return false
@@ -148,7 +148,8 @@ func (r *resolver) adaptToNames(operator string, values []value) {
 	}
 }
 
-// printIntegers converts the integers beside a column of names, which so keeps its index.
+// printIntegers converts to texts the integers that are compared with a column of names, so that
+// the column's index can still be used.
 func (r *resolver) printIntegers(values []value) {
 	for i, v := range values {
 		if r.adaptsToText(v) || r.LooseTypes && isInteger(v.Type) {

@@ -9,14 +9,14 @@ import (
 	"juno/internal/sql/types"
 )
 
-// A time that is printed day first, or with the name of its month, sorts unlike the time. The
-// result stays that of the texts, as in PostgreSQL, and has a warning.
+// A time that is printed day first, or with the name of its month, does not sort like the time
+// itself. The result keeps the order of the texts, as in PostgreSQL, and gets a warning.
 
 var (
 	templateFields = strings.NewReplacer("YYYY", "%Y", "YY", "%Y", "MM", "%m", "DD", "%d",
 		"HH24", "%H", "MI", "%M", "SS", "%S")
 	prefixFunctions = []string{"substr", "substring", "left"}
-	// namedFields are those of to_char that print words.
+	// namedFields matches the fields of to_char that print words.
 	namedFields = regexp.MustCompile(`MON|DAY|DY`)
 )
 
@@ -47,8 +47,9 @@ func (r *resolver) warnOfTimeOrder(format string) {
 	r.warn("times in the layout '" + format + "' are compared as texts: compare the times")
 }
 
-// watchTimeBound warns where a printed time is compared by order, and either its layout or that of
-// the constant beside it misleads. printAlike does so for strftime.
+// watchTimeBound warns where a printed time is compared by order, and either its own layout or the
+// layout of the constant beside it makes the result misleading. printAlike does the same for
+// strftime.
 func (r *resolver) watchTimeBound(e *tree.Expr) {
 	if e.Op != tree.OpCompare || len(e.Args) != 2 || testsEquality(e.Name) || !r.out.Ledger {
 		return

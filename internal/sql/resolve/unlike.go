@@ -7,10 +7,10 @@ import (
 	"juno/internal/sql/types"
 )
 
-// unlike notes what tree.Statement.Unlike depends on. A value of mixed types may be compared far
-// from where it is made, so the statement is judged as a whole.
+// unlike collects the evidence for tree.Statement.Unlike. A value of mixed types may be compared
+// far from where it is made, so the flags cover the statement as a whole.
 type unlike struct {
-	certain  bool
+	certain  bool // one finding suffices by itself
 	mixes    bool // alternatives have texts and numbers
 	compares bool // a value of no fixed type meets a number or a time
 }
@@ -35,7 +35,7 @@ func mayBeMillis(v value) bool {
 		v.Op == tree.OpConst && (v.Value.Int == 0 || v.Value.Int > secondsMax))
 }
 
-// noteCompared is told the operands of each comparison.
+// noteCompared is called with the operands of each comparison.
 func (r *resolver) noteCompared(operator string, values []value) {
 	if r.equatesTextColumn(operator, values) { // the dialects agree about these integers
 		values = slices.DeleteFunc(slices.Clone(values), r.adaptsToText)

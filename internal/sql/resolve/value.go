@@ -19,13 +19,13 @@ type value struct {
 // facts are what is known of a value or column besides its type.
 type facts struct {
 	index bool // it is a log index
-	// money says that it is an amount or may contain one, for example as a part of a text. With
+	// money is true if it is an amount or may contain one, for example as a part of a text. With
 	// Profile.ExactNumbers nothing reads it as a float.
 	money     bool
 	contract  bool           // a Dynamic from hopper(), in which a number is a text
 	null      bool           // a column that is always NULL, with Profile.LooseTypes
 	declared  uint32         // see tree.Column.Declared
-	fields    []types.Column // of a record, if they are known
+	fields    []types.Column // the fields of a record, if they are known
 	cast      bool           // it is written as a cast
 	file      bool           // it is a column of a client's file
 	printed   printing
@@ -35,8 +35,9 @@ type facts struct {
 	former    former
 }
 
-// collation says which characters have cases and classes; the order is always that of the bytes. Of
-// the operands of an expression, the greatest collation counts.
+// collation decides which characters have an upper and lower case and belong to classes such as
+// letters. The order of texts is always by their bytes. Of the operands of an expression, the
+// greatest collation wins.
 type collation uint8
 
 const (
@@ -83,7 +84,7 @@ func (v value) start() int {
 	return v.Offset
 }
 
-// with returns the value as another expression that has the same facts.
+// with returns a value for another expression, and keeps the facts that still apply to its type.
 func (v value) with(e *tree.Expr) value {
 	v.Expr, v.null, v.declared, v.cast = e, false, 0, false
 	v.index = v.index && e.Type == types.Int8
@@ -189,7 +190,8 @@ func relabel(v value, t types.Type) value {
 	return v.with(node(tree.OpRelabel, t, v.Offset, v).Expr)
 }
 
-// signature returns the signature that is made under a key, so that equal calls are equal.
+// signature returns the signature with a key, and calls build to create it the first time. Equal
+// calls thus share a signature, and compare as equal.
 func (r *resolver) signature(key string, build func() *types.Signature) *types.Signature {
 	s := r.made[key]
 	if s == nil {
@@ -199,7 +201,8 @@ func (r *resolver) signature(key string, build func() *types.Signature) *types.S
 	return s
 }
 
-// scalar calls a function that is not on the list; its name and the types identify it.
+// scalar returns a call of a function that package builtin does not list. Its name and its types
+// must identify it.
 func (r *resolver) scalar(
 	name string, f types.Scalar, flags types.Flags, t types.Type, at int, args ...value,
 ) value {

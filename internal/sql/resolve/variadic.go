@@ -43,7 +43,7 @@ func (r *resolver) variadic(name string, at int, args []value) *types.Signature 
 func spreading(s *types.Signature) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		last := len(args) - 1
-		if args[last].IsNull() && s.Name != "format" { // which reads it as an empty array
+		if args[last].IsNull() && s.Name != "format" { // format reads NULL as an empty array
 			return types.Value{}, nil
 		}
 		list, err := c.List(args[last])
