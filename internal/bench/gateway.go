@@ -104,8 +104,8 @@ func (d *door) get(path, accept string) (lines int, err error) {
 
 func (d *door) close() error { return d.process.Stop() }
 
-// explored are the pages that a reader looks at most. The account and the entry are those of any
-// ledger that this program makes.
+// explored lists the pages that a reader visits most. The account and the entry in them exist in
+// every ledger that this program creates.
 var explored = []string{
 	"/", "/entries", "/entries/3000", "/transfers", "/accounts", "/account?name=a1&currency=XXX",
 	"/currencies", "/keys", "/nodes", "/evidence", "/contracts",

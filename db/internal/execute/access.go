@@ -127,8 +127,8 @@ func (c *compiler) alternativesOf(
 		all, weakest := disjuncts(e, alternativesMax), parameterStrength
 		if !c.setsParameter(t, e) {
 			for _, operand := range all {
-				// A bound on an Unlisted column does not count, because an OR on such a column must
-				// keep the order of the table.
+				// If the side is read once, a bound on an Unlisted column does not count, because
+				// an OR on such a column must keep the order of the table.
 				parts := slices.DeleteFunc(conjuncts(nil, operand), func(e *tree.Expr) bool {
 					b, ok := c.boundOf(t, e)
 					return ok && !repeated && t.table.Columns[b.Column].Unlisted

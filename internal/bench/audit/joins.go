@@ -117,7 +117,8 @@ func (d *joinDraw) table(alias string) (s joinSide, item string, conditions []st
 	return s, item, conditions
 }
 
-// equalities returns those of a join. The first leaves few pairs of rows; without it there is none.
+// equalities returns the equalities of a join. The first one leaves few pairs of rows. If the sides
+// lack its key, there are none.
 func (d *joinDraw) equalities(a, b joinSide) (list []string, mayFail bool) {
 	for _, key := range []string{
 		d.pick("index", "index", "account", "amount", "text", "memo", "date"),

@@ -52,7 +52,7 @@ const (
 	OpDecimal     // Text: with a point or an exponent
 	OpString      // Text
 	OpBytes       // X'00ff', only with SQLiteTokens: Text has the digits
-	OpParam       // Text as written: $1, ?, ?1, :a, @a, $a; Number is 1 for $1 and ?1, else 0
+	OpParam       // Text as written: $1, ?, ?1, :a, @a, $a; Number is n for $n and ?n, else 0
 	OpName        // [[schema.]table.]column: Names
 	OpStar        // * or table.*: Names
 	OpWord        // Text: current_date, current_user …; Args may have a precision

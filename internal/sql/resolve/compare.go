@@ -15,7 +15,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// operand is a side of a comparison: one value, or those of a row constructor.
+// operand is a side of a comparison: one value, or the fields of a row constructor.
 type operand struct {
 	values []value
 	row    bool

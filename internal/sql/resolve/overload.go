@@ -86,7 +86,7 @@ func (r *resolver) bind(s *types.Signature, args []value) (b binding, ok bool) {
 	return b, bad < 0 && (!usesArray || t.Element() == 0)
 }
 
-// accepts reports whether arguments convert implicitly to those of a signature.
+// accepts reports whether arguments convert implicitly to the parameter types of a signature.
 func (r *resolver) accepts(s *types.Signature, args []value) bool {
 	for i, a := range args {
 		if t := parameterType(s, i); t != types.Any && !isPolymorphic(t) &&

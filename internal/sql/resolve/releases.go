@@ -59,7 +59,7 @@ func (r *resolver) ledgerTable(name string) *schema.Table {
 	return nil
 }
 
-// addResults adds results to a SELECT, and sets aside those of later releases.
+// addResults adds results to a SELECT, and sets aside the columns that later releases added.
 func (r *resolver) addResults(rel *relation, results []output) {
 	for _, o := range results {
 		if r.has(o.release) {

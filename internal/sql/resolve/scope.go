@@ -173,7 +173,7 @@ func (r *resolver) yieldsToNearer(result output, name *parse.Expr, s *scope) boo
 	return false
 }
 
-// lookup finds a column in one scope. Its results are those of findColumn.
+// lookup finds a column in one scope. It has the same results as findColumn.
 func (r *resolver) lookup(e *parse.Expr, s *scope) (found, newer *column) {
 	n := len(e.Names)
 	if n == 1 {
@@ -280,8 +280,8 @@ func (r *resolver) wholeRow(it *item, at int) value {
 	if !it.nullable {
 		return row
 	}
-	// The row that an outer join adds is NULL, and no record of NULLs. A real row of a table never
-	// has only NULLs; that of a subquery may.
+	// The row that an outer join adds is NULL, and not a record of NULLs. A real row of a table
+	// never has only NULLs, so the two can be distinguished. A real row of a subquery may.
 	if it.table == nil {
 		r.unsupported(at, "name its columns", "the whole row of a subquery in an outer join")
 	}

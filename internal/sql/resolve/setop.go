@@ -8,8 +8,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// setOperation resolves UNION, INTERSECT or EXCEPT. PostgreSQL finds the types of each pair. With
-// Profile.LooseTypes the caller finds those of all operands at once.
+// setOperation resolves UNION, INTERSECT or EXCEPT. PostgreSQL finds the types of each pair of
+// operands. With Profile.LooseTypes the caller finds the types of all operands at once.
 func (r *resolver) setOperation(
 	b *parse.Body, outer *scope, ctes *cteScope, defining *cte,
 ) *relation {

@@ -10,7 +10,7 @@ import (
 // unlike collects the evidence for tree.Statement.Unlike. A value of mixed types may be compared
 // far from where it is made, so the flags cover the statement as a whole.
 type unlike struct {
-	certain  bool // one finding suffices by itself
+	certain  bool // some finding suffices by itself
 	mixes    bool // alternatives have texts and numbers
 	compares bool // a value of no fixed type meets a number or a time
 }

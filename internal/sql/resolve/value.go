@@ -8,8 +8,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// value is a resolved expression. Until its context gives it a type, that of a quoted literal, of
-// NULL and of a parameter may be Unknown.
+// value is a resolved expression. A quoted literal, a NULL or a parameter may have the type
+// Unknown, until its context gives it a type.
 type value struct {
 	*tree.Expr
 	facts

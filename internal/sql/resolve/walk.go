@@ -77,7 +77,8 @@ func (r *resolver) equal(a, b *tree.Expr) bool {
 		r.equalWindows(a.Window, b.Window)
 }
 
-// equalQueries compares subqueries by their text: those of one SELECT see the same names.
+// equalQueries compares subqueries by their text, since the subqueries of one SELECT see the same
+// names.
 func (r *resolver) equalQueries(a, b *tree.Query) bool {
 	r.scan(-1, r.subqueries[a])
 	return a == b || r.subqueries[a] != "" && r.subqueries[a] == r.subqueries[b]

@@ -204,7 +204,7 @@ func (a *Account) refusal() error {
 	}
 }
 
-// Buffer is memory of an account whose size changes, such as that of the current row.
+// Buffer is a part of an account's memory whose size changes, such as the current row.
 type Buffer struct {
 	Account *Account
 	bytes   int64

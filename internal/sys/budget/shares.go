@@ -38,9 +38,9 @@ type Shares struct {
 // heapOf returns the part of memory_bytes that is Go's. Half of the rest is for SQLite.
 func heapOf(total int64) int64 { return total / 4 * 3 }
 
-// Divide returns the shares for the settings memory_bytes and cache_bytes; 0 is one that is not
-// set. Without memory_bytes the shares are their defaults, or less where Go's soft memory limit is
-// low: a node does not assume that a large machine is its own.
+// Divide returns the shares for the settings memory_bytes (total) and cache_bytes; 0 means that a
+// setting is absent. Without memory_bytes the shares have their defaults, or less if Go's soft
+// memory limit is low: a node does not assume that it has a large machine to itself.
 func Divide(total, cache int64) (Shares, error) {
 	heap, most := debug.SetMemoryLimit(-1), int64(CacheBytesDefault)
 	s := Shares{Queries: DefaultTotal(), Cache: cache}

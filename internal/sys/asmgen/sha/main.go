@@ -110,7 +110,7 @@ func sum(t tables, names ...string) {
 	RET()
 }
 
-// fourRounds also replaces the four words that it uses by those of 16 rounds later.
+// fourRounds also replaces the four words that it uses by the words for 16 rounds later.
 func (l lane) fourRounds(step int, constants Mem) {
 	word := func(i int) VecVirtual { return l.words[(step+i)%4] }
 	MOVOU(constants, X0)
