@@ -131,11 +131,11 @@ func TestIntervalOfRatios(t *testing.T) {
 		}
 	}
 	c := comparison{This: []float64{2, 3, 4, 5, 60}, With: []float64{1, 1, 1, 1, 1}}
-	if c.judge(); c.Ratio != 4 || c.Low != 2 || c.High != 60 || c.verdict() != "more" {
+	if c.evaluate(); c.Ratio != 4 || c.Low != 2 || c.High != 60 || c.verdict() != "more" {
 		t.Errorf("got %+v, want 4 within 2 and 60, which is more", c)
 	}
 	c.With[0] = 4
-	if c.judge(); c.verdict() != "no difference shown" {
+	if c.evaluate(); c.verdict() != "no difference shown" {
 		t.Errorf("got %+v, want no difference shown", c)
 	}
 }
@@ -153,7 +153,7 @@ func TestPairsOfFigures(t *testing.T) {
 		t.Fatalf("got %+v, want transfers/s and p50", p.all)
 	}
 	for i := range p.all {
-		p.all[i].judge()
+		p.all[i].evaluate()
 	}
 	var out strings.Builder
 	if err := writeComparisons(&out, p.all); err != nil {

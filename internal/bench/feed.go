@@ -32,7 +32,7 @@ func (b *bench) followers() error {
 	if err != nil {
 		return err
 	}
-	d := &door{ctx: b.ctx, url: "http://" + address}
+	d := &gatewayProcess{ctx: b.ctx, url: "http://" + address}
 	texts := slices.Repeat([]string{clusterTransfer}, clusterBurst)
 	feed := func(count int) *gauge {
 		g := &gauge{noCPU: true, result: result{
@@ -71,7 +71,7 @@ type following struct {
 }
 
 // follow lets callers follow the log from its newest entry on.
-func (d *door) follow(count int) (*following, error) {
+func (d *gatewayProcess) follow(count int) (*following, error) {
 	f := &following{seen: make([]atomic.Uint64, count)}
 	f.ctx, f.end = context.WithCancelCause(d.ctx)
 	head, err := d.head()
@@ -87,7 +87,7 @@ func (d *door) follow(count int) (*following, error) {
 }
 
 // head returns the newest entry.
-func (d *door) head() (juno.Index, error) {
+func (d *gatewayProcess) head() (juno.Index, error) {
 	answer, err := http.Get(d.url + "/v1/head") //nolint:noctx // it answers at once
 	if err != nil {
 		return 0, err
@@ -98,7 +98,7 @@ func (d *door) head() (juno.Index, error) {
 }
 
 // read follows the log from an entry on, and notes how far it is.
-func (d *door) read(ctx context.Context, from uint64, seen *atomic.Uint64) error {
+func (d *gatewayProcess) read(ctx context.Context, from uint64, seen *atomic.Uint64) error {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet,
 		fmt.Sprintf("%s/v1/entries?follow=1&from=%d", d.url, from), nil)
 	if err != nil {
@@ -129,7 +129,7 @@ func (d *door) read(ctx context.Context, from uint64, seen *atomic.Uint64) error
 }
 
 // await waits until all callers have the newest entry.
-func (f *following) await(d *door) error {
+func (f *following) await(d *gatewayProcess) error {
 	head, err := d.head()
 	if err != nil {
 		return err

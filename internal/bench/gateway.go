@@ -35,14 +35,14 @@ func (b *bench) gateway() error {
 }
 
 // gatewayProcess is a running juno gateway.
-type door struct {
+type gatewayProcess struct {
 	ctx     context.Context
 	process *launch.Process
 	url     string
 }
 
 // startGateway starts juno gateway with the given arguments.
-func (b *bench) openDoor(args ...string) (*door, error) {
+func (b *bench) startGateway(args ...string) (*gatewayProcess, error) {
 	program, err := os.Executable()
 	if err != nil {
 		return nil, err
@@ -51,7 +51,7 @@ func (b *bench) openDoor(args ...string) (*door, error) {
 	if err != nil {
 		return nil, err
 	}
-	d := &door{ctx: b.ctx, url: "http://" + address}
+	d := &gatewayProcess{ctx: b.ctx, url: "http://" + address}
 	args = append([]string{"gateway", "--listen", address}, args...)
 	if d.process, err = launch.Start(exec.CommandContext(b.ctx, program, args...), ""); err != nil {
 		return nil, err
@@ -60,7 +60,7 @@ func (b *bench) openDoor(args ...string) (*door, error) {
 }
 
 // await waits until the first answer.
-func (d *door) await() error {
+func (d *gatewayProcess) await() error {
 	for end := time.Now().Add(gatewayStarts); ; {
 		_, err := d.get("/readyz", "")
 		if err == nil || time.Now().After(end) {
@@ -75,7 +75,7 @@ func (d *door) await() error {
 }
 
 // get reads an answer to its end, and returns how many lines it has.
-func (d *door) get(path, accept string) (lines int, err error) {
+func (d *gatewayProcess) get(path, accept string) (lines int, err error) {
 	request, err := http.NewRequestWithContext(d.ctx, http.MethodGet, d.url+path, nil)
 	if err != nil {
 		return 0, err
@@ -102,7 +102,7 @@ func (d *door) get(path, accept string) (lines int, err error) {
 	}
 }
 
-func (d *door) close() error { return d.process.Stop() }
+func (d *gatewayProcess) close() error { return d.process.Stop() }
 
 // explored lists the pages that a reader visits most. The account and the entry in them exist in
 // every ledger that this program creates.
@@ -113,7 +113,7 @@ var explored = []string{
 
 // callers measures one gateway on the large ledger.
 func (b *bench) callers(path string) error {
-	d, err := b.openDoor(path)
+	d, err := b.startGateway(path)
 	if err != nil {
 		return err
 	}
@@ -143,7 +143,7 @@ func (b *bench) callers(path string) error {
 }
 
 // streamed measures an answer of very many rows, and how much memory it takes.
-func (b *bench) streamed(d *door) error {
+func (b *bench) streamed(d *gatewayProcess) error {
 	const text = "SELECT log_index, source, target, amount, currency FROM transfers"
 	grown := &gauge{noCPU: true, result: result{
 		Name: "juno/http-rows-memory", Unit: "bytes", Clients: 1,

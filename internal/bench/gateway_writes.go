@@ -26,7 +26,7 @@ func (b *bench) gatewayWrites() (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, c.stop()) }()
-	d, err := b.openDoor("--connect", c.dir, "--sign-as", clientName(1))
+	d, err := b.startGateway("--connect", c.dir, "--sign-as", clientName(1))
 	if err != nil {
 		return err
 	}
@@ -85,7 +85,7 @@ func (c *processes) slowFollower() (stop func() error, err error) {
 }
 
 // post sends a command for the gateway to sign, and returns an error unless it is applied.
-func (d *door) post(text string) error {
+func (d *gatewayProcess) post(text string) error {
 	body, err := json.Marshal(map[string]string{"text": text})
 	if err != nil {
 		return err

@@ -34,7 +34,7 @@ func (b *bench) overload() (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, c.stop()) }()
-	d, err := b.openDoor("--connect", c.dir, "--sign-as", clientName(1))
+	d, err := b.startGateway("--connect", c.dir, "--sign-as", clientName(1))
 	if err != nil {
 		return err
 	}
@@ -83,12 +83,12 @@ func (b *bench) overload() (err error) {
 
 // batchLoad posts the same batch to a gateway again and again.
 type batchLoad struct {
-	gateway   *door
+	gateway   *gatewayProcess
 	transport *http.Transport
 	body      []byte
 }
 
-func newBatchLoad(gateway *door) *batchLoad {
+func newBatchLoad(gateway *gatewayProcess) *batchLoad {
 	entries, draw := make([]string, overloadPayments), pairs{state: 1}
 	for i := range entries {
 		from, to := draw.next(loadAccounts)

@@ -91,7 +91,7 @@ func (p *pairing) compare(word string, pairs int, asJSON bool) error {
 	}
 	p.all = slices.DeleteFunc(p.all, func(c comparison) bool { return len(c.This) != pairs })
 	for i := range p.all {
-		p.all[i].judge()
+		p.all[i].evaluate()
 	}
 	p.say("processors busy before the runs: median %.0f %%, at most %.0f %%",
 		100*stats.Median(p.busy), 100*slices.Max(p.busy))
@@ -191,7 +191,7 @@ func (p *pairing) note(of *result, figure string, this, with float64) {
 }
 
 // evaluate computes the ratio and its confidence interval.
-func (c *comparison) judge() {
+func (c *comparison) evaluate() {
 	ratios := make([]float64, len(c.This))
 	for i := range ratios {
 		ratios[i] = c.This[i] / c.With[i]

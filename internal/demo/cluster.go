@@ -25,7 +25,7 @@ const (
 	// checkpointEvery is small enough for the prototype's payments alone to reach a snapshot.
 	checkpointEvery = 2 * commands
 	// waitTimeout limits every wait for the cluster. Only a broken cluster takes so long.
-	patience = time.Minute
+	waitTimeout = time.Minute
 	// lookWithin is how long nodes have to report their status, and lookEvery how often they are
 	// asked.
 	lookWithin = 500 * time.Millisecond
@@ -159,7 +159,7 @@ func (d *clusterRun) look(ctx context.Context, within time.Duration) []client.No
 func (d *clusterRun) await(
 	ctx context.Context, what string, until func(all []client.NodeStatus) bool,
 ) error {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, waitTimeout)
 	defer cancel()
 	poll := time.NewTicker(lookEvery)
 	defer poll.Stop()

@@ -90,7 +90,7 @@ func (d *clusterRun) recovery(ctx context.Context, old juno.NodeID) error {
 // awaitPaid waits for a payment that was made since the load was marked, and returns how long that
 // took.
 func (d *clusterRun) awaitPaid(ctx context.Context) (time.Duration, error) {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, waitTimeout)
 	defer cancel()
 	return d.load.awaitFresh(ctx)
 }
@@ -256,7 +256,7 @@ func (d *clusterRun) hashAt(ctx context.Context, index juno.Index) (string, erro
 func (d *clusterRun) one(
 	ctx context.Context, text string, values ...juno.Value,
 ) (string, error) {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, waitTimeout)
 	defer cancel()
 	rows, err := d.ledger.Client.Query(ctx, juno.Query{Text: text, Args: juno.Args(values...)},
 		client.Quorum)

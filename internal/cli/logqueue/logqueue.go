@@ -19,7 +19,7 @@ const (
 	// bytesMax bounds the queue: some thousands of lines.
 	bytesMax = 1 << 20
 	// flushTimeout is how long Close waits for a destination that accepts nothing.
-	flushPatience = 2 * time.Second
+	flushTimeout = 2 * time.Second
 )
 
 // Log is a queue in front of a destination. It is safe for concurrent use.
@@ -191,7 +191,7 @@ func (l *Log) Close() {
 		case <-l.done:
 			return
 		case <-l.written:
-		case <-time.After(flushPatience):
+		case <-time.After(flushTimeout):
 			return
 		}
 	}

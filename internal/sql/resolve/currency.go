@@ -234,7 +234,7 @@ func (r *resolver) deriveCurrency(c *column, rel *relation, i int) {
 		}
 		source := c.source
 		return once(func() *tree.Expr {
-			if n := r.carry(rel, i, p); n >= 0 {
+			if n := r.currencyColumn(rel, i, p); n >= 0 {
 				return columnOf(source, n, -1)
 			}
 			return nil
@@ -258,8 +258,8 @@ func (r *resolver) markCurrency(column *value, operands ...*value) {
 
 // currencyColumn returns the column of a relation that has the currency of column i, or -1. If no
 // result has it, a hidden column is added, provided that this does not change the rows.
-func (r *resolver) carry(rel *relation, i int, p pick) int {
-	n, known := rel.carried[i]
+func (r *resolver) currencyColumn(rel *relation, i int, p pick) int {
+	n, known := rel.currencyAt[i]
 	if known {
 		return n
 	}
@@ -270,10 +270,10 @@ func (r *resolver) carry(rel *relation, i int, p pick) int {
 	} else if n < 0 {
 		r.dropped = append(r.dropped, dropped{rel, i, p})
 	}
-	if rel.carried == nil {
-		rel.carried = map[int]int{}
+	if rel.currencyAt == nil {
+		rel.currencyAt = map[int]int{}
 	}
-	rel.carried[i] = n
+	rel.currencyAt[i] = n
 	return n
 }
 
@@ -373,7 +373,7 @@ func (r *resolver) distinctOnResults(rel *relation) {
 		op, all := *q.SetOp, *rel
 		op.All = true
 		all.query = &tree.Query{SetOp: &op, Columns: slices.Clone(q.Columns)}
-		all.readers, all.carried = nil, nil
+		all.readers, all.currencyAt = nil, nil
 		outer := r.settled(r.wrap(&all, -1))
 		q.SetOp, q.Select = nil, outer.query.Select
 		rel.scope, rel.outputs, rel.left, rel.right = outer.scope, outer.outputs, nil, nil

@@ -99,7 +99,7 @@ func readNumber(c *types.Call, args []types.Value) (types.Value, error) {
 	case ok && floats:
 		return types.Real(d.Float64()), nil
 	case ok:
-		return amongIntegers(d), nil
+		return comparableWithIntegers(d), nil
 	case truths && (strings.EqualFold(v.Text, "true") || strings.EqualFold(v.Text, "false")):
 		return types.Boolean(strings.EqualFold(v.Text, "true")), nil
 	case required:
@@ -122,7 +122,7 @@ func parseNumber(text string) (numbers.Decimal, bool) {
 
 // comparableWithIntegers returns a value that compares with every integer as d does: an integer, or
 // a float between the same two integers.
-func amongIntegers(d numbers.Decimal) types.Value {
+func comparableWithIntegers(d numbers.Decimal) types.Value {
 	whole := d.Trunc(0)
 	n, fits := whole.Int64()
 	switch {

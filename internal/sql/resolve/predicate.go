@@ -145,11 +145,11 @@ func (r *resolver) inList(e *parse.Expr, sc *scope) value {
 			values[i] = r.force(values[i], t)
 		}
 	}
-	return r.among(e.At, values)
+	return r.inValues(e.At, values)
 }
 
 // inValues returns the condition that the first of some values is IN the list of the others.
-func (r *resolver) among(at int, values []value) value {
+func (r *resolver) inValues(at int, values []value) value {
 	if len(values) == 1 {
 		return boolean(false, at)
 	}
@@ -324,7 +324,7 @@ func (r *resolver) membership(e *parse.Expr, x, array value) (_ value, ok bool) 
 	default:
 		return x, false
 	}
-	return r.among(at, values), true
+	return r.inValues(at, values), true
 }
 
 // isUncorrelated reports whether an expression reads only the sources of its own subqueries.

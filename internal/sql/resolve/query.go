@@ -22,7 +22,7 @@ type relation struct {
 	columns     [][]value // for VALUES
 	recursive   bool
 	readers     []*tree.Source // the sources that read it
-	carried     map[int]int    // the results of currencyColumn, by column
+	currencyAt  map[int]int    // the results of currencyColumn, by column
 	outer       *scope         // the scope around the query
 	assumes     *cte           // the WITH query for which it stands in the recursive term
 	// choosesFirst is true if the query is written with DISTINCT ON.
