@@ -62,8 +62,8 @@ func (p *Parser) arguments(e *Expr) {
 	}
 }
 
-// specials are the functions that can have keywords between their arguments, and unsupported those
-// of them that Juno lacks.
+// specials lists the functions that can have keywords between their arguments. unsupported lists
+// the functions with a syntax of their own that Juno lacks.
 var (
 	specials    = wordSet("extract substring position trim overlay")
 	unsupported = wordSet(`normalize treat xmlattributes xmlconcat xmlelement xmlexists xmlforest
