@@ -403,6 +403,10 @@ operator: setup
 	.ci/test one ./cmd/juno -test.run 'TestOperator$$' -test.timeout 0 -operator.seed $(SEED) \
 		-operator.seeds $(SEEDS)
 
+# Search the model of the failover protocol within its largest bounds.
+failover-model: setup
+	go test -count=1 -timeout 0 -v -run 'TestProtocolKeepsItsProperties$$' ./internal/test/failover -failover.deep
+
 # Plant faults in the product, and require the whole-product test to find each.
 planted-faults: setup
 	.ci/test one ./internal/test/metamorphic -test.run 'TestPlantedFaults$$/$(PLANTED)' -test.v \
