@@ -66,6 +66,10 @@ var states = []struct {
 }{
 	{caller.ErrRevoked, "28000", ""},
 	{juno.ErrSigner, "58000", "Nothing was sent. Try again when the key is available."},
+	{
+		outcome.ErrReplaced, "58000",
+		"Nothing was executed. Send it again to the ledger's new primary.",
+	},
 	{scope.ErrForbidden, scope.StateForbidden, ""},
 	{juno.ErrBusy, "53400", "Try again in a moment."},
 	{juno.ErrReused, "23505", "SHOW juno.request says which number is next."},

@@ -125,6 +125,10 @@ func (e *Error) Error() string { return juno.Clean(e.Text) }
 
 // Is reports whether target is an Error with the same code.
 func (e *Error) Is(target error) bool {
+	if target == outcome.ErrReplaced {
+		_, state := cutState(e.Hint)
+		return e.Code == CodeRefused && state == stateReplaced
+	}
 	t, ok := target.(*Error)
 	return ok && t.Code == e.Code
 }
@@ -163,6 +167,10 @@ func (e *Error) AsQuery() error {
 // of earlier releases simply display it as part of the hint.
 var stateInHint = regexp.MustCompile(`(?:^|; )SQLSTATE ([0-9A-Z]{5})$`)
 
+// stateReplaced marks a CodeRefused that is an outcome.ErrReplaced. Earlier releases would reject a
+// new code.
+const stateReplaced = "58000"
+
 func withState(hint, state string) string {
 	if state == "" {
 		return hint
@@ -200,7 +208,11 @@ func ErrorOf(err error) *Error {
 			break
 		}
 	}
-	return &Error{Code: code, Text: err.Error(), Offset: -1}
+	hint := ""
+	if errors.Is(err, outcome.ErrReplaced) {
+		hint = withState("", stateReplaced)
+	}
+	return &Error{Code: code, Text: err.Error(), Offset: -1, Hint: hint}
 }
 
 func (*Error) responseKind() ResponseKind { return KindError }

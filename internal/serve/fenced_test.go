@@ -28,5 +28,9 @@ func TestFenceIsTheServersFault(t *testing.T) {
 	w.ledger.Internal(inside.Key{}).Guard().Check(t.Context())
 
 	w.wantHTTP("app", "CreateAccount b", http.StatusServiceUnavailable)
+	const insert = "INSERT INTO accounts (name) VALUES ('b')"
+	for _, text := range []string{insert, insert + ", ('c')", "BEGIN; " + insert + "; COMMIT"} {
+		w.wantSQL(w.session("app"), text, "58000")
+	}
 	w.wantSQL(w.session("app"), "SELECT count(*) FROM accounts", "")
 }
