@@ -108,7 +108,8 @@ type frame struct {
 	slots []*value
 }
 
-// machine evaluates terms. It uses an explicit stack, because a program can recurse 10,000 deep.
+// machine evaluates terms. It uses an explicit stack, because a program can recurse thousands of
+// calls deep.
 type machine struct {
 	ledger Ledger
 	left   int // the steps that remain

@@ -22,8 +22,8 @@ func (l *reportLedger) resultChanges(p Period) ([]Balance, error) {
 		before := l.taken
 		all, ok, err := l.resultTurnovers(p)
 		l.giveBack(l.taken - before)
-		// After an error, fall back to the balances. They meet the same error again, unless it was
-		// only a turnover that overflowed.
+		// After an error, fall back to the balances. They are read and summed in another way, so
+		// they may succeed where the turnovers overflowed or ran out of memory.
 		if ok && err == nil {
 			return all, nil
 		}

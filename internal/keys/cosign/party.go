@@ -22,7 +22,7 @@ type Party struct {
 	Dir *datadir.Directory
 
 	all      *verify.Memberships
-	members  *juno.EpochConfig  // the newest membership
+	members  *juno.EpochConfig  // the newest membership, or the one given to AdminKeys
 	epochs   []juno.EpochChange // the epoch changes that prove all
 	by       []string           // the administrators who were named to sign, if any
 	admins   []*heldKey         // the administrators' key files in Dir
@@ -173,8 +173,7 @@ func (p *Party) Holds(key juno.PublicKey) bool {
 // ErrNoAdminKey is returned for a directory that has no key of a present administrator.
 var ErrNoAdminKey = errors.New("no administrator's key")
 
-// approvers returns those keys of the party that belong to administrators in the newest known
-// membership.
+// approvers returns those keys of the party that belong to administrators in p.members.
 func (p *Party) approvers() (keys []*heldKey, err error) {
 	for _, h := range p.admins {
 		if p.administrates(h) {
@@ -258,8 +257,8 @@ func (p *Party) Approve(
 }
 
 // AdminKeys returns the keys in a directory that can approve for members, a membership that need
-// not be the newest. It returns the keys of the named administrators, or, without names, as many
-// keys as the membership requires. It changes no file.
+// not be the newest. It returns the keys of the named administrators, or, without names, at most as
+// many keys as the membership requires: fewer if the directory has fewer. It changes no file.
 func AdminKeys(path string, names []string, members *juno.EpochConfig) (
 	keys []juno.PrivateKey, err error,
 ) {

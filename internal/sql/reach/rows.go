@@ -161,8 +161,8 @@ func (r *Rows) filtered(rows []Row, operator string) juno.Query {
 	return out
 }
 
-// Naming is like Without, but adds a result column with the key of each locked table. The query
-// must be Listed.
+// Naming is like Without, but adds a result column with the key of each locked table that has a key
+// column. The query must be Listed.
 func (r *Rows) Naming(without []Row) juno.Query {
 	results := r.parsed.Query.Body.Select.Results
 	last := results[len(results)-1]
