@@ -24,10 +24,12 @@ import (
 var logVerb = cli.Verb{
 	Name:    "log",
 	Summary: "print the entries of a ledger's log",
-	Help: `  juno log books --from 10 --to 20
+	Help: `  juno log books --from 10 --through 20
   juno log books --json
 
-Entries [from, to) are read directly from the log files; the ledger may be in use.
+The entries are read directly from the log files, so the ledger may be in use.
+
+--through 20 includes entry 20, as juno restore --to 20 does. Here, --to 20 ends before it.
 `,
 	Args:  "DIR",
 	Setup: setupLog,
@@ -49,14 +51,18 @@ type logRow struct {
 
 func setupLog(set *flag.FlagSet) cli.Action {
 	from := set.Uint64("from", 0, "first index; 0 is the first retained entry")
-	to := set.Uint64("to", 0, "end index, exclusive; 0 is the end of the log")
+	var end rangeEnd
+	end.add(set)
 	asJSON := set.Bool("json", false, "print one JSON object per line")
 	return func(_ context.Context, c cli.Console, words []string) error {
-		if *to != 0 && *to <= max(*from, 1) {
-			return cli.Usagef("--from %d --to %d: no entry is in between; --to is the index after "+
-				"the last", *from, *to)
+		to, err := end.exclusive(c, givenFlags(set))
+		if err != nil {
+			return err
 		}
-		return printLog(c, words[0], logRange{*from, *to}, *asJSON)
+		if to != 0 && to <= max(*from, 1) {
+			return cli.Usagef("--from %d %s: no entry is in between", *from, &end)
+		}
+		return printLog(c, words[0], logRange{*from, to}, *asJSON)
 	}
 }
 

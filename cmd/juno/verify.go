@@ -68,7 +68,8 @@ times its size; --state=false skips that. A flag that does not apply to PATH is 
 type verifyCall struct {
 	set                          *flag.FlagSet
 	state                        bool
-	from, to                     uint64
+	from, to                     uint64 // to is exclusive; checkFlags takes it from end
+	end                          rangeEnd
 	memory                       func() int64
 	hashOnly, signatures, replay bool
 	ledger                       *string
@@ -94,7 +95,7 @@ func memoryFlag(set *flag.FlagSet) func() int64 {
 func setupVerify(set *flag.FlagSet) cli.Action {
 	v := verifyCall{set: set}
 	set.Uint64Var(&v.from, "from", 0, "first index to report on; 0 is the first retained entry")
-	set.Uint64Var(&v.to, "to", 0, "end index, exclusive; 0 is the end of the log")
+	v.end.add(set)
 	v.memory = memoryFlag(set)
 	set.BoolVar(&v.hashOnly, "hash-only", false,
 		"check only the hash chain, the membership and the newest certificate")
@@ -132,7 +133,7 @@ func (v *verifyCall) run(ctx context.Context, c cli.Console, paths []string) err
 	if err != nil {
 		return err
 	}
-	if err := v.checkFlags(kind, path); err != nil {
+	if err := v.checkFlags(c, kind, path); err != nil {
 		return err
 	}
 	if v.against == "" {

@@ -33,6 +33,7 @@ var verifyFlagKinds = map[string][]pathKind{
 	"checkpoint": {kindDirectory, kindCarrier, kindArchive},
 	"from":       {kindDirectory, kindCarrier, kindArchive},
 	"to":         {kindDirectory, kindCarrier, kindArchive},
+	"through":    {kindDirectory, kindCarrier, kindArchive},
 	"hash-only":  {kindDirectory, kindCarrier, kindArchive},
 	"signatures": {kindDirectory, kindCarrier, kindArchive},
 	"replay":     {kindDirectory, kindCarrier, kindArchive},
@@ -43,7 +44,7 @@ var verifyFlagKinds = map[string][]pathKind{
 }
 
 // checkFlags refuses flags that do not apply to a kind of path, or that contradict each other.
-func (v *verifyCall) checkFlags(kind pathKind, path string) error {
+func (v *verifyCall) checkFlags(c cli.Console, kind pathKind, path string) (err error) {
 	given := givenFlags(v.set)
 	for _, name := range slices.Sorted(maps.Keys(given)) {
 		if kinds := verifyFlagKinds[name]; !slices.Contains(kinds, kind) {
@@ -55,12 +56,15 @@ func (v *verifyCall) checkFlags(kind pathKind, path string) error {
 				path, kind, strings.Join(names, ", "))
 		}
 	}
+	if v.to, err = v.end.exclusive(c, given); err != nil {
+		return err
+	}
 	switch {
 	case v.hashOnly && (given["signatures"] && v.signatures || given["replay"] && v.replay):
 		return cli.Usagef("--hash-only leaves out what --signatures and --replay ask for")
 	case given["state"] && v.state && !v.comparesState():
 		return cli.Usagef("--state needs the whole replay: not with --hash-only, --replay=false, " +
-			"--from or --to")
+			"--from, --through or --to")
 	case given["memory"] && v.against == "" && !slices.Contains(verifyFlagKinds["replay"], kind):
 		return cli.Usagef("--memory applies to %s only with --against", kind)
 	}

@@ -2,8 +2,11 @@ package main
 
 import (
 	"flag"
+	"io"
 	"strings"
 	"testing"
+
+	"juno/internal/cli"
 )
 
 // Every flag of juno verify with every kind of path.
@@ -15,7 +18,7 @@ func TestVerifyFlagsByKind(t *testing.T) {
 		"format": "xxxxxxx", "ledger": "xxxxxxx", "known": "xxxxx-x", "witness": "xxx-x-x",
 		"least": "xxx-x-x", "checkpoint": "xxx----", "from": "xxx----", "to": "xxx----",
 		"hash-only": "xxx----", "signatures": "xxx----", "replay": "xxx----", "memory": "xxxxxxx",
-		"state": "x------", "against": "xxxxxxx", "genesis": "----x--",
+		"state": "x------", "against": "xxxxxxx", "genesis": "----x--", "through": "xxx----",
 	}
 	all := flag.NewFlagSet("verify", flag.ContinueOnError)
 	setupVerify(all)
@@ -25,11 +28,12 @@ func TestVerifyFlagsByKind(t *testing.T) {
 		}
 		for i, kind := range kinds {
 			v := verifyCall{set: flag.NewFlagSet("verify", flag.ContinueOnError), against: "books"}
+			v.end.through = 1
 			v.set.String(f.Name, "", "")
 			if err := v.set.Set(f.Name, "1"); err != nil {
 				t.Fatal(err)
 			}
-			err := v.checkFlags(kind, "PATH")
+			err := v.checkFlags(cli.Console{Err: io.Discard}, kind, "PATH")
 			if (err == nil) != (applies[f.Name][i] == 'x') ||
 				err != nil && !strings.Contains(err.Error(), "--"+f.Name+" does not apply") {
 				t.Errorf("--%s with %s: %v", f.Name, kind, err)

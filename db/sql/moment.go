@@ -46,7 +46,8 @@ func (r *run) settle(t juno.Millis) error {
 		return nil
 	}
 	if now := r.options.Now(); t > now+aheadMax {
-		return refuse("omit the time to read up to the newest entry",
+		return refuse("omit the time to read up to the newest entry, or go by accounting dates, "+
+			"as account_statement(account, first_day, last_day) does",
 			"time %s has not come yet: the last entry is %d of %s", t, r.head.Index, r.head.Time)
 	}
 	if err := r.options.Settle(r.ctx, t); err != nil {
