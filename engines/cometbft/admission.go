@@ -151,7 +151,7 @@ func (a *admission) filter(_ p2p.IPeerSet, p p2p.Peer) error {
 	info, _ := p.NodeInfo().(p2p.DefaultNodeInfo)
 	who := readIntroduction(a.node.options.Cluster, p.ID(), info.Moniker)
 	if !a.admits(p.ID(), who) {
-		a.node.log.Info("rejected an unknown peer", "address", p.RemoteAddr().String())
+		a.node.peerLog.Info("rejected an unknown peer", "address", p.RemoteAddr().String())
 		return errNoMember
 	}
 	p.Set(introductionKey, who)

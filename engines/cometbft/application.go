@@ -27,6 +27,8 @@ type application struct {
 	// failed is told what makes it impossible to go on.
 	failed func(error)
 	log    *slog.Logger
+	// peerLog is log without repeated messages. It takes those that peers can cause.
+	peerLog *slog.Logger
 	// changed is called after every block.
 	changed func(*block)
 	notary  *notary

@@ -41,7 +41,7 @@ func Engine(home string, g *juno.Genesis, log *slog.Logger) embedded.Engine {
 			return nil, err
 		}
 		if log != nil {
-			n.log = log
+			n.log, n.peerLog = log, withoutRepeats(log)
 		}
 		if err := n.start(home); err != nil {
 			return nil, fmt.Errorf("start CometBFT in %s: %w", home, errors.Join(err, n.Stop()))
@@ -60,6 +60,7 @@ func newNode(o *embedded.EngineOptions, g *juno.Genesis, home string) (*Node, er
 	n.library.received = readReceived(home)
 	n.library.list, n.committed.path = o.Snapshots, noted(home)
 	n.log = slog.New(slog.DiscardHandler)
+	n.peerLog = n.log
 	n.options, n.failed, n.changed, n.waiting = o, n.Fail, n.publish, make(waiting)
 	var err error
 	if n.chain, err = readBeginning(home, g); err != nil {
@@ -231,7 +232,7 @@ func (n *Node) start(home string) (err error) {
 	n.comet, err = comet.NewNode(c, newVoter(n, file), peerKey,
 		proxy.NewConnSyncLocalClientCreator(n),
 		func() (*types.GenesisDoc, error) { return n.chain.document, nil }, provide,
-		comet.DefaultMetricsProvider(c.Instrumentation), logger{n.log, n.failUnlessStopped},
+		comet.DefaultMetricsProvider(c.Instrumentation), logger{n.peerLog, n.failUnlessStopped},
 		comet.StateProvider(provider{&n.finder}))
 	if err != nil {
 		return err
