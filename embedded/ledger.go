@@ -19,6 +19,7 @@ import (
 	"juno/db"
 	"juno/db/sql"
 	"juno/internal/access/activity"
+	"juno/internal/health"
 	"juno/internal/recovery/logswap"
 	"juno/internal/recovery/repair"
 	"juno/internal/storage/coverage"
@@ -501,8 +502,7 @@ func (l *Ledger) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	}
 	v := l.view.Load()
 	if v.damaged() && l.repairs && l.Err() == nil {
-		return nil, fmt.Errorf("%w: the state is being rebuilt: %w", juno.ErrBusy,
-			damageOf(v.state.Err()))
+		return nil, fmt.Errorf("%w: %w", health.ErrRebuilding, damageOf(v.state.Err()))
 	}
 	return v.engine.Query(ctx, q)
 }

@@ -13,7 +13,6 @@ import (
 	"juno/internal/health"
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/archivefile"
-	"juno/internal/storage/takeover"
 	"juno/internal/sys/inodes"
 )
 
@@ -28,44 +27,27 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 	}
 	log, state, snapshots := l.DiskBytes()
 	r := &juno.NodeReport{
-		Node: status.ID, Role: status.Role.String(), Observing: status.Observing,
-		Forgotten: status.Forgotten, Recalling: status.Recalling,
 		Term: status.Term, Leader: status.Leader, Epoch: status.Config.Epoch,
-		Last: status.Last.Index, Committed: status.Committed.Index,
-		Executed: status.Applied.Index, ExecutedTime: l.Head().Time,
-		Clock:   juno.Millis(time.Now().UnixMilli()),
-		StateAt: at.Index, State: hash, Certified: status.Certified, Fetching: status.Fetching,
-		Reachable: status.Reachable, Halted: status.Halted, ModeChange: status.ModeNonce,
-		Evidence: status.Evidence, Quarantine: status.Quarantine,
+		ExecutedTime: l.Head().Time, Clock: juno.Millis(time.Now().UnixMilli()),
+		StateAt: at.Index, State: hash, Certified: status.Certified,
+		ModeChange: status.ModeNonce, Evidence: status.Evidence, Peers: peerReports(&status),
 		CommandsWaiting: status.Waiting, QueuedWrites: status.QueuedWrites,
 		DiskWaitMillis: status.DiskWait.Milliseconds(),
 		QueuedJobs:     status.QueuedJobs, FramesDropped: status.Dropped,
 		LogBytes: log, StateBytes: state, SnapshotBytes: snapshots,
 		DiskFreeBytes: l.DiskFreeBytes(), InodesLow: inodes.Low(l.dir.Path), Work: status.Work,
-		Rules: int(rules), RulesMax: int(juno.RulesVersion()), Engine: l.settings.Engine,
-		Stalled: status.Stalled, Voters: len(status.Config.Voters), Quorum: status.Config.Quorum(),
+		Rules: int(rules), RulesMax: int(juno.RulesVersion()),
 	}
+	l.reportConsensus(r, &status)
 	r.ClockOffsetMillis = int64(status.ClockOffset)
 	r.CommitLatencyMicros = status.CommitLatency.Microseconds()
-	_, r.Voter = status.Config.Voter(status.ID)
-	if err != nil {
-		r.Stalled = "the state is damaged, and is being rebuilt"
-	}
-	if l.guard.Problem() != "" { // Storage.Damage has the entries and the remedies
-		r.Stalled = takeover.Differs
-	}
-	if err := l.Err(); err != nil {
-		r.Stalled = "the node has stopped: " + err.Error()
+	// The rebuild may have ended since the hash was asked for, but this report has no hash.
+	if err != nil && r.Stalled == "" {
+		r.Stalled = health.Rebuilding
 	}
 	l.reportRounds(r)
 	r.Storage, r.History = l.storageReport(), l.historyReport()
 	r.DeadlinesHeld = l.db().DeadlinesHeld()
-	for _, p := range status.Peers {
-		r.Peers = append(r.Peers, juno.PeerReport{
-			Node: p.Node, HeardMillis: p.Heard, Committed: p.Committed, Refused: p.Refused,
-			Refusal: p.Refusal, RoundTripMicros: p.RoundTrip.Microseconds(),
-		})
-	}
 	for _, a := range status.Alarms {
 		r.Alarms = append(r.Alarms, juno.AlarmReport{Time: a.Time, Text: a.Text})
 	}

@@ -27,12 +27,16 @@ const (
 type stateCheck struct {
 	// quarantine is why the node answers nobody; nil if it does.
 	quarantine atomic.Pointer[error]
+	// generation counts the changes of quarantine; see health.Verdict.
+	generation atomic.Uint64
 	// incurable says that the rebuilt state is contradicted too.
 	incurable atomic.Bool
 	// checkpoint is a verdict of the consensus that waits for the next comparison.
 	checkpoint atomic.Pointer[statecheck.Verdict]
 	// executedTime is that of the newest executed entry. backfill.executing guards it.
 	executedTime juno.Millis
+	// readiness is the other input of the node's verdict, besides the quarantine.
+	readiness readiness
 
 	mu        sync.Mutex
 	transport cluster.Transport

@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/db"
+	"juno/internal/health"
 	"juno/internal/health/statecheck"
 	"juno/internal/sys/inside"
 	"juno/internal/sys/optional"
@@ -36,16 +37,16 @@ func (l *Ledger) obeyVerdict(ctx context.Context, v *statecheck.Verdict) {
 	switch {
 	case cause == nil:
 		c.incurable.Store(false)
-		c.quarantine.Store(nil)
+		c.setQuarantine(nil)
 	case c.quarantine.Load() != nil: // a second rebuild would give the same state
 		c.incurable.Store(true)
-		c.quarantine.Store(new(fmt.Errorf("%w, also after a rebuild", cause)))
+		c.setQuarantine(new(fmt.Errorf("%w, also after a rebuild", cause)))
 	case !l.log.ownEngine: // the engine has stored the wrong hash, too
-		c.quarantine.Store(&cause)
+		c.setQuarantine(&cause)
 		l.writeDown(cause.Error())
 		l.fatal(cause)
 	default:
-		c.quarantine.Store(new(fmt.Errorf("%w; it is being rebuilt", cause)))
+		c.setQuarantine(new(fmt.Errorf("%w; it is being rebuilt", cause)))
 		if node, ok := l.node.(optional.ResigningNode); ok {
 			l.watching.Go(func() { _ = node.Resign(ctx) }) // it fails unless the node leads
 		}
@@ -110,13 +111,20 @@ func (l *Ledger) replayNotingHashes(s *db.Ledger, old *view) error {
 	return l.replayRebuilt(s, old.state.Applied())
 }
 
-// errQuarantined has no hashes, because limited readers get it too.
-var errQuarantined = fmt.Errorf("%w: %w; use another node", juno.ErrBusy, statecheck.ErrDiffers)
+// setQuarantine begins a quarantine or changes its cause, or ends it if cause is nil. Only the
+// goroutine of watchStates calls it.
+func (c *stateCheck) setQuarantine(cause *error) {
+	if cause != c.quarantine.Load() {
+		// The generation changes first, so that no request after the quarantine sees the old one.
+		c.generation.Add(1)
+		c.quarantine.Store(cause)
+	}
+}
 
 // refusal returns the error for every request during a quarantine, or nil.
 func (c *stateCheck) refusal() error {
 	if c.quarantine.Load() != nil {
-		return errQuarantined
+		return health.ErrQuarantined
 	}
 	return nil
 }

@@ -5,10 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"time"
 
 	"juno"
 	"juno/internal/storage/lineage"
+	"juno/internal/sys/inside"
 	"juno/internal/text/redact"
 	"juno/vfs"
 )
@@ -76,17 +78,25 @@ type feed struct {
 	reading *reading   // nil: the next entry is asked for anew
 	ahead   *entry     // was read, and did not fit into the message before
 	head    juno.Index // the newest entry when the feed began
+	// headStale is true if the gateway has warned that there may be entries after head.
+	headStale bool
+	// others are the gateways to try after Source, in order.
+	others []Source
 }
 
 // Run carries entries until ctx ends, which is no error, or until it is of no use to try again.
-func Run(ctx context.Context, o Options) error {
+func Run(ctx context.Context, o Options) error { return InternalRun(ctx, inside.Key{}, o, nil) }
+
+// InternalRun is Run with further gateways of the same ledger, which are tried in turn when one
+// fails. It is for Juno's own programs, and may change in any release.
+func InternalRun(ctx context.Context, _ inside.Key, o Options, others []Source) error {
 	if o.EntriesMax <= 0 {
 		o.EntriesMax = entriesMaxDefault
 	}
 	if o.Warn == nil {
 		o.Warn = func(string) {}
 	}
-	f := &feed{Options: o, fsys: vfs.OS{}}
+	f := &feed{Options: o, fsys: vfs.OS{}, others: slices.Clone(others)}
 	var err error
 	if f.at, err = readCursor(f.fsys, o.Cursor, o.From); err != nil {
 		return err
@@ -114,7 +124,7 @@ func (f *feed) step(ctx context.Context) error {
 	var hash string
 	err := f.try(ctx, "read", func() (err error) {
 		m, hash, err = f.gather(ctx)
-		return err
+		return f.failOver(err)
 	})
 	if err != nil {
 		return err
@@ -129,6 +139,18 @@ func (f *feed) step(ctx context.Context) error {
 	}
 	f.at.Next, f.at.Until, f.at.Hash = m.Last+1, 0, hash
 	return f.at.write(f.fsys, f.Cursor)
+}
+
+// failOver moves to the next gateway after a read that failed and will be tried again. It returns
+// the error, with the addresses if there are several. The cursor and the hash chain are the same at
+// every gateway, so no entry is skipped.
+func (f *feed) failOver(err error) error {
+	if err == nil || len(f.others) == 0 || isFinal(err) {
+		return err
+	}
+	failed := f.Source
+	f.Source, f.others = f.others[0], append(f.others[1:], failed)
+	return fmt.Errorf("%s: %w; trying %s", redact.URL(failed.URL), err, redact.URL(f.Source.URL))
 }
 
 // again forgets the answer that was being read.
@@ -147,13 +169,8 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 			f.again()
 		}
 	}()
-	if f.reading == nil {
-		if f.reading, err = f.Source.open(ctx, f.at); err != nil {
-			return nil, "", err
-		}
-		if f.head == 0 {
-			f.head = f.reading.head
-		}
+	if err := f.connect(ctx); err != nil {
+		return nil, "", err
 	}
 	if f.at.Ledger != "" && f.reading.ledger != f.at.Ledger {
 		if err := f.carryOver(); err != nil {
@@ -163,7 +180,7 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 	if err := f.checkJournal(); err != nil {
 		return nil, "", err
 	}
-	if f.Once && f.at.Until == 0 && f.at.Next > f.head {
+	if f.deliveredAll() {
 		return nil, "", errAll
 	}
 	m, hash = &Message{Ledger: f.reading.ledger, First: f.at.Next, Last: f.at.Next - 1}, f.at.Hash
@@ -193,6 +210,36 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 	}
 	return m, hash, nil
 }
+
+// connect opens an answer of the gateway, unless one is being read.
+func (f *feed) connect(ctx context.Context) (err error) {
+	// A feed that runs once must not end at a stale head. It asks for the next entry, which a node
+	// that has lost its cluster refuses.
+	if f.headStale && f.deliveredAll() {
+		f.again()
+		f.head, f.headStale = 0, false
+	}
+	if f.reading != nil {
+		return nil
+	}
+	if f.reading, err = f.Source.open(ctx, f.at); err != nil {
+		return err
+	}
+	if f.head != 0 {
+		return nil
+	}
+	f.head = f.reading.head
+	f.headStale = f.reading.warning != "" && f.at.Next <= f.head
+	// The gateway has accepted the wait for the next entry in spite of its warning, as a standby
+	// does. The feed ends here, so its user has to know.
+	if f.reading.warning != "" && f.deliveredAll() {
+		f.Warn(f.reading.warning)
+	}
+	return nil
+}
+
+// deliveredAll reports whether a feed that runs once has passed its head.
+func (f *feed) deliveredAll() bool { return f.Once && f.at.Until == 0 && f.at.Next > f.head }
 
 // carryOver moves the cursor to the source's ledger, if that continues the cursor's entry. A
 // recovered ledger has another identity, and the same chain up to the head of its recovery.
@@ -248,6 +295,9 @@ func (f *feed) more(m *Message) bool {
 
 // ended is gather when the answer has. What was read before its end is delivered.
 func (f *feed) ended(m *Message, hash string, err error) (*Message, string, error) {
+	if errors.Is(err, io.ErrUnexpectedEOF) {
+		return nil, "", fmt.Errorf("the gateway has broken off its answer: %w", err)
+	}
 	if err != io.EOF {
 		return nil, "", err
 	}

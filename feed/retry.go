@@ -35,8 +35,7 @@ func (f *feed) try(ctx context.Context, what string, do func() error) error {
 	failed := 0
 	_, err := backoff.Retry(ctx, func() (none struct{}, err error) {
 		err = do()
-		if err == nil || errors.Is(err, errAll) || errors.As(err, new(permanentError)) ||
-			ctx.Err() != nil {
+		if err == nil || isFinal(err) || ctx.Err() != nil {
 			return none, backoff.Permanent(err)
 		}
 		if failed++; failed&(failed-1) == 0 { // the 1st, 2nd, 4th, 8th, …
@@ -51,6 +50,11 @@ func (f *feed) try(ctx context.Context, what string, do func() error) error {
 		f.Warn(fmt.Sprintf("%s from entry %d: it works again", what, f.at.Next))
 	}
 	return err
+}
+
+// isFinal reports whether an error ends the feed, so that no further attempt is made.
+func isFinal(err error) bool {
+	return errors.Is(err, errAll) || errors.As(err, new(permanentError))
 }
 
 // laterError is the error of a server that may have said when to try again.

@@ -49,6 +49,7 @@ type reading struct {
 	head    juno.Index // the newest entry when the answer began
 	journal string     // the parameter journal, if the gateway knows it
 	pending string     // likewise
+	warning string     // the gateway's warning that its head may be stale, or empty
 	writers lineage.Writers
 	body    io.ReadCloser
 	lines   *bufio.Reader
@@ -102,6 +103,7 @@ func (s *Source) open(ctx context.Context, at *cursor) (*reading, error) {
 			"INDEX/HASH", redact.URL(s.URL), answer.Header.Get("Juno-Head"))}
 	}
 	r.head, r.journal = juno.Index(number), answer.Header.Get("Juno-Journal")
+	r.warning = juno.Clean(answer.Header.Get("Juno-Warning"))
 	r.pending = answer.Header.Get("Juno-Pending")
 	r.writers = lineage.Parse(answer.Header.Get(lineage.Header))
 	r.lines = bufio.NewReaderSize(r.body, 256<<10)

@@ -24,18 +24,6 @@ func (g *Gateway) live(w http.ResponseWriter, _ *http.Request) error {
 	}{true})
 }
 
-// lagDefault is how many committed entries a node that is ready may have to execute still.
-const lagDefault = 10_000
-
-// defaultLag adds the unexecuted entries of the node's own log, up to the largest atomic batch. All
-// nodes execute a batch at the same time, so a load balancer would have none left.
-func defaultLag(r *juno.NodeReport) uint64 {
-	if r.Node == 0 { // the gateway of a cluster has no log of its own
-		return lagDefault + juno.AtomicCommandsMax
-	}
-	return lagDefault + uint64(min(r.Last-min(r.Last, r.Executed), juno.AtomicCommandsMax))
-}
-
 // readiness is what a probe asks for: check=writes,vote&lag=5 sets all fields but signer.
 type readiness struct {
 	writes bool // writes complete here, and queries see what is new
@@ -45,7 +33,7 @@ type readiness struct {
 }
 
 func parseReadiness(query url.Values) (readiness, error) {
-	want := readiness{lag: defaultLag}
+	want := readiness{lag: health.LagMax}
 	if text := query.Get("lag"); text != "" {
 		lag, err := strconv.ParseUint(text, 10, 63)
 		if err != nil {

@@ -10,6 +10,7 @@ import (
 	"testing/synctest"
 
 	"juno"
+	"juno/internal/health"
 )
 
 // TestFailedNodeIsNotWritable: a node reports a stall, or cannot report at all.
@@ -67,7 +68,7 @@ func TestRuntimeMetrics(t *testing.T) {
 }
 
 func TestALargeBatchIsNoLag(t *testing.T) {
-	const most = juno.AtomicCommandsMax + lagDefault
+	const most = juno.AtomicCommandsMax + health.LagDefault
 	for _, c := range []struct {
 		node            juno.NodeID
 		path            string
@@ -76,8 +77,8 @@ func TestALargeBatchIsNoLag(t *testing.T) {
 	}{
 		{1, "/readyz", most, most, true},
 		{1, "/readyz", most + 1, most + 1, false},
-		{1, "/readyz", 0, lagDefault, true},
-		{1, "/readyz", 0, lagDefault + 1, false},
+		{1, "/readyz", 0, health.LagDefault, true},
+		{1, "/readyz", 0, health.LagDefault + 1, false},
 		{1, "/readyz?lag=5", 6, 6, false},
 		{0, "/readyz", 0, most, true},
 		{0, "/readyz", 0, most + 1, false},

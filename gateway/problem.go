@@ -12,6 +12,7 @@ import (
 	"juno/internal/access/caller"
 	"juno/internal/access/scope"
 	writeoutcome "juno/internal/command/outcome"
+	"juno/internal/health"
 	"juno/internal/query"
 )
 
@@ -87,6 +88,8 @@ var problems = []struct {
 		"Nothing was executed. Send it again to the ledger's new primary.", time.Second,
 	},
 	{scope.ErrForbidden, http.StatusForbidden, "", 0},
+	// This row is before ErrBusy, which it may also match: clients stay with a server after 429.
+	{health.ErrUnfit, http.StatusServiceUnavailable, "GET /readyz says more.", time.Second},
 	{juno.ErrBusy, http.StatusTooManyRequests, "", time.Second},
 	{juno.ErrReused, http.StatusConflict, "GET /v1/keys/{key} says which number is free.", 0},
 	{juno.ErrPending, http.StatusConflict, "GET /v1/pending has its state.", 0},

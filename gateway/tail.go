@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"juno"
+	"juno/internal/health"
 )
 
 // tailBytesMax is how much of the log is kept for those who follow it: some seconds of the highest
@@ -23,6 +24,8 @@ type tail struct {
 	first juno.Index // the entry of the first line
 	lines [][]byte   // nobody changes a line, or the place of one
 	bytes int
+	// generation is the ledger's health.Verdict.Generation from before the lines were read.
+	generation uint64
 }
 
 func newTail(l Ledger, form lineForm) *tail {
@@ -53,9 +56,13 @@ func (t *tail) from(ctx context.Context, next juno.Index) ([][]byte, error) {
 
 // kept returns the lines from an entry on. What is older than all lines is known not to be there.
 func (t *tail) kept(next juno.Index) (lines [][]byte, known bool) {
+	generation := health.Of(t.ledger).Generation
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	switch {
+	case generation != t.generation:
+		// The lines may have the results of a state that the other nodes have contradicted since.
+		return nil, false
 	case len(t.lines) == 0 || next >= t.first+juno.Index(len(t.lines)):
 		return nil, false
 	case next < t.first:
@@ -67,6 +74,7 @@ func (t *tail) kept(next juno.Index) (lines [][]byte, known bool) {
 // read adds the entries from one on. The caller has the turn.
 func (t *tail) read(ctx context.Context, next juno.Index) error {
 	to := min(t.ledger.Head().Index+1, next+stretchEntries)
+	generation := health.Of(t.ledger).Generation
 	var lines [][]byte
 	size := 0
 	err := readEntries(ctx, t.ledger, next, to, t.form, func(line []byte) error {
@@ -76,8 +84,9 @@ func (t *tail) read(ctx context.Context, next juno.Index) error {
 	})
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if next != t.first+juno.Index(len(t.lines)) { // nobody has followed for a while
-		t.first, t.lines, t.bytes = next, nil, 0
+	// The old lines go if nobody has followed for a while, or if they may be wrong.
+	if next != t.first+juno.Index(len(t.lines)) || generation != t.generation {
+		t.first, t.lines, t.bytes, t.generation = next, nil, 0, generation
 	}
 	t.lines, t.bytes = append(t.lines, lines...), t.bytes+size
 	drop := 0

@@ -338,7 +338,7 @@ func (s *session) setting(name string) string {
 	switch {
 	case name == settingIsolation:
 		return string(s.isolation())
-	case name == settingAccess && s.tx.ReadOnly():
+	case name == settingAccess && (s.tx.ReadOnly() || s.serverUnfit()):
 		return "on"
 	case name == settingAccess:
 		return "off"

@@ -71,11 +71,11 @@ var states = []struct {
 		"Nothing was executed. Send it again to the ledger's new primary.",
 	},
 	{scope.ErrForbidden, scope.StateForbidden, ""},
+	{health.ErrUnfit, "57P03", ""}, // before ErrBusy and ErrNoQuorum, which it may also match
 	{juno.ErrBusy, "53400", "Try again in a moment."},
 	{juno.ErrReused, "23505", "SHOW juno.request says which number is next."},
 	{juno.ErrHalted, "57P03", ""},
 	{juno.ErrReadOnly, "25006", "Ask a server that has the key of its node."},
-	{health.ErrRemoved, "57P03", ""},
 	{transaction.ErrNoWriteQuorum, "57P03", "Writes need a quorum. See juno status."},
 	{juno.ErrNoQuorum, "57P03", "SET juno.read = 'local' asks one node. Writes need a quorum."},
 	{juno.ErrMissing, "02000", ""},

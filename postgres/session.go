@@ -14,6 +14,7 @@ import (
 	"juno/internal/access/caller"
 	"juno/internal/access/scope"
 	"juno/internal/command/transaction"
+	"juno/internal/health"
 	"juno/internal/sys/optional"
 )
 
@@ -58,6 +59,9 @@ type session struct {
 	hangup   hangupWatch
 	canceled atomic.Bool // by another session, since the statement began
 
+	// reportedUnfit is true while the client takes the server for read-only; see reportSettings.
+	reportedUnfit bool
+
 	busy atomic.Bool // a message has come since the last ReadyForQuery
 
 	mu      sync.Mutex
@@ -92,6 +96,10 @@ func (s *session) begin() bool {
 	if err == nil && s.server.ledger == nil {
 		err = errUnavailable
 	}
+	verdict := health.Of(s.server.ledger)
+	if err == nil {
+		err = verdict.Reads // The session could do nothing here, so libpq should try its next host.
+	}
 	if err == nil {
 		err = s.limit()
 	}
@@ -108,9 +116,7 @@ func (s *session) begin() bool {
 		return false
 	}
 	s.learnSchemaAtLogin()
-	for _, name := range reported {
-		s.out.send(&pgproto3.ParameterStatus{Name: name, Value: s.settings.get(name)})
-	}
+	s.reportSettings(verdict)
 	s.out.send(&pgproto3.BackendKeyData{ProcessID: s.process, SecretKey: s.secret[:]})
 	s.ready()
 	return s.out.flush() == nil
@@ -145,6 +151,7 @@ func (s *session) ready() {
 	s.endImplicit()
 	s.endNumber()
 	s.reportIdle()
+	s.reportRecovery()
 	s.in.idle = s.idleLimit()
 	s.busy.Store(false)
 	s.out.send(&pgproto3.ReadyForQuery{TxStatus: s.status()})

@@ -136,6 +136,7 @@ func Open(path string, o Options) (*Server, error) {
 	watching, end := context.WithCancel(context.Background())
 	s.endWatch = end
 	s.watching.Go(func() { s.watch(watching) })
+	s.watching.Go(func() { s.watchReadiness(watching) })
 	s.watching.Go(func() { s.watchPredecessor(watching) })
 	s.watching.Go(func() { ledger.KeepWitnessed(watching, s.witnessed) })
 	return s, nil

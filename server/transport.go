@@ -8,6 +8,7 @@ import (
 	"net"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -44,6 +45,8 @@ type transport struct {
 	Warn func(text string)
 
 	connections sync.Map // for each juno.NodeID the result of Connection
+	// keyRefused is true while more voters than may be faulty refuse every key of the node.
+	keyRefused atomic.Bool
 
 	mu       sync.Mutex
 	link     cluster.TransportConfig
@@ -207,6 +210,9 @@ func (w *transport) resolve() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	r := w.refusals()
+	if !r.KeyRefused() {
+		w.keyRefused.Store(false)
+	}
 	if !r.Any() {
 		w.doubting, w.tried, w.warned = false, 0, false
 		return
@@ -224,6 +230,7 @@ func (w *transport) resolve() {
 		if w.tried++; w.tried < len(keys) {
 			return
 		}
+		w.keyRefused.Store(true)
 	}
 	if r.MembersChanged() {
 		// A proxy before nodes that are down looks the same.

@@ -13,6 +13,7 @@ import (
 	"juno/feed"
 	"juno/internal/cli"
 	"juno/internal/serve/backend"
+	"juno/internal/sys/inside"
 	"juno/internal/text/textfile"
 )
 
@@ -26,12 +27,15 @@ Entries are read from a gateway or directly from a cluster, and delivered in ord
 message holds one or more entries as lines of JSON, those of /v1/entries?journal=all&pending=all.
 The cursor file records where to resume. A redelivered message has the same id and bytes.
 
+With several URLs, which must be gateways of one ledger, the feed moves to the next one when a
+gateway fails, or reports that its node has lost the cluster. All of them get the same token.
+
 A webhook acknowledges a message with a 2xx status. In NATS, a stream must capture the subject.
 Failed deliveries are retried until SIGINT or SIGTERM, with a backoff of up to a minute or as
 Retry-After specifies. Status 410 ends the feed. For a receiver that uses a Standard Webhooks
 library, pass its whsec_ secret in the --secret file, and --format json.
 `,
-	Args:  "[URL]",
+	Args:  "[URL...]",
 	Setup: setupFeed,
 }
 
@@ -50,7 +54,7 @@ func setupFeed(set *flag.FlagSet) cli.Action {
 	set.IntVar(&o.EntriesMax, "batch", 0, "maximum `entries` per message (100)")
 	set.BoolVar(&o.Once, "once", false, "exit after delivering the existing entries")
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
-		if *to == "" || o.Cursor == "" || (len(words) == 1) == (*far != "") {
+		if *to == "" || o.Cursor == "" || (len(words) > 0) == (*far != "") {
 			return cli.Usagef("want --to, --cursor, and the URL of a gateway or --connect DIR")
 		}
 		if err := checkReader(set); err != nil {
@@ -83,16 +87,30 @@ func setupFeed(set *flag.FlagSet) cli.Action {
 		if *far != "" {
 			return feedCluster(ctx, c, *far, *as, o)
 		}
-		if !strings.Contains(words[0], "://") {
-			if strings.ContainsAny(words[0], "@?") { // it may contain a secret
-				return cli.Usagef("the gateway's URL must begin with http:// or https://")
-			}
-			return cli.Usagef("%.80q is no URL: juno gateway %[1]s serves a directory at one",
-				words[0])
+		sources, err := feedSources(words, o.Source.Token)
+		if err != nil {
+			return err
 		}
-		o.Source.URL, o.Source.Client = words[0], &http.Client{}
-		return feed.Run(ctx, o)
+		o.Source = sources[0]
+		return feed.InternalRun(ctx, inside.Key{}, o, sources[1:])
 	}
+}
+
+// feedSources returns the gateways at some URLs.
+func feedSources(urls []string, token string) (all []feed.Source, _ error) {
+	for _, url := range urls {
+		switch {
+		case strings.Contains(url, "://"):
+			all = append(all, feed.Source{URL: url, Token: token, Client: &http.Client{}})
+		case strings.ContainsAny(url, "@?"):
+			// The argument may contain a secret, so the message does not quote it.
+			return nil, cli.Usagef("the gateway's URL must begin with http:// or https://")
+		default:
+			return nil, cli.Usagef("%.80q is no URL: juno gateway %[1]s serves a directory at one",
+				url)
+		}
+	}
+	return all, nil
 }
 
 // readSecret returns what a file has, without the line feed that an editor adds; "" for no file.

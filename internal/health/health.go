@@ -1,5 +1,10 @@
-// Package health decides from the reports of nodes whether writes can commit. juno status, /readyz
-// and the metrics all ask it, so they cannot disagree.
+// Package health decides from the reports of nodes whether writes can commit, and which requests a
+// node refuses. juno status, /readyz, the metrics, writes, reads, change feeds and logins all ask
+// it, so they cannot disagree.
+//
+// Whether a node votes and whether it answers are separate questions. A node that rebuilds its
+// state votes and does not answer, and an observer answers and does not vote. A write needs a
+// quorum of voters that vote, and f+1 that answer.
 //
 // A node supplies the evidence (juno.NodeReport.Stalled, see cluster/progress.go). Nodes of earlier
 // releases do not, and are judged by the fields that they report.
@@ -12,7 +17,6 @@ package health
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"juno"
@@ -22,13 +26,6 @@ import (
 // ClockOffsetMax is how far a clock may be from the time of new entries without a warning: half of
 // what makes voters refuse them.
 const ClockOffsetMax = 5 * time.Second
-
-// Votes reports whether a node that the membership lists as a voter signs votes.
-func Votes(r *juno.NodeReport) bool {
-	// Release 5d3b088 says so in the role only.
-	byRole := r.Role == "observer" || strings.Contains(r.Role, "does not vote")
-	return !byRole && !r.Observing && !r.Forgotten && !r.Recalling && r.Quarantine == ""
-}
 
 // Obstacles returns why a write that is sent to this node cannot complete; none if it can.
 func Obstacles(r *juno.NodeReport) []string {
@@ -44,8 +41,8 @@ func Works(r *juno.NodeReport) bool { return len(faults(r)) == 0 }
 
 // faults returns the obstacles other than a halt, which is deliberate.
 func faults(r *juno.NodeReport) []string {
-	if r.Stalled == Removed {
-		return []string{Removed}
+	if r.Stalled == Removed || r.Stalled == KeyRefused {
+		return []string{r.Stalled}
 	}
 	all := []string{}
 	if !r.Reachable {
@@ -63,6 +60,20 @@ func faults(r *juno.NodeReport) []string {
 	return all
 }
 
+// consensusFaults returns the faults that keep a voter from helping to commit entries. A node that
+// does not answer is stalled because it executes nothing, which does not affect its votes. If its
+// votes do not suffice, the other voters report a stall of their own.
+func consensusFaults(r *juno.NodeReport) []string {
+	if !Answers(r) && r.Reachable {
+		return nil
+	}
+	return faults(r)
+}
+
+func onOtherEngine(r *juno.NodeReport) bool {
+	return r.Engine != "" && r.Engine != datadir.OwnEngine
+}
+
 // Quorum returns how many voters a write needs. CometBFT wants more than two thirds.
 func Quorum(config *juno.EpochConfig, comet bool) int {
 	if comet {
@@ -73,7 +84,7 @@ func Quorum(config *juno.EpochConfig, comet bool) int {
 
 // Cluster is the state of all voters together.
 type Cluster struct {
-	// Quorum reports whether enough voters answer and vote.
+	// Quorum reports whether a quorum of voters votes, and f+1 voters answer.
 	Quorum bool
 	// Halted reports whether so many voters obey a halt that no command commits.
 	Halted bool
@@ -85,10 +96,10 @@ type Cluster struct {
 
 // OfCluster judges a cluster by the reports of the voters that answer.
 func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
-	voting, working, accepting, halted, held := 0, 0, 0, 0, 0
+	voting, answering, working, accepting, halted, held := 0, 0, 0, 0, 0, 0
 	comet, ahead, example := 0, 0, ""
 	for _, r := range voters {
-		if r.Engine != "" && r.Engine != datadir.OwnEngine {
+		if onOtherEngine(r) {
 			comet++
 		}
 		if r.Epoch > config.Epoch {
@@ -100,11 +111,14 @@ func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
 		if r.DeadlinesHeld {
 			held++
 		}
+		if Answers(r) {
+			answering++
+		}
 		if !Votes(r) {
 			continue
 		}
 		voting++
-		if all := faults(r); len(all) == 0 {
+		if all := consensusFaults(r); len(all) == 0 {
 			working++
 			if !r.Halted {
 				accepting++
@@ -114,7 +128,8 @@ func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
 		}
 	}
 	all, needed := len(config.Voters), Quorum(config, comet > config.Faulty())
-	c := Cluster{Quorum: voting >= needed, Halted: halted > all-config.Quorum()}
+	c := Cluster{Quorum: voting >= needed && answering > config.Faulty()}
+	c.Halted = halted > all-config.Quorum()
 	c.DeadlinesHeld = held > all-config.Quorum()
 	switch {
 	case working < needed && ahead > config.Faulty(): // a count of its voters would mislead
@@ -124,6 +139,9 @@ func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
 		c.Stalled = fmt.Sprintf("%d of %d voters answer, %d are needed", len(voters), all, needed)
 	case voting < needed:
 		c.Stalled = fmt.Sprintf("%d of %d voters vote, %d are needed", voting, all, needed)
+	case answering <= config.Faulty():
+		c.Stalled = fmt.Sprintf("%d of %d voters have a usable state, %d are needed to confirm a "+
+			"result", answering, all, config.Faulty()+1)
 	case working < needed:
 		c.Stalled = fmt.Sprintf("%d of %d voters complete writes, %d are needed (%s)", working, all,
 			needed, example)
@@ -131,6 +149,19 @@ func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
 		c.Halted = true
 	}
 	return c
+}
+
+// LagDefault is how many committed entries a node that is ready may have to execute still.
+const LagDefault = 10_000
+
+// LagMax returns the Lag up to which a node is ready. It adds to LagDefault the unexecuted entries
+// of the node's own log, up to the largest atomic batch. All nodes execute a batch at the same
+// time, so a load balancer would have none left.
+func LagMax(r *juno.NodeReport) uint64 {
+	if r.Node == 0 { // The gateway of a cluster has no log of its own.
+		return LagDefault + juno.AtomicCommandsMax
+	}
+	return LagDefault + uint64(min(r.Last-min(r.Last, r.Executed), juno.AtomicCommandsMax))
 }
 
 // Lag returns how many entries are committed and not executed by a node. Of the commit indexes that

@@ -16,7 +16,7 @@ func TestOfCluster(t *testing.T) {
 		"without key":    func(r *juno.NodeReport) { r.Observing = true },
 		"in old release": func(r *juno.NodeReport) { r.Role = "observer (its key does not vote)" },
 		"starting":       func(r *juno.NodeReport) { r.Recalling = true },
-		"quarantined":    func(r *juno.NodeReport) { r.Quarantine = "differs" },
+		"quarantined":    func(r *juno.NodeReport) { r.Role, r.Quarantine = roleQuarantined, "H2" },
 		"cut off":        func(r *juno.NodeReport) { r.Reachable = false },
 		"stalled":        func(r *juno.NodeReport) { r.Stalled = "disk" },
 		"fetching":       func(r *juno.NodeReport) { r.Fetching = 9 },

@@ -13,6 +13,7 @@ import (
 	"juno/internal/access/scope"
 	"juno/internal/command/outcome"
 	"juno/internal/command/submit"
+	"juno/internal/health"
 	"juno/internal/serve/backend"
 	"juno/internal/sys/optional"
 	"juno/postgres"
@@ -83,6 +84,9 @@ type loggedLedger struct {
 // Guards implements caller.Guarded: the ledger is a view of package backend.
 func (loggedLedger) Guards(scope.Scope) {}
 
+// Verdict implements health.Source.
+func (l loggedLedger) Verdict() health.Verdict { return l.book.backend.Verdict() }
+
 // Submit implements gateway.Ledger.
 func (l loggedLedger) Submit(ctx context.Context, payload []byte) (o juno.Outcome, err error) {
 	key, request, err := submit.SignerOf(payload)
@@ -129,7 +133,10 @@ func (b *book) write(
 	b.drain.writes.Add(1)
 	defer b.drain.endWrite()
 	who := caller.From(ctx)
-	if limit := b.options.WriteTimeout; limit > 0 {
+	ctx, done := backend.WhileAdmitted(ctx, b.backend)
+	defer done()
+	err = b.backend.Verdict().Writes
+	if limit := b.options.WriteTimeout; limit > 0 && err == nil {
 		var cancel context.CancelFunc
 		ctx, cancel = backend.WithWriteTimeout(ctx, limit)
 		defer cancel()

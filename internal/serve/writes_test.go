@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/serve/backend"
 )
 
 func TestWritesAreLogged(t *testing.T) {
@@ -55,6 +56,7 @@ func TestWritesAreLogged(t *testing.T) {
 }
 
 func TestLogLineOfSeveralOutcomes(t *testing.T) {
+	w := newWorld(t, false, "app submit")
 	ok := juno.Result{Status: juno.StatusOK}
 	refused := juno.Result{Status: juno.StatusRefused, Code: juno.CodeFunds}
 	for want, outcomes := range map[string][]juno.Outcome{
@@ -69,6 +71,7 @@ func TestLogLineOfSeveralOutcomes(t *testing.T) {
 	} {
 		var line strings.Builder
 		s := book{options: Options{Log: slog.New(slog.NewTextHandler(&line, nil))}}
+		s.backend = backend.NewLocal(w.ledger)
 		_, err := s.write(t.Context(), "alice",
 			func(context.Context) ([]juno.Outcome, error) { return outcomes, nil })
 		if err != nil || !strings.Contains(line.String(), want) {

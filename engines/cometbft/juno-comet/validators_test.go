@@ -66,6 +66,9 @@ const (
 
 // town is four validators in processes of their own, with workers who pay without end.
 type town struct {
+	// gateways has the address of the HTTP port for each node that is to serve one.
+	gateways map[juno.NodeID]string
+
 	*servers.Processes
 	t       *testing.T
 	dir     string
@@ -140,8 +143,11 @@ func (w *town) reset(i int, words ...string) {
 func createTown(t *testing.T, size int, clients ...string) (w *town, first string) {
 	t.Helper()
 	w = &town{t: t, dir: filepath.Join(t.TempDir(), "books"), runAs: asValidator}
-	w.Processes = servers.NewProcesses(t, w.dir, nil, func(_ juno.NodeID, path string) *exec.Cmd {
+	w.Processes = servers.NewProcesses(t, w.dir, nil, func(id juno.NodeID, path string) *exec.Cmd {
 		c := exec.Command(cmp.Or(w.program, os.Args[0]), "start", path)
+		if address := w.gateways[id]; address != "" {
+			c.Args = append(c.Args, "--gateway", address)
+		}
 		c.Env = append(ports.Share(size), asProgram+"="+w.runAs)
 		return c
 	})

@@ -5,6 +5,7 @@ import (
 
 	"juno"
 	"juno/client"
+	"juno/internal/health"
 	"juno/postgres"
 )
 
@@ -54,6 +55,8 @@ type Backend interface {
 
 	// Report returns the state of the node, or of the cluster as a whole.
 	Report(ctx context.Context) (*juno.NodeReport, error)
+	// Verdict says which requests the ports refuse; see health.Source.
+	Verdict() health.Verdict
 	// Status returns the lines of the shell's \status.
 	Status(ctx context.Context) ([]juno.Fact, error)
 	// Failed is closed when the ledger has stopped by itself.

@@ -26,7 +26,7 @@ func (bankSigner) Name() string { return "bank" }
 func TestGuardRefusesAllButDeclaredMethods(t *testing.T) {
 	safe := make(map[string]bool)
 	for name := range strings.FieldsSeq(`Genesis Epochs Head AwaitExecuted Certified Failed Err
-		Signer Name Query QueryReceipt Receipt Schema Describe Accounts`) {
+		Signer Name Query QueryReceipt Receipt Schema Describe Accounts Verdict`) {
 		safe[name] = true
 	}
 	shop, err := scope.New([]string{"shop"})

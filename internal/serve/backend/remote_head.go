@@ -8,6 +8,8 @@ import (
 
 	"juno"
 	"juno/client"
+	"juno/internal/health"
+	"juno/internal/health/diagnosis"
 	"juno/internal/sys/inside"
 )
 
@@ -33,6 +35,7 @@ type tracked interface {
 	Newest(ctx context.Context) (juno.Head, error)
 	AwaitExecuted(ctx context.Context, index juno.Index) error
 	Status(ctx context.Context) []client.NodeStatus
+	Members() *juno.EpochConfig
 }
 
 // tracker follows the head of a cluster's log and the state of its nodes. A write only leaves a
@@ -42,6 +45,7 @@ type tracker struct {
 	wait   sync.WaitGroup
 	stop   context.CancelFunc
 	wanted chan struct{} // a reader waits for a look; capacity 1
+	outage health.Outage // how long the nodes have not been able to commit writes
 
 	mu      sync.Mutex
 	head    juno.Head     // newest entry that f+1 voters have executed
@@ -210,6 +214,7 @@ func (t *tracker) ask(ctx context.Context) {
 		t.mu.Lock()
 		t.nodes = nodes
 		t.mu.Unlock()
+		t.outage.Observe(diagnosis.Health(t.client.Members(), nodes).Stalled == "")
 		select {
 		case <-tick.C:
 		case <-ctx.Done():

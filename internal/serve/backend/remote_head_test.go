@@ -34,6 +34,10 @@ func (*quietCluster) AwaitExecuted(ctx context.Context, _ juno.Index) error {
 
 func (*quietCluster) Status(context.Context) []client.NodeStatus { return nil }
 
+func (*quietCluster) Members() *juno.EpochConfig {
+	return &juno.EpochConfig{Voters: make([]juno.Member, 4)}
+}
+
 // A write waits for no look. The head that is asked for afterwards includes it, though a look that
 // began before the write answers first, and though a repeated reference names an old entry.
 func TestHeadIncludesAcknowledgedWrites(t *testing.T) {

@@ -1,0 +1,85 @@
+package embedded
+
+import (
+	"sync/atomic"
+
+	"juno"
+	"juno/cluster"
+	"juno/internal/health"
+	"juno/internal/storage/takeover"
+)
+
+// readiness holds the results of the readiness checks that the owner of the node's transport makes.
+// A ledger that nobody checks has no outage.
+type readiness struct {
+	outage health.Outage
+	// keyRefused is true if the newest check has found health.KeyRefused.
+	keyRefused atomic.Bool
+}
+
+// Verdict implements health.Source. A ledger without a node refuses nothing: it is a copy that its
+// user has chosen to read.
+func (i internals) Verdict() health.Verdict {
+	l := i.l
+	if l.node == nil {
+		return health.Verdict{}
+	}
+	status := l.Status()
+	var r juno.NodeReport
+	l.reportConsensus(&r, &status)
+	// A node that hears a quorum has been admitted since the newest check.
+	if l.check.readiness.keyRefused.Load() && !r.Reachable && r.Stalled != health.Removed {
+		r.Stalled = health.KeyRefused
+	}
+	return health.OfNode(&r, health.Conditions{
+		Behind: status.Behind, Stopped: l.Err() != nil, Fenced: l.guard.CheckWrite(),
+		Outage: l.check.readiness.outage.Duration(), Generation: l.check.generation.Load(),
+	})
+}
+
+// ReadinessReport returns the fields of Ledger.Report that health.Ready reads. It does not use the
+// disk or the state, so it returns while those hang.
+func (i internals) ReadinessReport() *juno.NodeReport {
+	status, r := i.l.Status(), &juno.NodeReport{}
+	i.l.reportConsensus(r, &status)
+	r.Peers = peerReports(&status)
+	return r
+}
+
+// ObserveReadiness records a report to which the caller has added the faults of the network.
+func (i internals) ObserveReadiness(r *juno.NodeReport) {
+	i.l.check.readiness.keyRefused.Store(r.Stalled == health.KeyRefused)
+	i.l.check.readiness.outage.Observe(health.Ready(r))
+}
+
+// reportConsensus fills in the fields of a report that decide the node's verdict. Ledger.Report and
+// the verdict both begin with it, so that /readyz and the ports cannot disagree.
+func (l *Ledger) reportConsensus(r *juno.NodeReport, s *cluster.Status) {
+	r.Node, r.Role, r.Engine = s.ID, s.Role.String(), l.settings.Engine
+	r.Observing, r.Forgotten, r.Recalling = s.Observing, s.Forgotten, s.Recalling
+	r.Last, r.Committed, r.Executed = s.Last.Index, s.Committed.Index, s.Applied.Index
+	r.Reachable, r.Halted, r.Fetching = s.Reachable, s.Halted, s.Fetching
+	r.Quarantine, r.Stalled = s.Quarantine, s.Stalled
+	r.Voters, r.Quorum = len(s.Config.Voters), s.Config.Quorum()
+	_, r.Voter = s.Config.Voter(s.ID)
+	// Each of these causes explains the ones after it, so the first is reported.
+	switch err := l.Err(); {
+	case err != nil:
+		r.Stalled = "the node has stopped: " + err.Error()
+	case l.guard.Problem() != "":
+		// The field Storage.Damage has the entries and the remedies.
+		r.Stalled = takeover.Differs
+	case l.repairs && l.view.Load().damaged():
+		r.Stalled = health.Rebuilding
+	}
+}
+
+func peerReports(s *cluster.Status) (all []juno.PeerReport) {
+	for _, p := range s.Peers {
+		all = append(all, juno.PeerReport{
+			Node: p.Node, HeardMillis: p.Heard, Committed: p.Committed, Refused: p.Refused,
+			Refusal: p.Refusal, RoundTripMicros: p.RoundTrip.Microseconds(),
+		})
+	}
+	return all
+}

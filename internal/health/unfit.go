@@ -1,0 +1,64 @@
+package health
+
+import (
+	"errors"
+	"fmt"
+
+	"juno"
+	"juno/internal/health/statecheck"
+)
+
+// These values of the field Stalled decide a Verdict. Reports carry them between releases, so the
+// texts must not change.
+const (
+	// Removed is reported by a node that knows that it is no member any more. The others do not
+	// talk to it, so its other faults are only consequences.
+	Removed = "this node was removed from the cluster"
+	// KeyRefused is reported by a node whose keys are refused by more voters than may be faulty. A
+	// node that was removed or replaced while it was stopped has no other way to learn of that.
+	KeyRefused = "the other voters do not admit this node's key, as after a removal or replacement"
+	// Rebuilding is reported by a node that computes its state again from the log.
+	Rebuilding = "the state is damaged, and is being rebuilt"
+)
+
+// ErrUnfit is wrapped by the error of a request that this node did not execute, and that another
+// node may serve. The ports report it as 503 and 57P03, on which clients try their next address.
+var ErrUnfit = errors.New("this node cannot serve the request")
+
+// The errors of a Verdict. Each is an ErrUnfit, and also the error of package juno by which Go
+// programs and the client protocol recognize it.
+var (
+	// ErrRemoved refuses what a removed node would need the others for.
+	ErrRemoved = unfit(Removed+": use another node", juno.ErrNoQuorum)
+	// ErrKeyRefused is the ErrRemoved of a node that reports KeyRefused.
+	ErrKeyRefused = unfit(KeyRefused+": use another node", ErrRemoved)
+	// ErrQuarantined refuses every request to a node that the other voters contradict.
+	ErrQuarantined = unfit(statecheck.ErrDiffers.Error()+"; use another node", juno.ErrBusy,
+		statecheck.ErrDiffers)
+	// ErrRebuilding refuses requests to a node that reports Rebuilding.
+	ErrRebuilding = unfit("the state is being rebuilt", juno.ErrBusy)
+	// ErrStopped refuses writes to a node that has failed.
+	ErrStopped = unfit("the node has stopped after a failure; its log has the reason")
+	// ErrNotReady ends the wait for new entries after the GracePeriod.
+	ErrNotReady = unfit(fmt.Sprintf("this server has not been ready for more than %s, and may "+
+		"lack new entries: use another one", GracePeriod), juno.ErrNoQuorum)
+)
+
+// ErrRemovedInDoubt ends a write that the node had handed on. The others may still commit it.
+var ErrRemovedInDoubt = fmt.Errorf("%w: %s", juno.ErrUnknown, Removed)
+
+// unfitError wraps errors without repeating their texts.
+type unfitError struct {
+	text  string
+	kinds []error
+}
+
+func unfit(text string, kinds ...error) error {
+	return &unfitError{text, append(kinds, ErrUnfit)}
+}
+
+// Error implements error.
+func (e *unfitError) Error() string { return e.text }
+
+// Unwrap is for errors.Is.
+func (e *unfitError) Unwrap() []error { return e.kinds }

@@ -1,0 +1,178 @@
+package health
+
+import (
+	"cmp"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"juno"
+)
+
+// GracePeriod is how long a node may fail its readiness check before it sends waiting clients to
+// other nodes. It is longer than an election, and than the start of a node.
+const GracePeriod = 10 * time.Second
+
+// Verdict says what the ports of a node or a gateway do. The zero Verdict refuses nothing.
+type Verdict struct {
+	// Reads is the error for every request that needs the state. It is nil if the node answers.
+	Reads error
+	// Writes is the error for every new write. It is nil if the node accepts writes, which may
+	// then have to wait for a quorum.
+	Writes error
+	// Unfit is not nil if a client that waits here for new entries or for a commit should use
+	// another node. It ends change feeds, and makes a PostgreSQL login report a read-only server.
+	Unfit error
+	// Stale completes the sentence "the node …" if its reads may lack acknowledged writes. It is
+	// empty otherwise.
+	Stale string
+	// Generation changes when a quarantine begins or ends. Results that were cached under another
+	// generation may come from a rejected state.
+	Generation uint64
+}
+
+// Source is a ledger that knows its Verdict.
+type Source interface {
+	// Verdict is cheap enough for every request, and safe for concurrent use. Its texts have no
+	// hashes and no paths, so every caller may see them.
+	Verdict() Verdict
+}
+
+// Of returns the verdict of a ledger. A ledger that is no Source, such as the adapter of an
+// application, refuses nothing in advance.
+func Of(ledger any) Verdict {
+	if source, ok := ledger.(Source); ok {
+		return source.Verdict()
+	}
+	return Verdict{}
+}
+
+// Conditions are the facts that a node knows about itself, and that its report does not have.
+type Conditions struct {
+	// Behind is the field of cluster.Status with that name.
+	Behind bool
+	// Stopped is true if the node has stopped because of a failure.
+	Stopped bool
+	// Fenced is the error for writes if the archive proves that another history has replaced this
+	// one, and nil otherwise.
+	Fenced error
+	// Outage is how long the node has not been Ready.
+	Outage time.Duration
+	// Generation becomes Verdict.Generation.
+	Generation uint64
+}
+
+// OfNode returns the verdict on a running node.
+func OfNode(r *juno.NodeReport, c Conditions) Verdict {
+	v := Verdict{Reads: readRefusal(r), Stale: staleness(r, c.Behind), Generation: c.Generation}
+	switch {
+	case r.Stalled == Removed:
+		v.Writes = ErrRemoved
+	case r.Stalled == KeyRefused:
+		v.Writes = ErrKeyRefused
+	case c.Fenced != nil:
+		v.Writes = unfit(c.Fenced.Error(), c.Fenced)
+	case r.Quarantine != "":
+		v.Writes = ErrQuarantined
+	case c.Stopped:
+		v.Writes = ErrStopped
+	case !votesAlone(r):
+		// During a rebuild, another node completes the write sooner. The only voter has no such
+		// node, so its writes wait for the end of the rebuild.
+		v.Writes = v.Reads
+	}
+	v.Unfit = cmp.Or(v.Writes, v.Reads)
+	// No other node can have an entry that the only voter lacks, so its clients stay.
+	if v.Unfit == nil && c.Outage > GracePeriod && !votesAlone(r) {
+		v.Unfit = ErrNotReady
+	}
+	return v
+}
+
+// OfGateway returns the verdict on a gateway that has found no working cluster for some time. It
+// refuses no request in advance, because it asks the nodes for each one.
+func OfGateway(outage time.Duration) Verdict {
+	if outage > GracePeriod {
+		return Verdict{Unfit: ErrNotReady}
+	}
+	return Verdict{}
+}
+
+// Votes reports whether a node that the membership lists as a voter signs votes. A node whose state
+// is wrong or damaged goes on voting, because votes need only the log (docs/SPECIFICATION.md, H4).
+func Votes(r *juno.NodeReport) bool {
+	// Release 5d3b088 says so in the role only.
+	byRole := r.Role == "observer" || strings.Contains(r.Role, "does not vote")
+	// Another engine stores the hash of the state with its blocks, so a wrong state stops the node.
+	stopped := r.Role == roleQuarantined || r.Quarantine != "" && onOtherEngine(r)
+	return !byRole && !stopped && !r.Observing && !r.Forgotten && !r.Recalling
+}
+
+// Answers reports whether a node has a state from which it can sign the results of new commands.
+func Answers(r *juno.NodeReport) bool { return r.Quarantine == "" && r.Stalled != Rebuilding }
+
+// roleQuarantined is the role of a node that has left the consensus, because a quorum contradicts
+// its log (docs/SPECIFICATION.md, H2).
+const roleQuarantined = "quarantined"
+
+// readRefusal returns the error for reads at a node whose state must not be used, or nil.
+func readRefusal(r *juno.NodeReport) error {
+	switch {
+	case r.Role == roleQuarantined:
+		// Nothing is repaired at such a node. Its operator reads it, with the warning of staleness,
+		// to find out which side is wrong.
+		return nil
+	case r.Quarantine != "":
+		return ErrQuarantined
+	case r.Stalled == Rebuilding:
+		return ErrRebuilding
+	}
+	return nil
+}
+
+// staleness returns Verdict.Stale.
+func staleness(r *juno.NodeReport, behind bool) string {
+	switch {
+	case r.Stalled == Removed:
+		return "was removed from the cluster"
+	case votesAlone(r):
+		// The only voter has acknowledged every write itself.
+		return ""
+	case r.Quarantine != "":
+		return "is quarantined"
+	case !r.Reachable:
+		return "hears no quorum of voters"
+	case behind || r.Fetching != 0:
+		return "is behind the other nodes"
+	case r.Stalled != "":
+		return "does not complete writes"
+	}
+	return ""
+}
+
+func votesAlone(r *juno.NodeReport) bool { return r.Voter && r.Voters == 1 }
+
+// Ready reports whether a node passes the default check of /readyz, or would but for a halt. All
+// nodes obey a halt, so it is no reason for a client to use another node.
+func Ready(r *juno.NodeReport) bool { return Works(r) && Lag(r) <= LagMax(r) }
+
+// Outage measures how long a node or a gateway has not been ready. It is safe for concurrent use.
+type Outage struct{ began atomic.Pointer[time.Time] }
+
+// Observe records the result of a readiness check.
+func (o *Outage) Observe(ready bool) {
+	if ready {
+		o.began.Store(nil)
+	} else {
+		o.began.CompareAndSwap(nil, new(time.Now()))
+	}
+}
+
+// Duration returns the time since the first of the newest run of failed checks, or 0 if the newest
+// check has passed.
+func (o *Outage) Duration() time.Duration {
+	if began := o.began.Load(); began != nil {
+		return time.Since(*began)
+	}
+	return 0
+}

@@ -1,0 +1,55 @@
+package backend
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"juno/internal/health"
+	"juno/internal/sys/inside"
+)
+
+// refusedKeyPoll is how often a waiting write checks whether the voters still admit its node.
+const refusedKeyPoll = time.Second
+
+// Verdict implements Backend.
+func (l *Local) Verdict() health.Verdict { return l.Internal(inside.Key{}).Verdict() }
+
+// Verdict implements Backend. Without Track nobody watches the cluster, and nothing is refused.
+func (k *Remote) Verdict() health.Verdict {
+	if k.tracker == nil {
+		return health.Verdict{}
+	}
+	return health.OfGateway(k.tracker.outage.Duration())
+}
+
+// Verdict implements Backend.
+func (s *Standby) Verdict() health.Verdict {
+	o, done := s.use()
+	defer done()
+	return o.Verdict()
+}
+
+// Verdict implements Backend. The health of a node is not private.
+func (g guard) Verdict() health.Verdict { return g.backend.Verdict() }
+
+// WhileAdmitted returns a context for a write, which ends if the other voters turn out to refuse
+// the node's key. The engine would wait for ever, because the removal never reaches its log. Most
+// writes are over before the first check.
+func WhileAdmitted(ctx context.Context, b Backend) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithCancelCause(ctx)
+	timer := time.AfterFunc(refusedKeyPoll, func() {
+		for !errors.Is(b.Verdict().Writes, health.ErrKeyRefused) {
+			select {
+			case <-time.After(refusedKeyPoll):
+			case <-ctx.Done():
+				return
+			}
+		}
+		cancel(health.ErrKeyRefused)
+	})
+	return ctx, func() {
+		timer.Stop()
+		cancel(nil)
+	}
+}
