@@ -68,17 +68,21 @@ func addApproval(all []Approval, key PrivateKey, cluster ClusterID, kind Kind, b
 	return all
 }
 
-// checkApprovals requires at least cfg.AdminThreshold approvals of body, all of them valid
-// signatures by administrators of cfg. It does not look for duplicates: Decoder.approvals and
-// addApproval keep the keys distinct.
+// checkApprovals requires approvals of body by at least cfg.AdminThreshold different keys. Every
+// approval must be a valid signature by an administrator of cfg.
 func checkApprovals(cfg *EpochConfig, cluster ClusterID, kind Kind, body []byte, all []Approval,
 ) error {
 	if cfg.AdminThreshold == 0 {
 		return fmt.Errorf("%w: epoch %d has no administrators who could", ErrNotApproved, cfg.Epoch)
 	}
-	if len(all) < cfg.AdminThreshold {
+	// Decoder.approvals refuses a repeated key, but a struct that a program built can have one.
+	keys := make(map[KeyID]bool, len(all))
+	for _, a := range all {
+		keys[a.Key] = true
+	}
+	if len(keys) < cfg.AdminThreshold {
 		return fmt.Errorf("%w: %d approvals, epoch %d wants %d",
-			ErrNotApproved, len(all), cfg.Epoch, cfg.AdminThreshold)
+			ErrNotApproved, len(keys), cfg.Epoch, cfg.AdminThreshold)
 	}
 	ring, err := cfg.Keyring(cluster)
 	if err != nil {

@@ -209,6 +209,7 @@ func TestConfigChange(t *testing.T) {
 	}
 	for name, change := range map[string]func(*ConfigChange){
 		"one approval":       func(c *ConfigChange) { c.Approvals = c.Approvals[:1] },
+		"one approval twice": func(c *ConfigChange) { c.Approvals[1] = c.Approvals[0] },
 		"no approvals":       func(c *ConfigChange) { c.Approvals = nil },
 		"approval of a node": func(c *ConfigChange) { c.Approve(testKey(51), cluster) },
 		"approval of nobody": func(c *ConfigChange) { c.Approve(testKey(5), cluster) },
@@ -242,6 +243,28 @@ func TestConfigChange(t *testing.T) {
 	c := testConfigChange(&frozen, cluster)
 	if err := c.Verify(&frozen, cluster); !errors.Is(err, ErrNotApproved) {
 		t.Errorf("a frozen membership was changed: %v", err)
+	}
+}
+
+// A struct that a program builds has not passed the decoder, which refuses a repeated key.
+func TestAdministratorCountsOnce(t *testing.T) {
+	s := newScene(t, 4)
+	present := s.genesis.Config
+	present.AdminThreshold = 2
+	m := &ModeChange{Halted: true, Nonce: 1}
+	m.Approve(testKey(90), s.cluster)
+	m.Approvals = slices.Repeat(m.Approvals, 2)
+	if err := m.Verify(&present, s.cluster, 0); !errors.Is(err, ErrNotApproved) {
+		t.Errorf("a halt with one approval twice: %v, want ErrNotApproved", err)
+	}
+	r := s.recovered().Recoveries[0]
+	r.Approvals, r.Halts = slices.Repeat(r.Approvals[:1], 2), slices.Repeat(r.Halts[:1], 2)
+	if err := r.CheckApprovals(&present); !errors.Is(err, ErrNotApproved) {
+		t.Errorf("a recovery with one approval twice: %v, want ErrNotApproved", err)
+	}
+	m.Approve(testKey(91), s.cluster)
+	if err := m.Verify(&present, s.cluster, 0); err != nil {
+		t.Errorf("two administrators, one of them twice: %v", err)
 	}
 }
 
