@@ -8,8 +8,9 @@ import (
 )
 
 // Salvage reads a log that is too damaged for Verify to begin. It passes the entries before the
-// first damage to Visit, and returns that damage, or nil if there is none. It uses only the options
-// FS, Dir, Cluster and Visit. Entries that a later segment has truncated are visited too.
+// first damage to Visit, unless Visit is nil, and returns that damage, or nil if there is none. It
+// uses only the options FS, Dir, Cluster and Visit. Entries that a later segment has truncated are
+// visited too.
 func Salvage(o VerifyOptions) error {
 	numbers, _, err := listSegments(o.FS, o.Dir)
 	if err != nil {
@@ -26,8 +27,12 @@ func Salvage(o VerifyOptions) error {
 			return corruptAt(path, 0, fmt.Errorf("the segment begins after %v, the one before "+
 				"ends with %v", p.header.base, tip))
 		}
-		if err := o.Visit(entries); err != nil || damage != nil {
-			return errors.Join(damage, err)
+		var visitErr error
+		if o.Visit != nil {
+			visitErr = o.Visit(entries)
+		}
+		if err := errors.Join(damage, visitErr); err != nil {
+			return err
 		}
 		tip = p.tip
 	}

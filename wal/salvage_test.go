@@ -76,3 +76,15 @@ func TestSalvage(t *testing.T) {
 		t.Errorf("%d entries before damage at the end, want almost all of %d", last, shown)
 	}
 }
+
+func TestSalvageWithoutVisit(t *testing.T) {
+	mem, l, _ := smallLog(t)
+	must(t, l.Close())
+	o := VerifyOptions{FS: mem, Dir: testDir, Cluster: testCluster}
+	must(t, Salvage(o))
+	path := l.view.Load().segments[0].path
+	must(t, vfs.FlipBit(mem, path, 8*(segmentHeaderBytes+1)))
+	if err := Salvage(o); !errors.Is(err, ErrCorrupt) {
+		t.Errorf("a damaged log: %v, want ErrCorrupt", err)
+	}
+}
