@@ -220,7 +220,9 @@ func (v *Verdict) Record() VerdictRecord {
 	if claim, ok := v.Missing.(*ClaimError); ok {
 		r.ClaimedBy = claim.By.String()
 	}
-	if v.Proven != nil {
+	// A certificate also proves the entries before its own, but says nothing about a later head,
+	// which the base state proves.
+	if v.Proven != nil && v.Proven.Pos().Index >= v.Head().Index {
 		r.Attested = names(v.Proven.Attested())
 	}
 	return r
