@@ -63,12 +63,16 @@ func snippet(text string, offset, width, first int) string {
 	return "  " + label + before + after + "\n  " + strings.Repeat(" ", at) + "^\n"
 }
 
-// cutFront keeps at most width columns of the end of a text.
+// cutFront keeps at most width columns of the end of a text. The result does not begin with a
+// combining character.
 func cutFront(s string, width int) string {
+	rest := textWidth(s) // the width of s[i:]
 	for i, r := range s {
-		if textWidth(s[i:]) <= width && runeWidth(r) > 0 {
+		columns := runeWidth(r)
+		if rest <= width && columns > 0 {
 			return s[i:]
 		}
+		rest -= columns
 	}
 	return ""
 }

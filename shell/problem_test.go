@@ -85,3 +85,25 @@ func TestExitCode(t *testing.T) {
 		}
 	}
 }
+
+func TestCutFront(t *testing.T) {
+	for _, c := range []struct {
+		text  string
+		width int
+		want  string
+	}{
+		{"abc", 3, "abc"},
+		{"abc", 2, "bc"},
+		{"abc", 0, ""},
+		{"a日本", 3, "本"},
+		{"ae\u0301b", 2, "e\u0301b"},
+		{"ae\u0301b", 1, "b"},
+		{"\u0301b", 5, "b"},
+		// Measuring the rest of this text at every character would take hours.
+		{strings.Repeat("日", 1<<20) + "end", 5, "日end"},
+	} {
+		if got := cutFront(c.text, c.width); got != c.want {
+			t.Errorf("cutFront(%.20q, %d) = %q, want %q", c.text, c.width, got, c.want)
+		}
+	}
+}
