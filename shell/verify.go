@@ -93,13 +93,10 @@ func checkRows(checks []juno.Finding) *juno.FixedRows {
 // verdict prints a summary of the checks in one line, and returns errFault if any found a fault.
 func (s *session) verdict(checks []juno.Finding, elapsed time.Duration) error {
 	var items uint64
-	worst := -1
-	for i, c := range checks {
+	for _, c := range checks {
 		items += c.Items
-		if !c.OK && (worst < 0 || (c.FirstBad > 0 && c.FirstBad < checks[worst].FirstBad)) {
-			worst = i
-		}
 	}
+	worst := earliestFailure(checks)
 	style := s.screen.errStyle
 	if worst < 0 {
 		s.say(style.good("verified:"), fmt.Sprintf("%s, %s, %s",
@@ -119,4 +116,20 @@ func (s *session) verdict(checks []juno.Finding, elapsed time.Duration) error {
 	}
 	s.say(style.bad("VERIFICATION FAILED:"), text)
 	return errFault
+}
+
+// earliestFailure returns the index of the failed check that names the earliest bad entry. If no
+// failed check names an entry, it returns the first of them, and if none has failed, -1.
+func earliestFailure(checks []juno.Finding) int {
+	worst := -1
+	for i, c := range checks {
+		switch {
+		case c.OK: // only failed checks count
+		case worst < 0:
+			worst = i
+		case c.FirstBad > 0 && (checks[worst].FirstBad == 0 || c.FirstBad < checks[worst].FirstBad):
+			worst = i
+		}
+	}
+	return worst
 }
