@@ -195,3 +195,17 @@ func TestReplayedOfAnotherProgram(t *testing.T) {
 		}
 	})
 }
+
+func TestRefusedAskRegistersNothing(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newWorld(t, 4).open()
+		if _, err := c.Ask(t.Context(), 1, 2, 0); err == nil {
+			t.Error("request number 0 was accepted")
+		}
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		if got := len(c.commands); got != 0 {
+			t.Errorf("%d requests stay registered, want none", got)
+		}
+	})
+}

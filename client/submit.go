@@ -423,15 +423,14 @@ func (c *Client) Ask(ctx context.Context, requests ...juno.RequestID) ([]juno.Ou
 		return nil, fmt.Errorf("ask about %d requests, at most %d", len(requests),
 			rpc.AskRequestsMax)
 	}
+	if slices.Contains(requests, 0) {
+		return nil, errors.New("ask about request number 0: they begin at 1")
+	}
 	ctx, cancel := c.limit(ctx)
 	defer cancel()
 	w := newWaiting(len(requests), nil)
 	c.mu.Lock()
 	for i, r := range requests {
-		if r == 0 {
-			c.mu.Unlock()
-			return nil, errors.New("ask about request number 0: they begin at 1")
-		}
 		if k := c.commands[r]; k != nil && !k.settled {
 			k.wanted = append(k.wanted, target{w, i})
 			continue
