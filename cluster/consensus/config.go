@@ -116,7 +116,7 @@ func (l *Limits) Check() error {
 		{"BatchEntriesMax", l.BatchEntriesMax},
 		{"BatchBytesMax", l.BatchBytesMax},
 		{"BatchTarget", l.BatchTarget},
-		{"RingClaims", l.RingVotes},
+		{"RingVotes", l.RingVotes},
 		{"RingTerms", l.RingTerms},
 		{"BufferMax", l.BufferMax},
 		{"SyncBytesMax", l.SyncBytesMax},
