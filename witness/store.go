@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"time"
 
 	"juno"
 	"juno/internal/text/textfile"
@@ -20,17 +21,19 @@ import (
 
 // The directory of a witness:
 //
-//	key       its secret key: "PRIVATE+KEY+" name "+" hash "+" base64 of type and seed
-//	logs      the keys of the logs that it knows, one a line
-//	heads/    for each log the checkpoint that it cosigned last, with both signatures
+//	key         its secret key: "PRIVATE+KEY+" name "+" hash "+" base64 of type and seed
+//	logs        the keys of the logs that it knows, one a line
+//	logs.lock/  locked while a key is added to logs
+//	heads/      for each log the checkpoint that it cosigned last, with both signatures
 //	LOCK
 const (
-	keyName    = "key"
-	logsName   = "logs"
-	headsName  = "heads"
-	keyPrefix  = "PRIVATE+KEY+"
-	fileMax    = 1 << 20
-	originsMax = 10_000 // logs that one witness knows
+	keyName      = "key"
+	logsName     = "logs"
+	logsLockName = "logs.lock"
+	headsName    = "heads"
+	keyPrefix    = "PRIVATE+KEY+"
+	fileMax      = 1 << 20
+	originsMax   = 10_000 // logs that one witness knows
 )
 
 // Witness cosigns the heads of logs. Its methods may be called from many goroutines at once.
@@ -179,17 +182,20 @@ func readLogs(fsys vfs.FS, dir, prefix string) ([]*verify.NoteKey, error) {
 	return all, nil
 }
 
-// AddLog lets a witness know one more key of a log. The witness may be open elsewhere.
-func AddLog(fsys vfs.FS, dir string, key *verify.NoteKey) error {
+// AddLog lets a witness know one more key of a log, and does nothing if it knows the key already.
+// The witness may be open elsewhere. Concurrent calls wait for each other, also in other processes.
+func AddLog(fsys vfs.FS, dir string, key *verify.NoteKey) (err error) {
 	if key.Kind() != verify.NoteByLog {
 		return fmt.Errorf("%s is the key of a witness, want that of a ledger", key.Name())
 	}
-	all, err := ReadLogs(fsys, dir)
+	lock, err := lockLogs(fsys, dir)
 	if err != nil {
 		return err
 	}
-	if len(all) == originsMax {
-		return fmt.Errorf("%s: more than %d logs", dir, originsMax)
+	defer func() { err = errors.Join(err, lock.Close()) }()
+	all, err := ReadLogs(fsys, dir)
+	if err != nil {
+		return err
 	}
 	var text strings.Builder
 	for _, k := range all {
@@ -199,7 +205,30 @@ func AddLog(fsys vfs.FS, dir string, key *verify.NoteKey) error {
 		fmt.Fprintln(&text, k)
 	}
 	fmt.Fprintln(&text, key)
+	// readLogs refuses a file beyond fileMax, and the witness would then cosign for no log at all.
+	if len(all) >= originsMax || text.Len() > fileMax {
+		return fmt.Errorf("%s: the list is full at %d keys; delete the lines of unused keys",
+			filepath.Join(dir, logsName), len(all))
+	}
 	return vfs.WriteFile(fsys, filepath.Join(dir, logsName), []byte(text.String()))
+}
+
+// lockLogs takes the lock for rewriting the list of logs, and waits up to a minute for it. The lock
+// has a directory of its own, because a running witness holds the lock on dir.
+func lockLogs(fsys vfs.FS, dir string) (io.Closer, error) {
+	if _, err := fsys.Stat(dir); err != nil { // so that a mistyped directory is not created
+		return nil, err
+	}
+	name := filepath.Join(dir, logsLockName)
+	if err := vfs.MkdirAllSync(fsys, name); err != nil {
+		return nil, err
+	}
+	for end := time.Now().Add(time.Minute); ; time.Sleep(10 * time.Millisecond) {
+		lock, err := fsys.Lock(name)
+		if !errors.Is(err, vfs.ErrLocked) || time.Now().After(end) {
+			return lock, err
+		}
+	}
 }
 
 // keysOf returns the keys that may sign for a log.
