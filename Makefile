@@ -74,8 +74,8 @@ FAULTS ?= 4
 # A regular expression for the faults of `make planted-faults`; empty: all.
 PLANTED ?=
 
-# The rooms with goroutines in them; the pure rooms may have none (internal/test/tidy), and the
-# simulator is one goroutine by design. `make test-libzmq` covers cluster/zmq.
+# The packages with goroutines in them; the pure packages may have none (internal/test/tidy), and
+# the simulator is one goroutine by design. `make test-libzmq` covers cluster/zmq.
 RACE = cluster cluster/stream cluster/wire cluster/rpc internal/command/submit server db/internal/columns \
 	shell feed postgres $(RACE_$(RACE_MODE))
 # The tests of these mostly compute, ten times slower under the race detector. The mode slow runs
@@ -107,7 +107,7 @@ BENCHFLAGS ?=
 # How many receipts `make test-clients` shows to the verifiers in other languages.
 RECEIPTS ?= 500
 
-# The rooms whose tests break the rules of the protocol, and of what is proven, one at a time
+# The packages whose tests break the rules of the protocol, and of what is proven, one at a time
 # (internal/test/mutate).
 MUTATED = ./cluster/consensus ./cluster/sim ./verify/forge ./db/hopper/soundness \
 	./witness ./archive ./dataset

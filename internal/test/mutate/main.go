@@ -149,7 +149,7 @@ func editFiles(path string) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	room, err := filepath.Abs(filepath.Join(filepath.Dir(path), ".."))
+	dir, err := filepath.Abs(filepath.Join(filepath.Dir(path), ".."))
 	if err != nil {
 		return nil, err
 	}
@@ -159,7 +159,7 @@ func editFiles(path string) (map[string]string, error) {
 	}
 	edited := make(map[string]string)
 	for _, e := range edits {
-		name := filepath.Join(room, e.file)
+		name := filepath.Join(dir, e.file)
 		text, ok := edited[name]
 		if !ok {
 			b, err := os.ReadFile(name)

@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// room writes a package with a list of edits, and returns where the list is.
-func room(t *testing.T, source, edits string) string {
+// writePackage writes a package with a list of edits, and returns where the list is.
+func writePackage(t *testing.T, source, edits string) string {
 	t.Helper()
 	dir := t.TempDir()
 	if err := os.Mkdir(filepath.Join(dir, "testdata"), 0o700); err != nil {
@@ -24,7 +24,7 @@ func room(t *testing.T, source, edits string) string {
 }
 
 func TestEditFiles(t *testing.T) {
-	list := room(t, "one\ntwo\nthree\nfour\n",
+	list := writePackage(t, "one\ntwo\nthree\nfour\n",
 		"# why\nfile a.go\n-two\n-three\n+drei\n\n-four\n+vier\n")
 	edited, err := editFiles(list)
 	if err != nil {
@@ -47,7 +47,7 @@ func TestEditFilesRefuses(t *testing.T) {
 		{"file a.go\n+two\n", "2: \"+two\" does not belong here"},
 		{"file a.go\none\n", "2: \"one\" does not belong here"},
 	} {
-		_, err := editFiles(room(t, "one\none\n", c.edits))
+		_, err := editFiles(writePackage(t, "one\none\n", c.edits))
 		if err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%q: error %v, want %q", c.edits, err, c.want)
 		}

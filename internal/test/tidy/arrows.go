@@ -10,12 +10,12 @@ func Arrows(s *Source) []Fault {
 	var faults []Fault
 	for _, spec := range s.AST.Imports {
 		name := importPath(spec)
-		room, ours := roomOf(name)
+		pkg, ours := packageOf(name)
 		switch {
-		case ours && !mayImport(s, room):
+		case ours && !mayImport(s, pkg):
 			faults = append(faults, s.fault(spec.Pos(),
 				"declare the interface you need in your own package and let cmd/juno wire it",
-				"%s may not import %s", s.Room, room))
+				"%s may not import %s", s.Package, pkg))
 		case !ours && (thirdParty(name) || hasTenancy(name)):
 			if why := refuseModule(s, name); why != "" {
 				faults = append(faults, s.fault(spec.Pos(), "move the code into the package that "+
@@ -26,32 +26,32 @@ func Arrows(s *Source) []Fault {
 	return faults
 }
 
-// roomOf turns an import path of this module into a room.
-func roomOf(name string) (room string, ours bool) {
+// packageOf turns an import path of this module into a package.
+func packageOf(name string) (pkg string, ours bool) {
 	if name == Module {
 		return ".", true
 	}
-	room, ours = strings.CutPrefix(name, Module+"/")
-	return room, ours
+	pkg, ours = strings.CutPrefix(name, Module+"/")
+	return pkg, ours
 }
 
 // mayImport says whether the file may import one of our packages.
-func mayImport(s *Source, room string) bool {
-	if !s.Test && slices.Contains(pureRooms, s.Room) && !slices.Contains(pureRooms, room) &&
-		!slices.ContainsFunc(pureImports, func(folder string) bool { return under(room, folder) }) {
+func mayImport(s *Source, pkg string) bool {
+	if !s.Test && slices.Contains(purePackages, s.Package) && !slices.Contains(purePackages, pkg) &&
+		!slices.ContainsFunc(pureImports, func(folder string) bool { return under(pkg, folder) }) {
 		return false
 	}
-	from, _, _ := strings.Cut(s.Room, "/")
-	to, _, _ := strings.Cut(room, "/")
+	from, _, _ := strings.Cut(s.Package, "/")
+	to, _, _ := strings.Cut(pkg, "/")
 	if from == to || !slices.Contains(independent, from) ||
 		!slices.Contains(independent, to) && !slices.Contains(connecting, to) {
 		return true
 	}
-	allowed := crossings[s.Room]
+	allowed := crossings[s.Package]
 	if s.Test {
-		allowed += " " + crossings[s.Room+"_test"]
+		allowed += " " + crossings[s.Package+"_test"]
 	}
-	return slices.Contains(strings.Fields(allowed), room)
+	return slices.Contains(strings.Fields(allowed), pkg)
 }
 
 // refuseModule says why a file may not import a third-party package, or "".
@@ -65,7 +65,7 @@ func refuseModule(s *Source, name string) string {
 		}
 	}
 	for _, t := range tenancies {
-		if t.room != s.Room || !under(name, t.module) {
+		if t.pkg != s.Package || !under(name, t.module) {
 			continue
 		}
 		if t.file == "" || s.Test || s.Path == t.file {
@@ -73,7 +73,7 @@ func refuseModule(s *Source, name string) string {
 		}
 		return s.Path + " may not import " + name + ", only " + t.file + " may"
 	}
-	return s.Room + " may not import " + name + ", it has no tenancy there"
+	return s.Package + " may not import " + name + ", it has no tenancy there"
 }
 
 // thirdParty says whether an import path belongs neither to us nor to the standard library.
@@ -82,7 +82,7 @@ func thirdParty(name string) bool {
 	return strings.Contains(host, ".")
 }
 
-// hasTenancy says whether some room holds a package of the standard library for itself.
+// hasTenancy says whether some package holds a package of the standard library for itself.
 func hasTenancy(name string) bool {
 	return slices.ContainsFunc(tenancies, func(t tenancy) bool { return under(name, t.module) })
 }

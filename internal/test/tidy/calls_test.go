@@ -3,7 +3,7 @@ package tidy
 import "testing"
 
 func TestCalls(t *testing.T) {
-	for _, s := range readHouse(t).sources {
+	for _, s := range readModule(t).sources {
 		report(t, Calls(s))
 	}
 }

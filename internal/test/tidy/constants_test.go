@@ -36,7 +36,7 @@ func readConstants(sources []*Source) constants {
 			for _, spec := range group.Specs {
 				spec := spec.(*ast.ValueSpec)
 				for i, expr := range spec.Values {
-					all[[2]string{s.Room, spec.Names[i].Name}] = definition{s, expr}
+					all[[2]string{s.Package, spec.Names[i].Name}] = definition{s, expr}
 				}
 			}
 		}
@@ -45,10 +45,10 @@ func readConstants(sources []*Source) constants {
 }
 
 // value returns a constant that is a whole number or a duration.
-func (c constants) value(room, name string) (int64, error) {
-	d, ok := c[[2]string{room, name}]
+func (c constants) value(pkg, name string) (int64, error) {
+	d, ok := c[[2]string{pkg, name}]
 	if !ok {
-		return 0, fmt.Errorf("%s has no constant %s", room, name)
+		return 0, fmt.Errorf("%s has no constant %s", pkg, name)
 	}
 	return c.evaluate(d.file, d.expr)
 }
@@ -56,7 +56,7 @@ func (c constants) value(room, name string) (int64, error) {
 func (c constants) evaluate(s *Source, expr ast.Expr) (int64, error) {
 	switch e := ast.Unparen(expr).(type) {
 	case *ast.Ident:
-		return c.value(s.Room, e.Name)
+		return c.value(s.Package, e.Name)
 	case *ast.SelectorExpr:
 		qualifier := types.ExprString(e.X)
 		if n, ok := durations[e.Sel.Name]; ok && qualifier == "time" {
@@ -64,8 +64,8 @@ func (c constants) evaluate(s *Source, expr ast.Expr) (int64, error) {
 		}
 		for _, spec := range s.AST.Imports {
 			name := importPath(spec)
-			if room, ours := roomOf(name); ours && path.Base(name) == qualifier {
-				return c.value(room, e.Sel.Name)
+			if pkg, ours := packageOf(name); ours && path.Base(name) == qualifier {
+				return c.value(pkg, e.Sel.Name)
 			}
 		}
 	case *ast.BinaryExpr:
@@ -90,7 +90,7 @@ func wholeNumber(s *Source, expr string) (int64, error) {
 			return n, nil
 		}
 	}
-	return 0, fmt.Errorf("%s: %s is no whole number", s.Room, expr)
+	return 0, fmt.Errorf("%s: %s is no whole number", s.Package, expr)
 }
 
 func parseAll(t *testing.T, files map[string]string) (sources []*Source) {

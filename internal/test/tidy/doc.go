@@ -1,4 +1,4 @@
-// Package tidy is the style of this house as executable rules.
+// Package tidy is the project's style as executable rules.
 //
 // A rule that lives in a document is broken in a month; a rule that lives in a test is broken
 // for a minute. Every rule here is a function from parsed source to faults, every fault names
@@ -9,11 +9,11 @@
 //
 //   - Arrows (arrows.go): five folders do not import each other, and pure packages import pure
 //     ones. A table says which packages may import a third-party module, some in one file only.
-//   - Purity (purity.go): the pure rooms are functions of their inputs. No clock, goroutine,
+//   - Purity (purity.go): the pure packages are functions of their inputs. No clock, goroutine,
 //     channel, entropy, I/O or logging, no floating point, and no result that depends on the
 //     iteration order of a map.
-//   - Evidence (evidence.go): only the rooms that decide what is proven, and the protocol, ask how
-//     many voters are a quorum.
+//   - Evidence (evidence.go): only the packages that decide what is proven, and the protocol, ask
+//     how many voters are a quorum.
 //   - Shape (shape.go): code lines of a file, code lines of a function, columns of a line.
 //   - Idioms (idioms.go): no unrelated statement inside an if, and no matching of error messages,
 //     except the cases in testdata/idioms.txt.
@@ -21,7 +21,7 @@
 //     exported identifier.
 //   - Public (public.go): no type of an internal package in what a package offers to programs.
 //   - Banned words (words.go): unfinished work, sleeping tests, paths of one machine.
-//   - Rooms (rooms.go): every package, or its group, has a row in docs/ARCHITECTURE.md.
+//   - Package rows (packages.go): every package, or its group, has a row in docs/ARCHITECTURE.md.
 //   - References (references.go, pages.go): a Markdown file, section, anchor, lemma or rule of the
 //     protocol that a comment or a string cites is there, and so is what Markdown links lead to.
 //   - Toolchain (toolchain.go), decisions (decisions.go): README and containers name the Go of
@@ -32,9 +32,9 @@
 // # What it does not do
 //
 // It does not format (gofumpt does), does not look for bugs (go vet and staticcheck do), and
-// does not follow calls: a pure room that calls an impure function of another package through a
+// does not follow calls: a pure package that calls an impure function of another package through a
 // function value is not found. The list of imports keeps that hard to do by accident.
 //
 // The rules look at the root module only. A directory with a go.mod of its own, such as bench/,
-// is another house.
+// is another module.
 package tidy

@@ -69,22 +69,22 @@ func docsOfSpec(decl *ast.GenDecl, spec ast.Spec, missing func(*ast.Ident, strin
 	}
 }
 
-// packageDocLinesMin is what it takes to say what a room is and what it does not do.
+// packageDocLinesMin is what it takes to say what a package is and what it does not do.
 const packageDocLinesMin = 5
 
 // PackageDocs reports packages without a package comment in one of their files. One line is
 // enough for a command, whose help says more.
 func PackageDocs(sources []*Source) []Fault {
-	var rooms []string
+	var packages []string
 	first := make(map[string]*Source)
 	documented := make(map[string]bool)
 	for _, s := range sources {
 		if s.Test {
 			continue
 		}
-		if first[s.Room] == nil {
-			first[s.Room] = s
-			rooms = append(rooms, s.Room)
+		if first[s.Package] == nil {
+			first[s.Package] = s
+			packages = append(packages, s.Package)
 		}
 		doc, want := s.AST.Doc.Text(), "Package "+s.AST.Name.Name+" "
 		if s.AST.Name.Name == "main" {
@@ -95,16 +95,16 @@ func PackageDocs(sources []*Source) []Fault {
 			least = 1
 		}
 		if strings.HasPrefix(doc, want) && strings.Count(doc, "\n") >= least {
-			documented[s.Room] = true
+			documented[s.Package] = true
 		}
 	}
 	var faults []Fault
-	for _, room := range rooms {
-		if !documented[room] {
-			faults = append(faults, first[room].fault(first[room].AST.Package,
+	for _, pkg := range packages {
+		if !documented[pkg] {
+			faults = append(faults, first[pkg].fault(first[pkg].AST.Package,
 				"begin doc.go with \"// Package name …\" (\"// Command …\" for main): what it is, "+
 					"its concepts, its format, its guarantees and what it does not do",
-				"package %s has no package comment of %d lines or more", room, packageDocLinesMin))
+				"package %s has no package comment of %d lines or more", pkg, packageDocLinesMin))
 		}
 	}
 	return faults

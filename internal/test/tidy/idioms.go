@@ -29,7 +29,7 @@ func Idioms(s *Source, exempt map[string]int) (faults []Fault) {
 		return nil
 	}
 	found := func(n ast.Node, what, fix string) {
-		key := s.Room + ": " + s.code(n)
+		key := s.Package + ": " + s.code(n)
 		if exempt[key] > 0 {
 			exempt[key]--
 			return

@@ -22,7 +22,7 @@ func TestIdioms(t *testing.T) {
 			exempt[strings.TrimSpace(line)]++
 		}
 	}
-	for _, s := range readHouse(t).sources {
+	for _, s := range readModule(t).sources {
 		report(t, Idioms(s, exempt))
 	}
 	for _, module := range beside {
@@ -31,7 +31,7 @@ func TestIdioms(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, s := range sources {
-			s.Path, s.Room = path.Join(module, s.Path), path.Join(module, s.Room)
+			s.Path, s.Package = path.Join(module, s.Path), path.Join(module, s.Package)
 			report(t, Idioms(s, exempt))
 		}
 	}

@@ -27,11 +27,11 @@ var (
 // are released, and so must stay.
 func TestJargonInSource(t *testing.T) {
 	seen := make(map[string]bool)
-	for _, s := range readHouse(t).sources {
-		if s.Test || !slices.Contains(plainPackages, s.Room) {
+	for _, s := range readModule(t).sources {
+		if s.Test || !slices.Contains(plainPackages, s.Package) {
 			continue
 		}
-		seen[s.Room] = true
+		seen[s.Package] = true
 		check := func(at ast.Node, text string) {
 			where := s.Fset.Position(at.Pos()).String()
 			text = strings.Join(strings.Fields(text), " ")

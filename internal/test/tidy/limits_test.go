@@ -71,7 +71,7 @@ func testNames(sources []*Source) map[string]bool {
 		for _, decl := range s.AST.Decls {
 			f, ok := decl.(*ast.FuncDecl)
 			if ok && s.Test && f.Recv == nil && strings.HasPrefix(f.Name.Name, "Test") {
-				names[s.Room+" "+f.Name.Name] = true
+				names[s.Package+" "+f.Name.Name] = true
 			}
 		}
 	}
@@ -122,7 +122,7 @@ func TestLimits(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rows, faults := limitRows(string(list), readHouse(t).sources)
+	rows, faults := limitRows(string(list), readModule(t).sources)
 	if len(faults) > 0 {
 		t.Fatalf("internal/test/tidy/testdata/limits.txt:\n%s", strings.Join(faults, "\n"))
 	}

@@ -79,8 +79,8 @@ func checkJargon(t *testing.T, where, text string) {
 // the shell from their source.
 func TestJargonInHelp(t *testing.T) {
 	texts := 0
-	for _, s := range readHouse(t).sources {
-		if s.Test || s.Room != "shell" && !strings.Contains(s.Text, `"juno/internal/cli"`) {
+	for _, s := range readModule(t).sources {
+		if s.Test || s.Package != "shell" && !strings.Contains(s.Text, `"juno/internal/cli"`) {
 			continue
 		}
 		ast.Inspect(s.AST, func(n ast.Node) bool {
@@ -130,7 +130,7 @@ func literals(n ast.Node) string {
 
 // TestJargonInPages skips code and link targets, which quote messages and names of files.
 func TestJargonInPages(t *testing.T) {
-	for _, file := range readHouse(t).texts {
+	for _, file := range readModule(t).texts {
 		if path.Ext(file.Path) != ".md" || file.Path == "CONTRIBUTING.md" {
 			continue
 		}

@@ -10,7 +10,7 @@ import (
 // module: they could not name them. Tests, commands and internal packages offer nothing. A
 // function named Internal… is no offer either, and must take such a type.
 func Public(s *Source) []Fault {
-	if s.Test || s.AST.Name.Name == "main" || strings.Contains("/"+s.Room, "/internal/") {
+	if s.Test || s.AST.Name.Name == "main" || strings.Contains("/"+s.Package, "/internal/") {
 		return nil
 	}
 	hidden := make(map[string]string) // by the name in this file

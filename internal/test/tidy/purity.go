@@ -16,37 +16,37 @@ var (
 	pureComment = regexp.MustCompile(`\b(is|is\s+a)\s+pure\b|\bPure\b`)
 )
 
-// PureRooms returns the packages of pureRooms, and those that their package comment or their row in
-// docs/ARCHITECTURE.md, whose text is handed in, calls pure, so that no such claim goes unchecked.
-// Pure means that the same inputs give the same bytes on every node, in every run.
-func PureRooms(architecture string, sources []*Source) []string {
-	rooms := slices.Clone(pureRooms)
+// PurePackages returns the packages in purePackages, and those that their package comment or their
+// row in docs/ARCHITECTURE.md, whose text is handed in, calls pure, so that no such claim goes
+// unchecked. Pure means that the same inputs give the same bytes on every node, in every run.
+func PurePackages(architecture string, sources []*Source) []string {
+	packages := slices.Clone(purePackages)
 	for _, line := range prose(architecture) {
-		if m := roomRow.FindStringSubmatch(line); m != nil && pureRow.MatchString(line) {
-			rooms = append(rooms, unquoted(m[1]))
+		if m := packageRow.FindStringSubmatch(line); m != nil && pureRow.MatchString(line) {
+			packages = append(packages, unquoted(m[1]))
 		}
 	}
 	for _, s := range sources {
 		if !s.Test && pureComment.MatchString(s.AST.Doc.Text()) {
-			rooms = append(rooms, s.Room)
+			packages = append(packages, s.Package)
 		}
 	}
-	slices.Sort(rooms)
-	return slices.Compact(rooms)
+	slices.Sort(packages)
+	return slices.Compact(packages)
 }
 
-// Checked is one pure room with its types, test files left out.
+// Checked is one pure package with its types, test files left out.
 type Checked struct {
-	Room    string
+	Package string
 	Sources []*Source
 	Info    *types.Info
 }
 
-// Purity reports everything in a pure room that could give two nodes two different results.
-func Purity(room Checked) []Fault {
+// Purity reports everything in a pure package that could give two nodes two different results.
+func Purity(pkg Checked) []Fault {
 	var faults []Fault
-	for _, s := range room.Sources {
-		c := purityCheck{source: s, info: room.Info, floats: make(map[int]bool)}
+	for _, s := range pkg.Sources {
+		c := purityCheck{source: s, info: pkg.Info, floats: make(map[int]bool)}
 		c.imports()
 		c.reasons = orderReasons(s)
 		ast.Inspect(s.AST, c.visit)
@@ -66,7 +66,7 @@ type purityCheck struct {
 }
 
 func (c *purityCheck) fault(n ast.Node, fix, format string, args ...any) {
-	what := c.source.Room + " is a pure package: " + fmt.Sprintf(format, args...)
+	what := c.source.Package + " is a pure package: " + fmt.Sprintf(format, args...)
 	c.faults = append(c.faults, c.source.fault(n.Pos(), fix, "%s", what))
 }
 
@@ -268,7 +268,7 @@ func orderReasons(s *Source) map[int]bool {
 	return lines
 }
 
-// impure is what a pure room may not import, packages below it included.
+// impure is what a pure package may not import, packages below it included.
 // time is not here: formatting and parsing an instant is pure, see clockFuncs.
 var impure = map[string]string{
 	"context":      "cancel between steps, in the caller",

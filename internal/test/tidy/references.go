@@ -10,8 +10,8 @@ import (
 // specification is the page that defines the names of the protocol's rules.
 const specification = "docs/SPECIFICATION.md"
 
-// ruleRooms are the rooms whose comments cite rules of the protocol by their names alone.
-var ruleRooms = strings.Fields("cluster cluster/consensus cluster/sim")
+// rulePackages are the packages whose comments cite rules of the protocol by their names alone.
+var rulePackages = strings.Fields("cluster cluster/consensus cluster/sim")
 
 var (
 	// citation is a Markdown file, and the section, anchor or rule that is cited of it.
@@ -27,9 +27,9 @@ var (
 )
 
 // References reports what comments and strings of a Go file cite and what is not there: Markdown
-// files, sections and anchors in them, lemmas, and in the rooms of the protocol its rules.
+// files, sections and anchors in them, lemmas, and in the packages of the protocol its rules.
 func References(s *Source, pages *Pages) []Fault {
-	if s.Room == "internal/test/tidy" && s.Test {
+	if s.Package == "internal/test/tidy" && s.Test {
 		return nil // the snippets of the rules cite what is not there
 	}
 	var faults []Fault
@@ -37,8 +37,8 @@ func References(s *Source, pages *Pages) []Fault {
 		text, line := commentText(group), s.line(group.Pos())
 		faults = append(faults, pages.citations(s.Path, text, line)...)
 		faults = append(faults, sections(s.Path, text, line)...)
-		for _, room := range ruleRooms {
-			if s.Room == room {
+		for _, pkg := range rulePackages {
+			if s.Package == pkg {
 				faults = append(faults, pages.rules(s.Path, text, line)...)
 			}
 		}

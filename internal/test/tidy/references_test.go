@@ -35,7 +35,7 @@ func TestReferencesRule(t *testing.T) {
 // this (§1.2). want ` + "`a section of no document`" + `
 var a = "docs/GONE.md" // want ` + "`which is not there`" + `
 
-// Other rooms have names of their own (N2).
+// Other packages have names of their own (N2).
 var b = "§4"
 `,
 		"cluster/consensus/a.go": `package consensus

@@ -121,7 +121,7 @@ func restore[T any](t *testing.T, table *T, changed T) {
 	t.Cleanup(func() { *table = before })
 }
 
-// attic is a house of four rooms.
+// attic returns the files of a module with three packages.
 func attic(t *testing.T) []*Source {
 	t.Helper()
 	return []*Source{
@@ -133,10 +133,10 @@ func attic(t *testing.T) []*Source {
 	}
 }
 
-func TestPureRooms(t *testing.T) {
-	restore(t, &pureRooms, []string{"yard"})
+func TestPurePackages(t *testing.T) {
+	restore(t, &purePackages, []string{"yard"})
 	const table = "| root | Types, pure. |\n| `attic` | Pure: boxes. |\n| `porch` | Impure. |\n"
-	got := PureRooms(table, []*Source{
+	got := PurePackages(table, []*Source{
 		parse(t, "attic/a.go", "// Package attic is pure.\npackage attic\n"),
 		parse(t, "hall/a.go", "// Package hall has doors. It is\n// pure.\npackage hall\n"),
 		parse(t, "cellar/a.go", "// Package cellar caches pure functions.\npackage cellar\n"),
@@ -149,18 +149,18 @@ func TestPureRooms(t *testing.T) {
 func TestStaleTenanciesRule(t *testing.T) {
 	restore(t, &testModules, []string{"x.org/test"})
 	restore(t, &tenancies, []tenancy{
-		{room: "attic", module: "x.org/lamp"},
-		{room: "attic", module: "x.org/lamp", file: "attic/a.go"},
-		{room: "hall", module: "crypto/lamp"},
+		{pkg: "attic", module: "x.org/lamp"},
+		{pkg: "attic", module: "x.org/lamp", file: "attic/a.go"},
+		{pkg: "hall", module: "crypto/lamp"},
 	})
 	if got := StaleTenancies(attic(t)); len(got) > 0 {
 		t.Errorf("got %v, want no fault", got)
 	}
 	testModules = []string{"x.org/lamp"}
 	tenancies = []tenancy{
-		{room: "hall", module: "x.org/lamp"},
-		{room: "attic", module: "x.org/lamp", file: "attic/b.go"},
-		{room: "attic", module: "x.org/lam"},
+		{pkg: "hall", module: "x.org/lamp"},
+		{pkg: "attic", module: "x.org/lamp", file: "attic/b.go"},
+		{pkg: "attic", module: "x.org/lam"},
 	}
 	if got := StaleTenancies(attic(t)); len(got) != 4 {
 		t.Errorf("got %v, want four faults", got)
@@ -180,13 +180,13 @@ func openExport(path string) (io.ReadCloser, error) {
 func purity(t *testing.T, name, text string) []Fault {
 	t.Helper()
 	s := parse(t, name, text)
-	room := Checked{Room: s.Room, Sources: []*Source{s}}
-	info, err := checkRoom(room, s.Fset, importer.ForCompiler(s.Fset, "gc", openExport))
+	pkg := Checked{Package: s.Package, Sources: []*Source{s}}
+	info, err := checkPackage(pkg, s.Fset, importer.ForCompiler(s.Fset, "gc", openExport))
 	if err != nil {
 		t.Fatal(err)
 	}
-	room.Info = info
-	return Purity(room)
+	pkg.Info = info
+	return Purity(pkg)
 }
 
 func TestPurityRule(t *testing.T) {
@@ -339,7 +339,7 @@ func TestPackageDocsRule(t *testing.T) {
 			"cmd/juno/main.go": "// Command juno is all.\npackage main",
 		}, 0},
 		{"a mute command", map[string]string{"cmd/juno/main.go": "// Juno.\npackage main"}, 1},
-		{"two rooms", map[string]string{"wal/a.go": "package wal", "db/b.go": "package db"}, 2},
+		{"two packages", map[string]string{"wal/a.go": "package wal", "db/b.go": "package db"}, 2},
 	} {
 		var sources []*Source
 		for _, name := range slices.Sorted(maps.Keys(test.files)) {
@@ -357,10 +357,10 @@ func TestEvidenceRule(t *testing.T) {
 	expect(t, text, Evidence(parse(t, "db/state/a_test.go", text), asking))
 	expect(t, text, Evidence(parse(t, "verify/a.go", text), asking))
 	if !asking["verify"] || len(asking) != 1 {
-		t.Errorf("rooms that ask: %v, want verify", asking)
+		t.Errorf("packages that ask: %v, want verify", asking)
 	}
 	if faults := Evidence(parse(t, "server/a.go", text), asking); len(faults) != 2 {
-		t.Errorf("a room that counts by itself: %d faults, want 2: %v", len(faults), faults)
+		t.Errorf("a package that counts by itself: %d faults, want 2: %v", len(faults), faults)
 	}
 	const fine = "package x\nfunc f(m members) bool { return m.Quorum(n) && m.Correct(n) }\n"
 	expect(t, fine, Evidence(parse(t, "server/a.go", fine), asking))
@@ -419,22 +419,22 @@ func TestModulesRule(t *testing.T) {
 	}
 }
 
-func TestRoomsRule(t *testing.T) {
+func TestPackageRowsRule(t *testing.T) {
 	var sources []*Source
-	for _, room := range strings.Fields(". db db/sql dbx internal/keys/file") {
-		sources = append(sources, &Source{Room: room})
+	for _, pkg := range strings.Fields(". db db/sql dbx internal/keys/file") {
+		sources = append(sources, &Source{Package: pkg})
 	}
 	const fine = "| Folder | Purpose |\n|---|---|\n| root | Words. |\n| `db` | Tables. |\n" +
 		"| `db/sql` | Queries. |\n| `dbx` | More. |\n| `internal/keys` | Keys. |\n"
-	expect(t, fine, Rooms(fine, sources))
+	expect(t, fine, PackageRows(fine, sources))
 	text := fine + "| `db` | want `second row of db` |\n" +
 		"| `attic` | want `row of attic` |\n| `internal` | want `row of internal` |\n"
-	expect(t, text, Rooms(text, sources))
+	expect(t, text, PackageRows(text, sources))
 	for row, want := range map[string]int{
 		"root": 1, "`db`": 1, "`db/sql`": 0, "`dbx`": 1, "`internal/keys`": 1,
 	} {
 		text := strings.Replace(fine, "| "+row+" |", "|  |", 1)
-		if got := Rooms(text, sources); len(got) != want {
+		if got := PackageRows(text, sources); len(got) != want {
 			t.Errorf("without %s: got %v, want %d faults", row, got, want)
 		}
 	}

@@ -1,6 +1,6 @@
 package tidy
 
-// puritySnippets are files of a pure room with the faults marked; see expect.
+// puritySnippets are files of a pure package with the faults marked; see expect.
 var puritySnippets = map[string]string{
 	"concurrency": "package state\n" + `
 func f(
@@ -155,7 +155,7 @@ const C = 1 // one is enough
 const D = // want ` + "`const D has no doc comment`" + `
 1
 
-// The numbers of the house.
+// The numbers of the module.
 const (
 	E = 1
 	H = 2

@@ -28,15 +28,15 @@ func (f Fault) String() string {
 
 // Source is one parsed Go file of the module.
 type Source struct {
-	Path string // slash-separated, from the root of the module
-	Room string // the directory of Path; "." for the root package
-	Test bool   // the name ends in _test.go
-	Text string // the file as it is on disk
-	Fset *token.FileSet
-	AST  *ast.File // parsed with comments
+	Path    string // slash-separated, from the root of the module
+	Package string // the directory of Path; "." for the root package
+	Test    bool   // the name ends in _test.go
+	Text    string // the file as it is on disk
+	Fset    *token.FileSet
+	AST     *ast.File // parsed with comments
 }
 
-// Parse reads one Go file. The name decides its room and whether it is a test.
+// Parse reads one Go file. The name decides its package and whether it is a test.
 func Parse(fset *token.FileSet, name, text string) (*Source, error) {
 	const mode = parser.ParseComments | parser.SkipObjectResolution
 	tree, err := parser.ParseFile(fset, name, text, mode)
@@ -44,12 +44,12 @@ func Parse(fset *token.FileSet, name, text string) (*Source, error) {
 		return nil, fmt.Errorf("tidy: parse %s: %w", name, err)
 	}
 	return &Source{
-		Path: name,
-		Room: path.Dir(name),
-		Test: strings.HasSuffix(name, "_test.go"),
-		Text: text,
-		Fset: fset,
-		AST:  tree,
+		Path:    name,
+		Package: path.Dir(name),
+		Test:    strings.HasSuffix(name, "_test.go"),
+		Text:    text,
+		Fset:    fset,
+		AST:     tree,
 	}, nil
 }
 
@@ -123,7 +123,7 @@ func ReadModule(root string) (sources []*Source, texts []TextFile, err error) {
 	return sources, texts, err
 }
 
-// skipDir says whether a directory is not part of the house.
+// skipDir says whether a directory is not part of the module.
 func skipDir(file, name string) bool {
 	base := path.Base(name)
 	switch {

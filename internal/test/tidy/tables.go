@@ -2,7 +2,7 @@ package tidy
 
 import "strings"
 
-// Module is the path of the module that holds all rooms.
+// Module is the path of the module that holds all packages.
 const Module = "juno"
 
 // independent are the folders that do not import each other, nor the packages that connect them.
@@ -20,13 +20,13 @@ var crossings = map[string]string{
 	"cluster_test": "db/state",
 }
 
-// pureImports are the other folders that one of pureRooms may import.
+// pureImports are the other folders that one of purePackages may import.
 var pureImports = strings.Fields(`
 	internal/sys/optional internal/sys/cpuid internal/access/scope internal/known internal/query
 	internal/books/conversion internal/books/imports internal/sql`)
 
-// quorums lists the rooms that may ask a membership for its quorum or its f, with the reason. All
-// others ask package verify, so that the rules of evidence are written once.
+// quorums lists the packages that may ask a membership for its quorum or its f, with the reason.
+// All others ask package verify, so that the rules of evidence are written once.
 var quorums = map[string]string{
 	".":                      "certificates and checkpoints, whose rules package verify calls",
 	"cluster/consensus":      "the protocol counts votes",
@@ -46,12 +46,12 @@ var quorums = map[string]string{
 	"internal/health/statecheck": "counts the voters that overrule a node, which nobody is shown",
 }
 
-// tenancy allows a module, and all packages below it, in one room. A third-party module without
+// tenancy allows a module, and all packages below it, in one package. A third-party module without
 // a line is allowed nowhere; a package of the standard library with a line, nowhere else.
 type tenancy struct {
-	room   string
+	pkg    string
 	module string
-	file   string // when set, the only file of the room that may import it
+	file   string // when set, the only file of the package that may import it
 }
 
 // signatureFile is the one file of the root package that touches a signature library, so that
@@ -59,81 +59,81 @@ type tenancy struct {
 const signatureFile = "signature.go"
 
 var tenancies = []tenancy{
-	{room: ".", module: "github.com/oasisprotocol/curve25519-voi", file: signatureFile},
-	{room: ".", module: "crypto/ed25519", file: signatureFile},
+	{pkg: ".", module: "github.com/oasisprotocol/curve25519-voi", file: signatureFile},
+	{pkg: ".", module: "crypto/ed25519", file: signatureFile},
 	// A handshake of TLS signs with a node's key, and nothing that the ledger holds.
-	{room: "cluster/tls", module: "crypto/ed25519", file: "cluster/tls/identity.go"},
+	{pkg: "cluster/tls", module: "crypto/ed25519", file: "cluster/tls/identity.go"},
 	// The types that crypto.Signer and the OpenSSH formats use for keys.
-	{room: "internal/keys/signing", module: "crypto/ed25519"},
-	{room: "internal/keys/keyfile", module: "crypto/ed25519"},
-	{room: "cluster/wire/wiretest", module: "crypto/ed25519"},
-	{room: "internal/keys/keyfile", module: "golang.org/x/crypto/ssh"},
-	{room: ".", module: "golang.org/x/text", file: "names.go"},
-	{room: "internal/command/lookalike", module: "golang.org/x/text"},
-	{room: "internal/command/lookalike", module: "github.com/mtibben/confusables"},
-	{room: "internal/books/bookfile", module: "golang.org/x/text"},
-	{room: "internal/books/bookfile", module: "github.com/xuri/excelize/v2"},
-	{room: "internal/books/exporter", module: "github.com/xuri/excelize/v2"},
-	{room: "internal/sys/cpuid", module: "golang.org/x/sys/cpu"},
-	{room: "db/internal/store", module: "github.com/dgraph-io/badger/v4"},
-	{room: "db/internal/store", module: "google.golang.org/protobuf"},
-	{room: "internal/serve/service", module: "github.com/KimMachineGun/automemlimit"},
-	{room: "snapshot", module: "go.etcd.io/bbolt"},
-	{room: "snapshot", module: "github.com/klauspost/compress"},
-	{room: "cluster/stream", module: "github.com/klauspost/compress"},
-	{room: "dataset", module: "github.com/klauspost/compress", file: "dataset/columns.go"},
-	{room: "shell", module: "github.com/chzyer/readline"},
-	{room: "shell", module: "golang.org/x/term"},
-	{room: "shell", module: "golang.org/x/text", file: "shell/width.go"},
-	{room: "internal/serve/service", module: "golang.org/x/term"},
-	{room: "db/sql", module: "modernc.org/sqlite"},
-	{room: "db/sql", module: "modernc.org/libc"},
-	{room: "internal/bench/audit", module: "github.com/jackc/pgx/v5"},
-	{room: "internal/bench/audit", module: "golang.org/x/sys/unix"},
-	{room: "internal/sql/oracle", module: "github.com/jackc/pgx/v5"},
-	{room: "internal/sql/oracle", module: "modernc.org/sqlite"},
-	{room: "internal/sql/heap", module: "modernc.org/sqlite"},
-	{room: "internal/sql/heap", module: "modernc.org/libc"},
-	{room: "cluster/zmq", module: "github.com/pebbe/zmq4"},
-	{room: "internal/sys/libzmq", module: "github.com/pebbe/zmq4"},
-	{room: "internal/sys/libzmq", module: "golang.org/x/sys/unix"},
-	{room: "internal/serve", module: "golang.org/x/sys/unix"},
-	{room: "internal/test/sysfault", module: "golang.org/x/sys/unix"},
-	{room: "internal/test/chart", module: "go.yaml.in/yaml/v3"},
-	{room: "internal/test/chaos", module: "golang.org/x/sys/unix"},
-	{room: "cluster/zmq", module: "golang.org/x/crypto"},
-	{room: "dataset", module: "github.com/parquet-go/parquet-go"},
-	{room: "objects", module: "github.com/minio/minio-go/v7"},
-	{room: "objects", module: "golang.org/x/time"},
-	{room: "objects", module: "github.com/aws/aws-sdk-go-v2"},
-	{room: "objects", module: "github.com/aws/smithy-go"},
-	{room: "objects", module: "github.com/cenkalti/backoff/v5"},
-	{room: "objects", module: "github.com/johannesboyne/gofakes3"},
-	{room: "archive", module: "github.com/johannesboyne/gofakes3"},
+	{pkg: "internal/keys/signing", module: "crypto/ed25519"},
+	{pkg: "internal/keys/keyfile", module: "crypto/ed25519"},
+	{pkg: "cluster/wire/wiretest", module: "crypto/ed25519"},
+	{pkg: "internal/keys/keyfile", module: "golang.org/x/crypto/ssh"},
+	{pkg: ".", module: "golang.org/x/text", file: "names.go"},
+	{pkg: "internal/command/lookalike", module: "golang.org/x/text"},
+	{pkg: "internal/command/lookalike", module: "github.com/mtibben/confusables"},
+	{pkg: "internal/books/bookfile", module: "golang.org/x/text"},
+	{pkg: "internal/books/bookfile", module: "github.com/xuri/excelize/v2"},
+	{pkg: "internal/books/exporter", module: "github.com/xuri/excelize/v2"},
+	{pkg: "internal/sys/cpuid", module: "golang.org/x/sys/cpu"},
+	{pkg: "db/internal/store", module: "github.com/dgraph-io/badger/v4"},
+	{pkg: "db/internal/store", module: "google.golang.org/protobuf"},
+	{pkg: "internal/serve/service", module: "github.com/KimMachineGun/automemlimit"},
+	{pkg: "snapshot", module: "go.etcd.io/bbolt"},
+	{pkg: "snapshot", module: "github.com/klauspost/compress"},
+	{pkg: "cluster/stream", module: "github.com/klauspost/compress"},
+	{pkg: "dataset", module: "github.com/klauspost/compress", file: "dataset/columns.go"},
+	{pkg: "shell", module: "github.com/chzyer/readline"},
+	{pkg: "shell", module: "golang.org/x/term"},
+	{pkg: "shell", module: "golang.org/x/text", file: "shell/width.go"},
+	{pkg: "internal/serve/service", module: "golang.org/x/term"},
+	{pkg: "db/sql", module: "modernc.org/sqlite"},
+	{pkg: "db/sql", module: "modernc.org/libc"},
+	{pkg: "internal/bench/audit", module: "github.com/jackc/pgx/v5"},
+	{pkg: "internal/bench/audit", module: "golang.org/x/sys/unix"},
+	{pkg: "internal/sql/oracle", module: "github.com/jackc/pgx/v5"},
+	{pkg: "internal/sql/oracle", module: "modernc.org/sqlite"},
+	{pkg: "internal/sql/heap", module: "modernc.org/sqlite"},
+	{pkg: "internal/sql/heap", module: "modernc.org/libc"},
+	{pkg: "cluster/zmq", module: "github.com/pebbe/zmq4"},
+	{pkg: "internal/sys/libzmq", module: "github.com/pebbe/zmq4"},
+	{pkg: "internal/sys/libzmq", module: "golang.org/x/sys/unix"},
+	{pkg: "internal/serve", module: "golang.org/x/sys/unix"},
+	{pkg: "internal/test/sysfault", module: "golang.org/x/sys/unix"},
+	{pkg: "internal/test/chart", module: "go.yaml.in/yaml/v3"},
+	{pkg: "internal/test/chaos", module: "golang.org/x/sys/unix"},
+	{pkg: "cluster/zmq", module: "golang.org/x/crypto"},
+	{pkg: "dataset", module: "github.com/parquet-go/parquet-go"},
+	{pkg: "objects", module: "github.com/minio/minio-go/v7"},
+	{pkg: "objects", module: "golang.org/x/time"},
+	{pkg: "objects", module: "github.com/aws/aws-sdk-go-v2"},
+	{pkg: "objects", module: "github.com/aws/smithy-go"},
+	{pkg: "objects", module: "github.com/cenkalti/backoff/v5"},
+	{pkg: "objects", module: "github.com/johannesboyne/gofakes3"},
+	{pkg: "archive", module: "github.com/johannesboyne/gofakes3"},
 	{
-		room: "internal/bench", module: "golang.org/x/sys",
+		pkg: "internal/bench", module: "golang.org/x/sys",
 		file: "internal/bench/calls_linux.go",
 	},
-	{room: "gateway", module: "github.com/prometheus/client_golang"},
-	{room: "gateway", module: "github.com/getkin/kin-openapi"},
-	{room: "gateway/explorer", module: "github.com/rogpeppe/go-internal/diff"},
-	{room: "postgres", module: "github.com/jackc/pgx/v5"},
-	{room: "postgres", module: "golang.org/x/text", file: "postgres/copy_encoding.go"},
-	{room: "postgres", module: "github.com/xdg-go/scram"},
-	{room: "verify", module: "golang.org/x/mod", file: "verify/note.go"},
-	{room: "verify", module: "filippo.io/mldsa", file: "verify/note_mldsa.go"},
-	{room: "witness", module: "filippo.io/mldsa"},
-	{room: "witness", module: "golang.org/x/mod", file: "witness/tree.go"},
-	{room: "internal/test/compat", module: "golang.org/x/exp/apidiff"},
-	{room: "internal/test/compat", module: "github.com/jackc/pgx/v5"},
-	{room: "internal/test/metamorphic", module: "github.com/jackc/pgx/v5"},
-	{room: "feed", module: "github.com/nats-io/nats.go"},
-	{room: "feed", module: "github.com/cenkalti/backoff/v5"},
-	{room: "feed", module: "github.com/standard-webhooks/standard-webhooks/libraries"},
-	{room: "feed", module: "github.com/nats-io/nats-server/v2"},
+	{pkg: "gateway", module: "github.com/prometheus/client_golang"},
+	{pkg: "gateway", module: "github.com/getkin/kin-openapi"},
+	{pkg: "gateway/explorer", module: "github.com/rogpeppe/go-internal/diff"},
+	{pkg: "postgres", module: "github.com/jackc/pgx/v5"},
+	{pkg: "postgres", module: "golang.org/x/text", file: "postgres/copy_encoding.go"},
+	{pkg: "postgres", module: "github.com/xdg-go/scram"},
+	{pkg: "verify", module: "golang.org/x/mod", file: "verify/note.go"},
+	{pkg: "verify", module: "filippo.io/mldsa", file: "verify/note_mldsa.go"},
+	{pkg: "witness", module: "filippo.io/mldsa"},
+	{pkg: "witness", module: "golang.org/x/mod", file: "witness/tree.go"},
+	{pkg: "internal/test/compat", module: "golang.org/x/exp/apidiff"},
+	{pkg: "internal/test/compat", module: "github.com/jackc/pgx/v5"},
+	{pkg: "internal/test/metamorphic", module: "github.com/jackc/pgx/v5"},
+	{pkg: "feed", module: "github.com/nats-io/nats.go"},
+	{pkg: "feed", module: "github.com/cenkalti/backoff/v5"},
+	{pkg: "feed", module: "github.com/standard-webhooks/standard-webhooks/libraries"},
+	{pkg: "feed", module: "github.com/nats-io/nats-server/v2"},
 }
 
-// testModules may be imported by the tests of every room.
+// testModules may be imported by the tests of every package.
 var testModules = strings.Fields(`
 	pgregory.net/rapid
 	github.com/cockroachdb/datadriven
@@ -145,8 +145,8 @@ var testModules = strings.Fields(`
 	github.com/chromedp/chromedp
 	github.com/chromedp/cdproto`)
 
-// pureRooms are the packages whose results depend only on their inputs.
-var pureRooms = strings.Fields(`
+// purePackages are the packages whose results depend only on their inputs.
+var purePackages = strings.Fields(`
 	. cluster/consensus db/hopper db/hopper/hoplite db/internal/books db/internal/decoded db/state
 	db/internal/lanes internal/command internal/command/calltag internal/command/cost
 	internal/command/deal internal/command/form internal/command/outcome
@@ -159,7 +159,7 @@ var pureRooms = strings.Fields(`
 	internal/sql/resolve internal/sql/schema internal/sys/sha internal/text/csvrow
 	internal/text/newer internal/text/spreadsheet postgres/dialect postgres/system verify`)
 
-// floatFiles may mention floating point in a pure room, with the reason.
+// floatFiles may mention floating point in a pure package, with the reason.
 var floatFiles = map[string]string{
 	"internal/sql/resolve/clock_arguments.go": "it compares a constant with the range of times",
 	"internal/sql/resolve/loose_numbers.go":   "it compares float8 values, and adds halves",
@@ -179,6 +179,6 @@ const (
 	tabColumns       = 4
 )
 
-// longFuncs excuses a function from funcLinesMax: "room/file.go Name" to the reason.
+// longFuncs excuses a function from funcLinesMax: "package/file.go Name" to the reason.
 // A line here that excuses nothing fails the test.
 var longFuncs = map[string]string{}

@@ -17,24 +17,24 @@ import (
 	"path/filepath"
 )
 
-// TypeCheck checks the non-test files of the rooms that exist. root is the directory of the
+// TypeCheck checks the non-test files of the packages that exist. root is the directory of the
 // module. Imports are read from the build cache, which the go command fills on the way, so a
-// second run is quick. The rooms that do compile are returned beside the error about the others.
-func TypeCheck(root string, rooms []string, sources []*Source) ([]Checked, error) {
+// second run is quick. The packages that do compile are returned beside the error about the others.
+func TypeCheck(root string, packages []string, sources []*Source) ([]Checked, error) {
 	files := make(map[string][]*Source)
 	for _, s := range sources {
 		// Of files with build constraints, those for this machine.
-		built, err := build.Default.MatchFile(filepath.Join(root, s.Room), path.Base(s.Path))
+		built, err := build.Default.MatchFile(filepath.Join(root, s.Package), path.Base(s.Path))
 		if !s.Test && (built || err != nil) {
-			files[s.Room] = append(files[s.Room], s)
+			files[s.Package] = append(files[s.Package], s)
 		}
 	}
 	var checked []Checked
 	var patterns []string
-	for _, room := range rooms {
-		if len(files[room]) > 0 {
-			checked = append(checked, Checked{Room: room, Sources: files[room]})
-			patterns = append(patterns, "./"+room)
+	for _, pkg := range packages {
+		if len(files[pkg]) > 0 {
+			checked = append(checked, Checked{Package: pkg, Sources: files[pkg]})
+			patterns = append(patterns, "./"+pkg)
 		}
 	}
 	if len(checked) == 0 {
@@ -53,30 +53,30 @@ func TypeCheck(root string, rooms []string, sources []*Source) ([]Checked, error
 	})
 	var broken []error
 	sound := checked[:0]
-	for _, room := range checked {
-		if room.Info, err = checkRoom(room, fset, imports); err != nil {
+	for _, pkg := range checked {
+		if pkg.Info, err = checkPackage(pkg, fset, imports); err != nil {
 			broken = append(broken, err)
 			continue
 		}
-		sound = append(sound, room)
+		sound = append(sound, pkg)
 	}
 	return sound, errors.Join(broken...)
 }
 
-// checkRoom checks the types of one room.
-func checkRoom(room Checked, fset *token.FileSet, imports types.Importer) (*types.Info, error) {
+// checkPackage checks the types of one package.
+func checkPackage(pkg Checked, fset *token.FileSet, imports types.Importer) (*types.Info, error) {
 	info := &types.Info{
 		Types: make(map[ast.Expr]types.TypeAndValue),
 		Defs:  make(map[*ast.Ident]types.Object),
 		Uses:  make(map[*ast.Ident]types.Object),
 	}
 	var trees []*ast.File
-	for _, s := range room.Sources {
+	for _, s := range pkg.Sources {
 		trees = append(trees, s.AST)
 	}
 	config := types.Config{Importer: imports}
-	if _, err := config.Check(room.Room, fset, trees, info); err != nil {
-		return nil, fmt.Errorf("tidy: check types of %s: %w", room.Room, err)
+	if _, err := config.Check(pkg.Package, fset, trees, info); err != nil {
+		return nil, fmt.Errorf("tidy: check types of %s: %w", pkg.Package, err)
 	}
 	return info, nil
 }

@@ -39,7 +39,7 @@ func Marked(pattern string) (map[string]bool, error) {
 	return all, err
 }
 
-// Needed is what TestRules of a room calls: for each rule of the room it runs the other tests
+// Needed is what TestRules of a package calls: for each rule of the package it runs the other tests
 // without that rule, and wants one to fail.
 func Needed(t interface {
 	Errorf(format string, args ...any)

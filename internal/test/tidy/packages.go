@@ -30,9 +30,9 @@ func StaleTenancies(sources []*Source) []Fault {
 			continue // a line of a package of the standard library is there to forbid it elsewhere
 		}
 		if !imported(t.module, func(s *Source) bool {
-			return s.Room == t.room && (t.file == "" || s.Test || s.Path == t.file)
+			return s.Package == t.pkg && (t.file == "" || s.Test || s.Path == t.file)
 		}) {
-			report("%s does not import %s", t.room, t.module)
+			report("%s does not import %s", t.pkg, t.module)
 		}
 	}
 	for _, m := range testModules {
@@ -43,24 +43,24 @@ func StaleTenancies(sources []*Source) []Fault {
 	return faults
 }
 
-// roomRow is a row of the package table in docs/ARCHITECTURE.md: name and purpose.
-var roomRow = regexp.MustCompile("^\\| (`[^`|]+`|root) \\|[^|]+\\|$")
+// packageRow is a row of the package table in docs/ARCHITECTURE.md: name and purpose.
+var packageRow = regexp.MustCompile("^\\| (`[^`|]+`|root) \\|[^|]+\\|$")
 
-// Rooms reports differences between the packages and the tables of folders in
+// PackageRows reports differences between the packages and the tables of folders in
 // docs/ARCHITECTURE.md, whose text is handed in. A row covers a folder and all packages below it;
 // the root's row covers only the root, and internal cannot have one, so that each group needs its
 // own. Every package is covered, and every row covers a package.
-func Rooms(architecture string, sources []*Source) []Fault {
+func PackageRows(architecture string, sources []*Source) []Fault {
 	const page = "docs/ARCHITECTURE.md"
 	var faults []Fault
-	var rows, rooms []string
+	var rows, packages []string
 	for _, s := range sources {
-		if !slices.Contains(rooms, s.Room) {
-			rooms = append(rooms, s.Room)
+		if !slices.Contains(packages, s.Package) {
+			packages = append(packages, s.Package)
 		}
 	}
 	for i, line := range prose(architecture) {
-		m := roomRow.FindStringSubmatch(line)
+		m := packageRow.FindStringSubmatch(line)
 		if m == nil {
 			continue
 		}
@@ -71,7 +71,7 @@ func Rooms(architecture string, sources []*Source) []Fault {
 			fault.What, fault.Fix = "second row of "+folder, "take one of them out"
 		case folder == "internal":
 			fault.What, fault.Fix = "row of internal", "give each of its groups a row"
-		case !slices.ContainsFunc(rooms, func(room string) bool { return under(room, folder) }):
+		case !slices.ContainsFunc(packages, func(pkg string) bool { return under(pkg, folder) }):
 			fault.What, fault.Fix = "row of "+folder+", which has no package", "take the row out"
 		default:
 			rows = append(rows, folder)
@@ -79,23 +79,23 @@ func Rooms(architecture string, sources []*Source) []Fault {
 		}
 		faults = append(faults, fault)
 	}
-	for _, room := range rooms {
-		if !slices.ContainsFunc(rows, func(folder string) bool { return under(room, folder) }) {
+	for _, pkg := range packages {
+		if !slices.ContainsFunc(rows, func(folder string) bool { return under(pkg, folder) }) {
 			faults = append(faults, Fault{
-				File: page, What: "package " + room + " has no row, and is in no folder with one",
-				Fix: "move it into a group, or add \"| " + quoted(room) + " | its purpose |\"",
+				File: page, What: "package " + pkg + " has no row, and is in no folder with one",
+				Fix: "move it into a group, or add \"| " + quoted(pkg) + " | its purpose |\"",
 			})
 		}
 	}
 	return faults
 }
 
-// quoted writes the name of a room as docs/ARCHITECTURE.md does.
-func quoted(room string) string {
-	if room == "." {
+// quoted writes the name of a package as docs/ARCHITECTURE.md does.
+func quoted(pkg string) string {
+	if pkg == "." {
 		return "root"
 	}
-	return "`" + room + "`"
+	return "`" + pkg + "`"
 }
 
 // unquoted is the inverse of quoted.

@@ -12,8 +12,8 @@ import (
 
 var root = filepath.Join("..", "..", "..")
 
-// house reads the whole module once for all tests.
-var house = sync.OnceValues(func() (module, error) {
+// parsedModule reads the whole module once for all tests.
+var parsedModule = sync.OnceValues(func() (module, error) {
 	sources, texts, err := ReadModule(root)
 	return module{sources, texts}, err
 })
@@ -23,9 +23,9 @@ type module struct {
 	texts   []TextFile
 }
 
-func readHouse(t *testing.T) module {
+func readModule(t *testing.T) module {
 	t.Helper()
-	m, err := house()
+	m, err := parsedModule()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -39,15 +39,15 @@ func report(t *testing.T, faults []Fault) {
 	}
 }
 
-func TestHouseIsRead(t *testing.T) {
-	m := readHouse(t)
-	var rooms []string
+func TestModuleIsRead(t *testing.T) {
+	m := readModule(t)
+	var packages []string
 	for _, s := range m.sources {
-		rooms = append(rooms, s.Room)
+		packages = append(packages, s.Package)
 	}
-	for _, room := range []string{".", "internal/test/tidy"} {
-		if !slices.Contains(rooms, room) {
-			t.Errorf("no file of %s was read: the rules look at the wrong directory", room)
+	for _, pkg := range []string{".", "internal/test/tidy"} {
+		if !slices.Contains(packages, pkg) {
+			t.Errorf("no file of %s was read: the rules look at the wrong directory", pkg)
 		}
 	}
 	for _, s := range m.sources {
@@ -60,7 +60,7 @@ func TestHouseIsRead(t *testing.T) {
 }
 
 func TestArrows(t *testing.T) {
-	sources := readHouse(t).sources
+	sources := readModule(t).sources
 	report(t, StaleTenancies(sources))
 	for _, s := range sources {
 		report(t, Arrows(s))
@@ -68,35 +68,35 @@ func TestArrows(t *testing.T) {
 }
 
 func TestPurity(t *testing.T) {
-	sources := readHouse(t).sources
-	pure := PureRooms(page(t, "ARCHITECTURE.md"), sources)
-	for _, room := range strings.Fields(". cluster/consensus db/hopper db/state verify") {
-		if !slices.Contains(pure, room) {
-			t.Errorf("%s is not called pure, but all nodes must compute the same with it", room)
+	sources := readModule(t).sources
+	pure := PurePackages(page(t, "ARCHITECTURE.md"), sources)
+	for _, pkg := range strings.Fields(". cluster/consensus db/hopper db/state verify") {
+		if !slices.Contains(pure, pkg) {
+			t.Errorf("%s is not called pure, but all nodes must compute the same with it", pkg)
 		}
 	}
-	rooms, err := TypeCheck(root, pure, sources)
+	packages, err := TypeCheck(root, pure, sources)
 	if err != nil {
 		t.Error(err)
 	}
-	for _, room := range rooms {
-		report(t, Purity(room))
+	for _, pkg := range packages {
+		report(t, Purity(pkg))
 	}
 }
 
 func TestEvidence(t *testing.T) {
 	asking := make(map[string]bool)
-	for _, s := range readHouse(t).sources {
+	for _, s := range readModule(t).sources {
 		report(t, Evidence(s, asking))
 	}
-	for _, room := range slices.Sorted(maps.Keys(quorums)) {
-		if !asking[room] {
-			t.Errorf("quorums lists %s, which asks for none; fix: take it out", room)
+	for _, pkg := range slices.Sorted(maps.Keys(quorums)) {
+		if !asking[pkg] {
+			t.Errorf("quorums lists %s, which asks for none; fix: take it out", pkg)
 		}
 	}
 }
 
-// beside are the modules beside the one of the house.
+// beside are the modules beside the root module.
 var beside = []string{"bench", "engines/cometbft"}
 
 // The modules beside have their own imports, but the same hand.
@@ -110,7 +110,7 @@ func TestModulesBeside(t *testing.T) {
 			t.Errorf("no file of %s was read", module)
 		}
 		faults := PackageDocs(sources)
-		pages := housePages(t)
+		pages := modulePages(t)
 		for _, s := range sources {
 			faults = append(faults, References(s, pages)...)
 			faults = append(faults, Shape(s, nil)...)
@@ -128,7 +128,7 @@ func TestModulesBeside(t *testing.T) {
 
 func TestShape(t *testing.T) {
 	used := make(map[string]bool)
-	for _, s := range readHouse(t).sources {
+	for _, s := range readModule(t).sources {
 		report(t, Shape(s, used))
 	}
 	for _, name := range slices.Sorted(maps.Keys(longFuncs)) {
@@ -139,7 +139,7 @@ func TestShape(t *testing.T) {
 }
 
 func TestDocs(t *testing.T) {
-	m := readHouse(t)
+	m := readModule(t)
 	report(t, PackageDocs(m.sources))
 	for _, s := range m.sources {
 		report(t, Docs(s))
@@ -148,17 +148,17 @@ func TestDocs(t *testing.T) {
 }
 
 func TestWords(t *testing.T) {
-	for _, file := range readHouse(t).texts {
+	for _, file := range readModule(t).texts {
 		report(t, Words(file))
 	}
 }
 
 func TestModules(t *testing.T) {
-	report(t, Modules(readHouse(t).sources, page(t, "DEPENDENCIES.md")))
+	report(t, Modules(readModule(t).sources, page(t, "DEPENDENCIES.md")))
 }
 
-func TestRooms(t *testing.T) {
-	report(t, Rooms(page(t, "ARCHITECTURE.md"), readHouse(t).sources))
+func TestPackageRows(t *testing.T) {
+	report(t, PackageRows(page(t, "ARCHITECTURE.md"), readModule(t).sources))
 }
 
 // page reads one page of the documents.
@@ -171,17 +171,17 @@ func page(t *testing.T, name string) string {
 	return string(text)
 }
 
-// housePages indexes the documents.
-func housePages(t *testing.T) *Pages {
+// modulePages indexes the documents.
+func modulePages(t *testing.T) *Pages {
 	t.Helper()
-	return NewPages(readHouse(t).texts, func(name string) bool {
+	return NewPages(readModule(t).texts, func(name string) bool {
 		_, err := os.Stat(filepath.Join(root, filepath.FromSlash(name)))
 		return err == nil
 	})
 }
 
 func TestReferences(t *testing.T) {
-	m, pages := readHouse(t), housePages(t)
+	m, pages := readModule(t), modulePages(t)
 	for _, s := range m.sources {
 		report(t, References(s, pages))
 	}
@@ -195,6 +195,6 @@ func TestReferences(t *testing.T) {
 	}
 }
 
-func TestToolchain(t *testing.T) { report(t, Toolchain(readHouse(t).texts)) }
+func TestToolchain(t *testing.T) { report(t, Toolchain(readModule(t).texts)) }
 
-func TestDecisions(t *testing.T) { report(t, Decisions(readHouse(t).texts)) }
+func TestDecisions(t *testing.T) { report(t, Decisions(readModule(t).texts)) }
