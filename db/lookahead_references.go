@@ -30,7 +30,7 @@ type finder struct {
 	// arena holds the bytes of keys.
 	arena  []byte
 	keys   [][]byte
-	filter references.Sieve
+	filter references.AbsenceFilter
 }
 
 // begin empties the finder, and makes it read the newest projected state.

@@ -120,7 +120,7 @@ func (e comparedEngines) check(ctx context.Context, t *testing.T, text, writes s
 var aliasedTable = regexp.MustCompile(`\b(postings|journal|journal_tags|accounts|commands) (\w)\b`)
 
 // eagerEngines returns those that take all fast paths, and those that compute no fragments, which
-// leaves more to sieves and hash tables. Two more have so little memory for both that many
+// leaves more to row filters and hash tables. Two more have so little memory for both that many
 // fragments give up, and hash tables spill.
 func eagerEngines(t *testing.T, l *Ledger) []comparedEngines {
 	rows := eagerLimits

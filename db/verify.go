@@ -282,7 +282,7 @@ func (l *Ledger) feed(
 	for from := o.Start.Index + 1; from < o.To; {
 		to := min(from+verifyChunkEntries, o.To)
 		if o.Results != nil {
-			to = l.store.ResultsEnd(from, to, views.StretchBytesMax)
+			to = l.store.ResultsEnd(from, to, views.ChunkBytesMax)
 		}
 		chunk, bytes := make([]juno.Chained, 0, to-from), 0
 		for e, err := range log.Chain(from, to) {
@@ -293,7 +293,7 @@ func (l *Ledger) feed(
 				return nil
 			}
 			chunk = append(chunk, e)
-			if bytes += len(e.Payload); bytes > views.StretchBytesMax {
+			if bytes += len(e.Payload); bytes > views.ChunkBytesMax {
 				to = e.Index + 1
 				break
 			}
@@ -360,7 +360,7 @@ func (l *Ledger) auditChain(
 					break
 				}
 				chunk = append(chunk, e)
-				if bytes += len(e.Payload); bytes > views.StretchBytesMax {
+				if bytes += len(e.Payload); bytes > views.ChunkBytesMax {
 					chain.Stretch(chunk)
 					chunk, bytes, first = nil, 0, e.Index+1
 				}

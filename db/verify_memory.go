@@ -45,7 +45,7 @@ func limitAudit(ctx context.Context, o *audit.Options) (release func(), err erro
 		return cmp.Or(ctx.Err(), err)
 	}
 	release = func() { account.Drop(taken.Load()) }
-	return release, o.Reserve(views.ProgramBytes + 4*views.StretchBytesMax)
+	return release, o.Reserve(views.ProgramBytes + 4*views.ChunkBytesMax)
 }
 
 // openReplay returns the temporary ledger on which an audit executes the entries. It returns nil if

@@ -52,11 +52,11 @@ func (r pendingReader) Read(block int, set columns.Set) (*columns.Batch, error) 
 
 // pendingFilter filters the blocks of a cursor by the values that a pendingScan shows.
 type pendingFilter struct {
-	columns.Sieve
+	columns.RowFilter
 	scan *pendingScan
 }
 
-// Rows implements columns.Sieve.
+// Rows implements columns.RowFilter.
 func (s pendingFilter) Rows(r columns.Reader, block int) ([]uint32, bool) {
-	return s.Sieve.Rows(pendingReader{r, s.scan}, block)
+	return s.RowFilter.Rows(pendingReader{r, s.scan}, block)
 }

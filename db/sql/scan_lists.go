@@ -15,23 +15,23 @@ type listView interface {
 	// ReferenceIndex returns the references of all clients with their log entries. They only narrow
 	// scans, and no reader is shown them.
 	ReferenceIndex(names books.Keys) (Cursor[books.Reference], error)
-	PostingsAmong(PostingScan, *books.Among) (Cursor[PostingRow], error)
+	PostingsIn(PostingScan, *books.Lists) (Cursor[PostingRow], error)
 }
 
-// A list may have Limits.AmongMin items, plus one for every so many log entries of the scan.
+// A list may have Limits.ListMin items, plus one for every so many log entries of the scan.
 const entriesPerReference, entriesPerAccount = 128, 16384
 
 func (s *keyRange) isBounded() bool { return s.nameFrom != "" && s.nameTo != "" }
 
 // listsFor returns the lists that the scan's ranges of references and accounts amount to, or nil if
 // they do not narrow it.
-func (s *scan) listsFor(v View) (_ *books.Among, err error) {
+func (s *scan) listsFor(v View) (_ *books.Lists, err error) {
 	own, ok := v.(listView)
-	entries, listMin := int(s.To-s.From), s.run.limits.AmongMin
+	entries, listMin := int(s.To-s.From), s.run.limits.ListMin
 	if !ok || listMin == 0 || entries <= listMin {
 		return nil, nil
 	}
-	a := books.Among{Reversed: s.rare}
+	a := books.Lists{Reversed: s.rare}
 	if s.references != (keyRange{}) && s.entries.Reference == "" {
 		rows, err := s.referencesIn(own, s.references)
 		a.Entries, err = shortList(rows, err, listMin+entries/entriesPerReference,
@@ -94,7 +94,7 @@ func (s *scan) postings(v View, postings PostingScan) (Cursor[PostingRow], error
 	case err != nil:
 		return nil, err
 	case lists != nil:
-		return v.(listView).PostingsAmong(postings, lists)
+		return v.(listView).PostingsIn(postings, lists)
 	}
 	return v.Postings(postings)
 }

@@ -22,7 +22,7 @@ func (r *run) scanOf(t *tableInfo, q *execute.Request) (*scan, error) {
 	}
 	s.page = q.Page
 	s.Range = Range{From: 1, To: s.at + 1, Descending: q.Descending, RowsHint: q.Limit}
-	if q.Held && s.ofLog {
+	if q.RetainedOnly && s.ofLog {
 		s.From = max(s.From, r.first)
 	}
 	for _, b := range q.Bounds {

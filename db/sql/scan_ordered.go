@@ -32,7 +32,7 @@ type orderedRows struct {
 
 // openOrdered returns nil unless a scan should be read along the index of references.
 func (r *run) openOrdered(t *tableInfo, s *scan, page *execute.Page) (reader, error) {
-	if page == nil || page.Wanted == 0 || !t.ofLog() || r.limits.AmongMin == 0 ||
+	if page == nil || page.Wanted == 0 || !t.ofLog() || r.limits.ListMin == 0 ||
 		s.To < s.From+r.limits.EntriesMin ||
 		page.NullsFirst && s.references == (keyRange{}) {
 		return nil, nil
@@ -51,7 +51,7 @@ func (r *run) openOrdered(t *tableInfo, s *scan, page *execute.Page) (reader, er
 		return nil, nil
 	}
 	c := &orderedRows{table: t, scan: *s, page: page, view: v}
-	c.left = r.limits.AmongMin + int(s.To-s.From)/entriesPerReference
+	c.left = r.limits.ListMin + int(s.To-s.From)/entriesPerReference
 	if page.Descending {
 		c.index = &backwardReferences{open: c.openIndex, ranges: []keyRange{s.references}}
 		c.ahead, err = c.index.Next()

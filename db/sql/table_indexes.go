@@ -36,11 +36,11 @@ func (t *tableInfo) describe() *tableInfo {
 	for i, c := range t.columns {
 		column := execute.Column{
 			Operators: t.operators(i), Index: selectivities[c.push],
-			Parameter: c.push == pushAsOf || c.push == pushArg,
-			Required:  t.name == "trial" && (c.push == pushAccount || c.push == pushClient),
-			Historic:  slices.Contains(changeColumns, c.name),
-			Pages:     c.push == pushReference && t.takesPrefix(i) || c.push == pushPlaced,
-			Unlisted:  c.push == pushParty || c.push == pushState || c.push == pushPlaced,
+			Parameter:       c.push == pushAsOf || c.push == pushArg,
+			Required:        t.name == "trial" && (c.push == pushAccount || c.push == pushClient),
+			Historic:        slices.Contains(changeColumns, c.name),
+			Pages:           c.push == pushReference && t.takesPrefix(i) || c.push == pushPlaced,
+			KeepsTableOrder: c.push == pushParty || c.push == pushState || c.push == pushPlaced,
 		}
 		if c.push == pushName && t.ofLog() {
 			column.Index = execute.ManyRows

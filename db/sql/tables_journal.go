@@ -64,7 +64,7 @@ func openJournal(v View, s *scan) (Cursor[books.Entry], error) {
 	if err != nil {
 		return nil, err
 	}
-	if s.entries.Among, err = s.listsFor(v); err != nil {
+	if s.entries.Lists, err = s.listsFor(v); err != nil {
 		return nil, err
 	}
 	return b.Journal(s.Range, s.entries)

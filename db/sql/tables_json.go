@@ -57,5 +57,5 @@ func (r *run) openJSON(t *tableInfo, q *execute.Request) (execute.Rows, error) {
 // Long implements execute.Rows.
 func (*jsonRows) Long() bool { return false }
 
-// Sift implements execute.Rows.
-func (*jsonRows) Sift(func(columns.Scan) columns.Sieve) {}
+// SetFilter implements execute.Rows.
+func (*jsonRows) SetFilter(func(columns.Scan) columns.RowFilter) {}

@@ -25,8 +25,8 @@ type EntryScan struct {
 	NoRefunded bool
 	// NoTags is set if the caller does not read Entry.Tags.
 	NoTags bool
-	// Among, if not nil, is a further restriction that every wanted entry satisfies.
-	Among *Among
+	// Lists, if not nil, is a further restriction that every wanted entry satisfies.
+	Lists *Lists
 	// NoReverses is set if the caller reads only the reference of a reversed entry. NoCaptures is
 	// the same for a captured entry.
 	NoReverses, NoCaptures bool
@@ -41,9 +41,9 @@ type ChangeScan struct {
 	NoEntry              bool // neither the actor nor the commit time is read
 }
 
-// Among restricts a scan to short lists of log entries or accounts. It is the result of looking up
+// Lists restricts a scan to short lists of log entries or accounts. It is the result of looking up
 // a range of references or of account names that has few members.
-type Among struct {
+type Lists struct {
 	// Entries lists log indexes, in any order. Accounts lists names, of which a posting must have
 	// one. A nil list does not restrict the scan.
 	Entries  []juno.Index

@@ -155,9 +155,9 @@ type Reader interface {
 	Close()
 }
 
-// Sieve is a filter that drops the rows for which the conditions of a query are certain to be
+// RowFilter is a filter that drops the rows for which the conditions of a query are certain to be
 // false.
-type Sieve interface {
+type RowFilter interface {
 	// Rows returns the numbers of the rows of a block that pass the filter, ascending. They are
 	// valid until the next call. If ok is false, the filter could not be applied, and all rows
 	// remain.
@@ -171,7 +171,7 @@ type Cursor interface {
 	// Narrow declares that the caller uses only the columns in read, and only the rows that pass
 	// the filter that newFilter creates. newFilter may be nil, and may return nil. Call Narrow at
 	// most once, before the first row.
-	Narrow(read Set, newFilter func(Scan) Sieve)
+	Narrow(read Set, newFilter func(Scan) RowFilter)
 }
 
 // Batch holds the decoded rows of a block, in the order of their table. The arrays are indexed by

@@ -127,11 +127,11 @@ func (c *compiler) alternativesOf(
 		all, weakest := disjuncts(e, alternativesMax), parameterStrength
 		if !c.setsParameter(t, e) {
 			for _, operand := range all {
-				// If the side is read once, a bound on an Unlisted column does not count, because
-				// an OR on such a column must keep the order of the table.
+				// If the side is read once, a bound on a KeepsTableOrder column does not count,
+				// because an OR on such a column must keep the order of the table.
 				parts := slices.DeleteFunc(conjuncts(nil, operand), func(e *tree.Expr) bool {
 					b, ok := c.boundOf(t, e)
-					return ok && !repeated && t.table.Columns[b.Column].Unlisted
+					return ok && !repeated && t.table.Columns[b.Column].KeepsTableOrder
 				})
 				weakest = min(weakest, c.listStrength(t, parts, repeated))
 			}
@@ -175,7 +175,7 @@ type list struct {
 func (c *compiler) asList(t *side, e *tree.Expr) (best *list) {
 	offer := func(column *tree.Expr, q *tree.Query, at int) {
 		i := t.takes(column, '=')
-		if i < 0 || t.table.Columns[i].Unlisted ||
+		if i < 0 || t.table.Columns[i].KeepsTableOrder ||
 			c.collationOf(column, resultOf(q, at)) != bytewise {
 			return
 		}

@@ -146,9 +146,9 @@ type Column struct {
 	// Order lists the columns by which the rows of a lookup on this column ascend. It is nil if a
 	// lookup returns rows in the same order as a scan of the whole table.
 	Order []int
-	// Unlisted is true if an IN or an OR on this column leaves the rows in the order of the table,
-	// instead of being read value by value.
-	Unlisted bool
+	// KeepsTableOrder is true if an IN or an OR on this column leaves the rows in the order of the
+	// table, instead of being read value by value.
+	KeepsTableOrder bool
 	// Historic is true if reading this column can reveal that history is missing, so that reading
 	// it for more rows than necessary could change the result.
 	Historic bool
@@ -198,9 +198,9 @@ type Request struct {
 	Limit int
 	// Page may be nil.
 	Page *Page
-	// Held confines the scan to the entries that the node still has, instead of reporting that
-	// earlier ones are missing.
-	Held bool
+	// RetainedOnly confines the scan to the entries that the node still has, instead of reporting
+	// that earlier ones are missing.
+	RetainedOnly bool
 	// Previous is a finished scan of the same columns, which Open reuses or closes. It may be nil.
 	Previous Rows
 }
@@ -222,9 +222,9 @@ type Rows interface {
 	Cell(column int) (types.Value, error)
 	// Long reports whether the scan covers so much that column blocks are faster.
 	Long() bool
-	// Sift is called before the first row of a long scan. Its argument, which may be nil, creates a
-	// block filter, and the scan may skip the rows that this filter drops.
-	Sift(newFilter func(columns.Scan) columns.Sieve)
+	// SetFilter is called before the first row of a long scan. Its argument, which may be nil,
+	// creates a block filter, and the scan may skip the rows that this filter drops.
+	SetFilter(newFilter func(columns.Scan) columns.RowFilter)
 	// Close ends the scan.
 	Close()
 }

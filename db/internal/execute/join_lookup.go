@@ -208,7 +208,7 @@ func (j *join) build() bool {
 	if rows.cost == 0 {
 		r := rows.wholeRequest()
 		// A join that began with lookups leaves it to them to report missing history.
-		r.Held = !j.atOnce
+		r.RetainedOnly = !j.atOnce
 		rows.open(r)
 	}
 	// interrupted stays set if an error unwinds the loop.

@@ -13,7 +13,7 @@ type blockReader struct {
 	*cursor
 	source columns.Scan
 	reader columns.Reader
-	filter columns.Sieve // may be nil
+	filter columns.RowFilter // may be nil
 	// read counts the blocks so far.
 	read  int
 	batch *columns.Batch

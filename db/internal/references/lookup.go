@@ -37,10 +37,10 @@ func (s *Set) Latest(key []byte, at juno.Index) (Record, error) {
 	return Record{}, nil
 }
 
-// Sieve finds out for many keys at once which of them are certainly absent from a Set. Nearly every
-// step of a lookup waits for memory, and in a loop without other work the waits overlap. A Sieve
-// reuses its memory; the zero value is ready for use.
-type Sieve struct {
+// AbsenceFilter finds out for many keys at once which of them are certainly absent from a Set.
+// Nearly every step of a lookup waits for memory, and in a loop without other work the waits
+// overlap. An AbsenceFilter reuses its memory; the zero value is ready for use.
+type AbsenceFilter struct {
 	excluded   []bool
 	candidates []candidate
 	probes     []probe // the probe of each candidate's key
@@ -49,7 +49,7 @@ type Sieve struct {
 
 // Exclude reports for each key whether it is certain to have no change up to an entry. It reads no
 // file, so Latest decides the others. The result is valid until the next call.
-func (v *Sieve) Exclude(s *Set, keys [][]byte, at juno.Index) []bool {
+func (v *AbsenceFilter) Exclude(s *Set, keys [][]byte, at juno.Index) []bool {
 	v.excluded = v.excluded[:0]
 	for some := range slices.Chunk(keys, overlapped) {
 		v.excludeSome(s, some, at)
@@ -57,7 +57,7 @@ func (v *Sieve) Exclude(s *Set, keys [][]byte, at juno.Index) []bool {
 	return v.excluded
 }
 
-func (v *Sieve) excludeSome(s *Set, keys [][]byte, at juno.Index) {
+func (v *AbsenceFilter) excludeSome(s *Set, keys [][]byte, at juno.Index) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	var hashes [overlapped]uint32

@@ -287,12 +287,12 @@ func TestSecondChangeOfAnEntryWins(t *testing.T) {
 	m.compare(s)
 }
 
-func TestSieve(t *testing.T) {
+func TestAbsenceFilter(t *testing.T) {
 	m := newModel(t, 3, 600)
 	o := m.options(newDisk(t))
 	o.FilterBytes = 64 << 20
 	s := m.open(o, juno.Pos{})
-	var v Sieve
+	var v AbsenceFilter
 	var keys [][]byte
 	for _, r := range m.log {
 		keys = append(keys, r.Key, append(bytes.Clone(r.Key), '?'))

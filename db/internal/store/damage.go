@@ -151,9 +151,9 @@ func (s *Store) FailDamaged(cause error) error {
 	return err
 }
 
-// judge returns nil for what a tableCheck has found in a table that badger has deleted, which no
-// read uses any more. Anything else fails the store.
-func (s *Store) judge(found error) error {
+// failIfDamaged returns nil for what a tableCheck has found in a table that badger has deleted,
+// which no read uses any more. Anything else fails the store.
+func (s *Store) failIfDamaged(found error) error {
 	if found == nil {
 		return nil
 	}
@@ -172,16 +172,16 @@ func (s *Store) judge(found error) error {
 	return s.FailDamaged(found)
 }
 
-// judgePanic fails the store for a panic of badger's, which may be nil, and names the table if it
-// can.
-func (s *Store) judgePanic(panicked error) error {
+// failIfPanicked fails the store for a panic of badger's, which may be nil, and names the table if
+// it can.
+func (s *Store) failIfPanicked(panicked error) error {
 	if panicked == nil {
 		return nil
 	}
 	if err := s.verifyTables(s.tables.current.Load().all, nil); err != nil {
 		return err
 	}
-	return s.judge(panicked)
+	return s.failIfDamaged(panicked)
 }
 
 // verifyTables verifies whole tables, unless quit is closed before.
@@ -192,7 +192,7 @@ func (s *Store) verifyTables(tables []*tableCheck, quit <-chan struct{}) error {
 			return ErrClosed
 		default:
 		}
-		if err := s.judge(t.verifyMapped()); err != nil {
+		if err := s.failIfDamaged(t.verifyMapped()); err != nil {
 			return err
 		}
 	}
@@ -223,7 +223,8 @@ func (s *Store) Check() error {
 		return err
 	}
 	if s.loan != nil {
-		if err := s.loan.read(func(set *lentSet) error { return set.verify(true) }); err != nil {
+		err := s.loan.read(func(set *borrowedSet) error { return set.verify(true) })
+		if err != nil {
 			return s.loanError(err)
 		}
 	}

@@ -78,7 +78,7 @@ func (s *Store) iterateBy(
 		it.raw.Iterator = open(it.raw.txn)
 	})
 	if err == nil {
-		err = s.judgePanic(panicked)
+		err = s.failIfPanicked(panicked)
 	}
 	if err != nil {
 		if it.raw.Iterator != nil {
@@ -213,7 +213,7 @@ func (it *iterator) verify(panicked error) {
 		i++
 	}
 	if it.err == nil {
-		it.err = it.s.judgePanic(panicked)
+		it.err = it.s.failIfPanicked(panicked)
 	}
 }
 
@@ -224,7 +224,7 @@ func (it *iterator) passes(c *blockCursor, found error) bool {
 	if found == nil {
 		return true
 	}
-	it.err = it.s.judge(found)
+	it.err = it.s.failIfDamaged(found)
 	c.tables, c.block = c.tables[1:], 0
 	return false
 }

@@ -36,7 +36,7 @@ type Loan struct {
 	unknown []string
 
 	// current has the tables that reads use now.
-	current atomic.Pointer[lentSet]
+	current atomic.Pointer[borrowedSet]
 	// following is held while current is replaced, and guards closed.
 	following sync.Mutex
 	closed    bool
@@ -64,7 +64,7 @@ func Borrow(dir string, others []string) (*Loan, error) {
 		return nil, err
 	}
 	l := &Loan{dir: dir}
-	l.current.Store(&lentSet{})
+	l.current.Store(&borrowedSet{})
 	if err := l.begin(); err != nil {
 		l.Close()
 		return nil, fmt.Errorf("db: read %s in place: %w", dir, err)
@@ -101,7 +101,7 @@ func (l *Loan) begin() (err error) {
 }
 
 // findPoint checks the tables as Open would, and chooses the sync point.
-func (l *Loan) findPoint(set *lentSet) (err error) {
+func (l *Loan) findPoint(set *borrowedSet) (err error) {
 	size := int64(0)
 	l.unknown = nil
 	for id, t := range set.tables {
@@ -134,7 +134,7 @@ func (l *Loan) findPoint(set *lentSet) (err error) {
 
 // checkVersion returns an error unless the tables have an identity whose version can be read in
 // place.
-func (set *lentSet) checkVersion() error {
+func (set *borrowedSet) checkVersion() error {
 	switch identity, err := set.get(KeyIdentity, 1); {
 	case err != nil:
 		return err
@@ -160,7 +160,7 @@ func (l *Loan) checkRegistry() error {
 
 // read calls a function with the current tables. As long as the function fails and there are newer
 // tables, read calls it again with those.
-func (l *Loan) read(from func(*lentSet) error) error {
+func (l *Loan) read(from func(*borrowedSet) error) error {
 	for {
 		set := l.current.Load()
 		failure := guarded(func() error { return from(set) })
@@ -175,7 +175,7 @@ func (l *Loan) read(from func(*lentSet) error) error {
 
 // follow replaces the set of tables in which a read has failed by a newer one. If there is no newer
 // one, the failure is damage, and follow returns it.
-func (l *Loan) follow(failed *lentSet, failure error) error {
+func (l *Loan) follow(failed *borrowedSet, failure error) error {
 	l.following.Lock()
 	defer l.following.Unlock()
 	if l.closed {
@@ -207,7 +207,7 @@ func (l *Loan) follow(failed *lentSet, failure error) error {
 
 // checkSuccessor returns an error unless a set has later tables of the same store. The tables of a
 // rebuilt store will not do, because it may divide the same history into different records.
-func (l *Loan) checkSuccessor(set *lentSet) error {
+func (l *Loan) checkSuccessor(set *borrowedSet) error {
 	if err := l.checkRegistry(); err != nil || l.point == nil {
 		return err
 	}
@@ -228,7 +228,7 @@ func (l *Loan) get(key []byte, version uint64) (found *borrowedItem, err error) 
 	if l.reach != nil && version >= l.reach.Version() && bytes.Equal(key, KeyReach) {
 		return l.reach, nil
 	}
-	err = l.read(func(set *lentSet) (err error) {
+	err = l.read(func(set *borrowedSet) (err error) {
 		found, err = set.get(key, min(version, l.point.Version()))
 		return err
 	})
@@ -243,7 +243,7 @@ func (l *Loan) Close() {
 	l.following.Lock()
 	defer l.following.Unlock()
 	l.closed = true
-	l.current.Load().closeExcept(&lentSet{})
+	l.current.Load().closeExcept(&borrowedSet{})
 	for _, f := range append(l.files, l.registry) {
 		_ = f.Close() // it was only read
 	}

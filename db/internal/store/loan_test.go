@@ -144,7 +144,7 @@ func TestUnauditedTablesAreNotLent(t *testing.T) {
 	dir := lender(t, t.TempDir())
 	emptyTables(t, dir)
 	mustSucceed(t, os.Remove(filepath.Join(dir, AuditName)))
-	if _, err := openBorrowedSet(dir, &lentSet{}, 1); !errors.Is(err, errUnaudited) {
+	if _, err := openBorrowedSet(dir, &borrowedSet{}, 1); !errors.Is(err, errUnaudited) {
 		t.Errorf("got %v, want %v", err, errUnaudited)
 	}
 }

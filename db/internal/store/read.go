@@ -29,10 +29,10 @@ func (s *Store) Get(key []byte, version uint64) (value []byte, at uint64, err er
 			return nil, 0, errWhole
 		}
 		found := set.verifyKey(key, version)
-		if err := s.judge(found); err != nil {
+		if err := s.failIfDamaged(found); err != nil {
 			return nil, 0, err
 		}
-		if err := s.judgePanic(panicked); err != nil {
+		if err := s.failIfPanicked(panicked); err != nil {
 			return nil, 0, err
 		}
 		if verified = found == nil; !verified {

@@ -14,13 +14,13 @@ import (
 // balance for each transfer.
 const AnchorRequests = 256
 
-// RequestStretch returns the entries [from, until) that may hold a client's request, among the
+// RequestRange returns the entries [from, until) that may hold a client's request, among the
 // entries before to. from is 0 if no entry can hold it.
 //
 // The range begins at the first anchor at or above the request's id. It begins right after the base
 // instead if that anchor may predate the base. It ends where the client's window has moved so far
 // that the id could not be used any more.
-func (s *Store) RequestStretch(
+func (s *Store) RequestRange(
 	client string, id juno.RequestID, base, to juno.Index,
 ) (from, until juno.Index, err error) {
 	w := s.NewWalk(appendRequestPrefix(nil, client), to-1)

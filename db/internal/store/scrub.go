@@ -105,7 +105,7 @@ func (s *Store) ScrubTable(after, upto uint64, pace func(bytes int64) error) (ui
 	if err := s.CheckPath(); err != nil {
 		return 0, err
 	}
-	return r.table.id, s.judge(found)
+	return r.table.id, s.failIfDamaged(found)
 }
 
 // tableReader reads a table from the disk, in ascending order. It opens the file again for each

@@ -18,9 +18,9 @@ type Limits struct {
 	// HashCostMin scales how much the lookups in a table must cost before the table is hashed
 	// instead. With 0, no table is hashed.
 	HashCostMin int
-	// AmongMin is how many references or accounts a prefix may always be expanded to. With 0, no
+	// ListMin is how many references or accounts a prefix may always be expanded to. With 0, no
 	// prefix is expanded.
-	AmongMin int
+	ListMin int
 	// BytesMax, unless it is 0, replaces the statement's memory limit when the shares of those
 	// paths are computed.
 	BytesMax int64
@@ -28,7 +28,7 @@ type Limits struct {
 
 // Eager takes every fast path at the first chance.
 var Eager = Limits{
-	RowsMin: 1, EntriesPerRow: 1 << 30, EntriesPerLookup: 1, HashCostMin: 1, AmongMin: 16,
+	RowsMin: 1, EntriesPerRow: 1 << 30, EntriesPerLookup: 1, HashCostMin: 1, ListMin: 16,
 }
 
 // LimitsOf returns the limits of an engine over a source. A source may supply its own limits, as
@@ -43,6 +43,6 @@ func LimitsOf(source any) Limits {
 	}
 	return Limits{
 		EntriesMin: 4096, RowsMin: 512, EntriesPerRow: 1024, EntriesPerLookup: 16,
-		HashCostMin: 1024, AmongMin: 16,
+		HashCostMin: 1024, ListMin: 16,
 	}
 }

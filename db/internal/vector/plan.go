@@ -4,7 +4,7 @@
 // The executor (package execute) describes such work as a [Fragment], and [Fragment.Run] computes
 // it on several cores. Each worker compiles the expressions into closures, and passes the rows of a
 // block through them in chunks, ending in a sink. Where the executor reads rows itself, a filter
-// from [Fragment.NewSieve] first drops the rows that its conditions would drop.
+// from [Fragment.NewRowFilter] first drops the rows that its conditions would drop.
 //
 // A column is coded if it holds the codes of a dictionary, textual if it holds texts, and counted
 // if it holds integers that are ordered like their values. An expression is fixed if it reads no

@@ -7,9 +7,9 @@ import (
 	"juno/internal/sql/tree"
 )
 
-// Sifts reports whether the filter of NewSieve computes a condition on a table faster than the
-// executor.
-func Sifts(source *tree.Source, e *tree.Expr) bool {
+// FiltersFaster reports whether the filter of NewRowFilter computes a condition on a table faster
+// than the executor.
+func FiltersFaster(source *tree.Source, e *tree.Expr) bool {
 	f := Fragment{source: source}
 	return f.supports(e) && !callsSQLite(e)
 }
@@ -26,23 +26,23 @@ func callsSQLite(e *tree.Expr) bool {
 		slices.ContainsFunc(e.Args, callsSQLite)
 }
 
-// rowFilter implements columns.Sieve, and is the sink of its worker.
+// rowFilter implements columns.RowFilter, and is the sink of its worker.
 type rowFilter struct {
 	*worker
 	conditions []condition
 	rows       []uint32
 }
 
-// NewSieve returns a columns.Sieve that applies the conditions of a Filter fragment. After an error
-// it keeps all rows.
-func (f *Fragment) NewSieve(h *Host, scan columns.Scan) columns.Sieve {
+// NewRowFilter returns a columns.RowFilter that applies the conditions of a Filter fragment. After
+// an error it keeps all rows.
+func (f *Fragment) NewRowFilter(h *Host, scan columns.Scan) columns.RowFilter {
 	s := &rowFilter{worker: f.newExecution(h, scan).newWorker()}
 	s.sink = s
 	s.guard(func() { s.conditions = s.compileConditions() })
 	return s
 }
 
-// Rows implements columns.Sieve.
+// Rows implements columns.RowFilter.
 func (s *rowFilter) Rows(r columns.Reader, block int) ([]uint32, bool) {
 	if s.rows = s.rows[:0]; !s.ended.Load() {
 		s.guard(func() { s.scanBlock(r, block, s.conditions) })
@@ -50,7 +50,7 @@ func (s *rowFilter) Rows(r columns.Reader, block int) ([]uint32, bool) {
 	return s.rows, s.outcome() == nil
 }
 
-// Close implements columns.Sieve.
+// Close implements columns.RowFilter.
 func (s *rowFilter) Close() { s.release() }
 
 func (s *rowFilter) needs(*columns.Summary) (columns.Set, bool) { return 0, false }

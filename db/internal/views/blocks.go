@@ -81,8 +81,8 @@ type blockRows struct {
 	read       int // the number of blocks read so far
 
 	plan      *opPlan
-	from, to  journal.Date  // the plan's dates, both inclusive
-	rowFilter columns.Sieve // the statement's conditions; may be nil
+	from, to  journal.Date      // the plan's dates, both inclusive
+	rowFilter columns.RowFilter // the statement's conditions; may be nil
 	// the reader that the conditions see, which hides columns from a limited reader
 	filterReader columns.Reader
 	// If accountIn is not empty, a row is wanted only if one of those columns has the code account.
@@ -108,7 +108,9 @@ type blockCursor[Row any] struct {
 }
 
 // Narrow implements columns.Cursor.
-func (c *blockCursor[Row]) Narrow(read columns.Set, newFilter func(columns.Scan) columns.Sieve) {
+func (c *blockCursor[Row]) Narrow(
+	read columns.Set, newFilter func(columns.Scan) columns.RowFilter,
+) {
 	b := c.rows
 	if b.carries {
 		return

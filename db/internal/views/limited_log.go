@@ -74,12 +74,12 @@ func (l *limitedView) Transfers(scan sql.TransferScan) (sql.Cursor[sql.TransferR
 
 // Postings returns the postings to accounts in the scope.
 func (l *limitedView) Postings(scan sql.PostingScan) (sql.Cursor[sql.PostingRow], error) {
-	return l.PostingsAmong(scan, nil)
+	return l.PostingsIn(scan, nil)
 }
 
-// PostingsAmong is View.PostingsAmong within the scope.
-func (l *limitedView) PostingsAmong(
-	scan sql.PostingScan, lists *books.Among,
+// PostingsIn is View.PostingsIn within the scope.
+func (l *limitedView) PostingsIn(
+	scan sql.PostingScan, lists *books.Lists,
 ) (sql.Cursor[sql.PostingRow], error) {
 	if l.outside(scan.Account) {
 		return noRows[sql.PostingRow](l)

@@ -13,9 +13,9 @@ import (
 // fit into a number of bytes, and counts them against the memory of its statement.
 
 const (
-	// StretchBytesMax bounds the memory of one chunk of decoded entries while memory is plentiful,
+	// ChunkBytesMax bounds the memory of one chunk of decoded entries while memory is plentiful,
 	// and chunkBytesScarce bounds it otherwise. A single entry is read whatever its size.
-	StretchBytesMax  = 2 << 20
+	ChunkBytesMax    = 2 << 20
 	chunkBytesScarce = 128 << 10
 	// entryBytes is about what a decoded entry takes without its text.
 	entryBytes = 640

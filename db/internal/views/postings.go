@@ -11,23 +11,23 @@ import (
 // Postings returns the postings of journal entries as they were written, and the two sides of every
 // other movement, the debit first.
 func (v *View) Postings(scan sql.PostingScan) (sql.Cursor[sql.PostingRow], error) {
-	return v.PostingsAmong(scan, nil)
+	return v.PostingsIn(scan, nil)
 }
 
-// PostingsAmong is like Postings, but may leave out the postings that are not in the given lists of
+// PostingsIn is like Postings, but may leave out the postings that are not in the given lists of
 // entries and accounts. lists may be nil.
-func (v *View) PostingsAmong(
-	scan sql.PostingScan, lists *books.Among,
+func (v *View) PostingsIn(
+	scan sql.PostingScan, lists *books.Lists,
 ) (sql.Cursor[sql.PostingRow], error) {
 	return v.postings(nil, scan, lists)
 }
 
 func (v *View) postings(
-	reader *limitedView, scan sql.PostingScan, lists *books.Among,
+	reader *limitedView, scan sql.PostingScan, lists *books.Lists,
 ) (sql.Cursor[sql.PostingRow], error) {
 	q := &lookup{reader: reader, EntryScan: books.EntryScan{
 		Reference: scan.Reference, DateFrom: scan.DateFrom, DateTo: scan.DateTo, Entry: scan.Entry,
-		Among: lists,
+		Lists: lists,
 	}}
 	if isSingle(scan.Range) && scan.TransferID == "" {
 		p := &postings{v: v, scan: &scan, q: q, carried: newCarried(v, false)}

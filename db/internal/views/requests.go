@@ -18,7 +18,7 @@ func (l *Ledger) Find(
 	if err := l.options.Await(ctx, to-1); err != nil {
 		return 0, err
 	}
-	from, until, err := l.store.RequestStretch(client, id, l.base, to)
+	from, until, err := l.store.RequestRange(client, id, l.base, to)
 	if err != nil || from == 0 {
 		return 0, err
 	}

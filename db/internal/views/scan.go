@@ -403,7 +403,7 @@ func (s *rangeScan) load() ([]decoded, error) {
 	s.held.Release()
 	bytesMax := int64(chunkBytesScarce)
 	if s.held.Account.Spare() {
-		bytesMax = StretchBytesMax
+		bytesMax = ChunkBytesMax
 	}
 	for s.From < s.To {
 		n := min(juno.Index(s.size), s.To-s.From)

@@ -19,8 +19,8 @@ const (
 	balanceCredit = "credit"
 )
 
-// findContradictions runs the comparisons until one sets f.Doubt. That finding replaces an earlier
-// one about an ignored column, which becomes a note.
+// findContradictions runs the comparisons until one sets f.Ambiguity. That finding replaces an
+// earlier one about an ignored column, which becomes a note.
 func (f *File) findContradictions() error {
 	if f.Account() == "" || len(f.order) == 0 {
 		return nil
@@ -33,21 +33,21 @@ func (f *File) findContradictions() error {
 	if marked {
 		return nil
 	}
-	ignored := f.Doubt
-	f.Doubt = nil
+	ignored := f.Ambiguity
+	f.Ambiguity = nil
 	for _, step := range []func() error{
 		f.compareSignFlags, f.compareMarks, f.compareDebts, f.compareRepayments,
 		f.findListedBalances,
 	} {
-		if f.Doubt != nil {
+		if f.Ambiguity != nil {
 			break
 		}
 		if err := step(); err != nil {
 			return err
 		}
 	}
-	if f.Doubt == nil {
-		f.Doubt = ignored
+	if f.Ambiguity == nil {
+		f.Ambiguity = ignored
 	} else if ignored != nil {
 		f.note("%v", ignored)
 	}
@@ -101,7 +101,7 @@ func (f *File) compareMarks() error {
 		return nil // vetDirection has looked at the marks beside amounts without signs
 	}
 	for i := range f.columns {
-		if marks := f.marksOf(i); len(marks) > 0 && f.Doubt == nil {
+		if marks := f.marksOf(i); len(marks) > 0 && f.Ambiguity == nil {
 			if err := f.compareColumn(i, marks); err != nil {
 				return err
 			}
@@ -150,13 +150,13 @@ func (f *File) compareColumn(column int, marks map[string]side) error {
 	return err
 }
 
-// recordSignAmbiguity records that the signs may be reversed: as Doubt for a debt account, and
-// otherwise as SignDoubt.
+// recordSignAmbiguity records that the signs may be reversed: as Ambiguity for a debt account, and
+// otherwise as SignAmbiguity.
 func (f *File) recordSignAmbiguity(ambiguity error) {
 	if f.isDebtAccount() {
-		f.Doubt = ambiguity
-	} else if f.SignDoubt == nil {
-		f.SignDoubt = ambiguity
+		f.Ambiguity = ambiguity
+	} else if f.SignAmbiguity == nil {
+		f.SignAmbiguity = ambiguity
 	}
 }
 
@@ -192,9 +192,9 @@ func (f *File) compareDebts() error {
 		case debt && harmless:
 			f.note("%v", ambiguity)
 		case debt:
-			f.Doubt = ambiguity
+			f.Ambiguity = ambiguity
 		case !harmless:
-			f.LiabilityDoubt = ambiguity
+			f.LiabilityAmbiguity = ambiguity
 		}
 	}
 	return nil
@@ -261,8 +261,8 @@ func (f *File) compareRepayments() error {
 		f.reversal())
 	if reversed || in >= out || f.isDebtAccount() {
 		f.recordSignAmbiguity(ambiguity)
-	} else if f.LiabilityDoubt == nil {
-		f.LiabilityDoubt = ambiguity
+	} else if f.LiabilityAmbiguity == nil {
+		f.LiabilityAmbiguity = ambiguity
 	}
 	return nil
 }
@@ -278,7 +278,7 @@ func (f *File) cellWith(r *row, pattern *regexp.Regexp) *Cell {
 }
 
 // findListedBalances looks for balances that are listed like transactions, in any language. It sets
-// f.Doubt if three or more rows have the same text, and the amount of each differs from the one
+// f.Ambiguity if three or more rows have the same text, and the amount of each differs from the one
 // before by exactly the sum of the rows between them.
 func (f *File) findListedBalances() error {
 	if f.options.balanceRows == "post" || f.source == nil && f.has(roleBalance) {
@@ -315,9 +315,9 @@ func (f *File) findListedBalances() error {
 	}
 	for _, text := range texts {
 		if s := byText[text]; text != "" && s.steps > 1 && !s.broken {
-			f.Doubt = f.Errorf(Cell{s.first, noColumn}, "the rows %.40q follow the others as a "+
-				"balance does: add the line \"skip ^%s$\" to --rules, or give --balance-rows post",
-				text, regexp.QuoteMeta(text))
+			f.Ambiguity = f.Errorf(Cell{s.first, noColumn}, "the rows %.40q follow the others "+
+				"as a balance does: add the line \"skip ^%s$\" to --rules, or give "+
+				"--balance-rows post", text, regexp.QuoteMeta(text))
 		}
 	}
 	return nil

@@ -14,7 +14,7 @@
 // A form is decided for a whole column. Where two readings fit, Open fails and names the option
 // that decides. Lesser findings become notes, which the user sees as warnings. A finding that may
 // make the amounts wrong, but that only the caller can weigh against the ledger, is stored in a
-// field such as [File.Doubt].
+// field such as [File.Ambiguity].
 //
 // A reference identifies an entry in the ledger, so that a second import does not post it again. It
 // is made from the file's id for the entry, or else derived from a hash of the entry's content.

@@ -25,25 +25,25 @@ type File struct {
 	// Notes are warnings for the user, mostly about what the file has and the entries lack, such as
 	// skipped rows or an opening balance.
 	Notes []string
-	// Doubt, if not nil, describes why the amounts of a statement may be wrong: a column is
+	// Ambiguity, if not nil, describes why the amounts of a statement may be wrong: a column is
 	// ignored, or something contradicts the signs. The caller decides whether to refuse the file,
 	// because that depends on what the books have.
-	Doubt error
-	// LiabilityDoubt counts like Doubt, but only if the ledger has the account as a liability,
-	// although its name does not say so.
-	LiabilityDoubt error
-	// SignDoubt counts like Doubt for such a liability too, and is only a warning for any other
-	// account. There the signs may be right: a seller's "Purchase" comes in, and "Payment received"
-	// lowers a receivable.
-	SignDoubt error
+	Ambiguity error
+	// LiabilityAmbiguity counts like Ambiguity, but only if the ledger has the account as a
+	// liability, although its name does not say so.
+	LiabilityAmbiguity error
+	// SignAmbiguity counts like Ambiguity for such a liability too, and is only a warning for any
+	// other account. There the signs may be right: a seller's "Purchase" comes in, and "Payment
+	// received" lowers a receivable.
+	SignAmbiguity error
 	// UnmarkedOut says that amounts without a mark go out. MostlyUnmarked says that more amounts
-	// are positive than negative. UnmarkedDoubt applies only if unmarked amounts went out in
-	// another download of the account. It then counts like Doubt if MostlyUnmarked is set, and
+	// are positive than negative. UnmarkedAmbiguity applies only if unmarked amounts went out in
+	// another download of the account. It then counts like Ambiguity if MostlyUnmarked is set, and
 	// otherwise as a note.
 	UnmarkedOut, MostlyUnmarked bool
-	UnmarkedDoubt               error
-	// UnitDoubt is nil unless the file names a unit, and no option does.
-	UnitDoubt *UnitDoubt
+	UnmarkedAmbiguity           error
+	// UnitAmbiguity is nil unless the file names a unit, and no option does.
+	UnitAmbiguity *UnitAmbiguity
 	// SkippedIDs are the skipped rows with an id that no posted row has.
 	SkippedIDs []SkippedID
 	// Exported says that the file has the postings of a ledger, as juno export writes them.

@@ -162,7 +162,8 @@ func (f *File) vetReading() error {
 	}
 	if err != nil {
 		failed := f.compareSignFlags()
-		return cmp.Or(f.Doubt, err, failed) // the column or the flag may explain the later fault
+		// The column or the flag may explain the later fault.
+		return cmp.Or(f.Ambiguity, err, failed)
 	}
 	return nil
 }

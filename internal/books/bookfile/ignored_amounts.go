@@ -87,7 +87,7 @@ type amountVetting struct {
 	lastSize                     juno.Amount // the absolute amount of the row before
 }
 
-// vetAmounts looks for an ignored column that may change an amount. It sets f.Doubt for a
+// vetAmounts looks for an ignored column that may change an amount. It sets f.Ambiguity for a
 // statement, adds a note for a journal, and refuses a payment list.
 func (f *File) vetAmounts() error {
 	if f.isBalanced() {
@@ -271,7 +271,7 @@ func (v *amountVetting) verdict() error {
 			if v.Shape != Statement {
 				return ambiguity
 			}
-			v.Doubt = cmp.Or(v.Doubt, ambiguity)
+			v.Ambiguity = cmp.Or(v.Ambiguity, ambiguity)
 		}
 	}
 	return nil

@@ -43,8 +43,8 @@ func unite(files []*File, options Options) (*File, error) {
 	// The whole has the shape and the columns of its newest part.
 	f := new(*newest.File)
 	f.parts, f.rows, f.order, f.chains, f.owed = parts, spool{}, nil, nil, false
-	f.Skipped, f.Notes, f.Doubt, f.LiabilityDoubt = 0, nil, nil, nil
-	f.UnmarkedOut, f.UnmarkedDoubt, f.SignDoubt = false, nil, nil
+	f.Skipped, f.Notes, f.Ambiguity, f.LiabilityAmbiguity = 0, nil, nil, nil
+	f.UnmarkedOut, f.UnmarkedAmbiguity, f.SignAmbiguity = false, nil, nil
 	f.SkippedIDs, f.Statements, f.Prices = nil, nil, nil
 	u := newUnion(f)
 	for i, p := range parts {
@@ -116,19 +116,19 @@ func (f *File) adoptPart(p *part) {
 	for _, text := range p.Notes {
 		f.note("%s: %s", p.name, text)
 	}
-	if f.Doubt == nil {
-		f.Doubt = inFile(p.name, p.Doubt)
-	} else if p.Doubt != nil {
-		f.note("%v", inFile(p.name, p.Doubt))
+	if f.Ambiguity == nil {
+		f.Ambiguity = inFile(p.name, p.Ambiguity)
+	} else if p.Ambiguity != nil {
+		f.note("%v", inFile(p.name, p.Ambiguity))
 	}
-	if d := p.UnitDoubt; d != nil && (f.UnitDoubt == nil || !d.Weak) {
-		f.UnitDoubt = d
+	if d := p.UnitAmbiguity; d != nil && (f.UnitAmbiguity == nil || !d.Weak) {
+		f.UnitAmbiguity = d
 	}
-	f.SignDoubt = cmp.Or(f.SignDoubt, inFile(p.name, p.SignDoubt))
-	f.LiabilityDoubt = cmp.Or(f.LiabilityDoubt, inFile(p.name, p.LiabilityDoubt))
+	f.SignAmbiguity = cmp.Or(f.SignAmbiguity, inFile(p.name, p.SignAmbiguity))
+	f.LiabilityAmbiguity = cmp.Or(f.LiabilityAmbiguity, inFile(p.name, p.LiabilityAmbiguity))
 	f.UnmarkedOut = f.UnmarkedOut || p.UnmarkedOut
 	f.MostlyUnmarked = f.MostlyUnmarked || p.MostlyUnmarked
-	f.UnmarkedDoubt = cmp.Or(f.UnmarkedDoubt, inFile(p.name, p.UnmarkedDoubt))
+	f.UnmarkedAmbiguity = cmp.Or(f.UnmarkedAmbiguity, inFile(p.name, p.UnmarkedAmbiguity))
 	f.Skipped, f.SkippedIDs = f.Skipped+p.Skipped, append(f.SkippedIDs, p.SkippedIDs...)
 	f.Statements, f.Prices = append(f.Statements, p.Statements...), append(f.Prices, p.Prices...)
 	f.HasAssignments = f.HasAssignments || p.HasAssignments

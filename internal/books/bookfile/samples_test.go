@@ -35,7 +35,7 @@ func entriesOf(data []byte, o Options) (all []Entry, f *File, err error) {
 		return nil, nil, err
 	}
 	defer f.Close()
-	if ambiguity := cmp.Or(f.SignDoubt, f.Doubt); ambiguity != nil {
+	if ambiguity := cmp.Or(f.SignAmbiguity, f.Ambiguity); ambiguity != nil {
 		return nil, nil, ambiguity
 	}
 	err = f.Each(func(e *Entry) error {

@@ -37,7 +37,7 @@ func (f *File) amountForms() (forms amountForms, _ error) {
 	return forms, err
 }
 
-// inferUnmarked sets UnmarkedOut and UnmarkedDoubt for a file without a flag.
+// inferUnmarked sets UnmarkedOut and UnmarkedAmbiguity for a file without a flag.
 func (f *File) inferUnmarked() {
 	switch c := &f.mainColumn().numbers; {
 	case f.source != nil:
@@ -45,14 +45,14 @@ func (f *File) inferUnmarked() {
 		f.UnmarkedOut = true
 	case c.sides[debitSide] == 0:
 		f.MostlyUnmarked = c.positive > c.negative
-		f.UnmarkedDoubt = f.Errorf(Cell{int(f.order[0]), noColumn}, "amounts without a mark come "+
-			"in here, but go out in other downloads of the account: give --unmarked out or "+
+		f.UnmarkedAmbiguity = f.Errorf(Cell{int(f.order[0]), noColumn}, "amounts without a mark "+
+			"come in here, but go out in other downloads of the account: give --unmarked out or "+
 			"--negate in its rules file, or give --unmarked in if the signs are right")
 	}
 }
 
 // compareSignFlags reports marks in the file that do not fit --unmarked or --negate. Such a mark
-// can set f.Doubt only if the file also has amounts without a mark; otherwise it gives a note.
+// can set f.Ambiguity only if the file also has amounts without a mark; otherwise it gives a note.
 func (f *File) compareSignFlags() error {
 	o := &f.options
 	out := o.unmarked == "out"
@@ -69,7 +69,7 @@ func (f *File) compareSignFlags() error {
 	outgoing, incoming := cmp.Or(forms.minus, forms.debit), cmp.Or(forms.plus, forms.credit)
 	report := func(at *Cell, serious bool, text string) {
 		if fault := f.Errorf(*at, "%s", text); serious && forms.unmarked != nil {
-			f.Doubt = fault
+			f.Ambiguity = fault
 		} else {
 			f.note("%v", fault)
 		}

@@ -23,7 +23,7 @@ func TestSignFlagsReadTheNextDownloadRightOrSaySo(t *testing.T) {
 				for _, e := range entries {
 					got = append(got, e.Postings[0].Amount.String())
 				}
-				refused := err != nil || f.Doubt != nil
+				refused := err != nil || f.Ambiguity != nil
 				reported := refused || len(f.Notes) > 0 && len(got) == 1
 				if right := fmt.Sprint(got) == want; right && refused || !right && !reported {
 					t.Errorf("%s, %s: got %v, %v, want %s", flags, cells, got, err, want)
@@ -36,7 +36,7 @@ func TestSignFlagsReadTheNextDownloadRightOrSaySo(t *testing.T) {
 func TestAMinusCanGoOutBesideUnmarkedAmounts(t *testing.T) {
 	text := []byte("Date,Amount\n2025-12-03,5\n2025-12-04,-6\n")
 	_, f, err := entriesOf(text, optionsOf(t, bank+"; currency EUR; unmarked out; minus out"))
-	if err != nil || f.Doubt != nil || len(f.Notes) > 0 {
+	if err != nil || f.Ambiguity != nil || len(f.Notes) > 0 {
 		t.Error(f, err)
 	}
 }
@@ -46,7 +46,7 @@ func TestNegateIsReportedForAFormatThatHasItsOwnSigns(t *testing.T) {
 	for _, account := range []string{"assets:bank", "liabilities:card"} {
 		_, f, err := entriesOf([]byte("!Type:CCard\n"+row+row),
 			optionsOf(t, "currency EUR; negate; account "+account))
-		if err != nil || !strings.Contains(fmt.Sprint(f.Doubt, f.Notes), "--negate=false") {
+		if err != nil || !strings.Contains(fmt.Sprint(f.Ambiguity, f.Notes), "--negate=false") {
 			t.Error(account, err)
 		}
 	}

@@ -6,9 +6,9 @@ import (
 	"strings"
 )
 
-// UnitDoubt describes a table that names a unit, as the header amount_cents does, although --unit
-// is not given. The amounts are not scaled by that unit.
-type UnitDoubt struct {
+// UnitAmbiguity describes a table that names a unit, as the header amount_cents does, although
+// --unit is not given. The amounts are not scaled by that unit.
+type UnitAmbiguity struct {
 	Fault error // describes the finding and its remedy
 	// Minor says that the unit is a fraction of the currency, such as the cent, and not a multiple.
 	Minor bool
@@ -52,7 +52,7 @@ func unitNamedBy(name string) Unit {
 	return ""
 }
 
-// findNamedUnit sets f.UnitDoubt.
+// findNamedUnit sets f.UnitAmbiguity.
 func (f *File) findNamedUnit() error {
 	if f.options.unit != "" || f.source != nil || len(f.order) == 0 {
 		return nil
@@ -78,15 +78,16 @@ func (f *File) findNamedUnit() error {
 	return nil
 }
 
-// recordUnitAmbiguity sets f.UnitDoubt for a unit that the cell at names for the amounts in column.
+// recordUnitAmbiguity sets f.UnitAmbiguity for a unit that the cell at names for the amounts in
+// column.
 func (f *File) recordUnitAmbiguity(unit Unit, at Cell, column int, cause string) error {
-	d := &UnitDoubt{
+	d := &UnitAmbiguity{
 		Minor: unit == MinorUnit || strings.HasPrefix(string(unit), "0."),
 		Weak:  f.columns[column].given,
 		Fault: f.Errorf(at, "%s: give --unit %s to convert the amounts, or --unit 1 to post them "+
 			"as they are written", cause, unit),
 	}
-	f.UnitDoubt = d
+	f.UnitAmbiguity = d
 	if d.Weak || !d.Minor {
 		return nil
 	}

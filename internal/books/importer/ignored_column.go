@@ -13,8 +13,8 @@ import (
 // account already has imported rows, it only adds a note: earlier releases accepted such files, and
 // a bank's recurring download must not stop at its first row with a fee.
 func (c *checker) checkIgnoredColumn() error {
-	ambiguity := c.file.Doubt
-	ofDebt := cmp.Or(c.file.SignDoubt, c.file.LiabilityDoubt)
+	ambiguity := c.file.Ambiguity
+	ofDebt := cmp.Or(c.file.SignAmbiguity, c.file.LiabilityAmbiguity)
 	if ambiguity == nil && ofDebt != nil {
 		const query = "SELECT 1 FROM accounts WHERE name = ? AND kind = 'liability'"
 		if err := c.books.each(query, func([]juno.Value) error {
@@ -24,7 +24,7 @@ func (c *checker) checkIgnoredColumn() error {
 			return err
 		}
 	}
-	switch signs := c.file.SignDoubt; {
+	switch signs := c.file.SignAmbiguity; {
 	case signs == nil || signs == ambiguity:
 	case c.options.Strict:
 		return signs
@@ -32,11 +32,11 @@ func (c *checker) checkIgnoredColumn() error {
 		c.Notes = append(c.Notes, signs.Error())
 	}
 	switch f := c.file; {
-	case f.UnmarkedDoubt == nil || !f.UnmarkedOut && !c.books.hadUnmarkedOut(c.account):
+	case f.UnmarkedAmbiguity == nil || !f.UnmarkedOut && !c.books.hadUnmarkedOut(c.account):
 	case ambiguity == nil && f.MostlyUnmarked:
-		ambiguity = f.UnmarkedDoubt
+		ambiguity = f.UnmarkedAmbiguity
 	default:
-		c.Notes = append(c.Notes, f.UnmarkedDoubt.Error())
+		c.Notes = append(c.Notes, f.UnmarkedAmbiguity.Error())
 	}
 	if ambiguity == nil || c.options.Strict {
 		return ambiguity

@@ -296,7 +296,7 @@ func newChecker(
 	}
 	c.atomic = c.books.rules >= juno.RulesAtomic
 	if err := c.nameRun(); err != nil {
-		return nil, cmp.Or(file.Doubt, err)
+		return nil, cmp.Or(file.Ambiguity, err)
 	}
 	c.prefetchFile()
 	return c, inTurn(c.keepClasses, c.checkUnit, c.surveyPayments, c.checkIgnoredColumn)

@@ -51,7 +51,7 @@ func (c *checker) checkUnit() error {
 	if given || !c.file.IsTable() {
 		return nil
 	}
-	ambiguity, header := c.file.UnitDoubt, c.file.HeaderDigest()
+	ambiguity, header := c.file.UnitAmbiguity, c.file.HeaderDigest()
 	for _, r := range c.books.runs {
 		sameJob := ambiguity != nil ||
 			r.signer == c.client && (r.file == c.options.Name || r.header == header)
@@ -73,7 +73,7 @@ func (c *checker) checkUnit() error {
 // mayBeWhole reports whether a recurring job from an earlier release may be right to post the
 // amounts as they are. It may be if the ledger counts in that unit too, or if the job has run
 // before.
-func (c *checker) mayBeWhole(ambiguity *bookfile.UnitDoubt) (bool, error) {
+func (c *checker) mayBeWhole(ambiguity *bookfile.UnitAmbiguity) (bool, error) {
 	if ambiguity.Weak {
 		return true, nil
 	}

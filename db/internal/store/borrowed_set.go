@@ -14,9 +14,9 @@ import (
 	"github.com/dgraph-io/badger/v4/y"
 )
 
-// lentSet has the open tables of another store, as one version of its manifest lists them. A set is
-// never modified.
-type lentSet struct {
+// borrowedSet has the open tables of another store, as one version of its manifest lists them. A
+// set is never modified.
+type borrowedSet struct {
 	manifest manifest
 	// prints and tables have the fingerprints and the open tables, by the number of the table.
 	prints map[uint64]tablePrint
@@ -37,9 +37,9 @@ const listingPause = 5 * time.Millisecond
 // openBorrowedSet opens the tables of a store, and reuses the ones that an earlier set has open. It
 // tries again, up to attempts times, if the writer is between a compaction and its audit, or
 // changes the manifest before all tables are open.
-func openBorrowedSet(dir string, earlier *lentSet, attempts int) (*lentSet, error) {
+func openBorrowedSet(dir string, earlier *borrowedSet, attempts int) (*borrowedSet, error) {
 	for {
-		set := &lentSet{tables: make(map[uint64]*borrowedTable)}
+		set := &borrowedSet{tables: make(map[uint64]*borrowedTable)}
 		err := set.readLists(dir)
 		if err == nil {
 			err = set.openTables(dir, earlier)
@@ -60,7 +60,7 @@ func openBorrowedSet(dir string, earlier *lentSet, attempts int) (*lentSet, erro
 
 // readLists reads the fingerprints, the audit record and the manifest. It reads the manifest last,
 // so that the other two files cannot describe a newer manifest.
-func (set *lentSet) readLists(dir string) error {
+func (set *borrowedSet) readLists(dir string) error {
 	if err := checkFiles(dir); err != nil {
 		return err
 	}
@@ -85,7 +85,7 @@ func (set *lentSet) readLists(dir string) error {
 
 // openTables opens the tables that the manifest lists, compares them with their fingerprints, and
 // groups them into runs.
-func (set *lentSet) openTables(dir string, earlier *lentSet) (err error) {
+func (set *borrowedSet) openTables(dir string, earlier *borrowedSet) (err error) {
 	changes := set.manifest.changes(0)
 	for id, listed := range changes.remaining() {
 		if listed.compression != options.None {
@@ -128,7 +128,7 @@ func compareTables(a, b *borrowedTable) int {
 }
 
 // closeExcept closes the tables that the set does not share with kept.
-func (set *lentSet) closeExcept(kept *lentSet) {
+func (set *borrowedSet) closeExcept(kept *borrowedSet) {
 	for id, t := range set.tables {
 		if kept.tables[id] != t {
 			_ = t.file.Close() // it was only read
@@ -138,7 +138,7 @@ func (set *lentSet) closeExcept(kept *lentSet) {
 
 // verify reads and verifies whole tables. Unless all is true, it skips the tables that have not
 // been modified since their fingerprint was taken.
-func (set *lentSet) verify(all bool) error {
+func (set *borrowedSet) verify(all bool) error {
 	for id, t := range set.tables {
 		p, known := set.prints[id]
 		if !all && known && p.modified == uint64(t.info.ModTime().UnixNano()) {
@@ -156,7 +156,7 @@ func (set *lentSet) verify(all bool) error {
 }
 
 // first returns the first record between two positions, or nil.
-func (set *lentSet) first(from, end place) (least *borrowedItem, _ error) {
+func (set *borrowedSet) first(from, end place) (least *borrowedItem, _ error) {
 	var c runCursor
 	for _, run := range set.runs {
 		if err := c.seek(run, from, end); err != nil {
@@ -170,7 +170,7 @@ func (set *lentSet) first(from, end place) (least *borrowedItem, _ error) {
 }
 
 // get returns the newest record of a key up to a version, or nil.
-func (set *lentSet) get(key []byte, version uint64) (*borrowedItem, error) {
+func (set *borrowedSet) get(key []byte, version uint64) (*borrowedItem, error) {
 	return set.first(place{key: key, version: version}, place{key: key})
 }
 
