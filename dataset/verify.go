@@ -341,7 +341,7 @@ func (v *verifier) unlisted(names []string) error {
 		// Some tools mark a folder in a bucket with an object whose name ends in a slash.
 		visible := !strings.Contains(name, "/.") && !strings.HasSuffix(name, "/")
 		read := strings.HasSuffix(name, suffix) || folders[folder] && visible
-		if read && !listed[name] { // rule: dataset-stranger
+		if read && !listed[name] { // rule: dataset-unlisted
 			return fmt.Errorf("%s is not in the manifest, and programs that read all files read "+
 				"it", name)
 		}

@@ -1,4 +1,4 @@
-// Package sql executes SQL queries over the ledger: over every table, at every moment of the past,
+// Package sql executes SQL queries over the ledger: over every table, at any point in time,
 // with exact arithmetic.
 //
 // The tables read a [Source]. SQLite (modernc.org/sqlite/lib) serves as a library of functions.
@@ -104,8 +104,8 @@
 //
 // The memory that a statement keeps, in SQLite and in Go, counts against three limits: the
 // statement's, its client's and the process's (package budget). It counts while the statement is
-// planned (meter.go) and while it runs (budget.go). The statements of one client take turns on that
-// client's share of the cores (lane.go).
+// planned (meter.go) and while it runs (budget.go). The statements of one client are scheduled on
+// that client's share of the cores (lane.go).
 //
 // An operator that has a quarter of the statement's memory spills to temporary files on the [Disk]
 // of the engine, within quotas (temporary.go). Without a Disk, or if it has no free space, the rows

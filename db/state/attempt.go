@@ -14,7 +14,7 @@ import (
 type batchKeeper interface {
 	// Keep copies the effects of the next entry, and reports whether it has memory for more.
 	Keep(e *juno.Entry, result *juno.Result, fx *Effects) (more bool, err error)
-	// Kept yields the writes that it has kept, in order, without those of session elements.
+	// Kept yields the writes that it has kept, in order, without the writes of session elements.
 	Kept() iter.Seq[[]Write]
 	// Discard restores the state before the batch.
 	Discard()

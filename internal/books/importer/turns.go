@@ -11,9 +11,10 @@ import (
 )
 
 // A plan is valid only until another import posts or links the same rows. References cannot enforce
-// that, because they belong to one client and depend on the columns of a file. So imports take
-// turns. The record of each batch has the next payment id of a sequence, which the ledger accepts
-// only once. The statements of each account have their own sequence, and all other files share one.
+// that, because they belong to one client and depend on the columns of a file. So imports are
+// serialized. The record of each batch has the next payment id of a sequence, which the ledger
+// accepts only once. The statements of each account have their own sequence, and all other files
+// share one.
 
 // turnID returns the payment id of a turn.
 func (p *Plan) turnID(turn int) string {

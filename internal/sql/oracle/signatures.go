@@ -31,7 +31,7 @@ type Samples func(name string, position int, t types.Type) []string
 type Checker struct {
 	t    testing.TB
 	conn *pgconn.PgConn
-	// Env is that of Juno's side. Exec changes the session of PostgreSQL's.
+	// Env is the environment of Juno's side. Exec changes the session of PostgreSQL's side.
 	Env *types.Env
 	// Same and Refused count the outcomes so far.
 	Same, Refused int
