@@ -8,9 +8,12 @@ import (
 	"testing"
 )
 
-// plainPackages lists the packages whose comments and unexported names must be free of jargon.
-// Add a package once its source has been rewritten.
-var plainPackages = []string{".", "snapshot", "verify", "verify/files", "wal"}
+// jargonFolders lists the folders whose source TestJargonInSource does not check, with the packages
+// below them. Take a folder out once its comments and names have been rewritten.
+var jargonFolders = strings.Fields(`
+	archive cmd/juno datadir embedded feed gateway objects postgres server
+	internal/health internal/recovery internal/serve internal/storage internal/test
+`)
 
 var (
 	// coinedWord matches a whole word that has a standard replacement; jargon has further ones.
@@ -18,43 +21,68 @@ var (
 		"stretch(es)?|rooms?)")
 	// missingNoun matches a phrase that leaves it to the reader to find the noun.
 	missingNoun = word("(?i)(that|those) of")
-	// quotation matches quoted text and the released name Mend, which cannot be reworded.
-	quotation = regexp.MustCompile(`"[^"\n]*"|\bMend\b`)
-	capital   = regexp.MustCompile(`[A-Z]`)
+	// quotation matches quoted text and the lines of a code block, which cannot be reworded.
+	quotation = regexp.MustCompile(`(?m)"[^"\n]*"|^\t.*`)
+	// verb is jargon only in the manual. In source it names a type, the first word of a command, or
+	// a directive of printf.
+	verb    = word("(?i)verbs?")
+	capital = regexp.MustCompile(`[A-Z]`)
+	// exportedName matches a word that may be an exported name.
+	exportedName = regexp.MustCompile(`\b[A-Z]\w*`)
 )
 
-// TestJargonInSource checks the comments and the unexported names of plainPackages. Exported names
-// are released, and so must stay.
+// TestJargonInSource checks the comments and the unexported names of product files. Exported names
+// of public packages are released and must stay, so a comment may mention the exported names that
+// its package declares or uses.
 func TestJargonInSource(t *testing.T) {
-	seen := make(map[string]bool)
-	for _, s := range readModule(t).sources {
-		if s.Test || !slices.Contains(plainPackages, s.Package) {
-			continue
+	sources := readModule(t).sources
+	for _, folder := range jargonFolders {
+		if !slices.ContainsFunc(sources, func(s *Source) bool { return under(s.Package, folder) }) {
+			t.Errorf("jargonFolders lists %s, which has no package; fix: take it out", folder)
 		}
-		seen[s.Package] = true
-		check := func(at ast.Node, text string) {
-			where := s.Fset.Position(at.Pos()).String()
-			text = strings.Join(strings.Fields(text), " ")
-			checkJargon(t, where, text)
-			if found := coinedWord.FindString(text); found != "" {
-				t.Errorf("%s: %q; fix: use the standard term for its meaning here", where, found)
-			}
-			if found := missingNoun.FindString(text); found != "" {
-				t.Errorf("%s: %q; fix: name the noun", where, found)
-			}
-		}
-		for _, comment := range s.AST.Comments {
-			check(comment, quotation.ReplaceAllString(comment.Text(), "…"))
-		}
+	}
+	sources = slices.DeleteFunc(slices.Clone(sources), func(s *Source) bool {
+		return s.Test ||
+			slices.ContainsFunc(jargonFolders, func(f string) bool { return under(s.Package, f) })
+	})
+	// A name is checked once in each package, because checking every use would be slow.
+	names := make(map[[2]string]bool)
+	for _, s := range sources {
 		for node := range ast.Preorder(s.AST) {
-			// Names may say "verb", as released ones such as juno.VerbTransfer do.
-			if name, ok := node.(*ast.Ident); ok && !name.IsExported() &&
-				!strings.Contains(strings.ToLower(name.Name), "verb") {
-				check(name, capital.ReplaceAllString(name.Name, " $0"))
+			name, ok := node.(*ast.Ident)
+			if !ok || names[[2]string{s.Package, name.Name}] {
+				continue
+			}
+			names[[2]string{s.Package, name.Name}] = true
+			if !name.IsExported() {
+				checkSourceText(t, s, name, capital.ReplaceAllString(name.Name, " $0"))
 			}
 		}
 	}
-	if len(seen) != len(plainPackages) {
-		t.Errorf("found the packages %v, want all of %v", seen, plainPackages)
+	for _, s := range sources {
+		for _, comment := range s.AST.Comments {
+			text := quotation.ReplaceAllString(comment.Text(), "…")
+			text = exportedName.ReplaceAllStringFunc(text, func(name string) string {
+				if names[[2]string{s.Package, name}] {
+					return "…"
+				}
+				return name
+			})
+			checkSourceText(t, s, comment, text)
+		}
+	}
+}
+
+// checkSourceText reports the jargon in the text of a comment or a name.
+func checkSourceText(t *testing.T, s *Source, at ast.Node, text string) {
+	t.Helper()
+	where := s.Fset.Position(at.Pos()).String()
+	text = verb.ReplaceAllString(strings.Join(strings.Fields(text), " "), "…")
+	checkJargon(t, where, text)
+	if found := coinedWord.FindString(text); found != "" {
+		t.Errorf("%s: %q; fix: use the standard term for its meaning here", where, found)
+	}
+	if found := missingNoun.FindString(text); found != "" {
+		t.Errorf("%s: %q; fix: name the noun", where, found)
 	}
 }
