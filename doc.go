@@ -1,6 +1,8 @@
 // Package juno defines the values that an application exchanges with a Juno ledger, and the
 // canonical encodings, hashes and signatures that all of Juno's packages share.
 //
+// This package is for applications (docs/CLIENTS.md#go-packages).
+//
 // # Writing an application
 //
 // An application imports this package for its types, and one or two of these:

@@ -4,6 +4,9 @@
 //	last, err := archive.Update(ctx, &archive.Options{Ledger: ledger, ID: id, To: store})
 //	err = archive.Read(ctx, store, id, receiver)
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // # Concepts
 //
 // An archive is made of parts. A part is a carrier (package snapshot) whose entries continue those

@@ -15,6 +15,8 @@
 // [Keys] changes the keys of clients. [Client.ChangeMembers] and [Client.ChangeMode] submit a
 // change that administrators have signed, and wait until it is in force.
 //
+// This package is for applications (docs/CLIENTS.md#go-packages).
+//
 // # Terms
 //
 // A cluster tolerates f Byzantine voters, so any f+1 voters include a correct one. A quorum is the

@@ -6,6 +6,8 @@
 //	dir, err := datadir.Open("books")
 //	key, err := dir.ClientKey("bank")
 //
+// This package is for applications (docs/CLIENTS.md#go-packages).
+//
 // # Concepts
 //
 // A directory belongs to one node of one ledger, or to a client of a cluster:

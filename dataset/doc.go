@@ -4,6 +4,9 @@
 //	m, err := dataset.Update(ctx, dataset.Options{Ledger: ledger, To: store})
 //	report, err := dataset.Verify(ctx, store, dataset.Checks{})
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // # Concepts
 //
 // A log table is a table whose rows each belong to one entry of the log. A dataset has a directory

@@ -1,6 +1,9 @@
 // Package db applies the committed log to the state, keeps the state at every index, and supplies
 // the rows of the SQL tables.
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // Read ledger.go first, for the types. Then follow an entry through apply.go, projector.go,
 // project.go and point.go. open.go has the start of a ledger, and its recovery after a crash.
 //

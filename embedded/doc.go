@@ -11,6 +11,8 @@
 // the same code: a cluster of one voter, with the same core, log and apply path as a cluster of
 // many.
 //
+// This package is for applications (docs/CLIENTS.md#go-packages).
+//
 // # Concepts
 //
 // A directory holds one node of one ledger; package datadir says what is in it. The log is the

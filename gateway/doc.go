@@ -1,6 +1,9 @@
 // Package gateway serves a ledger over HTTP: to curl and browsers, to programs in any language, to
 // Prometheus and to the probes of a scheduler.
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // # Who may do what
 //
 // A command is signed by its client. The gateway carries the bytes: it can delay them, and cannot

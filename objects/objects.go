@@ -6,6 +6,9 @@
 //	… out.Write …
 //	err = out.Commit()
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // # Guarantees
 //
 // A name has a whole file or none: readers see the file before or the one after, never a part. When

@@ -1,6 +1,9 @@
 // Package postgres serves a ledger to the drivers and tools of PostgreSQL: protocol 3.0, as
 // https://www.postgresql.org/docs/15/protocol.html describes it.
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // # How a statement is executed
 //
 // A session (session.go) is one connection whose client has said who it is. It reads messages

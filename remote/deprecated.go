@@ -2,6 +2,9 @@
 // 5d3b088. Open returns the client of package juno/cluster/client, which has that release's
 // methods. docs/UPGRADING.md says what behaves differently.
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // Deprecated: use Connect of package juno/client.
 package remote
 

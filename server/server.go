@@ -2,6 +2,9 @@
 // connects it to the other members and to clients over ZeroMQ or TLS (packages cluster/zmq and
 // cluster/tls), and answers clients (package cluster/rpc).
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // It is separate from package embedded, because an embedded ledger needs no network.
 //
 // # Guarantees

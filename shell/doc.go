@@ -2,6 +2,9 @@
 // ledger commands, SQL and the shell's own commands. It reaches the ledger only through the
 // interface [Ledger].
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // Read options.go first, then session.go. An assembler (input.go) collects lines of input into
 // units: one SQL statement, one ledger command or one shell command. The session runs each unit,
 // and a printer (format.go) writes its result, which the source also calls an answer. The formats

@@ -1,6 +1,9 @@
 // Package snapshot stores signed copies of the whole replicated state, and exports and imports
 // ledgers as single files.
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // # Concepts
 //
 // A snapshot is the state right after one entry of the log. The state is a set of elements, each a

@@ -2,6 +2,8 @@
 // directories, exports, snapshots, imports, transferred states and the reads of a client. Outside
 // of cluster/consensus, nothing else decides which voters a certificate needs.
 //
+// This package is for applications (docs/CLIENTS.md#go-packages).
+//
 // To check a receipt, call [Receipt] or [QueryReceipt]. In the source, read membership.go first,
 // then position.go and receipt.go.
 //

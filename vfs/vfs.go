@@ -2,6 +2,9 @@
 // implementations: the real file system, one in memory that can simulate a power failure, and a
 // wrapper that injects errors into either. Read vfs.go first.
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // # Concepts
 //
 // An [FS] names, opens, renames and removes files. A [File] is one open file. [OS] is the machine's

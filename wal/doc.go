@@ -1,6 +1,9 @@
 // Package wal implements the write-ahead log, the only durable copy of a ledger. Everything else on
 // the disk can be computed from it.
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // # Concepts
 //
 // A [Log] is a directory of append-only segment files. They hold the entries of one cluster's log

@@ -5,6 +5,8 @@
 //	go test ./clients/postgres -clients -run 'TestClients/JDBC'     # one client
 //	go test ./clients/postgres -clients -run 'TestClients' -write   # writes the table anew
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages).
+//
 // # Concepts
 //
 // A program for each client, most in its own language, makes some checks: it lists tables, passes

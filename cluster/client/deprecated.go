@@ -2,6 +2,9 @@
 // aliases. Config, Dial, NodeStatus and Client keep their released form, and are converted.
 // docs/UPGRADING.md says what behaves differently.
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // Deprecated: use package juno/client.
 package client
 

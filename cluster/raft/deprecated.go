@@ -2,6 +2,9 @@
 // and forwarding functions, so values pass freely between it and the current packages.
 // docs/UPGRADING.md lists the struct fields that have other names.
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // Deprecated: use package juno/cluster/consensus, and package juno for records and certificates.
 package raft
 

@@ -2,6 +2,9 @@
 // break them. It is a test tool, and not for applications. Read run.go first, and then world.go and
 // node.go.
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // # Terms
 //
 //   - A World is one simulated cluster. It has real cores (package consensus), the real wire

@@ -3,6 +3,9 @@
 // encrypts the connections and authenticates the keys. Package wire defines the other terms, such
 // as endpoint, link and hello.
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // Read transport.go first. listener.go handles inbound connections, and outbound.go outbound ones.
 //
 // # Terms

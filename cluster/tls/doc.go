@@ -3,6 +3,9 @@
 // moves the frames. This package authenticates the keys (identity.go) and delimits the frames
 // (channel.go).
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // # Keys
 //
 // Each side presents a self-signed certificate whose key is the ed25519 key of the node or client

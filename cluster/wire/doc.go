@@ -5,6 +5,9 @@
 // the tests that every transport must pass. Applications use these packages through the packages
 // server and client.
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // Read endpoint.go first. listener.go is the inbound side, and link.go the outbound side.
 //
 // # Terms

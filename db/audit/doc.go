@@ -2,6 +2,9 @@
 // verify functions of SQL and juno verify, which checks a directory, an export or a snapshot
 // offline. Read auditor.go first.
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // # Concepts
 //
 // A [Finding] is the outcome of one check over a range of entries: how many items were checked,

@@ -1,6 +1,9 @@
 // Package hopper is the language of contracts: small, typed, strict and functional, written in
 // s-expressions. docs/HOPPER.md teaches it.
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // # Concepts
 //
 // A command is a text that consists of forms, which are s-expressions. The forms run in order

@@ -7,4 +7,6 @@
 //	err = ledger.Advance(ctx, 7*24*time.Hour)
 //
 // The package cannot open an existing directory, so it never sets the clock of a real ledger.
+//
+// This package is for applications (docs/CLIENTS.md#go-packages).
 package scratch

@@ -1,6 +1,9 @@
 // Package cometbft lets the nodes of a Juno ledger agree by CometBFT instead of package cluster. It
 // is a module of its own, so that nobody else has to carry CometBFT.
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // # Concepts
 //
 // [Engine] takes the place of the consensus below package embedded. Everything above stays as it

@@ -1,6 +1,9 @@
 // Package explorer is the web pages of a ledger, for people with a browser. The gateway serves them
 // beside its API, and asks who may read before it calls this package.
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // # The moment
 //
 // Every page shows the ledger as it was right after one entry: the newest, or the one that the

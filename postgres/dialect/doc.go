@@ -2,6 +2,9 @@
 // and of a query, whether it is for the ledger (package juno/db/sql) or for juno/postgres/catalog,
 // and what types it takes and returns.
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // [Split] cuts a text into statements, and [Read] reads one. Queries are parsed and resolved by the
 // front end that juno/db/sql uses too; this package adds the statements of a session, such as SET,
 // COPY and DECLARE. A prefix with its settings selects the dialect of a query. Only one that

@@ -1,6 +1,9 @@
 // Package reference starts a real PostgreSQL server for tests, which hold Juno's answers against
 // those of the original. It is for tests alone.
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // The server is this machine's PostgreSQL 15. It listens on its own loopback port, and is gone with
 // the test.
 package reference

@@ -2,6 +2,9 @@
 // pg_catalog and information_schema with their columns. Package juno/postgres/dialect needs them to
 // know what a query is about, package juno/postgres/catalog to answer it.
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // Both lists are PostgreSQL's own words, taken from a server. Oids below 16384 are fixed there, and
 // clients rely on some of them.
 //

@@ -2,6 +2,8 @@
 // passes their contents to package verify, which alone decides what they prove, and to db/audit,
 // which replays the log. In the source, read options.go and directory.go first.
 //
+// This package is for applications (docs/CLIENTS.md#go-packages).
+//
 // # Concepts
 //
 // [Directory], [Export] and [Snapshot] each return a verify.Verdict, which has a finding for each

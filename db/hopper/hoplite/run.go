@@ -1,5 +1,8 @@
 // Package hoplite runs programs in the language of the 2016 prototype, as the prototype did.
 //
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
+//
 // A program is one form, such as (#transfer "a" "b" (% 5 2) "label"), optionally with let, lambda
 // and the primitives #+ and #- around it. A program may take 10,000 steps. A step is one look at a
 // value: reading a variable takes one, a call takes one for the function and one for each argument,

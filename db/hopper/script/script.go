@@ -19,6 +19,9 @@
 //
 // A file begins on a ledger that has a guard named "ops", which $ops satisfies, and whatever the
 // prelude creates. [Runner] in script.go is the entry point.
+//
+// This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
+// working, but it gets no new ones.
 package script
 
 import (
