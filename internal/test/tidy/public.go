@@ -10,7 +10,7 @@ import (
 // module: they could not name them. Tests, commands and internal packages offer nothing. A
 // function named Internal… is no offer either, and must take such a type.
 func Public(s *Source) []Fault {
-	if s.Test || s.AST.Name.Name == "main" || strings.Contains("/"+s.Package, "/internal/") {
+	if !s.isPublic() {
 		return nil
 	}
 	hidden := make(map[string]string) // by the name in this file
@@ -58,6 +58,11 @@ func Public(s *Source) []Fault {
 		}
 	}
 	return faults
+}
+
+// isPublic reports whether programs outside this module can import what a file declares.
+func (s *Source) isPublic() bool {
+	return !s.Test && s.AST.Name.Name != "main" && !strings.Contains("/"+s.Package, "/internal/")
 }
 
 // publicType looks at what a program can see of a type.
