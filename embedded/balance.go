@@ -11,7 +11,7 @@ import (
 func (l *Ledger) Balance(
 	ctx context.Context, account, currency string, at juno.Index,
 ) (juno.Amount, error) {
-	if err := l.check.refusal(); err != nil {
+	if err := l.refusal(); err != nil {
 		return juno.Amount{}, err
 	}
 	return l.db().Balance(ctx, account, currency, at)

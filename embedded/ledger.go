@@ -281,6 +281,7 @@ func (l *Ledger) start(o *Options) error {
 	l.dropAtStart(l.db().Applied())
 	l.snapshots.prepare(l)
 	l.loadDenied()
+	l.loadRejection()
 	return l.startNode(o)
 }
 
@@ -461,6 +462,7 @@ func (l *Ledger) startNode(o *Options) error {
 		config, prefix, l.StateHash, l.membershipAt, l.proofFrom, l.listSnapshots,
 	})
 	if err != nil {
+		l.recordEngineRejection(err)
 		return err
 	}
 	if o.Engine.Start != nil {
@@ -494,11 +496,11 @@ func (l *Ledger) fatal(err error) {
 
 // Query starts one SQL statement. What was acknowledged before is seen by it.
 func (l *Ledger) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	if err := l.refusal(); err != nil {
+		return nil, err
+	}
 	if l.reader != nil {
 		return l.queryReader(ctx, q)
-	}
-	if err := l.check.refusal(); err != nil {
-		return nil, err
 	}
 	v := l.view.Load()
 	if v.damaged() && l.repairs && l.Err() == nil {

@@ -39,7 +39,7 @@ func (l *Ledger) Receipt(ctx context.Context, index juno.Index) (r *juno.Receipt
 }
 
 func (l *Ledger) receipt(ctx context.Context, index juno.Index) (*juno.Receipt, error) {
-	if err := l.check.refusal(); err != nil {
+	if err := l.refusal(); err != nil {
 		return nil, err
 	}
 	if err := scope.CheckResolved(ctx, l.db().AsReader); err != nil {

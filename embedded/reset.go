@@ -10,6 +10,7 @@ import (
 	"juno/internal/recovery/logswap"
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/interim"
+	"juno/internal/storage/rejection"
 	"juno/internal/storage/walport"
 	"juno/vfs"
 )
@@ -47,6 +48,10 @@ func Reset(path string) error {
 		if err := os.RemoveAll(name); err != nil {
 			return fmt.Errorf("reset %s: %w", path, err)
 		}
+	}
+	// The record goes after the state, so that a crash never leaves a rejected state without it.
+	if err := rejection.Clear(vfs.OS{}, path); err != nil {
+		return fmt.Errorf("reset %s: %w", path, err)
 	}
 	return walport.CreateEmpty(vfs.OS{}, dir.LogPath(), dir.Genesis)
 }

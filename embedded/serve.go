@@ -35,7 +35,7 @@ func (l *Ledger) SubmitProposal(p *cluster.Proposal) (*cluster.Ticket, error) {
 	if err := l.guard.CheckWrite(); err != nil {
 		return nil, err
 	}
-	if err := l.check.refusal(); err != nil {
+	if err := l.refusal(); err != nil {
 		return nil, err
 	}
 	return l.node.Submit(p)
@@ -98,7 +98,7 @@ func (l *Ledger) ClientOf(key juno.KeyID) (name string, next juno.RequestID) {
 func (l *Ledger) Request(ctx context.Context, key juno.KeyID, request juno.RequestID) (
 	e juno.Entry, r juno.Result, found bool, err error,
 ) {
-	if err := l.check.refusal(); err != nil {
+	if err := l.refusal(); err != nil {
 		return e, r, false, err
 	}
 	if err := scope.CheckResolved(ctx, l.db().AsReader); err != nil {

@@ -52,6 +52,9 @@ func (l *Ledger) Snapshot(ctx context.Context, progress juno.Progress) (juno.Sna
 func (l *Ledger) takeSnapshot(
 	ctx context.Context, dir string, progress juno.Progress,
 ) (juno.SnapshotInfo, error) {
+	if err := l.refusal(); err != nil {
+		return juno.SnapshotInfo{}, err
+	}
 	l.snapshots.mu.Lock()
 	defer l.snapshots.mu.Unlock()
 	point, err := l.db().Checkpoint(ctx)

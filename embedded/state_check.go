@@ -112,7 +112,9 @@ func (l *Ledger) watchStates(ctx context.Context) {
 	if l.check.samples == nil {
 		return
 	}
+	defer func() { l.recordEngineRejection(l.node.Err()) }()
 	l.check.applied = l.db().Applied()
+	inherited := l.check.refusal() != nil
 	for tick := time.Tick(compareEvery); ; {
 		select {
 		case <-tick:
@@ -120,6 +122,12 @@ func (l *Ledger) watchStates(ctx context.Context) {
 			return
 		case <-l.node.Failed():
 			return
+		}
+		// This comes before the first comparison, which might confirm a later state whose history
+		// is still wrong.
+		if inherited {
+			inherited = false
+			l.resumeQuarantine(ctx)
 		}
 		members := l.Membership()
 		l.sampleIfIdle(ctx)

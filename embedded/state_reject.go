@@ -36,25 +36,34 @@ func (l *Ledger) obeyVerdict(ctx context.Context, v *statecheck.Verdict) {
 	c, cause := &l.check, v.Err()
 	switch {
 	case cause == nil:
-		c.incurable.Store(false)
-		c.setQuarantine(nil)
+		l.endQuarantine()
 	case c.quarantine.Load() != nil: // a second rebuild would give the same state
 		c.incurable.Store(true)
 		c.setQuarantine(new(fmt.Errorf("%w, also after a rebuild", cause)))
 	case !l.log.ownEngine: // the engine has stored the wrong hash, too
 		c.setQuarantine(&cause)
+		l.recordRejection(v.Own.Pos.Index, v.Agreed)
 		l.writeDown(cause.Error())
 		l.fatal(cause)
 	default:
-		c.setQuarantine(new(fmt.Errorf("%w; it is being rebuilt", cause)))
-		if node, ok := l.node.(optional.ResigningNode); ok {
-			l.watching.Go(func() { _ = node.Resign(ctx) }) // it fails unless the node leads
-		}
-		l.writeDown(cause.Error())
-		v.Own.State = l.rejectState(ctx, v.Own.Pos.Index, cause)
-		if v.Own.State != (juno.Hash{}) { // otherwise the next samples decide
-			l.obeyVerdict(ctx, v)
-		}
+		c.setQuarantine(&cause)
+		l.recordRejection(v.Own.Pos.Index, v.Agreed)
+		l.rebuildRejected(ctx, v, cause)
+	}
+}
+
+// rebuildRejected replaces the state of a quarantined node, and compares the new one with the hash
+// that the voters have agreed on.
+func (l *Ledger) rebuildRejected(ctx context.Context, v *statecheck.Verdict, cause error) {
+	l.check.setQuarantine(new(fmt.Errorf("%w; it is being rebuilt", cause)))
+	if node, ok := l.node.(optional.ResigningNode); ok {
+		l.watching.Go(func() { _ = node.Resign(ctx) }) // it fails unless the node leads
+	}
+	l.writeDown(cause.Error())
+	v.Own.State = l.rejectState(ctx, v.Own.Pos.Index, cause)
+	// If either hash is not known, the next samples decide.
+	if v.Own.State != (juno.Hash{}) && v.Agreed != (juno.Hash{}) {
+		l.obeyVerdict(ctx, v)
 	}
 }
 
@@ -111,8 +120,7 @@ func (l *Ledger) replayNotingHashes(s *db.Ledger, old *view) error {
 	return l.replayRebuilt(s, old.state.Applied())
 }
 
-// setQuarantine begins a quarantine or changes its cause, or ends it if cause is nil. Only the
-// goroutine of watchStates calls it.
+// setQuarantine begins a quarantine or changes its cause, or ends it if cause is nil.
 func (c *stateCheck) setQuarantine(cause *error) {
 	if cause != c.quarantine.Load() {
 		// The generation changes first, so that no request after the quarantine sees the old one.

@@ -53,7 +53,8 @@ func (l *Ledger) Status() cluster.Status {
 	if newest, err := l.log.wal().Entry(s.Last.Index); err == nil {
 		s.Term, s.TermKnown = newest.Term, true
 	}
-	return s
+	l.loadRejection()
+	return l.check.annotate(s)
 }
 
 // Role says what the node is. Of one that runs elsewhere, or not at all, no more is known than that

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"path/filepath"
 	"sort"
 	"time"
 
@@ -23,7 +24,9 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/embedded"
+	"juno/internal/storage/rejection"
 	"juno/internal/sys/optional"
+	"juno/vfs"
 )
 
 // Name is what the setting "engine" of a ledger on CometBFT says.
@@ -65,6 +68,10 @@ func newNode(o *embedded.EngineOptions, g *juno.Genesis, home string) (*Node, er
 	var err error
 	if n.chain, err = readBeginning(home, g); err != nil {
 		return nil, err
+	}
+	// CometBFT would serve the state until it meets a block that contradicts it, and then panic.
+	if _, rejected := rejection.Read(vfs.OS{}, filepath.Dir(home)); rejected {
+		return nil, n.withRemedy(rejection.Err(filepath.Dir(home)))
 	}
 	if err := execute(o, o.Executed); err != nil {
 		return nil, err

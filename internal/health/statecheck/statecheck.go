@@ -103,7 +103,8 @@ func (t Table) Compare(node juno.NodeID, c *juno.EpochConfig) *Verdict {
 				return &Verdict{own, hash, voters[hash]}
 			}
 		}
-		if len(voters[own.State]) >= Needed(c) {
+		// One of f+1 voters is correct. A ledger of two voters has no more to ask.
+		if len(voters[own.State]) > c.Faulty() {
 			return &Verdict{own, own.State, voters[own.State]}
 		}
 	}

@@ -15,8 +15,8 @@ func TestCompare(t *testing.T) {
 	// and observers follow the bar.
 	for states, want := range map[string]string{
 		"aaaa": "same", "abaa": "same", "abbb": "differs", "abb-": "differs", "aabb": "differs",
-		"ab--": "", "abc-": "", "aa--": "", "ab--|bb": "", "aab": "", "abb": "differs", "ab": "",
-		"aaaaabb": "same", "aaaabbb": "differs", "a|b": "",
+		"ab--": "", "abc-": "", "aa--": "", "ab--|bb": "", "abb": "differs", "ab": "",
+		"aab": "same", "aa": "same", "aaaaabb": "same", "aaaabbb": "differs", "a|b": "",
 	} {
 		table, config := Table{}, &juno.EpochConfig{}
 		for i, state := range []byte(states) {

@@ -124,6 +124,9 @@ func (l *Local) Status(ctx context.Context) ([]juno.Fact, error) {
 		return append(facts, text("problem", err.Error())), nil
 	}
 	facts = append(facts, number("rules version", int64(r.Rules)))
+	if r.Quarantine != "" {
+		facts = append(facts, text("quarantine", r.Quarantine))
+	}
 	if r.Stalled != "" {
 		facts = append(facts, text("stalled", r.Stalled))
 	}

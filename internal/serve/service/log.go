@@ -12,8 +12,10 @@ import (
 	"syscall"
 
 	"juno"
+	"juno/db"
 	"juno/internal/cli"
 	"juno/internal/cli/logqueue"
+	"juno/internal/health/statecheck"
 )
 
 // Logged adds --log-format to an action, and runs it so that no state of standard error can
@@ -40,6 +42,11 @@ func Logged(path string, set *flag.FlagSet, action cli.Action) cli.Action {
 		code := cli.Code(err, juno.ErrUnknown)
 		if err == nil || code == cli.ExitUsage || errors.As(err, new(cli.ExitCode)) {
 			return err
+		}
+		// A supervisor does not restart a service after this code. A rejected state needs an
+		// operator, unless the node has failed while it was rebuilding that state as a damaged one.
+		if errors.Is(err, statecheck.ErrDiffers) && !errors.Is(err, db.ErrDamaged) {
+			code = cli.ExitVerify
 		}
 		queue.Fail(fmt.Sprintf("%s: %v", path, err)) // printing it directly could block the exit
 		return cli.Exit(int(code))

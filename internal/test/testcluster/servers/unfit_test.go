@@ -185,6 +185,23 @@ func TestQuarantineDiscardsTheLinesOfFeeds(t *testing.T) {
 	})
 }
 
+// The ports of a node that starts with a rejected state open, and refuse from the first request on.
+func TestQuarantineOutlastsARestart(t *testing.T) {
+	testcluster.Run(t, func(t *testing.T) {
+		f := newFleet(run{T: t}, false)
+		f.quarantine(2)
+		f.stop(2)
+		f.Start(2)
+		f.serveNode(2)
+		f.wantStatus(2, "/v1/query?sql=SELECT+1", "", http.StatusServiceUnavailable)
+		f.wantStatus(2, "/v1/commands", oneDollar, http.StatusServiceUnavailable)
+		f.contradicted.Store(0)
+		f.pay(1)
+		<-time.After(failoverWithin)
+		f.pay(2)
+	})
+}
+
 // A browser connects again after a stream has ended, but never after an error status.
 func TestUnfitNodeEndsServerSentEventsWithoutAnError(t *testing.T) {
 	testcluster.Run(t, func(t *testing.T) {
