@@ -12,8 +12,8 @@ import (
 // one notices at the next sync.
 const pathCheckEvery = time.Second
 
-// watchLog stops the node when its log is no longer at its path, repairs a damaged state, and
-// remembers how far the log goes, until stop is called.
+// watchLog stops the node when its log is no longer at its path or its state has failed, repairs a
+// damaged state, and remembers how far the log goes, until stop is called.
 func (l *Ledger) watchLog() (stop func()) {
 	held := heldNote{l.heldPosition().Index, time.Now()}
 	l.advanceHeldPosition(&held, held.time)
@@ -33,6 +33,12 @@ func (l *Ledger) watchLog() (stop func()) {
 				l.advanceHeldPosition(&held, time.Now())
 			} else if !errors.Is(err, wal.ErrClosed) {
 				l.fatal(fmt.Errorf("%w: %w", wal.ErrFailed, err))
+				return
+			}
+			// The state's own goroutines can fail while no command is executed. Only the node's
+			// failure reaches the owner of the ledger, who can open it again or exit.
+			if err := l.view.Load().failure(); err != nil {
+				l.fatal(err)
 				return
 			}
 			if v := l.view.Load(); v.damaged() && l.repairState(v) != nil {

@@ -45,6 +45,15 @@ func (l *Ledger) noteColumnDamage(file string) {
 // damaged reports whether the state of a view has to be replaced.
 func (v *view) damaged() bool { return errors.Is(v.state.Err(), db.ErrDamaged) }
 
+// failure returns why the state of a view has stopped, unless a rebuild repairs that. A state that
+// was closed because another has replaced it has no failure.
+func (v *view) failure() error {
+	if err := v.state.Err(); errors.Is(err, db.ErrFailed) && !errors.Is(err, db.ErrDamaged) {
+		return err
+	}
+	return nil
+}
+
 // damageOf returns the damage in the failure of a state, without the advice to stop the process.
 func damageOf(failure error) error {
 	if joined, ok := failure.(interface{ Unwrap() []error }); ok {

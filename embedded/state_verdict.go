@@ -33,7 +33,8 @@ func (i internals) Verdict() health.Verdict {
 	}
 	return health.OfNode(&r, health.Conditions{
 		Behind: status.Behind, Stopped: l.Err() != nil, Fenced: l.guard.CheckWrite(),
-		Outage: l.check.readiness.outage.Duration(), Generation: l.check.generation.Load(),
+		StateFailed: l.view.Load().failure() != nil,
+		Outage:      l.check.readiness.outage.Duration(), Generation: l.check.generation.Load(),
 	})
 }
 

@@ -37,7 +37,7 @@ var (
 		statecheck.ErrDiffers)
 	// ErrRebuilding refuses requests to a node that reports Rebuilding.
 	ErrRebuilding = unfit("the state is being rebuilt", juno.ErrBusy)
-	// ErrStopped refuses writes to a node that has failed.
+	// ErrStopped refuses requests to a node that has failed.
 	ErrStopped = unfit("the node has stopped after a failure; its log has the reason")
 	// ErrNotReady ends the wait for new entries after the GracePeriod.
 	ErrNotReady = unfit(fmt.Sprintf("this server has not been ready for more than %s, and may "+

@@ -53,6 +53,8 @@ type Conditions struct {
 	Behind bool
 	// Stopped is true if the node has stopped because of a failure.
 	Stopped bool
+	// StateFailed is true if the state can neither be read nor be rebuilt, as on a full disk.
+	StateFailed bool
 	// Fenced is the error for writes if the archive proves that another history has replaced this
 	// one, and nil otherwise.
 	Fenced error
@@ -65,6 +67,9 @@ type Conditions struct {
 // OfNode returns the verdict on a running node.
 func OfNode(r *juno.NodeReport, c Conditions) Verdict {
 	v := Verdict{Reads: readRefusal(r), Stale: staleness(r, c.Behind), Generation: c.Generation}
+	if c.StateFailed {
+		v.Reads = ErrStopped
+	}
 	switch {
 	case r.Stalled == Removed:
 		v.Writes = ErrRemoved
@@ -74,7 +79,7 @@ func OfNode(r *juno.NodeReport, c Conditions) Verdict {
 		v.Writes = unfit(c.Fenced.Error(), c.Fenced)
 	case r.Quarantine != "":
 		v.Writes = ErrQuarantined
-	case c.Stopped:
+	case c.Stopped, c.StateFailed:
 		v.Writes = ErrStopped
 	case !votesAlone(r):
 		// During a rebuild, another node completes the write sooner. The only voter has no such

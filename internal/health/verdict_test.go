@@ -20,6 +20,7 @@ func TestOfNode(t *testing.T) {
 	left := func(r *juno.NodeReport, _ *Conditions) { r.Role = roleQuarantined }
 	fence := errors.New("fenced")
 	fenced := func(_ *juno.NodeReport, c *Conditions) { c.Fenced = fence }
+	failed := func(_ *juno.NodeReport, c *Conditions) { c.StateFailed = true }
 	rebuilding := stalled(Rebuilding)
 	stopped := func(_ *juno.NodeReport, c *Conditions) { c.Stopped = true }
 	for name, c := range map[string]struct {
@@ -37,6 +38,7 @@ func TestOfNode(t *testing.T) {
 		"rebuilding":       {[]change{rebuilding}, ErrRebuilding, ErrRebuilding, ErrRebuilding},
 		"rebuilding alone": {[]change{rebuilding, alone}, ErrRebuilding, nil, ErrRebuilding},
 		"fenced":           {[]change{fenced, alone}, nil, fence, fence},
+		"state failed":     {[]change{failed, alone}, ErrStopped, ErrStopped, ErrStopped},
 		"stopped":          {[]change{stopped, alone}, nil, ErrStopped, ErrStopped},
 	} {
 		r := &juno.NodeReport{Role: "follower", Voter: true, Voters: 4, Reachable: true}

@@ -166,7 +166,10 @@ func (b *book) write(
 		fields = appendBatch(fields, outcomes)
 	}
 	b.options.Log.LogAttrs(ctx, slog.LevelInfo, "write", fields...)
-	return outcomes, err
+	for i := range outcomes {
+		outcomes[i].Err = backend.PublicError(outcomes[i].Err)
+	}
+	return outcomes, backend.PublicError(err)
 }
 
 // outcomeNames are the values of the field outcome, in the order of a batch's counts.

@@ -64,7 +64,7 @@ func (g guard) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	}
 	rows, err := g.backend.Query(ctx, q)
 	if err != nil {
-		return nil, err
+		return nil, PublicError(err)
 	}
 	if err := g.checkRows(ctx, rows); err != nil {
 		rows.Close()

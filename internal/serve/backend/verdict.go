@@ -3,10 +3,15 @@ package backend
 import (
 	"context"
 	"errors"
+	"fmt"
 	"time"
 
+	"juno"
+	"juno/db"
+	"juno/internal/command/outcome"
 	"juno/internal/health"
 	"juno/internal/sys/inside"
+	"juno/wal"
 )
 
 // refusedKeyPoll is how often a waiting write checks whether the voters still admit its node.
@@ -32,6 +37,23 @@ func (s *Standby) Verdict() health.Verdict {
 
 // Verdict implements Backend. The health of a node is not private.
 func (g guard) Verdict() health.Verdict { return g.backend.Verdict() }
+
+// PublicError returns the error that the caller of a port gets. A failure of the node's storage
+// names the server's paths, and says nothing about the request, so it becomes the error on which a
+// client tries again or elsewhere. The server's log has the failure.
+func PublicError(err error) error {
+	switch failed := errors.Is(err, db.ErrFailed) || errors.Is(err, wal.ErrFailed); {
+	case errors.Is(err, health.ErrRebuilding):
+		return health.ErrRebuilding
+	case !failed:
+		return err
+	case outcome.IsUnknown(err):
+		return fmt.Errorf("%w: %s", juno.ErrUnknown, health.ErrStopped)
+	case errors.Is(err, db.ErrDamaged):
+		return health.ErrRebuilding
+	}
+	return health.ErrStopped
+}
 
 // WhileAdmitted returns a context for a write, which ends if the other voters turn out to refuse
 // the node's key. The engine would wait for ever, because the removal never reaches its log. Most
