@@ -25,13 +25,15 @@ func (l *Ledger) quarantine(reason string) {
 	})
 }
 
-func (l *Ledger) writeDown(reason string) {
+// writeDown warns of a quarantine, and returns the folder into which it has written the details.
+func (l *Ledger) writeDown(reason string) (dir string) {
 	l.warn("quarantined: " + reason)
 	name := time.Now().UTC().Format("20060102T150405.000")
-	dir := filepath.Join(l.dir.Path, quarantineName, name)
+	dir = filepath.Join(l.dir.Path, quarantineName, name)
 	if err := l.dump(dir, reason); err != nil {
 		l.warn(fmt.Sprintf("write down why: %v", err))
 	}
+	return dir
 }
 
 // dump writes report.txt, and the records of misbehaviour as they are in the log.

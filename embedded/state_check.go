@@ -46,7 +46,9 @@ type stateCheck struct {
 	// Owned by the goroutine of watchStates.
 	opened  map[juno.NodeID][]byte // an idle voter repeats its frame, which is verified once
 	applied juno.Index             // at the last comparison
-	rebuilt juno.Index             // where the newest rejected state ended
+	// confirmed is the newest entry after which the voters have confirmed the state in this run.
+	confirmed juno.Index
+	rebuilt   juno.Index // where the newest rejected state ended
 }
 
 // tap returns a connector whose engine gets every frame but the state reports.

@@ -36,6 +36,7 @@ func (l *Ledger) obeyVerdict(ctx context.Context, v *statecheck.Verdict) {
 	c, cause := &l.check, v.Err()
 	switch {
 	case cause == nil:
+		c.confirmed = v.Own.Pos.Index
 		l.endQuarantine()
 	case c.quarantine.Load() != nil: // a second rebuild would give the same state
 		c.incurable.Store(true)
@@ -59,8 +60,9 @@ func (l *Ledger) rebuildRejected(ctx context.Context, v *statecheck.Verdict, cau
 	if node, ok := l.node.(optional.ResigningNode); ok {
 		l.watching.Go(func() { _ = node.Resign(ctx) }) // it fails unless the node leads
 	}
-	l.writeDown(cause.Error())
+	dir, noted := l.writeDown(cause.Error()), l.noteOutcomes()
 	v.Own.State = l.rejectState(ctx, v.Own.Pos.Index, cause)
+	l.reportWrongOutcomes(noted, dir)
 	// If either hash is not known, the next samples decide.
 	if v.Own.State != (juno.Hash{}) && v.Agreed != (juno.Hash{}) {
 		l.obeyVerdict(ctx, v)
