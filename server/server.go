@@ -140,6 +140,7 @@ func Open(path string, o Options) (*Server, error) {
 	s.endWatch = end
 	s.watching.Go(func() { s.watch(watching) })
 	s.watching.Go(func() { s.watchReadiness(watching) })
+	s.watching.Go(func() { s.warnOfLoopback(watching) })
 	s.watching.Go(func() { s.watchPredecessor(watching) })
 	s.watching.Go(func() { ledger.KeepWitnessed(watching, s.witnessed) })
 	return s, nil
