@@ -17,6 +17,7 @@ import (
 	"juno/internal/recovery"
 	"juno/internal/recovery/salvage"
 	"juno/internal/recovery/successor"
+	"juno/internal/serve/archiver"
 	"juno/internal/serve/backend"
 	"juno/verify"
 )
@@ -303,7 +304,7 @@ func seedNode(ctx context.Context, c cli.Console, words []string) error {
 	if err := successor.Seed(ctx, dir, from); err != nil {
 		return err
 	}
-	inheritArchiveRound(c, dir, words[1])
+	archiver.InheritRound(dir, words[1], warnTo(c))
 	if from.Held > r.Change.Head.Index {
 		if err := printLost(ctx, c, r, from); err != nil {
 			warnTo(c)(err.Error())

@@ -1,4 +1,4 @@
-package main
+package archiver
 
 import (
 	"cmp"
@@ -14,29 +14,29 @@ import (
 
 // fenceAfter explains the failure of a single node's round, and fences the other directories all
 // the same if this one was resumed.
-func (a *archiver) fenceAfter(ctx context.Context, failure error) error {
+func (a *Archiver) fenceAfter(ctx context.Context, failure error) error {
 	failure = cmp.Or(a.guard.Dispute(ctx, a.to.address), failure)
 	fenced, err := a.guard.Fence(ctx, a.to.address, a.to.dir.NodeKey)
 	if err != nil {
 		return errors.Join(failure, fmt.Errorf("this round has fenced no other directory: %w", err))
 	} else if fenced {
-		fmt.Fprintf(a.c.Err, "note: %s records the takeover by %s, so other directories are "+
-			"fenced\n", a.o.To, a.to.dir.Path)
+		a.output.Note(fmt.Sprintf("%s records the takeover by %s, so other directories are fenced",
+			a.o.To, a.to.dir.Path))
 	}
 	return failure
 }
 
 // noteRound follows a successful round. Archiving needs no key, so a failure is only a warning.
-func (a *archiver) noteRound(ctx context.Context, last juno.Index) {
+func (a *Archiver) noteRound(ctx context.Context, last juno.Index) {
 	if err := a.guard.NoteRound(ctx, a.o.To, a.to.address, last, a.to.dir.NodeKey); err != nil {
-		warnTo(a.c)(fmt.Sprintf("no fence file was stored, so only the archived entries fence "+
+		a.output.Warn(fmt.Sprintf("no fence file was stored, so only the archived entries fence "+
 			"other directories: %v", err))
 	}
 }
 
 // checkFenceable fails before the first round after a takeover if the original's archive is empty.
 // That may be its mount point, where the original never sees the new entries.
-func (a *archiver) checkFenceable(ctx context.Context) error {
+func (a *Archiver) checkFenceable(ctx context.Context) error {
 	if a.tracker == nil {
 		return nil
 	}
@@ -55,7 +55,7 @@ func (a *archiver) checkFenceable(ctx context.Context) error {
 		return nil // the round itself reports an outage
 	}
 	if !seen {
-		warnTo(a.c)(fmt.Sprintf("the archive %s was found empty. Is it mounted? Unless nothing "+
+		a.output.Warn(fmt.Sprintf("the archive %s was found empty. Is it mounted? Unless nothing "+
 			"was archived yet, the original is NOT fenced", a.o.To))
 		return nil
 	}

@@ -1,4 +1,4 @@
-package main
+package archiver
 
 import (
 	"context"
@@ -15,11 +15,11 @@ import (
 )
 
 // checkRegular reports whether the destination is the regular archive, and tracks it if so.
-func (a *archiver) checkRegular() bool {
+func (a *Archiver) checkRegular() bool {
 	objection := a.to.objection(a.o.To.String())
 	if objection != "" && !a.warned {
 		a.warned = true
-		warnTo(a.c)(objection)
+		a.output.Warn(objection)
 	}
 	if objection == "" && a.tracker == nil {
 		a.tracker = &coverage.Tracker{
@@ -38,20 +38,20 @@ func permitsAccepting(err error) bool {
 
 // acceptLoss gives up the entries that are in neither the log nor the archive. It then updates the
 // archive again, which continues it with a snapshot after the gap.
-func (a *archiver) acceptLoss(ctx context.Context) (last juno.Index, _ error) {
+func (a *Archiver) acceptLoss(ctx context.Context) (last juno.Index, _ error) {
 	lost, err := a.tracker.Accept(ctx, a.o.To, a.o.Ledger.Dropped())
 	if err != nil {
 		return 0, err
 	}
 	if len(lost) > 0 {
-		fmt.Fprintf(a.c.Out, "%s are given up\n", lost)
+		fmt.Fprintf(a.output.Results, "%s are given up\n", lost)
 	}
 	a.o.InternalResume(inside.Key{}, 0, time.Now()) // only a complete listing shows a gap
 	return a.update(ctx)
 }
 
 // conclude returns the outcome of a round whose update has ended with an error, or nil.
-func (a *archiver) conclude(ctx context.Context, regular bool, err error) error {
+func (a *Archiver) conclude(ctx context.Context, regular bool, err error) error {
 	if a.to.drops() {
 		noted := a.readBack(ctx, regular)
 		if noted == nil && errors.Is(err, archive.ErrAhead) {
@@ -64,7 +64,7 @@ func (a *archiver) conclude(ctx context.Context, regular bool, err error) error 
 	}
 	doubt := a.tracker.Doubt()
 	if doubt != "" && doubt != a.doubt {
-		warnTo(a.c)(doubt)
+		a.output.Warn(doubt)
 	}
 	a.doubt = doubt
 	if loss := a.tracker.Loss(); loss != "" {
@@ -74,7 +74,7 @@ func (a *archiver) conclude(ctx context.Context, regular bool, err error) error 
 }
 
 // readBack reads back what was archived. The regular archive lets the node drop those entries.
-func (a *archiver) readBack(ctx context.Context, regular bool) error {
+func (a *Archiver) readBack(ctx context.Context, regular bool) error {
 	o, dir := a.o, a.to.dir
 	after, to, err := archive.Held(ctx, o)
 	if err != nil {
@@ -93,7 +93,7 @@ func (a *archiver) readBack(ctx context.Context, regular bool) error {
 		"%[1]s says more", o.To, last, dir.Path)
 }
 
-func (a *archiver) permit(held datadir.Archived) error {
+func (a *Archiver) permit(held datadir.Archived) error {
 	if held.To.Index > 0 { // a mistyped address that holds nothing must not become the regular one
 		if err := a.to.save(); err != nil {
 			return err
@@ -105,7 +105,7 @@ func (a *archiver) permit(held datadir.Archived) error {
 		return err
 	}
 	if held.To != before.To {
-		fmt.Fprintf(a.c.Out, "%s may drop entries up to %d, which were read back\n", dir.Path,
+		fmt.Fprintf(a.output.Results, "%s may drop entries up to %d, which were read back\n", dir.Path,
 			held.To.Index)
 	}
 	return nil

@@ -1,4 +1,4 @@
-package main
+package archiver
 
 import (
 	"context"
@@ -16,7 +16,7 @@ import (
 //
 // The error says that those entries stay out of the archive. A switch-over relies on the exit code
 // of the last round, so the round must then fail, although it still archives the earlier entries.
-func (a *archiver) certifyTail(ctx context.Context) error {
+func (a *Archiver) certifyTail(ctx context.Context) error {
 	ledger, dir := a.ledger.Internal(inside.Key{}), a.to.dir
 	certified, err := a.ledger.Certified(ctx)
 	last := ledger.Acknowledged()

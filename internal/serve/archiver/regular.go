@@ -1,4 +1,4 @@
-package main
+package archiver
 
 import (
 	"context"
@@ -20,7 +20,7 @@ import (
 
 const otherDestinationsMax = 100
 
-// destination is where one juno archive writes.
+// destination is where one archiver writes.
 type destination struct {
 	address  string // a directory's is absolute
 	dir      *datadir.Directory

@@ -1,0 +1,162 @@
+// Package archiver runs the rounds that copy a ledger's log to its archive.
+//
+// Package archive writes the files. A round also does everything else that an operator relies on:
+// it fences other directories after a takeover, reads the files back so that the node may drop its
+// entries, and records its success for monitoring.
+package archiver
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+
+	"juno"
+	"juno/archive"
+	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/recovery/salvage"
+	"juno/internal/storage/archivefile"
+	"juno/internal/storage/coverage"
+	"juno/internal/storage/takeover"
+	"juno/internal/sys/inside"
+	"juno/objects"
+	"juno/shell"
+	"juno/vfs"
+)
+
+// Options say where an Archiver writes.
+type Options struct {
+	// Address is the archive's directory or s3://BUCKET/PREFIX, and Store is that location, opened.
+	Address string
+	Store   objects.Store
+	// Repeats says that further rounds will follow, as with juno archive --follow.
+	Repeats bool
+	// AcceptLoss gives up the entries that neither the log nor the archive has.
+	AcceptLoss bool
+	Output     Output
+}
+
+// Output receives the messages of an Archiver. All fields are required.
+type Output struct {
+	// Results gets a line for everything that a round has achieved, and Progress a progress bar.
+	Results, Progress io.Writer
+	Warn, Note        func(text string)
+}
+
+// Archiver archives one ledger to one location. Its rounds must not overlap.
+type Archiver struct {
+	output  Output
+	o       *archive.Options
+	to      destination
+	ledger  *embedded.Ledger
+	guard   *takeover.Guard
+	repeats bool
+	record  func(last juno.Index)
+	shown   juno.Index // the archive's last entry after the newest successful update
+	warned  bool
+
+	tracker *coverage.Tracker // nil unless it is the regular archive
+	accept  bool
+	doubt   string // the newest that was printed
+}
+
+// New returns an archiver for an open ledger, which the caller closes after the last round.
+func New(ledger *embedded.Ledger, o Options) (*Archiver, error) {
+	dir := ledger.Directory()
+	if err := RefuseRetired(dir); err != nil {
+		return nil, err
+	}
+	settings, err := dir.Settings(os.LookupEnv)
+	if err != nil {
+		return nil, err
+	}
+	a := &Archiver{
+		output: o.Output, repeats: o.Repeats, accept: o.AcceptLoss,
+		o:      &archive.Options{To: o.Store, ID: dir.Genesis.ID()},
+		to:     destination{address: archivefile.Absolute(o.Address), dir: dir, settings: &settings},
+		record: roundRecorder(dir.Path, o.Output.Warn),
+	}
+	a.readFrom(ledger)
+	return a, nil
+}
+
+// readFrom makes later rounds read the entries from this opening of the directory.
+func (a *Archiver) readFrom(ledger *embedded.Ledger) {
+	a.ledger, a.o.Ledger, a.guard = ledger, ledger, ledger.Internal(inside.Key{}).Guard()
+}
+
+// Round adds the new entries to the archive. After an error it may be called again.
+func (a *Archiver) Round(ctx context.Context) error {
+	o := a.o
+	if err := a.to.identify(ctx, o); err != nil {
+		return err
+	}
+	if err := a.guard.CheckRound(ctx, o.To, a.to.address); err != nil {
+		return err
+	}
+	regular := a.checkRegular()
+	unfenced := a.checkFenceable(ctx)
+	uncertified := a.certifyTail(ctx)
+	last, err := a.update(ctx)
+	if a.accept && regular && permitsAccepting(err) {
+		last, err = a.acceptLoss(ctx)
+	}
+	if err == nil && a.shown == 0 && o.Ledger.Dropped() > 0 {
+		a.noteSnapshotStart(ctx)
+	}
+	if err == nil && last != a.shown {
+		a.shown = last
+		fmt.Fprintf(a.output.Results, "%s has ledger %s up to entry %d\n", o.To, o.ID, last)
+	}
+	_, tip := a.guard.Committed()
+	if err == nil && uncertified == nil && !a.repeats && tip > last {
+		a.output.Note("not archived until the node writes a certificate: " +
+			salvage.Entries(last+1, tip))
+	}
+	updated := err == nil
+	err = errors.Join(a.conclude(ctx, regular, err), unfenced, uncertified)
+	// A copy would hide a dead archiver, and so would the empty mount point of the archive.
+	doubtful := regular && a.to.drops() && a.tracker.Last().Restarted
+	if err == nil && updated && !doubtful && (regular || a.repeats) {
+		a.record(last)
+	}
+	return err
+}
+
+// update adds the new entries to the archive, and returns its last entry.
+func (a *Archiver) update(ctx context.Context) (juno.Index, error) {
+	bar := shell.NewProgressBar(a.output.Progress, "archiving")
+	a.o.Progress = bar.Report
+	last, err := archive.Update(ctx, a.o)
+	bar.Stop()
+	if err == nil {
+		a.noteRound(ctx, last)
+	} else if a.guard.Alone() {
+		err = a.fenceAfter(ctx, err)
+	}
+	return last, err
+}
+
+// noteSnapshotStart says where the first entries of a ledger are, unless its own files have them.
+func (a *Archiver) noteSnapshotStart(ctx context.Context) {
+	at, g := a.o.To, a.guard.Genesis
+	switch origin, err := archivefile.Origin(ctx, at, g); {
+	case err != nil:
+		a.output.Warn(err.Error())
+	case origin == juno.ClusterID{}:
+		a.output.Note(fmt.Sprintf("%s begins with a snapshot, and lacks the entries before", at))
+	case origin != g.ID():
+		a.output.Note(fmt.Sprintf("keep the folder %s, which has the early entries", origin))
+	}
+}
+
+// RefuseRetired fails for a node whose ledger was recovered. Its rounds would succeed for ever,
+// while the entries of the successor are in no archive.
+func RefuseRetired(dir *datadir.Directory) error {
+	if err := takeover.CheckRetired(vfs.OS{}, dir.Path); err != nil {
+		return fmt.Errorf("%w: archive a node of the recovered ledger", err)
+	}
+	return nil
+}

@@ -1,0 +1,34 @@
+package archiver
+
+import (
+	"fmt"
+	"time"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/health"
+	"juno/internal/recovery/salvage"
+	"juno/vfs"
+)
+
+// roundRecorder returns a function that records a successful round in the ledger's directory, for
+// juno status and the metrics. An archiver that may not write there goes on, and warns once.
+func roundRecorder(dir string, warn func(string)) func(last juno.Index) {
+	warned := false
+	return func(last juno.Index) {
+		round := health.Round{Time: juno.Millis(time.Now().UnixMilli()), Index: last}
+		if err := health.Archive.Record(vfs.OS{}, dir, round); err != nil && !warned {
+			warned = true
+			warn(fmt.Sprintf("monitoring will not see this archive's age: %v", err))
+		}
+	}
+}
+
+// InheritRound gives a node of a recovered ledger the archive metrics if its source shows that the
+// predecessor was archived, so that an archiver that nobody restarts raises the alert.
+func InheritRound(dir *datadir.Directory, source string, warn func(string)) {
+	if salvage.KindOf(source) == salvage.Archive ||
+		health.Archive.Last(vfs.OS{}, source).Time != 0 {
+		roundRecorder(dir.Path, warn)(0)
+	}
+}
