@@ -148,13 +148,21 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "No witness has cosigned the newest entries of {{ $labels.instance }}."
-      # Raise the threshold if juno archive runs less often than hourly.
+      # Raise the threshold if the rounds run less often than hourly.
       - alert: JunoArchiveOld
         expr: juno_archive_age_seconds > 3600
         for: 15m
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.instance }} has not been archived for over an hour."
+      # One archiver serves a whole cluster, so this fires only if no node has ever had a round.
+      # Raise the delay if the first round of a large ledger takes longer.
+      - alert: JunoNeverArchived
+        expr: max by (job, book) (juno_archive_age_seconds) < 0
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.job }} has an archive, but no round has ever succeeded."
       # Raise the threshold if reports take longer than two minutes.
       - alert: JunoQueryLong
         expr: juno_query_oldest_seconds > 120

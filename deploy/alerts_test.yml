@@ -128,6 +128,20 @@ tests:
           - exp_labels: { severity: ticket, job: juno, instance: n2 }
             exp_annotations:
               summary: n2 has not been archived for over an hour.
+  # One node archives for the cluster juno. Nobody has ever archived the single node of shop.
+  - interval: 1m
+    input_series:
+      - { series: 'juno_archive_age_seconds{job="juno",instance="n1"}', values: '30x20' }
+      - { series: 'juno_archive_age_seconds{job="juno",instance="n2"}', values: '-1x20' }
+      - { series: 'juno_archive_age_seconds{job="shop",instance="s1"}', values: '-1x20' }
+    alert_rule_test:
+      - { eval_time: 10m, alertname: JunoNeverArchived, exp_alerts: [] }
+      - eval_time: 18m
+        alertname: JunoNeverArchived
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: shop }
+            exp_annotations:
+              summary: shop has an archive, but no round has ever succeeded.
   - interval: 1m
     input_series:
       - { series: 'juno_damaged{job="juno",instance="n1"}', values: '1x120' }

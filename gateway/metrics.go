@@ -278,7 +278,8 @@ func (c *nodeCollector) Collect(to chan<- prometheus.Metric) {
 	if r.Witnesses > 0 {
 		figures = append(figures, witnessGauges...)
 	}
-	if r.Archived > 0 || r.ArchivedAgeMillis > 0 {
+	// The setting alone shows the gauges, so that an archiver that never ran raises an alert.
+	if r.History.Archive != "" || r.Archived > 0 || r.ArchivedAgeMillis > 0 {
 		figures = append(figures, archiveGauges...)
 	}
 	for _, g := range figures {

@@ -47,7 +47,7 @@ var witnessGauges = []gauge{
 // predecessor has.
 var archiveGauges = []gauge{
 	{
-		"juno_archive_age_seconds", "Age of the newest successful round of juno archive.",
+		"juno_archive_age_seconds", "Age of the newest successful archive round; -1: none.",
 		func(r *juno.NodeReport) float64 { return seconds(r.ArchivedAgeMillis) }, false,
 	},
 	{

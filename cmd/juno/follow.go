@@ -11,10 +11,8 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/serve/archiver"
 )
-
-// finalRoundMax bounds the round after a signal. systemd kills a service 90 seconds after it.
-const finalRoundMax = time.Minute
 
 // checkFollow refuses --every without --follow.
 func checkFollow(set *flag.FlagSet, follow bool) error {
@@ -45,7 +43,7 @@ func repeat(
 			return err
 		}
 	}
-	final, cancel := context.WithTimeout(context.WithoutCancel(ctx), finalRoundMax)
+	final, cancel := context.WithTimeout(context.WithoutCancel(ctx), archiver.FinalRoundMax)
 	defer cancel()
 	err := refresh() // the signal may have come after the last one
 	if err == nil {

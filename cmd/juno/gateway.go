@@ -12,6 +12,7 @@ import (
 	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/serve"
+	"juno/internal/serve/archiver"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/service"
 )
@@ -21,6 +22,7 @@ var gatewayVerb = cli.Verb{
 	Summary: "serve HTTP, the web UI and the PostgreSQL protocol",
 	Help: `  juno gateway books --sign-as alice
   curl localhost:7180/v1/accounts
+  juno gateway books --archive DIR       also archive the log, to a directory or S3
   juno gateway --connect town            a cluster; no single node is trusted
   juno gateway --books tenants           each ledger in a directory, below /NAME/
   juno gateway --scratch bank,alice      a temporary ledger for tests
@@ -42,7 +44,7 @@ the database NAME. --sign-as names a client of each ledger, and --tokens only gu
 
 With --scratch it prints its address as JSON. A line such as "advance 7 days" on standard input
 moves the ledger's clock, and the end of the input deletes the ledger.
-`,
+` + archiveFlagHelp,
 	Args:  "[DIR]",
 	Setup: setupGateway,
 }
@@ -54,7 +56,11 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 	clients := set.String("scratch", "", "serve a temporary ledger with these `clients`")
 	books := set.String("books", "", "serve each ledger in this `directory`")
 	o.Add(set)
+	archive := archiver.AddFlags(set)
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
+		if err := archive.Check(); err != nil {
+			return err
+		}
 		o.HTTP = cmp.Or(o.HTTP, ":0") // as net.Listen reads an empty address
 		o.Err, o.Log, o.Reload = c.Err, service.EventLog(c), serve.Hangups()
 		given := givenFlags(set)
@@ -62,11 +68,14 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 			if len(words) > 0 || given["connect"] || given["scratch"] {
 				return cli.Usagef("--books: leave out DIR, --connect and --scratch")
 			}
-			return gatewayToBooks(ctx, c, *books, o)
+			return gatewayToBooks(ctx, c, *books, o, archive)
 		}
 		if given["scratch"] {
 			if len(words) > 0 || given["connect"] {
 				return cli.Usagef("--scratch creates its own ledger: leave out DIR and --connect")
+			}
+			if archive.Enabled() {
+				return cli.Usagef("--scratch deletes its ledger at the end: leave out --archive")
 			}
 			if !given["listen"] {
 				o.HTTP = "127.0.0.1:0"
@@ -78,18 +87,27 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 			return err
 		}
 		if *far != "" || backend.IsClientDirectory(path) {
+			if archive.Enabled() {
+				return cli.Usagef("a gateway to a cluster has no log to archive: give --archive " +
+					"to juno server")
+			}
 			return gatewayToCluster(ctx, c, path, o)
 		}
-		return gatewayToDirectory(ctx, c, path, o)
+		return gatewayToDirectory(ctx, c, path, o, archive)
 	}
 }
 
 // gatewayToDirectory serves an embedded ledger.
-func gatewayToDirectory(ctx context.Context, c cli.Console, path string, o serve.Options) error {
+func gatewayToDirectory(
+	ctx context.Context, c cli.Console, path string, o serve.Options, archive *archiver.Flags,
+) error {
+	if err := archive.Prepare(ctx, backendOptions(c), path); err != nil {
+		return err
+	}
 	if !backend.IsBackup(path) {
 		backend.AskForLock(path)
 	}
-	ledger, closeLedger, err := openServed(ctx, path, backendOptions(c), o.Log)
+	ledger, closeLedger, err := openServed(ctx, path, backendOptions(c), o.Log, archive)
 	if err != nil {
 		return err
 	}
@@ -97,17 +115,28 @@ func gatewayToDirectory(ctx context.Context, c cli.Console, path string, o serve
 }
 
 // gatewayToBooks serves the embedded ledgers in a directory.
-func gatewayToBooks(ctx context.Context, c cli.Console, root string, o serve.Options) error {
-	ports, err := serve.StartBooks(root, openServed, o)
+func gatewayToBooks(
+	ctx context.Context, c cli.Console, root string, o serve.Options, archive *archiver.Flags,
+) error {
+	open := func(
+		ctx context.Context, path string, o backend.Options, log *slog.Logger,
+	) (backend.Backend, func() error, error) {
+		if err := archive.Prepare(ctx, o, path); err != nil {
+			return nil, nil, err
+		}
+		return openServed(ctx, path, o, log, archive)
+	}
+	ports, err := serve.StartBooks(root, open, o)
 	if err != nil {
 		return err
 	}
 	return runPorts(ctx, c, ports, "each book in "+root)
 }
 
-// openServed is a serve.Opener. The node of a backup starts with the first write.
+// openServed opens a directory for a gateway. The node of a backup starts with the first write.
+// The caller has called archive.Prepare, which refuses a backup, so a standby is never archived.
 func openServed(
-	ctx context.Context, path string, o backend.Options, log *slog.Logger,
+	ctx context.Context, path string, o backend.Options, log *slog.Logger, archive *archiver.Flags,
 ) (_ backend.Backend, close func() error, _ error) {
 	attach := func(ledger *embedded.Ledger) (detach func()) {
 		unshare := service.Share(log, ledger)
@@ -130,11 +159,15 @@ func openServed(
 	if err != nil {
 		return nil, nil, err
 	}
+	finish, err := archive.Start(ledger, ledger.Close, o, log)
+	if err != nil {
+		return nil, nil, err
+	}
 	detach, node := attach(ledger), backend.NewNode(o, ledger, ledger.Report)
 	return node, func() error {
 		node.Disconnect()
 		detach()
-		return ledger.Close()
+		return finish()
 	}, nil
 }
 

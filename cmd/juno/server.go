@@ -4,6 +4,7 @@ import (
 	"flag"
 
 	"juno/internal/cli"
+	"juno/internal/serve/archiver"
 	"juno/internal/serve/service"
 )
 
@@ -13,11 +14,13 @@ var serverVerb = cli.Verb{
 	Help: `  juno init books --nodes 4
   juno server books/node1
   juno server books/node1 --log-format json 2>> /var/log/juno.log
-` + service.NodeHelp,
+  juno server books/node1 --archive s3://bucket/books
+` + service.NodeHelp + archiveFlagHelp,
 	Args:  "DIR",
 	Setup: setupServer,
 }
 
 func setupServer(set *flag.FlagSet) cli.Action {
-	return service.Node{Program: "juno", Version: version}.Setup(set)
+	node := service.Node{Program: "juno", Version: version, Archive: archiver.AddFlags(set)}
+	return node.Setup(set)
 }

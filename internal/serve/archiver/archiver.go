@@ -3,6 +3,9 @@
 // Package archive writes the files. A round also does everything else that an operator relies on:
 // it fences other directories after a takeover, reads the files back so that the node may drop its
 // entries, and records its success for monitoring.
+//
+// The subcommand juno archive calls [Archiver.Round] itself. A gateway or a node uses [Flags],
+// which runs the same rounds in the background.
 package archiver
 
 import (
@@ -36,6 +39,9 @@ type Options struct {
 	// AcceptLoss gives up the entries that neither the log nor the archive has.
 	AcceptLoss bool
 	Output     Output
+
+	// inService says that the rounds run in the process of a gateway or a node.
+	inService bool
 }
 
 // Output receives the messages of an Archiver. All fields are required.
@@ -57,6 +63,8 @@ type Archiver struct {
 	shown   juno.Index // the archive's last entry after the newest successful update
 	warned  bool
 
+	inService bool
+
 	tracker *coverage.Tracker // nil unless it is the regular archive
 	accept  bool
 	doubt   string // the newest that was printed
@@ -73,11 +81,11 @@ func New(ledger *embedded.Ledger, o Options) (*Archiver, error) {
 		return nil, err
 	}
 	a := &Archiver{
-		output: o.Output, repeats: o.Repeats, accept: o.AcceptLoss,
+		output: o.Output, repeats: o.Repeats, accept: o.AcceptLoss, inService: o.inService,
 		o:      &archive.Options{To: o.Store, ID: dir.Genesis.ID()},
-		to:     destination{address: archivefile.Absolute(o.Address), dir: dir, settings: &settings},
 		record: roundRecorder(dir.Path, o.Output.Warn),
 	}
+	a.to = destination{address: archivefile.Absolute(o.Address), dir: dir, settings: &settings}
 	a.readFrom(ledger)
 	return a, nil
 }
@@ -131,12 +139,25 @@ func (a *Archiver) update(ctx context.Context) (juno.Index, error) {
 	a.o.Progress = bar.Report
 	last, err := archive.Update(ctx, a.o)
 	bar.Stop()
+	if a.inService && errors.Is(err, archive.ErrAhead) && a.isAheadByPeer(ctx) {
+		err = nil
+	}
 	if err == nil {
 		a.noteRound(ctx, last)
 	} else if a.guard.Alone() {
 		err = a.fenceAfter(ctx, err)
 	}
 	return last, err
+}
+
+// isAheadByPeer reports whether the archive is ahead only because another node of the cluster has
+// archived more of the same history. That is the usual case when all nodes have the same flags.
+func (a *Archiver) isAheadByPeer(ctx context.Context) bool {
+	if a.guard.Alone() {
+		return false
+	}
+	c := a.guard.Compare(ctx, a.to.address)
+	return c.Err == nil && c.Fork == 0 && c.Proven >= c.Tip
 }
 
 // noteSnapshotStart says where the first entries of a ledger are, unless its own files have them.

@@ -105,8 +105,8 @@ func (a *Archiver) permit(held datadir.Archived) error {
 		return err
 	}
 	if held.To != before.To {
-		fmt.Fprintf(a.output.Results, "%s may drop entries up to %d, which were read back\n", dir.Path,
-			held.To.Index)
+		fmt.Fprintf(a.output.Results, "%s may drop entries up to %d, which were read back\n",
+			dir.Path, held.To.Index)
 	}
 	return nil
 }

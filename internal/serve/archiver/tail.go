@@ -17,6 +17,10 @@ import (
 // The error says that those entries stay out of the archive. A switch-over relies on the exit code
 // of the last round, so the round must then fail, although it still archives the earlier entries.
 func (a *Archiver) certifyTail(ctx context.Context) error {
+	if !a.ledger.ReadOnly() {
+		// The node runs in this process, and writes its certificates when the round asks for them.
+		return nil
+	}
 	ledger, dir := a.ledger.Internal(inside.Key{}), a.to.dir
 	certified, err := a.ledger.Certified(ctx)
 	last := ledger.Acknowledged()

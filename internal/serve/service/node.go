@@ -12,6 +12,7 @@ import (
 	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/serve"
+	"juno/internal/serve/archiver"
 	"juno/internal/serve/backend"
 	"juno/server"
 )
@@ -29,6 +30,9 @@ type Node struct {
 	Program, Version string
 	// Engine returns the engine for a directory. If it is nil, the node runs Juno's own.
 	Engine func(path string, log *slog.Logger) (embedded.Engine, error)
+	// Archive has the flags with which the node archives itself. It is nil for a program that does
+	// not offer them.
+	Archive *archiver.Flags
 }
 
 // Setup is a cli.Verb.Setup.
@@ -40,6 +44,9 @@ func (n Node) Setup(set *flag.FlagSet) cli.Action {
 	o := serve.Options{Version: n.Version}
 	o.AddToNode(set)
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
+		if err := n.Archive.Check(); err != nil {
+			return err
+		}
 		o.Err, o.Log, o.Reload = c.Err, eventLog(c, level), serve.Hangups()
 		options := server.Options{
 			Listen: *listen, Software: n.Program + " " + n.Version, Log: o.Log, Context: ctx,
@@ -49,12 +56,20 @@ func (n Node) Setup(set *flag.FlagSet) cli.Action {
 				return err
 			}
 		}
+		opening := backend.Options{Version: n.Version, Err: c.Err}
+		if err := n.Archive.Prepare(ctx, opening, words[0]); err != nil {
+			return err
+		}
 		backend.AskForLock(words[0])
 		s, err := server.Open(words[0], options)
 		if err != nil {
 			return err
 		}
-		defer func() { err = errors.Join(err, s.Close()) }()
+		closeNode, err := n.Archive.Start(s.Ledger, s.Close, opening, o.Log)
+		if err != nil {
+			return err
+		}
+		defer func() { err = errors.Join(err, closeNode()) }()
 		return serveNode(ctx, s, o, c.Out)
 	}
 }

@@ -32,9 +32,7 @@ func (g *Guard) Fence(
 		return false, nil
 	}
 	c := g.Compare(ctx, address)
-	atFork, _ := c.writers.Of(c.Fork)
-	archived := slices.Contains(c.writers, w) && c.Proven >= w.First && atFork != w
-	if c.copied || c.fenced() || archived {
+	if c.copied || c.fenced() || c.HasTakeover(w) {
 		return false, nil
 	}
 	store, err := archivefile.Open(address)
@@ -50,6 +48,12 @@ func (g *Guard) Fence(
 		err = fmt.Errorf("%s is damaged: remove it", name)
 	}
 	return signed, err
+}
+
+// HasTakeover reports whether the archive has the first entry of one of the directory's writers.
+func (c *Comparison) HasTakeover(w lineage.Writer) bool {
+	atFork, _ := c.writers.Of(c.Fork)
+	return slices.Contains(c.writers, w) && c.Proven >= w.First && atFork != w
 }
 
 func putSigned(

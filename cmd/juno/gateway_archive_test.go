@@ -1,0 +1,382 @@
+package main
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"sync"
+	"testing"
+
+	"juno"
+	"juno/internal/sys/launch"
+	"juno/internal/test/testcluster"
+	"juno/internal/test/testenv"
+)
+
+// site is a working directory in which a test runs juno as an operator does.
+type site struct {
+	t   *testing.T
+	dir string
+}
+
+func newSite(t *testing.T) site {
+	t.Parallel()
+	return site{t, t.TempDir()}
+}
+
+func (s site) command(words ...string) *exec.Cmd {
+	cmd := exec.Command("juno", words...)
+	cmd.Dir = s.dir
+	return cmd
+}
+
+// run runs juno, wants exit code 0, and returns its standard output.
+func (s site) run(words ...string) string {
+	s.t.Helper()
+	var stderr bytes.Buffer
+	cmd := s.command(words...)
+	cmd.Stderr = &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		s.t.Fatalf("juno %v: %v\n%s%s", words, err, out, &stderr)
+	}
+	return string(out)
+}
+
+func (s site) must(err error) {
+	s.t.Helper()
+	if err != nil {
+		s.t.Fatal(err)
+	}
+}
+
+func (s site) path(name string) string { return filepath.Join(s.dir, name) }
+
+// create makes a ledger with the two accounts that pay uses.
+func (s site) create(name string) {
+	s.run("init", name, "--clients", "bank")
+	s.run("shell", name, "-c",
+		`Group ref "setup" { Do "CreateCurrency USD 2"; Open "cash" floor none; Open "shop" }`)
+}
+
+// references returns the references of the payments in a directory.
+func (s site) references(name string) map[string]bool {
+	found := map[string]bool{}
+	for _, reference := range strings.Fields(s.run("shell", name, "--format", "csv", "-c",
+		"SELECT reference FROM journal")) {
+		found[reference] = true
+	}
+	return found
+}
+
+// served is a running juno gateway or juno server.
+type served struct {
+	*launch.Process
+	url, token string
+}
+
+var servedAt = regexp.MustCompile(`is served at (http://[0-9.:]+)`)
+
+// serve starts juno gateway or juno server with an HTTP port that signs for the client bank.
+func (s site) serve(verb string, words ...string) served {
+	s.t.Helper()
+	port := map[string]string{"gateway": "--listen", "server": "--gateway"}[verb]
+	words = append([]string{verb, port, "127.0.0.1:0", "--sign-as", "bank"}, words...)
+	if verb == "server" {
+		words = append(words, "--listen", "127.0.0.1:0")
+	}
+	p, err := launch.Start(s.command(words...), "")
+	s.must(err)
+	s.t.Cleanup(p.Kill)
+	s.until("the port", func() bool { return servedAt.MatchString(p.Tail()) || !p.Running() })
+	if !p.Running() {
+		s.t.Fatal(p.Failure())
+	}
+	return served{Process: p, url: servedAt.FindStringSubmatch(p.Tail())[1]}
+}
+
+func (s site) until(what string, done func() bool) {
+	s.t.Helper()
+	s.must(testcluster.Until(what, done))
+}
+
+// call returns the status and the body of an answer. The status is 0 if there is no answer.
+func (p served) call(method, path, body string) (status int, answer string) {
+	request, err := http.NewRequest(method, p.url+path, strings.NewReader(body))
+	if err != nil {
+		return 0, err.Error()
+	}
+	request.Header.Set("Content-Type", "application/json")
+	if p.token != "" {
+		request.Header.Set("Authorization", "Bearer "+p.token)
+	}
+	response, err := http.DefaultClient.Do(request)
+	if err != nil {
+		return 0, err.Error()
+	}
+	defer response.Body.Close()
+	text, _ := io.ReadAll(response.Body) // the status alone acknowledges a payment
+	return response.StatusCode, string(text)
+}
+
+// pay posts a payment, and returns the HTTP status.
+func (p served) pay(reference string) int {
+	status, _ := p.call(http.MethodPost, "/v1/journal", fmt.Sprintf(`{"reference":%q,"postings":[`+
+		`{"account":"cash","debit":"1","currency":"USD"},`+
+		`{"account":"shop","credit":"1","currency":"USD"}]}`, reference))
+	return status
+}
+
+func (p served) mustPay(t *testing.T, reference string) {
+	t.Helper()
+	if status := p.pay(reference); status/100 != 2 {
+		t.Fatalf("payment %s has status %d\n%s", reference, status, p.Tail())
+	}
+}
+
+// archiveAge returns the value of the metric juno_archive_age_seconds, or "" if it is absent.
+func (p served) archiveAge() string {
+	_, metrics := p.call(http.MethodGet, "/metrics", "")
+	_, rest, _ := strings.Cut(metrics, "\njuno_archive_age_seconds ")
+	value, _, _ := strings.Cut(rest, "\n")
+	return value
+}
+
+func (s site) awaitRound(p served) {
+	s.t.Helper()
+	s.until("a round", func() bool {
+		age := p.archiveAge()
+		return age != "" && age != "-1"
+	})
+}
+
+// stopUnderLoad stops a process while many callers pay, and returns the acknowledged references.
+func (s site) stopUnderLoad(p served, prefix string) (acknowledged []string) {
+	const payers, paymentsBeforeStop = 16, 200
+	var mu sync.Mutex
+	var paying sync.WaitGroup
+	for payer := range payers {
+		paying.Go(func() {
+			for n := 0; ; n++ {
+				reference := fmt.Sprintf("%s-%d-%d", prefix, payer, n)
+				if p.pay(reference)/100 != 2 {
+					return
+				}
+				mu.Lock()
+				acknowledged = append(acknowledged, reference)
+				mu.Unlock()
+			}
+		})
+	}
+	s.until("enough payments", func() bool {
+		mu.Lock()
+		defer mu.Unlock()
+		return len(acknowledged) >= paymentsBeforeStop
+	})
+	s.must(p.Stop())
+	paying.Wait()
+	return acknowledged
+}
+
+func (s site) wantPayments(name string, acknowledged []string) {
+	s.t.Helper()
+	has, lost := s.references(name), 0
+	for _, reference := range acknowledged {
+		if !has[reference] {
+			lost++
+		}
+	}
+	if lost > 0 {
+		s.t.Errorf("%s lacks %d of %d acknowledged payments", name, lost, len(acknowledged))
+	}
+}
+
+func wantExitCode(t *testing.T, err error, want int) {
+	t.Helper()
+	var exit *exec.ExitError
+	if !errors.As(err, &exit) || exit.ExitCode() != want {
+		t.Fatalf("got %v, want exit code %d", err, want)
+	}
+}
+
+// TestSwitchOverLosesNoPayment stops a primary under load, switches to the standby, and back. With
+// an hour between rounds, only the final round can archive the payments. With a millisecond, the
+// stop interrupts a round.
+func TestSwitchOverLosesNoPayment(t *testing.T) {
+	testenv.Slow(t)
+	for verb, every := range map[string]string{"gateway": "1h", "server": "1ms"} {
+		t.Run(verb, func(t *testing.T) {
+			s := newSite(t)
+			s.create("east")
+			flags := []string{"--archive", "vault", "--archive-every", every}
+			east := s.serve(verb, append(flags, "east")...)
+			s.awaitRound(east)
+			s.run("restore", "vault", "west", "--update", "--keys", "east")
+			acknowledged := s.stopUnderLoad(east, "east")
+
+			s.run("resume", "west")
+			s.wantPayments("west", acknowledged)
+			west := s.serve(verb, append(flags, "west")...)
+			acknowledged = append(acknowledged, s.stopUnderLoad(west, "west")...)
+
+			s.run("scrub", "east", "--from", "vault")
+			s.run("resume", "east")
+			s.wantPayments("east", acknowledged)
+			s.must(s.serve(verb, append(flags, "east")...).Stop())
+			s.run("verify", "vault")
+		})
+	}
+}
+
+// TestStandbyFencesRunningPrimary fails over while the old primary runs. Only the flag has named
+// the archive to either directory.
+func TestStandbyFencesRunningPrimary(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.create("east")
+	east := s.serve("gateway", "east", "--archive", "vault", "--archive-every", "20ms")
+	s.awaitRound(east)
+	s.run("restore", "vault", "west", "--update", "--keys", "east")
+	s.run("resume", "west")
+	west := s.serve("gateway", "west", "--archive", "vault")
+	s.awaitRound(west)
+
+	s.until("the fence", func() bool {
+		status, _ := east.call(http.MethodGet, "/readyz", "")
+		return status == http.StatusServiceUnavailable
+	})
+	if got, want := east.pay("late"), http.StatusServiceUnavailable; got != want {
+		t.Errorf("the old primary answers a payment with %d, want %d", got, want)
+	}
+	west.mustPay(t, "new")
+	wantExitCode(t, east.Stop(), 1)
+	s.must(west.Stop())
+
+	// The fence does not depend on the flag, because the flag has written the setting.
+	out, err := s.command("shell", "east", "-c", `Open "late"`).CombinedOutput()
+	if err == nil || !strings.Contains(string(out), "another copy has taken over") {
+		t.Errorf("a write to the stopped old primary: %v\n%s", err, out)
+	}
+	s.run("restore", "vault", "check")
+	s.wantPayments("check", []string{"new"})
+}
+
+// TestFailedRoundsStopNoPayment puts a file where the archive's folder should be.
+func TestFailedRoundsStopNoPayment(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.create("books")
+	s.must(os.WriteFile(s.path("mount"), nil, 0o600))
+	flags := []string{"books", "--archive", "mount/vault", "--archive-every", "20ms"}
+	p := s.serve("gateway", flags...)
+	s.until("a warning", func() bool { return strings.Contains(p.Tail(), "round failed") })
+	p.mustPay(t, "first")
+	if got, want := p.archiveAge(), "-1"; got != want {
+		t.Errorf("before any successful round the age is %q, want %q", got, want)
+	}
+	wantExitCode(t, p.Stop(), 1)
+	if !strings.Contains(p.Tail(), "juno archive books --to "+s.path("mount/vault")) {
+		t.Errorf("the failure names no remedy:\n%s", p.Tail())
+	}
+
+	p = s.serve("gateway", flags...)
+	p.mustPay(t, "second")
+	s.must(os.Remove(s.path("mount")))
+	s.awaitRound(p)
+	s.must(p.Stop())
+	s.run("restore", "mount/vault", "check")
+	s.wantPayments("check", []string{"first", "second"})
+
+	out, err := s.command("gateway", "books", "--archive", "other").CombinedOutput()
+	wantExitCode(t, err, 1)
+	if !strings.Contains(string(out), "contradicts the setting archive") {
+		t.Errorf("another archive: %s", out)
+	}
+}
+
+// TestArchivedTakeoverIsServed starts a copy that took over by a write and has archived that. An
+// outage of the archive must not keep such a primary from starting again.
+func TestArchivedTakeoverIsServed(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.create("lost")
+	s.run("archive", "lost", "--to", "vault")
+	s.run("restore", "vault", "books", "--keys", "lost")
+	s.run("shell", "books", "-c", `Open "new"`)
+	s.run("archive", "books", "--to", "vault")
+	s.must(s.serve("gateway", "books", "--archive", "vault").Stop())
+
+	s.must(os.Rename(s.path("vault"), s.path("unmounted")))
+	s.must(os.WriteFile(s.path("vault"), nil, 0o600))
+	s.serve("gateway", "books", "--archive", "vault").mustPay(t, "during-outage")
+}
+
+// TestEveryBookIsArchived also checks that a refused book does not affect the others.
+func TestEveryBookIsArchived(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.must(os.Mkdir(s.path("tenants"), 0o700))
+	s.create("tenants/north")
+	s.create("tenants/south")
+	s.create("elsewhere")
+	s.run("backup", "elsewhere", "tenants/copy")
+	tokens := map[string]string{}
+	for _, book := range []string{"north", "south", "copy"} {
+		var stderr bytes.Buffer
+		cmd := s.command("token", "shop", "submit")
+		cmd.Stderr = &stderr
+		line, err := cmd.Output()
+		s.must(err)
+		s.must(os.WriteFile(s.path("tenants/"+book+"/tokens"), line, 0o600))
+		words := strings.Fields(stderr.String())
+		tokens[book] = words[len(words)-1]
+	}
+	p := s.serve("gateway", "--books", "tenants", "--archive", "vault", "--archive-every", "1h")
+	book := func(name string) served { return served{p.Process, p.url + "/" + name, tokens[name]} }
+	s.until("the books", func() bool {
+		return book("north").pay("north")/100 == 2 && book("south").pay("south")/100 == 2
+	})
+	if got, want := book("copy").pay("copy"), http.StatusServiceUnavailable; got != want {
+		t.Errorf("a copy answers a payment with %d, want %d", got, want)
+	}
+	s.must(p.Stop())
+	for _, name := range []string{"north", "south"} {
+		s.run("restore", "vault", name, "--keys", "tenants/"+name)
+		s.wantPayments(name, []string{name})
+	}
+}
+
+// TestNodesShareAnArchive gives the flag to every node of a cluster. The node that stops first is
+// behind the archive when it starts again alone, which is no failure.
+func TestNodesShareAnArchive(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	v := newVillage(t, 4)
+	start := func(path string) *launch.Process {
+		p, err := launch.Start(s.command("server", path, "--archive", "vault"), "")
+		s.must(err)
+		t.Cleanup(p.Kill)
+		s.must(p.Ready())
+		return p
+	}
+	for id := range v.Paths {
+		v.Stop(juno.NodeID(id + 1))
+	}
+	var nodes []*launch.Process
+	for _, path := range v.Paths[1:] {
+		nodes = append(nodes, start(path))
+	}
+	s.run("shell", "--connect", v.Paths[0], "--as", "bank", "-c", `Open "later"`)
+	for _, p := range nodes {
+		s.must(p.Stop())
+	}
+	s.must(start(v.Paths[0]).Stop())
+	s.run("verify", "vault")
+}

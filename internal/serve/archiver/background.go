@@ -1,0 +1,125 @@
+package archiver
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"sync"
+	"time"
+
+	"juno"
+	"juno/embedded"
+	"juno/internal/recovery/salvage"
+	"juno/internal/serve/backend"
+	"juno/objects"
+	"juno/vfs"
+)
+
+// FinalRoundMax bounds the round after a signal. systemd kills a service 90 seconds after it.
+const FinalRoundMax = time.Minute
+
+// Start runs rounds beside an open ledger, the first one at once. A failed round is only a warning
+// in the log, because an outage of the archive must not stop payments.
+//
+// closeLedger closes the ledger, and Start takes charge of it: the caller calls the returned
+// function instead, after the ports have drained. That runs the final round, closes the ledger, and
+// fails unless the archive has every committed entry. If Start fails, it has closed the ledger.
+func (f *Flags) Start(
+	ledger *embedded.Ledger, closeLedger func() error, o backend.Options, log *slog.Logger,
+) (finish func() error, _ error) {
+	if !f.Enabled() {
+		return closeLedger, nil
+	}
+	store, err := objects.Open(f.address, vfs.OS{})
+	if err != nil {
+		return nil, errors.Join(err, closeLedger())
+	}
+	a, err := New(ledger, Options{
+		Address: f.address, Store: store, Repeats: true, inService: true,
+		Output: Output{
+			Results: io.Discard, Progress: io.Discard,
+			Warn: func(text string) { log.Warn(text, "event", "warning") },
+			Note: func(text string) { log.Info(text, "event", "message") },
+		},
+	})
+	if err != nil {
+		return nil, errors.Join(err, closeLedger())
+	}
+	ctx, stop := context.WithCancel(context.Background())
+	var running sync.WaitGroup
+	running.Go(func() { a.repeat(ctx, f.every) })
+	return func() error {
+		stop()
+		running.Wait()
+		return a.finish(closeLedger, o)
+	}, nil
+}
+
+// repeat runs rounds until ctx ends.
+func (a *Archiver) repeat(ctx context.Context, every time.Duration) {
+	for ctx.Err() == nil {
+		if err := a.Round(ctx); err != nil && ctx.Err() == nil {
+			a.output.Warn(fmt.Sprintf("an archive round failed, and is tried again: %s",
+				juno.Clean(err.Error())))
+		}
+		select {
+		case <-ctx.Done():
+		case <-time.After(every):
+		}
+	}
+}
+
+// finish runs the final round and closes the ledger.
+//
+// The round comes first, because an operator may move the directory as soon as its lock is free.
+// The node still runs meanwhile, and can commit more: a deadline passes, or a client writes through
+// the node's own port. A second round then reads those entries from the closed log. It also stands
+// in for the first if the node has failed.
+func (a *Archiver) finish(closeLedger func() error, o backend.Options) error {
+	ctx, cancel := context.WithTimeout(context.Background(), FinalRoundMax)
+	defer cancel()
+	err := a.Round(ctx)
+	committed, hasNode := lastCommitted(a.ledger), !a.ledger.ReadOnly()
+	errClose := closeLedger()
+	if hasNode { // only a node's status can change, and be read after the close
+		committed = lastCommitted(a.ledger)
+	}
+	if (err != nil || a.shown < committed) && ctx.Err() == nil {
+		err = a.roundFromClosedLog(ctx, o)
+	}
+	if err == nil && a.shown < committed {
+		err = fmt.Errorf("it lacks %s", salvage.Entries(a.shown+1, committed))
+	}
+	if err != nil {
+		// The cause is not wrapped: this is a failure, whatever exit code the cause would give.
+		return errors.Join(errClose, fmt.Errorf("the final round failed, so the newest entries "+
+			"may be missing from the archive: %s\nto repeat the round: juno archive %s --to %s",
+			err.Error(), a.to.dir.Path, salvage.NameOf(a.to.address)))
+	}
+	a.output.Note(fmt.Sprintf("%s has ledger %s up to entry %d", a.o.To, a.o.ID, a.shown))
+	return errClose
+}
+
+// lastCommitted returns an entry that no acknowledged one comes after. A node publishes the two
+// positions separately, so either can be the newer one.
+func lastCommitted(ledger *embedded.Ledger) juno.Index {
+	status := ledger.Status()
+	return max(status.Committed.Index, status.Applied.Index)
+}
+
+// roundFromClosedLog runs a round on the files of a directory whose ledger was closed.
+func (a *Archiver) roundFromClosedLog(ctx context.Context, o backend.Options) (err error) {
+	path := a.to.dir.Path
+	log, err := backend.OpenLog(o, path)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, log.Close()) }()
+	if log.Directory().Genesis.ID() != a.o.ID || backend.IsCopy(path) {
+		return fmt.Errorf("%s was replaced by another directory", path)
+	}
+	a.readFrom(log)
+	return a.Round(ctx)
+}

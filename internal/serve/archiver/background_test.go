@@ -1,0 +1,56 @@
+package archiver
+
+import (
+	"errors"
+	"flag"
+	"io"
+	"log/slog"
+	"path/filepath"
+	"testing"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/serve/backend"
+	"juno/internal/storage/archivefile"
+)
+
+// TestWriteAfterTheFinalRoundIsArchived commits an entry between the final round and the close, as
+// a client of a node's own port can.
+func TestWriteAfterTheFinalRoundIsArchived(t *testing.T) {
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	path, vault := filepath.Join(t.TempDir(), "books"), filepath.Join(t.TempDir(), "vault")
+	_, err := datadir.Create(path, datadir.Options{Clients: []string{"bank"}, Open: true})
+	must(err)
+	set := flag.NewFlagSet("", flag.ContinueOnError)
+	f, o := AddFlags(set), backend.Options{Err: io.Discard}
+	must(set.Parse([]string{"--archive", vault}))
+	must(f.Prepare(t.Context(), o, path))
+	ledger, err := backend.OpenLedger(o, path)
+	must(err)
+	client, err := ledger.Client("bank")
+	must(err)
+
+	var acknowledged juno.Index
+	finish, err := f.Start(ledger, func() error {
+		outcomes, err := client.Submit(t.Context(), []string{"CreateAccount a"}, juno.Single, nil)
+		if err == nil {
+			acknowledged, err = outcomes[0].Index, outcomes[0].Err
+		}
+		return errors.Join(err, ledger.Close())
+	}, o, slog.New(slog.DiscardHandler))
+	must(err)
+	must(finish())
+
+	store, err := archivefile.Open(vault)
+	must(err)
+	listing, err := archivefile.List(t.Context(), store, ledger.Directory().Genesis.ID(), 0)
+	must(err)
+	if got, want := listing.Last(), acknowledged; got != want || want == 0 {
+		t.Errorf("the archive ends with entry %d, want %d", got, want)
+	}
+}
