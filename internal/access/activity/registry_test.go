@@ -11,7 +11,8 @@ import (
 func TestSessionsReachOnlyTheirOwnToken(t *testing.T) {
 	r := &Registry{}
 	open := func(token string, monitor bool) *Session {
-		s := r.Open(Client{Caller: &caller.Caller{Token: token}, Monitor: monitor})
+		who := &caller.Caller{Token: token, Rights: caller.Rights{Monitor: monitor}}
+		s := r.Open(Client{Caller: who})
 		t.Cleanup(s.Close)
 		return s
 	}
