@@ -5,6 +5,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"time"
 
 	"juno"
 	"juno/datadir"
@@ -27,7 +28,8 @@ var restoreVerb = cli.Verb{
   juno restore books.juno copy                           an export, read-only
   juno restore books before --to 2027-03-31T14:05:00Z    a point in time, read-only
   juno restore books standby --update                    only the entries that standby lacks
-  juno restore --connect auditor copy --update           the same from a cluster
+  juno restore ARCHIVE standby --update --follow         the same again and again
+  juno restore --connect auditor copy --update           an update from a cluster
   juno restore monday staging --sandbox                  a writable copy for tests
 
 SOURCE is a backup, a node's directory, an archive or an export, and is not changed. DIR must be
@@ -40,6 +42,11 @@ execution where it was, if that was of the same history.
 --update makes DIR, or brings it up to date if it is a backup or a restored copy. It checks the new
 entries as juno verify does, and only then appends them; an existing copy needs TMPDIR for that. A
 source that is forged, forked or shorter appends nothing, and gives exit code 3.
+
+--follow repeats the update from an archive, and prints how old the last entry is. While the archive
+is unreachable, incomplete or older than DIR, it warns and tries again. It exits with 0 once juno
+resume has made DIR the primary, and with 3 if the archive has another history. SOURCE becomes the
+setting archive of DIR, and is refused if that setting names another archive.
 
 --connect takes the place of SOURCE, for a client that may read everything. A quorum names the head,
 and if the entries of one node do not verify, those of the next are used.
@@ -81,9 +88,22 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 		"after a fork, keep the archive's entries of the writer with this `id`")
 	set.String("connect", "", "restore from the cluster of this client `directory`")
 	readerFlag(set)
-	run := restoreAction(set, &o)
+	follow := set.Bool("follow", false, "repeat --update from an archive until DIR is resumed")
+	every := set.Duration("every", time.Minute, "pause between the updates of --follow")
+	run := restoreAction(set, &o,
+		func(ctx context.Context, c cli.Console, path string, o restore.Options) error {
+			if *follow {
+				return followArchive(ctx, c, path, o, *every)
+			}
+			return runRestore(ctx, c, path, o)
+		})
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		words, err := restoreWords(set, words, o.Sandbox)
+		if err == nil && *follow {
+			err = checkRestoreFollow(set, o.Import.Update, words[0], *every)
+		} else if err == nil {
+			err = checkFollow(set, false)
+		}
 		if err != nil {
 			return err
 		}
@@ -129,10 +149,15 @@ func restoreWords(set *flag.FlagSet, words []string, sandbox bool) ([]string, er
 	return words, errors.Join(refuseEmpty(set, "connect"), checkReader(set))
 }
 
-func setupImport(set *flag.FlagSet) cli.Action { return restoreAction(set, &restore.Options{}) }
+func setupImport(set *flag.FlagSet) cli.Action {
+	return restoreAction(set, &restore.Options{}, runRestore)
+}
 
 // restoreAction adds the flags that juno restore and juno snapshot import share.
-func restoreAction(set *flag.FlagSet, o *restore.Options) cli.Action {
+func restoreAction(
+	set *flag.FlagSet, o *restore.Options,
+	restoreTo func(ctx context.Context, c cli.Console, path string, o restore.Options) error,
+) cli.Action {
 	ledger := ledgerFlag(set, "require the ledger with this `hash`")
 	known := knownFlag(set)
 	memory := memoryFlag(set)
@@ -151,7 +176,7 @@ func restoreAction(set *flag.FlagSet, o *restore.Options) cli.Action {
 			return err
 		}
 		o.Import.StateBytesMax, o.Sources = memory(), append(words[:1:1], o.Sources...)
-		run := func() error { return runRestore(ctx, c, words[1], *o) }
+		run := func() error { return restoreTo(ctx, c, words[1], *o) }
 		if !givenFlags(set)["connect"] {
 			return withDownloads(ctx, c, o.Sources[1:], run)
 		}
@@ -163,9 +188,25 @@ func restoreAction(set *flag.FlagSet, o *restore.Options) cli.Action {
 	}
 }
 
-func runRestore(ctx context.Context, c cli.Console, path string, o restore.Options) (err error) {
-	r, progress := restored{path: path}, phases{console: c}
+func runRestore(ctx context.Context, c cli.Console, path string, o restore.Options) error {
 	o.Warn = warnTo(c)
+	r, err := restoreOnce(ctx, c, path, o)
+	if err != nil {
+		return explainFailure(c, path, o, err)
+	}
+	if o.Import.Update || o.Cluster != nil && !o.Sandbox {
+		r.printUpdate(c)
+	}
+	r.print(c)
+	return nil
+}
+
+// restoreOnce runs a restore or an update, and shows its progress. The caller sets o.Warn, and may
+// set o.Inspect.
+func restoreOnce(
+	ctx context.Context, c cli.Console, path string, o restore.Options,
+) (_ *restored, err error) {
+	r, progress, inspect := &restored{path: path}, phases{console: c}, o.Inspect
 	o.Import.Progress = func(n uint64) { progress.report("reading", int(n), 0) }
 	o.Import.Open.Progress = progress.of("executing")
 	o.Confirm = func(doubt string) error { return confirmTakeover(c, doubt) }
@@ -174,6 +215,9 @@ func runRestore(ctx context.Context, c cli.Console, path string, o restore.Optio
 		if !o.Import.Update { // the source goes on, and ends its overdue entries itself
 			r.overdue, err = findOverdue(ctx, c, l)
 		}
+		if err == nil && inspect != nil {
+			err = inspect(l)
+		}
 		return err
 	}
 	if !o.Sandbox { // each attempt at a sandbox has another identity
@@ -181,16 +225,15 @@ func runRestore(ctx context.Context, c cli.Console, path string, o restore.Optio
 	}
 	r.Result, err = restore.Run(ctx, path, o)
 	progress.stop()
-	if err != nil && o.Import.Update && salvage.KindOf(path) == salvage.Directory {
+	return r, err
+}
+
+// explainFailure adds the remedy to an error of restoreOnce.
+func explainFailure(c cli.Console, path string, o restore.Options, err error) error {
+	if o.Import.Update && salvage.KindOf(path) == salvage.Directory {
 		return explainUpdate(c, o.Sources[0], path, err)
-	} else if err != nil {
-		return explainRestore(c, o.Sources[0], path, err)
 	}
-	if o.Import.Update || o.Cluster != nil && !o.Sandbox {
-		r.printUpdate(c)
-	}
-	r.print(c)
-	return nil
+	return explainRestore(c, o.Sources[0], path, err)
 }
 
 // unprovenExportAdvice is for an export in which nothing is wrong, and whose state lacks a proof.

@@ -26,13 +26,18 @@ func explainUpdate(c cli.Console, source, path string, err error) error {
 	case errors.Is(err, db.ErrDamaged):
 		return fmt.Errorf("%w\nthe state of the copy is damaged: delete %s, and repeat the command",
 			err, filepath.Join(path, "state"))
-	case errors.Is(err, embedded.ErrNotProven), errors.Is(err, snapshot.ErrCorrupt),
-		errors.Is(err, verify.ErrPin), errors.Is(err, juno.ErrNewer), isUndecided(err):
+	case isRefusal(err):
 		code := refuse(c, source, err, "text")
 		fmt.Fprintf(c.Out, "nothing was appended to %s\n", path)
 		return code
 	}
 	return err
+}
+
+// isRefusal reports whether an update has read its source, and cannot accept the history there.
+func isRefusal(err error) bool {
+	return errors.Is(err, embedded.ErrNotProven) || errors.Is(err, snapshot.ErrCorrupt) ||
+		errors.Is(err, verify.ErrPin) || errors.Is(err, juno.ErrNewer) || isUndecided(err)
 }
 
 // printUpdate says what was verified, and what was not.

@@ -1,0 +1,205 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"juno"
+	"juno/archive"
+	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/cli"
+	"juno/internal/known"
+	"juno/internal/recovery/restore"
+	"juno/internal/recovery/salvage"
+	"juno/internal/serve/archiver"
+	"juno/internal/serve/backend"
+	"juno/internal/storage/lineage"
+	"juno/internal/storage/takeover"
+	"juno/vfs"
+)
+
+// takeoverPoll is how often a standby that waits for its next update looks whether it was resumed.
+const takeoverPoll = 200 * time.Millisecond
+
+// checkRestoreFollow refuses the flags and sources with which juno restore cannot follow.
+func checkRestoreFollow(set *flag.FlagSet, update bool, source string, every time.Duration) error {
+	given := givenFlags(set)
+	for _, name := range []string{"connect", "from", "partial"} {
+		if given[name] {
+			return cli.Usagef("--follow does not go with --%s: use that in a single update", name)
+		}
+	}
+	// An archive that is not mounted, or has no file yet, is of an unknown kind.
+	kind := salvage.KindOf(source)
+	_, errHash := juno.ParseHash(filepath.Base(source))
+	switch {
+	case !update:
+		return cli.Usagef("--follow needs --update")
+	case every <= 0:
+		return cli.Usagef("want --every more than 0")
+	case kind != salvage.Archive && kind != salvage.Unknown, source == "":
+		return cli.Usagef("--follow follows an archive, and SOURCE is none")
+	case !archiver.FitsSetting(source):
+		return cli.Usagef("SOURCE begins or ends with a blank, or has a line break")
+	case errHash == nil: // the setting archive cannot name such a folder
+		return cli.Usagef("SOURCE is the folder of one ledger: for --follow, name the archive " +
+			"above it, and choose the ledger with --ledger")
+	}
+	return nil
+}
+
+// follower is one run of juno restore --follow, which keeps a standby up to date with an archive.
+type follower struct {
+	c            cli.Console
+	source, path string
+	options      restore.Options
+
+	wasCopy   bool       // the directory had not taken over when the command began
+	current   time.Time  // when the newest successful update began; zero before the first
+	last      juno.Index // the standby's last entry after that update
+	failing   bool       // the newest update has failed
+	warnings  []string   // of the running update
+	announced []string   // the warnings of the previous update, which are not printed again
+}
+
+// followArchive updates a standby until it is resumed, its history differs from the archive's, or
+// ctx ends. Each update takes the directory's lock and releases it, so juno resume can run between.
+func followArchive(
+	ctx context.Context, c cli.Console, path string, o restore.Options, every time.Duration,
+) error {
+	f := &follower{c: c, source: o.Sources[0], path: path, options: o}
+	f.wasCopy = !f.hasTakenOver()
+	f.options.Warn, f.options.Inspect = f.warn, f.writeSetting
+	if err := f.checkSetting(); err != nil {
+		return err
+	}
+	for ctx.Err() == nil {
+		if f.hasTakenOver() && f.isPrimary(ctx) {
+			fmt.Fprintf(c.Out, "%s was resumed, and follows the archive no more\n", path)
+			return nil
+		}
+		if err := f.step(ctx); err != nil {
+			return err
+		}
+		f.pause(ctx, every)
+	}
+	return nil
+}
+
+// step runs one update and reports its outcome. An error ends the command.
+func (f *follower) step(ctx context.Context) error {
+	began, first := time.Now(), f.current.IsZero()
+	f.announced, f.warnings = f.warnings, nil
+	r, err := restoreOnce(ctx, f.c, f.path, f.options)
+	switch {
+	case err == nil:
+		if first {
+			r.print(f.c)
+		}
+		if first || f.failing || r.Tip.Index != f.last {
+			fmt.Fprintf(f.c.Out, "%s has the whole archive, up to entry %d, which was committed "+
+				"%s ago\n", f.path, r.Tip.Index, roundedAge(r.time.Time()))
+		}
+		f.current, f.last, f.failing = began, r.Tip.Index, false
+		// A new standby has only now got its settings, from the directory of the keys.
+		return f.checkSetting()
+	case ctx.Err() != nil, f.hasTakenOver() && f.isPrimary(ctx):
+		return nil // the caller ends the command
+	case f.hasTakenOver(), !f.mayPass(err) && (first || isRefusal(err)):
+		// Before the first success, an unknown error is most likely a mistake in the command.
+		return explainFailure(f.c, f.path, f.options, err)
+	}
+	f.failing = true
+	lag := "has had no update since this command began"
+	if !first {
+		lag = fmt.Sprintf("ends with entry %d, and last had the whole archive %s ago", f.last,
+			roundedAge(f.current))
+	}
+	warnTo(f.c)(fmt.Sprintf("the update failed, and is tried again: %s; %s %s",
+		juno.Clean(err.Error()), f.path, lag))
+	return nil
+}
+
+// mayPass reports whether an update has failed for a reason that can end by itself: the archive is
+// unreachable, empty or older than the standby, or lacks files that the primary may archive again.
+// Another process may also hold the standby's lock for a moment.
+func (f *follower) mayPass(err error) bool {
+	if errors.Is(err, known.ErrContradicted) {
+		return false
+	}
+	passing := []error{
+		salvage.ErrUnread, salvage.ErrKind, archive.ErrNone, archive.ErrGap, archive.ErrDamaged,
+		datadir.ErrLocked,
+	}
+	return isUndecided(err) || salvage.KindOf(f.source) == salvage.Unknown ||
+		slices.ContainsFunc(passing, func(target error) bool { return errors.Is(err, target) })
+}
+
+func roundedAge(since time.Time) time.Duration {
+	return max(0, time.Since(since)).Round(time.Second)
+}
+
+// pause waits for the next update. It ends early with ctx, or when the standby has taken over.
+func (f *follower) pause(ctx context.Context, every time.Duration) {
+	due, poll := time.After(every), time.Tick(takeoverPoll)
+	for !f.hasTakenOver() {
+		select {
+		case <-ctx.Done():
+			return
+		case <-due:
+			return
+		case <-poll:
+		}
+	}
+}
+
+// hasTakenOver reports whether the directory is a ledger, and no longer a copy.
+func (f *follower) hasTakenOver() bool {
+	_, err := datadir.Open(f.path)
+	return err == nil && !backend.IsCopy(f.path)
+}
+
+// isPrimary reports whether an operator has resumed the directory, and no other has replaced it.
+// A former primary is no standby, so the command must not report success for it.
+func (f *follower) isPrimary(ctx context.Context) bool {
+	writers := lineage.Read(vfs.OS{}, f.path)
+	if len(writers) == 0 || !writers[len(writers)-1].Resumed {
+		return false
+	}
+	if f.wasCopy {
+		return true
+	}
+	// The resume may be old. The comparison also stores a fence that is new to the directory.
+	return forkFromArchive(ctx, f.c, f.path) == 0 && takeover.Outdated(vfs.OS{}, f.path) == ""
+}
+
+// checkSetting fails if the standby exists, and its setting names another archive. juno resume
+// would then look for the newest entries, and the primary for its fence, in different places.
+func (f *follower) checkSetting() error {
+	dir, err := datadir.Open(f.path)
+	if err != nil {
+		return nil // the update makes the directory, or explains why it cannot
+	}
+	_, err = archiver.CheckSetting(dir, f.source)
+	return err
+}
+
+// writeSetting runs inside an update whose source was verified. So a mistyped source never becomes
+// the setting, and a new standby never exists without it.
+func (f *follower) writeSetting(l *embedded.Ledger) error {
+	return archiver.WriteSetting(l.Directory(), f.source)
+}
+
+// warn prints a warning, unless the previous update had the same one.
+func (f *follower) warn(text string) {
+	f.warnings = append(f.warnings, text)
+	if !slices.Contains(f.announced, text) {
+		warnTo(f.c)(text)
+	}
+}

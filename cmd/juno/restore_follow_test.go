@@ -1,0 +1,105 @@
+package main
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"juno/internal/sys/launch"
+	"juno/internal/test/testenv"
+)
+
+// follow starts a standby that follows the archive in the folder vault.
+func (s site) follow(name string, flags ...string) *launch.Process {
+	s.t.Helper()
+	words := append([]string{"restore", "vault", name, "--update", "--follow"}, flags...)
+	p, err := launch.Start(s.command(words...), "")
+	s.must(err)
+	s.t.Cleanup(p.Kill)
+	return p
+}
+
+// awaitOutput waits until a process has printed a text, and fails if it ends without doing so.
+func (s site) awaitOutput(p *launch.Process, text string) {
+	s.t.Helper()
+	s.until(text, func() bool { return strings.Contains(p.Tail(), text) || !p.Running() })
+	if !strings.Contains(p.Tail(), text) {
+		s.t.Fatalf("want %q: %v", text, p.Failure())
+	}
+}
+
+// archiveAndAwait archives a ledger, and waits until a standby reports the same last entry.
+func (s site) archiveAndAwait(name string, standby *launch.Process) {
+	s.t.Helper()
+	_, last, _ := strings.Cut(s.run("archive", name, "--to", "vault"), "up to entry ")
+	s.awaitOutput(standby, "has the whole archive, up to entry "+strings.TrimSpace(last)+",")
+}
+
+// TestStandbyFollowsUntilItIsResumed is a failover with the three commands of the manual. The keys
+// were saved before the primary had the setting archive, so only --follow can give it to the
+// standby. Without it, juno resume would not append the payments of the final round.
+func TestStandbyFollowsUntilItIsResumed(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.create("east")
+	s.run("backup", "east", "saved")
+	east := s.serve("gateway", "east", "--archive", "vault", "--archive-every", "1h")
+	s.awaitRound(east)
+	standby := s.follow("west", "--keys", "saved", "--every", "1h")
+	s.awaitOutput(standby, "has the whole archive")
+	acknowledged := s.stopUnderLoad(east, "east")
+
+	s.run("resume", "west")
+	s.must(standby.Wait())
+	s.wantPayments("west", acknowledged)
+	s.must(s.serve("gateway", "west", "--archive", "vault").Stop())
+
+	// A service manager may start the command again on the new primary. On the old one it must
+	// fail, also if that was itself resumed once.
+	s.must(s.follow("west").Wait())
+	wantExitCode(t, s.follow("east").Wait(), 1)
+	s.run("scrub", "east", "--from", "vault")
+	s.run("resume", "east")
+	s.must(s.serve("gateway", "east", "--archive", "vault").Stop())
+	wantExitCode(t, s.follow("west").Wait(), 1)
+}
+
+// TestStandbySurvivesOutages starts before the archive exists. The archive then disappears, and
+// returns in an older state.
+func TestStandbySurvivesOutages(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.create("east")
+	standby := s.follow("west", "--keys", "east", "--every", "20ms")
+	s.awaitOutput(standby, "tried again")
+	s.archiveAndAwait("east", standby)
+	s.must(os.CopyFS(s.path("older"), os.DirFS(s.path("vault"))))
+	s.run("shell", "east", "-c", `Open "second"`)
+	s.archiveAndAwait("east", standby)
+
+	s.must(os.Rename(s.path("vault"), s.path("unmounted")))
+	s.awaitOutput(standby, "last had the whole archive")
+	s.must(os.Rename(s.path("older"), s.path("vault")))
+	s.awaitOutput(standby, "it is older or was cut off")
+
+	s.run("shell", "east", "-c", `Open "third"`)
+	s.archiveAndAwait("east", standby)
+	s.must(standby.Stop())
+	s.run("verify", "west")
+}
+
+// TestStandbyWithAnotherHistoryExits gives a standby an entry that the archive never gets.
+func TestStandbyWithAnotherHistoryExits(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.create("east")
+	s.run("backup", "east", "north")
+	s.run("shell", "east", "-c", `Open "abandoned"`)
+	s.run("restore", "east", "west", "--update")
+	s.run("resume", "north")
+	s.run("shell", "north", "-c", `Open "one"`, "-c", `Open "two"`)
+	s.run("archive", "north", "--to", "vault")
+	standby := s.follow("west", "--every", "20ms")
+	wantExitCode(t, standby.Wait(), 3)
+	s.awaitOutput(standby, "nothing was appended to west")
+}
