@@ -75,7 +75,8 @@ func TestPackage(t *testing.T) {
 	if needs != "" {
 		t.Errorf("the package depends on %s, and the program needs no library", needs)
 	}
-	checkUnits(t, root, "juno@", "juno-gateway@", "juno-witness@", "juno-archive@")
+	checkUnits(t, root, "juno@", "juno-gateway@", "juno-witness@", "juno-archive@",
+		"juno-standby@")
 }
 
 // TestPackageComet unpacks both debs, and starts a cluster with the command of the unit.

@@ -6,6 +6,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"juno/internal/sys/launch"
+	"juno/internal/test/testenv"
 )
 
 // unitList returns the words of all lines of a unit in deploy that set a key.
@@ -37,5 +40,25 @@ func TestArchiverStopsLast(t *testing.T) {
 	}
 	if !slices.Contains(after, "network-online.target") {
 		t.Errorf("the archiver has After=%s, so its final round may find no network", after)
+	}
+}
+
+// TestStandbyUnitEndsWithAResume runs the command of the standby's unit, and checks that systemd
+// does not start it again after the exit code that a resume gives.
+func TestStandbyUnitEndsWithAResume(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.create("east")
+	s.run("archive", "east", "--to", "vault")
+	line := strings.NewReplacer("$JUNO_ARGS", "vault --keys east", "/var/lib/juno/%i", "west").
+		Replace(strings.Join(unitList(t, "juno-standby", "ExecStart")[1:], " "))
+	standby, err := launch.Start(s.command(strings.Fields(line)...), "")
+	s.must(err)
+	t.Cleanup(standby.Kill)
+	s.awaitOutput(standby, "has the whole archive")
+	s.run("resume", "west")
+	s.must(standby.Wait())
+	if got := unitList(t, "juno-standby", "Restart"); !slices.Equal(got, []string{"on-failure"}) {
+		t.Errorf("the unit has Restart=%s, want on-failure", got)
 	}
 }
