@@ -24,16 +24,17 @@ import (
 type site struct {
 	t   *testing.T
 	dir string
+	env []string // of the processes; nil for the environment of the test
 }
 
 func newSite(t *testing.T) site {
 	t.Parallel()
-	return site{t, t.TempDir()}
+	return site{t: t, dir: t.TempDir()}
 }
 
 func (s site) command(words ...string) *exec.Cmd {
 	cmd := exec.Command("juno", words...)
-	cmd.Dir = s.dir
+	cmd.Dir, cmd.Env = s.dir, s.env
 	return cmd
 }
 

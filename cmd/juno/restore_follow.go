@@ -19,6 +19,7 @@ import (
 	"juno/internal/recovery/salvage"
 	"juno/internal/serve/archiver"
 	"juno/internal/serve/backend"
+	"juno/internal/storage/archivefile"
 	"juno/internal/storage/lineage"
 	"juno/internal/storage/takeover"
 	"juno/vfs"
@@ -137,7 +138,8 @@ func (f *follower) mayPass(err error) bool {
 		salvage.ErrUnread, salvage.ErrKind, archive.ErrNone, archive.ErrGap, archive.ErrDamaged,
 		datadir.ErrLocked,
 	}
-	return isUndecided(err) || salvage.KindOf(f.source) == salvage.Unknown ||
+	return isUndecided(err) || archivefile.IsUndelivered(err) ||
+		salvage.KindOf(f.source) == salvage.Unknown ||
 		slices.ContainsFunc(passing, func(target error) bool { return errors.Is(err, target) })
 }
 

@@ -1,11 +1,18 @@
 package main
 
 import (
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"strings"
+	"sync/atomic"
 	"testing"
 
+	"github.com/johannesboyne/gofakes3"
+	"github.com/johannesboyne/gofakes3/backend/s3mem"
+
 	"juno/internal/sys/launch"
+	"juno/internal/test/awstest"
 	"juno/internal/test/testenv"
 )
 
@@ -102,4 +109,45 @@ func TestStandbyWithAnotherHistoryExits(t *testing.T) {
 	standby := s.follow("west", "--every", "20ms")
 	wantExitCode(t, standby.Wait(), 3)
 	s.awaitOutput(standby, "nothing was appended to west")
+}
+
+// TestStandbySurvivesFailedDownloads follows a bucket that lists its files but does not deliver
+// them, first to a new standby and then to an existing one. That is an outage, and no finding about
+// the archive's history.
+func TestStandbySurvivesFailedDownloads(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	memory := s3mem.New()
+	s.must(memory.CreateBucket("vault"))
+	bucket := gofakes3.New(memory).Server()
+	var refuses atomic.Bool
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if refuses.Load() && r.Method == http.MethodGet && strings.HasSuffix(r.URL.Path, ".juno") {
+			w.WriteHeader(http.StatusForbidden)
+			return
+		}
+		bucket.ServeHTTP(w, r)
+	}))
+	t.Cleanup(server.Close)
+	s.env = append(append(os.Environ(), awstest.Environment()...), "AWS_ENDPOINT_URL="+server.URL)
+
+	const address = "s3://vault/books"
+	s.create("east")
+	for _, reference := range []string{"first", "second"} {
+		refuses.Store(false)
+		east := s.serve("gateway", "east", "--archive", address)
+		east.mustPay(t, reference)
+		s.must(east.Stop())
+
+		refuses.Store(true)
+		standby, err := launch.Start(s.command("restore", address, "west", "--update", "--follow",
+			"--every", "20ms", "--keys", "east"), "")
+		s.must(err)
+		t.Cleanup(standby.Kill)
+		s.awaitOutput(standby, "tried again")
+		refuses.Store(false)
+		s.awaitOutput(standby, "has the whole archive, up to")
+		s.must(standby.Stop())
+		s.wantPayments("west", []string{reference})
+	}
 }

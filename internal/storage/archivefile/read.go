@@ -19,7 +19,7 @@ func (p Part) Read(
 	if errors.As(err, new(interface{ TooLong() })) {
 		return fmt.Errorf("%w: %w", snapshot.ErrCorrupt, err)
 	} else if err != nil {
-		return err
+		return undeliveredError{err}
 	}
 	defer file.Close()
 	if err := p.Decode(ctx, file, to, progress); err != nil {
@@ -39,6 +39,16 @@ func (p Part) Decode(
 	in := bufio.NewReaderSize(io.NewSectionReader(file, 0, size), int(min(size, 256<<10)))
 	return snapshot.Continue(ctx, in, p.From-1, to, progress)
 }
+
+// undeliveredError marks the error of a store that could not open a file, and has its message.
+type undeliveredError struct{ error }
+
+// Unwrap serves errors.Is and errors.As.
+func (e undeliveredError) Unwrap() error { return e.error }
+
+// IsUndelivered reports whether a read has failed because the store did not deliver a file. The
+// file may well be intact.
+func IsUndelivered(err error) bool { return errors.As(err, new(undeliveredError)) }
 
 // IsCold reports whether a file is in a storage class from which it must first be restored.
 func IsCold(err error) bool { return errors.As(err, new(interface{ Cold() })) }

@@ -110,6 +110,7 @@ var tenancies = []tenancy{
 	{pkg: "objects", module: "github.com/cenkalti/backoff/v5"},
 	{pkg: "objects", module: "github.com/johannesboyne/gofakes3"},
 	{pkg: "archive", module: "github.com/johannesboyne/gofakes3"},
+	{pkg: "cmd/juno", module: "github.com/johannesboyne/gofakes3"},
 	{
 		pkg: "internal/bench", module: "golang.org/x/sys",
 		file: "internal/bench/calls_linux.go",
