@@ -158,7 +158,7 @@ groups:
       # One archiver serves a whole cluster, so this fires only if no node has ever had a round.
       # Raise the delay if the first round of a large ledger takes longer.
       - alert: JunoNeverArchived
-        expr: max by (job, book) (juno_archive_age_seconds) < 0
+        expr: max by (job, book) (juno_archive_configured) unless on (job, book) juno_archive_age_seconds
         for: 15m
         labels: { severity: ticket }
         annotations:

@@ -132,8 +132,8 @@ tests:
   - interval: 1m
     input_series:
       - { series: 'juno_archive_age_seconds{job="juno",instance="n1"}', values: '30x20' }
-      - { series: 'juno_archive_age_seconds{job="juno",instance="n2"}', values: '-1x20' }
-      - { series: 'juno_archive_age_seconds{job="shop",instance="s1"}', values: '-1x20' }
+      - { series: 'juno_archive_configured{job="juno",instance="n2"}', values: '1x20' }
+      - { series: 'juno_archive_configured{job="shop",instance="s1"}', values: '1x20' }
     alert_rule_test:
       - { eval_time: 10m, alertname: JunoNeverArchived, exp_alerts: [] }
       - eval_time: 18m

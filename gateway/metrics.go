@@ -247,7 +247,7 @@ var (
 // Describe implements prometheus.Collector.
 func (c *nodeCollector) Describe(to chan<- *prometheus.Desc) {
 	for _, g := range slices.Concat(gauges, nodeGauges, voterGauges, storageGauges, witnessGauges,
-		archiveGauges) {
+		archiveSettingGauges, archiveGauges) {
 		to <- prometheus.NewDesc(g.name, g.help, nil, nil)
 	}
 	for _, d := range []*prometheus.Desc{
@@ -278,8 +278,10 @@ func (c *nodeCollector) Collect(to chan<- prometheus.Metric) {
 	if r.Witnesses > 0 {
 		figures = append(figures, witnessGauges...)
 	}
-	// The setting alone shows the gauges, so that an archiver that never ran raises an alert.
-	if r.History.Archive != "" || r.Archived > 0 || r.ArchivedAgeMillis > 0 {
+	if r.History.Archive != "" {
+		figures = append(figures, archiveSettingGauges...)
+	}
+	if r.Archived > 0 || r.ArchivedAgeMillis > 0 {
 		figures = append(figures, archiveGauges...)
 	}
 	for _, g := range figures {

@@ -43,11 +43,20 @@ var witnessGauges = []gauge{
 	},
 }
 
+// archiveSettingGauges exist for a node that has the setting archive, even before its first round,
+// so that an alert can fire for an archiver that never ran.
+var archiveSettingGauges = []gauge{
+	{
+		"juno_archive_configured", "1, because the node has the setting archive.",
+		func(*juno.NodeReport) float64 { return 1 }, false,
+	},
+}
+
 // archiveGauges exist for a node whose directory has been archived, or whose
 // predecessor has.
 var archiveGauges = []gauge{
 	{
-		"juno_archive_age_seconds", "Age of the newest successful archive round; -1: none.",
+		"juno_archive_age_seconds", "Age of the newest successful archive round.",
 		func(r *juno.NodeReport) float64 { return seconds(r.ArchivedAgeMillis) }, false,
 	},
 	{

@@ -52,7 +52,7 @@ func TestMetricsTable(t *testing.T) {
 	}
 	section("Ledger", append(listed(gauges), "juno_build_info", "juno_writable"))
 	section("Witnesses", listed(witnessGauges))
-	section("Archive", listed(archiveGauges))
+	section("Archive", append(listed(archiveSettingGauges), listed(archiveGauges)...))
 	section("Node", collected(&nodeCollector{}))
 	section("Queries", collected(&queryCollector{}))
 	section("PostgreSQL port", collected(&postgresCollector{}))

@@ -142,20 +142,17 @@ func (p served) mustPay(t *testing.T, reference string) {
 	}
 }
 
-// archiveAge returns the value of the metric juno_archive_age_seconds, or "" if it is absent.
-func (p served) archiveAge() string {
+// metric returns the value of a metric, or "" if it is absent.
+func (p served) metric(name string) string {
 	_, metrics := p.call(http.MethodGet, "/metrics", "")
-	_, rest, _ := strings.Cut(metrics, "\njuno_archive_age_seconds ")
+	_, rest, _ := strings.Cut(metrics, "\n"+name+" ")
 	value, _, _ := strings.Cut(rest, "\n")
 	return value
 }
 
 func (s site) awaitRound(p served) {
 	s.t.Helper()
-	s.until("a round", func() bool {
-		age := p.archiveAge()
-		return age != "" && age != "-1"
-	})
+	s.until("a round", func() bool { return p.metric("juno_archive_age_seconds") != "" })
 }
 
 // stopUnderLoad stops a process while many callers pay, and returns the acknowledged references.
@@ -223,6 +220,7 @@ func TestSwitchOverLosesNoPayment(t *testing.T) {
 			acknowledged := s.stopUnderLoad(east, "east")
 
 			s.run("resume", "west")
+			s.run("archive", "west", "--to", "vault")
 			s.wantPayments("west", acknowledged)
 			west := s.serve(verb, append(flags, "west")...)
 			acknowledged = append(acknowledged, s.stopUnderLoad(west, "west")...)
@@ -246,6 +244,7 @@ func TestStandbyFencesRunningPrimary(t *testing.T) {
 	s.awaitRound(east)
 	s.run("restore", "vault", "west", "--update", "--keys", "east")
 	s.run("resume", "west")
+	s.run("archive", "west", "--to", "vault")
 	west := s.serve("gateway", "west", "--archive", "vault")
 	s.awaitRound(west)
 
@@ -279,8 +278,9 @@ func TestFailedRoundsStopNoPayment(t *testing.T) {
 	p := s.serve("gateway", flags...)
 	s.until("a warning", func() bool { return strings.Contains(p.Tail(), "round failed") })
 	p.mustPay(t, "first")
-	if got, want := p.archiveAge(), "-1"; got != want {
-		t.Errorf("before any successful round the age is %q, want %q", got, want)
+	age, configured := p.metric("juno_archive_age_seconds"), p.metric("juno_archive_configured")
+	if age != "" || configured != "1" {
+		t.Errorf("before any successful round the age is %q, and configured is %q", age, configured)
 	}
 	wantExitCode(t, p.Stop(), 1)
 	if !strings.Contains(p.Tail(), "juno archive books --to "+s.path("mount/vault")) {

@@ -59,6 +59,7 @@ func TestStandbyFollowsUntilItIsResumed(t *testing.T) {
 	s.run("resume", "west")
 	s.must(standby.Wait())
 	s.wantPayments("west", acknowledged)
+	s.run("archive", "west", "--to", "vault")
 	s.must(s.serve("gateway", "west", "--archive", "vault").Stop())
 
 	// A service manager may start the command again on the new primary. On the old one it must

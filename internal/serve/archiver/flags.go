@@ -10,6 +10,7 @@ import (
 	"juno/datadir"
 	"juno/internal/cli"
 	"juno/internal/health"
+	"juno/internal/recovery/salvage"
 	"juno/internal/serve/backend"
 	"juno/internal/storage/lineage"
 	"juno/internal/sys/inside"
@@ -100,19 +101,25 @@ func (f *Flags) refuseCopy(
 	if all := lineage.Read(vfs.OS{}, dir.Path); len(all) > 0 {
 		writer = all[len(all)-1]
 	}
-	if !copied && (writer.First == 0 || writer.Resumed) || isClusterNode(dir) {
+	// A resume alone does not show the operator's intention, because a drill with juno restore
+	// --hold-deadlines leaves the same record. A directory that has been archiving already is no
+	// drill: it is a primary that was resumed, for example after a halt.
+	wasArchived := configured && health.Archive.Last(vfs.OS{}, dir.Path).Time != 0
+	isPrimary := !copied && (writer.First == 0 || (writer.Resumed && wasArchived))
+	if isPrimary || isClusterNode(dir) {
 		return nil
 	}
 	remedy := fmt.Sprintf("If it is to replace the primary, stop the primary and run: juno resume "+
-		"%s. Otherwise leave out --archive", dir.Path)
+		"%s && juno archive %[1]s --to %s. Otherwise leave out --archive", dir.Path,
+		salvage.NameOf(f.address))
 	if copied {
 		return fmt.Errorf("%s is a copy, and --archive is for the primary. %s", dir.Path, remedy)
 	}
 	if f.hasArchivedTakeover(ctx, o, dir, writer, configured) {
 		return nil
 	}
-	return fmt.Errorf("%s was a copy, took over by a write at entry %d, and has not archived its "+
-		"takeover, so it may be a test copy. %s", dir.Path, writer.First, remedy)
+	return fmt.Errorf("%s took over at entry %d, and has not archived its takeover, so it may be "+
+		"a test copy. %s", dir.Path, writer.First, remedy)
 }
 
 // isClusterNode reports whether a directory is that of a node beside other voters. Such a node
