@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -189,6 +190,21 @@ func TestExpressions(t *testing.T) {
 	answersFollowTheRules(t, "expressions.json")
 }
 
+// aggregatesOuterMemo matches the recorded queries that were wrong under rules 2: their subquery of
+// postings ignored the newer column memo, and aggregated the memo of the outer query instead.
+var aggregatesOuterMemo = regexp.MustCompile(`\(SELECT (max|count)\(memo\) FROM postings`)
+
+// corrected replaces the answers to those queries by the ones that were recorded under rules 3.
+func corrected(recorded, right []answers) []answers {
+	recorded = slices.Clone(recorded)
+	for i, a := range recorded {
+		if aggregatesOuterMemo.MatchString(a.SQL) {
+			recorded[i] = right[i]
+		}
+	}
+	return recorded
+}
+
 func answersFollowTheRules(t *testing.T, file string) {
 	t.Helper()
 	c := corpora[file]
@@ -197,9 +213,9 @@ func answersFollowTheRules(t *testing.T, file string) {
 	t.Run("rules 2", func(t *testing.T) {
 		got := c.answersOf(t, current(t), c.of.unpack(t, c.fixture))
 		for _, r := range slices.Backward(withPayments) { // a comparison drops the newer columns
-			sameAnswers(t, got, r.recorded(t, file))
+			sameAnswers(t, got, corrected(r.recorded(t, file), newer))
 		}
-		sameAnswers(t, got, older, newer)
+		sameAnswers(t, got, corrected(older, newer), newer)
 	})
 	t.Run("upgraded", func(t *testing.T) {
 		dir := c.of.unpack(t, c.fixture)
