@@ -13,7 +13,6 @@ import (
 	"juno/embedded"
 	"juno/internal/recovery/salvage"
 	"juno/internal/serve/backend"
-	"juno/objects"
 	"juno/vfs"
 )
 
@@ -32,12 +31,8 @@ func (f *Flags) Start(
 	if !f.Enabled() {
 		return closeLedger, nil
 	}
-	store, err := objects.Open(f.address, vfs.OS{})
-	if err != nil {
-		return nil, errors.Join(err, closeLedger())
-	}
 	a, err := New(ledger, Options{
-		Address: f.address, Store: store, Repeats: true, inService: true,
+		Address: f.address, Store: f.store, Repeats: true, inService: true,
 		Output: Output{
 			Results: io.Discard, Progress: io.Discard,
 			Warn: func(text string) { log.Warn(text, "event", "warning") },
@@ -80,7 +75,7 @@ func (a *Archiver) repeat(ctx context.Context, every time.Duration) {
 func (a *Archiver) finish(closeLedger func() error, o backend.Options) error {
 	ctx, cancel := context.WithTimeout(context.Background(), FinalRoundMax)
 	defer cancel()
-	err := a.Round(ctx)
+	err := a.roundWhenUnlocked(ctx)
 	committed, hasNode := lastCommitted(a.ledger), !a.ledger.ReadOnly()
 	errClose := closeLedger()
 	if hasNode { // only a node's status can change, and be read after the close
@@ -121,5 +116,22 @@ func (a *Archiver) roundFromClosedLog(ctx context.Context, o backend.Options) (e
 		return fmt.Errorf("%s was replaced by another directory", path)
 	}
 	a.readFrom(log)
-	return a.Round(ctx)
+	return a.roundWhenUnlocked(ctx)
+}
+
+// roundWhenUnlocked runs a round, and repeats it while another process is writing to the archive's
+// folder, as the other nodes of a cluster may be. No later round would make up for a final one.
+func (a *Archiver) roundWhenUnlocked(ctx context.Context) error {
+	const pause = 50 * time.Millisecond
+	for {
+		err := a.Round(ctx)
+		if !errors.Is(err, vfs.ErrLocked) {
+			return err
+		}
+		select {
+		case <-ctx.Done():
+			return err
+		case <-time.After(pause):
+		}
+	}
 }

@@ -1,21 +1,38 @@
 package archiver
 
 import (
+	"context"
 	"errors"
 	"flag"
 	"io"
 	"log/slog"
 	"path/filepath"
+	"sync/atomic"
 	"testing"
 
 	"juno"
 	"juno/datadir"
 	"juno/internal/serve/backend"
 	"juno/internal/storage/archivefile"
+	"juno/objects"
+	"juno/vfs"
 )
 
+// busyStore is a folder whose lock another process holds during the next few attempts to write.
+type busyStore struct {
+	objects.Store
+	refusals atomic.Int32
+}
+
+func (s *busyStore) CreateNew(ctx context.Context, name string) (objects.Writer, error) {
+	if s.refusals.Add(-1) >= 0 {
+		return nil, vfs.ErrLocked
+	}
+	return s.Store.CreateNew(ctx, name)
+}
+
 // TestWriteAfterTheFinalRoundIsArchived commits an entry between the final round and the close, as
-// a client of a node's own port can.
+// a client of a node's own port can. Another node is then writing to the archive.
 func TestWriteAfterTheFinalRoundIsArchived(t *testing.T) {
 	must := func(err error) {
 		t.Helper()
@@ -29,6 +46,9 @@ func TestWriteAfterTheFinalRoundIsArchived(t *testing.T) {
 	set := flag.NewFlagSet("", flag.ContinueOnError)
 	f, o := AddFlags(set), backend.Options{Err: io.Discard}
 	must(set.Parse([]string{"--archive", vault}))
+	must(f.Check())
+	busy := &busyStore{Store: f.store}
+	f.store = busy
 	must(f.Prepare(t.Context(), o, path))
 	ledger, err := backend.OpenLedger(o, path)
 	must(err)
@@ -41,6 +61,7 @@ func TestWriteAfterTheFinalRoundIsArchived(t *testing.T) {
 		if err == nil {
 			acknowledged, err = outcomes[0].Index, outcomes[0].Err
 		}
+		busy.refusals.Store(3)
 		return errors.Join(err, ledger.Close())
 	}, o, slog.New(slog.DiscardHandler))
 	must(err)

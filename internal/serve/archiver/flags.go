@@ -27,6 +27,9 @@ type Flags struct {
 	set     *flag.FlagSet
 	address string
 	every   time.Duration
+	// store is the archive, which Check opens. All books share it, because a store in a folder locks
+	// that folder against every other store while it writes a file.
+	store objects.Store
 }
 
 // AddFlags defines the flags in a set.
@@ -41,8 +44,8 @@ func AddFlags(set *flag.FlagSet) *Flags {
 // Enabled reports whether --archive names an archive.
 func (f *Flags) Enabled() bool { return f != nil && f.address != "" }
 
-// Check refuses values that cannot be meant.
-func (f *Flags) Check() error {
+// Check refuses values that cannot be meant, and opens the archive.
+func (f *Flags) Check() (err error) {
 	if f == nil {
 		return nil
 	}
@@ -60,7 +63,7 @@ func (f *Flags) Check() error {
 	case f.every <= 0:
 		return cli.Usagef("want --archive-every more than 0")
 	}
-	_, err := objects.Open(f.address, vfs.OS{})
+	f.store, err = objects.Open(f.address, vfs.OS{})
 	return err
 }
 
