@@ -27,8 +27,8 @@ type Flags struct {
 	set     *flag.FlagSet
 	address string
 	every   time.Duration
-	// store is the archive, which Check opens. All books share it, because a store in a folder locks
-	// that folder against every other store while it writes a file.
+	// store is the archive, which Check opens. All books share it, because a store in a folder
+	// locks that folder against every other store while it writes a file.
 	store objects.Store
 }
 
