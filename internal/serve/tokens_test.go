@@ -117,7 +117,8 @@ func TestTwoSecretsForOneName(t *testing.T) {
 	w.reload("tokens", first+second(postgres.Verifier(secret("next"))), "reloaded")
 	w.wantHTTP("next", "", http.StatusOK)
 	w.wantSQL(w.session("shop"), "SELECT 1", "") // the other salt locks nobody out
-	beside := second(postgres.InternalVerifierBeside(inside.Key{}, verifiers["shop"],
+	stored, _ := verifiers.Load("shop")
+	beside := second(postgres.InternalVerifierBeside(inside.Key{}, stored.(string),
 		secret("next")))
 	for _, next := range []string{second("", nil), beside} {
 		w.reload("tokens", first+next, "reloaded")

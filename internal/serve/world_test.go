@@ -21,6 +21,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -61,13 +62,13 @@ func tokenLines(t *testing.T, pairs ...string) string {
 	var text strings.Builder
 	for _, pair := range pairs {
 		name, role, _ := strings.Cut(pair, " ")
-		verifier, ok := verifiers[name]
+		verifier, ok := verifiers.Load(name)
 		if !ok {
-			var err error
-			if verifier, err = postgres.Verifier(secret(name)); err != nil {
+			fresh, err := postgres.Verifier(secret(name))
+			if err != nil {
 				t.Fatal(err)
 			}
-			verifiers[name] = verifier
+			verifier, _ = verifiers.LoadOrStore(name, fresh)
 		}
 		fmt.Fprintf(&text, "%s %x %s %s\n", name, sha256.Sum256([]byte(secret(name))), role,
 			verifier)
@@ -75,8 +76,8 @@ func tokenLines(t *testing.T, pairs ...string) string {
 	return text.String()
 }
 
-// verifiers keeps the salt of a name the same from file to file.
-var verifiers = map[string]string{}
+// verifiers keeps the salt of a name the same from file to file. Parallel tests share it.
+var verifiers sync.Map
 
 func newWorld(t *testing.T, secure bool, tokens ...string) *world {
 	w := &world{T: t, dir: t.TempDir(), reloads: make(chan os.Signal), events: make(events, 100)}
