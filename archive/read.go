@@ -21,7 +21,7 @@ var ErrGap = errors.New("the archive has a gap")
 // Read shows a receiver everything that an archive has of a ledger, as if it were one carrier.
 // Parts that overlap must be intact and agree. With ErrGap, ErrDamaged and ErrConflict the receiver
 // was shown nothing. If an operator has given up the entries of a gap, the history begins with the
-// snapshot after it. Progress may be nil; it is told how many elements and entries came.
+// snapshot after it. Progress may be nil; it receives counts of elements and entries.
 func Read(
 	ctx context.Context, from objects.Store, ledger juno.ClusterID, to snapshot.Receiver,
 	progress func(n uint64),

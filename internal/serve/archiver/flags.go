@@ -125,7 +125,7 @@ func (f *Flags) refuseCopy(
 		"a test copy. %s", dir.Path, writer.First, remedy)
 }
 
-// isClusterNode reports whether a directory is that of a node beside other voters. Such a node
+// isClusterNode reports whether a directory belongs to a node beside other voters. Such a node
 // cannot take over, because it commits only what a quorum has certified.
 func isClusterNode(dir *datadir.Directory) bool {
 	if _, err := dir.NodePublic(); err != nil || backend.IsBackup(dir.Path) {
