@@ -26,6 +26,9 @@ type entryColumn struct {
 	via, table *tree.Source
 	name       string
 	hidden     bool
+	// merged says that a subquery on the way groups the table's rows by none of the entryKeys, so
+	// that one of its rows can stand for all the entries of a command.
+	merged bool
 }
 
 // entryOf says which entry some columns of a table identify: the entry of their own row, or the
@@ -103,7 +106,7 @@ func (r *resolver) watchEntryJoins(all *parts) {
 	for _, pair := range j.byIndex {
 		a, b := pair[0].entry(), pair[1].entry()
 		toldApart := (j.keyed[a] && j.keyed[b]) || j.pinned[a] || j.pinned[b]
-		if !toldApart && isPending(a.table) == isPending(b.table) {
+		if !toldApart && !meansCommands(pair) && isPending(a.table) == isPending(b.table) {
 			r.warnOfEntryJoin(pair)
 		}
 	}
@@ -113,6 +116,18 @@ func (r *resolver) watchEntryJoins(all *parts) {
 			r.warn(y.warning)
 		}
 	}
+}
+
+// meansCommands reports whether a join is evidently about whole commands. That is so if both sides
+// are merged. It is also so if a side merges a table that has one row for each entry, as a search
+// for the commands with several entries does. To merge postings is usually an attempt to get a
+// total for each entry.
+func meansCommands(pair [2]entryColumn) bool {
+	mergesEntries := func(c entryColumn) bool {
+		name := c.table.Table.Name
+		return c.merged && (name == "journal" || name == "pending_entries")
+	}
+	return (pair[0].merged && pair[1].merged) || slices.ContainsFunc(pair[:], mergesEntries)
 }
 
 func (r *resolver) warnOfEntryJoin(pair [2]entryColumn) {
@@ -138,6 +153,9 @@ func (r *resolver) warnOfEntryJoin(pair [2]entryColumn) {
 		if index == "reverses" {
 			remedy = "compare reverses_entry with entry too"
 		}
+	}
+	if pair[0].merged || pair[1].merged {
+		remedy = "add " + key + " to the subquery's GROUP BY and to its columns, and " + remedy
 	}
 	r.warn(strings.Join(tables, " and ") + " are joined by " + index + " alone, which mixes up " +
 		"the " + entries + " of one Group or transaction, and can count a row several times: " +
@@ -165,6 +183,7 @@ func comparedPairs(e *tree.Expr) (pairs [][2]*tree.Expr) {
 // entryColumnOf follows an expression through subqueries to a table that has entries.
 func entryColumnOf(e *tree.Expr) entryColumn {
 	var via *tree.Source
+	merged := false
 	for !e.IsLedgerColumn() {
 		switch e.Op {
 		case tree.OpRelabel:
@@ -172,15 +191,12 @@ func entryColumnOf(e *tree.Expr) entryColumn {
 		case tree.OpSubquery:
 			e = queryColumn(e.Query, 0, e.Type)
 		case tree.OpColumn:
-			q := e.Source.Query
-			if e.Source.CTE != nil {
-				q = e.Source.CTE.Query
-			}
-			// A subquery that groups its rows has chosen its own unit, such as the whole command.
-			if q == nil || q.Select == nil || q.Select.Grouped || e.Index >= len(q.Select.Results) {
+			s := definingSelect(e)
+			if s == nil {
 				return entryColumn{}
 			}
-			via, e = cmp.Or(via, e.Source), q.Select.Results[e.Index]
+			merged = merged || (s.Grouped && !slices.ContainsFunc(s.GroupBy, isEntryKey))
+			via, e = cmp.Or(via, e.Source), s.Results[e.Index]
 		default:
 			return entryColumn{}
 		}
@@ -190,5 +206,12 @@ func entryColumnOf(e *tree.Expr) entryColumn {
 		return entryColumn{}
 	}
 	stored := e.Source.Columns[e.Index]
-	return entryColumn{cmp.Or(via, e.Source), e.Source, stored.Name, stored.Hidden}
+	return entryColumn{cmp.Or(via, e.Source), e.Source, stored.Name, stored.Hidden, merged}
+}
+
+// isEntryKey reports whether an expression is one of the entryKeys of a table of the ledger.
+func isEntryKey(e *tree.Expr) bool {
+	e = relabelledOrigin(e)
+	return e.IsLedgerColumn() &&
+		slices.Contains(entryKeys, entryColumn{name: e.Source.Columns[e.Index].Name}.key())
 }

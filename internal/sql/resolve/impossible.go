@@ -120,15 +120,24 @@ func relabelledOrigin(e *tree.Expr) *tree.Expr {
 // soleOrigin is like origin, but stops at a set operation or a collation, which can add other
 // values.
 func soleOrigin(e *tree.Expr) *tree.Expr {
-	for e.Op == tree.OpColumn {
-		q := e.Source.Query
-		if e.Source.CTE != nil {
-			q = e.Source.CTE.Query
-		}
-		if q == nil || q.Select == nil || e.Index >= len(q.Select.Results) {
-			break
-		}
-		e = q.Select.Results[e.Index]
+	for s := definingSelect(e); s != nil; s = definingSelect(e) {
+		e = s.Results[e.Index]
 	}
 	return e
+}
+
+// definingSelect returns the SELECT whose result a column of a subquery or of a WITH query is. It
+// returns nil for any other expression, also for a column of VALUES or of a set operation.
+func definingSelect(e *tree.Expr) *tree.Select {
+	if e.Op != tree.OpColumn {
+		return nil
+	}
+	q := e.Source.Query
+	if e.Source.CTE != nil {
+		q = e.Source.CTE.Query
+	}
+	if q == nil || q.Select == nil || e.Index >= len(q.Select.Results) {
+		return nil
+	}
+	return q.Select
 }

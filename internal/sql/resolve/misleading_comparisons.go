@@ -70,7 +70,10 @@ func (r *resolver) watchList(x value, items []value, negated bool) {
 // So committed_at BETWEEN '2026-03-01' AND '2026-03-31' lacks nearly all of 31 March. isBound says
 // that the day ends a range, and is not tested for equality.
 func (r *resolver) watchLastDay(instant, day value, isBound bool) {
-	if !isStoredTime(instant.Expr) || r.momentType(day) != types.Date {
+	if !isStoredTime(instant.Expr) {
+		return
+	}
+	if r.momentType(day) != types.Date && !r.standsForDay(day) {
 		return
 	}
 	name := r.written(instant.src)

@@ -58,14 +58,11 @@ func (r *resolver) mayHoldNumbers(e *tree.Expr) bool {
 // subqueries. read_csv keeps numbers as texts if the column's name suggests identifiers.
 func (r *resolver) isFileColumn(e *tree.Expr) bool {
 	for e.Op == tree.OpColumn && !r.files[e.Source] {
-		q := e.Source.Query
-		if e.Source.CTE != nil {
-			q = e.Source.CTE.Query
-		}
-		if q == nil || q.Select == nil || e.Index >= len(q.Select.Results) {
+		s := definingSelect(e)
+		if s == nil {
 			return false
 		}
-		e = q.Select.Results[e.Index]
+		e = s.Results[e.Index]
 	}
 	return e.Op == tree.OpColumn
 }
