@@ -100,7 +100,19 @@ func TestHTTPSession(t *testing.T) {
 	typeSession(t, filepath.Join("..", "..", "docs", "HTTP.md"))
 }
 
-// TestRecoverySession does so with backup, restore and the recovery of a voter.
+// TestBackupSession does so with backups and restores.
+func TestBackupSession(t *testing.T) {
+	testenv.Long(t)
+	typeSession(t, filepath.Join("..", "..", "docs", "BACKUP.md"))
+}
+
+// TestFailoverSession does so with a primary and its standby.
+func TestFailoverSession(t *testing.T) {
+	testenv.Long(t)
+	typeSession(t, filepath.Join("..", "..", "docs", "FAILOVER.md"))
+}
+
+// TestRecoverySession does so with the recovery of a voter and of a lost quorum.
 func TestRecoverySession(t *testing.T) {
 	testenv.Long(t)
 	typeSession(t, filepath.Join("..", "..", "docs", "RECOVERY.md"))

@@ -18,6 +18,9 @@ func TestRecoveryDrills(t *testing.T) {
 		if r.opens("52fd91d") {
 			pages = append(pages, "ARCHIVES.md", "OPERATIONS.md", "KEYS.md")
 		}
+		if _, err := os.Stat(filepath.Join(docs, "FAILOVER.md")); err == nil {
+			pages = append(pages, "BACKUP.md", "FAILOVER.md")
+		}
 		for _, page := range pages {
 			t.Run(page, func(t *testing.T) { typist.Session(t, filepath.Join(docs, page), bin) })
 		}
