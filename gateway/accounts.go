@@ -119,9 +119,24 @@ type balanceJSON struct {
 	BookBalance string  `json:"book_balance"`
 
 	// A balance at a date has none of these.
-	PendingDebits  string `json:"pending_debits,omitempty"`
-	PendingCredits string `json:"pending_credits,omitempty"`
-	Available      string `json:"available,omitempty"`
+	PendingDebits  string  `json:"pending_debits,omitempty"`
+	PendingCredits string  `json:"pending_credits,omitempty"`
+	Available      string  `json:"available,omitempty"`
+	Version        *uint64 `json:"version,omitempty"`
+}
+
+// newBalanceJSON converts a balance. funds is nil for a balance at a date.
+func newBalanceJSON(b *juno.Balance, funds *juno.Funds) balanceJSON {
+	j := balanceJSON{
+		Account: b.Account, Kind: orNull(b.Kind), Currency: b.Currency,
+		Balance: b.Balance.String(), BookBalance: b.BookBalance.String(),
+	}
+	if funds != nil {
+		j.PendingDebits = funds.PendingDebits.String()
+		j.PendingCredits = funds.PendingCredits.String()
+		j.Available, j.Version = funds.Available.String(), &b.Version
+	}
+	return j
 }
 
 // balances is GET /v1/balances[?account=NAME][&date=DATE][&after=NAME].
@@ -137,16 +152,12 @@ func (g *Gateway) balances(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	all := make([]balanceJSON, len(page.Balances))
-	for i, b := range page.Balances {
-		all[i] = balanceJSON{
-			Account: b.Account, Kind: orNull(b.Kind), Currency: b.Currency,
-			Balance: b.Balance.String(), BookBalance: b.BookBalance.String(),
+	for i := range page.Balances {
+		var f *juno.Funds
+		if funds != nil {
+			f = &funds[i]
 		}
-	}
-	for i, f := range funds {
-		b := &all[i]
-		b.PendingDebits, b.PendingCredits = f.PendingDebits.String(), f.PendingCredits.String()
-		b.Available = f.Available.String()
+		all[i] = newBalanceJSON(&page.Balances[i], f)
 	}
 	return answerJSON(w, http.StatusOK, struct {
 		Index    juno.Index    `json:"index"`

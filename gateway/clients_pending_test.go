@@ -164,7 +164,7 @@ func TestClientsPendingEntries(t *testing.T) {
 			placed := l.once("post_pending", pay("alice", "bob", "50"),
 				named{"reference": "auth", "duration": "7 days", "holder": "alice"})
 			l.returns(`[{*"available":"37.5","balance":"87.5",*"pending_credits":"0",`+
-				`"pending_debits":"50"}]`, "balances", "alice")
+				`"pending_debits":"50","version":2}]`, "balances", "alice")
 			l.fails("PendingReference", "lookup", "auth")
 			l.once("adjust", "auth",
 				usd("60", named{"reference": "more", "until": "2099-01-01T01:00:00+01:00"}))

@@ -176,7 +176,7 @@ func TestClientsTypedMethods(t *testing.T) {
 				`"currency":"USD","kind":"asset"}]`
 			l.returns(balance, "balances", name, named{"date": "2026-01-31"})
 			funds := strings.NewReplacer(`"balance"`, `"available":"-1.5","balance"`,
-				`}]`, `,"pending_credits":"0","pending_debits":"0"}]`)
+				`}]`, `,"pending_credits":"0","pending_debits":"0","version":1}]`)
 			l.returns(funds.Replace(balance), "balances", name, named{"at": first.Index})
 			l.returns(fmt.Sprintf(`[{"client":"alice","committed_at":"*Z","date":"2026-01-31",`+
 				`"index":%d,"life":[{*"event":"posted",*"event":"reversed",*}],`+

@@ -19,6 +19,7 @@ type headerJSON struct {
 	Date      optional          `json:"date"`
 	Memo      optional          `json:"memo"`
 	Tags      map[string]string `json:"tags"`
+	conditionalJSON
 }
 
 // postingJSON has either a debit or a credit.
@@ -31,11 +32,11 @@ type postingJSON struct {
 
 func (h *headerJSON) entry() (juno.JournalEntry, error) {
 	return juno.JournalEntry{
-		Reference: h.Reference.text, Date: h.Date.text, Memo: h.Memo.text, Tags: h.Tags,
-		ID: h.ID.text,
-	}, notEmpty(map[string]optional{
-		"id": h.ID, "reference": h.Reference.optional, "date": h.Date,
-	})
+			Reference: h.Reference.text, Date: h.Date.text, Memo: h.Memo.text, Tags: h.Tags,
+			ID: h.ID.text,
+		}, notEmpty(map[string]optional{
+			"id": h.ID, "reference": h.Reference.optional, "date": h.Date,
+		})
 }
 
 // hasUnsetReference reports whether the reference is null, and no payment id takes its place.

@@ -158,7 +158,7 @@ func (w *strictWalk) value(field string, required bool) error {
 		return bad(clip(field)+": want a string, not null", "An empty value removes a tag.")
 	case c == 'n' || c == 't' || c == 'f':
 		w.rest = strings.TrimLeftFunc(w.rest, unicode.IsLetter)
-	case field == "index" && !required: // it is a number, as in the answers
+	case (field == "index" || field == "version") && !required: // numbers, as in the answers
 		w.rest = strings.TrimLeft(w.rest, "0123456789+-.eE")
 	default:
 		return bad(clip(field)+": want a string, not a number",

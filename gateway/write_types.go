@@ -50,6 +50,13 @@ func validWrite(body writeJSON) (typed.Write, error) {
 	if err != nil {
 		return write, err
 	}
+	if c, ok := body.(conditional); ok {
+		conditions, err := c.conditions()
+		if err != nil {
+			return write, err
+		}
+		write = write.Expect(conditions)
+	}
 	return write, write.Err()
 }
 

@@ -2036,6 +2036,23 @@ def credit(account: str, amount: Amount, currency: str) -> Posting:
 
 
 @dataclass(frozen=True)
+class Condition:
+    """What a write expects of one balance. version is compared before the write, and the bounds
+    after it. None is an error, so that an unset variable cannot remove a condition.
+
+    ledger.post(postings, reference="order-17", expect=[Condition("ann", "USD", balance_min=10)])
+    """
+
+    account: str
+    currency: str
+    _: KW_ONLY
+    version: int | None | EllipsisType = ...  # the type admits Balance.version
+    balance_min: Amount | EllipsisType = ...
+    balance_max: Amount | EllipsisType = ...
+    available_min: Amount | EllipsisType = ...
+
+
+@dataclass(frozen=True)
 class NewEntry:
     """An entry for Ledger.post_all, with the arguments of Ledger.post."""
 
@@ -2047,6 +2064,7 @@ class NewEntry:
     memo: str | None = None
     tags: Mapping[str, str] | None = None
     force: bool = False
+    expect: Sequence[Condition] | None = None
 
 
 @dataclass(frozen=True)
@@ -2098,6 +2116,7 @@ class Balance:
     pending_debits: Decimal | Fraction | None = field(default=None, compare=False)
     pending_credits: Decimal | Fraction | None = field(default=None, compare=False)
     available: Decimal | Fraction | None = field(default=None, compare=False)
+    version: int | None = field(default=None, compare=False)  # counts the changes of balance
 
 
 def read_postings(e: Any) -> list[Posting]:
@@ -2144,7 +2163,8 @@ def balance_of(b: Any) -> Balance:
     amounts = parse_amount(b["balance"]), parse_amount(b["book_balance"])
     names = "pending_debits", "pending_credits", "available"
     funds = {name: parse_amount(b[name]) for name in names if name in b}
-    return Balance(b["account"], b["kind"], b["currency"], *amounts, **funds)
+    version = b.get("version")
+    return Balance(b["account"], b["kind"], b["currency"], *amounts, **funds, version=version)
 
 
 # --- language -------------------------------------------------------------------------------------
@@ -2163,7 +2183,8 @@ JOURNAL_VERBS = (
 JOURNAL_VERB = re.compile(rf'({JOURNAL_VERBS})([ \t\r\n"{{]|\Z)')
 NEXT_TEXT = r'(?: +"(?:[^"\\]|\\.)*")'
 REFERENCE_FIRST = re.compile(
-    rf"[ \t\r\n]*(Post|Group|(Reverse( +id)?|Capture|Adjust|Void){NEXT_TEXT}"
+    rf"[ \t\r\n]*(Group( +expect{NEXT_TEXT} +[0-9A-Z]+ +version +[0-9]+)* +\{{ +)?"
+    rf"(Post|Group|(Reverse( +id)?|Capture|Adjust|Void){NEXT_TEXT}"
     rf"|Tag{NEXT_TEXT}{{3}}"
     rf"|Price( +[0-9A-Z.%-]+){{4}}|Assert{NEXT_TEXT}( +[0-9A-Z.%-]+){{2}}"
     r"( +cleared)? +on +[0-9-]+( +cleared)?)"
@@ -2252,8 +2273,8 @@ def open_at_end(text: str, comments: float) -> tuple[int, bool, bool, bool]:
 
 def is_idempotent(text: str) -> bool:
     """Says whether a command's first clause, apart from id and of, is a reference or an
-    idempotency key. The ledger applies such a text once, under however many request numbers it is
-    signed."""
+    idempotency key. The command may be the first statement of a group that expects versions. The
+    ledger applies such a text once, under however many request numbers it is signed."""
     return bool(REFERENCE_FIRST.match(text)) and language_of(text) == 3
 
 
@@ -3523,6 +3544,81 @@ def program_text(value: object) -> str:
     return f'"{text.translate(PROGRAM_ESCAPES)}"'
 
 
+# --- conditions -----------------------------------------------------------------------------------
+# Conditions of a write, which the ledger checks atomically with it.
+
+
+VERSION_MAX = 2**63 - 1
+
+# The test and the refusal of each bound. They must never change, and the gateway writes the same
+# ones: the ledger recognizes a retry by comparing its text with the text of the first attempt.
+BOUNDS = {
+    "balance_min": (">= (balance", "less than {}"),
+    "balance_max": ("<= (balance", "more than {}"),
+    "available_min": (">= (available", "less than {} available"),
+}
+
+
+def condition_json(c: Condition) -> dict[str, Any]:
+    """Checks a condition, and returns it as the gateway takes it."""
+    if not isinstance(c, Condition):
+        raise TypeError(f"want a Condition, not a {type(c).__name__}")
+    quote_name(c.account, "account")
+    bare_word(c.currency, CURRENCY_PATTERN, "a currency such as USD")
+    given: dict[str, Any] = {}
+    if not isinstance(c.version, EllipsisType):
+        if type(c.version) is not int or not 0 <= c.version <= VERSION_MAX:
+            raise ValueError(f"version is an int from 0, not {c.version!r}")
+        given["version"] = c.version
+    for name in BOUNDS:
+        if (amount := getattr(c, name)) is not ...:
+            given[name] = amount_text(amount)
+    if not given:
+        raise ValueError("want version, balance_min, balance_max or available_min")
+    return {"account": c.account, "currency": c.currency} | given
+
+
+def bound_forms(position: int, c: dict[str, Any]) -> list[str]:
+    """Returns the Hopper forms that check the bounds of a condition."""
+    forms = []
+    for name, (test, cause) in BOUNDS.items():
+        if name in c:
+            money = f"{c[name]} {c['currency']}"
+            why = f"expect[{position}].{name}: {c['account']} would have {cause.format(money)}"
+            balance = f"{quote(c['account'])} {quote(c['currency'])}"
+            forms.append(f"(require ({test} {balance}) {c[name]}) {quote(why)})")
+    return forms
+
+
+def with_conditions(write: Write, expect: Iterable[Condition] | None) -> Write:
+    """Returns a write as a group that is refused unless all conditions hold. A version becomes a
+    precondition of the group, and the bounds become one program after the write."""
+    if isinstance(expect, Condition):
+        raise TypeError("expect is a list of conditions")
+    conditions: list[dict[str, Any]] = []
+    head, forms = "Group", []
+    for i, given in enumerate(() if expect is None else expect):
+        try:
+            c = condition_json(given)
+        except (TypeError, ValueError) as err:
+            kind = TypeError if isinstance(err, TypeError) else ValueError
+            raise kind(f"expect[{i}]: {err}") from None
+        if "version" in c:
+            head += f" expect {quote(c['account'])} {c['currency']} version {c['version']}"
+        forms += bound_forms(i, c)
+        conditions.append(c)
+    if not conditions:
+        return write
+    program = "; Do " + quote("\n".join(forms)) if forms else ""
+    needs = "available_min" if any("available_min" in c for c in conditions) else ""
+    return dataclasses.replace(
+        write,
+        text=f"{head} {{ {write.text}{program} }}",
+        body=write.body | {"expect": conditions},
+        needs=write.needs or needs,
+    )
+
+
 # --- commands -------------------------------------------------------------------------------------
 # The typed writes, which a ledger, a batch and a dry run have in common.
 
@@ -3554,15 +3650,18 @@ class Commands(Generic[Written]):
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
         force: bool = False,
+        expect: Iterable[Condition] | None = None,
         idempotency_key: str | None = None,
     ) -> Written:
         """Posts a journal entry. With a reference, a repeated call returns the first outcome.
-        force passes the floor and the status blocked of the debited accounts."""
+        force passes the floor and the status blocked of the debited accounts. The entry is refused
+        unless all conditions in expect hold."""
         own = given_reference(reference, id or idempotency_key)
         e = NewEntry(
             list(postings), id=id, reference=own, date=date, memo=memo, tags=tags, force=force
         )
-        return self._write(entry_write(e), idempotency_key)
+        write = with_conditions(entry_write(e), expect)
+        return self._write(write, idempotency_key)
 
     def call(self, text: str, *args: object, idempotency_key: str | None = None) -> Written:
         """Sends a journal command or calls a function, with an argument in the place of each ?.
@@ -3590,6 +3689,7 @@ class Commands(Generic[Written]):
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
         force: bool = False,
+        expect: Iterable[Condition] | None = None,
         idempotency_key: str | None = None,
     ) -> Written:
         """Posts the entry whose reference is reverses, with debit and credit swapped. of is the
@@ -3600,7 +3700,8 @@ class Commands(Generic[Written]):
         c.index(index)
         c.header(id, reference, date, memo, tags)
         c.force(force, RULES_PARTIES)
-        return self._write(c.write("POST", "/v1/journal/reversals"), idempotency_key)
+        write = with_conditions(c.write("POST", "/v1/journal/reversals"), expect)
+        return self._write(write, idempotency_key)
 
     def refund(
         self,
@@ -3618,6 +3719,7 @@ class Commands(Generic[Written]):
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
         force: bool = False,
+        expect: Iterable[Condition] | None = None,
         idempotency_key: str | None = None,
     ) -> Written:
         """Reverses a part of an entry: an amount, or postings with the sides of the refund. The
@@ -3630,7 +3732,8 @@ class Commands(Generic[Written]):
         if not c.part(amount, currency, postings):
             raise ValueError("a refund has an amount or postings; reverse takes back all")
         c.force(force, RULES_PARTIES)
-        return self._write(c.write("POST", "/v1/journal/refunds"), idempotency_key)
+        write = with_conditions(c.write("POST", "/v1/journal/refunds"), expect)
+        return self._write(write, idempotency_key)
 
     def tag(
         self,
@@ -3663,6 +3766,7 @@ class Commands(Generic[Written]):
         duration: datetime.timedelta | str | None = None,
         holder: str | None = None,
         scheduled: bool = False,
+        expect: Iterable[Condition] | None = None,
         idempotency_key: str | None = None,
     ) -> Written:
         """Reserves the money of an entry for its holder, by default this client. At a deadline,
@@ -3679,7 +3783,8 @@ class Commands(Generic[Written]):
             c.name("holder", "holder", holder)
         c.flag("then capture", "scheduled", scheduled)
         c.postings(postings)
-        return self._write(c.write("POST", "/v1/pending"), idempotency_key)
+        write = with_conditions(c.write("POST", "/v1/pending"), expect)
+        return self._write(write, idempotency_key)
 
     def capture(
         self,
@@ -3696,6 +3801,7 @@ class Commands(Generic[Written]):
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
         force: bool = False,
+        expect: Iterable[Condition] | None = None,
         idempotency_key: str | None = None,
     ) -> Written:
         """Posts a pending entry, or a part. The rest is released, or with keep stays pending.
@@ -3712,7 +3818,8 @@ class Commands(Generic[Written]):
             raise ValueError("keep needs an amount or postings: without them nothing is left")
         c.flag("keep", "keep", keep)
         c.force(force)
-        return self._write(c.write("POST", "/v1/pending/captures"), idempotency_key)
+        write = with_conditions(c.write("POST", "/v1/pending/captures"), expect)
+        return self._write(write, idempotency_key)
 
     def adjust(
         self,
@@ -3726,6 +3833,7 @@ class Commands(Generic[Written]):
         duration: datetime.timedelta | str | None = None,
         reference: str | None = None,
         memo: str | None = None,
+        expect: Iterable[Condition] | None = None,
         idempotency_key: str | None = None,
     ) -> Written:
         """Sets what is pending of an entry from now on, its deadline, or both."""
@@ -3735,7 +3843,8 @@ class Commands(Generic[Written]):
         has_part = c.part(amount, currency, postings)
         if not c.deadline(until, duration) and not has_part:
             raise ValueError("adjust needs an amount, postings or a deadline")
-        return self._write(c.write("POST", "/v1/pending/adjustments"), idempotency_key)
+        write = with_conditions(c.write("POST", "/v1/pending/adjustments"), expect)
+        return self._write(write, idempotency_key)
 
     def void(
         self,
@@ -3745,6 +3854,7 @@ class Commands(Generic[Written]):
         index: int | None = None,
         reference: str | None = None,
         memo: str | None = None,
+        expect: Iterable[Condition] | None = None,
         idempotency_key: str | None = None,
     ) -> Written:
         """Releases all that is left of a pending entry."""
@@ -3752,7 +3862,8 @@ class Commands(Generic[Written]):
         c.of(of)
         c.index(index)
         c.header(None, reference, None, memo, None)
-        return self._write(c.write("POST", "/v1/pending/voids"), idempotency_key)
+        write = with_conditions(c.write("POST", "/v1/pending/voids"), expect)
+        return self._write(write, idempotency_key)
 
     def open_account(
         self,
@@ -3973,7 +4084,7 @@ def entry_writes(entries: Iterable[NewEntry]) -> list[Write]:
         try:
             if not isinstance(entry, NewEntry):
                 raise TypeError(f"want a NewEntry, not a {type(entry).__name__}")
-            write = entry_write(entry)
+            write = with_conditions(entry_write(entry), entry.expect)
         except (TypeError, ValueError) as err:
             kind = TypeError if isinstance(err, TypeError) else ValueError
             raise kind(f"entries[{i}]: {err}") from None
@@ -5699,7 +5810,7 @@ class Ledger(Gateway, Commands[Outcome]):
             [[kind]] = require_account(self, account, page["index"])["rows"]
             require_currency(self, currency, page["index"])
         zero = Decimal(0)
-        return Balance(account, kind, currency, zero, zero, zero, zero, zero)
+        return Balance(account, kind, currency, zero, zero, zero, zero, zero, version=0)
 
     def balances(
         self,

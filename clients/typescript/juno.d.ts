@@ -30,7 +30,21 @@ export interface EntryOptions extends WriteOptions {
 	date?: string;
 	memo?: string;
 }
-export interface PostOptions extends EntryOptions {
+/** What a write expects of one balance, such as `{ account: "ann", currency: "USD", balanceMin:
+ * "10" }`. version is compared before the write, and the bounds after it. */
+export interface Condition {
+	account: string;
+	currency: string;
+	version?: number;
+	balanceMin?: Amount;
+	balanceMax?: Amount;
+	availableMin?: Amount;
+}
+interface Conditional {
+	/** The write is refused unless all of these hold. */
+	expect?: readonly Condition[];
+}
+export interface PostOptions extends EntryOptions, Conditional {
 	/** Passes the floor and the status blocked of the debited accounts. */
 	force?: boolean;
 }
@@ -96,11 +110,13 @@ export interface Balance {
 	currency: string;
 	balance: string;
 	book_balance: string;
-	/** These three are absent at a date, and from a gateway of an earlier release. */
+	/** These four are absent at a date, and from a gateway of an earlier release. */
 	pending_debits?: string;
 	pending_credits?: string;
 	/** balance less pending_debits. */
 	available?: string;
+	/** Counts the changes of balance. */
+	version?: number;
 }
 /** The value of a parameter. A number is an integer. In the call of a function a string is a text,
  * so an amount with decimals is `{ type: "amount", value: "2.50" }` there, as in a query. */
@@ -125,7 +141,7 @@ interface Part {
 	currency?: string;
 	postings?: readonly Posting[];
 }
-export interface PendingOptions extends Omit<EntryOptions, "id" | "date">, Deadline {
+export interface PendingOptions extends Omit<EntryOptions, "id" | "date">, Deadline, Conditional {
 	/** Names the entry when it is captured, adjusted or voided. */
 	reference: string;
 	/** The client that captures or voids it; by default this one. */
@@ -138,18 +154,18 @@ export interface Amendment extends Omit<EntryOptions, "id" | "date" | "tags"> {
 	/** The client that posted the earlier entry; by default this one. */
 	of?: string;
 }
-export interface CaptureOptions extends Amendment, EntryOptions, Part {
+export interface CaptureOptions extends Amendment, EntryOptions, Part, Conditional {
 	/** The rest stays pending instead of being released. */
 	keep?: boolean;
 	/** Is force of a post, and also takes more than is pending, or an entry that has expired. */
 	force?: boolean;
 }
-export interface AdjustOptions extends Amendment, Part, Deadline {
+export interface AdjustOptions extends Amendment, Part, Deadline, Conditional {
 }
 type EntryName = string | {
 	paymentId: string;
 };
-export interface VoidOptions extends Amendment {
+export interface VoidOptions extends Amendment, Conditional {
 	/** The log index of the earlier entry, in place of a client that is hidden. */
 	index?: number;
 }

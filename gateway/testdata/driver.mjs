@@ -9,6 +9,9 @@ const ledgers = [];
 
 const postings = (lines) => lines.map(([side, ...rest]) => juno[side](...rest));
 
+const camelKeys = (c) => Object.fromEntries(Object.entries(c).map(([k, v]) => [camel(k), v]));
+const withExpect = (o) => (o.expect ? { ...o, expect: o.expect.map(camelKeys) } : o);
+
 function argument(arg) {
   if (arg?.type === "time") return new Date(arg.value);
   return arg?.type === "bytes" ? Buffer.from(arg.value, "hex") : arg;
@@ -90,7 +93,7 @@ async function call(ledger, method, args, options) {
       return ledger.call(command, ...args.slice(1).map(argument));
     }
     case "post_all":
-      args = [args[0].map((entry) => ({ ...entry, postings: postings(entry.postings) }))];
+      args = [args[0].map((e) => ({ ...withExpect(e), postings: postings(e.postings) }))];
       break;
     case "post":
     case "post_pending":
@@ -98,7 +101,7 @@ async function call(ledger, method, args, options) {
   }
   if (options.postings) options.postings = postings(options.postings);
   if (options.until) options.until = argument(options.until);
-  const named = Object.entries(options).map(([name, value]) => [camel(name), value]);
+  const named = Object.entries(withExpect(options)).map(([name, value]) => [camel(name), value]);
   if (method === "balances" && named.length) args = [args[0] ?? undefined];
   if (named.length || method === "set_account") args.push(Object.fromEntries(named));
   return ledger[camel(method)](...args);

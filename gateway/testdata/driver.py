@@ -19,6 +19,7 @@ def plain(value: Any) -> Any:
     if dataclasses.is_dataclass(value):
         fields = vars(value)
         optional = {"id", "pending_debits", "pending_credits", "available", "force", "life"}
+        optional.add("version")
         if isinstance(value, juno.PaymentEvent):
             optional |= {"client", "reference", "of", "expires_at"}
         absent = [k for k, v in fields.items() if v is None or v is False or v == []]
@@ -35,6 +36,12 @@ def plain(value: Any) -> Any:
 def postings(lines: list[Any]) -> list[juno.Posting]:
     make = {"debit": juno.debit, "credit": juno.credit}
     return [make[side](*rest) for side, *rest in lines]
+
+
+def with_expect(options: dict[str, Any]) -> dict[str, Any]:
+    if "expect" not in options:
+        return options
+    return options | {"expect": [juno.Condition(**c) for c in options["expect"]]}
 
 
 def argument(arg: Any) -> Any:
@@ -85,10 +92,10 @@ def call(ledger: Any, method: str, args: list[Any], options: dict[str, Any]) -> 
     if method in ("post", "post_pending"):
         args = [postings(args[0])]
     if method == "post_all":
-        args = [(juno.NewEntry(postings(e.pop("postings")), **e) for e in args[0])]
+        args = [(juno.NewEntry(postings(e.pop("postings")), **with_expect(e)) for e in args[0])]
     if method == "call":
         args = [argument(arg) for arg in args]
-    return getattr(ledger, method)(*args, **options)
+    return getattr(ledger, method)(*args, **with_expect(options))
 
 
 async def call_async(ledger: Any, method: str, args: list[Any], options: dict[str, Any]) -> Any:

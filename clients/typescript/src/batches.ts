@@ -2,6 +2,7 @@
 
 import { utf8 } from "./bytes.ts";
 import { Commands } from "./commands.ts";
+import { withConditions } from "./conditions.ts";
 import type { Keyed, NewEntry } from "./journal.ts";
 import type { Outcome } from "./submission.ts";
 import { asStatement, isGroup, post, type Write } from "./writes.ts";
@@ -16,7 +17,7 @@ function entryWrite(entry: NewEntry, i: number): Write {
     const { postings, ...options } = entry;
     if (!postings) throw new TypeError("want an object with postings");
     if ("idempotencyKey" in options) throw new TypeError("only the batch has an idempotencyKey");
-    return post(postings, options);
+    return withConditions(post(postings, options), options);
   } catch (err) {
     if (err instanceof Error) err.message = `entries[${i}]: ${err.message}`;
     throw err;

@@ -1,6 +1,7 @@
 // The typed writes, which a ledger, a batch and a dry run have in common.
 
 import { bindCommand, type Argument, type Call } from "./calls.ts";
+import { withConditions } from "./conditions.ts";
 import type { AccountChange, Keyed, NewAccount, Posting, PostOptions } from "./journal.ts";
 import { onlyLanguageOf } from "./language.ts";
 import type { AdjustOptions, Amendment, CaptureOptions, EntryName } from "./pending.ts";
@@ -14,7 +15,7 @@ export abstract class Commands<T> {
 
   /** Posts a journal entry. With a reference, a repeated call returns the first outcome. */
   post(postings: readonly Posting[], options: PostOptions = {}): T {
-    return this.write(options, () => writes.post(postings, options));
+    return this.write(options, () => withConditions(writes.post(postings, options), options));
   }
 
   /** Sends a journal command or calls a function, with an argument in the place of each ?:
@@ -38,12 +39,12 @@ export abstract class Commands<T> {
 
   /** Posts an earlier entry with debit and credit swapped. */
   reverse(reverses: EntryName, options: ReverseOptions = {}): T {
-    return this.write(options, () => writes.reverse(reverses, options));
+    return this.write(options, () => withConditions(writes.reverse(reverses, options), options));
   }
 
   /** Reverses a part of an entry: an amount, or postings with the sides of the refund. */
   refund(entry: EntryName, options: RefundOptions): T {
-    return this.write(options, () => writes.refund(entry, options));
+    return this.write(options, () => withConditions(writes.refund(entry, options), options));
   }
 
   /** Sets a tag of a journal entry or a pending entry. An empty value removes it. */
@@ -53,22 +54,22 @@ export abstract class Commands<T> {
 
   /** Reserves the money of an entry. It changes no balance. */
   postPending(postings: readonly Posting[], options: PendingOptions): T {
-    return this.write(options, () => writes.postPending(postings, options));
+    return this.write(options, () => withConditions(writes.postPending(postings, options), options));
   }
 
   /** Posts the pending entry whose reference is entry, or a part of it. */
   capture(entry: string, options: CaptureOptions = {}): T {
-    return this.write(options, () => writes.capture(entry, options));
+    return this.write(options, () => withConditions(writes.capture(entry, options), options));
   }
 
   /** Sets what is pending of an entry from now on, its deadline, or both. */
   adjust(entry: string, options: AdjustOptions): T {
-    return this.write(options, () => writes.adjust(entry, options));
+    return this.write(options, () => withConditions(writes.adjust(entry, options), options));
   }
 
   /** Releases all that is left of a pending entry. */
   void(entry: string, options: VoidOptions = {}): T {
-    return this.write(options, () => writes.voidEntry(entry, options));
+    return this.write(options, () => withConditions(writes.voidEntry(entry, options), options));
   }
 
   /** Creates an account. */

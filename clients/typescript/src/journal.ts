@@ -42,7 +42,23 @@ export interface EntryOptions extends WriteOptions {
   memo?: string;
 }
 
-export interface PostOptions extends EntryOptions {
+/** What a write expects of one balance, such as `{ account: "ann", currency: "USD", balanceMin:
+ * "10" }`. version is compared before the write, and the bounds after it. */
+export interface Condition {
+  account: string;
+  currency: string;
+  version?: number;
+  balanceMin?: Amount;
+  balanceMax?: Amount;
+  availableMin?: Amount;
+}
+
+export interface Conditional {
+  /** The write is refused unless all of these hold. */
+  expect?: readonly Condition[];
+}
+
+export interface PostOptions extends EntryOptions, Conditional {
   /** Passes the floor and the status blocked of the debited accounts. */
   force?: boolean;
 }
@@ -115,11 +131,13 @@ export interface Balance {
   currency: string;
   balance: string;
   book_balance: string;
-  /** These three are absent at a date, and from a gateway of an earlier release. */
+  /** These four are absent at a date, and from a gateway of an earlier release. */
   pending_debits?: string;
   pending_credits?: string;
   /** balance less pending_debits. */
   available?: string;
+  /** Counts the changes of balance. */
+  version?: number;
 }
 
 type PostingJSON = { account: string; debit?: string | null; credit?: string; currency: string };

@@ -17,7 +17,7 @@ export { Declined, PendingReference } from "./errors.ts";
 export type { Question } from "./gateway.ts";
 export { credit, debit } from "./journal.ts";
 export type { AccountChange, Amount, Balance, EntryOptions, Kind } from "./journal.ts";
-export type { PaymentEvent } from "./journal.ts";
+export type { Condition, PaymentEvent } from "./journal.ts";
 export type { NewAccount, NewEntry, PostedEntry, Posting, PostOptions } from "./journal.ts";
 export { Ledger, type CallOptions, type Options } from "./ledger.ts";
 export type { AccountPosting, OpenHold } from "./lists.ts";

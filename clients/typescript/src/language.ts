@@ -93,8 +93,9 @@ function marksAreText(text: string, program: boolean): boolean {
 }
 
 const REFERENCE_FIRST =
-  /^[ \t\r\n]*(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/;
+  /^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +[0-9A-Z]+ +version +[0-9]+)* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/;
 
 /** Says whether a command's first clause, apart from id and of, is a reference or an idempotency
- * key. The ledger applies such a text once, under however many request numbers it is signed. */
+ * key. The command may be the first statement of a group that expects versions. The ledger applies
+ * such a text once, under however many request numbers it is signed. */
 export const isIdempotent = (text: string) => REFERENCE_FIRST.test(text) && languageOf(text) === 3;

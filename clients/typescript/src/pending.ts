@@ -1,6 +1,6 @@
 // Pending entries and what is said about earlier entries, as the typed methods take and return them.
 
-import type { Amount, EntryOptions, PaymentEvent, Posting } from "./journal.ts";
+import type { Amount, Conditional, EntryOptions, PaymentEvent, Posting } from "./journal.ts";
 
 /** When a pending entry ends: one of the two. */
 export interface Deadline {
@@ -18,7 +18,7 @@ export interface Part {
   postings?: readonly Posting[];
 }
 
-export interface PendingOptions extends Omit<EntryOptions, "id" | "date">, Deadline {
+export interface PendingOptions extends Omit<EntryOptions, "id" | "date">, Deadline, Conditional {
   /** Names the entry when it is captured, adjusted or voided. */
   reference: string;
   /** The client that captures or voids it; by default this one. */
@@ -33,19 +33,19 @@ export interface Amendment extends Omit<EntryOptions, "id" | "date" | "tags"> {
   of?: string;
 }
 
-export interface CaptureOptions extends Amendment, EntryOptions, Part {
+export interface CaptureOptions extends Amendment, EntryOptions, Part, Conditional {
   /** The rest stays pending instead of being released. */
   keep?: boolean;
   /** Is force of a post, and also takes more than is pending, or an entry that has expired. */
   force?: boolean;
 }
 
-export interface AdjustOptions extends Amendment, Part, Deadline {}
+export interface AdjustOptions extends Amendment, Part, Deadline, Conditional {}
 
 /** The reference of an entry, or the id of one of its payments. */
 export type EntryName = string | { paymentId: string };
 
-export interface VoidOptions extends Amendment {
+export interface VoidOptions extends Amendment, Conditional {
   /** The log index of the earlier entry, in place of a client that is hidden. */
   index?: number;
 }

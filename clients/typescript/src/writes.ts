@@ -296,7 +296,7 @@ const PART = ["amount", "currency", "postings"];
 const DEADLINE = ["until", "duration"];
 
 export function post(postings: readonly Posting[], options: PostOptions): Write {
-  const c = new Clauses("Post", options, [...HEADER, "force"]);
+  const c = new Clauses("Post", options, [...HEADER, "force", "expect"]);
   c.header(options);
   c.force(options.force);
   c.postings(postings);
@@ -310,7 +310,7 @@ export function command(text: string): Write {
 }
 
 export function reverse(reverses: EntryName, options: ReverseOptions): Write {
-  const c = new Clauses("Reverse", options, [...HEADER, "of", "index", "force"]);
+  const c = new Clauses("Reverse", options, [...HEADER, "of", "index", "force", "expect"]);
   c.reversal("reverses", reverses, options);
   c.force(options.force, RULES_PARTIES);
   return c.write("POST", "/v1/journal/reversals");
@@ -325,7 +325,8 @@ function about(verb: string, entry: string, options: object, known: string[]): C
 }
 
 export function refund(entry: EntryName, options: RefundOptions): Write {
-  const c = new Clauses("Reverse", options, [...HEADER, ...PART, "of", "index", "force"]);
+  const known = [...HEADER, ...PART, "of", "index", "force", "expect"];
+  const c = new Clauses("Reverse", options, known);
   c.needs = "reversing a part of an entry";
   c.reversal("entry", entry, options);
   if (!c.part(options)) throw new RangeError("a refund has an amount or postings; reverse takes back all");
@@ -343,7 +344,7 @@ export function tag(entry: string, key: string, value: string, options: Amendmen
 
 export function postPending(postings: readonly Posting[], options: PendingOptions): Write {
   if (options?.reference === undefined) throw new RangeError("a pending entry needs a reference");
-  const known = ["reference", "memo", "tags", ...DEADLINE, "holder", "scheduled"];
+  const known = ["reference", "memo", "tags", ...DEADLINE, "holder", "scheduled", "expect"];
   const c = new Clauses("Post", options, known);
   c.needs = "a pending entry";
   c.header(options);
@@ -358,7 +359,8 @@ export function postPending(postings: readonly Posting[], options: PendingOption
 }
 
 export function capture(entry: string, options: CaptureOptions): Write {
-  const c = about("Capture", entry, options, [...HEADER, ...PART, "of", "keep", "force"]);
+  const known = [...HEADER, ...PART, "of", "keep", "force", "expect"];
+  const c = about("Capture", entry, options, known);
   c.amendment(options);
   const whole = !c.part(options);
   const unset = PART.find((name) => name in options);
@@ -378,7 +380,7 @@ export function capture(entry: string, options: CaptureOptions): Write {
 }
 
 export function adjust(entry: string, options: AdjustOptions): Write {
-  const c = about("Adjust", entry, options, [...AMENDMENT, ...PART, ...DEADLINE]);
+  const c = about("Adjust", entry, options, [...AMENDMENT, ...PART, ...DEADLINE, "expect"]);
   c.amendment(options);
   const hasPart = c.part(options);
   if (!c.deadline(options) && !hasPart) {
@@ -388,7 +390,7 @@ export function adjust(entry: string, options: AdjustOptions): Write {
 }
 
 export function voidEntry(entry: string, options: VoidOptions): Write {
-  const c = about("Void", entry, options, [...AMENDMENT, "index"]);
+  const c = about("Void", entry, options, [...AMENDMENT, "index", "expect"]);
   c.amendment(options);
   return c.write("POST", "/v1/pending/voids");
 }

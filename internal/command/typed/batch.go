@@ -34,7 +34,7 @@ func (b *Batch) Add(w Write) error {
 	if err := checkSize(text); err != nil {
 		return AtEntry(len(b.Texts), err)
 	}
-	if rules, _ := w.command.NeedsRules(); rules > b.rules {
+	if rules, _ := needsRules(w.command); rules > b.rules {
 		b.newest, b.rules = w.command, rules
 	}
 	b.Texts, b.size = append(b.Texts, text), b.size+len(text)

@@ -58,14 +58,13 @@ func Balances(ctx context.Context, query Query, q juno.BalanceQuery) (juno.Balan
 func balances(ctx context.Context, query Query, q juno.BalanceQuery, more string) (
 	page juno.BalancePage, rows [][]juno.Value, err error,
 ) {
-	text := "SELECT name AS account, kind, currency, balance, book_balance" + more +
-		" FROM accounts WHERE currency IS NOT NULL AND name > ?"
+	text := selectBalances + more + " FROM accounts WHERE currency IS NOT NULL AND name > ?"
 	if q.Date != "" {
 		date, err := journal.ParseDate(q.Date)
 		if err != nil {
 			return page, nil, invalid("date", err)
 		}
-		text = "SELECT account, kind, currency, -net_debit, book_balance FROM balances('" +
+		text = "SELECT account, kind, currency, -net_debit, book_balance, 0 FROM balances('" +
 			date.String() + "') WHERE account > ?"
 	}
 	const order = " ORDER BY account, currency"
@@ -92,15 +91,24 @@ func balances(ctx context.Context, query Query, q juno.BalanceQuery, more string
 		}
 	}
 	for _, row := range rows {
-		page.Balances = append(page.Balances, juno.Balance{
-			Account: row[0].Text, Kind: row[1].Text, Currency: row[2].Text,
-			Balance: AmountOf(row[3], &err), BookBalance: AmountOf(row[4], &err),
-		})
+		page.Balances = append(page.Balances, balanceOf(row, &err))
 	}
 	if err != nil {
 		return juno.BalancePage{}, nil, err
 	}
 	return page, rows, nil
+}
+
+// selectBalances begins a query of the table accounts whose rows balanceOf reads.
+const selectBalances = "SELECT name AS account, kind, currency, balance, book_balance, version"
+
+// balanceOf reads the columns of selectBalances, and adds a failure to err.
+func balanceOf(row []juno.Value, err *error) juno.Balance {
+	return juno.Balance{
+		Account: row[0].Text, Kind: row[1].Text, Currency: row[2].Text,
+		Balance: AmountOf(row[3], err), BookBalance: AmountOf(row[4], err),
+		Version: uint64(row[5].Integer),
+	}
 }
 
 // AmountOf reads a cell, and adds a failure to err.

@@ -153,17 +153,25 @@ func (r *Rules) Funds(ctx context.Context, query Query, q juno.BalanceQuery) (
 	if err != nil {
 		return page, nil, err
 	}
-	columns := ", pending_debits, pending_credits, available"
+	columns := fundsColumns
 	if !has { // nothing is pending, and some nodes may lack the columns
 		columns = ", 0, 0, balance"
 	}
 	page, rows, err := balances(ctx, query, q, columns)
 	for i, row := range rows {
-		funds = append(funds, juno.Funds{
-			Currency: page.Balances[i].Currency, Balance: page.Balances[i].Balance,
-			PendingDebits: AmountOf(row[5], &err), PendingCredits: AmountOf(row[6], &err),
-			Available: AmountOf(row[7], &err),
-		})
+		funds = append(funds, fundsOf(&page.Balances[i], row, &err))
 	}
 	return page, funds, err
+}
+
+// fundsColumns follow selectBalances in a query whose rows fundsOf reads.
+const fundsColumns = ", pending_debits, pending_credits, available"
+
+// fundsOf completes a balance with the fundsColumns of its row, and adds a failure to err.
+func fundsOf(b *juno.Balance, row []juno.Value, err *error) juno.Funds {
+	return juno.Funds{
+		Currency: b.Currency, Balance: b.Balance, Version: b.Version,
+		PendingDebits: AmountOf(row[6], err), PendingCredits: AmountOf(row[7], err),
+		Available: AmountOf(row[8], err),
+	}
 }

@@ -80,7 +80,7 @@ func (r *Rules) require(ctx context.Context, query Query, version int64, what st
 // RequireWords returns a *juno.RefusalError if a command has words of rules version 4 or later and
 // the ledger has earlier rules, under which it would be logged as a syntax error.
 func (r *Rules) RequireWords(ctx context.Context, query Query, c command.Parsed) error {
-	version, what := c.NeedsRules()
+	version, what := needsRules(c)
 	if version == 0 {
 		return nil
 	}

@@ -57,6 +57,7 @@ from .formats import (
 from .journal import (
     Balance,
     Ceiling,
+    Condition,
     Currencies,
     Floor,
     JournalEntry,
@@ -140,6 +141,6 @@ __all__ = [
     "whole", "ProvenQuery", "verify_query", "MODE", "id_of", "prove_epochs", "recovery_sentences",
     "Currencies", "PendingEntry", "PendingPosting", "PendingReference", "AccountPosting",
     "AsyncLedger", "Batch", "OpenHold", "PaymentEvent", "Scratch", "Trial", "Deal", "Party",
-    "Declined",
+    "Declined", "Condition",
 ]
 # fmt: on

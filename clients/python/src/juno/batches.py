@@ -5,6 +5,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from .commands import Commands
+from .conditions import with_conditions
 from .journal import NewEntry
 from .submission import Outcome
 from .writes import Write, as_statement, entry_write, is_group
@@ -53,7 +54,7 @@ def entry_writes(entries: Iterable[NewEntry]) -> list[Write]:
         try:
             if not isinstance(entry, NewEntry):
                 raise TypeError(f"want a NewEntry, not a {type(entry).__name__}")
-            write = entry_write(entry)
+            write = with_conditions(entry_write(entry), entry.expect)
         except (TypeError, ValueError) as err:
             kind = TypeError if isinstance(err, TypeError) else ValueError
             raise kind(f"entries[{i}]: {err}") from None

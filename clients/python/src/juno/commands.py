@@ -9,8 +9,9 @@ from typing import Generic, TypeVar, get_args
 
 from .amounts import Amount
 from .calls import bind_command
+from .conditions import with_conditions
 from .errors import warn_caller
-from .journal import Ceiling, Currencies, Floor, Kind, NewEntry, Posting, Status
+from .journal import Ceiling, Condition, Currencies, Floor, Kind, NewEntry, Posting, Status
 from .language import only_language_of
 from .rules import RULES_PARTIES
 from .writes import Clauses, Write, amendment, entry_write, quote, quote_name, text_write
@@ -42,15 +43,18 @@ class Commands(Generic[Written]):
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
         force: bool = False,
+        expect: Iterable[Condition] | None = None,
         idempotency_key: str | None = None,
     ) -> Written:
         """Posts a journal entry. With a reference, a repeated call returns the first outcome.
-        force passes the floor and the status blocked of the debited accounts."""
+        force passes the floor and the status blocked of the debited accounts. The entry is refused
+        unless all conditions in expect hold."""
         own = given_reference(reference, id or idempotency_key)
         e = NewEntry(
             list(postings), id=id, reference=own, date=date, memo=memo, tags=tags, force=force
         )
-        return self._write(entry_write(e), idempotency_key)
+        write = with_conditions(entry_write(e), expect)
+        return self._write(write, idempotency_key)
 
     def call(self, text: str, *args: object, idempotency_key: str | None = None) -> Written:
         """Sends a journal command or calls a function, with an argument in the place of each ?.
@@ -78,6 +82,7 @@ class Commands(Generic[Written]):
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
         force: bool = False,
+        expect: Iterable[Condition] | None = None,
         idempotency_key: str | None = None,
     ) -> Written:
         """Posts the entry whose reference is reverses, with debit and credit swapped. of is the
@@ -88,7 +93,8 @@ class Commands(Generic[Written]):
         c.index(index)
         c.header(id, reference, date, memo, tags)
         c.force(force, RULES_PARTIES)
-        return self._write(c.write("POST", "/v1/journal/reversals"), idempotency_key)
+        write = with_conditions(c.write("POST", "/v1/journal/reversals"), expect)
+        return self._write(write, idempotency_key)
 
     def refund(
         self,
@@ -106,6 +112,7 @@ class Commands(Generic[Written]):
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
         force: bool = False,
+        expect: Iterable[Condition] | None = None,
         idempotency_key: str | None = None,
     ) -> Written:
         """Reverses a part of an entry: an amount, or postings with the sides of the refund. The
@@ -118,7 +125,8 @@ class Commands(Generic[Written]):
         if not c.part(amount, currency, postings):
             raise ValueError("a refund has an amount or postings; reverse takes back all")
         c.force(force, RULES_PARTIES)
-        return self._write(c.write("POST", "/v1/journal/refunds"), idempotency_key)
+        write = with_conditions(c.write("POST", "/v1/journal/refunds"), expect)
+        return self._write(write, idempotency_key)
 
     def tag(
         self,
@@ -151,6 +159,7 @@ class Commands(Generic[Written]):
         duration: datetime.timedelta | str | None = None,
         holder: str | None = None,
         scheduled: bool = False,
+        expect: Iterable[Condition] | None = None,
         idempotency_key: str | None = None,
     ) -> Written:
         """Reserves the money of an entry for its holder, by default this client. At a deadline,
@@ -167,7 +176,8 @@ class Commands(Generic[Written]):
             c.name("holder", "holder", holder)
         c.flag("then capture", "scheduled", scheduled)
         c.postings(postings)
-        return self._write(c.write("POST", "/v1/pending"), idempotency_key)
+        write = with_conditions(c.write("POST", "/v1/pending"), expect)
+        return self._write(write, idempotency_key)
 
     def capture(
         self,
@@ -184,6 +194,7 @@ class Commands(Generic[Written]):
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
         force: bool = False,
+        expect: Iterable[Condition] | None = None,
         idempotency_key: str | None = None,
     ) -> Written:
         """Posts a pending entry, or a part. The rest is released, or with keep stays pending.
@@ -200,7 +211,8 @@ class Commands(Generic[Written]):
             raise ValueError("keep needs an amount or postings: without them nothing is left")
         c.flag("keep", "keep", keep)
         c.force(force)
-        return self._write(c.write("POST", "/v1/pending/captures"), idempotency_key)
+        write = with_conditions(c.write("POST", "/v1/pending/captures"), expect)
+        return self._write(write, idempotency_key)
 
     def adjust(
         self,
@@ -214,6 +226,7 @@ class Commands(Generic[Written]):
         duration: datetime.timedelta | str | None = None,
         reference: str | None = None,
         memo: str | None = None,
+        expect: Iterable[Condition] | None = None,
         idempotency_key: str | None = None,
     ) -> Written:
         """Sets what is pending of an entry from now on, its deadline, or both."""
@@ -223,7 +236,8 @@ class Commands(Generic[Written]):
         has_part = c.part(amount, currency, postings)
         if not c.deadline(until, duration) and not has_part:
             raise ValueError("adjust needs an amount, postings or a deadline")
-        return self._write(c.write("POST", "/v1/pending/adjustments"), idempotency_key)
+        write = with_conditions(c.write("POST", "/v1/pending/adjustments"), expect)
+        return self._write(write, idempotency_key)
 
     def void(
         self,
@@ -233,6 +247,7 @@ class Commands(Generic[Written]):
         index: int | None = None,
         reference: str | None = None,
         memo: str | None = None,
+        expect: Iterable[Condition] | None = None,
         idempotency_key: str | None = None,
     ) -> Written:
         """Releases all that is left of a pending entry."""
@@ -240,7 +255,8 @@ class Commands(Generic[Written]):
         c.of(of)
         c.index(index)
         c.header(None, reference, None, memo, None)
-        return self._write(c.write("POST", "/v1/pending/voids"), idempotency_key)
+        write = with_conditions(c.write("POST", "/v1/pending/voids"), expect)
+        return self._write(write, idempotency_key)
 
     def open_account(
         self,

@@ -5,6 +5,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, field
 from decimal import Decimal
 from fractions import Fraction
+from types import EllipsisType
 from typing import Any, Literal
 
 from .amounts import Amount, amount_text, parse_amount
@@ -37,6 +38,23 @@ def credit(account: str, amount: Amount, currency: str) -> Posting:
 
 
 @dataclass(frozen=True)
+class Condition:
+    """What a write expects of one balance. version is compared before the write, and the bounds
+    after it. None is an error, so that an unset variable cannot remove a condition.
+
+    ledger.post(postings, reference="order-17", expect=[Condition("ann", "USD", balance_min=10)])
+    """
+
+    account: str
+    currency: str
+    _: KW_ONLY
+    version: int | None | EllipsisType = ...  # the type admits Balance.version
+    balance_min: Amount | EllipsisType = ...
+    balance_max: Amount | EllipsisType = ...
+    available_min: Amount | EllipsisType = ...
+
+
+@dataclass(frozen=True)
 class NewEntry:
     """An entry for Ledger.post_all, with the arguments of Ledger.post."""
 
@@ -48,6 +66,7 @@ class NewEntry:
     memo: str | None = None
     tags: Mapping[str, str] | None = None
     force: bool = False
+    expect: Sequence[Condition] | None = None
 
 
 @dataclass(frozen=True)
@@ -99,6 +118,7 @@ class Balance:
     pending_debits: Decimal | Fraction | None = field(default=None, compare=False)
     pending_credits: Decimal | Fraction | None = field(default=None, compare=False)
     available: Decimal | Fraction | None = field(default=None, compare=False)
+    version: int | None = field(default=None, compare=False)  # counts the changes of balance
 
 
 def read_postings(e: Any) -> list[Posting]:
@@ -145,4 +165,5 @@ def balance_of(b: Any) -> Balance:
     amounts = parse_amount(b["balance"]), parse_amount(b["book_balance"])
     names = "pending_debits", "pending_credits", "available"
     funds = {name: parse_amount(b[name]) for name in names if name in b}
-    return Balance(b["account"], b["kind"], b["currency"], *amounts, **funds)
+    version = b.get("version")
+    return Balance(b["account"], b["kind"], b["currency"], *amounts, **funds, version=version)

@@ -15,7 +15,8 @@ JOURNAL_VERBS = (
 JOURNAL_VERB = re.compile(rf'({JOURNAL_VERBS})([ \t\r\n"{{]|\Z)')
 NEXT_TEXT = r'(?: +"(?:[^"\\]|\\.)*")'
 REFERENCE_FIRST = re.compile(
-    rf"[ \t\r\n]*(Post|Group|(Reverse( +id)?|Capture|Adjust|Void){NEXT_TEXT}"
+    rf"[ \t\r\n]*(Group( +expect{NEXT_TEXT} +[0-9A-Z]+ +version +[0-9]+)* +\{{ +)?"
+    rf"(Post|Group|(Reverse( +id)?|Capture|Adjust|Void){NEXT_TEXT}"
     rf"|Tag{NEXT_TEXT}{{3}}"
     rf"|Price( +[0-9A-Z.%-]+){{4}}|Assert{NEXT_TEXT}( +[0-9A-Z.%-]+){{2}}"
     r"( +cleared)? +on +[0-9-]+( +cleared)?)"
@@ -104,8 +105,8 @@ def open_at_end(text: str, comments: float) -> tuple[int, bool, bool, bool]:
 
 def is_idempotent(text: str) -> bool:
     """Says whether a command's first clause, apart from id and of, is a reference or an
-    idempotency key. The ledger applies such a text once, under however many request numbers it is
-    signed."""
+    idempotency key. The command may be the first statement of a group that expects versions. The
+    ledger applies such a text once, under however many request numbers it is signed."""
     return bool(REFERENCE_FIRST.match(text)) and language_of(text) == 3
 
 

@@ -1,0 +1,48 @@
+package api
+
+import (
+	"juno"
+	"juno/internal/command/typed"
+)
+
+// Condition is an argument of Command.Expect. Version, BalanceMin, BalanceMax and AvailableMin
+// return one. The zero value is invalid.
+type Condition struct{ condition typed.Condition }
+
+// Expect returns the command with conditions. The ledger checks them atomically with the command,
+// and refuses it unless all of them hold:
+//
+//	pay := api.Post(entry).Expect(api.BalanceMin("wallet", "USD", juno.NewAmount(10)))
+//	outcome, err := c.Apply(ctx, pay)
+//
+// The refusal has juno.CodeConflict for a version, and the code E-REQUIRE for a bound. A retry with
+// the same reference and the same bounds is replayed, whether or not the conditions still hold.
+func (c Command) Expect(conditions ...Condition) Command {
+	all := make([]typed.Condition, len(conditions))
+	for i := range conditions {
+		all[i] = conditions[i].condition
+	}
+	return Command{c.write.Expect(all)}
+}
+
+// Version holds if the balance has this juno.Funds.Version before the command.
+func Version(account, currency string, version uint64) Condition {
+	return Condition{typed.Condition{Account: account, Currency: currency, Version: &version}}
+}
+
+// BalanceMin holds if the stored balance, credits less debits, is at least this amount after the
+// command.
+func BalanceMin(account, currency string, amount juno.Amount) Condition {
+	return Condition{typed.Condition{Account: account, Currency: currency, BalanceMin: &amount}}
+}
+
+// BalanceMax holds if the stored balance is at most this amount after the command.
+func BalanceMax(account, currency string, amount juno.Amount) Condition {
+	return Condition{typed.Condition{Account: account, Currency: currency, BalanceMax: &amount}}
+}
+
+// AvailableMin holds if the stored balance less its pending debits is at least this amount after
+// the command. It needs rules version 4.
+func AvailableMin(account, currency string, amount juno.Amount) Condition {
+	return Condition{typed.Condition{Account: account, Currency: currency, AvailableMin: &amount}}
+}

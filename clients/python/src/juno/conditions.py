@@ -1,0 +1,80 @@
+"""Conditions of a write, which the ledger checks atomically with it."""
+
+import dataclasses
+from collections.abc import Iterable
+from types import EllipsisType
+from typing import Any
+
+from .amounts import amount_text
+from .journal import Condition
+from .writes import CURRENCY_PATTERN, Write, bare_word, quote, quote_name
+
+VERSION_MAX = 2**63 - 1
+
+# The test and the refusal of each bound. They must never change, and the gateway writes the same
+# ones: the ledger recognizes a retry by comparing its text with the text of the first attempt.
+BOUNDS = {
+    "balance_min": (">= (balance", "less than {}"),
+    "balance_max": ("<= (balance", "more than {}"),
+    "available_min": (">= (available", "less than {} available"),
+}
+
+
+def condition_json(c: Condition) -> dict[str, Any]:
+    """Checks a condition, and returns it as the gateway takes it."""
+    if not isinstance(c, Condition):
+        raise TypeError(f"want a Condition, not a {type(c).__name__}")
+    quote_name(c.account, "account")
+    bare_word(c.currency, CURRENCY_PATTERN, "a currency such as USD")
+    given: dict[str, Any] = {}
+    if not isinstance(c.version, EllipsisType):
+        if type(c.version) is not int or not 0 <= c.version <= VERSION_MAX:
+            raise ValueError(f"version is an int from 0, not {c.version!r}")
+        given["version"] = c.version
+    for name in BOUNDS:
+        if (amount := getattr(c, name)) is not ...:
+            given[name] = amount_text(amount)
+    if not given:
+        raise ValueError("want version, balance_min, balance_max or available_min")
+    return {"account": c.account, "currency": c.currency} | given
+
+
+def bound_forms(position: int, c: dict[str, Any]) -> list[str]:
+    """Returns the Hopper forms that check the bounds of a condition."""
+    forms = []
+    for name, (test, cause) in BOUNDS.items():
+        if name in c:
+            money = f"{c[name]} {c['currency']}"
+            why = f"expect[{position}].{name}: {c['account']} would have {cause.format(money)}"
+            balance = f"{quote(c['account'])} {quote(c['currency'])}"
+            forms.append(f"(require ({test} {balance}) {c[name]}) {quote(why)})")
+    return forms
+
+
+def with_conditions(write: Write, expect: Iterable[Condition] | None) -> Write:
+    """Returns a write as a group that is refused unless all conditions hold. A version becomes a
+    precondition of the group, and the bounds become one program after the write."""
+    if isinstance(expect, Condition):
+        raise TypeError("expect is a list of conditions")
+    conditions: list[dict[str, Any]] = []
+    head, forms = "Group", []
+    for i, given in enumerate(() if expect is None else expect):
+        try:
+            c = condition_json(given)
+        except (TypeError, ValueError) as err:
+            kind = TypeError if isinstance(err, TypeError) else ValueError
+            raise kind(f"expect[{i}]: {err}") from None
+        if "version" in c:
+            head += f" expect {quote(c['account'])} {c['currency']} version {c['version']}"
+        forms += bound_forms(i, c)
+        conditions.append(c)
+    if not conditions:
+        return write
+    program = "; Do " + quote("\n".join(forms)) if forms else ""
+    needs = "available_min" if any("available_min" in c for c in conditions) else ""
+    return dataclasses.replace(
+        write,
+        text=f"{head} {{ {write.text}{program} }}",
+        body=write.body | {"expect": conditions},
+        needs=write.needs or needs,
+    )

@@ -1,0 +1,65 @@
+// Conditions of a write, which the ledger checks atomically with it.
+
+import { amountText } from "./amounts.ts";
+import type { Condition, Conditional } from "./journal.ts";
+import { bareWord, checkNames, CURRENCY, quote, quoteName, type Write } from "./writes.ts";
+
+// The option, field, test and refusal of each bound. The texts must never change, and the gateway
+// writes the same ones: the ledger recognizes a retry by comparing them with the first attempt's.
+const BOUNDS = [
+  ["balanceMin", "balance_min", ">= (balance", "less than", ""],
+  ["balanceMax", "balance_max", "<= (balance", "more than", ""],
+  ["availableMin", "available_min", ">= (available", "less than", " available"],
+] as const;
+
+/** A condition as the gateway takes it, and as the parts of a group. */
+interface Checked {
+  json: Record<string, unknown>;
+  precondition: string;
+  forms: string[];
+}
+
+// A field that is there and undefined is an error: an unset variable must not remove a condition.
+function check(c: Condition, name: string): Checked {
+  checkNames(c, ["account", "currency", "version", ...BOUNDS.map(([option]) => option)]);
+  const account = quoteName(c.account, "account");
+  const currency = bareWord(c.currency, CURRENCY, "a currency such as USD");
+  const checked: Checked = { json: { account: c.account, currency }, precondition: "", forms: [] };
+  if ("version" in c) {
+    if (!Number.isSafeInteger(c.version) || c.version! < 0) {
+      throw new RangeError(`version is a whole number from 0, not ${c.version}`);
+    }
+    checked.json.version = c.version;
+    checked.precondition = ` expect ${account} ${currency} version ${c.version}`;
+  }
+  for (const [option, field, test, before, after] of BOUNDS) {
+    if (!(option in c)) continue;
+    const amount = amountText(c[option]!);
+    const why = `${name}.${field}: ${c.account} would have ${before} ${amount} ${currency}${after}`;
+    checked.json[field] = amount;
+    checked.forms.push(`(require (${test} ${account} "${currency}") ${amount}) ${quote(why)})`);
+  }
+  if (checked.precondition || checked.forms.length) return checked;
+  throw new RangeError("want version, balanceMin, balanceMax or availableMin");
+}
+
+/** Returns a write as a group that is refused unless all conditions hold. A version becomes a
+ * precondition of the group, and the bounds become one program after the write. */
+export function withConditions(write: Write, { expect = [] }: Conditional): Write {
+  if (!Array.isArray(expect)) throw new TypeError("expect is a list of conditions");
+  const all = Array.from(expect, (c: Condition, i) => {
+    try {
+      return check(c, `expect[${i}]`);
+    } catch (err) {
+      if (err instanceof Error) err.message = `expect[${i}]: ${err.message}`;
+      throw err;
+    }
+  });
+  if (!all.length) return write;
+  const forms = all.flatMap((c) => c.forms);
+  const program = forms.length ? `; Do ${quote(forms.join("\n"))}` : "";
+  const text = `Group${all.map((c) => c.precondition).join("")} { ${write.text}${program} }`;
+  const needs = all.some((c) => "available_min" in c.json) ? "available_min" : undefined;
+  const body = { ...write.body, expect: all.map((c) => c.json) };
+  return { ...write, text, body, needs: write.needs ?? needs };
+}

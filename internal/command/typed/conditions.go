@@ -1,0 +1,117 @@
+package typed
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/command"
+	"juno/internal/command/journal"
+)
+
+// VersionMax is the highest version that a command can expect.
+const VersionMax = 1<<63 - 1
+
+// Condition is what a write expects of one balance. A nil field is not checked. For example, the
+// condition with Account "wallet", Currency "USD" and BalanceMin 10 refuses a payment that would
+// leave 9 USD in the wallet.
+type Condition struct {
+	Account, Currency string
+	// Version is compared before the write.
+	Version *uint64
+	// The bounds are inclusive, and are compared after the write.
+	BalanceMin, BalanceMax, AvailableMin *juno.Amount
+}
+
+// bound is a field of a Condition, with the words of the Hopper form that checks it.
+type bound struct {
+	amount             *juno.Amount
+	field, test, cause string
+}
+
+// availableTest begins the test of AvailableMin. Its function needs juno.RulesAtomic.
+const availableTest = ">= (available"
+
+func (c *Condition) bounds() []bound {
+	return slices.DeleteFunc([]bound{
+		{c.BalanceMin, "balance_min", ">= (balance", "less than %s %s"},
+		{c.BalanceMax, "balance_max", "<= (balance", "more than %s %s"},
+		{c.AvailableMin, "available_min", availableTest, "less than %s %s available"},
+	}, func(b bound) bool { return b.amount == nil })
+}
+
+// form returns the Hopper form that checks the bound of a condition, which has the name field.
+//
+// The text must never change, and the Python and TypeScript libraries write the same one. The
+// ledger recognizes a retry by comparing it with the text of the first attempt.
+func (b *bound) form(field string, c *Condition) string {
+	message := fmt.Sprintf("%s.%s: %s would have "+b.cause, field, b.field, c.Account, b.amount,
+		c.Currency)
+	return fmt.Sprintf("(require (%s %s %s) %s) %s)", b.test, journal.Quote(c.Account),
+		journal.Quote(c.Currency), b.amount, journal.Quote(message))
+}
+
+// Expect returns the write as a group that is refused unless all conditions hold. A version becomes
+// a precondition of the group, and the bounds become one program after its statements.
+func (w Write) Expect(conditions []Condition) Write {
+	if w.err != nil || len(conditions) == 0 {
+		return w
+	}
+	group := w.command.Fields()
+	group.Group = true
+	// Other writes may share the arrays of these slices.
+	group.Expect, group.Statements = slices.Clip(group.Expect), slices.Clip(group.Statements)
+	var b builder
+	var forms []string
+	for i := range conditions {
+		c, field := &conditions[i], fmt.Sprintf("expect[%d]", i)
+		b.condition(field, c)
+		if c.Version != nil {
+			group.Expect = append(group.Expect,
+				journal.Expectation{Account: c.Account, Currency: c.Currency, Version: *c.Version})
+		}
+		for _, bound := range c.bounds() {
+			forms = append(forms, bound.form(field, c))
+		}
+	}
+	if b.err != nil {
+		return Write{err: b.err}
+	}
+	if len(forms) > 0 {
+		// A refusal quotes the line that failed, so each form has its own.
+		group.Statements = append(group.Statements,
+			journal.Statement{Verb: journal.Do, Text: strings.Join(forms, "\n")})
+	}
+	return Write{command: command.Format(group), called: w.called}
+}
+
+// condition checks the fields of a condition, which has the name field.
+func (b *builder) condition(field string, c *Condition) {
+	b.name(field+".account", c.Account)
+	b.currency(field+".currency", c.Currency)
+	switch {
+	case c.Version == nil && len(c.bounds()) == 0:
+		b.fail(juno.CodeSyntax, field, "want version, balance_min, balance_max or available_min")
+	case c.Version != nil && *c.Version > VersionMax:
+		b.fail(juno.CodeSyntax, field+".version", "%d is too large", *c.Version)
+	}
+}
+
+// needsRules is command.Parsed.NeedsRules, and also knows what the conditions of Expect need. It
+// finds them in the command, because an api.Command may have been stored as its text.
+func needsRules(c command.Parsed) (version uint8, what string) {
+	if version, what = c.NeedsRules(); version != 0 || c.Journal == nil {
+		return version, what
+	}
+	if slices.ContainsFunc(c.Journal.Statements, boundsAvailable) {
+		return juno.RulesAtomic, "available_min"
+	}
+	return 0, ""
+}
+
+// boundsAvailable reports whether a statement is a program of Expect that checks an AvailableMin.
+func boundsAvailable(st journal.Statement) bool {
+	return strings.HasPrefix(st.Text, "(require (") &&
+		strings.Contains("\n"+st.Text, "\n(require ("+availableTest+" ")
+}
