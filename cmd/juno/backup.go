@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"flag"
 	"fmt"
 	"os"
 	"regexp"
@@ -22,12 +23,28 @@ var backupVerb = cli.Verb{
 	Summary: "copy a ledger directory with its keys, even while it is in use",
 	Help: `  juno backup books /mnt/backup/books-monday
   juno verify /mnt/backup/books-monday
+  juno backup --books tenants /mnt/backup/tenants-monday
 
 The copy contains the keys and every command acknowledged before the backup began. It omits what can
 be rebuilt by replay. juno restore makes a ledger of it again.
+
+--books copies every book of a gateway, with its tokens and its name, and juno restore --books
+restores them all. A book that fails does not stop the others, and gives exit code 1.
 `,
-	Args:  "DIR COPY",
-	Setup: cli.NoFlags(backup),
+	Args:  "[DIR] COPY",
+	Setup: setupBackup,
+}
+
+func setupBackup(set *flag.FlagSet) cli.Action {
+	root := booksFlag(set)
+	return func(ctx context.Context, c cli.Console, words []string) error {
+		if books, err := checkBooksCall(set, words, "COPY"); err != nil {
+			return err
+		} else if books {
+			return backupBooks(ctx, c, *root, words[0])
+		}
+		return backup(ctx, c, words)
+	}
 }
 
 func backup(ctx context.Context, c cli.Console, words []string) error {

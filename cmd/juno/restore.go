@@ -31,6 +31,7 @@ var restoreVerb = cli.Verb{
   juno restore ARCHIVE standby --update --follow         the same again and again
   juno restore --connect auditor copy --update           an update from a cluster
   juno restore monday staging --sandbox                  a writable copy for tests
+  juno restore --books monday tenants --from ARCHIVE     every book of a gateway
 
 SOURCE is a backup, a node's directory, an archive or an export, and is not changed. DIR must be
 absent or empty. The history is verified and executed, so DIR is ready to be queried. The command
@@ -56,6 +57,9 @@ moves to before the batch. Such a copy is read-only; juno recover continues it u
 
 --sandbox makes a ledger of one node with the same history, a new identity, default settings, and
 new keys for all clients and administrators. Nothing that is done there counts in the original.
+
+--books restores a backup of juno backup --books: every book that DIR lacks, under its name and with
+its tokens. A book that fails does not stop the others. See docs/TENANTS.md.
 
 --hold-deadlines keeps overdue entries pending until juno resume, so that lost commands can be sent
 again first.
@@ -90,14 +94,21 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 	readerFlag(set)
 	follow := set.Bool("follow", false, "repeat --update from an archive until DIR is resumed")
 	every := set.Duration("every", time.Minute, "pause between the updates of --follow")
+	books := set.Bool("books", false, "restore every book of a backup of juno backup --books")
 	run := restoreAction(set, &o,
 		func(ctx context.Context, c cli.Console, path string, o restore.Options) error {
+			if *books {
+				return restoreBooks(ctx, c, path, o)
+			}
 			if *follow {
 				return followArchive(ctx, c, path, o, *every)
 			}
 			return runRestore(ctx, c, path, o)
 		})
 	return func(ctx context.Context, c cli.Console, words []string) error {
+		if err := refuseWithBooks(set, singleRestoreFlags...); *books && err != nil {
+			return err
+		}
 		words, err := restoreWords(set, words, o.Sandbox)
 		if err == nil && *follow {
 			err = checkRestoreFollow(set, o.Import.Update, words[0], *every)

@@ -22,6 +22,7 @@ var resumeVerb = cli.Verb{
 	Summary: "resume writes after a freeze, and hold or release deadlines",
 	Help: `  juno resume books --hold-deadlines    accept commands, and end no pending entry by time
   juno resume books                     accept commands, and end the overdue pending entries
+  juno resume --books tenants           the same for every book of a gateway
 
 It lists the pending entries whose deadline has passed. While deadlines are held, those can still be
 voided or captured. DIR is the clients' directory of a cluster, or an embedded ledger that no
@@ -31,8 +32,8 @@ On a ledger of one node, it also makes DIR the only writer: a backup, a standby 
 takes over, and after the next round of juno archive the other directories that can read the archive
 refuse to write. Only a copy of DIR that is made or updated later still takes over by a write.
 `,
-	Args:  "DIR",
-	Setup: setupMode(false),
+	Args:  "[DIR]",
+	Setup: forBooks(setupMode(false), "sign-only", "with"),
 }
 
 // overdueWithin bounds how long the list of overdue entries delays a resume.

@@ -40,6 +40,9 @@ and rights, and delete the first line once no program uses it.
 With --accounts, the token sees only the accounts with that name and those below it: shop covers
 shop and shop:eu, but not shop2. With --client it also sees all commands of that client, and
 writes only as that client. Both need a SetScope that limits the client to the token's accounts.
+
+If standard output is the file tokens in a ledger's directory, that file also gets a comment with
+the ledger's hash. juno gateway --books then serves no other ledger with these tokens.
 `,
 	Args: "NAME read|submit",
 	Setup: func(set *flag.FlagSet) cli.Action {
@@ -109,7 +112,7 @@ func (t *tokenFlags) create(c cli.Console, name, role string) error {
 	if t.continuesLine(c.Out) {
 		line = "\n" + line
 	}
-	if _, err := io.WriteString(c.Out, line); err != nil {
+	if _, err := io.WriteString(c.Out, line+t.bindingLine(c)); err != nil {
 		return err
 	}
 	_, err = fmt.Fprintf(c.Err, "token of %s%s, shown only now: %s\n", name, validity, token)

@@ -8,7 +8,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -16,9 +15,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"juno"
-	"juno/internal/cli"
 	"juno/internal/serve/backend"
+	"juno/internal/serve/bookroot"
 )
 
 const (
@@ -28,12 +26,7 @@ const (
 	filesPerBook = 32
 	// startWithin is how long StartBooks waits for the ledgers. Each is served once it is open.
 	startWithin = 10 * time.Second
-	// tokensName is the file that makes a subdirectory a book.
-	tokensName = "tokens"
 )
-
-// bookName needs no escaping in a URL or a cookie, and fits PostgreSQL's names of databases.
-var bookName = regexp.MustCompile(`^[A-Za-z0-9_][A-Za-z0-9_.-]{0,62}$`)
 
 // Opener opens the ledger of a book. The log names the book.
 type Opener func(ctx context.Context, path string, o backend.Options, log *slog.Logger) (
@@ -45,7 +38,7 @@ type bookSet struct {
 	root    string
 	options Options
 	open    Opener
-	names   ledgerNames
+	names   *bookroot.Names
 
 	capacity, opening chan struct{} // a slot for each ledger that is open, and that is being opened
 	ctx               context.Context
@@ -72,11 +65,8 @@ func StartBooks(root string, open Opener, o Options) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	if _, err := os.ReadDir(root); err != nil {
-		return nil, fmt.Errorf("--books: %w", err)
-	}
-	if _, err := os.Stat(filepath.Join(root, genesisName)); err == nil {
-		return nil, cli.Usagef("--books %s is a ledger: name the directory above the ledgers", root)
+	if err := bookroot.Check(root); err != nil {
+		return nil, err
 	}
 	if s.access, err = newAccess(s.options); err != nil {
 		return nil, err
@@ -107,7 +97,7 @@ func StartBooks(root string, open Opener, o Options) (*Server, error) {
 func newBookSet(root string, open Opener, o Options, files uint64) *bookSet {
 	s := &bookSet{
 		root: root, options: o, open: open, tenants: map[string]*tenant{},
-		names:    ledgerNames{root: root, unstored: map[juno.ClusterID]string{}},
+		names:    bookroot.NewNames(root),
 		capacity: make(chan struct{}, min(booksMax, files/2/filesPerBook)),
 		// A replay takes much memory, and after a crash every ledger has one.
 		opening: make(chan struct{}, max(4, runtime.GOMAXPROCS(0))),
@@ -136,13 +126,13 @@ func (s *bookSet) scan(forced bool) {
 		name := entry.Name()
 		switch path := filepath.Join(s.root, name); {
 		case s.tenants[name] != nil || strings.HasPrefix(name, "."):
-		case !isFile(filepath.Join(path, tokensName)):
-			if isFile(filepath.Join(path, genesisName)) {
-				report(fmt.Sprintf("%s is not served while it has no file %s", path, tokensName))
+		case !isFile(filepath.Join(path, bookroot.TokensName)):
+			if isFile(filepath.Join(path, bookroot.GenesisName)) {
+				report(fmt.Sprintf("%s is not served while it has no file %s", path,
+					bookroot.TokensName))
 			}
-		case !bookName.MatchString(name):
-			report(fmt.Sprintf("%q is not served: the name of a book has up to 63 of the "+
-				"characters A-Z a-z 0-9 _ . -, and does not begin with -", path))
+		case !bookroot.IsName(name):
+			report(fmt.Sprintf("%q is not served: %v", path, bookroot.ErrName))
 		default:
 			s.tenants[name] = newTenant(s, name)
 			added = append(added, s.tenants[name])

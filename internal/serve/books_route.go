@@ -8,6 +8,7 @@ import (
 
 	"juno/gateway"
 	"juno/internal/access/proxy"
+	"juno/internal/serve/bookroot"
 	"juno/internal/sys/inside"
 	"juno/postgres"
 )
@@ -58,7 +59,7 @@ func (t router) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	name, _ := url.PathUnescape(segment) // EscapedPath is valid
 	resolved, err := proxy.Resolve(r)
 	own := !below && slices.Contains([]string{"livez", "readyz", "metrics"}, name)
-	if err != nil || own || !bookName.MatchString(name) {
+	if err != nil || own || !bookroot.IsName(name) {
 		t.overview.ServeHTTP(w, r) // which also reports the mistake of a proxy
 		return
 	}

@@ -6,7 +6,9 @@ import (
 	"log/slog"
 	"time"
 
+	"juno"
 	"juno/gateway"
+	"juno/internal/serve/bookroot"
 	"juno/internal/sys/inside"
 	"juno/postgres"
 )
@@ -19,6 +21,9 @@ type tokenFile struct {
 	tokens   *gateway.Tokens
 	expiry   time.Time        // of the next token; zero: none expires
 	sessions *postgres.Server // nil: not served, or not yet
+
+	binding bookroot.Binding // of the tokens that are in effect
+	ledger  *juno.Genesis    // of the open book; nil: the binding is not checked
 }
 
 // newTokenFile admits nobody until the file is loaded.
@@ -36,6 +41,12 @@ func (f *tokenFile) setTokens(contents [][]byte) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", f.paths[0], err)
 	}
+	binding := bookroot.ReadBinding(contents[0])
+	if f.ledger != nil {
+		if err := binding.Check(f.ledger, f.paths[0]); err != nil {
+			return err
+		}
+	}
 	users, _ := logins(tokens)
 	for name, own := range users {
 		usable, err := postgres.InternalUsable(inside.Key{}, own)
@@ -48,9 +59,22 @@ func (f *tokenFile) setTokens(contents [][]byte) error {
 				"token --tokens FILE\n", f.paths[0], name)
 		}
 	}
+	f.binding = binding
 	f.admit(tokens)
 	return nil
 }
+
+// bind fails if the tokens in effect are for another ledger. Otherwise it makes every reload refuse
+// such tokens, until unbind is called.
+func (f *tokenFile) bind(ledger *juno.Genesis) error {
+	if err := f.binding.Check(ledger, f.paths[0]); err != nil {
+		return err
+	}
+	f.ledger = ledger
+	return nil
+}
+
+func (f *tokenFile) unbind() { f.ledger = nil }
 
 // admit ends the reads and sessions of all tokens but the valid ones of a file.
 func (f *tokenFile) admit(tokens *gateway.Tokens) {

@@ -35,9 +35,28 @@ func TestHostedLedger(t *testing.T) {
 			sameResults.failf("there are %s payments, want 6", got)
 		}
 		w.juno("verify", w.home)
+		w.restoreAllBooks(t)
 	})
 	if failed != nil {
 		t.Fatal(failed)
+	}
+}
+
+// restoreAllBooks backs up and restores the root, and wants the payments and the tokens back.
+func (w *world) restoreAllBooks(t *testing.T) {
+	backup, root := t.TempDir(), t.TempDir()
+	w.juno("backup", "--books", w.temp, backup)
+	w.juno("restore", "--books", backup, root)
+	w.juno("resume", "--books", root)
+	w.juno("status", "--books", root)
+	book := filepath.Join(root, filepath.Base(w.home))
+	count := w.juno("shell", book, "--format", "csv", "-c", "SELECT count(*) AS n FROM transfers")
+	if !strings.HasSuffix(strings.TrimSpace(string(count)), "\n6") {
+		sameResults.failf("the restored book has %q payments, want 6", count)
+	}
+	tokens := func(dir string) []byte { return must(os.ReadFile(filepath.Join(dir, "tokens"))) }
+	if !slices.Equal(tokens(book), tokens(w.home)) {
+		sameResults.failf("the restored book has other tokens")
 	}
 }
 

@@ -1,0 +1,120 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/cli"
+	"juno/internal/health"
+	"juno/internal/serve/bookroot"
+	"juno/internal/storage/archivefile"
+	"juno/vfs"
+)
+
+// backupRecord is the file in a book that records its newest backup, for juno status --books.
+const backupRecord health.Job = "backup.round"
+
+// backupBooks copies every book of a root, with its tokens and its name, to a new directory. The
+// copy has the layout of a root.
+func backupBooks(ctx context.Context, c cli.Console, root, to string) error {
+	books, err := bookroot.List(root, warnTo(c))
+	if err != nil {
+		return err
+	}
+	if err := checkBackupRoot(to); err != nil {
+		return err
+	}
+	warnOfRemote(c, to)
+	if err := bookroot.CopyNames(root, books, to); err != nil {
+		return fmt.Errorf("back up the names of the books: %w", err)
+	}
+	err = eachBook(ctx, c, books, func(c cli.Console, b bookroot.Book) error {
+		if b.Genesis == nil {
+			return b.Problem
+		}
+		// A ledger with the wrong name or tokens may still be the only copy of its entries.
+		return errors.Join(backupBook(ctx, c, b, to), b.Problem)
+	})
+	if err != nil {
+		return exitWithBooks(c, err)
+	}
+	fmt.Fprintf(c.Out, "%s has every book; restore them with: juno restore --books %s NEWROOT\n",
+		to, shellWord(to))
+	return nil
+}
+
+// checkBackupRoot refuses a destination that is no folder, or has the files of another backup.
+func checkBackupRoot(to string) error {
+	if archivefile.IsBucket(to) {
+		return errors.New("a backup has private keys, and needs a folder, not a URL; for a " +
+			"bucket, use juno archive --books")
+	}
+	entries, err := os.ReadDir(to)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	if slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return e.Name() != "lost+found" }) {
+		return fmt.Errorf("%s is not empty: name a new directory for each backup", to)
+	}
+	return nil
+}
+
+// backupBook copies one book into the root of a backup. The copy gets its name last, so that a
+// crash cannot leave a book that looks complete and lacks its tokens.
+func backupBook(ctx context.Context, c cli.Console, b bookroot.Book, to string) error {
+	began, partial := nowMillis(), filepath.Join(to, "."+b.Name+".partial")
+	defer os.RemoveAll(partial) // a failed copy must not take the space of the next books
+	copied, last, err := datadir.Backup(b.Path, partial)
+	if err != nil {
+		return err
+	}
+	if copied.Genesis.ID() != b.Genesis.ID() {
+		return fmt.Errorf("%s was replaced by another ledger during the backup", b.Path)
+	}
+	warnOutdated(c, b.Path)
+	if copied, err = finishBookBackup(b, partial, filepath.Join(to, b.Name)); err != nil {
+		return err
+	}
+	warnOfKeys(ctx, c, copied)
+	if _, err := copied.NodePublic(); err != nil {
+		return fmt.Errorf("the backup has no node key, so a restore would be read-only: %w", err)
+	}
+	contents := "its keys and tokens"
+	if b.Tokens == nil {
+		contents = "its keys, and no tokens"
+	}
+	fmt.Fprintf(c.Out, "ledger %s up to entry %d, with %s\n", b.Genesis.ID().Short(), last,
+		contents)
+	record := health.Round{Time: juno.Millis(began), Index: last}
+	if err := backupRecord.Record(vfs.OS{}, b.Path, record); err != nil {
+		warnTo(c)("juno status --books will not show this backup: " + err.Error())
+	}
+	return nil
+}
+
+// finishBookBackup adds the tokens to the copy of a ledger, and gives the copy its final path.
+func finishBookBackup(b bookroot.Book, partial, path string) (*datadir.Directory, error) {
+	if tokens := b.Tokens; tokens != nil {
+		if b.Problem == nil { // otherwise it is not certain that the tokens belong to this ledger
+			tokens = bookroot.Bind(tokens, b.Genesis.ID())
+		}
+		err := vfs.WriteFile(vfs.OS{}, filepath.Join(partial, bookroot.TokensName), tokens)
+		if err != nil {
+			return nil, err
+		}
+	}
+	if err := os.Rename(partial, path); err != nil {
+		return nil, err
+	}
+	if err := (vfs.OS{}).SyncDir(filepath.Dir(path)); err != nil {
+		return nil, err
+	}
+	return datadir.Open(path)
+}

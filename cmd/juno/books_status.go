@@ -1,0 +1,159 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"encoding/csv"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"strings"
+	"text/tabwriter"
+
+	"juno"
+	"juno/internal/cli"
+	"juno/internal/health"
+	"juno/internal/serve/backend"
+	"juno/internal/serve/bookroot"
+	"juno/vfs"
+)
+
+// bookStatus is one row of juno status --books. docs/TENANTS.md explains the names, which do not
+// change. An age is -1 if the job has never succeeded.
+type bookStatus struct {
+	Book   string `json:"book"`
+	Ledger string `json:"ledger"`
+	// State is "ok", "closed", "copy" or "failed".
+	State         string     `json:"state"`
+	LastIndex     juno.Index `json:"last_index"`
+	BackupIndex   juno.Index `json:"backup_index"`
+	BackupAge     int64      `json:"backup_age_ms"`
+	ArchivedIndex juno.Index `json:"archived_index"`
+	ArchivedAge   int64      `json:"archived_age_ms"`
+	Problem       string     `json:"problem"`
+}
+
+// statusOfBooks prints a row for every book of a root.
+func statusOfBooks(ctx context.Context, c cli.Console, root, format string) error {
+	print, known := map[string]func(io.Writer, []bookStatus) error{
+		"table": printBooksTable, "csv": printBooksCSV, "json": printBooksJSON,
+	}[cmp.Or(format, "table")]
+	if !known {
+		return cli.Usagef("--format %.40q: with --books, want table, csv or json", format)
+	}
+	books, err := bookroot.List(root, warnTo(c))
+	if err != nil {
+		return err
+	}
+	var rows []bookStatus
+	err = eachBook(ctx, c, books, func(c cli.Console, b bookroot.Book) error {
+		row, err := statusOfBook(ctx, c, b)
+		rows = append(rows, row)
+		return err
+	})
+	if errPrint := print(c.Out, rows); errPrint != nil {
+		return errPrint
+	}
+	return exitWithBooks(c, err)
+}
+
+// statusOfBook returns the row of a book, and an error if the book has failed.
+func statusOfBook(ctx context.Context, c cli.Console, b bookroot.Book) (bookStatus, error) {
+	s := bookStatus{Book: b.Name, State: "ok"}
+	s.BackupIndex, s.BackupAge = lastRound(backupRecord, b.Path)
+	s.ArchivedIndex, s.ArchivedAge = lastRound(health.Archive, b.Path)
+	err := b.Problem
+	if b.Genesis != nil {
+		s.Ledger = b.Genesis.ID().String()
+	}
+	if err == nil {
+		s.LastIndex, err = checkBook(ctx, c, b)
+	}
+	switch {
+	case errors.As(err, new(cli.ExitCode)):
+		s.State, s.Problem = "failed", "for the cause, run: juno status "+shellWord(b.Path)
+		fmt.Fprintf(c.Err, "failed; %s\n", s.Problem)
+	case err != nil:
+		s.State, s.Problem = "failed", err.Error()
+	case b.Closed:
+		s.State = "closed"
+	case backend.IsCopy(b.Path):
+		s.State = "copy"
+	}
+	return s, err
+}
+
+// checkBook makes the checks of juno status on a book, reads its tokens as the gateway does, and
+// returns its last entry.
+func checkBook(ctx context.Context, c cli.Console, b bookroot.Book) (juno.Index, error) {
+	log, err := backend.OpenLog(backendOptions(cli.Console{Err: io.Discard}), b.Path)
+	if err != nil {
+		return 0, err
+	}
+	last := log.Head().Index
+	if err := log.Close(); err != nil {
+		return last, err
+	}
+	c.Out = io.Discard
+	if err := statusHere(ctx, c, b.Path, ""); err != nil || b.Closed {
+		return last, err
+	}
+	path := filepath.Join(b.Path, bookroot.TokensName)
+	if _, err := readLogins(path); err != nil {
+		return last, fmt.Errorf("%s: %w", path, err)
+	}
+	if len(bookroot.ReadBinding(b.Tokens)) == 0 {
+		fmt.Fprintf(c.Err, "note: the tokens are not bound to the ledger; to bind them: "+
+			"printf '\\n%%s\\n' %s >> %s\n",
+			shellWord(strings.TrimSpace(bookroot.BindingLine(b.Genesis.ID()))), shellWord(path))
+	}
+	return last, nil
+}
+
+// lastRound returns the newest entry that a job has covered, and the milliseconds since then.
+func lastRound(job health.Job, path string) (juno.Index, int64) {
+	r := job.Last(vfs.OS{}, path)
+	if r.Time == 0 {
+		return 0, -1
+	}
+	return r.Index, max(0, int64(nowMillis())-int64(r.Time))
+}
+
+func printBooksTable(out io.Writer, rows []bookStatus) error {
+	round := func(index juno.Index, ageMillis int64) string {
+		if ageMillis < 0 {
+			return "never"
+		}
+		at := juno.Millis(int64(nowMillis()) - ageMillis)
+		return fmt.Sprintf("entry %d, %s ago", index, roundedAge(at.Time()))
+	}
+	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(w, "book\tledger\tstate\tlast entry\tlast backup\tlast archive round")
+	for _, s := range rows {
+		fmt.Fprintf(w, "%s\t%.8s\t%s\t%d\t%s\t%s\n", juno.Clean(s.Book), cmp.Or(s.Ledger, "-"),
+			s.State, s.LastIndex, round(s.BackupIndex, s.BackupAge),
+			round(s.ArchivedIndex, s.ArchivedAge))
+	}
+	return w.Flush()
+}
+
+func printBooksCSV(out io.Writer, rows []bookStatus) error {
+	records := [][]string{{
+		"book", "ledger", "state", "last_index", "backup_index", "backup_age_ms", "archived_index",
+		"archived_age_ms", "problem",
+	}}
+	for _, s := range rows {
+		records = append(records, []string{
+			s.Book, s.Ledger, s.State, fmt.Sprint(s.LastIndex), fmt.Sprint(s.BackupIndex),
+			fmt.Sprint(s.BackupAge), fmt.Sprint(s.ArchivedIndex), fmt.Sprint(s.ArchivedAge),
+			s.Problem,
+		})
+	}
+	return csv.NewWriter(out).WriteAll(records)
+}
+
+func printBooksJSON(out io.Writer, rows []bookStatus) error {
+	return json.NewEncoder(out).Encode(rows)
+}

@@ -1,0 +1,53 @@
+package main
+
+import (
+	"cmp"
+	"io"
+	"os"
+	"path/filepath"
+
+	"juno/datadir"
+	"juno/internal/cli"
+	"juno/internal/serve/bookroot"
+)
+
+// bindingLine returns the line that binds a book's token file to its ledger, if standard output is
+// such a file and still lacks the line. A pipe never gets the line, because a program that reads
+// the pipe expects only the token's line.
+func (t *tokenFlags) bindingLine(c cli.Console) string {
+	path := bookTokensPath(c.Out, t.file)
+	if path == "" {
+		return ""
+	}
+	dir, errDir := datadir.Open(filepath.Dir(path))
+	tokens, errTokens := os.ReadFile(path)
+	if errDir != nil || errTokens != nil {
+		return ""
+	}
+	binding := bookroot.ReadBinding(tokens)
+	if len(binding) == 0 {
+		return bookroot.BindingLine(dir.Genesis.ID())
+	}
+	if err := binding.Check(dir.Genesis, path); err != nil {
+		warnTo(c)(err.Error())
+	}
+	return ""
+}
+
+// bookTokensPath returns the path of the file that out writes to, if it has the name of a book's
+// token file. Only Linux tells that path, so elsewhere the flag --tokens must name it.
+func bookTokensPath(out io.Writer, named string) string {
+	descriptor := redirection(out)
+	if descriptor == "" {
+		return ""
+	}
+	linked, _ := os.Readlink(descriptor)
+	path := cmp.Or(named, linked)
+	written, errOut := cli.File(out).Stat()
+	found, errPath := os.Stat(path)
+	if errOut != nil || errPath != nil || !os.SameFile(written, found) ||
+		filepath.Base(path) != bookroot.TokensName {
+		return ""
+	}
+	return path
+}
