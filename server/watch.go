@@ -56,6 +56,7 @@ type news struct {
 	leader     juno.NodeID
 	reachable  bool
 	halted     bool
+	selfHalted bool // see health.HaltedItself
 	observing  bool
 	forgotten  bool
 	removed    bool
@@ -70,6 +71,7 @@ func newsOf(s *cluster.Status) news {
 		role: s.Role, term: s.Term, reachable: s.Reachable, halted: s.Halted,
 		observing: s.Observing, forgotten: s.Forgotten, quarantine: s.Quarantine,
 		evidence: s.Evidence, fetching: s.Fetching, removed: s.Stalled == health.Removed,
+		selfHalted: s.Stalled == health.HaltedItself,
 	}
 	if s.TermKnown {
 		n.leader = s.Leader
@@ -118,7 +120,9 @@ func (w *watcher) changed(at time.Time, s *cluster.Status) {
 	case !now.reachable && w.alone.IsZero():
 		w.alone = at
 	}
-	if now.halted && !before.halted {
+	if now.selfHalted && !before.selfHalted {
+		w.error(EventHalted, health.HaltedItself)
+	} else if now.halted && !before.halted {
 		w.warn(EventHalted, "administrators have halted the ledger; it can still be read")
 	} else if before.halted && !now.halted {
 		w.info(EventResumed, "administrators have ended the halt")

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/health/statecheck"
 	"juno/internal/sys/optional"
 )
 
@@ -45,6 +46,8 @@ type checkpointState struct {
 	mine   []*Checkpoint               // this node's newest checkpoints, at most checkpointsKept
 	votes  []*Checkpoint               // uncertified, at most checkpointsKept per voter
 	late   []juno.NodeID               // voters whose next repetition is answered
+	// disputed is the newest checkpoint for which an undecided difference has raised an alarm.
+	disputed juno.Index
 }
 
 // checkpointsKept is how many checkpoints of each voter are kept while they wait for a quorum. The
@@ -201,25 +204,31 @@ func (c *Core) compareCertified(k *juno.CheckpointCertificate) {
 	}
 }
 
-// compareStates quarantines this node if f+1 voters have signed one state that differs from this
-// node's (H2). If two states have f+1 voters each, correct nodes disagree, so execution is not
-// deterministic. No state can then be trusted, and the node halts.
+// compareStates quarantines this node if enough voters have signed one state that differs from this
+// node's (H2). If two states have that many voters each, correct nodes disagree, so execution is
+// not deterministic. No state can then be trusted, and the node halts.
 func (c *Core) compareStates() {
+	needed := statecheck.Needed(c.epoch.config)
 	for _, mine := range c.checkpoints.mine {
 		for _, o := range c.checkpoints.votes {
 			if o.Index != mine.Index || o.StateRoot == mine.StateRoot {
 				continue
 			}
-			if c.countStates(o) > c.epoch.faulty && c.countStates(mine) > c.epoch.faulty {
+			switch overruled := c.countStates(o) >= needed; {
+			case overruled && c.countStates(mine) >= needed:
 				c.alarm("Y4: two states at %d, %s and %s, with more than %d nodes each: execution "+
 					"is not deterministic", o.Index, o.StateRoot.Short(), mine.StateRoot.Short(),
 					c.epoch.faulty)
 				c.setMode(true, c.hard.ModeNonce)
 				return
-			}
-			if c.countStates(o) > c.epoch.faulty {
+			case overruled:
 				c.quarantineForState(mine, o.StateRoot)
 				return
+			case c.epoch.faulty == 0 && o.Node != c.id && o.Index > c.checkpoints.disputed:
+				// The membership tolerates no faulty voter, and a third one may never decide.
+				c.checkpoints.disputed = o.Index
+				c.alarm("Y4: the state at %d is %s here and %s on %s: run juno verify on both "+
+					"directories", o.Index, mine.StateRoot.Short(), o.StateRoot.Short(), o.Node)
 			}
 		}
 	}

@@ -304,6 +304,10 @@ func (o *oracle) alarmed(id juno.NodeID, a consensus.Alarm) {
 		if n.corrupt > 0 && (left || (n.id == id && strings.HasPrefix(a.Text, "H2: the state"))) {
 			return
 		}
+		involved := n.id == id || strings.Contains(a.Text, fmt.Sprintf(" on %s:", n.id))
+		if n.corrupt > 0 && involved && strings.HasPrefix(a.Text, "Y4: the state") {
+			return
+		}
 	}
 	o.fail("alarm", "%s: %s", id, a.Text)
 }

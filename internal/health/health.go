@@ -30,11 +30,14 @@ const ClockOffsetMax = 5 * time.Second
 // Obstacles returns why a write that is sent to this node cannot complete; none if it can.
 func Obstacles(r *juno.NodeReport) []string {
 	all := faults(r)
-	if r.Halted {
+	if HaltedByOrder(r) {
 		all = append(all, "administrators have halted the ledger")
 	}
 	return all
 }
+
+// HaltedByOrder reports whether a node obeys a halt that the administrators have signed.
+func HaltedByOrder(r *juno.NodeReport) bool { return r.Halted && r.Stalled != HaltedItself }
 
 // Works reports whether a node completes writes, or would but for a halt.
 func Works(r *juno.NodeReport) bool { return len(faults(r)) == 0 }
@@ -105,7 +108,7 @@ func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
 		if r.Epoch > config.Epoch {
 			ahead++
 		}
-		if r.Halted {
+		if HaltedByOrder(r) {
 			halted++
 		}
 		if r.DeadlinesHeld {

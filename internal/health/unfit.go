@@ -19,6 +19,10 @@ const (
 	KeyRefused = "the other voters do not admit this node's key, as after a removal or replacement"
 	// Rebuilding is reported by a node that computes its state again from the log.
 	Rebuilding = "the state is damaged, and is being rebuilt"
+	// HaltedItself is reported by a node that accepts no commands because too many voters have each
+	// of two states (docs/SPECIFICATION.md, Y4). Its report also has Halted.
+	HaltedItself = "the node has halted itself, because the voters had different states at a " +
+		"checkpoint; when juno status shows equal states, juno resume ends that"
 )
 
 // ErrUnfit is wrapped by the error of a request that this node did not execute, and that another

@@ -198,7 +198,7 @@ func (s *Cluster) compare() {
 func (s *Cluster) judgeCluster(state health.Cluster) {
 	halted := 0
 	for _, n := range s.answering() {
-		if n.Report.Halted {
+		if health.HaltedByOrder(&n.Report) {
 			halted++
 		}
 	}
@@ -211,7 +211,7 @@ func (s *Cluster) judgeCluster(state health.Cluster) {
 	}
 	state.Halted = state.Halted || halted > 0 && state.Stalled != "" // no quorum says otherwise
 	for _, n := range s.answering() {
-		if n.Report.Halted && !state.Halted {
+		if health.HaltedByOrder(&n.Report) && !state.Halted {
 			s.add(ExitBehind, n, "is halted, unlike the cluster")
 		}
 	}
