@@ -30,7 +30,7 @@ func (n *Node) noteMembers(config *juno.EpochConfig) {
 func (n *Node) endRemoved() {
 	for _, p := range n.dropUnfinished() {
 		if p.shared {
-			p.ticket.finish(nil, health.ErrRemovedInDoubt)
+			p.ticket.finish(nil, health.ErrRemovedOutcomeUnknown)
 		} else {
 			p.ticket.finish(nil, health.ErrRemoved)
 		}

@@ -12,18 +12,18 @@ import (
 	"juno/vfs"
 )
 
-// cursor is where a feed is. It is the content of the cursor file, as JSON.
+// cursor is the position of a feed. It is the content of the cursor file, as JSON.
 type cursor struct {
 	Ledger string     `json:"ledger"`
 	Next   juno.Index `json:"next"` // the first entry that the receiver has not confirmed
-	// Until ends the entries [Next, Until) that are on their way as one message; 0: none are.
+	// Until ends the range [Next, Until) of a message that may have been sent, or is 0.
 	Until juno.Index `json:"until,omitempty"`
 	// Hash is the chain hash of the entry before Next; empty where that is not known.
 	Hash string `json:"hash,omitempty"`
 	// Journal is the parameter journal that the entries are read with. It is fixed by the first
-	// message, so that one that is sent again has the same bytes.
+	// message, so that a message that is sent again has the same bytes.
 	Journal string `json:"journal,omitempty"`
-	// Pending is the parameter pending, likewise.
+	// Pending is the parameter pending, which the first message fixes too.
 	Pending string `json:"pending,omitempty"`
 }
 

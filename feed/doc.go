@@ -10,12 +10,12 @@
 // before it in the hash chain. A message holds one or more entries, one line of JSON each, as the
 // gateway writes them. While a receiver is slow the entries wait in the log, and nowhere else.
 //
-// # Where it goes on
+// # The cursor
 //
-// The cursor is a small file: which entry is next, and which ones are on their way. It is written
+// The cursor is a small file that names the next entry and the unconfirmed ones. It is written
 // before a message is sent and after the receiver has confirmed it. So a message that is sent
 // again, also by another run, has the same id and the same bytes; a receiver that knows the id has
-// it already. One that keeps the index of its newest entry needs no id.
+// it already. A receiver that keeps the index of its newest entry needs no id.
 //
 // A new cursor reads with journal=all and pending=all, and records that. One without such a record
 // keeps the lines that it began with, which lack some postings or the amounts of pending entries.

@@ -15,45 +15,45 @@ import (
 	"juno/vfs"
 )
 
-// Options say what goes where. The zero values of the others are fine.
+// Options configure a feed. Source, To and Cursor are required.
 type Options struct {
 	Source Source
 	To     Sink
-	// Cursor is the file that remembers where the feed is. Only what was confirmed is behind it, so
-	// that two feeds with one file send things twice, and leave nothing out.
+	// Cursor is the file that stores the position of the feed. It advances only past confirmed
+	// entries, so two feeds that share a file repeat entries, and skip none.
 	Cursor string
 	// From is where to begin if there is no such file yet; 0: the first entry.
 	From juno.Index
 	// EntriesMax is how many entries a message has at most. Default: 100.
 	EntriesMax int
-	// Once ends the feed when everything is delivered that was there when it began.
+	// Once ends the feed when it has delivered all entries that existed at its start.
 	Once bool
-	// Warn is told what goes wrong and is tried again. It may be nil.
+	// Warn receives the failures that the feed retries. It may be nil.
 	Warn func(string)
-	// PauseMin and PauseMax are how long a feed waits before it tries again, at first and at last.
+	// PauseMin and PauseMax are the first and the longest pause before a retry.
 	// Jitter shortens each pause by up to half. Defaults: 100 ms and a minute. A server's
 	// Retry-After is honoured up to PauseMax if that is set, and otherwise up to an hour.
 	PauseMin, PauseMax time.Duration
 }
 
-// Sink is what entries are sent to.
+// Sink is a receiver of entries, such as a webhook.
 type Sink interface {
-	// Send returns nil once the receiver has confirmed the message. The message is the caller's.
+	// Send returns nil once the receiver has confirmed the message. The caller owns it.
 	Send(ctx context.Context, m *Message) error
-	// Close ends the connection. What was sent and not confirmed may have arrived.
+	// Close ends the connection. A message that was sent and not confirmed may have arrived.
 	Close() error
 }
 
-// Message is some entries that follow each other.
+// Message is a range of consecutive entries.
 type Message struct {
 	Ledger      string // its id
 	First, Last juno.Index
-	Lines       []byte // an entry each, as JSON
+	Lines       []byte // one line of JSON for each entry
 
 	writers lineage.Writers
 }
 
-// ID names the message. One that is sent again has the same. A copy that has taken over a ledger
+// ID identifies the message, also when it is sent again. A copy that has taken over a ledger
 // may use indexes again, so the id of a message with its entries also names that writer.
 func (m *Message) ID() string {
 	id := fmt.Sprintf("%s-%d-%d", m.Ledger, m.First, m.Last)
@@ -65,26 +65,26 @@ func (m *Message) ID() string {
 
 const (
 	entriesMaxDefault = 100
-	// messageBytesMax is where a message ends if a single entry does not take more: NATS takes no
-	// longer ones than a MiB by itself.
+	// messageBytesMax limits a message, unless a single entry is longer. By default, NATS accepts
+	// no message above 1 MiB.
 	messageBytesMax = 256 << 10
 )
 
-// feed is one that runs.
+// feed is the state of a running feed.
 type feed struct {
 	Options
-	fsys    vfs.FS
-	at      *cursor
-	reading *reading   // nil: the next entry is asked for anew
-	ahead   *entry     // was read, and did not fit into the message before
-	head    juno.Index // the newest entry when the feed began
+	fsys   vfs.FS
+	at     *cursor
+	stream *stream    // nil if the next read has to connect first
+	ahead  *entry     // an entry that was read, and did not fit into the previous message
+	head   juno.Index // the newest entry when the feed began
 	// headStale is true if the gateway has warned that there may be entries after head.
 	headStale bool
 	// others are the gateways to try after Source, in order.
 	others []Source
 }
 
-// Run carries entries until ctx ends, which is no error, or until it is of no use to try again.
+// Run delivers entries until ctx ends, which is no error, or until a failure is permanent.
 func Run(ctx context.Context, o Options) error { return InternalRun(ctx, inside.Key{}, o, nil) }
 
 // InternalRun is Run with further gateways of the same ledger, which are tried in turn when one
@@ -101,11 +101,11 @@ func InternalRun(ctx context.Context, _ inside.Key, o Options, others []Source) 
 	if f.at, err = readCursor(f.fsys, o.Cursor, o.From); err != nil {
 		return err
 	}
-	defer f.again()
+	defer f.disconnect()
 	for {
 		err := f.step(ctx)
 		switch {
-		case errors.Is(err, errAll):
+		case errors.Is(err, errDelivered):
 			return nil
 		case ctx.Err() != nil:
 			return nil
@@ -115,10 +115,10 @@ func InternalRun(ctx context.Context, _ inside.Key, o Options, others []Source) 
 	}
 }
 
-// errAll: a feed that runs once has delivered what was there.
-var errAll = errors.New("everything is delivered")
+// errDelivered ends a feed with Options.Once that has delivered all its entries.
+var errDelivered = errors.New("everything is delivered")
 
-// step carries one message.
+// step reads and delivers one message.
 func (f *feed) step(ctx context.Context) error {
 	var m *Message
 	var hash string
@@ -153,26 +153,26 @@ func (f *feed) failOver(err error) error {
 	return fmt.Errorf("%s: %w; trying %s", redact.URL(failed.URL), err, redact.URL(f.Source.URL))
 }
 
-// again forgets the answer that was being read.
-func (f *feed) again() {
-	if f.reading != nil {
-		f.reading.close()
+// disconnect closes the stream, so that the next read begins at the cursor.
+func (f *feed) disconnect() {
+	if f.stream != nil {
+		f.stream.close()
 	}
-	f.reading, f.ahead = nil, nil
+	f.stream, f.ahead = nil, nil
 }
 
-// gather reads the next message, and returns the chain hash behind it too. It waits for the first
-// entry; of the others it takes those that are there.
+// gather reads the next message, and also returns the chain hash of its last entry. It waits for
+// the first entry, and adds only the further entries that have already arrived.
 func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) {
 	defer func() {
 		if err != nil {
-			f.again()
+			f.disconnect()
 		}
 	}()
 	if err := f.connect(ctx); err != nil {
 		return nil, "", err
 	}
-	if f.at.Ledger != "" && f.reading.ledger != f.at.Ledger {
+	if f.at.Ledger != "" && f.stream.ledger != f.at.Ledger {
 		if err := f.carryOver(); err != nil {
 			return nil, "", err
 		}
@@ -181,14 +181,14 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 		return nil, "", err
 	}
 	if f.deliveredAll() {
-		return nil, "", errAll
+		return nil, "", errDelivered
 	}
-	m, hash = &Message{Ledger: f.reading.ledger, First: f.at.Next, Last: f.at.Next - 1}, f.at.Hash
-	m.writers = f.reading.writers
+	m, hash = &Message{Ledger: f.stream.ledger, First: f.at.Next, Last: f.at.Next - 1}, f.at.Hash
+	m.writers = f.stream.writers
 	for f.more(m) {
 		e := f.ahead
 		if f.ahead = nil; e == nil {
-			if e, err = f.reading.next(); err != nil {
+			if e, err = f.stream.next(); err != nil {
 				return f.ended(m, hash, err)
 			}
 		}
@@ -201,7 +201,7 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 			f.ahead = e
 			break
 		}
-		if f.reading.journal == "" { // a gateway that confirms journal=all omits nothing
+		if f.stream.journal == "" { // a gateway that confirms journal=all omits nothing
 			if err := f.Source.checkCaptures(ctx, e); err != nil {
 				return nil, "", err
 			}
@@ -211,29 +211,29 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 	return m, hash, nil
 }
 
-// connect opens an answer of the gateway, unless one is being read.
+// connect opens a stream from the gateway, unless one is open.
 func (f *feed) connect(ctx context.Context) (err error) {
 	// A feed that runs once must not end at a stale head. It asks for the next entry, which a node
 	// that has lost its cluster refuses.
 	if f.headStale && f.deliveredAll() {
-		f.again()
+		f.disconnect()
 		f.head, f.headStale = 0, false
 	}
-	if f.reading != nil {
+	if f.stream != nil {
 		return nil
 	}
-	if f.reading, err = f.Source.open(ctx, f.at); err != nil {
+	if f.stream, err = f.Source.open(ctx, f.at); err != nil {
 		return err
 	}
 	if f.head != 0 {
 		return nil
 	}
-	f.head = f.reading.head
-	f.headStale = f.reading.warning != "" && f.at.Next <= f.head
+	f.head = f.stream.head
+	f.headStale = f.stream.warning != "" && f.at.Next <= f.head
 	// The gateway has accepted the wait for the next entry in spite of its warning, as a standby
 	// does. The feed ends here, so its user has to know.
-	if f.reading.warning != "" && f.deliveredAll() {
-		f.Warn(f.reading.warning)
+	if f.stream.warning != "" && f.deliveredAll() {
+		f.Warn(f.stream.warning)
 	}
 	return nil
 }
@@ -244,9 +244,9 @@ func (f *feed) deliveredAll() bool { return f.Once && f.at.Until == 0 && f.at.Ne
 // carryOver moves the cursor to the source's ledger, if that continues the cursor's entry. A
 // recovered ledger has another identity, and the same chain up to the head of its recovery.
 func (f *feed) carryOver() (err error) {
-	ledger := juno.Clean(f.reading.ledger)
-	if f.at.Hash != "" && f.reading.head >= f.at.Next {
-		if f.ahead, err = f.reading.next(); err != nil {
+	ledger := juno.Clean(f.stream.ledger)
+	if f.at.Hash != "" && f.stream.head >= f.at.Next {
+		if f.ahead, err = f.stream.next(); err != nil {
 			return err
 		}
 	}
@@ -261,39 +261,40 @@ func (f *feed) carryOver() (err error) {
 		f.Warn(fmt.Sprintf("entries %d to %d of ledger %s were sent and not confirmed: the "+
 			"recovery may have replaced them", f.at.Next, f.at.Until-1, f.at.Ledger))
 	}
-	f.at.Ledger, f.at.Until = f.reading.ledger, 0
+	f.at.Ledger, f.at.Until = f.stream.ledger, 0
 	return nil
 }
 
 // checkJournal handles a gateway of an earlier release, which ignores a parameter. A new
 // cursor does without it. Any other waits for a gateway that gives the same lines as before.
 func (f *feed) checkJournal() error {
-	if f.reading.journal == f.at.Journal && f.reading.pending == f.at.Pending {
+	if f.stream.journal == f.at.Journal && f.stream.pending == f.at.Pending {
 		return nil
 	}
 	lacks := redact.URL(f.Source.URL) + " gives the postings of journal commands only"
-	if f.reading.journal == f.at.Journal {
+	if f.stream.journal == f.at.Journal {
 		lacks = redact.URL(f.Source.URL) + " or its nodes give no amounts of pending entries"
 	}
 	if f.at.Ledger != "" {
 		return errors.New(lacks + ", and the cursor wants all: upgrade that gateway")
 	}
-	f.at.Journal, f.at.Pending = f.reading.journal, ""
+	f.at.Journal, f.at.Pending = f.stream.journal, ""
 	f.Warn(lacks + ": to get all, upgrade that gateway and begin a new cursor")
 	return nil
 }
 
-// more reports whether another entry belongs to a message. One that was on its way before has the
-// same entries again.
+// more reports whether another entry belongs to a message. A message that is sent again must have
+// the same entries as before.
 func (f *feed) more(m *Message) bool {
 	if f.at.Until > 0 {
 		return m.Last+1 < f.at.Until
 	}
 	return m.Last < m.First ||
-		int(m.Last-m.First)+1 < f.EntriesMax && (f.ahead != nil || f.reading.waiting())
+		int(m.Last-m.First)+1 < f.EntriesMax && (f.ahead != nil || f.stream.waiting())
 }
 
-// ended is gather when the answer has. What was read before its end is delivered.
+// ended returns the result of gather when the stream has ended. After a regular end, the entries
+// that were read are delivered.
 func (f *feed) ended(m *Message, hash string, err error) (*Message, string, error) {
 	if errors.Is(err, io.ErrUnexpectedEOF) {
 		return nil, "", fmt.Errorf("the gateway has broken off its answer: %w", err)
@@ -301,7 +302,7 @@ func (f *feed) ended(m *Message, hash string, err error) (*Message, string, erro
 	if err != io.EOF {
 		return nil, "", err
 	}
-	f.again()
+	f.disconnect()
 	if m.Last >= m.First && f.at.Until == 0 {
 		return m, hash, nil
 	}

@@ -16,8 +16,8 @@ import (
 	"juno/internal/text/redact"
 )
 
-// natsStream sends messages to a subject that a stream of JetStream takes in. The stream drops one
-// that comes again within its window for duplicates, by its id.
+// natsStream sends messages to a subject of a JetStream stream. The stream drops a message whose id
+// it has already seen within its duplicate window.
 type natsStream struct {
 	server  string // may contain a password or token
 	options []nats.Option
@@ -30,8 +30,8 @@ type natsStream struct {
 	closed bool
 }
 
-// natsReconnect is the pause between two tries to reach the server, natsTimeout what it has to
-// confirm a message.
+// natsReconnect is the pause between two attempts to connect. natsTimeout is how long the server
+// may take to confirm a message.
 const (
 	natsReconnect = time.Second
 	natsTimeout   = 10 * time.Second

@@ -26,18 +26,18 @@ func (s *Source) checkCaptures(ctx context.Context, e *entry) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, silentMax)
 	defer cancel()
-	answer, err := s.get(ctx, "/v1/query?sql="+url.QueryEscape(fmt.Sprintf(
+	response, err := s.get(ctx, "/v1/query?sql="+url.QueryEscape(fmt.Sprintf(
 		"SELECT 'posted' AS found FROM journal WHERE log_index = %d LIMIT 1", e.Index)))
 	if err != nil {
 		return err
 	}
-	defer answer.Body.Close()
-	if transient(answer) {
-		return refusal("query the journal", s.URL, answer)
+	defer response.Body.Close()
+	if transient(response) {
+		return refusal("query the journal", s.URL, response)
 	}
 	// Nodes that have no table journal refuse the query, and have no captures either.
-	rows, err := io.ReadAll(io.LimitReader(answer.Body, refusalBytesMax))
-	if answer.StatusCode != http.StatusOK || !bytes.Contains(rows, []byte(`"posted"`)) {
+	rows, err := io.ReadAll(io.LimitReader(response.Body, refusalBytesMax))
+	if response.StatusCode != http.StatusOK || !bytes.Contains(rows, []byte(`"posted"`)) {
 		return err
 	}
 	return permanentError{fmt.Errorf("entry %d moved money, and %s omits its postings: upgrade "+

@@ -14,8 +14,8 @@ type Access struct {
 	JSON        bool   // a message is one JSON value instead of a line per entry
 }
 
-// Open returns what an address stands for: http://, https:// for a webhook; nats://, tls:// with a
-// subject for a stream of NATS. Warn is told of what happens meanwhile; it may be nil.
+// Open returns the sink at an address: a webhook for http:// and https://, and a stream of NATS for
+// nats:// and tls:// with a subject. warn receives the sink's warnings, and may be nil.
 func Open(address string, a Access, warn func(string)) (Sink, error) {
 	if warn == nil {
 		warn = func(string) {}

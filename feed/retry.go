@@ -41,7 +41,7 @@ func (f *feed) try(ctx context.Context, what string, do func() error) error {
 		if failed++; failed&(failed-1) == 0 { // the 1st, 2nd, 4th, 8th, …
 			f.Warn(fmt.Sprintf("%s from entry %d, try %d: %v", what, f.at.Next, failed, err))
 		}
-		if late := (*laterError)(nil); errors.As(err, &late) && late.after > 0 {
+		if late := (*retryAfterError)(nil); errors.As(err, &late) && late.after > 0 {
 			return none, &backoff.RetryAfterError{Duration: min(late.after, askedMax)}
 		}
 		return none, err
@@ -54,11 +54,11 @@ func (f *feed) try(ctx context.Context, what string, do func() error) error {
 
 // isFinal reports whether an error ends the feed, so that no further attempt is made.
 func isFinal(err error) bool {
-	return errors.Is(err, errAll) || errors.As(err, new(permanentError))
+	return errors.Is(err, errDelivered) || errors.As(err, new(permanentError))
 }
 
-// laterError is the error of a server that may have said when to try again.
-type laterError struct {
+// retryAfterError is the error of a server that may have said when to try again.
+type retryAfterError struct {
 	error
 	after time.Duration
 }

@@ -21,34 +21,34 @@ import (
 // Source is a gateway that the entries are read from.
 type Source struct {
 	URL    string // http://127.0.0.1:7180
-	Token  string // empty: it wants none
+	Token  string // empty if the gateway requires none
 	Client *http.Client
 }
 
 const (
-	// silentMax is how long a gateway may say nothing: it writes an empty line every 15 seconds.
+	// silentMax is how long a gateway may be silent. It writes an empty line every 15 seconds.
 	silentMax = 50 * time.Second
 	// lineBytesMax is above the longest entry as JSON, all of it escaped.
 	lineBytesMax = 16 << 20
-	// refusalBytesMax bounds what is read of an answer that is none.
+	// refusalBytesMax limits how much of the body of an error response is read.
 	refusalBytesMax = 4096
 )
 
-// ErrOther: the ledger at the source is not the one that the cursor comes from.
+// ErrOther means that the cursor comes from another ledger than the source serves.
 var ErrOther = errors.New("this is not the log that the cursor comes from")
 
-// permanentError is one that trying again does not mend.
+// permanentError is an error that a retry cannot fix.
 type permanentError struct{ error }
 
 // Unwrap is for errors.Is.
 func (e permanentError) Unwrap() error { return e.error }
 
-// reading is one answer of the gateway: the entries from one on.
-type reading struct {
+// stream is an open response of the gateway, which has the entries from some index on.
+type stream struct {
 	ledger  string
-	head    juno.Index // the newest entry when the answer began
+	head    juno.Index // the newest entry when the response began
 	journal string     // the parameter journal, if the gateway knows it
-	pending string     // likewise
+	pending string     // the parameter pending, if the gateway knows it
 	warning string     // the gateway's warning that its head may be stale, or empty
 	writers lineage.Writers
 	body    io.ReadCloser
@@ -57,7 +57,7 @@ type reading struct {
 	cancel  context.CancelFunc
 }
 
-// entry is one entry, and what the chain says of it.
+// entry is one line of the stream, with the fields that the feed checks.
 type entry struct {
 	Index    juno.Index `json:"index"`
 	Hash     string     `json:"hash"`
@@ -70,10 +70,11 @@ type entry struct {
 	Journal []struct{}            `json:"journal"`
 }
 
-// open begins to read. The answer has no end: one that does not follow the log has a limit.
-func (s *Source) open(ctx context.Context, at *cursor) (*reading, error) {
+// open requests the entries from the cursor on. It always follows the log, because any other
+// request has a limit on the number of entries.
+func (s *Source) open(ctx context.Context, at *cursor) (*stream, error) {
 	ctx, cancel := context.WithCancel(ctx)
-	r := &reading{cancel: cancel, alive: time.AfterFunc(silentMax, cancel)}
+	r := &stream{cancel: cancel, alive: time.AfterFunc(silentMax, cancel)}
 	path := fmt.Sprintf("/v1/entries?from=%d&follow=1", at.Next)
 	if at.Journal != "" {
 		path += "&journal=" + at.Journal
@@ -81,31 +82,31 @@ func (s *Source) open(ctx context.Context, at *cursor) (*reading, error) {
 	if at.Pending != "" {
 		path += "&pending=" + at.Pending
 	}
-	answer, err := s.get(ctx, path)
+	response, err := s.get(ctx, path)
 	if err != nil {
 		r.close()
 		return nil, err
 	}
-	r.body, r.ledger = answer.Body, answer.Header.Get("Juno-Ledger")
-	if answer.StatusCode != http.StatusOK {
+	r.body, r.ledger = response.Body, response.Header.Get("Juno-Ledger")
+	if response.StatusCode != http.StatusOK {
 		defer r.close()
-		err := refusal("read the log", s.URL, answer)
-		if !transient(answer) {
+		err := refusal("read the log", s.URL, response)
+		if !transient(response) {
 			err = permanentError{err}
 		}
 		return nil, err
 	}
-	head, _, _ := strings.Cut(answer.Header.Get("Juno-Head"), "/")
+	head, _, _ := strings.Cut(response.Header.Get("Juno-Head"), "/")
 	number, err := strconv.ParseUint(head, 10, 64)
 	if err != nil {
 		r.close()
 		return nil, permanentError{fmt.Errorf("%s is no gateway of Juno: Juno-Head is %.40q, want "+
-			"INDEX/HASH", redact.URL(s.URL), answer.Header.Get("Juno-Head"))}
+			"INDEX/HASH", redact.URL(s.URL), response.Header.Get("Juno-Head"))}
 	}
-	r.head, r.journal = juno.Index(number), answer.Header.Get("Juno-Journal")
-	r.warning = juno.Clean(answer.Header.Get("Juno-Warning"))
-	r.pending = answer.Header.Get("Juno-Pending")
-	r.writers = lineage.Parse(answer.Header.Get(lineage.Header))
+	r.head, r.journal = juno.Index(number), response.Header.Get("Juno-Journal")
+	r.warning = juno.Clean(response.Header.Get("Juno-Warning"))
+	r.pending = response.Header.Get("Juno-Pending")
+	r.writers = lineage.Parse(response.Header.Get(lineage.Header))
 	r.lines = bufio.NewReaderSize(r.body, 256<<10)
 	return r, nil
 }
@@ -121,19 +122,19 @@ func (s *Source) get(ctx context.Context, path string) (*http.Response, error) {
 	if s.Token != "" {
 		request.Header.Set("Authorization", "Bearer "+s.Token)
 	}
-	answer, err := s.Client.Do(request)
+	response, err := s.Client.Do(request)
 	if err != nil {
 		return nil, redact.Error(err)
 	}
-	return answer, nil
+	return response, nil
 }
 
 // transient reports whether a request failed and may succeed later.
-func transient(answer *http.Response) bool {
-	return answer.StatusCode >= 500 || answer.StatusCode == http.StatusTooManyRequests
+func transient(response *http.Response) bool {
+	return response.StatusCode >= 500 || response.StatusCode == http.StatusTooManyRequests
 }
 
-func (r *reading) close() {
+func (r *stream) close() {
 	r.alive.Stop()
 	r.cancel()
 	if r.body != nil {
@@ -142,7 +143,7 @@ func (r *reading) close() {
 }
 
 // next returns the next entry, or io.EOF.
-func (r *reading) next() (*entry, error) {
+func (r *stream) next() (*entry, error) {
 	for {
 		line, err := r.line()
 		r.alive.Reset(silentMax)
@@ -150,7 +151,7 @@ func (r *reading) next() (*entry, error) {
 			return nil, err
 		}
 		if len(line) == 1 {
-			continue // it only says that it is alive
+			continue // An empty line only shows that the gateway is alive.
 		}
 		e := &entry{line: line}
 		if err := json.Unmarshal(line, e); err != nil || e.Index == 0 ||
@@ -161,7 +162,7 @@ func (r *reading) next() (*entry, error) {
 	}
 }
 
-func (r *reading) line() ([]byte, error) {
+func (r *stream) line() ([]byte, error) {
 	var line []byte
 	for {
 		part, err := r.lines.ReadSlice('\n')
@@ -179,22 +180,22 @@ func (r *reading) line() ([]byte, error) {
 	}
 }
 
-// waiting reports whether there is another entry that need not be waited for.
-func (r *reading) waiting() bool {
+// waiting reports whether another entry has already arrived.
+func (r *stream) waiting() bool {
 	there, _ := r.lines.Peek(r.lines.Buffered())
 	return bytes.IndexByte(bytes.TrimLeft(there, "\n"), '\n') > 0
 }
 
 // refusal describes an unsuccessful response from address, whose secrets the response may quote.
-func refusal(what, address string, answer *http.Response) error {
-	text, _ := io.ReadAll(io.LimitReader(answer.Body, refusalBytesMax))
+func refusal(what, address string, response *http.Response) error {
+	text, _ := io.ReadAll(io.LimitReader(response.Body, refusalBytesMax))
 	says := redact.Text(strings.TrimSpace(string(text)), address)
-	if to, err := answer.Location(); err == nil {
+	if to, err := response.Location(); err == nil {
 		// The body of a redirect usually repeats its target.
 		says = "it points to " + redact.URL(to.String()) + ", which is not followed"
 	}
-	return &laterError{
-		fmt.Errorf("%s: %s: %.300s", what, answer.Status, juno.Clean(says)),
-		retryAfter(answer.Header),
+	return &retryAfterError{
+		fmt.Errorf("%s: %s: %.300s", what, response.Status, juno.Clean(says)),
+		retryAfter(response.Header),
 	}
 }

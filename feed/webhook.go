@@ -26,7 +26,7 @@ type Webhook struct {
 	JSON bool
 	// Timeout is how long the receiver has for a message. Default: 30 seconds.
 	Timeout time.Duration
-	// Client may be nil. Redirections are not followed: entries go where they were meant to.
+	// Client may be nil. Redirects are not followed, so that entries reach only the given URL.
 	Client *http.Client
 }
 
@@ -55,22 +55,22 @@ func (w *Webhook) Send(ctx context.Context, m *Message) error {
 	if err := w.sign(r.Header, m.ID(), payload, time.Now()); err != nil {
 		return permanentError{err}
 	}
-	answer, err := w.client().Do(r)
+	response, err := w.client().Do(r)
 	if err != nil {
 		return redact.Error(err)
 	}
-	defer answer.Body.Close()
-	if answer.StatusCode == http.StatusGone {
-		return permanentError{refusal("the receiver wants no more messages", w.URL, answer)}
+	defer response.Body.Close()
+	if response.StatusCode == http.StatusGone {
+		return permanentError{refusal("the receiver wants no more messages", w.URL, response)}
 	}
-	if answer.StatusCode < 200 || answer.StatusCode > 299 {
-		return refusal("the receiver refuses", w.URL, answer)
+	if response.StatusCode < 200 || response.StatusCode > 299 {
+		return refusal("the receiver refuses", w.URL, response)
 	}
 	if body.Len() > 0 {
 		return errors.New("the receiver has confirmed what it had not read")
 	}
-	// To its end, so that the connection can be used again.
-	_, _ = io.CopyN(io.Discard, answer.Body, refusalBytesMax)
+	// The connection can be reused only if the body is read to its end.
+	_, _ = io.CopyN(io.Discard, response.Body, refusalBytesMax)
 	return nil
 }
 

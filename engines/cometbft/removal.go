@@ -49,6 +49,6 @@ func (n *Node) removed() bool { return n.status.Load().Stalled == health.Removed
 // endRemoved ends the proposals that are in no block yet. The caller holds mu.
 func (n *Node) endRemoved() {
 	for k := range n.waiting {
-		n.waiting.end(k, health.ErrRemovedInDoubt)
+		n.waiting.end(k, health.ErrRemovedOutcomeUnknown)
 	}
 }

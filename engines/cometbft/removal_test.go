@@ -37,8 +37,8 @@ func TestRemovedNodeEndsItsWrites(t *testing.T) {
 	d.decide(1000, tx)
 	removal := a.change(juno.RemoveMember(d.NodeID()))
 	d.decide(2000, removal)
-	want("without a certificate", executed, health.ErrRemovedInDoubt)
-	want("in no block", waiting, health.ErrRemovedInDoubt)
+	want("without a certificate", executed, health.ErrRemovedOutcomeUnknown)
+	want("in no block", waiting, health.ErrRemovedOutcomeUnknown)
 	want("new", submit(a.command("CreateAccount c")), health.ErrRemoved)
 	if got := d.Status().Stalled; got != health.Removed {
 		t.Errorf("the removed node is stalled by %q", got)

@@ -42,7 +42,7 @@ func (n *notary) release() {
 		case r.index <= stored:
 			r.send(nil)
 		case n.removed:
-			r.send(health.ErrRemovedInDoubt)
+			r.send(health.ErrRemovedOutcomeUnknown)
 		case n.closed || r.index+repliesEntriesMax < n.self.executed:
 			r.send(juno.ErrUnknown)
 		default:

@@ -7,7 +7,7 @@
 // quorum of voters that vote, and f+1 that answer.
 //
 // A node supplies the evidence (juno.NodeReport.Stalled, see cluster/progress.go). Nodes of earlier
-// releases do not, and are judged by the fields that they report.
+// releases do not, so only the other fields of their reports count.
 //
 // Reports are unverified claims. Up to f nodes cannot make a working cluster look unhealthy.
 //
@@ -23,8 +23,8 @@ import (
 	"juno/datadir"
 )
 
-// ClockOffsetMax is how far a clock may be from the time of new entries without a warning: half of
-// what makes voters refuse them.
+// ClockOffsetMax is how far a clock may be from the time of new entries without a warning. It is
+// half of the offset at which voters refuse the entries.
 const ClockOffsetMax = 5 * time.Second
 
 // Obstacles returns why a write that is sent to this node cannot complete; none if it can.
@@ -97,7 +97,7 @@ type Cluster struct {
 	DeadlinesHeld bool
 }
 
-// OfCluster judges a cluster by the reports of the voters that answer.
+// OfCluster derives the state of a cluster from the reports of the voters that answer.
 func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
 	voting, answering, working, accepting, halted, held := 0, 0, 0, 0, 0, 0
 	comet, ahead, example := 0, 0, ""

@@ -48,8 +48,9 @@ var (
 		"lack new entries: use another one", GracePeriod), juno.ErrNoQuorum)
 )
 
-// ErrRemovedInDoubt ends a write that the node had handed on. The others may still commit it.
-var ErrRemovedInDoubt = fmt.Errorf("%w: %s", juno.ErrUnknown, Removed)
+// ErrRemovedOutcomeUnknown ends a write that the node had forwarded before its removal. The other
+// nodes may still commit the write.
+var ErrRemovedOutcomeUnknown = fmt.Errorf("%w: %s", juno.ErrUnknown, Removed)
 
 // unfitError wraps errors without repeating their texts.
 type unfitError struct {

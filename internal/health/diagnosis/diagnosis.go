@@ -28,7 +28,7 @@ const (
 	ExitWarning       cli.ExitCode = 15
 )
 
-// What is worth a line of its own.
+// The thresholds from which juno status reports a problem.
 const (
 	// behindMax is how old the newest executed entry of a node may be, compared with the others.
 	behindMax = 10 * time.Second
@@ -38,19 +38,19 @@ const (
 	AlarmAgeMax = time.Hour
 )
 
-// Problem is one thing that is not as it should be.
+// Problem is one finding of juno status, such as a node that does not answer.
 type Problem struct {
 	Code cli.ExitCode `json:"code"`
 	Node string       `json:"node,omitempty"` // empty: the cluster
 	Text string       `json:"text"`
 }
 
-// Node is a node as it answered, compared with the others.
+// Node is a node's report, with the results of comparing it with the other reports.
 type Node struct {
 	*client.NodeStatus
 	Behind        juno.Index // entries
 	BehindSeconds float64
-	BehindBytes   int64         // estimated, from what an entry takes in its log on average
+	BehindBytes   int64         // estimated from the average size of an entry in its log
 	ClockOff      time.Duration // from the median of all clocks
 	CannotReach   []juno.NodeID
 	UnreachedBy   []juno.NodeID
@@ -83,21 +83,21 @@ func New(
 		s.Nodes[i].NodeStatus = &all[i]
 	}
 	s.compare()
-	s.judgeCluster(Health(config, all))
+	s.checkCluster(Health(config, all))
 	for i := range s.Nodes {
-		s.judge(&s.Nodes[i])
+		s.checkNode(&s.Nodes[i])
 	}
 	for _, n := range s.answering() {
-		s.judgeAlarms(n)
-		s.judgeRounds(n)
-		s.judgeStorage(n)
-		s.judgeHistory(n)
+		s.checkAlarms(n)
+		s.checkRounds(n)
+		s.checkStorage(n)
+		s.checkHistory(n)
 	}
 	slices.SortStableFunc(s.Problems, func(a, b Problem) int { return cmp.Compare(a.Code, b.Code) })
 	return s
 }
 
-// Health judges whether a cluster can commit writes.
+// Health reports whether a cluster can commit writes.
 func Health(config *juno.EpochConfig, all []client.NodeStatus) health.Cluster {
 	var voters []*juno.NodeReport
 	for i := range all {
@@ -108,7 +108,7 @@ func Health(config *juno.EpochConfig, all []client.NodeStatus) health.Cluster {
 	return health.OfCluster(config, voters)
 }
 
-// Committed returns the newest entry that any node calls final.
+// Committed returns the newest entry that any node reports as committed.
 func (s *Cluster) Committed() (newest juno.Index) {
 	for _, n := range s.answering() {
 		newest = max(newest, n.Report.Committed)
@@ -194,15 +194,15 @@ func (s *Cluster) compare() {
 	}
 }
 
-// judgeCluster looks for what is wrong with all of them together.
-func (s *Cluster) judgeCluster(state health.Cluster) {
+// checkCluster finds the problems of the cluster as a whole.
+func (s *Cluster) checkCluster(state health.Cluster) {
 	halted := 0
 	for _, n := range s.answering() {
 		if health.HaltedByOrder(&n.Report) {
 			halted++
 		}
 	}
-	s.judgeStates()
+	s.checkStates()
 	if state.Stalled != "" && s.quorumOutOfReach() {
 		s.add(ExitNoQuorum, nil, "the nodes that answer have a quorum, but this machine reaches "+
 			"too few voters for --connect: use a node's ports or directory")
@@ -225,8 +225,8 @@ func (s *Cluster) judgeCluster(state health.Cluster) {
 	}
 }
 
-// judge looks for what is wrong with one node.
-func (s *Cluster) judge(n *Node) {
+// checkNode finds the problems of one node.
+func (s *Cluster) checkNode(n *Node) {
 	r := &n.Report
 	if n.Err != nil {
 		text := n.Err.Error()
@@ -285,8 +285,8 @@ func (s *Cluster) judge(n *Node) {
 	}
 }
 
-// judgeAlarms shows a node's recent alarms.
-func (s *Cluster) judgeAlarms(n *Node) {
+// checkAlarms shows a node's recent alarms.
+func (s *Cluster) checkAlarms(n *Node) {
 	for _, a := range n.Report.Alarms {
 		switch age := n.Report.Clock.Time().Sub(a.Time.Time()); {
 		case age < s.alarmAge:
@@ -297,8 +297,8 @@ func (s *Cluster) judgeAlarms(n *Node) {
 	}
 }
 
-// judgeRounds shows how a node's witnesses and its archiver keep up.
-func (s *Cluster) judgeRounds(n *Node) {
+// checkRounds shows how a node's witnesses and its archiver keep up.
+func (s *Cluster) checkRounds(n *Node) {
 	if problem := n.Report.WitnessProblem; problem != "" {
 		s.add(ExitWarning, n, "witness %s", problem)
 	}

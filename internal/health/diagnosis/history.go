@@ -2,8 +2,8 @@ package diagnosis
 
 import "juno/internal/health"
 
-// judgeHistory shows which entries a node holds, and finds one that lacks history it could have.
-func (s *Cluster) judgeHistory(n *Node) {
+// checkHistory shows which entries a node holds, and finds one that lacks history it could have.
+func (s *Cluster) checkHistory(n *Node) {
 	h := &n.Report.History
 	for _, f := range health.HistoryFacts(h) {
 		s.note(n, "%s: %s", f.Name, f.Value.Text)

@@ -14,10 +14,10 @@ import (
 const (
 	// answerRoundTrips is how many round trips a new connection and a report take, with a retry.
 	answerRoundTrips = 16
-	// assumedRoundTrip is the least that is allowed for: the caller may be further from a member
-	// than the other members are.
+	// assumedRoundTrip is the shortest round trip that is assumed, because the caller may be
+	// further from a member than the other members are.
 	assumedRoundTrip = 660 * time.Millisecond
-	// votedLately is two intervals between the votes of a node at rest.
+	// votedLately is two intervals between the votes of an idle node.
 	votedLately = 2 * time.Second
 )
 

@@ -7,8 +7,8 @@ import (
 	"juno/internal/health/statecheck"
 )
 
-// judgeStates compares the nodes that report a state at the same entry.
-func (s *Cluster) judgeStates() {
+// checkStates compares the nodes that report a state at the same entry.
+func (s *Cluster) checkStates() {
 	var indexes []juno.Index
 	nodes := make(map[juno.Index][]*Node)
 	for _, n := range s.answering() {
@@ -22,12 +22,12 @@ func (s *Cluster) judgeStates() {
 		nodes[at] = append(nodes[at], n)
 	}
 	for _, at := range indexes {
-		s.judgeStatesAt(at, nodes[at])
+		s.checkStatesAt(at, nodes[at])
 	}
 }
 
-// judgeStatesAt names the minority, if enough voters have exactly one of the states.
-func (s *Cluster) judgeStatesAt(at juno.Index, nodes []*Node) {
+// checkStatesAt names the minority, if enough voters have exactly one of the states.
+func (s *Cluster) checkStatesAt(at juno.Index, nodes []*Node) {
 	var agreed []juno.Hash
 	voters := make(map[juno.Hash][]string)
 	for _, n := range nodes {

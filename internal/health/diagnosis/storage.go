@@ -1,8 +1,8 @@
 package diagnosis
 
-// judgeStorage shows damage to a node's files. What is repaired needs nothing but a look at the
-// disk, so it is a note.
-func (s *Cluster) judgeStorage(n *Node) {
+// checkStorage shows damage to a node's files. Damage that has been repaired is only a note,
+// because the operator needs to do no more than check the disk.
+func (s *Cluster) checkStorage(n *Node) {
 	storage := &n.Report.Storage
 	if storage.Damage != "" {
 		s.add(ExitWarning, n, "damaged: %s", storage.Damage)

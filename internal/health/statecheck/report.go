@@ -7,7 +7,7 @@ const (
 	// up to release 0.7.0 drop it.
 	frameKind     = 32
 	reportVersion = 1
-	// signedKind is not that of a checkpoint, so that reports never add up to a certificate.
+	// signedKind differs from a checkpoint's kind, so that reports never add up to a certificate.
 	signedKind juno.Kind = 21
 	// samplesSent repeats each sample in several reports, because a frame may be lost.
 	samplesSent = 4

@@ -11,8 +11,8 @@ import (
 // jargonFolders lists the folders whose source TestJargonInSource does not check, with the packages
 // below them. Take a folder out once its comments and names have been rewritten.
 var jargonFolders = strings.Fields(`
-	archive cmd/juno datadir embedded feed gateway objects postgres server
-	internal/health internal/recovery internal/serve internal/storage internal/test
+	archive cmd/juno datadir embedded gateway objects postgres server
+	internal/recovery internal/serve internal/storage internal/test
 `)
 
 var (
