@@ -50,7 +50,7 @@ func (i internals) ReadinessReport() *juno.NodeReport {
 // ObserveReadiness records a report to which the caller has added the faults of the network.
 func (i internals) ObserveReadiness(r *juno.NodeReport) {
 	i.l.check.readiness.keyRefused.Store(r.Stalled == health.KeyRefused)
-	i.l.check.readiness.outage.Observe(health.Ready(r))
+	i.l.check.readiness.outage.Observe(health.Ready(r) || health.SharesOutage(r, i.l.Membership()))
 }
 
 // reportConsensus fills in the fields of a report that decide the node's verdict. Ledger.Report and

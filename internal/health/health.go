@@ -93,6 +93,9 @@ type Cluster struct {
 	Halted bool
 	// Stalled says why no write can commit, apart from a halt; empty if writes can.
 	Stalled string
+	// Down reports whether so many voters say that they hear no quorum that the remaining ones
+	// cannot have one. If it is false, a stall may be due to the network of whoever has asked.
+	Down bool
 	// DeadlinesHeld reports whether more voters say that deadlines are held than may be faulty.
 	DeadlinesHeld bool
 }
@@ -100,7 +103,7 @@ type Cluster struct {
 // OfCluster derives the state of a cluster from the reports of the voters that answer.
 func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
 	voting, answering, working, accepting, halted, held := 0, 0, 0, 0, 0, 0
-	comet, ahead, example := 0, 0, ""
+	comet, ahead, isolated, example := 0, 0, 0, ""
 	for _, r := range voters {
 		if onOtherEngine(r) {
 			comet++
@@ -113,6 +116,9 @@ func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
 		}
 		if r.DeadlinesHeld {
 			held++
+		}
+		if !r.Reachable {
+			isolated++
 		}
 		if Answers(r) {
 			answering++
@@ -132,6 +138,7 @@ func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
 	}
 	all, needed := len(config.Voters), Quorum(config, comet > config.Faulty())
 	c := Cluster{Quorum: voting >= needed && answering > config.Faulty()}
+	c.Down = isolated > all-needed
 	c.Halted = halted > all-config.Quorum()
 	c.DeadlinesHeld = held > all-config.Quorum()
 	switch {

@@ -3,7 +3,6 @@ package health
 import (
 	"cmp"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"juno"
@@ -58,7 +57,7 @@ type Conditions struct {
 	// Fenced is the error for writes if the archive proves that another history has replaced this
 	// one, and nil otherwise.
 	Fenced error
-	// Outage is how long the node has not been Ready.
+	// Outage is the result of Outage.Duration.
 	Outage time.Duration
 	// Generation becomes Verdict.Generation.
 	Generation uint64
@@ -94,8 +93,8 @@ func OfNode(r *juno.NodeReport, c Conditions) Verdict {
 	return v
 }
 
-// OfGateway returns the verdict on a gateway that has found no working cluster for some time. It
-// refuses no request in advance, because it asks the nodes for each one.
+// OfGateway returns the verdict on a gateway, given the result of its Outage.Duration. It refuses
+// no request in advance, because it asks the nodes for each one.
 func OfGateway(outage time.Duration) Verdict {
 	if outage > GracePeriod {
 		return Verdict{Unfit: ErrNotReady}
@@ -156,28 +155,3 @@ func staleness(r *juno.NodeReport, behind bool) string {
 }
 
 func votesAlone(r *juno.NodeReport) bool { return r.Voter && r.Voters == 1 }
-
-// Ready reports whether a node passes the default check of /readyz, or would but for a halt. All
-// nodes obey a halt, so it is no reason for a client to use another node.
-func Ready(r *juno.NodeReport) bool { return Works(r) && Lag(r) <= LagMax(r) }
-
-// Outage measures how long a node or a gateway has not been ready. It is safe for concurrent use.
-type Outage struct{ began atomic.Pointer[time.Time] }
-
-// Observe records the result of a readiness check.
-func (o *Outage) Observe(ready bool) {
-	if ready {
-		o.began.Store(nil)
-	} else {
-		o.began.CompareAndSwap(nil, new(time.Now()))
-	}
-}
-
-// Duration returns the time since the first of the newest run of failed checks, or 0 if the newest
-// check has passed.
-func (o *Outage) Duration() time.Duration {
-	if began := o.began.Load(); began != nil {
-		return time.Since(*began)
-	}
-	return 0
-}

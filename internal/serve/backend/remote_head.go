@@ -45,7 +45,7 @@ type tracker struct {
 	wait   sync.WaitGroup
 	stop   context.CancelFunc
 	wanted chan struct{} // a reader waits for a look; capacity 1
-	outage health.Outage // how long the nodes have not been able to commit writes
+	outage health.Outage // how long the nodes may have been committing without this gateway
 
 	mu      sync.Mutex
 	head    juno.Head     // newest entry that f+1 voters have executed
@@ -214,7 +214,8 @@ func (t *tracker) ask(ctx context.Context) {
 		t.mu.Lock()
 		t.nodes = nodes
 		t.mu.Unlock()
-		t.outage.Observe(diagnosis.Health(t.client.Members(), nodes).Stalled == "")
+		cluster := diagnosis.Health(t.client.Members(), nodes)
+		t.outage.Observe(cluster.Stalled == "" || cluster.Down)
 		select {
 		case <-tick.C:
 		case <-ctx.Done():

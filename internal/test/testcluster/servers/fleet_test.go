@@ -287,6 +287,20 @@ func (f *fleet) awaitDelivery(delivered *atomic.Uint64, index juno.Index) {
 	}))
 }
 
+// countEndedFeeds follows the log at some servers, and counts the feeds that end.
+func (f *fleet) countEndedFeeds(ids ...juno.NodeID) *atomic.Int64 {
+	ended := new(atomic.Int64)
+	for _, id := range ids {
+		body := f.request(id, "/v1/entries?from=1&follow=1", "").Body
+		go func() {
+			defer body.Close()
+			_, _ = io.Copy(io.Discard, body)
+			ended.Add(1)
+		}()
+	}
+	return ended
+}
+
 // orderedSink fails the test if an entry is skipped or repeated.
 type orderedSink struct {
 	t      *testing.T

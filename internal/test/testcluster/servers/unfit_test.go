@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -87,15 +86,7 @@ func testUnfitNode(r run, way unfitness) {
 func TestFeedOutlastsIdlenessHaltsAndElections(t *testing.T) {
 	eachSeed(t, func(r run) {
 		f := newFleet(r, false)
-		var ended atomic.Int64
-		for _, id := range []juno.NodeID{gatewayID, 2, 3, observerID} {
-			body := f.request(id, "/v1/entries?from=1&follow=1", "").Body
-			defer body.Close()
-			go func() {
-				_, _ = io.Copy(io.Discard, body)
-				ended.Add(1)
-			}()
-		}
+		ended := f.countEndedFeeds(gatewayID, 2, 3, observerID)
 		check := func(after string) {
 			r.Helper()
 			<-time.After(failoverWithin)
@@ -230,5 +221,47 @@ func TestRefusedKeyEndsAWaitingWrite(t *testing.T) {
 		f := newFleet(run{T: t}, false)
 		f.removeWhileStopped(2)
 		f.wantStatus(2, "/v1/commands", oneDollar, http.StatusGatewayTimeout)
+	})
+}
+
+// While two of four voters are down, no server is better off than another. So feeds wait, and a
+// driver that asks for a writable host can log in and read.
+func TestLostQuorumSendsNoClientAway(t *testing.T) {
+	eachSeed(t, func(r run) {
+		f := newFleet(r, false)
+		down := juno.NodeID(1 + (r.seed-1)%4) // The first seed takes the leader.
+		running := otherThan(otherThan(down))
+		servers := []juno.NodeID{gatewayID, running, observerID}
+		ended := f.countEndedFeeds(servers...)
+		f.stop(down)
+		f.stop(otherThan(down))
+		<-time.After(2 * failoverWithin)
+		for _, id := range servers {
+			f.wantStatus(id, "/readyz", "", http.StatusServiceUnavailable)
+			conn := f.login("read-write", id)
+			if id != gatewayID { // The default read of a gateway needs a quorum.
+				_, err := conn.Exec(r.Context(), "SELECT count(*) FROM accounts").ReadAll()
+				r.check(err)
+			}
+			r.check(conn.Close(r.Context()))
+		}
+		f.Start(down)
+		f.pay(running)
+		<-time.After(failoverWithin)
+		if n := ended.Load(); n > 0 {
+			r.Errorf("%d feeds have ended", n)
+		}
+	})
+}
+
+// A node that hears one other voter may be the only one that lacks a quorum.
+func TestPartlyConnectedNodeKeepsUpOrEndsItsFeeds(t *testing.T) {
+	eachSeed(t, func(r run) {
+		f := newFleet(r, false)
+		delivered := f.follow(4, 2)
+		f.awaitDelivery(delivered, f.pay(2))
+		f.net.Partition([]juno.NodeID{4}, []juno.NodeID{1, 2})
+		<-time.After(failoverWithin)
+		f.awaitDelivery(delivered, f.pay(2))
 	})
 }

@@ -1,0 +1,62 @@
+package health
+
+import (
+	"sync/atomic"
+	"time"
+
+	"juno"
+)
+
+// heardWithin is how long a voter may be silent and still count as heard. An idle voter sends a
+// message about once a second on either engine.
+const heardWithin = 5 * time.Second
+
+// Ready reports whether a node passes the default check of /readyz, or would but for a halt. All
+// nodes obey a halt, so it is no reason for a client to use another node.
+func Ready(r *juno.NodeReport) bool { return Works(r) && Lag(r) <= LagMax(r) }
+
+// SharesOutage reports whether a node without a quorum has evidence that no other node commits
+// entries either, as when two of four voters are down. Its clients would gain nothing by leaving.
+//
+// The voters that the node does not hear must be too few for a quorum. Every quorum then includes
+// the node or a voter that it hears, and no such voter may have committed more than the node.
+func SharesOutage(r *juno.NodeReport, config *juno.EpochConfig) bool {
+	if r.Reachable {
+		return false
+	}
+	silent := 0
+	for _, p := range r.Peers {
+		if _, votes := config.Voter(p.Node); !votes {
+			continue
+		}
+		if p.HeardMillis < 0 || p.HeardMillis > heardWithin.Milliseconds() {
+			silent++
+		} else if p.Committed > r.Executed {
+			return false
+		}
+	}
+	return silent < Quorum(config, onOtherEngine(r))
+}
+
+// Outage measures for how long the cluster may have been committing without a node or a gateway. It
+// is safe for concurrent use.
+type Outage struct{ began atomic.Pointer[time.Time] }
+
+// Observe records the result of a check. It has passed if the server is ready, or if no other
+// server can be.
+func (o *Outage) Observe(passed bool) {
+	if passed {
+		o.began.Store(nil)
+	} else {
+		o.began.CompareAndSwap(nil, new(time.Now()))
+	}
+}
+
+// Duration returns the time since the first of the newest run of failed checks, or 0 if the newest
+// check has passed.
+func (o *Outage) Duration() time.Duration {
+	if began := o.began.Load(); began != nil {
+		return time.Since(*began)
+	}
+	return 0
+}
