@@ -27,23 +27,24 @@ type migration struct {
 }
 
 // TestMigrationGuide follows the guide while PostgreSQL takes payments. The first load is killed,
-// and one payment commits after the load, although it is older than some loaded ones.
+// and one payment commits after the load, although it is older than some loaded ones. The old
+// system resumes after the first switch-over, and changes holds and refunds.
 func TestMigrationGuide(t *testing.T) {
 	testenv.Long(t)
 	m := newMigration(t)
 	late := m.connect("late", "BEGIN; SELECT pay(name, 'slow', 1234, now(), 'late') "+
 		"FROM accounts WHERE floor_cents < 0 AND currency = 'USD';")
 	m.connect("payer", "SELECT pay('world', 'users:7', 9, now(), 'live'), "+
-		`sell('users:7', 5, now()) \watch 0.05`)
+		`sell('users:7', 5, now()), refund(7, 1, now()) \watch 0.05`)
 	before := map[string]func(command string){
 		"juno import books transfers.csv": m.killDuring,
 		"cat > catch-up.sh":               func(string) { fmt.Fprintln(late, `COMMIT; \q`) },
-		"cat > switch.sql":                func(string) { m.stopWrites() },
+		"cat > from-juno.sql":             func(string) { m.stopWrites() },
 	}
 	page := filepath.Join("..", "..", "docs", "MIGRATION.md")
 	steps := typist.Steps(strings.Join(typist.Blocks(t, page, "console"), ""))
-	switchStart := 0
-	for n, s := range steps {
+	var switchOver []typist.Step // the steps from the switch-over to the last comparison
+	for _, s := range steps {
 		for prefix, event := range before {
 			if strings.HasPrefix(s.Command, prefix) {
 				event(s.Command)
@@ -51,20 +52,31 @@ func TestMigrationGuide(t *testing.T) {
 			}
 		}
 		m.follow(s)
-		if strings.HasPrefix(s.Command, "cat > switch.sql") {
-			switchStart = n
+		if strings.HasPrefix(s.Command, "cat > from-juno.sql") || switchOver != nil {
+			switchOver = append(switchOver, s)
 		}
-		if strings.Contains(s.Command, "read_csv") {
+		switch {
+		case strings.Contains(s.Command, "read_csv('old.csv'"):
 			m.findsDifferences(s.Command)
 			m.run("juno shell books --as app -f switch.juno") // as after a crash
-			m.switchesAgain(steps[switchStart : n+1])
+		case strings.Contains(s.Command, "read_csv('refundable.csv'"):
+			m.findsOtherRefunds(s.Command)
+		case strings.Contains(s.Command, "-f resume.juno"):
+			m.switchesAgain(switchOver[:len(switchOver)-2], s)
 		}
 	}
 	if len(before) > 0 {
 		t.Fatalf("the guide lacks %d of the commands that the test waits for", len(before))
 	}
 	m.run("juno shell books --as app -f owners.juno")
-	m.run("cat first.juno owners.juno | juno shell short --as app")
+	m.run(`sed -i 's/ books / short /' from-juno.sql &&
+		psql -qAt -v ON_ERROR_STOP=1 -f switch.sql > short.juno &&
+		cat short.juno owners.juno | juno shell short --as app`)
+	m.checkRefundable()
+	m.same("books", "SELECT reference, amount * 100, extract(epoch FROM expires_at)::bigint FROM "+
+		"pending_entries WHERE state = 'pending' AND currency = 'USD'",
+		"SELECT 'hold-' || id, amount_cents, floor(extract(epoch FROM coalesce(expires_at, "+
+			"'9000-01-01 00:00Z'))) FROM holds WHERE id IN (1, 2, 4, 6)")
 	for _, ledger := range []string{"books", "short"} {
 		m.same(ledger, "SELECT name, balance_minor FROM accounts WHERE balance <> 0",
 			"SELECT name, balance_cents FROM accounts WHERE balance_cents <> 0")
@@ -126,26 +138,39 @@ func (m *migration) run(line string, args ...string) string {
 func (m *migration) follow(steps ...typist.Step) {
 	m.t.Helper()
 	for _, s := range steps {
-		if got := m.run(s.Command); !typist.Matches(s.Want, got) {
-			m.t.Fatalf("$ %s\nprinted\n%s\nwant %q", s.Command, got, s.Want)
+		cmd := m.command(s.Command)
+		got, err := cmd.CombinedOutput()
+		if cmd.ProcessState.ExitCode() != s.Code || !typist.Matches(s.Want, string(got)) {
+			m.t.Fatalf("$ %s\nprinted (%v)\n%.3000s\nwant %q", s.Command, err, got, s.Want)
 		}
 	}
 }
 
-// switchesAgain lets the old system resume twice: it places a hold, and then ends it.
-func (m *migration) switchesAgain(steps []typist.Step) {
-	m.run("cp switch.juno first.juno")
-	for _, change := range []string{
-		"INSERT INTO holds VALUES (99, 'acme', 'world', 5, 'USD', NULL, 'open'); " +
-			"UPDATE accounts SET held_cents = held_cents + 5 WHERE name = 'acme'",
-		"UPDATE holds SET state = 'voided' WHERE id = 99; " +
-			"UPDATE accounts SET held_cents = held_cents - 5 WHERE name = 'acme'",
-	} {
-		m.run(`psql -Atc "$1" | juno shell books --as app`, "SELECT DISTINCT format("+
-			"'SetAccount %s currencies any floor none', to_json(name)::text) FROM accounts")
-		m.run(`psql -v ON_ERROR_STOP=1 -c "$1"`, change)
-		m.follow(steps...)
-	}
+// switchesAgain lets the old system resume twice, and switches over after each time. The guide's
+// step resume has already run once.
+func (m *migration) switchesAgain(switchOver []typist.Step, resume typist.Step) {
+	// Hold 1 is partly captured, and 2 is raised and extended. Hold 4 loses its deadline,
+	// 5 expires, 6 gets a deadline, and 99 is new.
+	m.changeOldSystem(`SELECT pay('users:1', 'acme', 1000, now(), 'capture');
+		UPDATE holds SET amount_cents = amount_cents - 1000 WHERE id = 1;
+		UPDATE holds SET amount_cents = 750, expires_at = now() + '9 days' WHERE id = 2;
+		UPDATE holds SET expires_at = NULL WHERE id = 4;
+		UPDATE holds SET expires_at = now() WHERE id = 5;
+		UPDATE holds SET expires_at = now() + '2 days' WHERE id = 6;
+		INSERT INTO holds VALUES (99, 'acme', 'world', 5, 'USD', NULL, 'open');
+		SELECT refund(64, 98, now()), refund(65, 7, now()), refund_sale(20, 3, 1, now())`)
+	m.follow(switchOver...)
+	m.follow(resume)
+	m.changeOldSystem(`UPDATE holds SET state = 'voided' WHERE id = 99;
+		SELECT refund(64, 1, now())`)
+	m.follow(switchOver...)
+}
+
+// changeOldSystem runs statements in the old system, and updates its held amounts.
+func (m *migration) changeOldSystem(statements string) {
+	m.run(`psql -v ON_ERROR_STOP=1 -c "$1" -c "$2"`, statements, `UPDATE accounts a SET held_cents =
+		(SELECT coalesce(sum(amount_cents), 0) FROM holds WHERE from_account = name AND
+		currency = a.currency AND state = 'open' AND (expires_at > now()) IS NOT FALSE)`)
 }
 
 // connect starts a session of the old system, and waits for the first row of its statements.
@@ -200,6 +225,34 @@ func (m *migration) findsDifferences(comparison string) {
 	got := m.run(strings.Replace(comparison, "old.csv", "wrong.csv", 1))
 	if strings.Count(got, ",USD,") != 5 {
 		m.t.Errorf("want five differences, got\n%s", got)
+	}
+}
+
+// findsOtherRefunds gives the guide's comparison a wrong refundable amount, a payment that only
+// Juno has refunded, and one that only the old system has.
+func (m *migration) findsOtherRefunds(comparison string) {
+	m.run(`awk -F, -v OFS=, '/^txn-20,/ { $2++ } /^pay-62,/ { $1 = "pay-1" } 1' refundable.csv \
+		> wrong.csv`)
+	got := m.run(strings.Replace(comparison, "refundable.csv", "wrong.csv", 1))
+	if strings.Count(got, "\npay-")+strings.Count(got, "\ntxn-") != 3 {
+		m.t.Errorf("want three differences, got\n%s", got)
+	}
+}
+
+// checkRefundable tries to refund all that the old system has left of each refunded transfer, and
+// a cent more. It does not rely on the column refunded, which the guide's comparison reads.
+func (m *migration) checkRefundable() {
+	const trials = `SELECT format('EXPLAIN CALL Reverse id "pay-%s" amount %s USD;', id,
+		cents * 0.01) FROM transfers, (VALUES (0), (1)) v (more), LATERAL
+		(SELECT amount_cents - refunded_cents + more) l (cents)
+		WHERE refunded_cents > 0 AND cents > 0 AND more = `
+	for more, want := range []int{0, 6} {
+		got := m.run(`psql -Atc "$1" | juno shell books --as app --format csv`,
+			fmt.Sprint(trials, more))
+		refused := strings.Count(got, "code,E-EXCESS") + strings.Count(got, "code,E-REVERSED")
+		if got == "" || refused != want || strings.Count(got, "\ncode,") != want {
+			m.t.Errorf("want %d refused refunds, got\n%.3000s", want, got)
+		}
 	}
 }
 

@@ -194,6 +194,9 @@ func (b *builder) addPayment(r *row) error {
 	if err := b.begin(r); err != nil {
 		return err
 	}
+	if err := b.readReverses(r); err != nil {
+		return err
+	}
 	m, err := b.movement(r)
 	if err != nil {
 		return err
@@ -256,6 +259,9 @@ func (b *builder) addPosting(r *row) error {
 	if len(b.entry.Postings) == postingsMax {
 		return b.fault(r, noColumn, "%s, which begins on line %d, has more than %d postings",
 			b.entryName(), b.first, postingsMax)
+	}
+	if err := b.readReverses(r); err != nil {
+		return err
 	}
 	if b.Exported {
 		b.noteExported(r)

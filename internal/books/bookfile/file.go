@@ -214,8 +214,8 @@ func newFile(ctx context.Context, options Options) *File {
 func (f *File) settle(fill func() error) (*File, error) {
 	for _, step := range []func() error{
 		fill, f.checkTableOptions, f.finishRows, f.findLayout, f.alignRows, f.findExport,
-		f.findPaymentIDs, f.findPlaces, f.classifyRows, f.vetReading, f.findNamedUnit,
-		f.adoptBalance, f.findContradictions, f.surveyIDs, f.listOtherWordings,
+		f.findPaymentIDs, f.findPlaces, f.classifyRows, f.checkRefundsShape, f.vetReading,
+		f.findNamedUnit, f.adoptBalance, f.findContradictions, f.surveyIDs, f.listOtherWordings,
 		f.noteConversionAccount,
 	} {
 		if err := step(); err != nil {

@@ -34,6 +34,7 @@ const (
 	roleTarget
 	roleDebitAccount
 	roleCreditAccount
+	roleReverses
 
 	rolePayee // the text columns, of which a file can have several
 	roleMemo
@@ -46,7 +47,7 @@ var roleNames = [roles]string{
 	"-", "date", "amount", "debit", "credit", "gross", "fee", "net", "target-amount", "balance",
 	"currency", "target-currency", "direction", "status", "type", "id", "reference", "entry",
 	"code", "account", "counter-account", "subaccount", "source", "target", "debit-account",
-	"credit-account", "payee", "memo", "note",
+	"credit-account", "reverses", "payee", "memo", "note",
 }
 
 // headerNames lists the column names of each role. If two columns have names of one role, the name

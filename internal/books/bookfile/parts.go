@@ -147,6 +147,7 @@ func (f *File) eachOfParts(visit func(*Entry) error) error {
 			e.DateCell.row += p.base
 			e.ReferenceCell.row += p.base
 			e.PaymentIDCell.row += p.base
+			e.ReversesCell.row += p.base
 			for i := range e.Postings {
 				e.Postings[i].AccountCell.row += p.base
 				e.Postings[i].AmountCell.row += p.base

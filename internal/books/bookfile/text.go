@@ -139,3 +139,8 @@ func (m *memoized[T]) get(s string, compute func(string) T) T {
 	}
 	return v
 }
+
+// isNull reports whether a cell is empty, or is how a database's export writes NULL.
+func isNull(cell string) bool {
+	return cell == "" || cell == `\N` || strings.EqualFold(cell, "null")
+}

@@ -166,7 +166,8 @@ func (p *Plan) eachMissing(add func(text string, entry int) error) error {
 			return nil
 		}
 		p.command(e, n, &st)
-		if st.Entry.ID != "" { // the content leaves the id out
+		// The content leaves the id out, and sorts the postings of a refund.
+		if st.Entry.ID != "" || st.Verb == journal.Reverse {
 			return add(st.String(), n)
 		}
 		text = st.AppendContent(text[:0])

@@ -193,6 +193,8 @@ const usesWhere = "SELECT reference, actor, log_index, digest, reversed_by FROM 
 func (c *checker) useOf(row []juno.Value) use {
 	u := use{own: row[1].Text == c.books.client, index: row[2].Integer, digest: row[3].Text}
 	u.reversed, u.undone = row[4].Kind != juno.Null, c.books.isUndone(u.index, row[1].Text)
+	// A payment that a row has refunded is still a row of the file, and nobody has cancelled it.
+	u.reversed = u.reversed && (u.undone || !c.books.isImportedRefund(row[4].Integer))
 	if u.reversed {
 		u.cancelled = c.addReversed(usedAt{u.index, row[0].Text}, u.undone)
 	}

@@ -14,6 +14,9 @@
 // that. One table, in verdict.go, decides about each suspected duplicate. [WritePlan] lists its
 // verdicts, and [Decisions] overrule them. [Undo] takes an import back.
 //
+// A row with the role reverses is a refund, and is posted as a Reverse of its payment. refunds.go
+// checks that no payment is refunded by more than its amount.
+//
 // An import is one atomic batch, or several if it is past the limit of one. If another client
 // changes a balance, a status or the closed period after the check, the ledger may refuse a batch;
 // the import stops there and can be run again. Below juno.RulesAtomic each entry applies by itself.

@@ -126,12 +126,12 @@ func (c *checker) indexDays(from, to bookfile.Date, first int64) error {
 	if c.books.derived {
 		idColumn = "tags->>'" + bookfile.IDTag + "'"
 	}
-	query := fmt.Sprintf("SELECT log_index, reference, date, memo, %s FROM journal "+
-		"WHERE date BETWEEN ? AND ? AND log_index >= %d AND reference IS NOT NULL "+
-		"AND reverses IS NULL", idColumn, first)
+	query := fmt.Sprintf("SELECT log_index, reference, date, memo, %s, reverses FROM journal "+
+		"WHERE date BETWEEN ? AND ? AND log_index >= %d AND reference IS NOT NULL", idColumn, first)
 	err := c.books.each(query, func(row []juno.Value) error {
 		at, memo, id := usedAt{row[0].Integer, row[1].Text}, row[3].Text, row[4].Text
-		if id == "" && bookfile.IsDerived(at.reference) || c.isClaimed(at) {
+		isCorrection := row[5].Kind != juno.Null && !c.books.isImportedRefund(at.index)
+		if isCorrection || id == "" && bookfile.IsDerived(at.reference) || c.isClaimed(at) {
 			return nil
 		}
 		entry := equal{at, c.file.EndsInNumber(at.reference)}

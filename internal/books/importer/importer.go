@@ -202,8 +202,8 @@ func Check(
 		return nil, err
 	}
 	err = inTurn(c.refuseSuspects, func() error { return c.checkEntries(progress) },
-		c.compareBalances, c.planStatements, c.planLinks, c.planMoves, c.planItemized,
-		c.planAccounts, c.planTurn, c.planLease, c.checkAssignments, c.planPrices,
+		c.checkRefunds, c.compareBalances, c.planStatements, c.planLinks, c.planMoves,
+		c.planItemized, c.planAccounts, c.planTurn, c.planLease, c.checkAssignments, c.planPrices,
 		c.checkThirdParty)
 	if err != nil {
 		return nil, err
@@ -304,6 +304,9 @@ func newChecker(
 
 func (c *checker) checkOptions() error {
 	switch {
+	case c.file.HasRefunds() && c.books.rules < juno.RulesHold:
+		return fmt.Errorf("the role reverses needs rules version %d, as earlier ones cannot "+
+			"reverse a payment by its id: run juno upgrade first", juno.RulesHold)
 	case c.options.Recategorize:
 		return c.books.needRules("--recategorize", "earlier ones keep no record of imports")
 	case c.options.Match == matchAll:

@@ -56,6 +56,9 @@ type matching struct {
 	// paymentIDs has the hashes of the payment ids of known rows, and of the ids given to missing
 	// rows.
 	paymentIDs map[uint64]bool
+	// unconfirmed has, by row, the refunds that the ledger does not have exactly as the file would
+	// post them.
+	unconfirmed map[int]*unconfirmedRefund
 	// found has the candidates of the current chunk. users has the same ones by reference, claimed
 	// or not.
 	found map[bookfile.Series][]*candidate
@@ -77,7 +80,7 @@ func newMatching() matching {
 	return matching{
 		seed: maphash.MakeSeed(), claimed: map[uint64]bool{}, repeats: map[string]int{},
 		assigned: map[bookfile.Series]int{}, paymentIDs: map[uint64]bool{},
-		chained:   map[int64]int{},
+		chained: map[int64]int{}, unconfirmed: map[int]*unconfirmedRefund{},
 		reversals: reversals{void: map[usedAt]bool{}, cancelled: map[usedAt]bool{}},
 		equals: equals{
 			days: map[bookfile.Date]int{}, texts: map[uint64]bool{}, prefixes: map[string]bool{},
@@ -112,6 +115,7 @@ func (c *checker) claimFor(n int, at usedAt) bool {
 	if c.known[n] && c.entryOf != nil {
 		c.entryOf[n] = at
 	}
+	c.noteEntryOfRefund(n, at)
 	if c.known[n] && c.cancelled[at] {
 		c.kept = append(c.kept, keptRow{at, n})
 	}
@@ -196,6 +200,9 @@ func (c *checker) findByReference(chunk []bookfile.Entry) (others []*row, err er
 		})
 		if !known {
 			others = append(others, c.rowOf(e, n))
+		}
+		if !known && st.Verb == journal.Reverse {
+			c.unconfirmed[n] = &unconfirmedRefund{payment: e.Reverses, cell: e.ReversesCell}
 		}
 		if slices.ContainsFunc(uses[e.Reference], func(u use) bool {
 			return u.reversed && !u.undone

@@ -84,6 +84,7 @@ func (c *checker) findPayments(rows []*row) ([]*row, error) {
 			c.known[r.n] = c.claim(usedAt{0, r.PaymentID})
 			c.claimed[key] = true
 		}
+		c.noteEntryOfRefund(r.n, entry)
 		return c.known[r.n]
 	})
 	return rows, c.countChanged(whole)

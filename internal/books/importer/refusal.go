@@ -61,6 +61,8 @@ func (e *refusedError) cell(entry *bookfile.Entry) bookfile.Cell {
 		return entry.ReferenceCell
 	case juno.CodeID:
 		return entry.PaymentIDCell
+	case juno.CodeNoEntry, juno.CodeReversed:
+		return entry.ReversesCell
 	case juno.CodeAccount, juno.CodeStatus, juno.CodeAuth:
 		return named.AccountCell
 	}

@@ -143,8 +143,8 @@ func (c *checker) nameRun() error {
 	return nil
 }
 
-// standing returns the entries of an import that are not reversed, oldest first. It reads the
-// state, so it also finds those before a snapshot.
+// standing returns the entries of an import that are not reversed, except by imported refunds,
+// oldest first. It reads the state, so it also finds those before a snapshot.
 func (b *books) standing(r *run) (all []*entry, err error) {
 	if len(r.batches) == 0 {
 		return nil, nil
@@ -153,9 +153,10 @@ func (b *books) standing(r *run) (all []*entry, err error) {
 	for _, span := range r.batches {
 		first, last = min(first, span[0]), max(last, span[1])
 	}
-	where := fmt.Sprintf("reversed_by IS NULL AND log_index BETWEEN %d AND %d", first, last)
+	where := fmt.Sprintf("log_index BETWEEN %d AND %d", first, last)
 	err = b.eachStored(where, func(s *entry) {
-		if b.runAt(s.index, s.actor) == r {
+		stands := s.reversedBy == 0 || b.isImportedRefund(s.reversedBy)
+		if stands && b.runAt(s.index, s.actor) == r {
 			all = append(all, s)
 		}
 	})

@@ -44,6 +44,11 @@ func (p *Plan) statement(e *bookfile.Entry, st *journal.Statement) {
 		Reference: e.Reference, Date: journal.Date(e.Date), Memo: e.Memo, Tags: tags,
 		Postings: postings,
 	}
+	// A refund lists its postings even if it is whole, so that the ledger books the file's amounts
+	// or nothing. A refund of zero takes nothing back, and stays an ordinary entry.
+	if e.Reverses != "" && !journal.AllZero(postings) {
+		st.Verb, st.Entry.ReversesID = journal.Reverse, e.Reverses
+	}
 }
 
 // command is like statement, but applies the plan's decisions about the missing entry n: its

@@ -108,6 +108,9 @@ func (u *undoing) planReversals() (err error) {
 	if u.entries, err = u.books.standing(u.run); err != nil {
 		return err
 	}
+	if err := u.refuseLaterRefunds(); err != nil {
+		return err
+	}
 	moves, err := u.books.loadMoves()
 	if err != nil {
 		return err
@@ -145,6 +148,36 @@ func (u *undoing) planReversals() (err error) {
 	suspense, err := u.books.loadCorrections(bookfile.DefaultCounterAccount)
 	u.Notes = append(u.Notes, correctionWarnings(suspense, u.entries)...)
 	return err
+}
+
+// refuseLaterRefunds refuses to undo payments that another import has refunded. The refunds would
+// stay without their payments, and undoing them afterwards would make the payments again.
+func (u *undoing) refuseLaterRefunds() error {
+	b := u.books
+	refuse := func(refund int64) error {
+		if r := b.runAround(refund); r != nil && r != u.run && !r.undone {
+			return fmt.Errorf("import %s has refunded its payments: undo that first", r.id)
+		}
+		return nil
+	}
+	// The state has the whole refunds, also before a snapshot. Only the log has the partial ones.
+	for _, s := range u.entries {
+		if err := refuse(s.reversedBy); err != nil {
+			return err
+		}
+	}
+	first, err := b.firstHeld()
+	if err != nil {
+		return err
+	}
+	query := fmt.Sprintf("SELECT log_index, reverses FROM journal WHERE log_index >= %d AND "+
+		"reverses IS NOT NULL", max(first, u.run.index))
+	return b.each(query, func(row []juno.Value) error {
+		if b.runAround(row[1].Integer) != u.run {
+			return nil
+		}
+		return refuse(row[0].Integer)
+	})
 }
 
 func (u *undoing) holds(s *entry) bool { return u.books.runAt(s.index, s.actor) == u.run }
