@@ -20,7 +20,8 @@ import (
 	"juno/internal/cli"
 )
 
-// TestPorts writes and queries over HTTP and over the PostgreSQL protocol.
+// TestPorts writes and queries over HTTP and over the PostgreSQL protocol. With an hour between
+// the rounds, only the final round can archive the writes.
 func TestPorts(t *testing.T) {
 	w, _ := createTown(t, 1, "bank")
 	if err := initNodes(cli.Console{Out: io.Discard}, w.dir, 1); err != nil {
@@ -37,8 +38,10 @@ func TestPorts(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), within)
 	defer cancel()
 	var log bytes.Buffer
+	vault := filepath.Join(t.TempDir(), "vault")
 	node := exec.CommandContext(ctx, os.Args[0], "start", w.path(0),
-		"--gateway", "127.0.0.1:0", "--pg", "127.0.0.1:0", "--sign-as", "bank")
+		"--gateway", "127.0.0.1:0", "--pg", "127.0.0.1:0", "--sign-as", "bank",
+		"--archive", vault, "--archive-every", "1h")
 	node.Env, node.Stderr = append(os.Environ(), asProgram+"=1"), &log
 	out, err := node.StdoutPipe()
 	must(err)
@@ -81,5 +84,11 @@ func TestPorts(t *testing.T) {
 	must(node.Process.Signal(syscall.SIGTERM))
 	if err := node.Wait(); err != nil || strings.Count(log.String(), "event=write ") != 2 {
 		t.Errorf("the node ended with %v, and should have logged two writes:\n%s", err, &log)
+	}
+	restored := filepath.Join(t.TempDir(), "restored")
+	w.juno("restore", vault, restored)
+	said := w.juno("shell", restored, "--format=csv", "-c", query)
+	if !strings.HasSuffix(said, "name\na\nb\n") {
+		t.Errorf("the archive lacks a write:\n%s", said)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"juno/embedded"
 	"juno/engines/cometbft"
 	"juno/internal/cli"
+	"juno/internal/serve/archiver"
 	"juno/internal/serve/service"
 )
 
@@ -18,13 +19,18 @@ var startVerb = cli.Verb{
 	Help: `  juno-comet start books/node1
   juno-comet start books/node1 --log-level debug
   juno-comet start books/node1 --gateway 127.0.0.1:7180 --pg 127.0.0.1:7132
-` + service.NodeHelp,
+  juno-comet start books/node1 --archive s3://bucket/books
+` + service.NodeHelp + `
+With --archive it also archives the log, as juno server does. See docs/ARCHIVES.md.
+`,
 	Args:  "DIR",
 	Setup: setupStart,
 }
 
 func setupStart(set *flag.FlagSet) cli.Action {
-	run := service.Node{Program: "juno-comet", Version: version, Engine: engineOf}.Setup(set)
+	run := service.Node{
+		Program: "juno-comet", Version: version, Engine: engineOf, Archive: archiver.AddFlags(set),
+	}.Setup(set)
 	return service.Logged("juno-comet start", set, service.CheckingEnvironment(run))
 }
 
