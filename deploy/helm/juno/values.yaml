@@ -19,6 +19,11 @@ storage: { size: 50Gi, className: "" }
 # if it has fewer than a third of the nodes: four nodes need four zones.
 topologyKey: kubernetes.io/hostname
 
+# Every node archives the log to this s3://BUCKET/PREFIX, and reads old entries from it. The AWS
+# settings come from env, envFrom or serviceAccountName. "every" is the pause between the rounds,
+# and a minute if it is empty.
+archive: { location: "", every: "" }
+
 # The pods of the nodes. Each value is written as in a pod or a container.
 resources:
   requests: { cpu: "1", memory: 2Gi }

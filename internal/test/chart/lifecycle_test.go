@@ -49,6 +49,22 @@ func TestInstallAndUpdate(t *testing.T) {
 	n.contains(gateway.probe(gateway.main.ReadinessProbe), "200 OK")
 }
 
+// TestArchive turns archiving on in a running cluster, and then moves the archive.
+func TestArchive(t *testing.T) {
+	n := install(t)
+	n.seed()
+	for _, vault := range []string{"vault", "moved"} {
+		n.objects = n.render(chartPath, "-f values.yaml --set archive.location="+n.path(vault))
+		n.rollNodes()
+	}
+	for _, number := range allNodes {
+		n.node(number).delete()
+	}
+	const count = `"SELECT count(*) || ' accounts' FROM accounts WHERE name LIKE 'a%'"`
+	n.contains(n.sh("juno restore moved restored && juno shell restored -c "+count),
+		fmt.Sprintf("%d accounts", n.writes))
+}
+
 func TestBadSeeds(t *testing.T) {
 	n := install(t)
 	const seed = " | kubectl exec -i town-node1-0 -c volume -- sh /scripts/seed"

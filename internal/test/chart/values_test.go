@@ -37,6 +37,21 @@ func TestValues(t *testing.T) {
 	w.contains(objects["PodDisruptionBudget/town-gateway"].json, `"maxUnavailable":1`)
 }
 
+func TestArchiveValues(t *testing.T) {
+	w := newWorkstation(t, *withHelm)
+	w.write("archive.yaml", w.manual("Archive", "yaml"))
+	objects := w.render(chartPath, "-f archive.yaml --set archive.every=10s")
+	w.contains(objects["StatefulSet/town-node4"].json, "town-s3",
+		`"--archive=s3://books/town","--archive-every=10s"`,
+		`"env":[{"name":"JUNO_ARCHIVE","value":"s3://books/town"}]`)
+	// helm upgrade --reuse-values leaves the value out.
+	w.contains(w.render(chartPath, "--set archive=null")["StatefulSet/town-node4"].json,
+		`"--log-format=json"]`)
+	w.refused("helm template "+chartPath+" --set archive.every=10s", "needs archive.location")
+	w.refused("helm template "+chartPath+" -f archive.yaml --set 'env[0].name=JUNO_ARCHIVE'",
+		"remove it from env")
+}
+
 func TestPodMonitors(t *testing.T) {
 	w := newWorkstation(t, *withHelm)
 	w.write("monitor.yaml", w.manual("Monitoring", "yaml"))

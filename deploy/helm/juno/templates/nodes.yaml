@@ -1,4 +1,12 @@
 {{- $root := . }}
+{{- $archive := .Values.archive | default dict }}
+{{- $env := .Values.env | default list }}
+{{- if and $archive.every (not $archive.location) }}{{ fail "archive.every needs archive.location" }}{{ end }}
+{{- /* The variable overrides the setting that --archive has stored in a volume, so the location can change. */}}
+{{- with $archive.location }}
+{{- range $env }}{{ if eq .name "JUNO_ARCHIVE" }}{{ fail "archive.location sets JUNO_ARCHIVE: remove it from env" }}{{ end }}{{ end }}
+{{- $env = append $env (dict "name" "JUNO_ARCHIVE" "value" .) }}
+{{- end }}
 {{- range $number := untilStep 1 (int (add1 .Values.nodes)) 1 }}
 {{- $name := printf "%s-node%d" $root.Release.Name $number }}
 {{- $pod := dict "root" $root "values" $root.Values "labels" (dict "juno/node" $name "juno/part" "node") }}
@@ -63,8 +71,14 @@ spec:
             - --gateway=0.0.0.0:7180
             - --tokens=/tokens/tokens
             - --log-format=json
+            {{- with $archive.location }}
+            - {{ printf "--archive=%s" . | quote }}
+            {{- end }}
+            {{- with $archive.every }}
+            - --archive-every={{ . }}
+            {{- end }}
             {{- with $root.Values.extraArgs }}{{ toYaml . | nindent 12 }}{{ end }}
-          {{- include "juno.fields" (pick $root.Values "env" "envFrom") | indent 10 }}
+          {{- include "juno.fields" (dict "env" $env "envFrom" $root.Values.envFrom) | indent 10 }}
           ports:
             - { name: juno, containerPort: 7101 }
             - { name: http, containerPort: 7180 }
