@@ -11,6 +11,7 @@ import (
 	"juno/internal/recovery/intake"
 	"juno/internal/recovery/logswap"
 	"juno/internal/recovery/salvage"
+	"juno/internal/storage/copymark"
 	"juno/internal/storage/executor"
 	"juno/internal/storage/halt"
 	"juno/internal/storage/held"
@@ -71,7 +72,11 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 			return err
 		}
 	}
-	if last := log.LastIndex(); last > x.Start.Index {
+	// A copy is expected to be behind its archive, so catching up is no repair, unless the copy has
+	// lost entries that it once had. An operator who names sources has asked for a repair.
+	catchesUp := len(r.Named) == 0 && had.Index <= x.Start.Index &&
+		copymark.IsSet(r.Guard.FS, r.Dir.Path)
+	if last := log.LastIndex(); last > x.Start.Index && !catchesUp {
 		r.Repaired(o.Dir+" lacked "+salvage.Entries(x.Start.Index+1, last), "")
 	}
 	// Nothing proves where such a log ended, so only an operator may settle for the sources.
