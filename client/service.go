@@ -58,6 +58,13 @@ func (c *Client) Balance(ctx context.Context, account, currency string) (juno.Fu
 	return c.service(ctx).Balance(ctx, account, currency)
 }
 
+// BalancesAfter returns the balances that an entry has left, given the Index of its outcome: one
+// for each account and currency of its postings and pending entries. For an atomic batch, pass the
+// first outcome's. The result never changes, so a replay has the same one as the first attempt.
+func (c *Client) BalancesAfter(ctx context.Context, index juno.Index) ([]api.AccountFunds, error) {
+	return c.service(ctx).BalancesAfter(ctx, index)
+}
+
 // Postings yields the postings of an account from a log index on, oldest first. It reads them in
 // pages, all from the same state as the first page. An error, such as one that Balance would
 // return, is the last item.

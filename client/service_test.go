@@ -26,6 +26,7 @@ type serviceClient interface {
 	CapturePart(context.Context, string, juno.Amendment) (juno.Outcome, error)
 	RefundAll(context.Context, string, juno.Amendment) (juno.Outcome, error)
 	Balance(context.Context, string, string) (juno.Funds, error)
+	BalancesAfter(context.Context, juno.Index) ([]api.AccountFunds, error)
 	Postings(context.Context, string, juno.Index) iter.Seq2[api.AccountPosting, error]
 	OpenHolds(context.Context, string) iter.Seq2[api.OpenHold, error]
 }
@@ -107,6 +108,16 @@ func TestServiceWrites(t *testing.T) {
 		funds, err := c.Balance(ctx, "shop", "USD")
 		if err != nil || funds.Available.String() != "10" {
 			t.Errorf("Balance: %+v, %v", funds, err)
+		}
+		deposit := api.Text(`AdjustAccount shop 1 USD`).Expect(
+			api.Version("shop", "USD", funds.Version))
+		o, err := c.Apply(ctx, deposit)
+		succeeds(o, err)
+		wantRefusal(t, juno.CodeConflict)(c.Apply(ctx, deposit))
+		left, err := c.BalancesAfter(ctx, o.Index)
+		if err != nil || len(left) == 0 || left[0].Account != "shop" ||
+			left[0].Balance.String() != "11" || left[0].Version != funds.Version+1 {
+			t.Errorf("BalancesAfter: %+v, %v", left, err)
 		}
 		succeeds(c.Balance(ctx, "shop", "XXX"))
 		wantRefusal(t, juno.CodeAccount)(c.Balance(ctx, "typo", "USD"))

@@ -56,6 +56,13 @@ func (c *Client) Balance(ctx context.Context, account, currency string) (juno.Fu
 	return c.service().Balance(ctx, account, currency)
 }
 
+// BalancesAfter returns the balances that an entry has left, given the Index of its outcome: one
+// for each account and currency of its postings and pending entries. For an atomic batch, pass the
+// first outcome's. The result never changes, so a replay has the same one as the first attempt.
+func (c *Client) BalancesAfter(ctx context.Context, index juno.Index) ([]api.AccountFunds, error) {
+	return c.service().BalancesAfter(ctx, index)
+}
+
 // Postings yields the postings of an account from a log index on, oldest first. It reads them in
 // pages, all of the state in which it began. An error, as of Balance, is the last item.
 func (c *Client) Postings(

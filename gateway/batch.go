@@ -137,7 +137,7 @@ func (g *Gateway) answerAll(
 	if s.batch != nil && a.Status == statusRefused && !ofAll {
 		s.batch.name(a, at)
 	}
-	return g.answerCommand(w, a, s.notes)
+	return g.answerCommand(w, r, a, s.notes)
 }
 
 // findCulprit replaces the outcome of the first command of a batch by that of the command that was

@@ -126,6 +126,7 @@ func (g *Gateway) answerEach(
 		answers[i] = outcomeOf(client, o)
 		g.metrics.command(answers[i].Status, string(answers[i].Code))
 	}
+	warnings = append(g.addBalances(r, answers...), warnings...)
 	return answerJSON(w, http.StatusOK, struct {
 		Outcomes []*outcome `json:"outcomes"`
 		Warnings []string   `json:"warnings,omitempty"`

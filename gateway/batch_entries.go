@@ -64,7 +64,7 @@ func (s *submission) readBatch(r *http.Request) (*typed.Batch, error) {
 // openBatch reads the body of a batch up to the name of its field.
 func openBatch(r *http.Request) (entryReader, json.Token, error) {
 	body := newEntryReader(r.Body)
-	if err := cmp.Or(checkNoParameters(r), checkJSON(r)); err != nil {
+	if err := cmp.Or(checkWriteParameters(r), checkJSON(r)); err != nil {
 		return body, nil, err
 	}
 	if err := body.want(json.Delim('{')); err != nil {

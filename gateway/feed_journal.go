@@ -36,8 +36,9 @@ type journalReader struct {
 	ledger Ledger
 	to     juno.Index
 	lineForm
-	entries, postings, pending, changes cursor
-	released                            bool // the nodes have refused feedJournal
+	entries, postings, pending, changes, balanceNames cursor
+
+	released bool // the nodes have refused feedJournal
 }
 
 // subject is what a line says of its entry, and decides which members it may have.
@@ -56,7 +57,8 @@ func (s *subject) isJournal() bool {
 		(!syntax.HasLaterVerb(s.text) || s.kind == journal.Capture.String())
 }
 
-// appendMembers appends the members "journal", "pending" and "pending_changes" that an entry has.
+// appendMembers appends the members "journal", "pending", "pending_changes" and "balances" that an
+// entry has.
 //
 // All forms have the journal entries of captures, at which the libraries of release eb8a9c4 stop
 // with an error. Without them those libraries would go on, and miss a payment.
@@ -71,6 +73,9 @@ func (j *journalReader) appendMembers(
 	}
 	if err == nil && j.allPending && (s.mayChangePending() || strings.Contains(s.text, "Capture")) {
 		b, err = j.appendChanges(ctx, b, s.index)
+	}
+	if err == nil && j.balances {
+		b, err = j.appendBalances(ctx, b, s.index)
 	}
 	return b, err
 }
@@ -105,7 +110,7 @@ func (j *journalReader) open(ctx context.Context, c *cursor, text string, from i
 }
 
 func (j *journalReader) close() {
-	for _, c := range []cursor{j.entries, j.postings, j.pending, j.changes} {
+	for _, c := range []cursor{j.entries, j.postings, j.pending, j.changes, j.balanceNames} {
 		if c.rows != nil {
 			c.rows.Close()
 		}

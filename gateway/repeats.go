@@ -81,7 +81,7 @@ func (g *Gateway) signRemembered(
 	}
 	a := outcomeOf(signer.Name(), &o)
 	a.Warning = warningKeyInMemory
-	return g.answerCommand(w, a, s.notes)
+	return g.answerCommand(w, r, a, s.notes)
 }
 
 // take returns what is known of a key, once nobody else uses it; nil if the key is the ledger's to

@@ -60,7 +60,7 @@ func notEmpty(fields map[string]optional) error {
 // readStrict is readJSON without what package json tolerates: repeated keys, keys in another case,
 // and text that is not Unicode.
 func readStrict(r *http.Request, v any) error {
-	if err := checkNoParameters(r); err != nil {
+	if err := checkWriteParameters(r); err != nil {
 		return err
 	}
 	var text json.RawMessage
@@ -68,13 +68,6 @@ func readStrict(r *http.Request, v any) error {
 		return err
 	}
 	return decodeStrict(text, v, "The body")
-}
-
-func checkNoParameters(r *http.Request) error {
-	if r.URL.RawQuery != "" {
-		return bad("This route takes no parameters in the URL", "They belong in the body.")
-	}
-	return nil
 }
 
 // decodeStrict decodes valid JSON for readStrict. what names the text in errors.

@@ -26,6 +26,12 @@ type AccountPosting struct {
 	CommittedAt           juno.Millis
 }
 
+// AccountFunds is the funds of an account in one currency.
+type AccountFunds struct {
+	Account string
+	juno.Funds
+}
+
 // OpenHold is the amount that a pending entry still has on one side of an account, in one currency.
 type OpenHold struct {
 	juno.Posting

@@ -2839,6 +2839,7 @@ class Gateway:
     ) -> None:
         self.token, self._timeout = token, checked_timeout(timeout)
         self._addresses, self._pool = Addresses(url), ConnectionPool()
+        self._wants_balances = False
 
     @property
     def url(self) -> str:
@@ -2877,6 +2878,18 @@ class Gateway:
         if writes and not key and not is_signed(body):
             return cast(BinaryIO, failover.send_once(exchange))
         return cast(BinaryIO, failover.send(exchange, writes))
+
+    def ask_write(
+        self, path: str, body: object, method: str | None = None, key: str | None = None
+    ) -> Any:
+        """Is ask for a write. It asks for the resulting balances too, if they are wanted."""
+        if not self._wants_balances:
+            return self.ask(path, body, method, key)
+        answer = self.ask(path + ("&" if "?" in path else "?") + "balances=1", body, method, key)
+        for outcome in answer.get("outcomes", [answer]):
+            if "balances" in outcome:
+                outcome["balances"] = [balance_of(b) for b in outcome["balances"]]
+        return answer
 
     def _livez(self, url: str) -> None:
         with self._request(url, "/livez") as response:
@@ -3951,6 +3964,8 @@ class Outcome(TypedDict):
     replayed: NotRequired[bool]
     entry: NotRequired[int]  # of an atomic batch: the place of the refused entry, from 0
     command: NotRequired[str]  # the signed (first) command in base64, unless the gateway signed
+    balances: NotRequired[list[Balance]]  # with_options(balances=True): those that the write left
+    warnings: NotRequired[list[str]]
 
 
 def new_call_tag() -> int:
@@ -3998,7 +4013,7 @@ def submit_once(gateway: Gateway, payload: bytes, prove_taken: Callable[[], None
     command, request = base64.b64encode(payload).decode(), tagged_request(payload)
     outcome: Outcome | None = None
     try:
-        answer = gateway.ask("/v1/commands?confirm=1", {"command": command})
+        answer = gateway.ask_write("/v1/commands?confirm=1", {"command": command})
         confirmed, outcome = answer.pop("payload_hash", None) == sha256(payload).hex(), answer
     except Problem as err:
         if request is None or err.status != 409:
@@ -4845,9 +4860,15 @@ UNIX_EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.UTC)
 
 
 def follow_log(
-    gateway: Gateway, ledger: bytes, index: int, journal: str | None, pending: str | None = None
+    gateway: Gateway,
+    ledger: bytes,
+    index: int,
+    journal: str | None,
+    pending: str | None = None,
+    balances: bool = False,
 ) -> Iterator[dict[str, Any]]:
     option = ("&journal=all" if journal else "") + ("&pending=all" if pending else "")
+    option += "&balances=1" if balances else ""
     before = ledger if index == 1 else None
     while True:
         try:
@@ -4856,12 +4877,16 @@ def follow_log(
                     raise Refused("the gateway has postings of journal commands only: upgrade it")
                 if pending and cast(Any, lines).headers.get("Juno-Pending") != pending:
                     raise Refused("the gateway has no pending_changes: upgrade it and the nodes")
+                if balances and cast(Any, lines).headers.get("Juno-Balances") != "1":
+                    raise Refused("the gateway has no balances in its feed: upgrade it")
                 # A line without an end is one that the connection broke in.
                 for line in (line for line in lines if line.endswith(b"\n") and line.strip()):
                     try:
                         entry = json.loads(line)
                         hash = check_link(entry, index, before)
                         check_content(gateway, ledger, entry, journal, pending)
+                        if balances:
+                            entry["balances"] = [balance_of(b) for b in entry.get("balances", ())]
                     except (KeyError, TypeError, ValueError, AttributeError, struct.error) as err:
                         raise Refused(f"entry {index} is malformed: {err!r}") from err
                     before, index = hash, index + 1
@@ -5293,7 +5318,7 @@ def first_command(payload: bytes) -> bytes:
 
 def post_batch(gateway: Gateway, path: str, payload: bytes) -> Any:
     try:
-        return gateway.ask(path, {"batch": base64.b64encode(payload).decode()})
+        return gateway.ask_write(path, {"batch": base64.b64encode(payload).decode()})
     except Problem as err:
         first = tagged_request(first_command(payload)) if err.status == 409 else None
         if first is None:
@@ -5488,10 +5513,14 @@ class Ledger(Gateway, Commands[Outcome]):
         *,
         timeout: float | None | EllipsisType = ...,
         cosigners: Sequence[str | os.PathLike[str]] | EllipsisType = ...,
+        balances: bool | EllipsisType = ...,
     ) -> "Ledger":
-        """Returns the ledger with another timeout, or with key files that cosign each write. Both
-        share their connections and request numbers, so this is cheap enough for a single call."""
+        """Returns the ledger with another timeout, or with key files that cosign each write. With
+        balances, an applied outcome has the balances that its write left. Both ledgers share their
+        connections and request numbers, so this is cheap enough for a single call."""
         other = copy.copy(self)
+        if not isinstance(balances, EllipsisType):
+            other._wants_balances = balances
         if not isinstance(timeout, EllipsisType):
             other._timeout = checked_timeout(timeout)
         if isinstance(cosigners, EllipsisType):
@@ -5719,7 +5748,7 @@ class Ledger(Gateway, Commands[Outcome]):
         if len(self._addresses.urls) > 1:  # under earlier rules each gateway has its own keys
             self._require_rules("an unsigned write through several gateways", RULES_JOURNAL)
         key = key or secrets.token_hex(16)
-        attempt = functools.partial(self.ask, path, body, method, key)
+        attempt = functools.partial(self.ask_write, path, body, method, key)
         return until_known(attempt, None, Unknown(b"", key))
 
     @property
@@ -5916,16 +5945,22 @@ class Ledger(Gateway, Commands[Outcome]):
         return said
 
     def follow(
-        self, index: int = 1, *, journal: str | None = None, pending: str | None = None
+        self,
+        index: int = 1,
+        *,
+        journal: str | None = None,
+        pending: str | None = None,
+        balances: bool = False,
     ) -> Iterator[dict[str, Any]]:
         """Yields every entry from one on, for ever. Raises Refused if one is left out, or differs
         from the bytes that its hash covers. prove_entry shows that the chain is the ledger's.
         With journal="all", every entry that moved money has its postings. pending="all" includes
-        that, and adds pending_changes: every change of a pending entry, with its amounts."""
+        that, and adds pending_changes: every change of a pending entry, with its amounts. With
+        balances, an entry has the balances that it left, which are taken on trust."""
         for name, form in ("journal", journal), ("pending", pending):
             if form not in (None, "all"):
                 raise ValueError(f'{name} is {form!r}: want "all"')
-        return follow_log(self, self.hash, index, journal or pending, pending)
+        return follow_log(self, self.hash, index, journal or pending, pending, balances)
 
     def prove_entry(
         self, entry: Mapping[str, Any], witnesses: Sequence[str] = (), least: int | None = None
@@ -6040,9 +6075,10 @@ class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
         *,
         timeout: float | None | EllipsisType = ...,
         cosigners: Sequence[str | os.PathLike[str]] | EllipsisType = ...,
+        balances: bool | EllipsisType = ...,
     ) -> "AsyncLedger":
         """Is Ledger.with_options."""
-        ledger = self._ledger.with_options(timeout=timeout, cosigners=cosigners)
+        ledger = self._ledger.with_options(timeout=timeout, cosigners=cosigners, balances=balances)
         return AsyncLedger(ledger, self._threads)
 
     async def close(self) -> None:

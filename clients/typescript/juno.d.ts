@@ -320,6 +320,9 @@ export interface Outcome {
 	entry?: number;
 	/** The signed command in base64, of a batch the first, unless the gateway signed. */
 	command?: string;
+	/** After `withOptions({ balances: true })`: the balances that an applied write left. */
+	balances?: Balance[];
+	warnings?: string[];
 }
 /** Collects commands for Ledger.applyAll or applyEach. It has the typed writes of a Ledger. */
 export declare class Batch extends Commands<void> {
@@ -902,6 +905,8 @@ interface Entry$1 {
 	pending?: PendingEvent[];
 	/** With `pending: "all"`: every change of a pending entry. */
 	pending_changes?: PendingChange[];
+	/** With `balances: true`: the balances that the entry left, which may be none. */
+	balances?: Balance[];
 }
 export interface PendingChange extends Omit<PendingEvent, "event"> {
 	event: PendingEvent["event"] | "captured" | "failed";
@@ -998,6 +1003,8 @@ export interface CallOptions extends Pick<Options, "timeout"> {
 	signal?: AbortSignal;
 	/** Further keys that sign each write. */
 	cosigners?: readonly Key[];
+	/** Gives an applied outcome the balances that its write left. */
+	balances?: boolean;
 }
 export declare class Ledger extends Commands<Promise<Outcome>> {
 	private readonly gateway;
@@ -1126,10 +1133,12 @@ export declare class Ledger extends Commands<Promise<Outcome>> {
 	/** Yields every entry from one on, for ever. Throws Refused if one is left out, or differs from
 	 * the bytes that its hash covers. proveEntry shows that the chain is the ledger's. With
 	 * `journal: "all"`, every entry that moved money has its postings. `pending: "all"` includes
-	 * that, and adds pending_changes: every change of a pending entry, with its amounts. */
-	follow(index?: number, { journal, pending }?: {
+	 * that, and adds pending_changes: every change of a pending entry, with its amounts. With
+	 * balances, an entry has the balances that it left, which are taken on trust. */
+	follow(index?: number, { journal, pending, balances }?: {
 		journal?: "all";
 		pending?: "all";
+		balances?: boolean;
 	}): AsyncGenerator<Entry$1, never>;
 	/** Proves that an entry from follow is in the log, and with it all that were yielded before it.
 	 * Returns the sentences of verify, or throws Refused. */

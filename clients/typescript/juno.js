@@ -28,9 +28,9 @@ ngth")||c.call(f,"buffer")||c.call(f,"byteOffset")||c.call(f,"byteLength")||f.le
 length),"oneShot"),t))}a(qr,"_wrapShortHash");function lc(t,e,n){let r=e(void 0);return t.outputLen=
 r.outputLen,t.blockLen=r.blockLen,t.canXOF=r.canXOF,t.create=o=>e(o),n&&Object.assign(t,n),Object.freeze(
 t)}a(lc,"_initHasher");function Fr(t,e){return lc(a((r,o)=>{let s=t(o);try{return s.update(r).digest()}catch(i){
-throw s.destroy(),i}},"hashC"),t,e)}a(Fr,"_createHasher");function Rs(t=32){je(t,"bytesLength");let e=typeof globalThis=="object"?globalThis.crypto:null;if(typeof e?.
+throw s.destroy(),i}},"hashC"),t,e)}a(Fr,"_createHasher");function Ts(t=32){je(t,"bytesLength");let e=typeof globalThis=="object"?globalThis.crypto:null;if(typeof e?.
 getRandomValues!="function")throw new Error("crypto.getRandomValues must be defined");if(t>65536)throw new RangeError(
-`"bytesLength" expected <= 65536, got ${t}`);return e.getRandomValues(new Uint8Array(t))}a(Rs,"rando\
+`"bytesLength" expected <= 65536, got ${t}`);return e.getRandomValues(new Uint8Array(t))}a(Ts,"rando\
 mBytes");var Gr=a(t=>({oid:Uint8Array.from([6,9,96,134,72,1,101,3,4,2,t])}),"oidNist");var Ut=class{static{a(this,"HashMD")}blockLen;outputLen;canXOF=!1;padOffset;isLE;buffer;view;finished=!1;length=0;pos=0;destroyed=!1;constructor(e,n,r,o){
 je(e,"blockLen"),je(n,"outputLen"),je(r,"padOffset"),Es(o,"isLE"),this.blockLen=e,this.outputLen=n,this.
 padOffset=r,this.isLE=o,this.buffer=new Uint8Array(e),this.view=Lr(this.buffer)}update(e){Dr(this),ke(
@@ -49,68 +49,68 @@ s,e.finished=o,e.length=r,e.pos=i,i&&e.buffer.set(n),e}clone(){return this._clon
 let r=0;for(let o=2,s=0;s<t.length;o++){let i=2;for(;o%i;)i++;if(i===o){let c=e(o)%1*4294967296|0;t[s++]=
 c,r=(r<<5)-r+c|0}}if(r!==n)throw new Error("invalid SHA2 constants");return t}a(Kr,"_primeRoots");var zr=Kr(
 new Uint32Array(8),Math.sqrt,-1516613119);var Wr=Uint32Array.from([1779033703,4089235720,3144134277,2227873595,1013904242,4271175723,2773480762,
-1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var Ts=Kr(new Int32Array(64),Math.cbrt,-366505483),_n=new Int32Array(new ArrayBuffer(64)),Vr=!1;function $s(t,e,n){
-t[e]=n>>>24,t[e+1]=n>>>16,t[e+2]=n>>>8,t[e+3]=n}a($s,"setBig32");var pc=new Int32Array(8);function _s(t,e){
+1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var Rs=Kr(new Int32Array(64),Math.cbrt,-366505483),Bn=new Int32Array(new ArrayBuffer(64)),Vr=!1;function $s(t,e,n){
+t[e]=n>>>24,t[e+1]=n>>>16,t[e+2]=n>>>8,t[e+3]=n}a($s,"setBig32");var pc=new Int32Array(8);function Bs(t,e){
 let n=t[0],r=t[1],o=t[2],s=t[3],i=t[4],c=t[5],u=t[6],d=t[7],f=0,l=0;for(let p=0;p<64;p+=2){let m=p&15,
-x=e[m];if(p>=16){let R=e[m+1&15],y=e[m+14&15];x=(x+((R>>>7|R<<25)^(R>>>18|R<<14)^R>>>3)|0)+(e[m+9&15]+
-((y>>>17|y<<15)^(y>>>19|y<<13)^y>>>10)|0)|0,e[m]=x}f=((d+Ts[p]|0)+x|0)+(u^i&(c^u))|0,f=f+((i>>>6|i<<
+x=e[m];if(p>=16){let A=e[m+1&15],y=e[m+14&15];x=(x+((A>>>7|A<<25)^(A>>>18|A<<14)^A>>>3)|0)+(e[m+9&15]+
+((y>>>17|y<<15)^(y>>>19|y<<13)^y>>>10)|0)|0,e[m]=x}f=((d+Rs[p]|0)+x|0)+(u^i&(c^u))|0,f=f+((i>>>6|i<<
 26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,
-d=u,u=c,c=i,i=s+f|0,s=o,o=r,r=n,n=f+l|0;let g=p+1&15,w=e[g];if(p>=16){let R=e[g+1&15],y=e[g+14&15];w=
-(w+((R>>>7|R<<25)^(R>>>18|R<<14)^R>>>3)|0)+(e[g+9&15]+((y>>>17|y<<15)^(y>>>19|y<<13)^y>>>10)|0)|0,e[g]=
-w}f=((d+Ts[p+1]|0)+w|0)+(u^i&(c^u))|0,f=f+((i>>>6|i<<26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<
+d=u,u=c,c=i,i=s+f|0,s=o,o=r,r=n,n=f+l|0;let g=p+1&15,w=e[g];if(p>=16){let A=e[g+1&15],y=e[g+14&15];w=
+(w+((A>>>7|A<<25)^(A>>>18|A<<14)^A>>>3)|0)+(e[g+9&15]+((y>>>17|y<<15)^(y>>>19|y<<13)^y>>>10)|0)|0,e[g]=
+w}f=((d+Rs[p+1]|0)+w|0)+(u^i&(c^u))|0,f=f+((i>>>6|i<<26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<
 30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,d=u,u=c,c=i,i=s+f|0,s=o,o=r,r=n,n=f+l|0}t[0]=n+t[0]|
 0,t[1]=r+t[1]|0,t[2]=o+t[2]|0,t[3]=s+t[3]|0,t[4]=i+t[4]|0,t[5]=c+t[5]|0,t[6]=u+t[6]|0,t[7]=d+t[7]|0}
-a(_s,"sha256Compress");function gc(t,e,n,r,o,s){s.set(n);for(let c=0;;c+=64){let u=Math.min(64,Math.
+a(Bs,"sha256Compress");function gc(t,e,n,r,o,s){s.set(n);for(let c=0;;c+=64){let u=Math.min(64,Math.
 max(0,e-c)),d=0;for(;d+4<=u;d+=4){let m=c+d;o[d>>>2]=t[m]<<24|t[m+1]<<16|t[m+2]<<8|t[m+3]}for(let m=d>>>
 2;m<16;m++)o[m]=0;let f=0,l=24;for(;d<u;d++,l-=8)f|=t[c+d]<<l;e>=c&&u<64&&(o[d>>>2]=f|128<<l);let p=e-
-c<56;if(p&&(o[15]=e*8),_s(s,o),p)break}let i=new Uint8Array(r);for(let c=0;c<r;c+=4)$s(i,c,s[c>>>2]);
-return i}a(gc,"sha256OneShotCore");function mc(t,e,n,r){let o=!Vr,s=o?_n:new Int32Array(16),i=o?pc:new Int32Array(
+c<56;if(p&&(o[15]=e*8),Bs(s,o),p)break}let i=new Uint8Array(r);for(let c=0;c<r;c+=4)$s(i,c,s[c>>>2]);
+return i}a(gc,"sha256OneShotCore");function mc(t,e,n,r){let o=!Vr,s=o?Bn:new Int32Array(16),i=o?pc:new Int32Array(
 8);o&&(Vr=!0);try{return gc(t,e,n,r,s,i)}finally{for(let c=0;c<16;c++)s[c]=0;for(let c=0;c<8;c++)i[c]=
 0;o&&(Vr=!1)}}a(mc,"sha256HashOneShot");function yc(t,e){let n=t.outputLen;return qr(t,119,(r,o)=>mc(
 r,o,e,n))}a(yc,"sha256Wrap");var Zr=class extends Ut{static{a(this,"SHA2_32B")}S;constructor(e,n){super(
 64,e,8,!1);let r=new Int32Array(8);r.set(n),this.S=r}get(){return this.S}_cloneInto(e){return(e||=new this.
-constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,n+=4)_n[r]=e.getInt32(
-n,!1);_s(this.S,_n)}roundClean(){for(let e=0;e<16;e++)_n[e]=0}destroy(){this.destroyed=!0,this.buffer.
+constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,n+=4)Bn[r]=e.getInt32(
+n,!1);Bs(this.S,Bn)}roundClean(){for(let e=0;e<16;e++)Bn[e]=0}destroy(){this.destroyed=!0,this.buffer.
 fill(0);for(let e=0;e<8;e++)this.S[e]=0}},Xr=class extends Zr{static{a(this,"_SHA256")}constructor(){
 super(32,zr)}};var ks=(()=>{let t=new Uint32Array(160),e=BigInt,n=e(2),r=e(3),o=e(2**32);for(let s=2,i=0;i<160;s++){
 let c=2;for(;s%c;)c++;if(c<s)continue;let u=e(s)<<e(192),d=e(Math.ceil(Math.cbrt(s)*2**40))<<e(24),f;
-do f=d,d=(n*f+u/(f*f))/r;while(d<f);t[i++]=Number(f/o),t[i++]=Number(f%o)}return t})(),Bn=new Uint32Array(
-16),Nn=new Uint32Array(16),wc=new Int32Array(16),Yr=!1;function Bs(t,e,n){let r=t[0]|0,o=t[1]|0,s=t[2]|
+do f=d,d=(n*f+u/(f*f))/r;while(d<f);t[i++]=Number(f/o),t[i++]=Number(f%o)}return t})(),_n=new Uint32Array(
+16),Nn=new Uint32Array(16),wc=new Int32Array(16),Yr=!1;function _s(t,e,n){let r=t[0]|0,o=t[1]|0,s=t[2]|
 0,i=t[3]|0,c=t[4]|0,u=t[5]|0,d=t[6]|0,f=t[7]|0,l=t[8]|0,p=t[9]|0,m=t[10]|0,x=t[11]|0,g=t[12]|0,w=t[13]|
-0,R=t[14]|0,y=t[15]|0;for(let E=0;E<80;E++){let v=E&15;if(E>=16){let A=e[v+1&15],B=n[v+1&15],H=e[v+14&
-15],j=n[v+14&15],re=A>>>1^B<<31^A>>>8^B<<24^A>>>7,ae=A<<31^B>>>1^A<<24^B>>>8^A<<25^B>>>7,fe=H>>>19^j<<
+0,A=t[14]|0,y=t[15]|0;for(let E=0;E<80;E++){let v=E&15;if(E>=16){let T=e[v+1&15],_=n[v+1&15],H=e[v+14&
+15],j=n[v+14&15],re=T>>>1^_<<31^T>>>8^_<<24^T>>>7,ae=T<<31^_>>>1^T<<24^_>>>8^T<<25^_>>>7,fe=H>>>19^j<<
 13^H<<3^j>>>29^H>>>6,ge=H<<13^j>>>19^H>>>29^j<<3^H<<26^j>>>6,me=n[v+9&15]+n[v]+(ae>>>0)+(ge>>>0);e[v]=
 e[v+9&15]+e[v]+re+fe+(me/2**32|0),n[v]=me}let b=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,S=l<<18^p>>>14^
-l<<14^p>>>18^l>>>9^p<<23,M=(y>>>0)+ks[2*E+1]+n[v]+((w^p&(x^w))>>>0)+(S>>>0),D=R+ks[2*E]+e[v]+(g^l&(m^
+l<<14^p>>>18^l>>>9^p<<23,M=(y>>>0)+ks[2*E+1]+n[v]+((w^p&(x^w))>>>0)+(S>>>0),D=A+ks[2*E]+e[v]+(g^l&(m^
 g))+b,P=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,I=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,G=r&s^c&(r^s),q=o&
-i^u&(o^i);R=g,y=w,g=m,w=x,m=l,x=p;let N=(f>>>0)+M;l=d+D+(N/2**32|0)|0,p=N|0,d=c,f=u,c=s,u=i,s=r,i=o;
-let T=M+(I>>>0)+(q>>>0);r=D+P+G+(T/2**32|0)|0,o=T|0}let O=(t[1]>>>0)+(o>>>0);t[0]+=r+(O/2**32|0),t[1]=
+i^u&(o^i);A=g,y=w,g=m,w=x,m=l,x=p;let N=(f>>>0)+M;l=d+D+(N/2**32|0)|0,p=N|0,d=c,f=u,c=s,u=i,s=r,i=o;
+let R=M+(I>>>0)+(q>>>0);r=D+P+G+(R/2**32|0)|0,o=R|0}let O=(t[1]>>>0)+(o>>>0);t[0]+=r+(O/2**32|0),t[1]=
 O,O=(t[3]>>>0)+(i>>>0),t[2]+=s+(O/2**32|0),t[3]=O,O=(t[5]>>>0)+(u>>>0),t[4]+=c+(O/2**32|0),t[5]=O,O=
 (t[7]>>>0)+(f>>>0),t[6]+=d+(O/2**32|0),t[7]=O,O=(t[9]>>>0)+(p>>>0),t[8]+=l+(O/2**32|0),t[9]=O,O=(t[11]>>>
 0)+(x>>>0),t[10]+=m+(O/2**32|0),t[11]=O,O=(t[13]>>>0)+(w>>>0),t[12]+=g+(O/2**32|0),t[13]=O,O=(t[15]>>>
-0)+(y>>>0),t[14]+=R+(O/2**32|0),t[15]=O}a(Bs,"sha512Compress");function Ss(t,e,n){if(n+4<=e)return t[n]<<
+0)+(y>>>0),t[14]+=A+(O/2**32|0),t[15]=O}a(_s,"sha512Compress");function Ss(t,e,n){if(n+4<=e)return t[n]<<
 24|t[n+1]<<16|t[n+2]<<8|t[n+3];let r=0;for(let o=0;o<4&&n+o<=e;o++)r|=(n+o<e?t[n+o]:128)<<24-8*o;return r}
 a(Ss,"sha512PaddedWord");function xc(t,e,n,r,o,s,i){o.set(n);let c=e<112?128:256;for(let d=0;d<c;d+=
-128){for(let f=0;f<16;f++)s[f]=Ss(t,e,d+f*8),i[f]=Ss(t,e,d+f*8+4);d+128===c&&(i[15]=e*8),Bs(o,s,i)}let u=new Uint8Array(
+128){for(let f=0;f<16;f++)s[f]=Ss(t,e,d+f*8),i[f]=Ss(t,e,d+f*8+4);d+128===c&&(i[15]=e*8),_s(o,s,i)}let u=new Uint8Array(
 r);for(let d=0;d<r;d+=4)$s(u,d,o[d>>>2]);return u}a(xc,"sha512OneShotCore");function bc(t,e,n,r){let o=!Yr,
-s=o?wc:new Int32Array(16),i=o?Bn:new Uint32Array(16),c=o?Nn:new Uint32Array(16);o&&(Yr=!0);try{return xc(
+s=o?wc:new Int32Array(16),i=o?_n:new Uint32Array(16),c=o?Nn:new Uint32Array(16);o&&(Yr=!0);try{return xc(
 t,e,n,r,s,i,c)}finally{$n(s,i,c),o&&(Yr=!1)}}a(bc,"sha512HashOneShot");function vc(t,e){let n=t.outputLen;
 return qr(t,239,(r,o)=>bc(r,o,e,n))}a(vc,"sha512Wrap");var Jr=class extends Ut{static{a(this,"SHA2_6\
 4B")}S;constructor(e,n){super(128,e,16,!1),this.S=new Int32Array(n)}get(){return this.S}_cloneInto(e){
 return(e||=new this.constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,
-n+=8)Bn[r]=e.getUint32(n),Nn[r]=e.getUint32(n+4);Bs(this.S,Bn,Nn)}roundClean(){$n(Bn,Nn)}destroy(){this.
+n+=8)_n[r]=e.getUint32(n),Nn[r]=e.getUint32(n+4);_s(this.S,_n,Nn)}roundClean(){$n(_n,Nn)}destroy(){this.
 destroyed=!0,$n(this.buffer,this.S)}},Qr=class extends Jr{static{a(this,"_SHA512")}constructor(){super(
 64,Wr)}};var Ht=yc(Fr(()=>new Xr,Gr(1)),zr);var eo=vc(Fr(()=>new Qr,Gr(3)),Wr);var z=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&Se(e),n)}},De=class extends z{static{
 a(this,"Newer")}constructor(e){super(`${e} is newer than this program: upgrade it`)}};function At(t,e,n){
 let r=typeof t=="string"&&new RegExp(`^${e} ([1-9]\\d{0,8})$`).exec(t);if(r&&Number(r[1])>n)throw new De(
 `the format "${t}"`)}a(At,"refuseNewerFormat");var Ec=" -~\xA3\xA5\xA7\xB0\u20AC\xC0-\xD6\xD8-\xF6\xF8-\u0130\u0134-\u0137\u0139-\u013E\u0141-\u0148\u014A-\u017E\u0218-\u021B\u3041-\u3096\u30A1-\u30FA\u4E00-\u9FFF\uAC00-\uD7A3",
 Ns="\u0386\u0388-\u038A\u038C\u038E-\u03A1\u03A3-\u03CE\u0400-\u045F\u0490\u0491",Oc=/[ΔΘΛΞΣΨΩάέήίδζθλξπςφψωόύώБГДЖИЙЛПФЦЧШЩЪЫЭЮЯбвджзийлмнтфцчшщъыэюя]/,
-Ac=new RegExp(`[A-Za-z${Ns}]+|[^${Ec}]`,"g"),Rc=new RegExp(`^[${Ns}]+$`);function Se(t){let e=a(n=>"\
-\\u"+n.charCodeAt(0).toString(16).padStart(4,"0"),"escape");return t.replace(Ac,n=>Rc.test(n)&&Oc.test(
-n)?n:n.replace(/[^ -~]/g,e))}a(Se,"visible");function h(t,e){if(!t)throw new z(e)}a(h,"want");function _(t,e){
+Ac=new RegExp(`[A-Za-z${Ns}]+|[^${Ec}]`,"g"),Tc=new RegExp(`^[${Ns}]+$`);function Se(t){let e=a(n=>"\
+\\u"+n.charCodeAt(0).toString(16).padStart(4,"0"),"escape");return t.replace(Ac,n=>Tc.test(n)&&Oc.test(
+n)?n:n.replace(/[^ -~]/g,e))}a(Se,"visible");function h(t,e){if(!t)throw new z(e)}a(h,"want");function B(t,e){
 let n=typeof t=="string"&&t.length%2===0&&/^[0-9a-f]*$/.test(t);return h(n&&(e??t.length/2)*2===t.length,
-"bad hexadecimal digits"),We(t)}a(_,"unhex");var C=a(t=>new TextEncoder().encode(t),"utf8"),Tc=new TextDecoder(
-"utf-8",{fatal:!0,ignoreBOM:!0});function to(t){try{return Tc.decode(t)}catch{throw new z("a text th\
+"bad hexadecimal digits"),We(t)}a(B,"unhex");var C=a(t=>new TextEncoder().encode(t),"utf8"),Rc=new TextDecoder(
+"utf-8",{fatal:!0,ignoreBOM:!0});function to(t){try{return Rc.decode(t)}catch{throw new z("a text th\
 at is not UTF-8")}}a(to,"fromUTF8");function L(t,...e){let n=e.map(r=>typeof r=="string"?We(r):r);return U(
 Ht(k(C(t),...n)))}a(L,"hash");function K(t,e){return We(BigInt(t).toString(16).padStart(2*e,"0"))}a(
 K,"fixed");function W(t){let e=[],n=BigInt(t);for(;n>=128n;n>>=7n)e.push(Number(n&127n)|128);return Uint8Array.
@@ -139,18 +139,18 @@ i*l/c).padStart(f+1,"0");return u+(f?`${p.slice(0,-f)}.${p.slice(-f)}`:p)}return
 "amountText");var Sc=/^(\d{4}-\d\d-\d\d)[T ]((?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d)(?:\.(\d{1,9}))?(?:Z|([+-](?:[01]\d|2[0-3]))(?::?([0-5]\d))?)$/;var no={day:86400,hour:3600,minute:60,second:1};function $c(t){let[,e,n,r="",o="+00",s="00"]=Sc.exec(
 t)??[];if(!e||!new Date(e).toJSON()?.startsWith(e))throw new RangeError(`"${t.slice(0,80)}" is no ti\
 me with its zone: want 2027-01-08T12:00:00Z`);let i=Number(r.padEnd(9,"0"));return Date.parse(`${e}T${n}${o}\
-:${s}`)+Math.ceil(i/1e6)}a($c,"parseTime");function Rt(t){if(typeof t!="string"&&!(t instanceof Date))
+:${s}`)+Math.ceil(i/1e6)}a($c,"parseTime");function Tt(t){if(typeof t!="string"&&!(t instanceof Date))
 throw new TypeError(`a deadline is a Date or a string, not ${t}`);let e=typeof t=="string"?$c(t):t.getTime();
 if(e>0&&e<=0xe677d21fdbff)return new Date(e).toISOString().replace(/\.?0*Z/,"Z");throw new RangeError(
-`${t} is not in the years 1970 to 9999`)}a(Rt,"untilText");function In(t){let e=typeof t=="string"&&
+`${t} is not in the years 1970 to 9999`)}a(Tt,"untilText");function In(t){let e=typeof t=="string"&&
 /^(\d+) +(day|hour|minute|second)s?$/.exec(t);if(!e)throw new RangeError(`"${String(t).slice(0,80)}"\
  is not a duration such as "7 days"`);let n=Number(e[1])*no[e[2]];if(n===0||n>36500*no.day)throw new RangeError(
 `${t}: want a duration from 1 second to 36500 days`);let[r,o]=Object.entries(no).find(([,s])=>n%s===
-0);return`${n/o} ${r}s`}a(In,"durationText");var it="##CODE",_c=/^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/,
+0);return`${n/o} ${r}s`}a(In,"durationText");var it="##CODE",Bc=/^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/,
 oo=/^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)([ \t\r\n"{]|$)/,
-Bc=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;function $e(t){let e=t.replace(/^[ \t\r\n]+/,""),
-n=e.includes(it);if(oo.test(e)&&(!n||Is(e,!1)))return 3;if(n&&/^[(;]/.test(e)&&Is(e,!0))return 2;if(_c.
-test(e))return 0;let r=[...e.matchAll(Bc)].some(o=>o[1]);return e.startsWith("transfer(")||n||r?1:2}
+_c=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;function $e(t){let e=t.replace(/^[ \t\r\n]+/,""),
+n=e.includes(it);if(oo.test(e)&&(!n||Is(e,!1)))return 3;if(n&&/^[(;]/.test(e)&&Is(e,!0))return 2;if(Bc.
+test(e))return 0;let r=[...e.matchAll(_c)].some(o=>o[1]);return e.startsWith("transfer(")||n||r?1:2}
 a($e,"languageOf");var Nc=/^[ \t\r\n]*(?:(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)(?:["{]|[ \t\r\n]+(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)[ \t\r\n"{(])))/,
 Pc=/^[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*$|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*$|(?:;[^\n]*\n[ \t\r\n]*)*(\())/s;
 function Cn(t){let e=$e(t),[n,r]=[t.indexOf(it),t.lastIndexOf(it)];if(n<0)return e;let o=/^(\ntransfer\(|transfer\(.*\n\)$)/s.
@@ -167,10 +167,10 @@ penAtEnd");function Is(t,e){let[n,r,o]=[0,!1,!1];for(let s=0;s<t.length;s++){let
 `;else if(r&&i==="\\")s++;else if(i==='"')r=!r;else{if(r)continue;if(i===";")o=e||n>0;else if(i==="(")
 n++;else if(i===")")n--;else if(i==="\\"||t.startsWith(it,s))return!1}}return!r&&n===0}a(Is,"marksAr\
 eText");var Mc=/^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +[0-9A-Z]+ +version +[0-9]+)* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/,
-Dt=a(t=>Mc.test(t)&&$e(t)===3,"isIdempotent");var F=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},Tt=class extends F{constructor(n){
+Dt=a(t=>Mc.test(t)&&$e(t)===3,"isIdempotent");var F=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},Rt=class extends F{constructor(n){
 super(`${n.code} ${n.message??n.title??""}`);this.details=n;this.code=String(n.code)}details;static{
 a(this,"Declined")}code},oe=class extends F{static{a(this,"Unavailable")}},Le=class extends F{static{
-a(this,"NumberUsed")}status=409},_e=class extends F{static{a(this,"NumberTooOld")}status=409},Lt=class extends F{static{
+a(this,"NumberUsed")}status=409},Be=class extends F{static{a(this,"NumberTooOld")}status=409},Lt=class extends F{static{
 a(this,"PendingReference")}status=409},qe=class extends Error{constructor(n,r,o){let i=`call again w\
 ith the same reference, or if it has none, ${o?`repeat the call with the idempotency key ${JSON.stringify(
 o)}`:"submit the same payload again"}`;super(`the command may be in the ledger: ${i}`,{cause:r});this.
@@ -197,9 +197,9 @@ t,[...e,"idempotencyKey"]),"checkOptions");function Ft(t,e){let n=t.idempotencyK
  key: 1 to 200 visible ASCII characters";if(n!==void 0)return ce(n,"[!-~]{1,200}",r);let o=e.find(i=>i.
 paysAgain&&(i.unsetReference||"idempotencyKey"in t));if(!o)return;let s=o.unsetReference?"reference":
 "idempotencyKey";console.warn(`juno: ${s} is undefined, so a retry would pay again: set it, or leave\
- it out`)}a(Ft,"keyOf");var Ls=256;function Be(t,e){let n=V(t);if(t==="")throw new RangeError(`${e} \
+ it out`)}a(Ft,"keyOf");var Ls=256;function _e(t,e){let n=V(t);if(t==="")throw new RangeError(`${e} \
 is empty`);if(C(t).length>Ls)throw new RangeError(`${e} has more than ${Ls} bytes`);if(/\p{Cc}/u.test(
-t))throw new RangeError(`${e} has a control character`);return n}a(Be,"quoteName");function ce(t,e,n){
+t))throw new RangeError(`${e} has a control character`);return n}a(_e,"quoteName");function ce(t,e,n){
 if(typeof t=="string"&&new RegExp(`^(${e})$`).test(t))return t;throw new RangeError(`"${String(t).slice(
 0,80)}" is not ${n}`)}a(ce,"bareWord");function Gt(t){if(ce(t,"(?!0000)\\d{4}-\\d\\d-\\d\\d","a date\
  such as 2026-01-31"),new Date(t).toJSON()?.startsWith(t))return t;throw new RangeError(`there is no\
@@ -216,21 +216,21 @@ body.index=e,[this.needs,this.rules]=["naming an entry by its index",Ye]}reversa
 "object",r.of!==void 0];if(o&&s)throw new TypeError("a payment id names an entry without of");(o||s)&&
 ([this.needs,this.rules]=["Reverse with of or a payment id",so]),typeof n=="object"?(Ne(n,["paymentI\
 d"]),this.name("id","payment_id",n.paymentId)):this.name("",e,n),this.amendment(r)}name(e,n,r){this.
-words.push(`${e} ${Be(r,n)}`.trimStart()),this.body[n]=r}choice(e,n,r){n!==void 0&&(this.words.push(
+words.push(`${e} ${_e(r,n)}`.trimStart()),this.body[n]=r}choice(e,n,r){n!==void 0&&(this.words.push(
 e,ce(n,r,`one of ${r}`)),this.body[e]=n)}money(e,n){let r=Ee(e);return this.words.push(r,ce(n,at,"a \
 currency such as USD")),r}limit(e,n,r){if(n===void 0||typeof n=="string")return this.choice(e,n,r);let o={};
 for(let[s,i]of qs(n))this.words.push(e),o[s]=this.money(i,s),this.body[e]=o}tags(e={}){for(let[n,r]of qs(
-e))this.words.push("tag",Be(n,"the key of a tag"),V(r)),this.body.tags={...e}}header({id:e,reference:n,
+e))this.words.push("tag",_e(n,"the key of a tag"),V(r)),this.body.tags={...e}}header({id:e,reference:n,
 date:r,memo:o,tags:s}){e!==void 0&&this.name("id","id",e),n!==void 0&&this.name("ref","reference",n),
 r!==void 0&&this.words.push("date",this.body.date=Gt(r)),o!==void 0&&o!==""&&this.words.push("memo",
 V(this.body.memo=o)),this.tags(s)}postings(e){if(!e.length)throw new RangeError("an entry has no pos\
 tings");this.body.postings=e.map(({account:n,side:r,amount:o,currency:s},i)=>{i&&this.words.push(`${this.
-words.pop()},`),this.words.push(ce(r,"debit|credit","debit or credit")),this.words.push(Be(n,"accoun\
+words.pop()},`),this.words.push(ce(r,"debit|credit","debit or credit")),this.words.push(_e(n,"accoun\
 t"));let c=this.money(o,s);if(c[0]!=="-")return{account:n,[r]:c,currency:s};throw new RangeError(`${c}\
 : a posting has no sign; swap debit and credit instead`)})}word(e){this.words.push(e)}flag(e,n,r=!1){
 if(typeof r!="boolean")throw new TypeError(`${n} is true or false, not ${r}`);r&&(this.words.push(e),
 this.body[n]=!0)}deadline({until:e,duration:n}){if(e!==void 0&&n!==void 0)throw new RangeError("want\
- until or duration, not both");return e!==void 0&&this.name("until","until",Rt(e)),n!==void 0&&this.
+ until or duration, not both");return e!==void 0&&this.name("until","until",Tt(e)),n!==void 0&&this.
 words.push("for",this.body.for=In(n)),e!==void 0||n!==void 0}amendment(e){e.of!==void 0&&this.name("\
 of","of",e.of),e.index!==void 0&&this.index(e.index),this.header(e)}part({amount:e,currency:n,postings:r}){
 if(e===void 0&&n===void 0)return r!==void 0&&this.postings(r),r!==void 0;if(e===void 0||n===void 0||
@@ -271,7 +271,7 @@ let n=qn("Adjust",t,e,[...uo,...Mn,...Gs,"expect"]);n.amendment(e);let r=n.part(
 return n.amendment(e),n.write("POST","/v1/pending/voids")}a(Xs,"voidEntry");function Js(t,e){let n=new Ge(
 "Open",e,[...Fs,"owner","ifNotExists"]);return n.name("","name",t),e.owner!==void 0&&n.name("owner",
 "owner",e.owner),n.settings(e),n.laterFlag("if not exists","if_not_exists",e.ifNotExists,Ye),n.write(
-"POST","/v1/accounts")}a(Js,"openAccount");function Qs(t,e){let n=`SetAccount ${Be(t,"name")}`,r=new Ge(
+"POST","/v1/accounts")}a(Js,"openAccount");function Qs(t,e){let n=`SetAccount ${_e(t,"name")}`,r=new Ge(
 n,e,[...Fs,"status"]);if(r.choice("status",e.status,Hn),e.status==="blocked"&&(r.needs="the status b\
 locked"),r.settings(e),!Object.keys(r.body).length)throw new RangeError("no setting to change");let o=r.
 write("PATCH",`/v1/accounts/${encodeURIComponent(t)}`);return t!=="."&&t!==".."?o:{...o,method:"POST",
@@ -299,7 +299,7 @@ let n=new lo(t,[...e]),r=oo.test(n.peek())?n.journal():n.program();if(n.peek())t
 rguments than parameters; none is inside (\u2026) or quotes");return r}a(ti,"bindCommand");function po(t){
 if(Number.isSafeInteger(t))return String(t);let e=typeof t=="object"&&t&&"type"in t&&t.type==="amoun\
 t";return Ee(e?t.value:t)}a(po,"numberText");function Fc(t,e){let n=a(o=>new RegExp(`(^| )(${o.source}\
-)$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?Gt(r):n(/until/)?V(Rt(r)):n(/kind/)?
+)$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?Gt(r):n(/until/)?V(Tt(r)):n(/kind/)?
 ce(r,Un,`one of ${Un}`):n(/status/)?ce(r,Hn,`one of ${Hn}`):n(/floor|ceiling|batch|SetQuota \?/)&&e===
 "none"?e:n(/Price [^ ]+ [^ ]+|Assert \?/)?po(e):n(/Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+/)?ce(r,
 at,"a currency such as USD"):n(/floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?/)?
@@ -309,7 +309,7 @@ t");function Gc(t){return t===null?"none":typeof t=="boolean"?String(t):t instan
 t)}`:t instanceof Date?`@${t.toISOString()}`:typeof t!="string"?po(t):(V(t),`"${t.replace(/["\\\n#]/g,
 e=>qc[e]??`\\${e}`)}"`)}a(Gc,"programText");var ni=[["balanceMin","balance_min",">= (balance","less than",""],["balanceMax","balance_max","<= (b\
 alance","more than",""],["availableMin","available_min",">= (available","less than"," available"]];function Kc(t,e){
-Ne(t,["account","currency","version",...ni.map(([s])=>s)]);let n=Be(t.account,"account"),r=ce(t.currency,
+Ne(t,["account","currency","version",...ni.map(([s])=>s)]);let n=_e(t.account,"account"),r=ce(t.currency,
 at,"a currency such as USD"),o={json:{account:t.account,currency:r},precondition:"",forms:[]};if("ve\
 rsion"in t){if(!Number.isSafeInteger(t.version)||t.version<0)throw new RangeError(`version is a whol\
 e number from 0, not ${t.version}`);o.json.version=t.version,o.precondition=` expect ${n} ${r} versi\
@@ -361,21 +361,21 @@ var g=new Q((e==1?p||m:e?0:m)+12);return g[0]=1,g[4]=4,g[8]=8,{b:u+l,y:0,l:0,d:f
 12),e:m,o:new Vn(g.buffer,0,3),u:p,c:s,m:Math.min(131072,m)}}else if((n>>4|t[3]<<20)==25481893)return Qc(
 t,4)+8;X(0)},"rzfh"),dt=a(function(t){for(var e=0;1<<e<=t;++e);return e-1},"msb"),Yt=a(function(t,e,n){
 var r=(e<<3)+4,o=(t[e]&15)+5;o>n&&X(3);for(var s=1<<o,i=s,c=-1,u=-1,d=-1,f=s,l=new Yc(512+(s<<2)),p=new Zc(
-l,0,256),m=new Wn(l,0,256),x=new Wn(l,512,s),g=512+(s<<1),w=new Q(l,g,s),R=new Q(l,g+s);c<255&&i>0;){
+l,0,256),m=new Wn(l,0,256),x=new Wn(l,512,s),g=512+(s<<1),w=new Q(l,g,s),A=new Q(l,g+s);c<255&&i>0;){
 var y=dt(i+1),O=r>>3,E=(1<<y+1)-1,v=(t[O]|t[O+1]<<8|t[O+2]<<16)>>(r&7)&E,b=(1<<y)-1,S=E-i-1,M=v&b;if(M<
 S?(r+=y,v=M):(r+=y+1,v>b&&(v-=S)),p[++c]=--v,v==-1?(i+=v,w[--f]=c):i-=v,!v)do{var D=r>>3;u=(t[D]|t[D+
 1]<<8)>>(r&7)&3,r+=2,c+=u}while(u==3)}(c>255||i)&&X(0);for(var P=0,I=(s>>1)+(s>>3)+3,G=s-1,q=0;q<=c;++q){
 var N=p[q];if(N<1){m[q]=-N;continue}for(d=0;d<N;++d){w[P]=q;do P=P+I&G;while(P>=f)}}for(P&&X(0),d=0;d<
-s;++d){var T=m[w[d]]++,A=R[d]=o-dt(T);x[d]=(T<<A)-s}return[r+7>>3,{b:o,s:w,n:R,t:x}]},"rfse"),tu=a(function(t,e){
+s;++d){var R=m[w[d]]++,T=A[d]=o-dt(R);x[d]=(R<<T)-s}return[r+7>>3,{b:o,s:w,n:A,t:x}]},"rfse"),tu=a(function(t,e){
 var n=0,r=-1,o=new Q(292),s=t[e],i=o.subarray(0,256),c=o.subarray(256,268),u=new Wn(o.buffer,268);if(s<
-128){var d=Yt(t,e+1,6),f=d[0],l=d[1];e+=s;var p=f<<3,m=t[e];m||X(0);for(var x=0,g=0,w=l.b,R=w,y=(++e<<
-3)-8+dt(m);y-=w,!(y<p);){var O=y>>3;if(x+=(t[O]|t[O+1]<<8)>>(y&7)&(1<<w)-1,i[++r]=l.s[x],y-=R,y<p)break;
-O=y>>3,g+=(t[O]|t[O+1]<<8)>>(y&7)&(1<<R)-1,i[++r]=l.s[g],w=l.n[x],x=l.t[x],R=l.n[g],g=l.t[g]}++r>255&&
+128){var d=Yt(t,e+1,6),f=d[0],l=d[1];e+=s;var p=f<<3,m=t[e];m||X(0);for(var x=0,g=0,w=l.b,A=w,y=(++e<<
+3)-8+dt(m);y-=w,!(y<p);){var O=y>>3;if(x+=(t[O]|t[O+1]<<8)>>(y&7)&(1<<w)-1,i[++r]=l.s[x],y-=A,y<p)break;
+O=y>>3,g+=(t[O]|t[O+1]<<8)>>(y&7)&(1<<A)-1,i[++r]=l.s[g],w=l.n[x],x=l.t[x],A=l.n[g],g=l.t[g]}++r>255&&
 X(0)}else{for(r=s-127;n<r;n+=2){var E=t[++e];i[n]=E>>4,i[n+1]=E&15}++e}var v=0;for(n=0;n<r;++n){var b=i[n];
 b>11&&X(0),v+=b&&1<<b-1}var S=dt(v)+1,M=1<<S,D=M-v;for(D&D-1&&X(0),i[r++]=dt(D)+1,n=0;n<r;++n){var b=i[n];
 ++c[i[n]=b&&S+1-b]}var P=new Q(M<<1),I=P.subarray(0,M),G=P.subarray(M);for(u[S]=0,n=S;n>0;--n){var q=u[n];
-Vt(G,n,q,u[n-1]=q+c[n]*(1<<S-n))}for(u[0]!=M&&X(0),n=0;n<r;++n){var N=i[n];if(N){var T=u[N];Vt(I,n,T,
-u[N]=T+(1<<S-N))}}return[e,{n:G,b:S,s:I}]},"rhu"),nu=Yt(new Q([81,16,99,140,49,198,24,99,12,33,196,24,
+Vt(G,n,q,u[n-1]=q+c[n]*(1<<S-n))}for(u[0]!=M&&X(0),n=0;n<r;++n){var N=i[n];if(N){var R=u[N];Vt(I,n,R,
+u[N]=R+(1<<S-N))}}return[e,{n:G,b:S,s:I}]},"rhu"),nu=Yt(new Q([81,16,99,140,49,198,24,99,12,33,196,24,
 99,102,102,134,70,146,4]),0,6)[1],ru=Yt(new Q([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
 68,68,68,68,68,68,68,68,36,9]),0,6)[1],ou=Yt(new Q([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,5)[1],
 ui=a(function(t,e){for(var n=t.length,r=new Vn(n),o=0;o<n;++o)r[o]=e,e+=1<<t[o];return r},"b2bl"),wo=new Q(
@@ -392,23 +392,23 @@ if(i==0)return e.b=u,n?(n.set(t.subarray(o,u),e.y),e.y+=c,n):yo(t,o,u);if(i==2){
 2&3,p=d>>4,m=0,x=0;f<2?l&1?p|=t[++o]<<4|(l&2&&t[++o]<<12):p=d>>3:(x=l,l<2?(p|=(t[++o]&63)<<4,m=t[o]>>
 6|t[++o]<<2):l==2?(p|=t[++o]<<4|(t[++o]&3)<<12,m=t[o]>>2|t[++o]<<6):(p|=t[++o]<<4|(t[++o]&63)<<12,m=
 t[o]>>6|t[++o]<<2|t[++o]<<10)),++o;var g=n?n.subarray(e.y,e.y+e.m):new Q(e.m),w=g.length-p;if(f==0)g.
-set(t.subarray(o,o+=p),w);else if(f==1)Vt(g,t[o++],w);else{var R=e.h;if(f==2){var y=tu(t,o);m+=o-(o=
-y[0]),e.h=R=y[1]}else R||X(0);(x?au:Wt)(t.subarray(o,o+=m),g.subarray(w),R)}var O=t[o++];if(O){O==255?
+set(t.subarray(o,o+=p),w);else if(f==1)Vt(g,t[o++],w);else{var A=e.h;if(f==2){var y=tu(t,o);m+=o-(o=
+y[0]),e.h=A=y[1]}else A||X(0);(x?au:Wt)(t.subarray(o,o+=m),g.subarray(w),A)}var O=t[o++];if(O){O==255?
 O=(t[o++]|t[o++]<<8)+32512:O>127&&(O=O-128<<8|t[o++]);var E=t[o++];E&3&&X(0);for(var v=[ru,ou,nu],b=2;b>
 -1;--b){var S=E>>(b<<1)+2&3;if(S==1){var M=new Q([0,0,t[o++]]);v[b]={s:M.subarray(2,3),n:M.subarray(
 0,1),t:new Wn(M.buffer,0,1),b:0}}else S==2?(r=Yt(t,o,9-(b&1)),o=r[0],v[b]=r[1]):S==3&&(e.t||X(0),v[b]=
-e.t[b])}var D=e.t=v,P=D[0],I=D[1],G=D[2],q=t[u-1];q||X(0);var N=(u<<3)-8+dt(q)-G.b,T=N>>3,A=0,B=(t[T]|
-t[T+1]<<8)>>(N&7)&(1<<G.b)-1;T=(N-=I.b)>>3;var H=(t[T]|t[T+1]<<8)>>(N&7)&(1<<I.b)-1;T=(N-=P.b)>>3;var j=(t[T]|
-t[T+1]<<8)>>(N&7)&(1<<P.b)-1;for(++O;--O;){var re=G.s[B],ae=G.n[B],fe=P.s[j],ge=P.n[j],me=I.s[H],He=I.
-n[H];T=(N-=me)>>3;var ot=1<<me,ye=ot+((t[T]|t[T+1]<<8|t[T+2]<<16|t[T+3]<<24)>>>(N&7)&ot-1);T=(N-=xo[fe])>>
-3;var ze=iu[fe]+((t[T]|t[T+1]<<8|t[T+2]<<16)>>(N&7)&(1<<xo[fe])-1);T=(N-=wo[re])>>3;var st=su[re]+((t[T]|
-t[T+1]<<8|t[T+2]<<16)>>(N&7)&(1<<wo[re])-1);if(T=(N-=ae)>>3,B=G.t[B]+((t[T]|t[T+1]<<8)>>(N&7)&(1<<ae)-
-1),T=(N-=ge)>>3,j=P.t[j]+((t[T]|t[T+1]<<8)>>(N&7)&(1<<ge)-1),T=(N-=He)>>3,H=I.t[H]+((t[T]|t[T+1]<<8)>>
+e.t[b])}var D=e.t=v,P=D[0],I=D[1],G=D[2],q=t[u-1];q||X(0);var N=(u<<3)-8+dt(q)-G.b,R=N>>3,T=0,_=(t[R]|
+t[R+1]<<8)>>(N&7)&(1<<G.b)-1;R=(N-=I.b)>>3;var H=(t[R]|t[R+1]<<8)>>(N&7)&(1<<I.b)-1;R=(N-=P.b)>>3;var j=(t[R]|
+t[R+1]<<8)>>(N&7)&(1<<P.b)-1;for(++O;--O;){var re=G.s[_],ae=G.n[_],fe=P.s[j],ge=P.n[j],me=I.s[H],He=I.
+n[H];R=(N-=me)>>3;var ot=1<<me,ye=ot+((t[R]|t[R+1]<<8|t[R+2]<<16|t[R+3]<<24)>>>(N&7)&ot-1);R=(N-=xo[fe])>>
+3;var ze=iu[fe]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(N&7)&(1<<xo[fe])-1);R=(N-=wo[re])>>3;var st=su[re]+((t[R]|
+t[R+1]<<8|t[R+2]<<16)>>(N&7)&(1<<wo[re])-1);if(R=(N-=ae)>>3,_=G.t[_]+((t[R]|t[R+1]<<8)>>(N&7)&(1<<ae)-
+1),R=(N-=ge)>>3,j=P.t[j]+((t[R]|t[R+1]<<8)>>(N&7)&(1<<ge)-1),R=(N-=He)>>3,H=I.t[H]+((t[R]|t[R+1]<<8)>>
 (N&7)&(1<<He)-1),ye>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=ye-=3;else{var vt=ye-(st!=0);vt?(ye=vt==3?e.
-o[0]-1:e.o[vt],vt>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=ye):ye=e.o[0]}for(var b=0;b<st;++b)g[A+b]=
-g[w+b];A+=st,w+=st;var Et=A-ye;if(Et<0){var Ot=-Et,cc=e.e+Et;Ot>ze&&(Ot=ze);for(var b=0;b<Ot;++b)g[A+
-b]=e.w[cc+b];A+=Ot,ze-=Ot,Et=0}for(var b=0;b<ze;++b)g[A+b]=g[Et+b];A+=ze}if(A!=w)for(;w<g.length;)g[A++]=
-g[w++];else A=g.length;n?e.y+=A:g=yo(g,0,A)}else if(n){if(e.y+=p,w)for(var b=0;b<p;++b)g[b]=g[w+b]}else
+o[0]-1:e.o[vt],vt>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=ye):ye=e.o[0]}for(var b=0;b<st;++b)g[T+b]=
+g[w+b];T+=st,w+=st;var Et=T-ye;if(Et<0){var Ot=-Et,cc=e.e+Et;Ot>ze&&(Ot=ze);for(var b=0;b<Ot;++b)g[T+
+b]=e.w[cc+b];T+=Ot,ze-=Ot,Et=0}for(var b=0;b<ze;++b)g[T+b]=g[Et+b];T+=ze}if(T!=w)for(;w<g.length;)g[T++]=
+g[w++];else T=g.length;n?e.y+=T:g=yo(g,0,T)}else if(n){if(e.y+=p,w)for(var b=0;b<p;++b)g[b]=g[w+b]}else
 w&&(g=yo(g,w));return e.b=u,g}X(2)}},"rzb"),ci=a(function(t,e){if(t.length==1)return t[0];for(var n=new Q(
 e),r=0,o=0;r<t.length;++r){var s=t[r];n.set(s,o),o+=s.length}return n},"cct");var di=(function(){function t(e){this.ondata=e,this.c=[],this.l=0,this.z=0}return a(t,"Decompress"),
 t.prototype.push=function(e,n){if(typeof this.s=="number"){var r=Math.min(e.length,this.s);e=e.subarray(
@@ -420,10 +420,10 @@ l=0),!this.z&&s<(this.z=e[this.s.b]&2?4:3+(e[this.s.b]>>3|e[this.s.b+1]<<5|e[thi
 5),this.c.push(e),this.l=s;return}else this.z=0;for(;;){var i=cu(e,this.s);if(i)this.ondata(i,!1),Xc(
 this.s.w,0,i.length),this.s.w.set(i,this.s.w.length-i.length);else{n&&X(5);var c=e.subarray(this.s.b);
 this.s.b=0,this.c.push(c),this.l+=c.length;return}if(this.s.l){var u=e.subarray(this.s.b);this.s=this.
-s.c*4,this.push(u,n);return}}}else n&&X(5)},t})();var fr={};uc(fr,{CONFIG:()=>Re,TYPES:()=>Ae,chainHash:()=>ee,readAnswer:()=>Do,readBatchHead:()=>Qe,
-readCertificate:()=>Ke,readChange:()=>an,readCommand:()=>de,readEntry:()=>Ce,readGenesis:()=>Te,readHeader:()=>mt,
+s.c*4,this.push(u,n);return}}}else n&&X(5)},t})();var fr={};uc(fr,{CONFIG:()=>Te,TYPES:()=>Ae,chainHash:()=>ee,readAnswer:()=>Do,readBatchHead:()=>Qe,
+readCertificate:()=>Ke,readChange:()=>an,readCommand:()=>de,readEntry:()=>Ce,readGenesis:()=>Re,readHeader:()=>mt,
 readKeyChange:()=>cn,readMembership:()=>cr,readModeChange:()=>jo,readProof:()=>ur,readResult:()=>dr});var kt=5n<<48n,Zt=a(t=>t>kt&&t-kt<253402300800000n,"isDealTag");function Xt(t,e,n,r){return k(K(258,
-2),_(t),W(e),W(n),r)}a(Xt,"cosignedBody");function Zn(t,e,n=()=>{}){if(!Array.isArray(t))throw new TypeError(`"${e}" expected array, got type=${typeof t}`);
+2),B(t),W(e),W(n),r)}a(Xt,"cosignedBody");function Zn(t,e,n=()=>{}){if(!Array.isArray(t))throw new TypeError(`"${e}" expected array, got type=${typeof t}`);
 for(let r=0;r<t.length;r++)n(t[r],`${e}[${r}]`);return t}a(Zn,"aarray");var ue=a((t,e,n)=>ke(t,e,n),
 "abytes"),St=je;function Ze(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
 Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(e==="object"?"expected val\
@@ -433,7 +433,7 @@ if(e in n){for(let r=Object.getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r
 Object.prototype)return;throw new TypeError(`param "${String(e)}" is invalid: expected own property`)}}}
 a(Z,"_getOwnOption");function ft(t,e){if(typeof t!="function")throw new TypeError(`"${e}" is invalid\
 : expected function, got ${typeof t}`);return t}a(ft,"afunction");var li=U,bo=a((...t)=>k(...t),"con\
-catBytes"),pi=a(t=>We(t),"hexToBytes"),Jt=kn,vo=a(t=>Rs(t),"randomBytes"),Yn=BigInt(0),hi=BigInt(1),
+catBytes"),pi=a(t=>We(t),"hexToBytes"),Jt=kn,vo=a(t=>Ts(t),"randomBytes"),Yn=BigInt(0),hi=BigInt(1),
 uu=a(t=>t?`"${t}" `:"","atitle");function ve(t,e=""){if(typeof t!="boolean")throw new TypeError(uu(e)+
 "expected boolean, got type="+typeof t);return t}a(ve,"abool");function du(t){if(typeof t=="bigint"){
 if(!Xe(t))throw new RangeError("positive bigint expected, got "+t)}else St(t);return t}a(du,"abignum\
@@ -446,20 +446,20 @@ return gi(U(Je(ke(t)).reverse()))}a($t,"bytesToNumberLE");function Eo(t,e){if(je
 "number is too large");return We(r.padStart(n,"0"))}a(Eo,"numberToBytesBE");function mi(t,e){return Eo(
 t,e).reverse()}a(mi,"numberToBytesLE");function Je(t){return Uint8Array.from(ue(t))}a(Je,"copyBytes");function Xe(t){return typeof t=="bigint"&&Yn<=t}a(Xe,"isPosBig");function Oo(t,e,n){return Xe(t)&&Xe(
 e)&&Xe(n)&&e<=t&&t<n}a(Oo,"inRange");function Ao(t,e,n,r){if(!Oo(e,n,r))throw new RangeError("expect\
-ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(Ao,"aInRange");function Ro(t){if(t<Yn)throw new Error(
-"expected non-negative bigint, got "+t);return t===Yn?0:t.toString(2).length}a(Ro,"bitLen");var yi=a(t=>(St(t,"n"),(hi<<BigInt(t))-hi),"bitMask");function Ie(t,e={},n={},r="object"){Ze(t,r),Ze(e,"fields"),Ze(n,"optFields");function o(i,c,u){let d=r===
+ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(Ao,"aInRange");function To(t){if(t<Yn)throw new Error(
+"expected non-negative bigint, got "+t);return t===Yn?0:t.toString(2).length}a(To,"bitLen");var yi=a(t=>(St(t,"n"),(hi<<BigInt(t))-hi),"bitMask");function Ie(t,e={},n={},r="object"){Ze(t,r),Ze(e,"fields"),Ze(n,"optFields");function o(i,c,u){let d=r===
 "object"?`param "${String(i)}"`:`"${r}.${String(i)}"`,f;if(!u&&c==="function")f=t[i];else try{f=Z(t,
 i)}catch{throw new TypeError(`${d} is invalid: expected own property`)}if(u&&f===void 0)return;let l=typeof f;
 if(l!==c||f===null)throw new TypeError(`${d} is invalid: expected ${c}, got ${l}`)}a(o,"checkField");
 let s=a((i,c)=>Object.entries(i).forEach(([u,d])=>o(u,d,c)),"iter");s(e,!1),s(n,!0)}a(Ie,"validateOb\
-ject");var ie=BigInt(0),J=BigInt(1),ht=BigInt(2),bi=BigInt(3),To=BigInt(4),vi=BigInt(5),fu=BigInt(7),Ei=BigInt(
+ject");var ie=BigInt(0),J=BigInt(1),ht=BigInt(2),bi=BigInt(3),Ro=BigInt(4),vi=BigInt(5),fu=BigInt(7),Ei=BigInt(
 8),hu=BigInt(9),lu=BigInt(15),Oi=BigInt(16),pu=BigInt("0x10000000000000000");function ne(t,e){if(e<=
 ie)throw new Error("mod: expected positive modulus, got "+e);let n=t%e;return n>=ie?n:e+n}a(ne,"mod");
 function gu(t,e,n){if(n<=J)throw new Error("pow: expected modulus > 1, got "+n);if(typeof e!="bigint")
 throw new TypeError("invalid exponent: expected bigint, got "+typeof e);if(e<ie)throw new Error("inv\
 alid exponent, negatives unsupported");if(e===ie)return J;if(e===J)return t;let r=t%n;if(r<ie&&(r+=n),
 e<pu){let c=J;for(;e>ie;)e&J&&(c=c*r%n),r=r*r%n,e>>=J;return c}let o=[];for(;e>ie;)o.push(Number(e&lu)),
-e>>=To;let s=new Array(16);s[0]=J,s[1]=r;for(let c=2;c<16;c++)s[c]=s[c-1]*r%n;let i=s[o[o.length-1]];
+e>>=Ro;let s=new Array(16);s[0]=J,s[1]=r;for(let c=2;c<16;c++)s[c]=s[c-1]*r%n;let i=s[o[o.length-1]];
 for(let c=o.length-2;c>=0;c--){i=i*i%n,i=i*i%n,i=i*i%n,i=i*i%n;let u=o[c];u!==0&&(i=i*s[u]%n)}return i}
 a(gu,"pow");function Oe(t,e,n){if(n<=J)throw new Error("pow2: expected modulus > 1, got "+n);if(e<ie)
 throw new Error("pow2: expected non-negative exponent, got "+e);let r=t;for(;e-- >ie;)r*=r,r%=n;return r}
@@ -468,33 +468,33 @@ throw new Error("invert: expected modulus > 1, got "+e);let n=ne(t,e),r=e,o=ie,s
 n,u=r-n*c,d=o-s*c;r=n,n=u,o=s,s=d}if(r!==J)throw new Error("invert: does not exist");return ne(o,e)}
 a(wi,"invert");function ko(t,e,n){let r=t;if(!r.eql(r.sqr(e),n))throw new Error("Cannot find square root")}a(ko,"as\
 sertIsSquare");function So(t,e){if((t&J)===ie)throw new Error(e+": expected odd modulus, got "+t)}a(
-So,"aoddModulus");function Ai(t,e){let n=t,r=(n.ORDER+J)/To,o=n.pow(e,r);return ko(n,o,e),o}a(Ai,"sq\
+So,"aoddModulus");function Ai(t,e){let n=t,r=(n.ORDER+J)/Ro,o=n.pow(e,r);return ko(n,o,e),o}a(Ai,"sq\
 rt3mod4");function mu(t,e){let n=t,r=(n.ORDER-vi)/Ei,o=n.mul(e,ht),s=n.pow(o,r),i=n.mul(e,s),c=n.mul(
 n.mul(i,ht),s),u=n.mul(i,n.sub(c,n.ONE));return ko(n,u,e),u}a(mu,"sqrt5mod8");function yu(t){let e=er(
-t),n=Ri(t),r=n(e,e.neg(e.ONE)),o=n(e,r),s=n(e,e.neg(r)),i=(t+fu)/Oi;return((c,u)=>{let d=c,f=d.pow(u,
+t),n=Ti(t),r=n(e,e.neg(e.ONE)),o=n(e,r),s=n(e,e.neg(r)),i=(t+fu)/Oi;return((c,u)=>{let d=c,f=d.pow(u,
 i),l=d.mul(f,r),p=d.mul(f,o),m=d.mul(f,s),x=d.eql(d.sqr(l),u),g=d.eql(d.sqr(p),u);f=d.cmov(f,l,x),l=
-d.cmov(m,p,g);let w=d.eql(d.sqr(l),u),R=d.cmov(f,l,w);return ko(d,R,u),R})}a(yu,"sqrt9mod16");function Ri(t){
+d.cmov(m,p,g);let w=d.eql(d.sqr(l),u),A=d.cmov(f,l,w);return ko(d,A,u),A})}a(yu,"sqrt9mod16");function Ti(t){
 if(t<bi)throw new Error("sqrt is not defined for small field");So(t,"tonelliShanks");let e=t-J,n=0;for(;e%
 ht===ie;)e/=ht,n++;let r=ht,o=er(t);for(;en(o,r)===1;)if(r++>1e3)throw new Error("Cannot find square\
  root: probably non-prime P");if(n===1)return Ai;let s=o.pow(r,e),i=(e+J)/ht;return a(function(u,d){
 let f=u;if(f.is0(d))return d;if(en(f,d)!==1)throw new Error("Cannot find square root");let l=n,p=f.mul(
 f.ONE,s),m=f.pow(d,e),x=f.pow(d,i);for(;!f.eql(m,f.ONE);){if(f.is0(m))throw new Error("Cannot find s\
 quare root: probably non-prime P");let g=1,w=f.sqr(m);for(;!f.eql(w,f.ONE);)if(g++,w=f.sqr(w),g===l)
-throw new Error("Cannot find square root");let R=J<<BigInt(l-g-1),y=f.pow(p,R);l=g,p=f.sqr(y),m=f.mul(
-m,p),x=f.mul(x,y)}return x},"tonelliSlow")}a(Ri,"tonelliShanks");function wu(t){return So(t,"Fp.sqrt"),
-t%To===bi?Ai:t%Ei===vi?mu:t%Oi===hu?yu(t):Ri(t)}a(wu,"FpSqrt");var Ti=a((t,e)=>(ne(t,e)&J)===J,"isNe\
+throw new Error("Cannot find square root");let A=J<<BigInt(l-g-1),y=f.pow(p,A);l=g,p=f.sqr(y),m=f.mul(
+m,p),x=f.mul(x,y)}return x},"tonelliSlow")}a(Ti,"tonelliShanks");function wu(t){return So(t,"Fp.sqrt"),
+t%Ro===bi?Ai:t%Ei===vi?mu:t%Oi===hu?yu(t):Ti(t)}a(wu,"FpSqrt");var Ri=a((t,e)=>(ne(t,e)&J)===J,"isNe\
 gativeLE"),xu=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
-"addN","subN","mulN","sqrN"];function _t(t){if(Ze(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
+"addN","subN","mulN","sqrN"];function Bt(t){if(Ze(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
 'param "ORDER" is invalid: expected bigint, got '+typeof t.ORDER);Qt(t.BYTES,"BYTES"),Qt(t.BITS,"BIT\
 S");for(let e of xu)ft(t[e],"field."+e);if(t.BYTES<1||t.BITS<1)throw new Error("invalid field: expec\
 ted BYTES/BITS > 0");if(t.ORDER<=J)throw new Error("invalid field: expected ORDER > 1, got "+t.ORDER);
-return t}a(_t,"validateField");function Qn(t,e,n=!1){_t(t),Zn(e,"nums"),ve(n,"passZero");let r=t,o=new Array(e.length).fill(n?r.ZERO:
+return t}a(Bt,"validateField");function Qn(t,e,n=!1){Bt(t),Zn(e,"nums"),ve(n,"passZero");let r=t,o=new Array(e.length).fill(n?r.ZERO:
 void 0),s=e.reduce((c,u,d)=>r.is0(u)?c:(o[d]=c,r.mul(c,u)),r.ONE),i=r.inv(s);return e.reduceRight((c,u,d)=>r.
-is0(u)?c:(o[d]=r.mul(c,o[d]),r.mul(c,u)),i),o}a(Qn,"FpInvertBatch");function en(t,e){_t(t);let n=t;So(n.ORDER,"FpLegendre");let r=(n.ORDER-J)/ht,o=n.pow(e,r),s=n.eql(o,
+is0(u)?c:(o[d]=r.mul(c,o[d]),r.mul(c,u)),i),o}a(Qn,"FpInvertBatch");function en(t,e){Bt(t);let n=t;So(n.ORDER,"FpLegendre");let r=(n.ORDER-J)/ht,o=n.pow(e,r),s=n.eql(o,
 n.ONE),i=n.eql(o,n.ZERO),c=n.eql(o,n.neg(n.ONE));if(!s&&!i&&!c)throw new Error("invalid Legendre sym\
 bol result");return s?1:i?0:-1}a(en,"FpLegendre");function bu(t,e){if(e!==void 0&&St(e),t<=ie)throw new Error("invalid n length: expected positive n, \
 got "+t);if(e!==void 0&&e<1)throw new Error("invalid n length: expected positive bit length, got "+e);
-let n=Ro(t);if(e!==void 0&&e<n)throw new Error(`invalid n length: expected nBitLength (${e}) >= bitL\
+let n=To(t);if(e!==void 0&&e<n)throw new Error(`invalid n length: expected nBitLength (${e}) >= bitL\
 en(n) (${n})`);let r=e!==void 0?e:n,o=Math.ceil(r/8);return{nBitLength:r,nByteLength:o}}a(bu,"nLengt\
 h");var xi=new WeakMap,Jn=class{static{a(this,"_Field")}ORDER;BITS;BYTES;isLE;ZERO=ie;ONE=J;_lengths;_mod;constructor(e,n={}){
 if(e<=J)throw new Error("invalid field: expected ORDER > 1, got "+e);let r;this.isLE=!1,Ie(n,{},{BITS:"\
@@ -518,29 +518,29 @@ set(e,s?0:d.length-e.length),e=d}if(e.length!==o)throw new Error("Field.fromByte
 tes, got "+e.length);let u=s?$t(e):Xn(e);if(c&&(u=ne(u,i)),!n&&!this.isValid(u))throw new Error("inv\
 alid field element: outside of range 0..ORDER");return u}invertBatch(e){return Qn(this,e,!0)}cmov(e,n,r){
 return ve(r,"condition"),r?n:e}};function er(t,e={}){return Object.freeze(Jn.prototype),new Jn(t,e)}
-a(er,"Field");var Bo=BigInt(0),tn=BigInt(1),vu=BigInt(4),$o=16,ki=128,Eu=5,Si=2**31;function nn(t){let e=t;if(typeof e!=
+a(er,"Field");var _o=BigInt(0),tn=BigInt(1),vu=BigInt(4),$o=16,ki=128,Eu=5,Si=2**31;function nn(t){let e=t;if(typeof e!=
 "function")throw new TypeError('"Point" expected constructor, got type='+typeof t);ft(e.fromAffine,"\
 Point.fromAffine"),ft(e.fromBytes,"Point.fromBytes"),ft(e.fromHex,"Point.fromHex"),Ze(e.BASE,"Point.\
-BASE"),Ze(e.ZERO,"Point.ZERO"),_t(e.Fp),_t(e.Fn)}a(nn,"validatePointCons");function _i(t,e){nn(t),Bi(
-e,t);let n=Qn(t.Fp,e.map(r=>r.Z));return e.map((r,o)=>t.fromAffine(r.toAffine(n[o])))}a(_i,"normaliz\
+BASE"),Ze(e.ZERO,"Point.ZERO"),Bt(e.Fp),Bt(e.Fn)}a(nn,"validatePointCons");function Bi(t,e){nn(t),_i(
+e,t);let n=Qn(t.Fp,e.map(r=>r.Z));return e.map((r,o)=>t.fromAffine(r.toAffine(n[o])))}a(Bi,"normaliz\
 eZ");function Ou(t,e,n=1){if(St(t,"windowSize"),t<n||t>e)throw new RangeError("invalid window size, \
 expected ["+n+".."+e+"], got W="+t)}a(Ou,"validateW");function Au(t,e){let n=t*(4*e+128);if(n>Si)throw new RangeError(
 "invalid window size: table would need ~"+Math.ceil(n/2**20)+" MiB, max "+Si/2**20+" MiB")}a(Au,"val\
-idateTableBytes");function Ru(t,e){if(t!==void 0){ft(t,"randomBytes");try{let n=t(e);if(!Jt(n)||n.length!==
-e)return}catch{return}return t}}a(Ru,"probeRandomBytes");function Bi(t,e){Zn(t,"points"),t.forEach((n,r)=>{
-if(!(n instanceof e))throw new Error("invalid point at index "+r)})}a(Bi,"validateMSMPoints");function Tu(t,e,n){
+idateTableBytes");function Tu(t,e){if(t!==void 0){ft(t,"randomBytes");try{let n=t(e);if(!Jt(n)||n.length!==
+e)return}catch{return}return t}}a(Tu,"probeRandomBytes");function _i(t,e){Zn(t,"points"),t.forEach((n,r)=>{
+if(!(n instanceof e))throw new Error("invalid point at index "+r)})}a(_i,"validateMSMPoints");function Ru(t,e,n){
 if(!Array.isArray(t))throw new Error("array of scalars expected");t.forEach((r,o)=>{if(!(n===void 0?
-e.isValid(r):Xe(r)&&r<n))throw new Error("invalid scalar at index "+o)})}a(Tu,"validateMSMScalars");
-var Ni=new WeakMap;function _o(t){return Ni.get(t)||1}a(_o,"getWindowSize");function ku(t,e){let n=t.
+e.isValid(r):Xe(r)&&r<n))throw new Error("invalid scalar at index "+o)})}a(Ru,"validateMSMScalars");
+var Ni=new WeakMap;function Bo(t){return Ni.get(t)||1}a(Bo,"getWindowSize");function ku(t,e){let n=t.
 double(),r=[t];for(let o=1;o<e;o++)r.push(r[o-1].add(n));return r}a(ku,"oddMultiples");function Su(t,e){
-let n=2**e,r=n/2,o=BigInt(n-1),s=[];for(;t>Bo;){let i=0;t&tn&&(i=Number(t&o),i>=r&&(i-=n),t-=BigInt(
+let n=2**e,r=n/2,o=BigInt(n-1),s=[];for(;t>_o;){let i=0;t&tn&&(i=Number(t&o),i>=r&&(i-=n),t-=BigInt(
 i)),s.push(i),t>>=tn}return s}a(Su,"wnafDigits");function $u(t,e,n){let r=2**e,o=r/2,s=BigInt(r-1),i=BigInt(
-e),c=[];for(let u=0;u<n;u++){let d=Number(t&s);t>>=i,d>o&&(d-=r,t+=tn),c.push(d)}if(t!==Bo)throw new Error(
-"invalid wnaf");return c}a($u,"signedWindowDigits");function _u(t,e,n){let r=0;for(let s of n)r=Math.
+e),c=[];for(let u=0;u<n;u++){let d=Number(t&s);t>>=i,d>o&&(d-=r,t+=tn),c.push(d)}if(t!==_o)throw new Error(
+"invalid wnaf");return c}a($u,"signedWindowDigits");function Bu(t,e,n){let r=0;for(let s of n)r=Math.
 max(r,s.length);let o=t;for(let s=r-1;s>=0;s--){s!==r-1&&(o=o.double());for(let i=0;i<n.length;i++){
-let c=n[i][s];if(c){let u=e[i][Math.abs(c)-1>>1];o=o.add(c<0?u.negate():u)}}}return o}a(_u,"wnafWalk");
+let c=n[i][s];if(c){let u=e[i][Math.abs(c)-1>>1];o=o.add(c<0?u.negate():u)}}}return o}a(Bu,"wnafWalk");
 var tr=class{static{a(this,"ScalarMultiplier")}Point;BASE;ZERO;randomBytes;wnafPrecomputes=new WeakMap;baseCanBeBlinded;bits;constructor(e,n){
-nn(e),this.randomBytes=Ru(n,$o),this.Point=e,this.BASE=e.BASE,this.ZERO=e.ZERO,this.bits=e.Fn.BITS}buildWnafTable(e,n,r){
+nn(e),this.randomBytes=Tu(n,$o),this.Point=e,this.BASE=e.BASE,this.ZERO=e.ZERO,this.bits=e.Fn.BITS}buildWnafTable(e,n,r){
 let o=Math.ceil(r/n)+1,s=2**(n-1),i=[],c=e;for(let u=0;u<o;u++){let d=c;for(let f=0;f<s;f++)i.push(d),
 d=d.add(c);c=i[i.length-1].double()}return{W:n,bits:r,windows:o,comp:i}}wnafCachedCT(e,n){let{W:r,windows:o,
 comp:s}=e,i=2**(r-1),c=$u(n,r,o),u=this.ZERO,d=this.BASE;for(let f=0;f<o;f++){let l=c[f],p=f*i,m=Math.
@@ -549,7 +549,7 @@ abs(l)-1,x=s[p];for(let w=1;w<i;w++)x=w===m?s[p+w]:x;let g=x.negate();l===0?d=d.
 W===e&&c.bits===r);return i||(i=this.buildWnafTable(n,e,r),typeof o=="function"&&(i={...i,comp:o(i.comp)}),
 s||(s=[],this.wnafPrecomputes.set(n,s)),s.push(i)),i}assertPoint(e){if(!(e instanceof this.Point))throw new TypeError(
 '"point" expected Point instance, got type='+typeof e)}validateMulInput(e,n){if(this.assertPoint(e),
-!Oo(n,tn,this.Point.Fn.ORDER))throw new Error("invalid scalar")}runCT(e,n,r,o){let s=_o(e);return s===
+!Oo(n,tn,this.Point.Fn.ORDER))throw new Error("invalid scalar")}runCT(e,n,r,o){let s=Bo(e);return s===
 1?this.fixedWindowCT(e,n,r):this.wnafCachedCT(this.getWnafPrecomputes(s,e,r,o),n)}mulCT(e,n,r){return this.
 validateMulInput(e,n),this.runCT(e,n,this.bits,r)}mulCTBlinded(e,n,r){if(this.validateMulInput(e,n),
 this.randomBytes===void 0)throw new Error("randomBytes is required for scalar blinding");let o=this.
@@ -561,18 +561,18 @@ n>>BigInt(f*o)&i),p=c[0];for(let m=1;m<s;m++)p=m===l?c[m]:p;d=d.add(p)}return{p:
 return this.randomBytes===void 0?!1:n===tn?!0:e!==this.BASE?!1:(this.baseCanBeBlinded===void 0&&(this.
 baseCanBeBlinded=this.mulUnsafe(this.BASE,this.Point.Fn.ORDER).is0()),this.baseCanBeBlinded)}mulSecret(e,n,r,o){
 return this.shouldBlind(e,r)?this.mulCTBlinded(e,n,o):this.mulCT(e,n,o)}mulUnsafe(e,n,r){if(this.assertPoint(
-e),!Xe(n))throw new Error("invalid scalar");let o=_o(e);if(o===1||n>=this.Point.Fn.ORDER)return Bu(this.
+e),!Xe(n))throw new Error("invalid scalar");let o=Bo(e);if(o===1||n>=this.Point.Fn.ORDER)return _u(this.
 Point,[e],[n],!0);let s=this.getWnafPrecomputes(o,e,this.bits,r);return this.wnafCachedCT(s,n).p}setWindowSize(e,n){
 this.assertPoint(e),Ou(n,this.bits);let r=Math.ceil((this.bits+ki)/n)+1;Au(r*2**(n-1),this.Point.Fp.
-BYTES),Ni.set(e,n),this.wnafPrecomputes.delete(e)}hasWindowSize(e){return _o(e)!==1}};function Bu(t,e,n,r=!1){
-if(nn(t),Bi(e,t),ve(r,"allowOversized"),Tu(n,t.Fn,r?t.Fn.ORDER**vu:void 0),e.length!==n.length)throw new Error(
-"arrays of points and scalars must have equal length");let o=e.map(i=>ku(i,4)),s=n.map(i=>Su(i,4));return _u(
-t.ZERO,o,s)}a(Bu,"mulAddUnsafe");function $i(t,e,n){if(e){if(e.ORDER!==t)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
-= n");return _t(e),e}else return er(t,{isLE:n})}a($i,"createField");function Pi(t,e,n={},r){if(t!=="\
+BYTES),Ni.set(e,n),this.wnafPrecomputes.delete(e)}hasWindowSize(e){return Bo(e)!==1}};function _u(t,e,n,r=!1){
+if(nn(t),_i(e,t),ve(r,"allowOversized"),Ru(n,t.Fn,r?t.Fn.ORDER**vu:void 0),e.length!==n.length)throw new Error(
+"arrays of points and scalars must have equal length");let o=e.map(i=>ku(i,4)),s=n.map(i=>Su(i,4));return Bu(
+t.ZERO,o,s)}a(_u,"mulAddUnsafe");function $i(t,e,n){if(e){if(e.ORDER!==t)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
+= n");return Bt(e),e}else return er(t,{isLE:n})}a($i,"createField");function Pi(t,e,n={},r){if(t!=="\
 weierstrass"&&t!=="edwards")throw new Error('expected curve type "weierstrass" or "edwards"');if(r===
 void 0&&(r=t==="edwards"),!e||typeof e!="object")throw new Error(`expected valid ${t} CURVE object`);
 Ie(n);let o=t==="weierstrass"?"b":"d",s={};for(let u of["p","n","h","Gx","Gy","a",o]){let d=Z(e,u);d!==
-void 0&&(s[u]=d)}for(let u of["p","n","h"]){let d=s[u];if(!(Xe(d)&&d!==Bo))throw new Error(`CURVE.${u}\
+void 0&&(s[u]=d)}for(let u of["p","n","h"]){let d=s[u];if(!(Xe(d)&&d!==_o))throw new Error(`CURVE.${u}\
  must be positive bigint`)}let i=$i(s.p,Z(n,"Fp"),r),c=$i(s.n,Z(n,"Fn"),r);for(let u of["Gx","Gy","a",
 o])if(!i.isValid(s[u]))throw new Error(`CURVE.${u} must be valid field element of CURVE.Fp`);return e=
 Object.freeze({...e,...s}),{CURVE:e,Fp:i,Fn:c}}a(Pi,"createCurveFields");function Ii(t,e){return a(function(r){
@@ -596,66 +596,66 @@ Z=x("z",b,!0),this.T=x("t",S),Object.freeze(this)}static CURVE(){return i}static
 w)throw new Error("extended point not allowed");let{x:v,y:b}=E||{};return x("x",v),x("y",b),new w(v,
 b,o.ONE,o.mul(v,b))}static fromBytes(E,v=!1){let b=o.BYTES,{a:S,d:M}=i;E=Je(ue(E,b,"point")),ve(v,"z\
 ip215");let D=Je(E),P=E[b-1];D[b-1]=P&-129;let I=$t(D),G=v?f:o.ORDER;Ao("point.y",I,nr,G);let q=o.sqr(
-I),N=o.sub(q,o.ONE),T=o.sub(o.mulN(M,q),S),{isValid:A,value:B}=p(N,T);if(!A)throw new RangeError("ba\
-d point: invalid y coordinate");let H=l(B),j=(P&128)!==0;if(!v&&o.is0(B)&&j)throw new RangeError("ba\
-d point: x=0 and x_0=1");return j!==H&&(B=o.neg(B)),w.fromAffine({x:B,y:v?o.create(I):I})}static fromHex(E,v=!1){
+I),N=o.sub(q,o.ONE),R=o.sub(o.mulN(M,q),S),{isValid:T,value:_}=p(N,R);if(!T)throw new RangeError("ba\
+d point: invalid y coordinate");let H=l(_),j=(P&128)!==0;if(!v&&o.is0(_)&&j)throw new RangeError("ba\
+d point: x=0 and x_0=1");return j!==H&&(_=o.neg(_)),w.fromAffine({x:_,y:v?o.create(I):I})}static fromHex(E,v=!1){
 return w.fromBytes(pi(E),v)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(E=6,v=!0){
 return ve(v,"isLazy"),y.setWindowSize(this,E),v||this.multiply(rr),this}assertValidity(){let E=this,
 {a:v,d:b}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:S,Y:M,Z:D,T:P}=E,I=o.sqr(S),G=o.
-sqr(M),q=o.sqr(D),N=o.sqr(q),T=o.mul(I,v),A=o.mul(o.add(T,G),q),B=o.add(N,o.mul(b,o.mul(I,G)));if(!o.
-eql(A,B))throw new RangeError("bad point: equation left != right (1)");let H=o.mul(S,M),j=o.mul(D,P);
+sqr(M),q=o.sqr(D),N=o.sqr(q),R=o.mul(I,v),T=o.mul(o.add(R,G),q),_=o.add(N,o.mul(b,o.mul(I,G)));if(!o.
+eql(T,_))throw new RangeError("bad point: equation left != right (1)");let H=o.mul(S,M),j=o.mul(D,P);
 if(!o.eql(H,j))throw new RangeError("bad point: equation left != right (2)")}equals(E){g(E);let{X:v,
 Y:b,Z:S}=this,{X:M,Y:D,Z:P}=E,I=o.mul(v,P),G=o.mul(M,S),q=o.mul(b,P),N=o.mul(D,S);return o.eql(I,G)&&
 o.eql(q,N)}is0(){return this.equals(w.ZERO)}negate(){return new w(o.neg(this.X),this.Y,this.Z,o.neg(
 this.T))}double(){let{X:E,Y:v,Z:b}=this,S=o.sqr(E),M=o.sqr(v),D=o.mul(o.sqr(b),rr),P=m(S),I=o.addN(E,
-v),G=o.sub(o.subN(o.sqr(I),S),M),q=o.addN(P,M),N=o.subN(q,D),T=o.subN(P,M),A=o.mul(G,N),B=o.mul(q,T),
-H=o.mul(G,T),j=o.mul(N,q);return new w(A,B,j,H)}add(E){g(E);let{d:v}=i,{X:b,Y:S,Z:M,T:D}=this,{X:P,Y:I,
-Z:G,T:q}=E,N=o.mul(b,P),T=o.mul(S,I),A=o.mul(o.mulN(D,v),q),B=o.mul(M,G),H=o.sub(o.subN(o.mulN(o.addN(
-b,S),o.addN(P,I)),N),T),j=o.subN(B,A),re=o.addN(B,A),ae=o.sub(T,m(N)),fe=o.mul(H,j),ge=o.mul(re,ae),
+v),G=o.sub(o.subN(o.sqr(I),S),M),q=o.addN(P,M),N=o.subN(q,D),R=o.subN(P,M),T=o.mul(G,N),_=o.mul(q,R),
+H=o.mul(G,R),j=o.mul(N,q);return new w(T,_,j,H)}add(E){g(E);let{d:v}=i,{X:b,Y:S,Z:M,T:D}=this,{X:P,Y:I,
+Z:G,T:q}=E,N=o.mul(b,P),R=o.mul(S,I),T=o.mul(o.mulN(D,v),q),_=o.mul(M,G),H=o.sub(o.subN(o.mulN(o.addN(
+b,S),o.addN(P,I)),N),R),j=o.subN(_,T),re=o.addN(_,T),ae=o.sub(R,m(N)),fe=o.mul(H,j),ge=o.mul(re,ae),
 me=o.mul(H,ae),He=o.mul(j,re);return new w(fe,ge,He,me)}subtract(E){return g(E),this.add(E.negate())}multiply(E){
 if(!s.isValidNot0(E))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:v,f:b}=y.
-mulSecret(this,E,c,R);return R([v,b])[0]}multiplyUnsafe(E){if(!s.isValid(E))throw new RangeError("in\
+mulSecret(this,E,c,A);return A([v,b])[0]}multiplyUnsafe(E){if(!s.isValid(E))throw new RangeError("in\
 valid scalar: expected 0 <= sc < curve.n");return E===nr?w.ZERO:this.is0()||E===rn?this:y.mulUnsafe(
-this,E,R)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){return y.mulUnsafe(this,i.
+this,E,A)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){return y.mulUnsafe(this,i.
 n).is0()}toAffine(E){let v=this,b=E;if(b!=null&&typeof b!="bigint")throw new TypeError('"invertedZ" \
 expected bigint, got type='+typeof b);let{X:S,Y:M,Z:D}=v,P=v.is0();b==null&&(b=P?o.create(Ci):o.inv(
 D));let I=o.mul(S,b),G=o.mul(M,b),q=o.mul(D,b);if(P)return{x:o.ZERO,y:o.ONE};if(!o.eql(q,o.ONE))throw new Error(
 "invZ was invalid");return{x:I,y:G}}clearCofactor(){return c===rn?this:c===rr?this.double():c===Nu?this.
 double().double():c===Ci?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:E,y:v}=this.
 toAffine(),b=o.toBytes(v);return b[b.length-1]|=l(E)?128:0,b}toHex(){return li(this.toBytes())}toString(){
-return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let R=a(O=>_i(w,O),"normalize"),y=new tr(w,u);return y.
+return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let A=a(O=>Bi(w,O),"normalize"),y=new tr(w,u);return y.
 bits>=6&&w.BASE.precompute(6),Object.freeze(w.prototype),Object.freeze(w),w}a(Mi,"edwards");function Ui(t,e,n={}){if(nn(t),typeof e!="function")throw new Error('"hash" function param is requir\
 ed');let r=e,o=n;Ie(o,{},{adjustScalarBytes:"function",randomBytes:"function",domain:"function",prehash:"\
 function",zip215:"boolean",mapToCurve:"function",toMontgomery:"function",toMontgomerySecret:"functio\
 n"});let s=Z(o,"prehash"),{BASE:i,Fp:c,Fn:u}=t;if(!u.isLE)throw new RangeError("eddsa: Fn must be li\
 ttle-endian");let d=r.outputLen,f=2*c.BYTES;if(d!==void 0&&(Qt(d,"hash.outputLen"),d!==f))throw new Error(
 `hash.outputLen must be ${f}, got ${d}`);let l=Z(o,"randomBytes")??vo,p=Z(o,"toMontgomery"),m=Z(o,"t\
-oMontgomerySecret"),x=Z(o,"adjustScalarBytes"),g=x===void 0?A=>A:x,w=Z(o,"domain"),R=w===void 0?(A,B,H)=>{
-if(ve(H,"phflag"),B.length||H)throw new Error("Contexts/pre-hash are not supported");return A}:w;function y(A){
-return u.create($t(A))}a(y,"modN_LE");function O(A){let B=I.secretKey;ue(A,I.secretKey,"secretKey");
-let H=ue(r(A),2*B,"hashedSecretKey"),j=g(H.slice(0,B)),re=H.slice(B,2*B),ae=y(j);return{head:j,prefix:re,
-scalar:ae}}a(O,"getPrivateScalar");function E(A){let{head:B,prefix:H,scalar:j}=O(A),re=i.multiply(j),
-ae=re.toBytes();return{head:B,prefix:H,scalar:j,point:re,pointBytes:ae}}a(E,"getExtendedPublicKey");
-function v(A){return E(A).pointBytes}a(v,"getPublicKey");function b(A=Uint8Array.of(),...B){let H=bo(
-...B);return y(r(R(H,ue(A,void 0,"context"),!!s)))}a(b,"hashDomainToScalar");function S(A,B,H={}){Ie(
-H,{},{},"options"),A=Je(ue(A,void 0,"message"));let j=Z(H,"context");j!==void 0&&(j=Je(ue(j,void 0,"\
-context"))),s&&(A=s(A));let{prefix:re,scalar:ae,pointBytes:fe}=E(B),ge=b(j,re,A),me=i.multiply(ge).toBytes(),
-He=b(j,me,fe,A),ot=u.create(ge+He*ae);if(!u.isValid(ot))throw new Error("sign failed: invalid s");let ye=bo(
-me,u.toBytes(ot));return ue(ye,I.signature,"result")}a(S,"sign");let M={zip215:Z(o,"zip215")};function D(A,B,H,j=M){
-Ie(j);let re=Z(j,"context"),ae=Z(j,"zip215"),fe=ae===void 0?!!M.zip215:ae,ge=I.signature;A=Je(ue(A,ge,
-"signature")),B=ue(B,void 0,"message"),H=Je(ue(H,I.publicKey,"publicKey")),fe!==void 0&&ve(fe,"zip21\
-5"),R(Uint8Array.of(),re===void 0?Uint8Array.of():ue(re,void 0,"context"),!!s),s&&(B=s(B));let me=ge/
-2,He=A.subarray(0,me),ot=$t(A.subarray(me,ge)),ye,ze,st;try{ye=t.fromBytes(H,fe),ze=t.fromBytes(He,fe),
-st=i.multiplyUnsafe(ot)}catch{return!1}if(!fe&&ye.isSmallOrder())return!1;let vt=b(re,He,H,B);return ze.
+oMontgomerySecret"),x=Z(o,"adjustScalarBytes"),g=x===void 0?T=>T:x,w=Z(o,"domain"),A=w===void 0?(T,_,H)=>{
+if(ve(H,"phflag"),_.length||H)throw new Error("Contexts/pre-hash are not supported");return T}:w;function y(T){
+return u.create($t(T))}a(y,"modN_LE");function O(T){let _=I.secretKey;ue(T,I.secretKey,"secretKey");
+let H=ue(r(T),2*_,"hashedSecretKey"),j=g(H.slice(0,_)),re=H.slice(_,2*_),ae=y(j);return{head:j,prefix:re,
+scalar:ae}}a(O,"getPrivateScalar");function E(T){let{head:_,prefix:H,scalar:j}=O(T),re=i.multiply(j),
+ae=re.toBytes();return{head:_,prefix:H,scalar:j,point:re,pointBytes:ae}}a(E,"getExtendedPublicKey");
+function v(T){return E(T).pointBytes}a(v,"getPublicKey");function b(T=Uint8Array.of(),..._){let H=bo(
+..._);return y(r(A(H,ue(T,void 0,"context"),!!s)))}a(b,"hashDomainToScalar");function S(T,_,H={}){Ie(
+H,{},{},"options"),T=Je(ue(T,void 0,"message"));let j=Z(H,"context");j!==void 0&&(j=Je(ue(j,void 0,"\
+context"))),s&&(T=s(T));let{prefix:re,scalar:ae,pointBytes:fe}=E(_),ge=b(j,re,T),me=i.multiply(ge).toBytes(),
+He=b(j,me,fe,T),ot=u.create(ge+He*ae);if(!u.isValid(ot))throw new Error("sign failed: invalid s");let ye=bo(
+me,u.toBytes(ot));return ue(ye,I.signature,"result")}a(S,"sign");let M={zip215:Z(o,"zip215")};function D(T,_,H,j=M){
+Ie(j);let re=Z(j,"context"),ae=Z(j,"zip215"),fe=ae===void 0?!!M.zip215:ae,ge=I.signature;T=Je(ue(T,ge,
+"signature")),_=ue(_,void 0,"message"),H=Je(ue(H,I.publicKey,"publicKey")),fe!==void 0&&ve(fe,"zip21\
+5"),A(Uint8Array.of(),re===void 0?Uint8Array.of():ue(re,void 0,"context"),!!s),s&&(_=s(_));let me=ge/
+2,He=T.subarray(0,me),ot=$t(T.subarray(me,ge)),ye,ze,st;try{ye=t.fromBytes(H,fe),ze=t.fromBytes(He,fe),
+st=i.multiplyUnsafe(ot)}catch{return!1}if(!fe&&ye.isSmallOrder())return!1;let vt=b(re,He,H,_);return ze.
 add(ye.multiplyUnsafe(vt)).subtract(st).clearCofactor().is0()}a(D,"verify");let P=c.BYTES,I={secretKey:P,
-publicKey:P,signature:2*P,seed:P};function G(A){return A=A===void 0?l(I.seed):A,ue(A,I.seed,"seed")}
-a(G,"randomSecretKey");function q(A){return Jt(A)&&A.length===I.secretKey}a(q,"isValidSecretKey");function N(A,B){
-B!==void 0&&ve(B,"zip215");try{return!!t.fromBytes(A,B===void 0?M.zip215:B)}catch{return!1}}a(N,"isV\
-alidPublicKey");let T={getExtendedPublicKey:E,randomSecretKey:G,isValidSecretKey:q,isValidPublicKey:N,
-toMontgomery(A){if(p===void 0)throw new Error("Montgomery conversion is not supported for this curve");
-return p(t.fromBytes(A))},toMontgomerySecret(A){if(m===void 0)throw new Error("Montgomery conversion\
- is not supported for this curve");return m(A)}};return Object.freeze(I),Object.freeze(T),Object.freeze(
-{keygen:Ii(G,v),getPublicKey:v,sign:S,verify:D,utils:T,Point:t,lengths:I})}a(Ui,"eddsa");var No=BigInt(1),Hi=BigInt(2);var Iu=BigInt(5),Cu=BigInt(8),Po=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
+publicKey:P,signature:2*P,seed:P};function G(T){return T=T===void 0?l(I.seed):T,ue(T,I.seed,"seed")}
+a(G,"randomSecretKey");function q(T){return Jt(T)&&T.length===I.secretKey}a(q,"isValidSecretKey");function N(T,_){
+_!==void 0&&ve(_,"zip215");try{return!!t.fromBytes(T,_===void 0?M.zip215:_)}catch{return!1}}a(N,"isV\
+alidPublicKey");let R={getExtendedPublicKey:E,randomSecretKey:G,isValidSecretKey:q,isValidPublicKey:N,
+toMontgomery(T){if(p===void 0)throw new Error("Montgomery conversion is not supported for this curve");
+return p(t.fromBytes(T))},toMontgomerySecret(T){if(m===void 0)throw new Error("Montgomery conversion\
+ is not supported for this curve");return m(T)}};return Object.freeze(I),Object.freeze(R),Object.freeze(
+{keygen:Ii(G,v),getPublicKey:v,sign:S,verify:D,utils:R,Point:t,lengths:I})}a(Ui,"eddsa");var No=BigInt(1),Hi=BigInt(2);var Iu=BigInt(5),Cu=BigInt(8),Po=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
 fffffed"),Mu={p:Po,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:Cu,
 a:BigInt("0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffec"),d:BigInt("0x52036cee2\
 b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3"),Gx:BigInt("0x216936d3cd6e53fec0a4e231fdd6d\
@@ -666,27 +666,27 @@ p%s,x=Oe(m,o,s)*m%s,g=Oe(x,o,s)*m%s,w=Oe(g,e,s)*f%s;return{pow_p_5_8:Oe(w,Hi,s)*
 519_pow_2_252_3");function Li(t){return t[0]&=248,t[31]&=127,t[31]|=64,t}a(Li,"adjustScalarBytes");var ji=BigInt(
 "19681161376707505956807079304988542015446066515923890162744021073123829784752");function Hu(t,e){let n=Po,
 r=ne(e*e*e,n),o=ne(r*r*e,n),s=Uu(t*o).pow_p_5_8,i=ne(t*r*s,n),c=ne(e*i*i,n),u=i,d=ne(i*ji,n),f=c===t,
-l=c===ne(-t,n),p=c===ne(-t*ji,n);return f&&(i=u),(l||p)&&(i=d),Ti(i,n)&&(i=ne(-i,n)),{isValid:f||l,value:i}}
+l=c===ne(-t,n),p=c===ne(-t*ji,n);return f&&(i=u),(l||p)&&(i=d),Ri(i,n)&&(i=ne(-i,n)),{isValid:f||l,value:i}}
 a(Hu,"uvRatio");var Io=Mi(Mu,{uvRatio:Hu}),Di=Io.Fp;function ju(t){let{y:e}=t;return Di.toBytes(Di.div(
 No+e,No-e))}a(ju,"toMontgomery");function Du(t){let e=Io.Fp.BYTES;return ke(t,e),Li(eo(t.subarray(0,
 e))).slice(0,e)}a(Du,"toMontgomerySecret");function Lu(t){return Ui(Io,eo,Object.assign({adjustScalarBytes:Li,toMontgomery:ju,toMontgomerySecret:Du,
 zip215:!0},t))}a(Lu,"ed");var on=Lu({});var lt=globalThis.process?.versions?.node?await import("node:crypto"):void 0,Mo=a(t=>lt?.randomBytes(
-t)??crypto.getRandomValues(new Uint8Array(t)),"randomBytes");function Bt(t,e,n){if(lt){let o={kty:"O\
+t)??crypto.getRandomValues(new Uint8Array(t)),"randomBytes");function _t(t,e,n){if(lt){let o={kty:"O\
 KP",crv:"Ed25519",x:Buffer.from(t,"hex").toString("base64url")};try{let s=lt.createPublicKey({key:o,
-format:"jwk"});if(lt.verify(null,e,s,n))return!0}catch{}}return on.verify(n,e,_(t,32),{zip215:!0})}a(
-Bt,"goodSignature");function we(t){let e=!1;try{e=!on.Point.fromHex(t,!1).isSmallOrder()}catch{}h(e,
+format:"jwk"});if(lt.verify(null,e,s,n))return!0}catch{}}return on.verify(n,e,B(t,32),{zip215:!0})}a(
+_t,"goodSignature");function we(t){let e=!1;try{e=!on.Point.fromHex(t,!1).isSmallOrder()}catch{}h(e,
 `${t} is no public key, or a weak one`)}a(we,"checkKey");var Y=a(t=>L("",t).slice(0,16),"keyID"),or="\
 0".repeat(16),te=1,pt=2,qi=3,Fi=7,sr=9,Gi=10,sn=11,ir=15;function ar(t,e,n){return k(C("juno1"),K(t,
-1),_(e),n)}a(ar,"toBeSigned");function xe(t,e,n,r,o,s){let i=Bt(t,ar(e,n,r),o);h(i,`the signature of\
+1),B(e),n)}a(ar,"toBeSigned");function xe(t,e,n,r,o,s){let i=_t(t,ar(e,n,r),o);h(i,`the signature of\
  ${s} is not one of key ${Y(t)}`)}a(xe,"checkSignature");function Uo(t){let e="this client reads pla\
 in key files only";h(!t.includes("BEGIN OPENSSH PRIVATE KEY"),`this is an encrypted or OpenSSH key; ${e}\
 : see juno key decrypt`),h(!t.includes("signer ssh-agent"),`this file names a key in an SSH agent; ${e}`);
 let n=/^juno key 1\npublic ([0-9a-f]{64})\nsecret ([0-9a-f]{64})\n$/.exec(t);h(n,"this is no key fil\
-e");let r=_(n[2]),o=U(on.getPublicKey(r));return h(o===n[1],"the public key in the file is not that \
+e");let r=B(n[2]),o=U(on.getPublicKey(r));return h(o===n[1],"the public key in the file is not that \
 of the secret"),{secret:r,id:Y(o)}}a(Uo,"readKey");var qu="302e020100300506032b657004220420",Co=new WeakMap;
 function gt(t,e,n,r){let o=ar(e,n,r);if(!lt)return on.sign(o,t.secret);if(!Co.has(t.secret)){let s=Buffer.
 from(qu+U(t.secret),"hex");Co.set(t.secret,lt.createPrivateKey({key:s,format:"der",type:"pkcs8"}))}return new Uint8Array(
-lt.sign(null,o,Co.get(t.secret)))}a(gt,"sign");var Ae=["","term-start","command","batch","config","key","mode","noop"],Re=4;function mt(t){let[e,n,
+lt.sign(null,o,Co.get(t.secret)))}a(gt,"sign");var Ae=["","term-start","command","batch","config","key","mode","noop"],Te=4;function mt(t){let[e,n,
 r]=[t.u64(),t.u64(jt),t.version(1,2,3,4,5,6,7)];return{term:e,time:n,type:r,payloadHash:t.hex(32)}}a(
 mt,"readHeader");function Ce(t){let[e,n,r]=[t.u64(),t.u64(),t.u64(jt)],[o,s]=[t.version(1,2,3,4,5,6,
 7),t.sized(524288)];return h(e,"entry 0"),{index:e,term:n,time:r,type:o,payload:s,payloadHash:L("",s)}}
@@ -700,18 +700,18 @@ y=>[y.node,y.key])),p=[...o,...s].map(y=>y.node);for(let y of[o,s]){let O=y.ever
 ot in order"),h(!p.includes(0)&&new Set(p).size===p.length,"a node twice, or node 0"),h(f.size===d.length&&
 !f.has(or),"a key that is there twice"),h(c<=i.length,"more approvals wanted than there are administ\
 rators"),h(l.has(u),"a first leader who does not vote");let m=new Map(i.map(y=>[Y(y.key),y.key])),x=new Map(
-i.map(y=>[Y(y.key),y.name])),g=Math.floor((o.length-1)/3),w=Math.ceil((o.length+g+1)/2),R=L("juno1/c\
-onfig",t.since(e));return{epoch:n,voters:l,admins:m,names:x,keys:f,threshold:c,faulty:g,quorum:w,hash:R}}
-a(cr,"readMembership");function Te(t){let e=t.version(1,2,3),n=e===3?t.at:t.at-1,r=e===3?t.byte(1,2):
+i.map(y=>[Y(y.key),y.name])),g=Math.floor((o.length-1)/3),w=Math.ceil((o.length+g+1)/2),A=L("juno1/c\
+onfig",t.since(e));return{epoch:n,voters:l,admins:m,names:x,keys:f,threshold:c,faulty:g,quorum:w,hash:A}}
+a(cr,"readMembership");function Re(t){let e=t.version(1,2,3),n=e===3?t.at:t.at-1,r=e===3?t.byte(1,2):
 e;t.u64(jt);let o=t.bytes(32),s=t.byte(0,1)===1,i=cr(t),c=Ki(t),u=r===2?t.byte(1,2):0,d=a((y,O)=>String.
 fromCharCode(...o.subarray(y,O)),"tag"),f=u===2&&d(0,11)==="juno1/rules"&&o[11]>=3,l=f?o[11]:0,p=f&&
 d(12,20)==="/protect";h(!p||i.threshold,"client protection without administrators"),h(i.epoch===0,"a\
  genesis of a later epoch");let m=new Set(c.map(y=>Y(y.key)));h(m.size===c.length&&!m.has(or),"a cli\
 ent's key that is there twice");for(let y of i.keys.values())we(y);let x=L("juno1/genesis",t.since(n)),
-g=e===3?t.list(64,Fu):[];h(e!==3||g.length,"a recovered ledger without a recovery");let[w,R]=[x,0];for(let{
-ends:y,predecessor:O,term:E,next:v,at:b}of g)R+=y.length+1,h(O===w,"a recovery of another ledger"),h(
-Number(E>>32n)+1===R&&v.epoch===R,"a recovery of another epoch"),w=b.hash;return{ledger:w,open:s,membership:i,
-clients:c,upgraded:f,rules:l,protects:p,origin:x,recoveries:g}}a(Te,"readGenesis");function Ki(t){let e=t.
+g=e===3?t.list(64,Fu):[];h(e!==3||g.length,"a recovered ledger without a recovery");let[w,A]=[x,0];for(let{
+ends:y,predecessor:O,term:E,next:v,at:b}of g)A+=y.length+1,h(O===w,"a recovery of another ledger"),h(
+Number(E>>32n)+1===A&&v.epoch===A,"a recovery of another epoch"),w=b.hash;return{ledger:w,open:s,membership:i,
+clients:c,upgraded:f,rules:l,protects:p,origin:x,recoveries:g}}a(Re,"readGenesis");function Ki(t){let e=t.
 list(1e4,n=>({name:n.name(),role:n.byte(1,2),key:n.hex(32)}));h(new Set(e.map(n=>n.name)).size===e.length,
 "a client twice");for(let{key:n}of e)we(n);return e}a(Ki,"readClients");function Fu(t){let e=a(y=>({
 before:y.hex(32),entry:Ce(y),certificate:Ho(y)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(jt),
@@ -719,9 +719,9 @@ t.sized(524288)],i=t.byte(0,1)?Ho(t):void 0,[c,u]=[Nt(t,100),Nt(t,100)],d=$(s,y=
 3)===3,[E,v]=[y.hex(32),cr(y)],[b,S]=[y.hex(32),y.position()],M=O?y.byte(...Array.from({length:15},(G,q)=>q+
 1)):0,[D,P,I]=[!!(M&1),!!(M&4),!!(M&8)];return I&&Ki(y),{previous:E,next:v,predecessor:b,head:S,halted:D,
 rewound:P,sandbox:I}}),{head:f,next:l}=d;h(f.index<2n**63n-1n,"a recovery after too many entries");for(let y of l.
-keys.values())we(y);let[p,m]=[f.index+1n,L("",s)],x={index:p,hash:ee(f.hash,p,{term:r,time:o,type:Re,
-payloadHash:m})},g=a(y=>U(K(y,8)),"u64"),w=`${g(r)}${g(o)}04${m}`,R=`010201${g(r)}${g(p)}${x.hash}00${f.
-hash}${w}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,halts:u,...d,at:x,end:R}}a(Fu,"re\
+keys.values())we(y);let[p,m]=[f.index+1n,L("",s)],x={index:p,hash:ee(f.hash,p,{term:r,time:o,type:Te,
+payloadHash:m})},g=a(y=>U(K(y,8)),"u64"),w=`${g(r)}${g(o)}04${m}`,A=`010201${g(r)}${g(p)}${x.hash}00${f.
+hash}${w}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,halts:u,...d,at:x,end:A}}a(Fu,"re\
 adRecovery");function Gu(t){let e=t.at;t.version(1);let[n,r,o]=[t.u64(),t.u32(),t.byte(0,1,2,3)],s=o&
 1?t.position():void 0,i=o&2?t.position():void 0,c=t.position();h(r,"a vote of node 0");let u=t.since(
 e);return{term:n,node:r,accepted:s,prepared:i,committed:c,body:u,key:t.hex(8),signature:t.bytes(64)}}
@@ -758,14 +758,14 @@ n===2&&(h(t.uvarint(),"a program that cost nothing"),t.text(128),t.bytes(32));le
 t.since(e)),c=t.text(65536);return h((r===1?/^$/:/^E(-[A-Z0-9]+)+$/).test(o),`status ${r}, code ${o}`),
 {code:o,value:s,message:c,hash:i}}a(dr,"readResult");function Do(t){t.version(1);let[e,n,r,o]=[t.u32(),
 t.name(),t.u64(),t.hex(32)],s=t.position();h(e&&r&&s.index,"an answer of nobody or to nothing");let i=t.
-since(0),c=dr(t),u={node:e,client:n,request:r,command:o,at:s,result:c},d=k(i,_(c.hash));return{...u,
+since(0),c=dr(t),u={node:e,client:n,request:r,command:o,at:s,result:c},d=k(i,B(c.hash));return{...u,
 body:d,key:t.hex(8),signature:t.bytes(64)}}a(Do,"readAnswer");var hr="assumed: nobody has the keys of a third or more of the voters of any epoch, however old: who\
 ever has can write another history from there on, and only an entry that you know shows it",be=a(t=>Number(
-t>>32n),"epochOf");function un(t){t.slice(1).forEach((e,n)=>{let r=t[n],o=be(r.term)+(r.type===Re?1:
+t>>32n),"epochOf");function un(t){t.slice(1).forEach((e,n)=>{let r=t[n],o=be(r.term)+(r.type===Te?1:
 0);h(be(e.term)===o,"an entry of another epoch"),h(e.term>=r.term&&e.time>=r.time,"a term or a time \
 that goes back")})}a(un,"checkOrder");function lr(t,e,n){let r=[];for(let i of n.headers){let c=n.at.
 index+BigInt(r.length);if(c>>64n)break;r.push(ee(r.at(-1)??n.before,c,i))}h(n.at.index&&r[0]===n.at.
-hash,"a certificate of another entry than it brings"),un(n.headers);let o=n.first.type===Re&&be(n.first.
+hash,"a certificate of another entry than it brings"),un(n.headers);let o=n.first.type===Te&&be(n.first.
 term)===be(n.term);h(n.first.term===n.term||o,"a certificate of another term than its entry"),h(be(n.
 term)===e.epoch,`a certificate not of epoch ${e.epoch}`);let s=[];for(let i of n.votes){let[c,u]=[`n\
 ode${i.node}`,e.voters.get(i.node)],d=u&&!s.includes(i.node)&&i.term===n.term;h(d,`a vote of ${c} th\
@@ -774,7 +774,7 @@ prepared)||n.prepare&&f(i.accepted),`a vote of ${c} for something else`),h(i.key
 r a key that is not that of ${c}`),xe(u,qi,t,i.body,i.signature,c)}return h(s.length>=e.quorum,`${s.
 length} votes, ${e.quorum} are a quorum`),s}a(lr,"checkCertificate");function zi(t){return{members:t.
 membership,begin:{index:0n,hash:t.origin},time:0n}}a(zi,"firstEpoch");function dn(t,e,n){let{entry:r,
-before:o,certificate:s}=n,i=e.members,c={index:r.index,hash:ee(o,r.index,r)};h(r.type===Re&&le(c,s.at),
+before:o,certificate:s}=n,i=e.members,c={index:r.index,hash:ee(o,r.index,r)};h(r.type===Te&&le(c,s.at),
 "an epoch that ends with another entry");let u=r.index>e.begin.index&&r.time>=e.time;h(u,"an epoch t\
 hat ends too early"),h(r.index>1n||o===e.begin.hash,"a first entry that follows no genesis"),h(!s.prepare,
 "an epoch whose end is not committed"),lr(t,i,s);let d=$(r.payload,an);return Lo(t,i,d),{members:d.next,
@@ -788,7 +788,7 @@ ession")}}a(Lo,"checkChange");function et(t,e,n,r,o){let s=e.threshold>0&&o.leng
 val by ${i}, who is no administrator`),xe(u,n,t,r,c,"an approval")}}a(et,"checkApprovals");function pr(t,e,n){
 let r=tt(e,n.term,n.at),o=e[r.members.epoch+1];if(o?.recovery){if(U(n.bytes)===o.recovery.end)return{
 members:r.members,voted:[]};h(n.term<=o.recovery.term,"a certificate of a later term than the ledger\
- was recovered from")}let s=lr(t,r.members,n),i=!o||n.first.type!==Re||le(n.at,o.begin);return h(i,"\
+ was recovered from")}let s=lr(t,r.members,n),i=!o||n.first.type!==Te||le(n.at,o.begin);return h(i,"\
 an epoch with two ends"),h(n.first.time>=r.time,"an entry older than its epoch"),{members:r.members,
 voted:s}}a(pr,"checkFinal");function tt(t,e,n){let r=be(e),[o,s]=[t[r],t[r+1]];h(o,`epoch ${r}, whos\
 e members are not proven`),h(n.index>o.begin.index,`an entry of epoch ${r} before it began`);let i=!s||
@@ -807,13 +807,13 @@ d)),o.push(r(d))}n.push(Ku(n,s)),o.push(s.at.hash+s.end)}return e.forEach((s,i)=
 dn(t.ledger,n.at(-1),s)):h(r(s)===o[i],"an end of an epoch that is not the genesis's")}),n}a(wt,"pro\
 veEpochs");function Ku(t,e){let[{members:n,begin:r,time:o},s]=[t.at(-1),e.certificate],[i,c,u]=[r,BigInt(
 n.epoch)<<32n,o];if(s){let{before:x,first:g}=s;h(x&&g,"a certificate that does not stand alone"),tt(
-t,s.term,s.at),lr(e.predecessor,n,{...s,before:x,first:g}),i=g.type===Re?{index:s.at.index-1n,hash:x}:
+t,s.term,s.at),lr(e.predecessor,n,{...s,before:x,first:g}),i=g.type===Te?{index:s.at.index-1n,hash:x}:
 s.at,[c,u]=[s.term,g.time>u?g.time:u]}h(le(e.head,i),"a recovery after another entry than the certif\
 ied one"),h(e.term===c&&e.time>=u,"a recovery of another term, or before its head"),h(e.previous===n.
-hash,"a recovery of other members");let d=e.rewound?qo(n):n,f=k(_("0101"),W(pe),he(C(`superseded by \
-ledger ${e.at.hash}`)));e.sandbox||(et(e.predecessor,d,sr,_("02"+e.at.hash),e.approvals),et(e.predecessor,
-d,sn,f,e.halts));let l=i.index;if(s?.prepare){let x=s.votes.map(w=>w.committed.index).sort((w,R)=>w>
-R?-1:+(w<R)),g=x[n.faulty]>r.index?x[n.faulty]:r.index;g<l&&(l=g)}let p=[...n.names].filter(([x])=>e.
+hash,"a recovery of other members");let d=e.rewound?qo(n):n,f=k(B("0101"),W(pe),he(C(`superseded by \
+ledger ${e.at.hash}`)));e.sandbox||(et(e.predecessor,d,sr,B("02"+e.at.hash),e.approvals),et(e.predecessor,
+d,sn,f,e.halts));let l=i.index;if(s?.prepare){let x=s.votes.map(w=>w.committed.index).sort((w,A)=>w>
+A?-1:+(w<A)),g=x[n.faulty]>r.index?x[n.faulty]:r.index;g<l&&(l=g)}let p=[...n.names].filter(([x])=>e.
 approvals.some(g=>g.id===x)),m={...e,committed:l,names:p.map(([,x])=>x)};return{members:e.next,begin:e.
 at,time:e.time,recovery:m}}a(Ku,"recoveredEpoch");function Wi(t){let e=t.flatMap(n=>n.recovery??[]);
 return e.slice(e.map(n=>n.sandbox).lastIndexOf(!0)+1)}a(Wi,"recoveriesOf");function zu(t){let e=t.filter(
@@ -825,7 +825,7 @@ ted ${Me(r.time)} that `+(r.names.length?`these administrators of epoch ${be(r.t
 r.names.join(", "))}`:"every voter approved")+(r.rewound?"; a point-in-time restore left any later e\
 ntries behind":""));return e.length&&e.push("not proven: that a recovery lost no entries, or that no\
  other ledger continues the same one"),[...zu(t),...e]}a(mr,"recoverySentences");function yr(t,e,n){
-let r=e&&$(e,Te),o=[void 0,t.ledger,r?.ledger].includes(n);return h(o,`it is of ledger ${t.ledger}`),
+let r=e&&$(e,Re),o=[void 0,t.ledger,r?.ledger].includes(n);return h(o,`it is of ledger ${t.ledger}`),
 r}a(yr,"readSuccessor");function wr(t,e,n){if(!e)return mr(t.epochs);let r=wt(e);if(e.ledger!==t.ledger){
 let s=Wi(r).find(u=>u.predecessor===t.ledger);h(s,`it is of ledger ${t.ledger}, which the successor \
 does not continue`);let c=t.epochs.slice(0,be(s.term)+1).every((u,d)=>le(u.begin,r[d].begin));h(c,"t\
@@ -851,7 +851,7 @@ ck");var[xr,Fo,Go,Ko,Vi]=[1,4,5,6,7];function Xu(t,e,n){let r=new Ve(t),o=e?[xr,
 Ko],s,i=-1;for(;;){let c=r.at,u=r.byte(1,2,3,4,5,6,7);h(u!==2&&u!==3,"it begins with a state: only w\
 hole ledgers are checked here");let d=new Ve(r.bytes(r.u32()));r.bytes(4);let f=o.indexOf(e&&u===Go?
 Fo:u),l=f>i||f===i&&u!==xr;if(h(d.data.length&&l,`a frame of type ${u} in the wrong place`),i=f,u===
-xr){let p=$(d.data,Te);h((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`),s=new Wo(p);continue}
+xr){let p=$(d.data,Re);h((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`),s=new Wo(p);continue}
 if(h(s,"an export without a genesis"),u===Ko){let[p,m,x]=[d.u64(),d.u64(),d.hex(32)],g=!p&&m===s.tip.
 index&&d.at===d.data.length;return h(g&&x===L("",t.subarray(0,c)),"an export that was changed"),h(r.
 at===t.length,"something behind the end"),s}if(u===Vi)s.end($(d.data,Ju));else if(u===Go)s.record(d,
@@ -867,7 +867,7 @@ epochs.at(-1),e));return}let{index:o}=e.entry,s={index:o,hash:ee(e.before,o,e.en
 `epoch ${n} with two ends`)}record(e,n){let[r,o]=[e.bytes(1)[0],e.u64()],s=e.bytes(e.data.length-e.at);
 if(h(!n||o<=this.tip.index,"a record before its entry"),r===32){let i=$(s,ur);h(i.at.index===o,"a re\
 cord that speaks of another entry"),this.waiting.push(i),this.settle(!1)}else if(r===33){let[i,c]=$(
-s,l=>(l.version(1),[l.sized(524288),Ke(l)])),{first:u,before:d}=c,f=u.type===Re&&u.payloadHash===L("",
+s,l=>(l.version(1),[l.sized(524288),Ke(l)])),{first:u,before:d}=c,f=u.type===Te&&u.payloadHash===L("",
 i);h(f&&c.at.index===o,"a record that speaks of another entry"),this.end({before:d,certificate:c,entry:{
 index:o,payload:i,...u}})}}settle(e){for(;this.waiting.length;){let n=this.waiting[0],o=n.votes.map(
 l=>l.prepared?.index??0n).reduce((l,p)=>l>p?l:p,n.at.index);if(!(o<=this.tip.index&&Number(n.term>>32n)<
@@ -976,30 +976,32 @@ now()];if(r<n.probedAt+ta)return;n.probedAt=r;let{error:o}=await new hn(e,this.l
 (o instanceof F?![502,504].includes(o.status):!o)||n.answeredAt>=r||(this.addresses.failed(e),n.downAt=
 performance.now())}};function na(t,e){let n,r=new Promise(o=>{n=setTimeout(()=>o(void 0),e+1)});return Promise.
 race([t,r]).finally(()=>clearTimeout(n))}a(na,"within");var Ct=a(t=>btoa(Array.from(t,e=>String.fromCharCode(e)).join("")),"toBase64"),ln=a(t=>Uint8Array.from(
-atob(t),e=>e.charCodeAt(0)),"fromBase64"),Or=class t{constructor(e,n,r){this.addresses=e;this.token=
-n;this.limit=r}addresses;token;limit;static{a(this,"Gateway")}withLimit(e){return new t(this.addresses,
-this.token,e)}get failover(){let e=a(async(n,r)=>(await this.request(n,"/livez",{signal:r})).text(),
-"livez");return new Er(this.addresses,e,this.limit)}open(e){return this.attempt({signs:!1,writes:!1},
-async(n,r)=>({url:n,response:await this.request(n,e,{signal:r})}))}async send(e,n,r="POST",o){let s=n?
-{method:r,body:JSON.stringify(n)}:{},i=!!n&&!e.startsWith("/v1/query");return this.attempt({signs:o!==
-void 0,writes:i},async(c,u)=>{let d=await this.request(c,e,{...s,signal:u},o);return{headers:d.headers,
-text:await d.text()}})}async ask(e,n,r="POST",o){return JSON.parse((await this.send(e,n,r,o)).text)}attempt(e,n){
-let{addresses:r}=this,o=r.urls.length>1;return this.failover.send(async(s,i)=>(o&&r.check(s,await this.
-identity(s,i),e.signs),n(s,i)),e.writes)}async identity(e,n){let r=this.addresses.identities.get(e);
-if(r)return r;let o=await this.request(e,"/v1/genesis",{signal:n});return await o.text(),this.addresses.
-identities.set(e,o.headers),o.headers}async request(e,n,r,o){let s={"Content-Type":"application/json"};
-this.token&&(s.Authorization=`Bearer ${this.token}`),o&&(s["Idempotency-Key"]=o);let i=await fetch(String(
-e).replace(/\/+$/,"")+n,{headers:s,...r});if(i.ok)return i;let c=Cs(i.status,await i.text());throw c.
-retryAfter=ea(i.headers.get("Retry-After")),c}async retryRead(e){let n=this.limit.started();for(let r=0,
-o=0;;)try{return await e(this.withLimit(n))}catch(s){if(!Fe(s))throw s;let i=n.timeout&&!(s instanceof
-F&&s.status===500),c=Pt(s)?await n.backOff(s,++r):++o<this.addresses.urls.length+ +(s instanceof TypeError)||
-i&&await n.backOff(s,o);if(n.check(),!c)throw s}}get(e,n={}){let o=Object.entries(n).filter(([,s])=>s!==
-void 0).map(([s,i])=>`${s}=${encodeURIComponent(i)}`).join("&");return this.read(o?`${e}?${o}`:e)}async run(e,n){
-return this.read("/v1/query",pn(e,n))}async read(e,n){let r=await this.retryRead(i=>i.ask(e,n)),{warnings:o=[],
-lacks:s}=r;for(let i of o)console.warn(`juno: ${i}`);return s&&console.warn(`juno: the result lacks \
-entries 1 to ${s}, which are not held there`),r}};function pn(t,e){let n=e.map(o=>typeof o=="bigint"?
-ad(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.limited,r}a(pn,"questionBody");var ad=a(
-t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");var oa=4,cd=100,ud=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function dd(t){let e=t[0]===255&&
+atob(t),e=>e.charCodeAt(0)),"fromBase64"),Or=class t{constructor(e,n,r,o=!1){this.addresses=e;this.token=
+n;this.limit=r;this.wantsBalances=o}addresses;token;limit;wantsBalances;static{a(this,"Gateway")}withLimit(e,n=this.
+wantsBalances){return new t(this.addresses,this.token,e,n)}get failover(){let e=a(async(n,r)=>(await this.
+request(n,"/livez",{signal:r})).text(),"livez");return new Er(this.addresses,e,this.limit)}open(e){return this.
+attempt({signs:!1,writes:!1},async(n,r)=>({url:n,response:await this.request(n,e,{signal:r})}))}async send(e,n,r="\
+POST",o){let s=n?{method:r,body:JSON.stringify(n)}:{},i=!!n&&!e.startsWith("/v1/query");return this.
+attempt({signs:o!==void 0,writes:i},async(c,u)=>{let d=await this.request(c,e,{...s,signal:u},o);return{
+headers:d.headers,text:await d.text()}})}async ask(e,n,r="POST",o){return JSON.parse((await this.send(
+e,n,r,o)).text)}askWrite(e,n,r="POST",o){let s=this.wantsBalances?`${e.includes("?")?"&":"?"}balance\
+s=1`:"";return this.ask(e+s,n,r,o)}attempt(e,n){let{addresses:r}=this,o=r.urls.length>1;return this.
+failover.send(async(s,i)=>(o&&r.check(s,await this.identity(s,i),e.signs),n(s,i)),e.writes)}async identity(e,n){
+let r=this.addresses.identities.get(e);if(r)return r;let o=await this.request(e,"/v1/genesis",{signal:n});
+return await o.text(),this.addresses.identities.set(e,o.headers),o.headers}async request(e,n,r,o){let s={
+"Content-Type":"application/json"};this.token&&(s.Authorization=`Bearer ${this.token}`),o&&(s["Idemp\
+otency-Key"]=o);let i=await fetch(String(e).replace(/\/+$/,"")+n,{headers:s,...r});if(i.ok)return i;
+let c=Cs(i.status,await i.text());throw c.retryAfter=ea(i.headers.get("Retry-After")),c}async retryRead(e){
+let n=this.limit.started();for(let r=0,o=0;;)try{return await e(this.withLimit(n))}catch(s){if(!Fe(s))
+throw s;let i=n.timeout&&!(s instanceof F&&s.status===500),c=Pt(s)?await n.backOff(s,++r):++o<this.addresses.
+urls.length+ +(s instanceof TypeError)||i&&await n.backOff(s,o);if(n.check(),!c)throw s}}get(e,n={}){
+let o=Object.entries(n).filter(([,s])=>s!==void 0).map(([s,i])=>`${s}=${encodeURIComponent(i)}`).join(
+"&");return this.read(o?`${e}?${o}`:e)}async run(e,n){return this.read("/v1/query",pn(e,n))}async read(e,n){
+let r=await this.retryRead(i=>i.ask(e,n)),{warnings:o=[],lacks:s}=r;for(let i of o)console.warn(`jun\
+o: ${i}`);return s&&console.warn(`juno: the result lacks entries 1 to ${s}, which are not held there`),
+r}};function pn(t,e){let n=e.map(o=>typeof o=="bigint"?ad(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};
+return delete r.limited,r}a(pn,"questionBody");var ad=a(t=>({type:BigInt.asIntN(64,t)===t?"integer":
+"amount",value:String(t)}),"bigArgument");var oa=4,cd=100,ud=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function dd(t){let e=t[0]===255&&
 t[1]===254,n=t[0]===254&&t[1]===255;return!e&&!n?to(t).replace(/^\ufeff/,""):new TextDecoder(e?"utf-\
 16le":"utf-16be",{fatal:!0}).decode(t)}a(dd,"decode");function fd(t){h(t.length<=cd,"a number of mor\
 e than 100 characters");let e=/^(-?\d+)\.?(\d*)[eE]?(.*)$/.exec(t);h(e,`${t}, which no receipt has`);
@@ -1018,7 +1020,7 @@ f all of them can show another history",ia=/[ +\u0085\u00a0\u1680\u2000-\u200a\u
 function Xo(t){let e="";try{e=atob(t??"")}catch{}return h(t&&btoa(e)===t,"bad base64"),Uint8Array.from(
 e,n=>n.charCodeAt(0))}a(Xo,"unbase64");function Ar({checkpoint:t,path:e}){h(C(t).length<=65536,"a ch\
 eckpoint of more than 64 KiB"),h(!/[\0-\x09\x0b-\x1f]/.test(t),"a checkpoint with control characters"),
-h(e.length<=64,"a path that is too long"),e.forEach(d=>_(d,32));let n=t.lastIndexOf(`
+h(e.length<=64,"a path that is too long"),e.forEach(d=>B(d,32));let n=t.lastIndexOf(`
 
 `);h(n>=0,"a checkpoint without signatures");let r=t.slice(0,n).split(`
 `),o=t.slice(n+2).split(`
@@ -1027,10 +1029,10 @@ h(e.length<=64,"a path that is too long"),e.forEach(d=>_(d,32));let n=t.lastInde
 no number");let[s,i]=[BigInt(r[1]),Xo(r[2])];h(s<2n**63n&&i.length===32,"a size or a root that canno\
 t be");let c=o.map(d=>{let[f,l,...p]=d.split(" ");h(f==="\u2014"&&l&&!ia.test(l),"a signature of nob\
 ody");let m=Xo(p.join(" "));return h(m.length>=5,"a signature that is none"),{name:l,data:m}});return{
-text:t.slice(0,n+1),origin:r[0],size:s,root:U(i),signatures:c,path:e}}a(Ar,"readSeen");function Rr(t){
+text:t.slice(0,n+1),origin:r[0],size:s,root:U(i),signatures:c,path:e}}a(Ar,"readSeen");function Tr(t){
 let[e,n,...r]=t.split("+"),o=Xo(r.join("+"));h(e&&!ia.test(e)&&o.length===33&&o[0]===4,"no key of a \
 witness");let s=U(o.subarray(1));return we(s),h(L(e+`
-`,o).slice(0,8)===n,`a part of the key of ${e} is wrong`),{name:e,id:n,key:s}}a(Rr,"readWitness");function Tr(t,e,n,r,o){
+`,o).slice(0,8)===n,`a part of the key of ${e} is wrong`),{name:e,id:n,key:s}}a(Tr,"readWitness");function Rr(t,e,n,r,o){
 if(t){h(t.origin==="juno/"+e,"a checkpoint of another ledger"),h(n.index<=t.size,"an entry that witn\
 esses have not seen");let c=gr(L("\0",n.hash),n.index-1n,t.size,t.path);h(c===t.root,"an entry that \
 is not the one that witnesses have seen")}if(!r.length)return h(!o,`${o} of 0 witnesses: name their \
@@ -1039,11 +1041,11 @@ nothing of witnesses");let s=new Map;for(let{name:c,data:u}of t.signatures){let 
 c&&x.id===U(u.subarray(0,4)));if(!d||s.has(d.key))continue;let f=BigInt("0x"+U(u.subarray(4,12)).padStart(
 1,"0")),l=C(`cosignature/v1
 time ${f}
-${t.text}`),p=u.length===76&&f<=253402300799n;h(p&&Bt(d.key,l,u.subarray(12)),`${c} did not sign tha\
+${t.text}`),p=u.length===76&&f<=253402300799n;h(p&&_t(d.key,l,u.subarray(12)),`${c} did not sign tha\
 t`);let m=new Date(Number(f)*1e3).toISOString();s.set(d.key,`${c} has seen it in the one history tha\
 t it knows, at ${m} or before`)}let i=new Set(r.map(c=>c.key)).size===r.length;return h(i,"two witne\
 sses with the same key"),h(o>=1&&o<=r.length,`${o} of ${r.length} witnesses`),h(s.size>=o,`${s.size}\
- witnesses have cosigned, want ${o}`),[...s.values()].map(c=>`proven: ${c}`)}a(Tr,"checkSeen");function kr(t,e){if(e===void 0)return[];let n=/^[1-9]\d{0,19}\/[0-9a-f]{64}$/.test(e);h(n,"known: wa\
+ witnesses have cosigned, want ${o}`),[...s.values()].map(c=>`proven: ${c}`)}a(Rr,"checkSeen");function kr(t,e){if(e===void 0)return[];let n=/^[1-9]\d{0,19}\/[0-9a-f]{64}$/.test(e);h(n,"known: wa\
 nt the index of an entry, a slash and its whole hash");let r=BigInt(e.slice(0,-65)),o=t.index+BigInt(
 t.chain.length-1),s=`the receipt has the chain hashes of entries ${t.index} to ${o}`;h(t.index<=r&&r<=
 o,`${s}, and not of the known entry ${r}`);let i=t.chain[Number(r-t.index)]===e.slice(-64);return h(
@@ -1078,7 +1080,7 @@ of(Jo.indexOf(t))}a(Sr,"typeByte");function mn(t){return h(typeof t=="string","a
 string"),he(C(t))}a(mn,"textBytes");function xd(t){if(!Number.isFinite(t))return String(t);if(t===0)
 return Object.is(t,-0)?"-0.0":"0.0";let e=Math.abs(t);return e<1e-4||e>=1e16?t.toExponential().replace(
 /([+-])(\d)$/,"$10$2"):Number.isInteger(t)?`${t}.0`:String(t)}a(xd,"realText");function bd(t){let e=new Uint8Array(
-8),n=new DataView(e.buffer);return t.startsWith("NaN:")?(e.set(_(t.slice(4),8)),h(Number.isNaN(n.getFloat64(
+8),n=new DataView(e.buffer);return t.startsWith("NaN:")?(e.set(B(t.slice(4),8)),h(Number.isNaN(n.getFloat64(
 0)),"a NaN that is a number")):(n.setFloat64(0,Number(t)),h(t!=="NaN"&&xd(Number(t))===t,"a value th\
 at is not of type real")),e}a(bd,"realBytes");function vd(t,e){if(t==="time"){let r=/^\d{4}-/.test(e)?
 Date.parse(e):NaN,o=!Number.isNaN(r)&&new Date(r).toISOString()===e;return h(o,"a value that is not \
@@ -1086,10 +1088,10 @@ of type time"),BigInt(r)}let n=/^(0|-?[1-9]\d{0,18})$/.test(e)&&BigInt.asIntN(64
 e);return h(n,`a value that is not of type ${t}`),BigInt(e)}a(vd,"integerOf");function ca(t){return h(
 t==="true"||t==="false","a value that is not of type boolean"),+(t==="true")}a(ca,"truth");function Qo(t,e){
 h(typeof e=="string"&&t!=="any","a value that is not a string, or has no type");let n=Sr(t);return t===
-"text"||t==="amount"?k(n,mn(e)):t==="bytes"?k(n,he(_(e))):t==="real"?k(n,bd(e)):t==="boolean"?k(n,K(
+"text"||t==="amount"?k(n,mn(e)):t==="bytes"?k(n,he(B(e))):t==="real"?k(n,bd(e)):t==="boolean"?k(n,K(
 ca(e),1)):k(n,K(BigInt.asUintN(64,vd(t,e)),8))}a(Qo,"valueBytes");var es=a(t=>JSON.stringify(Object.
 keys(t).sort()),"fieldsOf");function ua(t){if(es(t)==='["type","value"]')return Qo(t.type,t.value);h(
-es(t)==='["hex","type"]'&&["text","amount"].includes(t.type),"a bad value");let e=_(t.hex),n=new TextDecoder(
+es(t)==='["hex","type"]'&&["text","amount"].includes(t.type),"a bad value");let e=B(t.hex),n=new TextDecoder(
 "utf-8",{ignoreBOM:!0}).decode(e);return h(U(C(n))!==t.hex,"UTF-8 in hexadecimal digits"),k(Sr(t.type),
 he(e))}a(ua,"typedBytes");function da({name:t,...e}){let n=t===void 0||t!==null&&/^[A-Za-z_]\w{0,63}$/.
 test(t);h(n,"an argument with a name that no parameter has");let r=e.type==="null"&&es(e)==='["type"\
@@ -1101,52 +1103,52 @@ tes");var $r="juno query receipt 1",Ed=18,Od=1e6,ha=["dialect","timezone","quoti
 "database","scope"],ts=/^[ \t\r\n]*set/i,Ad="assumed: nobody has the keys of a third or more of the \
 voters of any epoch, however old: whoever has can sign any rows, at an entry of that epoch or an inv\
 ented one";function ns(t){try{let e=typeof t=="string"?C(t):t;return e.length>32<<20?!1:gn(e,!0).format.
-startsWith($r.slice(0,-1))}catch{return!1}}a(ns,"isQueryReceipt");function Rd(t){let e=t.at;t.version(
+startsWith($r.slice(0,-1))}catch{return!1}}a(ns,"isQueryReceipt");function Td(t){let e=t.at;t.version(
 1);let n={node:t.u32(),term:t.u64(),asked:t.hex(32),at:t.position()};return h(n.node,"a reading of n\
-o node"),{...n,answer:t.hex(32),body:t.since(e),key:t.hex(8),signature:t.bytes(64)}}a(Rd,"readReadin\
-g");function Td({sql:t,settings:e,args:n,at:r}){let o=a(([u,d])=>ha.includes(u)&&d!=="","known"),s=typeof e==
+o node"),{...n,answer:t.hex(32),body:t.since(e),key:t.hex(8),signature:t.bytes(64)}}a(Td,"readReadin\
+g");function Rd({sql:t,settings:e,args:n,at:r}){let o=a(([u,d])=>ha.includes(u)&&d!=="","known"),s=typeof e==
 "object"&&!Array.isArray(e);h(s&&Object.entries(e).every(o),"a bad setting"),h(typeof t=="string"&&!ts.
 test(t),"a statement with settings in its text"),h(typeof r=="bigint"&&r>0n,"a statement that was no\
 t asked at an entry");let i=ha.filter(u=>u in e).map(u=>`${u} = '${e[u].replaceAll("'","''")}'`).join(
 ", "),c=Ht.create().update(C("juno1/typed-query"));return c.update(mn(i?`SET STATEMENT ${i} FOR ${t}`:
 t)),c.update(W(0)).update(K(r,8)).update(W(n.length)),n.forEach(u=>c.update(da(u))),U(c.digest())}a(
-Td,"questionHash");function kd({columns:t,rows:e}){h(t.length&&e.length*t.length<=Od,"no columns, or\
+Rd,"questionHash");function kd({columns:t,rows:e}){h(t.length&&e.length*t.length<=Od,"no columns, or\
  too many cells");let n=Ht.create().update(C("juno1/rows")).update(W(t.length));return t.forEach(({name:r,
 type:o})=>n.update(mn(r)).update(Sr(o))),e.forEach(r=>{h(Array.isArray(r)&&r.length===t.length,"a ro\
 w of another width"),n.update(Uint8Array.of(1)),r.forEach((o,s)=>n.update(fa(t[s].type,o)))}),U(n.update(
 Uint8Array.of(0)).update(K(e.length,8)).digest())}a(kd,"rowsHash");function Sd(t){At(t.format,"juno \
 query receipt",1),h(t.format===$r,`this program knows the format "${$r}"`),h(t.epochs.length<=4096&&
 t.readings.length<=100,"too many epochs or readings");let{index:e,previous_hash:n}=t.position;h(typeof e==
-"bigint","an index that is no number");let r=$(_(t.position.header),mt);return{words:t,genesis:$(_(t.
-genesis),Te),ends:t.epochs.map(o=>({before:U(_(o.previous_hash,32)),entry:$(_(o.entry),Ce),certificate:$(
-_(o.certificate),Ke)})),header:r,asked:Td(t.query),at:{index:e,hash:ee(U(_(n,32)),e,r)},answer:kd(t),
-readings:t.readings.map(o=>$(_(o.bytes),Rd)),seen:t.witnessed===void 0?void 0:Ar(t.witnessed)}}a(Sd,
+"bigint","an index that is no number");let r=$(B(t.position.header),mt);return{words:t,genesis:$(B(t.
+genesis),Re),ends:t.epochs.map(o=>({before:U(B(o.previous_hash,32)),entry:$(B(o.entry),Ce),certificate:$(
+B(o.certificate),Ke)})),header:r,asked:Rd(t.query),at:{index:e,hash:ee(U(B(n,32)),e,r)},answer:kd(t),
+readings:t.readings.map(o=>$(B(o.bytes),Td)),seen:t.witnessed===void 0?void 0:Ar(t.witnessed)}}a(Sd,
 "readParts");function $d(t){let e=t.words,{sql:n,settings:r,args:o,at:s}=e.query,{previous_hash:i,header:c}=e.
 position,[u,d]=[yt(t.header.term),Me(t.header.time)];return{format:$r,cluster:t.genesis.ledger,query:{
 sql:n,settings:r,args:o,at:s},columns:e.columns.map(({name:f,type:l})=>({name:f,type:l})),rows:e.rows,
 position:{...t.at,term:u,time:d,previous_hash:i,header:c},readings:t.readings.map((f,l)=>({node:`nod\
 e${f.node}`,bytes:e.readings[l].bytes})),epochs:e.epochs.map(({previous_hash:f,entry:l,certificate:p},m)=>({
 index:t.ends[m].entry.index,previous_hash:f,entry:l,certificate:p})),genesis:e.genesis,witnessed:e.witnessed&&
-{checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a($d,"inWords");function _d(t){h(t.length<=
+{checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a($d,"inWords");function Bd(t){h(t.length<=
 32<<20,"a receipt of more than 32 MiB");try{let e=gn(t,!0),n=Sd(e);return h(se(e)===se($d(n)),"words\
  that are not those of its bytes"),n}catch(e){throw e instanceof z?e:new z(`this is no query receipt\
-: ${e}`)}}a(_d,"readQueryReceipt");function Bd(t,e){let n=[];for(let o of t.readings){let[s,i]=[`nod\
+: ${e}`)}}a(Bd,"readQueryReceipt");function _d(t,e){let n=[];for(let o of t.readings){let[s,i]=[`nod\
 e${o.node}`,e.voters.get(o.node)];h(i&&!n.includes(s),`a signature of ${s}, who is no voter or twice`),
 h(be(o.term)===e.epoch,`${s} signed in another epoch`),h(o.key===Y(i),`a signature under a key that \
 is not that of ${s}`),xe(i,Ed,t.genesis.ledger,o.body,o.signature,s),h(o.asked===t.asked,`${s} signe\
 d another statement, setting, argument or index`),h(le(o.at,t.at),`${s} signed another position`),h(
 o.answer===t.answer,`${s} signed other rows or columns`),n.push(s)}let r=`${n.length} of the ${e.faulty+
-1} voter signatures`;return h(n.length>e.faulty,`the result has ${r} that it needs`),n}a(Bd,"checkRe\
-adings");function yn(t,e,n=[],r=n.length,o,s){let i=_d(typeof t=="string"?C(t):t),{query:c,columns:u,
+1} voter signatures`;return h(n.length>e.faulty,`the result has ${r} that it needs`),n}a(_d,"checkRe\
+adings");function yn(t,e,n=[],r=n.length,o,s){let i=Bd(typeof t=="string"?C(t):t),{query:c,columns:u,
 rows:d,position:f}=i.words,[l,{index:p,hash:m}]=[i.genesis.ledger,i.at],x=yr(i.genesis,o,e),g=wt(i.genesis,
 i.ends);h(p>=c.at,"a position before the entry that was asked for");let w=p>1n||f.previous_hash===i.
 genesis.origin;h(w,"a first entry that follows no genesis"),h(i.header.time>=tt(g,i.header.term,i.at).
-time,"an entry older than its epoch");let[R,y]=[g.at(-1).members,Me(i.header.time)],O=Bd(i,R),E=Tr(i.
-seen,l,i.at,n.map(Rr),r),v={ledger:l,epochs:g,index:p,term:i.header.term,chain:[m],committedIn:pe},b=[
-`proven: that is the result at entry ${p} of ${y} in ledger ${l}`,`because ${O.length} of the ${R.voters.
-size} voters of epoch ${R.epoch} signed that, and it takes ${R.faulty+1}: ${O.join(", ")}`,`proven: \
+time,"an entry older than its epoch");let[A,y]=[g.at(-1).members,Me(i.header.time)],O=_d(i,A),E=Rr(i.
+seen,l,i.at,n.map(Tr),r),v={ledger:l,epochs:g,index:p,term:i.header.term,chain:[m],committedIn:pe},b=[
+`proven: that is the result at entry ${p} of ${y} in ledger ${l}`,`because ${O.length} of the ${A.voters.
+size} voters of epoch ${A.epoch} signed that, and it takes ${A.faulty+1}: ${O.join(", ")}`,`proven: \
 the chain hash of entry ${p} is ${m}`,...aa(c.sql,c.settings),...kr(v,s),...E.map(S=>`${S}; witnesse\
-s check the entry, and not the rows`),...wr(v,x,e),`assumed: at most ${R.faulty} of those ${R.voters.
+s check the entry, and not the rows`),...wr(v,x,e),`assumed: at most ${A.faulty} of those ${A.voters.
 size} voters lie`,Ad,"not proven: that later entries have not changed the result"];return e||b.push(
 "not proven: that this is the ledger you mean; compare its hash"),{ledger:l,...c,index:p,hash:m,time:y,
 columns:u,rows:d,proven:b.map(Se)}}a(yn,"verifyQuery");function la(t){let e=a(r=>Se(se(r)),"json"),n={
@@ -1154,20 +1156,20 @@ dialect:"juno",timezone:"UTC",...t.settings};return[`proven: the statement ${e(t
 gs ${e(n)} and arguments ${e(t.args)}`,`has the columns ${e(t.columns)}`,`and exactly ${t.rows.length}\
  ${t.rows.length===1?"row":"rows"}:`,...t.rows.map(r=>`    ${e(r)}`),...t.proven]}a(la,"querySentenc\
 es");var nt=class extends z{static{a(this,"UnprovenResult")}proven;constructor(e,n){super(e),this.proven=
-n}};function Nd(t){let{status:e,code:n,value:r,message:o}=t,s=k(K(["ok","refused"].indexOf(e)+1,1),_r(
-n),_r(r)),i={status:e,code:n,value:r,message:o},c=BigInt(t.gas??0);return c&&(h(c>0n&&c<=pe,"gas tha\
-t is no number"),i={...i,gas:c,at:t.at||void 0,effects:t.effects},s=k(s,W(c),_r(t.at??""),_(t.effects,
-32))),s=k(K(c?2:1,1),s,_r(o)),{...$(s,dr),status:e,words:i}}a(Nd,"readClaimed");function _r(t){return h(
-typeof t=="string","a field of the result that is not a string"),he(C(t))}a(_r,"text");function Pd(t,e){
+n}};function Nd(t){let{status:e,code:n,value:r,message:o}=t,s=k(K(["ok","refused"].indexOf(e)+1,1),Br(
+n),Br(r)),i={status:e,code:n,value:r,message:o},c=BigInt(t.gas??0);return c&&(h(c>0n&&c<=pe,"gas tha\
+t is no number"),i={...i,gas:c,at:t.at||void 0,effects:t.effects},s=k(s,W(c),Br(t.at??""),B(t.effects,
+32))),s=k(K(c?2:1,1),s,Br(o)),{...$(s,dr),status:e,words:i}}a(Nd,"readClaimed");function Br(t){return h(
+typeof t=="string","a field of the result that is not a string"),he(C(t))}a(Br,"text");function Pd(t,e){
 switch(Ae[t]){case"command":return $(e,de);case"batch":return $(e,Qe);case"key":return $(e,cn)}}a(Pd,
-"readSigned");function Id(t){let{batch:e,answers:n,links:r,certificate:o}=t,s=$(_(t.entry.bytes),Ce),
-i=a(c=>({before:wn(c.previous_hash),entry:$(_(c.entry),Ce),certificate:$(_(c.certificate),Ke)}),"rea\
+"readSigned");function Id(t){let{batch:e,answers:n,links:r,certificate:o}=t,s=$(B(t.entry.bytes),Ce),
+i=a(c=>({before:wn(c.previous_hash),entry:$(B(c.entry),Ce),certificate:$(B(c.certificate),Ke)}),"rea\
 dEnd");return h(r.length<=131072&&t.epochs.length<=4096,"too many links or epochs"),{entry:s,before:wn(
 t.entry.previous_hash),signed:Pd(s.type,s.payload),signer:t.signer===void 0?void 0:wn(t.signer),cosigners:(t.
-cosigners??[]).map(wn),head:e&&$(_(e.head),Qe),path:(e?.path??[]).map(wn),result:t.result&&Nd(t.result),
-answers:n.map(c=>$(_(c.bytes),Do)),links:r.map(c=>$(_(c),mt)),certificate:$(_(o.bytes),Ke),ends:t.epochs.
-map(i),genesis:$(_(t.genesis),Te),seen:t.witnessed===void 0?void 0:Ar(t.witnessed)}}a(Id,"readParts");
-function wn(t){return _(t,32),t}a(wn,"hex32");var pa=a(t=>t.length?t:void 0,"unlessEmpty");function Cd(t,e){
+cosigners??[]).map(wn),head:e&&$(B(e.head),Qe),path:(e?.path??[]).map(wn),result:t.result&&Nd(t.result),
+answers:n.map(c=>$(B(c.bytes),Do)),links:r.map(c=>$(B(c),mt)),certificate:$(B(o.bytes),Ke),ends:t.epochs.
+map(i),genesis:$(B(t.genesis),Re),seen:t.witnessed===void 0?void 0:Ar(t.witnessed)}}a(Id,"readParts");
+function wn(t){return B(t,32),t}a(wn,"hex32");var pa=a(t=>t.length?t:void 0,"unlessEmpty");function Cd(t,e){
 let{entry:n,certificate:r,signed:o,head:s}=t,i;if(o?.kind===te){let{key:f,request:l,expires:p,language:m,
 text:x}=o;i={key:f,request:l,expires:p,language:m,text:x},i={...i,gas:o.gas||void 0,cosigners:pa(o.cosigners)}}
 let c=s&&o?.kind===te?o.request-s.first:0n,u=s&&{place:c,count:s.count,head:e.batch.head,path:e.batch.
@@ -1188,13 +1190,13 @@ term),p,u);h(c.index>1n||i.before===i.genesis.origin,"a first entry that follows
 index:c.index,hash:ee(i.before,c.index,c)};tt(p,c.term,g);let w=[g.hash];if(le(g,u.at))h(!d.length,"\
 links that lead nowhere");else{let S=g;for(let D of d){let P=S.index+1n;S={index:P,hash:ee(S.hash,P,
 D)},tt(p,D.term,S),w.push(S.hash)}let M=S.index+1n===u.at.index&&S.hash===u.before;h(M,"a chain that\
- does not lead to the certificate"),un([c,...d,u.first]),w.push(u.at.hash)}let R=`entry ${c.index} (${Ae[c.
+ does not lead to the certificate"),un([c,...d,u.first]),w.push(u.at.hash)}let A=`entry ${c.index} (${Ae[c.
 type]}) of ${Me(c.time)}`,y=Md(i),{result:O,problem:E}=Ud(i,g,p.at(-1).members),v={ledger:f,epochs:p,
-index:c.index,term:c.term,chain:w,committedIn:u.term},b=[`proven: ${R} is in ledger ${f}`,`proven: i\
+index:c.index,term:c.term,chain:w,committedIn:u.term},b=[`proven: ${A} is in ledger ${f}`,`proven: i\
 ts chain hash is ${g.hash}, and with it everything before it`,x.length?`because ${x.length} of the ${m.
 voters.size} voters of epoch ${m.epoch} signed that entry ${u.at.index} is final: ${x.map(S=>`node${S}`).
 join(", ")}`:`because the chain leads to the recovery at index ${u.at.index}, which the ledger's id \
-covers; no voter attests that entry`,...y,...O,...Tr(i.seen,f,g,n.map(Rr),r),...kr(v,s),...wr(v,l,e),
+covers; no voter attests that entry`,...y,...O,...Rr(i.seen,f,g,n.map(Tr),r),...kr(v,s),...wr(v,l,e),
 `assumed: at most ${m.faulty} of those ${m.voters.size} voters lie`,n.length?sa:hr];if(e||b.push("no\
 t proven: that this is the ledger you mean; compare its hash"),E)throw new nt(E,b.map(Se));return b.
 map(Se)}a(rt,"verify");function ga(t,e){let n=t.genesis.clients.find(r=>r.key===e)?.name;return n?`p\
@@ -1215,16 +1217,16 @@ cosigner"),c}a(Md,"checkSigner");function Ud(t,e,n){let{signed:r,result:o,answer
 receipt holds no result, and the command may have been refused":"")]:[]};let i=["noop","term-start"].
 includes(Ae[t.entry.type]??"")&&o.words.gas;h(i||r&&r.kind!==pt,"a result of an entry that has none");
 let c=r&&r.kind!==pt?r.request:t.entry.index,u=t.genesis.clients.find(g=>g.key===t.signer)?.name??s[0]?.
-client,d=new Set;for(let g of s){let[w,R]=[`node${g.node}`,n.voters.get(g.node)],y=g.client===u&&g.request===
+client,d=new Set;for(let g of s){let[w,A]=[`node${g.node}`,n.voters.get(g.node)],y=g.client===u&&g.request===
 c&&le(g.at,e);h(y&&g.command===t.entry.payloadHash,"an answer about something else"),h(g.result.hash===
-o.hash,"an answer with another result"),h(R&&!d.has(g.node),`an answer of ${w}, who is no voter or a\
-nswered twice`),h(g.key===Y(R),`an answer under a key that is not that of ${w}`),xe(R,Fi,t.genesis.ledger,
+o.hash,"an answer with another result"),h(A&&!d.has(g.node),`an answer of ${w}, who is no voter or a\
+nswered twice`),h(g.key===Y(A),`an answer under a key that is not that of ${w}`),xe(A,Fi,t.genesis.ledger,
 g.body,g.signature,w),d.add(g.node)}let f=s.some(g=>g.result.message===o.message);if(h(f||!s.length,
 "a message that is not that of any answer"),d.size<=n.faulty){let g=`it has ${d.size} of the ${n.faulty+
 1} voter signatures that it needs`;return{result:[],problem:`the result is not proven: ${g}; the ent\
 ry itself is proven`}}let l=o.value&&JSON.stringify(o.value),p=[o.status,o.code,l].filter(Boolean).join(
 " "),m=`${d.size}, it takes ${n.faulty+1}`,x=`voters of epoch ${n.epoch} who signed that`;return{result:[
-`proven: its result is ${p}; ${x}: ${m}`]}}a(Ud,"checkResult");var os=2n**52n,xn=a(()=>BigInt("0x"+U(Mo(8))),"random64"),Br=a(()=>os+xn()%os,"newCallTag"),Nr=a(()=>U(
+`proven: its result is ${p}; ${x}: ${m}`]}}a(Ud,"checkResult");var os=2n**52n,xn=a(()=>BigInt("0x"+U(Mo(8))),"random64"),_r=a(()=>os+xn()%os,"newCallTag"),Nr=a(()=>U(
 Mo(16)),"newIdempotencyKey");function bn(t){try{let{expires:e,request:n}=$(t,de);return e/os===1n?n:
 void 0}catch(e){if(e instanceof z)return;throw e}}a(bn,"taggedRequest");async function Pr(t,e,n){let o=pn(
 "SELECT log_index FROM commands WHERE client = ? AND request_id = ?",[e,n]),[s]=(await t.ask("/v1/qu\
@@ -1232,15 +1234,15 @@ ery",o)).rows;if(!s)throw new oe(`the gateway does not show request ${n} of ${e}
 s[0])}a(Pr,"findRequest");async function Hd(t,e,n,r){async function o(s){return(await t.ask(`/v1/ent\
 ries/${s}`)).payload_hash===L("",r)}return a(o,"isAt"),!e.replayed&&await o(e.index)?!0:o(await Pr(t,
 e.client,n))}a(Hd,"isOwn");var jd=a(({details:{reason:t,title:e}})=>t?t==="number_too_old":String(e).
-includes("too old"),"isTooOld");async function ma(t,e,n){let[r,o]=[Ct(e),bn(e)],s=await t.ask("/v1/c\
-ommands?confirm=1",{command:r}).catch(c=>{if(!o||!(c instanceof F)||c.status!==409)throw c;if(!jd(c))
-return;let u=new _e(`409: the gateway says that request ${o} is too old, which cannot be verified: c\
-heck that the command is not in the log before you send it again`);throw u.details=c.details,u}),i=s?.
-payload_hash===L("",e);delete s?.payload_hash;try{if(s&&(!o||i||await Hd(t,s,o,e)))return{...s,command:r};
-await n()}catch(c){let u=`the outcome of request ${o} cannot be confirmed: ${c}`;throw new oe(u,{cause:c})}
-throw new Le(`409: request ${o} is that of another command`)}a(ma,"submitOnce");async function Ir(t,e,n,r){
+includes("too old"),"isTooOld");async function ma(t,e,n){let[r,o]=[Ct(e),bn(e)],i=await t.askWrite("\
+/v1/commands?confirm=1",{command:r}).catch(u=>{if(!o||!(u instanceof F)||u.status!==409)throw u;if(!jd(
+u))return;let d=new Be(`409: the gateway says that request ${o} is too old, which cannot be verified\
+: check that the command is not in the log before you send it again`);throw d.details=u.details,d}),
+c=i?.payload_hash===L("",e);delete i?.payload_hash;try{if(i&&(!o||c||await Hd(t,i,o,e)))return{...i,
+command:r};await n()}catch(u){let d=`the outcome of request ${o} cannot be confirmed: ${u}`;throw new oe(
+d,{cause:u})}throw new Le(`409: request ${o} is that of another command`)}a(ma,"submitOnce");async function Ir(t,e,n,r){
 for(let o=0;;)try{return await t()}catch(s){let i=s instanceof F&&!(s instanceof oe);if(s instanceof
-Le||s instanceof _e||i&&!o)throw s;if(i||!await e.backOff(s,++o,r))throw n(s)}}a(Ir,"untilKnown");async function bt(t,e,n){let{text:r}=await t.send(`/v1/entries/${n}/receipt`),o=rs(C(r));return h(o.
+Le||s instanceof Be||i&&!o)throw s;if(i||!await e.backOff(s,++o,r))throw n(s)}}a(Ir,"untilKnown");async function bt(t,e,n){let{text:r}=await t.send(`/v1/entries/${n}/receipt`),o=rs(C(r));return h(o.
 genesis.ledger===e,`the receipt is of ledger ${o.genesis.ledger}`),h(o.entry.index===BigInt(n),`the \
 receipt is of entry ${o.entry.index}, not ${n}`),{text:r,r:o}}a(bt,"fetchReceipt");function ya({entry:t,
 signed:e},n){if(bn(n)||e?.kind!==te)return t.payloadHash===L("",n);let r=a(s=>`${s.key} ${s.request}\
@@ -1270,12 +1272,12 @@ verb==="Do")return!0;if(En[s.verb])continue;let i=e[o++];if(!i||!ka(s,i,n))retur
 return o===e.length}a(Oa,"journalMatches");function Aa(t,e,n){let r=0;for(let o of Mr(t,n)){let{verb:s,
 target:i,header:c,runs:u}=o;if(u)return!0;let d=En[s],f=Cr(o,e[r]?.actor),l={event:d,reference:i??c.
 reference,actor:f};if(d&&se({...e[r++]})!==se(l))return!1}return r===e.length}a(Aa,"pendingMatches");
-function Cr(t,e){return(t.verb==="Reverse"||t.hasIndex)&&!t.hasOf?e:t.of}a(Cr,"expectedActor");function Ra(t,e){
-let n={...t[0],memo:void 0,postings:void 0};return t.length===1&&se(n)===se({date:e})}a(Ra,"isPlainE\
-ntry");function Ta({journal:t,pending:e},n){if(!t)return(e??[]).every(({event:i})=>i==="expired");let[
+function Cr(t,e){return(t.verb==="Reverse"||t.hasIndex)&&!t.hasOf?e:t.of}a(Cr,"expectedActor");function Ta(t,e){
+let n={...t[0],memo:void 0,postings:void 0};return t.length===1&&se(n)===se({date:e})}a(Ta,"isPlainE\
+ntry");function Ra({journal:t,pending:e},n){if(!t)return(e??[]).every(({event:i})=>i==="expired");let[
 r]=t;if(e||t.length!==1||!r?.captures||!r.captures_actor)return!1;let o=Sa("Capture",r.captures,r.captures_actor);
 o.header.reference=r.captures;let s=a(i=>r.postings.filter(c=>c.side===i),"side");return vn(s("debit"),
-s("credit"),"currency")&&ka(o,r,n)}a(Ta,"isDeadlineStep");function ka(t,e,n){let r={date:n,...t.header},
+s("credit"),"currency")&&ka(o,r,n)}a(Ra,"isDeadlineStep");function ka(t,e,n){let r={date:n,...t.header},
 {tags:o}=t;return t.verb==="Reverse"&&(r.reverses=t.target??e.reverses),t.verb==="Capture"&&([r.captures,
 r.captures_actor]=[t.target,t.of],r.memo??=e.memo,o=[...new Map([...Object.entries(e.tags??{}),...o])].
 filter(([,i])=>i)),o.length&&(r.tags=Object.fromEntries(o)),se({...e,postings:void 0})===se(r)&&Kd(t,
@@ -1294,7 +1296,7 @@ runs=!0),e==="force"&&(t.force=!0),e==="pending"&&(t.verb=e),e==="of"&&([t.of,t.
 e==="index"&&(t.hasIndex=!0),e==="date"&&(t.header.date=n()),e==="ref"&&(t.header.reference=Ue(n())),
 e==="memo"&&(t.header.memo=Ue(n())||void 0),e==="tag"&&t.tags.push([Ue(n()),Ue(n())]),e==="amount"&&
 (t.amount={amount:n(),currency:n()}),e==="debit"||e==="credit"){let[r,o,s]=[Ue(n()),Ee(n()),n()];t.postings.
-push({account:r,side:e,amount:o,currency:s})}}a(zd,"readClause");var Rn=63,as="the deal's deadline has passed, but it can execute while deadlines are held";function cs(t){
+push({account:r,side:e,amount:o,currency:s})}}a(zd,"readClause");var Tn=63,as="the deal's deadline has passed, but it can execute while deadlines are held";function cs(t){
 if(typeof t=="string")return t;let e=Kt(t);if(e.length===1)return e[0].text;if(!zn(e))throw new RangeError(
 "a deal is one Group: at most 65,000 bytes, no groups");return zt(e).text}a(cs,"dealText");function Na(t){
 let e=[{}],n=/"(?:[^"\\]|\\.)*"|[A-Za-z]+|[^ \t\r\n]/gs,r=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs;for(let o=0,
@@ -1315,8 +1317,8 @@ eal")}a(Ia,"warnOfEmptyGroup");var Ca=a((t="")=>({reference:`withdrawn:${L("",C(
 { Do id ${V(t)} "(do unit)" }`}),"idWithdrawal"),Wd={open:"another proposal with its id can still ex\
 ecute; cancel the deal to end them all",paid:"it is already paid, by another command with its id",superseded:"\
 another command has used its id, so the agreement may have executed",unknown:"another proposal with \
-its id may have executed, or may still execute"};function _a(t,e){let n=Mt(t,"id")&&Wd[e];return n?[
-`deal ${V(Ur(t))}: ${n}`]:[]}a(_a,"idWarnings");var Ma="1 FROM entry_references WHERE reference = ?",
+its id may have executed, or may still execute"};function Ba(t,e){let n=Mt(t,"id")&&Wd[e];return n?[
+`deal ${V(Ur(t))}: ${n}`]:[]}a(Ba,"idWarnings");var Ma="1 FROM entry_references WHERE reference = ?",
 is="item FROM trial WHERE command = ? AND signers = ? AND what = 'code'",Ua="valid_to_index IS NULL",
 Ha=a(t=>async(e,...n)=>(await t.run(`SELECT ${e} LIMIT 1`,n)).rows[0]?.[0],"cellsOf");async function ja(t,e){
 let n=Ha(t),r=`min(subject) FROM keys WHERE role IN ('client', 'operator') AND ${Ua}`,{reference:o,body:s}=Ca(
@@ -1332,7 +1334,7 @@ d"),[i,c])}a(Vd,"dealState");function us(t){try{let e=$(t,de);return e.cosigners
 1n&&Zt(e.request)?e:void 0}catch(e){if(e instanceof z)return;throw e}}a(us,"readProposal");function On(t){
 if(!(t instanceof Uint8Array))throw new TypeError("want the bytes of a deal's file");let e=us(t);return h(
 e,"the file holds no deal: it is damaged, or a command with a request number"),e}a(On,"wantProposal");
-var ss=a(t=>k(t,C("deal")),"proposed"),Ba=a(t=>t.some(Boolean),"isSigned"),Hr=class{constructor(e,n,r){
+var ss=a(t=>k(t,C("deal")),"proposed"),_a=a(t=>t.some(Boolean),"isSigned"),Hr=class{constructor(e,n,r){
 this.gateway=e;this.genesis=n;this.key=r}gateway;genesis;key;static{a(this,"Dealer")}get signer(){if(!this.
 key)throw new TypeError("a deal has to be signed: open the ledger with a key");return this.key}sign(e){
 return gt(this.signer,te,this.genesis.ledger,e)}async findKey(e,n){let r=`SELECT subject, public_key\
@@ -1342,30 +1344,30 @@ this.genesis.clients.find(s=>n===(e==="subject"?s.name:Y(s.key)))}async keyOf(e)
 test(e))return e;let n=await this.findKey("subject",e);if(n)return Y(n.key);throw new RangeError(`no\
  client "${e}" is visible; a limited sender gives the key id`)}altered(e){let{ledger:n}=this.genesis;
 return`bad signature of key ${e}: the deal was altered, or is for another ledger than ${n}`}async party(e,n,r){
-let o=await this.findKey("key_id",e);if(o&&r){let s=ar(te,this.genesis.ledger,n);h(Bt(o.key,s,r),this.
+let o=await this.findKey("key_id",e);if(o&&r){let s=ar(te,this.genesis.ledger,n);h(_t(o.key,s,r),this.
 altered(e))}return{key:e,client:o?.name,signed:!!r}}async own(e){let[n,{id:r}]=[On(e),this.signer];if(n.
 key!==r){let o=`the deal's state is ${(await this.read(e)).state}`;throw new z(`the sender of the de\
 al is key ${n.key}, not ${r}; ${o}`)}return h(U(n.signature)===U(this.sign(ss(n.cosigned))),this.altered(
 r)),n}async propose(e,{cosigners:n,until:r}){if(!Array.isArray(n)||n.some(d=>typeof d!="string"))throw new TypeError(
 "cosigners is a list of client names or key ids");if(Ur(e),C(e).length>65536)throw new RangeError("t\
-he text of a deal has at most 64 KiB");let[o,{id:s}]=[kt+BigInt(Date.parse(Rt(r))),this.signer],i=(await Promise.
-all(n.map(d=>this.keyOf(d)))).sort();if(!i.length||i.length>Rn||new Set([s,...i]).size<=i.length)throw new RangeError(
-`want 1 to ${Rn} different cosigners besides the sender`);let c=k(W(i.length),_(i.join(""))),u=Xt(s,
+he text of a deal has at most 64 KiB");let[o,{id:s}]=[kt+BigInt(Date.parse(Tt(r))),this.signer],i=(await Promise.
+all(n.map(d=>this.keyOf(d)))).sort();if(!i.length||i.length>Tn||new Set([s,...i]).size<=i.length)throw new RangeError(
+`want 1 to ${Tn} different cosigners besides the sender`);let c=k(W(i.length),B(i.join(""))),u=Xt(s,
 o,1n,k(W(3),he(C(e)),W(0),c));for(let d of $a(e,o))An(d);return k(u,this.sign(ss(u)),new Uint8Array(
 64*i.length))}async read(e){let n=await this.terms(e);try{let[r,o]=await Vd(this.gateway,n);n.state=
-r,["open","executed","paid"].includes(r)||n.warnings.push(..._a(n.text,o))}catch(r){if(!(r instanceof
+r,["open","executed","paid"].includes(r)||n.warnings.push(...Ba(n.text,o))}catch(r){if(!(r instanceof
 F)||r instanceof oe)throw r}return n}async terms(e){let n=On(e),r=a((o,s)=>this.party(n.cosigners[s],
-n.cosigned,Ba(o)?o:void 0),"cosigner");return{ledger:this.genesis.ledger,sender:await this.party(n.key,
+n.cosigned,_a(o)?o:void 0),"cosigner");return{ledger:this.genesis.ledger,sender:await this.party(n.key,
 ss(n.cosigned),n.signature),cosigners:await Promise.all(n.cosignatures.map(r)),text:n.text,reference:Ur(
 n.text),until:new Date(Number(n.request-kt)),gas:Number(n.gas),id:Mt(n.text,"id"),warnings:[...$a(n.
 text,n.request)],state:"unknown"}}async cosign(e,n){let[r,{id:o}]=[On(e),this.signer],{text:s,warnings:i}=await this.
 terms(e);return h(s===n,`the deal has another text than the agreed one: ${s}`),h(r.cosigners.includes(
 o),`the sender has not named key ${o} as a cosigner`),i.forEach(An),r.cosignatures[r.cosigners.indexOf(
 o)]=this.sign(r.cosigned),k(r.cosigned,r.signature,...r.cosignatures)}async numbered(e,n){let r=await this.
-own(e),o=r.cosigners.filter((i,c)=>!Ba(r.cosignatures[c]));h(!o.length,`the deal is not signed yet b\
+own(e),o=r.cosigners.filter((i,c)=>!_a(r.cosignatures[c]));h(!o.length,`the deal is not signed yet b\
 y ${o.join(", ")}`),Pa(r.request)&&An(as);let s=Xt(r.key,n,r.request,r.terms);return k(s,this.sign(k(
 s,...r.cosignatures)),...r.cosignatures)}async warnAfterWithdrawal(e){let{key:n,text:r}=On(e);if(n!==
-this.signer.id)return;let o=ja(this.gateway,Mt(r,"id")).catch(()=>"unknown");_a(r,await o).forEach(An)}async withdrawal(e,n){
+this.signer.id)return;let o=ja(this.gateway,Mt(r,"id")).catch(()=>"unknown");Ba(r,await o).forEach(An)}async withdrawal(e,n){
 if(!On(e).cosigners.includes(this.signer.id)){let{text:u}=await this.own(e);if(!n)return`Group ref ${V(
 Ur(u))} { }`;h(Mt(u,"id"),"not cancelled: a deal without an id can only be withdrawn")}let{id:r,sender:o}=await this.
 terms(e);h(r,`not withdrawn: the sender of the deal is key ${o.key}, and without an id only the send\
@@ -1382,33 +1384,35 @@ e),"same"),Ga=a(t=>[t.event.replace("failed","expired"),t.reference,t.actor],"na
 let r=e?.reverses_actor??n,o=t.verb==="Reverse"?Cr(t,r):n;return e?.force===t.force&&r===o}a(Yd,"add\
 edFieldsMatch");function Zd(t,e){let{verb:n,target:r=t.header.reference,postings:o}=t,s=Cr(t,e?.actor);
 return!e||!Fa(Ga(e),[Da[n],r,s])?!1:n!=="pending"?!0:e.postings.every(c=>c.delta===c.amount)&&vn(e.postings,
-o,"account","side","currency")}a(Zd,"changeMatches");async function*Ka(t,e,n,r,o){let s=Number(n),i=`follow=1&payload=1${r?"&journal=all":""}${o?"&pendin\
-g=all":""}`;for(let c=s===1?e:void 0;;){let u=1e3;try{let{url:d,response:f}=await t.open(`/v1/entrie\
-s?from=${s}&${i}`);if(r&&f.headers.get("Juno-Journal")!=="all")throw await f.body.cancel(),new z("th\
-e gateway has postings of journal commands only: upgrade it");if(o&&f.headers.get("Juno-Pending")!==
-"all")throw await f.body.cancel(),new z("the gateway has no pending_changes: upgrade it and the node\
-s");for await(let l of ef(f,t,d)){let p=ds(s,()=>Xd(JSON.parse(l),s,c)),x=p.payload===void 0&&p.type===
-"command"?(await bt(t,e,s)).r:void 0,g=ds(s,()=>Jd(p,x?.entry.payload));try{ds(s,()=>{Qd(o?La(p):p,r,
-g);let w=o?qa(p,g):!p.pending_changes;h(w,`the content of entry ${s} was altered`)})}catch(w){throw await js(
-t,s),w}[c,s]=[p.hash,s+1],yield p}}catch(d){if(!Fe(d))throw d;u=Math.min(Math.max(It(d),u),Zo)}await t.
-limit.pause(u)}}a(Ka,"followLog");function ds(t,e){try{return e()}catch(n){throw n instanceof z?n:new z(
-`entry ${t} is malformed: ${n}`)}}a(ds,"refuseMalformed");function Xd(t,e,n=t.prev_hash){h(t.index===
-e,`entry ${e} was left out`);let r=(t.prev_hash??(e===1&&n))===n;h(r,`entry ${e} does not follow the\
- one before it`),_(n,32),_(t.payload_hash,32);let[o,s]=t.term.split(".").map(BigInt),[i,c]=[o<<32n|s,
-BigInt(Date.parse(t.time))],u={term:i,time:c,type:Ae.indexOf(t.type),payloadHash:t.payload_hash};for(let l=Ae.
-length;u.type<0&&l<256;l++)if(t.hash===ee(n,BigInt(e),{...u,type:l}))throw new De(`the type of entry\
- ${e}`);let d=t.term===yt(i)&&t.time===Me(c),f=t.hash===ee(n,BigInt(e),u);return h(d&&f,`entry ${e} \
-was altered`),t}a(Xd,"checkLink");function Jd(t,e){let n=`the content of entry ${t.index} was altere\
-d`,r=t.payload===void 0?e:_(t.payload);if(h(!r||L("",r)===t.payload_hash,n),t.type==="key"&&delete t.
-command,t.type!=="command"){h(!t.command,n);return}let[o,s]=[$(r,de),t.command];return h(s.key===o.key&&
-BigInt(s.request)===o.request,n),(s.text??"")!==o.text&&(h(o.language===3&&va(o.text),n),s.text=Ea(o.
-text)),o}a(Jd,"checkContent");function Qd(t,e,n){let r=`the content of entry ${t.index} was altered`,
-o=t.time.slice(0,10);if(t.type==="noop"||t.type==="term-start")return h(Ta(t,o),r);if(!n)return h(!t.
-journal&&!t.pending,r);let s=t.command;if(t.pending){let c=n.language===3&&s.status==="applied";h(c&&
-Aa(n.text,t.pending,s.client),r)}if(!t.journal)return;let i=n.language===3?Oa(n.text,t.journal,o,s.client):
-e&&Ra(t.journal,o);h(i&&s.status==="applied",r)}a(Qd,"checkMovements");async function*ef(t,e,n){let[
-r,o]=[t.body.getReader(),new TextDecoder];try{for(let s="";;){let{done:i,value:c}=await e.failover.readFeed(
-n,r.read());if(i)return;let u=(s+o.decode(c,{stream:!0})).split(`
+o,"account","side","currency")}a(Zd,"changeMatches");async function*Ka(t,e,n,r,o,s){let i=Number(n),c=`follow=1&payload=1${r?"&journal=all":""}${o?"&pend\
+ing=all":""}`;s&&(c+="&balances=1");for(let u=i===1?e:void 0;;){let d=1e3;try{let{url:f,response:l}=await t.
+open(`/v1/entries?from=${i}&${c}`);if(r&&l.headers.get("Juno-Journal")!=="all")throw await l.body.cancel(),
+new z("the gateway has postings of journal commands only: upgrade it");if(o&&l.headers.get("Juno-Pen\
+ding")!=="all")throw await l.body.cancel(),new z("the gateway has no pending_changes: upgrade it and\
+ the nodes");if(s&&l.headers.get("Juno-Balances")!=="1")throw await l.body.cancel(),new z("the gatew\
+ay has no balances in its feed: upgrade it");for await(let p of ef(l,t,f)){let m=ds(i,()=>Xd(JSON.parse(
+p),i,u)),g=m.payload===void 0&&m.type==="command"?(await bt(t,e,i)).r:void 0,w=ds(i,()=>Jd(m,g?.entry.
+payload));try{ds(i,()=>{Qd(o?La(m):m,r,w);let A=o?qa(m,w):!m.pending_changes;h(A,`the content of ent\
+ry ${i} was altered`)})}catch(A){throw await js(t,i),A}s&&(m.balances??=[]),[u,i]=[m.hash,i+1],yield m}}catch(f){
+if(!Fe(f))throw f;d=Math.min(Math.max(It(f),d),Zo)}await t.limit.pause(d)}}a(Ka,"followLog");function ds(t,e){
+try{return e()}catch(n){throw n instanceof z?n:new z(`entry ${t} is malformed: ${n}`)}}a(ds,"refuseM\
+alformed");function Xd(t,e,n=t.prev_hash){h(t.index===e,`entry ${e} was left out`);let r=(t.prev_hash??
+(e===1&&n))===n;h(r,`entry ${e} does not follow the one before it`),B(n,32),B(t.payload_hash,32);let[
+o,s]=t.term.split(".").map(BigInt),[i,c]=[o<<32n|s,BigInt(Date.parse(t.time))],u={term:i,time:c,type:Ae.
+indexOf(t.type),payloadHash:t.payload_hash};for(let l=Ae.length;u.type<0&&l<256;l++)if(t.hash===ee(n,
+BigInt(e),{...u,type:l}))throw new De(`the type of entry ${e}`);let d=t.term===yt(i)&&t.time===Me(c),
+f=t.hash===ee(n,BigInt(e),u);return h(d&&f,`entry ${e} was altered`),t}a(Xd,"checkLink");function Jd(t,e){
+let n=`the content of entry ${t.index} was altered`,r=t.payload===void 0?e:B(t.payload);if(h(!r||L("",
+r)===t.payload_hash,n),t.type==="key"&&delete t.command,t.type!=="command"){h(!t.command,n);return}let[
+o,s]=[$(r,de),t.command];return h(s.key===o.key&&BigInt(s.request)===o.request,n),(s.text??"")!==o.text&&
+(h(o.language===3&&va(o.text),n),s.text=Ea(o.text)),o}a(Jd,"checkContent");function Qd(t,e,n){let r=`\
+the content of entry ${t.index} was altered`,o=t.time.slice(0,10);if(t.type==="noop"||t.type==="term\
+-start")return h(Ra(t,o),r);if(!n)return h(!t.journal&&!t.pending,r);let s=t.command;if(t.pending){let c=n.
+language===3&&s.status==="applied";h(c&&Aa(n.text,t.pending,s.client),r)}if(!t.journal)return;let i=n.
+language===3?Oa(n.text,t.journal,o,s.client):e&&Ta(t.journal,o);h(i&&s.status==="applied",r)}a(Qd,"c\
+heckMovements");async function*ef(t,e,n){let[r,o]=[t.body.getReader(),new TextDecoder];try{for(let s="";;){
+let{done:i,value:c}=await e.failover.readFeed(n,r.read());if(i)return;let u=(s+o.decode(c,{stream:!0})).
+split(`
 `);s=u.pop(),yield*u.filter(Boolean)}}finally{await r.cancel()}}a(ef,"lines");var za=1e3,fs="SELECT kind FROM accounts WHERE name = ? LIMIT 1",Wa={sql:a(t=>`SELECT log_index, op,\
  side, amount, currency, balance_after, actor, reference, date, memo, committed_at FROM postings WHE\
 RE account = ? AND log_index >= ? ${t}`,"sql"),key:["log_index","op"],fields:"index _ side amount cu\
@@ -1421,7 +1425,7 @@ run({sql:fs,at:n},[e]);if(r.rows.length)return r;throw qt(404,"E-NOACCT",`there 
 stringify(e)}`)}a(hs,"requireAccount");async function Ya(t,e,n){let{rows:r}=await t.run({sql:"SELECT\
  1 FROM currencies WHERE name = ?",at:n},[e]);if(!r.length)throw qt(404,"E-CURRENCY",`there is no cu\
 rrency ${JSON.stringify(e)}`)}a(Ya,"requireCurrency");async function*ls(t,{sql:e,key:n,fields:r},o,s){
-Be(o,"account");let i=(await hs(t,o,s.at)).head.index,c=r.split(" ");for(let u=[];;){let d=u.length?
+_e(o,"account");let i=(await hs(t,o,s.at)).head.index,c=r.split(" ");for(let u=[];;){let d=u.length?
 `AND (${n}) > (${n.map(()=>"?")})`:"",f={sql:`${e(d)} ORDER BY ${n} LIMIT ${za}`,at:i},{rows:l}=await t.
 run(f,[o,u[0]??s.start??1,...u]);for(let p of l){let m=Object.fromEntries(c.map((x,g)=>[x,p[g]]));delete m.
 _,yield{...m,side:m.side==="D"?"debit":"credit"}}if(l.length<za)return;u=l.at(-1).slice(0,n.length)}}
@@ -1440,15 +1444,15 @@ ent");let{headers:o,text:s}=await t.send("/v1/query/receipt",n),i=o.get("Juno-Wa
 !l,"the receipt is limited to some accounts; pass limited: true to accept that");let m=d===(n.dialect||
 "juno")&&f===(n.timezone??"");h(m&&!Object.keys(p).length,"the receipt has other settings"),h(!n.at||
 c.at===BigInt(n.at),`the receipt was asked at entry ${c.at}`);let x=JSON.parse(JSON.stringify(n.args)).
-map(tf),g=x.length===c.args.length&&c.args.every((w,R)=>w.name===void 0&&nf(x[R],w));return h(g,"the\
+map(tf),g=x.length===c.args.length&&c.args.every((w,A)=>w.name===void 0&&nf(x[A],w));return h(g,"the\
  receipt has other arguments"),s}a(Xa,"fetchQueryReceipt");var ps=2,gs=1,rf=524288,ms=1025,Ja=1n<<22n,Qa=a(t=>t+Ja+xn()%Ja,"farAhead");function ec(t,e){let n=L(
 "juno1/client-batch",C(t.join(`
 `))).slice(0,32);return[co(`Group key ${V(e)} digest "${n}"`,t[0]),...t.slice(1)]}a(ec,"keyedTexts");
 function of(t){let e=t.map(n=>L("\0",n));for(;e.length>1;){let n=[];for(let r=0;r<e.length;r+=2)n.push(
 r+1<e.length?L("",e[r],e[r+1]):e[r]);e=n}return e[0]}a(of,"rootOf");function sf(t){let e=new Uint8Array(
 t.reduce((r,o)=>r+o.length,0)),n=0;for(let r of t)e.set(r,n),n+=r.length;return e}a(sf,"joinAll");function ys(t,e,n,r,o=ps){
-let s=_(t.id),i=k(K(257,2),s),c=W(Br()),u=r.map((p,m)=>k(i,W(n+BigInt(m)),c,K($e(p),1),he(C(p)))),d=k(
-W(n),W(u.length)),f=k(K(o,1),s,d,_(of(u))),l=new Uint8Array(o===gs?1:0);return sf([l,f,gt(t,pt,e,f),
+let s=B(t.id),i=k(K(257,2),s),c=W(_r()),u=r.map((p,m)=>k(i,W(n+BigInt(m)),c,K($e(p),1),he(C(p)))),d=k(
+W(n),W(u.length)),f=k(K(o,1),s,d,B(of(u))),l=new Uint8Array(o===gs?1:0);return sf([l,f,gt(t,pt,e,f),
 ...u.map(he)])}a(ys,"signBatch");function tc(t,e){let n=[],r=0;for(let o of t.slice(0,Math.min(e,ms-
 1))){if(r>rf||r&&/\b(Do|run)\s*"[^A-Za-z]/.test(o))break;n.push(o),r+=C(o).length}return n}a(tc,"fir\
 stTexts");function nc(t,e){let n=new Ve(t[0]?t:t.subarray(1));return Qe(n),Array.from({length:e},()=>n.
@@ -1457,10 +1461,10 @@ sized(524288))}a(nc,"firstCommands");var rc=a(t=>nc(t,1)[0],"firstCommand");asyn
 /v1/batches/each",{outcomes:o}=await ic(t,r,e);if(o.length!==n)throw new oe(`the gateway has ${o.length}\
  outcomes for ${n} commands`);let s=o.findIndex(({code:c},u)=>u>0&&c==="E-BATCH");return nc(e,s<0?n:
 s).map((c,u)=>({...o[u],command:Ct(c)}))}a(sc,"submitEachOnce");async function ic(t,e,n){try{return await t.
-ask(e,{batch:Ct(n)})}catch(r){if(!(r instanceof F)||r.status!==409)throw r;let o=bn(rc(n));if(!o)throw r;
-let s=new _e(`409: the gateway says that the requests from ${o} on are used or too old, which cannot\
- be verified: check that the batch is not in the log before you send it again`);throw s.details=r.details,
-s}}a(ic,"postBatch");var af="SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?";async function cf(t,e){
+askWrite(e,{batch:Ct(n)})}catch(r){if(!(r instanceof F)||r.status!==409)throw r;let o=bn(rc(n));if(!o)
+throw r;let s=new Be(`409: the gateway says that the requests from ${o} on are used or too old, whic\
+h cannot be verified: check that the batch is not in the log before you send it again`);throw s.details=
+r.details,s}}a(ic,"postBatch");var af="SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?";async function cf(t,e){
 let n=a(async({id:o})=>(await t.ask(`/v1/keys/${o}`)).client,"owner");if(e.length)return Promise.all(
 e.map(n));let r=(await t.send("/v1/genesis")).headers.get("Juno-Signer");if(r)return new URLSearchParams(
 r).getAll("client");throw new F("the gateway names no client that it signs as: open the ledger with \
@@ -1472,27 +1476,27 @@ fromEntries(s),changes:i}}a(ac,"tryCommand");var jr=class{static{a(this,"Turns")
 begin:a(()=>{},"begin")},s=new Promise(i=>o.begin=i);this.waiting.add(o),this.admit();try{return await n.
 wait(s),await r()}finally{this.waiting.delete(o),this.running.delete(o),this.admit()}}admit(){for(let e of this.
 waiting){let[n]=this.running;if(n&&(n.alone||e.alone||this.running.size===256))return;this.waiting.delete(
-e),this.running.add(e),e.begin()}}};var uf=64,df=256n,ff=2048n,hf=1024,Tn=class t extends ut{constructor(n,r,o,s){super();this.gateway=n;
+e),this.running.add(e),e.begin()}}};var uf=64,df=256n,ff=2048n,hf=1024,Rn=class t extends ut{constructor(n,r,o,s){super();this.gateway=n;
 this.key=r;this.hash=o;this.genesis=s}gateway;key;hash;genesis;static{a(this,"Ledger")}numbers={next:1n};rules=new Set;outcomes=[];turns=new jr;cosigners=[];raises=!1;static async open(n,r={}){
 let o=new Or(new br(n),r.token,new xt(r.timeout)),s=o.withLimit(o.limit.started()),{genesis:i}=await s.
-get("/v1/genesis"),c=$(ln(i),Te),u=c.ledger,d=new t(o,r.key,u,c);if(h((r.ledger??u)===u,`${d.url} se\
+get("/v1/genesis"),c=$(ln(i),Re),u=c.ledger,d=new t(o,r.key,u,c);if(h((r.ledger??u)===u,`${d.url} se\
 rves ledger ${u}`),d.raises=!!r.raiseOnRefusal,!r.key)return d;let f=await s.get(`/v1/keys/${r.key.id}`);
 return d.numbers.next=BigInt(f.next_request),d}get url(){return this.gateway.addresses.current}withOptions(n){
-Ne(n,["timeout","signal","cosigners"]);let{limit:r}=this.gateway,{timeout:o=r.timeout,signal:s=r.signal,
-cosigners:i}=n,c=this.withLimit(new xt(o,s));if(i===void 0)return c;if(!this.key)throw new TypeError(
+Ne(n,["timeout","signal","cosigners","balances"]);let{limit:r}=this.gateway,{timeout:o=r.timeout,signal:s=r.
+signal,cosigners:i}=n,c=this.withLimit(new xt(o,s),n.balances);if(i===void 0)return c;if(!this.key)throw new TypeError(
 "cosigners need a ledger that is opened with a key");if(!i.every(d=>d?.id))throw new TypeError("a co\
-signer is a key from readKey");if(new Set([this.key,...i].map(d=>d.id)).size<=i.length||i.length>Rn)
-throw new RangeError(`want at most ${Rn} different cosigners besides the sender`);return c.cosigners=
-[...i].sort((d,f)=>d.id<f.id?-1:1),c}withLimit(n){let r=this.gateway.withLimit(n);return Object.assign(
-Object.create(Object.getPrototypeOf(this)),this,{gateway:r})}started(){let n=this.withLimit(this.gateway.
-limit.started());return n.raises=!1,n}async declinable(n){if(!this.raises)return n;let r=await n.catch(
-o=>{throw o instanceof F&&o.details.code?.startsWith("E-")&&!Fe(o)?new Tt(o.details):o});if(r.status!==
-"applied")throw new Tt(r);return r}async skipUsedNumbers(n){let{numbers:r}=this,o=await this.gateway.
-ask(`/v1/keys/${this.key.id}`),s=BigInt(o.highest_request??o.next_request-1);s-r.next>=n&&(r.next=s+
-1n+xn()%df)}sign(n,r=Cn(n),o=0){let{key:s,cosigners:i}=this;if(!s)throw new Error("a command has to \
-be signed: open the ledger with a key");let c=k(W(this.numbers.next++),W(o||Br())),u=i.map(({id:m})=>_(
-m)),d=k(K(u.length?258:256,2),_(s.id),c),f=u.length?[W(0),W(u.length),...u]:[],l=k(d,K(r,1),he(C(n)),
-...f),p=i.map(m=>gt(m,te,this.hash,l));return k(l,gt(s,te,this.hash,k(l,...p)),...p)}async submit(n,r){
+signer is a key from readKey");if(new Set([this.key,...i].map(d=>d.id)).size<=i.length||i.length>Tn)
+throw new RangeError(`want at most ${Tn} different cosigners besides the sender`);return c.cosigners=
+[...i].sort((d,f)=>d.id<f.id?-1:1),c}withLimit(n,r){let o=this.gateway.withLimit(n,r);return Object.
+assign(Object.create(Object.getPrototypeOf(this)),this,{gateway:o})}started(){let n=this.withLimit(this.
+gateway.limit.started());return n.raises=!1,n}async declinable(n){if(!this.raises)return n;let r=await n.
+catch(o=>{throw o instanceof F&&o.details.code?.startsWith("E-")&&!Fe(o)?new Rt(o.details):o});if(r.
+status!=="applied")throw new Rt(r);return r}async skipUsedNumbers(n){let{numbers:r}=this,o=await this.
+gateway.ask(`/v1/keys/${this.key.id}`),s=BigInt(o.highest_request??o.next_request-1);s-r.next>=n&&(r.
+next=s+1n+xn()%df)}sign(n,r=Cn(n),o=0){let{key:s,cosigners:i}=this;if(!s)throw new Error("a command \
+has to be signed: open the ledger with a key");let c=k(W(this.numbers.next++),W(o||_r())),u=i.map(({
+id:m})=>B(m)),d=k(K(u.length?258:256,2),B(s.id),c),f=u.length?[W(0),W(u.length),...u]:[],l=k(d,K(r,1),
+he(C(n)),...f),p=i.map(m=>gt(m,te,this.hash,l));return k(l,gt(s,te,this.hash,k(l,...p)),...p)}async submit(n,r){
 if(this.raises)return this.declinable(this.started().submit(n,r));if(us(n))return this.started().submitDeal(
 n,r);let{gateway:o}=this.started(),s=a(d=>new qe(n,d),"unknown"),i=a(()=>xa(o,this.hash,n),"taken"),
 c=n[0]===ps?oc:ma,u=a(()=>c(o,n,i),"attempt");return this.remember(await Ir(u,o.limit,s,r))}remember(n){
@@ -1500,7 +1504,7 @@ return this.outcomes.push({...n})>hf&&this.outcomes.shift(),n}async send(n,r){re
 this.sendText(n,r))}sendText(n,r){let o=this.started(),s=a(()=>o.submit(o.sign(n),r),"attempt"),i=!Dt(
 n);return this.turns.take(!1,o.gateway.limit,()=>o.renumbering(n,s,i))}async renumbering(n,r,o=!0){for(let s=1;;s++){
 let i=s===1?ff:0n;this.key&&(o||s>1)&&await this.skipUsedNumbers(i).catch(()=>{});try{return await r()}catch(c){
-if(!(c instanceof Le||c instanceof _e&&Dt(n))||s===uf)throw c}}}sendBatch(n,r,o){let{numbers:s}=this,
+if(!(c instanceof Le||c instanceof Be&&Dt(n))||s===uf)throw c}}}sendBatch(n,r,o){let{numbers:s}=this,
 i=ec(r,o??Nr()),c=i.length>=ms,u=a(async()=>{let d=c?Qa(s.next):s.next,f=d+BigInt(i.length);c||(s.next=
 f);let l=await this.submit(ys(n,this.hash,d,i));return s.next<f&&(s.next=f),l},"attempt");return this.
 turns.take(c,this.gateway.limit,()=>this.renumbering(i[0],u))}get dealer(){return new Hr(this.gateway,
@@ -1524,7 +1528,7 @@ started().sendWrite(o,Ft(n,[o])))}async sendWrite(n,r){return await this.require
 this.send(r?jn(n.text,r):n.text):this.haveSigned(n,r??Nr())}async haveSigned({method:n,path:r,body:o},s){
 let{gateway:i}=this;i.addresses.urls.length>1&&await this.requireRules([{needs:"an unsigned write th\
 rough several gateways",rules:Ms}]);let c=a(u=>new qe(new Uint8Array,u,s),"unknown");return Ir(()=>i.
-ask(r,o,n,s),i.limit,c)}get dryRun(){return new Fn(async(n,r)=>{let[o,s]=[r(),this.started()];if(Ft(
+askWrite(r,o,n,s),i.limit,c)}get dryRun(){return new Fn(async(n,r)=>{let[o,s]=[r(),this.started()];if(Ft(
 n,[o]))throw new TypeError("a dry run takes no idempotencyKey");return await s.requireRules([o]),ac(
 s.gateway,this.key?[this.key,...this.cosigners]:[],o.text)})}async postAll(n,r={}){return this.declinable(
 this.started().sendAll(oi(n),r,!0))}async applyAll(n,r={}){let o=this.cosigners.length>0;return this.
@@ -1538,7 +1542,7 @@ o),o.length&&!this.key){let u={method:"POST",path:"/v1/batches/each",body:mo(o)}
 u,i)).outcomes}let c=[];try{if(o.length){let d=await s.send(jn("(now)",i));if(d.code==="E-IDEMPOTENC\
 Y")return o.map(()=>d)}let u=o.map(({text:d},f)=>jn(d,`${i} ${f}`));await s.sendEach(u,c)}catch(u){throw!c.
 length&&!(u instanceof qe)?u:new qe(new Uint8Array,u,i)}return c}async balance(n,r,o={}){Ne(o,["at"]),
-Be(n,"account");let{gateway:s}=this.started(),i=await s.get("/v1/balances",{account:n,...o}),c=i.balances.
+_e(n,"account");let{gateway:s}=this.started(),i=await s.get("/v1/balances",{account:n,...o}),c=i.balances.
 find(f=>f.currency===r);if(c)return c;let u=(await hs(s,n,i.index)).rows[0][0];return await Ya(s,r,i.
 index),{account:n,kind:u,currency:r,balance:"0",book_balance:"0",...{pending_debits:"0",pending_credits:"\
 0",available:"0",version:0}}}async balances(n,r={}){if(n==="")throw new RangeError("account is empty");
@@ -1563,10 +1567,11 @@ return this.gateway.retryRead(async o=>{let s=await bt(o,this.hash,n);for(let i 
 hash,s.r,i);return s})}async prove(n,r=[],o){if(!n.command)throw new RangeError("the gateway signed \
 this command: verify its receipt instead");let{text:s,r:i}=await this.agreeingReceipt(n.index,[n]),c=rt(
 s,this.hash,r,o);if(!i.result)throw new nt("the receipt holds no result",c);return c}follow(n=1,{journal:r,
-pending:o}={}){if(r!==void 0&&r!=="all")throw new TypeError('journal: want "all"');if(o!==void 0&&o!==
-"all")throw new TypeError('pending: want "all"');return Ka(this.gateway,this.hash,n,!!(r??o),!!o)}async proveEntry(n,r=[],o){
-let{text:s,r:i}=await this.agreeingReceipt(n.index,[]),c=ee(i.before,i.entry.index,i.entry)===n.hash;
-return h(c,`entry ${n.index} of the feed is not the ledger's`),rt(s,this.hash,r,o)}};function lf(t,e){if(!globalThis.process?.getBuiltinModule)throw new Error("Scratch needs Node 20.16 \
+pending:o,balances:s}={}){if(r!==void 0&&r!=="all")throw new TypeError('journal: want "all"');if(o!==
+void 0&&o!=="all")throw new TypeError('pending: want "all"');let i=!!(r??o);return Ka(this.gateway,this.
+hash,n,i,!!o,!!s)}async proveEntry(n,r=[],o){let{text:s,r:i}=await this.agreeingReceipt(n.index,[]),
+c=ee(i.before,i.entry.index,i.entry)===n.hash;return h(c,`entry ${n.index} of the feed is not the le\
+dger's`),rt(s,this.hash,r,o)}};function lf(t,e){if(!globalThis.process?.getBuiltinModule)throw new Error("Scratch needs Node 20.16 \
 or later");let n=process.getBuiltinModule("node:child_process").spawn(t,e),{createInterface:r}=process.
 getBuiltinModule("node:readline"),o=r({input:n.stdout})[Symbol.asyncIterator](),s="",i=a(u=>s=(s+u).
 slice(-2e3),"note");n.on("error",i),n.stdin.on("error",i),n.stderr.on("data",i);let c=new Promise(u=>n.
@@ -1579,11 +1584,11 @@ length)throw new TypeError("want a list of clients");let r=["gateway","--scratch
 n-as",e[0]],o=lf(n,r);return new t(o,e,await o.reply())}get url(){return this.newest.url}get now(){return new Date(
 this.newest.time)}key(e){if(!this.clients.includes(e))throw new RangeError(`there is no client ${e}:\
  want one of ${this.clients.join(", ")}`);let{readFileSync:n}=process.getBuiltinModule("node:fs");return Uo(
-n(`${this.newest.directory}/keys/${e}.key`,"utf8"))}async ledger(e,n={}){return Tn.open(this.url,{...n,
+n(`${this.newest.directory}/keys/${e}.key`,"utf8"))}async ledger(e,n={}){return Rn.open(this.url,{...n,
 key:this.key(e)})}async advance(e){this.gateway.send(`advance ${In(e)}`),this.newest=await this.gateway.
-reply()}close(){return this.gateway.stop()}};export{Kn as Batch,Tt as Declined,Tn as Ledger,De as Newer,_e as NumberTooOld,Le as NumberUsed,Lt as PendingReference,
+reply()}close(){return this.gateway.stop()}};export{Kn as Batch,Rt as Declined,Rn as Ledger,De as Newer,Be as NumberTooOld,Le as NumberUsed,Lt as PendingReference,
 F as Problem,z as Refused,ws as Scratch,oe as Unavailable,qe as Unknown,nt as UnprovenResult,td as credit,
-ed as debit,fr as formats,Bt as goodSignature,ns as isQueryReceipt,$e as languageOf,Uo as readKey,rt as verify,
+ed as debit,fr as formats,_t as goodSignature,ns as isQueryReceipt,$e as languageOf,Uo as readKey,rt as verify,
 Vu as verifyExport,yn as verifyQuery,Se as visible,$ as whole};
 /*! Bundled license information:
 

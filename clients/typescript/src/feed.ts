@@ -14,6 +14,7 @@ import {
 } from "./feed_journal.ts";
 import { chainHash, readCommand, TYPES } from "./formats.ts";
 import type { Gateway } from "./gateway.ts";
+import type { Balance } from "./journal.ts";
 import type { PendingEntry, PendingPosting } from "./pending.ts";
 import { requestedPause, RETRY_AFTER_MAX } from "./retries.ts";
 import { refuseNewerRules } from "./rules.ts";
@@ -44,6 +45,8 @@ export interface Entry {
   pending?: PendingEvent[];
   /** With `pending: "all"`: every change of a pending entry. */
   pending_changes?: PendingChange[];
+  /** With `balances: true`: the balances that the entry left, which may be none. */
+  balances?: Balance[];
 }
 
 export interface PendingChange extends Omit<PendingEvent, "event"> {
@@ -87,9 +90,11 @@ export async function* followLog(
   from: number,
   all: boolean,
   changes: boolean,
+  balances: boolean,
 ): AsyncGenerator<Entry, never> {
   let index = Number(from);
-  const options = `follow=1&payload=1${all ? "&journal=all" : ""}${changes ? "&pending=all" : ""}`;
+  let options = `follow=1&payload=1${all ? "&journal=all" : ""}${changes ? "&pending=all" : ""}`;
+  if (balances) options += "&balances=1";
   for (let before = index === 1 ? ledger : undefined; ; ) {
     let millis = 1000;
     try {
@@ -101,6 +106,10 @@ export async function* followLog(
       if (changes && response.headers.get("Juno-Pending") !== "all") {
         await response.body!.cancel();
         throw new Refused("the gateway has no pending_changes: upgrade it and the nodes");
+      }
+      if (balances && response.headers.get("Juno-Balances") !== "1") {
+        await response.body!.cancel();
+        throw new Refused("the gateway has no balances in its feed: upgrade it");
       }
       for await (const line of lines(response, gateway, url)) {
         const entry = refuseMalformed(index, () => checkLink(JSON.parse(line), index, before));
@@ -118,6 +127,7 @@ export async function* followLog(
           await refuseNewerRules(gateway, index);
           throw err;
         }
+        if (balances) entry.balances ??= [];
         [before, index] = [entry.hash, index + 1];
         yield entry;
       }

@@ -24,10 +24,11 @@ export class Gateway {
     readonly addresses: Addresses,
     private readonly token: string | undefined,
     readonly limit: Limit,
+    readonly wantsBalances = false,
   ) {}
 
-  withLimit(limit: Limit): Gateway {
-    return new Gateway(this.addresses, this.token, limit);
+  withLimit(limit: Limit, wantsBalances = this.wantsBalances): Gateway {
+    return new Gateway(this.addresses, this.token, limit, wantsBalances);
   }
 
   get failover(): Failover {
@@ -58,6 +59,12 @@ export class Gateway {
   /** Sends a request as send does, and returns the JSON of the response. */
   async ask<T>(path: string, body?: unknown, method = "POST", key?: string): Promise<T> {
     return JSON.parse((await this.send(path, body, method, key)).text);
+  }
+
+  /** Is ask for a write. It asks for the resulting balances too, if they are wanted. */
+  askWrite<T>(path: string, body: unknown, method = "POST", key?: string): Promise<T> {
+    const parameter = this.wantsBalances ? `${path.includes("?") ? "&" : "?"}balances=1` : "";
+    return this.ask<T>(path + parameter, body, method, key);
   }
 
   /** Runs an exchange with gateways that may stand in for each other. */

@@ -120,7 +120,7 @@ export async function submitEachOnce(
 
 async function postBatch<T>(gateway: Gateway, path: string, payload: Uint8Array): Promise<T> {
   try {
-    return await gateway.ask<T>(path, { batch: toBase64(payload) });
+    return await gateway.askWrite<T>(path, { batch: toBase64(payload) });
   } catch (err) {
     if (!(err instanceof Problem) || err.status !== 409) throw err;
     const first = taggedRequest(firstCommand(payload));

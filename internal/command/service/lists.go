@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"iter"
+	"math"
 	"strings"
 
 	"juno"
@@ -126,6 +127,16 @@ func (c Client) Balance(ctx context.Context, account, currency string) (juno.Fun
 	}
 	_, err = c.requireName(ctx, "currencies", currency, juno.CodeCurrency, "currency")
 	return juno.Funds{Currency: currency}, err
+}
+
+// BalancesAfter returns the balances that the entry at an index has left.
+func (c Client) BalancesAfter(ctx context.Context, index juno.Index) ([]api.AccountFunds, error) {
+	found, err := typed.BalancesAfter(ctx, c.Query, index, math.MaxInt32)
+	var all []api.AccountFunds
+	for _, f := range found {
+		all = append(all, api.AccountFunds{Account: f.Balance.Account, Funds: f.Funds})
+	}
+	return all, err
 }
 
 func (c Client) requireAccount(ctx context.Context, name string) (juno.Index, error) {

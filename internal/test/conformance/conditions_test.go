@@ -27,6 +27,7 @@ const (
 	walletBound   = 50
 	walletPayers  = 32
 	killEvery     = 45 // payments
+	payPath       = "/v1/journal?balances=1"
 )
 
 func TestConditionsHoldOnOneNode(t *testing.T) {
@@ -81,7 +82,9 @@ func drainWallet(t *testing.T, killNode func(), ledger ...string) {
 	}
 	for _, p := range all {
 		var again walletOutcome
-		if w.ask("/v1/journal", p.body, &again); !again.Replayed || again.Index != p.Index {
+		w.ask(payPath, p.body, &again)
+		if !again.Replayed || again.Index != p.Index || again.Balances == nil ||
+			p.Balances != nil && !bytes.Equal(again.Balances, p.Balances) {
 			t.Errorf("a retry of entry %d: %+v", p.Index, again)
 		}
 	}
@@ -101,6 +104,7 @@ type walletOutcome struct {
 	Status, Code string
 	Index        juno.Index
 	Replayed     bool
+	Balances     json.RawMessage // absent if a kill has interrupted their query
 }
 
 // walletPayment is an applied payment with its request.
@@ -141,7 +145,7 @@ func (w walletGateway) pay(payer int, applied chan<- walletPayment) {
 			},
 			"expect": []map[string]any{{"account": wallet, "currency": "USD", field: value}},
 		}}
-		switch w.ask("/v1/journal", p.body, &p.walletOutcome); {
+		switch w.ask(payPath, p.body, &p.walletOutcome); {
 		case p.Status == "applied" && n < walletOpening:
 			applied <- p
 			n++

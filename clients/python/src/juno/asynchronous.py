@@ -114,9 +114,10 @@ class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
         *,
         timeout: float | None | EllipsisType = ...,
         cosigners: Sequence[str | os.PathLike[str]] | EllipsisType = ...,
+        balances: bool | EllipsisType = ...,
     ) -> "AsyncLedger":
         """Is Ledger.with_options."""
-        ledger = self._ledger.with_options(timeout=timeout, cosigners=cosigners)
+        ledger = self._ledger.with_options(timeout=timeout, cosigners=cosigners, balances=balances)
         return AsyncLedger(ledger, self._threads)
 
     async def close(self) -> None:

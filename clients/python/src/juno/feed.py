@@ -21,6 +21,7 @@ from .feed_journal import (
 )
 from .formats import TYPES, chain_hash, read_command, term_text, time_text
 from .gateway import Gateway
+from .journal import balance_of
 from .retries import LOST, RETRY_AFTER_MAX, requested_pause
 from .rules import refuse_newer_rules
 from .timeouts import pause
@@ -29,9 +30,15 @@ UNIX_EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.UTC)
 
 
 def follow_log(
-    gateway: Gateway, ledger: bytes, index: int, journal: str | None, pending: str | None = None
+    gateway: Gateway,
+    ledger: bytes,
+    index: int,
+    journal: str | None,
+    pending: str | None = None,
+    balances: bool = False,
 ) -> Iterator[dict[str, Any]]:
     option = ("&journal=all" if journal else "") + ("&pending=all" if pending else "")
+    option += "&balances=1" if balances else ""
     before = ledger if index == 1 else None
     while True:
         try:
@@ -40,12 +47,16 @@ def follow_log(
                     raise Refused("the gateway has postings of journal commands only: upgrade it")
                 if pending and cast(Any, lines).headers.get("Juno-Pending") != pending:
                     raise Refused("the gateway has no pending_changes: upgrade it and the nodes")
+                if balances and cast(Any, lines).headers.get("Juno-Balances") != "1":
+                    raise Refused("the gateway has no balances in its feed: upgrade it")
                 # A line without an end is one that the connection broke in.
                 for line in (line for line in lines if line.endswith(b"\n") and line.strip()):
                     try:
                         entry = json.loads(line)
                         hash = check_link(entry, index, before)
                         check_content(gateway, ledger, entry, journal, pending)
+                        if balances:
+                            entry["balances"] = [balance_of(b) for b in entry.get("balances", ())]
                     except (KeyError, TypeError, ValueError, AttributeError, struct.error) as err:
                         raise Refused(f"entry {index} is malformed: {err!r}") from err
                     before, index = hash, index + 1

@@ -17,6 +17,7 @@ from .amounts import amount_text
 from .connections import BufferedResponse, ConnectionPool, PooledResponse
 from .errors import Problem, Unavailable, warn_caller
 from .failover import Failover
+from .journal import balance_of
 from .retries import LOST, back_off, is_overload, retry_after_of
 from .timeouts import checked_timeout, deadline_after, seconds_left, seconds_to_wait
 
@@ -33,6 +34,7 @@ class Gateway:
     ) -> None:
         self.token, self._timeout = token, checked_timeout(timeout)
         self._addresses, self._pool = Addresses(url), ConnectionPool()
+        self._wants_balances = False
 
     @property
     def url(self) -> str:
@@ -71,6 +73,18 @@ class Gateway:
         if writes and not key and not is_signed(body):
             return cast(BinaryIO, failover.send_once(exchange))
         return cast(BinaryIO, failover.send(exchange, writes))
+
+    def ask_write(
+        self, path: str, body: object, method: str | None = None, key: str | None = None
+    ) -> Any:
+        """Is ask for a write. It asks for the resulting balances too, if they are wanted."""
+        if not self._wants_balances:
+            return self.ask(path, body, method, key)
+        answer = self.ask(path + ("&" if "?" in path else "?") + "balances=1", body, method, key)
+        for outcome in answer.get("outcomes", [answer]):
+            if "balances" in outcome:
+                outcome["balances"] = [balance_of(b) for b in outcome["balances"]]
+        return answer
 
     def _livez(self, url: str) -> None:
         with self._request(url, "/livez") as response:
