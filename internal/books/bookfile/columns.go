@@ -62,6 +62,30 @@ func (f *File) nameColumn(name string) column {
 	if len(name) > 100 {
 		return c
 	}
+	c.readName(name)
+	// A text column would change the references, so camel case gives only a date or money.
+	if c.role == roleNone && f.camelCase {
+		split := c
+		split.readName(splitCamelCase(name))
+		if split.role <= roleBalance {
+			c = split
+		}
+	}
+	c.named = c.meaning
+	for _, o := range f.options.columns {
+		switch {
+		case o.name == "" || !sameName(o.name, c.name):
+		case o.tagging != noTags:
+			c.tagging = o.tagging
+		default:
+			c.meaning, c.given = meaning{o.role, -1}, true
+		}
+	}
+	return c
+}
+
+// readName gives the column the meaning and the currency that a name suggests.
+func (c *column) readName(name string) {
 	name = strings.ReplaceAll(plain(name), "#", " no ")
 	c.meaning = meanings[fold(name)]
 	// "Betrag (€)", "Amount in EUR" and "created_utc" are known names with a qualifier.
@@ -93,17 +117,6 @@ func (f *File) nameColumn(name string) column {
 			break
 		}
 	}
-	c.named = c.meaning
-	for _, o := range f.options.columns {
-		switch {
-		case o.name == "" || !sameName(o.name, c.name):
-		case o.tagging != noTags:
-			c.tagging = o.tagging
-		default:
-			c.meaning, c.given = meaning{o.role, -1}, true
-		}
-	}
-	return c
 }
 
 func sameName(a, b string) bool {

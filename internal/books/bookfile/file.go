@@ -99,6 +99,7 @@ type File struct {
 	header        []string
 	first         int  // the index of the first row after the header
 	guessed       bool // there is no header, so the roles were guessed from the cells
+	camelCase     bool // the header names the date or the amount only in camel case
 	columns       []column
 	at            [roles]int // the column of each role, or noColumn
 	money, texts  []int      // the columns with a money role, and with a text role

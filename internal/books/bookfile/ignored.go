@@ -91,7 +91,7 @@ func (f *File) unusedColumns() string {
 // noteAccountColumn reports a statement with an ignored column that may name several accounts.
 func (f *File) noteAccountColumn() error {
 	for i, c := range f.columns {
-		name := words(c.name)
+		name := nameWords(c.name)
 		if f.Shape == Statement && f.isUndecided(i) && len(c.profile.values) != 1 &&
 			slices.Contains(name, "account") && slices.Contains(name, "id") && !f.isBalanced() {
 			f.note("%s may name several accounts, but all rows are posted to one; for a table of "+

@@ -43,7 +43,9 @@ func (f *File) findLayout() error {
 		}
 		f.guessed = true
 	default:
-		err = f.guessColumns(head)
+		if err = f.guessColumns(head); err != nil {
+			header, err = f.readCamelCaseHeader(head, err)
+		}
 	}
 	if err != nil {
 		return err
@@ -67,6 +69,18 @@ func (f *File) findHeader(head []row) (header *row) {
 		}
 	}
 	return header
+}
+
+// readCamelCaseHeader looks for a header with names such as amountCents, and returns refusal if
+// there is none. It is the last attempt, because further roles could change the entries of a file
+// that can be read without them.
+func (f *File) readCamelCaseHeader(head []row, refusal error) (*row, error) {
+	f.camelCase, f.columns = true, nil
+	header := f.findHeader(head)
+	if header == nil {
+		return nil, refusal
+	}
+	return header, f.readHeader(head, header)
 }
 
 // isWrittenDate reports whether a cell is a date, and could not as well be a number.

@@ -148,6 +148,9 @@ func (f *File) eachOfParts(visit func(*Entry) error) error {
 			e.ReferenceCell.row += p.base
 			e.PaymentIDCell.row += p.base
 			e.ReversesCell.row += p.base
+			if e.Closing != nil {
+				e.Closing.row += p.base
+			}
 			for i := range e.Postings {
 				e.Postings[i].AccountCell.row += p.base
 				e.Postings[i].AmountCell.row += p.base

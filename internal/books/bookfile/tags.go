@@ -27,6 +27,10 @@ var taggingNames = [...]string{oneTag: "tag", objectTags: "tags"}
 // recognizes rows by those tags.
 const foreignPrefix = "source."
 
+// ClosingTag is the only key that has a meaning in reports: the income statement leaves out an
+// entry with that tag.
+const ClosingTag = "closing"
+
 func (o *Options) hasTagColumns() bool {
 	return slices.ContainsFunc(o.columns, func(c columnOption) bool { return c.tagging != noTags })
 }
@@ -53,8 +57,8 @@ func (b *builder) addTags() error {
 func (b *builder) addTagsOf(r *row, i int) error {
 	c, cell := &b.columns[i], r.text(i)
 	switch {
-	case c.tagging == noTags, cell == "",
-		c.tagging == objectTags && strings.EqualFold(cell, "null"):
+	// PHP writes an empty object as [].
+	case c.tagging == noTags, cell == "", c.tagging == objectTags && (isNull(cell) || cell == "[]"):
 		return nil
 	case c.tagging == oneTag && c.name == "":
 		return b.fault(r, i, "the key of a tag is the name of its column: give the file a header")
@@ -81,6 +85,9 @@ func (b *builder) mergeTag(r *row, column int, key, value string) error {
 	}
 	if slices.Contains(ownTags, key) {
 		key = foreignPrefix + key
+	}
+	if key == ClosingTag && value != "" {
+		b.entry.Closing = new(r.cell(column))
 	}
 	tags := b.entry.Tags
 	at := slices.IndexFunc(tags, func(t Tag) bool { return t.Name == key })

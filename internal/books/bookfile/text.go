@@ -1,6 +1,7 @@
 package bookfile
 
 import (
+	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -93,6 +94,15 @@ func words(s string) []string {
 		return !unicode.IsLetter(r) && !unicode.IsDigit(r)
 	})
 }
+
+var camelHump = regexp.MustCompile(`(\p{Ll})(\p{Lu})`)
+
+// splitCamelCase separates the words of a column's name: amountCents becomes "amount Cents".
+func splitCamelCase(name string) string { return camelHump.ReplaceAllString(name, "$1 $2") }
+
+// nameWords returns the words of a column's name. It has a word in camel case both whole and split,
+// because kEUR is one word, and amountCents is two.
+func nameWords(name string) []string { return words(name + " " + splitCamelCase(name)) }
 
 var umlauts = strings.NewReplacer("ae", "a", "oe", "o", "ue", "u", "ß", "ss")
 

@@ -1,7 +1,10 @@
 package bookfile
 
 import (
+	"cmp"
+	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -36,23 +39,31 @@ var unitWords = func() map[string]Unit {
 	return all
 }()
 
-var (
-	camelHump = regexp.MustCompile(`(\p{Ll})(\p{Lu})`)
-	// scaledCode matches a currency with its decimal places, such as USD/2.
-	scaledCode = regexp.MustCompile(`^([A-Z]{3})/([1-9]|1[0-8])$`)
-)
+// unitAbbreviations has the short words that may name a unit in a header, as in "Amount (p)". They
+// have other meanings too, so they only cause a note.
+var unitAbbreviations = map[string]Unit{
+	"p": MinorUnit, "ct": MinorUnit, "cts": MinorUnit, "ore": MinorUnit, "øre": MinorUnit,
+	"k": "1000", "mn": "1000000",
+}
+
+// scaledCode matches a currency with its decimal places, such as USD/2.
+var scaledCode = regexp.MustCompile(`^([A-Z]{3})/([1-9]|1[0-8])$`)
 
 // unitNamedBy returns the unit in the name of a column, or "".
-func unitNamedBy(name string) Unit {
-	for _, word := range words(name + " " + camelHump.ReplaceAllString(name, "$1 $2")) {
-		if unit := unitWords[fold(word)]; unit != "" {
+func unitNamedBy(name string) Unit { return unitAmong(unitWords, name) }
+
+// unitAmong returns the unit of the first word of a name that is among some units, or "".
+func unitAmong(units map[string]Unit, name string) Unit {
+	for _, word := range nameWords(name) {
+		if unit := units[fold(word)]; unit != "" {
 			return unit
 		}
 	}
 	return ""
 }
 
-// findNamedUnit sets f.UnitAmbiguity.
+// findNamedUnit sets f.UnitAmbiguity, or else adds a note if a title or an abbreviation may name a
+// unit.
 func (f *File) findNamedUnit() error {
 	if f.options.unit != "" || f.source != nil || len(f.order) == 0 {
 		return nil
@@ -75,8 +86,48 @@ func (f *File) findNamedUnit() error {
 				"the currency names its decimal places")
 		}
 	}
+	return f.noteHintedUnit()
+}
+
+// noteHintedUnit reports an abbreviated unit in the header, or a unit in a row above the data, such
+// as "Amounts in cents". Neither is certain enough to refuse the file.
+func (f *File) noteHintedUnit() error {
+	note := func(where string, unit Unit) {
+		f.note("%s may name a unit, but the amounts are posted as written: give --unit %s to "+
+			"convert them, or --unit 1 if they are right", where, unit)
+	}
+	for _, i := range f.money {
+		if unit := unitAmong(unitAbbreviations, f.columns[i].name); unit != "" && f.isUsed(i) {
+			note("the header "+f.columnName(i), unit)
+			return nil
+		}
+	}
+	var r row
+	for i := range f.first + 1 {
+		if err := f.rows.read(i, &r); err != nil {
+			return err
+		}
+		if i == f.first && f.kinds[i] != textRow || slices.Equal(r.cells, f.header) {
+			continue
+		}
+		for column := range r.cells {
+			cell := r.text(column)
+			unit := unitNamedBy(otherNumber.ReplaceAllString(cell, ""))
+			if i == f.first { // A row of units can stand below the header.
+				unit = cmp.Or(unit, unitAmong(unitAbbreviations, cell))
+			}
+			if unit != "" {
+				note(fmt.Sprintf("%.60q on line %d", cell, r.line), unit)
+				return nil
+			}
+		}
+	}
 	return nil
 }
+
+// otherNumber matches a number whose zeros name no unit, such as the balance 1,000.00 or the
+// account 000-123. It does not match the zeros of "$000" or "EUR '000".
+var otherNumber = regexp.MustCompile(`[\d.,' -]*[1-9][\d.,' -]*`)
 
 // recordUnitAmbiguity sets f.UnitAmbiguity for a unit that the cell at names for the amounts in
 // column.
@@ -86,6 +137,11 @@ func (f *File) recordUnitAmbiguity(unit Unit, at Cell, column int, cause string)
 		Weak:  f.columns[column].given,
 		Fault: f.Errorf(at, "%s: give --unit %s to convert the amounts, or --unit 1 to post them "+
 			"as they are written", cause, unit),
+	}
+	// No earlier release could read this header, so no recurring job posts these amounts as they
+	// are written.
+	if f.camelCase {
+		return d.Fault
 	}
 	f.UnitAmbiguity = d
 	if d.Weak || !d.Minor {

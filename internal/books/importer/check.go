@@ -42,6 +42,7 @@ type checker struct {
 	kindless      []string // the new accounts whose names imply no kind
 	withoutID     tally    // the rows whose payment id is in use or invalid
 	joined        tally    // the rows that the entry column joins to balanced ones
+	closing       tally    // the rows whose own metadata has the key closing
 
 	registers    map[flowKey]*register
 	registerList []*register
@@ -112,6 +113,10 @@ func (c *checker) checkEntries(progress juno.Progress) error {
 	c.noteReversed()
 	c.noteTally(c.joined, "is joined by its entry column to rows that balance without it",
 		"; if another column tells the entries apart, give --columns NAME=entry")
+	c.noteTally(c.closing, "is posted with the tag "+bookfile.ClosingTag, "; the income statement "+
+		"leaves such an entry out, as one that closes a year. No other key has a meaning in "+
+		"reports. If this one means something else, rename it in the file, and remove it from "+
+		`a posted entry with Tag "REFERENCE" "closing" ""`)
 	c.noteTally(c.withoutID, "is posted without its payment id, which is in use or invalid", "")
 	if !c.mayKnow() {
 		return nil
@@ -231,6 +236,9 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 	c.countCategory(e)
 	if e.Joined != nil {
 		c.joined.addCell(*e.Joined)
+	}
+	if e.Closing != nil {
+		c.closing.addCell(*e.Closing)
 	}
 	if p := &e.Postings[0]; c.file.Shape == bookfile.Statement && !e.IsOpening() {
 		c.registerOf(p.Account, p.Currency).notePosted(journal.Date(e.Date), p.Amount, e.Counter())

@@ -67,6 +67,34 @@ func TestStatementInAUnit(t *testing.T) {
 	}
 }
 
+func TestHeaderInCamelCase(t *testing.T) {
+	b := newBench(t)
+	b.want("date,from,to,amount,currency\n2026-02-01,world,ann,1,USD\n", walletOptions, "1 added")
+	camel := strings.Replace(centsList, "amount_cents", "amountCents", 1)
+	b.want(camel, walletOptions+"; unit minor", "1 added")
+	b.want(centsList, walletOptions+"; unit minor", "0 added, 1 known")
+	b.want("postedOnDate,debitCents,creditCents\n2026-03-02,,450\n2026-03-03,1000,\n",
+		"account ann; create; unit minor", "2 added")
+	b.want("date,from,to,amountEUR\n2026-03-04,world,ann,7\n", walletOptions+"; unit 1",
+		"1 added")
+	b.wantCells(annsBalances, "7 32")
+}
+
+func TestClosingKeyGetsANote(t *testing.T) {
+	b := newBench(t)
+	const sales = "id,date,source,target,amount,meta\n" +
+		"p1,2026-03-14,income:sales,assets:bank,100,[]\n" +
+		"p2,2026-03-14,income:sales,assets:bank,20,\\N\n" +
+		`p3,2026-03-14,income:sales,assets:bank,9000,"{""closing"":false}"` + "\n"
+	const income = "SELECT total FROM income_statement('2026-01-01', '2026-12-31', 'USD') " +
+		"WHERE section = 'net income'"
+	b.want(sales, "create; columns meta=tags", "3 added…line 4 is posted with the tag closing")
+	b.wantCells("SELECT reference FROM journal WHERE tags IS NOT NULL", "p3")
+	b.wantCells(income, "120")
+	b.do(`Tag "p3" "closing" ""`) // the remedy of the note
+	b.wantCells(income, "9120")
+}
+
 func TestHeaderThatNamesAUnit(t *testing.T) {
 	b := newBench(t)
 	for header, unit := range map[string]string{
