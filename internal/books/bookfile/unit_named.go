@@ -97,7 +97,12 @@ func (f *File) noteHintedUnit() error {
 			"convert them, or --unit 1 if they are right", where, unit)
 	}
 	for _, i := range f.money {
-		if unit := unitAmong(unitAbbreviations, f.columns[i].name); unit != "" && f.isUsed(i) {
+		unit := unitAmong(unitAbbreviations, f.columns[i].name)
+		// A database may have folded amountCents to one case.
+		if strings.HasSuffix(fold(f.columns[i].name), "cents") {
+			unit = MinorUnit
+		}
+		if unit != "" && f.isUsed(i) {
 			note("the header "+f.columnName(i), unit)
 			return nil
 		}

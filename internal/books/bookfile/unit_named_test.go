@@ -17,11 +17,16 @@ func TestHintedUnitOnlyGetsANote(t *testing.T) {
 		{"Date,Description,Amount (p)\n", "minor"},
 		{"Date,Description,Amount (öre)\n", "minor"},
 		{"Date,Description,Amount (øre)\n", "minor"},
+		{"Date,Description,AMOUNTCENTS\n", "minor"},
 		{header, ""},
 		{"Account 000-123 of P Smith\n\"Limit 5,000\"\n" + header, ""},
 		{"Date,Description,Amount,Cents per mile\n", ""},
 	} {
-		f, err := openText(t, c.above+sale, "currency USD; account bank")
+		options := "currency USD; account bank"
+		if strings.Contains(c.above, "AMOUNTCENTS") {
+			options += "; columns AMOUNTCENTS=amount"
+		}
+		f, err := openText(t, c.above+sale, options)
 		if err != nil {
 			t.Fatalf("%q: %v", c.above, err)
 		}

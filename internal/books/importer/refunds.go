@@ -206,6 +206,9 @@ func (k *refundCheck) runTrials() error {
 	}
 	advice := ""
 	switch {
+	case code == juno.CodeNoEntry && !k.file.HasPaymentIDs():
+		advice = "; an imported payment has an id only if its file has a column payment_id, " +
+			"spelled exactly so"
 	case code == juno.CodeNoEntry:
 		advice = "; the payment must have this payment_id, in the ledger or on an earlier line"
 	case code == juno.CodeExcess && t.sums:
