@@ -25,6 +25,8 @@ func TestDeadlineParameters(t *testing.T) {
 		{"$1::text", []any{"2099-01-08T14:00:00+02:00"}, ""},
 		{"'2099-01-08T12:00:00Z'", nil, ""},
 		{"TIMESTAMPTZ '2099-01-08T12:00:00Z'", nil, ""},
+		{"to_timestamp($1)", []any{fmt.Sprint(noon.Unix())}, ""},
+		{"to_timestamp($1)", []any{float64(noon.Unix())}, ""},
 		{"$1::text", []any{"2099-01-08T12:00:00"}, "22007"},
 		{"'2099-01-08 12:00:00'::timestamptz", nil, "22007"},
 		{"$1::date", []any{noon}, "42601"},

@@ -19,13 +19,16 @@ func Day(text string) (string, error) {
 	}
 	for _, layout := range []string{
 		time.DateOnly, time.RFC3339, time.DateTime, "2006-01-02 Z07", "2006-01-02 Z07:00",
-		"2006-01-02 15:04:05Z07:00", goLayout,
+		"2006-01-02 15:04:05Z07:00", "2006-01-02 15:04:05Z0700", "2006-01-02 15:04:05Z07", goLayout,
 	} {
-		t, err := time.Parse(layout, written)
-		if err == nil && layout == goLayout && t.IsZero() {
+		switch t, err := time.Parse(layout, written); {
+		case err != nil || t.Year() == 0:
+		case layout == goLayout && t.IsZero():
 			return "", errors.New("the date is Go's zero time: set it, or send NULL for today")
-		}
-		if err == nil && t.Year() > 0 && t.Hour()+t.Minute()+t.Second()+t.Nanosecond() == 0 {
+		case t.Hour()+t.Minute()+t.Second()+t.Nanosecond() > 0:
+			return "", fmt.Errorf("%.40q is not a date but a time, whose day depends on a zone: "+
+				"send the day that you mean as the text YYYY-MM-DD", text)
+		default:
 			return t.Format(time.DateOnly), nil
 		}
 	}

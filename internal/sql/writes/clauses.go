@@ -14,7 +14,7 @@ import (
 // columns that the statement does not give.
 
 // noteOmitted treats the columns tags, payment_id and currencies as generated, if every row gives
-// them DEFAULT or NULL. RETURNING * leaves generated columns out.
+// them DEFAULT or NULL. RETURNING * leaves generated columns out, except the primary key.
 func (p *parser) noteOmitted() {
 	for i, name := range p.write.Columns {
 		if name != "tags" && name != "payment_id" && name != "currencies" {

@@ -120,12 +120,12 @@ func (p *parser) columnList() {
 // returning reads the columns of the answer, after RETURNING.
 func (p *parser) returning() {
 	for {
-		if p.Operator("*") {
-			for _, c := range p.returned() {
-				p.write.Returning = append(p.write.Returning,
-					juno.Returned{Column: juno.Column{Name: c.Name, Kind: c.Kind}, Of: c.Name})
-			}
-		} else {
+		switch {
+		case p.Operator("*"):
+			p.returnAll()
+		case p.Word("null"):
+			p.returnNull()
+		default:
 			p.returnedColumn()
 		}
 		if len(p.write.Returning) > returnedMax {
@@ -136,6 +136,31 @@ func (p *parser) returning() {
 			return
 		}
 	}
+}
+
+// returnAll adds the columns of RETURNING *. They end with the table's primary key unless the
+// statement gives it, because an ORM takes the key of a new row from them.
+func (p *parser) returnAll() {
+	all := p.returned()
+	for _, c := range p.returnedByName() {
+		if c.Name == p.table.ID {
+			all = append(all, c)
+		}
+	}
+	for _, c := range all {
+		p.write.Returning = append(p.write.Returning,
+			juno.Returned{Column: juno.Column{Name: c.Name, Kind: c.Kind}, Of: c.Name})
+	}
+}
+
+// returnNull adds the column of RETURNING NULL, which Sequel sends for a table without a primary
+// key. It shows no column of the table, and so is NULL in every row.
+func (p *parser) returnNull() {
+	column := juno.Column{Name: "?column?", Kind: juno.Text}
+	if alias := p.ColumnAlias(); alias != nil {
+		column.Name = alias.Text
+	}
+	p.write.Returning = append(p.write.Returning, juno.Returned{Column: column})
 }
 
 func (p *parser) returnedColumn() {

@@ -48,7 +48,8 @@ func (p *parser) commandValue() *callNode {
 		return nil
 	case t.Kind != parse.TokenWord, p.IsWord(0, "null"), p.IsWord(0, "cast") && p.IsSymbol(1, "("),
 		p.Source(t) == "DATE" && p.PeekAt(1).Kind == parse.TokenString,
-		p.IsWord(-1, "until") && (p.IsWord(0, "timestamp") || p.IsWord(0, "timestamptz")):
+		p.IsWord(-1, "until") && (p.IsWord(0, "timestamp") || p.IsWord(0, "timestamptz")),
+		!p.IsWord(-1, "run") && p.IsWord(0, toTimestamp) && p.IsSymbol(1, "("):
 		return &callNode{expr: p.ReadOperand()}
 	case p.IsWord(-1, "run"):
 		return p.callArgument()
@@ -99,7 +100,12 @@ func (t *template) noteKinds(kinds map[*parse.Expr]juno.ValueKind) {
 		failInvalid(invalid)
 	}
 	for offset, use := range uses { // order: each has its own key
-		kinds[t.values[offset].expr] = useKinds[use]
+		e := t.values[offset].expr
+		if seconds := secondsOf(e); seconds != nil {
+			kinds[seconds] = juno.Exact
+		} else {
+			kinds[e] = useKinds[use]
+		}
 	}
 }
 
@@ -152,7 +158,7 @@ func (b boundValues) time(offset int) string {
 		other = other || lacksZone(t) || kind != juno.Instant && kind != juno.Text
 	}
 	b.value(offset) // refuses what is no constant
-	v, _ := b.constants.value(e)
+	v, _ := b.constant(e)
 	switch {
 	case other || lacksZone(b.constants.declared(e)):
 	case v.Kind == juno.Instant:
@@ -195,7 +201,7 @@ func (b boundValues) value(offset int) juno.Value {
 	if isUUID {
 		e = e.Args[0]
 	}
-	v, ok := b.constants.value(e)
+	v, ok := b.constant(e)
 	if !ok {
 		fail(offset, "SELECT it first, and hand it over as a parameter",
 			"a value in a command is a literal or a parameter, which may have a cast")

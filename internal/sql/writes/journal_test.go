@@ -114,7 +114,17 @@ func TestCommandWithValues(t *testing.T) {
 		{"Post ref 'r' run (f ##CODE(g))", "error outside of its strings", nil},
 		{"Post memo $1" + pay, "error at most 65536", []any{strings.Repeat("m", 1<<16)}},
 		{"Group key 'k' { Open 'a' }", "error only the gateway", nil},
-		{"CloseBooks '2026-01-31 17:00:00'", "error is not a date", nil},
+		{"CloseBooks '2026-01-31 17:00:00'", "error is not a date but a time", nil},
+		{"CloseBooks $1", "CloseBooks 2026-01-31", []any{"2026-01-31 00:00:00.000000+0900"}},
+		{"CloseBooks $1", "CloseBooks 2026-01-31", []any{"2026-01-31 00:00:00-05"}},
+		{"CloseBooks to_timestamp($1)", "CloseBooks 2026-01-31", []any{1769817600}},
+		{
+			"Adjust 'h' until to_timestamp($1)", `Adjust "h" until "2026-01-31T00:00:00.124Z"`,
+			[]any{"1769817600.1231"},
+		},
+		{"Adjust 'h' until to_timestamp($1)", "error not in the years", []any{1769817600000}},
+		{"Adjust 'h' until to_timestamp($1)", "error want a number of seconds", []any{"soon"}},
+		{"Adjust 'h' until to_timestamp('1', 'J')", "error a literal or a parameter", nil},
 	} {
 		for _, prefix := range []string{"", berlin} {
 			w, err := Parse(prefix+"CALL "+c.text, arguments(c.args...))
