@@ -33,6 +33,7 @@ func TestClientsWithSilentGateways(t *testing.T) {
 		"hung":               leavesHungGateway,
 		"hung in a body":     leavesHungBody,
 		"hung but live":      leavesLiveGateway,
+		"unfit":              leavesUnfitGateway,
 		"proxy":              readsProbeStatus,
 		"cancelled":          leavesAfterCancellation,
 		"cancelled but live": leavesAfterCancellations,
@@ -165,6 +166,15 @@ func leavesLiveGateway(p *gatewayPair) {
 	})
 	post := inner("post", pay("alice", "bob", "1"))
 	p.applied("with_options", post, named{"timeout": patientSeconds})
+	p.site.wantCell("14.5", bobBalance)
+}
+
+// The write has no timeout, so only the probe can make the library try the second gateway.
+func leavesUnfitGateway(p *gatewayPair) {
+	p.set(onPath("/livez", func(w http.ResponseWriter, _ *http.Request) {
+		_, _ = io.WriteString(w, `{"live":true,"unfit":"it is cut off"}`)
+	}, p.executeAndHang), p.site.ServeHTTP)
+	p.applied("post", pay("alice", "bob", "1"))
 	p.site.wantCell("14.5", bobBalance)
 }
 

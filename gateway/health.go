@@ -16,12 +16,25 @@ import (
 	methods "juno/internal/sys/optional"
 )
 
-// live is GET /livez: the process answers. Whoever restarts it for more than that stops a node that
-// only waits for the others.
-func (g *Gateway) live(w http.ResponseWriter, _ *http.Request) error {
-	return answerJSON(w, http.StatusOK, struct {
-		Live bool `json:"live"`
-	}{true})
+// live is GET /livez[?verbose=1]: the process answers. Whoever restarts it for more than that stops
+// a node that only waits for the others. The verbose form tells a client whose request is waiting
+// whether it should try another server. The plain form does not touch the ledger.
+func (g *Gateway) live(w http.ResponseWriter, r *http.Request) error {
+	answer := struct {
+		Live  bool   `json:"live"`
+		Unfit string `json:"unfit,omitempty"`
+	}{Live: true}
+	if verbose, _ := strconv.ParseBool(r.URL.Query().Get("verbose")); verbose {
+		answer.Unfit = unfitReason(health.Of(g.ledger))
+	}
+	return answerJSON(w, http.StatusOK, answer)
+}
+
+func unfitReason(v health.Verdict) string {
+	if v.Unfit == nil {
+		return ""
+	}
+	return v.Unfit.Error()
 }
 
 // readiness is what a probe asks for: check=writes,vote&lag=5 sets all fields but signer.

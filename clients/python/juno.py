@@ -2691,7 +2691,7 @@ def back_off(err: Exception, attempts: int, tries: int | None = None) -> bool:
 
 
 # --- failover -------------------------------------------------------------------------------------
-# Leaves a gateway that hangs, and waits for one that is slow.
+# Leaves a gateway that hangs or has lost its cluster, and waits for one that is slow.
 #
 # No probe tells them apart for certain. So a request to a suspect gateway stays open while the next
 # gateway gets it too, and the first response counts. That is as safe as a retry, which can also
@@ -2705,12 +2705,12 @@ CANCELLATIONS_TO_LEAVE = 3  # Callers also cancel for reasons of their own.
 
 
 class Failover:
-    """Sends one request to one or more of several gateways. livez requests /livez of an address."""
+    """Sends one request to one or more of several gateways. is_fit probes /livez of an address."""
 
     def __init__(
-        self, addresses: Addresses, livez: Callable[[str], None], timeout: float | None
+        self, addresses: Addresses, is_fit: Callable[[str], bool], timeout: float | None
     ) -> None:
-        self._addresses, self._livez, self._timeout = addresses, livez, timeout or math.inf
+        self._addresses, self._is_fit, self._timeout = addresses, is_fit, timeout or math.inf
 
     def send(self, exchange: Callable[[str], Any], writes: bool) -> Any:
         """Returns the first response that exchange gets from an address."""
@@ -2777,7 +2777,7 @@ class Failover:
 
     def _trust(self, url: str, patience: float, since: float) -> float:
         """Returns the seconds until a gateway that is silent since a time becomes suspect. Patience
-        limits them, because /livez also answers while a disk or the cluster hangs."""
+        limits them, because /livez also answers while a disk hangs."""
         silence = time.monotonic() - since
         if silence >= SILENCE_CHECK_SECONDS:
             self._start_probe(url)
@@ -2807,19 +2807,18 @@ class Failover:
 
     def _probe(self, url: str, began: float) -> None:
         health = self._addresses.health[url]
-        if not self._is_live(url) and health.answered_at < began:
+        if not self._passes_probe(url) and health.answered_at < began:
             self._addresses.failed(url)
             health.down_at = time.monotonic()
 
-    def _is_live(self, url: str) -> bool:
+    def _passes_probe(self, url: str) -> bool:
         try:
             with deadline_after(PROBE_SECONDS):
-                self._livez(url)
+                return self._is_fit(url)
         except Problem as problem:  # Other statuses come from proxies that do not forward /livez.
             return problem.status not in (502, 504)
         except LOST:
             return False
-        return True
 
 
 # --- gateway --------------------------------------------------------------------------------------
@@ -2863,7 +2862,7 @@ class Gateway:
         seconds_to_wait(0)  # a deadline that has passed is no fault of the gateway
         if len(addresses.urls) == 1:
             return cast(BinaryIO, self._request(self.url, path, body, method, key))
-        failover = Failover(addresses, self._livez, self._timeout)
+        failover = Failover(addresses, self._is_fit, self._timeout)
 
         def exchange(url: str) -> Any:
             addresses.check(url, self._identity(url), signs=key is not None)
@@ -2891,9 +2890,12 @@ class Gateway:
                 outcome["balances"] = [balance_of(b) for b in outcome["balances"]]
         return answer
 
-    def _livez(self, url: str) -> None:
-        with self._request(url, "/livez") as response:
-            response.read()
+    def _is_fit(self, url: str) -> bool:
+        with self._request(url, "/livez?verbose=1") as response:
+            body = response.read()
+        with contextlib.suppress(ValueError, AttributeError):  # A proxy may answer in its place.
+            return not json.loads(body).get("unfit")
+        return True
 
     def _identity(self, url: str) -> Mapping[str, str]:
         identity = self._addresses.identities.get(url)

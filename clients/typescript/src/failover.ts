@@ -1,4 +1,4 @@
-// Leaves a gateway that hangs, and waits for one that is slow.
+// Leaves a gateway that hangs or has lost its cluster, and waits for one that is slow.
 //
 // No probe tells them apart for certain. So a request to a suspect gateway stays open while the
 // next gateway gets it too, and the first response counts. That is as safe as a retry, which can
@@ -40,11 +40,11 @@ class Attempt<T> {
   }
 }
 
-/** Sends the requests of a call to one or more gateways. livez requests /livez of an address. */
+/** Sends the requests of a call to one or more gateways. isFit probes /livez of an address. */
 export class Failover {
   constructor(
     private readonly addresses: Addresses,
-    private readonly livez: Exchange<unknown>,
+    private readonly isFit: Exchange<boolean>,
     private readonly limit: Limit,
   ) {}
 
@@ -115,7 +115,7 @@ export class Failover {
   }
 
   /** Returns the milliseconds until a gateway that is awaited since a time becomes suspect.
-   * Patience limits them, because /livez also answers while a disk or the cluster hangs. */
+   * Patience limits them, because /livez also answers while a disk hangs. */
   private trust(url: string, patience: number, since: number): number {
     const waited = performance.now() - since;
     if (waited >= CHECK_MILLIS) void this.probe(url);
@@ -138,10 +138,11 @@ export class Failover {
     const [health, began] = [this.addresses.health(url), performance.now()];
     if (began < health.probedAt + PROBE_MILLIS) return;
     health.probedAt = began;
-    const { error } = await new Attempt(url, this.livez, new Limit(PROBE_MILLIS)).ended;
-    // Other statuses come from proxies that do not forward /livez.
-    const live = error instanceof Problem ? ![502, 504].includes(error.status) : !error;
-    if (live || health.answeredAt >= began) return;
+    const passed = await new Attempt(url, this.isFit, new Limit(PROBE_MILLIS)).result.catch(
+      // Other statuses come from proxies that do not forward /livez.
+      (error: unknown) => error instanceof Problem && ![502, 504].includes(error.status),
+    );
+    if (passed || health.answeredAt >= began) return;
     this.addresses.failed(url);
     health.downAt = performance.now();
   }

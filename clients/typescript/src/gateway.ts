@@ -32,9 +32,15 @@ export class Gateway {
   }
 
   get failover(): Failover {
-    const livez: Exchange<string> = async (url, signal) =>
-      (await this.request(url, "/livez", { signal })).text();
-    return new Failover(this.addresses, livez, this.limit);
+    const isFit: Exchange<boolean> = async (url, signal) => {
+      const body = await (await this.request(url, "/livez?verbose=1", { signal })).text();
+      try {
+        return !(JSON.parse(body) as { unfit?: string }).unfit;
+      } catch {
+        return true; // A proxy may answer in its place.
+      }
+    };
+    return new Failover(this.addresses, isFit, this.limit);
   }
 
   /** Sends a GET, and returns the response before its body has arrived, and its gateway. */

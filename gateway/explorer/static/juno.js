@@ -954,7 +954,7 @@ return!1;let c=Math.min(i/4,(o-i)/2)*Math.random();return this.pause(i+c).then((
 left/2;let[o,s]=[n(e,this.controller.signal),r.timeout];this.result=r.wait(o,s??ra,()=>this.controller.
 abort()),this.ended=this.result.then(()=>({attempt:this}),i=>({attempt:this,error:i}))}url;static{a(
 this,"Attempt")}began=performance.now();controller=new AbortController;patience;result;ended},Er=class{constructor(e,n,r){
-this.addresses=e;this.livez=n;this.limit=r}addresses;livez;limit;static{a(this,"Failover")}async send(e,n){
+this.addresses=e;this.isFit=n;this.limit=r}addresses;isFit;limit;static{a(this,"Failover")}async send(e,n){
 let{addresses:r,limit:o}=this;o.check();let s=new hn(r.current,e,o);if(r.urls.length===1)return s.result;
 let{attempt:i,error:c,repeated:u}=await this.race(s,e);if(r.health(i.url).answered(),i!==s&&r.failed(
 s.url),u&&(r.current=i.url),u&&n&&c instanceof F){let d=`${i.url} refuses a write that another may e\
@@ -972,36 +972,36 @@ failed(e),new oe(`the feed of ${e} is silent`)}trust(e,n,r){let o=performance.no
 this.probe(e),this.addresses.health(e).downAt>r?0:Math.max(n-o,0)}countCancellation(e,n){let r=this.
 addresses.health(e);n>=r.countedAt&&(r.cancellations++,r.countedAt=performance.now()),r.cancellations>=
 id&&this.addresses.failed(e),this.probe(e)}async probe(e){let[n,r]=[this.addresses.health(e),performance.
-now()];if(r<n.probedAt+ta)return;n.probedAt=r;let{error:o}=await new hn(e,this.livez,new xt(ta)).ended;
-(o instanceof F?![502,504].includes(o.status):!o)||n.answeredAt>=r||(this.addresses.failed(e),n.downAt=
-performance.now())}};function na(t,e){let n,r=new Promise(o=>{n=setTimeout(()=>o(void 0),e+1)});return Promise.
-race([t,r]).finally(()=>clearTimeout(n))}a(na,"within");var Ct=a(t=>btoa(Array.from(t,e=>String.fromCharCode(e)).join("")),"toBase64"),ln=a(t=>Uint8Array.from(
+now()];r<n.probedAt+ta||(n.probedAt=r,await new hn(e,this.isFit,new xt(ta)).result.catch(s=>s instanceof
+F&&![502,504].includes(s.status))||n.answeredAt>=r)||(this.addresses.failed(e),n.downAt=performance.
+now())}};function na(t,e){let n,r=new Promise(o=>{n=setTimeout(()=>o(void 0),e+1)});return Promise.race(
+[t,r]).finally(()=>clearTimeout(n))}a(na,"within");var Ct=a(t=>btoa(Array.from(t,e=>String.fromCharCode(e)).join("")),"toBase64"),ln=a(t=>Uint8Array.from(
 atob(t),e=>e.charCodeAt(0)),"fromBase64"),Or=class t{constructor(e,n,r,o=!1){this.addresses=e;this.token=
 n;this.limit=r;this.wantsBalances=o}addresses;token;limit;wantsBalances;static{a(this,"Gateway")}withLimit(e,n=this.
-wantsBalances){return new t(this.addresses,this.token,e,n)}get failover(){let e=a(async(n,r)=>(await this.
-request(n,"/livez",{signal:r})).text(),"livez");return new Er(this.addresses,e,this.limit)}open(e){return this.
-attempt({signs:!1,writes:!1},async(n,r)=>({url:n,response:await this.request(n,e,{signal:r})}))}async send(e,n,r="\
-POST",o){let s=n?{method:r,body:JSON.stringify(n)}:{},i=!!n&&!e.startsWith("/v1/query");return this.
-attempt({signs:o!==void 0,writes:i},async(c,u)=>{let d=await this.request(c,e,{...s,signal:u},o);return{
-headers:d.headers,text:await d.text()}})}async ask(e,n,r="POST",o){return JSON.parse((await this.send(
-e,n,r,o)).text)}askWrite(e,n,r="POST",o){let s=this.wantsBalances?`${e.includes("?")?"&":"?"}balance\
-s=1`:"";return this.ask(e+s,n,r,o)}attempt(e,n){let{addresses:r}=this,o=r.urls.length>1;return this.
-failover.send(async(s,i)=>(o&&r.check(s,await this.identity(s,i),e.signs),n(s,i)),e.writes)}async identity(e,n){
-let r=this.addresses.identities.get(e);if(r)return r;let o=await this.request(e,"/v1/genesis",{signal:n});
-return await o.text(),this.addresses.identities.set(e,o.headers),o.headers}async request(e,n,r,o){let s={
-"Content-Type":"application/json"};this.token&&(s.Authorization=`Bearer ${this.token}`),o&&(s["Idemp\
-otency-Key"]=o);let i=await fetch(String(e).replace(/\/+$/,"")+n,{headers:s,...r});if(i.ok)return i;
-let c=Cs(i.status,await i.text());throw c.retryAfter=ea(i.headers.get("Retry-After")),c}async retryRead(e){
-let n=this.limit.started();for(let r=0,o=0;;)try{return await e(this.withLimit(n))}catch(s){if(!Fe(s))
-throw s;let i=n.timeout&&!(s instanceof F&&s.status===500),c=Pt(s)?await n.backOff(s,++r):++o<this.addresses.
-urls.length+ +(s instanceof TypeError)||i&&await n.backOff(s,o);if(n.check(),!c)throw s}}get(e,n={}){
-let o=Object.entries(n).filter(([,s])=>s!==void 0).map(([s,i])=>`${s}=${encodeURIComponent(i)}`).join(
-"&");return this.read(o?`${e}?${o}`:e)}async run(e,n){return this.read("/v1/query",pn(e,n))}async read(e,n){
-let r=await this.retryRead(i=>i.ask(e,n)),{warnings:o=[],lacks:s}=r;for(let i of o)console.warn(`jun\
-o: ${i}`);return s&&console.warn(`juno: the result lacks entries 1 to ${s}, which are not held there`),
-r}};function pn(t,e){let n=e.map(o=>typeof o=="bigint"?ad(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};
-return delete r.limited,r}a(pn,"questionBody");var ad=a(t=>({type:BigInt.asIntN(64,t)===t?"integer":
-"amount",value:String(t)}),"bigArgument");var oa=4,cd=100,ud=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function dd(t){let e=t[0]===255&&
+wantsBalances){return new t(this.addresses,this.token,e,n)}get failover(){let e=a(async(n,r)=>{let o=await(await this.
+request(n,"/livez?verbose=1",{signal:r})).text();try{return!JSON.parse(o).unfit}catch{return!0}},"is\
+Fit");return new Er(this.addresses,e,this.limit)}open(e){return this.attempt({signs:!1,writes:!1},async(n,r)=>({
+url:n,response:await this.request(n,e,{signal:r})}))}async send(e,n,r="POST",o){let s=n?{method:r,body:JSON.
+stringify(n)}:{},i=!!n&&!e.startsWith("/v1/query");return this.attempt({signs:o!==void 0,writes:i},async(c,u)=>{
+let d=await this.request(c,e,{...s,signal:u},o);return{headers:d.headers,text:await d.text()}})}async ask(e,n,r="\
+POST",o){return JSON.parse((await this.send(e,n,r,o)).text)}askWrite(e,n,r="POST",o){let s=this.wantsBalances?
+`${e.includes("?")?"&":"?"}balances=1`:"";return this.ask(e+s,n,r,o)}attempt(e,n){let{addresses:r}=this,
+o=r.urls.length>1;return this.failover.send(async(s,i)=>(o&&r.check(s,await this.identity(s,i),e.signs),
+n(s,i)),e.writes)}async identity(e,n){let r=this.addresses.identities.get(e);if(r)return r;let o=await this.
+request(e,"/v1/genesis",{signal:n});return await o.text(),this.addresses.identities.set(e,o.headers),
+o.headers}async request(e,n,r,o){let s={"Content-Type":"application/json"};this.token&&(s.Authorization=
+`Bearer ${this.token}`),o&&(s["Idempotency-Key"]=o);let i=await fetch(String(e).replace(/\/+$/,"")+n,
+{headers:s,...r});if(i.ok)return i;let c=Cs(i.status,await i.text());throw c.retryAfter=ea(i.headers.
+get("Retry-After")),c}async retryRead(e){let n=this.limit.started();for(let r=0,o=0;;)try{return await e(
+this.withLimit(n))}catch(s){if(!Fe(s))throw s;let i=n.timeout&&!(s instanceof F&&s.status===500),c=Pt(
+s)?await n.backOff(s,++r):++o<this.addresses.urls.length+ +(s instanceof TypeError)||i&&await n.backOff(
+s,o);if(n.check(),!c)throw s}}get(e,n={}){let o=Object.entries(n).filter(([,s])=>s!==void 0).map(([s,
+i])=>`${s}=${encodeURIComponent(i)}`).join("&");return this.read(o?`${e}?${o}`:e)}async run(e,n){return this.
+read("/v1/query",pn(e,n))}async read(e,n){let r=await this.retryRead(i=>i.ask(e,n)),{warnings:o=[],lacks:s}=r;
+for(let i of o)console.warn(`juno: ${i}`);return s&&console.warn(`juno: the result lacks entries 1 t\
+o ${s}, which are not held there`),r}};function pn(t,e){let n=e.map(o=>typeof o=="bigint"?ad(o):o),r={
+...typeof t=="string"?{sql:t}:t,args:n};return delete r.limited,r}a(pn,"questionBody");var ad=a(t=>({
+type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");var oa=4,cd=100,ud=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function dd(t){let e=t[0]===255&&
 t[1]===254,n=t[0]===254&&t[1]===255;return!e&&!n?to(t).replace(/^\ufeff/,""):new TextDecoder(e?"utf-\
 16le":"utf-16be",{fatal:!0}).decode(t)}a(dd,"decode");function fd(t){h(t.length<=cd,"a number of mor\
 e than 100 characters");let e=/^(-?\d+)\.?(\d*)[eE]?(.*)$/.exec(t);h(e,`${t}, which no receipt has`);

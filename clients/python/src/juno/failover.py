@@ -1,4 +1,4 @@
-"""Leaves a gateway that hangs, and waits for one that is slow.
+"""Leaves a gateway that hangs or has lost its cluster, and waits for one that is slow.
 
 No probe tells them apart for certain. So a request to a suspect gateway stays open while the next
 gateway gets it too, and the first response counts. That is as safe as a retry, which can also
@@ -25,12 +25,12 @@ CANCELLATIONS_TO_LEAVE = 3  # Callers also cancel for reasons of their own.
 
 
 class Failover:
-    """Sends one request to one or more of several gateways. livez requests /livez of an address."""
+    """Sends one request to one or more of several gateways. is_fit probes /livez of an address."""
 
     def __init__(
-        self, addresses: Addresses, livez: Callable[[str], None], timeout: float | None
+        self, addresses: Addresses, is_fit: Callable[[str], bool], timeout: float | None
     ) -> None:
-        self._addresses, self._livez, self._timeout = addresses, livez, timeout or math.inf
+        self._addresses, self._is_fit, self._timeout = addresses, is_fit, timeout or math.inf
 
     def send(self, exchange: Callable[[str], Any], writes: bool) -> Any:
         """Returns the first response that exchange gets from an address."""
@@ -97,7 +97,7 @@ class Failover:
 
     def _trust(self, url: str, patience: float, since: float) -> float:
         """Returns the seconds until a gateway that is silent since a time becomes suspect. Patience
-        limits them, because /livez also answers while a disk or the cluster hangs."""
+        limits them, because /livez also answers while a disk hangs."""
         silence = time.monotonic() - since
         if silence >= SILENCE_CHECK_SECONDS:
             self._start_probe(url)
@@ -127,16 +127,15 @@ class Failover:
 
     def _probe(self, url: str, began: float) -> None:
         health = self._addresses.health[url]
-        if not self._is_live(url) and health.answered_at < began:
+        if not self._passes_probe(url) and health.answered_at < began:
             self._addresses.failed(url)
             health.down_at = time.monotonic()
 
-    def _is_live(self, url: str) -> bool:
+    def _passes_probe(self, url: str) -> bool:
         try:
             with deadline_after(PROBE_SECONDS):
-                self._livez(url)
+                return self._is_fit(url)
         except Problem as problem:  # Other statuses come from proxies that do not forward /livez.
             return problem.status not in (502, 504)
         except LOST:
             return False
-        return True

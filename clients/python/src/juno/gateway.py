@@ -58,7 +58,7 @@ class Gateway:
         seconds_to_wait(0)  # a deadline that has passed is no fault of the gateway
         if len(addresses.urls) == 1:
             return cast(BinaryIO, self._request(self.url, path, body, method, key))
-        failover = Failover(addresses, self._livez, self._timeout)
+        failover = Failover(addresses, self._is_fit, self._timeout)
 
         def exchange(url: str) -> Any:
             addresses.check(url, self._identity(url), signs=key is not None)
@@ -86,9 +86,12 @@ class Gateway:
                 outcome["balances"] = [balance_of(b) for b in outcome["balances"]]
         return answer
 
-    def _livez(self, url: str) -> None:
-        with self._request(url, "/livez") as response:
-            response.read()
+    def _is_fit(self, url: str) -> bool:
+        with self._request(url, "/livez?verbose=1") as response:
+            body = response.read()
+        with contextlib.suppress(ValueError, AttributeError):  # A proxy may answer in its place.
+            return not json.loads(body).get("unfit")
+        return True
 
     def _identity(self, url: str) -> Mapping[str, str]:
         identity = self._addresses.identities.get(url)
