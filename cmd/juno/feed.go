@@ -35,7 +35,7 @@ Failed deliveries are retried until SIGINT or SIGTERM, with a backoff of up to a
 Retry-After specifies. Status 410 ends the feed. For a receiver that uses a Standard Webhooks
 library, pass its whsec_ secret in the --secret file, and --format json.
 `,
-	Args:  "[URL...]",
+	Args:  "[URL]...",
 	Setup: setupFeed,
 }
 
