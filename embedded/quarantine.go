@@ -28,12 +28,16 @@ func (l *Ledger) quarantine(reason string) {
 // writeDown warns of a quarantine, and returns the folder into which it has written the details.
 func (l *Ledger) writeDown(reason string) (dir string) {
 	l.warn("quarantined: " + reason)
-	name := time.Now().UTC().Format("20060102T150405.000")
-	dir = filepath.Join(l.dir.Path, quarantineName, name)
+	dir = l.newQuarantineFolder()
 	if err := l.dump(dir, reason); err != nil {
 		l.warn(fmt.Sprintf("write down why: %v", err))
 	}
 	return dir
+}
+
+// newQuarantineFolder returns the path for the details of a quarantine that begins now.
+func (l *Ledger) newQuarantineFolder() string {
+	return filepath.Join(l.dir.Path, quarantineName, time.Now().UTC().Format("20060102T150405.000"))
 }
 
 // dump writes report.txt, and the records of misbehaviour as they are in the log.

@@ -12,6 +12,7 @@ import (
 	"juno/cluster"
 	"juno/db"
 	"juno/internal/health/statecheck"
+	"juno/internal/storage/rejection"
 	"juno/internal/sys/inside"
 )
 
@@ -49,6 +50,8 @@ type stateCheck struct {
 	// confirmed is the newest entry after which the voters have confirmed the state in this run.
 	confirmed juno.Index
 	rebuilt   juno.Index // where the newest rejected state ended
+	// reported holds the outcomes of a rejected state until they are compared, and is nil otherwise.
+	reported *rejection.Outcomes
 }
 
 // tap returns a connector whose engine gets every frame but the state reports.
@@ -114,6 +117,7 @@ func (l *Ledger) watchStates(ctx context.Context) {
 	if l.check.samples == nil {
 		return
 	}
+	l.loadOutcomes()
 	defer func() { l.recordEngineRejection(l.node.Err()) }()
 	l.check.applied = l.db().Applied()
 	inherited := l.check.refusal() != nil

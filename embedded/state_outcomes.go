@@ -7,80 +7,92 @@ import (
 
 	"juno"
 	"juno/db"
+	"juno/internal/storage/rejection"
 	"juno/vfs"
 )
 
 // A node with a wrong state may have told clients and feeds that a payment was refused, although
-// the ledger has made it. The rebuild deletes the only record of those answers, so the node notes
-// them before, and lists the entries for which the new state has another result.
+// the ledger has made it. A rebuild or a reset deletes the only record of those answers. So the
+// node stores them before, and lists the entries for which a confirmed state has another result.
 
 const (
-	// outcomesComparedMax bounds the memory and the delay of the rebuild. The voters confirm a
-	// state every few seconds, so fewer entries are in doubt unless the node has just started.
-	outcomesComparedMax = 500_000
 	// outcomesLoggedMax bounds the lines of the log. The file outcomesName has all.
 	outcomesLoggedMax = 100
 	outcomesName      = "outcomes.txt"
 )
 
-// notedOutcome is what a comparison needs of a result.
-type notedOutcome struct {
-	code juno.Code // empty for an applied command
-	hash juno.Hash
-}
-
-func outcomeOf(r *juno.Result) notedOutcome { return notedOutcome{r.Code, r.Hash()} }
-
-// String implements fmt.Stringer.
-func (o notedOutcome) String() string {
-	if o.code == "" {
-		return "applied"
+// loadOutcomes reads the outcomes that an earlier run has stored.
+func (l *Ledger) loadOutcomes() {
+	var err error
+	if l.check.reported, err = rejection.ReadOutcomes(l.fsys, l.dir.Path); err != nil {
+		l.warn(fmt.Sprintf("the outcomes of a rejected state cannot be compared: %v; delete that "+
+			"file", err))
 	}
-	return "refused with " + string(o.code)
 }
 
-// notedOutcomes are the results of consecutive entries in a rejected state.
-type notedOutcomes struct {
-	first juno.Index
-	all   []notedOutcome
-}
-
-// noteOutcomes reads the results that the voters have not confirmed from the current state.
-func (l *Ledger) noteOutcomes() notedOutcomes {
+// storeOutcomes keeps the results of the current state that the voters have not confirmed. dir is
+// the folder of the quarantine.
+func (l *Ledger) storeOutcomes(dir string) {
+	// The stored outcomes are from the state that the clients saw. This one may be rebuilt already.
+	if l.check.reported != nil {
+		return
+	}
 	s := l.db()
 	last := s.Applied()
-	noted := notedOutcomes{first: max(l.check.confirmed+1, s.FirstEntry())}
-	if last >= noted.first+outcomesComparedMax {
-		l.warn(fmt.Sprintf("the outcomes of entries %d to %d are not compared after the rebuild: "+
-			"there are too many", noted.first, last-outcomesComparedMax))
-		noted.first = last - outcomesComparedMax + 1
+	o := &rejection.Outcomes{
+		Folder: filepath.Base(dir), First: max(l.check.confirmed+1, s.FirstEntry()),
 	}
-	for index := noted.first; index <= last && l.derived.ctx.Err() == nil; index++ {
+	if last >= o.First+rejection.OutcomesMax {
+		l.warn(fmt.Sprintf("the outcomes of entries %d to %d will not be compared: there are too "+
+			"many", o.First, last-rejection.OutcomesMax))
+		o.First = last - rejection.OutcomesMax + 1
+	}
+	for index := o.First; index <= last; index++ {
 		r, err := s.Result(index)
 		if err != nil {
-			l.warn(fmt.Sprintf("the outcomes of entries %d to %d are not compared after the "+
-				"rebuild: %v", index, last, err))
+			l.warn(fmt.Sprintf("the outcomes of entries %d to %d will not be compared: %v", index,
+				last, err))
 			break
 		}
-		noted.all = append(noted.all, outcomeOf(&r))
+		o.All = append(o.All, rejection.OutcomeOf(&r))
 	}
-	return noted
+	l.check.reported = o
+	if err := rejection.WriteOutcomes(l.fsys, l.dir.Path, o); err != nil {
+		l.warn(fmt.Sprintf("store the outcomes of the rejected state: %v", err))
+	}
 }
 
-// differences returns a line for each entry that has another result in a rebuilt state.
-func (n notedOutcomes) differences(rebuilt *db.Ledger) (lines []string) {
-	for i, before := range n.all {
-		index := n.first + juno.Index(i)
-		r, err := rebuilt.Result(index)
-		switch now := outcomeOf(&r); {
+// compareOutcomes lists the stored outcomes that were wrong, once the state has all their entries.
+// The voters must have confirmed the state.
+func (l *Ledger) compareOutcomes() {
+	o := l.check.reported
+	if o == nil || l.db().Applied() < o.Last() {
+		return
+	}
+	l.check.reported = nil
+	err := l.listWrongOutcomes(wrongOutcomes(o, l.db()), o.Folder)
+	if err == nil { // Otherwise the next start tries again.
+		err = rejection.ClearOutcomes(l.fsys, l.dir.Path)
+	}
+	if err != nil {
+		l.warn(fmt.Sprintf("list the wrong outcomes: %v", err))
+	}
+}
+
+// wrongOutcomes returns a line for each entry that has another result in the right state.
+func wrongOutcomes(reported *rejection.Outcomes, right *db.Ledger) (lines []string) {
+	for i, before := range reported.All {
+		index := reported.First + juno.Index(i)
+		r, err := right.Result(index)
+		switch now := rejection.OutcomeOf(&r); {
 		case err != nil:
-			// A rebuild from a later snapshot has no results of the entries before it.
+			// A state that begins at a later snapshot has no results of the entries before it.
 			lines = append(lines, fmt.Sprintf("entry %d was %s here, and cannot be compared: %v",
 				index, before, err))
-		case now.code != before.code:
+		case now.Code != before.Code:
 			lines = append(lines, fmt.Sprintf("entry %d was %s here, and is %s", index, before,
 				now))
-		case now.hash != before.hash:
+		case now != before:
 			lines = append(lines, fmt.Sprintf("entry %d was %s here, with another value or other "+
 				"effects than it has", index, before))
 		}
@@ -88,25 +100,23 @@ func (n notedOutcomes) differences(rebuilt *db.Ledger) (lines []string) {
 	return lines
 }
 
-// reportWrongOutcomes logs the entries whose result the rebuild has changed, and writes them into
-// the folder of the quarantine.
-func (l *Ledger) reportWrongOutcomes(noted notedOutcomes, dir string) {
-	// If the rebuild has failed, the node stops, and there is nothing to compare with.
-	if l.db().Err() != nil {
-		return
-	}
-	lines := noted.differences(l.db())
+// listWrongOutcomes logs lines, and writes them into a folder of the quarantine.
+func (l *Ledger) listWrongOutcomes(lines []string, folder string) error {
 	if len(lines) == 0 {
-		return
+		return nil
 	}
 	for _, line := range lines[:min(len(lines), outcomesLoggedMax)] {
 		l.warn("wrong outcome: " + line)
 	}
+	dir := filepath.Join(l.dir.Path, quarantineName, filepath.Base(folder))
+	if err := vfs.MkdirAllSync(l.fsys, dir); err != nil {
+		return err
+	}
 	path := filepath.Join(dir, outcomesName)
 	if err := vfs.WriteFile(l.fsys, path, []byte(strings.Join(lines, "\n")+"\n")); err != nil {
-		l.warn(fmt.Sprintf("list the %d wrong outcomes: %v", len(lines), err))
-		return
+		return err
 	}
 	l.warn(fmt.Sprintf("clients and feeds of this node may have got the wrong outcomes that %s "+
 		"lists; their number is %d", path, len(lines)))
+	return nil
 }

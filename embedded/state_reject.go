@@ -37,6 +37,7 @@ func (l *Ledger) obeyVerdict(ctx context.Context, v *statecheck.Verdict) {
 	switch {
 	case cause == nil:
 		c.confirmed = v.Own.Pos.Index
+		l.compareOutcomes()
 		l.endQuarantine()
 	case c.quarantine.Load() != nil: // a second rebuild would give the same state
 		c.incurable.Store(true)
@@ -44,7 +45,7 @@ func (l *Ledger) obeyVerdict(ctx context.Context, v *statecheck.Verdict) {
 	case !l.log.ownEngine: // the engine has stored the wrong hash, too
 		c.setQuarantine(&cause)
 		l.recordRejection(v.Own.Pos.Index, v.Agreed)
-		l.writeDown(cause.Error())
+		l.storeOutcomes(l.writeDown(cause.Error()))
 		l.fatal(cause)
 	default:
 		c.setQuarantine(&cause)
@@ -60,9 +61,8 @@ func (l *Ledger) rebuildRejected(ctx context.Context, v *statecheck.Verdict, cau
 	if node, ok := l.node.(optional.ResigningNode); ok {
 		l.watching.Go(func() { _ = node.Resign(ctx) }) // it fails unless the node leads
 	}
-	dir, noted := l.writeDown(cause.Error()), l.noteOutcomes()
+	l.storeOutcomes(l.writeDown(cause.Error()))
 	v.Own.State = l.rejectState(ctx, v.Own.Pos.Index, cause)
-	l.reportWrongOutcomes(noted, dir)
 	// If either hash is not known, the next samples decide.
 	if v.Own.State != (juno.Hash{}) && v.Agreed != (juno.Hash{}) {
 		l.obeyVerdict(ctx, v)
@@ -73,8 +73,9 @@ func (l *Ledger) rebuildRejected(ctx context.Context, v *statecheck.Verdict, cau
 // returns the new hash after the disputed entry, or zero if the rebuild has not given it.
 func (l *Ledger) rejectState(ctx context.Context, disputed juno.Index, cause error) juno.Hash {
 	hashes := map[juno.Index]juno.Hash{disputed: {}}
-	old := l.view.Load()
 	l.backfill.control.Lock() // no repair begins before it is known which hashes are wanted
+	// A repair that held the lock has replaced the view, so the view is loaded only now.
+	old := l.view.Load()
 	old.state.InternalReject(inside.Key{}, cause)
 	snapshots, _ := l.listSnapshots() // the scrub reports what cannot be read
 	for _, s := range snapshots {

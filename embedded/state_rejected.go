@@ -68,6 +68,7 @@ func (l *Ledger) recordEngineRejection(failure error) {
 	if errors.Is(failure, statecheck.ErrDiffers) && l.check.refusal() == nil {
 		l.check.setQuarantine(&failure)
 		l.recordRejection(0, juno.Hash{})
+		l.storeOutcomes(l.newQuarantineFolder())
 	}
 }
 

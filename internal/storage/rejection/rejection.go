@@ -3,7 +3,8 @@
 // record the next process would serve it.
 //
 // The record is the control file state.rejected; see docs/FORMATS.md. It exists from the beginning
-// of a quarantine until the voters confirm the state, or the state is deleted with the log.
+// of a quarantine until the voters confirm the state, or the state is deleted with the log. A second
+// file keeps the [Outcomes] of the rejected state.
 package rejection
 
 import (
@@ -59,8 +60,10 @@ func Write(fsys vfs.FS, dir string, r Record) error {
 }
 
 // Clear removes the record of a directory durably, if there is one.
-func Clear(fsys vfs.FS, dir string) error {
-	err := fsys.Remove(filepath.Join(dir, FileName))
+func Clear(fsys vfs.FS, dir string) error { return remove(fsys, dir, FileName) }
+
+func remove(fsys vfs.FS, dir, name string) error {
+	err := fsys.Remove(filepath.Join(dir, name))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
