@@ -33,6 +33,8 @@ const (
 	EventReconnected  Event = "reconnected"  // to a member
 	EventUnreachable  Event = "unreachable"  // another reason why a member is not reached
 	EventTwice        Event = "twice"        // two processes use the key of a member
+	eventReached      Event = "reached"      // by a voter, for the first time in this run
+	eventNotReached   Event = "not_reached"  // by a voter that is running
 
 	EventCatchupBegun     Event = "catchup_begun" // many entries are to be executed
 	EventCatchupProgress  Event = "catchup_progress"

@@ -17,9 +17,11 @@ const readinessEvery = time.Second
 // watchReadiness checks the node's readiness until ctx ends, so that the verdict of its ports knows
 // how long an outage has lasted even if nobody asks /readyz.
 func (s *Server) watchReadiness(ctx context.Context) {
+	reached := newReachedBy(s.journal)
 	for tick := time.Tick(readinessEvery); ; {
-		r := s.Ledger.Internal(inside.Key{}).ReadinessReport()
-		s.observeReadiness(r, linksOf(s.net.Endpoint()))
+		r, links := s.Ledger.Internal(inside.Key{}).ReadinessReport(), linksOf(s.net.Endpoint())
+		s.observeReadiness(r, links)
+		reached.observe(r.Node, s.Address(), s.Ledger.Membership(), links)
 		select {
 		case <-tick:
 		case <-ctx.Done():

@@ -200,5 +200,5 @@ func runGateway(ctx context.Context, c cli.Console, b backend.Backend, o serve.O
 func runPorts(ctx context.Context, c cli.Console, ports *serve.Server, subject string) error {
 	ports.Announce(c.Out, subject)
 	service.Ready()
-	return errors.Join(ports.Wait(ctx), ports.Shutdown())
+	return errors.Join(ports.Wait(ctx), ports.ShutdownUntilInterrupt())
 }

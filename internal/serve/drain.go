@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"os"
+	"os/signal"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -40,7 +42,18 @@ func (d *drain) endWrite() {
 
 // Shutdown is Close for a planned stop. The ports accept nothing new, and writes get their answers
 // for up to backend.DrainWithin. Reads have httpClosesWithin after the last write.
-func (s *Server) Shutdown() error {
+func (s *Server) Shutdown() error { return s.shutdown(nil) }
+
+// ShutdownUntilInterrupt is Shutdown for a program. A further Ctrl-C ends the wait for the writes,
+// whose outcomes are then unknown to their callers.
+func (s *Server) ShutdownUntilInterrupt() error {
+	interrupts := make(chan os.Signal, 1)
+	signal.Notify(interrupts, os.Interrupt)
+	defer signal.Stop(interrupts)
+	return s.shutdown(interrupts)
+}
+
+func (s *Server) shutdown(interrupts <-chan os.Signal) error {
 	began := time.Now()
 	s.closing.Store(true)
 	all := append(s.books.freeze(), s.book)
@@ -59,7 +72,9 @@ func (s *Server) Shutdown() error {
 		_ = s.http.listener.Close()
 		s.web.SetKeepAlivesEnabled(false) // which closes the idle connections
 	}
-	finishDrain(all, began, func() bool { return s.http.inUse() || s.postgres.inUse() })
+	finishDrain(all, began, func() bool {
+		return len(interrupts) == 0 && (s.http.inUse() || s.postgres.inUse())
+	})
 	return s.Close()
 }
 

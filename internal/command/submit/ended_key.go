@@ -16,8 +16,8 @@ type EndedKeyError struct {
 
 // Error implements error.
 func (e EndedKeyError) Error() string {
-	return fmt.Sprintf("key %s of %s was rotated or revoked, and the directory has no valid one",
-		e.ID, e.Name)
+	return fmt.Sprintf("key %s of %s was rotated or revoked, and the directory has no valid one: "+
+		"if it was rotated in another directory, copy keys/%[2]s.key from there", e.ID, e.Name)
 }
 
 // Unwrap returns juno.ErrSigner, which says that nothing was executed.

@@ -87,8 +87,9 @@ func serveNode(ctx context.Context, s *server.Server, o serve.Options, out io.Wr
 		return err
 	}
 	defer func() {
-		go unshare()         // the socket drains beside the ports
-		_ = ports.Shutdown() // what was asked is answered, or asked again elsewhere
+		go unshare() // the socket drains beside the ports
+		// A client whose request fails tries elsewhere.
+		_ = ports.ShutdownUntilInterrupt()
 	}()
 	ports.Announce(out, node.NodeID().String())
 
