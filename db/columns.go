@@ -72,11 +72,18 @@ func (c *columnBlocks) projected(head juno.Index) {
 
 func (c *columnBlocks) run(ctx context.Context) {
 	defer close(c.done)
-	for {
+	for failing := false; ; {
 		select {
 		case <-c.nudge:
-			// After an error, the next wake-up tries again.
-			_ = c.Build(ctx, c.l.projector.projected()+1)
+			// After an error, the next wake-up tries again. Only the first error in a row is
+			// reported, and none that is due to a ledger that has stopped.
+			err := c.Build(ctx, c.l.projector.projected()+1)
+			warn := c.l.options.Warn
+			if err != nil && !failing && ctx.Err() == nil && c.l.Err() == nil && warn != nil {
+				warn(fmt.Sprintf("build column blocks: %v; long scans are slower until that "+
+					"succeeds", err))
+			}
+			failing = err != nil
 		case <-c.l.stopped:
 			return
 		case <-ctx.Done():

@@ -173,9 +173,14 @@ func TestBlocksOfAPartOfTheLog(t *testing.T) {
 func TestBlocksLeaveTheStoreItsSpace(t *testing.T) {
 	var free atomic.Int64
 	free.Store(columnsFreeBytesMin - 1)
+	warnings := make(chan string, 100)
 	w, l, _ := paidLedger(t, func(o *Options) {
 		o.FreeBytes = func(string) (int64, error) { return free.Load(), nil }
+		o.Warn = func(text string) { warnings <- text }
 	})
+	if got := <-warnings; !strings.Contains(got, "build column blocks") {
+		t.Errorf("the warning is %q", got)
+	}
 	mustApply(t, l, w.transfer("hot", "a1", 1))
 	got := query(t, mustEngine(t, l), "SELECT count(*) FROM transfers")
 	if got[0] != "92" || len(blockFiles(t, l.options.Dir)) != 0 {
