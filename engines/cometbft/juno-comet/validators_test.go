@@ -68,6 +68,8 @@ const (
 type town struct {
 	// gateways has the address of the HTTP port for each node that is to serve one.
 	gateways map[juno.NodeID]string
+	// adjust changes the command of a node before it starts. It may be nil.
+	adjust func(juno.NodeID, *exec.Cmd)
 
 	*servers.Processes
 	t       *testing.T
@@ -149,6 +151,9 @@ func createTown(t *testing.T, size int, clients ...string) (w *town, first strin
 			c.Args = append(c.Args, "--gateway", address)
 		}
 		c.Env = append(ports.Share(size), asProgram+"="+w.runAs)
+		if w.adjust != nil {
+			w.adjust(id, c)
+		}
 		return c
 	})
 	t.Cleanup(func() { servers.KillAll(w.Processes) })
