@@ -50,7 +50,7 @@ type stateCheck struct {
 	// confirmed is the newest entry after which the voters have confirmed the state in this run.
 	confirmed juno.Index
 	rebuilt   juno.Index // where the newest rejected state ended
-	// reported holds the outcomes of a rejected state until they are compared, and is nil otherwise.
+	// reported holds the outcomes of a rejected state until they are compared, or is nil.
 	reported *rejection.Outcomes
 }
 

@@ -106,8 +106,8 @@ func setupKey(action, word string) func(*flag.FlagSet) cli.Action {
 			if err == nil && action == "rotate" {
 				fmt.Fprintf(c.Err, "note: no earlier backup has the new key: juno backup %s COPY\n",
 					shellWord(path))
-				fmt.Fprintln(c.Err, "note: any other directory with the old key, such as a node's, "+
-					"cannot sign until you copy the new key file into its folder keys")
+				fmt.Fprintln(c.Err, "note: any other directory with the old key, such as a "+
+					"node's, cannot sign until you copy the new key file into its folder keys")
 			}
 			return err
 		}

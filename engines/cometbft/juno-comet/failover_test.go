@@ -25,7 +25,7 @@ import (
 	"juno/internal/test/testenv"
 )
 
-// The default leaves time for a busy machine. Package servers checks the 30 seconds in virtual time.
+// The default allows for a busy machine. Package servers checks the 30 seconds in virtual time.
 var failoverWithin = flag.Duration("failover", within, "how soon clients must leave an unfit node")
 
 // unfitness is a way to make one node unfit while the other three commit.
@@ -44,7 +44,9 @@ var unfitnesses = []unfitness{
 		s.juno("node", "recover", s.dir, filepath.Join(s.t.TempDir(), "new"), s.unfitNumber())
 	}},
 	{name: "cut off", cause: func(s *scene) { s.cut(int(s.unfit) - 1) }},
-	{name: "quarantined", prepare: (*scene).miscompile, cause: func(s *scene) { s.refusePayment() }},
+	{name: "quarantined", prepare: (*scene).miscompile, cause: func(s *scene) {
+		s.refusePayment()
+	}},
 	{name: "rebuilding", cause: (*scene).damageState, heals: true},
 	{name: "fenced", prepare: (*scene).archiveAnotherHistory, cause: (*scene).adoptArchive},
 	{name: "out of disk", cause: (*scene).failWrites},
@@ -67,7 +69,7 @@ func TestClientsLeaveAnUnfitNode(t *testing.T) {
 	}
 }
 
-// scene is a cluster in which every node has an HTTP and a PostgreSQL port, and signs as one client.
+// scene is a cluster whose nodes have an HTTP and a PostgreSQL port, and sign as one client.
 type scene struct {
 	*town
 	unfit, healthy juno.NodeID
@@ -274,7 +276,7 @@ func (s *scene) damageState() {
 
 func (s *scene) archivePath() string { return filepath.Join(filepath.Dir(s.dir), "vault") }
 
-// archiveAnotherHistory runs the cluster, archives its entries, and puts the empty directories back.
+// archiveAnotherHistory runs the cluster, archives its entries, and restores the empty directories.
 func (s *scene) archiveAnotherHistory() {
 	empty := s.dir + ".empty"
 	s.check(exec.Command("cp", "-a", s.dir, empty).Run())

@@ -3,8 +3,8 @@
 // record the next process would serve it.
 //
 // The record is the control file state.rejected; see docs/FORMATS.md. It exists from the beginning
-// of a quarantine until the voters confirm the state, or the state is deleted with the log. A second
-// file keeps the [Outcomes] of the rejected state.
+// of a quarantine until the voters confirm the state, or the state is deleted with the log.
+// A second file keeps the [Outcomes] of the rejected state.
 package rejection
 
 import (
