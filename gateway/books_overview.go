@@ -7,6 +7,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
+	"juno/gateway/explorer"
 	"juno/internal/access/scope"
 	"juno/internal/sys/inside"
 )
@@ -34,14 +35,14 @@ func InternalNewOverview(_ inside.Key, operators *Tokens, books func() []*Gatewa
 	noBook := func(http.ResponseWriter, *http.Request) error {
 		return &problem{
 			Status: http.StatusNotFound, Title: "This gateway serves several books",
-			Hint: "Begin the path with the name of a book, as in /north/v1/head.",
+			Hint: "Begin the path with the name of a book, as in /NAME/ or /NAME/v1/head.",
 		}
 	}
 	g.serveWithoutLedger([]route{
 		{"GET /livez", RoleNone, g.live, nil, false},
 		{"GET /readyz", RoleNone, ready, nil, false},
 		{"GET /metrics", RoleRead, metrics, nil, true},
-		{"/", RoleNone, noBook, nil, true},
+		{"/", RoleNone, noBook, g.pageRefusal(new(explorer.Explorer)), true},
 	})
 	return g
 }

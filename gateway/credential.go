@@ -98,6 +98,6 @@ func (c credential) reject(r *http.Request, found token) *problem {
 	}
 	return &problem{
 		Status: http.StatusUnauthorized, Title: "This needs a token that the gateway knows",
-		Hint: "Authorization: Bearer TOKEN",
+		Hint: tokenHint,
 	}
 }

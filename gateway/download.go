@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/access/proxy"
 	"juno/internal/query"
 	"juno/internal/text/spreadsheet"
 )
@@ -51,6 +52,7 @@ func (g *Gateway) download(w http.ResponseWriter, r *http.Request) error {
 	if asked := r.URL.Query().Get("name"); downloadName.MatchString(asked) {
 		name = asked
 	}
+	name = proxy.OriginOf(r).FileName(name)
 	if escaped > 0 {
 		name += fmt.Sprintf("-%d-escaped", escaped)
 	}

@@ -11,8 +11,14 @@ import (
 	"juno/internal/access/proxy"
 )
 
-// pages are what people see. They are admitted and limited as the API is, and differ in how they
-// say what is wrong.
+// These hints are for programs. A page shows another text in their place.
+const (
+	apiHint   = "GET /openapi.json describes what there is."
+	tokenHint = "Authorization: Bearer TOKEN"
+)
+
+// pages returns the routes of the web UI. They are admitted and limited as the API is, but show
+// their errors as pages.
 func (g *Gateway) pages() []route {
 	signs := ""
 	if g.options.Sign != nil {
@@ -22,13 +28,43 @@ func (g *Gateway) pages() []route {
 	if g.ledger != nil {
 		site = explorer.New(limited{g}, signs)
 	}
-	refusePage := func(w http.ResponseWriter, r *http.Request, p *problem) {
+	refusePage := g.pageRefusal(site)
+	all := []route{
+		{"POST /token", RoleNone, g.signIn, refusePage, false},
+		{"POST /sign-out", RoleNone, g.signOut, refusePage, false},
+		{"GET /sql.csv", RoleRead, g.download, refusePage, false},
+		{"/", RoleNone, g.nothing, refusePage, true},
+	}
+	for _, path := range explorer.Patterns() {
+		role := RoleRead
+		if strings.HasPrefix(path, explorer.StaticPath) {
+			role = RoleNone // how a page looks is no secret
+		}
+		all = append(all, route{"GET " + path, role, site.Serve, refusePage, path != "/sql"})
+	}
+	return all
+}
+
+// pageRefusal returns a function that shows a problem to a browser as a page, and to any other
+// caller as JSON.
+func (g *Gateway) pageRefusal(
+	site *explorer.Explorer,
+) func(http.ResponseWriter, *http.Request, *problem) {
+	return func(w http.ResponseWriter, r *http.Request, p *problem) {
 		if !strings.Contains(r.Header.Get("Accept"), "text/html") {
 			refuse(w, p)
 			return
 		}
 		shown := explorer.Problem{
 			Status: p.Status, Title: p.Title, Hint: p.Hint, Bare: g.ledger == nil || !g.mayRead(r),
+		}
+		switch {
+		case p.Hint == apiHint:
+			shown.Hint = "Check the address."
+		case p.Hint == tokenHint: // the reader has made no mistake yet
+			shown.Title = ""
+		case p == errUnavailable:
+			shown.Hint = "Try again in a minute. If it lasts, tell the ledger's administrator."
 		}
 		if stale := w.Header().Get(warningHeader); stale != "" && p.Status == http.StatusNotFound {
 			shown.Title += "; " + stale
@@ -37,7 +73,7 @@ func (g *Gateway) pages() []route {
 		_, several := g.ledger.(Cluster)
 		late := p.Status == http.StatusGatewayTimeout
 		if late {
-			shown.Title = "The answer took too long"
+			shown.Title = "The page took too long to load"
 		}
 		if several && !values.Has("read") && (late || p.Status == http.StatusServiceUnavailable) {
 			values.Set("read", string(ReadLocal))
@@ -50,28 +86,21 @@ func (g *Gateway) pages() []route {
 			Linked: denied && r.Method == http.MethodGet && fromOtherSite(r),
 		}, shown)
 	}
-	all := []route{
-		{"POST /token", RoleNone, g.signIn, refusePage, false},
-		{"POST /sign-out", RoleNone, g.signOut, refusePage, false},
-		{"GET /sql.csv", RoleRead, g.download, refusePage, false},
-		{"/", RoleNone, nothing, refusePage, true},
-	}
-	for _, path := range explorer.Patterns() {
-		role := RoleRead
-		if strings.HasPrefix(path, explorer.StaticPath) {
-			role = RoleNone // how a page looks is no secret
-		}
-		all = append(all, route{"GET " + path, role, site.Serve, refusePage, path != "/sql"})
-	}
-	return all
 }
 
 // nothing answers for all paths that are none.
-func nothing(_ http.ResponseWriter, r *http.Request) error {
-	return &problem{
+func (g *Gateway) nothing(_ http.ResponseWriter, r *http.Request) error {
+	p := &problem{
 		Status: http.StatusNotFound, Title: "There is nothing at " + clip(r.URL.Path),
-		Hint: "GET /openapi.json describes what there is.",
+		Hint: apiHint,
 	}
+	// A caller who has left out the book asks for a book such as v1, which knows no token.
+	if book := proxy.OriginOf(r).Book; book != "" && !g.mayRead(r) {
+		p.Title += " in the book " + clip(book)
+		p.Hint = "This gateway serves several books, so a path begins with the name of a book, " +
+			"as in /NAME/journal or /NAME/v1/head."
+	}
+	return p
 }
 
 // limited is the ledger for pages: their statements are among those that may run at once.

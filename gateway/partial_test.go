@@ -136,7 +136,7 @@ func TestPartialHistory(t *testing.T) {
 		}
 	}
 	page, _ := ask("/sql?sql=SELECT+count(*)+FROM+transfers", "text/html")
-	if !strings.Contains(page, "are not held here; this is without them") {
+	if !strings.Contains(page, "This list is incomplete") {
 		t.Errorf("the page does not say that entries are missing: %s", page)
 	}
 }

@@ -240,12 +240,12 @@ func TestGatewayOfOneNode(t *testing.T) {
 func (v *village) pages() {
 	v.t.Helper()
 	for path, text := range map[string]string{
-		"/": "node4", "/entries/2": "Signatures of nodes", "/accounts": "agree on this page",
+		"/": "node4", "/entries/2": "Signatures of nodes", "/accounts": " agree.",
 		"/account?name=bob": "12", "/transfers?at=6": "alice", "/nodes": "4 nodes vote",
-		"/evidence": "No node was caught lying", "/keys": "operator", "/contracts": "Contracts",
+		"/evidence": "contradicted itself", "/keys": "operator", "/contracts": "Contracts",
 		"/sql?sql=SELECT+node+FROM+nodes": "node1", "/currencies": "XXX",
 		"/chart?name=bob&currency=XXX&from=1": "12", "/verify": "juno verify",
-		"/balance-sheet": "agree on this page", "/statement?account=bob": "Closing balance",
+		"/balance-sheet": " agree.", "/statement?account=bob": "Closing balance",
 		"/journal?account=bob": "alice",
 	} {
 		v.want(200, text, path, "")

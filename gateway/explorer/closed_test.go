@@ -94,7 +94,7 @@ var handedOver = []struct{ name, path, want string }{
 		"In EUR 2024-02-29 2025-02-28…Equity 45,000.00 165,000.00",
 	},
 	{"income", "/income-statement" + year2025, "Expenses Amount wages 1,212,000.00 EUR workshop"},
-	{"months", "/income-statement" + year2025 + "&by=month&convert=EUR", "Restated…2025-12 Income"},
+	{"months", "/income-statement" + year2025 + "&by=month&convert=EUR", "Restated…2025-12 Total"},
 	{
 		"trial", "/trial-balance?from=2025-11-01&to=2025-11-30&currency=EUR",
 		"since 2025-01-01…rent 10,000.00 1,000.00 11,000.00…" +

@@ -47,7 +47,7 @@ type schemaColumn struct{ Name, Kind, Doc string }
 
 var examples = [][2]string{
 	{
-		"The richest accounts", "SELECT * FROM (\n  SELECT currency, name, balance,\n" +
+		"The largest balances", "SELECT * FROM (\n  SELECT currency, name, balance,\n" +
 			"    row_number() OVER (PARTITION BY currency ORDER BY balance DESC) AS place\n" +
 			"  FROM accounts WHERE name NOT LIKE 'sys:%')\n" +
 			"WHERE place <= 10 ORDER BY currency, place",
@@ -82,7 +82,7 @@ func buildConsole(v *visit) (any, error) {
 		return c, err
 	}
 	q := juno.Query{Text: c.SQL, Dialect: c.Dialect, TimeZone: c.TimeZone}
-	c.Answer = &Table{Caption: "Answer", Empty: "No rows."}
+	c.Answer = &Table{Caption: "Result", Empty: "No rows."}
 	c.More, err = v.read(c.Answer, consoleRowsMax, c.present, q)
 	var refused *juno.QueryError
 	if errors.As(err, &refused) {

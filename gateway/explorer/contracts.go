@@ -16,8 +16,8 @@ func buildContracts(v *visit) (any, error) {
 	_, err := v.table(&t, partsMax, "SELECT name AS contract, version, uses, deployed_by, "+
 		"deployed_index, deployed_at FROM modules WHERE current ORDER BY name LIMIT ?",
 		juno.IntegerValue(partsMax))
-	return &tables{Intro: "Programs that hold and move money as people have agreed. " +
-		"What runs is what stands here.", Tables: []Table{t}}, err
+	return &tables{Intro: "A contract is a program in the ledger that keeps money, and releases " +
+		"it by its own rules. Open a contract to read the code that runs.", Tables: []Table{t}}, err
 }
 
 // contractPage is one version of a contract.
@@ -71,7 +71,7 @@ func buildContract(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	functions := Table{Caption: "What programs can call"}
+	functions := Table{Caption: "Functions"}
 	_, err = v.table(&functions, partsMax, "SELECT signature, doc FROM functions WHERE module = ?",
 		juno.TextValue(name))
 	c.Tables = append(c.Tables, functions)

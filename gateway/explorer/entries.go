@@ -16,7 +16,8 @@ const listRows = 50
 // says whether to show the starts of terms that did nothing. It takes what an entry without a
 // command did.
 const entriesSQL = "SELECT l.log_index, l.committed_at, c.client, " +
-	"coalesce(c.body, l.kind || %[1]s) AS body, coalesce(c.error_code, c.status) AS status " +
+	"coalesce(c.body, 'deadline' || nullif(%[1]s, ''), l.kind) AS body, " +
+	"coalesce(c.error_code, c.status) AS status " +
 	"FROM log l LEFT JOIN commands c ON c.log_index = l.log_index " +
 	"WHERE l.log_index < ? AND (l.kind <> 'term-start' OR ? OR %[1]s <> '') " +
 	"ORDER BY l.log_index DESC LIMIT ?"
@@ -139,9 +140,9 @@ func buildEntry(v *visit) (any, error) {
 	at, most := juno.IndexValue(index), juno.IntegerValue(partsMax)
 	e := &entryPage{
 		Index: index, Receipt: v.Prefix + "/v1/entries/" + indexText(index) + "/receipt",
-		Transfers:  Table{Caption: "Money that moved", Stack: true},
-		Changes:    Table{Caption: "What it changed"},
-		Signatures: Table{Caption: "Signatures of nodes"},
+		Transfers:  Table{Caption: "Transfers", Stack: true},
+		Changes:    Table{Caption: "Changes of the state"},
+		Signatures: Table{Caption: "Signatures of nodes", Stack: true},
 	}
 	if index > 1 {
 		e.Older = v.Link("/entries/" + indexText(index-1))

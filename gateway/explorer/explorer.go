@@ -110,7 +110,7 @@ func (v *visit) admit(path string) error {
 	if slices.Contains(forLimited, path) {
 		return nil
 	}
-	return scope.Refuse(v.ctx, "the page "+juno.Clean(path))
+	return scope.Refuse(v.ctx, "The page "+juno.Clean(path))
 }
 
 // StaticPath is where the files are that say how the pages look. They tell nothing of the ledger.
@@ -281,6 +281,19 @@ type Problem struct {
 	Bare bool
 }
 
+// problemHeadings replace the names of HTTP statuses, which mean little to most readers.
+var problemHeadings = map[int]string{
+	http.StatusBadRequest:          "Invalid input",
+	http.StatusUnauthorized:        "Sign in",
+	http.StatusForbidden:           "Not allowed",
+	http.StatusNotFound:            "Not found",
+	http.StatusGone:                "History not available",
+	http.StatusTooManyRequests:     "Too many requests",
+	http.StatusInternalServerError: "Server error",
+	http.StatusServiceUnavailable:  "Temporarily unavailable",
+	http.StatusGatewayTimeout:      "Timed out",
+}
+
 // Refuse answers with a page that says what is wrong, and what the reader can do.
 func (e *Explorer) Refuse(w http.ResponseWriter, p Problem) {
 	v := &visit{site: e, ctx: context.Background(), path: "/", values: url.Values{}, Bare: p.Bare}
@@ -290,9 +303,11 @@ func (e *Explorer) Refuse(w http.ResponseWriter, p Problem) {
 	}
 	refusal, known := w.(proxy.ErrorPage)
 	if known {
-		v.ctx, v.Prefix = refusal.Request.Context(), proxy.OriginOf(refusal.Request).Prefix
+		origin := proxy.OriginOf(refusal.Request)
+		v.ctx, v.Prefix, v.Book = refusal.Request.Context(), origin.Prefix, origin.Book
 	}
-	shown := frame{v, http.StatusText(p.Status), struct {
+	heading := cmp.Or(problemHeadings[p.Status], http.StatusText(p.Status))
+	shown := frame{v, heading, struct {
 		Problem
 		Page   string
 		Linked bool

@@ -22,14 +22,14 @@ type exportLinks struct {
 // export returns the downloads of a statement without arguments.
 func (v *visit) export(name string, q juno.Query) (*exportLinks, error) {
 	request := map[string]any{"sql": q.Text, "at": v.At}
-	file := name + "-" + indexText(v.At)
+	file := v.FileName(name) + "-" + indexText(v.At)
 	limited, err := v.limited()
 	if err != nil {
 		return nil, err
 	}
 	if limited && !v.Past { // it may not name another client's entry, but may ask for the newest
 		delete(request, "at")
-		file = name
+		file = v.FileName(name)
 	}
 	values := url.Values{"sql": {q.Text}, paramAt: {indexText(v.At)}}
 	for name, value := range map[string]string{"dialect": q.Dialect, "timezone": q.TimeZone} {
@@ -48,7 +48,8 @@ func (v *visit) export(name string, q juno.Query) (*exportLinks, error) {
 		CSV:         v.Prefix + "/v1/query?format=csv&" + query,
 		JSON:        v.Prefix + "/v1/query?" + query,
 
-		Receipt: string(body), Name: name, At: v.At, ReceiptFile: file + ".receipt.json",
+		Receipt: string(body), Name: v.FileName(name), At: v.At,
+		ReceiptFile: file + ".receipt.json",
 	}
 	if v.page != "/sql" {
 		e.Console = v.Link("/sql", "sql", q.Text)

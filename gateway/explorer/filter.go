@@ -62,7 +62,7 @@ var fields = map[string]filterField{
 	paramText:      {Label: "Text", Type: "search"},
 	paramConvert:   {Label: "Convert to", Type: "search", Placeholder: "currency"},
 	paramBy: {
-		Label: "Columns", Placeholder: "one",
+		Label: "Columns", Placeholder: "one period",
 		Choices: []string{"month", "quarter", "year", byPriorYear},
 	},
 	paramOrder: {Label: "Order", Placeholder: "as recorded", Choices: []string{"date"}},
@@ -154,11 +154,12 @@ func checkFilter(f *filterField) (string, error) {
 	switch {
 	case value == "":
 	case len(value) > filterBytesMax:
-		return "", wrong("%s: %d bytes, at most %d", f.Label, len(value), filterBytesMax)
+		return "", wrong("%s: the text has %d bytes, and may have at most %d", f.Label, len(value),
+			filterBytesMax)
 	case !utf8.ValidString(value) || strings.ContainsRune(value, 0):
 		return "", wrong("%s: %s is not valid text", f.Label, juno.Clean(value))
 	case f.Choices != nil && !slices.Contains(f.Choices, value):
-		return "", wrong("%s: %s is none of %s", f.Label, juno.Clean(value),
+		return "", wrong("%s: %s is not one of %s", f.Label, juno.Clean(value),
 			strings.Join(f.Choices, ", "))
 	case f.Type == "date":
 		if _, err := time.Parse(time.DateOnly, value); err != nil || value < firstDate {

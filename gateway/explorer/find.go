@@ -1,6 +1,8 @@
 package explorer
 
 import (
+	"context"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -21,8 +23,41 @@ const (
 	nameMatchesSQL = "SELECT DISTINCT 'Account', name, NULL FROM accounts " +
 		"WHERE regexp(?, name) ORDER BY name LIMIT ?"
 
+	// codeMatchesSQL finds the code or number that an imported file gave to an entry.
+	codeMatchesSQL = "SELECT 'Code', value, log_index FROM journal_tags " +
+		"WHERE key = 'code' AND value = ?1"
+	// anyCaseMatchesSQL takes a regular expression, so no index serves it.
+	anyCaseMatchesSQL = "SELECT 'Reference', reference, log_index FROM %s " +
+		"WHERE regexp(?1, reference) UNION ALL SELECT 'Payment id', payment_id, log_index " +
+		"FROM transfers WHERE regexp(?1, payment_id) UNION ALL SELECT 'Code', value, log_index " +
+		"FROM journal_tags WHERE key = 'code' AND regexp(?1, value)"
+	anyCasePendingSQL = " UNION ALL SELECT '" + pendingMatch + "', reference, log_index " +
+		"FROM pending_entries WHERE regexp(?1, reference)"
+
 	pendingMatch = "Pending entry"
 )
+
+// findInAnyCase calls add for the references, payment ids and codes that differ from a text only in
+// upper and lower case. It reads the whole journal, so it gives up after buildWithin, and then
+// returns false.
+func (v *visit) findInAnyCase(text string, add func([]juno.Value)) (complete bool, _ error) {
+	statement := fmt.Sprintf(anyCaseMatchesSQL, "entry_references")
+	if scope.From(v.ctx).Limited() {
+		statement = fmt.Sprintf(anyCaseMatchesSQL, "journal") + anyCasePendingSQL
+	}
+	hurried := *v
+	ctx, cancel := context.WithTimeout(v.ctx, buildWithin)
+	defer cancel()
+	hurried.ctx = ctx
+	hurried.beginQueries()
+	defer hurried.endQueries()
+	err := hurried.each(statement+" LIMIT ?2", add, juno.TextValue("^"+anyCase(text)+"$"),
+		juno.IntegerValue(listRows+1))
+	if err != nil && ctx.Err() != nil && v.ctx.Err() == nil {
+		return false, nil
+	}
+	return err == nil, unlessRefused(err)
+}
 
 // buildFind answers the search box. It leads to the only match, and otherwise lists the matches.
 func buildFind(v *visit) (any, error) {
@@ -59,8 +94,16 @@ func buildFind(v *visit) (any, error) {
 	}
 	err := v.each(exactMatchesSQL+" UNION ALL "+references, addRow, juno.TextValue(text))
 	if err == nil {
+		err = v.each(codeMatchesSQL+" LIMIT ?2", addRow, juno.TextValue(text),
+			juno.IntegerValue(listRows+1))
+	}
+	if err == nil {
 		err = v.each(nameMatchesSQL, addRow, juno.TextValue(anyCase(text)),
 			juno.IntegerValue(listRows+1))
+	}
+	complete := true
+	if err == nil && len(t.Rows) == 0 {
+		complete, err = v.findInAnyCase(text, addRow)
 	}
 	page := &tables{Further: []NavLink{
 		{Title: "Search in memos and tags", Href: v.Link("/journal", paramText, text)},
@@ -72,11 +115,14 @@ func buildFind(v *visit) (any, error) {
 	switch {
 	case err != nil:
 		return nil, err
+	case !complete:
+		page.Intro = "The search for other spellings in upper and lower case was not completed. " +
+			"Enter the reference exactly as it was written."
 	case len(t.Rows) == 1:
 		return redirection(t.Rows[0][1].Href), nil
 	case len(t.Rows) > listRows:
 		t.Rows = t.Rows[:listRows]
-		page.Intro = "More accounts match than are listed. Enter a longer part of the name."
+		page.Intro = "There are more matches than are listed. Enter a longer part of the name."
 	}
 	page.Tables = []Table{t}
 	return page, nil

@@ -61,3 +61,22 @@ func TestFindMemoOfPendingEntry(t *testing.T) {
 		t.Errorf("the file has %q, want the two postings of zoo", rows)
 	}
 }
+
+func TestFindInAnyCase(t *testing.T) {
+	r := servePending(t, gateway.Options{})
+	post := func(clauses string) string {
+		r.site.submit(t, "bank", "Post "+clauses+` debit "ann" 1 USD, credit "shop" 1 USD`)
+		return fmt.Sprint("/entries/", r.site.ledger.Head().Index)
+	}
+	invoice, coded := post(`ref "INV-2001" id "Pay-Ü7"`), post(`tag "code" "Chq.88"`)
+	other := post(`ref "Inv-2001"`)
+	for query, want := range map[string]string{
+		"INV-2001": invoice, "Inv-2001": other, "pay-%C3%BC7": invoice, "Chq.88": coded,
+		"CHQ.88": coded, "chqx88": "/find?q=chqx88", "inv-200": "/find?q=inv-200",
+	} {
+		if _, _, led := r.get("/find?q=" + query); led != want {
+			t.Errorf("%s leads to %s, want %s", query, led, want)
+		}
+	}
+	r.says(map[string][]string{"/find?q=inv-2001": {"Reference INV-2001", "Reference Inv-2001"}})
+}

@@ -60,7 +60,7 @@ const (
 )
 
 func buildJournal(v *visit) (any, error) {
-	before, err := v.before("place of a journal entry")
+	before, err := v.before("position of a journal entry")
 	if err != nil {
 		return nil, err
 	}
@@ -227,7 +227,7 @@ func (v *visit) dateOf(at place) (string, error) {
 	row, err := v.one("SELECT date FROM journal WHERE log_index = ? AND entry = ?",
 		juno.IndexValue(at.index), juno.IntegerValue(at.number))
 	if row == nil {
-		return "", cmp.Or(err, wrong("%s is not the place of a journal entry", at))
+		return "", cmp.Or(err, wrong("%s is not the position of a journal entry", at))
 	}
 	return row[0].Text, nil
 }

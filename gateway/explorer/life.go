@@ -29,11 +29,11 @@ func (e *entryPage) life(v *visit) error {
 	if err != nil || len(events) < 2 {
 		return err
 	}
-	e.Life = Table{Caption: "Life of the payment", Stack: true, Columns: []Heading{
+	e.Life = Table{Caption: "History of the payment", Stack: true, Columns: []Heading{
 		{"Entry", classNumber},
 		{"Event", ""},
 		{"Reference", ""},
-		{"Of", ""},
+		{"Refers to", ""},
 		{"Amount", classMoney},
 	}}
 	if len(events) > partsMax {

@@ -18,8 +18,9 @@ func buildCurrencies(v *visit) (any, error) {
 	_, err := v.table(&t, listRows*4, "SELECT name AS currency, scale AS decimal_places, "+
 		"fixed(supply, name) AS in_circulation, issuer AS account, created_index "+
 		"FROM currencies ORDER BY name LIMIT ?", juno.IntegerValue(listRows*4))
-	return &tables{Tables: []Table{t}, Intro: "What is in circulation is what the issuer owes: " +
-		"all balances of a currency, the issuer's included, add up to zero."}, err
+	return &tables{Tables: []Table{t}, Intro: "Money is in circulation once an operator has " +
+		"issued it. The issuer's account then owes that amount, so all balances of a currency " +
+		"add up to zero."}, err
 }
 
 // clientLooksBack is how many entries are searched for the commands of a client.
@@ -34,13 +35,13 @@ func buildKeys(v *visit) (any, error) {
 		juno.IntegerValue(partsMax))
 	if err != nil || client == "" {
 		return &tables{
-			Intro: "Whoever changes the ledger signs with a key. A key that was replaced or " +
-				"revoked stays here, with the entries that it was good for.",
+			Intro: "Every command is signed with the key of a client. A key that was replaced " +
+				"or revoked stays in this list, with the range of entries in which it was valid.",
 			Tables: []Table{keys},
 		}, err
 	}
 	commands := Table{
-		Caption: "Its commands among the last " + strconv.Itoa(clientLooksBack) + " entries",
+		Caption: "Commands among the last " + strconv.Itoa(clientLooksBack) + " entries",
 		Empty:   "None.", Stack: true,
 	}
 	from := v.At - min(v.At, clientLooksBack)
@@ -52,25 +53,26 @@ func buildKeys(v *visit) (any, error) {
 		"FROM commands WHERE client = "+quoted(client)+"\nORDER BY log_index DESC LIMIT 100")
 	return &tables{
 		Tables:  []Table{keys, commands},
-		Further: []NavLink{{Title: "All its commands, in SQL", Href: all}},
+		Further: []NavLink{{Title: "All commands of the client, in SQL", Href: all}},
 	}, err
 }
 
 func buildEvidence(v *visit) (any, error) {
 	now := v.present() // what a node has seen is in no log
-	evidence := Table{Caption: "Evidence", Empty: "No node was caught lying."}
+	evidence := Table{Caption: "Evidence", Empty: "No node has contradicted itself."}
 	_, err := now.table(&evidence, partsMax, "SELECT found_at, node, kind, "+
 		"log_index AS about_entry, evidence_id FROM evidence ORDER BY found_at DESC LIMIT ?",
 		juno.IntegerValue(partsMax))
 	if err != nil {
 		return nil, err
 	}
-	denied := Table{Caption: "Denied commands", Empty: "Nothing was denied."}
+	denied := Table{Caption: "Denied commands", Empty: "No command was denied."}
 	_, err = now.table(&denied, partsMax, "SELECT at, client, reason, command_hash "+
 		"FROM denied ORDER BY at DESC LIMIT ?", juno.IntegerValue(partsMax))
 	return &tables{
-		Intro: "What one node has seen since it started: two signed statements of a node that " +
-			"contradict each other, and commands that were refused before they reached the log.",
+		Intro: "Evidence is a pair of contradictory messages that one node has signed, which " +
+			"proves that node faulty. A denied command was turned away before it reached the " +
+			"log. Both lists show what one node has seen since it started.",
 		Tables: []Table{evidence, denied},
 	}, err
 }

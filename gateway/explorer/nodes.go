@@ -18,12 +18,15 @@ func buildNodes(v *visit) (any, error) {
 		return nil, err
 	}
 	now := nodes(report)
-	now.Caption = "How they are now"
-	intro := "One node decides alone. Whoever has its key could write another history."
+	now.Caption = "Current state"
+	intro := "This ledger has a single node. Anybody who has that node's key could sign a " +
+		"different history, so keep the receipts of entries that matter to you."
 	if len(members.Voters) > 1 {
-		intro = fmt.Sprintf("%d nodes vote, and %d of them decide. Any %d may fail or lie.",
+		intro = fmt.Sprintf("%d nodes vote, and %d of them must agree on each entry. The ledger "+
+			"stays correct if up to %d of them fail or are dishonest.",
 			len(members.Voters), members.Quorum(), members.Faulty())
 	}
+	intro += " An epoch is a period in which the members stay the same."
 	return &tables{Intro: intro, Tables: []Table{memberTable(members), now, epochs}}, nil
 }
 
@@ -50,7 +53,7 @@ func (v *visit) epochs() (Table, *juno.EpochConfig, error) {
 		}
 		t.Rows = append(t.Rows, cells)
 	}
-	add(0, genesis.Created, "the ledger was made")
+	add(0, genesis.Created, "the ledger was created")
 	all, err := v.site.ledger.Epochs(0)
 	if err != nil {
 		return t, members, err

@@ -20,6 +20,7 @@ type overview struct {
 	Supply   Table
 	Entries  Table
 	Live     bool
+	Machine  *machine // nil unless the reader is an operator
 }
 
 // Figure is a number worth a large print.
@@ -55,10 +56,27 @@ func buildOverview(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	o.Warnings, o.Nodes = warnings(report), nodes(report)
-	if client := v.site.signs; client != "" {
-		o.Warnings = append(o.Warnings, "This gateway has the key of "+juno.Clean(client)+
-			": whoever may submit commands here can speak for "+juno.Clean(client)+".")
+	o.describeLedger(v, report)
+	if v.isOperator() {
+		o.Machine = describeMachine(report, v.site.signs)
+	}
+	if err := o.readSupply(v); err != nil {
+		return nil, err
+	}
+	// Every start of an embedded ledger and every election adds a term-start.
+	return o, v.entries(&o.Entries, v.At+1, overviewRows, false)
+}
+
+// describeLedger adds what every reader without a scope may learn from the node's report.
+func (o *overview) describeLedger(v *visit, report *juno.NodeReport) {
+	o.Warnings = warnings(report, v.isOperator())
+	entriesNote := "the last at " + shortTime(v.Time.String())
+	if v.Past {
+		entriesNote = "of " + grouped(indexText(v.Newest.Index))
+	}
+	o.Figures = []Figure{{"Entries", grouped(indexText(v.At)), entriesNote}}
+	if len(report.Peers) == 0 && report.Reachable { // a single node has no quorum to speak of
+		return
 	}
 	quorum, since := "reached", "epoch "+fmt.Sprint(report.Epoch)
 	if !report.Reachable {
@@ -67,24 +85,42 @@ func buildOverview(v *visit) (any, error) {
 	if report.Leader != 0 {
 		since += ", " + report.Leader.String() + " leads"
 	}
-	entriesNote := "the last at " + shortTime(v.Time.String())
-	if v.Past {
-		entriesNote = "of " + grouped(indexText(v.Newest.Index))
+	o.Figures, o.Nodes = append(o.Figures, Figure{"Quorum", quorum, since}), nodes(report)
+}
+
+// machine is the part of the overview that only operators see. It describes the gateway and its
+// host, which are no concern of a tenant, and its alarms may name the host's files.
+type machine struct {
+	Alarms []string
+	Facts  []Fact
+}
+
+// describeMachine returns nil if there is nothing to show. signs is the client of --sign-as.
+func describeMachine(r *juno.NodeReport, signs string) *machine {
+	m := &machine{}
+	if r.Reachable && r.Stalled != "" {
+		m.Alarms = append(m.Alarms, "Why writes do not complete: "+juno.Clean(r.Stalled)+".")
 	}
-	o.Figures = []Figure{
-		{"Entries", grouped(indexText(v.At)), entriesNote},
-		{"Quorum", quorum, since},
+	if r.Quarantine != "" {
+		m.Alarms = append(m.Alarms, "Why this node is quarantined: "+juno.Clean(r.Quarantine))
 	}
-	if report.Node != 0 { // one node answers, not a cluster
-		o.Figures = append(o.Figures,
-			Figure{"Log", size(report.LogBytes), "on " + report.Node.String()},
-			Figure{"Free disk", size(report.DiskFreeBytes), "state " + size(report.StateBytes)})
+	for _, a := range r.Alarms {
+		m.Alarms = append(m.Alarms, shortTime(a.Time.String())+" "+juno.Clean(a.Text))
 	}
-	if err := o.readSupply(v); err != nil {
-		return nil, err
+	add := func(name, text string) { m.Facts = append(m.Facts, Fact{name, Cell{Text: text}}) }
+	if signs != "" {
+		add("Signing key", "This gateway has the key of "+juno.Clean(signs)+". Every caller "+
+			"who may write through it can spend that client's funds.")
 	}
-	// Every start of an embedded ledger and every election adds a term-start.
-	return o, v.entries(&o.Entries, v.At+1, overviewRows, false)
+	if r.Node != 0 { // a gateway to a cluster has no disk to report
+		add("Size of the log", size(r.LogBytes)+" on "+r.Node.String())
+		add("Size of the state", size(r.StateBytes))
+		add("Free disk space", size(r.DiskFreeBytes))
+	}
+	if m.Alarms == nil && m.Facts == nil {
+		return nil
+	}
+	return m
 }
 
 const issuedSQL = "SELECT 1 FROM currencies WHERE supply <> 0 LIMIT 1"
@@ -118,7 +154,9 @@ func (v *visit) limited() (bool, error) {
 
 // readLimited shows a reader with a scope its own money, in place of the ledger's and the nodes.
 func (o *overview) readLimited(v *visit) error {
-	o.Figures = []Figure{{"Entries", grouped(indexText(v.At)), "you see only some accounts"}}
+	o.Figures = []Figure{
+		{"Entries", grouped(indexText(v.At)), "your access is limited to some accounts"},
+	}
 	o.Supply = Table{Caption: "Your accounts", Empty: "There is no account yet."}
 	o.Entries = Table{Caption: "Newest postings", Empty: "No money has moved yet.", Stack: true}
 	most := juno.IntegerValue(overviewRows)
@@ -155,7 +193,7 @@ func nodes(r *juno.NodeReport) Table {
 		state, badge := "connected", "good"
 		switch {
 		case !p.Connected:
-			state, badge = "no answer", "bad"
+			state, badge = "no response", "bad"
 		case p.Node == r.Leader:
 			state = "leader"
 		}
@@ -167,26 +205,27 @@ func nodes(r *juno.NodeReport) Table {
 	return t
 }
 
-// warnings says what an operator should look at.
-func warnings(r *juno.NodeReport) []string {
+// warnings returns the conditions of the ledger that affect the reader. describeMachine has their
+// causes.
+func warnings(r *juno.NodeReport, operator bool) []string {
 	var all []string
 	if r.Halted {
 		all = append(all, "Administrators have halted the ledger. It can still be read.")
 	}
 	if !r.Reachable {
-		all = append(all, "No quorum of voters is reachable: commands wait.")
+		all = append(all, "Too few nodes are reachable for a quorum, so writes have to wait.")
 	} else if r.Stalled != "" {
-		all = append(all, "Writes do not complete: "+juno.Clean(r.Stalled)+".")
+		all = append(all, "Writes do not complete at present.")
 	}
 	if r.Quarantine != "" {
-		all = append(all, "This node is quarantined: "+juno.Clean(r.Quarantine))
+		all = append(all, "This node is quarantined, because the other nodes contradict it.")
 	}
 	if r.Evidence > 0 {
-		all = append(all, fmt.Sprintf("Nodes were caught lying: %d proofs since the start.",
-			r.Evidence))
+		all = append(all, fmt.Sprintf("Nodes have signed contradictory messages. The page "+
+			"Evidence lists %s.", counted(r.Evidence, "case")))
 	}
-	for i := range r.Alarms {
-		all = append(all, shortTime(r.Alarms[i].Time.String())+" "+juno.Clean(r.Alarms[i].Text))
+	if len(r.Alarms) > 0 && operator {
+		all = append(all, "The node has raised alarms. They are listed at the end of this page.")
 	}
 	return all
 }

@@ -92,7 +92,7 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 		{
 			bookFigure{
 				"Suspense", v.Link("/journal", paramAccount, journal.Suspense),
-				"debits less credits, to be assigned", nil,
+				"debits less credits that still need an account", nil,
 			},
 			suspenseSQL,
 			[]juno.Value{juno.TextValue(lastDate)},
@@ -117,7 +117,8 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 	}
 	b.Reconciled = Table{
 		Caption: "Last reconciliation", Stack: true,
-		Empty: "No balance of this year or the last is asserted. Assert records a bank's balance.",
+		Empty: "No balance was reconciled this year or last year. The command Assert records " +
+			"that an account agrees with the bank's balance.",
 	}
 	_, err := v.table(&b.Reconciled, overviewRows, reconciledSQL, since,
 		juno.IntegerValue(overviewRows))

@@ -83,7 +83,7 @@ var pendingStates = []string{openState, "captured", "voided", "expired", anyStat
 func buildPending(v *visit) (any, error) {
 	state := cmp.Or(v.values.Get(paramState), openState)
 	if !slices.Contains(pendingStates, state) {
-		return nil, wrong("%s is no state: write one of %s", juno.Clean(state),
+		return nil, wrong("%s is not a state: choose one of %s", juno.Clean(state),
 			strings.Join(pendingStates, ", "))
 	}
 	p := &pendingPage{}

@@ -125,7 +125,7 @@ func TestPendingPages(t *testing.T) {
 		"/entries/16": {"Reverses 15", "!a part"},
 		"/entries/21": {"x expired here, which moved no money", "ann debit 8.00 8.00 0.00"},
 		"/entries/22": {"Captures rent", "ann 1,200.00 USD", "rent was captured here."},
-		"/entries":    {"noop: captured rent", "noop: expired x"},
+		"/entries":    {"deadline: captured rent", "deadline: expired x"},
 		"/journal": {
 			"reverses a part of 7", "10.00 reversed captures auth", "reverses 15", "!open",
 		},
@@ -181,7 +181,7 @@ func TestPendingPagesOfLimitedToken(t *testing.T) {
 		"/find?q=auth":       {"captured in 8", "credit shop 65.00 USD", "!ann"},
 		"/pending?at=7":      {"credit shop 40.00 USD 30.00 USD", "!ann"},
 		"/account?name=shop": {"1,255.00 4.00 1,255.00"},
-		"/entries":           {"noop: captured rent"},
+		"/entries":           {"deadline: captured rent"},
 		"/entries/5":         {"pending/shop/USD", "!ann"},
 		"/entries/9":         {"Reverses a part of 7", "!ann"},
 		"/entries/22":        {"Captures rent", "shop 1,200.00 USD", "!ann", "!bank"},
@@ -250,7 +250,7 @@ func TestPagesUnderEarlierRules(t *testing.T) {
 	(&reader{t: t, site: &site{Server: server}}).says(map[string][]string{
 		"/": {"Post ref"}, "/entries/1": {"term-start"}, "/entries/3": {"a 1.00 USD b 1.00 USD"},
 		"/journal": {"reference r"}, "/accounts": {"b USD 1.00"}, "/account?name=b": {"USD 1.00"},
-		"/pending": {"There is no such entry."},
+		"/pending": {"No pending entry matches."},
 	})
 }
 

@@ -23,7 +23,14 @@ type layout struct {
 	headings []string
 	// periods are the names that SQL has for the columns, if each is a period.
 	periods []string
+	// spans are the first and the last day of each column, if each is a period.
+	spans []span
+	// totaled says that a last column adds up the periods.
+	totaled bool
 }
+
+// span is the accounting dates of a column, such as {"2026-01-01", "2026-03-31"}.
+type span struct{ from, to string }
 
 // today returns the commit day of the entry that is shown.
 func (v *visit) today() string { return journal.DateOf(v.Time).String() }
@@ -57,7 +64,11 @@ func (v *visit) periodLayout(f filter, ofDays bool) (l layout, _ error) {
 		if !ofDays {
 			headings = []string{yearBefore(f[paramFrom]) + " to " + headings[0], f.period()}
 		}
-		return layout{headings, []string{byPriorYear, "current"}}, nil
+		l.spans = []span{
+			{yearBefore(f[paramFrom]), yearBefore(f[paramTo])}, {f[paramFrom], f[paramTo]},
+		}
+		l.headings, l.periods = headings, []string{byPriorYear, "current"}
+		return l, nil
 	}
 	from, errFrom := time.Parse(time.DateOnly, f[paramFrom])
 	last, err := time.Parse(time.DateOnly, f[paramTo])
@@ -67,10 +78,17 @@ func (v *visit) periodLayout(f filter, ofDays bool) (l layout, _ error) {
 				periodColumnsMax, f[paramBy])
 		}
 		p := periodUpTo(last, monthsOf[f[paramBy]])
+		l.spans = append(l.spans,
+			span{max(p.first.Format(time.DateOnly), f[paramFrom]), last.Format(time.DateOnly)})
 		l.periods, last = append(l.periods, p.label), p.first.AddDate(0, 0, -1)
 	}
 	slices.Reverse(l.periods)
+	slices.Reverse(l.spans)
 	l.headings = l.periods
+	if !ofDays && len(l.periods) > 1 { // balances of several days have no meaningful sum
+		l.headings, l.totaled = slices.Concat(l.periods, []string{"Total"}), true
+		l.spans = append(l.spans, span{f[paramFrom], f[paramTo]})
+	}
 	return l, err
 }
 

@@ -29,8 +29,8 @@ func TestReportsByPeriod(t *testing.T) {
 	r := serveBooks(t)
 	const quarter = "?from=2025-01-01&to=2025-03-31"
 	r.reads("/income-statement?by=month&currency=USD",
-		"In USD 2025-01 2025-02 2025-03 Income 1,000.00…"+
-			"Expenses 912.50…Net income 1,000.00 -912.50")
+		"In USD 2025-01 2025-02 2025-03 Total Income 1,000.00 1,000.00…"+
+			"Expenses 912.50…Net income 1,000.00 -912.50 87.50")
 	r.reads("/income-statement"+quarter+"&convert=USD",
 		"no price of JPY in USD on or before 2025-03-31…Price 2025-03-31 JPY RATE USD")
 	r.site.submit(t, "bank", "Price 2025-03-31 JPY 0.007 USD")
@@ -38,7 +38,10 @@ func TestReportsByPeriod(t *testing.T) {
 	r.site.submit(t, "bank", `Post date 2025-04-30 tag "closing" "x" `+
 		`debit "income:sales" 1000 USD, credit "equity:capital" 1000 USD`)
 	r.reads("/income-statement?by=quarter&convert=USD",
-		"2025 Q1 2025 Q2 Income 2,750.00…Exchange difference -250.00 Net income 1,837.50 -250.00")
+		"2025 Q1 2025 Q2 Total Income 2,750.00…Exchange difference -250.00 -250.00 "+
+			"Net income 1,837.50 -250.00 1,587.50")
+	r.reads("/income-statement?from=2025-01-01&to=2025-04-30&convert=USD", "Net income 1,587.50")
+	r.reads("/balance-sheet?by=quarter&currency=USD", "2025 Q1 2025 Q2 Assets")
 	r.reads("/balance-sheet?to=2025-04-30&convert=USD",
 		"Current year earnings 1,837.50 USD Exchange difference -250.00 USD")
 	r.reads("/income-statement?from=2026-01-01&to=2026-12-31&by=prior+year&currency=USD",
@@ -53,6 +56,20 @@ func TestReportsByPeriod(t *testing.T) {
 	r.reads("/income-statement?by=month&from=2022-12-31&to=2025-12-31", "more than 36 months")
 	if status, _, _ := r.get("/balance-sheet?by=week"); status != http.StatusBadRequest {
 		t.Errorf("columns by week: status %d", status)
+	}
+}
+
+func TestAmountsLinkToTheirPostings(t *testing.T) {
+	r := serveBooks(t)
+	const path = "/income-statement?by=month&currency=USD&from=2025-02-05&to=2025-03-20"
+	for amount, want := range map[string]string{
+		"1,000.00": "/statement?account=income%3Asales&from=2025-02-05&to=2025-02-28",
+		"900.00":   "/statement?account=expenses%3Arent&from=2025-03-01&to=2025-03-20",
+	} {
+		if got := r.link(path, "<div>"+amount); got != want {
+			t.Errorf("%s links to %q, want %s", amount, got, want)
+		}
+		r.reads(want, amount)
 	}
 }
 

@@ -29,7 +29,8 @@ type registerPage struct {
 
 var importRegister = register{
 	name: "imports", params: []string{paramAccount, paramRows},
-	intro: "Runs of juno import, newest first. To undo one, give that command its id.",
+	intro: "Runs of juno import, newest first. To undo one, run juno import --undo " +
+		"with its id.",
 	empty: "No file was imported.",
 	statement: func(f filter) string {
 		var c conditions
@@ -44,7 +45,8 @@ var importRegister = register{
 var priceRegister = register{
 	name: "prices", params: []string{paramFrom, paramTo, paramCurrency, paramRows},
 	intro: "A price applies from its date until the next price of the same currencies.",
-	empty: "There is no price. An operator sets one with Price 2026-01-31 USD 0.92 EUR.",
+	empty: "There is no price yet. An operator sets one with a command such as " +
+		"Price 2026-01-31 USD 0.92 EUR.",
 	statement: func(f filter) string {
 		var c conditions
 		c.compare("date >=", f[paramFrom])
@@ -60,8 +62,8 @@ var priceRegister = register{
 
 var restatementRegister = register{
 	name: "restatements", params: []string{paramFrom, paramTo, paramRows},
-	intro: "Changes of a price, of an account's kind or of the tag closing that alter the " +
-		"reports of days that were already closed.",
+	intro: "A restatement alters the reports of a period that was already closed. It is a " +
+		"change of a price, of an account's kind, or of the tag that marks a closing entry.",
 	empty: "No closed period was restated.",
 	statement: func(f filter) string {
 		var c conditions

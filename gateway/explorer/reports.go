@@ -35,6 +35,7 @@ type treePage struct {
 	InOrder  []shownTree // both
 	Foldable bool
 	Wide     bool   // all sections are in one table
+	Totaled  bool   // its last column adds up the periods
 	Unit     string // says there what all amounts are in
 }
 
@@ -265,7 +266,7 @@ func (r *treeReport) sum(v *visit, f filter, l layout) (map[string]*tree, error)
 		for i := 0; i < len(amounts) && err == nil; i++ {
 			if l.periods == nil {
 				amounts[i], err = amountOf(&row[3+i])
-			} else if l.periods[i] == row[4].Text {
+			} else if l.totaled && i == len(l.periods) || l.periods[i] == row[4].Text {
 				amounts[i], err = amountOf(&row[3])
 			}
 		}
@@ -276,7 +277,7 @@ func (r *treeReport) sum(v *visit, f filter, l layout) (map[string]*tree, error)
 
 func (p *treePage) show(v *visit, trees map[string]*tree, l layout) error {
 	columns, currencies := l.headings, usedCurrencies(trees)
-	p.Wide = l.periods != nil || len(columns) > 2
+	p.Wide, p.Totaled = l.periods != nil || len(columns) > 2, l.totaled
 	bare := (p.Wide || len(columns) > 1) && len(currencies) == 1
 	if bare && p.Wide {
 		p.Unit = "In " + juno.Clean(currencies[0])
@@ -289,7 +290,7 @@ func (p *treePage) show(v *visit, trees map[string]*tree, l layout) error {
 		if t == nil {
 			continue
 		}
-		shown, err := v.showTree(t, s[1], columns, bare)
+		shown, err := v.showTree(t, s[1], columns, l.spans, bare)
 		switch {
 		case err != nil:
 			return err

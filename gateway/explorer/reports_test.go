@@ -121,7 +121,7 @@ func TestReports(t *testing.T) {
 		{"/journal?min=12,50", "12,50 is not an amount"},
 		{"/journal?text=%00", "is not valid text"},
 		{"/journal?text=" + strings.Repeat("a", 1024), "No journal entry matches"},
-		{"/journal?text=" + strings.Repeat("a", 1025), "1025 bytes, at most 1024"},
+		{"/journal?text=" + strings.Repeat("a", 1025), "1025 bytes, and may have at most 1024"},
 		{"/statement?account=assets&to=2025-02-30", "2025-02-30 is not a date"},
 		{"/income-statement?from=2025-02-01&to=2025-01-01", "ends before it begins"},
 		{"/sql?sql=SELECT+amount,currency+FROM+transfers", "1,000.00 USD 190.00 USD 250,000 JPY"},
@@ -396,7 +396,7 @@ func checkSummaries(t *testing.T, r *reader, filters ...string) {
 	t.Helper()
 	summary := func(path string) string {
 		_, page, _ := r.get(path)
-		return regexp.MustCompile(`(?s)<table.*?</table>|Nothing is posted`).FindString(page)
+		return regexp.MustCompile(`(?s)<table.*?</table>|has no postings`).FindString(page)
 	}
 	for _, account := range []string{"assets", "assets:bank", "income:sales", "expenses:unused"} {
 		for _, filter := range filters {

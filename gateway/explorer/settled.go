@@ -89,7 +89,8 @@ func (e *entryPage) pending(v *visit, command string) (err error) {
 			s.Facts = []Fact{{"Reference", Cell{
 				Text: oneLine(s.name.Reference), Href: toPending(v, s.name.Reference),
 			}}}
-			s.Postings.Empty = "In an atomic batch, only the changes of the sums are known."
+			s.Postings.Empty = "The command is part of an atomic batch, so its own changes of " +
+				"the pending amounts cannot be shown."
 		} else if err := s.read(v, e.Index); err != nil {
 			return err
 		}
@@ -106,7 +107,7 @@ func (e *entryPage) noteStatements(v *visit, command string) error {
 		return err
 	}
 	e.Tags = Table{
-		Caption: "Tags that it set",
+		Caption: "Tags that the command set",
 		Columns: []Heading{{"Reference", ""}, {"Client", ""}, {"Key", ""}, {"Value", classMemo}},
 	}
 	for i := range c.Statements {
@@ -167,7 +168,7 @@ func (s *settled) summarize() {
 		s.Summary += ", which moved no money."
 	}
 	s.Postings = Table{
-		Caption: "Pending postings", Empty: "It names none of your accounts.", Stack: true,
+		Caption: "Pending postings", Empty: "None of them is on your accounts.", Stack: true,
 	}
 }
 

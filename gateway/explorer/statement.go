@@ -75,7 +75,7 @@ func buildStatement(v *visit) (any, error) {
 
 func (s *statementPage) read(v *visit, account string) (err error) {
 	s.Subtitle, s.Summary.Caption = s.filter.period(), "Summary"
-	s.Summary.Empty = "Nothing is posted to it in these dates or before them."
+	s.Summary.Empty = "The account has no postings in this period or before it."
 	s.Summary.Stack = true
 	v.prefetch(accountExistsSQL, juno.TextValue(account))
 	v.prefetch(childSQL, childRange(account)...)

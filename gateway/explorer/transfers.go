@@ -25,7 +25,7 @@ const (
 )
 
 func buildTransfers(v *visit) (any, error) {
-	before, err := v.before("name of a transfer")
+	before, err := v.before("id of a transfer")
 	if err != nil {
 		return nil, err
 	}

@@ -122,6 +122,15 @@ type shownRow struct {
 	Parent     bool // the following rows of greater depth are below it
 	Note       bool // it is not an account
 	Cells      [][]moneyLine
+	links      []string // to the postings of each cell, in a report by period
+}
+
+// Link returns the address of the postings behind an amount, or "".
+func (r shownRow) Link(column int) string {
+	if r.links == nil || len(r.Cells[column]) == 0 {
+		return ""
+	}
+	return r.links[column]
 }
 
 // moneyLine is a line of a cell: an amount, or how many currencies are left out.
@@ -132,12 +141,15 @@ type treeWriter struct {
 	*visit
 	shownTree
 	section string
+	spans   []span
 	bare    bool // a heading names the currency
 	err     error
 }
 
-func (v *visit) showTree(t *tree, title string, columns []string, bare bool) (shownTree, error) {
-	w := &treeWriter{visit: v, section: t.section, bare: bare}
+func (v *visit) showTree(
+	t *tree, title string, columns []string, spans []span, bare bool,
+) (shownTree, error) {
+	w := &treeWriter{visit: v, section: t.section, spans: spans, bare: bare}
 	w.Title, w.Columns = title, columns
 	if t.earlier.count > 0 {
 		w.note(counted(t.earlier.count, "earlier account"), v.here(), 0, t.earlier.sums)
@@ -185,6 +197,7 @@ func (w *treeWriter) below(n *node, depth int) {
 		w.Rows = append(w.Rows, shownRow{
 			Text: juno.Clean(label), Full: juno.Clean(child.name), Depth: depth, Parent: parent,
 			Href: w.dated("/statement", paramAccount, child.name), Cells: w.cells(child.total),
+			links: w.statementLinks(child.name),
 		})
 		if parent {
 			w.below(child, depth+1)
@@ -195,6 +208,15 @@ func (w *treeWriter) below(n *node, depth int) {
 			w.here(paramSection, w.section, paramAccount, n.name, paramAfter, last), depth,
 			n.more.sums)
 	}
+}
+
+// statementLinks returns the address of an account's statement for each column that is a period.
+func (w *treeWriter) statementLinks(account string) (links []string) {
+	for _, s := range w.spans {
+		links = append(links,
+			w.Link("/statement", paramAccount, account, paramFrom, s.from, paramTo, s.to))
+	}
+	return links
 }
 
 func (w *treeWriter) note(text, href string, depth int, s sums) {

@@ -35,6 +35,8 @@ type visit struct {
 
 	// Prefix is the path under which a proxy serves the pages. Every link begins with it.
 	Prefix string
+	// Book is the name of the book, such as north; empty if the gateway serves one ledger.
+	Book string
 
 	// Newest is the last entry of the ledger, At the one that the page is read at.
 	Newest juno.Head
@@ -74,7 +76,7 @@ func stays(name string) bool {
 func (e *Explorer) visit(ctx context.Context, r *http.Request) (*visit, error) {
 	v := &visit{
 		site: e, ctx: ctx, path: r.URL.Path, index: r.PathValue("index"), values: r.URL.Query(),
-		Newest: e.ledger.Head(), Prefix: proxy.OriginOf(r).Prefix,
+		Newest: e.ledger.Head(), Prefix: proxy.OriginOf(r).Prefix, Book: proxy.OriginOf(r).Book,
 	}
 	v.beginQueries()
 	v.At, v.Time = v.Newest.Index, v.Newest.Time
@@ -91,7 +93,7 @@ func (e *Explorer) visit(ctx context.Context, r *http.Request) (*visit, error) {
 		return nil, err
 	}
 	if at > v.Newest.Index {
-		return nil, fmt.Errorf("entry %d, the last is %d: %w", at, v.Newest.Index, juno.ErrMissing)
+		return nil, missing(fmt.Sprintf("entry %d (the last is %d)", at, v.Newest.Index))
 	}
 	v.At, v.Past = at, true
 	row, err := v.one("SELECT committed_at FROM log WHERE log_index = ?", juno.IndexValue(at))
@@ -117,8 +119,8 @@ func (v *visit) choose(moment string) error {
 	}))
 	var refused *juno.QueryError
 	if errors.As(err, &refused) && refused.Offset >= 0 { // it is no time at all
-		return wrong("%s is no moment: write the number of an entry, or a time such as "+
-			"2026-03-31 17:00", juno.Clean(moment))
+		return wrong("%s is not a point in time: enter the number of an entry, or a time such "+
+			"as 2026-03-31 17:00", juno.Clean(moment))
 	}
 	if err != nil {
 		return err
@@ -191,6 +193,16 @@ func (v *visit) SignedIn() string {
 	}
 	return ""
 }
+
+// isOperator reports whether the reader may see notes about the gateway and its machine. That takes
+// a token with --monitor, or a gateway without tokens.
+func (v *visit) isOperator() bool {
+	who := caller.From(v.ctx)
+	return who.Token == "" || who.Rights.Monitor
+}
+
+// FileName returns the name of a download, with the name of the book before it.
+func (v *visit) FileName(name string) string { return proxy.Origin{Book: v.Book}.FileName(name) }
 
 // Read returns how the reader asked the nodes to be read; empty is the default.
 func (v *visit) Read() string { return v.values.Get(paramRead) }
@@ -337,5 +349,11 @@ func wrong(format string, args ...any) error {
 	return &juno.QueryError{Message: fmt.Sprintf(format, args...), Offset: -1}
 }
 
-// missing returns the error that there is no such thing.
-func missing(what string) error { return fmt.Errorf("%s: %w", what, juno.ErrMissing) }
+// missing is the error for a thing that does not exist, such as missing("contract hold").
+type missing string
+
+// Error implements error.
+func (m missing) Error() string { return "There is no " + string(m) }
+
+// Unwrap gives the page the status 404.
+func (missing) Unwrap() error { return juno.ErrMissing }

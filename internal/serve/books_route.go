@@ -3,6 +3,7 @@ package serve
 import (
 	"net/http"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -23,6 +24,9 @@ type router struct {
 	// know the caller's token, so that the two cannot be told apart.
 	unknown http.Handler
 }
+
+// styleFile matches the web UI's own files. A book that is named static has no such paths.
+var styleFile = regexp.MustCompile(`^/static/[a-z.]+\.(css|js|svg)$`)
 
 // prepareRoutes makes the server's own book hand its callers to the others, and returns the handler
 // of the HTTP port.
@@ -61,6 +65,10 @@ func (t router) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	own := !below && slices.Contains([]string{"livez", "readyz", "metrics"}, name)
 	if err != nil || own || !bookroot.IsName(name) {
 		t.overview.ServeHTTP(w, r) // which also reports the mistake of a proxy
+		return
+	}
+	if styleFile.MatchString(r.URL.Path) { // for the page that asks for the name of a book
+		t.unknown.ServeHTTP(w, resolved)
 		return
 	}
 	r = proxy.Below(resolved, name)

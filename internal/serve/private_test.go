@@ -313,7 +313,7 @@ func testGatewayWithoutTokensShowsTheScopeOfItsKey(t *testing.T) {
 	s.must(err)
 	defer func() { s.must(open.Close()) }()
 	w := &world{T: t, Server: open}
-	w.want(w.fetch("", "GET /"), "200\n", "you see only some accounts")
+	w.want(w.fetch("", "GET /"), "200\n", "limited to some accounts")
 	page := w.fetch("", "GET /accounts")
 	w.want(page, "200\n", "Café Nord")
 	body := html.UnescapeString(receiptButton.FindStringSubmatch(page)[1])

@@ -131,7 +131,7 @@ function fold() {
 // saveReceipt asks for the query receipt that a button describes, and saves it as a file.
 async function saveReceipt(button) {
 	const status = button.parentElement.querySelector("[role=status]");
-	status.textContent = "Asking for signatures …";
+	status.textContent = "Collecting the signatures …";
 	try {
 		const answer = await fetch(`${prefix}/v1/query/receipt`,
 			{method: "POST", headers: {"Content-Type": "application/json"}, body: button.value});
@@ -144,7 +144,7 @@ async function saveReceipt(button) {
 		link.download = button.dataset.receipt;
 		link.click();
 		setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
-		status.textContent = `Saved ${link.download}. Check it on the page Verify, or with juno verify.`;
+		status.textContent = `Saved ${link.download}. Check it on the Verify page, or with juno verify.`;
 	} catch (problem) {
 		status.textContent = `No receipt: ${problem.message}`;
 	}
