@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/internal/command/journal"
 	"juno/internal/query"
+	"juno/internal/sql/writes"
 )
 
 // Result is what became of the rows of a statement.
@@ -192,6 +193,9 @@ func (it *item) earlierRows() int {
 
 // generated returns the value of a column that a row did not give, "" for NULL.
 func generated(column string, it *item, o *juno.Outcome, op int, client string) string {
+	if column == writes.GeneratedKey {
+		column = idColumn
+	}
 	switch {
 	case o.Err != nil || isRefused(*o):
 	case column == "actor":

@@ -124,8 +124,8 @@ func (s *Session) chooseMode(ctx context.Context, st *Statement) (buffered bool,
 		column = "" // it is NULL until the commit
 	}
 	hint := returnID
-	// Without batches, a payment's id is its log position. RETURNING * has such positions anyway.
-	if !s.batches() && returns(st.Write, idColumn) && !ReturnsAll(st.Write) {
+	// without batches, a payment's id is its log position
+	if !s.batches() && returns(st.Write, idColumn) {
 		column, hint = idColumn, "Return reference, or have an administrator run juno upgrade."
 	}
 	switch {

@@ -122,7 +122,10 @@ func (p *parser) returning() {
 	for {
 		switch {
 		case p.Operator("*"):
-			p.returnAll()
+			p.returnColumns(p.returned())
+			if len(p.write.Returning) == len(p.returned()) && !p.IsSymbol(0, ",") {
+				p.returnKey()
+			}
 		case p.Word("null"):
 			p.returnNull()
 		default:
@@ -138,18 +141,28 @@ func (p *parser) returning() {
 	}
 }
 
-// returnAll adds the columns of RETURNING *. They end with the table's primary key unless the
-// statement gives it, because an ORM takes the key of a new row from them.
-func (p *parser) returnAll() {
-	all := p.returned()
-	for _, c := range p.returnedByName() {
-		if c.Name == p.table.ID {
-			all = append(all, c)
-		}
-	}
+// returnColumns adds columns to the answer under their own names.
+func (p *parser) returnColumns(all []juno.ColumnInfo) {
 	for _, c := range all {
 		p.write.Returning = append(p.write.Returning,
 			juno.Returned{Column: juno.Column{Name: c.Name, Kind: c.Kind}, Of: c.Name})
+	}
+}
+
+// GeneratedKey is the juno.Returned.Of of the payment_id at the end of RETURNING *. A statement
+// that names that column gets an id for each payment. Drivers add RETURNING * unasked, so it must
+// not change the command that is written.
+const GeneratedKey = "*"
+
+// returnKey adds the table's primary key unless the statement gives it, because an ORM takes the
+// key of a new row from RETURNING *. It is called only if * stands alone, so that no other column
+// changes its position.
+func (p *parser) returnKey() {
+	for _, c := range p.returnedByName() {
+		if c.Name == p.table.ID {
+			p.write.Returning = append(p.write.Returning,
+				juno.Returned{Column: juno.Column{Name: c.Name, Kind: c.Kind}, Of: GeneratedKey})
+		}
 	}
 }
 
