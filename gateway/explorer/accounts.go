@@ -8,15 +8,16 @@ import (
 	"juno"
 )
 
-// accountsSQL lists accounts in order of their names, and goes on after one in a currency. It
-// takes further columns.
+// accountsSQL lists the balances in the order of their accounts, beginning after a given account
+// and currency. Its format argument is a list of further columns.
 const accountsSQL = "SELECT name, currency, fixed(book_balance, currency) AS balance, %s" +
 	"kind, status AS account_status, updated_index, updated_at FROM accounts " +
 	"WHERE name >= ?1 AND name >= ?3 AND name < ?4 AND (name > ?1 OR currency > ?2) " +
 	"ORDER BY name, currency LIMIT ?5"
 
-// The columns of accounts with pending entries, which are NULL for all others. The column
-// available is about the stored balance, so it is left out beside a negated book balance.
+// These columns are NULL for an account without pending entries. The column available refers to the
+// stored balance. It is therefore left out for assets and expenses, whose book balance has the
+// opposite sign.
 const (
 	hasPending     = "(pending_debits <> 0 OR pending_credits <> 0)"
 	pendingColumns = "fixed(nullif(pending_debits, 0), currency) AS pending_debits, " +
@@ -27,7 +28,7 @@ const (
 		"AS stored_available, "
 )
 
-// lastRune is after every character that a name can have.
+// lastRune sorts after every character that a name can have.
 const lastRune = "\U0010ffff"
 
 func buildAccounts(v *visit) (any, error) {
@@ -76,15 +77,15 @@ func buildAccounts(v *visit) (any, error) {
 	return l, err
 }
 
-// accountPage is an account with its past.
+// accountPage is the data of the page of one account, with its history.
 type accountPage struct {
 	Name       string
-	Currency   string // that the chart is of
+	Currency   string // the currency of the chart
 	Balances   Table
 	Facts      []Fact
 	History    Table
 	Tabs       []NavLink
-	Chart      string // where the points of the chart are
+	Chart      string // the address of the chart's points
 	Currencies []NavLink
 }
 
@@ -92,21 +93,22 @@ type accountPage struct {
 func (a *accountPage) Heading() string { return a.Name }
 
 const (
-	// accountSQL takes further columns. Limits apply to the stored balance.
+	// accountSQL has a list of further columns as its format argument. The floor and the ceiling
+	// apply to the stored balance.
 	accountSQL = "SELECT currency, fixed(book_balance, currency) AS balance, %s" +
 		"fixed(floor, currency) AS floor, fixed(ceiling, currency) AS ceiling, " +
 		"version AS changes, updated_index, updated_at " +
 		"FROM accounts WHERE name = ? ORDER BY currency LIMIT ?"
 	storedColumn = "fixed(accounts.balance, currency) AS stored_balance, "
-	// accountFactsSQL takes further columns.
+	// accountFactsSQL has a list of further columns as its format argument.
 	accountFactsSQL = "SELECT status, kind, %stags, guard AS may_spend, owner_key, opened_index, " +
 		"opened_at FROM accounts WHERE name = ? LIMIT 1"
 	// A currency's name has no character that JSON escapes.
 	currenciesColumn = `replace(replace(trim(currencies, '[]'), '"', ''), ',', ', ') ` +
 		"AS currencies, "
 	sameChange = "x.log_index = h.log_index AND x.currency = h.currency"
-	// chartSQL reads a balance at moments that are equally far from each other: the cost does not
-	// depend on how often it changed.
+	// chartSQL reads a balance at evenly spaced entries, so its cost does not depend on how often
+	// the balance has changed.
 	chartSQL = "SELECT l.committed_at, approx(coalesce(balance(?1, s.value, ?2), 0) * ?6) " +
 		"FROM generate_series(?3, ?4, ?5) s JOIN log l ON l.log_index = s.value"
 )
@@ -200,8 +202,8 @@ func (a *accountPage) balances(v *visit, name string, sign int64, atomic bool) e
 	return err
 }
 
-// bookSign returns what turns the stored amounts of an account into book amounts: 1 or -1. With
-// its subaccounts, the first of them that has a kind decides, as in account_statement.
+// bookSign returns the factor, 1 or -1, that turns an account's stored amounts into book amounts.
+// With subaccounts, the first account that has a kind decides, as in account_statement.
 func (v *visit) bookSign(name string, subaccounts bool) (int64, error) {
 	text := "SELECT kind FROM accounts WHERE name = ? LIMIT 1"
 	args := []juno.Value{juno.TextValue(name)}
@@ -215,13 +217,14 @@ func (v *visit) bookSign(name string, subaccounts bool) (int64, error) {
 	return 1, err
 }
 
-// firstKindSQL reads the kind of the first account with one, of an account and those below it.
+// firstKindSQL returns a statement that reads the first kind among an account and its subaccounts.
 func firstKindSQL(name string) string {
 	return "SELECT kind FROM accounts WHERE " + within("name", name) +
 		" AND kind IS NOT NULL ORDER BY name LIMIT 1"
 }
 
-// chart chooses the currency that is asked for, or the one that changed most often.
+// chart sets the account's chart. It shows the requested currency, or else the one that changed
+// most often.
 func (a *accountPage) chart(v *visit, name string) error {
 	row, err := v.one("SELECT currency, opened_index, kind FROM accounts WHERE name = ? AND "+
 		"currency IS NOT NULL ORDER BY currency = ? DESC, version DESC LIMIT 1",
@@ -248,8 +251,9 @@ func (a *accountPage) chart(v *visit, name string) error {
 	return nil
 }
 
-// serveChart answers with the points of a chart: times in seconds since 1970, and balances. The
-// page asks for them once it is shown. They are only drawn, so that floating point does no harm.
+// serveChart responds with the points of a chart: times in seconds since 1970, and balances. The
+// browser fetches them after it has shown the page. They are only drawn, so floating point does no
+// harm.
 func (v *visit) serveChart(w http.ResponseWriter) error {
 	from, err := entryNumber(v.values.Get("from"))
 	if err != nil {
@@ -258,7 +262,7 @@ func (v *visit) serveChart(w http.ResponseWriter) error {
 	to := v.At
 	from = min(from, to)
 	step := max((to-from)/chartPoints, 1)
-	from = to - (to-from)/step*step // so that the last point is this moment
+	from = to - (to-from)/step*step // the last point must be the entry that is shown
 	sign, err := v.bookSign(v.values.Get("name"), false)
 	if err != nil {
 		return err

@@ -217,7 +217,7 @@ func (b *browser) press(keys string, o ...chromedp.KeyOption) {
 }
 
 // await waits until an expression is true in the page. chromedp.Poll would use a cached execution
-// context, which right after a navigation can still be that of the previous page.
+// context, which right after a navigation can still belong to the previous page.
 func (b *browser) await(expression string) {
 	b.t.Helper()
 	deadline := time.Now().Add(browserTime / 4)

@@ -11,8 +11,8 @@ import (
 	"juno"
 )
 
-// chartPlace is the place of a chart by accounting date. The page asks for its points once it is
-// shown.
+// chartPlace is the placeholder of a chart by accounting date. The browser fetches the points from
+// Href after it has shown the page.
 type chartPlace struct {
 	Href       string
 	Currency   string
@@ -67,7 +67,8 @@ type series struct {
 	Texts  []string  `json:"texts"`
 }
 
-// measure is what a series shows: the net debit of some kinds of accounts, or of all without any.
+// measure defines a series: the net debit of the accounts of some kinds, or of all accounts if
+// kinds is nil.
 type measure struct {
 	label  string
 	kinds  []string
@@ -89,7 +90,7 @@ var measures = map[string][]measure{
 	"statement": {{label: "Balance"}},
 }
 
-// servePlot answers with the points of a report's chart.
+// servePlot responds with the points of a report's chart.
 func (v *visit) servePlot(w http.ResponseWriter) error {
 	name := v.values.Get("report")
 	shown := slices.Clone(measures[name])
@@ -181,7 +182,8 @@ type period struct {
 	first, last time.Time
 }
 
-// periods divides the dates of a filter. An open end is that of the journal.
+// periods divides the dates of a filter into the periods of a chart. A missing date defaults to the
+// first or the last date of the journal.
 func (v *visit) periods(f filter) ([]period, error) {
 	row, err := v.one(datesSQL)
 	if err != nil || row == nil {
@@ -200,8 +202,8 @@ func (v *visit) periods(f filter) ([]period, error) {
 	return divide(from, to, int(min(chartBalancesMax/max(row[0].Integer, 1), periodsMax))), nil
 }
 
-// divide returns the days, months, quarters or years from one day to another: the shortest of which
-// there are at most so many, or else the last years.
+// divide splits a range of dates into days, months, quarters or years. It chooses the shortest unit
+// that gives no more than most periods. If even years are too many, it returns the last ones.
 func divide(from, to time.Time, most int) []period {
 	var all []period
 	for _, months := range []int{0, 1, 3, 12} {
@@ -222,7 +224,8 @@ func divide(from, to time.Time, most int) []period {
 	return all
 }
 
-// periodUpTo returns the calendar period of some months, or the day for 0, as far as a day.
+// periodUpTo returns the calendar month, quarter or year that contains a day, and ends it on that
+// day. months is the length of the period; 0 means the day alone.
 func periodUpTo(day time.Time, months int) period {
 	if months == 0 {
 		return period{day.Format(time.DateOnly), day, day}

@@ -15,7 +15,8 @@ import (
 // consoleRowsMax is how many rows the console shows; a program can have all of them.
 const consoleRowsMax = 500
 
-// console is the page where the reader writes SQL. Its address is a link to the answer.
+// console is the page on which the reader writes SQL. Its address contains the statement, so it is
+// also a link to the result.
 type console struct {
 	SQL      string
 	Answer   *Table
@@ -34,7 +35,8 @@ type example struct{ Title, Href string }
 // sqlError is a statement that was refused.
 type sqlError struct {
 	Message, Hint string
-	// Before, At and After are the statement around the mistake; At is empty where it has no place.
+	// Before, At and After split the statement at the mistake. At is empty if the error has no
+	// position.
 	Before, At, After string
 }
 
@@ -101,7 +103,7 @@ func buildConsole(v *visit) (any, error) {
 // classExact marks the columns that may hold amounts.
 const classExact = classNumber + " exact"
 
-// present shows a column of a statement that the reader wrote.
+// present returns the presentation of a column of the reader's own statement.
 func (c *console) present(column *juno.Column) presentation {
 	p := presentation{heading: cmp.Or(juno.Clean(column.Name), "?"), class: classOf(column.Kind)}
 	switch {
@@ -126,9 +128,9 @@ func (c *console) present(column *juno.Column) presentation {
 // year matches the cells of a column that may hold years, as extract returns them.
 var year = regexp.MustCompile(`^((19|20)\d\d)?$`)
 
-// showAmounts gives exact numbers thousands separators, except in a column that may hold years. If
-// the result has the column currency, they get its places as in the shell; in the PostgreSQL
-// dialect they have their own.
+// showAmounts adds thousands separators to exact numbers, except in a column that may hold years.
+// If the result has a column currency, it also pads them to that currency's decimal places, as the
+// shell does. In the PostgreSQL dialect, numbers keep their own places.
 func (c *console) showAmounts(v *visit) error {
 	t := c.Answer
 	currency := slices.IndexFunc(t.Columns, func(h Heading) bool { return h.Text == "currency" })
@@ -155,7 +157,7 @@ func (c *console) showAmounts(v *visit) error {
 	return nil
 }
 
-// describe shows where the mistake of a statement is.
+// describe returns an error together with the word of the statement at which it occurred.
 func describe(text string, e *juno.QueryError) *sqlError {
 	d := &sqlError{Message: juno.Clean(e.Message), Hint: juno.Clean(e.Hint)}
 	if e.Offset >= 0 && e.Offset < len(text) {
@@ -175,7 +177,7 @@ func isWord(c byte) bool {
 		c >= 0x80
 }
 
-// schema returns the tables that can be asked for, with their columns.
+// schema returns the tables that the reader can query, with their columns.
 func (v *visit) schema() ([]schemaTable, error) {
 	var all []schemaTable
 	place := map[string]int{}

@@ -26,14 +26,15 @@ type contractPage struct {
 	Versions []NavLink
 	Facts    []Fact
 	Source   string
-	Changes  []changedLine // against the version before
+	Changes  []changedLine // the differences from the previous version
 	Tables   []Table
 }
 
 // Heading returns the title of the page.
 func (c *contractPage) Heading() string { return c.Name }
 
-// changedLine is a line of a comparison. Kind is added, removed, or empty.
+// changedLine is a line of a diff. Kind is "added", "removed", "place" for the header of a hunk, or
+// empty.
 type changedLine struct{ Text, Kind string }
 
 func buildContract(v *visit) (any, error) {
@@ -78,7 +79,7 @@ func buildContract(v *visit) (any, error) {
 	return c, err
 }
 
-// compare returns the lines around what differs.
+// compare returns a unified diff of two texts.
 func compare(old, text string) []changedLine {
 	var all []changedLine
 	lines := strings.Split(string(diff.Diff("", []byte(old+"\n"), "", []byte(text+"\n"))), "\n")

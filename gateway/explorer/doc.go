@@ -1,30 +1,30 @@
-// Package explorer is the web pages of a ledger, for people with a browser. The gateway serves them
-// beside its API, and asks who may read before it calls this package.
+// Package explorer is the web UI of a ledger. The gateway serves its pages beside the API, and
+// authenticates the reader before it calls this package.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
 //
-// # The moment
+// # Point in time
 //
-// Every page shows the ledger as it was right after one entry: the newest, or the one that the
-// parameter at of the address names. All links carry it on, so whoever moves the slider at the top
-// walks through the past of the whole site. One page is read at one entry, whatever comes
-// meanwhile.
+// Every page shows the ledger as it was right after one entry. That is the newest entry, unless the
+// URL parameter at names another. All links pass the parameter on, so the slider at the top moves
+// the whole site into the past. All statements of a page read as of the same entry, even if more
+// entries commit meanwhile.
 //
 // # Reports
 //
-// A report is one SQL statement with the filters as literals. Its downloads, its query receipt and
-// its link to the console all carry that text, pinned to the entry that the page shows. Pages show
-// a bounded part of the rows: lists have pages, and a tree sums what it leaves out in one row.
-// Amounts stay exact, except for the coordinates of charts.
+// A report is one SQL statement that has the filters as literals. Its downloads, its query receipt
+// and its link to the console all use that text, as of the entry that the page shows. A page shows
+// a bounded part of the rows: a list is split into pages, and a tree adds up the omitted accounts
+// in one row. Amounts stay exact, except for the coordinates of charts.
 //
 // # Safety
 //
-// Names and texts come from whoever may sign. They are escaped for the place that they stand in,
-// characters that change the look of others are shown as escapes (juno.Clean), and the browser
-// runs no script and no style but the files of this package (Content-Security-Policy). A page only
-// reads.
+// Any client can choose names and memos, so they are untrusted. The templates escape them, and
+// juno.Clean shows control characters, such as a change of the writing direction, as escapes. The
+// Content-Security-Policy lets the browser use only the scripts and styles of this package. No page
+// writes to the ledger.
 //
-// Everything but the charts, folding, the live list, and saving and checking receipts works without
-// script. The files in static that others wrote are named in docs/DEPENDENCIES.md.
+// Only charts, folding, the live list, and saving and checking receipts need JavaScript.
+// docs/DEPENDENCIES.md lists the third-party files in the folder static.
 package explorer

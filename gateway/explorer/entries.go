@@ -12,9 +12,9 @@ import (
 // listRows is how many rows a list shows at once.
 const listRows = 50
 
-// The entries from the newest to the oldest, each with its command where it holds one. A parameter
-// says whether to show the starts of terms that did nothing. It takes what an entry without a
-// command did.
+// entriesSQL lists the entries from the newest to the oldest, each with its command if it has one.
+// Its second parameter says whether to include term-start entries that did nothing. Its format
+// argument is the expression that describes an entry without a command, such as dueSQL.
 const entriesSQL = "SELECT l.log_index, l.committed_at, c.client, " +
 	"coalesce(c.body, 'deadline' || nullif(%[1]s, ''), l.kind) AS body, " +
 	"coalesce(c.error_code, c.status) AS status " +
@@ -22,7 +22,8 @@ const entriesSQL = "SELECT l.log_index, l.committed_at, c.client, " +
 	"WHERE l.log_index < ? AND (l.kind <> 'term-start' OR ? OR %[1]s <> '') " +
 	"ORDER BY l.log_index DESC LIMIT ?"
 
-// dueSQL says what the entry l did at a deadline.
+// dueSQL describes the pending entries that the log entry l has captured or expired at their
+// deadline.
 const dueSQL = "coalesce(CASE WHEN l.kind IN ('noop', 'term-start') THEN coalesce(" +
 	"(SELECT ': captured ' || j.reference FROM journal j WHERE j.log_index = l.log_index), " +
 	"(SELECT ': expired ' || iif(count(*) > 1, count(*) || ' pending entries', min(o.name)) " +
@@ -34,7 +35,7 @@ type list struct {
 	Intro  string
 	Search *search
 	Export *exportLinks
-	Live   bool // new rows come by themselves
+	Live   bool // the page reloads the list when an entry commits
 }
 
 // search is a field that narrows a list.
@@ -82,27 +83,27 @@ func buildEntries(v *visit) (any, error) {
 
 func indexText(i juno.Index) string { return strconv.FormatUint(uint64(i), 10) }
 
-// Fact is a line of a description.
+// Fact is a named value, such as the client of a command.
 type Fact struct {
 	Name string
 	Cell
 }
 
-// entryPage is an entry with all that is known of it.
+// entryPage is the data of the page of one log entry.
 type entryPage struct {
 	Index       juno.Index
 	Newer       string
 	Older       string
 	Status      Cell
-	Body        string // of the command, as its client signed it
+	Body        string // the text of the command, as its client signed it
 	Command     []Fact
 	Log         []Fact
-	Posted      []posted // of a journal command
-	AllPostings string   // where they are, if some are not shown
+	Posted      []posted // the journal entries of the command
+	AllPostings string   // a link to all of them, if some are not shown
 	Settled     []*settled
-	AllSettled  string // where they are, if some are not shown
-	Tags        Table  // that the verb Tag set
-	Life        Table  // of its payment
+	AllSettled  string // a link to all of them, if some are not shown
+	Tags        Table  // the tags that a Tag command has set
+	Life        Table  // the history of its payment
 	Transfers   Table
 	Changes     Table
 	Signatures  Table
@@ -112,7 +113,7 @@ type entryPage struct {
 // Heading returns the title of the page.
 func (e *entryPage) Heading() string { return "Entry " + indexText(e.Index) }
 
-// The statements of an entry. Each reads one place of the log.
+// These statements read one log entry each, and none scans the log.
 const (
 	entryLogSQL = "SELECT committed_at, kind, term, leader, bytes, hash, prev_hash, " +
 		"payload_hash FROM log WHERE log_index = ?"
@@ -126,7 +127,7 @@ const (
 		"FROM proofs WHERE covers_from <= ? AND log_index >= ? ORDER BY log_index LIMIT ?"
 )
 
-// partsMax is how many transfers, changes and signatures of one entry are shown.
+// partsMax limits the transfers, changes and signatures that are shown for one entry.
 const partsMax = 200
 
 func buildEntry(v *visit) (any, error) {
@@ -157,7 +158,7 @@ func buildEntry(v *visit) (any, error) {
 		return nil, err
 	}
 	command := ""
-	if len(e.Command) > 0 { // the text and what became of it stand above the rest
+	if len(e.Command) > 0 { // the text and the status are shown above the other facts
 		e.Status, e.Command = e.Command[0].Cell, e.Command[1:]
 		body, err := v.one("SELECT body FROM commands WHERE log_index = ?", at)
 		if err != nil {
@@ -167,7 +168,8 @@ func buildEntry(v *visit) (any, error) {
 			command, e.Body = body[0].Text, cleanLines(body[0].Text)
 		}
 	}
-	// A scheduled payment has no command, and a limited reader does not see those of other clients.
+	// An entry without a visible command can have postings too: a scheduled payment has no command,
+	// and a limited reader does not see the commands of other clients.
 	if e.Command == nil || juno.CommandLanguage(command) == juno.LanguageJournal {
 		if err := e.books(v, command); err != nil {
 			return nil, err
@@ -188,7 +190,7 @@ func buildEntry(v *visit) (any, error) {
 	return e, err
 }
 
-// books adds what an entry did to the journal and to pending entries.
+// books adds the entry's effects on the journal and on pending entries.
 func (e *entryPage) books(v *visit, command string) error {
 	atomic, err := v.atomicRules()
 	if err == nil {
@@ -203,7 +205,7 @@ func (e *entryPage) books(v *visit, command string) error {
 	return e.life(v)
 }
 
-// facts returns the first row of an answer as lines, without what is NULL.
+// facts returns the columns of a statement's first row, except the ones that are NULL.
 func (v *visit) facts(text string, args ...juno.Value) ([]Fact, error) {
 	t := Table{}
 	if _, err := v.table(&t, 1, text, args...); err != nil || len(t.Rows) == 0 {

@@ -23,30 +23,31 @@ import (
 	"juno/internal/access/scope"
 )
 
-// Ledger is what the pages ask. Its methods may be called from many goroutines at once.
+// Ledger is the source of everything that the pages show. Its methods may be called from many
+// goroutines at once.
 type Ledger interface {
-	// Genesis names the ledger. It never changes.
+	// Genesis identifies the ledger. It never changes.
 	Genesis() *juno.Genesis
 	// Head returns the newest entry that queries see.
 	Head() juno.Head
 	// Query starts one SQL statement.
 	Query(ctx context.Context, query juno.Query) (juno.Rows, error)
-	// Epochs returns what ended each epoch so far, from one on.
+	// Epochs returns the membership change that ended each epoch, beginning with the epoch from.
 	Epochs(from uint32) ([]juno.EpochChange, error)
-	// Report returns what the node says of itself.
+	// Report returns the node's own status, which no other node confirms.
 	Report(ctx context.Context) (*juno.NodeReport, error)
 }
 
 // Explorer serves the pages of one ledger.
 type Explorer struct {
 	ledger  Ledger
-	id      string // of the ledger
+	id      string // the ledger hash
 	signs   string
-	distant atomic.Bool // the last visit has read from other sites
+	distant atomic.Bool // the last request had to read from distant nodes
 }
 
-// New returns the pages of a ledger. Signs is the client whose key the gateway keeps, to sign with
-// it for whoever may submit; empty: none.
+// New returns the pages of a ledger. signs is the client as which the gateway signs the writes of
+// its callers; it is empty if the gateway signs nothing.
 func New(ledger Ledger, signs string) *Explorer {
 	return &Explorer{ledger: ledger, id: ledger.Genesis().ID().String(), signs: signs}
 }
@@ -57,11 +58,12 @@ var files embed.FS
 // page is one page of the site.
 type page struct {
 	path  string
-	title string // in the navigation, too, unless it is hidden there
-	// template is the name of its file; its data is a frame with what build returns.
+	title string // the heading, and the text of its link in the navigation
+	// template names the page's template file. The template gets a frame whose Body is the result
+	// of build.
 	template string
 	build    func(v *visit) (any, error)
-	group    string // of the navigation; empty: the page is not listed
+	group    string // the heading in the navigation; empty: the page is not listed
 }
 
 const groupLedger, groupBooks, groupAudit = "Ledger", "Books", "Audit"
@@ -98,8 +100,8 @@ func pages() []page {
 	}
 }
 
-// forLimited are the paths that a reader with a scope may open; it is refused all others. They show
-// only what queries return.
+// forLimited lists the only paths that a reader with a scope may open. These pages show nothing but
+// the results of queries, which the ledger restricts to the scope.
 var forLimited = strings.Fields(`/ /entries /entries/{index} /transfers /accounts /account
 	/currencies /contracts /contract /tree /journal /statement /trial-balance /balance-sheet
 	/income-statement /sql /verify /keys /find /chart /pending /imports /open-items /prices
@@ -113,10 +115,11 @@ func (v *visit) admit(path string) error {
 	return scope.Refuse(v.ctx, "The page "+juno.Clean(path))
 }
 
-// StaticPath is where the files are that say how the pages look. They tell nothing of the ledger.
+// StaticPath is the path of the stylesheets, scripts and icons. They reveal nothing about the
+// ledger, so they need no token.
 const StaticPath = "/static/"
 
-// Patterns returns the paths that Serve answers, as http.ServeMux has them.
+// Patterns returns the paths that Serve handles, as patterns of http.ServeMux.
 func Patterns() []string {
 	all := []string{StaticPath + "{file}", "/chart"}
 	for _, p := range pages() {
@@ -128,8 +131,8 @@ func Patterns() []string {
 	return all
 }
 
-// templates returns each page's file together with those that all share. They are parsed once, and
-// only by a program that shows pages.
+// templates returns the template of each page, combined with the shared templates. They are parsed
+// at the first use, so a program that shows no pages does not pay for them.
 var templates = sync.OnceValue(parseTemplates)
 
 func parseTemplates() map[string]*template.Template {
@@ -153,15 +156,16 @@ func parseTemplates() map[string]*template.Template {
 	return all
 }
 
-// frame is what a template gets.
+// frame is the data of a template.
 type frame struct {
 	*visit
 	Title string
 	Body  any
 }
 
-// A page may take so long to read the ledger; it takes milliseconds unless nodes are missing.
-// Reports, filters and what a reader asks in SQL may take longer.
+// These are the time limits of a page. Most pages take milliseconds unless nodes are unreachable,
+// and get buildWithin. Reports, searches and the SQL console can read much more, and get
+// answerWithin.
 const (
 	buildWithin  = 5 * time.Second
 	answerWithin = 30 * time.Second
@@ -179,7 +183,8 @@ func timeFor(u *url.URL) time.Duration {
 	return buildWithin
 }
 
-// Serve answers a request for one of Patterns. An error is not answered yet: see Refuse.
+// Serve responds to a request for one of Patterns. If it returns an error, it has written nothing,
+// and the caller shows the error with Refuse.
 func (e *Explorer) Serve(w http.ResponseWriter, r *http.Request) error {
 	if file := r.PathValue("file"); file != "" {
 		return serveFile(w, r, file)
@@ -234,10 +239,11 @@ func (e *Explorer) Serve(w http.ResponseWriter, r *http.Request) error {
 	return missing("page " + juno.Clean(r.URL.Path))
 }
 
-// redirection is what a page builds whose content is at another address.
+// redirection is the result of a page's build function if the browser is to go to another address.
 type redirection string
 
-// policy lets the browser load and run what this site serves, and nothing that a page contains.
+// policy is the Content-Security-Policy. The browser loads only this site's files, and runs no
+// inline script, so a script in a memo would not run even if it were not escaped.
 const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; " +
 	"connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
 
@@ -255,7 +261,7 @@ func answer(w http.ResponseWriter, status int, name string, f frame) error {
 	return nil
 }
 
-// serveFile serves a file of static.
+// serveFile serves a file of the folder static.
 func serveFile(w http.ResponseWriter, r *http.Request, name string) error {
 	static, err := fs.Sub(files, "static")
 	if err != nil {
@@ -265,19 +271,19 @@ func serveFile(w http.ResponseWriter, r *http.Request, name string) error {
 	if err != nil {
 		return missing("file " + juno.Clean(name))
 	}
-	// Another version of the program has other files under the same names.
+	// The ETag is a checksum, because another release has different files under the same names.
 	w.Header().Set("ETag", fmt.Sprintf(`"%08x"`, crc32.ChecksumIEEE(text)))
 	w.Header().Set("Cache-Control", "private, max-age=300")
 	http.ServeFileFS(w, r, static, name)
 	return nil
 }
 
-// Problem is why a page cannot be shown.
+// Problem describes why a page cannot be shown.
 type Problem struct {
 	Status      int
 	Title, Hint string
-	OneNode     string // where the same page is on the word of one node; empty: nowhere
-	// Bare says that the reader may see nothing of the ledger.
+	OneNode     string // the address of the same page as one node reports it; may be empty
+	// Bare says that the reader is not admitted, so the page must show nothing of the ledger.
 	Bare bool
 }
 
@@ -294,7 +300,7 @@ var problemHeadings = map[int]string{
 	http.StatusGatewayTimeout:      "Timed out",
 }
 
-// Refuse answers with a page that says what is wrong, and what the reader can do.
+// Refuse responds with a page that says what is wrong, and what the reader can do.
 func (e *Explorer) Refuse(w http.ResponseWriter, p Problem) {
 	v := &visit{site: e, ctx: context.Background(), path: "/", values: url.Values{}, Bare: p.Bare}
 	if !v.Bare {

@@ -7,15 +7,15 @@ import (
 	"juno"
 )
 
-// exportLinks is the ways to take away the result of a statement, with all its rows. The files and
-// the receipt are pinned to the entry that the page shows, so they match it whatever commits later.
+// exportLinks are the downloads of a statement's whole result. The files and the receipt are read
+// as of the entry that the page shows, so they match the page even if more entries commit.
 type exportLinks struct {
 	Spreadsheet string // CSV with formulas escaped, which package gateway serves
 	CSV, JSON   string
 	Console     string // the statement in the SQL console; empty on that page
 	Receipt     string // the body of POST /v1/query/receipt
 	ReceiptFile string
-	Name        string // of the files, without the extension
+	Name        string // the name of the files, without the extension
 	At          juno.Index
 }
 
@@ -27,7 +27,7 @@ func (v *visit) export(name string, q juno.Query) (*exportLinks, error) {
 	if err != nil {
 		return nil, err
 	}
-	if limited && !v.Past { // it may not name another client's entry, but may ask for the newest
+	if limited && !v.Past { // a limited reader may not name another client's entry in a receipt
 		delete(request, "at")
 		file = v.FileName(name)
 	}

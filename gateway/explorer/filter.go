@@ -29,24 +29,24 @@ const (
 	paramOrder     = "order"
 	paramYear      = "year" // the first day of the financial year
 	paramReversed  = "reversed"
-	paramRows      = "rows" // of one page
+	paramRows      = "rows" // the number of rows on a page
 )
 
 const (
-	// separator divides the name of an account into those of its parents.
+	// separator divides the name of an account into segments, as in assets:bank.
 	separator = ":"
-	// firstDate and lastDate are the ends of a period that has none.
+	// firstDate and lastDate stand in for the missing ends of a period.
 	firstDate, lastDate = "0001-01-01", "9999-12-31"
 	// filterBytesMax bounds the value of a filter, which every link of its page repeats.
 	filterBytesMax = 1024
-	// suggestionsMax is how many names a field offers while the reader types.
+	// suggestionsMax limits the account names that a field suggests while the reader types.
 	suggestionsMax = 200
 )
 
 // filterField is an input of a filter form.
 type filterField struct {
 	Name, Label, Type, Placeholder, Value string
-	// Choices are the values of a list besides the empty one, which Placeholder names.
+	// Choices are the values of a drop-down list. Placeholder is the label of its empty value.
 	Choices []string
 }
 
@@ -74,15 +74,16 @@ var fields = map[string]filterField{
 	paramRows: {Label: "Rows", Placeholder: "100", Choices: []string{"1000", "5000"}},
 }
 
-// filter is the checked values of a form, by parameter. Statements have them as literals, so that
-// the page, its downloads, its receipt and the SQL console share one text.
+// filter has the validated values of a form, by parameter, such as {"from": "2026-01-01"}.
+// Statements contain them as literals, so that the page, its downloads, its receipt and the SQL
+// console can share one text.
 type filter map[string]string
 
-// report is what the pages with filters have in common.
+// report has the fields that all pages with filters share.
 type report struct {
 	Subtitle string
 	Fields   []filterField
-	Accounts []string // to suggest
+	Accounts []string // the names that the account field suggests
 	Filtered bool
 	Error    *sqlError // why there is no result
 	Export   *exportLinks
@@ -148,7 +149,7 @@ func (r *report) readForm(v *visit, params []string) (first error) {
 // decimal comma, as in 12,50, is not taken for a separator.
 var typedAmount = regexp.MustCompile(`^(\d{1,38}|[1-9]\d{0,2}(,\d{3}){1,12})(\.\d{1,38})?$`)
 
-// checkFilter returns the value of a field as statements take it.
+// checkFilter validates a field, and returns its value in the form that statements use.
 func checkFilter(f *filterField) (string, error) {
 	value := f.Value
 	switch {
@@ -175,7 +176,8 @@ func checkFilter(f *filterField) (string, error) {
 	return value, nil
 }
 
-// suggest lists the first accounts that begin as the chosen one does, and their parents.
+// suggest lists the first accounts that share the chosen account's top-level name, and their
+// parents.
 func (r *report) suggest(v *visit) error {
 	seen := map[string]bool{}
 	root, _, _ := strings.Cut(r.filter[paramAccount], separator)
@@ -189,7 +191,8 @@ func (r *report) suggest(v *visit) error {
 	}, juno.TextValue(root), juno.TextValue(root+lastRune), juno.IntegerValue(suggestionsMax))
 }
 
-// lineage returns the parents of an account that are longer than some bytes, and then the account.
+// lineage returns the parents of an account, and then the account itself. It leaves out the names
+// that have at most longerThan bytes. For example, lineage("a:b:c", 1) is a:b and a:b:c.
 func lineage(name string, longerThan int) (all []string) {
 	for i := longerThan + 1; i < len(name); i++ {
 		if name[i] == separator[0] {
@@ -264,8 +267,9 @@ func within(column, account string) string {
 		quoted(account+separator) + ")"
 }
 
-// posts returns the condition of within, or an equality if the account has no subaccounts:
-// postings and transfers are indexed by whole names only.
+// posts returns the same condition as within, or a simple equality if the account has no
+// subaccounts. The equality is faster, because postings and transfers are indexed by whole names
+// only.
 func (v *visit) posts(column, account string) (string, error) {
 	parent, err := v.isParent(account)
 	if parent {
@@ -294,5 +298,5 @@ func contains(column, text string) string {
 // anyCase returns the regular expression that finds a text in upper or lower case.
 func anyCase(text string) string { return "(?i)" + regexp.QuoteMeta(text) }
 
-// quoted returns a text as SQL writes it.
+// quoted returns a text as a SQL string literal.
 func quoted(s string) string { return "'" + strings.ReplaceAll(s, "'", "''") + "'" }

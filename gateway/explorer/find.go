@@ -59,7 +59,8 @@ func (v *visit) findInAnyCase(text string, add func([]juno.Value)) (complete boo
 	return err == nil, unlessRefused(err)
 }
 
-// buildFind answers the search box. It leads to the only match, and otherwise lists the matches.
+// buildFind runs the search box. It redirects to the match if there is only one, and otherwise
+// lists the matches.
 func buildFind(v *visit) (any, error) {
 	text := strings.TrimSpace(strings.ToValidUTF8(v.values.Get("q"), ""))
 	t := Table{

@@ -24,20 +24,22 @@ type journalEntry struct {
 	Tags                         []NavLink
 	Reverses, ReversedBy         Cell
 	Partial                      bool   // it reverses only a part
-	Refunded                     string // what was reversed of it, if that is not all
+	Refunded                     string // the amount that was reversed, if that is only a part
 	Captures                     Cell
 	Forced                       bool
 	Postings                     []posting
-	More                         string // what is left out
+	More                         string // the number of postings that are not shown, as text
 }
 
 type posting struct{ Account, Href, Debit, Credit, Currency string }
 
 const (
-	// What a list shows of one journal entry. The page of its log entry has more.
+	// These limit the postings and tags that a list shows of one journal entry. The page of its log
+	// entry shows more.
 	postingsShownMax, tagsShownMax = 12, 6
 
-	// Both take the places of the entries as VALUES, and the first takes four more columns.
+	// The format argument of both statements is the positions of the journal entries, as VALUES.
+	// shownEntriesSQL has a second one, with four more columns.
 	shownEntriesSQL = "WITH m(log_index, entry) AS (VALUES %s) " +
 		"SELECT j.log_index, j.entry, j.date, j.reference, j.memo, j.actor, j.tags, j.reverses, " +
 		"j.reversed_by, %s FROM m JOIN journal j ON j.log_index = m.log_index AND " +
@@ -49,7 +51,8 @@ const (
 		"row_number() OVER (PARTITION BY p.log_index, p.entry ORDER BY p.op, p.side DESC) AS n " +
 		"FROM m JOIN postings p ON p.log_index = m.log_index AND p.entry = m.entry) r " +
 		"WHERE n <= ? ORDER BY n"
-	// journalSQL takes the FROM and WHERE clauses of the matching entries, and a first order.
+	// journalSQL has three format arguments: the alias of the scanned table, the FROM and WHERE
+	// clauses of the matching entries, and optional leading terms of ORDER BY.
 	journalSQL = "SELECT e.log_index, e.entry, e.date, e.reference, e.memo, e.tags, l.account,\n" +
 		"  iif(l.side = 'D', fixed(l.amount, l.currency), NULL) AS debit,\n" +
 		"  iif(l.side = 'C', fixed(l.amount, l.currency), NULL) AS credit, l.currency, e.actor\n" +
@@ -100,7 +103,7 @@ func buildJournal(v *visit) (any, error) {
 type match struct {
 	table, alias string
 	conditions   conditions
-	join         string // of the table that has the date
+	join         string // a join with the table that has the date, if this one lacks it
 	date         string // the accounting date, if the entries are listed in its order
 }
 
@@ -160,8 +163,9 @@ func (m *match) orderByDate() {
 	}
 }
 
-// mayBeTagged returns a condition on the JSON of an entry's tags that holds if a value contains a
-// text, so that few entries are looked up. JSON writes some characters in another way.
+// mayBeTagged returns a cheap condition on the JSON of an entry's tags, which holds whenever a
+// tag's value contains a text. Only the entries that pass it are looked up in journal_tags. It
+// searches for the longest part of the text that JSON does not escape.
 func mayBeTagged(text string) string {
 	parts := strings.FieldsFunc(text, func(r rune) bool { return r < ' ' || r == '"' || r == '\\' })
 	if len(parts) == 0 {
@@ -176,8 +180,9 @@ func (m *match) from(further ...string) string {
 	return "FROM " + m.table + " " + m.alias + m.join + slices.Concat(m.conditions, further).where()
 }
 
-// places returns one page of the entries before a place, and sets the links of the pager. No table
-// is kept in the whole order, so it first finds how far back the order's first key can reach.
+// places returns the positions of one page of entries before a given position, and sets the links
+// of the pager. No table is stored in the full order of the list. To avoid sorting all entries, it
+// first finds the range of the order's first key that the page can reach.
 func (m *match) places(v *visit, before place, pager *Table) ([]place, error) {
 	index, entry := m.alias+".log_index", m.alias+".entry"
 	keys, order := index+", "+entry, index+" DESC, "+entry+" DESC"
@@ -190,7 +195,8 @@ func (m *match) places(v *visit, before place, pager *Table) ([]place, error) {
 		first, start = m.date, juno.TextValue(day)
 		keys, order = keys+", "+first, first+" DESC, "+order
 	}
-	// The value at which the page starts may have no entries left.
+	// One value more than the page needs is read, because the starting value may have no entries
+	// left.
 	const values = listRows + 2
 	var reach Table
 	_, err := v.table(&reach, values, "SELECT DISTINCT "+first+" "+m.from(first+" <= ?1")+
@@ -201,7 +207,7 @@ func (m *match) places(v *visit, before place, pager *Table) ([]place, error) {
 	if err != nil || len(reach.Rows) == 0 {
 		return nil, err
 	}
-	if m.table == "postings" { // only they repeat an entry, and DISTINCT has to keep every row
+	if m.table == "postings" { // DISTINCT costs memory, and only postings repeat an entry
 		keys = "DISTINCT " + keys
 	}
 	from := m.from(fmt.Sprintf("%[1]s <= ?1 AND %[1]s >= ?2 AND "+
@@ -218,8 +224,8 @@ func (m *match) places(v *visit, before place, pager *Table) ([]place, error) {
 	return all, err
 }
 
-// dateOf returns the accounting date of the entry at a place, and the last of all dates for a place
-// after the end of the log.
+// dateOf returns the accounting date of the journal entry at a position. For a position after the
+// end of the log, it returns lastDate.
 func (v *visit) dateOf(at place) (string, error) {
 	if at.index > v.At {
 		return lastDate, nil
@@ -234,7 +240,7 @@ func (v *visit) dateOf(at place) (string, error) {
 
 func placeOf(row []juno.Value) place { return place{juno.Index(row[0].Integer), row[1].Integer} }
 
-// read reads the entries at some places.
+// read reads the journal entries at the given positions.
 func (p *journalPage) read(v *visit, places []place) error {
 	values := make([]string, len(places))
 	for i, at := range places {

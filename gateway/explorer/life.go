@@ -8,7 +8,8 @@ import (
 	"juno/internal/command/typed"
 )
 
-// life adds the life of the payment to the page of an entry that concerns only one.
+// life adds the history of a payment, from its pending entry to its refunds, to the page of an
+// entry that concerns only one payment.
 func (e *entryPage) life(v *visit) error {
 	var events []juno.PaymentEvent
 	var err error
@@ -60,8 +61,8 @@ func (e *entryPage) life(v *visit) error {
 	return nil
 }
 
-// amountsOf returns the sum of postings in each currency: that of the debits or of the credits,
-// of which a limited reader may see only one.
+// amountsOf returns the total of some postings in each currency. It takes the larger of the debits
+// and the credits, because a limited reader may see only one side.
 func (v *visit) amountsOf(postings []juno.Posting) (_ string, err error) {
 	debits, credits := map[string]juno.Amount{}, map[string]juno.Amount{}
 	for _, p := range postings {

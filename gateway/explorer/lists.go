@@ -6,11 +6,11 @@ import (
 	"juno"
 )
 
-// tables is a page of some tables, one below the other.
+// tables is a page that consists of several tables.
 type tables struct {
 	Intro   string
 	Tables  []Table
-	Further []NavLink // where there is more
+	Further []NavLink // links to further results
 }
 
 func buildCurrencies(v *visit) (any, error) {
@@ -23,7 +23,7 @@ func buildCurrencies(v *visit) (any, error) {
 		"add up to zero."}, err
 }
 
-// clientLooksBack is how many entries are searched for the commands of a client.
+// clientLooksBack limits the entries that are searched for the commands of a client.
 const clientLooksBack = 5000
 
 func buildKeys(v *visit) (any, error) {
@@ -58,7 +58,7 @@ func buildKeys(v *visit) (any, error) {
 }
 
 func buildEvidence(v *visit) (any, error) {
-	now := v.present() // what a node has seen is in no log
+	now := v.present() // a node's evidence is not in the log, so it has no past
 	evidence := Table{Caption: "Evidence", Empty: "No node has contradicted itself."}
 	_, err := now.table(&evidence, partsMax, "SELECT found_at, node, kind, "+
 		"log_index AS about_entry, evidence_id FROM evidence ORDER BY found_at DESC LIMIT ?",

@@ -7,8 +7,8 @@ import (
 	"juno/internal/text/fraction"
 )
 
-// grouped returns a number with thousands separators. It works on the digits, so nothing is
-// rounded but a fraction such as 1%3, which gets a mark.
+// grouped adds thousands separators to a number. It works on the digits, so it rounds nothing,
+// except that a fraction such as 1%3 becomes a decimal number with the mark ≈.
 func grouped(number string) string {
 	number = fraction.Readable(number)
 	digits := strings.TrimLeft(number, fraction.Mark+"-")
@@ -27,7 +27,7 @@ func grouped(number string) string {
 	return b.String() + digits[len(whole):]
 }
 
-// padded returns a decimal number with at least so many places.
+// padded appends zeros to a decimal number until it has scale decimal places.
 func padded(number string, scale int) string {
 	have := max(places(number)-1, 0)
 	if have >= scale || strings.Trim(number, "-.0123456789") != "" {
@@ -39,7 +39,7 @@ func padded(number string, scale int) string {
 	return number + strings.Repeat("0", scale-have)
 }
 
-// scale returns the decimal places of a currency, 0 if it fixes none.
+// scale returns the decimal places of a currency, or 0 if the currency has no fixed number of them.
 func (v *visit) scale(currency string) (int, error) {
 	if scale, known := v.scales[currency]; known {
 		return scale, nil

@@ -92,7 +92,7 @@ func (p *proxied) write(name string, content []byte) {
 	p.must(os.WriteFile(filepath.Join(p.dir, name), content, 0o600))
 }
 
-// writeCertificate borrows that of package httptest.
+// writeCertificate borrows the certificate of package httptest.
 func (p *proxied) writeCertificate() {
 	s := httptest.NewTLSServer(nil)
 	p.Cleanup(s.Close)

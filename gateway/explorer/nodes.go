@@ -30,7 +30,8 @@ func buildNodes(v *visit) (any, error) {
 	return &tables{Intro: intro, Tables: []Table{memberTable(members), now, epochs}}, nil
 }
 
-// epochs returns the memberships up to the moment that is shown, and the last of them.
+// epochs returns a table of the epochs up to the entry that is shown, and the membership of the
+// last one.
 func (v *visit) epochs() (Table, *juno.EpochConfig, error) {
 	t := Table{Caption: "Epochs", Columns: []Heading{
 		{"Epoch", classNumber},

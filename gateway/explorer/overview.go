@@ -11,7 +11,7 @@ import (
 	"juno/internal/access/scope"
 )
 
-// overview is the first page: how the ledger is, and what happens in it.
+// overview is the first page. It shows the condition of the ledger and its newest entries.
 type overview struct {
 	Warnings []string
 	Books    *bookkeeping
@@ -23,10 +23,12 @@ type overview struct {
 	Machine  *machine // nil unless the reader is an operator
 }
 
-// Figure is a number worth a large print.
+// Figure is a number that the overview shows in large type, such as {"Entries", "1,200", "of
+// 1,500"}.
 type Figure struct{ Name, Value, Note string }
 
-// supplySQL needs no scan of accounts: the issuer of a currency owes what is in circulation.
+// supplySQL needs no scan of the accounts, because a currency's issuer owes exactly the amount in
+// circulation.
 const supplySQL = "SELECT name AS currency, fixed(supply, name) AS in_circulation " +
 	"FROM currencies ORDER BY name LIMIT ?"
 
@@ -63,7 +65,8 @@ func buildOverview(v *visit) (any, error) {
 	if err := o.readSupply(v); err != nil {
 		return nil, err
 	}
-	// Every start of an embedded ledger and every election adds a term-start.
+	// The overview leaves out term-start entries, because every start of an embedded ledger and
+	// every election adds one.
 	return o, v.entries(&o.Entries, v.At+1, overviewRows, false)
 }
 
@@ -125,7 +128,8 @@ func describeMachine(r *juno.NodeReport, signs string) *machine {
 
 const issuedSQL = "SELECT 1 FROM currencies WHERE supply <> 0 LIMIT 1"
 
-// readSupply shows the issued money. Books in which none was issued have no such table.
+// readSupply shows the money in circulation. A ledger that only keeps books, and has issued no
+// money, gets no such table.
 func (o *overview) readSupply(v *visit) error {
 	if o.Books != nil {
 		if row, err := v.one(issuedSQL); row == nil {
@@ -139,7 +143,7 @@ func (o *overview) readSupply(v *visit) error {
 
 const limitedSQL = "SELECT 1 FROM guards LIMIT 1"
 
-// limited reports whether the reader has a scope: its token's, or that of the gateway's key.
+// limited reports whether the reader has a scope, either by its token or by the gateway's key.
 func (v *visit) limited() (bool, error) {
 	if scope.From(v.ctx).Limited() {
 		return true, nil
@@ -152,7 +156,8 @@ func (v *visit) limited() (bool, error) {
 	return false, err
 }
 
-// readLimited shows a reader with a scope its own money, in place of the ledger's and the nodes.
+// readLimited shows a reader with a scope its own accounts and postings, instead of the money in
+// circulation and the nodes.
 func (o *overview) readLimited(v *visit) error {
 	o.Figures = []Figure{
 		{"Entries", grouped(indexText(v.At)), "your access is limited to some accounts"},
@@ -172,7 +177,7 @@ func (o *overview) readLimited(v *visit) error {
 	return err
 }
 
-// nodes shows how the members are, as far as the node that answers knows.
+// nodes returns a table with the state of each member, as far as the reporting node knows it.
 func nodes(r *juno.NodeReport) Table {
 	t := Table{
 		Caption: "Nodes",
@@ -230,7 +235,8 @@ func warnings(r *juno.NodeReport, operator bool) []string {
 	return all
 }
 
-// size returns a number of bytes for people; -1 is not known.
+// size formats a number of bytes, as in "1.5 MiB". A negative number means that the size is
+// unknown.
 func size(bytes int64) string {
 	if bytes < 0 {
 		return "not known"

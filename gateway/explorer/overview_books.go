@@ -20,12 +20,13 @@ type bookFigure struct {
 }
 
 const (
-	// overviewBalancesMax is up to how many balances the overview, which follows every entry, sums.
+	// overviewBalancesMax limits the balances that the overview adds up. The overview is reloaded
+	// after every entry, so it must stay cheap.
 	overviewBalancesMax = 5000
 
 	kindsSQL = "SELECT count(*), count(kind) FROM " +
 		"(SELECT kind FROM accounts WHERE name > '' LIMIT ?) a"
-	// cashSQL takes the assets whose names hledger takes for cash.
+	// cashSQL adds up the assets whose names hledger recognizes as cash.
 	cashSQL = "SELECT currency, sum(book_balance) FROM balances(?1) WHERE kind = 'asset' AND " +
 		`regexp('(?i)(^|:)(cash|bank|checking|cheque|savings?|current)\b', account) ` +
 		"GROUP BY currency"
@@ -35,7 +36,8 @@ const (
 		"WHERE section = 'net income'"
 	mainCurrencySQL = "SELECT currency FROM accounts WHERE kind IS NOT NULL AND currency IS NOT " +
 		"NULL GROUP BY currency ORDER BY count(*) DESC, currency LIMIT 1"
-	// reconciledSQL has the newest assertion of each balance, and counts its false ones.
+	// reconciledSQL returns the newest assertion of each balance, and whether it or an earlier one
+	// no longer holds.
 	reconciledSQL = "SELECT account, date, fixed(asserted, currency) AS balance, currency, " +
 		"CASE WHEN NOT holds THEN 'changed' WHEN broken > 0 THEN 'earlier one changed' " +
 		"ELSE 'holds' END AS assertion FROM (SELECT account, date, asserted, currency, holds, " +
@@ -45,7 +47,8 @@ const (
 		"ORDER BY holds, account, currency LIMIT ?"
 )
 
-// hasKinds reports whether one of the first accounts has a kind, and whether those are all.
+// hasKinds reads the first overviewBalancesMax balances. It reports whether one of them has a kind,
+// and whether the ledger has no more balances than that.
 func (v *visit) hasKinds() (kinds, few bool, _ error) {
 	row, err := v.one(kindsSQL, juno.IntegerValue(overviewBalancesMax+1))
 	if row == nil {
@@ -54,7 +57,8 @@ func (v *visit) hasKinds() (kinds, few bool, _ error) {
 	return row[1].Integer > 0, row[0].Integer <= overviewBalancesMax, nil
 }
 
-// unlessRefused drops the error of a statement that the nodes' release or history cannot answer.
+// unlessRefused returns nil for the error of a statement that the nodes have refused, for example
+// because their release lacks a table or they lack the history. It returns other errors unchanged.
 func unlessRefused(err error) error {
 	if _, refused := errors.AsType[*juno.QueryError](err); refused {
 		return nil
@@ -125,8 +129,8 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 	return b, unlessRefused(err)
 }
 
-// convertResult replaces the net incomes of several currencies by one, in the currency that most
-// accounts have. If a price is missing, they stay.
+// convertResult replaces the net incomes in several currencies by one amount, in the currency that
+// most accounts have. If a price is missing, it leaves them unconverted.
 func (v *visit) convertResult(f *bookFigure, from, to string) error {
 	row, err := v.one(mainCurrencySQL)
 	if row == nil {

@@ -9,12 +9,12 @@ import (
 	"juno"
 )
 
-// atomicRules reports whether the ledger had juno.RulesAtomic at the moment that is shown. Only
-// then can it have pending entries, and only then do all its nodes have their tables and columns.
+// atomicRules reports whether the ledger had juno.RulesAtomic at the entry that is shown. Only then
+// can it have pending entries, and only then do all its nodes have the tables and columns for them.
 func (v *visit) atomicRules() (bool, error) { return v.hasRules(juno.RulesAtomic) }
 
-// forcedSQL returns whether the journal entry j was forced. Before juno.RulesHold none was, and
-// some nodes may lack the column.
+// forcedSQL returns a SQL expression that says whether the journal entry j was forced. Before
+// juno.RulesHold no entry was forced, and some nodes may lack the column.
 func (v *visit) forcedSQL() (string, error) {
 	if has, err := v.hasRules(juno.RulesHold); !has {
 		return "false", err
@@ -45,7 +45,7 @@ type pendingEntry struct {
 	Placed, Ended, Deadline        Cell
 	Scheduled                      bool
 	Postings                       []pendingPosting
-	More                           string // what is left out
+	More                           string // the number of postings that are not shown, as text
 }
 
 type pendingPosting struct{ Account, Href, Side, Pending, Captured, Released, Currency string }
@@ -55,7 +55,8 @@ const (
 	// A list without paramState has the open entries; anyState asks for all.
 	openState, anyState = "pending", "all"
 
-	// All three take a WHERE clause on e, and the first takes its table before that.
+	// The next three statements have a WHERE clause on the table e as a format argument.
+	// pendingReferencesSQL has the name of that table before it.
 	pendingReferencesSQL = "SELECT DISTINCT e.reference FROM %s e%s ORDER BY e.reference LIMIT ?3"
 
 	pendingEntriesSQL = "SELECT e.reference, e.log_index, e.actor, e.holder, e.memo, e.state, " +
@@ -69,7 +70,8 @@ const (
 		"ORDER BY e.reference, e.log_index, p.side DESC, p.account, p.currency"
 	samePending = "p.reference = e.reference AND p.log_index = e.log_index"
 
-	// pendingPostingsSQL takes the references and the log indexes of entries as VALUES.
+	// pendingPostingsSQL has the references and log indexes of pending entries as its format
+	// argument, written as VALUES.
 	pendingPostingsSQL = "WITH m(reference, log_index) AS (VALUES %s) " +
 		"SELECT p.reference, p.log_index, p.account, p.side, fixed(p.amount, p.currency), " +
 		"fixed(nullif(p.captured, 0), p.currency), fixed(nullif(p.released, 0), p.currency), " +
@@ -169,13 +171,13 @@ func (p *pendingPage) read(v *visit, table string, search, c conditions) (err er
 	return p.readPostings(v, names)
 }
 
-// pendingName tells pending entries apart also where their clients are hidden from the reader.
+// pendingName identifies a pending entry without its client, which a limited reader may not see.
 type pendingName struct {
 	reference string
-	index     int64 // of the entry that placed it
+	index     int64 // the log entry that placed it
 }
 
-// readPostings adds their postings to the entries, which have these names.
+// readPostings adds the postings to p.Entries. names identifies those entries, in the same order.
 func (p *pendingPage) readPostings(v *visit, names []pendingName) error {
 	values := make([]string, len(names))
 	for i, name := range names {

@@ -18,10 +18,11 @@ const byPriorYear = "prior year"
 // monthsOf are the other values of paramBy.
 var monthsOf = map[string]int{"month": 1, "quarter": 3, "year": 12}
 
-// layout is the columns of a report's amounts.
+// layout describes the columns of a report's amounts.
 type layout struct {
 	headings []string
-	// periods are the names that SQL has for the columns, if each is a period.
+	// periods are the values of the SQL column period, one for each column. It is nil unless the
+	// report is by period.
 	periods []string
 	// spans are the first and the last day of each column, if each is a period.
 	spans []span
@@ -38,7 +39,8 @@ func (v *visit) today() string { return journal.DateOf(v.Time).String() }
 // yearStart returns the first day of the year of a date.
 func yearStart(date string) string { return date[:len("2026")] + "-01-01" }
 
-// yearBefore returns the day that SQL compares a date with. The end of February stays the end.
+// yearBefore returns the same day a year earlier, as the reports in SQL compute it. The last day of
+// February maps to the last day of February.
 func yearBefore(date string) string {
 	if next := addDate(date, 0, 1); strings.HasSuffix(next, "-03-01") {
 		return addDate(next, -1, -1)
@@ -46,9 +48,10 @@ func yearBefore(date string) string {
 	return addDate(date, -1, 0)
 }
 
-// periodLayout gives a filter with paramBy both its dates, and returns its columns. An open end is
-// that of the journal, and an open beginning that of the last year, unless the columns are years.
-// ofDays says that each column has the balances of its last day.
+// periodLayout fills in the missing dates of a filter with paramBy, and returns its columns. The
+// last day defaults to the journal's last date. The first day defaults to the beginning of that
+// year, or of the journal's first year if the columns are years. ofDays says that each column has
+// the balances of its last day, as in a balance sheet.
 func (v *visit) periodLayout(f filter, ofDays bool) (l layout, _ error) {
 	row, err := v.one(datesSQL)
 	if err != nil || row == nil {

@@ -10,15 +10,15 @@ import (
 
 // register is a page that lists the rows of one statement, with filters and downloads.
 type register struct {
-	name         string // of its files
+	name         string // the name of its downloads
 	intro, empty string
 	params       []string
 	statement    func(f filter) string
-	// shown selects the columns of the page from that statement.
+	// shown is the select list by which the page reads that statement.
 	shown string
 }
 
-// registerPage is a register as people read it.
+// registerPage is the data of a register's template.
 type registerPage struct {
 	report
 	Intro   string
@@ -119,7 +119,7 @@ func (r *register) fill(v *visit, p *registerPage) (err error) {
 const (
 	bankAccountsSQL = "SELECT DISTINCT account FROM imports WHERE account IS NOT NULL " +
 		"AND undone_by IS NULL ORDER BY account LIMIT ?"
-	// clearedSQL takes the function of the open items.
+	// clearedSQL has a call of open_items as its format argument.
 	clearedSQL = "SELECT currency, fixed(sum(book) - sum(item), currency) AS cleared_balance, " +
 		"fixed(sum(item), currency) AS open_items, fixed(sum(book), currency) AS book_balance " +
 		"FROM (SELECT currency, net_debit AS book, 0 AS item FROM balances(?) WHERE account = ? " +

@@ -11,35 +11,36 @@ import (
 
 // treeReport is a report whose rows are accounts.
 type treeReport struct {
-	name    string // of its files
+	name    string // the name of its downloads
 	params  []string
-	columns []string // of the amounts
+	columns []string // the headings of the amounts
 	charted bool
-	// turnover takes its place if the filter has a first date.
+	// turnover is the report that is shown instead if the filter has a first date.
 	turnover *treeReport
 	// statement returns the SQL of the downloads and the receipt.
 	statement func(f filter) string
-	// read selects from that statement: section, account, currency, amounts.
+	// read is the select list by which the page reads that statement: section, account, currency,
+	// amounts.
 	read string
-	// total is the last section of a financial statement. The tree computes all other totals, for
-	// the rows that it shows.
+	// total names the last section of a financial statement, such as "net income". The page reads
+	// only this total from the ledger, and computes the others from the rows that it shows.
 	total string
 }
 
-// treePage is a treeReport as people read it.
+// treePage is the data of a treeReport's template.
 type treePage struct {
 	report
 	Chart    *chartPlace
 	Sections []shownTree
 	Results  []shownTree // sections without accounts, such as the net income
-	InOrder  []shownTree // both
+	InOrder  []shownTree // Sections and Results together
 	Foldable bool
 	Wide     bool   // all sections are in one table
 	Totaled  bool   // its last column adds up the periods
-	Unit     string // says there what all amounts are in
+	Unit     string // the heading that names the currency of that table, if it has only one
 }
 
-// Totals returns the sections whose totals stand above a report that has results.
+// Totals returns the sections whose totals are shown above a report that has results.
 func (p *treePage) Totals() []shownTree { return slices.Concat(p.Sections, p.Results) }
 
 // Sides returns the sections in one or two columns. The second begins with the income, if that is
@@ -119,7 +120,8 @@ var incomeStatement = treeReport{
 	},
 }
 
-// ofTree returns the WHERE clause of a treeReport, given its account and its section.
+// ofTree returns the WHERE clause of a treeReport, given the expressions for its account and its
+// section.
 func (f filter) ofTree(account, section string) string {
 	var c conditions
 	c.within(account, f[paramAccount])
@@ -132,12 +134,12 @@ const closedSQL = "SELECT value FROM settings WHERE name = 'closed_through'"
 
 func (r *treeReport) build(v *visit) (any, error) {
 	p, params := &treePage{}, r.params
-	if r.name == "balance-sheet" && v.values.Get(paramBy) == "" { // which is of one day
+	if r.name == "balance-sheet" && v.values.Get(paramBy) == "" { // it has one date, and no period
 		params = []string{paramAccount, paramTo, paramYear, paramCurrency, paramConvert, paramBy}
 	}
 	v.prefetch(closedSQL)
 	return p, p.run(v, params, func() error {
-		for _, s := range sections[1:] { // only the link to further accounts sets it
+		for _, s := range sections[1:] { // only the link "more accounts" sets this parameter
 			if s[0] == v.values.Get(paramSection) {
 				p.filter[paramSection], p.Filtered = s[0], true
 			}
@@ -154,7 +156,7 @@ func (r *treeReport) layout(v *visit, f filter, closedThrough string) (layout, e
 	if f[paramBy] != "" {
 		return v.periodLayout(f, r.name == "balance-sheet")
 	}
-	if f[paramConvert] != "" { // the closing rate is that of a day
+	if f[paramConvert] != "" { // a conversion needs a day for its closing rate
 		f[paramTo] = cmp.Or(f[paramTo], max(v.today(), f[paramFrom]))
 	}
 	switch r.name {

@@ -20,14 +20,15 @@ type settled struct {
 	deeds []string
 }
 
-// deeds say what a verb does to a pending entry.
+// deeds describes the effect of each command on a pending entry.
 var deeds = map[journal.Verb]string{
 	journal.Post: "was placed", journal.Capture: "was captured", journal.Adjust: "was adjusted",
 	journal.Void: "was voided", journal.Expire: "expired",
 }
 
 const (
-	// Both take the log index and the one before it. What an entry did is the difference.
+	// The format arguments of both statements are the entry's log index and the index before it.
+	// The entry's effect is the difference between the two states.
 	settledFactsSQL = "SELECT a.reference AS pending_reference, a.actor AS placed_by, a.holder, " +
 		"a.memo, nullif(a.log_index, %[1]d) AS placed_index, a.state AS state_after, " +
 		"nullif(b.expires_at, a.expires_at) AS deadline_before, a.expires_at, " +
@@ -44,19 +45,20 @@ const (
 		"ON b.reference = a.reference AND b.log_index = a.log_index AND b.account = a.account " +
 		"AND b.side = a.side AND b.currency = a.currency " +
 		"WHERE a.reference = ? AND a.actor = ? ORDER BY a.side DESC, a.account, a.currency"
-	// aloneSQL takes the same, and has no row in an atomic batch, where AS OF stands for its end.
+	// aloneSQL has the same format arguments. It returns no row for an entry inside an atomic
+	// batch, because AS OF then reads the state at the end of the batch.
 	aloneSQL = "SELECT 1 " +
 		"WHERE NOT EXISTS (SELECT 1 FROM log AS OF %[1]d WHERE log_index > %[1]d) " +
 		"AND NOT EXISTS (SELECT 1 FROM log AS OF %[2]d WHERE log_index > %[2]d)"
-	// endedSQL finds what an entry without a command, or with one that is hidden, captured or
-	// expired.
+	// endedSQL finds the pending entries that a log entry has captured or expired. It is for an
+	// entry that has no command, or whose command the reader may not see.
 	endedSQL = "SELECT captures_reference, captures_actor, 1 FROM journal " +
 		"WHERE log_index = ?1 AND captures_actor IS NOT NULL UNION ALL " +
 		"SELECT name, actor, 0 FROM operations WHERE log_index = ?1 AND kind = 'expire'"
 )
 
-// pending adds to its page what an entry did to pending entries and to the tags of others. The
-// command is "" if the entry has none that the reader may see.
+// pending adds the entry's effects on pending entries and on the tags of earlier entries. command
+// is "" if the entry has no command that the reader may see.
 func (e *entryPage) pending(v *visit, command string) (err error) {
 	if command != "" {
 		err = e.noteStatements(v, command)
@@ -146,7 +148,8 @@ func (e *entryPage) noteStatements(v *visit, command string) error {
 	return nil
 }
 
-// note records that the entry did something to a pending entry. It keeps one more than is shown.
+// note records an effect on a pending entry. It keeps one pending entry more than is shown, so that
+// the caller can tell that the list is cut off.
 func (e *entryPage) note(name journal.Name, verb journal.Verb) {
 	i := slices.IndexFunc(e.Settled, func(s *settled) bool { return s.name == name })
 	if i < 0 && len(e.Settled) > postedMax {

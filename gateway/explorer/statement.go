@@ -40,8 +40,9 @@ const (
 		"fixed(total(debit), currency) AS debits, fixed(total(credit), currency) AS credits, " +
 		"fixed(total(iif(line = 'closing', book_balance, NULL)), currency) AS closing " +
 		"FROM %s GROUP BY currency ORDER BY currency LIMIT ?"
-	// sumsSQL has the rows of summarySQL without sorting the lines, of which the opening balances
-	// are the first. It takes their source, the conditions on postings, and the sign of a credit.
+	// sumsSQL returns the same rows as summarySQL, but avoids sorting all lines. It reads only the
+	// opening balances, which are the first lines, and adds up the postings. Its format arguments
+	// are the source of the lines, the conditions on postings, and the sign of a credit.
 	sumsSQL = "SELECT currency, fixed(total(opening), currency) AS opening, " +
 		"fixed(total(debit), currency) AS debits, fixed(total(credit), currency) AS credits, " +
 		"fixed(total(opening) + %[3]d * (total(credit) - total(debit)), currency) AS closing " +
@@ -50,12 +51,14 @@ const (
 		"UNION ALL SELECT currency, NULL, iif(side = 'D', sum(amount), NULL), " +
 		"iif(side = 'C', sum(amount), NULL) FROM postings p%[2]s GROUP BY currency, side) b " +
 		"GROUP BY currency ORDER BY currency LIMIT ?1"
-	// linesSQL takes the counterparties and the source of the lines.
+	// linesSQL has two format arguments: the expression for the counterparties, and the source of
+	// the lines.
 	linesSQL = "SELECT s.date, s.line, s.log_index, s.reference, s.memo, s.account,\n" +
 		"  %s AS counterparties,\n" +
 		"  fixed(s.debit, s.currency) AS debit, fixed(s.credit, s.currency) AS credit,\n" +
 		"  fixed(s.book_balance, s.currency) AS balance, s.currency\nFROM %s"
-	// shownLinesSQL takes the same, the column of the account if there are several, and a last one.
+	// shownLinesSQL has the format arguments of linesSQL, and two optional columns: the account, if
+	// the statement has subaccounts, and whether a line is cleared.
 	shownLinesSQL = "SELECT s.date, s.log_index, s.memo, %[3]s %[1]s AS counterparties, " +
 		"fixed(s.debit, s.currency) AS debit, fixed(s.credit, s.currency) AS credit, " +
 		"fixed(s.book_balance, s.currency) AS balance, s.currency%[4]s FROM %[2]s"
@@ -115,8 +118,8 @@ func (s *statementPage) read(v *visit, account string) (err error) {
 	return s.lines(v, source+append(c, "s.line = 'posting'").where())
 }
 
-// summary reads the totals of each currency. Only the lines can tell them if some are hidden, or
-// stand for postings that the ledger does not hold.
+// summary reads the totals of each currency. It prefers the faster sums of the postings. It adds up
+// the statement's lines instead if some lines are hidden, or if the node lacks early postings.
 func (s *statementPage) summary(v *visit, account, lines string) error {
 	if !s.bank.hides {
 		sums := s.Summary
@@ -185,10 +188,11 @@ func lineCounterparties(aggregate string) string {
 		"x.log_index = s.log_index AND x.entry = s.entry AND x.currency = s.currency")
 }
 
-// counterparties returns an expression that aggregates the accounts that an account paid, if the
-// condition paid holds, or otherwise those that paid it. The condition same selects the rows x of
-// the entry. Where transfers name only the transit account, as those of nodes of release eb8a9c4
-// do, the postings on the other side take its place.
+// counterparties returns a SQL expression that aggregates the other side of a posting. If the
+// condition paid holds, these are the accounts that the account paid; otherwise, the accounts that
+// paid it. The condition same selects the rows x that belong to the same journal entry. Nodes of
+// release eb8a9c4 name only the transit account in some transfers, so the expression then uses the
+// postings on the other side.
 func counterparties(aggregate, account, paid, same string) string {
 	other := "iif(" + paid + ", x.target, x.source)"
 	transfers := " FROM transfers x\n      WHERE " + same + "\n      AND iif(" + paid +
@@ -203,7 +207,7 @@ func counterparties(aggregate, account, paid, same string) string {
 // partiesMax is how many counterparties a cell names.
 const partiesMax = 3
 
-// parties returns the cell of a JSON array of accounts.
+// parties returns a cell with links to the accounts in a JSON array.
 func (v *visit) parties(array string) Cell {
 	var names []string
 	if json.Unmarshal([]byte(array), &names) != nil {

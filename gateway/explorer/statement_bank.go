@@ -9,8 +9,9 @@ import (
 // The values of paramReversed.
 const reversedHidden, reversedShown = "hidden", "shown"
 
-// unreversedSQL takes a call of account_statement, and has its rows without the entries that their
-// reversals among these rows cancel. The omitted rows add up to zero, so the closing balance stays.
+// unreversedSQL wraps a call of account_statement. It omits each entry that is cancelled by
+// reversals within the same statement, and those reversals. The omitted rows add up to zero, so the
+// closing balance does not change.
 const unreversedSQL = `(WITH lines AS (SELECT row_number() OVER () AS n, * FROM %s),
   linked AS (SELECT l.*, j.reverses, coalesce(j.reverses, l.log_index) AS origin,
       iif(j.reverses IS NULL, l.reference, j.reverses_reference) AS origin_reference,
@@ -22,14 +23,15 @@ const unreversedSQL = `(WITH lines AS (SELECT row_number() OVER () AS n, * FROM 
     sum(delta) OVER (PARTITION BY currency ORDER BY n) AS book_balance
   FROM paired WHERE net <> 0 OR reversals = 0 ORDER BY n)`
 
-// bankView is how a statement treats an account for which the bank's statements are imported.
+// bankView says how a statement shows an account whose bank statements are imported.
 type bankView struct {
-	imported bool // so each line is open or cleared
-	hides    bool // reversed entries and their reversals
+	imported bool // the account has an import, so each line is marked open or cleared
+	hides    bool // reversed entries and their reversals are hidden
 }
 
-// bankView hides reversed pairs by default only after an undone import, which leaves one for each
-// of its rows: finding them reads the journal entry of every line.
+// bankView returns the view of the filter's account. By default it hides reversed pairs only after
+// an import was undone, which leaves one pair for each imported row. Hiding is not the general
+// default because it reads the journal entry of every line.
 func (v *visit) bankView(f filter) (b bankView, _ error) {
 	row, err := v.one("SELECT count(*), count(undone_by) FROM imports WHERE account = ?",
 		juno.TextValue(f[paramAccount]))
@@ -50,7 +52,8 @@ func (b bankView) source(call string) string {
 	return call + " s"
 }
 
-// clearedColumn returns a further column of the lines, or "". Subaccounts have no value in it.
+// clearedColumn returns the column that marks each line as open or cleared, or "" if the account
+// has no import. The column is NULL for subaccounts.
 func (b bankView) clearedColumn(f filter) string {
 	if !b.imported {
 		return ""

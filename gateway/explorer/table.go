@@ -12,42 +12,44 @@ import (
 	"juno/internal/query"
 )
 
-// Table is an answer as people read it.
+// Table is the result of a statement, formatted for the template.
 type Table struct {
 	Caption string
 	Columns []Heading
 	Rows    [][]Cell
-	Empty   string // what to say where there are no rows
+	Empty   string // the text that is shown if there are no rows
 	Stack   bool   // on a narrow screen, the cells of a row are below each other
-	// Newer and Older are where the list goes on; empty at its ends.
+	// Newer and Older link to the previous and the next page of the list. They are empty at its
+	// ends.
 	Newer, Older string
-	// Lacks is the last entry whose rows are missing, because the ledger does not hold it; or 0.
+	// Lacks is the last entry whose rows are missing because the node has not retained it; 0 if
+	// none is.
 	Lacks juno.Index
-	// Warnings say why the rows may not mean what they seem to.
+	// Warnings are the statement's warnings about its result.
 	Warnings []string
 
-	last []juno.Value // the last row that is shown, as the ledger has it
+	last []juno.Value // the unformatted values of the last row that is shown
 }
 
-// Heading is the head of a column.
+// Heading is the title and the CSS class of a column.
 type Heading struct{ Text, Class string }
 
 // Cell is one value.
 type Cell struct {
 	Text  string // safe to show
-	Href  string // where it leads
+	Href  string // the target of its link; empty: it is no link
 	Class string
-	// Pad stands after an amount, so that the points of a column are below each other.
+	// Pad is blank space after an amount, which aligns the decimal points of a column.
 	Pad string
-	// Time is the whole time, where Text is shorter.
+	// Time is the exact time, if Text is a shortened one.
 	Time string
-	// Badge is the class of a state, which stands out.
+	// Badge is the CSS class with which a status is highlighted.
 	Badge string
-	// Parts stand in the place of Text where the value is a list.
+	// Parts replace Text if the value is a list.
 	Parts *[]Cell // a pointer keeps Cell comparable
 }
 
-// The classes of cells, which the stylesheet knows.
+// These are the CSS classes of cells.
 const (
 	classNumber  = "num"
 	classCode    = "code"
@@ -64,19 +66,19 @@ const (
 	timeWide   = classTime + " " + classWide
 )
 
-// presentation says how the columns of one name are shown.
+// presentation says how a column is shown. The pages choose it by the column's name.
 type presentation struct {
 	heading string // empty: the column is not shown, and read from Table.last
 	class   string
 	href    func(v *visit, text string) string
 	badge   bool
-	// optional leaves the column out where it is NULL in every row that is shown.
+	// optional omits the column if it is NULL in every row that is shown.
 	optional bool
 	// rewrite, if not nil, changes a cell that is not NULL.
 	rewrite func(v *visit, c *Cell, value *juno.Value)
 }
 
-// badgeOf returns the class of a state: what is as it should be does not stand out.
+// badgeOf returns the CSS class of a status, so that failures stand out and successes do not.
 func badgeOf(state string) string {
 	switch {
 	case state == "applied" || state == "holds" || state == "cleared":
@@ -98,7 +100,7 @@ func toPending(v *visit, text string) string {
 	return v.Link("/pending", paramReference, text, paramState, anyState)
 }
 
-// toAccount links to an account. The transit account is none, and has no page.
+// toAccount links to an account. The transit account is only a placeholder, and has no page.
 func toAccount(v *visit, text string) string {
 	if text == journal.Transit {
 		return ""
@@ -118,7 +120,8 @@ func party(heading string) presentation {
 	}
 }
 
-// presentations are those of the pages' own statements, by the names of the columns.
+// presentations describes the columns of the pages' own statements, by name. The SQL console does
+// not use it.
 var presentations = map[string]presentation{
 	"log_index":        {heading: "Entry", class: classNumber + " index", href: toEntry},
 	"updated_index":    {heading: "Changed in", class: numberWide, href: toEntry},
@@ -221,14 +224,15 @@ var presentations = map[string]presentation{
 	"as_closed":       {heading: "Figures as closed", class: classLabeled, rewrite: asClosed},
 }
 
-// asClosed links a closing date and the log index of its close to the balance sheet of then.
+// asClosed turns a closing date and the log index of its CloseBooks into a link to the balance
+// sheet as of that entry.
 func asClosed(v *visit, c *Cell, value *juno.Value) {
 	day, index, _ := strings.Cut(value.Text, " ")
 	c.Text = "at entry " + juno.Clean(index)
 	c.Href = v.present().Link("/balance-sheet", paramTo, day, paramAt, index)
 }
 
-// asWritten shows a column of a page's own statement.
+// asWritten returns the presentation of a column of a page's own statement.
 func asWritten(c *juno.Column) presentation {
 	if p, known := presentations[c.Name]; known {
 		return p
@@ -238,8 +242,8 @@ func asWritten(c *juno.Column) presentation {
 	}
 }
 
-// table runs a statement of a page and shows its answer, rowsMax rows of it. It reports whether
-// there are more.
+// table runs a page's own statement, and puts up to rowsMax rows into t. It reports whether there
+// are more.
 func (v *visit) table(
 	t *Table, rowsMax int, text string, args ...juno.Value,
 ) (more bool, err error) {
@@ -321,7 +325,7 @@ func (p *presentation) cell(v *visit, column *juno.Column, value *juno.Value) Ce
 	return c
 }
 
-// classOf returns the class of a column whose name says nothing.
+// classOf returns the CSS class of a column that has no presentation, by the type of its values.
 func classOf(kind juno.ValueKind) string {
 	switch kind {
 	case juno.Integer, juno.Exact, juno.Float, juno.LogIndex:
@@ -334,7 +338,7 @@ func classOf(kind juno.ValueKind) string {
 	return ""
 }
 
-// plain returns a value as the ledger has it.
+// plain returns a value as text, without formatting or escaping.
 func plain(v *juno.Value) string {
 	switch v.Kind {
 	case juno.Integer:
@@ -372,7 +376,7 @@ func cleanLines(s string) string {
 	return strings.Join(lines, "\n")
 }
 
-// cellOf returns a value as people read it.
+// cellOf formats a value for a cell.
 func cellOf(column *juno.Column, v *juno.Value) Cell {
 	if v.Kind == juno.Null {
 		return Cell{}
@@ -389,7 +393,7 @@ func cellOf(column *juno.Column, v *juno.Value) Cell {
 	return c
 }
 
-// shortTime leaves out what people rarely read: "2026-03-31 23:59:59".
+// shortTime drops the fraction of a second and the zone, as in "2026-03-31 23:59:59".
 func shortTime(text string) string {
 	const seconds = len("2026-03-31T23:59:59")
 	if len(text) < seconds {
@@ -398,8 +402,8 @@ func shortTime(text string) string {
 	return text[:len("2026-03-31")] + " " + text[len("2026-03-31T"):seconds]
 }
 
-// align pads the amounts of each column to the same number of places. All digits are equally wide,
-// and so are these blanks.
+// align pads the amounts of each column to the same number of decimal places. It pads with blanks
+// that are as wide as a digit or a point.
 func (t *Table) align() {
 	for i := range t.Columns {
 		if !strings.Contains(t.Columns[i].Class, classNumber) {
@@ -426,7 +430,7 @@ const (
 	pointBlank = "\u2008"
 )
 
-// places returns how many characters an amount has from its point on.
+// places returns the length of an amount's decimal point and the digits after it.
 func places(amount string) int {
 	if i := strings.IndexByte(amount, '.'); i >= 0 {
 		return len(amount) - i

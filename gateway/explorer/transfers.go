@@ -84,16 +84,18 @@ func (p *transfersPage) read(v *visit, before place) (err error) {
 	return err
 }
 
-// place is a transfer or a journal entry: its log entry and its number there, "4711.0".
+// place is the position of a transfer or a journal entry: its log index, and its number within that
+// log entry. It is written as in "4711.0".
 type place struct {
 	index  juno.Index
 	number int64
 }
 
-// String returns the place as the parameter before has it.
+// String returns the position as the value of the parameter before.
 func (p place) String() string { return fmt.Sprintf("%d.%d", p.index, p.number) }
 
-// before returns the place before which a list continues.
+// before returns the position before which a list continues. what describes such a position in an
+// error.
 func (v *visit) before(what string) (place, error) {
 	text := v.values.Get(paramBefore)
 	if text == "" {

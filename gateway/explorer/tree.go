@@ -6,8 +6,8 @@ import (
 	"juno"
 )
 
-// The bounds of one section of a tree. What they leave out is summed in one row per parent, which
-// links to a page that continues there.
+// These limits apply to each section of a tree. The accounts beyond them are added up in one row
+// for each parent, which links to a page that continues the list.
 const (
 	childrenMax   = 100 // rows directly below one row
 	levelRowsMax  = 200 // rows at one depth
@@ -36,7 +36,7 @@ func (s *sums) add(currency string, amounts []juno.Amount) (err error) {
 	return err
 }
 
-// omitted is accounts that have no row of their own.
+// omitted adds up the accounts that have no row of their own.
 type omitted struct {
 	sums  sums
 	count int
@@ -68,7 +68,7 @@ type balance struct {
 // on their number.
 type tree struct {
 	section string
-	root    node   // has the name that the report is narrowed to
+	root    node   // its name is the filter's account, or empty
 	after   string // the children of root up to this one are on earlier pages
 	earlier omitted
 	levels  [levelsMax]int // rows at each depth
@@ -106,10 +106,10 @@ func treeOrder(column string) string {
 	return "replace(" + column + ", " + quoted(separator) + ", char(1)), currency"
 }
 
-// shownTree is a section of a report as people read it.
+// shownTree is a section of a report, formatted for the template.
 type shownTree struct {
 	Title   string
-	Columns []string // of the amounts
+	Columns []string // the headings of the amounts
 	Rows    []shownRow
 	Total   shownRow
 }
@@ -225,7 +225,7 @@ func (w *treeWriter) note(text, href string, depth int, s sums) {
 	})
 }
 
-// cells returns the amounts of a row. Of several columns, one that is zero stays empty.
+// cells returns the amounts of a row. If there are several columns, a zero is left empty.
 func (w *treeWriter) cells(s sums) [][]moneyLine {
 	cells, currencies := make([][]moneyLine, len(w.Columns)), sortedKeys(s)
 	for i := range cells {

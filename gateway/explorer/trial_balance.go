@@ -10,14 +10,15 @@ import (
 // balance moves the balances that these accounts had before its year into one row.
 
 const (
-	// retainedName stands for an account in that row of the downloads.
+	// retainedName is the text in the column account of that row, in the downloads.
 	retainedName = "'(retained earnings)'"
-	// carriedSQL takes the last day of the previous year.
+	// carriedSQL has the last day of the previous year as its format argument.
 	carriedSQL = "(WITH earlier AS (SELECT account, currency, net_debit FROM balances(%s)\n" +
 		"    WHERE kind IN ('income', 'expense')),\n" +
 		"  carried AS (SELECT account, currency, -net_debit AS amount FROM earlier\n" +
 		"    UNION ALL SELECT " + retainedName + ", currency, net_debit FROM earlier)\n"
-	// carriedBalancesSQL and carriedTurnoversSQL also take the function of the report.
+	// carriedBalancesSQL and carriedTurnoversSQL have the report's table function as a second
+	// format argument.
 	carriedBalancesSQL = carriedSQL + "  SELECT account, currency, sum(net_debit) AS net_debit\n" +
 		"  FROM (SELECT account, currency, net_debit FROM %s\n" +
 		"    UNION ALL SELECT * FROM carried) b\n" +
@@ -68,7 +69,8 @@ func (f filter) carried(format, function string) string {
 	return fmt.Sprintf(format, quoted(addDate(f[paramYear], 0, -1)), function)
 }
 
-// chooseTrialYear gives a filter without a year the latest one that follows a closed calendar year.
+// chooseTrialYear validates the first day of the financial year. If the filter has none, it chooses
+// the latest January 1 that follows a closed year and is not after the report's date.
 func (f filter) chooseTrialYear(closedThrough string) error {
 	day := cmp.Or(f[paramFrom], f[paramTo], lastDate)
 	if f[paramYear] > day {

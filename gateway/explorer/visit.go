@@ -24,11 +24,11 @@ import (
 type visit struct {
 	site   *Explorer
 	ctx    context.Context
-	path   string // of the address
-	page   string // its pattern
-	index  string // of the entry that the path names
+	path   string // the path of the request, such as /entries/7
+	page   string // the pattern of that path, such as /entries/{index}
+	index  string // the entry that the path names, such as 7
 	values url.Values
-	moved  bool           // the moment was just chosen: the address is to name it
+	moved  bool           // the reader has chosen a point in time, and is redirected to it
 	scales map[string]int // decimal places of the currencies that were looked up
 
 	queries *nearby.Prefetcher[juno.Rows]
@@ -38,41 +38,43 @@ type visit struct {
 	// Book is the name of the book, such as north; empty if the gateway serves one ledger.
 	Book string
 
-	// Newest is the last entry of the ledger, At the one that the page is read at.
+	// Newest is the last entry of the ledger. At is the entry as of which the page is read.
 	Newest juno.Head
 	At     juno.Index
-	Time   juno.Millis // of At
-	Past   bool        // At was asked for
-	Bare   bool        // the reader may see nothing of the ledger
+	Time   juno.Millis // the commit time of At
+	Past   bool        // the address names At
+	Bare   bool        // the reader is not admitted, so the page shows nothing of the ledger
 
-	// Vouchers says which nodes of a cluster agree on what is shown; empty: one node is asked.
+	// Vouchers says which nodes of a cluster have confirmed the page. It is empty if the gateway
+	// reads its own node.
 	Vouchers string
-	// Notes are the warnings of the statements whose rows are in no Table.
+	// Notes are the warnings of statements that are not shown as a Table. A Table has its own.
 	Notes []string
 	// Stale is the gateway's warning about the whole page. Every statement repeats it.
 	Stale string
 }
 
-// The parameters of an address that belong to the frame of a page.
+// These URL parameters choose the point in time, the read consistency and the position in a list.
+// Every page accepts them.
 const (
-	paramAt     = "at"     // the moment, the number of an entry
-	paramMoment = "moment" // the same as the reader chose it: an entry, a time, or nothing for now
-	paramRead   = "read"   // how many nodes of a cluster are asked, which is up to the gateway
-	paramNewest = "newest" // the right end of the slider that the reader moved
-	paramBefore = "before" // where a list goes on
+	paramAt     = "at"     // the point in time, as the number of an entry
+	paramMoment = "moment" // the reader's input for paramAt: an entry, a time, or empty for now
+	paramRead   = "read"   // the read consistency, which the gateway applies
+	paramNewest = "newest" // the right end of the slider when the page was loaded
+	paramBefore = "before" // this and the next two: where a list continues
 	paramAfter  = "after"
 	paramIn     = "in"
 )
 
-// stays reports whether a parameter is of the page itself, and not of the moment or of the piece of
-// a list that is shown.
+// stays reports whether a parameter is kept when the reader chooses another point in time. A filter
+// is kept, and the position in a list is not.
 func stays(name string) bool {
 	return !slices.Contains([]string{
 		paramAt, paramMoment, paramNewest, paramBefore, paramAfter, paramIn,
 	}, name)
 }
 
-// visit reads the moment.
+// visit begins a request, and finds the entry as of which its page is read.
 func (e *Explorer) visit(ctx context.Context, r *http.Request) (*visit, error) {
 	v := &visit{
 		site: e, ctx: ctx, path: r.URL.Path, index: r.PathValue("index"), values: r.URL.Query(),
@@ -103,8 +105,8 @@ func (e *Explorer) visit(ctx context.Context, r *http.Request) (*visit, error) {
 	return v, err
 }
 
-// choose takes what the reader entered: an entry, a time, or nothing for the present. A time is in
-// the zone of the SQL console, on that page.
+// choose sets the point in time from the reader's input: the number of an entry, a time, or nothing
+// for the present. On the SQL console, a time is in the console's time zone.
 func (v *visit) choose(moment string) error {
 	if moment == "" || moment == v.values.Get(paramNewest) {
 		return nil
@@ -118,7 +120,7 @@ func (v *visit) choose(moment string) error {
 		TimeZone: strings.TrimSpace(v.values.Get("timezone")),
 	}))
 	var refused *juno.QueryError
-	if errors.As(err, &refused) && refused.Offset >= 0 { // it is no time at all
+	if errors.As(err, &refused) && refused.Offset >= 0 { // the text is not a time
 		return wrong("%s is not a point in time: enter the number of an entry, or a time such "+
 			"as 2026-03-31 17:00", juno.Clean(moment))
 	}
@@ -131,7 +133,7 @@ func (v *visit) choose(moment string) error {
 	return nil
 }
 
-// here returns the address of the page itself, at the moment that is shown.
+// here returns the address of the current page, at the point in time that is shown.
 func (v *visit) here(pairs ...string) string {
 	values := url.Values{}
 	for name, all := range v.values {
@@ -142,13 +144,13 @@ func (v *visit) here(pairs ...string) string {
 	return v.address(v.path, values, pairs)
 }
 
-// Link returns the address of a page at the moment that is shown. Pairs are names and values of
-// parameters; those without a value are left out.
+// Link returns the address of a page at the point in time that is shown. pairs are the names and
+// values of its parameters. A parameter with an empty value is left out.
 func (v *visit) Link(path string, pairs ...string) string {
 	return v.address(path, url.Values{}, pairs)
 }
 
-// dated is Link to a report for the same accounting dates.
+// dated is Link for a report, and also passes on the accounting dates of the current page.
 func (v *visit) dated(path string, pairs ...string) string {
 	return v.Link(path, append(pairs, paramFrom, v.values.Get(paramFrom), paramTo,
 		v.values.Get(paramTo))...)
@@ -169,8 +171,8 @@ func (v *visit) address(path string, values url.Values, pairs []string) string {
 	return v.Prefix + (&url.URL{Path: path, RawQuery: values.Encode()}).String()
 }
 
-// present returns the same visit at the newest entry: what a node is like now was never written
-// down.
+// present returns a copy of the visit that reads at the newest entry. A node's own status is not in
+// the log, so it can only be read for the present.
 func (v *visit) present() *visit {
 	now := *v
 	now.At, now.Past = v.Newest.Index, false
@@ -180,7 +182,7 @@ func (v *visit) present() *visit {
 // Now returns the address of this page in the present.
 func (v *visit) Now() string { return v.present().here() }
 
-// Path returns the path of this page, as the browser has it.
+// Path returns the path of this page, including the prefix.
 func (v *visit) Path() string { return v.Prefix + v.path }
 
 // Unfiltered returns the address of this page without its own parameters.
@@ -204,10 +206,10 @@ func (v *visit) isOperator() bool {
 // FileName returns the name of a download, with the name of the book before it.
 func (v *visit) FileName(name string) string { return proxy.Origin{Book: v.Book}.FileName(name) }
 
-// Read returns how the reader asked the nodes to be read; empty is the default.
+// Read returns the read consistency that the address asks for; empty means the default.
 func (v *visit) Read() string { return v.values.Get(paramRead) }
 
-// Ledger returns the id of the ledger.
+// Ledger returns the ledger hash.
 func (v *visit) Ledger() string { return v.site.id }
 
 // Sandbox reports whether the ledger is a copy for tests.
@@ -221,10 +223,10 @@ func (v *visit) RecoveredGenesis() string {
 	return ""
 }
 
-// Param is a parameter that a form carries on.
+// Param is a URL parameter that a form passes on in a hidden field.
 type Param struct{ Name, Value string }
 
-// Kept returns the parameters of this page that stay when the moment changes.
+// Kept returns the parameters of this page that are kept when the point in time changes.
 func (v *visit) Kept() []Param {
 	var all []Param
 	for _, name := range slices.Sorted(maps.Keys(v.values)) {
@@ -251,7 +253,8 @@ func (v *visit) Links() []navGroup {
 		if len(all) == 0 || all[len(all)-1].Title != p.group {
 			all = append(all, navGroup{Title: p.group})
 		}
-		// The page of one of them, /account or /entries/{index}, belongs to the list.
+		// The page of one item, such as /account or /entries/{index}, highlights the link to its
+		// list.
 		here := p.path == v.page || p.path == v.page+"s" ||
 			p.path != "/" && strings.HasPrefix(v.page, p.path+"/")
 		link, group := NavLink{p.title, v.Link(p.path), here}, &all[len(all)-1]
@@ -269,7 +272,7 @@ type NavLink struct {
 	Here        bool
 }
 
-// query starts a statement at the moment that is shown.
+// query starts a statement at the point in time that is shown.
 func (v *visit) query(text string, args ...juno.Value) (juno.Rows, error) {
 	return v.start(juno.Query{Text: text, Args: juno.Args(args...)})
 }
@@ -284,7 +287,7 @@ func (v *visit) start(q juno.Query) (juno.Rows, error) {
 	return rows, err
 }
 
-// one returns the first row of an answer, nil if there is none.
+// one returns the first row of a statement's result, or nil if there is none.
 func (v *visit) one(text string, args ...juno.Value) ([]juno.Value, error) {
 	return firstRow(v.query(text, args...))
 }
@@ -300,7 +303,7 @@ func firstRow(rows juno.Rows, err error) ([]juno.Value, error) {
 	return nil, rows.Err()
 }
 
-// each calls a function with every row of an answer.
+// each calls a function with every row of a statement's result.
 func (v *visit) each(text string, use func(row []juno.Value), args ...juno.Value) error {
 	return v.scan(text, func(row []juno.Value) error { use(row); return nil }, args...)
 }
@@ -344,7 +347,7 @@ func entryNumber(text string) (juno.Index, error) {
 	return juno.Index(n), nil
 }
 
-// wrong returns an error of what the reader entered.
+// wrong returns an error about the reader's input, which gives the page the status 400.
 func wrong(format string, args ...any) error {
 	return &juno.QueryError{Message: fmt.Sprintf(format, args...), Offset: -1}
 }
