@@ -36,6 +36,7 @@ func SetTotal(bytesMax int64) {
 	pool.Lock()
 	defer pool.Unlock()
 	pool.bytesMax = bytesMax
+	evictCaches()
 }
 
 // Used returns the memory that all accounts have.
@@ -90,6 +91,7 @@ func (a *Account) add(n int64) {
 	if a.client != nil {
 		a.client.bytes += n
 	}
+	evictCaches()
 }
 
 // A statement of up to smallStatementBytes may exceed the shared limits by 1/reserveShare of the

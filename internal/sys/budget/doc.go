@@ -6,6 +6,9 @@
 // byte counts against three limits: the statement's, its [Client]'s, and the total for all
 // statements of the process. Go's memory is estimated by the code that keeps it.
 //
+// A [Cache] holds data that statements share. It may use memory of the total that no statement
+// needs.
+//
 // A [Client] also has the slots that bound how many of its statements execute at once. Both travel
 // in the context of a query. A nil *Account or *Client has no limits.
 package budget
