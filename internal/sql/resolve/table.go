@@ -74,7 +74,7 @@ func (r *resolver) failTable(qualifier, table string, at int) {
 			known = r.options.Contracts.Names()
 		}
 	}
-	hint := cmp.Or(tableHints[r.folded(name)], parse.Nearest(name, known))
+	hint := cmp.Or(tableHints[r.folded(name)], r.nearest(name, known))
 	switch {
 	case r.SQLiteTokens && (strings.HasPrefix(table, "pg_") || qualifier == "information_schema"):
 		hint = "only the PostgreSQL port has the catalog: see the tables named tables and columns"
