@@ -257,7 +257,7 @@ func (e *Engine) plan(ctx context.Context, text string, shape []resolve.Argument
 	if err != nil || !p.byRules {
 		return p, err
 	}
-	if b.rules, err = e.rulesAt(ctx, e.source.Head().Index); err != nil {
+	if b.rules, err = e.rulesAt(ctx, e.source.Head().Index, b.fromLog); err != nil {
 		return nil, err
 	}
 	return e.planWith(ctx, text, shape, b)
@@ -338,7 +338,8 @@ func (e *Engine) begin(
 	r := &run{
 		source: b.source, options: &e.options, head: b.head, pinned: q.At != 0, whole: q.Whole,
 		first: e.source.FirstEntry(), contracts: b.contracts, pending: b.uncommitted,
-		limited: scope.From(ctx).Limited(), shared: q.Shared, fromLog: b.fromLog,
+		limited: scope.From(ctx).Limited(), shared: q.Shared,
+		fromLog: b.fromLog || p.substitute != nil,
 		transit: b.transit, limits: &e.limits, written: b.written, provisional: b.pending,
 	}
 	r.low, _ = e.source.Held()
@@ -353,7 +354,7 @@ func (e *Engine) begin(
 	if err := r.settleAll(ctx, p.latestMoment(q.Args)); err != nil {
 		return nil, err
 	}
-	if err := e.checkRules(ctx, p, r.head.Index); err != nil {
+	if err := e.checkRules(ctx, p, r.head.Index, r.fromLog); err != nil {
 		return nil, err
 	}
 	c, err := e.take()

@@ -5,6 +5,7 @@ import (
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/query/substitute"
 )
 
 // With query.Clock.Deadlines, a statement reads the entries that would end the overdue pending
@@ -43,6 +44,9 @@ func (b *basis) withView(ctx context.Context, f func(query.View[Source]) error) 
 	able, ok := v.(query.View[Source])
 	if !ok {
 		return refuse("", "this source cannot read the writes of a transaction")
+	}
+	if !b.fromLog && substitute.From(ctx) == nil {
+		able.UseBlocks() // which also allows the caches
 	}
 	return f(able)
 }

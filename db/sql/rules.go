@@ -39,27 +39,33 @@ func (e *Engine) planAndBegin(ctx context.Context, q *juno.Query, b basis) (*ans
 }
 
 // checkRules returns otherRules if a plan does not fit the rules version at a log index.
-func (e *Engine) checkRules(ctx context.Context, p *plan, at juno.Index) error {
+func (e *Engine) checkRules(ctx context.Context, p *plan, at juno.Index, fromLog bool) error {
 	if !p.byRules {
 		return nil
 	}
-	rules, err := e.rulesAt(ctx, at)
+	rules, err := e.rulesAt(ctx, at, fromLog)
 	if err == nil && rules != p.rules {
 		return otherRules(rules)
 	}
 	return err
 }
 
-func (e *Engine) rulesAt(ctx context.Context, at juno.Index) (uint8, error) {
+// rulesAt returns the rules version at a log index. Unless fromLog is set, it may come from a
+// cache.
+func (e *Engine) rulesAt(ctx context.Context, at juno.Index, fromLog bool) (uint8, error) {
 	v, err := e.source.View(ctx, at)
 	if err != nil {
 		return 0, err
 	}
 	defer v.Close()
-	if own, ok := v.(query.View[Source]); ok {
-		return own.Rules()
+	own, ok := v.(query.View[Source])
+	if !ok {
+		return statedRules(v)
 	}
-	return statedRules(v)
+	if !fromLog {
+		own.UseBlocks()
+	}
+	return own.Rules()
 }
 
 // statedRules returns the setting rules_version. A view that does not come from a ledger has no

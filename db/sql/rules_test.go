@@ -37,7 +37,7 @@ func TestAWrappedViewKeepsItsRules(t *testing.T) {
 		juno.RulesVersion(): nil,
 	} {
 		e := &Engine{source: oneView{view: &settingsView{rows: rows}}}
-		if got, err := e.rulesAt(t.Context(), 1); got != want || err != nil {
+		if got, err := e.rulesAt(t.Context(), 1, false); got != want || err != nil {
 			t.Errorf("%v: version %d, %v, want %d", rows, got, err, want)
 		}
 	}

@@ -16,6 +16,7 @@ type listView interface {
 	// scans, and no reader is shown them.
 	ReferenceIndex(names books.Keys) (Cursor[books.Reference], error)
 	PostingsIn(PostingScan, *books.Lists) (Cursor[PostingRow], error)
+	TransfersIn(TransferScan, *books.Lists) (Cursor[TransferRow], error)
 }
 
 // A list may have Limits.ListMin items, plus one for every so many log entries of the scan.
@@ -23,15 +24,15 @@ const entriesPerReference, entriesPerAccount = 128, 16384
 
 func (s *keyRange) isBounded() bool { return s.nameFrom != "" && s.nameTo != "" }
 
-// listsFor returns the lists that the scan's ranges of references and accounts amount to, or nil if
-// they do not narrow it.
+// listsFor returns the lists that the scan's tag and its ranges of references and accounts amount
+// to, or nil if they do not narrow it.
 func (s *scan) listsFor(v View) (_ *books.Lists, err error) {
 	own, ok := v.(listView)
 	entries, listMin := int(s.To-s.From), s.run.limits.ListMin
 	if !ok || listMin == 0 || entries <= listMin {
 		return nil, nil
 	}
-	a := books.Lists{Reversed: s.rare}
+	a := books.Lists{Reversed: s.rare, Tag: s.tag}
 	if s.references != (keyRange{}) && s.entries.Reference == "" {
 		rows, err := s.referencesIn(own, s.references)
 		a.Entries, err = shortList(rows, err, listMin+entries/entriesPerReference,
@@ -51,7 +52,7 @@ func (s *scan) listsFor(v View) (_ *books.Lists, err error) {
 			return nil, err
 		}
 	}
-	if a.Entries == nil && a.Accounts == nil && !a.Reversed {
+	if a.Entries == nil && a.Accounts == nil && !a.Reversed && a.Tag.Key == "" {
 		return nil, nil
 	}
 	return &a, nil
@@ -97,4 +98,16 @@ func (s *scan) postings(v View, postings PostingScan) (Cursor[PostingRow], error
 		return v.(listView).PostingsIn(postings, lists)
 	}
 	return v.Postings(postings)
+}
+
+// transfers opens the scan of transfers.
+func (s *scan) transfers(v View, transfers TransferScan) (Cursor[TransferRow], error) {
+	lists, err := s.listsFor(v)
+	switch {
+	case err != nil:
+		return nil, err
+	case lists != nil:
+		return v.(listView).TransfersIn(transfers, lists)
+	}
+	return v.Transfers(transfers)
 }

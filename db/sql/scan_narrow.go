@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/db/internal/execute"
+	"juno/internal/command/journal"
 	"juno/internal/sql/native"
 	"juno/internal/sql/types"
 )
@@ -26,7 +27,9 @@ func (r *run) scanOf(t *tableInfo, q *execute.Request) (*scan, error) {
 		s.From = max(s.From, r.first)
 	}
 	for _, b := range q.Bounds {
-		if err := s.narrow(&t.columns[b.Column], b.Operator, b.Value); err != nil {
+		if b.Operator == execute.HasTag {
+			s.narrowTag(b.Key, b.Value)
+		} else if err := s.narrow(&t.columns[b.Column], b.Operator, b.Value); err != nil {
 			return nil, err
 		}
 	}
@@ -98,6 +101,13 @@ func (s *scan) narrow(c *columnInfo, op byte, v types.Value) error {
 		s.request = juno.RequestID(v.Int)
 	}
 	return nil
+}
+
+// narrowTag lets the index of tags narrow the scan by the first tag that a condition asks for.
+func (s *scan) narrowTag(key string, v types.Value) {
+	if s.tag.Key == "" && v.Class == types.String {
+		s.tag = journal.Tag{Key: key, Value: v.Text}
+	}
 }
 
 // narrowCovers sets the upper bound for the first entry that a proof covers. The bound is

@@ -10,7 +10,6 @@ import (
 
 // startSubstitute computes all rows of the statement.
 func (r *run) startSubstitute() (execution, error) {
-	r.fromLog = true
 	rows, err := r.plan.substitute(r.plan.statement, &r.env, r.params, r)
 	return &listedRows{rows}, err
 }

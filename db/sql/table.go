@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/db/internal/books"
 	"juno/db/internal/execute"
+	"juno/internal/command/journal"
 )
 
 // asOfColumn is the hidden column of every table of the ledger that says at which log index it is
@@ -39,6 +40,8 @@ type tableInfo struct {
 	// reorders is set if a scan for one name returns the rows of one entry in order of currency,
 	// unlike a scan of all names.
 	reorders bool
+	// indexesTags is set if the index of tags narrows a scan by the column tags.
+	indexesTags bool
 	// described is what the executor knows of it.
 	described *execute.Table
 }
@@ -99,8 +102,9 @@ type scan struct {
 	state                string
 	request              juno.RequestID
 	entries              books.EntryScan
-	references, accounts keyRange   // bound those columns in a table of the log
-	coversTo             juno.Index // 0: any
+	tag                  journal.Tag // see books.Lists
+	references, accounts keyRange    // bound those columns in a table of the log
+	coversTo             juno.Index  // 0: any
 	arguments            [argumentsMax]argument
 	none                 bool // the conditions contradict each other
 	low, high            bool // whether a condition bounds the log from below, and from above

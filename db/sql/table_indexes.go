@@ -26,6 +26,7 @@ func (t *tableInfo) describe() *tableInfo {
 	d := &execute.Table{
 		Handle: t, Backward: t.backward, Position: -1, Computed: t.computed, Omits: t.omitted,
 		Cheap: t.foreign || t.name == "generate_series", KeepsTies: t.keepsTies,
+		Derived: t.reorders,
 	}
 	for _, name := range t.order {
 		d.Order = append(d.Order, t.column(name))
@@ -39,6 +40,7 @@ func (t *tableInfo) describe() *tableInfo {
 			Parameter:       c.push == pushAsOf || c.push == pushArg,
 			Required:        t.name == "trial" && (c.push == pushAccount || c.push == pushClient),
 			Historic:        slices.Contains(changeColumns, c.name),
+			Costly:          c.needs&(needEntry|needDetails) != 0,
 			Pages:           c.push == pushReference && t.takesPrefix(i) || c.push == pushPlaced,
 			KeepsTableOrder: c.push == pushParty || c.push == pushState || c.push == pushPlaced,
 		}
@@ -60,6 +62,8 @@ func (t *tableInfo) operators(column int) string {
 	switch c := &t.columns[column]; {
 	case c.name == rareColumns[t.name]:
 		return string(execute.NotNull)
+	case c.name == "tags" && t.indexesTags:
+		return string(execute.HasTag)
 	case t.takesPrefix(column):
 		return "=<>lg^"
 	case c.push == pushIndex, c.push == pushTime, c.push == pushName, c.push == pushDate,

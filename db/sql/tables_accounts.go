@@ -242,7 +242,7 @@ func transfersTable() *tableInfo {
 				}
 			}),
 	}, func(v View, s *scan) (Cursor[row], error) {
-		return v.Transfers(TransferScan{
+		return s.transfers(v, TransferScan{
 			Range: s.Range, TransferID: s.transfer, PaymentID: s.payment, Source: s.source,
 			Target: s.target, Reference: s.entries.Reference, Entry: s.entries.Entry,
 			DateFrom: s.entries.DateFrom, DateTo: s.entries.DateTo, Account: s.account,

@@ -95,7 +95,7 @@ func journalTable() *tableInfo {
 	return table(tableInfo{
 		name: "journal", doc: "journal entries, one row each; postings has their lines",
 		key: "log_index, entry, as_of", order: []string{"log_index", "entry"}, backward: true,
-		unique: [][]string{{"log_index", "entry"}}, costly: "reversed_by",
+		unique: [][]string{{"log_index", "entry"}}, costly: "reversed_by", indexesTags: true,
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "log entry that holds it",
 			func(o *result, r *row) { o.index(r.LogIndex) }),

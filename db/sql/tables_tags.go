@@ -3,6 +3,7 @@ package sql
 import (
 	"juno"
 	"juno/db/internal/books"
+	"juno/db/internal/columns"
 	"juno/internal/command/journal"
 )
 
@@ -11,6 +12,7 @@ import (
 // nothing more.
 func withTags[R any](t *tableInfo, entryOf func(*R) (juno.Index, uint32)) *tableInfo {
 	open, column := t.open, len(t.columns)
+	t.indexesTags = true
 	t.columns = append(t.columns, columnInfo{
 		name: "tags", kind: kindText, hidden: true, needs: needTags,
 		doc: "tags of the journal entry as a JSON object; NULL: it has none",
@@ -20,7 +22,12 @@ func withTags[R any](t *tableInfo, entryOf func(*R) (juno.Index, uint32)) *table
 		if err != nil || s.omits(needTags) {
 			return rows, err
 		}
-		return &taggedRows[R]{viewRows: rows.(*viewRows[R]), entryOf: entryOf, place: column}, nil
+		tagged := &taggedRows[R]{viewRows: rows.(*viewRows[R]), entryOf: entryOf, place: column}
+		tagged.tags.source, _ = tagged.view.View.(bookView)
+		if _, ok := tagged.cursor.(columns.Cursor); ok {
+			tagged.tags.long, tagged.tags.lookupsMin = s.Range, r.limits.RowsMin/4
+		}
+		return tagged, nil
 	}
 	return t
 }
@@ -30,10 +37,7 @@ type taggedRows[R any] struct {
 	*viewRows[R]
 	entryOf func(*R) (juno.Index, uint32)
 	place   int // the position of the column tags
-	// tags holds the tags of the journal entries in the log entry index, by their position in its
-	// command.
-	index juno.Index
-	tags  map[uint32]string
+	tags    entryTags
 }
 
 func (r *taggedRows[R]) next() (bool, error) {
@@ -41,24 +45,8 @@ func (r *taggedRows[R]) next() (bool, error) {
 		return false, err
 	}
 	index, _ := r.entryOf(r.row)
-	source, hasJournal := r.view.View.(bookView)
-	if index == r.index || !hasJournal {
-		return true, nil
-	}
-	entries, err := source.Journal(Range{From: index, To: index + 1},
-		books.EntryScan{NoReversedBy: true, NoRefunded: true, NoReverses: true, NoCaptures: true})
-	if err != nil {
-		return false, err
-	}
-	defer entries.Close()
-	r.index, r.tags = index, map[uint32]string{}
-	for {
-		e, err := entries.Next()
-		if e == nil || err != nil {
-			return err == nil, err
-		}
-		r.tags[e.Entry] = string(journal.AppendTagsJSON(nil, e.Tags))
-	}
+	err := r.tags.load(index)
+	return err == nil, err
 }
 
 func (r *taggedRows[R]) column(i int, out *result) {
@@ -67,5 +55,101 @@ func (r *taggedRows[R]) column(i int, out *result) {
 		return
 	}
 	_, entry := r.entryOf(r.row)
-	out.text(r.tags[entry])
+	out.text(r.tags.of(entry))
+}
+
+func (r *taggedRows[R]) close() {
+	r.tags.close()
+	r.viewRows.close()
+}
+
+// entryTags reads the tags of one log entry after the other. It begins by looking each entry up. If
+// a scan of column blocks asks for many entries, it reads the journal's blocks alongside instead.
+type entryTags struct {
+	source bookView // nil if the view has no journal
+	// texts holds the tags of the journal entries in the log entry index, by their position in its
+	// command.
+	index juno.Index
+	texts []string
+
+	// long is the range of a scan of column blocks, which asks for the entries in the direction of
+	// that range. For any other scan it is empty.
+	long                Range
+	lookups, lookupsMin int
+	// journal is the cursor over the rest of long, or nil. ahead is its current entry.
+	journal Cursor[books.Entry]
+	ahead   *books.Entry
+}
+
+// entriesPerTagLookup is how many entries of the journal's blocks are read in the time of one
+// lookup.
+const entriesPerTagLookup = 256
+
+// load makes a log entry the current one.
+func (t *entryTags) load(index juno.Index) error {
+	if index == t.index || t.source == nil {
+		return nil
+	}
+	t.index, t.texts = index, t.texts[:0]
+	if t.journal != nil {
+		return t.advance()
+	}
+	rest, passed := Range{From: index, To: t.long.To}, index-t.long.From
+	if t.long.Descending {
+		rest, passed = Range{From: t.long.From, To: index + 1, Descending: true}, t.long.To-index
+	}
+	t.lookups++
+	if t.long.To == 0 || t.lookups <= t.lookupsMin || int(passed) > t.lookups*entriesPerTagLookup {
+		rest = Range{From: index, To: index + 1}
+		defer t.close()
+	}
+	if err := t.open(rest); err != nil {
+		return err
+	}
+	return t.advance()
+}
+
+func (t *entryTags) open(r Range) error {
+	entries, err := t.source.Journal(r,
+		books.EntryScan{NoReversedBy: true, NoRefunded: true, NoReverses: true, NoCaptures: true})
+	if err != nil {
+		return err
+	}
+	if blocks, ok := entries.(columns.Cursor); ok {
+		blocks.Narrow(1<<columns.TagsJSON, nil)
+	}
+	t.journal = entries
+	t.ahead, err = entries.Next()
+	return err
+}
+
+// advance moves the cursor past the current log entry, and keeps the tags of that entry.
+func (t *entryTags) advance() (err error) {
+	for ; t.ahead != nil && err == nil; t.ahead, err = t.journal.Next() {
+		switch e := t.ahead; {
+		case e.LogIndex == t.index:
+			for int(e.Entry) >= len(t.texts) {
+				t.texts = append(t.texts, "")
+			}
+			t.texts[e.Entry] = string(journal.AppendTagsJSON(nil, e.Tags))
+		case e.LogIndex > t.index != t.long.Descending:
+			return nil
+		}
+	}
+	return err
+}
+
+// of returns the tags of a journal entry of the current log entry, or "" if it has none.
+func (t *entryTags) of(entry uint32) string {
+	if int(entry) >= len(t.texts) {
+		return ""
+	}
+	return t.texts[entry]
+}
+
+func (t *entryTags) close() {
+	if t.journal != nil {
+		t.journal.Close()
+		t.journal = nil
+	}
 }

@@ -50,6 +50,9 @@ type Lists struct {
 	Accounts []string
 	// Reversed asks only for entries that another reverses.
 	Reversed bool
+	// Tag, unless its Key is empty, asks only for entries that have the tag. An empty Value stands
+	// for any value.
+	Tag journal.Tag
 }
 
 // Entry is one journal entry.

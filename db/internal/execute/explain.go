@@ -83,7 +83,7 @@ func nameOf(s *tree.Source) string {
 }
 
 var operatorNames = map[byte]string{
-	AtMost: "<=", AtLeast: ">=", HasPrefix: "^@", NotNull: " IS NOT NULL",
+	AtMost: "<=", AtLeast: ">=", HasPrefix: "^@", NotNull: " IS NOT NULL", HasTag: "=",
 }
 
 // noteScan describes a scan by the bounds that narrow it.
@@ -97,6 +97,9 @@ func (c *compiler) noteScan(a *actual, s *scan) {
 		name, operator := t.source.Columns[b.Column].Name, string(b.Operator)
 		if b.Operator == EitherEquals {
 			name, operator = "source|target", "="
+		}
+		if b.Operator == HasTag {
+			name += "->>'" + b.Key + "'"
 		}
 		details = append(details, name+cmp.Or(operatorNames[b.Operator], operator))
 	}

@@ -32,7 +32,8 @@
 //   - A side's own condition reads only that side. A given expression does not read the side, so it
 //     can be computed before the side is read.
 //   - A bound is a condition that the table can use to narrow a scan, and a lookup is a scan with
-//     bounds from the outer row. A key is an equality by which a side can be hashed (bounds.go).
+//     bounds from the outer row. A key is an equality by which a side can be hashed (bounds.go). An
+//     extra bound narrows a scan without a part in the plan (bounds_extra.go).
 //   - The strength of a condition ranks how selective it is. There are no statistics.
 //   - A parameter of a table is a column, such as as_of, for which an equality does not filter rows
 //     but chooses which rows the table has.
@@ -129,6 +130,9 @@ type Table struct {
 	// Computed is true if a lookup may cost as much as reading all rows. Cheap is true if computing
 	// the rows again costs no more than storing them.
 	Computed, Cheap bool
+	// Derived is true if a whole scan computes each row from the log and the state, whereas a
+	// lookup on the column with an Order reads stored rows.
+	Derived bool
 	// Omits tells EXPLAIN which costly parts a scan of some columns leaves out. It may be nil.
 	Omits func(columns []int) []string
 }
@@ -154,6 +158,9 @@ type Column struct {
 	Historic bool
 	// Pages is true if the table may be able to serve a Page in the order of this column.
 	Pages bool
+	// Costly is true if the stored rows of a Derived table lack this column, so that a lookup must
+	// read the log or the state for each row.
+	Costly bool
 }
 
 // Selectivity ranks indexes.
@@ -176,6 +183,8 @@ const (
 	// EitherEquals requires the value in at least one of the columns that accept this operator, as
 	// in source = x OR target = x.
 	EitherEquals = '|'
+	// HasTag requires the value under Bound.Key in a JSON object, as in tags ->> 'order' = '7'.
+	HasTag = '#'
 )
 
 // Bound narrows a scan. The executor checks its condition again, unless it sets a parameter.
@@ -183,6 +192,7 @@ type Bound struct {
 	Column   int
 	Operator byte
 	Value    types.Value
+	Key      string // for HasTag
 	// Watched is true if the condition warns when numbers are compared as texts.
 	Watched bool
 }

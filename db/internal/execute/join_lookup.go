@@ -13,6 +13,7 @@ import (
 const (
 	openCost         = 160 // to open a scan
 	scatteredRowCost = 480 // a row from the log, found by an index
+	derivedRowCost   = 240 // a row of a whole scan of a Derived table, read from the log
 	storedRowCost    = 24  // a row from the log or the state, read in order
 	blockRowCost     = 2   // a row from a column block
 	entriesPerCost   = 8   // a long scan passes over this many entries for one unit

@@ -2,6 +2,7 @@ package execute
 
 import (
 	"regexp"
+	"slices"
 	"unsafe"
 
 	"juno/internal/command/journal"
@@ -12,23 +13,33 @@ import (
 // plainKey matches the keys that no dialect reads as a path or a position.
 var plainKey = regexp.MustCompile(`^[A-Za-z][\w-]*$`)
 
-// readTagDirectly rewrites tags ->> 'key' and tags::jsonb ->> 'key' as a call of tagValue, which
-// needs no JSON parser. It requires a constant key, and the column tags of a ledger's journal or
-// accounts, which is always an object of strings in one canonical spelling.
+// taggedTables lists the tables of a ledger whose column tags is always an object of strings in one
+// canonical spelling.
+var taggedTables = []string{"journal", "accounts", "transfers", "postings"}
+
+// tagOperands returns the operands of tags ->> 'key' or tags::jsonb ->> 'key', or nil for any other
+// expression. It requires a constant key, and the column tags of one of taggedTables.
+func tagOperands(e *tree.Expr) (tags, key *tree.Expr) {
+	if e.Op != tree.OpCall || e.Func.Name != "->>" && e.Func != tagValue {
+		return nil, nil
+	}
+	tags, key = bare(e.Args[0]), bare(e.Args[1])
+	if tags.Op == tree.OpCall && tags.Func.Scalar != nil && len(tags.Args) == 1 &&
+		(tags.Func.Name == "jsonb" || tags.Func.Name == "json") {
+		tags = tags.Args[0]
+	}
+	if tags.IsLedgerColumn() && columnName(tags) == "tags" &&
+		slices.Contains(taggedTables, tags.Source.Table.Name) && key.Op == tree.OpConst &&
+		key.Value.Class == types.String && plainKey.MatchString(key.Value.Text) {
+		return tags, key
+	}
+	return nil, nil
+}
+
+// readTagDirectly rewrites such an expression as a call of tagValue, which needs no JSON parser.
 func readTagDirectly(e *tree.Expr) {
-	if e.Op != tree.OpCall || e.Func.Name != "->>" {
-		return
-	}
-	of, key := bare(e.Args[0]), bare(e.Args[1])
-	if of.Op == tree.OpCall && of.Func.Scalar != nil && len(of.Args) == 1 &&
-		(of.Func.Name == "jsonb" || of.Func.Name == "json") {
-		of = of.Args[0]
-	}
-	if of.IsLedgerColumn() && columnName(of) == "tags" &&
-		(of.Source.Table.Name == "journal" || of.Source.Table.Name == "accounts") &&
-		key.Op == tree.OpConst && key.Value.Class == types.String &&
-		plainKey.MatchString(key.Value.Text) {
-		e.Func, e.Args = tagValue, []*tree.Expr{of, key}
+	if tags, key := tagOperands(e); tags != nil {
+		e.Func, e.Args = tagValue, []*tree.Expr{tags, key}
 	}
 }
 

@@ -58,10 +58,17 @@ func (l *limitedView) ownHistories(r sql.Range) (*indexMerge, error) {
 
 // Transfers returns the movements from or to the scope.
 func (l *limitedView) Transfers(scan sql.TransferScan) (sql.Cursor[sql.TransferRow], error) {
+	return l.TransfersIn(scan, nil)
+}
+
+// TransfersIn is View.TransfersIn within the scope.
+func (l *limitedView) TransfersIn(
+	scan sql.TransferScan, lists *books.Lists,
+) (sql.Cursor[sql.TransferRow], error) {
 	if l.outside(scan.Source, scan.Target, scan.Account) {
 		return noRows[sql.TransferRow](l)
 	}
-	rows, err := l.v.transfers(l, scan)
+	rows, err := l.v.transfers(l, scan, lists)
 	return filtered(l, rows, err, func(r *sql.TransferRow) (sql.TransferRow, bool) {
 		return sql.TransferRow{
 			LogIndex: r.LogIndex, Op: r.Op, Source: r.Source, Target: r.Target,

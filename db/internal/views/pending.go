@@ -30,31 +30,44 @@ func (v *View) WithPending(w *sqlquery.Writes) (sql.Source, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := v.newPendingSource(log)
-	held := v.buffer()
-	defer held.Release()
-	err = v.rehearse(p.log, func(r *stepRun) error {
-		r.ForReading()
-		for i := range p.log.steps {
-			result, err := r.step(i, p.add)
-			if err != nil {
+	var p *pendingSource
+	if v.mayKeep(w) {
+		p, err = v.executeOrResume(w, log)
+	} else {
+		p = v.newPendingSource(log)
+		err = v.rehearse(log, func(r *stepRun) error {
+			if err := p.apply(r, 0); err != nil {
 				return err
 			}
-			if result.Status != juno.StatusOK {
-				return sqlquery.Refusal(result.Code, result.Message)
-			}
-			p.addResult(i, &result, r.Annotated())
-			bytes := overlayRecordBytes*len(p.overlay.Records) + p.shadowed
-			if err := reserve(&held, bytes); err != nil {
-				return err
-			}
-		}
-		return p.addSums(v, r, w.Sums)
-	})
+			return p.addSums(v, r, w.Sums)
+		})
+	}
 	if err != nil {
 		return nil, err
 	}
 	return p, p.extend(v.ctx, v.l)
+}
+
+// apply executes the steps of the log from the given one on, and notes their writes and results.
+func (p *pendingSource) apply(r *stepRun, first int) error {
+	held := budget.Buffer{Account: r.held.Account}
+	defer held.Release()
+	r.ForReading()
+	for i := first; i < len(p.log.steps); i++ {
+		result, err := r.step(i, p.add)
+		if err != nil {
+			return err
+		}
+		if result.Status != juno.StatusOK {
+			return sqlquery.Refusal(result.Code, result.Message)
+		}
+		p.addResult(i, &result, r.Annotated())
+		bytes := overlayRecordBytes*len(p.overlay.Records) + p.shadowed
+		if err := reserve(&held, bytes); err != nil {
+			return err
+		}
+	}
+	return r.ctx.Err()
 }
 
 // pendingSource is a source with uncommitted entries. The methods that it does not override answer
@@ -152,6 +165,7 @@ func (p *pendingSource) extend(ctx context.Context, l *Ledger) error {
 	p.next = &Ledger{
 		options: l.options, cluster: l.cluster, base: l.base,
 		times: l.times.With(p.log.head, p.log.time), store: p.overlay.Store(),
+		shared: l.shared, committedMax: min(l.committedMax, p.log.head),
 	}
 	p.next.options.Log, p.next.options.Source = p.log, p
 	p.next.applied.Store(&standing{index: last, time: p.log.time, progress: l.Progress()})

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"reflect"
 
 	"juno"
 	"juno/db/internal/books"
@@ -18,6 +19,27 @@ import (
 func (l *Ledger) Caches(key []byte, at juno.Index) bool {
 	_, found := l.balances.get(key, at)
 	return found
+}
+
+// StepsExecuted returns how many steps of transactions all queries and trials have executed.
+func (l *Ledger) StepsExecuted() int64 { return l.shared.steps.Load() }
+
+// CheckRecent returns how many decoded entries the statements share, and an error if one of them
+// differs from the log.
+func (l *Ledger) CheckRecent() (count int, _ error) {
+	for index := l.FirstEntry(); index <= l.Applied(); index++ {
+		if shared := l.shared.recentEntry(index); shared != nil {
+			fresh, err := l.newDecoder(depthOps).readChunk(context.Background(), index, index+1)
+			if err != nil {
+				return count, err
+			}
+			count++
+			if !reflect.DeepEqual(shared, &fresh[0]) {
+				return count, fmt.Errorf("entry %d is %+v, want %+v", index, *shared, fresh[0])
+			}
+		}
+	}
+	return count, nil
 }
 
 // BalancesLookedUp reads a scan of postings from the log and from column blocks, and returns how

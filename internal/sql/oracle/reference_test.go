@@ -19,7 +19,7 @@ var referenceQueries = flag.Int("reference-queries", 2000,
 // TestReference compares the executor with the reference, on ledgers that take the access paths of
 // large ones and on others, for limited readers and in transactions.
 func TestReference(t *testing.T) {
-	const perLedger = 500
+	const perLedger, perWrite = 500, 64
 	g, tally := readGrammar(t, "plans"), reference.Tally{}
 	assets, err := scope.New([]string{"assets"})
 	check(t, err)
@@ -29,7 +29,16 @@ func TestReference(t *testing.T) {
 		t.Run(fmt.Sprint(books), func(t *testing.T) {
 			eager.On.Store(books%2 == 1)
 			ledger := openWith(t, smallBooks(books))
+			written := uint64(0)
 			for ; seed < end && seed/perLedger == books; seed++ {
+				// Writes between the statements outdate what those share.
+				for ; written < seed%perLedger/perWrite; written++ {
+					client, err := ledger.Client("operator")
+					check(t, err)
+					texts := []string{laterPayment(written)}
+					_, err = client.Submit(t.Context(), texts, juno.Batch, nil)
+					check(t, err)
+				}
 				r, ctx := rand.New(rand.NewPCG(seed, 0)), t.Context()
 				text := g.expand(r, "statement", position{depth: 1 + r.IntN(3)})
 				q := juno.Query{Text: spell(text, "$1")}
@@ -42,6 +51,12 @@ func TestReference(t *testing.T) {
 				case 1:
 					q = query.Attach(q, "operator", `Post ref "own" date 2021-04-01 `+
 						`debit "assets:cash" 5 EUR, credit "idle" 5 EUR`)
+				case 2: // a transaction that grows, and now and then goes back to a savepoint
+					w := query.Writes{Client: "operator", Time: 1}
+					for i := range 1 + seed%perWrite/16 {
+						w.Steps = append(w.Steps, query.Step{Command: laterPayment(perWrite + i)})
+					}
+					q = w.Attach(q)
 				}
 				outcome, err := reference.Compare(ctx, ledger, q, reference.Large)
 				if err != nil {
@@ -52,6 +67,12 @@ func TestReference(t *testing.T) {
 		})
 	}
 	tally.Require(t, 98)
+}
+
+// laterPayment returns the n-th of some payments that follow smallBooks.
+func laterPayment(n uint64) string {
+	return fmt.Sprintf(`Post ref "later%d" date 2021-0%d-15 tag "in" "%d" `+
+		`debit "assets:bank" 5 USD, credit "income:fees" 5 USD`, n, 1+n*5%9, n%3)
 }
 
 // smallBooks returns about 40 commands. Dates, amounts and accounts repeat, and some commands are

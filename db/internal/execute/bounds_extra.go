@@ -1,0 +1,90 @@
+package execute
+
+import (
+	"slices"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// An extra bound narrows a scan, but has no strength: the planner does not see it when it orders
+// the joins or splits an OR. So the text alone still decides the order of the rows, although the
+// bound may depend on an argument. As with any bound, the scan checks the condition again for each
+// row.
+
+// extraBound converts a condition for which boundOf has no bound, and reports whether it can.
+func (c *compiler) extraBound(t *side, e *tree.Expr) (bound, bool) {
+	if e.Op == tree.OpOr {
+		return c.optionalBound(t, e)
+	}
+	return c.tagBound(t, e)
+}
+
+func (c *compiler) hasExtraBound(t *side, conditions []*tree.Expr) bool {
+	return slices.ContainsFunc(conditions, func(e *tree.Expr) bool {
+		_, ok := c.extraBound(t, e)
+		return ok
+	})
+}
+
+// optionalBound returns the bound of an optional filter, such as "$1 IS NULL OR account = $1", in
+// an execution in which the argument is not NULL. The OR then equals its other operands.
+//
+// The bound must do nothing but leave rows out. So it must not choose the table's rows, as a
+// parameter or a required column does, nor change their order, nor add a warning. If the beginning
+// of the log is missing, a bound on the position could also turn a warning into a refusal.
+func (c *compiler) optionalBound(t *side, e *tree.Expr) (b bound, ok bool) {
+	operands := disjuncts(e, alternativesMax)
+	written := len(operands)
+	switch operands = slices.DeleteFunc(operands, c.testsGivenArgument); {
+	case len(operands) == written:
+	case len(operands) != 1:
+		b, ok = c.eitherOf(t, operands)
+	default:
+		if b, ok = c.boundOf(t, operands[0]); !ok {
+			b, ok = c.tagBound(t, operands[0])
+		}
+	}
+	if !ok {
+		return b, false
+	}
+	column, kind := &t.table.Columns[b.Column], t.source.Columns[b.Column].Type
+	isPosition := b.Column == t.table.Position || kind == types.Timestamptz
+	return b, !column.Parameter && !column.Required && column.Order == nil && !b.Watched &&
+		(c.First <= 1 || !isPosition && t.table.Position >= 0)
+}
+
+// testsGivenArgument reports whether a condition is "x IS NULL" for a parameter or a constant that
+// is not NULL.
+func (c *compiler) testsGivenArgument(e *tree.Expr) bool {
+	if e.Op != tree.OpCompare || e.Name != "IS" || !isNullLiteral(e.Args[1]) {
+		return false
+	}
+	v, known := c.literal(e.Args[0])
+	return known && !v.IsNull()
+}
+
+// tagBound returns the HasTag bound of "tags ->> 'key' = value". The index of tags finds a value by
+// its bytes, so both operands must be compared bytewise. In the juno dialect the value can be of
+// any class, and the scan ignores the bound unless it is a text.
+func (c *compiler) tagBound(t *side, e *tree.Expr) (bound, bool) {
+	isText := func(e *tree.Expr) bool { return e.Type == types.Text || e.Type == types.Dynamic }
+	if !isEquality(e) || !every(e.Args, isText) || c.collationOf(e.Args...) != bytewise {
+		return bound{}, false
+	}
+	for i, operand := range e.Args {
+		// The value of a tag is a text already, so this conversion leaves it as it is.
+		if operand.Op == tree.OpCall && operand.Func.Name == "as text" {
+			operand = operand.Args[0]
+		}
+		tags, key := tagOperands(operand)
+		if tags == nil || !c.isGiven(t, e.Args[1-i]) {
+			continue
+		}
+		if column := t.takes(tags, HasTag); column >= 0 {
+			b := Bound{Column: column, Operator: HasTag, Key: key.Value.Text}
+			return bound{Bound: b, expr: e.Args[1-i]}, true
+		}
+	}
+	return bound{}, false
+}
