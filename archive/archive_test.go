@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/storage/archivefile"
 	"juno/objects"
 	"juno/snapshot"
 	"juno/verify"
@@ -455,4 +456,8 @@ func TestLies(t *testing.T) {
 	if _, err := Update(t.Context(), other.options(to)); err != nil {
 		t.Errorf("a second ledger at one place: %v", err)
 	}
+}
+
+func newPart(ledger juno.ClusterID, from, to juno.Index, state bool) Part {
+	return Part(archivefile.New(ledger, from, to, state))
 }

@@ -20,6 +20,10 @@
 // begins with a state ends in .state.juno. A part is never changed or removed: the place may forbid
 // both. An object LEDGER/writer-FIRST-ID says that a copy of the ledger took over with that entry.
 //
+// After a failover, the new primary's parts are in the folder timelines/LEDGER/WRITER, and a signed
+// promotion record says which parts of the old primary still count. All functions see only that
+// history.
+//
 // # Guarantees
 //
 // [Update] archives entries up to the newest that a certificate proves. It can be stopped at any

@@ -14,8 +14,8 @@ import (
 )
 
 // After a failover, an upload of the former primary can arrive at any time. Its name has no writer,
-// so it lies beside the new primary's files, and makes every restore fail. A round that compared
-// only the newest file would go on reporting success.
+// so it lies beside the files of a resumed primary, and makes every restore fail. A round that
+// compared only the newest file would go on reporting success.
 
 // checkLateParts returns ErrConflict if a listed part overlaps another one, and has entries that
 // differ from the ledger's.
@@ -26,27 +26,31 @@ func (o *Options) checkLateParts(ctx context.Context, listed []Part) error {
 		// overlapping parts, which every round would otherwise read.
 		return nil
 	}
-	var late []string
+	var late []Part
 	for _, p := range overlapping(listed) {
 		differs, err := o.differs(ctx, &p)
 		if err != nil {
 			return err
 		}
 		if differs {
-			late = append(late, p.Name)
+			late = append(late, p)
 		}
 	}
 	if len(late) == 0 {
 		return nil
 	}
-	return lateError(late)
+	return lateError(late...)
 }
 
-func lateError(names []string) error {
-	return corruptError{fmt.Errorf("%w: %s has other entries than the ledger, as after a late "+
-		"upload of a former primary, so the archive cannot be restored. Move that out of the "+
-		"archive, and send the real commands among its entries again", ErrConflict,
-		listNames(names))}
+func lateError(late ...Part) error {
+	var names []string
+	var parts []archivefile.Part
+	for _, p := range late {
+		names, parts = append(names, p.Name), append(parts, archivefile.Part(p))
+	}
+	return archivefile.NewLateError(corruptError{fmt.Errorf("%w: %s has other entries than the "+
+		"ledger, as after a late upload of a former primary, so the archive cannot be restored",
+		ErrConflict, listNames(names))}, parts...)
 }
 
 // overlapping returns the parts that share an entry with another. all is sorted by first entries.
@@ -82,9 +86,5 @@ func (o *Options) differs(ctx context.Context, p *Part) (bool, error) {
 		return false, nil // the part ends after the log, which the newest part's check reports
 	}
 	proven := o.read[p.Name]
-	if proven.Index != last || proven == here {
-		return false, nil
-	}
-	delete(o.read, p.Name) // an operator moves the file away, and its name may be used again
-	return true, nil
+	return proven.Index == last && proven != here, nil
 }

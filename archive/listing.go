@@ -20,8 +20,10 @@ const listedParts = 500
 
 // listing says where the next listing of an archive begins. The zero value lists everything.
 type listing struct {
-	all       []Part     // of the last listing
-	markers   []string   // likewise
+	all     []Part   // of the last listing
+	markers []string // likewise
+	// timeline is that of the last listing, and gets the new parts. It is nil before the first.
+	timeline  *archivefile.Timeline
 	listed    time.Time  // when everything was last listed
 	from, end juno.Index // the parts with these entries are expected; from 0: all are listed
 	held      juno.Index // up to which Held has read back since everything was listed
@@ -57,6 +59,13 @@ func (r *reader) sound(short bool, check partCheck) (parts, all []Part, _ error)
 	found, err := archivefile.ListAround(r.ctx, r.from, r.ledger, l.from)
 	if err != nil {
 		return nil, nil, err
+	}
+	branched := l.timeline != nil && l.timeline.Writer() != found.Timeline.Writer()
+	l.timeline = found.Timeline
+	if branched {
+		// Another timeline may end earlier, and has other parts.
+		l.from, l.end = 0, 0
+		return r.sound(short, check)
 	}
 	abridged := found.Has(l.from) && !found.Has(1)
 	l.all, l.from, l.markers = nil, 0, found.Markers

@@ -27,11 +27,41 @@ func (o *Options) recordWriters(ctx context.Context, after, to juno.Index) error
 		if w.First <= after && i < len(all)-1 || slices.Contains(o.listing.markers, name) {
 			continue
 		}
-		if err := archivefile.Mark(ctx, o.To, name, w); err != nil {
+		if err := archivefile.Mark(ctx, o.To, o.listing.timeline.Locate(name), w); err != nil {
 			return fmt.Errorf("record writer %s: %w", w, err)
 		}
 	}
 	return nil
+}
+
+// memberLedger is a Ledger that knows its members, as embedded.Ledger does.
+type memberLedger interface {
+	directoryLedger
+	Membership() *juno.EpochConfig
+	Epochs(from uint32) ([]juno.EpochChange, error)
+}
+
+// enterTimeline precedes the uploads to the folder of a promotion. It refuses a single node that
+// the promotion has replaced, and records the changes of membership up to an entry.
+func (o *Options) enterTimeline(ctx context.Context, to juno.Index) error {
+	t := o.listing.timeline
+	ledger, ok := o.Ledger.(memberLedger)
+	if t.Record == nil || !ok {
+		return nil
+	}
+	// Juno's own archiver has chosen the timeline by a comparison, which knows more.
+	continues := archivefile.IsPinned(o.To, o.ID) || len(ledger.Membership().Voters) > 1 ||
+		lineage.Read(vfs.OS{}, ledger.Directory().Path).MayInclude(t.Writer())
+	if !continues {
+		return fmt.Errorf("archive %s has another history: writer %s was promoted", o.To,
+			t.Writer())
+	}
+	epochs, err := ledger.Epochs(0)
+	if err != nil {
+		return err
+	}
+	later := func(e juno.EpochChange) bool { return e.Entry.Index > to }
+	return t.NoteEpochs(ctx, o.To, slices.DeleteFunc(epochs, later))
 }
 
 // haltable is a Ledger that knows of halts, as embedded.Ledger does.

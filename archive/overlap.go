@@ -82,9 +82,10 @@ func conflict(chain, conflicting []Part) error {
 			ours = append(ours, p.Name)
 		}
 	}
-	return corruptError{fmt.Errorf("%w: one in %s, another in %s; copy the files of one history "+
-		"to another place, and verify them there with --known", ErrConflict, listNames(ours),
-		listNames(theirs))}
+	return corruptError{fmt.Errorf("%w: one in %s, another in %s. For a single node, juno "+
+		"promote --abandon keeps the history of the directory that it is run on. Without such a "+
+		"directory, copy the files of one history to another place, and verify them there with "+
+		"--known", ErrConflict, listNames(ours), listNames(theirs))}
 }
 
 // hashesAround returns the hashes that a chain has where other parts begin and end. Entries before

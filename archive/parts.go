@@ -19,8 +19,12 @@ type Part struct {
 	State    bool
 }
 
-func newPart(ledger juno.ClusterID, from, to juno.Index, state bool) Part {
-	return Part(archivefile.New(ledger, from, to, state))
+// newPart returns a part in the timeline of the last listing, or in the first if there was none.
+func (o *Options) newPart(from, to juno.Index, state bool) Part {
+	if t := o.listing.timeline; t != nil {
+		return Part(t.NewPart(from, to, state))
+	}
+	return Part(archivefile.New(o.ID, from, to, state))
 }
 
 // Ledgers returns the ledgers that a place has parts of.

@@ -54,6 +54,9 @@ func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) 
 	if err != nil {
 		return err
 	}
+	if fault := r.listing.timeline.Fault; fault != nil && !partial {
+		return fault
+	}
 	damaged, err := r.overlaps(parts, all)
 	if err != nil {
 		return err

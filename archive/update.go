@@ -79,6 +79,9 @@ func Update(ctx context.Context, o *Options) (last juno.Index, err error) {
 	if err := o.continues(at, certified); err != nil {
 		return last, err
 	}
+	if err := o.enterTimeline(ctx, certified); err != nil {
+		return last, err
+	}
 	if err := o.recordHalt(ctx); err != nil {
 		return last, err
 	}

@@ -130,7 +130,7 @@ func (o *Options) export(
 // write writes one part, which is committed only if it decodes. One that exists already is another
 // process's, with the same entries, unless it is damaged.
 func (o *Options) write(ctx context.Context, after, to juno.Index, long bool) error {
-	p := newPart(o.ID, after+1, to+1, after < o.Ledger.Dropped())
+	p := o.newPart(after+1, to+1, after < o.Ledger.Dropped())
 	create, most := o.To.CreateNew, cmp.Or(o.bytesCut, partBytesCut)
 	if long {
 		create, most = o.To.Create, cmp.Or(o.bytesMax, partBytesMax)
@@ -180,7 +180,7 @@ func (o *Options) existing(ctx context.Context, p *Part) error {
 		// A late upload of a former primary may have taken the name since the listing.
 		differs, err := o.differs(ctx, p)
 		if differs {
-			return lateError([]string{p.Name})
+			return lateError(*p)
 		}
 		return err
 	}

@@ -74,7 +74,7 @@ func (d *Directory) fill(source *Directory, counted vfs.FS) (last juno.Index, er
 	}
 	for _, name := range []string{
 		settingsName, nodeFileName, epochsName, lineage.FileName, lineage.KnownName,
-		recovery.SupersededName, copymark.HaltName,
+		lineage.TimelineName, recovery.SupersededName, copymark.HaltName,
 	} {
 		err := vfs.Copy(d.fsys, filepath.Join(source.Path, name), filepath.Join(d.Path, name))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {

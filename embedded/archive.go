@@ -9,6 +9,7 @@ import (
 	"juno/datadir"
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/lineage"
+	"juno/internal/storage/takeover"
 	"juno/internal/storage/tier"
 	"juno/internal/sys/optional"
 	"juno/verify"
@@ -30,6 +31,7 @@ func (l *Ledger) openArchive() {
 		Warn: l.warn, FS: l.fsys, AnchorsPath: filepath.Join(l.dir.Path, anchorsName),
 		CacheDir:   filepath.Join(l.dir.Path, archiveCacheName),
 		CacheBytes: l.settings.ArchiveCacheBytes, KeepsAll: l.settings.LogKept == datadir.KeepAll,
+		Branched: takeover.HasSeenTimeline(l.fsys, l.dir.Path),
 	}
 	if l.readOnly {
 		o.Address = lineage.HistoryArchive(l.fsys, l.dir.Path, o.Address, l.dir.Genesis)

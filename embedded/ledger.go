@@ -190,7 +190,7 @@ func Open(path string, o Options) (*Ledger, error) {
 func (l *Ledger) openLocked(o Options) (*Ledger, error) {
 	if o.Resume != nil {
 		l.resuming.Store(true)
-		o.intent = takeover.Resume
+		o.intent |= takeover.Hold
 	}
 	if err := l.startAll(o); err != nil {
 		return nil, err
@@ -319,7 +319,8 @@ func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 		started: make(chan struct{}),
 		clients: make(map[string]*Client), undecided: make(map[string]*cluster.Ticket),
 	}
-	if !o.updates && len(o.RepairFrom) == 0 { // the others ask once they have appended entries
+	// An update and a repair ask once they have appended entries, and a promotion ends the fence.
+	if !o.updates && len(o.RepairFrom) == 0 && !o.intent.Has(takeover.Promote) {
 		l.warnIfOutdated()
 	}
 	l.damage.prepare(o)

@@ -12,11 +12,11 @@ import (
 	"juno/internal/sys/inside"
 )
 
-// InternalOpenFor is Open for a step of juno resume.
+// InternalOpenFor is Open for a step of juno resume or juno promote.
 func InternalOpenFor(
 	_ inside.Key, intent takeover.Intent, path string, o Options,
 ) (*Ledger, error) {
-	o.intent, o.ReadOnly = intent, intent == takeover.Prepare
+	o.intent, o.ReadOnly = intent, intent.Has(takeover.Prepare)
 	return Open(path, o)
 }
 

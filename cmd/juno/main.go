@@ -45,7 +45,7 @@ func program() *cli.Program {
 		cli.Group("Administer", statusVerb, keyVerb, nodeVerb, adminVerb, freezeVerb, resumeVerb,
 			upgradeVerb),
 		cli.Group("Back up", backupVerb, snapshotVerb, archiveVerb, scrubVerb, restoreVerb,
-			recoverVerb),
+			promoteVerb, recoverVerb),
 		cli.Group("Import and export", importVerb, reconcileVerb, exportVerb, auditVerb,
 			datasetVerb, logVerb),
 		cli.Group("Verify", verifyVerb, receiptVerb, witnessVerb),

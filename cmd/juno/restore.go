@@ -46,8 +46,12 @@ source that is forged, forked or shorter appends nothing, and gives exit code 3.
 
 --follow repeats the update from an archive, and prints how old the last entry is. While the archive
 is unreachable, incomplete or older than DIR, it warns and tries again. It exits with 0 once juno
-resume has made DIR the primary, and with 3 if the archive has another history. SOURCE becomes the
-setting archive of DIR, and is refused if that setting names another archive.
+promote or juno resume has made DIR the primary. It exits with 3 if the archive has another history,
+as when DIR has entries that a promotion has abandoned. SOURCE becomes the setting archive of DIR,
+and is refused if that setting names another archive.
+
+--writer restores the entries that a promotion has abandoned, read-only. juno status prints the id.
+After a fork by a copy that nobody promoted or resumed, it chooses that copy's entries.
 
 --connect takes the place of SOURCE, for a client that may read everything. A quorum names the head,
 and if the entries of one node do not verify, those of the next are used.
@@ -89,10 +93,10 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 	set.BoolVar(&o.Sandbox, "sandbox", false,
 		"make a writable copy for tests, with an identity and keys of its own")
 	set.StringVar(&o.Writer, "writer", "",
-		"after a fork, keep the archive's entries of the writer with this `id`")
+		"restore the abandoned or disputed entries of the writer with this `id`")
 	set.String("connect", "", "restore from the cluster of this client `directory`")
 	readerFlag(set)
-	follow := set.Bool("follow", false, "repeat --update from an archive until DIR is resumed")
+	follow := set.Bool("follow", false, "repeat --update from an archive until DIR is promoted")
 	every := set.Duration("every", time.Minute, "pause between the updates of --follow")
 	books := set.Bool("books", false, "restore every book of a backup of juno backup --books")
 	run := restoreAction(set, &o,
@@ -236,6 +240,9 @@ func restoreOnce(
 	}
 	r.Result, err = restore.Run(ctx, path, o)
 	progress.stop()
+	if err != nil && o.Import.Update && o.Cluster == nil {
+		err = checkAbandoned(ctx, c, o.Sources[0], path, err)
+	}
 	return r, err
 }
 

@@ -82,7 +82,11 @@ func followArchive(
 	}
 	for ctx.Err() == nil {
 		if f.hasTakenOver() && f.isPrimary(ctx) {
-			fmt.Fprintf(c.Out, "%s was resumed, and follows the archive no more\n", path)
+			how := "resumed"
+			if lineage.ReadOrder(vfs.OS{}, path).Promoted {
+				how = "promoted"
+			}
+			fmt.Fprintf(c.Out, "%s was %s, and follows the archive no more\n", path, how)
 			return nil
 		}
 		if err := f.step(ctx); err != nil {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -13,6 +14,7 @@ import (
 	"juno/internal/cli"
 	"juno/internal/recovery/salvage"
 	"juno/internal/recovery/unpack"
+	"juno/internal/storage/takeover"
 	"juno/snapshot"
 	"juno/verify"
 )
@@ -34,10 +36,31 @@ func explainUpdate(c cli.Console, source, path string, err error) error {
 	return err
 }
 
+// errAbandoned is an update of a copy that has entries which a promotion has abandoned.
+var errAbandoned = errors.New("a promotion has abandoned")
+
+// checkAbandoned replaces the refusal of an update if the copy has abandoned entries. The archive
+// may then merely seem to be older than the copy, but no later update can succeed.
+func checkAbandoned(ctx context.Context, c cli.Console, source, path string, refusal error) error {
+	if !isRefusal(refusal) || salvage.KindOf(source) != salvage.Archive {
+		return refusal
+	}
+	withGuard(c, path, func(guard *takeover.Guard) {
+		found := guard.Compare(ctx, source)
+		if first := found.FirstAbandoned(); first > 0 {
+			refusal = fmt.Errorf("%s has entries %d to %d, which %w. List them with juno log, and "+
+				"make a new copy: juno restore %s NEWDIR --update --keys %[1]s", path, first,
+				found.Tip, errAbandoned, salvage.NameOf(source))
+		}
+	})
+	return refusal
+}
+
 // isRefusal reports whether an update has read its source, and cannot accept the history there.
 func isRefusal(err error) bool {
 	return errors.Is(err, embedded.ErrNotProven) || errors.Is(err, snapshot.ErrCorrupt) ||
-		errors.Is(err, verify.ErrPin) || errors.Is(err, juno.ErrNewer) || isUndecided(err)
+		errors.Is(err, verify.ErrPin) || errors.Is(err, juno.ErrNewer) || isUndecided(err) ||
+		errors.Is(err, errAbandoned)
 }
 
 // printUpdate says what was verified, and what was not.

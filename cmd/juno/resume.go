@@ -30,7 +30,9 @@ process has open. Administrators approve; in a ledger that has none, the key of 
 
 On a ledger of one node, it also makes DIR the only writer: a backup, a standby or a restored ledger
 takes over, and after the next round of juno archive the other directories that can read the archive
-refuse to write. Only a copy of DIR that is made or updated later still takes over by a write.
+refuse to write. Only a copy of DIR that is made or updated later still takes over by a write. If
+that round meets later entries of the old writer, it abandons them. For a failover use juno promote,
+which catches up and fences the old writer at once.
 `,
 	Args:  "[DIR]",
 	Setup: forBooks(setupMode(false), "sign-only", "with"),

@@ -16,6 +16,7 @@ import (
 	"juno/internal/storage/halt"
 	"juno/internal/storage/held"
 	"juno/internal/storage/lineage"
+	"juno/internal/storage/takeover"
 	"juno/verify/files"
 	"juno/wal"
 )
@@ -75,7 +76,7 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 	// A copy is expected to be behind its archive, so catching up is no repair, unless the copy has
 	// lost entries that it once had. An operator who names sources has asked for a repair.
 	catchesUp := len(r.Named) == 0 && had.Index <= x.Start.Index &&
-		copymark.IsSet(r.Guard.FS, r.Dir.Path)
+		(copymark.IsSet(r.Guard.FS, r.Dir.Path) || r.Guard.Intent.Has(takeover.Promote))
 	if last := log.LastIndex(); last > x.Start.Index && !catchesUp {
 		r.Repaired(o.Dir+" lacked "+salvage.Entries(x.Start.Index+1, last), "")
 	}

@@ -15,6 +15,7 @@ import (
 	"juno/internal/recovery"
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/coverage"
+	"juno/internal/storage/lineage"
 	"juno/internal/storage/relay"
 	"juno/objects"
 	"juno/vfs"
@@ -88,7 +89,7 @@ func (s *Source) candidates(
 	}
 	_, err = archivefile.ListWhile(ctx, s.Store, pinned, 0,
 		func(*archivefile.Listing, archivefile.Part) bool {
-			all = append(all, pinned)
+			all = []juno.ClusterID{pinned}
 			return false
 		})
 	return all, err
@@ -104,42 +105,69 @@ func splitLedgerFolder(path string) (parent string, ledger juno.ClusterID, ok bo
 // list returns the parts from the one with an entry on. A complete listing is kept.
 func (s *Source) list(ctx context.Context, from juno.Index) (*archivefile.Listing, error) {
 	l, err := archivefile.ListAround(ctx, s.listed(), s.Ledger, from)
-	if err == nil && from == 0 {
-		s.parts, s.markers = l.Parts, l.Markers
+	if err != nil {
+		return l, unread(err)
 	}
-	return l, unread(err)
+	// A promotion must not change the timeline between two reads of one source.
+	s.Store, s.timeline = archivefile.Pin(s.Store, l.Timeline), l.Timeline
+	if from == 0 && len(l.Parts) > 0 {
+		s.listing = l
+	}
+	return l, nil
 }
 
 // listed returns the store, which answers from the complete listing once there is one.
 func (s *Source) listed() objects.Store {
-	if s.parts == nil {
+	if s.listing == nil {
 		return s.Store
 	}
+	l := *s.listing
 	if s.endsAtGap { // without the markers, no gap counts as accepted
-		return listedStore{s.Store, s.parts, nil}
+		l.Markers = nil
 	}
-	return listedStore{s.Store, s.parts, s.markers}
+	return archivefile.Listed(s.Store, &l)
 }
 
 // hasAcceptedGap reports whether the complete listing has files before entries that were given up.
 func (s *Source) hasAcceptedGap() bool {
-	l := &archivefile.Listing{Markers: s.markers}
-	return slices.ContainsFunc(s.parts, func(p archivefile.Part) bool {
-		return coverage.Accepted(l, p.To)
+	return s.listing != nil && slices.ContainsFunc(s.listing.Parts, func(p archivefile.Part) bool {
+		return coverage.Accepted(s.listing, p.To)
 	})
 }
 
-type listedStore struct {
-	objects.Store
-	parts   []archivefile.Part
-	markers []string
+// asPredecessorOf makes an archive show the timeline that a recovered ledger continues.
+func (s *Source) asPredecessorOf(g *juno.Genesis) {
+	if s.Kind == Archive {
+		s.Store, s.listing, s.timeline = archivefile.ContinuedBy(s.Store, g, s.Ledger), nil, nil
+	}
 }
 
-func (s listedStore) List(context.Context) (names []string, _ error) {
-	for _, p := range s.parts {
-		names = append(names, p.Name)
+// ChooseAbandoned makes an archive show the history that ends with the abandoned entries of a
+// writer, and reports whether it did. Of several such histories it prefers the one that ends with
+// an entry, which may be 0. It fails for the writer of a timeline without abandoned entries.
+func (s *Source) ChooseAbandoned(ctx context.Context, writer string, end juno.Index) (bool, error) {
+	winner, err := archivefile.Winner(ctx, s.Store, s.Ledger, nil)
+	if err != nil {
+		return false, unread(err)
 	}
-	return append(names, s.markers...), nil
+	all, err := winner.Abandoned(ctx, s.Store)
+	if err != nil {
+		return false, unread(err)
+	}
+	all = slices.DeleteFunc(all, func(a archivefile.Abandoned) bool {
+		return a.WriterName() != writer
+	})
+	if len(all) == 0 {
+		promoted := winner.IsClaimedBy(lineage.Parse(writer).LastResumed())
+		if promoted || writer == archivefile.FirstWriter {
+			err = fmt.Errorf("%s has no abandoned entries of writer %s: leave out --writer", s.Name,
+				writer)
+		}
+		return false, err
+	}
+	i := slices.IndexFunc(all, func(a archivefile.Abandoned) bool { return a.Last.Index == end })
+	s.Store, s.listing = archivefile.Pin(s.Store, all[max(i, 0)].Timeline), nil
+	return true, nil
 }
 
 func (r *reading) openArchive(ctx context.Context, after juno.Index) error {

@@ -29,6 +29,10 @@ func (h *History) openEarlier(ctx context.Context, all []*reading, after juno.Po
 		within, cancel := context.WithTimeout(ctx, earlierWithin)
 		s, err := first.OpenRelated(within, path)
 		cancel()
+		if err == nil && s.Kind == Archive && s.Ledger == first.Ledger && first.dir != nil {
+			// A promotion may have abandoned the entries that the directory has dropped.
+			s.Store = archivefile.Through(s.Store, s.Ledger, first.dir.Start())
+		}
 		if err == nil {
 			err = add(s)
 		}
@@ -44,7 +48,8 @@ func (h *History) openEarlier(ctx context.Context, all []*reading, after juno.Po
 		_, err := archivefile.Origin(ctx, r.Store, r.genesis)
 		if g := r.genesis.Predecessor(); g != nil && err == nil {
 			s := *r.Source
-			s.Ledger, s.genesis, s.parts = g.ID(), g, nil
+			s.Ledger, s.genesis = g.ID(), g
+			s.asPredecessorOf(r.genesis)
 			err = add(&s)
 		}
 		if err != nil {

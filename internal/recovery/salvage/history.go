@@ -168,6 +168,10 @@ func (h *History) openSources(ctx context.Context, after juno.Pos) ([]*reading, 
 			return all, err
 		}
 		all = append(all, r)
+		if s.timeline != nil && s.timeline.Fault != nil && !h.Partial {
+			return all, fmt.Errorf("%w; --partial restores the timeline that can be verified",
+				s.timeline.Fault)
+		}
 		if s.Ledger != h.Ledger {
 			r.endAt(archivefile.OnlyMarkers, h.genesis)
 		} else if err := r.dir.decideEnd(); err != nil && recovery.Alone(s.genesis) {

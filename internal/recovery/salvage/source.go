@@ -47,10 +47,12 @@ type Source struct {
 
 	warn    func(string)
 	warned  map[string]bool
-	genesis *juno.Genesis      // nil until it is known
-	start   juno.Index         // the snapshot of an Export
-	parts   []archivefile.Part // of an Archive, once all are listed
-	markers []string           // of the same listing
+	genesis *juno.Genesis // nil until it is known
+	start   juno.Index    // the snapshot of an Export
+	// listing has all files of an Archive, and timeline is that of every listing. Both are nil
+	// until they are known.
+	listing  *archivefile.Listing
+	timeline *archivefile.Timeline
 	// endsAtGap asks for the entries before a gap, even if an operator has accepted that gap.
 	endsAtGap bool
 	cluster   Cluster
@@ -114,6 +116,7 @@ func (s *Source) OpenRelated(ctx context.Context, path string) (*Source, error) 
 	}
 	for _, r := range slices.Backward(s.recoveries(ctx)) {
 		if other, err := Open(ctx, path, r.Change.Predecessor, s.warn); err == nil {
+			other.asPredecessorOf(s.genesis)
 			return other, nil
 		}
 	}

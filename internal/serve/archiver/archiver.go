@@ -55,6 +55,7 @@ type Output struct {
 type Archiver struct {
 	output  Output
 	o       *archive.Options
+	store   objects.Store // o.To is its view of one timeline
 	to      destination
 	ledger  *embedded.Ledger
 	guard   *takeover.Guard
@@ -82,6 +83,7 @@ func New(ledger *embedded.Ledger, o Options) (*Archiver, error) {
 	}
 	a := &Archiver{
 		output: o.Output, repeats: o.Repeats, accept: o.AcceptLoss, inService: o.inService,
+		store:  o.Store,
 		o:      &archive.Options{To: o.Store, ID: dir.Genesis.ID()},
 		record: roundRecorder(dir.Path, o.Output.Warn),
 	}
@@ -98,6 +100,7 @@ func (a *Archiver) readFrom(ledger *embedded.Ledger) {
 // Round adds the new entries to the archive. After an error it may be called again.
 func (a *Archiver) Round(ctx context.Context) error {
 	o := a.o
+	o.To = a.store // the winner may have changed since the last round
 	if err := a.to.identify(ctx, o); err != nil {
 		return err
 	}
@@ -135,27 +138,26 @@ func (a *Archiver) Round(ctx context.Context) error {
 
 // update adds the new entries to the archive, and returns its last entry.
 func (a *Archiver) update(ctx context.Context) (juno.Index, error) {
-	bar := shell.NewProgressBar(a.output.Progress, "archiving")
-	a.o.Progress = bar.Report
-	last, err := archive.Update(ctx, a.o)
-	bar.Stop()
+	if a.guard.Alone() {
+		return a.updateTimeline(ctx)
+	}
+	last, err := a.upload(ctx)
 	if a.inService && errors.Is(err, archive.ErrAhead) && a.isAheadByPeer(ctx) {
 		err = nil
 	}
-	if err == nil {
-		a.noteRound(ctx, last)
-	} else if a.guard.Alone() {
-		err = a.fenceAfter(ctx, err)
-	}
 	return last, err
+}
+
+func (a *Archiver) upload(ctx context.Context) (juno.Index, error) {
+	bar := shell.NewProgressBar(a.output.Progress, "archiving")
+	defer bar.Stop()
+	a.o.Progress = bar.Report
+	return archive.Update(ctx, a.o)
 }
 
 // isAheadByPeer reports whether the archive is ahead only because another node of the cluster has
 // archived more of the same history. That is the usual case when all nodes have the same flags.
 func (a *Archiver) isAheadByPeer(ctx context.Context) bool {
-	if a.guard.Alone() {
-		return false
-	}
 	c := a.guard.Compare(ctx, a.to.address)
 	return c.Err == nil && c.Fork == 0 && c.Proven >= c.Tip
 }

@@ -75,7 +75,7 @@ func (a *Archiver) repeat(ctx context.Context, every time.Duration) {
 func (a *Archiver) finish(closeLedger func() error, o backend.Options) error {
 	ctx, cancel := context.WithTimeout(context.Background(), FinalRoundMax)
 	defer cancel()
-	err := a.roundWhenUnlocked(ctx)
+	err := a.RoundWhenUnlocked(ctx)
 	committed, hasNode := lastCommitted(a.ledger), !a.ledger.ReadOnly()
 	errClose := closeLedger()
 	if hasNode { // only a node's status can change, and be read after the close
@@ -116,12 +116,12 @@ func (a *Archiver) roundFromClosedLog(ctx context.Context, o backend.Options) (e
 		return fmt.Errorf("%s was replaced by another directory", path)
 	}
 	a.readFrom(log)
-	return a.roundWhenUnlocked(ctx)
+	return a.RoundWhenUnlocked(ctx)
 }
 
-// roundWhenUnlocked runs a round, and repeats it while another process is writing to the archive's
+// RoundWhenUnlocked runs a round, and repeats it while another process is writing to the archive's
 // folder, as the other nodes of a cluster may be. No later round would make up for a final one.
-func (a *Archiver) roundWhenUnlocked(ctx context.Context) error {
+func (a *Archiver) RoundWhenUnlocked(ctx context.Context) error {
 	const pause = 50 * time.Millisecond
 	for {
 		err := a.Round(ctx)

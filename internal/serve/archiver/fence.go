@@ -1,37 +1,43 @@
 package archiver
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
 
 	"juno"
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/lineage"
+	"juno/internal/storage/takeover"
 	"juno/vfs"
 )
 
-// fenceAfter explains the failure of a single node's round, and fences the other directories all
-// the same if this one was resumed.
-func (a *Archiver) fenceAfter(ctx context.Context, failure error) error {
-	failure = cmp.Or(a.guard.Dispute(ctx, a.to.address), failure)
-	fenced, err := a.guard.Fence(ctx, a.to.address, a.to.dir.NodeKey)
-	if err != nil {
-		return errors.Join(failure, fmt.Errorf("this round has fenced no other directory: %w", err))
-	} else if fenced {
-		a.output.Note(fmt.Sprintf("%s records the takeover by %s, so other directories are fenced",
-			a.o.To, a.to.dir.Path))
+// updateTimeline is update for the only voter. If entries of a former primary are in the way, and
+// an operator has promoted or resumed this directory, it continues in a new timeline.
+func (a *Archiver) updateTimeline(ctx context.Context) (last juno.Index, _ error) {
+	round := takeover.Round{
+		Address: a.to.address, Store: a.store, NodeKey: a.to.dir.NodeKey, Note: a.output.Note,
 	}
-	return failure
-}
-
-// noteRound follows a successful round. Archiving needs no key, so a failure is only a warning.
-func (a *Archiver) noteRound(ctx context.Context, last juno.Index) {
-	if err := a.guard.NoteRound(ctx, a.o.To, a.to.address, last, a.to.dir.NodeKey); err != nil {
+	view, err := a.guard.Enter(ctx, round)
+	if err != nil {
+		return 0, err
+	}
+	a.o.To = view
+	if last, err = a.upload(ctx); err != nil {
+		if view, err = a.guard.Resolve(ctx, round, err); err != nil {
+			return last, err
+		}
+		a.o.To = view
+		if last, err = a.upload(ctx); err != nil {
+			return last, err
+		}
+	}
+	round.Store = view
+	// Archiving needs no key, so a failure is only a warning.
+	if err := a.guard.NoteRound(ctx, round, last); err != nil {
 		a.output.Warn(fmt.Sprintf("no fence file was stored, so only the archived entries fence "+
 			"other directories: %v", err))
 	}
+	return last, nil
 }
 
 // checkFenceable fails before the first round after a takeover if the original's archive is empty.

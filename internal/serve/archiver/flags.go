@@ -109,11 +109,11 @@ func (f *Flags) refuseCopy(
 	// drill: it is a primary that was resumed, for example after a halt.
 	wasArchived := configured && health.Archive.Last(vfs.OS{}, dir.Path).Time != 0
 	isPrimary := !copied && (writer.First == 0 || (writer.Resumed && wasArchived))
-	if isPrimary || isClusterNode(dir) {
+	if isPrimary || lineage.ReadOrder(vfs.OS{}, dir.Path).Promoted || isClusterNode(dir) {
 		return nil
 	}
-	remedy := fmt.Sprintf("If it is to replace the primary, stop the primary and run: juno resume "+
-		"%s && juno archive %[1]s --to %s. Otherwise leave out --archive", dir.Path,
+	remedy := fmt.Sprintf("If it is to replace the primary, stop the primary and run: juno "+
+		"promote %s --archive %s. Otherwise leave out --archive", dir.Path,
 		salvage.NameOf(f.address))
 	if copied {
 		return fmt.Errorf("%s is a copy, and --archive is for the primary. %s", dir.Path, remedy)

@@ -21,6 +21,10 @@ func Ledgers(ctx context.Context, at objects.Store) (all []juno.ClusterID, err e
 		more = false
 		err = scan(ctx, at, "", after, func(name string) bool {
 			folder, _, nested := strings.Cut(name, "/")
+			if folder == timelinesFolder { // a ledger with timelines has a gap marker in its folder
+				after, more = folder+string('/'+1), true
+				return false
+			}
 			ledger, _, isPart := Parse(name)
 			if isPart {
 				all = append(all, ledger)
@@ -33,10 +37,12 @@ func Ledgers(ctx context.Context, at objects.Store) (all []juno.ClusterID, err e
 	return all, err
 }
 
+// triesMax bounds the damaged or forged files that a search for the newest readable one opens.
+const triesMax = 8
+
 // Genesis returns the verified genesis of a ledger, or nil. It reads the newest files, which are
 // the least likely to be cold.
 func Genesis(ctx context.Context, at objects.Store, ledger juno.ClusterID) *juno.Genesis {
-	const triesMax = 8
 	parts := newest(ctx, at, ledger)
 	for _, p := range slices.Backward(parts[max(0, len(parts)-triesMax):]) {
 		g, _, _ := relay.Peek(func(to relay.Receiver) error { return p.Read(ctx, at, to, nil) })
@@ -56,9 +62,11 @@ func newest(ctx context.Context, at objects.Store, ledger juno.ClusterID) (page 
 	fits := func(l *Listing, _ Part) bool { return len(l.Parts) < pageParts }
 	for lo, hi := juno.Index(0), juno.Index(OnlyMarkers); lo < hi; {
 		from := min(2*lo, (lo+hi)/2)
-		switch l, err := ListWhile(ctx, at, ledger, from, fits); {
-		case err != nil:
+		l, err := ListWhile(ctx, at, ledger, from, fits)
+		if err != nil {
 			return page
+		}
+		switch at = Pin(at, l.Timeline); {
 		case len(l.Parts) == 0:
 			hi = from
 		case len(l.Parts) < pageParts:
@@ -104,7 +112,7 @@ var ErrNoPredecessor = errors.New("the archive lacks the files of the predecesso
 func Origin(ctx context.Context, at objects.Store, g *juno.Genesis) (none juno.ClusterID, _ error) {
 	isFirst := func(_ *Listing, p Part) bool { return p.From == 1 }
 	for p := g; p != nil; p = p.Predecessor() {
-		l, err := ListWhile(ctx, at, p.ID(), 0, isFirst)
+		l, err := ListWhile(ctx, ContinuedBy(at, g, p.ID()), p.ID(), 0, isFirst)
 		switch {
 		case err != nil:
 			return none, err

@@ -13,12 +13,16 @@ import (
 	"juno/vfs"
 )
 
-// Listing is the objects that an archive has of one ledger, from some entry on.
+// Listing is the objects of one timeline of a ledger, from some entry on.
 type Listing struct {
 	Parts []Part // ascending by their first entries
 	// Markers are the names of the other objects, which record writers and halts. They sort after
-	// all parts, so every listing has them.
+	// all parts, so every listing has them unless it is Cut. Timeline.Locate finds their objects.
 	Markers []string
+	// Cut says that the listing has ended before an unwanted part.
+	Cut bool
+	// Timeline is never nil, but after an error it may not be the right one.
+	Timeline *Timeline
 }
 
 // Last returns the last entry that the names tell of; 0 if there is no part.
@@ -42,23 +46,55 @@ func List(
 	return ListWhile(ctx, at, ledger, from, func(*Listing, Part) bool { return true })
 }
 
-// ListWhile is List that ends before the first part for which wanted is false.
+// ListWhile is List that ends before the first part for which wanted is false. It may ask wanted
+// several times about one part.
 func ListWhile(
 	ctx context.Context, at objects.Store, ledger juno.ClusterID, from juno.Index,
 	wanted func(sofar *Listing, next Part) bool,
 ) (*Listing, error) {
-	l, after := &Listing{}, fmt.Sprintf("%s/%012d", ledger, from)
-	return l, scan(ctx, at, ledger.String(), after, func(name string) bool {
-		switch _, p, ok := Parse(name); {
-		case !ok:
-			l.Markers = append(l.Markers, name)
-		case !wanted(l, p):
-			return false
-		default:
-			l.Parts = append(l.Parts, p)
+	v := viewOf(at, ledger)
+	if v.listed != nil {
+		return v.listed.narrow(from, wanted), nil
+	}
+	if v.pinned != nil {
+		return v.pinned.list(ctx, v.Store, from, wanted)
+	}
+	// Most archives have one timeline, and then this listing is the only request.
+	l, err := (&Timeline{ledger: ledger}).list(ctx, v.Store, from, wanted)
+	c := &chooser{at: v.Store, ledger: ledger, shared: l.Markers}
+	if err == nil && l.Cut {
+		c.shared, err = listMarkers(ctx, v.Store, ledger.String())
+	}
+	if err != nil {
+		return l, err
+	}
+	t, err := v.choose(ctx, c)
+	if err != nil {
+		return &Listing{Timeline: l.Timeline}, err
+	}
+	if t.Record == nil && len(t.unusable) == 0 {
+		l.Timeline = t
+		return l, nil
+	}
+	// The records were read before these files, so no file of an unknown timeline is missed.
+	return t.list(ctx, v.Store, from, wanted)
+}
+
+// narrow returns the end of a listing from an entry on, as far as it is wanted.
+func (l *Listing) narrow(from juno.Index, wanted func(*Listing, Part) bool) *Listing {
+	rest := &Listing{Timeline: l.Timeline, Cut: l.Cut}
+	for _, p := range l.Parts {
+		if p.From < from {
+			continue
 		}
-		return true
-	})
+		if !wanted(rest, p) {
+			rest.Cut = true
+			return rest
+		}
+		rest.Parts = append(rest.Parts, p)
+	}
+	rest.Markers = l.Markers
+	return rest
 }
 
 // ListBack is List from ever earlier entries, until the listing is enough or complete. Unless hint
@@ -68,6 +104,7 @@ func ListBack(
 	enough func(*Listing) bool,
 ) (*Listing, error) {
 	l, err := List(ctx, at, ledger, from)
+	at = Pin(at, l.Timeline)
 	for step := juno.Index(4); err == nil && !enough(l) && from > 1; step *= 8 {
 		end := from
 		from -= min(step, from)
@@ -108,6 +145,7 @@ func scan(
 		return name <= after || !strings.HasPrefix(name, folder) || visit(name)
 	}
 	var names []string
+	at = unwrap(at)
 	if s, ok := at.(scanner); ok {
 		return s.Scan(ctx, folder, after, filtered)
 	} else if s, ok := at.(afterLister); ok && folder != "" {

@@ -3,15 +3,25 @@
 // A name is LEDGER/FIRST-LAST.juno, with the ledger's hash and the indexes of the first and the
 // last entry in at least twelve digits. That of a file that begins with a snapshot ends in
 // .state.juno. A name is only a claim about the contents.
+//
+// # Timelines
+//
+// After a failover an archive can hold several histories of one ledger. Each promotion begins a
+// [Timeline] with a signed [Record], and its files are in the folder timelines/LEDGER/WRITER. Every
+// listing shows one timeline and its ancestors as if they were the whole archive, so no reader
+// needs to know of the others. That is the winning timeline, unless the store comes from [Pin] or
+// [Through]. See docs/adr/0133-timelines.md.
 package archivefile
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 
 	"juno"
+	"juno/internal/storage/lineage"
 )
 
 // Part is one file, with the entries [From, To). With State it has a snapshot in place of the first
@@ -25,30 +35,49 @@ type Part struct {
 // stateSuffix ends the name of a part with a state.
 const stateSuffix = ".state"
 
-// New returns a part with its name.
+// timelinesFolder holds the files of all timelines but the first. Releases without timelines never
+// list it.
+const timelinesFolder = "timelines"
+
+// New returns a part of a ledger's first timeline.
 func New(ledger juno.ClusterID, from, to juno.Index, state bool) Part {
+	return newPart(ledger.String(), from, to, state)
+}
+
+func newPart(folder string, from, to juno.Index, state bool) Part {
 	suffix := ""
 	if state {
 		suffix = stateSuffix
 	}
-	name := fmt.Sprintf("%s/%012d-%012d%s.juno", ledger, from, to-1, suffix)
+	name := fmt.Sprintf("%s/%012d-%012d%s.juno", folder, from, to-1, suffix)
 	return Part{Name: name, From: from, To: to, State: state}
 }
 
-// Parse reads the name of a part; false: it is another file.
+// Parse reads the name of a part of any timeline; false: it is another file.
 func Parse(name string) (ledger juno.ClusterID, p Part, ok bool) {
-	directory, file, _ := strings.Cut(name, "/")
+	rest, branched := strings.CutPrefix(name, timelinesFolder+"/")
+	directory, file, _ := strings.Cut(rest, "/")
 	ledger, err := juno.ParseHash(directory)
 	if err != nil {
 		return ledger, p, false
+	}
+	var writer lineage.Writer
+	if branched {
+		directory, file, _ = strings.Cut(file, "/")
+		writer = lineage.Parse(directory).LastResumed()
 	}
 	var last juno.Index
 	if _, err := fmt.Sscanf(file, "%d-%d.", &p.From, &last); err != nil {
 		return ledger, p, false
 	}
-	p = New(ledger, p.From, last+1, strings.HasSuffix(file, stateSuffix+".juno"))
+	state := strings.HasSuffix(file, stateSuffix+".juno")
+	p = newPart(folderOf(ledger, writer), p.From, last+1, state)
 	return ledger, p, p.Name == name && p.From > 0 && p.From < p.To && (p.From == 1 || !p.State)
 }
+
+func (p Part) isIn(folder string) bool { return strings.HasPrefix(p.Name, folder+"/") }
+
+func compareEnds(a, b Part) int { return cmp.Compare(a.To, b.To) }
 
 // BytesMax is the longest part that is written or read.
 const BytesMax = 128 << 30

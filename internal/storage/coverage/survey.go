@@ -38,13 +38,15 @@ func (t *Tracker) Ask(ctx context.Context, dropped juno.Index, filesMax int) err
 	if err != nil {
 		return err
 	}
-	complete := true
-	l, err := archivefile.ListWhile(ctx, store, t.Dir.Genesis.ID(), 0,
+	ledger := t.Dir.Genesis.ID()
+	if t.Start != nil {
+		store = archivefile.Through(store, ledger, t.Start())
+	}
+	l, err := archivefile.ListWhile(ctx, store, ledger, 0,
 		func(l *archivefile.Listing, _ archivefile.Part) bool {
-			complete = filesMax == 0 || len(l.Parts)+1 < filesMax
-			return complete
+			return filesMax == 0 || len(l.Parts)+1 < filesMax
 		})
-	if err != nil || !complete {
+	if err != nil || l.Cut {
 		return err
 	}
 	if len(l.Parts) == 0 {
@@ -82,6 +84,10 @@ func (t *Tracker) Survey(
 	}
 	return t.change(func(a *Answer) {
 		found := restarts(l)
+		if timeline := l.Timeline.Name(); timeline != a.Timeline {
+			// The entries after the end of a new timeline were abandoned, and are not lost.
+			a.Timeline, a.Had = timeline, a.Had.Within(Ranges{{1, l.Last()}})
+		}
 		if len(a.Had) == 0 { // an archiver leaves no gap after the beginning
 			a.Had, a.Restarts = a.Had.With(Range{s.firstOf(l), l.Last()}), found
 		}
@@ -161,7 +167,7 @@ func (s *survey) withPredecessors(
 	ctx context.Context, g *juno.Genesis, has, needed Ranges,
 ) (Ranges, error) {
 	for p := g.Predecessor(); p != nil && len(needed.Without(has)) > 0; p = p.Predecessor() {
-		l, err := archivefile.List(ctx, s.at, p.ID(), 0)
+		l, err := archivefile.List(ctx, archivefile.ContinuedBy(s.at, g, p.ID()), p.ID(), 0)
 		if err != nil {
 			return nil, err
 		}

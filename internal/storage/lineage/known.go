@@ -23,6 +23,9 @@ type Known struct {
 	// Setting is the text of the setting archive, if that is a relative path. Such a setting names
 	// another location once the directory is moved, although nobody has edited it.
 	Setting string `json:"setting,omitempty"`
+	// Unconfigured says that a round has found the fence while there was no setting archive. Such a
+	// fence applies for as long as there is none.
+	Unconfigured bool `json:"unconfigured,omitempty"`
 	// Successor is the ledger that has superseded this one.
 	Successor string `json:"successor,omitempty"`
 	// Seen says that the archive has had files of the ledger.
@@ -39,6 +42,9 @@ type Known struct {
 
 // ForgetFence clears the fields that fence the directory.
 func (k *Known) ForgetFence() { k.Fence, k.Writers, k.Fork, k.Proven = "", "", 0, 0 }
+
+// BindsWithoutSetting reports whether a fence applies although the directory has no archive.
+func (k Known) BindsWithoutSetting() bool { return k.Unconfigured && k.Proven > 0 }
 
 // ReadKnown returns what a directory remembers. The error is a damaged file, which may have held a
 // fence. Only a comparison with the archive may replace such a file.

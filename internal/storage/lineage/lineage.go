@@ -1,8 +1,8 @@
 // Package lineage records which directory has written which entries of a single-node ledger.
 //
 // All copies of such a ledger have the same key, so signatures do not tell them apart. A copy that
-// takes over draws an id, much like a timeline of PostgreSQL. The first writer has none. Ids are
-// unsigned claims: they never make an entry acceptable, and never prove a fork.
+// takes over draws an id, after which a promotion names its timeline. The first writer has none.
+// Ids are unsigned claims: they never make an entry acceptable, and never prove a fork.
 package lineage
 
 import (
@@ -75,6 +75,11 @@ func (w Writer) ObjectName(ledger juno.ClusterID) string {
 // entries in place of this writer's.
 func (w Writer) DisputeName(ledger juno.ClusterID) string {
 	return w.ObjectName(ledger) + "-disputed"
+}
+
+// FenceName returns the name of the signed file with which the writer fences the others.
+func (w Writer) FenceName(ledger juno.ClusterID) string {
+	return ledger.String() + "/fence-" + w.String()
 }
 
 func objectPrefix(ledger juno.ClusterID) string { return ledger.String() + "/writer-" }

@@ -41,11 +41,11 @@ func archivedTakeovers(ledger juno.ClusterID, markers []string) (all []archivedT
 
 // NoteRound follows a successful round of the only voter, up to an entry. The directory, and so its
 // later copies, remember that the archive has files, and the archive gets the newest takeover.
-func (g *Guard) NoteRound(
-	ctx context.Context, at objects.Store, address string, last juno.Index,
-	nodeKey func() (juno.PrivateKey, error),
-) error {
-	if !g.isOwn(address) || !g.Alone() || last == 0 || copymark.IsSet(g.FS, g.Dir) {
+func (g *Guard) NoteRound(ctx context.Context, r Round, last juno.Index) error {
+	if err := g.identify(ctx, r); err != nil {
+		return err
+	}
+	if !g.isOwn(r.Address) || !g.Alone() || last == 0 || copymark.IsSet(g.FS, g.Dir) {
 		return nil
 	}
 	_ = g.editKnown(func(k *lineage.Known) { k.Seen = true }) // an archiver needs no write access
@@ -58,15 +58,13 @@ func (g *Guard) NoteRound(
 		return nil
 	}
 	name := fmt.Sprintf("%s%s-%s", fencePrefix(g.Ledger), w, first.Hash)
-	l, err := archivefile.List(ctx, at, g.Ledger, archivefile.OnlyMarkers)
+	l, err := archivefile.List(ctx, r.Store, g.Ledger, archivefile.OnlyMarkers)
 	if err == nil && !slices.Contains(l.Markers, name) {
-		err = putSigned(ctx, at, name, func() (juno.PrivateKey, error) {
-			key, err := nodeKey()
-			if err != nil { // an archiver without the key is told once
-				g.signed = w
-			}
-			return key, err
-		})
+		if _, err := r.NodeKey(); err != nil {
+			g.signed = w // an archiver without the key is told once
+			return err
+		}
+		err = r.putSigned(ctx, name, l.Timeline.Locate(name))
 	}
 	if err == nil {
 		g.signed = w
@@ -80,7 +78,7 @@ func (s *search) lostTakeovers(own lineage.Writers, markers []string) []archived
 	writer, _ := own.Of(s.Tip + 1)
 	return slices.DeleteFunc(archivedTakeovers(s.guard.Ledger, markers),
 		func(t archivedTakeover) bool {
-			if own.MayInclude(t.Writer) {
+			if own.MayInclude(t.Writer) || s.knows(t.Writer) {
 				return true
 			} else if t.First > s.Tip {
 				return t.First <= s.Claimed
@@ -112,8 +110,8 @@ func LostTakeover(
 		if t.First > max(last, l.Last()) { // a round may have added files since they were read
 			return fmt.Sprintf("it has lost the entries from %d on, at least up to the takeover "+
 				"at entry %d. Put the files back, or run juno archive beside writer %s. To give "+
-				"the entries up, stop that writer and remove %s", last+1, t.First, t.Writer,
-				t.name), err
+				"the entries up, stop that writer, and run juno promote with --abandon on another "+
+				"directory", last+1, t.First, t.Writer), err
 		}
 	}
 	return "", err

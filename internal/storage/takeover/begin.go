@@ -15,12 +15,21 @@ import (
 // lists the overdue entries, and opens it again to Resume it.
 type Intent int
 
-// The intents.
+// Ordinary is the intent of any other start.
+const Ordinary Intent = 0
+
+// The intents, which can be combined.
 const (
-	Ordinary Intent = iota
-	Prepare         // catch up or refuse as a start does, and start no node
-	Resume          // an operator makes it the only writer
+	Prepare Intent = 1 << iota // catch up or refuse as a start does, and start no node
+	Resume                     // juno resume makes it the only writer, and stores an order
+	Hold                       // the same without an order, for a restore or a program
+	Promote                    // juno promote makes it the primary of a new timeline
+	Abandon                    // that promotion keeps the log as it is
+	Force                      // it goes on despite an invalid record, or without the archive
 )
+
+// Has reports whether an intent includes another.
+func (i Intent) Has(other Intent) bool { return i&other != 0 }
 
 // ErrBehind says that the log must first get the later entries of the archive.
 var ErrBehind = errors.New("the archive has later entries")
@@ -32,14 +41,14 @@ func (g *Guard) Admit(ctx context.Context) error {
 	if err := ctx.Err(); err != nil { // an interrupt is no outage of the archive
 		return err
 	}
-	_, err := g.next(c, facts{ordered: g.ordered()}, nil)
+	_, err := g.next(c, facts{ordered: g.ordered()}, g.Intent, nil)
 	return err
 }
 
 // Readmit is Admit after an attempt to append the later entries, which may have failed. It does not
 // ask the archive again, because an outage must not undo what was proven.
 func (g *Guard) Readmit(failure error) error {
-	_, err := g.next(g.Last(), facts{ordered: g.ordered(), tried: true}, failure)
+	_, err := g.next(g.Last(), facts{ordered: g.ordered(), tried: true}, g.Intent, failure)
 	return err
 }
 
@@ -47,11 +56,18 @@ func (g *Guard) Readmit(failure error) error {
 // to be one.
 func (g *Guard) Begin(last juno.Index) error {
 	g.comparing.Store(g.Archive != "" && !g.Alone())
-	if err := g.drawWriter(last+1, g.ordered()); err != nil {
+	if g.Archive == "" && g.address() != "" {
+		// Without the setting, the start has not asked whether the stored fence has ended.
+		g.Check(context.Background())
+	}
+	if err := g.drawWriter(last+1, g.ordered(), g.Intent); err != nil {
 		return err
 	}
 	if err := g.forgetFence(); err != nil {
 		return err
+	}
+	if g.Intent.Has(Promote) {
+		g.last.Store(&uncompared) // the order has overcome whatever the comparison had found
 	}
 	// After a crash before the mark is gone, the next takeover replaces the writer.
 	return copymark.Clear(g.FS, g.Dir)
@@ -60,29 +76,54 @@ func (g *Guard) Begin(last juno.Index) error {
 func (g *Guard) ordered() bool { return g.Intent != Ordinary || copymark.Read(g.FS, g.Dir).Resumed }
 
 // Confirm is the resume of a directory whose node runs, and writes the entries from first on.
-func (g *Guard) Confirm(first juno.Index) error { return g.drawWriter(first, true) }
+func (g *Guard) Confirm(first juno.Index) error { return g.drawWriter(first, true, Resume) }
 
-func (g *Guard) drawWriter(first juno.Index, ordered bool) error {
+func (g *Guard) drawWriter(first juno.Index, ordered bool, intent Intent) error {
 	c := g.Last()
-	next, err := g.next(c, facts{ordered: ordered, tried: true}, nil)
+	next, err := g.next(c, facts{ordered: ordered, tried: true}, intent, nil)
 	if err != nil || next == write {
 		return err
 	}
-	copied := copymark.IsSet(g.FS, g.Dir)
 	g.noting.Lock()
 	defer g.noting.Unlock()
-	known := lineage.Read(g.FS, g.Dir)
-	if !copied {
-		own, _ := known.Of(first)
-		if own.First == first && own.Resumed {
-			return nil
-		}
-		return append(known.UpTo(first), own.Confirmed(first)).Write(g.FS, g.Dir)
+	before := lineage.Read(g.FS, g.Dir)
+	after := withConfirmation(before, first, intent.Has(Promote))
+	if copymark.IsSet(g.FS, g.Dir) {
+		after = c.withTakeover(before, first, next == fence)
 	}
-	if c.Fork == 0 {
+	if intent.Has(Resume | Promote) {
+		// The order comes first. After a crash in between, it names no writer of the directory.
+		order := g.newOrder(c, before, after[len(after)-1], intent.Has(Promote))
+		if err := order.Write(g.FS, g.Dir); err != nil {
+			return err
+		}
+	}
+	return after.Write(g.FS, g.Dir)
+}
+
+// withConfirmation returns the writers of a directory that has written before, after an operator
+// has resumed or promoted it. Each promotion needs an id of its own, which names its timeline.
+func withConfirmation(known lineage.Writers, first juno.Index, promoted bool) lineage.Writers {
+	own, _ := known.Of(first)
+	if own.First == first && own.Resumed && !promoted {
+		return known
+	}
+	return append(known.UpTo(first), own.Confirmed(first))
+}
+
+// withTakeover returns the writers of a copy after it has taken over.
+func (c *Comparison) withTakeover(
+	known lineage.Writers, first juno.Index, resumed bool,
+) lineage.Writers {
+	switch {
+	case c.Fork > 0:
+	case c.isBranched():
+		// Two writers can begin with the same entry, and the copy continues the one that has won.
+		known = c.writers.UpTo(c.Proven).With(known)
+	default:
 		known = known.With(c.writers)
 	}
-	return append(known.UpTo(first-1), lineage.Draw(first, next == fence)).Write(g.FS, g.Dir)
+	return append(known.UpTo(first-1), lineage.Draw(first, resumed))
 }
 
 // forgetFence ends the warnings of a directory that may write: it has caught up, or its
@@ -103,8 +144,7 @@ func (g *Guard) forgetFence() error {
 // BeyondGap returns the ways to go on without the archive's entries from first on, and names all
 // that each gives up. The log takes none of the entries before a gap by itself.
 func (c *Comparison) BeyondGap(first juno.Index) string {
-	all := fmt.Sprintf("To give up all entries from %d to %d, remove the setting archive",
-		c.Tip+1, c.Claimed)
+	all := fmt.Sprintf("To give up all entries from %d to %d: %s", c.Tip+1, c.Claimed, c.abandon())
 	if first <= c.Tip+1 {
 		return all
 	}
@@ -114,7 +154,7 @@ func (c *Comparison) BeyondGap(first juno.Index) string {
 }
 
 // next completes the facts and decides. Unless the directory may write, the error says why not.
-func (g *Guard) next(c *Comparison, f facts, failure error) (step, error) {
+func (g *Guard) next(c *Comparison, f facts, intent Intent, failure error) (step, error) {
 	bar := g.CheckVoter()
 	if err := CheckRetired(g.FS, g.Dir); err != nil {
 		bar = fmt.Errorf("%w: %w", juno.ErrReadOnly, err)
@@ -125,6 +165,10 @@ func (g *Guard) next(c *Comparison, f facts, failure error) (step, error) {
 	f.otherWriter, f.lacksOwn = c.Other.First > 0, c.Other.First > c.Tip+1
 	errMark := copymark.Check(g.FS, g.Dir)
 	f.fenceUnknown, f.markDamaged = c.MayBeFenced(), errMark != nil
+	f.hidden, f.awaitsRecord = c.fault() != nil, c.awaitsRecord()
+	if intent.Has(Promote) && !f.barred {
+		return g.decidePromotion(c, intent, f.tried, failure)
+	}
 	switch next := decide(f); {
 	case next == catchUp:
 		return next, ErrBehind
@@ -146,15 +190,24 @@ func (g *Guard) explain(c *Comparison, f facts, errMark, failure error) *refusal
 		return &refusal{reason: c.describeUnknownFence()}
 	case f.markDamaged && !f.ordered:
 		return &refusal{reason: fmt.Sprintf("%v. %s", errMark, markAdvice(g.Dir))}
+	case f.hidden && f.copied:
+		return &refusal{reason: fmt.Sprintf("%v. To take over all the same: %s --force", c.fault(),
+			c.promote(c.dir))}
 	case f.confirmed && !f.ordered:
 		return &refusal{reason: fmt.Sprintf("juno resume has made another directory the only "+
 			"writer since %s was copied, so this copy takes over only by its own juno resume. "+
 			"Stop that directory and run juno archive beside it. Then, or if it is lost, run: "+
 			"juno resume %[1]s && juno archive %[1]s --to %s", c.dir, c.archive)}
 	}
+	return c.cannotAppend(failure, c.abandon())
+}
+
+// cannotAppend is the refusal of a directory that lacks entries of the archive. failure, which may
+// be nil, is the error of the attempt to append them, and abandon the command that gives them up.
+func (c *Comparison) cannotAppend(failure error, abandon string) *refusal {
 	cause := cmp.Or(failure, c.Err, errors.New("the archive has stopped answering"))
 	return &refusal{reason: fmt.Sprintf("%s lacks entries %d to %d of the archive %s, and "+
 		"cannot append them: %v. Correct that and repeat the command, or name another source "+
-		"with juno scrub --from. To give the entries up, move their files out of the archive, or "+
-		"remove the setting archive", c.dir, c.Tip+1, c.Claimed, c.archive, cause)}
+		"with juno scrub --from. To give the entries up: %s", c.dir, c.Tip+1, c.Claimed,
+		c.archive, cause, abandon)}
 }

@@ -45,7 +45,6 @@ type search struct {
 	members *verify.Memberships // of the directory, and of the files that were read
 
 	seen, tries int  // files of the listing, and those that were read and have decided nothing
-	exact       bool // the entry before Fork is proven to agree
 	silent      bool // a file has timed out
 }
 
@@ -54,9 +53,15 @@ func (g *Guard) compare(ctx context.Context, address string, thorough bool) *Com
 	if address == "" {
 		return &uncompared
 	}
+	return g.search(ctx, address, thorough).Comparison
+}
+
+func (g *Guard) search(ctx context.Context, address string, thorough bool) *search {
 	c := &Comparison{
 		ledger: g.Ledger, dir: g.Dir, archive: redact.Location(address), alone: g.Alone(),
 		copied: copymark.IsSet(g.FS, g.Dir), own: lineage.Read(g.FS, g.Dir),
+		order: lineage.ReadOrder(g.FS, g.Dir), location: location(address),
+		configured: g.isConfigured(address),
 	}
 	s := &search{Comparison: c, guard: g, thorough: thorough}
 	if !thorough {
@@ -64,21 +69,22 @@ func (g *Guard) compare(ctx context.Context, address string, thorough bool) *Com
 	}
 	s.start, c.Tip = g.Committed()
 	if s.store, c.Err = archivefile.Open(address); c.Err != nil {
-		return c
+		return s
 	}
+	store := archivefile.Remembering(s.store, g.Ledger, g.remembered(address))
 	name, _, _ := strings.Cut(strings.TrimPrefix(s.agreed, c.archive+"/"), " ")
 	_, known, _ := archivefile.Parse(name)
 	from := c.Tip
 	if known.From > 0 {
 		from = min(from, max(known.From, from-min(from, recentEntries)))
 	}
-	l, err := archivefile.ListBack(ctx, s.store, g.Ledger, from, known.From,
+	l, err := archivefile.ListBack(ctx, store, g.Ledger, from, known.From,
 		func(l *archivefile.Listing) bool { return s.examine(ctx, l) })
 	if err == nil && len(l.Parts) == 0 {
 		c.Err = fmt.Errorf("it has no file of ledger %s (archive = %s)", g.Ledger.Short(),
 			location(address))
 	}
-	c.Err = cmp.Or(err, c.Err)
+	c.Err, c.listed = cmp.Or(err, c.Err), err == nil
 	for _, p := range slices.Backward(l.Parts[max(0, len(l.Parts)-triesMax):]) {
 		if p.From > c.Tip+1 && c.Fork == 0 && !c.Behind() { // it lies beyond a gap
 			s.judge(ctx, p)
@@ -87,13 +93,16 @@ func (g *Guard) compare(ctx context.Context, address string, thorough bool) *Com
 	if c.alone && (c.Fork > 0 || c.Behind()) {
 		s.proveWriters(ctx, l.Parts)
 	}
+	if c.alone && c.listed {
+		s.obeyTimeline(ctx)
+	}
 	if c.alone && !c.fenced() {
 		s.findFence(ctx, l.Markers)
 	}
 	if err == nil && !s.silent {
 		s.findRelatives(ctx)
 	}
-	return c
+	return s
 }
 
 // proveWriters reads a file of the archive's newest writer. A writer counts only from a proven
@@ -143,6 +152,7 @@ func (s *search) findRelatives(ctx context.Context) {
 func (s *search) examine(ctx context.Context, l *archivefile.Listing) bool {
 	if s.seen == 0 { // the log is asked after the listing, or a busy ledger would seem to be behind
 		s.start, s.Tip = s.guard.Committed()
+		s.timeline, s.markers = l.Timeline, l.Markers
 		s.writers = lineage.InArchive(s.guard.Ledger, l.Markers)
 		s.halts = halt.Archive{Store: s.store, Ledger: s.guard.Ledger, Markers: l.Markers}
 	}

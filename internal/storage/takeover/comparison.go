@@ -4,11 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"juno"
+	"juno/internal/storage/archivefile"
 	"juno/internal/storage/halt"
 	"juno/internal/storage/lineage"
+	"juno/verify"
 )
 
 // Comparison is how a log relates to an archive. For example, with Tip 9, Proven 7 and Fork 5, both
@@ -31,9 +32,10 @@ type Comparison struct {
 	alone, copied bool
 	writers       lineage.Writers // of the archive
 	halts         halt.Archive
+	order         lineage.Order   // of the directory, or zero
 	own           lineage.Writers // of the directory
 	ahead         *evidence       // of entries after Tip, or nil
-	fencedBy      lineage.Writer  // of a signed fence file, or zero
+	fencedBy      lineage.Writer  // of a promotion record or a signed fence file, or zero
 	lost          bool            // the archive has had the entries of that writer
 	resumed       lineage.Writer  // that an earlier comparison has proven, or zero
 	successor     juno.ClusterID  // that has superseded the ledger, or zero
@@ -41,6 +43,18 @@ type Comparison struct {
 	// unknownFence is the damage of the file that stores a fence, if the archive could not be
 	// compared either. Nothing then shows whether the directory is fenced.
 	unknownFence error
+
+	exact      bool   // the entry before Fork is proven to agree
+	location   string // of the archive, whatever the working directory is
+	configured bool   // the setting archive names it
+	listed     bool   // it has answered, although it may be empty
+	// timeline is the winner, and markers are the names that it shows. It is nil without an answer.
+	timeline *archivefile.Timeline
+	markers  []string
+	// archived is the newest memberships in the archive; nil unless a record may have to be signed.
+	archived *verify.Memberships
+	// overruled says that the directory's order is void, because it lacks one of them.
+	overruled bool
 }
 
 // Behind reports whether the archive is proven to go on after the log.
@@ -75,7 +89,8 @@ func (c *Comparison) NeedsResume() bool {
 
 // stopped reports whether a takeover keeps the directory from writing, also after a resume.
 func (c *Comparison) stopped() bool {
-	return c.fenced() || c.overtaken() && c.Fork == 0 && (c.copied || c.Other.First > c.Tip+1)
+	lacksOwn := c.copied || c.Other.First > c.Tip+1
+	return c.fenced() || (c.overtaken() && c.Fork == 0 && lacksOwn && !c.awaitsRecord())
 }
 
 // fenced reports whether the archive's other history is that of a writer whom an operator has
@@ -92,9 +107,8 @@ func (c *Comparison) fenced() bool {
 	if c.Fork > 0 {
 		since = min(since, c.Fork-1)
 	}
-	return slices.ContainsFunc(c.writers, func(w lineage.Writer) bool {
-		return w.Resumed && !slices.Contains(c.own, w) && since <= w.First && w.First <= c.Proven
-	})
+	w := c.lastResume()
+	return w.First > 0 && !c.knows(w) && since <= w.First
 }
 
 // Problem says why the ledger is not healthy; nothing if it is.
@@ -108,12 +122,11 @@ func (c *Comparison) Problem() string {
 // Describe says how the two differ, and what to do; nothing if they agree.
 func (c *Comparison) Describe() string {
 	switch {
+	case c.overruled:
+		return fmt.Sprintf("another copy has changed the node's key or the membership, and %s "+
+			"lacks that change, so do not write here. To fail back, %s", c.dir, c.adopt())
 	case c.fencedBy.First > 0:
-		return fmt.Sprintf("another copy has taken over with juno resume at entry %d, and the "+
-			"archive lacks its entries, so do not write to %s. Run juno archive beside that copy, "+
-			"and send it the later commands again. Only if that copy was a mistake or is lost: "+
-			"stop it, and remove the file fence-%s* from the archive %s", c.fencedBy.First, c.dir,
-			c.fencedBy, c.archive)
+		return c.describeFence()
 	case c.Fork > 0:
 		return fmt.Sprintf("forked from the archive %s: entries %d to %d here differ from its "+
 			"entries %d to %d. %s", c.archive, c.Fork, c.Tip, c.Fork, c.Claimed, c.waysOut())
@@ -121,8 +134,7 @@ func (c *Comparison) Describe() string {
 		return fmt.Sprintf("another copy has taken over: the archive %s has entries %d to %d of "+
 			"writer %s, and %s ends with entry %d. To continue here with those entries, %s. Only "+
 			"if that copy was a mistake, %s", c.archive, c.Other.First, c.Claimed, c.Other, c.dir,
-			c.Tip, c.switchOver(c.dir, "juno scrub "+c.dir+" --from "+c.archive),
-			keep(c.Other.First))
+			c.Tip, c.catchUp(), c.keep())
 	case c.Behind():
 		return fmt.Sprintf("%s ends with entry %d, and the archive of the settings has entries up "+
 			"to %d", c.dir, c.Tip, c.Claimed)
@@ -140,37 +152,4 @@ func (c *Comparison) MayBeFenced() bool { return c.alone && c.unknownFence != ni
 func (c *Comparison) describeUnknownFence() string {
 	return fmt.Sprintf("%v, and the archive %s cannot be compared: %v. %s", c.unknownFence,
 		c.archive, c.Err, knownAdvice)
-}
-
-// keep is the remedy that keeps this history, which the archive has before an entry.
-func keep(before juno.Index) string {
-	return fmt.Sprintf("copy the archive's files that end before entry %d to a new location, "+
-		"set archive to that and restart", before)
-}
-
-// switchOver is the remedy that makes a directory the writer, after commands that give it the
-// archive's entries. It begins with a round of the other writer, whose newest ones are only there.
-func (c *Comparison) switchOver(dir string, fetch ...string) string {
-	const archive = "juno archive %s --to %s"
-	steps := slices.Concat([]string{fmt.Sprintf(archive, "OTHER", c.archive)}, fetch,
-		[]string{"juno resume " + dir, fmt.Sprintf(archive, dir, c.archive)})
-	return "stop the other writer, whose directory is OTHER, and run: " +
-		strings.Join(steps, " && ") + ". If OTHER is lost, leave out the first command"
-}
-
-func (c *Comparison) waysOut() string {
-	keep := keep(cmp.Or(c.Fork, c.Tip+1))
-	adopt := "juno restore " + c.archive + " NEWDIR --keys " + c.dir
-	if w, taken := c.writers.Of(c.Fork); taken && len(c.writers.Confirming(w)) == 0 {
-		adopt += " --writer " + w.String()
-	}
-	adopt = c.switchOver("NEWDIR", adopt)
-	if !c.alone {
-		adopt = "juno recover, with the archive as the only source"
-	}
-	if c.fenced() {
-		return "Another copy has taken over with juno resume, so do not write here. To fail " +
-			"back, " + adopt + ". Only if that copy was a mistake, " + keep
-	}
-	return "To keep this history, " + keep + ". To keep the archive's: " + adopt
 }

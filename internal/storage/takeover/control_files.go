@@ -33,6 +33,12 @@ func ControlFiles(fsys vfs.FS, dir string) (all []ControlFile) {
 	add(lineage.KnownName, err, knownAdvice)
 	add(lineage.FileName, lineage.Check(fsys, dir), "It lists the takeovers. juno scrub rebuilds "+
 		"it from the archive and its intact part; repeat a juno resume that was not archived yet")
+	_, err = lineage.LastOrder(fsys, dir)
+	add(lineage.OrderName, err, "It recorded the last juno promote or juno resume, so no round "+
+		"abandons entries of another writer. Repeat that command, or delete the file")
+	_, err = readTimeline(fsys, dir)
+	add(lineage.TimelineName, err, "It held a copy of the archive's newest promotion record. "+
+		"juno scrub replaces it")
 	add(copymark.Name, copymark.Check(fsys, dir), markAdvice(dir))
 	add(copymark.HaltName, halt.CheckNote(fsys, dir), "It recorded the newest halt. Delete the "+
 		"file, and run juno freeze again if the ledger is meant to be halted")

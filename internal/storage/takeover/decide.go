@@ -19,6 +19,8 @@ type facts struct {
 
 	fenceUnknown bool // the file that stores a fence is damaged, and the archive cannot be compared
 	markDamaged  bool // it is a copy whose mark is damaged, and may have recorded a halt
+	hidden       bool // a promotion record is lost or invalid, and may name a later primary
+	awaitsRecord bool // it was promoted, and its next round abandons the archive's later entries
 }
 
 // step is what a directory does next.
@@ -32,7 +34,7 @@ const (
 	fence         // become a new writer that stops all others
 )
 
-// decide is the table under "Takeover" in docs/RECOVERY.md.
+// decide is the table "If a directory refuses to write" in docs/FAILOVER.md.
 func decide(f facts) step {
 	switch {
 	case f.barred:
@@ -44,7 +46,10 @@ func decide(f facts) step {
 	case (f.confirmed || f.markDamaged) && !f.ordered:
 		// A stray write must not replace a writer that an operator has chosen, or end a halt.
 		return refuse
-	case !f.listed:
+	case f.hidden && f.copied:
+		// Whoever can write to the archive may delay a takeover, but stops no primary.
+		return refuse
+	case !f.listed, f.awaitsRecord:
 		// There is nothing to catch up with.
 	case f.forked:
 		// A fork by a writer that nobody has resumed does not stop this directory, because that

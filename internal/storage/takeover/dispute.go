@@ -10,9 +10,13 @@ import (
 	"juno/objects"
 )
 
+// isOwn reports whether an address is the archive whose comparisons the directory remembers.
 func (g *Guard) isOwn(address string) bool {
-	return g.Archive != "" && archivefile.Same(location(address), location(g.Archive))
+	own := g.address()
+	return own != "" && archivefile.Same(location(address), location(own))
 }
+
+func (g *Guard) isConfigured(address string) bool { return g.Archive != "" && g.isOwn(address) }
 
 // CheckRound fails if a replaced directory would begin its archive again, as in the empty mount
 // point, or write in place of a lost takeover. That archive would agree with it and its copies.
@@ -43,32 +47,31 @@ func (g *Guard) NeedsCertificate(ctx context.Context, address string, last juno.
 	return c.Proven < last && !c.differs() && !c.MayBeFenced() && Outdated(g.FS, g.Dir) == ""
 }
 
-// compareAgain compares the log with any archive, and relies on no earlier result. Only the result
-// for the archive of the settings is remembered.
+// compareAgain compares the log with any archive, and relies on no earlier result.
 func (g *Guard) compareAgain(ctx context.Context, address string) *Comparison {
-	if g.isOwn(address) {
-		return g.Scrub(ctx)
-	}
-	return g.Compare(ctx, address)
+	return g.searchAgain(ctx, address).Comparison
 }
 
-// Dispute describes a proven fork or takeover in an archive, and returns nil if there is none. If
-// the archive's entries are of a copy that no operator has resumed, it records the fork there. A
-// restore after the loss of this directory would otherwise take test payments for real ones.
-func (g *Guard) Dispute(ctx context.Context, address string) error {
-	c := g.compareAgain(ctx, address)
-	if c.Fork == 0 && !c.overtaken() {
-		return nil
+// searchAgain is compareAgain that can read further files. Only the result for the archive of the
+// settings is remembered. A directory without that setting remembers a fence from any archive.
+func (g *Guard) searchAgain(ctx context.Context, address string) *search {
+	s := g.search(ctx, address, true)
+	if g.isOwn(address) || (g.Archive == "" && s.fenced()) {
+		kept := *s.Comparison // other goroutines read it, and the search may go on
+		s.Comparison = new(*g.keep(&kept))
 	}
+	return s
+}
+
+// dispute describes a proven fork or takeover. If the archive's entries are of a copy that no
+// operator has resumed, it records the fork there. A restore after the loss of this directory would
+// otherwise take test payments for real ones.
+func (c *Comparison) dispute(ctx context.Context, at objects.Store) error {
 	fork := errors.New(c.Describe())
 	w, taken := c.writers.Of(c.Fork)
 	if !taken || c.fenced() || w.Resumed || slices.Contains(c.own, w) {
 		return fork
 	}
-	store, err := archivefile.Open(address)
-	if err == nil {
-		name := w.DisputeName(g.Ledger)
-		err = archivefile.Mark(ctx, store, name, name)
-	}
-	return errors.Join(fork, err)
+	name := w.DisputeName(c.ledger)
+	return errors.Join(fork, archivefile.Mark(ctx, at, c.timeline.Locate(name), name))
 }

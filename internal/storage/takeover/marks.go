@@ -95,6 +95,9 @@ func (g *Guard) Inherit(writers lineage.Writers, last juno.Index) error {
 // only from a source that an operator has named. They make the directory a copy of that writer's,
 // so that it draws an id of its own.
 func (g *Guard) Accept(all, named lineage.Writers, after, last juno.Index) error {
+	if g.Intent.Has(Promote) { // the decision to catch up has looked at these writers
+		named = all
+	}
 	copied := copymark.IsSet(g.FS, g.Dir)
 	own := ownWriters(lineage.Read(g.FS, g.Dir), all, after, copied)
 	if w := all.Other(slices.Concat(own, named), after, last); w.First > 0 {

@@ -18,7 +18,7 @@ const (
 // that write. resumes says that the write is a resume. The text is a warning, or "".
 func (g *Guard) FirstWrite(resumes bool) (Outlook, string) {
 	c, ordered := g.Last(), resumes || g.ordered()
-	next, err := g.next(c, facts{ordered: ordered}, nil)
+	next, err := g.next(c, facts{ordered: ordered}, Ordinary, nil)
 	switch {
 	case next == catchUp && c.Behind():
 		return CatchesUp, c.Describe() + ", which the first write appends"
@@ -31,7 +31,7 @@ func (g *Guard) FirstWrite(resumes bool) (Outlook, string) {
 		// The directory is retired, or the backup of a voter. Other messages report that.
 		return Refuses, c.Describe()
 	}
-	if resumed, _ := g.next(c, facts{ordered: true}, nil); resumed != refuse {
+	if resumed, _ := g.next(c, facts{ordered: true}, Resume, nil); resumed != refuse {
 		return WaitsForResume, refused.reason
 	}
 	return Refuses, refused.reason

@@ -126,6 +126,13 @@ func (a *anchors) at(index juno.Index) (juno.Pos, bool) {
 	return juno.Pos{}, false
 }
 
+// newest returns the last anchor, which is the start of the log or close to it.
+func (a *anchors) newest() juno.Pos {
+	a.mu.RLock()
+	defer a.mu.RUnlock()
+	return a.all[len(a.all)-1]
+}
+
 // span is the entries after one anchor up to the next.
 type span struct{ after, last juno.Pos }
 

@@ -113,7 +113,7 @@ func (f *fetcher) openUnlisted(s span) (opened bool, err error) {
 	step := f.o.spanEntries
 	p := &file{Part: archivefile.New(f.o.Genesis.ID(), s.after.Index+1, s.last.Index+1, false)}
 	regular := s.after.Index%step == 0 || s.last.Index%step == 0
-	if regular || f.isWrong(p.Name) || len(f.listing.having(p.From)) > 0 {
+	if regular || f.o.Branched || f.isWrong(p.Name) || len(f.listing.having(p.From)) > 0 {
 		return false, nil
 	}
 	_, err = f.addCursor(p)

@@ -36,11 +36,11 @@ func (t *Tier) openStore() (objects.Store, error) {
 func (f *fetcher) list() error {
 	l, g := listing{}, f.o.Genesis
 	for _, r := range g.Recoveries {
-		if err := f.listLedger(&l, r.Change.Predecessor, r.Change.Head.Index+1); err != nil {
+		if err := f.listLedger(&l, r.Change.Predecessor, r.Change.Head, true); err != nil {
 			return err
 		}
 	}
-	if err := f.listLedger(&l, g.ID(), 0); err != nil {
+	if err := f.listLedger(&l, g.ID(), f.anchors.newest(), false); err != nil {
 		return err
 	}
 	slices.SortStableFunc(l.files, func(a, b *file) int { return cmp.Compare(a.From, b.From) })
@@ -53,16 +53,17 @@ func (f *fetcher) list() error {
 	return nil
 }
 
-// listLedger adds the files of one ledger, with their entries before end unless that is 0.
-func (f *fetcher) listLedger(l *listing, ledger juno.ClusterID, end juno.Index) error {
-	listed, err := archivefile.List(f.ctx, f.store, ledger, 0)
+// listLedger adds the files of one ledger's timeline that has a position. If ends is set, their
+// later entries are left out.
+func (f *fetcher) listLedger(l *listing, ledger juno.ClusterID, at juno.Pos, ends bool) error {
+	listed, err := archivefile.List(f.ctx, archivefile.Through(f.store, ledger, at), ledger, 0)
 	if err != nil {
 		return unreachableError{err}
 	}
 	for _, p := range listed.Parts {
-		cut := end > 0 && p.To > end
+		cut := ends && p.To > at.Index+1
 		if cut {
-			p.To = end
+			p.To = at.Index + 1
 		}
 		l.files = append(l.files, &file{p, cut})
 	}

@@ -69,6 +69,9 @@ type Options struct {
 	ReadOnly    bool
 	// KeepsAll says that the log drops nothing, so that no files are listed ahead of time.
 	KeepsAll bool
+	// Branched says that the archive is known to have timelines, so that a file's name cannot be
+	// guessed from its entries.
+	Branched bool
 
 	// Tests make spans short and stores fail.
 	spanEntries juno.Index

@@ -41,7 +41,7 @@ var events = []event{
 	{pointRestore, 5, "restore recover", restoreToPoint, restoreToPoint},
 	{"many entries; in a cluster a node is away", 4, "", fillLog, stayAway},
 	{"snapshot; in a cluster freeze and resume", 1, "freeze resume", takeSnapshot, freeze},
-	{"restart; in a cluster a node is replaced", 1, "node", restart, replace},
+	{"promotion; in a cluster a node is replaced", 1, "node promote", promote, replace},
 }
 
 // happen lets an event happen to a random node, and requires that nothing has changed.
@@ -68,6 +68,17 @@ func (w *world) checkUndamaged() {
 }
 
 func restart(w *world, n *node) { w.whileStopped(n, func() {}) }
+
+// promote begins a timeline, through which all later copies and reads of the archive go. A node
+// without an archive only restarts.
+func promote(w *world, n *node) {
+	w.archiveAll()
+	w.whileStopped(n, func() {
+		if n.retention == "archived" {
+			w.juno("promote", n.path)
+		}
+	})
+}
 
 func loseState(w *world, n *node) {
 	w.whileStopped(n, func() { check(os.RemoveAll(filepath.Join(n.path, "state"))) })

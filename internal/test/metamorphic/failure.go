@@ -26,6 +26,7 @@ const (
 	outputs      property = "the output of a subcommand agrees with the ledger"
 	staysClosed  property = "closed reports stay or warn, and chained packages hold each entry"
 	oneWriter    property = "a copy never changes its original's log, and a fork is not healthy"
+	onePrimary   property = "after a promotion and one round, one directory writes, and is archived"
 	ownBooks     property = "a client without a right to an account can only pay into it"
 	trueOutcomes property = "a refused or unsent request never takes effect, and an applied one has"
 	haltLasts    property = "only juno resume ends a halt"

@@ -106,6 +106,7 @@ var costsLike = map[string][]string{
 	"key new":         {"key enrol", "key replace", "key revoke"},
 	"freeze":          {"recover fence", "admin protect"},
 	"receipt":         {"witness ask"},
+	"archive":         {"promote"},
 	"node add": {
 		"node promote", "node move", "node recover", "node rotate", "admin add", "admin remove",
 		"admin rotate", "admin threshold", "node resign",

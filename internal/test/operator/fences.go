@@ -28,7 +28,7 @@ func (l *life) replaceWriter() {
 	l.resume(c)
 	l.pay()
 	l.settle()
-	l.must("archive", c.path, "--to", l.vault) // a round that fails would fence with a file
+	l.must("archive", c.path, "--to", l.vault)
 	l.archived = len(l.paid)
 }
 
@@ -123,13 +123,13 @@ func (l *life) failBackForked() {
 	r := l.run("status", original).exits(cli.ExitVerify)
 	l.stop(other)
 	const command = `juno (archive \S+ --to \S+[^.\s]|restore \S+ \S+ --keys \S+( --writer \S+)?|` +
-		`scrub \S+ --from \S+|resume \S+[^\s,.])`
+		`scrub \S+ --from \S+|promote \S+[^\s,.])`
 	const remedy = command + "( && " + command + ")+"
 	names := strings.NewReplacer("OTHER", other.path, "NEWDIR", next)
 	for step := range strings.SplitSeq(r.says(remedy).find(remedy), " && ") {
 		args := strings.Fields(names.Replace(step))
 		l.must(args[1:]...)
-		if args[1] == "resume" {
+		if args[1] == "promote" {
 			l.nodes[0] = &node{path: args[2]}
 		}
 	}

@@ -68,8 +68,6 @@ func (l *life) takeCopy() replica {
 	return c
 }
 
-const scrubRemedy = `juno scrub \S+ --from \S+`
-
 // resume makes a copy the ledger, in one of the ways of the manual. The payments that only the
 // stopped original has are lost.
 func (l *life) resume(c replica) {
@@ -88,7 +86,8 @@ func (l *life) resume(c replica) {
 	holds := l.topology == Embedded && l.maybe()
 	first := append(args, fmt.Sprint("--hold-deadlines=", holds))
 	if r := l.run(first...); r.code != 0 {
-		l.follow(r, scrubRemedy)
+		r.says("another copy has taken over")
+		l.must("scrub", c.path, "--from", l.vault)
 		l.must(first...)
 	}
 	if holds {

@@ -1,0 +1,296 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"time"
+
+	"juno"
+	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/cli"
+	"juno/internal/keys/cosign"
+	"juno/internal/keys/inventory"
+	"juno/internal/recovery/salvage"
+	"juno/internal/serve/archiver"
+	"juno/internal/serve/backend"
+	"juno/internal/storage/copymark"
+	"juno/internal/storage/takeover"
+	"juno/internal/sys/inside"
+	"juno/objects"
+	"juno/vfs"
+)
+
+var promoteVerb = cli.Verb{
+	Name:    "promote",
+	Summary: "make a standby the primary, in a failover or a switch-over",
+	Help: `  juno promote standby                     catch up, and replace the primary
+  juno promote standby --hold-deadlines    the same, and end no pending entry until juno resume
+  juno promote books --abandon             undo a mistaken promotion of another directory
+
+A failover of a ledger of one node takes three commands:
+
+  juno gateway books --archive s3://bucket/books                           on the primary
+  juno restore s3://bucket/books standby --update --follow --keys saved    on the standby
+  juno promote standby                                                     when it is needed
+
+Stop the old primary first if you can: Juno has no lease, so a primary that cannot read the archive
+goes on accepting payments. After a clean stop nothing is lost, and to fail back you promote the old
+primary in the same way.
+
+The command waits for a running update, appends the entries that DIR lacks from its archive, and
+makes DIR the writer. It then stores a signed promotion record in the archive, which begins a new
+timeline. Every other directory that reads the record is fenced: it refuses writes, a running one
+within a minute. Entries that the old primary archives afterwards are abandoned. They stay in the
+archive, juno status names them, and juno restore --writer restores them read-only.
+
+It refuses to give up archived entries: if DIR has another history than the archive, if they cannot
+be read, or if a copy wrote them without a promotion. --abandon keeps the history of DIR, and
+abandons those entries.
+
+It also refuses if the archive is not named, unreachable or empty, or has a forged or damaged
+promotion record. --force goes on. Without the archive, nobody is fenced until a later round of juno
+archive or of a gateway stores the record.
+
+Exit code 0 means that the record is stored, unless a warning of --force says otherwise. Exit code 4
+means that DIR is the writer, and that the record may not be stored: repeat the command. A halt
+stays in force. Release 0.8.0 cannot restore an archive that has a record. See docs/FAILOVER.md.
+`,
+	Args:  "DIR",
+	Setup: setupPromote,
+}
+
+// lockPoll is how often a promotion tries the lock of a standby that is being updated.
+const lockPoll = 20 * time.Millisecond
+
+// lockGrace is how long it tries the lock of a directory that is no copy. A follower may take that
+// lock for a moment, but a primary keeps it.
+const lockGrace = time.Second
+
+// promotion is one run of juno promote.
+type promotion struct {
+	c      cli.Console
+	party  *cosign.Party
+	path   string
+	intent takeover.Intent
+	hold   bool
+
+	waited bool // the operator was told of the wait for an update
+}
+
+func setupPromote(set *flag.FlagSet) cli.Action {
+	address := set.String("archive", "",
+		"the `directory` or s3://BUCKET/PREFIX of the archive, if DIR has no setting archive")
+	hold := set.Bool("hold-deadlines", false, holdUsage)
+	abandon := set.Bool("abandon", false, "keep the history of DIR, and give up other entries")
+	force := set.Bool("force", false, "go on without the archive, or despite an invalid record")
+	return func(ctx context.Context, c cli.Console, words []string) (err error) {
+		if err := refuseEmpty(set, "archive"); err != nil {
+			return err
+		}
+		if !archiver.FitsSetting(*address) {
+			return cli.Usagef("--archive begins or ends with a blank, or has a line break")
+		}
+		p := &promotion{c: c, path: words[0], intent: takeover.Promote, hold: *hold}
+		if *abandon {
+			p.intent |= takeover.Abandon
+		}
+		if *force {
+			p.intent |= takeover.Force
+		}
+		if p.party, err = cosign.Open(p.path, nil); err != nil {
+			return err
+		}
+		if err := p.checkDirectory(); err != nil {
+			return err
+		}
+		if err := p.useArchive(ctx, *address); err != nil {
+			return err
+		}
+		return p.run(ctx)
+	}
+}
+
+// checkDirectory refuses a directory that can never be the primary.
+func (p *promotion) checkDirectory() error {
+	if err := takeover.CheckRetired(vfs.OS{}, p.path); err != nil {
+		return err
+	}
+	_, errKey := p.party.Dir.NodePublic()
+	switch {
+	case len(p.party.Members().Voters) > 1:
+		return fmt.Errorf("%s belongs to a cluster, which chooses its leader itself; if it has "+
+			"lost its quorum, use juno recover", p.path)
+	case copymark.Read(vfs.OS{}, p.path).Rewound:
+		return fmt.Errorf("%s ends at a chosen point, so a write would fork the ledger; to "+
+			"continue it: juno recover continue %s NEWDIR", p.path, shellWord(p.path))
+	case errKey != nil:
+		return fmt.Errorf("%w; a primary needs the node's key: juno restore %s NEWDIR --keys KEYS "+
+			"&& juno promote NEWDIR", errKey, shellWord(p.path))
+	}
+	return nil
+}
+
+// useArchive makes an address, which may be empty, the setting archive.
+func (p *promotion) useArchive(ctx context.Context, address string) error {
+	if address == "" {
+		return nil
+	}
+	dir := p.party.Dir
+	configured, err := archiver.CheckSetting(dir, address)
+	if err != nil {
+		return err
+	}
+	if !configured && !p.intent.Has(takeover.Force) {
+		// A mistyped address must not become the setting, which would contradict the right one.
+		if _, err := salvage.Open(ctx, address, dir.Genesis.ID(), warnTo(p.c)); err != nil {
+			return fmt.Errorf("--archive: %w. To go on without its entries, and without fencing "+
+				"the old primary, add --force", err)
+		}
+	}
+	return archiver.WriteSetting(dir, address)
+}
+
+func (p *promotion) run(ctx context.Context) (err error) {
+	o, change, err := p.prepare(ctx)
+	if err != nil {
+		return err
+	}
+	// This start catches up once more, because the old primary may still be archiving.
+	ledger, err := p.open(ctx, p.intent, change)
+	if err != nil {
+		return err
+	}
+	err = ledger.Internal(inside.Key{}).CheckWritable()
+	if err == nil {
+		err = p.publish(ctx, ledger)
+	}
+	last := lastEntry(ledger)
+	if err = errors.Join(err, ledger.Close()); err != nil {
+		return err
+	}
+	o.print(p.c.Out)
+	o.warnOfContracts(p.c.Err, p.hold || o.held)
+	fmt.Fprintf(p.c.Out, "promoted; %s is the primary, and its last entry is %d\n", p.path, last)
+	if change != nil || o.held {
+		o.advise(p.c.Out, p.path, true)
+	}
+	return nil
+}
+
+func lastEntry(ledger *embedded.Ledger) juno.Index {
+	return max(ledger.Head().Index, ledger.Status().Committed.Index)
+}
+
+// open opens the directory. It waits while an update has the lock.
+func (p *promotion) open(
+	ctx context.Context, intent takeover.Intent, change *juno.ModeChange,
+) (*embedded.Ledger, error) {
+	o := unlimitedOptions(p.c)
+	for began := time.Now(); ; {
+		ledger, err := backend.OpenFor(ctx, o, p.path, intent, change)
+		if !errors.Is(err, datadir.ErrLocked) {
+			return ledger, err
+		}
+		if waited := time.Since(began) > lockGrace; waited && !backend.IsCopy(p.path) {
+			return nil, fmt.Errorf("%w; stop that process, and repeat the command", err)
+		} else if waited && !p.waited {
+			p.waited = true
+			fmt.Fprintf(p.c.Err, "note: waiting for the update of %s to end\n", p.path)
+		}
+		select {
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		case <-time.After(lockPoll):
+		}
+	}
+}
+
+// prepare catches up, or refuses. It returns the overdue entries, and the approved change that
+// holds the deadlines, if one is needed.
+func (p *promotion) prepare(ctx context.Context) (o overdue, _ *juno.ModeChange, err error) {
+	ledger, err := p.open(ctx, p.intent|takeover.Prepare, nil)
+	if err != nil {
+		return o, nil, err
+	}
+	defer func() { err = errors.Join(err, ledger.Close()) }()
+	for _, problem := range inventory.Compare(ctx, ledger.Directory(), ledger.Directory(), 0) {
+		warnTo(p.c)(problem)
+	}
+	if text := ledger.Internal(inside.Key{}).Guard().Last().Superseded(); text != "" {
+		if err := confirmTakeover(p.c, text); err != nil {
+			return o, nil, err
+		}
+	}
+	if o, err = findOverdue(ctx, p.c, ledger); err != nil {
+		return o, nil, err
+	}
+	halted, _, err := ledger.Halted(ctx)
+	if halted {
+		// A hold is logged as a resume, which would end the halt.
+		fmt.Fprintf(p.c.Err, "note: the ledger is halted, and stays so until juno resume, which "+
+			"also takes --hold-deadlines\n")
+	}
+	if err != nil || halted || !p.hold || o.held {
+		return o, nil, err
+	}
+	change, err := p.approveHold(ledger.Membership())
+	return o, change, err
+}
+
+// approveHold signs the change that holds the deadlines, with the keys of the directory.
+func (p *promotion) approveHold(members *juno.EpochConfig) (*juno.ModeChange, error) {
+	hold := &juno.ModeChange{HoldDeadlines: true, Nonce: nowMillis(), Reason: "promote"}
+	keys, err := cosign.Approvers(p.path, members, p.party.Dir.NodeKey)
+	for i := 0; err == nil && i < len(keys); i++ {
+		err = keys[i].Try(func(key juno.PrivateKey) { hold.Approve(key, p.party.Dir.Genesis.ID()) })
+	}
+	return hold, err
+}
+
+// publish runs the round that stores the promotion record, and archives the first entries.
+func (p *promotion) publish(ctx context.Context, ledger *embedded.Ledger) error {
+	guard := ledger.Internal(inside.Key{}).Guard()
+	var failure error
+	found := guard.Check(ctx)
+	if found.HasFiles() && !found.IsFenced() {
+		failure = p.round(ctx, ledger, guard.Archive)
+		found = guard.Check(ctx)
+	}
+	switch {
+	case found.IsFenced():
+		return errors.New(found.Describe())
+	case found.IsPrimary():
+		if failure != nil {
+			warnTo(p.c)(fmt.Sprintf("the promotion is stored, but the round has failed: %v",
+				failure))
+		}
+		noteAbandoned(ctx, p.c, guard)
+	case p.intent.Has(takeover.Force) && !found.HasFiles():
+		warnTo(p.c)("no promotion record is stored, so nobody is fenced: keep the old primary " +
+			"stopped. The first round that reaches the archive stores the record")
+	default:
+		return fmt.Errorf("%w: %s is the writer, but its promotion record may not be stored, so "+
+			"the old primary may not be fenced: %s. Repeat the command", juno.ErrUnknown, p.path,
+			fmt.Sprint(cmp.Or(failure, found.Err)))
+	}
+	return nil
+}
+
+func (p *promotion) round(ctx context.Context, ledger *embedded.Ledger, address string) error {
+	store, err := objects.Open(address, vfs.OS{})
+	if err != nil {
+		return err
+	}
+	output := archiverOutput(p.c)
+	output.Results = io.Discard
+	a, err := archiver.New(ledger, archiver.Options{Address: address, Store: store, Output: output})
+	if err != nil {
+		return err
+	}
+	return a.RoundWhenUnlocked(ctx)
+}

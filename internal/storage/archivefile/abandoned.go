@@ -1,0 +1,132 @@
+package archivefile
+
+import (
+	"context"
+	"slices"
+
+	"juno"
+	"juno/internal/storage/lineage"
+	"juno/objects"
+)
+
+// FirstWriter names the ledger's first writer, which has no id.
+const FirstWriter = "first"
+
+// Abandoned is a run of files that the winning timeline hides. For example, the old primary's
+// upload of entries 5 to 9 has arrived after a promotion at entry 4.
+type Abandoned struct {
+	// Writer has begun the timeline whose folder has the files; zero for the first.
+	Writer lineage.Writer
+	// First is the first entry of the files, and Last the position that their certificate claims.
+	First juno.Index
+	Last  juno.Pos
+	// Timeline shows the history that ends with the files.
+	Timeline *Timeline
+}
+
+// WriterName returns the value of juno restore --writer that selects the files.
+func (a Abandoned) WriterName() string {
+	if a.Writer.First == 0 {
+		return FirstWriter
+	}
+	return a.Writer.String()
+}
+
+// LateError is files of a timeline that overlap others, and differ from a directory's log.
+type LateError struct {
+	error
+	Parts []Part
+}
+
+// NewLateError returns an error that names such files for errors.As.
+func NewLateError(err error, parts ...Part) error { return &LateError{err, parts} }
+
+// Unwrap serves errors.Is.
+func (e *LateError) Unwrap() error { return e.error }
+
+// Abandoned returns the files that the winning timeline hides, the newest timeline's first. Within
+// a folder, the run that reaches furthest comes first.
+func (t *Timeline) Abandoned(ctx context.Context, at objects.Store) (found []Abandoned, _ error) {
+	if len(claims(t.ledger, t.shared)) == 0 {
+		return nil, nil
+	}
+	all, err := t.all(ctx, at)
+	if err != nil {
+		return nil, err
+	}
+	for _, other := range all[1:] {
+		hidden, err := t.hiddenOf(ctx, at, other)
+		if err != nil {
+			return nil, err
+		}
+		runs, err := other.runsOf(ctx, at, hidden)
+		if err != nil {
+			return nil, err
+		}
+		found = append(found, runs...)
+	}
+	return found, nil
+}
+
+// hiddenOf returns the files in the folder of another timeline that t does not show.
+func (t *Timeline) hiddenOf(
+	ctx context.Context, at objects.Store, other *Timeline,
+) ([]Part, error) {
+	// A late file before the branch point is among the last ones, because the next round branches.
+	const earlierParts = 16
+	var last juno.Pos
+	for _, f := range t.folders() {
+		if f.Writer == other.Writer() {
+			last = f.Last
+		}
+	}
+	from := last.Index
+	if other.Record != nil {
+		from = max(from, other.Record.BranchPoint())
+	}
+	folder := folderOf(t.ledger, other.Writer())
+	l, err := ListBack(ctx, Pin(at, other), t.ledger, from, 0, func(l *Listing) bool {
+		return len(l.Parts) > earlierParts && l.Parts[earlierParts].From <= from
+	})
+	if err != nil {
+		return nil, err
+	}
+	parts := slices.DeleteFunc(l.Parts, func(p Part) bool { return !p.isIn(folder) })
+	early := slices.DeleteFunc(slices.Clone(parts), func(p Part) bool {
+		return p.To-1 > last.Index
+	})
+	shown, err := t.selectParts(ctx, at, early, last)
+	return slices.DeleteFunc(parts, func(p Part) bool { return slices.Contains(shown, p) }), err
+}
+
+// runsOf joins some files of a timeline's folder to runs that continue each other by name.
+func (t *Timeline) runsOf(
+	ctx context.Context, at objects.Store, parts []Part,
+) (runs []Abandoned, _ error) {
+	slices.SortStableFunc(parts, compareEnds)
+	firstOf := map[juno.Index]juno.Index{} // by the entry after a run
+	continued := map[juno.Index]bool{}
+	for _, p := range parts {
+		first, continues := firstOf[p.From]
+		if !continues {
+			first = p.From
+		}
+		firstOf[p.To], continued[p.From] = first, true
+	}
+	for _, p := range slices.Backward(parts) {
+		if continued[p.To] {
+			continue
+		}
+		traced, err := p.trace(ctx, at, juno.Pos{})
+		if err != nil {
+			return nil, err
+		}
+		ended := *t
+		ended.end = juno.Pos{Index: p.To - 1}
+		if traced != nil && traced.Proven.Index == p.To-1 {
+			ended.end = traced.Proven
+		}
+		runs = append(runs, Abandoned{t.Writer(), firstOf[p.To], ended.end, &ended})
+	}
+	return runs, nil
+}

@@ -1,0 +1,454 @@
+package archivefile
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/storage/lineage"
+	"juno/internal/storage/relay"
+	"juno/objects"
+	"juno/snapshot"
+	"juno/verify"
+)
+
+// The rules of this file are those of docs/adr/0133-timelines.md.
+
+const (
+	// gapEntry is the entry that the gap marker is named for.
+	gapEntry = OnlyMarkers - 1
+	// recordsReadMax bounds the forged records that delay a reader.
+	recordsReadMax = 64
+)
+
+// Timeline is one history of a ledger in an archive: the files in the folder of the writer that a
+// promotion has chosen, and the files of its ancestors up to the branch point.
+type Timeline struct {
+	// Record is nil for the ledger's first timeline.
+	Record *Record
+	// Fault, unless nil, says that a record is lost or invalid, so that another timeline may be the
+	// real winner. It wraps snapshot.ErrCorrupt.
+	Fault error
+
+	ledger juno.ClusterID
+	// shared are the markers in the ledger's folder when the timeline was chosen.
+	shared []string
+	// unusable are the records that would outrank the timeline, and why each does not. The reason
+	// is errOverruled for a record that lacks a change of membership.
+	unusable map[rank]error
+	// end, unless zero, is the last entry of the timeline's own folder that is shown.
+	end juno.Pos
+}
+
+var errOverruled = errors.New("it lacks a change of membership")
+
+// Writer returns the writer that has begun the timeline; zero for the first.
+func (t *Timeline) Writer() lineage.Writer { return t.rank().writer }
+
+// Name returns the id of Writer; nothing for the first timeline.
+func (t *Timeline) Name() string { return ancestorText(t.Writer()) }
+
+func (t *Timeline) rank() rank {
+	if t.Record == nil {
+		return rank{}
+	}
+	return t.Record.rank()
+}
+
+// NextNumber returns the number of a record that outranks the timeline.
+func (t *Timeline) NextNumber() uint64 { return t.rank().number + 1 }
+
+// folderOf returns the folder of the timeline that a writer has begun.
+func folderOf(ledger juno.ClusterID, w lineage.Writer) string {
+	if w.First == 0 {
+		return ledger.String()
+	}
+	return fmt.Sprintf("%s/%s/%s", timelinesFolder, ledger, w)
+}
+
+// NewPart returns a part in the timeline's own folder.
+func (t *Timeline) NewPart(from, to juno.Index, state bool) Part {
+	return newPart(folderOf(t.ledger, t.Writer()), from, to, state)
+}
+
+// isOfWriter reports whether a marker is about a writer, and so belongs to one timeline. All other
+// markers, such as halts, apply to every timeline.
+func (t *Timeline) isOfWriter(marker string) bool {
+	name := strings.TrimPrefix(marker, t.ledger.String()+"/")
+	return strings.HasPrefix(name, "writer-") || strings.HasPrefix(name, "fence-")
+}
+
+// Locate returns the object that holds a marker of a Listing.
+func (t *Timeline) Locate(marker string) string {
+	if !t.isOfWriter(marker) {
+		return marker
+	}
+	return folderOf(t.ledger, t.Writer()) + strings.TrimPrefix(marker, t.ledger.String())
+}
+
+// Has reports whether the ledger's own folder had an object when the timeline was chosen.
+func (t *Timeline) Has(name string) bool { return slices.Contains(t.shared, name) }
+
+// IsDamaged reports whether the timeline's record is remembered, and the archive has other bytes
+// under its name.
+func (t *Timeline) IsDamaged() bool { return t.unusable[t.rank()] != nil }
+
+// IsStored reports whether the archive had the timeline's record, if it needs one.
+func (t *Timeline) IsStored() bool {
+	return t.Record == nil || (t.Has(t.Record.Name()) && !t.IsDamaged())
+}
+
+// IsClaimedBy reports whether the archive had an object that is named like a writer's record.
+func (t *Timeline) IsClaimedBy(w lineage.Writer) bool {
+	return slices.ContainsFunc(claims(t.ledger, t.shared), func(r rank) bool {
+		return r.writer == w
+	})
+}
+
+// claims returns the ranks that the names of records claim, the highest first.
+func claims(ledger juno.ClusterID, markers []string) (all []rank) {
+	for _, name := range markers {
+		if r, ok := parseRank(name, ledger, recordPrefix); ok {
+			all = append(all, r)
+		}
+	}
+	slices.SortFunc(all, func(a, b rank) int { return b.compare(a) })
+	return all
+}
+
+// gapMarker returns the name of the object that makes releases without timelines report a gap. They
+// would otherwise take the abandoned end of the first timeline for the ledger.
+func gapMarker(ledger juno.ClusterID) string {
+	return New(ledger, gapEntry, gapEntry+1, false).Name
+}
+
+// Announce uploads whatever must precede the files of a timeline, unless the archive had it.
+func (t *Timeline) Announce(ctx context.Context, at objects.Store) error {
+	if t.Record == nil {
+		return nil
+	}
+	// The record comes first, so that an interrupted promotion leaves no gap.
+	if name := t.Record.Name(); !t.Has(name) {
+		if err := Put(ctx, at, name, t.Record.Bytes()); err != nil {
+			return err
+		}
+	}
+	if t.Has(gapMarker(t.ledger)) {
+		return nil
+	}
+	return Mark(ctx, at, gapMarker(t.ledger), "this archive has timelines: read it with juno "+
+		"0.9.0 or a later release")
+}
+
+// NoteEpochs stores the changes of membership that a timeline is about to archive, unless its
+// record has them. A reader then need not open every timeline to learn of a replaced key.
+func (t *Timeline) NoteEpochs(ctx context.Context, at objects.Store, all []juno.EpochChange) error {
+	if t.Record == nil || len(all) <= len(t.Record.Epochs) {
+		return nil
+	}
+	name := fmt.Sprintf("%s.%d", t.rank().name(t.ledger, membershipPrefix), len(all))
+	if t.Has(name) {
+		return nil
+	}
+	return Put(ctx, at, name, juno.AppendEpochChanges(nil, all))
+}
+
+// Winner returns the timeline that counts. A directory passes the newest record that it has seen,
+// which counts even if the archive has lost it. Other callers pass nil.
+func Winner(
+	ctx context.Context, at objects.Store, ledger juno.ClusterID, remembered *Record,
+) (*Timeline, error) {
+	c, err := newChooser(ctx, at, ledger)
+	if err != nil {
+		return nil, err
+	}
+	return c.winner(ctx, remembered)
+}
+
+// chooser reads the records of one ledger.
+type chooser struct {
+	at     objects.Store
+	ledger juno.ClusterID
+	shared []string // the markers in the ledger's folder
+	// changes are the memberships that the archive proves, by ascending rank; nil until read.
+	changes []change
+}
+
+// change is the newest memberships that a timeline, or one of lower rank, has archived.
+type change struct {
+	rank
+	members *verify.Memberships
+}
+
+func newChooser(ctx context.Context, at objects.Store, ledger juno.ClusterID) (*chooser, error) {
+	at = unwrap(at)
+	shared, err := listMarkers(ctx, at, ledger.String())
+	return &chooser{at: at, ledger: ledger, shared: shared}, err
+}
+
+func (c *chooser) timeline(r *Record) *Timeline {
+	return &Timeline{Record: r, ledger: c.ledger, shared: c.shared, unusable: map[rank]error{}}
+}
+
+func (c *chooser) winner(ctx context.Context, remembered *Record) (*Timeline, error) {
+	t, ranks := c.timeline(nil), claims(c.ledger, c.shared)
+	if len(ranks) == 0 && t.Has(gapMarker(c.ledger)) {
+		t.Fault = faultError{fmt.Errorf("the archive has lost its promotion record, so its newest "+
+			"entries are hidden (%s). The primary's next round uploads the record again",
+			gapMarker(c.ledger))}
+	}
+	ranks = ranks[:min(len(ranks), recordsReadMax)]
+	if remembered != nil && !slices.Contains(ranks, remembered.rank()) {
+		ranks = append(ranks, remembered.rank())
+		slices.SortFunc(ranks, func(a, b rank) int { return b.compare(a) })
+	}
+	for _, claim := range ranks {
+		r, invalid, err := c.read(ctx, claim)
+		if err != nil {
+			return nil, err
+		}
+		if invalid != nil {
+			t.noteInvalid(claim, invalid)
+		}
+		if r == nil && remembered != nil && claim == remembered.rank() {
+			r = remembered
+		}
+		if r == nil {
+			continue
+		}
+		proven, err := c.provenBelow(ctx, r.Genesis, r.Ancestors, claim)
+		if err != nil {
+			return nil, err
+		}
+		if HasChanges(r.members, proven) {
+			t.Record = r
+			break
+		}
+		t.unusable[claim] = errOverruled // its key may have been stolen and replaced
+	}
+	return t, nil
+}
+
+func (t *Timeline) noteInvalid(claim rank, reason error) {
+	t.unusable[claim] = reason
+	if t.Fault == nil {
+		t.Fault = faultError{fmt.Errorf("the promotion record %s is forged or damaged (%s), so "+
+			"the archive may hide a later timeline", claim.name(t.ledger, recordPrefix),
+			juno.Clean(reason.Error()))}
+	}
+}
+
+// faultError wraps snapshot.ErrCorrupt without having its words in the message.
+type faultError struct{ error }
+
+// Unwrap serves errors.Is.
+func (faultError) Unwrap() error { return snapshot.ErrCorrupt }
+
+// read returns a verified record, or why the object is none. Both are nil if the archive had no
+// such object. The last error is a failure of the store.
+func (c *chooser) read(ctx context.Context, claim rank) (_ *Record, invalid, failure error) {
+	name := claim.name(c.ledger, recordPrefix)
+	if !slices.Contains(c.shared, name) {
+		return nil, nil, nil
+	}
+	b, invalid, failure := c.readSmall(ctx, name)
+	if invalid != nil || failure != nil {
+		return nil, invalid, failure
+	}
+	r, err := VerifyRecord(b, c.ledger)
+	if err == nil && r.rank() != claim {
+		return nil, errors.New("it is the record of another promotion"), nil
+	}
+	return r, err, nil
+}
+
+// readSmall returns the bytes of a marker. An object that can never be read is invalid, because it
+// would otherwise stop every round.
+func (c *chooser) readSmall(ctx context.Context, name string) (_ []byte, invalid, failure error) {
+	if IsBucket(c.at.String()) { // see Open
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, AnswerWithin)
+		defer cancel()
+	}
+	b, err := objects.ReadFile(ctx, c.at, name, RecordBytesMax)
+	if errors.As(err, new(interface{ TooLong() })) || IsCold(err) ||
+		errors.Is(err, fs.ErrPermission) {
+		return nil, err, nil
+	}
+	return b, nil, err
+}
+
+// provenBelow returns the newest memberships that the timelines below a rank have archived.
+// ancestors, which may be nil, tell where the files of the first timeline end.
+func (c *chooser) provenBelow(
+	ctx context.Context, g *juno.Genesis, ancestors []Ancestor, below rank,
+) (proven *verify.Memberships, err error) {
+	if c.changes == nil {
+		if c.changes, err = c.readChanges(ctx, g, ancestors); err != nil {
+			return nil, err
+		}
+	}
+	for _, archived := range c.changes {
+		if archived.compare(below) < 0 {
+			proven = archived.members
+		}
+	}
+	return proven, nil
+}
+
+func (c *chooser) readChanges(
+	ctx context.Context, g *juno.Genesis, ancestors []Ancestor,
+) ([]change, error) {
+	proven, err := c.membersOfFirst(ctx, g, ancestors)
+	if err != nil {
+		return nil, err
+	}
+	var marked []change
+	for _, name := range c.shared {
+		stem, _, _ := strings.Cut(name, ".")
+		r, ok := parseRank(stem, c.ledger, membershipPrefix)
+		if !ok || len(marked) == recordsReadMax {
+			continue
+		}
+		b, _, err := c.readSmall(ctx, name)
+		if err != nil {
+			return nil, err
+		}
+		epochs, _ := juno.ParseEpochChanges(b) // junk proves no change
+		if members, err := Members(g, c.ledger, epochs); err == nil {
+			marked = append(marked, change{r, members})
+		}
+	}
+	slices.SortFunc(marked, func(a, b change) int { return a.compare(b.rank) })
+	all := []change{{members: proven}}
+	for _, next := range marked {
+		// The changes of a timeline that lacks earlier ones do not count, because it is overruled.
+		if HasChanges(next.members, proven) {
+			all, proven = append(all, next), next.members
+		}
+	}
+	return all, nil
+}
+
+// membersOfFirst returns the memberships in the newest readable file of the first timeline. Earlier
+// releases write there, and they store no marker for a change.
+func (c *chooser) membersOfFirst(
+	ctx context.Context, g *juno.Genesis, ancestors []Ancestor,
+) (*verify.Memberships, error) {
+	first := Pin(c.at, c.timeline(nil))
+	var parts []Part
+	if len(ancestors) == 0 {
+		parts = newest(ctx, first, c.ledger)
+	} else if l, err := ListAround(ctx, first, c.ledger, ancestors[0].Last.Index); err != nil {
+		return nil, err
+	} else {
+		parts = l.Parts
+	}
+	slices.SortStableFunc(parts, compareEnds)
+	for _, p := range slices.Backward(parts[max(0, len(parts)-triesMax):]) {
+		var epochs []juno.EpochChange
+		t := relay.Trace(nil)
+		t.Ended = func(e juno.EpochChange) { epochs = append(epochs, e) }
+		_, _, err := relay.Prologue(func(to relay.Receiver) error {
+			return p.Read(ctx, c.at, to, nil)
+		}, t)
+		if IsUndelivered(err) && !IsCold(err) && !errors.Is(err, fs.ErrPermission) {
+			return nil, err
+		}
+		if members, errEpochs := Members(g, c.ledger, epochs); err == nil && errEpochs == nil {
+			return members, nil
+		}
+	}
+	return Members(g, c.ledger, nil)
+}
+
+// Members returns the newest memberships that the timeline, or one of lower rank, has archived. A
+// record that lacks them would be overruled.
+func (t *Timeline) Members(
+	ctx context.Context, at objects.Store, g *juno.Genesis,
+) (*verify.Memberships, error) {
+	c := &chooser{at: unwrap(at), ledger: t.ledger, shared: t.shared}
+	var ancestors []Ancestor
+	if t.Record != nil {
+		ancestors = t.Record.Ancestors
+	}
+	return c.provenBelow(ctx, g, ancestors, rank{number: t.NextNumber()})
+}
+
+// all returns every timeline that has a verified record, and the first. The winner comes first, and
+// the others by descending rank.
+func (t *Timeline) all(ctx context.Context, at objects.Store) ([]*Timeline, error) {
+	c := &chooser{at: unwrap(at), ledger: t.ledger, shared: t.shared}
+	all, invalid := []*Timeline{t}, 0
+	for _, claim := range claims(t.ledger, t.shared) {
+		seen := func(other *Timeline) bool { return other.Writer() == claim.writer }
+		if slices.ContainsFunc(all, seen) || invalid == recordsReadMax {
+			continue
+		}
+		switch r, _, err := c.read(ctx, claim); {
+		case err != nil:
+			return nil, err
+		case r == nil:
+			invalid++
+		default:
+			all = append(all, c.timeline(r))
+		}
+	}
+	if t.Record != nil {
+		all = append(all, c.timeline(nil))
+	}
+	return all, nil
+}
+
+// RecordOf returns the newest verified record of a writer, whether or not it wins; nil if there is
+// none. t is the winner.
+func (t *Timeline) RecordOf(
+	ctx context.Context, at objects.Store, w lineage.Writer,
+) (*Record, error) {
+	if t.Writer() != w && !t.IsClaimedBy(w) {
+		return nil, nil
+	}
+	all, err := t.all(ctx, at)
+	for _, other := range all {
+		if other.Writer() == w {
+			return other.Record, nil
+		}
+	}
+	return nil, err
+}
+
+// Begin returns the timeline of a record that was just signed, and outranks t.
+func (t *Timeline) Begin(r *Record) *Timeline {
+	return &Timeline{Record: r, ledger: t.ledger, shared: t.shared}
+}
+
+// Upto returns the ancestors of a timeline that continues this one after one of its parts, whose
+// last entry is given.
+func (t *Timeline) Upto(p Part, last juno.Pos) (ancestors []Ancestor) {
+	for _, f := range t.folders() {
+		if p.isIn(folderOf(t.ledger, f.Writer)) {
+			return append(ancestors, Ancestor{f.Writer, last})
+		}
+		if f.Last.Index >= last.Index {
+			f.Last = last
+		}
+		ancestors = append(ancestors, f)
+	}
+	return ancestors
+}
+
+// folders returns the ancestors, and then the timeline itself.
+func (t *Timeline) folders() []Ancestor {
+	own := Ancestor{t.Writer(), t.end}
+	if t.end.Index == 0 {
+		own.Last.Index = unlimited
+	}
+	if t.Record == nil {
+		return []Ancestor{own}
+	}
+	return append(slices.Clip(t.Record.Ancestors), own)
+}

@@ -1,0 +1,95 @@
+package takeover
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+)
+
+// promote returns the command that makes a directory the primary of the compared archive.
+func (c *Comparison) promote(dir string) string {
+	if c.configured {
+		return "juno promote " + dir
+	}
+	return fmt.Sprintf("juno promote %s --archive %s", dir, c.archive)
+}
+
+// abandon returns the command that keeps the directory's history, whatever the archive has.
+func (c *Comparison) abandon() string { return c.promote(c.dir) + " --abandon" }
+
+// keep is the remedy that keeps this history. A cluster has no timelines.
+func (c *Comparison) keep() string {
+	if c.alone {
+		return "stop both directories and run: " + c.abandon()
+	}
+	return fmt.Sprintf("copy the archive's files that end before entry %d to a new location, "+
+		"set archive to that and restart", cmp.Or(c.Fork, c.Tip+1))
+}
+
+// switchOver is the remedy that makes a directory the primary, after commands that prepare it. It
+// begins with a round of the other writer, whose newest entries are only there.
+func (c *Comparison) switchOver(dir string, prepare ...string) string {
+	steps := append([]string{"juno archive OTHER --to " + c.archive}, prepare...)
+	return "stop the other writer, whose directory is OTHER, and run: " +
+		strings.Join(append(steps, c.promote(dir)), " && ") +
+		". If OTHER is lost, leave out the first command"
+}
+
+// catchUp is the remedy for a directory whose log the archive continues.
+func (c *Comparison) catchUp() string {
+	if c.stray(c.Tip+1).First > 0 { // a promotion appends no entries of such a writer
+		return c.switchOver(c.dir, c.scrub())
+	}
+	return c.switchOver(c.dir)
+}
+
+func (c *Comparison) scrub() string { return "juno scrub " + c.dir + " --from " + c.archive }
+
+// adopt is the remedy for a directory that has entries which the archive's history lacks.
+func (c *Comparison) adopt() string {
+	if !c.alone {
+		return "juno recover, with the archive as the only source"
+	}
+	keys := c.dir
+	if c.overruled {
+		keys = "OTHER"
+	}
+	restore := "juno restore " + c.archive + " NEWDIR --keys " + keys
+	if w, taken := c.writers.Of(c.Fork); taken && len(c.writers.Confirming(w)) == 0 {
+		restore += " --writer " + w.String()
+	}
+	return c.switchOver("NEWDIR", restore)
+}
+
+// waysOut names the remedies of a fork.
+func (c *Comparison) waysOut() string {
+	switch {
+	case c.fenced():
+		return "Another copy has taken over with juno resume, so do not write here. To fail " +
+			"back, " + c.adopt() + ". Only if that copy was a mistake, " + c.keep()
+	case c.awaitsRecord() && c.stray(c.Fork).First == 0:
+		return fmt.Sprintf("The next round completes the promotion, and abandons those entries: "+
+			"juno archive %s --to %s", c.dir, c.archive)
+	}
+	return "To keep this history, " + c.keep() + ". To keep the archive's: " + c.adopt()
+}
+
+// describeFence is Describe for a directory that a record or a fence file has fenced.
+func (c *Comparison) describeFence() string {
+	w := c.fencedBy
+	if c.listed && (c.lost || !c.isBranched()) {
+		return fmt.Sprintf("another copy has taken over at entry %d, and the archive %s lacks its "+
+			"entries, so do not write to %s. Run juno archive beside that copy, and send it the "+
+			"later commands again. Only if that copy was a mistake or is lost, %s", w.First,
+			c.archive, c.dir, c.keep())
+	}
+	found, failBack := "", c.catchUp()
+	if first := c.FirstAbandoned(); first > 0 {
+		found = fmt.Sprintf(" Its entries %d to %d are abandoned: list them with juno log, and "+
+			"send the real commands again.", first, c.Tip)
+		failBack = c.adopt()
+	}
+	return fmt.Sprintf("another copy has taken over at entry %d, as writer %s of the archive %s, "+
+		"so do not write to %s.%s To make it the primary, %s. Only if that copy was a mistake, %s",
+		w.First, w, c.archive, c.dir, found, failBack, c.keep())
+}

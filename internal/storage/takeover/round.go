@@ -1,0 +1,292 @@
+package takeover
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/storage/archivefile"
+	"juno/internal/storage/lineage"
+	"juno/internal/storage/relay"
+	"juno/objects"
+	"juno/snapshot"
+)
+
+// Round is where an archive round of the only voter writes.
+type Round struct {
+	Address string
+	// Store is that location. All uploads use it, because a store in a folder locks out any other.
+	Store   objects.Store
+	NodeKey func() (juno.PrivateKey, error)
+	// Note is told when the round begins a timeline.
+	Note func(text string)
+}
+
+// Enter returns the store for the files of a round, which shows the directory's timeline. It first
+// begins a timeline if the directory's order needs one. It fails if a promotion has fenced the
+// directory.
+func (g *Guard) Enter(ctx context.Context, r Round) (objects.Store, error) {
+	t, err := archivefile.Winner(ctx, r.Store, g.Ledger, g.remembered(r.Address))
+	if err != nil {
+		return nil, err
+	}
+	own, order := lineage.Read(g.FS, g.Dir), lineage.ReadOrder(g.FS, g.Dir)
+	doubtful := t.Record != nil && (!own.MayInclude(t.Writer()) || g.known().Proven > 0)
+	if doubtful || needsRecord(t, own, order, g.Ledger, g.isConfigured(r.Address)) {
+		// An ordinary round does without this comparison, because it compares its own files.
+		switch s := g.searchAgain(ctx, r.Address); {
+		case s.fenced():
+			return nil, errors.New(s.Describe())
+		case !s.listed:
+			return nil, s.Err
+		case s.awaitsRecord():
+			return s.branch(ctx, r)
+		default:
+			t = s.timeline
+		}
+	}
+	return g.enter(ctx, r, t)
+}
+
+// enter uploads whatever must precede the files of a timeline.
+func (g *Guard) enter(
+	ctx context.Context, r Round, t *archivefile.Timeline,
+) (objects.Store, error) {
+	if err := t.Announce(ctx, r.Store); err != nil {
+		return nil, err
+	}
+	if g.isOwn(r.Address) {
+		_ = g.rememberTimeline(t) // an archiver needs no write access
+	}
+	w := t.Writer()
+	if name := w.FenceName(g.Ledger); w.First > 0 && !t.Has(name) && g.canSign(r) {
+		if err := r.putSigned(ctx, name, name); err != nil {
+			return nil, err
+		}
+	}
+	r.Store = archivefile.Pin(r.Store, t)
+	return r.Store, g.identify(ctx, r)
+}
+
+func (g *Guard) canSign(r Round) bool {
+	_, err := r.NodeKey()
+	return err == nil
+}
+
+// Resolve follows a round that has failed. If entries of another writer were in the way, a
+// directory with an order abandons them, and the round is to be repeated with the returned store.
+// Otherwise the error explains the failure.
+func (g *Guard) Resolve(ctx context.Context, r Round, failure error) (objects.Store, error) {
+	s := g.searchAgain(ctx, r.Address)
+	late, isLate := errors.AsType[*archivefile.LateError](failure)
+	if isLate && s.Fork == 0 && s.listed {
+		// The comparison has stopped at the newest file, which is the directory's own.
+		for _, p := range late.Parts {
+			s.judge(ctx, p)
+		}
+	}
+	conflicts := s.listed && (s.Fork > 0 || s.Behind())
+	switch {
+	case conflicts && !s.fenced() && s.order.Writer.First > 0 && !s.isOwnConflict():
+		return s.branch(ctx, r)
+	case s.Fork > 0 || s.overtaken() || s.fenced():
+		return nil, s.dispute(ctx, r.Store)
+	}
+	return nil, failure
+}
+
+// A writer's id does not tell a directory from a clone of it, and its first entry does not even
+// tell it from its predecessor: two directories begin with the same term start. So a resumed writer
+// stores the position of its first other entry, in the name LEDGER/writer-WRITER-wrote-INDEX-HASH.
+// A history with that entry is the work of this writer, in whichever directory.
+
+func identityPrefix(ledger juno.ClusterID, w lineage.Writer) string {
+	return w.ObjectName(ledger) + "-wrote-"
+}
+
+// identify stores that marker for a directory with an order, unless its writer has one.
+func (g *Guard) identify(ctx context.Context, r Round) error {
+	w := lineage.ReadOrder(g.FS, g.Dir).Writer
+	if w == g.identified || w.First == 0 {
+		return nil
+	}
+	first, found := g.firstOwnEntry(w)
+	if !found {
+		return nil
+	}
+	l, err := archivefile.List(ctx, r.Store, g.Ledger, archivefile.OnlyMarkers)
+	prefix := identityPrefix(g.Ledger, w)
+	marked := slices.ContainsFunc(l.Markers, func(name string) bool {
+		return strings.HasPrefix(name, prefix)
+	})
+	if err == nil && !marked && l.Timeline.Writer() != w {
+		name := fmt.Sprintf("%s%d-%s", prefix, first.Index, first.Hash)
+		err = archivefile.Mark(ctx, r.Store, l.Timeline.Locate(name), name)
+	}
+	if err == nil {
+		g.identified = w
+	}
+	return err
+}
+
+// firstOwnEntry returns the first committed entry of a writer that is no term start, if the log has
+// it.
+func (g *Guard) firstOwnEntry(w lineage.Writer) (_ juno.Pos, found bool) {
+	_, tip := g.Committed()
+	for index := w.First; index <= tip; index++ {
+		e, err := g.Entry(index)
+		if err != nil {
+			break
+		}
+		if e.Type != juno.EntryTermStart {
+			at, err := g.Pos(index)
+			return at, err == nil
+		}
+	}
+	return juno.Pos{}, false
+}
+
+// isOwnConflict reports whether the entries that the log lacks may be of the directory's own
+// writer: of a clone, or of this directory before its volume was rolled back. That directory may be
+// the one that the applications use, so only an operator may abandon them.
+func (s *search) isOwnConflict() bool {
+	w := s.order.Writer
+	if s.timeline.Writer() == w || w.First <= s.start {
+		return true
+	}
+	first, found := s.guard.firstOwnEntry(w)
+	if found && cmp.Or(s.Fork, s.Tip+1) > first.Index {
+		return true
+	}
+	prefix := identityPrefix(s.ledger, w)
+	return slices.ContainsFunc(s.markers, func(name string) bool {
+		position, ok := strings.CutPrefix(name, prefix)
+		return ok && position != fmt.Sprintf("%d-%s", first.Index, first.Hash)
+	})
+}
+
+// branch signs and stores a record for the directory's order, and enters its timeline.
+func (s *search) branch(ctx context.Context, r Round) (objects.Store, error) {
+	g, w := s.guard, s.order.Writer
+	record := &archivefile.Record{
+		Number: s.timeline.NextNumber(), Genesis: g.Genesis, Writers: s.own,
+	}
+	earlier, err := s.timeline.RecordOf(ctx, s.store, w)
+	if earlier != nil {
+		// The files in the writer's folder continue from the branch point of its first record.
+		record.Ancestors = earlier.Ancestors
+	} else if err == nil {
+		record.Ancestors, err = s.findAncestors(ctx)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if s.stray(record.BranchPoint()).First > 0 {
+		// A copy that has taken over by a write may be the one that the applications use.
+		return nil, s.dispute(ctx, r.Store)
+	}
+	if err := g.sign(record, r); err != nil {
+		return nil, fmt.Errorf("a round that begins a timeline needs the node's key: %w", err)
+	}
+	if err := s.timeline.Begin(record).Announce(ctx, r.Store); err != nil {
+		return nil, err
+	}
+	// Another promotion may have won meanwhile, or an earlier upload may have taken the name.
+	now := g.searchAgain(ctx, r.Address)
+	switch {
+	case now.fenced():
+		return nil, errors.New(now.Describe())
+	case !now.listed:
+		return nil, now.Err
+	case now.timeline.Writer() != w:
+		return nil, fmt.Errorf("the promotion record %s has not won: repeat the command",
+			record.Name())
+	}
+	r.Note(fmt.Sprintf("%s begins a timeline after entry %d, so other directories are fenced",
+		g.Dir, now.timeline.Record.BranchPoint()))
+	return g.enter(ctx, r, now.timeline)
+}
+
+func (g *Guard) sign(record *archivefile.Record, r Round) (err error) {
+	if record.Epochs, err = g.Epochs(); err != nil {
+		return err
+	}
+	key, err := r.NodeKey()
+	if err != nil {
+		return err
+	}
+	return record.Sign(key)
+}
+
+// findAncestors returns the timelines that supply the entries up to the last file that agrees with
+// the log.
+func (s *search) findAncestors(ctx context.Context) ([]archivefile.Ancestor, error) {
+	ancestors, compared, err := s.ancestorsIn(ctx, archivefile.Pin(s.store, s.timeline))
+	if err != nil || compared || s.start == 0 {
+		return ancestors, err
+	}
+	// The log may have dropped entries that only its own timeline has.
+	start, err := s.guard.Pos(s.start)
+	if err != nil {
+		return nil, err
+	}
+	ancestors, _, err = s.ancestorsIn(ctx, archivefile.Through(s.store, s.ledger, start))
+	return ancestors, err
+}
+
+// ancestorsIn is findAncestors in one timeline. If no file that the log reaches agrees with it, the
+// branch point is the end of the last earlier file, and compared is false.
+func (s *search) ancestorsIn(
+	ctx context.Context, at objects.Store,
+) (ancestors []archivefile.Ancestor, compared bool, failure error) {
+	tried, differing := map[string]bool{}, 0
+	_, err := archivefile.ListBack(ctx, at, s.ledger, s.Tip, 0, func(l *archivefile.Listing) bool {
+		parts := slices.SortedStableFunc(slices.Values(l.Parts), func(a, b archivefile.Part) int {
+			return cmp.Compare(b.To, a.To)
+		})
+		for _, p := range parts {
+			// After a long fork, the newest files say nothing that the comparison has not found.
+			forked := s.Fork > 0 && p.To > s.Fork && differing >= triesMax
+			if tried[p.Name] || p.To-1 > s.Tip || forked {
+				continue
+			}
+			tried[p.Name] = true
+			last, agrees := juno.Pos{Index: p.To - 1}, true
+			if compared = last.Index >= s.start; compared {
+				last, agrees, failure = s.agreesAtEnd(ctx, p)
+			}
+			if agrees {
+				ancestors = l.Timeline.Upto(p, last)
+			}
+			if agrees || failure != nil {
+				return true
+			}
+			differing++
+		}
+		return false
+	})
+	return ancestors, compared && ancestors != nil, cmp.Or(err, failure)
+}
+
+// agreesAtEnd reports whether a file ends with the entry that the log has at that index, and
+// returns that entry. The error is a failure of the store or of the log.
+func (s *search) agreesAtEnd(ctx context.Context, p archivefile.Part) (juno.Pos, bool, error) {
+	last, err := s.guard.Pos(p.To - 1)
+	if err != nil {
+		return last, false, err
+	}
+	t := relay.Trace(nil)
+	switch err := p.Read(ctx, s.store, t, nil); {
+	case archivefile.IsCold(err):
+		// It cannot be read for hours, and an old file was compared when it was new.
+		return last, s.Fork == 0 || p.To <= s.Fork, nil
+	case errors.Is(err, snapshot.ErrCorrupt):
+		return last, false, nil
+	default:
+		return last, err == nil && t.Proven == last, err
+	}
+}
