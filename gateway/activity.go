@@ -7,6 +7,7 @@ import (
 
 	"juno/internal/access/activity"
 	"juno/internal/access/caller"
+	"juno/internal/sys/budget"
 	"juno/internal/sys/inside"
 )
 
@@ -53,14 +54,16 @@ func (g *Gateway) register(request *http.Request, r *route) (_ *http.Request, do
 	}
 }
 
-// endedBy returns why Tokens.Replace or another session has ended a request, or nil. The context
-// may be nil.
+// endedBy returns why Tokens.Replace, the budget or another session has ended a request, or nil.
+// The context may be nil.
 func endedBy(ctx context.Context) error {
 	if ctx == nil || ctx.Err() == nil {
 		return nil
 	}
-	switch cause := context.Cause(ctx); cause {
-	case caller.ErrRevoked, errReadCanceled, errWriteCanceled:
+	cause := context.Cause(ctx)
+	_, evicted := cause.(*budget.Refusal)
+	if evicted || cause == caller.ErrRevoked || cause == errReadCanceled ||
+		cause == errWriteCanceled {
 		return cause
 	}
 	return nil

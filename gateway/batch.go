@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/access/caller"
 	"juno/internal/command"
 	"juno/internal/command/journal"
 	"juno/internal/command/submit"
@@ -33,17 +34,27 @@ type batch struct {
 
 // place is the share of a request in the memory for large batches.
 type place struct {
-	places  chan struct{}
+	places  *queryPlaces
+	token   string
+	memory  *requestMemory
 	release func()
 }
 
-// grow takes one of the places when a batch has become large.
+func (g *Gateway) newPlace(r *http.Request) place {
+	return place{places: g.largeBatches, token: caller.From(r.Context()).Token, memory: memoryOf(r)}
+}
+
+// grow reserves the memory of a batch, and takes one of the places when it has become large.
 func (p *place) grow(textBytes int) (err error) {
 	if p.release == nil && textBytes > largeBatchBytes {
-		p.release, err = take(p.places, "large batches")
+		if p.release, err = p.places.take(p.token); err != nil {
+			return err
+		}
 	}
-	return err
+	return p.reserve(batchFactor * textBytes)
 }
+
+func (p *place) reserve(bytes int) error { return p.memory.commands.Grow(p.memory.ctx, bytes) }
 
 func (p *place) leave() {
 	if p.release != nil {

@@ -22,7 +22,7 @@ const (
 
 // applyEach is POST /v1/batches/each.
 func (g *Gateway) applyEach(w http.ResponseWriter, r *http.Request) error {
-	s := submission{place: place{places: g.largeBatches}}
+	s := submission{place: g.newPlace(r)}
 	defer s.place.leave()
 	switch body, field, err := openBatch(r); {
 	case field == "batch":

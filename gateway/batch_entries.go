@@ -30,7 +30,7 @@ func (g *Gateway) postAll(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	s := submission{key: key, place: place{places: g.largeBatches}}
+	s := submission{key: key, place: g.newPlace(r)}
 	defer s.place.leave()
 	all, err := s.readBatch(r)
 	if err != nil {

@@ -38,7 +38,7 @@ func TestSignedBatchMistakes(t *testing.T) {
 	}
 	large := signedBody(s.signedBatch(key, slices.Repeat([]string{cent}, 30_000)...))
 	for range largeBatchesMax {
-		s.largeBatches <- struct{}{}
+		_, _ = s.largeBatches.take("")
 	}
 	before := s.count(logLength)
 	for _, c := range []struct {

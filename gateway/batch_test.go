@@ -158,11 +158,11 @@ func TestBatchBoundaries(t *testing.T) {
 func TestLargeBatchesAtOnce(t *testing.T) {
 	s, large := signingSite(t), repeated(entryOf("0", memoOf(60<<10)), 18)
 	for range largeBatchesMax - 1 {
-		s.largeBatches <- struct{}{}
+		_, _ = s.largeBatches.take("")
 	}
 	s.expect(batchRoute, large+"x", 400, "")
 	s.expect(batchRoute, large, 200, isApplied)
-	s.largeBatches <- struct{}{}
+	_, _ = s.largeBatches.take("")
 	s.expect(batchRoute, large, http.StatusTooManyRequests, "large batches")
 	s.expect(batchRoute, batchOf(entryOf("1", "")), 200, isApplied)
 }

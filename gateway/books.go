@@ -53,7 +53,7 @@ func (g *Gateway) serveWithoutLedger(routes []route) {
 func (g *Gateway) InternalKnows(_ inside.Key, r *http.Request) bool {
 	given := g.credentialOf(r)
 	if r.Method == http.MethodPost && r.URL.Path == "/token" {
-		r.Body = http.MaxBytesReader(nil, r.Body, bodyBytesMax)
+		r.Body = http.MaxBytesReader(nil, r.Body, formBytesMax)
 		_ = r.ParseForm() // a form that cannot be read has no token
 		given = formCredential(r)
 	}

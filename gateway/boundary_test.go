@@ -48,7 +48,7 @@ func TestRequestBoundaries(t *testing.T) {
 		t.Errorf("status %d for query 64, %d for query 65", at, above)
 	}
 	for range 255 {
-		s.followers <- struct{}{}
+		_, _ = s.followers.take("")
 	}
 	next, stop := s.follow("/v1/entries?follow=1")
 	defer stop()

@@ -17,6 +17,7 @@ import (
 	"juno/internal/access/caller"
 	"juno/internal/access/proxy"
 	"juno/internal/command/typed"
+	"juno/internal/sys/budget"
 	methods "juno/internal/sys/optional"
 )
 
@@ -58,6 +59,9 @@ const (
 	stuckAfterDefault   = 30 * time.Second
 	// bodyBytesMax is above the longest command in base64, and the longest statement.
 	bodyBytesMax = 2 << 20
+	// formBytesMax bounds the body of a caller who is not known yet, and so has no share of the
+	// memory. The sign-in form has only a token and a path.
+	formBytesMax = 64 << 10
 )
 
 // Gateway is an http.Handler over a ledger.
@@ -71,15 +75,16 @@ type Gateway struct {
 
 	queries      *queryPlaces
 	writeQueries *queryPlaces // for the lookups of writes
-	followers    chan struct{}
+	followers    *queryPlaces
 	reports      chan struct{}
-	largeBatches chan struct{}
-	tail         *tail        // of the log, for followers
-	journalTail  *tail        // for journal=all
-	pendingTail  *tail        // for pending=all
-	admissions   sync.Map     // of writes: an *admission for the name of each token
-	spooled      atomic.Int64 // bytes in all spools
+	largeBatches *queryPlaces
+	tail         *tail         // of the log, for followers
+	journalTail  *tail         // for journal=all
+	pendingTail  *tail         // for pending=all
+	admissions   sync.Map      // of writes: an *admission for the name of each token
+	spooled      *atomic.Int64 // bytes in all spools
 	registry     *activity.Registry
+	budget       *budget.Book // nil: no limits
 	repeats      repeats
 	rules        typed.Rules
 }
@@ -99,14 +104,15 @@ func newGateway(book string, ledger Ledger, o Options) *Gateway {
 	}
 	g := &Gateway{
 		ledger: ledger, options: o, book: book, id: ledger.Genesis().ID().String(),
-		queries: newQueryPlaces(o.QueriesMax), followers: make(chan struct{}, o.FollowersMax),
-		tail: newTail(ledger, lineForm{}), reports: make(chan struct{}, reportsMax),
+		queries:   newQueryPlaces(o.QueriesMax),
+		followers: newPlaces(o.FollowersMax, "followers of the log"),
+		tail:      newTail(ledger, lineForm{}), reports: make(chan struct{}, reportsMax),
 		journalTail:  newTail(ledger, lineForm{allJournal: true}),
 		pendingTail:  newTail(ledger, lineForm{allJournal: true, allPending: true}),
 		writeQueries: newQueryPlaces(o.QueriesMax),
-		largeBatches: make(chan struct{}, largeBatchesMax), registry: new(activity.Registry),
+		largeBatches: newPlaces(largeBatchesMax, "large batches"), registry: new(activity.Registry),
 	}
-	g.metrics = newMetrics(g)
+	g.spooled, g.metrics = new(atomic.Int64), newMetrics(g)
 	mux := http.NewServeMux()
 	for _, r := range slices.Concat(g.routes(), g.pages()) {
 		mux.Handle(r.pattern, g.route(r))
@@ -149,8 +155,11 @@ func (r *route) takesBatch() bool { return r.pattern == batchRoute || r.pattern 
 
 // bodyLimit returns how many bytes the body of a request may have.
 func (r *route) bodyLimit() int64 {
-	if r.takesBatch() {
+	switch {
+	case r.takesBatch():
 		return batchBodyBytesMax
+	case r.role == RoleNone:
+		return formBytesMax
 	}
 	return bodyBytesMax
 }
@@ -216,6 +225,8 @@ func (g *Gateway) route(r route) http.Handler {
 		if err == nil {
 			var done func()
 			request, done = g.register(request, &r)
+			defer done()
+			request, done = g.openMemory(out, request, &r)
 			defer done()
 			out.request = request.Context()
 			defer out.interruptWhenEnded()()
@@ -349,16 +360,6 @@ func (r *response) Write(b []byte) (int, error) {
 
 // Unwrap is for http.ResponseController.
 func (r *response) Unwrap() http.ResponseWriter { return r.ResponseWriter }
-
-// take takes one of a number of places, or refuses.
-func take(places chan struct{}, what string) (func(), error) {
-	select {
-	case places <- struct{}{}:
-		return func() { <-places }, nil
-	default:
-		return nil, tooManyAtOnce(what)
-	}
-}
 
 func tooManyAtOnce(what string) error {
 	return &problem{

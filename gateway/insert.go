@@ -207,6 +207,9 @@ func (g *Gateway) addRows(ctx context.Context, s *submission, write *juno.Write)
 		if err := s.place.grow(size); err != nil {
 			return err
 		}
+		if err := s.place.reserve(transaction.RowsMemory(write, size)); err != nil {
+			return err
+		}
 	}
 	for _, note := range query.Wrap(rows).Notes() {
 		s.notes = append(s.notes, note.Text)

@@ -50,7 +50,7 @@ func newMetrics(g *Gateway) *metrics {
 	} else { // the figures of the process would tell a tenant about the others
 		own = prometheus.WrapRegistererWith(prometheus.Labels{"book": g.book}, own)
 	}
-	own.MustRegister(m.requests, m.seconds, m.commands, &nodeCollector{g},
+	own.MustRegister(m.requests, m.seconds, m.commands, &nodeCollector{g}, budgetCollector{g},
 		&queryCollector{gateway: g, process: g.book == ""}, tokenCollector{g.options.Tokens})
 	if g.options.Postgres != nil {
 		own.MustRegister(&postgresCollector{g.options.Postgres})

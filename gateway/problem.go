@@ -14,6 +14,7 @@ import (
 	writeoutcome "juno/internal/command/outcome"
 	"juno/internal/health"
 	"juno/internal/query"
+	"juno/internal/sys/budget"
 )
 
 // problem is what went wrong, as RFC 9457 has it. It is an error, too.
@@ -116,6 +117,7 @@ func problemOf(err error) *problem {
 	var q *juno.QueryError
 	var invalid *juno.RefusalError
 	var long *http.MaxBytesError
+	var full *budget.Refusal
 	switch {
 	case errors.As(err, &p):
 		return p
@@ -143,6 +145,11 @@ func problemOf(err error) *problem {
 			p.Status = http.StatusUnprocessableEntity
 		}
 		return p
+	case errors.As(err, &full):
+		return &problem{
+			Status: http.StatusTooManyRequests, Title: full.Message, Hint: full.Hint,
+			after: time.Second,
+		}
 	case errors.As(err, &long):
 		return &problem{
 			Status: http.StatusRequestEntityTooLarge,

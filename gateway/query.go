@@ -173,7 +173,8 @@ func checkJSON(r *http.Request) error {
 
 // unreadable returns the problem of a body that could not be decoded.
 func unreadable(err error) error {
-	if p := problemOf(err); p.Status == http.StatusRequestEntityTooLarge {
+	if p := problemOf(err); p.Status == http.StatusRequestEntityTooLarge ||
+		p.Status == http.StatusTooManyRequests {
 		return p
 	}
 	return bad("The body cannot be read: "+err.Error(), "GET /openapi.json describes it.")

@@ -2,19 +2,22 @@ package gateway
 
 import "sync"
 
-// queryPlaces limits concurrent queries. One token may take all places. A running query cannot give
-// its place back, so another token then gets its equal share on top: the second half as many, the
-// third a third.
+// queryPlaces limits concurrent queries, or other requests. One token may take all places. A
+// running query cannot give its place back, so another token then gets its equal share on top: the
+// second half as many, the third a third.
 type queryPlaces struct {
 	limit int
+	what  string // names the requests in a refusal
 
 	mu      sync.Mutex
 	taken   int
 	byToken map[string]int // without zeros
 }
 
-func newQueryPlaces(limit int) *queryPlaces {
-	return &queryPlaces{limit: limit, byToken: map[string]int{}}
+func newQueryPlaces(limit int) *queryPlaces { return newPlaces(limit, "queries") }
+
+func newPlaces(limit int, what string) *queryPlaces {
+	return &queryPlaces{limit: limit, what: what, byToken: map[string]int{}}
 }
 
 // take takes a place until done, or refuses.
@@ -22,7 +25,7 @@ func (p *queryPlaces) take(token string) (done func(), _ error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.taken >= p.limit && p.byToken[token]*len(p.byToken) >= p.limit {
-		return nil, tooManyAtOnce("queries")
+		return nil, tooManyAtOnce(p.what)
 	}
 	p.taken++
 	p.byToken[token]++

@@ -13,15 +13,14 @@ import (
 // that, so that a slow upload delays no other write, and parsed after it, so that a refusal is
 // cheap.
 func (g *Gateway) serveWrite(w http.ResponseWriter, r *http.Request, route *route) error {
-	rest := r.Body
+	rest, memory := r.Body, memoryOf(r)
 	if route.takesBatch() {
 		// A server that cannot extend the deadline keeps its own.
 		_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(batchReadWithin))
-		// Many clients read no response until they have sent their whole request.
-		defer func() { _, _ = io.Copy(io.Discard, rest) }()
 	}
+	defer memory.discardBody(rest)
 	var body bytes.Buffer
-	body.Grow(int(min(r.ContentLength, 2*weightMax)) + bytes.MinRead)
+	body.Grow(int(min(r.ContentLength, weightMax/4)) + bytes.MinRead)
 	// http.MaxBytesReader repeats an error, so the route reports it.
 	_, _ = body.ReadFrom(io.LimitReader(rest, bodyBytesMax))
 	r.Body = io.NopCloser(io.MultiReader(&body, rest))
@@ -36,7 +35,10 @@ func (g *Gateway) serveWrite(w http.ResponseWriter, r *http.Request, route *rout
 	}
 	answered := false
 	defer func() { writes.leave(weight, answered) }()
-	err := route.serve(w, r)
+	err := memory.beginParsing(route)
+	if err == nil {
+		err = route.serve(w, r)
+	}
 	answered = err == nil
 	return err
 }

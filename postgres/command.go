@@ -108,7 +108,7 @@ func (s *session) discard(c *dialect.Statement) error {
 		s.closePortals(true)
 	}
 	clear(s.statements)
-	s.bytes = 0
+	s.bytes, s.memory.statements = 0, 0
 	return nil
 }
 
@@ -170,6 +170,9 @@ func (s *session) set(c *dialect.Statement) error {
 	}
 	to, err := s.change(s.settings, name, value)
 	if err != nil {
+		return err
+	}
+	if err := s.reserveKept(counted("", to.memory)); err != nil {
 		return err
 	}
 	if name == settingIsolation {

@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -68,8 +69,9 @@ func (s *session) copyIn(p *portal) error {
 			"psql sends nothing of some UTF-16 files: save the file as UTF-8.")
 	}
 	err = addAllCopied(w, rowsOf(&o, data), format,
-		func() error { return s.tx.CheckRows(w, s.mode()) })
-	if _, tooLarge := errors.AsType[*transaction.Error](err); tooLarge {
+		func() error { return s.tx.CheckRows(s.life, w, s.mode()) })
+	if _, tooLarge := errors.AsType[*transaction.Error](err); tooLarge ||
+		errors.Is(err, juno.ErrBusy) {
 		return err
 	} else if err != nil {
 		return fail("22P04", "COPY %s, %v", c.Name, err).advise(nothingWritten)
@@ -123,7 +125,7 @@ func (s *session) copyData(ctx context.Context) ([]byte, error) {
 	for {
 		kind, body, err := s.in.next()
 		if err == nil {
-			err = context.Cause(ctx)
+			err = cmp.Or(context.Cause(ctx), s.in.refusal)
 		}
 		if err != nil {
 			return nil, err
@@ -133,6 +135,9 @@ func (s *session) copyData(ctx context.Context) ([]byte, error) {
 			if len(data)+len(body) > copyBytesMax {
 				return nil, fail("54000", "COPY of more than %d bytes", copyBytesMax).
 					advise("Nothing was written. Send it in several parts.")
+			}
+			if err := s.memory.message.Grow(ctx, copyCopies*(len(data)+len(body))); err != nil {
+				return nil, err
 			}
 			data = append(data, body...)
 		case 'c':

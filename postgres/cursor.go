@@ -29,6 +29,10 @@ func (s *session) declare(p *portal) error {
 		cursor.close()
 		return p.of.place(err)
 	}
+	if err := s.reserveKept(cursor.memory()); err != nil {
+		cursor.close()
+		return err
+	}
 	cursor.columns = slices.Clone(cursor.columns)
 	for i := range cursor.columns {
 		cursor.columns[i].binary = c.Binary
@@ -157,9 +161,13 @@ func (s *session) backward(
 		return 0, err
 	}
 	var rows [][]juno.Value
+	memory := 0
 	keep := func(out []byte, _ []column, row []juno.Value) ([]byte, error) {
 		rows = append(rows, slices.Clone(row))
-		return out, nil
+		for i := range row {
+			memory += valueMemory(&row[i])
+		}
+		return out, s.memory.message.Grow(s.life, memory)
 	}
 	if at > first {
 		if _, err := s.forward(cursor, at-first, keep); err != nil {

@@ -17,6 +17,7 @@ import (
 	"juno/internal/command/transaction"
 	"juno/internal/health"
 	"juno/internal/query"
+	"juno/internal/sys/budget"
 	"juno/postgres/dialect"
 )
 
@@ -92,6 +93,7 @@ func responseTo(err error) *pgproto3.ErrorResponse {
 	var q *juno.QueryError
 	var m *misplaced
 	var t *transaction.Error
+	var full *budget.Refusal
 	note := ""
 	for c := new(transaction.CommittedError); errors.As(err, &c); err = c.Err {
 		note = c.Note() + note
@@ -104,6 +106,8 @@ func responseTo(err error) *pgproto3.ErrorResponse {
 		r.Code, r.Message, r.Detail, r.Hint = t.State, t.Message, t.Detail, t.Hint
 	case errors.As(err, &f):
 		r.Code, r.Message, r.Detail, r.Hint = f.state, f.message, f.detail, f.hint
+	case errors.As(err, &full):
+		r.Code, r.Message, r.Hint = stateOfRefusal(full), full.Message, full.Hint
 	case errors.As(err, &q):
 		r.Code, r.Message, r.Hint = cmp.Or(query.StateOf(q), dialect.StateSyntax), q.Message, q.Hint
 		if r.Code == query.StateNotHeld && !query.IsMissing(q, query.MissingForReport) {

@@ -25,9 +25,18 @@ func (s *session) keep(name, text string, oids []uint32) error {
 			"%d of %d", len(s.statements), s.bytes, p.size(), statementsMax, statementBytesMax).
 			advise("DEALLOCATE ALL forgets them.")
 	}
+	if err := s.reserveKept(counted(name, p.memory())); err != nil {
+		return err
+	}
 	s.statements[name] = p
-	s.bytes += p.size()
+	s.count(name, p, 1)
 	return nil
+}
+
+// count adds a prepared statement to the size of all, or with the sign -1 takes it out.
+func (s *session) count(name string, p *prepared, sign int) {
+	s.bytes += sign * p.size()
+	s.memory.statements += sign * counted(name, p.memory())
 }
 
 // executeNamed is EXECUTE.

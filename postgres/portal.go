@@ -39,6 +39,7 @@ type portal struct {
 	hold    bool     // a cursor that outlives its transaction
 	answer  answer
 
+	attached   int // an estimate of the memory of the uncommitted writes in its query
 	writes     int // how many uncommitted writes its rows may show
 	savepoints int // how many of the present savepoints are older than it
 }
@@ -104,6 +105,9 @@ func (s *session) bind(m *pgproto3.Bind) error {
 		p.bytes += len(data)
 	}
 	if err := s.checkBytes(p); err != nil {
+		return err
+	}
+	if err := s.reserveKept(counted(m.DestinationPortal, p.memory())); err != nil {
 		return err
 	}
 	if err := s.readArgs(p, m); err != nil {
@@ -267,7 +271,10 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 			if err != nil {
 				return nil, err
 			}
-			q, p.writes = read, s.tx.Writes()
+			q, p.writes, p.attached = read, s.tx.Writes(), argsMemory(read.Args)
+			if err := s.reserveKept(counted("", p.attached)); err != nil {
+				return nil, err
+			}
 			if s.tx.LeftUnlocked() {
 				s.warnOfUnlocked()
 			}

@@ -14,6 +14,10 @@ import (
 
 // query executes the statements of a text, one after the other, until one goes wrong.
 func (s *session) query(body []byte) {
+	if s.in.refusal != nil {
+		s.fail(s.in.refusal)
+		return
+	}
 	text, rest, found := bytes.Cut(body, []byte{0})
 	if !found || len(rest) > 0 {
 		s.fail(fail("08P01", "the text of a query ends with a zero byte, and nothing follows it"))
@@ -23,7 +27,11 @@ func (s *session) query(body []byte) {
 		s.fail(fail("22021", "the text of the query is not UTF-8"))
 		return
 	}
-	all := s.split(string(text))
+	all, err := s.split(string(text))
+	if err != nil {
+		s.fail(err)
+		return
+	}
 	if len(all) == 0 {
 		s.out.send(&pgproto3.EmptyQueryResponse{})
 	}
@@ -43,8 +51,16 @@ func (s *session) query(body []byte) {
 }
 
 // split cuts a text at its semicolons, by the tokens of the session's dialect.
-func (s *session) split(text string) []juno.Statement {
-	return parse.Split(text, types.ProfileOf(s.settings.dialect))
+func (s *session) split(text string) (all []juno.Statement, err error) {
+	err = s.parsing(writeFactor*len(text), func() error {
+		all = parse.Split(text, types.ProfileOf(s.settings.dialect))
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	memory := counted("", messageCopies*len(text)+splitBytes*len(all))
+	return all, s.memory.message.Grow(s.life, memory)
 }
 
 // within returns an error of a statement as one of the text that it stands in.
@@ -95,6 +111,9 @@ func (s *session) once(one juno.Statement) error {
 
 // extended answers a message of the extended protocol.
 func (s *session) extended(kind byte, body []byte) error {
+	if s.in.refusal != nil {
+		return s.in.refusal
+	}
 	switch kind {
 	case 'P':
 		var m pgproto3.Parse
@@ -148,7 +167,11 @@ func (s *session) parse(m *pgproto3.Parse) error {
 		return fail("42P05", "prepared statement %q already exists", m.Name)
 	}
 	s.forget(m.Name)
-	if all := s.split(m.Query); len(all) > 1 {
+	all, err := s.split(m.Query)
+	if err != nil {
+		return err
+	}
+	if len(all) > 1 {
 		return fail("42601", "cannot insert multiple commands into a prepared statement")
 	}
 	if err := s.keep(m.Name, m.Query, m.ParameterOIDs); err != nil {
@@ -161,7 +184,7 @@ func (s *session) parse(m *pgproto3.Parse) error {
 // forget drops a prepared statement, if there is one of that name.
 func (s *session) forget(name string) {
 	if p := s.statements[name]; p != nil {
-		s.bytes -= p.size()
+		s.count(name, p, -1)
 		delete(s.statements, name)
 	}
 }

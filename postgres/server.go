@@ -18,6 +18,7 @@ import (
 	"juno/internal/access/activity"
 	"juno/internal/command/transaction"
 	"juno/internal/command/typed"
+	"juno/internal/sys/budget"
 )
 
 // Server serves one ledger to any number of connections.
@@ -27,6 +28,7 @@ type Server struct {
 	wait           sync.WaitGroup // for the connections
 	texts          texts
 	registry       *activity.Registry
+	budget         *budget.Book // nil: no limits
 	coordinator    *transaction.Coordinator
 	catalogs       catalogs
 	publicCatalogs catalogs                           // without the tables of contracts

@@ -50,7 +50,8 @@ type session struct {
 	held       []heldRows
 	statements map[string]*prepared // by their names; "" is the one without
 	portals    map[string]*portal
-	bytes      int  // of the texts in statements
+	bytes      int // of the texts in statements
+	memory     memory
 	skip       bool // what comes before the next Sync: something before it went wrong
 
 	life context.Context // of every call to the ledger, also outside a statement
@@ -115,6 +116,7 @@ func (s *session) begin() bool {
 		s.refuse(err)
 		return false
 	}
+	s.openMemory()
 	s.learnSchemaAtLogin()
 	s.reportSettings(verdict)
 	s.out.send(&pgproto3.BackendKeyData{ProcessID: s.process, SecretKey: s.secret[:]})
@@ -136,6 +138,7 @@ func (s *session) refuse(err error) {
 // end releases what the client has left open.
 func (s *session) end() {
 	defer s.stop(nil)
+	defer s.memory.holder.Close()
 	s.closePortals(true)
 	if s.catalogs != &s.server.catalogs {
 		s.catalogs.close()
@@ -154,6 +157,7 @@ func (s *session) ready() {
 	s.reportRecovery()
 	s.in.idle = s.idleLimit()
 	s.busy.Store(false)
+	s.settleMemory() // before the client can begin anything in another session
 	s.out.send(&pgproto3.ReadyForQuery{TxStatus: s.status()})
 }
 
@@ -183,6 +187,7 @@ func (s *session) serve() {
 			s.leave(err)
 			return
 		}
+		s.settleMemory()
 	}
 }
 

@@ -111,6 +111,7 @@ type settings struct {
 	zone        *types.Env        // timezone; nil: UTC
 	loud        int               // client_min_messages, a place in severities
 	hidden      map[string]hidden // by SET LOCAL; never written to
+	memory      int               // an estimate for changed
 
 	idleInTransaction, idleSession time.Duration // 0: no limit
 }
@@ -146,6 +147,10 @@ func (s settings) with(name, value string) settings {
 	if changed == nil {
 		changed = make(map[string]string)
 	}
+	if old, set := changed[name]; set {
+		s.memory -= valueBytes + len(name) + len(old)
+	}
+	s.memory += valueBytes + len(name) + len(value)
 	changed[name] = value
 	s.changed = changed
 	switch name {

@@ -71,9 +71,9 @@ func (s *session) read(text string, oids []uint32) (*prepared, error) {
 		key.with.Parameters = typeNames(oids)
 	}
 	var err error
-	p.parsed, err = s.texts.read(key, s.rules)
+	p.parsed, err = s.readText(key)
 	if mayBeStale(p.statement, err) && s.learnSchema(s.context()) {
-		p.parsed, err = s.texts.read(key, s.rules)
+		p.parsed, err = s.readText(key)
 	}
 	if err != nil {
 		s.numbering.writing = dialect.State(err) == dialect.StateSyntax
@@ -84,6 +84,15 @@ func (s *session) read(text string, oids []uint32) (*prepared, error) {
 	}
 	p.query = p.statement.Text
 	return p, nil
+}
+
+// readText reads a text once the server has the working memory for it.
+func (s *session) readText(key textKey) (p parsed, err error) {
+	err = s.parsing(queryFactor*len(key.text), func() (err error) {
+		p, err = s.texts.read(key, s.rules)
+		return err
+	})
+	return p, err
 }
 
 // mayBeStale reports whether a statement might be read otherwise with newer tables of contracts.
@@ -186,7 +195,8 @@ func (s *session) current(name string) (*prepared, error) {
 	}
 	p.columns = old.columns // which the client has been told
 	s.statements[name] = p
-	s.bytes += p.size() - old.size()
+	s.count(name, old, -1)
+	s.count(name, p, 1)
 	return p, nil
 }
 

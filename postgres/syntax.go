@@ -26,9 +26,15 @@ func (s *session) checkSyntax(text string, all []juno.Statement) error {
 		other.Dialect = juno.DialectJuno
 	}
 	for _, one := range all {
-		err := s.syntaxError(textKey{own, one.Text})
-		// An earlier statement may change the dialect.
-		if err != nil && s.syntaxError(textKey{other, one.Text}) != nil {
+		err := s.parsing(queryFactor*len(one.Text), func() error {
+			err := s.syntaxError(textKey{own, one.Text})
+			// An earlier statement may change the dialect.
+			if err != nil && s.syntaxError(textKey{other, one.Text}) == nil {
+				return nil
+			}
+			return err
+		})
+		if err != nil {
 			return within(err, text, one.Offset)
 		}
 	}

@@ -18,8 +18,22 @@ import (
 
 // block is the part of a transaction block that concerns the connection.
 type block struct {
-	before     settings   // as they were before the query with BEGIN
-	savepoints []settings // as they were at each savepoint
+	before     settings // as they were before the query with BEGIN
+	savepoints []savepoint
+}
+
+// savepoint is the part of a savepoint that concerns the connection.
+type savepoint struct {
+	settings settings // as they were then
+	memory   int      // an estimate for this savepoint and the earlier ones
+}
+
+// memory estimates the memory of the savepoints.
+func (b *block) memory() int {
+	if len(b.savepoints) == 0 {
+		return 0
+	}
+	return b.savepoints[len(b.savepoints)-1].memory
 }
 
 // inBlock reports whether the client has begun a transaction block.
@@ -166,7 +180,11 @@ func (s *session) savepoint(c *dialect.Statement) (err error) {
 	switch c.Verb {
 	case dialect.Savepoint:
 		s.forgetEndedSavepoints()
-		s.block.savepoints = append(s.block.savepoints, s.settings)
+		memory := s.block.memory() + objectBytes + len(c.Name) + s.settings.memory
+		if err := s.reserveKept(counted("", memory)); err != nil {
+			return err
+		}
+		s.block.savepoints = append(s.block.savepoints, savepoint{s.settings, memory})
 		err = s.tx.Savepoint(c.Name, s.settings.request)
 	case dialect.Release:
 		err = s.tx.Release(c.Name)
@@ -174,7 +192,7 @@ func (s *session) savepoint(c *dialect.Statement) (err error) {
 		if err = s.tx.RollbackTo(c.Name); err == nil {
 			s.closeAfterSavepoint()
 			s.closeDiscarded(s.tx.Writes())
-			s.putBack(s.block.savepoints[s.tx.Savepoints()-1])
+			s.putBack(s.block.savepoints[s.tx.Savepoints()-1].settings)
 		}
 	}
 	s.block.savepoints = s.block.savepoints[:s.tx.Savepoints()]

@@ -35,6 +35,11 @@ type reader struct {
 	strict     bool      // nobody knows who the client is: it has one time for all, and says little
 	idle       idleLimit // for the next message
 
+	// reserve, if it is set, is called before a long message is read. If it fails, the message is
+	// skipped, and refusal has the error until the next message.
+	reserve func(bytes int) error
+	refusal error
+
 	interrupted atomic.Bool
 }
 
@@ -91,10 +96,19 @@ func (r *reader) next() (kind byte, body []byte, err error) {
 		return kind, nil, fail("08P01", "message %q of %d bytes: want at most %d", kind, n, most)
 	}
 	_, _ = r.in.Discard(headerBytes)
+	r.refusal = nil
+	if n > keptBytes && r.reserve != nil {
+		r.refusal = r.reserve(n)
+	}
 	if n > r.in.Buffered() {
 		if err := r.hurry(true); err != nil {
 			return 0, nil, err
 		}
+	}
+	if r.refusal != nil {
+		r.traffic.received.Add(uint64(headerBytes + n))
+		_, err = r.in.Discard(n)
+		return kind, nil, cutOff(err)
 	}
 	err = r.read(n)
 	r.traffic.received.Add(uint64(headerBytes + len(r.body)))
@@ -143,11 +157,16 @@ func (r *reader) peek(n int) ([]byte, error) {
 	return b, cutOff(err)
 }
 
-// read reads n bytes into body, which grows only as they come.
-func (r *reader) read(n int) error {
+// release lets go of a long message that has been answered.
+func (r *reader) release() {
 	if cap(r.body) > keptBytes {
 		r.body = nil
 	}
+}
+
+// read reads n bytes into body, which grows only as they come.
+func (r *reader) read(n int) error {
+	r.release()
 	r.body = r.body[:0]
 	for len(r.body) < n {
 		have := len(r.body)

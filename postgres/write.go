@@ -39,7 +39,11 @@ func (s *session) mayWrite(c *dialect.Statement) error {
 
 // describeWrite finds out what an INSERT or a CALL takes and returns.
 func (s *session) describeWrite(p *prepared) error {
-	w, err := s.ledger().DescribeWrite(p.query)
+	var w *juno.Write
+	err := s.parsing(writeFactor*len(p.query), func() (err error) {
+		w, err = s.ledger().DescribeWrite(p.query)
+		return err
+	})
 	if err != nil {
 		return err
 	}
@@ -76,7 +80,11 @@ func (s *session) write(p *portal) error {
 		return fail("55000", "%s was executed already: bind it again", c.Tag)
 	}
 	p.wrote = true
-	w, err := s.ledger().ParseWrite(p.of.query, juno.Args(p.args...))
+	var w *juno.Write
+	err := s.parsing(writeFactor*len(p.of.query), func() (err error) {
+		w, err = s.ledger().ParseWrite(p.of.query, juno.Args(p.args...))
+		return err
+	})
 	if err != nil {
 		return p.of.place(err)
 	}
@@ -110,7 +118,7 @@ func (s *session) acceptSQLiteForms(w *juno.Write) {
 	if w.Rows == nil || isJuno(w.Rows.Text) {
 		return
 	}
-	read, err := s.texts.read(textKey{text: w.Rows.Text}, s.rules)
+	read, err := s.readText(textKey{text: w.Rows.Text})
 	if err == nil && isJuno(read.statement.Text) { // the ledger reports an error
 		w.Rows.Text = read.statement.Text
 	}

@@ -31,6 +31,7 @@ type book struct {
 	options Options
 	signer  postgres.Signer // nil: nothing is signed here
 	share   *budget.Client  // of the process's query slots and memory; nil: all of them
+	budget  *budget.Book    // its part of the memory for writes, and of the connections
 	traffic postgres.Traffic
 	drain   drain
 	closed  atomic.Bool
@@ -46,7 +47,7 @@ type book struct {
 }
 
 func newBook(name string, ledger backend.Backend, o Options) *book {
-	b := &book{name: name, backend: ledger, options: o}
+	b := &book{name: name, backend: ledger, options: o, budget: o.buffers.Book(name, o.Log)}
 	b.registry.Log, b.registry.Slow = o.Log, o.LogSlow
 	if node, ok := ledger.(*backend.Local); ok {
 		node.Internal(inside.Key{}).Registry().Store(&b.registry)
@@ -125,6 +126,7 @@ func (b *book) newGateway(tokens *tokenFile) *gateway.Gateway {
 	}
 	g := gateway.InternalNewBook(inside.Key{}, b.name, b.logged(backend.Gateway(b.backend)), o)
 	g.InternalUseRegistry(inside.Key{}, &b.registry)
+	g.InternalUseBudget(inside.Key{}, b.budget)
 	return g
 }
 
@@ -145,6 +147,7 @@ func (b *book) newSessions(config *tls.Config) *postgres.Server {
 		Transactions: string(b.options.Transactions),
 	})
 	sessions.InternalUseRegistry(inside.Key{}, &b.registry)
+	sessions.InternalUseBudget(inside.Key{}, b.budget)
 	sessions.InternalUseContext(inside.Key{}, b.context(context.Background()))
 	return sessions
 }

@@ -18,6 +18,7 @@ import (
 	"juno/internal/access/scope"
 	"juno/internal/cli"
 	"juno/internal/serve/backend"
+	"juno/internal/sys/budget"
 	"juno/internal/sys/inside"
 	"juno/internal/sys/network"
 )
@@ -44,7 +45,8 @@ type Options struct {
 	// Reload makes the server read its tokens and certificate at once; see Hangups. It may be nil.
 	Reload <-chan os.Signal
 
-	books bool // see StartBooks
+	books   bool            // see StartBooks
+	buffers *budget.Buffers // of all books; tests set smaller ones
 }
 
 // authenticates reports whether every caller needs a token.
@@ -103,6 +105,9 @@ func newServer(b backend.Backend, o Options) (*Server, error) {
 	}
 	if o.WriteTimeout < 0 && (o.HTTP != "" || o.Postgres != "") {
 		return nil, cli.Usagef("--write-timeout %s: want a positive duration, or 0", o.WriteTimeout)
+	}
+	if o.buffers == nil {
+		o.buffers = budget.NewBuffers(budget.BufferBytesMax)
 	}
 	return &Server{book: newBook("", b, o), unwatch: func() {}, failed: make(chan error, 2)}, nil
 }

@@ -80,6 +80,10 @@ func tokenLines(t *testing.T, pairs ...string) string {
 var verifiers sync.Map
 
 func newWorld(t *testing.T, secure bool, tokens ...string) *world {
+	return newWorldWith(t, secure, func(*Options) {}, tokens...)
+}
+
+func newWorldWith(t *testing.T, secure bool, change func(*Options), tokens ...string) *world {
 	w := &world{T: t, dir: t.TempDir(), reloads: make(chan os.Signal), events: make(events, 100)}
 	_, err := datadir.Create(w.path("books"), datadir.Options{Clients: []string{"alice"}})
 	w.must(err)
@@ -97,6 +101,7 @@ func newWorld(t *testing.T, secure bool, tokens ...string) *world {
 		w.write("key", key)
 		o.Cert, o.Key = w.path("cert"), w.path("key")
 	}
+	change(&o)
 	w.Server, err = Start(backend.NewLocal(w.ledger), o)
 	w.must(err)
 	t.Cleanup(func() { w.must(w.Close()) })

@@ -19,6 +19,26 @@ import (
 	"juno/postgres"
 )
 
+// While a command is signed, logged and executed, it takes sentBytes and sentCopies times its text.
+// A signed batch takes signedFactor times its length. These estimates follow measurements.
+const sentBytes, sentCopies, signedFactor = 1200, 4, 12
+
+// submission is the commands of one write: texts that the server signs, or a signed payload.
+type submission struct {
+	client  string
+	texts   []string
+	payload []byte
+}
+
+// memory estimates the working memory of the write.
+func (s *submission) memory() int {
+	n := sentBytes*len(s.texts) + signedFactor*len(s.payload)
+	for _, text := range s.texts {
+		n += sentCopies * len(text)
+	}
+	return n
+}
+
 // loggedSigner is what both ports sign with. It refuses revoked callers, and logs every write.
 type loggedSigner struct {
 	postgres.Signer
@@ -29,7 +49,8 @@ type loggedSigner struct {
 func (s loggedSigner) Submit(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	return s.write(ctx, func(ctx context.Context) ([]juno.Outcome, error) {
+	sent := submission{client: s.Name(), texts: texts}
+	return s.write(ctx, sent, func(ctx context.Context) ([]juno.Outcome, error) {
 		return s.Signer.Submit(ctx, texts, mode, progress)
 	})
 }
@@ -39,16 +60,17 @@ func (s loggedSigner) SubmitAt(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	return s.write(ctx, func(ctx context.Context) ([]juno.Outcome, error) {
+	sent := submission{client: s.Name(), texts: texts}
+	return s.write(ctx, sent, func(ctx context.Context) ([]juno.Outcome, error) {
 		return s.Signer.SubmitAt(ctx, first, texts, mode, progress)
 	})
 }
 
 // write is book.write for commands that the server's own key signs.
 func (s loggedSigner) write(
-	ctx context.Context, send func(context.Context) ([]juno.Outcome, error),
+	ctx context.Context, sent submission, send func(context.Context) ([]juno.Outcome, error),
 ) ([]juno.Outcome, error) {
-	return s.book.write(ctx, s.Name(), func(ctx context.Context) ([]juno.Outcome, error) {
+	return s.book.write(ctx, sent, func(ctx context.Context) ([]juno.Outcome, error) {
 		outcomes, err := send(ctx)
 		key := sync.OnceValue(func() error { return s.book.keyCheck.CheckKey(ctx) })
 		check := func(context.Context) error { return key() }
@@ -102,7 +124,8 @@ func (l loggedLedger) Submit(ctx context.Context, payload []byte) (o juno.Outcom
 		return o, err
 	}
 	defer release()
-	_, err = l.book.write(ctx, client, func(ctx context.Context) (_ []juno.Outcome, err error) {
+	sent := submission{client: client, payload: payload}
+	_, err = l.book.write(ctx, sent, func(ctx context.Context) (_ []juno.Outcome, err error) {
 		o, err = l.book.shared.relay(ctx, l.Ledger, client, payload)
 		o.Request = request
 		return []juno.Outcome{o}, err
@@ -126,9 +149,10 @@ func (l loggedCluster) Reading(how gateway.Reading) gateway.Ledger {
 }
 
 // write calls submit unless the caller has been revoked, and logs one line for the call. The line
-// has no command text and no message of a refusal: the ledger has those, under the index.
+// has no command text and no message of a refusal: the ledger has those, under the index. The
+// call waits for as much working memory as it needs.
 func (b *book) write(
-	ctx context.Context, client string, submit func(context.Context) ([]juno.Outcome, error),
+	ctx context.Context, sent submission, submit func(context.Context) ([]juno.Outcome, error),
 ) (outcomes []juno.Outcome, err error) {
 	b.drain.writes.Add(1)
 	defer b.drain.endWrite()
@@ -136,6 +160,12 @@ func (b *book) write(
 	ctx, done := backend.WhileAdmitted(ctx, b.backend)
 	defer done()
 	err = b.backend.Verdict().Writes
+	if err == nil {
+		var release func()
+		if release, err = b.budget.Work(ctx, sent.memory()); err == nil {
+			defer release()
+		}
+	}
 	if limit := b.options.WriteTimeout; limit > 0 && err == nil {
 		var cancel context.CancelFunc
 		ctx, cancel = backend.WithWriteTimeout(ctx, limit)
@@ -154,7 +184,7 @@ func (b *book) write(
 	fields := append(make([]slog.Attr, 0, 16),
 		slog.String("event", "write"), slog.String("token", who.Token),
 		slog.String("port", who.Port), slog.String("address", who.Address),
-		slog.String("client", client))
+		slog.String("client", sent.client))
 	switch {
 	case len(outcomes) == 1:
 		o := outcomes[0]

@@ -72,7 +72,7 @@ func TestLogLineOfSeveralOutcomes(t *testing.T) {
 		var line strings.Builder
 		s := book{options: Options{Log: slog.New(slog.NewTextHandler(&line, nil))}}
 		s.backend = backend.NewLocal(w.ledger)
-		_, err := s.write(t.Context(), "alice",
+		_, err := s.write(t.Context(), submission{client: "alice"},
 			func(context.Context) ([]juno.Outcome, error) { return outcomes, nil })
 		if err != nil || !strings.Contains(line.String(), want) {
 			t.Errorf("%v, %s: want %s", err, &line, want)

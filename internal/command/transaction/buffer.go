@@ -36,6 +36,7 @@ type mark struct {
 	length     int // the number of items
 	tried      int // how many items have been tried
 	identified int // how many items have got their payment ids
+	memory     int // an estimate for all items, including the dropped ones
 
 	statements int  // how many statements have been added
 	generated  int  // how many references have been generated
@@ -89,6 +90,7 @@ func (b *buffer) add(w *juno.Write, d defaults) error {
 	b.statements++
 	added := make([]*item, 0, len(w.Texts))
 	for row := range w.Texts {
+		b.memory += rowMemory(w, w.Texts[row])
 		it, err := newItem(w, row, b.statements)
 		if err == nil && it.postings {
 			it, err = b.join(it)
@@ -118,6 +120,7 @@ func (b *buffer) add(w *juno.Write, d defaults) error {
 		// An entry applies after everything that precedes its last posting.
 		if old := it.replaces; old != nil {
 			b.drop(old)
+			b.memory += postingBytes*len(old.entry.Postings) + len(old.Text)
 			if !old.incomplete() {
 				b.summary = summary{}
 			}

@@ -72,6 +72,9 @@ func (s *Session) Read(ctx context.Context, q juno.Query) (_ juno.Query, err err
 	} else if err == nil && s.records() {
 		s.reads.add(&read)
 	}
+	if err == nil {
+		err = s.reserve(ctx, nil)
+	}
 	return q, err
 }
 
@@ -100,6 +103,7 @@ func (s *Session) inBlock(
 type readSet struct {
 	queries []*recorded
 	bytes   int
+	memory  int        // an estimate
 	oldest  juno.Index // the entry at which the first was read; 0 if there are none
 	dropped bool       // the limits were exceeded, and queries was discarded
 }
@@ -123,12 +127,14 @@ func (r *readSet) add(read *recorded) {
 	if r.oldest == 0 {
 		r.oldest = q.At
 	}
-	r.bytes += len(q.Text)
+	bytes := len(q.Text)
 	for _, a := range q.Args {
-		r.bytes += len(a.Value.Text) + len(a.Value.Blob) + argBytes
+		bytes += len(a.Value.Text) + len(a.Value.Blob) + argBytes
 	}
+	r.bytes += bytes
+	r.memory += recordedBytes + bytes + keyBytes*len(read.keys)
 	if r.dropped = r.dropped || len(r.queries) == readsMax || r.bytes > readBytesMax; r.dropped {
-		r.queries = nil
+		r.queries, r.memory = nil, 0
 		return
 	}
 	q.Args = slices.Clone(q.Args)

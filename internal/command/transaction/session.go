@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/sys/budget"
 )
 
 // Ledger is a ledger as one client reads and writes it. One goroutine calls it at a time, unless it
@@ -58,6 +59,9 @@ type Session struct {
 	locksForbidden bool
 
 	skipped skipped
+
+	memory  budget.Holding
+	growing growing
 }
 
 // block is the state that begins and ends with a transaction block.

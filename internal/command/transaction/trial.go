@@ -94,6 +94,7 @@ func (s *Session) take(ctx context.Context, b *buffer, f finding, at juno.Index)
 			it.value, it.gas, it.moves = f.Result.Value, f.Result.Gas, f.moves
 			it.changes, it.keys = append(it.changes, f.changes...), f.keys
 			it.sums, it.triedAt = f.sums, at
+			b.memory += f.memory()
 		}
 	case f.earlier:
 		s.blamed = serializationFailure("a statement failed because a concurrent write had made " +

@@ -73,6 +73,9 @@ func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error
 		s.clock = clock{began: wallClock()}
 	}
 	notes, err := s.fill(ctx, &st)
+	if err == nil {
+		err = s.reserve(ctx, st.Write)
+	}
 	if err == nil && st.Review != nil {
 		err = st.Review(ctx, notes)
 	}
@@ -166,9 +169,12 @@ func (s *Session) Joins(st *Statement) bool {
 // rowsBetweenChecks is after how many rows of a growing statement CheckRows looks at its size.
 const rowsBetweenChecks = 1024
 
-// CheckRows is called after each row that is added to a statement. It refuses one that has to be
-// atomic and is too large, before all of it is in memory.
-func (s *Session) CheckRows(w *juno.Write, mode Mode) error {
+// CheckRows is called after each row that is added to a statement. It reserves the row's memory,
+// and refuses a statement that has to be atomic and is too large, before all of it is in memory.
+func (s *Session) CheckRows(ctx context.Context, w *juno.Write, mode Mode) error {
+	if err := s.reserve(ctx, w); err != nil {
+		return err
+	}
 	switch {
 	case len(w.Texts)%rowsBetweenChecks != 0, mode == Immediate, mode == Atomic && s.state == Idle:
 		return nil
@@ -201,7 +207,7 @@ func (s *Session) fill(ctx context.Context, st *Statement) ([]query.Note, error)
 			return nil, fail("22023", "row %d: column %v", len(st.Texts)+1, err).
 				advise("Nothing of the statement was written.")
 		}
-		if err := s.CheckRows(st.Write, st.Mode); err != nil {
+		if err := s.CheckRows(ctx, st.Write, st.Mode); err != nil {
 			return nil, err
 		}
 	}
@@ -244,6 +250,9 @@ func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, 
 	added := liveOf(b.items[before.length:])
 	if err == nil && slices.ContainsFunc(added, func(it *item) bool { return it.keys != nil }) {
 		err = s.lockGuarded(ctx, added)
+	}
+	if err == nil { // the trial has added its findings
+		err = s.reserve(ctx, nil)
 	}
 	if err != nil {
 		return nil, err

@@ -1,4 +1,4 @@
-// Package budget divides the memory and the CPU time of a process among queries.
+// Package budget divides the memory and the CPU time of a process among queries and writes.
 //
 // [Divide] splits a node's memory into shares, one of which is for queries.
 //
@@ -11,4 +11,7 @@
 //
 // A [Client] also has the slots that bound how many of its statements execute at once. Both travel
 // in the context of a query. A nil *Account or *Client has no limits.
+//
+// [Buffers] is the memory that a server keeps for its callers, such as their open transactions. Each
+// ledger of the server is a [Book], and a [Share] says which book and token gives way to which.
 package budget

@@ -1,0 +1,115 @@
+package gateway
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"time"
+
+	"juno/internal/access/caller"
+	"juno/internal/sys/budget"
+	"juno/internal/sys/inside"
+)
+
+// These estimates of memory follow measurements of the live heap.
+const (
+	// bodyCopies is the memory of a byte of a body that waits in a buffer.
+	bodyCopies = 2
+	// parsedFactor is the memory of a byte of a body that is parsed as a whole, such as an INSERT.
+	parsedFactor = 64
+	// batchFactor is the memory of a byte of a batch's commands. Its entries are parsed one by one.
+	batchFactor = 4
+)
+
+// InternalUseBudget makes the requests take their memory from the budget of a book. It precedes the
+// first request, and is for Juno's own programs.
+func (g *Gateway) InternalUseBudget(_ inside.Key, b *budget.Book) {
+	g.budget, g.spooled = b, b.Spooled()
+}
+
+// requestMemory is what a request with a body has reserved in the server's budget. As the body of
+// the request, it reserves memory for the bytes that arrive, so a slow upload holds little.
+type requestMemory struct {
+	io.ReadCloser
+	ctx      context.Context
+	body     budget.Holding
+	commands budget.Holding // of a batch
+	factor   int            // the memory of a byte of the body
+	read     int
+	refusal  error // ends the body
+}
+
+type memoryKey struct{}
+
+// memoryOf returns the memory of a request. For a request without a body it has no limits.
+func memoryOf(r *http.Request) *requestMemory {
+	if m, ok := r.Context().Value(memoryKey{}).(*requestMemory); ok {
+		return m
+	}
+	return new(requestMemory)
+}
+
+// openMemory enters an identified request into the budget, until done.
+func (g *Gateway) openMemory(w http.ResponseWriter, r *http.Request, route *route) (
+	_ *http.Request, done func(),
+) {
+	if g.budget == nil || r.ContentLength == 0 || route.role == RoleNone {
+		return r, func() {}
+	}
+	ctx, cancel := context.WithCancelCause(r.Context())
+	who := caller.From(ctx)
+	h := g.budget.Open(who.Token, who.Address, func(why *budget.Refusal) {
+		if writing := who.End(why); !writing {
+			cancel(why)
+			// A writer without deadlines is in memory, and does not wait for its body.
+			_ = http.NewResponseController(w).SetReadDeadline(time.Unix(1, 0))
+		}
+	})
+	m := &requestMemory{ReadCloser: r.Body, ctx: ctx, factor: parsedFactor}
+	m.body.Holder, m.commands.Holder = h, h
+	if route.role == RoleSubmit { // see serveWrite
+		m.factor = bodyCopies
+	}
+	r = r.WithContext(context.WithValue(ctx, memoryKey{}, m))
+	r.Body = m
+	return r, func() {
+		h.Close()
+		cancel(nil)
+	}
+}
+
+// Read implements io.Reader. It does not count beyond bodyBytesMax: a longer body is a batch, which
+// keeps its commands instead.
+func (m *requestMemory) Read(b []byte) (n int, err error) {
+	if m.refusal == nil {
+		n, err = m.ReadCloser.Read(b)
+		m.read = min(m.read+n, bodyBytesMax)
+		m.refusal = m.body.Grow(m.ctx, m.factor*m.read)
+	}
+	if m.refusal != nil {
+		return 0, m.refusal
+	}
+	return n, err
+}
+
+// beginParsing reserves the memory to parse the body that has been read.
+func (m *requestMemory) beginParsing(route *route) error {
+	if m.refusal != nil {
+		return m.refusal
+	}
+	if route.takesBatch() {
+		return m.body.Grow(m.ctx, batchFactor*m.read)
+	}
+	return m.body.Grow(m.ctx, parsedFactor*m.read)
+}
+
+// discardBody reads the rest of a body without keeping it. Many clients read no response until they
+// have sent their whole request.
+func (m *requestMemory) discardBody(body io.Reader) {
+	m.body.Set(0)
+	m.commands.Set(0)
+	if m.ReadCloser != nil {
+		body = m.ReadCloser
+	}
+	_, _ = io.Copy(io.Discard, body)
+}

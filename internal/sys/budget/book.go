@@ -1,0 +1,71 @@
+package budget
+
+import (
+	"fmt"
+	"log/slog"
+	"sync/atomic"
+
+	"juno"
+)
+
+// Book is one ledger of a server, such as that of the tenant north, as a user of the memory and the
+// connections that all ledgers of the server share. A nil *Book has no limits.
+type Book struct {
+	// Name is empty for the only ledger of a server.
+	Name string
+	// BufferBytes is the memory that the book holds for buffered writes.
+	BufferBytes atomic.Int64
+	// Refusals and Evictions count, by Limit, the callers that were refused and that gave way.
+	Refusals, Evictions [LimitCount]atomic.Int64
+
+	log     *slog.Logger
+	buffers *Buffers
+	turn    chan struct{} // taken by the book's first caller that waits in Work
+}
+
+// Spooled returns the counter of the bytes that all books have in spooled HTTP responses.
+func (b *Book) Spooled() *atomic.Int64 { return &b.buffers.spooled }
+
+// Limit names a resource that books and tokens share.
+type Limit int
+
+// The limits.
+const (
+	Memory Limit = iota
+	Connections
+	LimitCount
+)
+
+// String returns the limit as the log and the metrics name it.
+func (l Limit) String() string { return [...]string{"memory", "connections"}[l] }
+
+// Refusal refuses or ends a caller because of a Limit. It is a juno.ErrBusy.
+type Refusal struct {
+	Limit         Limit
+	Message, Hint string
+}
+
+// Error implements error.
+func (r *Refusal) Error() string { return r.Message }
+
+// Unwrap returns juno.ErrBusy.
+func (r *Refusal) Unwrap() error { return juno.ErrBusy }
+
+// Whose names the share of a token in a message, as in `token "web" of book "north"`. It names
+// nothing that the token's holder does not know.
+func (b *Book) Whose(token string) string {
+	switch {
+	case token == "":
+		return "the server"
+	case b.Name == "":
+		return fmt.Sprintf("token %q", token)
+	}
+	return fmt.Sprintf("token %q of book %q", token, b.Name)
+}
+
+// NoteEviction logs and counts that a session or request of a token had to give way.
+func (b *Book) NoteEviction(token, address string, why *Refusal) {
+	b.Evictions[why.Limit].Add(1)
+	b.log.Warn("a caller had to give way", "event", "evicted", "limit", why.Limit.String(),
+		"token", token, "address", address, "why", why.Message)
+}

@@ -1,0 +1,235 @@
+package budget
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"runtime/debug"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+const (
+	// bufferBytesMin is the least memory for buffered writes. The largest transaction fits in it,
+	// together with the data of the COPY that brings its rows.
+	bufferBytesMin = 256 << 20
+	// A holding of up to smallBytes, such as a payment, may exceed the limit by reserveBytes.
+	smallBytes, reserveBytes = 256 << 10, 32 << 20
+
+	// evictAfter is how long a caller waits for larger holders to finish before one is ended.
+	evictAfter = 2 * time.Second
+	// waitMax bounds the whole wait. An ended session keeps its memory until its write is answered.
+	waitMax = 30 * time.Second
+	// pollEvery is the time between two attempts of a caller that waits.
+	pollEvery = 10 * time.Millisecond
+)
+
+// BufferBytesMax returns the memory for buffered writes: three quarters of Go's soft memory limit.
+func BufferBytesMax() int64 { return max(debug.SetMemoryLimit(-1)/4*3, bufferBytesMin) }
+
+// Buffers is the memory that a server keeps for its callers: transactions, the data of COPY, the
+// bodies of requests, prepared statements and cursors. The code that keeps such data estimates its
+// size, and reserves that in a Holding first. It is safe for concurrent use.
+//
+// Any caller may take memory while some is free. Once it is used up, the largest Share is refused.
+// A smaller one waits instead, and if that does not help, the largest holder is ended.
+type Buffers struct {
+	bytesMax   func() int64
+	evictAfter time.Duration
+	turn       chan struct{} // taken by the first caller that waits in Work
+	spooled    atomic.Int64
+
+	mu       sync.Mutex
+	limit    int64 // the last result of bytesMax
+	shares   Share[*Holder]
+	promised int64 // the part of the shares that callers still wait for
+	leaving  int64 // the part that evicted holders are about to release
+	working  int64 // see Work
+}
+
+// NewBuffers returns the memory of a server. Its limit is a function, such as BufferBytesMax,
+// because a server of several books starts before the first ledger reads the setting memory_bytes.
+func NewBuffers(bytesMax func() int64) *Buffers {
+	return &Buffers{bytesMax: bytesMax, evictAfter: evictAfter, turn: make(chan struct{}, 1)}
+}
+
+// Book returns a user of the memory. The log gets its evictions, and must not block.
+func (p *Buffers) Book(name string, log *slog.Logger) *Book {
+	return &Book{Name: name, log: log, buffers: p, turn: make(chan struct{}, 1)}
+}
+
+// Holder is a session or a request that holds memory. A nil *Holder has no limits.
+type Holder struct {
+	book           *Book
+	token, address string
+	evict          func(*Refusal)
+
+	// Buffers.mu guards these fields.
+	share   *Share[*Holder] // nil after Close
+	bytes   int64
+	evicted bool
+}
+
+// Open returns a holder for a token's caller at an address. If the holder has to give way, evict is
+// called once, before Close returns. It must make the caller end soon, and must not block.
+func (b *Book) Open(token, address string, evict func(*Refusal)) *Holder {
+	if b == nil {
+		return nil
+	}
+	h, p := &Holder{book: b, token: token, address: address, evict: evict}, b.buffers
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	h.share = p.shares.Join(h, b.Name, token)
+	return h
+}
+
+// Close releases all holdings of the holder. They must not be used afterwards.
+func (h *Holder) Close() {
+	if h == nil {
+		return
+	}
+	p := h.book.buffers
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	h.add(-h.bytes)
+	h.share.Leave(h)
+	h.share = nil
+}
+
+func (h *Holder) add(n int64) {
+	h.bytes += n
+	h.share.Add(n)
+	h.book.BufferBytes.Add(n)
+	if h.evicted {
+		h.book.buffers.leaving += n
+	}
+}
+
+// Holding is the memory of a holder for one purpose, such as its transaction. The purposes are kept
+// apart so that a small payment can use the reserve in a session with many prepared statements.
+// The zero value has no limits. One goroutine uses it at a time.
+type Holding struct {
+	Holder *Holder
+	bytes  int64
+}
+
+// Set makes the holding n bytes, whatever the limit. It is for memory that is released, or that is
+// allocated already.
+func (h *Holding) Set(n int) {
+	if h.Holder == nil || int64(n) == h.bytes {
+		return
+	}
+	p := h.Holder.book.buffers
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	h.Holder.add(int64(n) - h.bytes)
+	h.bytes = int64(n)
+}
+
+// Grow makes the holding at least n bytes. It may wait. The error is a *Refusal, or the cause of
+// ctx; the holding is then unchanged.
+func (h *Holding) Grow(ctx context.Context, n int) error {
+	more := int64(n) - h.bytes
+	if h.Holder == nil || more <= 0 {
+		return nil
+	}
+	p := h.Holder.book.buffers
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	h.Holder.add(more)
+	if !p.fits(h.Holder, int64(n), p.promised) {
+		if err := p.await(ctx, h.Holder, int64(n), more); err != nil {
+			h.Holder.add(-more)
+			return err
+		}
+	}
+	h.bytes = int64(n)
+	return nil
+}
+
+// fits reports whether a holding of n bytes, which the shares include already, is within the limit.
+// It must leave alone the memory that was promised to the callers ahead of it, unless it is small.
+func (p *Buffers) fits(h *Holder, n, ahead int64) bool {
+	used := p.shares.Used() - p.promised
+	// A small holding does not read the limit while there is plenty, because that takes a lock of
+	// Go's allocator.
+	if n > smallBytes || used > p.limit {
+		p.limit = p.bytesMax()
+	}
+	switch {
+	case n > smallBytes:
+		return used+ahead <= p.limit
+	case h.share.Used() > reserveBytes: // It must not use up the reserve with many small holdings.
+		return used <= p.limit+reserveBytes/2
+	}
+	return used <= p.limit+reserveBytes
+}
+
+// await waits until a holding that has grown by more bytes to n fits, unless its share is the
+// largest. The caller holds mu.
+func (p *Buffers) await(ctx context.Context, h *Holder, n, more int64) error {
+	for began := time.Now(); ; {
+		rival, waited := h.share.Rival(), time.Since(began)
+		if rival == nil || h.evicted || h.bytes > p.limit || waited > waitMax {
+			h.book.Refusals[Memory].Add(1)
+			return p.refusal(h)
+		}
+		if waited >= p.evictAfter && p.shares.Used()-p.leaving > p.limit {
+			p.evictFrom(rival)
+		}
+		p.promised += more
+		p.mu.Unlock()
+		err := pause(ctx)
+		p.mu.Lock()
+		p.promised -= more
+		if err != nil || p.fits(h, n, 0) {
+			return err
+		}
+	}
+}
+
+// evictFrom ends the largest holder of a share.
+func (p *Buffers) evictFrom(share *Share[*Holder]) {
+	var largest *Holder
+	for h := range share.Members() {
+		if !h.evicted && h.bytes > 0 && (largest == nil || h.bytes > largest.bytes) {
+			largest = h
+		}
+	}
+	if largest == nil {
+		return
+	}
+	largest.evicted = true
+	p.leaving += largest.bytes
+	why := p.refusal(largest)
+	largest.book.NoteEviction(largest.token, largest.address, why)
+	largest.evict(why)
+}
+
+func (p *Buffers) refusal(h *Holder) *Refusal {
+	if h.bytes > p.limit {
+		return &Refusal{
+			Limit: Memory, Hint: "Send the rows in several smaller statements or transactions.",
+			Message: fmt.Sprintf("the session needs more than the server's %d MiB of memory for "+
+				"buffered writes", p.limit>>20),
+		}
+	}
+	return &Refusal{
+		Limit: Memory,
+		Hint:  "Try again when other transactions have ended, or send fewer of them at once.",
+		Message: fmt.Sprintf("%s has used up its share of the %d MiB of memory for buffered writes",
+			h.book.Whose(h.token), p.limit>>20),
+	}
+}
+
+// pause waits for pollEvery. Callers wait only while the memory is used up, so polling costs
+// nothing in ordinary use.
+func pause(ctx context.Context) error {
+	select {
+	case <-time.After(pollEvery):
+		return nil
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	}
+}

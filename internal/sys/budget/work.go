@@ -1,0 +1,56 @@
+package budget
+
+import "context"
+
+const (
+	// workShare is the working memory of a server as a part of the limit of its Buffers.
+	workShare = 3
+	// workBytesFree is the most memory that a step may take without being counted.
+	workBytesFree = 1 << 20
+)
+
+// Work waits until the server has n bytes of working memory, and takes them until done is called.
+// The error is the cause of ctx.
+//
+// Working memory is for a step that ends without its caller's help, such as parsing a long text or
+// committing a large transaction. So a step can wait for it, and a transaction that was buffered is
+// never refused at COMMIT. A step must not call Work or Holding.Grow before it is done.
+func (b *Book) Work(ctx context.Context, n int) (done func(), _ error) {
+	if b == nil || n <= workBytesFree {
+		return func() {}, nil
+	}
+	p := b.buffers
+	limit := p.bytesMax() / workShare
+	// The largest steps run one at a time, and leave memory for modest ones beside them.
+	bytes := min(int64(n), limit/4*3)
+	done = func() { p.addWork(-bytes, limit) }
+	if bytes <= limit/16 && p.addWork(bytes, limit) {
+		return done, nil
+	}
+	// Each book has one caller in the server's queue, so a book with many cannot delay the others.
+	for _, turn := range []chan struct{}{b.turn, p.turn} {
+		select {
+		case turn <- struct{}{}:
+			defer func() { <-turn }()
+		case <-ctx.Done():
+			return nil, context.Cause(ctx)
+		}
+	}
+	for !p.addWork(bytes, limit) {
+		if err := pause(ctx); err != nil {
+			return nil, err
+		}
+	}
+	return done, nil
+}
+
+// addWork adds n bytes to the working memory, unless that would raise it above a limit.
+func (p *Buffers) addWork(n, limit int64) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if n > 0 && p.working+n > limit {
+		return false
+	}
+	p.working += n
+	return true
+}

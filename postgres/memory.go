@@ -1,0 +1,130 @@
+package postgres
+
+import (
+	"juno"
+	"juno/internal/sys/budget"
+	"juno/internal/sys/inside"
+)
+
+// These estimates of memory follow measurements of the live heap.
+const (
+	// messageCopies is how often a message is in memory while it is answered.
+	messageCopies = 4
+	// copyCopies is the same for the data of a COPY, whose buffer grows and may be transcoded.
+	copyCopies = 2
+	// The parser takes queryFactor times the length of a query, and writeFactor times the length of
+	// an INSERT or a CALL.
+	queryFactor, writeFactor = 300, 64
+	// splitBytes is each statement of a text that has several.
+	splitBytes = 48
+	// objectBytes is a statement or a savepoint without its texts and values.
+	objectBytes = 512
+	// valueBytes is an argument, a column, a cell or a setting without its text.
+	valueBytes = 128
+	// uncountedBytes is how much a session keeps without reserving it, as a part of its connection.
+	// So the unnamed statement and portal of a payment are never refused.
+	uncountedBytes = 16 << 10
+)
+
+// memory is what a session has reserved in the server's budget. Its transaction has a third holding
+// of the same holder.
+type memory struct {
+	holder *budget.Holder
+	// message is for the message that is being answered, its answer, and the data of a COPY.
+	message budget.Holding
+	// kept is for prepared statements, portals and settings.
+	kept budget.Holding
+
+	statements int // the estimate for the prepared statements
+}
+
+// InternalUseBudget makes the sessions take their memory from the budget of a book. It precedes
+// Serve, and is for Juno's own programs.
+func (s *Server) InternalUseBudget(_ inside.Key, b *budget.Book) { s.budget = b }
+
+// openMemory enters an authenticated session into the budget.
+func (s *session) openMemory() {
+	h := s.server.budget.Open(s.caller.Token, s.caller.Address, s.evict)
+	s.memory = memory{holder: h, message: budget.Holding{Holder: h}, kept: budget.Holding{Holder: h}}
+	s.tx.UseMemory(h)
+	s.in.reserve = func(n int) error { return s.memory.message.Grow(s.life, messageCopies*n) }
+}
+
+// evict ends a session that has to give way. Any goroutine may call it.
+func (s *session) evict(why *budget.Refusal) {
+	s.terminate(fail(stateOfRefusal(why), "terminating connection: %v", why).
+		advise("An open transaction is rolled back. " + why.Hint))
+}
+
+func stateOfRefusal(r *budget.Refusal) string {
+	if r.Limit == budget.Connections {
+		return "53300"
+	}
+	return "53400"
+}
+
+// reserveKept reserves the memory that the session keeps, and n further bytes.
+func (s *session) reserveKept(n int) error {
+	if n == 0 {
+		return nil
+	}
+	return s.memory.kept.Grow(s.life, s.keptMemory()+n)
+}
+
+// settleMemory makes the holdings follow the session after a message.
+func (s *session) settleMemory() {
+	s.in.release()
+	s.tx.SettleMemory()
+	s.memory.message.Set(counted("", len(s.out.out)))
+	// Walking over all portals at every message would slow down a pipeline, so an
+	// estimate that is too high stays until the session is ready for the next query.
+	if !s.busy.Load() {
+		s.memory.kept.Set(s.keptMemory())
+	}
+}
+
+// keptMemory estimates the memory of the prepared statements, portals and settings.
+func (s *session) keptMemory() int {
+	n := s.memory.statements + counted("", s.settings.memory+s.block.memory())
+	for name, p := range s.portals { // order: a sum
+		n += counted(name, p.memory())
+	}
+	return n
+}
+
+// counted returns how many of the n bytes of a statement or portal with this name are reserved.
+func counted(name string, n int) int {
+	if name == "" && n <= uncountedBytes {
+		return 0
+	}
+	return n
+}
+
+// memory estimates the memory of a prepared statement.
+func (p *prepared) memory() int {
+	return objectBytes + p.size() + len(p.query) + valueBytes*(len(p.parameters)+len(p.columns))
+}
+
+// memory estimates the memory of a portal. It includes the statement, which the portal keeps also
+// after the session has forgotten it.
+func (p *portal) memory() int { return p.of.memory() + p.bytes + p.attached }
+
+// argsMemory estimates the memory of the arguments of a query.
+func argsMemory(args []juno.Arg) (n int) {
+	for i := range args {
+		n += valueMemory(&args[i].Value)
+	}
+	return n
+}
+
+func valueMemory(v *juno.Value) int { return valueBytes + len(v.Text) + len(v.Blob) }
+
+// parsing calls parse while the session has the working memory for a text.
+func (s *session) parsing(bytes int, parse func() error) error {
+	done, err := s.server.budget.Work(s.life, bytes)
+	if err != nil {
+		return err
+	}
+	defer done()
+	return parse()
+}
