@@ -9,17 +9,23 @@ import (
 
 	"juno/gateway/explorer"
 	"juno/internal/access/scope"
+	"juno/internal/sys/budget"
 	"juno/internal/sys/inside"
 )
 
 // InternalNewOverview returns the routes of a process that serves several books: its probes, and
-// for the operators' tokens the metrics of all books. It is for Juno's own programs.
-func InternalNewOverview(_ inside.Key, operators *Tokens, books func() []*Gateway) http.Handler {
-	g := &Gateway{options: Options{Tokens: operators}}
+// for the operators' tokens the metrics of all books. Own counts the connections that belong to no
+// book. It is for Juno's own programs.
+func InternalNewOverview(
+	_ inside.Key, operators *Tokens, own *budget.Book, books func() []*Gateway,
+) http.Handler {
+	g := &Gateway{options: Options{Tokens: operators}, budget: own}
 	process := prometheus.NewRegistry()
 	process.MustRegister(runtimeCollectors()...)
 	process.MustRegister(&queryCollector{process: true}, tokenCollector{operators},
 		bookCollector{books})
+	prometheus.WrapRegistererWith(prometheus.Labels{"book": ""}, process).
+		MustRegister(budgetCollector{g})
 	metrics := func(w http.ResponseWriter, r *http.Request) error {
 		if g.credentialOf(r).lookup(operators.current()).accounts.Limited() {
 			return scope.Forbid("GET /metrics")

@@ -216,6 +216,11 @@ func (g *Gateway) route(r route) http.Handler {
 			request, done, err = g.identify(request, r.role)
 			defer done()
 		}
+		if err == nil {
+			var done func()
+			done, err = g.claimConnection(out, request, &r)
+			defer done()
+		}
 		if err == nil && r.role == RoleRead && request.Method != http.MethodPost {
 			logRead(request, juno.Query{}) // readQuestion logs a POST, with its body
 		}

@@ -26,6 +26,7 @@ const secretBytes = 4
 type session struct {
 	server  *Server
 	raw     net.Conn // as the listener returned it
+	slot    caller.Slot
 	in      *reader
 	out     *writer
 	process uint32
@@ -73,7 +74,7 @@ func newSession(
 	s *Server, raw, conn net.Conn, parameters map[string]string,
 ) *session {
 	made := &session{
-		server: s, raw: raw, in: newReader(conn, &s.options),
+		server: s, raw: raw, slot: caller.SlotOf(raw), in: newReader(conn, &s.options),
 		out: &writer{
 			conn: conn, stuckAfter: s.options.StuckAfter, traffic: s.options.Traffic,
 		},
@@ -105,6 +106,9 @@ func (s *session) begin() bool {
 		err = s.limit()
 	}
 	s.logLogin(err)
+	if err == nil && s.server.budget != nil {
+		err = s.slot.Claim(s.server.budget, s.caller.Token, s.evict)
+	}
 	if err == nil {
 		s.out.send(&pgproto3.AuthenticationOk{}) // before any notice, which drivers expect nowhere
 		err = s.start()
@@ -155,6 +159,7 @@ func (s *session) ready() {
 	s.endNumber()
 	s.reportIdle()
 	s.reportRecovery()
+	s.protect()
 	s.in.idle = s.idleLimit()
 	s.busy.Store(false)
 	s.settleMemory() // before the client can begin anything in another session
@@ -188,8 +193,12 @@ func (s *session) serve() {
 			return
 		}
 		s.settleMemory()
+		s.protect()
 	}
 }
+
+// protect tells the listener whether the session has a transaction to lose.
+func (s *session) protect() { s.slot.Protect(s.tx.State() == transaction.Open) }
 
 // errTerminate is how a client ends a connection.
 var errTerminate = errors.New("the client ends the connection")

@@ -46,7 +46,8 @@ func (s *Server) prepareRoutes() http.Handler {
 	if s.access.tokens != nil {
 		operators = s.access.tokens
 	}
-	overview := gateway.InternalNewOverview(inside.Key{}, operators.tokens, s.books.gateways)
+	overview := gateway.InternalNewOverview(inside.Key{}, operators.tokens, s.budget,
+		s.books.gateways)
 	return router{s.books, s.drain.guard(overview), s.drain.guard(s.newGateway(nobody))}
 }
 

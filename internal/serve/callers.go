@@ -2,27 +2,45 @@ package serve
 
 import (
 	"crypto/tls"
+	"fmt"
 	"net"
 	"net/http"
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"juno/internal/access/caller"
+	"juno/internal/sys/budget"
 )
 
-// callersMax bounds the connections of a gateway where the process may have very many files.
-const callersMax = 8192
+const (
+	// callersMax bounds the connections of a port where the process may have very many files.
+	callersMax = 8192
+	// A port accepts 1/spareShare more connections than it lets authenticate, and at least
+	// spareMin. They are for probes, for cancel requests, and for callers who have yet to log in.
+	spareShare, spareMin = 16, 4
+	// loginWithin is how long a connection is safe from newer ones before it has authenticated.
+	loginWithin = time.Second
+	// admitPoll is the time between two attempts to admit a connection to a full port.
+	admitPoll = 5 * time.Millisecond
+)
 
-// Callers is the listener of a gateway. Every connection takes one of the files that the process
-// may have open, and without one the ledger cannot begin the next segment of its log. So there is a
-// bound for all callers, and a lower one for each address. Where it is reached, a new connection
-// takes the place of the one that has been idle for longest; if none is, the new one is closed.
+// Callers is the listener of a port. Every connection takes one of the files that the process may
+// have open, and without one the ledger cannot begin the next segment of its log. So their number
+// is bounded.
+//
+// The listener does not know whose a connection is until it has authenticated, so it accepts a few
+// more than the bound. Claim then decides whether the new connection or another one has
+// to go. A probe such as /livez claims nothing, and so is always answered.
 type Callers struct {
 	net.Listener
-	max, eachMax int
+	max, spare int
+	own        *budget.Book // counts the evictions of unauthenticated connections; may be nil
 
 	mu       sync.Mutex
 	open     map[*connection]struct{}
-	accepted time.Time // of the newest connection
+	shares   budget.Share[*connection] // of the claimed ones, by book, token and address
+	accepted time.Time                 // of the newest connection
 }
 
 // Limit returns a listener with the limits that suit this process.
@@ -30,9 +48,10 @@ func Limit(l net.Listener) *Callers { return newCallers(l, filesMax()) }
 
 // newCallers returns the listener of a process that may have so many files open.
 func newCallers(l net.Listener, filesMax uint64) *Callers {
-	most := int(min(filesMax/4, callersMax))
+	most := max(int(min(filesMax/4, callersMax)), 2)
 	return &Callers{
-		Listener: l, max: max(most, 2), eachMax: max(most*3/4, 1), open: map[*connection]struct{}{},
+		Listener: l, max: most, spare: max(most/spareShare, spareMin),
+		open: map[*connection]struct{}{},
 	}
 }
 
@@ -41,10 +60,21 @@ type connection struct {
 	net.Conn
 	of      *Callers
 	address string
-	idle    time.Time // since when; zero while it is asking
 
+	// Callers.mu guards these fields.
+	idle    time.Time                  // since when; zero while it is asking
+	arrived time.Time                  // or when it was told to give way
+	share   *budget.Share[*connection] // nil unless it is claimed
+	book    *budget.Book
+	token   string
+	evict   func(*budget.Refusal)
+	evicted bool
+
+	protected  atomic.Bool // see caller.Slot
 	unfinished atomic.Bool // an HTTP/1.0 response is under way
 }
+
+var _ caller.Slot = (*connection)(nil)
 
 // withoutTLS returns a connection as the listener has accepted it.
 func withoutTLS(conn net.Conn) net.Conn {
@@ -54,64 +84,164 @@ func withoutTLS(conn net.Conn) net.Conn {
 	return conn
 }
 
-// Accept implements net.Listener.
+// Accept implements net.Listener. On a full port it waits for at most loginWithin, and further
+// callers wait in the kernel's backlog.
 func (l *Callers) Accept() (net.Conn, error) {
-	for {
-		conn, err := l.Listener.Accept()
-		if err != nil {
-			return nil, err
-		}
-		address, _, err := net.SplitHostPort(conn.RemoteAddr().String())
-		if err != nil {
-			address = conn.RemoteAddr().String()
-		}
-		c := &connection{Conn: conn, of: l, address: address}
-		if l.admit(c) {
-			return c, nil
-		}
-		_ = conn.Close() // nothing was said on it
+	conn, err := l.Listener.Accept()
+	if err != nil {
+		return nil, err
 	}
+	address, _, err := net.SplitHostPort(conn.RemoteAddr().String())
+	if err != nil {
+		address = conn.RemoteAddr().String()
+	}
+	c := &connection{Conn: conn, of: l, address: address}
+	for !l.admit(c, time.Now()) {
+		<-time.After(admitPoll)
+	}
+	return c, nil
 }
 
-// admit makes room for a connection, and reports whether there is any.
-func (l *Callers) admit(c *connection) bool {
+// admit adds a connection, if necessary in the place of one that is not claimed. It reports false
+// if all of those are too new to be replaced.
+func (l *Callers) admit(c *connection, now time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.accepted = time.Now()
-	same := 0
-	var idle, idleSame *connection // for longest
-	for o := range l.open {
-		if o.address == c.address {
-			same++
-			idleSame = longerIdle(idleSame, o)
+	l.accepted, c.arrived = now, now
+	if len(l.open) >= l.max+l.spare {
+		var victim *connection
+		for o := range l.open {
+			late := !o.idle.IsZero() && !o.evicted || now.Sub(o.arrived) >= loginWithin
+			if o.share == nil && late && (victim == nil || o.arrived.Before(victim.arrived)) {
+				victim = o
+			}
 		}
-		idle = longerIdle(idle, o)
-	}
-	if same >= l.eachMax {
-		idle = idleSame
-	}
-	if same >= l.eachMax || len(l.open) >= l.max {
-		if idle == nil {
+		if victim == nil {
 			return false
 		}
-		delete(l.open, idle)
-		_ = idle.Conn.Close() // the server notices, and forgets it
+		if l.own != nil && !victim.evicted {
+			l.own.NoteEviction("", victim.address, &budget.Refusal{
+				Limit: budget.Connections, Message: "the port is full, and it has not logged in",
+			})
+		}
+		victim.evicted = true
+		delete(l.open, victim)
+		_ = victim.Conn.Close() // the server notices, and forgets it
 	}
 	l.open[c] = struct{}{}
 	return true
 }
 
-// longerIdle returns the one of two connections that has been idle for longer; nil if none is.
-func longerIdle(a, b *connection) *connection {
-	if b.idle.IsZero() || a != nil && a.idle.Before(b.idle) {
-		return a
+// Claim implements caller.Slot. A proxy may send the requests of several tokens on one connection,
+// which then counts for the latest.
+func (c *connection) Claim(book *budget.Book, token string, evict func(*budget.Refusal)) error {
+	l := c.of
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if c.share != nil && c.book == book && c.token == token {
+		return nil
 	}
-	return b
+	c.leaveShare()
+	c.book, c.token, c.evict = book, token, evict
+	if _, open := l.open[c]; !open || c.evicted {
+		return c.refusal()
+	}
+	c.share = l.shares.Join(c, book.Name, token, c.address)
+	c.share.Add(1)
+	if l.shares.Used() <= int64(l.max) {
+		return nil
+	}
+	victim := c.displaces()
+	if victim == nil {
+		c.leaveShare()
+		book.Refusals[budget.Connections].Add(1)
+		return c.refusal()
+	}
+	victim.giveWay()
+	return nil
 }
+
+// displaces returns the connection that gives way to c, or nil. It belongs to the largest holder.
+// If that is the holder of c, only an idle connection without a transaction gives way.
+func (c *connection) displaces() (victim *connection) {
+	share := c.share.Rival()
+	own := share == nil
+	if own {
+		share = c.share
+	}
+	for o := range share.Members() {
+		if o == c || own && o.value() != valueIdle {
+			continue
+		}
+		if victim == nil || o.goesBefore(victim) {
+			victim = o
+		}
+	}
+	return victim
+}
+
+// The values of connections, in the order in which they give way.
+const (
+	valueIdle = iota
+	valueBusy
+	valueProtected
+)
+
+func (c *connection) value() int {
+	switch {
+	case c.protected.Load():
+		return valueProtected
+	case c.idle.IsZero():
+		return valueBusy
+	}
+	return valueIdle
+}
+
+// goesBefore orders connections by their value, and then by how long they have been idle.
+func (c *connection) goesBefore(other *connection) bool {
+	if a, b := c.value(), other.value(); a != b {
+		return a < b
+	}
+	return !c.idle.IsZero() && (other.idle.IsZero() || c.idle.Before(other.idle))
+}
+
+// giveWay ends a claimed connection. It stays among the open ones while its client is told why.
+func (c *connection) giveWay() {
+	c.leaveShare()
+	c.evicted, c.arrived = true, time.Now()
+	why := c.refusal()
+	c.book.NoteEviction(c.token, c.address, why)
+	if c.evict != nil {
+		c.evict(why)
+		return
+	}
+	delete(c.of.open, c)
+	_ = c.Conn.Close() // the server notices, and forgets it
+}
+
+func (c *connection) refusal() *budget.Refusal {
+	return &budget.Refusal{
+		Limit: budget.Connections, Hint: "Close the connections that you no longer use.",
+		Message: fmt.Sprintf("%s has used up its share of the port's %d connections",
+			c.book.Whose(c.token), c.of.max),
+	}
+}
+
+func (c *connection) leaveShare() {
+	if c.share != nil {
+		c.share.Add(-1)
+		c.share.Leave(c)
+		c.share = nil
+	}
+}
+
+// Protect implements caller.Slot.
+func (c *connection) Protect(on bool) { c.protected.Store(on) }
 
 // Close implements net.Conn.
 func (c *connection) Close() error {
 	c.of.mu.Lock()
+	c.leaveShare()
 	delete(c.of.open, c)
 	c.of.mu.Unlock()
 	return c.Conn.Close()

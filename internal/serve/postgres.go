@@ -14,6 +14,7 @@ func (s *Server) startPostgres() (*port, error) {
 		return nil, err
 	}
 	listener := Limit(rawconn.Listener(socket))
+	listener.own = s.budget
 	s.access.postgres = s.sessions
 	go func() {
 		err := s.sessions.Serve(listener)

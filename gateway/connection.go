@@ -1,0 +1,27 @@
+package gateway
+
+import (
+	"net/http"
+
+	"juno/internal/access/caller"
+)
+
+// claimConnection counts the connection of an identified request for its token. A route that needs
+// no token claims nothing, so that probes are answered however many connections there are.
+func (g *Gateway) claimConnection(w http.ResponseWriter, r *http.Request, route *route) (
+	done func(), _ error,
+) {
+	if g.budget == nil || route.role == RoleNone {
+		return func() {}, nil
+	}
+	slot := caller.SlotOf(caller.ConnFrom(r.Context()))
+	if err := slot.Claim(g.budget, caller.From(r.Context()).Token, nil); err != nil {
+		w.Header().Set("Connection", "close")
+		return func() {}, err
+	}
+	if route.role != RoleSubmit {
+		return func() {}, nil
+	}
+	slot.Protect(true)
+	return func() { slot.Protect(false) }, nil
+}
