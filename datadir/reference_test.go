@@ -29,6 +29,7 @@ func TestSettingsTable(t *testing.T) {
 		"memory_bytes":        byteRange(budget.MemoryBytesMin, budget.MemoryBytesMax),
 		"cache_bytes":         byteRange(budget.CacheBytesMin, budget.CacheBytesMax),
 		"archive_cache_bytes": byteRange(archiveCacheBytesMin, archiveCacheBytesMax),
+		"size_bytes_max":      byteRange(sizeBytesMin, sizeBytesMax),
 	}
 	rows, missing := [][]string{{"Name", "Default", "Range", "Meaning"}}, slices.Clone(settingNames)
 	for _, m := range describedSetting.FindAllStringSubmatch(settingsText, -1) {

@@ -50,6 +50,9 @@ type Settings struct {
 	ArchiveCacheBytes int64
 	// ScrubPeriod is the time in which the node rereads all its files once; 0: only on request.
 	ScrubPeriod time.Duration
+	// SizeBytesMax is the size of the log, the state and the snapshots above which the HTTP and
+	// PostgreSQL ports refuse new writes; 0: no limit.
+	SizeBytesMax int64
 }
 
 // Witness is somebody who watches that the ledger has one history, and where he is asked.
@@ -83,6 +86,9 @@ const (
 
 // The cache of the archive holds at least a few of its chunks.
 const archiveCacheBytesMin, archiveCacheBytesMax = 16 << 20, 1 << 40
+
+// The files of an empty ledger have about 10 MiB, because they are allocated in advance.
+const sizeBytesMin, sizeBytesMax = 16 << 20, 1 << 46
 
 // DefaultSettings is what a file without a line means.
 func DefaultSettings() Settings {
@@ -121,6 +127,10 @@ const settingsText = `# Settings of this Juno node: lines "name = value".
 
 # The size of the account cache, in bytes. Unless it is set, it follows the node's memory.
 # cache_bytes = 201326592
+
+# The size of the log, the state and the snapshots, in bytes, above which the HTTP and PostgreSQL
+# ports refuse new writes. 0 stands for no limit.
+# size_bytes_max = 0
 
 # Log retention. "all" keeps every entry. "certified" drops those before the second-newest snapshot
 # that a quorum has signed. "archived" drops them only once they are in an archive.
@@ -223,6 +233,7 @@ var settingNames = []string{
 	"archive",
 	"archive_cache_bytes",
 	"scrub_period",
+	"size_bytes_max",
 }
 
 func (s *Settings) set(name, value string) (err error) {
@@ -241,6 +252,11 @@ func (s *Settings) set(name, value string) (err error) {
 	case "memory_bytes":
 		if s.MemoryBytes = 0; value != "0" {
 			s.MemoryBytes, err = byteCount(value, budget.MemoryBytesMin, budget.MemoryBytesMax)
+		}
+	case "size_bytes_max":
+		s.SizeBytesMax = 0
+		if value != "0" {
+			s.SizeBytesMax, err = byteCount(value, sizeBytesMin, sizeBytesMax)
 		}
 	case "log_kept":
 		s.LogKept = LogKept(value)

@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/cluster"
+	"juno/datadir"
 	"juno/db/state"
 	"juno/internal/access/activity"
 	"juno/internal/storage/coverage"
@@ -24,6 +25,9 @@ func (l *Ledger) Internal(inside.Key) internals { return internals{l} }
 
 // Node returns the ledger's node; nil if it runs none.
 func (i internals) Node() Node { return i.l.node }
+
+// Settings returns the settings that the ledger was opened with.
+func (i internals) Settings() datadir.Settings { return i.l.settings }
 
 // Guard returns the guard that decides whether the ledger may write.
 func (i internals) Guard() *takeover.Guard { return i.l.guard }

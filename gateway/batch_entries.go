@@ -145,7 +145,7 @@ func (e *entryReader) entries(
 	}
 	var all typed.Batch
 	for i := 0; e.More(); i++ {
-		write, err := e.next()
+		write, err := e.next(place)
 		if err != nil {
 			return nil, atEntry(i, err)
 		}
@@ -203,12 +203,15 @@ func (e *entryReader) want(tokens ...json.Token) error {
 }
 
 // next returns the command of the next entry.
-func (e *entryReader) next() (typed.Write, error) {
+func (e *entryReader) next(place *place) (typed.Write, error) {
 	var text json.RawMessage
 	if err := e.Decode(&text); err != nil {
 		return typed.Write{}, e.unreadable(err)
 	}
 	e.limit.N = bodyBytesMax
+	if err := place.memory.body.Grow(place.memory.ctx, parsedFactor*len(text)); err != nil {
+		return typed.Write{}, err
+	}
 	body, err := decodeEntry(text)
 	if err != nil {
 		return typed.Write{}, err

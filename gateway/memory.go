@@ -16,7 +16,7 @@ const (
 	// bodyCopies is the memory of a byte of a body that waits in a buffer.
 	bodyCopies = 2
 	// parsedFactor is the memory of a byte of a body that is parsed as a whole, such as an INSERT.
-	parsedFactor = 64
+	parsedFactor = 100
 	// batchFactor is the memory of a byte of a batch's commands. Its entries are parsed one by one.
 	batchFactor = 4
 )
@@ -24,7 +24,10 @@ const (
 // InternalUseBudget makes the requests take their memory from the budget of a book. It precedes the
 // first request, and is for Juno's own programs.
 func (g *Gateway) InternalUseBudget(_ inside.Key, b *budget.Book) {
-	g.budget, g.spooled = b, b.Spooled()
+	g.budget = b
+	if b != nil {
+		g.spooled = b.Spooled()
+	}
 }
 
 // requestMemory is what a request with a body has reserved in the server's budget. As the body of

@@ -146,10 +146,7 @@ func problemOf(err error) *problem {
 		}
 		return p
 	case errors.As(err, &full):
-		return &problem{
-			Status: http.StatusTooManyRequests, Title: full.Message, Hint: full.Hint,
-			after: time.Second,
-		}
+		return problemOfLimit(full)
 	case errors.As(err, &long):
 		return &problem{
 			Status: http.StatusRequestEntityTooLarge,
@@ -165,6 +162,17 @@ func problemOf(err error) *problem {
 		}
 	}
 	return &problem{Status: http.StatusInternalServerError, Title: err.Error()}
+}
+
+// problemOfLimit returns a refusal because of a limit that books and tokens share.
+func problemOfLimit(r *budget.Refusal) *problem {
+	p := &problem{
+		Status: http.StatusTooManyRequests, Title: r.Message, Hint: r.Hint, after: time.Second,
+	}
+	if r.Limit == budget.Size { // Client libraries do not wait this long, and report it at once.
+		p.Code, p.after = budget.CodeFull, time.Hour
+	}
+	return p
 }
 
 // orGone makes the error of a request for entries 410 if no retry can bring them.

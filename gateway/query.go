@@ -192,6 +192,10 @@ func readArgs(text json.RawMessage) ([]juno.Arg, error) {
 		if err := json.Unmarshal(text, &all); err != nil {
 			return nil, bad("args: "+err.Error(), "")
 		}
+		if len(all) > juno.WriteArgsMax { // no statement takes them, and they need much memory
+			return nil, bad(fmt.Sprintf("args: %d arguments, at most %d, or %d for a write",
+				len(all), juno.ArgsMax, juno.WriteArgsMax), "")
+		}
 		for i, one := range all {
 			v, err := readValue(one)
 			if err != nil {

@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 )
@@ -109,7 +110,8 @@ func TestSpoolBoundary(t *testing.T) {
 
 func TestSlowHTTP10ResponseBeginsBeforeTheProxyGivesUp(t *testing.T) {
 	w := httptest.NewRecorder()
-	s := &spool{ResponseWriter: w, gateway: &Gateway{}, started: time.Now(), status: http.StatusOK}
+	g := &Gateway{spooled: new(atomic.Int64)}
+	s := &spool{ResponseWriter: w, gateway: g, started: time.Now(), status: http.StatusOK}
 	fmt.Fprint(s, "a")
 	early := w.Body.String()
 	s.started = s.started.Add(-spoolWithin - 1)

@@ -108,6 +108,9 @@ func responseTo(err error) *pgproto3.ErrorResponse {
 		r.Code, r.Message, r.Detail, r.Hint = f.state, f.message, f.detail, f.hint
 	case errors.As(err, &full):
 		r.Code, r.Message, r.Hint = stateOfRefusal(full), full.Message, full.Hint
+		if full.Limit == budget.Size {
+			r.Detail = budget.CodeFull + "."
+		}
 	case errors.As(err, &q):
 		r.Code, r.Message, r.Hint = cmp.Or(query.StateOf(q), dialect.StateSyntax), q.Message, q.Hint
 		if r.Code == query.StateNotHeld && !query.IsMissing(q, query.MissingForReport) {

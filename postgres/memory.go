@@ -12,11 +12,8 @@ const (
 	messageCopies = 4
 	// copyCopies is the same for the data of a COPY, whose buffer grows and may be transcoded.
 	copyCopies = 2
-	// The parser takes queryFactor times the length of a query, and writeFactor times the length of
-	// an INSERT or a CALL.
-	queryFactor, writeFactor = 300, 64
 	// splitBytes is each statement of a text that has several.
-	splitBytes = 48
+	splitBytes = 64
 	// objectBytes is a statement or a savepoint without its texts and values.
 	objectBytes = 512
 	// valueBytes is an argument, a column, a cell or a setting without its text.
@@ -26,7 +23,7 @@ const (
 	uncountedBytes = 16 << 10
 )
 
-// memory is what a session has reserved in the server's budget. Its transaction has a third holding
+// memory is what a session has reserved in the server's budget. Its transaction has another holding
 // of the same holder.
 type memory struct {
 	holder *budget.Holder
@@ -34,6 +31,9 @@ type memory struct {
 	message budget.Holding
 	// kept is for prepared statements, portals and settings.
 	kept budget.Holding
+	// parser is for the syntax tree of a statement, which is released before the statement runs.
+	parser budget.Holding
+	meter  parserMeter
 
 	statements int // the estimate for the prepared statements
 }
@@ -45,7 +45,8 @@ func (s *Server) InternalUseBudget(_ inside.Key, b *budget.Book) { s.budget = b 
 // openMemory enters an authenticated session into the budget.
 func (s *session) openMemory() {
 	h := s.server.budget.Open(s.caller.Token, s.caller.Address, s.evict)
-	s.memory = memory{holder: h, message: budget.Holding{Holder: h}, kept: budget.Holding{Holder: h}}
+	m := &s.memory
+	m.holder, m.message.Holder, m.kept.Holder, m.parser.Holder = h, h, h, h
 	s.tx.UseMemory(h)
 	s.in.reserve = func(n int) error { return s.memory.message.Grow(s.life, messageCopies*n) }
 }
@@ -119,12 +120,34 @@ func argsMemory(args []juno.Arg) (n int) {
 
 func valueMemory(v *juno.Value) int { return valueBytes + len(v.Text) + len(v.Blob) }
 
-// parsing calls parse while the session has the working memory for a text.
-func (s *session) parsing(bytes int, parse func() error) error {
-	done, err := s.server.budget.Work(s.life, bytes)
-	if err != nil {
+// parsingAgain calls parse while the session has as much memory as it took to read a statement.
+func (s *session) parsingAgain(p parsed, parse func() error) error {
+	defer s.memory.parser.Set(0)
+	if err := s.memory.parser.Grow(s.life, p.memory/parserStep*parserStep); err != nil {
 		return err
 	}
-	defer done()
 	return parse()
 }
+
+// parserStep is the unit in which the parser's memory is reserved. A payment takes less than one.
+const parserStep = 64 << 10
+
+// parserMeter reserves the memory of the parser as it grows. A short text can need very much, for
+// example if it repeats a wide table many times. It implements resolve.Meter.
+type parserMeter struct {
+	session *session
+	bytes   int
+	refusal error
+}
+
+// Spend implements resolve.Meter.
+func (m *parserMeter) Spend(bytes int) error {
+	if m.refusal == nil {
+		m.bytes += bytes
+		m.refusal = m.session.memory.parser.Grow(m.session.life, m.bytes/parserStep*parserStep)
+	}
+	return m.refusal
+}
+
+// Work implements resolve.Meter.
+func (m *parserMeter) Work(int) error { return m.refusal }

@@ -267,7 +267,7 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 					return nil, err
 				}
 			}
-			read, err := s.tx.Read(ctx, q)
+			read, err := s.readInTransaction(ctx, p.of, q)
 			if err != nil {
 				return nil, err
 			}
@@ -298,6 +298,20 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 		}
 		return s.warnIfPartial(rows), nil
 	}
+}
+
+// readInTransaction is transaction.Session.Read, which parses a query in a block or with locks.
+func (s *session) readInTransaction(ctx context.Context, of *prepared, q juno.Query) (
+	read juno.Query, err error,
+) {
+	if s.tx.State() == transaction.Idle && !of.statement.Locking {
+		return s.tx.Read(ctx, q)
+	}
+	err = s.parsingAgain(of.parsed, func() (err error) {
+		read, err = s.tx.Read(ctx, q)
+		return err
+	})
+	return read, err
 }
 
 func (s *session) warnOfUnlocked() {

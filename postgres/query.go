@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"bytes"
+	"strings"
 	"unicode/utf8"
 
 	"github.com/jackc/pgx/v5/pgproto3"
@@ -51,16 +52,12 @@ func (s *session) query(body []byte) {
 }
 
 // split cuts a text at its semicolons, by the tokens of the session's dialect.
-func (s *session) split(text string) (all []juno.Statement, err error) {
-	err = s.parsing(writeFactor*len(text), func() error {
-		all = parse.Split(text, types.ProfileOf(s.settings.dialect))
-		return nil
-	})
-	if err != nil {
+func (s *session) split(text string) ([]juno.Statement, error) {
+	memory := messageCopies*len(text) + splitBytes*strings.Count(text, ";")
+	if err := s.memory.message.Grow(s.life, counted("", memory)); err != nil {
 		return nil, err
 	}
-	memory := counted("", messageCopies*len(text)+splitBytes*len(all))
-	return all, s.memory.message.Grow(s.life, memory)
+	return parse.Split(text, types.ProfileOf(s.settings.dialect)), nil
 }
 
 // within returns an error of a statement as one of the text that it stands in.

@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"context"
+	"errors"
 	"strings"
 	"time"
 
@@ -76,6 +77,9 @@ func (s *session) read(text string, oids []uint32) (*prepared, error) {
 		p.parsed, err = s.readText(key)
 	}
 	if err != nil {
+		if errors.Is(err, juno.ErrBusy) {
+			return nil, err
+		}
 		s.numbering.writing = dialect.State(err) == dialect.StateSyntax
 		if s.tx.State() == transaction.Failed && dialect.State(err) != dialect.StateSyntax {
 			return nil, transaction.ErrAborted
@@ -86,13 +90,11 @@ func (s *session) read(text string, oids []uint32) (*prepared, error) {
 	return p, nil
 }
 
-// readText reads a text once the server has the working memory for it.
-func (s *session) readText(key textKey) (p parsed, err error) {
-	err = s.parsing(queryFactor*len(key.text), func() (err error) {
-		p, err = s.texts.read(key, s.rules)
-		return err
-	})
-	return p, err
+// readText reads a text within the session's budget.
+func (s *session) readText(key textKey) (parsed, error) {
+	defer s.memory.parser.Set(0)
+	s.memory.meter = parserMeter{session: s}
+	return s.texts.read(key, s.rules, &s.memory.meter)
 }
 
 // mayBeStale reports whether a statement might be read otherwise with newer tables of contracts.

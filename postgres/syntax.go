@@ -26,15 +26,9 @@ func (s *session) checkSyntax(text string, all []juno.Statement) error {
 		other.Dialect = juno.DialectJuno
 	}
 	for _, one := range all {
-		err := s.parsing(queryFactor*len(one.Text), func() error {
-			err := s.syntaxError(textKey{own, one.Text})
-			// An earlier statement may change the dialect.
-			if err != nil && s.syntaxError(textKey{other, one.Text}) == nil {
-				return nil
-			}
-			return err
-		})
-		if err != nil {
+		err := s.syntaxError(textKey{own, one.Text})
+		// An earlier statement may change the dialect.
+		if err != nil && s.syntaxError(textKey{other, one.Text}) != nil {
 			return within(err, text, one.Offset)
 		}
 	}
@@ -43,13 +37,13 @@ func (s *session) checkSyntax(text string, all []juno.Statement) error {
 
 // syntaxError returns the error of a statement that the grammar refuses, and otherwise nil.
 func (s *session) syntaxError(key textKey) error {
-	read, err := s.texts.read(key, s.rules)
+	read, err := s.readText(key)
 	if err != nil || read.statement.Verb != dialect.Prepare {
 		return s.syntaxErrorOfRead(key, read, err)
 	}
 	body := textKey{key.with, read.statement.Text}
 	start := read.statement.Offset(0) - read.shift
-	read, err = s.texts.read(body, s.rules)
+	read, err = s.readText(body)
 	return within(s.syntaxErrorOfRead(body, read, err), key.text, start)
 }
 
@@ -60,12 +54,16 @@ func (s *session) syntaxErrorOfRead(key textKey, read parsed, err error) error {
 	switch {
 	case isSyntaxError(err) && !parsesAsQuery(key):
 		return &misplaced{err, key.text, func(at int) int { return at - read.shift }}
+	case errors.Is(err, juno.ErrBusy):
 	case err != nil:
 		return nil
 	case c.Verb == dialect.Call && writes.IsCommand(c.Text):
 		_, err = s.ledger().ParseWrite(c.Text, nil)
 	case c.Verb == dialect.Call, c.Verb == dialect.Insert:
-		err = writes.CheckGrammar(c.Text)
+		err = s.parsingAgain(read, func() error { return writes.CheckGrammar(c.Text) })
+	}
+	if errors.Is(err, juno.ErrBusy) { // its syntax is not known, so nothing before it may commit
+		return err
 	}
 	if !isSyntaxError(err) {
 		return nil

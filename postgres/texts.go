@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/sql/resolve"
 	"juno/postgres/dialect"
 )
 
@@ -31,21 +32,23 @@ type textKey struct {
 
 // read reads the text. The session's dialect is that of queries and writes of the ledger. The
 // statements about the session and the queries of the catalog, which tools send, are PostgreSQL's.
-func (k textKey) read(reader *dialect.Dialect, rules func() uint8) (p parsed, err error) {
+func (k textKey) read(
+	reader *dialect.Dialect, rules func() uint8, meter resolve.Meter,
+) (p parsed, err error) {
 	r, err := query.Decode(juno.Query{Text: k.text})
 	if err == nil {
 		r.Default(k.with)
 		p.shift = r.Shift()
-		p.statement, err = reader.ReadFor(r.Text, func() uint8 {
+		p.statement, err = reader.InternalReadFor(r.Text, func() uint8 {
 			p.rules = new(rules())
 			return *p.rules
-		})
+		}, meter)
 	}
 	if k.with.Dialect == "" || err == nil && usesLedger(p.statement) {
 		return p, err
 	}
 	k.with.Dialect = ""
-	standard, refusal := k.read(reader, rules)
+	standard, refusal := k.read(reader, rules, meter)
 	if refusal == nil && !usesLedger(standard.statement) ||
 		refusal != nil && err != nil && namesCatalog(k.text) {
 		return standard, refusal
@@ -72,6 +75,7 @@ type parsed struct {
 	statement *dialect.Statement
 	shift     int    // how many bytes the settings have added before the client's text
 	rules     *uint8 // the rules version that its columns depend on, or nil
+	memory    int    // how much it takes to parse the statement
 }
 
 const (
@@ -110,7 +114,7 @@ func (t *texts) ownSchema() juno.Schema {
 }
 
 // read returns a statement. One that depends on the rules version is not kept.
-func (t *texts) read(key textKey, rules func() uint8) (parsed, error) {
+func (t *texts) read(key textKey, rules func() uint8, meter *parserMeter) (parsed, error) {
 	t.mu.Lock()
 	if t.dialect == nil {
 		t.dialect = dialect.New(t.schema)
@@ -130,7 +134,12 @@ func (t *texts) read(key textKey, rules func() uint8) (parsed, error) {
 			defer t.long.Unlock()
 		}
 		var err error
-		if p, err = key.read(reader, rules); err != nil || p.rules != nil {
+		p, err = key.read(reader, rules, meter)
+		if meter.refusal != nil { // the parser may have taken it for a reason to try another way
+			return parsed{}, meter.refusal
+		}
+		p.memory = meter.bytes
+		if err != nil || p.rules != nil {
 			return p, err
 		}
 	}

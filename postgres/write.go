@@ -40,7 +40,7 @@ func (s *session) mayWrite(c *dialect.Statement) error {
 // describeWrite finds out what an INSERT or a CALL takes and returns.
 func (s *session) describeWrite(p *prepared) error {
 	var w *juno.Write
-	err := s.parsing(writeFactor*len(p.query), func() (err error) {
+	err := s.parsingAgain(p.parsed, func() (err error) {
 		w, err = s.ledger().DescribeWrite(p.query)
 		return err
 	})
@@ -81,7 +81,7 @@ func (s *session) write(p *portal) error {
 	}
 	p.wrote = true
 	var w *juno.Write
-	err := s.parsing(writeFactor*len(p.of.query), func() (err error) {
+	err := s.parsingAgain(p.of.parsed, func() (err error) {
 		w, err = s.ledger().ParseWrite(p.of.query, juno.Args(p.args...))
 		return err
 	})

@@ -33,6 +33,7 @@ type book struct {
 	share   *budget.Client  // of the process's query slots and memory; nil: all of them
 	budget  *budget.Book    // its part of the memory for writes, and of the connections
 	traffic postgres.Traffic
+	size    sizeLimit
 	drain   drain
 	closed  atomic.Bool
 
@@ -51,6 +52,11 @@ func newBook(name string, ledger backend.Backend, o Options) *book {
 	b.registry.Log, b.registry.Slow = o.Log, o.LogSlow
 	if node, ok := ledger.(*backend.Local); ok {
 		node.Internal(inside.Key{}).Registry().Store(&b.registry)
+		b.size.bytesMax = node.Internal(inside.Key{}).Settings().SizeBytesMax
+		b.size.measure = func() int64 {
+			log, state, snapshots := node.DiskBytes()
+			return log + state + snapshots
+		}
 	}
 	if name != "" {
 		b.share = budget.NewClient()

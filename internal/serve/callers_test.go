@@ -54,26 +54,27 @@ func (p *fullPort) connect(who string) bool {
 
 func TestWhoGivesWay(t *testing.T) {
 	const refused = "refused"
+	type open map[string]int
 	for _, c := range []struct {
-		open      map[string]int
+		open      open
 		next, who string
 	}{
-		{map[string]int{"north a 1 busy": 7}, "north a 1 busy", ""},
-		{map[string]int{"north a 1 busy": 8}, "north a 1 busy", refused},
-		{map[string]int{"north a 1 transaction": 8}, "north a 1 busy", refused},
-		{map[string]int{"north a 1 busy": 7, "south a 1 idle": 1}, "north a 1 busy", refused},
-		{map[string]int{"north a 1 busy": 4, "south a 1 idle": 4}, "north a 1 busy", refused},
-		{map[string]int{"north a 1 busy": 7, "north a 1 idle": 1}, "north a 1 busy", "north a 1 idle"},
-		{map[string]int{"north a 1 busy": 7, "north a 1 idle": 1}, "south a 1 busy", "north a 1 idle"},
-		{map[string]int{"north a 1 busy": 7, "south a 1 idle": 1}, "south a 1 busy", "north a 1 busy"},
-		{map[string]int{"north a 1 busy": 6, "north b 1 idle": 2}, "south a 1 busy", "north a 1 busy"},
-		{map[string]int{"north a 1 busy": 6, "north b 1 idle": 2}, "north b 1 busy", "north a 1 busy"},
-		{map[string]int{"north a 1 busy": 6, "north a 2 idle": 2}, "north a 2 busy", "north a 1 busy"},
+		{open{"north a 1 busy": 7}, "north a 1 busy", ""},
+		{open{"north a 1 busy": 8}, "north a 1 busy", refused},
+		{open{"north a 1 transaction": 8}, "north a 1 busy", refused},
+		{open{"north a 1 busy": 7, "south a 1 idle": 1}, "north a 1 busy", refused},
+		{open{"north a 1 busy": 4, "south a 1 idle": 4}, "north a 1 busy", refused},
+		{open{"north a 1 busy": 7, "north a 1 idle": 1}, "north a 1 busy", "north a 1 idle"},
+		{open{"north a 1 busy": 7, "north a 1 idle": 1}, "south a 1 busy", "north a 1 idle"},
+		{open{"north a 1 busy": 7, "south a 1 idle": 1}, "south a 1 busy", "north a 1 busy"},
+		{open{"north a 1 busy": 6, "north b 1 idle": 2}, "south a 1 busy", "north a 1 busy"},
+		{open{"north a 1 busy": 6, "north b 1 idle": 2}, "north b 1 busy", "north a 1 busy"},
+		{open{"north a 1 busy": 6, "north a 2 idle": 2}, "north a 2 busy", "north a 1 busy"},
 		{
-			map[string]int{"north a 1 transaction": 7, "north a 1 busy": 1},
+			open{"north a 1 transaction": 7, "north a 1 busy": 1},
 			"south a 1 busy", "north a 1 busy",
 		},
-		{map[string]int{"north a 1 transaction": 8}, "south a 1 busy", "north a 1 transaction"},
+		{open{"north a 1 transaction": 8}, "south a 1 busy", "north a 1 transaction"},
 	} {
 		p := newFullPort(t)
 		for who, n := range c.open {
@@ -124,7 +125,8 @@ func (h *hosted) raw(name, path string) *http.Response {
 	conn, err := testcluster.Dial(h.Context(), "tcp", h.web)
 	h.must(err)
 	h.Cleanup(func() { _ = conn.Close() })
-	_, err = fmt.Fprintf(conn, "GET %s HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\n\r\n",
+	_, err = fmt.Fprintf(conn,
+		"GET %s HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\n\r\n",
 		path, secret(name))
 	h.must(err)
 	answer, err := http.ReadResponse(bufio.NewReader(conn), nil)

@@ -16,6 +16,9 @@ import (
 
 const copyPayments = "COPY transfers (source, target, amount, currency, memo) FROM STDIN"
 
+const entryJSON = `{"postings":[{"account":"shop","debit":"1","currency":"USD"},` +
+	`{"account":"till","credit":"1","currency":"USD"}]}`
+
 // payments returns the data of copyPayments.
 func payments(rows, memoBytes int) io.Reader {
 	row := "shop\ttill\t1\tUSD\tm" + strings.Repeat("x", memoBytes) + "\n"
@@ -65,7 +68,7 @@ func TestEveryBufferHasOneBudget(t *testing.T) {
 	long := "'" + strings.Repeat("x", 60_000) + "'"
 	setting := "'" + strings.Repeat("x", 4000) + "'"
 	values := "INSERT INTO transfers (source, target, amount, currency) VALUES " +
-		strings.Repeat("('shop', 'till', 1, 'USD'), ", 400) + "('shop', 'till', 1, 'USD')"
+		strings.Repeat("('shop', 'till', 1, 'USD'), ", 300) + "('shop', 'till', 1, 'USD')"
 	series := "INSERT INTO transfers (source, target, amount, currency) " +
 		"SELECT 'shop', 'till', i, 'USD' FROM generate_series(1, 400) i"
 	refused := func(what string, err error) {
@@ -110,13 +113,11 @@ func TestEveryBufferHasOneBudget(t *testing.T) {
 		nil, nil, nil).Close()
 	refused("Bind", err)
 
-	entry := `{"postings":[{"account":"shop","debit":"1","currency":"USD"},` +
-		`{"account":"till","credit":"1","currency":"USD"}]}`
 	for _, request := range [][2]string{
 		{"/v1/commands", fmt.Sprintf(`{"sql":%q}`, values)},
 		{"/v1/commands", fmt.Sprintf(`{"sql":%q}`, series)},
 		{"/v1/query", fmt.Sprintf(`{"sql":%q}`, "SELECT "+long)},
-		{"/v1/batches", `{"entries":[` + strings.Repeat(entry+",", 3000) + entry + "]}"},
+		{"/v1/batches", `{"entries":[` + strings.Repeat(entryJSON+",", 3000) + entryJSON + "]}"},
 	} {
 		answer := w.request("loader", request[0], strings.NewReader(request[1]))
 		body, _ := io.ReadAll(answer.Body)
@@ -129,12 +130,13 @@ func TestEveryBufferHasOneBudget(t *testing.T) {
 
 	// Small payments go on, also those of the token that has used up the memory.
 	w.wantSQL(conn, "BEGIN; "+invoice("a", 1)+"; COMMIT", "")
-	if got := w.request("loader", "/v1/journal", strings.NewReader(entry)).StatusCode; got != 200 {
+	small := w.request("loader", "/v1/journal", strings.NewReader(entryJSON))
+	if got := small.StatusCode; got != 200 {
 		t.Errorf("status %d for a small payment", got)
 	}
 	w.wantSQL(first, "COMMIT", "")
 	w.wantSQL(conn, values, "")
-	w.wantPayments(2 + 800 + 401)
+	w.wantPayments(2 + 800 + 301)
 	w.awaitReleased()
 }
 
@@ -176,7 +178,7 @@ func TestStalledUploadGivesWay(t *testing.T) {
 		"999999\r\nContent-Type: application/json\r\nAuthorization: Bearer %s\r\n\r\n%s",
 		secret("loader"), strings.Repeat(" ", 450_000))
 	w.must(err)
-	testcluster.Await(w, "the upload", func() bool { return w.budget.BufferBytes.Load() == 900_000 })
+	testcluster.Await(w, "the body", func() bool { return w.budget.BufferBytes.Load() == 900_000 })
 	_, err = w.load("web", 300)
 	w.must(err)
 	if answer, _ := io.ReadAll(conn); !strings.HasPrefix(string(answer), "HTTP/1.1 429") {

@@ -26,7 +26,9 @@ const sentBytes, sentCopies, signedFactor = 1200, 4, 12
 // submission is the commands of one write: texts that the server signs, or a signed payload.
 type submission struct {
 	client  string
+	first   juno.RequestID // 0: the commands get new numbers
 	texts   []string
+	atomic  bool
 	payload []byte
 }
 
@@ -49,7 +51,7 @@ type loggedSigner struct {
 func (s loggedSigner) Submit(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	sent := submission{client: s.Name(), texts: texts}
+	sent := submission{client: s.Name(), texts: texts, atomic: mode == juno.Atomic}
 	return s.write(ctx, sent, func(ctx context.Context) ([]juno.Outcome, error) {
 		return s.Signer.Submit(ctx, texts, mode, progress)
 	})
@@ -60,7 +62,7 @@ func (s loggedSigner) SubmitAt(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	sent := submission{client: s.Name(), texts: texts}
+	sent := submission{client: s.Name(), first: first, texts: texts, atomic: mode == juno.Atomic}
 	return s.write(ctx, sent, func(ctx context.Context) ([]juno.Outcome, error) {
 		return s.Signer.SubmitAt(ctx, first, texts, mode, progress)
 	})
@@ -124,7 +126,7 @@ func (l loggedLedger) Submit(ctx context.Context, payload []byte) (o juno.Outcom
 		return o, err
 	}
 	defer release()
-	sent := submission{client: client, payload: payload}
+	sent := submission{client: client, first: request, payload: payload}
 	_, err = l.book.write(ctx, sent, func(ctx context.Context) (_ []juno.Outcome, err error) {
 		o, err = l.book.shared.relay(ctx, l.Ledger, client, payload)
 		o.Request = request
@@ -165,6 +167,9 @@ func (b *book) write(
 		if release, err = b.budget.Work(ctx, sent.memory()); err == nil {
 			defer release()
 		}
+	}
+	if err == nil {
+		err = b.checkSize(ctx, sent)
 	}
 	if limit := b.options.WriteTimeout; limit > 0 && err == nil {
 		var cancel context.CancelFunc

@@ -102,7 +102,9 @@ func (p *parser) describe(s *Statement, query *parse.Statement) (*tree.Statement
 // outline resolves a query for its parameters and result columns. Asking for the rules version may
 // take a query, so it is asked for only if it decides them.
 func (p *parser) outline(q *parse.Statement, contracts schema.Contracts) (*tree.Statement, error) {
-	o := resolve.Options{Describe: true, Contracts: contracts, Rules: juno.RulesJournal}
+	o := resolve.Options{
+		Describe: true, Contracts: contracts, Rules: juno.RulesJournal, Meter: p.meter,
+	}
 	newer, err := resolve.Statement(q, o)
 	if err != nil || !newer.ByRules {
 		return newer, err

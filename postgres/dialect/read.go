@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/internal/query"
 	"juno/internal/sql/parse"
+	"juno/internal/sql/resolve"
 	"juno/internal/sql/schema"
 	"juno/internal/sql/types"
 )
@@ -41,10 +42,18 @@ func (d *Dialect) Read(text string) (*Statement, error) {
 // ReadFor is Read for a ledger of any rules version. It calls rules only if the parameters or the
 // result columns of the statement depend on that version.
 func (d *Dialect) ReadFor(text string, rules func() uint8) (*Statement, error) {
-	first := &parser{contracts: d.contracts, rules: rules}
+	return d.InternalReadFor(text, rules, nil)
+}
+
+// InternalReadFor is ReadFor with a meter, which may be nil, for the memory that reading takes. It
+// is for Juno's own programs.
+func (d *Dialect) InternalReadFor(
+	text string, rules func() uint8, meter resolve.Meter,
+) (*Statement, error) {
+	first := &parser{contracts: d.contracts, rules: rules, meter: meter}
 	s, err := first.read(text)
 	if first.isQuery && (mayBeSQLite(err) || err == nil && first.doubtful) {
-		second := &parser{contracts: d.contracts, rules: rules, asSQLite: true}
+		second := &parser{contracts: d.contracts, rules: rules, meter: meter, asSQLite: true}
 		other, refusal := second.read(text)
 		literalsFit := second.mixes || second.hasRatio || !isBadLiteral(err)
 		if refusal == nil && second.restated && literalsFit {
@@ -62,6 +71,7 @@ type parser struct {
 	*parse.Parser
 	contracts schema.Contracts
 	rules     func() uint8
+	meter     resolve.Meter
 	// See sqlite_forms.go.
 	isQuery  bool // the statement has a query in the dialect postgres
 	doubtful bool // which is resolved, but may fail on the ledger
@@ -81,7 +91,7 @@ func (p *parser) read(text string) (s *Statement, err error) {
 	if s := readCommand(text, start, with); s != nil {
 		return s, nil
 	}
-	p.Parser = parse.NewWith(text, start, with, nil)
+	p.Parser = parse.NewWith(text, start, with, p.meter)
 	p.Chained = p.asSQLite
 	s = &Statement{}
 	for p.Symbol(";") {

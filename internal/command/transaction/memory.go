@@ -11,7 +11,7 @@ import (
 const (
 	// A row takes rowBytes, textCopies times the length of its command, and returnedBytes for each
 	// column of RETURNING.
-	rowBytes, textCopies, returnedBytes = 960, 3, 160
+	rowBytes, textCopies, returnedBytes = 960, 3, 96
 	// postingBytes is a posting in the copy of an entry that a later statement has continued.
 	postingBytes = 160
 	// keyBytes is a lock, or a key or balance that a trial or a query has named.

@@ -8,7 +8,7 @@ import (
 	"juno"
 )
 
-// Book is one ledger of a server, such as that of the tenant north, as a user of the memory and the
+// Book is one ledger of a server, such as the tenant north's, as a user of the memory and the
 // connections that all ledgers of the server share. A nil *Book has no limits.
 type Book struct {
 	// Name is empty for the only ledger of a server.
@@ -33,11 +33,16 @@ type Limit int
 const (
 	Memory Limit = iota
 	Connections
+	Size // of a book's files
 	LimitCount
 )
 
 // String returns the limit as the log and the metrics name it.
-func (l Limit) String() string { return [...]string{"memory", "connections"}[l] }
+func (l Limit) String() string { return [...]string{"memory", "connections", "size"}[l] }
+
+// CodeFull is the code of a Refusal because of Size. Unlike the other limits, it does not pass by
+// itself, so a program must be able to tell it from them.
+const CodeFull = "E-FULL"
 
 // Refusal refuses or ends a caller because of a Limit. It is a juno.ErrBusy.
 type Refusal struct {

@@ -4,7 +4,9 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"runtime"
 	"runtime/debug"
+	"runtime/metrics"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -16,6 +18,9 @@ const (
 	bufferBytesMin = 256 << 20
 	// A holding of up to smallBytes, such as a payment, may exceed the limit by reserveBytes.
 	smallBytes, reserveBytes = 256 << 10, 32 << 20
+
+	// collectStep is by how much a holding grows between two calls of collectIfOver.
+	collectStep = 4 << 20
 
 	// evictAfter is how long a caller waits for larger holders to finish before one is ended.
 	evictAfter = 2 * time.Second
@@ -134,18 +139,39 @@ func (h *Holding) Grow(ctx context.Context, n int) error {
 	if h.Holder == nil || more <= 0 {
 		return nil
 	}
-	p := h.Holder.book.buffers
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	h.Holder.add(more)
-	if !p.fits(h.Holder, int64(n), p.promised) {
-		if err := p.await(ctx, h.Holder, int64(n), more); err != nil {
-			h.Holder.add(-more)
-			return err
-		}
+	if err := h.Holder.book.buffers.grant(ctx, h.Holder, int64(n), more); err != nil {
+		return err
+	}
+	if int64(n)/collectStep > h.bytes/collectStep {
+		collectIfOver()
 	}
 	h.bytes = int64(n)
 	return nil
+}
+
+// grant gives a holder more bytes, by which one of its holdings grows to n.
+func (p *Buffers) grant(ctx context.Context, h *Holder, n, more int64) (err error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	h.add(more)
+	if !p.fits(h, n, p.promised) {
+		err = p.await(ctx, h, n, more)
+	}
+	if err != nil {
+		h.add(-more)
+	}
+	return err
+}
+
+// collectIfOver waits for a garbage collection if the heap exceeds its soft limit. Memory that was
+// released stays in the heap until then, and Go lets a program that allocates quickly run ahead of
+// the collector. Only callers with large holdings wait here, so they pay for their own garbage.
+func collectIfOver() {
+	heap := []metrics.Sample{{Name: "/memory/classes/heap/objects:bytes"}}
+	metrics.Read(heap)
+	if heap[0].Value.Uint64() > uint64(debug.SetMemoryLimit(-1)) {
+		runtime.GC()
+	}
 }
 
 // fits reports whether a holding of n bytes, which the shares include already, is within the limit.

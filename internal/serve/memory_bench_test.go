@@ -1,0 +1,125 @@
+//go:build linux
+
+package serve
+
+import (
+	"bufio"
+	"fmt"
+	"io"
+	"net/http"
+	"path/filepath"
+	"strings"
+	"sync"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/jackc/pgx/v5/pgconn"
+
+	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/serve/backend"
+	"juno/internal/sys/inside"
+	"juno/internal/test/testcluster"
+)
+
+// BenchmarkAccounting reports the CPU time of small payments with the accounting of memory and
+// connections, as a multiple of their CPU time without it. Both take turns on one ledger. The time
+// includes the clients.
+func BenchmarkAccounting(b *testing.B) {
+	must := func(err error) {
+		if err != nil {
+			b.Fatal(err)
+		}
+	}
+	path := filepath.Join(b.TempDir(), "books")
+	_, err := datadir.Create(path, datadir.Options{Clients: []string{"alice"}})
+	must(err)
+	ledger, err := embedded.Open(path, embedded.Options{})
+	must(err)
+	defer ledger.Close()
+	var servers [2]*Server
+	for i := range servers {
+		servers[i], err = Start(backend.NewLocal(ledger), Options{
+			HTTP: "127.0.0.1:0", Flags: Flags{Postgres: "127.0.0.1:0", SignAs: "alice"},
+		})
+		must(err)
+		defer servers[i].Close()
+	}
+	servers[0].gateway.InternalUseBudget(inside.Key{}, nil)
+	servers[0].sessions.InternalUseBudget(inside.Key{}, nil)
+	must(paySQL(b, servers[0], `CALL CreateCurrency USD 2; CALL Open "shop" floor none; `+
+		`CALL Open "till"`, 1))
+
+	const clients, each = 16, 100
+	for port, pay := range map[string]func(*Server) error{
+		"http": func(s *Server) error { return payHTTP(b, s, each) },
+		"postgres": func(s *Server) error {
+			return paySQL(b, s, "INSERT INTO transfers (source, target, amount, currency) "+
+				"VALUES ('shop', 'till', 1, 'USD')", each)
+		},
+	} {
+		b.Run(port, func(b *testing.B) {
+			var spent [2]time.Duration
+			for b.Loop() {
+				for _, i := range []int{0, 1, 1, 0} {
+					began := cpuTime()
+					var all sync.WaitGroup
+					for range clients {
+						all.Go(func() {
+							if err := pay(servers[i]); err != nil {
+								b.Error(err)
+							}
+						})
+					}
+					all.Wait()
+					spent[i] += cpuTime() - began
+				}
+			}
+			b.ReportMetric(float64(spent[1])/float64(spent[0]), "times")
+			payments := float64(2 * clients * each * b.N)
+			b.ReportMetric(float64(spent[1].Microseconds())/payments, "µs/payment")
+		})
+	}
+}
+
+func cpuTime() time.Duration {
+	var usage syscall.Rusage
+	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &usage) // it fails only for invalid arguments
+	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
+}
+
+func paySQL(b *testing.B, s *Server, text string, n int) error {
+	conn, err := pgconn.Connect(b.Context(), s.PostgresURL()+"?user=alice&sslmode=disable")
+	if err != nil {
+		return err
+	}
+	defer conn.Close(b.Context())
+	for ; n > 0 && err == nil; n-- {
+		err = conn.Exec(b.Context(), text).Close()
+	}
+	return err
+}
+
+func payHTTP(b *testing.B, s *Server, n int) error {
+	conn, err := testcluster.Dial(b.Context(), "tcp", strings.TrimPrefix(s.URL(), "http://"))
+	if err != nil {
+		return err
+	}
+	defer conn.Close()
+	request := fmt.Appendf(nil, "POST /v1/journal HTTP/1.1\r\nHost: localhost\r\nContent-Type: "+
+		"application/json\r\nContent-Length: %d\r\n\r\n%s", len(entryJSON), entryJSON)
+	for in := bufio.NewReader(conn); n > 0; n-- {
+		if _, err := conn.Write(request); err != nil {
+			return err
+		}
+		answer, err := http.ReadResponse(in, nil)
+		if err != nil {
+			return err
+		}
+		if body, _ := io.ReadAll(answer.Body); !strings.Contains(string(body), `"applied"`) {
+			return fmt.Errorf("%s: %s", answer.Status, body)
+		}
+	}
+	return nil
+}

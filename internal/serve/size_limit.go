@@ -1,0 +1,198 @@
+package serve
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"juno"
+	"juno/internal/access/scope"
+	"juno/internal/command/journal"
+	"juno/internal/command/replay"
+	"juno/internal/command/submit"
+	"juno/internal/query"
+	"juno/internal/serve/backend"
+	"juno/internal/sys/budget"
+)
+
+const (
+	// measureEvery is how long a book trusts the last measurement of its files.
+	measureEvery = time.Second
+	// A retry under a reference is an entry of the log too. So that retries cannot fill the disk, a
+	// full book takes retryBurstBytes of them, and then retryBytesPerSecond. Each command counts as
+	// its text and retryEntryBytes.
+	retryBurstBytes, retryBytesPerSecond, retryEntryBytes = 64 << 20, 4 << 10, 256
+	// atomicTriedMax is how many commands of an atomic batch are searched for a repeated one.
+	atomicTriedMax = 1000
+)
+
+// duplicateCodes refuse a command because an earlier one has used its reference, id, key or name.
+var duplicateCodes = []juno.Code{
+	juno.CodeReference, juno.CodeID, juno.CodeExists, journal.CodeKeyReused,
+}
+
+// sizeLimit enforces the setting size_bytes_max on the writes of a book's ports. The ledger's own
+// entries, such as those of deadlines, do not pass through it. The zero value has no limit.
+type sizeLimit struct {
+	bytesMax int64
+	measure  func() int64
+
+	mu       sync.Mutex
+	measured time.Time
+	full     bool
+	// retriesUntil is when the retries so far would have been paid for at retryBytesPerSecond.
+	retriesUntil time.Time
+}
+
+// checkSize refuses a write if the book is full, unless the write repeats an earlier one. The
+// sender of a retry must be able to learn that the first attempt has paid.
+func (b *book) checkSize(ctx context.Context, sent submission) error {
+	if b.size.bytesMax == 0 || !b.isFull() {
+		return nil
+	}
+	if err := sent.unpack(); err != nil {
+		return err
+	}
+	ctx = scope.Lift(ctx) // only the ledger's own answer reaches a limited token
+	if b.isLogged(ctx, &sent) {
+		return nil // the ledger answers it without a new entry
+	}
+	repeats, err := b.repeats(ctx, &sent)
+	if err != nil || repeats && b.size.admitRetry(sent.texts, time.Now()) {
+		return err
+	}
+	b.budget.Refusals[budget.Size].Add(1)
+	subject := "the ledger"
+	if b.name != "" {
+		subject = fmt.Sprintf("book %q", b.name)
+	}
+	refusal := &budget.Refusal{
+		Limit: budget.Size,
+		Hint:  "Nothing was sent. Ask the operator to raise the limit.",
+		Message: fmt.Sprintf("%s has reached its size limit of %d MiB (size_bytes_max)", subject,
+			b.size.bytesMax>>20),
+	}
+	if repeats {
+		refusal.Hint = "This repeats an earlier write. Too many retries have come; send it later."
+	}
+	return refusal
+}
+
+// isFull reports whether the files of the book exceed its limit, and logs when that changes.
+func (b *book) isFull() bool {
+	s := &b.size
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if time.Since(s.measured) < measureEvery {
+		return s.full
+	}
+	bytes, wasFull := s.measure(), s.full
+	s.measured, s.full = time.Now(), bytes > s.bytesMax
+	switch {
+	case s.full && !wasFull:
+		b.options.Log.Warn("the ledger exceeds size_bytes_max, so new writes are refused",
+			"event", "size_exceeded", "bytes", bytes, "bytes_max", s.bytesMax)
+	case wasFull && !s.full:
+		b.options.Log.Info("the ledger is within size_bytes_max again",
+			"event", "size_within", "bytes", bytes, "bytes_max", s.bytesMax)
+	}
+	return s.full
+}
+
+// admitRetry reports whether the log may take these commands of a retry, and counts them if so.
+func (s *sizeLimit) admitRetry(texts []string, now time.Time) bool {
+	bytes := retryEntryBytes * len(texts)
+	for _, text := range texts {
+		bytes += len(text)
+	}
+	duration := func(bytes int) time.Duration {
+		return time.Duration(bytes) * time.Second / retryBytesPerSecond
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	owed := max(s.retriesUntil.Sub(now), 0) + duration(bytes)
+	if owed > duration(retryBurstBytes) {
+		return false
+	}
+	s.retriesUntil = now.Add(owed)
+	return true
+}
+
+// unpack gives a submission the texts of its payload, if it has one.
+func (s *submission) unpack() error {
+	if s.payload == nil {
+		return nil
+	}
+	payloads := [][]byte{s.payload}
+	if submit.IsSignedBatch(s.payload) {
+		batch, err := submit.ParseSignedBatch(s.payload)
+		if err != nil {
+			return err
+		}
+		payloads, s.atomic = batch.Commands, submit.IsAtomic(s.payload)
+	}
+	for _, payload := range payloads {
+		c, err := juno.ParseCommand(payload)
+		if err != nil {
+			return fmt.Errorf("%w: %w", juno.ErrMalformed, err)
+		}
+		s.texts = append(s.texts, c.Text)
+	}
+	return nil
+}
+
+// isLogged reports whether the log is known to have all request numbers of a submission.
+func (b *book) isLogged(ctx context.Context, s *submission) bool {
+	if s.first == 0 {
+		return false
+	}
+	count, err := backend.OneInteger(ctx, b.backend, juno.Query{
+		Text: "SELECT count(*) FROM commands WHERE client = ? " +
+			"AND request_id >= ? AND request_id < ?",
+		Args: juno.Args(juno.TextValue(s.client), juno.IntegerValue(int64(s.first)),
+			juno.IntegerValue(int64(s.first)+int64(len(s.texts)))),
+	})
+	return err == nil && count == int64(len(s.texts))
+}
+
+// repeats reports whether a submission can pay nothing new. The ledger refuses an atomic batch that
+// mixes a repeated payment with new ones, so one repeated command decides for such a batch.
+func (b *book) repeats(ctx context.Context, s *submission) (bool, error) {
+	texts := s.texts
+	if s.atomic {
+		texts = texts[:min(len(texts), atomicTriedMax)]
+	}
+	for _, text := range texts {
+		repeated, err := b.isRepeated(ctx, s.client, text)
+		if err != nil || repeated == s.atomic {
+			return repeated, err
+		}
+	}
+	return !s.atomic, nil
+}
+
+// isRepeated tries a command, and reports whether it is a replay or a duplicate. A reference stays
+// used for ever, so the result still holds when the command is executed.
+func (b *book) isRepeated(ctx context.Context, client, text string) (bool, error) {
+	rows, err := b.backend.Query(ctx, juno.Query{
+		Text: "SELECT what, item FROM trial WHERE command = ? AND signers = ? " +
+			"AND what IN ('status', 'code', 'value', 'gas')",
+		Args: juno.Args(juno.TextValue(text), juno.TextValue(client)),
+	})
+	if err != nil {
+		return false, err
+	}
+	defer rows.Close()
+	var lines [][]juno.Value
+	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
+		lines = append(lines, []juno.Value{
+			juno.TextValue(strings.Clone(row[0].Text)), juno.TextValue(strings.Clone(row[1].Text)),
+		})
+	}
+	result := query.TrialResult(lines)
+	_, isReplay := replay.First(&result)
+	return isReplay || slices.Contains(duplicateCodes, result.Code), rows.Err()
+}

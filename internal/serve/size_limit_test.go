@@ -1,0 +1,106 @@
+package serve
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+	"time"
+
+	"juno/internal/test/testenv"
+)
+
+func TestFullBookRefusesOnlyNewWrites(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	h := newHosted(t, "north", "south")
+	limit := func(bytes int) {
+		h.must(os.WriteFile(h.path("north", "juno.conf"),
+			fmt.Appendf(nil, "size_bytes_max = %d\n", bytes), 0o600))
+	}
+	limit(16 << 20)
+	h.start()
+	north, south := h.furnish("north"), h.furnish("south")
+	entry := func(reference string) string {
+		return `{"reference":"` + reference + `","postings":[{"account":"shop","debit":"1",` +
+			`"currency":"USD"},{"account":"till","credit":"1","currency":"USD"}]}`
+	}
+	batch := func(a, b string) string { return `{"entries":[` + entry(a) + "," + entry(b) + "]}" }
+	const (
+		post         = `CALL Post ref "call" debit "shop" 1 USD, credit "till" 1 USD`
+		unreferenced = "INSERT INTO transfers (source, target, amount, currency) " +
+			"VALUES ('shop', 'till', 1, 'USD')"
+	)
+	number := strings.Trim(h.sql(north, "SHOW juno.request"), "[]")
+	writes := func(status string) {
+		t.Helper()
+		h.want(h.sql(north, "SET juno.request = "+number+"; "+unreferenced), "[")
+		h.want(h.sql(north, post), "[")
+		h.want(h.ask("north", "POST /north/v1/journal "+entry("one")), "200", status)
+		h.want(h.ask("north", "POST /north/v1/batches "+batch("a", "b")), "200", status)
+		h.want(h.ask("north", "POST /north/v1/batches/each "+batch("c", "d")), "200", status)
+		h.want(h.ask("north", "POST /north/v1/journal "+entryJSON, "Idempotency-Key", "k"), "200",
+			status)
+	}
+	writes(`!"replayed":true`)
+	h.want(h.sql(north, invoice("first", 1)), "[]")
+	const payments = "SELECT count(*) FROM transfers"
+	before := h.sql(north, payments)
+
+	filler := fmt.Sprintf("CALL (list %q)", strings.Repeat("x", 60_000))
+	h.await("53400", func() string { return h.sql(north, filler) })
+	h.awaitLog("size_exceeded")
+	_, err := north.Exec(t.Context(), invoice("second", 1)).ReadAll()
+	h.want(fmt.Sprint(err), `ERROR: book "north" has reached its size limit of 16 MiB`, "53400")
+	h.want(h.sql(north, "BEGIN; "+invoice("second", 1)+"; COMMIT"), "53400")
+	for _, request := range []string{
+		"journal " + entry("two"), "batches " + batch("e", "f"), "batches/each " + batch("c", "e"),
+	} {
+		h.want(h.ask("north", "POST /north/v1/"+request), "429", `"code":"E-FULL"`, "!"+h.root)
+	}
+	h.want(h.ask("north", "POST /north/v1/batches "+batch("e", "a")), "200", `"refused"`)
+	writes(`"replayed":true`)
+	h.want(h.sql(north, invoice("first", 1)), "23505")
+	h.want(h.sql(north, payments), before)
+	h.want(h.sql(south, invoice("first", 1)), "[]")
+	h.want(h.ask("north", "GET /north/metrics"), "200", `limit="size"} 6`)
+
+	// The shell is not limited, and the deadline that it sets passes.
+	out, err := exec.Command(testenv.Juno(t), "shell", h.path("north"), "-c", `Post ref "later" `+
+		`pending for 1 seconds then capture debit "shop" 77 USD, credit "till" 77 USD`).Output()
+	h.want(fmt.Sprint(err, string(out)), "<nil>")
+	h.await("[[1]]", func() string { return h.sql(north, payments+" WHERE amount = 77") })
+
+	limit(1 << 30)
+	h.must(os.Rename(h.path("north", "tokens"), h.path(".tokens")))
+	h.awaitLog("book_closed")
+	h.must(os.Rename(h.path(".tokens"), h.path("north", "tokens")))
+	h.await("200", func() string { return h.ask("north", "POST /north/v1/journal "+entry("two")) })
+}
+
+func TestSizeBoundary(t *testing.T) {
+	w := newWorld(t, false, "web submit")
+	for bytes, want := range map[int64]int{1 << 30: 200, 1<<30 + 1: 429} {
+		w.size.mu.Lock()
+		w.size.bytesMax, w.size.measured = 1<<30, time.Time{}
+		w.size.measure = func() int64 { return bytes }
+		w.size.mu.Unlock()
+		w.wantHTTP("web", "(now)", want)
+	}
+}
+
+func TestRetryBoundary(t *testing.T) {
+	var s sizeLimit
+	now, kib := time.Now(), []string{strings.Repeat("x", 1024-retryEntryBytes)}
+	for _, want := range []int{64 << 10, 4} {
+		got := 0
+		for s.admitRetry(kib, now) {
+			got++
+		}
+		if got != want {
+			t.Errorf("%d KiB of retries, want %d", got, want)
+		}
+		now = now.Add(time.Second)
+	}
+}
