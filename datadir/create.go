@@ -100,7 +100,7 @@ func createOn(fsys vfs.FS, places []Place, o Options) (all []*Directory, err err
 		return all, nil
 	}
 	defer func() {
-		for _, m := range c.makings {
+		for _, m := range c.unfinished {
 			err = errors.Join(err, m.abandon())
 		}
 	}()
@@ -109,14 +109,14 @@ func createOn(fsys vfs.FS, places []Place, o Options) (all []*Directory, err err
 		if err != nil {
 			return nil, fmt.Errorf("create ledger in %s: %w", path, err)
 		}
-		c.makings = append(c.makings, m)
+		c.unfinished = append(c.unfinished, m)
 	}
 	if all, err = c.fill(); err != nil {
 		return nil, fmt.Errorf("create ledger in %s: %w", c.home(), err)
 	}
-	for len(c.makings) > 0 {
-		m := c.makings[0]
-		c.makings = c.makings[1:]
+	for len(c.unfinished) > 0 {
+		m := c.unfinished[0]
+		c.unfinished = c.unfinished[1:]
 		if err := m.finish(); err != nil {
 			return nil, fmt.Errorf("create ledger in %s: %w", m.path, err)
 		}
@@ -139,21 +139,21 @@ func (c *creation) paths() (paths []string) {
 // of which some count already: the ledger is that of the earlier call. nil if there are none, or if
 // that call asked for other members or rules.
 func (c *creation) resume() (all []*Directory) {
-	counts := 0
-	var unfinished []*making
+	finished := 0
+	var unfinished []*unfinishedDir
 	for i, path := range c.paths() {
 		d, err := readGenesis(c.fsys, path)
 		if err != nil || i > 0 && d.Genesis.ID() != all[0].Genesis.ID() {
 			return nil
 		}
 		all = append(all, d)
-		if m := (&making{fsys: c.fsys, path: path}); isUnfinished(c.fsys, path) {
+		if m := (&unfinishedDir{fsys: c.fsys, path: path}); isUnfinished(c.fsys, path) {
 			unfinished = append(unfinished, m)
 		} else {
-			counts++
+			finished++
 		}
 	}
-	if counts == 0 || len(unfinished) == 0 || !c.asksFor(all[0].Genesis) {
+	if finished == 0 || len(unfinished) == 0 || !c.asksFor(all[0].Genesis) {
 		return nil
 	}
 	for _, m := range unfinished {
@@ -226,11 +226,11 @@ func checkPlaces(places []Place) error {
 
 // creation is a cluster that is being made.
 type creation struct {
-	fsys    vfs.FS
-	places  []Place
-	options Options
-	genesis *juno.Genesis
-	makings []*making // that do not count yet
+	fsys       vfs.FS
+	places     []Place
+	options    Options
+	genesis    *juno.Genesis
+	unfinished []*unfinishedDir // that do not count yet
 }
 
 func (c *creation) makeGenesis() (err error) {

@@ -25,7 +25,7 @@ func (d *Directory) KeyPath(role juno.Role, name string, next bool) string {
 // BeginNode makes a directory from [Begin] that of a node with an empty log. The key that the
 // caller puts at [Directory.NodeKeyPath] must never have signed a vote of this ledger.
 func (d *Directory) BeginNode(id juno.NodeID) error {
-	if d.making == nil || id == 0 {
+	if d.unfinished == nil || id == 0 {
 		return errors.New("begin a node: want a directory from Begin, and a number above 0")
 	}
 	return d.beginNode(id)

@@ -19,11 +19,11 @@ func InternalBeginImport(_ inside.Key, path string, genesis *juno.Genesis) (*Dir
 // InternalSuspend is Abandon, but a computed state stays for the next import, in a directory that
 // is still unfinished.
 func (d *Directory) InternalSuspend(inside.Key) error {
-	m := d.making
+	m := d.unfinished
 	_, err := d.fsys.Stat(filepath.Join(d.Path, interim.WholeName))
 	if m == nil || err != nil {
 		return d.Abandon()
 	}
-	d.making = nil
+	d.unfinished = nil
 	return errors.Join(m.clear(interim.WholeName), m.lock.Close())
 }

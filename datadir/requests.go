@@ -47,10 +47,10 @@ type Reservations struct {
 	dir  *Directory // nil: no other program is known
 	name string
 
-	turn  chan struct{}  // holds a value while somebody uses what follows
-	next  juno.RequestID // no number from it on was given away here
-	end   juno.RequestID // what the file said last; those from next on are this program's
-	taken time.Time      // when that was
+	semaphore chan struct{}  // holds a value while somebody uses what follows
+	next      juno.RequestID // no number from it on was given away here
+	end       juno.RequestID // what the file said last; those from next on are this program's
+	taken     time.Time      // when that was
 	// givenAlone counts the numbers given away since another program took some, up to a bound.
 	givenAlone int
 	watch      watch
@@ -58,7 +58,7 @@ type Reservations struct {
 
 // Reservations returns those of a client.
 func (d *Directory) Reservations(name string) *Reservations {
-	return &Reservations{dir: d, name: name, turn: make(chan struct{}, 1)}
+	return &Reservations{dir: d, name: name, semaphore: make(chan struct{}, 1)}
 }
 
 // NewReservations returns those of a program whose client has no directory.
@@ -71,10 +71,10 @@ func NewReservations() *Reservations { return (*Directory)(nil).Reservations("")
 func (r *Reservations) Take(
 	ctx context.Context, from juno.RequestID, count int,
 ) (juno.RequestID, error) {
-	if err := acquire(ctx, r.turn); err != nil {
+	if err := acquire(ctx, r.semaphore); err != nil {
 		return 0, fmt.Errorf("take request numbers of %s: %w", r.name, err)
 	}
-	defer func() { <-r.turn }()
+	defer func() { <-r.semaphore }()
 	first := max(r.next, from)
 	if r.dir != nil && (first+juno.RequestID(count) > r.end || count > 0 && !r.current()) {
 		var err error

@@ -9,10 +9,10 @@ import (
 
 // watchesMax leaves nearly all descriptors of the process to connections and the store.
 var watchesMax = sync.OnceValue(func() int64 {
-	const share, most = 16, 1 << 14
+	const share, ceiling = 16, 1 << 14
 	var limit syscall.Rlimit
 	if err := syscall.Getrlimit(syscall.RLIMIT_NOFILE, &limit); err != nil {
 		return 0
 	}
-	return int64(min(limit.Cur/share, most))
+	return int64(min(limit.Cur/share, ceiling))
 })

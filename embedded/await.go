@@ -9,8 +9,8 @@ import (
 const (
 	// leadWithin bounds how long Open waits for its node to lead. That takes two syncs; a disk
 	// that needs longer is slow, and no reason to refuse to open.
-	leadWithin = 10 * time.Second
-	leadLook   = time.Millisecond
+	leadWithin    = 10 * time.Second
+	leadPollEvery = time.Millisecond
 )
 
 // awaitLead waits until the only voter leads its term and has executed the term's first entry,
@@ -20,7 +20,7 @@ func (l *Ledger) awaitLead() error {
 	if len(l.dir.Genesis.FirstConfig().Voters) > 1 || l.node.Status().Superseded {
 		return nil
 	}
-	ticker := time.NewTicker(leadLook)
+	ticker := time.NewTicker(leadPollEvery)
 	defer ticker.Stop()
 	for end := time.Now().Add(leadWithin); time.Now().Before(end); {
 		s := l.node.Status()

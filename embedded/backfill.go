@@ -26,9 +26,9 @@ const (
 	backfillStep = 4096
 	// The pause after a failure doubles from backfillPauseMin to backfillPauseMax.
 	backfillPauseMin, backfillPauseMax = 250 * time.Millisecond, 30 * time.Second
-	// backfillRest is how many times as long as a failed attempt the pause is at least, if the
+	// backfillPauseFactor is how many times as long as a failed attempt the pause is at least, if the
 	// attempt got no further: it may have downloaded the whole archive.
-	backfillRest = 4
+	backfillPauseFactor = 4
 	// checkpointsKept is how many checkpoints of this run the backfill repeats. Only the newest
 	// ones can still become snapshots, or be asked for by peers.
 	checkpointsKept = 2 * snapshotsWaiting
@@ -146,12 +146,12 @@ func (l *Ledger) startBackfill() {
 			if err == nil || errors.Is(err, errOtherState) {
 				return
 			}
-			rest := backfillRest * time.Since(began)
+			proportional := backfillPauseFactor * time.Since(began)
 			if b.reached.Load() > before {
-				pause, rest = backfillPauseMin, 0
+				pause, proportional = backfillPauseMin, 0
 			}
 			select {
-			case <-time.After(max(pause, rest)):
+			case <-time.After(max(pause, proportional)):
 			case <-ctx.Done():
 				return
 			}

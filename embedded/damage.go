@@ -16,7 +16,7 @@ const damageShownMax = 8
 
 // damageRecord counts and tells what was found damaged in the directory, and what was repaired.
 type damageRecord struct {
-	tell func(text string, repaired bool)
+	notify func(text string, repaired bool)
 
 	mu              sync.Mutex
 	open            map[string]string // by path; the log keeps a list of its own
@@ -25,9 +25,9 @@ type damageRecord struct {
 }
 
 func (r *damageRecord) prepare(o *Options) {
-	r.open, r.tell = make(map[string]string), o.Damage
-	if r.tell == nil {
-		r.tell = func(text string, _ bool) { o.Warn(text) }
+	r.open, r.notify = make(map[string]string), o.Damage
+	if r.notify == nil {
+		r.notify = func(text string, _ bool) { o.Warn(text) }
 	}
 }
 
@@ -43,7 +43,7 @@ func (r *damageRecord) note(path, text string) {
 	}
 	r.mu.Unlock()
 	if !known {
-		r.tell(text, false)
+		r.notify(text, false)
 	}
 }
 
@@ -59,13 +59,13 @@ func (r *damageRecord) noteRepair(path, text string) {
 	delete(r.open, path)
 	r.repaired, r.newest = r.repaired+1, text
 	r.mu.Unlock()
-	r.tell(text, true)
+	r.notify(text, true)
 }
 
 // storageReport returns the damage, the repairs and the progress of scrubbing.
 func (l *Ledger) storageReport() (s juno.StorageReport) {
 	l.checkControlFiles()
-	open := placesOf(l.log.wal().Damage())
+	open := describeDamage(l.log.wal().Damage())
 	if problem := l.reportScrub(&s); problem != "" {
 		open = append(open, problem)
 	}
@@ -85,20 +85,20 @@ func (l *Ledger) storageReport() (s juno.StorageReport) {
 	for _, path := range slices.Sorted(maps.Keys(r.open)) {
 		open = append(open, r.open[path])
 	}
-	s.Damage = joinPlaces(open)
+	s.Damage = joinDamage(open)
 	return s
 }
 
-func placesOf(damage []wal.Damage) (places []string) {
+func describeDamage(damage []wal.Damage) (texts []string) {
 	for _, d := range damage {
-		places = append(places, d.String())
+		texts = append(texts, d.String())
 	}
-	return places
+	return texts
 }
 
-func joinPlaces(places []string) string {
-	if more := len(places) - damageShownMax; more > 0 {
-		places = append(places[:damageShownMax:damageShownMax], fmt.Sprintf("%d more", more))
+func joinDamage(texts []string) string {
+	if more := len(texts) - damageShownMax; more > 0 {
+		texts = append(texts[:damageShownMax:damageShownMax], fmt.Sprintf("%d more", more))
 	}
-	return strings.Join(places, "; ")
+	return strings.Join(texts, "; ")
 }

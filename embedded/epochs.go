@@ -96,7 +96,7 @@ func (l *clusterLog) noteEpochs() error {
 func (l *Ledger) entered() {
 	l.snapshots.put(func(ctx context.Context) {
 		l.snapshots.beside.Go(func() {
-			err := l.follow(ctx)
+			err := l.updateMembershipFiles(ctx)
 			if err != nil && ctx.Err() == nil && !errors.Is(err, cluster.ErrStopped) {
 				l.warn(fmt.Sprintf("note the membership: %v", err))
 			}
@@ -106,11 +106,11 @@ func (l *Ledger) entered() {
 
 // follow brings the files that depend on the membership up to date: that of its proofs at once, and
 // that of the node's key when a quorum knows of it.
-func (l *Ledger) follow(ctx context.Context) error {
+func (l *Ledger) updateMembershipFiles(ctx context.Context) error {
 	if err := errors.Join(l.node.Flush(ctx), l.log.noteEpochs()); err != nil {
 		return err
 	}
-	if err := l.node.Watch(ctx, decided); err != nil {
+	if err := l.node.Watch(ctx, hasCommittedInEpoch); err != nil {
 		return err
 	}
 	return l.adoptNodeKey()

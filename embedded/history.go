@@ -16,9 +16,9 @@ import (
 	"juno/wal"
 )
 
-// archivePatience is how long a query waits for the archive. The fetch goes on after that, so a
+// archiveTimeout is how long a query waits for the archive. The fetch goes on after that, so a
 // later query finds it done.
-const archivePatience = 20 * time.Second
+const archiveTimeout = 20 * time.Second
 
 // history is the log with its archived past. Everything that reads committed entries for a user
 // reads them here; only consensus, which must never wait for an archive, reads the log itself.
@@ -26,10 +26,10 @@ type history struct {
 	*wal.Log
 	ledger *Ledger
 	// archive is nil if the entries before the log cannot be read.
-	archive  *tier.Tier
-	ctx      context.Context
-	patience time.Duration
-	// serving says that it is read by queries, which wait for archivePatience and not for ctx.
+	archive *tier.Tier
+	ctx     context.Context
+	timeout time.Duration
+	// serving says that it is read by queries, which wait for archiveTimeout and not for ctx.
 	serving *atomic.Bool
 }
 
@@ -93,16 +93,16 @@ func (h history) first() juno.Index {
 // below returns the reader of the entries up to the start of the log.
 func (h history) below(start juno.Pos) (tier.Reader, error) {
 	if !h.Archived() {
-		return tier.Reader{}, lacking("", start.Index)
+		return tier.Reader{}, errNotHeld("", start.Index)
 	}
 	if h.serving.Load() {
-		return h.archive.Below(context.Background(), start, archivePatience), nil
+		return h.archive.Below(context.Background(), start, archiveTimeout), nil
 	}
-	return h.archive.Below(h.ctx, start, h.patience), nil
+	return h.archive.Below(h.ctx, start, h.timeout), nil
 }
 
 // lacking is the error of what needs the entries up to last, which are gone for good.
-func lacking(what string, last juno.Index) error {
+func errNotHeld(what string, last juno.Index) error {
 	err := sqlquery.NoEntries(last, sqlquery.ArchiveHint)
 	err.Message = what + err.Message
 	return notHeld{err}

@@ -152,7 +152,7 @@ func (l *Ledger) startRepaired(o *Options) error {
 		if failure := l.repairStart(o); failure != nil {
 			return errors.Join(err, failure)
 		}
-		if !slices.Equal(placesOf(damage), placesOf(l.log.wal().Damage())) {
+		if !slices.Equal(describeDamage(damage), describeDamage(l.log.wal().Damage())) {
 			continue
 		}
 		err = l.explainDamage(err, damage)
@@ -173,8 +173,8 @@ func (l *Ledger) explainDamage(err error, damage []wal.Damage) error {
 	if !l.log.ownEngine {
 		remedy += "; so do the setting archive, and juno-comet reset if other nodes vote"
 	}
-	places := joinPlaces(placesOf(damage))
-	return &damageError{err, fmt.Sprintf("%v; damaged: %s; %s", err, places, remedy)}
+	damaged := joinDamage(describeDamage(damage))
+	return &damageError{err, fmt.Sprintf("%v; damaged: %s; %s", err, damaged, remedy)}
 }
 
 // damageError is a wal.ErrCorrupt, whichever part of the start has met the damage.

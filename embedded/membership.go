@@ -128,7 +128,7 @@ func (l *Ledger) adoptNodeKey() error {
 	}
 	s := l.node.Status()
 	m, _, ok := s.Config.Member(l.id)
-	if err != nil || !ok || m.Public != next || !decided(&s) {
+	if err != nil || !ok || m.Public != next || !hasCommittedInEpoch(&s) {
 		return err
 	}
 	return l.dir.AdoptNodeKey()
@@ -137,6 +137,6 @@ func (l *Ledger) adoptNodeKey() error {
 // decided reports whether something is final in the newest epoch, so that a quorum of its voters
 // knows of it. Until then this node may be the only one that does, and the others may know it by
 // the key before.
-func decided(s *cluster.Status) bool {
+func hasCommittedInEpoch(s *cluster.Status) bool {
 	return s.TermKnown && s.Term.Epoch() == s.Config.Epoch && s.Committed.Index > s.Base.Index
 }

@@ -19,16 +19,16 @@ const (
 	writtenWithin = 30 * time.Second
 )
 
-// openMoment is the error of a question about a moment that can still get entries. To a client it
+// openTimeError is the error of a question about a moment that can still get entries. To a client it
 // is juno.ErrMissing: an entry after the moment is what is missing, and the client can submit one.
-type openMoment struct {
+type openTimeError struct {
 	asked juno.Millis
 	head  juno.Head
 	wait  time.Duration // after which the clock settles it; 0 if only an entry does
 }
 
 // Error implements error.
-func (e *openMoment) Error() string {
+func (e *openTimeError) Error() string {
 	text := fmt.Sprintf("%s can still get entries: the newest time that can be asked is before "+
 		"%s, the time of entry %d; AS OF %d and no AS OF at all read the newest state", e.asked,
 		e.head.Time, e.head.Index, e.head.Index)
@@ -39,7 +39,7 @@ func (e *openMoment) Error() string {
 }
 
 // Unwrap implements errors.Unwrap.
-func (e *openMoment) Unwrap() error { return juno.ErrMissing }
+func (e *openTimeError) Unwrap() error { return juno.ErrMissing }
 
 // awaitTimePassed waits until no entry with a time at or before t can come any more, and all that
 // came can be queried. Otherwise an answer AS OF that time would not stay true.
@@ -61,7 +61,7 @@ func (l *Ledger) awaitTimePassed(ctx context.Context, t juno.Millis) error {
 		return nil
 	case l.node == nil && alone:
 		wait := writtenWithin + time.Duration(t-now)*time.Millisecond
-		return &openMoment{t, l.Head(), wait.Truncate(time.Second) + time.Second}
+		return &openTimeError{t, l.Head(), wait.Truncate(time.Second) + time.Second}
 	case l.node != nil && alone && l.leads():
 		return l.awaitClockPassed(ctx, t)
 	case l.node != nil:
@@ -72,7 +72,7 @@ func (l *Ledger) awaitTimePassed(ctx context.Context, t juno.Millis) error {
 			return err
 		}
 	}
-	return &openMoment{t, l.Head(), 0}
+	return &openTimeError{t, l.Head(), 0}
 }
 
 // leads reports whether this node's clock stamps what comes next.

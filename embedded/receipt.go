@@ -49,9 +49,9 @@ func (l *Ledger) receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 		return nil, err
 	}
 	h := l.history(ctx)
-	h.patience = archivePatience
+	h.timeout = archiveTimeout
 	if 0 < index && index < h.first() {
-		return nil, lacking(fmt.Sprintf("receipt of entry %d: ", index), h.first()-1)
+		return nil, errNotHeld(fmt.Sprintf("receipt of entry %d: ", index), h.first()-1)
 	}
 	if err := l.rebuilding(index); err != nil && index > 0 {
 		return nil, err
@@ -245,7 +245,7 @@ func (l *Ledger) addBatch(r *juno.Receipt, c *juno.Command) error {
 		}
 		return r.AddBatch(head, payloads)
 	}
-	return lacking(fmt.Sprintf("receipt of entry %d: the head of its batch, request %d of %s, is "+
+	return errNotHeld(fmt.Sprintf("receipt of entry %d: the head of its batch, request %d of %s, is "+
 		"not held: ", r.Entry.Index, c.Request, c.Key), h.first()-1)
 }
 

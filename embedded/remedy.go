@@ -30,13 +30,13 @@ func (l *Ledger) votes() bool {
 
 // advise adds to an error what to do about it. Whatever it is, a voter has one remedy; alone is
 // that of everybody else.
-func (l *Ledger) advise(err error, alone string) error {
+func (l *Ledger) advise(err error, otherwise string) error {
 	if l.settings.Engine != datadir.OwnEngine && len(l.dir.Genesis.Config.Voters) > 1 {
 		return fmt.Errorf("%w; the other nodes have everything: see embedded.Reset, or juno-comet "+
 			"reset %s", err, l.dir.Path)
 	}
 	if !l.votes() {
-		return fmt.Errorf("%w; %s", err, alone)
+		return fmt.Errorf("%w; %s", err, otherwise)
 	}
 	return fmt.Errorf("%w; %w: keep a copy of %s, and give the node a new directory and key with: "+
 		"juno node recover CLIENTS NEWDIR %d", err, ErrPromises, l.dir.Path, l.id)
@@ -61,18 +61,18 @@ func (l *Ledger) explainLog(err error, held juno.Pos) error {
 		return l.advise(err, fmt.Sprintf("%sput the newer log back, or to give up on purpose "+
 			"what is not in this one delete %s and %s", l.tailRemedy(), file, l.dir.StatePath()))
 	case errors.Is(err, wal.ErrCorrupt):
-		alone := "put the log back from a copy, and see which entries are lost with: juno verify " +
+		otherwise := "put the log back from a copy, and see which entries are lost with: juno verify " +
 			l.dir.Path
 		var c *wal.CorruptError
 		if errors.As(err, &c) && c.Remedy() != "" {
-			alone = c.Remedy()
+			otherwise = c.Remedy()
 		}
 		err = fmt.Errorf("%w; nothing was changed", err)
 		if l.reader != nil {
 			err = fmt.Errorf("%w; a node that runs repairs its log, and so does juno scrub %s "+
 				"--from SOURCE; if neither can", err, l.dir.Path)
 		}
-		return l.advise(err, alone)
+		return l.advise(err, otherwise)
 	}
 	return err
 }

@@ -35,7 +35,7 @@ func TestAnEndlessStateFillsNoDisk(t *testing.T) {
 		t.Fatal(err)
 	}
 	disk := &fillingDisk{vfs.OS{}, 200 << 20, intake.RoomLook}
-	if r.room, err = intake.NewRoom(disk, l.dir.Path); err != nil {
+	if r.space, err = intake.NewRoom(disk, l.dir.Path); err != nil {
 		t.Fatal(err)
 	}
 	value := make([]byte, 1<<20)

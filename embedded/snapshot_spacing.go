@@ -46,26 +46,26 @@ func spaced(index, last juno.Index, all []snapshot.Listed) bool {
 }
 
 // A ledger with an interval of its own gets a snapshot at every checkpoint, as far as it has the
-// time. After one of snapshotLargeElements or more, checkpoints get none for snapshotRest times as
+// time. After one of snapshotLargeElements or more, checkpoints get none for snapshotPauseFactor times as
 // long as it took: a busy node spends at most a tenth of its time on them.
 const (
 	snapshotLargeElements = 200_000
-	snapshotRest          = 9
+	snapshotPauseFactor   = 9
 )
 
-// restAfter returns for how long no automatic snapshot follows one that took so long.
-func restAfter(elements uint64, took time.Duration) time.Duration {
+// pauseAfter returns for how long no automatic snapshot follows one that took so long.
+func pauseAfter(elements uint64, took time.Duration) time.Duration {
 	if elements < snapshotLargeElements {
 		return 0
 	}
-	return snapshotRest * took
+	return snapshotPauseFactor * took
 }
 
 // wanted reports whether the checkpoint at an index gets a snapshot.
 func (s *snapshotter) wanted(index juno.Index) (bool, error) {
 	l := s.ledger
 	if l.Membership().CheckpointEvery != datadir.DefaultCheckpointEvery {
-		return !time.Now().Before(s.rested), nil
+		return !time.Now().Before(s.pauseUntil), nil
 	}
 	all, err := snapshot.List(l.dir.SnapshotsPath(), nil)
 	return spaced(index, s.last, all), err

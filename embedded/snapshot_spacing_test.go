@@ -17,7 +17,7 @@ func TestSnapshotRestLength(t *testing.T) {
 		snapshotLargeElements - 1: 0,
 		snapshotLargeElements:     18 * time.Second,
 	} {
-		if got := restAfter(elements, 2*time.Second); got != want {
+		if got := pauseAfter(elements, 2*time.Second); got != want {
 			t.Errorf("%d elements in 2s: got a rest of %v, want %v", elements, got, want)
 		}
 	}
@@ -37,7 +37,7 @@ func TestNoAutomaticSnapshotWhileResting(t *testing.T) {
 	}
 	for want, rest := range []time.Duration{time.Hour, 0} {
 		done := make(chan struct{})
-		l.snapshots.put(func(context.Context) { l.snapshots.rested = time.Now().Add(rest) })
+		l.snapshots.put(func(context.Context) { l.snapshots.pauseUntil = time.Now().Add(rest) })
 		l.snapshots.due(point)
 		l.snapshots.put(func(context.Context) { close(done) })
 		<-done

@@ -26,8 +26,8 @@ type snapshotter struct {
 	// awaitedMax is snapshotAwaitedBytesMax, unless a test changes it.
 	awaitedMax int64
 	// The goroutine of work has these: see wanted.
-	rested time.Time  // when the next automatic snapshot may begin
-	last   juno.Index // of the newest one
+	pauseUntil time.Time  // when the next automatic snapshot may begin
+	last       juno.Index // of the newest one
 }
 
 // snapshotsWaiting is how many checkpoints may wait for those before them to be written. Where the
@@ -43,7 +43,7 @@ func (s *snapshotter) prepare(l *Ledger) {
 	s.ledger, s.work = l, make(chan func(context.Context), snapshotsWaiting+1)
 	s.awaitedMax = snapshotAwaitedBytesMax
 	if newest, found := l.log.newestBefore(juno.RecordCheckpoint, 0); found {
-		s.put(func(ctx context.Context) { s.report(ctx, s.makeUp(ctx, newest)) })
+		s.put(func(ctx context.Context) { s.report(ctx, s.writeMissed(ctx, newest)) })
 	}
 }
 
@@ -80,7 +80,7 @@ func (s *snapshotter) due(point db.Point) {
 			begun := time.Now()
 			var info juno.SnapshotInfo
 			info, err = s.ledger.writeSnapshot(ctx, point)
-			s.rested = time.Now().Add(restAfter(info.Elements, time.Since(begun)))
+			s.pauseUntil = time.Now().Add(pauseAfter(info.Elements, time.Since(begun)))
 			s.last = max(s.last, info.Index)
 		}
 		s.report(ctx, err)
@@ -93,8 +93,8 @@ func (s *snapshotter) report(ctx context.Context, err error) {
 	}
 }
 
-// makeUp writes the snapshot of a certified checkpoint, if an earlier run has ended without it.
-func (s *snapshotter) makeUp(ctx context.Context, checkpoint juno.Record) error {
+// writeMissed writes the snapshot of a certified checkpoint, if an earlier run has ended without it.
+func (s *snapshotter) writeMissed(ctx context.Context, checkpoint juno.Record) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	l := s.ledger

@@ -33,7 +33,7 @@ func (w *town) alter(id juno.NodeID) {
 		entries[i].Payload = bytes.Replace(entries[i].Payload, []byte("1%1"), []byte("2%1"), 1)
 	}
 	_, err = wrong.Apply(entries)
-	if err = errors.Join(err, l.show(wrong), l.Close()); err != nil {
+	if err = errors.Join(err, l.serveState(wrong), l.Close()); err != nil {
 		w.t.Fatal(err)
 	}
 	w.Start(id)

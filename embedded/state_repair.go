@@ -135,7 +135,7 @@ func (l *Ledger) replaceState(old *view, cause error) error {
 	if err := l.replayNotingHashes(opened, old); err != nil {
 		return errors.Join(err, opened.Close())
 	}
-	if err := l.show(opened); err != nil {
+	if err := l.serveState(opened); err != nil {
 		return err
 	}
 	return old.engine.Close()

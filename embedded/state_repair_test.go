@@ -84,7 +84,7 @@ func TestRunningLedgerRebuildsItsState(t *testing.T) {
 		want := query(t, l, past)
 		table := spoilFiles(t, filepath.Join(l.statePath(), "*.sst"), how)
 		warned := ""
-		l.damage.tell = func(text string, _ bool) { warned += text + "\n" }
+		l.damage.notify = func(text string, _ bool) { warned += text + "\n" }
 		if r := scrubDerived(t, l); r.Found != 1 || r.Repaired != 1 || r.Damage != "" ||
 			!strings.Contains(warned, table) {
 			t.Errorf("%s: %+v, with the warnings\n%s", how, r, warned)

@@ -102,7 +102,7 @@ func (l *Ledger) receive(m snapshot.Manifest) (*receiving, error) {
 		return nil, err
 	}
 	r := &receiving{
-		ledger: l, manifest: m, room: disk, memory: audit.NewMemory(files.StateBytesDefault),
+		ledger: l, manifest: m, space: disk, memory: audit.NewMemory(files.StateBytesDefault),
 	}
 	r.file = relay.NewSink(func(elements iter.Seq2[snapshot.Element, error]) error {
 		l.snapshots.mu.Lock()
@@ -132,7 +132,7 @@ type receiving struct {
 	ledger   *Ledger
 	manifest snapshot.Manifest
 	set      state.SetHash
-	room     *intake.Room
+	space    *intake.Room
 	memory   *audit.Memory // what a Prefix needs
 	file     *relay.Sink[snapshot.Element]
 }
@@ -148,7 +148,7 @@ func (r *receiving) check() error {
 
 // Put implements cluster.Incoming.
 func (r *receiving) Put(e cluster.Element) error {
-	if err := r.room.Take(1, len(e.Key)+len(e.Value)); err != nil {
+	if err := r.space.Take(1, len(e.Key)+len(e.Value)); err != nil {
 		return err
 	}
 	r.set.Add(e.Key, e.Value)
@@ -202,7 +202,7 @@ func (s *states) Install(juno.Pos) error {
 	if err != nil {
 		return err
 	}
-	if err := l.show(opened); err != nil {
+	if err := l.serveState(opened); err != nil {
 		return err
 	}
 	l.startBackfill()

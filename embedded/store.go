@@ -87,7 +87,7 @@ func (l *Ledger) openState() error {
 	if err != nil {
 		return err
 	}
-	return l.show(opened)
+	return l.serveState(opened)
 }
 
 func (l *Ledger) findState() (*db.Ledger, error) {
@@ -125,7 +125,7 @@ func (l *Ledger) findState() (*db.Ledger, error) {
 }
 
 // show makes a computed state the one that is asked.
-func (l *Ledger) show(opened *db.Ledger) error {
+func (l *Ledger) serveState(opened *db.Ledger) error {
 	v, err := l.newView(opened)
 	if err != nil {
 		return errors.Join(err, opened.Close())

@@ -91,20 +91,20 @@ const (
 	// witnessPause is the least time between two questions to the witnesses. A receipt can show
 	// what they have seen about as late.
 	witnessPause = 10 * time.Second
-	// witnessAgain is how long a witness that did not answer is left alone, if there are no new
+	// witnessRetry is how long a witness that did not answer is left alone, if there are no new
 	// entries.
-	witnessAgain = time.Minute
+	witnessRetry = time.Minute
 )
 
 // KeepWitnessed asks the witnesses of the settings whenever there are new entries, until ctx ends.
 // tell hears how each of them answers first, and then when that changes; that another node of a
 // cluster is ahead is no news. Without witnesses in the settings it returns at once.
-func (l *Ledger) KeepWitnessed(ctx context.Context, tell func(witness.Answer)) {
+func (l *Ledger) KeepWitnessed(ctx context.Context, notify func(witness.Answer)) {
 	if len(l.settings.Witnesses) == 0 {
 		return
 	}
-	said := make(map[string]string)
-	say := func(a witness.Answer) {
+	reported := make(map[string]string)
+	report := func(a witness.Answer) {
 		text := fmt.Sprint(a.Err, a.Forgot)
 		if errors.Is(a.Err, witness.ErrAhead) { // the numbers change all the time
 			text = witness.ErrAhead.Error()
@@ -112,9 +112,9 @@ func (l *Ledger) KeepWitnessed(ctx context.Context, tell func(witness.Answer)) {
 				return // another node asks, too
 			}
 		}
-		if said[a.Witness] != text {
-			said[a.Witness] = text
-			tell(a)
+		if reported[a.Witness] != text {
+			reported[a.Witness] = text
+			notify(a)
 		}
 	}
 	_ = l.AwaitExecuted(ctx, 1)
@@ -125,12 +125,12 @@ func (l *Ledger) KeepWitnessed(ctx context.Context, tell func(witness.Answer)) {
 			return
 		}
 		if err != nil {
-			say(witness.Answer{Err: err})
+			report(witness.Answer{Err: err})
 		}
-		whole := err == nil
+		allCosigned := err == nil
 		for _, a := range answers {
-			say(a)
-			whole = whole && a.Err == nil
+			report(a)
+			allCosigned = allCosigned && a.Err == nil
 		}
 		select {
 		case <-time.After(witnessPause):
@@ -138,8 +138,8 @@ func (l *Ledger) KeepWitnessed(ctx context.Context, tell func(witness.Answer)) {
 			return
 		}
 		within, cancel := ctx, func() {}
-		if !whole {
-			within, cancel = context.WithTimeout(ctx, witnessAgain)
+		if !allCosigned {
+			within, cancel = context.WithTimeout(ctx, witnessRetry)
 		}
 		_ = l.AwaitExecuted(within, next)
 		cancel()

@@ -18,7 +18,7 @@ func (n pageOfBytes) RoundTrip(*http.Request) (*http.Response, error) {
 func TestListingPageBoundary(t *testing.T) {
 	for n, ok := range map[pageOfBytes]bool{16 << 20: true, 16<<20 + 1: false} {
 		r := httptest.NewRequest(http.MethodGet, "/?list-type=2", nil)
-		answer, err := (&watched{n, idleMax}).RoundTrip(r)
+		answer, err := (&stallDetector{n, idleMax}).RoundTrip(r)
 		if (err == nil) != ok {
 			t.Errorf("a page of %d bytes: %v", n, err)
 		}

@@ -27,7 +27,7 @@ type bucket struct {
 	name, prefix string
 	pace         *rate.Limiter // of what is sent
 	credentials  *awsCredentials
-	watch        *watched
+	stalls       *stallDetector
 	hasPath      bool          // the endpoint has one
 	pause        time.Duration // the first between two attempts
 	// unconditional is set once the server has said that it does not implement If-None-Match.
@@ -55,9 +55,9 @@ func openBucket(address string) (*bucket, error) {
 	}
 	b := &bucket{
 		name: name, prefix: prefix, pace: rate.NewLimiter(rate.Inf, paceBytes), pause: pauseMin,
-		credentials: &awsCredentials{source: s.Credentials}, watch: &watched{base, idleMax},
+		credentials: &awsCredentials{source: s.Credentials}, stalls: &stallDetector{base, idleMax},
 	}
-	var transport http.RoundTripper = &paced{b.watch, b.pace}
+	var transport http.RoundTripper = &paced{b.stalls, b.pace}
 	// Some providers show their endpoint with the bucket appended; it is not named twice.
 	if at := strings.Trim(s.endpoint.Path, "/"); at != "" && at != name {
 		transport = &prefixed{transport, s.endpoint, b.credentials}

@@ -169,7 +169,7 @@ func TestStalledResponse(t *testing.T) {
 			<-r.Context().Done()
 		}
 	})
-	b.watch.idle = 200 * time.Millisecond
+	b.stalls.idle = 200 * time.Millisecond
 	want := noise(1, 3000)
 	write(t, direct, "a", want)
 	stall.Store(true)
@@ -215,7 +215,7 @@ func TestIdleMax(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			r := httptest.NewRequest(http.MethodPut, "/", strings.NewReader("abc"))
-			answer, err := (&watched{s, idleMax}).RoundTrip(r)
+			answer, err := (&stallDetector{s, idleMax}).RoundTrip(r)
 			if err == nil {
 				defer answer.Body.Close()
 				_, err = io.ReadAll(answer.Body)

@@ -24,13 +24,13 @@ const (
 var errStalled = errors.New("the connection has stalled")
 
 // watched ends requests that make no progress.
-type watched struct {
+type stallDetector struct {
 	http.RoundTripper
 	idle time.Duration
 }
 
 // RoundTrip implements http.RoundTripper.
-func (w *watched) RoundTrip(r *http.Request) (*http.Response, error) {
+func (w *stallDetector) RoundTrip(r *http.Request) (*http.Response, error) {
 	ctx, cancel := context.WithCancelCause(r.Context())
 	timer := time.AfterFunc(w.idle, func() { cancel(fmt.Errorf("%w for %s", errStalled, w.idle)) })
 	end := func() { timer.Stop(); cancel(nil) }
@@ -48,13 +48,13 @@ func (w *watched) RoundTrip(r *http.Request) (*http.Response, error) {
 			return sent.Read(to)
 		}}
 	}
-	answer, err := w.RoundTripper.RoundTrip(r)
+	response, err := w.RoundTripper.RoundTrip(r)
 	if err != nil {
 		defer end()
 		return nil, cause(err)
 	}
-	received := answer.Body
-	answer.Body = body{
+	received := response.Body
+	response.Body = body{
 		close: func() error { defer end(); return received.Close() },
 		read: func(to []byte) (int, error) {
 			timer.Reset(w.idle)
@@ -65,14 +65,14 @@ func (w *watched) RoundTrip(r *http.Request) (*http.Response, error) {
 	}
 	if r.URL.Query().Has("list-type") {
 		// The client retries a request that fails here, but not one whose body fails later.
-		defer answer.Body.Close()
-		page, err := io.ReadAll(http.MaxBytesReader(nil, answer.Body, pageBytesMax))
+		defer response.Body.Close()
+		page, err := io.ReadAll(http.MaxBytesReader(nil, response.Body, pageBytesMax))
 		if err != nil {
 			return nil, err
 		}
-		answer.Body = io.NopCloser(bytes.NewReader(page))
+		response.Body = io.NopCloser(bytes.NewReader(page))
 	}
-	return answer, nil
+	return response, nil
 }
 
 // body is an io.ReadCloser made of two functions.

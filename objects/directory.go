@@ -37,7 +37,7 @@ type dirLock struct {
 	held    io.Closer
 }
 
-func (l *dirLock) take(d *directory) error {
+func (l *dirLock) acquire(d *directory) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.writers == 0 {
@@ -53,7 +53,7 @@ func (l *dirLock) take(d *directory) error {
 	return nil
 }
 
-func (l *dirLock) leave() {
+func (l *dirLock) release() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.writers--; l.writers == 0 {
@@ -83,17 +83,17 @@ func (d *directory) CreateNew(_ context.Context, name string) (Writer, error) {
 }
 
 // create begins a file. The bytes are in .NAME.part until they are all there.
-func (d *directory) create(name string, fresh bool) (_ Writer, err error) {
+func (d *directory) create(name string, exclusive bool) (_ Writer, err error) {
 	path, err := d.file("create", name)
 	if err != nil {
 		return nil, err
 	}
-	if err := d.lock.take(d); err != nil {
+	if err := d.lock.acquire(d); err != nil {
 		return nil, err
 	}
 	defer func() {
 		if err != nil {
-			d.lock.leave()
+			d.lock.release()
 		}
 	}()
 	if err := vfs.MkdirAllSync(d.fsys, filepath.Dir(path)); err != nil {
@@ -112,7 +112,7 @@ func (d *directory) create(name string, fresh bool) (_ Writer, err error) {
 	}
 	return &fileWriter{
 		Writer: bufio.NewWriterSize(f, writeBytes), fsys: d.fsys, file: f, path: path,
-		fresh: fresh, lock: d.lock,
+		exclusive: exclusive, lock: d.lock,
 	}, nil
 }
 
@@ -149,24 +149,24 @@ func (d *directory) Remove(_ context.Context, name string) error {
 // fileWriter writes a file under another name, until Commit.
 type fileWriter struct {
 	*bufio.Writer
-	fsys  vfs.FS
-	file  vfs.File
-	path  string
-	fresh bool // the name must not be taken
-	lock  *dirLock
-	ended bool
+	fsys      vfs.FS
+	file      vfs.File
+	path      string
+	exclusive bool // the name must not be taken
+	lock      *dirLock
+	ended     bool
 }
 
 // Commit implements Writer. A crash before the rename leaves the file before.
 func (w *fileWriter) Commit() error {
 	w.ended = true
-	defer w.lock.leave()
+	defer w.lock.release()
 	err := w.Flush()
 	if err == nil {
 		err = w.file.Sync()
 	}
 	err = errors.Join(err, w.file.Close())
-	if err == nil && w.fresh {
+	if err == nil && w.exclusive {
 		if _, there := w.fsys.Stat(w.path); there == nil {
 			err = fmt.Errorf("%s: %w", w.path, fs.ErrExist)
 		}
@@ -178,7 +178,7 @@ func (w *fileWriter) Commit() error {
 		return errors.Join(err, w.fsys.Remove(w.file.Name()))
 	}
 	err = w.fsys.SyncDir(filepath.Dir(w.path))
-	if err != nil && w.fresh { // or the next round would find it, and take it for durable
+	if err != nil && w.exclusive { // or the next round would find it, and take it for durable
 		err = errors.Join(err, w.fsys.Remove(w.path))
 	}
 	return err
@@ -190,6 +190,6 @@ func (w *fileWriter) Abort() {
 		w.ended = true
 		_ = w.file.Close()
 		_ = w.fsys.Remove(w.file.Name())
-		w.lock.leave()
+		w.lock.release()
 	}
 }
