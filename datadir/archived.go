@@ -10,8 +10,8 @@ import (
 	"juno/vfs"
 )
 
-// Archived says what an archive was found to hold of the ledger, by reading it: the entries after
-// After, up to the one at To.
+// Archived records which entries of the ledger were read back from an archive: the entries after
+// After, up to and including the entry at To. With log_kept = archived, only those may be dropped.
 type Archived struct {
 	After juno.Index
 	To    juno.Pos
@@ -23,7 +23,8 @@ const (
 	archivedTag     = "juno1/archived"
 )
 
-// formatArchived returns version (1), cluster (32), After (8), To (40), and juno.AppendSum (32).
+// formatArchived returns the bytes of the file: version (1), ledger hash (32), After (8), To (40),
+// and the checksum of juno.AppendSum (32).
 func (d *Directory) formatArchived(a Archived) []byte {
 	cluster := d.Genesis.ID()
 	b := append([]byte{archivedVersion}, cluster[:]...)
@@ -31,8 +32,8 @@ func (d *Directory) formatArchived(a Archived) []byte {
 	return juno.AppendSum(b, archivedTag)
 }
 
-// Archived returns what SetArchived has noted, zero if that is nothing. A file that is not exactly
-// what SetArchived writes for this ledger is an error, and says nothing of any archive.
+// Archived returns the value that SetArchived has stored, or zero if there is none. A file that is
+// damaged or belongs to another ledger is an error.
 func (d *Directory) Archived() (a Archived, err error) {
 	path := filepath.Join(d.Path, archivedName)
 	b, err := vfs.ReadFile(d.fsys, path, archivedBytes)
@@ -47,6 +48,7 @@ func (d *Directory) Archived() (a Archived, err error) {
 	from.Hash()
 	a = Archived{After: juno.Index(from.U64()), To: from.Pos()}
 	from.Hash()
+	// Encoding the value again checks the ledger hash and the checksum.
 	if from.Done() != nil || string(b) != string(d.formatArchived(a)) {
 		return Archived{}, fmt.Errorf("%s: damaged, or of another ledger: juno archive writes it "+
 			"again", path)
@@ -54,7 +56,7 @@ func (d *Directory) Archived() (a Archived, err error) {
 	return a, nil
 }
 
-// SetArchived notes what an archive was found to hold, in the place of what was noted before.
+// SetArchived durably replaces the record of the entries that were read back from an archive.
 func (d *Directory) SetArchived(a Archived) error {
 	if known, err := d.Archived(); err == nil && known == a {
 		return nil

@@ -12,10 +12,11 @@ import (
 	"juno/internal/keys/keyfile"
 )
 
-// clientNameBytesMax bounds the name of a client or administrator: it is a file's name, too.
+// clientNameBytesMax limits the name of a client or administrator, which is part of a file name.
 const clientNameBytesMax = 64
 
-// CheckClientName refuses names that would not be file names, or would look like the node's key.
+// CheckClientName returns an error for a name that cannot be used in the name of a key file, or
+// whose file could be mistaken for the node's key or for a next key.
 func CheckClientName(name string) error {
 	ok := name != "" && len(name) <= clientNameBytesMax && name != nodeKeyName &&
 		!strings.HasSuffix(name, nextSuffix)
@@ -50,7 +51,8 @@ func (d *Directory) AdminNames() ([]string, error) {
 	})
 }
 
-// names returns the names of key files with a suffix, the node's left out.
+// names returns the names of the files in keys/ that have a suffix, without that suffix. It leaves
+// out the node's key, and the names for which wanted returns false.
 func (d *Directory) names(suffix string, wanted func(name string) bool) ([]string, error) {
 	files, err := d.fsys.List(filepath.Join(d.Path, keysName))
 	if err != nil {
@@ -67,7 +69,8 @@ func (d *Directory) names(suffix string, wanted func(name string) bool) ([]strin
 }
 
 // DefaultClient returns the first client of the genesis whose key is in the directory, or else the
-// first one by name that was enrolled later; [ErrNoClientKey] if there is none.
+// first by name of the clients that were enrolled later. It returns [ErrNoClientKey] if the
+// directory has no client's key.
 func (d *Directory) DefaultClient() (string, error) {
 	here, err := d.ClientNames()
 	if err != nil {
@@ -84,9 +87,9 @@ func (d *Directory) DefaultClient() (string, error) {
 	return "", fmt.Errorf("%s: %w", d.Path, ErrNoClientKey)
 }
 
-// Signer returns the client that signs where a person named none: the only one whose key is in the
-// directory. Where several could sign, the person has to say who: the first one is an operator, who
-// may do what the others may not.
+// Signer returns the client that signs if the user has named none: the only client whose key is in
+// the directory. If there are several, it returns [ErrManyClientKeys] instead of choosing, because
+// the first one is an operator, who may do more than the others.
 func (d *Directory) Signer() (string, error) {
 	names, err := d.ClientNames()
 	if err != nil {
@@ -101,12 +104,13 @@ func (d *Directory) Signer() (string, error) {
 	return "", fmt.Errorf("%s: %w: %s", d.Path, ErrManyClientKeys, strings.Join(names, ", "))
 }
 
-// ClientKey returns the signing key of a client; [ErrNoKey] if it is not here. A key that the
-// genesis gives to another client is refused: a file that was copied to the wrong name must not
-// sign for somebody else. Who has a later key, the log knows: see [CheckOwner].
+// ClientKey returns the private key of a client, or [ErrNoKey] if it is not in the directory. It
+// refuses a key that the genesis gives to another client, because a file that was copied to the
+// wrong name must not sign for somebody else. Only the log shows who owns a key that was enrolled
+// later; see [CheckOwner].
 //
-// Like all methods that return a private key, it decrypts an encrypted one ([ErrPassphrase]) and
-// checks that the SSH agent has an agent's ([juno.ErrSigner]).
+// Like all methods that return a private key, it decrypts an encrypted key ([ErrPassphrase]). For a
+// key in an SSH agent, it checks that the agent has it ([juno.ErrSigner]).
 func (d *Directory) ClientKey(name string) (juno.PrivateKey, error) {
 	f, err := d.clientFile(name)
 	if err != nil {
@@ -141,7 +145,8 @@ func (d *Directory) clientFile(name string) (*keyfile.File, error) {
 	return f, nil
 }
 
-// CheckOwner refuses the key in a client's file if it belongs to another client.
+// CheckOwner returns an error unless the key in the file of the client name belongs to that client.
+// owner is the client for which the key is registered.
 func CheckOwner(name, owner string) error {
 	if name == owner {
 		return nil
@@ -150,13 +155,14 @@ func CheckOwner(name, owner string) error {
 		name, keySuffix, juno.Clean(owner), name, juno.Clean(owner))
 }
 
-// AdminKey returns the signing key of an administrator; [ErrNoKey] if it is not here.
+// AdminKey returns the private key of an administrator, or [ErrNoKey] if it is not in the
+// directory.
 func (d *Directory) AdminKey(name string) (juno.PrivateKey, error) {
 	return d.namedKey(name, adminSuffix)
 }
 
-// NextKey returns the key that was drawn for a client and is not known to be in the log yet;
-// [ErrNoKey] if there is none.
+// NextKey returns the next key of a client: one that has been generated, and is not known to be in
+// the log yet. It returns [ErrNoKey] if there is none.
 func (d *Directory) NextKey(name string) (juno.PrivateKey, error) {
 	return d.namedKey(name, nextSuffix+keySuffix)
 }
@@ -185,19 +191,19 @@ func (d *Directory) namedKey(name, suffix string) (juno.PrivateKey, error) {
 	return readKey(d.fsys, d.Path, name, suffix)
 }
 
-// DrawKey returns the next key of a client: the one that was drawn before, or a fresh one, which is
-// then on disk. A change that is tried again is tried with the same key. So it does not matter
-// which of the tries gets into the log, and no key is lost that may be the only valid one. The
-// caller holds the lock.
+// DrawKey returns the next key of a client. If there is none, it generates one, syncs its file, and
+// sets fresh. So a key change that is retried uses the same key. It does not matter which attempt
+// gets into the log, and no key is lost that may be the only valid one. The caller holds the
+// directory's lock.
 //
-// A fresh key is protected like the client's present one, by the same passphrase. A key in an agent
+// A new key is protected like the client's current one, with the same passphrase. A key in an agent
 // can be replaced only through [Directory.StageKey].
 func (d *Directory) DrawKey(name string) (key juno.PrivateKey, fresh bool, err error) {
 	return d.DrawKeyFor(name, name)
 }
 
-// DrawKeyFor is DrawKey on behalf of another client. The first key of a new client is encrypted,
-// with a new passphrase, if the key file of that sponsor is not plain.
+// DrawKeyFor is like DrawKey, on behalf of the client sponsor. The first key of a new client is
+// encrypted, with a new passphrase, if the sponsor's key is encrypted or in an agent.
 func (d *Directory) DrawKeyFor(name, sponsor string) (key juno.PrivateKey, fresh bool, err error) {
 	if err := cmp.Or(CheckClientName(name), CheckClientName(sponsor)); err != nil {
 		return key, false, err
@@ -218,8 +224,9 @@ func (d *Directory) DrawKeyFor(name, sponsor string) (key juno.PrivateKey, fresh
 	})
 }
 
-// StageKey is DrawKey with a copy of a key file in the place of a fresh key. It refuses a plain
-// file as the successor of a protected one.
+// StageKey is like DrawKey, but copies an existing key file instead of generating a key. It refuses
+// to replace a protected key by an unprotected one. It also fails if the client already has a
+// different next key.
 func (d *Directory) StageKey(name, file string) (key juno.PrivateKey, fresh bool, err error) {
 	if err := CheckClientName(name); err != nil {
 		return key, false, err
@@ -244,12 +251,12 @@ func (d *Directory) StageKey(name, file string) (key juno.PrivateKey, fresh bool
 	return d.nextKey(name, func(string) (*keyfile.File, error) { return f, nil })
 }
 
-// syncKeys makes the names of the files in keys/ durable. A file can be read although its write has
-// failed, or was interrupted, at that last step.
+// syncKeys syncs the folder keys/. That is the last step of writing a key, so a key file can be
+// readable although this step has failed or was interrupted.
 func (d *Directory) syncKeys() error { return d.fsys.SyncDir(filepath.Join(d.Path, keysName)) }
 
-// AdoptKey replaces the key of a client by its next key, which is in the log. The replaced key is
-// kept as keys/NAME.key.KEYID.old.
+// AdoptKey replaces the key of a client by its next key, which must be in the log. The replaced key
+// is kept as keys/NAME.key.KEYID.old.
 func (d *Directory) AdoptKey(name string) error {
 	next, err := d.NextPublic(name)
 	if err == nil {
@@ -271,17 +278,19 @@ func (d *Directory) adopt(name string) error {
 	return d.fsys.SyncDir(folder)
 }
 
-// DropKey removes the next key of a client, which is not in the log and cannot get there.
+// DropKey removes the next key of a client. The caller must know that this key is not in the log,
+// and can never get there.
 func (d *Directory) DropKey(name string) error {
 	return d.fsys.Remove(keyPath(d.Path, name, nextSuffix+keySuffix))
 }
 
-// CopyKeys copies the keys of clients and of the node, as far as they are there, from another
-// directory of the same ledger. withNode says that the node's was among them and intact.
+// CopyKeys copies the keys of the clients and of the node from another directory of the same
+// ledger. withNode reports whether the node's key was there and intact; the node's id is then
+// copied too.
 //
-// Next keys come along:
-// after a change that was interrupted, one may be the only valid key of its client. So do the ends
-// of reserved request numbers, and replaced keys.
+// It also copies the next keys, because after an interrupted change one of them may be its client's
+// only valid key. It copies the clients' replaced keys and files of request numbers, but no keys of
+// administrators.
 func (d *Directory) CopyKeys(from *Directory) (withNode bool, err error) {
 	clients, err := from.ClientNames()
 	if err != nil {
@@ -295,7 +304,7 @@ func (d *Directory) CopyKeys(from *Directory) (withNode bool, err error) {
 		return false, err
 	}
 	names := append(slices.Concat(clients, pending), nodeKeyName)
-	// A next key is read before the one whose place it may take meanwhile.
+	// The next keys are read first, because a concurrent change may rename one to the current key.
 	for _, suffix := range []string{nextSuffix + keySuffix, keySuffix} {
 		for _, name := range names {
 			f, err := loadKey(from.fsys, from.Path, name, suffix)
@@ -326,7 +335,8 @@ func (d *Directory) CopyKeys(from *Directory) (withNode bool, err error) {
 	}
 	id, err := from.NodeID()
 	if only := d.onlyVoterByKey(); errors.Is(err, ErrNoNodeFile) && only != 0 {
-		id, err = only, nil // saved keys lack the memberships that name a rotated key
+		// A directory of saved keys lacks the memberships that name a rotated key, but d has them.
+		id, err = only, nil
 	}
 	if err == nil {
 		err = writeNodeFile(d.fsys, d.Path, id)

@@ -12,7 +12,7 @@ import (
 	"juno/vfs"
 )
 
-// Options say what a new ledger starts with. The zero value is fine.
+// Options describe a new ledger. The zero value is valid.
 type Options struct {
 	// Clients are the names of clients that get a key each. The first is an operator, who may
 	// issue money; empty means one operator called "operator".
@@ -21,21 +21,23 @@ type Options struct {
 	Open bool
 	// Created is the time written into the genesis; 0 is now.
 	Created juno.Millis
-	// Entropy draws 32 bytes of good randomness for each secret; nil is the system's source.
+	// Entropy returns 32 cryptographically random bytes for each secret. If it is nil, crypto/rand
+	// is used.
 	Entropy func() ([juno.SeedBytes]byte, error)
-	// Admins are the names of administrators, who can change the membership and halt the ledger.
-	// Their keys are written to the first directory. AdminThreshold is how many of them it takes;
-	// 0 stands for more than half.
+	// Admins are the names of the administrators, who can change the membership and halt the
+	// ledger. Their keys are written to Home, or else to the first node's directory. AdminThreshold
+	// is how many of them must sign such a change; 0 means more than half.
 	Admins         []string
 	AdminThreshold int
-	// Home, if not empty, is a directory of its own for the keys of clients and administrators,
-	// and a copy of the genesis: a client's directory, from which the nodes are spoken to. It must
-	// not hold a ledger yet. Otherwise the keys are in the first node's directory.
+	// Home, if not empty, is the path of a clients' directory, which gets the keys of Clients and
+	// Admins and a copy of the genesis. It must not hold a ledger yet. Without it, those keys are
+	// in the first node's directory.
 	Home string
-	// CheckpointEvery is how many entries lie between two automatic snapshots;
-	// 0 means DefaultCheckpointEvery.
+	// CheckpointEvery is the number of entries between two checkpoints, at which nodes take
+	// automatic snapshots; 0 means DefaultCheckpointEvery.
 	CheckpointEvery uint64
-	// Transport is written into the settings of every directory; empty: as DefaultSettings says.
+	// Transport is written into the settings of every directory. If it is empty, the default
+	// applies.
 	Transport juno.Transport
 	// Rules is the rules version that the ledger begins with; 0 means juno.RulesVersion. An earlier
 	// one suits a program that was written for an earlier release (docs/UPGRADING.md).
@@ -46,20 +48,21 @@ type Options struct {
 // large state gets a snapshot only at some of them. Restarts do not depend on it.
 const DefaultCheckpointEvery = 250_000
 
-// Place is where a node of a new cluster gets its directory.
+// Place describes one node of a new cluster.
 type Place struct {
+	// Path is the node's directory.
 	Path string
 	// Address is where the other members reach the node, "host:port".
 	Address string
 	// Observer makes it a member that follows the log and does not vote.
 	Observer bool
-	// Clients are the names of clients whose keys are kept there, besides those of
-	// Options.Clients, which are kept in the first place.
+	// Clients are the names of further clients, besides Options.Clients. Their keys are kept in
+	// this node's directory.
 	Clients []string
 }
 
-// Create makes a ledger of one voter in path, which must be empty or absent. A crash on the way
-// leaves nothing that counts: Create can be called again.
+// Create makes a ledger of one voter in path, which must be empty or absent. After a crash, the
+// directory is still unfinished, and Create can be called again.
 func Create(path string, o Options) (*Directory, error) {
 	all, err := CreateCluster([]Place{{Path: path}}, o)
 	if err != nil {
@@ -68,12 +71,12 @@ func Create(path string, o Options) (*Directory, error) {
 	return all[0], nil
 }
 
-// CreateCluster makes one directory for each node of a new ledger, each of which must be empty or
-// absent. The nodes have the ids 1, 2, … in the order of their places. Every directory can be
-// moved to the machine that it is for; none needs another one's files.
+// CreateCluster makes one directory for each node of a new ledger. Each path must be empty or
+// absent. The nodes get the ids 1, 2, … in the order of places. Each directory can be moved to
+// its machine; none needs another one's files.
 //
-// The directories are locked meanwhile. After a crash on the way the same call makes them again, or
-// finishes them if some of them count already. An error leaves nothing.
+// The directories are locked meanwhile. After a crash, the same call makes them again, or finishes
+// the remaining ones if some were already finished. An error before that last step leaves nothing.
 func CreateCluster(places []Place, o Options) ([]*Directory, error) {
 	return createOn(vfs.OS{}, places, o)
 }
@@ -93,7 +96,8 @@ func createOn(fsys vfs.FS, places []Place, o Options) (all []*Directory, err err
 			o.Rules, juno.RulesVersion())
 	}
 	c := &creation{fsys: fsys, places: places, options: o}
-	if err := checkPlaces(places); err != nil { // before anything is written
+	// Check the addresses before anything is written.
+	if err := checkPlaces(places); err != nil {
 		return nil, fmt.Errorf("create ledger: %w", err)
 	}
 	if all := c.resume(); all != nil {
@@ -104,6 +108,7 @@ func createOn(fsys vfs.FS, places []Place, o Options) (all []*Directory, err err
 			err = errors.Join(err, m.abandon())
 		}
 	}()
+	// A directory inside another one needs no mark of its own, and is removed with it.
 	for _, path := range outermost(c.paths()) {
 		m, err := makeAt(fsys, path)
 		if err != nil {
@@ -114,6 +119,7 @@ func createOn(fsys vfs.FS, places []Place, o Options) (all []*Directory, err err
 	if all, err = c.fill(); err != nil {
 		return nil, fmt.Errorf("create ledger in %s: %w", c.home(), err)
 	}
+	// All directories are complete before the first one is finished, which resume relies on.
 	for len(c.unfinished) > 0 {
 		m := c.unfinished[0]
 		c.unfinished = c.unfinished[1:]
@@ -135,9 +141,10 @@ func (c *creation) paths() (paths []string) {
 	return paths
 }
 
-// resume finishes directories that an earlier call had made completely when it was interrupted, and
-// of which some count already: the ledger is that of the earlier call. nil if there are none, or if
-// that call asked for other members or rules.
+// resume handles an earlier call that was interrupted after it had finished some directories, but
+// not all. One of them may be in use, so it finishes the others, and returns the nodes' directories
+// of that call's ledger. It returns nil in every other case, for example if that call asked for
+// other members or rules.
 func (c *creation) resume() (all []*Directory) {
 	finished := 0
 	var unfinished []*unfinishedDir
@@ -165,7 +172,8 @@ func (c *creation) resume() (all []*Directory) {
 	return all[len(all)-len(c.places):]
 }
 
-// asksFor reports whether a genesis has the members and the rules that are to be made.
+// asksFor reports whether a genesis has the rules version and the members' addresses that this
+// creation asks for.
 func (c *creation) asksFor(g *juno.Genesis) bool {
 	if g.Contracts != c.options.Rules {
 		return false
@@ -177,7 +185,8 @@ func (c *creation) asksFor(g *juno.Genesis) bool {
 	})
 }
 
-// fill writes everything into the directories.
+// fill generates the keys and the genesis, writes them with all other files, and returns the nodes'
+// directories.
 func (c *creation) fill() ([]*Directory, error) {
 	for _, path := range c.paths() {
 		if err := vfs.MkdirAllSync(c.fsys, filepath.Join(path, keysName)); err != nil {
@@ -206,7 +215,7 @@ func (c *creation) fill() ([]*Directory, error) {
 	return all, nil
 }
 
-// setTransport writes the setting where it is asked for.
+// setTransport writes Options.Transport into a directory's settings, unless it is empty.
 func (c *creation) setTransport(d *Directory) error {
 	if c.options.Transport == "" {
 		return nil
@@ -214,8 +223,8 @@ func (c *creation) setTransport(d *Directory) error {
 	return d.SetTransport(c.options.Transport)
 }
 
-// checkPlaces wants addresses that the nodes can be reached at: the genesis names them, and cannot
-// be corrected.
+// checkPlaces checks the addresses of the nodes. They become part of the genesis, which cannot be
+// corrected later.
 func checkPlaces(places []Place) error {
 	var c juno.EpochConfig
 	for i, p := range places {
@@ -224,15 +233,17 @@ func checkPlaces(places []Place) error {
 	return c.CheckAddresses()
 }
 
-// creation is a cluster that is being made.
+// creation is the state of one call of CreateCluster.
 type creation struct {
-	fsys       vfs.FS
-	places     []Place
-	options    Options
-	genesis    *juno.Genesis
-	unfinished []*unfinishedDir // that do not count yet
+	fsys    vfs.FS
+	places  []Place
+	options Options
+	genesis *juno.Genesis
+	// unfinished has the directories that must be removed if the call fails.
+	unfinished []*unfinishedDir
 }
 
+// makeGenesis generates all keys, writes their files, and sets c.genesis.
 func (c *creation) makeGenesis() (err error) {
 	o := &c.options
 	g := &juno.Genesis{
@@ -277,7 +288,8 @@ func (c *creation) home() string {
 	return c.places[0].Path
 }
 
-// addClients draws the clients' keys. The first client is an operator.
+// addClients generates the clients' keys, and adds them to the genesis. The first client is an
+// operator.
 func (c *creation) addClients() error {
 	names := c.options.Clients
 	if len(names) == 0 {
@@ -332,10 +344,10 @@ func (c *creation) addAdmins() error {
 	return nil
 }
 
-// PrepareNode makes the directory of a node that is to join a cluster, or to take the place of one
-// whose disk was lost, with a new key: a node never speaks again under one whose promises it has
-// forgotten. It can be opened at once, and observes until a membership names the key, see
-// Directory.Possess.
+// PrepareNode makes the directory of a node that is to join a cluster, or to replace a node whose
+// disk was lost. It generates a new key, because a node must never sign with a key whose earlier
+// votes it has forgotten. The directory can be opened at once. Its node does not vote until a
+// membership names the key; see [Directory.Possess].
 func PrepareNode(path string, genesis *juno.Genesis, id juno.NodeID) (*Directory, error) {
 	return prepareOn(vfs.OS{}, path, genesis, id)
 }
@@ -361,9 +373,9 @@ func prepareOn(
 	return d, nil
 }
 
-// beginNode writes everything but the keys into the directory of a node, the genesis last. The log
-// is begun here and never again: where it is missing later, it was lost, and with it what the node
-// has promised.
+// beginNode writes everything but the keys into the directory of a node, the genesis last. It
+// creates the log too. So if the log is missing later, it has been lost, and with it the node's
+// votes.
 func (d *Directory) beginNode(id juno.NodeID) error {
 	settings := filepath.Join(d.Path, settingsName)
 	if err := vfs.WriteFile(d.fsys, settings, []byte(settingsText)); err != nil {

@@ -1,52 +1,59 @@
-// Package datadir reads and writes the directory of a ledger: what the ledger is, which node or
-// client keeps it, the keys, the settings, and the proofs of the membership. It opens neither the
-// log nor the state, so a program that only talks to a cluster needs no more than this.
+// Package datadir reads and writes the directory of a ledger: its genesis, the node's id, the keys,
+// the settings, and the proofs of the membership changes. It runs no node and opens no state, so a
+// program that only connects to a cluster needs no more than this package.
 //
 //	dir, err := datadir.Create("books", datadir.Options{Clients: []string{"bank"}})
 //	dir, err := datadir.Open("books")
 //	key, err := dir.ClientKey("bank")
 //
-// This package is for applications (docs/CLIENTS.md#go-packages).
+// This package is for applications (docs/CLIENTS.md#go-packages). To read its source, begin with
+// directory.go.
 //
 // # Concepts
 //
-// A directory belongs to one node of one ledger, or to a client of a cluster:
+// A directory belongs to one node of one ledger, or to the clients of a cluster. These are its main
+// files:
 //
-//	genesis       what the ledger starts from; its hash is the ledger's identity
-//	juno.conf     settings of this node, commented
-//	keys/         node.key, NAME.key for each client and NAME.admin for each administrator that
-//	              acts from here; mode 0600; NAME.requests for reserved request numbers
-//	log/          the write-ahead log: the truth (package wal)
-//	state/        what is computed from the log; rebuilt if deleted (package db)
-//	state.old/    the last state/ that was replaced while the log was shortened
-//	rebuilding    exists while state/ is rebuilt from an archive; state.interim/ serves meanwhile
-//	anchors       hashes of archived entries; cache/ has some of those entries
-//	snapshots/    signed copies of the state at some index (package snapshot)
-//	node          which member of its cluster the node is, if it is one of several
-//	epochs        proofs of all changes of the membership, if there were any
-//	witnesses/    what witnesses have cosigned (package witness)
-//	quarantine/   what was written down when others contradicted this node
-//	socket        where a gateway or server that holds the directory takes commands
-//	LOCK          held by the process that has the directory open
+//	genesis      the first members and clients; its hash identifies the ledger
+//	juno.conf    the settings of this node, with comments
+//	keys/        node.key, NAME.key for each client and NAME.admin for each administrator that
+//	             acts from here, with mode 0600; NAME.requests for reserved request numbers
+//	log/         the write-ahead log (package wal)
+//	state/       the state that is computed from the log; rebuilt if deleted (package db)
+//	state.old/   the last state/ that was replaced while the log was shortened
+//	rebuilding   exists while state/ is rebuilt from an archive; state.interim/ serves meanwhile
+//	anchors      hashes of archived entries; cache/ has some of those entries
+//	snapshots/   signed copies of the state at some index (package snapshot)
+//	node         the id of the node in its cluster
+//	epochs       the proofs of the membership changes, if there were any
+//	witnesses/   the cosignatures of witnesses (package witness)
+//	quarantine/  reports about the times when other nodes contradicted this one
+//	socket       where a gateway or server that has the directory open accepts commands
+//	LOCK         locked by the process that has the directory open
 //
-// A client's directory holds genesis, keys and epochs. The genesis is written last: a directory
-// with one is complete, and one without it is taken over by the next [Create].
+// A clients' directory has the genesis, keys and epochs, but no node key and no log.
+//
+// While a directory is being made, it is unfinished: it has the file UNFINISHED, and [Open] refuses
+// it. The next [Create] or [Begin] clears a directory that a crash has left unfinished.
 //
 // # Keys
 //
-// A key that is to replace another is drawn into a file of its own, NAME-next.key, and synced
-// before anybody hears of it. It takes the place of the key before when it is known to be in the
-// log. So a crash at any moment leaves both, and no key is lost that may be the only valid one.
-// The replaced key of a client or administrator is kept, with .KEYID.old appended to its name: it
-// is valid again in a ledger that is recovered from before the change.
+// To draw a key is to generate it. A key that is to replace another is called the next key. It is
+// written to its own file, NAME-next.key, and synced before it is sent anywhere. It is adopted,
+// which means renamed to NAME.key, when it is known to be in the log. So a crash at any moment
+// loses no key that may be the only valid one.
+//
+// The replaced key of a client or administrator is kept, with .KEYID.old appended to its name,
+// because it is valid again in a ledger that is recovered from before the change.
 //
 // # Guarantees
 //
-// Every file is replaced as a whole: a crash leaves the old bytes or the new ones. Nothing that was
-// read from a key file gets into an error message.
+// Files are replaced atomically: a crash leaves the old bytes or the new ones. The exception is
+// NAME.requests, which is overwritten in place; see [Reservations]. The secret in a key file never
+// gets into an error message.
 //
 // # What it does not do
 //
-// It does not decide which key is valid: the log does. [Directory.Lock] excludes other processes;
-// only what says so needs it.
+// It does not decide which key is valid: the log does. [Directory.Lock] excludes other processes,
+// but a method needs that lock only if its comment says so.
 package datadir

@@ -11,16 +11,17 @@ import (
 	"juno/vfs"
 )
 
-// The file "epochs" holds the proofs of all changes of the membership (juno.AppendEpochChanges), so
-// that a program that reads the directory without the log knows the nodes' keys, and so that a log
-// can drop the entries that the changes are in. Every change proves itself by the members before
-// it, beginning with the genesis, so the file need not be believed, and that of any other node will
-// do. It may lack the newest changes, which are in the log, and be missing as long as the log has
-// dropped nothing. A client's directory has it, too.
+// The file "epochs" has the proofs of the membership changes (juno.AppendEpochChanges). It lets a
+// program learn the nodes' keys without reading the log, and lets the log drop the entries of those
+// changes. A clients' directory has it too.
+//
+// Each change is signed by the members before it, beginning with the genesis. So the file need not
+// be trusted, and any other node's file will do. It may lack the newest changes, which are in the
+// log, and it may be missing as long as the log has dropped nothing.
 const epochsBytesMax = 64 << 20
 
-// NoteEpochs writes the proofs of all changes of the membership into the file, unless it has as
-// many. One that cannot be read is replaced.
+// NoteEpochs writes the proofs of all membership changes into the file of epochs, unless the file
+// already has at least as many. It replaces a file that cannot be read or verified.
 func (d *Directory) NoteEpochs(all []juno.EpochChange) error {
 	if there, err := d.Epochs(); err == nil && len(there) >= len(all) {
 		return nil
@@ -28,8 +29,8 @@ func (d *Directory) NoteEpochs(all []juno.EpochChange) error {
 	return vfs.WriteFile(d.fsys, d.epochsPath(), juno.AppendEpochChanges(nil, all))
 }
 
-// Epochs returns what is in the file of epochs: verified, from the genesis on, and perhaps not up
-// to date.
+// Epochs returns the membership changes in the file of epochs, verified from the genesis on. The
+// log may have newer ones.
 func (d *Directory) Epochs() ([]juno.EpochChange, error) {
 	if _, err := d.Memberships(juno.ClusterID{}); err != nil {
 		return nil, err
@@ -38,8 +39,8 @@ func (d *Directory) Epochs() ([]juno.EpochChange, error) {
 	return d.Genesis.Epochs(all), err
 }
 
-// Memberships returns what the file of epochs proves, from the genesis on. pinned is the ledger
-// that the directory must belong to; zero stands for any.
+// Memberships returns the memberships that the genesis and the file of epochs prove. pinned is the
+// ledger hash that the directory must have; zero accepts any.
 func (d *Directory) Memberships(pinned juno.ClusterID) (*verify.Memberships, error) {
 	m, err := verify.FromGenesis(d.Genesis, pinned)
 	if err != nil {
@@ -55,7 +56,7 @@ func (d *Directory) Memberships(pinned juno.ClusterID) (*verify.Memberships, err
 	return m, nil
 }
 
-// readEpochs returns what is in the file of epochs, not verified.
+// readEpochs returns the changes in the file of epochs, without verifying them.
 func (d *Directory) readEpochs() ([]juno.EpochChange, error) {
 	b, err := vfs.ReadFile(d.fsys, d.epochsPath(), epochsBytesMax)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -78,7 +79,7 @@ func (d *Directory) badEpochs(err error) error {
 		"dropped nothing, delete it and open the ledger", verify.ErrEvidence, d.epochsPath(), err)
 }
 
-// NodeKeys returns the keys that may sign snapshots: those of all nodes that ever were.
+// NodeKeys returns the keys that may sign snapshots: the keys of all past and current nodes.
 func (d *Directory) NodeKeys() (*juno.Keyring, error) {
 	m, err := d.Memberships(juno.ClusterID{})
 	if err != nil {

@@ -6,8 +6,8 @@ import (
 	"juno"
 )
 
-// KeyPath returns where the directory keeps the key of that role and name, or with next the key
-// that is to replace it. A node's key has no name. Other names must pass [CheckClientName].
+// KeyPath returns the path of the key file for a role and a name or, if next is set, the path of
+// its next key. The name is ignored for a node's key. Other names must pass [CheckClientName].
 func (d *Directory) KeyPath(role juno.Role, name string, next bool) string {
 	suffix := keySuffix
 	switch role {
@@ -22,8 +22,8 @@ func (d *Directory) KeyPath(role juno.Role, name string, next bool) string {
 	return keyPath(d.Path, name, suffix)
 }
 
-// BeginNode makes a directory from [Begin] that of a node with an empty log. The key that the
-// caller puts at [Directory.NodeKeyPath] must never have signed a vote of this ledger.
+// BeginNode turns a directory from [Begin] into the directory of a node with an empty log. The key
+// that the caller puts at [Directory.NodeKeyPath] must never have signed a vote in this ledger.
 func (d *Directory) BeginNode(id juno.NodeID) error {
 	if d.unfinished == nil || id == 0 {
 		return errors.New("begin a node: want a directory from Begin, and a number above 0")

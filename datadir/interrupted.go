@@ -10,14 +10,14 @@ import (
 	"juno/vfs"
 )
 
-// InternalBeginImport is Begin, but the state that an interrupted import has computed stays. It may
-// be of any history, so the caller must compare it with the log.
+// InternalBeginImport is like Begin, but keeps the state that an interrupted import has computed.
+// That state may belong to any history, so the caller must compare it with the log.
 func InternalBeginImport(_ inside.Key, path string, genesis *juno.Genesis) (*Directory, error) {
 	return beginOn(vfs.OS{}, path, genesis, interim.WholeName)
 }
 
-// InternalSuspend is Abandon, but a computed state stays for the next import, in a directory that
-// is still unfinished.
+// InternalSuspend is like Abandon, but keeps a computed state for the next import. The directory
+// then stays unfinished.
 func (d *Directory) InternalSuspend(inside.Key) error {
 	m := d.unfinished
 	_, err := d.fsys.Stat(filepath.Join(d.Path, interim.WholeName))

@@ -12,9 +12,9 @@ import (
 	"juno/vfs"
 )
 
-// The names of key files: a name and a suffix. Administrators' keys have one of their own, because
-// no command is ever signed with one. nextSuffix stands before keySuffix in the name of a key that
-// was drawn and is not known to be in the log yet.
+// The name of a key file is a name and a suffix. Administrators' keys have their own suffix,
+// because no command is ever signed with one. In the name of a next key, nextSuffix comes before
+// keySuffix.
 const (
 	nodeKeyName = "node"
 	keySuffix   = ".key"
@@ -31,21 +31,21 @@ var ErrDamagedKey = keyfile.ErrDamaged
 // ErrPassphrase is returned for an encrypted key whose passphrase is missing or wrong.
 var ErrPassphrase = keyfile.ErrPassphrase
 
-// SetPassphrasePrompt sets the function that this process asks for the passphrase of a key file,
-// or if isNew for the passphrase to encrypt one with, when the environment has none (docs/KEYS.md).
-// Without it nothing is asked. The function must not read keys.
+// SetPassphrasePrompt sets the function that this process calls for the passphrase of a key file if
+// the environment has none (docs/KEYS.md). isNew is true if the passphrase is needed to encrypt a
+// new file. Without such a function, nobody is asked. The function must not read keys.
 func SetPassphrasePrompt(ask func(path string, isNew bool) (string, error)) {
 	keyfile.SetPrompt(ask)
 }
 
-// drawSeed draws a secret from the system's source.
+// drawSeed returns a random secret from crypto/rand.
 func drawSeed() (seed [juno.SeedBytes]byte, err error) {
 	_, err = rand.Read(seed[:])
 	return seed, err
 }
 
-// newKey draws a key and writes its file. A file that is there already, from an interrupted
-// Create, is replaced: no genesis names it yet.
+// newKey generates a key and writes its file. It replaces an existing file, which can only be from
+// an unfinished directory.
 func newKey(
 	fsys vfs.FS, path, name, suffix string, entropy func() ([juno.SeedBytes]byte, error),
 ) (juno.PrivateKey, error) {
@@ -92,13 +92,14 @@ func (d *Directory) readPublic(name, suffix string) (juno.PublicKey, error) {
 	return f.Public, nil
 }
 
-// nextKey returns the next key of a name. If it has none, that is the key of the file that create
-// returns for a path, and is saved first.
+// nextKey returns the next key of a name. If there is none, it calls create with the path for it,
+// saves the resulting file there, and sets fresh.
 func (d *Directory) nextKey(name string, create func(path string) (*keyfile.File, error)) (
 	key juno.PrivateKey, fresh bool, err error,
 ) {
 	key, err = readKey(d.fsys, d.Path, name, nextSuffix+keySuffix)
 	if err == nil {
+		// An earlier call may have written the file, and failed before it was durable.
 		err = d.syncKeys()
 	}
 	if !errors.Is(err, ErrNoKey) {
@@ -115,8 +116,8 @@ func (d *Directory) nextKey(name string, create func(path string) (*keyfile.File
 	return key, true, f.Save(d.fsys, path)
 }
 
-// SharedKeys returns the paths of the key files that others than their owner may read. Whoever
-// reads a key can act as its client, or as the node.
+// SharedKeys returns the paths of the files in keys/ that users other than their owner may read.
+// Whoever can read a key can act as its client, or as the node.
 func (d *Directory) SharedKeys() (paths []string, err error) {
 	files, err := d.fsys.List(filepath.Join(d.Path, keysName))
 	if errors.Is(err, fs.ErrNotExist) {

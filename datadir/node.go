@@ -14,14 +14,14 @@ import (
 	"juno/vfs"
 )
 
-// The file "node" says which member of the cluster a directory belongs to: two lines,
+// The file "node" has the id of the member to which a directory belongs, in two lines:
 //
 //	juno node 1
 //	id 3
 //
-// Directories of a ledger of one voter that were made by older programs have none. Where it is
-// missing otherwise it was lost, or left out of a copy, and nobody guesses: a node that takes
-// itself for another one breaks what that one has promised.
+// Older releases did not write it for a ledger of one voter. If it is missing in any other node's
+// directory, it was lost or left out of a copy. The id is then not guessed, because a node that
+// takes itself for another one could contradict that node's votes.
 const (
 	nodeFileHeader   = "juno node 1\n"
 	nodeFileBytesMax = 256
@@ -53,9 +53,9 @@ func (d *Directory) NodeID() (juno.NodeID, error) {
 	return id, nil
 }
 
-// nodeByKey returns the node of a directory whose file is damaged. A proven membership that names
-// the node's key leaves no doubt, and unlike a missing file, damage does not suggest a copy. The
-// file is left as it is, because readers call this too.
+// nodeByKey returns the id of a directory whose file "node" is damaged. A proven membership that
+// names the node's key identifies it for certain, and unlike a missing file, damage does not
+// suggest a copy. The file is left as it is, because readers call this too.
 func (d *Directory) nodeByKey(file string) (juno.NodeID, error) {
 	var id juno.NodeID
 	if key, err := d.NodePublic(); err == nil {
@@ -71,18 +71,18 @@ func (d *Directory) nodeByKey(file string) (juno.NodeID, error) {
 	return id, nil
 }
 
-// LogBegun reports whether the log was begun when the directory was made, so that one that is not
-// there was lost. Programs that did not do so wrote no file "node" either.
+// LogBegun reports whether the log was created with the directory, so that a missing log must have
+// been lost. Releases that did not create the log then wrote no file "node" either.
 func (d *Directory) LogBegun() bool {
 	_, err := d.fsys.Stat(filepath.Join(d.Path, nodeFileName))
 	return !errors.Is(err, fs.ErrNotExist)
 }
 
-// ErrNoNodeFile is returned for a directory that does not say which node it is of.
+// ErrNoNodeFile is returned for a directory that lacks the file "node", and needs it.
 var ErrNoNodeFile = errors.New("the file that says which node this is is missing")
 
-// onlyNode returns the node of a directory without a file, if there can be only one. Without a key
-// that is whole the directory is nobody's, and can only be read: as the first voter's.
+// onlyNode returns the id of a directory without the file "node", if only one node is possible. A
+// directory without an intact node key can only be read, and gets the id of the first voter.
 func (d *Directory) onlyNode(file string) (juno.NodeID, error) {
 	config := d.Genesis.FirstConfig()
 	only := &config.Voters[0]
@@ -105,7 +105,8 @@ func (d *Directory) onlyNode(file string) (juno.NodeID, error) {
 		"recover; otherwise %s", file, ErrNoNodeFile, text)
 }
 
-// memberWith returns the member that has a key in a membership that is proven here; 0 if none has.
+// memberWith returns the member that has a key in the newest membership that the directory proves,
+// or 0 if there is none.
 func (d *Directory) memberWith(key juno.PublicKey) juno.NodeID {
 	m, err := d.Memberships(juno.ClusterID{})
 	if err != nil {
@@ -120,8 +121,9 @@ func (d *Directory) memberWith(key juno.PublicKey) juno.NodeID {
 	return 0
 }
 
-// Renumber makes the directory that of another member, where it was prepared for one that it never
-// became, because another change took the number. A directory that has been in use is refused.
+// Renumber changes the node's id. It is for a directory that was prepared for an id that another
+// membership change has taken since. It refuses a directory that has a state, because that one has
+// been in use.
 func (d *Directory) Renumber(id juno.NodeID) error {
 	there, err := d.NodeID()
 	if err != nil {
@@ -149,8 +151,8 @@ func (d *Directory) NodeKey() (juno.PrivateKey, error) {
 	return readKey(d.fsys, d.Path, nodeKeyName, keySuffix)
 }
 
-// NextNodeKey returns the key that was drawn for the node and is not in its place yet; [ErrNoKey]
-// if there is none.
+// NextNodeKey returns the next key of the node, which has been generated and not adopted yet. It
+// returns [ErrNoKey] if there is none.
 func (d *Directory) NextNodeKey() (juno.PrivateKey, error) {
 	return readKey(d.fsys, d.Path, nodeKeyName, nextSuffix+keySuffix)
 }
@@ -165,11 +167,12 @@ func (d *Directory) NextNodePublic() (juno.PublicKey, error) {
 	return d.readPublic(nodeKeyName, nextSuffix+keySuffix)
 }
 
-// DrawNodeKey draws another key for the node, keeps it beside the one in force, and returns its
-// public half, for juno.Replace. The node may run there: it takes the key into use when a
-// membership comes into force that names it. One that was drawn before and is not in its place yet
-// is returned again. Two calls at the same time never draw two keys: one of them gives ErrLocked.
-// If the key in force is encrypted, so is the new one, with the same passphrase.
+// DrawNodeKey generates the next key of the node, stores it beside the current one, and returns its
+// public key, for juno.ReplaceMember. If there already is a next key, it returns that one. If the
+// current key is encrypted, so is the new one, with the same passphrase.
+//
+// The node may be running. It uses the key as soon as a membership that names it is in force. Two
+// concurrent calls never generate two keys; one of them may return ErrLocked.
 func (d *Directory) DrawNodeKey() (public juno.PublicKey, err error) {
 	lock, err := d.fsys.Lock(filepath.Join(d.Path, keysName))
 	if err != nil {
@@ -187,10 +190,10 @@ func (d *Directory) DrawNodeKey() (public juno.PublicKey, err error) {
 	return key.Public(), nil
 }
 
-// AdoptNodeKey replaces the key of the node by its next one, which is in force.
+// AdoptNodeKey replaces the key of the node by its next key, which must be in force.
 func (d *Directory) AdoptNodeKey() error { return d.adopt(nodeKeyName) }
 
-// Possess shows in a change of the membership that the directory has the secret of the node's key.
+// Possess adds to a membership change the proof that this directory has the node's private key.
 func (d *Directory) Possess(change *juno.ConfigChange) error {
 	return d.possess(change, d.NodeKey)
 }
@@ -205,8 +208,7 @@ func (d *Directory) possess(
 	return err
 }
 
-// PossessNext shows in a change of the membership that the directory has the secret of the key
-// that DrawNodeKey drew.
+// PossessNext is like Possess for the next key, which DrawNodeKey has generated.
 func (d *Directory) PossessNext(change *juno.ConfigChange) error {
 	return d.possess(change, d.NextNodeKey)
 }

@@ -15,59 +15,70 @@ import (
 	"juno/vfs"
 )
 
-// The file keys/NAME.requests has the end of the request numbers of a client that were given away:
-// 20 digits and a newline. All programs of the directory take their numbers there, under a lock. If
-// two had the same one, of two equal payments the second would be taken for the first one, sent
-// again, and never be made. A lost file loses no more than that protection.
+// The file keys/NAME.requests has the end of a client's request numbers that have been handed out,
+// as 20 digits and a newline. All programs that use the directory take their numbers from it, under
+// a lock. If two programs sent equal payments under the same number, the ledger would take the
+// second for a retry of the first, and never make it. Losing the file loses only that protection.
 //
-// A new end is written over the old one, and synced only if somebody notes the numbers, to use them
-// after a restart, too. Others need no sync: after a power failure no program has a number left,
-// and the used ones are in the log. What is left of a write that was cut off is not below the old
-// end, because the digits begin with the highest, and their count is always the same.
+// A new end overwrites the old one. It is synced only by Reserve, whose caller stores the numbers
+// to use them after a restart. Take needs no sync: after a power failure no program has a number
+// left, and the used ones are in the log. A write that was cut off leaves a number that is not
+// below the old end, because the most significant digit comes first, and the length never changes.
 const (
 	requestsSuffix    = ".requests"
 	requestsFileBytes = 21
-	// requestsPause is how long another program is given to take its numbers before the next try.
-	// It doubles with each try, up to requestsPauseMax.
+	// requestsPause is the average pause before the next attempt to lock the file, while another
+	// program has it. It doubles with each attempt, up to requestsPauseMax.
 	requestsPause    = 100 * time.Microsecond
 	requestsPauseMax = 5 * time.Millisecond
-	// takenAhead is how many numbers more a program takes that needs some all the time: a small
-	// part of those that nodes remember one by one, or they would be too old when they are used.
+	// takenAhead is how many extra numbers a busy program takes from the file for later calls. It
+	// is a small part of the window of numbers that nodes remember, or the numbers would be too old
+	// when they are used.
 	takenAhead = 64
-	// aheadShare is how many numbers a slower program gives away for each one that it takes ahead.
+	// A slower program takes one extra number for every aheadShare numbers that it has handed out.
 	aheadShare = 4
-	// takenFor is how long numbers that were taken are used without a look at the file: others may
-	// be far ahead then.
+	// takenFor is how long a program uses its extra numbers without reading the file. After that,
+	// other programs may be far ahead.
 	takenFor = 10 * time.Millisecond
 )
 
-// Reservations give a program the request numbers of a client, so that no other program that uses
-// the same directory gets them, too. They are safe for concurrent use.
+// Reservations hand out the request numbers of one client to a program, so that no other program
+// that uses the same directory gets the same ones. They are safe for concurrent use.
 type Reservations struct {
-	dir  *Directory // nil: no other program is known
+	// dir is nil if the client has no directory, and so no file to share with other programs.
+	dir  *Directory
 	name string
 
-	semaphore chan struct{}  // holds a value while somebody uses what follows
-	next      juno.RequestID // no number from it on was given away here
-	end       juno.RequestID // what the file said last; those from next on are this program's
-	taken     time.Time      // when that was
-	// givenAlone counts the numbers given away since another program took some, up to a bound.
+	// semaphore guards the following fields. Unlike a mutex, it lets a context end the wait.
+	semaphore chan struct{}
+	// next is above all numbers that this program has handed out.
+	next juno.RequestID
+	// end is the number that the file had when this program last updated it. The numbers [next,
+	// end) belong to this program.
+	end juno.RequestID
+	// taken is when the file was last seen to have that number.
+	taken time.Time
+	// givenAlone counts the numbers handed out since another program last took some, up to
+	// aheadShare*takenAhead.
 	givenAlone int
 	watch      watch
 }
 
-// Reservations returns those of a client.
+// Reservations returns new Reservations for the client with the given name.
 func (d *Directory) Reservations(name string) *Reservations {
 	return &Reservations{dir: d, name: name, semaphore: make(chan struct{}, 1)}
 }
 
-// NewReservations returns those of a program whose client has no directory.
+// NewReservations returns Reservations for a client without a directory. They are not shared with
+// other programs.
 func NewReservations() *Reservations { return (*Directory)(nil).Reservations("") }
 
-// Take returns the first of count numbers, from one on or later, that no other call gets, in this
-// process or another one. With a count of 0 it only sees to it that none before from is given away
-// any more. Where the directory cannot be written, the numbers are beyond those that others have
-// taken by now, and others may take them as well.
+// Take returns the first of count consecutive numbers, at or after from, that no other call gets in
+// any process. With a count of 0 it only makes sure that no number before from is handed out any
+// more.
+//
+// If the directory is read-only, the numbers are beyond the ones that other programs have taken so
+// far, but those programs may take them too.
 func (r *Reservations) Take(
 	ctx context.Context, from juno.RequestID, count int,
 ) (juno.RequestID, error) {
@@ -89,9 +100,11 @@ func (r *Reservations) Take(
 
 func (r *Reservations) recent() bool { return time.Since(r.taken) <= takenFor }
 
-// current reports whether the numbers that were taken ahead are still among the newest. Looking
-// takes no lock: a write that is under way reads as the old end, as if it came later, or as
-// something else, which sends the caller to refill.
+// current reports whether no other program has taken numbers since this one, so that its extra
+// numbers are still the newest. It assumes so for takenFor.
+//
+// It reads the file without the lock. A concurrent write then reads either as the old end, as if it
+// came later, or as some other value, which makes the caller refill.
 func (r *Reservations) current() bool {
 	if r.recent() {
 		return true
@@ -104,8 +117,8 @@ func (r *Reservations) current() bool {
 	return true
 }
 
-// ahead returns how many numbers to take besides the count that is needed now. What a program
-// leaves when it ends stays unused, so one that sends little takes little.
+// ahead returns how many extra numbers to take besides the count that is needed now. The numbers
+// that a program has left when it exits stay unused, so a program that sends little takes few.
 func (r *Reservations) ahead(count int) int {
 	switch {
 	case count == 0:
@@ -116,8 +129,9 @@ func (r *Reservations) ahead(count int) int {
 	return r.givenAlone / aheadShare
 }
 
-// Reserve is Take for numbers that are used later, perhaps after this process has ended: no other
-// call gets them after a crash either. The directory must be writable.
+// Reserve is like Take, for numbers that are used later, perhaps after this process has ended. It
+// syncs the file, so that no other call gets them even after a crash. The directory must be
+// writable.
 func (r *Reservations) Reserve(
 	ctx context.Context, from juno.RequestID, count int,
 ) (juno.RequestID, error) {
@@ -137,8 +151,8 @@ func (r *Reservations) Reserve(
 	return first, nil
 }
 
-// rewriteRequests makes the file of a client dirty. After a failed sync it is clean, although the
-// disk has an older number.
+// rewriteRequests writes the file's contents again, so that the next sync has something to write.
+// After a failed sync the kernel considers the file clean, although the disk has an older number.
 func (d *Directory) rewriteRequests(ctx context.Context, name string) error {
 	f, err := d.lockRequests(ctx, name)
 	if err != nil {
@@ -151,7 +165,8 @@ func (d *Directory) rewriteRequests(ctx context.Context, name string) error {
 	return errors.Join(err, f.Close())
 }
 
-// refill takes count numbers or more, from one on or later, from the file, and returns the first.
+// refill takes count numbers, and perhaps some extra ones, from the file. It returns the first,
+// which is at least from.
 func (r *Reservations) refill(
 	ctx context.Context, from juno.RequestID, count int,
 ) (first juno.RequestID, err error) {
@@ -167,14 +182,18 @@ func (r *Reservations) refill(
 	taken, err := readRequests(f)
 	if errors.Is(err, errDamagedRequests) {
 		if count == 0 {
-			return from, nil // the caller chose it, so it may be far below the numbers in the log
+			// The caller has chosen the number. It may be far below the numbers in the log, so it
+			// is no safe base for a repair.
+			return from, nil
 		}
 		taken, err = repairRequests(f, max(from, r.end))
 	}
 	if err != nil {
 		return 0, err
 	}
-	if taken != r.end { // others took some: what is left here could soon be too old
+	// Another program has taken numbers. Give up this program's remaining ones, which could soon be
+	// too old.
+	if taken != r.end {
 		from, r.givenAlone = max(from, taken), 0
 	}
 	end := max(taken, from+juno.RequestID(count+r.ahead(count)))
@@ -187,7 +206,8 @@ func (r *Reservations) refill(
 	return from, nil
 }
 
-// lockRequests opens the file of a client for one program at a time.
+// lockRequests opens and locks the file of a client, which it creates if necessary. It waits for
+// other programs until ctx ends.
 func (d *Directory) lockRequests(ctx context.Context, name string) (vfs.File, error) {
 	if err := CheckClientName(name); err != nil {
 		return nil, err
@@ -219,8 +239,8 @@ func requestsText(end juno.RequestID) []byte {
 	return fmt.Appendf(nil, "%0*d\n", requestsFileBytes-1, end)
 }
 
-// takenRequests returns the end of the request numbers of a client that were given away here; 0 if
-// none were.
+// takenRequests returns the number in the file of a client, or 0 if there is no file. It takes no
+// lock.
 func (d *Directory) takenRequests(name string) (juno.RequestID, error) {
 	f, err := d.fsys.Open(keyPath(d.Path, name, requestsSuffix))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -246,11 +266,12 @@ func readRequests(f vfs.File) (juno.RequestID, error) {
 	return juno.RequestID(end), nil
 }
 
-// copyRequests copies what was given away for clients from another directory.
+// copyRequests copies the clients' files of request numbers from another directory.
 func (d *Directory) copyRequests(from *Directory, clients []string) error {
 	for _, name := range clients {
 		end, err := from.takenRequests(name)
-		if errors.Is(err, errDamagedRequests) { // an empty file has the copy repaired as well
+		// An empty file is damaged too, so the copy gets repaired like the original.
+		if errors.Is(err, errDamagedRequests) {
 			err = vfs.WriteFile(d.fsys, keyPath(d.Path, name, requestsSuffix), nil)
 		} else if err == nil && end != 0 {
 			err = d.noteRequests(name, end)

@@ -12,9 +12,9 @@ import (
 	"juno/vfs"
 )
 
-// A file of request numbers is made under the lock on keys/, or one program could replace the file
-// from which another has taken numbers. Making it waits for the disk, so the goroutines of a
-// process share that lock, and make the files of different clients side by side.
+// A file of request numbers is created under the lock on keys/. Otherwise one program could replace
+// the file from which another has already taken numbers. Creating a file waits for the disk, so the
+// goroutines of a process share that lock, and create the files of different clients concurrently.
 
 // creationsMax bounds the files that a process makes at once; each takes a thread and a descriptor.
 const creationsMax = 16
@@ -37,8 +37,8 @@ type sharedLock struct {
 	names map[string]bool
 }
 
-// createRequests makes the file of a client, unless it is there. ErrLocked says that somebody else
-// may be making it.
+// createRequests creates the file of a client, unless it exists. ErrLocked means that another
+// process or goroutine may be creating it.
 func (d *Directory) createRequests(ctx context.Context, name string) (err error) {
 	if err := acquire(ctx, creations.slots); err != nil {
 		return err
@@ -56,6 +56,8 @@ func (d *Directory) createRequests(ctx context.Context, name string) (err error)
 	return err
 }
 
+// join gets a share of the lock on the folder, in order to create the file of a client. It returns
+// ErrLocked if another goroutine is creating that file, or if another holder has the lock.
 func (f keysFolder) join(name string) error {
 	creations.mu.Lock()
 	defer creations.mu.Unlock()
@@ -76,6 +78,7 @@ func (f keysFolder) join(name string) error {
 	return nil
 }
 
+// leave ends a share from join. The last share releases the lock.
 func (f keysFolder) leave(name string) error {
 	creations.mu.Lock()
 	defer creations.mu.Unlock()
@@ -87,7 +90,7 @@ func (f keysFolder) leave(name string) error {
 	return shared.lock.Close()
 }
 
-// acquire takes a place in a semaphore. A free one is taken also if ctx has ended.
+// acquire takes a slot of a semaphore. It takes a free slot even if ctx has ended.
 func acquire(ctx context.Context, semaphore chan struct{}) error {
 	select {
 	case semaphore <- struct{}{}:

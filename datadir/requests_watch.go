@@ -9,20 +9,21 @@ import (
 	"juno/vfs"
 )
 
-// watchFor is how long the file of a client's request numbers stays open for looking at it. Opening
-// costs several times as much as reading, and Reservations are never closed.
+// watchFor is how long a watch keeps its file open. Opening costs several times as much as reading,
+// but Reservations have no Close, so a timer has to close the file.
 const watchFor = time.Second
 
-// watches counts the files that this process keeps open so; there are at most watchesMax.
+// watches counts the files that the watches of this process keep open, up to watchesMax.
 var watches atomic.Int64
 
-// watch reads the file of a client again and again.
+// watch keeps a client's file of request numbers open, to make repeated reads cheap.
 type watch struct {
 	mu   sync.Mutex
 	file vfs.File // nil if it is not open
 }
 
-// taken is takenRequests. It may read a file that has lost its name within watchFor.
+// taken is like takenRequests, but reuses the open file. For up to watchFor, it may therefore read
+// a file that has been removed or replaced.
 func (w *watch) taken(d *Directory, name string) (juno.RequestID, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

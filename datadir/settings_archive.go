@@ -27,9 +27,11 @@ func (d *Directory) InternalRelativeArchive(
 	return s.Archive
 }
 
-// archiveFolder returns the folder that a value of the setting archive names. That is the literal
-// path, unless the ledger's archive is where a shell would look: without quotes and a comment, with
-// ~ for the home directory, and relative to the target of a symbolic link.
+// archiveFolder returns the folder that a value of the setting archive names. That is normally the
+// literal path, relative to the directory. But users write the value as they would for a shell, so
+// it also tries the value without quotes and a trailing comment, with ~ for the home directory, and
+// relative to the target if the directory is a symbolic link. It returns the first of these folders
+// that may hold the ledger's archive.
 func (d *Directory) archiveFolder(value string) string {
 	from := func(dir, path string) string {
 		if filepath.IsAbs(path) {

@@ -10,8 +10,8 @@ import (
 	"juno/vfs"
 )
 
-// CopySettings replaces the settings file by that of another directory, if it has one. The engine
-// is not copied: its own files are not in this directory.
+// CopySettings replaces the settings file by the one of another directory, if that has one. The
+// setting engine is reset to Juno's own, because another engine's files are not in this directory.
 func (d *Directory) CopySettings(from *Directory) error {
 	settings, err := from.Settings(func(string) (string, bool) { return "", false })
 	if err != nil {

@@ -7,15 +7,18 @@ import (
 )
 
 const (
-	// leadWithin bounds how long Open waits for its node to lead. That takes two syncs; a disk
-	// that needs longer is slow, and no reason to refuse to open.
+	// leadWithin limits how long Open waits for its node to become the leader, which takes two
+	// syncs. A disk that needs longer is slow, but that is no reason for Open to fail.
 	leadWithin    = 10 * time.Second
 	leadPollEvery = time.Millisecond
 )
 
-// awaitLead waits until the only voter leads its term and has executed the term's first entry,
-// and has worked off the deadlines up to then. From then on only new deadlines change the ledger by
-// themselves. The error is why the node stopped instead.
+// awaitLead waits until the only voter is the leader, has executed its whole log, and, unless the
+// ledger is halted, has ended the pending entries that were due at the time of the newest entry.
+// After that, the ledger changes by itself only when another deadline passes.
+//
+// It does not wait if the ledger began with several voters, and it gives up after leadWithin. It
+// returns an error only if the node has stopped.
 func (l *Ledger) awaitLead() error {
 	if len(l.dir.Genesis.FirstConfig().Voters) > 1 || l.node.Status().Superseded {
 		return nil

@@ -16,47 +16,56 @@ import (
 	"juno/vfs"
 )
 
-// A state that begins with a snapshot has no history before it. With the setting archive it is an
-// interim state: it serves while the backfill executes the whole history into state/, and is
-// replaced when both are at the same entry with the same hash (interim.go).
+// A state that begins with a snapshot has no history before that snapshot. If the setting archive
+// is set, such a state is an interim state. It serves requests while the backfill executes the
+// whole history into state/. The rebuilt state replaces it when both are at the same entry and have
+// the same hash (interim.go).
 
 const (
-	// backfillStep is how many entries are executed between two looks at the interim state, and so
-	// bounds those for which writes wait at the end.
+	// backfillStep is the largest number of entries by which the rebuilt state may lag when it
+	// takes over. Writes wait while those last entries are executed.
 	backfillStep = 4096
 	// The pause after a failure doubles from backfillPauseMin to backfillPauseMax.
 	backfillPauseMin, backfillPauseMax = 250 * time.Millisecond, 30 * time.Second
-	// backfillPauseFactor is how many times as long as a failed attempt the pause is at least, if the
-	// attempt got no further: it may have downloaded the whole archive.
+	// If a failed attempt made no progress, the next pause is at least backfillPauseFactor times as
+	// long as that attempt, because the attempt may have downloaded the whole archive.
 	backfillPauseFactor = 4
-	// checkpointsKept is how many checkpoints of this run the backfill repeats. Only the newest
-	// ones can still become snapshots, or be asked for by peers.
+	// checkpointsKept is the number of this run's checkpoints at which the backfill makes a sync
+	// point too. Only the newest ones can still become snapshots, or be requested by peers.
 	checkpointsKept = 2 * snapshotsWaiting
 )
 
 // backfill rebuilds the history of a ledger from its archive.
 type backfill struct {
-	// executing is held while the node executes entries, and while the states change places.
+	// executing is held while the node executes entries, and while one state replaces another. A
+	// goroutine that needs both locks takes control first.
 	executing sync.Mutex
 
-	// control is held while it is started or stopped, and guards cancel and done.
+	// control is held while the backfill is started or stopped, and guards cancel and done.
 	control sync.Mutex
-	cancel  context.CancelFunc // nil while it is stopped
-	done    chan struct{}
+	// cancel stops the backfill's goroutine, which then closes done. It is nil before the start and
+	// after stop.
+	cancel context.CancelFunc
+	done   chan struct{}
 
-	reached atomic.Uint64 // the newest entry that it has executed
-	// problem is why the last attempt has failed, until one gets beyond failedAt.
+	// reached is the index of the newest entry in the rebuilt state.
+	reached atomic.Uint64
+	// problem is the error of the last attempt, or nil. It is cleared when an attempt gets beyond
+	// failedAt, which is the value that reached had at the failure.
 	problem  atomic.Pointer[error]
 	failedAt atomic.Uint64
 
+	// mu guards checkpoints, the indexes of the newest checkpoints of this run, oldest first.
 	mu          sync.Mutex
 	checkpoints []juno.Index
 }
 
-// errOtherState is a history that does not lead to the node's state. Trying again does not help.
+// errOtherState means that executing the history does not give the node's state. Trying again does
+// not help.
 var errOtherState = errors.New("the history leads to another state than this node has")
 
-// interimSource is an interim state as SQL sees it.
+// interimSource presents an interim state to the SQL engine. It lets a query that needs earlier
+// entries report how far the backfill has got.
 type interimSource struct {
 	*db.Ledger
 	l *Ledger
@@ -78,8 +87,8 @@ func (s interimSource) Rebuilding() error {
 	return err
 }
 
-// rebuilding returns the error of a read that needs the result of an entry that the backfill has
-// yet to provide, and otherwise nil.
+// rebuilding returns an error if the backfill has yet to provide the result of the entry at index,
+// and otherwise nil.
 func (l *Ledger) rebuilding(index juno.Index) error {
 	if s := l.db(); index < s.FirstEntry() {
 		return interimSource{s, l}.Rebuilding()
@@ -90,25 +99,29 @@ func (l *Ledger) rebuilding(index juno.Index) error {
 // isInterim reports whether a state lacks history that the archive has.
 func (l *Ledger) isInterim(s *db.Ledger) bool { return l.archive != nil && s.FirstEntry() > 1 }
 
-// awaitsHistory reports whether a state is an interim one whose history is not given up. Otherwise
-// it serves like any state that begins with a snapshot, until the missing entries are archived.
+// awaitsHistory reports whether s is an interim state, and no entries have been given up as lost.
+// If some have, s serves like any state that begins with a snapshot, until the archive has those
+// entries again.
 func (l *Ledger) awaitsHistory(s *db.Ledger) bool {
 	return l.isInterim(s) && len(l.coverage.Last().GivenUp) == 0
 }
 
-// noteCheckpoint remembers where the node has made a sync point for a snapshot.
+// noteCheckpoint records that the node has made a sync point at a checkpoint, so that replay makes
+// one there too. It keeps the newest checkpointsKept indexes.
 func (b *backfill) noteCheckpoint(index juno.Index) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.checkpoints = append(b.checkpoints[max(0, len(b.checkpoints)+1-checkpointsKept):], index)
 }
 
-// beginBackfill is the last step of Open. A ledger that is not on the network tries to rebuild its
-// history at once, because its process may be too short-lived for the background.
+// beginBackfill starts the backfill near the end of Open. A ledger that is read-only or not on the
+// network makes the first attempt before Open returns, because its process may be too short-lived
+// for background work.
 func (l *Ledger) beginBackfill(progress juno.Progress) {
 	l.backfill.control.Lock()
 	defer l.backfill.control.Unlock()
-	l.publishBackfill("") // that of an earlier run
+	// Clear the problem that an earlier run has published.
+	l.publishBackfill("")
 	if l.awaitsHistory(l.db()) && (!l.networked || l.readOnly) {
 		l.noteBackfill(l.attemptBackfill(context.Background(), progress))
 	}
@@ -159,7 +172,8 @@ func (l *Ledger) startBackfill() {
 	}()
 }
 
-// waitWhileGivenUp returns when the archive has the entries that were given up, or ctx has ended.
+// waitWhileGivenUp returns nil as soon as the state awaits its history, which it does not while
+// entries are given up. It returns an error if ctx ends first.
 func (l *Ledger) waitWhileGivenUp(ctx context.Context) error {
 	for !l.awaitsHistory(l.db()) {
 		select {
@@ -171,7 +185,8 @@ func (l *Ledger) waitWhileGivenUp(ctx context.Context) error {
 	return nil
 }
 
-// stop ends the backfill; the next one continues at its last sync point. The caller holds control.
+// stop ends the backfill and waits for its goroutine. The next backfill continues from the last
+// sync point of the rebuilt state. The caller holds control.
 func (b *backfill) stop() {
 	if b.cancel != nil {
 		b.cancel()
@@ -180,7 +195,8 @@ func (b *backfill) stop() {
 	}
 }
 
-// noteBackfill reports the outcome of an attempt, unless it is that of the one before.
+// noteBackfill records and reports the outcome of an attempt. It does not report the same error
+// twice in a row.
 func (l *Ledger) noteBackfill(err error) {
 	if err == nil {
 		l.backfill.problem.Store(nil)
@@ -200,7 +216,8 @@ func (l *Ledger) noteBackfill(err error) {
 // backfillProblemBytes bounds the text in the marker of an interim state.
 const backfillProblemBytes = 4096
 
-// publishBackfill writes a problem, or none, into the marker, where readers find it.
+// publishBackfill writes a problem into the marker file of the interim state, where readers in
+// other processes find it. An empty text means that there is no problem.
 func (l *Ledger) publishBackfill(problem string) {
 	if l.reader != nil || l.statePath() != l.interimPath() {
 		return
@@ -211,7 +228,7 @@ func (l *Ledger) publishBackfill(problem string) {
 	}
 }
 
-// recallBackfill gives a reader the problem that the writer has published.
+// recallBackfill loads into a reader the problem that publishBackfill has written.
 func (l *Ledger) recallBackfill() {
 	if text, err := vfs.ReadFile(l.fsys, l.markerPath(), backfillProblemBytes); err == nil &&
 		len(text) > 0 {
@@ -219,7 +236,7 @@ func (l *Ledger) recallBackfill() {
 	}
 }
 
-// backfillDamage says why the history cannot be rebuilt, or is empty.
+// backfillDamage returns a text that explains why the history cannot be rebuilt, or "".
 func (l *Ledger) backfillDamage() string {
 	problem := l.backfill.problem.Load()
 	if problem == nil || !l.awaitsHistory(l.db()) {
@@ -228,16 +245,18 @@ func (l *Ledger) backfillDamage() string {
 	return "the history cannot be rebuilt: " + l.withGivingUp(*problem)
 }
 
-// withGivingUp adds the last resort to a problem of the backfill.
+// withGivingUp returns the text of a problem, followed by the command that gives up lost entries.
 func (l *Ledger) withGivingUp(problem error) string {
 	return fmt.Sprintf("%v. If no copy of some entries is left, give them up with %s", problem,
 		l.coverage.AcceptCommand())
 }
 
-// attemptBackfill executes the history into state/, and makes that the state that serves.
+// attemptBackfill executes the history into state/, and then lets that state replace the interim
+// state.
 func (l *Ledger) attemptBackfill(ctx context.Context, progress juno.Progress) (err error) {
 	log := &backfillLog{l.history(ctx)}
 	// A state reads its last entries again when it indexes them, and stops the node if it cannot.
+	// So the archived entries just before the log are pinned in the cache.
 	start := log.Log.Start().Index
 	l.archive.Pin(start-min(start, db.LogBehind), start)
 	whole, err := l.openWhole(l.wholePath(), log)
@@ -245,12 +264,15 @@ func (l *Ledger) attemptBackfill(ctx context.Context, progress juno.Progress) (e
 		return err
 	}
 	defer func() {
+		// Once the rebuilt state serves requests, the ledger owns it.
 		if !log.serving.Load() {
 			err = cmp.Or(err, whole.Close())
 		}
 	}()
 	l.backfill.reached.Store(uint64(whole.Applied()))
 	for {
+		// The interim state keeps advancing. Replay until a round begins within backfillStep
+		// entries of it, and only then try to take over.
 		to := l.db().Applied()
 		last := to <= whole.Applied()+backfillStep
 		if err := l.replay(ctx, whole, to, l.noteReached(whole, progress), nil); err != nil {
@@ -262,7 +284,8 @@ func (l *Ledger) attemptBackfill(ctx context.Context, progress juno.Progress) (e
 		if done, err := l.tryPromote(ctx, whole, log); done || err != nil {
 			return err
 		}
-		if l.readOnly { // nothing moves its state on
+		// The state of a read-only ledger does not advance, so waiting would not help.
+		if l.readOnly {
 			return fmt.Errorf("it cannot take over at entry %d", to)
 		}
 		select {
@@ -273,7 +296,8 @@ func (l *Ledger) attemptBackfill(ctx context.Context, progress juno.Progress) (e
 	}
 }
 
-// noteReached returns a function that publishes how far a state has been rebuilt.
+// noteReached returns a progress function that records how far the state whole has been rebuilt,
+// and then calls progress, which may be nil.
 func (l *Ledger) noteReached(whole *db.Ledger, progress juno.Progress) juno.Progress {
 	return func(done, total int) {
 		b, at := &l.backfill, uint64(whole.Applied())
@@ -287,18 +311,22 @@ func (l *Ledger) noteReached(whole *db.Ledger, progress juno.Progress) juno.Prog
 	}
 }
 
-// tryPromote stops the execution of entries, executes the last ones, and lets the rebuilt state
-// serve. It reports false if this is not the moment.
+// tryPromote blocks the node's execution, replays the last entries into whole, compares the hashes
+// of the two states, and lets whole serve. It returns false and no error if the caller should try
+// again later.
 func (l *Ledger) tryPromote(ctx context.Context, whole *db.Ledger, log *backfillLog) (bool, error) {
 	l.backfill.executing.Lock()
 	defer l.backfill.executing.Unlock()
 	interim := l.db()
 	progress, err := progressOf(interim)
 	at, rebuilt := interim.Applied(), whole.Applied()
+	// The states cannot be swapped inside a client's batch, or while the rebuilt state is ahead or
+	// too far behind.
 	if err != nil || progress.BatchLeft > 0 || at < rebuilt || at > rebuilt+backfillStep {
 		return false, err
 	}
-	if !l.snapshots.mu.TryLock() { // a snapshot is written from the interim state
+	// A snapshot may be reading the interim state. Waiting for it here would block all writes.
+	if !l.snapshots.mu.TryLock() {
 		return false, nil
 	}
 	defer l.snapshots.mu.Unlock()

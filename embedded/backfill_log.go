@@ -4,8 +4,9 @@ import (
 	"juno"
 )
 
-// backfillLog is the log of the state that is being rebuilt. Until that serves, it begins with the
-// genesis and waits for the archive.
+// backfillLog is the log as the state that is being rebuilt sees it. Until that state serves
+// requests, the log appears to begin at the genesis, and a read waits for the archive as long as
+// its context lasts.
 type backfillLog struct{ history }
 
 // Start implements db.Log.

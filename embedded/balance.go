@@ -6,8 +6,9 @@ import (
 	"juno"
 )
 
-// Balance returns what an account held of a currency right after the entry at index, zero if it
-// held none or was not there yet. It reads the store directly, without SQL, in some microseconds.
+// Balance returns an account's balance in one currency right after the entry at index at. It is
+// zero if the account had none of the currency, or did not exist yet. Balance reads the store
+// directly, without SQL, in a few microseconds.
 func (l *Ledger) Balance(
 	ctx context.Context, account, currency string, at juno.Index,
 ) (juno.Amount, error) {

@@ -8,8 +8,9 @@ import (
 	"juno/internal/command/submit"
 )
 
-// currentKey returns the key that signs. If that has ended, a valid key of the same client in the
-// directory takes its place: another program has rotated it. The error says that there is none.
+// currentKey returns the key with which the client signs. If that key is no longer valid, another
+// program may have rotated it, so a valid key of the same client from the directory replaces it. If
+// the key has ended and there is no replacement, currentKey returns it with an error.
 func (c *Client) currentKey() (juno.PrivateKey, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -17,7 +18,8 @@ func (c *Client) currentKey() (juno.PrivateKey, error) {
 		return c.key, nil
 	}
 	var unreadable error
-	// The next key comes first, because it may be renamed to the other file at any moment.
+	// The file of the next key is read first, because it may be renamed to the other file at any
+	// moment.
 	dir := c.ledger.dir
 	for _, file := range []struct {
 		public func(string) (juno.PublicKey, error)
@@ -36,18 +38,21 @@ func (c *Client) currentKey() (juno.PrivateKey, error) {
 		}
 	}
 	id := c.key.Public().ID()
-	if r, _ := c.ledger.node.Key(id); r.Until == 0 { // the node may lack its enrolment yet
+	// A key that the node does not know has not ended: the node may not have its enrolment yet.
+	if r, _ := c.ledger.node.Key(id); r.Until == 0 {
 		return c.key, nil
 	}
 	return c.key, errors.Join(submit.EndedKeyError{ID: id, Name: c.name}, unreadable)
 }
 
+// isValid reports whether the node knows key as a key of this client that has not ended.
 func (c *Client) isValid(key juno.PublicKey) bool {
 	r, known := c.ledger.node.Key(key.ID())
 	return known && r.Until == 0 && r.Subject == c.name
 }
 
-// currentPublic is currentKey for submit.Rekeying. The ledger refuses a key that has ended.
+// currentPublic adapts currentKey to submit.Rekeying. It ignores the error, because the ledger
+// refuses a key that has ended anyway.
 func (c *Client) currentPublic(bool) juno.PublicKey {
 	key, _ := c.currentKey()
 	return key.Public()

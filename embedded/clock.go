@@ -12,13 +12,14 @@ import (
 const (
 	// clockBackMax is how far the clock may go back without a warning: a minute.
 	clockBackMax juno.Millis = 60_000
-	// clockForwardMax is how far it may go forward: 400 days, since some books are opened once a
-	// year.
+	// clockForwardMax is how far the clock may jump forward without a warning: 400 days, since some
+	// books are opened once a year.
 	clockForwardMax juno.Millis = 400 * 24 * 3600_000
 )
 
-// watchClock returns a clock that warns before it tells a time far from the one before, beginning
-// with that of the newest entry. A single voter has no other clock to compare its own with.
+// watchClock wraps a clock so that it warns when a reading is far from the previous one. The first
+// reading is compared with the time of the newest entry. A single voter has no other node's clock
+// to compare its own with.
 func (l *Ledger) watchClock(clock func() juno.Millis) (func() juno.Millis, error) {
 	var last atomic.Int64
 	last.Store(int64(l.Head().Time))
@@ -29,6 +30,8 @@ func (l *Ledger) watchClock(clock func() juno.Millis) (func() juno.Millis, error
 		}
 		last.Store(int64(max(e.Time, l.Head().Time)))
 	} else if l.Head().Index == 0 {
+		// An empty ledger may have been created long ago, so only a clock before its creation is
+		// reported.
 		last.Store(int64(max(clock(), l.dir.Genesis.Created)))
 	}
 	return func() juno.Millis {

@@ -2,8 +2,8 @@ package embedded
 
 import "juno/internal/storage/takeover"
 
-// checkControlFiles brings the record of damage up to date with the directory's control files.
-// Other processes write some of them, so it reads them again each time.
+// checkControlFiles records which of the directory's control files are damaged, and which no longer
+// are. Other processes write some of them, so it reads them again at each call.
 func (l *Ledger) checkControlFiles() {
 	for _, file := range takeover.ControlFiles(l.fsys, l.dir.Path) {
 		if file.Damage != "" {

@@ -11,15 +11,20 @@ import (
 	"juno/wal"
 )
 
-// damageShownMax bounds the places that one report or error names.
+// damageShownMax limits the descriptions of damage in one report or error.
 const damageShownMax = 8
 
-// damageRecord counts and tells what was found damaged in the directory, and what was repaired.
+// damageRecord counts and reports the damage that was found in the directory, and its repairs. It
+// is safe for concurrent use.
 type damageRecord struct {
+	// notify is Options.Damage, or else calls Options.Warn. It is called without holding mu.
 	notify func(text string, repaired bool)
 
-	mu              sync.Mutex
-	open            map[string]string // by path; the log keeps a list of its own
+	mu sync.Mutex
+	// open describes the damage that has not been repaired, by path. The log keeps its own list.
+	open map[string]string
+	// found and repaired count the damage and the repairs since Open, and newest describes the last
+	// repair.
 	found, repaired uint64
 	newest          string
 }
@@ -31,7 +36,8 @@ func (r *damageRecord) prepare(o *Options) {
 	}
 }
 
-// note records damage at a path, unless it is known. Damage to the log has no path.
+// note records and reports damage at a path, unless that path is already known to be damaged.
+// Damage that the log lists itself has the path "", and is reported at every call.
 func (r *damageRecord) note(path, text string) {
 	r.mu.Lock()
 	_, known := r.open[path]
@@ -47,6 +53,7 @@ func (r *damageRecord) note(path, text string) {
 	}
 }
 
+// has reports whether a path has damage that has not been repaired.
 func (r *damageRecord) has(path string) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -96,6 +103,7 @@ func describeDamage(damage []wal.Damage) (texts []string) {
 	return texts
 }
 
+// joinDamage joins the first damageShownMax descriptions, and counts the others.
 func joinDamage(texts []string) string {
 	if more := len(texts) - damageShownMax; more > 0 {
 		texts = append(texts[:damageShownMax:damageShownMax], fmt.Sprintf("%d more", more))

@@ -8,8 +8,9 @@ import (
 	"juno/client/api"
 )
 
-// Propose returns the file of a deal: a command with a reference, which others cosign with their
-// own keys before a deadline (docs/DEALS.md). A cosigner is a client's name or a key id.
+// Propose returns the file of a deal: a command with a reference, which other clients cosign with
+// their own keys before a deadline (docs/DEALS.md). Each cosigner is given by a client's name or a
+// key id.
 func (c *Client) Propose(
 	ctx context.Context, command api.Command, until time.Time, cosigners ...string,
 ) ([]byte, error) {
@@ -27,8 +28,8 @@ func (c *Client) Cosign(ctx context.Context, file []byte, agreed api.Command) ([
 	return c.service().Cosign(ctx, file, agreed)
 }
 
-// SubmitDeal sends the client's deal once all have cosigned, and returns what Post returns. It can
-// be repeated after any error: a deal is executed at most once.
+// SubmitDeal sends the client's deal once all have cosigned. Its results and errors are like
+// Post's. It can be repeated after any error, because a deal is executed at most once.
 func (c *Client) SubmitDeal(ctx context.Context, file []byte) (juno.Outcome, error) {
 	return c.service().SubmitDeal(ctx, file)
 }

@@ -16,11 +16,13 @@ import (
 	"juno/vfs"
 )
 
-// The file "denied" remembers the newest commands that this node refused before they reached the
-// log: what was signed with a key that is not valid, or by nobody, or has a request number that
-// cannot be used. Its bytes are version (1), then for each, oldest first, time (8), client (text),
-// reason (text), SHA-256 of the command (32). It proves nothing, and whoever sends garbage can push
-// older rows out of it; it is bounded, and written at most once in deniedPause, so that nobody can
+// The file "denied" lists the newest commands that this node refused before they reached the log,
+// for example because their key or their request number was not valid. It has a version (1 byte),
+// and then for each command, oldest first: the time (8), the client (text), the reason (text), and
+// the SHA-256 of the command (32).
+//
+// The file proves nothing, because anybody who sends garbage can push older rows out of it. Its
+// size is limited, and a running node writes it at most once in deniedPause, so that nobody can
 // fill or wear out a disk with it.
 const deniedName = "denied"
 
@@ -35,9 +37,11 @@ const (
 
 // denials are the refused commands that the node remembers.
 type denials struct {
-	mu      sync.Mutex
-	rows    []sql.DeniedRow
-	pending *time.Timer // writes them; nil: all are written
+	mu   sync.Mutex
+	rows []sql.DeniedRow
+	// pending is the timer that will write the file. It is nil if no row has been added since the
+	// last write.
+	pending *time.Timer
 }
 
 // deny remembers a refused command.
@@ -60,7 +64,8 @@ func (l *Ledger) deny(client string, command []byte, reason error) {
 	}
 }
 
-// deniedText makes a text harmless and short.
+// deniedText cleans a text with juno.Clean, and cuts it between two characters to at most
+// deniedTextMax bytes.
 func deniedText(s string) string {
 	s = juno.Clean(s)
 	for i := range s {
@@ -71,7 +76,7 @@ func deniedText(s string) string {
 	return s
 }
 
-// writeDenied writes the file if something is not written yet.
+// writeDenied writes the file if rows have been added since the last write.
 func (l *Ledger) writeDenied() {
 	d := &l.denials
 	d.mu.Lock()
@@ -93,7 +98,7 @@ func (l *Ledger) writeDenied() {
 	}
 }
 
-// readDenied reads the file; what is damaged is forgotten.
+// readDenied returns the rows in the file. A missing file has none, and a damaged one is an error.
 func (l *Ledger) readDenied() ([]sql.DeniedRow, error) {
 	b, err := vfs.ReadFile(l.fsys, filepath.Join(l.dir.Path, deniedName), deniedBytesMax)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -113,7 +118,8 @@ func (l *Ledger) readDenied() ([]sql.DeniedRow, error) {
 	return rows, d.Done()
 }
 
-// loadDenied reads what earlier processes remembered.
+// loadDenied loads the rows that earlier processes have written. It discards a damaged file's rows
+// with a warning.
 func (l *Ledger) loadDenied() {
 	rows, err := l.readDenied()
 	if err != nil {
@@ -125,7 +131,8 @@ func (l *Ledger) loadDenied() {
 
 // deniedRows shows the refused commands to SQL.
 func (l *Ledger) deniedRows(context.Context) ([]sql.DeniedRow, error) {
-	if l.reader != nil { // another process may have the ledger open
+	// Another process may have the ledger open, and add rows.
+	if l.reader != nil {
 		return l.readDenied()
 	}
 	l.denials.mu.Lock()

@@ -56,7 +56,8 @@ var (
 	ErrLedgerExists = datadir.ErrExists
 )
 
-// onlyOS checks the file system argument. Its type was internal, so programs passed nil.
+// onlyOS refuses any file system but the operating system's. The argument's type was internal in
+// that release, so programs passed nil.
 func onlyOS(fsys vfs.FS) error {
 	if _, ok := fsys.(vfs.OS); !ok && fsys != nil {
 		return fmt.Errorf("file system %T: want nil, the operating system's", fsys)

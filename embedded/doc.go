@@ -7,17 +7,26 @@
 //	outcome, err := client.Post(ctx, juno.JournalEntry{Reference: "order-17", Postings: postings})
 //	rows, err := ledger.Query(ctx, juno.Query{Text: "SELECT * FROM accounts AS OF 12"})
 //
-// The package connects the other packages, so a program that embeds Juno and the juno command run
-// the same code: a cluster of one voter, with the same core, log and apply path as a cluster of
-// many.
+// The package connects the log (wal), the state (db), consensus (cluster) and snapshots. So a
+// program that embeds Juno runs the same code as the juno command: a cluster of one voter, with the
+// same consensus core, log and execution as a larger cluster.
 //
 // This package is for applications (docs/CLIENTS.md#go-packages).
 //
 // # Concepts
 //
-// A directory holds one node of one ledger; package datadir says what is in it. The log is the
-// truth; the state is computed from it, and may be deleted, with the loss of the history of entries
-// that the log no longer has.
+// A directory holds one node of one ledger; package datadir lists its files. The log is the only
+// source of truth. The state is computed from it, and may be deleted. That loses only the history
+// of entries that the log has dropped.
+//
+// A [Ledger] is an open directory. [Open] locks the directory and starts its node, which orders and
+// commits commands. [OpenReader] returns a reader, which has no node and takes no lock. A [Client]
+// signs and submits the commands of one client. The head is the newest executed entry.
+//
+// A log is shortened if it does not begin with entry 1, because it has dropped entries or was
+// imported with a snapshot. A new state then begins with a snapshot, which is called its base. An
+// entry or a snapshot is proven if signatures show that it is committed. In names, final means
+// committed.
 //
 // # Clusters
 //
@@ -44,4 +53,21 @@
 //
 // A ledger of one voter detects every change of its files, and proves its history to others by its
 // own signature. It cannot protect against the holder of that signing key; that takes more voters.
+//
+// # The source
+//
+// Read ledger.go first, for the order in which a ledger is opened and closed, and then client.go.
+// The other files are grouped by name:
+//
+//   - log*.go adapt the log to the node, and drop, repair and replace it.
+//   - store.go and states.go adapt the state to the node, and state_*.go repair it and compare it
+//     with the states of other nodes.
+//   - history.go reads entries from the log and the archive. backfill.go and interim.go rebuild a
+//     state's missing history from the archive.
+//   - export*.go, import*.go and update*.go write and read copies of the ledger.
+//
+// They use three further terms. A sync point is an entry at which the state is durable, so that a
+// snapshot can be made of it. The sources are the archive and the copies in Options.RepairFrom. The
+// guard (package takeover) compares the log with the archive, and decides whether the directory may
+// write.
 package embedded

@@ -9,7 +9,7 @@ import (
 	"juno/db/state"
 )
 
-// dueBy reports whether a deadline up to a time may not be worked off yet.
+// dueBy reports whether a pending entry may have to be ended at or before the time t.
 func (l *Ledger) dueBy(t juno.Millis) bool {
 	at, pending := machine{l}.Due()
 	return pending && at <= t
@@ -27,7 +27,8 @@ func (l *Ledger) Overdue() (overdue bool, err error) {
 }
 
 // rehearseDeadlines calls visit with the writes of each entry that Open would append now to end
-// overdue pending entries, until visit returns false. It changes nothing.
+// overdue pending entries, until visit returns false. It changes nothing. It visits nothing unless
+// the ledger is a reader of the only voter's directory, on Juno's own engine, and not halted.
 func (l *Ledger) rehearseDeadlines(visit func([]state.Write) bool) error {
 	head := l.Head()
 	now := max(juno.Millis(time.Now().UnixMilli()), head.Time)
@@ -45,6 +46,7 @@ func (l *Ledger) rehearseDeadlines(visit func([]state.Write) bool) error {
 		return err
 	}
 	h.ForReading()
+	// A node appends a term start first, and then no-op entries while deadlines are due.
 	for index, kind := head.Index+1, juno.EntryTermStart; ; index, kind = index+1, juno.EntryNoop {
 		result, err := h.Execute(&juno.Entry{Index: index, Time: now, Type: kind}, nil)
 		if err != nil || result.Status != juno.StatusOK || !visit(h.Writes()) {
@@ -53,10 +55,12 @@ func (l *Ledger) rehearseDeadlines(visit func([]state.Write) bool) error {
 	}
 }
 
-// stateAfterDeadlines is the state that the next program would see. Programs scan only the rows of
-// contracts, which no deadline changes, so Scan reads the committed state.
+// stateAfterDeadlines is the committed state with the writes of rehearseDeadlines on top. It is the
+// state that the next Hopper program would see. Programs scan only the rows of contracts, which no
+// deadline changes, so Scan reads the committed state.
 type stateAfterDeadlines struct {
 	state.View
+	// changed has the new values by key, and err is the error of the rehearsal.
 	changed map[string][]byte
 	err     error
 }

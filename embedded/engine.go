@@ -16,28 +16,29 @@ import (
 // Node puts the commands of a ledger in order, together with the nodes of the other members. It is
 // a *cluster.Node unless Options.Engine gives another one. All methods are safe for concurrent use.
 type Node interface {
-	// Submit takes a proposal, whose outcomes come when its entries are final and executed. After
-	// an error nothing was taken.
+	// Submit accepts a proposal. The ticket has its outcomes when its entries are committed and
+	// executed. After an error, nothing was accepted.
 	Submit(p *cluster.Proposal) (*cluster.Ticket, error)
 	// Status returns a recent status of the node.
 	Status() cluster.Status
 	// Watch waits until a condition holds for the status.
 	Watch(ctx context.Context, until func(*cluster.Status) bool) error
-	// Key returns a client's key as a recent keyring has it.
+	// Key returns the record of a client's key from a recent keyring, and whether there is one.
 	Key(id juno.KeyID) (juno.KeyRecord, bool)
 	// Highest returns the highest request number of a client that is in the log.
 	Highest(client string) (juno.RequestID, error)
 	// Secret returns the key that the node signs with.
 	Secret() juno.PrivateKey
-	// Stamp returns the newest entry of the log. If the node's role is consensus.Leader, every
-	// later entry has a time at or after that of the call, by its own clock.
+	// Stamp returns the index of the newest entry in the log. If the node's role is
+	// consensus.Leader, every later entry has a time at or after the time of the call, by the
+	// node's own clock.
 	Stamp() (juno.Index, error)
-	// Flush waits until what proves the final entries is as durable as they are.
+	// Flush waits until the certificates of the committed entries are as durable as the entries.
 	Flush(ctx context.Context) error
 
-	// Halt stops the ledger, as administrators have signed.
+	// Halt stops all writes to the ledger, on a signed order of the administrators.
 	Halt(change *juno.ModeChange) error
-	// Revolution asks for another leader in the name of administrators.
+	// Revolution requests another leader, on a signed order of the administrators.
 	Revolution(r *consensus.Revolution) error
 
 	// Fail stops the node because of a failure outside of it. It returns at once.
@@ -50,24 +51,25 @@ type Node interface {
 	Stop() error
 }
 
-// Engine is what the nodes of a ledger agree by on the order of commands. The zero Engine is that
-// of package cluster.
+// Engine is the consensus engine by which the nodes of a ledger agree on the order of commands. The
+// zero Engine is Juno's own, in package cluster.
 type Engine struct {
-	// Name is what the setting "engine" of the ledger's directory has to say.
+	// Name must equal the setting "engine" of the ledger's directory.
 	Name string
-	// Start starts a node on a ledger that is open. It brings entries into the log that the prefix
-	// has accepted, and has each of them executed once it is final and durable. All entries in its
-	// log are final.
+	// Start starts a node on an open ledger. The node appends the entries that EngineOptions.Prefix
+	// has accepted, and has each of them executed once it is committed and durable. It must write
+	// only committed entries to the log.
 	Start func(o EngineOptions) (Node, error)
 }
 
-// EngineOptions are what embedded gives an engine: the ports of cluster.Config, and what other
-// engines need besides.
+// EngineOptions are passed to Engine.Start. They consist of the configuration of Juno's own engine,
+// and of further functions that other engines need.
 type EngineOptions struct {
 	cluster.Config
-	// Prefix is Validator.
+	// Prefix is Config.Validator with its concrete type.
 	Prefix *state.Prefix
-	// StateHash waits until everything executed is in the computed state, and returns its hash.
+	// StateHash waits until all executed entries are in the stored state, and returns the position
+	// and the hash of that state.
 	StateHash func(ctx context.Context) (juno.Pos, juno.Hash, error)
 	// MembershipAt returns the membership in force right after an entry.
 	MembershipAt func(index juno.Index) *juno.EpochConfig
@@ -85,13 +87,15 @@ func (e *Engine) start(o EngineOptions) (Node, error) {
 	}
 	n, err := cluster.Start(o.Config)
 	if err != nil {
-		return nil, err // and no Node that holds a nil
+		// Returning n would give a Node that is not nil, but holds a nil pointer.
+		return nil, err
 	}
 	return n, nil
 }
 
-// checkEngine refuses to go on with a log that another engine has begun: the two prove what is
-// final in different ways.
+// checkEngine returns an error unless e is the engine that the directory's settings name. One
+// engine cannot continue the log of another, because they prove in different ways that an entry is
+// committed.
 func (l *Ledger) checkEngine(e *Engine) error {
 	name := e.Name
 	if e.Start == nil {
@@ -104,8 +108,8 @@ func (l *Ledger) checkEngine(e *Engine) error {
 		l.dir.Path, l.settings.Engine, name)
 }
 
-// ExportAfter implements optional.ExportedLedger, with which an engine sends a new member the
-// history. That may be asked for before the engine's start has returned.
+// ExportAfter implements optional.ExportedLedger, with which an engine sends the history to a new
+// member. The engine may call it before its own start has returned, so it waits for that.
 func (m machine) ExportAfter(ctx context.Context, w io.Writer, after, upto juno.Index) error {
 	select {
 	case <-m.started:

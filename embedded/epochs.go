@@ -13,7 +13,8 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// Epochs returns the proofs of the ends of all epochs from one on, in order.
+// Epochs returns the proofs of the membership changes that ended epoch from and all later epochs,
+// in order.
 func (l *Ledger) Epochs(from uint32) ([]juno.EpochChange, error) {
 	all, err := l.log.epochs()
 	if err != nil {
@@ -22,16 +23,18 @@ func (l *Ledger) Epochs(from uint32) ([]juno.EpochChange, error) {
 	if len(l.dir.Genesis.Recoveries) > 0 {
 		all = l.dir.Genesis.Epochs(all)
 	}
-	// The certificate of the end of an epoch is of that epoch, and the file may lack the first.
+	// A change is certified in the epoch that it ends. The file of epochs may lack the first ones,
+	// so the position in the slice does not tell the epoch.
 	for len(all) > 0 && all[0].Certificate.Term.Epoch() < from {
 		all = all[1:]
 	}
 	return all, nil
 }
 
-// epochs returns the ends of all epochs. If damage has taken one that the file does not have, it
-// returns those before it, and optional.ErrDamaged.
+// epochs returns the changes that ended all epochs. If one was lost to damage in the log and is not
+// in the file of epochs either, it returns the changes before that one, and optional.ErrDamaged.
 func (l *clusterLog) epochs() ([]juno.EpochChange, error) {
+	// The hard state shows which epoch the node has entered, and so how many changes there must be.
 	entered := uint32(0)
 	if r, ok := l.wal().Newest(juno.RecordHardState); ok {
 		hard, _ := consensus.ParseHardState(r.Bytes) // the core reports a bad one
@@ -41,6 +44,8 @@ func (l *clusterLog) epochs() ([]juno.EpochChange, error) {
 	if err != nil || !slices.ContainsFunc(l.Gaps(), hidesEpochs) {
 		return all, err
 	}
+	// Damage may hide epoch records. Offer the log the file's copies, and then count how many
+	// changes follow each other from epoch 0 on.
 	if err := l.offerEpochs(); err != nil {
 		return nil, err
 	}
@@ -57,8 +62,9 @@ func (l *clusterLog) epochs() ([]juno.EpochChange, error) {
 	return all, nil
 }
 
-// readEpochs returns the ends of epochs in the log, and before them those that it has dropped, from
-// the file. That may be another node's, and know of changes that the log has not come to.
+// readEpochs returns the membership changes that the log has dropped, from the file of epochs,
+// followed by the changes in the log. The file may have been copied from another node, and have
+// changes that this log has not reached. These are left out.
 func (l *clusterLog) readEpochs() ([]juno.EpochChange, error) {
 	all, err := salvage.LoggedEpochs(l.wal())
 	start := l.wal().Start().Index
@@ -78,7 +84,7 @@ func (l *clusterLog) readEpochs() ([]juno.EpochChange, error) {
 	return append(dropped, all...), nil
 }
 
-// noteEpochs brings the file up to date.
+// noteEpochs brings the file of epochs up to date with the log.
 func (l *clusterLog) noteEpochs() error {
 	l.noting.Lock()
 	defer l.noting.Unlock()
@@ -92,7 +98,8 @@ func (l *clusterLog) noteEpochs() error {
 	return err
 }
 
-// entered is told that another membership is in force.
+// entered is called when the node has started, and whenever a new membership comes into force. It
+// updates the directory's files in the background.
 func (l *Ledger) entered() {
 	l.snapshots.put(func(ctx context.Context) {
 		l.snapshots.beside.Go(func() {
@@ -104,8 +111,8 @@ func (l *Ledger) entered() {
 	})
 }
 
-// follow brings the files that depend on the membership up to date: that of its proofs at once, and
-// that of the node's key when a quorum knows of it.
+// updateMembershipFiles updates the two files that depend on the membership. It writes the file of
+// epochs at once, and replaces the node's key file only when a quorum knows of the membership.
 func (l *Ledger) updateMembershipFiles(ctx context.Context) error {
 	if err := errors.Join(l.node.Flush(ctx), l.log.noteEpochs()); err != nil {
 		return err

@@ -10,8 +10,9 @@ import (
 	"juno/db/sql"
 )
 
-// evidenceRows shows the evidence in the log to SQL. It is bounded: the node keeps one piece of a
-// kind against a member in an epoch (docs/SPECIFICATION.md, F16).
+// evidenceRows returns the evidence of misbehaviour in the log as rows for SQL. Their number is
+// bounded, because the node keeps one record of each kind against a member in an epoch
+// (docs/SPECIFICATION.md, F16).
 func (l *Ledger) evidenceRows(ctx context.Context) ([]sql.EvidenceRow, error) {
 	var rows []sql.EvidenceRow
 	for r, err := range l.log.wal().Records(juno.RecordEvidence, 0, 0) {
@@ -35,7 +36,8 @@ func (l *Ledger) evidenceRows(ctx context.Context) ([]sql.EvidenceRow, error) {
 	return rows, nil
 }
 
-// timeOf returns the time of an entry, or of the nearest one that the log still holds.
+// timeOf returns the time of an entry, or of the log's first entry if the log has dropped it. If
+// that entry cannot be read, it returns the time of the genesis.
 func (l *Ledger) timeOf(index juno.Index) juno.Millis {
 	first := l.log.wal().FirstIndex()
 	if e, err := l.log.Entry(max(index, first)); err == nil {

@@ -12,9 +12,12 @@ import (
 	"juno/snapshot"
 )
 
-// provenSnapshot opens the newest snapshot whose state others can prove; nil if there is none yet,
-// and all history is held. It passes over one from which today's reports cannot be computed, if the
-// log allows that.
+// provenSnapshot opens the snapshot with which an export begins: the newest one whose state a third
+// party can verify. The only voter takes a new one first, if it can sign it.
+//
+// It skips a snapshot if today's reports need entries before it. If no suitable snapshot is left
+// and the log begins with entry 1, it returns nil, and the export has the entire history. With a
+// shortened log it then uses the newest proven snapshot anyway, or fails if there is none.
 func (l *Ledger) provenSnapshot(ctx context.Context, o exportOptions) (*snapshot.Snapshot, error) {
 	var all []snapshot.Listed
 	if len(l.Membership().Voters) == 1 && l.signs() && l.Head().Index <= l.provable() {
@@ -51,8 +54,8 @@ func (l *Ledger) provenSnapshot(ctx context.Context, o exportOptions) (*snapshot
 	return snapshot.Open(ctx, all[len(all)-1], nil)
 }
 
-// takeSnapshotToExport signs the current state. A reader tries TMPDIR first, because the disk of
-// the output may have room for just the export, which is much smaller.
+// takeSnapshotToExport writes a signed snapshot of the current state. A reader tries TMPDIR first,
+// because the disk of the output may have space for just the export, which is much smaller.
 func (l *Ledger) takeSnapshotToExport(
 	ctx context.Context, o exportOptions,
 ) (juno.SnapshotInfo, error) {
@@ -60,6 +63,8 @@ func (l *Ledger) takeSnapshotToExport(
 		return juno.SnapshotInfo{}, err
 	}
 	taken, err := l.takeSnapshot(ctx, l.snapshotsPath(), o.snapshotting)
+	// Only a reader has another folder to try. It would not help if the call was cancelled or the
+	// state has failed.
 	if err == nil || l.reader == nil || ctx.Err() != nil || l.db().Err() != nil {
 		return taken, err
 	}
@@ -70,7 +75,8 @@ func (l *Ledger) takeSnapshotToExport(
 	return l.takeSnapshot(ctx, o.spare, o.snapshotting)
 }
 
-// oldestSnapshot is provenSnapshot for an archive, which is to get as much of the log as it can.
+// oldestSnapshot opens the oldest proven snapshot, so that a new archive gets as much of the log as
+// possible. If none is stored, it falls back on provenSnapshot, which needs the state.
 func (l *Ledger) oldestSnapshot(ctx context.Context) (*snapshot.Snapshot, error) {
 	switch all, err := l.provenSnapshots(l.dir.SnapshotsPath()); {
 	case err != nil:
@@ -83,7 +89,8 @@ func (l *Ledger) oldestSnapshot(ctx context.Context) (*snapshot.Snapshot, error)
 	return l.provenSnapshot(ctx, exportOptions{})
 }
 
-// provable returns the newest entry whose state could be proven.
+// provable returns the newest entry whose state could be proven. There is no limit while the node
+// runs, because it can write a certificate on request.
 func (l *Ledger) provable() juno.Index {
 	if l.node == nil {
 		return l.proven()
@@ -91,8 +98,8 @@ func (l *Ledger) provable() juno.Index {
 	return math.MaxInt64
 }
 
-// provenSnapshots returns those in a folder that others can prove and that the log continues,
-// oldest first.
+// provenSnapshots returns the snapshots in a folder that a third party can verify and that the log
+// continues, oldest first.
 func (l *Ledger) provenSnapshots(dir string) (all []snapshot.Listed, _ error) {
 	bases, err := l.bases(dir)
 	for _, b := range bases {
@@ -103,8 +110,8 @@ func (l *Ledger) provenSnapshots(dir string) (all []snapshot.Listed, _ error) {
 	return all, err
 }
 
-// reportsWithout reports whether today's reports need no entry up to an index. They need one that
-// is dated after today and was applied before rules version 4.
+// reportsWithout reports whether today's reports can be computed without the entries up to last.
+// They need an entry that is dated after today and was applied before rules version 4.
 func (l *Ledger) reportsWithout(ctx context.Context, last juno.Index) (bool, error) {
 	store := l.db()
 	lo, _ := store.Held()
@@ -120,7 +127,7 @@ func (l *Ledger) reportsWithout(ctx context.Context, last juno.Index) (bool, err
 	return v.(reporter).ReportsAt(head.Time)
 }
 
-// reporter is a view of package db for a reader without a scope.
+// reporter is implemented by the views that package db returns to a reader without a scope.
 type reporter interface {
 	ReportsAt(t juno.Millis) (bool, error)
 }

@@ -8,12 +8,15 @@ import (
 	"juno/snapshot"
 )
 
-// A release that does not know the rules of a ledger would replay its log to other balances. The
-// log is fenced (wal.Log.Fence) so that such a release refuses it: when it is created for a genesis
-// with new rules, before an entry that raises them, and when a state that has them is opened.
+// A release that does not know the rules of a ledger would replay its log to other balances. So the
+// log is marked with wal.Log.Fence, which makes such a release refuse it. That happens when the log
+// is created for a genesis with new rules, before an entry that raises the rules version, and when
+// a state with raised rules is opened. This fence has nothing to do with the fencing of a replaced
+// primary (guard.go).
 
-// fenceForState fences a log that continues a state whose rules were raised, by entries that it
-// does not hold or that an earlier release appended.
+// fenceForState fences the log if the state has other rules than the genesis, or if the log's
+// options ask for a fence. The entry that raised the rules may not be in this log, or an earlier
+// release may have appended it.
 func (l *Ledger) fenceForState() error {
 	rules, err := state.Rules(l.db().State())
 	if err != nil || rules == l.dir.Genesis.Contracts && !l.log.options.Fenced {
@@ -22,7 +25,8 @@ func (l *Ledger) fenceForState() error {
 	return l.log.wal().Fence()
 }
 
-// showsRaisedRules is fenceForState's condition, for a state that is read element by element.
+// showsRaisedRules reports whether one element of a snapshot shows that the log needs the fence. An
+// import uses it, because it sees the state only element by element.
 func showsRaisedRules(g *juno.Genesis, e snapshot.Element) bool {
 	if state.KindOf(e.Key) == state.KindProgress {
 		progress, _ := state.ParseProgress(e.Value) // the audit reports a bad one

@@ -22,9 +22,12 @@ func (l *Ledger) Halted(ctx context.Context) (halted bool, number uint64, err er
 	return s.Halted, s.Number, err
 }
 
+// inheritHalt lets the guard store a halt that the log of the starting node lacks; see
+// takeover.Guard.InheritHalt.
 func (l *Ledger) inheritHalt(prefix *state.Prefix) error {
 	members := prefix.Config()
-	if members.AdminThreshold == 0 || !l.log.ownEngine { // other engines log their halts
+	// A ledger without administrators cannot be halted, and other engines log their halts.
+	if members.AdminThreshold == 0 || !l.log.ownEngine {
 		return nil
 	}
 	return l.guard.InheritHalt(l.derived.ctx, l.log.wal(), members, prefix.Mode().Nonce, l.warn)

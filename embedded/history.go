@@ -16,20 +16,23 @@ import (
 	"juno/wal"
 )
 
-// archiveTimeout is how long a query waits for the archive. The fetch goes on after that, so a
+// archiveTimeout is how long a query waits for the archive. The download goes on after that, so a
 // later query finds it done.
 const archiveTimeout = 20 * time.Second
 
-// history is the log with its archived past. Everything that reads committed entries for a user
-// reads them here; only consensus, which must never wait for an archive, reads the log itself.
+// history reads entries from the log, and the ones before the log from the archive. Queries,
+// receipts and exports read committed entries through it. Consensus must never wait for an archive,
+// so it reads the log itself.
 type history struct {
 	*wal.Log
 	ledger *Ledger
 	// archive is nil if the entries before the log cannot be read.
 	archive *tier.Tier
+	// ctx and timeout limit the wait for the archive. A timeout of 0 means no limit.
 	ctx     context.Context
 	timeout time.Duration
-	// serving says that it is read by queries, which wait for archiveTimeout and not for ctx.
+	// serving is true if queries read this history. The wait for the archive is then limited by
+	// archiveTimeout, and ctx and timeout are ignored.
 	serving *atomic.Bool
 }
 
@@ -38,19 +41,20 @@ var (
 	_ optional.ArchivedLog = history{}
 )
 
-// history returns the reader for one operation, which waits for the archive as long as ctx lasts.
+// history returns a history for one operation, which waits for the archive as long as ctx lasts.
 func (l *Ledger) history(ctx context.Context) history {
 	return history{l.log.wal(), l, l.archive, ctx, 0, new(atomic.Bool)}
 }
 
-// queryHistory returns the reader for callers that have no context.
+// queryHistory returns a history for callers that have no context. It waits for the archive for at
+// most archiveTimeout.
 func (l *Ledger) queryHistory() history {
 	h := l.history(context.Background())
 	h.serving.Store(true)
 	return h
 }
 
-// local returns the reader of the log alone.
+// local returns a copy of h that does not read the archive.
 func (h history) local() history {
 	h.archive = nil
 	return h
@@ -59,7 +63,8 @@ func (h history) local() history {
 // Archived implements optional.ArchivedLog.
 func (h history) Archived() bool { return h.archive != nil }
 
-// Start returns the position before the first entry of the log.
+// Start returns the position before the first entry of the log. For a reader, that is later than
+// its own view of the log if startAfter has found that segments are gone.
 func (h history) Start() juno.Pos {
 	start := h.Log.Start()
 	if r := h.ledger.reader; r != nil {
@@ -70,8 +75,9 @@ func (h history) Start() juno.Pos {
 	return start
 }
 
-// startAfter is Start after a read has failed. A reader learns only so that the writer, in another
-// process, has dropped a segment.
+// startAfter is like Start, after a read that has returned failure. Only such an error shows a
+// reader that the writer, in another process, has dropped a segment. It then reads the new start
+// from the directory.
 func (h history) startAfter(failure error) juno.Pos {
 	if l := h.ledger; l.reader != nil && errors.As(failure, new(interface{ Dropped() })) {
 		if now, err := wal.OpenReader(l.fsys, l.dir.LogPath(), l.cluster); err == nil {
@@ -90,7 +96,8 @@ func (h history) first() juno.Index {
 	return h.FirstIndex()
 }
 
-// below returns the reader of the entries up to the start of the log.
+// below returns a reader of the archived entries up to start, the position before the log. It fails
+// only if there is no archive.
 func (h history) below(start juno.Pos) (tier.Reader, error) {
 	if !h.Archived() {
 		return tier.Reader{}, errNotHeld("", start.Index)
@@ -101,7 +108,8 @@ func (h history) below(start juno.Pos) (tier.Reader, error) {
 	return h.archive.Below(h.ctx, start, h.timeout), nil
 }
 
-// lacking is the error of what needs the entries up to last, which are gone for good.
+// errNotHeld returns the error of an operation that needs the entries up to last, which the log has
+// dropped and no archive provides. what is the beginning of the message.
 func errNotHeld(what string, last juno.Index) error {
 	err := sqlquery.NoEntries(last, sqlquery.ArchiveHint)
 	err.Message = what + err.Message
@@ -163,7 +171,8 @@ func (h history) backward(from, to juno.Index) iter.Seq2[juno.Entry, error] {
 	const step = 64
 	return func(yield func(juno.Entry, error) bool) {
 		for to := to; to > from; {
-			// A step ends where the log does, so that only what is needed comes from the archive.
+			// A step does not cross the beginning of the log, so that the archive is read only if
+			// the caller goes on that far.
 			lo := to - min(step, to-from)
 			if first := h.FirstIndex(); to > first {
 				lo = max(lo, first)
@@ -186,9 +195,12 @@ func (h history) backward(from, to juno.Index) iter.Seq2[juno.Entry, error] {
 	}
 }
 
-// scan visits the entries [from, to) until visit returns false. The log may drop some meanwhile.
+// scan calls visit for the entries [from, to) until it returns false. If hashes is true, the
+// entries come with their chain hashes. The log may drop entries during the scan, which then
+// continues in the archive.
 func (h history) scan(from, to juno.Index, hashes bool, visit func(*juno.Chained) bool) error {
 	more := true
+	// next advances from, so that each round of the loop continues where the last one ended.
 	next := func(c *juno.Chained) bool {
 		from, more = c.Index+1, visit(c)
 		return more
@@ -217,6 +229,7 @@ func (h history) scan(from, to juno.Index, hashes bool, visit func(*juno.Chained
 	}
 }
 
+// scanLog is like scan, but reads only the log.
 func (h history) scanLog(from, to juno.Index, hashes bool, visit func(*juno.Chained) bool) error {
 	var c juno.Chained
 	var err error
@@ -236,15 +249,17 @@ func (h history) scanLog(from, to juno.Index, hashes bool, visit func(*juno.Chai
 	return err
 }
 
-// Records yields the records of a kind about [from, to), as the log does; to 0 is no end. Of
-// archived entries there are only certificates.
+// Records yields the records of a kind for the entries [from, to), like wal.Log.Records. If to is
+// 0, there is no upper limit. The only records of archived entries are certificates.
 func (h history) Records(k juno.RecordKind, from, to juno.Index) iter.Seq2[juno.Record, error] {
 	if !h.Archived() || k != juno.RecordProof {
 		return h.Log.Records(k, from, to)
 	}
 	return func(yield func(juno.Record, error) bool) {
+		// Each round reads either the archive or the log. Another round follows after the archive,
+		// or if the log has dropped the records that were being read.
 		for from, again := max(from, 1), true; again && (to == 0 || from < to); {
-			// The log shows the records that it had at this call, or fails.
+			// The log's iterator yields the records that it had at this call, or fails.
 			records, start := h.Log.Records(k, from, to), h.Start()
 			end := start.Index + 1
 			again = from < end
@@ -252,7 +267,8 @@ func (h history) Records(k juno.RecordKind, from, to juno.Index) iter.Seq2[juno.
 				if to != 0 {
 					end = min(end, to)
 				}
-				archive, _ := h.below(start) // there is one
+				// below cannot fail, because there is an archive.
+				archive, _ := h.below(start)
 				records = archive.Proofs(from, end)
 			}
 			for r, err := range records {
@@ -297,7 +313,8 @@ func (h history) proofFrom(index juno.Index) (*juno.QuorumCertificate, error) {
 	return nil, nil
 }
 
-// headers is a history for those who take a juno.History, which has no errors. It keeps the first.
+// headers adapts a history to juno.History, whose methods return no errors. err is the first error
+// that they met.
 type headers struct {
 	history
 	err error
@@ -315,6 +332,7 @@ func (h *headers) HeaderAt(index juno.Index) (juno.EntryHeader, bool) {
 	return e.Header(), h.note(err)
 }
 
+// note keeps err if it is the first error, and reports whether it is nil.
 func (h *headers) note(err error) bool {
 	if h.err == nil {
 		h.err = err

@@ -10,8 +10,9 @@ import (
 	"juno/vfs"
 )
 
-// readIdentity reads who the node is, and its keys. One that was drawn for it and is not in force
-// yet comes along. Without its key the node says nothing, and the ledger can be read.
+// readIdentity reads the node's id and, unless keyless is set, its key. It also reads the next key,
+// if one has been generated and has not replaced the current one yet. If the key is missing or a
+// key file is damaged, the ledger becomes read-only.
 func (l *Ledger) readIdentity(keyless bool) (err error) {
 	if l.id, err = l.dir.NodeID(); err != nil || keyless {
 		return err
@@ -37,8 +38,8 @@ func (l *Ledger) readIdentity(keyless bool) (err error) {
 	return l.checkNodeKey(l.key.Public())
 }
 
-// lookForDamagedKey notes a key file of the node that holds no key, and warns of it. Reading the
-// ledger needs none.
+// lookForDamagedKey sets l.damagedKey and warns if one of the node's key files is damaged. That is
+// no error, because reading the ledger needs no key.
 func (l *Ledger) lookForDamagedKey() {
 	for _, read := range l.nodePublics() {
 		if _, err := read(); errors.Is(err, datadir.ErrDamagedKey) {
@@ -50,15 +51,17 @@ func (l *Ledger) lookForDamagedKey() {
 	}
 }
 
-// nodePublics returns the readers of the node's public key and of its next one.
+// nodePublics returns the functions that read the node's current and next public key.
 func (l *Ledger) nodePublics() []func() (juno.PublicKey, error) {
 	return []func() (juno.PublicKey, error){l.dir.NodePublic, l.dir.NextNodePublic}
 }
 
-// checkNodeKey finds files that were put together from two ledgers, or from two nodes. A key may be
-// nobody's: the membership that names it may not be known here yet.
+// checkNodeKey detects a directory whose files come from two ledgers, or from two nodes. A key that
+// belongs to no member is accepted if the membership can change, because the membership that names
+// the key may not be known here yet.
 func (l *Ledger) checkNodeKey(key juno.PublicKey) error {
 	g := l.dir.Genesis.FirstConfig()
+	// Without administrators the membership never changes, so the genesis has the node's only key.
 	if m, _, ok := g.Member(l.id); g.AdminThreshold == 0 && ok && m.Public != key {
 		return fmt.Errorf("%s: key %s, the genesis names %s: the files are of two ledgers",
 			l.dir.NodeKeyPath(), key.ID(), m.Public.ID())
@@ -79,8 +82,9 @@ func (l *Ledger) checkNodeKey(key juno.PublicKey) error {
 // ErrLogLost is returned for a directory that should have a log, and has none.
 var ErrLogLost = errors.New("the log is gone")
 
-// mayBeginLog reports whether a log that is not there can be begun. It is begun when the directory
-// is made; only older programs left that of a single node to the first start.
+// mayBeginLog returns nil if a missing log may be created, and otherwise an error with the remedy.
+// A directory gets its log when it is made. Only older releases left the log of a single node to
+// the first start.
 func (l *Ledger) mayBeginLog() error {
 	if !l.dir.LogBegun() && l.alone() && (!l.readOnly || l.reader != nil) {
 		return nil

@@ -13,12 +13,13 @@ import (
 	"juno/internal/sys/inside"
 )
 
-// Execution is most of an import, so the state of an interrupted one is kept. The log is not: the
-// next import may have another source or end, and verifies all of it. A state is a function of its
-// base and its entries, so it is the right one if the new log has both.
+// Executing the entries takes most of an import's time, so the state of an interrupted import is
+// kept. Its log is not: the next import may have another source or another end, and verifies all of
+// it. A state depends only on its base snapshot and its entries, so the kept state is right if the
+// new import has the same ones.
 
-// reviewKeptState removes the state of an interrupted import unless this one can continue it. If it
-// can, o.checkpoints is told the state hashes at the checkpoints that will not be executed again.
+// reviewKeptState removes the state of an interrupted import unless this import can continue it. If
+// it can, o.checkpoints gets the state hashes at the checkpoints that will not be executed again.
 func (i *importer) reviewKeptState(o Options) error {
 	path := i.Dir.StatePath()
 	info, err := os.Lstat(path)
@@ -27,7 +28,8 @@ func (i *importer) reviewKeptState(o Options) error {
 	} else if err != nil {
 		return err
 	}
-	if !info.IsDir() { // a link would have the state written elsewhere
+	// Through a symbolic link, the state would be written elsewhere.
+	if !info.IsDir() {
 		return os.Remove(path)
 	}
 	l, err := ledgerIn(i.Dir, &o)
@@ -43,6 +45,7 @@ func (i *importer) reviewKeptState(o Options) error {
 	if err := cmp.Or(l.release(), i.ctx.Err()); err != nil {
 		return err
 	}
+	// A state that another process has open must not be removed.
 	if errors.Is(unfit, db.ErrLocked) {
 		return unfit
 	}
@@ -59,8 +62,8 @@ func (i *importer) reviewKeptState(o Options) error {
 	return nil
 }
 
-// keptPoints returns the sync points of a kept state at the checkpoints that it has passed, or why
-// it cannot be continued. Only the log of l is open.
+// keptPoints returns the sync points of the kept state at the checkpoints that it has passed. An
+// error is the reason why the state cannot be continued. Only the log of l is open.
 func (i *importer) keptPoints(l *Ledger) (points []db.Point, err error) {
 	// This refuses a state of another ledger or history, and one that is ahead of the log.
 	kept, err := db.Open(l.dbOptions())
@@ -85,7 +88,8 @@ func (i *importer) keptPoints(l *Ledger) (points []db.Point, err error) {
 		}
 		points = append(points, p)
 	}
-	// Nobody has scrubbed it since, and the execution reads only a part of it.
+	// Check the whole state: nothing has scrubbed it since the interruption, and the execution
+	// reads only a part of it.
 	return points, kept.Check(i.ctx)
 }
 

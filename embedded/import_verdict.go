@@ -12,10 +12,11 @@ import (
 	"juno/internal/storage/executor"
 )
 
-// The first update of a copy has the verdict of juno verify. Its audit executes nothing, so the
-// findings of the execution come from the copy's own state, before the directory counts.
+// An import with ImportOptions.Update into a new directory gives the same verdict as juno verify.
+// Its audit executes nothing, so the findings about the execution come from the copy's own state,
+// before the directory is finished.
 
-// executionFinding describes an execution that has succeeded.
+// executionFinding returns the finding for an execution that has succeeded.
 func (i *importer) executionFinding(l *Ledger) (juno.Finding, error) {
 	f := i.stateFinding()
 	at, hash, err := l.db().StateHash(i.ctx)
@@ -28,6 +29,7 @@ func (i *importer) executionFinding(l *Ledger) (juno.Finding, error) {
 	return f, err
 }
 
+// stateFinding returns a passed check of the state for the imported entries.
 func (i *importer) stateFinding() juno.Finding {
 	return juno.Finding{
 		Check: audit.CheckState, From: i.info.State + 1, To: i.info.Tip.Index + 1, OK: true,

@@ -15,30 +15,34 @@ import (
 	"juno/vfs"
 )
 
-// An interim state has a directory of its own, which datadir.StatePath returns while a marker
-// exists. So the rebuilt state takes over by a change of one pointer, and the statements that run
-// on the interim state finish there.
+// An interim state (backfill.go) has a folder of its own, which datadir.Directory.StatePath returns
+// while a marker file exists. So no open state has to be moved: the rebuilt state takes over when
+// Ledger.view is swapped, and the statements that are running on the interim state finish there.
 
-// retireGrace is added to the time of a statement before a replaced state is closed.
+// retireGrace is added to the time limit of a statement to give the delay before a replaced state
+// is closed.
 const retireGrace = time.Minute
 
-// wholePath returns the directory of the state that begins with the genesis.
+// wholePath returns the path of state/. While there is an interim state, the backfill rebuilds the
+// whole history there.
 func (l *Ledger) wholePath() string { return filepath.Join(l.dir.Path, interim.WholeName) }
 
 func (l *Ledger) interimPath() string { return filepath.Join(l.dir.Path, interim.StateName) }
 
 func (l *Ledger) markerPath() string { return filepath.Join(l.dir.Path, interim.MarkerName) }
 
-// markInterim makes the interim directory the one that serves.
+// markInterim creates the marker, so that the state is opened in the interim folder from now on.
 func (l *Ledger) markInterim() error { return vfs.WriteFile(l.fsys, l.markerPath(), nil) }
 
-// setAside moves a state that has just been opened to the interim directory, if it lacks history
-// that the archive has. After a crash in between, an interim state is made from a snapshot.
+// setAside moves a state that has just been opened to the interim folder, if it lacks history that
+// the archive has, and returns it reopened. Otherwise it returns the state unchanged. After a crash
+// between the marker and the move, the next start makes an interim state from a snapshot.
 func (l *Ledger) setAside(opened *db.Ledger) (*db.Ledger, error) {
 	if l.reader != nil || l.statePath() == l.interimPath() {
 		return opened, nil
 	}
-	if err := os.RemoveAll(l.interimPath()); err != nil { // one that was replaced before a crash
+	// A crash may have left an interim state that was already replaced.
+	if err := os.RemoveAll(l.interimPath()); err != nil {
 		l.warn(err.Error())
 	}
 	if !l.isInterim(opened) {
@@ -57,7 +61,9 @@ func (l *Ledger) setAside(opened *db.Ledger) (*db.Ledger, error) {
 	return db.Open(l.dbOptions())
 }
 
-// openWhole opens the state that the backfill writes, or begins it with the genesis.
+// openWhole opens the state in dir that is to have the whole history. If that state begins with a
+// snapshot, is damaged or contradicts the log, it is replaced by a new one that begins with the
+// genesis.
 func (l *Ledger) openWhole(dir string, log *backfillLog) (*db.Ledger, error) {
 	o := l.optionsOfWhole()
 	o.Dir, o.Log = dir, log
@@ -77,8 +83,9 @@ func (l *Ledger) openWhole(dir string, log *backfillLog) (*db.Ledger, error) {
 	return db.Rebuild(o)
 }
 
-// openBehind handles a state that the log cannot continue and the archive can: an interim state
-// serves while the backfill does that.
+// openBehind handles a state that ends before the log begins, so that only the archive can continue
+// it. It leaves that state in state/ for the backfill, and returns a new interim state, which
+// serves meanwhile.
 func (l *Ledger) openBehind() (*db.Ledger, error) {
 	if err := errors.Join(os.RemoveAll(l.interimPath()), l.markInterim()); err != nil {
 		return nil, err
@@ -86,14 +93,15 @@ func (l *Ledger) openBehind() (*db.Ledger, error) {
 	return db.Open(l.dbOptions())
 }
 
-// openUpToLog opens a state that may be older than the log, such as a reader's copy, and brings it
-// up to the log through the archive. If that fails a reader's copy is gone.
+// openUpToLog opens a state that may end before the log begins, such as a reader's copy, and
+// executes the entries in between from the archive. After a failure, it deletes a reader's copy.
 func (l *Ledger) openUpToLog() (*db.Ledger, error) {
 	log := &backfillLog{l.history(context.Background())}
 	whole, err := l.openWhole(l.statePath(), log)
 	if start := l.Dropped(); err == nil && whole.Applied() < start {
 		if err = whole.Replay(context.Background(), start, nil); err != nil {
-			_ = whole.Close() // it has failed, or is deleted
+			// The error of the replay is the one to report.
+			_ = whole.Close()
 		}
 	}
 	if err != nil && l.reader != nil {
@@ -106,7 +114,8 @@ func (l *Ledger) openUpToLog() (*db.Ledger, error) {
 	return whole, nil
 }
 
-// promote lets the rebuilt state serve, which is durable at the entry of the interim state.
+// promote makes the rebuilt state the one that serves. It must be durable at the same entry as the
+// interim state.
 func (l *Ledger) promote(whole *db.Ledger, log *backfillLog) error {
 	next, err := l.newView(whole)
 	if err != nil {
@@ -117,20 +126,23 @@ func (l *Ledger) promote(whole *db.Ledger, log *backfillLog) error {
 	}
 	log.serving.Store(true)
 	l.retire(l.view.Swap(next))
-	// If the removal is lost, the next start makes an interim state and replaces it at once.
+	// If a crash undoes the removal of the marker, the next start makes an interim state and
+	// replaces it at once. So a failed sync is only a warning.
 	if err := l.fsys.SyncDir(l.dir.Path); err != nil {
 		l.warn(err.Error())
 	}
 	return nil
 }
 
-// retired is an interim state that has been replaced, and may still have readers.
+// retired tracks an interim state that has been replaced, and may still have readers.
 type retired struct {
-	hurry   chan struct{} // nil if there is none
+	// Closing hurry deletes the state without further delay. It is nil if there is no such state.
+	hurry   chan struct{}
 	closing sync.WaitGroup
 }
 
-// retire deletes an interim state when its readers are done.
+// retire closes and deletes a replaced interim state in the background. It waits for the time limit
+// of a statement, and then until all callers of borrow have released the state.
 func (l *Ledger) retire(old *view) {
 	hurry := make(chan struct{})
 	l.retired.hurry = hurry
@@ -143,14 +155,16 @@ func (l *Ledger) retire(old *view) {
 				reading = false
 			}
 		}
-		_, _ = old.engine.Close(), old.state.Close() // nothing of it is needed
+		// Errors do not matter, because the state is deleted.
+		_, _ = old.engine.Close(), old.state.Close()
 		if err := os.RemoveAll(l.interimPath()); err != nil {
 			l.warn(err.Error())
 		}
 	})
 }
 
-// finish deletes the state now. The backfill does not run.
+// finish deletes the replaced state now, if there is one, and waits until it is gone. The backfill
+// must not be running.
 func (r *retired) finish() {
 	if r.hurry != nil {
 		close(r.hurry)
@@ -159,7 +173,8 @@ func (r *retired) finish() {
 	}
 }
 
-// borrow returns the state for a read that may take longer than a statement.
+// borrow returns the current state for a read that may take longer than a statement's time limit.
+// The timer of retire does not close the state until release is called.
 func (l *Ledger) borrow() (_ *db.Ledger, release func()) {
 	v := l.view.Load()
 	v.readers.Add(1)

@@ -10,15 +10,17 @@ import (
 // Post posts a journal entry and waits for its outcome.
 //
 // Like Reverse, OpenAccount and SetAccount, and unlike Submit, it returns an error unless the
-// command was applied: a *juno.RefusalError if it is invalid or the ledger refused it. After an
-// error that wraps juno.ErrUnknown it may have been applied. An entry with a Reference can always
-// be posted again: it is applied once, and later outcomes are Replayed.
+// command was applied. The error is a *juno.RefusalError if the command is invalid or the ledger
+// refused it. After an error that wraps juno.ErrUnknown, the command may have been applied. An
+// entry with a Reference can always be posted again: it is applied once, and later outcomes are
+// marked Replayed.
 func (c *Client) Post(ctx context.Context, entry juno.JournalEntry) (juno.Outcome, error) {
 	return c.sendTyped(ctx, typed.Post(entry))
 }
 
-// Reverse posts this client's entry with a reference again, with debit and credit swapped. The
-// reversal has its own reference, date, memo and tags, all optional, and no postings.
+// Reverse takes back the journal entry that this client has posted under reference, by posting it
+// again with debit and credit swapped. reversal may have its own reference, date, memo and tags,
+// and has no postings.
 func (c *Client) Reverse(
 	ctx context.Context, reference string, reversal juno.JournalEntry,
 ) (juno.Outcome, error) {
@@ -32,7 +34,7 @@ func (c *Client) OpenAccount(
 	return c.sendTyped(ctx, typed.OpenAccount(name, settings))
 }
 
-// SetAccount changes the properties of an account that the settings name.
+// SetAccount changes those properties of an account that are set in settings.
 func (c *Client) SetAccount(
 	ctx context.Context, name string, settings juno.AccountSettings,
 ) (juno.Outcome, error) {
@@ -53,10 +55,13 @@ func (c *Client) Balances(ctx context.Context, q juno.BalanceQuery) (juno.Balanc
 	return typed.Balances(ctx, c.queryTyped, q)
 }
 
-// Lookup returns the entry that a client posted under a reference, or all entries of its group with
-// that reference; none if it is unused. The empty client stands for all clients. If only a pending
-// entry has the reference the error wraps juno.ErrPending, until it is captured as scheduled.
-// A limited client sees no other signer, so it finds incoming payments only without a client.
+// Lookup returns the journal entry that a client has posted under a reference, or all entries of
+// the group with that reference. The result is empty if the reference is unused. An empty client
+// stands for all clients.
+//
+// If only a pending entry has the reference, the error wraps juno.ErrPending, until that entry is
+// captured as scheduled. A limited client sees no other signer, so it finds incoming payments only
+// with an empty client.
 func (c *Client) Lookup(ctx context.Context, reference, client string) ([]juno.PostedEntry, error) {
 	entries, _, err := typed.Lookup(ctx, c.queryTyped, reference, client, 0, nil)
 	return entries, err

@@ -7,19 +7,19 @@ import (
 	"juno/internal/command/typed"
 )
 
-// PostPending reserves the money of an entry, which needs a Reference and has no ID or Date. It
-// changes no balance.
+// PostPending creates a pending entry, which reserves money and changes no balance. The entry needs
+// a Reference, and must have no ID or Date.
 //
-// Like Capture, Adjust, Void, Refund, Tag and SetCurrencies it needs juno.RulesAtomic, and returns
-// what Post returns.
+// Like Capture, Adjust, Void, Refund, Tag and SetCurrencies, it needs juno.RulesAtomic, and its
+// results and errors are like Post's.
 func (c *Client) PostPending(
 	ctx context.Context, entry juno.JournalEntry, hold juno.Hold,
 ) (juno.Outcome, error) {
 	return c.sendTyped(ctx, typed.PostPending(entry, hold))
 }
 
-// Capture posts all of the pending entry with a reference. It also takes a part, but nil Postings
-// then mean everything: use CapturePart for a part.
+// Capture posts the whole pending entry with a reference. It also accepts a part in a, but nil
+// Postings then mean everything, so use CapturePart for a part.
 func (c *Client) Capture(
 	ctx context.Context, reference string, a juno.Amendment,
 ) (juno.Outcome, error) {
@@ -40,8 +40,9 @@ func (c *Client) Void(
 	return c.sendTyped(ctx, typed.Void(reference, a))
 }
 
-// Refund reverses a part of an entry, which a.Of or a.ByID lets its payee name. a has an amount, or
-// postings with the sides of the refund. Refunds never exceed their entry.
+// Refund reverses a part of the journal entry with a reference. The payee can name the payer's
+// entry with a.Of or a.ByID. a has either an amount, or postings whose sides are the refund's own.
+// Refunds never exceed their entry.
 func (c *Client) Refund(
 	ctx context.Context, reference string, a juno.Amendment,
 ) (juno.Outcome, error) {
@@ -62,8 +63,8 @@ func (c *Client) SetCurrencies(
 	return c.sendTyped(ctx, typed.SetAccount(name, juno.AccountSettings{}, currencies...))
 }
 
-// LookupPending returns the pending entry that a client placed under a reference, in any state;
-// none if there never was one. The empty client stands for all clients.
+// LookupPending returns the pending entry that a client has created under a reference, even if it
+// has ended. The result is empty if there never was one. An empty client stands for all clients.
 func (c *Client) LookupPending(
 	ctx context.Context, reference, client string,
 ) ([]juno.PendingEntry, error) {
@@ -71,7 +72,7 @@ func (c *Client) LookupPending(
 	return entries, err
 }
 
-// Funds returns the balances of an account with what is pending and what is available.
+// Funds returns the balances of an account, each with its pending and available amounts.
 func (c *Client) Funds(ctx context.Context, account string) ([]juno.Funds, error) {
 	return c.rules.FundsOf(ctx, c.queryTyped, account)
 }

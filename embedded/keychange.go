@@ -12,9 +12,9 @@ import (
 	"juno/internal/recovery"
 )
 
-// Register makes a new client with a key of its own, which is kept in the directory. Only an
-// operator can. An earlier call that took effect after its caller had stopped waiting is finished;
-// then the outcome is Replayed.
+// Register creates a client with a new key, which is stored in the directory. Only an operator may
+// do that. If an earlier call took effect after its caller had stopped waiting, Register completes
+// it, and the outcome is marked Replayed.
 func (c *Client) Register(
 	ctx context.Context, name string, role juno.Role,
 ) (juno.Outcome, error) {
@@ -23,32 +23,33 @@ func (c *Client) Register(
 	})
 }
 
-// Rotate gives the client a new key, which the present one introduces; that one ends. An earlier
-// call that took effect after its caller had stopped waiting is finished; then the outcome is
-// Replayed.
+// Rotate gives the client a new key, and ends the current one, which signs the change. If an
+// earlier call took effect after its caller had stopped waiting, Rotate completes it, and the
+// outcome is marked Replayed.
 func (c *Client) Rotate(ctx context.Context) (juno.Outcome, error) {
 	return c.changeKeys(ctx, c.name, func(k *submit.Keys) (juno.Outcome, error) {
 		return k.Rotate(ctx)
 	})
 }
 
-// RotateTo is Rotate with the key of a key file as the new key; the file is copied into the
-// directory. It is how a key moves into an SSH agent, and how an agent's key is replaced.
+// RotateTo is like Rotate, but takes the new key from a key file, which is copied into the
+// directory. Use it to move to a key in an SSH agent, or to replace such a key.
 func (c *Client) RotateTo(ctx context.Context, file string) (juno.Outcome, error) {
 	return c.changeKeys(ctx, c.name, func(k *submit.Keys) (juno.Outcome, error) {
 		return k.RotateTo(ctx, file)
 	})
 }
 
-// Revoke ends a key for good: the client's own, or for an operator that of any client.
+// Revoke ends a key permanently. A client may revoke its own keys, and an operator the keys of any
+// client.
 func (c *Client) Revoke(ctx context.Context, id juno.KeyID) (juno.Outcome, error) {
 	return c.changeKeys(ctx, "", func(k *submit.Keys) (juno.Outcome, error) {
 		return k.Revoke(ctx, id)
 	})
 }
 
-// Enrol introduces a client by its request, so that only its owner ever has the private key. Only
-// an operator can. If the key is enrolled already, the outcome is Replayed.
+// Enrol registers a client from its key request, so that only its owner ever has the private key.
+// Only an operator may do that. If the key is already enrolled, the outcome is marked Replayed.
 func (c *Client) Enrol(ctx context.Context, r *juno.KeyRequest) (juno.Outcome, error) {
 	return c.changeKeys(ctx, r.Name, func(k *submit.Keys) (juno.Outcome, error) {
 		return k.Enrol(ctx, r)
@@ -63,8 +64,9 @@ func (c *Client) SendKeyOp(ctx context.Context, op juno.KeyOp) (juno.Outcome, er
 	})
 }
 
-// changeKeys makes one change of keys, once an earlier one of name that is still under way has an
-// outcome. No command is signed meanwhile: one with the old key after the change would be refused.
+// changeKeys calls change to make one key change. If an earlier change for the client called name
+// has an unknown outcome, it first waits for that outcome. c cannot get its key to sign commands
+// meanwhile, because the ledger would refuse a command with the old key after the change.
 func (c *Client) changeKeys(
 	ctx context.Context, name string, change func(*submit.Keys) (juno.Outcome, error),
 ) (juno.Outcome, error) {
@@ -84,7 +86,8 @@ func (c *Client) changeKeys(
 	})
 }
 
-// keyLedger is the ledger as changes of a client's keys see it. The caller holds the client's mu.
+// keyLedger implements submit.Ledger for the key changes that one client sends. The caller holds
+// Ledger.changing and the client's mu.
 type keyLedger struct {
 	*Ledger
 	client *Client
@@ -101,7 +104,8 @@ func (k keyLedger) Record(_ context.Context, id juno.KeyID) (*juno.KeyRecord, er
 // Complete implements submit.Records.
 func (k keyLedger) Complete() bool { return k.alone() }
 
-// alone reports whether there never was another node, so that the log here knows of everything.
+// alone reports whether the ledger has one voter, and a membership that cannot change. This log
+// then has every entry that exists.
 func (l *Ledger) alone() bool { return recovery.Alone(l.dir.Genesis) }
 
 // Submit implements submit.Ledger.
@@ -129,6 +133,7 @@ func (k keyLedger) Submit(
 		return juno.Outcome{}, err
 	}
 	o, err := await(ctx, ticket)
+	// Keep the ticket, so that the next change for this client can wait for the outcome.
 	if errors.Is(err, juno.ErrUnknown) && op.Action != juno.KeyRevoke {
 		k.undecided[op.Subject] = ticket
 	}
@@ -152,7 +157,7 @@ func (k keyLedger) Adopted(name string, key juno.PrivateKey) {
 	}
 }
 
-// await returns what became of the one request of a ticket.
+// await waits for a ticket, and returns the outcome of its first request.
 func await(ctx context.Context, ticket *cluster.Ticket) (juno.Outcome, error) {
 	outcomes, err := ticket.Wait(ctx)
 	if err != nil {
@@ -163,8 +168,8 @@ func await(ctx context.Context, ticket *cluster.Ticket) (juno.Outcome, error) {
 	return o, nil
 }
 
-// finishKeyChanges finishes what a process that ended in the middle of a change of keys has left.
-// The ring is that of the end of the log.
+// finishKeyChanges completes or discards the key changes that an interrupted process has left in
+// keys/; see submit.Settle. ring is the keyring at the end of the log.
 func (l *Ledger) finishKeyChanges(ring *juno.Keyring) error {
 	names, err := l.dir.PendingNames()
 	if err != nil {
@@ -179,7 +184,7 @@ func (l *Ledger) finishKeyChanges(ring *juno.Keyring) error {
 	return nil
 }
 
-// ringRecords is a keyring as submit.Records.
+// ringRecords adapts a keyring to submit.Records.
 type ringRecords struct {
 	ring  *juno.Keyring
 	alone bool

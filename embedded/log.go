@@ -16,35 +16,44 @@ import (
 	"juno/wal"
 )
 
-// clusterLog is the write-ahead log as the node sees it.
+// clusterLog implements cluster.Log on the write-ahead log. The files log_*.go add retention,
+// repair and replacement to it.
 type clusterLog struct {
-	// mu is held for writing while another log takes the place of this one, and for reading while
-	// the node reads.
+	// mu guards the pointer log. It is held for writing while replace swaps the log, and for
+	// reading while the node reads.
 	mu       sync.RWMutex
 	log      *wal.Log
 	options  wal.Options
 	dir      *datadir.Directory
 	settings *datadir.Settings
 	archive  *tier.Tier // nil without the setting
-	// ownEngine says that Juno's own consensus runs on the log, which survives failed reads.
+	// ownEngine is true if Juno's own consensus engine runs on the log. Unlike other engines, it
+	// survives a failed read.
 	ownEngine bool
-	// certified is the newest checkpoint that makes the entries before it needless.
+	// certified is the index of a certified checkpoint up to which the node no longer needs the
+	// entries. Certified sets it.
 	certified atomic.Uint64
-	dropped   juno.Index // up to which it has dropped whole segments; the writer has it
-	readBack  readBack
-	// fatal is told of a read that failed, if the engine cannot go on without the answer.
-	fatal       func(error)
-	warn        func(string)
-	damage      *damageRecord
-	lastFailure atomic.Value // the text of the newest failed read that was reported
+	// dropped is the index for which drop last dropped segments. Only the goroutine that writes the
+	// log uses it.
+	dropped  juno.Index
+	readBack readBack
+	// fatal stops the node. It is called after a failed read, if the engine cannot survive that.
+	fatal  func(error)
+	warn   func(string)
+	damage *damageRecord
+	// lastFailure is the text of the last failed read that was reported, so that it is not
+	// repeated.
+	lastFailure atomic.Value
 
-	noting sync.Mutex // held while the file of epochs is written
-	noted  int        // epochs in the file, at least
+	// noting is held while the file of epochs is written. It guards noted, the number of changes
+	// that the file is known to have.
+	noting sync.Mutex
+	noted  int
 }
 
 var _ cluster.Log = (*clusterLog)(nil)
 
-// wal returns the log of this moment.
+// wal returns the current log, which replace may close and replace later.
 func (l *clusterLog) wal() *wal.Log {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
@@ -76,7 +85,7 @@ func (l *clusterLog) Entry(index juno.Index) (juno.Entry, error) {
 	return l.log.Entry(index)
 }
 
-// Committed implements cluster.Log. Right after a reset the log may not reach there yet.
+// Committed implements cluster.Log. Right after a reset, the log may not reach index yet.
 func (l *clusterLog) Committed(index juno.Index) {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
@@ -156,14 +165,16 @@ func (l *clusterLog) Stored() (_ *consensus.Stored, err error) {
 		}
 	}
 	epochs, err := l.epochs()
-	if err != nil && !errors.Is(err, optional.ErrDamaged) { // the core sees which are missing
+	// Damage is no error here, because the core sees which epochs are missing.
+	if err != nil && !errors.Is(err, optional.ErrDamaged) {
 		return nil, err
 	}
 	st.Records = append(st.Records, epochRecords(epochs)...)
 	return st, nil
 }
 
-// newestBefore returns the last record of a kind, of the entries before end unless that is 0.
+// newestBefore returns the last record of a kind for the entries before end. If end is 0, there is
+// no limit. A failed read is passed to readFailed.
 func (l *clusterLog) newestBefore(
 	k juno.RecordKind, end juno.Index,
 ) (newest juno.Record, found bool) {

@@ -17,31 +17,39 @@ import (
 	"juno/wal"
 )
 
-// Under log_kept = archived an entry may be deleted once it was read back from an archive, which a
-// file in the directory notes. juno archive does that for the node that it runs beside. A node with
-// the setting archive also does it itself, so one archiver serves a whole cluster.
+// With log_kept = archived, an entry may be deleted once it has been read back from an archive. The
+// file "archived" in the directory records how far that has got (datadir.Archived). juno archive
+// writes that file for the node that it runs beside. A node with the setting archive also reads
+// back by itself, so one archiver serves a whole cluster.
 
 // consultEvery is how often a node reads back the new files of its archive. It does not wait until
 // it would drop their entries, because they may be in a cold storage class by then.
 const consultEvery = time.Minute
 
-// readBack is the state of consultArchive.
+// readBack holds the state of reading entries back from the archive, for consultArchive and for
+// confirmed. It implements archive.Ledger.
 type readBack struct {
 	*Ledger
+	// reading is held by consultArchive, and guards options and problem.
 	reading sync.Mutex
-	options archive.Options // remember the files that were read
-	problem string          // the newest one that was reported
+	// options is reused, because it remembers which files have been read.
+	options archive.Options
+	// problem is the last warning, which is not repeated.
+	problem string
 
-	requests   chan *confirmation // for watchArchive
-	confirming *confirmation      // the newest, which belongs to the writer of the log
+	// requests passes confirmations to the goroutine of watchArchive.
+	requests chan *confirmation
+	// confirming is the newest confirmation, or nil. Only the goroutine that writes the log uses
+	// this field.
+	confirming *confirmation
 }
 
 // Certified implements archive.Ledger without the node, which may not run yet.
 func (r *readBack) Certified(context.Context) (juno.Index, error) { return r.proven(), nil }
 
-// archived returns the last entry up to which an archive was found to have everything that the log
-// holds; 0 if nothing proves that. What says so is a file that anything may have happened to: it
-// counts only for the very entry that the log has at that index.
+// archived returns the last entry up to which an archive was found to have all entries of the log,
+// or 0 if nothing proves that. It does not trust the file "archived" blindly: the position there
+// counts only if the log has the same hash at that index.
 func (l *clusterLog) archived() juno.Index {
 	found, err := l.dir.Archived()
 	if err != nil {
@@ -49,12 +57,14 @@ func (l *clusterLog) archived() juno.Index {
 		return 0
 	}
 	if found.To.Index == 0 || found.After > l.Start().Index {
-		return 0 // nothing is archived yet, or the archive begins later than the log
+		// Nothing is archived yet, or the archive begins later than the log.
+		return 0
 	}
 	here, err := l.wal().Pos(found.To.Index)
 	switch {
 	case errors.Is(err, wal.ErrOutOfRange):
-		return 0 // dropped before, or not here yet
+		// The log has dropped that entry, or does not have it yet.
+		return 0
 	case err != nil:
 		l.readFailed(err)
 		return 0
@@ -66,11 +76,13 @@ func (l *clusterLog) archived() juno.Index {
 	return here.Index
 }
 
+// consultsArchive reports whether this node reads back the archive by itself.
 func (l *clusterLog) consultsArchive() bool {
 	return l.settings.LogKept == datadir.KeepUnarchived && l.settings.Archive != ""
 }
 
-// consultArchive reads back the archive of the settings, and notes how much of the log it has.
+// consultArchive reads back the archive that the settings name, and records how much of the log it
+// has. It reports a failure as a warning.
 func (l *clusterLog) consultArchive(ctx context.Context) {
 	if !l.consultsArchive() {
 		return
@@ -88,6 +100,7 @@ func (l *clusterLog) consultArchive(ctx context.Context) {
 	r.problem = problem
 }
 
+// note does the work of consultArchive. The caller holds r.reading.
 func (r *readBack) note(ctx context.Context) error {
 	if r.options.To == nil {
 		store, err := objects.Open(r.settings.Archive, vfs.OS{})
@@ -105,8 +118,10 @@ func (r *readBack) note(ctx context.Context) error {
 	return r.dir.SetArchived(datadir.Archived{After: after, To: to})
 }
 
-// watchArchive consults the archive periodically, and after a checkpoint that the note does not
-// reach, until ctx ends. The goroutine that writes the log drops entries when it is next idle.
+// watchArchive runs until ctx ends, if log_kept is "archived". It carries out the requested
+// confirmations. It also consults the archive: after a new checkpoint that is not known to be
+// archived, and periodically unless an archiver runs beside the node. It drops nothing; the
+// goroutine that writes the log does that when it is next idle.
 func (l *clusterLog) watchArchive(ctx context.Context) {
 	seen, next := juno.Index(0), time.Now().Add(consultEvery)
 	for l.settings.LogKept == datadir.KeepUnarchived {
@@ -130,8 +145,9 @@ func (l *clusterLog) watchArchive(ctx context.Context) {
 	}
 }
 
-// hasArchiver reports whether juno archive runs beside this node, and keeps the note current. It
-// does not if it writes to another archive than that of the settings.
+// hasArchiver reports whether juno archive has recently run beside this node, and keeps the file
+// "archived" up to date. An archiver that writes to another archive than the one in the settings
+// does not do that.
 func (l *clusterLog) hasArchiver() bool {
 	round := health.Archive.Last(l.options.FS, l.dir.Path)
 	return time.Since(round.Time.Time()) < 2*consultEvery && l.archived() >= round.Index

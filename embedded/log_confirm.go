@@ -13,23 +13,30 @@ import (
 	"juno/wal"
 )
 
-// The note of a read-back may be days old, and the archive may have lost a file since. So a node
-// reads entries back once more just before it deletes them.
+// The file "archived" may be days old, and the archive may have lost a file since. So a node reads
+// entries back once more just before it deletes them. That is called a confirmation.
 
-// confirmWithin is how long the writer of the log waits for that. A slow archive must not hold up
-// payments, so a later result is used by the next drop, unless it is older than consultEvery.
+// confirmWithin is how long the goroutine that writes the log waits for a confirmation. A slow
+// archive must not hold up payments, so a later result is used by the next drop, unless it is older
+// than consultEvery.
 const confirmWithin = 100 * time.Millisecond
 
-// confirmation is one such read-back. Its result may be read once done is closed.
+// confirmation is one attempt to read entries back before they are deleted. held and at may be read
+// once done is closed.
 type confirmation struct {
-	last, noted juno.Index // the last entry to be deleted, and that of the note
+	// last is the last entry to be deleted. noted is the result of clusterLog.archived when the
+	// attempt began.
+	last, noted juno.Index
 	done        chan struct{}
 
+	// held is true if the archive had all entries up to last, and at is when the attempt ended.
 	held bool
 	at   time.Time
 }
 
-// confirmed returns the entry up to which the log may be dropped now: at most index; 0 for none.
+// confirmed returns the entry up to which the log may be dropped now. That is at most index, and 0
+// if the archive has not confirmed the entries yet. It returns index itself if no confirmation is
+// needed.
 func (l *clusterLog) confirmed(index juno.Index) juno.Index {
 	last := l.wal().InternalDroppable(inside.Key{}, index+1)
 	if last <= l.Start().Index || !l.confirms() {
@@ -40,8 +47,10 @@ func (l *clusterLog) confirmed(index juno.Index) juno.Index {
 		c = &confirmation{last: last, noted: l.archived(), done: make(chan struct{})}
 		l.readBack.confirming = c
 		if isDone(l.readBack.started) {
-			l.readBack.requests <- c // it has room, because the one before is done
+			// The send cannot block, because the previous confirmation is done.
+			l.readBack.requests <- c
 		} else {
+			// The node has not started, so watchArchive does not run yet.
 			l.confirm(l.readBack.derived.ctx, c)
 		}
 		select {
@@ -56,6 +65,8 @@ func (l *clusterLog) confirmed(index juno.Index) juno.Index {
 	return min(index, c.last)
 }
 
+// outdated reports whether a finished confirmation should be repeated: it is too old, or it has
+// failed and the file "archived" has changed since.
 func (l *clusterLog) outdated(c *confirmation) bool {
 	return time.Since(c.at) > consultEvery || !c.held && c.noted != l.archived()
 }
@@ -69,7 +80,8 @@ func isDone(done <-chan struct{}) bool {
 	}
 }
 
-// confirms reports whether the log depends on an archive that this process can read.
+// confirms reports whether deletions need a confirmation: log_kept is "archived", and this process
+// knows the address of the archive.
 func (l *clusterLog) confirms() bool {
 	return l.settings.LogKept == datadir.KeepUnarchived && l.readBack.coverage.Address() != ""
 }
@@ -80,7 +92,8 @@ func (l *clusterLog) confirm(ctx context.Context, c *confirmation) {
 	close(c.done)
 }
 
-// archiveHolds reports whether the archive gives back the log up to an entry now, and warns if not.
+// archiveHolds reports whether the log's entries up to last can be read back from the archive now.
+// It warns if they cannot.
 func (l *clusterLog) archiveHolds(ctx context.Context, last juno.Index) bool {
 	err := l.readBackUpTo(ctx, last)
 	if err != nil && ctx.Err() == nil {
@@ -108,7 +121,7 @@ func (l *clusterLog) readBackUpTo(ctx context.Context, last juno.Index) (err err
 	return err
 }
 
-// logPrefix shows archive.Held a log up to an entry.
+// logPrefix presents the entries of a log up to last to archive.Held.
 type logPrefix struct {
 	*Ledger
 	entries *wal.Log

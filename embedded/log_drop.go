@@ -16,7 +16,8 @@ func (l *clusterLog) Certified(index juno.Index) error {
 	return l.drop()
 }
 
-// openStateMakingRoom is openState, which drops entries first if a full disk prevents it.
+// openStateMakingRoom calls openState. If that fails because the disk is full, it drops the entries
+// that log_kept allows it to drop, and tries once more.
 func (l *Ledger) openStateMakingRoom() error {
 	err := l.openState()
 	if !errors.Is(err, db.ErrFull) || l.readOnly || l.settings.LogKept == datadir.KeepAll {
@@ -26,12 +27,14 @@ func (l *Ledger) openStateMakingRoom() error {
 		return errors.Join(err, failure)
 	}
 	l.log.consultArchive(l.derived.ctx)
-	l.dropAtStart(l.log.wal().LastIndex()) // a state is durable at each of its checkpoints
+	// The state is not open, but it is known to be durable at each of its checkpoints.
+	l.dropAtStart(l.log.wal().LastIndex())
 	return l.openState()
 }
 
-// dropAtStart drops what the last run could have dropped: the entries before the second-newest
-// certified checkpoint, as far as they are executed. A failure only keeps them.
+// dropAtStart drops the entries that the last run could have dropped: the ones before the
+// second-newest certified checkpoint, but none after the entry executed. It drops nothing from a
+// damaged log. A failure is only a warning, because it merely keeps the entries.
 func (l *Ledger) dropAtStart(executed juno.Index) {
 	if l.settings.LogKept == datadir.KeepAll || len(l.log.wal().Damage()) > 0 {
 		return
@@ -58,8 +61,9 @@ func (l *clusterLog) Idle() error {
 	return l.wal().MarkDurable()
 }
 
-// deletable returns the last entry that may be deleted, of those up to one that the node does not
-// need; 0 for none. Retention, state transfer and Reset delete no entry without asking it.
+// deletable returns the last entry that the setting log_kept allows to be deleted, or 0 for none.
+// The result is at most needless, the last entry that the node does not need. Retention, state
+// transfer and Reset all ask it before they delete entries.
 func (l *clusterLog) deletable(needless juno.Index) juno.Index {
 	switch l.settings.LogKept {
 	case datadir.KeepAll:
@@ -73,33 +77,37 @@ func (l *clusterLog) deletable(needless juno.Index) juno.Index {
 	return needless
 }
 
-// mustRetain reports whether the log has entries that may not be deleted with it.
+// mustRetain reports whether the log has entries that log_kept does not allow to be deleted.
 func (l *clusterLog) mustRetain() bool {
 	last := l.wal().LastIndex()
 	if l.settings.LogKept == datadir.KeepUnarchived {
-		last = l.lastProven() // an archive takes no others
+		// An archive takes only entries that a certificate covers.
+		last = l.lastProven()
 	}
 	return last > max(l.deletable(last), l.Start().Index)
 }
 
-// lastProven returns the newest entry that has a certificate in the log, or else the log's start.
+// lastProven returns the newest entry that has a certificate in the log, or else the index before
+// the log's first entry.
 func (l *clusterLog) lastProven() juno.Index {
 	proof, _ := l.newestBefore(juno.RecordProof, 0)
 	return max(proof.Index, l.Start().Index)
 }
 
-// drop drops the entries that nobody needs here and that are not to be kept.
+// drop deletes the segments whose entries the node does not need and log_kept does not protect. It
+// keeps the last db.LogBehind of those entries, because opening a state reads them again.
 func (l *clusterLog) drop() error {
 	index := l.deletable(juno.Index(l.certified.Load()))
 	if index <= max(l.dropped, l.Start().Index+db.LogBehind) {
 		return nil
 	}
-	// The log must not be the only one to know of an epoch that it drops.
+	// The file of epochs must have every membership change before the log drops it.
 	if err := l.noteEpochs(); err != nil {
 		return err
 	}
-	// The snapshot may still be on its way to the disk. Without a proven one in the log,
-	// neither the state could be computed again nor the directory be verified.
+	// Drop only up to the newest proven snapshot on disk: the checkpoint's snapshot may not be
+	// written yet. Without such a snapshot, the state could not be rebuilt, and the directory could
+	// not be verified.
 	all, err := salvage.Bases(l.dir, l.wal(), l.dir.SnapshotsPath(), nil)
 	if err != nil {
 		return err
@@ -116,7 +124,8 @@ func (l *clusterLog) drop() error {
 	if index = l.confirmed(index-db.LogBehind) + db.LogBehind; index == db.LogBehind {
 		return nil
 	}
-	// The snapshot and the epochs can be read even if the sync of their names has failed.
+	// The snapshot and the file of epochs can be read even if the sync of their folder has failed.
+	// Their names must be durable before the entries are deleted.
 	for _, dir := range []string{l.dir.SnapshotsPath(), l.dir.Path} {
 		if err := l.options.FS.SyncDir(dir); err != nil {
 			return err

@@ -19,8 +19,9 @@ import (
 	"juno/wal"
 )
 
-// The node's core repairs whatever the log lists as damaged, whoever has found it: see X1 to X5 in
-// docs/SPECIFICATION.md. On other engines only the sources repair the log (package repair).
+// The consensus core repairs all damage that the log lists, whichever reader has found it: see X1
+// to X5 in docs/SPECIFICATION.md. On other engines the log is repaired only from sources, which are
+// the archive and the copies in Options.RepairFrom (package repair).
 
 var _ optional.RepairableLog = (*clusterLog)(nil)
 
@@ -34,7 +35,8 @@ func (l *clusterLog) Offer(p optional.Patch) ([]juno.NodeID, error) {
 	return walport.Offer(l.log, p)
 }
 
-// Repair implements optional.RepairableLog. Unlike that of the wal, it gives up no epoch record.
+// Repair implements optional.RepairableLog. Unlike wal.Log.Repair alone, it never gives up an epoch
+// record.
 func (l *clusterLog) Repair(keep []juno.Record) error {
 	ends, err := l.epochs()
 	if err != nil {
@@ -49,9 +51,11 @@ func (l *clusterLog) Repair(keep []juno.Record) error {
 	return err
 }
 
+// hidesEpochs reports whether a gap in the log may have contained epoch records.
 func hidesEpochs(g optional.Gap) bool { return g.Kind == juno.RecordEpoch }
 
-// offerEpochs offers the log the records in the file of epochs.
+// offerEpochs offers the changes in the file of epochs to the log, as replacements for damaged
+// records.
 func (l *clusterLog) offerEpochs() error {
 	noted, err := l.dir.Epochs()
 	if err != nil || len(noted) == 0 {
@@ -68,13 +72,13 @@ func epochRecords(ends []juno.EpochChange) (all []juno.Record) {
 	return all
 }
 
-// readFailed is told why a read of the node has failed. The core goes on without the answer; other
-// engines cannot.
+// readFailed handles the error of a read that the node has made. Juno's own core goes on without
+// the data, so the error is only reported. Other engines cannot, so the node is stopped.
 func (l *clusterLog) readFailed(err error) {
 	switch text := err.Error(); {
 	case !l.ownEngine:
 		l.fatal(err)
-	case errors.Is(err, wal.ErrCorrupt): // the log has reported it
+	case errors.Is(err, wal.ErrCorrupt): // The log has reported it to logObserver.
 	case l.lastFailure.Swap(text) != text:
 		l.warn("read the log: " + text)
 	}
@@ -83,9 +87,10 @@ func (l *clusterLog) readFailed(err error) {
 // freshRepairWithin bounds the wait for entries that the node repairs from its memory.
 const freshRepairWithin = 10 * time.Second
 
-// repairedFresh waits for the repair of an entry that was committed a moment ago, if err says that
-// it is damaged, and reports whether it can be read now. Execution reads such entries back from the
-// log, and a failure there would stop the node.
+// repairedFresh handles the error of reading the entry at index. If the entry is damaged, and so
+// recent that the node may still have it in memory, it waits for the node to repair it. It reports
+// whether the entry can be read now. Execution reads such entries back from the log, and a failure
+// there would stop the node.
 func (l *Ledger) repairedFresh(err error, index juno.Index) bool {
 	if !errors.Is(err, wal.ErrCorrupt) || !l.log.ownEngine {
 		return false
@@ -108,8 +113,8 @@ func (l *Ledger) repairedFresh(err error, index juno.Index) bool {
 	}) == nil
 }
 
-// fresh describes the committed entries that the node has in memory: at most count, and of those
-// from before its start perhaps none.
+// fresh describes the committed entries that the node may have in memory: the newest count entries,
+// but none before first, which is where the state was when the node started.
 type fresh struct{ first, count juno.Index }
 
 func (l *Ledger) newRepairer() *repair.Repairer {
@@ -124,6 +129,7 @@ func (l *Ledger) newRepairer() *repair.Repairer {
 	}
 }
 
+// logObserver records the damage that the log finds, and wakes the repairer.
 type logObserver struct{ *Ledger }
 
 // Damaged implements wal.Options.Observer.
@@ -132,8 +138,8 @@ func (l logObserver) Damaged(d wal.Damage) {
 	l.repairer.Wake()
 }
 
-// startRepaired starts the ledger. While that needs what the log has lost, it waits for a repair
-// from the sources, or else by the other members (X3).
+// startRepaired calls start. As long as that fails because of damage in the log, it has the log
+// repaired and tries again: first from the sources, and then by the other members (X3).
 func (l *Ledger) startRepaired(o *Options) error {
 	if err := l.checkTail(o); err != nil {
 		return err
@@ -152,6 +158,7 @@ func (l *Ledger) startRepaired(o *Options) error {
 		if failure := l.repairStart(o); failure != nil {
 			return errors.Join(err, failure)
 		}
+		// If the sources have repaired anything, try again before asking the other members.
 		if !slices.Equal(describeDamage(damage), describeDamage(l.log.wal().Damage())) {
 			continue
 		}
@@ -177,7 +184,8 @@ func (l *Ledger) explainDamage(err error, damage []wal.Damage) error {
 	return &damageError{err, fmt.Sprintf("%v; damaged: %s; %s", err, damaged, remedy)}
 }
 
-// damageError is a wal.ErrCorrupt, whichever part of the start has met the damage.
+// damageError is the error of a start that needs entries that the log has lost. It matches
+// wal.ErrCorrupt, whichever part of the start has met the damage.
 type damageError struct {
 	cause error
 	text  string
@@ -189,8 +197,8 @@ func (e *damageError) Error() string { return e.text }
 // Unwrap returns the cause, and wal.ErrCorrupt.
 func (e *damageError) Unwrap() []error { return []error{e.cause, wal.ErrCorrupt} }
 
-// knownMembers returns the newest membership that the directory knows without its log; that of the
-// genesis if there is an error.
+// knownMembers returns the newest membership that the directory proves without its log. With an
+// error, it returns the membership of the genesis.
 func (l *Ledger) knownMembers() (*juno.EpochConfig, error) {
 	m, err := l.dir.Memberships(l.cluster)
 	if err != nil {
@@ -204,12 +212,14 @@ func (l *Ledger) hasPeers(o *Options) bool {
 	if o.Transport == nil || l.readOnly || l.settings.Engine != datadir.OwnEngine {
 		return false
 	}
-	config, _ := l.knownMembers() // startNode reports it
+	// startNode reports the error.
+	config, _ := l.knownMembers()
 	return slices.ContainsFunc(slices.Concat(config.Voters, config.Observers),
 		func(m juno.Member) bool { return m.ID != l.id })
 }
 
-// checkTail refuses a log whose end is lost, unless other voters can supply it (X5).
+// checkTail refuses a log that may have lost its last entries, unless other voters can supply them
+// (X5).
 func (l *Ledger) checkTail(o *Options) error {
 	if !l.log.wal().TailLost() {
 		return nil
@@ -230,7 +240,8 @@ func (l *Ledger) checkTail(o *Options) error {
 	return l.advise(err, alone)
 }
 
-// repairStart closes what a start has opened, and asks the sources for what the log has lost.
+// repairStart closes the state that a failed start has opened, and asks the sources for the damaged
+// parts of the log.
 func (l *Ledger) repairStart(o *Options) error {
 	if v := l.view.Swap(nil); v != nil {
 		if err := errors.Join(v.engine.Close(), v.state.Close()); err != nil {
@@ -243,7 +254,8 @@ func (l *Ledger) repairStart(o *Options) error {
 	return l.repairer.Fill(cmp.Or(o.Context, context.Background()))
 }
 
-// awaitRepair asks the other members, and returns when another start is worth trying.
+// awaitRepair asks the other members for the damaged parts of the log, and returns when another
+// start is worth trying.
 func (l *Ledger) awaitRepair(o *Options) error {
 	stored, err := l.log.Stored()
 	if err != nil {

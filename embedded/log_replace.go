@@ -9,11 +9,15 @@ import (
 	"juno/wal"
 )
 
-// replace begins another log after a position, with first in it, and what the old one held of
-// memberships, certificates and hard state. first comes after those: without the core's newest
-// records the old ones would speak of positions that the new log does not hold.
+// replace swaps the log for a new one that begins after start. The node does that when it takes a
+// state from its peers.
+//
+// The new log begins with one batch. It has the old log's records of memberships, checkpoints,
+// evidence and consensus state, and then the contents of first. That order lets the core's newest
+// records replace the old ones, which refer to positions that the new log does not have.
 func (l *clusterLog) replace(start juno.Pos, first *wal.Batch) error {
-	if _, err := l.epochs(); err != nil { // the new log must lack none
+	// Stop if damage hides a membership change, because the new log must have them all.
+	if _, err := l.epochs(); err != nil {
 		return err
 	}
 	if proof, found := l.newestBefore(juno.RecordProof, 0); found {
@@ -32,6 +36,8 @@ func (l *clusterLog) replace(start juno.Pos, first *wal.Batch) error {
 		return err
 	}
 	first.Records = append(kept, first.Records...)
+	// The new log is written and synced under another name, and then swapped in. After a crash,
+	// openLog calls logswap.Finish.
 	o := l.options
 	path := o.Dir
 	o.Dir, o.Held, o.Fenced = path+logswap.NextSuffix, juno.Pos{}, l.log.Fenced()
@@ -58,7 +64,8 @@ func (l *clusterLog) replace(start juno.Pos, first *wal.Batch) error {
 	return logswap.Finish(o.FS, path)
 }
 
-// nodeRecords returns the core's newest records, and all of some kinds of history.
+// nodeRecords returns the newest of each of the core's state records, followed by all history
+// records of the given kinds.
 func nodeRecords(log *wal.Log, kinds ...juno.RecordKind) ([]juno.Record, error) {
 	var carried []juno.Record
 	for _, k := range []juno.RecordKind{

@@ -20,9 +20,9 @@ import (
 	"juno/vfs"
 )
 
-// A log has no gaps, so a node that takes a state begins a new one. If the old log may not be
-// deleted it is retained as history/FIRST-LAST. That is a ledger directory without keys, so
-// everything that reads, exports or verifies a ledger works on it.
+// A log has no gaps, so a node that takes a state from its peers begins a new log. If log_kept does
+// not allow the old log to be deleted, it is retained as history/FIRST-LAST. That is a ledger
+// directory without keys, so everything that reads, exports or verifies a ledger works on it.
 
 const (
 	retainedName = "history"
@@ -30,14 +30,16 @@ const (
 	retainedFormat = "%d-%d"
 )
 
-// retainIfNeeded must succeed before the whole log is deleted.
+// retainIfNeeded retains the log unless all its entries may be deleted. It must succeed before the
+// whole log is deleted.
 func (l *clusterLog) retainIfNeeded() error {
 	ctx, cancel := context.WithTimeout(context.Background(), consultEvery)
 	defer cancel()
 	if !l.mustRetain() && (!l.confirms() || l.archiveHolds(ctx, l.lastProven())) {
 		return nil
 	}
-	last := l.wal().LastIndex() // other engines write only committed entries
+	// Other engines write only committed entries.
+	last := l.wal().LastIndex()
 	if l.ownEngine {
 		last = l.lastProven()
 	}
@@ -47,8 +49,9 @@ func (l *clusterLog) retainIfNeeded() error {
 	return nil
 }
 
-// retainLog makes a durable ledger directory of a log that nothing writes to. The log itself is
-// unchanged, so a crash before its replacement leaves at most a redundant copy.
+// retainLog copies the log of a directory into a new, durable ledger directory under history/.
+// Nothing may write to the log meanwhile. The log itself is unchanged, so a crash before its
+// replacement leaves at most a redundant copy.
 func retainLog(from *datadir.Directory, engine string, first, last juno.Index) (err error) {
 	to, err := beginRetained(from, first, last)
 	if err != nil {
@@ -58,7 +61,8 @@ func retainLog(from *datadir.Directory, engine string, first, last juno.Index) (
 	if err := to.SetEngine(engine); err != nil {
 		return err
 	}
-	if err := copymark.Set(vfs.OS{}, to.Path); err != nil { // the ledger has gone on since
+	// Mark it as a copy, because the ledger goes on without it.
+	if err := copymark.Set(vfs.OS{}, to.Path); err != nil {
 		return err
 	}
 	for _, name := range []string{"node", "epochs"} {
@@ -78,7 +82,8 @@ func retainLog(from *datadir.Directory, engine string, first, last juno.Index) (
 	return to.Finish()
 }
 
-// beginRetained never replaces a finished directory: either of two copies may be damaged.
+// beginRetained begins the directory of a retained log. If a finished directory has that name, it
+// adds a number instead of replacing it, because either of the two copies may be damaged.
 func beginRetained(from *datadir.Directory, first, last juno.Index) (*datadir.Directory, error) {
 	parent := filepath.Join(from.Path, retainedName)
 	if err := vfs.MkdirAllSync(vfs.OS{}, parent); err != nil {
@@ -93,8 +98,9 @@ func beginRetained(from *datadir.Directory, first, last juno.Index) (*datadir.Di
 	}
 }
 
-// retainSegments links the sealed segments, so that a large log needs no more space. It copies the
-// other files, which the node writes to again if it crashes before the log is replaced.
+// retainSegments hard-links the sealed segments where it can, so that a large log needs no more
+// space. It copies the other files, because the node writes to them again if it crashes before the
+// log is replaced.
 func retainSegments(from, to string) error {
 	segments, _ := fs.Glob(os.DirFS(from), "*.wal") // the pattern is valid
 	sealed := segments[:max(0, len(segments)-1)]
@@ -105,11 +111,13 @@ func retainSegments(from, to string) error {
 		case extension == ".wal", extension == "" && name != "LOCK":
 			return vfs.Copy(vfs.OS{}, from, to)
 		}
-		return nil // a temporary file of a repair
+		// The lock and the temporary files of a repair are left out.
+		return nil
 	})
 }
 
-// retainSnapshots links the snapshots up to an entry: a shortened log is executed from one of them.
+// retainSnapshots links or copies the snapshots up to the entry last, because a shortened log is
+// executed from one of them.
 func retainSnapshots(from, to string, last juno.Index) error {
 	fsys := vfs.OS{}
 	all, err := snapshot.List(from, nil)
@@ -125,7 +133,8 @@ func retainSnapshots(from, to string, last juno.Index) error {
 		}
 		for _, path := range []string{s.Path, manifestPathOf(&s)} {
 			err := linkOrCopy(fsys, path, filepath.Join(to, filepath.Base(path)))
-			if err != nil && !errors.Is(err, fs.ErrNotExist) { // pruning spares the needed one
+			// A snapshot may be pruned meanwhile, but pruning spares the one that the log needs.
+			if err != nil && !errors.Is(err, fs.ErrNotExist) {
 				return err
 			}
 		}
@@ -161,8 +170,9 @@ func (l *Ledger) retainedLogs() (all []retainedLog) {
 	return all
 }
 
-// historyGap names the entries between the retained logs and the history that the node serves. It
-// is empty if there are none, as after a rebuild from the archive.
+// historyGap returns a warning that names the entries between the retained logs and the history
+// that the node serves. It returns "" if no entries are missing there, as after a rebuild from the
+// archive.
 func (l *Ledger) historyGap() string {
 	served := min(l.FirstEntry(), l.Dropped()+1)
 	if served == 1 {

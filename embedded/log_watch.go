@@ -12,8 +12,11 @@ import (
 // one notices at the next sync.
 const pathCheckEvery = time.Second
 
-// watchLog stops the node when its log is no longer at its path or its state has failed, repairs a
-// damaged state, and remembers how far the log goes, until stop is called.
+// watchLog starts a goroutine that makes these checks every pathCheckEvery, until stop is called:
+//
+//   - It stops the node if the log is no longer at its path, or if the state has failed.
+//   - It rebuilds a damaged state.
+//   - It updates the file "held" when that is due (position.go).
 func (l *Ledger) watchLog() (stop func()) {
 	held := heldNote{l.heldPosition().Index, time.Now()}
 	l.advanceHeldPosition(&held, held.time)

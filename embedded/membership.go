@@ -11,8 +11,8 @@ import (
 	"juno/datadir"
 )
 
-// Membership returns the members of the cluster, as far as this node knows. It must not be
-// changed.
+// Membership returns the members of the cluster, as far as this node knows. The caller must not
+// modify the result.
 func (l *Ledger) Membership() *juno.EpochConfig {
 	if l.node == nil {
 		if m := l.members.Load(); m != nil {
@@ -28,17 +28,20 @@ func (l *Ledger) membershipAt(index juno.Index) *juno.EpochConfig {
 	return l.db().MembershipAt(index)
 }
 
-// Draft returns a change of the membership on top of the present one. It takes effect when enough
-// administrators have approved it (juno.ConfigChange.Approve), whoever has the secret of each new
-// key has shown so (Possess), and Propose has got it into the log.
+// Draft returns a change that applies edit to the current membership. The change takes effect after
+// three steps: enough administrators approve it (juno.ConfigChange.Approve), the holder of each new
+// key proves that it has the private key (juno.ConfigChange.Possess), and Propose gets it into the
+// log.
 //
-// A new voter should be an observer first, until it has caught up; the cluster waits for nobody.
+// A new voter should be an observer first, until it has caught up, because the cluster does not
+// wait for it.
 func (l *Ledger) Draft(edit juno.ConfigEdit) (*juno.ConfigChange, error) {
 	return l.Membership().Draft(edit)
 }
 
-// Propose brings what administrators have signed into the log, and waits until it is final there:
-// a change of the membership, or one of the mode that ends a halt.
+// Propose submits a change that administrators have signed, and waits for its outcome. kind is
+// juno.EntryConfig for a change of the membership, or juno.EntryMode for a change of the mode, such
+// as the end of a halt.
 func (l *Ledger) Propose(ctx context.Context, kind juno.EntryType, payload []byte) (
 	juno.Outcome, error,
 ) {
@@ -49,7 +52,7 @@ func (l *Ledger) Propose(ctx context.Context, kind juno.EntryType, payload []byt
 	return await(ctx, ticket)
 }
 
-// propose is Propose for those who do not wait.
+// propose is like Propose, but does not wait for the outcome.
 func (l *Ledger) propose(kind juno.EntryType, payload []byte) error {
 	_, err := l.submitAdmin(kind, payload)
 	return err
@@ -72,7 +75,7 @@ func (l *Ledger) submitAdmin(kind juno.EntryType, payload []byte) (*cluster.Tick
 	return l.node.Submit(p)
 }
 
-// Halt stops the ledger at once on every node that can be reached, without a vote.
+// Halt stops all writes at once, without a vote, on every node that can be reached.
 func (l *Ledger) Halt(change *juno.ModeChange) error {
 	if l.node == nil {
 		return l.notWritable()
@@ -80,7 +83,7 @@ func (l *Ledger) Halt(change *juno.ModeChange) error {
 	return l.node.Halt(change)
 }
 
-// Revolution asks for another leader in the name of administrators.
+// Revolution requests another leader, on a signed order of the administrators.
 func (l *Ledger) Revolution(r *consensus.Revolution) error {
 	if l.node == nil {
 		return l.notWritable()
@@ -88,9 +91,9 @@ func (l *Ledger) Revolution(r *consensus.Revolution) error {
 	return l.node.Revolution(r)
 }
 
-// DrawNodeKey draws another key for this node, keeps it beside the one in force, and returns its
-// public half, for Replace. The node signs with it from the membership on that names it. One that
-// was drawn before and is not in force yet is returned again.
+// DrawNodeKey generates the next key of this node, stores it beside the current one, and returns
+// its public key, for juno.ReplaceMember. The node signs with it as soon as a membership that names
+// it is in force. If there is a next key that is not in force yet, that one is returned again.
 func (l *Ledger) DrawNodeKey() (juno.PublicKey, error) {
 	if l.node == nil {
 		return juno.PublicKey{}, l.notWritable()
@@ -103,8 +106,8 @@ func (l *Ledger) DrawNodeKey() (juno.PublicKey, error) {
 	return l.dir.DrawNodeKey()
 }
 
-// findNodeKey returns the key that was drawn for the node, if that is its public half. Whoever drew
-// it may have been another process, while this one held the ledger.
+// findNodeKey returns the node's next key if its public key is public. It reads the file, because
+// another process may have generated the key while this one had the ledger open.
 func (l *Ledger) findNodeKey(public juno.PublicKey) (juno.PrivateKey, bool) {
 	if next, err := l.dir.NextNodePublic(); err != nil || next != public {
 		return juno.PrivateKey{}, false
@@ -117,8 +120,8 @@ func (l *Ledger) findNodeKey(public juno.PublicKey) (juno.PrivateKey, bool) {
 	return key, err == nil && key.Public() == public
 }
 
-// adoptNodeKey puts a key that is in force in the place of the one before, as soon as nobody can
-// need that any more.
+// adoptNodeKey replaces the node's key file by its next key, if the membership names that key and
+// an entry has been committed under that membership. Until then the old key may still be needed.
 func (l *Ledger) adoptNodeKey() error {
 	l.adopting.Lock()
 	defer l.adopting.Unlock()
@@ -134,9 +137,9 @@ func (l *Ledger) adoptNodeKey() error {
 	return l.dir.AdoptNodeKey()
 }
 
-// decided reports whether something is final in the newest epoch, so that a quorum of its voters
-// knows of it. Until then this node may be the only one that does, and the others may know it by
-// the key before.
+// hasCommittedInEpoch reports whether an entry has been committed in the newest epoch, so that a
+// quorum of its voters knows of the epoch. Until then this node may be the only one that does, and
+// the others may know it by its previous key.
 func hasCommittedInEpoch(s *cluster.Status) bool {
 	return s.TermKnown && s.Term.Epoch() == s.Config.Epoch && s.Committed.Index > s.Base.Index
 }

@@ -11,20 +11,22 @@ import (
 )
 
 const (
-	// settleWithin is how long a question about a moment waits for the entry that ends the moment.
-	// With writers beside it that comes within milliseconds.
+	// settleWithin is how long a query AS OF a time waits for an entry with a later time. While
+	// clients are writing, such an entry comes within milliseconds.
 	settleWithin = 250 * time.Millisecond
-	// writtenWithin is how long after its time an entry of an only voter is in the log for certain,
-	// for a reader of the files: longer than a disk hangs that is still used.
+	// writtenWithin is how long after an entry's time a reader assumes that the only voter has
+	// written that entry to the log. It is longer than a usable disk hangs.
 	writtenWithin = 30 * time.Second
 )
 
-// openTimeError is the error of a question about a moment that can still get entries. To a client it
-// is juno.ErrMissing: an entry after the moment is what is missing, and the client can submit one.
+// openTimeError is the error of a query AS OF a time that can still get entries. It wraps
+// juno.ErrMissing: an entry after that time is missing, and the client can submit one.
 type openTimeError struct {
 	asked juno.Millis
 	head  juno.Head
-	wait  time.Duration // after which the clock settles it; 0 if only an entry does
+	// wait is the delay after which the same query succeeds without a new entry. It is 0 if only a
+	// new entry helps.
+	wait time.Duration
 }
 
 // Error implements error.
@@ -41,12 +43,14 @@ func (e *openTimeError) Error() string {
 // Unwrap implements errors.Unwrap.
 func (e *openTimeError) Unwrap() error { return juno.ErrMissing }
 
-// awaitTimePassed waits until no entry with a time at or before t can come any more, and all that
-// came can be queried. Otherwise an answer AS OF that time would not stay true.
+// awaitTimePassed waits until no further entry can have a time at or before t, and all such entries
+// can be queried. Otherwise the result of a query AS OF t could change later. It returns an
+// *openTimeError if it cannot be sure of that.
 //
-// Times never decrease along the log, so an entry with a later time settles it for all nodes. Where
-// one voter writes alone, its clock does, too: it stamps what comes next. Only a clock that is set
-// back while nobody has the ledger open can then let a moment grow.
+// Times never decrease along the log, so on any node an entry with a later time is proof enough. If
+// the ledger has one voter, the clock is enough too, because it gives the next entries their times.
+// An entry at or before t can then only be added if the clock is set back while nobody has the
+// ledger open.
 func (l *Ledger) awaitTimePassed(ctx context.Context, t juno.Millis) error {
 	if l.Head().Time > t {
 		return nil
@@ -58,6 +62,7 @@ func (l *Ledger) awaitTimePassed(ctx context.Context, t juno.Millis) error {
 	now := juno.Millis(time.Now().UnixMilli())
 	switch {
 	case l.node == nil && alone && t < now-juno.Millis(writtenWithin.Milliseconds()):
+		// The only voter may run in another process, but it has had the time to write such entries.
 		return nil
 	case l.node == nil && alone:
 		wait := writtenWithin + time.Duration(t-now)*time.Millisecond
@@ -75,10 +80,10 @@ func (l *Ledger) awaitTimePassed(ctx context.Context, t juno.Millis) error {
 	return &openTimeError{t, l.Head(), 0}
 }
 
-// leads reports whether this node's clock stamps what comes next.
+// leads reports whether this node is the leader, whose clock gives the next entries their times.
 func (l *Ledger) leads() bool { return l.node.Status().Role == consensus.Leader }
 
-// awaitClockPassed waits until the clock has left the moment, and what was stamped before is
+// awaitClockPassed waits until the clock is past t, and then until all entries in the log are
 // executed.
 func (l *Ledger) awaitClockPassed(ctx context.Context, t juno.Millis) error {
 	for {

@@ -8,22 +8,25 @@ import (
 	"juno/internal/storage/held"
 )
 
+// heldName is the file that remembers a verified position of the log; see package held. A start
+// verifies only the entries after it, and refuses a log that lacks it.
 const heldName = held.Name
 
-// heldPosition returns the remembered position, or zero.
+// heldPosition returns the position in the file "held", or zero.
 func (l *Ledger) heldPosition() juno.Pos { return held.Read(l.fsys, l.dir.Path, l.cluster) }
 
-// A running ledger remembers its position after so many entries, or after so long, which bounds
-// what a start after a crash verifies.
+// A running ledger updates the file after heldEveryEntries new entries, or after heldEvery if there
+// are any. That limits how much a start after a crash has to verify.
 const heldEveryEntries, heldEvery = 64 << 10, time.Minute
 
-// heldNote is when the position was last remembered.
+// heldNote is the index and the time of the last update of the file.
 type heldNote struct {
 	index juno.Index
 	time  time.Time
 }
 
-// advanceHeldPosition remembers the position if that is due. A failure only makes a start slower.
+// advanceHeldPosition updates the file if that is due. A failure is only a warning, because it
+// merely makes the next start slower.
 func (l *Ledger) advanceHeldPosition(n *heldNote, now time.Time) {
 	applied := l.db().Applied()
 	if applied < n.index+heldEveryEntries && (applied <= n.index || now.Sub(n.time) < heldEvery) {
@@ -35,12 +38,13 @@ func (l *Ledger) advanceHeldPosition(n *heldNote, now time.Time) {
 	}
 }
 
-// writeHeldPosition remembers the newest durable position that the state was computed to.
+// writeHeldPosition writes the newest position that is both executed and durable to the file.
 func (l *Ledger) writeHeldPosition() error {
 	log := l.log.wal()
 	pos, err := log.Pos(min(l.db().Applied(), log.Durable().Index))
 	if err != nil {
-		return nil // the log is not open any more; the next start verifies all of it
+		// The log is not open any more. The file stays as it is, so the next start verifies more.
+		return nil
 	}
 	return held.Write(l.fsys, l.dir.Path, l.cluster, pos)
 }

@@ -7,12 +7,12 @@ import (
 	"juno/internal/command/typed"
 )
 
-// PostAll posts up to juno.AtomicCommandsMax journal entries in order, all or none. It needs
-// juno.RulesAtomic. Once they are sent it returns an outcome for each.
+// PostAll posts up to juno.AtomicCommandsMax journal entries in order, atomically. It needs
+// juno.RulesAtomic. Once they are sent, it returns an outcome for each.
 //
-// Errors are those of Post. A *juno.RefusalError names the entry that caused it; the outcomes of
-// the others have juno.CodeAtomic. If every entry has a Reference the call can always be repeated.
-// A batch of which only some entries are in the ledger is refused.
+// Its errors are like Post's. A *juno.RefusalError names the entry that caused it, and the outcomes
+// of the others have juno.CodeAtomic. If every entry has a Reference, the call can always be
+// repeated. A batch is refused if only some of its entries are already in the ledger.
 func (c *Client) PostAll(ctx context.Context, entries []juno.JournalEntry) ([]juno.Outcome, error) {
 	return typed.PostAll(ctx, entries, c, c.queryTyped, &c.rules)
 }

@@ -9,9 +9,9 @@ import (
 	"juno/internal/storage/copymark"
 )
 
-// Contracts returns the state as programs see it, of a ledger that [OpenReader] opened, up to its
-// next Refresh. Pending entries that are [Ledger.Overdue] have ended in it, unless the directory is
-// a backup or another copy that has not been opened for writing.
+// Contracts returns the state as Hopper programs see it. It is for a ledger from [OpenReader], and
+// is valid until the next Refresh. Pending entries that are [Ledger.Overdue] have ended in it,
+// unless the directory is a backup or another copy that has not been opened for writing.
 func (l *Ledger) Contracts() hopper.State {
 	if copymark.IsSet(l.fsys, l.dir.Path) {
 		return state.Contracts(l.db().State())

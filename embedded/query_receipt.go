@@ -11,13 +11,13 @@ import (
 	"juno/verify"
 )
 
-// QueryReceipt runs a statement at entry q.At, or at the newest, and returns its whole result
-// signed with this node's key. Anyone can check it offline, see verify.QueryReceipt.
+// QueryReceipt runs a statement at entry q.At, or at the newest entry if that is 0, and returns its
+// whole result signed with this node's key. Anyone can check it offline with verify.QueryReceipt.
 //
-// A result that cannot be proven is a *juno.QueryError: one that differs from node to node, needs
-// entries that are not held, or exceeds q.RowsMax or the limits of a receipt. So is every query of
-// a directory without a voter's key, and of a cluster with four or more voters, where package
-// client collects the signatures.
+// It returns a *juno.QueryError for a result that cannot be proven: one that differs from node to
+// node, needs entries that are not retained, or exceeds q.RowsMax or the limits of a receipt. It
+// does the same in a directory without a voter's key, and in a cluster with four or more voters.
+// Use package client there, which collects the signatures of several nodes.
 func (l *Ledger) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
 	d, err := reading.NewDraft(q, scope.From(ctx))
 	if err == nil && q.At != 0 { // the receipt has the header of that entry
@@ -50,7 +50,8 @@ func (l *Ledger) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryRec
 	return d.Receipt, nil
 }
 
-// soleSigner returns this node's key and epoch, if its signature alone proves a result.
+// soleSigner returns this node's key and the current epoch. It fails unless the node's signature
+// alone proves a result.
 func (l *Ledger) soleSigner() (key juno.PrivateKey, epoch uint32, err error) {
 	config := l.Membership()
 	if config.Faulty() > 0 {
@@ -63,7 +64,8 @@ func (l *Ledger) soleSigner() (key juno.PrivateKey, epoch uint32, err error) {
 	return key, config.Epoch, err
 }
 
-// addPosition adds the header that proves the time and the epoch of the receipt's entry.
+// addPosition adds the header that proves the time and the epoch of the receipt's entry, and the
+// witnesses' proof of that entry if there is one.
 func (l *Ledger) addPosition(r *juno.QueryReceipt) error {
 	log := &headers{history: l.queryHistory()}
 	r.Prev, _ = log.HashAt(r.Index - 1)

@@ -21,7 +21,8 @@ func (i internals) Acknowledged() juno.Index {
 }
 
 // CertifyTail signs a certificate for a reader's acknowledged entries, and reports whether it
-// could. Certified, Proof and ExportPart then use it. A locked key is an error.
+// could. Certified, Proof and ExportPart then use it. An encrypted key without its passphrase is an
+// error.
 //
 // The certificate is not stored, because a reader writes nothing to its directory. The node keeps
 // the same entries when it starts again, and then certifies them itself.

@@ -10,12 +10,14 @@ import (
 	"juno/internal/recovery/salvage"
 )
 
-// oldStateSuffix names the directory beside state/ that holds the last one that was replaced while
-// the log was shortened.
+// oldStateSuffix is appended to the name of a state's folder to keep the last state that was
+// replaced while the log was shortened.
 const oldStateSuffix = ".old"
 
-// rebuildState computes the state again, because opening it has failed with cause. If the log does
-// not begin with the genesis, the old state may have history that nothing else has: it is kept.
+// rebuildState deletes a state that cannot be used because of cause, and returns a new one, into
+// which the caller replays the log. If the log does not begin with the genesis, the old state may
+// have history that nothing else has, so it is moved aside instead. That is not needed for a
+// reader's temporary state, or for an interim state with an archive.
 func (l *Ledger) rebuildState(o db.Options, cause error) (*db.Ledger, error) {
 	shortened := l.Dropped() > 0
 	if l.reader != nil {
@@ -48,7 +50,8 @@ func (l *Ledger) rebuildState(o db.Options, cause error) (*db.Ledger, error) {
 	return opened, err
 }
 
-// rebuildFromArchive executes the dropped entries, where no snapshot is left to serve meanwhile.
+// rebuildFromArchive executes the dropped entries from the archive, and returns the state. It is
+// for a shortened log without a usable snapshot, where no interim state can serve meanwhile.
 func (l *Ledger) rebuildFromArchive(cause error) (*db.Ledger, error) {
 	if l.reader == nil {
 		if err := l.fsys.Remove(l.markerPath()); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -56,7 +59,8 @@ func (l *Ledger) rebuildFromArchive(cause error) (*db.Ledger, error) {
 		}
 	}
 	start := l.Dropped()
-	l.archive.Pin(start-min(start, db.LogBehind), start) // see attemptBackfill
+	// attemptBackfill explains why these entries are pinned.
+	l.archive.Pin(start-min(start, db.LogBehind), start)
 	opened, err := l.openUpToLog()
 	if err != nil {
 		return nil, fmt.Errorf("%w; the archive does not replace it: %w", cause, err)
@@ -65,8 +69,8 @@ func (l *Ledger) rebuildFromArchive(cause error) (*db.Ledger, error) {
 	return opened, nil
 }
 
-// borrowArchive uses the first archive among the named sources as if it were that of the settings,
-// and reports whether there is one. Nothing runs yet.
+// borrowArchive uses the first archive among the sources as if the settings named it, and reports
+// whether there is one. It changes the settings, so nothing else may be running yet.
 func (l *Ledger) borrowArchive() bool {
 	for _, s := range l.repairer.Sources(l.derived.ctx) {
 		if s.Kind == salvage.Archive {

@@ -16,19 +16,24 @@ import (
 	"juno/wal"
 )
 
-// ErrNotFinal is returned by Receipt for an entry that no certificate in the log proves yet. One
-// does when the ledger was idle for a moment, or closed.
+// ErrNotFinal is returned by Receipt for an entry that no certificate in the log proves yet. The
+// node writes a certificate when it has been idle for a moment, and when it is closed.
 var ErrNotFinal = errors.New("it is not final yet, or its certificate is not written yet")
 
-// Receipt returns the self-contained proof of an entry: anyone can check it offline, see
-// verify.Receipt. For a command it holds the result and this node's signature of it, if the node
-// votes today and retains the state so far back: then the receipt goes on to today's membership,
-// whose voters' answers count, however old the entry is. With four or more voters one signature
-// does not prove a result; package client collects enough. What witnesses have seen of the entry is
-// in it if AskWitnesses has asked them since. An entry that ended pending entries has a result
-// like a command.
+// Receipt returns the self-contained proof of an entry. Anyone can check it offline with
+// verify.Receipt.
+//
+// The receipt of a command also has the result with this node's signature, if the node is a current
+// voter and its state reaches back that far. The receipt then includes the membership changes up to
+// today, because the signatures of the current voters count, however old the entry is. An entry
+// that ended pending entries has a result too. With four or more voters, one signature does not
+// prove a result; package client collects enough.
+//
+// The receipt includes the cosignatures of witnesses if AskWitnesses has obtained some that cover
+// the entry.
 func (l *Ledger) Receipt(ctx context.Context, index juno.Index) (r *juno.Receipt, err error) {
-	if l.reader == nil { // a node's client does not wait for a rebuild
+	// Only a reader rebuilds a damaged state here. A node's client does not wait for a rebuild.
+	if l.reader == nil {
 		return l.receipt(ctx, index)
 	}
 	err = l.withSoundState(func() error {
@@ -87,6 +92,8 @@ func (l *Ledger) receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 	if err != nil {
 		return nil, err
 	}
+	// Without this node's signature, the receipt needs the memberships only up to the epoch of its
+	// certificate.
 	if !answered || !l.signs() {
 		epochs = epochs[:min(len(epochs), int(c.Term.Epoch()))]
 	}
@@ -107,8 +114,9 @@ func (l *Ledger) receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 	return r, l.fillReceipt(ctx, r, signer.Subject)
 }
 
-// overdueHint names the remedy for an entry that queries may show before the log has it. A copy
-// gets none, because its queries show no such entry and a write would fork the ledger.
+// overdueHint returns advice for an entry that queries may show before the log has it, because its
+// deadline has passed while no node ran. Otherwise it returns "". A copy gets no advice, because
+// its queries show no such entry, and a write would fork the ledger.
 func (l *Ledger) overdueHint(index juno.Index) string {
 	if index <= l.Head().Index || copymark.IsSet(l.fsys, l.dir.Path) {
 		return ""
@@ -124,8 +132,8 @@ func (l *Ledger) overdueHint(index juno.Index) string {
 // request number of such an answer is the entry's index.
 const stepClient = "~ledger"
 
-// hasAnswer reports whether the receipt of an entry states a result: that of a command, or of an
-// entry that ended pending entries. A limited reader gets those of its own commands only.
+// hasAnswer reports whether the receipt of an entry states a result. It does for a command. It also
+// does for an entry that ended pending entries, unless the reader is limited.
 func (l *Ledger) hasAnswer(ctx context.Context, e *juno.Entry) (bool, error) {
 	if !cost.IsStep(e.Type) {
 		return e.Type == juno.EntryCommand, nil
@@ -137,7 +145,7 @@ func (l *Ledger) hasAnswer(ctx context.Context, e *juno.Entry) (bool, error) {
 	return result.Gas != 0 && !scope.From(ctx).Limited(), err
 }
 
-// signerOf returns the key that signed an entry; zero for one that no client signed.
+// signerOf returns the record of the key that signed an entry, or zero if no client signed it.
 func (l *Ledger) signerOf(ctx context.Context, e *juno.Entry) (juno.KeyRecord, error) {
 	id, signed, err := signerID(e)
 	if err != nil || !signed {
@@ -165,8 +173,8 @@ func signerID(e *juno.Entry) (id juno.KeyID, signed bool, err error) {
 	return id, false, nil
 }
 
-// fillReceipt adds what a receipt for a command holds besides: the batch that it was signed in,
-// and the result.
+// fillReceipt adds the parts that only the receipt of a command has: the batch in which it was
+// signed, the keys of its cosigners, and its result.
 func (l *Ledger) fillReceipt(ctx context.Context, r *juno.Receipt, client string) error {
 	c, err := juno.ParseCommand(r.Entry.Payload)
 	if err != nil {
@@ -190,11 +198,13 @@ func (l *Ledger) fillReceipt(ctx context.Context, r *juno.Receipt, client string
 	return l.addAnswer(r, client, c.Request)
 }
 
-// addAnswer adds the result of the entry with this node's signature, if that counts.
+// addAnswer adds the result of the entry with this node's signature. It adds nothing if the state
+// has no such result, or if the signature would not count.
 func (l *Ledger) addAnswer(r *juno.Receipt, client string, request juno.RequestID) error {
 	result, err := l.db().Result(r.Entry.Index)
 	if errors.Is(err, db.ErrRange) {
-		return nil // the state was computed from a later snapshot: the entry is proven all the same
+		// The state begins with a later snapshot. The receipt still proves the entry.
+		return nil
 	}
 	if err != nil {
 		return err
@@ -204,7 +214,8 @@ func (l *Ledger) addAnswer(r *juno.Receipt, client string, request juno.RequestI
 		return err
 	}
 	if int(l.Membership().Epoch) != len(r.Epochs) || !votes {
-		return nil // the last epoch that the receipt proves knows no key of this node
+		// The last membership that the receipt proves does not give this node's key a vote.
+		return nil
 	}
 	pos, err := l.queryHistory().Pos(r.Entry.Index)
 	if err != nil {
@@ -219,8 +230,8 @@ func (l *Ledger) addAnswer(r *juno.Receipt, client string, request juno.RequestI
 	return nil
 }
 
-// addBatch looks for the head of the batch that a command stands in: it is as far before it as the
-// command's request number is beyond the first one.
+// addBatch adds the batch of a command to its receipt. The head of that batch is the nearest one
+// before the command, at most juno.AtomicCommandsMax entries earlier.
 func (l *Ledger) addBatch(r *juno.Receipt, c *juno.Command) error {
 	h := l.queryHistory()
 	from := max(h.first(), r.Entry.Index-min(r.Entry.Index, juno.AtomicCommandsMax))
@@ -249,8 +260,9 @@ func (l *Ledger) addBatch(r *juno.Receipt, c *juno.Command) error {
 		"not held: ", r.Entry.Index, c.Request, c.Key), h.first()-1)
 }
 
-// notHeld is the error for entries before the snapshot that the log begins with. As for a query
-// that needs them, it is the request that is at fault.
+// notHeld is the error for entries before the snapshot with which the log begins. It wraps a
+// *juno.QueryError, so that the request is blamed and not the node, as for a query that needs those
+// entries.
 type notHeld struct{ query *juno.QueryError }
 
 func (e notHeld) Error() string   { return e.query.Message }

@@ -12,24 +12,26 @@ import (
 	"juno/wal"
 )
 
-// ErrPromises is returned for a voter among several whose directory is not as the node left it: it
-// may have forgotten what it promised the others, and must never speak again under its key.
+// ErrPromises is returned for one voter among several whose directory is not as the node left it.
+// The node may have forgotten its votes, and could contradict them, so it must never sign with its
+// key again.
 var ErrPromises = errors.New("this node votes in a cluster, and may have forgotten what it " +
 	"promised the others")
 
-// promised reports whether others rely on what this process remembers: it has the key of a voter
-// among several.
+// promised reports whether other nodes rely on this directory to remember its votes: the node's key
+// was read, and it is one voter among several.
 func (l *Ledger) promised() bool { return l.repairs && l.votes() }
 
-// votes reports whether the directory is that of a voter among several.
+// votes reports whether the directory belongs to one voter among several.
 func (l *Ledger) votes() bool {
 	config, _ := l.knownMembers()
 	_, votes := config.Voter(l.id)
 	return votes && len(config.Voters) > 1
 }
 
-// advise adds to an error what to do about it. Whatever it is, a voter has one remedy; alone is
-// that of everybody else.
+// advise adds a remedy to an error about the directory's files. A node of a cluster on another
+// engine is told to reset, and one voter among several to get a new directory and key. For any
+// other directory, the remedy is the parameter otherwise.
 func (l *Ledger) advise(err error, otherwise string) error {
 	if l.settings.Engine != datadir.OwnEngine && len(l.dir.Genesis.Config.Voters) > 1 {
 		return fmt.Errorf("%w; the other nodes have everything: see embedded.Reset, or juno-comet "+
@@ -42,7 +44,8 @@ func (l *Ledger) advise(err error, otherwise string) error {
 		"juno node recover CLIENTS NEWDIR %d", err, ErrPromises, l.dir.Path, l.id)
 }
 
-// tailRemedy is what to try first for a log that ends too early, if there is anything.
+// tailRemedy returns the first advice for a log that ends too early, to be followed by another
+// remedy. It is "" unless this node is the only voter.
 func (l *Ledger) tailRemedy() string {
 	if !l.mayComplete() {
 		return ""
@@ -77,7 +80,8 @@ func (l *Ledger) explainLog(err error, held juno.Pos) error {
 	return err
 }
 
-// explainState adds the remedy to the error of a computed state that has seen another log.
+// explainState adds the remedy to the error of a state that has no snapshot to begin with, or that
+// contradicts the log.
 func (l *Ledger) explainState(err error) error {
 	if errors.Is(err, db.ErrNoBase) && l.archive == nil {
 		return fmt.Errorf("%w; an archive that begins with entry 1 replaces it: juno scrub %s "+
@@ -90,10 +94,12 @@ func (l *Ledger) explainState(err error) error {
 		"to compute the state again from it", l.tailRemedy(), l.dir.LogPath(), l.dir.StatePath()))
 }
 
-// checkPromises looks for a log that is older than the directory, where nothing else remembers: a
-// voter signs its own snapshots, and one that its log does not lead to is of a log that it had.
+// checkPromises detects a voter whose log was replaced by an older copy. A voter signs its own
+// snapshots. If the log does not lead to one of them, the node once had a log that did, and has
+// forgotten the votes in it.
 func (l *Ledger) checkPromises() error {
-	if !l.promised() || l.log.wal().TailLost() { // then the node does not vote
+	// A node whose log has lost its tail does not vote, so it cannot contradict itself.
+	if !l.promised() || l.log.wal().TailLost() {
 		return nil
 	}
 	all, err := l.listSnapshots()
@@ -102,7 +108,8 @@ func (l *Ledger) checkPromises() error {
 	}
 	for _, s := range all {
 		m := s.Manifest
-		// A state that is being fetched has no term, and is there before the log that follows it.
+		// Skip the snapshots that prove nothing about this log. One that was fetched from peers has
+		// no term, and is written before the log that follows it.
 		if m == nil || m.Node != l.id || m.Term == 0 || s.Index < l.log.Start().Index {
 			continue
 		}

@@ -12,8 +12,12 @@ import (
 	"juno/internal/storage/walport"
 )
 
-// replay executes the log in a state up to an entry, for all but the node. It makes a sync point at
-// each checkpoint, because no other state can be sent to peers. progress and compared may be nil.
+// replay executes the log in the state s up to the entry to. It serves the start, rebuilds, the
+// backfill and readers; a running node executes through machine instead.
+//
+// Except in a reader, it makes a sync point at each checkpoint, because only the state at a sync
+// point can be sent to peers. It reports the state hashes there to compared. progress and compared
+// may be nil.
 func (l *Ledger) replay(
 	ctx context.Context, s *db.Ledger, to juno.Index, progress juno.Progress,
 	compared *executor.Checkpoints,
@@ -26,10 +30,13 @@ func (l *Ledger) replay(
 			}
 		})
 	}
-	if l.reader != nil { // its state is temporary
+	// A reader's state is temporary, so it needs no sync points.
+	if l.reader != nil {
 		return upTo(to)
 	}
 	compared = cmp.Or(compared, &executor.Checkpoints{})
+	// Stop at the base of the serving state, at the newest checkpoints of this run, and at the
+	// certified checkpoints in the log.
 	l.backfill.mu.Lock()
 	stops := append([]juno.Index{l.db().FirstEntry() - 1}, l.backfill.checkpoints...)
 	l.backfill.mu.Unlock()
@@ -67,6 +74,8 @@ func syncPoint(ctx context.Context, s *db.Ledger) (point db.Point, made bool, _ 
 	return point, err == nil, err
 }
 
+// progressOf returns the progress record of a state, which shows whether it is inside a client's
+// batch.
 func progressOf(s *db.Ledger) (state.Progress, error) {
 	value, err := s.State().Get(state.ProgressKey())
 	if err != nil {

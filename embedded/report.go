@@ -16,12 +16,13 @@ import (
 	"juno/internal/sys/inodes"
 )
 
-// Report returns what an operator wants to know of this ledger and its node. What concerns the
-// network is for whoever connects it to add.
+// Report returns the condition of the ledger and its node, for operators. The caller that connects
+// the node to the network adds the fields about the network.
 func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 	status := l.Status()
 	at, hash, err := l.ProjectedHash(scope.Lift(ctx))
 	rules, errRules := l.db().Rules(ctx)
+	// A damaged state that this ledger will rebuild is no error. The report shows it as stalled.
 	if err = cmp.Or(err, errRules); err != nil && (!l.repairs || !errors.Is(err, db.ErrDamaged)) {
 		return nil, err
 	}
@@ -51,7 +52,8 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 	for _, a := range status.Alarms {
 		r.Alarms = append(r.Alarms, juno.AlarmReport{Time: a.Time, Text: a.Text})
 	}
-	if gap := l.historyGap(); gap != "" { // with the present time, so that it does not expire
+	// The alarm gets the current time, so that it does not expire.
+	if gap := l.historyGap(); gap != "" {
 		r.Alarms = append(r.Alarms, juno.AlarmReport{Time: r.Clock, Text: gap})
 	}
 	return scope.From(ctx).Report(r), nil
@@ -74,7 +76,7 @@ func (l *Ledger) reportRounds(r *juno.NodeReport) {
 	r.CosignedAgeMillis, r.ArchivedAgeMillis = age(cosigned), age(archived)
 }
 
-// historyReport says which entries the node holds.
+// historyReport describes which entries the node has, and the condition of its archive.
 func (l *Ledger) historyReport() juno.HistoryReport {
 	found := l.guard.Last()
 	h := juno.HistoryReport{
@@ -85,7 +87,8 @@ func (l *Ledger) historyReport() juno.HistoryReport {
 	if l.awaitsHistory(l.db()) {
 		h.Rebuild = fmt.Sprintf("at entry %d of %d", l.backfill.reached.Load(), l.Head().Index)
 	}
-	noted, _ := l.dir.Archived() // a damaged note says nothing
+	// A damaged file counts as if nothing were archived.
+	noted, _ := l.dir.Archived()
 	h.Verified = noted.To.Index
 	return h
 }

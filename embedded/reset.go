@@ -15,11 +15,12 @@ import (
 	"juno/vfs"
 )
 
-// Reset throws away what a node holds of the ledger, so that it gets everything from the others
-// again. Identity, keys and settings stay. Only an engine that remembers elsewhere what a node has
-// promised can do so: the log of Juno's own consensus holds promises, too. After a crash on the way
-// it can be called again. A log that the setting log_kept protects is retained in the folder
-// history.
+// Reset deletes a node's log, state and snapshots, so that it fetches everything from the other
+// nodes again. Its identity, keys and settings stay. A log that the setting log_kept protects is
+// retained in the folder history. After a crash, Reset can be called again.
+//
+// It works only for an engine that stores the node's votes elsewhere. The log of Juno's own engine
+// has those votes, so Reset then returns ErrPromises.
 func Reset(path string) error {
 	dir, err := datadir.Open(path)
 	if err != nil {
@@ -49,7 +50,8 @@ func Reset(path string) error {
 			return fmt.Errorf("reset %s: %w", path, err)
 		}
 	}
-	// The record goes after the state, so that a crash never leaves a rejected state without it.
+	// The record of a rejected state is removed after that state, so that a crash never leaves the
+	// state without the record.
 	if err := rejection.Clear(vfs.OS{}, path); err != nil {
 		return fmt.Errorf("reset %s: %w", path, err)
 	}
@@ -65,11 +67,13 @@ func retainBeforeReset(dir *datadir.Directory, settings *datadir.Settings) error
 		return nil
 	}
 	log, err := salvage.OpenLog(dir)
-	if err != nil { // its entries are unknown, so nothing shows that they may be deleted
+	// The log's entries are unknown, so nothing shows that they may be deleted.
+	if err != nil {
 		return retainLog(dir, settings.Engine, 0, 0)
 	}
 	defer log.Close()
-	// An archive's position that cannot be read or compared counts as none, which retains the log.
+	// Build just enough of a Ledger for retainIfNeeded. An archived position that cannot be read or
+	// compared counts as none, so the log is retained.
 	closed := &Ledger{fsys: vfs.OS{}, dir: dir, settings: *settings, warn: func(string) {}}
 	closed.coverage = closed.newTracker()
 	l := &clusterLog{

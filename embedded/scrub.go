@@ -17,9 +17,9 @@ const (
 	scrubDelay = time.Minute
 )
 
-// StartScrub begins to reread the log, the state and the snapshots at full speed, and to repair
-// what is damaged. The pass is complete when Report has the returned number in Storage.Scrubs.
-// Without a call the ledger makes a slow pass in every scrub_period.
+// StartScrub begins to reread the log, the state and the snapshots at full speed, and to repair any
+// damage. The pass is complete when Storage.Scrubs in the Report has reached the returned number.
+// Even without a call, the ledger makes a slow pass in every scrub_period.
 func (l *Ledger) StartScrub(ctx context.Context) (uint64, error) {
 	if err := scope.Refuse(ctx, "a scrub"); err != nil {
 		return 0, err
@@ -32,7 +32,8 @@ func (l *Ledger) StartScrub(ctx context.Context) (uint64, error) {
 
 func (l *Ledger) scrubPath() string { return filepath.Join(l.dir.Path, scrubName) }
 
-// scrubOptions begins with the log, from which everything else is repaired.
+// scrubOptions lists the parts of a pass. The log comes first, because the state and the snapshots
+// are repaired from it.
 func (l *Ledger) scrubOptions() scrub.Options {
 	return scrub.Options{
 		FS: l.fsys, File: l.scrubPath(), Period: l.settings.ScrubPeriod, Warn: l.warn,
@@ -49,7 +50,8 @@ func (l *Ledger) scrubOptions() scrub.Options {
 
 func (l *Ledger) logScrubBytes() int64 { return l.log.wal().ScrubBytes(0) }
 
-// scrubLog rereads one segment, and after the last asks the sources for what is damaged.
+// scrubLog rereads the segment at cursor, and returns the next cursor. After the last segment it
+// asks the sources for the damaged parts, and returns nil.
 func (l *Ledger) scrubLog(
 	ctx context.Context, cursor []byte, pace func(bytes int64) error,
 ) ([]byte, error) {
@@ -60,7 +62,8 @@ func (l *Ledger) scrubLog(
 	return nil, l.repairer.Fill(ctx)
 }
 
-// awaitHistory ends a pass only when it is known whether the archive can restore the history.
+// awaitHistory is the part of a pass that waits until the backfill has ended or failed. So a
+// finished pass shows whether the archive can restore the history.
 func (l *Ledger) awaitHistory(_ context.Context, _ []byte, pace scrub.Pace) ([]byte, error) {
 	poll := time.Tick(backfillPauseMin / 10)
 	for ; l.awaitsHistory(l.db()) && l.backfill.problem.Load() == nil; <-poll {
@@ -71,6 +74,8 @@ func (l *Ledger) awaitHistory(_ context.Context, _ []byte, pace scrub.Pace) ([]b
 	return nil, nil
 }
 
+// reportScrub fills in the progress of scrubbing, and returns its problem or "". A reader takes
+// both from the file that the directory's node has written.
 func (l *Ledger) reportScrub(s *juno.StorageReport) (problem string) {
 	if l.scrubber == nil {
 		return scrub.Last(l.fsys, l.scrubPath(), s)

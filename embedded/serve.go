@@ -11,11 +11,11 @@ import (
 	"juno/internal/command/submit"
 )
 
-// NodeID returns which member of the cluster this ledger is.
+// NodeID returns the id of this directory's node.
 func (l *Ledger) NodeID() juno.NodeID { return l.id }
 
-// NodeKey returns the key that the node signs with in an epoch; false if it is not a member of
-// that epoch now, or its key there is one that it does not have.
+// NodeKey returns the key with which the node signs in an epoch. The second result is false unless
+// the node runs, epoch is the current epoch, and its membership names this node with that key.
 func (l *Ledger) NodeKey(epoch uint32) (juno.PrivateKey, bool) {
 	if l.node == nil {
 		return juno.PrivateKey{}, false
@@ -26,8 +26,8 @@ func (l *Ledger) NodeKey(epoch uint32) (juno.PrivateKey, bool) {
 	return key, member && config.Epoch == epoch && m.Public == key.Public()
 }
 
-// SubmitProposal submits what a client has signed, wherever the client may be. See
-// cluster.Node.Submit.
+// SubmitProposal submits a proposal that any client has signed, here or elsewhere; see
+// cluster.Node.Submit. It fails if the ledger is read-only, fenced or quarantined.
 func (l *Ledger) SubmitProposal(p *cluster.Proposal) (*cluster.Ticket, error) {
 	if l.node == nil {
 		return nil, l.notWritable()
@@ -41,8 +41,8 @@ func (l *Ledger) SubmitProposal(p *cluster.Proposal) (*cluster.Ticket, error) {
 	return l.node.Submit(p)
 }
 
-// SubmitSigned submits the payload that any client has signed, and waits for what became of it.
-// In the place of a command it takes a signed atomic batch (docs/FORMATS.md), and returns the
+// SubmitSigned submits a payload that any client has signed, and waits for its outcome. With the
+// kind juno.EntryCommand it also accepts a signed atomic batch (docs/FORMATS.md), and returns the
 // outcome of its first command.
 func (l *Ledger) SubmitSigned(
 	ctx context.Context, kind juno.EntryType, payload []byte,
@@ -76,8 +76,9 @@ func proposalOf(kind juno.EntryType, payload []byte) (*cluster.Proposal, error) 
 	return cluster.NewBatchProposal(u.Payload, u.Commands)
 }
 
-// ClientOf returns whose key that is, and a number above every request of that client in the log,
-// whether final or not; "" and 1 for a key of nobody.
+// ClientOf returns the name of the client that has a key, and a request number above all of that
+// client's numbers in the log, committed or not. It returns "" and 1 for an unknown key, and if the
+// node does not run.
 func (l *Ledger) ClientOf(key juno.KeyID) (name string, next juno.RequestID) {
 	if l.node == nil {
 		return "", 1
@@ -87,14 +88,16 @@ func (l *Ledger) ClientOf(key juno.KeyID) (name string, next juno.RequestID) {
 		return "", 1
 	}
 	highest, err := l.node.Highest(record.Subject)
-	if err != nil { // the node has stopped, and answers nothing any more
+	// The node has stopped.
+	if err != nil {
 		return "", 1
 	}
 	return record.Subject, highest + 1
 }
 
-// Request returns the entry of a request of the client whose key that is, and its result; false
-// if it is not among the executed ones.
+// Request returns the entry and the result of a request of the client that has the given key. found
+// is false unless that request has been executed. A limited reader may ask only for its own
+// requests.
 func (l *Ledger) Request(ctx context.Context, key juno.KeyID, request juno.RequestID) (
 	e juno.Entry, r juno.Result, found bool, err error,
 ) {

@@ -9,7 +9,8 @@ import (
 	"juno/internal/command/service"
 )
 
-// Apply sends a command, which the cosigners sign too, and returns what Post returns.
+// Apply signs a command with the client's key and the keys of the cosigners, and sends it. Its
+// results and errors are like Post's.
 func (c *Client) Apply(
 	ctx context.Context, command api.Command, cosigners ...juno.PrivateKey,
 ) (juno.Outcome, error) {
@@ -21,9 +22,10 @@ func (c *Client) ApplyAll(ctx context.Context, commands []api.Command) ([]juno.O
 	return c.service().ApplyAll(ctx, commands)
 }
 
-// ApplyEach sends as many commands as ApplyAll, and returns the outcome of each. A refusal does not
-// stop the others, and is no error: check each Result. If the error wraps juno.ErrUnknown some
-// commands may have been applied, and after any other error none was.
+// ApplyEach accepts as many commands as ApplyAll, but applies each on its own, and returns the
+// outcome of each. A refusal does not stop the others, and is no error: check each Result. If the
+// error wraps juno.ErrUnknown, some commands may have been applied. After any other error, none
+// was.
 func (c *Client) ApplyEach(ctx context.Context, commands []api.Command) ([]juno.Outcome, error) {
 	return c.service().ApplyEach(ctx, commands)
 }
@@ -35,8 +37,8 @@ func (c *Client) DryRun(
 	return c.service().DryRun(ctx, command, cosigners)
 }
 
-// CapturePart posts the part of a pending entry that a gives. Unlike Capture it returns an error
-// if a has neither an amount nor postings, as after a loop over no items.
+// CapturePart posts the part of a pending entry that the amendment a describes. Unlike Capture, it
+// returns an error if a has neither an amount nor postings, as after a loop over no items.
 func (c *Client) CapturePart(
 	ctx context.Context, reference string, a juno.Amendment,
 ) (juno.Outcome, error) {
@@ -64,14 +66,15 @@ func (c *Client) BalancesAfter(ctx context.Context, index juno.Index) ([]api.Acc
 }
 
 // Postings yields the postings of an account from a log index on, oldest first. It reads them in
-// pages, all of the state in which it began. An error, as of Balance, is the last item.
+// pages, all from the state at which it began. An error, such as the one that Balance returns for
+// an unknown account, is the last item.
 func (c *Client) Postings(
 	ctx context.Context, account string, from juno.Index,
 ) iter.Seq2[api.AccountPosting, error] {
 	return c.service().Postings(ctx, account, from)
 }
 
-// OpenHolds is Postings for the amounts that are pending on an account.
+// OpenHolds is like Postings, but yields the amounts that are pending on an account.
 func (c *Client) OpenHolds(ctx context.Context, account string) iter.Seq2[api.OpenHold, error] {
 	return c.service().OpenHolds(ctx, account)
 }

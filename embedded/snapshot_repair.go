@@ -30,8 +30,9 @@ const (
 // snapshotScrubBytes estimates what a pass of scrubSnapshot reads.
 func (l *Ledger) snapshotScrubBytes() int64 { return filesBytes(vfs.OS{}, l.dir.SnapshotsPath()) }
 
-// scrubSnapshot rereads from the disk the snapshot at a cursor or after it, and replaces it if it
-// is damaged. The cursor is nil at the beginning of a pass, and the next one is nil at its end.
+// scrubSnapshot rereads the first snapshot at or after the index in cursor, and replaces it if it
+// is damaged. It returns the next cursor. The cursor is nil at the beginning of a pass, and the
+// next one is nil at its end.
 func (l *Ledger) scrubSnapshot(
 	ctx context.Context, cursor []byte, pace func(bytes int64) error,
 ) ([]byte, error) {
@@ -43,16 +44,20 @@ func (l *Ledger) scrubSnapshot(
 		return nil, l.replaceMissingBase(ctx)
 	}
 	next := juno.AppendU64(nil, uint64(s.Index)+1)
-	file, _ := os.Stat(s.Path) // nil if it is missing
+	// file is nil if the snapshot's file is missing.
+	file, _ := os.Stat(s.Path)
 	damage, err := verifySnapshot(s, pace)
 	if damage == nil {
 		return next, err
 	}
+	// The snapshot was read without the lock, so a concurrent write may have looked like damage.
+	// Look at it again under the lock.
 	l.snapshots.mu.Lock()
 	defer l.snapshots.mu.Unlock()
 	now, err := l.snapshotFrom(s.Index)
 	if err != nil || now == nil || now.Index != s.Index {
-		return next, err // it was pruned meanwhile
+		// The snapshot may have been pruned meanwhile.
+		return next, err
 	}
 	fileNow, _ := os.Stat(s.Path)
 	if s.Err != nil || now.Err != nil || !os.SameFile(file, fileNow) ||
@@ -65,7 +70,8 @@ func (l *Ledger) scrubSnapshot(
 	return next, l.repairSnapshot(ctx, now, damage)
 }
 
-// replaceMissingBase takes a snapshot if a shortened log has none that it continues.
+// replaceMissingBase takes a snapshot if the log is shortened and there is none at or after its
+// start. A ledger that may not repair only records the damage.
 func (l *Ledger) replaceMissingBase(ctx context.Context) error {
 	l.snapshots.mu.Lock()
 	defer l.snapshots.mu.Unlock()
@@ -103,7 +109,8 @@ func manifestPathOf(s *snapshot.Listed) string {
 	return strings.TrimSuffix(s.Path, ".state") + ".manifest"
 }
 
-// verifySnapshot returns what is wrong with a snapshot, or an error that says nothing about it.
+// verifySnapshot rereads both files of a snapshot. It returns damage if they are wrong. It returns
+// err instead if the check itself failed: it was cancelled, or lacked a permission or a resource.
 func verifySnapshot(s *snapshot.Listed, pace func(int64) error) (damage, err error) {
 	paced := func(bytes int64) error {
 		err = pace(bytes)
@@ -146,8 +153,9 @@ func verifyStoredFile(path string, want juno.Hash, pace func(int64) error) error
 	return nil
 }
 
-// repairSnapshot writes a damaged snapshot again if the state has its index: a shortened log may
-// need that very one to give its history. Otherwise it sets it aside and takes a new one. The
+// repairSnapshot writes a damaged snapshot again if the state still has a sync point at its index,
+// because a shortened log may need that very snapshot to provide its history. Otherwise it sets the
+// snapshot aside and takes a new one. A ledger that may not repair only records the damage. The
 // caller holds l.snapshots.mu.
 func (l *Ledger) repairSnapshot(ctx context.Context, s *snapshot.Listed, damage error) error {
 	l.damage.note(s.Path, fmt.Sprintf("snapshot %d is damaged: %v", s.Index, damage))
@@ -170,7 +178,8 @@ func (l *Ledger) repairSnapshot(ctx context.Context, s *snapshot.Listed, damage 
 	if err != nil {
 		return err
 	}
-	for _, path := range []string{manifestPathOf(s), s.Path} { // without its manifest it is none
+	// The manifest goes first, because without it the state file is not listed as a snapshot.
+	for _, path := range []string{manifestPathOf(s), s.Path} {
 		if err := os.Rename(path, path+damagedSuffix); err != nil &&
 			!errors.Is(err, fs.ErrNotExist) {
 			return err
@@ -184,14 +193,16 @@ func (l *Ledger) repairSnapshot(ctx context.Context, s *snapshot.Listed, damage 
 	return nil
 }
 
-// manifestAgain describes the state at the index of a snapshot, with the certificates that are
-// still known. It returns nil if the log or the state does not have that index.
+// manifestAgain returns a new manifest for the index of the snapshot s, with the certificates that
+// are still known. It returns nil if the log begins after that index, or if the state has no sync
+// point there.
 func (l *Ledger) manifestAgain(s *snapshot.Listed) (*snapshot.Manifest, error) {
 	from := l.db()
 	if s.Index < l.log.Start().Index || s.Index > from.Applied() {
 		return nil, nil
 	}
-	point, err := pointAt(from, s.Index) // reading its elements checks the hash
+	// The hash is checked later, when the elements are read.
+	point, err := pointAt(from, s.Index)
 	if errors.Is(err, db.ErrNoPoint) {
 		return nil, nil
 	} else if err != nil {

@@ -9,29 +9,33 @@ import (
 	"juno/snapshot"
 )
 
-// A snapshot rewrites the whole state, so one at every checkpoint would cost more for each entry
-// the larger the state is. Checkpoints are part of the protocol and stay where they are; a node
-// only writes no file at some of them.
+// A snapshot rewrites the whole state. With one at every checkpoint, the cost for each entry would
+// grow with the size of the state. Checkpoints are part of the protocol and stay where they are; a
+// node merely writes no snapshot at some of them.
 
 const (
-	// entriesPerElement is how many entries lie between two snapshots for each element of the
-	// state, at least. Writing an element costs about a tenth of executing an entry.
+	// entriesPerElement is the least number of entries between two snapshots, for each element of
+	// the state. Writing an element costs about a tenth as much as executing an entry.
 	entriesPerElement = 3
 	// elementBytes is how many bytes of long values cost as much as an element.
 	elementBytes = 256
 )
 
-// snapshotStride returns at the multiples of how many entries a state like that of a snapshot is
-// written. It is the interval of checkpoints times a power of two, so that all nodes choose the
-// same ones, whatever they have written before.
+// snapshotStride returns the distance, in entries, between the snapshots of a state of the size
+// that m describes. It is the default interval of checkpoints times a power of two, so that all
+// nodes choose the same checkpoints, whatever they have written before.
 func snapshotStride(m *snapshot.Manifest) juno.Index {
 	entries := entriesPerElement * max(m.Elements, m.FileBytes/elementBytes, 1)
 	return datadir.DefaultCheckpointEvery << bits.Len64((entries-1)/datadir.DefaultCheckpointEvery)
 }
 
-// spaced reports whether a checkpoint gets a snapshot under the default interval, given those
-// that exist, oldest first, and the newest automatic one of this process. Those that an operator
-// takes postpone nothing: they get no certificate, which a node that catches up needs.
+// spaced reports whether the checkpoint at index gets a snapshot under the default interval. It
+// does if a multiple of the stride has been reached since the last automatic snapshot, or if there
+// is no such snapshot.
+//
+// all lists the existing snapshots, oldest first, and last is the newest automatic one of this
+// process, or 0. Snapshots that an operator takes postpone nothing, because they lack the
+// checkpoint certificate that a node needs to catch up.
 func spaced(index, last juno.Index, all []snapshot.Listed) bool {
 	stride := juno.Index(0)
 	for _, s := range all {
@@ -45,15 +49,16 @@ func spaced(index, last juno.Index, all []snapshot.Listed) bool {
 	return stride == 0 || last == 0 || index/stride > last/stride
 }
 
-// A ledger with an interval of its own gets a snapshot at every checkpoint, as far as it has the
-// time. After one of snapshotLargeElements or more, checkpoints get none for snapshotPauseFactor times as
-// long as it took: a busy node spends at most a tenth of its time on them.
+// A ledger with its own interval gets a snapshot at every checkpoint, as far as it has the time.
+// After a snapshot of snapshotLargeElements or more, checkpoints get none for snapshotPauseFactor
+// times as long as it took. So a busy node spends at most a tenth of its time on large snapshots.
 const (
 	snapshotLargeElements = 200_000
 	snapshotPauseFactor   = 9
 )
 
-// pauseAfter returns for how long no automatic snapshot follows one that took so long.
+// pauseAfter returns how long no automatic snapshot is written after one with the given size and
+// duration.
 func pauseAfter(elements uint64, took time.Duration) time.Duration {
 	if elements < snapshotLargeElements {
 		return 0

@@ -34,13 +34,15 @@ func toInfo(l snapshot.Listed) juno.SnapshotInfo {
 	return info
 }
 
-// Snapshot writes a signed snapshot of the state as it is now, while commands go on, and removes
-// the oldest ones beyond the setting snapshots_kept. progress counts elements; their total is
-// not known.
+// Snapshot writes a signed snapshot of the current state, while commands go on. It then removes the
+// oldest snapshots beyond the setting snapshots_kept. progress, if not nil, counts the elements;
+// their total is not known, and is reported as 0.
 func (l *Ledger) Snapshot(ctx context.Context, progress juno.Progress) (juno.SnapshotInfo, error) {
 	if err := scope.Refuse(ctx, "a snapshot"); err != nil {
 		return juno.SnapshotInfo{}, err
 	}
+	// A backup, or a directory of another engine, can sign a snapshot without running a node, if
+	// its key was read.
 	signsPassively := l.repairs && (takeover.IsBackup(l.fsys, l.dir.Path) || !l.log.ownEngine)
 	if l.readOnly && !signsPassively {
 		return juno.SnapshotInfo{}, l.notWritable()
@@ -73,7 +75,8 @@ func (l *Ledger) writeSnapshotTo(
 	ctx context.Context, dir string, point db.Point, progress juno.Progress,
 ) (juno.SnapshotInfo, error) {
 	if l.node != nil {
-		if err := l.node.Flush(ctx); err != nil { // so that there is a certificate to go along
+		// Flush first, so that the log has a certificate for the manifest.
+		if err := l.node.Flush(ctx); err != nil {
 			return juno.SnapshotInfo{}, err
 		}
 	}
@@ -100,7 +103,8 @@ func (l *Ledger) writeSnapshotTo(
 	return info, snapshot.Prune(dir, l.settings.SnapshotsKept, ring, l.log)
 }
 
-// manifestAt describes the state at a sync point.
+// manifestAt returns the manifest of the state at a sync point, with the commit certificate of that
+// entry if the log has one.
 func (l *Ledger) manifestAt(p db.Point) (snapshot.Manifest, error) {
 	m := snapshot.Manifest{
 		Cluster: l.cluster, Pos: p.Pos, StateHash: p.StateHash, Time: p.Time,
@@ -119,6 +123,8 @@ func (l *Ledger) manifestAt(p db.Point) (snapshot.Manifest, error) {
 	return m, nil
 }
 
+// elementsAt yields the elements of the state at a sync point. It calls progress, unless nil, after
+// every 1,000 elements.
 func (l *Ledger) elementsAt(
 	at juno.Index, progress juno.Progress,
 ) iter.Seq2[snapshot.Element, error] {
@@ -136,14 +142,16 @@ func (l *Ledger) elementsAt(
 }
 
 func (l *Ledger) signSnapshot(body []byte) (juno.KeyID, juno.Signature) {
-	key, _, _ := l.secret() // a reader has checked it: see provenSnapshot
+	// An error is not expected: a reader has already read the key in takeSnapshotToExport.
+	key, _, _ := l.secret()
 	e := juno.Seal(key, l.cluster, juno.KindSnapshot, body)
 	return e.Key, e.Signature
 }
 
-// nodeKeys returns the keys that may have signed our snapshots: those that a membership names, and
-// our own. A new disk begins with a fetched state before it has heard of the membership that names
-// its key, and could never use that otherwise. Who verifies the directory needs the former.
+// nodeKeys returns the keys that may have signed the directory's snapshots: the keys that a
+// membership names, and this node's own. A new node fetches a state before it has the membership
+// that names its key, and could not use that snapshot otherwise. A verifier of the directory
+// accepts only the keys that a membership names.
 func (l *Ledger) nodeKeys() (*juno.Keyring, error) {
 	named, err := l.dir.NodeKeys()
 	if err != nil {
@@ -164,8 +172,8 @@ func (l *Ledger) nodeKeys() (*juno.Keyring, error) {
 	return juno.NewKeyring(l.cluster, records)
 }
 
-// ownKeys returns the public keys of the node that are here. Who only reads does without those that
-// it may not or cannot read.
+// ownKeys returns the node's current and next public key, as far as their files exist. A reader
+// skips a file that it may not read, and a read-only ledger skips a damaged one.
 func (l *Ledger) ownKeys() (keys []juno.PublicKey, err error) {
 	for _, read := range l.nodePublics() {
 		key, err := read()
@@ -191,7 +199,8 @@ func (l *Ledger) listSnapshots() ([]snapshot.Listed, error) {
 	return snapshot.List(l.dir.SnapshotsPath(), ring)
 }
 
-// Snapshots returns the snapshots of a directory, oldest first, the damaged ones with the reason.
+// Snapshots returns the snapshots of a directory, oldest first. A damaged one has the reason in
+// Err.
 func Snapshots(d *datadir.Directory) ([]juno.SnapshotInfo, error) {
 	ring, err := d.NodeKeys()
 	if err != nil {
@@ -208,8 +217,9 @@ func Snapshots(d *datadir.Directory) ([]juno.SnapshotInfo, error) {
 	return infos, nil
 }
 
-// PruneSnapshots removes all but the newest keep snapshots of a directory, at least one, and those
-// of a history that was given up. It holds the directory's lock meanwhile.
+// PruneSnapshots removes the snapshots of an abandoned history, and then all but the newest keep,
+// which must be at least 1. It spares the snapshots that a shortened log needs. It holds the
+// directory's lock meanwhile.
 func PruneSnapshots(d *datadir.Directory, keep int) (err error) {
 	ring, err := d.NodeKeys()
 	if err != nil {
@@ -229,7 +239,7 @@ func PruneSnapshots(d *datadir.Directory, keep int) (err error) {
 		snapshot.Prune(d.SnapshotsPath(), keep, ring, log))
 }
 
-// snapshotRows shows the snapshots to SQL.
+// snapshotRows returns the undamaged snapshots as rows for SQL.
 func (l *Ledger) snapshotRows(context.Context) ([]juno.SnapshotInfo, error) {
 	all, err := Snapshots(l.dir)
 	if err != nil {
@@ -238,10 +248,10 @@ func (l *Ledger) snapshotRows(context.Context) ([]juno.SnapshotInfo, error) {
 	return slices.DeleteFunc(all, func(s juno.SnapshotInfo) bool { return s.Err != nil }), nil
 }
 
-// oldestBase returns the oldest sound snapshot that the log continues and whose state is proven:
-// from there on, all history that is held can be computed. What only a node says comes after those,
-// with a warning. Damaged ones are passed over with a warning, and so are those that are on no
-// entry of the log.
+// oldestBase returns the snapshot with which a new state begins, or nil if there is none. That is
+// the oldest proven snapshot that the log continues, because the most history can be computed from
+// there. A snapshot that only one node has signed is the last choice, and causes a warning.
+// Snapshots that are damaged, or that the log does not continue, are skipped with a warning.
 func (l *Ledger) oldestBase() (*db.Base, error) {
 	all, err := l.bases(l.dir.SnapshotsPath())
 	if err != nil {
@@ -250,7 +260,8 @@ func (l *Ledger) oldestBase() (*db.Base, error) {
 	for _, listed := range all {
 		s, err := snapshot.Open(context.Background(), listed.Listed, nil)
 		if errors.Is(err, wal.ErrCorrupt) {
-			return nil, err // the log is at fault, and a later snapshot would lose history
+			// The damage is in the log. Using a later snapshot instead would lose history.
+			return nil, err
 		}
 		if err != nil {
 			l.warn(fmt.Sprintf("snapshot %d passed over: %v", listed.Index, err))
@@ -275,8 +286,9 @@ func (l *Ledger) bases(folder string) ([]salvage.Base, error) {
 	return salvage.Bases(l.dir, l.log.wal(), folder, ring)
 }
 
-// certifyBase records a checkpoint of the state that an import has begun with, if this node's
-// signature alone proves it. A node that joins can fetch only the state of a checkpoint.
+// certifyBase writes a checkpoint certificate for the snapshot with which an imported log begins,
+// if this node is the only voter and the log has no checkpoint yet. A node that joins later can
+// fetch only the state at a checkpoint.
 func (l *Ledger) certifyBase() error {
 	if l.Dropped() == 0 || !l.mayComplete() {
 		return nil

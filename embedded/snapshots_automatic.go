@@ -15,30 +15,36 @@ import (
 	"juno/snapshot"
 )
 
-// snapshotter writes snapshots at checkpoints, and puts into it what a quorum signs about it.
+// snapshotter writes snapshots at checkpoints in the background, and adds the quorum's certificates
+// to them.
 type snapshotter struct {
-	mu     sync.Mutex // held while a snapshot is written or certified
+	// mu is held while a snapshot is written or certified, also outside of the snapshotter.
+	mu sync.Mutex
+	// work queues the jobs, which one goroutine runs in order. cancel stops that goroutine, which
+	// then closes done.
 	work   chan func(context.Context)
 	cancel context.CancelFunc
 	done   chan struct{}
-	beside sync.WaitGroup // what must not hold up the others
+	// beside counts the goroutines that jobs have started, so as not to hold up the queue.
+	beside sync.WaitGroup
 	ledger *Ledger
 	// awaitedMax is snapshotAwaitedBytesMax, unless a test changes it.
 	awaitedMax int64
-	// The goroutine of work has these: see wanted.
+	// Only the goroutine that runs the jobs uses the following fields; see wanted.
 	pauseUntil time.Time  // when the next automatic snapshot may begin
 	last       juno.Index // of the newest one
 }
 
-// snapshotsWaiting is how many checkpoints may wait for those before them to be written. Where the
-// disk is slower than that, some are left out.
+// snapshotsWaiting is the number of checkpoints that may wait while an earlier snapshot is written.
+// If the disk is slower than that, some checkpoints get no snapshot.
 const snapshotsWaiting = 4
 
-// snapshotAwaitedBytesMax is the largest state/ whose snapshot may delay a stop without need. That
-// is about 400,000 payments, and a second or two.
+// snapshotAwaitedBytesMax is the size of the largest state whose snapshot may delay a stop even
+// though nothing depends on it. That is about 400,000 payments, and a second or two.
 const snapshotAwaitedBytesMax = 128 << 20
 
-// prepare makes room for what the node will ask for before start.
+// prepare creates the queue, because the node may add jobs before start is called. It also queues
+// the snapshot that the last run may have missed.
 func (s *snapshotter) prepare(l *Ledger) {
 	s.ledger, s.work = l, make(chan func(context.Context), snapshotsWaiting+1)
 	s.awaitedMax = snapshotAwaitedBytesMax
@@ -63,6 +69,7 @@ func (s *snapshotter) start() {
 	}()
 }
 
+// put queues a job, or drops it if the queue is full.
 func (s *snapshotter) put(run func(context.Context)) {
 	select {
 	case s.work <- run:
@@ -70,7 +77,7 @@ func (s *snapshotter) put(run func(context.Context)) {
 	}
 }
 
-// due asks for a snapshot at a checkpoint.
+// due queues the snapshot of a checkpoint. The job skips it unless it is wanted.
 func (s *snapshotter) due(point db.Point) {
 	s.put(func(ctx context.Context) {
 		s.mu.Lock()
@@ -93,7 +100,8 @@ func (s *snapshotter) report(ctx context.Context, err error) {
 	}
 }
 
-// writeMissed writes the snapshot of a certified checkpoint, if an earlier run has ended without it.
+// writeMissed writes or certifies the snapshot of a certified checkpoint, if an earlier run has
+// ended without doing so.
 func (s *snapshotter) writeMissed(ctx context.Context, checkpoint juno.Record) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -106,7 +114,9 @@ func (s *snapshotter) writeMissed(ctx context.Context, checkpoint juno.Record) e
 	if err != nil {
 		return err
 	}
-	if there != nil { // beside a newer one, it might be pruned and written again at every start
+	// If a newer snapshot exists, this one is not written: it might be pruned, and then be written
+	// again at every start.
+	if there != nil {
 		if there.Index == k.Index && there.Err == nil && len(there.Manifest.Checkpoint) == 0 {
 			return l.certifySnapshot(k)
 		}
@@ -126,7 +136,8 @@ func (s *snapshotter) writeMissed(ctx context.Context, checkpoint juno.Record) e
 	return l.certifySnapshot(k)
 }
 
-// certified puts a quorum's signatures into the snapshot that they are about, if it was written.
+// certified queues a job that adds a checkpoint certificate to the snapshot at its index, if there
+// is one.
 func (s *snapshotter) certified(k *juno.CheckpointCertificate) {
 	s.put(func(ctx context.Context) {
 		s.mu.Lock()
@@ -148,7 +159,8 @@ func (l *Ledger) certifySnapshot(k *juno.CheckpointCertificate) error {
 	return err
 }
 
-// stopNode stops the snapshots and the node. The next start makes up for an unfinished one.
+// stopNode stops the snapshotter and the node. The next start writes a snapshot that was left
+// unfinished.
 func (l *Ledger) stopNode() error {
 	if l.node == nil {
 		return nil
@@ -157,16 +169,19 @@ func (l *Ledger) stopNode() error {
 		l.snapshots.stop()
 		return l.node.Stop()
 	}
-	l.snapshots.drain() // writing one needs the node
+	// Writing a snapshot needs the node, so the queue is drained before the node stops.
+	l.snapshots.drain()
 	err := l.node.Stop()
-	l.snapshots.drain() // its certificate has come by now
+	// The certificate of the last checkpoint may have been queued meanwhile.
+	l.snapshots.drain()
 	l.snapshots.stop()
 	return err
 }
 
-// awaitsSnapshots reports whether a stop finishes the snapshots that are due. The only voter of a
-// ledger may never run for longer than a command, and without snapshots it drops no entries. If it
-// keeps all entries, nothing depends on a snapshot, so it finishes only small ones.
+// awaitsSnapshots reports whether a stop first finishes the snapshots that are due. Only a ledger
+// with one voter does. Its process may never run for longer than one command, and without snapshots
+// it drops no entries. If it keeps all entries anyway, nothing depends on a snapshot, so it
+// finishes only small ones.
 func (l *Ledger) awaitsSnapshots() bool {
 	if len(l.Membership().Voters) > 1 || l.node.Err() != nil {
 		return false
@@ -174,7 +189,7 @@ func (l *Ledger) awaitsSnapshots() bool {
 	return l.settings.LogKept != datadir.KeepAll || l.stateScrubBytes() <= l.snapshots.awaitedMax
 }
 
-// drain waits for the work that was asked for so far.
+// drain waits for the jobs that have been queued so far.
 func (s *snapshotter) drain() {
 	if s.cancel == nil {
 		return

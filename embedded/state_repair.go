@@ -12,31 +12,35 @@ import (
 	"juno/wal"
 )
 
-// A running node replaces a damaged state as a start does, and executes the log up to where that
-// state was. Execution waits meanwhile and queries fail. Consensus goes on: it needs only the log.
+// A running node replaces a damaged state in the same way as a start does, and replays the log up
+// to where the old state was. Execution waits meanwhile, and queries fail. Consensus goes on,
+// because it needs only the log.
 
 const (
-	// repairsMax bounds the rebuilds within one call. A disk that damages each of them stops the
-	// node.
+	// repairsMax limits the rebuilds within one call of withSoundState. If the disk damages each
+	// new state, the call fails, which stops a node that was executing entries.
 	repairsMax = 3
 	// logRepairPause is how often a rebuild tries again to read entries that peers have to repair.
 	logRepairPause = time.Second
 )
 
-// derivedRepairs is the repair of what is computed from the log: state, column blocks, snapshots.
+// derivedRepairs holds the bookkeeping for repairs of the data that is derived from the log.
 type derivedRepairs struct {
-	ctx    context.Context // ends when the ledger is closed
+	// ctx ends when the ledger is closed. Most background work uses it.
+	ctx    context.Context
 	cancel context.CancelFunc
-	// resuming says that the state may stand elsewhere than execution. backfill.executing guards
-	// it.
+	// resuming is true after a rebuild, while the new state may be before or beyond the next entry
+	// that the node will execute. backfill.executing guards it.
 	resuming bool
-	// baseLost says that no snapshot could begin the state.
+	// baseLost is set when the state was rebuilt from the archive, because no snapshot was usable.
+	// Open then requests a scrub, which writes a new snapshot.
 	baseLost atomic.Bool
 }
 
-// noteColumnDamage is db.Options.Rebuilding.
+// noteColumnDamage implements db.Options.Rebuilding.
 func (l *Ledger) noteColumnDamage(file string) {
-	if l.reader == nil { // a reader often sees only a part of a block that is being written
+	// A reader often sees only a part of a block that is being written, which is no damage.
+	if l.reader == nil {
 		l.damage.note(file, file+" is damaged")
 		l.damage.noteRepair(file, file+" was damaged; its column blocks are rebuilt from the log")
 	}
@@ -45,8 +49,8 @@ func (l *Ledger) noteColumnDamage(file string) {
 // damaged reports whether the state of a view has to be replaced.
 func (v *view) damaged() bool { return errors.Is(v.state.Err(), db.ErrDamaged) }
 
-// failure returns why the state of a view has stopped, unless a rebuild repairs that. A state that
-// was closed because another has replaced it has no failure.
+// failure returns the error that has stopped the state of a view, unless that is damage, which a
+// rebuild repairs. A state that was closed because another has replaced it has no failure.
 func (v *view) failure() error {
 	if err := v.state.Err(); errors.Is(err, db.ErrFailed) && !errors.Is(err, db.ErrDamaged) {
 		return err
@@ -64,7 +68,8 @@ func damageOf(failure error) error {
 	return failure
 }
 
-// withSoundState repeats a call that has failed because the state is damaged, after its repair.
+// withSoundState runs call. If that fails because the state is damaged, it rebuilds the state and
+// runs call again, at most repairsMax times.
 func (l *Ledger) withSoundState(call func() error) error {
 	for repairs := 0; ; repairs++ {
 		v := l.view.Load()
@@ -78,7 +83,8 @@ func (l *Ledger) withSoundState(call func() error) error {
 	}
 }
 
-// repairState replaces a damaged state, unless another goroutine has. A failure stops the node.
+// repairState replaces the damaged state of v, unless another goroutine has already done so. A
+// failure stops the node, unless the ledger is being closed.
 func (l *Ledger) repairState(v *view) error {
 	b := &l.backfill
 	b.control.Lock()
@@ -92,7 +98,8 @@ func (l *Ledger) repairState(v *view) error {
 	b.stop()
 	b.executing.Lock()
 	defer b.executing.Unlock()
-	if l.view.Load() != v { // the backfill has ended with a state of its own
+	// The backfill has replaced the state just before it was stopped.
+	if l.view.Load() != v {
 		return nil
 	}
 	cause := damageOf(v.state.Err())
@@ -108,7 +115,7 @@ func (l *Ledger) repairState(v *view) error {
 	select {
 	case <-l.started:
 		l.startBackfill()
-	default: // Open will
+	default: // Open has yet to start the node, and starts the backfill itself.
 	}
 	return nil
 }
@@ -121,13 +128,15 @@ func (l *Ledger) noteRebuilt() {
 	}
 }
 
-// replaceState shows a new state when it has every entry that readers have seen in the old one.
+// replaceState closes a damaged state and builds a new one. The new state serves only once it has
+// every entry that readers may have seen in the old one.
 func (l *Ledger) replaceState(old *view, cause error) error {
 	if err := l.derived.ctx.Err(); err != nil {
 		return err
 	}
 	l.retired.finish()
-	_ = old.state.Close() // it returns the damage
+	// Close returns the damage, which is already known.
+	_ = old.state.Close()
 	opened, err := l.beginState(cause)
 	if err != nil {
 		return err
@@ -153,10 +162,12 @@ func (l *Ledger) beginState(cause error) (*db.Ledger, error) {
 	return l.setAside(opened)
 }
 
-// replayRebuilt executes the log up to an entry. It waits for the repair of damaged entries, unless
-// there are no peers and the sources do not have them.
+// replayRebuilt executes the log in a new state up to the entry to. If it meets a damaged entry, it
+// waits for the peers to repair it. A ledger that cannot have peers asks its sources instead, and
+// fails if the same entry is still damaged.
 func (l *Ledger) replayRebuilt(s *db.Ledger, to juno.Index) error {
-	var asked string // the failure for which the sources were asked
+	// asked is the text of the failure for which the sources have already been asked.
+	var asked string
 	for ctx := l.derived.ctx; ; {
 		err := l.replay(ctx, s, to, nil, nil)
 		if !errors.Is(err, wal.ErrCorrupt) || !l.repairs || s.Err() != nil || err.Error() == asked {
@@ -177,7 +188,8 @@ func (l *Ledger) replayRebuilt(s *db.Ledger, to juno.Index) error {
 	}
 }
 
-// execute executes entries with db.Ledger's Apply or ApplySome.
+// execute executes the node's committed entries with apply, which is db.Ledger.Apply or
+// applySampling. It rebuilds a damaged state on the way.
 func (l *Ledger) execute(
 	entries []juno.Entry, apply func(*db.Ledger, []juno.Entry) ([]juno.Result, error),
 ) (results []juno.Result, err error) {
@@ -201,8 +213,10 @@ func (l *Ledger) execute(
 	return results, nil
 }
 
-// resume returns the results of those entries that a rebuilt state has already: the damaged one
-// executed them before it failed, or they end an atomic batch, which a replay does not divide.
+// resume lines up a rebuilt state with the node's next entries. It replays any earlier entries that
+// the state lacks, and returns the results of those entries that the state already has. Either the
+// damaged state executed them before it failed, or they end an atomic batch, which a replay does
+// not divide.
 func (l *Ledger) resume(entries []juno.Entry) (results []juno.Result, err error) {
 	s := l.db()
 	if before := entries[0].Index - 1; before > s.Applied() {
@@ -217,6 +231,7 @@ func (l *Ledger) resume(entries []juno.Entry) (results []juno.Result, err error)
 		}
 		results = append(results, r)
 	}
+	// If the state had all of these entries, it may have some of the next ones too.
 	l.derived.resuming = len(results) == len(entries)
 	return results, nil
 }
@@ -224,7 +239,8 @@ func (l *Ledger) resume(entries []juno.Entry) (results []juno.Result, err error)
 // stateScrubBytes estimates what a pass of scrubState reads.
 func (l *Ledger) stateScrubBytes() int64 { return l.db().ScrubBytes() }
 
-// scrubState is a step of db.Ledger.Scrub. It repairs a damaged state, which ends the pass.
+// scrubState runs one step of db.Ledger.Scrub. If it finds the state damaged, it rebuilds it, which
+// ends this part of the pass.
 func (l *Ledger) scrubState(
 	ctx context.Context, cursor []byte, pace func(bytes int64) error,
 ) ([]byte, error) {

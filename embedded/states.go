@@ -22,13 +22,14 @@ import (
 	"juno/verify/files"
 )
 
-// states is the ledger as its node sees it where states are concerned.
+// states implements cluster.States, with which the node makes checkpoints, sends states to its
+// peers, and receives states from them.
 type states Ledger
 
 var _ cluster.States = (*states)(nil)
 
-// Checkpoint implements cluster.States. A sync point is made, so that the state can be written to
-// a snapshot while the ledger goes on.
+// Checkpoint implements cluster.States. It makes a sync point, so that the state at pos can be
+// written to a snapshot while execution goes on.
 func (s *states) Checkpoint(pos juno.Pos) (hash juno.Hash, made bool, err error) {
 	l := (*Ledger)(s)
 	err = l.withSoundState(func() error {
@@ -41,7 +42,8 @@ func (s *states) Checkpoint(pos juno.Pos) (hash juno.Hash, made bool, err error)
 func (l *Ledger) checkpoint(pos juno.Pos) (juno.Hash, bool, error) {
 	l.backfill.executing.Lock()
 	defer l.backfill.executing.Unlock()
-	if l.derived.resuming && l.db().Applied() != pos.Index { // pos is inside an atomic batch
+	// A rebuilt state is beyond pos if pos is inside an atomic batch. No checkpoint is made there.
+	if l.derived.resuming && l.db().Applied() != pos.Index {
 		return juno.Hash{}, false, nil
 	}
 	point, made, err := syncPoint(context.Background(), l.db())
@@ -94,8 +96,8 @@ func (s *states) Receive(wanted *consensus.SnapshotRequest) (cluster.Incoming, e
 	return l.receive(m)
 }
 
-// receive begins to receive a state that has been proven to exist. What comes is anybody's word
-// until all of it is there.
+// receive begins to receive the state that a proven manifest describes. The elements cannot be
+// verified until all of them have arrived, so their use of disk and memory is limited.
 func (l *Ledger) receive(m snapshot.Manifest) (*receiving, error) {
 	disk, err := intake.NewRoom(l.fsys, l.dir.Path)
 	if err != nil {
@@ -114,7 +116,8 @@ func (l *Ledger) receive(m snapshot.Manifest) (*receiving, error) {
 	return r, nil
 }
 
-// proves wants the state that the core asks for to be proven, from the genesis on.
+// proves returns an error unless the checkpoint in the core's request is certified by a membership
+// that is proven from the genesis on.
 func (l *Ledger) proves(wanted *consensus.SnapshotRequest) error {
 	m, err := salvage.Members(l.dir, l.log.wal())
 	for i := 0; err == nil && i < len(wanted.Epochs); i++ {
@@ -126,18 +129,22 @@ func (l *Ledger) proves(wanted *consensus.SnapshotRequest) error {
 	return err
 }
 
-// receiving is a state that comes from others. It becomes a snapshot of this node, whose hash is
-// the one that a quorum has signed.
+// receiving is a state that is being received from peers. It becomes a snapshot of this node if its
+// hash is the one that a quorum has signed.
 type receiving struct {
 	ledger   *Ledger
 	manifest snapshot.Manifest
-	set      state.SetHash
-	space    *intake.Room
-	memory   *audit.Memory // what a Prefix needs
-	file     *relay.Sink[snapshot.Element]
+	// set is the state hash of the elements so far.
+	set state.SetHash
+	// space refuses elements that would fill the disk.
+	space *intake.Room
+	// memory has the elements that state.LoadPrefix needs.
+	memory *audit.Memory
+	// file passes the elements to the goroutine that writes the snapshot.
+	file *relay.Sink[snapshot.Element]
 }
 
-// check reports why what came is not the state that was asked for.
+// check returns an error unless the received elements have the state hash of the checkpoint.
 func (r *receiving) check() error {
 	if got := r.set.Hash(); got != r.manifest.StateHash {
 		return fmt.Errorf("the elements give state hash %s, the checkpoint at %s has %s",
@@ -176,11 +183,12 @@ func (r *receiving) Finish() (cluster.Validator, error) {
 // Abort implements cluster.Incoming.
 func (r *receiving) Abort() { _ = r.file.End(relay.ErrIncomplete) }
 
-// Install implements cluster.States. The log begins at the new state already: a crash in the
-// middle of this leaves a computed state that is behind it, and Open computes it again from the
-// snapshot.
+// Install implements cluster.States. It replaces the state by the received snapshot. The log
+// already begins at that snapshot. So a crash in here leaves a state that is behind the log, and
+// Open then builds a new one from the snapshot.
 func (s *states) Install(juno.Pos) error {
 	l := (*Ledger)(s)
+	// The position in the file "held" belongs to the old log.
 	err := l.fsys.Remove(filepath.Join(l.dir.Path, heldName))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
@@ -193,7 +201,9 @@ func (s *states) Install(juno.Pos) error {
 	if err := errors.Join(old.engine.Close(), old.state.Close()); err != nil && !old.damaged() {
 		return err
 	}
-	if l.archive != nil { // the history that the node has stays, and the backfill continues it
+	// With an archive, the new state is an interim one. The old history stays in state/, and the
+	// backfill continues it.
+	if l.archive != nil {
 		if err := l.markInterim(); err != nil {
 			return err
 		}

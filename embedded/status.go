@@ -13,11 +13,12 @@ import (
 	"juno/vfs"
 )
 
-// ErrReadOnly is returned where the ledger would have to go on and cannot: it was opened by
-// OpenReader, or the node's key is not in the directory, as in one that was imported without keys.
+// ErrReadOnly is returned by an operation that needs a running node, if the ledger has none. For
+// example, the ledger was opened by OpenReader, or the directory lacks the node's key, as after an
+// import without keys.
 var ErrReadOnly = juno.ErrReadOnly
 
-// notWritable says why nothing can be written.
+// notWritable returns the error that explains why the ledger is read-only.
 func (l *Ledger) notWritable() error {
 	if l.reader != nil {
 		return fmt.Errorf("%w: it was opened for reading", ErrReadOnly)
@@ -41,7 +42,8 @@ func (l *Ledger) notWritable() error {
 // ReadOnly reports whether the ledger can only be read.
 func (l *Ledger) ReadOnly() bool { return l.readOnly }
 
-// Status returns a picture of the node. A ledger that can only be read observes itself.
+// Status returns a recent status of the node. A ledger without a node reports its own log and head,
+// with the role of an observer.
 func (l *Ledger) Status() cluster.Status {
 	if l.node != nil {
 		return l.check.annotate(l.node.Status())
@@ -57,8 +59,8 @@ func (l *Ledger) Status() cluster.Status {
 	return l.check.annotate(s)
 }
 
-// Role says what the node is. Of one that runs elsewhere, or not at all, no more is known than that
-// it votes.
+// Role returns the name of the node's role. If the node runs in another process or not at all, that
+// is "voter" or "observer", because the directory does not show who leads.
 func (l *Ledger) Role() string {
 	s := l.Status()
 	if s.Config != nil && l.node == nil {
@@ -69,8 +71,8 @@ func (l *Ledger) Role() string {
 	return s.Role.String()
 }
 
-// Failed is closed when the ledger has stopped by itself, because its disk failed; Err says why.
-// It is nil, and never closed, for a ledger that can only be read.
+// Failed returns a channel that is closed when the node has stopped by itself, for example because
+// its disk failed. Err then returns the cause. For a read-only ledger the channel is nil.
 func (l *Ledger) Failed() <-chan struct{} {
 	if l.node == nil {
 		return nil
@@ -86,13 +88,15 @@ func (l *Ledger) Err() error {
 	return l.node.Err()
 }
 
-// Alive returns nil once the node's loop has answered.
+// Alive returns nil once the node's loop has answered a request. It returns ErrReadOnly for a
+// ledger without a node.
 func (l *Ledger) Alive(ctx context.Context) error {
 	if l.node == nil {
 		return ErrReadOnly
 	}
 	answered := make(chan error, 1)
-	go func() { // it ends with the node at the latest
+	// This goroutine ends when the node stops, at the latest.
+	go func() {
 		_, err := l.node.Highest("")
 		answered <- err
 	}()
@@ -104,7 +108,7 @@ func (l *Ledger) Alive(ctx context.Context) error {
 	}
 }
 
-// Watch waits until the node's status is what somebody waits for.
+// Watch waits until the function until returns true for the node's status.
 func (l *Ledger) Watch(ctx context.Context, until func(*cluster.Status) bool) error {
 	if l.node == nil {
 		return l.notWritable()
@@ -117,26 +121,25 @@ func (l *Ledger) Watch(ctx context.Context, until func(*cluster.Status) bool) er
 	})
 }
 
-// StateHash returns the hash of the state with its position. Two nodes at the same position have
-// the same.
+// StateHash returns the position and the hash of the state. Correct nodes have the same hash at the
+// same position.
 func (l *Ledger) StateHash(ctx context.Context) (juno.Pos, juno.Hash, error) {
 	return l.db().StateHash(ctx)
 }
 
-// ProjectedHash is StateHash without waiting for what is executed and cannot be queried yet: a node
-// that has much to do can still say how it is.
+// ProjectedHash is like StateHash, but does not wait for executed entries that are not in the
+// stored state yet. So even a very busy node can report it.
 func (l *Ledger) ProjectedHash(ctx context.Context) (juno.Pos, juno.Hash, error) {
 	return l.db().Projected(ctx)
 }
 
-// DiskBytes returns how much the log, the computed state and the snapshots take on the disk.
+// DiskBytes returns the sizes of the log, the state and the snapshots on the disk.
 func (l *Ledger) DiskBytes() (log, state, snapshots int64) {
 	return filesBytes(l.fsys, l.dir.LogPath()), filesBytes(l.fsys, l.dir.StatePath()),
 		filesBytes(l.fsys, l.dir.SnapshotsPath())
 }
 
-// DiskFreeBytes returns what can still be written to the disk of the directory; -1 if that is not
-// known.
+// DiskFreeBytes returns the free space on the directory's disk, or -1 if that is not known.
 func (l *Ledger) DiskFreeBytes() int64 {
 	free, err := l.fsys.FreeBytes(l.dir.Path)
 	if err != nil {
@@ -145,7 +148,8 @@ func (l *Ledger) DiskFreeBytes() int64 {
 	return free
 }
 
-// filesBytes sums up the files of a directory. What cannot be read takes nothing.
+// filesBytes returns the total size of the files directly in a folder. Files that cannot be
+// examined count as empty.
 func filesBytes(fsys vfs.FS, dir string) int64 {
 	names, err := fsys.List(dir)
 	if err != nil {

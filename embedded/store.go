@@ -20,27 +20,33 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// view is the computed state, and the engine that asks it.
+// view pairs a state with the SQL engine that queries it. Ledger.view is replaced whenever the
+// state is.
 type view struct {
 	state  *db.Ledger
 	engine *sql.Engine
-	// readers counts those who have borrowed the state.
+	// readers counts the long reads that keep a replaced interim state open; see borrow.
 	readers atomic.Int32
-	// repairFailed is why the state, which is damaged, stays. backfill.control guards it.
+	// repairFailed is the error of a failed attempt to replace this damaged state, which is not
+	// repeated. backfill.control guards it.
 	repairFailed error
-	// rebuiltHashes has the entries after which a repair notes the state hash. Likewise.
+	// The keys of rebuiltHashes are the entries after which a rebuild must record the new state's
+	// hash, and the rebuild fills in the values. backfill.control guards it.
 	rebuiltHashes map[juno.Index]juno.Hash
 }
 
+// dbOptions returns the options of the state that serves requests.
 func (l *Ledger) dbOptions() db.Options {
 	o := l.optionsOfWhole()
 	o.Dir = l.statePath()
 	if l.archive != nil && o.Dir == l.interimPath() {
-		o.CacheBytes = max(o.CacheBytes/2, budget.CacheBytesMin) // the backfill has a state, too
+		// The backfill has a second state open, which needs a cache too.
+		o.CacheBytes = max(o.CacheBytes/2, budget.CacheBytesMin)
 	}
 	return o
 }
 
+// optionsOfWhole returns the options of the state in state/.
 func (l *Ledger) optionsOfWhole() db.Options {
 	o := db.Options{
 		Dir: l.wholePath(), Genesis: l.dir.Genesis, Log: l.queryHistory(),
@@ -78,9 +84,9 @@ func (l *Ledger) migrationProgress() juno.Progress {
 	}
 }
 
-// openState opens the computed state. One that is damaged is computed again from the log.
-// One that contradicts the log is not: then entries that were executed are missing from the log,
-// and an operator must know.
+// openState opens the state, and lets it serve. A damaged state is rebuilt from the log. A state
+// that contradicts the log is an error, unless the log is known to have lost its tail: executed
+// entries are then missing from the log, and an operator must know.
 func (l *Ledger) openState() error {
 	l.temporary = newTemporaryFiles(l.fsys, l.temporaryPath())
 	opened, err := l.findState()
@@ -90,11 +96,16 @@ func (l *Ledger) openState() error {
 	return l.serveState(opened)
 }
 
+// findState opens the stored state, or else creates a new one from the genesis, a snapshot or the
+// archive.
 func (l *Ledger) findState() (*db.Ledger, error) {
+	// tiered is true if there is an archive, and no interim state so far.
 	tiered := l.archive != nil && l.dir.StatePath() == l.wholePath()
 	if !tiered && l.reader != nil {
 		l.recallBackfill()
 	}
+	// A reader has no backfill in the background, so it first tries to get the whole history at
+	// once.
 	if tiered && l.reader != nil && l.Dropped() > 0 {
 		opened, err := l.openUpToLog()
 		if err == nil {
@@ -112,6 +123,7 @@ func (l *Ledger) findState() (*db.Ledger, error) {
 	} else if errors.Is(err, db.ErrNoBase) && l.archive != nil {
 		opened, err = l.rebuildFromArchive(err)
 	}
+	// As the last resort, an archive in Options.RepairFrom replaces the missing snapshot.
 	if errors.Is(err, db.ErrNoBase) && l.archive == nil && l.borrowArchive() {
 		opened, err = l.rebuildFromArchive(err)
 	}
@@ -124,7 +136,8 @@ func (l *Ledger) findState() (*db.Ledger, error) {
 	return opened, nil
 }
 
-// show makes a computed state the one that is asked.
+// serveState makes a state the one that serves requests, and owns it from then on, even after an
+// error.
 func (l *Ledger) serveState(opened *db.Ledger) error {
 	v, err := l.newView(opened)
 	if err != nil {
@@ -149,7 +162,9 @@ func (l *Ledger) newView(opened *db.Ledger) (v *view, err error) {
 		Disk:    l.temporary,
 		Settle: func(ctx context.Context, t juno.Millis) error {
 			err := l.awaitTimePassed(ctx, t)
-			if err == nil && l.view.Load() != v { // it lacks the entries that were waited for
+			// The statement runs on a replaced state, which lacks the entries that it has waited
+			// for.
+			if err == nil && l.view.Load() != v {
 				return fmt.Errorf("%w: the state was replaced during the statement", juno.ErrBusy)
 			}
 			return err
@@ -160,7 +175,7 @@ func (l *Ledger) newView(opened *db.Ledger) (v *view, err error) {
 	return v, err
 }
 
-// machine is the ledger as its node sees it where execution is concerned.
+// machine implements cluster.Machine, with which the node executes committed entries.
 type machine struct{ *Ledger }
 
 var (
@@ -175,7 +190,8 @@ func (m machine) Apply(entries []juno.Entry) ([]juno.Result, error) {
 	return m.execute(entries, (*db.Ledger).Apply)
 }
 
-// ApplySome, OverQuota and Lag let the node bound what one client can use.
+// ApplySome implements optional.BoundedMachine, together with OverQuota and Lag. They let the node
+// limit the resources that one client can use.
 func (m machine) ApplySome(entries []juno.Entry) ([]juno.Result, error) {
 	return m.execute(entries, m.applySampling)
 }
@@ -184,9 +200,12 @@ func (m machine) OverQuota(client string) bool { return m.db().OverQuota(client)
 
 func (m machine) Lag() (juno.Index, int) { return m.db().Lag() }
 
-// Due implements optional.DueMachine.
+// Due implements optional.DueMachine. It hides all deadlines until Options.Resume is in the log,
+// and while the guard defers them.
 func (m machine) Due() (juno.Millis, bool) {
-	resuming := m.resuming.Load() // first, because the state must not be older than this
+	// Read resuming first. Otherwise the deadline could come from a state before the resume, and
+	// the flag from after it.
+	resuming := m.resuming.Load()
 	at, pending := m.db().Due()
 	return at, pending && !resuming && !m.guard.DefersDeadlines()
 }
@@ -211,7 +230,7 @@ func (m machine) Find(
 	return index, found, err
 }
 
-// nodeRows shows the members to SQL, as this node sees them.
+// nodeRows returns the members as rows for SQL, as this node sees them.
 func (l *Ledger) nodeRows(ctx context.Context) ([]sql.NodeRow, error) {
 	s := l.Status()
 	at, hash, err := l.db().StateHash(ctx)
@@ -245,7 +264,7 @@ func (l *Ledger) nodeRows(ctx context.Context) ([]sql.NodeRow, error) {
 	return rows, nil
 }
 
-// roleOf returns what another member is, as far as this node can know.
+// roleOf returns the role of another member, as far as this node can know it.
 func roleOf(s *cluster.Status, p *cluster.PeerStatus) string {
 	switch {
 	case !p.Voting:

@@ -12,18 +12,19 @@ import (
 	"juno/vfs"
 )
 
-// temporaryFiles is the directory for what statements sort and group on disk. It is made when the
-// first one needs it.
+// temporaryFiles implements sql.Disk: it has the files in which statements sort and group rows that
+// do not fit into memory. Its folder is created when the first statement needs it.
 type temporaryFiles struct {
-	fsys  vfs.FS
-	dir   string
-	count atomic.Uint64 // of files; their names
+	fsys vfs.FS
+	dir  string
+	// count is the number of files created so far, and gives each file its name.
+	count atomic.Uint64
 }
 
 var _ sql.Disk = (*temporaryFiles)(nil)
 
-// newTemporaryFiles removes what a process left that was killed where open files cannot be removed.
-// What cannot be removed now, because it is in use, is left to the next start.
+// newTemporaryFiles first removes the files that a killed process has left, as happens on systems
+// that cannot remove open files. A file that is still in use is left to the next start.
 func newTemporaryFiles(fsys vfs.FS, dir string) *temporaryFiles {
 	names, err := fsys.List(dir)
 	if err == nil {
@@ -34,8 +35,8 @@ func newTemporaryFiles(fsys vfs.FS, dir string) *temporaryFiles {
 	return &temporaryFiles{fsys: fsys, dir: dir}
 }
 
-// Create implements sql.Disk. The file loses its name at once, so nobody finds it and no crash
-// leaves it. Windows removes no file that is open: there it goes when it is closed.
+// Create implements sql.Disk. It unlinks the file at once, so that nobody finds it and no crash
+// leaves it. Windows cannot remove an open file, so there it is removed when it is closed.
 func (t *temporaryFiles) Create() (sql.DiskFile, error) {
 	name := filepath.Join(t.dir, strconv.FormatUint(t.count.Add(1), 10))
 	f, err := t.fsys.Create(name)
@@ -53,8 +54,8 @@ func (t *temporaryFiles) Create() (sql.DiskFile, error) {
 	return &namedFile{f, t.fsys}, nil
 }
 
-// FreeBytes implements sql.Disk. Statements leave so much free that no operator is warned of them,
-// and the ledger can go on for long.
+// FreeBytes implements sql.Disk. It subtracts juno.DiskLowBytes, so that statements neither cause
+// the warning about a low disk nor take the space that the ledger needs.
 func (t *temporaryFiles) FreeBytes() (int64, error) {
 	free, err := t.fsys.FreeBytes(filepath.Dir(t.dir))
 	return free - juno.DiskLowBytes, err

@@ -11,8 +11,9 @@ import (
 	"juno/internal/keys/keyfile"
 )
 
-// refreshKeys gives an updated copy the keys of another directory, because its new entries may have
-// replaced some. It refuses to overwrite a valid key, of which it may have the last file.
+// refreshKeys copies the keys of another directory into an updated copy, because the new entries
+// may have replaced some keys. It refuses to overwrite a valid key with another one, because the
+// copy may have the last file of that key.
 func (l *Ledger) refreshKeys(from *datadir.Directory) error {
 	valid, err := l.validKeys()
 	if err != nil {

@@ -9,8 +9,10 @@ import (
 	"juno/wal"
 )
 
-// replayValidator brings the validator to the end of the log, from the state as it was last made
-// durable. If peers may supply a damaged entry, it stops there and returns its index.
+// replayValidator returns the validator (state.Prefix) for the end of the log. It loads the
+// validator from the state, and appends the later entries to it. If peers is true, other nodes may
+// supply a damaged entry, so it stops at such an entry and returns its index as unread. Otherwise
+// unread is 0.
 func (l *Ledger) replayValidator(peers bool) (_ *state.Prefix, unread juno.Index, _ error) {
 	prefix, err := state.LoadPrefix(l.db().State())
 	if err != nil {
@@ -35,7 +37,8 @@ func (l *Ledger) replayValidator(peers bool) (_ *state.Prefix, unread juno.Index
 	return prefix, 0, nil
 }
 
-// recallBatch shows a validator the beginning of the client batch that its state ends in.
+// recallBatch handles a state that ends inside a client's batch. It passes the earlier entries of
+// that batch to the validator.
 func (l *Ledger) recallBatch(prefix *state.Prefix) error {
 	if prefix.BatchLeft() == 0 {
 		return nil

@@ -9,7 +9,8 @@ import (
 	"juno/db/sql"
 )
 
-// Verify runs all checks over the entries [from, to) of an open ledger; 0 stands for the ends.
+// Verify runs all checks over the entries [from, to) of an open ledger. A from of 0 stands for the
+// first entry of the log, and a to of 0 for its end.
 func (l *Ledger) Verify(
 	ctx context.Context, from, to juno.Index, progress juno.Progress,
 ) ([]juno.Finding, error) {

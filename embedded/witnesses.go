@@ -13,7 +13,8 @@ import (
 	"juno/witness"
 )
 
-// witnessedHistory is the ledger as the tree of its witnesses sees it.
+// witnessedHistory implements witness.History. It provides the chain hashes for the tree that
+// witnesses cosign.
 type witnessedHistory struct{ ledger *Ledger }
 
 // Hashes implements witness.History.
@@ -27,7 +28,7 @@ func (l witnessedHistory) Hashes(lo, hi juno.Index) iter.Seq2[juno.Hash, error] 
 	}
 }
 
-// WitnessKey returns the key that witnesses know this ledger by, where this node asks them.
+// WitnessKey returns the public key by which witnesses know this ledger when this node asks them.
 func (l *Ledger) WitnessKey() (string, error) {
 	public, err := l.dir.NodePublic()
 	if err != nil {
@@ -40,11 +41,12 @@ func (l *Ledger) WitnessKey() (string, error) {
 	return k.String(), nil
 }
 
-// ErrNoWitnesses: the settings name no witness.
+// ErrNoWitnesses is returned by AskWitnesses if the settings name no witness.
 var ErrNoWitnesses = errors.New("no witness is named: add a line witnesses = KEY URL to juno.conf")
 
-// AskWitnesses has the witnesses of the settings cosign everything that is final now. It adds no
-// entry, and no command waits for it. What each of them said is in its answer.
+// AskWitnesses asks the witnesses in the settings to cosign the history up to the head, and returns
+// the answer of each. It adds no entry, and no command waits for it. It needs the key of a current
+// voter.
 func (l *Ledger) AskWitnesses(ctx context.Context) ([]witness.Answer, error) {
 	if len(l.settings.Witnesses) == 0 {
 		return nil, ErrNoWitnesses
@@ -88,17 +90,18 @@ func (l *Ledger) recordWitnessRound(answers []witness.Answer, size juno.Index) {
 }
 
 const (
-	// witnessPause is the least time between two questions to the witnesses. A receipt can show
-	// what they have seen about as late.
+	// witnessPause is the least time between two rounds of requests to the witnesses. So a receipt
+	// can include their cosignatures about that long after its entry.
 	witnessPause = 10 * time.Second
-	// witnessRetry is how long a witness that did not answer is left alone, if there are no new
+	// witnessRetry is the further delay before a failed round is repeated, if there are no new
 	// entries.
 	witnessRetry = time.Minute
 )
 
-// KeepWitnessed asks the witnesses of the settings whenever there are new entries, until ctx ends.
-// tell hears how each of them answers first, and then when that changes; that another node of a
-// cluster is ahead is no news. Without witnesses in the settings it returns at once.
+// KeepWitnessed asks the witnesses in the settings whenever there are new entries, until ctx ends.
+// It calls notify with the first answer of each witness, and again whenever its kind of answer
+// changes. In a cluster it does not report a witness that is ahead, because other nodes ask it too.
+// Without witnesses in the settings it returns at once.
 func (l *Ledger) KeepWitnessed(ctx context.Context, notify func(witness.Answer)) {
 	if len(l.settings.Witnesses) == 0 {
 		return
@@ -106,10 +109,12 @@ func (l *Ledger) KeepWitnessed(ctx context.Context, notify func(witness.Answer))
 	reported := make(map[string]string)
 	report := func(a witness.Answer) {
 		text := fmt.Sprint(a.Err, a.Forgot)
-		if errors.Is(a.Err, witness.ErrAhead) { // the numbers change all the time
+		// The numbers in this error change all the time, so they are not compared.
+		if errors.Is(a.Err, witness.ErrAhead) {
 			text = witness.ErrAhead.Error()
 			if !l.alone() {
-				return // another node asks, too
+				// Another node has asked this witness first.
+				return
 			}
 		}
 		if reported[a.Witness] != text {

@@ -17,25 +17,28 @@ import (
 	"golang.org/x/time/rate"
 )
 
-// partBytes is how much of a file is sent in one request, and held in memory for it. Ten thousand
-// parts make a file, so this allows 160 GB.
+// partBytes is how much of a file is sent in one request, and held in memory for it. S3 allows ten
+// thousand parts for a file, so this allows 160 GB.
 const partBytes = 16 << 20
 
-// bucket is a store behind the protocol of S3.
+// bucket is a Store in a bucket of a server that speaks the S3 protocol.
 type bucket struct {
 	client       *minio.Client
 	name, prefix string
-	pace         *rate.Limiter // of what is sent
-	credentials  *awsCredentials
-	stalls       *stallDetector
-	hasPath      bool          // the endpoint has one
-	pause        time.Duration // the first between two attempts
+	// pace limits the bytes that are sent each second; see Limit.
+	pace        *rate.Limiter
+	credentials *awsCredentials
+	stalls      *stallDetector
+	// hasPath is true if the endpoint's URL has a path, which prefixed adds to each request.
+	hasPath bool
+	// pause is the first pause between two attempts in retry.
+	pause time.Duration
 	// unconditional is set once the server has said that it does not implement If-None-Match.
 	unconditional atomic.Bool
 }
 
-// openBucket reads "BUCKET/PREFIX". Endpoint, region and credentials come from the environment and
-// the files that the tools of AWS read.
+// openBucket opens the store at the address "BUCKET/PREFIX". The endpoint, region and credentials
+// come from the environment variables and files that AWS's own tools read.
 func openBucket(address string) (*bucket, error) {
 	name, prefix, _ := strings.Cut(address, "/")
 	if prefix = strings.Trim(prefix, "/"); name == "" || prefix != "" && !fs.ValidPath(prefix) {
@@ -76,7 +79,8 @@ func openBucket(address string) (*bucket, error) {
 // String implements Store.
 func (b *bucket) String() string { return bucketScheme + path.Join(b.name, b.prefix) }
 
-// explain says which object an error is about.
+// explain adds the object's address to an error. It also translates S3's errors for a missing, an
+// existing and a cold object, and adds a hint if an anonymous request was refused.
 func (b *bucket) explain(name string, err error) error {
 	if err == nil {
 		return nil
@@ -96,7 +100,8 @@ func (b *bucket) explain(name string, err error) error {
 	return fmt.Errorf("%s/%s: %w", b, name, err)
 }
 
-// coldError is an object in a storage class such as Glacier, which lists it and does not return it.
+// coldError is the error for an object in a storage class such as Glacier, which is listed but
+// cannot be read.
 type coldError struct{}
 
 // Error implements error.
@@ -107,7 +112,8 @@ func (coldError) Error() string {
 // Cold lets a reader tell such a file from a store that has failed.
 func (coldError) Cold() {}
 
-// Create implements Store. The object is there when all its parts have been sent.
+// Create implements Store. It uploads in parts while the caller writes. The object appears when
+// Commit has sent the last part.
 func (b *bucket) Create(ctx context.Context, name string) (Writer, error) {
 	if err := checkName(name); err != nil {
 		return nil, err
@@ -116,12 +122,14 @@ func (b *bucket) Create(ctx context.Context, name string) (Writer, error) {
 	w := &objectWriter{PipeWriter: in, done: make(chan error, 1)}
 	go func() {
 		err := b.put(ctx, name, out, -1, minio.PutObjectOptions{PartSize: partBytes})
-		_ = out.CloseWithError(err) // so that Write fails, too
+		// If the upload has failed, Write must fail too instead of blocking.
+		_ = out.CloseWithError(err)
 		w.done <- err
 	}()
 	return w, nil
 }
 
+// put uploads an object of size bytes, or of an unknown size if that is -1.
 func (b *bucket) put(
 	ctx context.Context, name string, from io.Reader, size int64, o minio.PutObjectOptions,
 ) error {
@@ -133,8 +141,8 @@ func (b *bucket) put(
 	return b.explain(name, err)
 }
 
-// CreateNew implements Store. Servers compare names for objects that come in one piece, so the
-// bytes are kept until they are all there. One piece has at most 5 GB.
+// CreateNew implements Store. Servers support conditional writes for objects that are uploaded in
+// one request, so the bytes are spooled until Commit. Such an object has at most 5 GB.
 func (b *bucket) CreateNew(ctx context.Context, name string) (Writer, error) {
 	if err := checkName(name); err != nil {
 		return nil, err
@@ -159,7 +167,7 @@ func (w *newObject) Commit() error {
 // Abort implements Writer.
 func (w *newObject) Abort() { _ = w.Close() }
 
-// Open implements Store.
+// Open implements Store. It downloads the whole object, so that all reads see the same version.
 func (b *bucket) Open(ctx context.Context, name string, bytesMax int64) (Reader, error) {
 	if err := checkName(name); err != nil {
 		return nil, err
@@ -184,10 +192,11 @@ func (b *bucket) Remove(ctx context.Context, name string) error {
 		minio.RemoveObjectOptions{}))
 }
 
-// objectWriter hands the bytes of an object to the request that carries them.
+// objectWriter pipes the bytes of an object to the goroutine that uploads them.
 type objectWriter struct {
 	*io.PipeWriter
-	done  chan error // of the request
+	// done receives the result of the upload.
+	done  chan error
 	ended bool
 }
 

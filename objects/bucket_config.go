@@ -33,7 +33,7 @@ const (
 	anonymousFor = time.Minute
 )
 
-// settings is what AWS's environment variables and shared files say about S3.
+// settings has the S3 configuration from AWS's environment variables and shared files.
 type settings struct {
 	aws.Config
 	endpoint *url.URL
@@ -57,8 +57,10 @@ func loadSettings(ctx context.Context) (s settings, err error) {
 		}
 	}
 	endpoint, fromEnv := configuredEndpoint(ctx, &s.Config, env)
-	// A profile's region need not be this bucket's. Amazon names the right one within its main
-	// partition, and a server that the environment describes fully has no relation to the profile.
+	// The region of a profile need not be this bucket's. So the server is asked for the region in
+	// two cases, unless the environment names one. Amazon reports the right one within its main
+	// partition. And a server whose endpoint and keys are both in the environment has nothing to do
+	// with the profile.
 	if env.Region == "" && (endpoint == "" && inMainPartition(s.region) ||
 		fromEnv && env.Credentials.HasKeys()) {
 		s.region = ""
@@ -72,8 +74,8 @@ func loadSettings(ctx context.Context) (s settings, err error) {
 	return s, nil
 }
 
-// configuredEndpoint applies AWS's order of precedence: the environment before the profile, and in
-// each the endpoint of S3 before that of all services.
+// configuredEndpoint applies AWS's order of precedence: the environment comes before the profile,
+// and in each the endpoint for S3 comes before the endpoint for all services.
 func configuredEndpoint(
 	ctx context.Context, c *aws.Config, env config.EnvConfig,
 ) (endpoint string, fromEnv bool) {
@@ -112,10 +114,13 @@ func (s *settings) roots() *x509.CertPool {
 type awsCredentials struct {
 	source aws.CredentialsProvider // caches and renews them
 
-	mu      sync.Mutex
-	signed  bool      // source has given credentials before
-	missing error     // why requests are anonymous
-	until   time.Time // when to look again
+	mu sync.Mutex
+	// signed is true once source has given credentials.
+	signed bool
+	// missing is the reason why requests are anonymous, or nil. They stay so without asking source
+	// again before the time until.
+	missing error
+	until   time.Time
 }
 
 // RetrieveWithCredContext implements credentials.Provider.

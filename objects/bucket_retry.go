@@ -14,8 +14,8 @@ import (
 	"github.com/minio/minio-go/v7"
 )
 
-// The client retries a request that gets no response or a transient error. This file handles what
-// it does not: a response that breaks off, and the outcomes of conditional writes.
+// The minio client retries a request that gets no response or a transient error. This file handles
+// the remaining cases: a response that breaks off, and the outcomes of conditional writes.
 
 const (
 	// triesMax is how many attempts in a row may fail without progress, as in the client.
@@ -24,7 +24,8 @@ const (
 	pauseMin = 100 * time.Millisecond
 )
 
-// retry repeats do while it says so, with exponential backoff.
+// retry calls do, with exponential backoff, as long as it returns an error and again is true, or
+// until ctx ends.
 func (b *bucket) retry(ctx context.Context, do func() (again bool, err error)) error {
 	schedule := backoff.NewExponentialBackOff()
 	schedule.InitialInterval, schedule.MaxInterval = b.pause, 10*b.pause
@@ -59,6 +60,7 @@ func (b *bucket) putNew(ctx context.Context, name string, from io.ReaderAt, size
 			return true, err
 		}
 		tries++
+		// A conflict means that another conditional write of the object was in progress.
 		return r.StatusCode == http.StatusConflict && tries < triesMax, err
 	})
 }
@@ -75,15 +77,18 @@ func (b *bucket) absent(ctx context.Context, name string) error {
 	return err
 }
 
-// download is the state of one object's transfer to a file.
+// download is the state of one object's transfer into a spool.
 type download struct {
 	to       *spool
 	bytesMax int64
-	size     int64  // bytes in the file
-	etag     string // of the version that they belong to
+	// size is the number of bytes received so far, and etag is the version of the object that they
+	// belong to.
+	size int64
+	etag string
 }
 
-// download copies an object, or bytesMax+1 bytes of it, to a file and returns their number.
+// download copies an object into a spool, and returns the number of bytes. It stops after
+// bytesMax+1 bytes, which shows that the object is too long.
 func (b *bucket) download(
 	ctx context.Context, name string, to *spool, bytesMax int64,
 ) (int64, error) {
@@ -128,5 +133,7 @@ func (d *download) resume(ctx context.Context, b *bucket, name string) (again bo
 	d.to.size = start
 	n, err := io.Copy(d.to, io.LimitReader(from, d.bytesMax-start+1))
 	d.size += n
-	return err != nil && !errors.As(err, new(*fs.PathError)), err // a full disk is final
+	// A broken connection is worth another attempt, but an error of the spool's file, such as a
+	// full disk, is not.
+	return err != nil && !errors.As(err, new(*fs.PathError)), err
 }

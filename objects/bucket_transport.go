@@ -23,7 +23,8 @@ const (
 
 var errStalled = errors.New("the connection has stalled")
 
-// watched ends requests that make no progress.
+// stallDetector is an http.RoundTripper that cancels a request once it has made no progress for the
+// duration idle.
 type stallDetector struct {
 	http.RoundTripper
 	idle time.Duration
@@ -64,7 +65,8 @@ func (w *stallDetector) RoundTrip(r *http.Request) (*http.Response, error) {
 		},
 	}
 	if r.URL.Query().Has("list-type") {
-		// The client retries a request that fails here, but not one whose body fails later.
+		// Read a page of a listing here, because the client retries a request that fails in
+		// RoundTrip, but not one whose body fails later.
 		defer response.Body.Close()
 		page, err := io.ReadAll(http.MaxBytesReader(nil, response.Body, pageBytesMax))
 		if err != nil {
@@ -84,8 +86,9 @@ type body struct {
 func (b body) Read(to []byte) (int, error) { return b.read(to) }
 func (b body) Close() error                { return b.close() }
 
-// prefixed puts the path of an endpoint, which the client does not support, before that of every
-// request. The signature covers the path, so it signs again.
+// prefixed is an http.RoundTripper for an endpoint whose URL has a path, which the minio client
+// does not support. It puts that path before the path of every request. The signature covers the
+// path, so it signs the request again.
 type prefixed struct {
 	http.RoundTripper
 	endpoint    *url.URL
@@ -97,7 +100,7 @@ func (p *prefixed) RoundTrip(r *http.Request) (*http.Response, error) {
 	r = r.Clone(r.Context())
 	r.URL.RawPath = strings.TrimRight(p.endpoint.EscapedPath(), "/") + r.URL.EscapedPath()
 	r.URL.Path = strings.TrimRight(p.endpoint.Path, "/") + r.URL.Path
-	// … Credential=KEY/DATE/REGION/s3/aws4_request, …
+	// The header of a signed request contains "Credential=KEY/DATE/REGION/s3/aws4_request".
 	if scope, _, signed := strings.Cut(r.Header.Get("Authorization"), "/s3/aws4_request"); signed {
 		c, err := p.credentials.Retrieve()
 		if err != nil {

@@ -23,14 +23,15 @@ const (
 	partSuffix = ".part"
 )
 
-// directory is a store in a file system.
+// directory is a Store in a folder of a file system.
 type directory struct {
 	fsys vfs.FS
 	path string
 	lock *dirLock
 }
 
-// dirLock keeps other processes from writing while there are writers here.
+// dirLock holds the lock on a directory as long as this store has unfinished Writers, so that no
+// other process writes there meanwhile.
 type dirLock struct {
 	mu      sync.Mutex
 	writers int
@@ -64,7 +65,8 @@ func (l *dirLock) release() {
 // String implements Store.
 func (d *directory) String() string { return d.path }
 
-// file returns the path of a name, for a call that is about to use it.
+// file checks a name, and returns its path. call names the operation for package storefault, with
+// which tests make it fail.
 func (d *directory) file(call, name string) (string, error) {
 	if err := checkName(name); err != nil {
 		return "", err
@@ -82,7 +84,8 @@ func (d *directory) CreateNew(_ context.Context, name string) (Writer, error) {
 	return d.create(name, true)
 }
 
-// create begins a file. The bytes are in .NAME.part until they are all there.
+// create begins a file, whose bytes go to .NAME.part until Commit. If exclusive is true, Commit
+// fails if the name exists.
 func (d *directory) create(name string, exclusive bool) (_ Writer, err error) {
 	path, err := d.file("create", name)
 	if err != nil {
@@ -100,7 +103,7 @@ func (d *directory) create(name string, exclusive bool) (_ Writer, err error) {
 		return nil, err
 	}
 	part := filepath.Join(filepath.Dir(path), partPrefix+filepath.Base(path)+partSuffix)
-	// A stopped process may have left it; earlier releases did so without the dot.
+	// A stopped process may have left a partial file. Earlier releases named it without the dot.
 	for _, left := range []string{part, path + partSuffix} {
 		if err := d.fsys.Remove(left); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return nil, err
@@ -149,15 +152,17 @@ func (d *directory) Remove(_ context.Context, name string) error {
 // fileWriter writes a file under another name, until Commit.
 type fileWriter struct {
 	*bufio.Writer
-	fsys      vfs.FS
-	file      vfs.File
-	path      string
-	exclusive bool // the name must not be taken
+	fsys vfs.FS
+	file vfs.File
+	path string
+	// exclusive is true if the name must not exist yet.
+	exclusive bool
 	lock      *dirLock
 	ended     bool
 }
 
-// Commit implements Writer. A crash before the rename leaves the file before.
+// Commit implements Writer. After a crash before the rename, the name still has its old file, or
+// none.
 func (w *fileWriter) Commit() error {
 	w.ended = true
 	defer w.lock.release()
@@ -178,13 +183,16 @@ func (w *fileWriter) Commit() error {
 		return errors.Join(err, w.fsys.Remove(w.file.Name()))
 	}
 	err = w.fsys.SyncDir(filepath.Dir(w.path))
-	if err != nil && w.exclusive { // or the next round would find it, and take it for durable
+	// Remove a new file whose name could not be synced. Otherwise a retry would find it, and take
+	// it for durable.
+	if err != nil && w.exclusive {
 		err = errors.Join(err, w.fsys.Remove(w.path))
 	}
 	return err
 }
 
-// Abort implements Writer. What cannot be removed is when the name is written again.
+// Abort implements Writer. A partial file that cannot be removed now is removed when the name is
+// written again.
 func (w *fileWriter) Abort() {
 	if !w.ended {
 		w.ended = true

@@ -24,13 +24,13 @@ func (b *bucket) List(ctx context.Context) ([]string, error) { return b.ListAfte
 // List implements Store.
 func (d *directory) List(ctx context.Context) ([]string, error) { return d.ListAfter(ctx, "", "") }
 
-// ListAfter returns the sorted names of the files below a folder that sort after a name. It is not
-// part of Store: callers test for it.
+// ListAfter returns the sorted names of the files below a folder that sort after the name after. It
+// is not part of Store, so callers look for it with a type assertion.
 func (b *bucket) ListAfter(ctx context.Context, folder, after string) ([]string, error) {
 	return collect(ctx, b.Scan, folder, after)
 }
 
-// ListAfter is that of a bucket.
+// ListAfter is like bucket.ListAfter.
 func (d *directory) ListAfter(ctx context.Context, folder, after string) ([]string, error) {
 	return collect(ctx, d.Scan, folder, after)
 }
@@ -52,7 +52,8 @@ func collect(ctx context.Context, scan scanFunc, folder, after string) (all []st
 	return all, nil
 }
 
-// Scan is ListAfter that requests no further page once visit returns false.
+// Scan calls visit for the names that ListAfter would return. It requests no further page once
+// visit returns false.
 func (b *bucket) Scan(ctx context.Context, folder, after string, visit func(string) bool) error {
 	root := strings.TrimPrefix(b.prefix+"/", "/")
 	o := minio.ListObjectsOptions{Prefix: root, Recursive: true}
@@ -74,7 +75,7 @@ func (b *bucket) Scan(ctx context.Context, folder, after string, visit func(stri
 	return ctx.Err()
 }
 
-// Scan is that of a bucket.
+// Scan is like bucket.Scan.
 func (d *directory) Scan(ctx context.Context, folder, after string, visit func(string) bool) error {
 	if err := storefault.Before(d.path, "list", after); err != nil {
 		return err
@@ -86,6 +87,8 @@ func (d *directory) Scan(ctx context.Context, folder, after string, visit func(s
 	return err
 }
 
+// walk calls visit for the files below dir whose names sort after the name after, except partial
+// files. It returns fs.SkipAll if visit has returned false.
 func (d *directory) walk(ctx context.Context, dir, after string, visit func(string) bool) error {
 	names, err := d.namesAfter(ctx, dir, after)
 	for _, name := range names {
@@ -104,8 +107,9 @@ func (d *directory) walk(ctx context.Context, dir, after string, visit func(stri
 	return err
 }
 
-// namesAfter returns the sorted names in a folder that sort after a name, or may lead to such. A
-// file system lists in no order, so it reads all names, but keeps and sorts only those.
+// namesAfter returns the sorted names in a folder, without those that sort before after together
+// with everything below them. A file system lists in no order, so it reads all names, but keeps and
+// sorts only these.
 func (d *directory) namesAfter(ctx context.Context, dir, after string) (all []string, err error) {
 	first := ""
 	if rest, inside := strings.CutPrefix(after, dir+"/"); inside {
@@ -113,7 +117,8 @@ func (d *directory) namesAfter(ctx context.Context, dir, after string) (all []st
 	} else if dir == "" {
 		first = after
 	}
-	earlier := func(name string) bool { // and so is everything below it
+	// earlier reports whether a name, and every path below it, sorts before first.
+	earlier := func(name string) bool {
 		rest, leads := strings.CutPrefix(first, name)
 		return name < first && (!leads || rest[0] > '/')
 	}
@@ -122,7 +127,8 @@ func (d *directory) namesAfter(ctx context.Context, dir, after string) (all []st
 		all, err = d.fsys.List(folder)
 		return slices.Sorted(slices.Values(slices.DeleteFunc(all, earlier))), err
 	}
-	f, err := os.Open(folder + string(filepath.Separator)) // which does not wait for a pipe
+	// With the separator, opening a named pipe fails instead of blocking.
+	f, err := os.Open(folder + string(filepath.Separator))
 	if err != nil {
 		return nil, err
 	}

@@ -1,24 +1,27 @@
-// Package objects keeps files by name where other programs and other organisations can read them:
-// in a directory, or in a bucket that speaks S3.
+// Package objects stores files by name where other programs and other organisations can read them:
+// in a directory, or in an S3 bucket. Archives and datasets use it.
 //
 //	store, err := objects.Open("s3://books/2026", vfs.OS{})
 //	out, err := store.Create(ctx, "transfers/000000000001.parquet")
 //	… out.Write …
 //	err = out.Commit()
 //
+// A [Store] is one such directory or bucket prefix. This file has the interfaces, and directory.go
+// and bucket.go have the two implementations.
+//
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
 //
 // # Guarantees
 //
-// A name has a whole file or none: readers see the file before or the one after, never a part. When
-// Commit has returned, the file is durable. What is read is the file as a whole, so that its hash
-// and its content are of the same bytes.
+// Writes are atomic: a reader sees the old file or the new one, never a part. When Commit has
+// returned, the file is durable. A [Reader] shows one version of its file, so that a hash and the
+// contents that are read later are from the same bytes.
 //
 // # What it does not do
 //
-// In a bucket two processes that write the same name are not kept apart; the last one wins. A
-// directory lets one process write at a time; the others get a vfs.LockedError.
+// In a bucket, Create does not exclude another process that writes the same name; the last one
+// wins. A directory lets one process write at a time, and the others get a vfs.LockedError.
 package objects
 
 import (
@@ -31,16 +34,17 @@ import (
 	"juno/vfs"
 )
 
-// Store has files under names such as "transfers/000000000001.parquet", with slashes everywhere.
+// Store has files under names such as "transfers/000000000001.parquet". Names use slashes on every
+// system.
 type Store interface {
-	// Create begins a file. It takes the place of one that has the name when it is committed.
+	// Create begins a file. When it is committed, it replaces any file with that name.
 	Create(ctx context.Context, name string) (Writer, error)
-	// CreateNew is Create for a file that must not be there yet: then Commit fails with
-	// fs.ErrExist.
+	// CreateNew is like Create, but Commit fails with fs.ErrExist if the name exists.
 	CreateNew(ctx context.Context, name string) (Writer, error)
-	// Open returns a file, or fs.ErrNotExist. One that is longer than bytesMax is an error.
+	// Open opens a file, or returns fs.ErrNotExist. A file that is longer than bytesMax is an
+	// error.
 	Open(ctx context.Context, name string, bytesMax int64) (Reader, error)
-	// Remove removes a file; nil if there is none.
+	// Remove removes a file. A missing file is no error.
 	Remove(ctx context.Context, name string) error
 	// List returns the names of all files, sorted.
 	List(ctx context.Context) ([]string, error)
@@ -57,7 +61,7 @@ type Writer interface {
 	Abort()
 }
 
-// Reader has the bytes of one file.
+// Reader reads one version of a file.
 type Reader interface {
 	io.ReaderAt
 	io.Closer
@@ -65,7 +69,7 @@ type Reader interface {
 	Size() (int64, error)
 }
 
-// ReadFile returns the bytes of a file, as Store.Open gives them.
+// ReadFile returns the contents of a file. Its errors are like Store.Open's.
 func ReadFile(ctx context.Context, s Store, name string, bytesMax int64) ([]byte, error) {
 	r, err := s.Open(ctx, name, bytesMax)
 	if err != nil {
@@ -79,7 +83,7 @@ func ReadFile(ctx context.Context, s Store, name string, bytesMax int64) ([]byte
 	return io.ReadAll(io.NewSectionReader(r, 0, size))
 }
 
-// WriteFile makes a file hold exactly data. It takes the place of one that has the name.
+// WriteFile creates or replaces a file with the contents data.
 func WriteFile(ctx context.Context, s Store, name string, data []byte) error {
 	w, err := s.Create(ctx, name)
 	if err != nil {
@@ -95,9 +99,8 @@ func WriteFile(ctx context.Context, s Store, name string, data []byte) error {
 // bucketScheme begins the address of a bucket.
 const bucketScheme = "s3://"
 
-// Open returns the store at an address: "s3://BUCKET/PREFIX", or the path of a directory, which is
-// made when the first file is. fsys has the directories, and the copies of files that come from a
-// bucket.
+// Open returns the store at an address: "s3://BUCKET/PREFIX", or the path of a directory in fsys.
+// The directory is created when the first file is written.
 func Open(address string, fsys vfs.FS) (Store, error) {
 	if rest, ok := strings.CutPrefix(address, bucketScheme); ok {
 		return openBucket(rest)
@@ -116,7 +119,7 @@ func checkSize(name string, size, bytesMax int64) error {
 	return nil
 }
 
-// sizeError is a file that is longer than its reader allows.
+// sizeError is the error for a file that is longer than its reader allows.
 type sizeError struct{ error }
 
 // TooLong lets a verifier tell a wrong file from one that could not be read.

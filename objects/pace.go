@@ -8,10 +8,10 @@ import (
 	"golang.org/x/time/rate"
 )
 
-// paceBytes is how much is sent to a bucket at once.
+// paceBytes is the burst size of a bucket's rate limit.
 const paceBytes = 64 << 10
 
-// Limit bounds what is sent to a bucket, in bytes a second. Directories are not limited.
+// Limit limits the rate at which data is sent to a bucket. It does nothing for a directory.
 func Limit(s Store, bytesPerSecond int) {
 	if b, ok := s.(*bucket); ok {
 		b.pace.SetLimit(rate.Limit(bytesPerSecond))

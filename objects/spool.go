@@ -10,10 +10,11 @@ import (
 )
 
 const (
-	// spoolMemoryBytes is how large an object is kept in memory. The files of an archiver that
-	// follows a ledger are far smaller, so a takeover does not depend on TMPDIR.
+	// spoolMemoryBytes is the size up to which an object is kept in memory. The files of an
+	// archiver that follows a ledger are far smaller, so a takeover does not depend on TMPDIR.
 	spoolMemoryBytes = 4 << 20
-	// spoolMemoryMax is that size where TMPDIR is missing, read-only or full.
+	// spoolMemoryMax is the size up to which an object is kept in memory if TMPDIR is missing,
+	// read-only or full.
 	spoolMemoryMax = 256 << 20
 )
 
@@ -38,6 +39,7 @@ func (s *spool) Write(p []byte) (int, error) {
 		return 0, fmt.Errorf("a file of more than %d MiB needs space in TMPDIR: %w",
 			spoolMemoryMax>>20, s.noFile)
 	}
+	// The temporary file has failed, so move its bytes back into memory.
 	if s.file != nil && s.noFile != nil {
 		s.memory = make([]byte, s.size)
 		_, err := s.file.ReadAt(s.memory, 0)
@@ -52,8 +54,8 @@ func (s *spool) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// spill moves the bytes to a temporary file. Its name is gone at once, so that a process that is
-// killed leaves nothing; where the system forbids that, Close removes it.
+// spill moves the bytes to a temporary file. It unlinks the file at once, so that a killed process
+// leaves nothing. On a system that forbids that, Close removes it.
 func (s *spool) spill() (err error) {
 	if s.file, err = os.CreateTemp("", "juno-object-*"); err != nil {
 		return err
