@@ -256,8 +256,8 @@ func (l *Ledger) addBatch(r *juno.Receipt, c *juno.Command) error {
 		}
 		return r.AddBatch(head, payloads)
 	}
-	return errNotHeld(fmt.Sprintf("receipt of entry %d: the head of its batch, request %d of %s, is "+
-		"not held: ", r.Entry.Index, c.Request, c.Key), h.first()-1)
+	return errNotHeld(fmt.Sprintf("receipt of entry %d: the head of its batch, request %d of %s, "+
+		"is not held: ", r.Entry.Index, c.Request, c.Key), h.first()-1)
 }
 
 // notHeld is the error for entries before the snapshot with which the log begins. It wraps a

@@ -64,8 +64,8 @@ func (l *Ledger) explainLog(err error, held juno.Pos) error {
 		return l.advise(err, fmt.Sprintf("%sput the newer log back, or to give up on purpose "+
 			"what is not in this one delete %s and %s", l.tailRemedy(), file, l.dir.StatePath()))
 	case errors.Is(err, wal.ErrCorrupt):
-		otherwise := "put the log back from a copy, and see which entries are lost with: juno verify " +
-			l.dir.Path
+		otherwise := "put the log back from a copy, and see which entries are lost with: " +
+			"juno verify " + l.dir.Path
 		var c *wal.CorruptError
 		if errors.As(err, &c) && c.Remedy() != "" {
 			otherwise = c.Remedy()
