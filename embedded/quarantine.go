@@ -14,10 +14,10 @@ import (
 
 const quarantineName = "quarantine"
 
-// quarantine is told that the node says nothing any more, because its history or its state is
-// contradicted (docs/SPECIFICATION.md, H2). It writes down what an operator needs to find out which
-// of the two sides is wrong, into a folder named after the time. Nothing is repaired: the log and
-// the state stay as they are, and reads say who answers.
+// quarantine implements cluster.Config.Quarantine. The node calls it when other voters contradict
+// its history or its state (docs/SPECIFICATION.md, H2). It writes the details that an operator
+// needs to find out which side is wrong into a folder named after the time. It repairs nothing: the
+// log and the state stay as they are.
 func (l *Ledger) quarantine(reason string) {
 	l.quitting.Go(func() {
 		<-l.started
@@ -40,7 +40,7 @@ func (l *Ledger) newQuarantineFolder() string {
 	return filepath.Join(l.dir.Path, quarantineName, time.Now().UTC().Format("20060102T150405.000"))
 }
 
-// dump writes report.txt, and the records of misbehaviour as they are in the log.
+// dump writes report.txt into dir, and a file for each record of misbehaviour in the log.
 func (l *Ledger) dump(dir, reason string) error {
 	if err := vfs.MkdirAllSync(l.fsys, dir); err != nil {
 		return err

@@ -17,44 +17,56 @@ import (
 )
 
 const (
-	// samplePeriod is the ledger time between two samples of a busy node.
+	// samplePeriod is the ledger time between two samples of a busy node. A sample is a position
+	// with the hash of the state there.
 	samplePeriod juno.Millis = 5000
-	// compareEvery is how often a node sends its samples, and compares those of the voters.
+	// compareEvery is how often a node sends its samples, and compares them with the voters'
+	// samples.
 	compareEvery = 2 * time.Second
 )
 
 // stateCheck exchanges state hashes with the other members (docs/SPECIFICATION.md, H4). It shares
 // the engine's transport, and so works on every engine.
 type stateCheck struct {
-	// quarantine is why the node answers nobody; nil if it does.
+	// quarantine is the reason why the node refuses requests, or nil.
 	quarantine atomic.Pointer[error]
 	// generation counts the changes of quarantine; see health.Verdict.
 	generation atomic.Uint64
-	// incurable says that the rebuilt state is contradicted too.
+	// incurable is true if the voters have contradicted the rebuilt state too.
 	incurable atomic.Bool
-	// checkpoint is a verdict of the consensus that waits for the next comparison.
+	// checkpoint is a verdict from RebuildState, which waits there for the next comparison.
 	checkpoint atomic.Pointer[statecheck.Verdict]
-	// executedTime is that of the newest executed entry. backfill.executing guards it.
+	// executedTime is the time of the newest executed entry. backfill.executing guards it.
 	executedTime juno.Millis
 	// readiness is the other input of the node's verdict, besides the quarantine.
 	readiness readiness
 
+	// mu guards transport, and the contents of samples and received.
 	mu        sync.Mutex
 	transport cluster.Transport
-	samples   statecheck.Table       // nil without a transport
-	received  map[juno.NodeID][]byte // each member's newest frame
+	// samples has the samples of this node and of the voters. It is nil without a transport.
+	samples statecheck.Table
+	// received has the newest frame from each member, not verified yet.
+	received map[juno.NodeID][]byte
 
-	// Owned by the goroutine of watchStates.
-	opened  map[juno.NodeID][]byte // an idle voter repeats its frame, which is verified once
-	applied juno.Index             // at the last comparison
+	// Only the goroutine of watchStates uses the following fields.
+	//
+	// opened has the last verified frame of each voter. An idle voter repeats its frame, which is
+	// then not verified again.
+	opened map[juno.NodeID][]byte
+	// applied is the newest executed entry at the last comparison.
+	applied juno.Index
 	// confirmed is the newest entry after which the voters have confirmed the state in this run.
 	confirmed juno.Index
-	rebuilt   juno.Index // where the newest rejected state ended
+	// rebuilt is the last entry of the newest rejected state. Verdicts from checkpoints up to there
+	// are about that state, and are ignored.
+	rebuilt juno.Index
 	// reported holds the outcomes of a rejected state until they are compared, or is nil.
 	reported *rejection.Outcomes
 }
 
-// tap returns a connector whose engine gets every frame but the state reports.
+// tap wraps a connector so that the check receives the frames with samples, and the engine all
+// other frames.
 func (c *stateCheck) tap(connect cluster.Connector) cluster.Connector {
 	if connect == nil {
 		return nil
@@ -80,8 +92,10 @@ func (c *stateCheck) tap(connect cluster.Connector) cluster.Connector {
 	}
 }
 
-// applySampling is db.Ledger.ApplySome, which also stops before the last period that the entries
-// begin. A node that catches up on years of entries thus takes few samples.
+// applySampling calls db.Ledger.ApplySome, and takes a sample if the first entry begins a new
+// samplePeriod. It stops before the last of the other entries that begins a period, so that the
+// next call takes a sample there. A node that catches up on years of entries thus takes few
+// samples.
 func (l *Ledger) applySampling(s *db.Ledger, entries []juno.Entry) ([]juno.Result, error) {
 	c := &l.check
 	if c.samples == nil || len(entries) == 0 {
@@ -144,6 +158,8 @@ func (l *Ledger) watchStates(ctx context.Context) {
 	}
 }
 
+// sampleIfIdle takes a sample if no entry was executed since the last comparison. An idle ledger
+// begins no new period, so its newest state would otherwise not be compared.
 func (l *Ledger) sampleIfIdle(ctx context.Context) {
 	before := l.check.applied
 	l.check.applied = l.db().Applied()
@@ -156,6 +172,8 @@ func (l *Ledger) sampleIfIdle(ctx context.Context) {
 	}
 }
 
+// sendSamples sends this node's signed samples to all other members. It sends nothing unless the
+// node is a voter, and the engine itself is not in quarantine.
 func (l *Ledger) sendSamples(members *juno.EpochConfig) {
 	c := &l.check
 	c.mu.Lock()

@@ -16,7 +16,8 @@ import (
 // node stores them before, and lists the entries for which a confirmed state has another result.
 
 const (
-	// outcomesLoggedMax bounds the lines of the log. The file outcomesName has all.
+	// outcomesLoggedMax limits the warnings about wrong outcomes. The file outcomesName lists all
+	// of them.
 	outcomesLoggedMax = 100
 	outcomesName      = "outcomes.txt"
 )
@@ -33,7 +34,8 @@ func (l *Ledger) loadOutcomes() {
 // storeOutcomes keeps the results of the current state that the voters have not confirmed. dir is
 // the folder of the quarantine.
 func (l *Ledger) storeOutcomes(dir string) {
-	// The stored outcomes are from the state that the clients saw. This one may be rebuilt already.
+	// Keep the outcomes that are already stored. They are from the state that the clients saw,
+	// whereas the current state may already be rebuilt.
 	if l.check.reported != nil {
 		return
 	}

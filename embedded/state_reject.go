@@ -15,7 +15,7 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// A node whose state the voters contradict answers nobody, and replaces the state as if it were
+// A node whose state the voters contradict refuses requests, and replaces the state as if it were
 // damaged. The quarantine ends when the new state has the voters' hash.
 
 var _ optional.StateRebuilder = (*states)(nil)
@@ -73,7 +73,8 @@ func (l *Ledger) rebuildRejected(ctx context.Context, v *statecheck.Verdict, cau
 // returns the new hash after the disputed entry, or zero if the rebuild has not given it.
 func (l *Ledger) rejectState(ctx context.Context, disputed juno.Index, cause error) juno.Hash {
 	hashes := map[juno.Index]juno.Hash{disputed: {}}
-	l.backfill.control.Lock() // no repair begins before it is known which hashes are wanted
+	// The lock keeps a repair from beginning before rebuiltHashes is set.
+	l.backfill.control.Lock()
 	// A repair that held the lock has replaced the view, so the view is loaded only now.
 	old := l.view.Load()
 	old.state.InternalReject(inside.Key{}, cause)
@@ -83,10 +84,12 @@ func (l *Ledger) rejectState(ctx context.Context, disputed juno.Index, cause err
 	}
 	old.rebuiltHashes = hashes
 	l.backfill.control.Unlock()
-	if l.repairState(old) != nil { // which stops the node
+	// repairState has already stopped the node.
+	if l.repairState(old) != nil {
 		return juno.Hash{}
 	}
 	l.check.rebuilt = old.state.Applied()
+	// This node's samples are from the rejected state.
 	l.check.mu.Lock()
 	delete(l.check.samples, l.id)
 	l.check.mu.Unlock()
@@ -102,7 +105,8 @@ func (l *Ledger) rejectState(ctx context.Context, disputed juno.Index, cause err
 	return hashes[disputed]
 }
 
-// replayNotingHashes brings a new state up to the old one, and fills in old.rebuiltHashes.
+// replayNotingHashes replays the log into the new state s, up to the last entry of the old one. On
+// the way it fills in old.rebuiltHashes.
 func (l *Ledger) replayNotingHashes(s *db.Ledger, old *view) error {
 	for _, index := range slices.Sorted(maps.Keys(old.rebuiltHashes)) {
 		if index < s.Applied() || index > old.state.Applied() {
@@ -151,7 +155,8 @@ func (c *stateCheck) annotate(s cluster.Status) cluster.Status {
 // answerFunc is Options.Answer.
 type answerFunc = func(juno.Term, juno.Pos, []juno.Entry, []juno.Result)
 
-// withhold keeps the results of a contradicted state from being signed.
+// withhold wraps Options.Answer so that it gets no entries or results during a quarantine. The
+// results of a contradicted state are then not signed.
 func (c *stateCheck) withhold(answer answerFunc) answerFunc {
 	if answer == nil {
 		return nil

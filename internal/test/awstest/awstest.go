@@ -1,5 +1,5 @@
-// Package awstest keeps tests away from the AWS settings of whoever runs them, from Amazon, and
-// from instance metadata. Every test that can open an s3:// address uses it.
+// Package awstest keeps tests away from the developer's AWS settings, from Amazon, and from
+// instance metadata. Every test that can open an s3:// address uses it.
 //
 // AWS's loader falls back from the environment to the shared files and then to the machine's role,
 // and without an endpoint requests go to Amazon. So a test that forgets a variable must find a

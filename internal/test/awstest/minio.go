@@ -12,8 +12,8 @@ import (
 	"juno/internal/test/testcluster"
 )
 
-// StartMinIO runs the MinIO in PATH on loopback, with these empty buckets. It contacts no other
-// host.
+// StartMinIO runs the MinIO program from PATH on loopback, and creates the given buckets. The
+// server contacts no other host.
 func StartMinIO(buckets ...string) (address *url.URL, stop func(), err error) {
 	free, err := ports.Free(1)
 	if err != nil {

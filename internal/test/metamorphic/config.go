@@ -10,12 +10,13 @@ import (
 	"juno/embedded"
 )
 
-// Engine runs clusters on another consensus engine than Juno's own.
+// Engine has the functions that run clusters on another consensus engine than Juno's own.
 type Engine struct {
-	// Init prepares the nodes in a new cluster's directory. Each may use the port that is apart
-	// above its address.
+	// Init prepares the nodes in a new cluster's directory. Each node may also use the port whose
+	// number is its own plus apart.
 	Init func(dir string, apart int) error
-	// Join prepares the new directory of a node, with that port.
+	// Join prepares the new directory of a joining node, whose engine listens at the address
+	// listen.
 	Join func(node, listen string) error
 	// Open returns the engine of a node's directory.
 	Open func(node string, g *juno.Genesis) embedded.Engine

@@ -167,8 +167,8 @@ func (w *world) beginReading(d *draw, p probe) *reading {
 	return t
 }
 
-// judge says what is wrong with the outcome of COMMIT, given whether the other command has changed
-// the result of the probe, and has waited for the lock.
+// checkCommit returns what is wrong with the outcome of COMMIT, or "". changed is true if the other
+// command has changed the result of the probe, and waited if it has waited for the lock.
 func (t *reading) judge(e txn.Error, changed, waited bool) string {
 	checksReads := t.level != txn.RepeatableRead
 	switch {

@@ -56,7 +56,8 @@ func surplus(a, b []string) (lines string) {
 // changeColumn matches the columns that are NULL, with a note, while the history is being rebuilt.
 var changeColumn = regexp.MustCompile(`updated_index|updated_at|set_index`)
 
-// commitDay matches the dates after those of a script and before its distant ones.
+// commitDay matches the dates that are later than a script's ordinary dates, and earlier than its
+// distant ones.
 var commitDay = regexp.MustCompile(`20(2[6-9]|[3-8]\d)-\d\d-\d\d`)
 
 // normalize sorts rows, and hides the commit day, because midnight may pass between two runs.

@@ -13,8 +13,9 @@ import (
 	"juno"
 )
 
-// CheckRelease runs n scripts in the vocabulary of a release, under its program and under today's.
-// rules is the newest rules version of the release, or 0 if it is older than rules versions.
+// CheckRelease runs n scripts that use only the commands of a release, with that release's program
+// and with the current one. rules is the newest rules version of the release, or 0 if it is older
+// than rules versions.
 func CheckRelease(t *testing.T, program, released string, rules uint8, n int) {
 	eachSeed(t, consecutive(n), func(t *testing.T, seed uint64) {
 		r := rand.New(rand.NewPCG(seed, uint64(rules)))

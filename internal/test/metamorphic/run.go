@@ -192,8 +192,8 @@ func (w *world) together(f *front, commands []command) []string {
 	return nil
 }
 
-// expect sends statements, and compares their verdict with the model's. The queries among them are
-// those of a transaction, and then the same after its commit.
+// expect sends statements, and compares their verdict with the model's. Any queries among them come
+// twice: inside a transaction, and again after its commit.
 func (w *world) expect(f *front, client string, statements []string, applies bool) {
 	results, err := f.run(w, client, statements)
 	sent := strings.Join(statements, "\n")

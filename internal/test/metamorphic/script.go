@@ -18,7 +18,8 @@ type step struct {
 	setup bool
 	// kill has a real process execute the commands, and kills it when they are acknowledged.
 	kill bool
-	// held has deadlines held during the commands, and that of the first pass before the second.
+	// held makes the ledger hold deadlines during the commands. The deadline of the first command's
+	// pending entry passes before the second command is sent.
 	held bool
 	// undo has the ledger refuse an atomic batch before the commands.
 	undo bool
@@ -42,8 +43,8 @@ type step struct {
 // script is what a run does.
 type script []step
 
-// vocabulary bounds the commands of a script to those of a rules version: first until the upgrade,
-// and last after it.
+// vocabulary limits a script to the commands of a rules version: first until the upgrade, and last
+// after it.
 type vocabulary struct{ first, last uint8 }
 
 // drawScript returns the setup, and about n further steps.
@@ -142,7 +143,7 @@ func (d *draw) command(row bool) command {
 	})].draw(d)
 }
 
-// chequeAmount is that of no row of a statement.
+// chequeAmount differs from the amount of every row of a statement.
 const chequeAmount = 7
 
 func (d *draw) importStep() step {

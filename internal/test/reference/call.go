@@ -22,7 +22,8 @@ func (x *interpreter) newCall(e *tree.Expr) *types.Call {
 	return c
 }
 
-// arguments computes those of a call, and reports whether no NULL makes the call unnecessary.
+// arguments computes the arguments of a call. needed is false if a NULL among them makes the call
+// unnecessary.
 func (x *interpreter) arguments(e *tree.Expr, f *frame) (args []types.Value, needed bool) {
 	for _, a := range e.Args {
 		switch {

@@ -32,7 +32,7 @@ type Engine interface {
 	Query(context.Context, juno.Query) (juno.Rows, error)
 }
 
-// Outcome says how a comparison that found no fault has ended.
+// Outcome describes how a comparison that found no difference has ended.
 type Outcome string
 
 // The outcomes.
@@ -73,9 +73,9 @@ func Check(ctx context.Context, t testing.TB, e Engine, q juno.Query, steps int)
 	return outcome
 }
 
-// Compare is Check, and returns the difference. The rows must have the same signed bytes, apart
-// from the order and choice of ties. Which rows meet an error depends on the plan, so a statement
-// that fails on either executor is not compared.
+// Compare is like Check, but returns the difference as an error. The rows must have the same signed
+// bytes, apart from the order and choice of ties. Which rows meet an error depends on the plan, so
+// a statement that fails on either executor is not compared.
 func Compare(ctx context.Context, e Engine, q juno.Query, steps int) (Outcome, error) {
 	request, err := query.Decode(q)
 	if err != nil {

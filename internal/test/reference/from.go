@@ -9,7 +9,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// rowSteps is the work of keeping a row, and cellSteps that of reading a cell of a table.
+// rowSteps is the work of keeping a row, and cellSteps is the work of reading a cell of a table.
 const rowSteps, cellSteps = 4, 3
 
 // from returns the rows of a FROM, by nested loops in the written order. The conditions that hold

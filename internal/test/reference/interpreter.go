@@ -36,7 +36,7 @@ type cell struct {
 
 type row []cell
 
-// binding is the current row of a source. That of an outer join's missing side is nil.
+// binding is the current row of a source. The row is nil for the missing side of an outer join.
 type binding struct {
 	source *tree.Source
 	row    row

@@ -20,7 +20,7 @@ const (
 	processes = 8
 )
 
-// Scenario is a process, and what must hold whichever of its calls fails.
+// Scenario describes a process, and the checks that must pass whichever of its calls fails.
 type Scenario struct {
 	// Test names the Test function that is the process.
 	Test string

@@ -27,7 +27,8 @@ type Place struct {
 	File        string // relative to the directory, with # for each number
 }
 
-// Fault fails the call at a place that has a number, from 1. The zero Fault fails none.
+// Fault makes one call fail: the call with that Number, counted from 1, among the calls at a Place.
+// The zero Fault fails none.
 type Fault struct {
 	Place
 	Number int
@@ -50,7 +51,7 @@ func (f Fault) String() string {
 	return name
 }
 
-// Outcome is how a process ended.
+// Outcome describes how a process ended.
 type Outcome struct {
 	Fault
 	Injected bool   // the process came to the call of the fault

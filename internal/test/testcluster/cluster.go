@@ -22,7 +22,7 @@ type Driver[N any] struct {
 // Cluster is the nodes of one ledger. They stop when the test ends. Different nodes may be started
 // and stopped concurrently.
 type Cluster[N any] struct {
-	// Paths are the directories, node 1 first. A test may replace that of a stopped node.
+	// Paths are the directories, node 1 first. A test may replace the path of a stopped node.
 	Paths []string
 	// Nodes has nil for a stopped node.
 	Nodes []*N
@@ -53,7 +53,7 @@ func Create(t testing.TB, voters int, o datadir.Options, edits ...Edit) (paths [
 	return paths
 }
 
-// Edit changes how Create makes a node.
+// Edit is an option of Create that changes the description of a node.
 type Edit func(juno.NodeID, *datadir.Place)
 
 // OwnClient gives node 1 the key of a client named client1, and so on.

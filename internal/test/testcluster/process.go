@@ -23,7 +23,8 @@ func Spawn(t testing.TB, cmd *exec.Cmd, log string) (*launch.Process, error) {
 	return p, nil
 }
 
-// Serve is Spawn for a node or a gateway. It returns once that listens, or else ends the test.
+// Serve is like Spawn, for a node or a gateway. It returns once the process listens, or else fails
+// the test.
 func Serve(t testing.TB, cmd *exec.Cmd, log string) *launch.Process {
 	t.Helper()
 	p, err := Spawn(t, cmd, log)

@@ -122,7 +122,7 @@ func Until(event string, done func() bool) error {
 	})
 }
 
-// Await is Until that ends the test if the event does not come.
+// Await is like Until, but fails the test if the condition does not become true.
 func Await(t testing.TB, event string, done func() bool) {
 	t.Helper()
 	if err := Until(event, done); err != nil {

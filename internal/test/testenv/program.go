@@ -14,7 +14,7 @@ import (
 // programsVariable names the directory in which .ci/test has built the programs.
 const programsVariable = "TEST_PROGRAMS"
 
-// Version is the version that the program of Juno reports.
+// Version is the version that the program returned by [Juno] reports.
 const Version = "test"
 
 // Juno returns the path of the juno program of the working tree.

@@ -4,9 +4,9 @@ import (
 	"go/ast"
 )
 
-// Evidence reports code outside the packages of quorums that asks a membership how many voters are
-// a quorum, or how many may be faulty: it would decide by itself what is proven. Tests may ask.
-// Packages of the table that ask are noted in asking.
+// Evidence reports code that asks a membership for its quorum or its number of faulty voters,
+// outside the packages in the table quorums. Such code would decide by itself what is proven. Tests
+// may ask, except in verify/forge. The packages of the table that do ask are added to asking.
 func Evidence(s *Source, asking map[string]bool) []Fault {
 	if s.Test && s.Package != "verify/forge" {
 		return nil

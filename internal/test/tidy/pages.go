@@ -91,7 +91,7 @@ func anchorOf(title string) string {
 	return b.String()
 }
 
-// prose returns the lines of a Markdown text, those of fenced code blocks empty.
+// prose returns the lines of a Markdown text, with empty lines in place of fenced code blocks.
 func prose(text string) []string {
 	lines := strings.Split(text, "\n")
 	fenced := false

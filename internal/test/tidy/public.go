@@ -6,9 +6,9 @@ import (
 	"strings"
 )
 
-// Public reports types of internal packages in what a package offers to programs outside this
-// module: they could not name them. Tests, commands and internal packages offer nothing. A
-// function named Internal… is no offer either, and must take such a type.
+// Public reports types of internal packages in the API that a package offers to programs outside
+// this module, which could not name them. Tests, commands and internal packages have no such API. A
+// function named Internal… is not part of it either, and must take such a type.
 func Public(s *Source) []Fault {
 	if !s.isPublic() {
 		return nil

@@ -284,7 +284,8 @@ var impure = map[string]string{
 	"unsafe":       "use encoding/binary and copies",
 }
 
-// harmless excuses packages below those of impure, with the reason.
+// harmless lists the packages that a pure package may import although impure covers them, with the
+// reason.
 var harmless = map[string]string{
 	"net/netip": "addresses as values: it opens no socket and looks no name up",
 	"sync":      "OnceValue makes a constant when it is first needed; Purity refuses the rest",

@@ -26,8 +26,9 @@ var (
 	documentBefore = regexp.MustCompile(`(?:\.md|RFC \d+|ECMA-\d+|[A-Z]\w*[A-Z]\w*|",)\s+$`)
 )
 
-// References reports what comments and strings of a Go file cite and what is not there: Markdown
-// files, sections and anchors in them, lemmas, and in the packages of the protocol its rules.
+// References reports citations in the comments and strings of a Go file whose target does not
+// exist: Markdown files, their sections and anchors, lemmas, and, in the packages of the protocol,
+// its rules.
 func References(s *Source, pages *Pages) []Fault {
 	if s.Package == "internal/test/tidy" && s.Test {
 		return nil // the snippets of the rules cite what is not there
@@ -76,8 +77,8 @@ func commentText(group *ast.CommentGroup) string {
 	return strings.Join(lines, "\n")
 }
 
-// citations reports Markdown files that a text cites and that are not there, nor what it cites of
-// them, and lemmas that the specification does not have. line is that of the beginning of text.
+// citations reports the Markdown files, the parts of such files, and the lemmas that a text cites
+// and that do not exist. line is the line at which text begins.
 func (p *Pages) citations(file, text string, line int) []Fault {
 	var faults []Fault
 	report := func(at int, what string) {

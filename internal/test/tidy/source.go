@@ -71,7 +71,7 @@ func importPath(spec *ast.ImportSpec) string {
 	return name
 }
 
-// TextFile is a file that people wrote, of any kind.
+// TextFile is one text file of the module, of any kind.
 type TextFile struct {
 	Path string // slash-separated, from the root of the module
 	Text string

@@ -1,11 +1,11 @@
-// Package typist is for tests that a page tells the truth: it types the commands of the page into a
-// shell, and compares what they print with what the page says.
+// Package typist tests the examples of the manual. It types the commands of a page into a shell,
+// and compares their output with the output that the page shows.
 //
-// A session is a fenced block of "console". Lines that begin with "$ " are commands; after each one
-// is what it prints, where "…" stands for anything within a line, and a line of it alone for any
-// lines. "? 1" after that is the exit code, if it is not 0.
+// A session is a fenced block of the language "console". Lines that begin with "$ " are commands.
+// Each is followed by its output, in which "…" stands for any text within a line, and a line with
+// only "…" for any lines. A final line such as "? 1" gives the exit code, if that is not 0.
 //
-// A page for several parties has blocks of "sh" instead, with prompts such as "ann$ " and without
+// A page for several parties has "sh" blocks instead, with prompts such as "ann$ " and without
 // output; see [Turns].
 package typist
 
@@ -125,7 +125,7 @@ func Turns(t *testing.T, page string) (all []Turn) {
 	return all
 }
 
-// pagePorts is how many ports pages have, from 7101 on: those of nodes, of the gateway, and of
+// pagePorts is the number of ports, from 7101 on, that pages use for nodes, the gateway and
 // validators.
 const pagePorts = 110
 

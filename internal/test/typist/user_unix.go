@@ -41,7 +41,8 @@ func NewUser(t *testing.T, id uint32, home, bin string) *User {
 
 var failed = regexp.MustCompile(`--- failed (\d+)\n`)
 
-// Run types a line. code is that of its first command that fails, unless the line handles that.
+// Run types a line. code is the exit code of its first command that fails, unless the line handles
+// that failure.
 func (u *User) Run(line string) (out string, code int) {
 	u.shell.t.Helper()
 	out, code = u.shell.run(line)

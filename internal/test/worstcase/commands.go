@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// Setup returns what a client without privileges sends once, in order, before any command of
-// Families. The ledger needs the currency USD. Every name begins with z.
+// Setup returns the commands that a client without privileges must send once, in order, before any
+// command of Families. The ledger needs the currency USD. Every name begins with z.
 func Setup() []string {
 	texts := []string{
 		module,

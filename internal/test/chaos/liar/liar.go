@@ -13,7 +13,7 @@ import (
 	"juno/cluster/consensus"
 )
 
-// lying puts a liar between a node and its transport.
+// lying puts a byzantineTransport between a node and its real transport.
 func lying(connect cluster.Connector) cluster.Connector {
 	return func(config cluster.TransportConfig) (cluster.Transport, error) {
 		l := &liar{
@@ -43,7 +43,7 @@ const (
 	accusationsAtOnce = 300
 )
 
-// liar is a transport that says other things than it was told to.
+// byzantineTransport is a transport that sends other messages than its node asks it to.
 type liar struct {
 	honest cluster.Transport
 	link   cluster.TransportConfig
@@ -227,8 +227,8 @@ func (l *liar) misbehave() {
 	}
 }
 
-// accuse sends evidence against the liar itself, true and always new: votes for two chains in terms
-// that never were.
+// accuse sends evidence against this node itself, which is valid and always new: votes for two
+// chains in terms that never existed.
 func (l *liar) accuse() {
 	l.mu.Lock()
 	config := l.config

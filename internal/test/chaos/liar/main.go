@@ -1,14 +1,14 @@
-// Command liar runs a node that lies, for package chaos:
+// Command "liar" runs a Byzantine node for package chaos:
 //
 //	liar server --listen HOST:PORT [--honest] DIR
 //
-// Its own core stays honest; what leaves it does not. It signs a second chain where it leads, and
-// votes for chains that nobody has, under its own key. It repeats frames of its own and of others,
-// keeps silent for a while, floods, and sends evidence against itself without end. It counts on
-// standard error what it did.
+// Its consensus core is correct, but the messages that leave it are not. As the leader it signs a
+// second chain, and it votes for chains that nobody has, with its own key. It repeats its own
+// frames and other nodes' frames, keeps silent for a while, floods its peers, and keeps sending
+// evidence against itself. It prints counts of these actions on standard error.
 //
-// With --honest it does not lie. In either case its clock and its disk are as bad as the file
-// DIR.ill says.
+// With --honest it sends only correct messages. In either case its clock and its disk have the
+// faults that the file DIR.ill describes.
 //
 // It runs until SIGINT or SIGTERM, like juno server, and prints the same first line.
 package main

@@ -1,9 +1,9 @@
-// Package remember keeps the answers of pure functions, for tests that ask for the same ones
-// thousands of times. Only source that internal/test/mutate has edited imports it: there a function
-// asks [Answers.Of] first, with all its arguments as byte strings.
+// Package remember caches the results of pure functions, for tests that compute the same ones
+// thousands of times. Only source that internal/test/mutate has edited imports it. There a function
+// first calls [Answers.Of], with all its arguments as byte strings.
 //
-// An answer is found by the SHA-256 of its arguments, so it is always that of the function itself.
-// The newest ones are kept, in bounded memory.
+// A result is looked up by the SHA-256 of the arguments, so it always equals the function's own
+// result. The newest results are kept, in bounded memory.
 package remember
 
 import (
@@ -18,15 +18,15 @@ const answersMax = 1 << 17
 // question is the hash of a function's arguments.
 type question [sha256.Size]byte
 
-// Answers are those of one function of some byte strings. The zero value is empty and ready. It is
-// safe for concurrent use.
+// Answers caches the results of one function of some byte strings. The zero value is empty and
+// ready to use. It is safe for concurrent use.
 type Answers[T any] struct {
 	mu            sync.Mutex
 	recent, older map[question]T
 }
 
-// Of returns what the function answers to the arguments. It calls the function if that is not
-// known, perhaps several times at once.
+// Of returns the function's result for the arguments. It calls the function if the result is not
+// cached, and concurrent callers may each do so.
 func (a *Answers[T]) Of(function func() T, arguments ...[]byte) T {
 	asked := ask(arguments)
 	a.mu.Lock()
@@ -44,7 +44,7 @@ func (a *Answers[T]) Of(function func() T, arguments ...[]byte) T {
 	return answer
 }
 
-// Know tells what the function answers to the arguments.
+// Know stores the function's result for the arguments.
 func (a *Answers[T]) Know(answer T, arguments ...[]byte) {
 	asked := ask(arguments)
 	a.mu.Lock()

@@ -39,8 +39,8 @@ func Marked(pattern string) (map[string]bool, error) {
 	return all, err
 }
 
-// Needed is what TestRules of a package calls: for each rule of the package it runs the other tests
-// without that rule, and wants one to fail.
+// Needed implements the TestRules of a package. For each rule of the package it runs the other
+// tests without that rule, and requires one of them to fail.
 func Needed(t interface {
 	Errorf(format string, args ...any)
 },

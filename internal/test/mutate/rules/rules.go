@@ -1,10 +1,11 @@
-// Package rules removes one rule of the evidence at a time, while a program runs. Only source that
-// internal/test/mutate has edited imports it: there the condition behind which a rule stands,
+// Package rules switches off one verification rule at a time, while a program runs. A rule is a
+// condition that is marked with a comment:
 //
 //	if at != e.Certificate.Pos { // rule: epoch-entry
 //
-// goes through Broken. Production source has the comment and nothing else. A test that wants each
-// rule to be needed calls Needed, or asks Marked.
+// Only source that internal/test/mutate has edited imports this package, and passes each such
+// condition through Broken. Production source has the comment and nothing else. A test that wants
+// to show that each rule is needed calls Needed, or Marked for their names.
 package rules
 
 import (
@@ -21,7 +22,8 @@ var (
 	noted map[string]bool
 )
 
-// Broken returns what a condition says, and false if the rule is removed.
+// Broken returns condition, which is true if the input violates a rule. It returns false if that
+// rule is removed.
 func Broken(rule string, condition bool) bool {
 	if !condition {
 		return false
@@ -38,10 +40,10 @@ func Broken(rule string, condition bool) bool {
 	return off == nil || *off != rule
 }
 
-// Remove takes a rule away, and puts back the one that was taken away before; "" takes none.
+// Remove switches a rule off, and the previously removed one on again. With "", no rule is off.
 func Remove(rule string) { removed.Store(&rule) }
 
-// Note runs f and returns the rules that were broken meanwhile.
+// Note runs f and returns the rules whose conditions were true meanwhile.
 func Note(f func()) map[string]bool {
 	mu.Lock()
 	noted = make(map[string]bool)
