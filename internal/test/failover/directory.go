@@ -229,11 +229,11 @@ func (p protocol) round(d *directory, a archive) ([]upload, error) {
 	if !p.continues(d, view) {
 		// Another copy of this writer, or a standby that took over by a write, may be the one that
 		// the applications use. Only an operator's command may abandon its entries.
-		stranger := func(e entry) bool {
+		fromOtherCopy := func(e entry) bool {
 			stray := e.kind() == strayPayment && !d.known.has(e.writer())
 			return stray || e.writer() == d.writer
 		}
-		spared := hasForeignEntries(view, d.log, stranger) && p.obeys(spareStrangers)
+		spared := hasForeignEntries(view, d.log, fromOtherCopy) && p.obeys(spareOtherCopies)
 		if !d.ordered || spared || !p.obeys(branchOnConflict) {
 			return nil, errDiffers
 		}

@@ -10,7 +10,7 @@ const (
 	rankResumes        rule = "rank resumes"
 	ordersExpire       rule = "orders expire"
 	knowEarlierSelf    rule = "know earlier attempts"
-	spareStrangers     rule = "spare other copies"
+	spareOtherCopies   rule = "spare other copies"
 	updateEndsOrder    rule = "an update ends the order"
 	winnerIsUnfenced   rule = "the winner is not fenced"
 	voidOrderStaysVoid rule = "a void order stays void"

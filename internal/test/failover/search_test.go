@@ -80,7 +80,7 @@ func TestEveryRuleIsNeeded(t *testing.T) {
 		rankResumes:        {bound{payments: 1, takeovers: 2, delays: 1}, onePrimary},
 		ordersExpire:       {bound{takeovers: 2}, promotionStops},
 		knowEarlierSelf:    {bound{takeovers: 2, delays: 1}, onePrimary},
-		spareStrangers:     {bound{takeovers: 1, strays: 1}, noStaleOrder},
+		spareOtherCopies:   {bound{takeovers: 1, strays: 1}, noStaleOrder},
 		updateEndsOrder:    {bound{takeovers: 1}, staysFenced},
 		winnerIsUnfenced:   {bound{takeovers: 2, delays: 1}, onePrimary},
 		voidOrderStaysVoid: {bound{takeovers: 3, delays: 1}, staysFenced},

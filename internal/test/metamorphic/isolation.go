@@ -120,7 +120,7 @@ func (w *world) interleave(d *draw) {
 		disturb()
 	}
 	_, err := t.Commit(w.ctx)
-	if problem := t.judge(errorOf(err), changed, waited || rival == limited); problem != "" {
+	if problem := t.checkCommit(errorOf(err), changed, waited || rival == limited); problem != "" {
 		isolated.failf("%s\n%s at %s, FOR UPDATE %t> %s\n%s\n%s> %s\nCOMMIT: %v", problem, t.client,
 			t.level, t.locks, t.text, t.write.text, rival, other.text, err)
 	}
@@ -169,7 +169,7 @@ func (w *world) beginReading(d *draw, p probe) *reading {
 
 // checkCommit returns what is wrong with the outcome of COMMIT, or "". changed is true if the other
 // command has changed the result of the probe, and waited if it has waited for the lock.
-func (t *reading) judge(e txn.Error, changed, waited bool) string {
+func (t *reading) checkCommit(e txn.Error, changed, waited bool) string {
 	checksReads := t.level != txn.RepeatableRead
 	switch {
 	case changed && t.locks && t.oneKey && len(t.seen) > 0 && !waited:

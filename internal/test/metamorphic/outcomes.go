@@ -143,12 +143,12 @@ func (w *world) goPayer(mode juno.Mode, others int) payer {
 // carryingPayer signs by itself, as a client library does, and has another client carry that.
 func (w *world) carryingPayer() payer {
 	signer := must(w.backend(limited).Signer(limited))
-	carrier, key := w.remotes[operator], must(must(datadir.Open(w.home)).ClientKey(limited))
+	relay, key := w.remotes[operator], must(must(datadir.Open(w.home)).ClientKey(limited))
 	return func(reference string) (told, any) {
 		c := must(submit.Commands([]string{paymentText(limited, reference)}))[0]
 		c.Request = must(signer.Reserve(w.ctx, 1))
-		c.Sign(key, carrier.Genesis().ID())
-		return toldOf(carrier.Carry(w.ctx, c.Payload()))
+		c.Sign(key, relay.Genesis().ID())
+		return toldOf(relay.Carry(w.ctx, c.Payload()))
 	}
 }
 

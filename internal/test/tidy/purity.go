@@ -147,7 +147,7 @@ func (c *purityCheck) lock(id *ast.Ident) {
 
 // float refuses every expression or type name of floating point; see floatFiles.
 func (c *purityCheck) float(e ast.Expr) {
-	if _, excused := floatFiles[c.source.Path]; excused || c.floats[c.source.line(e.Pos())] {
+	if _, exempt := floatFiles[c.source.Path]; exempt || c.floats[c.source.line(e.Pos())] {
 		return
 	}
 	tv, ok := c.info.Types[e]

@@ -50,7 +50,7 @@ func Shape(s *Source, used map[string]bool) []Fault {
 			continue
 		}
 		name := s.Path + " " + fn.Name.Name
-		if _, excused := longFuncs[name]; excused {
+		if _, exempt := longFuncs[name]; exempt {
 			if used != nil {
 				used[name] = true
 			}

@@ -16,7 +16,7 @@ import (
 // lying puts a byzantineTransport between a node and its real transport.
 func lying(connect cluster.Connector) cluster.Connector {
 	return func(config cluster.TransportConfig) (cluster.Transport, error) {
-		l := &liar{
+		l := &byzantineTransport{
 			link: config, config: config.Config, rng: rand.New(rand.NewPCG(1, 1)),
 			stop: make(chan struct{}), done: make(map[string]int),
 		}
@@ -44,7 +44,7 @@ const (
 )
 
 // byzantineTransport is a transport that sends other messages than its node asks it to.
-type liar struct {
+type byzantineTransport struct {
 	honest cluster.Transport
 	link   cluster.TransportConfig
 	stop   chan struct{}
@@ -61,7 +61,7 @@ type liar struct {
 }
 
 // SetMembers implements cluster.Transport.
-func (l *liar) SetMembers(config *juno.EpochConfig) {
+func (l *byzantineTransport) SetMembers(config *juno.EpochConfig) {
 	l.mu.Lock()
 	l.config = config
 	l.mu.Unlock()
@@ -69,14 +69,14 @@ func (l *liar) SetMembers(config *juno.EpochConfig) {
 }
 
 // Close implements cluster.Transport.
-func (l *liar) Close() error {
+func (l *byzantineTransport) Close() error {
 	close(l.stop)
 	l.group.Wait()
 	return l.honest.Close()
 }
 
 // Send implements cluster.Transport.
-func (l *liar) Send(to juno.NodeID, lane cluster.Lane, frame []byte) bool {
+func (l *byzantineTransport) Send(to juno.NodeID, lane cluster.Lane, frame []byte) bool {
 	l.remember(frame)
 	l.mu.Lock()
 	silent := l.silent
@@ -93,7 +93,7 @@ func (l *liar) Send(to juno.NodeID, lane cluster.Lane, frame []byte) bool {
 	return l.honest.Send(to, lane, frame)
 }
 
-func (l *liar) remember(frame []byte) {
+func (l *byzantineTransport) remember(frame []byte) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if len(l.memory) == memoryFrames {
@@ -103,20 +103,20 @@ func (l *liar) remember(frame []byte) {
 	l.memory = append(l.memory, frame)
 }
 
-func (l *liar) draw(n int) int {
+func (l *byzantineTransport) draw(n int) int {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.rng.IntN(n)
 }
 
-func (l *liar) count(what string) {
+func (l *byzantineTransport) count(what string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.done[what]++
 }
 
 // Sign implements consensus.Signer with the node's own key.
-func (l *liar) Sign(kind juno.Kind, body []byte) (juno.KeyID, juno.Signature) {
+func (l *byzantineTransport) Sign(kind juno.Kind, body []byte) (juno.KeyID, juno.Signature) {
 	l.mu.Lock()
 	me, _, _ := l.config.Member(l.link.ID)
 	l.mu.Unlock()
@@ -129,7 +129,7 @@ func (l *liar) Sign(kind juno.Kind, body []byte) (juno.KeyID, juno.Signature) {
 }
 
 // lies returns what else the node says to some in the place of a frame.
-func (l *liar) lies(to juno.NodeID, frame []byte) [][]byte {
+func (l *byzantineTransport) lies(to juno.NodeID, frame []byte) [][]byte {
 	if len(frame) < 2 || frame[0] != frameMessage || l.draw(8) > 0 {
 		return nil
 	}
@@ -151,7 +151,7 @@ func (l *liar) lies(to juno.NodeID, frame []byte) [][]byte {
 }
 
 // secondChain is other entries at the same places: the last one is later by a millisecond.
-func (l *liar) secondChain(m *consensus.Append) [][]byte {
+func (l *byzantineTransport) secondChain(m *consensus.Append) [][]byte {
 	if len(m.Entries) == 0 {
 		return nil
 	}
@@ -171,7 +171,7 @@ func (l *liar) secondChain(m *consensus.Append) [][]byte {
 }
 
 // falseVotes are votes for what nobody has: of the same length, or longer, and prepared, too.
-func (l *liar) falseVotes(m *consensus.Vote) [][]byte {
+func (l *byzantineTransport) falseVotes(m *consensus.Vote) [][]byte {
 	if m.Accepted == nil {
 		return nil
 	}
@@ -191,12 +191,12 @@ func (l *liar) falseVotes(m *consensus.Vote) [][]byte {
 	return all
 }
 
-func (l *liar) signed(m consensus.Message) []byte {
+func (l *byzantineTransport) signed(m consensus.Message) []byte {
 	return append([]byte{frameMessage}, consensus.Encode(consensus.Sign(m, l).Message())...)
 }
 
 // misbehave does by the clock what no frame asks for.
-func (l *liar) misbehave() {
+func (l *byzantineTransport) misbehave() {
 	ticker := time.NewTicker(400 * time.Millisecond)
 	defer ticker.Stop()
 	for {
@@ -229,7 +229,7 @@ func (l *liar) misbehave() {
 
 // accuse sends evidence against this node itself, which is valid and always new: votes for two
 // chains in terms that never existed.
-func (l *liar) accuse() {
+func (l *byzantineTransport) accuse() {
 	l.mu.Lock()
 	config := l.config
 	l.mu.Unlock()
@@ -255,7 +255,7 @@ func (l *liar) accuse() {
 }
 
 // replay sends old frames to everybody, whoever they were of and for, and bytes that are none.
-func (l *liar) replay(n int) {
+func (l *byzantineTransport) replay(n int) {
 	for range n {
 		l.mu.Lock()
 		var frame []byte
