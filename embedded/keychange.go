@@ -128,7 +128,7 @@ func (k keyLedger) Submit(
 	if err != nil {
 		return juno.Outcome{}, err
 	}
-	ticket, err := k.node.Submit(p)
+	ticket, err := k.SubmitProposal(p)
 	if err != nil {
 		return juno.Outcome{}, err
 	}
