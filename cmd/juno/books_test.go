@@ -67,8 +67,7 @@ func TestBooksReturnToTheirTenants(t *testing.T) {
 	s.must(os.RemoveAll(s.path("tenants")))
 
 	s.run("restore", "--books", "monday", "tenants", "--from", "vault")
-	s.run("resume", "--books", "tenants")
-	s.run("archive", "--books", "tenants", "--to", "vault")
+	s.run("promote", "--books", "tenants", "--archive", "vault")
 	restored := s.serve(words[0], words[1:]...)
 	for name, secret := range secrets {
 		own := restored.book(name, secret)

@@ -31,6 +31,7 @@ var promoteVerb = cli.Verb{
 	Help: `  juno promote standby                     catch up, and replace the primary
   juno promote standby --hold-deadlines    the same, and end no pending entry until juno resume
   juno promote books --abandon             undo a mistaken promotion of another directory
+  juno promote --books tenants             every book of a gateway, after juno restore --books
 
 A failover of a ledger of one node takes three commands:
 
@@ -60,8 +61,8 @@ Exit code 0 means that the record is stored, unless a warning of --force says ot
 means that DIR is the writer, and that the record may not be stored: repeat the command. A halt
 stays in force. Release 0.8.0 cannot restore an archive that has a record. See docs/FAILOVER.md.
 `,
-	Args:  "DIR",
-	Setup: setupPromote,
+	Args:  "[DIR]",
+	Setup: forBooks(setupPromote, "abandon"),
 }
 
 // lockPoll is how often a promotion tries the lock of a standby that is being updated.
