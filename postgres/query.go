@@ -109,6 +109,7 @@ func (s *session) once(one juno.Statement) error {
 // extended answers a message of the extended protocol.
 func (s *session) extended(kind byte, body []byte) error {
 	if s.in.refusal != nil {
+		s.numbering.writing = true // nobody has read the message, so it may be a write
 		return s.in.refusal
 	}
 	switch kind {

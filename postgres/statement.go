@@ -78,6 +78,7 @@ func (s *session) read(text string, oids []uint32) (*prepared, error) {
 	}
 	if err != nil {
 		if errors.Is(err, juno.ErrBusy) {
+			s.numbering.writing = true // the statement was not read, so it may be a write
 			return nil, err
 		}
 		s.numbering.writing = dialect.State(err) == dialect.StateSyntax

@@ -1,6 +1,7 @@
 package serve
 
 import (
+	"encoding/base64"
 	"fmt"
 	"os"
 	"os/exec"
@@ -8,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"juno"
 	"juno/internal/test/testenv"
 )
 
@@ -88,6 +90,36 @@ func TestSizeBoundary(t *testing.T) {
 		w.size.mu.Unlock()
 		w.wantHTTP("web", "(now)", want)
 	}
+}
+
+// TestFullLedgerAnswersSignedRetries sends commands that their client has signed.
+func TestFullLedgerAnswersSignedRetries(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, false, "web submit")
+	for _, text := range []string{`CreateCurrency USD 2`, `Open "shop" floor none`, `Open "till"`} {
+		w.wantHTTP("web", text, 200)
+	}
+	key, err := w.ledger.Directory().ClientKey("alice")
+	w.must(err)
+	send := func(request juno.RequestID, reference string, want int) {
+		t.Helper()
+		c := juno.Command{Request: request, Language: juno.LanguageJournal}
+		c.Text = fmt.Sprintf(`Post ref %q debit "shop" 1 USD, credit "till" 1 USD`, reference)
+		c.Sign(key, w.ledger.Directory().Genesis.ID())
+		body := fmt.Sprintf(`{"command":%q}`, base64.StdEncoding.EncodeToString(c.Payload()))
+		got := w.request("web", "/v1/commands", strings.NewReader(body)).StatusCode
+		if got != want {
+			t.Errorf("request %d, reference %s: status %d, want %d", request, reference, got, want)
+		}
+	}
+	send(100, "a", 200)
+	w.size.mu.Lock()
+	w.size.bytesMax = 1
+	w.size.mu.Unlock()
+	send(100, "a", 200)
+	send(101, "a", 200)
+	send(102, "b", 429)
+	w.wantPayments(1)
 }
 
 func TestRetryBoundary(t *testing.T) {

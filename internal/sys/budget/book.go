@@ -61,7 +61,7 @@ func (r *Refusal) Unwrap() error { return juno.ErrBusy }
 func (b *Book) Whose(token string) string {
 	switch {
 	case token == "":
-		return "the server"
+		return "the anonymous user"
 	case b.Name == "":
 		return fmt.Sprintf("token %q", token)
 	}

@@ -241,6 +241,13 @@ func (p *Buffers) refusal(h *Holder) *Refusal {
 				"buffered writes", p.limit>>20),
 		}
 	}
+	if !h.evicted && h.share.Rival() != nil {
+		return &Refusal{
+			Limit: Memory, Hint: "Try again in a moment.",
+			Message: fmt.Sprintf("the server's %d MiB of memory for buffered writes are in use",
+				p.limit>>20),
+		}
+	}
 	return &Refusal{
 		Limit: Memory,
 		Hint:  "Try again when other transactions have ended, or send fewer of them at once.",
