@@ -61,6 +61,8 @@ type stateCheck struct {
 	// rebuilt is the last entry of the newest rejected state. Verdicts from checkpoints up to there
 	// are about that state, and are ignored.
 	rebuilt juno.Index
+	// disputed counts the comparisons with an undecided difference since confirmed has advanced.
+	disputed int
 	// reported holds the outcomes of a rejected state until they are compared, or is nil.
 	reported *rejection.Outcomes
 }
@@ -155,6 +157,7 @@ func (l *Ledger) watchStates(ctx context.Context) {
 		if verdict := l.compareSamples(members); verdict != nil {
 			l.obeyVerdict(ctx, verdict)
 		}
+		l.settleDispute(ctx, members)
 	}
 }
 

@@ -1,9 +1,11 @@
 package embedded
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"juno"
 	"juno/cluster"
@@ -41,6 +43,45 @@ func TestHaltForDifferentStatesNamesItsCause(t *testing.T) {
 			}
 			w.Stop(1)
 			w.Start(1)
+		}
+	})
+}
+
+// Two running voters cannot outvote each other, so each checks its state against its own log.
+func TestOneOfTwoRunningVotersHeals(t *testing.T) {
+	for _, voters := range []int{2, 3} {
+		testcluster.Subtest(t, fmt.Sprint(voters), func(t *testing.T) {
+			w := newTown(t, voters, datadir.Options{})
+			w.submit(1, 3, juno.Single)
+			w.Settle()
+			if voters == 3 {
+				w.Stop(3)
+			}
+			w.alter(2)
+			<-time.After(30 * time.Second)
+			w.submit(2, 1, juno.Single)
+			w.Settle() // It compares the states.
+			if n := w.quarantines(1) + w.quarantines(2); n > 0 {
+				t.Errorf("of %d voters, %d were quarantined", voters, n)
+			}
+		})
+	}
+}
+
+// A faulty program computes the same wrong state again. It must not keep the other voter busy.
+func TestUndecidedDisputeCostsOneRebuild(t *testing.T) {
+	testcluster.Run(t, func(t *testing.T) {
+		w := newTown(t, 2, datadir.Options{})
+		w.Stop(2)
+		w.tune = func(_ juno.NodeID, o *Options) { o.spoil = func(h *juno.Hash) { h[0] ^= 1 } }
+		w.Start(2)
+		for range 6 {
+			w.submit(1, 1, juno.Single)
+			<-time.After(15 * time.Second)
+		}
+		r, err := w.Nodes[0].Report(t.Context())
+		if err != nil || r.Storage.Repaired != 1 || !health.Works(r) {
+			t.Errorf("the right node reports %+v, %v", r, err)
 		}
 	})
 }

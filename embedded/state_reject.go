@@ -36,7 +36,9 @@ func (l *Ledger) obeyVerdict(ctx context.Context, v *statecheck.Verdict) {
 	c, cause := &l.check, v.Err()
 	switch {
 	case cause == nil:
-		c.confirmed = v.Own.Pos.Index
+		if v.Own.Pos.Index != c.confirmed {
+			c.confirmed, c.disputed = v.Own.Pos.Index, 0
+		}
 		l.compareOutcomes()
 		l.endQuarantine()
 	case c.quarantine.Load() != nil: // a second rebuild would give the same state

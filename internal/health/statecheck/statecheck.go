@@ -110,3 +110,28 @@ func (t Table) Compare(node juno.NodeID, c *juno.EpochConfig) *Verdict {
 	}
 	return nil
 }
+
+// Dispute returns the newest sample of a node that another voter has too, if that voter contradicts
+// it and none confirms it. It returns nil unless f is 0: otherwise the other voter may be faulty,
+// and the remaining ones decide.
+func (t Table) Dispute(node juno.NodeID, c *juno.EpochConfig) (dispute *Verdict) {
+	if c.Faulty() > 0 {
+		return nil
+	}
+	for _, own := range slices.Backward(t[node]) {
+		for _, m := range c.Voters {
+			at := slices.IndexFunc(t[m.ID], func(s Sample) bool { return s.Pos == own.Pos })
+			if at < 0 || m.ID == node {
+				continue
+			}
+			if t[m.ID][at].State == own.State {
+				return nil
+			}
+			dispute = &Verdict{own, t[m.ID][at].State, []juno.NodeID{m.ID}}
+		}
+		if dispute != nil {
+			break
+		}
+	}
+	return dispute
+}
