@@ -1,6 +1,7 @@
 # What an operator of a Juno cluster is woken for. Each node is scraped at /metrics of its gateway
 # (juno server DIR --gateway ADDRESS). The gateways of the cluster are in the same job, with the
-# label part="gateway". The series of juno gateway --books have the label book.
+# label part="gateway", and so are standbys (juno restore --follow --metrics ADDRESS), with
+# part="standby". The series of juno gateway --books have the label book.
 # docs/METRICS.md says what to do about each.
 groups:
   - name: juno
@@ -19,7 +20,7 @@ groups:
             max by (job, book) (juno_writable) == 0
             or count by (job, book) (juno_is_voter == 1 and (juno_writable == 0 or juno_voting == 0))
               > max by (job, book) (juno_failures_tolerated)
-            or max by (job, book) (up{job=~"juno.*"}) == 0
+            or max by (job, book) (up{job=~"juno.*", part!="standby"}) == 0
           ) unless max by (job, book) (juno_halted) == 1
         for: 1m
         labels: { severity: page }
@@ -38,7 +39,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not complete writes; its /readyz says why."
       - alert: JunoNodeDown
-        expr: up{job=~"juno.*", part!="gateway"} == 0
+        expr: up{job=~"juno.*", part!~"gateway|standby"} == 0
         for: 5m
         labels: { severity: ticket }
         annotations:
@@ -163,6 +164,23 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.job }} has an archive, but no round has ever succeeded."
+      - alert: JunoStandbyDown
+        expr: up{job=~"juno.*", part="standby"} == 0
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The standby {{ $labels.instance }} does not answer."
+      # The second condition finds a standby whose updates succeed, but from an outdated copy of the
+      # archive. Raise both times if the updates run less often than every five minutes.
+      - alert: JunoStandbyBehind
+        expr: |
+          juno_standby_lag_seconds > 600
+          or juno_standby_index
+            < on (job, book) group_left () max by (job, book) (juno_archived_index offset 10m)
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The standby {{ $labels.instance }} is over ten minutes behind the archive."
       # Raise the threshold if reports take longer than two minutes.
       - alert: JunoQueryLong
         expr: juno_query_oldest_seconds > 120

@@ -25,6 +25,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/serve/standby"
 )
 
 // books is a ledger in this process, with what a gateway wants to know of it.
@@ -441,6 +442,7 @@ func TestWatching(t *testing.T) {
 		&queryCollector{},
 		tokenCollector{},
 		bookCollector{},
+		standby.NewMetrics(),
 	} {
 		c.Describe(all)
 	}

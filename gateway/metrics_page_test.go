@@ -12,6 +12,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"juno"
+	"juno/internal/serve/standby"
 	"juno/internal/test/testenv"
 )
 
@@ -26,6 +27,7 @@ func TestMetricsTable(t *testing.T) {
 	g.options.Postgres = func() juno.PostgresReport { return juno.PostgresReport{} }
 	rows := metricRows(t, newMetrics(g).registry)
 	maps.Copy(rows, metricRows(t, bookCollector{}))
+	maps.Copy(rows, metricRows(t, standby.NewMetrics()))
 	// The metrics of the runtime depend on the system, and the page only names their prefixes.
 	maps.DeleteFunc(rows, func(name string, _ []string) bool {
 		return strings.HasPrefix(name, "go_") || strings.HasPrefix(name, "process_")
@@ -53,6 +55,7 @@ func TestMetricsTable(t *testing.T) {
 	section("Ledger", append(listed(gauges), "juno_build_info", "juno_writable"))
 	section("Witnesses", listed(witnessGauges))
 	section("Archive", append(listed(archiveSettingGauges), listed(archiveGauges)...))
+	section("Standby", collected(standby.NewMetrics()))
 	section("Node", collected(&nodeCollector{}))
 	section("Queries", collected(&queryCollector{}))
 	section("PostgreSQL port", collected(&postgresCollector{}))

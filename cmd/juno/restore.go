@@ -48,7 +48,7 @@ source that is forged, forked or shorter appends nothing, and gives exit code 3.
 is unreachable, incomplete or older than DIR, it warns and tries again. It exits with 0 once juno
 promote or juno resume has made DIR the primary. It exits with 3 if the archive has another history,
 as when DIR has entries that a promotion has abandoned. SOURCE becomes the setting archive of DIR,
-and is refused if that setting names another archive.
+and is refused if that setting names another archive. --metrics serves its lag to Prometheus.
 
 --writer restores the entries that a promotion has abandoned, read-only. juno status prints the id.
 After a fork by a copy that nobody promoted or resumed, it chooses that copy's entries.
@@ -99,13 +99,14 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 	follow := set.Bool("follow", false, "repeat --update from an archive until DIR is promoted")
 	every := set.Duration("every", time.Minute, "pause between the updates of --follow")
 	books := set.Bool("books", false, "restore every book of a backup of juno backup --books")
+	metrics := set.String("metrics", "", "with --follow, serve /metrics at this `host:port`")
 	run := restoreAction(set, &o,
 		func(ctx context.Context, c cli.Console, path string, o restore.Options) error {
 			if *books {
 				return restoreBooks(ctx, c, path, o)
 			}
 			if *follow {
-				return followArchive(ctx, c, path, o, *every)
+				return followArchive(ctx, c, path, o, *every, *metrics)
 			}
 			return runRestore(ctx, c, path, o)
 		})
@@ -117,7 +118,7 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 		if err == nil && *follow {
 			err = checkRestoreFollow(set, o.Import.Update, words[0], *every)
 		} else if err == nil {
-			err = checkFollow(set, false)
+			err = checkSingleRestore(set)
 		}
 		if err != nil {
 			return err

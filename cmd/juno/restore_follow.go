@@ -19,6 +19,7 @@ import (
 	"juno/internal/recovery/salvage"
 	"juno/internal/serve/archiver"
 	"juno/internal/serve/backend"
+	"juno/internal/serve/standby"
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/lineage"
 	"juno/internal/storage/takeover"
@@ -52,7 +53,15 @@ func checkRestoreFollow(set *flag.FlagSet, update bool, source string, every tim
 		return cli.Usagef("SOURCE is the folder of one ledger: for --follow, name the archive " +
 			"above it, and choose the ledger with --ledger")
 	}
-	return nil
+	return refuseEmpty(set, "metrics")
+}
+
+// checkSingleRestore refuses the flags that apply only with --follow.
+func checkSingleRestore(set *flag.FlagSet) error {
+	if givenFlags(set)["metrics"] {
+		return cli.Usagef("--metrics applies only with --follow")
+	}
+	return checkFollow(set, false)
 }
 
 // follower is one run of juno restore --follow, which keeps a standby up to date with an archive.
@@ -60,6 +69,7 @@ type follower struct {
 	c            cli.Console
 	source, path string
 	options      restore.Options
+	metrics      *standby.Metrics
 
 	wasCopy   bool       // the directory had not taken over when the command began
 	current   time.Time  // when the newest successful update began; zero before the first
@@ -73,8 +83,19 @@ type follower struct {
 // ctx ends. Each update takes the directory's lock and releases it, so juno resume can run between.
 func followArchive(
 	ctx context.Context, c cli.Console, path string, o restore.Options, every time.Duration,
+	metricsAddress string,
 ) error {
-	f := &follower{c: c, source: o.Sources[0], path: path, options: o}
+	f := &follower{
+		c: c, source: o.Sources[0], path: path, options: o, metrics: standby.NewMetrics(),
+	}
+	if metricsAddress != "" {
+		url, stop, err := f.metrics.Serve(metricsAddress)
+		if err != nil {
+			return err
+		}
+		defer stop()
+		fmt.Fprintf(c.Out, "the metrics of %s are served at %s\n", path, url)
+	}
 	f.wasCopy = !f.hasTakenOver()
 	f.options.Warn, f.options.Inspect = f.warn, f.writeSetting
 	if err := f.checkSetting(); err != nil {
@@ -104,6 +125,7 @@ func (f *follower) step(ctx context.Context) error {
 	r, err := restoreOnce(ctx, f.c, f.path, f.options)
 	switch {
 	case err == nil:
+		f.metrics.Updated(began, r.Tip.Index, r.time.Time())
 		if first {
 			r.print(f.c)
 		}

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
+	"regexp"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -78,9 +79,16 @@ func TestStandbySurvivesOutages(t *testing.T) {
 	testenv.Slow(t)
 	s := newSite(t)
 	s.create("east")
-	standby := s.follow("west", "--keys", "east", "--every", "20ms")
+	standby := s.follow("west", "--keys", "east", "--every", "20ms", "--metrics", "127.0.0.1:0")
 	s.awaitOutput(standby, "tried again")
+	port := served{url: regexp.MustCompile(`http://[0-9.:]+`).FindString(standby.Tail())}
+	if port.metric("juno_standby_lag_seconds") == "" {
+		t.Error("a standby without any update has no lag")
+	}
 	s.archiveAndAwait("east", standby)
+	if got, want := port.metric("juno_standby_index"), "2"; got != want {
+		t.Errorf("juno_standby_index is %q, want %s", got, want)
+	}
 	s.must(os.CopyFS(s.path("older"), os.DirFS(s.path("vault"))))
 	s.run("shell", "east", "-c", `Open "second"`)
 	s.archiveAndAwait("east", standby)

@@ -116,6 +116,7 @@ var tenancies = []tenancy{
 		file: "internal/bench/calls_linux.go",
 	},
 	{pkg: "gateway", module: "github.com/prometheus/client_golang"},
+	{pkg: "internal/serve/standby", module: "github.com/prometheus/client_golang"},
 	{pkg: "gateway", module: "github.com/getkin/kin-openapi"},
 	{pkg: "gateway/explorer", module: "github.com/rogpeppe/go-internal/diff"},
 	{pkg: "postgres", module: "github.com/jackc/pgx/v5"},
