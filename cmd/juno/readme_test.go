@@ -109,6 +109,7 @@ func TestBackupSession(t *testing.T) {
 // TestFailoverSession does so with a primary and its standby.
 func TestFailoverSession(t *testing.T) {
 	testenv.Long(t)
+	testenv.Need(t, "curl")
 	typeSession(t, filepath.Join("..", "..", "docs", "FAILOVER.md"))
 }
 
