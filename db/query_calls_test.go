@@ -290,7 +290,7 @@ func TestPagesShareTheNewestEntries(t *testing.T) {
 	if n := s.ask(bankPage); n.entries != 1 {
 		t.Errorf("after a payment the page reads %d entries", n.entries)
 	}
-	s.commit("Group { " + strings.Repeat(`Post debit "bank" 1 USD, credit "w:1" 1 USD; `, 40) +
+	s.commit("Group { " + strings.Repeat(`Post debit "bank" 1 USD, credit "w:1" 1 USD; `, 900) +
 		shopOrder(212) + " }")
 	s.ask(bankPage)
 	if n := s.ask(bankPage); n.entries == 0 {
@@ -353,6 +353,29 @@ func TestLookupsExtendOneIndexOfTheNewestEntries(t *testing.T) {
 	r.Text = "SELECT count(*) FROM journal_tags WHERE key = 'order' AND value = 'none'"
 	if _, n := s.measure(t.Context(), r.Encode()); n.entries == 0 {
 		t.Error("a verification uses the shared index")
+	}
+}
+
+// A page of a few rows is read from the log, since that costs less than decoding a column block.
+func TestKeysetsAndOptionalFiltersPassOnTheirLimit(t *testing.T) {
+	s := newShop(t, 100)
+	for condition, want := range map[string]bool{ // order: each by itself
+		"(log_index, op) < (90, 1)":            true,
+		"($1 IS NULL OR account = $1)":         true,
+		"($2 IS NULL OR account = $2)":         true,
+		"(op, log_index) < (1, 90)":            false,
+		"($1 IS NULL OR side = 'D')":           false,
+		"($1 IS NULL OR tags->>'order' = '7')": false,
+	} {
+		text := "SELECT op, $1, $2 FROM postings WHERE " + condition +
+			" ORDER BY log_index DESC LIMIT 2"
+		args := []juno.Value{juno.TextValue("bank"), {}}
+		s.ask(text, args...)
+		explain := juno.Query{Text: "EXPLAIN " + text, Args: juno.Args(args...)}
+		plan, _ := answerOf(t, s.engine, explain)
+		if strings.Contains(plan, "limit") != want {
+			t.Errorf("%s has the plan %s", text, plan)
+		}
 	}
 }
 

@@ -36,7 +36,11 @@ func (c *compiler) hasExtraBound(t *side, conditions []*tree.Expr) bool {
 func (c *compiler) optionalBound(t *side, e *tree.Expr) (b bound, ok bool) {
 	operands := disjuncts(e, alternativesMax)
 	written := len(operands)
-	switch operands = slices.DeleteFunc(operands, c.testsGivenArgument); {
+	operands = slices.DeleteFunc(operands, func(test *tree.Expr) bool {
+		v, known := c.testedArgument(test)
+		return known && !v.IsNull()
+	})
+	switch {
 	case len(operands) == written:
 	case len(operands) != 1:
 		b, ok = c.eitherOf(t, operands)
@@ -54,14 +58,13 @@ func (c *compiler) optionalBound(t *side, e *tree.Expr) (b bound, ok bool) {
 		(c.First <= 1 || !isPosition && t.table.Position >= 0)
 }
 
-// testsGivenArgument reports whether a condition is "x IS NULL" for a parameter or a constant that
-// is not NULL.
-func (c *compiler) testsGivenArgument(e *tree.Expr) bool {
+// testedArgument returns the value of x if a condition is "x IS NULL" for a parameter or a
+// constant.
+func (c *compiler) testedArgument(e *tree.Expr) (_ types.Value, known bool) {
 	if e.Op != tree.OpCompare || e.Name != "IS" || !isNullLiteral(e.Args[1]) {
-		return false
+		return types.Value{}, false
 	}
-	v, known := c.literal(e.Args[0])
-	return known && !v.IsNull()
+	return c.literal(e.Args[0])
 }
 
 // tagBound returns the HasTag bound of "tags ->> 'key' = value". The index of tags finds a value by
@@ -87,4 +90,28 @@ func (c *compiler) tagBound(t *side, e *tree.Expr) (bound, bool) {
 		}
 	}
 	return bound{}, false
+}
+
+// dropsFewRows reports whether a condition is true for nearly all rows that the scan's bounds
+// leave. A wrong answer only costs time.
+func (c *compiler) dropsFewRows(t *side, e *tree.Expr) bool {
+	_, isBound := c.boundOf(t, e)
+	switch {
+	case isBound:
+		return true
+	case e.Op == tree.OpOr:
+		isOmitted := func(test *tree.Expr) bool {
+			v, known := c.testedArgument(test)
+			return known && v.IsNull()
+		}
+		b, ok := c.optionalBound(t, e)
+		return ok && b.Operator != HasTag ||
+			slices.ContainsFunc(disjuncts(e, alternativesMax), isOmitted)
+	case e.Op == tree.OpCase && len(e.Args) > 1 && e.Args[0].Name == "IS NOT":
+		// The resolver turns (log_index, op) < (7, 2) into log_index <= 7 and such a CASE, whose
+		// first result is log_index < 7. So the CASE drops only rows of one entry.
+		b, ok := c.boundOf(t, e.Args[1])
+		return ok && b.Column == t.table.Position
+	}
+	return false
 }
