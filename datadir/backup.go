@@ -22,14 +22,16 @@ import (
 	"juno/wal"
 )
 
-// Backup copies a directory, with its keys, to one that is empty or absent. It may be open in
-// another process: everything that was acknowledged before is in the copy, up to the entry that is
-// returned; 0 for a directory of clients, which has no log. What can be computed again is left out.
+// Backup copies a directory, with its keys, to a path that is empty or absent. The source may be
+// open in another process. The copy has every command that was acknowledged before the call. Backup
+// returns the index of the copy's last entry, or 0 for a clients' directory, which has no log. It
+// leaves out the state, which can be rebuilt from the log.
 func Backup(from, to string) (*Directory, juno.Index, error) {
 	return backupOn(vfs.OS{}, from, to)
 }
 
-// InternalBackup is Backup. It tells progress how many bytes it has written.
+// InternalBackup is like Backup, and calls progress with the number of bytes of the log and the
+// snapshots written so far.
 func InternalBackup(
 	_ inside.Key, from, to string, progress func(bytes int64),
 ) (*Directory, juno.Index, error) {
@@ -51,7 +53,8 @@ func backupCounting(fsys, counted vfs.FS, from, to string) (*Directory, juno.Ind
 		return nil, 0, fmt.Errorf("back up %s to %s: %w", from, to, err)
 	}
 	last, err := d.fill(source, counted)
-	// The backup of a cluster's voter that has never run has forgotten no vote, and may run.
+	// Mark the copy as a backup. The exception is a cluster's voter that has never run: its copy
+	// has forgotten no vote, and may run.
 	_, errLog := fsys.Stat(d.LogPath())
 	if err == nil && (last > 0 || errLog == nil && recovery.Alone(d.Genesis)) {
 		notes := copymark.Read(fsys, from)
@@ -67,7 +70,7 @@ func backupCounting(fsys, counted vfs.FS, from, to string) (*Directory, juno.Ind
 	return d, last, nil
 }
 
-// fill copies what is in another directory.
+// fill copies the files of source into d, and returns the index of the last copied entry.
 func (d *Directory) fill(source *Directory, counted vfs.FS) (last juno.Index, err error) {
 	if err := d.fsys.Remove(filepath.Join(d.Path, settingsName)); err != nil {
 		return 0, err
@@ -87,7 +90,8 @@ func (d *Directory) fill(source *Directory, counted vfs.FS) (last juno.Index, er
 	if err := d.copyAll(d.fsys, source, keysName); err != nil {
 		return 0, err
 	}
-	// Before the log, which a running node has written up to there.
+	// Read the held position before the log is copied. A running node advances both, so a later
+	// reading could be beyond the copy's end.
 	known := held.Read(d.fsys, source.Path, d.Genesis.ID())
 	if _, err := d.fsys.Stat(source.LogPath()); errors.Is(err, fs.ErrNotExist) {
 		return 0, checkReaches(0, known)
@@ -105,7 +109,7 @@ func (d *Directory) fill(source *Directory, counted vfs.FS) (last juno.Index, er
 		return 0, err
 	}
 	if start.Index > 0 {
-		// The state cannot be computed from what is left of the log alone.
+		// The log is shortened, so the state can be rebuilt only from a snapshot.
 		if err := d.copyAll(counted, source, snapshotsName); err != nil {
 			return 0, err
 		}
@@ -113,9 +117,11 @@ func (d *Directory) fill(source *Directory, counted vfs.FS) (last juno.Index, er
 	return tip.Index, d.copyChangedKeys(source)
 }
 
-// noteArchiveOf records the folder that the setting archive names in the source.
+// noteArchiveOf records in the copy which folder the source's setting archive names, if that may
+// hold the ledger's archive.
 func (d *Directory) noteArchiveOf(source *Directory) error {
-	settings, _ := source.Settings(os.LookupEnv) // bad ones name no archive
+	// Invalid settings name no archive.
+	settings, _ := source.Settings(os.LookupEnv)
 	folder, err := filepath.Abs(settings.Archive)
 	if err != nil || settings.Archive == "" || !lineage.MayHold(d.fsys, folder, d.Genesis) {
 		return nil
@@ -129,8 +135,8 @@ func (d *Directory) noteArchiveOf(source *Directory) error {
 	return known.Write(d.fsys, d.Path)
 }
 
-// awaitProof gives a running node the time to write its last certificate, unless a restore can
-// sign that itself. What is wrong with the log, the copy reports.
+// awaitProof gives a running node the time to write its last certificate, unless a restore can sign
+// that certificate itself. It ignores errors, because copying the log reports them.
 func (d *Directory) awaitProof() {
 	if _, err := d.NodePublic(); err == nil && recovery.Alone(d.Genesis) {
 		return
@@ -141,7 +147,8 @@ func (d *Directory) awaitProof() {
 	}
 }
 
-// checkReaches refuses an older log: its copy would not know that it lacks anything.
+// checkReaches refuses a log that ends before the position in the file "held". The copy does not
+// get that file, so it would not know that it lacks entries.
 func checkReaches(last juno.Index, known juno.Pos) error {
 	if last >= known.Index {
 		return nil
@@ -150,16 +157,16 @@ func checkReaches(last juno.Index, known juno.Pos) error {
 		"juno status says how to repair it", wal.ErrDiverged, last, held.Name, known.Index)
 }
 
-// copyChangedKeys copies the keys that have changed while the log was copied. Whether the log that
-// was copied has such a key or the one before it, opening the copy finds out: both are in it, as
-// after a crash in the middle of the change. Only a client whose key changes twice during one
-// backup may have to be given a new key there.
+// copyChangedKeys copies the keys that have changed while the log was copied, as next keys. The
+// copy then has both the old and the new key, as after a crash in the middle of the change, and
+// opening it finds out which one its log has. Only a client whose key changes twice during one
+// backup may need a new key there.
 func (d *Directory) copyChangedKeys(source *Directory) error {
 	files, err := source.fsys.List(filepath.Join(source.Path, keysName))
 	if err != nil {
 		return fmt.Errorf("list keys: %w", err)
 	}
-	// A next key is listed before the one whose place it takes, so none is missed between the two.
+	// A next key is listed before the key that it replaces, so a concurrent rename cannot hide it.
 	for _, file := range files {
 		name, isKey := strings.CutSuffix(file, keySuffix)
 		from := filepath.Join(source.Path, keysName, file)
@@ -188,8 +195,8 @@ func (d *Directory) copyChangedKeys(source *Directory) error {
 	return nil
 }
 
-// copyAll copies the files in a folder of another directory. One that is removed meanwhile is an
-// old snapshot that nobody needs any more.
+// copyAll copies the files in one folder of source. It skips a file that is removed meanwhile, such
+// as a pruned snapshot.
 func (d *Directory) copyAll(fsys vfs.FS, source *Directory, name string) error {
 	from, to := filepath.Join(source.Path, name), filepath.Join(d.Path, name)
 	return folder.Copy(fsys, from, to, func(from, to string) error {

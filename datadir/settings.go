@@ -19,7 +19,8 @@ import (
 	"juno/vfs"
 )
 
-// Settings are what an operator can tune on one node. They never change what the ledger holds.
+// Settings are the options that an operator can set for one node. They never change the contents of
+// the ledger.
 type Settings struct {
 	// SnapshotsKept is how many snapshots stay on disk; older ones are removed after a new one.
 	SnapshotsKept int
@@ -27,19 +28,19 @@ type Settings struct {
 	QueryTime time.Duration
 	// QueryRowsMax is how many rows one SQL statement may return.
 	QueryRowsMax int
-	// CacheBytes is the memory for accounts that were read lately. Unless it is set, it is a
-	// share of MemoryBytes.
+	// CacheBytes is the memory for recently used accounts. Unless it is set, it is a share of
+	// MemoryBytes.
 	CacheBytes int64
-	// LogKept says which entries the node keeps. Others it can only read from Archive.
+	// LogKept selects the entries that the node keeps. It can read the others only from Archive.
 	LogKept LogKept
-	// Addresses go before those that the membership gives the nodes: the way back where so many
-	// have changed that the nodes cannot agree on the new ones.
+	// Addresses override the nodes' addresses in the membership. They reconnect a cluster in which
+	// so many addresses have changed that the nodes cannot agree on the new ones.
 	Addresses map[juno.NodeID]string
-	// Transport is how the nodes of the cluster are spoken to.
+	// Transport is the protocol by which the nodes of the cluster are reached.
 	Transport juno.Transport
-	// Engine names what the nodes agree by on the order of commands.
+	// Engine is the name of the consensus engine.
 	Engine string
-	// Witnesses are asked to cosign what the ledger holds.
+	// Witnesses are asked to cosign the ledger's history.
 	Witnesses []Witness
 	// MemoryBytes bounds the memory of the node; 0 stands for the limit of the process.
 	MemoryBytes int64
@@ -55,7 +56,7 @@ type Settings struct {
 	SizeBytesMax int64
 }
 
-// Witness is somebody who watches that the ledger has one history, and where he is asked.
+// Witness is the key and the URL of a third party that checks that the ledger has only one history.
 type Witness struct {
 	Key *verify.NoteKey
 	URL string
@@ -64,20 +65,21 @@ type Witness struct {
 // LogKept says which entries of the log a node keeps.
 type LogKept string
 
-// What a node can keep.
+// These are the values of the setting log_kept.
 const (
 	KeepAll LogKept = "all"
-	// KeepUncertified drops entries that a certified snapshot has made needless.
+	// KeepUncertified drops the entries that a certified snapshot has made unnecessary.
 	KeepUncertified LogKept = "certified"
-	// KeepUnarchived drops of those only what an archive was found to hold, see [Archived].
+	// KeepUnarchived drops such entries only once they have been read back from an archive; see
+	// [Archived].
 	KeepUnarchived LogKept = "archived"
 )
 
-// OwnEngine is the engine of Juno itself: package cluster.
+// OwnEngine is the name of Juno's own consensus engine, which is package cluster.
 const OwnEngine = "juno"
 
-// Upper bounds of settings: what is beyond them is a slip of the finger, and would let one
-// statement take the machine.
+// These are the upper limits of settings. A larger value is probably a typing mistake, and could
+// let one statement exhaust the machine.
 const (
 	snapshotsKeptMax = 1000
 	queryTimeMax     = 24 * time.Hour
@@ -90,7 +92,7 @@ const archiveCacheBytesMin, archiveCacheBytesMax = 16 << 20, 1 << 40
 // The files of an empty ledger have about 10 MiB, because they are allocated in advance.
 const sizeBytesMin, sizeBytesMax = 16 << 20, 1 << 46
 
-// DefaultSettings is what a file without a line means.
+// DefaultSettings returns the settings that an empty file gives.
 func DefaultSettings() Settings {
 	return Settings{
 		SnapshotsKept: 3,
@@ -161,8 +163,9 @@ const settingsText = `# Settings of this Juno node: lines "name = value".
 
 const settingsBytesMax = 64 << 10
 
-// Settings returns the defaults, changed by the settings file, and that by the environment, which
-// lookup reads ("JUNO_CACHE_BYTES"). A file that is absent changes nothing.
+// Settings returns the settings of the directory. The settings file overrides the defaults, and
+// environment variables such as JUNO_CACHE_BYTES, which lookup reads, override the file. A missing
+// file is no error.
 func (d *Directory) Settings(lookup func(string) (string, bool)) (Settings, error) {
 	s, err := d.writtenSettings(lookup)
 	if err != nil {

@@ -15,13 +15,14 @@ import (
 	"juno/verify"
 )
 
-// The names in a ledger's directory that belong to the setting archive.
+// These are the names in a ledger's directory that are used with the setting archive.
 const (
 	anchorsName      = "anchors"
 	archiveCacheName = "cache"
 )
 
-// openArchive prepares reading from the archive of the settings. It does not contact it.
+// openArchive prepares reading from the archive in the settings, if there is one. It does not
+// contact the archive.
 func (l *Ledger) openArchive() {
 	if l.settings.Archive == "" {
 		return
@@ -43,8 +44,9 @@ func (l *Ledger) openArchive() {
 	l.log.archive = l.archive
 }
 
-// certificateVerifier returns a function that verifies a commit certificate by the memberships that
-// this node has proven. It proves them again only for a certificate of their newest epoch or later.
+// certificateVerifier returns a function that verifies a commit certificate against the memberships
+// that this node has proven. It caches them, and proves them again only if the certificate or the
+// end of the log is in a later epoch.
 func (l *Ledger) certificateVerifier() func(*juno.QuorumCertificate) error {
 	var mu sync.Mutex
 	var known *verify.Memberships
@@ -70,8 +72,9 @@ func (l *Ledger) epoch() uint32 {
 	return e.Term.Epoch()
 }
 
-// anchor notes hashes of the committed entries up to one, before the log loses them. A failure only
-// makes the first read of those entries slow.
+// anchor stores hashes of the committed entries up to last, before the log drops them. Archived
+// entries are later checked against these hashes. A failure only makes the first read of those
+// entries slow.
 func (l *clusterLog) anchor(last juno.Index) {
 	if l.archive == nil {
 		return
@@ -84,8 +87,9 @@ func (l *clusterLog) anchor(last juno.Index) {
 
 var _ optional.ContinuableLog = (*clusterLog)(nil)
 
-// ReadArchive implements optional.ContinuableLog. A log that may be deleted is not continued: with
-// a state the node votes sooner, and the backfill reads the same entries afterwards.
+// ReadArchive implements optional.ContinuableLog. It does nothing for a log that may be deleted:
+// the node can vote sooner if it fetches a state instead, and the backfill reads the same entries
+// afterwards.
 func (l *clusterLog) ReadArchive(
 	ctx context.Context, after juno.Pos, adopt func([]juno.Entry, *juno.QuorumCertificate) error,
 ) error {

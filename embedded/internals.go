@@ -32,15 +32,15 @@ func (i internals) Settings() datadir.Settings { return i.l.settings }
 // Guard returns the guard that decides whether the ledger may write.
 func (i internals) Guard() *takeover.Guard { return i.l.guard }
 
-// Coverage returns what knows whether the log and the archive have every entry.
+// Coverage returns the tracker that knows whether the log and the archive have every entry.
 func (i internals) Coverage() *coverage.Tracker { return i.l.coverage }
 
 // Follow brings a reader up to a position that the directory's node has executed. The log may have
 // no certificate of it yet (N9c).
 func (i internals) Follow(executed juno.Pos) error { return i.l.followNode(executed) }
 
-// Export is Ledger.Export with progress: snapshotting is told the elements of a new snapshot, and
-// writing the elements and entries of the export.
+// Export is like Ledger.Export, and reports progress: snapshotting counts the elements of a new
+// snapshot, and writing the elements and entries of the export.
 func (i internals) Export(
 	ctx context.Context, path string, whole bool, snapshotting, writing juno.Progress,
 ) (ExportInfo, error) {
@@ -48,7 +48,7 @@ func (i internals) Export(
 	return i.l.exportFile(ctx, path, o)
 }
 
-// ExportTo is the same for Ledger.ExportTo.
+// ExportTo is like Ledger.ExportTo, and reports progress as Export does.
 func (i internals) ExportTo(
 	ctx context.Context, w io.Writer, whole bool, snapshotting, writing juno.Progress,
 ) (ExportInfo, error) {
@@ -59,7 +59,7 @@ func (i internals) ExportTo(
 // Prefix returns the keys and request numbers of a reader that has just been opened.
 func (i internals) Prefix() (*state.Prefix, error) { return state.LoadPrefix(i.l.db().State()) }
 
-// CheckWritable returns why the ledger runs no node, or nil.
+// CheckWritable returns an error that explains why the ledger runs no node, or nil if it runs one.
 func (i internals) CheckWritable() error {
 	if i.l.readOnly {
 		return i.l.notWritable()
@@ -67,7 +67,7 @@ func (i internals) CheckWritable() error {
 	return nil
 }
 
-// OverdueRemedy says how an operator gets passed deadlines into the log.
+// OverdueRemedy returns advice on how to get the outcomes of passed deadlines into the log.
 func (i internals) OverdueRemedy() string {
 	if !i.l.mayComplete() {
 		return "start the ledger's nodes"
@@ -89,7 +89,7 @@ type submitter interface {
 	Highest(client string) (juno.RequestID, error)
 }
 
-// node returns what takes the client's commands.
+// node returns the node to which the client submits its commands.
 func (c *Client) node() submitter {
 	if c.elsewhere != nil {
 		return c.elsewhere
@@ -110,7 +110,7 @@ func (n guardedNode) Highest(client string) (juno.RequestID, error) {
 	return n.ledger.node.Highest(client)
 }
 
-// followNode is internals.Follow.
+// followNode implements internals.Follow.
 func (l *Ledger) followNode(executed juno.Pos) error {
 	head, log := l.Head().Pos, l.log.wal()
 	if executed.Index <= head.Index {

@@ -35,50 +35,59 @@ import (
 	"juno/witness"
 )
 
-// Options are how a ledger is opened. The zero value is fine.
+// Options are the options of Open and OpenReader. The zero value is valid.
 type Options struct {
-	// Lookup reads the environment for settings; nil is os.LookupEnv.
+	// Lookup reads the environment variables that override settings. If it is nil, os.LookupEnv is
+	// used.
 	Lookup func(string) (string, bool)
-	// Progress, if not nil, is told while entries are executed again.
+	// Progress, if not nil, is called while the log is replayed.
 	Progress juno.Progress
-	// Warn, if not nil, is told what an operator should know and that stops nothing.
+	// Warn, if not nil, receives warnings for the operator, about problems that stop nothing.
 	Warn func(text string)
-	// Damage, if not nil, is told instead of Warn when a file is found damaged, and when it has
+	// Damage, if not nil, is called instead of Warn when a file is found damaged, and when it has
 	// been repaired. Any goroutine may call it.
 	Damage func(text string, repaired bool)
-	// RepairFrom names archives, exports, backups and directories of other nodes. Damaged entries
-	// of the log are looked for there, besides the archive of the settings. None is trusted.
-	// The only voter of a ledger also appends the certified entries that they have after its log.
+	// RepairFrom names archives, exports, backups and directories of other nodes. They are searched
+	// for damaged entries of the log, besides the archive in the settings. None of them is trusted.
+	// The only voter of a ledger also appends the certified entries that they have after the end of
+	// its log.
 	RepairFrom []string
-	// Transport connects the node to the other members; nil: it is alone, and where others vote
-	// it waits for them without end.
+	// Transport connects the node to the other members. If it is nil, the node has no connections,
+	// and in a cluster it waits for the other voters indefinitely.
 	Transport cluster.Connector
-	// Context, if not nil, ends the wait of Open for other nodes to repair the log.
+	// Context, if not nil, can cancel the long steps of Open, such as the wait for other nodes to
+	// repair the log.
 	Context context.Context
-	// Engine is what the nodes agree by on the order of commands.
+	// Engine is the consensus engine. The zero value is Juno's own.
 	Engine Engine
-	// ClientKeys, if not nil, is told at the start, and whenever it has changed, which keys of
-	// clients are valid. It is called by one goroutine.
+	// ClientKeys, if not nil, is called with the valid keys of clients at the start, and whenever
+	// they have changed. One goroutine makes all calls.
 	ClientKeys func(keys []juno.PublicKey)
 
-	// FS holds the log and the computed state, and Clock tells the time; nil is the machine's.
-	// Tests make disks slow and clocks wrong with them. FS must keep its files in the directory,
-	// so it is no vfs.Mem. Package scratch has a temporary ledger for the tests of applications.
+	// FS is the file system of the log and the state, and Clock returns the time. If they are nil,
+	// the machine's are used. Tests use them to make disks slow and clocks wrong. FS must keep its
+	// files in the real directory, so it cannot be a vfs.Mem. Package scratch has a temporary
+	// ledger for the tests of applications.
 	FS    vfs.FS
 	Clock func() juno.Millis
-	// SegmentBytes is the size of a file of the log; 0 is wal's own. Tests make it smaller, so that
-	// a log has several, and can drop some.
+	// SegmentBytes is the size of one file of the log; 0 means the default of package wal. Tests
+	// make it smaller, so that a short log has several files, and can drop some.
 	SegmentBytes int64
 
-	spoil   func(*juno.Hash) // makes the node claim a wrong state, in a test
-	keyless bool             // the node's key is not read, so it needs no passphrase
-	updates bool             // a copy is opened to append the entries of a source
-	intent  takeover.Intent
-	// checkpoints, unless nil, is told the state hashes at the checkpoints that are executed.
+	// spoil, which only tests set, changes the state hashes that the node reports.
+	spoil func(*juno.Hash)
+	// keyless skips reading the node's key, so that it needs no passphrase.
+	keyless bool
+	// updates is true if a copy is opened to append the entries of a source.
+	updates bool
+	// intent tells the guard why the directory is opened.
+	intent takeover.Intent
+	// checkpoints, unless nil, collects the state hashes at the checkpoints that are replayed.
 	checkpoints *executor.Checkpoints
 	// Limits are the constants of the protocol; nil stands for consensus.DefaultLimits.
 	Limits *consensus.Limits
-	// Answer, if not nil, is told what was executed: see cluster.Config.
+	// Answer, if not nil, is called with the executed entries and their results; see
+	// cluster.Config.
 	Answer func(term juno.Term, upto juno.Pos, entries []juno.Entry, results []juno.Result)
 	// ReadOnly makes Open start no node, so that no entry is signed. Unlike a ledger from
 	// OpenReader, it locks the directory, can be scrubbed, and repairs damaged files.
@@ -98,62 +107,84 @@ func limits(o *Options) consensus.Limits {
 
 // Ledger is an open ledger. All methods are safe for concurrent use.
 type Ledger struct {
-	dir          *datadir.Directory
-	cluster      juno.ClusterID
-	settings     datadir.Settings
+	dir *datadir.Directory
+	// cluster is the ledger hash.
+	cluster  juno.ClusterID
+	settings datadir.Settings
+	// shares divides the node's memory among its caches and queries.
 	shares       budget.Shares
 	warn         func(string)
 	segmentBytes int64
 	fsys         vfs.FS
-	lock         io.Closer
-	log          *clusterLog
-	archive      *tier.Tier // nil without the setting
-	guard        *takeover.Guard
-	coverage     *coverage.Tracker
-	witnessed    *witness.Ledger
-	// view is the computed state and what asks it. One that was fetched from others replaces it.
+	// lock is the lock on the directory. It is nil for a reader, and while an importer holds the
+	// lock.
+	lock io.Closer
+	log  *clusterLog
+	// archive reads the entries before the log. It is nil without an archive.
+	archive *tier.Tier
+	// guard decides whether the directory may write.
+	guard *takeover.Guard
+	// coverage knows whether the log and the archive together have every entry.
+	coverage *coverage.Tracker
+	// witnessed asks the witnesses, and keeps their cosignatures.
+	witnessed *witness.Ledger
+	// view has the state and its SQL engine. It is replaced when the state is rebuilt, or fetched
+	// from other nodes.
 	view atomic.Pointer[view]
+	// node is nil until it has started, and in a read-only ledger.
 	node Node
 	id   juno.NodeID
 	key  juno.PrivateKey
-	// spareKeys were drawn for the node, and may be in force, or never.
+	// spareKeys has the node's next key, if there is one. It may be in force already, or never be.
 	spareKeys []juno.PrivateKey
-	networked bool // other nodes, or clients over the network, can submit commands
-	readOnly  bool // nothing can be added, and node is nil
-	// repairs says that the directory is locked and the node's key was read, so damaged files are
-	// repaired, even if the ledger is readOnly.
+	// networked is true if other nodes, or clients over the network, can submit commands.
+	networked bool
+	// readOnly is true if the ledger runs no node. That includes every reader.
+	readOnly bool
+	// repairs is true if the directory is locked and the node's key was read. Damaged states and
+	// snapshots are then repaired, even if the ledger is readOnly.
 	repairs bool
-	// damagedKey says which of the node's key files holds no key; nil if none does.
+	// damagedKey is the error of a damaged key file of the node, or nil.
 	damagedKey error
 	temporary  *temporaryFiles
-	// reader is set where the directory is only read, see OpenReader.
+	// reader is nil unless the ledger comes from OpenReader or InternalOpenLog.
 	reader *reader
-	// members are in force after the head, for a ledger without a node.
+	// members is the membership in force after the head, for a ledger without a node.
 	members atomic.Pointer[juno.EpochConfig]
-	ready   bool // it was opened to the end
+	// ready is set when Open has opened the log and the state. Only then may Close update the file
+	// "held".
+	ready bool
 	// resuming is set until Options.Resume is in the log.
 	resuming atomic.Bool
 
 	adopting sync.Mutex // held by adoptNodeKey
-	// changing is held while keys change, one change at a time, and is taken before any other
-	// lock; it guards undecided, the key changes by name whose outcome nobody waited for.
+	// changing is held during a key change, so that there is one at a time. It is taken before any
+	// other lock. It guards undecided, which has, by client name, the tickets of the key changes
+	// whose callers stopped waiting for the outcome.
 	changing  sync.Mutex
 	undecided map[string]*cluster.Ticket
 
+	// mu guards clients, which has the one Client for each name.
 	mu      sync.Mutex
 	clients map[string]*Client
 
-	spoil     func(*juno.Hash) // see Options
-	started   chan struct{}    // closed when the node runs
-	quitting  sync.WaitGroup   // what is written down in a quarantine
-	stopWatch func()           // ends watchLog; nil without a node
+	// spoil is Options.spoil.
+	spoil func(*juno.Hash)
+	// started is closed when the node runs.
+	started chan struct{}
+	// quitting counts the goroutines that write the details of a quarantine.
+	quitting sync.WaitGroup
+	// stopWatch ends watchLog. It is nil without a node.
+	stopWatch func()
 	snapshots snapshotter
 	derived   derivedRepairs
 	check     stateCheck
 	damage    damageRecord
 	repairer  *repair.Repairer
-	watching  sync.WaitGroup  // the goroutines that end with derived.ctx
-	scrubber  *scrub.Scrubber // nil for a reader
+	// watching counts the goroutines that end with derived.ctx.
+	watching sync.WaitGroup
+	// scrubber is nil for a reader.
+	scrubber  *scrub.Scrubber
 	fresh     fresh
 	backfill  backfill
 	retired   retired
@@ -164,11 +195,14 @@ type Ledger struct {
 	registry atomic.Pointer[activity.Registry]
 }
 
-// Open opens the ledger in a directory, executes again what the computed state lacks, and starts
-// its node. The directory is locked until Close; a second Open, here or in another process, gives
-// datadir.ErrLocked. OpenReader needs no lock. An Open that fails changes nothing but what can be
-// computed again or was damaged. If the start needs entries that are damaged, Open waits until the
-// other nodes have supplied them; without a Transport it fails with wal.ErrCorrupt.
+// Open opens the ledger in a directory, replays the entries that the stored state lacks, and starts
+// the node. The directory is locked until Close, so a second Open, in this or another process,
+// returns datadir.ErrLocked. OpenReader needs no lock.
+//
+// An Open that fails changes only files that can be rebuilt from the log, or that were damaged. If
+// the start needs entries that are damaged, Open waits until the other nodes have supplied them.
+// Without a Transport it then fails with wal.ErrCorrupt, unless an archive or Options.RepairFrom
+// has them.
 //
 // A backup takes over the ledger when Open starts its node; use OpenReader to look at one. The
 // backup of a cluster's voter opens read-only.
@@ -201,7 +235,12 @@ func (l *Ledger) openLocked(o Options) (*Ledger, error) {
 	return l, nil
 }
 
-// startAll starts the ledger and its background work, or releases the directory.
+// startAll opens the log and the state, and starts the node and the background work. After an
+// error, it closes everything and releases the directory.
+//
+// The start is a chain of calls. startComplete (log_tail.go) opens the log, and appends missing
+// entries to it. startRepaired (log_repair.go) has its damage repaired. start opens the state, and
+// startNode starts consensus.
 func (l *Ledger) startAll(o Options) (err error) {
 	l.networked = o.Transport != nil || o.Answer != nil || !l.alone()
 	defer func() {
@@ -223,7 +262,9 @@ func (l *Ledger) startAll(o Options) (err error) {
 	}
 	l.readOnly = l.readOnly || l.checkVoter() != nil
 	l.repairer.Named = o.RepairFrom
-	l.checkControlFiles() // before the start, which may replace a damaged one
+	// The start may replace a damaged control file. The first check reports the damage, and the
+	// second one the repair.
+	l.checkControlFiles()
 	if err := l.startComplete(&o); err != nil {
 		return err
 	}
@@ -240,12 +281,13 @@ func (l *Ledger) startAll(o Options) (err error) {
 	l.watching.Go(func() { l.repairer.Watch(l.derived.ctx) })
 	l.scrubber = scrub.Start(l.scrubOptions())
 	if l.derived.baseLost.Load() {
-		l.scrubber.Request() // which writes the snapshots again
+		// The scrub writes the snapshot that the log lacks.
+		l.scrubber.Request()
 	}
 	return nil
 }
 
-// startBackground starts what runs beside a node.
+// startBackground starts the goroutines that run beside a node.
 func (l *Ledger) startBackground() {
 	close(l.started)
 	if err := l.log.noteEpochs(); err != nil {
@@ -259,7 +301,7 @@ func (l *Ledger) startBackground() {
 	l.entered()
 }
 
-// start opens the computed state on the open log, and starts the node if there is one.
+// start opens the state on the open log, and starts the node unless the ledger is read-only.
 func (l *Ledger) start(o *Options) error {
 	if err := l.checkPromises(); err != nil {
 		return err
@@ -267,6 +309,8 @@ func (l *Ledger) start(o *Options) error {
 	if err := l.openStateMakingRoom(); err != nil {
 		return err
 	}
+	// Only now is the log changed, by removing a torn tail. A start that has failed so far has left
+	// it as it was.
 	if l.repairs {
 		if err := l.log.wal().Mend(); err != nil {
 			return err
@@ -285,7 +329,8 @@ func (l *Ledger) start(o *Options) error {
 	return l.startNode(o)
 }
 
-// readDirectory reads what the directory says of itself, and touches nothing.
+// readDirectory reads the genesis and the settings of a directory, and returns a ledger of which
+// nothing is open yet. It changes no file.
 func readDirectory(path string, o *Options) (*Ledger, error) {
 	dir, err := datadir.Open(path)
 	if err != nil {
@@ -294,7 +339,7 @@ func readDirectory(path string, o *Options) (*Ledger, error) {
 	return ledgerIn(dir, o)
 }
 
-// ledgerIn completes the options, and returns a ledger of which nothing is open yet.
+// ledgerIn fills in the defaults of o, and returns a ledger of which nothing is open yet.
 func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 	if o.FS == nil {
 		o.FS = vfs.OS{}
@@ -319,7 +364,8 @@ func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 		started: make(chan struct{}),
 		clients: make(map[string]*Client), undecided: make(map[string]*cluster.Ticket),
 	}
-	// An update and a repair ask once they have appended entries, and a promotion ends the fence.
+	// An update and a repair check for a fence after they have appended entries, and a promotion
+	// ends the fence. So they get no warning here.
 	if !o.updates && len(o.RepairFrom) == 0 && !o.intent.Has(takeover.Promote) {
 		l.warnIfOutdated()
 	}
@@ -337,8 +383,8 @@ func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 	return l, err
 }
 
-// syncNames makes the directory and the names in it durable. The last process may have failed, or
-// been killed, between a rename and its sync.
+// syncNames syncs the directory, so that the names in it are durable. The last process may have
+// failed, or been killed, between a rename and its sync.
 func (l *Ledger) syncNames() error {
 	if err := vfs.MkdirAllSync(l.fsys, l.dir.Path); err != nil {
 		return err
@@ -346,8 +392,8 @@ func (l *Ledger) syncNames() error {
 	return l.fsys.SyncDir(l.dir.Path)
 }
 
-// warnOfSharedKeys names a key that others may read. Whether that matters is the operator's to
-// know, so it stops nothing.
+// warnOfSharedKeys warns of key files that other users may read. Only the operator knows whether
+// that matters, so it is no error.
 func (l *Ledger) warnOfSharedKeys() error {
 	paths, err := l.dir.SharedKeys()
 	if err != nil || len(paths) == 0 {
@@ -362,7 +408,8 @@ func (l *Ledger) warnOfSharedKeys() error {
 	return nil
 }
 
-// openLog opens the log, or makes it on the first start.
+// openLog opens the log without removing its torn tail. It first finishes an interrupted
+// replacement of the log, and creates a missing log if mayBeginLog allows that.
 func (l *Ledger) openLog() error {
 	if err := logswap.Finish(l.fsys, l.dir.LogPath()); err != nil {
 		return err
@@ -379,7 +426,9 @@ func (l *Ledger) openLog() error {
 		return l.explainLog(err, o.Held)
 	}
 	l.useLog(log, o)
-	if log.Recovery().TornBytes > 0 { // most of them may be room that was never written
+	// The warning gives no size, because most of the torn bytes may be space that was never
+	// written.
+	if log.Recovery().TornBytes > 0 {
 		l.warn("the log ended in a write that was cut off: never acknowledged, and dropped")
 	}
 	return nil
@@ -391,6 +440,8 @@ func (l *Ledger) logOptions() wal.Options {
 	return o
 }
 
+// useLog installs an open log in the ledger, and prepares the witnesses and the archive, which
+// depend on it.
 func (l *Ledger) useLog(log *wal.Log, o wal.Options) {
 	l.log = &clusterLog{
 		log: log, options: o, dir: l.dir, settings: &l.settings,
@@ -403,9 +454,11 @@ func (l *Ledger) useLog(log *wal.Log, o wal.Options) {
 	l.openArchive()
 }
 
-// startNode replays the log through the validator and starts the consensus on it.
+// startNode brings the validator up to the end of the log, and starts the consensus engine. With
+// Juno's own engine, it then waits in awaitLead.
 func (l *Ledger) startNode(o *Options) error {
-	// An engine executes the rest again, and makes no sync point in doing so.
+	// Replay up to the newest checkpoint among the proven entries here. The engine replays the
+	// rest, but makes no sync points while it does.
 	k, _ := l.log.newestBefore(juno.RecordCheckpoint, l.proven()+1)
 	if err := l.executeUpTo(k.Index, o); err != nil {
 		return err
@@ -472,7 +525,7 @@ func (l *Ledger) startNode(o *Options) error {
 	return l.awaitLead()
 }
 
-// clientKeys hands on the keys that are valid.
+// clientKeys adapts Options.ClientKeys to the node's callback, which gets the whole keyring.
 func clientKeys(tell func([]juno.PublicKey)) func(*juno.Keyring) {
 	if tell == nil {
 		return nil
@@ -488,14 +541,15 @@ func clientKeys(tell func([]juno.PublicKey)) func(*juno.Keyring) {
 	}
 }
 
-// fatal is told what makes it impossible to go on.
+// fatal stops the node because of err. It does nothing if no node runs.
 func (l *Ledger) fatal(err error) {
 	if l.node != nil {
 		l.node.Fail(err)
 	}
 }
 
-// Query starts one SQL statement. What was acknowledged before is seen by it.
+// Query starts one SQL statement. The statement sees every command that this ledger has
+// acknowledged before the call.
 func (l *Ledger) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if err := l.refusal(); err != nil {
 		return nil, err
@@ -516,7 +570,7 @@ func (l *Ledger) Engine() *sql.Engine { return l.view.Load().engine }
 // db returns the computed state.
 func (l *Ledger) db() *db.Ledger { return l.view.Load().state }
 
-// Directory returns the ledger's identity.
+// Directory returns the ledger's directory, with its genesis and keys.
 func (l *Ledger) Directory() *datadir.Directory { return l.dir }
 
 // Head returns the newest executed entry.
@@ -527,11 +581,14 @@ func (l *Ledger) Head() juno.Head {
 	return l.db().Head()
 }
 
-// FirstEntry returns the first entry whose history can be queried: 1, or the one after the snapshot
-// that the directory began with, unless the archive of the settings has provided the earlier ones.
+// FirstEntry returns the first entry whose history can be queried. That is 1, or the entry after
+// the snapshot with which the state begins. It becomes 1 when the earlier history has been rebuilt
+// from the archive.
 func (l *Ledger) FirstEntry() juno.Index { return l.db().FirstEntry() }
 
-// Close ends the ledger: what is in the log is executed and everything is made durable.
+// Close stops the node and the background work, makes the log and the state durable, and releases
+// the directory. It returns the node's failure, if there was one. Further calls return the same
+// result.
 func (l *Ledger) Close() error {
 	l.closeOnce.Do(func() {
 		l.derived.cancel()
@@ -552,7 +609,8 @@ func (l *Ledger) Close() error {
 	return l.closeErr
 }
 
-// release closes what is open, in the reverse order.
+// release closes whatever is open, in the reverse order of opening. It also cleans up after a
+// failed Open.
 func (l *Ledger) release() error {
 	var errs []error
 	l.retired.finish()
@@ -560,9 +618,11 @@ func (l *Ledger) release() error {
 		errs = append(errs, v.engine.Close(), v.state.Close())
 	}
 	if l.archive != nil {
-		l.archive.Close() // after the state, which may read it to finish an index block
+		// The archive is closed after the state, which may read it to finish an index block.
+		l.archive.Close()
 	}
-	// A directory that has taken this one's place must not be told of entries that it lacks.
+	// If another directory has taken this one's path, its file "held" must not get a position that
+	// its log lacks.
 	if l.ready && l.reader == nil && l.log.checkPath() == nil {
 		errs = append(errs, l.writeHeldPosition())
 	}
@@ -579,7 +639,7 @@ func (l *Ledger) release() error {
 	return errors.Join(errs...)
 }
 
-// Position returns the place of an entry in this ledger's history: its index and chain hash.
+// Position returns the position of an entry in this ledger's history: its index and chain hash.
 func (l *Ledger) Position(index juno.Index) (juno.Pos, error) {
 	return l.history(context.Background()).Pos(index)
 }

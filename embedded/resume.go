@@ -20,8 +20,8 @@ func InternalOpenFor(
 	return Open(path, o)
 }
 
-// admitChange asks the guard before an entry of administrators. A resume makes the only voter a
-// writer of its own, as it does at a start.
+// admitChange asks the guard whether an entry of the administrators may be appended. If the entry
+// is a resume, the guard also records the only voter as a new writer, as it does at a start.
 func (l *Ledger) admitChange(kind juno.EntryType, payload []byte) error {
 	if err := l.guard.CheckFence(); err != nil || kind != juno.EntryMode || l.resuming.Load() {
 		return err
@@ -33,6 +33,7 @@ func (l *Ledger) admitChange(kind juno.EntryType, payload []byte) error {
 	return l.guard.Confirm(l.node.Status().Last.Index + 1)
 }
 
+// checkHoldRules returns an error if a rules version cannot hold deadlines.
 func checkHoldRules(rules uint8) error {
 	if rules >= juno.RulesHold {
 		return nil
@@ -41,7 +42,7 @@ func checkHoldRules(rules uint8) error {
 		juno.RulesHold, rules)
 }
 
-// checkResume refuses Options.Resume before the node appends anything.
+// checkResume refuses an invalid Options.Resume before the node appends anything.
 func (l *Ledger) checkResume(resume *juno.ModeChange, prefix *state.Prefix) error {
 	if resume == nil {
 		return nil
