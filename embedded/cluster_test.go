@@ -74,7 +74,7 @@ func (w *town) client(id juno.NodeID) *Client {
 }
 
 func (w *town) context() context.Context {
-	ctx, cancel := context.WithTimeout(w.t.Context(), testcluster.Patience)
+	ctx, cancel := context.WithTimeout(w.t.Context(), testcluster.Timeout)
 	w.t.Cleanup(cancel)
 	return ctx
 }

@@ -31,7 +31,7 @@ func (l *Ledger) readIdentity(keyless bool) (err error) {
 	l.repairs = true
 	next, err := l.dir.NextNodeKey()
 	if err == nil {
-		l.spareKeys = append(l.spareKeys, next)
+		l.nextKeys = append(l.nextKeys, next)
 	} else if !errors.Is(err, datadir.ErrNoKey) {
 		return err
 	}

@@ -69,7 +69,7 @@ func (i internals) CheckWritable() error {
 
 // OverdueRemedy returns advice on how to get the outcomes of passed deadlines into the log.
 func (i internals) OverdueRemedy() string {
-	if !i.l.mayComplete() {
+	if !i.l.isOnlyVoter() {
 		return "start the ledger's nodes"
 	}
 	return "run `juno snapshot create " + i.l.dir.Path + "`"
@@ -124,7 +124,7 @@ func (l *Ledger) followNode(executed juno.Pos) error {
 		return fmt.Errorf("the log of %s does not lead from %s to %s, where its node is: open "+
 			"the ledger again", l.dir.Path, head, executed)
 	}
-	to := max(executed.Index, l.final())
+	to := max(executed.Index, l.lastCommitted())
 	if err := l.executeUpTo(to, &Options{}); err != nil {
 		return err
 	}

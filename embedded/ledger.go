@@ -135,8 +135,8 @@ type Ledger struct {
 	node Node
 	id   juno.NodeID
 	key  juno.PrivateKey
-	// spareKeys has the node's next key, if there is one. It may be in force already, or never be.
-	spareKeys []juno.PrivateKey
+	// nextKeys has the node's next key, if there is one. It may be in force already, or never be.
+	nextKeys []juno.PrivateKey
 	// networked is true if other nodes, or clients over the network, can submit commands.
 	networked bool
 	// readOnly is true if the ledger runs no node. That includes every reader.
@@ -172,8 +172,8 @@ type Ledger struct {
 	spoil func(*juno.Hash)
 	// started is closed when the node runs.
 	started chan struct{}
-	// quitting counts the goroutines that write the details of a quarantine.
-	quitting sync.WaitGroup
+	// dumping counts the goroutines that write the details of a quarantine.
+	dumping sync.WaitGroup
 	// stopWatch ends watchLog. It is nil without a node.
 	stopWatch func()
 	snapshots snapshotter
@@ -306,7 +306,7 @@ func (l *Ledger) start(o *Options) error {
 	if err := l.checkPromises(); err != nil {
 		return err
 	}
-	if err := l.openStateMakingRoom(); err != nil {
+	if err := l.openStateFreeingSpace(); err != nil {
 		return err
 	}
 	// Only now is the log changed, by removing a torn tail. A start that has failed so far has left
@@ -317,7 +317,7 @@ func (l *Ledger) start(o *Options) error {
 		}
 	}
 	if l.readOnly {
-		return l.readFinal(o)
+		return l.executeCommitted(o)
 	}
 	if err := cmp.Or(l.fenceForState(), l.certifyBase()); err != nil {
 		return err
@@ -497,7 +497,7 @@ func (l *Ledger) startNode(o *Options) error {
 		l.warn(err.Error())
 	}
 	config := cluster.Config{
-		ID: l.id, Key: l.key, Keys: l.spareKeys, Cluster: l.cluster,
+		ID: l.id, Key: l.key, Keys: l.nextKeys, Cluster: l.cluster,
 		Limits: limits(o), Stored: stored, Log: l.log,
 		Machine: machine{l}, Validator: prefix, States: (*states)(l), Executed: l.db().Applied(),
 		Connect: l.check.tap(o.Transport), Answer: l.check.withhold(o.Answer),
@@ -526,8 +526,8 @@ func (l *Ledger) startNode(o *Options) error {
 }
 
 // clientKeys adapts Options.ClientKeys to the node's callback, which gets the whole keyring.
-func clientKeys(tell func([]juno.PublicKey)) func(*juno.Keyring) {
-	if tell == nil {
+func clientKeys(notify func([]juno.PublicKey)) func(*juno.Keyring) {
+	if notify == nil {
 		return nil
 	}
 	return func(ring *juno.Keyring) {
@@ -537,7 +537,7 @@ func clientKeys(tell func([]juno.PublicKey)) func(*juno.Keyring) {
 				keys = append(keys, r.Public)
 			}
 		}
-		tell(keys)
+		notify(keys)
 	}
 }
 
@@ -576,7 +576,7 @@ func (l *Ledger) Directory() *datadir.Directory { return l.dir }
 // Head returns the newest executed entry.
 func (l *Ledger) Head() juno.Head {
 	if l.logOnly() {
-		return juno.Head{Pos: l.reader.final}
+		return juno.Head{Pos: l.reader.head}
 	}
 	return l.db().Head()
 }
@@ -600,7 +600,7 @@ func (l *Ledger) Close() error {
 			l.stopWatch()
 		}
 		failure := l.stopNode()
-		l.quitting.Wait()
+		l.dumping.Wait()
 		l.backfill.control.Lock()
 		l.backfill.stop()
 		l.backfill.control.Unlock()

@@ -16,9 +16,9 @@ func (l *clusterLog) Certified(index juno.Index) error {
 	return l.drop()
 }
 
-// openStateMakingRoom calls openState. If that fails because the disk is full, it drops the entries
-// that log_kept allows it to drop, and tries once more.
-func (l *Ledger) openStateMakingRoom() error {
+// openStateFreeingSpace calls openState. If that fails because the disk is full, it drops the
+// entries that log_kept allows it to drop, and tries once more.
+func (l *Ledger) openStateFreeingSpace() error {
 	err := l.openState()
 	if !errors.Is(err, db.ErrFull) || l.readOnly || l.settings.LogKept == datadir.KeepAll {
 		return err

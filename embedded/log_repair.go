@@ -263,7 +263,7 @@ func (l *Ledger) awaitRepair(o *Options) error {
 	}
 	known, _ := l.knownMembers()
 	return cluster.Repair(cmp.Or(o.Context, context.Background()), cluster.Config{
-		ID: l.id, Key: l.key, Keys: l.spareKeys, Cluster: l.cluster, Limits: limits(o),
+		ID: l.id, Key: l.key, Keys: l.nextKeys, Cluster: l.cluster, Limits: limits(o),
 		Stored: stored, Log: l.log, Connect: o.Transport, Known: known, Clock: o.Clock,
 		Rand: rand.New(rand.NewPCG(rand.Uint64(), rand.Uint64())),
 	}, l.warn)

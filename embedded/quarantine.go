@@ -19,7 +19,7 @@ const quarantineName = "quarantine"
 // needs to find out which side is wrong into a folder named after the time. It repairs nothing: the
 // log and the state stay as they are.
 func (l *Ledger) quarantine(reason string) {
-	l.quitting.Go(func() {
+	l.dumping.Go(func() {
 		<-l.started
 		l.writeDown(reason)
 	})

@@ -47,7 +47,7 @@ func (l *Ledger) advise(err error, otherwise string) error {
 // tailRemedy returns the first advice for a log that ends too early, to be followed by another
 // remedy. It is "" unless this node is the only voter.
 func (l *Ledger) tailRemedy() string {
-	if !l.mayComplete() {
+	if !l.isOnlyVoter() {
 		return ""
 	}
 	return fmt.Sprintf("an archive, export or backup with the later entries repairs it: juno "+

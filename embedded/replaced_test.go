@@ -41,7 +41,7 @@ func TestRestoreUnderARunningLedger(t *testing.T) {
 	before := treeOf(t, path)
 	select {
 	case <-l.Failed():
-	case <-time.After(launch.Patience):
+	case <-time.After(launch.Timeout):
 		t.Error("an idle ledger does not notice")
 	}
 	if err := l.Close(); err == nil {

@@ -290,7 +290,7 @@ func (l *Ledger) bases(folder string) ([]salvage.Base, error) {
 // if this node is the only voter and the log has no checkpoint yet. A node that joins later can
 // fetch only the state at a checkpoint.
 func (l *Ledger) certifyBase() error {
-	if l.Dropped() == 0 || !l.mayComplete() {
+	if l.Dropped() == 0 || !l.isOnlyVoter() {
 		return nil
 	}
 	if _, found := l.log.newestBefore(juno.RecordCheckpoint, 0); found {

@@ -146,7 +146,7 @@ func TestClose(t *testing.T) {
 		if err != nil {
 			t.Error(err)
 		}
-	case <-time.After(launch.Patience):
+	case <-time.After(launch.Timeout):
 		t.Fatal("Close waits for a client")
 	}
 	m, err := waits.Receive()

@@ -86,7 +86,7 @@ func TestServers(t *testing.T) {
 }
 
 func testServers(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), testcluster.Patience)
+	ctx, cancel := context.WithTimeout(t.Context(), testcluster.Timeout)
 	defer cancel()
 	o := datadir.Options{Open: true, Admins: []string{"ann"}}
 	w := &town{servers.New(t, testcluster.Create(t, 4, o, testcluster.OwnClient)), t}

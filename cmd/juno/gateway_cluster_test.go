@@ -93,7 +93,7 @@ func serveNode(
 // ask sends a request; a body makes it a POST.
 func (v *village) ask(path, body string) (int, string, http.Header) {
 	v.t.Helper()
-	ctx, cancel := context.WithTimeout(v.t.Context(), testcluster.Patience)
+	ctx, cancel := context.WithTimeout(v.t.Context(), testcluster.Timeout)
 	defer cancel()
 	method := http.MethodGet
 	if body != "" {
@@ -313,7 +313,7 @@ func (v *village) halt(on bool, nonce uint64) {
 
 func (v *village) changeMode(change *juno.ModeChange) {
 	v.t.Helper()
-	ctx, cancel := context.WithTimeout(v.t.Context(), testcluster.Patience)
+	ctx, cancel := context.WithTimeout(v.t.Context(), testcluster.Timeout)
 	defer cancel()
 	dir, err := datadir.Open(v.Paths[0])
 	if err != nil {

@@ -37,7 +37,7 @@ func TestFailedPortEndsTheProgram(t *testing.T) {
 			{"in use", []string{taken.Addr().String()}},
 			{"in use", []string{"127.0.0.1:0", "--pg", taken.Addr().String()}},
 		} {
-			ctx, cancel := context.WithTimeout(t.Context(), testcluster.Patience)
+			ctx, cancel := context.WithTimeout(t.Context(), testcluster.Timeout)
 			var out, says bytes.Buffer
 			words := append([]string{verb, v.Paths[0], flag}, c.flags...)
 			code := program().Run(ctx, cli.Console{Out: &out, Err: &says}, words)
@@ -59,7 +59,7 @@ func TestHangupReloads(t *testing.T) {
 		t.Fatal(err)
 	}
 	for verb, flag := range map[string]string{"server": "--gateway", "gateway": "--listen"} {
-		ctx, cancel := context.WithTimeout(t.Context(), testcluster.Patience)
+		ctx, cancel := context.WithTimeout(t.Context(), testcluster.Timeout)
 		defer cancel()
 		process := exec.CommandContext(ctx, "juno", verb, v.Paths[0], flag, "127.0.0.1:0",
 			"--tokens", tokens)

@@ -85,7 +85,7 @@ func TestImportAfterKill(t *testing.T) {
 	// Wait until the log holds the first fares, wherever its files are.
 	tick := time.NewTicker(time.Millisecond)
 	defer tick.Stop()
-	for deadline := time.Now().Add(testcluster.Patience); !logHolds(dir, `-100" date`); <-tick.C {
+	for deadline := time.Now().Add(testcluster.Timeout); !logHolds(dir, `-100" date`); <-tick.C {
 		if time.Now().After(deadline) {
 			t.Fatal("the import does not begin")
 		}

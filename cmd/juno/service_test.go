@@ -47,7 +47,7 @@ func TestStandardErrorStopsNoNode(t *testing.T) {
 			defer r.Close()
 			defer w.Close()
 			must(spoil(r, w))
-			ctx, cancel := context.WithTimeout(t.Context(), testcluster.Patience)
+			ctx, cancel := context.WithTimeout(t.Context(), testcluster.Timeout)
 			defer cancel()
 			cmd := exec.CommandContext(ctx, "juno", "server", path, "--listen", address,
 				"--gateway", "127.0.0.1:0", "--sign-as", "bank")

@@ -52,7 +52,7 @@ func (w *watched) restoreOld(nodes ...int) {
 			w.t.Fatal(err)
 		}
 	}
-	ctx, cancel := context.WithTimeout(w.t.Context(), testcluster.Patience)
+	ctx, cancel := context.WithTimeout(w.t.Context(), testcluster.Timeout)
 	defer cancel()
 	backup := w.t.TempDir()
 	for _, i := range nodes {

@@ -124,7 +124,7 @@ func TestConsensusFailure(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	within, cancel := context.WithTimeout(t.Context(), testcluster.Patience)
+	within, cancel := context.WithTimeout(t.Context(), testcluster.Timeout)
 	defer cancel()
 	for _, text := range []string{"CreateAccount a", "CreateAccount b"} {
 		out, err := bank.Submit(within, []string{text}, juno.Single, nil)

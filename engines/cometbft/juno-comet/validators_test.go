@@ -59,7 +59,7 @@ const (
 	validators = 4
 	workers    = 4
 	// within bounds every wait: a machine that is busy is no failure.
-	within = testcluster.Patience
+	within = testcluster.Timeout
 	// askedWithin is how long a worker waits for one command before it asks again.
 	askedWithin = 15 * time.Second
 )

@@ -20,9 +20,9 @@ import (
 	"time"
 )
 
-// Patience is the timeout of every wait. The waits normally take moments, and on a busy machine
+// Timeout is the timeout of every wait. The waits normally take moments, and on a busy machine
 // minutes, so only a process that hangs exceeds it.
-const Patience = 3 * time.Minute
+const Timeout = 3 * time.Minute
 
 // tailBytes is how much of the end of a process's output an error shows.
 const tailBytes = 2000
@@ -99,8 +99,8 @@ func (p *Process) Ready() error {
 		return nil
 	case <-p.ended:
 		return p.Failure()
-	case <-time.After(Patience):
-		return fmt.Errorf("%s does not listen after %v; it wrote:\n%s", p.cmd, Patience, p.Tail())
+	case <-time.After(Timeout):
+		return fmt.Errorf("%s does not listen after %v; it wrote:\n%s", p.cmd, Timeout, p.Tail())
 	}
 }
 
@@ -124,13 +124,13 @@ func (p *Process) Running() bool {
 }
 
 // Wait waits until the process has ended, and returns nil for exit code 0. A process that outlasts
-// Patience is killed.
+// Timeout is killed.
 func (p *Process) Wait() error {
 	select {
 	case <-p.ended:
-	case <-time.After(Patience):
+	case <-time.After(Timeout):
 		p.Kill()
-		return fmt.Errorf("%s does not end after %v; it wrote:\n%s", p.cmd, Patience, p.Tail())
+		return fmt.Errorf("%s does not end after %v; it wrote:\n%s", p.cmd, Timeout, p.Tail())
 	}
 	if p.err != nil {
 		return p.Failure()

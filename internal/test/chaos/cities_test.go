@@ -73,7 +73,7 @@ func newCities(t testing.TB, sites int, comet string) *cities {
 	}
 	t.Cleanup(func() { servers.KillAll(c.nodes) })
 	c.nodes.StartAll()
-	c.run(0, "status", "--wait", testcluster.Patience.String())
+	c.run(0, "status", "--wait", testcluster.Timeout.String())
 	c.run(0, append(opening, "-c", `Open "payee"`)...)
 	return c
 }

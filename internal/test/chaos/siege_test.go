@@ -28,7 +28,7 @@ func besieged(
 		n.descriptors = descriptors
 	}
 	w.start()
-	ctx, cancel := context.WithTimeout(t.Context(), 4*testcluster.Patience)
+	ctx, cancel := context.WithTimeout(t.Context(), 4*testcluster.Timeout)
 	defer cancel()
 	l, err := connect(ctx, w.home)
 	if err != nil {

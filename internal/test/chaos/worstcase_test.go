@@ -87,7 +87,7 @@ func dial(t *testing.T, w *town, name string) *client.Client {
 
 func mustApply(t *testing.T, c *client.Client, texts ...string) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 2*testcluster.Patience)
+	ctx, cancel := context.WithTimeout(t.Context(), 2*testcluster.Timeout)
 	defer cancel()
 	for _, text := range texts {
 		o, err := c.Submit(ctx, []string{text}, juno.Single, nil)

@@ -44,7 +44,7 @@ func newNamespace(t *testing.T) *namespace {
 	n.must(os.Symlink(testenv.Juno(t), n.path("bin", "juno")))
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM([]byte(n.read("tls.crt")))
-	n.client = http.Client{Timeout: testcluster.Patience, Transport: &http.Transport{
+	n.client = http.Client{Timeout: testcluster.Timeout, Transport: &http.Transport{
 		DisableKeepAlives: true, TLSClientConfig: &tls.Config{RootCAs: roots},
 	}}
 	return n

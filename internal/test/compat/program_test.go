@@ -16,7 +16,7 @@ import (
 )
 
 // patience ends a wait that would otherwise last for ever.
-const patience = launch.Patience
+const patience = launch.Timeout
 
 // program is the path of a juno binary: current(t), or release.program(t).
 type program string

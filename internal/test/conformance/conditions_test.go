@@ -160,7 +160,7 @@ func (w walletGateway) pay(payer int, applied chan<- walletPayment) {
 
 // ask repeats a request until it gets status 200. A body makes it a POST.
 func (w walletGateway) ask(path string, body, into any) {
-	ctx, cancel := context.WithTimeout(w.t.Context(), testcluster.Patience)
+	ctx, cancel := context.WithTimeout(w.t.Context(), testcluster.Timeout)
 	defer cancel()
 	err := testcluster.Poll(ctx, func() error { return w.try(ctx, path, body, into) })
 	if err != nil {

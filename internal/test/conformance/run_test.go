@@ -16,7 +16,7 @@ import (
 )
 
 // patience bounds a step.
-const patience = launch.Patience
+const patience = launch.Timeout
 
 // request is one thing that a user asks of a front end. Exactly one of the first group is set.
 type request struct {

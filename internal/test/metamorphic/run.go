@@ -17,7 +17,7 @@ import (
 
 // inWorld calls f with a world that has no ledger yet, and removes the world's files afterwards.
 func inWorld(ctx context.Context, c config, f func(*world)) *failure {
-	ctx, cancel := context.WithTimeout(ctx, 3*launch.Patience) // only a run that hangs gets there
+	ctx, cancel := context.WithTimeout(ctx, 3*launch.Timeout) // only a run that hangs gets there
 	defer cancel()
 	w := &world{config: c, ctx: ctx, model: newModel()}
 	failed := catch(func() {

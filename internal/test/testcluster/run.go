@@ -27,8 +27,8 @@ import (
 	"juno/internal/sys/ports"
 )
 
-// Patience bounds every wait to three minutes. To let more virtual time pass, use time.After.
-const Patience = launch.Patience
+// Timeout bounds every wait to three minutes. To let more virtual time pass, use time.After.
+const Timeout = launch.Timeout
 
 // The pause between two polls grows, since some conditions start a process.
 const pauseMin, pauseMax = 2 * time.Millisecond, 50 * time.Millisecond
@@ -96,7 +96,7 @@ func Dial(ctx context.Context, _, address string) (net.Conn, error) {
 	return network.Dial(ctx, uint32(Clients), address)
 }
 
-// Poll calls check until it returns nil. After Patience, or when ctx ends, it returns the last
+// Poll calls check until it returns nil. After Timeout, or when ctx ends, it returns the last
 // error.
 func Poll(ctx context.Context, check func() error) error {
 	began := time.Now()
@@ -105,7 +105,7 @@ func Poll(ctx context.Context, check func() error) error {
 		if err == nil {
 			return nil
 		}
-		if waited := time.Since(began); waited > Patience || ctx.Err() != nil {
+		if waited := time.Since(began); waited > Timeout || ctx.Err() != nil {
 			return fmt.Errorf("after %v: %w", waited.Round(time.Second), err)
 		}
 		<-time.After(pause)

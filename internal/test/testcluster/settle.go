@@ -55,7 +55,7 @@ func ProgressOf[L Ledger](ctx context.Context, l L) (p Progress, err error) {
 func Settle[N any](
 	ctx context.Context, nodes []N, progress func(context.Context, N) (Progress, error),
 ) (head juno.Index, failed error) {
-	ctx, cancel := context.WithTimeout(ctx, 2*Patience) // Poll has the better message
+	ctx, cancel := context.WithTimeout(ctx, 2*Timeout) // Poll has the better message
 	defer cancel()
 	all := make([]Progress, len(nodes))
 	late := Poll(ctx, func() error {

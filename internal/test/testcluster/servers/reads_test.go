@@ -194,7 +194,7 @@ func (h *history) round(fault networkFault) {
 }
 
 func (h *history) pay() {
-	ctx, cancel := context.WithTimeout(h.Context(), testcluster.Patience)
+	ctx, cancel := context.WithTimeout(h.Context(), testcluster.Timeout)
 	defer cancel()
 	n := h.begun.Add(1)
 	if err := applied(h.payer.Submit(ctx, []string{payment}, juno.Single, nil)); err != nil {
@@ -205,7 +205,7 @@ func (h *history) pay() {
 
 // read checks one count. A read may fail, but must not be wrong.
 func (h *history) read(f front) error {
-	ctx, cancel := context.WithTimeout(h.Context(), testcluster.Patience)
+	ctx, cancel := context.WithTimeout(h.Context(), testcluster.Timeout)
 	defer cancel()
 	least := h.see(0)
 	n, err := f.count(ctx)
