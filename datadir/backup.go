@@ -56,7 +56,8 @@ func backupCounting(fsys, counted vfs.FS, from, to string) (*Directory, juno.Ind
 	// Mark the copy as a backup. The exception is a cluster's voter that has never run: its copy
 	// has forgotten no vote, and may run.
 	_, errLog := fsys.Stat(d.LogPath())
-	if err == nil && (last > 0 || errLog == nil && recovery.Alone(d.Genesis)) {
+	singleNode := errLog == nil && recovery.Alone(d.Genesis)
+	if err == nil && (last > 0 || singleNode) {
 		notes := copymark.Read(fsys, from)
 		notes.Backup = true
 		err = copymark.Write(fsys, d.Path, notes)

@@ -322,7 +322,8 @@ func (l *Ledger) tryPromote(ctx context.Context, whole *db.Ledger, log *backfill
 	at, rebuilt := interim.Applied(), whole.Applied()
 	// The states cannot be swapped inside a client's batch, or while the rebuilt state is ahead or
 	// too far behind.
-	if err != nil || progress.BatchLeft > 0 || at < rebuilt || at > rebuilt+backfillStep {
+	withinStep := rebuilt <= at && at <= rebuilt+backfillStep
+	if err != nil || progress.BatchLeft > 0 || !withinStep {
 		return false, err
 	}
 	// A snapshot may be reading the interim state. Waiting for it here would block all writes.

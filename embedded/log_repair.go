@@ -148,8 +148,8 @@ func (l *Ledger) startRepaired(o *Options) error {
 	for {
 		err := l.start(o)
 		damage := l.log.wal().Damage()
-		if len(damage) == 0 ||
-			!errors.Is(err, wal.ErrCorrupt) && !errors.Is(err, optional.ErrDamaged) {
+		metDamage := errors.Is(err, wal.ErrCorrupt) || errors.Is(err, optional.ErrDamaged)
+		if len(damage) == 0 || !metDamage {
 			return err
 		}
 		if !l.repairer.HasSources() && !l.repairer.Peers {

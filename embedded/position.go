@@ -29,7 +29,9 @@ type heldNote struct {
 // merely makes the next start slower.
 func (l *Ledger) advanceHeldPosition(n *heldNote, now time.Time) {
 	applied := l.db().Applied()
-	if applied < n.index+heldEveryEntries && (applied <= n.index || now.Sub(n.time) < heldEvery) {
+	dueByCount := applied >= n.index+heldEveryEntries
+	dueByTime := applied > n.index && now.Sub(n.time) >= heldEvery
+	if !dueByCount && !dueByTime {
 		return
 	}
 	*n = heldNote{applied, now}

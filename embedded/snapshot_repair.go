@@ -60,8 +60,9 @@ func (l *Ledger) scrubSnapshot(
 		return next, err
 	}
 	fileNow, _ := os.Stat(s.Path)
-	if s.Err != nil || now.Err != nil || !os.SameFile(file, fileNow) ||
-		!bytes.Equal(s.Manifest.Bytes(), now.Manifest.Bytes()) { // it may have been written since
+	mayBeRewritten := s.Err != nil || now.Err != nil || !os.SameFile(file, fileNow) ||
+		!bytes.Equal(s.Manifest.Bytes(), now.Manifest.Bytes())
+	if mayBeRewritten {
 		damage, err = verifySnapshot(now, func(int64) error { return ctx.Err() })
 		if damage == nil {
 			return next, err

@@ -74,7 +74,8 @@ func (l *Ledger) withSoundState(call func() error) error {
 	for repairs := 0; ; repairs++ {
 		v := l.view.Load()
 		err := call()
-		if err == nil || !v.damaged() || !l.repairs && l.reader == nil || repairs == repairsMax {
+		mayRebuild := l.repairs || l.reader != nil
+		if err == nil || !v.damaged() || !mayRebuild || repairs == repairsMax {
 			return err
 		}
 		if err := l.repairState(v); err != nil {

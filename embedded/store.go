@@ -74,8 +74,9 @@ func (l *Ledger) migrationProgress() juno.Progress {
 		what = "a temporary copy of " + what
 	}
 	return func(done, total int) {
-		if total < noticeableBalances && l.log.wal().LastIndex() < noticeableEntries ||
-			done < total && time.Since(shown) < time.Second {
+		small := total < noticeableBalances && l.log.wal().LastIndex() < noticeableEntries
+		tooSoon := done < total && time.Since(shown) < time.Second
+		if small || tooSoon {
 			return
 		}
 		shown = time.Now()
@@ -117,8 +118,8 @@ func (l *Ledger) findState() (*db.Ledger, error) {
 	if tiered && l.reader == nil && errors.Is(err, db.ErrBehind) {
 		opened, err = l.openBehind()
 	}
-	if errors.Is(err, db.ErrDamaged) || errors.Is(err, db.ErrBehind) ||
-		errors.Is(err, db.ErrDiverged) && l.log.wal().TailLost() {
+	divergedByLoss := errors.Is(err, db.ErrDiverged) && l.log.wal().TailLost()
+	if errors.Is(err, db.ErrDamaged) || errors.Is(err, db.ErrBehind) || divergedByLoss {
 		opened, err = l.rebuildState(l.dbOptions(), err)
 	} else if errors.Is(err, db.ErrNoBase) && l.archive != nil {
 		opened, err = l.rebuildFromArchive(err)

@@ -77,7 +77,8 @@ func (l *Ledger) recordWitnessRound(answers []witness.Answer, size juno.Index) {
 	var problems []string
 	for _, a := range answers {
 		// In a cluster, a witness that is ahead has cosigned these entries for another node.
-		if a.Err == nil || errors.Is(a.Err, witness.ErrAhead) && !l.alone() {
+		cosignedForPeer := errors.Is(a.Err, witness.ErrAhead) && !l.alone()
+		if a.Err == nil || cosignedForPeer {
 			round.Time, round.Index = juno.Millis(time.Now().UnixMilli()), size
 		} else {
 			problems = append(problems, a.String())

@@ -61,8 +61,9 @@ func loadSettings(ctx context.Context) (s settings, err error) {
 	// two cases, unless the environment names one. Amazon reports the right one within its main
 	// partition. And a server whose endpoint and keys are both in the environment has nothing to do
 	// with the profile.
-	if env.Region == "" && (endpoint == "" && inMainPartition(s.region) ||
-		fromEnv && env.Credentials.HasKeys()) {
+	atAmazon := endpoint == "" && inMainPartition(s.region)
+	allFromEnv := fromEnv && env.Credentials.HasKeys()
+	if env.Region == "" && (atAmazon || allFromEnv) {
 		s.region = ""
 	}
 	s.endpoint, err = url.Parse(cmp.Or(endpoint, endpointDefault))
