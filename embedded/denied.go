@@ -28,8 +28,9 @@ const deniedName = "denied"
 
 const (
 	deniedVersion = 1
-	deniedMax     = 1000 // rows
-	deniedPause   = 5 * time.Second
+	// deniedMax limits the rows.
+	deniedMax   = 1000
+	deniedPause = 5 * time.Second
 	// deniedTextMax bounds the client's name and the reason, in bytes.
 	deniedTextMax  = 200
 	deniedBytesMax = 1 + deniedMax*(8+2*(deniedTextMax+2)+juno.HashBytes)

@@ -25,8 +25,7 @@
 //
 // A log is shortened if it does not begin with entry 1, because it has dropped entries or was
 // imported with a snapshot. A new state then begins with a snapshot, which is called its base. An
-// entry or a snapshot is proven if signatures show that it is committed. In names, final means
-// committed.
+// entry or a snapshot is proven if signatures show that it is committed.
 //
 // # Clusters
 //

@@ -309,8 +309,8 @@ func (l *Ledger) start(o *Options) error {
 	if err := l.openStateFreeingSpace(); err != nil {
 		return err
 	}
-	// Only now is the log changed, by removing a torn tail. A start that has failed so far has left
-	// it as it was.
+	// Mend removes the log's torn tail. It comes after the state is opened, so that a log that the
+	// state contradicts stays as it was.
 	if l.repairs {
 		if err := l.log.wal().Mend(); err != nil {
 			return err

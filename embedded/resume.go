@@ -20,8 +20,8 @@ func InternalOpenFor(
 	return Open(path, o)
 }
 
-// admitChange asks the guard whether an entry of the administrators may be appended. If the entry
-// is a resume, the guard also records the only voter as a new writer, as it does at a start.
+// admitChange asks the guard whether an entry of the administrators may be appended. For a resume
+// it also calls Guard.Confirm, which makes the only voter the writer, as a resume at a start does.
 func (l *Ledger) admitChange(kind juno.EntryType, payload []byte) error {
 	if err := l.guard.CheckFence(); err != nil || kind != juno.EntryMode || l.resuming.Load() {
 		return err

@@ -31,8 +31,9 @@ type snapshotter struct {
 	// awaitedMax is snapshotAwaitedBytesMax, unless a test changes it.
 	awaitedMax int64
 	// Only the goroutine that runs the jobs uses the following fields; see wanted.
-	pauseUntil time.Time  // when the next automatic snapshot may begin
-	last       juno.Index // of the newest one
+	pauseUntil time.Time // when the next automatic snapshot may begin
+	// last is the index of the newest automatic snapshot of this process, or 0.
+	last juno.Index
 }
 
 // snapshotsWaiting is the number of checkpoints that may wait while an earlier snapshot is written.

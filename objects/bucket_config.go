@@ -113,7 +113,8 @@ func (s *settings) roots() *x509.CertPool {
 // fails is an error. Requests are anonymous only if no source is configured and the loader's last
 // resort, the machine's role, has never given any.
 type awsCredentials struct {
-	source aws.CredentialsProvider // caches and renews them
+	// source caches and renews the credentials.
+	source aws.CredentialsProvider
 
 	mu sync.Mutex
 	// signed is true once source has given credentials.

@@ -58,7 +58,8 @@ func (l *dirLock) release() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.writers--; l.writers == 0 {
-		_ = l.held.Close() // the process ends with it at the latest
+		// An error does not matter, because the lock ends with the process at the latest.
+		_ = l.held.Close()
 	}
 }
 
