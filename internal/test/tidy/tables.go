@@ -181,6 +181,6 @@ const (
 	tabColumns       = 4
 )
 
-// longFuncs excuses a function from funcLinesMax: "package/file.go Name" to the reason.
-// A line here that excuses nothing fails the test.
+// longFuncs exempts functions from funcLinesMax. It maps "package/file.go Name" to the reason. An
+// entry that exempts no function fails the test.
 var longFuncs = map[string]string{}
