@@ -12,7 +12,7 @@ import (
 // below them. Take a folder out once its comments and names have been rewritten.
 var jargonFolders = strings.Fields(`
 	archive cmd/juno gateway postgres server
-	internal/recovery internal/serve internal/storage internal/test
+	internal/recovery internal/serve internal/storage
 `)
 
 var (
