@@ -1,6 +1,8 @@
 package postgres
 
 import (
+	"sync"
+
 	"juno"
 	"juno/internal/sys/budget"
 	"juno/internal/sys/inside"
@@ -138,12 +140,32 @@ type parserMeter struct {
 	session *session
 	bytes   int
 	refusal error
+	long    *sync.Mutex // see texts.long
+	isLong  bool        // long is held
+}
+
+// beginLong waits until no other session reads a long text.
+func (m *parserMeter) beginLong() {
+	if !m.isLong {
+		m.long.Lock()
+		m.isLong = true
+	}
+}
+
+func (m *parserMeter) endLong() {
+	if m.isLong {
+		m.long.Unlock()
+		m.isLong = false
+	}
 }
 
 // Spend implements resolve.Meter.
 func (m *parserMeter) Spend(bytes int) error {
 	if m.refusal == nil {
 		m.bytes += bytes
+		if m.bytes > longMemory {
+			m.beginLong()
+		}
 		m.refusal = m.session.memory.parser.Grow(m.session.life, m.bytes/parserStep*parserStep)
 	}
 	return m.refusal

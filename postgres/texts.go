@@ -86,6 +86,8 @@ const (
 	// longBytes is how long a text is that takes much memory while it is read: some hundred times
 	// its length. Such texts are read one after the other.
 	longBytes = 16 << 10
+	// longMemory is how much memory a shorter text may take before it waits like a long one.
+	longMemory = 4 << 20
 )
 
 // know takes the tables that there are now. Where they have changed, texts are read again.
@@ -129,9 +131,10 @@ func (t *texts) read(key textKey, rules func() uint8, meter *parserMeter) (parse
 		return p, nil
 	}
 	if p.statement == nil {
+		meter.long = &t.long
+		defer meter.endLong()
 		if len(key.text) > longBytes {
-			t.long.Lock()
-			defer t.long.Unlock()
+			meter.beginLong()
 		}
 		var err error
 		p, err = key.read(reader, rules, meter)
