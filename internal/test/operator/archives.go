@@ -43,13 +43,21 @@ type file struct {
 	first, last juno.Index
 }
 
+// gapMarker is the first entry in the name of the file that makes older releases report a gap.
+const gapMarker = 999_999_999_998
+
+// files returns the files of the ledger's history, in all timelines, by their first entries.
 func (l *life) files(pattern string) (all []file) {
-	for _, path := range glob(l.vault, "*/"+pattern+".juno") {
+	pattern += ".juno"
+	for _, path := range append(glob(l.vault, "*/"+pattern), glob(l.vault, "*/*/*/"+pattern)...) {
 		f := file{path: path}
 		_, err := fmt.Sscanf(filepath.Base(path), "%d-%d", &f.first, &f.last)
 		l.check(err)
-		all = append(all, f)
+		if f.first != gapMarker && !slices.Contains(l.abandoned, path) {
+			all = append(all, f)
+		}
 	}
+	slices.SortStableFunc(all, func(a, b file) int { return cmp.Compare(a.first, b.first) })
 	return all
 }
 

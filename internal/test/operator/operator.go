@@ -73,6 +73,18 @@ var events = []event{
 	{"lost-log", OneNode, (*life).loseLog},
 	{"forged-halt", clusters, (*life).forgeHalt},
 	{"lost-voter", FourNodes, (*life).loseVoter},
+	{"promote", single, (*life).promoteCopy},
+	{"promote-back", single, (*life).promoteBack},
+	{"promote-unnamed", single, (*life).promoteUnnamed},
+	{"promote-in-outage", single, (*life).promoteInOutage},
+	{"promote-two", single, (*life).promoteTwo},
+	{"late-upload", single, (*life).uploadLate},
+	{"fenced-returns", single, (*life).returnFenced},
+	{"stray-archived", Embedded, (*life).archiveStray},
+	{"forged-record", single, (*life).forgeRecord},
+	{"services", single, (*life).switchOverServices},
+	{"served-copy", single, (*life).serveCopy},
+	{"abandoned-follower", single, (*life).followAbandoned},
 	{"lost-first-file", 0, (*life).loseFirstFile},
 	{"every-told", 0, (*life).tellByAll},
 	{"told-running", 0, (*life).tellRunning},
@@ -92,10 +104,22 @@ type life struct {
 	nodes       []*node
 	names       int // how many paths and references are taken
 
-	paid     []string // the references, in order
-	archived int      // how many of them the archive has
-	copies   []replica
-	halted   bool
+	model
+}
+
+// model is what the ledger, its copies and its archive must have.
+type model struct {
+	paid      []string // the references, in order
+	archived  int      // how many of them the archive has
+	abandoned []string // the files of the archive that a promotion has left behind
+	copies    []replica
+	halted    bool
+}
+
+func (m model) clone() model {
+	m.paid, m.abandoned = slices.Clone(m.paid), slices.Clone(m.abandoned)
+	m.copies = slices.Clone(m.copies)
+	return m
 }
 
 type node struct {

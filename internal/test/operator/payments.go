@@ -88,11 +88,17 @@ func (l *life) column(in *embedded.Ledger, query string) (all []string) {
 	return all
 }
 
+// payments returns the references of the model's payments in a ledger, in order.
+func (l *life) payments(in *embedded.Ledger) []string {
+	l.Helper()
+	return l.column(in, `SELECT reference FROM entry_references WHERE reference LIKE 'p%'
+		ORDER BY log_index`)
+}
+
 // wantPayments requires each payment once, in order, and no other.
 func (l *life) wantPayments(in *embedded.Ledger, want []string) {
 	l.Helper()
-	got := l.column(in, `SELECT reference FROM entry_references WHERE reference LIKE 'p%'
-		ORDER BY log_index`)
+	got := l.payments(in)
 	balance := l.column(in, `SELECT CAST(coalesce(sum(balance), 0) AS TEXT) FROM accounts
 		WHERE name = 'shop'`)
 	if !slices.Equal(got, want) || balance[0] != fmt.Sprint(len(want)) {
