@@ -222,6 +222,8 @@ type numberColumn struct {
 	only      [marks]int  // by mark, the number of cells that only this mark can read
 	firstOnly [marks]*int // by mark, the first row with such a cell
 	ambiguous *int        // first row that both marks read, as different numbers
+	padded    *int        // first row whose exponent adds zeros, such as 1.23457E+11
+	thousands [marks]*int // by mark, the first ambiguous row that ends in the mark and 000
 
 	positive, negative int                 // the numbers of nonzero cells without a side's suffix
 	sides              [creditSide + 1]int // by side, the number of cells with its suffix
@@ -244,6 +246,7 @@ func (c *numberColumn) survey(n *numberText, index int) bool {
 	case c.ambiguous == nil && !n.typed && strings.ContainsAny(n.digits, markBytes):
 		c.ambiguous = new(index)
 	}
+	c.surveyLostDigits(n, index)
 	switch {
 	case n.isZero():
 	case n.side != noSide:
@@ -289,6 +292,9 @@ func (f *File) decideNumbers() error {
 		if bad := c.firstOnly[point+comma-c.mark]; bad != nil {
 			return f.Errorf(Cell{*bad, column}, "not a number with the decimal mark %q, which %s",
 				markBytes[c.mark], reason)
+		}
+		if err := f.checkLostDigits(column); err != nil {
+			return err
 		}
 	}
 	return nil

@@ -49,7 +49,7 @@ func (f *File) surveyIDs() error {
 	var h hasher
 	unique, numbers, low, high := true, true, 2, 0
 	further := map[[2]uint64]uint32{} // by id and content, the last line, for the repeats of an id
-	noted := false
+	noted, reported := false, false
 	err := f.build(func(b *builder) error {
 		if b.id == "" {
 			return nil
@@ -60,6 +60,15 @@ func (f *File) surveyIDs() error {
 		key := binary.BigEndian.Uint64(id[:])
 		this := first{binary.BigEndian.Uint32(content[:]), uint32(b.first)}
 		earlier, repeated := seen[key]
+		// An entry with the same id and content gets its own error or note below.
+		if !reported && (earlier.content != this.content || f.HasRefunds()) {
+			if fault := b.repeatedPayment(earlier.line); fault != nil {
+				reported = true
+				if err := f.refuseOrNote(fault); err != nil {
+					return err
+				}
+			}
+		}
 		if !repeated {
 			seen[key] = this
 			return nil

@@ -358,13 +358,17 @@ const (
 func (c *checker) refuseUndecided(r *row, taken bool) error {
 	own := c.freeStanding(r.Own, func(k *candidate) bool { return taken && !r.Derived && k.own })
 	if own != nil {
-		cause := "for another date or other amounts"
-		if !own.readable() {
+		cause, hint := "for another date or other amounts", c.file.IDHint()
+		switch {
+		case !own.readable():
 			cause = "for other content; it precedes the snapshot and cannot be compared"
+		case r.ID != "" && r.ID == r.PaymentID && own.held.date == journal.Date(r.Date):
+			cause = "for other accounts or amounts"
+			hint = "; correct the row, or give the options of the first import"
 		}
 		fault := c.file.Errorf(r.ReferenceCell, "%s reference %q was used by entry %d of the "+
 			"ledger %s%s", juno.CodeReference, own.reference, own.index, cause,
-			cmp.Or(c.unitHint(own.index), c.file.IDHint()))
+			cmp.Or(c.unitHint(own.index), hint))
 		if !c.file.HasBankIDs() || own.readable() && own.held.date != journal.Date(r.Date) {
 			c.reusesIDs = true
 			return fault

@@ -23,13 +23,14 @@ func (c *checker) noteNewAccounts() {
 				"the file needs --payments wallets", first)
 		}
 		return
-	case !c.Wallets && !c.file.Exported:
+	case !c.Wallets && !c.file.Exported && c.file.PaymentRule() != "wallets":
 		others := ""
 		if count > 1 {
 			others = fmt.Sprintf(", nor do those of %d more", count-1)
 		}
 		note("the name of the new account %q implies no kind%s: give it one, such as SetAccount "+
-			"%s kind asset", first, others, journal.Quote(first))
+			"%s kind asset, or kind liability for a customer's wallet", first, others,
+			journal.Quote(first))
 	}
 	if c.file.Shape != bookfile.Statement {
 		note("new accounts without a kind have no floor, and can pay any amount (%d of them): "+

@@ -102,6 +102,7 @@ func (c *checker) notePaymentIDs(chunk []bookfile.Entry, known []bool) {
 // giveIDs decides which missing rows of a chunk are posted with their payment ids: the first row
 // with each id that is valid and free. Files may repeat an id, so a row whose id another row or
 // another import has is posted without it. A row whose id any other payment has is refused.
+// In a file with refunds an id must name one payment, so every used id is refused.
 func (c *checker) giveIDs(chunk []bookfile.Entry, known []bool) error {
 	if !c.hasPaymentIDs() {
 		return nil
@@ -134,6 +135,12 @@ func (c *checker) giveIDs(chunk []bookfile.Entry, known []bool) error {
 			return c.file.Errorf(e.PaymentIDCell, "%s this payment id is in use, and an undone "+
 				"import keeps its ids: load the file into a new ledger, or "+
 				"rename the column to id, which sets only references", juno.CodeID)
+		}
+		if c.file.HasRefunds() && !known[i] &&
+			(isUsed || c.paymentIDs[maphash.String(c.seed, e.PaymentID)]) {
+			return c.file.Errorf(e.PaymentIDCell, "%s another row or an earlier import has this "+
+				"payment id: remove the row if it is that payment; a new payment needs another id",
+				juno.CodeID)
 		}
 		c.giveID(e, known[i], id == e.PaymentID && !isUsed)
 	}

@@ -1,0 +1,39 @@
+package bookfile
+
+import (
+	"cmp"
+	"strings"
+)
+
+// surveyLostDigits records the first numbers whose value may lack digits of the real amount.
+func (c *numberColumn) surveyLostDigits(n *numberText, index int) {
+	if n.typed || n.exponent <= 0 && !strings.HasSuffix(n.digits, "000") || n.isZero() {
+		return
+	}
+	at, places := strings.LastIndexAny(n.digits, markBytes), 0
+	if at >= 0 {
+		places = len(n.digits) - at - 1
+	}
+	switch {
+	case n.exponent > places:
+		c.padded = cmp.Or(c.padded, new(index))
+	case at >= 0 && n.fits(point) && n.fits(comma):
+		mark := strings.IndexByte(markBytes, n.digits[at])
+		c.thousands[mark] = cmp.Or(c.thousands[mark], new(index))
+	}
+}
+
+// checkLostDigits reports the numbers that surveyLostDigits has found in a column of a table. Minor
+// units have no fraction, so there 25.000 is more likely 25000 than 25.
+func (f *File) checkLostDigits(column int) (err error) {
+	c := &f.columns[column].numbers
+	if c.padded != nil && f.IsTable() {
+		err = f.refuseOrNote(f.Errorf(Cell{*c.padded, column}, "a spreadsheet may have rounded "+
+			"this number: export it with all its digits, and without an exponent"))
+	}
+	if first := c.thousands[c.mark]; err == nil && first != nil && f.options.unit == MinorUnit {
+		err = f.refuseOrNote(f.Errorf(Cell{*first, column}, "%q is the decimal mark, but "+
+			"here it may separate thousands: export minor units as digits only", markBytes[c.mark]))
+	}
+	return err
+}
