@@ -3605,13 +3605,20 @@ def bound_forms(position: int, c: dict[str, Any]) -> list[str]:
     return forms
 
 
+def unused_id(id: str) -> str:
+    """Returns the precondition that a payment id is unused. It precedes the versions, so that the
+    retry of an applied payment is refused for its id, and does not look like a conflict."""
+    digest = sha256(b"juno1/key-state", sized(f"id\t{id}".encode()), sized(b"false"))
+    return f' expect {quote(id)} state "id:{digest[:20].hex()}"'
+
+
 def with_conditions(write: Write, expect: Iterable[Condition] | None) -> Write:
     """Returns a write as a group that is refused unless all conditions hold. A version becomes a
     precondition of the group, and the bounds become one program after the write."""
     if isinstance(expect, Condition):
         raise TypeError("expect is a list of conditions")
     conditions: list[dict[str, Any]] = []
-    head, forms = "Group", []
+    preconditions, forms = "", []
     for i, given in enumerate(() if expect is None else expect):
         try:
             c = condition_json(given)
@@ -3619,16 +3626,20 @@ def with_conditions(write: Write, expect: Iterable[Condition] | None) -> Write:
             kind = TypeError if isinstance(err, TypeError) else ValueError
             raise kind(f"expect[{i}]: {err}") from None
         if "version" in c:
-            head += f" expect {quote(c['account'])} {c['currency']} version {c['version']}"
+            preconditions += f" expect {quote(c['account'])} {c['currency']} version {c['version']}"
         forms += bound_forms(i, c)
         conditions.append(c)
     if not conditions:
         return write
+    if preconditions and "id" in write.body:
+        preconditions = unused_id(write.body["id"]) + preconditions
+        if write.rules < RULES_PAYMENTS:
+            write = dataclasses.replace(write, needs="an id beside a version", rules=RULES_PAYMENTS)
     program = "; Do " + quote("\n".join(forms)) if forms else ""
     needs = "available_min" if any("available_min" in c for c in conditions) else ""
     return dataclasses.replace(
         write,
-        text=f"{head} {{ {write.text}{program} }}",
+        text=f"Group{preconditions} {{ {write.text}{program} }}",
         body=write.body | {"expect": conditions},
         needs=write.needs or needs,
     )
@@ -4204,7 +4215,10 @@ def check_outcome(gateway: Gateway, ledger: bytes, r: Thing, outcome: Outcome) -
     if r.result:
         status = "applied" if r.result.status == 1 else "refused"
         told = outcome["status"], outcome.get("code", ""), outcome.get("value", "")
-        want(told == (status, r.result.code, r.result.value), f"entry {index} has another result")
+        code = r.result.code
+        if (told[1], code) == ("E-ID", "E-CONFLICT") and r.result.message.startswith("the payment"):
+            code = "E-ID"  # a gateway reports the failed precondition on a payment id so
+        want(told == (status, code, r.result.value), f"entry {index} has another result")
 
 
 def prove_taken(gateway: Gateway, ledger: bytes, payload: bytes) -> None:

@@ -144,12 +144,55 @@ func Caution(code juno.Code, message string) string {
 		return "whoever opens an account owns it, so let another party open its own"
 	case code == juno.CodeFunds && strings.Contains(message, "an operator runs SetAccount"):
 		return "floor none lets the account's owner create money, and pay it to anybody"
+	case code == juno.CodeExcess && unknownSide().MatchString(message):
+		return "check the account and the currency: the entry may never have had such a posting"
 	}
 	return ""
 }
 
-// WithCaution returns a message with its Caution, for a front end that has no place for a hint.
+var (
+	unknownSide = pattern(`" has no (debit|credit) of .* left$`)
+	failedBound = pattern(`^statement \d+ of the group: cmd:\d+:1: (expect\[\d+\]\.\w+: .*)`)
+	takenID     = pattern(`^the payment (".*") has changed: it is not in the expected state$`)
+)
+
+// Restate returns the code and the message with which the refusal of a typed write is reported.
+// They differ from the logged ones if the write's payment id is in use, and a precondition has
+// found that before the statement could (see typed.Write.Expect).
+func Restate(code juno.Code, message string) (juno.Code, string) {
+	if code == juno.CodeConflict {
+		if found := takenID().FindStringSubmatch(message); found != nil {
+			return juno.CodeID, "the id " + found[1] + " is in use"
+		}
+	}
+	return code, message
+}
+
+// Plain returns the message of a refusal without the parts that mislead the sender of a typed
+// write, who has written no group and no program.
+func Plain(code juno.Code, message string) string {
+	switch code {
+	case "E-REQUIRE":
+		if found := failedBound().FindStringSubmatch(message); found != nil {
+			return found[1]
+		}
+	case juno.CodeReference:
+		const partlyNew = ", and other parts of the group are new or have no ref"
+		if used, ok := strings.CutSuffix(message, partlyNew); ok {
+			return used + ": it is already applied, but with other conditions or beside other " +
+				"commands, and nothing is applied now"
+		}
+	case juno.CodeNoEntry:
+		return strings.TrimSuffix(message,
+			"; one from before rules version 5 is found only by its reference")
+	}
+	return message
+}
+
+// WithCaution returns a Plain message with its Caution, for a front end that has no place for a
+// hint.
 func WithCaution(code juno.Code, message string) string {
+	message = Plain(code, message)
 	if caution := Caution(code, message); caution != "" {
 		return message + " (" + caution + ")"
 	}

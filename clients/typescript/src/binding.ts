@@ -58,8 +58,10 @@ export async function checkOutcome(gateway: Gateway, ledger: Hex, r: Receipt, ou
   const sent = later ? await firstOfBatch(gateway, ledger, r, place) : r;
   await checkSent(gateway, ledger, sent, outcome);
   if (!r.result) return;
-  const { status, code, value } = r.result;
-  const same = code === (outcome.code ?? "") && value === (outcome.value ?? "");
+  const { status, code, value, message } = r.result;
+  // A gateway reports the failed precondition on a payment id as E-ID.
+  const ofID = code === "E-CONFLICT" && outcome.code === "E-ID" && /^the payment/.test(message);
+  const same = (ofID || code === (outcome.code ?? "")) && value === (outcome.value ?? "");
   const applied = outcome.status === (status === "ok" ? "applied" : "refused");
   want(same && applied, `entry ${index} has another result`);
 }

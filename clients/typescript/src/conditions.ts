@@ -1,7 +1,9 @@
 // Conditions of a write, which the ledger checks atomically with it.
 
 import { amountText } from "./amounts.ts";
+import { hash, sized, utf8 } from "./bytes.ts";
 import type { Condition, Conditional } from "./journal.ts";
+import { RULES_PAYMENTS } from "./rules.ts";
 import { bareWord, checkNames, CURRENCY, quote, quoteName, type Write } from "./writes.ts";
 
 // The option, field, test and refusal of each bound. The texts must never change, and the gateway
@@ -43,6 +45,13 @@ function check(c: Condition, name: string): Checked {
   throw new RangeError("want version, balanceMin, balanceMax or availableMin");
 }
 
+/** Returns the precondition that a payment id is unused. It precedes the versions, so that the
+ * retry of an applied payment is refused for its id, and does not look like a conflict. */
+function unusedID(id: string): string {
+  const digest = hash("juno1/key-state", sized(utf8(`id\t${id}`)), sized(utf8("false")));
+  return ` expect ${quote(id)} state "id:${digest.slice(0, 40)}"`;
+}
+
 /** Returns a write as a group that is refused unless all conditions hold. A version becomes a
  * precondition of the group, and the bounds become one program after the write. */
 export function withConditions(write: Write, { expect = [] }: Conditional): Write {
@@ -58,8 +67,15 @@ export function withConditions(write: Write, { expect = [] }: Conditional): Writ
   if (!all.length) return write;
   const forms = all.flatMap((c) => c.forms);
   const program = forms.length ? `; Do ${quote(forms.join("\n"))}` : "";
-  const text = `Group${all.map((c) => c.precondition).join("")} { ${write.text}${program} }`;
+  let preconditions = all.map((c) => c.precondition).join("");
+  if (preconditions && "id" in write.body) {
+    preconditions = unusedID(String(write.body.id)) + preconditions;
+    if ((write.rules ?? 0) < RULES_PAYMENTS) {
+      write = { ...write, needs: "an id beside a version", rules: RULES_PAYMENTS };
+    }
+  }
+  const group = `Group${preconditions} { ${write.text}${program} }`;
   const needs = all.some((c) => "available_min" in c.json) ? "available_min" : undefined;
   const body = { ...write.body, expect: all.map((c) => c.json) };
-  return { ...write, text, body, needs: write.needs ?? needs };
+  return { ...write, text: group, body, needs: write.needs ?? needs };
 }

@@ -71,6 +71,7 @@ func (c Client) ApplyEach(ctx context.Context, all []api.Command) ([]juno.Outcom
 		return nil, err
 	}
 	outcomes, err := c.Sender.Submit(ctx, b.Texts, juno.Batch, nil)
+	typed.Restate(outcomes)
 	return outcomes, cmp.Or(err, typed.Incomplete(outcomes))
 }
 

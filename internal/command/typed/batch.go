@@ -105,6 +105,7 @@ func (b *Batch) Send(
 	if err != nil {
 		return nil, err
 	}
+	Restate(outcomes)
 	for i := range outcomes {
 		if outcomes[i].Err != nil {
 			return outcomes, outcomes[i].Err

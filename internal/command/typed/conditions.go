@@ -1,6 +1,7 @@
 package typed
 
 import (
+	"encoding/hex"
 	"fmt"
 	"slices"
 	"strings"
@@ -8,6 +9,7 @@ import (
 	"juno"
 	"juno/internal/command"
 	"juno/internal/command/journal"
+	"juno/internal/command/statekey"
 )
 
 // VersionMax is the highest version that a command can expect.
@@ -54,6 +56,10 @@ func (b *bound) form(field string, c *Condition) string {
 
 // Expect returns the write as a group that is refused unless all conditions hold. A version becomes
 // a precondition of the group, and the bounds become one program after its statements.
+//
+// The ledger checks a version before a payment id, so the retry of an applied payment would look
+// like a conflict. A first precondition therefore says that the id is unused, and query.Restate
+// reports its failure as juno.CodeID.
 func (w Write) Expect(conditions []Condition) Write {
 	if w.err != nil || len(conditions) == 0 {
 		return w
@@ -68,6 +74,9 @@ func (w Write) Expect(conditions []Condition) Write {
 		c, field := &conditions[i], fmt.Sprintf("expect[%d]", i)
 		b.condition(field, c)
 		if c.Version != nil {
+			if len(group.Expect) == 0 {
+				group.Expect = unusedIDs(group.Statements)
+			}
 			group.Expect = append(group.Expect,
 				journal.Expectation{Account: c.Account, Currency: c.Currency, Version: *c.Version})
 		}
@@ -86,6 +95,25 @@ func (w Write) Expect(conditions []Condition) Write {
 	return Write{command: command.Format(group), called: w.called}
 }
 
+// unusedIDs returns the preconditions that hold while the payment ids of statements are unused.
+// docs/FORMATS.md defines their digest.
+func unusedIDs(statements []journal.Statement) (all []journal.Expectation) {
+	for i := range statements {
+		if id := statements[i].Entry.ID; id != "" {
+			key := statekey.ID.Key(id)
+			content := juno.AppendText([]byte("juno1/key-state"), string(key))
+			digest := journal.DigestOf(juno.AppendText(content, "false"))
+			_, state, _ := key.Expect(hex.EncodeToString(digest[:]))
+			all = append(all, journal.Expectation{Account: id, State: state})
+		}
+	}
+	return all
+}
+
+func expectsID(e journal.Expectation) bool {
+	return strings.HasPrefix(e.State, string(statekey.ID)+":")
+}
+
 // condition checks the fields of a condition, which has the name field.
 func (b *builder) condition(field string, c *Condition) {
 	b.name(field+".account", c.Account)
@@ -101,13 +129,14 @@ func (b *builder) condition(field string, c *Condition) {
 // needsRules is command.Parsed.NeedsRules, and also knows what the conditions of Expect need. It
 // finds them in the command, because an api.Command may have been stored as its text.
 func needsRules(c command.Parsed) (version uint8, what string) {
-	if version, what = c.NeedsRules(); version != 0 || c.Journal == nil {
-		return version, what
-	}
-	if slices.ContainsFunc(c.Journal.Statements, boundsAvailable) {
+	switch version, what = c.NeedsRules(); {
+	case c.Journal == nil:
+	case version < juno.RulesHold && slices.ContainsFunc(c.Journal.Expect, expectsID):
+		return juno.RulesHold, "an id beside a version"
+	case version == 0 && slices.ContainsFunc(c.Journal.Statements, boundsAvailable):
 		return juno.RulesAtomic, "available_min"
 	}
-	return 0, ""
+	return version, what
 }
 
 // boundsAvailable reports whether a statement is a program of Expect that checks an AvailableMin.

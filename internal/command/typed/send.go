@@ -137,7 +137,16 @@ func (w Write) Send(ctx context.Context, to Submitter, query Query, rules *Rules
 	if err != nil {
 		return juno.Outcome{Err: err}, err
 	}
+	Restate(outcomes)
 	return Verdict(outcomes[0])
+}
+
+// Restate applies query.Restate to the results of outcomes.
+func Restate(outcomes []juno.Outcome) {
+	for i := range outcomes {
+		r := &outcomes[i].Result
+		r.Code, r.Message = query.Restate(r.Code, r.Message)
+	}
 }
 
 // Verdict adds to an outcome an error that is nil only if the command was applied.
@@ -150,7 +159,8 @@ func Verdict(o juno.Outcome) (juno.Outcome, error) {
 
 // Refusal returns the error of a refused command.
 func Refusal(r *juno.Result) *juno.RefusalError {
-	return &juno.RefusalError{Code: r.Code, Message: query.WithCaution(r.Code, r.Message)}
+	code, message := query.Restate(r.Code, r.Message)
+	return &juno.RefusalError{Code: code, Message: query.WithCaution(code, message)}
 }
 
 func checkSize(text string) error {

@@ -86,6 +86,7 @@ func (l *lane) send(n int, p payment, by way) verdict {
 		v.message = location.ReplaceAllString(strings.ReplaceAll(v.message, l.prefix, "@"), "")
 		// Only a front end that has no place for a hint appends the caution.
 		v.message = strings.TrimSuffix(v.message, " ("+query.Caution(v.code, v.message)+")")
+		v.message = query.Plain(v.code, v.message)
 	}
 	return v
 }

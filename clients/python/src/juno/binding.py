@@ -67,7 +67,10 @@ def check_outcome(gateway: Gateway, ledger: bytes, r: Thing, outcome: Outcome) -
     if r.result:
         status = "applied" if r.result.status == 1 else "refused"
         told = outcome["status"], outcome.get("code", ""), outcome.get("value", "")
-        want(told == (status, r.result.code, r.result.value), f"entry {index} has another result")
+        code = r.result.code
+        if (told[1], code) == ("E-ID", "E-CONFLICT") and r.result.message.startswith("the payment"):
+            code = "E-ID"  # a gateway reports the failed precondition on a payment id so
+        want(told == (status, code, r.result.value), f"entry {index} has another result")
 
 
 def prove_taken(gateway: Gateway, ledger: bytes, payload: bytes) -> None:

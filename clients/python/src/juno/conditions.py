@@ -6,7 +6,9 @@ from types import EllipsisType
 from typing import Any
 
 from .amounts import amount_text
+from .encoding import sha256, sized
 from .journal import Condition
+from .rules import RULES_PAYMENTS
 from .writes import CURRENCY_PATTERN, Write, bare_word, quote, quote_name
 
 VERSION_MAX = 2**63 - 1
@@ -51,13 +53,20 @@ def bound_forms(position: int, c: dict[str, Any]) -> list[str]:
     return forms
 
 
+def unused_id(id: str) -> str:
+    """Returns the precondition that a payment id is unused. It precedes the versions, so that the
+    retry of an applied payment is refused for its id, and does not look like a conflict."""
+    digest = sha256(b"juno1/key-state", sized(f"id\t{id}".encode()), sized(b"false"))
+    return f' expect {quote(id)} state "id:{digest[:20].hex()}"'
+
+
 def with_conditions(write: Write, expect: Iterable[Condition] | None) -> Write:
     """Returns a write as a group that is refused unless all conditions hold. A version becomes a
     precondition of the group, and the bounds become one program after the write."""
     if isinstance(expect, Condition):
         raise TypeError("expect is a list of conditions")
     conditions: list[dict[str, Any]] = []
-    head, forms = "Group", []
+    preconditions, forms = "", []
     for i, given in enumerate(() if expect is None else expect):
         try:
             c = condition_json(given)
@@ -65,16 +74,20 @@ def with_conditions(write: Write, expect: Iterable[Condition] | None) -> Write:
             kind = TypeError if isinstance(err, TypeError) else ValueError
             raise kind(f"expect[{i}]: {err}") from None
         if "version" in c:
-            head += f" expect {quote(c['account'])} {c['currency']} version {c['version']}"
+            preconditions += f" expect {quote(c['account'])} {c['currency']} version {c['version']}"
         forms += bound_forms(i, c)
         conditions.append(c)
     if not conditions:
         return write
+    if preconditions and "id" in write.body:
+        preconditions = unused_id(write.body["id"]) + preconditions
+        if write.rules < RULES_PAYMENTS:
+            write = dataclasses.replace(write, needs="an id beside a version", rules=RULES_PAYMENTS)
     program = "; Do " + quote("\n".join(forms)) if forms else ""
     needs = "available_min" if any("available_min" in c for c in conditions) else ""
     return dataclasses.replace(
         write,
-        text=f"{head} {{ {write.text}{program} }}",
+        text=f"Group{preconditions} {{ {write.text}{program} }}",
         body=write.body | {"expect": conditions},
         needs=write.needs or needs,
     )

@@ -1,0 +1,104 @@
+package gateway
+
+import (
+	"errors"
+	"fmt"
+	"testing"
+
+	"juno"
+	"juno/client/api"
+	"juno/embedded"
+)
+
+// A service that got E-CONFLICT would decide again, and report a completed payment as failed.
+func TestAUsedIDPrecedesAVersion(t *testing.T) {
+	const part = `"amount":"0.5","currency":"USD"`
+	for _, batch := range []string{"", "/v1/batches", "/v1/batches/each"} {
+		s := signingSite(t)
+		s.expect("POST /v1/pending", `{"reference":"h",`+oneDollar+`}`, 200, isApplied)
+		for i, w := range []struct{ route, kind, fields string }{
+			{"/v1/journal", "post", oneDollar},
+			{"/v1/pending/captures", "capture", `"entry":"h","keep":true,` + part},
+			{"/v1/journal/refunds", "refund", `"payment_id":"post",` + part},
+		} {
+			send := func(version int, want string) {
+				t.Helper()
+				route, body := w.route, fmt.Sprintf(`"id":%q,%s,%s}`, w.kind, w.fields,
+					ofAlice(fmt.Sprint(`"version":`, version)))
+				if batch != "" {
+					route, body = batch, `"entries":[{"type":"`+w.kind+`",`+body+`]}`
+				}
+				s.expect("POST "+route, "{"+body, 200, want)
+			}
+			send(99, `"E-CONFLICT"`)
+			send(2+i, isApplied)
+			send(2+i, `"E-ID"`)
+			send(3+i, `"E-ID"`)
+		}
+	}
+}
+
+func TestAUsedIDPrecedesAVersionInGo(t *testing.T) {
+	s, one := signingSite(t), juno.NewAmount(1)
+	pay := api.Post(juno.JournalEntry{ID: "p", Postings: []juno.Posting{
+		{Account: "alice", Side: juno.Debit, Amount: one, Currency: "USD"},
+		{Account: "bob", Side: juno.Credit, Amount: one, Currency: "USD"},
+	}}).Expect(api.Version("alice", "USD", 2))
+	_, err := s.alice.Apply(t.Context(), pay)
+	must(t, err)
+	alone, errAlone := s.alice.Apply(t.Context(), pay)
+	all, errAll := s.alice.ApplyAll(t.Context(), []api.Command{pay})
+	each, err := s.alice.ApplyEach(t.Context(), []api.Command{pay})
+	must(t, err)
+	for _, err := range []error{errAlone, errAll} {
+		if refusal, ok := errors.AsType[*juno.RefusalError](err); !ok || refusal.Code != "E-ID" {
+			t.Errorf("got %v, want E-ID", err)
+		}
+	}
+	for _, o := range []juno.Outcome{alone, all[0], each[0]} {
+		if o.Result.Code != juno.CodeID {
+			t.Errorf("got %+v, want E-ID", o.Result)
+		}
+	}
+}
+
+func TestAUsedIDPrecedesAVersionInClients(t *testing.T) {
+	eachLibrary(t, func(t *testing.T, d *driver) {
+		for _, signs := range []bool{true, false} {
+			s := signingSite(t)
+			l, dollar := d.open(s, s, signs), pay("alice", "bob", "1")
+			options := expecting("version", 2, named{"id": `pé "1"`})
+			l.applied("post", dollar, options)
+			var alone, inBatch told
+			l.get(&alone, "post", dollar, options)
+			l.get(&inBatch, "apply_all", []any{"post", []any{dollar}, options})
+			if alone.Code != "E-ID" || inBatch.Code != "E-ID" {
+				t.Errorf("%+v, and in a batch %+v", alone, inBatch)
+			}
+			var receipt any
+			l.get(&receipt, "receipt", alone.Index)
+
+			options = expecting("version", 3, named{"id": "q", "reference": "q"})
+			first := l.applied("post", dollar, options)
+			if again := l.applied("post", dollar, options); again.Index != first.Index {
+				t.Errorf("with a reference: entry %d, and then %d", first.Index, again.Index)
+			}
+		}
+	})
+}
+
+func TestAnIDBesideAVersionNeedsRulesVersion5(t *testing.T) {
+	s := newSiteUnder(t, juno.RulesAtomic, Options{Sign: &embedded.Client{}})
+	s.expect("POST /v1/journal", `{"id":"p",`+oneDollar+`,`+ofAlice(`"version":2`)+`}`, 422,
+		"needs rules version 5")
+}
+
+func TestRefusalsOfConditionsAreShort(t *testing.T) {
+	s := signingSite(t)
+	const post = "POST /v1/journal"
+	s.expect(post, paying("a", ofAlice(`"balance_min":"1","balance_max":"2"`)), 200,
+		`"message":"expect[0].balance_max: alice would have more than 2 USD"`)
+	s.expect(post, paying("a", ofAlice(`"balance_min":"1"`)), 200, isApplied)
+	s.expect(post, paying("a", ofAlice(`"balance_min":"2"`)), 200,
+		"it is already applied, but with other conditions")
+}
