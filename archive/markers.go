@@ -41,27 +41,32 @@ type memberLedger interface {
 	Epochs(from uint32) ([]juno.EpochChange, error)
 }
 
-// enterTimeline precedes the uploads to the folder of a promotion. It refuses a single node that
-// the promotion has replaced, and records the changes of membership up to an entry.
-func (o *Options) enterTimeline(ctx context.Context, to juno.Index) error {
+// enterTimeline precedes the uploads of the entries after one, up to another. It refuses a single
+// node that a promotion has replaced, and records the changes of membership.
+func (o *Options) enterTimeline(ctx context.Context, after, to juno.Index) error {
 	t := o.listing.timeline
 	ledger, ok := o.Ledger.(memberLedger)
-	if t.Record == nil || !ok {
+	if !ok {
 		return nil
 	}
+	dir := ledger.Directory()
 	// Juno's own archiver has chosen the timeline by a comparison, which knows more.
-	continues := archivefile.IsPinned(o.To, o.ID) || len(ledger.Membership().Voters) > 1 ||
-		lineage.Read(vfs.OS{}, ledger.Directory().Path).MayInclude(t.Writer())
+	continues := t.Record == nil || archivefile.IsPinned(o.To, o.ID) ||
+		len(ledger.Membership().Voters) > 1 ||
+		lineage.Read(vfs.OS{}, dir.Path).MayInclude(t.Writer())
 	if !continues {
 		return fmt.Errorf("archive %s has another history: writer %s was promoted", o.To,
 			t.Writer())
+	}
+	if after >= to {
+		return nil
 	}
 	epochs, err := ledger.Epochs(0)
 	if err != nil {
 		return err
 	}
 	later := func(e juno.EpochChange) bool { return e.Entry.Index > to }
-	return t.NoteEpochs(ctx, o.To, slices.DeleteFunc(epochs, later))
+	return t.NoteEpochs(ctx, o.To, dir.Genesis, slices.DeleteFunc(epochs, later))
 }
 
 // haltable is a Ledger that knows of halts, as embedded.Ledger does.

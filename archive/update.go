@@ -79,7 +79,7 @@ func Update(ctx context.Context, o *Options) (last juno.Index, err error) {
 	if err := o.continues(at, certified); err != nil {
 		return last, err
 	}
-	if err := o.enterTimeline(ctx, certified); err != nil {
+	if err := o.enterTimeline(ctx, last, certified); err != nil {
 		return last, err
 	}
 	if err := o.recordHalt(ctx); err != nil {

@@ -43,7 +43,7 @@ const triesMax = 8
 // Genesis returns the verified genesis of a ledger, or nil. It reads the newest files, which are
 // the least likely to be cold.
 func Genesis(ctx context.Context, at objects.Store, ledger juno.ClusterID) *juno.Genesis {
-	parts := newest(ctx, at, ledger)
+	parts, _ := findNewest(ctx, at, ledger) // the files that were listed may suffice
 	for _, p := range slices.Backward(parts[max(0, len(parts)-triesMax):]) {
 		g, _, _ := relay.Peek(func(to relay.Receiver) error { return p.Read(ctx, at, to, nil) })
 		if g == nil {
@@ -56,26 +56,28 @@ func Genesis(ctx context.Context, at objects.Store, ledger juno.ClusterID) *juno
 	return nil
 }
 
-// newest finds the last page of a ledger's parts, by doubling and bisection.
-func newest(ctx context.Context, at objects.Store, ledger juno.ClusterID) (page []Part) {
+// findNewest finds the last page of a ledger's parts, by doubling and bisection.
+func findNewest(
+	ctx context.Context, at objects.Store, ledger juno.ClusterID,
+) (page []Part, _ error) {
 	const pageParts = 999
 	fits := func(l *Listing, _ Part) bool { return len(l.Parts) < pageParts }
 	for lo, hi := juno.Index(0), juno.Index(OnlyMarkers); lo < hi; {
 		from := min(2*lo, (lo+hi)/2)
 		l, err := ListWhile(ctx, at, ledger, from, fits)
 		if err != nil {
-			return page
+			return page, err
 		}
 		switch at = Pin(at, l.Timeline); {
 		case len(l.Parts) == 0:
 			hi = from
 		case len(l.Parts) < pageParts:
-			return l.Parts
+			return l.Parts, nil
 		default:
 			page, lo = l.Parts, max(from, l.Parts[pageParts-1].From)+1
 		}
 	}
-	return page
+	return page, nil
 }
 
 // searchWithin bounds the search for a successor, whose work grows with the number of ledgers.

@@ -46,7 +46,8 @@ func TestSearchesDoNotAge(t *testing.T) {
 			t.Errorf("%d parts: ledgers %v, %v after %d pages", parts, all, err, a.pages)
 		}
 		a.pages = 0
-		if page := newest(t.Context(), a, ledger); page[len(page)-1].To != last+1 || a.pages > 40 {
+		page, err := findNewest(t.Context(), a, ledger)
+		if err != nil || page[len(page)-1].To != last+1 || a.pages > 40 {
 			t.Errorf("%d parts: newest %v after %d pages", parts, page[len(page)-1], a.pages)
 		}
 		a.pages = 0

@@ -159,29 +159,8 @@ func (r *Record) verify(ledger juno.ClusterID) error {
 	return nil
 }
 
-// Members returns the memberships that a genesis and the ends of some epochs prove.
-func Members(
-	g *juno.Genesis, ledger juno.ClusterID, epochs []juno.EpochChange,
-) (*verify.Memberships, error) {
-	members, err := verify.FromGenesis(g, ledger)
-	if err == nil {
-		err = members.ExtendAll(epochs)
-	}
-	return members, err
-}
-
-// HasChanges reports whether some memberships include all of some others.
-func HasChanges(members, others *verify.Memberships) bool {
-	newest := others.Newest().Config()
-	same := members.Of(newest.Epoch)
-	return same != nil && same.Config().Hash() == newest.Hash()
-}
-
-// The names of records and of membership markers begin with these, after the ledger's folder.
-const (
-	recordPrefix     = "promotion-"
-	membershipPrefix = "membership-"
-)
+// recordPrefix begins the name of a record, after the ledger's folder.
+const recordPrefix = "promotion-"
 
 // rank orders timelines. The zero value is the ledger's first, which has no record.
 type rank struct {

@@ -10,10 +10,8 @@ import (
 
 	"juno"
 	"juno/internal/storage/lineage"
-	"juno/internal/storage/relay"
 	"juno/objects"
 	"juno/snapshot"
-	"juno/verify"
 )
 
 // The rules of this file are those of docs/adr/0133-timelines.md.
@@ -144,19 +142,6 @@ func (t *Timeline) Announce(ctx context.Context, at objects.Store) error {
 		"0.9.0 or a later release")
 }
 
-// NoteEpochs stores the changes of membership that a timeline is about to archive, unless its
-// record has them. A reader then need not open every timeline to learn of a replaced key.
-func (t *Timeline) NoteEpochs(ctx context.Context, at objects.Store, all []juno.EpochChange) error {
-	if t.Record == nil || len(all) <= len(t.Record.Epochs) {
-		return nil
-	}
-	name := fmt.Sprintf("%s.%d", t.rank().name(t.ledger, membershipPrefix), len(all))
-	if t.Has(name) {
-		return nil
-	}
-	return Put(ctx, at, name, juno.AppendEpochChanges(nil, all))
-}
-
 // Winner returns the timeline that counts. A directory passes the newest record that it has seen,
 // which counts even if the archive has lost it. Other callers pass nil.
 func Winner(
@@ -174,14 +159,6 @@ type chooser struct {
 	at     objects.Store
 	ledger juno.ClusterID
 	shared []string // the markers in the ledger's folder
-	// changes are the memberships that the archive proves, by ascending rank; nil until read.
-	changes []change
-}
-
-// change is the newest memberships that a timeline, or one of lower rank, has archived.
-type change struct {
-	rank
-	members *verify.Memberships
 }
 
 func newChooser(ctx context.Context, at objects.Store, ledger juno.ClusterID) (*chooser, error) {
@@ -220,7 +197,7 @@ func (c *chooser) winner(ctx context.Context, remembered *Record) (*Timeline, er
 		if r == nil {
 			continue
 		}
-		proven, err := c.provenBelow(ctx, r.Genesis, r.Ancestors, claim)
+		proven, err := c.provenFor(ctx, r)
 		if err != nil {
 			return nil, err
 		}
@@ -280,103 +257,6 @@ func (c *chooser) readSmall(ctx context.Context, name string) (_ []byte, invalid
 		return nil, err, nil
 	}
 	return b, nil, err
-}
-
-// provenBelow returns the newest memberships that the timelines below a rank have archived.
-// ancestors, which may be nil, tell where the files of the first timeline end.
-func (c *chooser) provenBelow(
-	ctx context.Context, g *juno.Genesis, ancestors []Ancestor, below rank,
-) (proven *verify.Memberships, err error) {
-	if c.changes == nil {
-		if c.changes, err = c.readChanges(ctx, g, ancestors); err != nil {
-			return nil, err
-		}
-	}
-	for _, archived := range c.changes {
-		if archived.compare(below) < 0 {
-			proven = archived.members
-		}
-	}
-	return proven, nil
-}
-
-func (c *chooser) readChanges(
-	ctx context.Context, g *juno.Genesis, ancestors []Ancestor,
-) ([]change, error) {
-	proven, err := c.membersOfFirst(ctx, g, ancestors)
-	if err != nil {
-		return nil, err
-	}
-	var marked []change
-	for _, name := range c.shared {
-		stem, _, _ := strings.Cut(name, ".")
-		r, ok := parseRank(stem, c.ledger, membershipPrefix)
-		if !ok || len(marked) == recordsReadMax {
-			continue
-		}
-		b, _, err := c.readSmall(ctx, name)
-		if err != nil {
-			return nil, err
-		}
-		epochs, _ := juno.ParseEpochChanges(b) // junk proves no change
-		if members, err := Members(g, c.ledger, epochs); err == nil {
-			marked = append(marked, change{r, members})
-		}
-	}
-	slices.SortFunc(marked, func(a, b change) int { return a.compare(b.rank) })
-	all := []change{{members: proven}}
-	for _, next := range marked {
-		// The changes of a timeline that lacks earlier ones do not count, because it is overruled.
-		if HasChanges(next.members, proven) {
-			all, proven = append(all, next), next.members
-		}
-	}
-	return all, nil
-}
-
-// membersOfFirst returns the memberships in the newest readable file of the first timeline. Earlier
-// releases write there, and they store no marker for a change.
-func (c *chooser) membersOfFirst(
-	ctx context.Context, g *juno.Genesis, ancestors []Ancestor,
-) (*verify.Memberships, error) {
-	first := Pin(c.at, c.timeline(nil))
-	var parts []Part
-	if len(ancestors) == 0 {
-		parts = newest(ctx, first, c.ledger)
-	} else if l, err := ListAround(ctx, first, c.ledger, ancestors[0].Last.Index); err != nil {
-		return nil, err
-	} else {
-		parts = l.Parts
-	}
-	slices.SortStableFunc(parts, compareEnds)
-	for _, p := range slices.Backward(parts[max(0, len(parts)-triesMax):]) {
-		var epochs []juno.EpochChange
-		t := relay.Trace(nil)
-		t.Ended = func(e juno.EpochChange) { epochs = append(epochs, e) }
-		_, _, err := relay.Prologue(func(to relay.Receiver) error {
-			return p.Read(ctx, c.at, to, nil)
-		}, t)
-		if IsUndelivered(err) && !IsCold(err) && !errors.Is(err, fs.ErrPermission) {
-			return nil, err
-		}
-		if members, errEpochs := Members(g, c.ledger, epochs); err == nil && errEpochs == nil {
-			return members, nil
-		}
-	}
-	return Members(g, c.ledger, nil)
-}
-
-// Members returns the newest memberships that the timeline, or one of lower rank, has archived. A
-// record that lacks them would be overruled.
-func (t *Timeline) Members(
-	ctx context.Context, at objects.Store, g *juno.Genesis,
-) (*verify.Memberships, error) {
-	c := &chooser{at: unwrap(at), ledger: t.ledger, shared: t.shared}
-	var ancestors []Ancestor
-	if t.Record != nil {
-		ancestors = t.Record.Ancestors
-	}
-	return c.provenBelow(ctx, g, ancestors, rank{number: t.NextNumber()})
 }
 
 // all returns every timeline that has a verified record, and the first. The winner comes first, and
