@@ -93,11 +93,11 @@ func (g *Guard) search(ctx context.Context, address string, thorough bool) *sear
 	if c.alone && (c.Fork > 0 || c.Behind()) {
 		s.proveWriters(ctx, l.Parts)
 	}
-	if c.alone && c.listed {
+	if c.alone && c.timeline != nil { // at least the first request has been answered
 		s.obeyTimeline(ctx)
-	}
-	if c.alone && !c.fenced() {
-		s.findFence(ctx, l.Markers)
+		if !c.fenced() {
+			s.findFence(ctx, c.markers)
+		}
 	}
 	if err == nil && !s.silent {
 		s.findRelatives(ctx)
