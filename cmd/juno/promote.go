@@ -19,6 +19,7 @@ import (
 	"juno/internal/serve/archiver"
 	"juno/internal/serve/backend"
 	"juno/internal/storage/copymark"
+	"juno/internal/storage/halt"
 	"juno/internal/storage/takeover"
 	"juno/internal/sys/inside"
 	"juno/objects"
@@ -230,7 +231,7 @@ func (p *promotion) prepare(ctx context.Context) (o overdue, _ *juno.ModeChange,
 	if o, err = findOverdue(ctx, p.c, ledger); err != nil {
 		return o, nil, err
 	}
-	halted, _, err := ledger.Halted(ctx)
+	halted, err := isHalted(ctx, ledger)
 	if halted {
 		// A hold is logged as a resume, which would end the halt.
 		fmt.Fprintf(p.c.Err, "note: the ledger is halted, and stays so until juno resume, which "+
@@ -241,6 +242,19 @@ func (p *promotion) prepare(ctx context.Context) (o overdue, _ *juno.ModeChange,
 	}
 	change, err := p.approveHold(ledger.Membership())
 	return o, change, err
+}
+
+// isHalted reports whether a halt is in force, by the directory or by a signed order in its
+// archive.
+func isHalted(ctx context.Context, ledger *embedded.Ledger) (bool, error) {
+	halted, number, err := ledger.Halted(ctx)
+	if err != nil {
+		return false, err
+	}
+	own := halt.State{Halted: halted, Number: number}
+	guard := ledger.Internal(inside.Key{}).Guard()
+	state, err := guard.Last().NewestHalt(ctx, own, ledger.Membership())
+	return state.Halted, err
 }
 
 // approveHold signs the change that holds the deadlines, with the keys of the directory.
@@ -275,9 +289,10 @@ func (p *promotion) publish(ctx context.Context, ledger *embedded.Ledger) error 
 		warnTo(p.c)("no promotion record is stored, so nobody is fenced: keep the old primary " +
 			"stopped. The first round that reaches the archive stores the record")
 	default:
-		return fmt.Errorf("%w: %s is the writer, but its promotion record may not be stored, so "+
-			"the old primary may not be fenced: %s. Repeat the command", juno.ErrUnknown, p.path,
-			fmt.Sprint(cmp.Or(failure, found.Err)))
+		fmt.Fprintf(p.c.Err, "juno promote: %s is the writer, but its promotion record may not be "+
+			"stored, so the old primary may not be fenced: %v. Repeat the command\n", p.path,
+			cmp.Or(failure, found.Err))
+		return cli.ExitUnknown
 	}
 	return nil
 }

@@ -122,6 +122,14 @@ func ownWriters(own, all lineage.Writers, tip juno.Index, copied bool) lineage.W
 	return own.With(all.Confirming(original))
 }
 
+// NewestHalt returns a state of the directory, or a newer halt or resume that the administrators
+// have signed and the archive has.
+func (c *Comparison) NewestHalt(
+	ctx context.Context, own halt.State, members *juno.EpochConfig,
+) (halt.State, error) {
+	return c.halts.Signed(ctx, own, members)
+}
+
 // InheritHalt stores a halt that the log of a starting node lacks. logged is the number of the
 // newest order among its entries. The archive has the halt for a volume that was put back, but
 // anybody may have written there, so an unsigned one is only a warning.
