@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -20,7 +19,6 @@ import (
 	sqlquery "juno/internal/query"
 	"juno/internal/sys/budget"
 	"juno/internal/test/reference"
-	"juno/internal/test/testenv"
 )
 
 // shop is a ledger for tests of the small queries of an application. It counts what they read.
@@ -493,7 +491,7 @@ func TestHistoriesOfManyAccountsAreLookedUp(t *testing.T) {
 	}
 }
 
-func TestQueriesOfATransactionContinueItsWrites(t *testing.T) {
+func TestQueriesOfATransactionReuseItsWrites(t *testing.T) {
 	s := newShop(t, 8)
 	w := sqlquery.Writes{Client: "alice", Time: 4e12}
 	ctx := t.Context()
@@ -513,15 +511,15 @@ func TestQueriesOfATransactionContinueItsWrites(t *testing.T) {
 		`Reverse "r20"`, `Tag "r1" "a" "b"`, `Capture "h"`, shopOrder(20), shopOrder(21),
 	} {
 		add(command)
-		check(command, 1)
+		check(command, int64(len(w.Steps)))
 		check("again", 0)
 	}
 	add(`Post debit "nobody" 1 USD, credit "sales" 1 USD`)
-	if got := check("a refusal is confirmed afresh", 1+8); !strings.Contains(got, "nobody") {
+	if got := check("with a refused command", 8); !strings.Contains(got, "nobody") {
 		t.Errorf("the refusal is %s", got)
 	}
 	w.Steps = w.Steps[:7]
-	check("after the refusal", 7)
+	check("after the refusal", 0)
 	w.Steps = w.Steps[:3]
 	check("after a rollback to a savepoint", 3)
 	w.Steps[0].Command = strings.Replace(shopOrder(20), "bank", "idle", 1)
@@ -535,33 +533,17 @@ func TestQueriesOfATransactionContinueItsWrites(t *testing.T) {
 		t.Fatal(err)
 	}
 	ctx = scope.With(ctx, sales.For("alice"))
-	check("for a reader who may not debit the account", 1)
-}
-
-func TestContinuedWritesRunProgramsAndOutgrowTheirGas(t *testing.T) {
-	s := newShop(t, 0)
-	w := sqlquery.Writes{Client: "alice"}
-	ask := func(text string, commands ...string) (string, reads) {
-		for _, command := range commands {
-			w.Steps = append(w.Steps, sqlquery.Step{Command: command})
-		}
-		return s.check(t.Context(), w.Attach(juno.Query{Text: text}))
+	check("for a reader who may not debit the account", 3)
+	// These complete an index block, whose records each statement adds to its own copy.
+	ctx = t.Context()
+	for i := range 256 {
+		add(shopOrder(100 + i))
 	}
-	const sum = `SELECT hopper('tally.sum', '', 9)`
-	ask(sum, tally("  "))
-	for _, key := range []string{"a", "b"} {
-		got, n := ask(sum, fmt.Sprintf("(tally.add! %q 7)", key))
-		if !strings.Contains(got, key+"=7") || n.steps != 1 {
-			t.Errorf("after %d steps: %s", n.steps, got)
+	for i, want := range []int64{int64(len(w.Steps)), 0, 0} {
+		q := juno.Query{Text: "SELECT count(*) FROM journal WHERE tags->>'order' = '101'"}
+		if _, n := s.check(ctx, w.Attach(q)); n.steps != want {
+			t.Errorf("query %d executes %d steps, want %d", i, n.steps, want)
 		}
-	}
-	// These cost more than the budget of three commands, and less than the budget of all.
-	testenv.Slow(t)
-	reference.Exempt(t)
-	many := slices.Repeat([]string{`(tally.add! "c" 1)`}, 20_000)
-	got, n := ask(sum, many...)
-	if !strings.Contains(got, "c=1") || n.steps <= int64(len(w.Steps)) {
-		t.Errorf("after %d steps: %s", n.steps, got)
 	}
 }
 

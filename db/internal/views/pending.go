@@ -30,44 +30,41 @@ func (v *View) WithPending(w *sqlquery.Writes) (sql.Source, error) {
 	if err != nil {
 		return nil, err
 	}
-	var p *pendingSource
-	if v.mayKeep(w) {
-		p, err = v.executeOrResume(w, log)
-	} else {
-		p = v.newPendingSource(log)
-		err = v.rehearse(log, func(r *stepRun) error {
-			if err := p.apply(r, 0); err != nil {
-				return err
-			}
-			return p.addSums(v, r, w.Sums)
-		})
-	}
+	p, err := v.executeOrReuse(log, w.Sums)
 	if err != nil {
 		return nil, err
 	}
 	return p, p.extend(v.ctx, v.l)
 }
 
-// apply executes the steps of the log from the given one on, and notes their writes and results.
-func (p *pendingSource) apply(r *stepRun, first int) error {
-	held := budget.Buffer{Account: r.held.Account}
+// executeWrites executes the steps of a log and adds the sums. The source is not extended yet.
+func (v *View) executeWrites(log *pendingLog, sums []sqlquery.Sum) (*pendingSource, error) {
+	v.l.shared.steps.Add(int64(len(log.steps)))
+	p := v.newPendingSource(log)
+	held := v.buffer()
 	defer held.Release()
-	r.ForReading()
-	for i := first; i < len(p.log.steps); i++ {
-		result, err := r.step(i, p.add)
-		if err != nil {
-			return err
+	err := v.rehearse(p.log, func(r *stepRun) error {
+		r.ForReading()
+		for i := range p.log.steps {
+			result, err := r.step(i, p.add)
+			if err != nil {
+				return err
+			}
+			if result.Status != juno.StatusOK {
+				return sqlquery.Refusal(result.Code, result.Message)
+			}
+			p.addResult(i, &result, r.Annotated())
+			bytes := overlayRecordBytes*len(p.overlay.Records) + p.shadowed
+			if err := reserve(&held, bytes); err != nil {
+				return err
+			}
 		}
-		if result.Status != juno.StatusOK {
-			return sqlquery.Refusal(result.Code, result.Message)
-		}
-		p.addResult(i, &result, r.Annotated())
-		bytes := overlayRecordBytes*len(p.overlay.Records) + p.shadowed
-		if err := reserve(&held, bytes); err != nil {
-			return err
-		}
+		return p.addSums(v, r, sums)
+	})
+	if err != nil {
+		return nil, err
 	}
-	return r.ctx.Err()
+	return p, p.finish()
 }
 
 // pendingSource is a source with uncommitted entries. The methods that it does not override answer
@@ -152,8 +149,8 @@ func (p *pendingSource) addReversed() error {
 	return nil
 }
 
-// extend makes the ledger that ends with the uncommitted entries. It has only what views read.
-func (p *pendingSource) extend(ctx context.Context, l *Ledger) error {
+// finish completes the overlay after the last step.
+func (p *pendingSource) finish() error {
 	if err := p.addPlaced(); err != nil {
 		return err
 	}
@@ -161,6 +158,12 @@ func (p *pendingSource) extend(ctx context.Context, l *Ledger) error {
 		return err
 	}
 	p.overlay.Sort()
+	return nil
+}
+
+// extend makes the ledger that ends with the uncommitted entries of a finished source. It has only
+// what views read.
+func (p *pendingSource) extend(ctx context.Context, l *Ledger) error {
 	last := p.log.LastIndex()
 	p.next = &Ledger{
 		options: l.options, cluster: l.cluster, base: l.base,

@@ -39,5 +39,8 @@ func (v *View) WithDeadlines(t juno.Millis, bytesMax int) (_ sql.Source, all boo
 	if err != nil || len(p.overlay.Records) == 0 {
 		return nil, all, err
 	}
+	if err := p.finish(); err != nil {
+		return nil, false, err
+	}
 	return p, all, p.extend(v.ctx, v.l)
 }

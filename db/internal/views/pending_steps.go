@@ -22,10 +22,6 @@ type stepRun struct {
 	ctx  context.Context
 	log  *pendingLog
 	held budget.Buffer
-	// state is what the rehearsal reads. It belongs to the view that runs the current steps.
-	state trialView
-	// runsPrograms is set if cost.Variable is true for one of the steps.
-	runsPrograms bool
 	// totals holds the last amounts that sums has seen of each element. They must be kept here,
 	// because a later write overwrites the bytes of an earlier one.
 	totals map[string]totals
@@ -33,40 +29,26 @@ type stepRun struct {
 
 // rehearse calls run to execute the steps of a log right after the view.
 func (v *View) rehearse(log *pendingLog, run func(*stepRun) error) error {
-	return v.rehearseOn(&stepRun{}, log, run)
-}
-
-// rehearseOn is like rehearse, but continues r if that has run before. The view must then have the
-// index, the scope and the state machine of the earlier view.
-func (v *View) rehearseOn(r *stepRun, log *pendingLog, run func(*stepRun) error) error {
 	bytes := int64(PlainCommandBytes)
 	if slices.ContainsFunc(log.steps, func(s sqlquery.Step) bool {
 		return s.Command != "" &&
 			cost.Variable(&juno.Command{Language: juno.CommandLanguage(s.Command), Text: s.Command})
 	}) {
-		bytes, r.runsPrograms = ProgramBytes, true
+		bytes = ProgramBytes
 	}
-	return v.execute(bytes, func(m *state.Machine, _ state.View) (err error) {
-		r.ctx, r.log, r.held = v.ctx, log, v.buffer()
-		r.state.State, r.state.v = v.l.store.StateAt(v.at), v
-		defer func() {
-			r.held.Release()
-			r.ctx, r.held.Account, r.state.v = nil, nil, nil // r may outlive the statement
-		}()
-		if r.Rehearsal == nil {
-			r.Rehearsal, err = m.Rehearse(&r.state, log.signer, log.earlier+len(log.steps))
-		}
-		if err != nil {
+	return v.execute(bytes, func(m *state.Machine, s state.View) (err error) {
+		r := stepRun{ctx: v.ctx, log: log, held: v.buffer()}
+		defer r.held.Release()
+		if r.Rehearsal, err = m.Rehearse(s, log.signer, log.earlier+len(log.steps)); err != nil {
 			return err
 		}
-		return run(r)
+		return run(&r)
 	})
 }
 
 // step executes the i-th step, and passes its writes to wrote, which may be nil. If a step that
 // consists of changes is refused, its earlier changes may remain.
 func (r *stepRun) step(i int, wrote func(juno.Index, []state.Write)) (juno.Result, error) {
-	r.state.v.l.shared.steps.Add(1)
 	e, c := r.log.entry(i)
 	done := func(result juno.Result, err error) (juno.Result, error) {
 		if err != nil {

@@ -21,7 +21,7 @@ func (l *Ledger) Caches(key []byte, at juno.Index) bool {
 	return found
 }
 
-// StepsExecuted returns how many steps of transactions all queries and trials have executed.
+// StepsExecuted returns how many steps of transactions have been executed for queries.
 func (l *Ledger) StepsExecuted() int64 { return l.shared.steps.Load() }
 
 // CheckRecent returns how many decoded entries the statements share, and an error if one of them
