@@ -164,10 +164,12 @@ func (l *life) everyFailingTakeover() {
 }
 
 // tryTakeover resumes a copy while the n-th call to the archive fails, and reports whether there
-// was such a call. Only a copy that has seen nothing of the archive may go on without its entries.
+// was such a call. Only a copy that has read no file with entries may go on without them.
 func (l *life) tryTakeover(path string, n int, f fault) bool {
 	r, calls := l.runFailing(n, f, "resume", path)
-	opens := func(call string) bool { return strings.HasPrefix(call, "open") }
+	opens := func(call string) bool { // a promotion record shows nothing of the newest entries
+		return strings.HasPrefix(call, "open") && !strings.Contains(call, "/promotion-")
+	}
 	if r.code != 0 {
 		l.must("resume", path)
 	} else if f == failsFromThen && !slices.ContainsFunc(calls, opens) {
