@@ -67,7 +67,7 @@ func eachBook(
 			return fmt.Errorf("stopped before the book %s: %w", juno.Clean(b.Name), ctx.Err())
 		}
 		named := bookConsole(c, b.Name)
-		err := do(named, b)
+		err := explainOpenBook(do(named, b))
 		if err == nil {
 			continue
 		}

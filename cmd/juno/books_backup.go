@@ -19,11 +19,13 @@ import (
 )
 
 // backupRecord is the file in a book that records its newest backup, for juno status --books.
+// The copy has the file too, so that a restore can tell how old the tokens are.
 const backupRecord health.Job = "backup.round"
 
 // backupBooks copies every book of a root, with its tokens and its name, to a new directory. The
 // copy has the layout of a root.
 func backupBooks(ctx context.Context, c cli.Console, root, to string) error {
+	began := juno.Millis(nowMillis()) // before the tokens are read
 	books, err := bookroot.List(root, warnTo(c))
 	if err != nil {
 		return err
@@ -40,7 +42,7 @@ func backupBooks(ctx context.Context, c cli.Console, root, to string) error {
 			return b.Problem
 		}
 		// A ledger with the wrong name or tokens may still be the only copy of its entries.
-		return errors.Join(backupBook(ctx, c, b, to), b.Problem)
+		return errors.Join(backupBook(ctx, c, b, to, began), b.Problem)
 	})
 	if err != nil {
 		return exitWithBooks(c, err)
@@ -68,8 +70,10 @@ func checkBackupRoot(to string) error {
 
 // backupBook copies one book into the root of a backup. The copy gets its name last, so that a
 // crash cannot leave a book that looks complete and lacks its tokens.
-func backupBook(ctx context.Context, c cli.Console, b bookroot.Book, to string) error {
-	began, partial := nowMillis(), filepath.Join(to, "."+b.Name+".partial")
+func backupBook(
+	ctx context.Context, c cli.Console, b bookroot.Book, to string, began juno.Millis,
+) error {
+	partial := filepath.Join(to, "."+b.Name+".partial")
 	defer os.RemoveAll(partial) // a failed copy must not take the space of the next books
 	copied, last, err := datadir.Backup(b.Path, partial)
 	if err != nil {
@@ -79,6 +83,10 @@ func backupBook(ctx context.Context, c cli.Console, b bookroot.Book, to string) 
 		return fmt.Errorf("%s was replaced by another ledger during the backup", b.Path)
 	}
 	warnOutdated(c, b.Path)
+	record := health.Round{Time: began, Index: last}
+	if err := backupRecord.Record(vfs.OS{}, partial, record); err != nil {
+		return err
+	}
 	if copied, err = finishBookBackup(b, partial, filepath.Join(to, b.Name)); err != nil {
 		return err
 	}
@@ -92,7 +100,6 @@ func backupBook(ctx context.Context, c cli.Console, b bookroot.Book, to string) 
 	}
 	fmt.Fprintf(c.Out, "ledger %s up to entry %d, with %s\n", b.Genesis.ID().Short(), last,
 		contents)
-	record := health.Round{Time: juno.Millis(began), Index: last}
 	if err := backupRecord.Record(vfs.OS{}, b.Path, record); err != nil {
 		warnTo(c)("juno status --books will not show this backup: " + err.Error())
 	}

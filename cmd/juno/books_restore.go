@@ -14,8 +14,10 @@ import (
 	"juno/internal/cli"
 	"juno/internal/recovery/restore"
 	"juno/internal/recovery/salvage"
+	"juno/internal/serve/backend"
 	"juno/internal/serve/bookroot"
 	"juno/internal/storage/archivefile"
+	"juno/internal/storage/takeover"
 	"juno/objects"
 	"juno/snapshot"
 	"juno/vfs"
@@ -43,13 +45,21 @@ func restoreBooks(ctx context.Context, c cli.Console, root string, o restore.Opt
 		return err
 	}
 	names := bookroot.NewNames(root)
+	o.Repeatable = true
+	var withTokens []bookroot.Book // those whose tokens this command has put into the root
 	err = eachBook(ctx, c, books, func(named cli.Console, b bookroot.Book) error {
 		if b.Problem != nil {
 			return b.Problem
 		}
 		o.Sources = slices.Concat([]string{b.Path}, others)
-		return restoreBook(ctx, withTerminal(named, c, b.Name), b, root, names, o)
+		hadTokens := hasTokens(filepath.Join(root, b.Name))
+		err := restoreBook(ctx, withTerminal(named, c, b.Name), b, root, names, o)
+		if !hadTokens && hasTokens(filepath.Join(root, b.Name)) {
+			withTokens = append(withTokens, b)
+		}
+		return err
 	})
+	warnOfRevokedTokens(c, root, withTokens)
 	for _, other := range others {
 		warnOfBooksWithoutBackup(ctx, c, other, books)
 	}
@@ -58,6 +68,30 @@ func restoreBooks(ctx context.Context, c cli.Console, root string, o restore.Opt
 	}
 	fmt.Fprintf(c.Out, "%s has every book of %s\n", root, source)
 	return nil
+}
+
+func hasTokens(book string) bool {
+	_, err := os.Lstat(filepath.Join(book, bookroot.TokensName))
+	return err == nil
+}
+
+// warnOfRevokedTokens says how old the restored tokens of these books of a backup are. Only the
+// operator knows which of them were revoked since, because the archive has no tokens.
+func warnOfRevokedTokens(c cli.Console, root string, books []bookroot.Book) {
+	if len(books) == 0 {
+		return
+	}
+	var times []juno.Millis
+	for _, b := range books {
+		times = append(times, backupRecord.Last(vfs.OS{}, b.Path).Time)
+	}
+	backup := "the backup"
+	if oldest := slices.Min(times); oldest > 0 {
+		backup += " of " + oldest.String()
+	}
+	warnTo(c)(fmt.Sprintf("the tokens are those of %s, so a token that was revoked since works "+
+		"again. Before you serve the books, delete its line from %s", backup,
+		filepath.Join(root, "NAME", bookroot.TokensName)))
 }
 
 // checkRestoreRoot creates the root into which a backup is restored, unless it exists.
@@ -76,7 +110,7 @@ func checkRestoreRoot(source, root string) error {
 	return bookroot.Check(root)
 }
 
-// restoreBook restores one book, unless the root has it already.
+// restoreBook restores one book, or updates it if the root has it already.
 //
 // The tokens wait beside the directory until the ledger is complete, because a gateway opens a book
 // as soon as it has tokens. That file also tells a repeated command that the restore was
@@ -92,22 +126,63 @@ func restoreBook(
 		return fmt.Errorf("%s has another ledger, %s, and is left as it is", path,
 			present.Genesis.ID().Short())
 	}
+	if err := bookroot.CheckName(root, b); err != nil {
+		return err
+	}
 	if err := names.Claim(id, b.Name, warnTo(c)); err != nil {
 		return err
 	}
+	var err error
 	if errOpen == nil {
-		fmt.Fprintf(c.Out, "%s has this ledger already, and is not restored again\n", path)
-	} else if err := restoreLedgerOfBook(ctx, c, b, path, waiting, o); err != nil {
+		err = updateBook(ctx, c, path, o)
+	} else {
+		err = restoreLedgerOfBook(ctx, c, b, path, waiting, o)
+	}
+	if err != nil {
 		return err
 	}
 	return installTokens(c, waiting, path)
 }
 
+// updateBook appends the entries that a restored book lacks from an archive of --from. It does not
+// change a book that has taken over.
+func updateBook(ctx context.Context, c cli.Console, path string, o restore.Options) error {
+	newer := slices.IndexFunc(o.Sources, func(source string) (isNewer bool) {
+		if backend.IsCopy(path) && salvage.KindOf(source) == salvage.Archive {
+			withGuard(c, path, func(guard *takeover.Guard) {
+				found := guard.Compare(ctx, source)
+				isNewer = found.Behind()
+			})
+		}
+		return isNewer
+	})
+	if newer < 0 {
+		fmt.Fprintf(c.Out, "%s has this ledger already, and is not restored again\n", path)
+		return nil
+	}
+	if o.HoldDeadlines {
+		warnTo(c)("an update holds no deadlines: give --hold-deadlines to juno promote")
+	}
+	o.Sources, o.Import.Update, o.HoldDeadlines = o.Sources[newer:newer+1], true, false
+	return runBookRestore(ctx, c, path, o)
+}
+
+// runBookRestore restores or updates the ledger of one book, and prints its last entry.
+func runBookRestore(ctx context.Context, c cli.Console, path string, o restore.Options) error {
+	o.Warn = warnTo(c)
+	r, err := restoreOnce(ctx, c, path, o)
+	if err != nil {
+		return explainFailure(c, path, o, err)
+	}
+	r.isBook = true
+	r.print(c)
+	return nil
+}
+
 // installTokens moves the file waiting into a book, unless the book has tokens already. It copies
 // the file, because the book may be on another volume.
 func installTokens(c cli.Console, waiting, path string) error {
-	installed := filepath.Join(path, bookroot.TokensName)
-	if _, err := os.Lstat(installed); err == nil {
+	if hasTokens(path) {
 		return os.RemoveAll(waiting)
 	}
 	tokens, err := os.ReadFile(waiting)
@@ -116,7 +191,7 @@ func installTokens(c cli.Console, waiting, path string) error {
 		return nil
 	}
 	if err == nil {
-		err = vfs.WriteFile(vfs.OS{}, installed, tokens)
+		err = vfs.WriteFile(vfs.OS{}, filepath.Join(path, bookroot.TokensName), tokens)
 	}
 	if err != nil {
 		return err
@@ -135,7 +210,7 @@ func restoreLedgerOfBook(
 	if err != nil {
 		return err
 	}
-	err = runRestore(ctx, c, path, o)
+	err = runBookRestore(ctx, c, path, o)
 	if errors.Is(err, snapshot.ErrCorrupt) {
 		return refuseSource(c, b.Path, err)
 	}

@@ -17,6 +17,7 @@ import (
 	"juno/internal/health"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/bookroot"
+	"juno/internal/sys/inside"
 	"juno/vfs"
 )
 
@@ -25,7 +26,7 @@ import (
 type bookStatus struct {
 	Book   string `json:"book"`
 	Ledger string `json:"ledger"`
-	// State is "ok", "closed", "copy" or "failed".
+	// State is "ok", "closed", "copy", "full" or "failed".
 	State         string     `json:"state"`
 	LastIndex     juno.Index `json:"last_index"`
 	BackupIndex   juno.Index `json:"backup_index"`
@@ -68,8 +69,9 @@ func statusOfBook(ctx context.Context, c cli.Console, b bookroot.Book) (bookStat
 	if b.Genesis != nil {
 		s.Ledger = b.Genesis.ID().String()
 	}
+	full := false
 	if err == nil {
-		s.LastIndex, err = checkBook(ctx, c, b)
+		s.LastIndex, full, err = checkBook(ctx, c, b)
 	}
 	switch {
 	case errors.As(err, new(cli.ExitCode)):
@@ -81,35 +83,44 @@ func statusOfBook(ctx context.Context, c cli.Console, b bookroot.Book) (bookStat
 		s.State = "closed"
 	case backend.IsCopy(b.Path):
 		s.State = "copy"
+	case full:
+		s.State = "full"
+		s.Problem = "the book refuses new writes; raise size_bytes_max in " +
+			filepath.Join(b.Path, "juno.conf") + ", and close and open the book"
+		warnTo(c)(s.Problem)
 	}
 	return s, err
 }
 
 // checkBook makes the checks of juno status on a book, reads its tokens as the gateway does, and
-// returns its last entry.
-func checkBook(ctx context.Context, c cli.Console, b bookroot.Book) (juno.Index, error) {
+// returns its last entry. full says that the book exceeds its setting size_bytes_max.
+func checkBook(
+	ctx context.Context, c cli.Console, b bookroot.Book,
+) (last juno.Index, full bool, _ error) {
 	log, err := backend.OpenLog(backendOptions(cli.Console{Err: io.Discard}), b.Path)
 	if err != nil {
-		return 0, err
+		return 0, false, err
 	}
-	last := log.Head().Index
+	logBytes, stateBytes, snapshotBytes := log.DiskBytes()
+	limit := log.Internal(inside.Key{}).Settings().SizeBytesMax
+	last, full = log.Head().Index, limit > 0 && logBytes+stateBytes+snapshotBytes > limit
 	if err := log.Close(); err != nil {
-		return last, err
+		return last, full, err
 	}
 	c.Out = io.Discard
 	if err := statusHere(ctx, c, b.Path, ""); err != nil || b.Closed {
-		return last, err
+		return last, full, err
 	}
 	path := filepath.Join(b.Path, bookroot.TokensName)
 	if _, err := readLogins(path); err != nil {
-		return last, fmt.Errorf("%s: %w", path, err)
+		return last, full, fmt.Errorf("%s: %w", path, err)
 	}
 	if len(bookroot.ReadBinding(b.Tokens)) == 0 {
 		fmt.Fprintf(c.Err, "note: the tokens are not bound to the ledger; to bind them: "+
 			"printf '\\n%%s\\n' %s >> %s\n",
 			shellWord(strings.TrimSpace(bookroot.BindingLine(b.Genesis.ID()))), shellWord(path))
 	}
-	return last, nil
+	return last, full, nil
 }
 
 // lastRound returns the newest entry that a job has covered, and the milliseconds since then.

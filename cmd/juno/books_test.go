@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"os/exec"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -121,6 +123,31 @@ func TestTokensOpenOnlyTheirLedger(t *testing.T) {
 	s.must(os.Rename(s.path("south.tokens"), s.path(".south/tokens")))
 	s.must(os.Rename(s.path(".south"), s.path("tenants/south")))
 	s.awaitBook(gateway.book("south", south), http.StatusOK)
+}
+
+// TestAdviceClosesOneBook runs the commands that a promotion of an open book prints.
+func TestAdviceClosesOneBook(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	north, south := s.addBook("north"), s.addBook("south")
+	gateway := s.serve("gateway", "--books", "tenants")
+	s.awaitBook(gateway.book("north", north), http.StatusOK)
+	s.awaitBook(gateway.book("south", south), http.StatusOK)
+	said, _ := s.command("promote", "tenants/north", "--force").CombinedOutput()
+	advised := regexp.MustCompile(`: (mv .*)`).FindAllStringSubmatch(string(said), -1)
+	if len(advised) != 2 {
+		t.Fatalf("want a command that closes the book and one that opens it, got %s", said)
+	}
+	follow := func(line string) {
+		cmd := exec.Command("sh", "-c", line)
+		cmd.Dir = s.path(".")
+		s.must(cmd.Run())
+	}
+	follow(advised[0][1])
+	s.run("promote", "tenants/north", "--force")
+	gateway.book("south", south).mustPay(t, "meanwhile")
+	follow(advised[1][1])
+	s.awaitBook(gateway.book("north", north), http.StatusOK)
 }
 
 // TestArchiverFollowsAllBooks adds a book and replaces one while juno archive --books follows.

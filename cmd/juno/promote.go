@@ -18,6 +18,7 @@ import (
 	"juno/internal/recovery/salvage"
 	"juno/internal/serve/archiver"
 	"juno/internal/serve/backend"
+	"juno/internal/serve/bookroot"
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/halt"
 	"juno/internal/storage/takeover"
@@ -121,6 +122,9 @@ func setupPromote(set *flag.FlagSet) cli.Action {
 func (p *promotion) checkDirectory() error {
 	if err := takeover.CheckRetired(vfs.OS{}, p.path); err != nil {
 		return err
+	}
+	if err := bookroot.CheckPlace(p.party.Dir); err != nil {
+		return fmt.Errorf("nothing was promoted, because that could fence another book: %w", err)
 	}
 	_, errKey := p.party.Dir.NodePublic()
 	switch {

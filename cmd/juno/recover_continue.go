@@ -43,6 +43,10 @@ func setupContinue(set *flag.FlagSet) cli.Action {
 		case len(from.Members.Voters) > 1:
 			return fmt.Errorf("%s is of a cluster: use juno recover approve with --from %[1]s",
 				words[0])
+		case !successor.HasNodeKey(keys):
+			return fmt.Errorf("%s: %w; only the ledger's keys can continue it. Add --keys DIR, "+
+				"where DIR is a backup that has them. If they are lost, the ledger can only be "+
+				"read and verified", keys.NodeKeyPath(), datadir.ErrNoKey)
 		case !successor.ModeOf(from, all).Rewound:
 			return fmt.Errorf("%s was not restored to a point in time: first run juno restore "+
 				"%s COPY --to INDEX|TIME", words[0], shellWord(words[0]))

@@ -16,6 +16,7 @@ import (
 	"juno/internal/recovery/salvage"
 	"juno/internal/recovery/unpack"
 	"juno/internal/sys/inside"
+	"juno/shell"
 	"juno/snapshot"
 	"juno/verify"
 )
@@ -63,7 +64,8 @@ moves to before the batch. Such a copy is read-only; juno recover continues it u
 new keys for all clients and administrators. Nothing that is done there counts in the original.
 
 --books restores a backup of juno backup --books: every book that DIR lacks, under its name and with
-its tokens. A book that fails does not stop the others. See docs/TENANTS.md.
+its tokens. A restored book that has not yet taken over gets the newer entries of an archive that
+--from names. A book that fails does not stop the others. See docs/TENANTS.md.
 
 --hold-deadlines keeps overdue entries pending until juno resume, so that lost commands can be sent
 again first.
@@ -214,6 +216,7 @@ func runRestore(ctx context.Context, c cli.Console, path string, o restore.Optio
 		r.printUpdate(c)
 	}
 	r.print(c)
+	warnOfPlace(c, path)
 	return nil
 }
 
@@ -298,11 +301,16 @@ type restored struct {
 	time    juno.Millis // of its last entry
 	first   juno.Index  // of the entries that it can query
 	overdue overdue
+	isBook  bool // of juno restore --books, which checks the ledger against the book's name
 }
 
 func (r *restored) print(c cli.Console) {
 	pinned := ""
-	if !r.Verdict.Pinned {
+	switch {
+	case r.Verdict.Pinned || r.isBook:
+	case shell.IsTerminal(c.Out):
+		pinned = " (its hash was not compared with one that you expect; --ledger does that)"
+	default:
 		pinned = " (not pinned)"
 	}
 	what := "ledger " + r.Cluster.String()

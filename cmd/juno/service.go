@@ -25,7 +25,8 @@ func withCommonSetup(path string, verbs []cli.Verb) []cli.Verb {
 		}
 		setup := v.Setup
 		v.Setup = func(set *flag.FlagSet) cli.Action {
-			action := service.CheckingEnvironment(explainingFiles(path, v.Args, setup(set)))
+			action := explainingBooks(set, explainingFiles(path, v.Args, setup(set)))
+			action = service.CheckingEnvironment(action)
 			if slices.Contains(services, path) {
 				return service.Logged(path, set, action)
 			}

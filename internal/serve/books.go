@@ -22,8 +22,9 @@ import (
 const (
 	// booksMax bounds the open ledgers of a process: each takes memory and CPU time while idle.
 	booksMax = 1000
-	// filesPerBook is the descriptors that are reserved for a book. A small one has half as many.
-	filesPerBook = 32
+	// filesPerBook is the part of the open-file limit that each book needs. Half of it is left to
+	// the connections, and a small book has about 16 files open.
+	filesPerBook = 64
 	// startWithin is how long StartBooks waits for the ledgers. Each is served once it is open.
 	startWithin = 10 * time.Second
 )
@@ -98,7 +99,7 @@ func newBookSet(root string, open Opener, o Options, files uint64) *bookSet {
 	s := &bookSet{
 		root: root, options: o, open: open, tenants: map[string]*tenant{},
 		names:    bookroot.NewNames(root),
-		capacity: make(chan struct{}, min(booksMax, files/2/filesPerBook)),
+		capacity: make(chan struct{}, min(booksMax, files/filesPerBook)),
 		// A replay takes much memory, and after a crash every ledger has one.
 		opening: make(chan struct{}, max(4, runtime.GOMAXPROCS(0))),
 	}

@@ -167,7 +167,7 @@ func TestBooksComeAndGo(t *testing.T) {
 	h.must(err)
 	h.must(os.Rename(h.path(".old"), h.path("west")))
 	h.awaitHead("503", "west", "north")
-	h.awaitLog(`book=west event=book_failed why="the book north has the same`)
+	h.awaitLog("west has the ledger of the book north")
 	h.must(os.Remove(h.path(".served", moved.Genesis.ID().String())))
 	h.awaitHead("200", "west", "north")
 	h.want(h.ask("north", "GET /west/v1/accounts/till"), "200", `"6`)
@@ -238,7 +238,7 @@ func TestBooksBeyondTheOpenFilesWait(t *testing.T) {
 	if got := cap(newBookSet("", nil, Options{}, 1<<20).capacity); got != booksMax {
 		t.Errorf("the limit with many files is %d", got)
 	}
-	h := newHosted(t, "a", "b").start("prlimit", fmt.Sprint("--nofile=", 2*2*filesPerBook))
+	h := newHosted(t, "a", "b").start("prlimit", fmt.Sprint("--nofile=", 2*filesPerBook))
 	h.add("c", "c")
 	h.awaitLog("its limit of 2 books")
 	h.furnish("a")

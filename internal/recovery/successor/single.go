@@ -54,6 +54,11 @@ func Continue(
 	return g, err
 }
 
+// HasNodeKey reports whether a directory has the key file that Continue needs.
+func HasNodeKey(dir *datadir.Directory) bool {
+	return exists(dir.NodeKeyPath()) || exists(dir.NodeKeyPath()+recovery.RetiredSuffix)
+}
+
 // loadNodeKey returns the key of a directory's node, also if it was set aside.
 func loadNodeKey(dir *datadir.Directory) (*keyfile.File, error) {
 	for _, path := range []string{dir.NodeKeyPath(), dir.NodeKeyPath() + recovery.RetiredSuffix} {

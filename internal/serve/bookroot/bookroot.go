@@ -63,6 +63,21 @@ func Check(root string) error {
 	return nil
 }
 
+// IsRoot reports whether a directory is no ledger, and has books or the names of books.
+func IsRoot(path string) bool {
+	if Check(path) != nil {
+		return false
+	}
+	if _, err := os.Stat(filepath.Join(path, namesFolder)); err == nil {
+		return true
+	}
+	entries, _ := os.ReadDir(path) // Check has read it
+	return slices.ContainsFunc(entries, func(entry fs.DirEntry) bool {
+		b, _ := read(path, entry.Name())
+		return b.Genesis != nil && !b.Closed
+	})
+}
+
 // List returns the books of a root in the order of their names, and changes nothing. A book that
 // was served and whose directory is gone is listed with a problem. A closed copy of another book,
 // such as north-damaged beside north, is left out, and warn is told.
@@ -160,7 +175,7 @@ func checkNames(
 				holders[id][rival].Name))
 			continue
 		case served && name != b.Name:
-			b.Problem = otherNameError(root, id, name)
+			b.Problem = otherNameError(root, id, name, b.Path)
 		case rival >= 0:
 			b.Problem = fmt.Errorf("the book %s has the same ledger, and neither was served yet: "+
 				"move the copy out of %s", holders[id][rival].Name, root)
@@ -180,8 +195,8 @@ func missing(root string, found []Book, names map[juno.ClusterID]string) (books 
 		if !present {
 			path := filepath.Join(root, name)
 			books = append(books, Book{Name: name, Path: path, Problem: fmt.Errorf(
-				"%s is missing; if you have deleted that book, delete %s too", path,
-				namePath(root, id))})
+				"%s is missing: restore it with juno restore --books, from a backup that has it; "+
+					"if you have deleted that book, delete %s too", path, namePath(root, id))})
 		}
 	}
 	return books

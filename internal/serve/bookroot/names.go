@@ -2,7 +2,6 @@ package bookroot
 
 import (
 	"errors"
-	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -45,7 +44,7 @@ func (n *Names) Claim(id juno.ClusterID, name string, warn func(string)) error {
 		return nil
 	}
 	if earlier != "" {
-		return otherNameError(n.root, id, earlier)
+		return otherNameError(n.root, id, earlier, filepath.Join(n.root, name))
 	}
 	if err := storeName(n.root, id, name); err != nil {
 		n.unstored[id] = name
@@ -106,9 +105,4 @@ func storeName(root string, id juno.ClusterID, name string) error {
 
 func namePath(root string, id juno.ClusterID) string {
 	return filepath.Join(root, namesFolder, id.String())
-}
-
-func otherNameError(root string, id juno.ClusterID, name string) error {
-	return fmt.Errorf("the book %s has the same ledger, and serving a copy would fork it; if "+
-		"you have renamed that book, delete %s", name, namePath(root, id))
 }

@@ -136,8 +136,8 @@ func (c *Comparison) Describe() string {
 			"if that copy was a mistake, %s", c.archive, c.Other.First, c.Claimed, c.Other, c.dir,
 			c.Tip, c.catchUp(), c.keep())
 	case c.Behind():
-		return fmt.Sprintf("%s ends with entry %d, and the archive of the settings has entries up "+
-			"to %d", c.dir, c.Tip, c.Claimed)
+		return fmt.Sprintf("%s ends with entry %d, and its archive %s has entries up to %d",
+			c.dir, c.Tip, c.archive, c.Claimed)
 	case c.Err != nil && c.Tip > 0:
 		return fmt.Sprintf("the archive cannot show whether %s is the newest copy of the ledger; "+
 			"unless nothing was archived yet, an older one would fork it: %v", c.dir, c.Err)

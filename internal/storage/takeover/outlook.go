@@ -21,7 +21,8 @@ func (g *Guard) FirstWrite(resumes bool) (Outlook, string) {
 	next, err := g.next(c, facts{ordered: ordered}, Ordinary, nil)
 	switch {
 	case next == catchUp && c.Behind():
-		return CatchesUp, c.Describe() + ", which the first write appends"
+		return CatchesUp, c.Describe() + ". The missing entries are copied from there before " +
+			"the first write"
 	case next != refuse:
 		// Later files that prove nothing yet are tried too, but that promises no entry.
 		return Writes, c.Describe()

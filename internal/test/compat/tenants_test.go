@@ -105,7 +105,7 @@ func TestServedNames(t *testing.T) {
 		g := serveTenants(t, top)
 		g.awaitBook(t, "south")
 		testcluster.Await(t, "the refusal of the copy", func() bool {
-			return strings.Contains(g.Tail(), "the book north has the same ledger")
+			return strings.Contains(g.Tail(), "has the ledger of the book north")
 		})
 		status, body := g.get(t, "north", "/north.old/v1/head")
 		if status != http.StatusServiceUnavailable {

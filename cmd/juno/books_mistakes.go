@@ -1,0 +1,63 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"path/filepath"
+
+	"juno/datadir"
+	"juno/internal/cli"
+	"juno/internal/recovery/salvage"
+	"juno/internal/serve/bookroot"
+	"juno/vfs"
+)
+
+// explainingBooks corrects the advice of an action that fails on a root or on an open book. The
+// usual advice is for a single ledger: to create one, or to stop the process that has it open.
+func explainingBooks(set *flag.FlagSet, action cli.Action) cli.Action {
+	return func(ctx context.Context, c cli.Console, words []string) error {
+		err := action(ctx, c, words)
+		noLedger := errors.Is(err, datadir.ErrNoLedger) || errors.Is(err, salvage.ErrKind)
+		if !noLedger || len(words) == 0 || givenFlags(set)["books"] || !bookroot.IsRoot(words[0]) {
+			return explainOpenBook(err)
+		}
+		advice := "name one of them, as " + filepath.Join(words[0], "NAME")
+		if set.Lookup("books") != nil {
+			advice = fmt.Sprintf("for all of them, repeat the command with --books before %s, "+
+				"or %s", words[0], advice)
+		}
+		return fmt.Errorf("%s is a directory of books, not a ledger: %s", words[0], advice)
+	}
+}
+
+// explainOpenBook says how to close one book, if err is that the book's directory is in use.
+func explainOpenBook(err error) error {
+	locked, isLocked := errors.AsType[*vfs.LockedError](err)
+	if !isLocked || !bookroot.IsServed(locked.Dir) {
+		return err
+	}
+	holder := "another process"
+	if locked.PID != 0 {
+		holder = fmt.Sprintf("process %d", locked.PID)
+	}
+	in := func(name string) string { return shellWord(filepath.Join(locked.Dir, name)) }
+	tokens, aside := in(bookroot.TokensName), in(bookroot.TokensName+".closed")
+	return fmt.Errorf("the book %s is in use by %s. If that is the gateway, it can go on serving "+
+		"the other books.\nClose this book, and then repeat the command: mv %s %s && flock %s true"+
+		"\nAfterwards, open the book again: mv %[4]s %[3]s", locked.Dir, holder, tokens, aside,
+		in("LOCK"))
+}
+
+// warnOfPlace warns if a ledger's directory contradicts the names of the root that it is in. It is
+// no error, because the directory may be a renamed book, or a copy for a drill.
+func warnOfPlace(c cli.Console, path string) {
+	dir, err := datadir.Open(path)
+	if err != nil {
+		return
+	}
+	if err := bookroot.CheckPlace(dir); err != nil {
+		warnTo(c)(err.Error())
+	}
+}
