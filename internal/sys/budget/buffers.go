@@ -16,6 +16,8 @@ const (
 	// bufferBytesMin is the least memory for buffered writes. The largest transaction fits in it,
 	// together with the data of the COPY that brings its rows.
 	bufferBytesMin = 256 << 20
+	// otherBytesMin is the part of a small heap that is left to queries, commits and the ledger.
+	otherBytesMin = 256 << 20
 	// A holding of up to smallBytes, such as a payment, may exceed the limit by reserveBytes.
 	smallBytes, reserveBytes = 256 << 10, 32 << 20
 
@@ -30,8 +32,12 @@ const (
 	pollEvery = 10 * time.Millisecond
 )
 
-// BufferBytesMax returns the memory for buffered writes: three quarters of Go's soft memory limit.
-func BufferBytesMax() int64 { return max(debug.SetMemoryLimit(-1)/4*3, bufferBytesMin) }
+// BufferBytesMax returns the memory for buffered writes: three quarters of Go's soft memory limit,
+// or less if that would not leave otherBytesMin.
+func BufferBytesMax() int64 {
+	heap := debug.SetMemoryLimit(-1)
+	return max(min(heap/4*3, heap-otherBytesMin), bufferBytesMin)
+}
 
 // Buffers is the memory that a server keeps for its callers: transactions, the data of COPY, the
 // bodies of requests, prepared statements and cursors. The code that keeps such data estimates its
@@ -142,8 +148,13 @@ func (h *Holding) Grow(ctx context.Context, n int) error {
 	if err := h.Holder.book.buffers.grant(ctx, h.Holder, int64(n), more); err != nil {
 		return err
 	}
-	if int64(n)/collectStep > h.bytes/collectStep {
-		collectIfOver()
+	switch {
+	case more >= collectStep:
+		// A large block may not fit between garbage. The heap would then map more memory, which
+		// counts against ulimit -d for ever.
+		collectIfOver(debug.SetMemoryLimit(-1) / 2)
+	case int64(n)/collectStep > h.bytes/collectStep:
+		collectIfOver(debug.SetMemoryLimit(-1))
 	}
 	h.bytes = int64(n)
 	return nil
@@ -163,13 +174,13 @@ func (p *Buffers) grant(ctx context.Context, h *Holder, n, more int64) (err erro
 	return err
 }
 
-// collectIfOver waits for a garbage collection if the heap exceeds its soft limit. Memory that was
+// collectIfOver waits for a garbage collection if the heap exceeds a size. Memory that was
 // released stays in the heap until then, and Go lets a program that allocates quickly run ahead of
 // the collector. Only callers with large holdings wait here, so they pay for their own garbage.
-func collectIfOver() {
+func collectIfOver(bytes int64) {
 	heap := []metrics.Sample{{Name: "/memory/classes/heap/objects:bytes"}}
 	metrics.Read(heap)
-	if heap[0].Value.Uint64() > uint64(debug.SetMemoryLimit(-1)) {
+	if heap[0].Value.Uint64() > uint64(bytes) {
 		runtime.GC()
 	}
 }
