@@ -15,6 +15,7 @@ func TestDecisionOverAllFacts(t *testing.T) {
 	all := []*bool{
 		&f.barred, &f.several, &f.ordered, &f.copied, &f.fenced, &f.forked, &f.listed, &f.behind,
 		&f.confirmed, &f.otherWriter, &f.lacksOwn, &f.tried, &f.fenceUnknown, &f.markDamaged,
+		&f.hidden, &f.awaitsRecord,
 	}
 	for bits := range 1 << len(all) {
 		for i, fact := range all {
@@ -22,9 +23,10 @@ func TestDecisionOverAllFacts(t *testing.T) {
 		}
 		next := decide(f)
 		writes, alone := next != refuse && next != catchUp, !f.several && !f.barred
-		lacks := alone && f.listed && !f.forked
+		lacks := alone && f.listed && !f.forked && !f.awaitsRecord
 		onlyStray := f.otherWriter && !f.lacksOwn && !f.copied
-		fenced := f.fenced || f.fenceUnknown || ((f.confirmed || f.markDamaged) && !f.ordered)
+		fenced := f.fenced || f.fenceUnknown || ((f.confirmed || f.markDamaged) && !f.ordered) ||
+			(f.hidden && f.copied)
 		evidence := fenced || lacks && (f.behind || f.copied)
 		for rule, broken := range map[string]bool{
 			"a barred directory does nothing": f.barred && next != refuse,
