@@ -184,10 +184,9 @@ func (f *failovers) account(old *failoverHost, acknowledged []string) {
 	kept, listed := f.references(f.primary.name), old.run("log", old.name)
 	status, _ := f.primary.command("status", f.primary.name).CombinedOutput() // checked later
 	archived := ""
-	if remedies := abandonedRemedy.FindAllString(string(status), -1); len(remedies) > 0 {
+	if newest := abandonedRemedy.FindString(string(status)); newest != "" {
 		dir := old.name + "-abandoned"
-		remedy := strings.Replace(remedies[len(remedies)-1], "NEWDIR", dir, 1)
-		f.primary.run(strings.Fields(remedy)[1:]...)
+		f.primary.run(strings.Fields(strings.Replace(newest, "NEWDIR", dir, 1))[1:]...)
 		archived = f.run("log", dir)
 	}
 	for _, reference := range acknowledged {
