@@ -7,11 +7,12 @@ import (
 	"testing"
 
 	"juno"
+	"juno/cluster/consensus"
 	"juno/internal/storage/lineage"
 )
 
-// A primary that is fenced while it runs must refuse key changes as it refuses commands. They would
-// be acknowledged, but the new primary would never have them.
+// A primary that is fenced while it runs must refuse key changes and the administrators' orders as
+// it refuses commands. They would be acknowledged, but the new primary would never have them.
 func TestFencedLedgerChangesNoKey(t *testing.T) {
 	archive, ctx := t.TempDir(), t.Context()
 	t.Setenv("JUNO_ARCHIVE", archive)
@@ -41,6 +42,14 @@ func TestFencedLedgerChangesNoKey(t *testing.T) {
 	}
 	if _, err := bank.Rotate(ctx); !errors.Is(err, fenced) {
 		t.Errorf("Rotate: got %v, want %v", err, fenced)
+	}
+	halt := &juno.ModeChange{Halted: true, Nonce: 1}
+	halt.Approve(l.key, l.cluster)
+	if err := l.Halt(halt); !errors.Is(err, fenced) {
+		t.Errorf("Halt: got %v, want %v", err, fenced)
+	}
+	if err := l.Revolution(&consensus.Revolution{}); !errors.Is(err, fenced) {
+		t.Errorf("Revolution: got %v, want %v", err, fenced)
 	}
 	if got := l.log.wal().LastIndex(); got != last {
 		t.Errorf("the log ends with entry %d, want %d", got, last)

@@ -80,6 +80,11 @@ func (l *Ledger) Halt(change *juno.ModeChange) error {
 	if l.node == nil {
 		return l.notWritable()
 	}
+	// The new primary would never learn of a halt that a fenced directory has accepted. The
+	// permanent halt of a recovery is addressed to every directory of the old ledger.
+	if err := l.guard.CheckFence(); err != nil && change.Nonce != juno.FinalNonce {
+		return err
+	}
 	return l.node.Halt(change)
 }
 
@@ -87,6 +92,9 @@ func (l *Ledger) Halt(change *juno.ModeChange) error {
 func (l *Ledger) Revolution(r *consensus.Revolution) error {
 	if l.node == nil {
 		return l.notWritable()
+	}
+	if err := l.guard.CheckFence(); err != nil {
+		return err
 	}
 	return l.node.Revolution(r)
 }

@@ -6,7 +6,6 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/internal/health"
-	"juno/internal/storage/takeover"
 )
 
 // readiness holds the results of the readiness checks that the owner of the node's transport makes.
@@ -69,7 +68,7 @@ func (l *Ledger) reportConsensus(r *juno.NodeReport, s *cluster.Status) {
 		r.Stalled = "the node has stopped: " + err.Error()
 	case l.guard.Problem() != "":
 		// The field Storage.Damage has the entries and the remedies.
-		r.Stalled = takeover.Differs
+		r.Stalled = l.guard.Last().Summary()
 	case l.repairs && l.view.Load().damaged():
 		r.Stalled = health.Rebuilding
 	}

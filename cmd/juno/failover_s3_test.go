@@ -175,7 +175,7 @@ func (f *failovers) promote(m *failoverHost) {
 	m.start()
 }
 
-var abandonedRemedy = regexp.MustCompile(`juno restore \S+ NEWDIR --writer \S+`)
+var abandonedRemedy = regexp.MustCompile(`juno restore \S+ COPY --writer \S+`)
 
 // account requires that each payment which the old primary has acknowledged is in the history of
 // the new one, or can be listed from the old one. It also lists the newly abandoned entries of the
@@ -186,7 +186,7 @@ func (f *failovers) account(old *failoverHost, acknowledged []string) {
 	archived := ""
 	if newest := abandonedRemedy.FindString(string(status)); newest != "" {
 		dir := old.name + "-abandoned"
-		f.primary.run(strings.Fields(strings.Replace(newest, "NEWDIR", dir, 1))[1:]...)
+		f.primary.run(strings.Fields(strings.Replace(newest, "COPY", dir, 1))[1:]...)
 		archived = f.run("log", dir)
 	}
 	for _, reference := range acknowledged {

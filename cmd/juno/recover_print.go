@@ -59,7 +59,8 @@ func printHead(c cli.Console, dir *datadir.Directory, h *recovery.Head, all []*s
 			"another source.\n", salvage.Entries(h.Pos.Index+1, damaged))
 	case held > h.Pos.Index && len(h.Members.Voters) == 1:
 		fmt.Fprintf(c.Out, "UNCERTIFIED: %s may have been acknowledged, and will be lost: list "+
-			"them with juno log.\n", salvage.Entries(h.Pos.Index+1, held))
+			"them with juno log SOURCE --from %d.\n", salvage.Entries(h.Pos.Index+1, held),
+			h.Pos.Index+1)
 	default:
 		fmt.Fprintf(c.Out, "No acknowledged entry is lost if the directories, not backups, of at "+
 			"least %d correct voters of the %d are among the parties' sources.%s\n", h.Survivors,
@@ -131,14 +132,14 @@ func printLost(ctx context.Context, c cli.Console, r *juno.Recovery, s *successo
 	case fork > 0:
 		fmt.Fprintf(c.Out, "%s: entries %d to %d differ from its archive, may have been "+
 			"acknowledged, and are NOT in a ledger that was recovered from there; list them with "+
-			"juno log\n", s.Source, fork, s.Pos.Index)
+			"juno log %[1]s --from %[2]d\n", s.Source, fork, s.Pos.Index)
 		err = errLostEntries
 	case lost.From == 0:
 		fmt.Fprintf(c.Out, "%s has no certified entry that the recovered ledger lacks\n", s.Source)
 	default:
 		fmt.Fprintf(c.Out, "%s: entries %d to %d are certified, may have been acknowledged, and "+
-			"are NOT in the recovered ledger; list them with juno log\n", s.Source, lost.From,
-			lost.To)
+			"are NOT in the recovered ledger; list them with juno log %[1]s --from %[2]d\n",
+			s.Source, lost.From, lost.To)
 		err = errLostEntries
 	}
 	if from := max(s.Pos.Index, r.Change.Head.Index) + 1; s.Held >= from {

@@ -139,6 +139,9 @@ func (f *follower) step(ctx context.Context) error {
 	case ctx.Err() != nil, f.hasTakenOver() && f.isPrimary(ctx):
 		return nil // the caller ends the command
 	case f.hasTakenOver(), !f.mayPass(err) && (first || isRefusal(err)):
+		if abandoned, ok := errors.AsType[*abandonedError](err); ok {
+			abandoned.follows = true
+		}
 		// Before the first success, an unknown error is most likely a mistake in the command.
 		return explainFailure(f.c, f.path, f.options, err)
 	}

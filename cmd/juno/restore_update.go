@@ -36,8 +36,24 @@ func explainUpdate(c cli.Console, source, path string, err error) error {
 	return err
 }
 
-// errAbandoned is an update of a copy that has entries which a promotion has abandoned.
-var errAbandoned = errors.New("a promotion has abandoned")
+// abandonedError is an update of a copy that has entries which a promotion has abandoned.
+type abandonedError struct {
+	path, source string
+	first, last  juno.Index
+	// follows says that the copy is a standby, whose replacement must follow the archive too.
+	follows bool
+}
+
+// Error implements error.
+func (e *abandonedError) Error() string {
+	flags := "--update"
+	if e.follows {
+		flags += " --follow"
+	}
+	return fmt.Sprintf("%s has entries %d to %d, which a promotion has abandoned. List them with "+
+		"juno log %[1]s --from %[2]d, and make a new copy: juno restore %[4]s NEWDIR %[5]s --keys "+
+		"%[1]s", shellWord(e.path), e.first, e.last, e.source, flags)
+}
 
 // checkAbandoned replaces the refusal of an update if the copy has abandoned entries. The archive
 // may then merely seem to be older than the copy, but no later update can succeed.
@@ -48,9 +64,9 @@ func checkAbandoned(ctx context.Context, c cli.Console, source, path string, ref
 	withGuard(c, path, func(guard *takeover.Guard) {
 		found := guard.Compare(ctx, source)
 		if first := found.FirstAbandoned(); first > 0 {
-			refusal = fmt.Errorf("%s has entries %d to %d, which %w. List them with juno log, and "+
-				"make a new copy: juno restore %s NEWDIR --update --keys %[1]s", path, first,
-				found.Tip, errAbandoned, salvage.NameOf(source))
+			refusal = &abandonedError{
+				path: path, source: salvage.NameOf(source), first: first, last: found.Tip,
+			}
 		}
 	})
 	return refusal
@@ -60,7 +76,7 @@ func checkAbandoned(ctx context.Context, c cli.Console, source, path string, ref
 func isRefusal(err error) bool {
 	return errors.Is(err, embedded.ErrNotProven) || errors.Is(err, snapshot.ErrCorrupt) ||
 		errors.Is(err, verify.ErrPin) || errors.Is(err, juno.ErrNewer) || isUndecided(err) ||
-		errors.Is(err, errAbandoned)
+		errors.As(err, new(*abandonedError))
 }
 
 // printUpdate says what was verified, and what was not.

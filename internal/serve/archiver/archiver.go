@@ -108,11 +108,18 @@ func (a *Archiver) Round(ctx context.Context) error {
 		return err
 	}
 	regular := a.checkRegular()
+	expected := a.expectedEntry()
+	if err := a.checkContinuity(ctx, expected); err != nil {
+		return err
+	}
 	unfenced := a.checkFenceable(ctx)
 	uncertified := a.certifyTail(ctx)
 	last, err := a.update(ctx)
 	if a.accept && regular && permitsAccepting(err) {
 		last, err = a.acceptLoss(ctx)
+	}
+	if err == nil {
+		err = a.confirmContinuity(ctx, expected, last)
 	}
 	if err == nil && a.shown == 0 && o.Ledger.Dropped() > 0 {
 		a.noteSnapshotStart(ctx)

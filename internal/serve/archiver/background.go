@@ -76,6 +76,10 @@ func (a *Archiver) finish(closeLedger func() error, o backend.Options) error {
 	ctx, cancel := context.WithTimeout(context.Background(), FinalRoundMax)
 	defer cancel()
 	err := a.RoundWhenUnlocked(ctx)
+	if err != nil && a.guard.Check(ctx).IsFenced() {
+		// No later round can succeed, and the error has the remedies.
+		return errors.Join(fmt.Errorf("the final round failed: %s", err.Error()), closeLedger())
+	}
 	committed, hasNode := lastCommitted(a.ledger), !a.ledger.ReadOnly()
 	errClose := closeLedger()
 	if hasNode { // only a node's status can change, and be read after the close

@@ -95,6 +95,8 @@ func (l *Local) copyFacts() []juno.Fact {
 		text = "a backup, passive: it refuses to write"
 	} else if outlook == takeover.WaitsForResume {
 		text = "a backup, passive until juno resume"
+	} else if l.Internal(inside.Key{}).Guard().Archive != "" {
+		text += "; in a failover, juno promote makes it the primary"
 	}
 	return []juno.Fact{juno.TextFact("copy", text)}
 }

@@ -11,6 +11,7 @@ import (
 	"juno/embedded"
 	"juno/internal/health"
 	"juno/internal/storage/lineage"
+	"juno/internal/storage/takeover"
 	"juno/vfs"
 )
 
@@ -137,7 +138,9 @@ func (l *Local) Status(ctx context.Context) ([]juno.Fact, error) {
 	if r.DeadlinesHeld {
 		facts = append(facts, text("deadlines", "held, until juno resume"))
 	}
-	if r.Storage.Damage != "" {
+	if r.Stalled == takeover.Replaced {
+		facts = append(facts, text("fence", r.Storage.Damage))
+	} else if r.Storage.Damage != "" {
 		facts = append(facts, text("damage", r.Storage.Damage))
 	}
 	if r.WitnessProblem != "" {

@@ -66,7 +66,7 @@ func (t *Tracker) SurveyAndMark(
 	}
 	err := t.change(func(a *Answer) {
 		if t.LogKept != datadir.KeepUnarchived { // the log does not depend on it
-			*a = Answer{Archive: a.Archive}
+			*a = Answer{Archive: a.Archive, Reached: a.Reached}
 		}
 		a.Restarted, a.Unfenced, a.Unavailable, a.forgotten = true, t.TakesOver, nil, false
 	})

@@ -139,8 +139,9 @@ func (c *Comparison) Describe() string {
 		return fmt.Sprintf("%s ends with entry %d, and its archive %s has entries up to %d",
 			c.dir, c.Tip, c.archive, c.Claimed)
 	case c.Err != nil && c.Tip > 0:
-		return fmt.Sprintf("the archive cannot show whether %s is the newest copy of the ledger; "+
-			"unless nothing was archived yet, an older one would fork it: %v", c.dir, c.Err)
+		return fmt.Sprintf("the archive cannot show whether %s is the newest copy of the ledger, "+
+			"so a promotion of another copy cannot be seen; unless nothing was archived yet, an "+
+			"older copy would fork the ledger: %v", c.dir, c.Err)
 	}
 	return ""
 }

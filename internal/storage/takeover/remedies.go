@@ -29,9 +29,9 @@ func (c *Comparison) keep() string {
 // switchOver is the remedy that makes a directory the primary, after commands that prepare it. It
 // begins with a round of the other writer, whose newest entries are only there.
 func (c *Comparison) switchOver(dir string, prepare ...string) string {
-	steps := append([]string{"juno archive OTHER --to " + c.archive}, prepare...)
-	return "stop the other writer, whose directory is OTHER, and run: " +
-		strings.Join(append(steps, c.promote(dir)), " && ") +
+	return "stop the other writer, whose directory is OTHER, and run on its machine: " +
+		"juno archive OTHER --to " + c.archive + ". Then run here: " +
+		strings.Join(append(prepare, c.promote(dir)), " && ") +
 		". If OTHER is lost, leave out the first command"
 }
 
@@ -85,11 +85,14 @@ func (c *Comparison) describeFence() string {
 	}
 	found, failBack := "", c.catchUp()
 	if first := c.FirstAbandoned(); first > 0 {
-		found = fmt.Sprintf(" Its entries %d to %d are abandoned: list them with juno log, and "+
-			"send the real commands again.", first, c.Tip)
+		found = fmt.Sprintf(" Its entries %d to %d are abandoned: list them with juno log %s "+
+			"--from %[1]d, and send the applications' commands among them to the primary again.",
+			first, c.Tip, c.dir)
 		failBack = c.adopt()
 	}
 	return fmt.Sprintf("another copy has taken over at entry %d, as writer %s of the archive %s, "+
-		"so do not write to %s.%s To make it the primary, %s. Only if that copy was a mistake, %s",
+		"so do not write to %s.%s If %[4]s was only a test copy, you can delete it. To have a "+
+		"standby here, run: juno restore %[3]s NEWDIR --update --follow --keys %[4]s. To have the "+
+		"primary here, %[6]s. Only if the other copy took over by mistake, %[7]s",
 		w.First, w, c.archive, c.dir, found, failBack, c.keep())
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"juno"
 	"juno/internal/storage/archivefile"
@@ -50,6 +51,12 @@ func (g *Guard) Enter(ctx context.Context, r Round) (objects.Store, error) {
 		}
 	}
 	return g.enter(ctx, r, t)
+}
+
+// View returns an archive as a round sees it: with the newest promotion record that the directory
+// remembers, even if the archive has lost that record.
+func (g *Guard) View(store objects.Store, address string) objects.Store {
+	return archivefile.Remembering(store, g.Ledger, g.remembered(address))
 }
 
 // enter uploads whatever must precede the files of a timeline.
@@ -206,9 +213,19 @@ func (s *search) branch(ctx context.Context, r Round) (objects.Store, error) {
 		return nil, fmt.Errorf("the promotion record %s has not won: repeat the command",
 			record.Name())
 	}
-	r.Note(fmt.Sprintf("%s begins a timeline after entry %d, so other directories are fenced",
-		g.Dir, now.timeline.Record.BranchPoint()))
+	point := now.timeline.Record.BranchPoint()
+	r.Note(fmt.Sprintf("%s begins a timeline after entry %d%s, so other directories that read "+
+		"this archive are fenced", g.Dir, point, g.dateOf(point)))
 	return g.enter(ctx, r, now.timeline)
+}
+
+// dateOf returns a text such as " of 2027-01-04T20:56:57Z", or "" if the log lacks the entry.
+func (g *Guard) dateOf(index juno.Index) string {
+	e, err := g.Entry(index)
+	if err != nil {
+		return ""
+	}
+	return " of " + e.Time.Time().UTC().Format(time.RFC3339)
 }
 
 func (g *Guard) sign(record *archivefile.Record, r Round) (err error) {

@@ -119,3 +119,15 @@ func (g *Guard) catchesUp(now *Comparison) bool {
 
 // Differs stands for any Problem where clients can read it, who must not learn of locations.
 const Differs = "the history differs from the archive's; juno status DIR names the entries"
+
+// Replaced stands for the Problem of a directory that a promotion has fenced. Its history need not
+// differ, and nothing is damaged.
+const Replaced = "fenced, because another copy was promoted; juno status DIR says what to do"
+
+// Summary returns Replaced or Differs, for a comparison that has a Problem.
+func (c *Comparison) Summary() string {
+	if c.fencedBy.First > 0 && c.isBranched() {
+		return Replaced
+	}
+	return Differs
+}

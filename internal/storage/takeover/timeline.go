@@ -213,8 +213,12 @@ func (g *Guard) Abandoned(ctx context.Context) (notes []string, _ error) {
 			continue // the new primary had these entries too
 		}
 		note := fmt.Sprintf("the archive has abandoned entries %d to %d of writer %s; to read "+
-			"them: juno restore %s NEWDIR --writer %[3]s", a.First, a.Last.Index, a.WriterName(),
+			"them: juno restore %s COPY --writer %[3]s", a.First, a.Last.Index, a.WriterName(),
 			c.archive)
+		if r := c.timeline.Record; r != nil && a.First <= r.BranchPoint() {
+			note = fmt.Sprintf("since an earlier promotion, at entry %d%s, %s", a.First,
+				g.dateOf(a.First), note)
+		}
 		if named[a.WriterName()] {
 			note += fmt.Sprint(" --to ", a.Last.Index)
 		}

@@ -124,9 +124,9 @@ func (l *life) failBackForked() {
 	l.stop(other)
 	const command = `juno (archive \S+ --to \S+[^.\s]|restore \S+ \S+ --keys \S+( --writer \S+)?|` +
 		`scrub \S+ --from \S+|promote \S+[^\s,.])`
-	const remedy = command + "( && " + command + ")+"
+	const remedy = command + "(" + separatorPattern + command + ")+"
 	names := strings.NewReplacer("OTHER", other.path, "NEWDIR", next)
-	for step := range strings.SplitSeq(r.says(remedy).find(remedy), " && ") {
+	for _, step := range separator.Split(r.says(remedy).find(remedy), -1) {
 		args := strings.Fields(names.Replace(step))
 		l.must(args[1:]...)
 		if args[1] == "promote" {

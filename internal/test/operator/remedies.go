@@ -8,13 +8,19 @@ import (
 )
 
 // A printed command ends where the sentence goes on. Its arguments are flags, absolute paths,
-// placeholders such as NEWDIR, and writer ids.
+// placeholders such as NEWDIR, writer ids and numbers.
 const (
-	argumentPattern = `--[a-z-]+|/\S*[^\s.,;:)]|[A-Z]{3,}\b|first\b|\d+-[0-9a-f]{16}[\w-]*`
+	argumentPattern = `--[a-z-]+|/\S*[^\s.,;:)]|[A-Z]{3,}\b|first\b|\d+-[0-9a-f]{16}[\w-]*|\d+\b`
 	commandPattern  = `juno [a-z]+( (` + argumentPattern + `))+`
+	// separatorPattern joins the commands of one remedy, on one machine or on two.
+	separatorPattern = `( && |\. Then run here: )`
 )
 
-var remedyPattern = regexp.MustCompile(commandPattern + `( && ` + commandPattern + `)*`)
+var (
+	separator     = regexp.MustCompile(separatorPattern)
+	remedyPattern = regexp.MustCompile(
+		commandPattern + `(` + separatorPattern + commandPattern + `)*`)
+)
 
 // remedy is a line of commands that a message advises, such as "juno scrub A && juno promote A".
 type remedy string
@@ -38,15 +44,16 @@ func (r remedy) has(text string) bool { return strings.Contains(string(r), text)
 
 // in names the directory that a remedy is to create.
 func (r remedy) in(path string) remedy {
-	return remedy(strings.ReplaceAll(string(r), "NEWDIR", path))
+	return remedy(strings.NewReplacer("NEWDIR", path, "COPY", path).Replace(string(r)))
 }
 
 // apply runs the commands of a remedy, which must all succeed. other is the directory for the
 // placeholder OTHER. It returns the directory that was promoted, or "" if none was.
 func (l *life) apply(r remedy, other string) (primary string) {
 	l.Helper()
-	names := strings.NewReplacer("OTHER", other, "NEWDIR", l.newPath("new"), "ARCHIVE", l.vault)
-	for command := range strings.SplitSeq(names.Replace(string(r)), " && ") {
+	// A standby makes only its first update, because --follow would never end.
+	names := strings.NewReplacer("OTHER", other, "ARCHIVE", l.vault, " --follow", "")
+	for _, command := range separator.Split(names.Replace(string(r.in(l.newPath("new")))), -1) {
 		args := strings.Fields(command)[1:]
 		l.must(args...)
 		if args[0] == "promote" {
