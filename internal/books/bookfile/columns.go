@@ -256,7 +256,7 @@ func (f *File) requireRoles(header *row) error {
 	case f.has(roleDebit) != f.has(roleCredit):
 		if only := max(f.at[roleDebit], f.at[roleCredit]); !f.columns[only].given {
 			return f.fault(header, only, "the column of the opposite side was not found: name "+
-				"both with --columns NAME=debit,NAME=credit")
+				"both with %s", f.ColumnsFlag("NAME=debit,NAME=credit"))
 		}
 	case !f.has(roleAmount) && !f.has(roleDebit) && !f.has(roleGross) && !f.has(roleNet):
 		missing = "amount"

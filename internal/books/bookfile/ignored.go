@@ -110,16 +110,6 @@ func (f *File) columnName(i int) string {
 	return "column " + strconv.Itoa(i+1)
 }
 
-// roleFlag returns the flag that gives column i the role to, for use in advice.
-func (f *File) roleFlag(i int, to role) string {
-	name := strings.NewReplacer(",", "", "=", "").Replace(f.columns[i].name)
-	twin := slices.IndexFunc(f.columns, func(c column) bool { return sameName(c.name, name) })
-	if name == "" || f.options.positional() || twin != i {
-		return fmt.Sprintf("--columns as a list with %q in place %d", roleNames[to], i+1)
-	}
-	return fmt.Sprintf("--columns %q", name+"="+roleNames[to])
-}
-
 // refuseIgnored returns the error for a cell of an ignored column that may matter. remedy is the
 // flag that would use the column.
 func (f *File) refuseIgnored(at Cell, cause, remedy string) error {

@@ -258,7 +258,7 @@ func (v *amountVetting) verdict() error {
 			v.columns[n.column].profile.cents:
 			return v.refuseIgnored(Cell{int(v.order[0]), n.column}, "no amount has a sign, but "+
 				"this column rises and falls by them as a balance does",
-				"the column of the directions with --columns NAME=direction")
+				"the column of the directions with "+v.ColumnsFlag("NAME=direction"))
 		case n.suspectRow == nil || balance:
 		case v.Shape == Journal: // its entries balance, so they are right in their currency
 			v.note("%s differs from the posted amount, and is dropped; if it is the account's own "+
@@ -290,7 +290,7 @@ func (v *amountVetting) remedy(n *numbers) string {
 	case charged:
 		return v.roleFlag(n.column, roleFee) + " if it is charged besides"
 	case taxed:
-		return "the column with the tax included as --columns NAME=amount"
+		return "the column with the tax included as " + v.ColumnsFlag("NAME=amount")
 	case unexplained:
 		return fmt.Sprintf("its role, such as %s", v.roleFlag(n.column, roleFee))
 	case adjusting:

@@ -94,7 +94,7 @@ func (f *File) adoptDirection() error {
 	}
 	if f.options.directions != nil && f.options.directions[""] == noSide {
 		return f.Errorf(Cell{int(f.order[0]), noColumn}, "no column has the values of "+
-			"--directions: name it with --columns NAME=direction")
+			"--directions: name it with %s", f.ColumnsFlag("NAME=direction"))
 	}
 	return nil
 }

@@ -60,7 +60,7 @@ func (o *Options) Account() string { return o.account }
 
 // Set sets the option that a flag or a line of a rules file names. The options match, when, skip,
 // subaccount, symbol, post-status and skip-status add to their earlier values; the others replace
-// them.
+// them, but columns never drops the role reverses unasked.
 func (o *Options) Set(name, value string) (err error) {
 	switch name {
 	case "account":
@@ -95,7 +95,7 @@ func (o *Options) Set(name, value string) (err error) {
 	case "payments":
 		o.payments, err = oneOf(value, "books", "wallets")
 	case "columns":
-		o.columns, err = parseColumns(value)
+		err = o.setColumns(value)
 	case "symbol":
 		err = o.addSymbol(value)
 	case "post-status", "skip-status":

@@ -84,7 +84,7 @@ func (f *File) surveyIDs() error {
 		case equal != 0 && f.has(roleID):
 			flag := "--columns"
 			if f.source != nil {
-				flag += " id=-"
+				flag = f.ColumnsFlag("id=-")
 			}
 			return f.Errorf(b.entry.ReferenceCell, "line %d has the same id and content: remove "+
 				"one, or ignore the column with %s if both count", equal, flag)
@@ -148,7 +148,7 @@ func (f *File) IDHint() string {
 		return ""
 	}
 	if f.HasBankIDs() {
-		const reused = "if the bank uses its ids again, give --columns id=-"
+		reused := "if the bank uses its ids again, give " + f.ColumnsFlag("id=-")
 		if f.source.batches {
 			return "; if one file has a batch's total and the other its payments, undo the " +
 				"import of that entry; only " + reused
@@ -158,11 +158,8 @@ func (f *File) IDHint() string {
 	if f.idColumn() == f.paymentColumn {
 		return "; give the options of the first import, and export in the same time zone"
 	}
-	flag := f.columns[f.idColumn()].name + "=memo"
-	if strings.ContainsAny(flag, " #()") {
-		flag = strconv.Quote(flag)
-	}
-	return "; if the column is free text, give --columns " + flag
+	return "; if the column is free text, give " +
+		f.ColumnsFlag(f.columns[f.idColumn()].name+"=memo")
 }
 
 // idReference returns the reference that the entry's id gives. The ids of a statement are unique

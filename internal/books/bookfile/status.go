@@ -69,7 +69,7 @@ func (f *File) statusKind(r *row) (rowKind, error) {
 	}
 	return dataRow, f.fault(r, f.at[roleStatus], "unknown status: add a line "+
 		"\"post-status %.40s\" or \"skip-status %.40[1]s\" to --rules, or ignore the column "+
-		"with --columns %q", strings.Join(words(cell), " "), f.columns[f.at[roleStatus]].name+"=-")
+		"with %[2]s", strings.Join(words(cell), " "), f.roleFlag(f.at[roleStatus], roleNone))
 }
 
 // ambiguousStatusNames are names of status columns that other columns have too: a "state" can be

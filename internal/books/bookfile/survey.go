@@ -209,6 +209,9 @@ func (f *File) surveyData(r *row) error {
 	return f.surveyRow(r)
 }
 
+// timeAlone matches a time without a date. Excel saves 2026-11-25 20:42:42.401 as 42:42.4.
+var timeAlone = regexp.MustCompile(`^\d\d?(:\d\d){1,2}([.,]\d+)?$`)
+
 func (f *File) surveyRow(r *row) error {
 	if len(r.cells) > len(f.columns) {
 		return f.fault(r, len(r.cells)-1, "the row has %d cells and the header %d: a cell that "+
@@ -218,6 +221,10 @@ func (f *File) surveyRow(r *row) error {
 	cell := r.raw(f.at[roleDate])
 	if d, ok := f.dates.lex(cell); ok {
 		f.dates.survey(d, r.index)
+	} else if timeAlone.MatchString(cell) {
+		return f.fault(r, f.at[roleDate], "not a date; a spreadsheet may have kept only the time: "+
+			"export the file again, and do not save it in a spreadsheet%s",
+			f.roleHint(f.at[roleDate]))
 	} else if cell != "" {
 		return f.fault(r, f.at[roleDate], "not a date%s", f.roleHint(f.at[roleDate]))
 	} else if f.undated = true; r.raw(f.at[roleAccount]) == "" {
@@ -245,11 +252,19 @@ func (f *File) surveyRow(r *row) error {
 // roleHint returns advice for an error in column i, if the error is in the first row of data and
 // the column's role was guessed. Otherwise it returns "".
 func (f *File) roleHint(i int) string {
-	if c := &f.columns[i]; len(f.order) <= 1 && !c.given {
-		return fmt.Sprintf("; if the column is not the %s, give %s", roleNames[c.role],
-			f.roleFlag(i, roleNone))
+	c := &f.columns[i]
+	// A file needs a date, so ignoring that column helps only if another one takes its place.
+	otherDate := func(o column) bool { return o.named.role == roleDate && o.role == roleNone }
+	switch {
+	case len(f.order) > 1 || c.given:
+		return ""
+	case c.role == roleDate && c.name == "":
+		return "; if another column is the date, give --columns as a list, such as -,date,amount"
+	case c.role == roleDate && !slices.ContainsFunc(f.columns, otherDate):
+		return "; if another column is the date, give " + f.ColumnsFlag("NAME=date")
 	}
-	return ""
+	return fmt.Sprintf("; if the column is not the %s, give %s", roleNames[c.role],
+		f.roleFlag(i, roleNone))
 }
 
 // sideOf returns the side that a cell of a direction column names.
@@ -393,19 +408,21 @@ func (f *File) decideShape(keys *keySurvey) error {
 		}
 	case !given && !f.has(roleAccount) && f.source == nil && f.unusedColumns() != "":
 		return f.Errorf(at, "no column was recognized as an account, and these are not used: %s. "+
-			"If they name accounts, give --columns NAME=source,NAME=target for payments, or "+
-			"--columns NAME=entry,NAME=account for postings. If the file is a statement of one "+
-			"account: name that account with --account, such as --account assets:bank",
-			f.unusedColumns())
+			"If they name accounts, give %s for payments, or %s for postings. If the file is a "+
+			"statement of one account: name that account with --account, such as --account "+
+			"assets:bank", f.unusedColumns(), f.ColumnsFlag("NAME=source,NAME=target"),
+			f.ColumnsFlag("NAME=entry,NAME=account"))
 	case !given:
 		return f.Errorf(at, "the file is a statement of one account: name that account with "+
 			"--account, such as --account assets:bank")
 	case keys.accounts && !f.has(roleBalance) && !f.columns[f.at[roleAccount]].given:
 		at.column = f.at[roleAccount]
+		as := func(role string) string {
+			return f.options.columnsWith(f.columns[at.column].name + "=" + role)
+		}
 		return f.Errorf(at, "the column names several accounts: leave out --account to read a "+
 			"journal, or give --columns %q or %q, or %q if they are your own",
-			f.columns[at.column].name+"=counter-account", f.columns[at.column].name+"=-",
-			f.columns[at.column].name+"=subaccount")
+			as("counter-account"), as("-"), as("subaccount"))
 	default:
 		f.Shape = Statement
 		f.drop(roleAccount, roleEntry, roleSource, roleTarget)

@@ -44,7 +44,7 @@ func (b *builder) readTarget(r *row) (bought *movement, err error) {
 	// without an id, the new amount would change the reference that earlier releases gave
 	case b.id == "":
 		return nil, b.fault(r, target.gross.column, "the account received another amount than was "+
-			"sent: give the column of the ids with --columns NAME=id, or %s",
+			"sent: give the column of the ids with %s, or %s", b.ColumnsFlag("NAME=id"),
 			b.roleFlag(target.gross.column, roleNone))
 	case target.currency == m.currency:
 		target.gross.Amount, target.fee = plus(target.gross.Amount, m.fee), m.fee

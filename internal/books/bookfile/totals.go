@@ -1,6 +1,8 @@
 package bookfile
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -114,20 +116,35 @@ func (f *File) compareTotal(r *row, of tallies, oneSide bool) error {
 			return err
 		}
 		var posted, all tally
+		byCurrency := map[string]juno.Amount{}
 		for key, x := range of {
 			if key.column == column &&
 				(currency == "" || strings.EqualFold(key.currency, currency)) {
 				if all = (tally{plus(all.in, x.in), plus(all.out, x.out)}); !key.skipped {
 					posted = tally{plus(posted.in, x.in), plus(posted.out, x.out)}
+					unit := strings.ToUpper(key.currency)
+					byCurrency[unit] = plus(byCurrency[unit], plus(x.in, x.out))
 				}
 			}
 		}
 		if !f.isTotalOf(stated, posted, oneSide) && !f.isTotalOf(stated, all, oneSide) {
-			return f.fault(r, column, "wrong total: the rows add up to %s",
-				Money(plus(posted.in, posted.out), ""))
+			return f.fault(r, column, "wrong total: the rows add up to %s", spellSums(byCurrency))
 		}
 	}
 	return nil
+}
+
+// spellSums lists the sums of several currencies, such as "700 JPY and 1.50 USD". A single sum
+// needs no currency.
+func spellSums(byCurrency map[string]juno.Amount) string {
+	var all []string
+	for _, currency := range slices.Sorted(maps.Keys(byCurrency)) {
+		if len(byCurrency) == 1 {
+			return Money(byCurrency[currency], "")
+		}
+		all = append(all, Money(byCurrency[currency], currency))
+	}
+	return cmp.Or(strings.Join(all, " and "), "0")
 }
 
 func (f *File) isTotalOf(stated amount, t tally, oneSide bool) bool {

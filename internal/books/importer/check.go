@@ -112,7 +112,7 @@ func (c *checker) checkEntries(progress juno.Progress) error {
 	c.noteVerdicts()
 	c.noteReversed()
 	c.noteTally(c.joined, "is joined by its entry column to rows that balance without it",
-		"; if another column tells the entries apart, give --columns NAME=entry")
+		"; if another column tells the entries apart, give "+c.file.ColumnsFlag("NAME=entry"))
 	c.noteTally(c.closing, "is posted with the tag "+bookfile.ClosingTag, "; the income statement "+
 		"leaves such an entry out, as one that closes a year. No other key has a meaning in "+
 		"reports. If this one means something else, rename it in the file, and remove it from "+

@@ -26,7 +26,7 @@ func (c *checker) findExported(chunk []bookfile.Entry, known []bool) error {
 	entries, err := c.books.statementsAt(indexes)
 	if err != nil {
 		return c.file.Errorf(chunk[oldest].DateCell, "the export may be of this ledger: %v; give "+
-			"--columns log_index=- if it is of another", err)
+			"%s if it is of another", err, c.file.ColumnsFlag("log_index=-"))
 	}
 	var st journal.Statement
 	for i := range chunk {

@@ -36,8 +36,8 @@ func (c *checker) checkTwin(r *row) error {
 			default:
 				fault := c.file.Errorf(r.ReferenceCell, "%s entry %d of the ledger (%s) is equal "+
 					"to this row, and has an id that the file lacks: if the bank changes its ids, "+
-					"give --columns id=-, or else %s", juno.CodeReference, twin.index,
-					twin.reference, together)
+					"give %s, or else %s", juno.CodeReference, twin.index, twin.reference,
+					c.file.ColumnsFlag("id=-"), together)
 				if r.Statement == nil || !r.Statement.Interim && r.Statement.Opening == nil {
 					return fault
 				}

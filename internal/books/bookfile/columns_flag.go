@@ -1,0 +1,84 @@
+package bookfile
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+)
+
+func (c columnOption) String() string {
+	if c.tagging != noTags {
+		return c.name + "=" + taggingNames[c.tagging]
+	}
+	return c.name + "=" + roleNames[c.role]
+}
+
+func (c columnOption) reverses() bool { return c.role == roleReverses }
+
+// setColumns sets the option columns. A later list replaces an earlier one, unless that would drop
+// the role reverses, so that refunded payments could be refunded again. In that case the later list
+// changes only the columns that it names.
+func (o *Options) setColumns(list string) error {
+	later, err := parseColumns(list)
+	if err != nil {
+		return err
+	}
+	if !slices.ContainsFunc(o.columns, columnOption.reverses) ||
+		slices.ContainsFunc(later, columnOption.reverses) {
+		o.columns = later
+		return nil
+	}
+	if o.positional() || later[0].name == "" {
+		return errors.New("--columns would drop the role reverses of the earlier option columns, " +
+			"and refunds would not count against their payments: give that role in --columns too")
+	}
+	kept := slices.DeleteFunc(slices.Clone(o.columns), func(earlier columnOption) bool {
+		return slices.ContainsFunc(later, func(c columnOption) bool {
+			// A column keeps its role when it becomes a tag.
+			return sameName(c.name, earlier.name) &&
+				(c.tagging == noTags || earlier.tagging != noTags)
+		})
+	})
+	o.columns = append(kept, later...)
+	return nil
+}
+
+// ColumnsFlag returns the flag that gives roles such as "id=-", for use in advice. The flag
+// replaces the option of a rules file, so it repeats the columns that are in force.
+func (f *File) ColumnsFlag(roles string) string {
+	switch all := f.options.columnsWith(roles); {
+	case f.options.positional():
+		return roles + " as a change to the list in --columns"
+	case all != roles || strings.ContainsAny(all, " #()"):
+		return fmt.Sprintf("--columns %q", all)
+	}
+	return "--columns " + roles
+}
+
+// columnsWith returns roles, preceded by the items of the option columns that they do not
+// contradict.
+func (o *Options) columnsWith(roles string) string {
+	advised, _ := parseColumns(roles) // a name with a comma contradicts no item
+	var items []string
+	for _, c := range o.columns {
+		contradicts := func(a columnOption) bool {
+			return sameName(a.name, c.name) ||
+				a.role == c.role && a.role != roleNone && a.role < rolePayee
+		}
+		if c.tagging != noTags || !slices.ContainsFunc(advised, contradicts) {
+			items = append(items, c.String())
+		}
+	}
+	return strings.Join(append(items, roles), ",")
+}
+
+// roleFlag returns the flag that gives column i the role to, for use in advice.
+func (f *File) roleFlag(i int, to role) string {
+	name := strings.NewReplacer(",", "", "=", "").Replace(f.columns[i].name)
+	twin := slices.IndexFunc(f.columns, func(c column) bool { return sameName(c.name, name) })
+	if name == "" || f.options.positional() || twin != i {
+		return fmt.Sprintf("--columns as a list with %q in place %d", roleNames[to], i+1)
+	}
+	return fmt.Sprintf("--columns %q", f.options.columnsWith(name+"="+roleNames[to]))
+}
