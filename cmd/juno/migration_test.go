@@ -40,6 +40,7 @@ func TestMigrationGuide(t *testing.T) {
 		"juno import books transfers.csv": m.killDuring,
 		"cat > catch-up.sh":               func(string) { fmt.Fprintln(late, `COMMIT; \q`) },
 		"cat > from-juno.sql":             func(string) { m.stopWrites() },
+		"cat > ended.sql":                 func(string) { m.retriesHolds(2) }, // voided, captured
 	}
 	page := filepath.Join("..", "..", "docs", "MIGRATION.md")
 	steps := typist.Steps(strings.Join(typist.Blocks(t, page, "console"), ""))
@@ -68,6 +69,8 @@ func TestMigrationGuide(t *testing.T) {
 	if len(before) > 0 {
 		t.Fatalf("the guide lacks %d of the commands that the test waits for", len(before))
 	}
+	m.run("juno shell books --as app -f ended.juno") // as after a crash
+	m.retriesHolds(0)
 	m.run("juno shell books --as app -f owners.juno")
 	m.run(`sed -i 's/ books / short /' from-juno.sql &&
 		psql -qAt -v ON_ERROR_STOP=1 -f switch.sql > short.juno &&
@@ -253,6 +256,19 @@ func (m *migration) checkRefundable() {
 		if got == "" || refused != want || strings.Count(got, "\ncode,") != want {
 			m.t.Errorf("want %d refused refunds, got\n%.3000s", want, got)
 		}
+	}
+}
+
+// retriesHolds tries a new hold under the reference of each of the old system's, and wants all but
+// some of them to be refused for their reference.
+func (m *migration) retriesHolds(accepted int) {
+	const trials = `SELECT format('EXPLAIN CALL Post ref "hold-%s" pending debit "world" 1 USD, ' ||
+		'credit "fees" 1 USD;', id) FROM holds`
+	const holds = 10
+	got := m.run(`psql -Atc "$1" | juno shell books --as app --format csv`, trials)
+	if refused := holds - accepted; strings.Count(got, "code,E-REFERENCE") != refused ||
+		strings.Count(got, "\ncode,") != refused {
+		m.t.Errorf("want %d refused holds, got\n%.3000s", refused, got)
 	}
 }
 

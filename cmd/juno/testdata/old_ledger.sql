@@ -75,4 +75,5 @@ INSERT INTO transfers (from_account, to_account, amount_cents, currency, created
 SELECT 'bank', 'wallet', 4000, code, '2024-05-01' FROM unnest(ARRAY['JPY', 'KWD']) code;
 INSERT INTO holds (from_account, to_account, amount_cents, currency, expires_at, state)
 SELECT 'wallet', 'bank', 1500, code, NULL, 'open' FROM unnest(ARRAY['JPY', 'KWD']) code;
+INSERT INTO holds (from_account, to_account, amount_cents, state) VALUES ('users:11', 'acme', 400, 'captured');
 UPDATE accounts SET held_cents = amount_cents FROM holds WHERE from_account = name AND state = 'open';
