@@ -3,6 +3,7 @@ package gateway
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
 
 	"juno"
@@ -50,7 +51,8 @@ func TestAUsedIDPrecedesAVersionInGo(t *testing.T) {
 	all, errAll := s.alice.ApplyAll(t.Context(), []api.Command{pay})
 	each, err := s.alice.ApplyEach(t.Context(), []api.Command{pay})
 	must(t, err)
-	for _, err := range []error{errAlone, errAll} {
+	_, errDry := s.alice.DryRun(t.Context(), pay)
+	for _, err := range []error{errAlone, errAll, errDry} {
 		if refusal, ok := errors.AsType[*juno.RefusalError](err); !ok || refusal.Code != "E-ID" {
 			t.Errorf("got %v, want E-ID", err)
 		}
@@ -101,4 +103,37 @@ func TestRefusalsOfConditionsAreShort(t *testing.T) {
 	s.expect(post, paying("a", ofAlice(`"balance_min":"1"`)), 200, isApplied)
 	s.expect(post, paying("a", ofAlice(`"balance_min":"2"`)), 200,
 		"it is already applied, but with other conditions")
+}
+
+func TestAMisspelledAccountNamesItsCondition(t *testing.T) {
+	for name, condition := range map[string]string{
+		"alcie": "expect[0].balance_min", strings.Repeat("alcie", 20): "a condition",
+	} {
+		signingSite(t).expect("POST /v1/journal", paying("a",
+			`"expect":[{"account":"`+name+`","currency":"USD","balance_min":"1"}]`), 200,
+			`"message":"`+condition+`: no account `+name)
+	}
+}
+
+func TestDryRunsOfClientsAgreeOnConditions(t *testing.T) {
+	eachLibrary(t, func(t *testing.T, d *driver) {
+		s := signingSite(t)
+		l, dollar := d.open(s, s, true), pay("alice", "bob", "1")
+		l.applied("post", dollar, named{"id": "p"})
+		for code, options := range map[string]named{
+			"E-ID":       expecting("version", 3, named{"id": "p"}),
+			"E-CONFLICT": expecting("version", 9, named{"id": "q"}),
+			"E-REQUIRE":  expecting("balance_min", "999999", named{"id": "q"}),
+			"E-CURRENCY": {"expect": []named{
+				{"account": "alice", "currency": "USX", "balance_min": "1"},
+			}},
+		} {
+			var tried, sent struct{ Code, Message string }
+			l.get(&tried, "dry_run", inner("post", dollar, options))
+			l.get(&sent, "post", dollar, options)
+			if tried != sent || sent.Code != code {
+				t.Errorf("want %s: the dry run has %+v, and the write %+v", code, tried, sent)
+			}
+		}
+	})
 }

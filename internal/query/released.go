@@ -1,6 +1,7 @@
 package query
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
@@ -153,7 +154,10 @@ func Caution(code juno.Code, message string) string {
 var (
 	unknownSide = pattern(`" has no (debit|credit) of .* left$`)
 	failedBound = pattern(`^statement \d+ of the group: cmd:\d+:1: (expect\[\d+\]\.\w+: .*)`)
-	takenID     = pattern(`^the payment (".*") has changed: it is not in the expected state$`)
+	// The excerpt of a long line ends before the name of the condition.
+	unreadBound = pattern(`^statement \d+ of the group: cmd:\d+:14: (.*)\n +\d+ \| ` +
+		`\(require \([<>]= \((?:balance|available) (?:.*?\) "(expect\[\d+\]\.\w+): )?`)
+	takenID = pattern(`^the payment (".*") has changed: it is not in the expected state$`)
 )
 
 // Restate returns the code and the message with which the refusal of a typed write is reported.
@@ -185,6 +189,9 @@ func Plain(code juno.Code, message string) string {
 	case juno.CodeNoEntry:
 		return strings.TrimSuffix(message,
 			"; one from before rules version 5 is found only by its reference")
+	}
+	if found := unreadBound().FindStringSubmatch(message); found != nil {
+		return cmp.Or(found[2], "a condition") + ": " + found[1]
 	}
 	return message
 }

@@ -16,6 +16,25 @@ export interface Trial {
 
 const TRIAL_SQL = "SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?";
 
+// The ledger words these refusals for the group that withConditions has written.
+const TAKEN_ID = /^the payment (".*") has changed: it is not in the expected state$/;
+const FAILED_BOUND = /^statement \d+ of the group: cmd:\d+:1: (expect\[\d+\]\.\w+: .*)/;
+const UNREAD_BOUND = new RegExp(
+  /^statement \d+ of the group: cmd:\d+:14: (.*)\n +\d+ \| /.source +
+    /\(require \([<>]= \((?:balance|available) (?:.*?\) "(expect\[\d+\]\.\w+): )?/.source,
+);
+
+/** Returns the refusal of a write with conditions as a gateway reports it for the real write. */
+function restateRefusal(trial: Trial): Trial {
+  const { code, message = "" } = trial;
+  const taken = code === "E-CONFLICT" && TAKEN_ID.exec(message);
+  if (taken) return { ...trial, code: "E-ID", message: `the id ${taken[1]} is in use` };
+  const failed = code === "E-REQUIRE" && FAILED_BOUND.exec(message);
+  if (failed) return { ...trial, message: String(failed[1]) };
+  const unread = UNREAD_BOUND.exec(message);
+  return unread ? { ...trial, message: `${unread[2] ?? "a condition"}: ${unread[1]}` } : trial;
+}
+
 /** Returns the clients of some keys, or without any the client that the gateway signs as. */
 async function signerNames(gateway: Gateway, keys: readonly Key[]): Promise<string[]> {
   const owner = async ({ id }: Key) =>
@@ -37,5 +56,5 @@ export async function tryCommand(g: Gateway, keys: readonly Key[], text: string)
   const changes = rows
     .filter(([what]) => what === "change")
     .map(([, item, before, after]) => ({ item, before, after }));
-  return { ...Object.fromEntries(told), changes };
+  return restateRefusal({ ...Object.fromEntries(told), changes });
 }

@@ -12,9 +12,9 @@ e='+typeof e);if(t.destroyed)throw new Error("hash was destroyed");if(e&&t.finis
 "digest() was already called")}a(Lr,"aexists");function Os(t,e){ke(t,void 0,"output");let n=e.outputLen;
 if(!(t.length>=n))throw new RangeError('"output" expected length >= '+n)}a(Os,"aoutput");function Bn(...t){for(let e=0;e<t.length;e++)t[e].fill(0)}a(Bn,"clean");function qr(t){return new DataView(
 t.buffer,t.byteOffset,t.byteLength)}a(qr,"createView");var As=typeof Uint8Array.from([]).toHex=="function"&&typeof Uint8Array.fromHex=="function",hc=Array.
-from({length:256},(t,e)=>e.toString(16).padStart(2,"0"));function U(t){if(ke(t),As)return t.toHex();
+from({length:256},(t,e)=>e.toString(16).padStart(2,"0"));function M(t){if(ke(t),As)return t.toHex();
 let e=[],n="";for(let r of t)e.push(hc[r]),e.length===4096&&(n+=e.join(""),e.length=0);return n+e.join(
-"")}a(U,"bytesToHex");function vs(t){return t>=48&&t<=57?t-48:t>=65&&t<=70?t-55:t>=97&&t<=102?t-87:void 0}
+"")}a(M,"bytesToHex");function vs(t){return t>=48&&t<=57?t-48:t>=65&&t<=70?t-55:t>=97&&t<=102?t-87:void 0}
 a(vs,"asciiToBase16");function We(t){if(typeof t!="string")throw new TypeError("hex string expected,\
  got "+typeof t);if(As)try{return Uint8Array.fromHex(t)}catch(o){throw o instanceof SyntaxError?new RangeError(
 o.message):o}let e=t.length,n=e/2;if(e%2)throw new RangeError("hex string expected, got unpadded hex\
@@ -81,10 +81,10 @@ do f=d,d=(n*f+u/(f*f))/r;while(d<f);t[i++]=Number(f/o),t[i++]=Number(f%o)}return
 15],D=n[v+14&15],re=T>>>1^_<<31^T>>>8^_<<24^T>>>7,ce=T<<31^_>>>1^T<<24^_>>>8^T<<25^_>>>7,he=H>>>19^D<<
 13^H<<3^D>>>29^H>>>6,ge=H<<13^D>>>19^H>>>29^D<<3^H<<26^D>>>6,me=n[v+9&15]+n[v]+(ce>>>0)+(ge>>>0);e[v]=
 e[v+9&15]+e[v]+re+he+(me/2**32|0),n[v]=me}let b=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,S=l<<18^p>>>14^
-l<<14^p>>>18^l>>>9^p<<23,M=(y>>>0)+ks[2*E+1]+n[v]+((w^p&(x^w))>>>0)+(S>>>0),L=A+ks[2*E]+e[v]+(m^l&(g^
+l<<14^p>>>18^l>>>9^p<<23,U=(y>>>0)+ks[2*E+1]+n[v]+((w^p&(x^w))>>>0)+(S>>>0),L=A+ks[2*E]+e[v]+(m^l&(g^
 m))+b,I=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,C=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,G=r&s^c&(r^s),q=o&
-i^u&(o^i);A=m,y=w,m=g,w=x,g=l,x=p;let P=(f>>>0)+M;l=d+L+(P/2**32|0)|0,p=P|0,d=c,f=u,c=s,u=i,s=r,i=o;
-let R=M+(C>>>0)+(q>>>0);r=L+I+G+(R/2**32|0)|0,o=R|0}let O=(t[1]>>>0)+(o>>>0);t[0]+=r+(O/2**32|0),t[1]=
+i^u&(o^i);A=m,y=w,m=g,w=x,g=l,x=p;let P=(f>>>0)+U;l=d+L+(P/2**32|0)|0,p=P|0,d=c,f=u,c=s,u=i,s=r,i=o;
+let R=U+(C>>>0)+(q>>>0);r=L+I+G+(R/2**32|0)|0,o=R|0}let O=(t[1]>>>0)+(o>>>0);t[0]+=r+(O/2**32|0),t[1]=
 O,O=(t[3]>>>0)+(i>>>0),t[2]+=s+(O/2**32|0),t[3]=O,O=(t[5]>>>0)+(u>>>0),t[4]+=c+(O/2**32|0),t[5]=O,O=
 (t[7]>>>0)+(f>>>0),t[6]+=d+(O/2**32|0),t[7]=O,O=(t[9]>>>0)+(p>>>0),t[8]+=l+(O/2**32|0),t[9]=O,O=(t[11]>>>
 0)+(x>>>0),t[10]+=g+(O/2**32|0),t[11]=O,O=(t[13]>>>0)+(w>>>0),t[12]+=m+(O/2**32|0),t[13]=O,O=(t[15]>>>
@@ -111,13 +111,13 @@ n)?n:n.replace(/[^ -~]/g,e))}a(Se,"visible");function h(t,e){if(!t)throw new z(e
 let n=typeof t=="string"&&t.length%2===0&&/^[0-9a-f]*$/.test(t);return h(n&&(e??t.length/2)*2===t.length,
 "bad hexadecimal digits"),We(t)}a(B,"unhex");var N=a(t=>new TextEncoder().encode(t),"utf8"),Rc=new TextDecoder(
 "utf-8",{fatal:!0,ignoreBOM:!0});function no(t){try{return Rc.decode(t)}catch{throw new z("a text th\
-at is not UTF-8")}}a(no,"fromUTF8");function j(t,...e){let n=e.map(r=>typeof r=="string"?We(r):r);return U(
+at is not UTF-8")}}a(no,"fromUTF8");function j(t,...e){let n=e.map(r=>typeof r=="string"?We(r):r);return M(
 jt(k(N(t),...n)))}a(j,"hash");function K(t,e){return We(BigInt(t).toString(16).padStart(2*e,"0"))}a(
 K,"fixed");function V(t){let e=[],n=BigInt(t);for(;n>=128n;n>>=7n)e.push(Number(n&127n)|128);return Uint8Array.
 from([...e,Number(n)])}a(V,"uvarint");var ie=a(t=>k(V(t.length),t),"sized"),pe=2n**64n-1n,Dt=2n**63n-
 1n,le=a((t,e)=>t.index===e.index&&t.hash===e.hash,"same"),Ve=class{constructor(e){this.data=e}data;static{
 a(this,"Reader")}at=0;bytes(e){return h(e<=this.data.length-this.at,`${e} bytes wanted at ${this.at}\
-, fewer are left`),this.at+=e,this.data.subarray(this.at-e,this.at)}hex(e){return U(this.bytes(e))}u64(e=pe){
+, fewer are left`),this.at+=e,this.data.subarray(this.at-e,this.at)}hex(e){return M(this.bytes(e))}u64(e=pe){
 let n=BigInt("0x"+this.hex(8));return h(n<=e,`${n} at ${this.at}, at most ${e}`),n}u32(){return parseInt(
 this.hex(4),16)}byte(...e){let n=this.bytes(1)[0];return h(e.includes(n),`${n} at ${this.at}, this p\
 rogram knows ${e}`),n}version(...e){let[n,r]=[this.data[this.at]??0,Math.max(...e)];if(n>r)throw new De(
@@ -129,7 +129,7 @@ let e=this.text(256);return h(!/[\0-\x1f\x7f-\x9f]/.test(e),"a name with control
 let e=this.line();return h(e,"an empty name"),e}position(){return{index:this.u64(),hash:this.hex(32)}}list(e,n){
 let r=[];for(let o=this.uvarint(BigInt(e));o>0n;o--)r.push(n(this));return r}since(e){return this.data.
 subarray(e,this.at)}};function $(t,e){let n=new Ve(t),r=e(n);return h(n.at===t.length,`${t.length-n.
-at} bytes left over`),r}a($,"whole");function In(t){let e=t.map(n=>U(N(n)));return e.every((n,r)=>r===
+at} bytes left over`),r}a($,"whole");function In(t){let e=t.map(n=>M(N(n)));return e.every((n,r)=>r===
 0||e[r-1]<n)}a(In,"ascend");var kc=/^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;var Ps=a((t,e)=>e?Ps(e,t%e):t,"gcd");function Ee(t){if(typeof t!="string"&&typeof t!="bigint")throw new TypeError(
 `an amount is a string or a bigint, not the ${typeof t} ${t}`);let e=String(t),n=e.length<=1e3&&kc.exec(
 e);if(!n)throw new RangeError(`"${e.slice(0,80)}" is not an amount such as 12.50 or 1%3`);let[,r="",
@@ -153,10 +153,10 @@ n=e.includes(it);if(so.test(e)&&(!n||Is(e,!1)))return 3;if(n&&/^[(;]/.test(e)&&I
 test(e))return 0;let r=[...e.matchAll(_c)].some(o=>o[1]);return e.startsWith("transfer(")||n||r?1:2}
 a($e,"languageOf");var Nc=/^[ \t\r\n]*(?:(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)(?:["{]|[ \t\r\n]+(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)[ \t\r\n"{(])))/,
 Pc=/^[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*$|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*$|(?:;[^\n]*\n[ \t\r\n]*)*(\())/s;
-function Mn(t){let e=$e(t),[n,r]=[t.indexOf(it),t.lastIndexOf(it)];if(n<0)return e;let o=/^(\ntransfer\(|transfer\(.*\n\)$)/s.
+function Un(t){let e=$e(t),[n,r]=[t.indexOf(it),t.lastIndexOf(it)];if(n<0)return e;let o=/^(\ntransfer\(|transfer\(.*\n\)$)/s.
 test(t.slice(n+it.length));if(e===1&&!o&&Ic(t.slice(0,n))||(e!==1||r>n)&&Cc(t.slice(r+it.length)))throw new TypeError(
 `the text has two readings: ${it} may end a memo, or be part of a comment or a string; write such a \
-memo with post()`);return e}a(Mn,"onlyLanguageOf");function Ic(t){let e=Nc.exec(t);if(!e)return!1;let{
+memo with post()`);return e}a(Un,"onlyLanguageOf");function Ic(t){let e=Nc.exec(t);if(!e)return!1;let{
 quoted:n,comment:r,loose:o}=oo(t,e[1]?-1/0:1);return e[1]&&o?!1:n||r&&!oo(t,1/0).closed}a(Ic,"opensC\
 ode");function Cc(t){let e=Pc.exec(t);return e!==null&&(!e[1]||oo(t,-1/0).closed)}a(Cc,"isWhole");function oo(t,e){
 let[n,r,o,s]=[0,!1,!1,!1];for(let i=0;i<t.length;i++){let c=t[i];o?o=c!==`
@@ -166,8 +166,8 @@ penAtEnd");function Is(t,e){let[n,r,o]=[0,!1,!1];for(let s=0;s<t.length;s++){let
 
 `;else if(r&&i==="\\")s++;else if(i==='"')r=!r;else{if(r)continue;if(i===";")o=e||n>0;else if(i==="(")
 n++;else if(i===")")n--;else if(i==="\\"||t.startsWith(it,s))return!1}}return!r&&n===0}a(Is,"marksAr\
-eText");var Mc=/^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +[0-9A-Z]+ +version +[0-9]+)* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/,
-Lt=a(t=>Mc.test(t)&&$e(t)===3,"isIdempotent");var F=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},Rt=class extends F{constructor(n){
+eText");var Uc=/^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +[0-9A-Z]+ +version +[0-9]+)* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/,
+Lt=a(t=>Uc.test(t)&&$e(t)===3,"isIdempotent");var F=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},Rt=class extends F{constructor(n){
 super(`${n.code} ${n.message??n.title??""}`);this.details=n;this.code=String(n.code)}details;static{
 a(this,"Declined")}code},oe=class extends F{static{a(this,"Unavailable")}},Le=class extends F{static{
 a(this,"NumberUsed")}status=409},Be=class extends F{static{a(this,"NumberTooOld")}status=409},qt=class extends F{static{
@@ -178,9 +178,9 @@ payload=n;this.idempotencyKey=o}payload;idempotencyKey;static{a(this,"Unknown")}
 408,429].includes(t)||t>=500?oe:F,r=new n(`${t}: ${e}`);r.status=t;try{r.details={...JSON.parse(e)}}catch{}
 return r}a(Cs,"problemOf");function Ft(t,e,n){return Object.assign(new F(`${t}: ${n}`),{status:t,details:{
 title:n,code:e}})}a(Ft,"codedProblem");function Fe(t){return t instanceof DOMException&&t.name==="Ti\
-meoutError"||t instanceof TypeError||t instanceof oe}a(Fe,"isLost");var Ms=3,Us=4,kt=5,Ye=6,Uc=Ye;async function Hs(t){let e=[];try{({rows:e}=await t.run("SELECT value \
+meoutError"||t instanceof TypeError||t instanceof oe}a(Fe,"isLost");var Us=3,Ms=4,kt=5,Ye=6,Mc=Ye;async function Hs(t){let e=[];try{({rows:e}=await t.run("SELECT value \
 FROM settings WHERE name = 'rules_version'",[]))}catch(n){if(!(n instanceof F)||n.status!==400)return}
-return Number(e?.[0]?.[0]??0)}a(Hs,"rulesOf");async function js(t,e){let n=await Hs(t);if(n&&n>Uc)throw new De(
+return Number(e?.[0]?.[0]??0)}a(Hs,"rulesOf");async function js(t,e){let n=await Hs(t);if(n&&n>Mc)throw new De(
 `entry ${e} cannot be checked: rules version ${n}`)}a(js,"refuseNewerRules");async function Ds(t,e,n){
 let r=await Hs(t);if(r===void 0||r>=n)return r!==void 0;throw Ft(422,"E-LANG",`${e} needs rules vers\
 ion ${n}: run juno upgrade`)}a(Ds,"requireRules");var at="[A-Z][A-Z0-9]{0,31}",Hn="asset|liability|equity|income|expense",jn="open|blocked|frozen|clos\
@@ -204,8 +204,8 @@ if(typeof t=="string"&&new RegExp(`^(${e})$`).test(t))return t;throw new RangeEr
 0,80)}" is not ${n}`)}a(ue,"bareWord");function Kt(t){if(ue(t,"(?!0000)\\d{4}-\\d\\d-\\d\\d","a date\
  such as 2026-01-31"),new Date(t).toJSON()?.startsWith(t))return t;throw new RangeError(`there is no\
  day ${t}`)}a(Kt,"dateText");function qs(t){if(Object.prototype.toString.call(t)!=="[object Object]")
-throw new TypeError(`want a plain object, not ${t}`);return Object.entries(t).sort(([e],[n])=>U(N(e))<
-U(N(n))?-1:1)}a(qs,"sorted");var Ge=class{static{a(this,"Clauses")}words;body={};needs;rules;constructor(e,n,r){
+throw new TypeError(`want a plain object, not ${t}`);return Object.entries(t).sort(([e],[n])=>M(N(e))<
+M(N(n))?-1:1)}a(qs,"sorted");var Ge=class{static{a(this,"Clauses")}words;body={};needs;rules;constructor(e,n,r){
 this.words=[e],ct(n,r)}write(e,n){let{words:r,body:o,needs:s,rules:i}=this;return{text:r.join(" "),method:e,
 path:n,body:o,needs:s,rules:i}}payment(e,n){let r=n.reference===void 0&&n.id===void 0,o="reference"in
 n&&n.reference===void 0;return{...this.write("POST",e),paysAgain:r,unsetReference:o}}laterFlag(e,n,r,o){
@@ -243,13 +243,13 @@ erent currencies');let n=e.map(r=>ue(r,at,"a currency such as USD")).sort();this
 ies",n.join(", ")),this.body.currencies=n}settings({kind:e,floor:n,ceiling:r,currencies:o,tags:s}){this.
 choice("kind",e,Hn),this.limit("floor",n,"none|0"),this.limit("ceiling",r,"none"),this.currencies(o),
 this.tags(s)}},Ln=["id","reference","date","memo","tags"],Fs=["kind","floor","ceiling","currencies",
-"tags"],uo=["of","reference","memo"],Un=["amount","currency","postings"],Gs=["until","duration"];function qn(t,e){
+"tags"],uo=["of","reference","memo"],Mn=["amount","currency","postings"],Gs=["until","duration"];function qn(t,e){
 let n=new Ge("Post",e,[...Ln,"force","expect"]);return n.header(e),n.force(e.force),n.postings(t),n.
 payment("/v1/journal",e)}a(qn,"post");function fo(t){let e=!Lt(t);return{text:t,method:"POST",path:"\
 /v1/commands",body:{text:t},paysAgain:e}}a(fo,"command");function Ks(t,e){let n=new Ge("Reverse",e,[
 ...Ln,"of","index","force","expect"]);return n.reversal("reverses",t,e),n.force(e.force,Ye),n.write(
 "POST","/v1/journal/reversals")}a(Ks,"reverse");function Fn(t,e,n,r){let o=new Ge(t,n,r);return o.name(
-"","entry",e),o.needs=t,o}a(Fn,"about");function zs(t,e){let n=[...Ln,...Un,"of","index","force","ex\
+"","entry",e),o.needs=t,o}a(Fn,"about");function zs(t,e){let n=[...Ln,...Mn,"of","index","force","ex\
 pect"],r=new Ge("Reverse",e,n);if(r.needs="reversing a part of an entry",r.reversal("entry",t,e),!r.
 part(e))throw new RangeError("a refund has an amount or postings; reverse takes back all");return r.
 force(e.force,Ye),r.payment("/v1/journal/refunds",e)}a(zs,"refund");function Ws(t,e,n,r){let o=Fn("T\
@@ -259,13 +259,13 @@ entry needs a reference");let n=["reference","memo","tags",...Gs,"holder","sched
 "Post",e,n);if(r.needs="a pending entry",r.header(e),r.word("pending"),!r.deadline(e)&&e.scheduled)throw new RangeError(
 "a scheduled payment needs until or duration");return e.holder!==void 0&&r.name("holder","holder",e.
 holder),r.flag("then capture","scheduled",e.scheduled),r.postings(t),r.write("POST","/v1/pending")}a(
-Vs,"postPending");function Ys(t,e){let n=[...Ln,...Un,"of","keep","force","expect"],r=Fn("Capture",t,
-e,n);r.amendment(e);let o=!r.part(e),s=Un.find(c=>c in e);if(o&&s)throw new TypeError(`${s} is undef\
+Vs,"postPending");function Ys(t,e){let n=[...Ln,...Mn,"of","keep","force","expect"],r=Fn("Capture",t,
+e,n);r.amendment(e);let o=!r.part(e),s=Mn.find(c=>c in e);if(o&&s)throw new TypeError(`${s} is undef\
 ined: set it, or leave it out to capture everything. For an optional amount, write { ...(amount !== \
 undefined && { amount, currency }) }`);if(o&&e.keep)throw new RangeError("keep needs an amount or po\
 stings: without them nothing is left");r.flag("keep","keep",e.keep),r.force(e.force);let i="/v1/pend\
 ing/captures";return e.keep||e.force?r.payment(i,e):r.write("POST",i)}a(Ys,"capture");function Zs(t,e){
-let n=Fn("Adjust",t,e,[...uo,...Un,...Gs,"expect"]);n.amendment(e);let r=n.part(e);if(!n.deadline(e)&&
+let n=Fn("Adjust",t,e,[...uo,...Mn,...Gs,"expect"]);n.amendment(e);let r=n.part(e);if(!n.deadline(e)&&
 !r)throw new RangeError("adjust needs an amount, postings or a deadline");return n.write("POST","/v1\
 /pending/adjustments")}a(Zs,"adjust");function Xs(t,e){let n=Fn("Void",t,e,[...uo,"index","expect"]);
 return n.amendment(e),n.write("POST","/v1/pending/voids")}a(Xs,"voidEntry");function Js(t,e){let n=new Ge(
@@ -305,7 +305,7 @@ ue(r,Hn,`one of ${Hn}`):n(/status/)?ue(r,jn,`one of ${jn}`):n(/floor|ceiling|bat
 at,"a currency such as USD"):n(/floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?/)?
 po(e):n(/(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)?ue(r,at,"a curre\
 ncy such as USD"):n(/SetQuota \? [^ ]+/)?ue(r,"[KMGT]iB","KiB, MiB, GiB or TiB"):W(r)}a(Fc,"fieldTex\
-t");function Gc(t){return t===null?"none":typeof t=="boolean"?String(t):t instanceof Uint8Array?`0h${U(
+t");function Gc(t){return t===null?"none":typeof t=="boolean"?String(t):t instanceof Uint8Array?`0h${M(
 t)}`:t instanceof Date?`@${t.toISOString()}`:typeof t!="string"?po(t):(W(t),`"${t.replace(/["\\\n#]/g,
 e=>qc[e]??`\\${e}`)}"`)}a(Gc,"programText");var ni=[["balanceMin","balance_min",">= (balance","less than",""],["balanceMax","balance_max","<= (b\
 alance","more than",""],["availableMin","available_min",">= (available","less than"," available"]];function Kc(t,e){
@@ -326,7 +326,7 @@ l}});if(!n.length)return t;let r=n.flatMap(d=>d.forms),o=r.length?`; Do ${W(r.jo
 d=>"available_min"in d.json)?"available_min":void 0,u={...t.body,expect:n.map(d=>d.json)};return{...t,
 text:i,body:u,needs:t.needs??c}}a(Pe,"withConditions");var ut=class{static{a(this,"Commands")}post(e,n={}){return this.write(n,()=>Pe(qn(e,n),n))}call(e,...n){
 let r=typeof e=="string"?{text:e}:e;return this.write(r,()=>(ct(r,["text"]),fo(ti(r.text,n))))}command(e,n={}){
-return this.write(n,()=>(ct(n,[]),W(e),fo(Mn(e)===3?e.trimStart():e)))}reverse(e,n={}){return this.write(
+return this.write(n,()=>(ct(n,[]),W(e),fo(Un(e)===3?e.trimStart():e)))}reverse(e,n={}){return this.write(
 n,()=>Pe(Ks(e,n),n))}refund(e,n){return this.write(n,()=>Pe(zs(e,n),n))}tag(e,n,r,o={}){return this.
 write(o,()=>Ws(e,n,r,o))}postPending(e,n){return this.write(n,()=>Pe(Vs(e,n),n))}capture(e,n={}){return this.
 write(n,()=>Pe(Ys(e,n),n))}adjust(e,n){return this.write(n,()=>Pe(Zs(e,n),n))}void(e,n={}){return this.
@@ -364,8 +364,8 @@ var m=new Q((e==1?p||g:e?0:g)+12);return m[0]=1,m[4]=4,m[8]=8,{b:u+l,y:0,l:0,d:f
 t,4)+8;X(0)},"rzfh"),dt=a(function(t){for(var e=0;1<<e<=t;++e);return e-1},"msb"),Zt=a(function(t,e,n){
 var r=(e<<3)+4,o=(t[e]&15)+5;o>n&&X(3);for(var s=1<<o,i=s,c=-1,u=-1,d=-1,f=s,l=new Zc(512+(s<<2)),p=new Xc(
 l,0,256),g=new Vn(l,0,256),x=new Vn(l,512,s),m=512+(s<<1),w=new Q(l,m,s),A=new Q(l,m+s);c<255&&i>0;){
-var y=dt(i+1),O=r>>3,E=(1<<y+1)-1,v=(t[O]|t[O+1]<<8|t[O+2]<<16)>>(r&7)&E,b=(1<<y)-1,S=E-i-1,M=v&b;if(M<
-S?(r+=y,v=M):(r+=y+1,v>b&&(v-=S)),p[++c]=--v,v==-1?(i+=v,w[--f]=c):i-=v,!v)do{var L=r>>3;u=(t[L]|t[L+
+var y=dt(i+1),O=r>>3,E=(1<<y+1)-1,v=(t[O]|t[O+1]<<8|t[O+2]<<16)>>(r&7)&E,b=(1<<y)-1,S=E-i-1,U=v&b;if(U<
+S?(r+=y,v=U):(r+=y+1,v>b&&(v-=S)),p[++c]=--v,v==-1?(i+=v,w[--f]=c):i-=v,!v)do{var L=r>>3;u=(t[L]|t[L+
 1]<<8)>>(r&7)&3,r+=2,c+=u}while(u==3)}(c>255||i)&&X(0);for(var I=0,C=(s>>1)+(s>>3)+3,G=s-1,q=0;q<=c;++q){
 var P=p[q];if(P<1){g[q]=-P;continue}for(d=0;d<P;++d){w[I]=q;do I=I+C&G;while(I>=f)}}for(I&&X(0),d=0;d<
 s;++d){var R=g[w[d]]++,T=A[d]=o-dt(R);x[d]=(R<<T)-s}return[r+7>>3,{b:o,s:w,n:A,t:x}]},"rfse"),nu=a(function(t,e){
@@ -374,9 +374,9 @@ var n=0,r=-1,o=new Q(292),s=t[e],i=o.subarray(0,256),c=o.subarray(256,268),u=new
 3)-8+dt(g);y-=w,!(y<p);){var O=y>>3;if(x+=(t[O]|t[O+1]<<8)>>(y&7)&(1<<w)-1,i[++r]=l.s[x],y-=A,y<p)break;
 O=y>>3,m+=(t[O]|t[O+1]<<8)>>(y&7)&(1<<A)-1,i[++r]=l.s[m],w=l.n[x],x=l.t[x],A=l.n[m],m=l.t[m]}++r>255&&
 X(0)}else{for(r=s-127;n<r;n+=2){var E=t[++e];i[n]=E>>4,i[n+1]=E&15}++e}var v=0;for(n=0;n<r;++n){var b=i[n];
-b>11&&X(0),v+=b&&1<<b-1}var S=dt(v)+1,M=1<<S,L=M-v;for(L&L-1&&X(0),i[r++]=dt(L)+1,n=0;n<r;++n){var b=i[n];
-++c[i[n]=b&&S+1-b]}var I=new Q(M<<1),C=I.subarray(0,M),G=I.subarray(M);for(u[S]=0,n=S;n>0;--n){var q=u[n];
-Yt(G,n,q,u[n-1]=q+c[n]*(1<<S-n))}for(u[0]!=M&&X(0),n=0;n<r;++n){var P=i[n];if(P){var R=u[P];Yt(C,n,R,
+b>11&&X(0),v+=b&&1<<b-1}var S=dt(v)+1,U=1<<S,L=U-v;for(L&L-1&&X(0),i[r++]=dt(L)+1,n=0;n<r;++n){var b=i[n];
+++c[i[n]=b&&S+1-b]}var I=new Q(U<<1),C=I.subarray(0,U),G=I.subarray(U);for(u[S]=0,n=S;n>0;--n){var q=u[n];
+Yt(G,n,q,u[n-1]=q+c[n]*(1<<S-n))}for(u[0]!=U&&X(0),n=0;n<r;++n){var P=i[n];if(P){var R=u[P];Yt(C,n,R,
 u[P]=R+(1<<S-P))}}return[e,{n:G,b:S,s:C}]},"rhu"),ru=Zt(new Q([81,16,99,140,49,198,24,99,12,33,196,24,
 99,102,102,134,70,146,4]),0,6)[1],ou=Zt(new Q([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
 68,68,68,68,68,68,68,68,36,9]),0,6)[1],su=Zt(new Q([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,5)[1],
@@ -397,8 +397,8 @@ t[o]>>6|t[++o]<<2|t[++o]<<10)),++o;var m=n?n.subarray(e.y,e.y+e.m):new Q(e.m),w=
 set(t.subarray(o,o+=p),w);else if(f==1)Yt(m,t[o++],w);else{var A=e.h;if(f==2){var y=nu(t,o);g+=o-(o=
 y[0]),e.h=A=y[1]}else A||X(0);(x?cu:Vt)(t.subarray(o,o+=g),m.subarray(w),A)}var O=t[o++];if(O){O==255?
 O=(t[o++]|t[o++]<<8)+32512:O>127&&(O=O-128<<8|t[o++]);var E=t[o++];E&3&&X(0);for(var v=[ou,su,ru],b=2;b>
--1;--b){var S=E>>(b<<1)+2&3;if(S==1){var M=new Q([0,0,t[o++]]);v[b]={s:M.subarray(2,3),n:M.subarray(
-0,1),t:new Vn(M.buffer,0,1),b:0}}else S==2?(r=Zt(t,o,9-(b&1)),o=r[0],v[b]=r[1]):S==3&&(e.t||X(0),v[b]=
+-1;--b){var S=E>>(b<<1)+2&3;if(S==1){var U=new Q([0,0,t[o++]]);v[b]={s:U.subarray(2,3),n:U.subarray(
+0,1),t:new Vn(U.buffer,0,1),b:0}}else S==2?(r=Zt(t,o,9-(b&1)),o=r[0],v[b]=r[1]):S==3&&(e.t||X(0),v[b]=
 e.t[b])}var L=e.t=v,I=L[0],C=L[1],G=L[2],q=t[u-1];q||X(0);var P=(u<<3)-8+dt(q)-G.b,R=P>>3,T=0,_=(t[R]|
 t[R+1]<<8)>>(P&7)&(1<<G.b)-1;R=(P-=C.b)>>3;var H=(t[R]|t[R+1]<<8)>>(P&7)&(1<<C.b)-1;R=(P-=I.b)>>3;var D=(t[R]|
 t[R+1]<<8)>>(P&7)&(1<<I.b)-1;for(++O;--O;){var re=G.s[_],ce=G.n[_],he=I.s[D],ge=I.n[D],me=C.s[H],He=C.
@@ -434,7 +434,7 @@ id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(Ze
 if(e in n){for(let r=Object.getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r))if(fi(r,e)){if(r===
 Object.prototype)return;throw new TypeError(`param "${String(e)}" is invalid: expected own property`)}}}
 a(Z,"_getOwnOption");function ft(t,e){if(typeof t!="function")throw new TypeError(`"${e}" is invalid\
-: expected function, got ${typeof t}`);return t}a(ft,"afunction");var li=U,bo=a((...t)=>k(...t),"con\
+: expected function, got ${typeof t}`);return t}a(ft,"afunction");var li=M,bo=a((...t)=>k(...t),"con\
 catBytes"),pi=a(t=>We(t),"hexToBytes"),Qt=Sn,vo=a(t=>Ts(t),"randomBytes"),Zn=BigInt(0),hi=BigInt(1),
 du=a(t=>t?`"${t}" `:"","atitle");function ve(t,e=""){if(typeof t!="boolean")throw new TypeError(du(e)+
 "expected boolean, got type="+typeof t);return t}a(ve,"abool");function fu(t){if(typeof t=="bigint"){
@@ -442,8 +442,8 @@ if(!Xe(t))throw new RangeError("positive bigint expected, got "+t)}else $t(t);re
 ber");function en(t,e=""){if(typeof t!="number"){let n=e&&`"${e}" `;throw new TypeError(n+"expected \
 number, got type="+typeof t)}if(!Number.isSafeInteger(t)){let n=e&&`"${e}" `;throw new RangeError(n+
 "expected safe integer, got "+t)}}a(en,"asafenumber");function gi(t){if(typeof t!="string")throw new TypeError("hex string expected, got "+typeof t);return t===
-""?Zn:BigInt("0x"+t)}a(gi,"hexToNumber");function Jn(t){return gi(U(t))}a(Jn,"bytesToNumberBE");function Bt(t){
-return gi(U(Je(ke(t)).reverse()))}a(Bt,"bytesToNumberLE");function Eo(t,e){if(je(e),e===0)throw new Error(
+""?Zn:BigInt("0x"+t)}a(gi,"hexToNumber");function Jn(t){return gi(M(t))}a(Jn,"bytesToNumberBE");function Bt(t){
+return gi(M(Je(ke(t)).reverse()))}a(Bt,"bytesToNumberLE");function Eo(t,e){if(je(e),e===0)throw new Error(
 "zero output length is invalid");t=fu(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
 "number is too large");return We(r.padStart(n,"0"))}a(Eo,"numberToBytesBE");function mi(t,e){return Eo(
 t,e).reverse()}a(mi,"numberToBytesLE");function Je(t){return Uint8Array.from(de(t))}a(Je,"copyBytes");function Xe(t){return typeof t=="bigint"&&Zn<=t}a(Xe,"isPosBig");function Oo(t,e,n){return Xe(t)&&Xe(
@@ -580,7 +580,7 @@ o])if(!i.isValid(s[u]))throw new Error(`CURVE.${u} must be valid field element o
 Object.freeze({...e,...s}),{CURVE:e,Fp:i,Fn:c}}a(Pi,"createCurveFields");function Ii(t,e){return a(function(r){
 let o=t(r);return{secretKey:o,publicKey:e(o)}},"keygen")}a(Ii,"createKeygen");var rr=BigInt(0),on=BigInt(1),or=BigInt(2),Pu=BigInt(4),Ci=BigInt(8);function Iu(t,e,n,r){let o=t.sqr(
 n),s=t.sqr(r),i=t.add(t.mul(e.a,o),s),c=t.add(t.ONE,t.mul(e.d,t.mul(o,s)));return t.eql(i,c)}a(Iu,"i\
-sEdValidXY");function Mi(t,e={}){Ie(e,{},{FpFnLE:"boolean"},"extraOpts");let n=e,r=Pi("edwards",t,n,
+sEdValidXY");function Ui(t,e={}){Ie(e,{},{FpFnLE:"boolean"},"extraOpts");let n=e,r=Pi("edwards",t,n,
 Z(n,"FpFnLE")),{Fp:o,Fn:s}=r,i=r.CURVE,{h:c}=i;if(tn(o,i.a)!==1)throw new Error("edwards: CURVE.a mu\
 st be a square in Fp for complete addition formulas");if(tn(o,i.d)!==-1)throw new Error("edwards: CU\
 RVE.d must be a non-square in Fp for complete addition formulas");Ie(n,{},{uvRatio:"function",randomBytes:"\
@@ -596,23 +596,23 @@ a(this,"Point")}static BASE=new w(i.Gx,i.Gy,o.ONE,o.mul(i.Gx,i.Gy));static ZERO=
 ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(E,v,b,S){this.X=x("x",E),this.Y=x("y",v),this.
 Z=x("z",b,!0),this.T=x("t",S),Object.freeze(this)}static CURVE(){return i}static fromAffine(E){if(E instanceof
 w)throw new Error("extended point not allowed");let{x:v,y:b}=E||{};return x("x",v),x("y",b),new w(v,
-b,o.ONE,o.mul(v,b))}static fromBytes(E,v=!1){let b=o.BYTES,{a:S,d:M}=i;E=Je(de(E,b,"point")),ve(v,"z\
+b,o.ONE,o.mul(v,b))}static fromBytes(E,v=!1){let b=o.BYTES,{a:S,d:U}=i;E=Je(de(E,b,"point")),ve(v,"z\
 ip215");let L=Je(E),I=E[b-1];L[b-1]=I&-129;let C=Bt(L),G=v?f:o.ORDER;Ao("point.y",C,rr,G);let q=o.sqr(
-C),P=o.sub(q,o.ONE),R=o.sub(o.mulN(M,q),S),{isValid:T,value:_}=p(P,R);if(!T)throw new RangeError("ba\
+C),P=o.sub(q,o.ONE),R=o.sub(o.mulN(U,q),S),{isValid:T,value:_}=p(P,R);if(!T)throw new RangeError("ba\
 d point: invalid y coordinate");let H=l(_),D=(I&128)!==0;if(!v&&o.is0(_)&&D)throw new RangeError("ba\
 d point: x=0 and x_0=1");return D!==H&&(_=o.neg(_)),w.fromAffine({x:_,y:v?o.create(C):C})}static fromHex(E,v=!1){
 return w.fromBytes(pi(E),v)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(E=6,v=!0){
 return ve(v,"isLazy"),y.setWindowSize(this,E),v||this.multiply(or),this}assertValidity(){let E=this,
-{a:v,d:b}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:S,Y:M,Z:L,T:I}=E,C=o.sqr(S),G=o.
-sqr(M),q=o.sqr(L),P=o.sqr(q),R=o.mul(C,v),T=o.mul(o.add(R,G),q),_=o.add(P,o.mul(b,o.mul(C,G)));if(!o.
-eql(T,_))throw new RangeError("bad point: equation left != right (1)");let H=o.mul(S,M),D=o.mul(L,I);
+{a:v,d:b}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:S,Y:U,Z:L,T:I}=E,C=o.sqr(S),G=o.
+sqr(U),q=o.sqr(L),P=o.sqr(q),R=o.mul(C,v),T=o.mul(o.add(R,G),q),_=o.add(P,o.mul(b,o.mul(C,G)));if(!o.
+eql(T,_))throw new RangeError("bad point: equation left != right (1)");let H=o.mul(S,U),D=o.mul(L,I);
 if(!o.eql(H,D))throw new RangeError("bad point: equation left != right (2)")}equals(E){m(E);let{X:v,
-Y:b,Z:S}=this,{X:M,Y:L,Z:I}=E,C=o.mul(v,I),G=o.mul(M,S),q=o.mul(b,I),P=o.mul(L,S);return o.eql(C,G)&&
+Y:b,Z:S}=this,{X:U,Y:L,Z:I}=E,C=o.mul(v,I),G=o.mul(U,S),q=o.mul(b,I),P=o.mul(L,S);return o.eql(C,G)&&
 o.eql(q,P)}is0(){return this.equals(w.ZERO)}negate(){return new w(o.neg(this.X),this.Y,this.Z,o.neg(
-this.T))}double(){let{X:E,Y:v,Z:b}=this,S=o.sqr(E),M=o.sqr(v),L=o.mul(o.sqr(b),or),I=g(S),C=o.addN(E,
-v),G=o.sub(o.subN(o.sqr(C),S),M),q=o.addN(I,M),P=o.subN(q,L),R=o.subN(I,M),T=o.mul(G,P),_=o.mul(q,R),
-H=o.mul(G,R),D=o.mul(P,q);return new w(T,_,D,H)}add(E){m(E);let{d:v}=i,{X:b,Y:S,Z:M,T:L}=this,{X:I,Y:C,
-Z:G,T:q}=E,P=o.mul(b,I),R=o.mul(S,C),T=o.mul(o.mulN(L,v),q),_=o.mul(M,G),H=o.sub(o.subN(o.mulN(o.addN(
+this.T))}double(){let{X:E,Y:v,Z:b}=this,S=o.sqr(E),U=o.sqr(v),L=o.mul(o.sqr(b),or),I=g(S),C=o.addN(E,
+v),G=o.sub(o.subN(o.sqr(C),S),U),q=o.addN(I,U),P=o.subN(q,L),R=o.subN(I,U),T=o.mul(G,P),_=o.mul(q,R),
+H=o.mul(G,R),D=o.mul(P,q);return new w(T,_,D,H)}add(E){m(E);let{d:v}=i,{X:b,Y:S,Z:U,T:L}=this,{X:I,Y:C,
+Z:G,T:q}=E,P=o.mul(b,I),R=o.mul(S,C),T=o.mul(o.mulN(L,v),q),_=o.mul(U,G),H=o.sub(o.subN(o.mulN(o.addN(
 b,S),o.addN(I,C)),P),R),D=o.subN(_,T),re=o.addN(_,T),ce=o.sub(R,g(P)),he=o.mul(H,D),ge=o.mul(re,ce),
 me=o.mul(H,ce),He=o.mul(D,re);return new w(he,ge,He,me)}subtract(E){return m(E),this.add(E.negate())}multiply(E){
 if(!s.isValidNot0(E))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:v,f:b}=y.
@@ -620,13 +620,13 @@ mulSecret(this,E,c,A);return A([v,b])[0]}multiplyUnsafe(E){if(!s.isValid(E))thro
 valid scalar: expected 0 <= sc < curve.n");return E===rr?w.ZERO:this.is0()||E===on?this:y.mulUnsafe(
 this,E,A)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){return y.mulUnsafe(this,i.
 n).is0()}toAffine(E){let v=this,b=E;if(b!=null&&typeof b!="bigint")throw new TypeError('"invertedZ" \
-expected bigint, got type='+typeof b);let{X:S,Y:M,Z:L}=v,I=v.is0();b==null&&(b=I?o.create(Ci):o.inv(
-L));let C=o.mul(S,b),G=o.mul(M,b),q=o.mul(L,b);if(I)return{x:o.ZERO,y:o.ONE};if(!o.eql(q,o.ONE))throw new Error(
+expected bigint, got type='+typeof b);let{X:S,Y:U,Z:L}=v,I=v.is0();b==null&&(b=I?o.create(Ci):o.inv(
+L));let C=o.mul(S,b),G=o.mul(U,b),q=o.mul(L,b);if(I)return{x:o.ZERO,y:o.ONE};if(!o.eql(q,o.ONE))throw new Error(
 "invZ was invalid");return{x:C,y:G}}clearCofactor(){return c===on?this:c===or?this.double():c===Pu?this.
 double().double():c===Ci?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:E,y:v}=this.
 toAffine(),b=o.toBytes(v);return b[b.length-1]|=l(E)?128:0,b}toHex(){return li(this.toBytes())}toString(){
 return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let A=a(O=>Bi(w,O),"normalize"),y=new nr(w,u);return y.
-bits>=6&&w.BASE.precompute(6),Object.freeze(w.prototype),Object.freeze(w),w}a(Mi,"edwards");function Ui(t,e,n={}){if(rn(t),typeof e!="function")throw new Error('"hash" function param is requir\
+bits>=6&&w.BASE.precompute(6),Object.freeze(w.prototype),Object.freeze(w),w}a(Ui,"edwards");function Mi(t,e,n={}){if(rn(t),typeof e!="function")throw new Error('"hash" function param is requir\
 ed');let r=e,o=n;Ie(o,{},{adjustScalarBytes:"function",randomBytes:"function",domain:"function",prehash:"\
 function",zip215:"boolean",mapToCurve:"function",toMontgomery:"function",toMontgomerySecret:"functio\
 n"});let s=Z(o,"prehash"),{BASE:i,Fp:c,Fn:u}=t;if(!u.isLE)throw new RangeError("eddsa: Fn must be li\
@@ -643,8 +643,8 @@ function v(T){return E(T).pointBytes}a(v,"getPublicKey");function b(T=Uint8Array
 H,{},{},"options"),T=Je(de(T,void 0,"message"));let D=Z(H,"context");D!==void 0&&(D=Je(de(D,void 0,"\
 context"))),s&&(T=s(T));let{prefix:re,scalar:ce,pointBytes:he}=E(_),ge=b(D,re,T),me=i.multiply(ge).toBytes(),
 He=b(D,me,he,T),ot=u.create(ge+He*ce);if(!u.isValid(ot))throw new Error("sign failed: invalid s");let ye=bo(
-me,u.toBytes(ot));return de(ye,C.signature,"result")}a(S,"sign");let M={zip215:Z(o,"zip215")};function L(T,_,H,D=M){
-Ie(D);let re=Z(D,"context"),ce=Z(D,"zip215"),he=ce===void 0?!!M.zip215:ce,ge=C.signature;T=Je(de(T,ge,
+me,u.toBytes(ot));return de(ye,C.signature,"result")}a(S,"sign");let U={zip215:Z(o,"zip215")};function L(T,_,H,D=U){
+Ie(D);let re=Z(D,"context"),ce=Z(D,"zip215"),he=ce===void 0?!!U.zip215:ce,ge=C.signature;T=Je(de(T,ge,
 "signature")),_=de(_,void 0,"message"),H=Je(de(H,C.publicKey,"publicKey")),he!==void 0&&ve(he,"zip21\
 5"),A(Uint8Array.of(),re===void 0?Uint8Array.of():de(re,void 0,"context"),!!s),s&&(_=s(_));let me=ge/
 2,He=T.subarray(0,me),ot=Bt(T.subarray(me,ge)),ye,ze,st;try{ye=t.fromBytes(H,he),ze=t.fromBytes(He,he),
@@ -652,13 +652,13 @@ st=i.multiplyUnsafe(ot)}catch{return!1}if(!he&&ye.isSmallOrder())return!1;let vt
 add(ye.multiplyUnsafe(vt)).subtract(st).clearCofactor().is0()}a(L,"verify");let I=c.BYTES,C={secretKey:I,
 publicKey:I,signature:2*I,seed:I};function G(T){return T=T===void 0?l(C.seed):T,de(T,C.seed,"seed")}
 a(G,"randomSecretKey");function q(T){return Qt(T)&&T.length===C.secretKey}a(q,"isValidSecretKey");function P(T,_){
-_!==void 0&&ve(_,"zip215");try{return!!t.fromBytes(T,_===void 0?M.zip215:_)}catch{return!1}}a(P,"isV\
+_!==void 0&&ve(_,"zip215");try{return!!t.fromBytes(T,_===void 0?U.zip215:_)}catch{return!1}}a(P,"isV\
 alidPublicKey");let R={getExtendedPublicKey:E,randomSecretKey:G,isValidSecretKey:q,isValidPublicKey:P,
 toMontgomery(T){if(p===void 0)throw new Error("Montgomery conversion is not supported for this curve");
 return p(t.fromBytes(T))},toMontgomerySecret(T){if(g===void 0)throw new Error("Montgomery conversion\
  is not supported for this curve");return g(T)}};return Object.freeze(C),Object.freeze(R),Object.freeze(
-{keygen:Ii(G,v),getPublicKey:v,sign:S,verify:L,utils:R,Point:t,lengths:C})}a(Ui,"eddsa");var No=BigInt(1),Hi=BigInt(2);var Cu=BigInt(5),Mu=BigInt(8),Po=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
-fffffed"),Uu={p:Po,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:Mu,
+{keygen:Ii(G,v),getPublicKey:v,sign:S,verify:L,utils:R,Point:t,lengths:C})}a(Mi,"eddsa");var No=BigInt(1),Hi=BigInt(2);var Cu=BigInt(5),Uu=BigInt(8),Po=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
+fffffed"),Mu={p:Po,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:Uu,
 a:BigInt("0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffec"),d:BigInt("0x52036cee2\
 b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3"),Gx:BigInt("0x216936d3cd6e53fec0a4e231fdd6d\
 c5c692cc7609525a7b2c9562d608f25d51a"),Gy:BigInt("0x6666666666666666666666666666666666666666666666666\
@@ -669,10 +669,10 @@ p%s,x=Oe(g,o,s)*g%s,m=Oe(x,o,s)*g%s,w=Oe(m,e,s)*f%s;return{pow_p_5_8:Oe(w,Hi,s)*
 "19681161376707505956807079304988542015446066515923890162744021073123829784752");function ju(t,e){let n=Po,
 r=ne(e*e*e,n),o=ne(r*r*e,n),s=Hu(t*o).pow_p_5_8,i=ne(t*r*s,n),c=ne(e*i*i,n),u=i,d=ne(i*ji,n),f=c===t,
 l=c===ne(-t,n),p=c===ne(-t*ji,n);return f&&(i=u),(l||p)&&(i=d),Ri(i,n)&&(i=ne(-i,n)),{isValid:f||l,value:i}}
-a(ju,"uvRatio");var Io=Mi(Uu,{uvRatio:ju}),Di=Io.Fp;function Du(t){let{y:e}=t;return Di.toBytes(Di.div(
+a(ju,"uvRatio");var Io=Ui(Mu,{uvRatio:ju}),Di=Io.Fp;function Du(t){let{y:e}=t;return Di.toBytes(Di.div(
 No+e,No-e))}a(Du,"toMontgomery");function Lu(t){let e=Io.Fp.BYTES;return ke(t,e),Li(to(t.subarray(0,
-e))).slice(0,e)}a(Lu,"toMontgomerySecret");function qu(t){return Ui(Io,to,Object.assign({adjustScalarBytes:Li,toMontgomery:Du,toMontgomerySecret:Lu,
-zip215:!0},t))}a(qu,"ed");var sn=qu({});var lt=globalThis.process?.versions?.node?await import("node:crypto"):void 0,Mo=a(t=>lt?.randomBytes(
+e))).slice(0,e)}a(Lu,"toMontgomerySecret");function qu(t){return Mi(Io,to,Object.assign({adjustScalarBytes:Li,toMontgomery:Du,toMontgomerySecret:Lu,
+zip215:!0},t))}a(qu,"ed");var sn=qu({});var lt=globalThis.process?.versions?.node?await import("node:crypto"):void 0,Uo=a(t=>lt?.randomBytes(
 t)??crypto.getRandomValues(new Uint8Array(t)),"randomBytes");function Nt(t,e,n){if(lt){let o={kty:"O\
 KP",crv:"Ed25519",x:Buffer.from(t,"hex").toString("base64url")};try{let s=lt.createPublicKey({key:o,
 format:"jwk"});if(lt.verify(null,e,s,n))return!0}catch{}}return sn.verify(n,e,B(t,32),{zip215:!0})}a(
@@ -680,14 +680,14 @@ Nt,"goodSignature");function we(t){let e=!1;try{e=!sn.Point.fromHex(t,!1).isSmal
 `${t} is no public key, or a weak one`)}a(we,"checkKey");var Y=a(t=>j("",t).slice(0,16),"keyID"),sr="\
 0".repeat(16),te=1,pt=2,qi=3,Fi=7,ir=9,Gi=10,an=11,ar=15;function cr(t,e,n){return k(N("juno1"),K(t,
 1),B(e),n)}a(cr,"toBeSigned");function xe(t,e,n,r,o,s){let i=Nt(t,cr(e,n,r),o);h(i,`the signature of\
- ${s} is not one of key ${Y(t)}`)}a(xe,"checkSignature");function Uo(t){let e="this client reads pla\
+ ${s} is not one of key ${Y(t)}`)}a(xe,"checkSignature");function Mo(t){let e="this client reads pla\
 in key files only";h(!t.includes("BEGIN OPENSSH PRIVATE KEY"),`this is an encrypted or OpenSSH key; ${e}\
 : see juno key decrypt`),h(!t.includes("signer ssh-agent"),`this file names a key in an SSH agent; ${e}`);
 let n=/^juno key 1\npublic ([0-9a-f]{64})\nsecret ([0-9a-f]{64})\n$/.exec(t);h(n,"this is no key fil\
-e");let r=B(n[2]),o=U(sn.getPublicKey(r));return h(o===n[1],"the public key in the file is not that \
-of the secret"),{secret:r,id:Y(o)}}a(Uo,"readKey");var Fu="302e020100300506032b657004220420",Co=new WeakMap;
+e");let r=B(n[2]),o=M(sn.getPublicKey(r));return h(o===n[1],"the public key in the file is not that \
+of the secret"),{secret:r,id:Y(o)}}a(Mo,"readKey");var Fu="302e020100300506032b657004220420",Co=new WeakMap;
 function gt(t,e,n,r){let o=cr(e,n,r);if(!lt)return sn.sign(o,t.secret);if(!Co.has(t.secret)){let s=Buffer.
-from(Fu+U(t.secret),"hex");Co.set(t.secret,lt.createPrivateKey({key:s,format:"der",type:"pkcs8"}))}return new Uint8Array(
+from(Fu+M(t.secret),"hex");Co.set(t.secret,lt.createPrivateKey({key:s,format:"der",type:"pkcs8"}))}return new Uint8Array(
 lt.sign(null,o,Co.get(t.secret)))}a(gt,"sign");var Ae=["","term-start","command","batch","config","key","mode","noop"],Te=4;function mt(t){let[e,n,
 r]=[t.u64(),t.u64(Dt),t.version(1,2,3,4,5,6,7)];return{term:e,time:n,type:r,payloadHash:t.hex(32)}}a(
 mt,"readHeader");function Ce(t){let[e,n,r]=[t.u64(),t.u64(),t.u64(Dt)],[o,s]=[t.version(1,2,3,4,5,6,
@@ -718,11 +718,11 @@ list(1e4,n=>({name:n.name(),role:n.byte(1,2),key:n.hex(32)}));h(new Set(e.map(n=
 "a client twice");for(let{key:n}of e)we(n);return e}a(Ki,"readClients");function Gu(t){let e=a(y=>({
 before:y.hex(32),entry:Ce(y),certificate:Ho(y)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(Dt),
 t.sized(524288)],i=t.byte(0,1)?Ho(t):void 0,[c,u]=[Pt(t,100),Pt(t,100)],d=$(s,y=>{let O=y.version(2,
-3)===3,[E,v]=[y.hex(32),ur(y)],[b,S]=[y.hex(32),y.position()],M=O?y.byte(...Array.from({length:15},(G,q)=>q+
-1)):0,[L,I,C]=[!!(M&1),!!(M&4),!!(M&8)];return C&&Ki(y),{previous:E,next:v,predecessor:b,head:S,halted:L,
+3)===3,[E,v]=[y.hex(32),ur(y)],[b,S]=[y.hex(32),y.position()],U=O?y.byte(...Array.from({length:15},(G,q)=>q+
+1)):0,[L,I,C]=[!!(U&1),!!(U&4),!!(U&8)];return C&&Ki(y),{previous:E,next:v,predecessor:b,head:S,halted:L,
 rewound:I,sandbox:C}}),{head:f,next:l}=d;h(f.index<2n**63n-1n,"a recovery after too many entries");for(let y of l.
 keys.values())we(y);let[p,g]=[f.index+1n,j("",s)],x={index:p,hash:ee(f.hash,p,{term:r,time:o,type:Te,
-payloadHash:g})},m=a(y=>U(K(y,8)),"u64"),w=`${m(r)}${m(o)}04${g}`,A=`010201${m(r)}${m(p)}${x.hash}00${f.
+payloadHash:g})},m=a(y=>M(K(y,8)),"u64"),w=`${m(r)}${m(o)}04${g}`,A=`010201${m(r)}${m(p)}${x.hash}00${f.
 hash}${w}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,halts:u,...d,at:x,end:A}}a(Gu,"re\
 adRecovery");function Ku(t){let e=t.at;t.version(1);let[n,r,o]=[t.u64(),t.u32(),t.byte(0,1,2,3)],s=o&
 1?t.position():void 0,i=o&2?t.position():void 0,c=t.position();h(r,"a vote of node 0");let u=t.since(
@@ -788,7 +788,7 @@ c.includes(u),"a proof of possession of a key that is not new"),we(f),xe(f,ar,t,
 ession")}}a(Lo,"checkChange");function et(t,e,n,r,o){let s=e.threshold>0&&o.length>=e.threshold;h(s,
 "a change that too few approved");for(let{id:i,signature:c}of o){let u=e.admins.get(i);h(u,`an appro\
 val by ${i}, who is no administrator`),xe(u,n,t,r,c,"an approval")}}a(et,"checkApprovals");function gr(t,e,n){
-let r=tt(e,n.term,n.at),o=e[r.members.epoch+1];if(o?.recovery){if(U(n.bytes)===o.recovery.end)return{
+let r=tt(e,n.term,n.at),o=e[r.members.epoch+1];if(o?.recovery){if(M(n.bytes)===o.recovery.end)return{
 members:r.members,voted:[]};h(n.term<=o.recovery.term,"a certificate of a later term than the ledger\
  was recovered from")}let s=pr(t,r.members,n),i=!o||n.first.type!==Te||le(n.at,o.begin);return h(i,"\
 an epoch with two ends"),h(n.first.time>=r.time,"an entry older than its epoch"),{members:r.members,
@@ -797,12 +797,12 @@ e members are not proven`),h(n.index>o.begin.index,`an entry of epoch ${r} befor
 n.index<s.begin.index||le(n,s.begin);return h(i,`an entry of epoch ${r} after it ended`),o}a(tt,"inF\
 orce");function mr(t,e,n,r){let[o,s]=[t,0];for(;n>1n;e/=2n,n=(n+1n)/2n){if((e^1n)>=n)continue;let i=r[s++];
 h(i!==void 0,"a path that is too short"),o=e%2n===0n?j("",o,i):j("",i,o)}return h(s===r.length,"a \
-path that is too long"),o}a(mr,"merkleRoot");function Me(t){let e=146097n*86400000n,n=new Date(Number(t%e)).toISOString();return(BigInt(n.slice(0,
-4))+400n*(t/e)).toString().padStart(4,"0")+n.slice(4)}a(Me,"timeText");var yt=a(t=>`${t>>32n}.${t&0xffffffffn}`,
+path that is too long"),o}a(mr,"merkleRoot");function Ue(t){let e=146097n*86400000n,n=new Date(Number(t%e)).toISOString();return(BigInt(n.slice(0,
+4))+400n*(t/e)).toString().padStart(4,"0")+n.slice(4)}a(Ue,"timeText");var yt=a(t=>`${t>>32n}.${t&0xffffffffn}`,
 "termText");function qo(t){if(t.threshold)return t;let e=new Map([...t.voters.values()].map(n=>[Y(n),n]));return{
 ...t,admins:e,threshold:e.size}}a(qo,"adminsOrVoters");function hn(t,e){return t.recoveries.find(r=>be(
 e)<=be(r.term))?.predecessor??t.ledger}a(hn,"idOf");function wt(t,e=[]){let n=[zi(t)],r=a(s=>ee(s.before,
-s.entry.index,s.entry)+U(s.certificate.bytes),"name"),o=[];for(let s of t.recoveries){for(let{before:i,
+s.entry.index,s.entry)+M(s.certificate.bytes),"name"),o=[];for(let s of t.recoveries){for(let{before:i,
 entry:c,certificate:u}of s.ends){h(u.before&&u.first,"a certificate that does not stand alone");let d={
 before:i,entry:c,certificate:{...u,before:u.before,first:u.first}};n.push(fn(s.predecessor,n.at(-1),
 d)),o.push(r(d))}n.push(zu(n,s)),o.push(s.at.hash+s.end)}return e.forEach((s,i)=>{i>=o.length?n.push(
@@ -823,7 +823,7 @@ n=>n.recovery?.sandbox).at(-1)?.recovery;return e?[`proven: ledger ${e.at.hash} 
 anybody can make: a copy for tests of ledger ${e.predecessor} up to entry ${e.head.index}, and not i\
 ts successor`]:[]}a(Wu,"sandboxSentences");function yr(t){let e=Wi(t).map(r=>`proven: ledger ${r.at.
 hash} continues ledger ${r.predecessor} after entry ${r.head.index}/${r.head.hash}, by a recovery da\
-ted ${Me(r.time)} that `+(r.names.length?`these administrators of epoch ${be(r.term)} approved: ${Se(
+ted ${Ue(r.time)} that `+(r.names.length?`these administrators of epoch ${be(r.term)} approved: ${Se(
 r.names.join(", "))}`:"every voter approved")+(r.rewound?"; a point-in-time restore left any later e\
 ntries behind":""));return e.length&&e.push("not proven: that a recovery lost no entries, or that no\
  other ledger continues the same one"),[...Wu(t),...e]}a(yr,"recoverySentences");function wr(t,e,n){
@@ -977,7 +977,7 @@ ad&&this.addresses.failed(e),this.probe(e)}async probe(e){let[n,r]=[this.address
 now()];r<n.probedAt+ta||(n.probedAt=r,await new ln(e,this.isFit,new xt(ta)).result.catch(s=>s instanceof
 F&&![502,504].includes(s.status))||n.answeredAt>=r)||(this.addresses.failed(e),n.downAt=performance.
 now())}};function na(t,e){let n,r=new Promise(o=>{n=setTimeout(()=>o(void 0),e+1)});return Promise.race(
-[t,r]).finally(()=>clearTimeout(n))}a(na,"within");var Mt=a(t=>btoa(Array.from(t,e=>String.fromCharCode(e)).join("")),"toBase64"),pn=a(t=>Uint8Array.from(
+[t,r]).finally(()=>clearTimeout(n))}a(na,"within");var Ut=a(t=>btoa(Array.from(t,e=>String.fromCharCode(e)).join("")),"toBase64"),pn=a(t=>Uint8Array.from(
 atob(t),e=>e.charCodeAt(0)),"fromBase64"),Ar=class t{constructor(e,n,r,o=!1){this.addresses=e;this.token=
 n;this.limit=r;this.wantsBalances=o}addresses;token;limit;wantsBalances;static{a(this,"Gateway")}withLimit(e,n=this.
 wantsBalances){return new t(this.addresses,this.token,e,n)}get failover(){let e=a(async(n,r)=>{let o=await(await this.
@@ -1031,16 +1031,16 @@ h(e.length<=64,"a path that is too long"),e.forEach(d=>B(d,32));let n=t.lastInde
 no number");let[s,i]=[BigInt(r[1]),Xo(r[2])];h(s<2n**63n&&i.length===32,"a size or a root that canno\
 t be");let c=o.map(d=>{let[f,l,...p]=d.split(" ");h(f==="\u2014"&&l&&!ia.test(l),"a signature of nob\
 ody");let g=Xo(p.join(" "));return h(g.length>=5,"a signature that is none"),{name:l,data:g}});return{
-text:t.slice(0,n+1),origin:r[0],size:s,root:U(i),signatures:c,path:e}}a(Tr,"readSeen");function Rr(t){
+text:t.slice(0,n+1),origin:r[0],size:s,root:M(i),signatures:c,path:e}}a(Tr,"readSeen");function Rr(t){
 let[e,n,...r]=t.split("+"),o=Xo(r.join("+"));h(e&&!ia.test(e)&&o.length===33&&o[0]===4,"no key of a \
-witness");let s=U(o.subarray(1));return we(s),h(j(e+`
+witness");let s=M(o.subarray(1));return we(s),h(j(e+`
 `,o).slice(0,8)===n,`a part of the key of ${e} is wrong`),{name:e,id:n,key:s}}a(Rr,"readWitness");function kr(t,e,n,r,o){
 if(t){h(t.origin==="juno/"+e,"a checkpoint of another ledger"),h(n.index<=t.size,"an entry that witn\
 esses have not seen");let c=mr(j("\0",n.hash),n.index-1n,t.size,t.path);h(c===t.root,"an entry that \
 is not the one that witnesses have seen")}if(!r.length)return h(!o,`${o} of 0 witnesses: name their \
 keys`),t?["not checked: which witnesses have seen it; name their keys"]:[];h(t,"a receipt that says \
 nothing of witnesses");let s=new Map;for(let{name:c,data:u}of t.signatures){let d=r.find(x=>x.name===
-c&&x.id===U(u.subarray(0,4)));if(!d||s.has(d.key))continue;let f=BigInt("0x"+U(u.subarray(4,12)).padStart(
+c&&x.id===M(u.subarray(0,4)));if(!d||s.has(d.key))continue;let f=BigInt("0x"+M(u.subarray(4,12)).padStart(
 1,"0")),l=N(`cosignature/v1
 time ${f}
 ${t.text}`),p=u.length===76&&f<=253402300799n;h(p&&Nt(d.key,l,u.subarray(12)),`${c} did not sign tha\
@@ -1094,7 +1094,7 @@ h(typeof e=="string"&&t!=="any","a value that is not a string, or has no type");
 ca(e),1)):k(n,K(BigInt.asUintN(64,Ed(t,e)),8))}a(Qo,"valueBytes");var es=a(t=>JSON.stringify(Object.
 keys(t).sort()),"fieldsOf");function ua(t){if(es(t)==='["type","value"]')return Qo(t.type,t.value);h(
 es(t)==='["hex","type"]'&&["text","amount"].includes(t.type),"a bad value");let e=B(t.hex),n=new TextDecoder(
-"utf-8",{ignoreBOM:!0}).decode(e);return h(U(N(n))!==t.hex,"UTF-8 in hexadecimal digits"),k($r(t.type),
+"utf-8",{ignoreBOM:!0}).decode(e);return h(M(N(n))!==t.hex,"UTF-8 in hexadecimal digits"),k($r(t.type),
 ie(e))}a(ua,"typedBytes");function da({name:t,...e}){let n=t===void 0||t!==null&&/^[A-Za-z_]\w{0,63}$/.
 test(t);h(n,"an argument with a name that no parameter has");let r=e.type==="null"&&es(e)==='["type"\
 ]';return k(yn(t??""),r?Uint8Array.of(0):ua(e))}a(da,"argumentBytes");function fa(t,e){let n=xd[t]??
@@ -1113,20 +1113,20 @@ g");function kd({sql:t,settings:e,args:n,at:r}){let o=a(([u,d])=>ha.includes(u)&
 test(t),"a statement with settings in its text"),h(typeof r=="bigint"&&r>0n,"a statement that was no\
 t asked at an entry");let i=ha.filter(u=>u in e).map(u=>`${u} = '${e[u].replaceAll("'","''")}'`).join(
 ", "),c=jt.create().update(N("juno1/typed-query"));return c.update(yn(i?`SET STATEMENT ${i} FOR ${t}`:
-t)),c.update(V(0)).update(K(r,8)).update(V(n.length)),n.forEach(u=>c.update(da(u))),U(c.digest())}a(
+t)),c.update(V(0)).update(K(r,8)).update(V(n.length)),n.forEach(u=>c.update(da(u))),M(c.digest())}a(
 kd,"questionHash");function Sd({columns:t,rows:e}){h(t.length&&e.length*t.length<=Ad,"no columns, or\
  too many cells");let n=jt.create().update(N("juno1/rows")).update(V(t.length));return t.forEach(({name:r,
 type:o})=>n.update(yn(r)).update($r(o))),e.forEach(r=>{h(Array.isArray(r)&&r.length===t.length,"a ro\
-w of another width"),n.update(Uint8Array.of(1)),r.forEach((o,s)=>n.update(fa(t[s].type,o)))}),U(n.update(
+w of another width"),n.update(Uint8Array.of(1)),r.forEach((o,s)=>n.update(fa(t[s].type,o)))}),M(n.update(
 Uint8Array.of(0)).update(K(e.length,8)).digest())}a(Sd,"rowsHash");function $d(t){At(t.format,"juno \
 query receipt",1),h(t.format===Br,`this program knows the format "${Br}"`),h(t.epochs.length<=4096&&
 t.readings.length<=100,"too many epochs or readings");let{index:e,previous_hash:n}=t.position;h(typeof e==
 "bigint","an index that is no number");let r=$(B(t.position.header),mt);return{words:t,genesis:$(B(t.
-genesis),Re),ends:t.epochs.map(o=>({before:U(B(o.previous_hash,32)),entry:$(B(o.entry),Ce),certificate:$(
-B(o.certificate),Ke)})),header:r,asked:kd(t.query),at:{index:e,hash:ee(U(B(n,32)),e,r)},answer:Sd(t),
+genesis),Re),ends:t.epochs.map(o=>({before:M(B(o.previous_hash,32)),entry:$(B(o.entry),Ce),certificate:$(
+B(o.certificate),Ke)})),header:r,asked:kd(t.query),at:{index:e,hash:ee(M(B(n,32)),e,r)},answer:Sd(t),
 readings:t.readings.map(o=>$(B(o.bytes),Rd)),seen:t.witnessed===void 0?void 0:Tr(t.witnessed)}}a($d,
 "readParts");function Bd(t){let e=t.words,{sql:n,settings:r,args:o,at:s}=e.query,{previous_hash:i,header:c}=e.
-position,[u,d]=[yt(t.header.term),Me(t.header.time)];return{format:Br,cluster:t.genesis.ledger,query:{
+position,[u,d]=[yt(t.header.term),Ue(t.header.time)];return{format:Br,cluster:t.genesis.ledger,query:{
 sql:n,settings:r,args:o,at:s},columns:e.columns.map(({name:f,type:l})=>({name:f,type:l})),rows:e.rows,
 position:{...t.at,term:u,time:d,previous_hash:i,header:c},readings:t.readings.map((f,l)=>({node:`nod\
 e${f.node}`,bytes:e.readings[l].bytes})),epochs:e.epochs.map(({previous_hash:f,entry:l,certificate:p},g)=>({
@@ -1145,7 +1145,7 @@ adings");function wn(t,e,n=[],r=n.length,o,s){let i=_d(typeof t=="string"?N(t):t
 rows:d,position:f}=i.words,[l,{index:p,hash:g}]=[i.genesis.ledger,i.at],x=wr(i.genesis,o,e),m=wt(i.genesis,
 i.ends);h(p>=c.at,"a position before the entry that was asked for");let w=p>1n||f.previous_hash===i.
 genesis.origin;h(w,"a first entry that follows no genesis"),h(i.header.time>=tt(m,i.header.term,i.at).
-time,"an entry older than its epoch");let[A,y]=[m.at(-1).members,Me(i.header.time)],O=Nd(i,A),E=kr(i.
+time,"an entry older than its epoch");let[A,y]=[m.at(-1).members,Ue(i.header.time)],O=Nd(i,A),E=kr(i.
 seen,l,i.at,n.map(Rr),r),v={ledger:l,epochs:m,index:p,term:i.header.term,chain:[g],committedIn:pe},b=[
 `proven: that is the result at entry ${p} of ${y} in ledger ${l}`,`because ${O.length} of the ${A.voters.
 size} voters of epoch ${A.epoch} signed that, and it takes ${A.faulty+1}: ${O.join(", ")}`,`proven: \
@@ -1171,29 +1171,29 @@ t.entry.previous_hash),signed:Id(s.type,s.payload),signer:t.signer===void 0?void
 cosigners??[]).map(xn),head:e&&$(B(e.head),Qe),path:(e?.path??[]).map(xn),result:t.result&&Pd(t.result),
 answers:n.map(c=>$(B(c.bytes),Do)),links:r.map(c=>$(B(c),mt)),certificate:$(B(o.bytes),Ke),ends:t.epochs.
 map(i),genesis:$(B(t.genesis),Re),seen:t.witnessed===void 0?void 0:Tr(t.witnessed)}}a(Cd,"readParts");
-function xn(t){return B(t,32),t}a(xn,"hex32");var pa=a(t=>t.length?t:void 0,"unlessEmpty");function Md(t,e){
+function xn(t){return B(t,32),t}a(xn,"hex32");var pa=a(t=>t.length?t:void 0,"unlessEmpty");function Ud(t,e){
 let{entry:n,certificate:r,signed:o,head:s}=t,i;if(o?.kind===te){let{key:f,request:l,expires:p,language:g,
 text:x}=o;i={key:f,request:l,expires:p,language:g,text:x},i={...i,gas:o.gas||void 0,cosigners:pa(o.cosigners)}}
 let c=s&&o?.kind===te?o.request-s.first:0n,u=s&&{place:c,count:s.count,head:e.batch.head,path:e.batch.
 path},d=r.votes.map(f=>`node${f.node}`);return{format:`juno receipt ${o?.kind===te&&o.deal?3:t.seen?
-2:1}`,cluster:t.genesis.ledger,entry:{index:n.index,hash:ee(t.before,n.index,n),term:yt(n.term),time:Me(
+2:1}`,cluster:t.genesis.ledger,entry:{index:n.index,hash:ee(t.before,n.index,n),term:yt(n.term),time:Ue(
 n.time),type:Ae[n.type],command:i,previous_hash:e.entry.previous_hash,bytes:e.entry.bytes},signer:e.
 signer,cosigners:pa(t.cosigners),batch:u,result:t.result?.words,answers:t.answers.map((f,l)=>({node:`\
 node${f.node}`,bytes:e.answers[l].bytes})),links:e.links,certificate:{index:r.at.index,term:yt(r.term),
 nodes:d,bytes:e.certificate.bytes},epochs:t.ends.map(({entry:f},l)=>{let{previous_hash:p,entry:g,certificate:x}=e.
 epochs[l];return{index:f.index,previous_hash:p,entry:g,certificate:x}}),genesis:e.genesis,witnessed:t.
-seen&&{checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a(Md,"inWords");function rs(t){h(t.
+seen&&{checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a(Ud,"inWords");function rs(t){h(t.
 length<=32<<20,"a receipt of more than 32 MiB");try{let e=mn(t);At(e.format,"juno receipt",3);let n=Cd(
-e);return h(se(e)===se(Md(n,e)),"words that are not those of its bytes"),n}catch(e){throw e instanceof
+e);return h(se(e)===se(Ud(n,e)),"words that are not those of its bytes"),n}catch(e){throw e instanceof
 z?e:new z(`this is no receipt: ${e}`)}}a(rs,"readReceipt");function rt(t,e,n=[],r=n.length,o,s){if(ns(
 t))return la(wn(t,e,n,r,o,s));let i=rs(typeof t=="string"?N(t):t),{entry:c,certificate:u,links:d}=i,
 f=i.genesis.ledger,l=wr(i.genesis,o,e),p=wt(i.genesis,i.ends),{members:g,voted:x}=gr(hn(i.genesis,u.
 term),p,u);h(c.index>1n||i.before===i.genesis.origin,"a first entry that follows no genesis");let m={
 index:c.index,hash:ee(i.before,c.index,c)};tt(p,c.term,m);let w=[m.hash];if(le(m,u.at))h(!d.length,"\
 links that lead nowhere");else{let S=m;for(let L of d){let I=S.index+1n;S={index:I,hash:ee(S.hash,I,
-L)},tt(p,L.term,S),w.push(S.hash)}let M=S.index+1n===u.at.index&&S.hash===u.before;h(M,"a chain that\
+L)},tt(p,L.term,S),w.push(S.hash)}let U=S.index+1n===u.at.index&&S.hash===u.before;h(U,"a chain that\
  does not lead to the certificate"),dn([c,...d,u.first]),w.push(u.at.hash)}let A=`entry ${c.index} (${Ae[c.
-type]}) of ${Me(c.time)}`,y=Ud(i),{result:O,problem:E}=Hd(i,m,p.at(-1).members),v={ledger:f,epochs:p,
+type]}) of ${Ue(c.time)}`,y=Md(i),{result:O,problem:E}=Hd(i,m,p.at(-1).members),v={ledger:f,epochs:p,
 index:c.index,term:c.term,chain:w,committedIn:u.term},b=[`proven: ${A} is in ledger ${f}`,`proven: i\
 ts chain hash is ${m.hash}, and with it everything before it`,x.length?`because ${x.length} of the ${g.
 voters.size} voters of epoch ${g.epoch} signed that entry ${u.at.index} is final: ${x.map(S=>`node${S}`).
@@ -1203,7 +1203,7 @@ covers; no voter attests that entry`,...y,...O,...kr(i.seen,f,m,n.map(Rr),r),...
 t proven: that this is the ledger you mean; compare its hash"),E)throw new nt(E,b.map(Se));return b.
 map(Se)}a(rt,"verify");function ga(t,e){let n=t.genesis.clients.find(r=>r.key===e)?.name;return n?`p\
 roven: the genesis says that this is a key of ${JSON.stringify(n)}`:"attested only: whose key that i\
-s; the genesis does not know it, the voters accepted it"}a(ga,"owner");function Ud(t){let{signed:e,signer:n,
+s; the genesis does not know it, the voters accepted it"}a(ga,"owner");function Md(t){let{signed:e,signer:n,
 head:r}=t,o=hn(t.genesis,t.entry.term);if(!e)return h(!n&&!t.cosigners.length&&!r,"a signer, of an e\
 ntry that has none"),[];let s=e;if(e.kind===te&&e.form===1){h(r&&r.key===e.key,"a command of a batch\
 , without the head of its batch");let d=e.request-r.first;h(d>=0n&&d<r.count,"a command that is not \
@@ -1214,7 +1214,7 @@ t in its batch"),s=r}else h(!r,"a batch, of an entry that is in none");h(n&&Y(n)
 u=[...t.cosigners];return e.kind===te&&e.cosigners.forEach((d,f)=>{let l=u[0];if(!l||Y(l)!==d){c.push(
 `not proven: that key ${d} signed it, which it names`);return}we(l),xe(l,te,o,e.cosigned,e.cosignatures[f],
 "a cosigner"),c.push(`proven: key ${d} signed it too`,ga(t,l)),u.shift()}),h(!u.length,"a key of no \
-cosigner"),c}a(Ud,"checkSigner");function Hd(t,e,n){let{signed:r,result:o,answers:s}=t;if(!o)return h(
+cosigner"),c}a(Md,"checkSigner");function Hd(t,e,n){let{signed:r,result:o,answers:s}=t;if(!o)return h(
 !s.length,"answers without a result"),{result:r?["not claimed: what came of it"+(r.kind===te?"; the \
 receipt holds no result, and the command may have been refused":"")]:[]};let i=["noop","term-start"].
 includes(Ae[t.entry.type]??"")&&o.words.gas;h(i||r&&r.kind!==pt,"a result of an entry that has none");
@@ -1228,15 +1228,15 @@ m.body,m.signature,w),d.add(m.node)}let f=s.some(m=>m.result.message===o.message
 1} voter signatures that it needs`;return{result:[],problem:`the result is not proven: ${m}; the ent\
 ry itself is proven`}}let l=o.value&&JSON.stringify(o.value),p=[o.status,o.code,l].filter(Boolean).join(
 " "),g=`${d.size}, it takes ${n.faulty+1}`,x=`voters of epoch ${n.epoch} who signed that`;return{result:[
-`proven: its result is ${p}; ${x}: ${g}`]}}a(Hd,"checkResult");var os=2n**52n,bn=a(()=>BigInt("0x"+U(Mo(8))),"random64"),Nr=a(()=>os+bn()%os,"newCallTag"),Pr=a(()=>U(
-Mo(16)),"newIdempotencyKey");function vn(t){try{let{expires:e,request:n}=$(t,fe);return e/os===1n?n:
+`proven: its result is ${p}; ${x}: ${g}`]}}a(Hd,"checkResult");var os=2n**52n,bn=a(()=>BigInt("0x"+M(Uo(8))),"random64"),Nr=a(()=>os+bn()%os,"newCallTag"),Pr=a(()=>M(
+Uo(16)),"newIdempotencyKey");function vn(t){try{let{expires:e,request:n}=$(t,fe);return e/os===1n?n:
 void 0}catch(e){if(e instanceof z)return;throw e}}a(vn,"taggedRequest");async function Ir(t,e,n){let o=gn(
 "SELECT log_index FROM commands WHERE client = ? AND request_id = ?",[e,n]),[s]=(await t.ask("/v1/qu\
 ery",o)).rows;if(!s)throw new oe(`the gateway does not show request ${n} of ${e} yet`);return Number(
 s[0])}a(Ir,"findRequest");async function jd(t,e,n,r){async function o(s){return(await t.ask(`/v1/ent\
 ries/${s}`)).payload_hash===j("",r)}return a(o,"isAt"),!e.replayed&&await o(e.index)?!0:o(await Ir(t,
 e.client,n))}a(jd,"isOwn");var Dd=a(({details:{reason:t,title:e}})=>t?t==="number_too_old":String(e).
-includes("too old"),"isTooOld");async function ma(t,e,n){let[r,o]=[Mt(e),vn(e)],i=await t.askWrite("\
+includes("too old"),"isTooOld");async function ma(t,e,n){let[r,o]=[Ut(e),vn(e)],i=await t.askWrite("\
 /v1/commands?confirm=1",{command:r}).catch(u=>{if(!o||!(u instanceof F)||u.status!==409)throw u;if(!Dd(
 u))return;let d=new Be(`409: the gateway says that request ${o} is too old, which cannot be verified\
 : check that the command is not in the log before you send it again`);throw d.details=u.details,d}),
@@ -1267,15 +1267,15 @@ clients.find(g=>Y(g.key)===p)?.name,"owner"),l=u[0]?.client??f(d.key);h(l&&l===f
 is not proven to be this client's`)}a(xa,"proveTaken");var ba=/"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+/gs,Fd=/^Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s,
 Gd={n:`
 `,r:"\r",t:"	"},Kd=["Do","Post","Reverse","Capture","Adjust","Void"],On={pending:"placed",Adjust:"ad\
-justed",Void:"voided"},Ue=a(t=>t.slice(1,-1).replace(/\\u\{(\w+)\}|\\(.)/g,(e,n,r="")=>n?String.fromCodePoint(
+justed",Void:"voided"},Me=a(t=>t.slice(1,-1).replace(/\\u\{(\w+)\}|\\(.)/g,(e,n,r="")=>n?String.fromCodePoint(
 parseInt(n,16)):Gd[r]??r),"unquote");function va(t){let e=t.match(ba)??[];return e[0]==="Group"&&e.slice(
 0,e.indexOf("{")).includes("key")}a(va,"hasIdempotencyKey");function Ea(t){let[,e,n=t]=Fd.exec(t)??[];
-return e?Ue(e):n}a(Ea,"withoutIdempotencyKey");function Oa(t,e,n,r){let o=0;for(let s of Ur(t,r)){if(s.
+return e?Me(e):n}a(Ea,"withoutIdempotencyKey");function Oa(t,e,n,r){let o=0;for(let s of Mr(t,r)){if(s.
 verb==="Do")return!0;if(On[s.verb])continue;let i=e[o++];if(!i||!ka(s,i,n))return!1;if(s.runs)return!0}
-return o===e.length}a(Oa,"journalMatches");function Aa(t,e,n){let r=0;for(let o of Ur(t,n)){let{verb:s,
-target:i,header:c,runs:u}=o;if(u)return!0;let d=On[s],f=Mr(o,e[r]?.actor),l={event:d,reference:i??c.
+return o===e.length}a(Oa,"journalMatches");function Aa(t,e,n){let r=0;for(let o of Mr(t,n)){let{verb:s,
+target:i,header:c,runs:u}=o;if(u)return!0;let d=On[s],f=Ur(o,e[r]?.actor),l={event:d,reference:i??c.
 reference,actor:f};if(d&&se({...e[r++]})!==se(l))return!1}return r===e.length}a(Aa,"pendingMatches");
-function Mr(t,e){return(t.verb==="Reverse"||t.hasIndex)&&!t.hasOf?e:t.of}a(Mr,"expectedActor");function Ta(t,e){
+function Ur(t,e){return(t.verb==="Reverse"||t.hasIndex)&&!t.hasOf?e:t.of}a(Ur,"expectedActor");function Ta(t,e){
 let n={...t[0],memo:void 0,postings:void 0};return t.length===1&&se(n)===se({date:e})}a(Ta,"isPlainE\
 ntry");function Ra({journal:t,pending:e},n){if(!t)return(e??[]).every(({event:i})=>i==="expired");let[
 r]=t;if(e||t.length!==1||!r?.captures||!r.captures_actor)return!1;let o=Sa("Capture",r.captures,r.captures_actor);
@@ -1291,28 +1291,28 @@ o)===se(n)}a(zd,"postingsMatch");function En(t,e,...n){let r=new Map;for(let[o,s
 let i=JSON.stringify(n.map(m=>s[m])),[c,u]=r.get(i)??[0n,1n],[d="",f="1"]=Ee(s.amount).split("%"),[l="",
 p=""]=d.split("."),[g,x]=[BigInt(l+p),BigInt(f)*10n**BigInt(p.length)];r.set(i,[c*x+(o<t.length?g:-g)*
 u,u*x])}return[...r.values()].every(([o])=>o===0n)}a(En,"sameTotals");function Sa(t,e,n){return{verb:t,
-target:e,of:n,header:{},tags:[],postings:[]}}a(Sa,"newStatement");function*Ur(t,e){let n=t.matchAll(
+target:e,of:n,header:{},tags:[],postings:[]}}a(Sa,"newStatement");function*Mr(t,e){let n=t.matchAll(
 ba),r=a(()=>n.next().value?.[0]??"","next");for(let o=r();o;o=r()){if(!Kd.includes(o))continue;let s=o===
-"Do"||o==="Post"?"":r(),i=s.startsWith('"')?Ue(s):void 0,c=Sa(o,i,e);for(let u=r();!c.runs&&!["",";",
-"}"].includes(u);u=r())Wd(c,u,r);yield c}}a(Ur,"readStatements");function Wd(t,e,n){if(e==="run"&&(t.
-runs=!0),e==="force"&&(t.force=!0),e==="pending"&&(t.verb=e),e==="of"&&([t.of,t.hasOf]=[Ue(n()),!0]),
-e==="index"&&(t.hasIndex=!0),e==="date"&&(t.header.date=n()),e==="ref"&&(t.header.reference=Ue(n())),
-e==="memo"&&(t.header.memo=Ue(n())||void 0),e==="tag"&&t.tags.push([Ue(n()),Ue(n())]),e==="amount"&&
-(t.amount={amount:n(),currency:n()}),e==="debit"||e==="credit"){let[r,o,s]=[Ue(n()),Ee(n()),n()];t.postings.
+"Do"||o==="Post"?"":r(),i=s.startsWith('"')?Me(s):void 0,c=Sa(o,i,e);for(let u=r();!c.runs&&!["",";",
+"}"].includes(u);u=r())Wd(c,u,r);yield c}}a(Mr,"readStatements");function Wd(t,e,n){if(e==="run"&&(t.
+runs=!0),e==="force"&&(t.force=!0),e==="pending"&&(t.verb=e),e==="of"&&([t.of,t.hasOf]=[Me(n()),!0]),
+e==="index"&&(t.hasIndex=!0),e==="date"&&(t.header.date=n()),e==="ref"&&(t.header.reference=Me(n())),
+e==="memo"&&(t.header.memo=Me(n())||void 0),e==="tag"&&t.tags.push([Me(n()),Me(n())]),e==="amount"&&
+(t.amount={amount:n(),currency:n()}),e==="debit"||e==="credit"){let[r,o,s]=[Me(n()),Ee(n()),n()];t.postings.
 push({account:r,side:e,amount:o,currency:s})}}a(Wd,"readClause");var Rn=63,as="the deal's deadline has passed, but it can execute while deadlines are held";function cs(t){
 if(typeof t=="string")return t;let e=zt(t);if(e.length===1)return e[0].text;if(!Wn(e))throw new RangeError(
 "a deal is one Group: at most 65,000 bytes, no groups");return Wt(e).text}a(cs,"dealText");function Na(t){
 let e=[{}],n=/"(?:[^"\\]|\\.)*"|[A-Za-z]+|[^ \t\r\n]/gs,r=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs;for(let o=0,
 s=0,i="";;){let c=Object.assign(s?r:n,{lastIndex:o}),u=c.exec(t)?.[0];if(!u)return e;let d=e.at(-1),
 f="Do"in d&&i!=="id"?"Do":i;!s&&"{;".includes(u)?e.push({}):u[0]!=='"'?d[u]??="":/^[a-z]/i.test(f)&&
-(d[f]=Ue(u)),[o,i]=[c.lastIndex,i==="Reverse"?"":u],s+=+(u==="(")-+(u===")")}}a(Na,"statementsOf");var Ut=a(
-(t,e)=>Na(t).find(n=>n[e])?.[e],"firstClause");function Hr(t){let e=$e(t)===3&&Ut(t,"ref");if(e)return e;
+(d[f]=Me(u)),[o,i]=[c.lastIndex,i==="Reverse"?"":u],s+=+(u==="(")-+(u===")")}}a(Na,"statementsOf");var Mt=a(
+(t,e)=>Na(t).find(n=>n[e])?.[e],"firstClause");function Hr(t){let e=$e(t)===3&&Mt(t,"ref");if(e)return e;
 throw new RangeError('a deal needs a reference: write Post ref "NAME" \u2026, or Group ref "NAME" { \u2026 }')}
 a(Hr,"dealReference");var Tn=a(t=>console.warn(`juno: ${t}`),"warn"),Pa=a(t=>t-St<Date.now(),"isLate");
 function*$a(t,e){for(let n of Na(t))n.Open&&!n.owner?yield`the sender will own the account ${W(n.Open)}`:
 n.Do?.trimStart().startsWith("CreateAccount")?yield`the sender will own the account of ${W(n.Do)}`:"\
 pending"in n&&!n.holder&&(yield`the sender will be the holder of ${W(n.ref??"")}, and can capture an\
-y part of it, also after the deal's deadline`);Ut(t,"id")||(yield"the deal has no id: no cosigner ca\
+y part of it, also after the deal's deadline`);Mt(t,"id")||(yield"the deal has no id: no cosigner ca\
 n withdraw it, and it executes twice if two parties propose it"),Xt(e+1n)?Pa(e)&&(yield as):yield"th\
 e deal has no deadline"}a($a,"dealWarnings");function Ia(t){/^\s*Group\s+ref\s*"(?:[^"\\]|\\.)*"\s*\{\s*\}/.
 test(t)&&Tn("an empty group ends no deal that another client has proposed; a cosigner uses withdrawD\
@@ -1320,18 +1320,18 @@ eal")}a(Ia,"warnOfEmptyGroup");var Ca=a((t="")=>({reference:`withdrawn:${j("",N(
 { Do id ${W(t)} "(do unit)" }`}),"idWithdrawal"),Vd={open:"another proposal with its id can still ex\
 ecute; cancel the deal to end them all",paid:"it is already paid, by another command with its id",superseded:"\
 another command has used its id, so the agreement may have executed",unknown:"another proposal with \
-its id may have executed, or may still execute"};function Ba(t,e){let n=Ut(t,"id")&&Vd[e];return n?[
-`deal ${W(Hr(t))}: ${n}`]:[]}a(Ba,"idWarnings");var Ma="1 FROM entry_references WHERE reference = ?",
-is="item FROM trial WHERE command = ? AND signers = ? AND what = 'code'",Ua="valid_to_index IS NULL",
+its id may have executed, or may still execute"};function Ba(t,e){let n=Mt(t,"id")&&Vd[e];return n?[
+`deal ${W(Hr(t))}: ${n}`]:[]}a(Ba,"idWarnings");var Ua="1 FROM entry_references WHERE reference = ?",
+is="item FROM trial WHERE command = ? AND signers = ? AND what = 'code'",Ma="valid_to_index IS NULL",
 Ha=a(t=>async(e,...n)=>(await t.run(`SELECT ${e} LIMIT 1`,n)).rows[0]?.[0],"cellsOf");async function ja(t,e){
-let n=Ha(t),r=`min(subject) FROM keys WHERE role IN ('client', 'operator') AND ${Ua}`,{reference:o,body:s}=Ca(
+let n=Ha(t),r=`min(subject) FROM keys WHERE role IN ('client', 'operator') AND ${Ma}`,{reference:o,body:s}=Ca(
 e);return!e||await n(is,`Group ${s}`,await n(r))!=="E-ID"?"open":await n("1 FROM transfers WHERE pay\
-ment_id = ?",e)?"paid":await n(Ma,o)?"withdrawn":"superseded"}a(ja,"stateOfID");async function Yd(t,e){
+ment_id = ?",e)?"paid":await n(Ua,o)?"withdrawn":"superseded"}a(ja,"stateOfID");async function Yd(t,e){
 let n=Ha(t),r="subject FROM keys WHERE key_id = ?",o="1 FROM settings WHERE name = 'deadlines_held_a\
 t'",s=await n(r,e.sender.key);if(!s&&!e.id)return["unknown","unknown"];let i=e.warnings.includes(as)&&
-!await n(o)?"expired":"open";for(let u of[e.sender,...e.cosigners])await n(`${r} AND NOT (${Ua})`,u.
+!await n(o)?"expired":"open";for(let u of[e.sender,...e.cosigners])await n(`${r} AND NOT (${Ma})`,u.
 key)&&(i="revoked");let c=await ja(t,e.id);return c==="superseded"&&!s?["unknown","unknown"]:(c!=="o\
-pen"&&(i=c),s&&await n(`${Ma} AND actor = ?`,e.reference,s)&&(await n(is,e.text,s)?i!=="paid"&&i!=="\
+pen"&&(i=c),s&&await n(`${Ua} AND actor = ?`,e.reference,s)&&(await n(is,e.text,s)?i!=="paid"&&i!=="\
 superseded"&&(i=await n(is,`Group ref ${W(e.reference)} { }`,s)?"superseded":"withdrawn"):i="execute\
 d"),[i,c])}a(Yd,"dealState");function us(t){try{let e=$(t,fe);return e.cosigners.length&&e.expires===
 1n&&Xt(e.request)?e:void 0}catch(e){if(e instanceof z)return;throw e}}a(us,"readProposal");function An(t){
@@ -1350,7 +1350,7 @@ return`bad signature of key ${e}: the deal was altered, or is for another ledger
 let o=await this.findKey("key_id",e);if(o&&r){let s=cr(te,this.genesis.ledger,n);h(Nt(o.key,s,r),this.
 altered(e))}return{key:e,client:o?.name,signed:!!r}}async own(e){let[n,{id:r}]=[An(e),this.signer];if(n.
 key!==r){let o=`the deal's state is ${(await this.read(e)).state}`;throw new z(`the sender of the de\
-al is key ${n.key}, not ${r}; ${o}`)}return h(U(n.signature)===U(this.sign(ss(n.cosigned))),this.altered(
+al is key ${n.key}, not ${r}; ${o}`)}return h(M(n.signature)===M(this.sign(ss(n.cosigned))),this.altered(
 r)),n}async propose(e,{cosigners:n,until:r}){if(!Array.isArray(n)||n.some(d=>typeof d!="string"))throw new TypeError(
 "cosigners is a list of client names or key ids");if(Hr(e),N(e).length>65536)throw new RangeError("t\
 he text of a deal has at most 64 KiB");let[o,{id:s}]=[St+BigInt(Date.parse(Tt(r))),this.signer],i=(await Promise.
@@ -1362,7 +1362,7 @@ r,["open","executed","paid"].includes(r)||n.warnings.push(...Ba(n.text,o))}catch
 F)||r instanceof oe)throw r}return n}async terms(e){let n=An(e),r=a((o,s)=>this.party(n.cosigners[s],
 n.cosigned,_a(o)?o:void 0),"cosigner");return{ledger:this.genesis.ledger,sender:await this.party(n.key,
 ss(n.cosigned),n.signature),cosigners:await Promise.all(n.cosignatures.map(r)),text:n.text,reference:Hr(
-n.text),until:new Date(Number(n.request-St)),gas:Number(n.gas),id:Ut(n.text,"id"),warnings:[...$a(n.
+n.text),until:new Date(Number(n.request-St)),gas:Number(n.gas),id:Mt(n.text,"id"),warnings:[...$a(n.
 text,n.request)],state:"unknown"}}async cosign(e,n){let[r,{id:o}]=[An(e),this.signer],{text:s,warnings:i}=await this.
 terms(e);return h(s===n,`the deal has another text than the agreed one: ${s}`),h(r.cosigners.includes(
 o),`the sender has not named key ${o} as a cosigner`),i.forEach(Tn),r.cosignatures[r.cosigners.indexOf(
@@ -1370,9 +1370,9 @@ o)]=this.sign(r.cosigned),k(r.cosigned,r.signature,...r.cosignatures)}async numb
 own(e),o=r.cosigners.filter((i,c)=>!_a(r.cosignatures[c]));h(!o.length,`the deal is not signed yet b\
 y ${o.join(", ")}`),Pa(r.request)&&Tn(as);let s=Jt(r.key,n,r.request,r.terms);return k(s,this.sign(k(
 s,...r.cosignatures)),...r.cosignatures)}async warnAfterWithdrawal(e){let{key:n,text:r}=An(e);if(n!==
-this.signer.id)return;let o=ja(this.gateway,Ut(r,"id")).catch(()=>"unknown");Ba(r,await o).forEach(Tn)}async withdrawal(e,n){
+this.signer.id)return;let o=ja(this.gateway,Mt(r,"id")).catch(()=>"unknown");Ba(r,await o).forEach(Tn)}async withdrawal(e,n){
 if(!An(e).cosigners.includes(this.signer.id)){let{text:u}=await this.own(e);if(!n)return`Group ref ${W(
-Hr(u))} { }`;h(Ut(u,"id"),"not cancelled: a deal without an id can only be withdrawn")}let{id:r,sender:o}=await this.
+Hr(u))} { }`;h(Mt(u,"id"),"not cancelled: a deal without an id can only be withdrawn")}let{id:r,sender:o}=await this.
 terms(e);h(r,`not withdrawn: the sender of the deal is key ${o.key}, and without an id only the send\
 er can withdraw it; ask for that, or rotate your key`);let{reference:i,body:c}=Ca(r);return`Group re\
 f ${W(i)} ${c}`}};var Da={...On,Capture:"captured"};function La(t){let e=t.time.slice(0,10),n=t.journal?.map(r=>{let o=!t.
@@ -1380,12 +1380,12 @@ command&&r.date<e?e:r.date;return{...r,date:o,force:void 0,reverses_actor:void 0
 pending_changes:void 0}}a(La,"withoutAdditions");function qa(t,e){let[n,r]=[t.journal??[],t.pending_changes??
 []];if(e?.language!==3){let c=(t.pending??[]).map(d=>["expired",d.reference,d.actor]);return e||c.push(
 ...n.map(d=>["captured",d.captures,d.captures_actor])),n.every(d=>!("force"in d||"reverses_actor"in d))&&
-Fa(r.map(Ga),c)}if(!n.length&&!t.pending)return!r.length;let{client:o}=t.command,[s,i]=[0,0];for(let c of Ur(
+Fa(r.map(Ga),c)}if(!n.length&&!t.pending)return!r.length;let{client:o}=t.command,[s,i]=[0,0];for(let c of Mr(
 e.text,o)){if(c.runs||c.verb==="Do")return!0;if(!On[c.verb]&&!Zd(c,n[s++],o)||Da[c.verb]&&!Xd(c,r[i++]))
 return!1}return i===r.length}a(qa,"additionsMatch");var Fa=a((t,e)=>JSON.stringify(t)===JSON.stringify(
 e),"same"),Ga=a(t=>[t.event.replace("failed","expired"),t.reference,t.actor],"nameOf");function Zd(t,e,n){
-let r=e?.reverses_actor??n,o=t.verb==="Reverse"?Mr(t,r):n;return e?.force===t.force&&r===o}a(Zd,"add\
-edFieldsMatch");function Xd(t,e){let{verb:n,target:r=t.header.reference,postings:o}=t,s=Mr(t,e?.actor);
+let r=e?.reverses_actor??n,o=t.verb==="Reverse"?Ur(t,r):n;return e?.force===t.force&&r===o}a(Zd,"add\
+edFieldsMatch");function Xd(t,e){let{verb:n,target:r=t.header.reference,postings:o}=t,s=Ur(t,e?.actor);
 return!e||!Fa(Ga(e),[Da[n],r,s])?!1:n!=="pending"?!0:e.postings.every(c=>c.delta===c.amount)&&En(e.postings,
 o,"account","side","currency")}a(Xd,"changeMatches");async function*Ka(t,e,n,r,o,s){let i=Number(n),c=`follow=1&payload=1${r?"&journal=all":""}${o?"&pend\
 ing=all":""}`;s&&(c+="&balances=1");for(let u=i===1?e:void 0;;){let d=1e3;try{let{url:f,response:l}=await t.
@@ -1403,7 +1403,7 @@ alformed");function Jd(t,e,n=t.prev_hash){h(t.index===e,`entry ${e} was left out
 (e===1&&n))===n;h(r,`entry ${e} does not follow the one before it`),B(n,32),B(t.payload_hash,32);let[
 o,s]=t.term.split(".").map(BigInt),[i,c]=[o<<32n|s,BigInt(Date.parse(t.time))],u={term:i,time:c,type:Ae.
 indexOf(t.type),payloadHash:t.payload_hash};for(let l=Ae.length;u.type<0&&l<256;l++)if(t.hash===ee(n,
-BigInt(e),{...u,type:l}))throw new De(`the type of entry ${e}`);let d=t.term===yt(i)&&t.time===Me(c),
+BigInt(e),{...u,type:l}))throw new De(`the type of entry ${e}`);let d=t.term===yt(i)&&t.time===Ue(c),
 f=t.hash===ee(n,BigInt(e),u);return h(d&&f,`entry ${e} was altered`),t}a(Jd,"checkLink");function Qd(t,e){
 let n=`the content of entry ${t.index} was altered`,r=t.payload===void 0?e:B(t.payload);if(h(!r||j("",
 r)===t.payload_hash,n),t.type==="key"&&delete t.command,t.type!=="command"){h(!t.command,n);return}let[
@@ -1460,26 +1460,31 @@ V(n),V(u.length)),f=k(K(o,1),s,d,B(sf(u))),l=new Uint8Array(o===gs?1:0);return a
 1))){if(r>of||r&&/\b(Do|run)\s*"[^A-Za-z]/.test(o))break;n.push(o),r+=N(o).length}return n}a(tc,"fir\
 stTexts");function nc(t,e){let n=new Ve(t[0]?t:t.subarray(1));return Qe(n),Array.from({length:e},()=>n.
 sized(524288))}a(nc,"firstCommands");var rc=a(t=>nc(t,1)[0],"firstCommand");async function oc(t,e){return{
-...await ic(t,"/v1/batches",e),command:Mt(rc(e))}}a(oc,"submitBatchOnce");async function sc(t,e,n){let r="\
+...await ic(t,"/v1/batches",e),command:Ut(rc(e))}}a(oc,"submitBatchOnce");async function sc(t,e,n){let r="\
 /v1/batches/each",{outcomes:o}=await ic(t,r,e);if(o.length!==n)throw new oe(`the gateway has ${o.length}\
  outcomes for ${n} commands`);let s=o.findIndex(({code:c},u)=>u>0&&c==="E-BATCH");return nc(e,s<0?n:
-s).map((c,u)=>({...o[u],command:Mt(c)}))}a(sc,"submitEachOnce");async function ic(t,e,n){try{return await t.
-askWrite(e,{batch:Mt(n)})}catch(r){if(!(r instanceof F)||r.status!==409)throw r;let o=vn(rc(n));if(!o)
+s).map((c,u)=>({...o[u],command:Ut(c)}))}a(sc,"submitEachOnce");async function ic(t,e,n){try{return await t.
+askWrite(e,{batch:Ut(n)})}catch(r){if(!(r instanceof F)||r.status!==409)throw r;let o=vn(rc(n));if(!o)
 throw r;let s=new Be(`409: the gateway says that the requests from ${o} on are used or too old, whic\
 h cannot be verified: check that the batch is not in the log before you send it again`);throw s.details=
-r.details,s}}a(ic,"postBatch");var cf="SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?";async function uf(t,e){
+r.details,s}}a(ic,"postBatch");var cf="SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?",uf=/^the payment (".*") has changed: it is not in the expected state$/,
+df=/^statement \d+ of the group: cmd:\d+:1: (expect\[\d+\]\.\w+: .*)/,ff=new RegExp(/^statement \d+ of the group: cmd:\d+:14: (.*)\n +\d+ \| /.
+source+/\(require \([<>]= \((?:balance|available) (?:.*?\) "(expect\[\d+\]\.\w+): )?/.source);function hf(t){
+let{code:e,message:n=""}=t,r=e==="E-CONFLICT"&&uf.exec(n);if(r)return{...t,code:"E-ID",message:`the \
+id ${r[1]} is in use`};let o=e==="E-REQUIRE"&&df.exec(n);if(o)return{...t,message:String(o[1])};let s=ff.
+exec(n);return s?{...t,message:`${s[2]??"a condition"}: ${s[1]}`}:t}a(hf,"restateRefusal");async function lf(t,e){
 let n=a(async({id:o})=>(await t.ask(`/v1/keys/${o}`)).client,"owner");if(e.length)return Promise.all(
 e.map(n));let r=(await t.send("/v1/genesis")).headers.get("Juno-Signer");if(r)return new URLSearchParams(
 r).getAll("client");throw new F("the gateway names no client that it signs as: open the ledger with \
-a key")}a(uf,"signerNames");async function ac(t,e,n){let r=await t.retryRead(c=>uf(c,e)),{rows:o}=await t.
+a key")}a(lf,"signerNames");async function ac(t,e,n){let r=await t.retryRead(c=>lf(c,e)),{rows:o}=await t.
 run(cf,[n,r.join(",")]),s=["status","code","message","value"].flatMap(c=>{let u=o.filter(([d])=>d===
 c).map(([,d])=>d);return u.length?[[c,u.join(`
-`)]]:[]}),i=o.filter(([c])=>c==="change").map(([,c,u,d])=>({item:c,before:u,after:d}));return{...Object.
-fromEntries(s),changes:i}}a(ac,"tryCommand");var Dr=class{static{a(this,"Turns")}waiting=new Set;running=new Set;async take(e,n,r){let o={alone:e,
+`)]]:[]}),i=o.filter(([c])=>c==="change").map(([,c,u,d])=>({item:c,before:u,after:d}));return hf({...Object.
+fromEntries(s),changes:i})}a(ac,"tryCommand");var Dr=class{static{a(this,"Turns")}waiting=new Set;running=new Set;async take(e,n,r){let o={alone:e,
 begin:a(()=>{},"begin")},s=new Promise(i=>o.begin=i);this.waiting.add(o),this.admit();try{return await n.
 wait(s),await r()}finally{this.waiting.delete(o),this.running.delete(o),this.admit()}}admit(){for(let e of this.
 waiting){let[n]=this.running;if(n&&(n.alone||e.alone||this.running.size===256))return;this.waiting.delete(
-e),this.running.add(e),e.begin()}}};var df=64,ff=256n,hf=2048n,lf=1024,kn=class t extends ut{constructor(n,r,o,s){super();this.gateway=n;
+e),this.running.add(e),e.begin()}}};var pf=64,gf=256n,mf=2048n,yf=1024,kn=class t extends ut{constructor(n,r,o,s){super();this.gateway=n;
 this.key=r;this.hash=o;this.genesis=s}gateway;key;hash;genesis;static{a(this,"Ledger")}numbers={next:1n};rules=new Set;outcomes=[];turns=new Dr;cosigners=[];raises=!1;static async open(n,r={}){
 let o=new Ar(new vr(n),r.token,new xt(r.timeout)),s=o.withLimit(o.limit.started()),{genesis:i}=await s.
 get("/v1/genesis"),c=$(pn(i),Re),u=c.ledger,d=new t(o,r.key,u,c);if(h((r.ledger??u)===u,`${d.url} se\
@@ -1496,18 +1501,18 @@ gateway.limit.started());return n.raises=!1,n}async declinable(n){if(!this.raise
 catch(o=>{throw o instanceof F&&o.details.code?.startsWith("E-")&&!Fe(o)?new Rt(o.details):o});if(r.
 status!=="applied")throw new Rt(r);return r}async skipUsedNumbers(n){let{numbers:r}=this,o=await this.
 gateway.ask(`/v1/keys/${this.key.id}`),s=BigInt(o.highest_request??o.next_request-1);s-r.next>=n&&(r.
-next=s+1n+bn()%ff)}sign(n,r=Mn(n),o=0){let{key:s,cosigners:i}=this;if(!s)throw new Error("a command \
+next=s+1n+bn()%gf)}sign(n,r=Un(n),o=0){let{key:s,cosigners:i}=this;if(!s)throw new Error("a command \
 has to be signed: open the ledger with a key");let c=k(V(this.numbers.next++),V(o||Nr())),u=i.map(({
 id:g})=>B(g)),d=k(K(u.length?258:256,2),B(s.id),c),f=u.length?[V(0),V(u.length),...u]:[],l=k(d,K(r,1),
 ie(N(n)),...f),p=i.map(g=>gt(g,te,this.hash,l));return k(l,gt(s,te,this.hash,k(l,...p)),...p)}async submit(n,r){
 if(this.raises)return this.declinable(this.started().submit(n,r));if(us(n))return this.started().submitDeal(
 n,r);let{gateway:o}=this.started(),s=a(d=>new qe(n,d),"unknown"),i=a(()=>xa(o,this.hash,n),"taken"),
 c=n[0]===ps?oc:ma,u=a(()=>c(o,n,i),"attempt");return this.remember(await Cr(u,o.limit,s,r))}remember(n){
-return this.outcomes.push({...n})>lf&&this.outcomes.shift(),n}async send(n,r){return Ia(n),this.declinable(
+return this.outcomes.push({...n})>yf&&this.outcomes.shift(),n}async send(n,r){return Ia(n),this.declinable(
 this.sendText(n,r))}sendText(n,r){let o=this.started(),s=a(()=>o.submit(o.sign(n),r),"attempt"),i=!Lt(
 n);return this.turns.take(!1,o.gateway.limit,()=>o.renumbering(n,s,i))}async renumbering(n,r,o=!0){for(let s=1;;s++){
-let i=s===1?hf:0n;this.key&&(o||s>1)&&await this.skipUsedNumbers(i).catch(()=>{});try{return await r()}catch(c){
-if(!(c instanceof Le||c instanceof Be&&Lt(n))||s===df)throw c}}}sendBatch(n,r,o){let{numbers:s}=this,
+let i=s===1?mf:0n;this.key&&(o||s>1)&&await this.skipUsedNumbers(i).catch(()=>{});try{return await r()}catch(c){
+if(!(c instanceof Le||c instanceof Be&&Lt(n))||s===pf)throw c}}}sendBatch(n,r,o){let{numbers:s}=this,
 i=ec(r,o??Pr()),c=i.length>=ms,u=a(async()=>{let d=c?Qa(s.next):s.next,f=d+BigInt(i.length);c||(s.next=
 f);let l=await this.submit(ys(n,this.hash,d,i));return s.next<f&&(s.next=f),l},"attempt");return this.
 turns.take(c,this.gateway.limit,()=>this.renumbering(i[0],u))}get dealer(){return new jr(this.gateway,
@@ -1525,12 +1530,12 @@ mpt");return this.turns.take(!1,o.limit,()=>this.renumbering(r[0],i))}async send
 cosigners.length?void 0:this.key,s=n.length;try{for(;o&&r.length<n.length;){let i=await this.sendFirst(
 o,tc(n.slice(r.length),s));r.push(...i.map(c=>this.remember(c))),s=2*i.length}}catch(i){if(!(i instanceof
 F&&[400,403,404].includes(i.status)))throw i}for(let i of n.slice(r.length))r.push(await this.send(i))}async requireRules(n){
-let r=new Map(n.filter(o=>o.needs).map(o=>[o.rules,o.needs]));for(let[o=Us,s]of r)this.rules.has(o)||
+let r=new Map(n.filter(o=>o.needs).map(o=>[o.rules,o.needs]));for(let[o=Ms,s]of r)this.rules.has(o)||
 await Ds(this.gateway,s,o)&&this.rules.add(o)}async write(n,r){let o=r();return this.declinable(this.
 started().sendWrite(o,Gt(n,[o])))}async sendWrite(n,r){return await this.requireRules([n]),this.key?
 this.send(r?Dn(n.text,r):n.text):this.haveSigned(n,r??Pr())}async haveSigned({method:n,path:r,body:o},s){
 let{gateway:i}=this;i.addresses.urls.length>1&&await this.requireRules([{needs:"an unsigned write th\
-rough several gateways",rules:Ms}]);let c=a(u=>new qe(new Uint8Array,u,s),"unknown");return Cr(()=>i.
+rough several gateways",rules:Us}]);let c=a(u=>new qe(new Uint8Array,u,s),"unknown");return Cr(()=>i.
 askWrite(r,o,n,s),i.limit,c)}get dryRun(){return new Gn(async(n,r)=>{let[o,s]=[r(),this.started()];if(Gt(
 n,[o]))throw new TypeError("a dry run takes no idempotencyKey");return await s.requireRules([o]),ac(
 s.gateway,this.key?[this.key,...this.cosigners]:[],o.text)})}async postAll(n,r={}){return this.declinable(
@@ -1574,24 +1579,24 @@ pending:o,balances:s}={}){if(r!==void 0&&r!=="all")throw new TypeError('journal:
 void 0&&o!=="all")throw new TypeError('pending: want "all"');let i=!!(r??o);return Ka(this.gateway,this.
 hash,n,i,!!o,!!s)}async proveEntry(n,r=[],o){let{text:s,r:i}=await this.agreeingReceipt(n.index,[]),
 c=ee(i.before,i.entry.index,i.entry)===n.hash;return h(c,`entry ${n.index} of the feed is not the le\
-dger's`),rt(s,this.hash,r,o)}};function pf(t,e){if(!globalThis.process?.getBuiltinModule)throw new Error("Scratch needs Node 20.16 \
+dger's`),rt(s,this.hash,r,o)}};function wf(t,e){if(!globalThis.process?.getBuiltinModule)throw new Error("Scratch needs Node 20.16 \
 or later");let n=process.getBuiltinModule("node:child_process").spawn(t,e),{createInterface:r}=process.
 getBuiltinModule("node:readline"),o=r({input:n.stdout})[Symbol.asyncIterator](),s="",i=a(u=>s=(s+u).
 slice(-2e3),"note");n.on("error",i),n.stdin.on("error",i),n.stderr.on("data",i);let c=new Promise(u=>n.
 on("close",u));return{send:a(u=>{n.stdin.write(u+`
 `)},"send"),async reply(){let{done:u,value:d}=await o.next();if(!u)return JSON.parse(d);throw await c,
-new Error(`the scratch ledger has stopped: ${s}`)},async stop(){n.stdin.end(),await c}}}a(pf,"spawnG\
+new Error(`the scratch ledger has stopped: ${s}`)},async stop(){n.stdin.end(),await c}}}a(wf,"spawnG\
 ateway");var ws=class t{constructor(e,n,r){this.gateway=e;this.clients=n;this.newest=r}gateway;clients;newest;static{
 a(this,"Scratch")}static async start(e=["operator"],{program:n="juno"}={}){if(!Array.isArray(e)||!e.
 length)throw new TypeError("want a list of clients");let r=["gateway","--scratch",e.join(","),"--sig\
-n-as",e[0]],o=pf(n,r);return new t(o,e,await o.reply())}get url(){return this.newest.url}get now(){return new Date(
+n-as",e[0]],o=wf(n,r);return new t(o,e,await o.reply())}get url(){return this.newest.url}get now(){return new Date(
 this.newest.time)}key(e){if(!this.clients.includes(e))throw new RangeError(`there is no client ${e}:\
- want one of ${this.clients.join(", ")}`);let{readFileSync:n}=process.getBuiltinModule("node:fs");return Uo(
+ want one of ${this.clients.join(", ")}`);let{readFileSync:n}=process.getBuiltinModule("node:fs");return Mo(
 n(`${this.newest.directory}/keys/${e}.key`,"utf8"))}async ledger(e,n={}){return kn.open(this.url,{...n,
 key:this.key(e)})}async advance(e){this.gateway.send(`advance ${Cn(e)}`),this.newest=await this.gateway.
 reply()}close(){return this.gateway.stop()}};export{zn as Batch,Rt as Declined,kn as Ledger,De as Newer,Be as NumberTooOld,Le as NumberUsed,qt as PendingReference,
 F as Problem,z as Refused,ws as Scratch,oe as Unavailable,qe as Unknown,nt as UnprovenResult,nd as credit,
-td as debit,hr as formats,Nt as goodSignature,ns as isQueryReceipt,$e as languageOf,Uo as readKey,rt as verify,
+td as debit,hr as formats,Nt as goodSignature,ns as isQueryReceipt,$e as languageOf,Mo as readKey,rt as verify,
 Yu as verifyExport,wn as verifyQuery,Se as visible,$ as whole};
 /*! Bundled license information:
 
