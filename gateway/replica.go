@@ -3,8 +3,13 @@ package gateway
 import (
 	"net/http"
 
+	"juno/internal/health"
 	methods "juno/internal/sys/optional"
 )
+
+// unfitHeader marks the local reads of an unfit node, so that a client with several addresses asks
+// another one. The warning cannot serve for that, because read replicas have it too.
+const unfitHeader = "Juno-Unfit"
 
 // replica returns the ledger if it is one node that can ask the others, or nil.
 func (g *Gateway) replica() methods.Replica {
@@ -33,6 +38,9 @@ func (g *Gateway) readReplica(
 	if to.role == RoleRead {
 		if warning := replica.Stale(r.Context()); warning != "" {
 			w.Header().Set(warningHeader, warning)
+		}
+		if health.Of(g.ledger).Unfit != nil {
+			w.Header().Set(unfitHeader, "1")
 		}
 	}
 	return r, nil

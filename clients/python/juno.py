@@ -1879,6 +1879,7 @@ class Addresses:
         self.current = self.urls[0]
         self.identities: dict[str, Mapping[str, str]] = {}  # the headers of GET /v1/genesis
         self.health = {url: GatewayHealth() for url in self.urls}
+        self.unfit_at: dict[str, float] = {}  # when a response last had the header Juno-Unfit
         self._pinned: dict[str, str] = {}
 
     def starting_with(self, url: str) -> list[str]:
@@ -2704,6 +2705,19 @@ FEED_SILENCE_SECONDS = 45  # An idle feed has an empty line every 15 seconds.
 CANCELLATIONS_TO_LEAVE = 3  # Callers also cancel for reasons of their own.
 
 
+def result_of(step: BackgroundStep) -> Any:
+    if step.error:
+        raise step.error
+    return step.result
+
+
+def discard(*steps: BackgroundStep) -> None:
+    """Closes responses that no caller gets."""
+    for step in steps:
+        if not step.error:
+            step.result.close()
+
+
 class Failover:
     """Sends one request to one or more of several gateways. is_fit probes /livez of an address."""
 
@@ -2714,6 +2728,41 @@ class Failover:
 
     def send(self, exchange: Callable[[str], Any], writes: bool) -> Any:
         """Returns the first response that exchange gets from an address."""
+        url, step, repeated = self._answer(exchange)
+        if repeated and writes and isinstance(step.error, Problem):
+            raise Unavailable(f"{url} refuses a write that another may execute") from step.error
+        return result_of(step)
+
+    def read(self, exchange: Callable[[str], Any]) -> Any:
+        """Is send for a read. An unfit node may lack acknowledged writes, so its response counts
+        only if no other address gives a better one."""
+        began = time.monotonic()
+        stale: dict[str, BackgroundStep] = {}
+        for _ in self._addresses.urls:
+            try:
+                url, step, _repeated = self._answer(exchange)
+            except LOST as err:
+                if not stale or is_overload(err):
+                    discard(*stale.values())
+                    raise
+                if seconds_left() <= 0:
+                    break
+                continue
+            if self._addresses.unfit_at.get(url, -math.inf) < began:
+                discard(*stale.values())
+                return result_of(step)
+            if url in stale:
+                discard(step)
+                break
+            stale[url] = step
+            self._addresses.failed(url)
+        self._addresses.current = url = next(iter(stale))
+        step = stale.pop(url)
+        discard(*stale.values())
+        return result_of(step)
+
+    def _answer(self, exchange: Callable[[str], Any]) -> tuple[str, BackgroundStep, bool]:
+        """Runs _race from the current address, and chooses the address of later calls."""
         first = self._addresses.current
         count = functools.partial(self._count_cancellation, first, time.monotonic())
         try:
@@ -2727,11 +2776,7 @@ class Failover:
             self._addresses.failed(first)
         if repeated:
             self._addresses.current = url
-        if repeated and writes and isinstance(step.error, Problem):
-            raise Unavailable(f"{url} refuses a write that another may execute") from step.error
-        if step.error:
-            raise step.error
-        return step.result
+        return url, step, repeated
 
     def send_once(self, exchange: Callable[[str], Any]) -> Any:
         """Is send for a write that a second gateway would execute again."""
@@ -2876,7 +2921,9 @@ class Gateway:
         writes = bool(body) and not path.startswith("/v1/query")
         if writes and not key and not is_signed(body):
             return cast(BinaryIO, failover.send_once(exchange))
-        return cast(BinaryIO, failover.send(exchange, writes))
+        if writes or "follow=1" in path:  # An unfit node ends a feed itself.
+            return cast(BinaryIO, failover.send(exchange, writes))
+        return cast(BinaryIO, failover.read(exchange))
 
     def ask_write(
         self, path: str, body: object, method: str | None = None, key: str | None = None
@@ -2925,12 +2972,19 @@ class Gateway:
             timeout = self._timeout
         try:
             request = urllib.request.Request(url.rstrip("/") + path, data, headers, method=method)
-            return self._pool.open(request, timeout)
+            response = self._pool.open(request, timeout)
         except urllib.error.HTTPError as err:
+            self._note_unfit(url, err.headers)
             with err:
                 problem = problem_of(err.code, err.read(4096).decode(errors="replace"))
             problem.retry_after = retry_after_of(err.headers["Retry-After"])
             raise problem from None
+        self._note_unfit(url, response.headers)
+        return response
+
+    def _note_unfit(self, url: str, headers: Any) -> None:
+        if headers.get("Juno-Unfit"):
+            self._addresses.unfit_at[url] = time.monotonic()
 
     def ask(
         self, path: str, body: object = None, method: str | None = None, key: str | None = None

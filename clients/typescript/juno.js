@@ -2,11 +2,11 @@
 var xs=Object.defineProperty;var a=(t,e)=>xs(t,"name",{value:e,configurable:!0});var uc=(t,e)=>{for(var n in e)xs(t,n,{get:e[n],enumerable:!0})};var dc=a(t=>t/2**32|0,"fromNumH"),fc=a(t=>t>>>0,"fromNumL");function bs(t,e,n,r){let o=dc(n),s=fc(n);
 t.setUint32(e,r?s:o,r),t.setUint32(e+4,r?o:s,r)}a(bs,"setU64FromNum");function Sn(t){return t instanceof Uint8Array||ArrayBuffer.isView(t)&&t.constructor.name==="Uint8Arr\
 ay"&&"BYTES_PER_ELEMENT"in t&&t.BYTES_PER_ELEMENT===1}a(Sn,"isBytes");var $n=a(t=>t?`"${t}" `:"","at\
-itle");function je(t,e=""){if(typeof t!="number")throw new TypeError($n(e)+"expected number, got "+typeof t);
+itle");function De(t,e=""){if(typeof t!="number")throw new TypeError($n(e)+"expected number, got "+typeof t);
 if(!Number.isSafeInteger(t)||t<0)throw new RangeError($n(e)+"expected integer >= 0, got "+t);return t}
-a(je,"anumber");function Es(t,e=""){if(typeof t!="boolean")throw new TypeError($n(e)+"expected boolean, got type="+typeof t);
+a(De,"anumber");function Es(t,e=""){if(typeof t!="boolean")throw new TypeError($n(e)+"expected boolean, got type="+typeof t);
 return t}a(Es,"abool");function ke(t,e,n=""){if(Sn(t)&&(e===void 0||t.length===e))return t;e!==void 0&&
-je(e,"length");let r=Sn(t),o=e!==void 0?` of length ${e}`:"",s=r?`length=${t.length}`:`type=${typeof t}`,
+De(e,"length");let r=Sn(t),o=e!==void 0?` of length ${e}`:"",s=r?`length=${t.length}`:`type=${typeof t}`,
 i=$n(n)+"expected Uint8Array"+o+", got "+s;throw r?new RangeError(i):new TypeError(i)}a(ke,"abytes");function Lr(t,e=!0){if(e!==!0&&e!==!1)throw new TypeError('"checkFinished" expected boolean, got typ\
 e='+typeof e);if(t.destroyed)throw new Error("hash was destroyed");if(e&&t.finished)throw new Error(
 "digest() was already called")}a(Lr,"aexists");function Os(t,e){ke(t,void 0,"output");let n=e.outputLen;
@@ -28,11 +28,11 @@ ngth")||c.call(f,"buffer")||c.call(f,"byteOffset")||c.call(f,"byteLength")||f.le
 length),"oneShot"),t))}a(Fr,"_wrapShortHash");function lc(t,e,n){let r=e(void 0);return t.outputLen=
 r.outputLen,t.blockLen=r.blockLen,t.canXOF=r.canXOF,t.create=o=>e(o),n&&Object.assign(t,n),Object.freeze(
 t)}a(lc,"_initHasher");function Gr(t,e){return lc(a((r,o)=>{let s=t(o);try{return s.update(r).digest()}catch(i){
-throw s.destroy(),i}},"hashC"),t,e)}a(Gr,"_createHasher");function Ts(t=32){je(t,"bytesLength");let e=typeof globalThis=="object"?globalThis.crypto:null;if(typeof e?.
+throw s.destroy(),i}},"hashC"),t,e)}a(Gr,"_createHasher");function Ts(t=32){De(t,"bytesLength");let e=typeof globalThis=="object"?globalThis.crypto:null;if(typeof e?.
 getRandomValues!="function")throw new Error("crypto.getRandomValues must be defined");if(t>65536)throw new RangeError(
 `"bytesLength" expected <= 65536, got ${t}`);return e.getRandomValues(new Uint8Array(t))}a(Ts,"rando\
 mBytes");var Kr=a(t=>({oid:Uint8Array.from([6,9,96,134,72,1,101,3,4,2,t])}),"oidNist");var Ht=class{static{a(this,"HashMD")}blockLen;outputLen;canXOF=!1;padOffset;isLE;buffer;view;finished=!1;length=0;pos=0;destroyed=!1;constructor(e,n,r,o){
-je(e,"blockLen"),je(n,"outputLen"),je(r,"padOffset"),Es(o,"isLE"),this.blockLen=e,this.outputLen=n,this.
+De(e,"blockLen"),De(n,"outputLen"),De(r,"padOffset"),Es(o,"isLE"),this.blockLen=e,this.outputLen=n,this.
 padOffset=r,this.isLE=o,this.buffer=new Uint8Array(e),this.view=qr(this.buffer)}update(e){Lr(this),ke(
 e);let{view:n,buffer:r,blockLen:o}=this,s=e.length,i=!1;for(let c=0;c<s;){let u=Math.min(o-this.pos,
 s-c);if(u===o){if(s-c<2*o&&e.byteLength-c>=o){r.set(s===o?e:e.subarray(c,c+o)),this.process(n,0),r.fill(
@@ -100,10 +100,10 @@ return Fr(t,239,(r,o)=>bc(r,o,e,n))}a(vc,"sha512Wrap");var Qr=class extends Ht{s
 return(e||=new this.constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,
 n+=8)Nn[r]=e.getUint32(n),Pn[r]=e.getUint32(n+4);_s(this.S,Nn,Pn)}roundClean(){Bn(Nn,Pn)}destroy(){this.
 destroyed=!0,Bn(this.buffer,this.S)}},eo=class extends Qr{static{a(this,"_SHA512")}constructor(){super(
-64,Vr)}};var jt=yc(Gr(()=>new Jr,Kr(1)),Wr);var to=vc(Gr(()=>new eo,Kr(3)),Vr);var z=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&Se(e),n)}},De=class extends z{static{
-a(this,"Newer")}constructor(e){super(`${e} is newer than this program: upgrade it`)}};function At(t,e,n){
-let r=typeof t=="string"&&new RegExp(`^${e} ([1-9]\\d{0,8})$`).exec(t);if(r&&Number(r[1])>n)throw new De(
-`the format "${t}"`)}a(At,"refuseNewerFormat");var Ec=" -~\xA3\xA5\xA7\xB0\u20AC\xC0-\xD6\xD8-\xF6\xF8-\u0130\u0134-\u0137\u0139-\u013E\u0141-\u0148\u014A-\u017E\u0218-\u021B\u3041-\u3096\u30A1-\u30FA\u4E00-\u9FFF\uAC00-\uD7A3",
+64,Vr)}};var jt=yc(Gr(()=>new Jr,Kr(1)),Wr);var to=vc(Gr(()=>new eo,Kr(3)),Vr);var z=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&Se(e),n)}},Le=class extends z{static{
+a(this,"Newer")}constructor(e){super(`${e} is newer than this program: upgrade it`)}};function Tt(t,e,n){
+let r=typeof t=="string"&&new RegExp(`^${e} ([1-9]\\d{0,8})$`).exec(t);if(r&&Number(r[1])>n)throw new Le(
+`the format "${t}"`)}a(Tt,"refuseNewerFormat");var Ec=" -~\xA3\xA5\xA7\xB0\u20AC\xC0-\xD6\xD8-\xF6\xF8-\u0130\u0134-\u0137\u0139-\u013E\u0141-\u0148\u014A-\u017E\u0218-\u021B\u3041-\u3096\u30A1-\u30FA\u4E00-\u9FFF\uAC00-\uD7A3",
 Ns="\u0386\u0388-\u038A\u038C\u038E-\u03A1\u03A3-\u03CE\u0400-\u045F\u0490\u0491",Oc=/[ΔΘΛΞΣΨΩάέήίδζθλξπςφψωόύώБГДЖИЙЛПФЦЧШЩЪЫЭЮЯбвджзийлмнтфцчшщъыэюя]/,
 Ac=new RegExp(`[A-Za-z${Ns}]+|[^${Ec}]`,"g"),Tc=new RegExp(`^[${Ns}]+$`);function Se(t){let e=a(n=>"\
 \\u"+n.charCodeAt(0).toString(16).padStart(4,"0"),"escape");return t.replace(Ac,n=>Tc.test(n)&&Oc.test(
@@ -120,7 +120,7 @@ a(this,"Reader")}at=0;bytes(e){return h(e<=this.data.length-this.at,`${e} bytes 
 , fewer are left`),this.at+=e,this.data.subarray(this.at-e,this.at)}hex(e){return M(this.bytes(e))}u64(e=pe){
 let n=BigInt("0x"+this.hex(8));return h(n<=e,`${n} at ${this.at}, at most ${e}`),n}u32(){return parseInt(
 this.hex(4),16)}byte(...e){let n=this.bytes(1)[0];return h(e.includes(n),`${n} at ${this.at}, this p\
-rogram knows ${e}`),n}version(...e){let[n,r]=[this.data[this.at]??0,Math.max(...e)];if(n>r)throw new De(
+rogram knows ${e}`),n}version(...e){let[n,r]=[this.data[this.at]??0,Math.max(...e)];if(n>r)throw new Le(
 `version ${n} at ${this.at+1}, after ${r},`);return this.byte(...e)}uvarint(e=pe){let n=0n;for(let r=0n;;r+=
 7n){h(r<70n,"a number that never ends");let o=this.bytes(1)[0];if(n|=BigInt(o&127)<<r,!(o>127))return h(
 n<=e,`${n} at ${this.at}, at most ${e}`),h(o>0||r===0n,"a number that is longer than it has to be"),
@@ -139,10 +139,10 @@ i*l/c).padStart(f+1,"0");return u+(f?`${p.slice(0,-f)}.${p.slice(-f)}`:p)}return
 "amountText");var Sc=/^(\d{4}-\d\d-\d\d)[T ]((?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d)(?:\.(\d{1,9}))?(?:Z|([+-](?:[01]\d|2[0-3]))(?::?([0-5]\d))?)$/;var ro={day:86400,hour:3600,minute:60,second:1};function $c(t){let[,e,n,r="",o="+00",s="00"]=Sc.exec(
 t)??[];if(!e||!new Date(e).toJSON()?.startsWith(e))throw new RangeError(`"${t.slice(0,80)}" is no ti\
 me with its zone: want 2027-01-08T12:00:00Z`);let i=Number(r.padEnd(9,"0"));return Date.parse(`${e}T${n}${o}\
-:${s}`)+Math.ceil(i/1e6)}a($c,"parseTime");function Tt(t){if(typeof t!="string"&&!(t instanceof Date))
+:${s}`)+Math.ceil(i/1e6)}a($c,"parseTime");function Rt(t){if(typeof t!="string"&&!(t instanceof Date))
 throw new TypeError(`a deadline is a Date or a string, not ${t}`);let e=typeof t=="string"?$c(t):t.getTime();
 if(e>0&&e<=0xe677d21fdbff)return new Date(e).toISOString().replace(/\.?0*Z/,"Z");throw new RangeError(
-`${t} is not in the years 1970 to 9999`)}a(Tt,"untilText");function Cn(t){let e=typeof t=="string"&&
+`${t} is not in the years 1970 to 9999`)}a(Rt,"untilText");function Cn(t){let e=typeof t=="string"&&
 /^(\d+) +(day|hour|minute|second)s?$/.exec(t);if(!e)throw new RangeError(`"${String(t).slice(0,80)}"\
  is not a duration such as "7 days"`);let n=Number(e[1])*ro[e[2]];if(n===0||n>36500*ro.day)throw new RangeError(
 `${t}: want a duration from 1 second to 36500 days`);let[r,o]=Object.entries(ro).find(([,s])=>n%s===
@@ -167,20 +167,20 @@ penAtEnd");function Is(t,e){let[n,r,o]=[0,!1,!1];for(let s=0;s<t.length;s++){let
 `;else if(r&&i==="\\")s++;else if(i==='"')r=!r;else{if(r)continue;if(i===";")o=e||n>0;else if(i==="(")
 n++;else if(i===")")n--;else if(i==="\\"||t.startsWith(it,s))return!1}}return!r&&n===0}a(Is,"marksAr\
 eText");var Uc=/^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +[0-9A-Z]+ +version +[0-9]+)* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/,
-Lt=a(t=>Uc.test(t)&&$e(t)===3,"isIdempotent");var F=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},Rt=class extends F{constructor(n){
+Lt=a(t=>Uc.test(t)&&$e(t)===3,"isIdempotent");var F=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},kt=class extends F{constructor(n){
 super(`${n.code} ${n.message??n.title??""}`);this.details=n;this.code=String(n.code)}details;static{
-a(this,"Declined")}code},oe=class extends F{static{a(this,"Unavailable")}},Le=class extends F{static{
+a(this,"Declined")}code},oe=class extends F{static{a(this,"Unavailable")}},qe=class extends F{static{
 a(this,"NumberUsed")}status=409},Be=class extends F{static{a(this,"NumberTooOld")}status=409},qt=class extends F{static{
-a(this,"PendingReference")}status=409},qe=class extends Error{constructor(n,r,o){let i=`call again w\
+a(this,"PendingReference")}status=409},Fe=class extends Error{constructor(n,r,o){let i=`call again w\
 ith the same reference, or if it has none, ${o?`repeat the call with the idempotency key ${JSON.stringify(
 o)}`:"submit the same payload again"}`;super(`the command may be in the ledger: ${i}`,{cause:r});this.
 payload=n;this.idempotencyKey=o}payload;idempotencyKey;static{a(this,"Unknown")}};function Cs(t,e){let n=[
 408,429].includes(t)||t>=500?oe:F,r=new n(`${t}: ${e}`);r.status=t;try{r.details={...JSON.parse(e)}}catch{}
 return r}a(Cs,"problemOf");function Ft(t,e,n){return Object.assign(new F(`${t}: ${n}`),{status:t,details:{
-title:n,code:e}})}a(Ft,"codedProblem");function Fe(t){return t instanceof DOMException&&t.name==="Ti\
-meoutError"||t instanceof TypeError||t instanceof oe}a(Fe,"isLost");var Us=3,Ms=4,kt=5,Ye=6,Mc=Ye;async function Hs(t){let e=[];try{({rows:e}=await t.run("SELECT value \
+title:n,code:e}})}a(Ft,"codedProblem");function _e(t){return t instanceof DOMException&&t.name==="Ti\
+meoutError"||t instanceof TypeError||t instanceof oe}a(_e,"isLost");var Us=3,Ms=4,St=5,Ye=6,Mc=Ye;async function Hs(t){let e=[];try{({rows:e}=await t.run("SELECT value \
 FROM settings WHERE name = 'rules_version'",[]))}catch(n){if(!(n instanceof F)||n.status!==400)return}
-return Number(e?.[0]?.[0]??0)}a(Hs,"rulesOf");async function js(t,e){let n=await Hs(t);if(n&&n>Mc)throw new De(
+return Number(e?.[0]?.[0]??0)}a(Hs,"rulesOf");async function js(t,e){let n=await Hs(t);if(n&&n>Mc)throw new Le(
 `entry ${e} cannot be checked: rules version ${n}`)}a(js,"refuseNewerRules");async function Ds(t,e,n){
 let r=await Hs(t);if(r===void 0||r>=n)return r!==void 0;throw Ft(422,"E-LANG",`${e} needs rules vers\
 ion ${n}: run juno upgrade`)}a(Ds,"requireRules");var at="[A-Z][A-Z0-9]{0,31}",Hn="asset|liability|equity|income|expense",jn="open|blocked|frozen|clos\
@@ -190,16 +190,16 @@ rrogate");if(t.includes("\0"))throw new RangeError("a text contains a zero byte"
 `\\u{${n.charCodeAt(0).toString(16)}}`,"escape");return`"${t.replace(/["\\]|[^ -\uffff]|#(?=#CODE)/g,
 e)}"`}a(W,"quote");var io=a(t=>t.startsWith("Group")&&$e(t)===3,"isGroup"),ao=a(t=>$e(t)===3?t:`Do ${W(
 t)}`,"asStatement");function co(t,e){return io(e)?t+e.slice(5):`${t} { ${ao(e)} }`}a(co,"inGroup");var Dn=a(
-(t,e)=>co(`Group key ${W(e)}`,t),"withKey");function Ne(t,e){if(Object.prototype.toString.call(t)!==
+(t,e)=>co(`Group key ${W(e)}`,t),"withKey");function Pe(t,e){if(Object.prototype.toString.call(t)!==
 "[object Object]")throw new TypeError(`want an object of options, not ${t}`);for(let n of Object.keys(
-t))if(!e.includes(n))throw new TypeError(`there is no option ${n}`)}a(Ne,"checkNames");var ct=a((t,e)=>Ne(
+t))if(!e.includes(n))throw new TypeError(`there is no option ${n}`)}a(Pe,"checkNames");var ct=a((t,e)=>Pe(
 t,[...e,"idempotencyKey"]),"checkOptions");function Gt(t,e){let n=t.idempotencyKey,r="an idempotency\
  key: 1 to 200 visible ASCII characters";if(n!==void 0)return ue(n,"[!-~]{1,200}",r);let o=e.find(i=>i.
 paysAgain&&(i.unsetReference||"idempotencyKey"in t));if(!o)return;let s=o.unsetReference?"reference":
 "idempotencyKey";console.warn(`juno: ${s} is undefined, so a retry would pay again: set it, or leave\
- it out`)}a(Gt,"keyOf");var Ls=256;function _e(t,e){let n=W(t);if(t==="")throw new RangeError(`${e} \
+ it out`)}a(Gt,"keyOf");var Ls=256;function Ne(t,e){let n=W(t);if(t==="")throw new RangeError(`${e} \
 is empty`);if(N(t).length>Ls)throw new RangeError(`${e} has more than ${Ls} bytes`);if(/\p{Cc}/u.test(
-t))throw new RangeError(`${e} has a control character`);return n}a(_e,"quoteName");function ue(t,e,n){
+t))throw new RangeError(`${e} has a control character`);return n}a(Ne,"quoteName");function ue(t,e,n){
 if(typeof t=="string"&&new RegExp(`^(${e})$`).test(t))return t;throw new RangeError(`"${String(t).slice(
 0,80)}" is not ${n}`)}a(ue,"bareWord");function Kt(t){if(ue(t,"(?!0000)\\d{4}-\\d\\d-\\d\\d","a date\
  such as 2026-01-31"),new Date(t).toJSON()?.startsWith(t))return t;throw new RangeError(`there is no\
@@ -209,28 +209,28 @@ M(N(n))?-1:1)}a(qs,"sorted");var Ge=class{static{a(this,"Clauses")}words;body={}
 this.words=[e],ct(n,r)}write(e,n){let{words:r,body:o,needs:s,rules:i}=this;return{text:r.join(" "),method:e,
 path:n,body:o,needs:s,rules:i}}payment(e,n){let r=n.reference===void 0&&n.id===void 0,o="reference"in
 n&&n.reference===void 0;return{...this.write("POST",e),paysAgain:r,unsetReference:o}}laterFlag(e,n,r,o){
-this.flag(e,n,r),r&&([this.needs,this.rules]=[e,o])}force(e,n=kt){this.laterFlag("force","force",e,n)}index(e){
+this.flag(e,n,r),r&&([this.needs,this.rules]=[e,o])}force(e,n=St){this.laterFlag("force","force",e,n)}index(e){
 if(typeof e!="number"||"payment_id"in this.body)throw new TypeError("index is a number, and goes wit\
 h the entry's reference");this.words.push("index",ue(String(e),"[1-9]\\d{0,14}","a log index")),this.
 body.index=e,[this.needs,this.rules]=["naming an entry by its index",Ye]}reversal(e,n,r){let[o,s]=[typeof n==
 "object",r.of!==void 0];if(o&&s)throw new TypeError("a payment id names an entry without of");(o||s)&&
-([this.needs,this.rules]=["Reverse with of or a payment id",kt]),typeof n=="object"?(Ne(n,["paymentI\
+([this.needs,this.rules]=["Reverse with of or a payment id",St]),typeof n=="object"?(Pe(n,["paymentI\
 d"]),this.name("id","payment_id",n.paymentId)):this.name("",e,n),this.amendment(r)}name(e,n,r){this.
-words.push(`${e} ${_e(r,n)}`.trimStart()),this.body[n]=r}choice(e,n,r){n!==void 0&&(this.words.push(
+words.push(`${e} ${Ne(r,n)}`.trimStart()),this.body[n]=r}choice(e,n,r){n!==void 0&&(this.words.push(
 e,ue(n,r,`one of ${r}`)),this.body[e]=n)}money(e,n){let r=Ee(e);return this.words.push(r,ue(n,at,"a \
 currency such as USD")),r}limit(e,n,r){if(n===void 0||typeof n=="string")return this.choice(e,n,r);let o={};
 for(let[s,i]of qs(n))this.words.push(e),o[s]=this.money(i,s),this.body[e]=o}tags(e={}){for(let[n,r]of qs(
-e))this.words.push("tag",_e(n,"the key of a tag"),W(r)),this.body.tags={...e}}header({id:e,reference:n,
+e))this.words.push("tag",Ne(n,"the key of a tag"),W(r)),this.body.tags={...e}}header({id:e,reference:n,
 date:r,memo:o,tags:s}){e!==void 0&&this.name("id","id",e),n!==void 0&&this.name("ref","reference",n),
 r!==void 0&&this.words.push("date",this.body.date=Kt(r)),o!==void 0&&o!==""&&this.words.push("memo",
 W(this.body.memo=o)),this.tags(s)}postings(e){if(!e.length)throw new RangeError("an entry has no pos\
 tings");this.body.postings=e.map(({account:n,side:r,amount:o,currency:s},i)=>{i&&this.words.push(`${this.
-words.pop()},`),this.words.push(ue(r,"debit|credit","debit or credit")),this.words.push(_e(n,"accoun\
+words.pop()},`),this.words.push(ue(r,"debit|credit","debit or credit")),this.words.push(Ne(n,"accoun\
 t"));let c=this.money(o,s);if(c[0]!=="-")return{account:n,[r]:c,currency:s};throw new RangeError(`${c}\
 : a posting has no sign; swap debit and credit instead`)})}word(e){this.words.push(e)}flag(e,n,r=!1){
 if(typeof r!="boolean")throw new TypeError(`${n} is true or false, not ${r}`);r&&(this.words.push(e),
 this.body[n]=!0)}deadline({until:e,duration:n}){if(e!==void 0&&n!==void 0)throw new RangeError("want\
- until or duration, not both");return e!==void 0&&this.name("until","until",Tt(e)),n!==void 0&&this.
+ until or duration, not both");return e!==void 0&&this.name("until","until",Rt(e)),n!==void 0&&this.
 words.push("for",this.body.for=Cn(n)),e!==void 0||n!==void 0}amendment(e){e.of!==void 0&&this.name("\
 of","of",e.of),e.index!==void 0&&this.index(e.index),this.header(e)}part({amount:e,currency:n,postings:r}){
 if(e===void 0&&n===void 0)return r!==void 0&&this.postings(r),r!==void 0;if(e===void 0||n===void 0||
@@ -271,7 +271,7 @@ let n=Fn("Adjust",t,e,[...uo,...Mn,...Gs,"expect"]);n.amendment(e);let r=n.part(
 return n.amendment(e),n.write("POST","/v1/pending/voids")}a(Xs,"voidEntry");function Js(t,e){let n=new Ge(
 "Open",e,[...Fs,"owner","ifNotExists"]);return n.name("","name",t),e.owner!==void 0&&n.name("owner",
 "owner",e.owner),n.settings(e),n.laterFlag("if not exists","if_not_exists",e.ifNotExists,Ye),n.write(
-"POST","/v1/accounts")}a(Js,"openAccount");function Qs(t,e){let n=`SetAccount ${_e(t,"name")}`,r=new Ge(
+"POST","/v1/accounts")}a(Js,"openAccount");function Qs(t,e){let n=`SetAccount ${Ne(t,"name")}`,r=new Ge(
 n,e,[...Fs,"status"]);if(r.choice("status",e.status,jn),e.status==="blocked"&&(r.needs="the status b\
 locked"),r.settings(e),!Object.keys(r.body).length)throw new RangeError("no setting to change");let o=r.
 write("PATCH",`/v1/accounts/${encodeURIComponent(t)}`);return t!=="."&&t!==".."?o:{...o,method:"POST",
@@ -299,7 +299,7 @@ let n=new lo(t,[...e]),r=so.test(n.peek())?n.journal():n.program();if(n.peek())t
 rguments than parameters; none is inside (\u2026) or quotes");return r}a(ti,"bindCommand");function po(t){
 if(Number.isSafeInteger(t))return String(t);let e=typeof t=="object"&&t&&"type"in t&&t.type==="amoun\
 t";return Ee(e?t.value:t)}a(po,"numberText");function Fc(t,e){let n=a(o=>new RegExp(`(^| )(${o.source}\
-)$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?Kt(r):n(/until/)?W(Tt(r)):n(/kind/)?
+)$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?Kt(r):n(/until/)?W(Rt(r)):n(/kind/)?
 ue(r,Hn,`one of ${Hn}`):n(/status/)?ue(r,jn,`one of ${jn}`):n(/floor|ceiling|batch|SetQuota \?/)&&e===
 "none"?e:n(/Price [^ ]+ [^ ]+|Assert \?/)?po(e):n(/Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+/)?ue(r,
 at,"a currency such as USD"):n(/floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?/)?
@@ -309,7 +309,7 @@ t");function Gc(t){return t===null?"none":typeof t=="boolean"?String(t):t instan
 t)}`:t instanceof Date?`@${t.toISOString()}`:typeof t!="string"?po(t):(W(t),`"${t.replace(/["\\\n#]/g,
 e=>qc[e]??`\\${e}`)}"`)}a(Gc,"programText");var ni=[["balanceMin","balance_min",">= (balance","less than",""],["balanceMax","balance_max","<= (b\
 alance","more than",""],["availableMin","available_min",">= (available","less than"," available"]];function Kc(t,e){
-Ne(t,["account","currency","version",...ni.map(([s])=>s)]);let n=_e(t.account,"account"),r=ue(t.currency,
+Pe(t,["account","currency","version",...ni.map(([s])=>s)]);let n=Ne(t.account,"account"),r=ue(t.currency,
 at,"a currency such as USD"),o={json:{account:t.account,currency:r},precondition:"",forms:[]};if("ve\
 rsion"in t){if(!Number.isSafeInteger(t.version)||t.version<0)throw new RangeError(`version is a whol\
 e number from 0, not ${t.version}`);o.json.version=t.version,o.precondition=` expect ${n} ${r} versi\
@@ -317,24 +317,24 @@ on ${t.version}`}for(let[s,i,c,u,d]of ni){if(!(s in t))continue;let f=Ee(t[s]),l
  would have ${u} ${f} ${r}${d}`;o.json[i]=f,o.forms.push(`(require (${c} ${n} "${r}") ${f}) ${W(l)})`)}
 if(o.precondition||o.forms.length)return o;throw new RangeError("want version, balanceMin, balanceMa\
 x or availableMin")}a(Kc,"check");function zc(t){let e=j("juno1/key-state",ie(N(`id	${t}`)),ie(N("fa\
-lse")));return` expect ${W(t)} state "id:${e.slice(0,40)}"`}a(zc,"unusedID");function Pe(t,{expect:e=[]}){
+lse")));return` expect ${W(t)} state "id:${e.slice(0,40)}"`}a(zc,"unusedID");function Ie(t,{expect:e=[]}){
 if(!Array.isArray(e))throw new TypeError("expect is a list of conditions");let n=Array.from(e,(d,f)=>{
 try{return Kc(d,`expect[${f}]`)}catch(l){throw l instanceof Error&&(l.message=`expect[${f}]: ${l.message}`),
 l}});if(!n.length)return t;let r=n.flatMap(d=>d.forms),o=r.length?`; Do ${W(r.join(`
 `))}`:"",s=n.map(d=>d.precondition).join("");s&&"id"in t.body&&(s=zc(String(t.body.id))+s,(t.rules??
-0)<kt&&(t={...t,needs:"an id beside a version",rules:kt}));let i=`Group${s} { ${t.text}${o} }`,c=n.some(
+0)<St&&(t={...t,needs:"an id beside a version",rules:St}));let i=`Group${s} { ${t.text}${o} }`,c=n.some(
 d=>"available_min"in d.json)?"available_min":void 0,u={...t.body,expect:n.map(d=>d.json)};return{...t,
-text:i,body:u,needs:t.needs??c}}a(Pe,"withConditions");var ut=class{static{a(this,"Commands")}post(e,n={}){return this.write(n,()=>Pe(qn(e,n),n))}call(e,...n){
+text:i,body:u,needs:t.needs??c}}a(Ie,"withConditions");var ut=class{static{a(this,"Commands")}post(e,n={}){return this.write(n,()=>Ie(qn(e,n),n))}call(e,...n){
 let r=typeof e=="string"?{text:e}:e;return this.write(r,()=>(ct(r,["text"]),fo(ti(r.text,n))))}command(e,n={}){
 return this.write(n,()=>(ct(n,[]),W(e),fo(Un(e)===3?e.trimStart():e)))}reverse(e,n={}){return this.write(
-n,()=>Pe(Ks(e,n),n))}refund(e,n){return this.write(n,()=>Pe(zs(e,n),n))}tag(e,n,r,o={}){return this.
-write(o,()=>Ws(e,n,r,o))}postPending(e,n){return this.write(n,()=>Pe(Vs(e,n),n))}capture(e,n={}){return this.
-write(n,()=>Pe(Ys(e,n),n))}adjust(e,n){return this.write(n,()=>Pe(Zs(e,n),n))}void(e,n={}){return this.
-write(n,()=>Pe(Xs(e,n),n))}openAccount(e,n={}){return this.write(n,()=>Js(e,n))}setAccount(e,n){return this.
+n,()=>Ie(Ks(e,n),n))}refund(e,n){return this.write(n,()=>Ie(zs(e,n),n))}tag(e,n,r,o={}){return this.
+write(o,()=>Ws(e,n,r,o))}postPending(e,n){return this.write(n,()=>Ie(Vs(e,n),n))}capture(e,n={}){return this.
+write(n,()=>Ie(Ys(e,n),n))}adjust(e,n){return this.write(n,()=>Ie(Zs(e,n),n))}void(e,n={}){return this.
+write(n,()=>Ie(Xs(e,n),n))}openAccount(e,n={}){return this.write(n,()=>Js(e,n))}setAccount(e,n){return this.
 write(n,()=>Qs(e,n))}},Gn=class extends ut{constructor(n){super();this.write=n}write;static{a(this,"\
 ForwardedCommands")}};var ri=11e4,go=1e4,Wc=15<<20,Vc=65e3;function Yc(t,e){try{let{postings:n,...r}=t;if(!n)throw new TypeError(
 "want an object with postings");if("idempotencyKey"in r)throw new TypeError("only the batch has an i\
-dempotencyKey");return Pe(qn(n,r),r)}catch(n){throw n instanceof Error&&(n.message=`entries[${e}]: ${n.
+dempotencyKey");return Ie(qn(n,r),r)}catch(n){throw n instanceof Error&&(n.message=`entries[${e}]: ${n.
 message}`),n}}a(Yc,"entryWrite");var Kn=class{static{a(this,"WriteList")}all=[];size=0;add(e){let n=this.
 size+N(e.text).length;if(this.all.length===ri||n>Wc)throw new RangeError(`a batch holds at most ${ri}\
  entries, 15 MiB of text`);this.all.push(e),this.size=n}},zn=class extends ut{static{a(this,"Batch")}list=new Kn;get length(){
@@ -401,15 +401,15 @@ O=(t[o++]|t[o++]<<8)+32512:O>127&&(O=O-128<<8|t[o++]);var E=t[o++];E&3&&X(0);for
 0,1),t:new Vn(U.buffer,0,1),b:0}}else S==2?(r=Zt(t,o,9-(b&1)),o=r[0],v[b]=r[1]):S==3&&(e.t||X(0),v[b]=
 e.t[b])}var L=e.t=v,I=L[0],C=L[1],G=L[2],q=t[u-1];q||X(0);var P=(u<<3)-8+dt(q)-G.b,R=P>>3,T=0,_=(t[R]|
 t[R+1]<<8)>>(P&7)&(1<<G.b)-1;R=(P-=C.b)>>3;var H=(t[R]|t[R+1]<<8)>>(P&7)&(1<<C.b)-1;R=(P-=I.b)>>3;var D=(t[R]|
-t[R+1]<<8)>>(P&7)&(1<<I.b)-1;for(++O;--O;){var re=G.s[_],ce=G.n[_],he=I.s[D],ge=I.n[D],me=C.s[H],He=C.
+t[R+1]<<8)>>(P&7)&(1<<I.b)-1;for(++O;--O;){var re=G.s[_],ce=G.n[_],he=I.s[D],ge=I.n[D],me=C.s[H],je=C.
 n[H];R=(P-=me)>>3;var ot=1<<me,ye=ot+((t[R]|t[R+1]<<8|t[R+2]<<16|t[R+3]<<24)>>>(P&7)&ot-1);R=(P-=xo[he])>>
 3;var ze=au[he]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(P&7)&(1<<xo[he])-1);R=(P-=wo[re])>>3;var st=iu[re]+((t[R]|
 t[R+1]<<8|t[R+2]<<16)>>(P&7)&(1<<wo[re])-1);if(R=(P-=ce)>>3,_=G.t[_]+((t[R]|t[R+1]<<8)>>(P&7)&(1<<ce)-
-1),R=(P-=ge)>>3,D=I.t[D]+((t[R]|t[R+1]<<8)>>(P&7)&(1<<ge)-1),R=(P-=He)>>3,H=C.t[H]+((t[R]|t[R+1]<<8)>>
-(P&7)&(1<<He)-1),ye>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=ye-=3;else{var vt=ye-(st!=0);vt?(ye=vt==3?e.
-o[0]-1:e.o[vt],vt>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=ye):ye=e.o[0]}for(var b=0;b<st;++b)m[T+b]=
-m[w+b];T+=st,w+=st;var Et=T-ye;if(Et<0){var Ot=-Et,cc=e.e+Et;Ot>ze&&(Ot=ze);for(var b=0;b<Ot;++b)m[T+
-b]=e.w[cc+b];T+=Ot,ze-=Ot,Et=0}for(var b=0;b<ze;++b)m[T+b]=m[Et+b];T+=ze}if(T!=w)for(;w<m.length;)m[T++]=
+1),R=(P-=ge)>>3,D=I.t[D]+((t[R]|t[R+1]<<8)>>(P&7)&(1<<ge)-1),R=(P-=je)>>3,H=C.t[H]+((t[R]|t[R+1]<<8)>>
+(P&7)&(1<<je)-1),ye>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=ye-=3;else{var Et=ye-(st!=0);Et?(ye=Et==3?e.
+o[0]-1:e.o[Et],Et>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=ye):ye=e.o[0]}for(var b=0;b<st;++b)m[T+b]=
+m[w+b];T+=st,w+=st;var Ot=T-ye;if(Ot<0){var At=-Ot,cc=e.e+Ot;At>ze&&(At=ze);for(var b=0;b<At;++b)m[T+
+b]=e.w[cc+b];T+=At,ze-=At,Ot=0}for(var b=0;b<ze;++b)m[T+b]=m[Ot+b];T+=ze}if(T!=w)for(;w<m.length;)m[T++]=
 m[w++];else T=m.length;n?e.y+=T:m=yo(m,0,T)}else if(n){if(e.y+=p,w)for(var b=0;b<p;++b)m[b]=m[w+b]}else
 w&&(m=yo(m,w));return e.b=u,m}X(2)}},"rzb"),ci=a(function(t,e){if(t.length==1)return t[0];for(var n=new Q(
 e),r=0,o=0;r<t.length;++r){var s=t[r];n.set(s,o),o+=s.length}return n},"cct");var di=(function(){function t(e){this.ondata=e,this.c=[],this.l=0,this.z=0}return a(t,"Decompress"),
@@ -423,11 +423,11 @@ l=0),!this.z&&s<(this.z=e[this.s.b]&2?4:3+(e[this.s.b]>>3|e[this.s.b+1]<<5|e[thi
 this.s.w,0,i.length),this.s.w.set(i,this.s.w.length-i.length);else{n&&X(5);var c=e.subarray(this.s.b);
 this.s.b=0,this.c.push(c),this.l+=c.length;return}if(this.s.l){var u=e.subarray(this.s.b);this.s=this.
 s.c*4,this.push(u,n);return}}}else n&&X(5)},t})();var hr={};uc(hr,{CONFIG:()=>Te,TYPES:()=>Ae,chainHash:()=>ee,readAnswer:()=>Do,readBatchHead:()=>Qe,
-readCertificate:()=>Ke,readChange:()=>cn,readCommand:()=>fe,readEntry:()=>Ce,readGenesis:()=>Re,readHeader:()=>mt,
-readKeyChange:()=>un,readMembership:()=>ur,readModeChange:()=>jo,readProof:()=>dr,readResult:()=>fr});var St=5n<<48n,Xt=a(t=>t>St&&t-St<253402300800000n,"isDealTag");function Jt(t,e,n,r){return k(K(258,
+readCertificate:()=>Ke,readChange:()=>cn,readCommand:()=>fe,readEntry:()=>Ue,readGenesis:()=>Re,readHeader:()=>mt,
+readKeyChange:()=>un,readMembership:()=>ur,readModeChange:()=>jo,readProof:()=>dr,readResult:()=>fr});var $t=5n<<48n,Xt=a(t=>t>$t&&t-$t<253402300800000n,"isDealTag");function Jt(t,e,n,r){return k(K(258,
 2),B(t),V(e),V(n),r)}a(Jt,"cosignedBody");function Xn(t,e,n=()=>{}){if(!Array.isArray(t))throw new TypeError(`"${e}" expected array, got type=${typeof t}`);
 for(let r=0;r<t.length;r++)n(t[r],`${e}[${r}]`);return t}a(Xn,"aarray");var de=a((t,e,n)=>ke(t,e,n),
-"abytes"),$t=je;function Ze(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
+"abytes"),Bt=De;function Ze(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
 Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(e==="object"?"expected val\
 id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(Ze,"aobject");var fi=a(
 (t,e)=>Object.prototype.hasOwnProperty.call(t,e),"hasOwn");function Z(t,e){let n=t;if(fi(n,e))return t[e];
@@ -438,22 +438,22 @@ a(Z,"_getOwnOption");function ft(t,e){if(typeof t!="function")throw new TypeErro
 catBytes"),pi=a(t=>We(t),"hexToBytes"),Qt=Sn,vo=a(t=>Ts(t),"randomBytes"),Zn=BigInt(0),hi=BigInt(1),
 du=a(t=>t?`"${t}" `:"","atitle");function ve(t,e=""){if(typeof t!="boolean")throw new TypeError(du(e)+
 "expected boolean, got type="+typeof t);return t}a(ve,"abool");function fu(t){if(typeof t=="bigint"){
-if(!Xe(t))throw new RangeError("positive bigint expected, got "+t)}else $t(t);return t}a(fu,"abignum\
+if(!Xe(t))throw new RangeError("positive bigint expected, got "+t)}else Bt(t);return t}a(fu,"abignum\
 ber");function en(t,e=""){if(typeof t!="number"){let n=e&&`"${e}" `;throw new TypeError(n+"expected \
 number, got type="+typeof t)}if(!Number.isSafeInteger(t)){let n=e&&`"${e}" `;throw new RangeError(n+
 "expected safe integer, got "+t)}}a(en,"asafenumber");function gi(t){if(typeof t!="string")throw new TypeError("hex string expected, got "+typeof t);return t===
-""?Zn:BigInt("0x"+t)}a(gi,"hexToNumber");function Jn(t){return gi(M(t))}a(Jn,"bytesToNumberBE");function Bt(t){
-return gi(M(Je(ke(t)).reverse()))}a(Bt,"bytesToNumberLE");function Eo(t,e){if(je(e),e===0)throw new Error(
+""?Zn:BigInt("0x"+t)}a(gi,"hexToNumber");function Jn(t){return gi(M(t))}a(Jn,"bytesToNumberBE");function _t(t){
+return gi(M(Je(ke(t)).reverse()))}a(_t,"bytesToNumberLE");function Eo(t,e){if(De(e),e===0)throw new Error(
 "zero output length is invalid");t=fu(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
 "number is too large");return We(r.padStart(n,"0"))}a(Eo,"numberToBytesBE");function mi(t,e){return Eo(
 t,e).reverse()}a(mi,"numberToBytesLE");function Je(t){return Uint8Array.from(de(t))}a(Je,"copyBytes");function Xe(t){return typeof t=="bigint"&&Zn<=t}a(Xe,"isPosBig");function Oo(t,e,n){return Xe(t)&&Xe(
 e)&&Xe(n)&&e<=t&&t<n}a(Oo,"inRange");function Ao(t,e,n,r){if(!Oo(e,n,r))throw new RangeError("expect\
 ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(Ao,"aInRange");function To(t){if(t<Zn)throw new Error(
-"expected non-negative bigint, got "+t);return t===Zn?0:t.toString(2).length}a(To,"bitLen");var yi=a(t=>($t(t,"n"),(hi<<BigInt(t))-hi),"bitMask");function Ie(t,e={},n={},r="object"){Ze(t,r),Ze(e,"fields"),Ze(n,"optFields");function o(i,c,u){let d=r===
+"expected non-negative bigint, got "+t);return t===Zn?0:t.toString(2).length}a(To,"bitLen");var yi=a(t=>(Bt(t,"n"),(hi<<BigInt(t))-hi),"bitMask");function Ce(t,e={},n={},r="object"){Ze(t,r),Ze(e,"fields"),Ze(n,"optFields");function o(i,c,u){let d=r===
 "object"?`param "${String(i)}"`:`"${r}.${String(i)}"`,f;if(!u&&c==="function")f=t[i];else try{f=Z(t,
 i)}catch{throw new TypeError(`${d} is invalid: expected own property`)}if(u&&f===void 0)return;let l=typeof f;
 if(l!==c||f===null)throw new TypeError(`${d} is invalid: expected ${c}, got ${l}`)}a(o,"checkField");
-let s=a((i,c)=>Object.entries(i).forEach(([u,d])=>o(u,d,c)),"iter");s(e,!1),s(n,!0)}a(Ie,"validateOb\
+let s=a((i,c)=>Object.entries(i).forEach(([u,d])=>o(u,d,c)),"iter");s(e,!1),s(n,!0)}a(Ce,"validateOb\
 ject");var ae=BigInt(0),J=BigInt(1),ht=BigInt(2),bi=BigInt(3),Ro=BigInt(4),vi=BigInt(5),hu=BigInt(7),Ei=BigInt(
 8),lu=BigInt(9),pu=BigInt(15),Oi=BigInt(16),gu=BigInt("0x10000000000000000");function ne(t,e){if(e<=
 ae)throw new Error("mod: expected positive modulus, got "+e);let n=t%e;return n>=ae?n:e+n}a(ne,"mod");
@@ -486,20 +486,20 @@ throw new Error("Cannot find square root");let A=J<<BigInt(l-m-1),y=f.pow(p,A);l
 g,p),x=f.mul(x,y)}return x},"tonelliSlow")}a(Ti,"tonelliShanks");function xu(t){return So(t,"Fp.sqrt"),
 t%Ro===bi?Ai:t%Ei===vi?yu:t%Oi===lu?wu(t):Ti(t)}a(xu,"FpSqrt");var Ri=a((t,e)=>(ne(t,e)&J)===J,"isNe\
 gativeLE"),bu=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
-"addN","subN","mulN","sqrN"];function _t(t){if(Ze(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
+"addN","subN","mulN","sqrN"];function Nt(t){if(Ze(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
 'param "ORDER" is invalid: expected bigint, got '+typeof t.ORDER);en(t.BYTES,"BYTES"),en(t.BITS,"BIT\
 S");for(let e of bu)ft(t[e],"field."+e);if(t.BYTES<1||t.BITS<1)throw new Error("invalid field: expec\
 ted BYTES/BITS > 0");if(t.ORDER<=J)throw new Error("invalid field: expected ORDER > 1, got "+t.ORDER);
-return t}a(_t,"validateField");function er(t,e,n=!1){_t(t),Xn(e,"nums"),ve(n,"passZero");let r=t,o=new Array(e.length).fill(n?r.ZERO:
+return t}a(Nt,"validateField");function er(t,e,n=!1){Nt(t),Xn(e,"nums"),ve(n,"passZero");let r=t,o=new Array(e.length).fill(n?r.ZERO:
 void 0),s=e.reduce((c,u,d)=>r.is0(u)?c:(o[d]=c,r.mul(c,u)),r.ONE),i=r.inv(s);return e.reduceRight((c,u,d)=>r.
-is0(u)?c:(o[d]=r.mul(c,o[d]),r.mul(c,u)),i),o}a(er,"FpInvertBatch");function tn(t,e){_t(t);let n=t;So(n.ORDER,"FpLegendre");let r=(n.ORDER-J)/ht,o=n.pow(e,r),s=n.eql(o,
+is0(u)?c:(o[d]=r.mul(c,o[d]),r.mul(c,u)),i),o}a(er,"FpInvertBatch");function tn(t,e){Nt(t);let n=t;So(n.ORDER,"FpLegendre");let r=(n.ORDER-J)/ht,o=n.pow(e,r),s=n.eql(o,
 n.ONE),i=n.eql(o,n.ZERO),c=n.eql(o,n.neg(n.ONE));if(!s&&!i&&!c)throw new Error("invalid Legendre sym\
-bol result");return s?1:i?0:-1}a(tn,"FpLegendre");function vu(t,e){if(e!==void 0&&$t(e),t<=ae)throw new Error("invalid n length: expected positive n, \
+bol result");return s?1:i?0:-1}a(tn,"FpLegendre");function vu(t,e){if(e!==void 0&&Bt(e),t<=ae)throw new Error("invalid n length: expected positive n, \
 got "+t);if(e!==void 0&&e<1)throw new Error("invalid n length: expected positive bit length, got "+e);
 let n=To(t);if(e!==void 0&&e<n)throw new Error(`invalid n length: expected nBitLength (${e}) >= bitL\
 en(n) (${n})`);let r=e!==void 0?e:n,o=Math.ceil(r/8);return{nBitLength:r,nByteLength:o}}a(vu,"nLengt\
 h");var xi=new WeakMap,Qn=class{static{a(this,"_Field")}ORDER;BITS;BYTES;isLE;ZERO=ae;ONE=J;_lengths;_mod;constructor(e,n={}){
-if(e<=J)throw new Error("invalid field: expected ORDER > 1, got "+e);let r;this.isLE=!1,Ie(n,{},{BITS:"\
+if(e<=J)throw new Error("invalid field: expected ORDER > 1, got "+e);let r;this.isLE=!1,Ce(n,{},{BITS:"\
 number",sqrt:"function",isLE:"boolean",allowedLengths:"object",modFromBytes:"boolean"});let o=Z(n,"B\
 ITS"),s=Z(n,"sqrt"),i=Z(n,"isLE"),c=Z(n,"allowedLengths"),u=Z(n,"modFromBytes");typeof o=="number"&&
 (r=o),typeof s=="function"&&Object.defineProperty(this,"sqrt",{value:s,enumerable:!0}),typeof i=="bo\
@@ -517,15 +517,15 @@ return this.isLE?mi(e,this.BYTES):Eo(e,this.BYTES)}fromBytes(e,n=!1){de(e),ve(n,
 _lengths:r,BYTES:o,isLE:s,ORDER:i,_mod:c}=this;if(r){if(e.length<1||!r.includes(e.length)||e.length>
 o)throw new Error("Field.fromBytes: expected "+r+" bytes, got "+e.length);let d=new Uint8Array(o);d.
 set(e,s?0:d.length-e.length),e=d}if(e.length!==o)throw new Error("Field.fromBytes: expected "+o+" by\
-tes, got "+e.length);let u=s?Bt(e):Jn(e);if(c&&(u=ne(u,i)),!n&&!this.isValid(u))throw new Error("inv\
+tes, got "+e.length);let u=s?_t(e):Jn(e);if(c&&(u=ne(u,i)),!n&&!this.isValid(u))throw new Error("inv\
 alid field element: outside of range 0..ORDER");return u}invertBatch(e){return er(this,e,!0)}cmov(e,n,r){
 return ve(r,"condition"),r?n:e}};function tr(t,e={}){return Object.freeze(Qn.prototype),new Qn(t,e)}
 a(tr,"Field");var _o=BigInt(0),nn=BigInt(1),Eu=BigInt(4),$o=16,ki=128,Ou=5,Si=2**31;function rn(t){let e=t;if(typeof e!=
 "function")throw new TypeError('"Point" expected constructor, got type='+typeof t);ft(e.fromAffine,"\
 Point.fromAffine"),ft(e.fromBytes,"Point.fromBytes"),ft(e.fromHex,"Point.fromHex"),Ze(e.BASE,"Point.\
-BASE"),Ze(e.ZERO,"Point.ZERO"),_t(e.Fp),_t(e.Fn)}a(rn,"validatePointCons");function Bi(t,e){rn(t),_i(
+BASE"),Ze(e.ZERO,"Point.ZERO"),Nt(e.Fp),Nt(e.Fn)}a(rn,"validatePointCons");function Bi(t,e){rn(t),_i(
 e,t);let n=er(t.Fp,e.map(r=>r.Z));return e.map((r,o)=>t.fromAffine(r.toAffine(n[o])))}a(Bi,"normaliz\
-eZ");function Au(t,e,n=1){if($t(t,"windowSize"),t<n||t>e)throw new RangeError("invalid window size, \
+eZ");function Au(t,e,n=1){if(Bt(t,"windowSize"),t<n||t>e)throw new RangeError("invalid window size, \
 expected ["+n+".."+e+"], got W="+t)}a(Au,"validateW");function Tu(t,e){let n=t*(4*e+128);if(n>Si)throw new RangeError(
 "invalid window size: table would need ~"+Math.ceil(n/2**20)+" MiB, max "+Si/2**20+" MiB")}a(Tu,"val\
 idateTableBytes");function Ru(t,e){if(t!==void 0){ft(t,"randomBytes");try{let n=t(e);if(!Qt(n)||n.length!==
@@ -570,20 +570,20 @@ BYTES),Ni.set(e,n),this.wnafPrecomputes.delete(e)}hasWindowSize(e){return Bo(e)!
 if(rn(t),_i(e,t),ve(r,"allowOversized"),ku(n,t.Fn,r?t.Fn.ORDER**Eu:void 0),e.length!==n.length)throw new Error(
 "arrays of points and scalars must have equal length");let o=e.map(i=>Su(i,4)),s=n.map(i=>$u(i,4));return _u(
 t.ZERO,o,s)}a(Nu,"mulAddUnsafe");function $i(t,e,n){if(e){if(e.ORDER!==t)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
-= n");return _t(e),e}else return tr(t,{isLE:n})}a($i,"createField");function Pi(t,e,n={},r){if(t!=="\
+= n");return Nt(e),e}else return tr(t,{isLE:n})}a($i,"createField");function Pi(t,e,n={},r){if(t!=="\
 weierstrass"&&t!=="edwards")throw new Error('expected curve type "weierstrass" or "edwards"');if(r===
 void 0&&(r=t==="edwards"),!e||typeof e!="object")throw new Error(`expected valid ${t} CURVE object`);
-Ie(n);let o=t==="weierstrass"?"b":"d",s={};for(let u of["p","n","h","Gx","Gy","a",o]){let d=Z(e,u);d!==
+Ce(n);let o=t==="weierstrass"?"b":"d",s={};for(let u of["p","n","h","Gx","Gy","a",o]){let d=Z(e,u);d!==
 void 0&&(s[u]=d)}for(let u of["p","n","h"]){let d=s[u];if(!(Xe(d)&&d!==_o))throw new Error(`CURVE.${u}\
  must be positive bigint`)}let i=$i(s.p,Z(n,"Fp"),r),c=$i(s.n,Z(n,"Fn"),r);for(let u of["Gx","Gy","a",
 o])if(!i.isValid(s[u]))throw new Error(`CURVE.${u} must be valid field element of CURVE.Fp`);return e=
 Object.freeze({...e,...s}),{CURVE:e,Fp:i,Fn:c}}a(Pi,"createCurveFields");function Ii(t,e){return a(function(r){
 let o=t(r);return{secretKey:o,publicKey:e(o)}},"keygen")}a(Ii,"createKeygen");var rr=BigInt(0),on=BigInt(1),or=BigInt(2),Pu=BigInt(4),Ci=BigInt(8);function Iu(t,e,n,r){let o=t.sqr(
 n),s=t.sqr(r),i=t.add(t.mul(e.a,o),s),c=t.add(t.ONE,t.mul(e.d,t.mul(o,s)));return t.eql(i,c)}a(Iu,"i\
-sEdValidXY");function Ui(t,e={}){Ie(e,{},{FpFnLE:"boolean"},"extraOpts");let n=e,r=Pi("edwards",t,n,
+sEdValidXY");function Ui(t,e={}){Ce(e,{},{FpFnLE:"boolean"},"extraOpts");let n=e,r=Pi("edwards",t,n,
 Z(n,"FpFnLE")),{Fp:o,Fn:s}=r,i=r.CURVE,{h:c}=i;if(tn(o,i.a)!==1)throw new Error("edwards: CURVE.a mu\
 st be a square in Fp for complete addition formulas");if(tn(o,i.d)!==-1)throw new Error("edwards: CU\
-RVE.d must be a non-square in Fp for complete addition formulas");Ie(n,{},{uvRatio:"function",randomBytes:"\
+RVE.d must be a non-square in Fp for complete addition formulas");Ce(n,{},{uvRatio:"function",randomBytes:"\
 function"});let u=Z(n,"randomBytes")??vo,d=Z(n,"uvRatio"),f=or<<BigInt(o.BYTES*8)-on;if(!o.isLE)throw new RangeError(
 "edwards: Fp must be little-endian");if(o.ORDER>=f>>on)throw new RangeError("edwards: Fp needs a spa\
 re top bit for the sign of x, use wider Fp");function l(O){if(!o.isOdd)throw new Error("Field does n\
@@ -597,7 +597,7 @@ ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(E,v,b,S){this.X=x("x",E)
 Z=x("z",b,!0),this.T=x("t",S),Object.freeze(this)}static CURVE(){return i}static fromAffine(E){if(E instanceof
 w)throw new Error("extended point not allowed");let{x:v,y:b}=E||{};return x("x",v),x("y",b),new w(v,
 b,o.ONE,o.mul(v,b))}static fromBytes(E,v=!1){let b=o.BYTES,{a:S,d:U}=i;E=Je(de(E,b,"point")),ve(v,"z\
-ip215");let L=Je(E),I=E[b-1];L[b-1]=I&-129;let C=Bt(L),G=v?f:o.ORDER;Ao("point.y",C,rr,G);let q=o.sqr(
+ip215");let L=Je(E),I=E[b-1];L[b-1]=I&-129;let C=_t(L),G=v?f:o.ORDER;Ao("point.y",C,rr,G);let q=o.sqr(
 C),P=o.sub(q,o.ONE),R=o.sub(o.mulN(U,q),S),{isValid:T,value:_}=p(P,R);if(!T)throw new RangeError("ba\
 d point: invalid y coordinate");let H=l(_),D=(I&128)!==0;if(!v&&o.is0(_)&&D)throw new RangeError("ba\
 d point: x=0 and x_0=1");return D!==H&&(_=o.neg(_)),w.fromAffine({x:_,y:v?o.create(C):C})}static fromHex(E,v=!1){
@@ -614,7 +614,7 @@ v),G=o.sub(o.subN(o.sqr(C),S),U),q=o.addN(I,U),P=o.subN(q,L),R=o.subN(I,U),T=o.m
 H=o.mul(G,R),D=o.mul(P,q);return new w(T,_,D,H)}add(E){m(E);let{d:v}=i,{X:b,Y:S,Z:U,T:L}=this,{X:I,Y:C,
 Z:G,T:q}=E,P=o.mul(b,I),R=o.mul(S,C),T=o.mul(o.mulN(L,v),q),_=o.mul(U,G),H=o.sub(o.subN(o.mulN(o.addN(
 b,S),o.addN(I,C)),P),R),D=o.subN(_,T),re=o.addN(_,T),ce=o.sub(R,g(P)),he=o.mul(H,D),ge=o.mul(re,ce),
-me=o.mul(H,ce),He=o.mul(D,re);return new w(he,ge,He,me)}subtract(E){return m(E),this.add(E.negate())}multiply(E){
+me=o.mul(H,ce),je=o.mul(D,re);return new w(he,ge,je,me)}subtract(E){return m(E),this.add(E.negate())}multiply(E){
 if(!s.isValidNot0(E))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:v,f:b}=y.
 mulSecret(this,E,c,A);return A([v,b])[0]}multiplyUnsafe(E){if(!s.isValid(E))throw new RangeError("in\
 valid scalar: expected 0 <= sc < curve.n");return E===rr?w.ZERO:this.is0()||E===on?this:y.mulUnsafe(
@@ -627,29 +627,29 @@ double().double():c===Ci?this.double().double().double():this.multiplyUnsafe(c)}
 toAffine(),b=o.toBytes(v);return b[b.length-1]|=l(E)?128:0,b}toHex(){return li(this.toBytes())}toString(){
 return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let A=a(O=>Bi(w,O),"normalize"),y=new nr(w,u);return y.
 bits>=6&&w.BASE.precompute(6),Object.freeze(w.prototype),Object.freeze(w),w}a(Ui,"edwards");function Mi(t,e,n={}){if(rn(t),typeof e!="function")throw new Error('"hash" function param is requir\
-ed');let r=e,o=n;Ie(o,{},{adjustScalarBytes:"function",randomBytes:"function",domain:"function",prehash:"\
+ed');let r=e,o=n;Ce(o,{},{adjustScalarBytes:"function",randomBytes:"function",domain:"function",prehash:"\
 function",zip215:"boolean",mapToCurve:"function",toMontgomery:"function",toMontgomerySecret:"functio\
 n"});let s=Z(o,"prehash"),{BASE:i,Fp:c,Fn:u}=t;if(!u.isLE)throw new RangeError("eddsa: Fn must be li\
 ttle-endian");let d=r.outputLen,f=2*c.BYTES;if(d!==void 0&&(en(d,"hash.outputLen"),d!==f))throw new Error(
 `hash.outputLen must be ${f}, got ${d}`);let l=Z(o,"randomBytes")??vo,p=Z(o,"toMontgomery"),g=Z(o,"t\
 oMontgomerySecret"),x=Z(o,"adjustScalarBytes"),m=x===void 0?T=>T:x,w=Z(o,"domain"),A=w===void 0?(T,_,H)=>{
 if(ve(H,"phflag"),_.length||H)throw new Error("Contexts/pre-hash are not supported");return T}:w;function y(T){
-return u.create(Bt(T))}a(y,"modN_LE");function O(T){let _=C.secretKey;de(T,C.secretKey,"secretKey");
+return u.create(_t(T))}a(y,"modN_LE");function O(T){let _=C.secretKey;de(T,C.secretKey,"secretKey");
 let H=de(r(T),2*_,"hashedSecretKey"),D=m(H.slice(0,_)),re=H.slice(_,2*_),ce=y(D);return{head:D,prefix:re,
 scalar:ce}}a(O,"getPrivateScalar");function E(T){let{head:_,prefix:H,scalar:D}=O(T),re=i.multiply(D),
 ce=re.toBytes();return{head:_,prefix:H,scalar:D,point:re,pointBytes:ce}}a(E,"getExtendedPublicKey");
 function v(T){return E(T).pointBytes}a(v,"getPublicKey");function b(T=Uint8Array.of(),..._){let H=bo(
-..._);return y(r(A(H,de(T,void 0,"context"),!!s)))}a(b,"hashDomainToScalar");function S(T,_,H={}){Ie(
+..._);return y(r(A(H,de(T,void 0,"context"),!!s)))}a(b,"hashDomainToScalar");function S(T,_,H={}){Ce(
 H,{},{},"options"),T=Je(de(T,void 0,"message"));let D=Z(H,"context");D!==void 0&&(D=Je(de(D,void 0,"\
 context"))),s&&(T=s(T));let{prefix:re,scalar:ce,pointBytes:he}=E(_),ge=b(D,re,T),me=i.multiply(ge).toBytes(),
-He=b(D,me,he,T),ot=u.create(ge+He*ce);if(!u.isValid(ot))throw new Error("sign failed: invalid s");let ye=bo(
+je=b(D,me,he,T),ot=u.create(ge+je*ce);if(!u.isValid(ot))throw new Error("sign failed: invalid s");let ye=bo(
 me,u.toBytes(ot));return de(ye,C.signature,"result")}a(S,"sign");let U={zip215:Z(o,"zip215")};function L(T,_,H,D=U){
-Ie(D);let re=Z(D,"context"),ce=Z(D,"zip215"),he=ce===void 0?!!U.zip215:ce,ge=C.signature;T=Je(de(T,ge,
+Ce(D);let re=Z(D,"context"),ce=Z(D,"zip215"),he=ce===void 0?!!U.zip215:ce,ge=C.signature;T=Je(de(T,ge,
 "signature")),_=de(_,void 0,"message"),H=Je(de(H,C.publicKey,"publicKey")),he!==void 0&&ve(he,"zip21\
 5"),A(Uint8Array.of(),re===void 0?Uint8Array.of():de(re,void 0,"context"),!!s),s&&(_=s(_));let me=ge/
-2,He=T.subarray(0,me),ot=Bt(T.subarray(me,ge)),ye,ze,st;try{ye=t.fromBytes(H,he),ze=t.fromBytes(He,he),
-st=i.multiplyUnsafe(ot)}catch{return!1}if(!he&&ye.isSmallOrder())return!1;let vt=b(re,He,H,_);return ze.
-add(ye.multiplyUnsafe(vt)).subtract(st).clearCofactor().is0()}a(L,"verify");let I=c.BYTES,C={secretKey:I,
+2,je=T.subarray(0,me),ot=_t(T.subarray(me,ge)),ye,ze,st;try{ye=t.fromBytes(H,he),ze=t.fromBytes(je,he),
+st=i.multiplyUnsafe(ot)}catch{return!1}if(!he&&ye.isSmallOrder())return!1;let Et=b(re,je,H,_);return ze.
+add(ye.multiplyUnsafe(Et)).subtract(st).clearCofactor().is0()}a(L,"verify");let I=c.BYTES,C={secretKey:I,
 publicKey:I,signature:2*I,seed:I};function G(T){return T=T===void 0?l(C.seed):T,de(T,C.seed,"seed")}
 a(G,"randomSecretKey");function q(T){return Qt(T)&&T.length===C.secretKey}a(q,"isValidSecretKey");function P(T,_){
 _!==void 0&&ve(_,"zip215");try{return!!t.fromBytes(T,_===void 0?U.zip215:_)}catch{return!1}}a(P,"isV\
@@ -673,13 +673,13 @@ a(ju,"uvRatio");var Io=Ui(Mu,{uvRatio:ju}),Di=Io.Fp;function Du(t){let{y:e}=t;re
 No+e,No-e))}a(Du,"toMontgomery");function Lu(t){let e=Io.Fp.BYTES;return ke(t,e),Li(to(t.subarray(0,
 e))).slice(0,e)}a(Lu,"toMontgomerySecret");function qu(t){return Mi(Io,to,Object.assign({adjustScalarBytes:Li,toMontgomery:Du,toMontgomerySecret:Lu,
 zip215:!0},t))}a(qu,"ed");var sn=qu({});var lt=globalThis.process?.versions?.node?await import("node:crypto"):void 0,Uo=a(t=>lt?.randomBytes(
-t)??crypto.getRandomValues(new Uint8Array(t)),"randomBytes");function Nt(t,e,n){if(lt){let o={kty:"O\
+t)??crypto.getRandomValues(new Uint8Array(t)),"randomBytes");function Pt(t,e,n){if(lt){let o={kty:"O\
 KP",crv:"Ed25519",x:Buffer.from(t,"hex").toString("base64url")};try{let s=lt.createPublicKey({key:o,
 format:"jwk"});if(lt.verify(null,e,s,n))return!0}catch{}}return sn.verify(n,e,B(t,32),{zip215:!0})}a(
-Nt,"goodSignature");function we(t){let e=!1;try{e=!sn.Point.fromHex(t,!1).isSmallOrder()}catch{}h(e,
+Pt,"goodSignature");function we(t){let e=!1;try{e=!sn.Point.fromHex(t,!1).isSmallOrder()}catch{}h(e,
 `${t} is no public key, or a weak one`)}a(we,"checkKey");var Y=a(t=>j("",t).slice(0,16),"keyID"),sr="\
 0".repeat(16),te=1,pt=2,qi=3,Fi=7,ir=9,Gi=10,an=11,ar=15;function cr(t,e,n){return k(N("juno1"),K(t,
-1),B(e),n)}a(cr,"toBeSigned");function xe(t,e,n,r,o,s){let i=Nt(t,cr(e,n,r),o);h(i,`the signature of\
+1),B(e),n)}a(cr,"toBeSigned");function xe(t,e,n,r,o,s){let i=Pt(t,cr(e,n,r),o);h(i,`the signature of\
  ${s} is not one of key ${Y(t)}`)}a(xe,"checkSignature");function Mo(t){let e="this client reads pla\
 in key files only";h(!t.includes("BEGIN OPENSSH PRIVATE KEY"),`this is an encrypted or OpenSSH key; ${e}\
 : see juno key decrypt`),h(!t.includes("signer ssh-agent"),`this file names a key in an SSH agent; ${e}`);
@@ -690,9 +690,9 @@ function gt(t,e,n,r){let o=cr(e,n,r);if(!lt)return sn.sign(o,t.secret);if(!Co.ha
 from(Fu+M(t.secret),"hex");Co.set(t.secret,lt.createPrivateKey({key:s,format:"der",type:"pkcs8"}))}return new Uint8Array(
 lt.sign(null,o,Co.get(t.secret)))}a(gt,"sign");var Ae=["","term-start","command","batch","config","key","mode","noop"],Te=4;function mt(t){let[e,n,
 r]=[t.u64(),t.u64(Dt),t.version(1,2,3,4,5,6,7)];return{term:e,time:n,type:r,payloadHash:t.hex(32)}}a(
-mt,"readHeader");function Ce(t){let[e,n,r]=[t.u64(),t.u64(),t.u64(Dt)],[o,s]=[t.version(1,2,3,4,5,6,
+mt,"readHeader");function Ue(t){let[e,n,r]=[t.u64(),t.u64(),t.u64(Dt)],[o,s]=[t.version(1,2,3,4,5,6,
 7),t.sized(524288)];return h(e,"entry 0"),{index:e,term:n,time:r,type:o,payload:s,payloadHash:j("",s)}}
-a(Ce,"readEntry");function ee(t,e,n){let r=k(K(e,8),K(n.term,8),K(n.time,8),K(n.type,1));return j("j\
+a(Ue,"readEntry");function ee(t,e,n){let r=k(K(e,8),K(n.term,8),K(n.time,8),K(n.type,1));return j("j\
 uno1/entry",t,r,n.payloadHash)}a(ee,"chainHash");function ur(t){let e=t.at;t.version(1);let n=t.u32(),
 r=a(y=>({node:y.u32(),address:y.line(),key:y.hex(32)}),"member"),[o,s]=[t.list(100,r),t.list(1e3,r)],
 i=t.list(100,y=>({name:y.name(),key:y.hex(32)})),[c,u]=[Number(t.uvarint(100n)),t.u32()];h(t.uvarint(),
@@ -716,8 +716,8 @@ Number(E>>32n)+1===A&&v.epoch===A,"a recovery of another epoch"),w=b.hash;return
 clients:c,upgraded:f,rules:l,protects:p,origin:x,recoveries:m}}a(Re,"readGenesis");function Ki(t){let e=t.
 list(1e4,n=>({name:n.name(),role:n.byte(1,2),key:n.hex(32)}));h(new Set(e.map(n=>n.name)).size===e.length,
 "a client twice");for(let{key:n}of e)we(n);return e}a(Ki,"readClients");function Gu(t){let e=a(y=>({
-before:y.hex(32),entry:Ce(y),certificate:Ho(y)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(Dt),
-t.sized(524288)],i=t.byte(0,1)?Ho(t):void 0,[c,u]=[Pt(t,100),Pt(t,100)],d=$(s,y=>{let O=y.version(2,
+before:y.hex(32),entry:Ue(y),certificate:Ho(y)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(Dt),
+t.sized(524288)],i=t.byte(0,1)?Ho(t):void 0,[c,u]=[It(t,100),It(t,100)],d=$(s,y=>{let O=y.version(2,
 3)===3,[E,v]=[y.hex(32),ur(y)],[b,S]=[y.hex(32),y.position()],U=O?y.byte(...Array.from({length:15},(G,q)=>q+
 1)):0,[L,I,C]=[!!(U&1),!!(U&4),!!(U&8)];return C&&Ki(y),{previous:E,next:v,predecessor:b,head:S,halted:L,
 rewound:I,sandbox:C}}),{head:f,next:l}=d;h(f.index<2n**63n-1n,"a recovery after too many entries");for(let y of l.
@@ -733,12 +733,12 @@ return h(!e.prepare,"no commit certificate"),e}a(dr,"readProof");function Ho(t){
 1);let[n,r]=[t.byte(1,2)===1,t.byte(0,1)],[o,s,i]=[t.u64(),t.position(),t.list(100,Ku)];if(!r)return{
 term:o,at:s,votes:i,headers:[],prepare:n,bytes:t.since(e)};let[c,u]=[t.hex(32),mt(t)],d=[u,...t.list(
 65536,mt)];return{term:o,at:s,votes:i,before:c,first:u,headers:d,prepare:n,bytes:t.since(e)}}a(Ho,"r\
-eadAny");function Pt(t,e=1200){let n=t.list(e,r=>({id:r.hex(8),signature:r.bytes(64)}));return h(In(
-n.map(r=>r.id)),"approvals that are not in order"),n}a(Pt,"readApprovals");function cn(t){t.version(
-1);let[e,n]=[t.hex(32),ur(t)],r=t.since(0);return{previous:e,next:n,body:r,possessed:Pt(t),approvals:Pt(
+eadAny");function It(t,e=1200){let n=t.list(e,r=>({id:r.hex(8),signature:r.bytes(64)}));return h(In(
+n.map(r=>r.id)),"approvals that are not in order"),n}a(It,"readApprovals");function cn(t){t.version(
+1);let[e,n]=[t.hex(32),ur(t)],r=t.since(0);return{previous:e,next:n,body:r,possessed:It(t),approvals:It(
 t)}}a(cn,"readChange");function jo(t){let e=t.version(1,2,3,4),[n,r]=[e===2,e===4],o=n?t.version(3,4,
 5,6):0,[s,i]=[!n&&!r&&t.byte(0,1)===1,t.uvarint()],[c,u]=e===3?[!1,s]:[s,void 0];t.text(1024);let d=t.
-since(0);return{upgrade:n,rules:o,halted:c,holds:r,protects:u,nonce:i,body:d,approvals:Pt(t,100)}}a(
+since(0);return{upgrade:n,rules:o,halted:c,holds:r,protects:u,nonce:i,body:d,approvals:It(t,100)}}a(
 jo,"readModeChange");function fe(t){t.version(1);let[e,n,r,o]=[t.byte(0,1,2),t.hex(8),t.uvarint(),t.
 uvarint()],[s,i,c]=[t.at,t.bytes(1)[0],t.text(65536)],u=e===2?t.uvarint():0n,d=e===2?t.list(63,y=>y.
 hex(8)):[];h(e!==2||u||d.length,"a long form without a reason"),h(In(d)&&!d.includes(n),"cosigners t\
@@ -751,7 +751,7 @@ s,i]=[t.hex(32),t.since(0)];return{kind:pt,atomic:e,key:n,first:r,count:o,root:s
 bytes(64)}}a(Qe,"readBatchHead");function un(t){let e=t.version(1,2),[n,r,o]=[t.byte(1,3,e===1?2:4),
 t.hex(8),t.uvarint()],s=t.at,[i,c,u]=[t.name(),t.byte(1,2),t.hex(32)],d=k(N("juno1/request"),t.since(
 s),K(0,1)),f=t.hex(8),l=k(N("juno1/key-approval"),K(n,1),t.since(s)),p=t.since(0),g=t.bytes(64),x=e===
-2?Pt(t,100):[];h(o,"request 0"),h(/[^0]/.test(u)===(n!==3),"with or without a new key"),h(g.some(Boolean)===
+2?It(t,100):[];h(o,"request 0"),h(/[^0]/.test(u)===(n!==3),"with or without a new key"),h(g.some(Boolean)===
 (n!==3),"with or without a proof of possession"),h(f!==sr==(n!==1),"with or without a key that ends");
 let m=t.since(0);return{kind:Gi,key:r,request:o,...{action:n,client:i,role:c,fresh:u,ends:f,unsigned:p,
 possessed:g},...{version:e,requested:d,approved:l,approvals:x},body:m,signature:t.bytes(64)}}a(un,"r\
@@ -797,8 +797,8 @@ e members are not proven`),h(n.index>o.begin.index,`an entry of epoch ${r} befor
 n.index<s.begin.index||le(n,s.begin);return h(i,`an entry of epoch ${r} after it ended`),o}a(tt,"inF\
 orce");function mr(t,e,n,r){let[o,s]=[t,0];for(;n>1n;e/=2n,n=(n+1n)/2n){if((e^1n)>=n)continue;let i=r[s++];
 h(i!==void 0,"a path that is too short"),o=e%2n===0n?j("",o,i):j("",i,o)}return h(s===r.length,"a \
-path that is too long"),o}a(mr,"merkleRoot");function Ue(t){let e=146097n*86400000n,n=new Date(Number(t%e)).toISOString();return(BigInt(n.slice(0,
-4))+400n*(t/e)).toString().padStart(4,"0")+n.slice(4)}a(Ue,"timeText");var yt=a(t=>`${t>>32n}.${t&0xffffffffn}`,
+path that is too long"),o}a(mr,"merkleRoot");function Me(t){let e=146097n*86400000n,n=new Date(Number(t%e)).toISOString();return(BigInt(n.slice(0,
+4))+400n*(t/e)).toString().padStart(4,"0")+n.slice(4)}a(Me,"timeText");var yt=a(t=>`${t>>32n}.${t&0xffffffffn}`,
 "termText");function qo(t){if(t.threshold)return t;let e=new Map([...t.voters.values()].map(n=>[Y(n),n]));return{
 ...t,admins:e,threshold:e.size}}a(qo,"adminsOrVoters");function hn(t,e){return t.recoveries.find(r=>be(
 e)<=be(r.term))?.predecessor??t.ledger}a(hn,"idOf");function wt(t,e=[]){let n=[zi(t)],r=a(s=>ee(s.before,
@@ -823,7 +823,7 @@ n=>n.recovery?.sandbox).at(-1)?.recovery;return e?[`proven: ledger ${e.at.hash} 
 anybody can make: a copy for tests of ledger ${e.predecessor} up to entry ${e.head.index}, and not i\
 ts successor`]:[]}a(Wu,"sandboxSentences");function yr(t){let e=Wi(t).map(r=>`proven: ledger ${r.at.
 hash} continues ledger ${r.predecessor} after entry ${r.head.index}/${r.head.hash}, by a recovery da\
-ted ${Ue(r.time)} that `+(r.names.length?`these administrators of epoch ${be(r.term)} approved: ${Se(
+ted ${Me(r.time)} that `+(r.names.length?`these administrators of epoch ${be(r.term)} approved: ${Se(
 r.names.join(", "))}`:"every voter approved")+(r.rewound?"; a point-in-time restore left any later e\
 ntries behind":""));return e.length&&e.push("not proven: that a recovery lost no entries, or that no\
  other ledger continues the same one"),[...Wu(t),...e]}a(yr,"recoverySentences");function wr(t,e,n){
@@ -839,7 +839,7 @@ t proves entry ${t.index} of ledger ${t.ledger}, and ledger ${e.at.hash} does no
 continues after entry ${e.head.index}/${e.head.hash}`),h(t.index<=e.committed||!n&&t.committedIn<=e.
 term,`the genesis does not show whether the entry is inherited: the entries after ${e.committed} wer\
 e only prepared when ledger ${t.ledger} was recovered; verify the successor's directory or export wi\
-th --known ${t.index}/${t.chain[0]}`))}a(Vu,"checkInherited");function Yu(t,e){let n=new TextDecoder().decode(t.subarray(0,16));At(n.split(`
+th --known ${t.index}/${t.chain[0]}`))}a(Vu,"checkInherited");function Yu(t,e){let n=new TextDecoder().decode(t.subarray(0,16));Tt(n.split(`
 `)[0],"juno carrier",3);let r=/^juno carrier ([123])\n\0$/.exec(n);h(r,"this is no export");let o=Ju(
 Xu(t.subarray(16)),r[1]!=="1",e),{ledger:s,tip:i}=o;o.settle(!0),h(le(o.proven,i),`nothing proves th\
 e entries behind ${o.proven.index}`);let c=[`proven: entries 1 to ${i.index} are in ledger ${s}, and\
@@ -857,8 +857,8 @@ br){let p=$(d.data,Re);h((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`)
 if(h(s,"an export without a genesis"),u===Ko){let[p,g,x]=[d.u64(),d.u64(),d.hex(32)],m=!p&&g===s.tip.
 index&&d.at===d.data.length;return h(m&&x===j("",t.subarray(0,c)),"an export that was changed"),h(r.
 at===t.length,"something behind the end"),s}if(u===Vi)s.end($(d.data,Qu));else if(u===Go)s.record(d,
-e);else for(;d.at<d.data.length;)s.append(Ce(d))}}a(Ju,"readFrames");function Qu(t){let[e,n]=[t.hex(
-32),Ce(t)];return{before:e,entry:n,certificate:Ke(t)}}a(Qu,"readEnd");var zo=2,Yi=4096n,Wo=class{constructor(e){
+e);else for(;d.at<d.data.length;)s.append(Ue(d))}}a(Ju,"readFrames");function Qu(t){let[e,n]=[t.hex(
+32),Ue(t)];return{before:e,entry:n,certificate:Ke(t)}}a(Qu,"readEnd");var zo=2,Yi=4096n,Wo=class{constructor(e){
 this.genesis=e;this.ledger=e.ledger,this.signing=e.origin,this.epochs=wt(e),this.tip=this.proven={index:0n,
 hash:e.origin},this.hashes=[e.origin],this.members=e.membership,this.upgraded=e.upgraded,this.rules=
 e.rules,this.protection={on:e.protects,nonce:0n};for(let{name:n,role:r,key:o}of e.clients)this.keys.
@@ -927,7 +927,7 @@ return{account:t,side:"credit",amount:e,currency:n}}a(nd,"credit");function Zi(t
 "string"?"debit":"credit";return{account:t.account,side:e,amount:t[e],currency:t.currency}}a(Zi,"pos\
 tingOf");function Vo(t){return t?{life:t.map(e=>({...e,postings:e.postings.map(Zi)}))}:{}}a(Vo,"life\
 Of");function Xi({life:t,...e}){return{...e,tags:e.tags??{},postings:e.postings.map(Zi),...Vo(t)}}a(
-Xi,"postedEntry");var Yo=class{static{a(this,"Health")}answeredAt=-1/0;probedAt=-1/0;downAt=-1/0;cancellations=0;countedAt=-1/0;answered(){
+Xi,"postedEntry");var Yo=class{static{a(this,"Health")}answeredAt=-1/0;probedAt=-1/0;downAt=-1/0;unfitAt=-1/0;cancellations=0;countedAt=-1/0;answered(){
 this.answeredAt=performance.now(),this.cancellations=0}},vr=class{static{a(this,"Addresses")}urls;current;identities=new Map;healths;ledger;signer;constructor(e){
 if(this.urls=Array.isArray(e)?[...new Set(e)]:[e],!this.urls.length||this.urls.some(n=>n==null))throw new TypeError(
 "want the URL of a gateway, or a list of them");this.current=this.urls[0],this.healths=new Map(this.
@@ -937,8 +937,8 @@ delete(e),this.current===e&&(this.current=this.urls[(this.urls.indexOf(e)+1)%thi
 let o=n.get("Juno-Ledger")??"";if(this.ledger??=o,o!==this.ledger)throw new oe(`${e} serves another \
 ledger, ${o}`);if(!r)return;let s=n.get("Juno-Signer")??`the unnamed signer of ${e}`;if(this.signer??=
 s,s!==this.signer)throw new oe(`${e} could pay again: it signs as ${s}, not as ${this.signer}`)}};var rd=8,od=864e5,Zo=6e4;function ea(t){if(t===null)return 0;let e=/^\d+$/.test(t)?Number(t)*1e3:Date.
-parse(t)-Date.now();return e>0?e:0}a(ea,"retryAfterOf");var It=a(t=>t instanceof F&&t.status===429,"\
-isOverload");function Ct(t){return It(t)?t.retryAfter:t instanceof Error?Ct(t.cause):0}a(Ct,"request\
+parse(t)-Date.now();return e>0?e:0}a(ea,"retryAfterOf");var bt=a(t=>t instanceof F&&t.status===429,"\
+isOverload");function Ct(t){return bt(t)?t.retryAfter:t instanceof Error?Ct(t.cause):0}a(Ct,"request\
 edPause");var Ji=a(()=>new DOMException("the call has timed out","TimeoutError"),"timedOut"),Qi=new WeakMap;
 function sd(t){let e=Qi.get(t);if(e)return e;let n=new Set;return t.addEventListener("abort",()=>n.forEach(
 r=>r())),Qi.set(t,n),n}a(sd,"waitersOf");var xt=class t{constructor(e,n,r=1/0){this.timeout=e;this.signal=
@@ -957,21 +957,25 @@ left/2;let[o,s]=[n(e,this.controller.signal),r.timeout];this.result=r.wait(o,s??
 abort()),this.ended=this.result.then(()=>({attempt:this}),i=>({attempt:this,error:i}))}url;static{a(
 this,"Attempt")}began=performance.now();controller=new AbortController;patience;result;ended},Or=class{constructor(e,n,r){
 this.addresses=e;this.isFit=n;this.limit=r}addresses;isFit;limit;static{a(this,"Failover")}async send(e,n){
-let{addresses:r,limit:o}=this;o.check();let s=new ln(r.current,e,o);if(r.urls.length===1)return s.result;
-let{attempt:i,error:c,repeated:u}=await this.race(s,e);if(r.health(i.url).answered(),i!==s&&r.failed(
-s.url),u&&(r.current=i.url),u&&n&&c instanceof F){let d=`${i.url} refuses a write that another may e\
-xecute`;throw new oe(d,{cause:c})}return i.result}async race(e,n){let{addresses:r,limit:o}=this,s=r.
-after(e.url).map(u=>({url:u,freeAt:0})),[i,c]=[[e],!1];try{for(;;){let u=Math.max(...i.map(m=>this.trust(
-m.url,m.patience,m.began))),d=s.findIndex(({freeAt:m})=>m<=performance.now());!u&&i.includes(e)&&d>=
-0&&(o.check(),i.push(new ln(s.splice(d,1)[0].url,n,o)),c=!0);let f=Promise.race(i.map(m=>m.ended)),l=await na(
-f,Math.min(u||1/0,Er));if(!l)continue;let{attempt:p,error:g}=l;if(i=i.filter(m=>m!==p),"error"in l&&
-o.signal?.throwIfAborted(),!Fe(g))return{attempt:p,error:g,repeated:c};if(!i.length)throw g;It(g)||r.
-failed(p.url);let x=Math.max(Ct(g),Er);s.push({url:p.url,freeAt:performance.now()+x})}}catch(u){throw Fe(
-u)?It(u)||r.failed(e.url):this.countCancellation(e.url,e.began),u}finally{for(let u of i)u.controller.
-abort()}}async readFeed(e,n){let r=this.limit.wait(n,ra);if(this.addresses.urls.length===1)return r;
-let o=performance.now();do{let s=await na(r,Er);if(s)return s}while(this.trust(e,id,o));throw this.addresses.
-failed(e),new oe(`the feed of ${e} is silent`)}trust(e,n,r){let o=performance.now()-r;return o>=Er&&
-this.probe(e),this.addresses.health(e).downAt>r?0:Math.max(n-o,0)}countCancellation(e,n){let r=this.
+let{attempt:r,error:o,repeated:s}=await this.answer(e);if(s&&n&&o instanceof F){let i=`${r.url} refu\
+ses a write that another may execute`;throw new oe(i,{cause:o})}return r.result}async read(e){let{addresses:n,
+limit:r}=this,o=performance.now(),s;for(let i=n.urls.length;i>0;i--){let c;try{({attempt:c}=await this.
+answer(e))}catch(u){if(r.signal?.throwIfAborted(),!s||!_e(u)||bt(u))throw u;continue}if(n.health(c.url).
+unfitAt<o)return c.result;if(c.url===s?.url)break;s??=c,n.failed(c.url)}return n.current=s.url,s.result}async answer(e){
+let{addresses:n,limit:r}=this;r.check();let o=new ln(n.current,e,r);if(n.urls.length===1)return{attempt:o,
+error:null,repeated:!1};let s=await this.race(o,e);return n.health(s.attempt.url).answered(),s.attempt!==
+o&&n.failed(o.url),s.repeated&&(n.current=s.attempt.url),s}async race(e,n){let{addresses:r,limit:o}=this,
+s=r.after(e.url).map(u=>({url:u,freeAt:0})),[i,c]=[[e],!1];try{for(;;){let u=Math.max(...i.map(m=>this.
+trust(m.url,m.patience,m.began))),d=s.findIndex(({freeAt:m})=>m<=performance.now());!u&&i.includes(e)&&
+d>=0&&(o.check(),i.push(new ln(s.splice(d,1)[0].url,n,o)),c=!0);let f=Promise.race(i.map(m=>m.ended)),
+l=await na(f,Math.min(u||1/0,Er));if(!l)continue;let{attempt:p,error:g}=l;if(i=i.filter(m=>m!==p),"e\
+rror"in l&&o.signal?.throwIfAborted(),!_e(g))return{attempt:p,error:g,repeated:c};if(!i.length)throw g;
+bt(g)||r.failed(p.url);let x=Math.max(Ct(g),Er);s.push({url:p.url,freeAt:performance.now()+x})}}catch(u){
+throw _e(u)?bt(u)||r.failed(e.url):this.countCancellation(e.url,e.began),u}finally{for(let u of i)u.
+controller.abort()}}async readFeed(e,n){let r=this.limit.wait(n,ra);if(this.addresses.urls.length===
+1)return r;let o=performance.now();do{let s=await na(r,Er);if(s)return s}while(this.trust(e,id,o));throw this.
+addresses.failed(e),new oe(`the feed of ${e} is silent`)}trust(e,n,r){let o=performance.now()-r;return o>=
+Er&&this.probe(e),this.addresses.health(e).downAt>r?0:Math.max(n-o,0)}countCancellation(e,n){let r=this.
 addresses.health(e);n>=r.countedAt&&(r.cancellations++,r.countedAt=performance.now()),r.cancellations>=
 ad&&this.addresses.failed(e),this.probe(e)}async probe(e){let[n,r]=[this.addresses.health(e),performance.
 now()];r<n.probedAt+ta||(n.probedAt=r,await new ln(e,this.isFit,new xt(ta)).result.catch(s=>s instanceof
@@ -982,20 +986,21 @@ atob(t),e=>e.charCodeAt(0)),"fromBase64"),Ar=class t{constructor(e,n,r,o=!1){thi
 n;this.limit=r;this.wantsBalances=o}addresses;token;limit;wantsBalances;static{a(this,"Gateway")}withLimit(e,n=this.
 wantsBalances){return new t(this.addresses,this.token,e,n)}get failover(){let e=a(async(n,r)=>{let o=await(await this.
 request(n,"/livez?verbose=1",{signal:r})).text();try{return!JSON.parse(o).unfit}catch{return!0}},"is\
-Fit");return new Or(this.addresses,e,this.limit)}open(e){return this.attempt({signs:!1,writes:!1},async(n,r)=>({
-url:n,response:await this.request(n,e,{signal:r})}))}async send(e,n,r="POST",o){let s=n?{method:r,body:JSON.
-stringify(n)}:{},i=!!n&&!e.startsWith("/v1/query");return this.attempt({signs:o!==void 0,writes:i},async(c,u)=>{
-let d=await this.request(c,e,{...s,signal:u},o);return{headers:d.headers,text:await d.text()}})}async ask(e,n,r="\
-POST",o){return JSON.parse((await this.send(e,n,r,o)).text)}askWrite(e,n,r="POST",o){let s=this.wantsBalances?
-`${e.includes("?")?"&":"?"}balances=1`:"";return this.ask(e+s,n,r,o)}attempt(e,n){let{addresses:r}=this,
-o=r.urls.length>1;return this.failover.send(async(s,i)=>(o&&r.check(s,await this.identity(s,i),e.signs),
-n(s,i)),e.writes)}async identity(e,n){let r=this.addresses.identities.get(e);if(r)return r;let o=await this.
-request(e,"/v1/genesis",{signal:n});return await o.text(),this.addresses.identities.set(e,o.headers),
-o.headers}async request(e,n,r,o){let s={"Content-Type":"application/json"};this.token&&(s.Authorization=
-`Bearer ${this.token}`),o&&(s["Idempotency-Key"]=o);let i=await fetch(String(e).replace(/\/+$/,"")+n,
-{headers:s,...r});if(i.ok)return i;let c=Cs(i.status,await i.text());throw c.retryAfter=ea(i.headers.
+Fit");return new Or(this.addresses,e,this.limit)}open(e){let n=this.checked(!1,async(r,o)=>({url:r,response:await this.
+request(r,e,{signal:o})}));return this.failover.send(n,!1)}async send(e,n,r="POST",o){let s=n?{method:r,
+body:JSON.stringify(n)}:{},i=!!n&&!e.startsWith("/v1/query"),c=this.checked(o!==void 0,async(u,d)=>{
+let f=await this.request(u,e,{...s,signal:d},o);return{headers:f.headers,text:await f.text()}});return i?
+this.failover.send(c,!0):this.failover.read(c)}async ask(e,n,r="POST",o){return JSON.parse((await this.
+send(e,n,r,o)).text)}askWrite(e,n,r="POST",o){let s=this.wantsBalances?`${e.includes("?")?"&":"?"}ba\
+lances=1`:"";return this.ask(e+s,n,r,o)}checked(e,n){let{addresses:r}=this,o=r.urls.length>1;return async(s,i)=>(o&&
+r.check(s,await this.identity(s,i),e),n(s,i))}async identity(e,n){let r=this.addresses.identities.get(
+e);if(r)return r;let o=await this.request(e,"/v1/genesis",{signal:n});return await o.text(),this.addresses.
+identities.set(e,o.headers),o.headers}async request(e,n,r,o){let s={"Content-Type":"application/json"};
+this.token&&(s.Authorization=`Bearer ${this.token}`),o&&(s["Idempotency-Key"]=o);let i=await fetch(String(
+e).replace(/\/+$/,"")+n,{headers:s,...r});if(i.headers.has("Juno-Unfit")&&(this.addresses.health(e).
+unfitAt=performance.now()),i.ok)return i;let c=Cs(i.status,await i.text());throw c.retryAfter=ea(i.headers.
 get("Retry-After")),c}async retryRead(e){let n=this.limit.started();for(let r=0,o=0;;)try{return await e(
-this.withLimit(n))}catch(s){if(!Fe(s))throw s;let i=n.timeout&&!(s instanceof F&&s.status===500),c=It(
+this.withLimit(n))}catch(s){if(!_e(s))throw s;let i=n.timeout&&!(s instanceof F&&s.status===500),c=bt(
 s)?await n.backOff(s,++r):++o<this.addresses.urls.length+ +(s instanceof TypeError)||i&&await n.backOff(
 s,o);if(n.check(),!c)throw s}}get(e,n={}){let o=Object.entries(n).filter(([,s])=>s!==void 0).map(([s,
 i])=>`${s}=${encodeURIComponent(i)}`).join("&");return this.read(o?`${e}?${o}`:e)}async run(e,n){return this.
@@ -1043,7 +1048,7 @@ nothing of witnesses");let s=new Map;for(let{name:c,data:u}of t.signatures){let 
 c&&x.id===M(u.subarray(0,4)));if(!d||s.has(d.key))continue;let f=BigInt("0x"+M(u.subarray(4,12)).padStart(
 1,"0")),l=N(`cosignature/v1
 time ${f}
-${t.text}`),p=u.length===76&&f<=253402300799n;h(p&&Nt(d.key,l,u.subarray(12)),`${c} did not sign tha\
+${t.text}`),p=u.length===76&&f<=253402300799n;h(p&&Pt(d.key,l,u.subarray(12)),`${c} did not sign tha\
 t`);let g=new Date(Number(f)*1e3).toISOString();s.set(d.key,`${c} has seen it in the one history tha\
 t it knows, at ${g} or before`)}let i=new Set(r.map(c=>c.key)).size===r.length;return h(i,"two witne\
 sses with the same key"),h(o>=1&&o<=r.length,`${o} of ${r.length} witnesses`),h(s.size>=o,`${s.size}\
@@ -1118,15 +1123,15 @@ kd,"questionHash");function Sd({columns:t,rows:e}){h(t.length&&e.length*t.length
  too many cells");let n=jt.create().update(N("juno1/rows")).update(V(t.length));return t.forEach(({name:r,
 type:o})=>n.update(yn(r)).update($r(o))),e.forEach(r=>{h(Array.isArray(r)&&r.length===t.length,"a ro\
 w of another width"),n.update(Uint8Array.of(1)),r.forEach((o,s)=>n.update(fa(t[s].type,o)))}),M(n.update(
-Uint8Array.of(0)).update(K(e.length,8)).digest())}a(Sd,"rowsHash");function $d(t){At(t.format,"juno \
+Uint8Array.of(0)).update(K(e.length,8)).digest())}a(Sd,"rowsHash");function $d(t){Tt(t.format,"juno \
 query receipt",1),h(t.format===Br,`this program knows the format "${Br}"`),h(t.epochs.length<=4096&&
 t.readings.length<=100,"too many epochs or readings");let{index:e,previous_hash:n}=t.position;h(typeof e==
 "bigint","an index that is no number");let r=$(B(t.position.header),mt);return{words:t,genesis:$(B(t.
-genesis),Re),ends:t.epochs.map(o=>({before:M(B(o.previous_hash,32)),entry:$(B(o.entry),Ce),certificate:$(
+genesis),Re),ends:t.epochs.map(o=>({before:M(B(o.previous_hash,32)),entry:$(B(o.entry),Ue),certificate:$(
 B(o.certificate),Ke)})),header:r,asked:kd(t.query),at:{index:e,hash:ee(M(B(n,32)),e,r)},answer:Sd(t),
 readings:t.readings.map(o=>$(B(o.bytes),Rd)),seen:t.witnessed===void 0?void 0:Tr(t.witnessed)}}a($d,
 "readParts");function Bd(t){let e=t.words,{sql:n,settings:r,args:o,at:s}=e.query,{previous_hash:i,header:c}=e.
-position,[u,d]=[yt(t.header.term),Ue(t.header.time)];return{format:Br,cluster:t.genesis.ledger,query:{
+position,[u,d]=[yt(t.header.term),Me(t.header.time)];return{format:Br,cluster:t.genesis.ledger,query:{
 sql:n,settings:r,args:o,at:s},columns:e.columns.map(({name:f,type:l})=>({name:f,type:l})),rows:e.rows,
 position:{...t.at,term:u,time:d,previous_hash:i,header:c},readings:t.readings.map((f,l)=>({node:`nod\
 e${f.node}`,bytes:e.readings[l].bytes})),epochs:e.epochs.map(({previous_hash:f,entry:l,certificate:p},g)=>({
@@ -1145,7 +1150,7 @@ adings");function wn(t,e,n=[],r=n.length,o,s){let i=_d(typeof t=="string"?N(t):t
 rows:d,position:f}=i.words,[l,{index:p,hash:g}]=[i.genesis.ledger,i.at],x=wr(i.genesis,o,e),m=wt(i.genesis,
 i.ends);h(p>=c.at,"a position before the entry that was asked for");let w=p>1n||f.previous_hash===i.
 genesis.origin;h(w,"a first entry that follows no genesis"),h(i.header.time>=tt(m,i.header.term,i.at).
-time,"an entry older than its epoch");let[A,y]=[m.at(-1).members,Ue(i.header.time)],O=Nd(i,A),E=kr(i.
+time,"an entry older than its epoch");let[A,y]=[m.at(-1).members,Me(i.header.time)],O=Nd(i,A),E=kr(i.
 seen,l,i.at,n.map(Rr),r),v={ledger:l,epochs:m,index:p,term:i.header.term,chain:[g],committedIn:pe},b=[
 `proven: that is the result at entry ${p} of ${y} in ledger ${l}`,`because ${O.length} of the ${A.voters.
 size} voters of epoch ${A.epoch} signed that, and it takes ${A.faulty+1}: ${O.join(", ")}`,`proven: \
@@ -1164,8 +1169,8 @@ t is no number"),i={...i,gas:c,at:t.at||void 0,effects:t.effects},s=k(s,V(c),_r(
 32))),s=k(K(c?2:1,1),s,_r(o)),{...$(s,fr),status:e,words:i}}a(Pd,"readClaimed");function _r(t){return h(
 typeof t=="string","a field of the result that is not a string"),ie(N(t))}a(_r,"text");function Id(t,e){
 switch(Ae[t]){case"command":return $(e,fe);case"batch":return $(e,Qe);case"key":return $(e,un)}}a(Id,
-"readSigned");function Cd(t){let{batch:e,answers:n,links:r,certificate:o}=t,s=$(B(t.entry.bytes),Ce),
-i=a(c=>({before:xn(c.previous_hash),entry:$(B(c.entry),Ce),certificate:$(B(c.certificate),Ke)}),"rea\
+"readSigned");function Cd(t){let{batch:e,answers:n,links:r,certificate:o}=t,s=$(B(t.entry.bytes),Ue),
+i=a(c=>({before:xn(c.previous_hash),entry:$(B(c.entry),Ue),certificate:$(B(c.certificate),Ke)}),"rea\
 dEnd");return h(r.length<=131072&&t.epochs.length<=4096,"too many links or epochs"),{entry:s,before:xn(
 t.entry.previous_hash),signed:Id(s.type,s.payload),signer:t.signer===void 0?void 0:xn(t.signer),cosigners:(t.
 cosigners??[]).map(xn),head:e&&$(B(e.head),Qe),path:(e?.path??[]).map(xn),result:t.result&&Pd(t.result),
@@ -1176,14 +1181,14 @@ let{entry:n,certificate:r,signed:o,head:s}=t,i;if(o?.kind===te){let{key:f,reques
 text:x}=o;i={key:f,request:l,expires:p,language:g,text:x},i={...i,gas:o.gas||void 0,cosigners:pa(o.cosigners)}}
 let c=s&&o?.kind===te?o.request-s.first:0n,u=s&&{place:c,count:s.count,head:e.batch.head,path:e.batch.
 path},d=r.votes.map(f=>`node${f.node}`);return{format:`juno receipt ${o?.kind===te&&o.deal?3:t.seen?
-2:1}`,cluster:t.genesis.ledger,entry:{index:n.index,hash:ee(t.before,n.index,n),term:yt(n.term),time:Ue(
+2:1}`,cluster:t.genesis.ledger,entry:{index:n.index,hash:ee(t.before,n.index,n),term:yt(n.term),time:Me(
 n.time),type:Ae[n.type],command:i,previous_hash:e.entry.previous_hash,bytes:e.entry.bytes},signer:e.
 signer,cosigners:pa(t.cosigners),batch:u,result:t.result?.words,answers:t.answers.map((f,l)=>({node:`\
 node${f.node}`,bytes:e.answers[l].bytes})),links:e.links,certificate:{index:r.at.index,term:yt(r.term),
 nodes:d,bytes:e.certificate.bytes},epochs:t.ends.map(({entry:f},l)=>{let{previous_hash:p,entry:g,certificate:x}=e.
 epochs[l];return{index:f.index,previous_hash:p,entry:g,certificate:x}}),genesis:e.genesis,witnessed:t.
 seen&&{checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a(Ud,"inWords");function rs(t){h(t.
-length<=32<<20,"a receipt of more than 32 MiB");try{let e=mn(t);At(e.format,"juno receipt",3);let n=Cd(
+length<=32<<20,"a receipt of more than 32 MiB");try{let e=mn(t);Tt(e.format,"juno receipt",3);let n=Cd(
 e);return h(se(e)===se(Ud(n,e)),"words that are not those of its bytes"),n}catch(e){throw e instanceof
 z?e:new z(`this is no receipt: ${e}`)}}a(rs,"readReceipt");function rt(t,e,n=[],r=n.length,o,s){if(ns(
 t))return la(wn(t,e,n,r,o,s));let i=rs(typeof t=="string"?N(t):t),{entry:c,certificate:u,links:d}=i,
@@ -1193,7 +1198,7 @@ index:c.index,hash:ee(i.before,c.index,c)};tt(p,c.term,m);let w=[m.hash];if(le(m
 links that lead nowhere");else{let S=m;for(let L of d){let I=S.index+1n;S={index:I,hash:ee(S.hash,I,
 L)},tt(p,L.term,S),w.push(S.hash)}let U=S.index+1n===u.at.index&&S.hash===u.before;h(U,"a chain that\
  does not lead to the certificate"),dn([c,...d,u.first]),w.push(u.at.hash)}let A=`entry ${c.index} (${Ae[c.
-type]}) of ${Ue(c.time)}`,y=Md(i),{result:O,problem:E}=Hd(i,m,p.at(-1).members),v={ledger:f,epochs:p,
+type]}) of ${Me(c.time)}`,y=Md(i),{result:O,problem:E}=Hd(i,m,p.at(-1).members),v={ledger:f,epochs:p,
 index:c.index,term:c.term,chain:w,committedIn:u.term},b=[`proven: ${A} is in ledger ${f}`,`proven: i\
 ts chain hash is ${m.hash}, and with it everything before it`,x.length?`because ${x.length} of the ${g.
 voters.size} voters of epoch ${g.epoch} signed that entry ${u.at.index} is final: ${x.map(S=>`node${S}`).
@@ -1242,24 +1247,24 @@ u))return;let d=new Be(`409: the gateway says that request ${o} is too old, whic
 : check that the command is not in the log before you send it again`);throw d.details=u.details,d}),
 c=i?.payload_hash===j("",e);delete i?.payload_hash;try{if(i&&(!o||c||await jd(t,i,o,e)))return{...i,
 command:r};await n()}catch(u){let d=`the outcome of request ${o} cannot be confirmed: ${u}`;throw new oe(
-d,{cause:u})}throw new Le(`409: request ${o} is that of another command`)}a(ma,"submitOnce");async function Cr(t,e,n,r){
+d,{cause:u})}throw new qe(`409: request ${o} is that of another command`)}a(ma,"submitOnce");async function Cr(t,e,n,r){
 for(let o=0;;)try{return await t()}catch(s){let i=s instanceof F&&!(s instanceof oe);if(s instanceof
-Le||s instanceof Be||i&&!o)throw s;if(i||!await e.backOff(s,++o,r))throw n(s)}}a(Cr,"untilKnown");async function bt(t,e,n){let{text:r}=await t.send(`/v1/entries/${n}/receipt`),o=rs(N(r));return h(o.
+qe||s instanceof Be||i&&!o)throw s;if(i||!await e.backOff(s,++o,r))throw n(s)}}a(Cr,"untilKnown");async function vt(t,e,n){let{text:r}=await t.send(`/v1/entries/${n}/receipt`),o=rs(N(r));return h(o.
 genesis.ledger===e,`the receipt is of ledger ${o.genesis.ledger}`),h(o.entry.index===BigInt(n),`the \
-receipt is of entry ${o.entry.index}, not ${n}`),{text:r,r:o}}a(bt,"fetchReceipt");function ya({entry:t,
+receipt is of entry ${o.entry.index}, not ${n}`),{text:r,r:o}}a(vt,"fetchReceipt");function ya({entry:t,
 signed:e},n){if(vn(n)||e?.kind!==te)return t.payloadHash===j("",n);let r=a(s=>`${s.key} ${s.request}\
  ${s.language} ${s.gas} ${s.cosigners}`,"fields"),o=$(n,fe);return r(e)===r(o)&&e.text===o.text}a(ya,
 "isOfPayload");async function Ld(t,e,n,r){let{head:o,signed:s,entry:i}=n,c=o&&s?.kind===te&&s.request-
-o.first===BigInt(r);h(c,`entry ${i.index} is not command ${r} of a batch`);let u=await bt(t,e,Number(
+o.first===BigInt(r);h(c,`entry ${i.index} is not command ${r} of a batch`);let u=await vt(t,e,Number(
 i.index)-r);return rt(u.text,e),u.r}a(Ld,"firstOfBatch");async function qd(t,e,n,r){let[o,s]=[pn(r.command),
 n.entry.index],i=`entry ${s} is not the command that was sent`;if(!ya(n,o)){h(r.replayed,i);let c=await Ir(
-t,r.client,$(o,fe).request),{text:u,r:d}=await bt(t,e,c);rt(u,e),h(ya(d,o)&&d.result&&!d.result.words.
+t,r.client,$(o,fe).request),{text:u,r:d}=await vt(t,e,c);rt(u,e),h(ya(d,o)&&d.result&&!d.result.words.
 gas,i),h(d.result.value.startsWith(`replay of entry ${s} at `),i)}}a(qd,"checkSent");async function wa(t,e,n,r){
 let[o,s]=[n.entry.index,r.entry],c=s&&$(pn(r.command),fe).form===1?await Ld(t,e,n,s):n;if(await qd(t,
 e,c,r),!n.result)return;let{status:u,code:d,value:f,message:l}=n.result,g=(d==="E-CONFLICT"&&r.code===
 "E-ID"&&/^the payment/.test(l)||d===(r.code??""))&&f===(r.value??""),x=r.status===(u==="ok"?"applied":
 "refused");h(g&&x,`entry ${o} has another result`)}a(wa,"checkOutcome");async function xa(t,e,n){let r=$(
-n,fe),{client:o}=await t.ask(`/v1/keys/${r.key}`),s=await Ir(t,o,r.request),{text:i,r:c}=await bt(t,
+n,fe),{client:o}=await t.ask(`/v1/keys/${r.key}`),s=await Ir(t,o,r.request),{text:i,r:c}=await vt(t,
 e,s),{answers:u}=c;try{rt(i,e)}catch(p){if(!(p instanceof nt))throw p;u=[]}let{signed:d}=c;if(h(d?.kind===
 te,`entry ${s} is not a command`),h(d.request===r.request,`entry ${s} has another request number`),h(
 d.expires!==r.expires,`entry ${s} is the command that was sent`),d.key===r.key)return;let f=a(p=>c.genesis.
@@ -1267,10 +1272,10 @@ clients.find(g=>Y(g.key)===p)?.name,"owner"),l=u[0]?.client??f(d.key);h(l&&l===f
 is not proven to be this client's`)}a(xa,"proveTaken");var ba=/"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+/gs,Fd=/^Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s,
 Gd={n:`
 `,r:"\r",t:"	"},Kd=["Do","Post","Reverse","Capture","Adjust","Void"],On={pending:"placed",Adjust:"ad\
-justed",Void:"voided"},Me=a(t=>t.slice(1,-1).replace(/\\u\{(\w+)\}|\\(.)/g,(e,n,r="")=>n?String.fromCodePoint(
+justed",Void:"voided"},He=a(t=>t.slice(1,-1).replace(/\\u\{(\w+)\}|\\(.)/g,(e,n,r="")=>n?String.fromCodePoint(
 parseInt(n,16)):Gd[r]??r),"unquote");function va(t){let e=t.match(ba)??[];return e[0]==="Group"&&e.slice(
 0,e.indexOf("{")).includes("key")}a(va,"hasIdempotencyKey");function Ea(t){let[,e,n=t]=Fd.exec(t)??[];
-return e?Me(e):n}a(Ea,"withoutIdempotencyKey");function Oa(t,e,n,r){let o=0;for(let s of Mr(t,r)){if(s.
+return e?He(e):n}a(Ea,"withoutIdempotencyKey");function Oa(t,e,n,r){let o=0;for(let s of Mr(t,r)){if(s.
 verb==="Do")return!0;if(On[s.verb])continue;let i=e[o++];if(!i||!ka(s,i,n))return!1;if(s.runs)return!0}
 return o===e.length}a(Oa,"journalMatches");function Aa(t,e,n){let r=0;for(let o of Mr(t,n)){let{verb:s,
 target:i,header:c,runs:u}=o;if(u)return!0;let d=On[s],f=Ur(o,e[r]?.actor),l={event:d,reference:i??c.
@@ -1293,22 +1298,22 @@ p=""]=d.split("."),[g,x]=[BigInt(l+p),BigInt(f)*10n**BigInt(p.length)];r.set(i,[
 u,u*x])}return[...r.values()].every(([o])=>o===0n)}a(En,"sameTotals");function Sa(t,e,n){return{verb:t,
 target:e,of:n,header:{},tags:[],postings:[]}}a(Sa,"newStatement");function*Mr(t,e){let n=t.matchAll(
 ba),r=a(()=>n.next().value?.[0]??"","next");for(let o=r();o;o=r()){if(!Kd.includes(o))continue;let s=o===
-"Do"||o==="Post"?"":r(),i=s.startsWith('"')?Me(s):void 0,c=Sa(o,i,e);for(let u=r();!c.runs&&!["",";",
+"Do"||o==="Post"?"":r(),i=s.startsWith('"')?He(s):void 0,c=Sa(o,i,e);for(let u=r();!c.runs&&!["",";",
 "}"].includes(u);u=r())Wd(c,u,r);yield c}}a(Mr,"readStatements");function Wd(t,e,n){if(e==="run"&&(t.
-runs=!0),e==="force"&&(t.force=!0),e==="pending"&&(t.verb=e),e==="of"&&([t.of,t.hasOf]=[Me(n()),!0]),
-e==="index"&&(t.hasIndex=!0),e==="date"&&(t.header.date=n()),e==="ref"&&(t.header.reference=Me(n())),
-e==="memo"&&(t.header.memo=Me(n())||void 0),e==="tag"&&t.tags.push([Me(n()),Me(n())]),e==="amount"&&
-(t.amount={amount:n(),currency:n()}),e==="debit"||e==="credit"){let[r,o,s]=[Me(n()),Ee(n()),n()];t.postings.
+runs=!0),e==="force"&&(t.force=!0),e==="pending"&&(t.verb=e),e==="of"&&([t.of,t.hasOf]=[He(n()),!0]),
+e==="index"&&(t.hasIndex=!0),e==="date"&&(t.header.date=n()),e==="ref"&&(t.header.reference=He(n())),
+e==="memo"&&(t.header.memo=He(n())||void 0),e==="tag"&&t.tags.push([He(n()),He(n())]),e==="amount"&&
+(t.amount={amount:n(),currency:n()}),e==="debit"||e==="credit"){let[r,o,s]=[He(n()),Ee(n()),n()];t.postings.
 push({account:r,side:e,amount:o,currency:s})}}a(Wd,"readClause");var Rn=63,as="the deal's deadline has passed, but it can execute while deadlines are held";function cs(t){
 if(typeof t=="string")return t;let e=zt(t);if(e.length===1)return e[0].text;if(!Wn(e))throw new RangeError(
 "a deal is one Group: at most 65,000 bytes, no groups");return Wt(e).text}a(cs,"dealText");function Na(t){
 let e=[{}],n=/"(?:[^"\\]|\\.)*"|[A-Za-z]+|[^ \t\r\n]/gs,r=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs;for(let o=0,
 s=0,i="";;){let c=Object.assign(s?r:n,{lastIndex:o}),u=c.exec(t)?.[0];if(!u)return e;let d=e.at(-1),
 f="Do"in d&&i!=="id"?"Do":i;!s&&"{;".includes(u)?e.push({}):u[0]!=='"'?d[u]??="":/^[a-z]/i.test(f)&&
-(d[f]=Me(u)),[o,i]=[c.lastIndex,i==="Reverse"?"":u],s+=+(u==="(")-+(u===")")}}a(Na,"statementsOf");var Mt=a(
+(d[f]=He(u)),[o,i]=[c.lastIndex,i==="Reverse"?"":u],s+=+(u==="(")-+(u===")")}}a(Na,"statementsOf");var Mt=a(
 (t,e)=>Na(t).find(n=>n[e])?.[e],"firstClause");function Hr(t){let e=$e(t)===3&&Mt(t,"ref");if(e)return e;
 throw new RangeError('a deal needs a reference: write Post ref "NAME" \u2026, or Group ref "NAME" { \u2026 }')}
-a(Hr,"dealReference");var Tn=a(t=>console.warn(`juno: ${t}`),"warn"),Pa=a(t=>t-St<Date.now(),"isLate");
+a(Hr,"dealReference");var Tn=a(t=>console.warn(`juno: ${t}`),"warn"),Pa=a(t=>t-$t<Date.now(),"isLate");
 function*$a(t,e){for(let n of Na(t))n.Open&&!n.owner?yield`the sender will own the account ${W(n.Open)}`:
 n.Do?.trimStart().startsWith("CreateAccount")?yield`the sender will own the account of ${W(n.Do)}`:"\
 pending"in n&&!n.holder&&(yield`the sender will be the holder of ${W(n.ref??"")}, and can capture an\
@@ -1347,13 +1352,13 @@ this.genesis.clients.find(s=>n===(e==="subject"?s.name:Y(s.key)))}async keyOf(e)
 test(e))return e;let n=await this.findKey("subject",e);if(n)return Y(n.key);throw new RangeError(`no\
  client "${e}" is visible; a limited sender gives the key id`)}altered(e){let{ledger:n}=this.genesis;
 return`bad signature of key ${e}: the deal was altered, or is for another ledger than ${n}`}async party(e,n,r){
-let o=await this.findKey("key_id",e);if(o&&r){let s=cr(te,this.genesis.ledger,n);h(Nt(o.key,s,r),this.
+let o=await this.findKey("key_id",e);if(o&&r){let s=cr(te,this.genesis.ledger,n);h(Pt(o.key,s,r),this.
 altered(e))}return{key:e,client:o?.name,signed:!!r}}async own(e){let[n,{id:r}]=[An(e),this.signer];if(n.
 key!==r){let o=`the deal's state is ${(await this.read(e)).state}`;throw new z(`the sender of the de\
 al is key ${n.key}, not ${r}; ${o}`)}return h(M(n.signature)===M(this.sign(ss(n.cosigned))),this.altered(
 r)),n}async propose(e,{cosigners:n,until:r}){if(!Array.isArray(n)||n.some(d=>typeof d!="string"))throw new TypeError(
 "cosigners is a list of client names or key ids");if(Hr(e),N(e).length>65536)throw new RangeError("t\
-he text of a deal has at most 64 KiB");let[o,{id:s}]=[St+BigInt(Date.parse(Tt(r))),this.signer],i=(await Promise.
+he text of a deal has at most 64 KiB");let[o,{id:s}]=[$t+BigInt(Date.parse(Rt(r))),this.signer],i=(await Promise.
 all(n.map(d=>this.keyOf(d)))).sort();if(!i.length||i.length>Rn||new Set([s,...i]).size<=i.length)throw new RangeError(
 `want 1 to ${Rn} different cosigners besides the sender`);let c=k(V(i.length),B(i.join(""))),u=Jt(s,
 o,1n,k(V(3),ie(N(e)),V(0),c));for(let d of $a(e,o))Tn(d);return k(u,this.sign(ss(u)),new Uint8Array(
@@ -1362,7 +1367,7 @@ r,["open","executed","paid"].includes(r)||n.warnings.push(...Ba(n.text,o))}catch
 F)||r instanceof oe)throw r}return n}async terms(e){let n=An(e),r=a((o,s)=>this.party(n.cosigners[s],
 n.cosigned,_a(o)?o:void 0),"cosigner");return{ledger:this.genesis.ledger,sender:await this.party(n.key,
 ss(n.cosigned),n.signature),cosigners:await Promise.all(n.cosignatures.map(r)),text:n.text,reference:Hr(
-n.text),until:new Date(Number(n.request-St)),gas:Number(n.gas),id:Mt(n.text,"id"),warnings:[...$a(n.
+n.text),until:new Date(Number(n.request-$t)),gas:Number(n.gas),id:Mt(n.text,"id"),warnings:[...$a(n.
 text,n.request)],state:"unknown"}}async cosign(e,n){let[r,{id:o}]=[An(e),this.signer],{text:s,warnings:i}=await this.
 terms(e);return h(s===n,`the deal has another text than the agreed one: ${s}`),h(r.cosigners.includes(
 o),`the sender has not named key ${o} as a cosigner`),i.forEach(Tn),r.cosignatures[r.cosigners.indexOf(
@@ -1394,16 +1399,16 @@ new z("the gateway has postings of journal commands only: upgrade it");if(o&&l.h
 ding")!=="all")throw await l.body.cancel(),new z("the gateway has no pending_changes: upgrade it and\
  the nodes");if(s&&l.headers.get("Juno-Balances")!=="1")throw await l.body.cancel(),new z("the gatew\
 ay has no balances in its feed: upgrade it");for await(let p of tf(l,t,f)){let g=ds(i,()=>Jd(JSON.parse(
-p),i,u)),m=g.payload===void 0&&g.type==="command"?(await bt(t,e,i)).r:void 0,w=ds(i,()=>Qd(g,m?.entry.
+p),i,u)),m=g.payload===void 0&&g.type==="command"?(await vt(t,e,i)).r:void 0,w=ds(i,()=>Qd(g,m?.entry.
 payload));try{ds(i,()=>{ef(o?La(g):g,r,w);let A=o?qa(g,w):!g.pending_changes;h(A,`the content of ent\
 ry ${i} was altered`)})}catch(A){throw await js(t,i),A}s&&(g.balances??=[]),[u,i]=[g.hash,i+1],yield g}}catch(f){
-if(!Fe(f))throw f;d=Math.min(Math.max(Ct(f),d),Zo)}await t.limit.pause(d)}}a(Ka,"followLog");function ds(t,e){
+if(!_e(f))throw f;d=Math.min(Math.max(Ct(f),d),Zo)}await t.limit.pause(d)}}a(Ka,"followLog");function ds(t,e){
 try{return e()}catch(n){throw n instanceof z?n:new z(`entry ${t} is malformed: ${n}`)}}a(ds,"refuseM\
 alformed");function Jd(t,e,n=t.prev_hash){h(t.index===e,`entry ${e} was left out`);let r=(t.prev_hash??
 (e===1&&n))===n;h(r,`entry ${e} does not follow the one before it`),B(n,32),B(t.payload_hash,32);let[
 o,s]=t.term.split(".").map(BigInt),[i,c]=[o<<32n|s,BigInt(Date.parse(t.time))],u={term:i,time:c,type:Ae.
 indexOf(t.type),payloadHash:t.payload_hash};for(let l=Ae.length;u.type<0&&l<256;l++)if(t.hash===ee(n,
-BigInt(e),{...u,type:l}))throw new De(`the type of entry ${e}`);let d=t.term===yt(i)&&t.time===Ue(c),
+BigInt(e),{...u,type:l}))throw new Le(`the type of entry ${e}`);let d=t.term===yt(i)&&t.time===Me(c),
 f=t.hash===ee(n,BigInt(e),u);return h(d&&f,`entry ${e} was altered`),t}a(Jd,"checkLink");function Qd(t,e){
 let n=`the content of entry ${t.index} was altered`,r=t.payload===void 0?e:B(t.payload);if(h(!r||j("",
 r)===t.payload_hash,n),t.type==="key"&&delete t.command,t.type!=="command"){h(!t.command,n);return}let[
@@ -1428,7 +1433,7 @@ run({sql:fs,at:n},[e]);if(r.rows.length)return r;throw Ft(404,"E-NOACCT",`there 
 stringify(e)}`)}a(hs,"requireAccount");async function Ya(t,e,n){let{rows:r}=await t.run({sql:"SELECT\
  1 FROM currencies WHERE name = ?",at:n},[e]);if(!r.length)throw Ft(404,"E-CURRENCY",`there is no cu\
 rrency ${JSON.stringify(e)}`)}a(Ya,"requireCurrency");async function*ls(t,{sql:e,key:n,fields:r},o,s){
-_e(o,"account");let i=(await hs(t,o,s.at)).head.index,c=r.split(" ");for(let u=[];;){let d=u.length?
+Ne(o,"account");let i=(await hs(t,o,s.at)).head.index,c=r.split(" ");for(let u=[];;){let d=u.length?
 `AND (${n}) > (${n.map(()=>"?")})`:"",f={sql:`${e(d)} ORDER BY ${n} LIMIT ${za}`,at:i},{rows:l}=await t.
 run(f,[o,u[0]??s.start??1,...u]);for(let p of l){let g=Object.fromEntries(c.map((x,m)=>[x,p[m]]));delete g.
 _,yield{...g,side:g.side==="D"?"debit":"credit"}}if(l.length<za)return;u=l.at(-1).slice(0,n.length)}}
@@ -1490,7 +1495,7 @@ let o=new Ar(new vr(n),r.token,new xt(r.timeout)),s=o.withLimit(o.limit.started(
 get("/v1/genesis"),c=$(pn(i),Re),u=c.ledger,d=new t(o,r.key,u,c);if(h((r.ledger??u)===u,`${d.url} se\
 rves ledger ${u}`),d.raises=!!r.raiseOnRefusal,!r.key)return d;let f=await s.get(`/v1/keys/${r.key.id}`);
 return d.numbers.next=BigInt(f.next_request),d}get url(){return this.gateway.addresses.current}withOptions(n){
-Ne(n,["timeout","signal","cosigners","balances"]);let{limit:r}=this.gateway,{timeout:o=r.timeout,signal:s=r.
+Pe(n,["timeout","signal","cosigners","balances"]);let{limit:r}=this.gateway,{timeout:o=r.timeout,signal:s=r.
 signal,cosigners:i}=n,c=this.withLimit(new xt(o,s),n.balances);if(i===void 0)return c;if(!this.key)throw new TypeError(
 "cosigners need a ledger that is opened with a key");if(!i.every(d=>d?.id))throw new TypeError("a co\
 signer is a key from readKey");if(new Set([this.key,...i].map(d=>d.id)).size<=i.length||i.length>Rn)
@@ -1498,34 +1503,34 @@ throw new RangeError(`want at most ${Rn} different cosigners besides the sender`
 [...i].sort((d,f)=>d.id<f.id?-1:1),c}withLimit(n,r){let o=this.gateway.withLimit(n,r);return Object.
 assign(Object.create(Object.getPrototypeOf(this)),this,{gateway:o})}started(){let n=this.withLimit(this.
 gateway.limit.started());return n.raises=!1,n}async declinable(n){if(!this.raises)return n;let r=await n.
-catch(o=>{throw o instanceof F&&o.details.code?.startsWith("E-")&&!Fe(o)?new Rt(o.details):o});if(r.
-status!=="applied")throw new Rt(r);return r}async skipUsedNumbers(n){let{numbers:r}=this,o=await this.
+catch(o=>{throw o instanceof F&&o.details.code?.startsWith("E-")&&!_e(o)?new kt(o.details):o});if(r.
+status!=="applied")throw new kt(r);return r}async skipUsedNumbers(n){let{numbers:r}=this,o=await this.
 gateway.ask(`/v1/keys/${this.key.id}`),s=BigInt(o.highest_request??o.next_request-1);s-r.next>=n&&(r.
 next=s+1n+bn()%gf)}sign(n,r=Un(n),o=0){let{key:s,cosigners:i}=this;if(!s)throw new Error("a command \
 has to be signed: open the ledger with a key");let c=k(V(this.numbers.next++),V(o||Nr())),u=i.map(({
 id:g})=>B(g)),d=k(K(u.length?258:256,2),B(s.id),c),f=u.length?[V(0),V(u.length),...u]:[],l=k(d,K(r,1),
 ie(N(n)),...f),p=i.map(g=>gt(g,te,this.hash,l));return k(l,gt(s,te,this.hash,k(l,...p)),...p)}async submit(n,r){
 if(this.raises)return this.declinable(this.started().submit(n,r));if(us(n))return this.started().submitDeal(
-n,r);let{gateway:o}=this.started(),s=a(d=>new qe(n,d),"unknown"),i=a(()=>xa(o,this.hash,n),"taken"),
+n,r);let{gateway:o}=this.started(),s=a(d=>new Fe(n,d),"unknown"),i=a(()=>xa(o,this.hash,n),"taken"),
 c=n[0]===ps?oc:ma,u=a(()=>c(o,n,i),"attempt");return this.remember(await Cr(u,o.limit,s,r))}remember(n){
 return this.outcomes.push({...n})>yf&&this.outcomes.shift(),n}async send(n,r){return Ia(n),this.declinable(
 this.sendText(n,r))}sendText(n,r){let o=this.started(),s=a(()=>o.submit(o.sign(n),r),"attempt"),i=!Lt(
 n);return this.turns.take(!1,o.gateway.limit,()=>o.renumbering(n,s,i))}async renumbering(n,r,o=!0){for(let s=1;;s++){
 let i=s===1?mf:0n;this.key&&(o||s>1)&&await this.skipUsedNumbers(i).catch(()=>{});try{return await r()}catch(c){
-if(!(c instanceof Le||c instanceof Be&&Lt(n))||s===pf)throw c}}}sendBatch(n,r,o){let{numbers:s}=this,
+if(!(c instanceof qe||c instanceof Be&&Lt(n))||s===pf)throw c}}}sendBatch(n,r,o){let{numbers:s}=this,
 i=ec(r,o??Pr()),c=i.length>=ms,u=a(async()=>{let d=c?Qa(s.next):s.next,f=d+BigInt(i.length);c||(s.next=
 f);let l=await this.submit(ys(n,this.hash,d,i));return s.next<f&&(s.next=f),l},"attempt");return this.
 turns.take(c,this.gateway.limit,()=>this.renumbering(i[0],u))}get dealer(){return new jr(this.gateway,
-this.genesis,this.key)}async propose(n,r){Ne(r,["cosigners","until"]);let o=this.started();return await o.
+this.genesis,this.key)}async propose(n,r){Pe(r,["cosigners","until"]);let o=this.started();return await o.
 requireRules([{needs:"a deal",rules:Ye}]),o.dealer.propose(cs(n),r)}async readDeal(n){return this.started().
 dealer.read(n)}async cosign(n,r){return this.started().dealer.cosign(n,cs(r))}async withdrawDeal(n){
 let r=this.started(),o=await this.declinable(r.sendText(await r.dealer.withdrawal(n,!1)));return o.status===
 "applied"&&await r.dealer.warnAfterWithdrawal(n),o}async cancelDeal(n){let r=this.started();return this.
 declinable(r.sendText(await r.dealer.withdrawal(n,!0)))}submitDeal(n,r){let o=a(async()=>this.submit(
 await this.dealer.numbered(n,this.numbers.next++),r).catch(s=>{throw s instanceof F&&s.status===409?
-new Le(s.message):s}),"attempt");return this.turns.take(!1,this.gateway.limit,()=>this.renumbering("",
+new qe(s.message):s}),"attempt");return this.turns.take(!1,this.gateway.limit,()=>this.renumbering("",
 o))}sendFirst(n,r){let{gateway:o,numbers:s}=this,i=a(()=>{let c=ys(n,this.hash,s.next,r,gs);return s.
-next+=BigInt(r.length),Cr(a(()=>sc(o,c,r.length),"once"),o.limit,d=>new qe(new Uint8Array,d))},"atte\
+next+=BigInt(r.length),Cr(a(()=>sc(o,c,r.length),"once"),o.limit,d=>new Fe(new Uint8Array,d))},"atte\
 mpt");return this.turns.take(!1,o.limit,()=>this.renumbering(r[0],i))}async sendEach(n,r){let o=this.
 cosigners.length?void 0:this.key,s=n.length;try{for(;o&&r.length<n.length;){let i=await this.sendFirst(
 o,tc(n.slice(r.length),s));r.push(...i.map(c=>this.remember(c))),s=2*i.length}}catch(i){if(!(i instanceof
@@ -1535,7 +1540,7 @@ await Ds(this.gateway,s,o)&&this.rules.add(o)}async write(n,r){let o=r();return 
 started().sendWrite(o,Gt(n,[o])))}async sendWrite(n,r){return await this.requireRules([n]),this.key?
 this.send(r?Dn(n.text,r):n.text):this.haveSigned(n,r??Pr())}async haveSigned({method:n,path:r,body:o},s){
 let{gateway:i}=this;i.addresses.urls.length>1&&await this.requireRules([{needs:"an unsigned write th\
-rough several gateways",rules:Us}]);let c=a(u=>new qe(new Uint8Array,u,s),"unknown");return Cr(()=>i.
+rough several gateways",rules:Us}]);let c=a(u=>new Fe(new Uint8Array,u,s),"unknown");return Cr(()=>i.
 askWrite(r,o,n,s),i.limit,c)}get dryRun(){return new Gn(async(n,r)=>{let[o,s]=[r(),this.started()];if(Gt(
 n,[o]))throw new TypeError("a dry run takes no idempotencyKey");return await s.requireRules([o]),ac(
 s.gateway,this.key?[this.key,...this.cosigners]:[],o.text)})}async postAll(n,r={}){return this.declinable(
@@ -1549,8 +1554,8 @@ Pr();if(o.length>go)throw new RangeError(`applyEach takes at most ${go} commands
 o),o.length&&!this.key){let u={method:"POST",path:"/v1/batches/each",body:mo(o)};return(await s.haveSigned(
 u,i)).outcomes}let c=[];try{if(o.length){let d=await s.send(Dn("(now)",i));if(d.code==="E-IDEMPOTENC\
 Y")return o.map(()=>d)}let u=o.map(({text:d},f)=>Dn(d,`${i} ${f}`));await s.sendEach(u,c)}catch(u){throw!c.
-length&&!(u instanceof qe)?u:new qe(new Uint8Array,u,i)}return c}async balance(n,r,o={}){Ne(o,["at"]),
-_e(n,"account");let{gateway:s}=this.started(),i=await s.get("/v1/balances",{account:n,...o}),c=i.balances.
+length&&!(u instanceof Fe)?u:new Fe(new Uint8Array,u,i)}return c}async balance(n,r,o={}){Pe(o,["at"]),
+Ne(n,"account");let{gateway:s}=this.started(),i=await s.get("/v1/balances",{account:n,...o}),c=i.balances.
 find(f=>f.currency===r);if(c)return c;let u=(await hs(s,n,i.index)).rows[0][0];return await Ya(s,r,i.
 index),{account:n,kind:u,currency:r,balance:"0",book_balance:"0",...{pending_debits:"0",pending_credits:"\
 0",available:"0",version:0}}}async balances(n,r={}){if(n==="")throw new RangeError("account is empty");
@@ -1558,8 +1563,8 @@ n===void 0&&arguments.length===1&&console.warn("juno: account is undefined, so t
 s of all accounts");let{gateway:o}=this.started(),s=r.date===void 0?void 0:Kt(r.date),i=[];for(let c=r.
 at,u;;){let d=await o.get("/v1/balances",{account:n,date:s,at:c,after:u});if(i.push(...d.balances),d.
 next===null)break;[c,u]=[d.index,d.next]}return n&&!i.length&&!(await o.run(fs,[n])).rows.length&&console.
-warn(`juno: there is no account ${JSON.stringify(n)}`),i}postings(n,r={}){return Ne(r,["start","at"]),
-ls(this.gateway,Wa,n,r)}openHolds(n,r={}){return Ne(r,["at"]),ls(this.gateway,Va,n,r)}async lookup(n,{
+warn(`juno: there is no account ${JSON.stringify(n)}`),i}postings(n,r={}){return Pe(r,["start","at"]),
+ls(this.gateway,Wa,n,r)}openHolds(n,r={}){return Pe(r,["at"]),ls(this.gateway,Va,n,r)}async lookup(n,{
 client:r,at:o}={}){try{let{entries:s}=await this.gateway.get("/v1/journal",{reference:n,client:r,at:o});
 return s.map(Xi)}catch(s){if(!(s instanceof F)||s.status!==409)throw s;let i=`409: ${JSON.stringify(
 n)} is a pending entry: see lookupPending`;throw Object.assign(new qt(i),{details:s.details})}}async lookupPending(n,{
@@ -1571,7 +1576,7 @@ throw new RangeError(`two columns are named ${JSON.stringify(c)}: rename one wit
 u=>Object.fromEntries(i.map((d,f)=>[d,u[f]])))}async queryReceipt(n,...r){let o=typeof n!="string"&&
 n.limited===!0,s=gn(n,r);return this.gateway.retryRead(i=>Xa(i,this.hash,s,o))}async receipt(n){let r=this.
 outcomes.filter(o=>Number(o.index)===Number(n));return(await this.agreeingReceipt(n,r)).text}agreeingReceipt(n,r){
-return this.gateway.retryRead(async o=>{let s=await bt(o,this.hash,n);for(let i of r)await wa(o,this.
+return this.gateway.retryRead(async o=>{let s=await vt(o,this.hash,n);for(let i of r)await wa(o,this.
 hash,s.r,i);return s})}async prove(n,r=[],o){if(!n.command)throw new RangeError("the gateway signed \
 this command: verify its receipt instead");let{text:s,r:i}=await this.agreeingReceipt(n.index,[n]),c=rt(
 s,this.hash,r,o);if(!i.result)throw new nt("the receipt holds no result",c);return c}follow(n=1,{journal:r,
@@ -1594,9 +1599,9 @@ this.newest.time)}key(e){if(!this.clients.includes(e))throw new RangeError(`ther
  want one of ${this.clients.join(", ")}`);let{readFileSync:n}=process.getBuiltinModule("node:fs");return Mo(
 n(`${this.newest.directory}/keys/${e}.key`,"utf8"))}async ledger(e,n={}){return kn.open(this.url,{...n,
 key:this.key(e)})}async advance(e){this.gateway.send(`advance ${Cn(e)}`),this.newest=await this.gateway.
-reply()}close(){return this.gateway.stop()}};export{zn as Batch,Rt as Declined,kn as Ledger,De as Newer,Be as NumberTooOld,Le as NumberUsed,qt as PendingReference,
-F as Problem,z as Refused,ws as Scratch,oe as Unavailable,qe as Unknown,nt as UnprovenResult,nd as credit,
-td as debit,hr as formats,Nt as goodSignature,ns as isQueryReceipt,$e as languageOf,Mo as readKey,rt as verify,
+reply()}close(){return this.gateway.stop()}};export{zn as Batch,kt as Declined,kn as Ledger,Le as Newer,Be as NumberTooOld,qe as NumberUsed,qt as PendingReference,
+F as Problem,z as Refused,ws as Scratch,oe as Unavailable,Fe as Unknown,nt as UnprovenResult,nd as credit,
+td as debit,hr as formats,Pt as goodSignature,ns as isQueryReceipt,$e as languageOf,Mo as readKey,rt as verify,
 Yu as verifyExport,wn as verifyQuery,Se as visible,$ as whole};
 /*! Bundled license information:
 

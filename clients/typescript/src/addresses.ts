@@ -8,6 +8,8 @@ class Health {
   /** When a probe last began, and last failed. */
   probedAt = -Infinity;
   downAt = -Infinity;
+  /** When a response last had the header Juno-Unfit. */
+  unfitAt = -Infinity;
   /** The cancelled calls since the last response. */
   cancellations = 0;
   countedAt = -Infinity;

@@ -50,19 +50,49 @@ export class Failover {
 
   /** Returns the first response that exchange gets from an address. */
   async send<T>(exchange: Exchange<T>, writes: boolean): Promise<T> {
-    const { addresses, limit } = this;
-    limit.check();
-    const original = new Attempt(addresses.current, exchange, limit);
-    if (addresses.urls.length === 1) return original.result;
-    const { attempt, error, repeated } = await this.race(original, exchange);
-    addresses.health(attempt.url).answered();
-    if (attempt !== original) addresses.failed(original.url);
-    if (repeated) addresses.current = attempt.url;
+    const { attempt, error, repeated } = await this.answer(exchange);
     if (repeated && writes && error instanceof Problem) {
       const message = `${attempt.url} refuses a write that another may execute`;
       throw new Unavailable(message, { cause: error });
     }
     return attempt.result;
+  }
+
+  /** Is send for a read. An unfit node may lack acknowledged writes, so its response counts only if
+   * no other address gives a better one. */
+  async read<T>(exchange: Exchange<T>): Promise<T> {
+    const { addresses, limit } = this;
+    const began = performance.now();
+    let stale: Attempt<T> | undefined;
+    for (let tries = addresses.urls.length; tries > 0; tries--) {
+      let attempt: Attempt<T>;
+      try {
+        ({ attempt } = await this.answer(exchange));
+      } catch (err) {
+        limit.signal?.throwIfAborted();
+        if (!stale || !isLost(err) || isOverload(err)) throw err;
+        continue;
+      }
+      if (addresses.health(attempt.url).unfitAt < began) return attempt.result;
+      if (attempt.url === stale?.url) break;
+      stale ??= attempt;
+      addresses.failed(attempt.url);
+    }
+    addresses.current = stale!.url;
+    return stale!.result;
+  }
+
+  /** Runs race from the current address, and chooses the address of later calls. */
+  private async answer<T>(exchange: Exchange<T>) {
+    const { addresses, limit } = this;
+    limit.check();
+    const original = new Attempt(addresses.current, exchange, limit);
+    if (addresses.urls.length === 1) return { attempt: original, error: null, repeated: false };
+    const answer = await this.race(original, exchange);
+    addresses.health(answer.attempt.url).answered();
+    if (answer.attempt !== original) addresses.failed(original.url);
+    if (answer.repeated) addresses.current = answer.attempt.url;
+    return answer;
   }
 
   /** Returns the attempt that was answered, and whether there was another. */

@@ -45,10 +45,11 @@ export class Gateway {
 
   /** Sends a GET, and returns the response before its body has arrived, and its gateway. */
   open(path: string): Promise<{ url: string; response: Response }> {
-    return this.attempt({ signs: false, writes: false }, async (url, signal) => ({
+    const exchange = this.checked(false, async (url, signal) => ({
       url,
       response: await this.request(url, path, { signal }),
     }));
+    return this.failover.send(exchange, false);
   }
 
   /** Sends a request, with a method if it has a body. key is its Idempotency-Key. The request must
@@ -56,10 +57,11 @@ export class Gateway {
   async send(path: string, body?: unknown, method = "POST", key?: string) {
     const write = body ? { method, body: JSON.stringify(body) } : {};
     const writes = Boolean(body) && !path.startsWith("/v1/query");
-    return this.attempt({ signs: key !== undefined, writes }, async (url, signal) => {
+    const exchange = this.checked(key !== undefined, async (url, signal) => {
       const response = await this.request(url, path, { ...write, signal }, key);
       return { headers: response.headers, text: await response.text() };
     });
+    return writes ? this.failover.send(exchange, true) : this.failover.read(exchange);
   }
 
   /** Sends a request as send does, and returns the JSON of the response. */
@@ -73,14 +75,14 @@ export class Gateway {
     return this.ask<T>(path + parameter, body, method, key);
   }
 
-  /** Runs an exchange with gateways that may stand in for each other. */
-  private attempt<T>(kind: { signs: boolean; writes: boolean }, exchange: Exchange<T>): Promise<T> {
+  /** Restricts an exchange to gateways that may stand in for each other. */
+  private checked<T>(signs: boolean, exchange: Exchange<T>): Exchange<T> {
     const { addresses } = this;
     const several = addresses.urls.length > 1;
-    return this.failover.send(async (url, signal) => {
-      if (several) addresses.check(url, await this.identity(url, signal), kind.signs);
+    return async (url, signal) => {
+      if (several) addresses.check(url, await this.identity(url, signal), signs);
       return exchange(url, signal);
-    }, kind.writes);
+    };
   }
 
   private async identity(url: string, signal: AbortSignal): Promise<Headers> {
@@ -102,6 +104,7 @@ export class Gateway {
     if (this.token) headers.Authorization = `Bearer ${this.token}`;
     if (key) headers["Idempotency-Key"] = key;
     const response = await fetch(String(url).replace(/\/+$/, "") + path, { headers, ...more });
+    if (response.headers.has("Juno-Unfit")) this.addresses.health(url).unfitAt = performance.now();
     if (response.ok) return response;
     const problem = problemOf(response.status, await response.text());
     problem.retryAfter = retryAfterOf(response.headers.get("Retry-After"));

@@ -50,6 +50,33 @@ func (s *scene) urls() []string {
 	return []string{"http://" + s.gateways[s.unfit], "http://" + s.gateways[s.healthy]}
 }
 
+// readNewest requires that programs which only read do not get the stale state of the unfit node.
+func (s *scene) readNewest() {
+	head, err := s.client.Newest(s.t.Context())
+	s.check(err)
+	const python = `import sys; sys.path.insert(0, "../../../clients/python"); import juno
+print(juno.Ledger(sys.argv[2:]).query(sys.argv[1])[0][0])`
+	const typescript = `import { Ledger } from "../../../clients/typescript/juno.js";
+const [sql, ...urls] = process.argv.slice(1);
+console.log(String(await (await Ledger.open(urls)).query(sql)));`
+	query := fmt.Sprintf("SELECT count(*) FROM log WHERE log_index = %d", head.Index)
+	for _, words := range [][]string{
+		{"python3", "-B", "-c", python, query},
+		{"node", "--input-type=module", "-e", typescript, query},
+	} {
+		// A node that was cut off may still be fit, and the healthy one may be executing the entry.
+		ctx, cancel := context.WithTimeout(s.t.Context(), *failoverWithin)
+		s.check(testcluster.Poll(ctx, func() error {
+			out, err := exec.Command(words[0], append(words[1:], s.urls()...)...).CombinedOutput()
+			if err != nil || string(out) != "1\n" {
+				return fmt.Errorf("%s does not read entry %d: %s", words[0], head.Index, out)
+			}
+			return nil
+		}))
+		cancel()
+	}
+}
+
 // deliver records an entry of a feed, which must follow the one before it.
 func (s *scene) deliver(a *application, index uint64) {
 	if want := a.followed.Add(1); index != want {

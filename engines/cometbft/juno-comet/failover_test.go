@@ -54,6 +54,7 @@ var unfitnesses = []unfitness{
 
 // Property 28 with real processes and real clients. Applications that were running when their first
 // node became unfit, and those that start afterwards, pay exactly once and skip no entry.
+// Those that only read see the newest entries.
 func TestClientsLeaveAnUnfitNode(t *testing.T) {
 	testenv.Long(t)
 	testenv.Need(t, "python3", "node", "psql", "prlimit")
@@ -149,6 +150,7 @@ func (s *scene) test(way unfitness) {
 	}
 	s.startApplications("_late")
 	s.payAndFollow(*failoverWithin)
+	s.readNewest()
 
 	// A write that has waited at the node reaches the others now, and must not be paid again.
 	s.mend(int(s.unfit) - 1)

@@ -33,6 +33,7 @@ class Addresses:
         self.current = self.urls[0]
         self.identities: dict[str, Mapping[str, str]] = {}  # the headers of GET /v1/genesis
         self.health = {url: GatewayHealth() for url in self.urls}
+        self.unfit_at: dict[str, float] = {}  # when a response last had the header Juno-Unfit
         self._pinned: dict[str, str] = {}
 
     def starting_with(self, url: str) -> list[str]:

@@ -24,6 +24,19 @@ FEED_SILENCE_SECONDS = 45  # An idle feed has an empty line every 15 seconds.
 CANCELLATIONS_TO_LEAVE = 3  # Callers also cancel for reasons of their own.
 
 
+def result_of(step: BackgroundStep) -> Any:
+    if step.error:
+        raise step.error
+    return step.result
+
+
+def discard(*steps: BackgroundStep) -> None:
+    """Closes responses that no caller gets."""
+    for step in steps:
+        if not step.error:
+            step.result.close()
+
+
 class Failover:
     """Sends one request to one or more of several gateways. is_fit probes /livez of an address."""
 
@@ -34,6 +47,41 @@ class Failover:
 
     def send(self, exchange: Callable[[str], Any], writes: bool) -> Any:
         """Returns the first response that exchange gets from an address."""
+        url, step, repeated = self._answer(exchange)
+        if repeated and writes and isinstance(step.error, Problem):
+            raise Unavailable(f"{url} refuses a write that another may execute") from step.error
+        return result_of(step)
+
+    def read(self, exchange: Callable[[str], Any]) -> Any:
+        """Is send for a read. An unfit node may lack acknowledged writes, so its response counts
+        only if no other address gives a better one."""
+        began = time.monotonic()
+        stale: dict[str, BackgroundStep] = {}
+        for _ in self._addresses.urls:
+            try:
+                url, step, _repeated = self._answer(exchange)
+            except LOST as err:
+                if not stale or is_overload(err):
+                    discard(*stale.values())
+                    raise
+                if seconds_left() <= 0:
+                    break
+                continue
+            if self._addresses.unfit_at.get(url, -math.inf) < began:
+                discard(*stale.values())
+                return result_of(step)
+            if url in stale:
+                discard(step)
+                break
+            stale[url] = step
+            self._addresses.failed(url)
+        self._addresses.current = url = next(iter(stale))
+        step = stale.pop(url)
+        discard(*stale.values())
+        return result_of(step)
+
+    def _answer(self, exchange: Callable[[str], Any]) -> tuple[str, BackgroundStep, bool]:
+        """Runs _race from the current address, and chooses the address of later calls."""
         first = self._addresses.current
         count = functools.partial(self._count_cancellation, first, time.monotonic())
         try:
@@ -47,11 +95,7 @@ class Failover:
             self._addresses.failed(first)
         if repeated:
             self._addresses.current = url
-        if repeated and writes and isinstance(step.error, Problem):
-            raise Unavailable(f"{url} refuses a write that another may execute") from step.error
-        if step.error:
-            raise step.error
-        return step.result
+        return url, step, repeated
 
     def send_once(self, exchange: Callable[[str], Any]) -> Any:
         """Is send for a write that a second gateway would execute again."""

@@ -5,6 +5,7 @@ import datetime
 import functools
 import json
 import re
+import time
 import urllib.error
 import urllib.request
 from collections.abc import Callable, Mapping, Sequence
@@ -72,7 +73,9 @@ class Gateway:
         writes = bool(body) and not path.startswith("/v1/query")
         if writes and not key and not is_signed(body):
             return cast(BinaryIO, failover.send_once(exchange))
-        return cast(BinaryIO, failover.send(exchange, writes))
+        if writes or "follow=1" in path:  # An unfit node ends a feed itself.
+            return cast(BinaryIO, failover.send(exchange, writes))
+        return cast(BinaryIO, failover.read(exchange))
 
     def ask_write(
         self, path: str, body: object, method: str | None = None, key: str | None = None
@@ -121,12 +124,19 @@ class Gateway:
             timeout = self._timeout
         try:
             request = urllib.request.Request(url.rstrip("/") + path, data, headers, method=method)
-            return self._pool.open(request, timeout)
+            response = self._pool.open(request, timeout)
         except urllib.error.HTTPError as err:
+            self._note_unfit(url, err.headers)
             with err:
                 problem = problem_of(err.code, err.read(4096).decode(errors="replace"))
             problem.retry_after = retry_after_of(err.headers["Retry-After"])
             raise problem from None
+        self._note_unfit(url, response.headers)
+        return response
+
+    def _note_unfit(self, url: str, headers: Any) -> None:
+        if headers.get("Juno-Unfit"):
+            self._addresses.unfit_at[url] = time.monotonic()
 
     def ask(
         self, path: str, body: object = None, method: str | None = None, key: str | None = None
