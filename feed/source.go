@@ -3,6 +3,7 @@ package feed
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -11,7 +12,6 @@ import (
 	"net/http"
 	"strconv"
 	"strings"
-	"time"
 
 	"juno"
 	"juno/internal/storage/lineage"
@@ -26,8 +26,6 @@ type Source struct {
 }
 
 const (
-	// silentMax is how long a gateway may be silent. It writes an empty line every 15 seconds.
-	silentMax = 50 * time.Second
 	// lineBytesMax is above the longest entry as JSON, all of it escaped.
 	lineBytesMax = 16 << 20
 	// refusalBytesMax limits how much of the body of an error response is read.
@@ -53,8 +51,9 @@ type stream struct {
 	writers lineage.Writers
 	body    io.ReadCloser
 	lines   *bufio.Reader
-	alive   *time.Timer
-	cancel  context.CancelFunc
+	source  *Source
+	ctx     context.Context // of the request
+	cancel  context.CancelCauseFunc
 }
 
 // entry is one line of the stream, with the fields that the feed checks.
@@ -73,8 +72,9 @@ type entry struct {
 // open requests the entries from the cursor on. It always follows the log, because any other
 // request has a limit on the number of entries.
 func (s *Source) open(ctx context.Context, at *cursor) (*stream, error) {
-	ctx, cancel := context.WithCancel(ctx)
-	r := &stream{cancel: cancel, alive: time.AfterFunc(silentMax, cancel)}
+	ctx, cancel := context.WithCancelCause(ctx)
+	r := &stream{source: s, ctx: ctx, cancel: cancel}
+	defer r.watchSilence()()
 	path := fmt.Sprintf("/v1/entries?from=%d&follow=1", at.Next)
 	if at.Journal != "" {
 		path += "&journal=" + at.Journal
@@ -84,8 +84,8 @@ func (s *Source) open(ctx context.Context, at *cursor) (*stream, error) {
 	}
 	response, err := s.get(ctx, path)
 	if err != nil {
-		r.close()
-		return nil, err
+		defer r.close()
+		return nil, cmp.Or(context.Cause(ctx), err)
 	}
 	r.body, r.ledger = response.Body, response.Header.Get("Juno-Ledger")
 	if response.StatusCode != http.StatusOK {
@@ -135,8 +135,7 @@ func transient(response *http.Response) bool {
 }
 
 func (r *stream) close() {
-	r.alive.Stop()
-	r.cancel()
+	r.cancel(nil)
 	if r.body != nil {
 		_ = r.body.Close()
 	}
@@ -146,9 +145,8 @@ func (r *stream) close() {
 func (r *stream) next() (*entry, error) {
 	for {
 		line, err := r.line()
-		r.alive.Reset(silentMax)
 		if err != nil {
-			return nil, err
+			return nil, cmp.Or(context.Cause(r.ctx), err)
 		}
 		if len(line) == 1 {
 			continue // An empty line only shows that the gateway is alive.
@@ -163,6 +161,9 @@ func (r *stream) next() (*entry, error) {
 }
 
 func (r *stream) line() ([]byte, error) {
+	if !r.waiting() {
+		defer r.watchSilence()()
+	}
 	var line []byte
 	for {
 		part, err := r.lines.ReadSlice('\n')
