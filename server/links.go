@@ -1,6 +1,7 @@
 package server
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"sync"
@@ -16,13 +17,19 @@ type links struct {
 
 	mu  sync.Mutex
 	all map[juno.NodeID]*linkState
+	// starting is true while members that were started together may not listen yet.
+	starting bool
 }
+
+// startSkew is how much later than this node another may start without a warning.
+const startSkew = 3 * time.Second
 
 type linkState struct {
 	up, ever bool
 	since    time.Time // of up
 	problem  string
-	twice    time.Time // when two processes with its key were told of
+	held     *wire.PeerStatus // a failure to connect that endStart has yet to report
+	twice    time.Time        // when two processes with its key were told of
 
 	minute  time.Time // since when lines are counted
 	lines   int
@@ -75,6 +82,37 @@ func (l *links) changed(p wire.PeerStatus) {
 		s = &linkState{since: time.Now()}
 		l.all[p.ID] = s
 	}
+	if l.starting && !s.ever && errors.Is(p.Problem, wire.ErrUnreachable) {
+		s.held = &p
+		return
+	}
+	l.note(s, p)
+}
+
+// awaitPeers calls endStart after startSkew, unless ctx ends first.
+func (l *links) awaitPeers(ctx context.Context) {
+	select {
+	case <-time.After(startSkew):
+		l.endStart()
+	case <-ctx.Done():
+	}
+}
+
+// endStart reports the members that are still unreachable.
+func (l *links) endStart() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.starting = false
+	for _, s := range l.all {
+		if s.held != nil {
+			l.note(s, *s.held)
+		}
+	}
+}
+
+// note records and reports the state of the connections to a member. The caller holds l.mu.
+func (l *links) note(s *linkState, p wire.PeerStatus) {
+	s.held = nil
 	fields := []any{"peer", p.ID.String(), "address", p.Address}
 	if p.Twice.Sub(s.twice) > twiceEvery {
 		s.twice = p.Twice

@@ -103,11 +103,14 @@ func Open(path string, o Options) (*Server, error) {
 			o.Warn(text)
 		}
 	}
-	connections := &links{journal: s.journal}
+	connections := &links{journal: s.journal, starting: true}
 	s.net = &transport{
 		Listen: o.Listen, Software: o.Software, Serve: s.serve, ServeLegacy: s.serveLegacy,
 		Warn:      warn,
 		Addresses: settings.Addresses, Changed: connections.changed, Over: settings.Transport,
+	}
+	if former, replaced := nodeport.Replaced(dir); replaced {
+		s.net.FormerAddress = former.Address
 	}
 	connect := s.net.Connect
 	if o.Transport != nil {
@@ -139,6 +142,7 @@ func Open(path string, o Options) (*Server, error) {
 	watching, end := context.WithCancel(context.Background())
 	s.endWatch = end
 	s.watching.Go(func() { s.watch(watching) })
+	s.watching.Go(func() { connections.awaitPeers(watching) })
 	s.watching.Go(func() { s.watchReadiness(watching) })
 	s.watching.Go(func() { s.warnOfLoopback(watching) })
 	s.watching.Go(func() { s.watchPredecessor(watching) })

@@ -35,6 +35,8 @@ type transport struct {
 	Over     juno.Transport
 	// Addresses go before those of the membership.
 	Addresses map[juno.NodeID]string
+	// FormerAddress is the last address of a node that was replaced, and empty for any other.
+	FormerAddress string
 	// Changed, if not nil, is told how the connections to a member are.
 	Changed func(wire.PeerStatus)
 	// Serve gets the requests of clients; nil: no clients.
@@ -163,7 +165,9 @@ func (w *transport) explainListen(address string, err error) error {
 		"behind NAT, add --listen 0.0.0.0:%s", err, port)
 }
 
-// ownAddress returns where the node is to listen. The caller holds w.mu.
+// ownAddress returns where the node is to listen. A node that was replaced stays where it was,
+// because the membership's address is for its replacement. A new node starts at that address even
+// if it has not yet heard of the membership with its key. The caller holds w.mu.
 func (w *transport) ownAddress() string {
 	if w.Listen != "" {
 		return w.Listen
@@ -172,6 +176,9 @@ func (w *transport) ownAddress() string {
 		return a
 	}
 	me, _, _ := w.config.Member(w.link.ID)
+	if _, ours := w.link.Secret(me.Public); !ours {
+		return cmp.Or(w.address, w.FormerAddress, me.Address)
+	}
 	return me.Address
 }
 
@@ -240,10 +247,10 @@ func (w *transport) resolve() {
 			r.WrongKey, w.config.Epoch, w.link.ID)
 	} else {
 		w.warnOnce("%d members do not admit key %s of %s: no membership in force names it. If "+
-			"the directory was just made, hand the change in; if this node was removed or "+
-			"replaced, stop it; if its key was rotated, start it again, or where "+
-			"keys/node-next.key is lost: juno node recover", r.NotAdmitted, w.key.Public().ID(),
-			w.link.ID)
+			"this node was removed or replaced, stop it. If it is new, its administrators have "+
+			"yet to complete juno node add or juno node recover. If its key was rotated, restart "+
+			"it; if keys/node-next.key is lost, run juno node recover CLIENTDIR NEWDIR %d",
+			r.NotAdmitted, w.key.Public().ID(), w.link.ID, uint32(w.link.ID))
 	}
 }
 

@@ -179,3 +179,20 @@ func TestAddressChanges(t *testing.T) {
 		h.say(3, 2, "at the new address")
 	})
 }
+
+// A node that was replaced must leave the voter's new address to its replacement.
+func TestReplacedNodeKeepsItsAddress(t *testing.T) {
+	overEach(t, func(t *testing.T, over juno.Transport) {
+		h, config := newHill(t, over, 1)
+		next := *config
+		next.Epoch, next.Voters = 1, []juno.Member{
+			{ID: 1, Public: testKey(50).Public(), Address: testcluster.Address(t, 1)},
+		}
+		line := outgoing{h.wires[0]}
+		line.SetMembers(&next)
+		line.settle(&next)
+		if got, want := line.Address(1), config.Voters[0].Address; got != want {
+			t.Errorf("the replaced node listens on %s, want %s", got, want)
+		}
+	})
+}

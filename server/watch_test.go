@@ -115,6 +115,20 @@ func TestWatcher(t *testing.T) {
 	}
 }
 
+// Of the members that do not listen when a node starts, only those that stay away are reported.
+func TestLinksAtTheStart(t *testing.T) {
+	var out bytes.Buffer
+	l := links{journal: journal{slog.New(slog.NewJSONHandler(&out, nil))}, starting: true}
+	l.changed(wire.PeerStatus{Peer: wire.Peer{ID: 2}, Problem: wire.ErrUnreachable})
+	l.changed(wire.PeerStatus{Peer: wire.Peer{ID: 3}, Problem: wire.ErrUnreachable})
+	l.changed(wire.PeerStatus{Peer: wire.Peer{ID: 2}, Connected: true})
+	l.endStart()
+	want := []string{"connected node2", "unreachable node3"}
+	if got := eventsOf(t, out.Bytes(), "peer"); !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 // TestLinks wants a connection's fate told, and an unreachable member not with every attempt.
 func TestLinks(t *testing.T) {
 	var out bytes.Buffer

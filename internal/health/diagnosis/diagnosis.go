@@ -7,12 +7,15 @@ package diagnosis
 
 import (
 	"cmp"
+	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
 
 	"juno"
 	"juno/client"
+	"juno/cluster/wire"
 	"juno/internal/cli"
 	"juno/internal/health"
 )
@@ -216,12 +219,12 @@ func (s *Cluster) checkCluster(state health.Cluster) {
 		}
 	}
 	if state.Halted {
-		s.add(ExitHalted, nil, "halted by administrators, as %d nodes say; juno resume ends that",
-			halted)
+		s.add(ExitHalted, nil, "halted by administrators, as %d nodes say; juno resume DIR ends "+
+			"that", halted)
 	}
 	if state.DeadlinesHeld {
 		s.add(ExitWarning, nil, "deadlines are held: no pending entry expires or is captured by "+
-			"time; juno resume ends that")
+			"time; juno resume DIR ends that")
 	}
 }
 
@@ -233,6 +236,12 @@ func (s *Cluster) checkNode(n *Node) {
 		if others := len(s.answering()); others > len(n.UnreachedBy) {
 			text += fmt.Sprintf("; %d of the %d nodes that answer reach it", others-
 				len(n.UnreachedBy), others)
+		}
+		switch {
+		case errors.Is(n.Err, wire.ErrWrongKey):
+			text += "; if the node was replaced, stop the old node, and start the new one"
+		case errors.Is(n.Err, context.DeadlineExceeded):
+			text += "; its process may be frozen or overloaded, or the network may drop its packets"
 		}
 		s.add(ExitNodeDown, n, "no answer: %s", text)
 		return
