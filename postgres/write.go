@@ -211,8 +211,12 @@ func unknownOutcome(err error, what string) error {
 	if !unknown || u.First == 0 {
 		return err
 	}
+	message := err.Error()
+	if errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) {
+		message = "outcome unknown: the wait ended before the " + what + " had a result"
+	}
 	if u.Count == 0 {
-		return fail("08007", "the outcome is unknown: %v", err).advise(fmt.Sprintf("Once the %s "+
+		return fail("08007", "%s", message).advise(fmt.Sprintf("Once the %s "+
 			"is in the log, the table commands has all of it from request_id %d on. Send it again "+
 			"only if its rows have references.", what, u.First))
 	}
@@ -220,7 +224,7 @@ func unknownOutcome(err error, what string) error {
 	if u.Count > 1 {
 		set = fmt.Sprintf("SET juno.rows = %d; ", u.Count) + set
 	}
-	f := fail("08007", "the outcome is unknown: %v", err).advise(set + " and send the " + what +
+	f := fail("08007", "%s", message).advise(set + " and send the " + what +
 		" again: what is in the ledger already is not executed again.")
 	f.detail = fmt.Sprintf("Once it is in the log, the table commands has it with request_id %d.",
 		u.First)

@@ -218,8 +218,8 @@ func (m *membershipCall) say(c cli.Console, change *cosign.Change) error {
 	node, _, _ := next.Member(change.Node)
 	switch {
 	case m.Action == cosign.NodeMove:
-		fmt.Fprintf(c.Out, "next: start it there, if it does not run there yet: juno server "+
-			"NODEDIR --listen %s\n", m.Address)
+		fmt.Fprintf(c.Out, "next: if %s does not run there yet, start juno server on its "+
+			"directory with --listen %s\n", node.ID, m.Address)
 	case m.Action == cosign.NodeRotate:
 		fmt.Fprintf(c.Out, "%s signs with key %s from now on\n", node.ID, node.Public.ID())
 	case m.comet:

@@ -3,6 +3,7 @@ package serve
 import (
 	"context"
 	"crypto/tls"
+	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -11,6 +12,7 @@ import (
 
 	"juno"
 	"juno/client"
+	"juno/datadir"
 	"juno/dataset"
 	"juno/db/sql"
 	"juno/gateway"
@@ -79,7 +81,10 @@ func (b *book) prepare(tokens *tokenFile, config *tls.Config) error {
 	}
 	if b.backend != nil && o.SignAs != "" {
 		signer, err := backend.Guard(b.backend).Signer(o.SignAs)
-		if err != nil {
+		if errors.Is(err, datadir.ErrNoKey) {
+			return fmt.Errorf("%w; to sign as this client, bring its key into this directory: "+
+				"juno join DIR --key %s.key", err, o.SignAs)
+		} else if err != nil {
 			return err
 		}
 		if b.keyCheck, err = backend.NewKeyCheck(b.backend, o.SignAs); err != nil {
