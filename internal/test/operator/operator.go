@@ -111,7 +111,7 @@ type life struct {
 type model struct {
 	paid      []string // the references, in order
 	archived  int      // how many of them the archive has
-	abandoned []string // the files of the archive that a promotion has left behind
+	abandoned []file   // the files of the archive that a promotion has left behind
 	copies    []replica
 	halted    bool
 }

@@ -112,11 +112,7 @@ func (l *life) filesSince(before []file) []file {
 }
 
 // abandon records that the files no longer belong to the ledger's history.
-func (l *life) abandon(files []file) {
-	for _, f := range files {
-		l.abandoned = append(l.abandoned, f.path)
-	}
-}
+func (l *life) abandon(files []file) { l.abandoned = append(l.abandoned, files...) }
 
 // wantListed runs every command with which juno status offers to read abandoned entries. One of
 // them must give a history.
