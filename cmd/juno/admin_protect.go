@@ -71,13 +71,13 @@ func protectDirectory(
 	defer func() { err = errors.Join(err, ledger.Close()) }()
 	o, err := ledger.Propose(ctx, juno.EntryMode, change.Payload())
 	if err == nil {
-		err = ended(&o)
+		err = outcomeError(&o)
 	}
 	return o.Index, err
 }
 
-// protectLook is how often a cluster is asked whether the change is in force.
-const protectLook = 50 * time.Millisecond
+// protectPoll is how often a cluster is asked whether the change is in force.
+const protectPoll = 50 * time.Millisecond
 
 // protectCluster submits the change, and waits until f+1 nodes show it in their settings.
 func protectCluster(
@@ -94,19 +94,19 @@ func protectCluster(
 	if err != nil {
 		return 0, err
 	}
-	handed := k.Admin(ctx, juno.KindMode, change.Payload())
+	submitErr := k.Admin(ctx, juno.KindMode, change.Payload())
 	for {
 		on, since, err := protection(ctx, k)
 		switch {
 		case err == nil && on == *change.ProtectClients && since > before:
 			return since, nil
-		case handed != nil:
-			return 0, handed
+		case submitErr != nil:
+			return 0, submitErr
 		case ctx.Err() != nil:
 			return 0, fmt.Errorf("%w: the change is not in force yet; see protect_clients in the "+
 				"table settings", juno.ErrUnknown)
 		}
-		time.Sleep(protectLook)
+		time.Sleep(protectPoll)
 	}
 }
 

@@ -50,9 +50,9 @@ func explainOpenBook(err error) error {
 		in("LOCK"))
 }
 
-// warnOfPlace warns if a ledger's directory contradicts the names of the root that it is in. It is
+// warnOfBookName warns if a ledger's directory contradicts the names of the root that it is in. It is
 // no error, because the directory may be a renamed book, or a copy for a drill.
-func warnOfPlace(c cli.Console, path string) {
+func warnOfBookName(c cli.Console, path string) {
 	dir, err := datadir.Open(path)
 	if err != nil {
 		return

@@ -163,7 +163,7 @@ func (d *datasetCall) run(
 		fmt.Fprintln(c.Err, "note: no key signs the dataset, so juno verify needs --against")
 	}
 	for _, text := range d.moments {
-		at, err := momentOf(ctx, from, text, "")
+		at, err := indexAt(ctx, from, text, "")
 		if err != nil {
 			return err
 		}

@@ -193,7 +193,7 @@ func deployModule(ctx context.Context, c cli.Console, to shell.Ledger, m moduleT
 	if err != nil {
 		return err
 	}
-	if err := ended(&outcomes[0]); err != nil {
+	if err := outcomeError(&outcomes[0]); err != nil {
 		code := outcomes[0].Result.Code
 		if !journal && rules2.Refuses(m.text) &&
 			(code == hopper.CodeUnbound || code == juno.CodeLanguage) {
@@ -278,7 +278,7 @@ func mapRows[T any](
 }
 
 // ended returns why a command did not do what it was sent for, nil if it did.
-func ended(o *juno.Outcome) error {
+func outcomeError(o *juno.Outcome) error {
 	if o.Err != nil || o.Result.Status == juno.StatusOK {
 		return o.Err
 	}

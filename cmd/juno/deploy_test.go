@@ -54,7 +54,7 @@ func (b releasedBooks) submit(client, text string) {
 	defer d.Close()
 	outcomes, err := d.Submit(b.Context(), []string{text}, juno.Single, nil)
 	if err == nil {
-		err = ended(&outcomes[0])
+		err = outcomeError(&outcomes[0])
 	}
 	if err != nil {
 		b.Fatalf("%s: %v", text, err)

@@ -203,11 +203,11 @@ func (e *exportCall) at(ctx context.Context, ledger *embedded.Ledger) (juno.Inde
 	if e.asOf == "" || e.asOf == "0" {
 		return ledger.Head().Index, nil
 	}
-	return momentOf(ctx, ledger, e.asOf, e.zone)
+	return indexAt(ctx, ledger, e.asOf, e.zone)
 }
 
-// momentOf reads an index, a time or a day, which stands for its end. An empty zone is UTC.
-func momentOf(ctx context.Context, ledger backend.Queried, text, zone string) (juno.Index, error) {
+// indexAt reads an index, a time or a day, which stands for its end. An empty zone is UTC.
+func indexAt(ctx context.Context, ledger backend.Queried, text, zone string) (juno.Index, error) {
 	index, err := strconv.ParseUint(text, 10, 64)
 	if err == nil && index > 0 {
 		return juno.Index(index), nil

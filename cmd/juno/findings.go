@@ -16,7 +16,7 @@ func printFindings(w io.Writer, all []juno.Finding) (wrong bool) {
 		f := &all[i]
 		switch {
 		case known.IsUndecided(f):
-			fmt.Fprintf(w, "?   %-10s cannot tell, %s is not held\n", f.Check, stretch(f))
+			fmt.Fprintf(w, "?   %-10s cannot tell, %s is not held\n", f.Check, checkedRange(f))
 		case !f.OK:
 			wrong = true
 			fmt.Fprintf(w, "BAD %-10s %s: %s\n", f.Check, firstBad(f), juno.Clean(f.Detail))
@@ -26,8 +26,8 @@ func printFindings(w io.Writer, all []juno.Finding) (wrong bool) {
 			fmt.Fprintf(w, "ok  %-10s %s\n", f.Check,
 				cmp.Or(juno.Clean(f.Detail), "nothing to check"))
 		default:
-			fmt.Fprintf(w, "ok  %-10s %d checked, %s%s\n", f.Check, f.Items, stretch(f),
-				behind(juno.Clean(f.Detail)))
+			fmt.Fprintf(w, "ok  %-10s %d checked, %s%s\n", f.Check, f.Items, checkedRange(f),
+				detailSuffix(juno.Clean(f.Detail)))
 		}
 	}
 	return wrong
@@ -40,7 +40,7 @@ func firstBad(f *juno.Finding) string {
 	return fmt.Sprintf("first bad entry %d", f.FirstBad)
 }
 
-func stretch(f *juno.Finding) string {
+func checkedRange(f *juno.Finding) string {
 	if f.To <= f.From {
 		return "no entries"
 	}
@@ -50,7 +50,7 @@ func stretch(f *juno.Finding) string {
 	return fmt.Sprintf("entries %d to %d", f.From, f.To-1)
 }
 
-func behind(detail string) string {
+func detailSuffix(detail string) string {
 	if detail == "" {
 		return ""
 	}

@@ -139,11 +139,11 @@ func modeCommand(m *juno.ModeChange, numbered bool) string {
 func submitMode(ctx context.Context, k *backend.Remote, change *juno.ModeChange) (int, error) {
 	within, cancel := context.WithTimeout(ctx, changeWithin)
 	defer cancel()
-	said, err := k.ChangeMode(within, change)
+	confirmed, err := k.ChangeMode(within, change)
 	if err != nil {
 		return 0, fmt.Errorf("%w; see juno status --connect %s", err, k.Path)
 	}
-	return said, nil
+	return confirmed, nil
 }
 
 func haltOrResume(
@@ -152,7 +152,7 @@ func haltOrResume(
 	if !change.Halted {
 		listOverdue(ctx, c, k, change.HoldDeadlines)
 	}
-	said, err := submitMode(ctx, k, change)
+	confirmed, err := submitMode(ctx, k, change)
 	if err != nil {
 		return err
 	}
@@ -162,7 +162,7 @@ func haltOrResume(
 	} else if change.HoldDeadlines {
 		text = "resumed; confirmed by %d of %d voters; deadlines are held until juno resume\n"
 	}
-	fmt.Fprintf(c.Out, text, said, len(k.Members().Voters))
+	fmt.Fprintf(c.Out, text, confirmed, len(k.Members().Voters))
 	return nil
 }
 

@@ -128,7 +128,7 @@ func (r *repl) submit(ctx context.Context, c *script.Command) (err error) {
 	d.Cosign = &t.Sender
 	outcomes, err := d.Submit(ctx, text, juno.Single, nil)
 	if err == nil {
-		err = ended(&outcomes[0])
+		err = outcomeError(&outcomes[0])
 	}
 	if err == nil {
 		fmt.Fprintf(r.console.Out, "sent, entry %d\n", outcomes[0].Index)

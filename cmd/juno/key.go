@@ -155,7 +155,7 @@ func changeKey(
 		return changeKeyOfCluster(ctx, c, path, name, change)
 	}
 	ledger, err := openLedger(c, path)
-	if err != nil && isHeld(path) { // a directory of juno-comet fails before its lock is tried
+	if err != nil && isInUse(path) { // a directory of juno-comet fails before its lock is tried
 		return changeKeyOfHolder(ctx, c, path, name, err, change)
 	}
 	if err != nil {
@@ -187,8 +187,8 @@ func changeKeyOfHolder(
 		})
 }
 
-// isHeld reports whether another process has the lock of a directory.
-func isHeld(path string) bool {
+// isInUse reports whether another process has the lock of a directory.
+func isInUse(path string) bool {
 	dir, err := datadir.Open(path)
 	if err != nil {
 		return false

@@ -45,8 +45,8 @@ func createOutput(c cli.Console, name string) (*output, error) {
 	return o, nil
 }
 
-// isThere reports whether a name is that of standard output, a pipe or a device, and not of a file.
-func isThere(c cli.Console, name string) bool {
+// isPipeOrDevice reports whether a name is that of standard output, a pipe or a device, and not of a file.
+func isPipeOrDevice(c cli.Console, name string) bool {
 	there, err := os.Stat(name)
 	return name == "-" || err == nil && !there.IsDir() &&
 		(!there.Mode().IsRegular() || isStream(c.Out, there))

@@ -45,8 +45,8 @@ func (m *recoveryMode) choose(
 	})
 	newest := successor.HaltOf(all)
 	mode.Halted = newest.Halted && !m.resume
-	if doubt := newest.Doubt(); doubt != "" {
-		warnTo(c)(doubt)
+	if warning := newest.Doubt(); warning != "" {
+		warnTo(c)(warning)
 	}
 	switch {
 	case refusal != nil:

@@ -216,7 +216,7 @@ func runRestore(ctx context.Context, c cli.Console, path string, o restore.Optio
 		r.printUpdate(c)
 	}
 	r.print(c)
-	warnOfPlace(c, path)
+	warnOfBookName(c, path)
 	return nil
 }
 
@@ -228,7 +228,7 @@ func restoreOnce(
 	r, progress, inspect := &restored{path: path}, phases{console: c}, o.Inspect
 	o.Import.Progress = func(n uint64) { progress.report("reading", int(n), 0) }
 	o.Import.Open.Progress = progress.of("executing")
-	o.Confirm = func(doubt string) error { return confirmTakeover(c, doubt) }
+	o.Confirm = func(warning string) error { return confirmTakeover(c, warning) }
 	o.Inspect = func(l *embedded.Ledger) (err error) {
 		r.time, r.first = l.Head().Time, l.FirstEntry()
 		if !o.Import.Update { // the source goes on, and ends its overdue entries itself

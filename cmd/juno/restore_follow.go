@@ -138,7 +138,7 @@ func (f *follower) step(ctx context.Context) error {
 		return f.checkSetting()
 	case ctx.Err() != nil, f.hasTakenOver() && f.isPrimary(ctx):
 		return nil // the caller ends the command
-	case f.hasTakenOver(), !f.mayPass(err) && (first || isRefusal(err)):
+	case f.hasTakenOver(), !f.isTransient(err) && (first || isRefusal(err)):
 		if abandoned, ok := errors.AsType[*abandonedError](err); ok {
 			abandoned.follows = true
 		}
@@ -156,10 +156,10 @@ func (f *follower) step(ctx context.Context) error {
 	return nil
 }
 
-// mayPass reports whether an update has failed for a reason that can end by itself: the archive is
+// isTransient reports whether an update has failed for a reason that can end by itself: the archive is
 // unreachable, empty or older than the standby, or lacks files that the primary may archive again.
 // Another process may also hold the standby's lock for a moment.
-func (f *follower) mayPass(err error) bool {
+func (f *follower) isTransient(err error) bool {
 	if errors.Is(err, known.ErrContradicted) {
 		return false
 	}

@@ -72,7 +72,7 @@ func resumeDirectory(
 	ctx context.Context, c cli.Console, party *cosign.Party, s *signing, change *juno.ModeChange,
 ) error {
 	path, holds := party.Dir.Path, change.HoldDeadlines
-	warnOfPlace(c, path)
+	warnOfBookName(c, path)
 	if _, err := party.Dir.NodePublic(); err != nil {
 		return resumeUnopened(ctx, c, path, holds, fmt.Errorf("%w: %w", juno.ErrReadOnly, err))
 	}

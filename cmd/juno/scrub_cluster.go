@@ -12,18 +12,18 @@ import (
 	"juno/internal/serve/backend"
 )
 
-// scrubPatience is how long a node may be silent, or repair nothing after its pass.
-const scrubPatience = 30 * time.Second
+// scrubTimeout is how long a node may be silent, or repair nothing after its pass.
+const scrubTimeout = 30 * time.Second
 
 // nodeScrub follows the scrub of one node.
 type nodeScrub struct {
-	id       juno.NodeID
-	wanted   uint64 // scrubs in its report when the pass is complete
-	repaired uint64 // before the pass
-	storage  juno.StorageReport
-	moved    time.Time // when it last answered during the pass, or repaired something after it
-	ended    bool
-	err      error
+	id           juno.NodeID
+	wanted       uint64 // scrubs in its report when the pass is complete
+	repaired     uint64 // before the pass
+	storage      juno.StorageReport
+	lastProgress time.Time // when it last answered during the pass, or repaired something after it
+	ended        bool
+	err          error
 }
 
 func scrubCluster(ctx context.Context, c cli.Console, path, name string) error {
@@ -66,7 +66,7 @@ func startNodeScrub(ctx context.Context, k *backend.Remote, s *client.NodeStatus
 		defer cancel()
 		n.wanted, n.err = k.Client.StartScrub(within, n.id)
 	}
-	n.moved, n.ended = time.Now(), n.err != nil
+	n.lastProgress, n.ended = time.Now(), n.err != nil
 	return n
 }
 
@@ -77,11 +77,11 @@ func (n *nodeScrub) follow(s *client.NodeStatus) {
 	}
 	if now := s.Report.Storage; s.Err == nil {
 		if n.storage.Scrubs < n.wanted || now.Damage != n.storage.Damage {
-			n.moved = time.Now()
+			n.lastProgress = time.Now()
 		}
 		n.storage, n.ended = now, now.Scrubs >= n.wanted && now.Damage == ""
 	}
-	if !n.ended && time.Since(n.moved) > scrubPatience {
+	if !n.ended && time.Since(n.lastProgress) > scrubTimeout {
 		n.ended, n.err = true, s.Err
 	}
 }

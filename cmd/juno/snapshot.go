@@ -153,7 +153,7 @@ func exportLedger(ctx context.Context, c cli.Console, path, file string, whole b
 	defer func() { err = errors.Join(err, ledger.Close()) }()
 	exporter, progress := ledger.Internal(inside.Key{}), phases{console: c}
 	snapshotting, writing := progress.of("writing a snapshot"), progress.of("exporting")
-	if !isThere(c, file) {
+	if !isPipeOrDevice(c, file) {
 		info, err := exporter.Export(ctx, file, whole, snapshotting, writing)
 		progress.stop()
 		if err == nil {

@@ -9,8 +9,8 @@ import (
 	"juno/internal/serve/backend"
 )
 
-// askAgain is how soon nodes are asked again that were not well.
-const askAgain = 200 * time.Millisecond
+// statusPoll is how soon nodes are asked again that were not well.
+const statusPoll = 200 * time.Millisecond
 
 // statusOfCluster prints how all nodes are, and ends with the code of the worst problem. For a time
 // it waits until there is none but such as do not pass by themselves.
@@ -42,7 +42,7 @@ func statusOfCluster(
 	for final := s.Committed(); s.Transient(final) && waiting.Err() == nil; {
 		select {
 		case <-waiting.Done():
-		case <-time.After(askAgain):
+		case <-time.After(statusPoll):
 			s = look()
 		}
 	}

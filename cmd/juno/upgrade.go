@@ -128,7 +128,7 @@ func proposeUpgrade(
 	change.Approve(key, ledger.Directory().Genesis.ID())
 	o, err := ledger.Propose(ctx, juno.EntryMode, change.Payload())
 	if err == nil {
-		err = ended(&o)
+		err = outcomeError(&o)
 	}
 	return o.Index, err
 }

@@ -146,7 +146,7 @@ func (v *verifyCall) run(ctx context.Context, c cli.Console, paths []string) err
 	}
 	return v.withAgainst(ctx, c, pinned, func(other *otherLedger) (err error) {
 		want.against = other
-		if want.known, err = other.settle(want.known); err != nil {
+		if want.known, err = other.resolveKnown(want.known); err != nil {
 			return refuse(c, other.path, err, v.format)
 		}
 		return v.check(ctx, c, kind, paths, want)
@@ -272,7 +272,7 @@ type pathKind int
 
 const (
 	kindDirectory pathKind = iota
-	kindCarrier
+	kindExport
 	kindSnapshot
 	kindReceipt
 	kindDataset
@@ -283,7 +283,7 @@ const (
 // kindOf tells what a path is by looking at it, not by its name alone.
 func (v *verifyCall) kindOf(ctx context.Context, path string) (pathKind, error) {
 	if strings.Contains(path, "://") {
-		return v.kindOfPlace(ctx, path)
+		return v.kindOfURL(ctx, path)
 	}
 	info, err := os.Stat(path)
 	if err != nil {
@@ -301,7 +301,7 @@ func (v *verifyCall) kindOf(ctx context.Context, path string) (pathKind, error) 
 	case kind == salvage.Archive:
 		return kindArchive, nil
 	case kind == salvage.Export:
-		return kindCarrier, nil
+		return kindExport, nil
 	case !info.Mode().IsRegular():
 		return 0, salvage.Explain(path)
 	case strings.HasSuffix(path, ".manifest"), strings.HasSuffix(path, ".state"):
@@ -317,7 +317,7 @@ func (v *verifyCall) kindOf(ctx context.Context, path string) (pathKind, error) 
 	if isReceipt(f) {
 		return kindReceipt, nil
 	}
-	return kindCarrier, nil
+	return kindExport, nil
 }
 
 // hasLog reports whether a directory has a ledger's genesis and log.
@@ -329,8 +329,8 @@ func hasLog(path string) bool {
 	return err == nil
 }
 
-// kindOfPlace tells a dataset in a bucket from an archive.
-func (v *verifyCall) kindOfPlace(ctx context.Context, path string) (pathKind, error) {
+// kindOfURL tells a dataset in a bucket from an archive.
+func (v *verifyCall) kindOfURL(ctx context.Context, path string) (pathKind, error) {
 	at, err := objects.Open(path, vfs.OS{})
 	if err != nil {
 		return 0, err
@@ -396,7 +396,7 @@ func report(
 				v.Ledger,
 				took)
 		} else {
-			if kind == kindCarrier && errors.As(v.Missing, new(*verify.ClaimError)) {
+			if kind == kindExport && errors.As(v.Missing, new(*verify.ClaimError)) {
 				fmt.Fprintf(c.Out, "not proven: nothing wrong was found, but no quorum has "+
 					"certified the state. %s\n", unprovenExportAdvice)
 			}

@@ -30,7 +30,7 @@ type requirements struct {
 
 // judge returns the worst outcome for some evidence: that of its comparison with the other ledger,
 // or one that own gives for a known entry. A contradiction is worse than what cannot be told.
-func (r requirements) judge(shared error, own func(juno.Pos) error) (first error) {
+func (r requirements) checkKnown(shared error, own func(juno.Pos) error) (first error) {
 	outcomes := []error{shared}
 	for _, k := range r.known {
 		outcomes = append(outcomes, own(k))
@@ -52,7 +52,7 @@ type otherLedger struct {
 	start, head juno.Index // of what was verified
 	known       []juno.Pos // the known entries that it has
 	// deepen, unless nil, replaces a shortened directory by its whole history.
-	deepen func()
+	restoreWhole func()
 }
 
 func (o *otherLedger) hashAt(index juno.Index) (juno.Hash, bool) {
@@ -60,17 +60,17 @@ func (o *otherLedger) hashAt(index juno.Index) (juno.Hash, bool) {
 	return at.Hash, err == nil
 }
 
-func (o *otherLedger) judge(at juno.Pos) error {
-	if at.Index < o.start && o.deepen != nil {
-		o.deepen()
+func (o *otherLedger) checkPosition(at juno.Pos) error {
+	if at.Index < o.start && o.restoreWhole != nil {
+		o.restoreWhole()
 	}
 	return known.Log(o.start, o.head, o.hashAt).Judge(at)
 }
 
 // settle judges the known entries that the ledger holds, and returns the others.
-func (o *otherLedger) settle(all []juno.Pos) (rest []juno.Pos, _ error) {
+func (o *otherLedger) resolveKnown(all []juno.Pos) (rest []juno.Pos, _ error) {
 	for _, at := range all {
-		switch err := o.judge(at); {
+		switch err := o.checkPosition(at); {
 		case err == nil:
 			o.known = append(o.known, at)
 		case errors.Is(err, known.ErrUndecided):
@@ -87,7 +87,7 @@ func (o *otherLedger) shares(at juno.Pos) error {
 	if o == nil {
 		return nil
 	}
-	switch err := o.judge(at); {
+	switch err := o.checkPosition(at); {
 	case err == nil:
 		return nil
 	case errors.Is(err, known.ErrContradicted):
@@ -151,9 +151,9 @@ func (v *verifyCall) withAgainst(
 	if err != nil {
 		return fmt.Errorf("--against: %w", err)
 	}
-	if kind != kindDirectory && kind != kindCarrier && kind != kindArchive {
+	if kind != kindDirectory && kind != kindExport && kind != kindArchive {
 		return cli.Usagef("--against %s is %s; want %s, %s or %s", path, kind, kindDirectory,
-			kindCarrier, kindArchive)
+			kindExport, kindArchive)
 	}
 	verdict, err := v.verifyAgainst(ctx, c, kind, pinned)
 	if err != nil {
@@ -167,7 +167,7 @@ func (v *verifyCall) withAgainst(
 			head: min(verdict.Held.Index, ledger.Head().Index),
 		}
 		done := func() error { return nil }
-		other.deepen = sync.OnceFunc(func() {
+		other.restoreWhole = sync.OnceFunc(func() {
 			if whole, closeIt, err := withArchived(ctx, c, ledger, o); err != nil {
 				warnTo(c)(err.Error())
 			} else if whole != nil {

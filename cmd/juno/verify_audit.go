@@ -41,7 +41,7 @@ func (v *verifyCall) verifyAudit(
 	if want.against != nil && len(want.against.known) > 0 {
 		shared = want.against.shares(last.Proof.Head.Pos)
 	}
-	if err := want.judge(shared, chain.Known); err != nil {
+	if err := want.checkKnown(shared, chain.Known); err != nil {
 		return refuse(c, last.Path, err, v.format)
 	}
 	for i := 0; i < len(chain) && want.witnesses != nil; i++ {

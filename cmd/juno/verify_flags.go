@@ -12,14 +12,14 @@ import (
 // String names the kind in messages.
 func (k pathKind) String() string {
 	return [...]string{
-		kindDirectory: "a ledger's directory", kindCarrier: "an export", kindSnapshot: "a snapshot",
+		kindDirectory: "a ledger's directory", kindExport: "an export", kindSnapshot: "a snapshot",
 		kindReceipt: "a receipt", kindDataset: "a dataset", kindArchive: "an archive",
 		kindAudit: "an audit package",
 	}[k]
 }
 
 var everyKind = []pathKind{
-	kindDirectory, kindCarrier, kindArchive, kindSnapshot, kindReceipt, kindDataset, kindAudit,
+	kindDirectory, kindExport, kindArchive, kindSnapshot, kindReceipt, kindDataset, kindAudit,
 }
 
 // verifyFlagKinds says which kinds of path each flag of juno verify applies to. With any other kind
@@ -27,16 +27,16 @@ var everyKind = []pathKind{
 var verifyFlagKinds = map[string][]pathKind{
 	"format":     everyKind,
 	"ledger":     everyKind,
-	"known":      {kindDirectory, kindCarrier, kindArchive, kindSnapshot, kindReceipt, kindAudit},
-	"witness":    {kindDirectory, kindCarrier, kindArchive, kindReceipt, kindAudit},
-	"least":      {kindDirectory, kindCarrier, kindArchive, kindReceipt, kindAudit},
-	"checkpoint": {kindDirectory, kindCarrier, kindArchive},
-	"from":       {kindDirectory, kindCarrier, kindArchive},
-	"to":         {kindDirectory, kindCarrier, kindArchive},
-	"through":    {kindDirectory, kindCarrier, kindArchive},
-	"hash-only":  {kindDirectory, kindCarrier, kindArchive},
-	"signatures": {kindDirectory, kindCarrier, kindArchive},
-	"replay":     {kindDirectory, kindCarrier, kindArchive},
+	"known":      {kindDirectory, kindExport, kindArchive, kindSnapshot, kindReceipt, kindAudit},
+	"witness":    {kindDirectory, kindExport, kindArchive, kindReceipt, kindAudit},
+	"least":      {kindDirectory, kindExport, kindArchive, kindReceipt, kindAudit},
+	"checkpoint": {kindDirectory, kindExport, kindArchive},
+	"from":       {kindDirectory, kindExport, kindArchive},
+	"to":         {kindDirectory, kindExport, kindArchive},
+	"through":    {kindDirectory, kindExport, kindArchive},
+	"hash-only":  {kindDirectory, kindExport, kindArchive},
+	"signatures": {kindDirectory, kindExport, kindArchive},
+	"replay":     {kindDirectory, kindExport, kindArchive},
 	"memory":     everyKind,
 	"state":      {kindDirectory},
 	"against":    everyKind,

@@ -12,7 +12,7 @@ import (
 // Every flag of juno verify with every kind of path.
 func TestVerifyFlagsByKind(t *testing.T) {
 	kinds := []pathKind{
-		kindDirectory, kindCarrier, kindArchive, kindSnapshot, kindReceipt, kindDataset, kindAudit,
+		kindDirectory, kindExport, kindArchive, kindSnapshot, kindReceipt, kindDataset, kindAudit,
 	}
 	applies := map[string]string{
 		"format": "xxxxxxx", "ledger": "xxxxxxx", "known": "xxxxx-x", "witness": "xxx-x-x",

@@ -68,7 +68,7 @@ func (v *verifyCall) verifyReceipt(
 		err = want.against.checkLineage(proven)
 	}
 	if err == nil {
-		err = want.judge(want.against.shares(proven.at), proven.Known)
+		err = want.checkKnown(want.against.shares(proven.at), proven.Known)
 	}
 	var compared string
 	if err == nil && want.against != nil {

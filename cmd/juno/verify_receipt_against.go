@@ -20,7 +20,7 @@ import (
 // checkLineage tells the receipt of another ledger, and an entry that a recovery has lost, from a
 // forged history. What the genesis leaves open, the log decides.
 func (o *otherLedger) checkLineage(r *provenReceipt) error {
-	if o == nil || o.judge(r.at) == nil {
+	if o == nil || o.checkPosition(r.at) == nil {
 		return nil
 	}
 	g := o.ledger.Directory().Genesis
