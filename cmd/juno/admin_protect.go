@@ -76,7 +76,7 @@ func protectDirectory(
 	return o.Index, err
 }
 
-// protectPoll is how often a cluster is asked whether the change is in force.
+// protectPoll is the interval at which a cluster is asked whether the change is in force.
 const protectPoll = 50 * time.Millisecond
 
 // protectCluster submits the change, and waits until f+1 nodes show it in their settings.
@@ -110,7 +110,8 @@ func protectCluster(
 	}
 }
 
-// protection returns whether a ledger protects its clients, and the entry that said so.
+// protection returns whether client protection is on, and the index of the entry that last set it.
+// The index is 0 if no entry has set it.
 func protection(ctx context.Context, k backend.Queried) (on bool, since juno.Index, err error) {
 	row, err := oneRow(ctx, k, juno.Query{
 		Text: "SELECT value, ifnull(set_index, 0) FROM settings WHERE name = 'protect_clients'",

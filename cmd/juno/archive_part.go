@@ -21,7 +21,8 @@ func refuseLaterPart(ctx context.Context, path string) error {
 		return salvage.ReadExport(ctx, path, from-1, to)
 	})
 	if err != nil || start != from-1 {
-		return ctx.Err() // the verifier says what it is
+		// The verifier reports any other problem with the file.
+		return ctx.Err()
 	}
 	return fmt.Errorf("%s is a file of an archive that begins with entry %d, and cannot be "+
 		"verified without the files before it: run juno verify on the whole archive", path, from)

@@ -29,7 +29,7 @@ of the period, and the client have no scope.
 	Setup: setupAudit,
 }
 
-// auditCall are the flags of one call.
+// auditCall holds the flags of one run of juno audit.
 type auditCall struct {
 	set                       *flag.FlagSet
 	from, to, after, out, far string
@@ -85,7 +85,7 @@ func (a *auditCall) checkFlags() error {
 		return cli.Usagef("--at 0: want the index of an entry, from 1")
 	case given["package-version"] && (o.Version < 1 || o.Version > handover.Version):
 		return cli.Usagef("--package-version %d: want 1 to %d", o.Version, handover.Version)
-	// SQL counts an offset westward, as PostgreSQL does, and hardly anybody means that.
+	// SQL counts a numeric offset westward, as PostgreSQL does, which few users expect.
 	case !strings.Contains(a.zone, "/") && strings.ContainsAny(a.zone, "0123456789"):
 		return cli.Usagef("--timezone %s: want a name, such as Europe/Berlin", a.zone)
 	}

@@ -74,19 +74,21 @@ func backup(ctx context.Context, c cli.Console, words []string) error {
 	return nil
 }
 
-// remoteName matches what scp or tar would not take for a folder, and no time such as T17:00.
+// remoteName matches a destination that scp or tar would not treat as a local folder, such as
+// host:/backup or "-". It does not match a name with a time of day, such as T17:00.
 var remoteName = regexp.MustCompile(`^(-$|[\w.-]+@[\w.-]+:|[\w.-]{2,}:(\D|$))`)
 
-// warnOfRemote says that a destination such as host:/backup is on this machine.
+// warnOfRemote warns that a destination such as host:/backup is a folder on this machine.
 func warnOfRemote(c cli.Console, path string) {
-	if remoteName.MatchString(path) && !archivefile.IsBucket(path) { // a URL is used or refused
+	// A URL needs no warning, because it is either used as a bucket or refused.
+	if remoteName.MatchString(path) && !archivefile.IsBucket(path) {
 		fmt.Fprintf(c.Err, "warning: %s names a folder on this machine; to copy to another, mount "+
 			"it, run rsync afterwards, or use juno archive with s3://\n", shellWord(path))
 	}
 }
 
-// warnOutdated says so if a directory is retired or fenced, has a damaged control file, or knows
-// that history is lost.
+// warnOutdated prints a warning if a directory is retired or fenced, has a damaged control file, or
+// has recorded a loss of history.
 func warnOutdated(c cli.Console, path string) {
 	printWarnings(c, takeover.DamagedFiles(vfs.OS{}, path))
 	if text := takeover.Outdated(vfs.OS{}, path); text != "" {
@@ -96,7 +98,8 @@ func warnOutdated(c cli.Console, path string) {
 	if err != nil {
 		return
 	}
-	settings, _ := dir.Settings(os.LookupEnv) // bad ones name no archive
+	// Invalid settings are treated as naming no archive.
+	settings, _ := dir.Settings(os.LookupEnv)
 	tracker := coverage.Tracker{
 		FS: vfs.OS{}, Dir: dir, Archive: settings.Archive, LogKept: settings.LogKept,
 	}
@@ -105,7 +108,8 @@ func warnOutdated(c cli.Console, path string) {
 	}
 }
 
-// warnOfKeys names the key files of a directory that cannot sign, and reports whether it has any.
+// warnOfKeys warns of each key file of a directory that cannot sign. It reports whether it has
+// found such a file.
 func warnOfKeys(ctx context.Context, c cli.Console, dir *datadir.Directory) bool {
 	problems := inventory.Compare(ctx, dir, dir, 0)
 	for _, text := range problems {

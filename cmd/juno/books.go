@@ -71,7 +71,8 @@ func eachBook(
 		if err == nil {
 			continue
 		}
-		if !errors.As(err, new(cli.ExitCode)) { // otherwise do has printed its own message
+		// An exit code means that do has printed its own message.
+		if !errors.As(err, new(cli.ExitCode)) {
 			fmt.Fprintf(named.Err, "failed: %v\n", err)
 		}
 		failures.names = append(failures.names, juno.Clean(b.Name))
@@ -119,8 +120,9 @@ func bookConsole(c cli.Console, name string) cli.Console {
 	return c
 }
 
-// withTerminal gives a book's console the standard error of the process, if that is a terminal. A
-// subcommand asks for a confirmation only there. A heading then names the book.
+// withTerminal gives a book's console the standard error of the process, if that is a terminal,
+// because a subcommand asks for a confirmation only at a terminal. The lines then have no prefix,
+// so a heading names the book.
 func withTerminal(book, process cli.Console, name string) cli.Console {
 	if shell.IsTerminal(process.Err) {
 		fmt.Fprintf(process.Err, "%s:\n", juno.Clean(name))
@@ -134,7 +136,8 @@ type linePrefixer struct {
 	to     io.Writer
 	prefix string
 
-	mu     sync.Mutex // progress is printed by another goroutine than warnings are
+	// mu is needed because progress and warnings are printed by different goroutines.
+	mu     sync.Mutex
 	inLine bool
 }
 

@@ -50,7 +50,8 @@ func (a *booksArchiver) round(ctx context.Context) error {
 	}
 	a.closeExcept(books)
 	return eachBook(ctx, a.c, books, func(c cli.Console, b bookroot.Book) error {
-		if b.Problem != nil { // the entries of a copy must not get into its original's archive
+		// The entries of a copied book must not get into the archive of its original.
+		if b.Problem != nil {
 			return b.Problem
 		}
 		book, err := a.archiverOf(ctx, c, b)

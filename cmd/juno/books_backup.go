@@ -25,7 +25,8 @@ const backupRecord health.Job = "backup.round"
 // backupBooks copies every book of a root, with its tokens and its name, to a new directory. The
 // copy has the layout of a root.
 func backupBooks(ctx context.Context, c cli.Console, root, to string) error {
-	began := juno.Millis(nowMillis()) // before the tokens are read
+	// The time is taken before the tokens are read, so the copied tokens are never older.
+	began := juno.Millis(nowMillis())
 	books, err := bookroot.List(root, warnTo(c))
 	if err != nil {
 		return err

@@ -29,8 +29,8 @@ var singleRestoreFlags = []string{
 	"trust-state", "update", "writer",
 }
 
-// restoreBooks restores every book of a backup that a root lacks. o.Sources are the root of the
-// backup, and the sources of --from.
+// restoreBooks restores every book of a backup that a root lacks. o.Sources[0] is the root of the
+// backup, and the other sources come from --from.
 func restoreBooks(ctx context.Context, c cli.Console, root string, o restore.Options) error {
 	source, others := o.Sources[0], o.Sources[1:]
 	if salvage.KindOf(source) == salvage.Archive {
@@ -46,7 +46,8 @@ func restoreBooks(ctx context.Context, c cli.Console, root string, o restore.Opt
 	}
 	names := bookroot.NewNames(root)
 	o.Repeatable = true
-	var withTokens []bookroot.Book // those whose tokens this command has put into the root
+	// withTokens lists the books whose tokens this command has put into the root.
+	var withTokens []bookroot.Book
 	err = eachBook(ctx, c, books, func(named cli.Console, b bookroot.Book) error {
 		if b.Problem != nil {
 			return b.Problem
@@ -112,9 +113,9 @@ func checkRestoreRoot(source, root string) error {
 
 // restoreBook restores one book, or updates it if the root has it already.
 //
-// The tokens wait beside the directory until the ledger is complete, because a gateway opens a book
-// as soon as it has tokens. That file also tells a repeated command that the restore was
-// interrupted. A book that the operator has closed has no such file, and stays closed.
+// The tokens are kept in a hidden file of the root until the ledger is complete, because a gateway
+// opens a book as soon as it has tokens. That file also tells a repeated command that the restore
+// was interrupted. A book that the operator has closed has no such file, and stays closed.
 func restoreBook(
 	ctx context.Context, c cli.Console, b bookroot.Book, root string, names *bookroot.Names,
 	o restore.Options,
@@ -179,8 +180,8 @@ func runBookRestore(ctx context.Context, c cli.Console, path string, o restore.O
 	return nil
 }
 
-// installTokens moves the file waiting into a book, unless the book has tokens already. It copies
-// the file, because the book may be on another volume.
+// installTokens moves the token file at the path waiting into the book at path, unless the book has
+// tokens already. It copies the file, because the book may be on another volume.
 func installTokens(c cli.Console, waiting, path string) error {
 	if hasTokens(path) {
 		return os.RemoveAll(waiting)
@@ -227,7 +228,8 @@ func warnOfBooksWithoutBackup(
 	}
 	store, err := objects.Open(address, vfs.OS{})
 	if err != nil {
-		return // every restore has reported it
+		// The restores of the books have already reported this error.
+		return
 	}
 	archived, err := archivefile.Ledgers(ctx, store)
 	if err != nil {

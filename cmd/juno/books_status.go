@@ -92,8 +92,8 @@ func statusOfBook(ctx context.Context, c cli.Console, b bookroot.Book) (bookStat
 	return s, err
 }
 
-// checkBook makes the checks of juno status on a book, reads its tokens as the gateway does, and
-// returns its last entry. full says that the book exceeds its setting size_bytes_max.
+// checkBook runs the checks of juno status on a book, reads its tokens as the gateway does, and
+// returns its last entry. full reports whether the book exceeds its setting size_bytes_max.
 func checkBook(
 	ctx context.Context, c cli.Console, b bookroot.Book,
 ) (last juno.Index, full bool, _ error) {
@@ -123,7 +123,8 @@ func checkBook(
 	return last, full, nil
 }
 
-// lastRound returns the newest entry that a job has covered, and the milliseconds since then.
+// lastRound returns the newest entry that a backup or archive job has covered, and the age of that
+// run in milliseconds. The age is -1 if no run is recorded.
 func lastRound(job health.Job, path string) (juno.Index, int64) {
 	r := job.Last(vfs.OS{}, path)
 	if r.Time == 0 {

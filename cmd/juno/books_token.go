@@ -35,7 +35,8 @@ func (t *tokenFlags) bindingLine(c cli.Console) string {
 }
 
 // bookTokensPath returns the path of the file that out writes to, if it has the name of a book's
-// token file. Only Linux tells that path, so elsewhere the flag --tokens must name it.
+// token file, and otherwise "". The path is read from /proc, which only Linux has. Elsewhere it
+// must be given as named, the value of --tokens.
 func bookTokensPath(out io.Writer, named string) string {
 	descriptor := redirection(out)
 	if descriptor == "" {

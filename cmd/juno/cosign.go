@@ -20,17 +20,19 @@ import (
 	"juno/internal/serve/backend"
 )
 
-// terms are the flags that give a command cosigners or a gas limit.
+// terms holds the flags of juno shell that concern cosigners, deals and the gas limit.
 type terms struct {
 	cosign.Sender
 	others   string // names or key ids of the cosigners
 	signOnly string // write the command to this file
-	with     string // go on with the command in this file
+	// with is the file of a command that is to be signed or submitted.
+	with     string
 	until    string // the deadline of a deal
 	withdraw string // the file of a deal to withdraw
 	readDeal string // the file of a deal to show
 	cancel   string // the file of a deal to cancel
-	ending   []byte // the content of withdraw or cancel
+	// ending is the content of the file that withdraw or cancel names.
+	ending []byte
 }
 
 func (t *terms) flags(set *flag.FlagSet) {
@@ -50,7 +52,7 @@ func (t *terms) flags(set *flag.FlagSet) {
 		"show the terms and the state of the deal in this `file`")
 }
 
-// write signs one command, and writes it to a file for the others.
+// write implements --sign-only: it signs one command, and writes it to a file for the cosigners.
 func (t *terms) write(
 	ctx context.Context, c cli.Console, l cosign.Ledger, request juno.RequestID, texts []string,
 ) error {
@@ -74,7 +76,9 @@ func (t *terms) write(
 	return t.save(c, command.Payload(), missing)
 }
 
-// sign begins a deal where the rules and the text allow one, and otherwise a numbered command.
+// sign signs a command as its sender, and returns the cosigners whose signatures are missing. The
+// command is a deal if it has cosigners and no request number, and the ledger's rules allow a deal
+// with this text. Otherwise it is an ordinary command with a request number.
 func (t *terms) sign(
 	ctx context.Context, c cli.Console, l cosign.Ledger, request juno.RequestID, text string,
 ) (_ *juno.Command, missing []string, _ error) {
@@ -118,7 +122,7 @@ func (t *terms) deadline() (juno.Millis, error) {
 	return at, nil
 }
 
-// save writes a command to the file that was asked for.
+// save writes a command to the file of --sign-only or --with, and prints who must act next.
 func (t *terms) save(c cli.Console, payload []byte, missing []string) error {
 	file := t.signOnly
 	if file == "" {
@@ -135,12 +139,14 @@ func (t *terms) save(c cli.Console, payload []byte, missing []string) error {
 	return nil
 }
 
-// begin finds out who signs, where that matters, and goes on with the command in a file, if there
-// is one. It returns true if nothing is left to do.
+// begin checks the flags before the shell starts, and determines the signer if they need one. For
+// --withdraw, --cancel and --with, it puts the command that the shell is to submit into texts. done
+// is true if the shell has nothing left to do.
 func (t *terms) begin(
 	ctx context.Context, c cli.Console, path, name string, texts *texts,
 ) (done bool, err error) {
-	if t.Gas > cost.ProgramMax { // no error: released versions accept it
+	// This is only a warning, because released versions accept such a limit.
+	if t.Gas > cost.ProgramMax {
 		fmt.Fprintf(c.Err, "warning: --gas %d is above the maximum; the limit is %d\n", t.Gas,
 			cost.ProgramMax)
 	}
@@ -174,8 +180,8 @@ func (t *terms) begin(
 	return false, err
 }
 
-// noteOpenDeal follows the refusal of a deal. The refusal's own message cannot say this, because
-// receipts and audit packages hold it.
+// noteOpenDeal tells the user that a refused deal is still valid. The refusal's own message cannot
+// be extended to say this, because receipts and audit packages contain that message.
 func (t *terms) noteOpenDeal(c cli.Console) {
 	if t.RefusedDealIsOpen() {
 		fmt.Fprintf(c.Err, "note: the deal in %s stays valid until it expires or is withdrawn, "+
@@ -183,7 +189,7 @@ func (t *terms) noteOpenDeal(c cli.Console) {
 	}
 }
 
-// withdrawal makes the withdrawal of a deal the shell's command.
+// withdrawal adds the command that withdraws or cancels a deal to texts, for the shell to submit.
 func (t *terms) withdrawal(ctx context.Context, texts *texts) error {
 	path := cmp.Or(t.withdraw, t.cancel)
 	file, err := readChange(path)
@@ -198,8 +204,9 @@ func (t *terms) withdrawal(ctx context.Context, texts *texts) error {
 	return texts.Set(text)
 }
 
-// resume goes on with the command in a file. If it is the sender's and complete, it is submitted
-// next, and done is false.
+// resume continues with the command in the file of --with. If the signer is its sender and no
+// signature is missing, resume puts the command into texts for the shell to submit, and done is
+// false. Otherwise it writes the command back to the file.
 func (t *terms) resume(ctx context.Context, c cli.Console, texts *texts) (done bool, err error) {
 	payload, err := readChange(t.with)
 	if err != nil {

@@ -42,7 +42,7 @@ amount does not fit. The tables and the entries per file are fixed when a datase
 	Setup: setupDataset,
 }
 
-// datasetCall are the flags of one call.
+// datasetCall holds the flags of one run of juno dataset.
 type datasetCall struct {
 	to, connect string
 	follow      bool
@@ -105,8 +105,9 @@ func setupDataset(set *flag.FlagSet) cli.Action {
 	}
 }
 
-// openSource opens the ledger in a directory, or that of the cluster whose client has it, and says
-// in o which ledger it is, and who signs.
+// openSource opens the ledger in a directory or, if far is true, connects to the cluster of a
+// clients' directory. It also returns a function that closes the ledger. It sets the ledger's hash
+// in o, and the key that signs the dataset if the directory has one.
 func openSource(
 	ctx context.Context, c cli.Console, path, as string, far bool, o *dataset.Options,
 ) (backend.Backend, func() error, error) {
@@ -170,7 +171,8 @@ func (d *datasetCall) run(
 		o.AsOf = append(o.AsOf, at)
 	}
 	shown := juno.Index(0)
-	refresh := func() error { return nil } // a cluster answers with what is newest
+	// A cluster needs no refresh, because its queries see the newest entries.
+	refresh := func() error { return nil }
 	if local, ok := from.(*backend.Local); ok {
 		refresh = func() error { return refreshReader(c, local.Ledger) }
 	}
@@ -188,7 +190,7 @@ func (d *datasetCall) run(
 	})
 }
 
-// verifyDataset checks a dataset, with a ledger to compare it with, or none.
+// verifyDataset verifies a dataset, and compares it with the ledger of --against if there is one.
 func (v *verifyCall) verifyDataset(
 	ctx context.Context, c cli.Console, path string, want requirements,
 ) error {

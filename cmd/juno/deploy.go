@@ -64,11 +64,13 @@ func setupHopperDeploy(set *flag.FlagSet) cli.Action {
 // moduleText is a module as it is sent to a ledger.
 type moduleText struct {
 	name, text string
-	adopt      bool // it may upgrade versions that other clients deployed
-	bundled    bool
+	// adopt allows the upgrade of versions that other clients have deployed.
+	adopt   bool
+	bundled bool
 }
 
-// readModules returns the modules of contracts: files, or names of the library.
+// readModules returns the modules of some contracts. Each name is a .hop file or a bundled
+// contract.
 func readModules(names []string) ([]moduleText, error) { return readWith(contractText, names) }
 
 func readWith(read func(name string) (string, error), names []string) ([]moduleText, error) {
@@ -106,7 +108,8 @@ func contractText(name string) (string, error) {
 	return readHopperFile(name)
 }
 
-// unknownContract says what else a contract may be called, if that is what is wrong.
+// unknownContract turns the error for an unknown bundled contract into a usage error, which adds
+// that a .hop file is accepted too. It returns other errors unchanged.
 func unknownContract(err error) error {
 	if errors.Is(err, contracts.ErrUnknown) {
 		return cli.Usagef("%v, or a file that ends in .hop", err)
@@ -147,7 +150,7 @@ func deployToCluster(
 	return deploy(ctx, c, session, modules)
 }
 
-// deploy submits modules one after the other: later ones may use those before them.
+// deploy submits modules one at a time, because a module may use the modules before it.
 func deploy(ctx context.Context, c cli.Console, to shell.Ledger, modules []moduleText) error {
 	for _, m := range modules {
 		if err := deployModule(ctx, c, to, m); err != nil {
@@ -165,7 +168,8 @@ func deployModule(ctx context.Context, c cli.Console, to shell.Ledger, m moduleT
 	if err != nil {
 		return err
 	}
-	client := to.Identity().Client // without one, Submit says why
+	// The client is empty if the session has no signer. Submit then reports that.
+	client := to.Identity().Client
 	if foreign := foreignVersion(before, client); foreign != "" && client != "" && !m.adopt {
 		return fmt.Errorf("%s. An upgrade keeps the module's rows and vaults: review them and "+
 			"its versions in the table modules, then repeat with --adopt", foreign)
@@ -183,8 +187,10 @@ func deployModule(ctx context.Context, c cli.Console, to shell.Ledger, m moduleT
 		fmt.Fprintf(c.Err, "warning: this ledger's rules allow only the earlier %s, which accepts "+
 			"any name as the payer: run juno upgrade, then deploy it again\n", m.name)
 	}
-	// Under the journal rules the ledger refuses to upgrade another client's version unless the
-	// command pins it, so a pin would weaken the check. Under earlier rules it is the only check.
+	// The form (use NAME :hash H) pins the command to the module's current version. From
+	// juno.RulesJournal on, the ledger refuses to upgrade another client's version unless the
+	// command pins it, so a pin would weaken the check. Under earlier rules the pin is the only
+	// check.
 	text := m.text
 	if len(before) > 0 && (m.adopt || !journal) {
 		text = fmt.Sprintf("(use %s :hash 0h%s)\n%s", m.name, before[len(before)-1].hash, text)
@@ -205,8 +211,9 @@ func deployModule(ctx context.Context, c cli.Console, to shell.Ledger, m moduleT
 	return reportDeployed(ctx, c, to, m.name, before, outcomes[0].Index)
 }
 
-// reportDeployed prints what an entry deployed. It fails if another client deployed the module
-// after its history was checked: a module can bless any hash, so no pin excludes that.
+// reportDeployed prints the version that the entry at index has deployed. It fails if another
+// client deployed the module after deployModule read the versions in before. A pin cannot prevent
+// that, because a module can declare any hash as an accepted earlier version (bless it).
 func reportDeployed(
 	ctx context.Context, c cli.Console, to shell.Ledger, name string, before []moduleVersion,
 	index juno.Index,
@@ -232,8 +239,8 @@ func reportDeployed(
 	return nil
 }
 
-// warnOfUsers names the modules that cannot go on with the new version of one that they use,
-// because they trust another text alone.
+// warnOfUsers warns of the modules that use a module and no longer load after its upgrade, because
+// they are pinned to another version of it.
 func warnOfUsers(ctx context.Context, c cli.Console, to shell.Ledger, module string) error {
 	users, err := firstColumn(ctx, to, "SELECT name FROM modules WHERE current AND "+
 		"', ' || uses || ',' LIKE '%, ' || ? || ',%'", module)
@@ -252,12 +259,12 @@ func warnOfUsers(ctx context.Context, c cli.Console, to shell.Ledger, module str
 	return nil
 }
 
-// firstColumn returns the texts in the first column of an answer.
+// firstColumn runs a query with one argument, and returns the texts in its first column.
 func firstColumn(ctx context.Context, l shell.Ledger, text, argument string) ([]string, error) {
 	return mapRows(ctx, l, text, argument, func(row []juno.Value) string { return row[0].Text })
 }
 
-// mapRows runs a query with one argument, and returns what read makes of each row.
+// mapRows runs a query with one argument, and returns the result of read for each row.
 func mapRows[T any](
 	ctx context.Context, l shell.Ledger, text, argument string, read func([]juno.Value) T,
 ) (all []T, err error) {
@@ -277,7 +284,7 @@ func mapRows[T any](
 	}
 }
 
-// ended returns why a command did not do what it was sent for, nil if it did.
+// outcomeError returns nil if a command was applied, and otherwise its error or its refusal.
 func outcomeError(o *juno.Outcome) error {
 	if o.Err != nil || o.Result.Status == juno.StatusOK {
 		return o.Err

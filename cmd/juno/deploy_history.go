@@ -16,7 +16,8 @@ type moduleVersion struct {
 	index  juno.Index
 	hash   string
 	client string // "" if the entry is not retained
-	// operator is whether the client was one then. In an open ledger every client is.
+	// operator reports whether the client was an operator at that entry. In an open ledger every
+	// client counts as one.
 	operator bool
 }
 

@@ -64,7 +64,7 @@ type exportWriter func(w io.Writer, table string, rows juno.Rows) error
 // sqlBatchRows is how many rows one INSERT of an SQL export holds.
 const sqlBatchRows = 200
 
-// exportCall are the flags of one call.
+// exportCall holds the flags of one run of juno export.
 type exportCall struct {
 	format, table, asOf, zone string
 	raw                       bool
@@ -140,7 +140,7 @@ func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) 
 	return nil
 }
 
-// extensionFormats are the formats that the name of a file promises.
+// extensionFormats maps the extension of a file name to the format that it suggests.
 var extensionFormats = map[string]string{
 	".csv": "csv", ".json": "json", ".sql": "sql", ".parquet": "parquet", ".xlsx": "xlsx",
 	".xls": "xlsx", ".journal": "ledger", ".ledger": "ledger", ".hledger": "ledger",
@@ -156,7 +156,7 @@ func (e *exportCall) warnOfExtension(w io.Writer, file string) {
 	}
 }
 
-// report says what was written.
+// report prints which table was written as of which entry, and any notes on the rows.
 func (e *exportCall) report(w io.Writer, file string, rows juno.Rows) {
 	head := rows.Head()
 	fmt.Fprintf(w, "%s as of entry %d (%s) in %s\n", e.table, head.Index, head.Time, file)
@@ -177,8 +177,8 @@ func (e *exportCall) report(w io.Writer, file string, rows juno.Rows) {
 	}
 }
 
-// query returns the query whose rows are written. Without a table, the formats of books have the
-// postings.
+// query returns the query whose rows are written. Without --table, the formats ledger and xlsx
+// export the postings.
 func (e *exportCall) query() (string, error) {
 	switch {
 	case e.table == "" && (e.format == "ledger" || e.format == "xlsx"):
@@ -198,7 +198,7 @@ func (e *exportCall) query() (string, error) {
 	return "SELECT * FROM " + e.table, nil
 }
 
-// at returns the index that the table is read at, the newest if none is asked for.
+// at returns the index at which the table is read: the point of --as-of, or else the head.
 func (e *exportCall) at(ctx context.Context, ledger *embedded.Ledger) (juno.Index, error) {
 	if e.asOf == "" || e.asOf == "0" {
 		return ledger.Head().Index, nil
@@ -206,7 +206,8 @@ func (e *exportCall) at(ctx context.Context, ledger *embedded.Ledger) (juno.Inde
 	return indexAt(ctx, ledger, e.asOf, e.zone)
 }
 
-// indexAt reads an index, a time or a day, which stands for its end. An empty zone is UTC.
+// indexAt converts a point in time to an index. The text is an index, a time, or a date, which
+// stands for the end of that day. An empty zone is UTC.
 func indexAt(ctx context.Context, ledger backend.Queried, text, zone string) (juno.Index, error) {
 	index, err := strconv.ParseUint(text, 10, 64)
 	if err == nil && index > 0 {
@@ -268,11 +269,12 @@ func (e *exportCall) writeCSV(w io.Writer, _ string, rows juno.Rows) error {
 	return errors.Join(rows.Err(), err)
 }
 
-// writeJSON writes a table as the shell prints an answer in json.
+// writeJSON writes a table in the shell's format json.
 func writeJSON(w io.Writer, _ string, rows juno.Rows) error { return shell.WriteJSON(w, rows) }
 
-// writeSQL writes statements that any SQL database takes. Exact amounts are text: a column of
-// type NUMERIC would round 1%3, and in SQLite every decimal.
+// writeSQL writes a table as portable CREATE TABLE and INSERT statements. Amounts are written as
+// text to keep them exact: a NUMERIC column would round the fraction 1%3, and in SQLite it would
+// round decimals too.
 func writeSQL(w io.Writer, table string, rows juno.Rows) error {
 	names := make([]string, len(rows.Columns()))
 	for i, c := range rows.Columns() {

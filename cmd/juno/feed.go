@@ -113,7 +113,8 @@ func feedSources(urls []string, token string) (all []feed.Source, _ error) {
 	return all, nil
 }
 
-// readSecret returns what a file has, without the line feed that an editor adds; "" for no file.
+// readSecret returns the text of a file, without the final line end that an editor adds. It returns
+// "" if path is empty.
 func readSecret(path string) (string, error) {
 	if path == "" {
 		return "", nil
@@ -129,7 +130,7 @@ func readSecret(path string) (string, error) {
 	return text, nil
 }
 
-// readToken returns the token in a file; "" for no file.
+// readToken returns the token in a file, or "" if path is empty.
 func readToken(path string) (string, error) {
 	text, err := readSecret(path)
 	if text = strings.TrimSpace(text); err == nil && strings.ContainsAny(text, "\r\n\x00") {

@@ -9,8 +9,9 @@ import (
 	"juno/internal/known"
 )
 
-// printFindings prints one line for each check, and three for one that failed. It reports whether
-// one has found something wrong.
+// printFindings prints the results of a verification: one line for each check, and three for a
+// check that has failed. It reports whether any check has failed. An undecided check does not count
+// as failed.
 func printFindings(w io.Writer, all []juno.Finding) (wrong bool) {
 	for i := range all {
 		f := &all[i]

@@ -22,8 +22,10 @@ func checkFollow(set *flag.FlagSet, follow bool) error {
 	return nil
 }
 
-// repeat calls do once, or, to follow a ledger, repeatedly until the context ends and then once
-// more. The error of an earlier round is a warning: the storage may be unavailable for a while.
+// repeat calls do once if follow is false. Otherwise it calls do at the interval every until ctx
+// ends, and then a final time. It calls refresh between these rounds. Only the final round's error
+// is returned. The error of an earlier round is a warning, because the storage may be unavailable
+// for a while.
 func repeat(
 	ctx context.Context, c cli.Console, follow bool, every time.Duration, refresh func() error,
 	do func(context.Context) error,
@@ -45,20 +47,23 @@ func repeat(
 	}
 	final, cancel := context.WithTimeout(context.WithoutCancel(ctx), archiver.FinalRoundMax)
 	defer cancel()
-	err := refresh() // the signal may have come after the last one
+	// Entries may have been written between the last refresh and the signal.
+	err := refresh()
 	if err == nil {
 		err = do(final)
 	}
 	if err != nil {
-		// Not wrapped: this is a failure, whatever the signal or the deadline would make of it.
+		// The error is not wrapped, so that a context's error in it is reported as a failure and
+		// not as an interruption.
 		return fmt.Errorf("the final round failed, so the newest entries may be missing: %s",
 			err.Error())
 	}
 	return nil
 }
 
-// refreshReader takes in what was written to a followed ledger. To an open log, a directory that
-// was replaced looks corrupt; opening it again tells the two apart.
+// refreshReader makes the new entries of a followed ledger visible to its reader. To an open
+// reader, a directory that was replaced looks corrupt. So if the refresh fails, refreshReader opens
+// the directory again to find out which of the two has happened.
 func refreshReader(c cli.Console, ledger *embedded.Ledger) error {
 	dir := ledger.Directory()
 	now, err := datadir.Open(dir.Path)

@@ -27,7 +27,7 @@ A cosigner is shown the reason and the number; those that its own command gives 
 	Setup: setupMode(true),
 }
 
-// setupMode returns the setup of the verb that halts the ledger, or ends that.
+// setupMode returns the setup of juno freeze if halted is true, and otherwise of juno resume.
 func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 	return func(set *flag.FlagSet) cli.Action {
 		reason := set.String("reason", "", "`text` to record in the log as the reason")
@@ -57,7 +57,8 @@ func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 	}
 }
 
-// changeMode signs a change of the mode, and has submit hand it in once it is approved.
+// changeMode signs a mode change. If it then has enough approvals, changeMode connects to the
+// cluster and calls submit.
 func changeMode(
 	ctx context.Context, c cli.Console, path string, s *signing, asked *juno.ModeChange,
 	submit func(context.Context, cli.Console, *backend.Remote, *juno.ModeChange) error,
@@ -78,8 +79,9 @@ func changeMode(
 	return submit(ctx, c, k, change)
 }
 
-// approveMode signs a new change of the mode, or that of --with if it is the one that was asked
-// for. It returns the change if it is to be submitted now, and otherwise hands it on.
+// approveMode signs a mode change: a new one, or the change in the file of --with if that matches
+// the command line. It returns the change if it is to be submitted now. Otherwise it writes the
+// change to a file for the other administrators, and returns nil.
 func (s *signing) approveMode(
 	ctx context.Context, c cli.Console, party *cosign.Party, change *juno.ModeChange,
 ) (*juno.ModeChange, error) {
@@ -110,7 +112,7 @@ func (s *signing) approveMode(
 	return change, nil
 }
 
-// modeCommand returns how another party asks for the same change.
+// modeCommand returns the subcommand and flags with which another party signs the same change.
 func modeCommand(m *juno.ModeChange, numbered bool) string {
 	text := "resume DIR"
 	switch {
@@ -135,7 +137,7 @@ func modeCommand(m *juno.ModeChange, numbered bool) string {
 	return text
 }
 
-// submitMode hands in an approved change, and returns how many voters confirm it.
+// submitMode submits an approved mode change, and returns how many voters have confirmed it.
 func submitMode(ctx context.Context, k *backend.Remote, change *juno.ModeChange) (int, error) {
 	within, cancel := context.WithTimeout(ctx, changeWithin)
 	defer cancel()
@@ -166,5 +168,5 @@ func haltOrResume(
 	return nil
 }
 
-// nowMillis numbers changes of the mode that nobody has numbered.
+// nowMillis returns the Unix time in milliseconds. It is also the default number of a mode change.
 func nowMillis() uint64 { return uint64(time.Now().UnixMilli()) }

@@ -61,7 +61,8 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 		if err := archive.Check(); err != nil {
 			return err
 		}
-		o.HTTP = cmp.Or(o.HTTP, ":0") // as net.Listen reads an empty address
+		// An empty address means any free port, as it does for net.Listen.
+		o.HTTP = cmp.Or(o.HTTP, ":0")
 		o.Err, o.Log, o.Reload = c.Err, service.EventLog(c), serve.Hangups()
 		given := givenFlags(set)
 		if given["books"] {
@@ -133,8 +134,9 @@ func gatewayToBooks(
 	return runPorts(ctx, c, ports, "each book in "+root)
 }
 
-// openServed opens a directory for a gateway. The node of a backup starts with the first write.
-// The caller has called archive.Prepare, which refuses a backup, so a standby is never archived.
+// openServed opens a directory for a gateway, and returns a function that closes it. The node of a
+// backup is not started until the first write. A backup is never archived here: with --archive, the
+// caller's archive.Prepare has already refused it.
 func openServed(
 	ctx context.Context, path string, o backend.Options, log *slog.Logger, archive *archiver.Flags,
 ) (_ backend.Backend, close func() error, _ error) {
@@ -171,8 +173,8 @@ func openServed(
 	}, nil
 }
 
-// gatewayToCluster serves the cluster of a client directory. Without a quorum it serves all the
-// same, and says so.
+// gatewayToCluster serves the cluster of a clients' directory. If the cluster is temporarily
+// unreachable, it prints a warning and serves anyway.
 func gatewayToCluster(ctx context.Context, c cli.Console, path string, o serve.Options) error {
 	k, err := connect(ctx, c, path, o.SignAs)
 	if err != nil {

@@ -18,8 +18,9 @@ import (
 	"juno/internal/serve/service"
 )
 
-// gatewayToScratch serves a temporary ledger until standard input ends, so that it cannot outlive
-// the test that has started it. No request can move its clock, only that input.
+// gatewayToScratch serves a temporary ledger until standard input ends, so that the ledger cannot
+// outlive the test that has started it. Only standard input can advance the ledger's clock; a
+// network request cannot.
 func gatewayToScratch(
 	ctx context.Context, c cli.Console, clients []string, o serve.Options,
 ) (err error) {
@@ -48,7 +49,8 @@ func gatewayToScratch(
 	return errors.Join(err, ports.Close())
 }
 
-// advanceOnInput prints the reply with the time, at first and after each line of input.
+// advanceOnInput advances the ledger's clock for each line of input, such as "advance 7 days". It
+// prints reply as JSON with the ledger's time, once at the start and again after each line.
 func advanceOnInput(
 	ctx context.Context, c cli.Console, ledger *scratch.Ledger, reply map[string]string,
 ) error {

@@ -104,7 +104,7 @@ func setupHopperTest(set *flag.FlagSet) cli.Action {
 	}
 }
 
-// warn says why a new ledger would refuse a command that a script ran, if it would.
+// warn prints a warning if a new ledger would refuse a command that a script has run.
 func warn(c cli.Console, ran *script.Command) {
 	warning := ran.Warning
 	operator := slices.ContainsFunc(ran.Signers, func(s hopper.Signer) bool { return s.Operator })
@@ -120,7 +120,8 @@ func warn(c cli.Console, ran *script.Command) {
 	}
 }
 
-// explained returns an error with the line that it is about, if it is one of the language.
+// explained formats a Hopper error with its position, its code and the source line. It returns
+// other errors unchanged.
 func explained(err error) error {
 	var e *hopper.Error
 	if !errors.As(err, &e) {
@@ -130,7 +131,7 @@ func explained(err error) error {
 	return fmt.Errorf("%s: %s %s", e.Pos, e.Code, text)
 }
 
-// runScript runs a file, or the tests of a contract of the library.
+// runScript runs a .hop file, or the tests of a bundled contract.
 func runScript(r *script.Runner, file string) ([]script.Failure, error) {
 	text, err := readScript(r, file)
 	if err != nil {
@@ -140,8 +141,8 @@ func runScript(r *script.Runner, file string) ([]script.Failure, error) {
 	return failures, explained(err)
 }
 
-// readScript returns the text of a file, or the tests of a contract of the library, and lets the
-// runner find what they load.
+// readScript returns the text of a .hop file, or the tests of a bundled contract. It also sets
+// r.Load, so that the script can load the contracts that it tests.
 func readScript(r *script.Runner, file string) (string, error) {
 	if filepath.Ext(file) != ".hop" {
 		r.Load = func(string) (string, error) { return contracts.Text(file) }
@@ -159,7 +160,8 @@ func readScript(r *script.Runner, file string) (string, error) {
 	return text, err
 }
 
-// hopperCheck deploys the modules of files to a ledger that is thrown away.
+// hopperCheck deploys the modules of some files to a temporary ledger, and prints their errors and
+// warnings.
 func hopperCheck(_ context.Context, c cli.Console, files []string) error {
 	r := script.Runner{Prelude: script.Prelude, ModulesOnly: true}
 	var found error
@@ -224,7 +226,8 @@ func hopperDoc(_ context.Context, c cli.Console, words []string) error {
 		}
 	}
 	show(append(hopper.Functions(), hopper.Forms()...), strings.Join(words, ""))
-	if !found { // one of a contract, or all of it
+	// The word is no built-in function, so it may name a contract or one of its functions.
+	if !found {
 		contract, name := words[0], ""
 		if module, _, is := strings.Cut(contract, "."); is && filepath.Ext(contract) != ".hop" {
 			contract, name = module, words[0]

@@ -42,7 +42,7 @@ func hopperCopy(_ context.Context, c cli.Console, names []string) error {
 	return nil
 }
 
-// writeNew writes a file that is not there yet.
+// writeNew writes a new file, and fails if the file exists.
 func writeNew(name, text string) error {
 	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
 	if err != nil {

@@ -25,7 +25,7 @@ limit is 100,000 by default, and at most 5,000,000.
 	Setup: cli.NoFlags(hopperCost),
 }
 
-// costs is what the commands with one head needed.
+// costs is the range of gas used by the commands that call the same function.
 type costs struct {
 	least, most int64
 	runs        int
@@ -79,7 +79,7 @@ func hopperCost(_ context.Context, c cli.Console, words []string) error {
 	return w.Flush()
 }
 
-// runForm runs a command that everybody signs.
+// runForm runs one form as a command that all clients of the test ledger sign.
 func runForm(r *script.Runner, form string) ([]script.Failure, error) {
 	all := *r
 	all.Prelude += "\n(as $alice $bob $carol $ops)"

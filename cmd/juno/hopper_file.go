@@ -25,8 +25,9 @@ func readHopperFile(path string) (string, error) {
 	return text, nil
 }
 
-// withLineFeeds converts a source whose first line ends with CR: in Hopper only LF ends a comment.
-// In any other source, it refuses a CR that hides code in a comment.
+// withLineFeeds converts lone CRs to LF if the first line of a source ends with one, because in
+// Hopper only LF ends a comment. In any other source, it refuses a CR that would hide code in a
+// comment. It does not change string literals.
 func withLineFeeds(text string) (string, error) {
 	out := []byte(text)
 	var quoted, comment, decided, convert bool

@@ -47,17 +47,24 @@ const replHelp = `Type a form, on one or more lines: (transfer! "alice" "bob" "U
 docs/HOPPER.md teaches the language.
 `
 
-// repl is a conversation in Hopper.
+// repl is one session of juno hopper repl. Its commands run in a script.Session, and reach the
+// ledger only with :send.
 type repl struct {
 	console cli.Console
-	path    string           // the directory, "" for a ledger of its own
-	ledger  *embedded.Ledger // the one in it
-	signs   string           // who signs at first, as a form
+	// path is the ledger's directory, or "" for a test ledger.
+	path string
+	// ledger is a reader of that directory.
+	ledger *embedded.Ledger
+	// signs is the form that sets the first signer, such as (as $alice).
+	signs   string
 	session *script.Session
 
-	pending string            // a form that goes on in the next line
-	typed   []string          // what ended well
-	tried   []*script.Command // what would have changed something
+	// pending is the beginning of a form that continues on the next line.
+	pending string
+	// typed has the inputs that have succeeded, for :save.
+	typed []string
+	// tried has the commands that change the state, for :send.
+	tried   []*script.Command
 	refused int
 }
 
@@ -95,7 +102,7 @@ func hopperRepl(ctx context.Context, c cli.Console, words []string) (err error) 
 	return nil
 }
 
-// begin begins on the ledger as it is now, without anything that was tried.
+// begin starts a new session on the ledger's current state, and discards the earlier commands.
 func (r *repl) begin(ctx context.Context) (err error) {
 	r.pending, r.typed, r.tried = "", nil, nil
 	runner := &script.Runner{Prelude: script.Prelude, Ran: r.ran}
@@ -131,7 +138,8 @@ func (r *repl) close() error {
 	return l.Close()
 }
 
-// loadContract returns a contract of the library, or a file that is named from a folder on.
+// loadContract returns the text of a bundled contract or of a .hop file. A relative file name is
+// resolved against folder.
 func loadContract(folder, name string) (string, error) {
 	if filepath.Ext(name) != ".hop" {
 		return contracts.Text(name)
@@ -183,7 +191,7 @@ func replWords() []string {
 	return words
 }
 
-// answer takes what was typed and reports whether the conversation goes on.
+// answer handles one input, and reports whether the session continues.
 func (r *repl) answer(ctx context.Context, text string) bool {
 	if r.pending == "" && strings.HasPrefix(strings.TrimSpace(text), ":") {
 		word, rest, _ := strings.Cut(strings.TrimSpace(text)[1:], " ")
@@ -210,7 +218,7 @@ func (r *repl) answer(ctx context.Context, text string) bool {
 	return true
 }
 
-// forShell reports whether a text is one of the other languages that juno shell knows.
+// forShell reports whether a text is not Hopper, but SQL or another input for juno shell.
 func forShell(text string) bool {
 	word, _, _ := strings.Cut(strings.ToUpper(strings.TrimSpace(text)), " ")
 	return !strings.HasPrefix(word, "(") && juno.CommandLanguage(text) != juno.LanguageHopper ||
@@ -223,7 +231,7 @@ func (r *repl) refuse(err error) {
 	fmt.Fprintln(r.console.Out, explained(err))
 }
 
-// colon does what a word with a colon says.
+// colon runs a REPL command such as :save. word is its name, and rest its argument.
 func (r *repl) colon(ctx context.Context, word, rest string) error {
 	switch word {
 	case "help", "h", "?":

@@ -12,7 +12,7 @@ import (
 	"juno/internal/serve/backend"
 )
 
-// try runs what was typed.
+// try runs an input in the session, and keeps it for :save if it succeeds.
 func (r *repl) try(text string) {
 	if strings.TrimSpace(text) == "" {
 		return
@@ -30,7 +30,7 @@ func (r *repl) try(text string) {
 	}
 }
 
-// ran shows what a command gave, and what it changed.
+// ran prints the value of a command and its changes. It keeps a command with changes for :send.
 func (r *repl) ran(c *script.Command) {
 	warn(r.console, c)
 	if c.Value != (hopper.Unit{}) {
@@ -51,7 +51,7 @@ func (r *repl) ran(c *script.Command) {
 	}
 }
 
-// shown returns a value of the ledger in a few words.
+// shown returns a short description of a value in the ledger's state.
 func shown(v hopper.Value) string {
 	switch v := v.(type) {
 	case nil:
@@ -69,7 +69,7 @@ func shown(v hopper.Value) string {
 	return juno.Clean(hopper.Format(v))
 }
 
-// save writes what ended well to a file.
+// save writes the inputs that have succeeded to a new file.
 func (r *repl) save(file string) error {
 	if file == "" || len(r.typed) == 0 {
 		return errors.New("want :save FILE, when something was tried that ended well")
@@ -85,8 +85,9 @@ func (r *repl) save(file string) error {
 	return nil
 }
 
-// send submits to the ledger what was tried and changes something, each command signed by those who
-// signed it here.
+// send submits the session's commands that change the state to the ledger, each with the signers
+// that it had in the session. It stops at the first failure, and then or at the end begins a new
+// session.
 func (r *repl) send(ctx context.Context) error {
 	switch {
 	case r.path == "":

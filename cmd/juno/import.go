@@ -50,7 +50,7 @@ open items and what --strict refuses. docs/MIGRATION.md moves an application's l
 	Setup: setupImportFile,
 }
 
-// importOptions are the flags that a rules file can hold too, with their help.
+// importOptions lists the name and the help of the flags that can also be set in a rules file.
 var importOptions = [][2]string{
 	{"as", "sign as this `client`"},
 	{"account", "the `account` that a bank statement belongs to"},
@@ -89,15 +89,16 @@ var importSwitches = [][2]string{
 	{"repost", "post rows again whose entries were reversed by hand"},
 }
 
-// importCall are the flags of one call.
+// importCall holds the flags of one run of juno import or juno reconcile.
 type importCall struct {
 	connect, rules  string
 	plan, decisions string
-	given           [][2]string // names and values
-	files           []string
+	// given has the name and the value of each importer option on the command line.
+	given [][2]string
+	files []string
 }
 
-// keep returns the function that takes the value of a flag.
+// keep returns the function that validates the value of a flag, and records it in i.given.
 func (i *importCall) keep(name string) func(string) error {
 	return func(value string) error {
 		if name == "match" && value != "all" && value != "none" {
@@ -161,7 +162,8 @@ func (i *importCall) options() (o importer.Options, err error) {
 	return o, err
 }
 
-// read returns a file, and the options for a ledger at a path.
+// read parses the input files, and returns them with the options of the import. path is the
+// ledger's directory, and name is the name of the input, or "-" for standard input.
 func (i *importCall) read(
 	ctx context.Context, c cli.Console, path, name string,
 ) (file *bookfile.File, o importer.Options, err error) {
@@ -226,7 +228,8 @@ func (i *importCall) undo(ctx context.Context, c cli.Console, path, id string) (
 	return nil
 }
 
-// printable keeps a text from a file or a ledger on one line, and from controlling the terminal.
+// printable replaces control characters by spaces, so that a text from a file or a ledger stays on
+// one line and cannot control the terminal.
 func printable(text string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsGraphic(r) {
@@ -290,17 +293,18 @@ func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) 
 	return nil
 }
 
-// An import collects garbage rarely while its heap is small, and early near importHeapBytes, which
-// leaves the rest of 512 MB to the files that the ledger maps. The indexes of a long file come
-// on top, or the collector would run all the time.
+// These constants tune the garbage collector for an import. It runs rarely while the heap is small,
+// and more often near importHeapBytes, which leaves the rest of 512 MB for the files that the
+// ledger maps. The limit grows by importRowBytes for each row, because the indexes of a long file
+// would otherwise keep the collector running all the time.
 const (
 	importGarbagePercent = 300
 	importHeapBytes      = 320 << 20
 	importRowBytes       = 64
 )
 
-// limitImportHeap sets both until restore is called, unless the environment says otherwise in Go's
-// own way.
+// limitImportHeap applies these settings for a file with the given number of rows, until restore is
+// called. It does nothing if GOGC or GOMEMLIMIT is set.
 func limitImportHeap(rows int) (restore func()) {
 	if os.Getenv("GOGC") != "" || os.Getenv("GOMEMLIMIT") != "" {
 		return func() {}
@@ -313,7 +317,8 @@ func limitImportHeap(rows int) (restore func()) {
 	}
 }
 
-// open returns the ledger, and the name of the client that signs.
+// open returns the ledger, the name of the client that signs, and a function that closes the
+// ledger.
 func (i *importCall) open(
 	ctx context.Context, c cli.Console, path string, o *importer.Options,
 ) (_ importer.Ledger, client string, _ func() error, err error) {

@@ -7,7 +7,8 @@ import (
 	"juno/internal/cli"
 )
 
-// placeFiles is place for one or more files, which it keeps. name stands for all of them.
+// placeFiles is like place, but accepts several files after the directory, and stores them in
+// i.files. name describes all of them for messages, such as "a.csv and 2 more".
 func (i *importCall) placeFiles(words []string, word string) (path, name string, err error) {
 	fixed := 2
 	if i.connect != "" {

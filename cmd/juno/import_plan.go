@@ -21,7 +21,8 @@ func readDecisions(path string) (*importer.Decisions, error) {
 	return importer.ReadDecisions(path, file)
 }
 
-// writePlan writes the verdicts on a file to the path of --plan, or to standard output.
+// writePlan implements --plan. It writes the verdict on each row of a file to the path of that
+// flag, or to standard output for "-". It does not overwrite a file that is not a plan.
 func (i *importCall) writePlan(
 	ctx context.Context, c cli.Console, ledger importer.Ledger, file *bookfile.File, client string,
 	o importer.Options,

@@ -113,7 +113,7 @@ func setupInit(set *flag.FlagSet) cli.Action {
 	}
 }
 
-// initAlone makes a ledger of one node.
+// initAlone creates a single-node ledger, and deploys the modules of --with.
 func initAlone(
 	ctx context.Context, c cli.Console, path string, o datadir.Options, modules []moduleText,
 ) error {
@@ -134,7 +134,7 @@ func initAlone(
 	return nil
 }
 
-// firstPayment returns what the operator of a new ledger can type.
+// firstPayment returns example commands for a first payment, which suit the ledger's rules version.
 func firstPayment(g *juno.Genesis) string {
 	if g.Contracts < juno.RulesJournal {
 		return `a first payment there:
@@ -153,7 +153,7 @@ func firstPayment(g *juno.Genesis) string {
 `
 }
 
-// sayKeys says what was made, and where its secrets are.
+// sayKeys prints the new ledger's hash, and where the private keys of its clients are.
 func sayKeys(c cli.Console, dir *datadir.Directory) error {
 	names, err := dir.ClientNames()
 	if err != nil {
@@ -165,7 +165,7 @@ func sayKeys(c cli.Console, dir *datadir.Directory) error {
 	return nil
 }
 
-// initCluster makes a client's directory with a directory for each node in it.
+// initCluster creates a clients' directory, with a subdirectory for each of n nodes.
 func initCluster(c cli.Console, path string, n int, listen string, o datadir.Options) error {
 	if n < 1 || n > nodesMax {
 		return cli.Usagef("--nodes %d: want 1 to %d", n, nodesMax)
@@ -209,8 +209,8 @@ func initCluster(c cli.Console, path string, n int, listen string, o datadir.Opt
 	return nil
 }
 
-// nodeAddresses returns where the nodes listen: one address for each, or that of the first, whose
-// port is counted up.
+// nodeAddresses returns the addresses of n nodes. listen has either one address for each node, or
+// the first node's address, from which the others get consecutive ports.
 func nodeAddresses(listen string, n int) ([]string, error) {
 	if all := strings.Split(listen, ","); len(all) == n && n > 1 {
 		return all, nil

@@ -8,7 +8,8 @@ import (
 	"juno/internal/keys/enrol"
 )
 
-// initMembers makes a genesis from request files. given are the flags of the command line.
+// initMembers implements juno init --member: it creates a genesis from the key requests in files.
+// given has the names of the flags on the command line.
 func initMembers(
 	c cli.Console, path string, files []string, given map[string]bool, t enrol.Terms,
 	transport string,

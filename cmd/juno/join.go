@@ -58,7 +58,8 @@ func setupJoin(set *flag.FlagSet) cli.Action {
 	}
 }
 
-// ledgerToJoin reads a genesis, and compares it with the flags.
+// ledgerToJoin reads a genesis, and checks it against the values of --ledger and --transport, which
+// may be empty.
 func ledgerToJoin(path, hash, transport string) (*enrol.Ledger, error) {
 	l, err := enrol.ReadLedger(path)
 	if err != nil {
@@ -110,7 +111,8 @@ func sayJoined(c cli.Console, path string, g *juno.Genesis, joined []enrol.Joine
 			fmt.Fprintf(c.Out, "  not enrolled yet; next: juno %s --member %s --sign-only FILE\n",
 				enrolment(path, &j), pub)
 		case j.Next:
-			// Without --to, the command would draw another key once this one is in its place.
+			// Without --to, juno key rotate would generate yet another key once this one is
+			// installed.
 			fmt.Fprintf(c.Out, "  kept beside the present key; next: juno key rotate %s --as %s "+
 				"--to %s\n", shellWord(path), shellWord(j.Name), shellWord(j.File))
 		default:

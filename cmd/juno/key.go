@@ -64,15 +64,17 @@ administrators must approve the revocation of another operator's key.
 	},
 }
 
-// setupKey returns the setup of an action. word names what stands after the directory; it may be
-// empty.
+// setupKey returns the setup of juno key show, new or rotate, as action says. word names the
+// argument after the directory, and is empty if there is none.
 func setupKey(action, word string) func(*flag.FlagSet) cli.Action {
 	return func(set *flag.FlagSet) cli.Action {
 		name := set.String("as", "", "sign as the client with this `name`")
 		far := set.String("connect", "",
 			"change the keys of the cluster of this client `directory`")
 		operator := new(bool)
-		var to *string // an empty value, from an unset variable, must not give a fresh key
+		// to is a pointer so that an empty --to, as from an unset shell variable, does not count as
+		// an absent flag and generate a fresh key.
+		var to *string
 		if action == "rotate" {
 			set.Func("to", "use the key in this key `file` instead of a fresh one",
 				func(s string) error { to = &s; return nil })
@@ -114,7 +116,8 @@ func setupKey(action, word string) func(*flag.FlagSet) cli.Action {
 	}
 }
 
-// showKeys needs no hold of the directory: it reads key files only.
+// showKeys lists the public keys of a directory's clients. It reads only key files, so it does not
+// need the directory's lock.
 func showKeys(c cli.Console, path string) error {
 	dir, err := datadir.Open(path)
 	if err != nil {
@@ -134,7 +137,7 @@ func showKeys(c cli.Console, path string) error {
 	return nil
 }
 
-// keyClient changes keys: of a ledger in this process, or of a cluster.
+// keyClient changes the keys of clients, either in a ledger in this process or in a cluster.
 type keyClient interface {
 	Register(ctx context.Context, name string, role juno.Role) (juno.Outcome, error)
 	Rotate(ctx context.Context) (juno.Outcome, error)
@@ -146,8 +149,8 @@ type keyClient interface {
 // keyChange makes one change of keys.
 type keyChange func(keyClient) (juno.Outcome, error)
 
-// changeKey makes a change as the named client: in the cluster of a clients' directory, or in the
-// ledger of any other.
+// changeKey makes a change of keys as the named client. If path is a clients' directory, the change
+// goes to its cluster. Otherwise it goes to the ledger in that directory.
 func changeKey(
 	ctx context.Context, c cli.Console, path, name string, cluster bool, change keyChange,
 ) (err error) {
@@ -155,7 +158,9 @@ func changeKey(
 		return changeKeyOfCluster(ctx, c, path, name, change)
 	}
 	ledger, err := openLedger(c, path)
-	if err != nil && isInUse(path) { // a directory of juno-comet fails before its lock is tried
+	// The lock is tested separately, because a directory of juno-comet fails to open before its
+	// lock is tried.
+	if err != nil && isInUse(path) {
 		return changeKeyOfHolder(ctx, c, path, name, err, change)
 	}
 	if err != nil {
@@ -173,7 +178,8 @@ func changeKey(
 	return sayKeyChange(c, &o)
 }
 
-// changeKeyOfHolder is changeKey for a directory whose lock has given the error locked.
+// changeKeyOfHolder is changeKey for a directory that another process has open. locked is the error
+// with which this process failed to open it.
 func changeKeyOfHolder(
 	ctx context.Context, c cli.Console, path, name string, locked error, change keyChange,
 ) error {

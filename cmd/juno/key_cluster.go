@@ -12,7 +12,8 @@ import (
 	"juno/internal/serve/backend"
 )
 
-// keyStep is told of the steps of a change of keys. Tests crash there.
+// keyStep, if it is set, is called at each step of a change of keys. Tests use it to simulate a
+// crash.
 var keyStep func(context.Context, client.KeyStep)
 
 // changeKeyOfCluster is changeKey for a cluster.
@@ -27,7 +28,8 @@ func changeKeyOfCluster(
 		return err
 	}
 	keys, err := client.OpenKeys(path, backend.ClientOptions(backendOptions(c), name))
-	if errors.Is(err, datadir.ErrLocked) { // a member's node may run there
+	// A node of the cluster may be running in this directory.
+	if errors.Is(err, datadir.ErrLocked) {
 		return changeKeyOfHolder(ctx, c, path, name, err, change)
 	}
 	if err != nil {
@@ -45,7 +47,7 @@ func changeKeyOfCluster(
 	return sayKeyChange(c, &o)
 }
 
-// sayKeyChange says what became of a change of keys.
+// sayKeyChange prints the outcome of a change of keys, or returns its refusal as an error.
 func sayKeyChange(c cli.Console, o *juno.Outcome) error {
 	index, r := o.Index, &o.Result
 	if r.Status != juno.StatusOK {

@@ -36,11 +36,13 @@ func convertKey(
 	convert func(*keyfile.File) (*keyfile.File, error), done string,
 ) func(*flag.FlagSet) cli.Action {
 	return cli.NoFlags(func(_ context.Context, c cli.Console, words []string) error {
-		path, err := filepath.EvalSymlinks(words[0]) // or a link's target would stay as it is
+		// If a symbolic link were replaced, its target would keep the old protection.
+		path, err := filepath.EvalSymlinks(words[0])
 		if err != nil {
 			return err
 		}
-		if _, err := enrol.LoadKey(path); err != nil { // it explains a request given by mistake
+		// LoadKey explains the mistake if the file is a key request and not a key.
+		if _, err := enrol.LoadKey(path); err != nil {
 			return err
 		}
 		if err := keyfile.Convert(vfs.OS{}, path, convert); err != nil {

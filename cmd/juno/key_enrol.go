@@ -45,7 +45,8 @@ any other client can submit the change; otherwise an operator can make it alone.
 	},
 }
 
-// keyOpCall is a call for a change of keys that administrators may have to approve.
+// keyOpCall is one run of juno key enrol, replace or revoke. Administrators may have to approve
+// these changes.
 type keyOpCall struct {
 	c          cli.Console
 	s          *signing
@@ -72,8 +73,8 @@ func setupKeyOp(
 	}
 }
 
-// approved reports whether the command line involves administrators. Their keys are never used
-// without that.
+// approved reports whether the command line asks for approvals, with --by, --sign-only or --with.
+// The keys of administrators are never used otherwise.
 func (k *keyOpCall) approved() bool { return *k.s.by+*k.s.signOnly+*k.s.with != "" }
 
 func (k *keyOpCall) request() (*juno.KeyRequest, error) {
@@ -161,13 +162,15 @@ func (k *keyOpCall) revoke(ctx context.Context) error {
 		juno.KeyOp{Action: juno.KeyRevoke, Subject: r.Subject, Role: r.Role, Ends: id})
 }
 
-// sameKeyOp compares what administrators approve of two changes, and their proofs.
+// sameKeyOp reports whether two changes agree in the fields that administrators approve, and in the
+// proof of possession of the new key.
 func sameKeyOp(a, b *juno.KeyOp) bool {
 	return a.Action == b.Action && a.Subject == b.Subject && a.Role == b.Role &&
 		a.Public == b.Public && a.Ends == b.Ends && a.Possessed == b.Possessed
 }
 
-// begun returns the change in the file of --with, if it is the one that was asked for.
+// begun returns the change in the file of --with. It fails unless asked reports that the change
+// matches the command line.
 func (k *keyOpCall) begun(asked func(*juno.KeyOp) bool) (juno.KeyOp, error) {
 	payload, err := readChange(*k.s.with)
 	if err != nil {
@@ -184,7 +187,7 @@ func (k *keyOpCall) begun(asked func(*juno.KeyOp) bool) (juno.KeyOp, error) {
 	return op, nil
 }
 
-// describeKeyOp returns all that an approval covers but the ledger.
+// describeKeyOp describes everything that an approval covers, except for the ledger's hash.
 func describeKeyOp(o *juno.KeyOp) string {
 	whom := fmt.Sprintf("the %s %s", o.Role, juno.Clean(o.Subject))
 	switch o.Action {
@@ -217,8 +220,8 @@ func (k *keyOpCall) send(ctx context.Context, change keyChange) error {
 	return changeKey(ctx, k.c, k.path, k.sender, k.cluster, change)
 }
 
-// approve adds the approvals of the administrators here. Unless the change can be submitted now, it
-// writes it to a file.
+// approve signs a change with the administrators' keys in the directory. complete reports whether
+// the change is to be submitted now. If it is not, approve writes it to a file.
 func (k *keyOpCall) approve(ctx context.Context, op *juno.KeyOp) (complete bool, err error) {
 	party, err := k.s.open(ctx, k.c, k.path)
 	if err != nil {
@@ -228,7 +231,8 @@ func (k *keyOpCall) approve(ctx context.Context, op *juno.KeyOp) (complete bool,
 		return false, fmt.Errorf("%d of %d approvals: %w", len(op.Approvals()),
 			party.Members().AdminThreshold, err)
 	}
-	op.Request = 1 // the sender numbers it; a payload must have some number
+	// A payload must have a request number. The sender sets the real one.
+	op.Request = 1
 	clients, err := party.Dir.ClientNames()
 	p, sends := party.Progress(op.Approvals()), len(clients) > 0 || k.sender != ""
 	switch {
@@ -253,7 +257,8 @@ func keyOpAction(op *juno.KeyOp) string {
 	return op.Action.String()
 }
 
-// newestKey returns the newest key of a client that has that value in a column of the table keys.
+// newestKey returns the newest key of a client or operator whose row in the table keys has value in
+// column.
 func (k *keyOpCall) newestKey(ctx context.Context, column, value string) (*juno.KeyRecord, error) {
 	ledger, done, err := k.reader(ctx)
 	if err != nil {
@@ -301,7 +306,8 @@ func (k *keyOpCall) reader(ctx context.Context) (_ backend.Queried, done func(),
 	return remote, remote.Close, nil
 }
 
-// oneRow returns the first row of an answer of so many columns; nil if there is none.
+// oneRow returns the first row of a query, or nil if there is none. It fails if the row has another
+// number of columns.
 func oneRow(
 	ctx context.Context, ledger backend.Queried, q juno.Query, columns int,
 ) ([]juno.Value, error) {

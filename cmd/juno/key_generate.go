@@ -32,7 +32,9 @@ func setupKeyGenerate(set *flag.FlagSet) cli.Action {
 	role := set.String("role", "", "the key's `role`: node, admin, operator or client")
 	set.StringVar(&r.Address, "address", "", "`host:port` at which the others reach a node")
 	encrypt := set.Bool("encrypt", false, "encrypt the key with a passphrase")
-	var agent *string // an empty value, from an unset variable, must not give a plain key
+	// agent is a pointer so that an empty --agent, as from an unset shell variable, does not count
+	// as an absent flag and generate an unprotected key.
+	var agent *string
 	set.Func("agent", "use a `key` of the SSH agent: its public key file, or its SHA256: "+
 		"fingerprint", func(s string) error { agent = &s; return nil })
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {

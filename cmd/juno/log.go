@@ -45,8 +45,10 @@ type logRow struct {
 	Key     string         `json:"key_id,omitempty"`
 	Request juno.RequestID `json:"request_id,omitempty"`
 	Text    string         `json:"body,omitempty"`
-	Payload string         `json:"payload,omitempty"`       // of what is no command
-	Rules   uint8          `json:"rules_version,omitempty"` // of an upgrade
+	// Payload is set, in hexadecimal, for an entry that is not a command.
+	Payload string `json:"payload,omitempty"`
+	// Rules is set for an upgrade.
+	Rules uint8 `json:"rules_version,omitempty"`
 }
 
 func setupLog(set *flag.FlagSet) cli.Action {
@@ -66,16 +68,17 @@ func setupLog(set *flag.FlagSet) cli.Action {
 	}
 }
 
-// logRange are the entries [from, to) that are asked for. A from of 0 is the first that is held, a
-// to of 0 the end.
+// logRange is the range of entries [from, to) to print. A from of 0 means the first retained entry,
+// and a to of 0 means the end of the log.
 type logRange struct{ from, to uint64 }
 
 func (r logRange) has(index juno.Index) bool {
 	return uint64(index) >= r.from && (r.to == 0 || uint64(index) < r.to)
 }
 
-// check returns an error if entries are asked for that are missing from a log of entries
-// (start, tip]: no output would look as if there were none. What is about to come may be asked for.
+// check returns an error if the range is outside a log that has the entries (start, tip], because
+// an empty output would look as if no such entries existed. The range may begin with the next entry
+// to be written, and may end anywhere after the tip.
 func (r logRange) check(start, tip juno.Index) error {
 	begins := uint64(start) + 1
 	if (r.from != 0 && r.from < begins) || (r.to != 0 && r.to <= begins && start > 0) {
@@ -97,7 +100,8 @@ func printLog(c cli.Console, path string, r logRange, asJSON bool) error {
 	}
 	out := bufio.NewWriter(c.Out)
 	encoder := json.NewEncoder(out)
-	encoder.SetEscapeHTML(false) // transfer(a->b, 1%1) is read by people too
+	// People read this output too, so the arrow in transfer(a->b, 1%1) is not escaped.
+	encoder.SetEscapeHTML(false)
 	printed := func(e *juno.Chained) error {
 		if asJSON {
 			return encoder.Encode(toLogRow(e))
@@ -114,7 +118,8 @@ func printLog(c cli.Console, path string, r logRange, asJSON bool) error {
 	return errors.Join(err, out.Flush())
 }
 
-// seek prints the entries through the index of the log, and leaves in r those that it has not.
+// seek prints the range by using the log's index. It advances r.from with each entry, so that scan
+// can continue there if seek meets damage.
 func (r *logRange) seek(c cli.Console, dir *datadir.Directory, printed entryPrinter) error {
 	log, err := wal.OpenReader(vfs.OS{}, dir.LogPath(), dir.Genesis.ID())
 	if err != nil {
@@ -147,7 +152,8 @@ func (r logRange) noteStart(c cli.Console, start juno.Index) {
 	}
 }
 
-// scan prints the entries while it verifies the whole log, so it gets right up to any damage.
+// scan prints the range while it verifies the whole log from its beginning. It therefore prints the
+// entries up to any damage.
 func (r logRange) scan(c cli.Console, dir *datadir.Directory, printed entryPrinter) error {
 	begun := false
 	options := wal.VerifyOptions{
@@ -172,7 +178,8 @@ func (r logRange) scan(c cli.Console, dir *datadir.Directory, printed entryPrint
 	}
 	report, err := wal.Verify(options)
 	if errors.Is(err, wal.ErrCorrupt) && !begun {
-		err = cmp.Or(wal.Salvage(options), err) // what is before the damage may be all there is
+		// The entries before the damage may be the only ones left, so they are salvaged.
+		err = cmp.Or(wal.Salvage(options), err)
 	}
 	if err == nil {
 		err = r.check(report.Start.Index, report.Tip.Index)

@@ -1,5 +1,32 @@
-// Command juno makes, runs, queries and verifies Juno ledgers. One file per verb; this one finds
-// the verb and turns its error into an exit code.
+// Command juno creates, serves, queries, backs up and verifies Juno ledgers. This package parses
+// arguments and prints results; most of the work is done by the packages that it imports.
+//
+// Read main.go first, which lists the subcommands, and then open.go, which has the helpers that
+// open a ledger. Each subcommand is a cli.Verb, usually in a file of its name. Its Setup function
+// declares the flags and returns the action, which gets the positional arguments as words. The
+// action's error becomes the exit code. An error of the type cli.ExitCode means that the action has
+// printed its own message.
+//
+// The comments use these terms, which docs/GLOSSARY.md explains in full:
+//
+//   - A ledger's directory has its genesis, keys, log and state. A clients' directory has only the
+//     genesis and keys, and serves to reach a cluster. The flag --connect names one. In the code,
+//     that flag is often called far, and the connection k.
+//   - The head is the last committed entry. An entry is certified once a quorum has signed for it.
+//   - An export is one file with a ledger's history. An archive is a copy of the log in a folder or
+//     a bucket, and a round is one pass that extends it.
+//   - A single-node ledger has one directory that accepts writes, the primary. A copy, such as a
+//     backup or a standby, takes over when it begins to write. A takeover.Guard compares a
+//     directory with its archive, and fences a replaced primary: it keeps it from writing.
+//   - A book is one tenant's ledger, and a root is the directory that has all books of a gateway.
+//   - A party is a directory with keys that sign administrative changes. A change that needs more
+//     signatures is passed between parties in a file, with --sign-only and --with.
+//   - A mode change halts or resumes a ledger, holds its deadlines, upgrades its rules, or switches
+//     client protection. While deadlines are held, no pending entry ends at its deadline.
+//   - A deal is a command that several clients sign.
+//   - A recovery continues a ledger, the predecessor, as a successor with new nodes and a new hash.
+//   - A verification is pinned to a ledger by --ledger. A known entry is an index and a hash, from
+//     --known, that the verified history must contain.
 package main
 
 import (
@@ -15,8 +42,8 @@ import (
 	"juno/internal/sys/libzmq"
 )
 
-// version is set by the linker (see the Makefile), or else by main, which also adds the version of
-// libzmq, if it is linked.
+// version is the release of this program. The linker sets it (see the Makefile), or else main does.
+// main also appends the version of libzmq, if that library is linked.
 var version string
 
 // manualNotes end the man page.
@@ -28,7 +55,7 @@ The manual begins at docs/README.md. Paths that begin with docs/ are relative to
 or to share/doc/juno under the prefix of make install.
 `
 
-// program returns the command line.
+// program returns the definition of the command line, with all subcommands.
 func program() *cli.Program {
 	p := &cli.Program{
 		Name:    "juno",

@@ -12,13 +12,15 @@ import (
 	"juno/internal/serve/backend"
 )
 
-// confirmCosts warns of what a change costs, and asks at a terminal. It comes before the signing,
-// so every administrator is told, and not only the one who submits.
+// confirmCosts warns if a change of the membership costs the cluster its quorum or its tolerance of
+// a Byzantine node. At a terminal, it then asks for a confirmation. It runs before the change is
+// signed, so that every administrator sees the warning, and not only the one who submits.
 func (m *membershipCall) confirmCosts(
 	ctx context.Context, c cli.Console, party *cosign.Party, next *juno.EpochConfig,
 ) error {
 	if m.Action.OfAdmins() || m.Action == cosign.NodeAdd || m.Action == cosign.NodeRotate {
-		return nil // all voters keep running
+		// All voters keep running through these changes.
+		return nil
 	}
 	var costs []string
 	before := party.Members()
@@ -26,7 +28,8 @@ func (m *membershipCall) confirmCosts(
 		costs = append(costs, fmt.Sprintf("%d voters tolerate no Byzantine node: one of them "+
 			"could give clients wrong results; keep at least 4", len(next.Voters)))
 	}
-	// An offline party can still sign, and a submission reports why the nodes are not reached.
+	// The quorum is checked only if the nodes may be reachable. An offline party can still sign,
+	// and a submission reports by itself why it cannot reach them.
 	if party.Reached() || *m.signing.signOnly == "" && party.CanConnect() {
 		if cost := quorumCost(ctx, c, party, next); cost != "" {
 			costs = append(costs, cost)

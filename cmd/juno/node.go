@@ -93,7 +93,7 @@ The owner runs it on the node's machine, with the node's directory, where the ke
 	},
 }
 
-// setupNode returns the setup of an action.
+// setupNode returns the setup of a subcommand of juno node that changes the membership.
 func setupNode(action cosign.Action) func(*flag.FlagSet) cli.Action {
 	return func(set *flag.FlagSet) cli.Action {
 		m := newMembershipCall(set, action)
@@ -115,7 +115,7 @@ func setupNode(action cosign.Action) func(*flag.FlagSet) cli.Action {
 	}
 }
 
-// readNodeWords reads the words of a call of the verb node, and checks its flags.
+// readNodeWords parses the positional arguments of a subcommand of juno node, and checks its flags.
 func (m *membershipCall) readNodeWords(words []string) (err error) {
 	if m.Action == cosign.NodeRotate {
 		return m.readRotated(words[0])
@@ -141,8 +141,8 @@ func (m *membershipCall) readNodeWords(words []string) (err error) {
 	return nil
 }
 
-// readRotated reads the word of juno node rotate: a directory if there is one of that name, or else
-// a node's number.
+// readRotated parses the argument of juno node rotate. It is the node's directory if a file of that
+// name exists or it is no number, and otherwise the node's number.
 func (m *membershipCall) readRotated(word string) error {
 	id, notNumber := parseNode(word)
 	if _, absent := os.Stat(word); absent != nil && notNumber == nil {

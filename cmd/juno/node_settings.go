@@ -11,9 +11,9 @@ import (
 	"juno/internal/health"
 )
 
-// inheritRetention gives the directory of a new node the archive of its peers, without which it
-// would lack the history that they have dropped. It only advises on log_kept, because the node may
-// be the one that is meant to keep every entry.
+// inheritRetention copies the setting archive of the voters to the directory of a new node. Without
+// that archive, the node would lack the entries that its peers have dropped. A different log_kept
+// gives only a warning, because the new node may be meant to keep every entry.
 func inheritRetention(
 	c cli.Console, dir *datadir.Directory, members *juno.EpochConfig, peers []client.NodeStatus,
 ) error {

@@ -18,12 +18,13 @@ import (
 	"juno/verify"
 )
 
-// backendOptions are how this program opens ledgers.
+// backendOptions returns the options with which this program opens ledgers.
 func backendOptions(c cli.Console) backend.Options {
 	return backend.Options{Version: version, Err: c.Err}
 }
 
-// unlimitedOptions are backendOptions for a subcommand that runs no query of a user.
+// unlimitedOptions is backendOptions without the limits on queries, for a subcommand that runs no
+// query of a user.
 func unlimitedOptions(c cli.Console) backend.Options {
 	o := backendOptions(c)
 	o.Lookup = unpack.Unlimited
@@ -50,7 +51,8 @@ func openBooks(c cli.Console, path string) (*embedded.Ledger, error) {
 	return warnOfBooks(c, ledger)
 }
 
-// openBooksShowing is openBooks for a long task, which shows the replay of a backup in a pipe too.
+// openBooksShowing is openBooks for a long task. If the directory must first be replayed, as a
+// backup must, it shows the progress even if standard error is no terminal.
 func openBooksShowing(c cli.Console, path string) (*embedded.Ledger, error) {
 	if err := backend.WantEntries(path); err != nil {
 		return nil, err
@@ -65,7 +67,8 @@ func openBooksShowing(c cli.Console, path string) (*embedded.Ledger, error) {
 	return warnOfBooks(c, ledger)
 }
 
-// warnOfBooks returns a reader after its warnings, or closes it.
+// warnOfBooks warns if a reader's ledger is out of date or has overdue pending entries, and returns
+// the reader. If that check fails, it closes the reader.
 func warnOfBooks(c cli.Console, ledger *embedded.Ledger) (*embedded.Ledger, error) {
 	backend.WarnStale(backendOptions(c), ledger)
 	if _, err := backend.WarnOverdue(backendOptions(c), ledger); err != nil {
@@ -84,7 +87,8 @@ func readerFlag(set *flag.FlagSet) *string {
 	return set.String("as", "", "with --connect, read as the client with this `name`")
 }
 
-// checkReader refuses a --as that would be ignored: a directory is read without a scope.
+// checkReader refuses --as without --connect. It would be ignored, because a directory is read
+// without any client's scope.
 func checkReader(set *flag.FlagSet) error {
 	if givenFlags(set)["as"] && set.Lookup("connect").Value.String() == "" {
 		return cli.Usagef("--as needs --connect")
@@ -92,7 +96,7 @@ func checkReader(set *flag.FlagSet) error {
 	return refuseEmpty(set, "as")
 }
 
-// actAs returns the client that a verb acts for, see signer.
+// actAs returns the named client of a ledger. backend.SignerName chooses one if name is empty.
 func actAs(ledger *embedded.Ledger, name string) (*embedded.Client, error) {
 	name, err := backend.SignerName(ledger.Directory(), name)
 	if err != nil {
@@ -101,8 +105,9 @@ func actAs(ledger *embedded.Ledger, name string) (*embedded.Client, error) {
 	return ledger.Client(name)
 }
 
-// place returns the directory that a call is about, its first word or that of --connect, and the
-// word after it, which word names; it is empty where there is none.
+// place splits the positional arguments of a subcommand that is called as DIR [ARG] or as --connect
+// DIR [ARG]. It returns DIR and ARG. word is the name of ARG in the usage error, or "" if the
+// subcommand takes no ARG.
 func place(words []string, connect, word string) (path, value string, err error) {
 	want, all := 1, words
 	if word != "" {
@@ -137,7 +142,8 @@ func withHistory(
 	})
 }
 
-// withCluster calls use while the source of a restore is the cluster of its clients' directory.
+// withCluster connects to the cluster of the clients' directory o.Sources[0], makes that cluster
+// the source of the restore o, and calls use.
 func withCluster(
 	ctx context.Context, c cli.Console, name string, o *restore.Options, use func() error,
 ) error {
@@ -156,7 +162,8 @@ func withCluster(
 	return use()
 }
 
-// withDownload calls use while a temporary, verified copy replaces the path of a cluster.
+// withDownload restores the cluster of the clients' directory *path into a temporary directory,
+// sets *path to that verified copy, and calls use. It removes the copy afterwards.
 func withDownload(
 	ctx context.Context, c cli.Console, name string, path *string, use func() error,
 ) error {
@@ -178,7 +185,7 @@ func withDownload(
 	return use()
 }
 
-// withDownloads is withDownload for each of some sources that is a clients' directory.
+// withDownloads applies withDownload to each of paths that is a clients' directory.
 func withDownloads(ctx context.Context, c cli.Console, paths []string, use func() error) error {
 	i := slices.IndexFunc(paths, backend.IsClientDirectory)
 	if i < 0 {

@@ -9,21 +9,22 @@ import (
 	"juno/internal/cli"
 )
 
-// outputBufferBytes is written at once: rows are short, and a system call for each is slow.
+// outputBufferBytes is the size of the write buffer. Rows are short, and a system call for each
+// would be slow.
 const outputBufferBytes = 1 << 20
 
-// output is what a verb writes a table to: a new file, a pipe or device that is there already, or
-// standard output.
+// output is the destination of an export: a new file, an existing pipe or device, or standard
+// output.
 type output struct {
 	*bufio.Writer
-	// messages is where the verb reports: not among the data.
+	// messages receives the subcommand's report, which must not be mixed with the data.
 	messages io.Writer
 	file     *os.File // nil for standard output
 	fresh    bool     // a new file, which is removed if it is not complete
 }
 
-// createOutput opens the output of that name. - is standard output, and so is a name of the same
-// file, such as /dev/stdout: opened again, it would begin at its first byte.
+// createOutput opens the named output. "-" means standard output. So does another name of the same
+// file, such as /dev/stdout, because opening it again would write from its first byte.
 func createOutput(c cli.Console, name string) (*output, error) {
 	there, err := os.Stat(name)
 	if name == "-" || err == nil && isStream(c.Out, there) {
@@ -33,7 +34,8 @@ func createOutput(c cli.Console, name string) (*output, error) {
 	how := os.O_WRONLY
 	switch {
 	case err == nil && !there.Mode().IsRegular() && !there.IsDir():
-		o.messages = c.Err // what reads the other end may be the same terminal
+		// The reader of the pipe or device may print to the same terminal.
+		o.messages = c.Err
 	default:
 		how |= os.O_CREATE | os.O_EXCL
 		o.fresh = true
@@ -45,14 +47,15 @@ func createOutput(c cli.Console, name string) (*output, error) {
 	return o, nil
 }
 
-// isPipeOrDevice reports whether a name is that of standard output, a pipe or a device, and not of a file.
+// isPipeOrDevice reports whether a name stands for standard output, or for an existing pipe or
+// device.
 func isPipeOrDevice(c cli.Console, name string) bool {
 	there, err := os.Stat(name)
 	return name == "-" || err == nil && !there.IsDir() &&
 		(!there.Mode().IsRegular() || isStream(c.Out, there))
 }
 
-// isStream reports whether a stream of the process is that file.
+// isStream reports whether stream writes to the given file.
 func isStream(stream io.Writer, file os.FileInfo) bool {
 	f := cli.File(stream)
 	if f == nil {
@@ -62,8 +65,8 @@ func isStream(stream io.Writer, file os.FileInfo) bool {
 	return err == nil && os.SameFile(info, file)
 }
 
-// end closes the output. written is the error of writing to it. A new file is on the disk when end
-// returns nil, and gone when it does not.
+// end closes the output. written is the error, if any, of writing to it. A new file is synced if
+// end returns nil, and is removed otherwise.
 func (o *output) end(written error) error {
 	err := errors.Join(written, o.Flush())
 	if o.file == nil {

@@ -34,7 +34,8 @@ func (h *ledgerHash) Set(text string) error {
 	return nil
 }
 
-// parsePin reads the hash of the ledger that somebody expects; empty stands for any.
+// parsePin parses the value of --ledger. An empty text gives the zero hash, which accepts any
+// ledger.
 func parsePin(text string) (pinned juno.ClusterID, err error) {
 	if text == "" {
 		return pinned, nil

@@ -71,7 +71,7 @@ type phases struct {
 	current *phase
 }
 
-// of returns the progress of one part.
+// of returns a function that reports the progress of the part with this label.
 func (p *phases) of(label string) func(done, total int) {
 	return func(done, total int) { p.report(label, done, total) }
 }

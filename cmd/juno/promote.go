@@ -67,11 +67,11 @@ stays in force. Release 0.8.0 cannot restore an archive that has a record. See d
 	Setup: forBooks(setupPromote, "abandon"),
 }
 
-// lockPoll is how often a promotion tries the lock of a standby that is being updated.
+// lockPoll is the interval at which a promotion tries to lock a standby that is being updated.
 const lockPoll = 20 * time.Millisecond
 
-// lockGrace is how long it tries the lock of a directory that is no copy. A follower may take that
-// lock for a moment, but a primary keeps it.
+// lockGrace is how long a promotion tries to lock a directory that is not a copy. juno restore
+// --follow may hold that lock for a moment, but a running primary keeps it.
 const lockGrace = time.Second
 
 // promotion is one run of juno promote.
@@ -82,7 +82,8 @@ type promotion struct {
 	intent takeover.Intent
 	hold   bool
 
-	waited bool // the operator was told of the wait for an update
+	// waited reports whether the note about waiting for an update was printed.
+	waited bool
 }
 
 func setupPromote(set *flag.FlagSet) cli.Action {
@@ -141,7 +142,8 @@ func (p *promotion) checkDirectory() error {
 	return nil
 }
 
-// useArchive makes an address, which may be empty, the setting archive.
+// useArchive stores the address of --archive as the directory's setting archive. It does nothing if
+// the address is empty.
 func (p *promotion) useArchive(ctx context.Context, address string) error {
 	if address == "" {
 		return nil
@@ -216,8 +218,9 @@ func (p *promotion) open(
 	}
 }
 
-// prepare catches up, or refuses. It returns the overdue entries, and the approved change that
-// holds the deadlines, if one is needed.
+// prepare appends the entries that the directory lacks from its archive, or fails if the promotion
+// must be refused. It returns the overdue entries, and the signed mode change that holds the
+// deadlines, if one is needed.
 func (p *promotion) prepare(ctx context.Context) (o overdue, _ *juno.ModeChange, err error) {
 	ledger, err := p.open(ctx, p.intent|takeover.Prepare, nil)
 	if err != nil {
@@ -248,8 +251,8 @@ func (p *promotion) prepare(ctx context.Context) (o overdue, _ *juno.ModeChange,
 	return o, change, err
 }
 
-// isHalted reports whether a halt is in force, by the directory or by a signed order in its
-// archive.
+// isHalted reports whether the ledger is halted, according to the directory or to a signed mode
+// change in its archive.
 func isHalted(ctx context.Context, ledger *embedded.Ledger) (bool, error) {
 	halted, number, err := ledger.Halted(ctx)
 	if err != nil {

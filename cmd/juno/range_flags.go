@@ -8,9 +8,9 @@ import (
 	"juno/internal/cli"
 )
 
-// rangeEnd is the flags with which juno log and juno verify end a range of entries. --to 6 leaves
-// out entry 6, although juno restore --to 6 keeps it. --through 6 includes it, so that a listing
-// can show exactly the entries that such a restore would keep.
+// rangeEnd holds the flags with which juno log and juno verify end a range of entries. --to 6
+// leaves out entry 6, although juno restore --to 6 keeps it. --through 6 includes it, so that a
+// listing can show exactly the entries that such a restore would keep.
 type rangeEnd struct{ to, through uint64 }
 
 func (e *rangeEnd) add(set *flag.FlagSet) {

@@ -98,7 +98,7 @@ func receiptHere(
 	return d.Receipt(ctx, index)
 }
 
-// receiptOfCluster asks the nodes.
+// receiptOfCluster gets the receipt from the nodes of a cluster.
 func receiptOfCluster(
 	ctx context.Context, c cli.Console, path, as string, index juno.Index,
 ) ([]byte, error) {

@@ -79,14 +79,16 @@ func (f *queryFlags) receipt(
 	return juno.FormatQueryReceipt(r)
 }
 
-// includeFiles writes the files of read_csv into a query, and drops the arguments that named them.
+// includeFiles replaces each call of read_csv in a query by the contents of its file, and drops the
+// arguments that only named those files.
 func includeFiles(ctx context.Context, c cli.Console, q *juno.Query, remote bool) error {
 	s, err := expand.Scope{Dialect: q.Dialect, Args: q.Args, Remote: remote}.Expand(ctx, q.Text)
 	if err != nil || s.Text == q.Text {
 		return err
 	}
 	printWarnings(c, s.Warnings)
-	before, _, _ := sql.Parameters(q.Text) // the ledger reports a malformed one
+	// A malformed query is reported by the ledger, so the errors are ignored here.
+	before, _, _ := sql.Parameters(q.Text)
 	after, _, _ := sql.Parameters(s.Text)
 	q.Text, q.Args = s.Text, slices.DeleteFunc(q.Args, func(a juno.Arg) bool {
 		return slices.Contains(before, a.Name) && !slices.Contains(after, a.Name)
@@ -94,7 +96,8 @@ func includeFiles(ctx context.Context, c cli.Console, q *juno.Query, remote bool
 	return nil
 }
 
-// withProver calls use with what gives query receipts: a directory, or its cluster.
+// withProver calls use with a ledger that can make query receipts: the ledger in a directory, or
+// the cluster of a clients' directory.
 func withProver(
 	ctx context.Context, c cli.Console, path string, far bool, as string,
 	use func(handover.Ledger) error,

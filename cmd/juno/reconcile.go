@@ -60,7 +60,8 @@ func (i *importCall) reconcile(ctx context.Context, c cli.Console, words []strin
 	return err
 }
 
-// printReconciliation reports whether the lists explain the difference.
+// printReconciliation prints the balances and the open items of one account, and reports whether
+// the exit code may be 0.
 func printReconciliation(w io.Writer, r *importer.Reconciliation) bool {
 	money := func(a juno.Amount) string { return bookfile.Money(a, r.Currency) }
 	const balance = "%-12s %16s"

@@ -91,7 +91,8 @@ func warnTo(c cli.Console) func(string) {
 	return func(text string) { printWarnings(c, []string{text}) }
 }
 
-// openSources verifies sources of a ledger, and returns them with the best one.
+// openSources verifies the sources of a recovery. It returns all of them, and the one with whose
+// head the ledger would continue.
 func openSources(ctx context.Context, c cli.Console, g *juno.Genesis, paths []string) (
 	all []*successor.Source, best *successor.Source, err error,
 ) {
@@ -116,7 +117,8 @@ func inspectSources(ctx context.Context, c cli.Console, words []string) error {
 	var current []*successor.Source
 	var lost error
 	for _, path := range words[1:] {
-		var foreign error // why it is no source of the directory's ledger
+		// foreign is the first error which says that the path belongs to another ledger.
+		var foreign error
 		found := false
 		// An archive can have the ledger and its predecessors.
 		for g := dir.Genesis; g != nil; g = g.Predecessor() {
@@ -197,7 +199,8 @@ func setupApprove(set *flag.FlagSet) cli.Action {
 	}
 }
 
-// planRecovery returns a new plan, or the one in a file if it is what the other arguments say.
+// planRecovery returns a new plan of a recovery, or the plan in the file with if that matches the
+// other arguments. It also returns the verified sources.
 func planRecovery(
 	ctx context.Context, c cli.Console, g *juno.Genesis, from, members []string, with string,
 	mode *recoveryMode,
@@ -251,7 +254,8 @@ func setupAdopt(set *flag.FlagSet) cli.Action {
 		}
 		fmt.Fprintf(c.Out, "%s is retired: it can be read, and its node does not start again\n",
 			dir.Path)
-		// A damaged directory is retired all the same.
+		// The directory is already retired, so a failure to list its lost entries is only a
+		// warning.
 		s, err := successor.OpenSource(ctx, dir.Genesis, dir.Path, warnTo(c))
 		if err == nil {
 			err = printLost(ctx, c, recovery.Supersedes(l.Genesis, dir.Genesis), s)
@@ -273,7 +277,7 @@ func openSuccessor(path string) (*datadir.Directory, error) {
 	return dir, err
 }
 
-// openSeed returns the first source that reaches an entry, or else the last.
+// openSeed returns the first source that has certified entries up to head, or else the last source.
 func openSeed(
 	ctx context.Context, c cli.Console, g *juno.Genesis, head juno.Index, paths []string,
 ) (from *successor.Source, err error) {

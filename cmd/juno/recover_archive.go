@@ -13,8 +13,9 @@ import (
 	"juno/internal/storage/archivefile"
 )
 
-// warnOfArchived names the entries after a head that the archives of the sources' settings have,
-// unless those are sources too. It reports whether there are any.
+// warnOfArchived warns of entries after head that a recovery would lose. It looks for them in the
+// archive that each source's settings name, unless that archive is itself among paths. It reports
+// whether it has found any.
 func warnOfArchived(
 	ctx context.Context, c cli.Console, head juno.Index, all []*successor.Source, paths []string,
 ) (found bool) {
@@ -39,8 +40,8 @@ func warnOfArchived(
 	return found
 }
 
-// confirmHead asks a person before an approval loses archived entries that no restore has left
-// behind on purpose.
+// confirmHead asks for a confirmation if the recovery would lose archived entries. It does not ask
+// after a restore to a point in time, which leaves later entries behind on purpose.
 func confirmHead(
 	ctx context.Context, c cli.Console, p *successor.Plan, all []*successor.Source, paths []string,
 ) error {

@@ -14,10 +14,11 @@ import (
 	"juno/internal/recovery/successor"
 )
 
-// recoveryMode has the flags that say how a recovered ledger begins.
+// recoveryMode holds the flags that decide whether a recovered ledger begins halted, or with its
+// deadlines held.
 type recoveryMode struct {
 	hold, resume bool
-	// spare, unless it is empty, is a folder for a temporary copy that TMPDIR cannot take.
+	// spare, unless it is empty, is the folder for a temporary copy that does not fit into TMPDIR.
 	spare string
 }
 
@@ -29,7 +30,8 @@ func recoveryModeFlags(set *flag.FlagSet) *recoveryMode {
 	return m
 }
 
-// choose sets the mode of the best source's head, and lists the entries that are overdue there.
+// choose decides from the flags and all sources in which mode the recovered ledger begins, and
+// stores that in best.Mode. It prints and returns the entries that are overdue in best.
 func (m *recoveryMode) choose(
 	ctx context.Context, c cli.Console, best *successor.Source, all []*successor.Source,
 ) (o overdue, err error) {
@@ -51,7 +53,8 @@ func (m *recoveryMode) choose(
 	switch {
 	case refusal != nil:
 		return o, refusal
-	case err != nil: // the others may supply what is damaged in it
+	// This is only a warning, because the other sources may supply the damaged parts.
+	case err != nil:
 		fmt.Fprintf(c.Err, "warning: the state of %s cannot be read, so overdue pending entries "+
 			"are not listed, and a freeze or a hold applies only if the ledger has rules version "+
 			"%d: %v\n", best.Source, juno.RulesHold, err)
@@ -67,8 +70,9 @@ func (m *recoveryMode) choose(
 	return o, nil
 }
 
-// review refuses the plan in a file if it is less careful than this administrator asks for. own may
-// be nil.
+// review refuses the plan in a file if its mode contradicts this administrator's flags or sources:
+// for example, if it does not hold deadlines despite --hold-deadlines. own is the administrator's
+// best source, or nil.
 func (m *recoveryMode) review(file string, plan *successor.Plan, own *successor.Source) error {
 	asked := recovery.Mode{HoldDeadlines: m.hold}
 	if own != nil {
@@ -98,7 +102,8 @@ func printRecoveryMode(c cli.Console, mode recovery.Mode) {
 	}
 }
 
-// warnOfOldClients says that a recovery has a form of genesis that earlier releases cannot read.
+// warnOfOldClients prints a note if the recovery has a mode, because releases before 0.5.0 cannot
+// read such a genesis.
 func warnOfOldClients(c cli.Console, mode recovery.Mode) {
 	if mode == (recovery.Mode{}) {
 		return

@@ -31,7 +31,7 @@ func printSources(c cli.Console, all []*successor.Source) {
 	}
 }
 
-// printHead says where a ledger would continue, and what may be lost.
+// printHead prints the entry after which the ledger would continue, and which entries may be lost.
 func printHead(c cli.Console, dir *datadir.Directory, h *recovery.Head, all []*successor.Source) {
 	fmt.Fprintf(c.Out, "head: %d/%s", h.Pos.Index, h.Pos.Hash)
 	if h.Pos.Index > 0 {

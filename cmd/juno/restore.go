@@ -130,7 +130,8 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 			return fmt.Errorf("%w\nto book a bank statement or a journal: juno import DIR %s", err,
 				shellWord(words[0]))
 		}
-		if errors.Is(err, snapshot.ErrCorrupt) { // a gap, a conflict, or any damaged file
+		// ErrCorrupt covers a gap, conflicting histories and any damaged file.
+		if errors.Is(err, snapshot.ErrCorrupt) {
 			return refuseSource(c, words[0], err)
 		}
 		return err
@@ -151,7 +152,8 @@ func restoreWords(set *flag.FlagSet, words []string, sandbox bool) ([]string, er
 		{"connect", "partial"},
 		{"connect", "trust-state"},
 	} {
-		// A sandbox is made of a temporary copy, to which these can be applied.
+		// A sandbox is made from a temporary copy, to which --to and --hold-deadlines can be
+		// applied.
 		later := sandbox && pair[0] == "connect" && (pair[1] == "to" || pair[1] == "hold-deadlines")
 		if given[pair[0]] && given[pair[1]] && !later {
 			return nil, cli.Usagef("--%s does not go with --%s: make the copy first, and restore "+
@@ -199,7 +201,9 @@ func restoreAction(
 			return withDownloads(ctx, c, o.Sources[1:], run)
 		}
 		name := set.Lookup("as").Value.String()
-		if o.To != (restore.Point{}) { // a download must reach the head that a quorum has confirmed
+		// A download must reach the head that a quorum has confirmed, so --to is applied to a
+		// temporary copy.
+		if o.To != (restore.Point{}) {
 			return withDownload(ctx, c, name, &o.Sources[0], run)
 		}
 		return withCluster(ctx, c, name, o, run)
@@ -231,7 +235,9 @@ func restoreOnce(
 	o.Confirm = func(warning string) error { return confirmTakeover(c, warning) }
 	o.Inspect = func(l *embedded.Ledger) (err error) {
 		r.time, r.first = l.Head().Time, l.FirstEntry()
-		if !o.Import.Update { // the source goes on, and ends its overdue entries itself
+		// An update lists no overdue entries, because the source ledger still runs and ends them
+		// itself.
+		if !o.Import.Update {
 			r.overdue, err = findOverdue(ctx, c, l)
 		}
 		if err == nil && inspect != nil {
@@ -239,7 +245,8 @@ func restoreOnce(
 		}
 		return err
 	}
-	if !o.Sandbox { // each attempt at a sandbox has another identity
+	// A sandbox cannot be resumed, because each attempt gives it another identity.
+	if !o.Sandbox {
 		o.Import.InternalResumable(inside.Key{})
 	}
 	r.Result, err = restore.Run(ctx, path, o)
@@ -294,14 +301,17 @@ func refuseSource(c cli.Console, source string, err error) error {
 	return code
 }
 
-// restored is what an operator is told of a restored ledger.
+// restored is the result of a restore, as it is printed for the operator.
 type restored struct {
 	restore.Result
-	path    string
-	time    juno.Millis // of its last entry
-	first   juno.Index  // of the entries that it can query
+	path string
+	// time is the commit time of the last entry.
+	time juno.Millis
+	// first is the first entry that can be queried.
+	first   juno.Index
 	overdue overdue
-	isBook  bool // of juno restore --books, which checks the ledger against the book's name
+	// isBook is set by juno restore --books, which checks the ledger against the book's name.
+	isBook bool
 }
 
 func (r *restored) print(c cli.Console) {

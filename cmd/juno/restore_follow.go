@@ -26,7 +26,8 @@ import (
 	"juno/vfs"
 )
 
-// takeoverPoll is how often a standby that waits for its next update looks whether it was resumed.
+// takeoverPoll is the interval at which a standby checks, between updates, whether it has taken
+// over.
 const takeoverPoll = 200 * time.Millisecond
 
 // checkRestoreFollow refuses the flags and sources with which juno restore cannot follow.
@@ -49,7 +50,8 @@ func checkRestoreFollow(set *flag.FlagSet, update bool, source string, every tim
 		return cli.Usagef("--follow follows an archive, and SOURCE is none")
 	case !archiver.FitsSetting(source):
 		return cli.Usagef("SOURCE begins or ends with a blank, or has a line break")
-	case errHash == nil: // the setting archive cannot name such a folder
+	// The setting archive cannot name the folder of a single ledger.
+	case errHash == nil:
 		return cli.Usagef("SOURCE is the folder of one ledger: for --follow, name the archive " +
 			"above it, and choose the ledger with --ledger")
 	}
@@ -71,16 +73,18 @@ type follower struct {
 	options      restore.Options
 	metrics      *standby.Metrics
 
-	wasCopy   bool       // the directory had not taken over when the command began
-	current   time.Time  // when the newest successful update began; zero before the first
-	last      juno.Index // the standby's last entry after that update
-	failing   bool       // the newest update has failed
-	warnings  []string   // of the running update
-	announced []string   // the warnings of the previous update, which are not printed again
+	wasCopy bool       // the directory had not taken over when the command began
+	current time.Time  // when the newest successful update began; zero before the first
+	last    juno.Index // the standby's last entry after that update
+	failing bool       // the newest update has failed
+	// warnings has the warnings of the running update.
+	warnings  []string
+	announced []string // the warnings of the previous update, which are not printed again
 }
 
-// followArchive updates a standby until it is resumed, its history differs from the archive's, or
-// ctx ends. Each update takes the directory's lock and releases it, so juno resume can run between.
+// followArchive updates a standby until it is promoted or resumed, its history differs from the
+// archive's, or ctx ends. Each update takes the directory's lock and releases it, so juno promote
+// or juno resume can run between two updates.
 func followArchive(
 	ctx context.Context, c cli.Console, path string, o restore.Options, every time.Duration,
 	metricsAddress string,
@@ -134,7 +138,7 @@ func (f *follower) step(ctx context.Context) error {
 				"%s ago\n", f.path, r.Tip.Index, roundedAge(r.time.Time()))
 		}
 		f.current, f.last, f.failing = began, r.Tip.Index, false
-		// A new standby has only now got its settings, from the directory of the keys.
+		// A new standby has only now received its settings, from the directory of --keys.
 		return f.checkSetting()
 	case ctx.Err() != nil, f.hasTakenOver() && f.isPrimary(ctx):
 		return nil // the caller ends the command
@@ -206,12 +210,14 @@ func (f *follower) isPrimary(ctx context.Context) bool {
 	if f.wasCopy {
 		return true
 	}
-	// The resume may be old. The comparison also stores a fence that is new to the directory.
+	// The directory may have been resumed long ago, and replaced since. The comparison with the
+	// archive also records a new fence in the directory, which Outdated then finds.
 	return forkFromArchive(ctx, f.c, f.path) == 0 && takeover.Outdated(vfs.OS{}, f.path) == ""
 }
 
-// checkSetting fails if the standby exists, and its setting names another archive. juno resume
-// would then look for the newest entries, and the primary for its fence, in different places.
+// checkSetting fails if the standby exists, and its setting archive names another archive than the
+// source. The standby would then catch up from one archive at its takeover, while the primary looks
+// for its fence in another.
 func (f *follower) checkSetting() error {
 	dir, err := datadir.Open(f.path)
 	if err != nil {
@@ -221,8 +227,9 @@ func (f *follower) checkSetting() error {
 	return err
 }
 
-// writeSetting runs inside an update whose source was verified. So a mistyped source never becomes
-// the setting, and a new standby never exists without it.
+// writeSetting stores the source as the standby's setting archive. It runs inside an update whose
+// source was verified. So a mistyped source never becomes the setting, and a new standby never
+// exists without it.
 func (f *follower) writeSetting(l *embedded.Ledger) error {
 	return archiver.WriteSetting(l.Directory(), f.source)
 }

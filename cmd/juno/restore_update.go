@@ -19,7 +19,8 @@ import (
 	"juno/verify"
 )
 
-// explainUpdate is explainRestore for a copy that stays.
+// explainUpdate adds the remedy to the error of an update. Unlike explainRestore, it is for a copy
+// that already exists, and is kept.
 func explainUpdate(c cli.Console, source, path string, err error) error {
 	switch {
 	case unpack.IsFull(err):
@@ -36,7 +37,7 @@ func explainUpdate(c cli.Console, source, path string, err error) error {
 	return err
 }
 
-// abandonedError is an update of a copy that has entries which a promotion has abandoned.
+// abandonedError refuses the update of a copy that has entries which a promotion has abandoned.
 type abandonedError struct {
 	path, source string
 	first, last  juno.Index

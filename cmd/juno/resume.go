@@ -53,8 +53,9 @@ func listOverdue(ctx context.Context, c cli.Console, k *backend.Remote, holds bo
 	o.warnOfContracts(c.Err, holds)
 }
 
-// isEmbedded reports whether a party's directory is that of a ledger's only node, which no
-// administrator can reach over the network.
+// isEmbedded reports whether a party's directory belongs to the only node of a ledger, which
+// administrators cannot reach over the network. If the ledger has administrators, the directory
+// must have the node's key and must not be in use.
 func isEmbedded(party *cosign.Party) bool {
 	m := party.Members()
 	if len(m.Voters) > 1 || m.AdminThreshold == 0 {
@@ -116,7 +117,8 @@ func resumeDirectory(
 	return nil
 }
 
-// prepareResume appends the archive's later entries, and only then looks at the ledger.
+// prepareResume first appends the entries that the directory lacks from its archive, so that the
+// overdue entries and the halt that it returns are up to date.
 func prepareResume(
 	ctx context.Context, c cli.Console, path string,
 ) (o overdue, halted bool, err error) {
@@ -134,8 +136,9 @@ func prepareResume(
 	return o, halted, checkTakeover(ctx, c, ledger)
 }
 
-// resumeUnopened resumes a directory that is in use or has no node key. The obstacle is the error
-// if that needs an entry. To confirm a running writer needs none.
+// resumeUnopened handles a directory that cannot be opened for writing, because it is in use or has
+// no node key. obstacle is that error, and is returned if the resume would have to write an entry
+// or make a copy take over. Confirming a running primary as the only writer needs neither.
 func resumeUnopened(
 	ctx context.Context, c cli.Console, path string, holds bool, obstacle error,
 ) (err error) {
@@ -157,7 +160,8 @@ func resumeUnopened(
 	}
 	guard := reader.Internal(inside.Key{}).Guard()
 	guard.Check(ctx)
-	if err := reader.Refresh(); err != nil { // or the archive could seem to be ahead
+	// Without a refresh, the archive could seem to be ahead of the running primary.
+	if err := reader.Refresh(); err != nil {
 		return err
 	}
 	if err := guard.Confirm(reader.Head().Index); err != nil {

@@ -12,16 +12,21 @@ import (
 	"juno/internal/serve/backend"
 )
 
-// scrubTimeout is how long a node may be silent, or repair nothing after its pass.
+// scrubTimeout is how long the command waits for a node that does not respond, or whose damage
+// stays the same after its pass.
 const scrubTimeout = 30 * time.Second
 
 // nodeScrub follows the scrub of one node.
 type nodeScrub struct {
-	id           juno.NodeID
-	wanted       uint64 // scrubs in its report when the pass is complete
-	repaired     uint64 // before the pass
-	storage      juno.StorageReport
-	lastProgress time.Time // when it last answered during the pass, or repaired something after it
+	id juno.NodeID
+	// wanted is the count of scrubs that the node reports once the pass is complete.
+	wanted uint64
+	// repaired is the node's count of repairs before the pass.
+	repaired uint64
+	storage  juno.StorageReport
+	// lastProgress is when the node last responded during the pass, or last reported a change in
+	// its damage.
+	lastProgress time.Time
 	ended        bool
 	err          error
 }
@@ -70,7 +75,8 @@ func startNodeScrub(ctx context.Context, k *backend.Remote, s *client.NodeStatus
 	return n
 }
 
-// follow takes the newest status. Peers repair the log only after the pass has found the damage.
+// follow records the newest status of the node. A scrub that has found damage does not end with its
+// pass, because only then does the node repair its log from its peers.
 func (n *nodeScrub) follow(s *client.NodeStatus) {
 	if n.ended {
 		return

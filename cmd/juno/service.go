@@ -13,8 +13,9 @@ var services = []string{
 	"juno server", "juno gateway", "juno feed", "juno archive", "juno witness serve",
 }
 
-// withCommonSetup returns the subcommands below path with what they have in common: all check the
-// environment, and services log through a queue.
+// withCommonSetup wraps the action of every subcommand below path. Each action then checks the
+// environment, and explains its failure on a root or on the wrong kind of file. Services also log
+// through a queue.
 func withCommonSetup(path string, verbs []cli.Verb) []cli.Verb {
 	verbs = slices.Clone(verbs)
 	for i := range verbs {

@@ -60,15 +60,16 @@ func (t *texts) Set(s string) error {
 	return nil
 }
 
-// shellCall are the flags of one call.
+// shellCall holds the flags of one run of juno shell.
 type shellCall struct {
 	options shell.Options
 	texts   texts
 	args    texts
 	name    string // the client to act as
 	request uint64 // number of the first command, if not 0
-	read    string // how a cluster is read
-	terms   terms
+	// read is the read consistency.
+	read  string
+	terms terms
 }
 
 func setupShell(set *flag.FlagSet) cli.Action {
@@ -151,7 +152,9 @@ func (s *shellCall) runHere(
 		d.ReadByQuorum()
 	}
 	if len(s.texts) == 0 && s.options.File == "" {
-		switch err := d.Open(); { // before there is a prompt
+		// An interactive shell opens the ledger now, so that an error appears before the first
+		// prompt.
+		switch err := d.Open(); {
 		case errors.Is(err, wal.ErrCorrupt):
 			fmt.Fprintf(c.Err, "warning: %v; \\verify finds the first bad entry\n", err)
 		case err != nil:
@@ -184,7 +187,8 @@ func (s *shellCall) runConnected(
 	return s.run(ctx, c, session)
 }
 
-// historyFile is where the shell remembers what was typed, over all ledgers.
+// historyFile returns the path of the shell's input history, which all ledgers share. It returns ""
+// if the user has no home directory.
 func historyFile() string {
 	home, err := os.UserHomeDir()
 	if err != nil {

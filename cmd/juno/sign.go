@@ -15,11 +15,15 @@ import (
 	"juno/vfs"
 )
 
-// signing says who signs a change, and what becomes of it.
+// signing holds the flags with which administrators sign a change.
 type signing struct {
-	by       *string // administrators; empty: as many as it takes, of those whose keys are here
-	signOnly *string // write it to this file
-	with     *string // go on with what is in this file
+	// by names the administrators who sign. If it is empty, as many of the directory's keys sign as
+	// are needed.
+	by *string
+	// signOnly is the file to which the change is written, instead of being submitted.
+	signOnly *string
+	// with is the file of a change that another party has begun.
+	with *string
 }
 
 func signingFlags(set *flag.FlagSet) *signing {
@@ -70,13 +74,14 @@ func (s *signing) show(c cli.Console, description string) {
 	fmt.Fprintf(c.Err, "%s: %s\n", cmp.Or(*s.with, "change"), description)
 }
 
-// handOn writes a change that is not submitted to its file, and says who runs which command next.
-// command is that of the other parties, without --with; DIR in it stands for their directory.
+// handOn writes a change that is not submitted to its file, and prints who must run which command
+// next. command is the command line for the other parties, without --with. DIR in it stands for
+// their own directory.
 func (s *signing) handOn(c cli.Console, payload []byte, p cosign.Progress, command string) error {
 	return s.handOnTo(c, payload, p, command, "an administrator")
 }
 
-// handOnTo is handOn for a change that somebody else than an administrator submits.
+// handOnTo is like handOn, but submitter names who can submit the complete change.
 func (s *signing) handOnTo(
 	c cli.Console, payload []byte, p cosign.Progress, command, submitter string,
 ) error {
@@ -141,7 +146,8 @@ func connectParty(
 	return k, nil
 }
 
-// disconnectParty closes a connection, and has the party learn what was proven over it.
+// disconnectParty closes a connection, and passes the proofs of memberships that were received over
+// it to the party.
 func disconnectParty(party *cosign.Party, k *backend.Remote) error {
 	k.Close()
 	return party.Learn(k.Client.Epochs(0))
@@ -155,8 +161,8 @@ func words(text string) []string {
 	return strings.Split(text, ",")
 }
 
-// readChange reads a change that was begun elsewhere.
+// readChange reads the file of a change or a command that another party has begun.
 func readChange(file string) ([]byte, error) { return vfs.ReadFile(vfs.OS{}, file, changeBytesMax) }
 
-// changeBytesMax bounds the file of a change: what nodes take.
+// changeBytesMax limits the size of the file that readChange reads.
 const changeBytesMax = 1 << 20

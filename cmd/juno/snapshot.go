@@ -64,7 +64,7 @@ This is juno restore, which also takes archives, backups and a point in time.
 	},
 }
 
-// listVerb is the verb that lists snapshots, which has two names.
+// listVerb returns the subcommand that lists snapshots. It has two names, list and show.
 func listVerb(name string) cli.Verb {
 	return cli.Verb{
 		Name: name, Args: "DIR", Summary: "list the snapshots",
@@ -139,7 +139,8 @@ func pruneSnapshots(c cli.Console, path string, keep int) error {
 	if err := embedded.PruneSnapshots(dir, keep); err != nil {
 		return err
 	}
-	if shell.IsTerminal(c.Out) { // scripts read one snapshot from each line
+	// Only a terminal gets the heading, because scripts expect one snapshot on each line.
+	if shell.IsTerminal(c.Out) {
 		fmt.Fprintln(c.Out, "retained snapshots:")
 	}
 	return listSnapshots(c, path)

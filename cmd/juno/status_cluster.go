@@ -9,11 +9,11 @@ import (
 	"juno/internal/serve/backend"
 )
 
-// statusPoll is how soon nodes are asked again that were not well.
+// statusPoll is the interval at which --wait asks the nodes again.
 const statusPoll = 200 * time.Millisecond
 
-// statusOfCluster prints how all nodes are, and ends with the code of the worst problem. For a time
-// it waits until there is none but such as do not pass by themselves.
+// statusOfCluster prints the status of all nodes, and returns the exit code of the worst problem.
+// For up to the duration wait, it first asks again while there is a problem that can end by itself.
 func statusOfCluster(
 	ctx context.Context, c cli.Console, path, name, format string, wait time.Duration,
 ) error {
@@ -26,12 +26,14 @@ func statusOfCluster(
 		return err
 	}
 	defer k.Close()
-	// Who does not answer is said below, of each node by itself.
+	// The error is ignored, because the report names each node that does not respond.
 	_ = k.AwaitWithin(ctx, backend.StatusWithin)
 	began := time.Now()
 	look := func() *diagnosis.Cluster {
 		nodes, alarmAge := k.DistantNodes(ctx), diagnosis.AlarmAgeMax
-		if wait > 0 { // the caller asks whether the cluster has recovered, not what happened before
+		// With --wait, the question is whether the cluster has recovered, so earlier alarms do not
+		// count.
+		if wait > 0 {
 			alarmAge = min(alarmAge, time.Since(began))
 		}
 		return diagnosis.New(k.Cluster(), k.Members(), nodes, alarmAge)

@@ -13,7 +13,7 @@ import (
 	"juno/internal/health/diagnosis"
 )
 
-// statusFormats print how a cluster is.
+// statusFormats maps each value of --format to the function that prints a cluster's status.
 var statusFormats = map[string]func(cli.Console, *diagnosis.Cluster) error{
 	"": printStatusTable, "table": printStatusTable, "csv": printStatusCSV, "json": printStatusJSON,
 }
@@ -24,7 +24,7 @@ var statusColumns = []string{
 	"version", "commit_ms", "round_trips_ms",
 }
 
-// statusRow returns the row of a node. One that does not answer has all columns, too.
+// statusRow returns the row of a node. A node that does not respond also gets all columns.
 func statusRow(n *diagnosis.Node) []string {
 	row := []string{n.Node.ID.String(), juno.Clean(n.Node.Address)}
 	if n.Err != nil {
@@ -39,7 +39,8 @@ func statusRow(n *diagnosis.Node) []string {
 	if r.DiskFreeBytes >= 0 {
 		free = diagnosis.BytesText(r.DiskFreeBytes)
 	}
-	state := "-" // for a limited client
+	// The report for a limited client has no state hash.
+	state := "-"
 	if r.State != (juno.Hash{}) {
 		state = fmt.Sprintf("%.8s@%d", r.State, r.StateAt)
 	}
@@ -54,7 +55,8 @@ func statusRow(n *diagnosis.Node) []string {
 		millisText(r.CommitLatencyMicros), roundTripsText(r.Peers))
 }
 
-// roundTripsText returns those that are known, by node number: "2:98/3:104".
+// roundTripsText formats the known round-trip times to a node's peers, in milliseconds after each
+// peer's number: "2:98/3:104".
 func roundTripsText(peers []juno.PeerReport) string {
 	var all []string
 	for _, p := range peers {

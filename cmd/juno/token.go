@@ -123,7 +123,8 @@ func (t *tokenFlags) create(c cli.Console, name, role string) error {
 func parseExpiry(text string) (string, error) {
 	at, err := journal.ParseTime(text)
 	if _, notDate := journal.ParseDate(text); notDate == nil {
-		at, err = journal.ParseTime(text + "T23:59:59.9999Z") // which is rounded up
+		// ParseTime rounds this up to the next midnight.
+		at, err = journal.ParseTime(text + "T23:59:59.9999Z")
 	}
 	switch {
 	case err != nil:
@@ -135,11 +136,13 @@ func parseExpiry(text string) (string, error) {
 	return journal.FormatTime(at), nil
 }
 
-// verifier returns the verifier of a new token. If the token file has the name already, it takes
-// the salt from there: only then can the PostgreSQL port accept both secrets.
+// verifier returns the SCRAM verifier with which the PostgreSQL port checks a new token. If the
+// token file already has a token of that name, the verifier reuses its salt, because the port can
+// accept both tokens only if they share the salt.
 func (t *tokenFlags) verifier(out io.Writer, name, token string) (string, error) {
 	others, err := readLogins(cmp.Or(t.file, redirection(out)))
-	if err != nil && t.file != "" { // standard output can be any file
+	// Without --tokens the error is ignored, because standard output can be any file.
+	if err != nil && t.file != "" {
 		return "", fmt.Errorf("--tokens: %w", err)
 	}
 	for _, other := range others {
@@ -169,8 +172,8 @@ func (t *tokenFlags) continuesLine(out io.Writer) bool {
 	return err != nil || info.Size() > 0
 }
 
-// redirection returns a path of the regular file that out writes to, or "". Linux lets a program
-// open it again for reading.
+// redirection returns a path under /proc of the regular file that out writes to, or "" if out is no
+// such file. On Linux, the file can be opened for reading by that path.
 func redirection(out io.Writer) string {
 	file := cli.File(out)
 	if file == nil {

@@ -38,7 +38,7 @@ exports. Their clients keep working.
 	Setup: setupUpgrade,
 }
 
-// upgradeNote follows an upgrade, since no node knows all programs that read the ledger.
+// upgradeNote is printed after an upgrade, because no node knows all programs that read the ledger.
 const upgradeNote = "note: upgrade every gateway and feed reader before clients use the new " +
 	"rules: an earlier gateway can omit payments, such as scheduled ones, from its feed"
 
@@ -99,7 +99,8 @@ func upgradeDirectory(
 	return nil
 }
 
-// isCurrentCopy says so if a copy has nothing to upgrade, and thus no reason to take over.
+// isCurrentCopy reports whether a directory is a copy that already has the newest rules version,
+// and then prints that. Such a copy has no reason to take over.
 func isCurrentCopy(ctx context.Context, c cli.Console, path string) (bool, error) {
 	if !backend.IsCopy(path) {
 		return false, nil
@@ -117,7 +118,8 @@ func isCurrentCopy(ctx context.Context, c cli.Console, path string) (bool, error
 	return true, nil
 }
 
-// proposeUpgrade approves a change with the key of the node, and returns its entry.
+// proposeUpgrade signs a change with the node's key, submits it, and returns the index of its
+// entry.
 func proposeUpgrade(
 	ctx context.Context, ledger *embedded.Ledger, change juno.ModeChange,
 ) (juno.Index, error) {
@@ -133,8 +135,8 @@ func proposeUpgrade(
 	return o.Index, err
 }
 
-// finishUpgrade repeats a change until the upgrade has no step left: each takes one. A ledger that
-// is in use takes them with its writes.
+// finishUpgrade submits the change repeatedly until the upgrade is complete, because each entry
+// performs one step of it. In a ledger that is in use, the ordinary writes perform these steps.
 func finishUpgrade(ctx context.Context, ledger *embedded.Ledger, change juno.ModeChange) error {
 	for {
 		rows, err := ledger.Query(ctx,
@@ -155,7 +157,7 @@ func finishUpgrade(ctx context.Context, ledger *embedded.Ledger, change juno.Mod
 	}
 }
 
-// upgradeStatusWithin is how long the nodes have to say which rules they can run.
+// upgradeStatusWithin is how long the command waits for the nodes to report their rules versions.
 const upgradeStatusWithin = 10 * time.Second
 
 // upgradeCluster submits an approved upgrade, if every voter can run the rules.

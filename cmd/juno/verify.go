@@ -64,7 +64,7 @@ times its size; --state=false skips that. A flag that does not apply to PATH is 
 	Setup: setupVerify,
 }
 
-// verifyCall are the flags of one call.
+// verifyCall holds the flags of one run of juno verify.
 type verifyCall struct {
 	set                          *flag.FlagSet
 	state                        bool
@@ -76,11 +76,12 @@ type verifyCall struct {
 	known                        *texts
 	format, against, genesis     string
 	witnesses                    witnessFlags
-	manifest                     *dataset.Manifest // of a dataset in a bucket
+	// manifest is the manifest of a dataset in a bucket, once kindOfURL has read it.
+	manifest *dataset.Manifest
 }
 
-// memoryFlag adds the flag that bounds a state which comes from somebody else, and returns what
-// gives its value in bytes.
+// memoryFlag adds --memory, which limits the size of a state from an untrusted source. The returned
+// function gives the limit in bytes, or 0 if the flag was not given.
 func memoryFlag(set *flag.FlagSet) func() int64 {
 	memory := set.Uint64("memory", files.StateBytesDefault>>30,
 		"memory for the replay, in `GiB`; if given, also the largest state in an export")
@@ -140,7 +141,9 @@ func (v *verifyCall) run(ctx context.Context, c cli.Console, paths []string) err
 		return v.check(ctx, c, kind, paths, want)
 	}
 	pinned := want.pinned
-	// A receipt may be of a predecessor, and its chain hash covers its ledger. An archive has both.
+	// A receipt may belong to a predecessor of the other ledger, so the pin is not applied to that
+	// ledger. The receipt's chain hash covers its own ledger anyway. An archive can have both
+	// ledgers, so there the pin is kept to choose one.
 	if kind == kindReceipt && salvage.KindOf(v.against) != salvage.Archive {
 		pinned = juno.ClusterID{}
 	}
@@ -228,8 +231,9 @@ func (v *verifyCall) verdict(
 	return verdict, err
 }
 
-// refuse prints why nothing could be verified of a path: it is of another ledger or of a later
-// release, its bytes are no ledger's, or it lacks what would decide.
+// refuse prints why a path could not be verified, and returns the exit code of a failed
+// verification. For example, the path belongs to another ledger or a later release, is malformed,
+// or lacks the data that would decide a check.
 func refuse(c cli.Console, path string, err error, format string) error {
 	problem, newer := juno.Clean(err.Error()), errors.Is(err, juno.ErrNewer)
 	switch {
@@ -280,7 +284,7 @@ const (
 	kindAudit
 )
 
-// kindOf tells what a path is by looking at it, not by its name alone.
+// kindOf determines the kind of a path from its contents, and not from its name alone.
 func (v *verifyCall) kindOf(ctx context.Context, path string) (pathKind, error) {
 	if strings.Contains(path, "://") {
 		return v.kindOfURL(ctx, path)
@@ -289,12 +293,15 @@ func (v *verifyCall) kindOf(ctx context.Context, path string) (pathKind, error) 
 	if err != nil {
 		return 0, salvage.Explain(path)
 	}
-	if handover.Is(path) { // a ledger that was put there must not vouch for its files
+	// An audit package is recognized first. Otherwise a valid ledger that was put into its folder
+	// would be verified in place of its files.
+	if handover.Is(path) {
 		return kindAudit, nil
 	}
 	_, errManifest := os.Stat(filepath.Join(path, dataset.ManifestName))
 	switch kind := salvage.KindOf(path); {
-	case errManifest == nil && !hasLog(path): // a log counts, whatever else was put there
+	// A directory with a log is verified as a ledger, even if it also has a dataset's manifest.
+	case errManifest == nil && !hasLog(path):
 		return kindDataset, nil
 	case kind == salvage.Directory:
 		return kindDirectory, nil
@@ -329,7 +336,7 @@ func hasLog(path string) bool {
 	return err == nil
 }
 
-// kindOfURL tells a dataset in a bucket from an archive.
+// kindOfURL determines whether a bucket holds a dataset or an archive.
 func (v *verifyCall) kindOfURL(ctx context.Context, path string) (pathKind, error) {
 	at, err := objects.Open(path, vfs.OS{})
 	if err != nil {

@@ -20,16 +20,19 @@ import (
 	"juno/verify/files"
 )
 
-// requirements are what the flags of juno verify ask of a path.
+// requirements holds the conditions that the flags of juno verify put on a path.
 type requirements struct {
-	pinned    juno.ClusterID
-	known     []juno.Pos // without those that against has
+	pinned juno.ClusterID
+	// known has the entries of --known, except those that were found in against.
+	known     []juno.Pos
 	witnesses *verify.Witnesses
-	against   *otherLedger // may be nil
+	// against is nil without --against.
+	against *otherLedger
 }
 
-// judge returns the worst outcome for some evidence: that of its comparison with the other ledger,
-// or one that own gives for a known entry. A contradiction is worse than what cannot be told.
+// checkKnown returns the worst result for a receipt or an audit package. shared is the result of
+// its comparison with the other ledger, and own checks it against one known entry. A contradiction
+// is worse than an undecided check.
 func (r requirements) checkKnown(shared error, own func(juno.Pos) error) (first error) {
 	outcomes := []error{shared}
 	for _, k := range r.known {
@@ -44,14 +47,18 @@ func (r requirements) checkKnown(shared error, own func(juno.Pos) error) (first 
 	return first
 }
 
-// otherLedger is the verified ledger that --against names, such as an auditor's own copy. Evidence
-// whose position it has is of one history with all its other entries.
+// otherLedger is the verified ledger that --against names, such as an auditor's own copy. If it has
+// the position of a receipt, a package or a log, then that evidence belongs to the same history as
+// all its entries.
 type otherLedger struct {
-	path        string
-	ledger      *embedded.Ledger
-	start, head juno.Index // of what was verified
-	known       []juno.Pos // the known entries that it has
-	// deepen, unless nil, replaces a shortened directory by its whole history.
+	path   string
+	ledger *embedded.Ledger
+	// start and head are the bounds of the verified part of its log.
+	start, head juno.Index
+	// known has the entries of --known that were found in it.
+	known []juno.Pos
+	// restoreWhole, unless it is nil, replaces a directory that has dropped old entries by its
+	// whole history, which it restores with the help of the archive.
 	restoreWhole func()
 }
 
@@ -60,6 +67,8 @@ func (o *otherLedger) hashAt(index juno.Index) (juno.Hash, bool) {
 	return at.Hash, err == nil
 }
 
+// checkPosition returns nil if the ledger has a position. Otherwise the error wraps
+// known.ErrContradicted or known.ErrUndecided.
 func (o *otherLedger) checkPosition(at juno.Pos) error {
 	if at.Index < o.start && o.restoreWhole != nil {
 		o.restoreWhole()
@@ -67,7 +76,8 @@ func (o *otherLedger) checkPosition(at juno.Pos) error {
 	return known.Log(o.start, o.head, o.hashAt).Judge(at)
 }
 
-// settle judges the known entries that the ledger holds, and returns the others.
+// resolveKnown checks the known entries against the ledger, and fails if it contradicts one. It
+// returns the entries that the ledger cannot decide.
 func (o *otherLedger) resolveKnown(all []juno.Pos) (rest []juno.Pos, _ error) {
 	for _, at := range all {
 		switch err := o.checkPosition(at); {
@@ -82,7 +92,7 @@ func (o *otherLedger) resolveKnown(all []juno.Pos) (rest []juno.Pos, _ error) {
 	return rest, nil
 }
 
-// shares requires the ledger, if there is one, to have the position of some evidence.
+// shares returns an error unless the ledger has the position at. A nil ledger accepts any position.
 func (o *otherLedger) shares(at juno.Pos) error {
 	if o == nil {
 		return nil
@@ -103,8 +113,9 @@ func (o *otherLedger) shares(at juno.Pos) error {
 		o.path, o.start)
 }
 
-// extend compares a verified log with the ledger, and adds the known entries of that to its
-// verdict. A log that ends before one still fails, because it may have been cut off.
+// extend checks that the ledger has the head of a verified log. It then adds a finding to the log's
+// verdict for each known entry that was found in the ledger. A log that ends before a known entry
+// still fails, because it may have been truncated.
 func (o *otherLedger) extend(v *verify.Verdict) error {
 	if o == nil || !v.Verified() {
 		return nil
@@ -163,7 +174,7 @@ func (v *verifyCall) withAgainst(
 	return withHistory(ctx, c, path, o, func(ledger *embedded.Ledger) error {
 		other := &otherLedger{
 			path: path, ledger: ledger, start: min(verdict.Start.Index, ledger.Dropped()),
-			// A later entry may never be committed.
+			// An entry after the verified ones may never be committed.
 			head: min(verdict.Held.Index, ledger.Head().Index),
 		}
 		done := func() error { return nil }
@@ -179,8 +190,9 @@ func (v *verifyCall) withAgainst(
 	})
 }
 
-// withArchived restores a directory together with the archive of its settings; nil without one. Its
-// own state/ would not do, because the rows before the snapshot are not verified.
+// withArchived restores the whole history of a directory that has dropped old entries, with the
+// help of the archive of its settings. It returns nil if there is no archive. The directory's own
+// state/ cannot be used instead, because its rows from before the snapshot are not verified.
 func withArchived(
 	ctx context.Context, c cli.Console, shortened *embedded.Ledger, o embedded.ImportOptions,
 ) (_ *embedded.Ledger, done func() error, _ error) {

@@ -36,7 +36,8 @@ func (v *verifyCall) verifyAudit(
 		return err
 	}
 	last := chain[len(chain)-1]
-	// The rows may have come from the ledger's archive. A known entry needs its verified log.
+	// The comparison of rows may have used the other ledger's archive. A known entry of that ledger
+	// counts for the packages only if its verified log also has their head.
 	var shared error
 	if want.against != nil && len(want.against.known) > 0 {
 		shared = want.against.shares(last.Proof.Head.Pos)

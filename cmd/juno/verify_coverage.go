@@ -10,8 +10,8 @@ import (
 	"juno/internal/sys/inside"
 )
 
-// checkCoverage fails if the archive has lost entries that a directory has dropped. An archive that
-// is absent only warns, because an auditor may have been given the directory alone.
+// checkCoverage fails if the archive has lost entries that a directory has dropped from its log. A
+// missing archive gives only a warning, because an auditor may have been given the directory alone.
 func checkCoverage(ctx context.Context, c cli.Console, path string) error {
 	quiet := backendOptions(c)
 	quiet.Err = io.Discard

@@ -15,7 +15,8 @@ import (
 	"juno/verify"
 )
 
-// receiptReport is what both kinds of receipts prove.
+// receiptReport has the further checks that the reports of an entry's receipt and of a query
+// receipt have in common.
 type receiptReport interface {
 	Witness(*verify.Witnesses) error
 	Known(juno.Pos) error

@@ -15,10 +15,13 @@ import (
 	"juno/verify"
 )
 
-// A chain hash covers no result and no row, so --against computes those of a receipt again.
+// This file compares a receipt with the ledger of --against. A chain hash covers neither results
+// nor rows, so the receipt's result or rows are compared with what that ledger returns.
 
-// checkLineage tells the receipt of another ledger, and an entry that a recovery has lost, from a
-// forged history. What the genesis leaves open, the log decides.
+// checkLineage gives a precise error for a receipt whose position the ledger lacks, if the genesis
+// shows the reason: the receipt belongs to another ledger, or a recovery has lost its entry. Such a
+// receipt would otherwise look forged. If the genesis does not decide, checkLineage returns nil,
+// and the caller compares the receipt with the log.
 func (o *otherLedger) checkLineage(r *provenReceipt) error {
 	if o == nil || o.checkPosition(r.at) == nil {
 		return nil
@@ -30,8 +33,9 @@ func (o *otherLedger) checkLineage(r *provenReceipt) error {
 	return nil
 }
 
-// compareReceipt takes a receipt whose position the ledger has, and returns lines for its report.
-// It prints the warnings of a query that the receipt lacks, as one of an earlier release may.
+// compareReceipt compares the result or the rows of a receipt with the ledger, which must have the
+// receipt's position. It returns lines for the report. It also prints any warnings of the query
+// that the receipt lacks, as a receipt from an earlier release may.
 func (o *otherLedger) compareReceipt(
 	ctx context.Context, c cli.Console, r *provenReceipt,
 ) (string, error) {

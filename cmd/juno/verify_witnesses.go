@@ -14,7 +14,7 @@ import (
 	"juno/witness"
 )
 
-// witnessFlags say whose cosignatures somebody wants.
+// witnessFlags holds the flags of juno verify that require the cosignatures of witnesses.
 type witnessFlags struct {
 	keys       []*verify.NoteKey
 	least      int
@@ -33,7 +33,7 @@ func (f *witnessFlags) add(set *flag.FlagSet) {
 		"`file` with a cosigned checkpoint (default: the directory's own)")
 }
 
-// wanted returns nil if no witness was named.
+// wanted returns the witnesses that the flags require, or nil if they name none.
 func (f *witnessFlags) wanted() (*verify.Witnesses, error) {
 	if len(f.keys) == 0 {
 		if f.least != 0 || f.checkpoint != "" {
@@ -51,7 +51,8 @@ func (f *witnessFlags) wanted() (*verify.Witnesses, error) {
 	return w, nil
 }
 
-// checkpoints gives the options what witnesses have cosigned of what is in a path.
+// checkpoints sets o.Checkpoints to the heads that witnesses have cosigned. It reads them from the
+// file of --checkpoint, or else from the ledger's directory at path.
 func (f *witnessFlags) checkpoints(kind pathKind, path string, o *files.Options) error {
 	switch {
 	case o.Witnesses == nil:
@@ -79,5 +80,5 @@ func (f *witnessFlags) checkpoints(kind pathKind, path string, o *files.Options)
 		"/checkpoint/juno/HASH", path)
 }
 
-// checkpointBytesMax is more than a checkpoint can have.
+// checkpointBytesMax limits the file of --checkpoint, and is larger than any valid checkpoint.
 const checkpointBytesMax = 1 << 20

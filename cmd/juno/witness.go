@@ -185,7 +185,8 @@ func setupWitnessServe(set *flag.FlagSet) cli.Action {
 	}
 }
 
-// askWitnesses works beside a process that has the ledger open.
+// askWitnesses asks a ledger's witnesses to cosign its head. It only needs a reader, so it also
+// works while another process has the ledger open.
 func askWitnesses(ctx context.Context, c cli.Console, words []string) (err error) {
 	ledger, err := openReader(c, words[0])
 	if err != nil {
@@ -209,8 +210,8 @@ func askWitnesses(ctx context.Context, c cli.Console, words []string) (err error
 	return nil
 }
 
-// keepWitnessed asks the witnesses of a ledger until ctx ends, or until the function is called that
-// it returns.
+// keepWitnessed asks the witnesses of a ledger for cosignatures in the background, until ctx ends
+// or stop is called.
 func keepWitnessed(ctx context.Context, c cli.Console, ledger *embedded.Ledger) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	done := make(chan struct{})

@@ -11,8 +11,9 @@ import (
 	"juno/internal/recovery/salvage"
 )
 
-// explainingFiles makes an action that fails name the right subcommand, if it was given an archive,
-// an export or a snapshot that it cannot read. args is its Verb.Args.
+// explainingFiles wraps an action. If the action fails because it was given an archive, an export
+// or a snapshot that it cannot read, the error then names the right subcommand. command is the
+// subcommand's full name, and args its cli.Verb.Args.
 func explainingFiles(command, args string, action cli.Action) cli.Action {
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		err := action(ctx, c, words)
@@ -38,7 +39,8 @@ func explainingFiles(command, args string, action cli.Action) cli.Action {
 	}
 }
 
-// adviseOn says what to do with a path that is neither a ledger's directory nor a book.
+// adviseOn returns the remedy for an archive, an export or a snapshot that was given in place of
+// another input. It returns "" for other kinds of path.
 func adviseOn(path string, kind salvage.Kind) string {
 	switch kind {
 	case salvage.Archive, salvage.Export:
