@@ -19,9 +19,10 @@ var protectVerb = cli.Verb{
   juno admin protect books on --sign-only change --by ann        and on another machine:
   juno admin protect books on --with change --by ben
 
-With client protection an operator alone cannot debit another client's account, give a key to a
-name that has had one, add an operator, revoke another operator's key, or upgrade a module.
-It needs rules version 3. A halt stays in force. The table settings shows it as protect_clients.
+With client protection an operator alone cannot debit another client's account, give a key to a name
+that has had one, add an operator, revoke another operator's key, or upgrade a module. It needs
+rules version 3. Turning it on or off does not end a halt. The table settings shows its state as
+protect_clients.
 `,
 	Setup: setupProtect,
 }

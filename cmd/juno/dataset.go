@@ -69,9 +69,9 @@ func setupDataset(set *flag.FlagSet) cli.Action {
 			return nil
 		})
 	set.Uint64Var(&o.EntriesPerFile, "entries", 0,
-		fmt.Sprintf("`entries` per file (%d)", dataset.EntriesPerFileDefault))
+		fmt.Sprintf("`entries` per file (default %d)", dataset.EntriesPerFileDefault))
 	set.IntVar(&o.Decimals, "decimals", 0,
-		"decimal `places` of amounts (9, or a currency's own scale)")
+		"decimal `places` of amounts (default: 9, or a currency's own scale)")
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		if d.to == "" || d.every <= 0 {
 			return cli.Usagef("want --to, and --every more than 0")

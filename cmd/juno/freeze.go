@@ -21,7 +21,8 @@ var freezeVerb = cli.Verb{
   juno freeze books --with halt --by ben
 
 Each node halts as soon as it receives the signed order, without consensus. juno resume undoes it.
-A cosigner is shown the reason and the number; those that its own command gives must match.
+An administrator who signs with --with is shown the order's reason and number. If that administrator
+gives --reason or --number, they must match the order.
 `,
 	Args:  "DIR",
 	Setup: setupMode(true),

@@ -39,8 +39,9 @@ to standard error with the name of its token; --access-log adds reads and logins
 Behind a reverse proxy, --trusted-proxy takes the client's address, the scheme and a path prefix
 from the proxy's headers. docs/HTTP.md has a configuration for nginx.
 
-With --books it serves each subdirectory while that has a file named tokens: below /NAME/, and as
-the database NAME. --sign-as names a client of each ledger, and --tokens only guards /metrics.
+With --books it serves each subdirectory NAME for as long as it has a file named tokens. HTTP
+clients find it below /NAME/, and PostgreSQL clients as the database NAME. --sign-as names a client
+of each ledger, and --tokens only guards /metrics.
 
 With --scratch it prints its address as JSON. A line such as "advance 7 days" on standard input
 moves the ledger's clock, and the end of the input deletes the ledger.

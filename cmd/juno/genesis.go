@@ -18,9 +18,10 @@ var genesisVerb = cli.Verb{
 	Help: `  juno genesis shared/ledger
   juno genesis books --publish shared/ledger
 
-Check every line before juno join, and compare the ledger hash with the other parties: it covers all
-the rest. --publish writes what a newcomer needs, and no secret: the genesis, the proofs of later
-memberships, and the transport.
+Check every line before juno join, and compare the ledger hash with the other parties. Equal hashes
+prove that you all have the same genesis. --publish writes the files that a new party needs to join:
+the genesis, the proofs of later membership changes, and the name of the transport. They contain no
+secret.
 `,
 	Setup: setupGenesis,
 }

@@ -37,14 +37,14 @@ forms of dates and numbers are detected. If the file is ambiguous, the error nam
 Several files, or a zip archive of them, are one import; a row that two of them have counts once.
 
 The whole file is checked against the ledger first; if any entry fails, nothing is written. It is
-then applied as one atomic batch, or in atomic parts if it is past the limit of one. Each entry has
-a reference, so importing a file again, an overlapping download, or after a crash adds exactly what
-is missing. A statement's rows are matched with the open items of the books, and its balance is
-compared with their cleared balance. A row that may be a duplicate is posted and reported, or
-refused under --strict; decide it with --plan and --decisions. The table imports lists the ids that
---undo takes.
-docs/IMPORT.md describes columns, rules files, matching and limits, and docs/RECONCILIATION.md
-open items and what --strict refuses. docs/MIGRATION.md moves an application's ledger.
+then applied as one atomic batch, or in several atomic parts if it is too large for one batch. Each
+entry has a reference, so an import adds only the entries that are missing. It is therefore safe to
+repeat an import, also after a crash, or to import an overlapping download. A statement's rows are
+matched with the open items of the books, and its balance is compared with their cleared balance. A
+row that may be a duplicate is posted and reported, or refused under --strict; decide it with --plan
+and --decisions. The table imports lists the ids that --undo takes. docs/IMPORT.md describes
+columns, rules files, matching and limits, and docs/RECONCILIATION.md open items and what --strict
+refuses. docs/MIGRATION.md explains how to move an application's ledger to Juno.
 `,
 	Args:  "[DIR] [FILE]...",
 	Setup: setupImportFile,
@@ -69,12 +69,12 @@ var importOptions = [][2]string{
 	{"balance", "the bank's `balance`, if the file has none; a debt is negative"},
 	{"on", "the `date` of --balance (default: after the last row)"},
 	{"positive-balance", "the `meaning` of a positive balance of a card or a loan: owed or credit"},
-	{"prices", "set `all` prices of a journal, or none (default: the new ones of open days)"},
-	{"payments", "the `rule` of a payment list: books or wallets"},
+	{"prices", "set `all` prices of a journal, or none (default: new prices in open periods)"},
+	{"payments", "the `rule` of a payment list: books (credit the source) or wallets (debit it)"},
 	{"encoding", "the text's `encoding`, if it is not Unicode or Windows-1252"},
 	{"sheet", "the `name` of the workbook's sheet"},
 	{"bank-account", "the bank's `name` for the account to read, if the file has several"},
-	{"match", "link `all` rows that may be entries of the books, or none (default: the certain)"},
+	{"match", "link `all` possible matches with the books, or none (default: only certain ones)"},
 	{"match-days", "how many `days` a row and its entry can be apart (default 5)"},
 }
 

@@ -39,11 +39,11 @@ directory per node. Administrators change the membership and halt the ledger. --
 to each juno.conf, and must be the same throughout a cluster.
 
 --nodes generates every key on this machine, which suits a trial. With --member, the genesis is made
-from requests of juno key generate, and DIR holds no secret: each party runs juno join. Nodes are
-numbered in the order of their requests. See docs/CONSORTIUM.md.
+from the key requests (FILE.pub) that juno key generate writes, and DIR holds no secret: each party
+runs juno join. Nodes are numbered in the order of their requests. See docs/CONSORTIUM.md.
 
---rules creates the ledger that an earlier release created, for programs that were written for it.
-juno upgrade raises the version later. See docs/UPGRADING.md.
+--rules creates a ledger with the rules version of an earlier release, for programs that were
+written for that release. juno upgrade raises the version later. See docs/UPGRADING.md.
 `,
 	Setup: setupInit,
 }

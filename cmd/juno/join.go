@@ -20,11 +20,13 @@ var joinVerb = cli.Verb{
   juno join books --key carol.client                add a key to an existing directory
   juno join books --key ann2.admin --replace        a key that is to replace yours
 
-GENESIS is a genesis file, or a directory with one, whose epochs and transport are then taken too.
-Each key must have its request, FILE.pub, beside it, and is checked against the genesis.
+GENESIS is a genesis file, or a directory that has one. From a directory, the later membership
+changes and the transport are copied too. Each key must have its request, FILE.pub, beside it, and
+is checked against the genesis.
 
-A node's key makes a node directory, and is moved there: it must never start a second log. Other
-keys make a clients' directory, and are copied.
+With a node's key, DIR becomes that node's directory. The key is moved there, because it must never
+be used with a second log. With other keys, DIR becomes a clients' directory, which --connect takes,
+and the keys are copied.
 `,
 	Setup: setupJoin,
 }
@@ -34,7 +36,7 @@ func setupJoin(set *flag.FlagSet) cli.Action {
 	var keys texts
 	set.Var(&keys, "key", "a private key `file` of yours; may be repeated")
 	replace := set.Bool("replace", false,
-		"accept a key whose name or address has another key, which it is to replace")
+		"accept a key that is to replace the current key of the same name or address")
 	transport := set.String("transport", "",
 		"the cluster's `transport`, zmq or tls, if GENESIS is a file")
 	return func(_ context.Context, c cli.Console, words []string) error {

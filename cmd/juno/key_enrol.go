@@ -33,9 +33,9 @@ var replaceVerb = cli.Verb{
 	Help: `  juno key replace books carol.key.pub --sign-only change --by ann     and then:
   juno key replace books carol.key.pub --with change --by ben --as alice
 
-The request comes from juno key generate, with the client's name and role. The old key ends, and
-the client keeps its accounts. If the ledger protects its clients, administrators must approve, and
-any other client can submit the change; otherwise an operator can make it alone.
+The request comes from juno key generate, with the client's name and role. The old key becomes
+invalid, and the client keeps its accounts. If the ledger protects its clients, administrators must
+approve, and any other client can submit the change; otherwise an operator can make it alone.
 `,
 	Setup: func(set *flag.FlagSet) cli.Action {
 		old := set.String("old", "", "`id` of the key to replace (default: ask the ledger)")

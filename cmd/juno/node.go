@@ -23,8 +23,9 @@ Each other party, in any order, runs the same command on its own directory with 
 adds the signatures of the keys there. The last administrator's run submits the change. A file that
 holds any other change is refused, and a new key must be named with --member or --fingerprint.
 
---sign-only works offline, if the directory's file epochs is current; it is updated whenever the
-cluster can be reached. If another change commits first, this one has no effect: begin it again.
+--sign-only works offline, if the directory knows the current membership. That is stored in its file
+epochs, which is updated whenever the cluster can be reached. If another change commits first, this
+one has no effect: begin it again.
 `
 
 var nodeVerb = cli.Verb{
@@ -42,7 +43,7 @@ var nodeVerb = cli.Verb{
   juno node promote books 5 --with change --by ben          add a signature, and submit it
 
 books is the clients' directory. After add and recover, start the new node with --listen, because
-its genesis lacks its address.
+the genesis does not have its address.
 ` + cosigningHelp,
 	Verbs: []cli.Verb{
 		{

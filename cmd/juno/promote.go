@@ -31,7 +31,7 @@ var promoteVerb = cli.Verb{
 	Name:    "promote",
 	Summary: "make a standby the primary, in a failover or a switch-over",
 	Help: `  juno promote standby                     catch up, and replace the primary
-  juno promote standby --hold-deadlines    the same, and end no pending entry until juno resume
+  juno promote standby --hold-deadlines    the same, and hold deadlines until juno resume
   juno promote books --abandon             undo a mistaken promotion of another directory
   juno promote --books tenants             every book of a gateway, after juno restore --books
 
@@ -41,27 +41,29 @@ A failover of a ledger of one node takes three commands:
   juno restore s3://bucket/books standby --update --follow --keys saved    on the standby
   juno promote standby                                                     when it is needed
 
-Stop the old primary first if you can: Juno has no lease, so a primary that cannot read the archive
-goes on accepting payments. After a clean stop nothing is lost, and to fail back you promote the old
-primary in the same way.
+Stop the old primary first if you can. It learns of the promotion only from the archive, so a
+primary that cannot read the archive goes on accepting payments. After a clean stop nothing is lost,
+and to fail back you promote the old primary in the same way.
 
 The command waits for a running update, appends the entries that DIR lacks from its archive, and
-makes DIR the writer. It then stores a signed promotion record in the archive, which begins a new
-timeline. Every other directory that reads the record is fenced: it refuses writes, a running one
-within a minute. Entries that the old primary archives afterwards are abandoned. They stay in the
-archive, juno status names them, and juno restore --writer restores them read-only.
+makes DIR the primary. It then stores a signed promotion record in the archive, which begins a new
+timeline. Every other directory that reads the record is fenced: it refuses writes. A running
+primary reads the record within a minute. Entries that the old primary archives afterwards are
+abandoned. They stay in the archive, juno status names them, and juno restore --writer restores them
+read-only.
 
-It refuses to give up archived entries: if DIR has another history than the archive, if they cannot
-be read, or if a copy wrote them without a promotion. --abandon keeps the history of DIR, and
-abandons those entries.
+The promotion is refused if it would give up archived entries. That happens if DIR has another
+history than the archive, if the entries cannot be read, or if a copy wrote them without a
+promotion. --abandon keeps the history of DIR, and abandons those entries.
 
 It also refuses if the archive is not named, unreachable or empty, or has a forged or damaged
-promotion record. --force goes on. Without the archive, nobody is fenced until a later round of juno
-archive or of a gateway stores the record.
+promotion record. --force promotes DIR anyway. Without the archive, nobody is fenced until a later
+round of juno archive or of a gateway stores the record.
 
 Exit code 0 means that the record is stored, unless a warning of --force says otherwise. Exit code 4
-means that DIR is the writer, and that the record may not be stored: repeat the command. A halt
-stays in force. Release 0.8.0 cannot restore an archive that has a record. See docs/FAILOVER.md.
+means that DIR accepts writes, but that the record may not be stored: repeat the command. A
+promotion does not end a halt. Release 0.8.0 cannot restore an archive that has a promotion record.
+See docs/FAILOVER.md.
 `,
 	Args:  "[DIR]",
 	Setup: forBooks(setupPromote, "abandon"),
@@ -91,7 +93,7 @@ func setupPromote(set *flag.FlagSet) cli.Action {
 		"the `directory` or s3://BUCKET/PREFIX of the archive, if DIR has no setting archive")
 	hold := set.Bool("hold-deadlines", false, holdUsage)
 	abandon := set.Bool("abandon", false, "keep the history of DIR, and give up other entries")
-	force := set.Bool("force", false, "go on without the archive, or despite an invalid record")
+	force := set.Bool("force", false, "promote without the archive, or despite a bad record")
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		if err := refuseEmpty(set, "archive"); err != nil {
 			return err

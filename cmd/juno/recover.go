@@ -36,17 +36,18 @@ var recoverVerb = cli.Verb{
   juno recover continue before books2                  all steps at once, for one node
 
 books is a clients' directory. A source is the directory of a stopped node, a backup, an export or
-an archive; what is damaged in one is taken from the others. The ledger continues after the highest
-certified entry of all sources, with new nodes and a new hash; the threshold of administrators must
-approve. While a quorum is left, use juno node recover instead. docs/RECOVERY.md has the procedure.
+an archive; entries that are damaged in one source are taken from the others. The ledger continues
+after the highest certified entry of all sources, with new nodes and a new hash; the threshold of
+administrators must approve. If the cluster still has a quorum, use juno node recover instead.
+docs/RECOVERY.md has the procedure.
 `,
 	Verbs: []cli.Verb{
 		{
 			Name: "inspect", Args: "DIR SOURCE...", Summary: "compare the sources of a recovery",
 			Help: `  juno recover inspect books node backup.juno s3://bucket/ledgers
 
-After a recovery, it says what a source of the superseded ledger holds that was lost, and then exits
-with 1.
+After a recovery, you can also name a source of the old ledger. If that source has certified entries
+that the recovered ledger lacks, the command names them and exits with 1.
 `,
 			Setup: cli.NoFlags(inspectSources),
 		},
@@ -55,12 +56,12 @@ with 1.
 			Help: `  juno recover approve books plan --from node --member a.pub --member b.pub …
   juno recover approve books genesis2 --with plan --from node --member a.pub --member b.pub …
 
-Every administrator names the same requests of new nodes, and its own sources, if it has any. With
-the last approval, FILE is the genesis of the recovered ledger. That cannot be undone: it also lets
-any administrator halt the old ledger permanently.
+Every administrator gives the same key requests of the new nodes with --member, and any sources of
+their own with --from. With the last approval, FILE is the genesis of the recovered ledger. That
+cannot be undone: it also lets any administrator halt the old ledger permanently.
 
-It lists the pending entries whose deadline has passed. If the directories among the sources are
-frozen, the recovered ledger begins frozen.
+It lists the pending entries whose deadline has passed. If the directories among the sources were
+halted by juno freeze, the recovered ledger begins halted.
 `,
 			Setup: setupApprove,
 		},

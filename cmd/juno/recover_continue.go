@@ -21,7 +21,8 @@ var continueVerb = cli.Verb{
   juno recover continue before books2 --hold-deadlines
 
 NEWDIR gets the history, the settings and the clients' keys of COPY, with a new identity and a new
-node key. Its genesis records that later entries were left behind. COPY is not changed.
+node key. Its genesis records that later entries were left behind. COPY is not changed. See
+docs/BACKUP.md.
 `,
 	Setup: setupContinue,
 }

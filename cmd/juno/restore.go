@@ -25,43 +25,48 @@ var restoreVerb = cli.Verb{
 	Name:    "restore",
 	Summary: "restore a backup, an archive or an export, up to any entry or time",
 	Help: `  juno restore monday books --hold-deadlines             a backup, with its keys
-  juno restore s3://bucket/ledgers books --keys saved    an archive, to write to
+  juno restore s3://bucket/ledgers books --keys saved    an archive, made writable by keys
   juno restore books.juno copy                           an export, read-only
   juno restore books before --to 2027-03-31T14:05:00Z    a point in time, read-only
   juno restore books standby --update                    only the entries that standby lacks
-  juno restore ARCHIVE standby --update --follow         the same again and again
+  juno restore ARCHIVE standby --update --follow         repeat that, to keep a standby
   juno restore --connect auditor copy --update           an update from a cluster
   juno restore monday staging --sandbox                  a writable copy for tests
   juno restore --books monday tenants --from ARCHIVE     every book of a gateway
 
 SOURCE is a backup, a node's directory, an archive or an export, and is not changed. DIR must be
 absent or empty. The history is verified and executed, so DIR is ready to be queried. The command
-prints the last entry, its time, and the pending entries that are overdue now.
+prints the last entry, its time, and the pending entries that are overdue now. See docs/BACKUP.md.
 
 After a kill or Ctrl-C, repeat the command. It verifies all of SOURCE again, and continues the
-execution where it was, if that was of the same history.
+execution where it stopped, provided that SOURCE still has the same history.
 
 --update makes DIR, or brings it up to date if it is a backup or a restored copy. It checks the new
-entries as juno verify does, and only then appends them; an existing copy needs TMPDIR for that. A
-source that is forged, forked or shorter appends nothing, and gives exit code 3.
+entries as juno verify does, and only then appends them; for an existing copy, this needs space in
+TMPDIR. A source that is forged, forked or shorter appends nothing, and gives exit code 3.
 
 --follow repeats the update from an archive, and prints how old the last entry is. While the archive
 is unreachable, incomplete or older than DIR, it warns and tries again. It exits with 0 once juno
 promote or juno resume has made DIR the primary. It exits with 3 if the archive has another history,
 as when DIR has entries that a promotion has abandoned. SOURCE becomes the setting archive of DIR,
-and is refused if that setting names another archive. --metrics serves its lag to Prometheus.
+and is refused if that setting names another archive. --metrics serves the standby's lag to
+Prometheus. See docs/FAILOVER.md.
 
 --writer restores the entries that a promotion has abandoned, read-only. juno status prints the id.
-After a fork by a copy that nobody promoted or resumed, it chooses that copy's entries.
+If a copy has forked the history without being promoted or resumed, --writer can also select that
+copy's entries.
 
---connect takes the place of SOURCE, for a client that may read everything. A quorum names the head,
-and if the entries of one node do not verify, those of the next are used.
+--connect takes the place of SOURCE, for a client that may read everything. A quorum of the nodes
+confirms which entry is the last. If the entries from one node do not verify, they are fetched from
+the next node.
 
---to names the last entry, or a time, which is UTC unless it has a zone. A point inside a batch
-moves to before the batch. Such a copy is read-only; juno recover continues it under a new identity.
+--to names the last entry, or a time, which is UTC unless it has a zone. If that point is inside a
+batch, the copy ends before the batch. Such a copy is read-only; juno recover continues it under a
+new identity.
 
 --sandbox makes a ledger of one node with the same history, a new identity, default settings, and
-new keys for all clients and administrators. Nothing that is done there counts in the original.
+new keys for all clients and administrators. Nothing that is done in the sandbox affects the
+original ledger.
 
 --books restores a backup of juno backup --books: every book that DIR lacks, under its name and with
 its tokens. A restored book that has not yet taken over gets the newer entries of an archive that
@@ -72,19 +77,20 @@ again first.
 
 A source with a gap, damage or conflicting histories is refused with exit code 3. --from takes
 missing, damaged and newer entries from another source, or the cluster of a clients' directory.
---partial restores the entries before a gap, and skips damaged files whose entries others have.
+--partial restores the entries before a gap, and skips damaged files whose entries are also in other
+files.
 `,
 	Args:  "[SOURCE] DIR",
 	Setup: setupRestore,
 }
 
-const holdUsage = "let no pending entry expire or be captured by time, until juno resume"
+const holdUsage = "keep pending entries from ending at their deadlines, until juno resume"
 
 func setupRestore(set *flag.FlagSet) cli.Action {
 	var o restore.Options
 	set.BoolVar(&o.Partial, "partial", false,
 		"restore the entries before a gap, and skip damaged files that are not needed")
-	set.Var((*texts)(&o.Sources), "from", "a `source` of what SOURCE lacks; may be repeated")
+	set.Var((*texts)(&o.Sources), "from", "another `source` of entries; may be repeated")
 	set.BoolVar(&o.HoldDeadlines, "hold-deadlines", false, holdUsage)
 	set.Func("to", "restore up to this `point`: an index or a time", func(text string) (err error) {
 		o.To, err = restore.ParsePoint(text)

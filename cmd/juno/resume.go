@@ -20,7 +20,7 @@ import (
 var resumeVerb = cli.Verb{
 	Name:    "resume",
 	Summary: "resume writes after a freeze, and hold or release deadlines",
-	Help: `  juno resume books --hold-deadlines    accept commands, and end no pending entry by time
+	Help: `  juno resume books --hold-deadlines    accept commands, and keep overdue entries pending
   juno resume books                     accept commands, and end the overdue pending entries
   juno resume --books tenants           the same for every book of a gateway
 
@@ -28,11 +28,14 @@ It lists the pending entries whose deadline has passed. While deadlines are held
 voided or captured. DIR is the clients' directory of a cluster, or an embedded ledger that no
 process has open. Administrators approve; in a ledger that has none, the key of its node does.
 
-On a ledger of one node, it also makes DIR the only writer: a backup, a standby or a restored ledger
-takes over, and after the next round of juno archive the other directories that can read the archive
-refuse to write. Only a copy of DIR that is made or updated later still takes over by a write. If
-that round meets later entries of the old writer, it abandons them. For a failover use juno promote,
-which catches up and fences the old writer at once.
+On a single-node ledger, it also makes DIR the primary, even if DIR is a backup, a standby or a
+restored copy. The next round of juno archive records that in the archive, and abandons any later
+entries of the old primary that it finds there. Other directories that can read the archive then
+refuse to write. The exception is a copy of DIR that is made or updated later: a write to it still
+makes it take over.
+
+For a failover, use juno promote instead, which catches up and fences the old primary at once. See
+docs/FAILOVER.md, and docs/BACKUP.md for held deadlines.
 `,
 	Args:  "[DIR]",
 	Setup: forBooks(setupMode(false), "sign-only", "with"),

@@ -43,8 +43,8 @@ COMMIT, they are discarded and the exit code is 1.
 --cosign bob adds bob's signature, for commands that need several. If his key is elsewhere, write
 the command to a file with --sign-only FILE. He signs it with --with FILE and the same text after
 -c, and the original sender submits it with --with FILE. A command with a ref is then a deal: it can
-wait until the deadline of --until, and its sender can --withdraw it. With an id, any party can
---cancel every proposal of it. See docs/DEALS.md.
+wait until the deadline of --until, and its sender can --withdraw it. If the deal has an id, any
+party can end all proposals with that id by --cancel. See docs/DEALS.md.
 `,
 	Args:  "[DIR]",
 	Setup: setupShell,

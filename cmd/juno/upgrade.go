@@ -23,16 +23,16 @@ var upgradeVerb = cli.Verb{
   juno upgrade --connect town --sign-only up --by ann        and on another machine:
   juno upgrade --connect town --with up --by ben
 
-Rules version 3 adds journal entries, 4 pending entries and batches, 5 held deadlines, and 6
-commands between parties. Install this version on every node: the upgrade is refused unless every
-voter reports that it can run the new rules. Administrators approve it; in a ledger that has none,
-the key of its node does.
+Rules version 3 adds journal entries, version 4 pending entries and batches, version 5 held
+deadlines, and version 6 commands between parties. Install this release on every node: the upgrade
+is refused unless every voter reports that it can run the new rules. Administrators approve it; in a
+ledger that has none, the key of its node does.
 
-Also install this version first for every gateway and every reader of the change feed. The upgrade
+Also install this release first for every gateway and every reader of the change feed. The upgrade
 cannot check them, and an earlier gateway can omit payments from its feed without an error.
 
 An upgrade cannot be undone. Afterwards earlier releases refuse the ledger's log, backups and
-exports. Their clients keep working.
+exports. Clients of earlier releases keep working. See docs/UPGRADING.md.
 `,
 	Args:  "[DIR]",
 	Setup: setupUpgrade,

@@ -44,7 +44,7 @@ var verifyVerb = cli.Verb{
   juno verify audit-2026            a folder that juno audit wrote, or its zip file
   juno verify audit-2026 audit-2027         packages that continue each other, oldest first
   juno verify audit-2026 --against books.juno       run its queries again on a whole export
-  juno verify receipt.json --against copy   is it of the history that your own copy has?
+  juno verify receipt.json --against copy   does it match the history of your own copy?
   juno verify s3://bucket/ledgers           an archive
   juno verify data --against books          a dataset, row by row; books is verified first
   juno verify receipt.json --witness KEY --witness KEY --least 1     see juno help witness
@@ -52,14 +52,17 @@ var verifyVerb = cli.Verb{
 Record the head that each run reports, and pass it to the next with --known. Anyone who obtains
 enough old node keys can sign another history, but not one that contains a known entry. --known also
 detects truncation before that entry. A default export, a receipt or a package seldom has that
-entry's hash: the report then says "cannot tell", and --against a ledger with both entries decides.
+entry's hash, and the report then says "cannot tell". To decide, use --against with a ledger that
+has both the known entry and the entry that you verify.
 
 Exit code 0: verified, up to the head that is reported; later entries are counted, and skipped
-checks are listed. 3: verification failed, or the input does not decide; the report names the first
-bad entry with the expected and actual values, or what is missing. 1: the input could not be read.
+checks are listed. 3: verification failed, or the input lacks the data to decide a check; the report
+names the first bad entry with the expected and actual values, or what is missing. 1: the input
+could not be read.
 
-Queries are answered from state/, so it is compared with a replay in TMPDIR, which needs up to three
-times its size; --state=false skips that. A flag that does not apply to PATH is an error.
+Queries are answered from the folder state/, so that folder is compared with a replay of the log.
+The replay needs up to three times the size of state/ in TMPDIR; --state=false skips that. A flag
+that does not apply to PATH is an error.
 `,
 	Setup: setupVerify,
 }
