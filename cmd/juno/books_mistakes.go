@@ -50,8 +50,9 @@ func explainOpenBook(err error) error {
 		in("LOCK"))
 }
 
-// warnOfBookName warns if a ledger's directory contradicts the names of the root that it is in. It is
-// no error, because the directory may be a renamed book, or a copy for a drill.
+// warnOfBookName warns if a ledger's directory contradicts the record of book names in the root
+// that it is in. It is not an error, because the directory may be a renamed book, or a copy for a
+// drill.
 func warnOfBookName(c cli.Console, path string) {
 	dir, err := datadir.Open(path)
 	if err != nil {

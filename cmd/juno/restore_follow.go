@@ -160,9 +160,9 @@ func (f *follower) step(ctx context.Context) error {
 	return nil
 }
 
-// isTransient reports whether an update has failed for a reason that can end by itself: the archive is
-// unreachable, empty or older than the standby, or lacks files that the primary may archive again.
-// Another process may also hold the standby's lock for a moment.
+// isTransient reports whether an update has failed for a reason that can end by itself: the archive
+// is unreachable, empty or older than the standby, or lacks files that the primary may archive
+// again. Another process may also hold the standby's lock for a moment.
 func (f *follower) isTransient(err error) bool {
 	if errors.Is(err, known.ErrContradicted) {
 		return false
