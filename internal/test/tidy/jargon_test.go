@@ -11,7 +11,7 @@ import (
 // jargonFolders lists the folders whose source TestJargonInSource does not check, with the packages
 // below them. Take a folder out once its comments and names have been rewritten.
 var jargonFolders = strings.Fields(`
-	archive cmd/juno gateway postgres server
+	archive gateway postgres server
 	internal/recovery internal/serve internal/storage
 `)
 
