@@ -36,7 +36,8 @@ func newMembershipCall(set *flag.FlagSet, action cosign.Action) *membershipCall 
 	return m
 }
 
-// run signs the change. It then submits it and waits until it is in force, or hands it on.
+// run signs the change. It then either submits it and waits until it is in force, or writes it to a
+// file for the remaining signers.
 func (m *membershipCall) run(ctx context.Context, c cli.Console) (err error) {
 	if m.Fingerprint != "" {
 		if m.Fingerprint, err = enrol.ParseFingerprint(m.Fingerprint); err != nil {
@@ -109,7 +110,8 @@ func needsSignOnly(err error) error {
 	return fmt.Errorf("%w; the holder of a new key begins with --sign-only FILE", err)
 }
 
-// change returns a new change, or that of --with if it is what the command line says.
+// change returns a new change, or the change in the file of --with if that matches the command
+// line.
 func (m *membershipCall) change(party *cosign.Party) (*cosign.Change, error) {
 	file := *m.signing.with
 	if file == "" {
@@ -122,8 +124,8 @@ func (m *membershipCall) change(party *cosign.Party) (*cosign.Change, error) {
 	return party.Review(m.Request, file, payload)
 }
 
-// changeWithin is how long a change of the membership or of the mode may take until it is in force:
-// a few elections on a slow network.
+// changeWithin is how long the command waits for a change of the membership or a mode change to
+// take effect. It allows for a few elections on a slow network.
 const changeWithin = 30 * time.Second
 
 func (m *membershipCall) submit(
@@ -161,10 +163,11 @@ func (m *membershipCall) submit(
 	return nil
 }
 
-// promoteWithin is how long a node that is to vote has to answer: it may just have been started.
+// promoteWithin is how long an observer has to respond before it is made a voter. It may only just
+// have been started.
 const promoteWithin = 2 * backend.StatusWithin
 
-// caughtUp wants a node to follow closely that is to vote.
+// caughtUp returns an error unless an observer has caught up far enough to become a voter.
 func caughtUp(ctx context.Context, k *backend.Remote, id juno.NodeID) error {
 	ctx, cancel := context.WithTimeout(ctx, promoteWithin)
 	defer cancel()
@@ -174,7 +177,8 @@ func caughtUp(ctx context.Context, k *backend.Remote, id juno.NodeID) error {
 	return nil
 }
 
-// command returns how a party that has no node's directory asks for the same change.
+// command returns the subcommand and flags with which another party signs the same change. That
+// party need not have the node's directory.
 func (m *membershipCall) command(change *cosign.Change) string {
 	text := string(m.Action) + " DIR"
 	switch m.Action {
@@ -205,7 +209,7 @@ func (m *membershipCall) command(change *cosign.Change) string {
 	return text
 }
 
-// say tells what is in force now, and what is to be done next.
+// say prints the membership that is now in force, and the operator's next step.
 func (m *membershipCall) say(c cli.Console, change *cosign.Change) error {
 	next := &change.Next
 	if m.Action.OfAdmins() {
