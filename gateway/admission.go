@@ -17,9 +17,9 @@ const (
 	serviceTime = 500 * time.Millisecond
 	// admitWithin is how long a write waits for admission before it is refused.
 	admitWithin = 500 * time.Millisecond
-	// patientWrites is how many concurrent writes are never refused, whatever their size. An import
+	// neverRefusedWrites is how many concurrent writes are never refused, whatever their size. An import
 	// with a few workers only waits for itself.
-	patientWrites = 16
+	neverRefusedWrites = 16
 
 	// The weight of a write is the size of its body, within these bounds. The upper one lets other
 	// writes run beside a large batch.
@@ -65,10 +65,10 @@ func (a *admission) enter(ctx context.Context, weight int) error {
 		return nil
 	}
 	w := &queuedWrite{weight, make(chan struct{})}
-	element, patient := a.queue.PushBack(w), a.writes <= patientWrites
+	element, exempt := a.queue.PushBack(w), a.writes <= neverRefusedWrites
 	a.mu.Unlock()
 
-	if !patient {
+	if !exempt {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeoutCause(ctx, admitWithin, errOverloaded)
 		defer cancel()

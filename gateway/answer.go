@@ -96,7 +96,7 @@ func (g *Gateway) answerRowsWith(
 	describeRead(w, rows)
 	w.Header().Set("Content-Type", form)
 	var to sink
-	switch p := newPatient(w, g.options.StuckAfter); form {
+	switch p := newTimedWriter(w, g.options.StuckAfter); form {
 	case typeLines:
 		to = &lineSink{out: p, members: members}
 	case typeCSV:
@@ -136,14 +136,14 @@ func setNotes(h http.Header, prefix string, rows query.Rows) {
 
 // answerFile sends rows in a format that has no place for notes, so they are trailers. Few clients
 // show trailers, so they are headers too if they are known in time.
-func answerFile(p *patient, rows juno.Rows, write func(io.Writer) error) error {
-	tell := func(prefix string) { setNotes(p.w.Header(), prefix, query.Wrap(rows)) }
+func answerFile(p *timedWriter, rows juno.Rows, write func(io.Writer) error) error {
+	addNotes := func(prefix string) { setNotes(p.w.Header(), prefix, query.Wrap(rows)) }
 	begun := false
 	out := bufio.NewWriterSize(writerFunc(func(b []byte) (int, error) {
 		if !begun {
 			begun = true
-			tell("")
-			tell(http.TrailerPrefix) // keeps a short response chunked
+			addNotes("")
+			addNotes(http.TrailerPrefix) // keeps a short response chunked
 		}
 		return p.Write(b)
 	}), flushBytes)
@@ -151,7 +151,7 @@ func answerFile(p *patient, rows juno.Rows, write func(io.Writer) error) error {
 		return err
 	}
 	err := out.Flush()
-	tell(http.TrailerPrefix)
+	addNotes(http.TrailerPrefix)
 	return err
 }
 
@@ -198,18 +198,18 @@ func appendEnd(b []byte, count int, rows query.Rows) []byte {
 }
 
 // patient writes to a caller that may be slow, and gives up on one that takes nothing at all.
-type patient struct {
+type timedWriter struct {
 	w       http.ResponseWriter
 	control *http.ResponseController
 	after   time.Duration
 }
 
-func newPatient(w http.ResponseWriter, after time.Duration) *patient {
-	return &patient{w, http.NewResponseController(w), after}
+func newTimedWriter(w http.ResponseWriter, after time.Duration) *timedWriter {
+	return &timedWriter{w, http.NewResponseController(w), after}
 }
 
 // Write implements io.Writer.
-func (p *patient) Write(b []byte) (int, error) {
+func (p *timedWriter) Write(b []byte) (int, error) {
 	// A recorder of tests has no deadline; what it holds is in memory.
 	_ = p.control.SetWriteDeadline(time.Now().Add(p.after))
 	return p.w.Write(b)
@@ -238,7 +238,7 @@ func headJSON(h juno.Head) []byte {
 // documentSink gathers one JSON document, so that an error of the last row is an error of the
 // whole.
 type documentSink struct {
-	out     *patient
+	out     *timedWriter
 	b       []byte
 	columns []juno.Column
 	first   bool
@@ -279,7 +279,7 @@ const flushBytes = 32 << 10
 // lineSink writes a line that describes the answer, one for each row, and one that says how many
 // there were: where that is missing, the answer was cut off.
 type lineSink struct {
-	out     *patient
+	out     *timedWriter
 	b       []byte
 	columns []juno.Column
 	members string

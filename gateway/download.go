@@ -29,7 +29,7 @@ func (g *Gateway) download(w http.ResponseWriter, r *http.Request) error {
 	}
 	ctx := query.WithClock(r.Context(),
 		query.Clock{Statement: juno.Millis(time.Now().UnixMilli())})
-	out := newPatient(w, g.options.StuckAfter)
+	out := newTimedWriter(w, g.options.StuckAfter)
 	var lacks juno.Index
 	write := func(to io.Writer) (escaped int, err error) {
 		rows, err := g.query(ctx, g.read(r), q)

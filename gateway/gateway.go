@@ -222,7 +222,7 @@ func (g *Gateway) route(r route) http.Handler {
 			defer done()
 		}
 		if err == nil && r.role == RoleRead && request.Method != http.MethodPost {
-			logRead(request, juno.Query{}) // readQuestion logs a POST, with its body
+			logRead(request, juno.Query{}) // readQueryBody logs a POST, with its body
 		}
 		if err == nil {
 			err = g.admitLimited(request.Context(), &r)

@@ -22,7 +22,7 @@ import (
 )
 
 // question is the body of POST /v1/query.
-type question struct {
+type queryBody struct {
 	SQL string `json:"sql"`
 	// Args are a list, for ?, or an object, for :name.
 	Args json.RawMessage `json:"args"`
@@ -67,16 +67,16 @@ func (r *placedRows) Close() error {
 
 // queryJSON is POST /v1/query.
 func (g *Gateway) queryJSON(w http.ResponseWriter, r *http.Request) error {
-	q, err := readQuestion(r)
+	q, err := readQueryBody(r)
 	if err != nil {
 		return err
 	}
 	return g.answerRows(w, r, q)
 }
 
-// readQuestion reads the body of a request as a statement, and logs it.
-func readQuestion(r *http.Request) (juno.Query, error) {
-	var q question
+// readQueryBody reads the body of a request as a statement, and logs it.
+func readQueryBody(r *http.Request) (juno.Query, error) {
+	var q queryBody
 	if err := readJSON(r, &q); err != nil {
 		return juno.Query{}, err
 	}

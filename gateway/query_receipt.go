@@ -15,7 +15,7 @@ func (g *Gateway) queryReceipt(w http.ResponseWriter, r *http.Request) error {
 	if Reading(r.URL.Query().Get("read")) == ReadOrdered {
 		return bad("A receipt is always read from a quorum", "Leave out the parameter read.")
 	}
-	q, err := readQuestion(r)
+	q, err := readQueryBody(r)
 	if err != nil {
 		return err
 	}

@@ -135,7 +135,7 @@ func (s *spool) send() error {
 	s.streaming = true
 	s.ResponseWriter.WriteHeader(s.status)
 	held := io.MultiReader(&s.memory, io.NewSectionReader(s.file, 0, s.size-int64(s.memory.Len())))
-	_, err := io.CopyN(newPatient(s.ResponseWriter, s.gateway.options.StuckAfter), held, s.size)
+	_, err := io.CopyN(newTimedWriter(s.ResponseWriter, s.gateway.options.StuckAfter), held, s.size)
 	return err
 }
 

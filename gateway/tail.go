@@ -73,7 +73,7 @@ func (t *tail) kept(next juno.Index) (lines [][]byte, known bool) {
 
 // read adds the entries from one on. The caller has the turn.
 func (t *tail) read(ctx context.Context, next juno.Index) error {
-	to := min(t.ledger.Head().Index+1, next+stretchEntries)
+	to := min(t.ledger.Head().Index+1, next+rangeEntriesMax)
 	generation := health.Of(t.ledger).Generation
 	var lines [][]byte
 	size := 0

@@ -62,7 +62,7 @@ const (
 // journal writes the events of a node. The zero value drops them.
 type journal struct{ log *slog.Logger }
 
-func (j journal) tell(level slog.Level, e Event, text string, fields ...any) {
+func (j journal) write(level slog.Level, e Event, text string, fields ...any) {
 	if j.log == nil {
 		return
 	}
@@ -75,7 +75,7 @@ func (j journal) tell(level slog.Level, e Event, text string, fields ...any) {
 }
 
 func (j journal) info(e Event, text string, fields ...any) {
-	j.tell(slog.LevelInfo, e, text, fields...)
+	j.write(slog.LevelInfo, e, text, fields...)
 }
 
 // damaged is embedded.Options.Damage.
@@ -96,13 +96,13 @@ func (j journal) witnessed(a witness.Answer) {
 	if a.Alarm() {
 		level = slog.LevelError
 	}
-	j.tell(level, EventWitness, a.String(), "witness", a.Witness)
+	j.write(level, EventWitness, a.String(), "witness", a.Witness)
 }
 
 func (j journal) warn(e Event, text string, fields ...any) {
-	j.tell(slog.LevelWarn, e, text, fields...)
+	j.write(slog.LevelWarn, e, text, fields...)
 }
 
 func (j journal) error(e Event, text string, fields ...any) {
-	j.tell(slog.LevelError, e, text, fields...)
+	j.write(slog.LevelError, e, text, fields...)
 }

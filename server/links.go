@@ -41,7 +41,7 @@ type linkState struct {
 const linkLinesMax = 10
 
 // tell reports whether a change may have a line, and returns the fields of that.
-func (s *linkState) tell(fields []any) ([]any, bool) {
+func (s *linkState) allowLine(fields []any) ([]any, bool) {
 	if time.Since(s.minute) > time.Minute {
 		s.minute, s.lines = time.Now(), 0
 	}
@@ -122,7 +122,7 @@ func (l *links) note(s *linkState, p wire.PeerStatus) {
 	if p.Problem != nil {
 		problem = p.Problem.Error()
 	}
-	l.tell(s, &p, problem, fields)
+	l.logChange(s, &p, problem, fields)
 	if p.Connected != s.up {
 		s.since = time.Now()
 	}
@@ -130,12 +130,12 @@ func (l *links) note(s *linkState, p wire.PeerStatus) {
 }
 
 // tell writes a line about a member if its connection has changed.
-func (l *links) tell(s *linkState, p *wire.PeerStatus, problem string, fields []any) {
+func (l *links) logChange(s *linkState, p *wire.PeerStatus, problem string, fields []any) {
 	connecting := errors.Is(p.Problem, wire.ErrConnecting)
 	if p.Connected == s.up && (s.up || connecting || problem == s.problem) {
 		return
 	}
-	fields, ok := s.tell(fields)
+	fields, ok := s.allowLine(fields)
 	switch {
 	case !ok:
 	case p.Connected && s.ever:

@@ -50,18 +50,18 @@ type transport struct {
 	// keyRefused is true while more voters than may be faulty refuse every key of the node.
 	keyRefused atomic.Bool
 
-	mu       sync.Mutex
-	link     cluster.TransportConfig
-	endpoint *wire.Endpoint
-	key      juno.PrivateKey // what the endpoint speaks under
-	config   *juno.EpochConfig
-	clients  []juno.PublicKey
-	retired  []juno.PublicKey // of former administrators, for adminGrace
-	address  string           // that was to be listened on
-	closed   bool
-	doubting bool // it will be looked again whether the members know us
-	tried    int  // how many keys were tried in vain
-	warned   bool // that the members will not let us in by themselves
+	mu         sync.Mutex
+	link       cluster.TransportConfig
+	endpoint   *wire.Endpoint
+	key        juno.PrivateKey // what the endpoint speaks under
+	config     *juno.EpochConfig
+	clients    []juno.PublicKey
+	retired    []juno.PublicKey // of former administrators, for adminGrace
+	address    string           // that was to be listened on
+	closed     bool
+	rechecking bool // it will be looked again whether the members know us
+	tried      int  // how many keys were tried in vain
+	warned     bool // that the members will not let us in by themselves
 }
 
 // listeners are the functions that open an endpoint.
@@ -134,7 +134,7 @@ func (w *transport) listen() error {
 				w.Changed(s)
 			}
 			if errors.Is(s.Problem, wire.ErrNotAdmitted) || errors.Is(s.Problem, wire.ErrWrongKey) {
-				go w.doubt()
+				go w.noteRefusal()
 			}
 		},
 	})
@@ -202,12 +202,12 @@ func (w *transport) moved() bool {
 // doubt is called when a member has another key than we know, or does not admit ours. If so many do
 // that one of them is correct, memberships may have come into force that we have not heard of, or
 // one that they have not heard of. It is seen again whether that stays so.
-func (w *transport) doubt() {
+func (w *transport) noteRefusal() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if !w.doubting && w.refusals().Any() {
-		w.doubting = true
-		time.AfterFunc(doubtAfter, w.resolve)
+	if !w.rechecking && w.refusals().Any() {
+		w.rechecking = true
+		time.AfterFunc(recheckAfter, w.resolve)
 	}
 }
 
@@ -221,10 +221,10 @@ func (w *transport) resolve() {
 		w.keyRefused.Store(false)
 	}
 	if !r.Any() {
-		w.doubting, w.tried, w.warned = false, 0, false
+		w.rechecking, w.tried, w.warned = false, 0, false
 		return
 	}
-	time.AfterFunc(doubtAfter, w.resolve)
+	time.AfterFunc(recheckAfter, w.resolve)
 	keys := w.keys()
 	if r.KeyRefused() {
 		at := slices.IndexFunc(keys, func(k juno.PrivateKey) bool {
@@ -439,9 +439,9 @@ func (w *transport) renamed() bool {
 // connection. What is said is judged by the membership all the same.
 const keyGrace = time.Second
 
-// doubtAfter is how long members have to admit a key of ours: they hear of another one, their grace
+// recheckAfter is how long members have to admit a key of ours: they hear of another one, their grace
 // ends, and they try again.
-const doubtAfter = 3 * keyGrace
+const recheckAfter = 3 * keyGrace
 
 // settle ends the grace for those that have another key.
 func (t outgoing) settle(config *juno.EpochConfig) {

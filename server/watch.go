@@ -33,17 +33,17 @@ type watcher struct {
 	journal
 	before news
 
-	looked       time.Time // with the monotonic clock
-	wall         int64     // of then, in milliseconds
-	alone        time.Time // since when too few voters are reachable; zero: enough are
-	lost         bool      // that was told
-	hanging      bool
-	low          bool
-	inodesLow    bool
-	behind       bool
-	clockOff     bool
-	progressTold time.Time
-	fetchBegan   time.Time
+	looked     time.Time // with the monotonic clock
+	wall       int64     // of then, in milliseconds
+	alone      time.Time // since when too few voters are reachable; zero: enough are
+	lost       bool      // that was told
+	hanging    bool
+	low        bool
+	inodesLow  bool
+	behind     bool
+	clockOff   bool
+	progressAt time.Time
+	fetchBegan time.Time
 
 	committed juno.Index // at the last look
 	fetched   uint64     // likewise
@@ -111,7 +111,7 @@ func (w *watcher) changed(at time.Time, s *cluster.Status) {
 	before, now := w.before, newsOf(s)
 	w.before = now
 	if now.term != before.term || now.leader != before.leader || now.role != before.role {
-		w.tellTerm(s, before)
+		w.logTerm(s, before)
 	}
 	switch {
 	case now.reachable && !w.alone.IsZero():
@@ -143,18 +143,18 @@ func (w *watcher) changed(at time.Time, s *cluster.Status) {
 			now.evidence)
 	}
 	if now.alarm != before.alarm {
-		w.tellAlarms(s, before.alarm)
+		w.logAlarms(s, before.alarm)
 	}
 	if now.quarantine != before.quarantine && now.quarantine != "" {
 		w.error(EventQuarantine, "this node is quarantined; see the folder quarantine in its "+
 			"directory", "reason", now.quarantine)
 	}
 	if now.fetching != before.fetching {
-		w.tellTransfer(at, now.fetching, before.fetching, s.Committed.Index)
+		w.logTransfer(at, now.fetching, before.fetching, s.Committed.Index)
 	}
 }
 
-func (w *watcher) tellTerm(s *cluster.Status, before news) {
+func (w *watcher) logTerm(s *cluster.Status, before news) {
 	if s.Term.Epoch() != before.term.Epoch() {
 		w.info(EventEpoch, "another membership is in force", "epoch", s.Term.Epoch(), "voters",
 			len(s.Config.Voters), "observers", len(s.Config.Observers))
@@ -169,8 +169,8 @@ func (w *watcher) tellTerm(s *cluster.Status, before news) {
 	w.info(EventLeader, fmt.Sprintf("%s leads", s.Leader), fields...)
 }
 
-// tellAlarms tells the alarms after the last one that was told.
-func (w *watcher) tellAlarms(s *cluster.Status, last cluster.AlarmStatus) {
+// logAlarms tells the alarms after the last one that was told.
+func (w *watcher) logAlarms(s *cluster.Status, last cluster.AlarmStatus) {
 	from := len(s.Alarms)
 	for from > 0 && s.Alarms[from-1] != last {
 		from--
@@ -180,7 +180,7 @@ func (w *watcher) tellAlarms(s *cluster.Status, last cluster.AlarmStatus) {
 	}
 }
 
-func (w *watcher) tellTransfer(at time.Time, now, before, committed juno.Index) {
+func (w *watcher) logTransfer(at time.Time, now, before, committed juno.Index) {
 	fields := []any{"index", before, "seconds", int(at.Sub(w.fetchBegan).Seconds())}
 	switch {
 	case before == 0:
@@ -190,7 +190,7 @@ func (w *watcher) tellTransfer(at time.Time, now, before, committed juno.Index) 
 		w.warn(eventTransferFailed, "the state could not be fetched; it is tried again", fields...)
 	}
 	if now != 0 {
-		w.fetchBegan, w.progressTold = at, at
+		w.fetchBegan, w.progressAt = at, at
 		w.info(EventTransferBegun, "this node cannot catch up from the others' logs: it "+
 			"fetches the state", "index", now)
 	}
@@ -272,18 +272,18 @@ func (w *watcher) lookAtLag(now time.Time, s *cluster.Status) {
 	}
 	left := known - min(known, s.Applied.Index)
 	fields := []any{"executed", s.Applied.Index, "of", known}
-	switch due := now.Sub(w.progressTold) >= progressEvery; {
+	switch due := now.Sub(w.progressAt) >= progressEvery; {
 	case !w.behind && left > catchupBegins:
-		w.behind, w.progressTold = true, now
+		w.behind, w.progressAt = true, now
 		w.info(EventCatchupBegun, "this node is behind, and catches up", fields...)
 	case w.behind && left < catchupEnds:
 		w.behind = false
 		w.info(EventCatchupDone, "this node has caught up", fields...)
 	case w.behind && due:
-		w.progressTold = now
+		w.progressAt = now
 		w.info(EventCatchupProgress, "this node catches up", fields...)
 	case s.Fetching != 0 && due:
-		w.progressTold = now
+		w.progressAt = now
 		w.info(EventTransferProgress, "the state is being fetched", "index", s.Fetching, "elements",
 			s.Fetched)
 	}
