@@ -91,7 +91,8 @@ type accountChangeJSON struct {
 	Status optional `json:"status"`
 }
 
-// namedChangeJSON is that body with the name of the account, as a batch has it.
+// namedChangeJSON is an accountChangeJSON with the account's name, which a batch has in the entry
+// instead of the path.
 type namedChangeJSON struct {
 	accountChangeJSON
 	Name string `json:"name"`
@@ -118,7 +119,7 @@ type balanceJSON struct {
 	Balance     string  `json:"balance"`
 	BookBalance string  `json:"book_balance"`
 
-	// A balance at a date has none of these.
+	// The remaining fields are omitted for a balance at a date.
 	PendingDebits  string  `json:"pending_debits,omitempty"`
 	PendingCredits string  `json:"pending_credits,omitempty"`
 	Available      string  `json:"available,omitempty"`

@@ -17,18 +17,19 @@ var (
 		Status: http.StatusBadRequest, SQLState: "57014",
 		Title: "canceling statement due to administrator command",
 	}
-	// errWriteCanceled is no refusal, since an earlier attempt may have been applied.
+	// errWriteCanceled does not report a refusal, since an earlier attempt may have been applied.
 	errWriteCanceled = &problem{
 		Status: http.StatusServiceUnavailable, Title: "An administrator has ended the request",
 		Hint: "Send it again with the same reference or idempotency key.", after: time.Second,
 	}
 )
 
-// InternalUseRegistry makes the gateway share a registry with another port. It precedes the first
-// request, and is for Juno's own programs.
+// InternalUseRegistry makes the gateway share the registry of running sessions with another port.
+// It must be called before the first request, and is for Juno's own programs.
 func (g *Gateway) InternalUseRegistry(_ inside.Key, r *activity.Registry) { g.registry = r }
 
-// register enters an identified request into the registry, until done.
+// register lists an authenticated request in the registry of sessions, where an administrator can
+// see and cancel it, until done is called.
 func (g *Gateway) register(request *http.Request, r *route) (_ *http.Request, done func()) {
 	if r.role == RoleNone || r.pattern == "GET /metrics" {
 		return request, func() {}
@@ -54,8 +55,8 @@ func (g *Gateway) register(request *http.Request, r *route) (_ *http.Request, do
 	}
 }
 
-// endedBy returns why Tokens.Replace, the budget or another session has ended a request, or nil.
-// The context may be nil.
+// endedBy returns the cause if a request was ended by Tokens.Replace, by the memory budget or by
+// another session, and otherwise nil. The context may be nil.
 func endedBy(ctx context.Context) error {
 	if ctx == nil || ctx.Err() == nil {
 		return nil

@@ -17,8 +17,8 @@ const (
 	serviceTime = 500 * time.Millisecond
 	// admitWithin is how long a write waits for admission before it is refused.
 	admitWithin = 500 * time.Millisecond
-	// neverRefusedWrites is how many concurrent writes are never refused, whatever their size. An import
-	// with a few workers only waits for itself.
+	// neverRefusedWrites is how many concurrent writes wait without the timeout admitWithin,
+	// whatever their size. An import with a few workers only waits for itself.
 	neverRefusedWrites = 16
 
 	// The weight of a write is the size of its body, within these bounds. The upper one lets other
@@ -37,13 +37,17 @@ var errOverloaded = &problem{
 
 // admission limits the running writes of one token. It is safe for concurrent use.
 type admission struct {
-	mu      sync.Mutex
-	writes  int       // running or queued
-	running int       // weight
+	mu sync.Mutex
+	// writes counts the writes that are running or queued.
+	writes int
+	// running is the total weight of the running writes.
+	running int
 	queue   list.List // of *queuedWrite, oldest first
 
-	answers  []answeredWrite // within serviceTime, oldest first
-	answered int             // their weight
+	// answers lists the writes that the ledger answered within serviceTime, oldest first.
+	answers []answeredWrite
+	// answered is the total weight of answers.
+	answered int
 }
 
 type queuedWrite struct {

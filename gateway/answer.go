@@ -17,7 +17,7 @@ import (
 	"juno/internal/text/spreadsheet"
 )
 
-// The forms of an answer.
+// These are the media types of responses.
 const (
 	typeJSON  = "application/json"
 	typeLines = "application/x-ndjson"
@@ -27,7 +27,8 @@ const (
 	typeParquet = "application/vnd.apache.parquet"
 )
 
-// accepted returns the first of the forms that a caller accepts.
+// accepted returns the first media type of the Accept header that is among forms. Without the
+// header it returns forms[0].
 func accepted(r *http.Request, forms ...string) (string, error) {
 	accept := r.Header.Get("Accept")
 	if accept == "" {
@@ -60,14 +61,15 @@ func answerJSON(w http.ResponseWriter, status int, v any) error {
 	return nil
 }
 
-// documentBytesMax bounds an answer in one document, which is held in memory.
+// documentBytesMax limits a query result that is sent as one JSON document, which is built in
+// memory.
 const documentBytesMax = 16 << 20
 
-// sink takes the rows of an answer.
+// sink writes the rows of a query result in one format.
 type sink interface {
 	begin(columns []juno.Column, head juno.Head) error
 	row(values []juno.Value) error
-	// end is told how many rows there were, and the answer, which now knows what it lacks.
+	// end is called after the last row, when rows knows its warnings and its missing history.
 	end(count int, rows query.Rows) error
 }
 
@@ -76,7 +78,8 @@ func (g *Gateway) answerRows(w http.ResponseWriter, r *http.Request, q juno.Quer
 	return g.answerRowsWith(w, r, q, "")
 }
 
-// answerRowsWith is answerRows with further members, each with its comma, before "count" in JSON.
+// answerRowsWith is answerRows with further JSON members, which are written before "count". Each of
+// the members must end with a comma.
 func (g *Gateway) answerRowsWith(
 	w http.ResponseWriter, r *http.Request, q juno.Query, members string,
 ) error {
@@ -113,7 +116,8 @@ func (g *Gateway) answerRowsWith(
 	return copyRows(to, rows)
 }
 
-// describeRead says in headers at which entry rows were read, and from which nodes.
+// describeRead sets the headers that name the log entry at which the rows were read, and the nodes
+// that agree on them.
 func describeRead(w http.ResponseWriter, rows juno.Rows) {
 	w.Header().Set("Juno-Head", rows.Head().Pos.String())
 	if who := query.Wrap(rows).Vouchers(); who != "" {
@@ -124,7 +128,8 @@ func describeRead(w http.ResponseWriter, rows juno.Rows) {
 // warningHeader has one warning in each of its values.
 const warningHeader = "Juno-Warning"
 
-// setNotes puts the notes of an answer into headers, or with http.TrailerPrefix into trailers.
+// setNotes puts the notes of a result, which are its missing history and its warnings, into
+// headers. With the prefix http.TrailerPrefix it puts them into trailers.
 func setNotes(h http.Header, prefix string, rows query.Rows) {
 	if lacks := rows.Lacks(); lacks > 0 {
 		h.Set(prefix+"Juno-Lacks", strconv.FormatUint(uint64(lacks), 10))
@@ -181,7 +186,7 @@ func copyRows(to sink, rows juno.Rows) error {
 	return to.end(count, query.Wrap(rows))
 }
 
-// appendEnd appends what ends an answer in JSON.
+// appendEnd appends the last members of a JSON result, and the closing brace.
 func appendEnd(b []byte, count int, rows query.Rows) []byte {
 	b = appendInteger(append(b, `"count":`...), int64(count))
 	if lacks := rows.Lacks(); lacks > 0 {
@@ -197,7 +202,8 @@ func appendEnd(b []byte, count int, rows query.Rows) []byte {
 	return append(b, '}', '\n')
 }
 
-// patient writes to a caller that may be slow, and gives up on one that takes nothing at all.
+// timedWriter renews the write deadline for each Write. So a slow caller is served, and one that
+// stops reading is disconnected.
 type timedWriter struct {
 	w       http.ResponseWriter
 	control *http.ResponseController
@@ -210,7 +216,7 @@ func newTimedWriter(w http.ResponseWriter, after time.Duration) *timedWriter {
 
 // Write implements io.Writer.
 func (p *timedWriter) Write(b []byte) (int, error) {
-	// A recorder of tests has no deadline; what it holds is in memory.
+	// An httptest recorder has no deadlines, and never blocks.
 	_ = p.control.SetWriteDeadline(time.Now().Add(p.after))
 	return p.w.Write(b)
 }
@@ -235,8 +241,8 @@ func headJSON(h juno.Head) []byte {
 	return append(b, '}')
 }
 
-// documentSink gathers one JSON document, so that an error of the last row is an error of the
-// whole.
+// documentSink builds one JSON document in memory, so that an error in the last row can still
+// become an error response.
 type documentSink struct {
 	out     *timedWriter
 	b       []byte
@@ -273,11 +279,11 @@ func (s *documentSink) end(count int, rows query.Rows) error {
 	return err
 }
 
-// flushBytes is how much is gathered before it is handed to the connection.
+// flushBytes is how much output is buffered before it is written to the connection.
 const flushBytes = 32 << 10
 
-// lineSink writes a line that describes the answer, one for each row, and one that says how many
-// there were: where that is missing, the answer was cut off.
+// lineSink writes a JSON line with the columns, one for each row, and a last one with the number of
+// rows. If the last line is missing, the result was cut off.
 type lineSink struct {
 	out     *timedWriter
 	b       []byte
@@ -317,7 +323,8 @@ type csvSink struct {
 	b       []byte
 	columns []juno.Column
 	cells   []juno.Value
-	escaper *spreadsheet.Escaper // nil in the API, which is exact
+	// escaper protects spreadsheets from formulas. It is nil in the API, which changes no text.
+	escaper *spreadsheet.Escaper
 }
 
 func (s *csvSink) text(text string) string {
@@ -342,7 +349,8 @@ func (s *csvSink) row(values []juno.Value) error {
 		switch text := cellText(ofColumn(&s.columns[i], &values[i])); values[i].Kind {
 		case juno.Null:
 			s.cells[i] = juno.Value{}
-		case juno.Text, juno.Blob: // base64 has a +
+		// A blob is escaped too, because its base64 may begin with a plus sign.
+		case juno.Text, juno.Blob:
 			s.cells[i] = juno.TextValue(s.text(text))
 		default:
 			s.cells[i] = juno.Value{Kind: juno.Exact, Text: text}

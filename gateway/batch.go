@@ -26,13 +26,15 @@ const (
 	largeBatchBytes = 1 << 20
 )
 
-// batch is commands that apply all or not at all.
+// batch holds commands that are applied atomically.
 type batch struct {
 	texts []string
-	rows  []int // of an INSERT: the first row of each command
+	// rows has, for an INSERT, the index of the first row of each command.
+	rows []int
 }
 
-// place is the share of a request in the memory for large batches.
+// place holds a request's memory for its batch and, once the batch is large, one of the
+// largeBatchesMax slots.
 type place struct {
 	places  *queryPlaces
 	token   string
@@ -69,7 +71,7 @@ func (d *batchDigest) add(text string) {
 	*d = sha256.Sum256(slices.Concat([]byte("juno1/http-batch"), d[:], []byte(text)))
 }
 
-// String returns the digest as a group has it.
+// String returns the digest in the form that is signed with the idempotency key.
 func (d *batchDigest) String() string { return base64.RawURLEncoding.EncodeToString(d[:16]) }
 
 // tooLarge returns the refusal of a batch that is past a limit as status 413.
@@ -113,8 +115,9 @@ func submitAtomic(ctx context.Context, signer Signer, texts []string) ([]juno.Ou
 	return outcomes, juno.Unanswered(outcomes)
 }
 
-// submitKeyedBatch submits a batch with first in the place of its first command. If the key is
-// known to be used, an empty command fetches its outcome, so that a retry does not fill the log.
+// submitKeyedBatch submits a batch whose first command is replaced by first, which carries the key.
+// If the key is known to be used, an empty command fetches its outcome instead, so that a retry
+// does not fill the log.
 func (g *Gateway) submitKeyedBatch(
 	r *http.Request, key scopedKey, s *submission, first string,
 ) ([]juno.Outcome, error) {
@@ -128,9 +131,9 @@ func (g *Gateway) submitKeyedBatch(
 	return outcomes, g.checkKeyWasRead(&outcomes[0], err)
 }
 
-// answerAll answers with the outcome that stands for all commands of a submission: that of the one
-// that was refused, or else of the first. If the first is a replay, the others do not count.
-// They may also be left out.
+// answerAll responds with the one outcome that represents a submission: the outcome of the refused
+// command, or else of the first command. If the first is a replay, the other outcomes are ignored.
+// The slice may hold only the first outcome.
 func (g *Gateway) answerAll(
 	w http.ResponseWriter, r *http.Request, client string, s *submission, outcomes []juno.Outcome,
 ) error {
@@ -151,8 +154,9 @@ func (g *Gateway) answerAll(
 	return g.answerCommand(w, r, a, s.notes)
 }
 
-// findCulprit replaces the outcome of the first command of a batch by that of the command that was
-// refused, and returns its place. If the log cannot be read, the outcome is true as it is.
+// findCulprit replaces the outcome of a refused batch's first command with the outcome of the
+// command that caused the refusal, and returns that command's position in the batch. If the log
+// cannot be read, it returns 0 and leaves the outcome, which is still correct.
 func (g *Gateway) findCulprit(r *http.Request, o *juno.Outcome) int {
 	if g.ledger.AwaitExecuted(r.Context(), o.Index) != nil {
 		return 0

@@ -69,7 +69,8 @@ func (g *Gateway) signEach(
 }
 
 // readEach reads independent commands. Any of them may be missing from the log after a failure, so
-// each gets its own key: the Idempotency-Key and its position, apart by a byte that no header has.
+// each gets its own key: the Idempotency-Key and the command's position, separated by a newline,
+// which no header can contain.
 func (s *submission) readEach(
 	r *http.Request, body entryReader,
 ) (all *typed.Batch, key scopedKey, err error) {
@@ -121,7 +122,8 @@ func (g *Gateway) answerEach(
 			return err
 		}
 		if o.Result.Status != juno.StatusOK {
-			g.completeReplay(r, o) // for the first message
+			// Only the first attempt's log entry has the message of the refusal.
+			g.completeReplay(r, o)
 		}
 		answers[i] = outcomeOf(client, o)
 		g.metrics.command(answers[i].Status, string(answers[i].Code))

@@ -40,8 +40,8 @@ func (g *Gateway) relayEach(w http.ResponseWriter, r *http.Request, payload []by
 	return g.answerEach(w, r, client, outcomes, nil)
 }
 
-// loggedOutcomes reads the outcomes of a batch, because a Ledger returns only the first. A quorum
-// has signed that one, and so it must sign the others.
+// loggedOutcomes reads the outcomes of a batch from the log, because Ledger.Submit returns only the
+// first. In a cluster a quorum has signed the first outcome, so the others are read by quorum too.
 func (g *Gateway) loggedOutcomes(
 	r *http.Request, client string, batch *submit.Unit, first *juno.Outcome,
 ) (all []juno.Outcome, _ error) {
@@ -50,7 +50,8 @@ func (g *Gateway) loggedOutcomes(
 		ledger = c.Reading(ReadQuorum)
 	}
 	r = r.WithContext(context.WithValue(r.Context(), readingKey{}, ledger))
-	if first.Replayed { // its index is that of the command which it repeats
+	// The index of a replay points to the original command, so look up where this batch begins.
+	if first.Replayed {
 		row, _, err := g.row(r,
 			"SELECT log_index FROM commands WHERE client = ? AND request_id = ?",
 			juno.TextValue(client), juno.IntegerValue(int64(batch.First)))

@@ -15,7 +15,7 @@ import (
 
 const (
 	batchRoute = "POST /v1/batches"
-	// batchBodyBytesMax leaves room for the JSON of the largest batch, also if it is indented.
+	// batchBodyBytesMax is enough for the JSON of the largest batch, even if it is indented.
 	batchBodyBytesMax = 64 << 20
 	// batchReadWithin is how long such a body may take. It is checked while it arrives, so a busy
 	// gateway reads it slowly.
@@ -95,7 +95,8 @@ func (s *submission) readSigned(body entryReader, isKind func([]byte) bool, kind
 	return cmp.Or(in.refusal, err)
 }
 
-// placedReader takes a place for a large batch as soon as it has read that much.
+// placedReader reserves memory for the bytes that it has read, and takes a slot for large batches
+// once they exceed largeBatchBytes.
 type placedReader struct {
 	io.Reader
 	place   *place
@@ -187,7 +188,7 @@ func newEntryReader(body io.Reader) entryReader {
 	return entryReader{Decoder: json.NewDecoder(limit), limit: limit}
 }
 
-// want reads these tokens; nil is the end of the body.
+// want reads the given tokens, and fails on any other. A nil token means the end of the body.
 func (e *entryReader) want(tokens ...json.Token) error {
 	for _, wanted := range tokens {
 		got, err := e.Token()

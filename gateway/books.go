@@ -13,9 +13,9 @@ var errUnavailable = &problem{
 	Hint: "Nothing was sent. The gateway's log says why, and it keeps trying to open the ledger.",
 }
 
-// InternalNewBook is New for one of several ledgers of a process, or with an empty name for the
-// only one. Without a ledger it answers 503 to the callers that it admits. It is for Juno's own
-// programs.
+// InternalNewBook is New for a book with the given name, which is empty if the process serves only
+// one ledger. With a nil ledger, the gateway answers 503 to the admitted requests that need a
+// ledger. It is for Juno's own programs.
 func InternalNewBook(_ inside.Key, name string, ledger Ledger, o Options) *Gateway {
 	if ledger != nil {
 		return newGateway(name, ledger, o)

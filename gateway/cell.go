@@ -78,7 +78,7 @@ func appendRow(b []byte, columns []juno.Column, row []juno.Value) []byte {
 	return append(b, ']')
 }
 
-// ofColumn gives a cell the kind of its column: a truth value comes as 0 or 1.
+// ofColumn converts the 0 or 1 that a query returns in a boolean column to a boolean value.
 func ofColumn(column *juno.Column, v *juno.Value) *juno.Value {
 	if column.Kind == juno.Boolean && v.Kind == juno.Integer {
 		return &juno.Value{Kind: juno.Boolean, Integer: v.Integer}

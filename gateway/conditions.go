@@ -14,7 +14,7 @@ type conditional interface {
 	conditions() ([]typed.Condition, error)
 }
 
-// conditionalJSON is that field.
+// conditionalJSON adds the field expect to the body that embeds it.
 type conditionalJSON struct {
 	Expect []conditionJSON `json:"expect"`
 }

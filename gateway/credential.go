@@ -11,7 +11,7 @@ import (
 )
 
 // credential is what selects a line of the token file: a token, or a name such as ann@example.com
-// that a trusted proxy has authenticated. The zero value is that of an anonymous request.
+// that a trusted proxy has authenticated. The zero value represents an anonymous request.
 type credential struct {
 	user   string
 	secret string
@@ -42,7 +42,8 @@ func (c credential) lookup(all []token) token {
 		return findUser(all, c.user)
 	}
 	found := find(all, sha256.Sum256([]byte(c.secret)))
-	if c.cookie { // a browser sends it with whatever a page makes it ask for
+	// A cookie may only read, because a browser attaches it to requests that a page triggers.
+	if c.cookie {
 		found.role = min(found.role, RoleRead)
 	}
 	if found.expired() {
@@ -66,7 +67,7 @@ func findUser(all []token, name string) (found token) {
 	return found
 }
 
-// caller returns the sender of a request. Name is that of its line, if it has one.
+// caller returns the sender of a request. The name comes from its line in the token file, if any.
 func (c credential) caller(r *http.Request, name string) *caller.Caller {
 	return &caller.Caller{
 		Token: name, Port: "http", Address: proxy.OriginOf(r).Address,

@@ -4,20 +4,40 @@
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
 //
+// Read gateway.go first: it lists the routes, and the steps that their requests pass through. The
+// file port.go has the interfaces that the gateway needs of a ledger, and command.go begins the
+// path of a write. Every request and response is described at /openapi.json.
+//
+// # Terms
+//
+//   - A client is an identity in the ledger, whose key signs commands. Each command has a request
+//     number, under which it is executed at most once.
+//   - A caller is the sender of an HTTP request. Its token gives it a role, and may have a scope,
+//     which limits it to some accounts.
+//   - An outcome says whether the ledger applied or refused a command. A replayed outcome is the
+//     stored outcome of an earlier attempt.
+//   - A problem is an error response in the format of RFC 9457.
+//   - A typed route takes or returns JSON objects, such as journal entries, instead of command
+//     text or SQL.
+//   - A group is one command that wraps other commands, and can carry an idempotency key. A batch
+//     is several commands that are signed together.
+//   - The feed is the log as a stream of JSON lines. A follower is a caller that keeps it open.
+//   - A place is one slot of a limit on concurrent requests; see queryPlaces.
+//   - A book is one of several ledgers that one process serves.
+//   - A server is unfit if clients should try another one; see health.Verdict.
+//
 // # Who may do what
 //
-// A command is signed by its client. The gateway carries the bytes: it can delay them, and cannot
-// change or forge them. Only where an operator has given it the key of a client (Options.Sign) does
-// it sign texts itself, and then it says so wherever it describes itself.
+// A command is signed by its client. The gateway only relays the bytes: it can delay them, but
+// cannot change or forge them. It signs commands itself only if an operator has given it the key of
+// a client (Options.Sign), and then it reports that client in its status.
 //
-// Every node of a ledger shows all of it, so reading is allowed or it is not. On a loopback address
-// it is, for programs and not for pages of other sites. Elsewhere callers need a token.
+// Without Options.Tokens every caller may read, and relay signed commands, but pages of other sites
+// may not. With tokens, a caller's role and scope decide.
 //
-// # Answers
+// # Responses
 //
-// Amounts are JSON strings, because numbers of JSON are floating point to most readers. So are
-// integers beyond 2^53. An answer that is streamed ends with a line that says it is complete; where
-// something fails half-way, that line is missing and the connection is cut.
-//
-// The document that describes every request and answer is served at /openapi.json.
+// Amounts are JSON strings, because most JSON libraries read numbers as floating point. So are
+// integers beyond 2^53. A query result that is streamed as JSON lines ends with a line that counts
+// the rows. If the query fails half-way, that line is missing and the connection is cut.
 package gateway

@@ -14,13 +14,14 @@ import (
 	"juno/internal/text/spreadsheet"
 )
 
-// downloadName is what the parameter name may call a download.
+// downloadName matches the file names that the parameter name may choose.
 var downloadName = regexp.MustCompile(`^[a-z-]{1,40}$`)
 
-// download serves the web UI's CSV file for spreadsheets: that of GET /v1/query, with text escaped
-// that would be evaluated. A browser shows nothing of a download but its name, so the name says how
-// many cells were changed and whether the answer has notes, and the query runs twice at the same
-// entry and time: to count, and to write.
+// download serves the web UI's CSV file for spreadsheets. It is the CSV of GET /v1/query, except
+// that text which a spreadsheet would evaluate is escaped. A browser shows only the name of a
+// download, so the name says how many cells were changed, and whether history is missing or there
+// are warnings. The query therefore runs twice at the same log entry and time: first to count, then
+// to write.
 func (g *Gateway) download(w http.ResponseWriter, r *http.Request) error {
 	q := queryOf(r.URL.Query())
 	var err error

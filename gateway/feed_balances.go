@@ -10,7 +10,8 @@ import (
 	"juno/internal/command/typed"
 )
 
-// feedBalanceNames reads which balances each entry has changed, or has changed the pending sums of.
+// feedBalanceNames selects the account and currency of each balance that a log entry has changed,
+// including changes of its pending sums.
 const feedBalanceNames = "SELECT log_index, account, currency FROM postings " +
 	"WHERE log_index >= ?1 AND log_index < ?2 " +
 	"UNION SELECT log_index, account, currency FROM pending_changes " +

@@ -12,8 +12,8 @@ import (
 	"juno/internal/query"
 )
 
-// What is read here never changes once an entry is committed, so that a line of the feed has the
-// same bytes whenever it is sent. That leaves reversed_by and later tags out.
+// These queries read only columns that never change once an entry is committed, so that a line of
+// the feed has the same bytes whenever it is sent. That excludes reversed_by and tags set later.
 const (
 	feedJournalColumns = "SELECT log_index, entry, original_tags, date, reference, memo, " +
 		"reverses_reference, captures_reference, captures_actor"
@@ -41,13 +41,17 @@ type journalReader struct {
 	released bool // the nodes have refused feedJournal
 }
 
-// subject is what a line says of its entry, and decides which members it may have.
+// subject describes a log entry, and decides which JSON members its line may have.
 type subject struct {
-	index      int64
-	day        string // of its commit
-	kind, text string // of its command, if that was applied
-	step       bool   // it has no command, and may have ended pending entries
-	limited    bool   // the reader may not see its command
+	index int64
+	// day is the date of the commit.
+	day string
+	// kind and text describe the entry's command. They are empty unless it was applied.
+	kind, text string
+	// step is true for a no-op or the start of a term. Such an entry has no command, but pending
+	// entries may have reached their deadline in it.
+	step    bool
+	limited bool // the reader may not see its command
 }
 
 // isJournal reports whether the entry is an applied journal command that can move money. Under
@@ -57,11 +61,10 @@ func (s *subject) isJournal() bool {
 		(!syntax.HasLaterVerb(s.text) || s.kind == journal.Capture.String())
 }
 
-// appendMembers appends the members "journal", "pending", "pending_changes" and "balances" that an
-// entry has.
-//
-// All forms have the journal entries of captures, at which the libraries of release eb8a9c4 stop
-// with an error. Without them those libraries would go on, and miss a payment.
+// appendMembers appends the members "journal", "pending", "pending_changes" and "balances", as far
+// as an entry has them. Every form includes the journal entries of captures, although the client
+// libraries of release eb8a9c4 stop at them with an error. If they were left out, those libraries
+// would silently miss a payment.
 func (j *journalReader) appendMembers(
 	ctx context.Context, b []byte, s *subject,
 ) (_ []byte, err error) {
@@ -215,8 +218,9 @@ func listsRefund(st *journal.Statement) bool {
 	return st.Verb == journal.Reverse && len(st.Entry.Postings) > 0
 }
 
-// appendWritten appends postings as a command lists them. Rules version 4 sums those of a refund
-// and reorders them, but the libraries of release eb8a9c4 compare them with the text.
+// appendWritten appends postings as the command's text lists them. Rules version 4 sums and
+// reorders the postings of a refund, but the libraries of release eb8a9c4 compare them with the
+// text.
 func appendWritten(b []byte, postings []journal.Posting) []byte {
 	before := "{"
 	for _, p := range postings {

@@ -10,9 +10,9 @@ import (
 	"juno/internal/query"
 )
 
-// feedPending reads what happened to pending entries, but for captures, which are journal entries.
-// The value of an operation is the quoted name of the entry's client, if that is not the actor. The
-// filter is an expression, so that the log is read once and not for each kind.
+// feedPending reads the events of pending entries, except captures, which are journal entries. The
+// column value is the quoted name of the entry's client, if that differs from the actor. The filter
+// on kind is an expression, so that the log is read once and not once for each kind.
 const feedPending = "SELECT log_index, CASE kind WHEN 'pending' THEN 'placed' " +
 	"WHEN 'adjust' THEN 'adjusted' WHEN 'void' THEN 'voided' ELSE 'expired' END, " +
 	"name, actor, value FROM operations WHERE log_index >= ? AND log_index < ? " +
@@ -47,13 +47,15 @@ func (j *journalReader) appendPending(ctx context.Context, b []byte, index int64
 	return append(b, after...), j.pending.err()
 }
 
-// feedChanges has the fields of an event, and then those of one of its postings.
+// feedChanges selects one row for each posting of an event: first the event's fields, then the
+// posting's.
 const feedChanges = "SELECT log_index, entry, event, reference, actor, holder, state, " +
 	"expires_at, scheduled, error_code, account, iif(side = 'D', 'debit', 'credit'), currency, " +
 	"amount, delta, captured, released FROM pending_changes " +
 	"WHERE log_index >= ? AND log_index < ? ORDER BY log_index, entry"
 
-// hasPendingChanges reports whether the nodes have that table, which earlier releases lack.
+// hasPendingChanges reports whether the nodes have the table pending_changes, which earlier
+// releases lack.
 func hasPendingChanges(ctx context.Context, l Ledger) (bool, error) {
 	rows, err := l.Query(ctx, juno.Query{
 		Text: "SELECT 1 FROM pending_changes LIMIT 0", At: l.Head().Index,

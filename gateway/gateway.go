@@ -21,35 +21,37 @@ import (
 	methods "juno/internal/sys/optional"
 )
 
-// Options are how a gateway serves. The zero value serves programs on this machine, without tokens.
+// Options configure a gateway. The zero value serves programs on this machine, without tokens.
 type Options struct {
-	// Version is that of the program.
+	// Version is the program's version.
 	Version string
-	// Tokens say who may do what; nil: everybody may read, and hand on signed commands.
+	// Tokens say who may do what. If it is nil, everybody may read, and relay signed commands.
 	Tokens *Tokens
-	// Sign, if not nil, signs commands that callers send as text: whoever may submit speaks for
-	// this client.
+	// Sign, if not nil, signs the commands that callers send as text. Every caller who may submit
+	// them acts as this client.
 	Sign Signer
-	// ParseWrite reads an INSERT or a CALL of those who submit SQL; nil: nobody can.
+	// ParseWrite parses an INSERT or a CALL. If it is nil, writes in SQL are refused.
 	ParseWrite func(text string, args []juno.Arg) (*juno.Write, error)
-	// Parquet writes an answer as a Parquet file; nil: there are no such answers.
+	// Parquet writes a query result as a Parquet file. If it is nil, that format is not offered.
 	Parquet func(ctx context.Context, w io.Writer, rows juno.Rows) error
-	// QueryReceipt proves the result of a statement; nil: there are no such receipts.
+	// QueryReceipt proves the result of a statement. If it is nil, such receipts are not offered.
 	QueryReceipt func(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error)
-	// Hosts are the names that this gateway goes by, besides addresses and localhost. A page that
-	// made its own name point here is refused by it.
+	// Hosts are the gateway's host names, besides IP addresses and localhost. They protect against
+	// DNS rebinding, in which a page makes its own name point to the gateway.
 	Hosts []string
-	// NumbersSpread is how far beyond the used request numbers a client is told to begin, at
-	// random, so that two of its programs do not take each other's; 0: right behind them.
+	// NumbersSpread bounds a random offset that is added to the next free request number in GET
+	// /v1/keys/{key}, so that two programs of one client do not use the same numbers. Zero adds
+	// none.
 	NumbersSpread juno.RequestID
-	// Postgres, if not nil, says for /metrics what the clients of PostgreSQL do at their own port.
+	// Postgres, if not nil, returns the statistics of the PostgreSQL port for /metrics.
 	Postgres func() juno.PostgresReport
 	// QueriesMax is how many statements run at once; more are refused, unless their token has
 	// less than an equal share of that number. Default: 64.
 	QueriesMax int
 	// FollowersMax is how many callers follow the log at once. Default: 256.
 	FollowersMax int
-	// StuckAfter is how long a caller may take nothing of an answer. Default: 30 seconds.
+	// StuckAfter is how long a write to a caller that has stopped reading may block. Default: 30
+	// seconds.
 	StuckAfter time.Duration
 }
 
@@ -140,14 +142,14 @@ func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	g.handler.ServeHTTP(w, r)
 }
 
-// route is one thing that can be asked for.
+// route describes one endpoint.
 type route struct {
 	pattern string // of http.ServeMux
 	role    Role
 	serve   func(w http.ResponseWriter, r *http.Request) error
-	// refuse says what went wrong; nil: as RFC 9457 has it.
+	// refuse writes an error response. If it is nil, the response is a problem in JSON.
 	refuse func(w http.ResponseWriter, r *http.Request, p *problem)
-	// linked: pages of other sites may have links to it.
+	// linked is true if a browser may follow a link from another site to this route.
 	linked bool
 }
 
@@ -204,7 +206,8 @@ func (g *Gateway) routes() []route {
 	}
 }
 
-// route wraps what serves a route in what all have in common.
+// route wraps a handler in the steps that all routes share: authentication, limits, the choice of
+// read consistency, metrics and error responses.
 func (g *Gateway) route(r route) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
 		started := time.Now()
@@ -254,7 +257,9 @@ func (g *Gateway) route(r route) http.Handler {
 		if err == nil {
 			return
 		}
-		if out.written { // the caller must not take what it has for the whole
+		// The status has been sent. Cut the connection, so that the caller cannot mistake a partial
+		// response for a complete one.
+		if out.written {
 			panic(http.ErrAbortHandler)
 		}
 		if cause := endedBy(out.request); cause != nil {
@@ -264,7 +269,8 @@ func (g *Gateway) route(r route) http.Handler {
 	})
 }
 
-// receive begins every answer, and reports whether the request is admitted.
+// receive sets the headers that all responses have, and limits the body. It returns an error if the
+// request is not admitted.
 func (g *Gateway) receive(w http.ResponseWriter, request *http.Request, r *route) error {
 	w.Header().Set("Cache-Control", "no-store")
 	w.Header().Set("X-Content-Type-Options", "nosniff")
@@ -287,9 +293,9 @@ func logRead(r *http.Request, q juno.Query) {
 	caller.From(r.Context()).LogRead(r.RequestURI, q.Text, q.Args)
 }
 
-// headFor returns the head for the header of a route's answer. Right after a write, a cluster has
-// to be asked for it. Writes and probes do not wait for that, nor do queries, whose rows name
-// their own head.
+// headFor returns the head for the header Juno-Head. Right after a write, a cluster has to be asked
+// for its head. Writes and probes do not wait for that, nor do queries, whose rows name their own
+// head.
 func (g *Gateway) headFor(r *route) juno.Head {
 	cluster, ok := g.ledger.(methods.HeadCache)
 	if ok && (r.role != RoleRead || strings.Contains(r.pattern, " /v1/query")) {
@@ -298,10 +304,10 @@ func (g *Gateway) headFor(r *route) juno.Head {
 	return g.ledger.Head()
 }
 
-// readingKey finds in a context the ledger as a request wants it read.
+// readingKey is the context key of the Ledger that has the request's read consistency.
 type readingKey struct{}
 
-// choose takes the parameter read.
+// choose applies the parameter read, which selects the read consistency.
 func (g *Gateway) choose(r *http.Request) (*http.Request, error) {
 	if r.URL.RawQuery == "" {
 		return r, nil
@@ -327,10 +333,10 @@ func (g *Gateway) choose(r *http.Request) (*http.Request, error) {
 	return r, nil
 }
 
-// read returns the ledger as a request wants it read.
+// read returns the ledger with the read consistency that the request has chosen.
 func (g *Gateway) read(r *http.Request) Ledger { return g.readIn(r.Context()) }
 
-// readIn returns the ledger as the request of a context wants it read.
+// readIn is read for the context of a request.
 func (g *Gateway) readIn(ctx context.Context) Ledger {
 	if view, chosen := ctx.Value(readingKey{}).(Ledger); chosen {
 		return view
@@ -338,7 +344,7 @@ func (g *Gateway) readIn(ctx context.Context) Ledger {
 	return g.ledger
 }
 
-// response remembers what was answered.
+// response records the status of a response, and whether it has begun.
 type response struct {
 	http.ResponseWriter
 	status  int
@@ -356,7 +362,8 @@ func (r *response) WriteHeader(status int) {
 // Write implements http.ResponseWriter.
 func (r *response) Write(b []byte) (int, error) {
 	r.sending.Store(true)
-	if r.written && endedBy(r.request) != nil { // a stream that has a backlog never waits
+	// A stream with a backlog never waits on its context, so it must notice here that it was ended.
+	if r.written && endedBy(r.request) != nil {
 		panic(http.ErrAbortHandler)
 	}
 	r.written = true

@@ -16,9 +16,10 @@ import (
 	methods "juno/internal/sys/optional"
 )
 
-// live is GET /livez[?verbose=1]: the process answers. Whoever restarts it for more than that stops
-// a node that only waits for the others. The verbose form tells a client whose request is waiting
-// whether it should try another server. The plain form does not touch the ledger.
+// live is GET /livez[?verbose=1], which shows only that the process responds. A stricter check
+// would make a supervisor restart a node that is merely waiting for the others. The verbose form
+// tells a client whose request is waiting whether it should try another server. The plain form does
+// not touch the ledger.
 func (g *Gateway) live(w http.ResponseWriter, r *http.Request) error {
 	answer := struct {
 		Live  bool   `json:"live"`
@@ -128,7 +129,7 @@ const (
 
 var errNoReport = errors.New("no answer within " + reportWithin.String())
 
-// report returns the node's report in time.
+// report returns the node's report, or an error after reportWithin.
 func (g *Gateway) report(ctx context.Context) (*juno.NodeReport, error) {
 	var report *juno.NodeReport
 	err := g.inTime(ctx, func(ctx context.Context) (err error) {
@@ -141,7 +142,8 @@ func (g *Gateway) report(ctx context.Context) (*juno.NodeReport, error) {
 	return report, nil
 }
 
-// checkSigner returns in time why the gateway's key cannot be used, if it has one.
+// checkSigner returns why the gateway's key cannot be used, if it has one. It waits at most
+// reportWithin.
 func (g *Gateway) checkSigner(ctx context.Context) error {
 	signer, ok := g.options.Sign.(methods.KeyChecker)
 	if !ok {
@@ -150,7 +152,7 @@ func (g *Gateway) checkSigner(ctx context.Context) error {
 	return g.inTime(ctx, signer.CheckKey)
 }
 
-// inTime stops waiting for ask after reportWithin, also if that cannot be cancelled.
+// inTime calls ask, and stops waiting for it after reportWithin, even if ask ignores its context.
 func (g *Gateway) inTime(ctx context.Context, ask func(context.Context) error) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, reportWithin, errNoReport)
 	defer cancel()

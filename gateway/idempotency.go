@@ -19,7 +19,7 @@ import (
 	"juno/internal/query/nearby"
 )
 
-// idempotencyKeyBytesMax is more than any kind of random identifier has.
+// idempotencyKeyBytesMax limits a key's length. It is enough for the usual random identifiers.
 const idempotencyKeyBytesMax = 255
 
 // scopedKey is an Idempotency-Key together with the name of its caller's token.
@@ -28,7 +28,7 @@ type scopedKey struct {
 	digest [16]byte
 }
 
-// String returns the key as the ledger has it. It must never change: ledgers keep it for ever.
+// String returns the key as the ledger stores it. It must never change: ledgers keep it for ever.
 func (k scopedKey) String() string { return base64.RawURLEncoding.EncodeToString(k.digest[:]) }
 
 // keyHeader returns the Idempotency-Key header of a request, "" if there is none. A header that
@@ -82,7 +82,8 @@ func keysOf(header string) (keys []string) {
 	}
 }
 
-// unjoined returns the bare key that a header repeats between commas, or else the header.
+// unjoined returns k for a header such as "k, k", in which a proxy has joined equal unquoted keys.
+// It returns any other header unchanged.
 func unjoined(header string) string {
 	for _, separator := range []string{", ", ","} {
 		keys := slices.Compact(strings.Split(header, separator))
@@ -157,23 +158,26 @@ func (g *Gateway) signOnce(w http.ResponseWriter, r *http.Request, s *submission
 	return g.signKeyed(w, r, key, s)
 }
 
-// These texts are submitted to find out whether a key is used, and to use it. The ledger refuses
-// them.
+// These texts are invalid commands, which move no money. Submitting one under a key reveals whether
+// the key was used, and uses it up if it was not.
 const (
 	textOfUnusedKey = "transfer(the parameters of an Idempotency-Key are no part of it)"
 	textOfWholeKey  = "transfer(this Idempotency-Key is stored together with its parameters)"
 )
 
-// keyed returns one of these texts under a key.
+// keyed returns the command that submits a text under a key.
 func keyed(text string, key scopedKey) string {
 	return command.Do(text).WithKey(key.String(), "").String()
 }
 
-// storedKey returns the key under which the ledger has a header, or will have it. Earlier releases
-// took a header with parameters, or a list, whole for the key. A text that cannot pay is
-// submitted under that one. If it was free it is used then, so that a gateway of an
-// earlier release cannot pay under it later. If it was not, the key without parameters is used in
-// that way, so that no other spelling of it pays again.
+// storedKey returns the key under which the ledger stores, or will store, an Idempotency-Key
+// header.
+//
+// Earlier releases used the whole header as the key, including any parameters or list. For such a
+// header, an invalid command is first submitted under the whole header. If that key was free, it is
+// now used up, so that a gateway of an earlier release cannot pay under it later, and the bare key
+// is returned. If it was taken, the bare key is used up in the same way, so that no other spelling
+// of the header pays again, and the whole key is returned.
 func (g *Gateway) storedKey(r *http.Request, key scopedKey, header string) (scopedKey, error) {
 	if _, rest, quoted := cutString(header); key.given == header || quoted && rest == "" ||
 		len(header) > idempotencyKeyBytesMax {
@@ -188,8 +192,9 @@ func (g *Gateway) storedKey(r *http.Request, key scopedKey, header string) (scop
 	return whole, err
 }
 
-// refuseUsedKey says why the ledger has a key for another text. A caller that is told to take a
-// new key for a command that was executed would pay twice.
+// refuseUsedKey returns the problem for a key that the ledger has stored with another text. It
+// distinguishes a key that storedKey has used up, because its command may have been executed: a
+// caller who was advised to take a new key would pay twice.
 func (g *Gateway) refuseUsedKey(r *http.Request, key scopedKey) error {
 	text := keyed(textOfWholeKey, key)
 	code, err := g.try(r.Context(), text)
@@ -226,7 +231,7 @@ func (g *Gateway) try(ctx context.Context, text string) (_ juno.Code, err error)
 	return "", rows.Err()
 }
 
-// noticeUpgrade closes the memory of keys as soon as the ledger can keep them.
+// noticeUpgrade stops g.repeats from taking new keys as soon as the ledger can store them.
 func (g *Gateway) noticeUpgrade(r *http.Request) error {
 	has, err := g.rules.Journal(r.Context(), g.ledger.Query)
 	if has {
@@ -276,7 +281,8 @@ func (g *Gateway) submitKeyed(r *http.Request, text string) (juno.Outcome, error
 	return o, g.checkKeyWasRead(&o, err)
 }
 
-// checkKeyWasRead returns the problem of a submitted group with a key, if it has one.
+// checkKeyWasRead returns a problem if the submission of a keyed command has failed, or if the
+// ledger refused the command before it looked at the key.
 func (g *Gateway) checkKeyWasRead(o *juno.Outcome, err error) error {
 	const again = "Send it again with the same Idempotency-Key: it is executed once."
 	if err != nil {
@@ -305,9 +311,9 @@ func keyReused(key scopedKey) error {
 	}
 }
 
-// completeReplay adds to a replayed outcome what only the first entry has: its request number, its
-// gas and the message of a refusal. The outcome is true without them, so it stays as it is if that
-// entry cannot be read, as on a node that began from a later snapshot.
+// completeReplay adds to a replayed outcome the details that only the original log entry has: its
+// request number, its gas, and its value or message. The outcome is correct without them, so it is
+// left unchanged if that entry cannot be read, as on a node that began from a later snapshot.
 func (g *Gateway) completeReplay(r *http.Request, o *juno.Outcome) {
 	if !o.Replayed || g.ledger.AwaitExecuted(r.Context(), o.Index) != nil {
 		return

@@ -19,8 +19,8 @@ import (
 	"juno/internal/query/nearby"
 )
 
-// translate makes commands of the SQL in a submission, which apply all or not at all. An argument
-// is never more than a value in them.
+// translate turns the SQL of a submission into commands that apply atomically. Arguments become
+// values in them, and cannot change their structure.
 func (g *Gateway) translate(ctx context.Context, s *submission) error {
 	args, err := readArgs(s.Args)
 	if err != nil {
@@ -134,7 +134,8 @@ func sizeOf(texts []string) (size int) {
 	return size
 }
 
-// fitsCommand reports whether a group leaves room for its Idempotency-Key, if it has one.
+// fitsCommand reports whether the group, together with its Idempotency-Key if it has one, is within
+// the size limit of one command.
 func (s *submission) fitsCommand() bool {
 	text := s.parsed.Text
 	if s.key != "" {

@@ -20,7 +20,8 @@ func (g *Gateway) head(w http.ResponseWriter, r *http.Request) error {
 	}{g.id, h.Index, h.Hash.String(), h.Time.String()})
 }
 
-// genesis is GET /v1/genesis: the bytes from which the id of the ledger follows.
+// genesis is GET /v1/genesis. It returns the encoded genesis, from which the ledger's id is
+// computed.
 func (g *Gateway) genesis(w http.ResponseWriter, r *http.Request) error {
 	g.nameSigner(w, r)
 	w.Header().Set("Cache-Control", "private, no-cache") // a successor may take over the URL
@@ -30,12 +31,13 @@ func (g *Gateway) genesis(w http.ResponseWriter, r *http.Request) error {
 	}{g.id, base64.StdEncoding.EncodeToString(juno.AppendGenesis(nil, g.ledger.Genesis()))})
 }
 
-// cacheHistory is for what never changes in a ledger. A successor that takes over the URL has other
-// entries in the place of those that its recovery lost.
+// cacheHistory is the Cache-Control of responses about the past. Its lifetime is short because a
+// recovered ledger may take over the URL, and has other entries at the indexes that its recovery
+// lost.
 const cacheHistory = "private, max-age=300"
 
-// epochs is GET /v1/epochs: what ended each epoch, so that a verifier that knows the genesis knows
-// every membership.
+// epochs is GET /v1/epochs. It returns the change that ended each epoch, from which a verifier that
+// knows the genesis derives every membership.
 func (g *Gateway) epochs(w http.ResponseWriter, r *http.Request) error {
 	from := uint64(0)
 	if text := r.URL.Query().Get("from"); text != "" {
@@ -79,7 +81,7 @@ func (g *Gateway) receipt(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-// status is GET /v1/status: what the node says of itself.
+// status is GET /v1/status, the node's own report.
 func (g *Gateway) status(w http.ResponseWriter, r *http.Request) error {
 	report, err := g.ledger.Report(r.Context())
 	if err != nil {
@@ -96,8 +98,8 @@ func (g *Gateway) status(w http.ResponseWriter, r *http.Request) error {
 	}{g.id, signs, report})
 }
 
-// at reads the parameter at, and makes the answer one that can be cached where it is there:
-// the state after an entry never changes.
+// at reads the parameter at. If it is given, the response may be cached, because the state after a
+// log entry never changes.
 func (g *Gateway) at(w http.ResponseWriter, r *http.Request) (juno.Index, error) {
 	at, err := indexOf(r.URL.Query().Get("at"), 0)
 	if err == nil && at != 0 {
@@ -109,8 +111,8 @@ func (g *Gateway) at(w http.ResponseWriter, r *http.Request) (juno.Index, error)
 const accountColumns = "SELECT name, currency, balance, guard, floor, status, updated_index, " +
 	"updated_at"
 
-// accountsMax is how many rows one answer has, apart from further currencies of its last account:
-// after names where the next one begins.
+// accountsMax is the number of rows in a page of accounts or of history. A page is extended to
+// include all currencies of its last account or log entry.
 const accountsMax = 1000
 
 // accounts is GET /v1/accounts[?after=NAME][&at=INDEX].

@@ -34,7 +34,8 @@ var forLimited = func() map[string]bool {
 	return all
 }()
 
-// admitLimited refuses a caller with a scope a route that is not known to respect it.
+// admitLimited refuses a request whose token has a scope, unless both the ledger and the route are
+// known to enforce scopes.
 func (g *Gateway) admitLimited(ctx context.Context, r *route) error {
 	if !scope.From(ctx).Limited() {
 		return nil

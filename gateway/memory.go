@@ -13,16 +13,18 @@ import (
 
 // These estimates of memory follow measurements of the live heap.
 const (
-	// bodyCopies is the memory of a byte of a body that waits in a buffer.
+	// bodyCopies is the bytes of memory for each byte of a body that waits in a buffer.
 	bodyCopies = 2
-	// parsedFactor is the memory of a byte of a body that is parsed as a whole, such as an INSERT.
+	// parsedFactor is the bytes of memory for each byte of a body that is parsed as a whole, such
+	// as an INSERT.
 	parsedFactor = 100
-	// batchFactor is the memory of a byte of a batch's commands. Its entries are parsed one by one.
+	// batchFactor is the bytes of memory for each byte of a batch's commands. It is low because the
+	// entries are parsed one by one.
 	batchFactor = 4
 )
 
-// InternalUseBudget makes the requests take their memory from the budget of a book. It precedes the
-// first request, and is for Juno's own programs.
+// InternalUseBudget makes the requests take their memory from the budget of a book. It must be
+// called before the first request, and is for Juno's own programs.
 func (g *Gateway) InternalUseBudget(_ inside.Key, b *budget.Book) {
 	g.budget = b
 	if b != nil {

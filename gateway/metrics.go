@@ -17,8 +17,8 @@ import (
 	"juno/internal/health"
 )
 
-// metrics are what Prometheus reads. Names that begin with juno_ are stable: a change of one is a
-// change for those whose alerts name it. Labels have few values: never an account or a client.
+// metrics holds the gateway's Prometheus metrics. Names that begin with juno_ are stable, because
+// users' alerts depend on them. Labels have few values, and never name an account or a client.
 type metrics struct {
 	gateway  *Gateway
 	registry *prometheus.Registry
@@ -73,7 +73,7 @@ func (m *metrics) serve(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-// served counts one request. Those that follow the log take as long as their caller likes.
+// served counts one request. The duration of a feed is not recorded, because its caller decides it.
 func (m *metrics) served(pattern string, status int, took time.Duration) {
 	m.requests.WithLabelValues(pattern, strconv.Itoa(status)).Inc()
 	if pattern != "GET /v1/entries" {
@@ -81,12 +81,13 @@ func (m *metrics) served(pattern string, status int, took time.Duration) {
 	}
 }
 
-// command counts the outcome of a command. Contracts choose among the codes of the language only.
+// command counts the outcome of a command. The label code has few values, because a contract can
+// only choose among the error codes of the language.
 func (m *metrics) command(outcome, code string) {
 	m.commands.WithLabelValues(outcome, code).Inc()
 }
 
-// nodeCollector turns what the node says of itself into metrics, each time they are read.
+// nodeCollector converts the node's report to metrics at each scrape.
 type nodeCollector struct{ gateway *Gateway }
 
 // gauge is one figure of a report.
@@ -139,7 +140,7 @@ var gauges = []gauge{
 	},
 }
 
-// nodeGauges are those that only a node has, and not a cluster as a whole.
+// nodeGauges exist for a single node, and not for a cluster as a whole.
 var nodeGauges = []gauge{
 	{
 		"juno_snapshot_last_index", "Newest snapshot that a quorum has signed.",

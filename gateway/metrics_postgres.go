@@ -6,7 +6,7 @@ import (
 	"juno"
 )
 
-// postgresCollector turns what the clients of PostgreSQL do at their port into metrics.
+// postgresCollector converts the statistics of the PostgreSQL port to metrics.
 type postgresCollector struct{ report func() juno.PostgresReport }
 
 var postgresGauges = []struct {

@@ -8,8 +8,10 @@ import (
 
 // queryCollector has the metrics of the registry, and of the budgets of the process.
 type queryCollector struct {
-	gateway *Gateway // nil: without the registry
-	process bool     // with the budgets
+	// gateway supplies the registry of sessions. If it is nil, those metrics are left out.
+	gateway *Gateway
+	// process adds the metrics of the budgets that all queries of the process share.
+	process bool
 }
 
 var (

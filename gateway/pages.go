@@ -24,7 +24,8 @@ func (g *Gateway) pages() []route {
 	if g.options.Sign != nil {
 		signs = g.options.Sign.Name()
 	}
-	site := new(explorer.Explorer) // which has only its static files and its bare errors
+	// Without a ledger, the zero Explorer still serves static files and bare error pages.
+	site := new(explorer.Explorer)
 	if g.ledger != nil {
 		site = explorer.New(limited{g}, signs)
 	}
@@ -88,7 +89,7 @@ func (g *Gateway) pageRefusal(
 	}
 }
 
-// nothing answers for all paths that are none.
+// nothing answers 404 for a path that matches no other route.
 func (g *Gateway) nothing(_ http.ResponseWriter, r *http.Request) error {
 	p := &problem{
 		Status: http.StatusNotFound, Title: "There is nothing at " + clip(r.URL.Path),
@@ -103,7 +104,7 @@ func (g *Gateway) nothing(_ http.ResponseWriter, r *http.Request) error {
 	return p
 }
 
-// limited is the ledger for pages: their statements are among those that may run at once.
+// limited is the ledger as the web UI sees it. Its statements count against Options.QueriesMax.
 type limited struct{ *Gateway }
 
 // Genesis implements explorer.Ledger.
@@ -120,7 +121,8 @@ func (l limited) Report(ctx context.Context) (*juno.NodeReport, error) {
 	return l.ledger.Report(ctx)
 }
 
-// Query implements explorer.Ledger. What each node has of its own is asked of one.
+// Query implements explorer.Ledger. A query of data that differs from node to node cannot be read
+// by quorum, so it is repeated on one node.
 func (l limited) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	rows, err := l.query(ctx, l.readIn(ctx), q)
 	if cluster, several := l.ledger.(Cluster); several && errors.Is(err, juno.ErrLocal) {

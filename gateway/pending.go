@@ -12,8 +12,8 @@ import (
 	"juno/internal/command/typed"
 )
 
-// Pending entries and refunds have routes of their own. As fields of the routes for entries and
-// reversals, one that got lost would move money at once, or all of it.
+// Pending entries and refunds have routes of their own. If they were options of the routes for
+// entries and reversals, a lost field would post the entry at once, or reverse the whole amount.
 
 type deadlineJSON struct {
 	Until optional `json:"until"`
@@ -50,7 +50,7 @@ type amendmentJSON struct {
 	Of    optional   `json:"of"`
 	Index entryIndex `json:"index"`
 	Keep  bool       `json:"keep"`
-	// Without these a capture takes everything, so null does not stand for leaving one out.
+	// A capture without these fields takes the whole amount, so null must not mean absent.
 	Amount   notNull[optional]      `json:"amount"`
 	Currency notNull[optional]      `json:"currency"`
 	Part     notNull[[]postingJSON] `json:"postings"`

@@ -17,25 +17,26 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// problem is what went wrong, as RFC 9457 has it. It is an error, too.
+// problem is an error response in the format of RFC 9457. It implements error.
 type problem struct {
 	Status int    `json:"status"`
 	Title  string `json:"title"`
-	// Code names a refusal of the ledger, "E-FUNDS".
+	// Code is the ledger's error code, such as "E-FUNDS".
 	Code string `json:"code,omitempty"`
 	// Reason says why a request number cannot be used: reasonUsed or reasonTooOld.
 	Reason string `json:"reason,omitempty"`
-	// Offset is the place of a mistake in a statement, in bytes from 0.
+	// Offset is the position of a mistake in a statement, in bytes from 0.
 	Offset *int   `json:"offset,omitempty"`
 	Hint   string `json:"hint,omitempty"`
-	// Request is where to ask what became of a command.
+	// Request is the path at which the command's outcome can be looked up.
 	Request string `json:"request,omitempty"`
 	// SQLState is the SQLSTATE of a refused statement.
 	SQLState string `json:"sqlstate,omitempty"`
-	// Entry is the place of the invalid entry of a batch, from 0.
+	// Entry is the position of the invalid entry in its batch, from 0.
 	Entry *int `json:"entry,omitempty"`
 
-	after time.Duration // when to try again; 0: nothing is known of that
+	// after is sent as Retry-After, unless it is 0.
+	after time.Duration
 }
 
 const (
@@ -75,7 +76,7 @@ func refuse(w http.ResponseWriter, p *problem) {
 	_ = json.NewEncoder(w).Encode(p) // the caller has gone if this fails
 }
 
-// problems are the errors of a ledger and what they are in HTTP.
+// problems maps the errors of a ledger to HTTP responses. The first match applies.
 var problems = []struct {
 	err    error
 	status int
@@ -187,7 +188,7 @@ func orGone(err error) error {
 	}
 }
 
-// clip shortens what a caller sent, to be quoted.
+// clip quotes a text that a caller sent, for an error message, and shortens it to 80 bytes.
 func clip(s string) string {
 	const bytesMax = 80
 	if len(s) > bytesMax {

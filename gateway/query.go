@@ -21,20 +21,20 @@ import (
 	"juno/internal/query"
 )
 
-// question is the body of POST /v1/query.
+// queryBody is the body of POST /v1/query.
 type queryBody struct {
 	SQL string `json:"sql"`
 	// Args are a list, for ?, or an object, for :name.
 	Args json.RawMessage `json:"args"`
-	// At is the entry that the statement takes for the newest; 0: the newest.
+	// At is the log index at which the statement reads. Zero means the newest entry.
 	At       juno.Index `json:"at"`
 	RowsMax  int        `json:"rows_max"`
 	Dialect  string     `json:"dialect"`
 	TimeZone string     `json:"timezone"`
 }
 
-// query runs a statement in one of the places that there are for them. Writes have their own,
-// so that readers cannot get a payment refused.
+// query runs a statement in a query slot, which is held until the rows are closed. The lookups of
+// writes have their own slots, so that readers cannot get a payment refused.
 func (g *Gateway) query(ctx context.Context, l Ledger, q juno.Query) (juno.Rows, error) {
 	places := g.writeQueries
 	if caller.IsReading(ctx) {
@@ -53,7 +53,7 @@ func (g *Gateway) query(ctx context.Context, l Ledger, q juno.Query) (juno.Rows,
 	return &placedRows{query.Wrap(rows), sync.OnceFunc(done)}, nil
 }
 
-// placedRows give their place back when they are closed.
+// placedRows release their query slot when they are closed.
 type placedRows struct {
 	query.Rows
 	done func()
@@ -96,7 +96,7 @@ func readQueryBody(r *http.Request) (juno.Query, error) {
 	return asked, nil
 }
 
-// linkForms are what a link can ask for, which cannot say what it accepts.
+// linkForms maps the parameter format to a media type, because a link cannot set Accept.
 var linkForms = map[string]string{"json": typeJSON, "ndjson": typeLines, "csv": typeCSV}
 
 var linkParameters = []string{"sql", "at", "format", "read", "dialect", "timezone"}
@@ -133,7 +133,7 @@ func (g *Gateway) queryText(w http.ResponseWriter, r *http.Request) error {
 	return g.answerRows(w, r, q)
 }
 
-// indexOf reads a number of an entry; the empty text is none.
+// indexOf parses a log index, which is at least 1. For an empty text it returns none.
 func indexOf(text string, none juno.Index) (juno.Index, error) {
 	if text == "" {
 		return none, nil
@@ -145,7 +145,7 @@ func indexOf(text string, none juno.Index) (juno.Index, error) {
 	return juno.Index(n), nil
 }
 
-// readJSON reads the body of a request. What it does not know is a mistake.
+// readJSON decodes the body of a request. An unknown field is an error.
 func readJSON(r *http.Request, v any) error {
 	if err := checkJSON(r); err != nil {
 		return err

@@ -2,9 +2,9 @@ package gateway
 
 import "sync"
 
-// queryPlaces limits concurrent queries, or other requests. One token may take all places. A
-// running query cannot give its place back, so another token then gets its equal share on top: the
-// second half as many, the third a third.
+// queryPlaces limits concurrent queries, or other requests, to a number of slots. One token may
+// take all slots. A running query cannot give its slot back, so other tokens then get an equal
+// share beyond the limit: the second token half of the limit, and the third a third.
 type queryPlaces struct {
 	limit int
 	what  string // names the requests in a refusal
@@ -20,7 +20,7 @@ func newPlaces(limit int, what string) *queryPlaces {
 	return &queryPlaces{limit: limit, what: what, byToken: map[string]int{}}
 }
 
-// take takes a place until done, or refuses.
+// take occupies a slot until done is called. It returns status 429 instead of waiting.
 func (p *queryPlaces) take(token string) (done func(), _ error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -12,7 +12,7 @@ import (
 	"juno"
 )
 
-// repeatsMax is how many keys of callers are remembered, the newest ones: some 10 MB.
+// repeatsMax is how many of the newest idempotency keys are remembered, in about 10 MB.
 const repeatsMax = 1 << 16
 
 // warningKeyInMemory accompanies an outcome whose key is not in the ledger.
@@ -23,8 +23,8 @@ const warningKeyInMemory = "This Idempotency-Key is kept in the memory of one ga
 // repeats remembers the request numbers of Idempotency-Keys while the ledger is below
 // juno.RulesJournal, and so cannot keep keys. It forgets them when the gateway ends.
 type repeats struct {
-	// closed says that the ledger keeps keys. Those that are here by then stay, since the ledger
-	// does not know them.
+	// closed is set once the ledger stores keys itself. The keys that are already here stay, since
+	// the ledger does not know them.
 	closed atomic.Bool
 
 	mu     sync.Mutex
@@ -32,11 +32,12 @@ type repeats struct {
 	oldest [][16]byte // the keys, in the order in which they came
 }
 
-// repeat is one request that may come several times.
+// repeat is the state that all attempts with one idempotency key share.
 type repeat struct {
 	text [sha256.Size]byte
-	turn chan struct{} // has room for the one that may use number
-	// number is 0 as long as the text is not in the log, and cannot get there.
+	// turn is a lock, of capacity 1, that guards the fields below.
+	turn chan struct{}
+	// number is the request number. It is 0 until an attempt may have reached the log.
 	number juno.RequestID
 	// A text that is computed from a query may differ next time. So it is kept in sent while its
 	// outcome is unknown, and then the outcome in first.
@@ -84,8 +85,7 @@ func (g *Gateway) signRemembered(
 	return g.answerCommand(w, r, a, s.notes)
 }
 
-// take returns what is known of a key, once nobody else uses it; nil if the key is the ledger's to
-// keep.
+// take locks and returns the state of a key. It returns nil if the ledger is to store the key.
 func (r *repeats) take(ctx context.Context, key scopedKey, text string) (*repeat, error) {
 	same, err := r.find(key, text)
 	if same == nil {

@@ -29,8 +29,9 @@ func (g *Gateway) nameSigner(w http.ResponseWriter, r *http.Request) {
 	}.Encode())
 }
 
-// sign signs a text with the key that the gateway keeps. Whoever sends a text again names the
-// request that it is, by its number or by a key of the caller's own: otherwise it is a new one.
+// sign signs a submission with the gateway's key, submits it, and writes the response. A retry must
+// identify its first attempt by a request number or an idempotency key. Otherwise it is signed as a
+// new request.
 func (g *Gateway) sign(w http.ResponseWriter, r *http.Request, s *submission) error {
 	signer := g.options.Sign
 	if signer == nil {
@@ -84,7 +85,7 @@ func checkText(s *submission) error {
 	return nil
 }
 
-// submitText submits one text, under the next number if that is 0.
+// submitText submits one command under a request number, or under the next free one if number is 0.
 func submitText(ctx context.Context, signer Signer, number juno.RequestID, text string) (
 	o juno.Outcome, err error,
 ) {
@@ -100,7 +101,8 @@ func submitText(ctx context.Context, signer Signer, number juno.RequestID, text 
 	return outcomes[0], outcomes[0].Err
 }
 
-// unanswered says how to ask again for a text whose outcome is unknown.
+// unanswered adds, to the error for an unknown outcome, where to look up the outcome and how to
+// retry safely. It returns other errors unchanged.
 func unanswered(err error, client string, number juno.RequestID, again string) error {
 	if !errors.Is(err, juno.ErrUnknown) || number == 0 {
 		return err

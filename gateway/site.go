@@ -5,12 +5,13 @@ import (
 	"strings"
 )
 
-// checkSite refuses what a page of another site makes a browser ask for. The browser sends it from
-// inside the network, where no token may be wanted. Such a page cannot read the answer, but it sees
-// whether there was an error, and how long it took: with a statement of its own choice that is one
-// bit of the ledger each time. A port of the same machine is another site here, too.
+// checkSite refuses cross-site requests. A browser sends them from inside the network, where no
+// token may be required. The page that triggers one cannot read the response, but it sees whether
+// there was an error, and how long it took. With a statement of its own choice, the page so learns
+// one bit of the ledger each time. Another port of the same machine counts as another site.
 //
-// A reader may follow a link from there to a page. What needs no token tells nothing.
+// Two kinds of cross-site GET and HEAD are allowed: following a link to a route that is marked
+// linked, and a route that needs no token, which reveals nothing.
 func checkSite(r *http.Request, to *route) error {
 	if unsafeRequests.Check(r) == nil {
 		if !fromOtherSite(r) {
@@ -37,8 +38,8 @@ func fromOtherSite(r *http.Request) bool {
 	return true
 }
 
-// unsafeRequests knows requests that change something by their Origin, too, which older browsers
-// send.
+// unsafeRequests also recognizes cross-site requests that change something by their Origin header,
+// which older browsers send.
 var unsafeRequests = http.NewCrossOriginProtection()
 
 // followsLink reports whether the answer is to be shown in a tab of its own, now.

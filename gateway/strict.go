@@ -97,7 +97,8 @@ func decodeStrict(text json.RawMessage, v any, what string) error {
 
 const describedHint = "GET /openapi.json describes the body."
 
-// writtenReplacements returns how often JSON has U+FFFD, as it is or escaped.
+// writtenReplacements counts the U+FFFD that a JSON text contains, literally or escaped. Any
+// further ones in the decoded strings were put there by the decoder, for invalid text.
 func writtenReplacements(text []byte) int {
 	return bytes.Count(text, []byte("\ufffd")) +
 		bytes.Count(bytes.ToLower(bytes.ToValidUTF8(text, nil)), []byte(`\ufffd`))

@@ -8,21 +8,22 @@ import (
 	"juno/internal/health"
 )
 
-// tailBytesMax is how much of the log is kept for those who follow it: some seconds of the highest
-// load.
+// tailBytesMax limits the cached lines. It holds some seconds of the log at the highest load.
 const tailBytesMax = 16 << 20
 
-// tail keeps the newest entries as they are sent. The first follower that needs an entry reads it
-// from the ledger, and the others get it from here, so that many cost little more than one.
+// tail caches the feed's lines for the newest entries. The first follower that needs an entry reads
+// it from the ledger, and the others get it from here, so that many cost little more than one.
 type tail struct {
 	ledger   Ledger
 	form     lineForm
 	bytesMax int
-	turn     chan struct{} // has room for the one that reads the ledger
+	// turn is a lock, of capacity 1, for the follower that reads the ledger.
+	turn chan struct{}
 
 	mu    sync.Mutex
 	first juno.Index // the entry of the first line
-	lines [][]byte   // nobody changes a line, or the place of one
+	// The elements of lines are never modified, so followers use them without the lock.
+	lines [][]byte
 	bytes int
 	// generation is the ledger's health.Verdict.Generation from before the lines were read.
 	generation uint64
@@ -32,8 +33,8 @@ func newTail(l Ledger, form lineForm) *tail {
 	return &tail{ledger: l, form: form, bytesMax: tailBytesMax, turn: make(chan struct{}, 1)}
 }
 
-// from returns the lines from an entry on, which the log has: some of them. It returns none if the
-// entry is older than what is kept.
+// from returns some consecutive lines that begin at the entry next, which must be in the log. It
+// returns none if that entry is older than the cache.
 func (t *tail) from(ctx context.Context, next juno.Index) ([][]byte, error) {
 	if lines, known := t.kept(next); known {
 		return lines, nil
@@ -54,7 +55,8 @@ func (t *tail) from(ctx context.Context, next juno.Index) ([][]byte, error) {
 	return lines, nil
 }
 
-// kept returns the lines from an entry on. What is older than all lines is known not to be there.
+// kept returns the cached lines from the entry next on. The result known is false if the ledger
+// must be read. For an entry that is older than the cache it is true, and there are no lines.
 func (t *tail) kept(next juno.Index) (lines [][]byte, known bool) {
 	generation := health.Of(t.ledger).Generation
 	t.mu.Lock()
@@ -71,7 +73,7 @@ func (t *tail) kept(next juno.Index) (lines [][]byte, known bool) {
 	return t.lines[next-t.first:], true
 }
 
-// read adds the entries from one on. The caller has the turn.
+// read adds lines to the cache, beginning at the entry next. The caller holds t.turn.
 func (t *tail) read(ctx context.Context, next juno.Index) error {
 	to := min(t.ledger.Head().Index+1, next+rangeEntriesMax)
 	generation := health.Of(t.ledger).Generation

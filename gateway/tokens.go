@@ -25,14 +25,17 @@ type Role uint8
 
 // The roles.
 const (
-	RoleNone   Role = iota // what needs no token: is it alive?
-	RoleRead               // everything that the ledger holds, or some accounts
-	RoleSubmit             // to hand on commands, and to have texts signed where that is on
+	// RoleNone allows only the routes that need no token, such as the probes.
+	RoleNone Role = iota
+	// RoleRead allows reading the whole ledger, or the accounts that the token is limited to.
+	RoleRead
+	// RoleSubmit also allows relaying signed commands and, with Options.Sign, having them signed.
+	RoleSubmit
 )
 
 var roleNames = []string{"none", "read", "submit"}
 
-// Tokens say who may do what. They are safe for concurrent use.
+// Tokens holds the lines of a token file, which say who may do what. It is safe for concurrent use.
 type Tokens struct {
 	mu      sync.Mutex
 	all     []token // never changed in place
@@ -54,10 +57,12 @@ func (t token) sameRights(other token) bool {
 	return t.role == other.role && t.accounts == other.accounts && t.monitor == other.monitor
 }
 
-// ReadTokens reads a file of tokens: a line for each, with a name, the SHA-256 of the token in
-// hexadecimal digits, optionally until=TIME, optionally monitor or the accounts= and the client=
-// that it is limited to, and read or submit. For other protocols than HTTP a line can end with what
-// they check the token against. Empty lines and those that begin with # are left out.
+// ReadTokens reads a token file, which has one line for each token:
+//
+//	NAME SHA256 [until=TIME] [accounts=PREFIX,… [client=NAME] | monitor] read|submit [VERIFIER]
+//
+// SHA256 is the token's hash in hexadecimal digits. VERIFIER is what the PostgreSQL port checks the
+// token against. Empty lines and lines that begin with # are skipped.
 //
 // A token is refused from its time of expiry on. The next Replace ends its running reads.
 func ReadTokens(r io.Reader) (*Tokens, error) {
@@ -138,7 +143,7 @@ var misplacedLimit = regexp.MustCompile(`^(?i:-*(account|client|until|monitor$))
 
 const tokenLineBytesMax = 64 << 10
 
-// Login is a token as somebody who has a name.
+// Login is a token in the form that a protocol with user names needs.
 type Login struct {
 	Name     string
 	Hash     [sha256.Size]byte // SHA-256 of the token
@@ -175,8 +180,8 @@ func (t *Tokens) current() []token {
 	return t.all
 }
 
-// find returns the first token with a hash, or one that allows nothing. It takes as long for a hash
-// that is nearly right.
+// find returns the first token with a hash, or one that allows nothing. It compares in constant
+// time, so that timing does not reveal a hash that is nearly right.
 func find(all []token, hash [sha256.Size]byte) (found token) {
 	for i := len(all) - 1; i >= 0; i-- {
 		if subtle.ConstantTimeCompare(hash[:], all[i].hash[:]) == 1 {
@@ -186,7 +191,8 @@ func find(all []token, hash [sha256.Size]byte) (found token) {
 	return found
 }
 
-// admit reports whether a request may do what needs a role.
+// admit returns a problem unless the request's token has at least the role needs. Without a token
+// file it checks only the Host header.
 func (g *Gateway) admit(r *http.Request, needs Role) error {
 	if needs == RoleNone {
 		return nil
@@ -218,7 +224,8 @@ func (g *Gateway) mayRead(r *http.Request) bool {
 	return g.credentialOf(r).lookup(g.options.Tokens.current()).role >= RoleRead
 }
 
-// admitReading reports whether a request may read in a way. An ordered reading is a command, too.
+// admitReading returns a problem unless the request may use a level of read consistency. An ordered
+// read is a command in the log, so it needs POST and the role submit.
 func (g *Gateway) admitReading(r *http.Request, how Reading) error {
 	if how != ReadOrdered {
 		return nil
@@ -233,8 +240,8 @@ func (g *Gateway) admitReading(r *http.Request, how Reading) error {
 	return g.admit(r, RoleSubmit)
 }
 
-// checkHost refuses a page that has made its own name point to this machine: to a browser it is
-// then of the same site as the gateway, and could read everything.
+// checkHost prevents DNS rebinding. A page that has made its own name point to this machine counts,
+// to a browser, as the same site as the gateway, and could read everything.
 func (g *Gateway) checkHost(r *http.Request) error {
 	host, _, err := net.SplitHostPort(r.Host)
 	if err != nil {

@@ -30,7 +30,7 @@ func cutExpiry(words []string) (until time.Time, rest []string, _ error) {
 func (t token) expired() bool { return !t.until.IsZero() && !time.Now().Before(t.until) }
 
 // InternalValid returns all tokens that have not expired, and the earliest time at which one of
-// them does; zero: none does. It is for Juno's own programs.
+// them will, or the zero time if none will. It is for Juno's own programs.
 func (t *Tokens) InternalValid(inside.Key) (valid []Login, earliest time.Time) {
 	for _, one := range t.current() {
 		if one.expired() {

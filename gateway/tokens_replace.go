@@ -38,8 +38,8 @@ func (r *running) revoke() {
 	}
 }
 
-// identify puts the caller of an admitted request and its scope into its context, and has Replace
-// check the request until done is called.
+// identify puts the caller of an admitted request and its scope into the request's context. Until
+// done is called, Replace can revoke the request.
 func (g *Gateway) identify(r *http.Request, needs Role) (_ *http.Request, done func(), _ error) {
 	given := g.credentialOf(r)
 	who := given.caller(r, "")

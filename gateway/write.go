@@ -9,9 +9,9 @@ import (
 	"juno/internal/access/caller"
 )
 
-// serveWrite serves a request that submits commands, once it is admitted. The body is read before
-// that, so that a slow upload delays no other write, and parsed after it, so that a refusal is
-// cheap.
+// serveWrite serves a request that submits commands, under admission control. The body is read
+// before admission, so that a slow upload delays no other write. It is parsed after admission, so
+// that a refusal is cheap.
 func (g *Gateway) serveWrite(w http.ResponseWriter, r *http.Request, route *route) error {
 	rest, memory := r.Body, memoryOf(r)
 	if route.takesBatch() {

@@ -6,7 +6,7 @@ import (
 	"juno"
 )
 
-// Names of release 5d3b088. See docs/UPGRADING.md.
+// This file keeps the names that release 5d3b088 exported. See docs/UPGRADING.md.
 
 // The names of facts.
 //

@@ -8,9 +8,9 @@ import (
 	"juno/witness"
 )
 
-// Event names a kind of thing that happens to a node, in the field "event" of its log. The names do
-// not change, so that programs can look for them; the texts beside them may. docs/METRICS.md has
-// the same list, with the fields of each.
+// Event is the value of the field "event" in a node's log, such as "quorum_lost". The values are
+// stable, so that programs can search for them; the messages beside them may change.
+// docs/METRICS.md lists the events with their fields.
 type Event string
 
 // The events of a node.
@@ -68,7 +68,8 @@ func (j journal) write(level slog.Level, e Event, text string, fields ...any) {
 	}
 	for i := 1; i < len(fields); i += 2 {
 		if s, ok := fields[i].(string); ok {
-			fields[i] = juno.Clean(s) // of another node, perhaps
+			// The string may come from another node, which is not trusted.
+			fields[i] = juno.Clean(s)
 		}
 	}
 	j.log.Log(context.Background(), level, text, append([]any{"event", string(e)}, fields...)...)
@@ -78,7 +79,7 @@ func (j journal) info(e Event, text string, fields ...any) {
 	j.write(slog.LevelInfo, e, text, fields...)
 }
 
-// damaged is embedded.Options.Damage.
+// damaged logs the damage or repair of a file. It serves as embedded.Options.Damage.
 func (j journal) damaged(text string, repaired bool) {
 	if repaired {
 		j.warn(EventRepair, juno.Clean(text))
@@ -87,7 +88,7 @@ func (j journal) damaged(text string, repaired bool) {
 	}
 }
 
-// witnessed is told how a witness answers.
+// witnessed logs the response of a witness to a request for its cosignature.
 func (j journal) witnessed(a witness.Answer) {
 	level := slog.LevelInfo
 	if a.Err != nil {

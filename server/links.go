@@ -11,7 +11,7 @@ import (
 	"juno/cluster/wire"
 )
 
-// links tells the journal how the connections to the other members change.
+// links logs the changes of the connections to the other members.
 type links struct {
 	journal
 
@@ -24,23 +24,30 @@ type links struct {
 // startSkew is how much later than this node another may start without a warning.
 const startSkew = 3 * time.Second
 
+// linkState is the last known state of the connection to one member.
 type linkState struct {
 	up, ever bool
-	since    time.Time // of up
-	problem  string
-	held     *wire.PeerStatus // a failure to connect that endStart has yet to report
-	twice    time.Time        // when two processes with its key were told of
+	// since is when up last changed.
+	since   time.Time
+	problem string
+	// held is a failure to connect that endStart has yet to report.
+	held *wire.PeerStatus
+	// twice is the time of the last logged sign that two processes use the member's key.
+	twice time.Time
 
-	minute  time.Time // since when lines are counted
-	lines   int
-	omitted int // changes since the last line
+	// minute is the start of the minute in which lines counts the logged lines.
+	minute time.Time
+	lines  int
+	// omitted counts the changes that were not logged since the last line.
+	omitted int
 }
 
-// linkLinesMax is how many lines a minute tell of the connection to one member. One that breaks all
-// the time, as where two processes use a node's key, fills no disk with them.
+// linkLinesMax limits the lines a minute about the connection to one member. A connection that
+// keeps breaking, as when two processes use one key, must not fill the disk.
 const linkLinesMax = 10
 
-// tell reports whether a change may have a line, and returns the fields of that.
+// allowLine reports whether the rate limit allows another line. It adds the number of omitted
+// changes, if any, to the line's fields.
 func (s *linkState) allowLine(fields []any) ([]any, bool) {
 	if time.Since(s.minute) > time.Minute {
 		s.minute, s.lines = time.Now(), 0
@@ -57,10 +64,10 @@ func (s *linkState) allowLine(fields []any) ([]any, bool) {
 	return fields, true
 }
 
-// twiceEvery is how often it is told that a member runs twice.
+// twiceEvery is the least interval between two lines about a member that runs twice.
 const twiceEvery = time.Minute
 
-// runsTwice says what two processes with the key of a member are, and what to do.
+// runsTwice returns the warning that two processes use the key of a member, with the remedy.
 func runsTwice(id juno.NodeID) string {
 	return fmt.Sprintf("%s runs twice: two processes use its key, and take each other's "+
 		"connections: stop the one with the copied directory, and give the other one a new key: "+
@@ -70,7 +77,8 @@ func runsTwice(id juno.NodeID) string {
 // changed is called with the state of the connections to a member, from any goroutine.
 func (l *links) changed(p wire.PeerStatus) {
 	if errors.Is(p.Problem, wire.ErrClosed) {
-		return // by ourselves: the membership or the key has changed
+		// This node has closed the connection, because the membership or its key has changed.
+		return
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -129,7 +137,7 @@ func (l *links) note(s *linkState, p wire.PeerStatus) {
 	s.up, s.ever, s.problem = p.Connected, s.ever || p.Connected, problem
 }
 
-// tell writes a line about a member if its connection has changed.
+// logChange writes a line about a member if its connection has changed.
 func (l *links) logChange(s *linkState, p *wire.PeerStatus, problem string, fields []any) {
 	connecting := errors.Is(p.Problem, wire.ErrConnecting)
 	if p.Connected == s.up && (s.up || connecting || problem == s.problem) {

@@ -43,7 +43,8 @@ func (r *returned) report() (all []juno.AlarmReport) {
 	return all
 }
 
-// note records whether a node runs, and reports whether that is new.
+// note records whether a node of the predecessor is running. It returns true if the node is running
+// and had no alarm yet.
 func (r *returned) note(id juno.NodeID, runs bool, text string) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -59,7 +60,8 @@ func (r *returned) note(id juno.NodeID, runs bool, text string) bool {
 	return !ran
 }
 
-// awaitsHistory says why a node whose log ends before its recovery does not vote; "" otherwise.
+// awaitsHistory returns why the node does not vote if its log, which ends at last, lacks some of
+// the entries that the newest recovery kept. Otherwise it returns "".
 func (s *Server) awaitsHistory(last juno.Index) string {
 	all := s.Ledger.Directory().Genesis.Recoveries
 	if len(all) == 0 || last > all[len(all)-1].Change.Head.Index {

@@ -12,9 +12,8 @@ import (
 // allows for several attempts to connect.
 const reachedWithin = 20 * time.Second
 
-// reachedBy tells the journal, once for each voter, whether that voter can connect to this node.
-// Connections go one way, so a node behind a firewall reaches all others and looks healthy to its
-// owner.
+// reachedBy logs, once for each voter, whether that voter can connect to this node. Connections go
+// one way, so a node behind a firewall reaches all others and looks healthy to its owner.
 type reachedBy struct {
 	journal
 	reached, warned map[juno.NodeID]bool

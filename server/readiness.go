@@ -14,8 +14,8 @@ import (
 // readinessEvery is how often a node checks its own readiness.
 const readinessEvery = time.Second
 
-// watchReadiness checks the node's readiness until ctx ends, so that the verdict of its ports knows
-// how long an outage has lasted even if nobody asks /readyz.
+// watchReadiness checks the node's readiness until ctx ends, so that the duration of an outage is
+// known even if nobody requests /readyz.
 func (s *Server) watchReadiness(ctx context.Context) {
 	reached := newReachedBy(s.journal)
 	for tick := time.Tick(readinessEvery); ; {
@@ -30,7 +30,8 @@ func (s *Server) watchReadiness(ctx context.Context) {
 	}
 }
 
-// observeReadiness adds the faults of the network to a report, and gives that to the ledger.
+// observeReadiness sets r.Stalled if the node lacks recovered entries or has a network fault, and
+// passes the report to the ledger.
 func (s *Server) observeReadiness(r *juno.NodeReport, links map[juno.NodeID]wire.PeerStatus) {
 	switch waits := s.awaitsHistory(r.Last); {
 	case waits != "":

@@ -8,7 +8,8 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// Report returns what an operator wants to know of this node.
+// Report returns the ledger's status report, completed with the node's version, address,
+// connections and network alarms.
 func (s *Server) Report(ctx context.Context) (*juno.NodeReport, error) {
 	r, err := s.Ledger.Report(ctx)
 	if err != nil {

@@ -1,21 +1,30 @@
-// Package server runs a ledger's node on the network: it opens the directory (package embedded),
-// connects it to the other members and to clients over ZeroMQ or TLS (packages cluster/zmq and
-// cluster/tls), and answers clients (package cluster/rpc).
+// Package server runs a ledger's node on the network. It opens the data directory (package
+// embedded), connects the node to the other members and to clients over ZeroMQ or TLS (packages
+// cluster/zmq and cluster/tls), and answers clients (package cluster/rpc). It is separate from
+// package embedded, because an embedded ledger needs no network.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
 //
-// It is separate from package embedded, because an embedded ledger needs no network.
+// Read server.go first. The file transport.go keeps the connections in step with the membership,
+// and watch.go logs the changes of the node's status.
+//
+// # Terms
+//
+// The membership lists the nodes of a cluster, its members, with their keys and addresses. A member
+// is a voter or an observer. An epoch is the period in which one membership is in force. The
+// journal, in this package, is the operator's event log (see [Event]), and not the accounting
+// journal. The predecessor of a recovered ledger is the ledger that juno recover has replaced.
 //
 // # Guarantees
 //
-// Those of package embedded, for this node's disk; those of package cluster, for the cluster. What
-// a client is told, package cluster/rpc says.
+// Package embedded states the guarantees for this node's disk, package cluster for the cluster, and
+// package cluster/rpc for the responses to clients.
 //
 // # What it does not do
 //
-// It holds no opinion on processes: who wants a server that goes on after a crash starts it again,
-// and it resumes where it was.
+// It does not supervise processes. After a crash something else must start the server again, which
+// then resumes from its directory.
 package server
 
 import (
@@ -37,28 +46,29 @@ import (
 	"juno/vfs"
 )
 
-// Options are how a node is run. The zero value is fine.
+// Options configure a node. The zero value is valid.
 type Options struct {
-	// Listen is "host:port"; empty: the address that the membership gives the node.
+	// Listen is the "host:port" to listen on. If it is empty, the node uses its address from the
+	// settings or, failing that, from the membership.
 	Listen string
 	// Software names this program to peers.
 	Software string
-	// Log, if not nil, is told what happens to the node: see Event.
+	// Log, if not nil, receives the node's events: see Event.
 	Log *slog.Logger
-	// Warn, if not nil, is told what an operator should know and that stops nothing, as Log is. It
-	// is called from any goroutine.
+	// Warn, if not nil, receives warnings for the operator, which also go to Log. It is called from
+	// any goroutine.
 	Warn func(text string)
-	// Progress, if not nil, is told while entries are executed again.
+	// Progress, if not nil, is called while log entries are replayed.
 	Progress juno.Progress
 	// Context, if not nil, ends the wait of Open for other nodes to repair the log.
 	Context context.Context
-	// Engine is what the nodes agree by on the order of commands.
+	// Engine selects the consensus engine, by which the nodes agree on the order of commands.
 	Engine embedded.Engine
-	// Transport, if not nil, puts another transport in the place of the node's, or between the node
-	// and it. Tests break clusters with it (package chaos).
+	// Transport, if not nil, replaces or wraps the node's transport. Tests inject network faults
+	// with it (package chaos).
 	Transport func(cluster.Connector) cluster.Connector
-	// FS, Clock and SegmentBytes, if set, take the place of the machine's disk and clock, and of
-	// the size of the log's files; see embedded.Options.
+	// FS, Clock and SegmentBytes, if set, replace the file system, the clock and the size of the
+	// log's files; see embedded.Options.
 	FS           vfs.FS
 	Clock        func() juno.Millis
 	SegmentBytes int64
@@ -156,8 +166,8 @@ func whyReadOnly(ledger *embedded.Ledger) error {
 		fmt.Errorf("serve %s: it has no node key that it could use: %w", path, juno.ErrReadOnly))
 }
 
-// serve hands on the request of a client. Before the ledger is open there is nobody to answer it,
-// and the client asks again.
+// serve passes a client's request to the RPC server. A request that arrives before the ledger is
+// open is dropped, and the client retries.
 func (s *Server) serve(client juno.PublicKey, request []byte, reply func([]byte)) {
 	if r := s.serving(); r != nil {
 		r.Serve(client, request, reply)
@@ -170,7 +180,8 @@ func (s *Server) serveLegacy(client juno.PublicKey, request []byte, reply func([
 	}
 }
 
-// executed hands on what the node has executed, which clients wait for.
+// executed passes executed entries and their results to the RPC server, where clients wait for
+// them.
 func (s *Server) executed(
 	term juno.Term, upto juno.Pos, entries []juno.Entry, results []juno.Result,
 ) {
@@ -187,11 +198,11 @@ func (s *Server) serving() *rpc.Server {
 
 func (s *Server) complain(err error) { s.net.complain(err) }
 
-// Alive returns nil if the node does its work; it does not return while the node hangs. A disk that
-// hangs does not count: a new process would wait for it, too.
+// Alive returns nil if the node is working, and blocks while the node hangs. A hanging disk does
+// not count as a hang, because a restarted process would wait for it too.
 func (s *Server) Alive(ctx context.Context) error { return s.Ledger.Alive(ctx) }
 
-// Address returns "host:port" that the node listens on; empty once it is closed.
+// Address returns the "host:port" that the node listens on, or "" once it is closed.
 func (s *Server) Address() string {
 	if e := s.net.Endpoint(); e != nil {
 		return e.Address()
@@ -199,7 +210,7 @@ func (s *Server) Address() string {
 	return ""
 }
 
-// Close ends the node: a leader gives its term back, what is in the log is executed, and
+// Close shuts the node down. A leader steps down, the entries in the log are executed, and
 // everything is made durable.
 func (s *Server) Close() error {
 	if err := s.Ledger.Err(); err != nil {

@@ -22,46 +22,52 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// transport connects a node to the other members, and to clients: it makes the transport that
-// package cluster wants of the endpoint that packages zmq and tls have. It follows the membership:
-// it connects to the members, and if the node's own key was rotated it listens anew under the new
-// one, also if that was while the node was down. It repeats nothing that was lost: the consensus
-// does. The exported fields are set before Connect.
+// transport connects a node to the other members and to clients. It adapts an endpoint of package
+// zmq or tls to the interface that package cluster needs, and follows the membership: it connects
+// to the current members, and listens again under the new key if the node's key is rotated, even if
+// that happened while the node was down. It does not resend lost messages; the consensus does. The
+// exported fields must be set before Connect.
 type transport struct {
-	// Listen is "host:port"; see wire.Config. Empty stands for the address that the membership
-	// gives the node.
+	// Listen is "host:port"; see wire.Config. If it is empty, ownAddress chooses the address.
 	Listen   string
 	Software string // of this program, shown to peers
 	Over     juno.Transport
-	// Addresses go before those of the membership.
+	// Addresses override the addresses in the membership.
 	Addresses map[juno.NodeID]string
 	// FormerAddress is the last address of a node that was replaced, and empty for any other.
 	FormerAddress string
-	// Changed, if not nil, is told how the connections to a member are.
+	// Changed, if not nil, is called when the status of the connection to a member changes.
 	Changed func(wire.PeerStatus)
-	// Serve gets the requests of clients; nil: no clients.
+	// Serve handles the requests of clients. If it is nil, no clients are served.
 	Serve func(client juno.PublicKey, request []byte, reply func(response []byte))
-	// ServeLegacy gets those of clients of release 5d3b088.
+	// ServeLegacy handles the requests of clients of release 5d3b088.
 	ServeLegacy func(client juno.PublicKey, request []byte, reply func(response []byte))
-	// Warn, if not nil, is told of peers that cannot be reached, and why.
+	// Warn, if not nil, receives the transport's errors and warnings.
 	Warn func(text string)
 
-	connections sync.Map // for each juno.NodeID the result of Connection
+	// connections maps the juno.NodeID of each connected member to the result of Connection.
+	connections sync.Map
 	// keyRefused is true while more voters than may be faulty refuse every key of the node.
 	keyRefused atomic.Bool
 
-	mu         sync.Mutex
-	link       cluster.TransportConfig
-	endpoint   *wire.Endpoint
-	key        juno.PrivateKey // what the endpoint speaks under
-	config     *juno.EpochConfig
-	clients    []juno.PublicKey
-	retired    []juno.PublicKey // of former administrators, for adminGrace
-	address    string           // that was to be listened on
-	closed     bool
-	rechecking bool // it will be looked again whether the members know us
-	tried      int  // how many keys were tried in vain
-	warned     bool // that the members will not let us in by themselves
+	mu       sync.Mutex
+	link     cluster.TransportConfig
+	endpoint *wire.Endpoint
+	// key is the key with which the endpoint authenticates.
+	key     juno.PrivateKey
+	config  *juno.EpochConfig
+	clients []juno.PublicKey
+	// retired holds the keys of former administrators, oldest first, during adminGrace.
+	retired []juno.PublicKey
+	// address is the address that the node last tried to listen on.
+	address string
+	closed  bool
+	// rechecking is true while a call of resolve is scheduled.
+	rechecking bool
+	// tried counts the attempts with a key that the members have refused.
+	tried int
+	// warned is true once the operator has been warned of the current refusals.
+	warned bool
 }
 
 // listeners are the functions that open an endpoint.
@@ -81,8 +87,8 @@ func (w *transport) Connect(link cluster.TransportConfig) (cluster.Transport, er
 	return outgoing{w}, nil
 }
 
-// Endpoint returns the endpoint of this moment. Another one takes its place when the node's key
-// is rotated.
+// Endpoint returns the current endpoint, or nil if there is none. The endpoint is replaced when the
+// node's key or address changes.
 func (w *transport) Endpoint() *wire.Endpoint {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -99,14 +105,13 @@ func (w *transport) SetClients(keys []juno.PublicKey) {
 	}
 }
 
-// keysMax is how many of its keys a node tries: the one in force, the one that may be next, and the
-// one before.
+// keysMax is how many of its keys a node tries: the current one, the next and the previous one.
 const keysMax = 3
 
-// keys returns the keys that members may know us by, the likeliest first: the one that the newest
-// membership names, and then the others from the newest on. One that was drawn may be in force
-// where we have not heard of that; and if we alone have heard that it is in force, the others know
-// us by the one before, and we must tell them.
+// keys returns the keys by which the members may know this node, the likeliest first: the key in
+// the newest known membership, and then the others from newest to oldest. A newly generated key may
+// have come into force without this node's knowledge. Conversely, if only this node knows of a
+// rotation, the others still expect the previous key, and must learn of the rotation over it.
 func (w *transport) keys() []juno.PrivateKey {
 	var all []juno.PrivateKey
 	me, _, _ := w.config.Member(w.link.ID)
@@ -182,8 +187,9 @@ func (w *transport) ownAddress() string {
 	return me.Address
 }
 
-// moved reports whether the membership has moved the node to another address of this machine. One
-// that is started anew elsewhere goes on listening here until then. The caller holds w.mu.
+// moved reports whether the membership has moved the node to another address of this machine. If
+// the new address cannot be listened on, it warns, and the node keeps listening where it is. The
+// caller holds w.mu.
 func (w *transport) moved() bool {
 	to := w.ownAddress()
 	if to == w.address || to == "" {
@@ -193,15 +199,16 @@ func (w *transport) moved() bool {
 	if err != nil {
 		w.complain(fmt.Errorf("the membership has %s at %s, and this process listens on %s: start "+
 			"the node there (%w)", w.link.ID, to, w.address, err))
-		w.address = to // once is enough
+		// Warn only once about this address.
+		w.address = to
 		return false
 	}
 	return try.Close() == nil
 }
 
-// doubt is called when a member has another key than we know, or does not admit ours. If so many do
-// that one of them is correct, memberships may have come into force that we have not heard of, or
-// one that they have not heard of. It is seen again whether that stays so.
+// noteRefusal is called when a member has an unexpected key, or does not admit this node's key. If
+// so many members do that at least one of them is correct, either side may have missed a change of
+// the membership. It then schedules resolve, to see whether the refusals last.
 func (w *transport) noteRefusal() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -211,8 +218,9 @@ func (w *transport) noteRefusal() {
 	}
 }
 
-// resolve tries the next of our keys, where there is one: whoever admits it tells us the rest, or
-// hears it from us.
+// resolve repeats every recheckAfter while the refusals last. If this node's key is refused, it
+// tries the next key: once a member admits one, the side that is behind learns the newer
+// memberships. It warns the operator if no key is left to try.
 func (w *transport) resolve() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -240,7 +248,7 @@ func (w *transport) resolve() {
 		w.keyRefused.Store(true)
 	}
 	if r.MembersChanged() {
-		// A proxy before nodes that are down looks the same.
+		// A proxy in front of nodes that are down looks the same.
 		w.warnOnce("%d members have other keys than in epoch %d, the newest that %s knows, or "+
 			"something before them closes connections: if they run, copy the file epochs of "+
 			"another node's directory into its own, and start it again",
@@ -254,7 +262,7 @@ func (w *transport) resolve() {
 	}
 }
 
-// refusals counts the voters that do not admit us, or have another key than we know. The caller
+// refusals counts the voters that do not admit this node, or have an unexpected key. The caller
 // holds w.mu.
 func (w *transport) refusals() wire.Refusals {
 	problems := make(map[juno.NodeID]error)
@@ -266,7 +274,8 @@ func (w *transport) refusals() wire.Refusals {
 	return wire.CountRefusals(w.config, func(id juno.NodeID) error { return problems[id] })
 }
 
-// reopen makes the endpoint anew, and goes on trying where that fails. The caller holds w.mu.
+// reopen replaces the endpoint, and retries after keyGrace if listening fails. The caller holds
+// w.mu.
 func (w *transport) reopen() {
 	if w.endpoint != nil {
 		w.complain(w.endpoint.Close())
@@ -312,8 +321,8 @@ func (w *transport) peersOf(config *juno.EpochConfig) []wire.Peer {
 	return all
 }
 
-// adminsOf returns the administrators' keys. They may connect, so that a ledger can be halted while
-// somebody uses up what clients may have.
+// adminsOf returns the administrators' keys. They are admitted apart from clients, so that a ledger
+// can be halted while somebody exhausts the limits for clients.
 func adminsOf(config *juno.EpochConfig) []juno.PublicKey {
 	var all []juno.PublicKey
 	for _, a := range config.Admins {
@@ -323,15 +332,15 @@ func adminsOf(config *juno.EpochConfig) []juno.PublicKey {
 }
 
 // adminGrace is how long an administrator's key may still connect after a change has replaced or
-// removed it, so that whoever submitted the change with that key gets the proof. It approves
-// nothing meanwhile: approvals are judged by the membership.
+// removed it, so that whoever submitted the change with that key gets the proof. The key can
+// approve nothing meanwhile, because approvals are validated against the membership.
 const adminGrace = 10 * time.Second
 
 // admins returns the keys that may connect as administrators. The caller holds w.mu.
 func (w *transport) admins() []juno.PublicKey { return append(adminsOf(w.config), w.retired...) }
 
-// retire begins the grace of the administrators that only the membership before has. The caller
-// holds w.mu.
+// retire starts adminGrace for the administrators of the previous membership that the current one
+// lacks. The caller holds w.mu.
 func (w *transport) retire(before *juno.EpochConfig) {
 	for _, key := range adminsOf(before) {
 		if slices.Contains(w.admins(), key) {
@@ -349,7 +358,7 @@ func (w *transport) retire(before *juno.EpochConfig) {
 	}
 }
 
-// outgoing is a transport as its node sees it.
+// outgoing is the cluster.Transport that Connect hands to the node.
 type outgoing struct{ w *transport }
 
 // Send implements cluster.Transport.
@@ -397,13 +406,15 @@ func (t outgoing) Address(id juno.NodeID) string {
 	return cmp.Or(t.w.Addresses[id], m.Address)
 }
 
-// SetMembers implements cluster.Transport. Where the node's own key is another one the endpoint
-// is made anew under it, because the others believe no other any more.
+// SetMembers implements cluster.Transport. Changed keys and a changed address of this node take
+// effect after keyGrace, in settle. If the node's own key has changed, the endpoint is then
+// reopened with the new key, because the others no longer accept the old one.
 func (t outgoing) SetMembers(config *juno.EpochConfig) {
 	w := t.w
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.closed || config.Epoch < w.config.Epoch { // we had been told of a newer one
+	// Ignore a membership that is older than the one already known.
+	if w.closed || config.Epoch < w.config.Epoch {
 		return
 	}
 	before := w.config
@@ -426,24 +437,25 @@ func (t outgoing) SetMembers(config *juno.EpochConfig) {
 	}
 }
 
-// renamed reports whether the membership gives us another key than the endpoint speaks under. The
-// caller holds w.mu.
+// renamed reports whether the membership gives this node a key that it has, but that the endpoint
+// does not use yet. The caller holds w.mu.
 func (w *transport) renamed() bool {
 	me, _, _ := w.config.Member(w.link.ID)
 	_, ours := w.link.Secret(me.Public)
 	return ours && me.Public != w.key.Public()
 }
 
-// keyGrace is how much longer a member is spoken to under the key before, and we speak under ours,
-// when it has got another one: some may not have heard of that yet, and hear of it over no other
-// connection. What is said is judged by the membership all the same.
+// keyGrace is how long connections keep using the previous key of a member, or of this node, after
+// a rotation. Some members may not know of the rotation yet, and have no other connection to learn
+// of it. Messages are validated against the membership all the same.
 const keyGrace = time.Second
 
-// recheckAfter is how long members have to admit a key of ours: they hear of another one, their grace
-// ends, and they try again.
+// recheckAfter is how long the members get to admit a key of this node. They must learn of the key,
+// wait for keyGrace, and connect again.
 const recheckAfter = 3 * keyGrace
 
-// settle ends the grace for those that have another key.
+// settle applies the new keys and the new address of a membership after keyGrace, unless a newer
+// membership has replaced it.
 func (t outgoing) settle(config *juno.EpochConfig) {
 	w := t.w
 	w.mu.Lock()

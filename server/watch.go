@@ -13,30 +13,37 @@ import (
 	"juno/internal/sys/inodes"
 )
 
-// Times and distances of what is told.
+// These intervals and thresholds decide when the watcher logs an event.
 const (
 	lookEvery     = time.Second
 	progressEvery = 10 * time.Second
-	// quorumLostAfter is how long a start, or a broken line, may take before that is told.
+	// quorumLostAfter is how long the node may be without a quorum, as at its start or after a
+	// broken connection, before that is logged.
 	quorumLostAfter = 3 * time.Second
-	// diskSlowAfter is how long a write or a sync may take before that is told.
+	// diskSlowAfter is how long a write or a sync may take before that is logged.
 	diskSlowAfter = 3 * time.Second
-	// clockLeap is how far the clock of the machine may go apart from the time that has passed.
+	// clockLeap is how far the wall clock may diverge from the monotonic clock between two checks.
 	clockLeap = time.Second
-	// catchupBegins is a distance that takes a node seconds; catchupEnds is what load makes.
+	// Catching up is logged from a lag of catchupBegins entries, which takes a node seconds, until
+	// the lag is below catchupEnds, which ordinary load can cause.
 	catchupBegins = 20_000
 	catchupEnds   = 1_000
 )
 
-// watcher tells the journal what changes in a node. One goroutine uses it.
+// watcher logs the changes of a node's status. One goroutine uses it. Its boolean fields remember
+// which conditions have been logged, so that each is logged once while it lasts.
 type watcher struct {
 	journal
 	before news
 
-	looked     time.Time // with the monotonic clock
-	wall       int64     // of then, in milliseconds
-	alone      time.Time // since when too few voters are reachable; zero: enough are
-	lost       bool      // that was told
+	// looked is the time of the last call of look, with its monotonic reading.
+	looked time.Time
+	// wall is the wall clock at that call, in Unix milliseconds.
+	wall int64
+	// alone is since when too few voters have been reachable, or zero if enough are.
+	alone time.Time
+	// lost is true once EventQuorumLost has been logged for the current outage.
+	lost       bool
 	hanging    bool
 	low        bool
 	inodesLow  bool
@@ -45,11 +52,12 @@ type watcher struct {
 	progressAt time.Time
 	fetchBegan time.Time
 
-	committed juno.Index // at the last look
-	fetched   uint64     // likewise
+	// committed and fetched are the node's progress at the last call of look.
+	committed juno.Index
+	fetched   uint64
 }
 
-// news is what an operator wants to be told at once when it changes.
+// news is the part of a node's status whose changes are logged at once.
 type news struct {
 	role       consensus.Role
 	term       juno.Term
@@ -82,7 +90,7 @@ func newsOf(s *cluster.Status) news {
 	return n
 }
 
-// watch tells what changes, until ctx ends or the node stops.
+// watch logs the changes of the node's status, until ctx ends or the node stops.
 func (s *Server) watch(ctx context.Context) {
 	w := &watcher{journal: s.journal, alone: time.Now()}
 	for ctx.Err() == nil {
@@ -106,7 +114,7 @@ func (s *Server) watch(ctx context.Context) {
 	}
 }
 
-// changed tells how a status differs from the one before.
+// changed logs how a status differs from the previous one.
 func (w *watcher) changed(at time.Time, s *cluster.Status) {
 	before, now := w.before, newsOf(s)
 	w.before = now
@@ -160,7 +168,8 @@ func (w *watcher) logTerm(s *cluster.Status, before news) {
 			len(s.Config.Voters), "observers", len(s.Config.Observers))
 	}
 	if s.Leader == 0 || !s.TermKnown && s.Role != consensus.Leader {
-		return // nobody leads, or it is told when it is known that the term has a leader
+		// Nobody leads, or the leader will be logged once the term is known to have one.
+		return
 	}
 	fields := []any{"term", s.Term.String(), "leader", s.Leader.String(), "role", s.Role.String()}
 	if s.Term.Round() > 0 && s.Cause != 0 {
@@ -169,7 +178,7 @@ func (w *watcher) logTerm(s *cluster.Status, before news) {
 	w.info(EventLeader, fmt.Sprintf("%s leads", s.Leader), fields...)
 }
 
-// logAlarms tells the alarms after the last one that was told.
+// logAlarms logs the alarms that follow last, the newest one that was logged before.
 func (w *watcher) logAlarms(s *cluster.Status, last cluster.AlarmStatus) {
 	from := len(s.Alarms)
 	for from > 0 && s.Alarms[from-1] != last {
@@ -228,8 +237,8 @@ func (w *watcher) look(now time.Time, wallMillis int64, s *cluster.Status, free 
 	w.lookAtOffset(s)
 }
 
-// lookAtQuorum tells when too few voters have been reachable for a while. A node that joins cannot
-// verify their votes before it has reached their epoch, so catching up does not count.
+// lookAtQuorum logs that too few voters have been reachable for quorumLostAfter. A node that joins
+// cannot verify their votes before it has reached their epoch, so catching up does not count.
 func (w *watcher) lookAtQuorum(now time.Time, s *cluster.Status) {
 	catchesUp := s.Committed.Index > w.committed || s.Fetched > w.fetched
 	w.committed, w.fetched = s.Committed.Index, s.Fetched
@@ -244,7 +253,7 @@ func (w *watcher) lookAtQuorum(now time.Time, s *cluster.Status) {
 	}
 }
 
-// lookAtOffset tells when the times of new entries and the clock of this machine part.
+// lookAtOffset warns when the timestamps of new entries diverge from this machine's clock.
 func (w *watcher) lookAtOffset(s *cluster.Status) {
 	by := time.Duration(s.ClockOffset) * time.Millisecond
 	off := by.Abs() > health.ClockOffsetMax
@@ -264,7 +273,8 @@ func (w *watcher) lookAtInodes(low bool) {
 	w.inodesLow = low
 }
 
-// lookAtLag tells of a node that is far behind, and how it gets on.
+// lookAtLag logs the beginning, progress and end of catching up, and the progress of a state
+// transfer.
 func (w *watcher) lookAtLag(now time.Time, s *cluster.Status) {
 	known := s.Committed.Index
 	for _, p := range s.Peers {
