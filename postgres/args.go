@@ -94,8 +94,8 @@ func readValue(t types.Type, text string, d *types.Doubts) (juno.Value, error) {
 	return juno.Value{Kind: schema.KindOf(t), Integer: v.Int, Float: v.Float, Text: v.Text}, err
 }
 
-// tellDoubts sends the warnings that the reading of values has given.
-func (s *session) tellDoubts(d *types.Doubts) {
+// warnOfAmbiguity sends the warnings that the reading of values has given.
+func (s *session) warnOfAmbiguity(d *types.Doubts) {
 	for _, text := range d.Warnings() {
 		s.notice("WARNING", "01000", text, "")
 	}

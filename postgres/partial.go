@@ -26,13 +26,13 @@ func (s *session) warnIfPartial(rows juno.Rows) juno.Rows {
 func (r warnedRows) Next() ([]juno.Value, bool) {
 	row, ok := r.Rows.Next()
 	if !ok && r.Err() == nil {
-		r.session.tell(r.Notes())
+		r.session.sendNotes(r.Notes())
 	}
 	return row, ok
 }
 
 // tell sends each note as a warning.
-func (s *session) tell(notes []query.Note) {
+func (s *session) sendNotes(notes []query.Note) {
 	for _, note := range notes {
 		s.notice("WARNING", "01000", note.Text, "")
 	}

@@ -157,15 +157,15 @@ func (s *session) readArgs(p *portal, m *pgproto3.Bind) error {
 		return fail("08P01", "%d formats for %d parameters", n, len(parameters))
 	}
 	p.args = make([]juno.Value, len(parameters))
-	var doubts types.Doubts
+	var ambiguous types.Doubts
 	for i, data := range m.Parameters {
 		var err error
-		p.args[i], err = parameters[i].read(data, formatAt(m.ParameterFormatCodes, i), &doubts)
+		p.args[i], err = parameters[i].read(data, formatAt(m.ParameterFormatCodes, i), &ambiguous)
 		if err != nil {
 			return err
 		}
 	}
-	s.tellDoubts(&doubts)
+	s.warnOfAmbiguity(&ambiguous)
 	return nil
 }
 

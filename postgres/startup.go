@@ -96,7 +96,7 @@ func (s *Server) start(raw net.Conn) (conn net.Conn, parameters map[string]strin
 		}
 		n, code := binary.BigEndian.Uint32(header[:]), binary.BigEndian.Uint32(header[4:])
 		if n < uint32(len(header)) || n > startupBytesMax {
-			return conn, nil, answerStranger(conn, header[:])
+			return conn, nil, refuseOtherProtocol(conn, header[:])
 		}
 		body := make([]byte, n-uint32(len(header)))
 		if _, err := io.ReadFull(conn, body); err != nil {
@@ -170,8 +170,8 @@ func (b *begun) Read(p []byte) (int, error) {
 // methods are how requests of HTTP begin.
 var methods = []string{"GET ", "POST", "HEAD", "PUT ", "OPTI", "DELE", "PATC", "CONN"}
 
-// answerStranger answers what does not speak the protocol.
-func answerStranger(conn net.Conn, first []byte) error {
+// refuseOtherProtocol answers what does not speak the protocol.
+func refuseOtherProtocol(conn net.Conn, first []byte) error {
 	if !slices.Contains(methods, string(first[:4])) {
 		return fail("08P01", "invalid length of startup packet")
 	}

@@ -170,7 +170,7 @@ func (s *session) submit(
 	} else {
 		s.deferred = nil
 	}
-	s.tell(r.Notes)
+	s.sendNotes(r.Notes)
 	for _, warning := range r.Warnings[:min(len(r.Warnings), warningsMax)] {
 		s.notice("WARNING", "01000", warning, "")
 	}
@@ -181,7 +181,7 @@ func (s *session) submit(
 		return nil, unknownOutcome(err, "statement")
 	}
 	if w.Into == "" {
-		s.tellOfCall(r)
+		s.sendCallNotices(r)
 	}
 	if !s.inBlock() {
 		s.implicit.noteCommitted(r.Committed())
@@ -189,8 +189,8 @@ func (s *session) submit(
 	return r, nil
 }
 
-// tellOfCall sends the notices of a CALL, which returns no row with its value.
-func (s *session) tellOfCall(r *transaction.Result) {
+// sendCallNotices sends the notices of a CALL, which returns no row with its value.
+func (s *session) sendCallNotices(r *transaction.Result) {
 	if len(r.Rows) == 1 && r.Rows[0].Replayed {
 		first := "an earlier statement"
 		if index := r.Rows[0].Index; index != 0 {

@@ -40,7 +40,7 @@ func (p *parser) resolve(s *Statement, start int, q *parse.Query) {
 	if err != nil {
 		parse.Abort(err)
 	}
-	p.doubtful = resolved == nil || failsWhenRun(q, resolved)
+	p.mayFail = resolved == nil || failsWhenRun(q, resolved)
 }
 
 // prefix returns the settings of the text from start to end. The user and the database are left

@@ -52,7 +52,7 @@ func (d *Dialect) InternalReadFor(
 ) (*Statement, error) {
 	first := &parser{contracts: d.contracts, rules: rules, meter: meter}
 	s, err := first.read(text)
-	if first.isQuery && (mayBeSQLite(err) || err == nil && first.doubtful) {
+	if first.isQuery && (mayBeSQLite(err) || err == nil && first.mayFail) {
 		second := &parser{contracts: d.contracts, rules: rules, meter: meter, asSQLite: true}
 		other, refusal := second.read(text)
 		literalsFit := second.mixes || second.hasRatio || !isBadLiteral(err)
@@ -74,7 +74,7 @@ type parser struct {
 	meter     resolve.Meter
 	// See sqlite_forms.go.
 	isQuery  bool // the statement has a query in the dialect postgres
-	doubtful bool // which is resolved, but may fail on the ledger
+	mayFail  bool // which is resolved, but may fail on the ledger
 	asSQLite bool // this is the second reading
 	restated bool // and it has succeeded
 	mixes    bool // with a value of no fixed type
