@@ -14,8 +14,8 @@ import (
 
 var errTerminated = fail("57P01", "terminating connection due to administrator command")
 
-// InternalUseRegistry makes the server share a registry with another port. It precedes Serve, and
-// is for Juno's own programs.
+// InternalUseRegistry makes the server share the registry of running sessions with another port. It
+// must be called before Serve, and is for Juno's own programs.
 func (s *Server) InternalUseRegistry(_ inside.Key, r *activity.Registry) { s.registry = r }
 
 // register enters the session into the registry, which gives it its process id.

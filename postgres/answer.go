@@ -8,16 +8,20 @@ import (
 	"juno"
 )
 
-// answer is that of a portal, from its first row to its last. Between two parts of it the client
-// may take any time: then the rows are given back, and the question is asked again, at the same
-// entry of the log and so with the same rows, of which those are left out that came before.
+// answer is the result of a portal's query, which the client may fetch in parts. If the client
+// pauses between two parts, the rows are closed. The query then runs again at the same log entry,
+// which gives the same rows, and the rows that were already returned are skipped.
 type answer struct {
-	ask  func(context.Context) (rows, error) // nil: nobody has asked yet
-	seen int64                               // how many rows next has returned
-	over bool                                // the last one came before
+	// ask runs the query. It is nil until the portal is first executed.
+	ask  func(context.Context) (rows, error)
+	seen int64 // how many rows next has returned
+	// over is true once the rows have ended, or the answer is closed.
+	over bool
 
-	mu     sync.Mutex // guards what follows, against the end of a pause
-	rows   rows       // nil: they were given back
+	// mu guards the following fields against the timer of pause.
+	mu sync.Mutex
+	// rows is nil while the query is not open.
+	rows   rows
 	cancel context.CancelCauseFunc
 	ctx    context.Context
 	paused *time.Timer
@@ -37,7 +41,7 @@ func (a *answer) context(session context.Context) (context.Context, context.Canc
 	return a.ctx, a.cancel
 }
 
-// resume makes the rows ready to be read where the client is.
+// resume runs the query if it is not open, and skips the rows that next has already returned.
 func (a *answer) resume(ctx context.Context) error {
 	if a.rows != nil || a.over {
 		return nil
@@ -56,7 +60,8 @@ func (a *answer) resume(ctx context.Context) error {
 	return nil
 }
 
-// next returns the next row, valid until the next call; false: that was all, or err says more.
+// next returns the next row, which is valid until the next call. After false, err says whether the
+// rows ended early.
 func (a *answer) next() ([]juno.Value, bool) {
 	if a.over {
 		return nil, false
@@ -70,7 +75,7 @@ func (a *answer) next() ([]juno.Value, bool) {
 	return row, ok
 }
 
-// err returns what ended the rows early, and gives them back.
+// err returns the error that ended the rows early, if any, and closes them.
 func (a *answer) err() error {
 	if a.rows == nil {
 		return nil
@@ -86,9 +91,8 @@ func (a *answer) rewind() {
 	a.seen, a.over = 0, false
 }
 
-// pause says that the client may take its time now. After so long the rows are given back: an
-// answer that stays open ends with the time of its statement, and all sessions share a number of
-// them.
+// pause closes the rows after the time keep, unless the client continues before then. An open query
+// would run into its time limit, and occupies one of the slots that all sessions share.
 func (a *answer) pause(keep time.Duration) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -111,7 +115,8 @@ func (a *answer) release() {
 
 func (a *answer) releaseLocked() {
 	if a.rows != nil {
-		_ = a.rows.Close() // they have said what went wrong before
+		// Any error of the rows is reported by their method Err.
+		_ = a.rows.Close()
 		a.cancel(nil)
 		a.rows = nil
 	}

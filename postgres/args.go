@@ -16,9 +16,10 @@ import (
 	"juno/postgres/catalog"
 )
 
-// parameter is one of a statement.
+// parameter describes a parameter of a statement, such as $1.
 type parameter struct {
-	oid uint32 // of its type, as the client is told; 0 until that is known
+	// oid is the type that is reported to the client, or 0 until it is known.
+	oid uint32
 	// written says that the value goes into a command, and so needs its kind. A query gets the text
 	// form and the declared type.
 	written bool
@@ -32,7 +33,8 @@ func (p *parameter) take(kind juno.ValueKind) {
 	}
 }
 
-// typeNames returns types as the setting of a statement declares them. One that Juno lacks is text.
+// typeNames returns the names of the types, separated by commas, for query.Settings.Parameters. A
+// type that Juno lacks becomes text.
 func typeNames(oids []uint32) string {
 	names := make([]string, len(oids))
 	for i, oid := range oids {
@@ -45,7 +47,7 @@ func typeNames(oids []uint32) string {
 	return strings.TrimRight(strings.Join(names, ","), ",")
 }
 
-// read reads the value of an argument, nil for NULL. A date with two readings adds a doubt.
+// read decodes an argument. Nil data is NULL. An ambiguous date adds a warning to d.
 func (p *parameter) read(data []byte, format int16, d *types.Doubts) (v juno.Value, err error) {
 	t, text := types.Type(p.oid), ""
 	switch {
@@ -94,7 +96,7 @@ func readValue(t types.Type, text string, d *types.Doubts) (juno.Value, error) {
 	return juno.Value{Kind: schema.KindOf(t), Integer: v.Int, Float: v.Float, Text: v.Text}, err
 }
 
-// warnOfAmbiguity sends the warnings that the reading of values has given.
+// warnOfAmbiguity sends the warnings about ambiguous values that parameter.read has collected.
 func (s *session) warnOfAmbiguity(d *types.Doubts) {
 	for _, text := range d.Warnings() {
 		s.notice("WARNING", "01000", text, "")

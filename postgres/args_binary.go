@@ -97,7 +97,7 @@ func readTime(t types.Type, data []byte) (string, error) {
 	return at.Format(layout), err
 }
 
-// arrayBytesMax is more than a query can have as arguments.
+// arrayBytesMax limits a decoded array. It is more than the arguments of a query may have.
 const arrayBytesMax = 4 * juno.ArgsBytesMax
 
 // readArray reads what appendArray writes.

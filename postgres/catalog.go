@@ -24,11 +24,13 @@ type catalogs struct {
 	refusal error
 }
 
-// openCatalog is a catalog that is closed when a newer one has come and nobody asks it any more.
+// openCatalog is a reference-counted catalog. It is closed once a newer one has replaced it and no
+// statement uses it.
 type openCatalog struct {
 	*catalog.Catalog
 	schema juno.Schema
-	users  int // and one more while it is the newest
+	// users counts the statements that use the catalog, plus one while it is the newest.
+	users int
 }
 
 // take returns the catalog of a schema, until it is released.
@@ -79,8 +81,8 @@ func (c *catalogs) close() {
 	c.newest = nil
 }
 
-// catalogFor returns the catalog that answers a statement, and who releases it: if possible the one
-// without the tables of contracts, whose cost no client can raise.
+// catalogFor returns the catalog for a statement, and the cache to release it to. It prefers the
+// catalog without the tables of contracts, whose cost no client can raise.
 func (s *session) catalogFor(
 	ctx context.Context, of *dialect.Statement,
 ) (*openCatalog, *catalogs, error) {
@@ -106,7 +108,8 @@ func (s *session) catalogFor(
 	return c, s.catalogs, err
 }
 
-// askCatalog calls f with the catalog of a statement and what it has to know of the session.
+// askCatalog calls f with the catalog for a statement, and the session's details that catalog
+// functions need.
 func (s *session) askCatalog(
 	ctx context.Context, of *dialect.Statement, f func(*openCatalog, *catalog.Session) error,
 ) error {
@@ -132,7 +135,7 @@ func (s *session) askCatalog(
 	})
 }
 
-// queryCatalog asks the catalog the question of a portal.
+// queryCatalog runs a portal's query on the catalog.
 func (s *session) queryCatalog(ctx context.Context, p *portal, q catalog.Query) (rows, error) {
 	var answer catalog.Rows
 	of, before := p.of.statement, s.settings
@@ -169,8 +172,8 @@ func (s *session) catalogSetting(name string) (value string, err error) {
 	return value, err
 }
 
-// describeCatalog finds out what a query of the catalog returns. A parameter whose type nobody
-// says is a text.
+// describeCatalog sets the result columns of a query of the catalog. A parameter of unknown type
+// becomes text.
 func (s *session) describeCatalog(p *prepared) error {
 	for i := range p.parameters {
 		p.parameters[i].take(juno.Text)

@@ -18,7 +18,7 @@ import (
 	"juno/postgres/catalog"
 )
 
-// column is one column of an answer as its client wants it.
+// column is a result column, with the type and format in which the client gets it.
 type column struct {
 	name   string
 	oid    uint32 // of its type
@@ -27,8 +27,8 @@ type column struct {
 	iso    bool       // it has intervals, which are shown in ISO 8601
 }
 
-// columnsOf returns the columns of the ledger as PostgreSQL's types: those that PostgreSQL would
-// give them, such as int4 for a cast to it, or else those that go with their kinds.
+// columnsOf gives the ledger's columns PostgreSQL's types. A column gets its type from oids, such
+// as int4 for a cast, if that fits its kind. Otherwise it gets the default type of its kind.
 func columnsOf(columns []juno.Column, oids []uint32, exact string) []column {
 	all := make([]column, len(columns))
 	for i, c := range columns {
@@ -43,7 +43,7 @@ func columnsOf(columns []juno.Column, oids []uint32, exact string) []column {
 	return all
 }
 
-// describes reports whether a type is one whose cells have a kind.
+// describes reports whether cells of the given kind can be sent as the type oid.
 func describes(oid uint32, kind juno.ValueKind) bool {
 	if kind == juno.LogIndex {
 		kind = juno.Integer
@@ -61,7 +61,7 @@ var restatedKinds = map[types.Type][]juno.ValueKind{
 	types.Timestamp: {juno.Instant}, types.Timestamptz: {juno.Null},
 }
 
-// sizes are those of types whose values have all the same, in bytes.
+// sizes has the length in bytes of each fixed-length type.
 var sizes = map[uint32]int16{
 	catalog.Bool: 1, catalog.Char: 1, catalog.Int2: 2, catalog.Int4: 4, catalog.Int8: 8,
 	catalog.Oid: 4, catalog.Float4: 4, catalog.Float8: 8, catalog.Timestamptz: 8,
@@ -71,7 +71,7 @@ var sizes = map[uint32]int16{
 	uint32(types.Regprocedure): 4, uint32(types.Regoperator): 4,
 }
 
-// describe returns the message that names columns.
+// describe returns the RowDescription message for the columns.
 func describe(columns []column) *pgproto3.RowDescription {
 	m := &pgproto3.RowDescription{Fields: make([]pgproto3.FieldDescription, len(columns))}
 	for i, c := range columns {
@@ -87,7 +87,8 @@ func describe(columns []column) *pgproto3.RowDescription {
 	return m
 }
 
-// plain reports whether texts of the type have digits, letters and signs of numbers alone.
+// plain reports whether the text form of the column's type never needs escaping in a tab-separated
+// COPY.
 func (c *column) plain() bool {
 	switch c.oid {
 	case catalog.Bool, catalog.Int8, catalog.Numeric, catalog.Float8, catalog.Timestamptz:

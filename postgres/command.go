@@ -17,7 +17,7 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 )
 
-// command executes what is no query.
+// command executes any statement other than a SELECT.
 func (s *session) command(p *portal) error {
 	c := p.of.statement
 	switch c.Verb {
@@ -44,7 +44,7 @@ func (s *session) command(p *portal) error {
 	return err
 }
 
-// control executes what changes the session alone.
+// control executes a statement that affects only the session, such as SET, BEGIN or PREPARE.
 func (s *session) control(p *portal) error {
 	c := p.of.statement
 	switch c.Verb {
@@ -89,7 +89,7 @@ func (s *session) channelCommand(tag string) error {
 	return fail("0A000", "%s is not supported", tag).advise(hint)
 }
 
-// discard forgets prepared statements, and settings where everything is to go.
+// discard is DEALLOCATE and DISCARD. DISCARD ALL also resets the settings and closes the portals.
 func (s *session) discard(c *dialect.Statement) error {
 	switch {
 	case c.Verb == dialect.Deallocate && !c.All:
@@ -112,8 +112,8 @@ func (s *session) discard(c *dialect.Statement) error {
 	return nil
 }
 
-// putBack puts earlier settings into force again, but no earlier juno.request: what had that number
-// may be in the ledger, and the next payment would be taken for it, sent again.
+// putBack restores earlier settings, but not an earlier juno.request. A command with that number
+// may be in the ledger, and the next payment would be mistaken for its retry.
 func (s *session) putBack(to settings) {
 	if to.request != s.settings.request {
 		to = to.with(settingRequest, "")
@@ -121,7 +121,7 @@ func (s *session) putBack(to settings) {
 	s.restore(to)
 }
 
-// restore puts settings into force, and tells the client of those that it wants to know.
+// restore applies settings, and sends ParameterStatus for the reported ones that have changed.
 func (s *session) restore(to settings) {
 	from := s.settings
 	s.settings = to
@@ -218,7 +218,7 @@ func (s *session) setConfig(name string, value *string, local bool) (string, err
 	return s.setting(strings.ToLower(name)), err
 }
 
-// change returns settings in which one has another value.
+// change validates a new value of one setting, and returns the settings with that value.
 func (s *session) change(to settings, name, value string) (settings, error) {
 	if len(name)+len(value) > settingBytesMax || len(to.changed) >= settingsMax {
 		return to, fail("54000", "at most %d settings of %d bytes can be changed", settingsMax,
@@ -266,7 +266,8 @@ func unknownSetting(name string) error {
 	return fail("42704", "unrecognized configuration parameter %.80q", name).advise(hint)
 }
 
-// means reports whether what a client wants is what a setting is: ISO is a part of "ISO, MDY".
+// means reports whether the value that a client wants is a prefix of a setting's value, ignoring
+// case. For example, ISO matches "ISO, MDY".
 func means(wanted, now string) bool {
 	wanted = strings.ToLower(strings.Trim(wanted, "' "))
 	return wanted != "" && strings.HasPrefix(strings.ToLower(now), wanted)
@@ -277,7 +278,7 @@ const (
 	settingBytesMax = 4 << 10
 )
 
-// travel makes an entry of the past the newest one for all statements.
+// travel sets juno.as_of, which makes the following statements read at an earlier log entry.
 func (s *session) travel(to settings, value string) (settings, error) {
 	asOf := typed.AsOf{
 		Query: s.ledger().Query, Rules: &s.server.rules, Newest: s.server.ledger.Head().Index,
@@ -358,7 +359,7 @@ func (s *session) showRow(p *portal, cells ...string) (err error) {
 	return err
 }
 
-// head returns the entry that the next statement takes for the newest.
+// head returns the log index at which the next statement reads.
 func (s *session) head() juno.Index {
 	if at := s.at(); at != 0 {
 		return at
@@ -366,7 +367,7 @@ func (s *session) head() juno.Index {
 	return s.server.ledger.Head().Index
 }
 
-// start puts the settings into force that the client began with.
+// start applies the settings in the client's startup message.
 func (s *session) start() error {
 	mode, err := transaction.ParseMode(s.server.options.Transactions)
 	if err != nil {

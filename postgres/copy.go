@@ -12,7 +12,7 @@ import (
 	"juno/postgres/dialect"
 )
 
-// copySignature is how a file of COPY BINARY begins: its name, no flags, no extension.
+// copySignature is the header of binary COPY data: the signature, no flags, and no extension.
 const copySignature = "PGCOPY\n\xff\r\n\x00" + "\x00\x00\x00\x00" + "\x00\x00\x00\x00"
 
 // copyOut is COPY (query) TO STDOUT.
@@ -169,7 +169,7 @@ func (f *copyFormat) appendLine(
 	return out, nil
 }
 
-// escape puts a backslash before what is not itself in the value that begins at a place.
+// escape applies the backslash escapes of the text format to the value in out[at:].
 func (f *copyFormat) escape(out []byte, at int) []byte {
 	plain := true
 	for _, c := range out[at:] {
@@ -193,7 +193,7 @@ func (f *copyFormat) escape(out []byte, at int) []byte {
 	return out
 }
 
-// quote puts quotes around the value that begins at a place, if it needs them.
+// quote puts CSV quotes around the value in out[at:], if it needs them.
 func (f *copyFormat) quote(out []byte, at, column int, alone bool) []byte {
 	value := out[at:]
 	needs := f.quoted != nil && f.quoted[column] || string(value) == f.Null ||

@@ -139,7 +139,7 @@ func (l *copyLines) nullable(quoted bool) bool {
 	return quoted && l.null[l.column] || !quoted && !l.notNull[l.column]
 }
 
-// text reads a value in which a backslash stands before what is not itself.
+// text reads one value of the text format, and resolves its backslash escapes.
 func (l *copyLines) text() (field []byte, more bool, err error) {
 	whole := l.rest
 	field = l.plain()
@@ -190,7 +190,7 @@ func leadingByte(text []byte, base, most int) (n byte, length int) {
 	return 0, 0
 }
 
-// csv reads a value that may stand in quotes. NULL does not.
+// csv reads one CSV value, which may be quoted. See nullable for when it is NULL.
 func (l *copyLines) csv() (field []byte, more bool, err error) {
 	field, quoted := l.plain(), false
 	for {
@@ -233,7 +233,8 @@ type copyTuples struct {
 	begun bool
 }
 
-// copyHeadBytes is how long the name of the form is, and the flags and the length after it.
+// copyNameBytes is the length of the signature of binary COPY data. In copyHeadBytes it is followed
+// by the flags and the length of the header extension.
 const (
 	copyNameBytes = 11
 	copyHeadBytes = copyNameBytes + 4 + 4

@@ -17,13 +17,14 @@ import (
 	"juno/postgres/dialect"
 )
 
-// copyBytesMax bounds the rows of one COPY. They are signed together at its end, so that a client
-// that goes before has written nothing.
+// copyBytesMax limits the data of one COPY. The rows are signed together at its end, so that a
+// client that disconnects earlier has written nothing.
 const copyBytesMax = 32 << 20
 
 const nothingWritten = "Nothing was written."
 
-// copyIn is COPY table (columns) FROM STDIN: an INSERT whose rows come by themselves.
+// copyIn is COPY table (columns) FROM STDIN. It is executed as an INSERT of the rows that the
+// client sends.
 func (s *session) copyIn(p *portal) error {
 	c := p.of.statement
 	if err := s.mayWrite(c); err != nil {
@@ -100,7 +101,8 @@ func checkCopyFrom(o *dialect.CopyOptions) (copyEncoding, error) {
 	return encodingOf(o)
 }
 
-// copied returns the INSERT of one row that each row of a COPY is.
+// copied returns a one-row INSERT with a parameter for each column, which each row of a COPY is
+// bound to.
 func (s *session) copied(c *dialect.Statement) (*juno.Write, error) {
 	quote := func(name string) string { return `"` + strings.ReplaceAll(name, `"`, `""`) + `"` }
 	text := "INSERT INTO " + quote(c.Name)

@@ -8,7 +8,7 @@ import (
 	"juno/postgres/dialect"
 )
 
-// fetchedBackMax is how many rows come in one FETCH that goes backwards: they are all in memory.
+// fetchedBackMax limits the rows of one backward FETCH, which are all held in memory.
 const fetchedBackMax = 10_000
 
 // declare opens a cursor. It is a portal with a name, as PostgreSQL has it.
@@ -46,7 +46,7 @@ func tooManyPortals() error {
 	return fail("53000", "at most %d portals and cursors can be open", portalsMax)
 }
 
-// cursor returns one that was declared.
+// cursor returns the named portal, or an error if there is none.
 func (s *session) cursor(name string) (*portal, error) {
 	if cursor := s.portals[name]; cursor != nil && name != "" {
 		return cursor, nil
@@ -68,7 +68,8 @@ func (s *session) closeCursor(c *dialect.Statement) error {
 	return err
 }
 
-// fetch is FETCH and MOVE. The rows have the form that the client wants of this statement.
+// fetch is FETCH and MOVE. The rows are sent in the formats that the client has chosen for the
+// FETCH statement, and not for the cursor.
 func (s *session) fetch(p *portal) error {
 	c := p.of.statement
 	cursor, err := s.cursor(c.Name)
@@ -98,7 +99,8 @@ func (s *session) fetch(p *portal) error {
 func (s *session) move(cursor *portal, c *dialect.Statement, write rowWriter) (int64, error) {
 	at, count := cursor.answer.seen, c.Count
 	if cursor.answer.over {
-		at++ // behind the last row
+		// The cursor is positioned after the last row.
+		at++
 	}
 	switch {
 	case c.All && count >= 0 && !c.Absolute:
@@ -136,7 +138,7 @@ func (s *session) single(cursor *portal, number int64, write rowWriter) (int64, 
 	return s.forward(cursor, 1, write)
 }
 
-// seek leaves a cursor behind a row, 0: before the first one.
+// seek positions a cursor after the row with the given number, or before the first row for 0.
 func (s *session) seek(cursor *portal, number int64) error {
 	if cursor.answer.over || cursor.answer.seen > max(number, 0) {
 		cursor.answer.rewind()

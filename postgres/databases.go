@@ -13,15 +13,15 @@ var errUnavailable = fail("57P03", "the ledger is not open").
 	advise("The gateway's log says why. It keeps trying to open it.")
 
 // InternalRoute makes the server hand each connection, after TLS and the startup message, to the
-// server of its database. An unknown database then fails like a wrong password. It precedes Serve,
-// and is for Juno's own programs.
+// server of its database. An unknown database then fails like a wrong password. It must be called
+// before Serve, and is for Juno's own programs.
 func (s *Server) InternalRoute(_ inside.Key, databases iter.Seq2[string, *Server]) {
 	s.databases = databases
 	s.SetLogins(map[string]Login{})
 }
 
-// InternalUseContext gives the values of a context to all sessions. It precedes the first, and is
-// for Juno's own programs.
+// InternalUseContext gives the values of a context to all sessions. It must be called before the
+// first session begins, and is for Juno's own programs.
 func (s *Server) InternalUseContext(_ inside.Key, ctx context.Context) {
 	s.life, s.stop = context.WithCancelCause(ctx)
 }

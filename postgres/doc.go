@@ -1,42 +1,58 @@
-// Package postgres serves a ledger to the drivers and tools of PostgreSQL: protocol 3.0, as
+// Package postgres serves a ledger to the drivers and tools of PostgreSQL, by protocol 3.0 as
 // https://www.postgresql.org/docs/15/protocol.html describes it.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
 //
+// Read session.go first: it has the loop that reads a client's messages and responds to them.
+//
+// # Terms
+//
+//   - A session is one connection after its startup message.
+//   - A portal is a statement bound to its arguments. A cursor is a portal that DECLARE has made.
+//   - An answer is the result of a portal's query.
+//   - A block is a transaction that the client has begun with BEGIN. Outside a block, the statements
+//     of one simple query, or before one Sync, form an implicit transaction.
+//   - The mode is the setting juno.transactions: atomic, strict or immediate.
+//   - A request number identifies a command, which is executed at most once under it. A client
+//     chooses one with SET juno.request, so that it can retry a write safely.
+//   - The catalog is pg_catalog and information_schema, as opposed to the tables of the ledger.
+//   - A book is one of several ledgers that one process serves.
+//   - A server is unfit if clients should try another one; see health.Verdict.
+//
 // # How a statement is executed
 //
-// A session (session.go) is one connection whose client has said who it is. It reads messages
-// (wire.go) one by one and answers them in their order. Package juno/postgres/dialect reads the
-// text, says what kind of statement it is, and translates a query into the SQL of the ledger or of
-// package juno/postgres/catalog, which knows what clients ask about a database. A portal
-// (portal.go) is a statement with its arguments; a cursor is one with a name. Cells become
-// PostgreSQL's types in text or binary form (cells.go), and arguments the ledger's (args.go).
+// A session reads messages (wire.go) one by one and responds in their order. Package
+// juno/postgres/dialect parses the text, and says what kind of statement it is. A query goes to the
+// ledger or to package juno/postgres/catalog, through a portal (portal.go). Result cells are
+// converted to PostgreSQL's types in text or binary format (cells.go), and arguments to the
+// ledger's values (args.go).
 //
 // # What a statement sees
 //
-// A statement sees the newest entry of the log. Those of a transaction see its snapshot and its own
-// writes. SET juno.as_of makes an earlier entry or time the newest one for all that follows, also
-// as an option of the connection.
+// A statement sees the newest entry of the log. The statements of a transaction see what its
+// isolation level allows, and its own writes. SET juno.as_of makes all following statements read at
+// an earlier entry or time; it also works as an option of the connection.
 //
-// An answer that is read in parts goes on where it was, however long the client takes: the rows are
-// given back meanwhile, and asked for again at the same entry (answer.go).
+// A result that is fetched in parts continues where it stopped, however long the client takes. The
+// query is closed meanwhile, and run again at the same entry (answer.go).
 //
 // # What is written
 //
-// INSERT and CALL become commands that the server signs, if it has a key and the user may submit.
-// Those of a transaction are buffered, and sent as one command at COMMIT (transaction.go).
+// INSERT, CALL and COPY FROM become commands that the server signs, if it has a key and the user
+// may submit. Unless the mode is immediate, the writes of a transaction are buffered and submitted
+// at COMMIT (transaction.go).
 //
 // # What is exact
 //
-// An amount is numeric. One without an end in decimal digits, such as 1%3, is an error, or a text
-// after SET juno.exact = 'text'. Nothing is rounded.
+// An amount is a numeric. A fraction without a finite decimal form, such as 1%3, is shown rounded
+// as PostgreSQL rounds a quotient. After SET juno.exact = 'text' it is shown exactly, as text.
 //
-// # Strangers
+// # Untrusted clients
 //
-// Whoever reaches the port can send anything. Lengths are checked before memory is taken for them,
-// and it is taken as the bytes come. A client has StartWithin to say who it is, and StuckAfter to
-// go on with a message or to take an answer; between messages it may wait for ever. Portals,
-// prepared statements, settings and savepoints of a session are limited in number. Who listens for
-// connections limits those.
+// Whoever reaches the port can send anything. Lengths are checked before memory is allocated, and
+// buffers grow only as the bytes arrive. A client has StartWithin to log in, and StuckAfter to
+// finish a message or to read a response. Between messages it may wait for ever, unless an idle
+// timeout is set. A session's portals, prepared statements and settings are limited in number.
+// Limiting the connections is the job of the listener.
 package postgres

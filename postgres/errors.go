@@ -21,7 +21,7 @@ import (
 	"juno/postgres/dialect"
 )
 
-// failure is an error as a client of PostgreSQL reads it.
+// failure is an error with the fields of PostgreSQL's ErrorResponse.
 type failure struct {
 	state   string // SQLSTATE
 	message string
@@ -42,12 +42,14 @@ func (f *failure) advise(hint string) *failure {
 	return f
 }
 
-// misplaced is an error of a statement, with the way from places in it to those in what the client
-// sent.
+// misplaced wraps an error of a statement whose offset refers to a translated text. It maps the
+// offset back to the text that the client sent.
 type misplaced struct {
 	error
-	text   string        // that the client sent
-	offset func(int) int // where in text a place of the error is, in bytes
+	// text is the text that the client sent.
+	text string
+	// offset converts a byte offset of the error to one in text.
+	offset func(int) int
 }
 
 // Unwrap returns the error itself.
@@ -59,7 +61,7 @@ var (
 	errClosing  = fail("57P01", "the server is closing")
 )
 
-// states are the errors of a ledger and what they are in PostgreSQL.
+// states maps the errors of a ledger to SQLSTATEs and hints. The first match applies.
 var states = []struct {
 	err   error
 	state string
@@ -85,7 +87,7 @@ var states = []struct {
 	{context.Canceled, "57014", ""},
 }
 
-// responseTo returns an error as a client is told it.
+// responseTo converts an error to the message that the client gets.
 func responseTo(err error) *pgproto3.ErrorResponse {
 	r := &pgproto3.ErrorResponse{Severity: "ERROR", SeverityUnlocalized: "ERROR", Code: "XX000"}
 	var f *failure
@@ -141,7 +143,7 @@ func responseTo(err error) *pgproto3.ErrorResponse {
 	return r
 }
 
-// positionOf returns a place in characters, from 1.
+// positionOf converts a byte offset to a position in characters, from 1.
 func positionOf(text string, offset int) int32 {
 	return int32(utf8.RuneCountInString(text[:min(max(offset, 0), len(text))]) + 1)
 }

@@ -8,22 +8,29 @@ import (
 	"juno/internal/command/transaction"
 )
 
-// implicit is the statements of one simple query, or those before one Sync, outside a block.
-// PostgreSQL makes a transaction of them, and so does Juno as far as the mode allows. A later error
-// names the writes that have committed by themselves.
+// implicit is the state of an implicit transaction: the statements of one simple query, or before
+// one Sync, outside a block. PostgreSQL runs them as one transaction, and so does Juno as far as
+// the mode allows. If some writes had to commit early, a later error names them.
 type implicit struct {
-	started   bool     // s.tx has its access mode
-	before    settings // as they were then
-	several   bool     // more than one statement may come
-	script    bool     // they are those of one simple query
-	pipelined bool     // they come before one Sync
-	last      bool     // no statement follows the one that runs
-	open      bool     // s.tx is a block that the client has not begun
+	// started is true once s.tx has been given its access mode.
+	started bool
+	// before holds the settings as they were at the start.
+	before settings
+	// several is true if more than one statement may come.
+	several bool
+	// script is true for a simple query with several statements.
+	script bool
+	// pipelined is true for statements of the extended protocol.
+	pipelined bool
+	// last is true if no statement follows the running one.
+	last bool
+	// open is true if s.tx is a transaction block that the server, and not the client, has begun.
+	open      bool
 	committed []string
 	resent    juno.Index // the entry that a numbered transaction among them has repeated
 }
 
-// committedShown is how many statements such an error names.
+// committedShown is how many early commits an error names.
 const committedShown = 10
 
 // startImplicit begins a transaction for a statement that is in none.
@@ -55,8 +62,8 @@ func (s *session) openImplicit(ctx context.Context) (err error) {
 	return err
 }
 
-// joinImplicit puts a write into the implicit transaction, or commits that before a write that has
-// to stand alone.
+// joinImplicit puts a write into the implicit transaction. If the write cannot join the buffered
+// writes, it commits them first.
 func (s *session) joinImplicit(ctx context.Context, st *transaction.Statement) error {
 	if s.inBlock() {
 		return nil

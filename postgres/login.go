@@ -21,15 +21,16 @@ import (
 	"juno/internal/access/caller"
 )
 
-// Login is somebody who may connect. Either is enough; with both, SCRAM is used.
+// Login holds a user's credentials and rights. Either Password or Verifier is enough. With both,
+// SCRAM is used.
 type Login struct {
 	// Password is the SHA-256 of the password, for clients that send it: over TLS, or on this
 	// machine.
 	Password [sha256.Size]byte
-	// Verifier is what Verifier returns: the client shows that it knows the password, and does not
-	// send it.
+	// Verifier is a result of the function Verifier. With it the client proves by SCRAM that it
+	// knows the password, without sending it.
 	Verifier string
-	// Writes says that Options.Sign signs what it writes.
+	// Writes allows the user to write. Options.Sign signs the commands.
 	Writes bool
 	// Limit has the words accounts=… and client=… of a token file; empty: there is none.
 	Limit string
@@ -45,7 +46,7 @@ const (
 	saltBytes  = 16
 )
 
-// Verifier returns what proves that a client knows a password, without it, as PostgreSQL keeps it:
+// Verifier returns a SCRAM verifier for a password, with a random salt, in PostgreSQL's format:
 // SCRAM-SHA-256$4096:salt$stored key:server key.
 func Verifier(password string) (string, error) {
 	var salt [saltBytes]byte
@@ -72,7 +73,7 @@ func verifierWith(password string, factors scram.KeyFactors) (string, error) {
 // errVerifier says what a verifier looks like.
 var errVerifier = errors.New("want " + mechanism + "$iterations:salt$stored key:server key")
 
-// CheckVerifier reports whether a text can be one of Verifier.
+// CheckVerifier returns an error unless the text has the format that Verifier returns.
 func CheckVerifier(text string) error {
 	_, err := readVerifier(text)
 	return err
@@ -122,7 +123,8 @@ func (s *session) mayLock() bool {
 	return s.submits && (signer == nil || s.scope.Owns(signer.Name()))
 }
 
-// authenticate has the client show that it is who it says.
+// authenticate checks the client's password, if the server has logins, and sets the session's right
+// to write.
 func (s *session) authenticate() (err error) {
 	logins, user := *s.server.logins.Load(), s.parameters["user"]
 	own := logins[user]
@@ -163,7 +165,7 @@ func refusePassword(user string) error {
 		advise("The password is the token, and the user its name in the file of tokens.")
 }
 
-// answerTo sends a request for a proof, and returns what the client answers.
+// answerTo sends an authentication request, and returns the body of the client's response.
 func (s *session) answerTo(m pgproto3.BackendMessage) ([]byte, error) {
 	s.out.send(m)
 	if err := s.out.flush(); err != nil {
@@ -176,8 +178,8 @@ func (s *session) answerTo(m pgproto3.BackendMessage) ([]byte, error) {
 	return body, err
 }
 
-// askPassword lets a client send its password, where nobody else can read it. It returns the login
-// that has this password.
+// askPassword requests the cleartext password, unless it would cross the network unencrypted. It
+// returns the login that has this password.
 func (s *session) askPassword(user string, logins []Login) (Login, error) {
 	address, isTCP := s.raw.RemoteAddr().(*net.TCPAddr)
 	if !s.secure() && isTCP && !address.IP.IsLoopback() {
@@ -198,8 +200,8 @@ func (s *session) askPassword(user string, logins []Login) (Login, error) {
 	return Login{}, refusePassword(user)
 }
 
-// askProof is SCRAM. It returns the login whose password the client knows. Whoever asks for a user
-// that there is none of sees no difference.
+// askProof authenticates by SCRAM, and returns the login whose password the client knows. An
+// unknown user gets the same exchange, and fails as for a wrong password.
 func (s *session) askProof(user string, logins []Login) (Login, error) {
 	var binding scram.ChannelBinding
 	offered := []string{mechanism}
@@ -237,14 +239,14 @@ func (s *session) askProof(user string, logins []Login) (Login, error) {
 	return Login{}, refusePassword(user)
 }
 
-// secure reports whether nobody but the client reads what is said.
+// secure reports whether the connection uses TLS.
 func (s *session) secure() bool {
 	_, secure := s.in.conn.(*encrypted)
 	return secure
 }
 
-// bindingOf returns what binds a proof to the connection: the hash of the certificate that the
-// client sees. There is none for certificates that RFC 5929 does not know.
+// bindingOf returns the SCRAM channel binding, which is the hash of the server's certificate. There
+// is none for certificates that RFC 5929 does not cover.
 func bindingOf(config *tls.Config) scram.ChannelBinding {
 	if config == nil || len(config.Certificates) == 0 {
 		return scram.ChannelBinding{}
@@ -260,8 +262,8 @@ func bindingOf(config *tls.Config) scram.ChannelBinding {
 	return binding
 }
 
-// nobody returns what is asked of a user that there is none of: always the same, so that it looks
-// like somebody.
+// nobody returns decoy credentials for an unknown user. They are the same at each attempt with that
+// name, as a real user's would be.
 func (s *Server) nobody(user string) scram.StoredCredentials {
 	h := hmac.New(sha256.New, s.decoy[:])
 	h.Write([]byte(user))

@@ -12,13 +12,14 @@ import (
 const (
 	// messageCopies is how often a message is in memory while it is answered.
 	messageCopies = 4
-	// copyCopies is the same for the data of a COPY, whose buffer grows and may be transcoded.
+	// copyCopies is how often the data of a COPY is in memory. Its buffer grows, and may be
+	// transcoded.
 	copyCopies = 2
-	// splitBytes is each statement of a text that has several.
+	// splitBytes is the memory for each statement of a text that has several.
 	splitBytes = 64
-	// objectBytes is a statement or a savepoint without its texts and values.
+	// objectBytes is the memory of a statement or a savepoint, without its texts and values.
 	objectBytes = 512
-	// valueBytes is an argument, a column, a cell or a setting without its text.
+	// valueBytes is the memory of an argument, a column, a cell or a setting, without its text.
 	valueBytes = 128
 	// uncountedBytes is how much a session keeps without reserving it, as a part of its connection.
 	// So the unnamed statement and portal of a payment are never refused.
@@ -40,8 +41,8 @@ type memory struct {
 	statements int // the estimate for the prepared statements
 }
 
-// InternalUseBudget makes the sessions take their memory from the budget of a book. It precedes
-// Serve, and is for Juno's own programs.
+// InternalUseBudget makes the sessions take their memory from the budget of a book. It must be
+// called before Serve, and is for Juno's own programs.
 func (s *Server) InternalUseBudget(_ inside.Key, b *budget.Book) { s.budget = b }
 
 // openMemory enters an authenticated session into the budget.
@@ -74,7 +75,7 @@ func (s *session) reserveKept(n int) error {
 	return s.memory.kept.Grow(s.life, s.keptMemory()+n)
 }
 
-// settleMemory makes the holdings follow the session after a message.
+// settleMemory adjusts the reservations to the memory that the session still uses after a message.
 func (s *session) settleMemory() {
 	s.in.release()
 	s.tx.SettleMemory()

@@ -10,10 +10,12 @@ import (
 	"juno/internal/sql/types"
 )
 
-// PostgreSQL keeps a number as digits of ten thousand: how many there are, the power of ten
-// thousand of the first one, the sign, and how many decimal places are shown.
+// PostgreSQL's binary numeric has digits in base 10,000. They follow a header of four words: the
+// number of digits, the power of 10,000 of the first digit, the sign, and the number of decimal
+// places to show.
 const (
-	digitPlaces     = 4 // decimal ones in a digit
+	// digitPlaces is the number of decimal digits in one such digit.
+	digitPlaces     = 4
 	numericNegative = 0x4000
 )
 

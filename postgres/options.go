@@ -6,31 +6,33 @@ import (
 	"time"
 )
 
-// Options are how a server serves. The zero value serves programs on this machine: whoever connects
-// may read.
+// Options configure a server. The zero value lets whoever connects read, so it suits only programs
+// on this machine.
 type Options struct {
-	// Version is that of the program.
+	// Version is the program's version.
 	Version string
-	// Logins are those who may connect, by the names of their users; nil: everybody may read.
+	// Logins maps the name of each user who may connect to its login. If it is nil, no password is
+	// required.
 	Logins map[string]Login
-	// Sign, if not nil, signs what those write who may: they all speak for this client.
+	// Sign, if not nil, signs the writes of all users who may write. They all act as this client.
 	Sign Signer
 	// Transactions is the setting juno.transactions that sessions begin with: "atomic" (default),
 	// "strict" or "immediate". With any other value every connection is refused.
 	Transactions string
-	// TLS, if not nil, encrypts the connections of those who ask for it.
+	// TLS, if not nil, encrypts the connections of clients that request encryption.
 	TLS *tls.Config
 	// RequireTLS refuses clients that do not encrypt their connection.
 	RequireTLS bool
-	// Idle, if not nil, is told when a connection waits for its client, and when it no longer does.
+	// Idle, if not nil, is called when a connection begins and stops waiting for its client.
 	Idle func(conn net.Conn, idle bool)
 	// Traffic, if not nil, counts what clients do.
 	Traffic *Traffic
-	// Warn is told what the operator should know. Default: nobody is.
+	// Warn, if not nil, receives warnings for the operator.
 	Warn func(text string)
-	// StartWithin is how long a client may take to say who it is. Default: 10 seconds.
+	// StartWithin is how long a client may take to log in. Default: 10 seconds.
 	StartWithin time.Duration
-	// StuckAfter is how long a client may take nothing of an answer. Default: 30 seconds.
+	// StuckAfter is how long a client may stall in the middle of a message, or without reading a
+	// response. Default: 30 seconds.
 	StuckAfter time.Duration
 
 	pause time.Duration // see answer.pause; tests have shorter ones

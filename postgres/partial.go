@@ -31,7 +31,7 @@ func (r warnedRows) Next() ([]juno.Value, bool) {
 	return row, ok
 }
 
-// tell sends each note as a warning.
+// sendNotes sends each note as a warning.
 func (s *session) sendNotes(notes []query.Note) {
 	for _, note := range notes {
 		s.notice("WARNING", "01000", note.Text, "")

@@ -12,8 +12,8 @@ import (
 // A user has two passwords while its token is rotated. SCRAM announces one salt before the client
 // proves anything, so their verifiers must share it.
 
-// InternalVerifierBeside is Verifier for a further password of the user that has another verifier.
-// It is for Juno's own programs.
+// InternalVerifierBeside is Verifier for a user's second password. It reuses the salt and the
+// iterations of the verifier other. It is for Juno's own programs.
 func InternalVerifierBeside(_ inside.Key, other, password string) (string, error) {
 	c, err := readVerifier(other)
 	if err != nil {
@@ -22,8 +22,8 @@ func InternalVerifierBeside(_ inside.Key, other, password string) (string, error
 	return verifierWith(password, c.KeyFactors)
 }
 
-// InternalUsable returns those logins of one user that can be told apart in one exchange: all but
-// the ones whose salt differs from the first. It is for Juno's own programs.
+// InternalUsable returns the logins of one user that a single SCRAM exchange can check. It drops
+// those whose salt or iterations differ from the first verifier's. It is for Juno's own programs.
 func InternalUsable(_ inside.Key, logins []Login) (usable []Login, _ error) {
 	var first scram.KeyFactors
 	for _, l := range logins {

@@ -7,18 +7,20 @@ import (
 	"juno/internal/command/transaction"
 )
 
-// A driver's batch is many INSERTs before one Sync. The client reads no answer before then, so they
-// are tried together, or at once committed. Their answers wait in the output meanwhile. If one is
-// refused, its answer and all later ones are taken back, so that the client sees the error where
-// PostgreSQL would have sent it.
+// A driver sends a batch as many INSERTs before one Sync, and reads no response until then. So the
+// INSERTs are deferred: they are validated together later, or committed at once. Their success
+// responses wait in the output buffer meanwhile. If one INSERT is refused, its response and all
+// later ones are removed, so that the client sees the error where PostgreSQL would have sent it.
 
-// deferredWrite is an INSERT that is answered and not tried yet.
+// deferredWrite is an INSERT whose response is buffered, but which has not been validated yet.
 type deferredWrite struct {
-	number int // among the writes of the transaction
-	offset int // of its answer in the output
+	// number is its number among the writes of the transaction.
+	number int
+	// offset is where its response begins in the output buffer.
+	offset int
 }
 
-// settle tries the deferred writes.
+// settle validates the deferred writes.
 func (s *session) settle() error {
 	if len(s.deferred) == 0 {
 		return nil
@@ -30,13 +32,14 @@ func (s *session) settle() error {
 	return err
 }
 
-// settleBefore settles before a message whose effects could not be taken back. Execute does that
-// for what is no INSERT.
+// settleBefore validates the deferred writes before a message whose effects could not be undone.
+// For Execute, session.run does so unless the statement is an INSERT.
 func (s *session) settleBefore(kind byte, body []byte) {
 	unnamed := len(body) > 0 && body[0] == 0
 	switch {
 	case kind == 'B', kind == 'D', kind == 'E', kind == 'P' && unnamed, kind == 'X':
-	case kind == 'S' && s.implicit.open: // its commit judges them
+	// The commit at this Sync validates them.
+	case kind == 'S' && s.implicit.open:
 	default:
 		s.skipAfter(s.settle())
 	}
@@ -50,7 +53,8 @@ func (s *session) skipAfter(err error) {
 	}
 }
 
-// spill sends the output if that is much.
+// spill sends the output once it reaches flushBytes, or heldBytesMax while rows of RETURNING wait
+// for a commit.
 func (s *session) spill() error {
 	if n := len(s.out.out); n < flushBytes || len(s.held) > 0 && n < heldBytesMax {
 		return s.out.err
@@ -60,8 +64,9 @@ func (s *session) spill() error {
 	return s.out.spill()
 }
 
-// takeBack removes the answers that an error replaces: from the deferred write that it names, or
-// all of them if a commit has failed for another reason.
+// takeBack removes the buffered responses that an error replaces. It cuts the output at the
+// deferred write that the error names, or at the first one if a commit has failed for another
+// reason.
 func (s *session) takeBack(err error) {
 	i := -1
 	if e, ok := errors.AsType[*transaction.Error](err); ok {

@@ -6,9 +6,10 @@ import (
 	"juno"
 )
 
-// Ledger is what a server shows. Its methods may be called from many goroutines at once.
+// Ledger is the ledger that a server serves. Its methods may be called from many goroutines at
+// once.
 type Ledger interface {
-	// Genesis names the ledger. It never changes.
+	// Genesis returns the genesis, which identifies the ledger. It never changes.
 	Genesis() *juno.Genesis
 
 	// Head returns the newest entry that queries see.
@@ -17,9 +18,9 @@ type Ledger interface {
 	// Schema returns the tables and functions that statements can name, as they are now.
 	Schema(ctx context.Context) (juno.Schema, error)
 
-	// Describe returns what a statement takes and returns without running it: the kinds of its
-	// arguments by position, and its columns. Kinds that are known already are given, Null for
-	// those that are not.
+	// Describe returns the kinds of a statement's arguments, by position, and its result columns,
+	// without running it. The slice given has the kinds that are already known, and Null for the
+	// others.
 	Describe(ctx context.Context, text string, given []juno.ValueKind) (
 		args []juno.ValueKind, columns []juno.Column, err error)
 
@@ -29,42 +30,44 @@ type Ledger interface {
 	// ParseWrite reads an INSERT or a CALL, and executes nothing.
 	ParseWrite(text string, args []juno.Arg) (*juno.Write, error)
 
-	// DescribeWrite returns what is known of such a statement before its parameters have values.
+	// DescribeWrite is ParseWrite for a statement whose parameters have no values yet.
 	DescribeWrite(text string) (*juno.Write, error)
 }
 
 // Signer signs texts with the key of a client, and submits them.
 type Signer interface {
-	// Name returns the client.
+	// Name returns the client's name.
 	Name() string
-	// Submit waits for what became of the commands. An outcome that is juno.ErrUnknown has the
-	// number of its request, too.
+	// Submit signs and submits the commands, and waits for their outcomes. An outcome with the
+	// error juno.ErrUnknown still has its request number.
 	Submit(ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress) (
 		[]juno.Outcome, error)
-	// SubmitAt is Submit under numbers from first on. What the log holds under its number is not
-	// executed again; if that is another command, the error is juno.ErrReused.
+	// SubmitAt is Submit with consecutive request numbers that begin at first. A command that the
+	// log holds under its number is not executed again. If the log holds another command under that
+	// number, the error is juno.ErrReused.
 	SubmitAt(ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 		progress juno.Progress) ([]juno.Outcome, error)
 	// Reserve takes numbers for SubmitAt that nobody else gets, and returns the first.
 	Reserve(ctx context.Context, count int) (juno.RequestID, error)
 }
 
-// Reading says how much an answer is worth.
+// Reading is a level of read consistency.
 type Reading string
 
-// The readings, as SET juno.read names them.
+// The levels are spelled as in SET juno.read.
 const (
-	// ReadLocal is the word of one node.
+	// ReadLocal trusts the result of one node.
 	ReadLocal Reading = "local"
-	// ReadQuorum is what f+1 nodes have signed, at or after everything acknowledged before.
+	// ReadQuorum requires a result that f+1 nodes have signed, where f nodes may be faulty. The
+	// result includes every write that was acknowledged before.
 	ReadQuorum Reading = "quorum"
-	// ReadOrdered is that, and the log names the question.
+	// ReadOrdered is ReadQuorum, and also records the query in the log.
 	ReadOrdered Reading = "ordered"
 )
 
-// Cluster is a Ledger that can be read in several ways.
+// Cluster is a Ledger that offers several levels of read consistency.
 type Cluster interface {
 	Ledger
-	// Reading returns the ledger as it is read in one of them.
+	// Reading returns a view of the ledger whose queries use the given level.
 	Reading(how Reading) Ledger
 }

@@ -16,13 +16,13 @@ import (
 	"juno/postgres/dialect"
 )
 
-// portalsMax is how many portals a session has open, its cursors among them.
+// portalsMax limits the open portals of a session, including cursors.
 const portalsMax = 1000
 
 // portalBytesMax bounds their arguments together.
 const portalBytesMax = 2 * messageBytesMax
 
-// rows is an answer, of the ledger or of the catalog.
+// rows is a query result, from the ledger or from the catalog.
 type rows interface {
 	Next() ([]juno.Value, bool)
 	Err() error
@@ -44,10 +44,11 @@ type portal struct {
 	savepoints int // how many of the present savepoints are older than it
 }
 
-// close releases the answer.
+// close closes the portal's query.
 func (p *portal) close() { p.answer.close() }
 
-// closePortals closes what a transaction leaves open, or everything.
+// closePortals closes the portals that end with a transaction. With all, it also closes the cursors
+// WITH HOLD.
 func (s *session) closePortals(all bool) {
 	for name, p := range s.portals { // order: each by itself
 		if all || !p.hold {
@@ -57,7 +58,8 @@ func (s *session) closePortals(all bool) {
 	}
 }
 
-// closeDiscarded closes the portals that show more than so many writes of the transaction.
+// closeDiscarded closes the portals whose rows may show a write that is rolled back. The first kept
+// writes of the transaction remain.
 func (s *session) closeDiscarded(kept int) {
 	for name, p := range s.portals { // order: each by itself
 		if p.writes > kept {
@@ -127,11 +129,13 @@ func (s *session) bind(m *pgproto3.Bind) error {
 	return nil
 }
 
-// checkBytes refuses arguments where those of other portals take too much memory already.
+// checkBytes refuses a portal if its arguments, together with the arguments of the named portals,
+// exceed portalBytesMax.
 func (s *session) checkBytes(p *portal) error {
 	all := p.bytes
 	for name, other := range s.portals { // order: a sum
-		if name != "" { // which this one replaces, or stands beside for a moment
+		// The unnamed portal does not count, because the next unnamed Bind replaces it.
+		if name != "" {
 			all += other.bytes
 		}
 	}
@@ -169,7 +173,8 @@ func (s *session) readArgs(p *portal, m *pgproto3.Bind) error {
 	return nil
 }
 
-// formatAt returns the format of a value: each has its own, one is for all, none is text.
+// formatAt returns the format of value i. A message has one format code for each value, one for all
+// values, or none, which means text.
 func formatAt(formats []int16, i int) int16 {
 	switch len(formats) {
 	case 0:
@@ -180,7 +185,7 @@ func formatAt(formats []int16, i int) int16 {
 	return formats[i]
 }
 
-// run executes a portal and sends at most so many rows, 0: all.
+// run executes a portal. A SELECT sends at most rowsMax rows, or all if rowsMax is 0.
 func (s *session) run(p *portal, rowsMax uint32) error {
 	if err := s.allowed(p.of.statement); err != nil {
 		return err
@@ -218,7 +223,8 @@ func (s *session) open(p *portal) error {
 	return s.answering(p, func() error { return nil })
 }
 
-// answering calls f while the answer of a portal can be read, and canceled.
+// answering calls f with the portal's query open and positioned. Meanwhile a cancel request, a
+// timeout or a disconnect can end the query.
 func (s *session) answering(p *portal, f func() error) error {
 	s.tx.NoteQuery()
 	if p.answer.ask == nil {
@@ -240,7 +246,8 @@ func (s *session) answering(p *portal, f func() error) error {
 	return s.withCause(ctx, err)
 }
 
-// asking returns what asks the question of a portal, again and again the same one.
+// asking returns a function that runs a portal's query. Later calls repeat the query at the same
+// log entry and with the same clock.
 func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 	text, args := p.of.query, p.args
 	clock := query.ClockFrom(s.tx.Timed(s.context(),
@@ -261,7 +268,8 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 	ledger := s.ledger()
 	return func(ctx context.Context) (rows, error) {
 		ctx = query.WithClock(ctx, clock)
-		if q.At == 0 { // the first time, and not in the past
+		// This is the first run, and juno.as_of is not set.
+		if q.At == 0 {
 			if p.of.statement.Locking {
 				if err := s.openImplicit(ctx); err != nil {
 					return nil, err
@@ -363,7 +371,7 @@ func (s *session) setStyles(columns []column) {
 	}
 }
 
-// complete says that a statement is over.
+// complete sends CommandComplete, with the number of rows if the tag takes one.
 func (s *session) complete(tag string, count int64) {
 	switch tag {
 	case "SELECT", "FETCH", "MOVE", "COPY":

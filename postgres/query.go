@@ -13,7 +13,7 @@ import (
 	"juno/postgres/dialect"
 )
 
-// query executes the statements of a text, one after the other, until one goes wrong.
+// query handles a simple Query message. It executes the statements in order, until one fails.
 func (s *session) query(body []byte) {
 	if s.in.refusal != nil {
 		s.fail(s.in.refusal)
@@ -60,7 +60,8 @@ func (s *session) split(text string) ([]juno.Statement, error) {
 	return parse.Split(text, types.ProfileOf(s.settings.dialect)), nil
 }
 
-// within returns an error of a statement as one of the text that it stands in.
+// within converts the position in a statement's error to a position in the whole text, where the
+// statement begins at offset.
 func within(err error, text string, offset int) error {
 	if m, ok := err.(*misplaced); ok {
 		inner := m.offset
@@ -92,7 +93,9 @@ func (s *session) once(one juno.Statement) error {
 	switch statement.Verb {
 	case dialect.Select:
 		err = s.open(p)
-	case dialect.Insert, dialect.Call: // write finds out, and reads a long text once
+	// These are not described here: write finds their columns, so that a long text is parsed once
+	// less.
+	case dialect.Insert, dialect.Call:
 	default:
 		err = s.describe(p.of)
 		p.columns = p.of.columns

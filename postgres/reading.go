@@ -40,7 +40,7 @@ func (s *session) checkReading(how Reading) error {
 	return rows.Err()
 }
 
-// confirmed is one node that is read by quorum.
+// confirmed is a single node that confirms with a quorum that it is up to date before it reads.
 type confirmed struct {
 	Ledger
 	replica optional.Replica

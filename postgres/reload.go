@@ -30,8 +30,8 @@ func (s *Server) SetLogins(logins map[string]Login) {
 	s.InternalSetLogins(inside.Key{}, all)
 }
 
-// InternalSetLogins is SetLogins for users that may have several passwords. Their logins are those
-// of InternalUsable. It is for Juno's own programs.
+// InternalSetLogins is SetLogins for users that may have several passwords. Each user's logins must
+// have passed through InternalUsable. It is for Juno's own programs.
 func (s *Server) InternalSetLogins(_ inside.Key, logins map[string][]Login) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

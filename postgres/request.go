@@ -8,14 +8,16 @@ import (
 	"juno/postgres/dialect"
 )
 
-// juno.request is for one write. If it outlasted a write that sent nothing under it, a later equal
-// payment and that write would be taken for one.
+// The setting juno.request applies to one write. If it outlasted a write that submitted nothing, a
+// later equal payment would get the number, and a retry of the first write would be mistaken for
+// that payment.
 
 // numbering is what the session knows of juno.request besides its value.
 type numbering struct {
 	// writing says that the client's message is about a write, or about a text that may be one.
 	writing bool
-	// tried is the number that a write of this transaction has had, and failed that it has failed.
+	// tried is the number that a write of this transaction was to use. failed is true if that write
+	// has failed.
 	tried  juno.RequestID
 	failed bool
 	// lost is the number that has ended with a failed write, until the next write or SET.
@@ -46,8 +48,8 @@ func (s *session) endNumber() {
 	n.tried = 0
 }
 
-// checkLost refuses the write after a retry that has failed. Without the number, it would pay
-// again if it is that retry, corrected.
+// checkLost refuses the next write after a numbered write has failed, if that number is already in
+// the log. The next write may be the corrected retry, and would pay again without its number.
 func (s *session) checkLost(ctx context.Context) error {
 	lost := s.numbering.lost
 	if lost == 0 {

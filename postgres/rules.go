@@ -5,8 +5,8 @@ import (
 	"juno/db/sql"
 )
 
-// rules returns the rules version at the entry that the session reads. A ledger that cannot say it
-// says why when it is queried.
+// rules returns the rules version at the entry that the session reads. If the ledger cannot be
+// read, it returns the newest version; the query itself then reports the error.
 func (s *session) rules() uint8 {
 	version, err := s.server.rules.At(s.context(), s.ledger().Query, s.settings.asOf)
 	if err != nil {
@@ -15,8 +15,8 @@ func (s *session) rules() uint8 {
 	return version
 }
 
-// describeByRules is Ledger.Describe, which knows no index, under the rules version that a query
-// was read for.
+// describeByRules is Ledger.Describe under the rules version that the query was parsed for.
+// Ledger.Describe itself cannot be given a log index.
 func (s *session) describeByRules(
 	p *prepared, given []juno.ValueKind,
 ) ([]juno.ValueKind, []juno.Column, error) {

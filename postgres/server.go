@@ -31,13 +31,15 @@ type Server struct {
 	budget         *budget.Book // nil: no limits
 	coordinator    *transaction.Coordinator
 	catalogs       catalogs
-	publicCatalogs catalogs                           // without the tables of contracts
-	logins         atomic.Pointer[map[string][]Login] // a name has one for each of its secrets
-	identity       atomic.Pointer[identity]
-	decoy          [sha256.Size]byte // makes salts for users that there are none of
-	rules          typed.Rules
-	draining       atomic.Bool
-	databases      iter.Seq2[string, *Server] // nil: every name stands for the ledger
+	publicCatalogs catalogs // without the tables of contracts
+	// logins has, for each user name, one login for each of its passwords.
+	logins   atomic.Pointer[map[string][]Login]
+	identity atomic.Pointer[identity]
+	// decoy is the secret from which the salts of unknown users are derived.
+	decoy     [sha256.Size]byte
+	rules     typed.Rules
+	draining  atomic.Bool
+	databases iter.Seq2[string, *Server] // nil: every name stands for the ledger
 
 	life context.Context // of all sessions, also during their login
 	stop context.CancelCauseFunc
@@ -105,8 +107,8 @@ func (s *Server) run(conn net.Conn, serve func()) {
 	serve()
 }
 
-// survive ends one connection, and not the process, if its answer panics: nothing that somebody
-// sends may stop a ledger.
+// survive recovers from a panic, so that it ends one connection and not the process. No input from
+// a client may stop a ledger.
 func (s *Server) survive(conn net.Conn) {
 	if p := recover(); p != nil {
 		s.options.Warn(fmt.Sprintf("the connection of %s ended with a bug, please report it: "+
@@ -114,7 +116,7 @@ func (s *Server) survive(conn net.Conn) {
 	}
 }
 
-// acceptPause is how long a server waits that cannot accept a connection at the moment.
+// acceptPause is the wait after a temporary error of Accept.
 const acceptPause = 50 * time.Millisecond
 
 func (s *Server) track(conn net.Conn) bool {
@@ -167,10 +169,11 @@ func (s *Server) Close() error {
 	return err
 }
 
-// closesWithin is how long a client may take to hear the end of what it is told.
+// closesWithin is how long a client whose connection is being ended may take to read the remaining
+// output.
 const closesWithin = time.Second
 
-// enter gives a session the number and the secret that its client cancels statements with.
+// enter registers a session, and gives it the process id and the secret for cancel requests.
 func (s *Server) enter(of *session) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -199,10 +202,11 @@ func (s *Server) leave(of *session) {
 	of.activity.Close()
 }
 
-// cancelRequestBytes is how long a request to cancel is: a process and its secret.
+// cancelRequestBytes is the length of a cancel request's body: a process id and its secret.
 const cancelRequestBytes = 4 + secretBytes
 
-// cancel ends the statement that a session executes. Nobody is told whether there was one.
+// cancel ends the running statement of the session that a cancel request names. As in PostgreSQL,
+// the sender gets no response.
 func (s *Server) cancel(request []byte) {
 	if len(request) != cancelRequestBytes {
 		return

@@ -18,11 +18,11 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// secretBytes is how long the secret is that a client cancels its statements with.
+// secretBytes is the length of the secret in a cancel request.
 const secretBytes = 4
 
-// session is a connection whose client has said who it is. One goroutine reads its messages and
-// answers them in their order; only cancel is called by others.
+// session is one connection after its startup message. One goroutine reads its messages and
+// responds in their order. Other goroutines can cancel its statement or terminate it.
 type session struct {
 	server  *Server
 	raw     net.Conn // as the listener returned it
@@ -32,7 +32,8 @@ type session struct {
 	process uint32
 	secret  [secretBytes]byte
 
-	parameters map[string]string // that the client began with
+	// parameters come from the startup message.
+	parameters map[string]string
 	settings   settings
 	initial    settings    // as the client began, for RESET
 	login      Login       // as it was at authentication
@@ -41,8 +42,10 @@ type session struct {
 	catalogs   *catalogs
 	caller     *caller.Caller
 	activity   *activity.Session
-	submits    bool // the client may add entries to the log
-	writes     bool // and somebody signs them
+	// submits is true if the login may add entries to the log.
+	submits bool
+	// writes is true if submits is, and the server has a signer.
+	writes     bool
 	tx         *transaction.Session
 	block      block
 	implicit   implicit
@@ -51,11 +54,14 @@ type session struct {
 	held       []heldRows
 	statements map[string]*prepared // by their names; "" is the one without
 	portals    map[string]*portal
-	bytes      int // of the texts in statements
-	memory     memory
-	skip       bool // what comes before the next Sync: something before it went wrong
+	// bytes is the total size of the prepared statements.
+	bytes  int
+	memory memory
+	// skip is true after an error in the extended protocol: messages are discarded until Sync.
+	skip bool
 
-	life context.Context // of every call to the ledger, also outside a statement
+	// life is the parent context of the calls to the ledger, also outside a statement.
+	life context.Context
 	stop context.CancelCauseFunc
 
 	hangup   hangupWatch
@@ -66,8 +72,9 @@ type session struct {
 
 	busy atomic.Bool // a message has come since the last ReadyForQuery
 
-	mu      sync.Mutex
-	running context.CancelCauseFunc // of the statement that is executed; nil: none
+	mu sync.Mutex
+	// running cancels the statement that is being executed. It is nil between statements.
+	running context.CancelCauseFunc
 }
 
 func newSession(
@@ -90,7 +97,8 @@ func newSession(
 	return made
 }
 
-// begin tells the client who serves it, and reports whether it may stay.
+// begin authenticates the client and sends the messages up to the first ReadyForQuery. It reports
+// whether the session may go on.
 func (s *session) begin() bool {
 	s.in.strict = true
 	err := s.authenticate()
@@ -110,7 +118,8 @@ func (s *session) begin() bool {
 		err = s.slot.Claim(s.server.budget, s.caller.Token, s.evict)
 	}
 	if err == nil {
-		s.out.send(&pgproto3.AuthenticationOk{}) // before any notice, which drivers expect nowhere
+		// This comes first, because drivers accept no notice during authentication.
+		s.out.send(&pgproto3.AuthenticationOk{})
 		err = s.start()
 	}
 	if err == nil {
@@ -153,7 +162,7 @@ func (s *session) end() {
 	}
 }
 
-// ready says that the next statement can come.
+// ready ends an implicit transaction, and sends ReadyForQuery.
 func (s *session) ready() {
 	s.endImplicit()
 	s.endNumber()
@@ -203,7 +212,8 @@ func (s *session) protect() { s.slot.Protect(s.tx.State() == transaction.Open) }
 // errTerminate is how a client ends a connection.
 var errTerminate = errors.New("the client ends the connection")
 
-// leave tells a client why its connection ends, if it can still be told.
+// leave sends the reason why the connection ends, if the error is a failure or the server is
+// closing.
 func (s *session) leave(err error) {
 	var f *failure
 	switch {
@@ -214,8 +224,8 @@ func (s *session) leave(err error) {
 	}
 }
 
-// answer answers one message. An error ends the connection; what is wrong with a statement is told
-// the client.
+// answer handles one message. A returned error ends the connection. The error of a statement is
+// sent to the client instead.
 func (s *session) answer(kind byte, body []byte) error {
 	s.numbering.writing = false
 	s.settleBefore(kind, body)
@@ -265,7 +275,7 @@ func (s *session) flush() error {
 	return err
 }
 
-// fail tells the client what went wrong, which ends its transaction.
+// fail sends an error to the client, and aborts the current transaction.
 func (s *session) fail(err error) {
 	err = s.withCause(s.life, err)
 	s.server.options.Traffic.errors.Add(1)
@@ -276,7 +286,7 @@ func (s *session) fail(err error) {
 	s.out.send(responseTo(s.abort(err)))
 }
 
-// notice tells the client something beside the answer.
+// notice sends a NoticeResponse, unless client_min_messages suppresses it.
 func (s *session) notice(severity, state, message, hint string) {
 	if s.settings.quiet(severity) {
 		return
@@ -333,7 +343,7 @@ func (s *session) ledger() Ledger {
 	return s.server.ledger
 }
 
-// at returns the entry that statements take for the newest; 0: it is the newest.
+// at returns the log index at which statements read, or 0 for the newest entry.
 func (s *session) at() juno.Index {
 	if s.settings.asOf != 0 {
 		return s.settings.asOf

@@ -15,10 +15,12 @@ import (
 	"juno/internal/sql/types"
 )
 
-// setting is one that clients can see, and perhaps change.
+// setting describes a run-time parameter: its default value, and in read the function that
+// validates and normalizes a new value.
 type setting struct {
 	value string
-	fixed bool // it is as it is: a client that sets it is told
+	// fixed means that SET has no effect. A client that asks for another value gets a notice.
+	fixed bool
 	read  func(string) (string, error)
 }
 
@@ -82,10 +84,10 @@ const (
 	settingIdleSession       = "idle_session_timeout"
 )
 
-// readOnly reports whether a transaction that says nothing of itself only reads.
+// readOnly reports whether transactions are read-only by default.
 func (s settings) readOnly() bool { return s.get(settingReadOnly) == "on" }
 
-// reported are the settings that a client is told of when it connects, and whenever they change.
+// reported lists the settings that are sent to a client when it connects, and whenever they change.
 var reported = []string{
 	"application_name", "client_encoding", "DateStyle", "default_transaction_read_only",
 	"in_hot_standby", "integer_datetimes", "IntervalStyle", "is_superuser", "server_encoding",
@@ -98,7 +100,7 @@ const (
 	exactText    = "text"    // as texts; quotients are exact, such as 1%3
 )
 
-// settings are those of one session.
+// settings holds the settings of one session. It is copied to save them for a rollback.
 type settings struct {
 	changed     map[string]string // never written to: a transaction may keep the old one
 	asOf        juno.Index        // juno.as_of; 0: the newest
@@ -109,9 +111,12 @@ type settings struct {
 	exact       string            // juno.exact
 	dialect     string            // juno.dialect
 	zone        *types.Env        // timezone; nil: UTC
-	loud        int               // client_min_messages, a place in severities
-	hidden      map[string]hidden // by SET LOCAL; never written to
-	memory      int               // an estimate for changed
+	// loud is client_min_messages, as an index into severities.
+	loud int
+	// hidden has the values that SET LOCAL has overridden. The map is never modified.
+	hidden map[string]hidden
+	// memory is an estimate of the bytes in changed.
+	memory int
 
 	idleInTransaction, idleSession time.Duration // 0: no limit
 }
@@ -130,7 +135,7 @@ func newSettings(version string) settings {
 	return s.with("server_version", serverVersion+" (Juno "+version+")")
 }
 
-// serverVersion is whose behaviour clients may expect.
+// serverVersion is the PostgreSQL version whose behaviour clients may expect.
 const serverVersion = "15.0"
 
 func (s settings) get(name string) string {
@@ -185,8 +190,8 @@ func (s settings) with(name, value string) settings {
 	return s
 }
 
-// scoped returns the settings with a note of how long the new value of one lasts: for the
-// transaction if local is set, or else for the session. before has its previous value.
+// scoped records how long the new value of a setting lasts: for the transaction if local is set, or
+// else for the session. The settings before have its previous value.
 func (s settings) scoped(name string, local bool, before settings) settings {
 	if _, isLocal := s.hidden[name]; isLocal == local {
 		return s
@@ -278,7 +283,7 @@ func readIsolation(value string) (string, error) {
 	return string(level), err
 }
 
-// errReadOnly answers whoever asks to write.
+// errReadOnly refuses a request for write access on a connection that cannot write.
 var errReadOnly = fail("25006", "the ledger can only be read on this connection")
 
 func readSwitch(value string) (string, error) {
@@ -314,7 +319,7 @@ func readBoolean(value string) (bool, error) {
 	return false, fail("22023", "%.40q: want on or off", value)
 }
 
-// units are those of times in settings, in milliseconds.
+// units are the units of time in settings, with their lengths in milliseconds.
 var units = []struct {
 	name   string
 	millis float64

@@ -14,7 +14,7 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 )
 
-// What a client can begin with instead of a version.
+// These codes replace the protocol version in a packet that is not a startup message.
 const (
 	codeCancel = 80877102
 	codeTLS    = 80877103
@@ -26,10 +26,10 @@ const (
 	startupBytesMax = 10_000
 	// versionMajor is the protocol's, in the upper half of its number.
 	versionMajor = 3
-	// packetsMax is how many messages come before the client says who it is: one asks for TLS, one
-	// for GSSAPI.
+	// packetsMax limits the packets before authentication: a request for GSSAPI, one for TLS, and
+	// the startup message.
 	packetsMax = 3
-	// protocolALPN is what clients call the protocol that begin with TLS.
+	// protocolALPN is the protocol name that a client must offer if it begins directly with TLS.
 	protocolALPN = "postgresql"
 	// recordHandshake is the first byte of TLS. No length of a packet begins with it.
 	recordHandshake = 0x16
@@ -64,7 +64,7 @@ func (s *Server) serve(conn net.Conn) {
 	}
 }
 
-// converse serves a client that has said who it is.
+// converse runs the session of a client that has sent its startup message.
 func (s *Server) converse(conn, secure net.Conn, parameters map[string]string) {
 	session := newSession(s, conn, secure, parameters)
 	defer session.end()
@@ -75,9 +75,10 @@ func (s *Server) converse(conn, secure net.Conn, parameters map[string]string) {
 	}
 }
 
-// start reads who a client is, and encrypts the connection if it asks for that. Nothing is read
-// beyond a request to encrypt: what follows it in the clear is no part of the connection.
-// Without parameters there is nobody to speak to.
+// start reads the startup message, and first encrypts the connection if the client requests that.
+// It reads unbuffered, so that cleartext bytes which follow the request cannot be taken for
+// encrypted ones. Nil parameters without an error mean that there is no session to begin, as after
+// a cancel request.
 func (s *Server) start(raw net.Conn) (conn net.Conn, parameters map[string]string, err error) {
 	conn = raw
 	for range packetsMax {
@@ -133,8 +134,8 @@ func (s *Server) start(raw net.Conn) (conn net.Conn, parameters map[string]strin
 	return conn, nil, fail("08P01", "the client asks for encryption again and again")
 }
 
-// encrypt begins TLS. A client that does so without asking names the protocol, so that no
-// server of another one can be made to answer.
+// encrypt performs the TLS handshake. With direct, the client has begun TLS without a request, and
+// must name the protocol by ALPN, which prevents confusion with other protocols.
 func (s *Server) encrypt(raw net.Conn, direct bool) (net.Conn, error) {
 	id := s.identity.Load()
 	config := id.config.Clone()
@@ -167,10 +168,11 @@ func (b *begun) Read(p []byte) (int, error) {
 	return n, nil
 }
 
-// methods are how requests of HTTP begin.
+// methods are the first four bytes of HTTP requests.
 var methods = []string{"GET ", "POST", "HEAD", "PUT ", "OPTI", "DELE", "PATC", "CONN"}
 
-// refuseOtherProtocol answers what does not speak the protocol.
+// refuseOtherProtocol refuses a client that does not speak PostgreSQL's protocol. An HTTP client
+// gets an explanation in HTTP.
 func refuseOtherProtocol(conn net.Conn, first []byte) error {
 	if !slices.Contains(methods, string(first[:4])) {
 		return fail("08P01", "invalid length of startup packet")

@@ -36,7 +36,8 @@ type prepared struct {
 // size returns how many bytes a statement takes.
 func (p *prepared) size() int { return len(p.text) + p.statement.Size() }
 
-// place adds to an error of a statement where it is in what the client wrote.
+// place wraps an error of the statement, so that its position refers to the text that the client
+// sent.
 func (p *prepared) place(err error) error {
 	if _, placed := err.(*misplaced); err == nil || placed {
 		return err
@@ -46,7 +47,7 @@ func (p *prepared) place(err error) error {
 	}}
 }
 
-// statementSettings returns what the meaning of a statement depends on in the session.
+// statementSettings returns the session's settings on which the meaning of a statement depends.
 func (s *session) statementSettings() query.Settings {
 	with := query.Settings{
 		User:     strings.ToValidUTF8(s.parameters["user"], "?"),
@@ -108,7 +109,8 @@ func mayBeStale(c *dialect.Statement, err error) bool {
 		c.Verb == dialect.Copy && !c.Copy.From)
 }
 
-// learnSchema asks what tables there are. A ledger that cannot say so says why when it is queried.
+// learnSchema fetches the ledger's current tables, and reports whether that succeeded. It drops the
+// error, because a query of the ledger will report it.
 func (s *session) learnSchema(ctx context.Context) bool {
 	schema, err := s.ledger().Schema(ctx)
 	if err == nil {
@@ -203,7 +205,8 @@ func (s *session) current(name string) (*prepared, error) {
 	return p, nil
 }
 
-// allowed puts a statement into a transaction, and refuses what a failed one no longer executes.
+// allowed starts an implicit transaction for a statement if necessary. In a failed transaction it
+// refuses everything but COMMIT, ROLLBACK and empty statements.
 func (s *session) allowed(statement *dialect.Statement) error {
 	s.startImplicit()
 	s.numbering.writing = s.isWrite(statement)

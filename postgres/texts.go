@@ -11,7 +11,8 @@ import (
 	"juno/postgres/dialect"
 )
 
-// texts keeps statements as they were read, for all sessions: programs send the same ones again.
+// texts caches parsed statements for the sessions, because programs repeat their statements. When
+// the map newer is full it replaces older, so that unused statements are dropped.
 type texts struct {
 	mu sync.Mutex
 	// dialect knows the tables of schema, so that types and orders are PostgreSQL's.
@@ -30,8 +31,9 @@ type textKey struct {
 	text string
 }
 
-// read reads the text. The session's dialect is that of queries and writes of the ledger. The
-// statements about the session and the queries of the catalog, which tools send, are PostgreSQL's.
+// read parses the text. The session's dialect applies to queries and writes of the ledger.
+// Statements about the session and queries of the catalog, which tools send, are parsed in
+// PostgreSQL's dialect.
 func (k textKey) read(
 	reader *dialect.Dialect, rules func() uint8, meter resolve.Meter,
 ) (p parsed, err error) {
@@ -79,18 +81,18 @@ type parsed struct {
 }
 
 const (
-	// keptBytesMax is how large a statement may be that is kept.
+	// keptBytesMax is the size of the largest statement that is cached.
 	keptBytesMax = 32 << 10
-	// textsBytesMax bounds half of them together.
+	// textsBytesMax limits the bytes in each of the cache's two maps.
 	textsBytesMax = 4 << 20
-	// longBytes is how long a text is that takes much memory while it is read: some hundred times
-	// its length. Such texts are read one after the other.
+	// longBytes is the length above which texts are parsed one at a time, because parsing takes
+	// some hundred times a text's length in memory.
 	longBytes = 16 << 10
 	// longMemory is how much memory a shorter text may take before it waits like a long one.
 	longMemory = 4 << 20
 )
 
-// know takes the tables that there are now. Where they have changed, texts are read again.
+// know records the ledger's current schema. If it has changed, the cache is emptied.
 func (t *texts) know(schema juno.Schema) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -42,7 +42,7 @@ func (s *session) inBlock() bool { return s.tx.State() != transaction.Idle && !s
 // status returns the state as ReadyForQuery has it.
 func (s *session) status() byte { return "ITE"[s.tx.State()] }
 
-// isolation returns the level of the block, or that of the next one.
+// isolation returns the isolation level of the open transaction, or else the default for the next.
 func (s *session) isolation() transaction.Isolation {
 	if s.tx.State() != transaction.Idle {
 		return s.tx.Isolation()
@@ -160,7 +160,8 @@ func (s *session) commit() error {
 func (s *session) abort(err error) error {
 	if s.tx.Fail(); s.implicit.open {
 		s.closeDiscarded(0)
-		_ = s.tx.Rollback() // committed has what it cannot undo
+		// The field implicit.committed lists the writes that the rollback cannot undo.
+		_ = s.tx.Rollback()
 		s.implicit.open = false
 	}
 	if s.implicit.started && !s.inBlock() {

@@ -19,21 +19,23 @@ const (
 	messageBytesMax = 4 << 20
 	// keptBytes is how much memory a connection keeps between messages, in each direction.
 	keptBytes = 4 << 10
-	// flushBytes is when rows are sent though nobody has asked yet.
+	// flushBytes is the size at which output is sent without waiting for Sync or Flush.
 	flushBytes = 64 << 10
 )
 
-// reader reads the messages of a client. A client may take its time before a message, and not
-// within one.
+// reader reads the messages of a client. A client may be idle between messages, but must complete a
+// message within stuckAfter once it has begun.
 type reader struct {
 	conn       net.Conn
 	in         *bufio.Reader
 	body       []byte
 	stuckAfter time.Duration
 	traffic    *Traffic
-	hurried    bool      // there is a time by which bytes have to come
-	strict     bool      // nobody knows who the client is: it has one time for all, and says little
-	idle       idleLimit // for the next message
+	// hurried is true while a read deadline is set.
+	hurried bool
+	// strict is true during authentication, which has one overall deadline and only short messages.
+	strict bool
+	idle   idleLimit // for the next message
 
 	// reserve, if it is set, is called before a long message is read. If it fails, the message is
 	// skipped, and refusal has the error until the next message.
@@ -146,7 +148,7 @@ func (r *reader) await() error {
 	return err
 }
 
-// peek returns the next bytes, which have to come soon.
+// peek returns the next n bytes, and waits at most stuckAfter for them.
 func (r *reader) peek(n int) ([]byte, error) {
 	if r.in.Buffered() < n {
 		if err := r.hurry(true); err != nil {
@@ -179,7 +181,8 @@ func (r *reader) read(n int) error {
 	return nil
 }
 
-// hurry sets or lifts the time by which bytes have to come.
+// hurry sets the read deadline to stuckAfter from now, or clears it. During authentication it does
+// nothing.
 func (r *reader) hurry(on bool) error {
 	if r.strict || !on && !r.hurried {
 		return nil
@@ -199,7 +202,7 @@ func cutOff(err error) error {
 	return err
 }
 
-// writer collects what a client is sent. The first error stays, and ends the connection.
+// writer buffers the messages to a client. Its first error is kept, and ends the connection.
 type writer struct {
 	conn       net.Conn
 	out        []byte
@@ -253,7 +256,7 @@ func (w *writer) send(m pgproto3.BackendMessage) {
 	w.out = out
 }
 
-// flush sends what has been collected. A client that takes nothing for too long is cut off.
+// flush sends the buffered messages. It fails if the client does not read them in time.
 func (w *writer) flush() error {
 	if w.err != nil || len(w.out) == 0 {
 		return w.err
@@ -272,7 +275,7 @@ func (w *writer) rest() {
 	}
 }
 
-// spill sends what has been collected if that is much.
+// spill sends the buffered messages if they have reached flushBytes.
 func (w *writer) spill() error {
 	if len(w.out) < flushBytes {
 		return w.err

@@ -13,7 +13,7 @@ import (
 	"juno/postgres/dialect"
 )
 
-// mayWrite refuses to write for who only reads.
+// mayWrite returns an error unless the session may execute a write now.
 func (s *session) mayWrite(c *dialect.Statement) error {
 	switch {
 	case !s.submits:
@@ -189,7 +189,7 @@ func (s *session) submit(
 	return r, nil
 }
 
-// sendCallNotices sends the notices of a CALL, which returns no row with its value.
+// sendCallNotices sends the notices of a CALL, and says if its result is a replay.
 func (s *session) sendCallNotices(r *transaction.Result) {
 	if len(r.Rows) == 1 && r.Rows[0].Replayed {
 		first := "an earlier statement"
@@ -205,7 +205,8 @@ func (s *session) sendCallNotices(r *transaction.Result) {
 	}
 }
 
-// unknownOutcome tells the client how it sends again what may be in the log.
+// unknownOutcome turns the error for a write with an unknown outcome into advice on how to retry it
+// safely. It returns other errors unchanged.
 func unknownOutcome(err error, what string) error {
 	u, unknown := errors.AsType[*transaction.UnknownError](err)
 	if !unknown || u.First == 0 {
@@ -251,12 +252,13 @@ func (s *session) warnOfRefused(r *transaction.Result) {
 	}
 }
 
-// reservedMax is how many numbers a client reserves at once: so many that others can go on for a
-// while before these are too old to be used.
+// reservedMax limits the request numbers that a client reserves at once. Other sessions must be
+// able to write for a while before the reserved numbers are too old to be used.
 const reservedMax = 1000
 
-// reserve returns a number that no other session gets, nor the ones after it for further rows. If
-// two had the same one, of two equal payments the second would be taken for the first, sent again.
+// reserve reserves consecutive request numbers, as many as juno.rows says, and returns the first.
+// If two sessions used the same number for equal payments, the second payment would be mistaken for
+// a retry of the first.
 func (s *session) reserve() (string, error) {
 	count := s.settings.rows
 	if count > reservedMax {

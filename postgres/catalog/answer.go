@@ -10,7 +10,7 @@ import (
 	"juno/internal/sql/types"
 )
 
-// answer is a whole answer. It implements Rows.
+// answer is a complete query result in memory. It implements Rows.
 type answer struct {
 	columns []Column
 	rows    [][]juno.Value

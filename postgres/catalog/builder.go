@@ -18,7 +18,7 @@ import (
 // that is missing has the zero value of its type if it cannot be NULL.
 type row map[string]any
 
-// builder fills the relations. The first error stays, and ends everything after it.
+// builder fills the relations. After its first error, which it keeps, it adds no more rows.
 type builder struct {
 	relations *pgcatalog.Relations
 	bytesMax  int
@@ -124,7 +124,7 @@ func (b *builder) insert(name string, values row) {
 	}
 }
 
-// define notes what a function such as pg_get_indexdef says of an object.
+// define stores the text that a function such as pg_get_indexdef returns for an object.
 func (b *builder) define(kind string, oid uint32, place int, definition string) {
 	if b.err == nil {
 		b.relations.Table(pgcatalog.Definitions, pgcatalog.DefinitionColumns).Append(
@@ -135,7 +135,7 @@ func (b *builder) define(kind string, oid uint32, place int, definition string) 
 // typeName returns the SQL name of one of PostgreSQL's types.
 func typeName(oid uint32) string { return pgcatalog.FormatType(int64(oid), types.Value{}) }
 
-// firstOID is the first oid that PostgreSQL gives to what users make.
+// firstOID is the first oid that PostgreSQL gives to objects that users create.
 const firstOID = 16384
 
 // oid returns a number for an object of the ledger. It depends on the name, and so stays the same

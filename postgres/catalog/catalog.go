@@ -19,8 +19,8 @@ import (
 // The limits of a catalog and of a query.
 const (
 	buildBytesMax = 96 << 20 // of the relations
-	// runningMax is how many slow queries run at once. The engine has room for quick ones beside
-	// them, since every driver asks the catalog when it connects.
+	// runningMax is how many slow queries run at once. The engine still admits quick ones beside
+	// them, since drivers query the catalog when they connect.
 	runningMax     = 2
 	rowsMax        = 100_000 // of a result
 	answerBytesMax = 32 << 20
@@ -78,8 +78,8 @@ func (c *Catalog) Has(oids []uint32) bool {
 	return !slices.ContainsFunc(oids, func(n uint32) bool { return n >= firstOID && !c.oids[n] })
 }
 
-// Query runs a query and returns its whole answer: no Rows holds a connection. An error is a
-// *juno.QueryError, or that of the context or of Session.SetSetting.
+// Query runs a query and returns its whole result in memory, so the Rows hold no resources of the
+// engine. An error is a *juno.QueryError, the context's error, or an error of Session.SetSetting.
 func (c *Catalog) Query(ctx context.Context, s *Session, q Query) (Rows, error) {
 	r, err := resolved(s, q, false)
 	if err != nil {

@@ -1,13 +1,17 @@
-// Package catalog answers what PostgreSQL clients ask about a database: pg_catalog and
-// information_schema, made of a [juno.Schema]. A client that lists tables, columns and keys gets
-// the rows that it would get from a PostgreSQL server with the same tables.
+// Package catalog answers the queries with which PostgreSQL clients inspect a database: it builds
+// pg_catalog and information_schema from a [juno.Schema]. A client that lists tables, columns and
+// keys gets the rows that it would get from a PostgreSQL server with the same tables.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
 //
-// The relations are kept in memory. The SQL engine that reads the ledger reads them too, as virtual
-// tables of an instance of its own, so a statement has the same meaning for both.
+// Read catalog.go first, and then ledger.go, which fills the relations. As in PostgreSQL, a
+// relation is a table, view or index, an attribute is a column, and an oid is the number of an
+// object.
 //
-// A Catalog is made once for a schema and shared by all sessions. It cannot be written to. The time
-// and memory of a query, and the number of rows, are limited.
+// The relations are kept in memory. A separate instance of the ledger's SQL engine reads them as
+// virtual tables, so a statement has the same meaning for both.
+//
+// A Catalog is built once for a schema and shared between sessions. It cannot be written to. The
+// time and memory of a query, and the number of rows, are limited.
 package catalog

@@ -41,7 +41,7 @@ func (r *relation) place(column string) int {
 	return slices.IndexFunc(r.columns, func(a attribute) bool { return a.name == column })
 }
 
-// spell returns the numbers of some columns, and their names as a definition lists them.
+// spell returns the numbers of the key's columns, from 1, and their names as a parenthesized list.
 func (r *relation) spell(key []string) (places []string, list string) {
 	var quoted []string
 	for _, column := range key {
@@ -58,7 +58,7 @@ func (r *relation) equatesNulls(key []string, kind string) bool {
 	})
 }
 
-// key adds the constraint that some columns tell the rows of a table apart, and its index.
+// key adds a primary key or a unique constraint, and its index.
 func (b *builder) key(r *relation, key []string, kind string) {
 	if key == nil {
 		return

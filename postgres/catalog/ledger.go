@@ -55,7 +55,8 @@ func (b *builder) tables(schema juno.Schema) {
 	for i := range schema.Tables {
 		t := &schema.Tables[i]
 		switch module, _, found := strings.Cut(t.Name, "."); {
-		case t.Function, t.Name == "trial": // it answers EXPLAIN CALL alone; tools read all tables
+		// The table trial only serves EXPLAIN CALL, and tools read every table that is listed.
+		case t.Function, t.Name == "trial":
 		case !found:
 			b.ledgerTable(t, namespaces)
 		case !system.IsReservedSchema(module): // its tables would pass for the ledger's own
@@ -77,8 +78,8 @@ func typeNamed(name string) *system.Type {
 	return system.TypeOf(Text)
 }
 
-// ledgerTable adds a table of the ledger. Those of a module of contracts are in a schema of its
-// name.
+// ledgerTable adds a table of the ledger. The tables of a module of contracts go into a schema with
+// the module's name.
 func (b *builder) ledgerTable(t *juno.TableInfo, namespaces map[string]uint32) {
 	r := relation{
 		oid: b.oid("table " + t.Name), schema: "public", name: t.Name, kind: "r", doc: t.Doc,

@@ -7,8 +7,8 @@ import (
 	"juno/postgres/system"
 )
 
-// ownFunctions are the functions of the ledger that PostgreSQL has not, with the types of their
-// results. Aggregates have a star.
+// ownFunctions maps the ledger's functions that PostgreSQL lacks to their result types. A star
+// marks an aggregate.
 var ownFunctions = map[string]string{
 	"approx": "float8", "balance": "numeric", "ed25519_verify": "bool",
 	"end_of_day": "timestamptz", "exact": "numeric", "fixed": "text", "hopper": "text",
@@ -19,12 +19,12 @@ var ownFunctions = map[string]string{
 const (
 	procedureOID  = 1255 // of pg_proc
 	extensionsOID = 3079 // of pg_extension
-	// extensionOID is that of the extension that has the ledger's functions. Below 16384 it counts
-	// as built in, so pg_dump leaves out the extension and its functions.
+	// extensionOID identifies the extension that holds the ledger's functions. Below 16384 it
+	// counts as built in, so pg_dump leaves out the extension and its functions.
 	extensionOID = 16000
 )
 
-// functions adds what a statement can call to pg_proc. Clients list and complete it.
+// functions adds the ledger's own functions to pg_proc, from which clients list and complete them.
 func (b *builder) functions(schema juno.Schema) {
 	b.insert("pg_extension", row{
 		"oid": extensionOID, "extname": "juno", "extowner": ownerOID, "extnamespace": publicOID,

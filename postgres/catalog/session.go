@@ -45,7 +45,7 @@ var changing = map[string]func(*builder, *Session){
 	"pg_catalog.pg_locks":          (*builder).locks,
 }
 
-// setting returns the session's value of a setting, or else that of every server.
+// setting returns the session's value of a setting, or else its default from settings.txt.
 func (s *Session) setting(name string) (value string, known bool) {
 	name = strings.ToLower(name)
 	if s.Setting != nil {

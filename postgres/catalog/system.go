@@ -12,7 +12,8 @@ import (
 
 // The oids of namespaces and of pg_class, as PostgreSQL has them.
 const (
-	ownerOID         = 10 // who asks
+	// ownerOID is the role of the session's user.
+	ownerOID         = 10
 	databaseOwnerOID = 6171
 	catalogOID       = 11
 	publicOID        = 2200
@@ -40,7 +41,7 @@ func readSettings() []setting {
 	return all
 }
 
-// user stands for the name of whoever asks.
+// user is a placeholder that is replaced by the name of the session's user.
 var user = pgcatalog.UserCell
 
 // system fills the tables with what every PostgreSQL server has.
@@ -142,7 +143,8 @@ func (b *builder) types() {
 	}
 }
 
-// procedures adds those that pg_type names to pg_proc. Drivers join the two to recognize arrays.
+// procedures fills pg_proc with the functions that pg_type names. Drivers join the two to
+// recognize arrays.
 func (b *builder) procedures() {
 	for _, f := range pgcatalog.Procedures() {
 		b.insert("pg_proc", row{

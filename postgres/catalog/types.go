@@ -75,15 +75,15 @@ func TypeOf(kind juno.ValueKind) uint32 {
 	return Text
 }
 
-// Session is what functions such as current_user and pg_backend_pid say.
+// Session supplies the results of functions such as current_user and pg_backend_pid.
 type Session struct {
 	Database string
 	User     string
 	Schema   string // the first one of the search path; empty: "public"
 	Process  int32  // the number of the session, for pg_backend_pid
 	Client   string // the address of the client, for inet_client_addr; may be empty
-	// Setting returns the value of a setting for current_setting and pg_settings; nil: there are
-	// none but those of PostgreSQL that never change.
+	// Setting returns the value of a setting for current_setting and pg_settings. If it is nil, all
+	// settings have their defaults.
 	Setting func(name string) (value string, known bool)
 	// SetSetting changes a setting for set_config, and returns its new value. A nil value resets
 	// it, and with local the change ends with the transaction. One call of set_config may ask
@@ -91,15 +91,15 @@ type Session struct {
 	SetSetting func(name string, value *string, local bool) (string, error)
 }
 
-// Rows is an answer that is read row by row. It is not safe for concurrent use.
+// Rows is a query result that is read row by row. It is not safe for concurrent use.
 type Rows interface {
-	// Columns returns the shape of the answer; the caller must not change it.
+	// Columns returns the result's columns. The caller must not change them.
 	Columns() []Column
 	// Next returns the next row, or false at the end or on an error; then Err says which. Cells
 	// are Null, Integer, Float, or Text, which is the text form of PostgreSQL for whatever is no
 	// number: "t" for true, "{a,b}" for an array.
 	Next() ([]juno.Value, bool)
-	// Err returns what ended the answer early.
+	// Err returns the error that ended the result early, if any.
 	Err() error
 	// Close releases the statement. It may be called twice, and after an error.
 	Close() error

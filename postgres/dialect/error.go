@@ -7,7 +7,7 @@ import (
 	"juno"
 )
 
-// The SQLSTATEs of what this package refuses.
+// These are the SQLSTATEs of this package's errors.
 const (
 	StateSyntax      = "42601" // syntax_error
 	StateUnsupported = "0A000" // feature_not_supported
@@ -20,8 +20,8 @@ const (
 	StateInternal    = "XX000" // internal_error
 )
 
-// Error is a text that is no statement, or one that Juno does not execute. It unwraps to the
-// *juno.QueryError with the message, the place in the text and the hint.
+// Error describes an invalid statement, or one that Juno does not support. It unwraps to the
+// *juno.QueryError with the message, the position in the text and the hint.
 type Error struct {
 	State string // SQLSTATE
 	Query *juno.QueryError
@@ -42,8 +42,7 @@ func (e *Error) Error() string { return e.Query.Error() }
 // Unwrap returns the *juno.QueryError.
 func (e *Error) Unwrap() error { return e.Query }
 
-// State returns the SQLSTATE of an error of this package, or otherwise that of an error in a
-// statement.
+// State returns the SQLSTATE of an error of this package, and StateSyntax for any other error.
 func State(err error) string {
 	var e *Error
 	if errors.As(err, &e) {

@@ -38,17 +38,18 @@ var owners = map[string]string{
 // confinement is the proof for one query.
 type confinement struct {
 	open map[*tree.Source]bool // the tables that are not known to be confined
-	// follow has the tables that are confined if the key is; under nil, those that are anyway.
+	// follow maps a table to the tables that are confined if it is. The key nil has the tables that
+	// are confined unconditionally.
 	follow  map[*tree.Source][]*tree.Source
 	objects []uint32
 	failed  bool
-	// reaches says that the query has a way to an object. Otherwise its numbers and parameters are
-	// no oids, as in pg_cancel_backend(4711).
+	// reaches is true if the query can refer to an object of the catalog. Otherwise its numbers and
+	// parameters are not oids, as in pg_cancel_backend(4711).
 	reaches bool
 }
 
-// publicObjects reports whether a query of the catalog is public, provided that the oids that it
-// returns are.
+// publicObjects reports whether a query of the catalog is public, on the condition that the
+// returned oids belong to public objects.
 func publicObjects(q *tree.Query) (objects []uint32, public bool) {
 	c := &confinement{open: map[*tree.Source]bool{}, follow: map[*tree.Source][]*tree.Source{}}
 	w := tree.Walker{Once: true, ReadCTEs: true, AfterExpr: c.lookup, OnSource: c.table}
@@ -147,8 +148,8 @@ func (c *confinement) condition(e *tree.Expr, filtered []*tree.Source) (tied []*
 	return tied
 }
 
-// confines reports whether only rows about public objects have a value in a column, provided that
-// the table which it returns is confined.
+// confines reports whether the condition column = value keeps only rows about public objects. If by
+// is not nil, that holds only if the table by is confined.
 func confines(column, value *tree.Expr) (by *tree.Source, ok bool) {
 	name := columnName(column)
 	if name == "contype" { // psql's \d asks for foreign keys, and no table of a contract has one
@@ -166,8 +167,8 @@ func columnName(e *tree.Expr) string {
 	return schema.Relation(space, name).Columns[e.Index].Name
 }
 
-// isObject reports whether the values of a type are looked up in the catalog when they are read or
-// shown, as those of regclass are.
+// isObject reports whether the values of a type, such as regclass, are looked up in the catalog
+// when they are parsed or shown.
 func isObject(t types.Type) bool {
 	return strings.HasPrefix(strings.TrimPrefix(t.Name(), "_"), "reg")
 }
@@ -188,8 +189,8 @@ func uncast(e *tree.Expr) *tree.Expr {
 	return e
 }
 
-// public reports whether a value is a public oid, or the name of a public schema, provided that the
-// table which it returns is confined.
+// public reports whether a value is a public oid, or the name of a public schema. If by is not nil,
+// that holds only if the table by is confined.
 func public(e *tree.Expr, isOID bool) (by *tree.Source, ok bool) {
 	for ; isCast(e); e = e.Args[0] {
 		if e.Type == types.Regnamespace && e.Args[0].Type.Category() == 'S' {

@@ -27,7 +27,7 @@ func (p *parser) readQuery() *parse.Query {
 	return p.ReadQuery()
 }
 
-// resolve makes a query, which begins at start, that of a statement.
+// resolve resolves a query that begins at the offset start, and stores its text and types in s.
 func (p *parser) resolve(s *Statement, start int, q *parse.Query) {
 	if p.asSQLite {
 		if err := p.resolveAsSQLite(s, start, p.Finish(q)); err != nil {

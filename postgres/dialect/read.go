@@ -17,7 +17,7 @@ import (
 const writeHint = "a ledger changes by commands alone: INSERT INTO transfers … or " +
 	"CALL module.function!(…)"
 
-// Dialect reads statements that ask the tables of one schema. It may be used by many goroutines at
+// Dialect parses statements about the tables of one schema. It may be used by many goroutines at
 // once.
 type Dialect struct{ contracts schema.Contracts }
 
@@ -73,11 +73,15 @@ type parser struct {
 	rules     func() uint8
 	meter     resolve.Meter
 	// See sqlite_forms.go.
-	isQuery  bool // the statement has a query in the dialect postgres
-	mayFail  bool // which is resolved, but may fail on the ledger
-	asSQLite bool // this is the second reading
-	restated bool // and it has succeeded
-	mixes    bool // with a value of no fixed type
+	isQuery bool // the statement has a query in the dialect postgres
+	// mayFail is true if that query has been accepted, but may fail on the ledger.
+	mayFail bool
+	// asSQLite is true in the second attempt, which accepts SQLite's forms.
+	asSQLite bool
+	// restated is true if the second attempt has translated the query.
+	restated bool
+	// mixes is true if the translation has a value of no fixed type.
+	mixes    bool
 	hasRatio bool // it has a literal such as '1%3'
 }
 
@@ -141,7 +145,7 @@ func (p *parser) failTaken(want string) {
 // command reads the rest of a statement from its first word on.
 type command func(p *parser, s *Statement)
 
-// commands are the statements that are no queries, by their first word.
+// commands maps the first word of a statement, other than a plain query, to its parser.
 var commands map[string]command
 
 func init() {

@@ -169,7 +169,7 @@ func (p *parser) optionByte() byte {
 	return s[0]
 }
 
-// optionBool reads true, false, on, off, 1 or 0; nothing is true.
+// optionBool reads true, false, on, off, 1 or 0. An option without a value is true.
 func (p *parser) optionBool() bool {
 	switch parse.Lower(p.Peek().Text) {
 	case "true", "on", "1":

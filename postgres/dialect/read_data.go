@@ -11,8 +11,8 @@ import (
 	"juno/internal/sql/writes"
 )
 
-// insert reads as much of an INSERT as says what its parameters are. The ledger's ParseWrite reads
-// all of it.
+// insert parses only enough of an INSERT to find the types of its parameters. The ledger's
+// ParseWrite parses all of it.
 func (p *parser) insert(s *Statement) {
 	s.Verb = Insert
 	with := p.ReadWith()

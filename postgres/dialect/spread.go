@@ -9,9 +9,9 @@ import (
 	"juno"
 )
 
-// Spread returns the query and its arguments, with the text form of each array in its place. args
-// has the value of $1 at place 0; arrays has the elements of the parameters that s.Arrays names.
-// Where it has none, the argument stays as it is.
+// Spread returns the query and its arguments, with each array argument in its text form, such as
+// {1,2}. The value of $1 is args[0]. The map arrays has the elements for the parameter numbers in
+// s.Arrays. An argument that it lacks stays unchanged.
 func (s *Statement) Spread(args []juno.Value, arrays map[int][]juno.Value) (string, []juno.Value) {
 	if len(arrays) > 0 {
 		args = slices.Clone(args)

@@ -48,8 +48,8 @@ func hasQuotedRatio(q *parse.Query) (found bool) {
 	return found
 }
 
-// resolveAsSQLite is resolve for the second reading. Places in the translation mean nothing to the
-// client, so the statement has that of its first word for all of them.
+// resolveAsSQLite is resolve for the second attempt. Positions in the translation mean nothing to
+// the client, so they all map to the query's first word.
 func (p *parser) resolveAsSQLite(s *Statement, start int, query *parse.Statement) error {
 	t, err := restate.InJuno(query)
 	if err != nil {
@@ -117,8 +117,8 @@ func ordersMixedTypes(e *tree.Expr) bool {
 	return (e.Func.Name == "min" || e.Func.Name == "max") && e.Type == types.Dynamic
 }
 
-// computesWithBits reports whether X'…' stands where PostgreSQL has a result for a bit string, and
-// another one than for bytes.
+// computesWithBits reports whether a literal X'…' is cast, or used in an operation whose result for
+// PostgreSQL's bit strings differs from the result for bytes.
 func computesWithBits(q *parse.Query) (found bool) {
 	isBits := func(e *parse.Expr) bool { return e != nil && e.Op == parse.OpBytes }
 	(&parse.Walker{Expr: func(e *parse.Expr) bool {

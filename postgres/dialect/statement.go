@@ -56,17 +56,18 @@ type Statement struct {
 	Count int64  // of Fetch and Move: rows, backwards if negative
 	All   bool   // of Fetch, Move, Close and Deallocate
 
-	Local     bool      // SET LOCAL: until the end of the transaction
-	Default   bool      // SET name TO DEFAULT: as RESET
-	ReadOnly  bool      // Begin, and SET SESSION CHARACTERISTICS: the client will not write
-	ReadWrite bool      // the same: it asked to write
-	Hold      bool      // Declare: the cursor outlives the transaction
-	Scroll    bool      // Declare: the cursor goes backwards, too
-	Binary    bool      // Declare: rows are in binary form
-	Absolute  bool      // Fetch: Count is the number of a row, from the end if negative
-	Relative  bool      // Fetch: one row, that many behind the present one
-	Args      []*string // Execute: the texts of the values, nil for NULL
-	Copy      CopyOptions
+	Local     bool // SET LOCAL: until the end of the transaction
+	Default   bool // SET name TO DEFAULT: as RESET
+	ReadOnly  bool // Begin, and SET SESSION CHARACTERISTICS: the client will not write
+	ReadWrite bool // the same: it asked to write
+	Hold      bool // Declare: the cursor outlives the transaction
+	Scroll    bool // Declare: the cursor goes backwards, too
+	Binary    bool // Declare: rows are in binary form
+	Absolute  bool // Fetch: Count is the number of a row, from the end if negative
+	// Relative, in a Fetch, selects the one row that is Count rows after the current one.
+	Relative bool
+	Args     []*string // Execute: the texts of the values, nil for NULL
+	Copy     CopyOptions
 
 	// Isolation is the level that Begin or SET SESSION CHARACTERISTICS names, in lower case.
 	Isolation string
@@ -78,7 +79,7 @@ type Statement struct {
 	Arrays []int
 
 	// Public says that the result of a query of the catalog does not depend on the tables of
-	// contracts, unless one of the numbers in Objects is the oid of something of theirs.
+	// contracts, unless one of the numbers in Objects is the oid of an object of a contract.
 	Public  bool
 	Objects []uint32
 
@@ -114,8 +115,8 @@ func (s *Statement) Size() int {
 	return len(s.Text) + 4*(len(s.Types)+len(s.ParamTypes)+len(s.Objects))
 }
 
-// Offset returns where in the client's text a place of Text comes from, in bytes. A place in the
-// prefix has that of the word after it.
+// Offset converts a byte offset in Text to one in the client's text. An offset within the prefix
+// maps to the first word after the prefix.
 func (s *Statement) Offset(inText int) int {
 	return min(max(s.end-len(s.Text)+inText, s.start), s.end)
 }

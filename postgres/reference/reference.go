@@ -1,11 +1,11 @@
-// Package reference starts a real PostgreSQL server for tests, which hold Juno's answers against
-// those of the original. It is for tests alone.
+// Package reference starts a real PostgreSQL server for tests that compare Juno's results with
+// PostgreSQL's. It is only for tests.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
 //
-// The server is this machine's PostgreSQL 15. It listens on its own loopback port, and is gone with
-// the test.
+// The server is this machine's PostgreSQL 15. It listens on its own loopback port, and is stopped
+// when the test ends.
 package reference
 
 import (
@@ -27,7 +27,7 @@ type Server struct{ server *pgserver.Server }
 // and so runs as a user of its own.
 func Start(t testing.TB) *Server {
 	testenv.Need(t, pgserver.Programs+"/initdb")
-	// A directory of the test is for its own user alone.
+	// The directory of t.TempDir is not used, because only the test's own user can enter it.
 	dir, err := os.MkdirTemp("", "juno-postgres")
 	if err != nil {
 		t.Fatal(err)

@@ -1,14 +1,13 @@
-// Package system holds what PostgreSQL 15 declares of its own: its types, and the relations of
+// Package system lists the built-in objects of PostgreSQL 15: its types, and the relations of
 // pg_catalog and information_schema with their columns. Package juno/postgres/dialect needs them to
-// know what a query is about, package juno/postgres/catalog to answer it.
+// classify a query, and package juno/postgres/catalog to answer it.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages). Its released names keep
 // working, but it gets no new ones.
 //
-// Both lists are PostgreSQL's own words, taken from a server. Oids below 16384 are fixed there, and
-// clients rely on some of them.
-//
-// The package is pure and holds no rows but those of pg_type.
+// Both lists were taken from a PostgreSQL server. Oids, the numbers of objects, are fixed there
+// below 16384, and clients rely on some of them. The package is pure, and pg_type is the only
+// relation whose rows it holds.
 package system
 
 import (
@@ -38,7 +37,7 @@ type Column struct {
 type Type struct {
 	OID  uint32
 	Name string
-	// Fields are the columns that typeColumns names, as text.
+	// Fields are the columns that TypeColumns names, as text.
 	Fields []string
 }
 
@@ -63,7 +62,7 @@ var (
 	types     = sync.OnceValue(readTypes)
 )
 
-// typeList is the types in the order of their oids, and by what they are looked up.
+// typeList holds the types in the order of their oids, with indexes by name and by oid.
 type typeList struct {
 	all    []Type
 	byName map[string]*Type
