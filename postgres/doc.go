@@ -40,8 +40,8 @@
 // # What is written
 //
 // INSERT, CALL and COPY FROM become commands that the server signs, if it has a key and the user
-// may submit. Unless the mode is immediate, the writes of a transaction are buffered and submitted
-// at COMMIT (transaction.go).
+// may submit. The writes of a transaction are normally buffered, and submitted at COMMIT
+// (transaction.go). The type transaction.Mode states the exceptions.
 //
 // # What is exact
 //

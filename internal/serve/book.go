@@ -25,15 +25,16 @@ import (
 	"juno/postgres"
 )
 
-// book is all that the ports keep for one ledger, such as that of the tenant north. Two books share
-// no session, lock, cache or counter.
+// book holds all that the ports keep for one ledger. Two books share no session, lock, cache or
+// counter.
 type book struct {
 	name    string          // empty for the only ledger of a server
 	backend backend.Backend // nil: none is open
 	options Options
 	signer  postgres.Signer // nil: nothing is signed here
-	share   *budget.Client  // of the process's query slots and memory; nil: all of them
-	budget  *budget.Book    // its part of the memory for writes, and of the connections
+	// share is the book's part of the process's query slots and memory. If it is nil, it has all.
+	share   *budget.Client
+	budget  *budget.Book // its part of the memory for writes, and of the connections
 	traffic postgres.Traffic
 	size    sizeLimit
 	drain   drain
@@ -73,7 +74,8 @@ func newBook(name string, ledger backend.Backend, o Options) *book {
 	return b
 }
 
-// prepare creates what serves the book on each port. Tokens and TLS may be nil.
+// prepare creates the book's signer, and its servers for the ports that are enabled. The arguments
+// may be nil.
 func (b *book) prepare(tokens *tokenFile, config *tls.Config) error {
 	o := &b.options
 	if node, ok := b.backend.(*backend.Local); ok && o.WriteTimeout > 0 {
@@ -163,7 +165,7 @@ func (b *book) newSessions(config *tls.Config) *postgres.Server {
 	return sessions
 }
 
-// parquet writes an answer as juno export writes tables.
+// parquet writes a query result as Parquet, in the form in which juno export writes tables.
 func (b *book) parquet(ctx context.Context, w io.Writer, rows juno.Rows) error {
 	scale, err := backend.FixedScale(ctx, b.backend, rows.Head().Index)
 	if err != nil {

@@ -55,15 +55,16 @@ func newCallers(l net.Listener, filesMax uint64) *Callers {
 	}
 }
 
-// connection is one that was admitted.
+// connection is a connection that a Callers has accepted.
 type connection struct {
 	net.Conn
 	of      *Callers
 	address string
 
-	// Callers.mu guards these fields.
-	idle    time.Time                  // since when; zero while it is asking
-	arrived time.Time                  // or when it was told to give way
+	// idle is since when the connection has been idle, or zero while it is not.
+	idle time.Time
+	// arrived is when the connection was admitted, or when it was ordered to give way.
+	arrived time.Time
 	share   *budget.Share[*connection] // nil unless it is claimed
 	book    *budget.Book
 	token   string
@@ -102,8 +103,8 @@ func (l *Callers) Accept() (net.Conn, error) {
 	return c, nil
 }
 
-// admit adds a connection, if necessary in the place of one that is not claimed. It reports false
-// if all of those are too new to be replaced.
+// admit adds a connection. On a full port it closes an unclaimed connection instead, which must be
+// idle or older than loginWithin. It reports false if there is none.
 func (l *Callers) admit(c *connection, now time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -161,8 +162,9 @@ func (c *connection) Claim(book *budget.Book, token string, evict func(*budget.R
 	return nil
 }
 
-// displaces returns the connection that gives way to c, or nil. It belongs to the largest holder.
-// If that is the holder of c, only an idle connection without a transaction gives way.
+// displaces returns the connection that gives way to c, or nil. It belongs to the book, token or
+// address that holds the most connections. If that is c's own, only an idle connection without a
+// transaction gives way.
 func (c *connection) displaces() (victim *connection) {
 	share := c.share.Rival()
 	own := share == nil
@@ -180,7 +182,7 @@ func (c *connection) displaces() (victim *connection) {
 	return victim
 }
 
-// The values of connections, in the order in which they give way.
+// These ranks order connections by how much is lost if they are closed, the least first.
 const (
 	valueIdle = iota
 	valueBusy
@@ -205,7 +207,8 @@ func (c *connection) goesBefore(other *connection) bool {
 	return !c.idle.IsZero() && (other.idle.IsZero() || c.idle.Before(other.idle))
 }
 
-// giveWay ends a claimed connection. It stays among the open ones while its client is told why.
+// giveWay ends a claimed connection. If it has a function evict, it stays among the open ones while
+// that sends the reason to the client.
 func (c *connection) giveWay() {
 	c.leaveShare()
 	c.evicted, c.arrived = true, time.Now()
@@ -247,12 +250,12 @@ func (c *connection) Close() error {
 	return c.Conn.Close()
 }
 
-// Note is told by a server of HTTP what its connections do.
+// Note records whether a connection is idle. It serves as http.Server.ConnState.
 func (l *Callers) Note(conn net.Conn, state http.ConnState) {
 	noteIdle(conn, state == http.StateIdle)
 }
 
-// noteIdle is told by a server when a connection begins to be idle, and when it no longer is.
+// noteIdle records that a connection has become idle, or busy.
 func noteIdle(conn net.Conn, idle bool) {
 	c, ok := withoutTLS(conn).(*connection)
 	if !ok {

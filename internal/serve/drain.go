@@ -18,8 +18,9 @@ import (
 const (
 	// drainPoll is the time between two looks at the connections.
 	drainPoll = 10 * time.Millisecond
-	// lull is how long a client that has just connected, or got an answer, may take to send its
-	// request. If its connection were closed then, it could not tell that nothing was executed.
+	// lull is how long a client that has just connected, or got a response, may take to send its
+	// request. If its connection were closed meanwhile, it could not know that nothing was
+	// executed.
 	lull = 100 * time.Millisecond
 	// lullWithin bounds the wait for a lull, because clients may retry without a pause.
 	lullWithin = time.Second
@@ -30,9 +31,12 @@ var errStopping = fmt.Errorf("nothing was sent: the server is stopping: %w", jun
 // drain is the state of a planned stop.
 type drain struct {
 	begun, ended atomic.Bool
-	requests     atomic.Int64 // over HTTP, that are under way
-	writes       atomic.Int64 // that are under way, on all ports
-	wrote        atomic.Bool  // one has ended since the last look
+	// requests counts the running HTTP requests.
+	requests atomic.Int64
+	// writes counts the running writes of all ports.
+	writes atomic.Int64
+	// wrote is true if a write has ended since finishDrain last checked.
+	wrote atomic.Bool
 }
 
 func (d *drain) endWrite() {
@@ -94,7 +98,8 @@ func (b *book) beginDrain() {
 	}
 }
 
-// finishDrain waits for the callers of some books, and then refuses their writes.
+// finishDrain waits while inUse is true, but no longer than httpClosesWithin after the last write,
+// or backend.DrainWithin in total. Then it makes the books refuse all writes.
 func finishDrain(all []*book, began time.Time, inUse func() bool) {
 	for wrote := began; inUse(); <-time.After(drainPoll) {
 		for _, b := range all {

@@ -11,7 +11,8 @@ import (
 func filesMax() uint64 {
 	var limit syscall.Rlimit
 	if err := syscall.Getrlimit(syscall.RLIMIT_NOFILE, &limit); err != nil {
-		return math.MaxUint64 // there is none that can be read
+		// A limit that cannot be read is treated as no limit.
+		return math.MaxUint64
 	}
 	return uint64(limit.Cur)
 }

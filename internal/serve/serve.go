@@ -34,9 +34,9 @@ type Options struct {
 	Flags
 	// HTTP is the address of the HTTP port; empty: none.
 	HTTP string
-	// AnyPort takes a free port of the loopback address for an address that is in use.
+	// AnyPort falls back to a free port of 127.0.0.1 if an address cannot be listened on.
 	AnyPort bool
-	// Version is that of the program.
+	// Version is the program's version.
 	Version string
 	// Err takes warnings; nil: they are dropped.
 	Err io.Writer
@@ -54,11 +54,13 @@ func (o *Options) authenticates() bool { return o.Tokens != "" || o.books }
 
 // Server is the ports of one ledger, or of the ledgers in a directory.
 type Server struct {
-	// book answers what names no other: it is the only ledger, or with StartBooks has none.
+	// book is the only ledger. With StartBooks it has no ledger, and handles the requests that
+	// belong to no other book.
 	*book
-	access  *access
-	books   *bookSet   // nil with one ledger
-	failed  chan error // has room for an error of each port
+	access *access
+	books  *bookSet // nil with one ledger
+	// failed receives the error of a port. It is buffered for both ports.
+	failed  chan error
 	closing atomic.Bool
 	unwatch func()
 

@@ -12,11 +12,12 @@ import (
 	"juno/postgres"
 )
 
-// A client library counts its request numbers up until it meets one that is taken. It verifies the
-// receipt of that command, and then continues above all used numbers. The libraries of eb8a9c4
-// cannot verify the receipt of an atomic batch, and nothing in a request tells them from later
-// ones. So the server puts a marker, a command without effect, between the numbers of a library
-// that shares its key and those of its own batches.
+// A client library and the server may sign with the same key, and so share its request numbers. The
+// library counts its numbers up until it meets one that is taken. It verifies the receipt of that
+// command, and then continues above all used numbers. The libraries of release eb8a9c4 cannot
+// verify the receipt of an atomic batch, and no request distinguishes them from later libraries. So
+// the server puts a marker, a command without effect, between the library's numbers and the numbers
+// of its own batches.
 //
 // A library also skips ahead once it is 2,048 numbers behind. Forcing that would need no marker,
 // but two such leaps make the numbers of all commands in flight too old.
@@ -35,7 +36,8 @@ const (
 	conflictsKept = 4096
 )
 
-// sharedKey keeps the numbers of client libraries apart from those of atomic batches.
+// sharedKey keeps the request numbers of client libraries apart from the numbers of the server's
+// atomic batches.
 type sharedKey struct {
 	client string // that the server signs for
 
@@ -47,10 +49,9 @@ type sharedKey struct {
 	conflicts map[juno.Signature]int
 }
 
-// relay submits what a client has signed.
-//
-// No marker precedes the batches of other programs. A library that is stuck at one is told that its
-// number is too old, which needs no proof: it then signs again if the command has a reference.
+// relay submits a payload that a client has signed. The atomic batches of other programs have no
+// marker before them. A library that is stuck at such a batch gets juno.ErrTooOld, which needs no
+// proof: it then signs again if the command has a reference.
 func (k *sharedKey) relay(
 	ctx context.Context, ledger gateway.Ledger, client string, payload []byte,
 ) (juno.Outcome, error) {

@@ -34,8 +34,9 @@ var duplicateCodes = []juno.Code{
 	juno.CodeReference, juno.CodeID, juno.CodeExists, journal.CodeKeyReused,
 }
 
-// sizeLimit enforces the setting size_bytes_max on the writes of a book's ports. The ledger's own
-// entries, such as those of deadlines, do not pass through it. The zero value has no limit.
+// sizeLimit enforces the setting size_bytes_max on the writes of a book's ports. The entries that
+// the ledger appends itself, for example at deadlines, do not pass through it. The zero value has
+// no limit.
 type sizeLimit struct {
 	bytesMax int64
 	measure  func() int64

@@ -76,7 +76,8 @@ func (f *tokenFile) bind(ledger *juno.Genesis) error {
 
 func (f *tokenFile) unbind() { f.ledger = nil }
 
-// admit ends the reads and sessions of all tokens but the valid ones of a file.
+// admit puts the unexpired tokens of a file into effect, and ends the reads and sessions of all
+// other tokens.
 func (f *tokenFile) admit(tokens *gateway.Tokens) {
 	var users map[string][]postgres.Login
 	users, f.expiry = logins(tokens) // first, so that no token expires unnoticed in between

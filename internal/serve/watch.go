@@ -14,7 +14,7 @@ import (
 )
 
 // pollEvery is how often watched files are read. A change takes effect when two reads in a row
-// agree, so that a file which is being rewritten in place is not taken for a short one.
+// agree, so that a half-written file is not applied.
 const pollEvery = 500 * time.Millisecond
 
 // watched is the files of one setting. They are compared by content, and opened by name each time,
@@ -27,8 +27,10 @@ type watched struct {
 	// onCheck, unless nil, is called after every check.
 	onCheck func(*slog.Logger)
 
-	piped    map[string][]byte // what can be read only once, as in --tokens <(…)
-	handled  reading           // applied, or reported as invalid
+	// piped has the contents of the files that can be read only once, as in --tokens <(…).
+	piped map[string][]byte
+	// handled is the last reading that was applied, or reported as invalid.
+	handled  reading
 	previous reading
 	failed   bool // handled was not applied
 }

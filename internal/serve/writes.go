@@ -19,8 +19,9 @@ import (
 	"juno/postgres"
 )
 
-// While a command is signed, logged and executed, it takes sentBytes and sentCopies times its text.
-// A signed batch takes signedFactor times its length. These estimates follow measurements.
+// While a command is signed, logged and executed, it takes sentBytes of memory plus sentCopies
+// times the length of its text. A payload that its client has signed takes signedFactor times its
+// length. These estimates follow measurements.
 const sentBytes, sentCopies, signedFactor = 1200, 4, 12
 
 // submission is the commands of one write: texts that the server signs, or a signed payload.
@@ -83,7 +84,8 @@ func (s loggedSigner) write(
 	})
 }
 
-// logged returns a ledger that does the same for commands that their clients have signed.
+// logged wraps a ledger so that the commands which clients have signed also pass through
+// book.write.
 func (b *book) logged(ledger gateway.Ledger) gateway.Ledger {
 	l := loggedLedger{ledger, b}
 	if cluster, ok := ledger.(backend.GatewayCluster); ok {

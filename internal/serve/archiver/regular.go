@@ -61,8 +61,8 @@ func (d *destination) identify(ctx context.Context, o *archive.Options) error {
 	return nil
 }
 
-// takesOver reports whether a new address is that of the regular archive: of the first one, of one
-// that an earlier release has written, or of a directory that was moved.
+// takesOver reports whether a new address is the regular archive: the first archive, one that an
+// earlier release has written, or the regular archive's directory after a move.
 func (d *destination) takesOver(ctx context.Context, o *archive.Options) (bool, error) {
 	permitted, _ := d.dir.Archived() // a damaged file permits nothing
 	named := d.known.Regular
@@ -84,7 +84,8 @@ func (d *destination) save() error {
 	return d.known.Write(vfs.OS{}, d.dir.Path)
 }
 
-// objection says why this is not the regular archive; nothing if it is, or if there is none.
+// objection returns a warning if this is not the regular archive. It returns "" if it is, or if the
+// directory has no setting archive and drops no entries.
 func (d *destination) objection(to string) string {
 	const dropsNothing = ", so it lets the node drop no entry"
 	switch configured := d.settings.Archive; {

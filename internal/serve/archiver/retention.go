@@ -50,7 +50,8 @@ func (a *Archiver) acceptLoss(ctx context.Context) (last juno.Index, _ error) {
 	return a.update(ctx)
 }
 
-// conclude returns the outcome of a round whose update has ended with an error, or nil.
+// conclude returns the outcome of a round, given the error of its update, which may be nil. If the
+// node drops archived entries, it first reads the archive back.
 func (a *Archiver) conclude(ctx context.Context, regular bool, err error) error {
 	if a.to.drops() {
 		noted := a.readBack(ctx, regular)

@@ -12,7 +12,7 @@ import (
 // Backend is a ledger, in this process or on a cluster. Its methods may be called from many
 // goroutines at once.
 type Backend interface {
-	// Genesis names the ledger. It never changes.
+	// Genesis returns the genesis, which identifies the ledger. It never changes.
 	Genesis() *juno.Genesis
 	// Head returns the newest entry that is known here, at or after every acknowledged write.
 	// Right after a write to a cluster, that takes one round of requests.
@@ -30,7 +30,7 @@ type Backend interface {
 	// Accounts returns at most limit account names that begin with prefix.
 	Accounts(ctx context.Context, prefix string, limit int) ([]string, error)
 
-	// Signer returns what signs and submits commands as a client whose key is here.
+	// Signer returns a signer for the named client, whose key must be available here.
 	Signer(name string) (Signer, error)
 	// Carry submits a command or an atomic batch that its client has signed elsewhere, and waits
 	// for the outcome of the first command.
@@ -46,9 +46,9 @@ type Backend interface {
 	Receipt(ctx context.Context, index juno.Index) ([]byte, error)
 	// QueryReceipt runs a statement and returns the proof of its result.
 	QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error)
-	// Epochs returns what ended each epoch, from one on.
+	// Epochs returns the changes that have ended the epochs, beginning with the epoch from.
 	Epochs(from uint32) ([]juno.EpochChange, error)
-	// Verify checks the entries [from, to); 0, 0 stands for all that are held.
+	// Verify checks the entries [from, to). With 0, 0 it checks all that are retained.
 	Verify(ctx context.Context, from, to juno.Index, progress juno.Progress) ([]juno.Finding, error)
 	// Snapshot writes a snapshot of the current state.
 	Snapshot(ctx context.Context, progress juno.Progress) (juno.SnapshotInfo, error)

@@ -14,8 +14,8 @@ import (
 )
 
 const (
-	// flightsMax is how many signatures are under way before further writes wait for a batch.
-	// One gives the largest batches, and the fewest syncs.
+	// flightsMax is how many submissions may be in flight before further writes wait to be batched.
+	// The value 1 gives the largest batches, and the fewest syncs.
 	flightsMax = 1
 	// coalesceWait bounds that wait, which matters where a commit takes long.
 	coalesceWait = 2 * time.Millisecond
@@ -41,11 +41,13 @@ type coalescer struct {
 	sent    []*batch    // under way
 }
 
-// batch is writes under one signature. The coalescer's mu guards its fields and theirs.
+// batch holds writes that share one signature. The coalescer's mu guards its fields, and the fields
+// of its writes.
 type batch struct {
-	writes  []*write
-	cost    int
-	waiting int                // callers
+	writes []*write
+	cost   int
+	// waiting counts the callers that still wait for it.
+	waiting int
 	cancel  context.CancelFunc // nil until it is sent
 	done    chan struct{}      // closed when the writes have their outcomes
 }
@@ -86,7 +88,8 @@ func (c *coalescer) Submit(
 	if w.err != nil {
 		return nil, w.err
 	}
-	// It was not executed, and never will be, for a reason that lies in the batch.
+	// In these cases the command was not executed, and never will be, for a reason that lies in the
+	// batch. So it is submitted again alone.
 	if o := &w.outcome; o.Result.Code == juno.CodeBatch || errors.Is(o.Err, errCallerLeft) ||
 		submit.NumberUnusable(o.Err) {
 		return c.Signer.Submit(ctx, texts, mode, nil)
@@ -143,7 +146,8 @@ func (c *coalescer) leave(b *batch, w *write) juno.Outcome {
 	}
 	switch {
 	case w.outcome.Index != 0 && w.outcome.Err == nil && w.outcome.Result.Code != juno.CodeBatch:
-		return w.outcome // both at once: the outcome wins
+		// The outcome arrived just as the context ended, and takes precedence.
+		return w.outcome
 	case w.request == 0:
 		return juno.Outcome{Err: fmt.Errorf("not sent: %w", w.ctx.Err())}
 	}
@@ -156,7 +160,7 @@ func unknown(request juno.RequestID, why error) juno.Outcome {
 	}
 }
 
-// launch sends the next batch. It is waited for as long as one of its callers waits. The caller
+// launch sends the next batch. Its context is canceled once all its callers have left. The caller
 // holds mu.
 func (c *coalescer) launch() {
 	b := c.next

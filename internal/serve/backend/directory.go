@@ -49,7 +49,8 @@ func OpenSession(o Options, path, name string) (*Session, error) {
 	}
 	key, err := dir.ClientPublic(s.name)
 	if _, next := dir.NextPublic(s.name); next == nil && errors.Is(err, datadir.ErrNoKey) {
-		// The client is new, and its key not in its place yet: opening the ledger puts it there.
+		// The client is new, and its key file is still pending. Opening the ledger for writing
+		// installs it.
 		if _, err = s.writing(); err == nil {
 			key, err = dir.ClientPublic(s.name)
 		}
@@ -71,13 +72,15 @@ func (s *Session) Open() error {
 	return err
 }
 
-// reading returns the backend with everything that was written up to now.
+// reading returns the backend, opened or refreshed so that it has everything written up to now.
 func (s *Session) reading() (Backend, error) {
 	d := s.dir
 	if d == nil {
 		return s.backend, nil
 	}
-	if w := d.writer; w != nil { // first, because a refresh would wait for their certificate
+	// The session's own writes come first, because a refresh alone would wait for their
+	// certificate.
+	if w := d.writer; w != nil {
 		if err := d.readUpTo(context.Background(), w.current(), w.newest()); err != nil {
 			return s.backend, err
 		}
@@ -110,15 +113,16 @@ func (s *Session) writing() (Backend, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := s.Close(); err != nil { // the reader, and the connection to the last holder
+	// This closes the reader, and the connection to the previous holder.
+	if err := s.Close(); err != nil {
 		return nil, errors.Join(err, ledger.Close())
 	}
 	d.ledger, d.started, s.backend = ledger, true, NewLocal(ledger)
 	return s.backend, nil
 }
 
-// signer returns what submits the session's commands: the directory's node, or the process that
-// holds the directory.
+// signer returns the signer for the session's commands. It submits to the node that the session
+// starts, or to the process that holds the directory.
 func (s *Session) signer() (Signer, error) {
 	if s.unsigned != nil {
 		return nil, s.unsigned

@@ -12,9 +12,9 @@ import (
 	"juno/gateway"
 )
 
-// Feed returns the view for package feed. A Remote must Track. The released type feed.Source takes
-// an HTTP client, so this one calls the gateway's handler as a function: there is no server and no
-// connection.
+// Feed returns the view for package feed. For a Remote, Track must have been called. The released
+// type feed.Source takes an HTTP client, so this one calls the gateway's handler as a function:
+// there is no server and no connection.
 func Feed(b Backend) feed.Source {
 	transport := handlerTransport{gateway.New(Gateway(b), gateway.Options{})}
 	return feed.Source{URL: "http://localhost", Client: &http.Client{Transport: transport}}
@@ -74,7 +74,8 @@ func (w *streamedResponse) Flush() { w.WriteHeader(http.StatusOK) }
 // SetWriteDeadline is for http.ResponseController. The reader is in this process, and may be slow.
 func (*streamedResponse) SetWriteDeadline(time.Time) error { return nil }
 
-// end is deferred: a handler that fails after it has begun to write panics, to abort the response.
+// end closes the response. It must be deferred, because a handler that fails after it has begun to
+// write aborts the response with a panic.
 func (w *streamedResponse) end() {
 	var err error
 	if p := recover(); p == http.ErrAbortHandler {

@@ -10,9 +10,10 @@ import (
 	"juno/internal/sys/inside"
 )
 
-// startsFirst reports whether the node of a reader's directory must start before a query, because
-// a write depends on it, and whether that start appends entries of the archive. A trial in a
-// transaction may be rolled back, so it leaves a current copy passive.
+// startsFirst reports whether the node of a reader's directory must start before a query, because a
+// write depends on the query. The result behind says that the directory lags behind its archive,
+// whose entries the start would append. A trial in a transaction may be rolled back, so it leaves
+// an up-to-date copy passive.
 func startsFirst(ctx context.Context, reader *embedded.Ledger) (starts, behind bool) {
 	writes, selects := nearby.Writes(ctx)
 	if !writes || !reader.ReadOnly() {
@@ -53,7 +54,7 @@ func (s *Session) startForWrite(ctx context.Context, q *juno.Query) error {
 	return checkCaughtUp(d.ledger, q, behind && d.started)
 }
 
-// startForWrite is that of a Session.
+// startForWrite lets the standby take over before a writing statement reads it.
 func (s *Standby) startForWrite(ctx context.Context, q *juno.Query) error {
 	o, done := s.use()
 	starts, behind := startsFirst(ctx, o.Ledger)

@@ -200,8 +200,9 @@ func (g guard) Status(ctx context.Context) ([]juno.Fact, error) {
 	return g.backend.Status(ctx)
 }
 
-// reader returns the context of a read. It loses its client unless that is confined: its commands
-// could be about any account.
+// reader returns the context of a read. It removes the client from the token's scope unless the
+// ledger confines that client to the token's accounts, because the client's commands could
+// otherwise be about any account.
 func (g guard) reader(ctx context.Context) (context.Context, error) {
 	s := scope.From(ctx)
 	if s.Client() == "" {

@@ -10,10 +10,10 @@ import (
 	"juno/internal/access/scope"
 )
 
-// A gateway reads a cluster with one key, and the nodes filter by the scope of that key's client.
-// An unlimited token is promised all rows, so it is refused while they do.
+// A gateway reads a cluster with one key, and the nodes filter the rows by the scope of that key's
+// client. An unlimited token is promised all rows, so it is refused while the key is limited.
 
-// promisesAll reports whether the caller has a token without a scope, and the backend has a key.
+// promisesAll reports whether the caller has a token without a scope, and the backend is a Remote.
 func (g guard) promisesAll(ctx context.Context) bool {
 	_, remote := g.backend.(*Remote)
 	return remote && caller.From(ctx).Token != "" && !scope.From(ctx).Limited()
@@ -27,8 +27,8 @@ func (g guard) checkKey(ctx context.Context) error {
 	return unordered(g.backend).(*Remote).CheckUnlimited(ctx)
 }
 
-// checkRows is checkKey for an answer. It costs no request if a quorum has signed a chain hash,
-// which nodes withhold from a limited key.
+// checkRows is checkKey for a query result. It needs no further request if a quorum has signed a
+// chain hash, which nodes withhold from a limited key.
 func (g guard) checkRows(ctx context.Context, rows juno.Rows) error {
 	if !g.promisesAll(ctx) ||
 		g.backend.(*Remote).how != client.Local && rows.Head().Hash != (juno.Hash{}) {

@@ -21,11 +21,10 @@ func (k *HeldKeys) SendKeyOp(ctx context.Context, op juno.KeyOp) (juno.Outcome, 
 	return k.Send(ctx, op)
 }
 
-// WithHeldKeys calls change for a directory whose lock has given the error locked. It returns that
-// error if the holder takes no commands.
-//
-// Unlike a command, a change is never sent again to the next holder: its start deletes a new key
-// that the log lacks.
+// WithHeldKeys calls change with keys that are changed through the holder of a directory. The
+// argument locked is the error of the attempt to lock the directory, and is returned if the holder
+// takes no commands. Unlike a command, a change of keys is never sent again to the next holder,
+// whose start deletes a new key that the log lacks.
 func WithHeldKeys(
 	ctx context.Context, o Options, path, name string, locked error, change func(*HeldKeys) error,
 ) (err error) {
@@ -74,7 +73,8 @@ func (l heldLedger) Record(ctx context.Context, id juno.KeyID) (*juno.KeyRecord,
 	return submit.QueryRecord(ctx, l.session.Query, id)
 }
 
-// Complete implements submit.Records: the holder may still have the change of a call that has died.
+// Complete implements submit.Records. It returns false because the holder may still be processing a
+// change from a caller that has died.
 func (heldLedger) Complete() bool { return false }
 
 // Adopted implements submit.Ledger. The holder finds the file by itself.

@@ -13,15 +13,16 @@ import (
 )
 
 const (
-	// holderPause is the time between two looks at the connection, the lock or the log.
+	// holderPause is the interval at which the connection, the lock or the log is polled.
 	holderPause = 20 * time.Millisecond
 	// restartWithin is how long a holder that has gone may take to come back, before the program
 	// that waits for it opens the directory itself.
 	restartWithin = 2 * time.Second
 )
 
-// heldSigner returns what submits to the process whose lock has given the error locked. Queries do
-// not go there: a reader of the directory answers them. It waits for a holder that is starting.
+// heldSigner returns a signer that submits to the holder of the directory. The argument locked is
+// the error of the attempt to lock it. With starting, it waits for a holder that has no socket yet.
+// Queries do not go to the holder: a reader of the directory answers them.
 func (s *Session) heldSigner(locked error, starting bool) (Signer, error) {
 	dir, err := datadir.Open(s.dir.path)
 	if err != nil {

@@ -10,8 +10,8 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// KeyCheck returns the key of a Signer as it is now, and an error if that has ended. For example,
-// keys/bank.key may be rotated or revoked while a gateway runs.
+// KeyCheck returns the current key of a Signer, and an error if that key is no longer valid. For
+// example, keys/bank.key may be rotated or revoked while a gateway runs.
 type KeyCheck func() (juno.PrivateKey, error)
 
 var _ optional.KeyChecker = KeyCheck(nil)
@@ -32,8 +32,8 @@ func NewKeyCheck(b Backend, client string) (KeyCheck, error) {
 	return nil, nil
 }
 
-// clientKey is the KeyCheck of a standby that had the key first at its start. A takeover reads the
-// file again.
+// clientKey is the KeyCheck of a standby. While the standby is passive it returns first, the key
+// that was read at the start. After a takeover the node's ledger supplies the key.
 func (s *Standby) clientKey(client string, first juno.PrivateKey) (juno.PrivateKey, error) {
 	o := s.current.Load()
 	if o.prefix == nil {

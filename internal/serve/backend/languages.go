@@ -14,7 +14,8 @@ import (
 	"juno/shell"
 )
 
-// Languages implements shell.Text over the readers that the ledger has.
+// Languages implements shell.Text with the ledger's own parsers. In this file a mark is
+// juno.CodeMark, which separates a memo from the command that follows it.
 type Languages struct{}
 
 // Detect implements shell.Text.
@@ -43,8 +44,9 @@ func hasMemo(language juno.Language, text string) bool {
 		!strings.HasPrefix(text, juno.VerbTransfer)
 }
 
-// beginsCommand reports whether a text begins as a command of its language does. Every text has a
-// language, also the clause "memo 'room (#1)'".
+// beginsCommand reports whether a text begins as a command of its language does. That must be
+// checked because juno.CommandLanguage gives every text a language, even the clause "memo 'room
+// (#1)'".
 func beginsCommand(language juno.Language, text string) bool {
 	return language != juno.LanguageHopper && language != juno.LanguageHoplite ||
 		hasMemo(language, text) || strings.HasPrefix(text, juno.VerbTransfer) ||
@@ -99,7 +101,7 @@ func endsInCode(text string) bool {
 	return !s.Quoted && !s.Comment
 }
 
-// openBrackets counts brackets that are not closed, of a program; other commands are one line.
+// openBrackets counts the unclosed brackets of a program. It returns 0 for other commands.
 func openBrackets(language juno.Language, text string) int {
 	if _, program, ok := strings.Cut(text, juno.CodeMark); ok && language != juno.LanguageHopper {
 		text = program
@@ -110,8 +112,8 @@ func openBrackets(language juno.Language, text string) int {
 	return hopper.Unclosed(text)
 }
 
-// Misread implements shell.Text. The reader is the ledger's own. What another version may
-// understand is the ledger's to refuse.
+// Misread implements shell.Text with the ledger's own parser. A command that another rules version
+// may understand is left for the ledger to refuse.
 func (Languages) Misread(text string) *juno.Result {
 	c, err := command.Read(text)
 	if r, ok := errors.AsType[*juno.RefusalError](err); ok {

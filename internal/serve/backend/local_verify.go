@@ -13,7 +13,8 @@ import (
 	"juno/verify/files"
 )
 
-// Verify implements Backend. Of the whole history it also compares state/ with the replay.
+// Verify implements Backend. If the range is the whole history, it also compares the stored state
+// with a replay of the log.
 func (l *Local) Verify(
 	ctx context.Context, from, to juno.Index, progress juno.Progress,
 ) ([]juno.Finding, error) {

@@ -18,9 +18,9 @@ var (
 	errNodeSilent = errors.New("the node does not answer")
 )
 
-// nodeConn asks the node that runs in a directory. Package client believes only what f+1
-// nodes sign; a member believes its own node, as it believes the files beside the socket. It is
-// safe for concurrent use.
+// nodeConn sends requests to the node that runs in a directory. Package client accepts only results
+// that f+1 nodes sign. This connection trusts the one node, as the program trusts the files beside
+// the socket. It is safe for concurrent use.
 type nodeConn struct {
 	conn    *socket.Conn
 	session uint64
@@ -94,7 +94,8 @@ func (c *nodeConn) receive(frame []byte) {
 	}
 }
 
-// begin sends a request. After an error, nothing of it has taken effect; otherwise end must follow.
+// begin sends a request. After an error the request has had no effect. Otherwise the caller must
+// call end.
 func (c *nodeConn) begin(
 	h rpc.Header, r rpc.Request, take func(rpc.Response) (bool, error),
 ) (*nodeCall, error) {
@@ -115,7 +116,7 @@ func (c *nodeConn) begin(
 	return k, nil
 }
 
-// sendFirstParts sends all but the last part of a long request, and returns the frame of that.
+// sendFirstParts sends all but the last part of a long request, and returns the last part's frame.
 func (c *nodeConn) sendFirstParts(request []byte) ([]byte, error) {
 	h := c.header()
 	for at := 0; ; at += rpc.PartBytes {

@@ -71,7 +71,8 @@ func (w *nodeWriter) await(f *flight, within time.Duration) ([]juno.Outcome, err
 				return nil, fmt.Errorf("%w: the node has had no result for %s", juno.ErrUnknown,
 					within)
 			}
-		case f.copies.Load() > 1 && !errors.Is(err, juno.ErrReused): // the first may be executed
+		// An earlier copy of the proposal may have been executed, so the outcome is unknown.
+		case f.copies.Load() > 1 && !errors.Is(err, juno.ErrReused):
 			return nil, outcome.InDoubt(err)
 		default:
 			return nil, err
@@ -132,10 +133,11 @@ func (w *nodeWriter) close() error {
 
 // answers collects the outcomes of one copy of a proposal, which come in order.
 type answers struct {
-	conn     *nodeConn
-	call     *nodeCall
-	want     int
-	before   juno.Index // executed before it was sent: an outcome up to there is a replay
+	conn *nodeConn
+	call *nodeCall
+	want int
+	// before is the head when the proposal was first sent. An outcome up to there is a replay.
+	before   juno.Index
 	outcomes []juno.Outcome
 }
 

@@ -12,8 +12,8 @@ import (
 	"juno/verify"
 )
 
-// localReceipt returns the receipt that a ledger in this process proves alone. With four or more
-// voters its one signature does not prove a result; the result is then left out, and partial is
+// localReceipt returns the receipt that a ledger in this process can prove alone. With four or more
+// voters, one node's signature does not prove a result. The result is then left out, and partial is
 // true.
 func localReceipt(
 	ctx context.Context, ledger *embedded.Ledger, index juno.Index,

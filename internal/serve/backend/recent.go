@@ -16,7 +16,8 @@ func (s *Session) queryRecent(ctx context.Context, q juno.Query) (juno.Rows, err
 	if d := s.dir; d == nil || d.started || d.released.Index == 0 || isWanted(d.path) {
 		return rows, err
 	}
-	if err == nil { // a computed time fails with the first row
+	// A time that the query computes causes the error only at the first row, so read that row.
+	if err == nil {
 		first, ok := rows.Next()
 		if err = rows.Err(); !errors.Is(err, juno.ErrMissing) {
 			return &peekedRows{Rows: query.Wrap(rows), first: first, unread: ok}, nil

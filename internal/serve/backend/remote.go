@@ -15,10 +15,10 @@ import (
 )
 
 const (
-	// ConnectWithin is how long a verb looks for a quorum before it says that there is none: a few
-	// handshakes with nodes that are busy.
+	// ConnectWithin is how long a subcommand waits for a quorum. It allows for a few handshakes
+	// with busy nodes.
 	ConnectWithin = 20 * time.Second
-	// StatusWithin is how long nodes have to say how they are.
+	// StatusWithin is how long nodes have to report their status.
 	StatusWithin = 3 * time.Second
 )
 
@@ -39,7 +39,7 @@ type Remote struct {
 
 var _ Backend = (*Remote)(nil)
 
-// ClientOptions are how this program connects as the client of that name.
+// ClientOptions returns the options with which this program connects as the named client.
 func ClientOptions(o Options, name string) client.Options {
 	return client.Options{
 		Name: name, Software: o.software(),
@@ -47,14 +47,15 @@ func ClientOptions(o Options, name string) client.Options {
 	}
 }
 
-// Connect connects to the cluster of a client directory as the client of that name; empty: the
-// directory's default client, or without any its administrator. It does not wait for the nodes.
+// Connect connects to the cluster of a client directory as the named client. An empty name selects
+// the directory's default client or, if it has no client keys, its administrator. Connect does not
+// wait for the nodes.
 func Connect(ctx context.Context, o Options, path, name string) (*Remote, error) {
 	return dial(ctx, o, path, ClientOptions(o, name))
 }
 
-// ConnectAdmin connects with the key of an administrator who signs here: clients cannot use up what
-// administrators have of a node.
+// ConnectAdmin connects with an administrator's key. Nodes reserve capacity for administrators,
+// which clients cannot use up.
 func ConnectAdmin(
 	ctx context.Context, o Options, path string, key juno.PrivateKey,
 ) (*Remote, error) {
@@ -129,7 +130,8 @@ func (k *Remote) AwaitWithin(ctx context.Context, within time.Duration) error {
 	return ExplainReach(k.Client.Await(ctx), k.Path, k.As)
 }
 
-// ExplainReach adds to why too few nodes answer what to do in the client's directory.
+// ExplainReach adds the directory's path, and advice if the key was refused, to an error that says
+// that too few nodes answer.
 func ExplainReach(err error, path, name string) error {
 	var e *client.ReachError
 	if !errors.As(err, &e) {
@@ -162,8 +164,8 @@ func lostInRecovery(dir *datadir.Directory, name string) string {
 	return "if the recovery has lost the enrolment of this key, an operator must repeat it"
 }
 
-// Signs reports why commands are not signed, if they are not: name is the client that a person
-// named, if any, and the nodes know whose the key is.
+// Signs returns an error if the connection cannot sign as the named client, or as the directory's
+// only client if name is empty. It also checks that the nodes know the key as that client's.
 func (k *Remote) Signs(name string) error {
 	dir, err := datadir.Open(k.Path)
 	if err != nil {

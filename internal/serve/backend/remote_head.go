@@ -14,19 +14,19 @@ import (
 )
 
 const (
-	// lookPause is the least time between two looks at how far the log of a cluster is, and so
-	// about how late a follower hears of an entry.
+	// lookPause is the least time between two looks, which are requests for the end of a cluster's
+	// log. It is also about how late a follower learns of an entry.
 	lookPause = 10 * time.Millisecond
 	// lookPauseUnwatched replaces lookPause when nobody has asked for the head for watchedFor: a
 	// look costs the nodes more than a write does.
 	lookPauseUnwatched = 100 * time.Millisecond
 	watchedFor         = time.Second
-	// lookEvery is how often that is looked at though no node has told of a new entry.
+	// lookEvery is the interval of the looks while no node announces a new entry.
 	lookEvery = 2 * time.Second
-	// askEvery is how often the nodes are asked how they are.
+	// askEvery is how often the nodes are asked for their status.
 	askEvery = 2 * time.Second
-	// seenWithin bounds how long after a write readers wait for the head to include it: nodes that
-	// are busy take a while to say how far they are.
+	// seenWithin limits how long after a write readers wait for the head to include it. Busy nodes
+	// take a while to report their positions.
 	seenWithin = 5 * time.Second
 )
 
@@ -38,8 +38,8 @@ type tracked interface {
 	Members() *juno.EpochConfig
 }
 
-// tracker follows the head of a cluster's log and the state of its nodes. A write only leaves a
-// note here. Whoever needs the head afterwards waits until it includes the write.
+// tracker follows the head of a cluster's log and the status of its nodes. A write only records its
+// index here. A later call that needs the head waits until the head includes that write.
 type tracker struct {
 	client tracked
 	wait   sync.WaitGroup
@@ -69,8 +69,8 @@ func newTracker(c tracked) *tracker {
 	return t
 }
 
-// Track follows the head of the log in the background until Close, which the views for servers
-// need: their callers ask for the head, and wait for entries. Call it once, before k is shared.
+// Track follows the head of the log in the background until Close. The views for servers need that,
+// because their callers ask for the head and wait for entries. Call it once, before k is shared.
 func (k *Remote) Track() {
 	k.tracker = newTracker(k.Client)
 	k.InternalFollowKey(inside.Key{})
@@ -109,8 +109,8 @@ const meetMax = 10 * time.Second
 // errNoHead says that the voters did not agree on the end of the log within meetMax.
 var errNoHead = errors.New("the voters do not agree on the end of the log; see juno status")
 
-// Meet waits until a quorum answers, and for the end of the log: one that is not reached yet is not
-// to be taken for an empty one. It follows Track.
+// Meet waits until a quorum answers and the end of the log is known, so that a cluster which has
+// not been reached yet is not mistaken for an empty one. Track must have been called.
 func (k *Remote) Meet(ctx context.Context) error {
 	if err := k.AwaitQuorum(ctx); err != nil {
 		return err
@@ -300,8 +300,8 @@ func (t *tracker) awaitLooks(ctx context.Context, ready func() bool) error {
 	}
 }
 
-// reach returns the head, at or after an entry if the log has that: it may have been written
-// through another gateway a moment ago.
+// reach returns the head. If the known head is before index, it first asks the voters again,
+// because the entry may just have been written through another gateway.
 func (t *tracker) reach(ctx context.Context, index juno.Index) juno.Head {
 	head, _ := t.known()
 	if head.Index < index {

@@ -20,10 +20,11 @@ func (k *Remote) NextRequest(ctx context.Context, key juno.KeyID) (juno.RequestI
 }
 
 // usedNumbers remembers each client's highest request number. Libraries ask for it before every
-// write, so only the entries since the last question are read.
+// write, so only the entries since the last query are read.
 type usedNumbers struct{ byClient sync.Map }
 
-// usedNumber is the highest number up to an entry. An older pair is as true as a newer one.
+// usedNumber is a client's highest request number up to the log entry through. That never changes,
+// so it does no harm if an older value overwrites a newer one.
 type usedNumber struct {
 	highest juno.RequestID
 	through juno.Index

@@ -24,7 +24,8 @@ func (k *Remote) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	pinned := t != nil && k.how == client.Local
 	var head juno.Head
 	switch {
-	case !pinned && q.At <= k.Client.Head().Index: // the nodes will not wait for it in vain
+	// The requested entry is known to exist, so the nodes will not wait for it in vain.
+	case !pinned && q.At <= k.Client.Head().Index:
 	case t != nil && q.At != 0:
 		head = t.reach(ctx, q.At)
 		if _, exists := t.known(); q.At > exists {
@@ -53,7 +54,7 @@ func (k *Remote) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	return vouchedRows{rows}, nil
 }
 
-// vouchedRows are rows that say who stands behind them.
+// vouchedRows are rows that name the nodes which have confirmed them.
 type vouchedRows struct{ *client.Rows }
 
 var _ query.Vouched = vouchedRows{}
@@ -76,7 +77,8 @@ func (r vouchedRows) Vouchers() string {
 	return text
 }
 
-// pinnedRows are rows that are still coming in: only their end names the head.
+// pinnedRows are streamed rows whose head was chosen in advance. The stream itself names its head
+// only at its end.
 type pinnedRows struct {
 	vouchedRows
 	head juno.Head
@@ -129,7 +131,7 @@ func (k *Remote) Describe(ctx context.Context, text string, given []juno.ValueKi
 var selectsAll = regexp.MustCompile(`(?i)\*\s*(,|from\b)|\btable\b`)
 
 // lacksColumns reports whether the nodes run a release whose tables have fewer columns. Nodes are
-// never downgraded, so they are asked only until they have them.
+// never downgraded, so they are no longer asked once they have the columns.
 func (k *Remote) lacksColumns(ctx context.Context) bool {
 	if k.schemas.complete.Load() {
 		return false

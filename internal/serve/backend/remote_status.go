@@ -21,7 +21,7 @@ func (k *Remote) Status(ctx context.Context) ([]juno.Fact, error) {
 	return facts, nil
 }
 
-// NodeLine is what one node says of itself, in one line.
+// NodeLine formats the status that a node has reported, in one line.
 func NodeLine(n *client.NodeStatus) string {
 	if n.Err != nil {
 		return "no answer: " + n.Err.Error()
@@ -38,7 +38,7 @@ func NodeLine(n *client.NodeStatus) string {
 	return text
 }
 
-// Nodes asks all members how they are.
+// Nodes asks all members for their status.
 func (k *Remote) Nodes(ctx context.Context) []client.NodeStatus {
 	ctx, cancel := context.WithTimeout(ctx, StatusWithin)
 	defer cancel()
@@ -57,7 +57,7 @@ func (k *Remote) DistantNodes(ctx context.Context) []client.NodeStatus {
 	return k.Client.Status(ctx)
 }
 
-// Report implements Backend: it tells of the cluster, and of no node in particular.
+// Report implements Backend. It describes the cluster as a whole, and no particular node.
 func (k *Remote) Report(ctx context.Context) (*juno.NodeReport, error) {
 	nodes, head := k.recentNodes(ctx), k.Head()
 	config := k.Members()

@@ -6,13 +6,13 @@ import (
 	"juno"
 )
 
-// Queried is what statements are asked of.
+// Queried is anything that runs SQL queries.
 type Queried interface {
 	// Query starts one SQL statement.
 	Query(ctx context.Context, q juno.Query) (juno.Rows, error)
 }
 
-// OneInteger returns the one cell of an answer.
+// OneInteger returns the first cell of a query's result, or 0 if there is no row.
 func OneInteger(ctx context.Context, ledger Queried, q juno.Query) (int64, error) {
 	rows, err := ledger.Query(ctx, q)
 	if err != nil {

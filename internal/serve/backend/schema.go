@@ -23,8 +23,9 @@ type schemas struct {
 }
 
 type schemaCache struct {
-	// turn has an element while a caller uses byScope or asks the ledger. That can take as long as
-	// an outage, and a mutex would keep the other callers beyond their deadlines.
+	// turn is a lock, of capacity 1, that is held while a caller uses byScope or queries the
+	// ledger. That can take as long as an outage, and a mutex would keep the other callers beyond
+	// their deadlines.
 	turn    chan struct{}
 	init    sync.Once
 	byScope map[scope.Scope]askedSchema // a limited reader has the tables of its own modules

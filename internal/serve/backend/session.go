@@ -22,14 +22,15 @@ type Session struct {
 	backend  Backend    // nil while a directory is not open
 	dir      *directory // nil: the caller has opened the backend
 	identity shell.Identity
-	name     string         // of the client that signs
-	unsigned error          // if not nil, why no client signs
-	request  juno.RequestID // of the next command; 0: the signer counts
+	name     string // of the client that signs
+	unsigned error  // if not nil, why no client signs
+	// request is the number of the next command. With 0 the signer chooses the numbers.
+	request juno.RequestID
 }
 
 var _ shell.Numbered = (*Session)(nil)
 
-// Session returns a session of the client of that name; empty: for reading only.
+// Session returns a session of the named client. With an empty name the session only reads.
 func (l *Local) Session(name string) (*Session, error) {
 	s := &Session{backend: l, name: name}
 	s.identity.Ledger = filepath.Base(l.Directory().Path)
@@ -80,7 +81,7 @@ func (s *Session) Author() (cosign.Author, error) { return s.signer() }
 // SetRequest implements shell.Numbered.
 func (s *Session) SetRequest(first juno.RequestID) { s.request = first }
 
-// NextRequest returns the number of the next command, 0 if the signer counts.
+// NextRequest returns the number of the next command, or 0 if the signer chooses it.
 func (s *Session) NextRequest() juno.RequestID { return s.request }
 
 // Cosigned reports whether commands have cosigners or a gas limit.

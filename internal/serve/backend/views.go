@@ -13,7 +13,7 @@ import (
 	"juno/shell"
 )
 
-// Gateway returns the view for the HTTP gateway. A Remote must Track.
+// Gateway returns the view for the HTTP gateway. For a Remote, Track must have been called.
 func Gateway(b Backend) gateway.Ledger {
 	if k, remote := b.(*Remote); remote {
 		return gatewayCluster{gatewayView{guard{k}}, k}
@@ -51,7 +51,7 @@ func (v gatewayCluster) Reading(name gateway.Reading) gateway.Ledger {
 	return Gateway(v.remote.Reading(how))
 }
 
-// Postgres returns the view for the PostgreSQL port. A Remote must Track.
+// Postgres returns the view for the PostgreSQL port. For a Remote, Track must have been called.
 func Postgres(b Backend) postgres.Ledger {
 	if k, remote := b.(*Remote); remote {
 		return postgresCluster{postgresView{guard{k}}, k}

@@ -10,8 +10,8 @@ import (
 	"juno/internal/sys/inside"
 )
 
-// WithWriteTimeout returns the context of a write that may wait so long. Its cause is the error of
-// a write that has found no quorum by then.
+// WithWriteTimeout returns a context that ends after limit, with a cause that wraps
+// transaction.ErrNoWriteQuorum.
 func WithWriteTimeout(
 	ctx context.Context, limit time.Duration,
 ) (context.Context, context.CancelFunc) {

@@ -8,8 +8,8 @@ import (
 	"juno"
 )
 
-// Writer is a directory that one client reads and writes, by itself or through its holder. Unlike
-// those of a Session, its queries may be nested: a reader moves on only after a write.
+// Writer is a directory that one client reads and writes, by itself or through its holder. Its
+// queries may be nested, unlike a Session's, because its reader advances only after a write.
 type Writer struct {
 	Signer
 	session *Session

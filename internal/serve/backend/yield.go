@@ -12,14 +12,16 @@ import (
 
 // A shell that writes steadily would hold the lock for ever, and keep a service from restarting.
 const (
-	// wantedName is a file that a waiting service keeps fresh. It counts for restartWithin.
+	// wantedName is a file that a service keeps rewriting while it waits for the lock. The request
+	// is valid for restartWithin after the file's last change.
 	wantedName = "wanted.tmp"
 	// yieldWithin is how long the service waits for the end of a shell's current command.
 	yieldWithin = 5 * time.Second
 )
 
-// AskForLock makes the sessions that hold a directory release it, and then write through the
-// caller, who opens it next. That reports any problem.
+// AskForLock asks the sessions that hold a directory to release it, and waits at most yieldWithin.
+// They then write through the caller, who opens the directory next. It returns no error, because
+// that opening reports any problem.
 func AskForLock(path string) {
 	dir, err := datadir.Open(path)
 	wanted := filepath.Join(path, wantedName)

@@ -11,7 +11,7 @@ import (
 	"juno/internal/sys/inside"
 )
 
-// readerKey finds in a context the juno.KeyID of the session.
+// readerKey is the context key of the session's juno.KeyID.
 type readerKey struct{}
 
 // listedQuery runs a query as a session of the node's registry. The session has no token, so a

@@ -48,8 +48,8 @@ type limitedRows struct {
 	ctx  context.Context // with the scope of the session
 }
 
-// withHead returns rows whose head has its hash if a receipt of them would tell the truth: the
-// statement, which the node signs, has to name the very scope that it was read in.
+// withHead returns rows whose head may show its hash, if a receipt of them would be truthful. For
+// that the statement, which the node signs, must name exactly the scope that it was read in.
 func (p *Port) withHead(ctx context.Context, q juno.Query, rows juno.Rows) juno.Rows {
 	own, _ := query.Decode(q) // the engine has accepted it
 	stated, _ := own.Scope()

@@ -12,13 +12,12 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// garbagePercent is how much garbage may lie beside what is in use before it is collected. Most
-// of what a ledger uses is caches, in which there is nothing to look for: collecting twice as
-// often as Go does by itself saves a quarter of the memory.
+// garbagePercent is the least GOGC that is used. Most of a ledger's heap is caches, which are cheap
+// to scan. Collecting twice as often as Go's default saves a quarter of the memory.
 const garbagePercent = 50
 
-// limitGarbage sets it, and a soft limit of the heap below the memory limit of the process, its
-// cgroup or the machine, unless the environment sets them in Go's own way.
+// limitGarbage tunes the garbage collector, and sets a soft limit of the heap below the memory
+// limit of the process, its cgroup or the machine. Go's own environment variables take precedence.
 func limitGarbage() {
 	if os.Getenv("GOGC") == "" {
 		pace(struct{}{})

@@ -105,8 +105,8 @@ func serveNode(ctx context.Context, s *server.Server, o serve.Options, out io.Wr
 	return ports.Wait(ctx)
 }
 
-// Share lets other programs write to the directory of a service, until stop is called. The service
-// runs also where that cannot be.
+// Share lets other programs write to the directory of a service, until stop is called. If the
+// socket cannot be opened, it logs a warning, and the service runs without it.
 func Share(log *slog.Logger, ledger *embedded.Ledger) (stop func()) {
 	warn := func(err error) { log.Warn(err.Error(), "event", server.EventWarning) }
 	stop, err := backend.Share(ledger, warn)

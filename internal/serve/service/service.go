@@ -1,5 +1,6 @@
-// Package service is what the programs juno and juno-comet share: the setup of the process, the
-// log, the notifications for systemd, and the subcommand that runs a node.
+// Package service has the code that the programs juno and juno-comet share: the setup of the
+// process, the log, the notifications for systemd, and the subcommand that runs a node. Read
+// node.go first.
 //
 // A node therefore has the same flags, socket and events on every consensus engine. The package
 // links no engine but Juno's own: a program passes another one in [Node].

@@ -8,12 +8,12 @@ import (
 	"time"
 )
 
-// supervisor is the service manager that has started this process, as systemd does with
-// Type=notify: it names a datagram socket in the environment, and is told there how the service is
-// (sd_notify(3)). The zero value is none.
+// supervisor is the service manager that has started this process, such as systemd with
+// Type=notify. It names a datagram socket in the environment, on which it receives the service's
+// state (sd_notify(3)). The zero value means that there is no manager.
 type supervisor struct {
 	socket string
-	// every is how often it wants to hear that the service is alive; 0: never.
+	// every is the timeout of the manager's watchdog, or 0 if it has none.
 	every time.Duration
 }
 
@@ -44,9 +44,8 @@ func (s *supervisor) tell(state string) {
 	_, _ = conn.Write([]byte(state))
 }
 
-// keepAlive tells the supervisor that the service is alive, twice as often as it wants to hear
-// that, as long as alive returns nil. Where that hangs, the supervisor ends the process and starts
-// it again.
+// keepAlive pings the watchdog twice in each of its timeouts, as long as alive returns nil. If
+// alive hangs, the pings stop, and the supervisor restarts the process.
 func (s *supervisor) keepAlive(ctx context.Context, alive func(context.Context) error) {
 	if s.every == 0 {
 		return

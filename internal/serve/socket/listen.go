@@ -47,9 +47,10 @@ func Listen(dir string, handle Handler) (stop func(), err error) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var serving sync.WaitGroup
 	stop = func() {
-		// The path may be that of another directory by now, which another process holds.
+		// The directory may have been replaced meanwhile, and another process may hold the new one.
 		if now, err := os.Lstat(path); err == nil && os.SameFile(own, now) {
-			_ = os.Remove(path) // or the next holder replaces it
+			// If this fails, the next holder replaces the socket.
+			_ = os.Remove(path)
 		}
 		cancel()
 		_ = l.Close()

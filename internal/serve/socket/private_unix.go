@@ -8,8 +8,8 @@ import (
 	"syscall"
 )
 
-// makePrivate runs before the socket has a name, so that others can open it at no moment. Linux
-// gives the file this mode. Other systems refuse the call, and go by the umask.
+// makePrivate sets the socket's mode before it is bound, so that others can never open it. Linux
+// gives the file this mode. Other systems refuse the call, and use the umask.
 func makePrivate(_, _ string, c syscall.RawConn) error {
 	return c.Control(func(fd uintptr) { _ = syscall.Fchmod(int(fd), 0o600) })
 }

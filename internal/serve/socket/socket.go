@@ -17,7 +17,7 @@ import (
 	"juno/cluster/rpc"
 )
 
-// Name is that of the socket in its directory.
+// Name is the socket's file name in its directory.
 const Name = "socket"
 
 // queueBytesMax bounds what waits to be written: the answers to the largest atomic batch fit.
@@ -34,7 +34,8 @@ type queue struct {
 
 func newQueue() *queue { return &queue{ready: make(chan struct{}, 1)} }
 
-// put reports whether there is room for a frame. The protocol asks again for what is lost.
+// put queues a frame, and reports false if it is too large or the queue is full. The protocol
+// repeats what is lost.
 func (q *queue) put(frame []byte) bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()
